@@ -1,9 +1,10 @@
 /** The table of marks, for the page and for `kube-orrery grade`. */
 import type { Grade } from '../model/lessons/calls.ts';
-import { type HandIn, type Item, itemsOf } from '../model/lessons/homework.ts';
+import { type HandIn, type Item, itemsOf, type LessonSignature } from '../model/lessons/homework.ts';
 import type { Lesson } from '../model/lessons/lesson.ts';
+import { filesNamedIn } from '../model/lessons/named-files.ts';
 import { plainName, readHandIn } from './hand-in.ts';
-import { signatureOf } from './homework.ts';
+import { signatureOf, studentFilesOf } from './homework.ts';
 import { TEXT } from './homework-text.ts';
 
 /** One file that was handed in. */
@@ -40,7 +41,7 @@ function checked(lesson: Lesson, work: HandIn): Pick<Row, 'work' | 'notes'> {
   const hasSameSetup = same.includes('setup');
   if (same.length < 2)
     return { notes: [TEXT.file.otherLesson(plainName(work.of.title)), ...(hasSameSetup ? [TEXT.file.renamed] : [])] };
-  const notes = hasSameSetup ? [] : [TEXT.notes.changed];
+  const notes = hasSameSetup ? changesIn(lesson, own, work) : [TEXT.notes.changed];
   const stops = work.stops.map((stop, i) => {
     const answers = lesson.stops[i]?.question?.answers;
     if (stop.answerText === undefined || answers === undefined) return stop;
@@ -49,6 +50,18 @@ function checked(lesson: Lesson, work: HandIn): Pick<Row, 'work' | 'notes'> {
     return answer < 0 ? stop : { ...stop, answer };
   });
   return { work: { ...work, stops }, notes };
+}
+
+/** What else may make the replay differ from what the student saw. */
+function changesIn(lesson: Lesson, own: LessonSignature, { of, stops }: HandIn): string[] {
+  const notes = of.stops === own.stops ? [] : [TEXT.notes.changedSteps];
+  if (of.given !== undefined) return of.given === own.given ? notes : [...notes, TEXT.notes.changedFiles];
+  // The links that lack this hash could contain a solution's file, which the replay does not have.
+  const inputs = stops.flatMap(({ inputs = [] }) => inputs);
+  const typed = inputs.flatMap((input) => ('type' in input ? String(input.type) : []));
+  const given = studentFilesOf(lesson);
+  const withheld = filesNamedIn(lesson.files ?? {}, typed).filter((name) => !Object.hasOwn(given, name));
+  return [...notes, ...withheld.map((name) => TEXT.notes.withheld(name))];
 }
 
 /** Two students never type the same keys at the same milliseconds. */
@@ -66,9 +79,11 @@ function withTwins(rows: readonly Row[]): Row[] {
 }
 
 export function withGrade(row: Row, lesson: Lesson, grade: Grade): Row {
-  const { done, ignored, end } = grade;
+  const { done, ignored, unknown, crashed, end } = grade;
   const notes = [
     ...(ignored > 0 ? [TEXT.notes.ignored(ignored)] : []),
+    ...unknown.slice(0, 1).map((name) => TEXT.notes.unknownName(plainName(name))),
+    ...(crashed ? [TEXT.notes.crashed(crashed)] : []),
     ...(end ? [TEXT.notes[end.why](end.stop + 1)] : []),
   ];
   return {

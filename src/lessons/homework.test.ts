@@ -1,7 +1,8 @@
 import { expect, it } from 'vitest';
 import { lessonAt, lessonPaths } from '../../scripts/lesson-files.ts';
 import { isWithheld } from '../model/lessons/homework.ts';
-import { homeworkOf } from './homework.ts';
+import { variablesOf } from '../model/lessons/variation.ts';
+import { giveawaysOf, homeworkOf } from './homework.ts';
 import { readHomework } from './read-homework.ts';
 import { COMPLETE_EXAMPLE, lessonOf } from './test-example.ts';
 
@@ -27,6 +28,62 @@ it('a condition stays only if it says no more than its task, and what only a sol
   const [tasks, , goal] = lesson.stops;
   expect([...(tasks?.tasks ?? []), goal?.goal].map((one) => isWithheld(one?.until))).toEqual([false, true, false]);
   expect(JSON.stringify(homeworkOf(lessonOf(text), 'tasks'))).toContain('NodePort');
+});
+
+const MEND = `lesson: 1
+title: Mend it
+files: { broken-web.yaml: 'image: ngnix', web.yaml: 'image: SOLVED' }
+stops:
+  - name: Mend it
+    edit: broken-web.yaml
+    intro: INTRO
+    tasks: [{ text: Make the pod ready., until: { pods: all, are: ready }, solution: [kubectl apply -f web.yaml] }]
+`;
+const filesWith = (text: string): string[] => Object.keys(homeworkOf(lessonOf(text)).lesson.files ?? {});
+
+it.each(['broken-web.yaml', 'web.yaml.bak', 'my.web.yaml', 'old_web.yaml', '/tmp/web.yaml', 'http://a/web.yaml'])(
+  "a solution's file stays out of homework that names %s",
+  (name) => {
+    expect(filesWith(MEND.replace('INTRO', `See ${name}.`))).toEqual(['broken-web.yaml']);
+    expect(filesWith(MEND.replace('INTRO', `A.\n    prepare: [echo ${name}]`))).toEqual(['broken-web.yaml']);
+  },
+);
+
+it.each(['web.yaml.', '`web.yaml`', './web.yaml', '~/web.yaml', '--filename=web.yaml'])('%s names the file', (name) => {
+  expect(filesWith(MEND.replace('INTRO', `See ${name}`))).toEqual(['broken-web.yaml', 'web.yaml']);
+});
+
+it("the name of a step, or a later step's text, hands out no file", () => {
+  expect(filesWith(`${MEND}  - { name: web.yaml, intro: You have written web.yaml., say: Well done. }`)).toEqual([
+    'broken-web.yaml',
+  ]);
+});
+
+it('the teacher is told when a later step plays a solution', () => {
+  expect(giveawaysOf(lessonOf(MEND))).toEqual([]);
+  expect(giveawaysOf(lessonOf(`${MEND}  - { name: Next, say: Next., prepare: [{ apply: web.yaml }] }`))).toEqual([
+    { stop: 1, what: 'web.yaml' },
+  ]);
+});
+
+it('values of `vary` that only a solution uses are left out, and the others are chosen as before', () => {
+  const vary =
+    'vary: { a: [u, v, w], b: [u, v, w], fix: [SOLVED], pair: [{ bad: p, good: SOLVED }, { bad: q, good: SOLVED }] }';
+  const lesson = lessonOf(MEND.replace('INTRO', 'Look at $b and $bad.').replace('files:', `${vary}\nfiles:`));
+  const homework = homeworkOf(lesson);
+  expect(JSON.stringify(homework)).not.toContain('SOLVED');
+  expect(readHomework(JSON.stringify(homework))).toEqual(homework);
+  for (let seed = 0; seed < 20; seed++)
+    expect(variablesOf(homework.lesson, seed)).toEqual({ ...variablesOf(lesson, seed), fix: 0, good: 0 });
+});
+
+it('a condition is withheld if its field says where to look', () => {
+  const until = '{ objects: Pod, where: { spec.containers.0.readinessProbe: { exists: true } } }';
+  const isHidden = (intro: string): boolean => {
+    const { lesson } = homeworkOf(lessonOf(MEND.replace('{ pods: all, are: ready }', until).replace('INTRO', intro)));
+    return isWithheld(lesson.stops[0]?.tasks?.[0]?.until);
+  };
+  expect(['It gets requests too early.', 'Add a `readinessProbe`.'].map(isHidden)).toEqual([true, false]);
 });
 
 it('what is no homework is called so', () => {

@@ -1,6 +1,8 @@
 /** Makes homework of a lesson. Every field is left out unless it is named here, so a new one cannot give anything away. */
 import { type Homework, isWorkedOn, type LessonSignature, WITHHELD } from '../model/lessons/homework.ts';
-import type { Conditions, Files, Goal, Lesson, Question, Stop, Task } from '../model/lessons/lesson.ts';
+import type { Conditions, Files, Goal, Lesson, Names, Question, Step, Stop, Task } from '../model/lessons/lesson.ts';
+import { filesHandedOutAt, filesOfSteps, ownStepsOf } from '../model/lessons/named-files.ts';
+import { editedIn } from '../model/lessons/tasks.ts';
 import { hashOf } from '../model/lessons/variation.ts';
 
 /**
@@ -9,23 +11,28 @@ import { hashOf } from '../model/lessons/variation.ts';
  */
 export type Marking = 'safe' | 'tasks' | 'all';
 
-const OF_LESSON = ['lesson', 'title', 'tagline', 'description', 'minutes', 'parts', 'cluster', 'vary'] as const;
+const OF_LESSON = ['lesson', 'title', 'tagline', 'description', 'minutes', 'parts', 'cluster'] as const;
 const OF_STOP = ['name', 'prepare', 'intro', 'button', 'do', 'until', 'control', 'show', 'view'] as const;
 const OF_WORK = ['edit', 'request', 'objects'] as const;
 
 const pick = <T extends object, Key extends keyof T>(from: T, keys: readonly Key[]): Pick<T, Key> =>
   Object.fromEntries(keys.flatMap((key) => (from[key] === undefined ? [] : [[key, from[key]]]))) as Pick<T, Key>;
 
+const uses = (text: string, name: string): boolean => new RegExp(`\\$${name.replace(/\W/g, '.')}\\b`).test(text);
+
 export function homeworkOf(lesson: Lesson, marking: Marking = 'safe'): Homework {
   const bare = lesson.stops.map((stop) => stopOf(stop, marking));
   // A variable that only a solution uses is a part of that solution.
-  const used = JSON.stringify(bare);
+  const used = JSON.stringify([pick(lesson, OF_LESSON), bare]);
   const files = studentFilesOf(lesson);
   const usedWithFiles = used + JSON.stringify(files);
-  const isUsed = (name: string): boolean => new RegExp(`\\$${name.replace(/\W/g, '.')}\\b`).test(usedWithFiles);
   const findings = lesson.stops.flatMap((stop) => Object.entries(stop.let ?? {}));
-  const isNeeded = (name: string): boolean =>
-    isUsed(name) || findings.some(([other, finding]) => isUsed(other) && JSON.stringify(finding).includes(`$${name}`));
+  const isNeeded = (name: string, askedBy: readonly string[] = []): boolean =>
+    uses(usedWithFiles, name) ||
+    findings.some(
+      ([other, finding]) =>
+        !askedBy.includes(other) && uses(JSON.stringify(finding), name) && isNeeded(other, [...askedBy, other]),
+    );
   const stops = bare.map((stop, i) => {
     const kept = Object.entries(lesson.stops[i]?.let ?? {}).filter(([name]) => isNeeded(name));
     return kept.length === 0 ? stop : { ...stop, let: Object.fromEntries(kept) };
@@ -34,16 +41,58 @@ export function homeworkOf(lesson: Lesson, marking: Marking = 'safe'): Homework 
     format: 'orrery-homework',
     version: 1,
     of: signatureOf(lesson),
-    lesson: { ...pick(lesson, OF_LESSON), files, stops },
+    lesson: { ...pick(lesson, OF_LESSON), ...(lesson.vary && { vary: varyOf(lesson.vary, isNeeded) }), files, stops },
   };
 }
 
-/** The files that the student's own text or the lesson's actions name. The others belong to solutions. */
+/** The files that the student is given or that the lesson's own actions use. The others belong to solutions. */
 export function studentFilesOf({ stops, files = {} }: Lesson): Files {
-  const used = JSON.stringify(
-    stops.map((stop) => [pick(stop, [...OF_STOP, ...OF_WORK]), stop.tasks?.map(({ text }) => text)]),
-  );
+  const used = stops.flatMap((stop) => [...handedOut(files, stop), ...filesOfSteps(files, ownStepsOf(stop))]);
   return Object.fromEntries(Object.entries(files).filter(([name]) => used.includes(name)));
+}
+
+const handedOut = (files: Files, stop: Stop): string[] => filesHandedOutAt(files, withoutSolutions(stop));
+
+/** Entering a stop puts the files that it names on the laptop, and a solution may name more than the student has. */
+export const withoutSolutions = (stop: Stop): Stop => ({
+  ...stop,
+  tasks: stop.tasks?.map(({ text }) => ({ text, until: [], solution: [] })),
+});
+
+/**
+ * The files and commands of solutions that homework has to contain, because the lesson's own actions use them later.
+ * `stop` is the index of the stop that does.
+ */
+export function giveawaysOf({ stops, files = {} }: Lesson): { readonly stop: number; readonly what: string }[] {
+  const partsOf = (steps: readonly Step[]): string[] => [
+    ...filesOfSteps(files, steps),
+    ...steps.flatMap((step) => (typeof step === 'string' ? step.trim() : [])),
+  ];
+  const given = new Set<string>();
+  const secret = new Set<string>();
+  return stops.flatMap((stop, index) => {
+    const own = partsOf(ownStepsOf(stop));
+    const found = own.filter((what) => secret.delete(what)).map((what) => ({ stop: index, what }));
+    for (const what of [...own, ...handedOut(files, stop)]) given.add(what);
+    const solutions = [...(stop.tasks ?? []), stop.goal].flatMap((one) => one?.solution ?? []);
+    for (const what of partsOf(solutions)) if (!given.has(what)) secret.add(what);
+    return found;
+  });
+}
+
+/** Empties the values that only solutions use. The seed chooses by position, so it still chooses the same of the others. */
+function varyOf(vary: NonNullable<Lesson['vary']>, isUsed: (name: string) => boolean): Lesson['vary'] {
+  const entries = Object.entries(vary);
+  const emptied = (names: Names): Names =>
+    Object.fromEntries(Object.entries(names).map(([name, value]) => [name, isUsed(name) ? value : 0]));
+  return Object.fromEntries(
+    entries.map(([name, values]) => {
+      // Variables with the same values affect each other's choice.
+      const isKept = entries.some(([other, same]) => isUsed(other) && JSON.stringify(same) === JSON.stringify(values));
+      if (typeof values === 'string') return [name, isKept ? values : [0]];
+      return [name, values.map((value) => (typeof value === 'object' ? emptied(value) : isKept ? value : 0))];
+    }),
+  );
 }
 
 function stopOf(stop: Stop, marking: Marking): Stop {
@@ -83,20 +132,38 @@ function goalOf(goal: Goal, { intro }: Stop, marking: Marking): Goal {
 const wordsOf = (text: string): string[] => text.toLowerCase().match(/[\p{L}\p{N}]+/gu) ?? [];
 const COMMON_WORDS = ['app', 'all', 'default', 'http', 'true', 'service', 'pod', 'deployment'];
 
-/** Whether conditions have no command, and no name or value that is not in the text already. */
+/** The parts of a field's path that only lead to it. */
+const ON_THE_WAY = /^(spec|status|metadata|template|containers|data|\d+)$/;
+
+/** Whether conditions have no command, and no name, field or value that is not in the text already. */
 function saysNoMore(conditions: Conditions, text: string): boolean {
   const known = new Set([...COMMON_WORDS, ...wordsOf(text)]);
   const isKnown = (value: unknown, key = ''): boolean => {
     if (key === 'ran' || key === 'succeeds') return false;
     if (['are', 'count', 'requests'].includes(key)) return true;
+    const fields = key === 'where' || key === 'has' ? Object.keys(value as object).flatMap(wordsOf) : [];
+    if (!fields.every((word) => ON_THE_WAY.test(word) || known.has(word))) return false;
     if (typeof value !== 'object' || value === null) return wordsOf(String(value)).every((word) => known.has(word));
     return Object.entries(value).every(([inner, item]) => isKnown(item, inner));
   };
   return isKnown(conditions);
 }
 
-export function signatureOf({ title, cluster, vary, stops }: Lesson): LessonSignature {
+/** It is in the student's link, so it hashes nothing secret: a hash of the right answers could be found by trying. */
+export function signatureOf(lesson: Lesson): Required<LessonSignature> {
+  const { title, cluster, vary, stops, files = {} } = lesson;
   const hash = (value: unknown): string => hashOf(JSON.stringify(value)).toString(36);
   const setup = stops.map((stop) => [stop.prepare, stop.do, stop.tasks?.length, stop.question?.answers.length]);
-  return { title, stops: hash(stops.map(({ name }) => name)), setup: hash([cluster, vary, setup]) };
+  const texts = Object.entries(studentFilesOf(lesson)).sort(([one], [other]) => (one < other ? -1 : 1));
+  const given = stops.map((stop) => {
+    const { control } = stop;
+    const actions = [control?.asked, control?.do, control?.choices?.map((choice) => [choice.cluster, choice.do])];
+    return [handedOut(files, stop).sort(), editedIn(stop), stop.until, stop.goal !== undefined, actions];
+  });
+  return {
+    title,
+    stops: hash(stops.map(({ name }) => name)),
+    setup: hash([cluster, vary, setup]),
+    given: hash([texts, given]),
+  };
 }

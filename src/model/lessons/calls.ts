@@ -130,6 +130,10 @@ export interface Grade {
   readonly done: readonly boolean[];
   /** Inputs that the page does not offer at their stop. They were not replayed. */
   readonly ignored: number;
+  /** Generated names in the student's commands that do not come up in the replay, which therefore differs from their run. */
+  readonly unknown: readonly string[];
+  /** The first component that failed in the replay, by a bug in the model. */
+  readonly crashed?: string;
   /** The replay ended early at this stop, because the lesson could not go on there or the work took too long. */
   readonly end?: { readonly stop: number; readonly why: 'stuck' | 'too-long' };
   readonly visits: readonly (Entry & { readonly stopRun?: StopRun; readonly marks?: readonly TaskMark[] })[];

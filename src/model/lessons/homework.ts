@@ -16,6 +16,8 @@ export interface LessonSignature {
   /** Hashes: of the names of its stops, and of all that it does to the cluster. */
   readonly stops: string;
   readonly setup: string;
+  /** A hash of the rest that the student's cluster depends on, above all the files. The first hand-ins lack it. */
+  readonly given?: string;
 }
 
 /** The file that a student hands in. It is released, so fields may be added, and none may change its meaning. */

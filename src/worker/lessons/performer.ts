@@ -8,6 +8,7 @@ import {
 } from '../../engine/cluster.ts';
 import { LessonError } from '../../model/lessons/calls.ts';
 import type { Conditions, Files, Step } from '../../model/lessons/lesson.ts';
+import { namesFile } from '../../model/lessons/named-files.ts';
 import { writeFileAct } from '../../model/lessons/tasks.ts';
 import { refusalOf } from '../playhead.ts';
 import { whyNone } from './counting.ts';
@@ -190,7 +191,7 @@ export class Performer {
   /** The files that a command names are put on the laptop first, at a terminal that nobody sees. */
   private filesFor(command: string): Act[] {
     return Object.entries(this.files)
-      .filter(([name]) => command.includes(name))
+      .filter(([name]) => namesFile(command, name))
       .filter(([name]) => !this.keepsFiles || this.lessonHost.cluster.laptopFile(name) === undefined)
       .map(([name, text]) => writeFileAct(name, text));
   }

@@ -1,6 +1,7 @@
 import type { StopData } from '../../model/lessons/calls.ts';
 import { type Conditions, filled, type Task } from '../../model/lessons/lesson.ts';
-import { COMMON_MISTAKES, type CommonMistake, editedIn, type TaskMark } from '../../model/lessons/tasks.ts';
+import { filesHandedOutAt } from '../../model/lessons/named-files.ts';
+import { COMMON_MISTAKES, type CommonMistake, type TaskMark } from '../../model/lessons/tasks.ts';
 import { APART_MS, groundOf, type LessonHost, PATIENCE_MS, Performer } from './performer.ts';
 import { Watch } from './watch.ts';
 
@@ -33,12 +34,8 @@ const mistakeIn = (watch: Watch): CommonMistake | undefined =>
 
 /** Puts the files that a stop edits or mentions on the laptop. A file that is already there is the reader's, and stays. */
 export function provideFiles(lessonHost: LessonHost, { stop, files, names }: StopData): void {
-  if (stop.tasks === undefined && stop.edit === undefined) return;
-  const mentioned = JSON.stringify([stop.intro, stop.tasks]);
   const textOf = (name: string): string => filled(files[name] ?? '', names);
-  const missing = [...editedIn(stop), ...Object.keys(files).filter((name) => mentioned.includes(name))].filter((name) =>
-    isMissing(lessonHost, name, textOf(name)),
-  );
+  const missing = filesHandedOutAt(files, stop).filter((name) => isMissing(lessonHost, name, textOf(name)));
   const write = Object.fromEntries(missing.map((name) => [name, textOf(name)]));
   if (missing.length === 0) return;
   const performer = new Performer(lessonHost, {});

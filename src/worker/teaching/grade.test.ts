@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { csvOf, rowsOf, withGrade } from '../../lessons/gradebook.ts';
 import { COMPLETE_EXAMPLE, EXAMPLE, lessonOf } from '../../lessons/test-example.ts';
@@ -142,6 +143,30 @@ it('a corrected lesson still marks its homework, and a copied file is noticed', 
   expect(rowsOf(corrected, files).map(({ work, notes }) => [work?.student, notes])).toEqual([
     ['Ada', ['It begins with the same keys at the same times as Bob.']],
     ['Bob', ['It begins with the same keys at the same times as Ada.']],
+  ]);
+});
+
+it.each([
+  ['cpu: 500m', 'cpu: 1500m', /files or actions have changed/],
+  ['asked: 8', 'asked: 7', /files or actions have changed/],
+  ['name: More customers', 'name: Growth', /names or the order of the steps/],
+])('changing %s to %s after handing out gives a note', (before, after, note) => {
+  const changed = lessonOf(COMPLETE_EXAMPLE.replace(before, after));
+  expect(rowsOf(changed, [{ path: 'a', text: JSON.stringify(unfixed) }])[0]?.notes).toEqual([
+    expect.stringMatching(note),
+  ]);
+});
+
+it('a hand-in without the hash of the files gets a note if its replay shows that they differ', () => {
+  const old = JSON.parse(readFileSync('src/worker/testdata/released/dbdfc09f/open-a-shop.hand-in.json', 'utf8'));
+  expect(rowOf(old, lessonOf(COMPLETE_EXAMPLE.replace('cpu: 500m', 'cpu: 1500m')))).toMatchObject({
+    points: [0, 1, 0, 1],
+    notes: [expect.stringMatching(/name shop-58b957c9b6-7zf7s, which the replay never creates/)],
+  });
+  const leaky = lessonOf(COMPLETE_EXAMPLE.replace('files:', 'files:\n  op.yaml: solved'));
+  const stops = [{ inputs: [{ ms: 0, terminal: '1', type: 'kubectl apply -f op.yaml\n' }] }];
+  expect(rowsOf(leaky, [{ path: 'a', text: JSON.stringify({ ...old, stops }) }])[0]?.notes).toEqual([
+    expect.stringMatching(/op.yaml, which belongs to a solution/),
   ]);
 });
 

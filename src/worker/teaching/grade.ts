@@ -3,7 +3,8 @@
  * answers, and what the page would have let the student do, come from the file.
  */
 import { type Act, createCluster, nearestTick, type SimulatedCluster } from '../../engine/cluster.ts';
-import { studentFilesOf } from '../../lessons/homework.ts';
+import { studentFilesOf, withoutSolutions } from '../../lessons/homework.ts';
+import type { SavedChoices } from '../../model/choices.ts';
 import { type Grade, type GradeQuestion, LessonError, type StopData } from '../../model/lessons/calls.ts';
 import { isWorkedOn, itemsOf, type StopWork, type StudentInput } from '../../model/lessons/homework.ts';
 import { filled, type Stop } from '../../model/lessons/lesson.ts';
@@ -30,14 +31,12 @@ export function gradeOf({ lesson, work, withRun }: GradeQuestion): Grade {
   const seed = lesson.cluster?.seed ?? (lesson.vary === undefined ? 1 : work.seed);
   const options = { ...lesson.cluster, seed };
   const cluster = createCluster(options, work.names);
-  const history = withRun
-    ? new History(
-        cluster,
-        () => 0,
-        () => {},
-      )
-    : undefined;
-  const replay = new Replay(history ?? groundOf(cluster.outlive(() => {})));
+  let crashed: string | undefined;
+  const onCrash = ({ address }: { readonly address: string }): void => {
+    crashed ??= address;
+  };
+  const history = withRun ? new History(cluster, () => 0, onCrash) : undefined;
+  const replay = new Replay(history ?? groundOf(cluster.outlive(onCrash)));
   const visits: Grade['visits'][number][] = [];
   const files = studentFilesOf(lesson);
   let end: Grade['end'];
@@ -48,7 +47,7 @@ export function gradeOf({ lesson, work, withRun }: GradeQuestion): Grade {
       files: filesAt({ ...lesson, files }, index),
       names: visits.at(-1)?.names ?? variablesOf(lesson, seed),
     };
-    const entry = unlessStuck(() => enter(replay.host, { ...known, stop: asShown(stop) }));
+    const entry = unlessStuck(() => enter(replay.host, { ...known, stop: withoutSolutions(stop) }));
     if (entry === undefined) end = { stop: index, why: 'stuck' };
     else
       visits.push({ ...entry, ...replay.stop({ ...known, names: entry.names }, own, index + 1 < work.stops.length) });
@@ -60,14 +59,18 @@ export function gradeOf({ lesson, work, withRun }: GradeQuestion): Grade {
       return lesson.stops[stop]?.question?.answers[work.stops[stop]?.answer ?? -1]?.right === true;
     return visits[stop]?.marks?.[i - items.findIndex((item) => item.stop === stop)]?.isDone === true;
   });
-  return { done, ignored: replay.ignored, end, visits, run: history && runOf(history, options) };
+  const unknown = end ? [] : namesNotMade(replay.host.cluster, work.names);
+  return { done, ignored: replay.ignored, unknown, crashed, end, visits, run: history && runOf(history, options) };
 }
 
-/** Entering a stop puts the files that it mentions on the laptop, and a solution may mention more than the student had. */
-const asShown = (stop: Stop): Stop => ({
-  ...stop,
-  tasks: stop.tasks?.map(({ text }) => ({ text, until: [], solution: [] })),
-});
+/** The generated names in the student's commands that the replay has given to nothing. */
+function namesNotMade(cluster: SimulatedCluster, names: SavedChoices): string[] {
+  const made = new Set<string>();
+  for (let choice = cluster.kernel.choices.last; choice; choice = choice.previous) made.add(choice.key);
+  return Object.entries(names).flatMap(([key, suffixes]) =>
+    made.has(key) ? [] : Object.values(suffixes).map((suffix) => key.replace(/.*\//, '') + suffix),
+  );
+}
 
 function unlessStuck<T>(go: () => T): T | undefined {
   try {

@@ -63,7 +63,7 @@ export function ScoreDialog({ onClose }: { onClose(): void }) {
   const keeping = useStore(workStore(session), (work) => work.keeping);
   const { earned, possible } = standingOf(
     useLesson((state) => state),
-    true,
+    { ...workStore(session).getState(), isFinished: true },
   );
   useEffect(() => workStore(session).setState({ isFinished: true }), [session]);
   return (

@@ -5,6 +5,8 @@ import { store, stored } from '../../kit/stored.ts';
 export interface Standing {
   readonly earned: number;
   readonly possible: number;
+  /** The labels of the items that are done. */
+  readonly done: readonly string[];
   /** The student has come to the end, or has said that they are finished. */
   readonly isFinished: boolean;
 }
@@ -12,7 +14,8 @@ export interface Standing {
 /** Where a student's work is kept: in the browser, or in a learning platform. */
 export interface Keeper {
   readonly place: 'browser' | 'lms';
-  load(): Promise<HandIn | undefined>;
+  /** `done` has the labels of items that were done in a part of the work that could not be kept. */
+  load(): Promise<(HandIn & { readonly done?: readonly string[] }) | undefined>;
   /** Resolves to whether it was kept. */
   save(work: HandIn, standing: Standing): Promise<boolean>;
   /** The key in the browser's storage, which another tab would write too. */

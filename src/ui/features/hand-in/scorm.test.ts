@@ -36,7 +36,7 @@ it('reports its score, and resumes in the next visit', async () => {
   const { api, keeper } = visit();
   expect(await keeper.load()).toBeUndefined();
   const work = workOf(typed(40), { answer: 1 });
-  expect(await keeper.save(work, { earned: 3, possible: 5, isFinished: false })).toBe(true);
+  expect(await keeper.save(work, { earned: 3, possible: 5, done: ['1.1', '2'], isFinished: false })).toBe(true);
   keeper.close();
   expect(api.isTerminated()).toBe(true);
   const { core, suspend_data } = JSON.parse(api.renderCMIToJSONString()).cmi;
@@ -47,20 +47,27 @@ it('reports its score, and resumes in the next visit', async () => {
   });
 
   const next = visit({ suspend_data, core: { score: core.score }, student_data: { mastery_score: '70' } });
-  expect(await next.keeper.load()).toEqual(work);
-  await next.keeper.save(work, { earned: 2, possible: 5, isFinished: true });
+  expect(await next.keeper.load()).toEqual({ ...work, done: ['1.1', '2'] });
+  await next.keeper.save(work, { earned: 2, possible: 5, done: [], isFinished: true });
   expect([next.api.cmi.core.score.raw, next.api.cmi.core.lesson_status]).toEqual(['60', 'failed']);
-  await next.keeper.save(work, { earned: 4, possible: 5, isFinished: true });
+  await next.keeper.save(work, { earned: 4, possible: 5, done: [], isFinished: true });
   expect([next.api.cmi.core.score.raw, next.api.cmi.core.lesson_status]).toEqual(['80', 'passed']);
+  next.keeper.close();
+  expect(JSON.parse(next.api.renderCMIToJSONString()).cmi.core.exit).toBe('');
 });
 
-it('of work that is too long for the platform, the score and the first steps are kept', async () => {
+it.each([
+  ['its last step', [typed(40), { answer: 1 }]],
+  ['its first step', []],
+])('of work that is too long in %s, the score, the solved tasks and the first commands are kept', async (_, before) => {
   const { api, keeper } = visit();
-  expect(
-    await keeper.save(workOf(typed(40), { answer: 1 }, typed(2_000)), { earned: 5, possible: 5, isFinished: true }),
-  ).toBe(true);
+  const standing = { earned: 5, possible: 5, done: ['1.1', '1.2', '2', '3'], isFinished: true };
+  expect(await keeper.save(workOf(...before, typed(2_000)), standing)).toBe(true);
   expect([api.cmi.core.score.raw, api.cmi.core.lesson_status]).toEqual(['100', 'completed']);
-  expect(await visit({ suspend_data: api.cmi.suspend_data }).keeper.load()).toEqual(workOf(typed(40), { answer: 1 }));
+  const resumed = await visit({ suspend_data: api.cmi.suspend_data }).keeper.load();
+  const count = resumed?.stops.at(-1)?.inputs?.length ?? 0;
+  expect(count).toBeGreaterThan(100);
+  expect(resumed).toEqual({ ...workOf(...before, typed(count)), done: standing.done });
 });
 
 it('finds the API around a frame, also behind a window of another origin and an opener', () => {
@@ -78,10 +85,11 @@ it('finds the API around a frame, also behind a window of another origin and an 
 
 it('the package has its manifest at the top, and a page without solutions', () => {
   const site = `<script type="application/json" id="${ADDITIONS_ID}">{}</script>`;
-  const files = unzipSync(scormPackageOf({ ...lesson, title: 'Pods & <nodes>' }, site));
+  const files = unzipSync(scormPackageOf({ ...lesson, title: 'Pods & <nodes>' }, site, 75));
   expect(Object.keys(files)).toEqual(['imsmanifest.xml', 'index.html']);
   const [manifest, page] = Object.values(files).map((bytes) => strFromU8(bytes));
   expect(manifest).toMatch(/<title>Pods &#38; &#60;nodes&#62;<\/title>.*adlcp:scormtype="sco" href="index.html"/s);
+  expect(manifest).toMatch(/<adlcp:masteryscore>75<\/adlcp:masteryscore>\s*<\/item>/);
   expect(page).toContain('Deploy the shop');
   expect(page).not.toMatch(/kubectl expose|sooner|Put the label/);
 });

@@ -49,20 +49,24 @@ export class LmsKeeper implements Keeper {
     this.set('cmi.core.exit', 'suspend');
   }
 
-  async load(): Promise<HandIn | undefined> {
+  async load(): ReturnType<Keeper['load']> {
     const payload = this.get('cmi.suspend_data');
     // A new attempt begins anew, whatever the browser has.
     if (payload === '') return undefined;
-    const [kept, whole] = [workIn(await fromPayload(payload, 'work').catch(() => '')), await this.whole.load()];
+    const text = await fromPayload(payload, 'work').catch(() => '');
+    const [kept, whole] = [workIn(text), await this.whole.load()];
     const sizeOf = (work: HandIn): number => JSON.stringify(withoutClock(work)).length;
-    return whole && (kept === undefined || (whole.seed === kept.seed && sizeOf(whole) >= sizeOf(kept))) ? whole : kept;
+    const work = whole && (!kept || (whole.seed === kept.seed && sizeOf(whole) >= sizeOf(kept))) ? whole : kept;
+    const done: unknown = kept && JSON.parse(text).done;
+    return work && Array.isArray(done) ? { ...work, done } : work;
   }
 
-  async save(work: HandIn, { earned, possible, isFinished }: Standing): Promise<boolean> {
-    await this.whole.save(work, { earned, possible, isFinished });
+  async save(work: HandIn, standing: Standing): Promise<boolean> {
+    const { earned, possible, done, isFinished } = standing;
+    await this.whole.save(work, standing);
     const news = JSON.stringify([withoutClock(work), earned, isFinished]);
     if (news === this.reported) return true;
-    const payload = await payloadOf(work);
+    const payload = await payloadOf(work, done);
     if (this.isClosed) return false;
     // On another computer the work may be shorter than it was, but the score never falls.
     const score = Math.max(Number(this.get('cmi.core.score.raw')) || 0, Math.round((100 * earned) / (possible || 1)));
@@ -78,6 +82,8 @@ export class LmsKeeper implements Keeper {
             this.set('cmi.core.score.raw', String(score)),
           ]
         : []),
+      // With `suspend`, a platform keeps the attempt open and may not record its result.
+      this.set('cmi.core.exit', isFinished ? '' : 'suspend'),
       !isFinished || this.set('cmi.core.lesson_status', status),
     ].every(Boolean);
     const isKept = isTrue(this.api.LMSCommit('')) && isSet;
@@ -108,16 +114,36 @@ export class LmsKeeper implements Keeper {
 /** That time has passed is no news for the platform. */
 const withoutClock = ({ stops }: HandIn): StopWork[] => stops.map((stop) => ({ ...stop, ms: undefined }));
 
-/** As much of the work as fits: without the versions of a file that were saved over at once, then without its last steps. */
-async function payloadOf(work: HandIn): Promise<string> {
+/**
+ * As much of the work as fits: without the versions of a file that were saved over at once, then without its last steps
+ * and inputs. The items that are `done` always fit, so they stay done on another computer.
+ */
+async function payloadOf(work: HandIn, done: readonly string[]): Promise<string> {
   const stops = work.stops.map(({ inputs, answerText: _, ...stop }) => ({
     ...stop,
     inputs: inputs?.filter((input, i) => !('save' in input && (inputs[i + 1] as typeof input)?.save === input.save)),
   }));
-  for (let count = stops.length; ; count--) {
-    const payload = await toPayload(JSON.stringify({ ...work, stops: stops.slice(0, count) }), 'work').catch(
-      () => undefined,
-    );
-    if (count === 0 || (payload !== undefined && payload.length <= MOST_CHARACTERS)) return payload ?? '';
+  const fitting = async (count: number): Promise<string | undefined> => {
+    const text = JSON.stringify({ ...work, stops: firstOf(stops, count), done });
+    const payload = await toPayload(text, 'work').catch(() => undefined);
+    return payload !== undefined && payload.length <= MOST_CHARACTERS ? payload : undefined;
+  };
+  let [fits, tooMany] = [0, stops.reduce((sum, { inputs = [] }) => sum + 1 + inputs.length, 0)];
+  const whole = await fitting(tooMany);
+  if (whole !== undefined) return whole;
+  while (tooMany - fits > 1) {
+    const count = Math.floor((fits + tooMany) / 2);
+    if (await fitting(count)) fits = count;
+    else tooMany = count;
   }
+  return (await fitting(fits)) ?? '';
+}
+
+/** The beginning of the work. Each step and each input counts as one. */
+function firstOf(stops: readonly StopWork[], count: number): StopWork[] {
+  const [stop, ...rest] = stops;
+  if (stop === undefined || count <= 0) return [];
+  const { inputs = [] } = stop;
+  if (inputs.length < count) return [stop, ...firstOf(rest, count - 1 - inputs.length)];
+  return [{ ...stop, ms: inputs[count - 1]?.ms, inputs: inputs.slice(0, count - 1) }];
 }

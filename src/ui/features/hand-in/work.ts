@@ -12,6 +12,7 @@ import { showWork } from '../homework/show-work.ts';
 import { TEXT } from '../homework/text.ts';
 import { openLesson } from '../lesson/runner.ts';
 import { type LessonState, lessonStore, stopOf } from '../lesson/store.ts';
+import { keepMarks, marksOf } from '../lesson/task-steps.ts';
 import { saveFiles } from '../tasks/files.ts';
 import { browserKeeper, type Keeper, type Standing, takeOver } from './keeper.ts';
 import { findApi, LmsKeeper } from './scorm.ts';
@@ -22,6 +23,8 @@ interface Work {
   readonly isPackage: boolean;
   readonly student: string;
   readonly isFinished: boolean;
+  /** The labels of the items that a learning platform remembers as done, even if it had no room for their commands. */
+  readonly doneBefore?: readonly string[];
   readonly state: 'opening' | 'restoring' | 'open';
   readonly keeping: Keeper['place'] | 'failed' | 'other-tab';
   readonly problem?: string;
@@ -59,6 +62,7 @@ export async function openHomework(session: Session, signal: AbortSignal): Promi
     isPackage,
     keeping: keeper.place,
     student: saved?.student ?? '',
+    doneBefore: saved?.done,
     state: saved ? 'restoring' : 'opening',
   });
   try {
@@ -73,6 +77,7 @@ export async function openHomework(session: Session, signal: AbortSignal): Promi
 export async function startAnew(session: Session): Promise<void> {
   const { homework } = workStore(session).getState();
   if (homework === undefined) return;
+  workStore(session).setState({ doneBefore: undefined });
   await openLesson(session, homework.lesson, OPENING);
   markForeign(session);
 }
@@ -83,8 +88,9 @@ async function keepUntil(session: Session, keeper: Keeper, signal: AbortSignal):
   let stoppedAt = 0;
   while (!signal.aborted && store.getState().keeping !== 'other-tab') {
     keepGoal(session);
+    keepDoneBefore(session);
     const work = await workNow(session);
-    const standing = standingOf(lessonStore(session).getState(), store.getState().isFinished);
+    const standing = standingOf(lessonStore(session).getState(), store.getState());
     const now = JSON.stringify([work, standing]);
     if (work !== undefined && now !== last && store.getState().keeping !== 'other-tab') {
       const isKept = await keeper.save(work, standing);
@@ -112,6 +118,16 @@ export function keepGoal(session: Session): void {
     lessonStore(session).setState({ visits: visits.with(index, { ...visit, marks: [{ isDone: true }] }) });
 }
 
+/** Ticks off the tasks of the present stop that were done on another computer. */
+function keepDoneBefore(session: Session): void {
+  const { doneBefore = [] } = workStore(session).getState();
+  const state = lessonStore(session).getState();
+  const marks = stopOf(state)?.tasks?.map((_, i) =>
+    doneBefore.includes(`${state.index + 1}.${i + 1}`) ? { isDone: true } : (marksOf(state)[i] ?? { isDone: false }),
+  );
+  if (marks && doneBefore.length > 0 && !state.isBusy) keepMarks(session, marks);
+}
+
 /** Undefined while a step is being prepared, because the run and the lesson do not fit together then. */
 async function workNow(session: Session): Promise<HandIn | undefined> {
   const before = lessonStore(session).getState();
@@ -134,16 +150,26 @@ export async function workToHandIn(session: Session): Promise<HandIn> {
 }
 
 /** The points as far as this page can know them, which is all of them only in a SCORM package. */
-export function standingOf({ lesson, visits, answers, index, phase }: LessonState, hasSaidSo: boolean): Standing {
+export function standingOf(
+  { lesson, visits, answers, index, phase }: LessonState,
+  { isFinished: hasSaidSo, doneBefore = [] }: Pick<Work, 'isFinished' | 'doneBefore'>,
+): Standing {
   const items = lesson ? itemsOf(lesson) : [];
-  const done = items.filter(({ kind, stop }, i) =>
-    kind === 'question'
-      ? lesson?.stops[stop]?.question?.answers[answers[stop] ?? -1]?.right
-      : visits[stop]?.marks?.[i - items.findIndex((item) => item.stop === stop)]?.isDone,
+  const done = items.filter(
+    ({ kind, stop, label }, i) =>
+      doneBefore.includes(label) ||
+      (kind === 'question'
+        ? lesson?.stops[stop]?.question?.answers[answers[stop] ?? -1]?.right
+        : visits[stop]?.marks?.[i - items.findIndex((item) => item.stop === stop)]?.isDone),
   );
   const pointsOf = (some: typeof items): number => totalOf(some.map(({ points }) => points));
   const isAtEnd = index + 1 === lesson?.stops.length && phase === 'reached';
-  return { earned: pointsOf(done), possible: pointsOf(items), isFinished: hasSaidSo || isAtEnd };
+  return {
+    earned: pointsOf(done),
+    possible: pointsOf(items),
+    done: done.map(({ label }) => label),
+    isFinished: hasSaidSo || isAtEnd,
+  };
 }
 
 export const isAtWork = (state: LessonState): boolean => {

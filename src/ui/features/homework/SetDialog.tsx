@@ -1,10 +1,11 @@
 import { useEffect, useState } from 'react';
 import { possibleOf } from '../../../lessons/gradebook.ts';
-import { homeworkOf } from '../../../lessons/homework.ts';
+import { giveawaysOf, homeworkOf, studentFilesOf } from '../../../lessons/homework.ts';
 import { TEXT as HOMEWORK } from '../../../lessons/homework-text.ts';
 import { isWithheld, itemsOf } from '../../../model/lessons/homework.ts';
 import type { Lesson } from '../../../model/lessons/lesson.ts';
 import { SINGLE_FILE } from '../../../single-file/contents.ts';
+import { allOf } from '../../../words/lists.ts';
 import { toPayload } from '../../../worker/payload.ts';
 import { Button } from '../../kit/Button.tsx';
 import { Dialog } from '../../kit/Dialog.tsx';
@@ -23,6 +24,7 @@ export function SetDialog() {
   const lesson = useLesson((state) => state.lesson);
   if (lesson === undefined) return null;
   const items = itemsOf(lesson);
+  const files = Object.keys(studentFilesOf(lesson));
   const count = (kind: string): number => items.filter((item) => item.kind === kind).length;
   return (
     <Dialog title={TEXT.set.title} closeLabel={TEXT.close} onClose={() => view.setState({ dialog: null })}>
@@ -33,6 +35,12 @@ export function SetDialog() {
             ? HOMEWORK.nothingToMark
             : TEXT.set.items(count('task'), count('goal'), count('question'), possibleOf(items))}
         </p>
+        {files.length > 0 && <p>{TEXT.set.files(allOf(files))}</p>}
+        {giveawaysOf(lesson).map(({ stop, what }) => (
+          <p key={what} className={form.error}>
+            {TEXT.set.giveaway(stop + 1, what)}
+          </p>
+        ))}
         {items.length > 0 && <Link lesson={lesson} />}
         <Package lesson={lesson} />
       </div>
@@ -105,18 +113,22 @@ function Link({ lesson }: { readonly lesson: Lesson }) {
   );
 }
 
-async function savePackage(lesson: Lesson): Promise<void> {
+async function savePackage(lesson: Lesson, passMark?: number): Promise<void> {
   const [{ scormPackageOf }, response] = await Promise.all([import('./scorm-package.ts'), fetch(SINGLE_FILE)]);
   if (!response.ok) throw new Error(TEXT.set.noSite);
-  const zip = scormPackageOf(lesson, await response.text()) as Uint8Array<ArrayBuffer>;
+  const zip = scormPackageOf(lesson, await response.text(), passMark) as Uint8Array<ArrayBuffer>;
   saveFile(fileNameOf([lesson.title, 'SCORM'], 'zip'), new Blob([zip], { type: 'application/zip' }));
 }
 
+const USUAL_PASS_MARK = '60';
+
 function Package({ lesson }: { readonly lesson: Lesson }) {
   const [state, setState] = useState<'idle' | 'busy' | 'failed'>('idle');
+  const [passMark, setPassMark] = useState(USUAL_PASS_MARK);
+  const hasPoints = itemsOf(lesson).length > 0;
   const save = (): void => {
     setState('busy');
-    savePackage(lesson).then(
+    savePackage(lesson, hasPoints && passMark !== '' ? Number(passMark) : undefined).then(
       () => setState('idle'),
       () => setState('failed'),
     );
@@ -125,6 +137,17 @@ function Package({ lesson }: { readonly lesson: Lesson }) {
     <section>
       <h3>{TEXT.set.scormHeading}</h3>
       <p>{TEXT.set.scormAbout}</p>
+      {hasPoints && (
+        <label className={form.field}>
+          {TEXT.set.passMark}
+          <input
+            className={form.input}
+            inputMode="numeric"
+            value={passMark}
+            onChange={({ target }) => /^(100|\d{0,2})$/.test(target.value) && setPassMark(target.value)}
+          />
+        </label>
+      )}
       <div>
         <Button icon="save" aria-busy={state === 'busy'} onClick={state === 'busy' ? undefined : save}>
           {TEXT.set.scorm}

@@ -6,14 +6,15 @@ import { withAdditions } from '../../../single-file/contents.ts';
 const escaped = (text: string): string =>
   text.replace(/\p{Cc}/gu, ' ').replace(/[<>&"]/g, (one) => `&#${one.charCodeAt(0)};`);
 
-/** A SCORM 1.2 content package with one SCO. `site` is the text of orrery.html. */
-export function scormPackageOf(lesson: Lesson, site: string): Uint8Array {
+/** A SCORM 1.2 content package with one SCO. `site` is the text of orrery.html, and `passMark` is in percent. */
+export function scormPackageOf(lesson: Lesson, site: string, passMark?: number): Uint8Array {
   const homework = homeworkOf(lesson, 'all');
   const page = withAdditions(site, {
     start: 'learn/index.html?homework=scorm',
     files: { 'learn/homework.json': JSON.stringify(homework) },
   });
   const title = `<title>${escaped(lesson.title)}</title>`;
+  const mastery = passMark === undefined ? '' : `\n        <adlcp:masteryscore>${passMark}</adlcp:masteryscore>`;
   const manifest = `<?xml version="1.0" encoding="UTF-8"?>
 <manifest identifier="orrery-${homework.of.stops}-${homework.of.setup}" version="1"
   xmlns="http://www.imsproject.org/xsd/imscp_rootv1p1p2"
@@ -26,7 +27,7 @@ export function scormPackageOf(lesson: Lesson, site: string): Uint8Array {
     <organization identifier="course">
       ${title}
       <item identifier="lesson" identifierref="page" isvisible="true">
-        ${title}
+        ${title}${mastery}
       </item>
     </organization>
   </organizations>

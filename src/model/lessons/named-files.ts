@@ -1,0 +1,46 @@
+/** Which of a lesson's files its commands and sentences name. */
+import type { Files, Step, Stop } from './lesson.ts';
+import { editedIn } from './tasks.ts';
+
+/** What may stand before a name that means the file in the home directory. */
+const IN_HOME = /(?:^|[^\p{L}\p{N}_./-])(?:-[a-z]|\.\.?\/|~\/|\$\{?(?:HOME|PWD)\}?\/|\/home\/user\/)?$/u;
+const GOES_ON = /^\.?[\p{L}\p{N}_/-]/u;
+/** More characters than the patterns above look at. */
+const AROUND = 20;
+
+/** Whether a text has the whole name: `broken-web.yaml`, `web.yaml.bak` and `/tmp/web.yaml` do not name `web.yaml`. */
+export function namesFile(text: string, name: string): boolean {
+  for (let at = text.indexOf(name); at >= 0 && name !== ''; at = text.indexOf(name, at + 1)) {
+    const end = at + name.length;
+    if (IN_HOME.test(text.slice(Math.max(0, at - AROUND), at)) && !GOES_ON.test(text.slice(end, end + AROUND)))
+      return true;
+  }
+  return false;
+}
+
+/** The files that any of the texts names. */
+export const filesNamedIn = (files: Files, texts: readonly string[]): string[] =>
+  Object.keys(files).filter((name) => texts.some((text) => namesFile(text, name)));
+
+/** The files that actions apply, or name in a command. */
+export const filesOfSteps = (files: Files, steps: readonly Step[]): string[] =>
+  steps.flatMap((step) => {
+    if (typeof step === 'string') return filesNamedIn(files, [step]);
+    return 'apply' in step && Object.hasOwn(files, step.apply) ? step.apply : [];
+  });
+
+/** The actions that a stop does by itself. */
+export const ownStepsOf = ({ prepare = [], do: steps = [], control }: Stop): Step[] => [
+  ...prepare,
+  ...steps,
+  ...[control, ...(control?.choices ?? [])].flatMap((one) => one?.do ?? []),
+];
+
+/** The files that the reader gets at a stop: those to edit, and those that its text or its tasks name. */
+export function filesHandedOutAt(files: Files, stop: Stop): string[] {
+  if (stop.tasks === undefined && stop.edit === undefined) return [];
+  return [...new Set([...editedIn(stop), ...filesNamedIn(files, textsIn([stop.intro, stop.tasks]))])];
+}
+
+const textsIn = (value: unknown): string[] =>
+  typeof value === 'string' ? [value] : typeof value === 'object' && value ? Object.values(value).flatMap(textsIn) : [];
