@@ -13,6 +13,8 @@ export const LONG: readonly string[] = [
   'src/engine/testing/simulation/',
   'src/scene/apps-view/layout.test.ts',
   'src/scene/control-plane/layout.test.ts',
+  'src/scene/ideas/layout.test.ts',
+  'src/scene/ideas/states.test.ts',
   'src/scene/labels/labels.test.ts',
   'src/scene/machines/layout.test.ts',
   'src/scene/node/layout.test.ts',

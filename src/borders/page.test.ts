@@ -123,6 +123,7 @@ function whyWrongInUi(file: string, target: string): string | undefined {
 function whyWrong(file: string, { specifier, target }: Import): string | undefined {
   if (
     isIn(file, 'scene') &&
+    specifier !== 'lucide' &&
     !['scene', 'model', 'words', 'languages/en', 'engine'].some((area) => isIn(target ?? '', area))
   )
     return 'a scene imports only the model and words';

@@ -16,6 +16,7 @@ import type {
   UsersView,
 } from '../model/cluster.ts';
 import type { NodeDetails, PodDetails, PortTree } from '../model/node-details.ts';
+import type { PictureQuery } from '../model/pictures/queries.ts';
 import type { SchedulingDecision } from '../model/views/scheduler.ts';
 import { holdsAtLeast } from './components/apiserver/capacity.ts';
 import type { ApiServerProcess } from './components/apiserver/state.ts';
@@ -32,6 +33,7 @@ import { digestOf, takeSnapshot } from './kernel/snapshot.ts';
 import { ClusterReader } from './observe/cluster-reader.ts';
 import { nodeDetails, serviceRules } from './observe/inside/node.ts';
 import { podDetails } from './observe/inside/pod.ts';
+import { answerPicture } from './observe/pictures/index.ts';
 import { networkOf } from './packets/machine-network.ts';
 import { viewRules } from './packets/rules-view.ts';
 import type { Site } from './packets/site.ts';
@@ -247,6 +249,11 @@ export class ClusterQueries {
    */
   follow(id?: number | RequestLike): FollowedRequest | undefined {
     return this.inputs.users && followRequest(this.inputs.users, this.site, this.faults, id);
+  }
+
+  /** What the picture of an idea needs to know. These queries belong to the page, and change with it. */
+  forPicture(query: PictureQuery): unknown {
+    return answerPicture(query, { ...this.site, inputs: this.inputs });
   }
 
   snapshot(): PackedSnapshot {

@@ -36,8 +36,8 @@ export class Glides {
       if (way !== undefined && travellers++ < MOST_TRAVELLERS) {
         const half = box.height / 2;
         const path = pathOf([...way.map(({ x, y }) => point(x - half, y - half)), box]);
-        this.#glides.set(box.id, { path, ms: travelMs(path), isTravelling: true, spentMs: 0 });
-      } else if (old !== undefined && (old.x !== box.x || old.y !== box.y))
+        this.#glides.set(box.id, { path, ms: travelMs(path), isTravelling: box.width > box.height, spentMs: 0 });
+      } else if (old !== undefined && !box.isFixed && (old.x !== box.x || old.y !== box.y))
         this.#glides.set(box.id, {
           path: pathOf([this.#moved(old), box]),
           ms: GLIDE_MS,

@@ -47,7 +47,7 @@ export async function* storyFrames(
         await draw({ only: step.focus.only });
         yield { scene: glides.after(0), caption: captionOnTheWay, ms: OPENING_MS, done: 0 };
       }
-      const motion = new Motion(beat, state.now, step.to);
+      const motion = new Motion(beat, state.now, step.to, (step.view ?? view).startsWith('idea/cluster'));
       let pathBetween = pathsIn(await draw());
       const before = done ?? 0;
       for (let [spentMs, drawnMs] = [0, 0]; state.now < motion.to; spentMs += frameMs, drawnMs += frameMs) {

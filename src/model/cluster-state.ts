@@ -1,6 +1,6 @@
 import type { Pod } from './api/generated/types.ts';
 import type { KubernetesObject } from './api/object.ts';
-import type { ActiveFault, Caption, ComponentView, MachineView, Mark, UsersView } from './cluster.ts';
+import type { ActiveFault, Caption, ComponentView, MachineView, Mark, MessageView, UsersView } from './cluster.ts';
 
 /** A cluster at one moment, as its frames describe it. Objects are found by their key, `Kind/namespace/name`. */
 export interface ClusterState {
@@ -12,6 +12,8 @@ export interface ClusterState {
   readonly marks: readonly Mark[];
   /** What has just happened, oldest first. */
   readonly captions: readonly Caption[];
+  /** The newest messages that were delivered, oldest first. */
+  readonly messages?: readonly MessageView[];
   /** The keys of some hundred objects that were written last, apart from Events and Leases. */
   readonly lastWritten?: Iterable<string>;
   /** How many of the user's pods there were, oldest first; the last one is of now. */

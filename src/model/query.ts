@@ -7,6 +7,7 @@ import type { MessageView } from './frame.ts';
 import type { LessonCall, LessonReply } from './lessons/calls.ts';
 import type { NodeDetails, PodDetails, PortTree } from './node-details.ts';
 import type { NodeRules, RuleCounts } from './node-rules.ts';
+import type { PictureQuery } from './pictures/queries.ts';
 import type { Run, RunActs } from './run.ts';
 import type { TerminalView } from './terminal.ts';
 import type { ControllerLoop } from './views/controller-loop.ts';
@@ -50,6 +51,8 @@ export type Query =
   | { readonly ask: 'tryApply'; readonly text: string }
   /** The schemas of all kinds that the cluster serves, from its `/openapi/v2`. */
   | { readonly ask: 'openapi' }
+  /** What the picture of an idea needs to know: see pictures/queries.ts. */
+  | ({ readonly ask: 'picture' } & PictureQuery)
   | { readonly ask: 'faultKinds' }
   /** Inputs from that place on, if that is still the branch; otherwise all. */
   | { readonly ask: 'acts'; readonly branch: string; readonly from: number }
@@ -99,6 +102,7 @@ export interface QueryAnswers {
   readonly tryApply: Outcome;
   /** By their long names. Null while no API server answers. */
   readonly openapi: Readonly<Record<string, object>> | null;
+  readonly picture: unknown;
   /** What can be broken, and how, by name. */
   readonly faultKinds: Readonly<Record<string, FaultKind>>;
   /** Options, seed and inputs with their times: enough to replay the run. */

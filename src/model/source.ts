@@ -38,6 +38,8 @@ export interface ClusterSource {
   runUntilIdle(): void;
   /** Sets how much of a story is told. */
   tell(telling: Telling): void;
+  /** Whether a step shows only its main messages, one at a time. */
+  oneByOne?(isOn: boolean): void;
   /** Tells the next beat, the previous one, or the one with that index; `still` leaves out its motion. */
   beat(to: 'next' | 'previous' | number, still?: boolean): void;
   /** Time stands still while nobody can see the cluster. */

@@ -16,7 +16,42 @@ export const VIEW_NAMES = [
   'control-plane/cloud-controllers',
   'node/NAME',
   'pod/NAMESPACE/NAME',
+  'idea/NAME',
 ] as const;
+
+/** The pictures of ideas. `idea/NAME/KIND/NAMESPACE/OBJECT` names a subject, and `idea/NAME/KIND/OBJECT` a cluster-wide one. */
+export const IDEAS = [
+  'cluster',
+  'replicas',
+  'owners',
+  'pod',
+  'request',
+  'rules',
+  'entrances',
+  'routes',
+  'labels',
+  'namespaces',
+  'capacity',
+  'limits',
+  'probes',
+  'shutdown',
+  'rollout',
+  'config',
+  'storage',
+  'reach',
+  'access',
+  'autoscaling',
+  'jobs',
+  'placement',
+  'drain',
+  'quorum',
+] as const;
+
+export type IdeaName = (typeof IDEAS)[number];
+
+const IDEA = new RegExp(`^idea/(${IDEAS.join('|')})(?:/([A-Za-z]\\w*(?:/[\\w:@.-]{1,253}){1,2}))?$`);
+
+export const isIdea = (address: string): boolean => address.startsWith('idea/');
 
 export type ViewName = (typeof VIEW_NAMES)[number];
 
@@ -24,6 +59,10 @@ export const FIRST_VIEW: ViewName = 'machines';
 
 /** Which view an address means, and the names in it: `node/NAME` and `kind-worker` for `node/kind-worker`. */
 export function parseViewAddress(address: string): { readonly view: ViewName; readonly names: string[] } | undefined {
+  if (isIdea(address)) {
+    const [, idea, subject = ''] = IDEA.exec(address) ?? [];
+    return idea === undefined ? undefined : { view: 'idea/NAME', names: [idea, subject] };
+  }
   for (const view of VIEW_NAMES) {
     const match = new RegExp(`^${view.replace(/[A-Z]+/g, '([a-z0-9][a-z0-9.-]{0,252})')}$`).exec(address);
     if (match !== null) return { view, names: match.slice(1) };
@@ -33,8 +72,8 @@ export function parseViewAddress(address: string): { readonly view: ViewName; re
 
 export const isViewAddress = (address: string): boolean => parseViewAddress(address) !== undefined;
 
-/** Whether a view shows the inside of something, and so has a way out. */
-export const isInside = (address: string): boolean => /^(node\/|pod\/|control-plane)/.test(address);
+/** Whether a view shows the inside of something or an idea, and so has a way out. */
+export const isInside = (address: string): boolean => /^(node\/|pod\/|idea\/|control-plane)/.test(address);
 
 /** The node that a view shows the inside of, or that its pod is on. */
 export function nodeOfView(address: string, state: ClusterState): string | undefined {

@@ -161,7 +161,11 @@ export const readyOf = (node: Node | undefined): string | undefined =>
 function colourFor(name: string, taken: Set<Colour>): Colour {
   if (taken.size === APP_COLOURS.length) taken.clear();
   let place = [...name].reduce((sum, letter) => sum + letter.charCodeAt(0), 0);
-  while (taken.has(APP_COLOURS[place % APP_COLOURS.length] as Colour)) place++;
+  // Pink is also the colour of Services, so an app gets it last.
+  const isFree = (colour: Colour): boolean =>
+    !taken.has(colour) && (!colour.includes('orchid') || taken.size === APP_COLOURS.length - 1);
+  if (APP_COLOURS[place % APP_COLOURS.length]?.includes('orchid')) place = 0;
+  while (!isFree(APP_COLOURS[place % APP_COLOURS.length] as Colour)) place++;
   const colour = APP_COLOURS[place % APP_COLOURS.length] as Colour;
   taken.add(colour);
   return colour;

@@ -29,12 +29,14 @@ export interface Focus {
   readonly lens?: string | null;
   /** False where the cluster is only shown: no control that changes it is drawn. */
   readonly hasControls?: boolean;
+  /** The scene is for the stage, which moves its beads. Elsewhere they are drawn where they are. */
+  readonly isLive?: boolean;
   /** What the engine has answered to the scene's queries. Views read it through `Questions`. */
   readonly answers?: Readonly<Record<string, unknown>>;
 }
 
 export type Step = Pick<Beat, 'actors' | 'parts' | 'controllers' | 'objects' | 'messages' | 'isOfRequests'> &
-  Partial<Pick<Beat, 'fact'>>;
+  Partial<Pick<Beat, 'fact' | 'from' | 'to'>>;
 
 /** The ids of the boxes that may stand for a process, the closest first. A view draws some of them. */
 export function boxesFor(address: string): readonly string[] {

@@ -1,5 +1,8 @@
 /** What a view returns: boxes, the marks inside them, and wires, as plain data. See "Views" in ARCHITECTURE.md. */
+import type { Act } from '../model/act.ts';
 import type { ClusterState } from '../model/cluster-state.ts';
+import type { ClusterOptions } from '../model/options.ts';
+import type { Speed } from '../model/playback.ts';
 import type { PodLook } from '../model/pod-status.ts';
 import type { Query } from '../model/query.ts';
 import type { Link, Selection } from '../model/selection.ts';
@@ -18,6 +21,37 @@ export interface Scene extends Size {
   /** While `Focus.lens` is null the scene has no lens. This draws it for a node, without running the view again. */
   readonly lensOn?: (node: string | undefined) => Pick<Scene, 'boxes' | 'wires'>;
   readonly situation?: Situation;
+  /** Only in the picture of an idea, and only on the stage. */
+  readonly live?: Live;
+}
+
+/** What the stage adds to the picture of an idea. */
+export interface Live {
+  /** The speed at which its idea can be watched. */
+  readonly speed: Speed;
+  readonly beads: readonly PipeBead[];
+  readonly examples: readonly Example[];
+}
+
+/** One real request. It is over within milliseconds, so its bead runs through the pipe afterwards, in real time. */
+export interface PipeBead {
+  readonly id: string;
+  readonly sentAt: number;
+  readonly points: readonly Point[];
+  readonly radius: number;
+  readonly colour: Colour;
+}
+
+/** A new cluster in which a picture has something to show. */
+export interface Example {
+  readonly name: string;
+  readonly title: string;
+  readonly cluster?: ClusterOptions;
+  /** Waits pass at once, so the reader begins at the end of these. */
+  readonly steps: readonly (Act | { readonly waitMs: number })[];
+  /** The end of the picture's address, such as `Deployment/default/shop`. */
+  readonly subject?: string;
+  readonly choices?: Readonly<Record<string, string>>;
 }
 
 /** Two sentences about the picture as a whole. The band shows them while no story is told. */
@@ -58,8 +92,10 @@ export interface Box extends Rect {
   readonly opens?: string;
   /** It takes part in the current step, so a small stage keeps it in sight. */
   readonly isActive?: boolean;
-  /** A pod that is being started: when it appears or its `place` changes, it travels there along these points. */
+  /** A pod that is being started, or a message: when it appears or its `place` changes, it travels there along these points. */
   readonly arrival?: { readonly place: string; readonly via: readonly Point[] };
+  /** It takes a new place at once, without gliding there. */
+  readonly isFixed?: boolean;
   /** Nodes that are too many to be boxes. They lie on its marks, and the stage paints them on a canvas. */
   readonly tiles?: Tiles;
 }
@@ -97,9 +133,43 @@ export type Action =
   | { readonly do: 'ask-for-address'; readonly services: readonly string[] }
   /** Folds, unfolds or turns a page: the value comes back in `Focus.choices`. */
   | { readonly do: 'choose'; readonly name: string; readonly value: string }
-  | { readonly do: 'open'; readonly view: string; readonly choices?: Readonly<Record<string, string>> };
+  | { readonly do: 'open'; readonly view: string; readonly choices?: Readonly<Record<string, string>> }
+  | PictureAction;
 
-export type Mark = TextMark | IconMark | PodMark | RectMark | PathMark;
+/** What the reader does in the picture of an idea. */
+export type PictureAction =
+  | ({ readonly do: 'acts' } & Attempt)
+  /**
+   * While it is dragged, `Focus.choices[name]` is the value of the nearest stop. The view draws that, and puts the acts
+   * for it here. They are performed when the reader lets go.
+   */
+  | ({
+      readonly do: 'drag';
+      readonly name: string;
+      readonly value: string;
+      readonly stops: readonly DragStop[];
+    } & Attempt)
+  /** The same for a text field, whose acts are performed on Enter. */
+  | ({ readonly do: 'type'; readonly name: string; readonly value: string; readonly size: number } & Attempt)
+  | { readonly do: 'example'; readonly example: Example }
+  /** A picture was opened, or without a speed it was left. */
+  | { readonly do: 'pace'; readonly speed?: Speed };
+
+export interface Attempt {
+  readonly acts: readonly Act[];
+  /** Put into `Focus.choices` when the acts are performed. */
+  readonly choices?: Readonly<Record<string, string>>;
+  /** The command line that does the same. */
+  readonly command?: string;
+}
+
+export interface DragStop extends Point {
+  readonly value: string;
+  /** Its spoken name. */
+  readonly label: string;
+}
+
+export type Mark = TextMark | IconMark | GlyphMark | PodMark | RectMark | PathMark;
 
 /** One line of text: `x` is its left edge and `y` its middle. */
 export interface TextMark extends Point {
@@ -110,8 +180,19 @@ export interface TextMark extends Point {
   readonly colour: Colour;
   readonly isBold?: boolean;
   readonly isMono?: boolean;
-  /** It ends at `x + width` also in a font that is narrower than it was measured. */
-  readonly align?: 'end';
+  /** It keeps its end or its middle also in a font that is narrower than it was measured. */
+  readonly align?: 'end' | 'middle';
+  /** The whole text, if that had to be cut. */
+  readonly whole?: string;
+}
+
+/** A line icon on a grid of 24 that brings its own path data. */
+export interface GlyphMark extends Point {
+  readonly type: 'glyph';
+  readonly d: string;
+  readonly size: number;
+  readonly colour: Colour;
+  readonly weight: number;
 }
 
 export interface IconMark extends Point {
@@ -138,11 +219,14 @@ export interface Paint {
   readonly stroke?: Colour;
   readonly strokeWidth?: number;
   readonly isDashed?: boolean;
+  readonly isDotted?: boolean;
 }
 
 export interface RectMark extends Rect, Paint {
   readonly type: 'rect';
   readonly radius?: number;
+  /** On the stage it grows to a new size instead of jumping there. */
+  readonly isSmooth?: boolean;
 }
 
 export interface PathMark extends Paint {

@@ -14,3 +14,6 @@ export function wayOf(old: Box | undefined, { arrival }: Box): Point[] | undefin
   if (old.arrival === undefined || old.arrival.place === arrival.place) return undefined;
   return [{ x: old.x + old.height / 2, y: old.y + old.height / 2 }, ...old.arrival.via.toReversed(), ...arrival.via];
 }
+
+/** Real time that a bead takes through a pipe whose length is so many times the bead's radius. */
+export const beadMs = (radii: number): number => Math.min(1800, 500 + 12 * radii);

@@ -1,6 +1,6 @@
 /** The code of each view. To add one, see CONTRIBUTING.md. */
 
-import { FIRST_VIEW, parseViewAddress, type ViewName } from '../model/view-addresses.ts';
+import { FIRST_VIEW, type IdeaName, parseViewAddress, type ViewName } from '../model/view-addresses.ts';
 import type { Part } from './control-plane/context.ts';
 import { machinesView } from './machines/index.ts';
 import type { View } from './scene.ts';
@@ -19,7 +19,7 @@ async function apps(): Promise<ViewMaker> {
 }
 
 /** A view that is not on the first screen is loaded on first use. */
-const VIEWS: Readonly<Record<ViewName, () => ViewMaker | Promise<ViewMaker>>> = {
+const VIEWS: Readonly<Record<ViewName, (name?: string) => ViewMaker | Promise<ViewMaker>>> = {
   machines: () => () => machinesView,
   fleet: async () => {
     const { fleetView } = await import('./fleet/index.ts');
@@ -40,13 +40,14 @@ const VIEWS: Readonly<Record<ViewName, () => ViewMaker | Promise<ViewMaker>>> = 
   'control-plane/cloud-controllers': () => controlPlane('cloud-controller-manager'),
   'node/NAME': async () => (await import('./node/index.ts')).nodeView,
   'pod/NAMESPACE/NAME': async () => (await import('./node/index.ts')).podView,
+  'idea/NAME': async (idea) => (await import('./ideas/index.ts')).loadIdea(idea as IdeaName),
 };
 
-export const loadViewMaker = (view: ViewName): ViewMaker | Promise<ViewMaker> => VIEWS[view]();
+export const loadViewMaker = (view: ViewName, name?: string): ViewMaker | Promise<ViewMaker> => VIEWS[view](name);
 
 /** The view at an address. An address that names none gives the first view. */
 export function loadView(address: string): View | Promise<View> {
   const { view = FIRST_VIEW, names = [] } = parseViewAddress(address) ?? {};
-  const maker = loadViewMaker(view);
+  const maker = loadViewMaker(view, names[0]);
   return maker instanceof Promise ? maker.then((loaded) => loaded(...names)) : maker(...names);
 }

@@ -54,6 +54,8 @@ export function answerOf(
       return tryApply(cluster, query.text);
     case 'openapi':
       return Object(cluster.fork().request({ method: 'GET', path: '/openapi/v2' }).body).definitions ?? null;
+    case 'picture':
+      return cluster.forPicture(query);
     case 'faultKinds':
       return FAULT_KINDS;
     case 'run':

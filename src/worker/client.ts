@@ -106,6 +106,7 @@ export function createWorkerSource({ inPage = false, startsAfter, after }: Worke
     step: (component) => send({ type: 'step', component }),
     runUntilIdle: () => send({ type: 'runUntilIdle' }),
     tell: (telling) => configure({ type: 'tell', telling }),
+    oneByOne: (isOn) => configure({ type: 'oneByOne', isOn }),
     beat: (to, still) => send({ type: 'beat', to, still }),
     visible: (visible) => configure({ type: 'visible', visible }),
     seek: (at, branch) => send({ type: 'seek', at, branch }),

@@ -112,6 +112,9 @@ export class Host {
       case 'tell':
         player.story.tell(message.telling, history);
         break;
+      case 'oneByOne':
+        player.story.isOneByOne = message.isOn;
+        break;
       case 'beat':
         this.tellBeat(message.to, message.still === true);
         break;

@@ -1,3 +1,4 @@
+import { mainMessages } from '../model/main-messages.ts';
 import type { Beat } from '../model/story.ts';
 
 /** Real time in which a flight that is told can be followed. */
@@ -6,6 +7,8 @@ const FLIGHT_MS = 400;
 const MOTION_MS = [900, 2_600] as const;
 /** Real time of a wait in which nothing is told: a short one, and one of a second or more. */
 const WAIT_MS = [150, 700] as const;
+/** Real time for a message that travels alone, and is read on its way. */
+const READ_MS = 1_700;
 /** Requests are seen as fast as they come, for so long at most. */
 const REQUESTS_MS = 4_000;
 /** A wait longer than this is shortened. */
@@ -39,9 +42,9 @@ export class Motion {
   private spentMs = 0;
   private skipped: Skip | undefined;
 
-  constructor(beat: Beat, now: number, to = beat.to) {
+  constructor(beat: Beat, now: number, to = beat.to, isOneByOne = false) {
     this.to = Math.max(now, to);
-    this.stretches = stretchesOf(beat, now, this.to);
+    this.stretches = (isOneByOne && !beat.isOfRequests ? oneByOne : stretchesOf)(beat, now, this.to);
   }
 
   /** Virtual per real time, just now. */
@@ -102,6 +105,24 @@ function stretchesOf({ messages, isOfRequests }: Beat, now: number, to: number):
   const [least, most] = MOTION_MS;
   const scale = Math.min(most, Math.max(least, motionMs)) / Math.max(1, motionMs);
   return stretches.map((stretch) => (stretch.isWait ? stretch : { ...stretch, realMs: stretch.realMs * scale }));
+}
+
+/** A message lasts until the next one is sent, but the time after its arrival is a wait. */
+function oneByOne(beat: Beat, now: number, to: number): readonly Stretch[] {
+  const stretches: Stretch[] = [];
+  let at = now;
+  const add = (until: number, isWait: boolean): void => {
+    const end = Math.min(Math.max(at, until), to);
+    if (end > at || !isWait) stretches.push({ from: at, to: end, realMs: isWait ? waitOf(end - at) : READ_MS, isWait });
+    at = end;
+  };
+  for (const { sentAt, dueAt } of mainMessages(beat)) {
+    add(sentAt, true);
+    // It stops just short of its arrival, at which the next message may be sent.
+    add(dueAt - (dueAt - sentAt) / 8, false);
+  }
+  add(to, true);
+  return stretches;
 }
 
 const waitOf = (length: number): number =>

@@ -38,6 +38,8 @@ export type ToWorker =
   | { readonly type: 'runUntilIdle' }
   /** How much of a story is told, from now on. */
   | { readonly type: 'tell'; readonly telling: Telling }
+  /** Whether the main messages of a step travel slowly, one at a time, and the others take no time. */
+  | { readonly type: 'oneByOne'; readonly isOn: boolean }
   /**
    * Tell the next beat, the one before, or that one of the story. What is still moving is done at once; so is the beat
    * itself when it is `still`.

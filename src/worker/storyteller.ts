@@ -27,6 +27,7 @@ const KNOWN_AHEAD = 40;
 
 /** Tells stories: looks ahead in a copy of the cluster, and takes the real one from beat to beat when it is asked to. */
 export class Storyteller {
+  isOneByOne = false;
   private readonly post: (part: StoryPart) => void;
   private telling: Telling = 'gist';
   private nextId = 1;
@@ -266,7 +267,7 @@ export class Storyteller {
     this.place++;
     this.wanted--;
     const isLast = line.isWhole && this.place === line.beats.length - 1;
-    this.motion = new Motion(beat, now, isLast ? Math.max(beat.to, line.endsAt) : beat.to);
+    this.motion = new Motion(beat, now, isLast ? Math.max(beat.to, line.endsAt) : beat.to, this.isOneByOne);
     if (this.wanted > 0 || this.isStill) this.motion.finish();
   }
 

@@ -20,7 +20,7 @@ export function markShapes(mark: Mark): Shape[] {
     case 'text': {
       const { x, y, text, size, colour, isBold, isMono } = mark;
       const mono = isMono ? { className: 'mono', letterSpacing: size * MONO_SPACING } : {};
-      const anchor = mark.align && { x: x + mark.width, textAnchor: mark.align };
+      const anchor = mark.align && { x: x + mark.width / (mark.align === 'end' ? 1 : 2), textAnchor: mark.align };
       const attributes = { x, y: Math.round(y + size * 0.35), fill: colour, fontSize: size, ...mono, ...anchor };
       return [{ tag: 'text', attributes: { ...attributes, fontWeight: isBold ? 600 : undefined }, text }];
     }
@@ -30,21 +30,29 @@ export function markShapes(mark: Mark): Shape[] {
       const strokeWidth = size < 16 ? 2 : 1.7;
       return [{ tag: 'path', attributes: { d: ICONS[name], transform, ...painted({ stroke: colour, strokeWidth }) } }];
     }
+    case 'glyph': {
+      const { x, y, d, size, colour, weight } = mark;
+      const transform = `translate(${x} ${y}) scale(${size / 24})`;
+      return [{ tag: 'path', attributes: { d, transform, ...painted({ stroke: colour, strokeWidth: weight }) } }];
+    }
     case 'pod':
       return podShapes(mark);
     case 'rect': {
       const { x, y, width, height, radius } = mark;
       const size = { width: Math.max(0, width), height: Math.max(0, height) };
-      return [{ tag: 'rect', attributes: { x, y, ...size, rx: radius, ...painted(mark) } }];
+      const className = mark.isSmooth ? 'smooth' : undefined;
+      return [{ tag: 'rect', attributes: { x, y, ...size, rx: radius, className, ...painted(mark) } }];
     }
     case 'path':
       return [{ tag: 'path', attributes: { d: mark.d, ...painted(mark) } }];
   }
 }
 
-function painted({ fill = 'none', stroke, strokeWidth, isDashed }: Paint): Shape['attributes'] {
+function painted({ fill = 'none', stroke, strokeWidth, isDashed, isDotted }: Paint): Shape['attributes'] {
   if (stroke === undefined) return { fill };
-  return { fill, stroke, strokeWidth, strokeDasharray: isDashed ? '4 4' : undefined, ...ROUND };
+  const dash = (strokeWidth ?? 1) > 2 ? 3 * (strokeWidth ?? 1) : 4;
+  const strokeDasharray = isDotted ? `0.1 ${dash}` : isDashed ? `${dash} ${dash}` : undefined;
+  return { fill, stroke, strokeWidth, strokeDasharray, ...ROUND };
 }
 
 export function wireShapes(wire: Wire): Shape[] {

@@ -30,7 +30,7 @@ function textsIn(box: Box): Text[] {
   });
 }
 
-function* boxFlaws({ boxes, width, height }: Scene): Generator<string> {
+export function* boxFlaws({ boxes, width, height }: Scene): Generator<string> {
   const seen = new Set<string>();
   for (const box of boxes) {
     if (seen.has(box.id)) yield `Two boxes have the id ${box.id}.`;

@@ -17,7 +17,7 @@ export function paintShapes(context: CanvasRenderingContext2D, shapes: readonly 
       const { fontWeight = 400, fontSize, className, letterSpacing = 0 } = attributes;
       context.font = `${fontWeight} ${fontSize}px ${className === 'mono' ? palette.mono : palette.font}`;
       context.letterSpacing = `${letterSpacing}px`;
-      context.textAlign = attributes.textAnchor === 'end' ? 'right' : 'left';
+      context.textAlign = attributes.textAnchor === 'end' ? 'right' : attributes.textAnchor ? 'center' : 'left';
       context.fillText(text, x, y);
     } else {
       const path = new Path2D(attributes.d as string | undefined);

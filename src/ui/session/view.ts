@@ -66,3 +66,9 @@ export function openView(session: Session, address: string, choices: View['choic
   session.view.setState({ address, outer: isInside(before) ? outer : before, choices, contextMenu: null });
   session.camera.setState({}, true);
 }
+
+/** Remembers what the reader has chosen in the view, or forgets it. */
+export function setChoice({ view }: Session, name: string, value: string | undefined): void {
+  const { [name]: before, ...others } = view.getState().choices;
+  if (before !== value) view.setState({ choices: value === undefined ? others : { ...others, [name]: value } });
+}

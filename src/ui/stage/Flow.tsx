@@ -29,6 +29,7 @@ export { prepareView } from './use-scene.ts';
 const Sides = lazy(() => import('./cutting/Sides.tsx').then(({ Sides }) => ({ default: Sides })));
 const Outlines = lazy(() => import('./Outlines.tsx').then(({ Outlines }) => ({ default: Outlines })));
 
+const PictureLayer = lazy(() => import('./pictures/PictureLayer.tsx'));
 const TileLayer = lazy(() => import('./tiles/TileLayer.tsx').then(({ TileLayer }) => ({ default: TileLayer })));
 const RequestLayer = lazy(() =>
   import('./motion/RequestLayer.tsx').then(({ RequestLayer }) => ({ default: RequestLayer })),
@@ -118,6 +119,9 @@ function Picture({ size, isEmbedded, perform, renderOver }: FlowProps): ReactNod
       >
         <ViewportPortal>
           <Boundary isFloating>{hasTiles && <TileLayer scene={scene} camera={camera} />}</Boundary>
+          <Boundary isFloating>
+            {scene.live && <PictureLayer scene={scene} live={scene.live} perform={perform} />}
+          </Boundary>
           <TrailLayer scene={scene} />
           {!isDrawing && <LookInside scene={scene} />}
           {hasControls && !isDrawing && <Scissors scene={scene} />}
@@ -125,7 +129,7 @@ function Picture({ size, isEmbedded, perform, renderOver }: FlowProps): ReactNod
           <Boundary isFloating>{outlined && <Outlines scene={scene} names={outlined} />}</Boundary>
           {renderOver?.(scene)}
         </ViewportPortal>
-        <Boundary isFloating>{hasUsers && <RequestLayer scene={scene} />}</Boundary>
+        <Boundary isFloating>{hasUsers && !scene.live && <RequestLayer scene={scene} />}</Boundary>
         <MotionLayer scene={scene} />
         {showsMap && <Overview scene={scene} />}
       </ReactFlow>

@@ -109,7 +109,11 @@ export class FlowElements {
       const isTravelling = arrivesAt > now;
       const { id, x, y, width, height, layer, marks } = box;
       const isAtOnce =
-        succession === 'first' || succession === 'swap' || isTravelling || (isCrowded && layer === 'item');
+        succession === 'first' ||
+        succession === 'swap' ||
+        isTravelling ||
+        box.isFixed ||
+        (isCrowded && layer === 'item');
       const element: FlowNode = {
         ...{ id, type: 'box', position: { x, y }, width, height, measured: { width, height }, handles: HANDLES },
         zIndex: DEPTHS[isTravelling ? 'traveller' : layer],

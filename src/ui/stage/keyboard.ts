@@ -15,8 +15,9 @@ export const hasOwnTabStop = ({ id, action, marks }: Box): boolean =>
   id.startsWith('plug/zone/') ||
   (action !== undefined && marks.length > 0 && action.do !== 'power' && action.do !== 'heal');
 
-/** The boxes between which the arrow keys move. A slider needs those keys itself. */
-export const isWalkable = ({ label, action }: Box): boolean => label !== undefined && action?.do !== 'scale';
+/** The boxes between which the arrow keys move. A slider or a text field needs those keys itself. */
+export const isWalkable = ({ label, action }: Box): boolean =>
+  label !== undefined && !/^(scale|drag|type)$/.test(action?.do ?? '');
 
 /** Whether a box shows what is selected. A part's card stands for all its processes. */
 export function isShownBy({ id, selects }: Box, selection: Selection | null): boolean {

@@ -34,7 +34,7 @@ export function useScene(size: Size, hasControls: boolean): Drawn {
   const narrow = useView((state) => state.narrow);
   const [answers, setAnswers] = useState<Answers>();
   const lens = useLens();
-  const focus = useMemo(() => ({ ...storyFocus, answers, lens }), [storyFocus, answers, lens]);
+  const focus = useMemo(() => ({ ...storyFocus, answers, lens, isLive: true }), [storyFocus, answers, lens]);
   // Mounting React Flow is enough for one task, so the stage begins empty.
   const isMounted = useRef(false);
   useEffect(() => {

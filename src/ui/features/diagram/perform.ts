@@ -3,7 +3,7 @@ import { attempt } from '../../session/cluster.ts';
 import { followOne } from '../../session/followed-request.ts';
 import type { Session } from '../../session/session.ts';
 import { followCalls, letUsersIn, PER_SECOND, switchCall } from '../../session/users.ts';
-import { openBreak, openView, showTab } from '../../session/view.ts';
+import { openBreak, openView, setChoice, showTab } from '../../session/view.ts';
 import { runAction } from '../actions/actions.ts';
 
 /** Carries out what a control in the picture asks for. */
@@ -43,7 +43,7 @@ export function perform(session: Session, action: Action): void {
       void import('../cloud/public-address.ts').then(({ askForAddress }) => askForAddress(session, action.services));
       break;
     case 'choose':
-      view.setState({ choices: { ...view.getState().choices, [action.name]: action.value } });
+      setChoice(session, action.name, action.value);
       break;
     case 'open':
       openView(session, action.view, action.choices);
@@ -51,6 +51,8 @@ export function perform(session: Session, action: Action): void {
     // The handle scales by itself, when it is let go.
     case 'scale':
       break;
+    default:
+      void import('../pictures/perform.ts').then(({ performInPicture }) => performInPicture(session, action));
   }
 }
 

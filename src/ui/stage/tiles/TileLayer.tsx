@@ -21,7 +21,7 @@ import { useSession } from '../../session/context.ts';
 import { pointingStore } from '../../session/pointing.ts';
 import { useView } from '../../session/selectors.ts';
 import { openView, select, selectedNode } from '../../session/view.ts';
-import { situationStore } from '../band/situation.ts';
+import { useSituation } from '../band/use-situation.ts';
 import { putOnSide } from '../cutting/put-on-side.ts';
 import { onSecondClick } from '../second-click.ts';
 import type { Camera } from '../use-camera.ts';
@@ -45,15 +45,6 @@ export function TileLayer({ scene, camera }: { readonly scene: Scene; readonly c
       {lensOn && <MovingLens lensOn={lensOn} />}
     </>
   );
-}
-
-function useSituation({ situation }: Scene): void {
-  const store = situationStore(useSession());
-  const { lead, rest } = situation ?? {};
-  useEffect(() => {
-    store.setState({ lead, rest });
-    return () => store.setState({ lead: undefined, rest: undefined });
-  }, [store, lead, rest]);
 }
 
 /** The lens's boxes reach React Flow over a few frames, and its picture covers them meanwhile. */

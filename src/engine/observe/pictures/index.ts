@@ -1,0 +1,15 @@
+/** Answers the queries of the pictures of ideas, which src/model/pictures/queries.ts describes. */
+import type { AnswerOf, PictureQuery, PictureQueryName, QuestionOf } from '../../../model/pictures/queries.ts';
+import type { Inspected } from './inspected.ts';
+import { podLives } from './pod-lives.ts';
+import { pastRequests } from './requests.ts';
+
+const ANSWERS: {
+  readonly [Name in PictureQueryName]: (cluster: Inspected, about: QuestionOf<Name>) => AnswerOf<Name>;
+} = {
+  podLives,
+  requests: pastRequests,
+};
+
+export const answerPicture = ({ name, about }: PictureQuery, cluster: Inspected): unknown =>
+  ANSWERS[name](cluster, about as never);

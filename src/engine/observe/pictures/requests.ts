@@ -1,0 +1,45 @@
+import type { PastRequest, RequestFilter } from '../../../model/pictures/past.ts';
+import type { Request } from '../../inputs/users/state.ts';
+import type { Inspected } from './inspected.ts';
+
+const BODY_LENGTH = 120;
+
+export function pastRequests({ inputs }: Inspected, { users, namespace, pod, most }: RequestFilter): PastRequest[] {
+  if (inputs.users === undefined) return [];
+  const { over, underWay, users: senders } = inputs.users;
+  const names = new Map(senders.map(({ id, name }) => [id, name]));
+  const isWanted = (request: Request): boolean => {
+    const answerer = (request.inner ?? request).endpoint?.pod;
+    return (
+      request.outer === undefined &&
+      (users === undefined || (request.call === undefined && names.get(request.users) === users)) &&
+      (pod === undefined || answerer === pod) &&
+      (namespace === undefined || [request.target.sender, answerer].some((key) => key?.startsWith(`Pod/${namespace}/`)))
+    );
+  };
+  // A request whose packet was lost is shown at once, and not when its sender gives up.
+  return [...over.values(), ...[...underWay.values()].filter(({ isLost }) => isLost)]
+    .filter(isWanted)
+    .sort((one, other) => one.id - other.id)
+    .slice(-most)
+    .map((request) => summaryOf(request, names.get(request.users) ?? ''));
+}
+
+function summaryOf(request: Request, users: string): PastRequest {
+  const { id, sentAt, target, way, isKept, lookUp, end, status, body, inner } = request;
+  const { endpoint } = inner ?? request;
+  const [service] = way.hops.flatMap(({ matches }) =>
+    matches.flatMap(({ rule: { fact } }) => ('service' in fact && fact.service ? String(fact.service) : [])),
+  );
+  return {
+    ...{ id, users, sender: target.sender, sentAt, host: target.host, port: target.portThen ?? target.port },
+    ...{ path: target.path, places: way.hops.map(({ place }) => place), isKept, lookUp },
+    service: service && `Service/${service.split(':')[0]}`,
+    endpoint: endpoint?.address,
+    pod: endpoint?.pod || undefined,
+    end: end ?? 'lost',
+    status: status ?? undefined,
+    body: body?.slice(0, BODY_LENGTH),
+    failure: inner?.failure ?? request.failure,
+  };
+}

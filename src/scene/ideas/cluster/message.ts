@@ -1,0 +1,71 @@
+/** The one message that is shown, and what it says. */
+import { componentOf, hostOf } from '../../../model/address.ts';
+import type { MessageView } from '../../../model/frame.ts';
+import { isCommand, mainMessages } from '../../../model/main-messages.ts';
+import { shortHost } from '../../../model/short-host.ts';
+import { hasFactWords, messageLabel } from '../../../words/first-words.ts';
+import type { Sheet } from '../kit/sheet.ts';
+import { TEXT } from './text.ts';
+
+export interface Shown {
+  readonly message: MessageView;
+  /** False once the step is over, and its main message rests on its wire. */
+  readonly isTravelling: boolean;
+}
+
+/** At a fixed speed, a message is shown for so long after it has arrived. */
+const LINGERS_MS = 1_500;
+
+export function shownMessage({ state: { now, messages = [] }, focus: { step } }: Sheet): Shown | undefined {
+  if (step === undefined) {
+    const message = messages.slice(-200).findLast(isCommand);
+    return message && now - message.dueAt < LINGERS_MS ? { message, isTravelling: true } : undefined;
+  }
+  const main = mainMessages(step);
+  const isTravelling = step.to !== undefined && now < step.to;
+  const speaker = componentOf(step.actors[0] ?? '');
+  const message = isTravelling
+    ? main.findLast(({ sentAt }) => sentAt <= now)
+    : (main.findLast((one) => isCommand(one) && componentOf(one.from) === speaker) ?? main.at(-1));
+  return message && { message, isTravelling };
+}
+
+/** The nodes that a step's messages go to or come from. */
+export const hostsOf = ({ focus: { step } }: Sheet): string[] =>
+  step === undefined ? [] : mainMessages(step).flatMap(({ from, to }) => [hostOf(from), hostOf(to)]);
+
+/** `step` is the key of the step's fact, which knows more about a change of status than the message does. */
+export const wordsOf = (message: MessageView, step: string | undefined): string =>
+  plainWords(message, step) ?? (message.fact && hasFactWords() ? messageLabel(message.fact) : message.label);
+
+const CALLS: Readonly<Partial<Record<string, string>>> = TEXT.says.calls;
+
+function plainWords({ fact, from, to }: MessageView, step: string | undefined): string | undefined {
+  const { says } = TEXT;
+  const [sender, receiver] = [componentOf(from), componentOf(to)];
+  switch (fact?.say) {
+    case 'binding-wanted':
+      return fact.node && says.bind(shortHost(fact.node));
+    case 'storing-wanted':
+      return says.store(fact.isDeletion);
+    case 'called':
+      return CALLS[fact.call];
+    case 'change-told':
+      if (fact.kind === 'EndpointSlice') return says.endpoints;
+      if (fact.kind === 'Pod' && fact.change === 'new' && receiver === 'scheduler') return says.needsNode;
+      if (fact.kind === 'Pod' && fact.change === 'new' && receiver === 'kubelet') return says.yours;
+      return says.news(fact.kind, fact.change);
+    case 'object-wanted': {
+      const { verb, kind, name, subresource } = fact;
+      if (verb === 'delete' || subresource === 'eviction') return says.delete(subresource ? 'Pod' : kind);
+      if (verb === 'create') return says.create(kind, sender === 'kubectl' ? name : undefined);
+      if (verb !== 'change' && verb !== 'replace') return undefined;
+      if (subresource !== 'status') return subresource === 'scale' ? says.scale : says.change(kind);
+      if (kind === 'Node' && step === 'nodes-silent') return says.silent(shortHost(name ?? ''));
+      if (kind === 'Pod' && step === 'pods-unready') return says.unready;
+      return kind === 'Pod' && step === 'pods-ready' ? says.ready : says.status(kind);
+    }
+    default:
+      return undefined;
+  }
+}

@@ -1,0 +1,194 @@
+/** What the reader presses, drags or types into. Where the cluster is only shown, these show their value or nothing. */
+import type { Act } from '../../../model/act.ts';
+import { BRAND, INK, INVERSE, ON_APP, ON_BRAND, OUTLINE, SOFT, SURFACE } from '../../colours.ts';
+import { textWidth } from '../../drawing/measure.ts';
+import { centre, clamp, inset, type Point, point, type Rect, rect } from '../../geometry.ts';
+import type { Action, DragStop } from '../../scene.ts';
+import { attemptOf } from './acts.ts';
+import { NOTE, TRAY } from './colours.ts';
+import { GLYPHS } from './glyphs.ts';
+import { around, boundsOf, box, type Drawing, disc, glyph, line, shifted } from './marks.ts';
+import type { Sheet } from './sheet.ts';
+import { TEXT } from './text.ts';
+import { SMALL, type TextOptions, text } from './type.ts';
+
+export const CONTROL_HEIGHT = 46;
+const LABEL = { size: SMALL, isBold: true };
+
+export interface ButtonOptions {
+  readonly isPrimary?: boolean;
+  /** Before the caption. With an empty caption the button is square, and needs a `label`. */
+  readonly glyph?: string;
+  readonly label?: string;
+  /** The most that it may take. */
+  readonly width?: number;
+  readonly align?: TextOptions['align'];
+}
+
+/** A button that is as wide as its caption. Returns its area, also where it is left out. */
+export function button(
+  sheet: Sheet,
+  id: string,
+  at: Point,
+  caption: string,
+  action: Action,
+  options: ButtonOptions = {},
+): Rect {
+  const { isPrimary, glyph: sign, label = caption, width: most = 440, align = 'middle' } = options;
+  const indent = sign === undefined ? 0 : 28;
+  const width = caption === '' ? CONTROL_HEIGHT + 8 : Math.min(most, textWidth(caption, LABEL) + indent + 30);
+  const area = around(
+    shifted(at, align === 'start' ? width / 2 : align === 'end' ? -width / 2 : 0),
+    width,
+    CONTROL_HEIGHT,
+  );
+  if (!sheet.canAct && action.do !== 'choose') return area;
+  const colour = isPrimary ? ON_BRAND : INK;
+  sheet.add(
+    id,
+    [
+      box(area, isPrimary ? { radius: 12, fill: BRAND } : { radius: 12, fill: SURFACE, stroke: INK, strokeWidth: 2 }),
+      sign !== undefined && glyph(caption === '' ? centre(area) : point(area.x + 24, at.y), sign, 22, colour, 2.5),
+      text(shifted(centre(area), indent / 2), caption, { ...LABEL, width: width - indent - 14, colour }),
+    ],
+    { layer: 'control', label, action, tooltip: caption === '' ? label : undefined },
+  );
+  return area;
+}
+
+/** A switch that begins at a point, with its caption to the right. */
+export function toggle(
+  sheet: Sheet,
+  id: string,
+  at: Point,
+  isOn: boolean,
+  caption: string,
+  action: Action,
+  width: number,
+): void {
+  sheet.add(
+    id,
+    [
+      box(rect(at.x, at.y - 17, 58, 34), { radius: 17, fill: isOn ? BRAND : OUTLINE, isSmooth: true }),
+      disc(shifted(at, isOn ? 41 : 17), 13, { fill: SURFACE, isSmooth: true }),
+      text(shifted(at, 70), caption, { ...LABEL, width: width - 70, lines: 2, align: 'start' }),
+    ],
+    { layer: 'control', label: TEXT.switched(caption, isOn), action },
+  );
+}
+
+export interface Segment {
+  readonly id: string;
+  readonly caption: string;
+  readonly isChosen: boolean;
+  readonly action: Action;
+}
+
+/** One choice among a few, in a strip. */
+export function segments(sheet: Sheet, id: string, area: Rect, all: readonly Segment[]): void {
+  const inner = inset(area, 4);
+  const needs = all.map(({ caption }) => textWidth(caption, LABEL) + 12);
+  const needed = needs.reduce((sum, one) => sum + one, 0);
+  sheet.add(id, box(area, { fill: TRAY }));
+  let x = inner.x;
+  for (const [i, { id: own, caption, isChosen, action }] of all.entries()) {
+    const cell = rect(x, inner.y, (inner.width * (needs[i] as number)) / needed, inner.height);
+    x += cell.width;
+    sheet.add(
+      `${id}/${own}`,
+      [
+        isChosen && box(cell, { radius: 11, fill: INK }),
+        text(centre(cell), caption, { ...LABEL, width: cell.width - 4, colour: isChosen ? INVERSE : SOFT }),
+      ],
+      { layer: 'control', area: cell, label: TEXT.chosen(caption, isChosen), action },
+    );
+  }
+}
+
+/** The action of a control that only changes what is shown. Read it with `sheet.choice(name)`. */
+export const choosing = (name: string, value: string): Action => ({ do: 'choose', name, value });
+
+export interface Drag {
+  /** Its spoken name. */
+  readonly label: string;
+  /** Of the stop at which it is drawn: `sheet.choice(name)` while it is dragged, and otherwise what the cluster has. */
+  readonly value: string;
+  /** The places of its middle. */
+  readonly stops: readonly DragStop[];
+  /** What letting go at that value does; nothing if the cluster has that value already. */
+  readonly acts: Act | readonly Act[];
+}
+
+/** Something that can be dragged to one of several stops, or moved there with the arrow keys. Its note has the same name. */
+export function draggable(sheet: Sheet, name: string, drawing: Drawing, { label, value, stops, acts }: Drag): void {
+  const action = { do: 'drag', name, value, stops, ...attemptOf(acts, name) } as const;
+  sheet.add(name, drawing, { layer: 'control', label, action, glides: sheet.choice(name) === undefined });
+}
+
+/** A round handle at the end of an amount. */
+export function knob(sheet: Sheet, name: string, at: Point, direction: 'across' | 'down', drag: Drag): void {
+  if (!sheet.canAct) return;
+  const sign = direction === 'across' ? GLYPHS.chevronsLeftRight : GLYPHS.chevronsUpDown;
+  draggable(sheet, name, [disc(at, 21, { fill: INK, stroke: SURFACE }), glyph(at, sign, 26, INVERSE, 2.6)], drag);
+}
+
+export interface Field {
+  readonly label: string;
+  /** `sheet.choice(name)` once the reader has typed, and otherwise what the cluster has. */
+  readonly value: string;
+  /** What Enter does with that value. */
+  readonly acts: Act | readonly Act[];
+  readonly size?: number;
+}
+
+/** A line of text that the reader can change. Its note has the same name. */
+export function field(sheet: Sheet, name: string, area: Rect, { label, value, acts, size = 21 }: Field): void {
+  const isTypedInto = sheet.canAct && sheet.focus.isLive;
+  sheet.add(
+    name,
+    [
+      box(area, { radius: 10, fill: SURFACE, stroke: sheet.canAct ? BRAND : OUTLINE }),
+      !isTypedInto && text(centre(area), value, { width: area.width - 16, size, isMono: true, isName: true }),
+    ],
+    { layer: 'control', label, action: { do: 'type', name, value, size, ...attemptOf(acts, name) } },
+  );
+}
+
+export interface NoteOptions extends Pick<TextOptions, 'width' | 'lines'> {
+  /** The side of the target on which it stands. */
+  readonly side: 'above' | 'below' | 'left' | 'right';
+}
+
+export const wasTried = (sheet: Sheet, name: string): boolean => sheet.choice(`tried/${name}`) !== undefined;
+
+/** What to try, pointing at its target. It goes away once an action that `tries` this name has been taken. */
+export function note(
+  sheet: Sheet,
+  name: string,
+  target: Point,
+  words: string,
+  { side, width, lines }: NoteOptions,
+): void {
+  if (!sheet.canAct || wasTried(sheet, name) || sheet.choice(name) !== undefined) return;
+  const style = { ...LABEL, width: width - 22, lines, colour: ON_APP };
+  const size = inset(boundsOf(text(target, words, style)), -11, -6);
+  const [across, down] = [
+    side === 'left' ? -1 : side === 'right' ? 1 : 0,
+    side === 'above' ? -1 : side === 'below' ? 1 : 0,
+  ];
+  const middle = point(
+    clamp(target.x + across * (size.width / 2 + 11), size.width / 2 + 2, sheet.width - size.width / 2 - 2),
+    target.y + down * (size.height / 2 + 11),
+  );
+  const base = (by: number): Point => shifted(target, across * 13 + down * by, down * 13 + across * by);
+  const paint = { fill: NOTE, stroke: '#d9ae25', strokeWidth: 2 };
+  sheet.add(
+    `note/${name}`,
+    [
+      box(around(middle, size.width, size.height), { radius: 10, ...paint }),
+      line([base(-9), target, base(9)], { ...paint, radius: 0 }),
+      text(middle, words, style),
+    ],
+    { layer: 'control' },
+  );
+}

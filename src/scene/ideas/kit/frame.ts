@@ -1,0 +1,126 @@
+/** Makes a view of a picture: chooses its sheet, and scales the finished drawing to the room. */
+import type { ClusterState } from '../../../model/cluster-state.ts';
+import { keyOf } from '../../../model/keys.ts';
+import { ON_APP, SOFT } from '../../colours.ts';
+import type { Focus } from '../../focus.ts';
+import { type Point, pathOf, point, pointAt, type Size } from '../../geometry.ts';
+import type { Action, Box, Scene, View } from '../../scene.ts';
+import { beadMs } from '../../travel.ts';
+import { button } from './controls.ts';
+import { GLYPHS } from './glyphs.ts';
+import { around, box, disc, glyph, placed } from './marks.ts';
+import { NARROW, type Picture, Sheet, WIDE } from './sheet.ts';
+import { exists, sayMissing } from './subjects.ts';
+import { TEXT } from './text.ts';
+import { SMALL, TITLE, text } from './type.ts';
+
+/** At this scale the smallest type has 14 px. A room that is smaller still is panned. */
+const LEAST_SCALE = 14.01 / SMALL;
+/** On the stage, the buttons for examples and the command stand above the picture. */
+const BAR = 36;
+const MARGIN = 0.985;
+
+export const pictureView =
+  (picture: Picture, subject: string): View =>
+  (state, focus, size) => {
+    const top = focus.isLive && focus.hasControls ? BAR : 0;
+    const room = { width: size.width, height: size.height - top };
+    const [wide, narrow] = [scaleFor(WIDE, room), scaleFor(NARROW, room)];
+    const isNarrow = room.width < WIDE.width * LEAST_SCALE || narrow > wide;
+    const sheet = drawn(picture, state, focus, isNarrow, keyIn(state, subject));
+    if (!focus.isLive) drawBeads(sheet);
+    const scale = Math.max(LEAST_SCALE, isNarrow ? narrow : wide);
+    return sceneOf(sheet, picture, room, top, scale);
+  };
+
+const scaleFor = (sheet: Size, room: Size): number =>
+  MARGIN * Math.min(room.width / sheet.width, room.height / sheet.height);
+
+/** The height at which a picture fills a width. */
+export const pictureHeight = (width: number): number => {
+  const sheet = width < WIDE.width * LEAST_SCALE ? NARROW : WIDE;
+  return Math.ceil(Math.max(LEAST_SCALE, width / sheet.width) * sheet.height);
+};
+
+/** The kind may be written in lower case, as kubectl takes it. */
+function keyIn(state: ClusterState, subject: string): string | undefined {
+  if (subject === '') return undefined;
+  const [written = '', ...names] = subject.split('/');
+  const kind = state.kinds().find((one) => one.toLowerCase() === written.toLowerCase()) ?? written;
+  return keyOf(kind, names.length > 1 ? names[0] : '', names.at(-1) ?? '');
+}
+
+function drawn(picture: Picture, state: ClusterState, focus: Focus, isNarrow: boolean, subject?: string): Sheet {
+  const sheet = new Sheet(state, focus, isNarrow, subject);
+  let id = 'lack';
+  try {
+    if (subject !== undefined && !exists(sheet, subject)) sayMissing(sheet, subject);
+    else picture.draw(sheet);
+  } catch (error) {
+    // Anybody's manifests reach this code, and the rest of the page must outlive a case that it has missed.
+    id = 'failure';
+    sheet.lack = TEXT.failed(error instanceof Error ? error.message : String(error));
+  }
+  if (sheet.lack !== undefined) drawLack(sheet, id, sheet.lack, picture);
+  return sheet;
+}
+
+function drawLack(sheet: Sheet, id: string, sentence: string, { examples: [example] }: Picture): void {
+  for (const list of [sheet.boxes, sheet.wires, sheet.beads]) list.length = 0;
+  const [x, y] = [sheet.width / 2, sheet.height / 2];
+  const tile = point(x, y - 130);
+  sheet.add(
+    id,
+    [
+      box(around(tile, 96), { radius: 25, stroke: SOFT, isDashed: true }),
+      glyph(tile, GLYPHS.search, 42, SOFT),
+      text(point(x, y), sentence, { width: Math.min(680, sheet.width - 32), lines: 5, size: TITLE, isName: true }),
+    ],
+    { label: sentence },
+  );
+  if (example !== undefined)
+    button(sheet, 'example', point(x, y + 125), TEXT.showExample, { do: 'example', example }, { isPrimary: true });
+  sheet.say(sentence);
+}
+
+/** A still picture shows each bead where it is at the cluster's time. */
+function drawBeads(sheet: Sheet): void {
+  const marks = sheet.beads.map(({ sentAt, points, radius, colour }) => {
+    const way = pathOf(points);
+    const share = (sheet.state.now - sentAt) / beadMs(way.length / radius);
+    return share > 0 && share < 1 && disc(pointAt(way, share), radius, { fill: colour, stroke: ON_APP });
+  });
+  sheet.lines('beads', marks);
+}
+
+function sceneOf(sheet: Sheet, { speed, examples }: Picture, room: Size, top: number, scale: number): Scene {
+  const width = Math.max(room.width, Math.ceil(sheet.width * scale));
+  const height = Math.max(room.height, Math.ceil(sheet.height * scale));
+  const origin = point(
+    Math.round((width - sheet.width * scale) / 2),
+    top + Math.round((height - sheet.height * scale) / 2),
+  );
+  const at = ({ x, y }: Point): Point => point(origin.x + x * scale, origin.y + y * scale);
+  const actionOf = (action: Action): Action => {
+    if (action.do === 'drag') return { ...action, stops: action.stops.map((stop) => ({ ...stop, ...at(stop) })) };
+    return action.do === 'type' ? { ...action, size: action.size * scale } : action;
+  };
+  const boxOf = (one: Box): Box => ({
+    ...one,
+    ...{ ...at(one), width: Math.max(1, one.width * scale), height: Math.max(1, one.height * scale) },
+    marks: one.marks.map((mark) => placed(mark, one, scale)),
+    ...(one.action && { action: actionOf(one.action) }),
+    ...(one.arrival && { arrival: { ...one.arrival, via: one.arrival.via.map(at) } }),
+  });
+  const beads = sheet.beads.map((bead) => ({ ...bead, points: bead.points.map(at), radius: bead.radius * scale }));
+  return {
+    ...{ width, height: height + top, boxes: sheet.boxes.map(boxOf) },
+    wires: sheet.wires.map(({ own, ...wire }) => ({
+      ...{ ...wire, points: wire.points.map(at), width: wire.width * scale },
+      ...(own && { own: [at(own[0]), at(own[1])] as const }),
+    })),
+    queries: sheet.questions.queries,
+    situation: sheet.situation,
+    ...(sheet.focus.isLive && { live: { speed, beads, examples: sheet.canAct ? examples : [] } }),
+  };
+}

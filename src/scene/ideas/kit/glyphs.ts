@@ -1,0 +1,142 @@
+/** The line icons of the pictures, from Lucide, as path data on a grid of 24. */
+import {
+  Activity,
+  ArrowLeftRight,
+  ArrowUpDown,
+  Ban,
+  Box,
+  ChartColumn,
+  Check,
+  ChevronsLeftRight,
+  ChevronsUpDown,
+  Clock,
+  Cloud,
+  Coffee,
+  Cpu,
+  Crown,
+  Database,
+  Download,
+  FileText,
+  Folder,
+  Gauge,
+  Globe,
+  HardDrive,
+  Heart,
+  HeartPulse,
+  Hourglass,
+  type IconNode,
+  IdCard,
+  KeyRound,
+  Layers,
+  LoaderCircle,
+  Lock,
+  Mail,
+  MemoryStick,
+  Minus,
+  Move,
+  Package,
+  Pause,
+  Play,
+  Plug,
+  Plus,
+  RefreshCw,
+  Repeat,
+  Scissors,
+  Search,
+  Settings,
+  Shield,
+  ShoppingBag,
+  Tag,
+  Terminal,
+  Trash2,
+  Unplug,
+  User,
+  Users,
+  X,
+  Zap,
+} from 'lucide';
+
+export const GLYPHS = {
+  activity: dataOf(Activity),
+  arrowLeftRight: dataOf(ArrowLeftRight),
+  arrowUpDown: dataOf(ArrowUpDown),
+  ban: dataOf(Ban),
+  box: dataOf(Box),
+  chartColumn: dataOf(ChartColumn),
+  check: dataOf(Check),
+  chevronsLeftRight: dataOf(ChevronsLeftRight),
+  chevronsUpDown: dataOf(ChevronsUpDown),
+  clock: dataOf(Clock),
+  cloud: dataOf(Cloud),
+  coffee: dataOf(Coffee),
+  cpu: dataOf(Cpu),
+  crown: dataOf(Crown),
+  database: dataOf(Database),
+  download: dataOf(Download),
+  fileText: dataOf(FileText),
+  folder: dataOf(Folder),
+  gauge: dataOf(Gauge),
+  globe: dataOf(Globe),
+  hardDrive: dataOf(HardDrive),
+  heart: dataOf(Heart),
+  heartPulse: dataOf(HeartPulse),
+  hourglass: dataOf(Hourglass),
+  idCard: dataOf(IdCard),
+  keyRound: dataOf(KeyRound),
+  layers: dataOf(Layers),
+  loaderCircle: dataOf(LoaderCircle),
+  lock: dataOf(Lock),
+  mail: dataOf(Mail),
+  memoryStick: dataOf(MemoryStick),
+  minus: dataOf(Minus),
+  move: dataOf(Move),
+  package: dataOf(Package),
+  pause: dataOf(Pause),
+  play: dataOf(Play),
+  plug: dataOf(Plug),
+  plus: dataOf(Plus),
+  question: 'M8 8.5a4 4 0 0 1 8 .5c0 2.7-4 3-4 5.5M12 19v.1',
+  refreshCw: dataOf(RefreshCw),
+  repeat: dataOf(Repeat),
+  scissors: dataOf(Scissors),
+  search: dataOf(Search),
+  settings: dataOf(Settings),
+  shield: dataOf(Shield),
+  shoppingBag: dataOf(ShoppingBag),
+  tag: dataOf(Tag),
+  terminal: dataOf(Terminal),
+  trash: dataOf(Trash2),
+  unplug: dataOf(Unplug),
+  user: dataOf(User),
+  users: dataOf(Users),
+  x: dataOf(X),
+  zap: dataOf(Zap),
+} as const;
+
+function dataOf(node: IconNode): string {
+  return node.map(([tag, attributes]) => elementData(tag, attributes as Readonly<Record<string, string>>)).join('');
+}
+
+function elementData(tag: string, attributes: Readonly<Record<string, string>>): string {
+  const number = (name: string, otherwise = 0): number => Number(attributes[name] ?? otherwise);
+  const [rx, ry] = [number('rx', number('r', number('ry'))), number('ry', number('r', number('rx')))];
+  const arc = (x: number, y: number): string => `a${rx} ${ry} 0 0 1 ${x} ${y}`;
+  switch (tag) {
+    case 'circle':
+    case 'ellipse':
+      return `M${number('cx') - rx} ${number('cy')}${arc(2 * rx, 0)}${arc(-2 * rx, 0)}`;
+    case 'rect': {
+      const [across, down] = [number('width') - 2 * rx, number('height') - 2 * ry];
+      const sides = `h${across}${arc(rx, ry)}v${down}${arc(-rx, ry)}h${-across}${arc(-rx, -ry)}v${-down}${arc(rx, -ry)}`;
+      return `M${number('x') + rx} ${number('y')}${sides}`;
+    }
+    case 'line':
+      return `M${number('x1')} ${number('y1')}L${number('x2')} ${number('y2')}`;
+    case 'polyline':
+    case 'polygon':
+      return `M${attributes.points}${tag === 'polygon' ? 'z' : ''}`;
+    default:
+      // A path may begin with a relative move, which must not start where the element before it ended.
+      return `M0 0${attributes.d}`;
+  }
+}

@@ -1,0 +1,84 @@
+/** A node is a grey tray on a dark bar. */
+import { shortHost } from '../../../model/short-host.ts';
+import { BAD, mix, SOFT } from '../../colours.ts';
+import { bottom, point, type Rect, rect, right } from '../../geometry.ts';
+import type { Colour } from '../../scene.ts';
+import { nodeLabel, nodeStatus } from '../../status.ts';
+import { doing, switchPower } from './acts.ts';
+import { NODE_BAR, ON_NODE_BAR, TRAY } from './colours.ts';
+import { GLYPHS } from './glyphs.ts';
+import { box, type Drawing, disc, glyph } from './marks.ts';
+import type { BoxOptions, Sheet } from './sheet.ts';
+import { TEXT } from './text.ts';
+import { named } from './type.ts';
+
+export const BAR_HEIGHT = 46;
+const [LAMP_ON, LAMP_WRONG, ON_BAR_SOFT] = ['#62e08a', '#ff8a75', '#c4cdd8'];
+
+export interface NodeOptions extends BoxOptions {
+  /** The reader can pull its plug. */
+  readonly hasPlug?: boolean;
+  /** The colour of an outline that points it out. */
+  readonly outline?: Colour;
+}
+
+/** The machines on which people's pods run: the workers, or else the nodes of the control plane. */
+export function workersOf({ state }: Sheet): string[] {
+  const withRole = (role: string): string[] =>
+    state.machineNames().filter((name) => state.machine(name)?.role === role);
+  const workers = withRole('worker');
+  return workers.length > 0 ? workers : withRole('control-plane');
+}
+
+/** The bar alone, with a lamp that is green while the node is Ready. `spare` is kept free at its right end. */
+export function nodeBar({ state }: Sheet, name: string, area: Rect, spare = 0): Drawing {
+  const isOn = state.machine(name)?.powered !== false;
+  const y = area.y + area.height / 2;
+  const hasLamp = area.width - spare >= 130;
+  const indent = hasLamp ? 38 : 11;
+  const lamp = !isOn ? NODE_BAR : nodeStatus(state, name).isReady ? LAMP_ON : LAMP_WRONG;
+  return [
+    box(area, { fill: isOn ? NODE_BAR : mix(NODE_BAR, 55, '#8793a2') }),
+    hasLamp && disc(point(area.x + 21, y), 6.5, { fill: lamp }),
+    named(point(area.x + indent, y), TEXT.node, shortHost(name), {
+      ...{ width: area.width - indent - spare - 6, size: 20, align: 'start' },
+      ...{ colour: ON_NODE_BAR, kindColour: isOn ? ON_BAR_SOFT : ON_NODE_BAR },
+    }),
+  ];
+}
+
+/** Adds a node, and returns the part of its tray that is free for pods. */
+export function addNode(
+  sheet: Sheet,
+  name: string,
+  area: Rect,
+  { hasPlug, outline, ...options }: NodeOptions = {},
+): Rect {
+  const isOn = sheet.state.machine(name)?.powered !== false;
+  const bar = rect(area.x, bottom(area) - BAR_HEIGHT, area.width, BAR_HEIGHT);
+  const showsPlug = (hasPlug && sheet.canAct) || !isOn;
+  sheet.backdrop(
+    `node/${name}`,
+    [
+      box(area, { radius: 18, fill: isOn ? TRAY : mix(SOFT, 16, TRAY) }),
+      nodeBar(sheet, name, bar, showsPlug ? 42 : 0),
+      outline !== undefined && box(area, { radius: 16, stroke: outline, strokeWidth: 3.5 }),
+    ],
+    { label: nodeLabel(sheet.state, name), selects: { type: 'object', key: `Node//${name}` }, ...options },
+  );
+  if (showsPlug) {
+    const at = point(right(bar) - 24, bar.y + BAR_HEIGHT / 2);
+    const label = isOn ? TEXT.pullPlug(name) : TEXT.plugIn(name);
+    sheet.add(
+      `plug/${name}`,
+      [
+        disc(at, 18, { fill: isOn ? ON_NODE_BAR : BAD }),
+        glyph(at, isOn ? GLYPHS.plug : GLYPHS.unplug, 22, isOn ? NODE_BAR : ON_NODE_BAR),
+      ],
+      sheet.canAct
+        ? { layer: 'control', label, tooltip: label, action: doing(switchPower(sheet.state, name), 'plug') }
+        : {},
+    );
+  }
+  return rect(area.x + 10, area.y + 10, area.width - 20, area.height - BAR_HEIGHT - 20);
+}

@@ -1,0 +1,131 @@
+/** What a picture draws on. It has one of two fixed sizes, and the finished scene is scaled to the room that it has. */
+import type { ClusterState } from '../../../model/cluster-state.ts';
+import type { AnswerOf, PictureQueryName, QuestionOf } from '../../../model/pictures/queries.ts';
+import type { Speed } from '../../../model/playback.ts';
+import { Apps } from '../../apps.ts';
+import type { Focus } from '../../focus.ts';
+import type { Point, Rect, Size } from '../../geometry.ts';
+import { Questions } from '../../questions.ts';
+import type { Action, Box, Colour, Example, PipeBead, Situation, Wire } from '../../scene.ts';
+import { boundsOf, type Drawing, marksOf } from './marks.ts';
+
+export const WIDE: Size = { width: 960, height: 540 };
+export const NARROW: Size = { width: 480, height: 660 };
+
+/** The picture of one idea. */
+export interface Picture {
+  /** Draws the cluster, and says one sentence about it with `sheet.say`. */
+  draw(sheet: Sheet): void;
+  /** The speed at which its idea can be watched. */
+  readonly speed: Speed;
+  /** The first is offered where there is nothing to show. */
+  readonly examples: readonly Example[];
+}
+
+export interface BoxOptions
+  extends Partial<Pick<Box, 'layer' | 'label' | 'tooltip' | 'term' | 'selects' | 'action' | 'isActive' | 'arrival'>> {
+  /** It glides to a new place, as a pod does. */
+  readonly glides?: boolean;
+  /** Its extent, where that of its marks would change while it stays in its place. */
+  readonly area?: Rect;
+}
+
+/** These only change what is shown, so they also work where the cluster cannot be changed. */
+const isForViewing = (action: Action): boolean => action.do === 'choose' || action.do === 'open';
+
+export class Sheet implements Size {
+  readonly state: ClusterState;
+  readonly focus: Focus;
+  readonly questions: Questions;
+  readonly isNarrow: boolean;
+  readonly width: number;
+  readonly height: number;
+  /** The key of the object that the address names, which may not exist. Use the functions of subjects.ts. */
+  readonly subject: string | undefined;
+  /** With their marks in the sheet's coordinates. */
+  readonly boxes: Box[] = [];
+  readonly wires: Wire[] = [];
+  readonly beads: PipeBead[] = [];
+  situation: Situation | undefined;
+  /** Why there is nothing to draw. */
+  lack: string | undefined;
+  #apps: Apps | undefined;
+
+  constructor(state: ClusterState, focus: Focus, isNarrow: boolean, subject?: string) {
+    this.state = state;
+    this.focus = focus;
+    this.questions = new Questions(focus);
+    this.isNarrow = isNarrow;
+    this.subject = subject;
+    this.width = (isNarrow ? NARROW : WIDE).width;
+    this.height = (isNarrow ? NARROW : WIDE).height;
+  }
+
+  get apps(): Apps {
+    this.#apps ??= new Apps(this.state);
+    return this.#apps;
+  }
+
+  /** Whether the reader may change the cluster. */
+  get canAct(): boolean {
+    return this.focus.hasControls === true;
+  }
+
+  /** The first value on a wide sheet, and the second on a narrow one. */
+  by<T>(wide: T, narrow: T): T {
+    return this.isNarrow ? narrow : wide;
+  }
+
+  /** What the reader has chosen, is dragging or has typed under that name. */
+  choice(name: string): string | undefined {
+    return this.focus.choices?.[name];
+  }
+
+  /** The engine's answer. It is undefined for a moment after the question has changed, and where no engine runs. */
+  ask<Name extends PictureQueryName>(name: Name, about: QuestionOf<Name>): AnswerOf<Name> | undefined {
+    return this.questions.ask({ ask: 'picture', name, about }) as AnswerOf<Name> | undefined;
+  }
+
+  /** Adds one thing. Within a layer, later things lie on earlier ones. */
+  add(id: string, drawing: Drawing, { glides, area, action, ...options }: BoxOptions = {}): void {
+    const marks = marksOf(drawing);
+    if (marks.length === 0 && area === undefined) return;
+    const { x, y, width, height } = area ?? boundsOf(marks);
+    const [whole] = marks.flatMap((mark) => (mark.type === 'text' && mark.whole) || []);
+    const works = action !== undefined && (this.canAct || isForViewing(action));
+    this.boxes.push({
+      ...{ id, layer: 'item', x, y, width, height, marks, tooltip: whole, isFixed: !glides },
+      ...options,
+      ...(works && { action }),
+    });
+  }
+
+  /** A ground on which pipes and things lie. */
+  backdrop(id: string, drawing: Drawing, options: BoxOptions = {}): void {
+    this.add(id, drawing, { layer: 'frame', ...options });
+  }
+
+  /** Pipes, lines and arrows. Beads run above them, and below everything else. */
+  lines(id: string, drawing: Drawing): void {
+    this.add(id, drawing, { layer: 'card' });
+  }
+
+  /** Sends a bead along these points, once, for a request that the engine has reported. */
+  bead(
+    { id, sentAt }: { readonly id: number | string; readonly sentAt: number },
+    points: readonly Point[],
+    colour: Colour,
+  ): void {
+    this.beads.push({ id: String(id), sentAt, points, colour, radius: 9 });
+  }
+
+  /** The picture's sentence, which is also its spoken description: what is happening, and why. */
+  say(lead: string, rest = ''): void {
+    this.situation = { lead, rest };
+  }
+
+  /** Says what is missing instead of drawing anything, and offers an example. */
+  lacks(sentence: string): void {
+    this.lack ??= sentence;
+  }
+}

@@ -1,0 +1,70 @@
+/**
+ * Every picture on clusters that were not made for it: random ones, real apps, and the examples of the others.
+ * `SCENE_CLUSTERS=100 SCENE_SEED=7` tries more, and others. It calls `vi.resetModules`, so it runs in a process of its own.
+ */
+import fc from 'fast-check';
+import { expect, it } from 'vitest';
+import { isSystemKey } from '../../model/keys.ts';
+import { LANGUAGES } from '../../words/languages.ts';
+import { anyCluster, anyFocus, anySize, clusterOf, manifestsOf } from '../testing/clusters.ts';
+import { apply } from './kit/examples.ts';
+import { pictureFlaws } from './testing/flaws.ts';
+import { picturesIn, TESTED_IDEAS } from './testing/languages.ts';
+import { DESK, Reader } from './testing/reader.ts';
+
+const pictures = [];
+for (const idea of TESTED_IDEAS) pictures.push([idea, (await Reader.of(idea)).picture] as const);
+const languages = [];
+for (const code of Object.keys(LANGUAGES)) languages.push([code, await picturesIn(code)] as const);
+
+const SUBJECT_KINDS =
+  /^(Pod|Service|Deployment|StatefulSet|DaemonSet|Job|CronJob|Node|Ingress|ServiceAccount|ConfigMap|Persistent\w+)$/;
+
+function flawsIn(reader, seed, numRuns = 6) {
+  const { state } = reader.watched;
+  const keys = state.kinds().flatMap((kind) => (SUBJECT_KINDS.test(kind) ? state.keysOfKind(kind) : []));
+  const subjects = [...keys.filter((key) => !isSystemKey(key)), ...keys.slice(0, 3)].map((key) =>
+    key.replace('//', '/'),
+  );
+  const anySubject = fc.oneof(fc.constant(''), fc.constantFrom('Deployment/default/absent', ...subjects));
+  const trials = fc.sample(fc.tuple(anyFocus(state), anySize, anySubject, fc.constantFrom(...languages)), {
+    seed,
+    numRuns,
+  });
+  return pictures.flatMap(([idea]) =>
+    [[{}, DESK, '', languages[0]], ...trials].flatMap(([focus, size, subject, [code, views]]) =>
+      pictureFlaws(reader.scene(size, { choices: {}, ...focus }, views.get(idea)(subject)))
+        .slice(0, 3)
+        .map((flaw) => `${idea}/${subject} ${code} ${size.width}x${size.height}: ${flaw}`),
+    ),
+  );
+}
+
+const anyReader = () => new Reader(pictures[0][1]);
+const seed = Number(process.env.SCENE_SEED ?? 1);
+const clusters = fc.sample(anyCluster, { seed, numRuns: Number(process.env.SCENE_CLUSTERS ?? 6) });
+
+it.each(clusters.map((spec, i) => [i, JSON.stringify(spec.options), spec.trouble, spec]))(
+  'random cluster %i (%s, %s) is drawn without flaws',
+  (i, _options, _trouble, spec) => expect(flawsIn(anyReader().start(clusterOf(spec)), seed + i, 12)).toEqual([]),
+);
+
+it.each([0, 1, 200])('%i pods are drawn without flaws', (replicas) => {
+  const reader = anyReader().start({ workers: 4 });
+  reader.act(apply(...manifestsOf({ name: 'web', replicas }))).wait(40_000);
+  reader.act({ act: 'ask', users: { to: 'Service/default/web', perSecond: 5 } }).wait(3_000);
+  expect(flawsIn(reader, seed + replicas)).toEqual([]);
+});
+
+it('an empty cluster is drawn without flaws', () => expect(flawsIn(anyReader(), seed)).toEqual([]));
+
+it.each(pictures.flatMap(([idea, picture]) => picture.examples.map(({ name }) => [idea, name, picture])))(
+  'the example %s/%s is drawn without flaws by every picture',
+  (_idea, name, picture) => expect(flawsIn(new Reader(picture).example(name).wait(5_000), seed, 2)).toEqual([]),
+);
+
+it.each(pictures)('%s says so when its subject is missing', (idea, picture) => {
+  const reader = new Reader(picture).example();
+  reader.subject = 'Deployment/default/absent';
+  expect(reader.words, idea).toContain('There is no Deployment named absent in the namespace default.');
+});

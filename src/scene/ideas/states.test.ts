@@ -1,0 +1,68 @@
+/**
+ * Takes each picture to the moments that it must show, and checks them in every language, on a desk and on a phone.
+ * `SVG_FOLDER=somewhere` also writes them there. It calls `vi.resetModules`, so it runs in a process of its own.
+ */
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { describe, expect, it } from 'vitest';
+import { paletteOf } from '../../export/palette.ts';
+import { LANGUAGES } from '../../words/languages.ts';
+import { withCaption } from '../caption.ts';
+import { sceneToSvg } from '../svg.ts';
+import { pictureFlaws, wordCount } from './testing/flaws.ts';
+import { picturesIn, TESTED_IDEAS } from './testing/languages.ts';
+import { DESK, PHONE, Reader, statesOf } from './testing/reader.ts';
+
+const MOST_WORDS = 60;
+
+const ideas = [];
+for (const idea of TESTED_IDEAS) ideas.push([idea, (await Reader.of(idea)).picture, await statesOf(idea)] as const);
+const languages = [];
+for (const code of Object.keys(LANGUAGES)) languages.push([code, await picturesIn(code)] as const);
+
+function keep(name, scene, theme) {
+  const folder = process.env.SVG_FOLDER;
+  if (!folder) return;
+  mkdirSync(folder, { recursive: true });
+  const caption = {
+    lines: [{ text: scene.situation?.lead ?? '', isBold: true }, { text: scene.situation?.rest ?? '' }],
+  };
+  const svg = sceneToSvg(withCaption(scene, caption), { title: name, palette: paletteOf({ theme }) });
+  writeFileSync(`${folder}/${name.replace(/[^\w.-]+/g, '_')}.svg`, svg);
+}
+
+describe.each(ideas)('%s', (idea, picture, states) => {
+  it.each(Object.entries(states ?? {}).map((state, i) => [...state, i]))('shows: %s', (name, play, i) => {
+    const reader = new Reader(picture);
+    const number = String(i + 1).padStart(2, '0');
+    try {
+      play(reader);
+    } finally {
+      keep(`${idea}.${number}.${name}.desk`, reader.scene(DESK), 'light');
+      keep(`${idea}.${number}.${name}.phone`, reader.scene(PHONE), 'dark');
+    }
+    const flaws = languages.flatMap(([code, views]) =>
+      [DESK, PHONE].flatMap((size) =>
+        pictureFlaws(reader.scene(size, {}, views.get(idea)(reader.subject))).map(
+          (flaw) => `${code} ${size.width}: ${flaw}`,
+        ),
+      ),
+    );
+    expect(flaws).toEqual([]);
+    expect(wordCount(reader.scene())).toBeLessThanOrEqual(MOST_WORDS);
+    const still = reader.scene(DESK, { hasControls: false });
+    expect(pictureFlaws(still)).toEqual([]);
+    expect(still.boxes.filter(({ action }) => action && 'acts' in action)).toEqual([]);
+  });
+
+  it('has states, and something to show in each of its examples', () => {
+    expect(Object.keys(states ?? {})).not.toEqual([]);
+    expect(picture.examples).not.toEqual([]);
+    for (const { name } of picture.examples) {
+      const { boxes } = new Reader(picture).example(name).wait(1_000).scene();
+      expect(
+        boxes.map(({ id }) => id).filter((id) => id === 'lack' || id === 'failure'),
+        name,
+      ).toEqual([]);
+    }
+  });
+});

@@ -1,0 +1,81 @@
+/** Carries out what the reader does in the picture of an idea. */
+import type { Speed } from '../../../model/playback.ts';
+import type { Attempt, Example, PictureAction } from '../../../scene/scene.ts';
+import { STAGE_TEXT } from '../../kit/picture-text.ts';
+import { attempt, createCluster } from '../../session/cluster.ts';
+import { perSession } from '../../session/per-session.ts';
+import type { Session } from '../../session/session.ts';
+import { openView, setChoice } from '../../session/view.ts';
+import { when } from '../../session/when.ts';
+import { call, lessonStore } from '../lesson/store.ts';
+
+interface Watching {
+  /** The speed of the picture that is open, and the one that the reader had before it. */
+  speed?: Speed;
+  before?: Speed;
+  /** The run that an example began. It can be replaced without asking. */
+  exampleRun?: number;
+}
+
+const watchingOf = perSession((): Watching => ({}));
+
+export async function performInPicture(session: Session, action: PictureAction): Promise<void> {
+  if (action.do === 'pace') return setPace(session, action.speed);
+  if (action.do === 'example') return startExample(session, action.example);
+  await carryOut(session, action);
+  // Until the view has drawn the result, it keeps showing what was dragged or typed.
+  if (action.do !== 'acts') setTimeout(() => forget(session, action.name, action.value), REDRAWN_MS);
+}
+
+const REDRAWN_MS = 500;
+
+function forget(session: Session, name: string, value: string): void {
+  if (session.view.getState().choices[name] === value) setChoice(session, name, undefined);
+}
+
+/** A lesson, a class or an embed decides by itself how time runs. */
+const isFreePlay = (session: Session): boolean =>
+  lessonStore(session).getState().lesson === undefined && session.playback.getState().led === undefined;
+
+function setPace(session: Session, speed: Speed | undefined): void {
+  const { source, playback } = session;
+  const watching = watchingOf(session);
+  source.oneByOne?.(speed === 'story');
+  watching.speed = speed;
+  if (!isFreePlay(session)) return;
+  const wanted = speed ?? watching.before;
+  watching.before = speed === undefined ? undefined : (watching.before ?? playback.getState().speed);
+  if (wanted !== undefined) source.speed(wanted);
+}
+
+async function carryOut(session: Session, { acts, choices, command }: Attempt): Promise<void> {
+  const { view, source } = session;
+  view.setState({
+    choices: { ...view.getState().choices, ...choices, ...(acts.length > 0 && { command: command ?? '' }) },
+  });
+  if (acts.length > 0 && isFreePlay(session)) source.play();
+  for (const act of acts) {
+    await attempt(session, act);
+    if (view.getState().refusal !== null) return;
+  }
+}
+
+async function startExample(session: Session, { cluster, steps, subject, choices = {} }: Example): Promise<void> {
+  const { mirror, source, view } = session;
+  const watching = watchingOf(session);
+  const { run } = mirror;
+  if (mirror.marks.length > 0 && run !== watching.exampleRun && !confirm(STAGE_TEXT.replaces)) return;
+  const { speed = 1 } = watching;
+  createCluster(session, { seed: 1, ...cluster }, { playing: false, speed });
+  watching.exampleRun = (await when(mirror.store, (position) => position.run !== run)).run;
+  const [, idea] = view.getState().address.split('/');
+  openView(session, ['idea', idea, subject ?? []].flat().join('/'));
+  view.setState({ choices, selection: null });
+  for (const step of steps) {
+    if (mirror.run !== watching.exampleRun) return;
+    if ('waitMs' in step) await call(session, 'pass', mirror.now + step.waitMs);
+    // Without time running, an act would never get its answer.
+    else await Promise.all([attempt(session, step), source.play()]);
+  }
+  source.play();
+}

@@ -1,0 +1,44 @@
+import { type ReactNode, useEffect, useRef } from 'react';
+import { pathOf } from '../../../scene/geometry.ts';
+import type { PipeBead } from '../../../scene/scene.ts';
+import { beadMs } from '../../../scene/travel.ts';
+import { prefersReducedMotion } from '../../../worker/client.ts';
+import { useSession } from '../../session/context.ts';
+import styles from './pictures.module.css';
+
+const MOST_RUNNING = 24;
+/** A scene brings several new requests at once. They set off as far apart as they were sent, but within this real time. */
+const SPREAD_MS = 400;
+/** A request that is older than this in virtual time was not sent while the reader watched. */
+const OLDEST_MS = 6_000;
+
+/** Runs each bead once, when it is first in the scene. The browser moves them off the page's thread. */
+export function BeadLayer({ beads }: { readonly beads: readonly PipeBead[] }): ReactNode {
+  const { mirror, playback } = useSession();
+  const layer = useRef<HTMLDivElement>(null);
+  const seen = useRef(new Set<string>());
+  useEffect(() => {
+    const rate = Math.max(1, playback.getState().rate);
+    const fresh = beads.filter(({ id, sentAt }) => !seen.current.has(id) && mirror.now - sentAt < OLDEST_MS * rate);
+    if (beads.length > 0) seen.current = new Set(beads.map(({ id }) => id));
+    const holder = layer.current;
+    if (holder === null || prefersReducedMotion()) return;
+    const room = Math.min(MOST_RUNNING - holder.childElementCount, MOST_RUNNING / 4);
+    const starting = room > 0 ? fresh.slice(-room) : [];
+    const first = Math.min(...starting.map(({ sentAt }) => sentAt));
+    for (const bead of starting) run(holder, bead, Math.min(SPREAD_MS, (bead.sentAt - first) / rate));
+  }, [beads, mirror, playback]);
+  return <div ref={layer} className={styles.beads} data-beads="" />;
+}
+
+function run(holder: HTMLElement, { points, radius, colour }: PipeBead, delay: number): void {
+  const { lengths, length } = pathOf(points);
+  const bead = holder.appendChild(document.createElement('div'));
+  Object.assign(bead.style, { width: `${2 * radius}px`, height: `${2 * radius}px`, background: colour });
+  const frames = points.map(({ x, y }, i) => ({
+    transform: `translate(${x - radius}px, ${y - radius}px)`,
+    offset: (lengths[i] ?? 0) / (length || 1),
+    opacity: 1,
+  }));
+  bead.animate(frames, { duration: beadMs(length / radius), delay }).onfinish = () => bead.remove();
+}

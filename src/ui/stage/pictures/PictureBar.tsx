@@ -1,0 +1,43 @@
+import { type ReactNode, useState } from 'react';
+import type { Action, Example } from '../../../scene/scene.ts';
+import { Button } from '../../kit/Button.tsx';
+import { Copyable } from '../../kit/Copyable.tsx';
+import { MenuButton } from '../../kit/Menu.tsx';
+import { STAGE_TEXT } from '../../kit/picture-text.ts';
+import { useView } from '../../session/selectors.ts';
+import styles from './pictures.module.css';
+
+interface PictureBarProps {
+  readonly width: number;
+  readonly examples: readonly Example[];
+  perform(action: Action): void;
+}
+
+/** Above a picture: its examples, and the command that does what the reader did last. */
+export function PictureBar({ width, examples, perform }: PictureBarProps): ReactNode {
+  const command = useView(({ choices }) => choices.command);
+  const [isOpen, setOpen] = useState(false);
+  const items = () =>
+    examples.map((example) => ({
+      id: example.name,
+      label: example.title,
+      run: () => perform({ do: 'example', example }),
+    }));
+  return (
+    <div className={`nopan nowheel ${styles.bar}`} style={{ width }}>
+      {command && (
+        <Button look="plain" aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
+          {STAGE_TEXT.showCommand}
+        </Button>
+      )}
+      <MenuButton label={STAGE_TEXT.examples} items={items} align="end">
+        {STAGE_TEXT.examples}
+      </MenuButton>
+      {command && isOpen && (
+        <div className={styles.command}>
+          <Copyable text={command} label={STAGE_TEXT.copy} />
+        </div>
+      )}
+    </div>
+  );
+}
