@@ -107,7 +107,6 @@ const OF_WORKER = [
   'worker/protocol',
   'worker/run-file',
   'worker/payload',
-  'worker/decode-text',
   'worker/pace',
 ];
 

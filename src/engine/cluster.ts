@@ -186,10 +186,10 @@ export class SimulatedCluster extends ClusterClock implements ActTarget {
     this.kernel.submit(KUBECTL, { type: 'edited', terminal, ...(text !== undefined && { text }) });
   }
 
-  /** Brings what a command has asked of an address outside the model. */
-  submitDownload(terminal: string, status: number, text: string): void {
+  /** Brings what a command has asked of an address outside the model. An early run has fewer answers for a clone. */
+  submitDownload(terminal: string, status: number, text: string, isOfEarlyRun?: boolean): void {
     if (this.terminal(terminal).download === undefined) throw new Refusal(`terminal ${terminal} waits for no download`);
-    this.kernel.submit(KUBECTL, { type: 'downloaded', terminal, status, text });
+    this.kernel.submit(KUBECTL, { type: 'downloaded', terminal, status, text, ...(isOfEarlyRun && { isOfEarlyRun }) });
   }
 
   /** Copies files into the laptop's home directory, by their paths from there. */

@@ -36,7 +36,8 @@ function inputOf({ input, refused }: RunInput, ms: number): StudentInput | undef
   if (refused || !('terminal' in input) || input.terminal === 'lesson') return undefined;
   const { terminal } = input;
   if (input.act === 'leaveEditor') return { ms, terminal, leaveEditor: input.text ?? null };
-  if (input.act === 'download') return { ms, terminal, download: input.text ?? '', status: input.status };
+  if (input.act === 'download')
+    return { ms, terminal, download: input.text ?? '', status: input.status, url: input.url };
   if (input.act !== 'type' || input.text === '') return undefined;
   const [, save, text = ''] =
     (terminal === 'lesson-files' && /^cat > (\S+) <<'\w+'\n(.*)\n\w+\n$/s.exec(input.text)) || [];

@@ -28,8 +28,14 @@ export type Act =
   | { readonly act: 'machine'; readonly command: MachineCommand }
   /** Keys typed into a terminal. Ctrl-C is `\x03`, and a line runs when its newline is typed. */
   | { readonly act: 'type'; readonly terminal: string; readonly text: string; readonly size?: TerminalSize }
-  /** The response to the download that a terminal waits for. Status 0 means that it could not be fetched. */
-  | { readonly act: 'download'; readonly terminal: string; readonly status: number; readonly text: string }
+  /** The response to the download that a terminal waits for. Status 0 means that it could not be fetched. Early runs lack `url`. */
+  | {
+      readonly act: 'download';
+      readonly terminal: string;
+      readonly status: number;
+      readonly text: string;
+      readonly url?: string;
+    }
   /** Copies files into the laptop's home directory, and says so in a terminal. A folder of the same name is replaced. */
   | { readonly act: 'copyFiles'; readonly terminal: string; readonly files: Readonly<Record<string, string>> }
   /** Closes the editor that is open in a terminal and saves `text`; without it, nothing is saved. */

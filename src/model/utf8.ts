@@ -7,20 +7,23 @@ const RAW = 0xf700;
 export const isRawByte = (code: number): boolean => code >> 7 === (RAW + 0x80) >> 7;
 
 /** A text's bytes. */
-export function utf8(text: string): number[] {
-  const bytes: number[] = [];
-  for (const character of text) {
-    const code = character.codePointAt(0) ?? 0;
-    if (code < 0x80 || isRawByte(code)) bytes.push(code & 0xff);
-    else if (code < 0x800) bytes.push(0xc0 | (code >> 6), 0x80 | (code & 63));
-    else if (code < 0x10000) bytes.push(0xe0 | (code >> 12), 0x80 | ((code >> 6) & 63), 0x80 | (code & 63));
-    else bytes.push(0xf0 | (code >> 18), 0x80 | ((code >> 12) & 63), 0x80 | ((code >> 6) & 63), 0x80 | (code & 63));
+export function utf8(text: string): Uint8Array {
+  const bytes = new Uint8Array(3 * text.length);
+  let length = 0;
+  for (let i = 0; i < text.length; i++) {
+    const code = text.codePointAt(i) as number;
+    const more = code < 0x80 || isRawByte(code) ? 0 : code < 0x800 ? 1 : code < 0x10000 ? 2 : 3;
+    bytes[length++] = more === 0 ? code : (0xff80 >> more) | (code >> (6 * more));
+    for (let n = more - 1; n >= 0; n--) bytes[length++] = 0x80 | ((code >> (6 * n)) & 63);
+    if (more === 3) i++;
   }
-  return bytes;
+  return bytes.slice(0, length);
 }
 
 export function fromUtf8(bytes: ArrayLike<number>): string {
   let out = '';
+  // A string that grows by single characters takes some thirty bytes for each.
+  const codes: number[] = [];
   for (let i = 0; i < bytes.length; i++) {
     const first = bytes[i] as number;
     const more = first < 0xc0 || first > 0xf7 ? 0 : first < 0xe0 ? 1 : first < 0xf0 ? 2 : 3;
@@ -30,8 +33,8 @@ export function fromUtf8(bytes: ArrayLike<number>): string {
     const isShortest = more === 0 ? first < 0x80 : code >= (more === 1 ? 0x80 : more === 2 ? 0x800 : 0x10000);
     // Surrogates are no characters, and the private ones from U+F700 on have a meaning in the model.
     const isText = isShortest && code < 0x110000 && code >> 11 !== 27 && !(code >= RAW && code < 0xf900);
-    out += String.fromCodePoint(isText ? code : RAW + first);
+    if (codes.push(isText ? code : RAW + first) === 4096) out += String.fromCodePoint(...codes.splice(0));
     if (isText) i += more;
   }
-  return out;
+  return out + String.fromCodePoint(...codes);
 }

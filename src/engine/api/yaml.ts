@@ -12,6 +12,7 @@ import {
   type Schema,
   YAMLException,
 } from 'js-yaml';
+import { decodeFile, type Unreadable } from '../../model/decode-text.ts';
 import { utf8Length } from './base64.ts';
 import { splitDocuments } from './documents.ts';
 import { findOddCharacter, hasOddEnd } from './odd-characters.ts';
@@ -21,8 +22,8 @@ export const YAML_LIMITS = {
   bytes: 8_388_608,
   depth: 64,
   documents: 5_000,
-  aliases: 64,
-  /** Values of one document, those of an alias as often as it is used. */
+  aliases: 10_000,
+  /** What aliases may add to a text: a value counts as one, and so do 16 characters. */
   nodes: 1_000_000,
 } as const;
 
@@ -50,16 +51,27 @@ export interface YamlDocuments {
 }
 
 /** Reads manifests: YAML or JSON, documents parted by `---`. Empty documents are left out. */
-export function parseYaml(source: string): YamlDocuments {
+export function parseYaml(file: string): YamlDocuments {
+  const read = decodeFile(file);
+  if ('unreadable' in read) {
+    const { unreadable: why } = read;
+    return { documents: [], error: errorAt(typeof why === 'string' ? 1 : why.line, 1, whyNotText(why)) };
+  }
+  const source = read.text;
   // Old Macs ended lines so, and YAML knows it; nothing else that is done here with lines does.
   const text = source.includes('\r') ? source.replace(/\r(?!\n)/g, '\n') : source;
   const refused = refusalOf(text);
   if (refused !== undefined) return { documents: [], error: refused };
   const documents: YamlDocument[] = [];
   const schema = manifestSchema();
+  let nodes = YAML_LIMITS.nodes + text.length;
   for (const chunk of splitDocuments(text)) {
     const result = readDocument(chunk.text, chunk.line, schema);
     if ('message' in result) return { documents, error: result };
+    nodes = countNodes(result.value, nodes);
+    if (nodes === 0) return { documents, error: errorAt(chunk.line, 1, 'the document contains excessive aliasing.') };
+    const odd = oddKey(result.value, result.text, result.line);
+    if (odd !== undefined) return { documents, error: odd };
     if (result.value !== null && result.value !== undefined) documents.push(result);
     if (chunk.odd !== undefined) {
       const line = chunk.line + countLines(chunk.text, chunk.text.length);
@@ -71,6 +83,11 @@ export function parseYaml(source: string): YamlDocuments {
   }
   return { documents };
 }
+
+export const whyNotText = (why: Unreadable): string =>
+  why === 'binary'
+    ? 'this is not a text file'
+    : `the text is ${typeof why === 'object' ? 'in another encoding, such as Windows-1252' : why === 'utf-32' ? 'UTF-32' : 'damaged UTF-16'}. Save it as UTF-8.`;
 
 function refusalOf(text: string): YamlError | undefined {
   const bytes = utf8Length(text);
@@ -130,7 +147,7 @@ const REPAIR_BUDGET = 20_000_000;
 const INDENT = 200;
 
 function readDocument(source: string, line: number, schema: Schema): YamlDocument | YamlError {
-  const limits = { schema, maxDepth: YAML_LIMITS.depth, maxAliases: YAML_LIMITS.aliases };
+  const limits = { schema, maxDepth: YAML_LIMITS.depth, maxAliases: YAML_LIMITS.aliases, maxTotalMergeKeys: 100_000 };
   let text = source;
   let remark: string | undefined;
   const moved = new Set<number>();
@@ -138,11 +155,7 @@ function readDocument(source: string, line: number, schema: Schema): YamlDocumen
   for (let repair = 0; ; repair++) {
     try {
       const value = text.trim() === '' ? null : load(text, { ...limits, json: remark !== undefined });
-      if (countNodes(value, YAML_LIMITS.nodes) === 0)
-        return { message: `line ${line}: the document contains excessive aliasing.`, line, column: 1 };
-      return (
-        oddKey(value, text, line) ?? (remark === undefined ? { value, line, text } : { value, line, text, remark })
-      );
+      return remark === undefined ? { value, line, text } : { value, line, text, remark };
     } catch (error) {
       // The parser's own advice: text from strangers may make it throw other errors as well.
       if (!(error instanceof YAMLException)) return { message: `line ${line}: ${String(error)}`, line, column: 1 };
@@ -208,7 +221,7 @@ function hasOddKey(value: unknown): boolean {
 
 /** What is left of a budget of nodes after a value is counted; aliases count each time they are used. */
 function countNodes(value: unknown, budget: number): number {
-  let left = budget - 1;
+  let left = budget - 1 - (typeof value === 'string' ? value.length >> 4 : 0);
   if (typeof value !== 'object' || value === null) return Math.max(0, left);
   for (const item of Array.isArray(value) ? value : Object.values(value)) {
     if (left <= 0) return 0;

@@ -49,7 +49,7 @@ export interface StopWork {
 export type StudentInput = { readonly ms: number } & (
   | { readonly type: string; readonly terminal: string }
   | { readonly leaveEditor: string | null; readonly terminal: string }
-  | { readonly download: string; readonly status: number; readonly terminal: string }
+  | { readonly download: string; readonly status: number; readonly terminal: string; readonly url?: string }
   | { readonly save: string; readonly text: string }
 );
 

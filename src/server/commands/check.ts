@@ -3,7 +3,7 @@ import type { Trial } from '../../model/lessons/calls.ts';
 import { CHECKED_SEEDS, MAX_LESSON_BYTES } from '../../model/lessons/lesson.ts';
 import type { Listener } from '../../worker/lessons/proof.ts';
 import { loadFigures } from '../figures/build.ts';
-import { figuresIn, findingsOfFigures } from '../figures/findings.ts';
+import { figuresIn, reportsOfFigure } from '../figures/findings.ts';
 import { EXAMPLES } from './examples.ts';
 import { reportOf, textAt } from './files.ts';
 import { findingsOf } from './lesson-findings.ts';
@@ -16,23 +16,33 @@ export interface CheckArguments {
 
 export async function run({ files, seeds = CHECKED_SEEDS, tell = false }: CheckArguments): Promise<number> {
   await loadFigures();
-  let mistakes = 0;
+  let [mistakes, checked] = [0, 0];
+  const report = (lines: readonly string[]): void => {
+    for (const line of lines) console.error(line);
+    mistakes += lines.length;
+  };
   for (const path of files) {
+    const before = mistakes;
     const text = textAt(path, MAX_LESSON_BYTES);
-    const figures = typeof text === 'string' ? figuresIn(path, text) : undefined;
-    const findings =
-      typeof text !== 'string'
-        ? [text]
-        : figures
-          ? findingsOfFigures(path, figures)
-          : findingsOf(text, { seeds, examples: EXAMPLES, hear: tell ? print : undefined });
-    for (const finding of findings) console.error(reportOf(path, finding));
-    const checked = figures ? `in ${counted(figures.length, 'figure')}` : `with ${counted(seeds, 'seed')}`;
-    if (findings.length === 0) console.log(`${path}: no mistakes ${checked}`);
-    mistakes += findings.length;
+    if (typeof text !== 'string') {
+      report([reportOf(path, text)]);
+      continue;
+    }
+    const figures = figuresIn(path, text);
+    checked += figures?.length ?? 1;
+    if (figures === undefined) {
+      const findings = findingsOf(text, { seeds, examples: EXAMPLES, hear: tell ? print : undefined });
+      report(findings.map((finding) => reportOf(path, finding)));
+    } else for (const figure of figures) report(reportsOfFigure(path, figure));
+    const what = figures ? `in ${counted(figures.length, 'figure')}` : `with ${counted(seeds, 'seed')}`;
+    if (mistakes === before) console.log(`${path}: ${figures?.length === 0 ? 'no figures' : `no mistakes ${what}`}`);
   }
+  if (checked === 0 && mistakes === 0) report([NOTHING_FOUND]);
   return mistakes === 0 ? 0 : 1;
 }
+
+const NOTHING_FOUND =
+  'These files have no figure or lesson, so nothing was checked. In Markdown, a figure begins with ```orrery, and is neither indented as code nor inside a comment.';
 
 const counted = (count: number, noun: string): string => `${count} ${noun}${count === 1 ? '' : 's'}`;
 

@@ -1,13 +1,14 @@
 /** `kube-orrery figures`: does for a site that is already built what the plugins do while it is built. */
 import { existsSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join, relative, resolve, sep } from 'node:path';
-import { blocksInMarkdown } from '../figures/blocks.ts';
+import { encodingOf } from '../../model/decode-text.ts';
 import { buildFigure, loadFigures } from '../figures/build.ts';
 import { attributeText, escaped, htmlOf } from '../figures/element.ts';
+import { figuresIn, MARKDOWN_NAME } from '../figures/findings.ts';
 import { type HtmlBlock, readPage } from '../figures/html.ts';
 import { siteFile } from '../figures/site-files.ts';
 import { copySite } from './copy.ts';
-import { reportOf } from './files.ts';
+import { reportOf, textIn } from './files.ts';
 
 export interface FiguresArguments {
   readonly files: readonly string[];
@@ -33,13 +34,36 @@ function filesIn(folder: string, ending: RegExp): string[] {
 /** Where the author wrote a block, by its text. */
 type Sources = ReadonlyMap<string, readonly { readonly path: string; readonly line: number }[]>;
 
-function sourcesIn(folder: string | undefined): Sources {
+function sourcesIn(folder: string | undefined, report: (line: string) => void): Sources {
   const sources = new Map<string, { path: string; line: number }[]>();
-  for (const path of folder === undefined ? [] : filesIn(folder, /\.(md|markdown)$/i))
-    for (const { line, text } of blocksInMarkdown(readFileSync(path, 'utf8')))
+  for (const path of folder === undefined ? [] : filesIn(folder, MARKDOWN_NAME))
+    for (const { line, text } of figuresIn(path, textWithFigures(path, report)) ?? [])
       sources.set(text.trim(), [...(sources.get(text.trim()) ?? []), { path, line }]);
   return sources;
 }
+
+/** The text of a file that may have figures. One in another encoding is reported if it has any, and else passed over. */
+function textWithFigures(path: string, report: (line: string) => void): string {
+  const bytes = readFileSync(path);
+  const ascii = bytes.toString('latin1').replaceAll('\0', '');
+  if (!ascii.includes('orrery')) return '';
+  const text = textIn(bytes);
+  if (typeof text === 'string') return text;
+  if (figuresIn(path, ascii)?.length || readPage(ascii).hasElement) report(reportOf(path, text));
+  return '';
+}
+
+/** Writes a page in the encoding that it had, with its byte order mark. */
+function rewrite(path: string, page: string): void {
+  const before = readFileSync(path);
+  const encoding = encodingOf(before);
+  const text = (before[0] ?? 0) >= 0xef ? `\ufeff${page}` : page;
+  const bytes = Buffer.from(text, encoding === 'utf-8' ? 'utf8' : 'utf16le');
+  writeFileSync(path, encoding === 'utf-16be' ? bytes.swap16() : bytes);
+}
+
+/** A page that is all ASCII may declare any encoding, or none. */
+const inAscii = (html: string): string => html.replace(/\P{ASCII}/gu, (sign) => `&#${sign.codePointAt(0)};`);
 
 export async function run({ files: [site = ''], source, script }: FiguresArguments): Promise<number> {
   const missing = [site, source].find(
@@ -50,18 +74,18 @@ export async function run({ files: [site = ''], source, script }: FiguresArgumen
     return 1;
   }
   await loadFigures();
-  const sources = sourcesIn(source);
   const reports = new Set<string>();
+  const report = (line: string): void => void reports.add(line);
+  const sources = sourcesIn(source, report);
   const pages = new Map<string, string>();
   let [count, needsCopy] = [0, false];
   for (const path of filesIn(site, /\.html?$/i)) {
-    const html = readFileSync(path, 'utf8');
-    if (!html.includes('orrery')) continue;
+    const html = textWithFigures(path, report);
     const { blocks, hasScript, hasElement } = readPage(html);
     let page = html;
     for (const block of blocks.toReversed()) {
-      const element = elementFor(block, { path, site, source, sources }, (report) => reports.add(report));
-      page = page.slice(0, block.from) + element + page.slice(block.to);
+      const element = elementFor(block, { path, site, source, sources }, report);
+      page = page.slice(0, block.from) + inAscii(element) + page.slice(block.to);
     }
     count += blocks.length;
     if (blocks.length === 0 && !hasElement) continue;
@@ -70,10 +94,10 @@ export async function run({ files: [site = ''], source, script }: FiguresArgumen
     pages.set(path, hasScript ? page : withScript(page, script ?? own));
   }
   const problem = reports.size === 0 && needsCopy ? copySite(join(site, OWN_FOLDER)) : undefined;
-  for (const report of [...[...reports].sort(new Intl.Collator('en', { numeric: true }).compare), problem])
-    if (report) console.error(report);
+  for (const line of [...[...reports].sort(new Intl.Collator('en', { numeric: true }).compare), problem])
+    if (line) console.error(line);
   if (reports.size > 0 || problem) return 1;
-  for (const [path, page] of pages) writeFileSync(path, page);
+  for (const [path, page] of pages) rewrite(path, page);
   console.log(`${site}: ${count === 1 ? '1 figure' : `${count} figures`} checked and drawn.`);
   if (count === 0 && pages.size === 0)
     console.log('No page has an orrery block. MkDocs needs a custom fence for it: see docs/writing-figures.md.');

@@ -1,5 +1,6 @@
 import { readFileSync, statSync } from 'node:fs';
-import { decodeText } from '../../worker/decode-text.ts';
+import { decodeText } from '../../model/decode-text.ts';
+import { whyUnreadable } from '../../words/encodings.ts';
 
 /** Something that is wrong in a file, and what to change. */
 export interface Finding {
@@ -28,12 +29,15 @@ export function bytesAt(path: string, mostBytes: number): Buffer | Finding {
 /** Its text, which may also be in UTF-16, as PowerShell writes it. */
 export function textAt(path: string, mostBytes: number): string | Finding {
   const bytes = bytesAt(path, mostBytes);
-  const read = 'what' in bytes ? bytes : decodeText(bytes);
-  if (!('unreadable' in read)) return 'text' in read ? read.text : read;
+  return 'what' in bytes ? bytes : textIn(bytes);
+}
+
+export function textIn(bytes: Uint8Array): string | Finding {
+  const read = decodeText(bytes);
+  if ('text' in read) return read.text;
   const { unreadable } = read;
-  if (unreadable === 'binary') return { what: 'This is not a text file.' };
   return {
-    ...(unreadable !== 'utf-32' && { line: unreadable.line }),
-    what: 'This file is not in UTF-8. Save it as UTF-8.',
+    ...(typeof unreadable === 'object' && { line: unreadable.line }),
+    what: whyUnreadable('This file', unreadable),
   };
 }

@@ -4,9 +4,9 @@ import { PictureError } from '../../headless/picture-error.ts';
 import { type Picture, placeOfStep, type Wanted } from '../../headless/pictures.ts';
 import type { Figure, FigureMistake } from '../../model/figures/figure.ts';
 import { WIDE_FROM } from '../../model/figures/size.ts';
-import type { Block } from '../figures/blocks.ts';
-import { placeOf } from '../figures/findings.ts';
+import { type FoundFigure, sourceOf } from '../figures/findings.ts';
 import { readFigureAt } from '../figures/site-files.ts';
+import { reportOf } from './files.ts';
 
 interface Choices {
   readonly block?: number;
@@ -16,15 +16,20 @@ interface Choices {
 /** The figure at its end, after its button was pressed or its task was solved. */
 export async function pictureOfFigure(
   path: string,
-  blocks: readonly Block[],
+  blocks: readonly FoundFigure[],
   choices: Choices,
   { step, width = WIDE_FROM }: Wanted,
 ): Promise<Picture & { readonly title: string }> {
-  const { line, text } = chosen(blocks, choices.block);
+  const figureFound = chosen(blocks, choices.block);
+  const source = sourceOf(path, figureFound);
+  if ('what' in source) throw new PictureError([{ file: 0, ...source }]);
+  const { line, text, place } = source;
   const wrong = (mistakes: readonly FigureMistake[]): PictureError =>
-    new PictureError(mistakes.map((mistake) => ({ file: 0, line: line + mistake.line - 1, what: mistake.what })));
+    new PictureError(
+      mistakes.map((mistake) => ({ what: reportOf(source.path, { ...mistake, line: line + mistake.line - 1 }) })),
+    );
   await loadFigures();
-  const read = readFigureAt(text, placeOf(path));
+  const read = readFigureAt(text, place);
   if ('mistakes' in read) throw wrong(read.mistakes);
   const { figure } = read;
   const value = choices.value === undefined ? undefined : valueIn(figure, choices.value);
@@ -44,7 +49,7 @@ export async function pictureOfFigure(
   return { scene: sceneAt(film, frame.startMs), caption: captionOf(frame), title };
 }
 
-function chosen(blocks: readonly Block[], number = blocks.length === 1 ? 1 : 0): Block {
+function chosen(blocks: readonly FoundFigure[], number = blocks.length === 1 ? 1 : 0): FoundFigure {
   const block = blocks[number - 1];
   if (block !== undefined) return block;
   if (blocks.length === 0) throw new PictureError([{ file: 0, what: 'This file has no orrery block.' }]);

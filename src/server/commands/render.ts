@@ -16,7 +16,7 @@ import { ofSetback } from '../../worker/lessons/proof.ts';
 import { MAX_FILE_CHARS, readRun } from '../../worker/run-file.ts';
 import { figuresIn } from '../figures/findings.ts';
 import { EXAMPLES } from './examples.ts';
-import { reportOf, textAt } from './files.ts';
+import { reportOf, textAt, textIn } from './files.ts';
 
 export interface RenderArguments {
   readonly files: readonly string[];
@@ -145,7 +145,7 @@ async function pictureOf(given: RenderArguments): Promise<Picture & { readonly t
 }
 
 function read(path: string, file: number): string {
-  const text = path === '-' ? new TextDecoder().decode(readFileSync(0)) : textAt(path, MAX_FILE_CHARS);
+  const text = path === '-' ? textIn(readFileSync(0)) : textAt(path, MAX_FILE_CHARS);
   if (typeof text !== 'string') throw new PictureError([{ file, ...text }]);
   return text;
 }

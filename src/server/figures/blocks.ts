@@ -1,5 +1,6 @@
 /** Finds the text of figures in an author's files. */
-import { withoutIndent } from '../../model/figures/size.ts';
+import { fromMarkdown } from 'mdast-util-from-markdown';
+import { isBlock, type MarkdownNode } from './markdown-node.ts';
 
 export interface Block {
   /** In its file, of the first line of its text; from 1. */
@@ -9,25 +10,28 @@ export interface Block {
 
 /** Whether a YAML file is a figure, and not a lesson or a manifest. */
 export const isFigure = (text: string): boolean =>
-  /^(manifest|show|view|run|captions):/m.test(text) && !/^(lesson|stops|apiVersion):/m.test(text);
+  /^(manifest|show|view|run|captions|button|task|traffic|prepare):/m.test(text) &&
+  !/^(lesson|stops|apiVersion):/m.test(text);
 
-/** The fenced `orrery` blocks of a Markdown file. One that only stands as an example in another block is not among them. */
-export function blocksInMarkdown(markdown: string): Block[] {
-  const blocks: Block[] = [];
-  const lines = markdown.split(/\r?\n/);
-  for (let i = 0; i < lines.length; i++) {
-    const [, indent = '', fence, language] = /^([\s>]*)(`{3,}|~{3,})\s*([\w-]*)[^`]*$/.exec(lines[i] ?? '') ?? [];
-    if (fence === undefined) continue;
-    const closing = new RegExp(`^[\\s>]*${fence}+\\s*$`);
-    const length = lines.slice(i + 1).findIndex((line) => closing.test(line));
-    const end = length < 0 ? lines.length : i + 1 + length;
-    const own = lines
-      .slice(i + 1, end)
-      .map((line) => (line.startsWith(indent) ? line.slice(indent.length) : line.replace(/^[\s>]*/, '')));
-    if (language === 'orrery') blocks.push({ line: i + 2, text: withoutIndent(`${own.join('\n')}\n`) });
-    i = end;
+/** The fenced `orrery` blocks of a Markdown file, as remark's own parser finds them. */
+export const blocksInMarkdown = (markdown: string): Block[] => readMarkdown(markdown).blocks;
+
+/** Also the pieces of HTML in it, which may have elements for figures. */
+export function readMarkdown(markdown: string, isMdx = false): { blocks: Block[]; html: Block[] } {
+  const found = { blocks: [] as Block[], html: [] as Block[] };
+  // Generators take the front matter off before they parse.
+  const body = markdown.replace(/^(---|\+\+\+)\r?\n(.*?\n)?\1(?=\r?\n|$)/s, (matter) => matter.replace(/[^\n]/g, ''));
+  // MDX has no indented code, and reads Markdown inside of elements.
+  const extensions = isMdx ? [{ disable: { null: ['codeIndented', 'htmlFlow'] } }] : [];
+  const nodes: MarkdownNode[] = [fromMarkdown(body, { extensions })];
+  for (let node = nodes.pop(); node !== undefined; node = nodes.pop()) {
+    const { type, value = '', position, children = [] } = node;
+    const line = position?.start.line ?? 1;
+    if (isBlock(node)) found.blocks.push({ line: line + 1, text: `${value.replace(/\r\n?/g, '\n')}\n` });
+    else if (type === 'html') found.html.push({ line, text: value });
+    for (const child of children.toReversed()) nodes.push(child);
   }
-  return blocks;
+  return found;
 }
 
 /**

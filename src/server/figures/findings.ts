@@ -1,16 +1,42 @@
 /** The figures of a file that a user names on the command line. */
-import { dirname, resolve } from 'node:path';
-import type { Finding } from '../commands/files.ts';
-import { type Block, blocksInMarkdown, isFigure } from './blocks.ts';
+import { dirname, relative, resolve } from 'node:path';
+import { type Finding, reportOf } from '../commands/files.ts';
+import { type Block, isFigure, readMarkdown } from './blocks.ts';
 import { buildFigure } from './build.ts';
 import { readPage } from './html.ts';
-import { isInside, type Place } from './site-files.ts';
+import { isInside, type Place, siteFile } from './site-files.ts';
+
+/** With `file`, an element names the file that has its text. */
+export type FoundFigure = Block & { readonly file?: string };
 
 /** Undefined if the file is of another kind, such as a lesson. */
-export function figuresIn(path: string, text: string): readonly Block[] | undefined {
-  if (/\.(md|mdx|markdown)$/i.test(path)) return blocksInMarkdown(text);
-  if (/\.html?$/i.test(path)) return readPage(text).blocks.filter(({ file }) => file === undefined);
-  return isFigure(text) ? [{ line: 1, text }] : undefined;
+export function figuresIn(path: string, text: string): readonly FoundFigure[] | undefined {
+  if (/\.html?$/i.test(path)) return readPage(text).blocks;
+  if (!MARKDOWN_NAME.test(path)) return isFigure(text) ? [{ line: 1, text }] : undefined;
+  const { blocks, html } = readMarkdown(text, /\.mdx$/i.test(path));
+  const elements = html.flatMap((piece) =>
+    readPage(piece.text).blocks.map((block) => ({ ...block, line: piece.line + block.line - 1 })),
+  );
+  return [...blocks, ...elements].sort((one, other) => one.line - other.line);
+}
+
+export const MARKDOWN_NAME = /\.(md|mdx|markdown)$/i;
+
+/** A figure's text, the file in which it stands and where its own files are; or why the file that it names is of no use. */
+export function sourceOf(
+  path: string,
+  { line, text, file }: FoundFigure,
+): (Block & { path: string; place: Place }) | Finding {
+  const place = placeOf(path);
+  if (file === undefined) return { line, text, path, place };
+  const found = siteFile(file, place);
+  if ('what' in found) return { line, what: found.what };
+  return {
+    line: 1,
+    text: found.text,
+    path: relative('.', found.at),
+    place: { ...place, folders: [dirname(resolve(path, '..', file))] },
+  };
 }
 
 /** The site's folder is the one in which the command runs, or the file's own if it lies elsewhere. */
@@ -19,9 +45,11 @@ export function placeOf(path: string): Place {
   return { folders: [folder], root: isInside(process.cwd(), folder) ? process.cwd() : folder };
 }
 
-/** Call `loadFigures` first. */
-export const findingsOfFigures = (path: string, blocks: readonly Block[]): Finding[] =>
-  blocks.flatMap(({ line, text }) => {
-    const outcome = buildFigure(text, placeOf(path));
-    return 'built' in outcome ? [] : outcome.mistakes.map((mistake) => ({ ...mistake, line: line + mistake.line - 1 }));
-  });
+/** Each mistake as `FILE:LINE: what`. Call `loadFigures` first. */
+export function reportsOfFigure(path: string, figure: FoundFigure): string[] {
+  const source = sourceOf(path, figure);
+  if ('what' in source) return [reportOf(path, source)];
+  const outcome = buildFigure(source.text, source.place);
+  if ('built' in outcome) return [];
+  return outcome.mistakes.map(({ line, what }) => reportOf(source.path, { line: source.line + line - 1, what }));
+}

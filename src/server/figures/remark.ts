@@ -1,18 +1,7 @@
 /** `kube-orrery/remark`, for Docusaurus and Astro. */
 import { elementOf } from './element.ts';
+import { isBlock, type MarkdownNode } from './markdown-node.ts';
 import type declared from './types/remark.js';
-
-/** The part of mdast that is used here. */
-interface MarkdownNode {
-  type: string;
-  lang?: string | null;
-  value?: string;
-  position?: { start: { line: number } };
-  children?: MarkdownNode[];
-  data?: object;
-}
-
-const isBlock = ({ type, lang }: MarkdownNode): boolean => type === 'code' && lang === 'orrery';
 
 const parentsOfBlocks = (node: MarkdownNode): MarkdownNode[] => [
   ...(node.children?.some(isBlock) ? [node] : []),

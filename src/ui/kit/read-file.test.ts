@@ -1,8 +1,9 @@
 import { expect, it } from 'vitest';
-import { decodeText } from '../../worker/decode-text.ts';
-import { whyUnreadable } from './read-file.ts';
+import { decodeText } from '../../model/decode-text.ts';
+import { whyUnreadable } from '../../words/encodings.ts';
 
 const TEXT_OF = 'a: 1\nb: "é"\n';
+const RARE = '# 世界 🌍 \uf8ff \uf7a0 \ufffd\n';
 const bytesOf = (text: string): Uint8Array => new TextEncoder().encode(text);
 const wide = (text: string, isLittle: boolean): Uint8Array => {
   const view = new DataView(new ArrayBuffer(text.length * 2));
@@ -14,11 +15,10 @@ const refusalOf = (bytes: Uint8Array): string => {
   return 'unreadable' in read ? whyUnreadable('web.yaml', read.unreadable) : 'it was read';
 };
 
-it('reads UTF-8 and what PowerShell writes, with and without a mark', () => {
-  for (const bytes of [bytesOf(TEXT_OF), bytesOf(`\ufeff${TEXT_OF}`), wide(`\ufeff${TEXT_OF}`, true)]) {
-    expect(decodeText(bytes)).toEqual({ text: TEXT_OF });
-  }
-  expect(decodeText(wide(`\ufeff${TEXT_OF}`, false))).toEqual({ text: TEXT_OF });
+it.each([TEXT_OF, RARE, 'a', ''])('reads UTF-8 and UTF-16, with and without a mark: %j', (text) => {
+  for (const marked of [text, `\ufeff${text}`])
+    for (const bytes of [bytesOf(marked), wide(marked, true), wide(marked, false)])
+      expect(decodeText(bytes)).toEqual({ text });
 });
 
 it('refuses other encodings, and says why', () => {
@@ -26,7 +26,9 @@ it('refuses other encodings, and says why', () => {
   expect(refusalOf(latin)).toBe(
     'web.yaml is not UTF-8: line 2 has a byte 0xE9, which is “é” in Windows-1252. Save it as UTF-8.',
   );
-  expect(refusalOf(wide(TEXT_OF, true))).toContain('UTF-16 without a byte order mark');
+  expect(refusalOf(Uint8Array.of(0x93, 97))).toContain('0x93, which is ““”');
+  expect(refusalOf(wide(`\ufeff${TEXT_OF}`, true).slice(0, -1))).toContain('UTF-16, but damaged');
+  expect(refusalOf(Uint8Array.of(0, 0, 0, 97))).toContain('UTF-32');
   expect(refusalOf(Uint8Array.of(0xff, 0xfe, 0, 0, 97, 0, 0, 0))).toContain('UTF-32');
   expect(refusalOf(Uint8Array.of(0x89, 0x50, 0x4e, 0x47, 0, 0))).toContain('is not a text file');
 });

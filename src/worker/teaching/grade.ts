@@ -206,5 +206,13 @@ function actOf(input: StudentInput, stop: Stop): Act | undefined {
   if ('leaveEditor' in input)
     return { act: 'leaveEditor', terminal, ...(isText(input.leaveEditor) && { text: input.leaveEditor }) };
   const isDownload = isText(input.download) && Number.isInteger(input.status);
-  return isDownload ? { act: 'download', terminal, status: input.status, text: input.download } : undefined;
+  return isDownload
+    ? {
+        act: 'download',
+        terminal,
+        status: input.status,
+        text: input.download,
+        ...(isText(input.url) && { url: input.url }),
+      }
+    : undefined;
 }

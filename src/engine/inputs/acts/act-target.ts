@@ -29,7 +29,7 @@ export interface ActTarget {
   groupChanged(id: number): string | undefined;
   submitTyped(terminal: string, text: string, size?: TerminalSize): void;
   submitFiles(terminal: string, files: Readonly<Record<string, string>>): void;
-  submitDownload(terminal: string, status: number, text: string): void;
+  submitDownload(terminal: string, status: number, text: string, isOfEarlyRun?: boolean): void;
   submitEdited(terminal: string, text?: string): void;
   startFault(fault: Fault): ActiveFault;
   heal(id?: string): void;

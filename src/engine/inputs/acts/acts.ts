@@ -107,8 +107,8 @@ const ACTS: Acts = {
   },
   download: {
     line: () => undefined,
-    start: (cluster, { terminal, status, text }) => {
-      cluster.submitDownload(terminal, status, text);
+    start: (cluster, { terminal, status, text, url }) => {
+      cluster.submitDownload(terminal, status, text, url === undefined);
       return () => ({});
     },
   },

@@ -57,6 +57,7 @@ export interface Downloaded extends BaseBody {
   readonly terminal: string;
   readonly status: number;
   readonly text: string;
+  readonly isOfEarlyRun?: boolean;
 }
 
 export interface Outcome {

@@ -51,8 +51,8 @@ export const step: Step<KubectlState, Body> = (state, message, env) => {
     return laptopPart().bring(contextOf(state, env), terminal, 'edit', text);
   }
   if (body.type === 'downloaded' && state.laptop) {
-    const { terminal, status, text } = body;
-    return laptopPart().bring(contextOf(state, env), terminal, 'download', { status, text });
+    const { terminal, status, text, isOfEarlyRun = false } = body;
+    return laptopPart().bring(contextOf(state, env), terminal, 'download', { status, text, isOfEarlyRun });
   }
   const heard = state.laptop && laptopPart().hear(contextOf(state, env), message);
   if (heard !== undefined) return heard;

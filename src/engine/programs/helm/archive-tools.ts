@@ -1,3 +1,4 @@
+import { OWN_PREFIX } from '../../os/shell/assumptions.ts';
 import { Failure } from '../../os/shell/failure.ts';
 import { archiveTools, type Entry, packed } from '../../os/shell/tools/archives.ts';
 import type { Io, Program, Programs } from '../../os/shell/world.ts';
@@ -24,11 +25,12 @@ export const REAL_ARCHIVE_TOOLS: Programs = Object.fromEntries(
 );
 
 function decoding(io: Io, isTar: boolean): Io {
+  const leaveOut = (name: string): void => io.err(`${OWN_PREFIX}${name} is a link, and this model leaves links out.`);
   const decoded = <Text extends string | undefined>(text: Text): Text | string => {
     if (text === undefined || !(isGzip(text) || (isTar && text.startsWith('ustar', 257)))) return text;
     try {
       const bytes = isGzip(text) ? gunzip(bytesOf(text)) : bytesOf(text);
-      return isTar ? packed([...untar(bytes)].map(checked)) : textOf(bytes);
+      return isTar ? packed([...untar(bytes, leaveOut)].map(checked)) : textOf(bytes);
     } catch (error) {
       throw error instanceof Failure ? error : new Failure(reasonOf(error));
     }

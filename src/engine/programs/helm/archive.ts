@@ -47,8 +47,8 @@ function joined(pieces: readonly Uint8Array[]): Uint8Array {
   return whole;
 }
 
-/** The regular files of a tar archive, under the names that it gives them. Links are left out. */
-export function untar(bytes: Uint8Array): Files {
+/** The regular files of a tar archive, under the names that it gives them. Links are only reported. */
+export function untar(bytes: Uint8Array, onLink: (name: string) => void = () => {}): Files {
   const files = new Map<string, string>();
   let longName: string | undefined;
   for (let at = 0; at < bytes.length && bytes[at] !== 0; ) {
@@ -59,8 +59,13 @@ export function untar(bytes: Uint8Array): Files {
     if (at + BLOCK + size > bytes.length) fail('unexpected EOF');
     const content = textOf(bytes.subarray(at + BLOCK, at + BLOCK + size));
     const prefix = field(257, 6) === 'ustar' ? field(345, 155) : '';
-    if (type === '0' || type === '') files.set(longName ?? (prefix && `${prefix}/`) + field(0, 100), content);
-    longName = type === 'L' ? content.split('\0')[0] : type === 'x' ? /^\d+ path=(.*)$/m.exec(content)?.[1] : undefined;
+    const name = longName ?? (prefix && `${prefix}/`) + field(0, 100);
+    if (type === '0' || type === '') files.set(name, content);
+    else if (type === '1' || type === '2') onLink(name);
+    // A link's long target may stand between its long name and the link itself.
+    if (type !== 'K')
+      longName =
+        type === 'L' ? content.split('\0')[0] : type === 'x' ? /^\d+ path=(.*)$/m.exec(content)?.[1] : undefined;
     at += BLOCK + Math.ceil(size / BLOCK) * BLOCK;
   }
   return files;

@@ -2,7 +2,7 @@ import type { FileSystem } from '../../os/shell/file-system.ts';
 import { unpacked } from '../../os/shell/tools/archives.ts';
 import { type Dict, isDict } from '../go-template/values.ts';
 import { type Allowance, type Files, gunzip, isGzip, MAX_UNPACKED, untar } from './archive.ts';
-import { asDict, bytesOf, readDict, readDocuments } from './encoding.ts';
+import { asDict, bytesOf, readDict, readDocuments, sourceOf } from './encoding.ts';
 import { doing, fail } from './failure.ts';
 import { checkMetadata, type Metadata, readMetadata } from './metadata.ts';
 import { baseOf, cleanPath, globMatcher } from './paths.ts';
@@ -21,7 +21,9 @@ const MAX_NESTING = 16;
 const SPECIAL = /^(Chart\.(yaml|lock)|values\.(yaml|schema\.json)|templates\/.*|charts\/.*)$/s;
 
 export const templatesOf = ({ raw }: Chart): Files =>
-  new Map([...raw].filter(([path]) => path.startsWith('templates/')));
+  new Map(
+    [...raw].filter(([path]) => path.startsWith('templates/')).map(([path, text]) => [path, sourceOf(path, text)]),
+  );
 
 /** What templates see as `.Files`. */
 export const otherFilesOf = ({ raw }: Chart): Files => new Map([...raw].filter(([path]) => !SPECIAL.test(path)));
@@ -31,7 +33,7 @@ export function crdsOf(chart: Chart, above = ''): [path: string, text: string][]
   const root = above + chart.metadata.name;
   const own = [...chart.raw].filter(([path]) => /^crds\/.*\.(ya?ml|json)$/i.test(path));
   return [
-    ...own.map(([path, text]): [string, string] => [`${root}/${path}`, text]),
+    ...own.map(([path, text]): [string, string] => [`${root}/${path}`, sourceOf(path, text)]),
     ...chart.subcharts.flatMap((subchart) => crdsOf(subchart, `${root}/charts/`)),
   ];
 }
@@ -56,7 +58,7 @@ export const loadArchive = (
 export function readFolder(disk: FileSystem, root: string): Files {
   if (disk.readFile(`${root}/Chart.yaml`) === undefined)
     fail(`unable to detect chart at ${root}/Chart.yaml: open ${root}/Chart.yaml: no such file or directory`);
-  const isIgnored = ignoreRules(disk.readFile(`${root}/.helmignore`) ?? '');
+  const isIgnored = ignoreRules(sourceOf('.helmignore', disk.readFile(`${root}/.helmignore`) ?? ''));
   const files = new Map<string, string>();
   const walk = (folder: string, names: readonly string[]): void => {
     for (const path of names.map((name) => folder + name)) {
@@ -93,7 +95,7 @@ function ignoreRules(text: string): (path: string, isFolder: boolean) => boolean
 
 /** Also reads what the shell's own `tar` has packed. Source: pkg/chart/loader/archive/archive.go of Helm */
 function readArchive(text: string, name: string, allowance: Allowance): Files {
-  const entries = isGzip(text) ? [...untar(gunzip(bytesOf(text), allowance))] : unpacked(text);
+  const entries = isGzip(text) ? [...untar(gunzip(bytesOf(text), allowance), refuseLink)] : unpacked(text);
   if (!isGzip(text) && entries.length === 0)
     fail(
       /\.ya?ml$/.test(name)
@@ -112,6 +114,9 @@ function readArchive(text: string, name: string, allowance: Allowance): Files {
   }
   return files.size === 0 ? fail('no files in chart archive') : files;
 }
+
+const refuseLink = (name: string): never =>
+  fail(`"${name}" is a link, whose content the archive lacks. Pack the chart with helm package, which follows links`);
 
 /** Later documents and files win; maps are merged. */
 export function mergeMaps(base: Dict, over: Dict): Dict {

@@ -1,8 +1,9 @@
 import { strFromU8, strToU8 } from 'fflate/browser';
 import { goYaml } from '../../../model/api/go-yaml.ts';
+import { decodeFile } from '../../../model/decode-text.ts';
 import { fromUtf8, utf8 } from '../../../model/utf8.ts';
 import { goJson } from '../../api/go-json.ts';
-import { parseYaml } from '../../api/yaml.ts';
+import { parseYaml, whyNotText } from '../../api/yaml.ts';
 import { asJson, checkLength, type Dict, isDict, mapLeaves } from '../go-template/values.ts';
 import { inGoWords } from '../kubectl/files.ts';
 import { fail } from './failure.ts';
@@ -10,13 +11,20 @@ import { fail } from './failure.ts';
 const NEEDS_CARE = /[\uf700-\uf8ff\ufffd]/;
 
 /** `utf8` and `fromUtf8`, with a fast path for ordinary text. */
-export const bytesOf = (text: string): Uint8Array =>
-  NEEDS_CARE.test(text) ? Uint8Array.from(utf8(text)) : strToU8(text);
+export const bytesOf = (text: string): Uint8Array => (NEEDS_CARE.test(text) ? utf8(text) : strToU8(text));
 
 export function textOf(bytes: Uint8Array): string {
   const isArchive = bytes[0] === 0x1f;
   const text = isArchive || bytes[0] === 0xef ? undefined : strFromU8(bytes);
   return text === undefined || NEEDS_CARE.test(text) ? fromUtf8(bytes) : text;
+}
+
+/** A template or a schema, which may be in UTF-16. Other bytes that are not UTF-8 matter only if they reach a manifest. */
+export function sourceOf(name: string, file: string): string {
+  const read = decodeFile(file);
+  if ('text' in read) return read.text;
+  const { unreadable } = read;
+  return typeof unreadable === 'string' && unreadable !== 'binary' ? fail(`${name}: ${whyNotText(unreadable)}`) : file;
 }
 
 const DIGITS = strToU8('ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/=');

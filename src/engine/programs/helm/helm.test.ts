@@ -121,7 +121,7 @@ describe('archives', () => {
       0xc0,
       0x80,
     ];
-    expect(utf8(fromUtf8(bytes))).toEqual(bytes);
+    expect([...utf8(fromUtf8(bytes))]).toEqual(bytes);
   });
 
   it('are pulled, unpacked and packed', () => {

@@ -1,7 +1,7 @@
+import { parseVersion } from '../../../model/versions.ts';
 import { type Dict, isDict, isNil } from '../go-template/values.ts';
 import { wrongType } from './encoding.ts';
 import { fail } from './failure.ts';
-import { parseVersion } from './semver.ts';
 
 /** Chart.yaml. Source: pkg/chart/v2/metadata.go of Helm */
 export interface Metadata {

@@ -1,4 +1,5 @@
 import { indexAddress } from '../../../model/chart-index.ts';
+import { compareVersions, parseVersion, type Version } from '../../../model/versions.ts';
 import { statusLine, urlOf } from '../../os/shell/network.ts';
 import { type Dict, isDict } from '../go-template/values.ts';
 import type { Run } from '../laptop/program.ts';
@@ -10,7 +11,7 @@ import { readDict, toYaml } from './encoding.ts';
 import { doing, during, fail } from './failure.ts';
 import type { Helm } from './helm.ts';
 import { cleanPath } from './paths.ts';
-import { compareVersions, parseConstraint, parseVersion, type Version } from './semver.ts';
+import { parseConstraint } from './semver.ts';
 
 export interface Repository {
   readonly name: string;
@@ -152,7 +153,9 @@ export function* findEntry(
   const fits = versionFilter(helm, constraint);
   const known = versionsIn(index, chart);
   const found = known.find(fits);
-  return found || !index.partial || known.length === 0
+  // Prereleases between those that the index has kept may fit too.
+  const isSure = found !== undefined && (!constraint.includes('-') || found.version === constraint);
+  return isSure || !index.partial || known.length === 0
     ? found
     : versionsIn(yield* fetchIndex(helm, url, chart), chart).find(fits);
 }

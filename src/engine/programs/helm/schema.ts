@@ -1,6 +1,7 @@
 import { goRegex, PatternError } from '../../api/regex/go.ts';
 import { asJson, type Dict, getKey, isDeepEqual, isDict } from '../go-template/values.ts';
 import type { Chart } from './chart.ts';
+import { sourceOf } from './encoding.ts';
 import { doing, fail } from './failure.ts';
 import { readJson } from './functions/formats.ts';
 
@@ -17,7 +18,7 @@ export function schemaProblems(chart: Chart, values: Dict): string {
 export function ownSchemaProblems({ raw, metadata }: Chart, values: Dict): string {
   const text = raw.get('values.schema.json');
   if (text === undefined) return '';
-  const root = doing(`values.schema.json of ${metadata.name}`, () => readJson(text));
+  const root = doing(`values.schema.json of ${metadata.name}`, () => readJson(sourceOf('the file', text)));
   return new Validator(root)
     .problems(root, asJson(values), '', 0)
     .map((line) => `${line}\n`)

@@ -1,39 +1,9 @@
+import { compareVersions, parseVersion, TAIL, type Version } from '../../../model/versions.ts';
 import { fail } from './failure.ts';
 
 /** Versions and constraints as Helm reads them, which differs from npm. Source: github.com/Masterminds/semver */
-export interface Version {
-  readonly numbers: readonly [major: number, minor: number, patch: number];
-  readonly prerelease: string;
-  readonly metadata: string;
-}
-
-const TAIL = '(?:-([\\dA-Za-z-]+(?:\\.[\\dA-Za-z-]+)*))?(?:\\+([\\dA-Za-z-]+(?:\\.[\\dA-Za-z-]+)*))?';
-const VERSION = new RegExp(`^v?(\\d+)(?:\\.(\\d+))?(?:\\.(\\d+))?${TAIL}$`);
 const CONSTRAINT = new RegExp(`^(=>|=<|~>|[<>!]=|[=<>~^]?)v?([\\dxX*]+)(?:\\.([\\dxX*]+))?(?:\\.([\\dxX*]+))?${TAIL}$`);
 const MAX_LENGTH = 512;
-
-export function parseVersion(text: string): Version | undefined {
-  const [, major, minor = 0, patch = 0, prerelease = '', metadata = ''] = VERSION.exec(text) ?? [];
-  return major === undefined
-    ? undefined
-    : { numbers: [Number(major), Number(minor), Number(patch)], prerelease, metadata };
-}
-
-export function compareVersions(a: Version, b: Version): number {
-  const different = [0, 1, 2].find((i) => a.numbers[i] !== b.numbers[i]);
-  if (different !== undefined) return Math.sign((a.numbers[different] as number) - (b.numbers[different] as number));
-  if (a.prerelease === '' || b.prerelease === '') return Number(a.prerelease === '') - Number(b.prerelease === '');
-  const [left, right] = [a.prerelease.split('.'), b.prerelease.split('.')];
-  for (const [i, one] of left.entries()) {
-    const other = right[i];
-    if (other === undefined) return 1;
-    if (one === other) continue;
-    const [isNumber, isOtherNumber] = [/^\d+$/.test(one), /^\d+$/.test(other)];
-    if (isNumber && isOtherNumber) return Math.sign(Number(one) - Number(other));
-    return (isNumber === isOtherNumber ? one < other : isNumber) ? -1 : 1;
-  }
-  return left.length < right.length ? -1 : 0;
-}
 
 /** `>=1.2, <2 || ^3`. A prerelease matches only a group of conditions that names a prerelease. */
 export function parseConstraint(text: string): (version: Version) => boolean {

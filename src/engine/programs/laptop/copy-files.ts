@@ -19,10 +19,12 @@ export function copyFiles(step: LaptopStep, terminal: string, given: Readonly<Re
   );
   const lines = [...new Set(files.map(([path]) => path.split('/')[0] as string))].map((name) => {
     const done = disk.remove(`${HOME}/${name}`) ? 'was replaced' : 'was copied from your computer';
-    const isChart = name.endsWith('.tgz') || Object.hasOwn(given, `${name}/Chart.yaml`);
+    const isChart = /\.(tgz|tar\.gz)$/i.test(name) || Object.hasOwn(given, `${name}/Chart.yaml`);
     const path = `~/${/^[\w.-]+$/.test(name) ? name : quoted([name])}`;
     return `${path} ${done}.${isChart ? ` Try: helm install demo ${path}` : ''}\n`;
   });
+  const refused = Object.keys(given).length - files.length;
+  if (refused > 0) lines.push(`Files that were left out because their names are not valid here: ${refused}.\n`);
   install(disk, Object.fromEntries(files.map(([path, text]) => [`${HOME}/${path}`, text])));
   for (const [id, { waitsFor }] of [...laptop.terminals.entries()]) {
     const shell = waitsFor === 'command' ? laptop.shells.get(id) : undefined;

@@ -21,7 +21,7 @@ export function* download(invocation: Output, address: string): Run<{ status: nu
   return INGRESS_FOR_KIND.test(url) ? { ...answer, text: yield* onMappedNode(invocation, answer.text) } : answer;
 }
 
-export function* fetchByBrowser(url: string): Run<{ status: number; text: string }> {
+export function* fetchByBrowser(url: string): Run<{ status: number; text: string; isOfEarlyRun?: boolean }> {
   return (yield { ask: 'download', url }) as { status: number; text: string };
 }
 

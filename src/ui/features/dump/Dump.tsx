@@ -1,14 +1,14 @@
 import type { ReactNode } from 'react';
 import type { KubernetesObject } from '../../../model/api/object.ts';
+import type { CleanedDump } from '../../../model/dump/clean.ts';
+import { keyOfObject } from '../../../model/dump/objects.ts';
 import { Button } from '../../kit/Button.tsx';
 import { createCluster } from '../../session/cluster.ts';
 import { useSession } from '../../session/context.ts';
 import { useMirror } from '../../session/selectors.ts';
 import { saveRun } from '../runs/runs.ts';
-import type { CleanedDump } from './clean.ts';
 import styles from './Dump.module.css';
 import { clusterOf, MOST_NODES } from './nodes.ts';
-import { keyOfObject } from './objects.ts';
 import { TEXT } from './text.ts';
 
 const WHOLE_APP = 'kubectl get all,configmaps,secrets,serviceaccounts,pvc,ingresses -o yaml';

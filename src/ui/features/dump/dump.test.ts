@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { createCluster } from '../../../engine/index.ts';
 import type { KubernetesObject } from '../../../model/api/object.ts';
-import { cleanDump } from './clean.ts';
+import { cleanDump } from '../../../model/dump/clean.ts';
+import { keyOfObject } from '../../../model/dump/objects.ts';
 import { clusterOf } from './nodes.ts';
-import { keyOfObject } from './objects.ts';
 
 function dumped(kind: string, name: string, { metadata, ...rest }: Record<string, unknown> = {}): KubernetesObject {
   const namespace = ['Node', 'PersistentVolume'].includes(kind) ? undefined : 'shop';

@@ -1,8 +1,8 @@
 import { checkSubdomain } from '../../../model/api/names.ts';
 import type { KubernetesObject } from '../../../model/api/object.ts';
 import { parseQuantity } from '../../../model/api/quantity.ts';
+import { fieldsAt, listAt, valueAt } from '../../../model/dump/dumped.ts';
 import type { ClusterOptions, MachineSpec } from '../../../model/options.ts';
-import { fieldsAt, listAt, valueAt } from './dumped.ts';
 
 /** More nodes of a dump are not taken over. */
 export const MOST_NODES = 200;

@@ -1,9 +1,9 @@
 import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
+import { cleanDump } from '../../../model/dump/clean.ts';
+import { isDumped } from '../../../model/dump/dumped.ts';
 import { useSession } from '../../session/context.ts';
-import { cleanDump } from '../dump/clean.ts';
 import { DumpOffer, DumpReport } from '../dump/Dump.tsx';
-import { isDumped } from '../dump/dumped.ts';
 import { editorStore } from './editor-store.ts';
 import { outlineStore } from './outline.ts';
 

@@ -1,10 +1,10 @@
+import type { CleanedDump } from '../../../model/dump/clean.ts';
 import { createImmerStore } from '../../kit/immer-store.ts';
 import type { InputResult } from '../../session/cluster.ts';
 import type { Mirror } from '../../session/mirror.ts';
 import { perSession } from '../../session/per-session.ts';
 import { isInPast } from '../../session/seek.ts';
 import type { Session } from '../../session/session.ts';
-import type { CleanedDump } from '../dump/clean.ts';
 import { TEXT } from './text.ts';
 
 /** One thing to say about one line of the text. */

@@ -67,7 +67,7 @@ async function copyToLaptop(
   if (copied.reduce((sum, { file }) => sum + file.size, 0) > MOST_CHART_BYTES) return refuse(session, TEXT.chartTooBig);
   const files: [string, string][] = [];
   for (const { file, path, inChart = path } of copied) files.push([inChart, await readAnyFile(file)]);
-  if (others.length > 0) await openSeveral(session, others);
+  if (others.length > 0) await openSeveral(session, others, true);
   showTab(session, 'terminal');
   const done = attempt(session, { act: 'copyFiles', terminal: '1', files: Object.fromEntries(files) });
   if (!session.playback.getState().playing) session.source.play();
@@ -75,8 +75,9 @@ async function copyToLaptop(
 }
 
 async function hasHomework(found: readonly FoundFile[]): Promise<boolean> {
-  const starts = await Promise.all(found.map(({ file }) => file.slice(0, 200).text()));
-  return starts.some((start) => /^\s*\{\s*"format"\s*:\s*"orrery-hand-in"/.test(start));
+  const starts = await Promise.all(found.map(({ file, isUnread }) => (isUnread ? '' : file.slice(0, 200).text())));
+  // Without its byte order mark and its zeros, ASCII reads the same in every encoding.
+  return starts.some((start) => /^\{"format":"orrery-hand-in"/.test(start.replace(/[^!-~]/g, '')));
 }
 
 function refuse(session: Session, problem: string): void {
@@ -97,11 +98,20 @@ async function openOne(session: Session, file: File): Promise<void> {
 }
 
 /** The manifests among them become the documents of one text. */
-async function openSeveral(session: Session, found: readonly FoundFile[]): Promise<void> {
+async function openSeveral(session: Session, found: readonly FoundFile[], isBesideChart = false): Promise<void> {
   const manifests: ReadFile[] = [];
-  const skipped = { kustomize: [] as string[], template: [] as string[], other: [] as string[] };
+  const skipped = {
+    kustomize: [] as string[],
+    template: [] as string[],
+    other: [] as string[],
+    unread: [] as string[],
+  };
   let size = 0;
-  for (const { file, path } of found) {
+  for (const { file, path, isUnread } of found) {
+    if (isUnread) {
+      skipped.unread.push(path);
+      continue;
+    }
     if (file.size > MOST_RUN_BYTES) return refuse(session, TEXT.tooBig(path));
     const read = await readTextFile(file);
     if ('problem' in read) return refuse(session, read.problem);
@@ -113,9 +123,10 @@ async function openSeveral(session: Session, found: readonly FoundFile[]): Promi
     }
     if (size > MOST_BYTES) return refuse(session, TEXT.tooBigTogether);
   }
-  const notes = (['kustomize', 'template', 'other'] as const)
+  const notes = (['kustomize', 'template', 'other', 'unread'] as const)
     .filter((why) => skipped[why].length > 0)
     .map((why) => TEXT.skipped[why](namesOf(skipped[why])));
+  if (manifests.length === 0 && isBesideChart) return editorStore(session).setState({ skipped: notes.join(' ') });
   if (manifests.length === 0) return refuse(session, [TEXT.noManifests, ...notes].join(' '));
   openText(session, joinFiles(manifests), TEXT.files(manifests.length));
   if (notes.length > 0) editorStore(session).setState({ skipped: notes.join(' ') });

@@ -6,7 +6,17 @@ const manifest = (kind: string): string => `apiVersion: v1\nkind: ${kind}\n`;
 it('takes the YAML and JSON files of a folder, except hidden ones and dependencies', () => {
   const paths = ['app/k8s/web.YML', 'app/README.md', 'app/.github/ci.yaml', 'app/node_modules/a/b.json', 'app/db.json'];
   const files = paths.map((webkitRelativePath) => ({ webkitRelativePath }) as File);
-  expect(chosenFiles(files).map(({ path }) => path)).toEqual(['app/k8s/web.YML', 'app/db.json']);
+  expect(chosenFiles(files).map(({ isUnread }) => !isUnread)).toEqual([true, false, false, false, true]);
+});
+
+it('takes every file of a chart, an archive in any case, and keeps two charts of one name apart', () => {
+  const paths = ['Chart.yaml', 'files/.env', 'files/vendor/a.js', '.git/HEAD'].map((path) => `p/a/chart/${path}`);
+  const files = [...paths, 'p/b/chart/Chart.yaml'].map((webkitRelativePath) => ({ webkitRelativePath }) as File);
+  expect(chosenFiles([...files, { name: 'UP.TGZ' } as File]).map(({ inChart }) => inChart)).toEqual([
+    ...['Chart.yaml', 'files/.env', 'files/vendor/a.js'].map((path) => `p-a-chart/${path}`),
+    'p-b-chart/Chart.yaml',
+    'UP.TGZ',
+  ]);
 });
 
 it('skips what kubectl could not apply', () => {
@@ -41,13 +51,15 @@ it('a dropped chart is taken whole, under the name of its folder', async () => {
   const templates = entry('/p/shop/templates', [entry('/p/shop/templates/_a.tpl')]);
   const chart = entry('/p/shop', [
     templates,
-    ...['.helmignore', '.git', 'Chart.yaml'].map((name) => entry(`/p/shop/${name}`)),
+    ...['.helmignore', '.env', '.git', 'Chart.yaml'].map((name) => entry(`/p/shop/${name}`)),
   ]);
   const found = await droppedFiles([entry('/p', [chart, entry('/p/pod.yaml'), entry('/p/notes.txt')])]);
-  expect(found.map(({ path, inChart }) => inChart ?? path)).toEqual([
+  expect(found.map(({ path, inChart, isUnread }) => inChart ?? (isUnread ? `not ${path}` : path))).toEqual([
     'shop/templates/_a.tpl',
     'shop/.helmignore',
+    'shop/.env',
     'shop/Chart.yaml',
     'p/pod.yaml',
+    'not p/notes.txt',
   ]);
 });

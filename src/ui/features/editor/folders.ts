@@ -8,11 +8,16 @@ export interface FoundFile {
   readonly isInFolder: boolean;
   /** It is a packed chart or part of a chart's folder, and this is its path from there on. */
   readonly inChart?: string;
+  /** It is not opened, because its name says that it is no manifest. It may stand for a whole folder. */
+  readonly isUnread?: boolean;
 }
 
 const MANIFEST_NAME = /\.(ya?ml|json)$/i;
 /** Hidden files, and the dependencies of a project. */
-const IGNORED_NAME = /^\.|^node_modules$|^vendor$|^__MACOSX$/;
+const IGNORED_NAME = /^\.|^node_modules$|^vendor$/;
+/** What Git and operating systems leave in folders. Nobody misses it. */
+const LITTER = /(^|\/)(\.git|\.DS_Store|\._[^/]*|__MACOSX|Thumbs\.db|desktop\.ini)(\/|$)/;
+const ARCHIVE_NAME = /\.(tgz|tar\.gz)$/i;
 
 /** The files of a file input. With `webkitdirectory` it lists everything in the folder, which `isAny` keeps. */
 export const chosenFiles = (files: readonly File[], isAny = false): FoundFile[] =>
@@ -26,25 +31,32 @@ export const chosenFiles = (files: readonly File[], isAny = false): FoundFile[] 
   );
 
 const CHART_FILE = 'Chart.yaml';
-const isOfChart = (name: string): boolean => name === '.helmignore' || !IGNORED_NAME.test(name);
 
 function worthOpening(all: FoundFile[], isAny: boolean): FoundFile[] {
   if (isAny) return all;
   const charts = all
     .flatMap(({ path }) => (path.endsWith(`/${CHART_FILE}`) ? path.slice(0, -CHART_FILE.length) : []))
-    .sort((a, b) => a.length - b.length);
+    .filter((folder) => !isIgnored(folder))
+    .sort((a, b) => a.length - b.length)
+    .filter((folder, i, sorted) => sorted.findIndex((above) => folder.startsWith(above)) === i);
+  // Two charts whose folders have the same name must not be mixed.
+  const nameOf = (chart: string): string => {
+    const name = chart.split('/').at(-2) as string;
+    const isShared = charts.some((other) => other !== chart && other.endsWith(`/${name}/`));
+    return isShared ? chart.slice(0, -1).replaceAll('/', '-') : name;
+  };
   return all.flatMap((found) => {
     const { path, isInFolder } = found;
-    if (!isInFolder) return /\.(tgz|tar\.gz)$/.test(path) ? { ...found, inChart: path } : found;
+    if (!isInFolder) return ARCHIVE_NAME.test(path) ? { ...found, inChart: path } : found;
+    if (LITTER.test(path)) return [];
     const chart = charts.find((folder) => path.startsWith(folder));
-    if (chart === undefined) return mayBeManifest(path) ? found : [];
-    const names = path.slice(chart.length).split('/');
-    return names.every(isOfChart) ? { ...found, inChart: [chart.split('/').at(-2), ...names].join('/') } : [];
+    if (chart !== undefined) return { ...found, inChart: `${nameOf(chart)}/${path.slice(chart.length)}` };
+    return MANIFEST_NAME.test(path) && !isIgnored(path) ? found : { ...found, isUnread: true };
   });
 }
 
-const mayBeManifest = (path: string): boolean =>
-  MANIFEST_NAME.test(path) && !path.split('/').some((name, depth) => depth > 0 && IGNORED_NAME.test(name));
+const isIgnored = (path: string): boolean =>
+  path.split('/').some((name, depth) => depth > 0 && IGNORED_NAME.test(name));
 
 /** The files of a drop, with those in its folders. */
 export async function droppedFiles(dropped: readonly (File | FileSystemEntry)[], isAny = false): Promise<FoundFile[]> {
@@ -57,10 +69,13 @@ export async function droppedFiles(dropped: readonly (File | FileSystemEntry)[],
 }
 
 async function filesIn(entry: FileSystemEntry, takesAll = false): Promise<FoundFile[]> {
+  const path = entry.fullPath.slice(1);
+  if (LITTER.test(path)) return [];
+  if (!takesAll && (isIgnored(path) || (entry.isFile && !MANIFEST_NAME.test(path))))
+    return [{ file: new File([], entry.name), path, isInFolder: true }];
   if (entry.isFile) {
-    if (!takesAll && !MANIFEST_NAME.test(entry.name)) return [];
     const file = await new Promise<File>((resolve, reject) => (entry as FileSystemFileEntry).file(resolve, reject));
-    return [{ file, path: entry.fullPath.slice(1), isInFolder: true }];
+    return [{ file, path, isInFolder: true }];
   }
   const reader = (entry as FileSystemDirectoryEntry).createReader();
   const entries: FileSystemEntry[] = [];
@@ -72,7 +87,7 @@ async function filesIn(entry: FileSystemEntry, takesAll = false): Promise<FoundF
   }
   const isWhole = takesAll || entries.some(({ name }) => name === CHART_FILE);
   const found: FoundFile[] = [];
-  for (const inner of entries) if (isOfChart(inner.name)) found.push(...(await filesIn(inner, isWhole)));
+  for (const inner of entries) found.push(...(await filesIn(inner, isWhole)));
   return found;
 }
 

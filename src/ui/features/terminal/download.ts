@@ -1,4 +1,5 @@
 import { type IndexFilter, indexFilterFor } from '../../../model/chart-index.ts';
+import { encodingOf } from '../../../model/decode-text.ts';
 import { fetchFile } from '../../kit/hosts/fetch-file.ts';
 import { readAnyFile } from '../../kit/read-any-file.ts';
 import { perSession } from '../../session/per-session.ts';
@@ -29,7 +30,8 @@ export async function download(session: Session, terminal: string, url: string):
   const answer = await fetched(url).catch(() => ({ status: 0, text: '' }));
   downloads.underWay.delete(key);
   const { shown } = terminalsStore(session).getState();
-  if (shown?.id === terminal && shown.download === url) await act(session, { act: 'download', terminal, ...answer });
+  if (shown?.id === terminal && shown.download === url)
+    await act(session, { act: 'download', terminal, url, ...answer });
 }
 
 async function fetched(url: string): Promise<{ status: number; text: string }> {
@@ -43,8 +45,12 @@ async function fetched(url: string): Promise<{ status: number; text: string }> {
 }
 
 async function filtered(blob: Blob, filter: IndexFilter): Promise<string> {
-  if ((await blob.slice(0, 1).text()) === '{') return filter.ofJson(await blob.text());
-  const decoder = new TextDecoder();
+  const start = new Uint8Array(await blob.slice(0, 100).arrayBuffer());
+  const encoding = encodingOf(start);
+  // Helm says what is wrong with it.
+  if (encoding === 'utf-32') return readAnyFile(blob.slice(0, 100));
+  const decoder = new TextDecoder(encoding);
+  if (/^\s*\{/.test(decoder.decode(start))) return filter.ofJson(decoder.decode(await blob.arrayBuffer()));
   let rest = '';
   for (let at = 0; at < blob.size && rest.length < MOST_BYTES; at += PIECE_BYTES) {
     const piece = await blob.slice(at, at + PIECE_BYTES).arrayBuffer();

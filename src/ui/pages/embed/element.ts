@@ -186,7 +186,9 @@ class KubeOrrery extends HTMLElement {
 async function textAt(url: URL): Promise<string> {
   const response = await fetch(url).catch(() => undefined);
   if (!response?.ok) throw new Error(`Orrery cannot read ${url}.`);
-  return response.text();
+  // This script has no room for decode-text.ts. The YAML reader refuses what remains of another encoding.
+  const bytes = new Uint8Array(await response.arrayBuffer());
+  return new TextDecoder({ 255: 'utf-16le', 254: 'utf-16be' }[bytes[0] as number]).decode(bytes);
 }
 
 function addressOf(element: HTMLElement, yaml?: string): string {

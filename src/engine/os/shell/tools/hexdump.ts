@@ -17,7 +17,7 @@ export function hexdump(argv: readonly string[], io: Io): number {
   if (!has('C')) throw new NotModelled('hexdump without -C');
   if (hasBulk(text)) throw new NotModelled('the content of a file this large');
   const length = value('n');
-  const bytes = utf8(text).slice(0, length === undefined ? undefined : amountOf(length));
+  const bytes = [...utf8(text).subarray(0, length === undefined ? undefined : amountOf(length))];
   const lines: string[] = [];
   for (let at = 0; at < bytes.length; at += ROW) {
     const row = bytes.slice(at, at + ROW);

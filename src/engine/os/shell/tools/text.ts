@@ -120,7 +120,7 @@ function wc(argv: readonly string[], io: Io): number {
 function hexdump(argv: readonly string[], io: Io): number {
   const { operands, has, value } = readOptions(argv, 'n e');
   if (!has('C')) warn(io, 'hexdump without -C', 'it prints as with -C');
-  const bytes = utf8(read(io, operands[0])).slice(0, Number(value('n') ?? Infinity));
+  const bytes = [...utf8(read(io, operands[0])).subarray(0, Number(value('n') ?? Infinity))];
   const hex = (number: number, width: number): string => number.toString(16).padStart(width, '0');
   for (let at = 0; at < bytes.length; at += 16) {
     const row = bytes.slice(at, at + 16);

@@ -1,3 +1,4 @@
+import { parseVersion } from '../../../../model/versions.ts';
 import { type Dict, isDict } from '../../go-template/values.ts';
 import type { Run } from '../../laptop/program.ts';
 import type { Files } from '../archive.ts';
@@ -9,7 +10,6 @@ import type { Helm } from '../helm.ts';
 import { userValues } from '../prepare.ts';
 import { renderChart } from '../render.ts';
 import { ownSchemaProblems, schemaProblems } from '../schema.ts';
-import { parseVersion } from '../semver.ts';
 import { coalesceValues, resolveSubcharts } from '../values.ts';
 
 type Severity = 'INFO' | 'WARNING' | 'ERROR';

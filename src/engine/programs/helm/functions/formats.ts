@@ -1,5 +1,6 @@
 import { sha1 } from '@noble/hashes/legacy.js';
 import { sha256, sha512 } from '@noble/hashes/sha2.js';
+import { compareVersions, parseVersion, type Version } from '../../../../model/versions.ts';
 import { decodeBase64 } from '../../../api/base64.ts';
 import { refuse } from '../../go-template/builtins.ts';
 import { sprint } from '../../go-template/format.ts';
@@ -17,7 +18,7 @@ import {
   wrongType,
 } from '../encoding.ts';
 import { fail, reasonOf } from '../failure.ts';
-import { compareVersions, parseConstraint, parseVersion, type Version } from '../semver.ts';
+import { parseConstraint } from '../semver.ts';
 
 export const sha256Of = (text: string): string => hexOf(sha256(bytesOf(text)));
 

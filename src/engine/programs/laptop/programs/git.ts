@@ -4,24 +4,26 @@ import { Failure } from '../../../os/shell/failure.ts';
 import { install } from '../../../os/shell/file-system.ts';
 import { readOptions } from '../../../os/shell/tools/options.ts';
 import type { Io } from '../../../os/shell/world.ts';
-import { fetchByBrowser } from '../http.ts';
+import { fetchByBrowser, NOT_FETCHED } from '../http.ts';
 import type { Run } from '../program.ts';
+import {
+  canFetch,
+  type Entry,
+  firstFiles,
+  isLink,
+  isTooMuch,
+  MOST_FILES,
+  targetOf,
+  usefulFiles,
+} from './clone-files.ts';
 
 const REPOSITORY = /^(?:https?:\/\/(?:www\.)?github\.com\/|git@github\.com:)(\w[\w-]*\/([\w.-]+?))(?:\.git)?\/?$/;
 
-/** Each file is a request of the browser and becomes part of the run, so a clone has only what a cluster can use. */
-const USEFUL = /\.(ya?ml|json|tpl|sh|conf|env|txt|properties|html|crt|key|pem)$|(^|\/)\.helmignore$/;
-const HIDDEN = /(^|\/)(\.[^/]*|vendor|node_modules)\/|(^|\/)package(-lock)?\.json$|(^|\/)\.{0,2}$|\p{Cc}/u;
-const MOST_FILE_BYTES = 500_000;
-const MOST_FILES = 500;
-const MOST_BYTES = 4_000_000;
+const MOST_NAMED = 8;
+/** A link may lead to another one. */
+const MOST_LINKS_IN_A_ROW = 4;
 
-interface Entry {
-  readonly path: string;
-  readonly type: string;
-  readonly mode: string;
-  readonly size: number;
-}
+const BRING_IT = 'Fetch single files with curl -O, or clone it on your own computer and drop the folder on this page.';
 
 /** `git clone` of a public repository on GitHub, whose API and raw files web pages may read. */
 export function* git(argv: readonly string[], io: Io): Run {
@@ -44,36 +46,92 @@ export function* git(argv: readonly string[], io: Io): Run {
   );
   if (listing.status === 404)
     return fatal(`repository '${address}'${branch === 'HEAD' ? '' : ` or its branch ${branch}`} not found`);
-  const entries = listing.status === 200 ? filesIn(listing.text) : undefined;
-  if (entries === undefined)
-    return fatal(`unable to access '${address}': GitHub's API cannot be reached, or has refused to list the files`);
-  const wanted = entries.filter(({ path, size }) => USEFUL.test(path) && !HIDDEN.test(path) && size <= MOST_FILE_BYTES);
-  if (wanted.length > MOST_FILES || wanted.reduce((sum, { size }) => sum + size, 0) > MOST_BYTES)
+  if (listing.status === 403 || listing.status === 429)
     return fatal(
-      `${repository} has more than ${MOST_FILES} manifests and scripts, or more than 4 MB of them. Fetch single files with curl -O, or drop a folder on the page.`,
+      `unable to access '${address}': GitHub has refused the request (${listing.status}). It allows 60 requests an hour from one address, which a class or an office shares. ${BRING_IT}`,
     );
-  const files: Record<string, string> = {};
-  for (const { path } of wanted) {
-    const encoded = `${branch}/${path}`.split('/').map(encodeURIComponent).join('/');
-    const { status, text } = yield* fetchByBrowser(`https://raw.githubusercontent.com/${repository}/${encoded}`);
-    if (status !== 200) return fatal(`unable to access '${address}': ${path} could not be fetched`);
-    files[io.path(`${folder}/${path}`)] = text;
-  }
+  const json = parseJson(listing.status === 200 ? listing.text : '');
+  const { tree, truncated } = Object('value' in json ? json.value : undefined) as Record<string, unknown>;
+  if (!Array.isArray(tree))
+    return fatal(
+      `unable to access '${address}': ${listing.status === 0 ? NOT_FETCHED : `GitHub's API has answered with status ${listing.status}, and no list of files`}`,
+    );
+  if (truncated) return fatal(`${repository} has more files than GitHub's API lists in one answer. ${BRING_IT}`);
+  const entries = (tree as (Entry | null)[]).filter(
+    (one): one is Entry => typeof one?.path === 'string' && one.type !== 'tree',
+  );
+  if (isTooMuch(firstFiles(entries)))
+    return fatal(
+      `${repository} has more than ${MOST_FILES} manifests and scripts, or more than 4 MB of them. ${BRING_IT}`,
+    );
+  const fetched = yield* fetchFiles(`${repository}/${branch}`, entries, listing.isOfEarlyRun === true);
+  if (typeof fetched === 'string') return fatal(`unable to access '${address}': ${fetched}`);
   io.world.makeDirectory(io.path(folder));
   if (io.world.list(io.path(folder)) === undefined)
     return fatal(`could not create work tree dir '${folder}': Permission denied`);
-  install(io.world, files);
-  for (const { path, mode } of wanted)
+  const files = withLinksCopied(fetched);
+  install(io.world, Object.fromEntries([...files].map(([path, { text }]) => [io.path(`${folder}/${path}`), text])));
+  for (const [path, { mode }] of files)
     if (mode === '100755') io.world.change(io.path(`${folder}/${path}`), { mode: 0o755 });
-  io.err(
-    `${OWN_PREFIX}the clone has ${wanted.length} of ${entries.length} files: manifests, scripts and configuration, without any history.`,
-  );
+  for (const note of notesOn(entries, [...files.keys()])) io.err(OWN_PREFIX + note);
   return 0;
 }
 
-function filesIn(listing: string): Entry[] | undefined {
-  const json = parseJson(listing);
-  const { tree, truncated } = Object('value' in json ? json.value : undefined) as Record<string, unknown>;
-  if (!Array.isArray(tree) || truncated) return undefined;
-  return (tree as (Entry | null)[]).filter((one): one is Entry => one?.type === 'blob' && typeof one.path === 'string');
+type FetchedFile = Entry & { readonly text: string };
+
+/** As many of the useful files as the limits allow, and what their links lead to; or why one could not be fetched. */
+function* fetchFiles(source: string, entries: readonly Entry[], isOfEarlyRun: boolean): Run<FetchedFile[] | string> {
+  const queue = new Set(firstFiles(entries));
+  const add = (more: readonly Entry[]): void => {
+    for (const entry of isOfEarlyRun ? [] : more)
+      if (queue.size < MOST_FILES && canFetch(entry) && !isTooMuch([...queue, entry])) queue.add(entry);
+  };
+  add(usefulFiles(entries));
+  const files: FetchedFile[] = [];
+  // The queue may grow while it is walked.
+  for (const entry of queue) {
+    const encoded = `${source}/${entry.path}`.split('/').map(encodeURIComponent).join('/');
+    const { status, text } = yield* fetchByBrowser(`https://raw.githubusercontent.com/${encoded}`);
+    if (status === 403 || status === 429)
+      return `GitHub has refused ${entry.path} (${status}), because too many requests came from your address. ${BRING_IT}`;
+    if (status !== 200) return `${entry.path} could not be fetched: ${status === 0 ? NOT_FETCHED : `status ${status}`}`;
+    files.push({ ...entry, text });
+    if (isLink(entry)) add(entries.filter(({ path }) => isAt(path, targetOf(entry.path, text))));
+  }
+  return files;
+}
+
+const isAt = (path: string, place: string | undefined): boolean =>
+  place !== undefined && `${path}/`.startsWith(`${place}/`);
+
+/** The model's disks have no symbolic links, so each becomes a copy of the file or the folder that it leads to. */
+function withLinksCopied(fetched: readonly FetchedFile[]): Map<string, FetchedFile> {
+  const files = new Map(fetched.filter((file) => !isLink(file)).map((file) => [file.path, file]));
+  for (let round = 0; round < MOST_LINKS_IN_A_ROW; round++)
+    for (const link of fetched.filter(isLink)) {
+      const target = targetOf(link.path, link.text);
+      if (target === undefined || isAt(link.path, target)) continue;
+      for (const [path, file] of [...files])
+        if (isAt(path, target) && files.size < 2 * MOST_FILES) files.set(link.path + path.slice(target.length), file);
+    }
+  return files;
+}
+
+/** What the clone lacks, with the files that a cluster may need first. */
+function notesOn(entries: readonly Entry[], paths: readonly string[]): string[] {
+  const missing = new Set(entries.filter((entry) => !paths.some((path) => isAt(path, entry.path))));
+  const needed = usefulFiles(entries).filter((entry) => missing.has(entry));
+  const others = [...missing].filter((entry) => !needed.includes(entry));
+  const copied = entries.filter((entry) => isLink(entry) && !missing.has(entry));
+  const listed = (some: readonly Entry[], sentence: string): string[] => {
+    const names = some.slice(0, MOST_NAMED).map(({ path }) => path.replace(/\p{Cc}/gu, '?'));
+    const more = some.length > MOST_NAMED ? ` and ${some.length - MOST_NAMED} more` : '';
+    return some.length === 0 ? [] : [`${sentence}: ${names.join(', ')}${more}.`];
+  };
+  return [
+    `the clone has ${entries.length - missing.size} of ${entries.length} files: charts, manifests, scripts and configuration, without any history.`,
+    ...listed(needed, 'these may be needed, but are too large, too many, submodules or links that lead nowhere'),
+    ...listed(others, 'these were left out'),
+    ...listed(copied, 'these symbolic links have become copies'),
+  ];
 }

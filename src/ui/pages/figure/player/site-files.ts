@@ -1,6 +1,8 @@
 /** Fetches the files that a figure names, where no build has put them into the page. */
+import { decodeFile } from '../../../../model/decode-text.ts';
 import { MAX_FIGURE_FILE_BYTES } from '../../../../model/figures/figure.ts';
 import type { Files } from '../../../../model/lessons/lesson.ts';
+import { readAnyFile } from '../../../kit/read-any-file.ts';
 
 const fetched = new Map<string, Promise<string | undefined>>();
 
@@ -8,7 +10,10 @@ async function textAt(url: URL): Promise<string | undefined> {
   const response = await fetch(url).catch(() => undefined);
   // Some hosts answer every unknown address with their home page.
   if (!response?.ok || response.headers.get('content-type')?.startsWith('text/html')) return undefined;
-  const text = await response.text();
+  const file = await readAnyFile(await response.blob());
+  const read = decodeFile(file);
+  // The figure's reader says by line what is wrong with the encoding.
+  const text = 'text' in read ? read.text : file;
   return text.length > MAX_FIGURE_FILE_BYTES ? undefined : text;
 }
 

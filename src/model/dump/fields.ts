@@ -1,6 +1,6 @@
 /** Which fields of a dumped object nobody wrote. */
-import type { KubernetesObject } from '../../../model/api/object.ts';
-import { isBuiltIn } from '../../../model/references.ts';
+import type { KubernetesObject } from '../api/object.ts';
+import { isBuiltIn } from '../references.ts';
 import { type Fields, fieldsAt, isFields, listAt, valueAt } from './dumped.ts';
 
 /** Removes fields and notes their names. */

@@ -1,8 +1,8 @@
 /** Turns the output of `kubectl get -o yaml` back into manifests. */
-import { goYaml } from '../../../model/api/go-yaml.ts';
-import type { KubernetesObject } from '../../../model/api/object.ts';
-import { keyOf } from '../../../model/keys.ts';
-import { type Reference, referencesOf } from '../../../model/references.ts';
+import { goYaml } from '../api/go-yaml.ts';
+import type { KubernetesObject } from '../api/object.ts';
+import { keyOf } from '../keys.ts';
+import { type Reference, referencesOf } from '../references.ts';
 import { isDumped } from './dumped.ts';
 import { stripped } from './fields.ts';
 import { keyOfObject, type WhyLeftOut, whyLeftOut } from './objects.ts';

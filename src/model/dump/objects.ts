@@ -1,8 +1,8 @@
 /** Which objects of a dump nobody wrote. */
-import type { KubernetesObject } from '../../../model/api/object.ts';
-import { isSystemKey, isSystemNamespace, keyOf } from '../../../model/keys.ts';
-import { WORKLOAD_KINDS } from '../../../model/kinds.ts';
-import { isBuiltIn } from '../../../model/references.ts';
+import type { KubernetesObject } from '../api/object.ts';
+import { isSystemKey, isSystemNamespace, keyOf } from '../keys.ts';
+import { WORKLOAD_KINDS } from '../kinds.ts';
+import { isBuiltIn } from '../references.ts';
 import { fieldsAt, listAt, valueAt } from './dumped.ts';
 
 export type WhyLeftOut = 'made' | 'system' | 'records' | 'deleted' | 'nodes';

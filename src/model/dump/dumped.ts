@@ -1,4 +1,4 @@
-import type { KubernetesObject } from '../../../model/api/object.ts';
+import type { KubernetesObject } from '../api/object.ts';
 
 /** Nothing has validated the objects of a text, so their fields are read by path and may have any type. */
 export type Fields = Record<string, unknown>;
