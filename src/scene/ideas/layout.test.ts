@@ -5,22 +5,19 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { isSystemKey } from '../../model/keys.ts';
-import { LANGUAGES } from '../../words/languages.ts';
 import { anyCluster, anyFocus, anySize, clusterOf, manifestsOf } from '../testing/clusters.ts';
 import { apply } from './kit/examples.ts';
 import { pictureFlaws } from './testing/flaws.ts';
-import { picturesIn, TESTED_IDEAS } from './testing/languages.ts';
+import { picturesByLanguage, TESTED_IDEAS } from './testing/languages.ts';
 import { DESK, Reader } from './testing/reader.ts';
 
-const pictures = [];
-for (const idea of TESTED_IDEAS) pictures.push([idea, (await Reader.of(idea)).picture] as const);
-const languages = [];
-for (const code of Object.keys(LANGUAGES)) languages.push([code, await picturesIn(code)] as const);
+const pictures = await Promise.all(TESTED_IDEAS.map(async (idea) => [idea, (await Reader.of(idea)).picture] as const));
+const languages = await picturesByLanguage();
 
 const SUBJECT_KINDS =
   /^(Pod|Service|Deployment|StatefulSet|DaemonSet|Job|CronJob|Node|Ingress|ServiceAccount|ConfigMap|Persistent\w+)$/;
 
-function flawsIn(reader, seed, numRuns = 6) {
+function flawsIn(reader: Reader, seed: number, numRuns = 6) {
   const { state } = reader.watched;
   const keys = state.kinds().flatMap((kind) => (SUBJECT_KINDS.test(kind) ? state.keysOfKind(kind) : []));
   const subjects = [...keys.filter((key) => !isSystemKey(key)), ...keys.slice(0, 3)].map((key) =>
@@ -32,19 +29,19 @@ function flawsIn(reader, seed, numRuns = 6) {
     numRuns,
   });
   return pictures.flatMap(([idea]) =>
-    [[{}, DESK, '', languages[0]], ...trials].flatMap(([focus, size, subject, [code, views]]) =>
-      pictureFlaws(reader.scene(size, { choices: {}, ...focus }, views.get(idea)(subject)))
+    [[{}, DESK, '', languages[0]!] as const, ...trials].flatMap(([focus, size, subject, [code, views]]) =>
+      pictureFlaws(reader.scene(size, { choices: {}, ...focus }, views.get(idea)!(subject)))
         .slice(0, 3)
         .map((flaw) => `${idea}/${subject} ${code} ${size.width}x${size.height}: ${flaw}`),
     ),
   );
 }
 
-const anyReader = () => new Reader(pictures[0][1]);
+const anyReader = () => new Reader(pictures[0]![1]);
 const seed = Number(process.env.SCENE_SEED ?? 1);
 const clusters = fc.sample(anyCluster, { seed, numRuns: Number(process.env.SCENE_CLUSTERS ?? 6) });
 
-it.each(clusters.map((spec, i) => [i, JSON.stringify(spec.options), spec.trouble, spec]))(
+it.each(clusters.map((spec, i) => [i, JSON.stringify(spec.options), spec.trouble, spec] as const))(
   'random cluster %i (%s, %s) is drawn without flaws',
   (i, _options, _trouble, spec) => expect(flawsIn(anyReader().start(clusterOf(spec)), seed + i, 12)).toEqual([]),
 );
@@ -58,7 +55,7 @@ it.each([0, 1, 200])('%i pods are drawn without flaws', (replicas) => {
 
 it('an empty cluster is drawn without flaws', () => expect(flawsIn(anyReader(), seed)).toEqual([]));
 
-it.each(pictures.flatMap(([idea, picture]) => picture.examples.map(({ name }) => [idea, name, picture])))(
+it.each(pictures.flatMap(([idea, picture]) => picture.examples.map(({ name }) => [idea, name, picture] as const)))(
   'the example %s/%s is drawn without flaws by every picture',
   (_idea, name, picture) => expect(flawsIn(new Reader(picture).example(name).wait(5_000), seed, 2)).toEqual([]),
 );

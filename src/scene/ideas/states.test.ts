@@ -5,21 +5,21 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { paletteOf } from '../../export/palette.ts';
-import { LANGUAGES } from '../../words/languages.ts';
 import { withCaption } from '../caption.ts';
+import type { Scene } from '../scene.ts';
 import { sceneToSvg } from '../svg.ts';
 import { pictureFlaws, wordCount } from './testing/flaws.ts';
-import { picturesIn, TESTED_IDEAS } from './testing/languages.ts';
+import { picturesByLanguage, TESTED_IDEAS } from './testing/languages.ts';
 import { DESK, PHONE, Reader, statesOf } from './testing/reader.ts';
 
 const MOST_WORDS = 60;
 
-const ideas = [];
-for (const idea of TESTED_IDEAS) ideas.push([idea, (await Reader.of(idea)).picture, await statesOf(idea)] as const);
-const languages = [];
-for (const code of Object.keys(LANGUAGES)) languages.push([code, await picturesIn(code)] as const);
+const ideas = await Promise.all(
+  TESTED_IDEAS.map(async (idea) => [idea, (await Reader.of(idea)).picture, await statesOf(idea)] as const),
+);
+const languages = await picturesByLanguage();
 
-function keep(name, scene, theme) {
+function keep(name: string, scene: Scene, theme: 'light' | 'dark') {
   const folder = process.env.SVG_FOLDER;
   if (!folder) return;
   mkdirSync(folder, { recursive: true });
@@ -31,7 +31,7 @@ function keep(name, scene, theme) {
 }
 
 describe.each(ideas)('%s', (idea, picture, states) => {
-  it.each(Object.entries(states ?? {}).map((state, i) => [...state, i]))('shows: %s', (name, play, i) => {
+  it.each(Object.entries(states ?? {}).map((state, i) => [...state, i] as const))('shows: %s', (name, play, i) => {
     const reader = new Reader(picture);
     const number = String(i + 1).padStart(2, '0');
     try {
@@ -42,7 +42,7 @@ describe.each(ideas)('%s', (idea, picture, states) => {
     }
     const flaws = languages.flatMap(([code, views]) =>
       [DESK, PHONE].flatMap((size) =>
-        pictureFlaws(reader.scene(size, {}, views.get(idea)(reader.subject))).map(
+        pictureFlaws(reader.scene(size, {}, views.get(idea)!(reader.subject))).map(
           (flaw) => `${code} ${size.width}: ${flaw}`,
         ),
       ),

@@ -84,24 +84,23 @@ export function addMessage(
   if (points === undefined && sender === undefined) return;
   const colour = message.failed ? BAD : hueOf(componentOf(message.from));
   const tray = trays.find(({ name }) => name === hostOf(message.from) || name === hostOf(message.to));
-  const at = restOf(
-    points,
-    sender && point(right(sender) - sheet.by(-8, 14), sender.y - sheet.by(0, 9)),
-    tray && plane.bus,
-  );
+  const at = restOf(points, sender && point(right(sender) + 8, sender.y), tray && plane.bus);
   if (points !== undefined && pathOf(points).length > 30) sheet.add('message/way', arrow(points, colour, 4.5));
   const via = points?.slice(0, points.findIndex((one) => tray !== undefined && one.y === plane.bus) + 1 || 1);
-  sheet.add(
-    `message/${message.id}`,
-    [disc(at, TOKEN, { fill: colour, stroke: SURFACE }), glyph(at, GLYPHS.mail, 22, INVERSE)],
-    {
-      ...{ layer: 'control', area: around(at, 2 * TOKEN), selects: { type: 'message', id: message.id } },
-      ...{
-        label: wordsOf(message, sheet.focus.step?.fact?.say),
-        arrival: isTravelling && via ? { place: '', via } : undefined,
+  // Between the agents of a narrow node there is no room for it, and they stand out enough.
+  const isWithinNode = hostOf(message.from) === tray?.name && componentOf(message.to) !== 'apiserver';
+  if (!(sheet.isNarrow && isWithinNode))
+    sheet.add(
+      `message/${message.id}`,
+      [disc(at, TOKEN, { fill: colour, stroke: SURFACE }), glyph(at, GLYPHS.mail, 22, INVERSE)],
+      {
+        ...{ layer: 'control', area: around(at, 2 * TOKEN), selects: { type: 'message', id: message.id } },
+        ...{
+          label: wordsOf(message, sheet.focus.step?.fact?.say),
+          arrival: isTravelling && via ? { place: '', via } : undefined,
+        },
       },
-    },
-  );
+    );
   const isAbove = tray === undefined && at.y < centre(plane.apiserver).y + 1;
   const quote = (x: number) =>
     pill(

@@ -1,6 +1,7 @@
 import { vi } from 'vitest';
 import { translationOf } from '../../../../scripts/catalogues.ts';
 import { IDEAS, type IdeaName } from '../../../model/view-addresses.ts';
+import { LANGUAGES } from '../../../words/languages.ts';
 import type { View } from '../../scene.ts';
 
 /** `IDEAS=cluster,rules` tests only those pictures. */
@@ -10,8 +11,14 @@ export const TESTED_IDEAS: readonly IdeaName[] = IDEAS.filter(
 
 export type ViewsByIdea = ReadonlyMap<IdeaName, (subject: string) => View>;
 
+export async function picturesByLanguage(): Promise<(readonly [code: string, views: ViewsByIdea])[]> {
+  const all: [string, ViewsByIdea][] = [];
+  for (const code of Object.keys(LANGUAGES)) all.push([code, await picturesIn(code)]);
+  return all;
+}
+
 /** A module takes its words when it is loaded, so each language gets a copy of the pictures' modules. */
-export async function picturesIn(language: string): Promise<ViewsByIdea> {
+async function picturesIn(language: string): Promise<ViewsByIdea> {
   vi.resetModules();
   const { PAGE_TRANSLATION } = await import('../../../words/catalogue.ts');
   const english = { ...PAGE_TRANSLATION };
