@@ -14,6 +14,6 @@ let loading: Promise<unknown> | undefined;
 /** Call it first. After that, reading, checking and recording a figure are synchronous. */
 export async function loadFigures(): Promise<void> {
   if (loading === undefined) loadAllParts();
-  loading ??= Promise.all(VIEW_NAMES.map(loadFigureView));
+  loading ??= Promise.all(VIEW_NAMES.filter((name) => name !== 'idea/NAME').map(loadFigureView));
   await loading;
 }
