@@ -66,16 +66,18 @@ async function startExample(session: Session, { cluster, steps, subject, choices
   const { run } = mirror;
   if (mirror.marks.length > 0 && run !== watching.exampleRun && !confirm(STAGE_TEXT.replaces)) return;
   const { speed = 1 } = watching;
+  setChoice(session, 'preparing', 'yes');
   createCluster(session, { seed: 1, ...cluster }, { playing: false, speed });
   watching.exampleRun = (await when(mirror.store, (position) => position.run !== run)).run;
   const [, idea] = view.getState().address.split('/');
   openView(session, ['idea', idea, subject ?? []].flat().join('/'));
-  view.setState({ choices, selection: null });
+  view.setState({ choices: { ...choices, preparing: 'yes' }, selection: null });
   for (const step of steps) {
     if (mirror.run !== watching.exampleRun) return;
     if ('waitMs' in step) await call(session, 'pass', mirror.now + step.waitMs);
     // Without time running, an act would never get its answer.
     else await Promise.all([attempt(session, step), source.play()]);
   }
+  setChoice(session, 'preparing', undefined);
   source.play();
 }

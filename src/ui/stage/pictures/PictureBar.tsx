@@ -16,6 +16,7 @@ interface PictureBarProps {
 /** Above a picture: its examples, and the command that does what the reader did last. */
 export function PictureBar({ width, examples, perform }: PictureBarProps): ReactNode {
   const command = useView(({ choices }) => choices.command);
+  const isPreparing = useView(({ choices }) => choices.preparing !== undefined);
   const [isOpen, setOpen] = useState(false);
   const items = () =>
     examples.map((example) => ({
@@ -24,7 +25,7 @@ export function PictureBar({ width, examples, perform }: PictureBarProps): React
       run: () => perform({ do: 'example', example }),
     }));
   return (
-    <div className={`nopan nowheel ${styles.bar}`} style={{ width }}>
+    <div className={`nopan nowheel ${styles.bar}`} style={{ width }} data-examples={isPreparing ? 'preparing' : 'ready'}>
       {command && (
         <Button look="plain" aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
           {STAGE_TEXT.showCommand}
