@@ -23,7 +23,7 @@ const PAGE_CHUNKS: readonly Chunk[] = [
 const PICTURE_CHUNKS: readonly Chunk[] = [
   ['react-flow', [PICTURE], /\/node_modules\//],
   ['first-view', [source('scene/views.ts')]],
-  ['picture', [PICTURE]],
+  ['stage', [PICTURE]],
 ];
 
 const CHUNKS = [...PAGE_CHUNKS, ...PICTURE_CHUNKS];

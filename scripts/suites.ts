@@ -15,7 +15,6 @@ export const LONG: readonly string[] = [
   'src/scene/control-plane/layout.test.ts',
   'src/scene/ideas/layout.test.ts',
   'src/scene/ideas/states.test.ts',
-  'src/scene/labels/labels.test.ts',
   'src/scene/machines/layout.test.ts',
   'src/scene/node/layout.test.ts',
   'src/worker/history.test.ts',

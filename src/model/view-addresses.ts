@@ -7,7 +7,6 @@ export const VIEW_NAMES = [
   'machines',
   'fleet',
   'apps',
-  'labels',
   'control-plane',
   'control-plane/api-server',
   'control-plane/etcd',
@@ -59,6 +58,8 @@ export const FIRST_VIEW: ViewName = 'machines';
 
 /** Which view an address means, and the names in it: `node/NAME` and `kind-worker` for `node/kind-worker`. */
 export function parseViewAddress(address: string): { readonly view: ViewName; readonly names: string[] } | undefined {
+  // The picture's address before it was one.
+  if (address === 'labels') return parseViewAddress('idea/labels');
   if (isIdea(address)) {
     const [, idea, subject = ''] = IDEA.exec(address) ?? [];
     return idea === undefined ? undefined : { view: 'idea/NAME', names: [idea, subject] };

@@ -26,12 +26,6 @@ const VIEWS: Readonly<Record<ViewName, (name?: string) => ViewMaker | Promise<Vi
     return () => fleetView;
   },
   apps,
-  labels: () =>
-    import('./labels/index.ts').then(
-      ({ labelsView }) =>
-        () =>
-          labelsView,
-    ),
   'control-plane': () => controlPlane(),
   'control-plane/api-server': () => controlPlane('apiserver'),
   'control-plane/etcd': () => controlPlane('etcd'),

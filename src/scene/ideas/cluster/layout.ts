@@ -87,7 +87,7 @@ export function traysOf(sheet: Sheet, names: readonly string[], top: number, has
     const free = rect(area.x + 8, area.y + 22, area.width - 16, area.height - 76);
     const beside = sheet.isNarrow
       ? rect(free.x, area.y + 136, free.width, area.height - 188)
-      : rect(area.x + 188, free.y, area.width - 196, free.height - 14);
+      : rect(area.x + 188, free.y + 20, area.width - 196, free.height - 30);
     return {
       ...{ name: names[i] as string, area, pods: hasAgents ? beside : free },
       agents: { kubelet: agentAt(0), containerd: agentAt(1), 'kube-proxy': agentAt(2) },

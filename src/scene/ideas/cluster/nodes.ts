@@ -65,13 +65,16 @@ export function addTray(sheet: Sheet, { name, area, agents, pods: room }: Tray, 
     places.set(key, at);
   }
   addMore(sheet, `pods/${name}`, tiles);
+  const [first] = tiles.places;
+  if (first !== undefined && first.y === tiles.places.at(-1)?.y && !sheet.isNarrow && cast.has('kubelet'))
+    sheet.add(
+      `word/${name}`,
+      text(point(centre(room).x, first.y - tiles.size / 2 - 17), TEXT.pods(pods.length), { width: 80, colour: SOFT }),
+    );
   addStatus(
     sheet,
     name,
-    sheet.by(
-      point(right(area), area.y),
-      point(centre(area).x, cast.has('kubelet') ? area.y + 69 : area.y + area.height - 80),
-    ),
+    sheet.by(point(right(area), area.y), point(centre(area).x, area.y + (cast.has('kubelet') ? 69 : -8))),
     area.width,
   );
   return places;

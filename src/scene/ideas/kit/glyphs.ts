@@ -90,6 +90,7 @@ export const GLYPHS = {
   memoryStick: dataOf(MemoryStick),
   minus: dataOf(Minus),
   move: dataOf(Move),
+  notEqual: 'M5 9h14M5 15h14M16 4 8 20',
   package: dataOf(Package),
   pause: dataOf(Pause),
   play: dataOf(Play),

@@ -74,19 +74,20 @@ export function tile(at: Point, size: number, { state, colour, glyph: sign, word
   const isGrey = state === 'gone';
   const ground = isGrey ? TRACK : state === 'pending' ? SURFACE : state === 'failing' ? BAD_SURFACE : washed(colour);
   const ink = isGrey ? FAINT : state === 'pending' ? SOFT : state === 'failing' ? BAD : ON_APP;
-  const height = size * (FILLED[state] ?? 0);
+  const filled = FILLED[state] ?? 0;
   const [corner, badgeRadius] = [shifted(at, size * 0.42, -size * 0.42), Math.min(16, Math.max(10, size * 0.2))];
   return [
-    box(area, { radius, fill: ground }),
-    { type: 'rect', ...rect(area.x, area.y + size - height, size, height), radius, fill: colour, isSmooth: true },
+    box(area, { radius, fill: filled > 0 ? colour : ground }),
+    { type: 'rect', ...rect(area.x, area.y, size, size * (1 - filled)), radius, fill: ground, isSmooth: true },
     box(area, { radius, stroke: isGrey ? OUTLINE : ink, isDashed: state === 'pending' }),
     word === undefined
-      ? glyph(at, state === 'starting' ? GLYPHS.loaderCircle : sign, size * 0.5, ink)
+      ? glyph(at, sign, size * 0.5, ink)
       : text(at, word, { width: size - 6, size: BODY, colour: ink, isBold: true, isName: true }),
     state === 'failing' && cross(corner, badgeRadius),
+    state === 'starting' && badge(corner, GLYPHS.hourglass, SOFT, badgeRadius),
     state === 'done' && tick(corner, badgeRadius),
     state === 'unknown' && badge(corner, GLYPHS.question, SOFT, badgeRadius),
-    state === 'unready' && badge(corner, GLYPHS.pause, WARN, badgeRadius),
+    state === 'unready' && badge(corner, GLYPHS.minus, WARN, badgeRadius),
   ];
 }
 

@@ -23,7 +23,7 @@ import { BODY, captioned, named, type TextOptions, text } from './type.ts';
 
 export const badge = (at: Point, sign: string, colour: Colour, radius = 16): Drawing => [
   disc(at, radius, { fill: colour, stroke: SURFACE }),
-  glyph(at, sign, radius * 1.25, INVERSE, 3.2),
+  glyph(at, sign, radius * 1.25, INVERSE, sign === GLYPHS.hourglass ? 2.4 : 3.2),
 ];
 
 /** A failure, at the place where it happens. */

@@ -65,19 +65,23 @@ async function startExample(session: Session, { cluster, steps, subject, choices
   const watching = watchingOf(session);
   const { run } = mirror;
   if (mirror.marks.length > 0 && run !== watching.exampleRun && !confirm(STAGE_TEXT.replaces)) return;
-  const { speed = 1 } = watching;
   setChoice(session, 'preparing', 'yes');
-  createCluster(session, { seed: 1, ...cluster }, { playing: false, speed });
+  createCluster(session, { seed: 1, ...cluster }, { playing: false, speed: 1 });
   watching.exampleRun = (await when(mirror.store, (position) => position.run !== run)).run;
   const [, idea] = view.getState().address.split('/');
   openView(session, ['idea', idea, subject ?? []].flat().join('/'));
   view.setState({ choices: { ...choices, preparing: 'yes' }, selection: null });
-  for (const step of steps) {
+  // An act at the very end is the first thing that the reader watches.
+  const last = steps.at(-1);
+  const opening = last !== undefined && 'act' in last ? last : undefined;
+  for (const step of opening === undefined ? steps : steps.slice(0, -1)) {
     if (mirror.run !== watching.exampleRun) return;
-    if ('waitMs' in step) await call(session, 'pass', mirror.now + step.waitMs);
     // Without time running, an act would never get its answer.
+    if ('waitMs' in step) await call(session, 'pass', mirror.now + step.waitMs);
     else await Promise.all([attempt(session, step), source.play()]);
   }
   setChoice(session, 'preparing', undefined);
+  source.speed(watching.speed ?? 1);
   source.play();
+  if (opening !== undefined) await attempt(session, opening);
 }

@@ -1,0 +1,46 @@
+import type { Example } from '../../scene.ts';
+import { apply, service, UNTIL_READY, workload } from '../kit/examples.ts';
+import { TEXT } from './text.ts';
+
+const APPS = [
+  workload('shop', { replicas: 2, labels: { track: 'stable' } }),
+  workload('shop-preview', { image: 'orrery/shop:1.1', labels: { app: 'shop', track: 'preview', beta: 'yes' } }),
+  workload('stock', { image: 'orrery/stock:1.0', labels: { track: 'stable' } }),
+];
+const SHOP = service('shop', { type: 'NodePort', selector: { app: 'shop', track: 'stable' } });
+const USERS = [{ act: 'ask', users: { to: 'Service/default/shop', perSecond: 5 } }, { waitMs: 2_000 }] as const;
+const NEVER_READY = { readinessProbe: { httpGet: { path: '/', port: 9090 } } };
+
+const POLICY = {
+  ...{ apiVersion: 'networking.k8s.io/v1', kind: 'NetworkPolicy', metadata: { name: 'released' } },
+  spec: {
+    podSelector: {
+      matchExpressions: [
+        { key: 'app', operator: 'In', values: ['shop', 'stock'] },
+        { key: 'beta', operator: 'DoesNotExist' },
+      ],
+    },
+  },
+};
+
+export const EXAMPLES: readonly Example[] = [
+  { name: 'service', title: TEXT.examples.service, steps: [apply(...APPS, SHOP), UNTIL_READY, ...USERS] },
+  {
+    ...{ name: 'unready', title: TEXT.examples.unready },
+    steps: [
+      apply(
+        workload('shop', { replicas: 2, labels: { track: 'stable' } }),
+        workload('shop-new', { labels: { app: 'shop', track: 'new' }, container: NEVER_READY }),
+        service('shop', { type: 'NodePort' }),
+      ),
+      ...[UNTIL_READY, ...USERS],
+    ],
+  },
+  { name: 'workload', title: TEXT.examples.workload, steps: [apply(workload('shop', { replicas: 3 })), UNTIL_READY] },
+  {
+    name: 'sets',
+    title: TEXT.examples.sets,
+    steps: [apply(...APPS, POLICY), UNTIL_READY],
+    subject: 'NetworkPolicy/default/released',
+  },
+];

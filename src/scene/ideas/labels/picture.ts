@@ -1,0 +1,29 @@
+/** A selector finds pods by their labels. */
+import { matches } from '../../../model/api/selectors.ts';
+import { podState } from '../../../model/pod-status.ts';
+import { fewOf } from '../kit/pods.ts';
+import type { Picture, Sheet } from '../kit/sheet.ts';
+import { EXAMPLES } from './examples.ts';
+import { addPods, podsToShow } from './pods.ts';
+import { isOrphan, selectionOf } from './selection.ts';
+import { addSign } from './sign.ts';
+import { TEXT } from './text.ts';
+
+export const picture: Picture = { draw, speed: 1, examples: EXAMPLES };
+
+function draw(sheet: Sheet): void {
+  const selection = selectionOf(sheet);
+  if (selection === undefined) return;
+  const { object, requirements, matching, others } = selection;
+  const shown = podsToShow(sheet, selection);
+  const asked = fewOf(requirements, sheet.by(3, 2), (one) =>
+    shown.others.some((pod) => !matches([one], pod.metadata.labels)),
+  );
+  addSign(sheet, selection, asked);
+  addPods(sheet, selection, shown, asked);
+  const isUnready = object.kind === 'Service' && matching.some((pod) => podState(pod).look !== 'running');
+  sheet.say(
+    TEXT.lead(object.kind, object.metadata.name, matching.length, matching.length + others.length),
+    others.some(isOrphan) ? TEXT.restOrphan : isUnready ? TEXT.restUnready : TEXT.rest,
+  );
+}

@@ -1,0 +1,26 @@
+import type { States } from '../testing/reader.ts';
+
+export const STATES: States = {
+  'a Service selects by two labels': (reader) => reader.example().until(/matches 2 of 4 pods/),
+  'a label is dragged away': (reader) =>
+    reader
+      .example()
+      .set('label/track', 'off')
+      .wait(3_000)
+      .until(/not asked for.*matches 3 of 4/),
+  'and dragged back': (reader) =>
+    reader
+      .example()
+      .set('label/track', 'off')
+      .set('label/track', 'on')
+      .wait(3_000)
+      .until(/matches 2 of 4/),
+  'a selected pod is not ready': (reader) => reader.example('unready').until(/not ready.*only while it is ready/),
+  'a workload selects its pods': (reader) => reader.example('workload').until(/Deployment shop matches 3 of 3/),
+  'a relabelled pod is replaced': (reader) =>
+    reader
+      .example('workload')
+      .press(/^label\/app\/Pod/)
+      .until(/new pod.*relabelled.*matches 3 of 4/),
+  'a set-based selector of a policy': (reader) => reader.example('sets').until(/app in \(shop,stock\).*matches 3 of 4/),
+};
