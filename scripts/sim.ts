@@ -1,4 +1,4 @@
-// Simulation testing: `npm run sim -- --seeds N --minutes M --profile ha|kind|cloud|files [--from S] [--jobs n] [--out file]`, and
+// Simulation testing: `npm run sim -- --seeds N --minutes M --profile ha|kind|cloud|files|large [--from S] [--jobs n] [--out file]`, and
 // `npm run sim -- --sum file file ...` for what several runs came to together.
 // Each seed is a small cluster with a random workload and random faults. Everything that must hold is checked after every
 // message, and at the end the cluster has to heal. The seeds are played in processes of their own, some hundred each; a
@@ -14,7 +14,7 @@ import { type Outcome, runPlan } from '../src/engine/testing/simulation/run';
 import { shrink } from '../src/engine/testing/simulation/shrink';
 import { transcriptOf } from '../src/engine/testing/simulation/transcript';
 
-/** Every so many seeds a copy of the cluster, from a snapshot, lives the same to be compared. */
+/** Every so many seeds a run is compared with a copy from a snapshot, and with one without shortcuts. */
 const COMPARE_EVERY = 16;
 /** Seeds that one process plays: its memory stays small, and what makes it end costs few. */
 const SEEDS_AT_ONCE = 400;
@@ -57,11 +57,11 @@ const jobs = Number(option('jobs', '1'));
 const out = option('out', '');
 
 if (
-  !['ha', 'kind', 'cloud', 'files'].includes(profile) ||
+  !['ha', 'kind', 'cloud', 'files', 'large'].includes(profile) ||
   ![minutes, from, seeds, jobs].every((number) => number > 0)
 ) {
   console.error(
-    'usage: npm run sim -- --seeds N --minutes M --profile ha|kind|cloud|files [--from S] [--jobs n] [--out file]',
+    'usage: npm run sim -- --seeds N --minutes M --profile ha|kind|cloud|files|large [--from S] [--jobs n] [--out file]',
   );
   process.exit(2);
 }
@@ -155,7 +155,7 @@ function playPart(): void {
 }
 
 function runCompared(plan: RandomRun): Outcome {
-  return runPlan(plan, { compare: plan.seed % COMPARE_EVERY === 0 });
+  return runPlan(plan, { compare: profile === 'large' || plan.seed % COMPARE_EVERY === 0 });
 }
 
 function reportSome(failures: readonly Failed[]): void {

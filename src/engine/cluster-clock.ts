@@ -1,3 +1,4 @@
+import { hostOf } from '../model/address.ts';
 import type { Frame, Mark, MessageView } from '../model/cluster.ts';
 import type { Fact } from '../words/facts.ts';
 import { ClusterQueries } from './cluster-queries.ts';
@@ -17,6 +18,7 @@ import { FrameBuilder, type Inspected } from './observe/frames.ts';
 import { lightBody } from './observe/light-body.ts';
 import { administration } from './os/node/administration.ts';
 import type { Site } from './packets/site.ts';
+import { resumeProbesOn } from './packets/steady-probes.ts';
 import { hasLaptop, laptopPart } from './programs/laptop/part.ts';
 import type { MachineLayout } from './setup/machines.ts';
 
@@ -180,10 +182,15 @@ export class ClusterClock extends ClusterQueries {
     if (type === 'machineRequest' && hasLaptop()) {
       // A script can change a node or etcd long after the act that started it.
       this.kernel.heartbeats?.interrupt();
+      this.kernel.visited.add(hostOf(message.to));
       laptopPart().answerMachineRequest(this.site, message, this.kubectl().laptop);
     }
     if (type === 'machineNews' && body.replaced) this.forgetMachines(body.replaced);
     else administration.delivered?.(this.site, message);
+    if (this.kernel.visited.size > 0) {
+      for (const node of this.kernel.visited) resumeProbesOn(this.kernel, node);
+      this.kernel.visited.clear();
+    }
     if (this.isReplaying) return;
     if (this.observers.size > 0) for (const { builder } of this.observers) builder.delivered(message);
     this.calls.delivered(message);

@@ -22,12 +22,13 @@ import { faultInDigest } from '../model/fault-in-digest.ts';
 import { type Relations, relations } from '../model/relations.ts';
 import type { WatchEvent } from './api/client/messages.ts';
 import { KINDS } from './api/kinds/index.ts';
+import { noteRead, noteWatch } from './api/shortcuts/readers.ts';
 import { type SchedulingDecision, FAULT_KINDS as WORDLESS_KINDS, SimulatedCluster as Wordless } from './cluster.ts';
 import { definitions } from './components.ts';
 import { restartedParts } from './inputs/restart.ts';
 import type { Moment } from './kernel/moment.ts';
 import { ENGINE_ID, type PackedSnapshot, unpack } from './kernel/pack.ts';
-import { UnstoredObjects } from './observe/unstored-objects.ts';
+import { deferredEventsFor } from './observe/deferred-events.ts';
 import { loadAllParts } from './parts/all.ts';
 import { momentParts, newParts, snapshotParts } from './parts/cluster-state.ts';
 import {
@@ -104,6 +105,16 @@ export class SimulatedCluster extends Wordless implements Cluster {
     return super.planned.map(activeFault);
   }
 
+  override get(kind: string, namespace: string | null, name: string): KubernetesObject | undefined {
+    noteRead(this.kernel, kind);
+    return super.get(kind, namespace, name);
+  }
+
+  override list(kind: string, namespace?: string): KubernetesObject[] {
+    noteRead(this.kernel, kind);
+    return super.list(kind, namespace);
+  }
+
   override startFault(fault: Fault): ActiveFault {
     return activeFault(super.startFault(fault));
   }
@@ -172,8 +183,9 @@ export class SimulatedCluster extends Wordless implements Cluster {
   }
 
   override observe(listener: (frame: Frame) => void): () => void {
-    const unstored = new UnstoredObjects(this.kernel, this.reader);
-    return super.observe((seen) => listener(frame(unstored.addTo(seen))));
+    noteWatch(this.kernel);
+    const addEvents = deferredEventsFor(this.kernel, () => this.store());
+    return super.observe((seen) => listener(frame(addEvents(seen))));
   }
 }
 

@@ -1,6 +1,6 @@
 import type { Pod } from './api/generated/types.ts';
 import type { ClusterState } from './cluster-state.ts';
-import { MOST_CARDS } from './sizes.ts';
+import { LARGE } from './sizes.ts';
 
 /** The addresses of the views, as `view=` takes them. A word in capitals stands for a name. */
 export const VIEW_NAMES = [
@@ -85,7 +85,7 @@ export function nodeOfView(address: string, state: ClusterState): string | undef
 /** Whether the cluster has too many workers to give each a card. */
 export function isFleet(state: ClusterState): boolean {
   let workers = 0;
-  return state.machineNames().some((name) => state.machine(name)?.role === 'worker' && ++workers > MOST_CARDS);
+  return state.machineNames().some((name) => state.machine(name)?.role === 'worker' && ++workers > LARGE.workers);
 }
 
 /** The view that draws an address: Machines shows a large cluster as a fleet. */

@@ -50,6 +50,7 @@ export interface MessageFacts extends CloudMessageFacts {
   'process-end-seen': { who: Speaker; whom: Speaker; exitCode: number };
   'service-switched': { service: string; host: string; runs: boolean };
   'container-told': { who: Speaker };
+  'probes-resumed': object;
   'image-progress': { who: Speaker };
   'disk-measured': { who: Speaker };
   'memory-short': { who: Speaker };

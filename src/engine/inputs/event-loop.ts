@@ -1,3 +1,4 @@
+import { LARGE } from '../../model/sizes.ts';
 import type { Store } from '../components/etcd/state.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import { nearestTick } from '../kernel/time.ts';
@@ -5,9 +6,7 @@ import type { Message } from '../kernel/types.ts';
 import type { FaultScheduler, ScheduledEvent } from './faults/fault-scheduler.ts';
 import type { RequestRunner } from './users/request-runner.ts';
 
-/** In a cluster with fewer stored objects, `until` checks its condition after every message. */
-const SMALL_CLUSTER_KEYS = 2_000;
-/** In a larger one it checks when an object has changed, or when this much virtual time has passed. */
+/** In a large cluster, `until` checks its condition when an object has changed, or when this much virtual time has passed. */
 const ASK_AGAIN_MS = 100;
 
 const USERS = 'users@outside';
@@ -125,7 +124,7 @@ export class EventLoop {
       this.deliverNext(end);
       const store = this.store();
       // In a large cluster the question costs more than the message: there it is asked when an object has changed.
-      const isSmall = (store?.keys.size ?? 0) < SMALL_CLUSTER_KEYS;
+      const isSmall = (store?.keys.size ?? 0) <= LARGE.objects;
       if (!isSmall && asked.revision === store?.revision && kernel.now - asked.at < ASK_AGAIN_MS) continue;
       asked = { at: kernel.now, revision: store?.revision };
       done = isThere();

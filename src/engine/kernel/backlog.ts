@@ -1,12 +1,13 @@
+import { LARGE } from '../../model/sizes.ts';
 import type { Conditions } from './disturbances.ts';
 import { defineTable, type Table } from './table.ts';
 import type { Deferred, Deferring } from './types.ts';
 
-/** A cluster is busy after so many writes without a pause: about 50 pods that start at once. */
-const BUSY_AFTER_WRITES = 200;
 const PAUSE_MS = 10_000;
+/** For so long after somebody has read pods, kubelets report every state. */
+const READ_MS = 600_000;
 /** How long a write is kept if nobody asks for it: as long as an Event lives. */
-const KEPT_MS = 3_600_000;
+export const KEPT_MS = 3_600_000;
 const SWEEP_EVERY_MS = 300_000;
 
 const newWrites = defineTable<readonly Deferred[]>('kernel/backlog');
@@ -15,6 +16,7 @@ export interface BacklogDump {
   readonly inARow: number;
   readonly lastAt: number;
   readonly sweptAt: number;
+  readonly readUntil: number | null;
   readonly isWatched: boolean;
   readonly writes: Table<readonly Deferred[]>;
 }
@@ -28,6 +30,7 @@ export class Backlog implements Deferring {
   private inARow = 0;
   private lastAt = 0;
   private sweptAt = 0;
+  private readUntil: number | null = null;
   private readonly writes = newWrites();
   private readonly kernel: Conditions;
 
@@ -37,20 +40,25 @@ export class Backlog implements Deferring {
   }
 
   dump(): BacklogDump {
-    const { inARow, lastAt, sweptAt, isWatched, writes } = this;
-    return { inARow, lastAt, sweptAt, isWatched, writes };
+    const { inARow, lastAt, sweptAt, readUntil, isWatched, writes } = this;
+    return { inARow, lastAt, sweptAt, readUntil, isWatched, writes };
   }
 
   get isBusy(): boolean {
     const { now, disturbances } = this.kernel;
-    return this.inARow > BUSY_AFTER_WRITES && now - this.lastAt < PAUSE_MS && !disturbances?.active.size;
+    const isUndisturbed = !this.isWatched && !disturbances?.active.size;
+    return isUndisturbed && this.inARow > LARGE.eventsInARow && now - this.lastAt < PAUSE_MS;
+  }
+
+  get holdsStatuses(): boolean {
+    return this.isBusy && (this.readUntil === null || this.kernel.now > this.readUntil);
   }
 
   defer(subject: string, by: string, value: object): boolean {
     const { now } = this.kernel;
     this.inARow = now - this.lastAt < PAUSE_MS ? this.inARow + 1 : 1;
     this.lastAt = now;
-    if (this.isWatched || !this.isBusy) return false;
+    if (!this.isBusy) return false;
     if (now - this.sweptAt >= SWEEP_EVERY_MS) this.sweep();
     this.writes.set(subject, (this.writes.get(subject) ?? []).concat([{ at: now, by, value }]));
     return true;
@@ -66,6 +74,10 @@ export class Backlog implements Deferring {
 
   remove(subject: string): void {
     this.writes.delete(subject);
+  }
+
+  read(): void {
+    this.readUntil = this.kernel.now + READ_MS;
   }
 
   watch(): void {

@@ -1,6 +1,6 @@
+import { LARGE } from '../../model/sizes.ts';
 import type { Conditions } from './disturbances.ts';
-import { MANY_MACHINES } from './limits.ts';
-import type { Address, HeartbeatSkipping } from './types.ts';
+import { type Address, FORGOTTEN, type HeartbeatSkipping } from './types.ts';
 
 /** Longer than a cluster needs to notice a failure: a node's grace period, or a master lease after an election. */
 export const QUIET_AFTER_MS = 60_000;
@@ -9,7 +9,7 @@ export const QUIET_AFTER_MS = 60_000;
  * that is about to expire. A large cluster waits five minutes for each 64 machines, up to 25 minutes, or for each thousand.
  */
 const sendEveryMs = (machines: number): number =>
-  300_000 * Math.max(Math.min(5, Math.ceil(machines / MANY_MACHINES)), Math.floor(machines / 1000));
+  300_000 * Math.max(Math.min(5, Math.ceil(machines / LARGE.machines)), Math.floor(machines / 1000));
 
 interface ClusterConditions extends Conditions {
   readonly machines: ReadonlyMap<string, unknown>;
@@ -68,7 +68,7 @@ export class Heartbeats implements HeartbeatSkipping {
   }
 
   interruptIfSmall(): void {
-    if (this.kernel.machines.size <= MANY_MACHINES) this.interrupt();
+    if (this.kernel.machines.size <= LARGE.machines) this.interrupt();
   }
 
   watch(): void {
@@ -76,15 +76,26 @@ export class Heartbeats implements HeartbeatSkipping {
     this.wake();
   }
 
+  private get quietSince(): number {
+    return (this.interruptedAt ?? Number.NEGATIVE_INFINITY) + QUIET_AFTER_MS;
+  }
+
+  get isQuiet(): boolean {
+    return this.kernel.now >= this.quietSince && !this.isWatched && !this.kernel.disturbances?.active.size;
+  }
+
   skip(name: string, hasSucceeded: boolean): boolean {
-    const { now, disturbances, machines } = this.kernel;
+    const { now, machines } = this.kernel;
     // A sleeper's timer has fired: the heartbeat that is due now is not one of those that it slept through.
     this.endSleep(name, now - 1);
-    const quietSince = (this.interruptedAt ?? Number.NEGATIVE_INFINITY) + QUIET_AFTER_MS;
-    if (now < quietSince || this.isWatched || (disturbances !== null && disturbances.active.size > 0)) return false;
+    if (!this.isQuiet) return false;
     const heartbeat = this.byName.get(name);
     if (heartbeat === undefined) this.byName.set(name, { sentAt: now, skippedAt: null });
-    else if (!hasSucceeded || heartbeat.sentAt < quietSince || now - heartbeat.sentAt >= sendEveryMs(machines.size))
+    else if (
+      !hasSucceeded ||
+      heartbeat.sentAt < this.quietSince ||
+      now - heartbeat.sentAt >= sendEveryMs(machines.size)
+    )
       heartbeat.sentAt = now;
     else {
       heartbeat.skippedAt = now;
@@ -95,7 +106,7 @@ export class Heartbeats implements HeartbeatSkipping {
 
   sleep(name: string, address: Address, key: string, periodMs: number): number {
     const { now, machines } = this.kernel;
-    if (machines.size <= MANY_MACHINES) return periodMs;
+    if (machines.size <= LARGE.machines) return periodMs;
     this.sleepers.set(name, [address, key, periodMs]);
     const { sentAt } = this.byName.get(name) as Heartbeat;
     return Math.ceil((sentAt + sendEveryMs(machines.size) - now) / periodMs) * periodMs;
@@ -117,7 +128,8 @@ export class Heartbeats implements HeartbeatSkipping {
     const { kernel } = this;
     for (const [name, [address, key, periodMs]] of this.sleepers) {
       this.endSleep(name, kernel.now);
-      if (kernel.processes.has(address)) kernel.setTimer(address, key, this.skippedAt(name) + periodMs, 0, true);
+      if (kernel.processes.has(address))
+        kernel.setTimer(address, key, this.skippedAt(name) + periodMs, FORGOTTEN, true);
     }
   }
 }

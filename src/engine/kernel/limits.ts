@@ -2,17 +2,6 @@
 export const MAX_HISTORY = 100_000;
 /** Messages of the past that `why` can follow, the older ones without most of their bodies: some 100 MB when it is full. */
 export const MAX_CAUSES = 400_000;
-/**
- * With more machines than this, the engine saves the work that grows with the square of their number, and leaves floods
- * out of a log that nobody observes. Every cluster whose nodes the page draws as cards stays below it: that has at
- * most 50 workers and about ten other machines.
- */
-export const MANY_MACHINES = 64;
-/** So many messages without an act or a pause between them are a flood. Heartbeats do not count. */
-export const FLOOD_MESSAGES = 20_000;
-/** Nobody has asked for the boot, so less of it is kept: about as much as the control plane needs. */
-export const BOOT_MESSAGES = 2_000;
-export const FLOOD_ENDS_AFTER_MS = 2_000;
 /** Heartbeats of the past that can still be looked at. */
 export const MAX_HEARTBEATS = 16_384;
 /** Acts and faults that are kept. */

@@ -143,6 +143,7 @@ export class Machines extends Traffic {
     this.listener?.ending(process);
     const { address, component, host, state } = process;
     const definition = this.definition(component);
+    definition.ending?.(state, this.now);
     if (definition.save) this.machine(host).disks[component] = definition.save(state);
     this.processes.delete(address);
     this.heartbeats?.interrupt();
@@ -165,6 +166,7 @@ export class Machines extends Traffic {
   disturb(id: string, disturbance: Disturbance): void {
     this.disturbed().begin(id, disturbance);
     this.listener?.disturbed();
+    for (const name of this.machines.keys()) if (this.wallNow(name) !== this.now) this.visited.add(name);
     if (disturbance.kind === 'order') this.order(disturbance.to, disturbance.body);
   }
 

@@ -1,12 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import {
-  BOOT_MESSAGES,
-  FLOOD_ENDS_AFTER_MS,
-  FLOOD_MESSAGES,
-  MAX_CAUSES,
-  MAX_HEARTBEATS,
-  MAX_HISTORY,
-} from './limits.ts';
+import { MAX_CAUSES, MAX_HEARTBEATS, MAX_HISTORY } from './limits.ts';
 import { MessageLog } from './message-log.ts';
 import type { Body, Message } from './types.ts';
 
@@ -26,27 +19,6 @@ const tick = (id: number, cause: number): Message => ({
 });
 
 describe('the log of messages', () => {
-  it.each([
-    ['a pause', FLOOD_ENDS_AFTER_MS, () => {}],
-    ['an act', 0, (log: MessageLog) => log.endFlood()],
-    ['an observer has come', 0, (log: MessageLog) => Object.assign(log, { keepsFloods: true })],
-  ])('skips all but the beginning of a flood, and goes on after %s', (_name, pauseMs, end) => {
-    const log = new MessageLog();
-    const skipped = Array.from({ length: FLOOD_MESSAGES + 10 }, (_, now) => log.skips(message(now, 0), now));
-    expect([skipped.indexOf(true), skipped.lastIndexOf(false)]).toEqual([FLOOD_MESSAGES, FLOOD_MESSAGES - 1]);
-    expect(log.skips(tick(0, 0), skipped.length)).toBe(true);
-    end(log);
-    expect(log.skips(message(0, 0), skipped.length + pauseMs)).toBe(false);
-  });
-
-  it('keeps less of a boot, whose pauses do not end the flood', () => {
-    const log = new MessageLog();
-    const timeOf = (id: number): number => (id - 2 * BOOT_MESSAGES) * FLOOD_ENDS_AFTER_MS;
-    const skipped = Array.from({ length: BOOT_MESSAGES + 10 }, (_, id) => log.skips(message(id, 0), timeOf(id)));
-    expect([skipped.indexOf(true), skipped.lastIndexOf(false)]).toEqual([BOOT_MESSAGES, BOOT_MESSAGES - 1]);
-    expect(log.skips(message(0, 0), 0)).toBe(false);
-  });
-
   it('keeps news whole while it is new, then small, then not at all', () => {
     const log = new MessageLog();
     log.lighten = () => ({ type: 'small' });

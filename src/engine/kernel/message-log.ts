@@ -1,12 +1,4 @@
-import {
-  BOOT_MESSAGES,
-  FLOOD_ENDS_AFTER_MS,
-  FLOOD_MESSAGES,
-  MAX_ACTS,
-  MAX_CAUSES,
-  MAX_HEARTBEATS,
-  MAX_HISTORY,
-} from './limits.ts';
+import { MAX_ACTS, MAX_CAUSES, MAX_HEARTBEATS, MAX_HISTORY } from './limits.ts';
 import type { Body, Message, MessageOf } from './types.ts';
 
 /**
@@ -34,7 +26,7 @@ export interface KeptLog {
 /**
  * Past messages by id. It keeps non-periodic messages, the newest with their whole bodies. Of periodic messages it
  * keeps the newest, and those that caused a non-periodic one. So a chain of causes has no gaps as far back as the log
- * reaches. The exception is a flood: see `skips`.
+ * reaches.
  */
 export class MessageLog {
   /** Makes a body small, keeping what labels and sentences need of it. */
@@ -46,12 +38,9 @@ export class MessageLog {
   /** The message that is being delivered, which may be older than the periodic messages that are kept. */
   atHand: Message | undefined;
   /** Somebody observes the cluster, and may ask about any message. */
-  keepsFloods = false;
+  isObserved = false;
   /** Nobody will ask for causes, so only the last few thousand messages are kept. */
   isShort = false;
-  /** Non-periodic messages since the last act or pause, and when the newest was sent. */
-  private inARow = 0;
-  private newestAt = 0;
   private chunks: Chunk[] = [];
   /** By id, in a ring. */
   private readonly heartbeats = new Array<Message | undefined>(MAX_HEARTBEATS);
@@ -85,28 +74,6 @@ export class MessageLog {
     }
   }
 
-  /** Whether what is sent now in a large cluster would not be kept. */
-  isFlooded(now: number): boolean {
-    return !this.keepsFloods && !this.hasPaused(now) && this.inARow > (now < 0 ? BOOT_MESSAGES : FLOOD_MESSAGES);
-  }
-
-  /**
-   * Counts a message of a large cluster, and tells whether to leave it out. Thousands of pods that start would only push
-   * the act that they follow from out of the log, and keeping their messages costs a fifth of their time. So the log
-   * keeps the beginning of such a flood, and goes on after a pause or an act. The whole boot is one flood.
-   */
-  skips({ periodic }: Message, now: number): boolean {
-    if (!periodic) {
-      this.inARow = this.hasPaused(now) ? 1 : this.inARow + 1;
-      this.newestAt = now;
-    }
-    return this.isFlooded(now);
-  }
-
-  private hasPaused(now: number): boolean {
-    return now - Math.max(this.newestAt, 0) >= FLOOD_ENDS_AFTER_MS;
-  }
-
   /** Takes note of a message when it is sent. */
   remember(message: Message): void {
     const { cause } = message;
@@ -135,11 +102,6 @@ export class MessageLog {
     if (this.acts.length > MAX_ACTS) this.acts.shift();
   }
 
-  /** What follows from an act is kept, also in the middle of a flood. */
-  endFlood(): void {
-    this.inARow = 0;
-  }
-
   keep(newest: number): KeptLog {
     return { log: this, newest };
   }
@@ -149,7 +111,7 @@ export class MessageLog {
     const copy = new MessageLog();
     const isBefore = ({ id }: Message): boolean => id < newest;
     copy.lighten = log.lighten;
-    copy.keepsFloods = log.keepsFloods;
+    copy.isObserved = log.isObserved;
     copy.isShort = log.isShort;
     copy.acts = log.acts.filter(isBefore);
     for (const chunk of log.chunks) {

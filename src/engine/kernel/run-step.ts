@@ -63,7 +63,7 @@ function perform(kernel: Machines, effect: Effect, process: Process, message: Me
       const due = kernel.arrivalOn(link, address, leaves, isInLine, effect.body.type);
       const cause = effect.cause ?? message.id;
       const sent = kernel.post(address, link.to, effect.body, due, cause, periodic, leaves);
-      if (effect.also && !kernel.log.isFlooded(now)) kernel.log.also.set(sent.id, effect.also);
+      if (effect.also) kernel.log.also.set(sent.id, effect.also);
       return;
     }
     case 'timer': {
@@ -118,8 +118,8 @@ class StepEnv implements Env {
     return this.kernel.objectLimit;
   }
 
-  get isForgotten(): boolean {
-    return this.kernel.log.isFlooded(this.now);
+  get isUnobserved(): boolean {
+    return !this.kernel.log.isObserved && this.kernel.backlog?.isBusy === true;
   }
 
   get heartbeats(): HeartbeatSkipping | undefined {
@@ -142,6 +142,7 @@ class StepEnv implements Env {
     const { kernel } = this;
     const machine = kernel.machines.get(host);
     if (!machine?.powered) return undefined;
+    if (host !== this.host) kernel.visited.add(host);
     const diskOf = (component: string): unknown => {
       const running = kernel.processes.get(`${component}@${host}`);
       return running ? kernel.definition(component).save?.(running.state) : machine.disks[component];

@@ -68,6 +68,8 @@ const NO_INDEXES: readonly Index[] = [];
  */
 export class Table<V> {
   readonly kind: TableKind<V>;
+  /** Counts up with each change, to tell whether some code has made any. Snapshots do not keep it. */
+  changes = 0;
   private rows: Map<string, V> = NO_ROWS;
   private indexed = NO_INDEXES;
   /** The newest image, as long as nothing has changed since. */
@@ -112,6 +114,7 @@ export class Table<V> {
 
   set(key: string, row: V): void {
     const value = withoutDrafts(row);
+    this.changes++;
     this.kept = undefined;
     if (this.rows === NO_ROWS || this.indexed !== NO_INDEXES) this.prepare(key, value);
     this.rows.set(key, value);
@@ -120,6 +123,7 @@ export class Table<V> {
   delete(key: string): V | undefined {
     const old = this.rows.get(key);
     if (old === undefined) return undefined;
+    this.changes++;
     this.kept = undefined;
     if (this.indexed !== NO_INDEXES) this.prepare(key, undefined);
     this.rows.delete(key);

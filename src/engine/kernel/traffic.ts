@@ -4,7 +4,6 @@ import type { Backlog } from './backlog.ts';
 import { Choices } from './choices.ts';
 import type { Disturbances } from './disturbances.ts';
 import type { Heartbeats } from './heartbeats.ts';
-import { MANY_MACHINES } from './limits.ts';
 import { MessageLog } from './message-log.ts';
 import { draw, hash32, type Stream } from './random.ts';
 import {
@@ -37,6 +36,8 @@ export class Traffic {
   /** Both are undefined in a cluster that takes no shortcuts. */
   heartbeats: Heartbeats | undefined;
   backlog: Backlog | undefined;
+  /** The machines whose disks or clocks were reached from outside since the last message. */
+  readonly visited = new Set<string>();
   nextMessageId = 1;
   /** The messages that were sent, from which causes are traced. */
   log = new MessageLog();
@@ -74,7 +75,7 @@ export class Traffic {
   ): Message {
     const message: Message = { id: this.nextMessageId++, from, to, sentAt, dueAt, cause, periodic, body };
     this.agenda.push(message);
-    if (this.machines.size <= MANY_MACHINES || !this.log.skips(message, this.now)) this.log.remember(message);
+    this.log.remember(message);
     return message;
   }
 
@@ -86,7 +87,6 @@ export class Traffic {
 
   /** Queues a message from the user, due now. */
   submit(to: Address, body: Body): Message {
-    if (this.current === 0) this.log.endFlood();
     const message = this.post(USER, to, body, this.now, this.current, false);
     if (this.current === 0) this.log.rememberAct(message);
     this.heartbeats?.interruptIfSmall();
@@ -109,7 +109,6 @@ export class Traffic {
       periodic: false,
       body,
     };
-    this.log.endFlood();
     this.log.remember(act);
     this.current = act.id;
     try {

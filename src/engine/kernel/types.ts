@@ -44,6 +44,9 @@ export interface Message<B extends BaseBody = Body> {
   readonly dialledAt?: number;
 }
 
+/** The cause of a repeating timer whose earlier rounds were skipped. No log has it. */
+export const FORGOTTEN = -1;
+
 /** A timer is a message to oneself. */
 export interface TimerBody extends BaseBody {
   readonly type: 'timer';
@@ -159,15 +162,20 @@ export interface Deferred {
 
 /** The part of `Backlog` (backlog.ts) that components use. */
 export interface Deferring {
-  /** Hundreds of writes have come in a row, and nothing is disturbed. */
+  /** Hundreds of writes have come in a row, nothing is disturbed, and nobody watches. */
   readonly isBusy: boolean;
+  /** It is busy, and nobody has lately read what would show that a status was held back. */
+  readonly holdsStatuses: boolean;
+  readonly isWatched: boolean;
   /** Offers a write that nobody waits for. True: the backlog keeps it, and nothing has to be sent. */
   defer(subject: string, by: string, value: object): boolean;
   subjects(): string[];
   /** The writes about one subject, oldest first. */
   of(subject: string): Deferred[];
   remove(subject: string): void;
-  /** Somebody watches these writes, so none is deferred any more. */
+  /** Somebody reads the states of pods, so none is held back for a while. */
+  read(): void;
+  /** Somebody watches, so the cluster never counts as busy again. */
   watch(): void;
 }
 
@@ -194,11 +202,10 @@ export interface Env {
   machineAt?(host: string): { readonly config: object; diskOf(component: string): unknown } | undefined;
   /** For `choose` in choices.ts. A component that is tested by itself has none. */
   readonly choices?: Chooser;
-  /** The log does not keep this message, so nothing needs to be recorded for views of it. Never decide anything by it. */
-  readonly isForgotten?: boolean;
-  /** Absent in a cluster that sends every heartbeat. */
+  /** Nothing needs to be recorded for views of this message. Never decide anything by it. */
+  readonly isUnobserved?: boolean;
+  /** Absent in a cluster that takes no shortcuts. A component uses this and `backlog` only in its `shortcuts`. */
   readonly heartbeats?: HeartbeatSkipping | undefined;
-  /** Absent in a cluster that sends every write. */
   readonly backlog?: Deferring | undefined;
   /** How many objects the cluster may hold, if there is a limit. */
   readonly objectLimit?: number | undefined;
@@ -220,6 +227,8 @@ export interface ComponentDefinition<State = unknown, B extends Body = Body, Con
   readonly step: Step<State, B>;
   /** Types of the messages to it that a bad wire loses silently; all others travel over TCP. */
   readonly datagrams?: readonly string[];
+  /** Called when the process ends, before `save`. Only for a component that changes its state in place. */
+  ending?(state: State, now: number): void;
   /** What survives on the machine's disk when the process ends, however it ends. */
   save?(state: State): unknown;
   /**

@@ -7,10 +7,10 @@ import { endpointsSoFar } from '../api/endpoints.ts';
 import { customResources } from '../api/kinds/custom/resources.ts';
 import { kindNamed, kinds } from '../api/kinds/index.ts';
 import { collectionPath, qualifiedKind, type Resource } from '../api/resources.ts';
-import { withSkippedRenewal } from '../api/skipped-renewals.ts';
+import { withSkippedRenewal } from '../api/shortcuts/skipped-renewals.ts';
 import { storageKey } from '../api/storage-keys.ts';
 import { timeOf } from '../api/time.ts';
-import { objectOfEvent } from '../components/apiserver/deferred-events.ts';
+import { objectOfEvent } from '../components/apiserver/shortcuts/deferred-events.ts';
 import type { KeyValue } from '../components/etcd/messages.ts';
 import { type EtcdDisk, type EtcdState, keysBelow, type Store } from '../components/etcd/state.ts';
 import { iptablesSave } from '../components/kube-proxy/iptables-save.ts';
@@ -50,7 +50,7 @@ export class ClusterReader {
     const kv = resource && this.store()?.keys.get(storageKey(resource, namespace ?? 'default', name));
     if (kv === undefined && kind === 'Event')
       return this.events(namespace ?? 'default', objectOfEvent(name)).find(({ metadata }) => metadata.name === name);
-    return kv && withSkippedRenewal(objectOf(kv), this.kernel.heartbeats);
+    return kv && withSkippedRenewal(objectOf(kv), this.kernel);
   }
 
   list(kind: string, namespace?: string): KubernetesObject[] {
@@ -62,7 +62,7 @@ export class ClusterReader {
     if (kind === 'Event') return this.events(namespace ?? '');
     const prefix = resource.storage + (namespace !== undefined && resource.namespaced ? `${namespace}/` : '');
     const objects = this.stored(store, prefix);
-    return kind === 'Lease' ? objects.map((one) => withSkippedRenewal(one, this.kernel.heartbeats)) : objects.slice();
+    return kind === 'Lease' ? objects.map((one) => withSkippedRenewal(one, this.kernel)) : objects.slice();
   }
 
   /** The Events of a namespace ('' for all). With `about`, it may leave out those about objects of other names. */
@@ -70,7 +70,7 @@ export class ClusterReader {
     const store = this.store();
     if (store === undefined) return [];
     const written = this.stored(store, kinds.events.storage + (namespace && `${namespace}/`));
-    return withDeferredEvents(written, this.kernel.backlog, { revision: store.revision, namespace, about });
+    return withDeferredEvents(written, this.kernel.backlog, { namespace, about });
   }
 
   private stored(store: Store, prefix: string): readonly KubernetesObject[] {
@@ -157,7 +157,7 @@ export class ClusterReader {
   /** What a container has written so far, as its node's log file has it; empty when there is none. */
   logs(namespace: string, pod: string, container?: string): string {
     const found = this.containerOf(namespace, pod, container);
-    return found ? readLog(...found, undefined, false) : '';
+    return found ? readLog(...found, this.kernel.now, undefined, false) : '';
   }
 
   /** What the model has taken for granted about a container, because it cannot run it. */

@@ -1,21 +1,51 @@
+import type { Event } from '../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
-import { keyOfEvent, storedEvent, subjectsOf } from '../components/apiserver/deferred-events.ts';
+import type { Frame } from '../../model/cluster.ts';
+import { keyOfEvent, storedEvent, subjectsOf } from '../components/apiserver/shortcuts/deferred-events.ts';
 import { stamped } from '../components/apiserver/watch-cache.ts';
-import type { Deferring } from '../kernel/types.ts';
+import type { Store } from '../components/etcd/state.ts';
+import { KEPT_MS } from '../kernel/backlog.ts';
+import type { Kernel } from '../kernel/kernel.ts';
+import type { Deferred, Deferring } from '../kernel/types.ts';
+import { keyOf } from './frames.ts';
 
 /**
  * The stored Events together with those of the backlog, in the order of their keys. `about` limits the latter to the
- * objects of one name. They have the version that they would get if they were written now.
+ * objects of one name.
  */
 export function withDeferredEvents(
   written: readonly KubernetesObject[],
   backlog: Deferring | undefined,
-  { revision, namespace, about }: { revision: number; namespace: string; about?: string | undefined },
+  { namespace, about }: { namespace: string; about?: string | undefined },
 ): KubernetesObject[] {
   const deferred = backlog ? subjectsOf(backlog, namespace, about).flatMap((subject) => backlog.of(subject)) : [];
   if (deferred.length === 0) return written.slice();
-  return [...written, ...deferred.map((one) => stamped(storedEvent(one), revision + 1))]
+  return [...written, ...deferred.map(unstored)]
     .map((event) => ({ key: keyOfEvent(event), event }))
     .sort((a, b) => (a.key < b.key ? -1 : 1))
     .map(({ event }) => event);
+}
+
+/** Until it is stored, an Event has the version of the object that it is about. */
+function unstored(deferred: Deferred): KubernetesObject {
+  const event = storedEvent(deferred) as Event;
+  return stamped(event, Number(event.involvedObject.resourceVersion ?? 1));
+}
+
+/** Adds the Events that were deferred before an observer came to its frames, and takes them out when they expire. */
+export function deferredEventsFor({ backlog }: Kernel, store: () => Store | undefined): (frame: Frame) => Frame {
+  let shown: Deferred[] = [];
+  return (frame) => {
+    const objects: Frame['objects'][number][] = [];
+    if (frame.full) {
+      shown = backlog?.subjects().flatMap((subject) => backlog.of(subject)) ?? [];
+      shown.sort((a, b) => b.at - a.at);
+      for (const event of shown.map(unstored)) objects.push([keyOf(event), event]);
+    }
+    while (frame.now - (shown.at(-1)?.at ?? frame.now) >= KEPT_MS) {
+      const event = storedEvent(shown.pop() as Deferred);
+      if (!store()?.keys.has(keyOfEvent(event))) objects.push([keyOf(event), null]);
+    }
+    return objects.length === 0 ? frame : { ...frame, objects: [...frame.objects, ...objects] };
+  };
 }

@@ -2,9 +2,9 @@ import { isNodeAgent, NODE_AGENTS } from '../../model/address.ts';
 import type { Lease } from '../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
 import type { Caption, ComponentView, Frame, Mark, MessageView } from '../../model/cluster.ts';
-import { MOST_CARDS } from '../../model/sizes.ts';
+import { LARGE } from '../../model/sizes.ts';
 import { distinctKindOf, kinds } from '../api/kinds/index.ts';
-import { withSkippedRenewal } from '../api/skipped-renewals.ts';
+import { withSkippedRenewal } from '../api/shortcuts/skipped-renewals.ts';
 import { storageKey } from '../api/storage-keys.ts';
 import type { KeyValue } from '../components/etcd/messages.ts';
 import type { Store } from '../components/etcd/state.ts';
@@ -105,7 +105,7 @@ export class FrameBuilder {
     this.inspected = inspected;
     this.kernel = kernel;
     this.store = store;
-    kernel.log.keepsFloods = true;
+    kernel.log.isObserved = true;
   }
 
   /** Takes note of a delivered message. */
@@ -235,7 +235,7 @@ export class FrameBuilder {
     this.renewals = [];
     return (this.inspected?.() ?? []).flatMap((name): [string, KubernetesObject][] => {
       const kv = this.store()?.keys.get(storageKey(kinds.leases, 'kube-node-lease', name));
-      const lease = kv && withSkippedRenewal(objectOf(kv), this.kernel.heartbeats);
+      const lease = kv && withSkippedRenewal(objectOf(kv), this.kernel);
       if (lease === undefined || lease === objectOf(kv as KeyValue)) return [];
       const renewal = `${name} ${(lease as Lease).spec?.renewTime}`;
       this.renewals.push(renewal);
@@ -262,7 +262,7 @@ export class FrameBuilder {
    */
   private health(full: boolean, isMarked: boolean): { health?: Frame['health'] } {
     const { now } = this.kernel;
-    const isTime = Math.abs(now - this.lookedAt) >= (this.machines.workers > MOST_CARDS ? LOOK_MS * 10 : LOOK_MS);
+    const isTime = Math.abs(now - this.lookedAt) >= (this.machines.workers > LARGE.workers ? LOOK_MS * 10 : LOOK_MS);
     if (!full && !isTime && !isMarked) return {};
     this.lookedAt = now;
     const lines = health(this.kernel);
@@ -274,7 +274,7 @@ export class FrameBuilder {
 
   /** Whether a page watches a cluster that is too large for it to know all about every node. */
   private get isBrief(): boolean {
-    return this.inspected !== undefined && this.machines.workers > MOST_CARDS;
+    return this.inspected !== undefined && this.machines.workers > LARGE.workers;
   }
 
   /** The nodes whose agents a brief frame reports: those that the reader looks at, and some that a fault names. */

@@ -9,7 +9,7 @@ import type { ControllerManagerState } from '../components/controllers/state.ts'
 import { TICK_MS } from '../components/etcd/raft/state.ts';
 import type { EtcdState } from '../components/etcd/state.ts';
 import { view as viewEtcd } from '../components/etcd/view.ts';
-import { leaseAgeMs } from '../components/kubelet/lease.ts';
+import { leaseAgeMs } from '../components/kubelet/shortcuts/lease.ts';
 import type { KubeletState } from '../components/kubelet/state.ts';
 import type { LoadBalancerState } from '../components/load-balancer/state.ts';
 import type { ContainerdState } from '../components/runtime/state.ts';

@@ -95,7 +95,7 @@ function outcomeOf(
   let answer: RequestPath['answer'];
   let revision: number | undefined;
   /** By id, how many revisions a transaction has after the one of this request. */
-  const transactions = new Map<number, number>();
+  const transactions = new Set<number>();
   // A write's watch events can leave before etcd's answer names its revision.
   const watched: MessageOf<'watchEvents'>[] = [];
   const ofRequest = new Set([request.id]);
@@ -103,12 +103,10 @@ function outcomeOf(
     const { body, from, to, id, cause } = message;
     if (ofRequest.has(cause) && !hasType(message, 'watchEvents') && body.type !== 'apiResponse') ofRequest.add(id);
     if (hasType(message, 'watchEvents') && componentOf(to) !== BALANCER) watched.push(message);
-    if (body.type === 'txn' && (ofRequest.has(id) || body.causes?.includes(request.id))) {
-      const place = body.success?.findIndex((one) => one.key === key) ?? -1;
-      if (place >= 0) transactions.set(body.requestId, body.causes ? body.success.length - 1 - place : 0);
-    }
+    if (body.type === 'txn' && ofRequest.has(id) && body.success?.some((one) => one.key === key))
+      transactions.add(body.requestId);
     if (body.type === 'txnResponse' && to === request.to && body.succeeded && transactions.has(body.requestId))
-      revision = body.revision - (transactions.get(body.requestId) as number);
+      revision = body.revision;
     const isAnswer = from === request.to && to === request.from && body.requestId === request.body.requestId;
     if (body.type !== 'apiResponse' || !isAnswer || answer !== undefined) continue;
     const failure = body.status >= 400 ? (body.body as Status) : undefined;

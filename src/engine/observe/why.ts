@@ -67,12 +67,10 @@ function endAt(message: Message): CauseEnd {
 /** The chain of causes of a message, itself first, back to the user's act, a fault, a boot or a timer that repeats itself. */
 export function causesOf(kernel: Kernel, id: number, event?: EtcdEvent): Cause[] {
   const { chain, end, everyMs } = chainOf(kernel, id);
-  // The event of a write that went in a batch names its request, as the transaction has many causes.
-  if (event && chain[0]?.body.type === 'apiRequest') chain.unshift(...batchOf(kernel, id));
   const links = chain.map((message) => linkOf(kernel, message));
   const [first] = links;
   const told = event && classifyWrite(event, kernel)?.caption;
-  if (first && told && chain[0]?.body.type !== 'apiRequest') links[0] = { ...first, fact: told, told: true };
+  if (first && told) links[0] = { ...first, fact: told, told: true };
   const last = links.at(-1);
   if (last === undefined) return [];
   links[links.length - 1] = { ...last, end, ...(everyMs !== undefined && { everyMs }) };
@@ -82,12 +80,6 @@ export function causesOf(kernel: Kernel, id: number, event?: EtcdEvent): Cause[]
     links.push(timer, { ...linkOf(kernel, fault), end: endAt(fault) });
   }
   return links;
-}
-
-function batchOf(kernel: Kernel, request: number): Message[] {
-  for (const message of kernel.log.from(request))
-    if (message.body.type === 'txn' && message.body.causes?.includes(request)) return [message];
-  return [];
 }
 
 /** What a message means. */

@@ -5,6 +5,7 @@ import { waitForCpu } from '../components/runtime/cpu-limits.ts';
 import { answerHttp, type HttpAnswer } from '../components/runtime/http-answers.ts';
 import { containersAt, requestOf } from '../components/runtime/network.ts';
 import { listenerOf } from '../components/runtime/processes.ts';
+import { versionOf } from '../components/runtime/shortcuts/steady-probes.ts';
 import type { Container, ContainerdState, Sandbox } from '../components/runtime/state.ts';
 import { countAnswer } from '../components/runtime/usage.ts';
 import type { Kernel } from '../kernel/kernel.ts';
@@ -15,6 +16,7 @@ import { WORLD_ADDRESS } from '../os/network/outside-names.ts';
 import { API_SERVER_AT } from '../os/shell/api-http.ts';
 import { type HttpQuestion, type HttpReply, RAW, STAND_IN, type Transport } from '../os/shell/network.ts';
 import { networkOf } from './machine-network.ts';
+import { resumeProbesOn } from './steady-probes.ts';
 
 /** An HTTP request as a process gets it. */
 export interface Asked {
@@ -108,7 +110,13 @@ export function answerOf(
   if (id === API_SERVER || runtime.containers.get(id)?.program.component === 'kube-apiserver')
     return isRaw ? UNKNOWN_SPEECH : { status: 200, body: '', headers: { [API_SERVER_AT]: machine } };
   if (!upstream) countAnswer(runtime, id);
-  const answer = answerHttp(runtime, runtime.containers.get(id) as Container, request, kernel.now, upstream);
+  const row = runtime.containers.get(id) as Container;
+  const version = versionOf(runtime) + runtime.probeLines.changes;
+  const answer = answerHttp(runtime, row, request, kernel.now, upstream);
+  // Any request is load, except one that comes from the pod itself and leaves no trace, as that of an exec probe.
+  const isOwn = request.client?.split(':')[0] === runtime.sandboxes.get(row.podSandboxId)?.ip;
+  if (!isOwn || versionOf(runtime) + runtime.probeLines.changes !== version)
+    resumeProbesOn(kernel, machine, row.podUid);
   if (answer.resumesAfterMs !== undefined) {
     const [containerd, key] = [`containerd@${machine}`, `run/${id}`];
     kernel.agenda.cancel(containerd, key);

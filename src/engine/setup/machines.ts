@@ -1,8 +1,8 @@
 import type { ClusterOptions, MachineSpec } from '../../model/cluster.ts';
+import { LARGE } from '../../model/sizes.ts';
 import { extended } from '../api/share.ts';
 import { DISK_DRIVER, LOCAL_PATH } from '../api/volumes.ts';
 import type { Kernel } from '../kernel/kernel.ts';
-import { MANY_MACHINES } from '../kernel/limits.ts';
 import type { MachineConfig } from '../os/node/config.ts';
 import { controlPlaneManifests, type EtcdFlags, KUBERNETES_VERSION } from '../os/node/manifests.ts';
 import { CLOUD_ZONES, inCloud } from './cloud.ts';
@@ -54,7 +54,7 @@ export function planMachines(options: ClusterOptions): MachineLayout {
   const controlPlaneHost = controlPlanes[0] ?? HOSTED;
   const server = isBalanced ? `load-balancer@${LOAD_BALANCER}` : `apiserver@${controlPlaneHost}`;
   // Their kindnet does not look at other nodes: each watching all would be most of the traffic.
-  const manyNodes = specs.length > MANY_MACHINES && { manyNodes: true };
+  const manyNodes = specs.length > LARGE.machines && { manyNodes: true };
   const hosts = (isBalanced || !manyNodes) && {
     hosts: Object.fromEntries([...addresses].map(([name, ip]) => [ip, name])),
   };

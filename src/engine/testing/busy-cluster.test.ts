@@ -1,9 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import type { Event, Pod } from '../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
-import type { ApiServerProcess } from '../components/apiserver/state.ts';
+import type { KubeletState } from '../components/kubelet/state.ts';
 import { createCluster, restore, type SimulatedCluster } from '../index.ts';
-import { requestPath } from '../observe/request-path.ts';
 import { Checker } from './simulation/checker.ts';
 import { namesOf, podsIn, servers, service } from './workloads.ts';
 
@@ -58,21 +57,13 @@ describe('a busy cluster that takes shortcuts', () => {
     expect(fast.kernel.delivered).toBeLessThan(plain.kernel.delivered * 0.9);
   });
 
-  it('knows the request and the revision of a write that went to etcd in a batch', () => {
-    const { name, resourceVersion } = newestPod(fast).metadata;
-    const [write, request] = fast.why({ kind: 'Pod', namespace: 'default', name });
-    expect(fast.kernel.message(write?.messageId ?? 0)?.body).toMatchObject({ type: 'txn', causes: expect.any(Array) });
-    const path = requestPath(fast.kernel, [request?.messageId ?? 0]);
-    expect(path).toMatchObject({ path: expect.stringContaining(`${name}/status`), revision: Number(resourceVersion) });
-  });
-
-  it('keeps the invariants of etcd and of watches when etcd crashes while a batch waits', () => {
-    const cluster = fast.fork();
+  it('goes on from a snapshot as the original does, also when etcd crashes while statuses are held back', () => {
+    const cluster = busy(true);
     new Checker(cluster);
     cluster.apply(deployment('web', 210));
-    const server = (): ApiServerProcess | undefined => cluster.kernel.state('apiserver@kind-control-plane');
-    while (cluster.now < 70_000 && (server()?.server.batch.length ?? 0) < 2) cluster.advance(2);
-    expect(cluster.now).toBeLessThan(70_000);
+    const isHolding = (): boolean =>
+      (cluster.kernel.state<KubeletState>('kubelet@kind-worker')?.unpublished.size ?? 0) > 0;
+    expect(cluster.runUntil(isHolding, 20_000)).toBe(true);
     const restored = restore(JSON.parse(JSON.stringify(cluster.snapshot())));
     for (const one of [cluster, restored]) {
       one.inject({ kind: 'component-crash', target: 'etcd' });
@@ -150,7 +141,7 @@ describe('a busy cluster that takes shortcuts', () => {
   });
 
   it('reports a pod that does not start within seconds', () => {
-    const cluster = fast.fork();
+    const cluster = busy(true);
     cluster.apply([deployment('web', 210), deployment('typo', 5, servers('typo', 'nginx:no-such-tag'))]);
     cluster.advance(9_000);
     const stuck = podsIn(cluster).filter(({ metadata }) => metadata.labels?.app === 'typo');

@@ -1,5 +1,5 @@
 /** Where the large parts of the Machines view stand. It follows from the cluster's structure, never from its status. */
-import { MOST_CARDS } from '../../model/sizes.ts';
+import { LARGE } from '../../model/sizes.ts';
 import { bottom, clamp, type Rect, rect, right, type Size } from '../geometry.ts';
 import { replicasOf } from '../status.ts';
 import { addressOf, type Context, machinesOf } from './context.ts';
@@ -114,9 +114,9 @@ function controlHeightOf({ state, has }: Context, { width, height }: Rect, nodes
   const replicas = Math.max(replicasOf(state, 'etcd').length, replicasOf(state, 'apiserver').length);
   const hasParts = PLANE_PARTS.some(has);
   if (width < NARROW) return replicas > 1 ? 208 : hasParts ? 158 : 116;
-  const least = replicas > 1 ? 214 : !hasParts ? 124 : nodes > MOST_CARDS ? 160 : 150;
+  const least = replicas > 1 ? 214 : !hasParts ? 124 : nodes > LARGE.workers ? 160 : 150;
   const most = replicas > 1 ? 320 : hasParts || nodes === 0 ? 276 : 220;
   const share =
-    nodes === 0 ? 1 : nodes > MOST_CARDS ? 0.22 : !hasParts ? 0.34 : nodes > 24 ? 0.3 : nodes > 6 ? 0.36 : 0.425;
+    nodes === 0 ? 1 : nodes > LARGE.workers ? 0.22 : !hasParts ? 0.34 : nodes > 24 ? 0.3 : nodes > 6 ? 0.36 : 0.425;
   return Math.round(clamp(height * share + (replicas > 1 ? 20 : 0), least, most));
 }

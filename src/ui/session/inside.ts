@@ -2,7 +2,7 @@
 import { componentOf, hostOf, isNodeAgent } from '../../model/address.ts';
 import { splitKey } from '../../model/keys.ts';
 import type { Selection } from '../../model/selection.ts';
-import { MOST_CARDS } from '../../model/sizes.ts';
+import { LARGE } from '../../model/sizes.ts';
 import { isInside, isViewAddress, nodeOfView } from '../../model/view-addresses.ts';
 import type { Session } from './session.ts';
 import { openView } from './view.ts';
@@ -47,7 +47,7 @@ export function leaveView(session: Session): boolean {
 export function reportInspected({ view, mirror, source }: Session): void {
   let told = '';
   const report = (): void => {
-    if (mirror.machineNames().length <= MOST_CARDS) return;
+    if (mirror.machineNames().length <= LARGE.workers) return;
     const { address, selection } = view.getState();
     const addresses = [address, insideOf(selection)];
     const nodes = addresses.flatMap((one) => nodeOfView(one ?? '', mirror) ?? []);

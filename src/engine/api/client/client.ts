@@ -3,9 +3,10 @@ import type { Body } from '../../kernel/types.ts';
 import { type Address, type Effect, type Env, type Message, send, timer } from '../../kernel/types.ts';
 import { CLOUD, type CloudOperation } from './cloud-api.ts';
 import { newRequestId, refusedRequest, requestOf } from './connection.ts';
-import { type HoldsBack, handleInformerMessage, loseWatches, newInformer } from './informer.ts';
+import { handleInformerMessage, loseWatches, newInformer } from './informer.ts';
 import { type Limiter, reserve } from './limiter.ts';
 import type { Answer, Call, Credentials } from './messages.ts';
+import { inBursts } from './shortcuts.ts';
 import type { ClientState, InformerSpec, InformerState, Pending, Received } from './state.ts';
 
 const newPendingTable = defineTable<Pending>('client/pending');
@@ -15,7 +16,6 @@ const TIMEOUTS = 'client/timeouts';
 const REQUEST_TIMEOUT_MS = 10_000;
 /** A cloud answers when the work is done. */
 const CLOUD_TIMEOUT_MS = 120_000;
-const BURST_PERIOD_MS = 2000;
 
 export function newClient(
   server: Address,
@@ -59,7 +59,7 @@ export interface CallOptions {
 /** Sends one call. `tag` (plain JSON) comes back with the answer and says what to do with it. */
 export function call(client: ClientState, env: Env, what: Call, tag: unknown, options: CallOptions = {}): Effect[] {
   const requestId = newRequestId(client, env);
-  const delayMs = (options.delayMs ?? 0) + (options.limiter ? waitFor(options.limiter, env) : 0);
+  const delayMs = (options.delayMs ?? 0) + (options.limiter ? inBursts(reserve(options.limiter, env.now), env) : 0);
   const { isCloud } = what;
   const expiresAfterMs = delayMs + (options.timeoutMs ?? (isCloud ? CLOUD_TIMEOUT_MS : REQUEST_TIMEOUT_MS));
   const deadline = env.now + expiresAfterMs;
@@ -81,17 +81,11 @@ export function call(client: ClientState, env: Env, what: Call, tag: unknown, op
   return [request, timer(TIMEOUTS, expiresAfterMs, { periodic: true })];
 }
 
-/** In a busy cluster, the calls that a rate limit spreads over a period leave together at its start (docs/decisions/0007). */
-function waitFor(limiter: Limiter, { now, backlog }: Env): number {
-  const waitMs = reserve(limiter, now);
-  return waitMs > 0 && backlog?.isBusy ? Math.max(0, waitMs - ((now + waitMs) % BURST_PERIOD_MS)) : waitMs;
-}
-
 /**
  * Takes every message that belongs to the client (answers, watch events, lost connections, its own timers) and gives
  * back what it means for the component; undefined for all others.
  */
-export function receive(client: ClientState, message: Message, env: Env, holds?: HoldsBack): Received | undefined {
+export function receive(client: ClientState, message: Message, env: Env): Received | undefined {
   const { body } = message;
   switch (body.type) {
     case 'apiResponse': {
@@ -139,7 +133,7 @@ export function receive(client: ClientState, message: Message, env: Env, holds?:
     }
     case 'watchEvents':
     case 'watchClosed':
-      return handleInformerMessage(client, message, env, holds);
+      return handleInformerMessage(client, message, env);
     default:
       return undefined;
   }

@@ -6,8 +6,8 @@ import { extended } from '../share.ts';
 import { toRFC3339 } from '../time.ts';
 import { type CallOptions, call } from './client.ts';
 import { eventName, eventOf, type Involved, namespaceOfEvent, type Occurrence } from './event-objects.ts';
-import { namespacedKey } from './informer.ts';
 import type { Call } from './messages.ts';
+import { isDeferred } from './shortcuts.ts';
 import type { ClientState } from './state.ts';
 
 export type { Involved };
@@ -154,17 +154,6 @@ export const pathOfEvents = (about: Involved): string => `/api/v1/namespaces/${n
 /** The call that creates an Event. */
 export function creatingEvent(...parts: Parameters<typeof eventOf>): Call {
   return { method: 'POST', path: pathOfEvents(parts[0].about), body: eventOf(...parts) };
-}
-
-/** What the backlog files the Events of an object under. Objects of different kinds may share it. */
-export const eventSubject = (namespace: string, name: string): string => namespacedKey(namespace, name);
-
-/** Whether the backlog of a busy cluster has taken a new Event. It takes the normal ones about pods and nodes. */
-export function isDeferred(client: ClientState, { backlog }: Env, occurrence: Occurrence): boolean {
-  const { about, type } = occurrence;
-  if (backlog === undefined || !client.dialled) return false;
-  if (type !== 'Normal' || (about.kind !== 'Pod' && about.kind !== 'Node')) return false;
-  return backlog.defer(eventSubject(namespaceOfEvent(about), about.name), client.agent, occurrence);
 }
 
 /** Whether an occurrence repeats none of the listed ones, and they are too few to be folded or to count as spam. */

@@ -2,7 +2,7 @@ import type { KubernetesObject } from '../../../model/api/object.ts';
 import { type Effect, type Env, type Message, send, timer } from '../../kernel/types.ts';
 import { newRequestId, refusedRequest, requestOf } from './connection.ts';
 import { failedToList } from './log-lines.ts';
-import { type Answer, type ApiRequest, PROTOBUF, type WatchEvent } from './messages.ts';
+import { type Answer, type ApiRequest, PROTOBUF } from './messages.ts';
 import type { ClientState, Delta, InformerSpec, InformerState, Received } from './state.ts';
 
 /** Reflector back-off: 800 ms, doubling to 30 s (staging/src/k8s.io/client-go/tools/cache/reflector.go), no jitter. */
@@ -102,15 +102,7 @@ function listInUse(client: ClientState, env: Env, paths: readonly string[]): Eff
   return woken.map((informer) => list(client, informer, env));
 }
 
-/** Whether the component takes an event itself, and stores the object later. It may add deltas that have to come first. */
-export type HoldsBack = (informer: string, event: WatchEvent, deltas: Delta[]) => boolean;
-
-export function handleInformerMessage(
-  client: ClientState,
-  message: Message,
-  env: Env,
-  holds?: HoldsBack,
-): Received | undefined {
+export function handleInformerMessage(client: ClientState, message: Message, env: Env): Received | undefined {
   const { body } = message;
   switch (body.type) {
     case 'watchEvents': {
@@ -124,7 +116,7 @@ export function handleInformerMessage(
         if (event.type === 'ERROR') return { answers: NONE, deltas, effects: retry(name, informer, true) };
         const version = event.object.metadata.resourceVersion;
         if (version !== undefined) informer.resourceVersion = version;
-        if (event.type === 'BOOKMARK' || holds?.(name, event, deltas)) continue;
+        if (event.type === 'BOOKMARK') continue;
         const delta = applyChange(name, informer, event.type === 'DELETED', event.object);
         if (delta) deltas.push(delta);
       }

@@ -1,12 +1,12 @@
 import type { Lease } from '../../../model/api/generated/types.ts';
 import { hash32, mix } from '../../kernel/random.ts';
 import { type Effect, type Env, timer } from '../../kernel/types.ts';
-import { leaseHeartbeat } from '../skipped-renewals.ts';
 import { toRFC3339Micro } from '../time.ts';
 import { call } from './client.ts';
 import { involvedOf, newRecorder, type Recorder, recordEvent } from './events.ts';
 import { errorOf, klog } from './log-lines.ts';
 import type { Answer } from './messages.ts';
+import { skipsElection } from './shortcuts.ts';
 import type { ClientState } from './state.ts';
 
 /**
@@ -130,24 +130,10 @@ function tick(election: ElectionState, client: ClientState, env: Env): Effect[] 
   const isAlone = election.leading || election.lease === null;
   const jitter = isAlone ? 0 : JITTER * mix(hash32(election.identity, election.attempts++));
   const again = timer(RETRY, Math.round(RETRY_PERIOD_MS * (1 + jitter)), { periodic: true });
-  if (skipsRequest(election, env)) return [again];
+  if (skipsElection(election, env, RETRY_PERIOD_MS)) return [again];
   if (election.leading && !election.isDoubtful) return [again, ...write(election, client, env)];
   const get = { method: 'GET' as const, path: path(election.name) };
   return [again, ...call(client, env, get, READ, { periodic: true, timeoutMs: RENEW_DEADLINE_MS / 2 })];
-}
-
-/** In a quiet cluster the holder skips its renewals, and a candidate need not read the Lease to learn of them. */
-function skipsRequest(election: ElectionState, { heartbeats, now }: Env): boolean {
-  if (heartbeats === undefined) return false;
-  const name = leaseHeartbeat('kube-system', election.name);
-  if (election.leading) {
-    const isSkipped = heartbeats.skip(name, !election.isDoubtful && now - election.renewedAt <= RETRY_PERIOD_MS);
-    if (isSkipped) election.renewedAt = election.observedAt = now;
-    return isSkipped;
-  }
-  const renewedAt = heartbeats.skippedAt(name);
-  if (renewedAt > election.observedAt) election.observedAt = now;
-  return election.lease !== null && !election.isDoubtful && now - renewedAt <= RETRY_PERIOD_MS;
 }
 
 function isExpired(election: ElectionState, env: Env): boolean {

@@ -18,10 +18,6 @@ export function reserve(limiter: Limiter, now: number): number {
   return limiter.tokens >= 0 ? 0 : Math.ceil((-limiter.tokens / limiter.qps) * 1000);
 }
 
-/** Whether calls are waiting for their tokens. */
-export const isThrottled = ({ tokens, at, qps }: Limiter, now: number): boolean =>
-  tokens + ((now - at) / 1000) * qps < 0;
-
 /** Takes a token if there is one now. */
 export function tryAccept(limiter: Limiter, now: number): boolean {
   if (reserve(limiter, now) === 0) return true;

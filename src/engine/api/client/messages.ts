@@ -19,8 +19,6 @@ export interface Call {
   readonly credentials?: Credentials;
   /** It goes to the cloud instead: see `cloudCall`. */
   readonly isCloud?: true;
-  /** The body is a pod whose new status a kubelet has copied from a replica, in the form in which it is stored. */
-  readonly isFirstStatus?: boolean;
 }
 
 /** What a client has read from a kubeconfig file: where it connects, whom it trusts, and how it proves who it is. */

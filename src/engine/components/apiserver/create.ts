@@ -27,7 +27,6 @@ import { refusalWhenFull } from './capacity.ts';
 import { newUid, withIdentity } from './identity.ts';
 import { entriesForCreate } from './managed-fields.ts';
 import { enter, noteChange } from './record.ts';
-import { keepAsOriginal, originalFor, replicaOf } from './replicas.ts';
 import {
   answer,
   current,
@@ -39,6 +38,7 @@ import {
   refuse,
   writerOf,
 } from './server.ts';
+import { keepAsOriginal, originalFor, replicaOf } from './shortcuts/replicas.ts';
 
 /** POST to a collection. Source: staging/src/k8s.io/apiserver/pkg/endpoints/handlers/create.go */
 export function create(handling: Handling): Result {

@@ -35,27 +35,18 @@ export function readFromEtcd(state: ApiServerState, waiting: Waiting & { wait: '
 /** Sends a write; if a comparison fails, the present values of the compared keys come back. */
 export function writeToEtcd(
   state: ApiServerState,
-  about: Asker,
+  { from, request, attempt, since }: Asker,
   write: Write,
   warnings: readonly string[],
   deleting = false,
 ): Effect[] {
-  const row = waitingFor(about, write, warnings, deleting);
+  const read = mapped(write.compare, keyOf);
+  const row = { wait: 'txn', from, request, attempt, since, write, read, warnings, deleting } as const;
   const requestId = ask(state, row);
   return state.etcdLost ? [] : [send(etcdOf(state), txnOf(state, row, requestId))];
 }
 
 type Asker = Pick<Waiting & { wait: 'txn' }, 'from' | 'request' | 'attempt' | 'since'>;
-
-/** What waits while a write is under way. */
-export function waitingFor(
-  { from, request, attempt, since }: Asker,
-  write: Write,
-  warnings: readonly string[],
-  deleting = false,
-): Waiting & { wait: 'txn' } {
-  return { wait: 'txn', from, request, attempt, since, write, read: mapped(write.compare, keyOf), warnings, deleting };
-}
 
 const keyOf = ({ key }: Compare): string => key;
 

@@ -8,7 +8,6 @@ import { refuse } from './server.ts';
 import type { ApiServerState, Queued, Waiting } from './state.ts';
 import { endWatches } from './watch.ts';
 import { loadCaches, watchBroken } from './watch-cache.ts';
-import { forEachWrite } from './write-batches.ts';
 
 export const RECONNECT = 'reconnect';
 export const REWATCH = 'rewatch';
@@ -48,9 +47,6 @@ export function etcdFailed(
       if (!isTaken) return sendAgain(state, requestId, waiting);
       state.waiting.delete(requestId);
       return [respond(waiting.from, waiting.request, refuse(untypedError(error)), [])];
-    case 'batch':
-      state.waiting.delete(requestId);
-      return forEachWrite(waiting.writes, (id) => etcdFailed(state, { requestId: id, error }));
     case 'read':
     case 'list':
       if (!isFinal) return sendAgain(state, requestId, waiting);

@@ -1,3 +1,4 @@
+import { LARGE } from '../../../model/sizes.ts';
 import { untypedError } from '../../api/status.ts';
 import { type Address, type Effect, type Env, timer } from '../../kernel/types.ts';
 import { ENDPOINTS_KEY, keepEndpoints } from './bootstrap.ts';
@@ -12,11 +13,9 @@ import { refuse } from './server.ts';
 import type { ApiServerState } from './state.ts';
 import { BOOKMARKS, bookmark, FIRST_BOOKMARK, hasManyWatches, watchTimer } from './watch.ts';
 import { loadCaches } from './watch-cache.ts';
-import { BATCH, sendBatch } from './write-batches.ts';
 
 const COMPACT = 'compact';
 const COMPACT_MS = 300_000;
-const MANY_REVISIONS = 4_000;
 const ENDPOINTS = 'endpoints';
 const ENDPOINTS_MS = 10_000;
 
@@ -38,8 +37,6 @@ export function becomeReady(state: ApiServerState): Effect[] {
 /** Takes the server's own timers. */
 export function takeTimer(state: ApiServerState, env: Env, key: string): Effect[] {
   switch (key) {
-    case BATCH:
-      return sendBatch(state);
     case BOOKMARKS:
       return [...bookmark(state, env), ...(isHistoryLong(state) ? compact(state) : NOTHING)];
     case RECONNECT:
@@ -63,7 +60,7 @@ export function takeTimer(state: ApiServerState, env: Env, key: string): Effect[
 
 /** Old versions of pods would be a third of the memory of a large, busy cluster, so it compacts as often as each minute. */
 const isHistoryLong = (state: ApiServerState): boolean =>
-  hasManyWatches(state) && state.revision - state.compactAt > MANY_REVISIONS;
+  hasManyWatches(state) && state.revision - state.compactAt > LARGE.revisions;
 
 /** Every five minutes, what was already old five minutes ago is forgotten. Source: storage/etcd3/compact.go */
 function compact(state: ApiServerState): Effect[] {

@@ -1,3 +1,4 @@
+import { skipsHeartbeat } from '../../api/shortcuts/heartbeats.ts';
 import type { Effect, Env } from '../../kernel/types.ts';
 import type { EtcdReply, LeaseGrantResponse, RangeResponse } from '../etcd/messages.ts';
 import { type EndpointsWrite, keepEndpoints } from './bootstrap.ts';
@@ -13,7 +14,7 @@ const TTL_SECONDS = 15;
  * Source: pkg/controlplane/reconcilers/lease.go
  */
 export function renewMasterLease(state: ApiServerState, env: Env): Effect[] {
-  if (env.heartbeats?.skip(PREFIX + state.config.internalIP, state.healthy && !isRenewing(state))) return [];
+  if (skipsHeartbeat(env, PREFIX + state.config.internalIP, state.healthy && !isRenewing(state))) return [];
   return askEtcd(state, { wait: 'masterLease' }, { type: 'leaseGrant', ttlSeconds: TTL_SECONDS }, true);
 }
 

@@ -3,7 +3,7 @@ import type { KubernetesObject } from '../../../model/api/object.ts';
 import type { ApiRequest } from '../../api/client/messages.ts';
 import type { Kind } from '../../api/kinds/kind.ts';
 import type { Resource } from '../../api/resources.ts';
-import { withSkippedRenewal } from '../../api/skipped-renewals.ts';
+import { withSkippedRenewal } from '../../api/shortcuts/skipped-renewals.ts';
 import { badRequest, expired, notFound, tooLargeResourceVersion, untypedError } from '../../api/status.ts';
 import type { RangeResponse } from '../etcd/messages.ts';
 import { asServed, selected } from './conversion.ts';
@@ -32,7 +32,7 @@ export function get(handling: Handling): Result {
   }
   const object = current(handling, key);
   if (object === undefined) return refuse(notFound(info.resource, info.name));
-  return answer(200, shown(handling, withSkippedRenewal(object, handling.env.heartbeats)));
+  return answer(200, shown(handling, withSkippedRenewal(object, handling.env)));
 }
 
 /** An object in the form that the client asked for. */
@@ -79,7 +79,7 @@ export function list(handling: Handling): Result {
     }
     revision = known;
     found = where((stored) => existing(state, info.resource, stored)) ?? [];
-    found = found.map((object) => withSkippedRenewal(object, env.heartbeats));
+    found = found.map((object) => withSkippedRenewal(object, env));
   }
   const { start } = moment;
   if (start !== '') found = found.filter((object) => nameInCollection(object, filter) >= start);

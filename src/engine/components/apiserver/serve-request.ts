@@ -17,7 +17,6 @@ import { authorize, speakFor } from './authorization/index.ts';
 import { bindingsOf } from './authorization/rbac.ts';
 import { inStoredVersion } from './conversion.ts';
 import { create } from './create.ts';
-import { writeDeferredEvents } from './deferred-events.ts';
 import { remove, removeCollection } from './delete.ts';
 import { noteDormant, withInUse } from './dormant.ts';
 import { ask, askEtcd, bodyOf, readFromEtcd, writeToEtcd } from './etcd-requests.ts';
@@ -35,15 +34,14 @@ import { get, list } from './read.ts';
 import { beginRecord, enter, noteUser } from './record.ts';
 import { isResourceRequest, requestInfo } from './request-info.ts';
 import { respond } from './respond.ts';
-import { resumeHeartbeats } from './resume-heartbeats.ts';
 import { review } from './reviews.ts';
 import { type Handling, keyOfRequest, noteWrite, optionsProblem, type Result, refuse } from './server.ts';
+import { endShortcuts } from './shortcuts/index.ts';
 import type { ApiServerState, Progress, Waiting } from './state.ts';
 import { handleSubresource } from './subresources.ts';
 import { update } from './update.ts';
 import { openWatch } from './watch.ts';
 import { loadSeldom } from './watch-cache.ts';
-import { addToBatch } from './write-batches.ts';
 
 const DURATION = /^[-+]?(0|([\d.]+([nuµm]?s|m|h))+)$/;
 
@@ -83,7 +81,7 @@ export function serve(
       ]
     );
   }
-  const record = env.periodic || env.isForgotten ? undefined : beginRecord(request, info, state.policyVersion);
+  const record = env.periodic || env.isUnobserved ? undefined : beginRecord(request, info, state.policyVersion);
   const needsCache = info.verb === 'watch' || info.verb === 'list';
   if (state.phase !== 'ready' || (state.staleSince !== null && needsCache)) {
     return [respond(from, request, refuse(notReady(state, env)), warnings)];
@@ -116,8 +114,7 @@ export function serve(
     return [respond(from, request, refuse(methodNotAllowed()), warnings)];
   }
   const handling: Handling = { state, env, from, request, info, user, fresh, attempt, since, warnings, record };
-  resumeHeartbeats(handling);
-  const deferred = attempt === 0 ? writeDeferredEvents(handling) : undefined;
+  const deferred = endShortcuts(handling);
   if (deferred) return [...deferred, ...watchDeadline(state)];
   const unread = resource.isSeldom ? unreadOf(state, resource) : undefined;
   if (unread?.length) {
@@ -197,7 +194,7 @@ function carryOut(handling: Handling, result: Result): Effect[] {
       const effects =
         result.expires && !takeLease(state, handling.env)
           ? waitForLease(state, handling)
-          : (addToBatch(handling, write) ?? writeToEtcd(state, handling, write, warnings));
+          : writeToEtcd(state, handling, write, warnings);
       return state.hasDeadline ? effects : [...effects, ...watchDeadline(state)];
     }
     case 'read': {

@@ -57,8 +57,6 @@ export type Waiting =
       /** The deletion that a put has announced. */
       readonly deleting?: boolean;
     }
-  /** Several of those writes, which were sent in one transaction. */
-  | { readonly wait: 'batch'; readonly writes: readonly Batched[] }
   /** Keys that a request needs as they are now; it runs again when the last of them has come. */
   | {
       readonly wait: 'read';
@@ -113,12 +111,6 @@ export type Waiting =
         | 'masters'
         | 'endpoints';
     };
-
-/** A write of a batch: its id among those that wait, and the message that asked for it. */
-export interface Batched {
-  readonly id: number;
-  readonly cause: number;
-}
 
 /** What a webhook has said. `isAssumed`: its program is not modelled. */
 export type WebhookReply =
@@ -253,9 +245,6 @@ export class ApiServerState {
   written = new Map<string, KubernetesObject | null>();
   /** By the id of the request to etcd or to a kubelet. */
   waiting = new Map<number, Waiting>();
-  /** Writes that leave together at `batchAt`. */
-  batch: Batched[] = [];
-  batchAt = 0;
   /** Requests that wait for a lease for events. */
   forLease: Queued[] = [];
   /** Lease that new Events are stored with; 0 before there is one. */

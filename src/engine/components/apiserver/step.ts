@@ -8,7 +8,7 @@ import type { EtcdReply, KeyValue, LeaseGrantResponse, RangeResponse, TxnRespons
 import { passBack } from './aggregator.ts';
 import { bootstrap, ENDPOINTS_KEY } from './bootstrap.ts';
 import { askEtcd, etcdOf, readFromEtcd, writeToEtcd } from './etcd-requests.ts';
-import { etcdFailed, etcdRefuses, listAgain, loseEtcd, sendAgain, watchCanceled } from './etcd-trouble.ts';
+import { etcdFailed, etcdRefuses, listAgain, loseEtcd, watchCanceled } from './etcd-trouble.ts';
 import { beginLease } from './event-leases.ts';
 import { fullApi, WEBHOOK_TIMER } from './full-api/entry-points.ts';
 import { etcdAnswered } from './health.ts';
@@ -19,11 +19,10 @@ import { pastProblem } from './read.ts';
 import { respond } from './respond.ts';
 import { serve } from './serve-request.ts';
 import { CHARGED, refuse } from './server.ts';
-import type { ApiServerProcess, ApiServerState, Batched, Waiting } from './state.ts';
+import type { ApiServerProcess, ApiServerState, Waiting } from './state.ts';
 import { closeWatch, closeWatchesOf } from './watch.ts';
 import { applyEvents, fillCache, sharedObject, stamped } from './watch-cache.ts';
 import type { Write } from './write.ts';
-import { forEachWrite } from './write-batches.ts';
 
 declare module '../../os/node/administration.ts' {
   interface Administration {
@@ -120,8 +119,6 @@ function takeAnswer(state: ApiServerState, env: Env, waiting: Waiting, reply: Et
   switch (waiting.wait) {
     case 'txn':
       return takeTxn(state, env, waiting, reply as TxnResponse);
-    case 'batch':
-      return takeBatch(state, waiting.writes, reply as TxnResponse);
     case 'read':
       return takeRead(state, env, waiting, reply as RangeResponse);
     case 'list': {
@@ -175,17 +172,6 @@ function bootstrapIfLoaded(state: ApiServerState, env: Env): Effect[] {
   const compare = missing.map(({ key }) => ({ key, modRevision: 0 }));
   // News, even if it was a try to reconnect that led here.
   return askEtcd(state, { wait: 'bootstrap' }, { type: 'txn', compare, success, failure: [] }, false);
-}
-
-/** If one comparison has failed, nothing was written, and each write is sent again by itself. */
-function takeBatch(state: ApiServerState, writes: readonly Batched[], reply: TxnResponse): Effect[] {
-  return forEachWrite(writes, (id, place) => {
-    const waiting = state.waiting.get(id);
-    if (waiting?.wait !== 'txn') return NOTHING;
-    if (!reply.succeeded) return sendAgain(state, id, waiting, 0);
-    state.waiting.delete(id);
-    return takeWritten(state, waiting, reply.revision - (writes.length - 1 - place));
-  });
 }
 
 function takeTxn(state: ApiServerState, env: Env, waiting: Waiting & { wait: 'txn' }, reply: TxnResponse): Effect[] {

@@ -14,8 +14,6 @@ const CLIENT = 'kubectl@laptop';
  */
 export class TestServer {
   now = 0;
-  /** Makes the cluster count as busy, so that writes wait for the timer `batch`. */
-  isBusy = false;
   readonly responses: ApiResponse[] = [];
   readonly watched: WatchEvents[] = [];
   /** Ids of watches that the server has ended. */
@@ -158,7 +156,6 @@ export class TestServer {
       host: HOST,
       messageId: message.id,
       periodic: false,
-      backlog: this.isBusy ? ({ isBusy: true } as Env['backlog']) : undefined,
       random: () => {
         this.seed = (Math.imul(this.seed, 1_103_515_245) + 12_345) & 0x7fffffff;
         return this.seed / 0x80000000;

@@ -11,7 +11,6 @@ import { chargeQuota } from './admission/resource-quota.ts';
 import { allocateForUpdate } from './allocation.ts';
 import { escalationRefusal } from './authorization/escalation.ts';
 import { createObject, decodeBody } from './create.ts';
-import { storeFirstStatus } from './first-status.ts';
 import { trackUpdate } from './managed-fields.ts';
 import { enter, noteChange } from './record.ts';
 import {
@@ -35,8 +34,6 @@ export function update(handling: Handling): Result {
   const { info, request } = handling;
   const key = keyOfRequest(handling);
   const live = current(handling, key);
-  const write = request.isFirstStatus && live && storeFirstStatus(handling, key, live);
-  if (write) return write;
   const decoded = decodeBody(handling, request.body, live);
   if ('status' in decoded) return refuse(decoded.status);
   const object = applyDefaults(decoded.object, live);

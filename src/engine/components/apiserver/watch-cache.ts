@@ -1,6 +1,6 @@
 import type { KubernetesObject } from '../../../model/api/object.ts';
 import { KINDS, kinds } from '../../api/kinds/index.ts';
-import { extended, mapped } from '../../api/share.ts';
+import { extended } from '../../api/share.ts';
 import { type Effect, type Env, send } from '../../kernel/types.ts';
 import type { EtcdEvent, EtcdWatchResponse, KeyValue, RangeResponse } from '../etcd/messages.ts';
 import { isPolicy } from './authorization/rbac.ts';
@@ -8,7 +8,7 @@ import { wakeDormant } from './dormant.ts';
 import { ask, askEtcd, etcdOf } from './etcd-requests.ts';
 import { wakeExtensions } from './extensions/wake.ts';
 import { remember } from './history.ts';
-import { forgetOriginals } from './replicas.ts';
+import { forgetOriginals } from './shortcuts/replicas.ts';
 import type { ApiServerState, Change } from './state.ts';
 import { endWatches, fanOut, resourceOfPrefix } from './watch.ts';
 
@@ -110,22 +110,13 @@ export function applyEvents(state: ApiServerState, env: Env, prefix: string, res
       ?.flatMap((one) => [...(resourceOfPrefix(one)?.readsAlso ?? []), one])
       .flatMap((one) => (state.caches.has(one) ? [] : loadSeldom(state, one))) ?? [];
   if (response.events.length > 0) noteChanges(state, prefix);
-  const batch: Change[] = [];
   for (const event of response.events) {
     const row = applyEvent(state, env, prefix, event);
     if (row === undefined) continue;
-    if (response.isBatch) batch.push(row);
-    else announce(state, env, prefix, [row], effects);
+    fanOut(state, prefix, row, env.wallNow, effects);
+    if (prefix !== PODS) effects.push(...wakeExtensions(state, prefix, row));
+    if (row.old === undefined) effects.push(...wakeDormant(state, prefix));
   }
-  if (batch.length > 0)
-    announce(
-      state,
-      env,
-      prefix,
-      batch,
-      effects,
-      mapped(response.events, ({ cause }) => cause),
-    );
   if (response.revision > state.seen) state.seen = response.revision;
   // While a resource lags, the caches together are as old as it is.
   if (state.broken.size === 0) {
@@ -157,20 +148,6 @@ function applyEvent(state: ApiServerState, env: Env, prefix: string, event: Etcd
   const row: Change = { revision, at: env.now, key, object, old, deleted };
   remember(state, prefix, row);
   return row;
-}
-
-/** Tells of changes in one folder. */
-function announce(
-  state: ApiServerState,
-  env: Env,
-  prefix: string,
-  rows: readonly Change[],
-  effects: Effect[],
-  causes?: readonly number[],
-): void {
-  fanOut(state, prefix, rows, env.wallNow, effects, causes);
-  if (prefix !== PODS) for (const row of rows) effects.push(...wakeExtensions(state, prefix, row));
-  if (rows.some(({ old }) => old === undefined)) effects.push(...wakeDormant(state, prefix));
 }
 
 const PODS = kinds.pods.storage;

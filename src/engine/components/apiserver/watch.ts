@@ -1,11 +1,11 @@
 import type { Status } from '../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../model/api/object.ts';
+import { LARGE } from '../../../model/sizes.ts';
 import { type ApiRequest, PROTOBUF, type WatchEvent } from '../../api/client/messages.ts';
 import { KINDS } from '../../api/kinds/index.ts';
 import type { Kind } from '../../api/kinds/kind.ts';
 import type { Resource } from '../../api/resources.ts';
-import { mapped } from '../../api/share.ts';
-import { withSkippedRenewal } from '../../api/skipped-renewals.ts';
+import { withSkippedRenewal } from '../../api/shortcuts/skipped-renewals.ts';
 import { expired, tooLargeResourceVersion, untypedError } from '../../api/status.ts';
 import { folderOf } from '../../api/storage-keys.ts';
 import { isFlagSet } from '../../api/strconv.ts';
@@ -27,12 +27,6 @@ const BOOKMARK_MS = 60_000;
 const MIN_WATCH_MS = 1_800_000;
 /** Longer than anybody watches the watch. */
 const MAX_WATCH_MS = 1e12;
-/**
- * With more watches than this, those of one object or of one node's pods get a bookmark only before they end. Each node
- * has several, and a client needs a bookmark only to continue after the end. The API promises no interval. Watches are
- * counted and not nodes, because a kubelet adds one for each ConfigMap and Secret that its pods use.
- */
-const MANY_WATCHES = 600;
 export const BOOKMARKS = 'bookmarks';
 const CLOSE = 'close/';
 const byPrefix = new Map(KINDS.map((resource) => [resource.storage, resource]));
@@ -100,7 +94,7 @@ export function openWatch(
     }
     events = existing(state, resource, filter).map((object) => ({
       type: 'ADDED',
-      object: withSkippedRenewal(object, env.heartbeats),
+      object: withSkippedRenewal(object, env),
     }));
     if (watcher.bookmarks && wanted !== 'table') events.push(initialBookmark(resource, known));
   } else if (Number(version) === 0) events = [];
@@ -160,55 +154,29 @@ export function existing(state: ApiServerState, resource: Resource, filter: Watc
   return found;
 }
 
-/**
- * Sends changes of one folder to every watch that may see them: those of their resource and namespace in one message, and
- * those of an object or a node in one for each change. `causes` are the requests of a batch, one for each change.
- */
-export function fanOut(
-  state: ApiServerState,
-  prefix: string,
-  rows: readonly Change[],
-  now: number,
-  effects: Effect[],
-  causes?: readonly number[],
-): void {
+/** Sends a change to every watch that may see it: those of its resource, its namespace, the object itself and its node. */
+export function fanOut(state: ApiServerState, prefix: string, row: Change, now: number, effects: Effect[]): void {
+  const { key, object, old } = row;
+  const topics = [prefix];
+  const collection = folderOf(key);
+  if (collection !== prefix) topics.push(collection);
+  topics.push(key);
+  const node = nodeNameOf(object);
+  const before = old === undefined ? node : nodeNameOf(old);
+  if (node !== undefined) topics.push(nodeTopic(node));
+  if (before !== undefined && before !== node) topics.push(nodeTopic(before));
   // Watches that see the same event share it.
-  const shared = mapped(rows, (): Events => ({ ADDED: undefined, MODIFIED: undefined, DELETED: undefined }));
-  const tell = (topic: string, from: number, to: number): void => {
+  const shared: Events = { ADDED: undefined, MODIFIED: undefined, DELETED: undefined };
+  for (const topic of topics)
     for (const watcher of state.watchers.by('topic', topic)) {
-      let events: readonly WatchEvent[] | undefined;
-      let more: WatchEvent[] | undefined;
-      let cause: number | undefined;
-      for (let i = from; i < to; i++) {
-        const row = rows[i] as Change;
-        if (watcher.after !== undefined && row.revision <= watcher.after) continue;
-        if (watcher.convertedTo !== undefined) {
-          effects.push(timer(CONVERT_TIMER + watcherKey(watcher.peer, watcher.watchId), 0));
-          break;
-        }
-        const event = eventFor(watcher.filter, row, shared[i] as Events);
-        if (event === undefined) continue;
-        if (events === undefined) {
-          events = event;
-          cause = causes?.[i];
-        } else {
-          more ??= events.slice();
-          more.push(event[0] as WatchEvent);
-        }
+      if (watcher.after !== undefined && row.revision <= watcher.after) continue;
+      if (watcher.convertedTo !== undefined) {
+        effects.push(timer(CONVERT_TIMER + watcherKey(watcher.peer, watcher.watchId), 0));
+        continue;
       }
-      if (events !== undefined) effects.push(deliver(state, now, watcher, more ?? events, more ? undefined : cause));
+      const events = eventFor(watcher.filter, row, shared);
+      if (events !== undefined) effects.push(deliver(state, now, watcher, events));
     }
-  };
-  tell(prefix, 0, rows.length);
-  const collection = folderOf((rows[0] as Change).key);
-  if (collection !== prefix) tell(collection, 0, rows.length);
-  rows.forEach(({ key, object, old }, i) => {
-    tell(key, i, i + 1);
-    const node = nodeNameOf(object);
-    const before = old === undefined ? node : nodeNameOf(old);
-    if (node !== undefined) tell(nodeTopic(node), i, i + 1);
-    if (before !== undefined && before !== node) tell(nodeTopic(before), i, i + 1);
-  });
 }
 
 type Events = Partial<Record<WatchEvent['type'], readonly WatchEvent[]>>;
@@ -238,13 +206,7 @@ function asBefore(old: KubernetesObject, revision: number): KubernetesObject {
   return { ...old, metadata: { ...old.metadata, resourceVersion: String(revision) } };
 }
 
-export function deliver(
-  state: ApiServerState,
-  now: number,
-  watcher: Watcher,
-  events: readonly WatchEvent[],
-  cause?: number,
-): Effect {
+export function deliver(state: ApiServerState, now: number, watcher: Watcher, events: readonly WatchEvent[]): Effect {
   const { peer, watchId, table } = watcher;
   const kind = (watcher.of || table) && kindWatched(state, watcher);
   let shown = events;
@@ -256,7 +218,7 @@ export function deliver(
     shown = shown.map((event, i) => asTable(kind, event, table, now, !watcher.columnsSent && i === 0));
     if (!watcher.columnsSent) state.watchers.set(watcherKey(peer, watchId), { ...watcher, columnsSent: true });
   }
-  return send(peer, { type: 'watchEvents', reply: true, watchId, events: shown } as never, { cause });
+  return send(peer, { type: 'watchEvents', reply: true, watchId, events: shown } as never);
 }
 
 function asTable(
@@ -277,7 +239,8 @@ function asTable(
   return { type: event.type, object: table as unknown as KubernetesObject };
 }
 
-export const hasManyWatches = ({ watchers }: ApiServerState): boolean => watchers.size > MANY_WATCHES;
+/** A client needs a bookmark only to continue after the end of its watch, and the API promises no interval. */
+export const hasManyWatches = ({ watchers }: ApiServerState): boolean => watchers.size > LARGE.watches;
 
 /** Once a minute: tells quiet watches how far they have seen, and ends those whose time is up. */
 export function bookmark(state: ApiServerState, env: Env): Effect[] {

@@ -1,7 +1,7 @@
 import { defineTable } from '../../kernel/table.ts';
 import type { KernelBody } from '../../kernel/types.ts';
-import type { AddressBook } from '../../os/cri/addresses.ts';
 import type { CniAdd, CniDel } from '../../os/cri/cni.ts';
+import type { AddressBook } from './addresses.ts';
 
 export type CniState = AddressBook;
 

@@ -5,7 +5,7 @@ import { klog } from '../../api/client/log-lines.ts';
 import type { Call } from '../../api/client/messages.ts';
 import { add, addAfter, moveToFront, type Queued } from '../../api/client/workqueue.ts';
 import type { Table } from '../../kernel/table.ts';
-import { cancel, type Effect, type Env, type HeartbeatSkipping, timer } from '../../kernel/types.ts';
+import { cancel, type Effect, type Env, timer } from '../../kernel/types.ts';
 import type { Controller, ControllerContext, ControllerManagerConfig, Progress } from './controller.ts';
 import type { InformerName } from './informers.ts';
 import type { ControllerManager, ControllerState } from './state.ts';
@@ -51,8 +51,8 @@ export class Context implements ControllerContext {
     return this.state.config;
   }
 
-  get heartbeats(): HeartbeatSkipping | undefined {
-    return this.env.heartbeats;
+  get shortcuts(): Env {
+    return this.env;
   }
 
   random(): number {

@@ -5,7 +5,7 @@ import type { Answer, Call, Credentials } from '../../api/client/messages.ts';
 import type { ClientState, Delta } from '../../api/client/state.ts';
 import type { Backoff } from '../../api/client/workqueue.ts';
 import type { Table } from '../../kernel/table.ts';
-import type { Address, HeartbeatSkipping } from '../../kernel/types.ts';
+import type { Address, Env } from '../../kernel/types.ts';
 import type { InformerName } from './informers.ts';
 
 /** How the kubelet's static pod starts the process. */
@@ -54,7 +54,7 @@ export interface ControllerContext {
   /** How the process was started. */
   readonly config: ControllerManagerConfig;
   /** Absent in a cluster that sends every heartbeat. */
-  readonly heartbeats?: HeartbeatSkipping | undefined;
+  readonly shortcuts?: Pick<Env, 'heartbeats' | 'backlog'>;
   /** Controllers read only from the shared informers' stores. */
   store<T extends KubernetesObject = KubernetesObject>(informer: InformerName): Table<T>;
   random(): number;

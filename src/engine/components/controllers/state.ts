@@ -1,4 +1,3 @@
-import type { Pod } from '../../../model/api/generated/types.ts';
 import { newClient } from '../../api/client/client.ts';
 import { newRecorder, type Recorder } from '../../api/client/events.ts';
 import { type ElectionState, newElection } from '../../api/client/leader-election.ts';
@@ -17,14 +16,6 @@ export interface Round {
   readonly answers: readonly (Answer | null)[];
   readonly methods: readonly string[];
   readonly progress?: Progress;
-}
-
-/** The newest version of a pod that is not in the store yet (starting-pods.ts). */
-export interface StartingPod {
-  readonly pod: Pod;
-  readonly since: number;
-  /** The message that brought this version. */
-  readonly cause: number;
 }
 
 export interface ControllerState {
@@ -47,7 +38,6 @@ export class ControllerManager {
   readonly client: ClientState;
   readonly election: ElectionState;
   readonly controllers: Record<string, ControllerState>;
-  readonly starting: Table<StartingPod>;
   running: boolean;
 
   constructor(known: ManagerDump) {
@@ -55,22 +45,20 @@ export class ControllerManager {
     this.client = known.client;
     this.election = known.election;
     this.controllers = known.controllers;
-    this.starting = known.starting;
     this.running = known.running;
   }
 }
 
-type ManagerDump = Pick<ControllerManager, 'config' | 'client' | 'election' | 'controllers' | 'starting' | 'running'>;
+type ManagerDump = Pick<ControllerManager, 'config' | 'client' | 'election' | 'controllers' | 'running'>;
 
 defineSnapshotClass<ControllerManager, ManagerDump>(
   'controllers/manager',
   ControllerManager,
-  ({ config, client, election, controllers, starting, running }) => ({
+  ({ config, client, election, controllers, running }) => ({
     config,
     client,
     election,
     controllers,
-    starting,
     running,
   }),
   (dump) => new ControllerManager(dump),
@@ -80,7 +68,6 @@ export interface ControllerManagerState {
   readonly manager: ControllerManager;
 }
 
-const newStartingPods = defineTable<StartingPod>('controllers/starting-pods');
 const newRoundTable = defineTable<Round>('controllers/rounds');
 
 /** Client limits of the process: 20 queries/s, burst 30, per controller's own client (pkg/controller/apis/config/v1alpha1). */
@@ -102,7 +89,6 @@ export function createControllerManager(
     client: newClient(config.server, config.account ?? `system:${name}`, name, registry.informers, config.credentials),
     election: newElection(name, config.identity),
     controllers: states,
-    starting: newStartingPods(),
     running: false,
   });
   return { manager };

@@ -20,12 +20,11 @@ import {
   type Queued,
   take,
 } from '../../api/client/workqueue.ts';
-import { type Body, type Effect, type Env, type Message, type Step, timer } from '../../kernel/types.ts';
+import type { Body, Effect, Env, Message, Step } from '../../kernel/types.ts';
 import { Context, type Tag } from './context.ts';
 import type { Controller, Outcome } from './controller.ts';
 import { followDefinition, isCustomInformer } from './custom-informers.ts';
 import type { ControllerRegistry } from './registry.ts';
-import { holdBack, keepsWaiting, needsAllPods, release, STARTING_PERIOD_MS, STARTING_TIMER } from './starting-pods.ts';
 import {
   type ControllerManager,
   type ControllerManagerState,
@@ -43,21 +42,11 @@ export function stepOf(registry: ControllerRegistry): Step<ControllerManagerStat
       return startInformers(state.client, env);
     }
     if (body.type === 'start') return startElection(state.election, state.client, env);
-    const wasHolding = state.starting.size > 0;
-    const received = receive(
-      state.client,
-      message,
-      env,
-      (informer, event, deltas) => informer === 'pods' && holdBack(state, event, env, deltas),
-    );
+    const received = receive(state.client, message, env);
     if (received) {
       const turn = new Turn(registry, state, env, received.effects);
       for (const delta of received.deltas) turn.observe(delta);
       turn.wake();
-      if (state.starting.size > 0) {
-        if (state.client.informers.pods?.phase !== 'watching' || received.deltas.some(needsAllPods)) turn.release(true);
-        else if (!wasHolding) turn.effects.push(startingTimer());
-      }
       for (const answer of received.answers) turn.takeAnswer(answer);
       if (!state.running && state.election.leading && hasSynced(state.client)) turn.run();
       turn.pump();
@@ -69,8 +58,6 @@ export function stepOf(registry: ControllerRegistry): Step<ControllerManagerStat
     return turn.effects;
   };
 }
-
-const startingTimer = (): Effect => timer(STARTING_TIMER, STARTING_PERIOD_MS, { periodic: false });
 
 /** The work that one message brings. */
 class Turn {
@@ -102,12 +89,6 @@ class Turn {
         effects.push(klog('Error', 'controllermanager.go:398', 'leaderelection lost'), { effect: 'exit', exitCode: 1 });
       return;
     }
-    if (key === STARTING_TIMER) {
-      this.release(false);
-      if (state.starting.size > 0) effects.push(startingTimer());
-      this.pump();
-      return;
-    }
     const [kind, name = '', ...rest] = key.split('/');
     const controller = this.registry.named(name);
     const own = state.controllers[name];
@@ -127,24 +108,14 @@ class Turn {
     }
   }
 
-  /** Tells the controllers of the pods that were held back: of all, or of those that may not wait any longer. */
-  release(isAll: boolean): void {
-    const { state, env } = this;
-    for (const held of state.starting.values()) {
-      if (!isAll && keepsWaiting(state, held, env)) continue;
-      this.observe(release(state, held), { cause: held.cause, periodic: false });
-      this.wake();
-    }
-  }
-
-  observe(delta: Delta, cause = this.cause): void {
+  observe(delta: Delta): void {
     if (delta.informer === 'customresourcedefinitions')
       this.effects.push(...followDefinition(this.state.client, delta, this.env));
     // Who watches definitions watches their objects too.
     const watched = isCustomInformer(delta.informer) ? 'customresourcedefinitions' : delta.informer;
     for (const controller of this.registry.observersOf(watched)) {
       const own = this.state.controllers[controller.name];
-      if (own) controller.observe(own.own, delta, this.context(controller, own, cause));
+      if (own) controller.observe(own.own, delta, this.context(controller, own));
       else if (controller.wakesOn?.(delta)) this.waking = (this.waking ?? new Set<Controller>()).add(controller);
     }
   }

@@ -31,11 +31,6 @@ export interface TxnRequest extends BaseBody {
   readonly compare: readonly Compare[];
   readonly success: readonly Operation[];
   readonly failure: readonly string[];
-  /**
-   * Makes it a batch of puts to different keys of one folder, each of which gets a revision of its own. These are the
-   * messages that asked for them. The answer names the last revision.
-   */
-  readonly causes?: readonly number[];
 }
 
 export interface TxnResponse extends BaseBody {
@@ -103,8 +98,6 @@ export interface EtcdWatchResponse extends BaseBody {
   readonly compactRevision?: number;
   /** Set when etcd has ended the watch: `etcdserver: no leader`. */
   readonly canceled?: string;
-  /** The events are those of one batch. */
-  readonly isBatch?: boolean;
   /** Awaited prefixes that have keys now. */
   readonly filled?: readonly string[];
 }

@@ -38,12 +38,10 @@ export function txn(state: EtcdState, request: TxnRequest, origin: Origin, effec
     const current = request.failure.map((key) => store.keys.get(key) ?? null);
     return { type, reply: true, requestId, succeeded: false, revision: store.revision, current };
   }
-  const { causes } = request;
-  const { periodic } = origin;
+  const { cause, periodic } = origin;
+  const revision = store.revision + 1;
   const events: EtcdEvent[] = [];
   for (const operation of request.success) {
-    const revision = store.revision + 1;
-    const cause = causes?.[events.length] ?? origin.cause;
     const prev = store.keys.get(operation.key);
     if (operation.op === 'put') {
       const { value, lease } = operation;
@@ -55,9 +53,7 @@ export function txn(state: EtcdState, request: TxnRequest, origin: Origin, effec
         lease === undefined
           ? { key, value, createRevision, modRevision: revision, version }
           : { key, value, createRevision, modRevision: revision, version, lease };
-      const event: EtcdEvent = { type: 'put', kv, prev, cause, periodic };
-      events.push(event);
-      if (causes) commit(store, [event]);
+      events.push({ type: 'put', kv, prev, cause, periodic });
     } else if (prev !== undefined) {
       const kv: KeyValue = { ...prev, modRevision: revision };
       events.push({ type: 'delete', kv, prev, cause, periodic });
@@ -66,8 +62,8 @@ export function txn(state: EtcdState, request: TxnRequest, origin: Origin, effec
   if (events.length > 0) {
     // The history keeps this list, and an array that was pushed to has room for 16 more.
     const all = events.slice();
-    if (!causes) commit(store, all);
-    announce(state, all, causes !== undefined, origin, effects);
+    commit(store, all);
+    announce(state, all, origin, effects);
   }
   return { type, reply: true, requestId, succeeded: true, revision: store.revision, current: NONE };
 }
@@ -91,20 +87,13 @@ function commit(store: Store, events: readonly EtcdEvent[]): void {
 }
 
 /** Tells every watch that covers a key of the newest events. */
-function announce(
-  state: EtcdState,
-  events: readonly EtcdEvent[],
-  isBatch: boolean,
-  origin: Origin,
-  effects: Effect[],
-): void {
+function announce(state: EtcdState, events: readonly EtcdEvent[], origin: Origin, effects: Effect[]): void {
   const { watchers } = state;
   const { revision } = state.store;
   // One folder is the rule: its events go to the watches whose prefix covers it, the widest first.
-  if (events.length === 1 || isBatch) {
+  if (events.length === 1) {
     for (const prefix of foldersOf((events[0] as EtcdEvent).kv.key))
-      for (const watcher of watchers.by('prefix', prefix))
-        effects.push(notify(watcher, revision, events, origin, isBatch));
+      for (const watcher of watchers.by('prefix', prefix)) effects.push(notify(watcher, revision, events, origin));
   } else {
     // Of several, each watch gets its own in one message, in the order of the watches.
     for (const watcher of watchers.values()) {
@@ -113,11 +102,7 @@ function announce(
         effects.push(notify(watcher, revision, seen.length === events.length ? events : seen, origin));
     }
   }
-  for (const { kv, prev } of events) {
-    if (prev !== undefined) continue;
-    tellAwaiting(state, kv.key, origin, effects);
-    if (isBatch) break;
-  }
+  for (const { kv, prev } of events) if (prev === undefined) tellAwaiting(state, kv.key, origin, effects);
 }
 
 function notify(
@@ -125,13 +110,8 @@ function notify(
   revision: number,
   events: readonly EtcdEvent[],
   origin?: Partial<Origin>,
-  isBatch = false,
 ): Effect {
-  return reply(
-    peer,
-    { type: 'watchResponse', reply: true, requestId, revision, events, isBatch: isBatch || undefined },
-    origin,
-  );
+  return reply(peer, { type: 'watchResponse', reply: true, requestId, revision, events }, origin);
 }
 
 /** Reads a key or a prefix, now or as of a revision. Source: server/storage/mvcc/kvstore_txn.go */
@@ -261,5 +241,5 @@ export function revoke(state: EtcdState, lease: string, origin: Origin, effects:
     return { type: 'delete', kv: { ...prev, modRevision: revision }, prev, cause, periodic };
   });
   commit(store, events);
-  announce(state, events, false, origin, effects);
+  announce(state, events, origin, effects);
 }

@@ -27,7 +27,7 @@ import {
   TICK,
   TRANSFER_TOO_LONG,
 } from './server.ts';
-import { extensionOf, hearSkippedHeartbeats, skipsHeartbeats } from './skipped-heartbeats.ts';
+import { extensionOf, hearSkippedHeartbeats, skipsHeartbeats } from './shortcuts/skipped-heartbeats.ts';
 import { type EtcdDisk, type EtcdState, QUIET, type Reader } from './state.ts';
 import { expireWaiting, TIMEOUT } from './timeouts.ts';
 

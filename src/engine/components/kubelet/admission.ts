@@ -11,8 +11,8 @@ import { bytes, cpuMillis } from '../../../model/api/quantity.ts';
 import { matchesAll } from '../../../model/api/selectors.ts';
 import { type Kubelet, syncAtRelist } from './kubelet.ts';
 import { allocatableMemory } from './node-content.ts';
-import { onceForReplicas } from './replicas.ts';
 import { containersOf, isCritical, podRequests, qosClass } from './resources.ts';
+import { onceForReplicas } from './shortcuts/replicas.ts';
 import { EVICTED, NO_SUM, type PodWorker, type Verdict } from './state.ts';
 
 const PRESSURE: Taint = { key: 'node.kubernetes.io/memory-pressure', effect: 'NoSchedule' };

@@ -6,8 +6,7 @@ type Partial = Pick<PodCondition, 'type' | 'status' | 'reason' | 'message'>;
 type Phase = PodStatus['phase'];
 
 /**
- * The conditions that the kubelet owns, in its order; those that did not change are the old objects. `since` is the time of
- * the pod's first sync if this is its first status, and otherwise `now`.
+ * The conditions that the kubelet owns, in its order; those that did not change are the old objects.
  * Source: pkg/kubelet/status/generate.go
  */
 export function podConditions(
@@ -18,7 +17,6 @@ export function podConditions(
   regular: readonly ContainerStatus[],
   sandboxHasNetwork: boolean,
   now: string,
-  since: string,
 ): PodCondition[] {
   const ready = containersReady(pod, phase, init, regular);
   const wanted: Partial[] = [
@@ -29,10 +27,7 @@ export function podConditions(
     { type: 'PodScheduled', status: 'True' },
   ];
   const { generation } = pod.metadata;
-  return mapped(wanted, (condition) => {
-    const isAsAtFirst = condition.status === 'False' || (condition.type === 'Initialized' && init.length === 0);
-    return keepOrMake(condition, old, generation, isAsAtFirst ? since : now);
-  });
+  return mapped(wanted, (condition) => keepOrMake(condition, old, generation, now));
 }
 
 /** The condition of a type. */

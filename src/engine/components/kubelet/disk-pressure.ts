@@ -1,4 +1,5 @@
 /** Source: pkg/kubelet/eviction (eviction_manager.go, helpers.go), with the default threshold `nodefs.available<10%`. */
+
 import { bytes, quantityOf } from '../../../model/api/quantity.ts';
 import { bytesBelow, type Disk, usedBytes } from '../../os/shell/disk.ts';
 import { firstVictim, PRESSURE_TRANSITION_MS } from './eviction.ts';
@@ -18,19 +19,11 @@ interface NodeDisk {
   };
 }
 
-const diskOf = ({ env }: Kubelet) => env.machineAt?.(env.host)?.diskOf('containerd') as NodeDisk | undefined;
-
-/** Whether housekeeping can wait: containerd wakes the kubelet when more than half of the disk is used. */
-export function isDiskRoomy(k: Kubelet): boolean {
-  const disk = k.state.config.manyNodes && k.state.node.diskPressureAt === undefined ? diskOf(k) : undefined;
-  return disk !== undefined && 2 * usedBytes(disk.files) <= bytes(k.state.config.ephemeralStorage);
-}
-
 /** Housekeeping: reports DiskPressure while the disk is nearly full, and evicts one pod each time. */
 export function checkDisk(k: Kubelet): void {
   const { state, env } = k;
   const { node, config } = state;
-  const disk = diskOf(k);
+  const disk = env.machineAt?.(env.host)?.diskOf('containerd') as NodeDisk | undefined;
   if (disk === undefined) return;
   const capacity = bytes(config.ephemeralStorage);
   const available = Math.max(0, capacity - usedBytes(disk.files));

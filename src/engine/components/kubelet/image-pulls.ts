@@ -1,4 +1,4 @@
-import type { Container, Pod } from '../../../model/api/generated/types.ts';
+import type { Container } from '../../../model/api/generated/types.ts';
 import { lastResultOf } from '../../api/share.ts';
 import type {
   ImageStatusRequest,
@@ -39,10 +39,6 @@ export function pullPolicy({ imagePullPolicy, image = '' }: Container): string {
   return imagePullPolicy ?? (withTag(image).endsWith(':latest') ? 'Always' : 'IfNotPresent');
 }
 
-export function reportPresent(k: Kubelet, pod: Pod, { name, image = '' }: Container): void {
-  podEvent(k, pod, 'Normal', 'Pulled', presentText(image), name);
-}
-
 /** The Events of replicas share it. */
 const presentText = lastResultOf<string, void, string>(
   (image) => `Container image "${image}" already present on machine and can be accessed by the pod`,
@@ -62,7 +58,7 @@ export function imageInspected(k: Kubelet, worker: PodWorker, container: Contain
   }
   const policy = pullPolicy(container);
   if (answer.image && policy !== 'Always') {
-    reportPresent(k, pod, container);
+    podEvent(k, pod, 'Normal', 'Pulled', presentText(image), name);
     createContainer(k, worker, container, answer.image);
     return;
   }

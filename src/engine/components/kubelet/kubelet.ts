@@ -29,8 +29,6 @@ export interface Tag {
   readonly uid: string;
   /** The version that the kubelet knew when it asked. */
   readonly version?: number;
-  /** The status that has replaced the stored one. */
-  readonly status?: PodStatus;
 }
 
 export type Writable<T> = { -readonly [Field in keyof T]: T[Field] };
@@ -72,7 +70,7 @@ export function update(k: Kubelet, worker: PodWorker, change: Partial<PodWorker>
     baseVersion: worker.baseVersion,
     publishing: worker.publishing,
     deleting: worker.deleting,
-    firstSyncAt: worker.firstSyncAt,
+    changedBy: worker.changedBy,
   };
   for (const name in change) {
     const value = change[name as keyof PodWorker];
@@ -85,8 +83,8 @@ export function update(k: Kubelet, worker: PodWorker, change: Partial<PodWorker>
 }
 
 /** Asks the API server for something that a viewer would want to wait for. */
-export function ask(k: Kubelet, what: Call, tag: Tag): void {
-  const options = { delayMs: limit(k, 'api'), periodic: false, cause: k.cause };
+export function ask(k: Kubelet, what: Call, tag: Tag, cause = k.cause): void {
+  const options = { delayMs: limit(k, 'api'), periodic: false, cause };
   k.out.push(...call(k.state.client, k.env, what, tag, options));
 }
 
@@ -100,14 +98,13 @@ export function callRuntime<Request extends CriRequest>(
   body: Omit<Request, 'requestId'>,
   pod: { uid: string; container?: string; detail?: string },
   periodic = false,
-  delayMs?: number,
 ): number {
   const requestId = ++k.state.lastCall;
   const { uid, container = '', detail = '' } = pod;
   k.state.calls.set(String(requestId), { op: body.type as string, uid, container, detail });
   const request = extended(body, { requestId }) as unknown as Body;
   k.state.runtime ??= `containerd@${k.env.host}`;
-  k.out.push(send(k.state.runtime, request, { delayMs, periodic, cause: k.cause }));
+  k.out.push(send(k.state.runtime, request, { periodic, cause: k.cause }));
   return requestId;
 }
 

@@ -1,54 +1,29 @@
 import type { Lease } from '../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../model/api/object.ts';
 import { type Answer, type Call, call, dropConnection } from '../../api/client/index.ts';
-import { leaseHeartbeat } from '../../api/skipped-renewals.ts';
 import { toRFC3339Micro } from '../../api/time.ts';
 import { after, type Kubelet, type Tag } from './kubelet.ts';
-import type { NodeState } from './state.ts';
+import { skipsRenewal } from './shortcuts/lease.ts';
+import { RENEW_MS } from './state.ts';
 
 /** Source: pkg/kubelet/kubelet.go (nodeLeaseRenewIntervalFraction), pkg/kubelet/apis/config/v1beta1/defaults.go */
 const LEASE_SECONDS = 40;
-const RENEW_MS = 10_000;
 /** So often a failed renewal is tried again at once; from the second failure on over a new connection. */
 const MAX_RETRIES = 5;
 const LEASES = '/apis/coordination.k8s.io/v1/namespaces/kube-node-lease/leases';
 
-/** The node's heartbeat: one PUT every 10 s. Of a Node that has just been created, no Lease is looked for. */
-export function startLease(k: Kubelet, isNew: boolean): void {
-  if (!isNew) {
-    renewLease(k);
-    return;
-  }
-  after(k, 'lease', RENEW_MS, true);
-  k.env.heartbeats?.skip(heartbeatOf(k), false);
-  write(k, undefined);
-}
-
-const heartbeatOf = (k: Kubelet): string => leaseHeartbeat('kube-node-lease', k.state.config.name);
-
 /**
- * Renews with the object of the last answer, so that one request is enough. `maySleep` unless the timer has other work.
+ * The node's heartbeat: one PUT every 10 s, with the object of the last answer.
  * Source: staging/src/k8s.io/component-helpers/apimachinery/lease/controller.go
  */
-export function renewLease(k: Kubelet, maySleep = false): void {
+export function renewLease(k: Kubelet): void {
+  if (skipsRenewal(k)) return;
+  after(k, 'lease', RENEW_MS, true);
   const { node } = k.state;
-  const { now, heartbeats, self } = k.env;
-  const name = heartbeatOf(k);
-  if (node.isAsleep) node.renewedAt = now - RENEW_MS;
-  const hasSucceeded = node.renewedAt !== 0 && now - node.renewedAt <= RENEW_MS;
-  const isSkipped = !node.leaseUnderWay && heartbeats?.skip(name, hasSucceeded);
-  const waitMs = isSkipped && maySleep ? (heartbeats?.sleep(name, self, 'lease', RENEW_MS) ?? RENEW_MS) : RENEW_MS;
-  after(k, 'lease', waitMs, true);
-  node.isAsleep = waitMs > RENEW_MS;
-  if (isSkipped) node.renewedAt = now;
-  if (isSkipped || node.leaseUnderWay) return;
+  if (node.leaseUnderWay) return;
   node.leaseFailures = 0;
   tryRenew(k);
 }
-
-/** How long ago the Lease was renewed, or would have been if the kubelet did not sleep. */
-export const leaseAgeMs = ({ renewedAt, isAsleep }: NodeState, now: number): number =>
-  isAsleep ? (now - renewedAt) % RENEW_MS : now - renewedAt;
 
 function tryRenew(k: Kubelet): void {
   const { kept, config } = k.state;

@@ -2,9 +2,10 @@ import type { Node, NodeCondition, NodeStatus } from '../../../model/api/generat
 import type { KubernetesObject } from '../../../model/api/object.ts';
 import type { Answer } from '../../api/client/index.ts';
 import { deepEqual } from '../../api/share.ts';
+import { skipsHeartbeat } from '../../api/shortcuts/heartbeats.ts';
 import { disksInUse } from './disks.ts';
 import { after, ask, type Kubelet, nodeEvent, PATCH_TYPE } from './kubelet.ts';
-import { startLease } from './lease.ts';
+import { renewLease } from './lease.ts';
 import { bootID, initialNode, nodeStatus, wantedConditions } from './node-content.ts';
 import type { KubeletConfig } from './state.ts';
 import { ensureMirror } from './static-pods.ts';
@@ -17,13 +18,6 @@ const MAX_REGISTER_DELAY_MS = 7_000;
 const nodePath = ({ name }: Pick<KubeletConfig, 'name'>, sub = ''): string => `/api/v1/nodes/${name}${sub}`;
 
 // --- registration -------------------------------------------------------------------------------------------------
-
-/**
- * In a large cluster that takes shortcuts, a kubelet hears from its runtime before it registers. The new Node then has
- * the status that would otherwise follow in a second write.
- */
-export const registersOnce = ({ state, env }: Kubelet): boolean =>
-  state.config.manyNodes === true && env.heartbeats !== undefined;
 
 /** Source: pkg/kubelet/kubelet_node_status.go (registerWithAPIServer) */
 export function registerNode(k: Kubelet): void {
@@ -61,14 +55,7 @@ export function registrationAnswered(k: Kubelet, what: string, answer: Answer): 
   is('NodeHasNoDiskPressure');
   is('NodeHasSufficientPID');
   nodeEvent(k, 'Normal', 'NodeAllocatableEnforced', 'Updated Node Allocatable limit across pods');
-  const isComplete = what === 'create' && registersOnce(k);
-  startLease(k, isComplete);
-  if (isComplete) {
-    node.reportedAt = k.env.now;
-    node.everReady =
-      stored.status?.conditions?.some(({ type, status }) => type === 'Ready' && status === 'True') === true;
-    k.env.heartbeats?.skip(reportOf(k), false);
-  }
+  renewLease(k);
   after(k, 'node-report', REPORT_MS, true);
   sendNodeStatus(k);
   for (const worker of k.state.pods.values()) if (worker.isStatic) ensureMirror(k, worker);
@@ -162,12 +149,10 @@ export function nodeStatusAnswered(k: Kubelet, answer: Answer): void {
   }
 }
 
-const reportOf = ({ env }: Kubelet): string => `status/${env.host}`;
-
 /** The periodic report, so that the controllers know that the kubelet means what it said. */
 export function reportNode(k: Kubelet): void {
   after(k, 'node-report', REPORT_MS, true);
-  if (!k.env.heartbeats?.skip(reportOf(k), !k.state.node.statusUnderWay)) sendNodeStatus(k);
+  if (!skipsHeartbeat(k.env, `status/${k.env.host}`, !k.state.node.statusUnderWay)) sendNodeStatus(k);
 }
 
 function keepNode(k: Kubelet, node: Node): void {

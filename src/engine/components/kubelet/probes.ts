@@ -7,6 +7,7 @@ import { after, callRuntime, grpcError, type Kubelet, podEvent } from './kubelet
 import { NO_RESULTS, withResult } from './probe-history.ts';
 import { keyOf, type ProbeType, probeResult } from './probe-results.ts';
 import { containerOf, containersOf, initContainersOf, isSidecar } from './resources.ts';
+import { offerFor, skipsSystemProbe, steadyPeriod } from './shortcuts/probes.ts';
 import type { PodWorker, ProbeWorker, Run } from './state.ts';
 import { refreshStatus } from './status-manager.ts';
 import { syncSoon } from './work.ts';
@@ -92,6 +93,7 @@ function freshProbe(k: Kubelet, worker: PodWorker, container: Container, type: P
     output: '',
     probedAt: 0,
     isOpen: false,
+    everyMs: 0,
     forDisplay: NO_RESULTS,
   };
 }
@@ -112,25 +114,10 @@ export function probeDue(k: Kubelet, key: string): void {
   after(k, `probe/${key}`, (spec.periodSeconds ?? 10) * 1000, true);
   // One at a time: while an answer may still come, the next has to wait.
   if (probe.isOpen && env.now - probe.probedAt < (spec.timeoutSeconds ?? 1) * 1000) return;
-  if (skipsProbe(k, live)) {
-    const passed = { probedAt: env.now, run: probe.run + 1, forDisplay: withResult(probe.forDisplay, true) };
-    state.probes.set(key, changed(probe, passed));
-    return;
-  }
-  const sent = changed(probe, { probedAt: env.now, isOpen: true });
+  if (skipsSystemProbe(k, worker, container, spec, key)) return;
+  const sent = changed(probe, { probedAt: env.now, isOpen: true, everyMs: offerFor(k, probe, spec) });
   state.probes.set(key, sent);
   sendProbe(k, worker, container, spec, sent, key);
-}
-
-/** Programs whose probes fail only after a failure in the cluster, and leave no trace in a log. */
-const SYSTEM_IMAGE =
-  /^registry\.k8s\.io\/(kube-apiserver|kube-controller-manager|kube-scheduler|etcd|coredns\/coredns):/;
-
-function skipsProbe({ env }: Kubelet, { probe, worker, container, spec }: LiveProbe): boolean {
-  const { heartbeats } = env;
-  if (heartbeats === undefined || !spec.httpGet || !SYSTEM_IMAGE.test(container.image ?? '')) return false;
-  const hasSucceeded = probe.last === 'success' && probe.result === 'success' && !probe.isOpen;
-  return heartbeats.skip(`probe/${worker.key}/${probe.type}`, hasSucceeded);
 }
 
 interface LiveProbe {
@@ -162,6 +149,7 @@ function sendProbe(
 ): void {
   const about = { uid: worker.uid, container: probe.container, detail: `probe ${key}` };
   const common = { containerId: probe.containerId, timeoutSeconds: spec.timeoutSeconds ?? 1, probe: probe.type };
+  if (probe.everyMs > 0) Object.assign(common, { everyMs: probe.everyMs });
   if (spec.exec) {
     const command = spec.exec.command ?? [];
     callRuntime<ExecSync>(k, { type: 'execSync', command, ...common }, about, true);
@@ -178,7 +166,7 @@ function sendProbe(
 function probeErrored(k: Kubelet, worker: PodWorker, probe: ProbeWorker, key: string, why: string | undefined): void {
   const text = `${kindOf(probe)} probe errored and resulted in unknown state: ${why}`;
   podEvent(k, worker.pod, 'Warning', 'Unhealthy', text, probe.container);
-  k.state.probes.set(key, changed(probe, { errors: 0, isOpen: false }));
+  k.state.probes.set(key, changed(probe, { errors: 0, isOpen: false, everyMs: 0 }));
 }
 
 /** Host, port and protocol of an HTTP, TCP or gRPC probe or hook. */
@@ -290,7 +278,7 @@ export function probeAnswered(k: Kubelet, key: string, answer: ExecSyncResponse 
     const text = `${kindOf(probe)} probe warning: Probe terminated redirects, Response body: ${outcome.output}`;
     podEvent(k, worker.pod, 'Warning', 'ProbeWarning', text, probe.container);
   }
-  const next = countResult(probe, spec, outcome);
+  const next = countResult(probe, spec, outcome, steadyPeriod(k, key, probe, answer));
   state.probes.set(key, next);
   if (next.result !== probe.result) resultChanged(k, worker, next);
 }
@@ -298,7 +286,7 @@ export function probeAnswered(k: Kubelet, key: string, answer: ExecSyncResponse 
 const kindOf = ({ type }: ProbeWorker): string => `${type[0]?.toUpperCase()}${type.slice(1)}`;
 
 /** A result counts only after enough of the same kind in a row. */
-function countResult(probe: ProbeWorker, spec: Probe, { result, output }: Outcome): ProbeWorker {
+function countResult(probe: ProbeWorker, spec: Probe, { result, output }: Outcome, everyMs: number): ProbeWorker {
   const run = probe.last === result ? probe.run + 1 : 1;
   const threshold = result === 'success' ? (spec.successThreshold ?? 1) : (spec.failureThreshold ?? 3);
   const counts = run >= threshold;
@@ -312,6 +300,7 @@ function countResult(probe: ProbeWorker, spec: Probe, { result, output }: Outcom
     onHold,
     output,
     isOpen: false,
+    everyMs,
     forDisplay: withResult(probe.forDisplay, result === 'success'),
   });
 }
@@ -331,6 +320,7 @@ function changed(probe: ProbeWorker, change: Partial<ProbeWorker>): ProbeWorker 
     output: change.output ?? probe.output,
     probedAt: change.probedAt ?? probe.probedAt,
     isOpen: change.isOpen ?? probe.isOpen,
+    everyMs: change.everyMs ?? probe.everyMs,
     forDisplay: change.forDisplay ?? probe.forDisplay,
   };
 }

@@ -3,7 +3,7 @@ import { bytes, compareQuantities, cpuMillis } from '../../../model/api/quantity
 import { isStartedAgain } from '../../api/kinds/pod/restarts.ts';
 import { lastResultOf } from '../../api/share.ts';
 import type { ContainerConfig } from '../../os/cri/messages.ts';
-import { onceForReplicas } from './replicas.ts';
+import { onceForReplicas } from './shortcuts/replicas.ts';
 
 export type QosClass = 'Guaranteed' | 'Burstable' | 'BestEffort';
 

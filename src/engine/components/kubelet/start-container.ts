@@ -66,7 +66,7 @@ export function createContainer(k: Kubelet, worker: PodWorker, container: Contai
  * Why `runAsNonRoot` forbids a container.
  * Source: pkg/kubelet/kuberuntime/security_context_others.go (verifyRunAsNonRoot)
  */
-export function rootProblem({ pod }: PodWorker, { name, securityContext }: Container, user = '0'): string | undefined {
+function rootProblem({ pod }: PodWorker, { name, securityContext }: Container, user = '0'): string | undefined {
   if (!(securityContext?.runAsNonRoot ?? pod.spec.securityContext?.runAsNonRoot)) return undefined;
   const runAsUser = securityContext?.runAsUser ?? pod.spec.securityContext?.runAsUser;
   const about = `(pod: "${podRef(pod)}", container: ${name})`;
@@ -80,7 +80,7 @@ export function rootProblem({ pod }: PodWorker, { name, securityContext }: Conta
 const NO_WORDS: readonly string[] = [];
 
 /** The container as the runtime is to make it; a text says what stands in the way. */
-export function containerConfig(k: Kubelet, worker: PodWorker, container: Container): ContainerConfig | string {
+function containerConfig(k: Kubelet, worker: PodWorker, container: Container): ContainerConfig | string {
   const environment = environmentOf(k, worker, container);
   if (typeof environment === 'string') return environment;
   const { envs, value } = environment;
@@ -152,7 +152,7 @@ export function containerCreated(
 }
 
 /** A container that has just been created, as the runtime would describe it. */
-export function createdRun(
+function createdRun(
   k: Kubelet,
   worker: PodWorker,
   podSandboxId: string,

@@ -14,7 +14,7 @@ import { defineTable, type Table } from '../../kernel/table.ts';
 import type { Address } from '../../kernel/types.ts';
 import type { ContainerStatus, EnvVariable, RuntimeImage } from '../../os/cri/messages.ts';
 import type { MachineConfig } from '../../os/node/config.ts';
-import { onceForReplicas } from './replicas.ts';
+import { onceForReplicas } from './shortcuts/replicas.ts';
 
 /** What the kubelet reads of its machine: its configuration file, flags and /etc/kubernetes/manifests. */
 export type KubeletConfig = Pick<
@@ -75,8 +75,7 @@ export type Task =
     }
   | { readonly at: 'stopping-sandbox' }
   | { readonly at: 'objects' }
-  /** With `pod`, the call also starts containers, as that version of the pod has them. */
-  | { readonly at: 'sandbox'; readonly pod?: Pod }
+  | { readonly at: 'sandbox' }
   | { readonly at: 'sandbox-status' }
   | {
       readonly at: 'image' | 'pull' | 'create' | 'start' | 'post-start';
@@ -163,8 +162,8 @@ export interface PodWorker {
   readonly baseVersion: number;
   readonly publishing: boolean;
   readonly deleting: boolean;
-  /** By the node's clock, if that sync computed no status: the first status then says what held since. */
-  readonly firstSyncAt?: number;
+  /** The message that has changed `status` since it was last sent, or 0. */
+  readonly changedBy: number;
   /** While its resources change. Then `pod` has those that the node has granted. */
   readonly resize?: Resize | null;
 }
@@ -200,7 +199,9 @@ export interface ProbeWorker {
   readonly probedAt: number;
   /** Its answer has not come yet. */
   readonly isOpen: boolean;
-  /** Its last results: see probe-history.ts. */
+  /** Its period, while it is skipped or the kubelet has offered that (shortcuts/probes.ts); otherwise 0. */
+  readonly everyMs: number;
+  /** Its last results: see probe-history.ts. Read them through `probeAt`. */
   readonly forDisplay?: number;
 }
 
@@ -238,6 +239,9 @@ export interface Sum {
 }
 
 export const NO_SUM: Sum = { cpuMillis: 0, memoryBytes: 0, count: 0 };
+
+/** The period of the node's Lease. */
+export const RENEW_MS = 10_000;
 
 export interface NodeState {
   registered: boolean;

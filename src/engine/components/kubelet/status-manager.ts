@@ -1,20 +1,20 @@
-import type { ContainerStatus, Pod, PodStatus } from '../../../model/api/generated/types.ts';
+import type { Pod, PodStatus } from '../../../model/api/generated/types.ts';
 import type { Answer } from '../../api/client/index.ts';
-import { extended } from '../../api/share.ts';
-import { after, ask, EMPTY_STATUS, type Kubelet, PATCH_TYPE, pathOf, type Tag, update } from './kubelet.ts';
+import { deepEqual } from '../../api/share.ts';
+import { after, ask, EMPTY_STATUS, type Kubelet, PATCH_TYPE, pathOf, update } from './kubelet.ts';
 import { probeResults } from './probe-results.ts';
+import { holdsStatus } from './shortcuts/starting-pods.ts';
 import type { PodWorker } from './state.ts';
 import { finalStatus, podStatus, statusPatch } from './status.ts';
 
 /** What could not be sent is tried again with the full batch. Source: pkg/kubelet/status/status_manager.go */
 const BATCH_MS = 10_000;
-const FIRST_STATUS_MS = 5_000;
 
 /** Computes the pod's status and has it published. */
 export function refreshStatus(k: Kubelet, worker: PodWorker): PodWorker {
   const { state, env } = k;
   const status = podStatus(worker, probeResults(state, worker.uid), state.config.internalIP, env.wallNow);
-  return publish(k, update(k, worker, { status }));
+  return setStatus(k, worker, status);
 }
 
 /** The status of a pod that has ended: nothing more will be said of it. */
@@ -25,28 +25,14 @@ export function finishStatus(k: Kubelet, worker: PodWorker): PodWorker {
 }
 
 export function setStatus(k: Kubelet, worker: PodWorker, status: PodStatus): PodWorker {
-  return publish(k, update(k, worker, { status }));
+  return publish(k, deepEqual(status, worker.status) ? worker : update(k, worker, { status, changedBy: k.cause }));
 }
 
 /** Sends what differs from what the API server has, one PATCH at a time; deletes the object of a pod that is done. */
-export function publish(k: Kubelet, worker: PodWorker, isFirstStatus?: true): PodWorker {
+export function publish(k: Kubelet, worker: PodWorker): PodWorker {
   if (worker.publishing || worker.gone) return worker;
   const target = worker.isStatic ? (k.state.mirrors.get(worker.key) as Pod | undefined) : worker.pod;
-  if (target === undefined || worker.base === null) return worker;
-  if (isAboutToRun(k, worker)) {
-    if (k.state.unpublished.size === 0) after(k, 'status-batch', worker.observedAt + FIRST_STATUS_MS - k.env.now);
-    k.state.unpublished.set(worker.uid, true);
-    return worker;
-  }
-  if (canReplace(k, worker, worker.base)) {
-    const body = extended(target, { status: worker.status });
-    ask(
-      k,
-      { method: 'PUT', path: `${pathOf(target)}/status`, body, isFirstStatus },
-      { to: 'status', uid: worker.uid, version: worker.baseVersion, status: worker.status },
-    );
-    return update(k, worker, { publishing: true });
-  }
+  if (target === undefined || worker.base === null || holdsStatus(k, worker)) return worker;
   const status = statusPatch(worker.base, publishable(worker, worker.base));
   if (status === undefined) return finishDeletion(k, worker, target);
   const body = { metadata: { uid: target.metadata.uid }, status };
@@ -55,33 +41,10 @@ export function publish(k: Kubelet, worker: PodWorker, isFirstStatus?: true): Po
     k,
     { method: 'PATCH', path, contentType: PATCH_TYPE, body },
     { to: 'status', uid: worker.uid, version: worker.baseVersion },
+    worker.changedBy || k.cause,
   );
-  return update(k, worker, { publishing: true });
+  return update(k, worker, { publishing: true, changedBy: 0 });
 }
-
-/** In a busy cluster a new pod's first status waits a moment. Most pods run by then, and one write says so. */
-export const isAboutToRun = ({ env }: Kubelet, { stage, status, base, observedAt }: PodWorker): boolean =>
-  base !== null &&
-  base.startTime === undefined &&
-  stage === 'sync' &&
-  (status.phase === 'Pending' || (status.phase === 'Running' && status.containerStatuses?.some(isStarting) === true)) &&
-  env.now - observedAt < FIRST_STATUS_MS &&
-  env.backlog?.isBusy === true;
-
-/** It runs, and its readiness probe has not succeeded yet. */
-const isStarting = ({ ready, state }: ContainerStatus): boolean => !ready && state?.running !== undefined;
-
-/** That one write has nothing to merge with if the pod has only been scheduled, so the status replaces the stored one. */
-const canReplace = ({ env }: Kubelet, { stage, status, isStatic, pod }: PodWorker, base: PodStatus): boolean =>
-  base.startTime === undefined &&
-  base === pod.status &&
-  stage === 'sync' &&
-  status.phase === 'Running' &&
-  !isStatic &&
-  base.conditions?.length === 1 &&
-  base.conditions[0]?.type === 'PodScheduled' &&
-  Object.keys(base).every((field) => field === 'phase' || field === 'conditions' || field === 'qosClass') &&
-  env.backlog?.isBusy === true;
 
 const hasEnded = ({ phase }: PodStatus): boolean => phase === 'Succeeded' || phase === 'Failed';
 
@@ -119,18 +82,9 @@ export function statusAnswered(k: Kubelet, uid: string, answer: Answer): void {
   const worker = k.state.pods.get(uid);
   if (worker === undefined) return;
   const stored = answer.body as Pod;
-  const baseVersion = answer.status === 200 ? Number(stored.metadata.resourceVersion) : 0;
-  if ((answer.tag as Tag).status === worker.status && baseVersion >= worker.baseVersion) {
-    // The stored status is the one that is wanted, so there is nothing to compare, and one copy is enough.
-    publish(k, update(k, worker, { publishing: false, status: stored.status, base: stored.status, baseVersion }));
-    return;
-  }
   const sent = update(k, worker, { publishing: false });
   if (answer.status === 200) {
     publish(k, observeStored(k, sent, stored));
-  } else if (answer.status === 409 && sent.baseVersion > ((answer.tag as Tag).version ?? 0)) {
-    // The pod has changed since, and the watch has brought its newer version already.
-    publish(k, sent);
   } else if (answer.status !== 404) {
     retryLater(k, uid);
   }

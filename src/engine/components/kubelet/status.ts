@@ -48,18 +48,18 @@ export function podStatus(worker: PodWorker, probes: ProbeResults, hostIP: strin
   if (old.phase === 'Failed' || old.phase === 'Succeeded') phase = old.phase;
   else if (verdict) phase = 'Failed';
   const networked = sandbox?.ready === true && (sandbox.hostNetwork || sandbox.ip !== '');
-  const since = toRFC3339(old.startTime === undefined ? (worker.firstSyncAt ?? now) : now);
-  const conditions = podConditions(pod, old.conditions ?? [], phase, init, regular, networked, toRFC3339(now), since);
+  const time = toRFC3339(now);
+  const conditions = podConditions(pod, old.conditions ?? [], phase, init, regular, networked, time);
   const disruption = disruptionCondition(worker, old.conditions, now);
   if (disruption) conditions.push(disruption);
-  if (worker.resize) conditions.unshift(...resizeConditions(worker, toRFC3339(now)));
+  if (worker.resize) conditions.unshift(...resizeConditions(worker, time));
   const status: PodStatus = {
     phase,
     conditions: old.startTime ? sameList(old.conditions, conditions) : sharedConditions(phase, conditions),
     hostIP,
     hostIPs: old.hostIP === hostIP && old.hostIPs ? old.hostIPs : [{ ip: hostIP }],
     qosClass: old.qosClass ?? qosClass(pod),
-    startTime: old.startTime ?? since,
+    startTime: old.startTime ?? time,
     containerStatuses: sameList(old.containerStatuses, regular),
   };
   if (pod.metadata.generation !== undefined) status.observedGeneration = pod.metadata.generation;
@@ -134,7 +134,7 @@ function isAnyRunning({ runs }: Pick<PodWorker, 'runs'>): boolean {
   return false;
 }
 
-export function sameList<Item>(old: Item[] | undefined, list: Item[]): Item[] {
+function sameList<Item>(old: Item[] | undefined, list: Item[]): Item[] {
   if (old === undefined || old.length !== list.length) return list;
   for (let i = 0; i < list.length; i++) if (old[i] !== list[i]) return list;
   return old;

@@ -4,11 +4,11 @@ import { type Answer, type Delta, EVENT_TAG, namespacedKey, receive, startInform
 import type { BaseBody, Body, Message, Step } from '../../kernel/types.ts';
 import { administration } from '../../os/node/administration.ts';
 import { claimAnswered } from './claims.ts';
-import { checkDisk, isDiskRoomy } from './disk-pressure.ts';
+import { checkDisk } from './disk-pressure.ts';
 import { diskMounted, lookForDisks } from './disks.ts';
 import { diskMeasured, evictionDue, memoryNotified } from './eviction.ts';
 import { pullProgress } from './image-pulls.ts';
-import { after, type Kubelet, type Tag } from './kubelet.ts';
+import type { Kubelet, Tag } from './kubelet.ts';
 import { leaseAnswered, renewLease } from './lease.ts';
 import { kubeletRequested, passDown, passUp } from './logs.ts';
 import {
@@ -16,7 +16,6 @@ import {
   nodeObserved,
   nodeStatusAnswered,
   registerNode,
-  registersOnce,
   registrationAnswered,
   reportNode,
   sendNodeStatus,
@@ -27,6 +26,7 @@ import { deletionAnswered } from './remove-worker.ts';
 import { containerOf } from './resources.ts';
 import { cleanUp, containerEvent, runtimeAnswered, runtimeGone } from './runtime-answers.ts';
 import { connectRuntime, runtimeStatus } from './runtime-link.ts';
+import { resumeProbes } from './shortcuts/probes.ts';
 import { postStartEnded } from './start-container.ts';
 import type { KubeletState } from './state.ts';
 import {
@@ -66,8 +66,6 @@ declare module '../../os/node/administration.ts' {
   }
 }
 
-const RUNTIME_ANSWER_MS = 10;
-
 /**
  * The kubelet: registers its node, keeps its lease, and runs the pods that are bound to it through the container
  * runtime. Source: pkg/kubelet/kubelet.go
@@ -95,8 +93,7 @@ export const step: Step<KubeletState, Body> = (state, message, env) => {
       state.lastCall = env.messageId;
       connectRuntime(k);
       k.out.push(...startInformers(state.client, env));
-      if (registersOnce(k)) after(k, 'register', RUNTIME_ANSWER_MS);
-      else registerNode(k);
+      registerNode(k);
       break;
     case 'timer':
       fire(k, body.key);
@@ -123,11 +120,15 @@ function isFromRuntime({ from, body }: Message): boolean {
   return from.startsWith('containerd@') || ('peer' in body && body.peer.startsWith('containerd@'));
 }
 
-function fromRuntime(k: Kubelet, { body }: Message): void {
+function fromRuntime(k: Kubelet, { body, sentAt }: Message): void {
   switch (body.type) {
     case 'connectionRefused':
     case 'connectionLost':
       runtimeGone(k);
+      resumeProbes(k, undefined, sentAt);
+      break;
+    case 'resumeProbes':
+      resumeProbes(k, body.podUid, body.until ?? sentAt);
       break;
     case 'streamData':
       passDown(k, body);
@@ -286,7 +287,7 @@ function fireRare(k: Kubelet, key: string): void {
       administration.syncStaticPods?.(k);
       break;
     case 'lease':
-      renewLease(k, isDiskRoomy(k));
+      renewLease(k);
       checkDisk(k);
       break;
     case 'register':

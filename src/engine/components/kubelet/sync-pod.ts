@@ -1,6 +1,4 @@
 import type { PodDNSConfig } from '../../../model/api/generated/types.ts';
-import { extended } from '../../api/share.ts';
-import { CNI_ADD_MS, CREATE_MS, PAUSE_MS, START_MS } from '../../os/cri/durations.ts';
 import type {
   DnsConfig,
   PodSandboxConfig,
@@ -20,11 +18,9 @@ import { probeResult } from './probe-results.ts';
 import { startProbes } from './probes.ts';
 import { actuate, allocate, cgroupOf, restartsForResize } from './resize.ts';
 import { containersOf } from './resources.ts';
-import { firstStatus, hasJustStarted, precedentOf } from './self-contained.ts';
-import { containersForSandbox, withStarted } from './start-together.ts';
 import type { KubeletConfig, PodWorker } from './state.ts';
 import { ensureMirror } from './static-pods.ts';
-import { isAboutToRun, publish, refreshStatus } from './status-manager.ts';
+import { refreshStatus } from './status-manager.ts';
 import { beginTermination, killContainers } from './termination.ts';
 import { mountProblem } from './volumes.ts';
 import { endSync, fail, NO_PLAN } from './work.ts';
@@ -38,32 +34,11 @@ const MAX_MOUNT_RETRY_MS = 122_000;
  * by the next one. Source: pkg/kubelet/kubelet.go (SyncPod)
  */
 export function syncPod(k: Kubelet, synced: PodWorker): void {
-  const { state, env } = k;
   // A kubelet that finds containers running looks at their probes before it says anything about them.
   if (synced.syncedAt === 0 && synced.sandbox !== null) startProbes(k, synced);
-  // A status that would only be held back is not computed while the pod gets on with its start.
-  const isStarting = synced.status.startTime === undefined && synced.sandbox === null && isAboutToRun(k, synced);
-  const firstSyncAt = isStarting ? (synced.firstSyncAt ?? env.wallNow) : undefined;
-  const start = isStarting && isNew(k, synced) && precedentOf(synced.pod).start;
-  if (start) {
-    const plan = extended(NO_PLAN, { createSandbox: true, start });
-    runSandbox(k, update(k, synced, { again: false, syncedAt: env.now, plan, firstSyncAt }));
-    return;
-  }
-  if (synced.firstSyncAt !== undefined && hasJustStarted(synced)) {
-    const status = firstStatus(k, synced);
-    publish(k, update(k, synced, { again: false, syncedAt: env.now, endedAt: env.now, plan: null, status }), true);
-    return;
-  }
-  const worker = update(k, allocate(k, synced), { again: false, syncedAt: env.now, plan: NO_PLAN, firstSyncAt });
-  reconcile(k, isStarting ? worker : refreshStatus(k, worker));
-  const left = isStarting ? state.pods.get(worker.uid) : undefined;
-  if (left?.task === null) refreshStatus(k, left);
+  const worker = update(k, allocate(k, synced), { again: false, syncedAt: k.env.now, plan: NO_PLAN });
+  reconcile(k, refreshStatus(k, worker));
 }
-
-/** Nothing has been done for the pod yet, and the node is ready for it. */
-const isNew = ({ state }: Kubelet, { syncedAt, runs, resize }: PodWorker): boolean =>
-  syncedAt === 0 && !resize && state.node.networkReady && Object.keys(runs).length === 0;
 
 function reconcile(k: Kubelet, synced: PodWorker): void {
   const { state, env } = k;
@@ -160,12 +135,8 @@ function runSandbox(k: Kubelet, worker: PodWorker): void {
   const config = sandboxConfig(worker, k.state.config);
   const request: Writable<Omit<RunPodSandbox, 'requestId'>> = { type: 'runPodSandbox', config };
   if (runtimeHandler !== '') request.runtimeHandler = runtimeHandler;
-  const containers = containersForSandbox(k, worker);
-  if (containers) request.containers = containers;
-  update(k, worker, { task: containers ? { at: 'sandbox', pod: worker.pod } : { at: 'sandbox' } });
-  const sandboxMs = PAUSE_MS + (config.hostNetwork ? 0 : CNI_ADD_MS);
-  const workMs = containers && sandboxMs + containers.length * (CREATE_MS + START_MS);
-  callRuntime<RunPodSandbox>(k, request, { uid: worker.uid }, false, workMs);
+  update(k, worker, { task: { at: 'sandbox' } });
+  callRuntime<RunPodSandbox>(k, request, { uid: worker.uid });
 }
 
 function failSandbox(k: Kubelet, worker: PodWorker, why: string): void {
@@ -216,11 +187,7 @@ function ownDns({ nameservers = [], searches = [], options = [] }: PodDNSConfig)
   return { servers: nameservers, searches, options: written };
 }
 
-export function sandboxCreated(k: Kubelet, asked: PodWorker, answer: RunPodSandboxResponse): void {
-  const { ip = '', started } = answer;
-  // The start takes longer than this one call, so the status that the sync has left out is needed after all.
-  const isLate = asked.status.startTime === undefined && started?.length !== asked.plan?.start.length;
-  const worker = isLate ? refreshStatus(k, asked) : asked;
+export function sandboxCreated(k: Kubelet, worker: PodWorker, answer: RunPodSandboxResponse): void {
   if (answer.error !== undefined) {
     failSandbox(k, worker, grpcError(answer));
     return;
@@ -228,16 +195,12 @@ export function sandboxCreated(k: Kubelet, asked: PodWorker, answer: RunPodSandb
   const plan = worker.plan ?? NO_PLAN;
   const sandbox = {
     id: answer.podSandboxId,
-    ip,
+    ip: '',
     ready: true,
     attempt: plan.attempt,
     hostNetwork: worker.pod.spec?.hostNetwork === true,
   };
   const oldSandboxes = worker.sandbox ? [...worker.oldSandboxes, worker.sandbox.id] : worker.oldSandboxes;
-  if (started) {
-    goOn(k, withStarted(k, worker, sandbox, started));
-    return;
-  }
   update(k, worker, { sandbox, oldSandboxes, task: { at: 'sandbox-status' } });
   callRuntime<PodSandboxStatusRequest>(k, { type: 'podSandboxStatus', podSandboxId: sandbox.id }, { uid: worker.uid });
 }

@@ -8,6 +8,7 @@ import { after, callRuntime, type Kubelet, podEvent, syncAtRelist, update } from
 import { networkTarget, stopProbes } from './probes.ts';
 import { removeWorker } from './remove-worker.ts';
 import { containerOf, initContainersOf, isSidecar } from './resources.ts';
+import { askToResume } from './shortcuts/probes.ts';
 import { EVICTED, type PodWorker, type Run } from './state.ts';
 import { finishStatus, publish, refreshStatus } from './status-manager.ts';
 import { recordTermination } from './termination-record.ts';
@@ -31,6 +32,7 @@ export function beginTermination(k: Kubelet, worker: PodWorker, override: number
   const { uid } = worker;
   for (const timer of ['retry', 'deadline', 'mount', 'volume']) k.out.push(cancel(`${timer}/${uid}`));
   k.state.waiting.delete(uid);
+  askToResume(k, uid);
   const ending = update(k, worker, { stage: 'terminating', graceSeconds, killedAt: k.env.now });
   recordTermination(k, ending);
   const at = ending.task?.at;

@@ -1,5 +1,6 @@
 import type { KubeletPod, KubeletView } from '../../../model/views/kubelet.ts';
-import { leaseAgeMs } from './lease.ts';
+import { leaseAgeMs } from './shortcuts/lease.ts';
+import { probeAt } from './shortcuts/probes.ts';
 import { type KubeletState, NO_SUM, type PodWorker } from './state.ts';
 
 /** More pods than a node takes by default. */
@@ -35,6 +36,7 @@ export function view(state: KubeletState, now: number): KubeletView {
       })),
     probes: [...probes.values()]
       .slice(0, MAX_ROWS)
+      .map((probe) => probeAt(probe, now))
       .map(({ uid, container, type, result, last, run, output, probedAt }) => ({
         pod: pods.get(uid)?.key ?? uid,
         container,

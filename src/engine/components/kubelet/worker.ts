@@ -57,7 +57,7 @@ export function addPod(k: Kubelet, stored: Pod, isStatic: boolean): void {
     baseVersion: Number(mirror?.metadata.resourceVersion ?? 0),
     publishing: false,
     deleting: false,
-    firstSyncAt: undefined,
+    changedBy: 0,
   };
   if (resize) Object.assign(worker, { resize });
   state.pods.set(uid, worker);

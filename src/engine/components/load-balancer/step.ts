@@ -1,5 +1,6 @@
 import { type StreamInput, sendInput } from '../../api/client/kubelet-api.ts';
 import type { ApiRequest } from '../../api/client/messages.ts';
+import { skipsHeartbeat } from '../../api/shortcuts/heartbeats.ts';
 import {
   type Address,
   type Body,
@@ -61,7 +62,7 @@ const isBackend = ({ config }: LoadBalancerState, peer: Address): boolean => con
 function check(state: LoadBalancerState, env: Env): Effect[] {
   const effects: Effect[] = [timer('check', CHECK_MS, { periodic: true })];
   const isWell = ({ up, contrary, checking }: Backend): boolean => up && contrary === 0 && checking === 0;
-  if (env.heartbeats?.skip(env.self, state.backends.every(isWell))) return effects;
+  if (skipsHeartbeat(env, env.self, state.backends.every(isWell))) return effects;
   for (const backend of state.backends) {
     // No answer within the interval is a failure too.
     if (backend.checking !== 0) effects.push(...judge(state, backend, false, env));

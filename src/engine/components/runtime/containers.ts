@@ -1,14 +1,11 @@
 import { type Body, cancel, type Effect, type Env, type Message, send, timer } from '../../kernel/types.ts';
-import { CREATE_MS, START_MS } from '../../os/cri/durations.ts';
 import type {
   ContainerConfig,
   ContainerEvent,
   ContainerStatus,
   CreateContainer,
   RemoveContainer,
-  RuntimeImage,
   StartContainer,
-  StartedContainer,
   StopContainer,
 } from '../../os/cri/messages.ts';
 import { administration, isAdministered } from '../../os/node/administration.ts';
@@ -42,6 +39,9 @@ import type { Container, ContainerdState, Sandbox } from './state.ts';
 import { prepareMounts, withSubPaths } from './volumes.ts';
 import type { Signal } from './world.ts';
 
+/** The runtime's own work for a container, in ms. */
+const CREATE_MS = 15;
+const START_MS = 25;
 /** First instructions of a script after the start of its process. */
 const SCRIPT_START_MS = 10;
 const KILLED = 137;
@@ -103,27 +103,6 @@ function newContainer(
     program: NOT_STARTED,
     waits: 0,
   };
-}
-
-/** Creates and starts containers in one go. It leaves off at the first that fails: the kubelet then asks in the usual way. */
-export function runContainers(
-  state: ContainerdState,
-  sandbox: Sandbox,
-  configs: readonly ContainerConfig[],
-  env: Env,
-  effects: Effect[],
-): StartedContainer[] {
-  const started: StartedContainer[] = [];
-  for (const config of configs) {
-    const row = newContainer(state, sandbox, config, env);
-    if ('error' in row) break;
-    const program = programOf(state, row);
-    if (typeof program === 'string') break;
-    effects.push(...run(state, row, program, env));
-    const image = state.images.get(row.image) as RuntimeImage;
-    started.push({ containerId: row.id, image, startedAt: env.wallNow, runsAs: reportedUser(row)?.runsAs });
-  }
-  return started;
 }
 
 // Images of the cluster's components in somebody's own pod are just programs.
@@ -304,7 +283,7 @@ export function finish(state: ContainerdState, row: Container, exitCode: number,
     finishedAt: env.wallNow,
     exitCode,
     reason: reason ?? (exitCode === 0 ? 'Completed' : 'Error'),
-    message: terminationMessage(state, { ...row, ...rest }, exitCode),
+    message: terminationMessage(state, { ...row, ...rest }, exitCode, env.now),
   };
   const component = row.program.component === undefined ? undefined : row.program.component;
   state.containers.set(row.id, done);
@@ -335,11 +314,12 @@ function endExecs(state: ContainerdState, containerId: string): Effect[] {
   return effects;
 }
 
-function terminationMessage(state: ContainerdState, row: Container, exitCode: number): string {
+function terminationMessage(state: ContainerdState, row: Container, exitCode: number, now: number): string {
   const written =
     row.config.terminationMessagePath === '' ? '' : filesOf(state, row).readFile(row.config.terminationMessagePath);
   if (written) return written.slice(0, MESSAGE_MAX);
-  if (exitCode !== 0 && row.config.terminationMessagePolicy === 'FallbackToLogsOnError') return lastLines(state, row);
+  if (exitCode !== 0 && row.config.terminationMessagePolicy === 'FallbackToLogsOnError')
+    return lastLines(state, row, now);
   return '';
 }
 

@@ -50,7 +50,7 @@ export function filesOf(
     now,
     place: (path) => {
       looksAt?.(path);
-      return placeOf(state, container, resolved(path));
+      return placeOf(state, container, resolved(path), now);
     },
     mayHave: (path) => mayHave(state, container, resolved(path)),
     makesDirectory: (path) => imageFor(container.config).system === undefined && !mountAt(container, resolved(path)),
@@ -89,11 +89,13 @@ function throughProcess(state: ContainerdState, container: Container, path: stri
   return other ? [other, rest] : undefined;
 }
 
-function placeOf(state: ContainerdState, container: Container, path: string): Place {
+function placeOf(state: ContainerdState, container: Container, path: string, now: number): Place {
   const other = throughProcess(state, container, path);
-  if (other) return placeOf(state, ...other);
+  if (other) return placeOf(state, ...other, now);
   const found = mountAt(container, path);
-  const place = found ? placeInVolume(state, container, found.mount, found.rest) : placeInImage(state, container, path);
+  const place = found
+    ? placeInVolume(state, container, found.mount, found.rest, now)
+    : placeInImage(state, container, path);
   const { mounts, workingDir } = container.config;
   const given = (): Content | undefined => {
     const isCgroup = found?.mount.hostPath.match(/^\/(sys|$)/);

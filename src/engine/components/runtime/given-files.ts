@@ -8,9 +8,9 @@ import type { ContainerdState } from './state.ts';
 
 const OURS = /^\/($|etc|root|kind|proc|usr($|\/(bin|lib))|var\/lib($|\/(etcd|dpkg|kubelet(?!\/(pods|plugins)))))/;
 
-export function fileAt(node: NodeDisk, path: string): Content | undefined {
+export function fileAt(node: NodeDisk, path: string, now: number): Content | undefined {
   const runtime = node as Partial<ContainerdState>;
-  if (path.startsWith('/var/log/')) return runtime.containers && logFileAt(node as ContainerdState, path);
+  if (path.startsWith('/var/log/')) return runtime.containers && logFileAt(node as ContainerdState, path, now);
   if (path === CNI_DIRECTORY || path === `${CNI_DIRECTORY}/${KINDNET_FILE}`) {
     // A machine that was bare has only what its network add-on has really written.
     if (!runtime.podSubnet || node.config.isBare) return undefined;

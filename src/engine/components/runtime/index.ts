@@ -2,6 +2,7 @@ import type { ComponentDefinition } from '../../kernel/types.ts';
 import type { MachineConfig } from '../../os/node/config.ts';
 import { logComponentLine } from './logs.ts';
 import { tellFollowers } from './sessions.ts';
+import { resume } from './shortcuts/steady-probes.ts';
 import {
   type ContainerdBody,
   type ContainerdDisk,
@@ -20,6 +21,7 @@ export const definition: ComponentDefinition<ContainerdState, ContainerdBody, Ma
     logComponentLine(state, id, at, line);
     return tellFollowers(state);
   },
+  ending: (state, now) => void resume(state, undefined, now),
   save: saveContainerd,
   peers: (state) => (state.subscriber === '' ? [] : [state.subscriber]),
   view,

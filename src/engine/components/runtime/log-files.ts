@@ -3,7 +3,7 @@ import { readLog } from './logs.ts';
 import type { Container, ContainerdState } from './state.ts';
 
 /** The containers' logs under /var/log/pods and /var/log/containers. Source: pkg/kubelet/kuberuntime/{helpers,legacy}.go */
-export function logFileAt(runtime: ContainerdState, path: string): Content | undefined {
+export function logFileAt(runtime: ContainerdState, path: string, now: number): Content | undefined {
   if (!/^\/var\/log\/(pods|containers)/.test(path)) return undefined;
   const ids: Record<string, string> = {};
   for (const { id, podSandboxId, config } of runtime.containers.values()) {
@@ -17,5 +17,5 @@ export function logFileAt(runtime: ContainerdState, path: string): Content | und
   const container = runtime.containers.get(found) as Container;
   // The model does not keep the two streams apart. Kubernetes' own programs write only to the second.
   const stream = /^(kube-|etcd$)/.test(container.config.name) ? 'stderr' : 'stdout';
-  return readLog(runtime, container, undefined, true).replace(/^(\S+) /gm, `$1 ${stream} F `);
+  return readLog(runtime, container, now, undefined, true).replace(/^(\S+) /gm, `$1 ${stream} F `);
 }

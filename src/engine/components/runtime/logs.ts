@@ -2,7 +2,7 @@ import { toRFC3339Micro } from '../../api/time.ts';
 import { OWN_PREFIX, sentenceOf } from '../../os/shell/assumptions.ts';
 import { formatDate } from '../../os/shell/date.ts';
 import type { Assumption } from '../../os/shell/world.ts';
-import type { Container, ContainerdState, LogChunk, RepeatedLine } from './state.ts';
+import type { Container, ContainerdState, LogChunk, RepeatedLine, SteadyProbe } from './state.ts';
 import { filled, placeholdersOf } from './templates.ts';
 
 const CHUNK_LINES = 50;
@@ -42,13 +42,29 @@ export function logRequest(state: ContainerdState, id: string, now: number, text
     appendLog(state, id, now, [dated(text, now)]);
     return;
   }
+  logRepeated(state, id, { text, first: now, last: now, count: 1 });
+}
+
+/** Appends lines that have come at even intervals, to the line that they continue if there is one. */
+export function logRepeated(state: ContainerdState, id: string, { text, first, last, count }: RepeatedLine): void {
   const all = state.probeLines.get(id) ?? [];
-  const isNext = ({ first, last, count }: RepeatedLine): boolean =>
-    count === 1 || Math.abs(now - last - (last - first) / (count - 1)) < JITTER_MS;
-  const at = all.findLastIndex((one) => one.text === text && isNext(one));
-  const before = all[at];
-  const line = { text, first: before?.first ?? now, last: now, count: (before?.count ?? 0) + 1 };
+  const intervalOf = (one: RepeatedLine): number => (one.last - one.first) / (one.count - 1);
+  const fits = (one: RepeatedLine, gapMs: number): boolean =>
+    one.count === 1 || Math.abs(gapMs - intervalOf(one)) < JITTER_MS;
+  const added = { text, first, last, count };
+  const before = all.findLast(
+    (one) => one.text === text && fits(one, first - one.last) && fits(added, first - one.last),
+  );
+  const line = before ? { text, first: before.first, last, count: before.count + count } : added;
   state.probeLines.set(id, [...all.filter((one) => one !== before), line].slice(-REPEATED_MAX));
+}
+
+/** The lines that a skipped probe has left by now. */
+export function skippedLines({ line, since, everyMs }: SteadyProbe, now: number): RepeatedLine | undefined {
+  const count = Math.floor((now - since) / everyMs);
+  return line && count > 0
+    ? { text: line.text, first: line.at + everyMs, last: line.at + count * everyMs, count }
+    : undefined;
 }
 
 export const dated = (text: string, at: number): string => text.replace('{date}', formatDate(at, '%d/%b/%Y:%T %z'));
@@ -82,6 +98,7 @@ export const assumptionsOf = ({ program: { assumption }, assumed = [] }: Contain
 export function readLog(
   state: ContainerdState,
   container: Container,
+  now: number,
   tailLines: number | undefined,
   timestamps: boolean,
   since = 0,
@@ -97,8 +114,12 @@ export function readLog(
   if (dropped > 0) lines.push([startedAt, `${OWN_PREFIX}${dropped} earlier lines of this log are no longer kept`]);
   for (let n = Math.max(0, chunks - CHUNKS_KEPT); n < chunks; n++)
     lines.push(...(state.logs.get(`${container.id} ${n}`) ?? []));
-  const repeated = state.probeLines.get(container.id);
-  if (repeated) lines = [...lines, ...repeated.flatMap(expanded)].sort(([a], [b]) => a - b);
+  const skipped = state.steady?.by('pod', container.podUid).filter(({ line }) => line?.of === container.id) ?? [];
+  const repeated = [
+    ...(state.probeLines.get(container.id) ?? []),
+    ...skipped.flatMap((one) => skippedLines(one, now) ?? []),
+  ];
+  if (repeated.length > 0) lines = [...lines, ...repeated.flatMap(expanded)].sort(([a], [b]) => a - b);
   if (since > 0) lines = lines.filter(([at]) => at >= since);
   const wanted = tailLines === undefined ? lines : lines.slice(Math.max(0, lines.length - tailLines));
   const text = wanted.map((line) => textOf(line, timestamps)).join('');
@@ -120,8 +141,8 @@ const textOf = ([at, text]: LogChunk[0], timestamps: boolean): string =>
   timestamps ? `${stamp(at)} ${text}\n` : `${text}\n`;
 
 /** The last lines, for a termination message that falls back to the log. */
-export function lastLines(state: ContainerdState, container: Container): string {
-  return readLog(state, container, FALLBACK_LINES, false).slice(-FALLBACK_BYTES);
+export function lastLines(state: ContainerdState, container: Container, now: number): string {
+  return readLog(state, container, now, FALLBACK_LINES, false).slice(-FALLBACK_BYTES);
 }
 
 export function dropLog(state: ContainerdState, id: string): void {

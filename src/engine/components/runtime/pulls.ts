@@ -1,4 +1,4 @@
-import { type Address, type Body, type Effect, type Env, type Message, send, timer } from '../../kernel/types.ts';
+import { type Address, type Body, type Effect, type Message, send, timer } from '../../kernel/types.ts';
 import type { ImageStatusRequest, PullImage, PullProgress, RuntimeStatus } from '../../os/cri/messages.ts';
 import { parseImageReference } from './image-reference.ts';
 import { storeImage } from './image-store.ts';
@@ -40,7 +40,7 @@ export function pullImage(
   return [timer(`pull/${key}`, RESOLVE_MS, { periodic: false })];
 }
 
-export function pullTimer(state: ContainerdState, key: string, env: Env): Effect[] {
+export function pullTimer(state: ContainerdState, key: string): Effect[] {
   const pull = state.pulls.get(key);
   if (!pull) return [];
   const parsed = parseImageReference(pull.image);
@@ -62,10 +62,8 @@ export function pullTimer(state: ContainerdState, key: string, env: Env): Effect
     const image = storeImage(state.images, pull.image, pull.description);
     return [...end(state, key, pull, known ? { image } : { image, note: noteOf(pull.image) }), ...statusEffects(state)];
   }
-  // In a busy cluster, a download does not report its progress.
-  const quarters = quarter === 0 && env.backlog?.isBusy ? QUARTERS : 1;
-  state.pulls.set(key, { ...pull, quarter: quarter + quarters - 1 });
-  const next = timer(`pull/${key}`, (total / BYTES_PER_MS / QUARTERS) * quarters, { periodic: false });
+  state.pulls.set(key, { ...pull, quarter });
+  const next = timer(`pull/${key}`, total / BYTES_PER_MS / QUARTERS, { periodic: false });
   if (quarter === 0) return [next];
   const progress: PullProgress = {
     type: 'pullProgress',

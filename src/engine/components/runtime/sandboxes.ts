@@ -1,8 +1,6 @@
 import { extended, lastResultOf } from '../../api/share.ts';
 import { type Body, type Effect, type Env, type Message, send } from '../../kernel/types.ts';
-import { type AddressBook, reserveAddress } from '../../os/cri/addresses.ts';
 import type { CniAdd, CniDel, CniResult } from '../../os/cri/cni.ts';
-import { PAUSE_MS } from '../../os/cri/durations.ts';
 import type {
   DnsConfig,
   PodSandboxConfig,
@@ -12,19 +10,21 @@ import type {
   RunPodSandbox,
   StopPodSandbox,
 } from '../../os/cri/messages.ts';
-import { finish, forget, runContainers } from './containers.ts';
+import { finish, forget } from './containers.ts';
 import { chosenId } from './ids.ts';
 import { removePodFiles } from './node-files.ts';
 import type { Asked, ContainerdState, Sandbox } from './state.ts';
 import { NODE_DNS } from './system-files.ts';
 
 const KILLED = 137;
+/** A network namespace with its pause container. */
+const PAUSE_MS = 80;
 /** What the nodes of `kind` are set up for; the second is there for tests. */
 const HANDLERS: ReadonlySet<string> = new Set(['runc', 'test-handler']);
 
 /** Source: containerd internal/cri/server/sandbox_run.go (RunPodSandbox). */
 export function runPodSandbox(state: ContainerdState, request: RunPodSandbox, message: Message, env: Env): Effect[] {
-  const { requestId, containers, runtimeHandler = 'runc' } = request;
+  const { requestId, runtimeHandler = 'runc' } = request;
   if (!HANDLERS.has(runtimeHandler))
     return [
       refuse(
@@ -36,7 +36,7 @@ export function runPodSandbox(state: ContainerdState, request: RunPodSandbox, me
   const config = withDns(state, request.config);
   const id = chosenId(env, config);
   const sandbox: Sandbox = { id, config, state: 'NOTREADY', createdAt: env.wallNow, ip: '' };
-  if (config.hostNetwork) return ready(state, sandbox, '', message.from, request, env);
+  if (config.hostNetwork) return ready(state, sandbox, '', message.from, requestId);
   if (state.podSubnet === '')
     return [refuse(message.from, requestId, withoutNetwork(id, 'cni plugin not initialized'))];
   const asked = state.nextId++;
@@ -49,13 +49,6 @@ export function runPodSandbox(state: ContainerdState, request: RunPodSandbox, me
     pod: config.name,
     subnet: state.podSubnet,
   };
-  // The plugin is a program that containerd runs, so the one call for a whole pod needs no messages for it.
-  const book = containers && (env.machineAt?.(env.host)?.diskOf('cni') as AddressBook | undefined);
-  if (book?.boots === state.boots) {
-    const { ip, error = '' } = reserveAddress(book, body, env);
-    if (ip === undefined) return [refuse(message.from, requestId, withoutNetwork(id, error))];
-    return ready(state, sandbox, ip, message.from, request, env);
-  }
   state.sandboxes.set(id, sandbox);
   state.asked.set(String(asked), { for: 'sandbox', id, from: message.from, requestId });
   return [send(`cni@${env.host}`, body)];
@@ -90,13 +83,12 @@ export function cniResult(
   state: ContainerdState,
   asked: Asked,
   { ip, error }: Pick<CniResult, 'ip' | 'error'>,
-  env: Env,
 ): Effect[] {
   if (asked.for === 'teardown') return [stopped(asked.from, asked.requestId)];
   if (asked.for !== 'sandbox') return [];
   const sandbox = state.sandboxes.get(asked.id);
   if (!sandbox) return [];
-  if (ip !== undefined) return ready(state, sandbox, ip, asked.from, asked, env);
+  if (ip !== undefined) return ready(state, sandbox, ip, asked.from, asked.requestId);
   state.sandboxes.delete(asked.id);
   return [refuse(asked.from, asked.requestId, withoutNetwork(asked.id, error ?? 'the plugin did not answer'))];
 }
@@ -119,18 +111,10 @@ function ready(
   { id, config, createdAt }: Sandbox,
   ip: string,
   to: string,
-  { requestId, containers }: Pick<RunPodSandbox, 'requestId' | 'containers'>,
-  env: Env,
+  requestId: number,
 ): Effect[] {
-  const sandbox: Sandbox = { id, config, state: 'READY', createdAt, ip };
-  state.sandboxes.set(id, sandbox);
-  const type = 'runPodSandboxResponse';
-  if (!containers) return [send(to, { type, reply: true, requestId, podSandboxId: id }, { delayMs: PAUSE_MS })];
-  // The time for all this has passed before the request came, so no exit of a container can overtake the answer.
-  const effects: Effect[] = [];
-  const started = runContainers(state, sandbox, containers, env, effects);
-  effects.unshift(send(to, { type, reply: true, requestId, podSandboxId: id, ip, started }));
-  return effects;
+  state.sandboxes.set(id, { id, config, state: 'READY', createdAt, ip });
+  return [send(to, { type: 'runPodSandboxResponse', reply: true, requestId, podSandboxId: id }, { delayMs: PAUSE_MS })];
 }
 
 const withoutNetwork = (id: string, why: string): string => `failed to setup network for sandbox "${id}": ${why}`;

@@ -1,4 +1,5 @@
 import { deepEqual } from '../../api/share.ts';
+import { wakeHeartbeats } from '../../api/shortcuts/heartbeats.ts';
 import { type Effect, type Env, timer } from '../../kernel/types.ts';
 import { usedBytes } from '../../os/shell/disk.ts';
 import { runShell, type ShellResult } from '../../os/shell/run.ts';
@@ -8,6 +9,7 @@ import { noteAssumption } from './logs.ts';
 import { account, outOfMemory } from './memory.ts';
 import { freeDiskBytes, measureLater } from './node-files.ts';
 import { memoryOf, processesOf } from './processes.ts';
+import { watchingTime } from './shortcuts/steady-probes.ts';
 import type { Container, ContainerdState, ScriptProcess } from './state.ts';
 import { type ScriptContext, worldOf } from './world.ts';
 
@@ -32,7 +34,7 @@ export function runScript(
   const { state, container } = context;
   const usedBefore = usedBytes(state.files);
   const assumptions: Assumption[] = [];
-  const ran = runShell(shell, worldOf(context, env, assumptions), answer);
+  const ran = runShell(shell, watchingTime(state, container, worldOf(context, env, assumptions)), answer);
   const isGate = !context.isTyped && (owner !== '' || container.config.isInit === true);
   const result = isGate && dependsOnUnknown(ran) ? passed(ran, assumptions) : ran;
   const others = (container.processes ?? []).filter((one) => one.owner !== owner);
@@ -41,7 +43,7 @@ export function runScript(
   if (usedBytes(state.files) > usedBefore) {
     effects.push(...measureLater(state, container));
     // The kubelet looks at the disk when its Lease is due, so it must not sleep now.
-    if (freeDiskBytes(state) < usedBytes(state.files)) env.heartbeats?.wake();
+    if (freeDiskBytes(state) < usedBytes(state.files)) wakeHeartbeats(env);
   }
   return { ...result, effects };
 }

@@ -14,10 +14,10 @@ import type { Container, ContainerdState, Follower } from './state.ts';
 import { INTERRUPT, promptOf, withSize } from './streams.ts';
 
 /** The log as the kubelet reads it; whoever follows it hears of all that is written afterwards. */
-export function readLogs(state: ContainerdState, request: ReadLogs, from: Address): Effect[] {
+export function readLogs(state: ContainerdState, request: ReadLogs, from: Address, now: number): Effect[] {
   const { requestId, containerId, tailLines, since, timestamps = false, follow, attach } = request;
   const row = state.containers.get(containerId);
-  const text = row === undefined || attach ? '' : readLog(state, row, tailLines, timestamps, since);
+  const text = row === undefined || attach ? '' : readLog(state, row, now, tailLines, timestamps, since);
   if (!follow || row === undefined) return [logAnswer(from, requestId, text)];
   const seen = state.logLengths.get(containerId) ?? 0;
   const follower: Follower = { from, requestId, containerId, seen, timestamps, ...(attach && { attach }) };

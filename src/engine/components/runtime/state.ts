@@ -11,6 +11,7 @@ import type {
   ContainerStatus,
   CriRequest,
   PodSandboxConfig,
+  ResumeProbes,
   RuntimeImage,
   WriteVolume,
 } from '../../os/cri/messages.ts';
@@ -158,6 +159,18 @@ export interface RepeatedLine {
   readonly count: number;
 }
 
+/** A probe that the kubelet has offered to skip: see shortcuts/steady-probes.ts. */
+export interface SteadyProbe {
+  readonly podUid: string;
+  readonly containerId: string;
+  readonly since: number;
+  readonly everyMs: number;
+  /** Its request, until that is answered. */
+  readonly pending: number | undefined;
+  /** What it leaves in the access log of a container, and when it did so last. */
+  readonly line: { readonly of: string; readonly text: string; readonly at: number } | undefined;
+}
+
 /** A container's CPU in the window that ended at `at`, and the requests that it has answered since. */
 export interface Meter {
   readonly at: number;
@@ -198,6 +211,8 @@ export interface ContainerdState {
   readonly logLengths: Table<number>;
   /** The lines that probes have left in access logs, by container. */
   readonly probeLines: Table<readonly RepeatedLine[]>;
+  /** By container and type of probe. */
+  readonly steady: Table<SteadyProbe>;
   /** What the answers of CNI and probes belong to, by request id. */
   readonly asked: Table<Asked>;
   readonly asks: Table<Ask>;
@@ -270,6 +285,7 @@ export type ContainerdBody =
   | DiskRead
   | CriRequest
   | WriteVolume
+  | ResumeProbes
   | RuntimeFault
   | CniResult
   | CniConfig
@@ -304,6 +320,7 @@ const newVolumes = defineTable<Readonly<Record<string, string>>>('containerd/vol
 const newLogs = defineTable<LogChunk>('containerd/logs');
 const newLogLengths = defineTable<number>('containerd/log-lengths');
 const newProbeLines = defineTable<readonly RepeatedLine[]>('containerd/probe-lines');
+const newSteady = defineTable<SteadyProbe>('containerd/steady-probes', { pod: ({ podUid }) => podUid });
 const newAsked = defineTable<Asked>('containerd/asked');
 const newAsks = defineTable<Ask>('containerd/asks');
 
@@ -320,6 +337,8 @@ export interface ContainerdDisk {
   readonly logs: Table<LogChunk>;
   readonly logLengths: Table<number>;
   readonly probeLines?: Table<readonly RepeatedLine[]>;
+  /** For those who read the logs of a running runtime. It is empty once that has ended. */
+  readonly steady?: Table<SteadyProbe>;
   readonly podSubnet: string;
   readonly memoryUsedBytes: number;
 }
@@ -348,6 +367,7 @@ export function createContainerd(config: MachineConfig, disk: ContainerdDisk | u
     logs: disk?.logs ?? newLogs(),
     logLengths: disk?.logLengths ?? newLogLengths(),
     probeLines: disk?.probeLines ?? newProbeLines(),
+    steady: newSteady(),
     asked: newAsked(),
     asks: newAsks(),
     podSubnet: disk?.podSubnet ?? '',
@@ -361,7 +381,7 @@ export function createContainerd(config: MachineConfig, disk: ContainerdDisk | u
 
 export function saveContainerd(state: ContainerdState): ContainerdDisk {
   const { boots, nextId, images, sandboxes, containers, files, volumes, logs, logLengths, podSubnet } = state;
-  const { memoryUsedBytes, disks, probeLines } = state;
+  const { memoryUsedBytes, disks, probeLines, steady } = state;
   return {
     boots,
     nextId,
@@ -373,6 +393,7 @@ export function saveContainerd(state: ContainerdState): ContainerdDisk {
     logs,
     logLengths,
     probeLines,
+    steady,
     podSubnet,
     memoryUsedBytes,
     ...(disks && { disks }),

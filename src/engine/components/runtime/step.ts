@@ -49,13 +49,14 @@ import {
 } from './sandboxes.ts';
 import { waitTimer } from './scripts.ts';
 import { endSessions, readLogs, takeInput, tellFollowers } from './sessions.ts';
+import { withSteadyProbes } from './shortcuts/steady-probes.ts';
 import { type ContainerdBody, type ContainerdState, forgetProcesses } from './state.ts';
 import { listUsage } from './usage.ts';
 import { writeVolume } from './volumes.ts';
 
 /** containerd: answers the kubelet's CRI calls, and runs the containers' processes. */
 export const step: Step<ContainerdState, ContainerdBody> = (state, message, env) => {
-  const done = act(state, message, env);
+  const done = withSteadyProbes(act, state, message, env);
   done.push(...reportChanges(state.files, env.host));
   const effects = state.disks ? [...done, ...flushDisks(state)] : done;
   return state.followers.size === 0 ? effects : [...effects, ...tellFollowers(state)];
@@ -111,7 +112,7 @@ function act(state: ContainerdState, message: Message<ContainerdBody>, env: Env)
     case 'networkProbe':
       return networkProbe(state, body, message, env);
     case 'readLogs':
-      return readLogs(state, body, message.from);
+      return readLogs(state, body, message.from, env.now);
     case 'streamInput':
       return takeInput(state, body, env);
     case 'writeVolume':
@@ -130,7 +131,7 @@ function act(state: ContainerdState, message: Message<ContainerdBody>, env: Env)
       return [];
     case 'cniResult': {
       const asked = state.asked.delete(String(body.requestId));
-      return asked ? cniResult(state, asked, body, env) : [];
+      return asked ? cniResult(state, asked, body) : [];
     }
     case 'connectAnswer':
       return network(state, networkAnswered(state, body.requestId, body), env);
@@ -145,7 +146,7 @@ function act(state: ContainerdState, message: Message<ContainerdBody>, env: Env)
       return asked?.for === 'probe' ? probeAnswered(asked, body.status, body.body) : [];
     }
     case 'connectionRefused':
-      return refused(state, body.requestId, env);
+      return refused(state, body.requestId);
     case 'connectionLost':
       if (body.peer === `kubelet@${env.host}`) state.kubeletLostWith = message.id;
       return [
@@ -153,6 +154,8 @@ function act(state: ContainerdState, message: Message<ContainerdBody>, env: Env)
         ...abandonSandboxes(state, body.peer as string, env),
         ...endSessions(state, body.peer as string, env),
       ];
+    case 'resumeProbes':
+      return [];
     case 'processExited':
       return exited(state, body, env);
     case 'faultContainer':
@@ -191,7 +194,7 @@ function fire(state: ContainerdState, key: string, env: Env): Effect[] {
   const id = key.slice(slash + 1);
   switch (kind) {
     case 'pull':
-      return pullTimer(state, id, env);
+      return pullTimer(state, id);
     case 'measure':
       return measure(state, id);
     case 'exec':
@@ -215,11 +218,11 @@ function network(state: ContainerdState, { effects, answered }: NetworkStep, env
   return row?.state === 'RUNNING' ? [...effects, ...advance(state, row, env, answer)] : effects;
 }
 
-function refused(state: ContainerdState, requestId: number, env: Env): Effect[] {
+function refused(state: ContainerdState, requestId: number): Effect[] {
   const asked = state.asked.delete(String(requestId));
   if (asked?.for === 'probe') return probeAnswered(asked, undefined, '');
   if (asked && asked.for !== 'installer')
-    return cniResult(state, asked, { error: 'plugin type="ptp" failed: no such file or directory' }, env);
+    return cniResult(state, asked, { error: 'plugin type="ptp" failed: no such file or directory' });
   return [];
 }
 

@@ -72,7 +72,7 @@ export function prepareMounts(
     if (files && serviceAccount === undefined) writeVolume(state, hostPath, files, now);
     if (files || (hostPath.startsWith(KUBELET) && !subPath)) continue;
     if (KUBEADM_FILES.test(hostPath) && !isAdministered(state.config, state.files)) continue;
-    const { key, given } = placeOnNode(state, resolved(hostPath));
+    const { key, given } = placeOnNode(state, resolved(hostPath), now);
     const row = state.files.get(key);
     if (row ? row.isRemoved : given() === undefined)
       putFile(state.files, key, { at: now, ...(isFile && { text: '' }) });
@@ -101,9 +101,15 @@ function giveToGroup(state: ContainerdState, directory: string, gid: number, kee
 }
 
 /** Where a path below a mount point lies. */
-export function placeInVolume(state: ContainerdState, container: Container, mount: Mount, rest: string): Place {
+export function placeInVolume(
+  state: ContainerdState,
+  container: Container,
+  mount: Mount,
+  rest: string,
+  now: number,
+): Place {
   const { hostPath, files, memoryBytes, readonly } = mount;
-  const onNode = placeOnNode(state, resolved(rest ? `${hostPath.replace(/\/$/, '')}/${rest}` : hostPath));
+  const onNode = placeOnNode(state, resolved(rest ? `${hostPath.replace(/\/$/, '')}/${rest}` : hostPath), now);
   const common = { ...onNode, isTop: rest === '', isReadOnly: readonly || files !== undefined };
   if (!hostPath.startsWith(KUBELET) || !/^(pods|plugins)\/./.test(hostPath.slice(KUBELET.length))) return common;
   const {

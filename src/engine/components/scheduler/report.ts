@@ -1,6 +1,7 @@
 import type { Pod } from '../../../model/api/generated/types.ts';
-import { EVENT_TAG, isDeferred } from '../../api/client/events.ts';
+import { EVENT_TAG } from '../../api/client/events.ts';
 import { type Call, call } from '../../api/client/index.ts';
+import { isDeferred } from '../../api/client/shortcuts.ts';
 import { patchingStatus } from '../../api/client/writes.ts';
 import { toRFC3339 } from '../../api/time.ts';
 import type { Effect, Env } from '../../kernel/types.ts';

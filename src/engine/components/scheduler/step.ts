@@ -1,5 +1,6 @@
 import type { Node, Pod, PodDisruptionBudget } from '../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../model/api/object.ts';
+import { LARGE } from '../../../model/sizes.ts';
 import { EVENT_TAG } from '../../api/client/events.ts';
 import { hasSynced, receive, startInformers } from '../../api/client/index.ts';
 import {
@@ -28,13 +29,8 @@ import type { Workload } from './workloads.ts';
 
 /** What one cycle takes; real ones take from a fraction of a millisecond to a few. */
 const CYCLE_MS = 1;
-/** A busy cluster places so many new pods in one step (docs/decisions/0007). */
-const BUSY_CYCLES = 50;
 const FLUSH_MS = 1000;
 const LEFTOVER_MS = 30_000;
-/** In a larger cluster, tables of all scores are made only as fast as somebody could look at them. */
-const DETAILED_NODES_MAX = 200;
-const BUSY_DETAILED_NODES_MAX = 50;
 
 /**
  * kube-scheduler: takes one waiting pod at a time, looks for the best node, counts the pod there at once and tells the
@@ -81,11 +77,7 @@ function fire(turn: Turn, key: string): void {
       effects.push(klog('Error', 'server.go:329', 'Leaderelection lost'), { effect: 'exit', exitCode: 1 });
   } else if (key === 'cycle') {
     timers.cycle = false;
-    const most = env.backlog?.isBusy ? BUSY_CYCLES : 1;
-    for (let i = 0; i < most && state.election.leading && core.queue.hasReady(); i++) {
-      runCycle(turn);
-      if (!core.head.isSynced || core.queue.peek()?.attempts !== 0) break;
-    }
+    if (state.election.leading && core.queue.hasReady()) runCycle(turn);
   } else if (key === 'flush') {
     timers.flush = false;
     core.queue.flushBackoff(env.now);
@@ -130,8 +122,7 @@ function runCycle(turn: Turn): void {
     record(turn, failed(pod, `skip schedule deleting pod: ${key}`), item.cause);
     return;
   }
-  const isSmall = cache.nodeCount <= (env.backlog?.isBusy ? BUSY_DETAILED_NODES_MAX : DETAILED_NODES_MAX);
-  const isDetailed = isSmall || tryAccept(head.tableLimiter, env.now);
+  const isDetailed = cache.nodeCount <= LARGE.scoredNodes || tryAccept(head.tableLimiter, env.now);
   const attempt = schedule(
     cache,
     profile,

@@ -18,8 +18,8 @@ const LOOK_MS = 10;
 /** Time for data to arrive that was sent before a streaming call was detached from the copy. */
 const DRAIN_MS = 60;
 
-const shortcutsOff = ({ heartbeats, backlog }: Kernel): number =>
-  [heartbeats, backlog].filter((shortcut) => shortcut?.isWatched).length;
+const shortcutsOf = ({ heartbeats, backlog }: Kernel): number =>
+  [heartbeats?.isQuiet, backlog?.holdsStatuses, !heartbeats?.isWatched, !backlog?.isWatched].filter(Boolean).length;
 
 /**
  * A read that does not change the run. It is made in a copy of the cluster, where it takes its real path and meets any
@@ -29,8 +29,8 @@ export class ReadOnlyCall {
   /** The messages that carried it in the copy. */
   way: readonly MessageView[] = [];
   /**
-   * The request has to change the cluster, which a copy cannot do: the first read of Endpoints stores them, and the first
-   * watch of Leases or Events turns a shortcut off.
+   * The request has to change the cluster, which a copy cannot do: the first read of Endpoints stores them, and a
+   * read or a watch can end a shortcut.
    */
   needsWrite = false;
   private readonly heard: { readonly at: number; readonly piece: Piece }[] = [];
@@ -47,7 +47,7 @@ export class ReadOnlyCall {
     id = calls.open(request, hear);
     const end = kernel.now + GIVE_UP_MS;
     while (!this.isOver && this.tail === undefined && kernel.now < end) {
-      this.needsWrite = passWithoutWrites(kernel, LOOK_MS) || shortcutsOff(kernel) > shortcutsOff(original.kernel);
+      this.needsWrite = passWithoutWrites(kernel, LOOK_MS) || shortcutsOf(kernel) < shortcutsOf(original.kernel);
       if (this.needsWrite) return;
       // The API server may have to call a webhook.
       copy.runRequests();

@@ -81,7 +81,7 @@ function watchTail(copy: Kernel, server: Process, id: number): Tail | undefined 
     if (isMarked) markedAt = kernel.now;
     const state = { ...source, watchers } as ApiServerState;
     const events: Effect[] = [];
-    for (const change of changes) fanOut(state, prefix, [change], kernel.wallNow(host), events);
+    for (const change of changes) fanOut(state, prefix, change, kernel.wallNow(host), events);
     return sent(isMarked ? [...events, ...bookmark(state, { now: kernel.now } as Env)] : events);
   };
 }

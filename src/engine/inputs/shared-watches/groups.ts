@@ -6,12 +6,12 @@
  * See docs/decisions/0006-shared-watches.md.
  */
 
+import { LARGE } from '../../../model/sizes.ts';
 import { watchAgain } from '../../api/client/informer.ts';
 import type { ClientState, InformerState } from '../../api/client/state.ts';
 import type { LoadBalancerState } from '../../components/load-balancer/state.ts';
 import { NOTHING } from '../../kernel/disturbances.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
-import { MANY_MACHINES } from '../../kernel/limits.ts';
 import { defineTable } from '../../kernel/table.ts';
 import { type Address, type Body, componentOf, type Message, type Process } from '../../kernel/types.ts';
 import { type Member, SHARING, type Sharing } from './components.ts';
@@ -21,7 +21,7 @@ const newFollowers = defineTable<true>('shared-watches/followers');
 /** Forms and splits the groups. Who follows whom is kept in the processes' clients, and so in every snapshot. */
 export class SharedWatches {
   /** Up to this size every node receives every change. Tests change it, to compare the same cluster with and without groups. */
-  maxMachinesApart = MANY_MACHINES;
+  maxMachinesApart: number = LARGE.machines;
   private readonly kernel: Kernel;
   /** Only a cache: the leader that was last found for each key. */
   private readonly leaders = new Map<string, Address>();
@@ -32,7 +32,7 @@ export class SharedWatches {
 
   /** After each message, its receiver may have lost its watches, or caught up with the others. */
   delivered({ to, body }: Message): void {
-    if (this.kernel.machines.size <= this.maxMachinesApart) return;
+    if (this.kernel.machines.size <= this.maxMachinesApart || this.kernel.heartbeats === undefined) return;
     const member = this.memberAt(to);
     if (member === undefined) return;
     const { follows, leads } = member.state.client;

@@ -1,9 +1,11 @@
 /** The details of a pod, for its view: what the runtime runs, and what the kubelet remembers. */
+
 import type { ContainerDetails, ContainerExit, PodDetails } from '../../../model/node-details.ts';
 import { backOffEnd } from '../../components/kubelet/backoff.ts';
 import { backOffHash } from '../../components/kubelet/hash.ts';
 import { resultsIn } from '../../components/kubelet/probe-history.ts';
 import { containerOf } from '../../components/kubelet/resources.ts';
+import { probeAt } from '../../components/kubelet/shortcuts/probes.ts';
 import type { KubeletState, PodWorker } from '../../components/kubelet/state.ts';
 import { terminationOf } from '../../components/kubelet/termination-record.ts';
 import { readLog } from '../../components/runtime/logs.ts';
@@ -76,7 +78,7 @@ function fromRuntime(runtime: ContainerdState, runs: readonly Container[]): Part
 
 function exitOf(runtime: ContainerdState, run: Container, isCurrent: boolean): ContainerExit {
   const { exitCode, reason, startedAt, finishedAt, message } = run;
-  const lastLine = (readLog(runtime, run, 1, false).trim() || message).slice(0, LONGEST_TEXT);
+  const lastLine = (readLog(runtime, run, 0, 1, false).trim() || message).slice(0, LONGEST_TEXT);
   return { exitCode, reason, ranMs: startedAt === 0 ? 0 : finishedAt - startedAt, lastLine, isCurrent };
 }
 
@@ -90,6 +92,7 @@ function fromKubelet(kubelet: KubeletState, worker: PodWorker, name: string, clo
   const probes = kubelet.probes
     .by('pod', worker.uid)
     .filter(({ container, containerId }) => container === name && containerId === worker.runs[name]?.id)
+    .map((probe) => probeAt(probe, clock.now))
     .map(({ type, forDisplay, result, output }) => [
       type,
       { results: resultsIn(forDisplay), result, output: output.slice(0, LONGEST_TEXT) },

@@ -22,11 +22,11 @@ export const ETCD: MessageTypes = {
       return operation?.op === 'put' ? { label, objects: [keyOf(operation.value)] } : label;
     },
     means: ({ body }) => stored(body),
-    light({ type, requestId, reply, success, causes }) {
+    light({ type, requestId, reply, success }) {
       const named = success.map((one) =>
         one.op === 'put' ? { op: 'put', key: one.key, value: nameOf(one.value) } : one,
       );
-      return { type, requestId, reply, light: true, success: named, causes };
+      return { type, requestId, reply, light: true, success: named };
     },
     carries: always,
   },

@@ -35,6 +35,7 @@ export const RUNTIME: MessageTypes = {
     means: ({ body }, who, whom) => ({ say: 'replied', who, whom, outcome: 'done', address: body.ip }),
   },
   containerEvent: { means: (_, who) => ({ say: 'container-told', who }) },
+  resumeProbes: { means: () => ({ say: 'probes-resumed' }) },
   pullProgress: { means: (_, who) => ({ say: 'image-progress', who }) },
   diskUsage: { means: (_, who) => ({ say: 'disk-measured', who }) },
   memoryNotification: { means: (_, who) => ({ say: 'memory-short', who }) },

@@ -15,13 +15,6 @@ export function onMachine(message: Message, past: Past): Partial<Observation>[] 
       const { name, namespace } = body.config;
       return [{ caption: { say: 'sandbox-wanted', who: from, pod: name }, key: `Pod/${namespace}/${name}` }];
     }
-    case 'runPodSandboxResponse':
-      return [
-        ...(body.ip ? [{ what: 'address-given', by: `cni@${hostOf(to)}`, detail: body.ip } as const] : []),
-        ...(body.started ?? []).map(
-          ({ containerId }) => ({ what: 'container-started', by: to, detail: containerId }) as const,
-        ),
-      ];
     case 'cniResult':
       return body.ip === undefined ? [] : [{ what: 'address-given', detail: body.ip }];
     case 'pullImage':

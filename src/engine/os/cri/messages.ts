@@ -34,21 +34,10 @@ export interface RunPodSandbox extends BaseBody {
   readonly config: PodSandboxConfig;
   /** The way to run it, by the name that the runtime's configuration gives it; the usual one without. */
   readonly runtimeHandler?: string;
-  /** In a busy cluster: containers to create and start in it, up to the first that needs a pull or fails. Not in CRI. */
-  readonly containers?: readonly ContainerConfig[];
 }
 export interface RunPodSandboxResponse extends CriResponse {
   readonly type: 'runPodSandboxResponse';
   readonly podSandboxId: string;
-  /** If the request had `containers`: the pod's address, and those of them that run now. */
-  readonly ip?: string;
-  readonly started?: readonly StartedContainer[];
-}
-
-/** What the answers to `ImageStatus`, `CreateContainer` and `StartContainer` would have said. */
-export interface StartedContainer extends Pick<StartContainerResponse, 'startedAt' | 'runsAs'> {
-  readonly containerId: string;
-  readonly image: RuntimeImage;
 }
 
 /** Asked after `RunPodSandbox` to learn the pod's IP. */
@@ -289,8 +278,25 @@ export interface ListPodStatsResponse extends CriResponse {
 
 // --- inside a container -------------------------------------------------------------------------------------------
 
+/** Not in CRI: the kubelet offers to skip a probe that passes (docs/decisions/0008-steady-probes.md). */
+interface Repeated {
+  readonly everyMs?: number;
+}
+interface Steady {
+  /** The runtime takes the offer: the probe passes in each period until `ResumeProbes` says otherwise. */
+  readonly isSteady?: boolean;
+}
+
+/** Ends the skipping of a pod's probes, or of all. The runtime tells the kubelet, and anybody may ask the runtime. */
+export interface ResumeProbes extends BaseBody {
+  readonly type: 'resumeProbes';
+  readonly podUid?: string | undefined;
+  /** From the runtime: the probes that were due by then have passed. */
+  readonly until?: number;
+}
+
 /** Runs a command in a running container: probes, lifecycle hooks, `kubectl exec`. */
-export interface ExecSync extends BaseBody {
+export interface ExecSync extends BaseBody, Repeated {
   readonly type: 'execSync';
   readonly requestId: number;
   readonly containerId: string;
@@ -307,7 +313,7 @@ export interface ExecSync extends BaseBody {
   readonly input?: string;
 }
 export type ProbeKind = 'liveness' | 'readiness' | 'startup';
-export interface ExecSyncResponse extends CriResponse {
+export interface ExecSyncResponse extends CriResponse, Steady {
   readonly type: 'execSyncResponse';
   readonly exitCode: number;
   readonly stdout: string;
@@ -320,7 +326,7 @@ export interface ExecSyncResponse extends CriResponse {
  * A connection from the node to a port: the kubelet's HTTP, TCP and gRPC probes and HTTP hooks. In a real node it is a
  * packet and not a CRI call; here the runtime has the processes that listen.
  */
-export interface NetworkProbe extends BaseBody {
+export interface NetworkProbe extends BaseBody, Repeated {
   readonly type: 'networkProbe';
   readonly requestId: number;
   /** The container that is probed; the address may be another one's. */
@@ -340,7 +346,7 @@ export interface NetworkProbe extends BaseBody {
   /** What it is for, when it is a probe: a fault can make the application fail it. */
   readonly probe?: ProbeKind;
 }
-export interface NetworkProbeResponse extends CriResponse {
+export interface NetworkProbeResponse extends CriResponse, Steady {
   readonly type: 'networkProbeResponse';
   /**
    * `connected`: TCP is open, HTTP gave `statusCode`, gRPC gave `grpcStatus`. `refused`: nobody listens. `timeout`: it
@@ -464,6 +470,14 @@ export type CriReply =
 
 declare module '../../kernel/types.ts' {
   interface Bodies {
-    cri: CriRequest | CriReply | PullProgress | ContainerEvent | MemoryNotification | DiskUsage | WriteVolume;
+    cri:
+      | CriRequest
+      | CriReply
+      | PullProgress
+      | ContainerEvent
+      | MemoryNotification
+      | DiskUsage
+      | WriteVolume
+      | ResumeProbes;
   }
 }

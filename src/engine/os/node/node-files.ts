@@ -25,7 +25,7 @@ export interface NodeDisk {
 declare module './administration.ts' {
   interface Administration {
     /** What the packages, kubeadm and the running system have put at a path. */
-    fileAt(node: NodeDisk, path: string): Content | undefined;
+    fileAt(node: NodeDisk, path: string, now: number): Content | undefined;
   }
 }
 
@@ -44,19 +44,19 @@ export function nodeFilesAt(env: Env, host: string): FileSystem | undefined {
 
 /** `root` is where the disk has the machine's files, if it has others too. */
 export const nodeFiles = (node: NodeDisk, now: number, root = ''): FileSystem =>
-  fileSystem({ disk: node.files, user: ROOT, now, place: (path) => placeOnNode(node, path, root) });
+  fileSystem({ disk: node.files, user: ROOT, now, place: (path) => placeOnNode(node, path, now, root) });
 
 /** The directories of volumes that Kubernetes or a provisioner makes are open to every user. */
 const VOLUME =
   /^\/var\/lib\/kubelet\/(pods\/.*\/|plugins\/)|^\/(var|opt)\/local-path-provisioner\/.|^\/tmp\/hostpath-provisioner\/./;
 const PRIVATE = /\.key$|^\/etc\/kubernetes\/.*\.(conf|yaml)$/;
 
-export function placeOnNode(node: NodeDisk, given: string, root = ''): Place {
+export function placeOnNode(node: NodeDisk, given: string, now: number, root = ''): Place {
   const { config, files: disk } = node;
   const path = given.replace(/^\/var(?=\/run(\/|$))/, '');
   return {
     key: root + path.replace(/\/$/, ''),
-    given: () => merged(systemAt(config, path), administration.fileAt?.(node, path)),
+    given: () => merged(systemAt(config, path), administration.fileAt?.(node, path, now)),
     usual: (isDirectory) => {
       if (isDirectory) return VOLUME.test(path) ? { mode: 0o777 } : undefined;
       return PRIVATE.test(path) ? { mode: 0o600 } : path.includes('/bin/') ? { mode: 0o755 } : undefined;

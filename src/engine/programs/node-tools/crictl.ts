@@ -68,7 +68,13 @@ function withContainer(node: NodeWorld, runtime: ContainerdState, container: Con
   const { id, config, state, startedAt, exitCode, reason, image, imageRef } = container;
   const [verb] = options.operands;
   if (verb === 'logs')
-    return readLog(runtime, container, Number(options.value('tail')) || undefined, options.has('timestamps'));
+    return readLog(
+      runtime,
+      container,
+      node.kernel.now,
+      Number(options.value('tail')) || undefined,
+      options.has('timestamps'),
+    );
   if (verb === 'stop' || verb === 'rm') {
     node.tell('containerd', {
       type: 'stopContainer',

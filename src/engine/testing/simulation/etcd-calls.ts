@@ -61,13 +61,13 @@ export class EtcdCalls {
   }
 
   /** A write that was acknowledged is in the log at its revision. */
-  private wrote({ success, compare, causes }: TxnRequest, { succeeded, revision }: TxnResponse): void {
+  private wrote({ success, compare }: TxnRequest, { succeeded, revision }: TxnResponse): void {
     const { history } = this;
     if (revision <= history.base) return;
     if (revision > history.revision) fail('what is acknowledged is committed', `revision ${revision}`);
     if (!succeeded || success.length === 0) return;
-    for (const [place, { key, op }] of success.entries()) {
-      const events = history.at(causes ? revision - (success.length - 1 - place) : revision) ?? [];
+    for (const { key, op } of success) {
+      const events = history.at(revision) ?? [];
       const event = events.find(({ kv }) => kv.key === key);
       if (event === undefined) {
         // Deleting what is not there changes nothing.

@@ -1,8 +1,10 @@
 import type { ClusterOptions } from '../../../model/cluster.ts';
+import { LARGE } from '../../../model/sizes.ts';
 import { FAULT_KINDS, INJECTABLE } from '../../inputs/faults/catalogue.ts';
 import { hostOf } from '../../kernel/types.ts';
 import { planMachines } from '../../setup/machines.ts';
 import type { RandomAction } from './acts.ts';
+import { withCrowd } from './crowd.ts';
 import { Dice } from './dice.ts';
 import { type Parts, randomFault } from './faults.ts';
 import { randomDamage } from './files.ts';
@@ -11,7 +13,7 @@ import { withStorage } from './storage-acts.ts';
 import { randomChange, randomUse } from './workload.ts';
 import { withWorkloads } from './workload-acts.ts';
 
-export type Profile = 'kind' | 'ha' | 'cloud' | 'files';
+export type Profile = 'kind' | 'ha' | 'cloud' | 'files' | 'large';
 
 /** A whole run: the cluster, and what is done to it. The seed decides everything. */
 export interface RandomRun {
@@ -31,6 +33,7 @@ const SHAPES: Readonly<Record<Profile, readonly ClusterOptions[]>> = {
     { workers: 2, controlPlanes: 0 },
   ],
   files: [{ workers: 2 }, { workers: 1, nodeResources: { cpu: '8' } }],
+  large: [{ workers: LARGE.machines + 2 }, { profile: 'ha', workers: LARGE.machines }],
   cloud: [
     { profile: 'cloud', workers: 2 },
     { profile: 'cloud', workers: 3, controlPlanes: 0, proxyConfig: { mode: 'nftables' } },
@@ -92,11 +95,8 @@ export function planOf(seed: number, profile: Profile, minutes: number): RandomR
     else if (parts.members.length < 2 || dice.chance(0.5)) acts.push({ do: 'heal' });
     else acts.push({ do: 'moveLeader', member: dice.pick(parts.members), to: hostOf(dice.pick(parts.members)) });
   }
-  return {
-    seed,
-    options,
-    acts: withWorkloads(withStorage(acts, seed, parts.workers), new Dice(seed, 'workloads'), isCloud),
-  };
+  const all = withWorkloads(withStorage(acts, seed, parts.workers), new Dice(seed, 'workloads'), isCloud);
+  return { seed, options, acts: profile === 'large' ? withCrowd(all, new Dice(seed, 'crowd')) : all };
 }
 
 /** What there is to break in a cluster of these options, and on machines that may be there later. */

@@ -6,6 +6,7 @@ import { converge } from './converge.ts';
 import { Dice } from './dice.ts';
 import type { RandomRun } from './plan.ts';
 import { unanswered } from './requests.ts';
+import { firstDifference, resultsOf, shortcutsAtWork } from './shortcuts.ts';
 import { continueWith, restoreWith, startCluster } from './start.ts';
 import { fail, Violation, withoutNames } from './violation.ts';
 
@@ -21,11 +22,12 @@ export interface Outcome {
   /** Kinds of faults that were injected, and pairs of kinds that were active together. */
   readonly kinds: Readonly<Record<string, number>>;
   readonly pairs: Readonly<Record<string, number>>;
+  readonly shortcuts: readonly string[];
 }
 
 interface Options {
   readonly definitions?: Definitions;
-  /** Whether to continue a copy from a snapshot beside it, and compare. */
+  /** Whether to compare it with a copy from a snapshot, and with the same run without shortcuts. */
   readonly compare?: boolean;
 }
 
@@ -36,6 +38,7 @@ export function runPlan(plan: RandomRun, options: Options = {}): Outcome {
   let failure: Outcome['failure'];
   try {
     run.play();
+    if (options.compare) compareWithPlain(cluster, plan, options);
   } catch (error) {
     if (!(error instanceof Error)) throw error;
     const rule = error instanceof Violation ? error.rule : withoutNames(error.message);
@@ -43,13 +46,30 @@ export function runPlan(plan: RandomRun, options: Options = {}): Outcome {
   }
   const { done, kinds, pairs, convergedMs } = run;
   const { delivered } = cluster.kernel;
-  return { ...(failure && { failure }), done, virtualMs: cluster.now, messages: delivered, convergedMs, kinds, pairs };
+  return {
+    ...(failure && { failure }),
+    done,
+    virtualMs: cluster.now,
+    messages: delivered,
+    convergedMs,
+    kinds,
+    pairs,
+    shortcuts: [...run.shortcuts],
+  };
+}
+
+function compareWithPlain(cluster: SimulatedCluster, plan: RandomRun, { definitions }: Options): void {
+  const plain = startCluster({ ...plan.options, shortcuts: false }, plan.seed, definitions);
+  new Run(plain, plan, { definitions }).play();
+  const difference = firstDifference(resultsOf(cluster), resultsOf(plain));
+  if (difference !== undefined) fail('a run ends the same without shortcuts', difference);
 }
 
 class Run {
   readonly done: RandomAction[] = [];
   readonly kinds: Record<string, number> = {};
   readonly pairs: Record<string, number> = {};
+  readonly shortcuts = new Set<string>();
   convergedMs: number | undefined;
   private readonly cluster: SimulatedCluster;
   private readonly plan: RandomRun;
@@ -82,6 +102,7 @@ class Run {
     // A wait may be what fails.
     if (act.do === 'wait' && this.isPlanned) this.done.push(act);
     const done = perform(this.cluster, act);
+    if (act.do === 'wait') for (const name of shortcutsAtWork(this.cluster)) this.shortcuts.add(name);
     if (this.copy !== undefined) perform(this.copy, act);
     if (act.do !== 'wait' && this.isPlanned) this.done.push(...done);
     if (act.do === 'fault' && done.length > 0) this.count(act.fault.kind, before);

@@ -1,3 +1,4 @@
+import { ClusterQueries } from '../../cluster-queries.ts';
 import { definitions as production } from '../../components.ts';
 import { type ClusterOptions, createCluster, SimulatedCluster, type Snapshot } from '../../index.ts';
 import { continueMoment, type Moment } from '../../kernel/moment.ts';
@@ -5,6 +6,12 @@ import { unpack } from '../../kernel/pack.ts';
 import { hash32 } from '../../kernel/random.ts';
 import { restoreSnapshot } from '../../kernel/snapshot.ts';
 import { planMachines } from '../../setup/machines.ts';
+
+/** The checks read all the time. That must not count as looking, or no run would take the shortcuts that a look ends. */
+class CheckedCluster extends SimulatedCluster {
+  override get = ClusterQueries.prototype.get;
+  override list = ClusterQueries.prototype.list;
+}
 
 const moments = new Map<string, Moment>();
 
@@ -29,11 +36,11 @@ export function startCluster(options: ClusterOptions, chances: number, definitio
 /** The cluster that goes on from a moment with these definitions. */
 export function continueWith(moment: Moment, options: ClusterOptions, definitions = production): SimulatedCluster {
   const { kernel, more } = continueMoment(definitions, moment);
-  return new SimulatedCluster(kernel, planMachines(options), more as never);
+  return new CheckedCluster(kernel, planMachines(options), more as never);
 }
 
 /** The cluster that goes on from a snapshot with these definitions. */
 export function restoreWith(snapshot: Snapshot, options: ClusterOptions, definitions = production): SimulatedCluster {
   const { kernel, more } = restoreSnapshot(definitions, unpack(snapshot));
-  return new SimulatedCluster(kernel, planMachines(options), more as never);
+  return new CheckedCluster(kernel, planMachines(options), more as never);
 }

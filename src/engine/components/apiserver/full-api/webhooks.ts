@@ -12,6 +12,7 @@ import type { JsonObject } from '../../../api/patch/json.ts';
 import { applyJsonPatch, JsonPatchError } from '../../../api/patch/json-patch.ts';
 import { isRecord } from '../../../api/scalars.ts';
 import { deepEqual, put } from '../../../api/share.ts';
+import { doubtHeartbeats } from '../../../api/shortcuts/heartbeats.ts';
 import { forbidden, internalError } from '../../../api/status.ts';
 import type { Admission } from '../admission/plugin.ts';
 import { newUid } from '../identity.ts';
@@ -124,7 +125,7 @@ function invocationOf(
     }
   }
   // A webhook can fail at any time, so the heartbeats that it is asked about are never skipped.
-  if (handling.env.periodic) handling.env.heartbeats?.interrupt();
+  doubtHeartbeats(handling.env, () => handling.env.periodic);
   const uid = newUid(handling.env);
   const apiVersion = `admission.k8s.io/${hook.admissionReviewVersions.find((one) => /^v1(beta1)?$/.test(one))}`;
   const review = { kind: 'AdmissionReview', apiVersion, request: { uid, ...request } };

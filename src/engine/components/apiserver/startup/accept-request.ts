@@ -1,4 +1,5 @@
 import { type ApiRequest, TLS_FAILED } from '../../../api/client/messages.ts';
+import { doubtHeartbeats } from '../../../api/shortcuts/heartbeats.ts';
 import { serviceUnavailable } from '../../../api/status.ts';
 import { type Address, type Effect, type Env, send } from '../../../kernel/types.ts';
 import { certificatesIn, expiryProblem, FIRST_CA_KEY, verificationProblem } from '../../../os/node/certificates.ts';
@@ -32,8 +33,9 @@ export function acceptRequest(
     return send(from, { type: 'connectionRefused', requestId, peer: env.self });
   if (agent === 'kube-probe' || agent === 'haproxy')
     return serving.refusesAnonymous ? answer(401, UNAUTHORIZED) : request;
-  if (env.heartbeats && expiresSoon([serving.certificate, serving.clientAuthorities, credentials?.certificate], env))
-    env.heartbeats.interrupt();
+  doubtHeartbeats(env, () =>
+    expiresSoon([serving.certificate, serving.clientAuthorities, credentials?.certificate], env),
+  );
   const problem = handshakeProblem(state, serving, request, machine, env.wallNow);
   if (problem) return answer(TLS_FAILED, serviceUnavailable(`tls: failed to verify certificate: ${problem}`));
   const user = userOf(serving, request, env.wallNow);

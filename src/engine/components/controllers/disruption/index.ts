@@ -4,6 +4,7 @@ import { objectKey } from '../../../api/client/informer.ts';
 import type { Delta } from '../../../api/client/state.ts';
 import { NO_TIME, timeOf, toRFC3339 } from '../../../api/time.ts';
 import { type Controller, type ControllerContext, DONE, type Outcome } from '../controller.ts';
+import { enqueueForPods } from '../shortcuts/index.ts';
 import {
   DELETION_TIMEOUT_MS,
   disruptedPods,
@@ -15,7 +16,6 @@ import {
 } from './budget.ts';
 
 const STALE = 'stale/';
-const MANY_PODS = 200;
 
 /**
  * Says in every PodDisruptionBudget how many of its pods may go. Keys are budgets, and `stale/<pod>` for pods whose
@@ -60,12 +60,8 @@ function observePod(delta: Delta, context: ControllerContext): void {
   }
 }
 
-/** A sync looks at every pod. A cluster that takes shortcuts does that once a second for a budget with many. */
-function enqueue(budget: PodDisruptionBudget, context: ControllerContext): void {
-  const key = objectKey(budget);
-  if (context.heartbeats === undefined || (budget.status?.expectedPods ?? 0) <= MANY_PODS) context.enqueue(key);
-  else context.enqueueAfter(key, 1000 - (context.now % 1000));
-}
+const enqueue = (budget: PodDisruptionBudget, context: ControllerContext): void =>
+  enqueueForPods(context, objectKey(budget), budget.status?.expectedPods ?? 0);
 
 function looksSame(old: Pod, pod: Pod): boolean {
   const isReady = (one: Pod) => one.status?.conditions?.find(({ type }) => type === 'Ready')?.status;

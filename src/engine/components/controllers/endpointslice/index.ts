@@ -1,5 +1,6 @@
 import type { EndpointSlice, Node, Pod, Service } from '../../../../model/api/generated/types.ts';
 import { matchesAll } from '../../../../model/api/selectors.ts';
+import { LARGE } from '../../../../model/sizes.ts';
 import { objectKey } from '../../../api/client/informer.ts';
 import { type Answer, isSuccess } from '../../../api/client/messages.ts';
 import type { Delta } from '../../../api/client/state.ts';
@@ -11,7 +12,6 @@ import { createState, type EndpointSliceState, forgetService } from './state.ts'
 
 /** Upstream's first back-off (defaultSyncBackOff). */
 const RETRY_MS = 1000;
-const FEW_SLICES = 3;
 
 /**
  * Lists the pods behind every Service in EndpointSlices. Changes of pods gather while a Service's writes are under way
@@ -54,25 +54,22 @@ export const endpointSliceController: Controller<EndpointSliceState> = {
     return { calls, progress: 'written', ...later };
   },
   resume(state, key, _progress, answers, context) {
-    const mayHaveStray = state.writing.delete(key) === 'appeared' || context.heartbeats === undefined;
+    state.writing.delete(key);
     let failed: Answer | undefined;
     for (const answer of answers) {
       if (answer.status === 404 || isSuccess(answer)) takeWritten(state, key, answer);
       else failed = answer;
     }
-    if (mayHaveStray && isLarge(state, key, context) && hasStraySlice(state, key)) state.full.set(key, true);
+    if (isLarge(state, key) && hasStraySlice(state, key)) state.full.set(key, true);
     if (failed === undefined) return state.full.has(key) ? { retry: 'a slice changed meanwhile' } : DONE;
     return afterFailure(state, key, failed, context);
   },
   view: (state) => ({ services: state.services.size, slices: state.slices.size, endpoints: state.members.size }),
 };
 
-/**
- * Comparing such a Service from the ground up for each new slice would take quadratic time. A cluster that takes
- * shortcuts does so only for the first slice.
- */
-const isLarge = (state: EndpointSliceState, service: string, { heartbeats }: ControllerContext): boolean =>
-  state.slices.keysBy('service', service).size > (heartbeats ? 1 : FEW_SLICES);
+/** Comparing such a Service from the ground up for each new slice would take quadratic time. */
+const isLarge = (state: EndpointSliceState, service: string): boolean =>
+  state.slices.keysBy('service', service).size > LARGE.slicesOfService;
 
 /** Whether a slice has appeared during its writes that none of their answers accounts for. */
 function hasStraySlice({ slices, members }: EndpointSliceState, service: string): boolean {
@@ -225,10 +222,7 @@ function observeSlice(state: EndpointSliceState, delta: Delta, context: Controll
   }
   // While our own writes are under way this is one of them, or else their answer will show that it is not; but a new
   // one may come from an earlier write whose answer got lost.
-  if (state.writing.has(service) && (known !== undefined || isLarge(state, service, context))) {
-    if (known === undefined) state.writing.set(service, 'appeared');
-    return;
-  }
+  if (state.writing.has(service) && (known !== undefined || isLarge(state, service))) return;
   state.full.set(service, true);
   context.enqueue(service);
 }

@@ -36,8 +36,8 @@ export interface EndpointSliceState {
   readonly dirty: Table<{ readonly service: string; readonly pod: string }>;
   /** Services to compare from the ground up, because more than some pods may have changed. */
   readonly full: Table<true>;
-  /** Services whose writes are under way; `appeared` once the watch has brought a new slice meanwhile. */
-  readonly writing: Table<true | 'appeared'>;
+  /** Services whose writes are under way. */
+  readonly writing: Table<true>;
   /** Services that were looked at before: their creation is no longer what triggers a change. */
   readonly known: Table<true>;
 }
@@ -47,7 +47,7 @@ const newServices = defineTable<SelectedService>('endpointslice/services', { pai
 const newMembers = defineTable<Member>('endpointslice/members', ofService);
 const newSlices = defineTable<KnownSlice>('endpointslice/slices', ofService);
 const newDirty = defineTable<{ readonly service: string; readonly pod: string }>('endpointslice/dirty', ofService);
-const newWriting = defineTable<true | 'appeared'>('endpointslice/writing');
+const newWriting = defineTable<true>('endpointslice/writing');
 const newFlags = defineTable<true>('endpointslice/flags');
 
 export function createState(): EndpointSliceState {

@@ -4,9 +4,9 @@ import { objectKey } from '../../../api/client/informer.ts';
 import { type Answer, type Call, isSuccess } from '../../../api/client/messages.ts';
 import type { Delta } from '../../../api/client/state.ts';
 import { deepEqual } from '../../../api/share.ts';
-import { leaseHeartbeat } from '../../../api/skipped-renewals.ts';
 import { NO_TIME, timeOf, toRFC3339 } from '../../../api/time.ts';
 import { type Controller, type ControllerContext, DONE, type Outcome } from '../controller.ts';
+import { lastSkippedRenewal, takesShortcuts } from '../shortcuts/index.ts';
 import { markPodNotReady, markUnknown } from './conditions.ts';
 import {
   createState,
@@ -156,10 +156,10 @@ function monitor(state: NodeLifecycleState, context: ControllerContext): void {
   context.setTimer('monitor', monitorPeriodMs, { periodic: true });
   state.clock.set('nextPass', now + monitorPeriodMs);
   announce(state, context);
-  const { heartbeats } = context;
-  for (const name of overdue(state.heartbeats, now - graceMs, heartbeats === undefined)) {
+  const isPlain = !takesShortcuts(context);
+  for (const name of overdue(state.heartbeats, now - graceMs, isPlain)) {
     // A renewal that was skipped counts from the first pass after it, like one that was seen. That upsets their order.
-    const skippedAt = heartbeats?.skippedAt(leaseHeartbeat(LEASES, name)) ?? Number.NEGATIVE_INFINITY;
+    const skippedAt = lastSkippedRenewal(context, name);
     const seenAt = now - Math.floor((now - skippedAt) / monitorPeriodMs) * monitorPeriodMs;
     if (seenAt > now - graceMs) state.heartbeats.set(name, seenAt);
     else fallSilent(state, name, context);
@@ -167,7 +167,7 @@ function monitor(state: NodeLifecycleState, context: ControllerContext): void {
   for (const name of overdue(state.starting, context.wallNow - startupGraceMs, false)) fallSilent(state, name, context);
   for (const name of state.nodes.keysBy('unsettled', 'yes')) {
     // Nothing is left to do for a node that waits for its taint, and thousands do while a large cluster boots.
-    if (heartbeats === undefined || !state.waiting.has(name)) context.enqueue(`settle/${name}`);
+    if (isPlain || !state.waiting.has(name)) context.enqueue(`settle/${name}`);
   }
   const before = new Map(state.zones.entries());
   const disruption = updateZones(state, now);

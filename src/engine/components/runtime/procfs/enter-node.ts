@@ -28,7 +28,7 @@ export function runOnNode(
   { shell, isReadOnly, answer }: OnNode,
 ): ShellResult {
   const { user, wallNow: now } = world;
-  const place = (path: string) => ({ ...placeOnNode(state, path), isReadOnly });
+  const place = (path: string) => ({ ...placeOnNode(state, path, now), isReadOnly });
   const files = fileSystem({ disk: state.files, user, now, place, isRestricted: user.uid !== 0 });
   const find = ([name = '']: readonly string[]): Program | undefined =>
     isTool(name)

@@ -1,6 +1,6 @@
 /** What a kubelet works out for one pod also holds for its replicas, on any node. This only saves time. */
-import type { Pod } from '../../../model/api/generated/types.ts';
-import { lastResultOf } from '../../api/share.ts';
+import type { Pod } from '../../../../model/api/generated/types.ts';
+import { lastResultOf } from '../../../api/share.ts';
 
 /** By the list of owners, which the API server's copies of a pod share. */
 const originals = new WeakMap<object, Pod>();

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import type { Pod } from '../../../model/api/generated/types.ts';
-import type { ApiRequest, Call } from '../../api/client/messages.ts';
-import { recordOf } from './record.ts';
-import { cluster, merge, PODS, post } from './test-calls.ts';
-import type { TestServer } from './test-server.ts';
+import type { Pod } from '../../../../model/api/generated/types.ts';
+import type { ApiRequest, Call } from '../../../api/client/messages.ts';
+import { recordOf } from '../record.ts';
+import { cluster, merge, PODS, post } from '../test-calls.ts';
+import type { TestServer } from '../test-server.ts';
 
 const DEFAULT = '/api/v1/namespaces/default';
 const container = { name: 'c', image: 'x:1' };

@@ -3,7 +3,7 @@ import { joined } from '../../api/share.ts';
 import { choose, isReserved } from '../../kernel/choices.ts';
 import type { Table } from '../../kernel/table.ts';
 import type { Env } from '../../kernel/types.ts';
-import type { CniAdd, CniResult } from './cni.ts';
+import type { CniAdd, CniResult } from '../../os/cri/cni.ts';
 
 /** The address book of the host-local plugin: /run/cni-ipam-state, which a reboot empties. */
 export interface AddressBook {

@@ -2,19 +2,19 @@
  * The pods of one owner differ only in what is generated for each. The first is decoded, admitted and validated, and the
  * others are copies of it, for as long as nothing changes that admission looks at (docs/decisions/0008-replicas-and-batches.md).
  */
-import type { Pod } from '../../../model/api/generated/types.ts';
-import { checkSubdomain } from '../../../model/api/names.ts';
-import type { KubernetesObject } from '../../../model/api/object.ts';
-import type { RequestRecord } from '../../../model/views/request-path.ts';
-import type { ApiRequest } from '../../api/client/messages.ts';
-import { kinds } from '../../api/kinds/index.ts';
-import { extended } from '../../api/share.ts';
-import { toRFC3339 } from '../../api/time.ts';
-import { addedTokenOf, mountsToken, withNewToken } from './admission/service-account.ts';
-import { daemonNode, newName, newUid, uidFor } from './identity.ts';
-import { completeLater } from './record.ts';
-import type { Handling } from './server.ts';
-import type { ApiServerState } from './state.ts';
+import type { Pod } from '../../../../model/api/generated/types.ts';
+import { checkSubdomain } from '../../../../model/api/names.ts';
+import type { KubernetesObject } from '../../../../model/api/object.ts';
+import type { RequestRecord } from '../../../../model/views/request-path.ts';
+import type { ApiRequest } from '../../../api/client/messages.ts';
+import { kinds } from '../../../api/kinds/index.ts';
+import { extended } from '../../../api/share.ts';
+import { toRFC3339 } from '../../../api/time.ts';
+import { addedTokenOf, mountsToken, withNewToken } from '../admission/service-account.ts';
+import { daemonNode, newName, newUid, uidFor } from '../identity.ts';
+import { completeLater } from '../record.ts';
+import type { Handling } from '../server.ts';
+import type { ApiServerState } from '../state.ts';
 
 /** A pod that was accepted without a warning. */
 interface Original {

@@ -1,7 +1,7 @@
 /** What a member does in place of the heartbeats that a quiet cluster skips (kernel/heartbeats.ts). */
-import type { Env } from '../../kernel/types.ts';
-import { ELECTION_TICKS, type Raft, TICK_MS, tickOf } from './raft/state.ts';
-import type { EtcdState } from './state.ts';
+import type { Env } from '../../../kernel/types.ts';
+import { ELECTION_TICKS, type Raft, TICK_MS, tickOf } from '../raft/state.ts';
+import type { EtcdState } from '../state.ts';
 
 const heartbeatOf = (leader: string): string => `raft/${leader}`;
 

@@ -1,7 +1,7 @@
-import type { Lease } from '../../model/api/generated/types.ts';
-import type { KubernetesObject } from '../../model/api/object.ts';
-import type { HeartbeatSkipping } from '../kernel/types.ts';
-import { NO_TIME, timeOf, toRFC3339Micro } from './time.ts';
+import type { Lease } from '../../../model/api/generated/types.ts';
+import type { KubernetesObject } from '../../../model/api/object.ts';
+import type { Env } from '../../kernel/types.ts';
+import { NO_TIME, timeOf, toRFC3339Micro } from '../time.ts';
 
 /** The name of the heartbeat that renews a Lease. */
 export const leaseHeartbeat = (namespace: string | undefined, name: string): string => `lease/${namespace}/${name}`;
@@ -9,7 +9,7 @@ export const leaseHeartbeat = (namespace: string | undefined, name: string): str
 /** A Lease as its readers see it: with the time of its last renewal, even if that was skipped and so never stored. */
 export function withSkippedRenewal(
   object: KubernetesObject,
-  heartbeats: HeartbeatSkipping | undefined,
+  { heartbeats }: Pick<Env, 'heartbeats'>,
 ): KubernetesObject {
   if (heartbeats === undefined || object.kind !== 'Lease' || object.apiVersion !== 'coordination.k8s.io/v1')
     return object;

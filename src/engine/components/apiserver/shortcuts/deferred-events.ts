@@ -1,19 +1,19 @@
 /** Events that a busy cluster has put into its backlog are written to etcd when a request could see them. */
-import type { KubernetesObject } from '../../../model/api/object.ts';
-import { eventOf, type Occurrence } from '../../api/client/event-objects.ts';
-import { eventSubject } from '../../api/client/events.ts';
-import { decode } from '../../api/kinds/decode.ts';
-import { kinds } from '../../api/kinds/index.ts';
-import { fieldTypeOf } from '../../api/patch/field-type.ts';
-import { extended } from '../../api/share.ts';
-import { storageKey } from '../../api/storage-keys.ts';
-import { toRFC3339 } from '../../api/time.ts';
-import { uidFrom } from '../../api/uid.ts';
-import type { Deferred, Deferring, Effect } from '../../kernel/types.ts';
-import { askEtcd } from './etcd-requests.ts';
-import { takeLease, waitForLease } from './event-leases.ts';
-import { entriesForCreate } from './managed-fields.ts';
-import { type Handling, resetting } from './server.ts';
+import type { KubernetesObject } from '../../../../model/api/object.ts';
+import { eventOf, type Occurrence } from '../../../api/client/event-objects.ts';
+import { eventSubject } from '../../../api/client/shortcuts.ts';
+import { decode } from '../../../api/kinds/decode.ts';
+import { kinds } from '../../../api/kinds/index.ts';
+import { fieldTypeOf } from '../../../api/patch/field-type.ts';
+import { extended } from '../../../api/share.ts';
+import { storageKey } from '../../../api/storage-keys.ts';
+import { toRFC3339 } from '../../../api/time.ts';
+import { uidFrom } from '../../../api/uid.ts';
+import type { Deferred, Deferring, Effect } from '../../../kernel/types.ts';
+import { askEtcd } from '../etcd-requests.ts';
+import { takeLease, waitForLease } from '../event-leases.ts';
+import { entriesForCreate } from '../managed-fields.ts';
+import { type Handling, resetting } from '../server.ts';
 
 /** The subjects of the backlog that can have Events in a namespace ('' for all), or about the objects of one name there. */
 export function subjectsOf(backlog: Deferring, namespace: string, about?: string): string[] {
@@ -34,7 +34,6 @@ export function writeDeferredEvents(handling: Handling): Effect[] | undefined {
   const { resource, verb, namespace, name } = handling.info;
   const { backlog } = env;
   if (backlog === undefined || resource.storage !== kinds.events.storage || verb === 'create') return undefined;
-  if (verb === 'watch') backlog.watch();
   const about = name === '' ? SELECTED_OBJECT.exec(request.query?.fieldSelector ?? '')?.[1] : objectOfEvent(name);
   const subjects = subjectsOf(backlog, namespace, about);
   if (subjects.length === 0 || state.etcdLost) return undefined;

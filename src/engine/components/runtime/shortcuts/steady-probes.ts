@@ -1,0 +1,176 @@
+/**
+ * A probe that passes, changes nothing and depends only on its own pod is steady: the kubelet skips it until the runtime
+ * says that something in that pod has changed (docs/decisions/0008-steady-probes.md).
+ */
+import { type Body, type Effect, type Env, type Message, type Step, send } from '../../../kernel/types.ts';
+import type { ExecSync, NetworkProbe } from '../../../os/cri/messages.ts';
+import type { ShellWorld } from '../../../os/shell/world.ts';
+import { logRepeated, skippedLines } from '../logs.ts';
+import { programsOf } from '../processes.ts';
+import type { Behaviour } from '../software/behaviour.ts';
+import type { Container, ContainerdBody, ContainerdState, SteadyProbe } from '../state.ts';
+import { KUBELET } from '../volumes.ts';
+
+/** A probe that was due this recently would still be on its way, and so would meet a change. */
+const UNDER_WAY_MS = 4;
+
+/** Differs after anything has happened on the node that an answer could depend on, or that a probe would leave behind. */
+export const versionOf = (state: ContainerdState): number =>
+  state.containers.changes +
+  state.files.changes +
+  state.volumes.changes +
+  state.logLengths.changes +
+  state.probeFaults.length +
+  state.followers.size +
+  (state.meters ? 1 : 0);
+
+/** Runs a step of the runtime. It takes the kubelet's offers, and resumes the probes of a pod that the step has changed. */
+export function withSteadyProbes(
+  step: Step<ContainerdState, ContainerdBody>,
+  state: ContainerdState,
+  message: Message<ContainerdBody>,
+  env: Env,
+): Effect[] {
+  const { body } = message;
+  if (body.type === 'resumeProbes') return resume(state, body.podUid, env.now);
+  if ((body.type === 'networkProbe' || body.type === 'execSync') && body.everyMs) offer(state, body, message.sentAt);
+  if (state.steady.size === 0) return step(state, message, env);
+  const isKubeletLost = body.type === 'connectionLost' && body.peer === state.subscriber;
+  const row = subjectOf(state, body);
+  const [version, files, lines] = [versionOf(state), state.files.changes, state.probeLines.changes];
+  const effects = step(state, message, env);
+  if (versionOf(state) !== version || isKubeletLost) {
+    const isOwn = row !== undefined && !reachesOthers(state, row, state.files.changes !== files);
+    const podUid = isOwn ? row.podUid : podOf(state, body);
+    effects.push(...resume(state, podUid, env.now));
+  } else if (row !== undefined) follow(state, row, effects, state.probeLines.changes - lines, env.now);
+  return effects;
+}
+
+/** Writes the log lines of the skipped probes of a pod, or of all pods, and has the kubelet send those probes again. */
+export function resume(state: ContainerdState, podUid: string | undefined, now: number): Effect[] {
+  const keys = [...(podUid === undefined ? state.steady.keys() : state.steady.keysBy('pod', podUid))];
+  const until = now - UNDER_WAY_MS;
+  for (const key of keys) end(state, key, until);
+  return keys.length === 0 ? [] : [send(state.subscriber, { type: 'resumeProbes', podUid, until }, { periodic: true })];
+}
+
+function end(state: ContainerdState, key: string, now: number): void {
+  const probe = state.steady.delete(key);
+  const lines = probe?.pending === undefined && probe && skippedLines(probe, now);
+  if (lines && probe.line) logRepeated(state, probe.line.of, lines);
+}
+
+function offer(state: ContainerdState, request: NetworkProbe | ExecSync, since: number): void {
+  const { containerId, probe, requestId, everyMs = 0 } = request;
+  const key = `${containerId}/${probe}`;
+  // The kubelet has heard of a change before it heard that the probe was steady.
+  end(state, key, since - 1);
+  const row = state.containers.get(containerId);
+  const kind = request.type === 'networkProbe' ? request.handler.kind : 'exec';
+  if (row === undefined || state.subscriber === '' || !isPredictable(state, row, kind, since)) return;
+  state.steady.set(key, { podUid: row.podUid, containerId, since, everyMs, pending: requestId, line: undefined });
+}
+
+/** Whether time alone cannot change what the pod's servers answer to this kind of request. */
+function isPredictable(state: ContainerdState, { podSandboxId }: Container, kind: string, now: number): boolean {
+  const answersAlike = ({ component, isProxy, answeredBy, argv, routes = [] }: Behaviour, upMs: number): boolean =>
+    component === undefined &&
+    !isProxy &&
+    (!answeredBy || (kind === 'grpc' && !argv.some((word) => word.includes('delay-unhealthy')))) &&
+    routes.every(({ afterMs = 0, calls }) => afterMs <= upMs && !calls);
+  for (const row of state.containers.by('sandbox', podSandboxId))
+    for (const { program, since } of row.state === 'RUNNING' ? programsOf(row) : [])
+      if (now < since + program.startMs || (kind !== 'tcp' && kind !== 'exec' && !answersAlike(program, now - since)))
+        return false;
+  return true;
+}
+
+/** Looks at what a step has sent for the pod's pending probes: a request to somebody else ends an offer, a pass takes it. */
+function follow(state: ContainerdState, row: Container, effects: readonly Effect[], lines: number, now: number): void {
+  for (const key of [...state.steady.keysBy('pod', row.podUid)]) {
+    const probe = state.steady.get(key) as SteadyProbe;
+    if (probe.pending === undefined) continue;
+    const bodies = effects.flatMap((effect) => (effect.effect === 'send' ? [effect.body] : []));
+    const answer = bodies.find(({ reply, requestId }) => reply && requestId === probe.pending);
+    const asksOthers = (body: Body): boolean =>
+      body.type === 'apiRequest' ||
+      (body.type === 'connect' &&
+        (body.address !== body.source || state.meters !== undefined || !isPredictable(state, row, 'http', now)));
+    if (answer === undefined ? lines > 0 || bodies.some(asksOthers) : lines > 1 || !hasPassed(answer))
+      state.steady.delete(key);
+    else if (answer !== undefined) {
+      Object.assign(answer, { isSteady: true });
+      state.steady.set(key, {
+        ...probe,
+        pending: undefined,
+        line: lines > 0 ? newestLine(state, row, now) : undefined,
+      });
+    }
+  }
+}
+
+function hasPassed(body: Body): boolean {
+  if (body.type === 'execSyncResponse') return body.exitCode === 0 && body.error === undefined;
+  if (body.type !== 'networkProbeResponse') return false;
+  const { outcome, statusCode = 200, grpcStatus = 'SERVING' } = body;
+  return outcome === 'connected' && statusCode >= 200 && statusCode < 300 && grpcStatus === 'SERVING';
+}
+
+/** The line that a container of the pod has logged just now. */
+function newestLine(state: ContainerdState, { podSandboxId }: Container, now: number): SteadyProbe['line'] {
+  for (const { id, startedAt, upSince } of state.containers.by('sandbox', podSandboxId)) {
+    const line = state.probeLines.get(id)?.at(-1);
+    if (line?.last === startedAt + now - upSince) return { of: id, text: line.text, at: line.last };
+  }
+  return undefined;
+}
+
+/** The container that a message is about, if it is about one. */
+function subjectOf(state: ContainerdState, body: ContainerdBody): Container | undefined {
+  const [kind, id = String(body.requestId)] = body.type === 'timer' ? body.key.split('/') : [body.type];
+  const asker =
+    kind === 'net' || kind === 'connectAnswer' || kind === 'apiResponse' ? state.asks.get(id)?.asker : undefined;
+  const key = asker?.key ?? ('containerId' in body ? body.containerId : id);
+  return state.containers.get(
+    asker?.for === 'exec' || kind.startsWith('exec-') || kind === 'exec'
+      ? (state.execs.get(key)?.containerId ?? '')
+      : key,
+  );
+}
+
+/** The pod that a message is about which names no container. */
+function podOf({ sandboxes }: ContainerdState, body: ContainerdBody): string | undefined {
+  if (body.type === 'writeVolume') return body.hostPath.split('/')[5];
+  if (body.type === 'createContainer') return sandboxes.get(body.podSandboxId)?.config.uid;
+  // Its probes have ended with its containers, and no pod has an empty UID.
+  if (body.type === 'removePodSandbox') return '';
+  return body.type === 'stopPodSandbox' ? sandboxes.get(body.podSandboxId)?.config.uid : undefined;
+}
+
+/** Whether a container can signal the processes of other pods, or may have written files that they see. */
+const reachesOthers = (
+  { sandboxes }: ContainerdState,
+  { podSandboxId, config }: Container,
+  hasWritten: boolean,
+): boolean =>
+  sandboxes.get(podSandboxId)?.config.hostPID === true ||
+  (hasWritten && config.mounts.some(({ hostPath }) => !hostPath.startsWith(`${KUBELET}pods/`)));
+
+/** A command that reads the clock, a random number or the kernel's files may say something else next time. */
+export function watchingTime<World extends ShellWorld>(state: ContainerdState, row: Container, world: World): World {
+  const isPending = (key: string): boolean => state.steady.get(key)?.pending !== undefined;
+  const keys = [...state.steady.keysBy('pod', row.podUid)].filter(isPending);
+  if (keys.length === 0) return world;
+  const { wallNow, startedAt, random, readFile } = world;
+  const varying = <T>(value: T): T => {
+    for (const key of keys) state.steady.delete(key);
+    return value;
+  };
+  return Object.defineProperties(world, {
+    wallNow: { get: () => varying(wallNow) },
+    startedAt: { get: () => varying(startedAt) },
+    random: { value: () => varying(random()) },
+    readFile: { value: (path: string) => readFile(/^\/(proc|sys)\//.test(path) ? varying(path) : path) },
+  });
+}

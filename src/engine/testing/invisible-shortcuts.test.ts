@@ -1,0 +1,248 @@
+/** Watches, reads and `why` give the same states and causes with and without shortcuts, for pods of all kinds. */
+
+import { describe, expect, it } from 'vitest';
+import type { Event, Lease, Pod } from '../../model/api/generated/types.ts';
+import type { KubernetesObject } from '../../model/api/object.ts';
+import { timeOf } from '../api/time.ts';
+import type { KubeletState } from '../components/kubelet/state.ts';
+import { createCluster, type SimulatedCluster } from '../index.ts';
+import { servers, service } from './workloads.ts';
+
+const NGINX = { name: 'c', image: 'nginx:1.27' };
+const script = (text: string, more: object = {}) => ({
+  name: 'c',
+  image: 'busybox:1.36',
+  command: ['sh', '-c', text],
+  ...more,
+});
+const field = (fieldPath: string) => ({ env: [{ name: 'VALUE', valueFrom: { fieldRef: { fieldPath } } }] });
+const HTTP = { httpGet: { port: 80 } };
+const SETTINGS = { volumes: [{ name: 'v', configMap: { name: 'settings' } }] };
+
+const SPECS: Record<string, object> = {
+  probed: { containers: [{ ...NGINX, readinessProbe: { httpGet: { port: 80 } }, ports: [{ containerPort: 80 }] }] },
+  'never-ready': { containers: [{ ...NGINX, readinessProbe: { tcpSocket: { port: 81 } } }] },
+  'same-port': { containers: [NGINX, { ...NGINX, name: 'd' }], restartPolicy: 'Never' },
+  app: {
+    ...SETTINGS,
+    initContainers: [script('echo first', { name: 'init' })],
+    containers: [
+      { ...NGINX, readinessProbe: HTTP, livenessProbe: HTTP, envFrom: [{ configMapRef: { name: 'settings' } }] },
+    ],
+  },
+  slow: { containers: [{ ...NGINX, readinessProbe: { ...HTTP, initialDelaySeconds: 8, periodSeconds: 2 } }] },
+  sidecar: {
+    initContainers: [{ ...NGINX, name: 'side', restartPolicy: 'Always', startupProbe: { ...HTTP, periodSeconds: 1 } }],
+    containers: [script('sleep 999', { readinessProbe: { exec: { command: ['true'] } } })],
+  },
+  initialized: { initContainers: [script('echo first', { name: 'init' })], containers: [NGINX] },
+  'ends-at-once': { containers: [script('exit 3')], restartPolicy: 'Never' },
+  'no-such-program': { containers: [NGINX, script('', { name: 'd', command: ['nope'] })], restartPolicy: 'Never' },
+  'own-address': {
+    containers: [script('[ "$VALUE" = "$(hostname -i)" ] && echo same; sleep 999', field('status.podIP'))],
+  },
+  'own-name': { containers: [script('echo $VALUE; sleep 999', field('metadata.name'))] },
+  'on-host': {
+    hostNetwork: true,
+    containers: [script('[ -n "$VALUE" ] && echo set; sleep 999', field('status.podIP'))],
+  },
+  configured: {
+    ...SETTINGS,
+    containers: [script('cat /v/a; sleep 999', { volumeMounts: [{ name: 'v', mountPath: '/v' }] })],
+  },
+  'lacks-secret': { containers: [{ ...NGINX, envFrom: [{ secretRef: { name: 'none' } }] }] },
+  'lacks-volume': { volumes: [{ name: 'v', secret: { secretName: 'none' } }], containers: [NGINX] },
+  'not-root': { securityContext: { runAsNonRoot: true }, containers: [NGINX] },
+  user: { securityContext: { runAsUser: 7 }, containers: [script('id -u; sleep 999')] },
+  hooked: {
+    containers: [{ ...NGINX, lifecycle: { postStart: { exec: { command: ['false'] } } } }],
+    restartPolicy: 'Never',
+  },
+  pulls: {
+    containers: [NGINX, { name: 'd', image: 'redis:7' }, script('sleep 999', { name: 'e', imagePullPolicy: 'Always' })],
+  },
+  token: { containers: [script('cd /var/run/secrets/kubernetes.io/serviceaccount; ls -1; sleep 999')] },
+};
+
+const PODS = '/api/v1/namespaces/default/pods';
+const pod = (name: string, spec: object) => ({ apiVersion: 'v1', kind: 'Pod', metadata: { name }, spec });
+
+/** `apply` reads the pod first, which would end a shortcut. */
+const create = (cluster: SimulatedCluster, name: string, spec: object): void =>
+  cluster.submit({ method: 'POST', path: PODS, body: pod(name, spec) }, () => {});
+
+/** A cluster whose only worker has both images, and has just become busy. */
+function busy(shortcuts: boolean): SimulatedCluster {
+  const cluster = createCluster({ workers: 1, shortcuts });
+  const settings = { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'settings' }, data: { a: 'one\n' } };
+  cluster.apply(settings);
+  create(cluster, 'images', { containers: [NGINX, script('sleep 999', { name: 'd' })] });
+  cluster.advanceTo(15_000);
+  const spec = { replicas: 60, selector: { matchLabels: { app: 'web' } }, template: servers('web') };
+  cluster.apply({ apiVersion: 'apps/v1', kind: 'Deployment', metadata: { name: 'web' }, spec });
+  cluster.advanceTo(21_000);
+  return cluster;
+}
+
+const NAMES = Object.keys(SPECS);
+const starts = [busy(true), busy(false)] as const;
+
+/** Starts the pods with and without shortcuts. `run` moves the time on, and may look at them meanwhile. */
+function both<Seen>(run: (cluster: SimulatedCluster, start: () => void) => Seen): [Seen, Seen] {
+  const pods = Object.entries(SPECS).map(([name, spec]) => pod(name, spec));
+  return starts.map((one) => one.fork()).map((one) => run(one, () => one.apply(pods))) as [Seen, Seen];
+}
+
+/** Nobody has looked at these while they started. */
+const [fast, plain] = starts.map((one) => {
+  const cluster = one.fork();
+  for (const [name, spec] of Object.entries(SPECS)) create(cluster, name, spec);
+  cluster.advanceTo(40_000);
+  return cluster;
+}) as [SimulatedCluster, SimulatedCluster];
+
+const podIn = (cluster: SimulatedCluster, name: string): Pod => cluster.get('Pod', 'default', name) as Pod;
+const withoutChance = (value: unknown): unknown =>
+  JSON.parse(
+    JSON.stringify(value)
+      .replace(/\d{4}-\d\d-\d\dT[\d:]+Z|[0-9a-f]{64}|[0-9a-f-]{36}|\d+\.\d+\.\d+\.\d+|kube-api-access-\w{5}/g, 'varies')
+      .replace(/ in [\d.]+m?s \([^)]*\)/g, ''),
+  );
+
+const causesOf = (cluster: SimulatedCluster, name: string): string[] =>
+  cluster
+    .why({ kind: 'Pod', namespace: 'default', name })
+    .map(({ from, to, sentence, end }) => `${from} ${to} ${sentence} ${end}`.replace(/[0-9a-f-]{36}|\d+/g, 'N'));
+
+function outcome(cluster: SimulatedCluster, name: string): unknown {
+  const { metadata, status, spec } = podIn(cluster, name);
+  const events = cluster.eventsOf({ kind: 'Pod', namespace: 'default', name }) as Event[];
+  return withoutChance({
+    status,
+    fields: metadata.managedFields,
+    why: causesOf(cluster, name),
+    events: events
+      .map(({ reason, message, involvedObject }) => `${reason} ${involvedObject.fieldPath} ${message}`)
+      .sort(),
+    log: spec.containers[0]?.command && cluster.run(`kubectl logs ${name}`).text,
+  });
+}
+
+const timesOf = ({ status }: Pod): number[] =>
+  [status?.startTime, ...(status?.conditions ?? []).map(({ lastTransitionTime }) => lastTransitionTime)].map(
+    (time) => timeOf(time) as number,
+  );
+
+describe('a pod that starts in a busy cluster', () => {
+  it('takes fewer writes while nobody looks', () => {
+    const [few, many] = [fast, plain].map((one) => one.store()?.keys.get('/registry/pods/default/app')?.version);
+    expect([few, many]).toEqual([3, 6]);
+  });
+
+  it.each(Object.keys(SPECS))(
+    'has the status, the causes, the Events and the log that it has without shortcuts: %s',
+    (name) => {
+      expect(outcome(fast, name)).toEqual(outcome(plain, name));
+      const expected = timesOf(podIn(plain, name));
+      const late = timesOf(podIn(fast, name)).map((time, i) => Math.abs(time - (expected[i] as number)));
+      expect(Math.max(...late)).toBeLessThanOrEqual(1000);
+    },
+  );
+
+  it('gets its own address and files', () => {
+    const logs = ['own-address', 'own-name', 'on-host', 'configured', 'token'].map((name) =>
+      fast.run(`kubectl logs ${name}`).text.split('\n').slice(1, -1).join('\n'),
+    );
+    expect(logs).toEqual(['same', 'own-name', 'set', 'one', 'ca.crt\nnamespace\ntoken']);
+  });
+
+  it('goes through the same states for a watch', () => {
+    const [seen, expected] = both((cluster, start) => {
+      const states = new Map(NAMES.map((name) => [name, [] as unknown[]]));
+      cluster.watch({ method: 'GET', path: PODS }, ({ type, object }) =>
+        states.get(object.metadata.name)?.push(withoutChance([type, (object as Pod).status])),
+      );
+      start();
+      cluster.advanceTo(40_000);
+      return states;
+    });
+    expect(expected.get('app')).toHaveLength(6);
+    expect(seen).toEqual(expected);
+  });
+
+  it('goes through the same states for a program that keeps reading it', () => {
+    const [seen, expected] = both((cluster, start) => {
+      const states = new Set<string>();
+      start();
+      cluster.runUntil(() => {
+        for (const name of NAMES) states.add(`${name} ${stateOf(podIn(cluster, name))}`);
+        return false;
+      }, 10_000);
+      return [...states].sort((a, b) => NAMES.indexOf(a.split(' ')[0] ?? '') - NAMES.indexOf(b.split(' ')[0] ?? ''));
+    });
+    expect(expected.join()).toContain('ContainerCreating');
+    expect(seen).toEqual(expected);
+  });
+});
+
+const states = new WeakMap<Pod, string>();
+function stateOf(one: Pod): string | undefined {
+  if (!states.has(one)) states.set(one, JSON.stringify(withoutChance(one.status)));
+  return states.get(one);
+}
+
+it('a program that scales 100 pods to 200 sees four events for each, and the whole chain of causes', () => {
+  const cluster = createCluster({ seed: 1, workers: 3 });
+  const creating = new Set<string>();
+  let events = 0;
+  cluster.watch({ method: 'GET', path: PODS }, ({ object }) => {
+    events++;
+    if (JSON.stringify((object as Pod).status).includes('ContainerCreating')) creating.add(object.metadata.name);
+  });
+  for (const replicas of [100, 200]) {
+    cluster.advance(5_000);
+    const spec = { replicas, selector: { matchLabels: { app: 'web' } }, template: servers('web') };
+    cluster.apply({ apiVersion: 'apps/v1', kind: 'Deployment', metadata: { name: 'web' }, spec });
+    cluster.advance(20_000);
+  }
+  expect([events, creating.size]).toEqual([800, 200]);
+  for (const { metadata } of cluster.list('Pod', 'default'))
+    expect(causesOf(cluster, metadata.name).join('\n')).toMatch(/start.*creat.*sandbox.*kubectl apply.* act$/is);
+});
+
+const LEASES = '/apis/coordination.k8s.io/v1/leases';
+it.each<[string, (cluster: SimulatedCluster) => readonly KubernetesObject[]]>([
+  ['list', (cluster) => cluster.list('Lease')],
+  ['get', (cluster) => [cluster.get('Lease', 'kube-node-lease', 'kind-worker') as KubernetesObject]],
+  [
+    'a request',
+    (cluster) => (cluster.request({ method: 'GET', path: LEASES }).body as { items: KubernetesObject[] }).items,
+  ],
+])('a Lease that is read with %s never changes under one resourceVersion', (_how, read) => {
+  const cluster = createCluster({ workers: 1 });
+  const versions = new Map<string, string>();
+  for (const seconds of [300, 1, 11, 59, 61, 85, 200, 3, 1000]) {
+    cluster.advance(seconds * 1000);
+    for (const lease of read(cluster) as Lease[]) {
+      const key = `${lease.metadata.name} ${lease.metadata.resourceVersion}`;
+      expect(JSON.stringify(lease)).toBe(versions.get(key) ?? JSON.stringify(lease));
+      versions.set(key, JSON.stringify(lease));
+      if (lease.metadata.name === 'kind-worker')
+        expect(cluster.now - (timeOf(lease.spec?.renewTime) ?? 0)).toBeLessThan(10_100);
+    }
+  }
+  expect(versions.size).toBeGreaterThan(6);
+});
+
+it('the nodes of a large cluster share their watches only if it takes shortcuts', () => {
+  const followers = [true, false].map((shortcuts) => {
+    const cluster = createCluster({ workers: 66, shortcuts });
+    cluster.apply(service('web'));
+    cluster.advance(2_000);
+    const { kernel } = cluster;
+    return [...kernel.processes.values()].filter(({ state }) => (state as Partial<KubeletState>).client?.follows)
+      .length;
+  });
+  expect(followers[0]).toBeGreaterThan(60);
+  expect(followers[1]).toBe(0);
+});
