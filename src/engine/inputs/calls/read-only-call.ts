@@ -18,8 +18,14 @@ const LOOK_MS = 10;
 /** Time for data to arrive that was sent before a streaming call was detached from the copy. */
 const DRAIN_MS = 60;
 
-const shortcutsOf = ({ heartbeats, backlog }: Kernel): number =>
-  [heartbeats?.isQuiet, backlog?.holdsStatuses, !heartbeats?.isWatched, !backlog?.isWatched].filter(Boolean).length;
+/** How many shortcuts are at work that a request could end. A watch of Events must also keep them from being deferred later. */
+const shortcutsOf = ({ heartbeats, backlog }: Kernel, { path }: RestRequest): number =>
+  [
+    heartbeats?.isQuiet,
+    !heartbeats?.isWatched,
+    backlog?.holdsStatuses,
+    /\/events\b/.test(path) ? !backlog?.isWatched : backlog?.isBusy,
+  ].filter(Boolean).length;
 
 /**
  * A read that does not change the run. It is made in a copy of the cluster, where it takes its real path and meets any
@@ -47,7 +53,8 @@ export class ReadOnlyCall {
     id = calls.open(request, hear);
     const end = kernel.now + GIVE_UP_MS;
     while (!this.isOver && this.tail === undefined && kernel.now < end) {
-      this.needsWrite = passWithoutWrites(kernel, LOOK_MS) || shortcutsOf(kernel) < shortcutsOf(original.kernel);
+      this.needsWrite =
+        passWithoutWrites(kernel, LOOK_MS) || shortcutsOf(kernel, request) < shortcutsOf(original.kernel, request);
       if (this.needsWrite) return;
       // The API server may have to call a webhook.
       copy.runRequests();

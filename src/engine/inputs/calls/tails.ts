@@ -62,7 +62,8 @@ function watchTail(copy: Kernel, server: Process, id: number): Tail | undefined 
   let wasCached = true;
   return (kernel) => {
     const own = stateOf(kernel.processes.get(address) as Process);
-    if (kernel.now >= until || own.staleSince !== null) return [{ is: 'end' }];
+    // A busy cluster takes shortcuts, which the client's next watch ends.
+    if (kernel.now >= until || own.staleSince !== null || kernel.backlog?.isBusy) return [{ is: 'end' }];
     // A seldom kind has a cache only where somebody in the cluster has asked for it; until then nothing changes.
     const source = own.caches.has(prefix)
       ? own

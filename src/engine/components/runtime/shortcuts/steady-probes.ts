@@ -128,7 +128,7 @@ function newestLine(state: ContainerdState, { podSandboxId }: Container, now: nu
 
 /** The container that a message is about, if it is about one. */
 function subjectOf(state: ContainerdState, body: ContainerdBody): Container | undefined {
-  const [kind, id = String(body.requestId)] = body.type === 'timer' ? body.key.split('/') : [body.type];
+  const [kind = '', id = String(body.requestId)] = body.type === 'timer' ? body.key.split('/') : [body.type];
   const asker =
     kind === 'net' || kind === 'connectAnswer' || kind === 'apiResponse' ? state.asks.get(id)?.asker : undefined;
   const key = asker?.key ?? ('containerId' in body ? body.containerId : id);
