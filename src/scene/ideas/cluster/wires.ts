@@ -84,11 +84,12 @@ export function addMessage(
   if (points === undefined && sender === undefined) return;
   const colour = message.failed ? BAD : hueOf(componentOf(message.from));
   const tray = trays.find(({ name }) => name === hostOf(message.from) || name === hostOf(message.to));
-  const at = restOf(
+  const rest = restOf(
     points,
     sender && point(right(sender) + (points === undefined ? 8 : -18), sender.y),
     tray && plane.bus,
   );
+  const at = point(clamp(rest.x, TOKEN, sheet.width - TOKEN), rest.y);
   if (points !== undefined && pathOf(points).length > 30) sheet.add('message/way', arrow(points, colour, 4.5));
   const via = points?.slice(0, points.findIndex((one) => tray !== undefined && one.y === plane.bus) + 1 || 1);
   // Between the agents of a narrow node there is no room for it, and they stand out enough.
@@ -131,7 +132,7 @@ export function addMessage(
 function restOf(points: readonly Point[] | undefined, corner: Point | undefined, bus: number | undefined): Point {
   if (points === undefined) return corner as Point;
   const onBus = points.findLast(({ y }) => y === bus);
-  if (onBus !== undefined) return point(Math.max(TOKEN + 2, onBus.x), onBus.y);
+  if (onBus !== undefined) return onBus;
   const last = pathOf(points.slice(-2));
   if (last.length < 30 && corner !== undefined) return point(corner.x, pointAt(last, 0.5).y);
   return pointAt(last, last.length > 100 ? 1 - 38 / last.length : 0.42);
