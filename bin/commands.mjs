@@ -1,3 +1,8 @@
+const MAX_WORK = {
+  range: [1, 1_000_000],
+  help: 'the work limit of each figure, seed, hand-in or picture, in millions of units; without it 8',
+};
+
 /**
  * The commands that work on files. The code of NAME is src/server/commands/NAME.ts, which is built into lib/NAME.js and
  * loaded on demand. It exports `run({ files, ...flags })`, which returns or resolves to the exit code.
@@ -14,6 +19,7 @@ FILE:LINE and what to change for every mistake. The exit code is 1 if there is o
     flags: {
       seeds: { range: [1, 10_000], help: 'how many seeds to play, from that of the lesson on; without it 10' },
       tell: { isSwitch: true, help: 'print what each stop did with the first seed' },
+      'max-work': MAX_WORK,
     },
   },
   figures: {
@@ -25,6 +31,7 @@ and the exit code is 1.`,
     flags: {
       source: { help: "the folder of the site's Markdown, so that a mistake is reported at its line there" },
       script: { help: 'the address of a kube-orrery.js that is published elsewhere; nothing is copied then' },
+      'max-work': MAX_WORK,
     },
   },
   copy: {
@@ -58,6 +65,7 @@ The same input gives the same bytes. The file - is the standard input.`,
       profile: { help: 'for manifests: which cluster: kind (without it), ha, cloud, ...' },
       workers: { range: [0, 200], help: 'for manifests: how many worker nodes' },
       'ignore-errors': { isSwitch: true, help: 'for manifests: draw the other objects when the cluster refuses some' },
+      'max-work': MAX_WORK,
     },
   },
   grade: {
@@ -65,6 +73,9 @@ The same input gives the same bytes. The file - is the standard input.`,
     about: `Marks homework. It replays each file that a student has handed in against your lesson, and prints a table.
 A FILE may be a folder. A file that cannot be marked is a row that says why.`,
     files: [2, Infinity],
-    flags: { csv: { help: 'also write the table to this CSV file; with "-", print only the CSV' } },
+    flags: {
+      csv: { help: 'also write the table to this CSV file; with "-", print only the CSV' },
+      'max-work': MAX_WORK,
+    },
   },
 };

@@ -34,6 +34,7 @@ export const LONG: readonly string[] = [
   'src/worker/lessons/proof.test.ts',
   'src/headless/causes.test.ts',
   'src/figures/gallery.test.ts',
+  'src/server/commands/limits.test.ts',
   'src/worker/teaching/grade.test.ts',
   'e2e/homework.spec.ts',
   'e2e/gateway.spec.ts',

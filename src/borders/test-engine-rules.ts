@@ -95,7 +95,8 @@ function whyWrongInEngine(file: string, { specifier, target, isType }: Import): 
   if (target === 'engine/sentences' && file !== 'engine/index.ts') return 'the engine emits facts, not sentences';
   if (!isAmong(target, 'engine', 'model')) return 'the engine imports only itself and the model';
   if (isIn(file, 'engine/kernel'))
-    return isIn(target, 'engine/kernel') || ['model/address', 'model/choices', 'model/sizes'].includes(target)
+    return isIn(target, 'engine/kernel') ||
+      ['model/address', 'model/choices', 'model/sizes', 'model/work'].includes(target)
       ? undefined
       : 'the kernel knows no Kubernetes';
   return isIn(target, 'model') ? undefined : whyWrongBetweenFolders(file, target, isType);

@@ -1,9 +1,11 @@
 /** Brings a cluster to the first frame of a figure. */
+
 import { createCluster, type SimulatedCluster } from '../engine/cluster.ts';
 import type { Figure } from '../model/figures/figure.ts';
 import { LessonError } from '../model/lessons/calls.ts';
 import type { Lesson, Names } from '../model/lessons/lesson.ts';
 import type { RunInput } from '../model/run.ts';
+import { withCost } from '../model/work.ts';
 import { groundOf, type LessonHost, Performer } from '../worker/lessons/performer.ts';
 import { enter } from '../worker/lessons/stops.ts';
 import { isBeforeFirstFrame } from './lesson.ts';
@@ -34,12 +36,13 @@ export function hostOf(cluster: SimulatedCluster, before: readonly RunInput[] = 
 }
 
 /** Most figures begin with the same empty cluster, and copying one is far quicker than starting it. */
-let empty: { readonly options: string; readonly cluster: SimulatedCluster } | undefined;
+let empty: { readonly options: string; readonly result: SimulatedCluster; countAgain(): void } | undefined;
 
 export function emptyCluster({ cluster }: Figure): SimulatedCluster {
   const options = JSON.stringify(cluster);
-  if (empty?.options !== options) empty = { options, cluster: createCluster(cluster) };
-  return empty.cluster.fork();
+  if (empty?.options === options) empty.countAgain();
+  else empty = { options, ...withCost(() => createCluster(cluster)) };
+  return empty.result.fork();
 }
 
 /** Plays the stops that come before the first frame. A `LessonError` has the path of the figure's key. */

@@ -1,6 +1,8 @@
 /** Runs a view without a stage, until the engine has answered all that it asks. */
+
 import type { ClusterState } from '../model/cluster-state.ts';
 import type { Query } from '../model/query.ts';
+import { spendWork } from '../model/work.ts';
 import type { Focus } from './focus.ts';
 import type { Size } from './geometry.ts';
 import { queryId } from './questions.ts';
@@ -10,6 +12,8 @@ import type { Scene, View } from './scene.ts';
 function* drawing(view: View, state: ClusterState, focus: Focus, size: Size): Generator<Query[], Scene, unknown[]> {
   const answers: Record<string, unknown> = {};
   for (;;) {
+    spendWork('scene');
+    spendWork('drawn', state.keysOfKind('Pod').length + state.keysOfKind('Node').length);
     const scene = view(state, { ...focus, answers }, size);
     const open = (scene.queries ?? []).filter((query) => !(queryId(query) in answers));
     if (open.length === 0) return scene;

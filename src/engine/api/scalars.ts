@@ -29,11 +29,12 @@ export const isIntOrString = (value: unknown): boolean =>
   typeof value === 'string' ||
   (typeof value === 'number' && Number.isInteger(value) && value >= -2_147_483_648 && value <= 2_147_483_647);
 
-const BASE64 = /^(?:[A-Za-z0-9+/]{4})*(?:[A-Za-z0-9+/]{2}==|[A-Za-z0-9+/]{3}=)?$/;
+/** A pattern with groups of four would overflow the stack on a few megabytes. */
+const isBase64 = (text: string): boolean => text.length % 4 === 0 && /^[A-Za-z0-9+/]*={0,2}$/.test(text);
 
 export function readBase64(value: string): string {
   const text = value.includes('\n') ? value.replace(/[\r\n]/g, '') : value;
-  if (BASE64.test(text)) return text;
+  if (isBase64(text)) return text;
   throw new DecodeError(`illegal base64 data at input byte ${corruptAt(text)}`);
 }
 

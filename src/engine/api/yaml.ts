@@ -13,6 +13,7 @@ import {
   YAMLException,
 } from 'js-yaml';
 import { decodeFile, type Unreadable } from '../../model/decode-text.ts';
+import { spendOnParsing } from '../../model/work.ts';
 import { utf8Length } from './base64.ts';
 import { splitDocuments } from './documents.ts';
 import { findOddCharacter, hasOddEnd } from './odd-characters.ts';
@@ -62,6 +63,7 @@ export function parseYaml(file: string): YamlDocuments {
   const text = source.includes('\r') ? source.replace(/\r(?!\n)/g, '\n') : source;
   const refused = refusalOf(text);
   if (refused !== undefined) return { documents: [], error: refused };
+  spendOnParsing(text, /[\n,:[{]|- /g);
   const documents: YamlDocument[] = [];
   const schema = manifestSchema();
   let nodes = YAML_LIMITS.nodes + text.length;

@@ -1,4 +1,5 @@
 import { LARGE } from '../../model/sizes.ts';
+import { spendWork } from '../../model/work.ts';
 import type { Store } from '../components/etcd/state.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import { nearestTick } from '../kernel/time.ts';
@@ -45,6 +46,7 @@ export class EventLoop {
   /** Requests are not messages, so `stop` is called with a placeholder after each of their steps. */
   private readonly ask = (): Message => {
     const { now } = this.kernel;
+    spendWork('request');
     this.requestRunner?.run();
     return { id: 0, from: USERS, to: USERS, sentAt: now, dueAt: now, cause: 0, periodic: true, body: REQUESTS };
   };

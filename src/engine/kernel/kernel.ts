@@ -1,3 +1,4 @@
+import { spendWork } from '../../model/work.ts';
 import { MAX_AT_ONCE_PER_PROCESS, MAX_MESSAGES_AT_ONCE } from './limits.ts';
 import { Machines } from './machines.ts';
 import { crash, runStep } from './run-step.ts';
@@ -50,6 +51,7 @@ export class Kernel extends Machines {
   deliverNext(end = Number.POSITIVE_INFINITY): Message | undefined {
     const message = this.agenda.next();
     if (message === undefined || message.dueAt > end) return undefined;
+    spendWork(message.periodic ? 'heartbeat' : 'message');
     this.agenda.take(message);
     this.passTo(message.dueAt);
     this.atOnce++;

@@ -1,3 +1,4 @@
+import { addWork } from '../../model/work.ts';
 import { Choices } from './choices.ts';
 import type { Kernel } from './kernel.ts';
 import { type KeptLog, MessageLog } from './message-log.ts';
@@ -26,6 +27,7 @@ const INDEX_BYTES = 180;
 const OBJECT_BYTES = 90;
 
 export function takeMoment(kernel: Kernel, more: unknown): Moment {
+  addWork('kept', kernel.processes.size);
   const copier = new Copier();
   const dump = dumpOf(kernel, more, copier.transfer);
   const log = kernel.log.keep(kernel.nextMessageId);

@@ -2,6 +2,7 @@ import type { CustomResourceDefinition, EndpointSlice, Pod, Service } from '../.
 import type { KubernetesObject } from '../../model/api/object.ts';
 import type { Cause, Consequences, MessageView, ObjectRef, Trace } from '../../model/cluster.ts';
 import type { SchedulingDecision } from '../../model/views/scheduler.ts';
+import { addWork } from '../../model/work.ts';
 import type { Fact } from '../../words/facts.ts';
 import { endpointsSoFar } from '../api/endpoints.ts';
 import { customResources } from '../api/kinds/custom/resources.ts';
@@ -62,6 +63,7 @@ export class ClusterReader {
     if (kind === 'Event') return this.events(namespace ?? '');
     const prefix = resource.storage + (namespace !== undefined && resource.namespaced ? `${namespace}/` : '');
     const objects = this.stored(store, prefix);
+    addWork('listed', objects.length);
     return kind === 'Lease' ? objects.map((one) => withSkippedRenewal(one, this.kernel)) : objects.slice();
   }
 

@@ -134,8 +134,8 @@ export interface Grade {
   readonly unknown: readonly string[];
   /** The first component that failed in the replay, by a bug in the model. */
   readonly crashed?: string;
-  /** The replay ended early at this stop, because the lesson could not go on there or the work took too long. */
-  readonly end?: { readonly stop: number; readonly why: 'stuck' | 'too-long' };
+  /** The replay ended early at this stop, because the lesson could not go on there or the work passed a limit. */
+  readonly end?: { readonly stop: number; readonly why: 'stuck' | 'too-long' | 'too-much' };
   readonly visits: readonly (Entry & { readonly stopRun?: StopRun; readonly marks?: readonly TaskMark[] })[];
   readonly run?: Run;
 }

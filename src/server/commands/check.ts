@@ -7,19 +7,26 @@ import { figuresIn, reportsOfFigure } from '../figures/findings.ts';
 import { EXAMPLES } from './examples.ts';
 import { reportOf, textAt } from './files.ts';
 import { findingsOf } from './lesson-findings.ts';
+import { type LimitArguments, Progress } from './progress.ts';
 
-export interface CheckArguments {
+export interface CheckArguments extends LimitArguments {
   readonly files: readonly string[];
   readonly seeds?: number;
   readonly tell?: boolean;
 }
 
-export async function run({ files, seeds = CHECKED_SEEDS, tell = false }: CheckArguments): Promise<number> {
+export async function run({ files, seeds = CHECKED_SEEDS, tell = false, ...limits }: CheckArguments): Promise<number> {
   await loadFigures();
+  const progress = new Progress(limits);
   let [mistakes, checked] = [0, 0];
   const report = (lines: readonly string[]): void => {
+    if (lines.length > 0) progress.clear();
     for (const line of lines) console.error(line);
     mistakes += lines.length;
+  };
+  const hear: Listener = (...heard) => {
+    progress.clear();
+    print(...heard);
   };
   for (const path of files) {
     const before = mistakes;
@@ -31,9 +38,23 @@ export async function run({ files, seeds = CHECKED_SEEDS, tell = false }: CheckA
     const figures = figuresIn(path, text);
     checked += figures?.length ?? 1;
     if (figures === undefined) {
-      const findings = findingsOf(text, { seeds, examples: EXAMPLES, hear: tell ? print : undefined });
+      const findings = findingsOf(text, {
+        seeds,
+        examples: EXAMPLES,
+        hear: tell ? hear : undefined,
+        allowanceFor: (nth) => progress.allowanceFor(`Checking ${path}, seed ${nth} of ${seeds}`),
+      });
       report(findings.map((finding) => reportOf(path, finding)));
-    } else for (const figure of figures) report(reportsOfFigure(path, figure));
+    } else
+      for (const [i, figure] of figures.entries())
+        report(
+          reportsOfFigure(
+            path,
+            figure,
+            progress.allowanceFor(`Checking ${path}, figure ${i + 1} of ${figures.length}`),
+          ),
+        );
+    progress.clear();
     const what = figures ? `in ${counted(figures.length, 'figure')}` : `with ${counted(seeds, 'seed')}`;
     if (mistakes === before) console.log(`${path}: ${figures?.length === 0 ? 'no figures' : `no mistakes ${what}`}`);
   }

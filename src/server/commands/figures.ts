@@ -9,8 +9,9 @@ import { type HtmlBlock, readPage } from '../figures/html.ts';
 import { siteFile } from '../figures/site-files.ts';
 import { copySite } from './copy.ts';
 import { reportOf, textIn } from './files.ts';
+import { type LimitArguments, Progress } from './progress.ts';
 
-export interface FiguresArguments {
+export interface FiguresArguments extends LimitArguments {
   readonly files: readonly string[];
   /** The folder of the Markdown that the site was built from. */
   readonly source?: string;
@@ -65,7 +66,7 @@ function rewrite(path: string, page: string): void {
 /** A page that is all ASCII may declare any encoding, or none. */
 const inAscii = (html: string): string => html.replace(/\P{ASCII}/gu, (sign) => `&#${sign.codePointAt(0)};`);
 
-export async function run({ files: [site = ''], source, script }: FiguresArguments): Promise<number> {
+export async function run({ files: [site = ''], source, script, ...limits }: FiguresArguments): Promise<number> {
   const missing = [site, source].find(
     (one) => one !== undefined && !statSync(one, { throwIfNoEntry: false })?.isDirectory(),
   );
@@ -77,6 +78,7 @@ export async function run({ files: [site = ''], source, script }: FiguresArgumen
   const reports = new Set<string>();
   const report = (line: string): void => void reports.add(line);
   const sources = sourcesIn(source, report);
+  const progress = new Progress(limits);
   const pages = new Map<string, string>();
   let [count, needsCopy] = [0, false];
   for (const path of filesIn(site, /\.html?$/i)) {
@@ -84,7 +86,7 @@ export async function run({ files: [site = ''], source, script }: FiguresArgumen
     const { blocks, hasScript, hasElement } = readPage(html);
     let page = html;
     for (const block of blocks.toReversed()) {
-      const element = elementFor(block, { path, site, source, sources }, report);
+      const element = elementFor(block, { path, site, source, sources, progress }, report);
       page = page.slice(0, block.from) + inAscii(element) + page.slice(block.to);
     }
     count += blocks.length;
@@ -93,6 +95,7 @@ export async function run({ files: [site = ''], source, script }: FiguresArgumen
     needsCopy ||= script === undefined && (!hasScript || html.includes(`${OWN_FOLDER}/kube-orrery.js`));
     pages.set(path, hasScript ? page : withScript(page, script ?? own));
   }
+  progress.clear();
   const problem = reports.size === 0 && needsCopy ? copySite(join(site, OWN_FOLDER)) : undefined;
   for (const line of [...[...reports].sort(new Intl.Collator('en', { numeric: true }).compare), problem])
     if (line) console.error(line);
@@ -109,9 +112,14 @@ interface Page {
   readonly site: string;
   readonly source: string | undefined;
   readonly sources: Sources;
+  readonly progress: Progress;
 }
 
-function elementFor(block: HtmlBlock, { path, site, source, sources }: Page, report: (line: string) => void): string {
+function elementFor(
+  block: HtmlBlock,
+  { path, site, source, sources, progress }: Page,
+  report: (line: string) => void,
+): string {
   const folder = dirname(resolve(path));
   // MkDocs and Hugo publish `guides/updating.md` as `guides/updating/index.html`, one folder below its files.
   let place = { root: resolve(site), folders: [folder, ...(basename(path) === 'index.html' ? [dirname(folder)] : [])] };
@@ -134,7 +142,7 @@ function elementFor(block: HtmlBlock, { path, site, source, sources }: Page, rep
     ];
   } else if (first !== undefined && source !== undefined && others.every((one) => one.path === first.path))
     [line, file, place] = [first.line, first.path, { root: resolve(source), folders: [dirname(resolve(first.path))] }];
-  const outcome = buildFigure(text, place);
+  const outcome = buildFigure(text, place, progress.allowanceFor(`Drawing the figures of ${path}`));
   if ('built' in outcome)
     return htmlOf(outcome.built, block.attributes.map((one) => attributeText(one.name, one.value)).join(''));
   for (const mistake of outcome.mistakes) report(reportOf(file, { ...mistake, line: line + mistake.line - 1 }));

@@ -8,16 +8,18 @@ import { TEXT } from '../../lessons/homework-text.ts';
 import { readLesson } from '../../lessons/read.ts';
 import { itemsOf } from '../../model/lessons/homework.ts';
 import { type Lesson, MAX_LESSON_BYTES } from '../../model/lessons/lesson.ts';
+import type { Allowance } from '../../model/work.ts';
 import { gradeOf } from '../../worker/teaching/grade.ts';
 import { EXAMPLES } from './examples.ts';
 import { reportOf, textAt } from './files.ts';
+import { type LimitArguments, Progress } from './progress.ts';
 
-export interface GradeArguments {
+export interface GradeArguments extends LimitArguments {
   readonly files: readonly string[];
   readonly csv?: string;
 }
 
-export function run({ files: [lessonPath = '', ...paths], csv }: GradeArguments): number {
+export function run({ files: [lessonPath = '', ...paths], csv, ...limits }: GradeArguments): number {
   const lesson = lessonAt(lessonPath);
   if (lesson === undefined) return 1;
   if (csv !== undefined && csv !== '-' && !csv.toLowerCase().endsWith('.csv'))
@@ -31,12 +33,18 @@ export function run({ files: [lessonPath = '', ...paths], csv }: GradeArguments)
     });
   if (files.length === 0) return fail(`There are no files in ${paths.join(', ')}.`);
   loadAllParts();
-  const rows = rowsOf(lesson, files).map((row, i) => {
-    if (process.stderr.isTTY) process.stderr.write(`\rMarking ${i + 1} of ${files.length}; Ctrl-C cancels.`);
-    return marked(row, lesson);
+  const unmarked = rowsOf(lesson, files);
+  const progress = new Progress(limits);
+  const table = csv === '-' ? csvTableOf(lesson) : tableOf(lesson, unmarked);
+  process.stdout.write(table.head);
+  const rows = unmarked.map((waiting, i) => {
+    const row = marked(waiting, lesson, progress.allowanceFor(`Marking ${waiting.file}, ${i + 1} of ${files.length}`));
+    progress.clear();
+    process.stdout.write(table.lineOf(row));
+    return row;
   });
-  if (process.stderr.isTTY) process.stderr.write('\r\x1b[K');
-  process.stdout.write(csv === '-' ? csvOf(lesson, rows) : tableOf(lesson, rows));
+  if (rows.some(({ grade }) => grade?.end?.why === 'too-much'))
+    console.error('To mark the files that have passed the work limit in full, raise it with --max-work.');
   try {
     if (csv !== undefined && csv !== '-') writeFileSync(csv, csvOf(lesson, rows));
   } catch (error) {
@@ -72,35 +80,43 @@ function filesAt(path: string): string[] {
   }
 }
 
-function marked(row: Row, lesson: Lesson): Row {
+function marked(row: Row, lesson: Lesson, allowance: Allowance): Row {
   try {
-    return row.work === undefined ? row : withGrade(row, lesson, gradeOf({ lesson, work: row.work }));
+    return row.work === undefined ? row : withGrade(row, lesson, gradeOf({ lesson, work: row.work }, allowance));
   } catch (error) {
     return withFailure(row, error);
   }
 }
 
-function tableOf(lesson: Lesson, rows: readonly Row[]): string {
+/** A table that is printed row by row. */
+interface Table {
+  readonly head: string;
+  lineOf(row: Row): string;
+}
+
+function csvTableOf(lesson: Lesson): Table {
+  const head = csvOf(lesson, []);
+  return { head, lineOf: (row) => csvOf(lesson, [row]).slice(head.length) };
+}
+
+/** Its columns are as wide as full marks need. */
+function tableOf(lesson: Lesson, rows: readonly Row[]): Table {
   const items = itemsOf(lesson);
   const { student, points, file, notes } = TEXT.columns;
-  const lines = [
-    [student, points, ...items.map(({ label }) => label), file, notes],
-    ...rows.map((row) => [
-      row.student || '-',
-      row.points ? `${totalOf(row.points)}/${possibleOf(items)}` : '-',
-      ...items.map((_, i) => String(row.points?.[i] ?? '-')),
-      row.file,
-      row.notes.join(' '),
-    ]),
+  const head = [student, points, ...items.map(({ label }) => label), file, notes];
+  const cellsOf = (row: Row): string[] => [
+    row.student || '-',
+    row.points ? `${totalOf(row.points)}/${possibleOf(items)}` : '-',
+    ...items.map((_, i) => String(row.points?.[i] ?? '-')),
+    row.file,
+    row.notes.join(' '),
   ];
-  const widths = (lines[0] ?? []).map((_, i) => Math.max(...lines.map((cells) => cells[i]?.length ?? 0)));
-  return lines
-    .map(
-      (cells) =>
-        `${cells
-          .map((cell, i) => cell.padEnd(widths[i] ?? 0))
-          .join('  ')
-          .trimEnd()}\n`,
-    )
-    .join('');
+  const widest = [head, ...rows.map((row) => cellsOf({ ...row, points: items.map((item) => item.points) }))];
+  const widths = head.map((_, i) => Math.max(...widest.map((cells) => cells[i]?.length ?? 0)));
+  const line = (cells: readonly string[]): string =>
+    `${cells
+      .map((cell, i) => cell.padEnd(widths[i] ?? 0))
+      .join('  ')
+      .trimEnd()}\n`;
+  return { head: line(head), lineOf: (row) => line(cellsOf(row)) };
 }

@@ -1,7 +1,9 @@
 import { lineIn, readLesson } from '../../lessons/read.ts';
 import type { Files } from '../../model/lessons/lesson.ts';
-import { flawsOf, type Listener } from '../../worker/lessons/proof.ts';
+import { type Allowance, USUAL_LIMIT, WorkLimitError, withinLimit } from '../../model/work.ts';
+import { type Flaw, flawsOf, type Listener } from '../../worker/lessons/proof.ts';
 import type { Finding } from './files.ts';
+import { whyTooLarge } from './progress.ts';
 
 export interface Checking {
   readonly seeds: number;
@@ -10,19 +12,29 @@ export interface Checking {
   readonly examples?: Files;
   /** Hears the first seed. */
   readonly hear?: Listener;
+  /** Of each seed, by its number from 1. */
+  readonly allowanceFor?: (nth: number) => Allowance;
 }
 
 const LISTED_SEEDS = 5;
 
 /** All that is wrong with the text of a lesson, by line. What goes wrong with many seeds is said once. */
-export function findingsOf(text: string, { seeds, skipped = 0, examples, hear }: Checking): Finding[] {
+export function findingsOf(text: string, { seeds, skipped = 0, examples, hear, allowanceFor }: Checking): Finding[] {
   const read = readLesson(text, examples);
   if ('mistakes' in read) return read.mistakes.map(({ line, what }) => ({ line, what }));
   const { lesson } = read;
   const found = new Map<string, { what: string; failed: number[] }>();
   for (let turn = 0; turn < seeds; turn++) {
     const seed = (lesson.cluster?.seed ?? 1) + skipped + turn;
-    for (const [path, what] of flawsOf(lesson, seed, turn === 0 ? hear : undefined)) {
+    const allowance = allowanceFor?.(turn + 1) ?? { limit: USUAL_LIMIT };
+    let flaws: Flaw[];
+    try {
+      flaws = withinLimit(allowance, () => flawsOf(lesson, seed, turn === 0 ? hear : undefined));
+    } catch (error) {
+      if (!(error instanceof WorkLimitError)) throw error;
+      return [{ what: whyTooLarge(error) }];
+    }
+    for (const [path, what] of flaws) {
       const known = found.get(path) ?? { what, failed: [] };
       if (!known.failed.includes(seed)) known.failed.push(seed);
       found.set(path, known);

@@ -12,13 +12,15 @@ import { type Picture, pictureOfLesson, pictureOfRun, type Wanted } from '../../
 import { lineIn, readLesson } from '../../lessons/read.ts';
 import type { ClusterOptions } from '../../model/options.ts';
 import { isViewAddress } from '../../model/view-addresses.ts';
+import { WorkLimitError } from '../../model/work.ts';
 import { ofSetback } from '../../worker/lessons/proof.ts';
 import { MAX_FILE_CHARS, readRun } from '../../worker/run-file.ts';
 import { figuresIn } from '../figures/findings.ts';
 import { EXAMPLES } from './examples.ts';
 import { reportOf, textAt, textIn } from './files.ts';
+import { type LimitArguments, Progress, whyTooLarge } from './progress.ts';
 
-export interface RenderArguments {
+export interface RenderArguments extends LimitArguments {
   readonly files: readonly string[];
   readonly out?: string;
   readonly view?: string;
@@ -40,9 +42,15 @@ export interface RenderArguments {
 
 export async function run(given: RenderArguments): Promise<number> {
   const { files, out, theme } = given;
+  const progress = new Progress(given);
   try {
     checkOut(given);
-    const { scene, caption, title, warnings = [] } = await pictureOf(given);
+    const {
+      scene,
+      caption,
+      title,
+      warnings = [],
+    } = await progress.run(`Drawing ${files.join(', ')}`, () => pictureOf(given));
     for (const warning of warnings) console.error(`Warning: ${warning}`);
     const svg = svgOf(scene, {
       theme,
@@ -55,8 +63,9 @@ export async function run(given: RenderArguments): Promise<number> {
     else write(out, svg);
     return 0;
   } catch (error) {
-    if (!(error instanceof PictureError)) throw error;
-    for (const { file, ...finding } of error.places)
+    const known = error instanceof WorkLimitError ? new PictureError([{ file: 0, what: whyTooLarge(error) }]) : error;
+    if (!(known instanceof PictureError)) throw error;
+    for (const { file, ...finding } of known.places)
       console.error(file === undefined ? finding.what : reportOf(files[file] ?? '', finding));
     return 1;
   }

@@ -2,9 +2,11 @@
 import { createHash } from 'node:crypto';
 import { dirname, relative, resolve } from 'node:path';
 import { mistakesOf, stillOf } from '../../figures/index.ts';
-import type { FigureMistake } from '../../model/figures/figure.ts';
+import type { Figure, FigureMistake } from '../../model/figures/figure.ts';
 import type { Files } from '../../model/lessons/lesson.ts';
+import { type Allowance, USUAL_LIMIT, WorkLimitError, withinLimit } from '../../model/work.ts';
 import { reportOf } from '../commands/files.ts';
+import { whyTooLarge } from '../commands/progress.ts';
 import { lineOfBlock } from './blocks.ts';
 import { type Place, readFigureAt, siteFile } from './site-files.ts';
 
@@ -24,19 +26,34 @@ const known = new Map<string, Outcome>();
 const MOST_KNOWN = 500;
 
 /** `paths` are the files that it depends on. */
-export function buildFigure(text: string, place: Place): Outcome & { readonly paths: readonly string[] } {
+export function buildFigure(
+  text: string,
+  place: Place,
+  allowance: Allowance = { limit: USUAL_LIMIT },
+): Outcome & { readonly paths: readonly string[] } {
   const read = readFigureAt(text, place);
   const { files, paths } = read;
   if ('mistakes' in read) return { mistakes: read.mistakes, paths };
   const key = createHash('sha256')
-    .update(JSON.stringify([text, files]))
+    .update(JSON.stringify([text, files, allowance.limit]))
     .digest('hex');
   if (!known.has(key)) {
     if (known.size >= MOST_KNOWN) known.clear();
-    const mistakes = mistakesOf(read.figure);
-    known.set(key, mistakes.length > 0 ? { mistakes } : { built: { text, files, still: stillOf(read.figure) } });
+    known.set(key, outcomeOf(read.figure, { text, files }, allowance));
   }
   return { ...(known.get(key) as Outcome), paths };
+}
+
+function outcomeOf(figure: Figure, source: Omit<BuiltFigure, 'still'>, allowance: Allowance): Outcome {
+  try {
+    return withinLimit(allowance, () => {
+      const mistakes = mistakesOf(figure);
+      return mistakes.length > 0 ? { mistakes } : { built: { ...source, still: stillOf(figure) } };
+    });
+  } catch (error) {
+    if (!(error instanceof WorkLimitError)) throw error;
+    return { mistakes: [{ line: 1, what: whyTooLarge(error) }] };
+  }
 }
 
 /** Its message has one line for each mistake, as `FILE:LINE: what to change`. */

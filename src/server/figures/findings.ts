@@ -1,5 +1,6 @@
 /** The figures of a file that a user names on the command line. */
 import { dirname, relative, resolve } from 'node:path';
+import type { Allowance } from '../../model/work.ts';
 import { type Finding, reportOf } from '../commands/files.ts';
 import { type Block, isFigure, readMarkdown } from './blocks.ts';
 import { buildFigure } from './build.ts';
@@ -46,10 +47,10 @@ export function placeOf(path: string): Place {
 }
 
 /** Each mistake as `FILE:LINE: what`. Call `loadFigures` first. */
-export function reportsOfFigure(path: string, figure: FoundFigure): string[] {
+export function reportsOfFigure(path: string, figure: FoundFigure, allowance: Allowance): string[] {
   const source = sourceOf(path, figure);
   if ('what' in source) return [reportOf(path, source)];
-  const outcome = buildFigure(source.text, source.place);
+  const outcome = buildFigure(source.text, source.place, allowance);
   if ('built' in outcome) return [];
   return outcome.mistakes.map(({ line, what }) => reportOf(source.path, { line: source.line + line - 1, what }));
 }

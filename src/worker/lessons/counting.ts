@@ -44,10 +44,10 @@ export function podsOf(
       labels.every(([key = '', value = null]) => metadata.labels?.[key] === value);
     if (!isMeant || (node !== undefined && spec?.nodeName !== node)) return false;
     if (metadata.deletionTimestamp !== undefined) return are === 'leaving';
-    const ready = fieldAt(pod, 'status.conditions.Ready.status') === 'True' ? 'ready' : 'unready';
+    const isReady = pod.status?.conditions?.some(({ type, status }) => type === 'Ready' && status === 'True');
     return [
       undefined,
-      ready,
+      isReady ? 'ready' : 'unready',
       spec?.nodeName ? 'placed' : 'unplaced',
       old?.has(metadata.uid) === false ? 'new' : 'old',
     ].includes(are);

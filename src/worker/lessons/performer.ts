@@ -21,6 +21,8 @@ const MOST_MESSAGES = 500_000;
 export const APART_MS = 1;
 /** Conditions are looked at when an object has changed or kubectl has heard something, and otherwise this often. */
 const LOOK_EVERY_MS = 200;
+/** A look costs more in a larger cluster. So that time stays in proportion, it then waits for more changes. */
+const [FEW_OBJECTS, OBJECTS_PER_CHANGE] = [1_000, 20];
 /** Conditions that need a copy of the cluster are tried this often while waiting. */
 const RETRY_MS = 2_000;
 /** A cluster in which something is tried again and again is never quiet. */
@@ -137,7 +139,10 @@ export class Performer {
       watch.see(message);
       // Outcomes of acts are only taken while time stands still.
       if (--left <= 0 || message.to.startsWith('kubectl@')) return true;
-      return (cluster.now >= looked.at + LOOK_EVERY_MS || cluster.store()?.revision !== looked.revision) && look();
+      const store = cluster.store();
+      const changes = Math.abs((store?.revision ?? 0) - (looked.revision ?? 0));
+      const isChanged = changes > Math.max(0, ((store?.keys.size ?? 0) - FEW_OBJECTS) / OBJECTS_PER_CHANGE);
+      return (cluster.now >= looked.at + LOOK_EVERY_MS || isChanged) && look();
     };
     const end = cluster.now + Math.ceil(ms * 1024) / 1024;
     for (let target = cluster.now; ; target = end) {

@@ -4,6 +4,7 @@ import { LessonError, type LessonFailure, type StopData, type StopRun } from '..
 import { type Control, type Lesson, type Names, type Stop, startOf } from '../../model/lessons/lesson.ts';
 import { filesAt } from '../../model/lessons/tasks.ts';
 import { variablesOf } from '../../model/lessons/variation.ts';
+import { withCost } from '../../model/work.ts';
 import { flawsOfExam } from './exam-proof.ts';
 import { flawsOfGoal } from './goal-proof.ts';
 import { groundOf, type LessonHost } from './performer.ts';
@@ -18,17 +19,19 @@ export type Listener = (stop: Stop, stopRun: StopRun, value?: number) => void;
 export type Flaw = readonly [path: string, what: string];
 
 /** Lessons that begin alike begin with copies of one cluster. */
-const fresh = new Map<string, SimulatedCluster>();
+const fresh = new Map<string, { readonly result: SimulatedCluster; countAgain(): void }>();
 const KEPT_FRESH = 12;
 
 /** Plays a lesson without a page, and says what is wrong: a stop that never comes, an answer that is not as it says. */
 export function flawsOf(lesson: Lesson, seed = lesson.cluster?.seed ?? 1, hear: Listener = () => {}): Flaw[] {
   loadAllParts();
   const options = { ...lesson.cluster, seed };
-  const first = fresh.get(JSON.stringify(options)) ?? createCluster(options);
+  const known = fresh.get(JSON.stringify(options));
+  known?.countAgain();
+  const first = known ?? withCost(() => createCluster(options));
   if (fresh.size >= KEPT_FRESH) fresh.clear();
   fresh.set(JSON.stringify(options), first);
-  const lessonHost = groundOf(first.fork());
+  const lessonHost = groundOf(first.result.fork());
   const flaws: Flaw[] = [];
   let names: Names = variablesOf(lesson, seed);
   for (const [i, stop] of lesson.stops.entries()) {

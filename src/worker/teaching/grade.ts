@@ -4,12 +4,12 @@
  */
 import { type Act, createCluster, nearestTick, type SimulatedCluster } from '../../engine/cluster.ts';
 import { studentFilesOf, withoutSolutions } from '../../lessons/homework.ts';
-import type { SavedChoices } from '../../model/choices.ts';
 import { type Grade, type GradeQuestion, LessonError, type StopData } from '../../model/lessons/calls.ts';
-import { isWorkedOn, itemsOf, type StopWork, type StudentInput } from '../../model/lessons/homework.ts';
-import { filled, type Stop } from '../../model/lessons/lesson.ts';
+import { type HandIn, isWorkedOn, itemsOf, type StopWork, type StudentInput } from '../../model/lessons/homework.ts';
+import { filled, type Lesson, type Names, type Stop } from '../../model/lessons/lesson.ts';
 import { editedIn, filesAt, type TaskMark, writeFileAct } from '../../model/lessons/tasks.ts';
 import { variablesOf } from '../../model/lessons/variation.ts';
+import { type Allowance, USUAL_LIMIT, WorkLimitError, withinLimit } from '../../model/work.ts';
 import { History } from '../history.ts';
 import { streakOf } from '../lessons/goals.ts';
 import { groundOf, type LessonHost } from '../lessons/performer.ts';
@@ -27,7 +27,11 @@ const GRACE_MS = 60_000;
 /** Right after an input things change quickly, and a condition may hold only for a moment. */
 const lookEveryMs = (sinceInput: number): number => (sinceInput < 10_000 ? 400 : sinceInput < 60_000 ? 2_000 : 10_000);
 
-export function gradeOf({ lesson, work, withRun }: GradeQuestion): Grade {
+/** Only marking has a limit on its work. A run that is shown is whole, because a student goes on from its end. */
+export function gradeOf(
+  { lesson, work, withRun }: GradeQuestion,
+  allowance: Allowance = { limit: USUAL_LIMIT },
+): Grade {
   const seed = lesson.cluster?.seed ?? (lesson.vary === undefined ? 1 : work.seed);
   const options = { ...lesson.cluster, seed };
   const cluster = createCluster(options, work.names);
@@ -37,39 +41,34 @@ export function gradeOf({ lesson, work, withRun }: GradeQuestion): Grade {
   };
   const history = withRun ? new History(cluster, () => 0, onCrash) : undefined;
   const replay = new Replay(history ?? groundOf(cluster.outlive(onCrash)));
-  const visits: Grade['visits'][number][] = [];
-  const files = studentFilesOf(lesson);
+  const play = (): Grade['end'] => replay.lesson(lesson, work, variablesOf(lesson, seed));
   let end: Grade['end'];
-  for (const [index, stop] of lesson.stops.slice(0, work.stops.length).entries()) {
-    const own = work.stops[index] as StopWork;
-    const known = {
-      stop,
-      files: filesAt({ ...lesson, files }, index),
-      names: visits.at(-1)?.names ?? variablesOf(lesson, seed),
-    };
-    const entry = unlessStuck(() => enter(replay.host, { ...known, stop: withoutSolutions(stop) }));
-    if (entry === undefined) end = { stop: index, why: 'stuck' };
-    else
-      visits.push({ ...entry, ...replay.stop({ ...known, names: entry.names }, own, index + 1 < work.stops.length) });
-    if (replay.isTooLong) end = { stop: index, why: 'too-long' };
-    if (end !== undefined) break;
+  try {
+    end = withRun ? play() : withinLimit(allowance, play);
+  } catch (error) {
+    if (!(error instanceof WorkLimitError)) throw error;
+    end = { stop: replay.index, why: 'too-much' };
   }
+  const { visits, ignored } = replay;
   const done = itemsOf(lesson).map(({ kind, stop }, i, items) => {
     if (kind === 'question')
       return lesson.stops[stop]?.question?.answers[work.stops[stop]?.answer ?? -1]?.right === true;
-    return visits[stop]?.marks?.[i - items.findIndex((item) => item.stop === stop)]?.isDone === true;
+    return replay.markers[stop]?.marks[i - items.findIndex((item) => item.stop === stop)]?.isDone === true;
   });
-  const unknown = end ? [] : namesNotMade(replay.host.cluster, work.names);
-  return { done, ignored: replay.ignored, unknown, crashed, end, visits, run: history && runOf(history, options) };
+  const unknown = end ? [] : namesNotMade(replay.host.cluster, work);
+  return { done, ignored, unknown, crashed, end, visits, run: history && runOf(history, options) };
 }
 
 /** The generated names in the student's commands that the replay has given to nothing. */
-function namesNotMade(cluster: SimulatedCluster, names: SavedChoices): string[] {
+function namesNotMade(cluster: SimulatedCluster, { names, stops }: HandIn): string[] {
+  const typed = JSON.stringify(stops);
   const made = new Set<string>();
   for (let choice = cluster.kernel.choices.last; choice; choice = choice.previous) made.add(choice.key);
-  return Object.entries(names).flatMap(([key, suffixes]) =>
-    made.has(key) ? [] : Object.values(suffixes).map((suffix) => key.replace(/.*\//, '') + suffix),
-  );
+  return Object.entries(names)
+    .flatMap(([key, suffixes]) =>
+      made.has(key) ? [] : Object.values(suffixes).map((suffix) => key.replace(/.*\//, '') + suffix),
+    )
+    .filter((name) => typed.includes(name));
 }
 
 function unlessStuck<T>(go: () => T): T | undefined {
@@ -83,6 +82,11 @@ function unlessStuck<T>(go: () => T): T | undefined {
 
 class Replay {
   readonly host: LessonHost;
+  readonly visits: Grade['visits'][number][] = [];
+  /** By stop. They keep what was done, wherever the replay ends. */
+  readonly markers: Marker[] = [];
+  /** Of the present stop. */
+  index = 0;
   ignored = 0;
   private inputs = 0;
   private workedMs = 0;
@@ -93,12 +97,28 @@ class Replay {
     this.host = host;
   }
 
-  get isTooLong(): boolean {
+  private get isTooLong(): boolean {
     return this.workedMs > MOST_MS || this.messages > MOST_MESSAGES || this.inputs > MOST_INPUTS;
   }
 
+  /** Plays the stops that the student has come to, and says where that has ended early. */
+  lesson(lesson: Lesson, work: HandIn, variables: Names): Grade['end'] {
+    const { visits } = this;
+    const files = studentFilesOf(lesson);
+    for (const [index, stop] of lesson.stops.slice(0, work.stops.length).entries()) {
+      this.index = index;
+      const known = { stop, files: filesAt({ ...lesson, files }, index), names: visits.at(-1)?.names ?? variables };
+      const entry = unlessStuck(() => enter(this.host, { ...known, stop: withoutSolutions(stop) }));
+      if (entry === undefined) return { stop: index, why: 'stuck' };
+      const own = work.stops[index] as StopWork;
+      visits.push({ ...entry, ...this.stop({ ...known, names: entry.names }, own, index + 1 < work.stops.length) });
+      if (this.isTooLong) return { stop: index, why: 'too-long' };
+    }
+    return undefined;
+  }
+
   /** `isLeft`: the student went on to the next stop, so its actions count as started, whatever the file says. */
-  stop(stopData: StopData, work: StopWork, isLeft: boolean): Partial<Grade['visits'][number]> {
+  private stop(stopData: StopData, work: StopWork, isLeft: boolean): Partial<Grade['visits'][number]> {
     const { stop } = stopData;
     if (isWorkedOn(stop)) return { marks: this.work(stopData, work) };
     this.ignored += work.inputs?.length ?? 0;
@@ -112,6 +132,7 @@ class Replay {
   private work(stopData: StopData, { inputs = [], ms = 0 }: StopWork): readonly TaskMark[] {
     const { host } = this;
     const marker = new Marker(stopData, host.cluster.fork());
+    this.markers[this.index] = marker;
     const since = host.cluster.now;
     let lastInput = since;
     const passTo = (target: number): void => {

@@ -1,3 +1,4 @@
+import { addWork } from '../../../model/work.ts';
 import { bulk, firstBytes, sizeOf } from './bulk.ts';
 import { type Content, type Disk, HAS_LINKS, putFile, removeTree } from './disk.ts';
 import { absolute } from './paths.ts';
@@ -136,6 +137,7 @@ export function fileSystem(layout: Layout): FileSystem {
   function readFile(path: string): string | undefined {
     const here = place(path);
     const written = disk.get(here.key);
+    addWork('io', written?.text?.length ?? 0);
     if (written) return written.text;
     const given = here.given();
     return typeof given === 'string' ? given : undefined;

@@ -1,3 +1,4 @@
+import { spendWork } from '../../../model/work.ts';
 import { complaintOf } from './assumptions.ts';
 import { resumeCommand, runCommand } from './command.ts';
 import { CASE_SUBJECT, compile } from './compile.ts';
@@ -27,6 +28,7 @@ const TIMED_OUT = 124;
 
 /** Runs one script, without its jobs, until it waits, ends or has had its share of the processor. */
 export function runSlice(state: ShellState, world: ShellWorld, answer?: Answer): Job & { lines: readonly string[] } {
+  spendWork('slice');
   const m = new Machine(state, world);
   const late = state.subs.findIndex(({ deadline = Infinity }) => deadline <= world.now);
   if (late >= 0) m.endSub(late, world.isBusybox ? killedBy('TERM') : TIMED_OUT);
@@ -82,6 +84,7 @@ function guarded(m: Machine, run: () => ShellWait | undefined): ShellWait | unde
 
 /** One instruction; a wait if the slice ends here. */
 function step(m: Machine): ShellWait | undefined {
+  spendWork('instruction');
   const { s } = m;
   if (s.exitCode !== undefined) return { for: 'exit', code: s.exitCode };
   if (s.signals.length > 0 && s.subs.length === 0) m.trap();

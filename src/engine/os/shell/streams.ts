@@ -1,3 +1,4 @@
+import { addWork } from '../../../model/work.ts';
 import { assume } from './assumptions.ts';
 import { withoutBulk } from './bulk.ts';
 import { Failure } from './failure.ts';
@@ -44,6 +45,7 @@ export class Streams {
   }
 
   write(text: string, to = this.outs[1]): void {
+    addWork('io', text.length);
     if (to === undefined || to === NOWHERE || text === '') return;
     if (to === 'log') this.log(withoutBulk(text));
     else if (to === 'error') this.log(withoutBulk(text).replace(/[^\n]*\n|[^\n]+/g, `${ERROR_MARK}$&`));

@@ -1,3 +1,4 @@
+import { spendWork } from '../../../model/work.ts';
 import { quote, sprint } from './format.ts';
 import { positionIn, TemplateError } from './lex.ts';
 import {
@@ -120,6 +121,7 @@ class Execution {
   }
 
   private spend(steps: number): void {
+    spendWork('template', steps);
     this.environment.work.steps += steps;
     if (this.environment.work.steps > MAX_STEPS)
       this.fail(`the templates have not ended after ${MAX_STEPS} steps, which is the limit of this model`);

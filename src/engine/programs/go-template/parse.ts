@@ -1,3 +1,4 @@
+import { spendOnParsing } from '../../../model/work.ts';
 import { quote } from './format.ts';
 import { lex, ParseError, type Source, type Token } from './lex.ts';
 import type { Block, Command, Node, Pipe, Template, Term } from './tree.ts';
@@ -10,6 +11,7 @@ export type Templates = Map<string, Template>;
  * earlier one unless it is empty. Source: text/template/parse/parse.go of Go
  */
 export function parseInto(templates: Templates, source: Source, isFunction: (name: string) => boolean): void {
+  spendOnParsing(source.text, /\{\{|\}\}|[.(|]|\S /g);
   for (const template of new Parser(source, isFunction).all())
     if (!templates.has(template.name) || !isEmpty(template)) templates.set(template.name, template);
 }

@@ -1,3 +1,4 @@
+import { spendWork } from '../../../model/work.ts';
 /**
  * Go's values as a template sees them. A `bigint` is an int and a `number` a float64. `null` is a nil interface, whose
  * fields are an error, and `undefined` is no value at all, whose fields are no value either.
@@ -91,6 +92,7 @@ export function walkGuard(): (depth: number) => void {
   let nodes = 0;
   return (depth) => {
     walked++;
+    spendWork('template');
     if (depth > MAX_DEPTH) throw new CallError(`the value contains itself, or is nested more than ${MAX_DEPTH} deep`);
     if (++nodes > MAX_NODES) throw new CallError(`the value has more than ${MAX_NODES} parts`);
   };

@@ -1,3 +1,4 @@
+import { spendWork } from '../../../model/work.ts';
 import type { FileSystem } from '../../os/shell/file-system.ts';
 import { unpacked } from '../../os/shell/tools/archives.ts';
 import { type Dict, isDict } from '../go-template/values.ts';
@@ -62,6 +63,7 @@ export function readFolder(disk: FileSystem, root: string): Files {
   const files = new Map<string, string>();
   const walk = (folder: string, names: readonly string[]): void => {
     for (const path of names.map((name) => folder + name)) {
+      spendWork('document');
       const inside = disk.list(`${root}/${path}`);
       if (isIgnored(path, inside !== undefined)) continue;
       if (inside !== undefined) walk(`${path}/`, inside);

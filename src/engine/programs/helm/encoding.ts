@@ -2,6 +2,7 @@ import { strFromU8, strToU8 } from 'fflate/browser';
 import { goYaml } from '../../../model/api/go-yaml.ts';
 import { decodeFile } from '../../../model/decode-text.ts';
 import { fromUtf8, utf8 } from '../../../model/utf8.ts';
+import { spendWork } from '../../../model/work.ts';
 import { goJson } from '../../api/go-json.ts';
 import { parseYaml, whyNotText } from '../../api/yaml.ts';
 import { asJson, checkLength, type Dict, isDict, mapLeaves } from '../go-template/values.ts';
@@ -11,9 +12,13 @@ import { fail } from './failure.ts';
 const NEEDS_CARE = /[\uf700-\uf8ff\ufffd]/;
 
 /** `utf8` and `fromUtf8`, with a fast path for ordinary text. */
-export const bytesOf = (text: string): Uint8Array => (NEEDS_CARE.test(text) ? utf8(text) : strToU8(text));
+export function bytesOf(text: string): Uint8Array {
+  spendWork('character', text.length / 4);
+  return NEEDS_CARE.test(text) ? utf8(text) : strToU8(text);
+}
 
 export function textOf(bytes: Uint8Array): string {
+  spendWork('character', bytes.length / 4);
   const isArchive = bytes[0] === 0x1f;
   const text = isArchive || bytes[0] === 0xef ? undefined : strFromU8(bytes);
   return text === undefined || NEEDS_CARE.test(text) ? fromUtf8(bytes) : text;
@@ -21,6 +26,7 @@ export function textOf(bytes: Uint8Array): string {
 
 /** A template or a schema, which may be in UTF-16. Other bytes that are not UTF-8 matter only if they reach a manifest. */
 export function sourceOf(name: string, file: string): string {
+  spendWork('character', file.length / 4);
   const read = decodeFile(file);
   if ('text' in read) return read.text;
   const { unreadable } = read;
@@ -44,6 +50,7 @@ export const hexOf = (bytes: Uint8Array): string =>
 
 /** The documents of a text. Their numbers are float64s, as in Helm. */
 export function readDocuments(text: string): unknown[] {
+  spendWork('document');
   const { documents, error } = parseYaml(text);
   if (error !== undefined) fail(`error converting YAML to JSON: yaml: ${inGoWords(text, error)}`);
   // An alias shares its value with its anchor, and templates can change values.

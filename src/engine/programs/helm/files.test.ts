@@ -70,3 +70,9 @@ it('of a large index the newest versions are kept, in whatever order it lists th
     },
   });
 });
+
+it('a chart that is too large is refused before it is parsed, and a release before it is compressed', () => {
+  expect(rendered({ 'templates/_a.tpl': '{{.}}'.repeat(1_000_000) })).toContain('more than 6 million units of work');
+  rendered({ 'templates/a.yaml': '', ...Object.fromEntries([1, 2, 3].map((i) => [`files/${i}`, 'x'.repeat(4.5e6)])) });
+  expect(run('helm install x ./c')).toContain('the release is larger than 16777216 bytes');
+});

@@ -1,3 +1,4 @@
+import { WorkLimitError, withinLimit, workDone } from '../../../model/work.ts';
 import { Failure as ShellFailure } from '../../os/shell/failure.ts';
 import type { Io } from '../../os/shell/world.ts';
 import type { Flag, Flags } from '../kubectl/flags.ts';
@@ -22,8 +23,10 @@ export function* helm(argv: readonly string[], io: Io<TerminalWorld>): Run {
     else {
       checkArguments(command, usage, flags);
       checkFlags(flags);
-      const result = run?.(new Helm(argv, io, command, flags));
-      if (result) yield* result;
+      yield* withinWorkLimit(function* () {
+        const result = run?.(new Helm(argv, io, command, flags));
+        if (result) yield* result;
+      });
     }
     return 0;
   } catch (error) {
@@ -36,6 +39,29 @@ export function* helm(argv: readonly string[], io: Io<TerminalWorld>): Run {
       io.err(`panic: ${error instanceof Error ? error.message : String(error)}`);
       return 2;
     }
+  }
+}
+
+/** A command's own work, without what the cluster does meanwhile. */
+const MOST_WORK = 6_000_000;
+
+function* withinWorkLimit(start: () => Run<void>): Run<void> {
+  const run = start();
+  const allowance = { limit: MOST_WORK, ignoresIo: true };
+  for (let reply: unknown; ; ) {
+    const before = workDone(allowance);
+    let step: ReturnType<typeof run.next>;
+    try {
+      step = withinLimit(allowance, () => run.next(reply));
+    } catch (error) {
+      if (!(error instanceof WorkLimitError) || error.limit !== allowance.limit) throw error;
+      fail(
+        `this needs more than ${MOST_WORK / 1e6} million units of work, which is the limit of this model: the chart's files, values or output are too large`,
+      );
+    }
+    allowance.limit -= workDone(allowance) - before;
+    if (step.done) return;
+    reply = yield step.value;
   }
 }
 

@@ -82,10 +82,16 @@ export function storedChart(chart: Chart): Release['chart'] {
 const secretName = ({ name, version }: Release): string => `sh.helm.release.v1.${name}.v${version}`;
 const secretsIn = (namespace: string): string => `/api/v1/${namespace && `namespaces/${namespace}/`}secrets`;
 
+/** Compressed, it has to fit into a Secret of 1 MiB, which real charts do only far below this size. */
+const MAX_RELEASE = 16 * 1024 * 1024;
+
 /** JSON, gzipped, in base64; and in base64 again as every Secret's data. Source: pkg/storage/driver/secrets.go of Helm */
 function secretOf(release: Release, stamp: Readonly<Record<string, string>>): object {
   const { name, version, info } = release;
-  const packed = gzip(bytesOf(JSON.stringify({ ...release, labels: undefined })));
+  const json = JSON.stringify({ ...release, labels: undefined });
+  if (json.length > MAX_RELEASE)
+    fail(`the release is larger than ${MAX_RELEASE} bytes before it is compressed, which is the limit of this model`);
+  const packed = gzip(bytesOf(json));
   const labels = {
     ...ownLabels(release),
     ...stamp,

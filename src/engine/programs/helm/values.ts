@@ -1,4 +1,5 @@
-import { type Dict, getKey, isDict, mapLeaves, setKey } from '../go-template/values.ts';
+import { spendWork } from '../../../model/work.ts';
+import { type Dict, getKey, isDict, mapLeaves, setKey, valuesWalked } from '../go-template/values.ts';
 import type { Chart } from './chart.ts';
 import { fail } from './failure.ts';
 import type { Dependency } from './metadata.ts';
@@ -12,7 +13,11 @@ export const coalesceValues = (chart: Chart, values: Dict, keepsNulls = false): 
   coalesce(chart, mapLeaves(values), keepsNulls);
 
 function coalesce(chart: Chart, values: Dict, keepsNulls: boolean): Dict {
-  for (const [key, fallback] of Object.entries(mapLeaves(chart.values))) {
+  const before = valuesWalked();
+  const defaults = mapLeaves(chart.values);
+  // Merging a value costs about twice as much as parsing it.
+  spendWork('token', 2 * (valuesWalked() - before));
+  for (const [key, fallback] of Object.entries(defaults)) {
     const given = getKey(values, key);
     if (given === null && !keepsNulls) delete values[key];
     else if (given === undefined && (keepsNulls || fallback !== null))

@@ -1,4 +1,5 @@
 import type { TerminalSize } from '../../../model/cluster.ts';
+import { addWork } from '../../../model/work.ts';
 import type { StreamData } from '../../api/client/kubelet-api.ts';
 import type { Answer, ApiResponse, WatchEvents } from '../../api/client/messages.ts';
 import { type Body, cancel, type Message } from '../../kernel/types.ts';
@@ -87,6 +88,8 @@ function interrupt(step: LaptopStep, id: string): void {
 
 /** An answer to a request of a process. */
 export function takeAnswer(step: LaptopStep, { process }: ProcessTag, reply: Answer): void {
+  const { items, rows } = Object(reply.body);
+  addWork('served', (items ?? rows)?.length ?? 1);
   if (step.laptop.processes.get(process)?.ask?.ask === 'request') step.tasks.push({ process, reply });
   work(step);
 }

@@ -37,11 +37,9 @@ function clone(name: string, answer = github, hasUrls = true): { text: string; r
 
 it('a clone has the whole of a chart, follows links, and names what it lacks', () => {
   const { text } = clone('a');
-  expect(text).toMatch(
-    /may be needed.*: c\/huge.bin, out.yaml\.\n.*left out: main.go\.\n.*copies: link.yaml, c\/shared\./,
-  );
+  expect(text).toMatch(/may be needed.*: c\/huge.bin\.\n.*left out: main.go\./);
   expect(run('helm template x a/c')).toContain('data: {a: return 1, b: linked}');
-  expect(run('cat a/link.yaml')).toContain('name: c');
+  expect(run('readlink a/link.yaml; cat a/link.yaml')).toMatch(/^c\/Chart.yaml\n.*name: c/s);
 });
 
 it('a run that was saved with fewer answers is asked for no more', () => {

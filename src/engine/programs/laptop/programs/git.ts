@@ -20,8 +20,6 @@ import {
 const REPOSITORY = /^(?:https?:\/\/(?:www\.)?github\.com\/|git@github\.com:)(\w[\w-]*\/([\w.-]+?))(?:\.git)?\/?$/;
 
 const MOST_NAMED = 8;
-/** A link may lead to another one. */
-const MOST_LINKS_IN_A_ROW = 4;
 
 const BRING_IT = 'Fetch single files with curl -O, or clone it on your own computer and drop the folder on this page.';
 
@@ -69,11 +67,13 @@ export function* git(argv: readonly string[], io: Io): Run {
   io.world.makeDirectory(io.path(folder));
   if (io.world.list(io.path(folder)) === undefined)
     return fatal(`could not create work tree dir '${folder}': Permission denied`);
-  const files = withLinksCopied(fetched);
-  install(io.world, Object.fromEntries([...files].map(([path, { text }]) => [io.path(`${folder}/${path}`), text])));
-  for (const [path, { mode }] of files)
-    if (mode === '100755') io.world.change(io.path(`${folder}/${path}`), { mode: 0o755 });
-  for (const note of notesOn(entries, [...files.keys()])) io.err(OWN_PREFIX + note);
+  const at = (path: string): string => io.path(`${folder}/${path}`);
+  install(io.world, Object.fromEntries(fetched.map((file) => [at(file.path), file.text])));
+  for (const file of fetched) {
+    if (file.mode === '100755') io.world.change(at(file.path), { mode: 0o755 });
+    if (isLink(file) && io.world.remove(at(file.path))) io.world.makeLink(at(file.path), file.text);
+  }
+  for (const note of notesOn(entries, fetched)) io.err(OWN_PREFIX + note);
   return 0;
 }
 
@@ -104,34 +104,25 @@ function* fetchFiles(source: string, entries: readonly Entry[], isOfEarlyRun: bo
 const isAt = (path: string, place: string | undefined): boolean =>
   place !== undefined && `${path}/`.startsWith(`${place}/`);
 
-/** The model's disks have no symbolic links, so each becomes a copy of the file or the folder that it leads to. */
-function withLinksCopied(fetched: readonly FetchedFile[]): Map<string, FetchedFile> {
-  const files = new Map(fetched.filter((file) => !isLink(file)).map((file) => [file.path, file]));
-  for (let round = 0; round < MOST_LINKS_IN_A_ROW; round++)
-    for (const link of fetched.filter(isLink)) {
-      const target = targetOf(link.path, link.text);
-      if (target === undefined || isAt(link.path, target)) continue;
-      for (const [path, file] of [...files])
-        if (isAt(path, target) && files.size < 2 * MOST_FILES) files.set(link.path + path.slice(target.length), file);
-    }
-  return files;
-}
-
 /** What the clone lacks, with the files that a cluster may need first. */
-function notesOn(entries: readonly Entry[], paths: readonly string[]): string[] {
-  const missing = new Set(entries.filter((entry) => !paths.some((path) => isAt(path, entry.path))));
-  const needed = usefulFiles(entries).filter((entry) => missing.has(entry));
-  const others = [...missing].filter((entry) => !needed.includes(entry));
-  const copied = entries.filter((entry) => isLink(entry) && !missing.has(entry));
+function notesOn(entries: readonly Entry[], fetched: readonly Entry[]): string[] {
+  const paths = new Set(fetched.map(({ path }) => path));
+  const useful = new Set(usefulFiles(entries));
+  const missing = entries.filter(({ path }) => !paths.has(path));
   const listed = (some: readonly Entry[], sentence: string): string[] => {
     const names = some.slice(0, MOST_NAMED).map(({ path }) => path.replace(/\p{Cc}/gu, '?'));
     const more = some.length > MOST_NAMED ? ` and ${some.length - MOST_NAMED} more` : '';
     return some.length === 0 ? [] : [`${sentence}: ${names.join(', ')}${more}.`];
   };
   return [
-    `the clone has ${entries.length - missing.size} of ${entries.length} files: charts, manifests, scripts and configuration, without any history.`,
-    ...listed(needed, 'these may be needed, but are too large, too many, submodules or links that lead nowhere'),
-    ...listed(others, 'these were left out'),
-    ...listed(copied, 'these symbolic links have become copies'),
+    `the clone has ${fetched.length} of ${entries.length} files: charts, manifests, scripts and configuration, without any history.`,
+    ...listed(
+      missing.filter((entry) => useful.has(entry)),
+      'these may be needed, but are too large, too many or submodules',
+    ),
+    ...listed(
+      missing.filter((entry) => !useful.has(entry)),
+      'these were left out',
+    ),
   ];
 }

@@ -1,0 +1,57 @@
+/** The limit on a command's work, and the line that says how far it has come. */
+import { type Allowance, beginJob, USUAL_LIMIT, type WorkLimitError } from '../../model/work.ts';
+
+export interface LimitArguments {
+  /** In millions of units. */
+  readonly 'max-work'?: number;
+}
+
+/** A terminal has one line that changes. A log gets a new line each time, and so gets fewer. */
+const [TERMINAL_MS, LOG_MS] = [500, 3_000];
+
+export class Progress {
+  readonly #limit: number;
+  #shownAt = performance.now();
+  #isShown = false;
+
+  constructor({ 'max-work': millions }: LimitArguments = {}) {
+    this.#limit = millions === undefined ? USUAL_LIMIT : millions * 1e6;
+  }
+
+  /** For a job, which is named if the command has been silent for a while. */
+  allowanceFor(job: string): Allowance {
+    return {
+      limit: this.#limit,
+      onProgress: (share) => this.#show(`${job} (${Math.floor(100 * share)}% of the work limit)`),
+    };
+  }
+
+  /** Runs a job that waits. Throws a `WorkLimitError`. */
+  async run<T>(name: string, job: () => Promise<T>): Promise<T> {
+    const end = beginJob(this.allowanceFor(name));
+    try {
+      return await job();
+    } finally {
+      this.clear();
+      end();
+    }
+  }
+
+  /** Call it before printing anything else. */
+  clear(): void {
+    if (this.#isShown) process.stderr.write('\r\x1b[K');
+    this.#isShown = false;
+    this.#shownAt = performance.now();
+  }
+
+  #show(line: string): void {
+    const { isTTY, columns } = process.stderr;
+    if (performance.now() < this.#shownAt + (isTTY ? TERMINAL_MS : LOG_MS)) return;
+    this.clear();
+    this.#isShown = isTTY;
+    process.stderr.write(isTTY ? line.slice(1 - (columns || 80)) : `${line}\n`);
+  }
+}
+
+export const whyTooLarge = ({ message }: WorkLimitError): string =>
+  `This needs ${message}, which is the work limit. Use fewer pods, nodes or requests, and no endless loop. A command takes a higher limit with --max-work.`;
