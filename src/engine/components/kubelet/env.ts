@@ -28,7 +28,7 @@ export function environmentOf(k: Kubelet, worker: PodWorker, container: Containe
   const envs: EnvVariable[] = [];
   for (const [key, value] of own) envs.push({ key, value });
   for (const variable of services) if (!own.has(variable.key)) envs.push(variable);
-  return { envs, value: (name) => own.get(name) ?? find(services, name) };
+  return { envs: sharedList(container.name, envs), value: (name) => own.get(name) ?? find(services, name) };
 }
 
 function find(list: readonly EnvVariable[], name: string): string | undefined {

@@ -1,3 +1,4 @@
+import { extended } from '../../api/share.ts';
 import { type Body, cancel, type Effect, type Env, type Message, send, timer } from '../../kernel/types.ts';
 import type {
   ContainerConfig,
@@ -182,7 +183,10 @@ function startProcess(state: ContainerdState, row: Container, flags?: object): E
     const environment = environmentOf(state, row);
     const isTypedIn = config.stdin !== undefined && isInteractive(program.argv);
     const shell = isTypedIn ? startInteractive(environment, program.argv[0]) : startShell(program.argv, environment);
-    state.containers.set(id, { ...row, shell: config.workingDir ? { ...shell, cwd: config.workingDir } : shell });
+    state.containers.set(
+      id,
+      extended(row, { shell: config.workingDir ? { ...shell, cwd: config.workingDir } : shell }),
+    );
     effects.push(timer(`run/${id}`, SCRIPT_START_MS, { periodic: false }));
     return effects;
   }
@@ -264,7 +268,7 @@ export function advance(state: ContainerdState, row: Container, env: Env, answer
   };
   const { state: next, wait, lines, effects } = runScript(context, '', shell, env, answer);
   if (lines.length > 0) appendLog(state, id, env.wallNow, lines);
-  const after: Container = { ...(state.containers.get(id) as Container), shell: next, wait, waits: row.waits + 1 };
+  const after: Container = extended(state.containers.get(id) as Container, { shell: next, wait, waits: row.waits + 1 });
   if (wait.for === 'exit') effects.push(...finish(state, after, wait.code, env, wait.isOutOfMemory && 'OOMKilled'));
   else state.containers.set(id, after);
   if (wait.for === 'time') effects.push(waitTimer(`run/${id}`, wait, after.waits, env));

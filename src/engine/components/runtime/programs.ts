@@ -1,3 +1,5 @@
+import { agreeIn } from '../../api/share.ts';
+import type { ContainerConfig } from '../../os/cri/messages.ts';
 import { isTool } from '../../os/shell/builtins.ts';
 import type { FileSystem } from '../../os/shell/file-system.ts';
 import { DEFAULT_PATH } from '../../os/shell/state.ts';
@@ -31,16 +33,30 @@ export const INSTALLED_MARK = '/tmp/.installed';
 
 /** The variables that a process of the container begins with. */
 export function environmentOf(state: ContainerdState, { config, podSandboxId }: Container): Record<string, string> {
-  const image = imageFor(config);
-  const all: Record<string, string> = {
-    PATH: DEFAULT_PATH,
-    HOSTNAME: state.sandboxes.get(podSandboxId)?.config.hostname ?? '',
-  };
-  for (const [key, value] of Object.entries(image.env))
-    all[key] = value.replace('{version}', versionOf(image, config.image.split(':')[1] ?? ''));
-  for (const { key, value } of config.envs) all[key] = value;
-  all.HOME ??= config.security?.uid ? '/' : '/root';
+  const all = { ...commonEnvironment(config) };
+  if (all.HOSTNAME === POD_NAME) all.HOSTNAME = state.sandboxes.get(podSandboxId)?.config.hostname ?? '';
   return all;
+}
+
+/** No variable can have this value. */
+const POD_NAME = '\0';
+/** Replicas share their list of variables, which has seven for each Service. This only saves time. */
+const environments = new WeakMap<object, { config: ContainerConfig; all: Record<string, string> }>();
+
+function commonEnvironment(config: ContainerConfig): Record<string, string> {
+  const known = environments.get(config.envs);
+  if (known && agreeIn(['image', 'description', 'security'], known.config, config)) return known.all;
+  const image = imageFor(config);
+  const all = new Map([
+    ['PATH', DEFAULT_PATH],
+    ['HOSTNAME', POD_NAME],
+  ]);
+  for (const [key, value] of Object.entries(image.env))
+    all.set(key, value.replace('{version}', versionOf(image, config.image.split(':')[1] ?? '')));
+  for (const { key, value } of config.envs) all.set(key, value);
+  if (!all.has('HOME')) all.set('HOME', config.security?.uid ? '/' : '/root');
+  environments.set(config.envs, { config, all: Object.fromEntries(all) });
+  return commonEnvironment(config);
 }
 
 export const variableOf = ({ envs }: Container['config'], name: string): string | undefined =>

@@ -1,4 +1,4 @@
-import { deepEqual } from '../../api/share.ts';
+import { deepEqual, extended } from '../../api/share.ts';
 import { wakeHeartbeats } from '../../api/shortcuts/heartbeats.ts';
 import { type Effect, type Env, timer } from '../../kernel/types.ts';
 import { usedBytes } from '../../os/shell/disk.ts';
@@ -45,7 +45,7 @@ export function runScript(
     // The kubelet looks at the disk when its Lease is due, so it must not sleep now.
     if (freeDiskBytes(state) < usedBytes(state.files)) wakeHeartbeats(env);
   }
-  return { ...result, effects };
+  return { state: result.state, wait: result.wait, lines: result.lines, effects };
 }
 
 /** A script that asks for the same unknown output so often is waiting for it to change. */
@@ -67,7 +67,7 @@ function passed(result: ShellResult, assumptions: Assumption[]): ShellResult {
 /** Stores what the scripts of a container are running. */
 export function setProcesses(state: ContainerdState, before: Container, processes: readonly ScriptProcess[]): Effect[] {
   if (deepEqual(before.processes ?? [], processes)) return [];
-  const row = { ...before, processes };
+  const row = extended(before, { processes });
   state.containers.set(row.id, row);
   const grown = memoryOf(row) - memoryOf(before);
   return grown === 0 ? [] : [...account(state, grown), ...outOfMemory(row)];

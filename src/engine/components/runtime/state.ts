@@ -161,8 +161,8 @@ export interface RepeatedLine {
 
 /** A probe that the kubelet has offered to skip: see shortcuts/steady-probes.ts. */
 export interface SteadyProbe {
+  readonly key: string;
   readonly podUid: string;
-  readonly containerId: string;
   readonly since: number;
   readonly everyMs: number;
   /** Its request, until that is answered. */

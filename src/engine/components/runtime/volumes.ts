@@ -23,8 +23,11 @@ export const resolved = (path: string): string =>
     ? path
     : path.replace(/^\/?(var\/(?=run(\/|$)))?/, '/').replace(/(?<=.)\/$/, '');
 
-export const namesBelow = (prefix: string, paths: readonly string[]): string[] =>
-  paths.flatMap((one) => (one.startsWith(prefix) ? one.slice(prefix.length).split('/', 1) : []));
+export function namesBelow(prefix: string, paths: readonly string[]): string[] {
+  const names: string[] = [];
+  for (const one of paths) if (one.startsWith(prefix)) names.push(one.slice(prefix.length).split('/', 1)[0] as string);
+  return names;
+}
 
 /** Of the volumes that the kubelet fills, only a ConfigMap's is on the disk. */
 export const isInMemory = ({ memoryBytes, files, hostPath }: Mount): boolean =>

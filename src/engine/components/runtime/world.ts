@@ -1,7 +1,9 @@
+import { extended } from '../../api/share.ts';
 import type { Env } from '../../kernel/types.ts';
 import { assumeOutput, NotModelled, warn } from '../../os/shell/assumptions.ts';
 import { isTool } from '../../os/shell/builtins.ts';
 import { Failure } from '../../os/shell/failure.ts';
+import type { FileSystem } from '../../os/shell/file-system.ts';
 import { quoted } from '../../os/shell/state.ts';
 import { baseName, linesOf, print } from '../../os/shell/tools/io.ts';
 import { macOf } from '../../os/shell/tools/ip.ts';
@@ -72,16 +74,20 @@ export function worldOf(
   const { state, container, pid, hasOpenInput, signals } = context;
   const { linux, image } = container.config;
   const files = filesOf(state, container, env.wallNow);
-  const launch = launchOf(state, container);
+  const launch = launchOf(state, container, files);
   const isBusybox = launch.image.system === 'busybox' || launch.image.system === 'alpine';
   const address = (): string => addressOf(state, state.sandboxes.get(container.podSandboxId) as Sandbox);
-  const world: ContainerWorld = {
-    ...files,
-    ...{ now: env.now, wallNow: env.wallNow, startedAt: container.upSince, pid, hasOpenInput, isBusybox },
-    ...(linux.memoryLimitBytes > 0 && { memoryMax: linux.memoryLimitBytes }),
+  const own: Omit<ContainerWorld, Exclude<keyof FileSystem, 'writeFile'>> = {
+    now: env.now,
+    wallNow: env.wallNow,
+    startedAt: container.upSince,
+    pid,
+    hasOpenInput,
+    isBusybox,
+    memoryMax: linux.memoryLimitBytes || undefined,
     user: userOf(container),
     isUnknownImage: !launch.image.known,
-    ...(!context.isTyped && { assume: (assumption) => void assumptions.push(assumption) }),
+    assume: context.isTyped ? undefined : (assumption) => void assumptions.push(assumption),
     random: () => env.random(),
     hostname: state.sandboxes.get(container.podSandboxId)?.config.hostname ?? '',
     searchesShortNamesOnly: isBusybox && !/busybox:1\.2[0-8]|(k8s|google).*busybox/.test(image),
@@ -123,6 +129,7 @@ export function worldOf(
     },
     runOnNode: (script) => procfs.runOnNode?.(state, world, script),
   };
+  const world: ContainerWorld = extended(files, own);
   return world;
 }
 

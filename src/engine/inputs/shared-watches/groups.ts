@@ -16,6 +16,17 @@ import { defineTable } from '../../kernel/table.ts';
 import { type Address, type Body, componentOf, type Message, type Process } from '../../kernel/types.ts';
 import { type Member, SHARING, type Sharing } from './components.ts';
 
+/** What can begin or end a watch, or show that it works. */
+const CLIENT_NEWS: ReadonlySet<string> = new Set([
+  'apiResponse',
+  'watchEvents',
+  'watchClosed',
+  'connectionLost',
+  'connectionRefused',
+  'timer',
+  'iptablesRestored',
+]);
+
 const newFollowers = defineTable<true>('shared-watches/followers');
 
 /** Forms and splits the groups. Who follows whom is kept in the processes' clients, and so in every snapshot. */
@@ -33,7 +44,7 @@ export class SharedWatches {
   /** After each message, its receiver may have lost its watches, or caught up with the others. */
   delivered({ to, body }: Message): void {
     if (this.kernel.machines.size <= this.maxMachinesApart || this.kernel.heartbeats === undefined) return;
-    const member = this.memberAt(to);
+    const member = CLIENT_NEWS.has(body.type) ? this.memberAt(to) : undefined;
     if (member === undefined) return;
     const { follows, leads } = member.state.client;
     if (follows === undefined && leads === undefined) {

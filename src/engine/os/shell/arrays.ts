@@ -44,6 +44,7 @@ export function unset(m: Machine, words: readonly string[]): number {
   if (names[0] === '-f')
     s.functions = Object.fromEntries(Object.entries(s.functions).filter(([name]) => !names.includes(name)));
   else
-    for (const key of m.names) if (names.includes(key) || names.includes(key.replace(/\[.*/, ''))) delete s.vars[key];
+    for (const key of m.names)
+      if (names.includes(key) || names.includes(key.replace(/\[.*/, ''))) delete m.ownVars[key];
   return 0;
 }

@@ -1,3 +1,4 @@
+import { deepEqual } from '../../api/share.ts';
 import { builtins, hasTool } from './builtins.ts';
 import { expandFields, expandText } from './expand.ts';
 import type { Command } from './instructions.ts';
@@ -112,7 +113,9 @@ function startChild(m: Machine, { script, name, args = [], options = '', timeout
   const frame: Frame = { source: script, pc: 0, args, kind: 'main', name: name ?? m.get('0') ?? 'sh' };
   if (timeoutMs === undefined && isLastCommand(s, cleanup)) s.frames = [];
   else m.startSub(cleanup, timeoutMs === undefined ? undefined : m.world.now + timeoutMs);
-  const vars = Object.fromEntries(s.exported.filter((key) => key in s.vars).map((key) => [key, s.vars[key]]));
+  const vars = deepEqual(m.names, s.exported)
+    ? s.vars
+    : Object.fromEntries(s.exported.filter((key) => key in s.vars).map((key) => [key, s.vars[key]]));
   const functions = Object.fromEntries(Object.entries(s.functions).filter(([key]) => s.exported.includes(key)));
   Object.assign(s, { vars, functions, traps: {}, options, status: 0 });
   m.pushFrame(frame);

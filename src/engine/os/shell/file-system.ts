@@ -252,8 +252,13 @@ export function fileSystem(layout: Layout): FileSystem {
   }
 
   return {
-    ...{ readFile: following(readFile), writeFile: following(writeFile), list: following(list), stat: following(stat) },
-    ...{ makeDirectory: following(makeDirectory), change: following(change), mayHave: following(mayHave) },
+    readFile: following(readFile),
+    writeFile: following(writeFile),
+    list: following(list),
+    stat: following(stat),
+    makeDirectory: following(makeDirectory),
+    change: following(change),
+    mayHave: following(mayHave),
     remove: (path) => remove(entryOf(path)),
     readLink: (path) => linkAt(entryOf(path)),
     makeLink: (path, target) => makeLink(entryOf(path), target),

@@ -32,18 +32,25 @@ const CHARACTERS_A_STEP = 200;
 
 /** A script at work: its variables, what it is in the middle of, and its streams. It knows no command. */
 export class Machine implements Scope {
-  readonly s: Mutable<ShellState> & { vars: Record<string, string> };
+  readonly s: Mutable<ShellState>;
   readonly streams: Streams;
   /** The work of this slice so far, in instructions. */
   steps = 0;
+  private copiedVars: Record<string, string> | undefined;
   private captured: readonly Captured[] = [];
 
   constructor(
     state: ShellState,
     readonly world: ShellWorld,
   ) {
-    this.s = { ...state, vars: { ...state.vars } };
+    this.s = { ...state };
     this.streams = new Streams(this.s, world);
+  }
+
+  /** The variables, to change them. They are copied only now, because a container has hundreds and few scripts set any. */
+  get ownVars(): Record<string, string> {
+    if (this.s.vars !== this.copiedVars) this.s.vars = this.copiedVars = { ...this.s.vars };
+    return this.copiedVars;
   }
 
   /** Counts a text that is handled as work. */
@@ -222,7 +229,7 @@ export class Machine implements Scope {
   }
 
   set(name: string, value: string): void {
-    this.s.vars[name] = held(this.world, this.charged(bounded(value)));
+    this.ownVars[name] = held(this.world, this.charged(bounded(value)));
     if (this.s.options.includes('a')) this.export(name);
   }
 
@@ -242,8 +249,8 @@ export class Machine implements Scope {
   giveBack(lent: Cleanup['lent']): void {
     const { s } = this;
     for (const [name, before, wasExported] of lent.toReversed()) {
-      if (before === null) delete s.vars[name];
-      else s.vars[name] = before;
+      if (before === null) delete this.ownVars[name];
+      else this.ownVars[name] = before;
       if (!wasExported) s.exported = s.exported.filter((other) => other !== name);
     }
   }

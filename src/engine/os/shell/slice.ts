@@ -188,7 +188,7 @@ function execute(m: Machine, op: Op): void {
 function pipe(m: Machine, { op }: Op): void {
   const { s, streams } = m;
   const statusOf = (left: number, right: number): number => {
-    Object.assign(s.vars, { 'PIPESTATUS[0]': String(left), 'PIPESTATUS[1]': String(right) });
+    Object.assign(m.ownVars, { 'PIPESTATUS[0]': String(left), 'PIPESTATUS[1]': String(right) });
     return right || (s.options.includes('P') ? left : 0);
   };
   if (op === 'piped') {

@@ -1,3 +1,4 @@
+import { extended } from '../../api/share.ts';
 import { compile } from './compile.ts';
 import type { Question } from './network.ts';
 
@@ -142,24 +143,24 @@ export const DEFAULT_PATH = '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/
 
 /** A process from its argument list. Nothing runs yet. */
 export function startShell(argv: readonly string[], env: Readonly<Record<string, string>>): ShellState {
-  const vars = { PATH: DEFAULT_PATH, ...env };
-  return {
+  const names = Object.keys(env);
+  const vars = names[0] === 'PATH' ? env : { PATH: DEFAULT_PATH, ...env };
+  return extended(IDLE, {
     pid: 1,
     frames: [{ source: quoted(argv), pc: 0, args: [], kind: 'main', name: 'sh' }],
     vars,
-    exported: Object.keys(vars),
+    exported: vars === env ? names : Object.keys(vars),
     functions: {},
     options: '',
     traps: {},
     cwd: '/',
-    ...IDLE,
     status: 0,
     partial: '',
     jobs: [],
     lastPid: 6,
     asker: 1,
     exitCode: undefined,
-  };
+  } satisfies Partial<ShellState>);
 }
 
 /** A shell that is in the middle of nothing. */

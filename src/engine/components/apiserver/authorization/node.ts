@@ -78,7 +78,8 @@ function isUsedOn(
   plural: string,
   name: string,
 ): boolean {
-  for (const key of objects.keysBy('node', node)) {
+  // A kubelet asks for what its newest pod uses.
+  for (const key of [...objects.keysBy('node', node)].reverse()) {
     const pod = objects.get(key) as Pod;
     if (pod.metadata.namespace === namespace && isUsedBy(pod, plural, name)) return true;
   }

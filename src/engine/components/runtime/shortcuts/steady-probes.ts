@@ -14,6 +14,9 @@ import { KUBELET } from '../volumes.ts';
 /** A probe that was due this recently would still be on its way, and so would meet a change. */
 const UNDER_WAY_MS = 4;
 
+/** These come for each pod that starts, and cannot change an answer. */
+const ABOUT_NO_POD: ReadonlySet<string> = new Set(['runPodSandbox', 'cniResult', 'podSandboxStatus', 'imageStatus']);
+
 /** Differs after anything has happened on the node that an answer could depend on, or that a probe would leave behind. */
 export const versionOf = (state: ContainerdState): number =>
   state.containers.changes +
@@ -34,7 +37,7 @@ export function withSteadyProbes(
   const { body } = message;
   if (body.type === 'resumeProbes') return resume(state, body.podUid, env.now);
   if ((body.type === 'networkProbe' || body.type === 'execSync') && body.everyMs) offer(state, body, message.sentAt);
-  if (state.steady.size === 0) return step(state, message, env);
+  if (state.steady.size === 0 || ABOUT_NO_POD.has(body.type)) return step(state, message, env);
   const isKubeletLost = body.type === 'connectionLost' && body.peer === state.subscriber;
   const row = subjectOf(state, body);
   const [version, files, lines] = [versionOf(state), state.files.changes, state.probeLines.changes];
@@ -69,7 +72,7 @@ function offer(state: ContainerdState, request: NetworkProbe | ExecSync, since: 
   const row = state.containers.get(containerId);
   const kind = request.type === 'networkProbe' ? request.handler.kind : 'exec';
   if (row === undefined || state.subscriber === '' || !isPredictable(state, row, kind, since)) return;
-  state.steady.set(key, { podUid: row.podUid, containerId, since, everyMs, pending: requestId, line: undefined });
+  state.steady.set(key, { key, podUid: row.podUid, since, everyMs, pending: requestId, line: undefined });
 }
 
 /** Whether time alone cannot change what the pod's servers answer to this kind of request. */
@@ -88,10 +91,11 @@ function isPredictable(state: ContainerdState, { podSandboxId }: Container, kind
 
 /** Looks at what a step has sent for the pod's pending probes: a request to somebody else ends an offer, a pass takes it. */
 function follow(state: ContainerdState, row: Container, effects: readonly Effect[], lines: number, now: number): void {
-  for (const key of [...state.steady.keysBy('pod', row.podUid)]) {
-    const probe = state.steady.get(key) as SteadyProbe;
+  for (const probe of state.steady.by('pod', row.podUid)) {
+    const { key } = probe;
     if (probe.pending === undefined) continue;
-    const bodies = effects.flatMap((effect) => (effect.effect === 'send' ? [effect.body] : []));
+    const bodies: Body[] = [];
+    for (const effect of effects) if (effect.effect === 'send') bodies.push(effect.body);
     const answer = bodies.find(({ reply, requestId }) => reply && requestId === probe.pending);
     const asksOthers = (body: Body): boolean =>
       body.type === 'apiRequest' ||
@@ -159,6 +163,7 @@ const reachesOthers = (
 
 /** A command that reads the clock, a random number or the kernel's files may say something else next time. */
 export function watchingTime<World extends ShellWorld>(state: ContainerdState, row: Container, world: World): World {
+  if (!state.steady.hasAny('pod', row.podUid)) return world;
   const isPending = (key: string): boolean => state.steady.get(key)?.pending !== undefined;
   const keys = [...state.steady.keysBy('pod', row.podUid)].filter(isPending);
   if (keys.length === 0) return world;
