@@ -17,35 +17,62 @@ export interface Connection {
   isIn(block: NonNullable<NetworkPolicyPeer['ipBlock']>): boolean;
 }
 
+/** What the policies of one pod make of a connection. */
+export interface Ruling {
+  /** The policies that select the pod for that direction. Without any, everything passes. */
+  readonly policies: readonly string[];
+  /** The first rule that allows it, and the entry of that rule's `from` or `to` that matched. Both count from 0. */
+  readonly allowedBy?: { readonly policy: string; readonly rule: number; readonly peer: number };
+}
+
+export const passes = ({ policies, allowedBy }: Ruling): boolean => policies.length === 0 || allowedBy !== undefined;
+
+export const policiesOf = (store: ObjectStore, direction: Direction, { metadata }: Template): NetworkPolicy[] =>
+  (store.list('NetworkPolicy', metadata?.namespace ?? '') as NetworkPolicy[]).filter(
+    ({ spec }) => spec?.policyTypes?.includes(direction) && selects(spec.podSelector, metadata?.labels),
+  );
+
+export interface PolicyRule {
+  /** Empty lists mean anybody, and any port. */
+  readonly peers: readonly NetworkPolicyPeer[];
+  readonly ports: readonly NetworkPolicyPort[];
+}
+
+export const rulesOf = ({ spec }: NetworkPolicy, direction: Direction): PolicyRule[] =>
+  ((direction === 'Ingress' ? spec?.ingress : spec?.egress) ?? []).map((rule) => ({
+    peers: ('from' in rule ? rule.from : 'to' in rule ? rule.to : undefined) ?? [],
+    ports: rule.ports ?? [],
+  }));
+
 /**
- * The policies that keep a connection from a pod (Ingress) or in one (Egress): a pod that some policy is about takes only
- * what one of them allows. Undefined: it may pass.
+ * Decides on a connection to a pod (Ingress) or from one (Egress): a pod that some policy is about takes only what one of
+ * them allows.
  * Source: kubernetes-sigs/kube-network-policies pkg/networkpolicy/engine.go, which kindnet runs on each node
  */
-export function policiesAgainst(
-  store: ObjectStore,
-  direction: Direction,
-  pod: Template,
-  connection: Connection,
-): readonly string[] | undefined {
-  const { namespace = '', labels } = pod.metadata ?? {};
-  const policies = (store.list('NetworkPolicy', namespace) as NetworkPolicy[]).filter(
-    ({ spec }) => spec?.policyTypes?.includes(direction) && selects(spec.podSelector, labels),
-  );
-  if (policies.length === 0) return undefined;
+export function rulingOn(store: ObjectStore, direction: Direction, pod: Template, connection: Connection): Ruling {
+  const all = policiesOf(store, direction, pod);
+  const policies = all.map(({ metadata }) => metadata.name);
+  if (all.length === 0) return { policies };
   const other = connection.other();
   const target = direction === 'Ingress' ? pod : other;
   const isPeer = (peer: NetworkPolicyPeer): boolean =>
-    peer.ipBlock === undefined ? matches(store, peer, namespace, other) : connection.isIn(peer.ipBlock);
-  const allows = ({ spec }: NetworkPolicy): boolean => {
-    const rules = direction === 'Ingress' ? spec?.ingress : spec?.egress;
-    return (rules ?? []).some((rule) => {
-      const peers = 'from' in rule ? rule.from : 'to' in rule ? rule.to : undefined;
-      const hasPort = !rule.ports?.length || rule.ports.some((port) => takes(port, connection, target));
-      return hasPort && (!peers?.length || peers.some(isPeer));
-    });
-  };
-  return policies.some(allows) ? undefined : policies.map(({ metadata }) => metadata.name);
+    peer.ipBlock === undefined
+      ? matches(store, peer, pod.metadata?.namespace ?? '', other)
+      : connection.isIn(peer.ipBlock);
+  for (const policy of all) {
+    for (const [rule, { peers, ports }] of rulesOf(policy, direction).entries()) {
+      if (ports.length > 0 && !ports.some((port) => takes(port, connection, target))) continue;
+      const peer = peers.length === 0 ? 0 : peers.findIndex(isPeer);
+      if (peer >= 0) return { policies, allowedBy: { policy: policy.metadata.name, rule, peer } };
+    }
+  }
+  return { policies };
+}
+
+/** The policies that stop a connection. Undefined: it may pass. */
+export function policiesAgainst(...about: Parameters<typeof rulingOn>): readonly string[] | undefined {
+  const ruling = rulingOn(...about);
+  return passes(ruling) ? undefined : ruling.policies;
 }
 
 /** Selectors of pods and of namespaces in one entry have to hold both; that of pods alone means the policy's own namespace. */

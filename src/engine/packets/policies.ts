@@ -1,5 +1,5 @@
 import type { Pod } from '../../model/api/generated/types.ts';
-import { type Direction, policiesAgainst } from '../../model/network-policies.ts';
+import { type Connection, type Direction, policiesAgainst } from '../../model/network-policies.ts';
 import type { Packet } from '../../model/packet.ts';
 import { cidrContains } from '../api/cidr.ts';
 import { networkOf } from './machine-network.ts';
@@ -14,9 +14,14 @@ export function forbiddenBy(site: Site, direction: Direction, pod: Pod, packet: 
     protocol: packet.protocol,
     port: packet.port,
     other: () => podWith(site, address),
-    isIn: ({ cidr, except }) => cidrContains(cidr, address) && !except?.some((range) => cidrContains(range, address)),
+    isIn: isInBlock(address),
   });
 }
+
+export const isInBlock =
+  (address: string): Connection['isIn'] =>
+  ({ cidr, except }) =>
+    cidrContains(cidr, address) && !except?.some((range) => cidrContains(range, address));
 
 /** The pod that has an address, on whatever machine. */
 export function podWith({ kernel, get }: Site, address: string): Pod | undefined {

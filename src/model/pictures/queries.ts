@@ -1,7 +1,15 @@
 /** What the pictures of ideas ask the engine, as functions from the question to the answer. Both are plain JSON. */
+import type { Access, Holder, Identity, Resource } from './access.ts';
 import type { PastRequest, PodLife, RequestFilter } from './past.ts';
+import type { Reach } from './reach.ts';
 
 export interface PictureQueries {
+  /** What RBAC lets somebody do in a namespace. Null while no API server runs. */
+  access(about: { readonly who: Identity; readonly namespace: string }): Access | null;
+  /** Everybody whom a binding names, with what they may do to one resource. Null while no API server runs. */
+  whoMay(about: { readonly resource: Resource; readonly namespace: string }): readonly Holder[] | null;
+  /** What NetworkPolicies make of the connections from some pods to some others, by their keys. */
+  reach(about: { readonly from: readonly string[]; readonly to: readonly string[] }): Reach;
   /** The pods of a namespace whose names begin with `prefix` and that have changed lately, oldest first. */
   podLives(about: { readonly namespace: string; readonly prefix: string }): readonly PodLife[];
   /** The newest requests whose end is known, oldest first. */

@@ -1,12 +1,17 @@
 /** Answers the queries of the pictures of ideas, which src/model/pictures/queries.ts describes. */
 import type { AnswerOf, PictureQuery, PictureQueryName, QuestionOf } from '../../../model/pictures/queries.ts';
+import { access, whoMay } from './access.ts';
 import type { Inspected } from './inspected.ts';
 import { podLives } from './pod-lives.ts';
+import { reach } from './reach.ts';
 import { pastRequests } from './requests.ts';
 
 const ANSWERS: {
   readonly [Name in PictureQueryName]: (cluster: Inspected, about: QuestionOf<Name>) => AnswerOf<Name>;
 } = {
+  access,
+  whoMay,
+  reach,
   podLives,
   requests: pastRequests,
 };

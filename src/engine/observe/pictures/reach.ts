@@ -1,0 +1,106 @@
+import type { Pod, Service } from '../../../model/api/generated/types.ts';
+import { splitKey } from '../../../model/keys.ts';
+import { type Direction, passes, policiesOf, type Ruling, rulesOf, rulingOn } from '../../../model/network-policies.ts';
+import type { ObjectStore } from '../../../model/object-store.ts';
+import type { QuestionOf } from '../../../model/pictures/queries.ts';
+import { DNS, INTERNET, type Passage, type Reach } from '../../../model/pictures/reach.ts';
+import { selectsLabels } from '../../../model/relations.ts';
+import { WORLD_ADDRESS } from '../../os/network/outside-names.ts';
+import { isInBlock } from '../../packets/policies.ts';
+
+interface Receiver {
+  readonly pod: Pod | undefined;
+  readonly address: string | undefined;
+  readonly ports: readonly { readonly port: number; readonly protocol: string }[];
+}
+
+/** Asks the same function that decides on real packets. */
+export function reach(cluster: ObjectStore, { from, to }: QuestionOf<'reach'>): Reach {
+  const store = withListsKept(cluster);
+  const receivers = to.flatMap((key) =>
+    [[key, receiverOf(store, key)] as const].filter(([, one]) => one !== undefined),
+  );
+  const rowOf = (sender: Pod): Reach[string] =>
+    Object.fromEntries(receivers.map(([key, receiver]) => [key, passageOf(store, sender, receiver as Receiver)]));
+  return Object.fromEntries(
+    from.flatMap((key) => [podAt(store, key)].flatMap((pod) => (pod ? [[key, rowOf(pod)]] : []))),
+  );
+}
+
+/** A table of all pairs asks for the same lists hundreds of times. */
+function withListsKept(store: ObjectStore): ObjectStore {
+  const lists = new Map<string, ReturnType<ObjectStore['list']>>();
+  return {
+    get: (kind, namespace, name) => store.get(kind, namespace, name),
+    list(kind, namespace) {
+      const id = `${kind}/${namespace}`;
+      if (!lists.has(id)) lists.set(id, store.list(kind, namespace));
+      return lists.get(id) ?? [];
+    },
+  };
+}
+
+function podAt(store: ObjectStore, key: string): Pod | undefined {
+  const { namespace, name } = splitKey(key);
+  return store.get('Pod', namespace, name) as Pod | undefined;
+}
+
+function receiverOf(store: ObjectStore, key: string): Receiver | undefined {
+  if (key === INTERNET) return { pod: undefined, address: WORLD_ADDRESS, ports: [{ port: 443, protocol: 'tcp' }] };
+  const isNameServer = ({ metadata }: Pod): boolean => metadata.labels?.['k8s-app'] === 'kube-dns';
+  const pod = key === DNS ? (store.list('Pod', 'kube-system') as Pod[]).find(isNameServer) : podAt(store, key);
+  return (
+    pod && {
+      pod,
+      address: pod.status?.podIP,
+      ports: key === DNS ? [{ port: 53, protocol: 'udp' }] : portsOf(store, pod),
+    }
+  );
+}
+
+function portsOf(store: ObjectStore, pod: Pod): Receiver['ports'] {
+  const services = (store.list('Service', pod.metadata.namespace) as Service[]).filter((one) =>
+    selectsLabels(one, pod.metadata.labels),
+  );
+  const named = [
+    ...pod.spec.containers.flatMap(({ ports }) =>
+      (ports ?? []).map(({ containerPort, protocol }) => ({ port: containerPort, protocol })),
+    ),
+    ...services.flatMap(({ spec }) =>
+      (spec.ports ?? []).map(({ targetPort, protocol }) => ({ port: targetPort, protocol })),
+    ),
+  ];
+  const allowed = policiesOf(store, 'Ingress', pod).flatMap((policy) =>
+    rulesOf(policy, 'Ingress').flatMap(({ ports }) => ports),
+  );
+  const ports = (named.length > 0 ? named : allowed).flatMap(({ port, protocol }) =>
+    typeof port === 'number' ? { port, protocol: (protocol ?? 'TCP').toLowerCase() } : [],
+  );
+  const distinct = [...new Map(ports.map((one) => [`${one.port}/${one.protocol}`, one])).values()];
+  return distinct.length > 0 ? distinct : [{ port: 80, protocol: 'tcp' }];
+}
+
+const NO_POLICY: Ruling = { policies: [] };
+
+function passageOf(store: ObjectStore, sender: Pod, { pod, address, ports }: Receiver): Passage {
+  // A pod in its node's network has no address of its own, so no selector finds it, and its node's own pods let it in.
+  const own = (one: Pod | undefined): Pod | undefined => (one?.spec.hostNetwork ? undefined : one);
+  const isFromOwnNode = sender.spec.hostNetwork === true && sender.spec.nodeName === pod?.spec.nodeName;
+  const tries = ports.map((port) => {
+    const ask = (direction: Direction, of: Pod | undefined, other: Pod | undefined, at: string | undefined): Ruling =>
+      of === undefined
+        ? NO_POLICY
+        : rulingOn(store, direction, of, {
+            ...port,
+            other: () => other,
+            isIn: at === undefined ? () => false : isInBlock(at),
+          });
+    const egress = ask('Egress', own(sender), own(pod), address);
+    const ingress = ask('Ingress', isFromOwnNode ? undefined : own(pod), own(sender), sender.status?.podIP);
+    return { port: port.port, egress, ingress, isOpen: passes(egress) && passes(ingress) };
+  });
+  const { egress, ingress } = tries.find(({ isOpen }) => isOpen) ?? (tries[0] as (typeof tries)[number]);
+  const portsThat = (areOpen: boolean): number[] =>
+    tries.filter(({ isOpen }) => isOpen === areOpen).map(({ port }) => port);
+  return { egress, ingress, open: portsThat(true), closed: portsThat(false) };
+}

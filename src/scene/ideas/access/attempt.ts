@@ -1,0 +1,86 @@
+/** One request that the reader tries, what becomes of it, and the Role that would allow it. */
+import type { Act } from '../../../model/act.ts';
+import { splitKey } from '../../../model/keys.ts';
+import { type Identity, type Permit, type Resource, userNameOf, type Verb } from '../../../model/pictures/access.ts';
+import { BAD, GOOD } from '../../colours.ts';
+import { point } from '../../geometry.ts';
+import type { Action } from '../../scene.ts';
+import { attemptOf, doing, typed } from '../kit/acts.ts';
+import { button, choosing } from '../kit/controls.ts';
+import { apply } from '../kit/examples.ts';
+import { pill } from '../kit/shapes.ts';
+import type { Sheet } from '../kit/sheet.ts';
+import { BODY, text } from '../kit/type.ts';
+import { TEXT } from './text.ts';
+
+export interface Attempt {
+  readonly who: Identity;
+  readonly verb: Verb;
+  readonly resource: Resource;
+  readonly namespace: string;
+}
+
+/** Asks the API server with `kubectl auth can-i`, which changes nothing. */
+export function trying({ canAct }: Sheet, cell: string, { who, verb, resource, namespace }: Attempt): Action {
+  if (!canAct) return choosing('cell', cell);
+  const [plural, subresource] = resource.name.split('/');
+  const words = [
+    `${plural}${resource.group && `.${resource.group}`}`,
+    ...(subresource ? [`--subresource=${subresource}`] : []),
+    '-n',
+    namespace,
+  ];
+  const as = who.kind === 'Group' ? ['--as=somebody', `--as-group=${who.name}`] : [`--as=${userNameOf(who)}`];
+  const quoted = [...words, ...as].map((word) =>
+    /^[\w=:@./-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`,
+  );
+  return { do: 'acts', ...attemptOf(typed(`kubectl auth can-i ${verb} ${quoted.join(' ')}`)), choices: { cell } };
+}
+
+const RBAC = 'rbac.authorization.k8s.io';
+
+export const role = (name: string, rules: readonly object[], namespace?: string): object => ({
+  ...{
+    apiVersion: `${RBAC}/v1`,
+    kind: namespace === undefined ? 'ClusterRole' : 'Role',
+    metadata: { name, namespace },
+  },
+  rules,
+});
+
+export const binding = (kind: string, name: string, who: Identity, namespace?: string): object => ({
+  apiVersion: `${RBAC}/v1`,
+  kind: namespace === undefined ? 'ClusterRoleBinding' : 'RoleBinding',
+  metadata: { name: `${who.name.replace(/[^a-z0-9-]+/g, '-')}-${name}`, namespace },
+  ...{ roleRef: { apiGroup: RBAC, kind, name }, subjects: [who] },
+});
+
+function granting({ who, verb, resource, namespace }: Attempt): Act {
+  const name = `${verb}-${resource.name.replace('/', '-').replace('*', 'all')}`;
+  const rules = [{ apiGroups: [resource.group], resources: [resource.name], verbs: [verb] }];
+  return apply(role(name, rules, namespace), binding('Role', name, who, namespace));
+}
+
+export function addOutcome(sheet: Sheet, attempt: Attempt, permit: Permit | undefined): void {
+  const request = `${attempt.verb} ${attempt.resource.name}`;
+  const granter = permit && splitKey(permit.role).name;
+  const words =
+    granter === undefined ? TEXT.forbidden : (permit?.isByName ? TEXT.grantedByName : TEXT.granted)(granter);
+  const width = sheet.by(permit === undefined ? 480 : 620, 460);
+  sheet.add('outcome', [
+    pill(sheet.by(point(330, 474), point(10, 539)), request, { width, tone: 'code', isName: true, align: 'start' }),
+    text(sheet.by(point(330, 515), point(10, 579)), words, {
+      width,
+      size: BODY,
+      align: 'start',
+      isBold: true,
+      isName: true,
+      colour: permit ? GOOD : BAD,
+    }),
+  ]);
+  if (permit === undefined)
+    button(sheet, 'grant', sheet.by(point(952, 494), point(472, 631)), TEXT.grant, doing(granting(attempt)), {
+      align: 'end',
+      isPrimary: true,
+    });
+}

@@ -1,0 +1,117 @@
+/** A table of permissions: a column for each verb. A grant is a tick, and a missing one is an empty cell. */
+import { type Permit, type Permits, VERBS, type Verb } from '../../../model/pictures/access.ts';
+import { BAD, BRAND, GOOD, INK, INVERSE, mix, SOFT, SURFACE } from '../../colours.ts';
+import { bottom, centre, inset, point, type Rect, rect, right } from '../../geometry.ts';
+import type { Action } from '../../scene.ts';
+import { GOOD_SURFACE } from '../kit/colours.ts';
+import { button, choosing, note } from '../kit/controls.ts';
+import { GLYPHS } from '../kit/glyphs.ts';
+import { box, glyph, shifted } from '../kit/marks.ts';
+import { fewOf } from '../kit/pods.ts';
+import { cross } from '../kit/shapes.ts';
+import type { BoxOptions, Sheet } from '../kit/sheet.ts';
+import { BODY, text } from '../kit/type.ts';
+import { TEXT } from './text.ts';
+
+export interface Row {
+  readonly id: string;
+  readonly name: string;
+  readonly permits: Permits;
+  readonly head: BoxOptions;
+  /** A cell's spoken name, and what a click on it does. */
+  cell(verb: Verb): { readonly label: string; readonly action: Action };
+}
+
+export interface Grid {
+  readonly area: Rect;
+  readonly title: string;
+  readonly rows: readonly Row[];
+  readonly mostRows: number;
+  /** The number of the card that grants it, where there are several. */
+  numberOf(permit: Permit): number | undefined;
+}
+
+const USUAL: readonly Verb[] = ['get', 'list', 'create', 'delete'];
+
+export const cellId = (row: string, verb: Verb): string => `cell/${row}/${verb}`;
+
+export function addGrid(sheet: Sheet, { area, title, rows: all, mostRows, numberOf }: Grid): void {
+  const pages = Math.max(1, Math.ceil(all.length / mostRows));
+  const page = Number(sheet.choice('page') ?? 0) % pages;
+  const rows = all.slice(page * mostRows, (page + 1) * mostRows);
+  const isGranted = (verb: Verb): boolean => all.some(({ permits }) => permits[verb] !== undefined);
+  const wanted = VERBS.filter((verb) => USUAL.includes(verb) || isGranted(verb));
+  const verbs = fewOf(wanted, sheet.by(7, 4), (verb) => USUAL.includes(verb));
+  const width = Math.min(sheet.by(110, 72), (area.width - 150) / verbs.length);
+  const [left, top] = [right(area) - 10 - width * verbs.length, area.y + 100];
+  const height = Math.min(94, (bottom(area) - 8 - top) / Math.max(1, rows.length));
+  sheet.backdrop('table', [
+    box(area, { radius: 20, fill: mix(BRAND, 8), stroke: BRAND, strokeWidth: 2 }),
+    text(shifted(area, 16, 32), title, {
+      width: sheet.by(area.width > 700 ? 380 : 300, 196),
+      size: BODY,
+      align: 'start',
+      isBold: true,
+      isName: true,
+    }),
+    verbs.map((verb, j) => text(point(left + (j + 0.5) * width, top - 17), verb, { width, colour: SOFT })),
+  ]);
+  for (const [i, { id, name, permits, head, cell }] of rows.entries()) {
+    const y = top + i * height;
+    const words = text(point(left - 8, y + height / 2), name, {
+      width: left - area.x - 16,
+      align: 'end',
+      isBold: true,
+      isName: true,
+    });
+    sheet.add(`row/${id}`, words, { tooltip: name, ...head });
+    for (const [j, verb] of verbs.entries()) {
+      const permit = permits[verb];
+      addCell(
+        sheet,
+        cellId(id, verb),
+        inset(rect(left + j * width, y, width, height), 4),
+        permit,
+        permit && numberOf(permit),
+        cell(verb),
+      );
+    }
+  }
+  if (pages > 1)
+    button(sheet, 'page', shifted(area, 10, 76), TEXT.page(page + 1, pages), choosing('page', `${page + 1}`), {
+      align: 'start',
+      label: TEXT.nextPage,
+      width: left - area.x - 12,
+    });
+  if (rows.length > 0)
+    note(sheet, 'cell', point(right(area) - 10 - width / 2, top + rows.length * height - 8), TEXT.tryCell, {
+      side: 'below',
+      width: 320,
+    });
+}
+
+function addCell(
+  sheet: Sheet,
+  id: string,
+  area: Rect,
+  permit: Permit | undefined,
+  number: number | undefined,
+  options: BoxOptions,
+): void {
+  const isTried = sheet.choice('cell') === id;
+  const [at, ink] = [centre(area), permit?.isByName ? GOOD : INVERSE];
+  const outline = isTried && { stroke: permit === undefined ? BAD : INK, strokeWidth: 4 };
+  const drawing = [
+    box(area, {
+      radius: 12,
+      fill: permit === undefined ? SURFACE : permit.isByName ? GOOD_SURFACE : GOOD,
+      isSmooth: true,
+      ...outline,
+    }),
+    permit !== undefined &&
+      glyph(shifted(at, number === undefined ? 0 : -9), GLYPHS.check, number === undefined ? 30 : 24, ink, 3),
+    number !== undefined && text(shifted(at, 14), `${number}`, { width: 26, colour: ink, isBold: true }),
+    permit === undefined && isTried && cross(at, 17),
+  ];
+  sheet.add(id, drawing, { area, ...options });
+}

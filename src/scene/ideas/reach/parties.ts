@@ -1,0 +1,82 @@
+/** Who may be talking, and what the engine says of each pair. */
+import type { NetworkPolicy, Pod } from '../../../model/api/generated/types.ts';
+import { passes, policiesOf } from '../../../model/network-policies.ts';
+import { storeOf } from '../../../model/object-store.ts';
+import { DNS, type Passage, type Reach } from '../../../model/pictures/reach.ts';
+import { selectsLabels } from '../../../model/relations.ts';
+import { type App, keyOfObject } from '../../apps.ts';
+import type { Sheet } from '../kit/sheet.ts';
+import { appOf, fittest, subjectOf } from '../kit/subjects.ts';
+import { TEXT } from './text.ts';
+
+/** An app, with the pod that stands for all of its pods. */
+export interface Party {
+  readonly app: App;
+  readonly pod: Pod;
+  readonly key: string;
+  readonly name: string;
+  readonly namespace: string;
+}
+
+function partyOf(app: App | undefined): Party | undefined {
+  const pod = fittest(app?.sample ?? [], ({ metadata, status }) =>
+    status?.podIP && !metadata.deletionTimestamp ? 2 : 1,
+  );
+  if (app === undefined || pod === undefined) return undefined;
+  const { name, namespace = '' } = app.object.metadata;
+  return { app, pod, key: keyOfObject(pod), name, namespace };
+}
+
+export const partiesOf = ({ apps }: Sheet): Party[] =>
+  apps.all.flatMap((app) => (app.isSystem ? [] : (partyOf(app) ?? [])));
+
+export const wallOf = ({ state }: Sheet, { pod }: Party, direction: 'Ingress' | 'Egress'): NetworkPolicy[] =>
+  policiesOf(storeOf(state), direction, pod);
+
+/** A policy or a namespace leads to one of its apps. Of the others, the one with the most policies is the most telling. */
+export function targetOf(sheet: Sheet, parties: readonly Party[]): Party | undefined {
+  const suits = (party: Party): number => 1 + wallOf(sheet, party, 'Ingress').length;
+  const from = (key: string): Party | undefined => {
+    const object = sheet.state.object(key);
+    if (object?.kind === 'Namespace')
+      return fittest(
+        parties.filter(({ namespace }) => namespace === object.metadata.name),
+        suits,
+      );
+    if (object?.kind !== 'NetworkPolicy') return partyOf(appOf(sheet, key));
+    return parties.find(
+      ({ pod, namespace }) => namespace === object.metadata.namespace && selectsLabels(object, pod.metadata.labels),
+    );
+  };
+  return subjectOf(sheet, { from, all: () => parties, suits, lack: TEXT.lack });
+}
+
+/** `in` and `out` say at whose wall it ends, and `dns` that only the receiver's address works. */
+export type Verdict = 'open' | 'allowed' | 'partly' | 'in' | 'out' | 'dns';
+
+export interface Pair {
+  readonly verdict: Verdict;
+  readonly passage: Passage;
+  /** Which rule decides, in a sentence. */
+  readonly why: string;
+}
+
+export function pairOf(reach: Reach | undefined, from: Party, to: Pick<Party, 'key' | 'name'>): Pair | undefined {
+  const [passage, names] = [reach?.[from.key]?.[to.key], reach?.[from.key]?.[DNS]];
+  if (passage === undefined) return undefined;
+  const { egress, ingress, open, closed } = passage;
+  const ends = [from.name, to.name] as const;
+  const pair = (verdict: Verdict, why: string): Pair => ({ verdict, passage, why });
+  if (!passes(egress)) return pair('out', TEXT.why.out(...ends, listed(egress.policies)));
+  if (!passes(ingress)) return pair('in', TEXT.why.in(...ends, listed(ingress.policies)));
+  if (names !== undefined && !passes(names.egress))
+    return pair('dns', TEXT.why.dns(...ends, listed(names.egress.policies)));
+  const { policy, rule = 0 } = ingress.allowedBy ?? egress.allowedBy ?? {};
+  if (policy === undefined) return pair('open', TEXT.why.open(...ends));
+  if (closed.length > 0) return pair('partly', TEXT.why.partly(...ends, open.join(', '), policy, rule + 1));
+  return pair('allowed', TEXT.why.allowed(...ends, policy, rule + 1));
+}
+
+const listed = (names: readonly string[]): string => names.slice(0, 3).join(', ') + (names.length > 3 ? ', …' : '');
+
+export const isBlocked = ({ verdict }: Pair): boolean => verdict === 'in' || verdict === 'out' || verdict === 'dns';

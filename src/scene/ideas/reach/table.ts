@@ -1,0 +1,142 @@
+/** All pairs: a row for each sender, and a column for each receiver. The chosen cell names the rule that decides. */
+import { DNS, INTERNET } from '../../../model/pictures/reach.ts';
+import { BAD, GOOD, INK, INVERSE, SOFT, WARN } from '../../colours.ts';
+import { centre, inset, point, type Rect, rect } from '../../geometry.ts';
+import { doing } from '../kit/acts.ts';
+import { GOOD_SURFACE, TRAY, WARN_SURFACE } from '../kit/colours.ts';
+import { button, choosing, note } from '../kit/controls.ts';
+import { GLYPHS } from '../kit/glyphs.ts';
+import { box, glyph, shifted } from '../kit/marks.ts';
+import { appTile, tile } from '../kit/pods.ts';
+import type { Sheet } from '../kit/sheet.ts';
+import { BODY, text } from '../kit/type.ts';
+import { connect, TRIAL } from './acts.ts';
+import { isBlocked, type Pair, type Party, pairOf, wallOf } from './parties.ts';
+import { TEXT } from './text.ts';
+
+/** A receiver that is no app has only a key and a name. */
+type Receiver = Pick<Party, 'key' | 'name'> & Partial<Party>;
+
+const LEAST_CELL = 36;
+
+export function drawTable(sheet: Sheet, target: Party, parties: readonly Party[]): void {
+  const isNear = ({ namespace }: Party): number => Number(namespace === target.namespace);
+  const senders = parties.toSorted((one, other) => isNear(other) - isNear(one));
+  const hasEgress = senders.some((party) => wallOf(sheet, party, 'Egress').length > 0);
+  const receivers: Receiver[] = [
+    ...senders,
+    ...(hasEgress
+      ? [
+          { key: DNS, name: 'DNS' },
+          { key: INTERNET, name: TEXT.internet },
+        ]
+      : []),
+  ];
+  const area = sheet.by(rect(280, 62, 672, 362), rect(186, 62, 290, 396));
+  const [mostRows, mostColumns] = [Math.floor(area.height / LEAST_CELL), Math.floor(area.width / LEAST_CELL)];
+  const across = Math.ceil(receivers.length / mostColumns);
+  const pages = Math.max(1, Math.ceil(senders.length / mostRows) * across);
+  const page = Number(sheet.choice('page') ?? 0) % pages;
+  const rows = senders.slice(Math.floor(page / across) * mostRows).slice(0, mostRows);
+  const columns = receivers.slice((page % across) * mostColumns).slice(0, mostColumns);
+  const reach = sheet.ask('reach', {
+    from: rows.map(({ key }) => key),
+    to: [...new Set([...columns.map(({ key }) => key), DNS])],
+  });
+  const [width, height] = [
+    Math.min(150, area.width / columns.length),
+    Math.min(88, area.height / Math.max(1, rows.length)),
+  ];
+  const numberOf = width < 96 ? (one: Receiver): number => receivers.indexOf(one) + 1 : undefined;
+  const nameOf = ({ name, namespace = target.namespace }: Receiver): string =>
+    namespace === target.namespace ? name : `${name}.${namespace}`;
+  sheet.add('corner', text(point(area.x - 14, 34), TEXT.from, { width: 170, align: 'end', colour: SOFT }));
+  for (const [j, to] of columns.entries())
+    addColumnHead(sheet, to, nameOf(to), rect(area.x + j * width, 8, width, 50), numberOf?.(to));
+  const pairs = rows.flatMap((from, i) => {
+    const y = area.y + (i + 0.5) * height;
+    const size = Math.min(52, height - 6);
+    const words = numberOf === undefined ? nameOf(from) : `${numberOf(from)} ${nameOf(from)}`;
+    const head = [
+      tile(point(8 + size / 2, y), size, appTile(from.app)),
+      text(point(size + 18, y), words, { width: area.x - size - 22, align: 'start', isBold: true, isName: true }),
+    ];
+    sheet.add(`from/${from.app.key}`, head, {
+      label: nameOf(from),
+      tooltip: nameOf(from),
+      selects: { type: 'object', key: from.app.key },
+    });
+    return columns.flatMap((to, j) => {
+      const cell = inset(rect(area.x + j * width, area.y + i * height, width, height), 1.5);
+      const id = `cell/${from.app.key}>${to.app?.key ?? to.key}`;
+      // A pod always reaches itself, so the pair says something only where an app has several.
+      const pair = from === to && from.app.pods.length < 2 ? undefined : pairOf(reach, from, to);
+      addCell(sheet, id, cell, pair);
+      return pair === undefined ? [] : { id, from, to, pair };
+    });
+  });
+  const chosen = pairs.find(({ id }) => id === sheet.choice('cell'));
+  const footer = sheet.by(point(480, 454), point(240, 506));
+  if (chosen === undefined)
+    note(sheet, 'cell', point(area.x + width / 2, area.y + rows.length * height + 2), TEXT.tryCell, {
+      side: 'below',
+      width: 320,
+    });
+  else addReason(sheet, chosen.from, chosen.to, chosen.pair, footer.y);
+  if (pages > 1)
+    button(
+      sheet,
+      'page',
+      sheet.by(point(290, 511), point(470, 631)),
+      TEXT.page(page + 1, pages),
+      choosing('page', `${page + 1}`),
+      { align: sheet.by('start', 'end') },
+    );
+  sheet.say(
+    TEXT.leadTable(pairs.filter(({ pair }) => pair.passage.open.length > 0).length, pairs.length),
+    chosen?.pair.why ?? TEXT.bothSides,
+  );
+}
+
+function addColumnHead(sheet: Sheet, to: Receiver, name: string, area: Rect, number: number | undefined): void {
+  const sign = to.app === undefined && glyph(centre(area), to.key === DNS ? GLYPHS.search : GLYPHS.globe, 24, INK);
+  const words = text(centre(area), `${number ?? name}`, { width: area.width - 4, isBold: true, isName: true });
+  sheet.add(`to/${to.app?.key ?? to.key}`, number !== undefined && sign ? sign : words, { label: name, tooltip: name });
+}
+
+function addCell(sheet: Sheet, id: string, area: Rect, pair: Pair | undefined): void {
+  const size = Math.min(34, area.height - 10, area.width - 10);
+  const isClosed = pair?.passage.open.length === 0;
+  const isPartial = pair !== undefined && (isBlocked(pair) || pair.verdict === 'partly');
+  const [fill, ink, sign] = isClosed ? [BAD, INVERSE, GLYPHS.x] : isPartial ? [WARN_SURFACE, WARN, GLYPHS.minus] : [GOOD_SURFACE, GOOD, GLYPHS.check];
+  const isChosen = sheet.choice('cell') === id;
+  const drawing = [
+    box(inset(area, 1.5), { radius: 9, fill: pair === undefined ? TRAY : fill, ...(isChosen && { stroke: INK, strokeWidth: 4 }) }),
+    pair !== undefined && glyph(centre(area), sign, size, ink, 3),
+  ];
+  sheet.add(id, drawing, { area, ...(pair && { label: pair.why, tooltip: pair.why, action: choosing('cell', id) }) });
+}
+
+function addReason(sheet: Sheet, from: Party, to: Receiver, pair: Pair, y: number): void {
+  const style = { width: sheet.width - 20, size: BODY, lines: sheet.by(2, 4), isBold: true, isName: true };
+  sheet.add('why', text(point(sheet.width / 2, y), pair.why, { ...style, colour: isBlocked(pair) ? BAD : GOOD }));
+  if (to.pod?.status?.podIP === undefined || from.pod.status?.podIP === undefined) return;
+  const area = button(
+    sheet,
+    'try',
+    sheet.by(point(950, 511), point(470, 580)),
+    TEXT.tryIt,
+    doing(connect(sheet, from, to as Party, pair.passage)),
+    { align: 'end', isPrimary: true },
+  );
+  const [last] = sheet.ask('requests', { users: TRIAL, most: 1 }) ?? [];
+  if (last?.sender === from.key && (last.pod === undefined || sheet.apps.of(last.pod) === to.app))
+    sheet.add(
+      'tried',
+      text(shifted(centre(area), -area.width / 2 - 12), TEXT.tried(last.end === 'answered'), {
+        width: 330,
+        align: 'end',
+        colour: SOFT,
+      }),
+    );
+}
