@@ -76,7 +76,9 @@ export function whoMay(cluster: Inspected, { resource, namespace }: QuestionOf<'
 /** A RoleBinding grants nothing on a resource that is outside every namespace. */
 function scopeOf(cluster: Inspected, { group, name }: Resource, namespace: string): string {
   const [plural] = name.split('/');
-  const definition = cluster.get('CustomResourceDefinition', '', `${plural}.${group}`) as { spec?: { scope?: string } } | undefined;
+  const definition = cluster.get('CustomResourceDefinition', '', `${plural}.${group}`) as
+    | { spec?: { scope?: string } }
+    | undefined;
   const kind = SERVED_KINDS.find((one) => one.group === group && one.plural === plural);
   return kind?.namespaced === false || definition?.spec?.scope === 'Cluster' ? '' : namespace;
 }

@@ -2,12 +2,13 @@
 import type { Identity, Permits, Resource, Verb } from '../../../model/pictures/access.ts';
 import { VERBS } from '../../../model/pictures/access.ts';
 import { SOFT } from '../../colours.ts';
+import { shorten, textWidth } from '../../drawing/measure.ts';
 import { centre, point, type Rect, rect, right } from '../../geometry.ts';
 import { button, choosing, segments } from '../kit/controls.ts';
 import { GLYPHS } from '../kit/glyphs.ts';
 import { fewOf } from '../kit/pods.ts';
 import type { Picture, Sheet } from '../kit/sheet.ts';
-import { text } from '../kit/type.ts';
+import { SMALL, text } from '../kit/type.ts';
 import { addOutcome, trying } from './attempt.ts';
 import { EXAMPLES } from './examples.ts';
 import { addGrid, cellId, type Row } from './grid.ts';
@@ -116,8 +117,8 @@ function drawHolders(sheet: Sheet, entries: readonly Entry[], namespace: string,
 function addNamespaces(sheet: Sheet, all: readonly string[], namespace: string, table: Rect): void {
   const at = point(right(table) - 10, table.y + 32);
   const width = sheet.by(290, 250);
-  const most = sheet.by(11, 8);
-  const words = TEXT.in(namespace.length > most ? `${namespace.slice(0, most - 1)}…` : namespace);
+  const [type, room] = [{ size: SMALL, isBold: true }, width - 60];
+  const words = textWidth(TEXT.in(namespace), type) <= room ? TEXT.in(namespace) : shorten(namespace, type, room);
   const next = all[(all.indexOf(namespace) + 1) % all.length] as string;
   if (all.length > 1)
     button(sheet, 'namespace', at, words, choosing('namespace', next), {

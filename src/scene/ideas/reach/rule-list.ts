@@ -42,7 +42,12 @@ export function addRuleList(sheet: Sheet, area: Rect, policies: readonly Network
     .flatMap((rule) => (rule.peers.length === 0 ? [{}] : rule.peers).map((peer) => conditionsOf(peer, rule)));
   const { x } = centre(area);
   const { width } = area;
-  const heading = entries.length === 0 ? TEXT.nobody : entries.every(([first]) => /^\S+=/.test(first ?? '')) ? TEXT.letsIn : TEXT.letsInOthers;
+  const heading =
+    entries.length === 0
+      ? TEXT.nobody
+      : entries.every(([first]) => /^\S+=/.test(first ?? ''))
+        ? TEXT.letsIn
+        : TEXT.letsInOthers;
   const style = { width, isBold: true, lines: 2, grows: 'down', colour: entries.length === 0 ? BAD : INK } as const;
   sheet.add('rules', text(point(x, area.y + 12), heading, style));
   let y = area.y + 30;

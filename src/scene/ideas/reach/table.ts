@@ -108,10 +108,18 @@ function addCell(sheet: Sheet, id: string, area: Rect, pair: Pair | undefined): 
   const size = Math.min(34, area.height - 10, area.width - 10);
   const isClosed = pair?.passage.open.length === 0;
   const isPartial = pair !== undefined && (isBlocked(pair) || pair.verdict === 'partly');
-  const [fill, ink, sign] = isClosed ? [BAD, INVERSE, GLYPHS.x] : isPartial ? [WARN_SURFACE, WARN, GLYPHS.minus] : [GOOD_SURFACE, GOOD, GLYPHS.check];
+  const [fill, ink, sign] = isClosed
+    ? [BAD, INVERSE, GLYPHS.x]
+    : isPartial
+      ? [WARN_SURFACE, WARN, GLYPHS.minus]
+      : [GOOD_SURFACE, GOOD, GLYPHS.check];
   const isChosen = sheet.choice('cell') === id;
   const drawing = [
-    box(inset(area, 1.5), { radius: 9, fill: pair === undefined ? TRAY : fill, ...(isChosen && { stroke: INK, strokeWidth: 4 }) }),
+    box(inset(area, 1.5), {
+      radius: 9,
+      fill: pair === undefined ? TRAY : fill,
+      ...(isChosen && { stroke: INK, strokeWidth: 4 }),
+    }),
     pair !== undefined && glyph(centre(area), sign, size, ink, 3),
   ];
   sheet.add(id, drawing, { area, ...(pair && { label: pair.why, tooltip: pair.why, action: choosing('cell', id) }) });

@@ -44,7 +44,12 @@ export function drawWalls(sheet: Sheet, target: Party, parties: readonly Party[]
     asked.find((one) => [pairs.get(one)].some((pair) => pair && isBlocked(pair) === blocked));
   const callers = fewOf(asked, MOST_CALLERS, (one) => one === firstThat(true) || one === firstThat(false));
   const places = placesOf(sheet);
-  const hasWall = addTarget(sheet, target, places, callers.every((one) => pairs.get(one)?.verdict === 'open'));
+  const hasWall = addTarget(
+    sheet,
+    target,
+    places,
+    callers.every((one) => pairs.get(one)?.verdict === 'open'),
+  );
   const blocked = callers.find((one) => [pairs.get(one)].some((pair) => pair && isBlocked(pair)));
   for (const [i, caller] of callers.entries()) {
     const offset = i - (callers.length - 1) / 2;
@@ -136,7 +141,10 @@ function addCaller(sheet: Sheet, call: Call): void {
   ]);
   const asked = labelAskedOf(wallOf(sheet, target, 'Ingress'), caller.pod);
   if (asked !== undefined && !sheet.isNarrow && pair?.verdict !== 'out' && pair?.verdict !== 'dns')
-    sheet.add(`label/${caller.key}`, text(shifted(at, 56, -26), asked, { width: 170, align: 'start', isMono: true, isName: true, colour: SOFT }));
+    sheet.add(
+      `label/${caller.key}`,
+      text(shifted(at, 56, -26), asked, { width: 170, align: 'start', isMono: true, isName: true, colour: SOFT }),
+    );
   if (pair !== undefined) addWay(sheet, call, pair);
 }
 
