@@ -16,6 +16,7 @@ export const LONG: readonly string[] = [
   'src/scene/ideas/layout.test.ts',
   'src/scene/ideas/states.test.ts',
   'src/scene/machines/layout.test.ts',
+  'src/scene/machines/stories.test.ts',
   'src/scene/node/layout.test.ts',
   'src/worker/history.test.ts',
   'e2e/random-use.spec.ts',

@@ -162,12 +162,27 @@ export class SimulatedCluster extends ClusterClock implements ActTarget {
   }
 
   /** Hands one REST call to kubectl without waiting; ask `answered` for the answer. */
-  submitRequest(call: Call, command?: string): number {
-    const id = this.inputs.nextCommand++;
+  submitRequest(call: Call, command?: string, after: readonly Call[] = []): number {
+    const id = this.inputs.nextCommand;
+    this.inputs.nextCommand += 1 + after.length;
     const text = command ?? `${call.method} ${call.path}`;
-    const { id: messageId } = this.kernel.submit(KUBECTL, { type: 'raw', id, call, text });
+    const { id: messageId } = this.kernel.submit(KUBECTL, {
+      type: 'raw',
+      id,
+      call,
+      text,
+      ...(after.length > 0 && { after }),
+    });
     if (command !== undefined) this.mark({ at: this.now, kind: 'act', fact: { say: 'command', command }, messageId });
     return id;
+  }
+
+  /** Whether a request has succeeded, and one of the so many that were to follow it has no answer yet. */
+  isAwaiting(id: number, after: number): boolean {
+    const answers = this.kubectl().answered;
+    const { status = 0 } = answers.get(String(id)) ?? {};
+    if (status < 200 || status >= 300) return false;
+    return Array.from({ length: after }, (_, i) => answers.has(String(id + 1 + i))).includes(false);
   }
 
   /** Types into a terminal, and opens it if necessary. Read the output with `terminal`. */

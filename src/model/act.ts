@@ -24,6 +24,8 @@ export type Act =
   /** Evicts a pod, as a drain does. A PodDisruptionBudget may refuse. */
   | { readonly act: 'evict'; readonly ref: ObjectRef }
   | { readonly act: 'cordon'; readonly node: string; readonly unschedulable: boolean }
+  /** Cordons a node, and then evicts each of these pods once. */
+  | { readonly act: 'drain'; readonly node: string; readonly pods: readonly ObjectRef[] }
   | { readonly act: 'etcd'; readonly command: EtcdCommand }
   | { readonly act: 'machine'; readonly command: MachineCommand }
   /** Keys typed into a terminal. Ctrl-C is `\x03`, and a line runs when its newline is typed. */

@@ -36,6 +36,8 @@ export interface Frame {
   readonly etcdRevision: number;
   /** The cluster's health; absent when it has not changed. */
   readonly health?: readonly HealthLine[];
+  /** Why objects of the manifest that was applied last were refused; absent when none was. */
+  readonly refused?: readonly string[];
   /** All users that send or have sent requests; absent when there never were any. */
   readonly users?: readonly UsersView[];
 }

@@ -58,4 +58,6 @@ export interface Told {
   readonly beat: number;
   /** All of the beat has happened, and time stands still until the next one is asked for. */
   readonly isShown: boolean;
+  /** Time has gone on or jumped, and more has happened since the beat. Its sentence may no longer be true. */
+  readonly isOutdated?: true;
 }

@@ -1,5 +1,5 @@
 import type { CloudBeatFacts } from './cloud-facts.ts';
-import type { Fact, FaultValues, OneOf } from './facts.ts';
+import type { AppFacts, Fact, FaultValues, OneOf } from './facts.ts';
 import type { MilestoneFacts } from './milestone-facts.ts';
 import type { WorkloadBeatFacts } from './workload-facts.ts';
 
@@ -27,7 +27,7 @@ export interface WishFacts {
   'services-wanted': { services: readonly string[]; ip?: string; ready: number };
   'objects-kept': { verb: 'create' | 'change' | 'delete'; kinds: readonly string[]; names: readonly string[] };
   /** `owner`: the kind of the app; `Pod` when nobody has made it, `Node` for the mirror of a static pod. */
-  'pods-deleted': { pods: number; app: string; owner: string; isEviction: boolean };
+  'pods-deleted': { pods: number; app: string; apps: number; owner: string; isEviction: boolean };
   'node-closed': { node: string; pods: number };
   'node-opened': { node: string };
   'nothing-changed': Nothing;
@@ -103,10 +103,14 @@ export interface PodFacts {
 export interface AppBeatFacts {
   'manifest-applied': { objects: number; workloads: number; services: number };
   'apps-pods-made': { apps: number; pods: number };
-  /** `ready` and `wanted` count pods. */
-  'apps-ready': { apps: number; ready: number; wanted: number };
+  /** `ready` and `wanted` count pods. `hasTrouble`: something else in the cluster is not as it was asked for. */
+  'apps-ready': { apps: number; ready: number; wanted: number; hasTrouble?: true };
   /** `others`: how many more apps are stuck. */
   'app-stuck': { app: string; ready: number; wanted: number; others: number; obstacle: Obstacle };
+  /** Of the manifest that was just applied. `message` is about the first of them. */
+  'objects-refused': { count: number; message: string };
+  /** A call that the app's configuration names. `others`: how many more in the cluster cannot succeed. */
+  'calls-broken': { app: string; service: string; others: number } & AppFacts['call-broken'];
   /** `set` and `oldSet` are ReplicaSets; `old`: how many pods the old one has. */
   'rollout-pods-made': { app: string; set: string; pods: number; oldSet: string; old: number };
   'rollout-done': { app: string; set: string; oldSet: string; ready: number };
@@ -198,7 +202,8 @@ export interface RequestFacts {
   'requests-fail': Counted & { because?: string; node?: string; status?: number; oneIn?: number };
   /** `unanswered`: since they began to fail, if that was in this story. */
   'requests-healed': { unanswered: number };
-  'requests-counted': Counted;
+  /** Of the last that failed: why. `pod-stopping` is a cause too. */
+  'requests-counted': Counted & { because?: string; status?: number };
 }
 
 type Nothing = Readonly<Record<never, never>>;

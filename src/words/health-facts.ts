@@ -67,6 +67,15 @@ export interface AppFacts extends WorkloadAppFacts {
   /** Of requests to it, in percent. */
   'app-answers': { app: string; percent: number };
 
+  /** Its configuration names that Service. */
+  'app-cut-off': { app: string; service: string };
+  /** Of the manifest that was applied last. */
+  'objects-refused': { count: number };
+
+  'call-broken': { because: 'policy' | 'dns' | 'no-pods'; policy?: string };
+  'scaled-to-zero': object;
+  /** `message`: as Kubernetes says it. */
+  'object-refused': { message: string };
   'pods-start': object;
   /** Nobody has made them yet, and nobody was refused. */
   'pods-unmade': object;

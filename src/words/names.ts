@@ -71,3 +71,6 @@ export const selectKey = (value: string): string => value.replaceAll('-', '_');
 
 /** What Kubernetes says, without its full stop: the sentence around it has its own. */
 export const withoutStop = (message: string): string => message.replace(/[.\s]+$/, '');
+
+/** The kind that kubectl says the cluster does not serve. */
+export const unknownKindIn = (message: string): string | undefined => /no matches for kind "(\w+)"/.exec(message)?.[1];

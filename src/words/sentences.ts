@@ -2,7 +2,7 @@ import english from '../languages/en/cluster/facts.json';
 import { catalogue, type Translation } from './catalogue.ts';
 import type { Facts, FaultName, FaultValues, Kept, MilestoneFacts } from './facts.ts';
 import type { Language } from './language.ts';
-import { type Names, selectKey, withoutStop } from './names.ts';
+import { type Names, selectKey, unknownKindIn, withoutStop } from './names.ts';
 import { type MessagesOf, pick } from './values.ts';
 
 /** `shop/web:http` and `Service/shop/web:80/cart` are told as `web`. */
@@ -67,6 +67,7 @@ export function sentencesIn(
     },
     'pods-run': (fact) => text['pods-run']({ ...fact, isPartly: fact.runtimes < fact.nodes }),
 
+    'object-refused': (_, { message }) => text['object-refused']({ kind: unknownKindIn(message), message }),
     'rules-old': withNodes(text['rules-old']),
     'rules-unheard': withNodes(text['rules-unheard']),
     'pod-fits-nowhere': ({ pod, refusals }) => {

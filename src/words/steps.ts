@@ -5,7 +5,7 @@ import { catalogue, type Translation } from './catalogue.ts';
 import type { Fact, FaultName } from './facts.ts';
 import { speakersIn } from './faults.ts';
 import type { BeatText, Language } from './language.ts';
-import { type Names, selectKey, withoutStop } from './names.ts';
+import { type Names, selectKey, unknownKindIn, withoutStop } from './names.ts';
 import { type MessagesOf, pick, sayWith, type Values } from './values.ts';
 
 /** What Kubernetes says is cut after so many words, so that a step fits its two lines. */
@@ -15,6 +15,14 @@ function clipped(message: string): string {
   const words = withoutStop(message).split(/\s+/);
   return words.length > MOST_WORDS ? `${words.slice(0, MOST_WORDS).join(' ')} …` : `${words.join(' ')}.`;
 }
+
+/** Causes of lost requests that share a sentence once they are over. */
+const ALIKE: Readonly<Record<string, string>> = {
+  rejected: 'no-pods',
+  'no-backend': 'no-pods',
+  'wire-cut': 'network',
+  'too-late': 'network',
+};
 
 interface Step<Given> {
   readonly title: (values: Given) => string;
@@ -56,7 +64,7 @@ export function stepsIn(
     'services-wanted': serviceList,
     'objects-kept': objectList,
 
-    'pods-made': ({ placed, pods }) => ({ isPlaced: placed >= pods }),
+    'pods-made': ({ placed, pods }) => ({ waiting: pods - placed }),
     'pods-placed': ({ nodes }) => nodeCount({ nodes: nodes.map(({ node }) => node) }),
     'images-fetched': (fact) => ({ ...nodeCount(fact), imageCount: fact.images.length, image: fact.images[0] ?? '' }),
     'containers-started': nodeCount,
@@ -66,6 +74,12 @@ export function stepsIn(
     },
     'apps-ready': ({ ready, wanted }) => ({ isAll: ready >= wanted }),
     'app-stuck': ({ ready, wanted, obstacle }) => ({ isAll: ready >= wanted && ready > 0, why: whyStuck(obstacle) }),
+    'objects-refused': (_, { message }) => ({
+      why: unknownKindIn(message)
+        ? sentence({ say: 'object-refused', message })
+        : clipped(message).replace(/^./, (first) => first.toUpperCase()),
+    }),
+    'calls-broken': (_, { because, policy }) => ({ why: sentence({ say: 'call-broken', because, policy }) }),
     'rules-written': ({ ip, service }) => ({ address: ip ?? service }),
     'pods-leaving': serviceList,
     'pods-unready': serviceList,
@@ -80,6 +94,9 @@ export function stepsIn(
       // One or two may have been on their way when it began.
       isAll: fact.unanswered >= fact.requests * 0.9,
       why: pick(text.requestFailures, fact.because)(fact),
+    }),
+    'requests-counted': (_, fact) => ({
+      why: pick(text.pastFailures, ALIKE[fact.because ?? ''] ?? fact.because)(fact),
     }),
 
     'nodes-silent': nodeList,

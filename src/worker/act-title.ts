@@ -15,6 +15,8 @@ export function titleOf(input: Input): string {
       return input.line.replace(/^kubectl /, '');
     case 'cordon':
       return `${input.unschedulable ? 'cordon' : 'uncordon'} ${input.node}`;
+    case 'drain':
+      return `drain ${input.node}`;
     case 'etcd':
       return `${input.command.do} etcd member ${input.command.member ?? ''}`.trim();
     case 'machine':

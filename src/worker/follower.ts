@@ -69,7 +69,7 @@ export class Follower {
 
   /** What the page is told with a frame. */
   playback(history: History): Playback {
-    const story = this.house.story.position?.story;
+    const story = this.house.story.id;
     const isTold = this.told !== undefined && story !== undefined && this.story === this.storyKey;
     const told = isTold && this.told ? { story, beat: this.told.beat, isShown: this.told.isShown } : undefined;
     const led = history.differs === undefined ? 'exactly' : 'roughly';
@@ -122,7 +122,7 @@ export class Follower {
   }
 
   private get storyKey(): string {
-    return `${this.house.story.position?.story} ${this.told?.since} ${this.told?.telling}`;
+    return `${this.house.story.id} ${this.told?.since} ${this.told?.telling}`;
   }
 
   private tell(history: History): void {

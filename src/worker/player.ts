@@ -134,9 +134,9 @@ export class Player {
     const { playing, speed, story } = this;
     const { now } = history.cluster;
     const skipped: Skip | undefined = this.steppedFrom === undefined ? story.takeSkip() : skipOf(this.steppedFrom, now);
-    if (this.isVisited()) return { playing, speed, rate: this.visitedRate, told: story.position };
+    if (this.isVisited()) return { playing, speed, rate: this.visitedRate, told: story.positionAt(now) };
     if (speed !== 'story') return { playing, speed, rate: playing ? speed : 0, ...(skipped && { skipped }) };
-    const told = story.position;
+    const told = story.positionAt(now);
     const rate = !story.isBusy && this.isWaitedFor(history) ? 1 : story.rate;
     return { playing, speed, rate, ...(skipped && { skipped }), ...(told && { told }) };
   }

@@ -126,6 +126,10 @@ export function readAct(value: unknown, where: string): Input {
       must('node', 'string');
       must('unschedulable', 'boolean');
       break;
+    case 'drain':
+      must('node', 'string');
+      for (const [i, pod] of list(input.pods, `${where}.pods`).entries()) checkRef(pod, `${where}.pods[${i}]`);
+      break;
     case 'etcd':
     case 'machine':
       if (typeof record(input.command, `${where}.command`).do !== 'string')

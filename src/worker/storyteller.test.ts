@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import type { Beat } from '../model/story.ts';
 import web from '../ui/features/examples/web.yaml?raw';
 import { readRun } from './run-file.ts';
 import { TestHost } from './test-host.ts';
@@ -57,6 +58,23 @@ it('goes back to the moment of a beat, and on from there', () => {
   host.send({ type: 'beat', to: 'next' });
   host.pass();
   expect([host.told?.beat, host.now]).toEqual([2, beats[2]?.to]);
+});
+
+it('withdraws a step after a jump to a moment at which more has happened', () => {
+  const host = new TestHost();
+  host.input(apply);
+  host.send({ type: 'runUntilIdle' });
+  host.pass();
+  const [pull, start] = host.beats.slice(4) as [Beat, Beat];
+  const isOutdatedAt = (at: number): unknown => {
+    host.send({ type: 'seek', at });
+    host.pass();
+    return host.told?.isOutdated;
+  };
+  expect(isOutdatedAt(pull.to + 500)).toBeUndefined();
+  // Some of the containers have started by then.
+  expect([isOutdatedAt(start.to - 1), host.told?.beat]).toEqual([true, 4]);
+  expect(isOutdatedAt(Number.MAX_VALUE)).toBeUndefined();
 });
 
 it('ends what still moves when the next beat is asked for', () => {

@@ -20,6 +20,8 @@ interface Line {
   isWhole: boolean;
   /** When nothing was left to happen; once it is whole. */
   endsAt: number;
+  /** When anything happens in it, as far as that is known. */
+  readonly changes: readonly number[];
 }
 
 /** So many beats beyond the reader's are known at most: chaos has no end. */
@@ -125,7 +127,9 @@ export class Storyteller {
   /** Looks at what follows from a moment of this branch: that is the present story now. */
   tellFrom(history: History, since: number): void {
     const { copy, until } = history.ahead(since);
+    const look = new Lookahead(copy, this.telling, until);
     const line: Line = {
+      changes: look.changes,
       id: this.nextId++,
       telling: this.telling,
       since,
@@ -136,7 +140,7 @@ export class Storyteller {
     };
     this.leave(line);
     this.branch = history.branch;
-    this.look = new Lookahead(copy, this.telling, until);
+    this.look = look;
     const others = (this.lines.get(this.branch) ?? []).filter((other) => other.since !== since);
     const before = others.filter((other) => other.since < since).map((other) => endedAt(other, since));
     this.lines.set(this.branch, [...before, line, ...others.filter((other) => other.since > since)]);
@@ -171,6 +175,11 @@ export class Storyteller {
     const place = to === 'previous' ? this.place - 1 : to;
     const beat = this.line?.beats[place];
     return beat === undefined || place > this.place ? undefined : { place, at: beat.to };
+  }
+
+  /** Of the present story. */
+  get id(): number | undefined {
+    return this.line?.id;
   }
 
   get told(): number {
@@ -232,10 +241,16 @@ export class Storyteller {
   }
 
   /** Where in the story the cluster is. On the way to its end nothing stands long enough to be read: that is not told. */
-  get position(): Told | undefined {
-    const isRushing = this.wanted === Number.POSITIVE_INFINITY && this.said?.story === this.line?.id;
-    if (!isRushing)
-      this.said = this.line && { story: this.line.id, beat: this.place, isShown: this.motion === undefined };
+  positionAt(now: number): Told | undefined {
+    const { line, place, motion } = this;
+    if (this.wanted === Number.POSITIVE_INFINITY && this.said?.story === line?.id) return this.said;
+    const isOutdated = motion === undefined && line !== undefined && hasOutlived(line, place, now);
+    this.said = line && {
+      story: line.id,
+      beat: place,
+      isShown: motion === undefined,
+      ...(isOutdated && { isOutdated }),
+    };
     return this.said;
   }
 
@@ -301,6 +316,13 @@ export class Storyteller {
     this.findPlace(cluster.now);
     cluster.publish();
   }
+}
+
+/** Whether something has happened between the moment at which a beat is shown and now. */
+function hasOutlived({ beats, isWhole, endsAt, changes }: Line, place: number, now: number): boolean {
+  const { to = now } = beats[place] ?? {};
+  const shownAt = isWhole && place === beats.length - 1 ? Math.max(to, endsAt) : to;
+  return now > shownAt && changes.some((at) => at > shownAt && at <= now);
 }
 
 /** What would have come later in a story did not come. */

@@ -17,6 +17,7 @@ import { health } from './health.ts';
 import { viewMessage } from './labels.ts';
 import { MachineViews } from './machine-views.ts';
 import { narrate } from './narrate/index.ts';
+import { refusedObjects } from './refused-objects.ts';
 
 /** Virtual time between two health checks; ten times as much in large clusters. */
 const LOOK_MS = 250;
@@ -187,6 +188,7 @@ export class FrameBuilder {
     objects.push(...this.skippedRenewals());
     const { kernel } = this;
     const users = usersSince(full ? kernel.now : this.takenAt);
+    const refused = refusedObjects(kernel);
     const frame: Frame = {
       now: kernel.now,
       full,
@@ -204,6 +206,7 @@ export class FrameBuilder {
       nextAt: kernel.agenda.nextPendingAt(),
       etcdRevision: store?.revision ?? 0,
       ...this.health(full, marks.length > 0),
+      ...(refused.length > 0 && { refused }),
       ...(users && { users }),
     };
     this.takenAt = kernel.now;

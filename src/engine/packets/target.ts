@@ -1,8 +1,8 @@
 import { Refusal } from '../../model/act.ts';
 import { type Gateway, gatewayServedBy } from '../../model/api/gateway.ts';
-import type { EndpointSlice, Pod, Service, ServicePort } from '../../model/api/generated/types.ts';
+import type { EndpointSlice, Node, Pod, Service, ServicePort } from '../../model/api/generated/types.ts';
 import { MOST_WITH_CALLS } from '../../model/calls.ts';
-import type { Failure, UsersSpec } from '../../model/views/users.ts';
+import { ANY_NODE, type Failure, type UsersSpec } from '../../model/views/users.ts';
 import { CLOUD_HOST } from '../api/client/cloud-api.ts';
 import { candidates } from '../components/coredns/search-list.ts';
 import type { Kernel } from '../kernel/kernel.ts';
@@ -125,7 +125,8 @@ export function checkUsers(spec: UsersSpec, kernel: Kernel): void {
   if (headers?.constructor !== Object || Object.values(headers).some((value) => typeof value !== 'string'))
     throw new Refusal('headers has to map names to texts');
   const { from = OUTSIDE, via } = spec;
-  const isPlace = from === OUTSIDE || /^Pod\/[^/]+\/[^/]+$/.test(from) || kernel.machines.has(from);
+  const isPlace =
+    from === OUTSIDE || from === ANY_NODE || /^Pod\/[^/]+\/[^/]+$/.test(from) || kernel.machines.has(from);
   if (!isPlace) throw new Refusal(`from: "${from}" is neither outside, nor Pod/NAMESPACE/NAME, nor a machine`);
   if (via !== undefined && !kernel.machines.has(via)) throw new Refusal(`via: there is no machine named ${via}`);
 }
@@ -141,24 +142,29 @@ function checkCalls({ followsCalls = false, callSwitches = {}, perSecond = 1 }: 
       );
 }
 
-/** The machine by whose address users come in when they name none: the second worker, if there is one. */
-function entryOf(kernel: Kernel): string {
-  let entry = entries.get(kernel);
-  if (entry === undefined) {
-    entry = chooseEntry(kernel);
-    entries.set(kernel, entry);
-  }
-  return entry;
+/**
+ * The machine that users come in by when they name none: the second worker, if there is one. Nobody has put them there,
+ * so while it has no power or does not report, they use the next one.
+ */
+function entryOf({ kernel, get }: Site): string {
+  const names = entries.get(kernel) ?? chooseEntries(kernel);
+  entries.set(kernel, names);
+  const isOn = (name: string): boolean => kernel.machines.get(name)?.powered === true;
+  const isSilent = (name: string): boolean =>
+    (get('Node', '', name) as Node | undefined)?.status?.conditions?.some(({ status }) => status === 'Unknown') ===
+    true;
+  return names.find((name) => isOn(name) && !isSilent(name)) ?? names.find(isOn) ?? names[0] ?? '';
 }
 
-const entries = new WeakMap<Kernel, string>();
+const entries = new WeakMap<Kernel, readonly string[]>();
 
 export const forgetEntry = (kernel: Kernel): boolean => entries.delete(kernel);
 
-function chooseEntry(kernel: Kernel): string {
+function chooseEntries(kernel: Kernel): string[] {
   const machines = [...kernel.machines.values()].map(({ config }) => config as MachineConfig);
-  const workers = machines.filter(({ role }) => role === 'worker');
-  return (workers[1] ?? workers[0] ?? machines.find(({ role }) => role === 'control-plane'))?.name ?? '';
+  const [first, ...others] = machines.filter(({ role }) => role === 'worker');
+  const all = [...others, ...(first ? [first] : []), ...machines.filter(({ role }) => role === 'control-plane')];
+  return all.map(({ name }) => name);
 }
 
 /** The address of users, where they are. */
@@ -173,12 +179,14 @@ export function firstMachineOf(spec: UsersSpec, site: Site): string | undefined 
   if ('because' in sender) return undefined;
   if (sender.from !== OUTSIDE) return sender.from;
   const target = targetOf(spec, site);
-  return 'because' in target ? (spec.via ?? entryOf(site.kernel)) : target.first;
+  return 'because' in target ? (spec.via ?? entryOf(site)) : target.first;
 }
 
 type Sender = Pick<Target, 'sender' | 'from' | 'source'>;
 
-function senderOf(from: string, { kernel, get }: Site): Sender | Failure {
+function senderOf(place: string, site: Site): Sender | Failure {
+  const { kernel, get } = site;
+  const from = place === ANY_NODE ? entryOf(site) : place;
   if (from === OUTSIDE)
     return { sender: from, from, source: kernel.machines.has(CLOUD_HOST) ? INTERNET_ADDRESS : OUTSIDE_ADDRESS };
   if (kernel.machines.has(from)) return { sender: from, from, source: addressOfMachine(kernel, from) };
@@ -236,7 +244,7 @@ function firstLegOf(spec: UsersSpec, wanted: Wanted, site: Site): Target | Failu
   const isOutside = sender.from === OUTSIDE;
   const { service, gateway, host, port = 80, path, type } = wanted;
   const entry = isOutside
-    ? (spec.via ?? (gateway && service && nodeWithPod(site, service)) ?? entryOf(kernel))
+    ? (spec.via ?? (gateway && service && nodeWithPod(site, service)) ?? entryOf(site))
     : sender.from;
   if (service === undefined) {
     if (type !== undefined || !(kernel.machines.has(host) || ADDRESS.test(host)))

@@ -73,17 +73,12 @@ const scaled = (replicas: number): Act => ({
 /** The node of the first pod that somebody asked for. */
 const busyNode = (cluster: SimulatedCluster): string => (cluster.list('Pod', 'default')[0] as Pod).spec?.nodeName ?? '';
 
-/** As `kubectl drain` does: no new pods, and an eviction for each that is there. */
-function drain(cluster: SimulatedCluster): void {
-  const node = busyNode(cluster);
-  perform(cluster, { act: 'cordon', node, unschedulable: true });
-  for (const { spec, metadata } of cluster.list('Pod', 'default') as Pod[]) {
-    if (spec?.nodeName !== node) continue;
-    const { name, namespace } = metadata;
-    const body = { apiVersion: 'policy/v1', kind: 'Eviction', metadata: { name, namespace } };
-    const path = `/api/v1/namespaces/${namespace}/pods/${name}/eviction`;
-    cluster.submitRequest({ method: 'POST', path, body }, `kubectl drain ${node}`);
-  }
+/** As the Drain button does. */
+export function drain(cluster: SimulatedCluster, node = busyNode(cluster)): void {
+  const pods = (cluster.list('Pod', 'default') as Pod[])
+    .filter(({ spec }) => spec.nodeName === node)
+    .map(({ metadata: { name, namespace } }) => ({ apiVersion: 'v1', kind: 'Pod', namespace, name }));
+  perform(cluster, { act: 'drain', node, pods });
 }
 
 export const STORIES: Readonly<Record<string, StoryToTell>> = {

@@ -1,18 +1,32 @@
-import type { EndpointSlice, Node, PersistentVolumeClaim, Pod } from '../../model/api/generated/types.ts';
+import type { Deployment, EndpointSlice, Node, PersistentVolumeClaim, Pod } from '../../model/api/generated/types.ts';
 import { controllerOf, type KubernetesObject } from '../../model/api/object.ts';
+import { selects } from '../../model/api/selectors.ts';
+import { isSystemNamespace } from '../../model/keys.ts';
 import type { Beat } from '../../model/story.ts';
 import { percentNow } from '../../model/tallies.ts';
 import type { SimulatedCluster } from '../index.ts';
 
-/** Takes the cluster from step to step, and lists every count or state that a step says and the cluster does not have. */
-export function disagreements(cluster: SimulatedCluster, beats: readonly Beat[]): string[] {
-  return beats.flatMap((beat) => {
+/**
+ * Takes the cluster from step to step, and lists every count or state that a step says and the cluster does not have. The
+ * last step is shown until `endsAt`, so it has to hold then too. `look` may add what else is wrong at each of these moments.
+ */
+export function disagreements(
+  cluster: SimulatedCluster,
+  beats: readonly Beat[],
+  endsAt = 0,
+  look: (beat: Beat) => readonly Claim[] = () => [],
+): string[] {
+  const last = beats.at(-1);
+  const moments = [...beats, ...(last && endsAt > last.to ? [{ ...last, to: endsAt }] : [])];
+  return moments.flatMap((beat) => {
     cluster.advanceTo(beat.to);
-    return claimsOf(beat, new Observer(cluster, beat)).flatMap(([said, found]) =>
+    return [...claimsOf(beat, new Observer(cluster, beat)), ...look(beat)].flatMap(([said, found]) =>
       said === found ? [] : `${JSON.stringify(beat.fact)} says ${said}, but the cluster has ${found}`,
     );
   });
 }
+
+export type Claim = readonly [said: unknown, found: unknown];
 
 const statusOf = (object: Pod | Node | undefined): string | undefined =>
   (object?.status?.conditions as { type: string; status: string }[] | undefined)?.find(({ type }) => type === 'Ready')
@@ -63,12 +77,23 @@ class Observer {
       .filter(({ conditions }) => conditions?.ready).length;
   }
 
+  /** The user's Deployments and StatefulSets that have fewer ready pods than they ask for, or pods that are not ready. */
+  get lacking(): string[] {
+    const all = ['Deployment', 'StatefulSet'].flatMap((kind) => this.cluster.list(kind, 'default') as Deployment[]);
+    return all.flatMap(({ metadata, spec }) => {
+      const own = this.pods.filter(
+        (pod) => pod.metadata.namespace === 'default' && selects(spec.selector, pod.metadata.labels),
+      );
+      return own.length >= (spec.replicas ?? 1) && own.every(isReady) ? [] : metadata.name;
+    });
+  }
+
   node(name: string): string | undefined {
     return statusOf(this.cluster.get('Node', null, name) as Node | undefined);
   }
 }
 
-function claimsOf({ fact, objects }: Beat, seen: Observer): readonly (readonly [said: unknown, found: unknown])[] {
+function claimsOf({ fact, objects }: Beat, seen: Observer): readonly Claim[] {
   const pods = seen.about<Pod>('Pod');
   const service = objects.find(
     (key) => key.startsWith('Service/') && 'service' in fact && key.endsWith(`/${fact.service}`),
@@ -79,6 +104,45 @@ function claimsOf({ fact, objects }: Beat, seen: Observer): readonly (readonly [
         [fact.pods, pods.length],
         [fact.placed, pods.filter(({ spec }) => spec.nodeName).length],
       ];
+    case 'copies-wanted':
+      return seen.about<Deployment>('Deployment').map(({ spec }) => [fact.copies, spec.replicas]);
+    case 'copies-changed':
+      // "So far only the desired state has changed."
+      return seen.about<Deployment>('Deployment').map(({ spec }) => [fact.now, spec.replicas]);
+    case 'services-wanted':
+      return fact.services.length > 1 ? [] : [[fact.ready, seen.behind(objects[0] ?? '')]];
+    case 'node-closed': {
+      const own = seen.pods.filter(
+        ({ spec, metadata }) => spec.nodeName === fact.node && !isSystemNamespace(metadata.namespace ?? ''),
+      );
+      return [
+        [true, seen.about<Node>('Node')[0]?.spec?.unschedulable],
+        [true, own.length <= fact.pods],
+      ];
+    }
+    case 'pods-deleted':
+      return [
+        [
+          0,
+          pods.filter(
+            ({ metadata }) => !metadata.deletionTimestamp && controllerOf({ metadata } as Pod)?.kind !== 'StatefulSet',
+          ).length,
+        ],
+      ];
+    case 'pods-unplaced':
+      return [[fact.pods, pods.filter(({ spec }) => !spec.nodeName).length]];
+    case 'image-missing':
+      return [[0, pods.filter(isReady).length]];
+    case 'requests-fail':
+      return fact.because === 'rejected'
+        ? [[0, seen.behind(objects.find((key) => key.startsWith('Service/')) ?? '')]]
+        : [];
+    case 'requests-counted':
+      return [[true, fact.unanswered === 0 || (fact.because ?? fact.status) !== undefined]];
+    case 'calls-broken':
+      return fact.because === 'no-pods'
+        ? [[0, seen.behind(service ?? '')]]
+        : [[fact.policy, seen.about('NetworkPolicy')[0]?.metadata.name]];
     case 'apps-pods-made':
       return [[fact.pods, pods.length]];
     case 'pods-placed':
@@ -93,13 +157,18 @@ function claimsOf({ fact, objects }: Beat, seen: Observer): readonly (readonly [
       return [[fact.copies, seen.readyOf(fact.app)]];
     case 'app-stuck':
       return [
+        [true, fact.others >= seen.lacking.filter((name) => name !== fact.app).length],
         [fact.ready, seen.readyOf(fact.app)],
         [0, fact.obstacle.because === 'missing' ? seen.about(fact.obstacle.kind ?? '').length : 0],
       ];
     case 'apps-ready': {
       const apps = ['Deployment', 'StatefulSet', 'DaemonSet', 'Gateway'].flatMap((kind) => seen.about(kind));
       const bare = pods.filter((pod) => controllerOf(pod) === undefined && pod.status?.phase !== 'Succeeded');
-      return [[fact.ready, [...apps, ...bare].reduce((sum, { metadata }) => sum + seen.readyOf(metadata.name), 0)]];
+      const isMatch = fact.ready >= fact.wanted && !fact.hasTrouble;
+      return [
+        [fact.ready, [...apps, ...bare].reduce((sum, { metadata }) => sum + seen.readyOf(metadata.name), 0)],
+        ['', isMatch ? seen.lacking.join() : ''],
+      ];
     }
     case 'pods-leaving':
       return [[fact.left, seen.readyOf(fact.app)]];

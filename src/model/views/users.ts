@@ -1,5 +1,8 @@
 import type { Match, Obstacle, Packet } from '../packet.ts';
 
+/** As the sender of requests: whichever node is up. */
+export const ANY_NODE = '*';
+
 /**
  * Who asks for what, how often and how. It is written into saved runs, so fields may be added, and none may change its
  * meaning.
@@ -12,9 +15,9 @@ export interface UsersSpec {
    * from inside by its cluster address. `dns:NAME[?type=A|AAAA|SRV|PTR]` asks the name server of a pod.
    */
   readonly to: string;
-  /** `outside` (default), `Pod/NAMESPACE/NAME`, or a machine's name. */
+  /** `outside` (default), `Pod/NAMESPACE/NAME`, a machine's name, or `*` for whichever node is up. */
   readonly from?: string;
-  /** From outside to a Service: the machine by whose address they come in; `cloud`: only by a load balancer. */
+  /** From outside to a Service: the machine by whose address they come in; `cloud`: only by a load balancer. Default: a node that is up. */
   readonly via?: string;
   /** Default 1; at most 1,000. */
   readonly perSecond?: number;
@@ -143,6 +146,8 @@ export interface UsersView {
   readonly nodes?: Readonly<Record<string, Tally>>;
   /** With `followsCalls`: the calls that were seen. */
   readonly calls?: readonly CallTally[];
+  /** Why the newest request failed that did, while some of the last seconds have. */
+  readonly failure?: Failure;
   /** Absent before the first answer. */
   readonly latency?: Latency;
   /** A sample of what is on its way. */

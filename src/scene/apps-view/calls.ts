@@ -1,13 +1,10 @@
 /** The lines between the units of a namespace: routes, inferred calls and calls that were seen. */
-import type { Ingress, Pod, Service } from '../../model/api/generated/types.ts';
-import type { Template } from '../../model/api/pod-template.ts';
-import { portsOf } from '../../model/api/service-pods.ts';
+import type { Ingress, Service } from '../../model/api/generated/types.ts';
+import { type Block, blockOf } from '../../model/broken-calls.ts';
 import { callId, type InferredCall, inferCalls, isCallMade, portOfCall } from '../../model/calls.ts';
 import type { UsersView } from '../../model/cluster.ts';
 import { keyOf, splitKey } from '../../model/keys.ts';
-import { policiesAgainst } from '../../model/network-policies.ts';
-import type { ObjectStore } from '../../model/object-store.ts';
-import { podTemplateOf, referencesOf } from '../../model/references.ts';
+import { referencesOf } from '../../model/references.ts';
 import { endpointsOf } from '../../model/requests.ts';
 import { percentNow } from '../../model/tallies.ts';
 import type { CallTally } from '../../model/views/users.ts';
@@ -28,8 +25,7 @@ export interface Call {
   readonly seen?: UsersView;
   /** Present while the users' requests continue along calls, if they can follow this one. */
   readonly followed?: Followed;
-  /** The key of a NetworkPolicy that forbids it. */
-  readonly blockedBy?: string;
+  readonly blockedBy?: Block;
 }
 
 interface Followed {
@@ -81,8 +77,9 @@ export function callGraph(context: AppsContext, own: readonly Unit[]): CallGraph
         const call = inferred.find(({ service }) => service === key);
         const latest = seen.filter(({ service }) => service === key).sort((a, b) => +b.isAsking - +a.isAsking)[0];
         const callee = to.app ?? (to.isElsewhere ? apps.of(key) : undefined);
-        const ends = [from.app, callee].map((app) => app && podTemplateIn(app.object));
-        const blockedBy = blockingPolicy(store, ends[0], ends[1], port.service, call?.port);
+        const block = from.app && blockOf(store, from.app.object, callee?.object, port.service, call?.port);
+        // Users that were seen call the Service's address, and look up no name.
+        const blockedBy = block?.because === 'dns' && call === undefined ? undefined : block;
         const followed = call && followedCall(context, from, call, port.service);
         calls.push({ from, to, port, inferred: call, followed, seen: latest, blockedBy });
       }
@@ -114,38 +111,15 @@ export const routesOf = ({ object }: Pick<Unit, 'object'>): string[] =>
     type === 'routes' ? keyOf(kind, namespace, name) : [],
   );
 
-function podTemplateIn(workload: Unit['object']): Template | undefined {
-  const template = podTemplateOf(workload);
-  return template && { ...template, metadata: { ...template.metadata, namespace: workload.metadata.namespace } };
-}
-
-/** Only a call that is certain to be blocked counts: a template has no address, so every `ipBlock` is taken to allow it. */
-function blockingPolicy(
-  store: ObjectStore,
-  caller: Template | undefined,
-  callee: Template | undefined,
-  service: Service,
-  called: number | undefined,
-): string | undefined {
-  if (caller === undefined || callee === undefined) return undefined;
-  const ports = service.spec.ports?.filter(({ port }) => called === undefined || port === called);
-  const verdicts = portsOf({ ...service, spec: { ports } }, callee as Pod).map(({ port = 0, protocol = 'TCP' }) => {
-    const against = (direction: 'Ingress' | 'Egress', pod: Template, other: Template): string | undefined => {
-      const connection = { port, protocol: protocol.toLowerCase(), other: () => other, isIn: () => true };
-      const [name] = policiesAgainst(store, direction, pod, connection) ?? [];
-      return name && keyOf('NetworkPolicy', pod.metadata?.namespace, name);
-    };
-    return against('Egress', caller, callee) ?? against('Ingress', callee, caller);
-  });
-  return verdicts.includes(undefined) ? undefined : verdicts[0];
-}
-
 export const isFailing = (users: UsersView | undefined): boolean =>
   users?.isAsking === true && (percentNow(users.seconds) ?? 100) < 100;
 
 export function sourceText({ source: { text, configMap } }: InferredCall): string {
   return configMap === undefined ? text : WORDS.call.inConfigMap(text, configMap);
 }
+
+export const blockText = ({ because, policy }: Block, callers: string): string =>
+  (because === 'dns' ? WORDS.call.noDns : WORDS.call.blocked)(splitKey(policy).name, callers);
 
 /** What a call is, how it is known and how it fares. */
 export function callText({ state }: AppsContext, call: Call): string {
@@ -159,7 +133,7 @@ export function callText({ state }: AppsContext, call: Call): string {
     followed?.tally && WORDS.call.assumed,
     fails(call) && WORDS.call.fails,
     from.app === undefined && WORDS.ingress.routes(name),
-    blockedBy && WORDS.call.blocked(splitKey(blockedBy).name, from.object.metadata.name),
+    blockedBy && blockText(blockedBy, from.object.metadata.name),
     isRefused && WORDS.call.refused,
   ]
     .filter(Boolean)

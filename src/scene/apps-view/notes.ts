@@ -9,7 +9,7 @@ import { podTemplateOf, type Reference, referencesOf } from '../../model/referen
 import { relations } from '../../model/relations.ts';
 import { type App, keyOfObject } from '../apps.ts';
 import { summaryOf } from '../summaries.ts';
-import { type CallGraph, sourceText } from './calls.ts';
+import { blockText, type CallGraph, sourceText } from './calls.ts';
 import type { AppsContext } from './context.ts';
 import { WORDS } from './text.ts';
 import { labelsOf, type Port, selectsApp, type Unit } from './units.ts';
@@ -151,9 +151,14 @@ function rolesOf({ store }: AppsContext, account: string): string {
 export function problemsOf(unit: Unit, { calls }: CallGraph): Problem[] {
   const { app, ports } = unit;
   const blocked = calls.filter(({ to, blockedBy }) => to === unit && blockedBy !== undefined);
-  const policies = [...new Set(blocked.map(({ blockedBy = '' }) => blockedBy))].map((key): Problem => {
-    const callers = blocked.filter(({ blockedBy }) => blockedBy === key).map(({ from }) => from.object.metadata.name);
-    return { key, says: WORDS.call.blocked(splitKey(key).name, [...new Set(callers)].join(', ')), isCertain: true };
+  const blocks = new Map(
+    blocked.flatMap(({ blockedBy }) => (blockedBy ? [[blockedBy.policy, blockedBy] as const] : [])),
+  );
+  const policies = [...blocks].map(([key, block]): Problem => {
+    const callers = blocked
+      .filter(({ blockedBy }) => blockedBy?.policy === key)
+      .map(({ from }) => from.object.metadata.name);
+    return { key, says: blockText(block, [...new Set(callers)].join(', ')), isCertain: true };
   });
   return [...ports.flatMap((port) => (app && portProblem(port, app)) ?? []), ...policies];
 }

@@ -7,7 +7,19 @@ import { viewOf } from '../../model/views/components.ts';
 import { byAge } from '../apps.ts';
 import { BAD, FAINT, hueOf, INK, SOFT, SURFACE, WARN, WIRE } from '../colours.ts';
 import { acting, CARD, DOWN, ground, INSET } from '../drawing/boxes.ts';
-import { centred, code, either, icon, optional, row, SMALL, stepNumber, text, title } from '../drawing/row.ts';
+import {
+  centred,
+  code,
+  either,
+  type Item,
+  icon,
+  optional,
+  row,
+  SMALL,
+  stepNumber,
+  text,
+  title,
+} from '../drawing/row.ts';
 import { bottom, centre, columns, point, type Rect, rect, right } from '../geometry.ts';
 import type { Box, Wire } from '../scene.ts';
 import { nodeLabel, nodeStatus, statusItem } from '../status.ts';
@@ -97,6 +109,9 @@ function machineBox({ state, roles }: Context, card: Card, head: Rect, empty: Re
   const [version, usual] = [name, state.machineNames()[0]].map(
     (one) => state.object<Node>(`Node//${one}`)?.status?.nodeInfo?.kubeletVersion,
   );
+  const widthOf = (one: string): number => text(one, { size, isBold: true }).width;
+  const peers = state.machineNames().filter((one) => state.machine(one)?.role === machine?.role);
+  const shorterBy = Math.max(...peers.map(widthOf)) - widthOf(name);
   const heading = [
     optional(5, icon('machine', SOFT, size + 3)),
     text(name, { size, colour: INK, isBold: true, isName: true }),
@@ -105,7 +120,8 @@ function machineBox({ state, roles }: Context, card: Card, head: Rect, empty: Re
       usual !== undefined &&
       version !== usual &&
       optional(3, code(version, { colour: WARN, size: SMALL })),
-    optional(6, code(machine?.internalIP ?? '', { colour: FAINT, size: Math.min(size, 13) })),
+    // It takes the room that the node with the longest name has, so that all cards show an address or none does.
+    optional(6, padded(code(machine?.internalIP ?? '', { colour: FAINT, size: Math.min(size, 13) }), shorterBy)),
     machine?.zone !== undefined && optional(7, text(machine.zone, { size: SMALL })),
   ];
   const sign = statusItem(status, Math.min(size, 13));
@@ -128,6 +144,8 @@ function machineBox({ state, roles }: Context, card: Card, head: Rect, empty: Re
     selects: { type: 'object', key: `Node//${name}` },
   };
 }
+
+const padded = (item: Item, by: number): Item => ({ ...item, width: item.width + Math.max(0, by) });
 
 /** The plug of a machine cuts its power, and gives it back. */
 export function plugBox(machine: string, isOn: boolean, area: Rect): Box {

@@ -1,9 +1,11 @@
 /** The users of an app, and what became of their requests. */
+
 import type { Service } from '../../model/api/generated/types.ts';
 import type { UsersView } from '../../model/cluster.ts';
 import { isSystemKey, splitKey } from '../../model/keys.ts';
 import { entryOf, rateOf } from '../../model/requests.ts';
 import { percentNow, unansweredOf } from '../../model/tallies.ts';
+import { ANY_NODE } from '../../model/views/users.ts';
 import { BAD, GOOD, INK, mix, TRACK } from '../colours.ts';
 import { acting, button, CARD, ground } from '../drawing/boxes.ts';
 import { either, type Item, icon, optional, row, SMALL, space, text, title } from '../drawing/row.ts';
@@ -141,7 +143,8 @@ function saysOf(users: UsersView | undefined, offered: string | undefined): stri
       ? spec.to.replace('http://', '')
       : TEXT.named('Service', splitKey(service).name, splitKey(service).namespace);
   if (!isAsking) return TEXT.users.called(whom);
-  return total.sent === 0 ? TEXT.users.wait(whom) : TEXT.users.call(whom, spec.from?.split('/').at(-1) ?? 'outside');
+  const from = spec.from === ANY_NODE ? users.entry : spec.from?.split('/').at(-1);
+  return total.sent === 0 ? TEXT.users.wait(whom) : TEXT.users.call(whom, from ?? 'outside');
 }
 
 const SECONDS = 60;

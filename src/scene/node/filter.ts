@@ -50,7 +50,7 @@ export function filterOf(context: NodeContext): Filter {
 
 /** Below this height the endpoints take one line each. */
 const ROOMY = 370;
-const [LEAST_ROWS, MOST_ROWS] = [3, 10];
+const LEAST_ROWS = 3;
 
 export function filterCard(context: NodeContext, filter: Filter, slot: Slot, height: number): Card {
   const { node, details, isPowered } = context;
@@ -117,7 +117,7 @@ function tree(context: NodeContext, filter: Filter, sheet: Sheet, height: number
   const rows = Math.floor((height - sheet.y - 10) / CONTROL_HEIGHT);
   const others = [
     ...ports.filter((one) => one !== port).map(portRow),
-    ...serviceRows(context, filter, Math.min(Math.max(rows, LEAST_ROWS), MOST_ROWS)),
+    ...serviceRows(context, filter, Math.max(rows, LEAST_ROWS)),
   ];
   for (const { id, address, says, action } of others) {
     trunk.unshift(branch(sheet.left + BRANCH, top, sheet.y + CONTROL_HEIGHT / 2, OUTLINE, 1));

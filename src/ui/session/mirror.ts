@@ -74,6 +74,7 @@ export class Mirror implements ClusterState {
   faults: readonly ActiveFault[] = [];
   /** What works now. */
   health: readonly HealthLine[] = [];
+  refused: Frame['refused'];
   /** Who asks the apps for something, and what became of it. Topic `users`. */
   users: readonly UsersView[] = [];
   /** Faults that start later. Topic `faults`. */
@@ -220,6 +221,10 @@ export class Mirror implements ClusterState {
       this.faults = frame.faults;
       this.planned = frame.planned;
       this.#topics.changed('faults');
+    }
+    if (String(frame.refused) !== String(this.refused)) {
+      this.refused = frame.refused;
+      this.#topics.changed('health');
     }
     if (frame.health !== undefined) {
       this.health = frame.health;

@@ -20,7 +20,7 @@ export interface StoryState {
   readonly story: KnownStory | undefined;
   /** Where in it the cluster is; its `beat` is -1 before the first. */
   readonly told: Told | undefined;
-  /** The beat that is told. */
+  /** The beat that is told; undefined once it is outdated. */
   readonly beat: Beat | undefined;
   /** All that was told in this branch, several stories after each other, the newest last. */
   readonly list: readonly ToldBeat[];

@@ -129,7 +129,10 @@ export function hearStory(session: Session, news: StoryEvent): void {
 }
 
 const isSamePlace = (one: Told | undefined, other: Told | undefined): boolean =>
-  one?.story === other?.story && one?.beat === other?.beat && one?.isShown === other?.isShown;
+  one?.story === other?.story &&
+  one?.beat === other?.beat &&
+  one?.isShown === other?.isShown &&
+  one?.isOutdated === other?.isOutdated;
 
 function update(session: Session): void {
   const narrator = narratorOf(session);
@@ -140,7 +143,7 @@ function update(session: Session): void {
   // Of one that has just begun nothing may be known yet.
   const told = known.length > all.length && !all.some(({ id }) => id === position?.story) ? undefined : position;
   const present = all.find(({ id }) => id === told?.story);
-  const beat = told && present?.beats[told.beat];
+  const beat = told === undefined || told.isOutdated ? undefined : present?.beats[told.beat];
   const hasHappened = ({ at, story: id, beat: place }: ToldBeat): boolean =>
     at <= newest || (id === told?.story && place <= told.beat);
   const list = all.flatMap(linesOf).filter(hasHappened);

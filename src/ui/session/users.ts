@@ -1,7 +1,7 @@
 import type { Service } from '../../model/api/generated/types.ts';
 import type { UsersSpec, UsersView } from '../../model/cluster.ts';
 import { mainUsers } from '../../model/requests.ts';
-import { isFleet } from '../../model/view-addresses.ts';
+import { ANY_NODE } from '../../model/views/users.ts';
 import { attempt } from './cluster.ts';
 import { useSession } from './context.ts';
 import type { Mirror } from './mirror.ts';
@@ -16,16 +16,12 @@ export const useUsers = (): readonly UsersView[] => {
   return useMirror('users', () => mirror.users);
 };
 
-const firstOf = (mirror: Mirror, role: string): string | undefined =>
-  mirror.machineNames().find((name) => mirror.machine(name)?.role === role);
-
-/** From where a Service is asked unless somebody says: from outside where it has a port there, else from one of the nodes. */
+/** From where a Service is asked unless somebody says: from outside where it has a port there, else from a node that is up. */
 export function senderFor(mirror: Mirror, service: string): string {
   if (!service.startsWith('Service/')) return 'outside';
   const { type, ports = [] } = mirror.object<Service>(service)?.spec ?? {};
   const isOpen = type === 'LoadBalancer' || ports.some(({ nodePort }) => nodePort !== undefined);
-  const node = firstOf(mirror, 'worker') ?? firstOf(mirror, 'control-plane');
-  return isOpen || node === undefined ? 'outside' : node;
+  return isOpen ? 'outside' : ANY_NODE;
 }
 
 /** Users begin to ask a Service, or an address. */
@@ -35,11 +31,7 @@ export function letUsersIn(
   how: Omit<UsersSpec, 'to'> = { perSecond: PER_SECOND },
 ): void {
   const { from = senderFor(session.mirror, service), ...rest } = how;
-  const { mirror } = session;
-  // In a fleet they enter in the first zone, so that the outage of any other shows how many of the pods are lost.
-  const isAtNode = from === 'outside' && isFleet(mirror) && mirror.object<Service>(service)?.spec?.type === 'NodePort';
-  const via = isAtNode ? { via: firstOf(mirror, 'worker') } : {};
-  void attempt(session, { act: 'ask', users: { to: service, ...via, ...rest, ...(from !== 'outside' && { from }) } });
+  void attempt(session, { act: 'ask', users: { to: service, ...rest, ...(from !== 'outside' && { from }) } });
   // Nobody can be answered while time stands still.
   session.source.play();
 }

@@ -22,7 +22,9 @@ export interface ActTarget {
   lineOf(result: ApplyResult, source: YamlDocument | undefined): number;
   pathOf(ref: ObjectRef): string | undefined;
   /** `command` is shown as a mark on the timeline. Without it the request leaves no mark. */
-  submitRequest(call: Call, command: string | undefined): number;
+  submitRequest(call: Call, command: string | undefined, after?: readonly Call[]): number;
+  /** Whether that request has succeeded, and one of so many that follow it has no answer yet. */
+  isAwaiting(id: number, after: number): boolean;
   answered(id: number): RawOutcome | undefined;
   submitGroupChange(command: EtcdCommand): number;
   changeMachines(command: MachineCommand): void;

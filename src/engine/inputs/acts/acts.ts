@@ -68,17 +68,17 @@ const ACTS: Acts = {
   },
   evict: {
     line: () => undefined,
-    start: (cluster, act) => {
-      const { name, namespace } = act.ref;
-      const body = { apiVersion: 'policy/v1', kind: 'Eviction', metadata: { name, namespace } };
-      return ask(cluster, act, { method: 'POST', path: `${pathOf(cluster, act.ref)}/eviction`, body });
-    },
+    start: (cluster, act) => ask(cluster, act, evictionOf(cluster, act.ref)),
   },
   cordon: {
     line: ({ node, unschedulable }) => `kubectl ${unschedulable ? 'cordon' : 'uncordon'} ${node}`,
+    start: (cluster, act) => ask(cluster, act, cordonOf(cluster, act.node, act.unschedulable)),
+  },
+  drain: {
+    line: ({ node }) => `kubectl drain ${node} --ignore-daemonsets --delete-emptydir-data`,
     start: (cluster, act) => {
-      const path = pathOf(cluster, { kind: 'Node', name: act.node });
-      return ask(cluster, act, patchOf(path, { spec: { unschedulable: act.unschedulable || null } }));
+      const evictions = act.pods.map((pod) => evictionOf(cluster, pod));
+      return ask(cluster, act, cordonOf(cluster, act.node, true), evictions);
     },
   },
   etcd: {
@@ -210,6 +210,14 @@ function patchOf(path: string, body: object): Call {
   return { method: 'PATCH', path, contentType: PATCH_TYPES.merge, body };
 }
 
+const cordonOf = (cluster: ActTarget, name: string, unschedulable: boolean): Call =>
+  patchOf(pathOf(cluster, { kind: 'Node', name }), { spec: { unschedulable: unschedulable || null } });
+
+function evictionOf(cluster: ActTarget, ref: ObjectRef): Call {
+  const body = { apiVersion: 'policy/v1', kind: 'Eviction', metadata: { name: ref.name, namespace: ref.namespace } };
+  return { method: 'POST', path: `${pathOf(cluster, ref)}/eviction`, body };
+}
+
 const refused = (message: string): Outcome => ({ error: { message } });
 
 const nameOf = ({ kind, name }: ObjectRef): string => `${kind.toLowerCase()}/${name}`;
@@ -220,14 +228,14 @@ function pathOf(cluster: ActTarget, ref: ObjectRef): string {
   return path;
 }
 
-/** An act that is one request. */
-function ask(cluster: ActTarget, act: Act, call: Call): OutcomePoll {
-  const command = cluster.submitRequest(call, commandLineOf(act));
+/** An act that is one request, and perhaps others that follow its success. The first refusal is its outcome. */
+function ask(cluster: ActTarget, act: Act, call: Call, after: readonly Call[] = []): OutcomePoll {
+  const command = cluster.submitRequest(call, commandLineOf(act), after);
   return (asked) => {
-    const answer = asked.answered(command);
-    if (answer === undefined) return undefined;
-    if (answer.status >= 200 && answer.status < 300) return {};
-    const status = answer.body as Status;
-    return refused(status?.message ?? `the API server answered ${answer.status}`);
+    if (asked.isAwaiting(command, after.length)) return undefined;
+    const answers = [call, ...after].flatMap((_, i) => asked.answered(command + i) ?? []);
+    const answer = answers.find(({ status }) => status < 200 || status >= 300);
+    if (answer === undefined) return answers.length === 0 ? undefined : {};
+    return refused((answer.body as Status)?.message ?? `the API server answered ${answer.status}`);
   };
 }

@@ -1,4 +1,4 @@
-import type { UsersSpec } from '../../../model/views/users.ts';
+import { ANY_NODE, type UsersSpec } from '../../../model/views/users.ts';
 import type { Fact } from '../../../words/facts.ts';
 import type { BaseBody } from '../../kernel/types.ts';
 
@@ -20,7 +20,7 @@ export interface UsersStopped extends BaseBody {
 export function factOfUsers(act: UsersAct): Fact {
   if (act.type === 'usersStop') return { say: 'users-rest', ...(act.name !== undefined && { users: act.name }) };
   const { name, to, from, perSecond = 1 } = act.users;
-  return { say: 'users-ask', to, perSecond, ...(name && { users: name }), ...(from && { from }) };
+  return { say: 'users-ask', to, perSecond, ...(name && { users: name }), ...(from && from !== ANY_NODE && { from }) };
 }
 
 declare module '../../kernel/types.ts' {

@@ -58,7 +58,7 @@ function followed(usersState: UsersState, site: Site, faults: readonly ActiveFau
   };
 }
 
-function newestLike({ over, underWay, users }: UsersState, like: RequestLike): Request | undefined {
+export function newestLike({ over, underWay, users }: UsersState, like: RequestLike): Request | undefined {
   const senders = users.find(({ name }) => name === like.users)?.id;
   const isLike = (request: Request): boolean =>
     request.outer === undefined &&

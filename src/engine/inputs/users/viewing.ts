@@ -1,8 +1,10 @@
+import { unansweredOf } from '../../../model/tallies.ts';
 import type { EndpointTally, Failure, Flight, UsersView } from '../../../model/views/users.ts';
 import type { Site } from '../../packets/site.ts';
 import { addressOfUsers, firstMachineOf, wantedBy } from '../../packets/target.ts';
 import { talliesOfCalls } from './app-calls.ts';
 import { sumOf } from './counting.ts';
+import { newestLike } from './following.ts';
 import { latencyOf } from './latency.ts';
 import { isAskingAt } from './scripts.ts';
 import type { Count, Request, Users, UsersState } from './state.ts';
@@ -18,7 +20,8 @@ export function viewUsers(usersState: UsersState, site: Site, since: number): Us
   return usersState.users.map((users) => viewOf(users, usersState, site, since));
 }
 
-function viewOf(of: Users, { underWay, over }: UsersState, site: Site, since: number): UsersView {
+function viewOf(of: Users, usersState: UsersState, site: Site, since: number): UsersView {
+  const { underWay, over } = usersState;
   const { id, name, spec, script, total, seconds } = of;
   const { kernel } = site;
   const service = script ? script.service : wantedBy(spec).service?.join('/');
@@ -30,6 +33,9 @@ function viewOf(of: Users, { underWay, over }: UsersState, site: Site, since: nu
   const entry = firstMachineOf(spec, site);
   const ended: Request[] = [];
   for (const request of over.values()) if ((request.endsAt ?? 0) > since && request.users === id) ended.push(request);
+  const isFailing = seconds.some(({ at, all }) => at > kernel.now - LATELY_MS && unansweredOf(all) > 0);
+  const bad = isFailing ? newestLike(usersState, { users: name, isBad: true }) : undefined;
+  const failure = bad?.inner?.failure ?? bad?.failure;
   return {
     name,
     spec,
@@ -49,6 +55,7 @@ function viewOf(of: Users, { underWay, over }: UsersState, site: Site, since: nu
     endpoints,
     nodes,
     ...(spec.followsCalls && { calls: talliesOfCalls(of, kernel.now) }),
+    ...(failure && { failure }),
     ...(latency && { latency }),
     inFlight: [...underWay.values()]
       .filter((request) => request.users === id && (request.outer ?? request).call === undefined)

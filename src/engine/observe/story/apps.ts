@@ -1,4 +1,6 @@
-import type { BeatFact } from '../../../words/beat-facts.ts';
+import { splitKey } from '../../../model/keys.ts';
+import type { Beat } from '../../../model/story.ts';
+import type { BeatFact, Obstacle } from '../../../words/beat-facts.ts';
 import { isReady, obstacleOf } from './obstacle.ts';
 import type { App, Scene } from './scene.ts';
 
@@ -19,26 +21,57 @@ export const areReady = (apps: readonly App[], scene: Scene): boolean =>
 /** How far several apps are, taken together. */
 export function readinessOf(apps: readonly App[], scene: Scene): BeatFact {
   const counts = apps.filter((app) => !isBatch(app)).map((app) => countsOf(app, scene));
+  const hasTrouble = scene.refused.length + scene.brokenCalls().length > 0 || !areReady(scene.allApps, scene);
   return {
     say: 'apps-ready',
     apps: counts.length,
     ready: counts.reduce((sum, { ready }) => sum + ready, 0),
     wanted: counts.reduce((sum, { ready, wanted }) => sum + Math.max(ready, wanted), 0),
+    ...(hasTrouble && { hasTrouble }),
   };
 }
 
-/** What keeps these apps from being ready. Of several reasons it names the one that most of them share. */
-export function stuckAmong(apps: readonly App[], scene: Scene): { fact: BeatFact; app: App } | undefined {
-  const stuck = apps.flatMap((app) => {
+function obstaclesOf(apps: readonly App[], scene: Scene): { app: App; obstacle: Obstacle }[] {
+  return apps.flatMap((app) => {
     const obstacle = obstacleOf(app, scene);
     // A Job that works for long is not ready either.
     const isWorking = isBatch(app) && (obstacle?.because === 'probe' || obstacle?.because === 'init');
     return obstacle === undefined || isWorking ? [] : [{ app, obstacle }];
   });
+}
+
+/**
+ * What keeps these apps from being ready. Of several reasons it names the one that most of them share. It counts every
+ * workload that lacks pods, whether the story is about it or not.
+ */
+export function stuckAmong(apps: readonly App[], scene: Scene): { fact: BeatFact; app: App } | undefined {
+  const stuck = obstaclesOf(apps, scene);
   const sharing = (because: string): number => stuck.filter(({ obstacle }) => obstacle.because === because).length;
   const [first] = stuck.toSorted((a, b) => sharing(b.obstacle.because) - sharing(a.obstacle.because));
   if (first === undefined) return undefined;
   const { app, obstacle } = first;
   const { ready, wanted } = countsOf(app, scene);
-  return { app, fact: { say: 'app-stuck', app: app.name, ready, wanted, others: stuck.length - 1, obstacle } };
+  const isStuck = (other: App): boolean => obstaclesOf([other], scene).length > 0 || !areReady([other], scene);
+  const others = scene.allApps.filter((other) => other.key !== app.key && isStuck(other)).length;
+  return { app, fact: { say: 'app-stuck', app: app.name, ready, wanted, others, obstacle } };
 }
+
+/** The step about the objects of this story's manifest that were refused. */
+export function refusedIn({ refused }: Scene): Closing | undefined {
+  const [message] = refused;
+  return message === undefined
+    ? undefined
+    : { fact: { say: 'objects-refused', count: refused.length, message }, objects: [] };
+}
+
+/** The step about a call that this story has left unable to succeed. */
+export function brokenIn(scene: Scene): Closing | undefined {
+  const all = scene.brokenCalls();
+  const { from = '', service = '', because, policy } = all.find((call) => scene.isConcerned(call)) ?? {};
+  if (because === undefined) return undefined;
+  const names = { app: splitKey(from).name, service: splitKey(service).name, policy: policy && splitKey(policy).name };
+  const fact: BeatFact = { say: 'calls-broken', ...names, because, others: all.length - 1 };
+  return { fact, objects: [from, service, ...(policy ? [policy] : [])] };
+}
+
+export type Closing = Pick<Beat, 'fact' | 'objects'>;

@@ -265,13 +265,16 @@ function workloadsApplied(list: readonly Happening[], scene: Scene): BeatFact {
   const [first] = list as [Happening];
   const { before, object, key = '' } = first;
   if (list.some((one) => (one.before === undefined) !== (before === undefined))) return kept(list);
+  const apps = appsOf(list, scene);
+  const owners = distinct(apps, (app) => app.key.split('/')[0]);
   if (object === undefined || object.metadata.deletionTimestamp !== undefined)
-    return isPod(key)
+    return list.every((one) => isPod(one.key))
       ? {
           say: 'pods-deleted',
           pods: list.length,
           app: appOf(list, scene).name,
-          owner: appOf(list, scene).key.split('/')[0] ?? '',
+          apps: apps.length,
+          owner: owners.length === 1 ? (owners[0] ?? '') : '',
           isEviction: first.detail === 'eviction',
         }
       : kept(list);

@@ -66,6 +66,8 @@ export class Lookahead {
   private askAgainAt = 0;
   /** Timers that have rung since: they ring again and again. */
   private readonly rung = new Set<string>();
+  /** The moments at which something happens, told or not. A step's sentence is sure to hold only until the next one. */
+  readonly changes: number[] = [];
   end: End | undefined;
   /** Since when nothing was left to happen, but for heartbeats. */
   private settledAt: number | undefined;
@@ -128,7 +130,10 @@ export class Lookahead {
   }
 
   private take(happening: Happening): void {
-    const { what } = happening;
+    const { what, at, message } = happening;
+    // The page shows a write when etcd has committed it, which is before it reports it.
+    if (what === 'requests') this.changes.push(this.requests.changedAt);
+    else if (what !== 'event') this.changes.push(message.body.type === 'watchResponse' ? message.sentAt : at);
     if (what === 'fault' || what === 'healed') this.hasDeeds = true;
     if (what === 'eviction-refused') this.isEvicting = true;
     if (what === 'probe-fails') this.newsAt = happening.at;
@@ -207,6 +212,11 @@ export class Lookahead {
           : undefined;
     // What is only tried again takes no time to tell.
     this.teller.end(last, end === 'retries' ? undefined : now, isCutShort);
+    const { changes, endsAt, cluster } = this;
+    // These endings sum up the retries that follow them.
+    if (/^(only-retries|app-stuck)$/.test(this.beats.at(-1)?.fact.say ?? ''))
+      while ((changes.at(-1) ?? 0) > endsAt) changes.pop();
+    if (cluster.isTypedIn || this.periodicWork.exists) changes.push(cluster.now + ROUND_MS);
   }
 }
 

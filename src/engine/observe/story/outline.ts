@@ -1,6 +1,6 @@
 import type { BeatFact } from '../../../words/beat-facts.ts';
 import { hostOf } from '../../kernel/types.ts';
-import { areReady, readinessOf } from './apps.ts';
+import { areReady, brokenIn, readinessOf, refusedIn } from './apps.ts';
 import { FOLLOWS_MS, type Group } from './group.ts';
 import type { Happening } from './happening.ts';
 import { distinct } from './lists.ts';
@@ -37,6 +37,8 @@ const TROUBLES: ReadonlySet<Say> = new Set([
 ]);
 /** The last step gives the reason if it lasts, and otherwise it was no trouble. */
 const PASSING: ReadonlySet<Say> = new Set(['probe-failed', 'rollout-stuck', 'again']);
+/** Told at the very end, whatever came before. */
+const CLOSING: ReadonlySet<Say> = new Set(['objects-refused', 'calls-broken']);
 const OUTAGES: ReadonlySet<string> = new Set([
   'node-power-off',
   'node-reboot',
@@ -152,7 +154,8 @@ export class Outline {
       return false;
     if (say === 'images-fetched' && (plan.isOutage || this.told.has('containers-started'))) return false;
     const taken = steps + (this.readyAt === undefined ? 1 : 0);
-    if (TROUBLES.has(say) && !plan.isOutage) return taken < MOST_STEPS.app;
+    if (TROUBLES.has(say) && !plan.isOutage)
+      return taken + plan.reserved.filter((one) => CLOSING.has(one)).length < MOST_STEPS.app;
     if (plan.reserved.includes(say)) return taken < plan.limit;
     return taken + plan.reserved.filter((one) => !this.told.has(one)).length < plan.limit;
   }
@@ -187,7 +190,14 @@ export class Outline {
     if (has('HTTPRoute')) reserved.push('route-accepted');
     if (apps.length > 1) reserved.push('apps-ready');
     if (scene.hasUsers) reserved.push('requests-answered');
-    return { limit: isSmall ? MOST_STEPS.deployment : MOST_STEPS.app, reserved, apps, isOutage: false };
+    const closing = [refusedIn(scene), brokenIn(scene)].flatMap((one) => one?.fact.say ?? []);
+    reserved.push(...closing);
+    return {
+      limit: isSmall && closing.length === 0 ? MOST_STEPS.deployment : MOST_STEPS.app,
+      reserved,
+      apps,
+      isOutage: false,
+    };
   }
 
   /** Only for a worker with pods that would be replaced: the loss of the control plane is another story. */

@@ -35,6 +35,10 @@ export class PeriodicWork {
     return scalers.some((scaler) => quietMs < (isHoldingBack(scaler) ? LONGEST_WAIT_MS : MEASURED_MS));
   }
 
+  get exists(): boolean {
+    return this.scene.all('CronJob').length + this.scene.all('HorizontalPodAutoscaler').length > 0;
+  }
+
   /** Runs that overlap leave no moment at which nothing is under way. */
   isAllThatIsLeft(quietMs: number): boolean {
     return quietMs > LONGEST_WAIT_MS && this.scene.all('CronJob').length > 0;

@@ -1,3 +1,4 @@
+import type { KubernetesObject } from '../../../model/api/object.ts';
 import { percentNow } from '../../../model/tallies.ts';
 import type { FollowedRequest, Tally, UsersView } from '../../../model/views/users.ts';
 import type { BeatFact, Counted } from '../../../words/beat-facts.ts';
@@ -8,6 +9,7 @@ export interface Asked {
   readonly isAsked: boolean;
   users(): readonly UsersView[];
   usersTotal(): Tally;
+  get(kind: string, namespace: string | null, name: string): KubernetesObject | undefined;
   follow(which: { readonly isBad: boolean }): FollowedRequest | undefined;
 }
 
@@ -36,7 +38,12 @@ export class RequestWatch {
   /** Just before what is being watched began, and just after the last failure. */
   private since: Sample | undefined;
   private failed: Sample;
+  /** Whether failures were told as they happened. */
+  private hasToldFailures = false;
   private hasTold = false;
+  /** Why the last request failed that was looked at, and when that was. */
+  private cause: { because?: string; status?: number } = {};
+  private causeAt = Number.NEGATIVE_INFINITY;
   /** How many requests had ended when the users' own figures were last read, which is costly. */
   private checked = -1;
 
@@ -63,10 +70,12 @@ export class RequestWatch {
     if (now.requests !== before.requests) this.samples.push(now);
     const hasFailed = now.unanswered > before.unanswered;
     if (hasFailed) this.failed = now;
+    if (hasFailed && now.at - this.causeAt >= WATCH.leastMs) this.findCause(now.at);
     if (hasFailed || (this.state === 'new' && now.requests > before.requests)) this.since ??= { ...before, at: now.at };
     if (this.since === undefined) return undefined;
     const fact = this.state === 'failing' ? this.healed(this.since, now) : this.changed(this.since, now);
     this.hasTold ||= fact !== undefined;
+    this.hasToldFailures ||= fact !== undefined && fact.say !== 'requests-answered';
     return fact;
   }
 
@@ -79,8 +88,27 @@ export class RequestWatch {
 
   /** What all of a story has cost the users, unless that has been told on the way. */
   sum(until: number): BeatFact | undefined {
-    const counted = this.hasTold ? undefined : this.during(0, until);
-    return counted && counted.requests >= WATCH.requests ? { say: 'requests-counted', ...counted } : undefined;
+    const counted = this.during(0, until);
+    if (counted === undefined || this.hasToldFailures) return undefined;
+    if (counted.unanswered > 0) return { say: 'requests-counted', ...counted, ...this.cause };
+    return !this.hasTold && counted.requests >= WATCH.requests ? { say: 'requests-counted', ...counted } : undefined;
+  }
+
+  /** When the users began to fare as they do now, or last failed. */
+  get changedAt(): number {
+    return this.state === 'failing' ? (this.since?.at ?? 0) : this.failed.at;
+  }
+
+  /** It is looked up at once, because only now does the cluster show whether the pod is stopping. */
+  private findCause(at: number): void {
+    const { failure, status, about } = this.cluster.follow({ isBad: true }) ?? {};
+    const isOfPod = typeof about === 'object' && about.kind === 'Pod' && failure?.because !== 'no-sender';
+    const pod = isOfPod ? this.cluster.get('Pod', about.namespace ?? null, about.name) : undefined;
+    // An address that no pod has any more is that of one which has stopped, unless a fault has frozen the rules.
+    const isGone = failure?.because === 'nobody-there' && about === undefined;
+    const isStopping = isGone || (isOfPod && (pod === undefined || pod.metadata.deletionTimestamp !== undefined));
+    this.cause = { because: isStopping ? 'pod-stopping' : failure?.because, status };
+    this.causeAt = at;
   }
 
   private sample(): Sample {

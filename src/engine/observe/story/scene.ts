@@ -1,7 +1,8 @@
 import type { Deployment, Event, Node, Pod, Service } from '../../../model/api/generated/types.ts';
 import { controllerOf, type KubernetesObject } from '../../../model/api/object.ts';
+import { type BrokenCall, brokenCalls } from '../../../model/broken-calls.ts';
 import type { Fault } from '../../../model/faults.ts';
-import { traitsOf } from '../../../model/kinds.ts';
+import { traitsOf, WORKLOAD_KINDS } from '../../../model/kinds.ts';
 import type { UsersView } from '../../../model/views/users.ts';
 import type { Quorum } from '../../../words/beat-facts.ts';
 import { CLOUD_HOST } from '../../api/client/cloud-api.ts';
@@ -12,6 +13,7 @@ import type { Kernel } from '../../kernel/kernel.ts';
 import { type Address, componentOf, hostOf, type Message } from '../../kernel/types.ts';
 import { keyOf } from '../message-types/type.ts';
 import { condition, readyIn } from '../narrate/statuses.ts';
+import { refusedObjects } from '../refused-objects.ts';
 import type { Happening } from './happening.ts';
 import { PastObjects } from './past.ts';
 
@@ -51,6 +53,9 @@ export class Scene {
 
   /** Workloads that a person has written in this story. */
   private readonly applied = new Set<string>();
+  /** What was wrong before the story began. */
+  private readonly refusedBefore: readonly string[];
+  private readonly brokenBefore: ReadonlySet<string>;
   private firstRevision = 0;
   /** By revision, from the first of the story. */
   private committedAt: number[] = [];
@@ -63,6 +68,8 @@ export class Scene {
     this.store = store;
     this.beginAt(revision);
     this.kernel = kernel;
+    this.refusedBefore = refusedObjects(kernel);
+    this.brokenBefore = new Set(this.brokenCalls().map((call) => JSON.stringify(call)));
     // Whose a set is will be asked when its owner is gone.
     for (const set of store.list('ReplicaSet')) this.appOf(keyOf(set), set);
   }
@@ -168,6 +175,31 @@ export class Scene {
   /** Whether it belongs to the cluster itself. People put add-ons into kube-system too. */
   isClustersOwn(key: string, object?: KubernetesObject): boolean {
     return isSystem(key.split('/')[1]) && !(this.applied.size > 0 && this.applied.has(this.appOf(key, object).key));
+  }
+
+  /** Every app of the user's. */
+  get allApps(): readonly App[] {
+    const tops = [...WORKLOAD_KINDS, 'Pod'].flatMap((kind) => this.all(kind)).filter((one) => !controllerOf(one));
+    return tops.flatMap((one) => (this.isClustersOwn(keyOf(one), one) ? [] : this.appOf(keyOf(one), one)));
+  }
+
+  /** Why objects of a manifest that was applied in this story were refused. */
+  get refused(): readonly string[] {
+    const refused = refusedObjects(this.kernel);
+    return refused === this.refusedBefore ? [] : refused;
+  }
+
+  brokenCalls(): readonly BrokenCall[] {
+    const { store } = this;
+    return brokenCalls({
+      get: (kind, namespace, name) => store.get(kind, namespace || null, name),
+      list: (...of) => store.list(...of),
+    });
+  }
+
+  /** Whether this story has broken a call, or has applied its caller. */
+  isConcerned(call: BrokenCall): boolean {
+    return !this.brokenBefore.has(JSON.stringify(call)) || this.applied.has(call.from);
   }
 
   get hasUsers(): boolean {

@@ -5,7 +5,7 @@ import type { Kernel } from '../../kernel/kernel.ts';
 import type { Address, Message } from '../../kernel/types.ts';
 import { viewMessage } from '../labels.ts';
 import { factFor } from '../why.ts';
-import { readinessOf, stuckAmong } from './apps.ts';
+import { brokenIn, type Closing, readinessOf, refusedIn, stuckAmong } from './apps.ts';
 import { factOf } from './facts.ts';
 import { Flights } from './flights.ts';
 import type { Group } from './group.ts';
@@ -185,14 +185,17 @@ export class Teller {
     if (atLast === undefined) {
       scene.showAt(this.endOf(untold));
       if (outline?.isOpen && untold.some(({ topic }) => topic === 'ready')) this.add(readinessOf(apps, scene), untold);
-      return false;
+      return [refusedIn(scene), brokenIn(scene)].filter((closing) => this.close(closing)).length > 0;
     }
+    // What was refused is often what a pod waits for.
+    this.close(refusedIn(scene), this.until);
     scene.showAt(this.endOf(untold));
     const early = stuckAmong(apps, scene);
     const isSeenEarly = JSON.stringify(early) === JSON.stringify(atLast);
     const { app, fact } = atLast;
     // The step before has just said it.
-    if (isSeenEarly && apps.length === 1 && this.beats.at(-1)?.fact.say === 'pods-unplaced') return true;
+    if (isSeenEarly && fact.say === 'app-stuck' && fact.others === 0 && this.beats.at(-1)?.fact.say === 'pods-unplaced')
+      return true;
     this.add(fact, [], isSeenEarly ? this.endOf(untold) : this.kernel.now);
     const pods = scene.podsOf(app).filter((pod) => !isReady(pod));
     const reporters = distinct(pods, ({ spec }) => (spec.nodeName ? `kubelet@${spec.nodeName}` : undefined));
@@ -203,6 +206,17 @@ export class Teller {
       objects: [...new Set([...pods.map(keyOf), app.key, ...namedIn(fact, app.key.split('/')[1] ?? '')])],
       ...(beat.to - beat.from >= LATER_MS && { laterMs: beat.to - beat.from }),
     });
+    return true;
+  }
+
+  /** Adds a step that no message leads to; false when there is none. */
+  private close(closing: Closing | undefined, at = this.endOf(this.untold)): boolean {
+    if (closing === undefined) return false;
+    const { fact } = closing;
+    // The step before has just said it.
+    if (fact.say === 'objects-refused' && fact.count === 1 && this.beats.at(-1)?.fact.say === 'refused') return true;
+    this.beats.push({ ...closing, from: this.until, to: at, actors: [], parts: [], controllers: [], messages: [] });
+    this.until = at;
     return true;
   }
 

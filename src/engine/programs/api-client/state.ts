@@ -25,6 +25,8 @@ export interface RawCommand extends BaseBody {
   readonly id: number;
   readonly call: Call;
   readonly text?: string;
+  /** Made when it has succeeded, under the ids that follow its own. */
+  readonly after?: readonly Call[];
 }
 
 /** A message of another program on this computer, which listens for the answer itself. */
@@ -102,6 +104,8 @@ export interface KubectlState {
   laptop?: Laptop;
   /** What the page has applied under the name of a file, until the laptop gets those files. */
   appliedFiles?: Record<string, readonly KubernetesObject[]>;
+  /** Why objects of the last manifest were refused, if the page has applied it. */
+  forDisplay?: { readonly refused: readonly string[] };
 }
 
 export interface KubectlConfig {

@@ -1,6 +1,7 @@
+import type { Status } from '../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../model/api/object.ts';
 import { call, receive } from '../../api/client/client.ts';
-import { type Answer, isSuccess } from '../../api/client/messages.ts';
+import { type Answer, type Call, isSuccess } from '../../api/client/messages.ts';
 import { kindOf } from '../../api/kinds/index.ts';
 import { internalError, serviceUnavailable } from '../../api/status.ts';
 import { type Body, type Effect, type Env, type Step, send, timer } from '../../kernel/types.ts';
@@ -17,7 +18,7 @@ const RETRY_AFTER_MS = 1000;
 const RETRY = 'retry/';
 
 type Tag =
-  | { readonly raw: number }
+  | { readonly raw: number; readonly after?: readonly Call[] }
   | { readonly apply: number; readonly step: 'discover' | 'get' | 'write' }
   /** Of a program in a terminal. */
   | { readonly process: string };
@@ -38,8 +39,8 @@ export const step: Step<KubectlState, Body> = (state, message, env) => {
   // Of another program on this computer, which listens for the answer itself.
   if ('relay' in body) return [send(state.client.server, body.relay)];
   if (body.type === 'raw') {
-    const { id, call: what } = body;
-    return call(state.client, env, what, { raw: id }, { timeoutMs: TIMEOUT_MS });
+    const { id, call: what, after } = body;
+    return call(state.client, env, what, { raw: id, ...(after && { after }) }, { timeoutMs: TIMEOUT_MS });
   }
   if (body.type === 'timer' && body.key.startsWith(RETRY)) {
     const running = state.running.get(body.key.slice(RETRY.length));
@@ -100,6 +101,8 @@ function next(state: KubectlState, running: Running, env: Env): Effect[] {
   if (object === undefined) {
     state.running.delete(String(id));
     state.applied.set(String(id), outcomes);
+    state.forDisplay = { refused: outcomes.flatMap(({ status }) => (status as Status | undefined)?.message ?? []) };
+    if (state.laptop?.forDisplay) state.laptop.forDisplay = { failures: state.laptop.forDisplay.failures ?? [] };
     return [];
   }
   state.running.set(String(id), running);
@@ -147,7 +150,9 @@ function take(state: KubectlState, answer: Answer, env: Env): Effect[] {
   if ('raw' in where) {
     const body = answer.status === 0 ? connectionStatus(answer) : answer.body;
     state.answered.set(String(where.raw), { status: answer.status, body, warnings: answer.warnings });
-    return [];
+    return (isSuccess(answer) ? (where.after ?? []) : []).flatMap((what, i) =>
+      call(state.client, env, what, { raw: where.raw + 1 + i }, { timeoutMs: TIMEOUT_MS }),
+    );
   }
   const running = state.running.get(String(where.apply)) as Running;
   if (where.step === 'discover') return takeDiscovery(state, running, answer, env);

@@ -8,6 +8,7 @@ import { runShell } from '../../os/shell/run.ts';
 import { deadlineOf } from '../../os/shell/slice.ts';
 import { baseName } from '../../os/shell/tools/io.ts';
 import type { Answer } from '../../os/shell/world.ts';
+import { noteEnd } from './ended.ts';
 import { filesAt, USER } from './files.ts';
 import { addJob, endJob, JOB_COMMANDS, reportJobs, stop, stopShell, waitForJobs } from './jobs.ts';
 import { promptOf } from './logins.ts';
@@ -41,7 +42,10 @@ export function runShellOf(step: LaptopStep, id: string, answer?: Answer): void 
   const { process: before, ...rest } = shell;
   const [was, is] = [shell.state.pending, state.pending];
   const isSameProgram = is?.progress !== undefined && is.progress.turns[0] === was?.progress?.turns[0];
-  if (before !== undefined && !isSameProgram) stop(step, before);
+  if (before !== undefined && !isSameProgram) {
+    stop(step, before);
+    if (shell.owner === undefined) noteEnd(laptop, shell.terminal, was?.argv ?? [], text);
+  }
   const kept = isSameProgram ? before : undefined;
   const process = kept ?? (wait.for === 'call' ? String(laptop.nextProcess++) : undefined);
   laptop.shells.set(id, { ...rest, jobs, said, state: { ...state, partial: '' }, ...(process && { process }) });

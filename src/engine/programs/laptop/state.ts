@@ -18,6 +18,12 @@ export interface Laptop {
   /** Streams that are open, by the id of their request. */
   readonly streams: Table<{ readonly process: string }>;
   nextProcess: number;
+  forDisplay?: {
+    /** Why objects of the last manifest were refused, if a program here has applied it. */
+    readonly refused?: readonly string[];
+    /** The last programs that ended with an error. `shown` is how much their terminal had shown by then. */
+    readonly failures?: readonly { terminal: string; shown: number; command: string; error: string }[];
+  };
 }
 
 export interface Terminal {

@@ -5,23 +5,26 @@ import { beatText, say } from '../../../words/first-words.ts';
 import { Hue } from '../../kit/Hue.tsx';
 import { durationText } from '../../kit/time.ts';
 import { useSession } from '../../session/context.ts';
-import { useCaptions, usePlayback } from '../../session/selectors.ts';
+import { useCaptions, useMirror, usePlayback } from '../../session/selectors.ts';
 import { readingMs } from '../../session/story.ts';
 import { selectMessage, selectObject } from '../../session/view.ts';
 import styles from './CaptionStrip.module.css';
+import { newestOf, stillHolds } from './current.ts';
 import { parts } from './parts.ts';
 import { TEXT } from './text.ts';
 
 /** What is told of stands on the diagram, and is only read out here; at a fixed speed it is what happens. */
 export function CaptionStrip() {
   const session = useSession();
+  const epoch = useMirror('frame', () => session.mirror.epoch);
   const isTelling = useStore(session.story, (state) => state.told !== undefined);
   return (
     <>
       <p className="visually-hidden" aria-live="polite">
         <Told />
       </p>
-      {!isTelling && <Strip />}
+      {/* After a jump in time, what was still being read belongs to another moment. */}
+      {!isTelling && <Strip key={epoch} />}
     </>
   );
 }
@@ -35,7 +38,7 @@ function Told() {
 }
 
 function Strip() {
-  const caption = useReadable(useCaptions().at(-1));
+  const caption = useReadable();
   if (caption === undefined) return null;
   return (
     <section className={styles.strip} aria-label={TEXT.caption}>
@@ -47,20 +50,28 @@ function Strip() {
   );
 }
 
-/** The newest caption, but none goes before it could be read: of a burst only the last is seen. */
-function useReadable(newest: Caption | undefined): Caption | undefined {
+/** Real time from a caption that is overtaken to the next one, so that a burst does not flicker. */
+const LEAST_MS = 700;
+
+/** The newest caption. None goes before it could be read, unless it stops being true: of a burst only the last is seen. */
+function useReadable(): Caption | undefined {
+  const { mirror } = useSession();
+  const captions = useCaptions();
+  const newest = useMirror('frame', () => newestOf(mirror.captions, mirror.now));
   const [shown, setShown] = useState(newest);
-  const readBy = useRef(0);
+  const shownAt = useRef(Number.NEGATIVE_INFINITY);
+  const holds = shown !== undefined && stillHolds(shown, captions);
   useEffect(() => {
     if (newest === shown) return;
     const show = (): void => {
       setShown(newest);
-      readBy.current = performance.now() + (newest === undefined ? 0 : readingMs(say(newest.fact), 'quick'));
+      shownAt.current = newest === undefined ? Number.NEGATIVE_INFINITY : performance.now();
     };
-    const timer = setTimeout(show, Math.max(0, readBy.current - performance.now()));
+    const standsMs = shown !== undefined && holds ? readingMs(say(shown.fact), 'quick') : LEAST_MS;
+    const timer = setTimeout(show, Math.max(0, shownAt.current + standsMs - performance.now()));
     return () => clearTimeout(timer);
-  }, [newest, shown]);
-  return shown;
+  }, [newest, shown, holds]);
+  return holds ? shown : undefined;
 }
 
 /** Shorter skips show on the clock and the timeline only: a blink needs no word. */

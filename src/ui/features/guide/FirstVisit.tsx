@@ -12,6 +12,7 @@ import { useIsReady } from '../../session/selectors.ts';
 import type { Session } from '../../session/session.ts';
 import { hasNextBeat, nextBeat } from '../../session/story.ts';
 import { Follower } from '../lesson/following.ts';
+import { Prose } from '../lesson/Prose.tsx';
 import { Said } from '../lesson/Said.tsx';
 import styles from './Guide.module.css';
 import { Head, Step } from './Step.tsx';
@@ -165,7 +166,9 @@ function Guess({ question, index }: { readonly question: Question; readonly inde
   const group = useId();
   return (
     <fieldset className={styles.question}>
-      <legend>{question.ask}</legend>
+      <legend>
+        <Prose text={question.ask} />
+      </legend>
       {question.answers.map(({ text }, i) => (
         <label key={text} className={styles.answer}>
           <input

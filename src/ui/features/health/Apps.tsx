@@ -1,8 +1,10 @@
 import { useMemo } from 'react';
+import { percentNow } from '../../../model/tallies.ts';
 import { say } from '../../../words/index.ts';
 import { useSession } from '../../session/context.ts';
 import { useSlowMirror } from '../../session/use-slow.ts';
 import { selectObject } from '../../session/view.ts';
+import { TEXT as REQUESTS } from '../requests/text.ts';
 import styles from './Apps.module.css';
 import { type Apps, appsOf } from './apps/apps.ts';
 import type { AppLine } from './apps/line.ts';
@@ -36,18 +38,18 @@ export function AppsHealth() {
     >
       {(close) => (
         <ul className={styles.list}>
-          {lines.slice(0, MOST_LINES).map(({ of, to, brief, why }) => (
+          {lines.slice(0, MOST_LINES).map(({ of, to, brief, why, failure }) => (
             <li key={of}>
               <button
                 type="button"
                 className={styles.line}
                 onClick={() => {
                   close();
-                  selectObject(session, to);
+                  if (to !== '') selectObject(session, to);
                 }}
               >
                 <b>{sentence(say(brief))}</b>
-                <span>{say(why)}</span>
+                <span>{failure === undefined ? say(why) : TEXT.lastFailure(REQUESTS.failure(failure))}</span>
               </button>
             </li>
           ))}
@@ -68,6 +70,8 @@ function useApps(): Apps {
   const revision = useSlowMirror('revision', () => mirror.etcdRevision);
   const epoch = useSlowMirror('place', () => `${mirror.run} ${mirror.branch} ${mirror.epoch}`);
   const health = useSlowMirror('health', () => mirror.health);
+  const refused = useSlowMirror('health', () => mirror.refused);
+  const answers = useSlowMirror('users', () => mirror.users.map(({ seconds }) => percentNow(seconds)).join());
   // biome-ignore lint/correctness/useExhaustiveDependencies: they stand for what is read of the mirror.
-  return useMemo(() => appsOf(mirror), [mirror, revision, epoch, health]);
+  return useMemo(() => appsOf(mirror), [mirror, revision, epoch, health, refused, answers]);
 }

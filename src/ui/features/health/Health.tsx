@@ -2,9 +2,9 @@ import { lazy, useEffect, useRef, useState } from 'react';
 import type { HealthLine } from '../../../model/cluster.ts';
 import { Boundary } from '../../kit/failures/Boundary.tsx';
 import { useSession } from '../../session/context.ts';
-import { useHealth } from '../../session/selectors.ts';
+import { useHealth, useMirror } from '../../session/selectors.ts';
 import { HealthButton, type Tone } from './HealthButton.tsx';
-import { newsOf, summaryOf } from './summary.ts';
+import { newsOf, stillTrue, summaryOf } from './summary.ts';
 import { TEXT } from './text.ts';
 
 const HealthLines = lazy(() => import('./HealthLines.tsx').then(({ HealthLines }) => ({ default: HealthLines })));
@@ -30,17 +30,17 @@ export function Health() {
   );
 }
 
-/** Tells changes to those who do not see the button. Another run is no change. */
+/** Tells changes to those who do not see the button. After a jump in time or to another run, the old news is withdrawn. */
 function News({ lines }: { readonly lines: readonly HealthLine[] }) {
   const { mirror } = useSession();
+  const epoch = useMirror('frame', () => mirror.epoch);
   const [news, setNews] = useState('');
-  const told = useRef({ lines, epoch: mirror.epoch });
+  const told = useRef({ lines, epoch });
   useEffect(() => {
-    const { lines: before, epoch } = told.current;
-    told.current = { lines, epoch: mirror.epoch };
-    const text = epoch === mirror.epoch ? newsOf(before, lines) : '';
-    if (text !== '') setNews(text);
-  }, [mirror, lines]);
+    const before = told.current;
+    told.current = { lines, epoch };
+    setNews(epoch === before.epoch ? (old) => newsOf(before.lines, lines) || stillTrue(old, lines) : '');
+  }, [epoch, lines]);
   return (
     <p className="visually-hidden" aria-live="polite">
       {news}

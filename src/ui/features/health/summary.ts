@@ -30,6 +30,12 @@ export function newsOf(before: readonly HealthLine[], after: readonly HealthLine
   const order = { stopped: 0, degraded: 1, works: 2 };
   return changed
     .toSorted((a, b) => order[a.state] - order[b.state])
-    .map(({ id, state, fact }) => `${healthTitle(id)}: ${TEXT.states[state]}. ${say(fact)}`)
+    .map(textOf)
     .join(' ');
 }
+
+const textOf = ({ id, state, fact }: HealthLine): string => `${healthTitle(id)}: ${TEXT.states[state]}. ${say(fact)}`;
+
+/** News that was said, or nothing once a part of it has changed. */
+export const stillTrue = (news: string, lines: readonly HealthLine[]): string =>
+  lines.reduce((rest, line) => rest.replace(textOf(line), ''), news).trim() === '' ? news : '';

@@ -4,6 +4,7 @@ import type { Tally, UsersView } from '../../../model/cluster.ts';
 import { isSystemKey, splitKey } from '../../../model/keys.ts';
 import { mainUsers } from '../../../model/requests.ts';
 import { unansweredOf } from '../../../model/tallies.ts';
+import { ANY_NODE } from '../../../model/views/users.ts';
 import { Button } from '../../kit/Button.tsx';
 import form from '../../kit/Form.module.css';
 import { durationText } from '../../kit/time.ts';
@@ -105,10 +106,10 @@ function Asking({ users }: { readonly users: UsersView | undefined }) {
             value={from ?? senderFor(session.mirror, service)}
             onChange={(event) => setFrom(event.target.value)}
           >
-            {['outside', ...session.mirror.keysOfKind('Node').map((key) => splitKey(key).name), ...pods].map(
+            {['outside', ANY_NODE, ...session.mirror.keysOfKind('Node').map((key) => splitKey(key).name), ...pods].map(
               (place) => (
                 <option key={place} value={place}>
-                  {place === 'outside' ? TEXT.outside : TEXT.place(place)}
+                  {place === 'outside' ? TEXT.outside : place === ANY_NODE ? TEXT.anyNode : TEXT.place(place)}
                 </option>
               ),
             )}

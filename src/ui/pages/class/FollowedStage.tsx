@@ -38,7 +38,7 @@ export function FollowedStage({ scene }: { readonly scene: Scene }) {
         {scene.spot !== undefined && <Spotlight part={scene.spot} />}
       </div>
       <p className="visually-hidden" aria-live="polite">
-        {scene.direction.says?.lead} {scene.question?.ask}
+        {scene.direction.says?.lead} {scene.question?.ask.replaceAll('`', '')}
       </p>
       {scene.terminal !== undefined && <Typed terminal={scene.terminal} />}
     </>

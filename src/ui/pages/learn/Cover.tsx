@@ -74,7 +74,9 @@ function Written({ stop: { name, intro = '', question, goal, tasks, say = '' } }
       )}
       {(question ?? goal) ? (
         <details>
-          <summary>{question?.ask ?? TEXT.answer}</summary>
+          <summary>
+            <Prose text={question?.ask ?? TEXT.answer} />
+          </summary>
           {outcome}
         </details>
       ) : (

@@ -40,7 +40,9 @@ export function Review({ id, lesson }: { readonly id: string; readonly lesson: L
       <div className="recap" aria-live="polite">
         {asked.slice(0, given.length).map(({ question, say, index }, i) => (
           <section key={index}>
-            <h2>{question.ask}</h2>
+            <h2>
+              <Prose text={question.ask} />
+            </h2>
             <Verdict question={question} choice={given[i]} />
             <p>
               <Prose text={say} /> <a href={addressOf(id, index)}>{TEXT.review.again}</a>

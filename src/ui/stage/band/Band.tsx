@@ -2,6 +2,7 @@ import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
 import type { Beat } from '../../../model/story.ts';
 import { hueOf } from '../../../scene/colours.ts';
+import { beatText } from '../../../words/first-words.ts';
 import { Button } from '../../kit/Button.tsx';
 import { STORY_TEXT } from '../../kit/story-text.ts';
 import { Explained } from '../../kit/terms/Term.tsx';
@@ -32,14 +33,22 @@ export function Band({ isEmbedded = false, isInert, controls, children }: BandPr
   const isMoving = useStore(session.story, ({ told }) => told?.isShown === false);
   const isTelling = useStore(session.story, ({ told }) => told !== undefined);
   const { lead, rest } = useStore(situationStore(session));
+  const outdated = useStore(session.story, ({ told, story }) => told?.isOutdated && story?.beats[told.beat]);
   const isSilent = !sentence && !isTelling;
   return (
     <div className={styles.container} inert={isInert}>
       <div className={styles.band} data-embedded={isEmbedded}>
-        {!isEmbedded && <div className={styles.keys}>{sentence?.beat ? <Keys /> : <ShowAll />}</div>}
+        {!isEmbedded && (
+          <div className={styles.keys}>{(sentence ? sentence.beat : outdated) ? <Keys /> : <ShowAll />}</div>
+        )}
         <div className={styles.words}>
           {sentence?.beat && !isMoving && <Later beat={sentence.beat} />}
           {sentence && <Lines sentence={sentence.beat && isMoving ? whileMoving(sentence) : sentence} />}
+          {!sentence && outdated && (
+            <p className={styles.idle}>
+              <b>{TEXT.earlier(beatText(outdated.fact).title)}</b> <span>{TEXT.movedOn}</span>
+            </p>
+          )}
           {!(isSilent && lead) && children}
           {isSilent && (lead || !isEmbedded) && (
             <p className={styles.idle}>

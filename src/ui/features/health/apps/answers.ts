@@ -7,7 +7,7 @@ import type { AppLine } from './line.ts';
 /** Services whose users get no answer, or not always. */
 export const unanswered = (mirror: Mirror): readonly AppLine[] => mirror.users.flatMap((users) => lineOf(users) ?? []);
 
-function lineOf({ name, spec, service, seconds, endpoints, isAsking }: UsersView): AppLine | undefined {
+function lineOf({ name, spec, service, seconds, endpoints, isAsking, failure }: UsersView): AppLine | undefined {
   const percent = percentNow(seconds) ?? 100;
   if (!isAsking || percent === 100) return undefined;
   const silent = endpoints.find(({ lately, newest }) => lately.sent > 0 && newest?.answered === 0);
@@ -16,6 +16,7 @@ function lineOf({ name, spec, service, seconds, endpoints, isAsking }: UsersView
     of: `users ${name}`,
     to: silent === undefined ? (service ?? '') : `Node//${silent.node}`,
     state: 'fails',
+    failure,
     brief: { say: 'app-answers', app, percent },
     why: { say: 'requests-lost', ...(silent !== undefined && { address: silent.address, node: silent.node }) },
   };

@@ -58,6 +58,35 @@ describe('the apps', () => {
     expect(appsOf(mirror).count).toBe(1);
   });
 
+  it('do not work while a call cannot succeed', () => {
+    const caller = app('api', "image: nginx, env: [{ name: DB_ADDR, value: 'db:80' }]") + service('db', 'app: db');
+    const policy = (rules: string): string =>
+      `{ apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: { name: only }, spec: { podSelector: { matchLabels: { app: api } }, policyTypes: [Egress], egress: [${rules}] } }`;
+    const [toDb, toDns] = ['{ ports: [{ port: 80 }] }', '{ ports: [{ port: 53, protocol: UDP }] }'];
+    const cutOff = (why: string): string[] => ['fails', 'api cannot reach db', why];
+    expect(seenIn(30, caller + app('db', 'image: nginx'))).toEqual([]);
+    expect(seenIn(1, policy(toDb))).toEqual([cutOff('NetworkPolicy only does not allow DNS on port 53.')]);
+    expect(seenIn(1, policy(toDns))).toEqual([cutOff('NetworkPolicy only blocks the call.')]);
+    expect(seenIn(1, policy(`${toDb}, ${toDns}`))).toEqual([]);
+    expect(seenIn(10, app('db', 'image: nginx', 0))).toEqual([
+      cutOff('No pod runs behind that Service.'),
+      ['waits', 'db has no endpoints', 'Its workload is scaled to zero, so connections to it fail.'],
+    ]);
+  });
+
+  it('do not work while a part of their manifest was refused', () => {
+    cluster.apply(`${app('web', 'image: nginx')}{ apiVersion: example.com/v1, kind: Widget, metadata: { name: one } }`);
+    expect(seenIn(30, '')).toEqual([['waits', '1 object was refused', expect.stringMatching(/Widget.*CRD/)]]);
+    expect(seenIn(1, app('web', 'image: nginx'))).toEqual([]);
+  });
+
+  it('say why requests fail', () => {
+    seenIn(30, app('web', 'image: nginx', 0) + service('web', 'app: web'));
+    cluster.ask({ to: 'Service/default/web', from: '*' });
+    cluster.advance(3_000);
+    expect(appsOf(mirror).lines[0]?.failure).toMatchObject({ because: 'rejected', service: 'default/web' });
+  });
+
   it('wait for a node that has room, by the scheduler’s own reasons', () => {
     expect(seenIn(5, app('big', 'image: nginx, resources: { requests: { cpu: 100 } }'))).toEqual([
       [

@@ -1,8 +1,11 @@
 import type { Pod, Service } from '../../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../../model/api/object.ts';
+import { brokenCalls } from '../../../../model/broken-calls.ts';
+import { callId } from '../../../../model/calls.ts';
 import { objectsOf } from '../../../../model/cluster-state.ts';
 import { isSystemKey, keyOf, splitKey } from '../../../../model/keys.ts';
 import { kindsWhere, traitsOf } from '../../../../model/kinds.ts';
+import { storeOf } from '../../../../model/object-store.ts';
 import { podsOwnedBy, sampleOf } from '../../../../model/pod-groups.ts';
 import type { Mirror } from '../../../session/mirror.ts';
 import { unanswered } from './answers.ts';
@@ -79,7 +82,17 @@ export function appsOf(mirror: Mirror): Apps {
       say: why.say === 'port-meets-none' ? 'service-closed' : 'service-alone',
       service: nameOf(key),
     };
-    lines.push({ of: key, to: key, state: 'fails', brief, why });
+    lines.push({ of: key, to: key, state: why.say === 'scaled-to-zero' ? 'waits' : 'fails', brief, why });
+  }
+  for (const { from, service, because, policy } of brokenCalls(storeOf(mirror))) {
+    const brief: AppFact = { say: 'app-cut-off', app: nameOf(from), service: nameOf(service) };
+    const why: AppFact = { say: 'call-broken', because, policy: policy && splitKey(policy).name };
+    lines.push({ of: callId(from, service), to: policy ?? service, state: 'fails', brief, why });
+  }
+  const [message] = mirror.refused ?? [];
+  if (message !== undefined) {
+    const brief: AppFact = { say: 'objects-refused', count: mirror.refused?.length ?? 0 };
+    lines.push({ of: 'refused', to: '', state: 'waits', brief, why: { say: 'object-refused', message } });
   }
   if (count > 0) lines.push(...unanswered(mirror), ...oldRules(mirror));
   const order = { fails: 0, waits: 1, starts: 2 };

@@ -1,3 +1,4 @@
+import type { Failure } from '../../../../model/cluster.ts';
 import type { AppFacts, OneOf } from '../../../../words/facts.ts';
 
 export type AppFact = OneOf<AppFacts>;
@@ -11,4 +12,6 @@ export interface AppLine {
   /** For the top bar: a few words. */
   readonly brief: AppFact;
   readonly why: AppFact;
+  /** Of requests that get no answer: what has stopped the newest one. */
+  readonly failure?: Failure;
 }

@@ -1,12 +1,15 @@
 import type { Deployment, EndpointSlice, Pod, Service, ServicePort } from '../../../../model/api/generated/types.ts';
+import { isIdle } from '../../../../model/broken-calls.ts';
 import { WORKLOAD_KINDS } from '../../../../model/kinds.ts';
+import { storeOf } from '../../../../model/object-store.ts';
 import type { Mirror } from '../../../session/mirror.ts';
 import type { AppFact } from './line.ts';
 
 type Labels = Readonly<Record<string, string>>;
 
 /** Why nobody is behind a Service; undefined when somebody is, or when its pods are there but not ready. */
-export function whyAlone({ metadata, spec }: Service, mirror: Mirror): AppFact | undefined {
+export function whyAlone(service: Service, mirror: Mirror): AppFact | undefined {
+  const { metadata, spec } = service;
   const selector = spec?.selector;
   const { namespace = '', name = '' } = metadata;
   if (selector === undefined || Object.keys(selector).length === 0 || spec?.type === 'ExternalName') return undefined;
@@ -26,7 +29,7 @@ export function whyAlone({ metadata, spec }: Service, mirror: Mirror): AppFact |
       );
     }),
   );
-  if (isPromised) return undefined;
+  if (isPromised) return isIdle(storeOf(mirror), service) ? { say: 'scaled-to-zero' } : undefined;
   const elsewhere = pods.find(isMeant);
   const text = textOf(selector);
   const neighbours = pods.filter((pod) => pod.metadata.namespace === namespace);

@@ -122,7 +122,7 @@ function nodeOffers(ref: ObjectRef, object: KubernetesObject, mirror: Mirror): r
     label: T.drain,
     effect: T.podsLeave(pods.length),
     line: `kubectl drain ${node} --ignore-daemonsets --delete-emptydir-data`,
-    acts: [...(isClosed ? [] : [cordon(true)]), ...pods.map((pod): Input => ({ act: 'evict', ref: pod }))],
+    acts: [{ act: 'drain', node, pods }],
   };
   const [label, effect] = isClosed ? [T.uncordon, T.opens] : [T.cordon, T.closes];
   const line = `kubectl ${isClosed ? 'uncordon' : 'cordon'} ${node}`;

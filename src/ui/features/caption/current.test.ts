@@ -1,0 +1,20 @@
+import { expect, it } from 'vitest';
+import type { Caption } from '../../../model/cluster.ts';
+import { newestOf, stillHolds } from './current.ts';
+
+const about = (pod: string, at: number): Caption => ({
+  ...{ at, messageId: at, component: 'scheduler', objects: [`Pod/default/${pod}`] },
+  fact: { say: 'pod-queued', pod },
+});
+const [first, other, later] = [about('a', 1), about('b', 2), about('a', 3)];
+
+it('keeps a caption only until another is about the same object, or time goes back before it', () => {
+  expect(stillHolds(first, [first, other])).toBe(true);
+  expect(stillHolds(first, [first, other, later])).toBe(false);
+  expect(stillHolds(later, [first, other])).toBe(false);
+});
+
+it('has no caption for what happened long ago', () => {
+  expect(newestOf([first, later], 5_000)).toBe(later);
+  expect(newestOf([first, later], 120_000)).toBeUndefined();
+});

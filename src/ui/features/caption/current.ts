@@ -1,0 +1,17 @@
+import type { Caption } from '../../../model/cluster.ts';
+
+/** A caption tells what has just happened, which after so much virtual time it no longer has. */
+const FRESH_MS = 30_000;
+
+/** The newest caption up to now, unless it is old. */
+export function newestOf(captions: readonly Caption[], now: number): Caption | undefined {
+  const newest = captions.at(-1);
+  return newest !== undefined && now - newest.at <= FRESH_MS ? newest : undefined;
+}
+
+/** Whether a caption belongs to the past of this moment, and no later one is about any of its objects. */
+export function stillHolds(caption: Caption, captions: readonly Caption[]): boolean {
+  const place = captions.lastIndexOf(caption);
+  const isOvertaken = ({ objects }: Caption): boolean => objects.some((key) => caption.objects.includes(key));
+  return place >= 0 && !captions.slice(place + 1).some(isOvertaken);
+}
