@@ -96,6 +96,17 @@ describe('a story ends with', () => {
     expect(words.at(-1)).toMatch(/^2 objects were not applied/);
   });
 
+  it('the last count of ready pods', () => {
+    const plan: StoryPlan = {
+      ...PLAN,
+      workers: 2,
+      apps: [app('works')],
+      does: 'scale',
+      next: { ...PLAN.next, replicas: 6 },
+    };
+    expect(told(storyOf(plan), 957).words.at(-1)).toMatch(/all 6 pods of web are ready/);
+  });
+
   it('a call that cannot succeed', () => {
     expect(wordsIn({ does: 'policy' }).at(-1)).toMatch(/^api cannot reach Service web.* only-web does not allow DNS/);
     expect(wordsIn({ does: 'scale' }).at(-1)).toMatch(/^api cannot reach Service web. No pod runs/);

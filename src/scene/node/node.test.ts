@@ -187,7 +187,7 @@ describe('a node', () => {
     expect([read(first, 'Pod/').length, first.height, flawsOf(first)]).toEqual([110, SIZE.height, []]);
     const choices: Record<string, string> = {};
     const holds = ({ label = '' }): boolean => {
-      const [, from = '', to = ''] = /: (\S+) to (\S+)/.exec(label) ?? [];
+      const [, from = '', to = ''] = /from (\S+) to (\S+)/.exec(label) ?? [];
       return label.startsWith('s-1617 ') || (from <= 's-1617' && (to >= 's-1617' || to.includes('/')));
     };
     for (let presses = 0; presses < 7 && choices.service === undefined; presses++) {

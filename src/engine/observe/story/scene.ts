@@ -179,8 +179,15 @@ export class Scene {
 
   /** Every app of the user's. */
   get allApps(): readonly App[] {
-    const tops = [...WORKLOAD_KINDS, 'Pod'].flatMap((kind) => this.all(kind)).filter((one) => !controllerOf(one));
-    return tops.flatMap((one) => (this.isClustersOwn(keyOf(one), one) ? [] : this.appOf(keyOf(one), one)));
+    const isTop = (one: KubernetesObject): boolean => !WORKLOAD_KINDS.includes(controllerOf(one)?.kind ?? '');
+    const tops = [...WORKLOAD_KINDS, 'Pod'].flatMap((kind) => this.all(kind)).filter(isTop);
+    const own = tops.filter((one) => !this.isClustersOwn(keyOf(one), one));
+    // The Deployment of a Gateway or an operator knows how many pods its owner needs.
+    const apps = own.map((one) => ({
+      ...(hasCopies(one) && { wanted: one.spec?.replicas ?? 1 }),
+      ...this.appOf(keyOf(one), one),
+    }));
+    return [...new Map(apps.map((app) => [app.key, app])).values()];
   }
 
   /** Why objects of a manifest that was applied in this story were refused. */

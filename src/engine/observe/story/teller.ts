@@ -155,7 +155,7 @@ export class Teller {
 
   /** Nothing more will come. A story that is cut short does not say how it ended. */
   end(last: BeatFact | undefined, now: number | undefined, isCutShort: boolean): void {
-    this.tellAgain();
+    this.tellAgain(true);
     const hasOutcome = !isCutShort && this.tellOutcome();
     if (last !== undefined && !hasOutcome && this.hasRoom) this.add(last, [], now);
     const at = Math.min(now ?? this.until, this.until + LATER_MS);
@@ -232,14 +232,21 @@ export class Teller {
   }
 
   /** What went on as before, one after the other, is one beat. */
-  private tellAgain(): void {
+  private tellAgain(isLast = false): void {
     const groups = this.again;
     this.again = [];
     const count = (topic: Topic): number =>
       groups.filter((group) => group.topic === topic).reduce((sum, { list }) => sum + list.length, 0);
     const [pods, crashes] = [count('made'), count('crashing')];
-    if (pods + crashes === 0) return;
+    if (pods + crashes === 0 && !(isLast && count('ready') > 0)) return;
     this.scene.showAt(this.endOf(groups));
+    if (pods + crashes === 0) {
+      // The last count that was told is not where the story ends.
+      const list = groups.flatMap((group) => (group.topic === 'ready' ? group.list : []));
+      const fact = factOf({ ...(groups[0] as Group), topic: 'ready', list }, this.scene);
+      if (fact !== undefined) this.add(fact, groups);
+      return;
+    }
     const ended = groups.flatMap(({ list }) => list).filter(({ what }) => what === 'pod-ending');
     const isReplacing = count('leaving') > 0;
     this.add(rolloutDone(ended, this.scene) ?? { say: 'again', pods, crashes, isReplacing }, groups);
