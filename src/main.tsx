@@ -39,7 +39,7 @@ const session = createSession(
 );
 session.view.setState({ address: start.view });
 // Where the guide is no column, a first visitor would not find it.
-if (!preferences.getState().visited) session.view.setState({ sheet: 'guide' });
+if (!preferences.getState().visited && !location.hash.startsWith('#run=')) session.view.setState({ sheet: 'guide' });
 if (!isFixture) {
   session.source.create(start.options, { playing: start.playing, speed: start.speed, pods: start.pods });
   if (offerOf('bridge')) void import('./ui/features/bridge/link.ts').then(({ startBridge }) => startBridge(session));

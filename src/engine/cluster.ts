@@ -64,6 +64,7 @@ export type { PackedSnapshot as Snapshot } from './kernel/pack.ts';
 export { hash32, mix } from './kernel/random.ts';
 export { nearestTick } from './kernel/time.ts';
 export { controllerLoop } from './observe/controller-loop.ts';
+export { failedCommands } from './observe/refused-objects.ts';
 export { requestPath } from './observe/request-path.ts';
 export { Lookahead } from './observe/story/lookahead.ts';
 export { OptionsError } from './setup/options.ts';

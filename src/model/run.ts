@@ -26,6 +26,8 @@ export interface Run {
   readonly shown?: number;
   /** Of the cluster at `until`; absent when the engine could not go there any more. */
   readonly digest?: string;
+  /** What had become of the nodes and the user's objects at `until`. Runs of the first three releases lack it. */
+  readonly ending?: Readonly<Record<string, string>>;
   /** Generated names and addresses. A run without this field does not say which of its commands failed either. */
   readonly choices?: SavedChoices;
   /** How the page showed the run. The worker only looks for generated names in it. */
@@ -54,8 +56,10 @@ export interface Missed {
 export interface LoadReport {
   /** The reader gave it up, and what was shown before stays. */
   readonly isCancelled?: boolean;
-  /** From then on the run went another way than the one that was saved. */
+  /** From then on the run had other messages than the one that was saved. It may well end the same. */
   readonly differsAt?: number;
+  /** What has ended otherwise. A side is absent when the thing did not exist there. */
+  readonly differences?: readonly { readonly of: string; readonly was?: string; readonly is?: string }[];
   /** What fails now and did not fail then. */
   readonly missed?: readonly Missed[];
   /** Commands that fail now, in a run that does not say whether they failed then. */

@@ -23,6 +23,8 @@ export interface ClusterSource {
   create(options: ClusterOptions, start: Start): void;
   /** Gives up the cluster that is being made, or the run that is being loaded. */
   cancel?(): void;
+  /** Acts wait until then, because another run is about to take the place of this one. */
+  holdInputs?(until: Promise<unknown>): void;
   /** Names the nodes of a large cluster whose agents are reported in frames. */
   inspect?(nodes: readonly string[]): void;
   /** Replaces the cluster with the replay of a run. */

@@ -1,5 +1,6 @@
 import type { ClusterSource, SourceEvent } from '../model/source.ts';
 import { type EngineConnection, openLine } from './engine-connection.ts';
+import { holdingInputs } from './held-inputs.ts';
 import type { FromWorker, ToWorker } from './protocol.ts';
 import { StandIn } from './recorded/stand-in.ts';
 
@@ -72,10 +73,10 @@ export function createWorkerSource({ inPage = false, startsAfter, after }: Worke
   };
   void mayShow?.then(async () => setTimeout(startEngine, (await standIn.isShowing) ? FIRST_PICTURE_MS : 0));
 
-  const send = (message: ToWorker): void => {
+  const { send, holdUntil } = holdingInputs((message) => {
     isConnected = true;
     for (const one of [message, ...settings.splice(0)]) standIn.post(one);
-  };
+  });
 
   const configure = (message: ToWorker): void => {
     if (isConnected) send(message);
@@ -97,6 +98,7 @@ export function createWorkerSource({ inPage = false, startsAfter, after }: Worke
     create: (options, start) => send({ type: 'create', options, ...start }),
     cancel: () => send({ type: 'cancel' }),
     inspect: (nodes) => configure({ type: 'inspect', nodes }),
+    holdInputs: holdUntil,
     load: (run) => send({ type: 'load', run }),
     input: (input) => request((id) => ({ type: 'input', id, input, still: prefersReducedMotion() })),
     query: (query) => request((id) => ({ type: 'query', id, query })),

@@ -1,7 +1,7 @@
 import type { Message, Position, SimulatedCluster } from '../engine/cluster.ts';
 import { nearestTick, type Outcome, type OutcomePoll, perform } from '../engine/cluster.ts';
 import type { Input, Run, RunInput } from './protocol.ts';
-import { endOfCommand, lengthShown } from './runs/command-failure.ts';
+import { type CommandFailure, endOfCommand, lengthShown } from './runs/command-failure.ts';
 
 /** An input of a run, as it was entered. */
 export interface RecordedInput extends RunInput {
@@ -10,7 +10,7 @@ export interface RecordedInput extends RunInput {
   /** Why the cluster did not do it, or not all of it. */
   refusal?: string | undefined;
   /** The error with which a typed command ended. */
-  failure?: string | undefined;
+  failure?: CommandFailure | undefined;
   /** It was typed while this earlier command ran, and shares its result. */
   during?: RecordedInput;
 }

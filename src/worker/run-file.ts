@@ -53,8 +53,14 @@ export function readRun(text: string): Run {
     until: end,
     ...(run.shown !== undefined && { shown: shownIn(run.shown, end.at) }),
     ...(typeof run.digest === 'string' && { digest: run.digest.slice(0, 64) }),
+    ...(run.ending !== undefined && { ending: readEnding(run.ending) }),
     ...(run.choices !== undefined && { choices: readChoices(run.choices) }),
   };
+}
+
+function readEnding(value: unknown): Run['ending'] {
+  checkTexts(value, 'ending', Object.keys(record(value, 'ending')));
+  return value as Run['ending'];
 }
 
 function readChoices(value: unknown): SavedChoices {

@@ -3,6 +3,7 @@ import { digestOf } from './digest.ts';
 import type { History } from './history.ts';
 import { isBefore, type RecordedInput } from './playhead.ts';
 import type { Query, Run, RunActs, RunInput } from './protocol.ts';
+import { endingOf } from './runs/ending.ts';
 import { choicesToSave } from './runs/saved-choices.ts';
 
 const NO_SCRIPT = { name: '', inputs: [], end: { at: 0, after: 0 }, lastChoice: undefined };
@@ -15,10 +16,10 @@ const savedInput = ({ at, after, input, refusal, failure, during }: RecordedInpu
   ...((failure ?? during?.failure) !== undefined && { failed: true }),
 });
 
-/** With the digest of its end, so that who replays it can tell whether it is the same. */
+/** With the digest and a summary of its end, so that whoever replays it can tell whether it ends the same. */
 export function wholeRunOf(history: History, options: ClusterOptions, sight?: object): Run {
   const end = history.playheadAt(Number.POSITIVE_INFINITY)?.cluster;
-  return { ...runOf(history, options, sight), ...(end && { digest: digestOf(end) }) };
+  return { ...runOf(history, options, sight), ...(end && { digest: digestOf(end), ending: endingOf(end) }) };
 }
 
 /** The shown branch as a run; without a history, an empty one. The objects that `sight` names keep their names too. */

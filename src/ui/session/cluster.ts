@@ -11,6 +11,7 @@ export type { InputResult };
 export function createCluster(session: Session, options: ClusterOptions, start: Start): void {
   const { source, playback, mirror } = session;
   markOwnFrom(session, mirror.run + 1);
+  session.view.setState({ isGivenRun: false });
   playback.setState({ making: source.isConnected(), progress: undefined });
   source.create(options, start);
 }

@@ -53,6 +53,8 @@ export interface View {
   readonly choices: Readonly<Record<string, string>>;
   /** On a first visit the picture begins nearly empty, and each part appears when the first story reaches it. */
   readonly isIntroducing: boolean;
+  /** The run came from a link or a file, so the first visit's guide is not about it. */
+  readonly isGivenRun: boolean;
   /** Objects of the editor's text that are drawn although they are not applied. */
   readonly preview?: readonly KubernetesObject[];
   readonly dockTab: DockTab;
@@ -80,6 +82,7 @@ export const INITIAL_VIEW: View = {
   outer: 'machines',
   choices: {},
   isIntroducing: false,
+  isGivenRun: false,
   dockTab: 'yaml',
   sheet: null,
   dialog: null,

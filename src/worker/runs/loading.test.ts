@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import type { Pod, Service } from '../../model/api/generated/types.ts';
 import type { Run } from '../../model/run.ts';
@@ -106,7 +107,7 @@ describe('a typed command that fails when a run is loaded', () => {
   it('is reported only if it did not fail when the run was saved', () => {
     expect(open(run).report).toEqual({});
     expect(open(withoutFirst).report.missed).toEqual([
-      { act: 'kubectl get configmap a; echo done', why: 'Error from server (NotFound): configmaps "a" not found' },
+      { act: 'kubectl get configmap a', why: 'Error from server (NotFound): configmaps "a" not found' },
       { act: 'kubectl get configmap | grep -q "^a "', why: 'exit status 1' },
     ]);
   });
@@ -116,6 +117,34 @@ describe('a typed command that fails when a run is loaded', () => {
     const { missed, failing } = open({ ...run, inputs, choices: undefined }).report;
     expect(missed).toBeUndefined();
     expect(failing).toHaveLength(3);
+  });
+});
+
+describe('a run that ends differently', () => {
+  it('says what differs', () => {
+    const player = new Player({ seed: 1, workers: 1 });
+    player.type('kubectl create deployment web --image=nginx:1.27 --replicas=2');
+    const run = player.save();
+    const [input] = run.inputs as [Run['inputs'][0]];
+    const text = 'kubectl create deployment web --image=nginx:1.72 --replicas=2\n';
+    const { report } = open({ ...run, inputs: [{ ...input, input: { act: 'type', terminal: '1', text } }] });
+    expect(report.differences).toEqual([{ of: 'Pod web', was: '2 Running', is: '2 ImagePullBackOff' }]);
+  });
+
+  const reportOn = (name: string) =>
+    open(readRun(readFileSync(new URL(`../testdata/released/dcb86e3/${name}.json`, import.meta.url), 'utf8'))).report;
+
+  it('names a command that fails in the middle of a line', () => {
+    expect(reportOn('etcdctl').failing).toMatchObject([
+      { act: expect.stringMatching(/^kubectl .* etcdctl member list$/) },
+    ]);
+  });
+
+  it('names an image that cannot be pulled any more, and the command that still waits for it', () => {
+    expect(reportOn('example-image')).toMatchObject({
+      missed: [{ act: 'pull registry.example.com/shop:1.0' }],
+      failing: [{ act: 'kubectl wait --for=condition=ready pod/own --timeout=30s' }],
+    });
   });
 });
 

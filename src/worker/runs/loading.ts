@@ -3,7 +3,10 @@ import { digestOf } from '../digest.ts';
 import type { History } from '../history.ts';
 import { type Script, scriptOf } from '../playhead.ts';
 import type { LoadReport, Missed, Run } from '../protocol.ts';
+import { differencesOf, imagesOfUnknownHosts } from './ending.ts';
 import { OldNames } from './old-names.ts';
+
+const PATIENCE_MS = 120_000;
 
 /** Replays a saved run into a new history, a little at a time, and then says how that went. */
 export class Loading {
@@ -37,20 +40,33 @@ export class Loading {
     const { history, run, oldNames } = this;
     const isSame = run.digest === undefined || run.digest === digestOf(history.cluster);
     const differsAt = history.differs?.at ?? (isSame ? undefined : run.until.at);
-    const missed: Missed[] = [];
+    const mayDiffer = differsAt !== undefined || run.digest === undefined;
+    const isOfFirstReleases = run.choices === undefined;
+    if (mayDiffer && isOfFirstReleases) this.finishCommands();
+    const differences = run.ending && !isSame ? differencesOf(run.ending, history.cluster) : [];
+    const missed: Missed[] = mayDiffer && isOfFirstReleases ? imagesOfUnknownHosts(history.cluster) : [];
     const failing: Missed[] = [];
     for (const [i, { input, refusal, failure }] of history.script.inputs.entries()) {
       const { refused, failed } = run.inputs[i] ?? {};
       if (refusal !== undefined && !refused) missed.push({ act: titleOf(input), why: refusal });
       if (failure === undefined || failed) continue;
-      if (run.choices !== undefined) missed.push({ act: titleOf(input), why: failure });
-      else if (differsAt !== undefined || run.digest === undefined) failing.push({ act: titleOf(input), why: failure });
+      const command = { act: failure.command ?? titleOf(input), why: failure.why };
+      if (isOfFirstReleases) failing.push(...(mayDiffer ? [command] : []));
+      else if (failure.isLineFailed || run.ending !== undefined) missed.push(command);
     }
     return {
       ...(differsAt !== undefined && { differsAt }),
+      ...(differences.length > 0 && { differences }),
       ...(missed.length > 0 && { missed }),
       ...(failing.length > 0 && { failing }),
       ...(oldNames && run.sight !== undefined && { sight: oldNames.translate(history.cluster, run.sight) }),
     };
+  }
+
+  /** A command that still runs at the end may be waiting in vain for what once came at once. A copy finds that out. */
+  private finishCommands(): void {
+    const head = this.history.cluster.isTypedIn ? this.history.playheadAt(Number.POSITIVE_INFINITY) : undefined;
+    head?.cluster.advanceTo(head.cluster.now + PATIENCE_MS, () => !head.cluster.isTypedIn);
+    head?.settle();
   }
 }

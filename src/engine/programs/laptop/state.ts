@@ -21,9 +21,16 @@ export interface Laptop {
   forDisplay?: {
     /** Why objects of the last manifest were refused, if a program here has applied it. */
     readonly refused?: readonly string[];
-    /** The last programs that ended with an error. `shown` is how much their terminal had shown by then. */
-    readonly failures?: readonly { terminal: string; shown: number; command: string; error: string }[];
+    readonly failures?: readonly FailedCommand[];
   };
+}
+
+export interface FailedCommand {
+  readonly terminal: string;
+  /** How much the terminal had shown by then. */
+  readonly shown: number;
+  readonly command: string;
+  readonly error: string;
 }
 
 export interface Terminal {

@@ -33,7 +33,7 @@ function untilRunning({ mirror }: Session): Promise<void> {
 }
 
 async function bringBack(session: Session, { moment, isOwn }: Kept): Promise<void> {
-  await loadRunText(session, moment, TEXT.beforeReload);
+  await loadRunText(session, moment, TEXT.beforeReload, isOwn);
   const { error, missed, failing, isCancelled } = session.past.getState().loaded ?? {};
   if (isOwn) markOwnFrom(session, session.mirror.run);
   if (isCancelled || error !== undefined || missed !== undefined || failing !== undefined) return;

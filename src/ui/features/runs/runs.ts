@@ -1,4 +1,5 @@
 import { chooseFile, copyText, saveFile } from '../../kit/files.ts';
+import { expectRun } from '../../session/load-run.ts';
 import { say } from '../../session/said.ts';
 import type { Session } from '../../session/session.ts';
 import type { Moment } from './read.ts';
@@ -57,8 +58,8 @@ async function textOf(file: File): Promise<string> {
 export const isRunText = (text: string): boolean => /^\s*\{/.test(text) && /"format"\s*:\s*"orrery-run"/.test(text);
 
 /** Replays a saved run; what is wrong with it is said by the notice. */
-export async function loadRunText(session: Session, text: string, name: string): Promise<void> {
-  await load(session, name, async () => text);
+export async function loadRunText(session: Session, text: string, name: string, isOwn = false): Promise<void> {
+  await load(session, name, async () => text, !isOwn);
 }
 
 /** Replays the run of the address, if it has one. */
@@ -70,11 +71,15 @@ export async function loadRunOfAddress(session: Session): Promise<void> {
   );
 }
 
-async function load(session: Session, name: string, read: () => Promise<string>): Promise<void> {
-  session.past.setState({ loading: 0, loaded: undefined });
+async function load(session: Session, name: string, read: () => Promise<string>, isGivenRun = true): Promise<void> {
+  const { isGivenRun: before } = session.view.getState();
+  expectRun(session);
+  session.view.setState({ isGivenRun });
   try {
     await (await moments()).openMoment(session, await read());
+    if (session.past.getState().loaded?.isCancelled) session.view.setState({ isGivenRun: before });
   } catch (error) {
+    session.view.setState({ isGivenRun: before });
     session.past.setState({ loading: undefined, loaded: { type: 'loaded', name, error: (error as Error).message } });
   }
 }

@@ -19,7 +19,7 @@ import type { Session } from '../../session/session.ts';
 import styles from './App.module.css';
 import { Dialogs } from './dialogs/Dialogs.tsx';
 import { Dock, DockOnPhone, PanelButtons } from './parts/Dock.tsx';
-import { Notices } from './parts/Notices.tsx';
+import { EndsDifferently, Notices } from './parts/Notices.tsx';
 import { TEXT } from './parts/text.ts';
 import { TopBar, WITH_BREADCRUMB } from './TopBar.tsx';
 import { OtherView } from './ViewSwitch.tsx';
@@ -116,6 +116,7 @@ function OnDesk({ stage, showsGuide }: ArrangementProps & { readonly showsGuide:
       <div className={styles.rest}>
         <div className={styles.upper}>
           <main className={styles.middle}>
+            <EndsDifferently />
             {stage}
             <Below />
           </main>
@@ -214,6 +215,7 @@ function OnPhone({ stage }: ArrangementProps) {
       <main className={styles.middle}>
         {/* The caption is the story: what is read or worked on lies above it, but for what needs all the room. */}
         <div className={styles.middle}>
+          <EndsDifferently />
           {stage}
           {shown === 'guide' && (
             <Sheet title={TEXT.guide} closeLabel={TEXT.close} onClose={() => closeDetails(session)}>

@@ -6,7 +6,6 @@ import { copyRun, saveRun } from '../../../features/runs/runs.ts';
 import { Button } from '../../../kit/Button.tsx';
 import { ReloadButton } from '../../../kit/failures/Boundary.tsx';
 import { Icon, type IconName } from '../../../kit/icons.tsx';
-import { clockText } from '../../../kit/time.ts';
 import { useSession } from '../../../session/context.ts';
 import { usePast, usePlayback, useView } from '../../../session/selectors.ts';
 import styles from './Notices.module.css';
@@ -129,21 +128,33 @@ function Loading() {
       </Notice>
     );
   if (loaded === undefined || loaded.isCancelled) return null;
-  const { name, error, missed, failing, differsAt } = loaded;
-  const close = (): void => session.past.setState({ loaded: undefined });
-  if (error !== undefined || missed !== undefined || failing !== undefined) {
+  const { name, error, differsAt } = loaded;
+  if (error === undefined)
     return (
-      <Notice icon="warning" isBad onClose={close}>
-        {error !== undefined && TEXT.notLoaded(name, error)}
+      <p role="status" className="visually-hidden">
+        {differsAt === undefined ? TEXT.loadedExactly(name) : TEXT.loaded(name)}
+      </p>
+    );
+  return (
+    <Notice icon="warning" isBad onClose={() => session.past.setState({ loaded: undefined })}>
+      {TEXT.notLoaded(name, error)}
+    </Notice>
+  );
+}
+
+/** How a loaded run ends otherwise than it did. It takes a while to read, so it has a place of its own above the diagram. */
+export function EndsDifferently() {
+  const session = useSession();
+  const { name = '', differences, missed, failing } = usePast((state) => state.loaded) ?? {};
+  if ((differences ?? missed ?? failing) === undefined) return null;
+  return (
+    <div className={styles.above}>
+      <Notice icon="warning" isBad onClose={() => session.past.setState({ loaded: undefined })}>
+        {differences !== undefined && <p>{TEXT.loadedDiffers(name, differences)}</p>}
         {missed !== undefined && <p>{TEXT.loadedWithout(name, missed)}</p>}
         {failing !== undefined && <p>{TEXT.loadedFailing(name, failing)}</p>}
       </Notice>
-    );
-  }
-  return (
-    <Notice icon={differsAt === undefined ? 'check' : 'info'} onClose={close}>
-      {differsAt === undefined ? TEXT.loadedExactly(name) : TEXT.loadedDiffers(name, clockText(differsAt))}
-    </Notice>
+    </div>
   );
 }
 

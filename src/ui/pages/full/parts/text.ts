@@ -1,19 +1,26 @@
 import english from '../../../../languages/en/app.json';
 import { catalogue } from '../../../../words/catalogue.ts';
-import type { Missed } from '../../../../worker/protocol.ts';
+import type { LoadReport, Missed } from '../../../../worker/protocol.ts';
 
 const MESSAGES = catalogue('app', english);
 
 /** One failure often causes many more, and a notice has room for the first few only. */
 const MOST_LISTED = 5;
 
-function listOf(all: readonly Missed[]): string {
-  const listed = all.slice(0, MOST_LISTED).map(({ act, why }) => `${act} (${why})`);
-  return [...listed, ...(all.length > MOST_LISTED ? [`… (+${all.length - MOST_LISTED})`] : [])].join('; ');
+function firstOf(all: readonly string[]): string {
+  const rest = all.length > MOST_LISTED ? [`… (+${all.length - MOST_LISTED})`] : [];
+  return [...all.slice(0, MOST_LISTED), ...rest].join('; ');
 }
+
+const listOf = (all: readonly Missed[]): string => firstOf(all.map(({ act, why }) => `${act} (${why})`));
 
 export const TEXT = {
   ...MESSAGES,
+  loadedDiffers: (name: string, differences: NonNullable<LoadReport['differences']>) =>
+    MESSAGES.loadedDiffers(
+      name,
+      firstOf(differences.map(({ of, was = '0', is = '0' }) => MESSAGES.difference(of, was, is))),
+    ),
   loadedWithout: (name: string, missed: readonly Missed[]) => MESSAGES.loadedWithout(name, listOf(missed)),
   loadedFailing: (name: string, failing: readonly Missed[]) => MESSAGES.loadedFailing(name, listOf(failing)),
   refused(act: string, why: string): string {
