@@ -1,5 +1,6 @@
 import { readFile } from 'node:fs/promises';
 import { expect, type Page, test } from '@playwright/test';
+import { toPayload } from '../src/worker/payload.ts';
 import { findings } from './findings.ts';
 
 const playhead = (page: Page) => page.getByRole('slider', { name: 'Playhead: the whole run' });
@@ -155,4 +156,25 @@ test('a link and a file replay the run; a damaged one leaves the present run alo
   });
   await expect(other.getByRole('alert')).toContainText('of version 1; this page reads version 2');
   await expect(other.getByRole('button', { name: /^Node kind-worker2, No power/ })).toBeVisible();
+});
+
+const linkTo = async (name: string): Promise<string> => {
+  const text = await readFile(`src/worker/testdata/released/${name}.json`, 'utf8');
+  return `index.html#run=${await toPayload(JSON.stringify(JSON.parse(text)), 'run')}`;
+};
+
+test('an old run that ends the same opens without a notice and without the first visit', async ({ page }) => {
+  await page.goto(await linkTo('deploy-and-node-death'));
+  await expect(page.getByRole('status').filter({ hasText: /^Loaded “.*”\.$/ })).toBeAttached();
+  await expect(page.getByRole('list', { name: 'Steps so far' })).toBeVisible();
+  await expect(page.getByText('Deploy a web app')).toHaveCount(0);
+  await expect(page.getByRole('alert')).toHaveCount(0);
+});
+
+test('an old run that ends differently says how, above the diagram', async ({ page }) => {
+  await page.goto(await linkTo('dcb86e3/example-image'));
+  const said = page.getByRole('alert').filter({ hasText: 'pull registry.example.com/shop:1.0' });
+  await expect(said).toContainText('kubectl wait --for=condition=ready pod/own');
+  const [above, diagram] = [await said.boundingBox(), await page.locator('.react-flow').boundingBox()];
+  expect((above?.y ?? 0) + (above?.height ?? Number.NaN)).toBeLessThanOrEqual(diagram?.y ?? 0);
 });
