@@ -11,7 +11,7 @@ import { NODE_NAME_SERVER } from '../../os/network/outside-names.ts';
 import { type HttpQuestion, type HttpReply, inReplyTo, NO_ANSWER } from '../../os/shell/network.ts';
 import { outageAt } from '../../packets/cloud-network.ts';
 import { askNameServer, askOutside, type Question } from '../../packets/name-server.ts';
-import { answerOf, connectFor, cpuWaitOf, isProxy, serverAt } from '../../packets/servers.ts';
+import { answerOf, connectFor, cpuWaitOf, isProxy, isServing, serverAt } from '../../packets/servers.ts';
 import type { Site } from '../../packets/site.ts';
 import { NOWHERE, type Target, targetOf } from '../../packets/target.ts';
 import { endpointOf, machineOf, openAgain, openWay, travel } from '../../packets/way.ts';
@@ -146,7 +146,17 @@ export class RequestRunner {
     if (what === 'try') this.send({ ...request, tries: request.tries + 1 });
     else if (what === 'named') this.goOnByName(request);
     else if (what === 'serve') this.serve(request);
-    else this.finish(request);
+    else this.finish(this.unlessCutOff(request));
+  }
+
+  /** A slow answer never comes if its process has ended meanwhile. */
+  private unlessCutOff(request: Request): Request {
+    if (!request.isSlow || request.isLost) return request;
+    const machine = machineOf(request.way);
+    if (isServing(this.kernel, machine, request.server)) return request;
+    const { body: _body, headers: _headers, ...rest } = request;
+    const failure: Failure = { because: 'reset', machine, address: arrivedAs(request).destination };
+    return { ...rest, end: 'refused', status: null, failure };
   }
 
   private later(what: Due['what'], afterMs: number, request: Request): void {
@@ -279,7 +289,8 @@ export class RequestRunner {
       const script = { requestId: 0, cause: 0, periodic: true, waiting: served };
       this.sendFromPod(machine, connect, carried === undefined ? script : { ...script, carried });
     } else if (answer !== undefined && (answer.status !== NO_ANSWER || request.script)) {
-      const answered = answeredWith(this.unlost(served), answer.status, answer.body, answer.headers);
+      const slow = answer.delayMs && !request.script?.replyTo ? { ...served, isSlow: true as const } : served;
+      const answered = answeredWith(this.unlost(slow), answer.status, answer.body, answer.headers);
       const workMs = WORK_MS + (answer.delayMs ?? 0) + cpuWaitOf(kernel, machine, request.server);
       this.endLater(workMs + back, answer.failure ? { ...answered, failure: answer.failure } : answered);
     } else this.refuse(served, { because: 'reset', machine, address: arrivedAs(request).destination }, back / 2);

@@ -104,6 +104,8 @@ export interface Request {
   readonly isLost: boolean;
   /** When a process worked on it, and when its end was known to who has sent it, or will be. */
   readonly servedAt: number | null;
+  /** The process takes its time over the answer, and may end before it has sent it. */
+  readonly isSlow?: true;
   readonly endsAt: number | null;
   readonly end: RequestEnd | null;
   readonly status: number | null;

@@ -35,6 +35,8 @@ export interface Route {
   readonly afterMs?: number;
   /** It fits only every so many requests, probes apart. */
   readonly every?: number;
+  /** The response takes so long. */
+  readonly delayMs?: number;
   readonly status?: number;
   readonly body?: string;
   /** An address that is asked first. Its answer is `{response}`, and its failure is this one's. */
@@ -88,6 +90,7 @@ const DAY_MS = 86_400_000;
 const ROUTE: Record<keyof Route, Check> = {
   path: expecting('a path that begins with /', (value) => typeof value === 'string' && value.startsWith('/')),
   ...{ afterMs: whole(0, DAY_MS), every: whole(1, 1e6), status: whole(200, 599), body: text, log: text, failure: text },
+  delayMs: whole(0, DAY_MS),
   calls: expecting('an address such as http://NAME:PORT/PATH or mysql://USER:PASSWORD@NAME', (value) =>
     /^(http|mysql|postgres):\/\/\S+$/.test(String(value)),
   ),
