@@ -2,6 +2,7 @@
 import type { Access, Holder, Identity, Resource } from './access.ts';
 import type { PastRequest, PodLife, RequestFilter } from './past.ts';
 import type { Reach } from './reach.ts';
+import type { Exclusion, JobRun, Rollout, Shutdown } from './workloads.ts';
 
 export interface PictureQueries {
   /** What RBAC lets somebody do in a namespace. Null while no API server runs. */
@@ -12,6 +13,19 @@ export interface PictureQueries {
   reach(about: { readonly from: readonly string[]; readonly to: readonly string[] }): Reach;
   /** The pods of a namespace whose names begin with `prefix` and that have changed lately, oldest first. */
   podLives(about: { readonly namespace: string; readonly prefix: string }): readonly PodLife[];
+  /** `users` is the name of those whose requests are counted. Null if there is no such Deployment. */
+  rollout(about: { readonly namespace: string; readonly name: string; readonly users?: string }): Rollout | null;
+  /** The nodes on which a DaemonSet starts no pod, by name. */
+  daemonExclusions(about: { readonly namespace: string; readonly name: string }): Readonly<Record<string, Exclusion>>;
+  /** The Job with this key, or the latest runs of that CronJob and its next one, oldest first. */
+  jobRuns(about: { readonly key: string }): readonly JobRun[];
+  /** The latest running pods with such names and labels that were deleted, oldest first. `service` is a name. */
+  shutdowns(about: {
+    readonly namespace: string;
+    readonly prefix: string;
+    readonly labels: Readonly<Record<string, string>>;
+    readonly service?: string;
+  }): readonly Shutdown[];
   /** The newest requests whose end is known, oldest first. */
   requests(about: RequestFilter): readonly PastRequest[];
 }

@@ -1,10 +1,14 @@
 /** Answers the queries of the pictures of ideas, which src/model/pictures/queries.ts describes. */
 import type { AnswerOf, PictureQuery, PictureQueryName, QuestionOf } from '../../../model/pictures/queries.ts';
 import { access, whoMay } from './access.ts';
+import { daemonExclusions } from './daemon-nodes.ts';
 import type { Inspected } from './inspected.ts';
+import { jobRuns } from './job-runs.ts';
 import { podLives } from './pod-lives.ts';
 import { reach } from './reach.ts';
 import { pastRequests } from './requests.ts';
+import { rolloutOf } from './rollout.ts';
+import { shutdowns } from './shutdowns.ts';
 
 const ANSWERS: {
   readonly [Name in PictureQueryName]: (cluster: Inspected, about: QuestionOf<Name>) => AnswerOf<Name>;
@@ -13,6 +17,10 @@ const ANSWERS: {
   whoMay,
   reach,
   podLives,
+  rollout: rolloutOf,
+  daemonExclusions,
+  jobRuns,
+  shutdowns,
   requests: pastRequests,
 };
 
