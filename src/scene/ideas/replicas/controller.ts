@@ -1,0 +1,123 @@
+/** The desired number, and the controller with the arrows of its loop. */
+import { traitsOf } from '../../../model/kinds.ts';
+import { keyOfObject } from '../../apps.ts';
+import { BAD, GOOD, INK, INVERSE, OUTLINE, SOFT } from '../../colours.ts';
+import { type Point, point, rect } from '../../geometry.ts';
+import { doing, scale } from '../kit/acts.ts';
+import { CONTROLLER } from '../kit/colours.ts';
+import { button } from '../kit/controls.ts';
+import { GLYPHS } from '../kit/glyphs.ts';
+import { arrow, glyph } from '../kit/marks.ts';
+import { part } from '../kit/shapes.ts';
+import type { Sheet } from '../kit/sheet.ts';
+import { TITLE, text } from '../kit/type.ts';
+import type { Loop } from './loop.ts';
+import { TEXT } from './text.ts';
+
+export function addDesired(sheet: Sheet, { object, comparison }: Loop): void {
+  const { desired, of = 'pods' } = comparison ?? {};
+  const isScaled = traitsOf(object.kind).pods === 'replicas';
+  const style = { width: sheet.by(216, 128), size: TITLE, colour: SOFT, isBold: true, lines: 2 };
+  sheet.add('desired', [
+    text(sheet.by(point(116, 84), point(66, 44)), isScaled ? TEXT.youWant : TEXT.wanted, style),
+    text(sheet.by(point(116, 166), point(174, 44)), `${desired ?? '?'}`, {
+      ...{ width: sheet.by(216, 84), size: sheet.by(112, 64), isBold: true, colour: INK },
+    }),
+    text(sheet.by(point(116, 256), point(220, 44)), TEXT.units[of](desired ?? 0), {
+      ...{ ...style, width: sheet.by(216, isScaled ? 120 : 250), align: sheet.by('middle', 'start') },
+    }),
+  ]);
+  if (!isScaled || desired === undefined) return;
+  const to = (count: number) => doing(scale(keyOfObject(object), count));
+  if (desired > 0)
+    button(sheet, 'fewer', sheet.by(point(82, 312), point(382, 44)), '', to(desired - 1), {
+      glyph: GLYPHS.minus,
+      label: TEXT.fewer,
+    });
+  button(sheet, 'more-pods', sheet.by(point(150, 312), point(446, 44)), '', to(desired + 1), {
+    glyph: GLYPHS.plus,
+    label: TEXT.more,
+  });
+}
+
+const areaOf = (sheet: Sheet) => sheet.by(rect(262, 430, 410, 84), rect(30, 132, 420, 76));
+
+export function addNoController(sheet: Sheet): void {
+  sheet.add(
+    'controller',
+    part(areaOf(sheet), 'controller-manager', TEXT.noController, {
+      job: TEXT.nobodyCounts,
+      mode: 'absent',
+      size: TITLE,
+    }),
+  );
+  const style = { width: sheet.by(210, 440), size: TITLE, colour: SOFT, isBold: true, lines: sheet.by(5, 2) };
+  sheet.add('desired', text(sheet.by(point(116, 200), point(240, 60)), TEXT.byHand, style));
+}
+
+export function addController(sheet: Sheet, loop: Loop): void {
+  const { controller = '', isDown, correction, comparison } = loop;
+  const area = areaOf(sheet);
+  const mode = isDown ? 'down' : correction ? 'acting' : 'idle';
+  const job = isDown ? TEXT.stopped : TEXT.compares;
+  const ink = isDown ? BAD : correction ? INVERSE : CONTROLLER;
+  const words = rect(area.x + 52, area.y, area.width - 56, area.height);
+  sheet.add(
+    'controller',
+    [
+      part(area, 'controller-manager', '', { mode }),
+      glyph(point(area.x + 32, area.y + area.height / 2), GLYPHS.refreshCw, 32, ink),
+      [job, TEXT.controller(controller)].map((one, i) =>
+        text(point(words.x + 8, words.y + words.height / 2 + (i === 0 ? -14 : 15)), one, {
+          ...{ width: words.width - 10, align: 'start', isName: i === 1, isBold: i === 0, size: i === 0 ? 23 : 19 },
+          colour: mode === 'idle' ? (i === 0 ? INK : SOFT) : ink,
+        }),
+      ),
+    ],
+    { label: `${TEXT.controller(controller)}: ${job}` },
+  );
+  const isIdle = correction === undefined && comparison?.desired === comparison?.actual && !loop.isUpdating;
+  const colour = isDown ? OUTLINE : CONTROLLER;
+  const ways: Point[][] = sheet.by(
+    [
+      [point(116, 346), point(116, 472), point(250, 472)],
+      [point(330, 346), point(330, 418)],
+      [point(684, 472), point(730, 472), point(730, 348)],
+    ],
+    [
+      [point(174, 84), point(174, 122)],
+      [point(50, 286), point(50, 218)],
+      [point(256, 218), point(256, 284)],
+    ],
+  );
+  sheet.lines(
+    'loop',
+    ways.map((way, i) => arrow(way, i === 2 && isIdle ? OUTLINE : colour, 4.5)),
+  );
+  if (isDown || comparison === undefined) return;
+  const style = { size: TITLE, colour: CONTROLLER, isBold: true, align: 'start', lines: 2 } as const;
+  const counted = correction ? TEXT.counted(correction.counted) : TEXT.counts(comparison.actual);
+  const did = correction
+    ? TEXT.did[correction.did](correction.pods.length)
+    : isIdle
+      ? TEXT.nothingToDo
+      : loop.isUpdating
+        ? TEXT.updating
+        : TEXT.notYet;
+  sheet.add(
+    'wants',
+    text(sheet.by(point(130, 386), point(192, 102)), TEXT.wants(comparison.desired), {
+      ...style,
+      width: 180,
+      lines: 1,
+    }),
+  );
+  sheet.add(
+    'counts',
+    text(sheet.by(point(346, 386), point(66, 250)), counted, { ...style, width: sheet.by(300, 176), lines: 1 }),
+  );
+  sheet.add(
+    'does',
+    text(sheet.by(point(746, 386), point(272, 250)), did, { ...style, width: 204, colour: isIdle ? GOOD : CONTROLLER }),
+  );
+}

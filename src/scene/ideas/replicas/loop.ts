@@ -1,0 +1,128 @@
+/** What a controller wants, what it finds, and what it has just done about the difference. */
+import type { Pod, ReplicaSet } from '../../../model/api/generated/types.ts';
+import type { KubernetesObject } from '../../../model/api/object.ts';
+import { objectsOf } from '../../../model/cluster-state.ts';
+import { traitsOf } from '../../../model/kinds.ts';
+import type { PodLife } from '../../../model/pictures/past.ts';
+import type { Comparison } from '../../../model/views/controller-loop.ts';
+import { type App, keyOfObject } from '../../apps.ts';
+import { foremost, replicasOf } from '../../status.ts';
+import type { Sheet } from '../kit/sheet.ts';
+import { appOf, livesOf, subjectOf } from '../kit/subjects.ts';
+import { inPlaces } from '../kit/workloads.ts';
+import { TEXT } from './text.ts';
+
+/** A controller acts within milliseconds. The picture tells of it for this long. */
+export const TOLD_MS = 20_000;
+/** Pods that are created or deleted within this time are one correction. */
+const TOGETHER_MS = 300;
+
+export interface Loop {
+  readonly object: KubernetesObject;
+  /** The kind after which its controller is named. A bare pod has no controller. */
+  readonly controller?: string;
+  readonly isDown: boolean;
+  /** Absent while the controller has not answered. */
+  readonly comparison?: Comparison;
+  /** The objects that are counted, and how many of them there are in all. */
+  readonly things: readonly KubernetesObject[];
+  readonly thingCount: number;
+  readonly app?: App;
+  readonly lives: readonly PodLife[];
+  readonly isUpdating?: boolean;
+  readonly correction?: Correction;
+  /** The pod whose container has crashed or restarted, if that is the latest news. */
+  readonly restarted?: string;
+}
+
+export interface Correction {
+  readonly at: number;
+  readonly counted: number;
+  readonly did: 'created' | 'deleted';
+  readonly pods: readonly string[];
+}
+
+const keepsReplicas = ({ kind }: KubernetesObject): boolean => traitsOf(kind).pods === 'replicas';
+const isCompared = ({ kind }: KubernetesObject): boolean =>
+  traitsOf(kind).controller !== undefined && kind !== 'CronJob' && kind !== 'Namespace';
+
+export function findSubject(sheet: Sheet): KubernetesObject | undefined {
+  return subjectOf<KubernetesObject>(sheet, {
+    from: (key) => (/^(Pod|ReplicaSet)\//.test(key) ? appOf(sheet, key)?.object : sheet.state.object(key)),
+    all: () => sheet.apps.all.flatMap(({ isSystem, object }) => (isSystem ? [] : object)),
+    suits: (object) => (keepsReplicas(object) ? 3 : isCompared(object) ? 2 : object.kind === 'Pod'),
+    lack: TEXT.lack,
+  });
+}
+
+export function loopOf(sheet: Sheet, object: KubernetesObject): Loop {
+  const key = keyOfObject(object);
+  const manager = foremost(replicasOf(sheet.state, 'controller-manager'));
+  const app = traitsOf(object.kind).pods || object.kind === 'Pod' ? sheet.apps.of(key) : undefined;
+  const lives = app ? livesOf(sheet, app) : [];
+  const common = { object, app, lives, isDown: manager?.running !== true };
+  if (object.kind === 'Pod') {
+    const things = object.metadata.deletionTimestamp === undefined ? [object] : [];
+    return { ...common, isDown: false, things, thingCount: things.length };
+  }
+  if (app !== undefined && keepsReplicas(object)) return { ...common, ...replicaLoop(sheet, app, lives) };
+  const name = traitsOf(object.kind).controller ?? '';
+  const loop = manager && sheet.questions.ask({ ask: 'controller', address: manager.address, name, about: [key] });
+  const own = loop && (loop.subject === key || object.kind === 'Node') ? loop : undefined;
+  const related = objectsOf(sheet.state, own?.related ?? []);
+  const things = related.some(({ kind }) => kind === 'Pod') ? related.filter(({ kind }) => kind === 'Pod') : related;
+  return {
+    ...{ ...common, comparison: own?.comparison, things },
+    controller: CONTROLLERS[object.kind] ?? object.kind,
+    thingCount: (own?.relatedCount ?? 0) - (related.length - things.length),
+  };
+}
+
+const CONTROLLERS: Readonly<Record<string, string>> = {
+  Deployment: 'ReplicaSet',
+  ReplicationController: 'Replication',
+  Service: 'EndpointSlice',
+  PersistentVolumeClaim: 'Volume',
+  HorizontalPodAutoscaler: 'HPA',
+};
+
+/** A Deployment's pods are counted by the controller of its ReplicaSets. */
+function replicaLoop({ state }: Sheet, app: App, lives: readonly PodLife[]): Omit<Loop, 'object' | 'isDown' | 'lives'> {
+  const desired = (app.object as ReplicaSet).spec.replicas ?? 1;
+  const things: Pod[] = inPlaces(app, lives);
+  const isUpdating = app.revisions.length > 0;
+  const last = isUpdating ? undefined : lastCorrection(lives, desired, things.length);
+  const restart = lives
+    .flatMap(({ key, deletedAt, before, changes }) =>
+      changes
+        .filter(
+          ({ restarts, status }, i) => status === 'Error' || restarts > ((changes[i - 1] ?? before)?.restarts ?? 0),
+        )
+        .flatMap(({ at }) => (deletedAt === undefined ? { key, at } : [])),
+    )
+    .sort((a, b) => b.at - a.at)[0];
+  const isNews = (at = Number.NEGATIVE_INFINITY): boolean => state.now - at < TOLD_MS;
+  const restarted = isNews(restart?.at) && (restart?.at ?? 0) > (last?.at ?? 0) ? restart?.key : undefined;
+  return {
+    ...{ things, thingCount: things.length, isUpdating, restarted },
+    controller: CONTROLLERS[app.object.kind] ?? app.object.kind,
+    comparison: { of: 'pods', desired, actual: things.length },
+    correction: restarted === undefined && isNews(last?.at) ? last : undefined,
+  };
+}
+
+/** The latest change, if it has brought the number of pods towards the desired one. */
+function lastCorrection(lives: readonly PodLife[], desired: number, actual: number): Correction | undefined {
+  const latest = (field: 'createdAt' | 'deletedAt'): number => Math.max(-1, ...lives.map((one) => one[field] ?? -1));
+  const field = latest('createdAt') >= latest('deletedAt') ? 'createdAt' : 'deletedAt';
+  const at = latest(field);
+  const pods = lives
+    .filter((one) => (one[field] ?? Number.NEGATIVE_INFINITY) >= at - TOGETHER_MS)
+    .map(({ key }) => key);
+  if (pods.length === 0 || pods.length > actual + (field === 'deletedAt' ? lives.length : 0)) return undefined;
+  if (field === 'createdAt')
+    return actual <= desired ? { at, pods, did: 'created', counted: actual - pods.length } : undefined;
+  // The last old pod of a rollout is deleted because it is old.
+  const isRollout = lives.some(({ key, owner }) => pods.includes(key) && owner !== lives.at(-1)?.owner);
+  return actual >= desired && !isRollout ? { at, pods, did: 'deleted', counted: actual + pods.length } : undefined;
+}

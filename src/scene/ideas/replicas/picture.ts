@@ -1,0 +1,96 @@
+/** You say how many you want, and a controller keeps comparing that with what exists. */
+import type { Pod } from '../../../model/api/generated/types.ts';
+import { splitKey } from '../../../model/keys.ts';
+import { podState } from '../../../model/pod-status.ts';
+import { keyOfObject } from '../../apps.ts';
+import { point } from '../../geometry.ts';
+import { doing } from '../kit/acts.ts';
+import { button, note } from '../kit/controls.ts';
+import { GLYPHS } from '../kit/glyphs.ts';
+import { grouping, pill } from '../kit/shapes.ts';
+import type { Picture, Sheet } from '../kit/sheet.ts';
+import { crash } from '../kit/workloads.ts';
+import { addController, addDesired, addNoController } from './controller.ts';
+import { EXAMPLES } from './examples.ts';
+import { findSubject, type Loop, loopOf, TOLD_MS } from './loop.ts';
+import { TEXT } from './text.ts';
+import { addEmptyPlace, addGone, addThings, groupOf } from './things.ts';
+
+export const picture: Picture = { draw, speed: 1, examples: EXAMPLES };
+
+function draw(sheet: Sheet): void {
+  if (drawLostPod(sheet)) return;
+  const object = findSubject(sheet);
+  if (object === undefined) return;
+  const loop = loopOf(sheet, object);
+  const key = keyOfObject(object);
+  // A Service or a Node does not contain what its controller counts.
+  const { of = 'pods', actual = 0 } = loop.comparison ?? {};
+  const [kind, name] = loop.app ? [object.kind, object.metadata.name] : [TEXT.actual, TEXT.units[of](actual)];
+  sheet.backdrop(`group/${key}`, grouping(groupOf(sheet), kind, name), {
+    ...{ label: `${object.kind} ${object.metadata.name}`, selects: { type: 'object', key } },
+  });
+  const target = addThings(sheet, loop);
+  addGone(sheet, loop);
+  if (loop.controller === undefined) {
+    addNoController(sheet);
+    if (loop.things.length === 0) addEmptyPlace(sheet);
+  } else {
+    addDesired(sheet, loop);
+    addController(sheet, loop);
+  }
+  if (target !== undefined)
+    note(
+      sheet,
+      'delete',
+      sheet.by(name.length < 12 && target.x > 640 ? target : point(640, 60), point(300, 530)),
+      TEXT.tryDelete,
+      {
+        ...{ side: sheet.by('above', 'below'), width: 330 },
+      },
+    );
+  const running = (loop.things as Pod[]).find((one) => one.kind === 'Pod' && podState(one).look === 'running');
+  const at = sheet.by(point(956, 514), point(476, 630));
+  if (loop.restarted !== undefined)
+    sheet.add(
+      'restart',
+      pill(sheet.by(point(236, 26), point(476, 618)), TEXT.byKubelet, {
+        ...{ tone: 'warn', width: sheet.by(700, 330), lines: sheet.by(1, 3), align: sheet.by('start', 'end') },
+      }),
+      { layer: 'control' },
+    );
+  else if (running !== undefined)
+    button(sheet, 'crash', at, TEXT.crash, doing(crash(running), 'delete'), {
+      glyph: GLYPHS.zap,
+      align: 'end',
+      width: 270,
+    });
+  describe(sheet, loop);
+}
+
+/** A bare pod that the reader has deleted is no object any more, but its absence is the point. */
+function drawLostPod(sheet: Sheet): boolean {
+  const key = sheet.choice('bare');
+  if (key === undefined || sheet.state.object(key) !== undefined) return false;
+  const { namespace, name } = splitKey(key);
+  const lives = (sheet.ask('podLives', { namespace, prefix: name }) ?? []).filter((one) => one.key === key);
+  const isOld = lives.every(({ goneAt = sheet.state.now }) => sheet.state.now - goneAt > TOLD_MS);
+  if (isOld && sheet.apps.all.some(({ isSystem }) => !isSystem)) return false;
+  sheet.backdrop('group', grouping(groupOf(sheet), 'Pod', name));
+  addEmptyPlace(sheet);
+  addGone(sheet, { lives, things: [] }, true);
+  addNoController(sheet);
+  sheet.say(TEXT.say.lost, TEXT.say.bareRest);
+  return true;
+}
+
+function describe(sheet: Sheet, { controller, isDown, comparison, correction, restarted, isUpdating }: Loop): void {
+  const { say } = TEXT;
+  if (controller === undefined) sheet.say(say.bare, say.bareRest);
+  else if (isDown) sheet.say(say.down, say.downRest);
+  else if (comparison === undefined) sheet.say(say.loop);
+  else if (restarted !== undefined) sheet.say(say.restarted, say.restartedRest);
+  else if (correction !== undefined)
+    sheet.say(say[correction.did](correction.counted, comparison.desired, correction.pods.length), say.loop);
+  else sheet.say(say.compared(comparison.desired, comparison.actual), isUpdating ? say.updating : say.loop);
+}

@@ -1,0 +1,53 @@
+import { scale } from '../kit/acts.ts';
+import type { States } from '../testing/reader.ts';
+
+export const STATES: States = {
+  'as many as wanted': (reader) => reader.example().until(/counts 3.*nothing to do/),
+  'a deleted pod is replaced': (reader) =>
+    reader
+      .example()
+      .press(/^Delete pod/)
+      .wait(2_000)
+      .until(/counted 2.*created 1/),
+  'scaling up': (reader) =>
+    reader
+      .example()
+      .press('more-pods')
+      .wait(8_000)
+      .until(/wants 4.*counted 3.*created 1/),
+  'scaling down': (reader) =>
+    reader
+      .example()
+      .press('fewer')
+      .until(/counted 3.*deleted 1/),
+  'a crashed container': (reader) =>
+    reader
+      .example()
+      .press('crash')
+      .wait(6_000)
+      .until(/restarted.*counts 3.*same pod/i),
+  'a bare pod': (reader) => reader.example('bare').until(/No controller/),
+  'a bare pod is not replaced': (reader) =>
+    reader
+      .example('bare')
+      .press(/^Delete pod/)
+      .wait(40_000)
+      .until(/Nobody replaces/),
+  'the controller is down': (reader) =>
+    reader
+      .example('down')
+      .press(/^Delete pod/)
+      .wait(3_000)
+      .until(/Has stopped/),
+  'another controller': (reader) => reader.example('service').until(/endpoints.*EndpointSlice controller.*counts 3/),
+  'a node controller': (reader) => {
+    reader.example().subject = 'Node/kind-worker';
+    reader.until(/ready nodes.*Node controller/);
+  },
+  'many pods': (reader) =>
+    reader
+      .example()
+      .act(scale('Deployment/default/shop', 60))
+      .wait(40_000)
+      .until(/\+\d+.*counts 60/),
+};

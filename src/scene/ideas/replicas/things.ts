@@ -1,0 +1,115 @@
+/** What exists: the pods or other objects that the controller counts, and the pod that has just gone. */
+import type { Pod } from '../../../model/api/generated/types.ts';
+import type { PodLife } from '../../../model/pictures/past.ts';
+import { podState } from '../../../model/pod-status.ts';
+import { keyOfObject } from '../../apps.ts';
+import { BAD, SOFT } from '../../colours.ts';
+import { centre, type Point, point, type Rect, rect } from '../../geometry.ts';
+import { attemptOf, remove } from '../kit/acts.ts';
+import { CONTROLLER } from '../kit/colours.ts';
+import { GLYPHS } from '../kit/glyphs.ts';
+import { around, box, shifted } from '../kit/marks.ts';
+import { addMore, addPod, appTile, fewOf, glyphFor, grid, shortPodName, tile, tileOf } from '../kit/pods.ts';
+import { cross, pill } from '../kit/shapes.ts';
+import type { Sheet } from '../kit/sheet.ts';
+import { TEXT as KIT } from '../kit/text.ts';
+import { BODY, text } from '../kit/type.ts';
+import { type Loop, TOLD_MS } from './loop.ts';
+import { TEXT } from './text.ts';
+
+export const groupOf = (sheet: Sheet): Rect => sheet.by(rect(236, 56, 580, 286), rect(6, 290, 468, 244));
+const roomIn = ({ x, y, width, height }: Rect): Rect => rect(x + 14, y + 70, width - 28, height - 80);
+
+/** Returns the top of the first pod that a click deletes. */
+export function addThings(sheet: Sheet, loop: Loop): Point | undefined {
+  const { things, thingCount, comparison, correction, restarted } = loop;
+  const room = roomIn(groupOf(sheet));
+  const missing = comparison ? Math.max(0, comparison.desired - Math.max(comparison.actual, thingCount)) : 0;
+  const count = Math.max(thingCount, comparison?.actual ?? 0) + missing;
+  if (count === 0) return undefined;
+  const hasNames = count <= sheet.by(5, 4);
+  const cells = grid(room, count, { largest: 144, below: hasNames ? 34 : 0, gap: hasNames ? 20 : 14 });
+  const { size, places } = cells;
+  const isNew = (key: string): boolean => correction?.did === 'created' && correction.pods.includes(key);
+  const shown = fewOf(things, places.length, (one) => isNew(keyOfObject(one)) || keyOfObject(one) === restarted);
+  for (const [i, at] of places.entries()) {
+    const thing = shown[i];
+    const key = thing && keyOfObject(thing);
+    if (thing === undefined || key === undefined) {
+      const state = i < count - missing ? 'ready' : 'pending';
+      sheet.add(`place/${i}`, tile(at, size, appTile(loop.app, state)));
+      continue;
+    }
+    if (thing.kind === 'Pod') addDeletablePod(sheet, loop, thing as Pod, at, size);
+    else {
+      const look = { ...appTile(undefined), glyph: GLYPHS.fileText };
+      sheet.add(key, tile(at, size, look), { label: key, selects: { type: 'object', key } });
+    }
+    if (!hasNames) continue;
+    const style = { width: size + 16, colour: SOFT, isMono: true, isName: true };
+    sheet.add(`name/${key}`, text(shifted(at, 0, size / 2 + 22), shortPodName(key), style));
+    const isRestarted = key === restarted;
+    if (!isRestarted && !isNew(key)) continue;
+    const hasRestarted = isRestarted && podState(thing as Pod).look !== 'crash-loop';
+    const words = !isRestarted ? TEXT.new : hasRestarted ? TEXT.restarted : TEXT.crashed;
+    const paint = isRestarted ? { tone: 'warn' as const } : { colour: CONTROLLER, paint: { stroke: CONTROLLER } };
+    const tag = pill(shifted(at, 0, size / 2 - 12), words, { width: isRestarted ? 160 : size + 16, ...paint });
+    sheet.add(`news/${key}`, tag, { layer: 'control' });
+  }
+  addMore(sheet, 'more', cells);
+  const last = places[shown.length - 1];
+  return shown[0]?.kind === 'Pod' && last ? shifted(last, 0, sheet.by(-size / 2 - 2, size / 2 + 38)) : undefined;
+}
+
+function addDeletablePod(sheet: Sheet, loop: Loop, pod: Pod, at: Point, size: number): void {
+  const key = keyOfObject(pod);
+  const attempt = attemptOf(remove(key), 'delete');
+  const choices = { ...attempt.choices, ...(loop.controller === undefined && { bare: key }) };
+  const { state } = tileOf(sheet, pod);
+  // A pod that has never been ready is still starting.
+  const phases = loop.lives.find(({ uid }) => uid === pod.metadata.uid);
+  const isStarting = state === 'unready' && phases?.createdAt && phases.changes.every(({ look }) => look !== 'running');
+  addPod(sheet, pod, at, size, {
+    tile: { state: isStarting ? 'starting' : state },
+    ...(sheet.canAct && { action: { do: 'acts', ...attempt, choices }, label: KIT.deletePod(pod.metadata.name) }),
+  });
+}
+
+/** The pod that was deleted last falls out of the group. */
+export function addGone(
+  sheet: Sheet,
+  { app, lives, things }: Pick<Loop, 'app' | 'lives' | 'things'>,
+  isKept = false,
+): void {
+  const [gone] = lives
+    .filter(({ deletedAt }) => deletedAt !== undefined && (isKept || sheet.state.now - deletedAt < TOLD_MS))
+    .sort((a, b) => (b.deletedAt ?? 0) - (a.deletedAt ?? 0)) as (PodLife | undefined)[];
+  if (gone === undefined) return;
+  const [at, size] = sheet.by([point(890, 236), 92] as const, [point(40, 574), 60] as const);
+  const id = things.some((one) => keyOfObject(one) === gone.key) ? `gone/${gone.uid}` : gone.key;
+  const name = shortPodName(gone.key);
+  sheet.add(id, tile(at, size, { ...appTile(app, 'gone'), ...(!app && { glyph: glyphFor(name, gone.image) }) }), {
+    glides: true,
+    label: `${name}: ${TEXT.deleted}`,
+  });
+  sheet.add('gone', [
+    text(sheet.by(shifted(at, 0, -70), point(8, 622)), TEXT.deleted, {
+      width: 130,
+      isBold: true,
+      align: sheet.by('middle', 'start'),
+    }),
+    text(sheet.by(shifted(at, 0, 68), point(8, 646)), name, {
+      ...{ width: 130, colour: SOFT, isMono: true, isName: true, align: sheet.by('middle', 'start') },
+    }),
+  ]);
+}
+
+/** The place of a bare pod that is gone. */
+export function addEmptyPlace(sheet: Sheet): void {
+  const at = shifted(centre(roomIn(groupOf(sheet))), 0, -22);
+  sheet.add('empty', [
+    box(around(at, 120), { radius: 31, stroke: BAD, isDashed: true }),
+    cross(at, 26),
+    text(shifted(at, 0, 86), TEXT.notReplaced, { width: 420, size: BODY, colour: BAD, isBold: true }),
+  ]);
+}
