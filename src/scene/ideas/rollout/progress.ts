@@ -1,0 +1,52 @@
+/** How far a rollout has come, and what its versions are called. */
+import type { Deployment } from '../../../model/api/generated/types.ts';
+import type { Rollout, RolloutStep } from '../../../model/pictures/workloads.ts';
+import type { App } from '../../apps.ts';
+import { APP_COLOURS } from '../../colours.ts';
+import { appTile, type Tile } from '../kit/pods.ts';
+
+/** `idle`: there has been no recent rollout. `overdue`: its progress deadline has passed. */
+export type Phase = 'idle' | 'rolling' | 'stuck' | 'overdue' | 'paused' | 'done';
+
+export const total = ({ pods }: RolloutStep): number =>
+  pods.reduce((sum, { ready, starting, failing }) => sum + ready + starting + failing, 0);
+
+export function phaseOf({ spec, status }: Deployment, { steps, wanted }: Rollout): Phase {
+  const now = steps.at(-1) as RolloutStep;
+  const { ready = 0, starting = 0, failing = 0 } = now.pods[wanted] ?? {};
+  const hasOld = total(now) > ready + starting + failing;
+  if (!hasOld && (steps.length === 1 || ready >= now.replicas)) return steps.length === 1 ? 'idle' : 'done';
+  if (spec.paused) return 'paused';
+  if (status?.conditions?.some(({ reason }) => reason === 'ProgressDeadlineExceeded')) return 'overdue';
+  return failing > 0 ? 'stuck' : 'rolling';
+}
+
+/** A tile for each version. It keeps its colour from one rollout to the next. */
+export function tilesOf(app: App, { versions, steps, wanted }: Rollout): Tile[] {
+  const tags = versions.map(({ image }) => /:([\w.-]{1,5})$/.exec(image)?.[1]);
+  const shown = tags.filter(
+    (_, i) => i === wanted || steps.some(({ pods }) => Object.values(pods[i] ?? {}).some(Boolean)),
+  );
+  const areDistinct = !shown.includes(undefined) && new Set(shown).size === shown.length;
+  // Pink is the colour of Services, and the others are in an order in which neighbours differ most.
+  const others = ['lilac', 'lime', 'sky', 'mint', 'aqua'].flatMap((name) =>
+    APP_COLOURS.filter((one) => one.includes(name)),
+  );
+  const colours = [...new Set([app.colour, ...others])];
+  return versions.map(({ revision }, i) => ({
+    ...appTile(app),
+    colour: colours[i % colours.length] ?? app.colour,
+    word: areDistinct ? tags[i] : `#${revision}`,
+  }));
+}
+
+/** At most so many steps, with the first and the last. Each also counts the requests of those that it stands for. */
+export function thinned(steps: readonly RolloutStep[], most: number): RolloutStep[] {
+  if (steps.length <= most) return [...steps];
+  const places = Array.from({ length: most }, (_, i) => Math.round((i * (steps.length - 1)) / (most - 1)));
+  return places.map((place, i) => {
+    const own = steps.slice((places[i - 1] ?? -1) + 1, place + 1);
+    const sum = (name: 'requests' | 'failed'): number => own.reduce((all, step) => all + step[name], 0);
+    return { ...(steps[place] as RolloutStep), requests: sum('requests'), failed: sum('failed') };
+  });
+}
