@@ -1,0 +1,48 @@
+import type { Example } from '../../scene.ts';
+import { apply } from '../kit/examples.ts';
+import { TEXT } from './text.ts';
+
+const NAME = { name: 'report' };
+
+const jobSpec = (script: string, spec: object = {}, restartPolicy = 'Never'): object => ({
+  ...spec,
+  template: {
+    spec: {
+      ...{ restartPolicy, terminationGracePeriodSeconds: 2 },
+      containers: [
+        {
+          ...NAME,
+          image: 'busybox:1.37',
+          command: ['sh', '-c', script],
+          volumeMounts: [{ name: 'work', mountPath: '/work' }],
+        },
+      ],
+      volumes: [{ name: 'work', emptyDir: {} }],
+    },
+  },
+});
+
+const job = (spec: object) => apply({ apiVersion: 'batch/v1', kind: 'Job', metadata: NAME, spec });
+
+const cronJob = (seconds: number, spec: object) =>
+  apply({
+    ...{ apiVersion: 'batch/v1', kind: 'CronJob', metadata: NAME },
+    spec: { schedule: '* * * * *', jobTemplate: { spec: jobSpec(`sleep ${seconds}`) }, ...spec },
+  });
+
+/** It fails twice. The pod's volume outlives the container, and counts the attempts. */
+const THIRD_TIME = 'echo >> /work/attempts; sleep 8; [ "$(wc -l < /work/attempts)" -ge 3 ]';
+
+const example = (name: keyof typeof TEXT.examples, ...steps: Example['steps']): Example => ({
+  name,
+  title: TEXT.examples[name],
+  steps,
+});
+
+export const EXAMPLES: readonly Example[] = [
+  example('cron', cronJob(42, { concurrencyPolicy: 'Forbid' }), { waitMs: 187_000 }),
+  example('skipped', cronJob(80, { concurrencyPolicy: 'Forbid', startingDeadlineSeconds: 10 }), { waitMs: 195_000 }),
+  example('limit', job(jobSpec('sleep 8; exit 1', { backoffLimit: 3 })), { waitMs: 65_000 }),
+  example('inPlace', job(jobSpec(THIRD_TIME, {}, 'OnFailure')), { waitMs: 20_000 }),
+  example('parallel', job(jobSpec('sleep 15', { completions: 6, parallelism: 2 })), { waitMs: 25_000 }),
+];

@@ -1,0 +1,108 @@
+/** A CronJob: one lane for each time of its schedule. */
+import type { CronJob } from '../../../model/api/generated/types.ts';
+import type { JobRun } from '../../../model/pictures/workloads.ts';
+import type { App } from '../../apps.ts';
+import { BAD, INK, LINE, SOFT, WARN } from '../../colours.ts';
+import { bottom, point, rect, right } from '../../geometry.ts';
+import type { Colour } from '../../scene.ts';
+import { doing, patch } from '../kit/acts.ts';
+import { scaleOf } from '../kit/charts.ts';
+import { segments } from '../kit/controls.ts';
+import { GLYPHS } from '../kit/glyphs.ts';
+import { line } from '../kit/marks.ts';
+import { badge } from '../kit/shapes.ts';
+import type { Sheet } from '../kit/sheet.ts';
+import { BODY, text } from '../kit/type.ts';
+import { addNow, attemptBar, pause, pauseWords, remark, type Timeline } from './lane.ts';
+import { TEXT } from './text.ts';
+
+const POLICIES = ['Allow', 'Forbid', 'Replace'] as const;
+const LATE_MS = 3_000;
+
+export function addSchedule(sheet: Sheet, app: App, all: readonly JobRun[]): void {
+  const runs = all.slice(-4);
+  const { now } = sheet.state;
+  const area = sheet.by(rect(150, 88, 790, 340), rect(36, 104, 424, 356));
+  const [first, last] = [runs[0]?.dueAt ?? now, runs.at(-1)?.dueAt ?? now];
+  const period = Math.max(60_000, last - (runs.at(-2)?.dueAt ?? last));
+  const from = Math.min(first, now);
+  const xOf = scaleOf(from, Math.max(last, from + 3 * period, now) + period / 2, area.x, right(area));
+  const timeline: Timeline = { area, now, colour: app.colour, xOf };
+  let freeFrom = Number.NEGATIVE_INFINITY;
+  for (const [i, run] of runs.entries()) {
+    const [x, y] = [xOf(run.dueAt), area.y + 32 + (i * area.height) / 4];
+    sheet.backdrop(`due/${i}`, line([point(x, area.y), point(x, bottom(area))], { stroke: LINE, strokeWidth: 2 }));
+    if (x >= freeFrom)
+      sheet.add(`clock/${i}`, text(point(x, area.y - 16), run.clock, { width: 70, size: BODY, isBold: true }));
+    freeFrom = Math.max(freeFrom, x + 72);
+    const name = run.key ? TEXT.jobOf(run.clock) : run.state === 'planned' ? TEXT.next : run.clock;
+    if (!sheet.isNarrow)
+      sheet.add(
+        `lane/${i}`,
+        text(point(area.x - 24, y), name, { width: 124, align: 'end', colour: run.key ? INK : SOFT }),
+      );
+    const wasBusy = all.some(
+      ({ createdAt = Infinity, endedAt = Infinity }) => createdAt < run.dueAt && endedAt > run.dueAt,
+    );
+    addRun(sheet, timeline, run, y, `run/${i}`, wasBusy && (app.object as CronJob).spec.concurrencyPolicy === 'Forbid');
+  }
+  addNow(sheet, timeline);
+}
+
+function addRun(sheet: Sheet, timeline: Timeline, run: JobRun, y: number, id: string, wasBlocked: boolean): void {
+  const { xOf, now } = timeline;
+  const { key, dueAt, createdAt = now, state, attempts } = run;
+  const x = xOf(dueAt);
+  const isLate = state === 'held' || (key !== undefined && createdAt - dueAt > LATE_MS);
+  const bars = attempts.slice(-12).map((attempt, i, all) => {
+    const next = all[i + 1]?.from ?? (state === 'active' ? now : undefined);
+    const waits = attempt.state === 'failed' && next !== undefined && pause(timeline, attempt.to ?? now, next, y);
+    return [waits, attemptBar(timeline, attempt, y, 50, TEXT.attempts[attempt.state])];
+  });
+  sheet.add(
+    id,
+    [
+      isLate && pause(timeline, dueAt, createdAt, y),
+      (key === undefined || isLate) &&
+        badge(point(x, y), state === 'skipped' ? GLYPHS.ban : GLYPHS.clock, state === 'planned' ? SOFT : WARN),
+      bars.toReversed(),
+    ],
+    key === undefined ? {} : { label: TEXT.jobOf(run.clock), selects: { type: 'object', key } },
+  );
+  const last = attempts.at(-1);
+  // A bar that has just begun is too short for its word.
+  if (last?.state === 'running' && xOf(now) - xOf(last.from) < 104 && xOf(now) < sheet.width - 110)
+    sheet.add(`working/${id}`, remark(sheet, timeline, xOf(now) + 10, y, TEXT.attempts.running, INK));
+  const [words, colour, at] =
+    state === 'skipped' && wasBlocked ? [TEXT.runs.blocked, WARN] : (remarkOn(run, isLate) ?? []);
+  if (words !== undefined)
+    sheet.add(`remark/${id}`, remark(sheet, timeline, xOf(at ?? dueAt) - 12, y + 41, words, colour));
+}
+
+function remarkOn(
+  { state, attempts, endedAt }: JobRun,
+  isLate: boolean,
+): readonly [string, Colour, number?] | undefined {
+  if (state === 'skipped' || state === 'held') return [TEXT.runs[state], WARN];
+  if (state === 'failed' || state === 'deleted') return [TEXT.runs[state], state === 'failed' ? BAD : WARN, endedAt];
+  const place = attempts.findLastIndex((one) => one.state === 'failed');
+  const [failed, next] = [attempts[place], attempts[place + 1]];
+  if (failed?.to !== undefined)
+    return [next ? TEXT.retried(pauseWords(next.from - failed.to)) : TEXT.willRetry, BAD, failed.to];
+  return isLate ? [TEXT.runs.late, WARN] : undefined;
+}
+
+export function addPolicy(sheet: Sheet, { key, object }: App): void {
+  const { concurrencyPolicy = 'Allow' } = (object as CronJob).spec;
+  const area = sheet.by(rect(258, 486, 400, 48), rect(4, 548, 472, 48));
+  const [first, second] = sheet.by([point(246, 497), point(246, 522)], [point(6, 528), point(474, 528)]);
+  sheet.add('policy-name', [
+    text(first, TEXT.overlap, { width: sheet.by(244, 256), isBold: true, align: sheet.by('end', 'start') }),
+    text(second, 'concurrencyPolicy', { width: 210, isMono: true, colour: SOFT, align: 'end' }),
+  ]);
+  const all = POLICIES.map((id) => ({
+    ...{ id, caption: TEXT.policies[id], isChosen: id === concurrencyPolicy },
+    action: doing(patch(key, { spec: { concurrencyPolicy: id } })),
+  }));
+  segments(sheet, 'policy', area, all);
+}
