@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { createCluster, perform, type SimulatedCluster } from '../../index.ts';
 import { daemonExclusions } from './daemon-nodes.ts';
+import type { Inspected } from './inspected.ts';
 import { jobRuns } from './job-runs.ts';
 import { rolloutOf } from './rollout.ts';
 import { shutdowns } from './shutdowns.ts';
@@ -34,6 +35,9 @@ function running(...texts: string[]): SimulatedCluster {
   return cluster;
 }
 
+/** A cluster has all that the queries read, but does not offer it in its type. */
+const inspected = (cluster: SimulatedCluster) => cluster as unknown as Inspected;
+
 const WEB = { namespace: 'default', name: 'web' };
 
 describe('the queries of workloads', () => {
@@ -41,7 +45,7 @@ describe('the queries of workloads', () => {
     const cluster = running(web('orrery/shop:1.0'));
     cluster.apply(web('orrery/shop:1.1'));
     cluster.advance(30_000);
-    const { steps = [], wanted } = rolloutOf(cluster, WEB) ?? {};
+    const { steps = [], wanted } = rolloutOf(inspected(cluster), WEB) ?? {};
     const ready = steps.map(({ pods }) => pods.map((one) => one.ready));
     expect([wanted, ready[0], ready.at(-1)]).toEqual([1, [2, 0], [0, 2]]);
     expect(steps[0]).toMatchObject({ maxSurge: 1, maxUnavailable: 0 });
@@ -58,7 +62,7 @@ describe('the queries of workloads', () => {
     const name = cluster.list('Pod', 'default')[0]!.metadata.name;
     perform(cluster, { act: 'delete', ref: { kind: 'Pod', namespace: 'default', name } });
     cluster.advance(10_000);
-    const [one] = shutdowns(cluster, { namespace: 'default', prefix: 'web', labels: {}, service: 'web' });
+    const [one] = shutdowns(inspected(cluster), { namespace: 'default', prefix: 'web', labels: {}, service: 'web' });
     const { deletedAt, exitedAt, endpoint, requests } = one!;
     const open = requests.filter(({ sentAt }) => sentAt < deletedAt && sentAt > deletedAt - 1_000);
     expect([...new Set(open.map(({ isLost }) => isLost))]).toEqual([isCut]);
@@ -68,9 +72,14 @@ describe('the queries of workloads', () => {
   });
 
   it('tell a taint from a selector', () => {
-    expect(daemonExclusions(running(web('nginx', '', 'DaemonSet')), WEB)).toEqual({ 'kind-control-plane': 'taint' });
+    expect(daemonExclusions(inspected(running(web('nginx', '', 'DaemonSet'))), WEB)).toEqual({
+      'kind-control-plane': 'taint',
+    });
     const picky = running(web('nginx', '', 'DaemonSet', 'nodeSelector: {kubernetes.io/hostname: kind-worker},'));
-    expect(daemonExclusions(picky, WEB)).toEqual({ 'kind-control-plane': 'selector', 'kind-worker2': 'selector' });
+    expect(daemonExclusions(inspected(picky), WEB)).toEqual({
+      'kind-control-plane': 'selector',
+      'kind-worker2': 'selector',
+    });
   });
 
   it('tell a skipped run from one that is held back', () => {
@@ -84,7 +93,7 @@ spec:
   jobTemplate: {spec: {template: {spec: {restartPolicy: Never, containers: [{name: c, image: busybox, command: [sleep, "600"]}]}}}}
 `);
     cluster.advance(170_000);
-    const runs = jobRuns(cluster, { key: 'CronJob/default/slow' });
+    const runs = jobRuns(inspected(cluster), { key: 'CronJob/default/slow' });
     expect(runs.map(({ state }) => state)).toEqual(['active', 'skipped', 'held', 'planned']);
     expect(runs[0]!.attempts.map(({ state }) => state)).toEqual(['running']);
   });
