@@ -244,7 +244,7 @@ export class Storyteller {
   positionAt(now: number): Told | undefined {
     const { line, place, motion } = this;
     if (this.wanted === Number.POSITIVE_INFINITY && this.said?.story === line?.id) return this.said;
-    const isOutdated = motion === undefined && line !== undefined && hasOutlived(line, place, now);
+    const isOutdated = motion === undefined && line !== undefined && hasOutlived(line, place, now, this.look?.now);
     this.said = line && {
       story: line.id,
       beat: place,
@@ -318,11 +318,16 @@ export class Storyteller {
   }
 }
 
-/** Whether something has happened between the moment at which a beat is shown and now. */
-function hasOutlived({ beats, isWhole, endsAt, changes }: Line, place: number, now: number): boolean {
+/** Whether something has happened between the moment at which a beat is shown and now, or that is not known yet. */
+function hasOutlived(
+  { beats, isWhole, endsAt, changes }: Line,
+  place: number,
+  now: number,
+  lookedUntil = now,
+): boolean {
   const { to = now } = beats[place] ?? {};
   const shownAt = isWhole && place === beats.length - 1 ? Math.max(to, endsAt) : to;
-  return now > shownAt && changes.some((at) => at > shownAt && at <= now);
+  return now > shownAt && (lookedUntil < now || changes.some((at) => at > shownAt && at <= now));
 }
 
 /** What would have come later in a story did not come. */

@@ -95,6 +95,11 @@ export class Lookahead {
     return settledAt > told && settledAt - told <= TAIL_MS ? settledAt : told;
   }
 
+  /** How far it has looked. */
+  get now(): number {
+    return this.cluster.now;
+  }
+
   /** What is known so far; beats are only added. */
   get beats(): readonly Beat[] {
     return this.teller.beats;

@@ -38,4 +38,5 @@ const textOf = ({ id, state, fact }: HealthLine): string => `${healthTitle(id)}:
 
 /** News that was said, or nothing once a part of it has changed. */
 export const stillTrue = (news: string, lines: readonly HealthLine[]): string =>
-  lines.reduce((rest, line) => rest.replace(textOf(line), ''), news).trim() === '' ? news : '';
+  // The first frame comes before the words for its lines, and there is no news then.
+  news !== '' && lines.reduce((rest, line) => rest.replace(textOf(line), ''), news).trim() === '' ? news : '';
