@@ -71,6 +71,16 @@ export interface ContainerDetails {
   /** The wait before the kubelet starts it, or pulls its image, again. */
   readonly backOff?: { readonly of: 'restart' | 'pull'; readonly delayMs: number; readonly endsAt: number };
   readonly probes: Readonly<Partial<Record<ProbeType, ProbeHistory>>>;
+  /** The same results with their times, and those of its last few runs. Those of each type are in order. */
+  readonly checks?: readonly ProbeCheck[];
+}
+
+export interface ProbeCheck {
+  readonly type: ProbeType;
+  readonly at: number;
+  readonly hasPassed: boolean;
+  /** This failure has reached the threshold: the container is killed for it, or stops being ready. */
+  readonly isDecisive: boolean;
 }
 
 export interface ContainerExit {

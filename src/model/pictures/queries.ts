@@ -1,5 +1,6 @@
 /** What the pictures of ideas ask the engine, as functions from the question to the answer. Both are plain JSON. */
 import type { Access, Holder, Identity, Resource } from './access.ts';
+import type { ContainerContents, ContainerName, ContainerRun, ContentsQuestion, WrittenFiles } from './containers.ts';
 import type { PastRequest, PodLife, RequestFilter } from './past.ts';
 import type { Reach } from './reach.ts';
 import type { Exclusion, JobRun, Rollout, Shutdown } from './workloads.ts';
@@ -11,6 +12,15 @@ export interface PictureQueries {
   whoMay(about: { readonly resource: Resource; readonly namespace: string }): readonly Holder[] | null;
   /** What NetworkPolicies make of the connections from some pods to some others, by their keys. */
   reach(about: { readonly from: readonly string[]; readonly to: readonly string[] }): Reach;
+  /** Null while the container does not run. */
+  containerContents(about: ContentsQuestion): ContainerContents | null;
+  /** Its recent runs, oldest first. */
+  containerRuns(about: ContainerName): readonly ContainerRun[];
+  writtenFiles(about: ContainerName): WrittenFiles;
+  /** The files that were written below a directory. Null while the node is off. */
+  filesOnNode(about: { readonly node: string; readonly path: string }): readonly string[] | null;
+  /** Whether a PersistentVolume that was bound to a claim of this name has been deleted lately. */
+  wasVolumeDeleted(about: { readonly namespace: string; readonly claim: string }): boolean;
   /** The pods of a namespace whose names begin with `prefix` and that have changed lately, oldest first. */
   podLives(about: { readonly namespace: string; readonly prefix: string }): readonly PodLife[];
   /** `users` is the name of those whose requests are counted. Null if there is no such Deployment. */

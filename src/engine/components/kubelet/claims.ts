@@ -91,7 +91,11 @@ export function claimProblem(k: Kubelet, { uid, pod }: PodWorker, wanted: Volume
 }
 
 /** Where on the node the data of a claim is: outside the pod's own folder, so it outlives the pod. */
-export function claimPathOf({ state }: Kubelet, { uid }: PodWorker, { name }: Volume): string | undefined {
+export function claimPathOf(
+  { state }: Pick<Kubelet, 'state'>,
+  { uid }: PodWorker,
+  { name }: Volume,
+): string | undefined {
   const volume = state.claims?.get(`${uid}/${name}`)?.volume;
   if (volume === undefined) return undefined;
   const { hostPath, local } = volume.spec;

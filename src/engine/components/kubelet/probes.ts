@@ -4,7 +4,7 @@ import type { ExecSync, ExecSyncResponse, NetworkProbe, NetworkProbeResponse } f
 import { goDuration } from './backoff.ts';
 import { connectionError, type NetworkTarget } from './hooks.ts';
 import { after, callRuntime, grpcError, type Kubelet, podEvent } from './kubelet.ts';
-import { NO_RESULTS, withResult } from './probe-history.ts';
+import { recordAfter, withResult } from './probe-history.ts';
 import { keyOf, type ProbeType, probeResult } from './probe-results.ts';
 import { containerOf, containersOf, initContainersOf, isSidecar } from './resources.ts';
 import { offerFor, skipsSystemProbe, steadyPeriod } from './shortcuts/probes.ts';
@@ -94,7 +94,7 @@ function freshProbe(k: Kubelet, worker: PodWorker, container: Container, type: P
     probedAt: 0,
     isOpen: false,
     everyMs: 0,
-    forDisplay: NO_RESULTS,
+    forDisplay: recordAfter(k.state.probes.get(keyOf(worker.uid, container.name, type))),
   };
 }
 

@@ -14,6 +14,7 @@ import { defineTable, type Table } from '../../kernel/table.ts';
 import type { Address } from '../../kernel/types.ts';
 import type { ContainerStatus, EnvVariable, RuntimeImage } from '../../os/cri/messages.ts';
 import type { MachineConfig } from '../../os/node/config.ts';
+import type { ProbeRecord } from './probe-history.ts';
 import { onceForReplicas } from './shortcuts/replicas.ts';
 
 /** What the kubelet reads of its machine: its configuration file, flags and /etc/kubernetes/manifests. */
@@ -202,7 +203,7 @@ export interface ProbeWorker {
   /** Its period, while it is skipped or the kubelet has offered that (shortcuts/probes.ts); otherwise 0. */
   readonly everyMs: number;
   /** Its last results: see probe-history.ts. Read them through `probeAt`. */
-  readonly forDisplay?: number;
+  readonly forDisplay?: ProbeRecord;
 }
 
 /** A call to the runtime that is under way. */

@@ -1,12 +1,18 @@
 /** The details of a pod, for its view: what the runtime runs, and what the kubelet remembers. */
 
-import type { ContainerDetails, ContainerExit, PodDetails } from '../../../model/node-details.ts';
+import {
+  type ContainerDetails,
+  type ContainerExit,
+  type PodDetails,
+  PROBE_HISTORY,
+  type ProbeCheck,
+} from '../../../model/node-details.ts';
 import { backOffEnd } from '../../components/kubelet/backoff.ts';
 import { backOffHash } from '../../components/kubelet/hash.ts';
-import { resultsIn } from '../../components/kubelet/probe-history.ts';
+import { probedRuns, resultsIn } from '../../components/kubelet/probe-history.ts';
 import { containerOf } from '../../components/kubelet/resources.ts';
 import { probeAt } from '../../components/kubelet/shortcuts/probes.ts';
-import type { KubeletState, PodWorker } from '../../components/kubelet/state.ts';
+import type { KubeletState, PodWorker, ProbeWorker } from '../../components/kubelet/state.ts';
 import { terminationOf } from '../../components/kubelet/termination-record.ts';
 import { readLog } from '../../components/runtime/logs.ts';
 import { cpuOf, memoryOf } from '../../components/runtime/processes.ts';
@@ -89,19 +95,39 @@ interface Clock {
 }
 
 function fromKubelet(kubelet: KubeletState, worker: PodWorker, name: string, clock: Clock): Partial<ContainerDetails> {
-  const probes = kubelet.probes
+  const all = kubelet.probes
     .by('pod', worker.uid)
-    .filter(({ container, containerId }) => container === name && containerId === worker.runs[name]?.id)
-    .map((probe) => probeAt(probe, clock.now))
+    .filter(({ container }) => container === name)
+    .map((probe) => probeAt(probe, clock.now));
+  const probes = all
+    .filter(({ containerId }) => containerId === worker.runs[name]?.id)
     .map(({ type, forDisplay, result, output }) => [
       type,
       { results: resultsIn(forDisplay), result, output: output.slice(0, LONGEST_TEXT) },
     ]);
   return {
     probes: Object.fromEntries(probes),
+    checks: all.flatMap((probe) => checksOf(worker, probe)),
     waiting: worker.reasons[name],
     backOff: worker.stage === 'sync' ? backOffOf(kubelet, worker, name, clock) : undefined,
   };
+}
+
+function checksOf({ pod }: PodWorker, probe: ProbeWorker): ProbeCheck[] {
+  const { type, container, isOpen } = probe;
+  const { periodSeconds = 10, failureThreshold = 3 } = containerOf(pod, container)?.[`${type}Probe`] ?? {};
+  const periodMs = periodSeconds * 1000;
+  const answered = { ...probe, probedAt: probe.probedAt - (isOpen ? periodMs : 0) };
+  return probedRuns(answered).flatMap(({ bits, probedAt }) => {
+    const results = resultsIn(bits);
+    return results.map((hasPassed, i) => {
+      const lastPass = results.lastIndexOf(true, i);
+      // A container that has never been ready does not stop being so, and a full history hides when the failures began.
+      const isCounted = lastPass >= 0 || (type !== 'readiness' && results.length < PROBE_HISTORY);
+      const at = probedAt - (results.length - 1 - i) * periodMs;
+      return { type, at, hasPassed, isDecisive: isCounted && i - lastPass === failureThreshold };
+    });
+  });
 }
 
 function backOffOf(kubelet: KubeletState, worker: PodWorker, name: string, clock: Clock): ContainerDetails['backOff'] {

@@ -1,6 +1,7 @@
 /** Answers the queries of the pictures of ideas, which src/model/pictures/queries.ts describes. */
 import type { AnswerOf, PictureQuery, PictureQueryName, QuestionOf } from '../../../model/pictures/queries.ts';
 import { access, whoMay } from './access.ts';
+import { containerContents, containerRuns, filesOnNode, wasVolumeDeleted, writtenFiles } from './containers.ts';
 import { daemonExclusions } from './daemon-nodes.ts';
 import type { Inspected } from './inspected.ts';
 import { jobRuns } from './job-runs.ts';
@@ -16,6 +17,11 @@ const ANSWERS: {
   access,
   whoMay,
   reach,
+  containerContents,
+  containerRuns,
+  filesOnNode,
+  wasVolumeDeleted,
+  writtenFiles,
   podLives,
   rollout: rolloutOf,
   daemonExclusions,

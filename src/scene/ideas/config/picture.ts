@@ -1,0 +1,118 @@
+/** A variable is copied when the container starts, and a mounted file follows its ConfigMap or Secret. */
+import { BAD, BRAND, GOOD, INK, SOFT, WARN } from '../../colours.ts';
+import { bottom, centre, columns, point, type Rect, rect, right } from '../../geometry.ts';
+import { doing } from '../kit/acts.ts';
+import { button, note } from '../kit/controls.ts';
+import { GLYPHS } from '../kit/glyphs.ts';
+import { arrow, line, shifted } from '../kit/marks.ts';
+import { addOpenedPod, card, replacement } from '../kit/opened-pod.ts';
+import { badge, cross, tick } from '../kit/shapes.ts';
+import type { Picture, Sheet } from '../kit/sheet.ts';
+import { BODY, text } from '../kit/type.ts';
+import { EXAMPLES } from './examples.ts';
+import { type Copy, lineOf, type Setting, settingOf } from './setting.ts';
+import { addSource, sizeFor } from './source.ts';
+import { TEXT } from './text.ts';
+
+export const picture: Picture = { draw, speed: 8, examples: EXAMPLES };
+
+function draw(sheet: Sheet): void {
+  const setting = settingOf(sheet);
+  if (setting === undefined) return;
+  const { pod, copies } = setting;
+  const source = sheet.by(rect(6, 104, 250, 280), rect(6, 2, 468, 170));
+  addSource(sheet, setting, source);
+  addOpenedPod(sheet, pod, sheet.by(rect(494, 4, 460, 474), rect(4, 278, 472, 326)), sheet.by(400, 424));
+  const areas = sheet.isNarrow
+    ? columns(rect(16, 332, 448, 256), copies.length, 12)
+    : copies.map((_, i) => rect(516, copies.length === 1 ? 146 : 62 + i * 204, 416, 192));
+  for (const [i, copy] of copies.entries()) {
+    addWay(sheet, copy, source, areas[i] as Rect);
+    addCopy(sheet, setting, copy, areas[i] as Rect);
+  }
+  const stuck = copies.find(({ is, way }) => is === 'old' && way !== 'file');
+  const isFollowing = copies.some(({ is, way }) => is === 'old' && way === 'file');
+  const act = replacement(pod);
+  if (act !== undefined) {
+    const at = sheet.by(point(724, 512), point(6, 634));
+    const area = button(sheet, 'replace', at, TEXT.replace, doing(act, 'replace'), {
+      align: sheet.by('middle', 'start'),
+      width: 220,
+    });
+    if (stuck && !isFollowing && (!sheet.isNarrow || setting.count === 1))
+      note(sheet, 'replace', point(sheet.by(area.x - 2, right(area) + 2), at.y), TEXT.tryReplace, {
+        ...{ side: sheet.by('left', 'right'), width: 270 },
+      });
+  }
+  const story = copies.some(({ is }) => is === 'blocked')
+    ? 'missing'
+    : isFollowing
+      ? 'following'
+      : (stuck?.way ?? (setting.source.startsWith('Secret/') ? 'secret' : 'usual'));
+  const { lead, rest } = TEXT.stories[story === 'file' ? 'following' : story];
+  sheet.say(lead, rest);
+}
+
+/** A file that follows has a wide arrow. What is copied only once has a dotted one. */
+function addWay(sheet: Sheet, { way, is }: Copy, source: Rect, area: Rect): void {
+  const { x, y } = centre(area);
+  const level = Math.max(source.y + 50, Math.min(bottom(source) - 24, y));
+  const points = sheet.by(
+    [point(right(source), level), point(486, level)],
+    [point(area.x + 10, bottom(source)), point(area.x + 10, 272)],
+  );
+  const [start, end] = points as [(typeof points)[0], (typeof points)[0]];
+  const isLive = way === 'file';
+  const colour = is === 'blocked' ? BAD : isLive ? BRAND : SOFT;
+  const head = sheet.by(shifted(end, -4), shifted(end, 0, -4));
+  sheet.lines(`way/${way}`, [
+    line([start, head], { stroke: colour, strokeWidth: isLive ? 7 : 4, isDotted: !isLive }),
+    arrow([head, end], colour, isLive ? 7 : 4),
+  ]);
+  const style = { lines: 3, size: sheet.by(BODY, 19), isBold: true, colour: isLive ? BRAND : INK } as const;
+  const words = sheet.by(
+    text(point(372, level - 30), TEXT.ways[way], { ...style, width: 216, grows: 'up' }),
+    text(point(area.x + 28, 224), TEXT.ways[way], { ...style, width: Math.min(190, 2 * (x - area.x)), align: 'start' }),
+  );
+  sheet.add(`way/${way}/words`, [
+    words,
+    is === 'blocked' && cross(sheet.by(point(372, level), point(start.x, 224)), 14),
+  ]);
+}
+
+function addCopy(sheet: Sheet, setting: Setting, copy: Copy, area: Rect): void {
+  const { way, name, value, is } = copy;
+  const { x } = centre(area);
+  const width = area.width - 16;
+  const isFollowing = is === 'old' && way === 'file';
+  const words = isFollowing ? TEXT.following : TEXT.copies[is];
+  const colour = { current: GOOD, old: WARN, blocked: BAD, unset: SOFT, starting: SOFT }[is];
+  const shown = value === undefined ? '' : lineOf(setting, value);
+  const at = point(x, area.y + sheet.by(112, 140));
+  const corner = point(right(area) - 8, area.y + 6);
+  sheet.add(
+    `copy/${way}`,
+    [
+      card(area, value !== undefined),
+      text(point(x, area.y + sheet.by(27, 42)), TEXT.kinds[way], {
+        width: width - 24,
+        lines: sheet.by(1, 2),
+        size: sheet.by(23, BODY),
+        isBold: true,
+      }),
+      text(point(x, area.y + sheet.by(56, 88)), name, { width, isMono: true, isName: true, colour: SOFT }),
+      text(at, shown, { width, size: sizeFor(shown), isBold: true, isName: true, colour: is === 'old' ? WARN : BRAND }),
+      is === 'blocked' && cross(at, 26),
+      is === 'current' && tick(corner),
+      is === 'old' && badge(corner, isFollowing ? GLYPHS.hourglass : GLYPHS.notEqual, WARN),
+      text(point(x, bottom(area) - sheet.by(26, 44)), words, {
+        width,
+        lines: sheet.by(1, 3),
+        size: sheet.by(BODY, 19),
+        colour,
+        isBold: true,
+      }),
+    ],
+    { area, label: `${TEXT.kinds[way]} ${name}: ${shown}, ${words}` },
+  );
+}

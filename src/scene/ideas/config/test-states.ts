@@ -1,0 +1,38 @@
+import { expect } from 'vitest';
+import type { Reader, States } from '../testing/reader.ts';
+
+const raised = (reader: Reader, example?: string): Reader => reader.example(example).press('raise');
+
+export const STATES: States = {
+  'both copies are up to date': (reader) => reader.example().until(/PRICE 10 up to date.*price 10 up to date/),
+  'the file has not followed yet': (reader) =>
+    raised(reader).until(/PRICE 10 still the old.*price 10 the new value is/),
+  'the file has followed': (reader) => raised(reader).until(/PRICE 10 still the old.*price 15 up to date/),
+  'a new pod has the new value': (reader) =>
+    raised(reader)
+      .press('replace')
+      .until(/PRICE 15 up to date/),
+  'a subPath never follows': (reader) =>
+    raised(reader, 'subPath')
+      .wait(180_000)
+      .until(/shop\/price 15 up to date.*etc\/price 10 still the old/),
+  'a key is missing': (reader) => reader.example('missing').until(/no such key.*cannot start/),
+  'the key is added': (reader) =>
+    reader
+      .example('missing')
+      .press('add')
+      .until(/PRICE 10 up to date/),
+  'a Secret is hidden': (reader) => {
+    const scene = reader
+      .example('secret')
+      .until(/PASSWORD •+ up to date/)
+      .scene();
+    expect(JSON.stringify(scene)).not.toContain('teapot42');
+  },
+  'a Secret is shown and changed': (reader) =>
+    reader
+      .example('secret')
+      .press('show')
+      .set('value', 'mug7')
+      .until(/PASSWORD teapot42.*password mug7 up to date/),
+};

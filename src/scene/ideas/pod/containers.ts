@@ -1,0 +1,111 @@
+/** A pod's containers in the order in which they start, and what each of them is doing. */
+import type { Container, ContainerStatus, Pod } from '../../../model/api/generated/types.ts';
+import { viewOf } from '../../../model/views/components.ts';
+import { keyOfObject } from '../../apps.ts';
+import { refOf } from '../kit/acts.ts';
+import { statusOf } from '../kit/opened-pod.ts';
+import type { Sheet } from '../kit/sheet.ts';
+import type { TEXT } from './text.ts';
+
+export type Doing = keyof typeof TEXT.doing;
+
+export interface Member {
+  readonly container: Container;
+  readonly role: 'init' | 'sidecar' | 'app';
+  /** Its place in the order of starting, from 1. The app's containers share the last. */
+  readonly turn: number;
+  readonly doing: Doing;
+  readonly look: 'waits' | 'runs' | 'done' | 'fails';
+  readonly restarts: number;
+  /** Kubernetes' own word for a failure, and what it or the program has said. */
+  readonly failure?: { readonly reason: string; readonly message: string };
+}
+
+const REASONS: Readonly<Partial<Record<string, Doing>>> = {
+  ErrImagePull: 'noImage',
+  ImagePullBackOff: 'noImage',
+  InvalidImageName: 'badImageName',
+  ErrImageNeverPull: 'mayNotPull',
+  CreateContainerConfigError: 'noSetting',
+  CreateContainerError: 'cannotStart',
+  RunContainerError: 'cannotStart',
+  StartError: 'cannotStart',
+  OOMKilled: 'noMemory',
+};
+
+export function membersOf(sheet: Sheet, pod: Pod): Member[] {
+  const { initContainers: first = [], containers } = pod.spec;
+  return [...first, ...containers].map((container, i) => {
+    const role = i >= first.length ? 'app' : container.restartPolicy === 'Always' ? 'sidecar' : 'init';
+    const status = statusOf(pod, container);
+    const turn = Math.min(i, first.length) + 1;
+    return {
+      container,
+      role,
+      turn,
+      restarts: status?.restartCount ?? 0,
+      ...stateOf(sheet, pod, container, status, role),
+    };
+  });
+}
+
+type State = Pick<Member, 'doing' | 'look' | 'failure'>;
+
+const failing = (doing: Doing, reason: string, message = ''): State => ({
+  doing,
+  look: 'fails',
+  failure: { reason, message },
+});
+
+function stateOf(
+  sheet: Sheet,
+  pod: Pod,
+  container: Container,
+  status: ContainerStatus | undefined,
+  role: Member['role'],
+): State {
+  const { nodeName: node } = pod.spec;
+  if (node === undefined) {
+    const { reason, message } = pod.status?.conditions?.find(({ type }) => type === 'PodScheduled') ?? {};
+    return reason === 'Unschedulable' ? failing('noNode', reason, message) : { doing: 'needsNode', look: 'waits' };
+  }
+  if (sheet.state.machine(node)?.powered === false) return { doing: 'noPower', look: 'waits' };
+  const key = `${pod.metadata.namespace}/${pod.metadata.name}`;
+  const details = sheet.questions.ask({ ask: 'podDetails', pod: key, node });
+  const { running, waiting, terminated } = status?.state ?? {};
+  if (running) return { doing: role === 'init' ? 'prepares' : status?.ready ? 'runs' : 'unready', look: 'runs' };
+  if (terminated?.exitCode === 0) return { doing: 'done', look: 'done' };
+  if (terminated && pod.metadata.deletionTimestamp) return { doing: 'stopped', look: 'waits' };
+  const reason = waiting?.reason ?? terminated?.reason ?? '';
+  if (terminated || reason === 'CrashLoopBackOff') {
+    const last = terminated ?? status?.lastState?.terminated;
+    const doing = REASONS[last?.reason ?? ''] ?? (last?.exitCode === 0 ? 'keepsEnding' : 'crashed');
+    return failing(doing, reason, details?.containers[container.name]?.lastExit?.lastLine);
+  }
+  const known = REASONS[reason];
+  if (known === 'noImage') return failing(known, reason, container.image);
+  if (known)
+    return failing(/non-root|runAsNonRoot/.test(waiting?.message ?? '') ? 'isRoot' : known, reason, waiting?.message);
+  if (pod.status?.phase === 'Failed') return failing('stopped', pod.status.reason ?? 'Failed', pod.status.message);
+  const pulls = viewOf(sheet.state.component(`kubelet@${node}`), 'kubelet')?.pulls ?? [];
+  if (pulls.some((one) => one.pod === key && one.container === container.name))
+    return { doing: 'pulls', look: 'waits' };
+  return (
+    (details?.sandbox?.isReady ? undefined : setUpFailure(sheet, pod)) ?? {
+      doing: reason === 'PodInitializing' ? 'waitsForTurn' : 'starts',
+      look: 'waits',
+    }
+  );
+}
+
+/** A volume or a network that cannot be set up shows only in the pod's Events. */
+function setUpFailure(sheet: Sheet, pod: Pod): State | undefined {
+  const events = (sheet.questions.ask({ ask: 'events', ref: refOf(keyOfObject(pod)) }) ?? []) as readonly {
+    readonly reason?: string;
+    readonly message?: string;
+  }[];
+  const { reason, message } =
+    events.findLast((one) => /^Failed(Mount|AttachVolume|CreatePodSandBox)$/.test(one.reason ?? '')) ?? {};
+  if (reason === undefined) return undefined;
+  return failing(reason === 'FailedCreatePodSandBox' ? 'noNetwork' : 'noVolume', reason, message);
+}

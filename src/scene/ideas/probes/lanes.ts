@@ -1,0 +1,211 @@
+/** Two pairs of lanes in time: each probe, and what its failures decide. */
+import type { Container, Pod, Probe } from '../../../model/api/generated/types.ts';
+import type { ProbeCheck } from '../../../model/node-details.ts';
+import { BAD, BAD_SURFACE, INK, ON_APP, SOFT, SURFACE, WARN } from '../../colours.ts';
+import { clamp, point, rect } from '../../geometry.ts';
+import { scaleOf, span, timeAxis } from '../kit/charts.ts';
+import { TRAY, WARN_SURFACE, washed } from '../kit/colours.ts';
+import { GLYPHS } from '../kit/glyphs.ts';
+import { arrow, boundsOf, box, type Drawing, disc } from '../kit/marks.ts';
+import { tileOf } from '../kit/pods.ts';
+import { badge, cross } from '../kit/shapes.ts';
+import type { Sheet } from '../kit/sheet.ts';
+import { BODY, captioned, text } from '../kit/type.ts';
+import { heart } from './hearts.ts';
+import { hasFailed, type Past, type Stretch } from './past.ts';
+import { TEXT } from './text.ts';
+
+const WIDE = { left: 256, right: 924, ready: 108, requests: 214, container: 434, alive: 318, axis: 492 };
+const NARROW = { left: 28, right: 452, ready: 152, requests: 256, container: 532, alive: 420, axis: 624 };
+const REQUEST_SLOTS = 24;
+
+export class Lanes {
+  readonly #sheet: Sheet;
+  readonly #past: Past;
+  readonly #at: typeof WIDE;
+  readonly #xOf: (time: number) => number;
+
+  constructor(sheet: Sheet, past: Past) {
+    this.#sheet = sheet;
+    this.#past = past;
+    this.#at = sheet.by(WIDE, NARROW);
+    this.#xOf = scaleOf(past.from, sheet.state.now, this.#at.left, this.#at.right);
+  }
+
+  add(pod: Pod, container: Container): void {
+    const [sheet, at] = [this.#sheet, this.#at];
+    const { colour } = tileOf(sheet, pod);
+    const panels = sheet.by(
+      [rect(6, 66, 948, 190), rect(6, 274, 948, 204)],
+      [rect(4, 88, 472, 226), rect(4, 356, 472, 246)],
+    );
+    sheet.backdrop('panels', [
+      panels.map((area) => box(area, { radius: 20, fill: TRAY })),
+      timeAxis(at.left, at.right + 14, at.axis, TEXT.now),
+      text(point(at.left, at.axis + 24), TEXT.ago(Math.round((sheet.state.now - this.#past.from) / 1000)), {
+        width: 200,
+        align: 'start',
+        colour: SOFT,
+      }),
+    ]);
+    const { readinessProbe, livenessProbe, startupProbe } = container;
+    const kind = startupProbe === undefined ? 'liveness' : livenessProbe === undefined ? 'startup' : 'both';
+    this.#addTitle('ready', at.ready, -42, TEXT.asks.readiness, TEXT.terms.readiness);
+    this.#addTitle('requests', at.requests, 38, TEXT.requests);
+    this.#addTitle('alive', at.alive, -42, TEXT.asks[kind], TEXT.terms[kind]);
+    this.#addTitle('container', at.container, 48, TEXT.container);
+    const ready = this.#past.checks.filter(({ type }) => type === 'readiness');
+    const alive = this.#past.checks.filter(({ type }) => type !== 'readiness');
+    this.#addChecks('ready', at.ready, ready, readinessProbe);
+    this.#addChecks('alive', at.alive, alive, livenessProbe ?? startupProbe);
+    this.#addRequests(colour);
+    sheet.add(
+      'container',
+      this.#past.stretches.map((one) => this.#stretch(one, colour)),
+    );
+    this.#addVerdict(
+      'ready',
+      ready,
+      at.ready,
+      at.requests - 14,
+      ({ failureThreshold = 3 }) => TEXT.stops(failureThreshold),
+      container,
+    );
+    this.#addVerdict(
+      'alive',
+      alive,
+      at.alive,
+      at.container - 31,
+      ({ failureThreshold = 3 }) => TEXT.restarts(failureThreshold),
+      container,
+    );
+  }
+
+  /** On a narrow sheet a title stands `offset` above or below its lane. */
+  #addTitle(id: string, y: number, offset: number, meaning: string, term?: string): void {
+    const sheet = this.#sheet;
+    const style = { width: sheet.by(210, 448), align: 'start', size: BODY } as const;
+    const at = sheet.by(point(22, y), point(16, y + offset));
+    const title = text(at, meaning, { ...style, isBold: true });
+    const beside = text(point(464, at.y), term ?? '', {
+      width: 440 - boundsOf(title).width,
+      align: 'end',
+      colour: SOFT,
+    });
+    sheet.add(
+      `title/${id}`,
+      term === undefined ? title : sheet.by(captioned(at, meaning, term, style), [...title, ...beside]),
+    );
+  }
+
+  #addChecks(id: string, y: number, checks: readonly ProbeCheck[], probe: Probe | undefined): void {
+    const sheet = this.#sheet;
+    const scale = sheet.by(1.25, 1);
+    if (checks.length === 0) {
+      this.#addRemark(`checks/${id}`, y, probe === undefined ? TEXT.noProbe : TEXT.notAsked);
+      return;
+    }
+    // Of checks that would cover each other, the one that decided something stays, or else the earlier one.
+    const shown: ProbeCheck[] = [];
+    for (const check of checks) {
+      const last = shown.at(-1);
+      const isClose = last !== undefined && this.#xOf(check.at) - this.#xOf(last.at) < 26 * scale;
+      if (isClose && check.isDecisive) shown.pop();
+      if (!isClose || check.isDecisive) shown.push(check);
+    }
+    const marks = shown.map(({ type, at, hasPassed, isDecisive }) =>
+      type === 'startup' && !hasPassed && !isDecisive
+        ? badge(point(this.#xOf(at), y), GLYPHS.hourglass, SOFT, 15 * scale)
+        : heart(point(this.#xOf(at), y), hasPassed, scale),
+    );
+    const failed = checks.filter(({ hasPassed }) => !hasPassed).length;
+    sheet.add(`checks/${id}`, marks, { label: TEXT.tally(checks.length - failed, failed) });
+  }
+
+  #addRemark(id: string, y: number, words: string): void {
+    const { left, right } = this.#at;
+    this.#sheet.add(id, text(point((left + right) / 2, y), words, { width: right - left, colour: SOFT }));
+  }
+
+  /** One bead stands for the requests of a moment, and a cross if any of them has failed. */
+  #addRequests(colour: string): void {
+    const { from, requests, checks } = this.#past;
+    const y = this.#at.requests;
+    if (requests.length === 0) {
+      this.#addRemark('requests', y, TEXT.noRequests);
+      return;
+    }
+    const slotMs = (this.#sheet.state.now - from) / REQUEST_SLOTS;
+    const slots = new Map<number, boolean>();
+    for (const request of requests) {
+      const slot = Math.floor(request.sentAt / Math.round(slotMs));
+      if (slot * slotMs >= from) slots.set(slot, slots.get(slot) === true || hasFailed(request));
+    }
+    const radius = this.#sheet.by(10, 7);
+    const marks = [...slots].map(([slot, isBad]) => {
+      const at = point(this.#xOf(slot * Math.round(slotMs)), y);
+      return isBad ? cross(at, radius + 3) : disc(at, radius, { fill: colour, stroke: INK, strokeWidth: 2 });
+    });
+    const stop = checks.findLast(({ type, isDecisive }) => type === 'readiness' && isDecisive)?.at;
+    const again = stop === undefined ? undefined : requests.find(({ sentAt }) => sentAt > stop + 2_000)?.sentAt;
+    const [start, end] = [this.#xOf(stop ?? 0) + 18, again ? this.#xOf(again - (again % slotMs)) - 16 : this.#at.right];
+    const pause =
+      stop !== undefined &&
+      end - start > 20 &&
+      span(start, end, y, 34, { stroke: SOFT, isDashed: true }, TEXT.paused, { colour: SOFT });
+    this.#sheet.add('requests', [pause, marks], {
+      label: TEXT.requestTally(requests.length, requests.filter(hasFailed).length),
+    });
+  }
+
+  #stretch({ from, to, is, seconds = 0 }: Stretch, colour: string): Drawing {
+    const [paint, ink] = (
+      {
+        works: [{ fill: colour, stroke: INK }, ON_APP],
+        restarted: [{ fill: colour, stroke: INK }, ON_APP],
+        starts: [{ fill: washed(colour), stroke: INK }, ON_APP],
+        broken: [{ fill: BAD_SURFACE, stroke: BAD }, BAD],
+        crashed: [{ fill: BAD, stroke: BAD }, SURFACE],
+        waits: [{ fill: WARN_SURFACE, stroke: WARN, isDashed: true }, WARN],
+      } as const
+    )[is];
+    const [start, end] = [this.#xOf(from), this.#xOf(to)];
+    const draw = (words: string): Drawing[] =>
+      span(start + 1, end - 1, this.#at.container, 54, paint, words, { colour: ink, size: BODY }) as Drawing[];
+    if (is === 'crashed' && end - start < 24) return [];
+    if (is !== 'waits') return draw(TEXT.stretches[is]);
+    const whole = draw(TEXT.waits(seconds));
+    return [whole[1] ? whole : draw(TEXT.seconds(seconds)), cross(point(start, this.#at.container - 28), 13)];
+  }
+
+  /** An arrow from each failure that has decided something. The newest has the words. */
+  #addVerdict(
+    id: string,
+    checks: readonly ProbeCheck[],
+    from: number,
+    to: number,
+    wordsOf: (probe: Probe) => string,
+    container: Container,
+  ): void {
+    const decisive = checks.filter(({ isDecisive }) => isDecisive).slice(-1);
+    const waiting = checks.find(({ type, hasPassed }) => type === 'startup' && !hasPassed);
+    if (waiting && decisive.length === 0) {
+      const at = point(Math.min(this.#xOf(waiting.at) - 16, this.#at.right - 330), (from + to) / 2 + 6);
+      this.#sheet.add('patience', text(at, TEXT.patience, { width: 340, align: 'start', size: BODY, isBold: true }));
+    }
+    for (const { type, at } of decisive) {
+      const x = this.#xOf(at);
+      const [before, after] = [x - 28, this.#sheet.width - x - 28];
+      const isAfter = after >= this.#sheet.by(390, before);
+      const width = clamp(isAfter ? after : before, 200, 420);
+      const words = wordsOf(container[`${type}Probe`] ?? {});
+      this.#sheet.add(`verdict/${id}`, [
+        arrow([point(x, from + 24), point(x, to)], BAD, 4.5),
+        text(point(x + (isAfter ? 16 : -16), (from + to) / 2 + 6), words, {
+          ...{ width, lines: 2, size: this.#sheet.by(BODY, 19), isBold: true, colour: BAD },
+          align: isAfter ? 'start' : 'end',
+        }),
+      ]);
+    }
+  }
+}

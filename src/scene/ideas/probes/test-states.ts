@@ -1,0 +1,34 @@
+import { expect } from 'vitest';
+import type { States } from '../testing/reader.ts';
+
+export const STATES: States = {
+  'all checks pass': (reader) => reader.example().until(/works.*keeps checking/),
+  'the readiness probe stops the requests': (reader) => {
+    const { boxes } = reader
+      .example()
+      .press('break')
+      .until(/3 failures: no more requests.*not ready/)
+      .wait(4_000)
+      .scene();
+    expect(boxes.find(({ id }) => id === 'requests')?.label).toMatch(/, [1-9]\d* failed/);
+  },
+  'the liveness probe restarts the container': (reader) =>
+    reader
+      .example()
+      .press('break')
+      .until(/3 failures: restart/)
+      .wait(14_000)
+      .until(/broken.*restarted/),
+  'a liveness probe kills a slow starter': (reader) => reader.example('slow').until(/before it has finished starting/),
+  'a startup probe waits for it': (reader) => reader.example('startup').until(/works.*holds back/),
+  'the back-off grows': (reader) =>
+    reader.example('crash').until(/after 1\d s.*after 2\d s.*after [45]\d s.*after 80 s/),
+  'the probes of any app can be failed': (reader) =>
+    reader
+      .example('startup')
+      .press('break')
+      .until(/no more requests/)
+      .press('heal')
+      .wait(40_000)
+      .until(/works/),
+};

@@ -1,0 +1,175 @@
+/** etcd saves a change only where a majority of its members can talk to each other. */
+import type { Act } from '../../../model/act.ts';
+import { mainUsers } from '../../../model/requests.ts';
+import { BAD, BAD_SURFACE, GOOD, INVERSE, OUTLINE, SOFT, SURFACE, WARN } from '../../colours.ts';
+import { clamp, point, rect } from '../../geometry.ts';
+import { GOOD_SURFACE, WARN_SURFACE } from '../kit/colours.ts';
+import { draggable, note } from '../kit/controls.ts';
+import { GLYPHS } from '../kit/glyphs.ts';
+import { box, disc, glyph, line, shifted } from '../kit/marks.ts';
+import { addPod } from '../kit/pods.ts';
+import { cross, person, pipe, tick } from '../kit/shapes.ts';
+import type { Picture, Sheet } from '../kit/sheet.ts';
+import { BODY, TITLE, text } from '../kit/type.ts';
+import { EXAMPLES } from './examples.ts';
+import { type Group, groupOf, type Side } from './members.ts';
+import { TEXT } from './text.ts';
+import { addMember, discY, ETCD } from './towers.ts';
+
+export const picture: Picture = { draw, speed: 1, examples: EXAMPLES };
+
+const TONES = { saves: [GOOD, GOOD_SURFACE], elects: [WARN, WARN_SURFACE], stuck: [BAD, BAD_SURFACE] } as const;
+const NO_CUT = 'none';
+
+/** The left edge of the members' row, and the room of each. The handle of the cut rests to the right of the row. */
+const rowOf = (sheet: Sheet, { members }: Group) => {
+  const width = sheet.by(920, 468);
+  return { left: sheet.by(20, 6), room: width / members.length, top: sheet.by(44, 62), low: sheet.by(410, 476) };
+};
+
+function draw(sheet: Sheet): void {
+  const group = groupOf(sheet);
+  if (group === undefined) {
+    sheet.lacks(TEXT.lack);
+    return;
+  }
+  const { members, sides, voters, needed } = group;
+  const { left, room } = rowOf(sheet, group);
+  const title = { width: sheet.width - 12, lines: sheet.by(1, 2), size: sheet.by(TITLE, BODY), isBold: true };
+  sheet.add('title', text(point(sheet.width / 2, sheet.by(20, 28)), TEXT.title(members.length), title));
+  const xOf = (i: number): number => left + (i + 0.5) * room;
+  for (const [i, side] of sides.entries()) {
+    addSide(sheet, group, side, i);
+    const places = side.members.flatMap((one) => (one.view ? point(xOf(members.indexOf(one)), discY(sheet)) : []));
+    const isLed = side.is === 'saves';
+    if (places.length > 1) sheet.lines(`wire/${i}`, line(places, { stroke: isLed ? ETCD : OUTLINE, strokeWidth: 5 }));
+    for (const one of side.members) addMember(sheet, group, one, xOf(members.indexOf(one)), room, isLed);
+  }
+  if (members.length > 1) addCut(sheet, group);
+  const isStuck = sides.every(({ is }) => is === 'stuck');
+  if (members.length === 1 && !isStuck)
+    note(sheet, 'stop', point(xOf(0) + 40, discY(sheet)), TEXT.tryStop, { side: 'right', width: 180 });
+  const stopped = members.findIndex(({ view }) => view === undefined);
+  if (isStuck && stopped >= 0 && members.slice(stopped, stopped + 2).every(({ view }) => view === undefined))
+    note(sheet, 'start', point(xOf(stopped), discY(sheet) + sheet.by(72, 86)), TEXT.tryStart, {
+      side: 'below',
+      width: 150,
+      lines: 2,
+    });
+  addUsers(sheet, isStuck);
+  const { leader } = sides.find(({ is }) => is === 'saves') ?? {};
+  if (isStuck) sheet.say(TEXT.stuckLead(needed, voters), TEXT.stuckRest);
+  else if (leader === undefined) sheet.say(TEXT.electsLead, TEXT.electsRest);
+  else
+    sheet.say(
+      TEXT.lead(needed, voters),
+      sides.length > 1 ? TEXT.cutRest(leader.view?.term ?? 0) : TEXT.rest(voters - needed),
+    );
+}
+
+function addSide(sheet: Sheet, group: Group, { votes, is }: Side, place: number): void {
+  const { left, room, top, low } = rowOf(sheet, group);
+  const [ink, fill] = TONES[is];
+  const gap = group.sides.length > 1 ? sheet.by(12, 4) : 0;
+  const cut = left + room * (group.sides[0]?.members.length ?? 0);
+  const between = (edge: number): readonly [number, number] =>
+    place === 0 ? [left, edge - gap] : [edge + gap, sheet.width - left];
+  const [from, to] = between(cut);
+  // The words of a small side need more room than its members.
+  const least = sheet.by(270, 190);
+  const [start, end] = between(gap === 0 ? cut : clamp(cut, least, sheet.width - least));
+  const height = sheet.by(78, 98);
+  const [x, width] = [(start + end) / 2, end - start - 12];
+  sheet.backdrop(
+    `side/${place}`,
+    [
+      box(rect(from, top + height + 6, to - from, low - top - height - 6), { radius: 18, fill }),
+      box(rect(start, top, end - start, height), { radius: 18, fill, stroke: ink }),
+      text(point(x, top + 24), TEXT.count(votes, group.voters, is !== 'stuck'), {
+        width,
+        size: sheet.by(TITLE, 19),
+        colour: ink,
+        isBold: true,
+      }),
+      text(point(x, top + sheet.by(55, 63)), TEXT.verdicts[is], {
+        width,
+        lines: sheet.by(1, 2),
+        size: BODY,
+        colour: ink,
+      }),
+    ],
+    { label: `${TEXT.count(votes, group.voters, is !== 'stuck')}, ${TEXT.verdicts[is]}`, term: 'etcd' },
+  );
+}
+
+function addCut(sheet: Sheet, group: Group): void {
+  const { members, sides, cuts } = group;
+  const { left, room, top, low } = rowOf(sheet, group);
+  const y = low + 28;
+  const actual = sides.length > 1 ? String(sides[0]?.members.length) : NO_CUT;
+  const value = sheet.choice('cut') ?? actual;
+  const stops = members.map((_, i) =>
+    i === members.length - 1
+      ? { ...point(sheet.width - 28, y), value: NO_CUT, label: TEXT.noCut }
+      : { ...point(left + (i + 1) * room, y), value: String(i + 1), label: TEXT.cutAt(i + 1, members.length - i - 1) },
+  );
+  const at = stops.find((one) => one.value === value) ?? point(sheet.width - 28, y);
+  if (value !== NO_CUT) {
+    const from = top + sheet.by(88, 108);
+    const zigzag = Array.from({ length: 13 }, (_, i) =>
+      point(at.x + (i % 2 === 0 ? -1 : 1) * sheet.by(7, 2.5), from + ((y - 20 - from) * i) / 12),
+    );
+    sheet.add('cut/line', line(zigzag, { stroke: BAD, strokeWidth: 4, radius: 0 }), { label: TEXT.cut });
+  }
+  if (!sheet.canAct) return;
+  const addresses = members.map(({ address }) => address);
+  const fault = { kind: 'partition', target: addresses.slice(0, Number(value)), to: addresses.slice(Number(value)) };
+  const acts: Act[] = [
+    ...cuts.map(({ id }) => ({ act: 'heal', id }) as const),
+    ...(value === NO_CUT ? [] : [{ act: 'inject', fault } as const]),
+  ];
+  sheet.lines('cut/track', [
+    line(stops, { stroke: OUTLINE, strokeWidth: 4 }),
+    stops.map((stop) => disc(stop, 6, { fill: OUTLINE })),
+  ]);
+  const handle = [
+    disc(at, 23, { fill: value === NO_CUT ? SOFT : BAD, stroke: SURFACE }),
+    glyph(at, GLYPHS.scissors, 28, INVERSE),
+  ];
+  draggable(sheet, 'cut', handle, { label: TEXT.cut, value, stops, acts: value === actual ? [] : acts });
+  const side = at.x > sheet.width / 2 ? 'left' : 'right';
+  if (members.some(({ view }) => view === undefined)) return;
+  note(sheet, 'cut', shifted(at, side === 'left' ? -24 : 24), TEXT.tryCut, {
+    side,
+    width: sheet.by(340, 230),
+    lines: sheet.by(1, 2),
+  });
+}
+
+/** Requests do not pass through etcd, so they go on without it. */
+function addUsers(sheet: Sheet, isStuck: boolean): void {
+  const users = mainUsers(sheet.state.users);
+  const requests = users?.isAsking ? (sheet.ask('requests', { users: users.name, most: 12 }) ?? []) : [];
+  const key = requests.findLast(({ pod }) => pod)?.pod;
+  const app = key === undefined ? undefined : sheet.apps.of(key);
+  const [pod] = app?.sample ?? [];
+  if (app === undefined || pod === undefined) return;
+  const [from, to] = sheet.by([point(150, 502), point(380, 502)], [point(30, 600), point(190, 600)]);
+  const way = [shifted(from, 28), shifted(to, -28)];
+  const isServed = requests.every(({ end }) => end === 'answered');
+  sheet.add('users', person(from, !isServed, 0.85));
+  sheet.lines('users/pipe', pipe(way, isServed ? app.colour : BAD));
+  for (const request of requests) sheet.bead(request, way, app.colour);
+  addPod(sheet, pod, to, 54);
+  const words = !isServed ? TEXT.notServed : isStuck ? TEXT.stillServed : TEXT.served;
+  sheet.add('users/verdict', [
+    (isServed ? tick : cross)(shifted(to, 54), 14),
+    text(shifted(to, 78), words, {
+      width: sheet.by(480, 206),
+      lines: sheet.by(1, 3),
+      size: BODY,
+      align: 'start',
+      isBold: isStuck,
+    }),
+  ]);
+}
