@@ -1,7 +1,6 @@
 /** Reads, checks and records figures, in Node and in a page's worker (figure.worker.ts). */
 import { loadAllParts } from '../engine/parts/all.ts';
-import { VIEW_NAMES } from '../model/view-addresses.ts';
-import { loadFigureView } from './record.ts';
+import { loadFigureViews } from './record.ts';
 
 export { type Film, type FilmFrame, frameAt, sceneAt } from '../scene/figure/film.ts';
 export { mistakeOf, mistakesOf } from './check.ts';
@@ -14,6 +13,6 @@ let loading: Promise<unknown> | undefined;
 /** Call it first. After that, reading, checking and recording a figure are synchronous. */
 export async function loadFigures(): Promise<void> {
   if (loading === undefined) loadAllParts();
-  loading ??= Promise.all(VIEW_NAMES.filter((name) => name !== 'idea/NAME').map(loadFigureView));
+  loading ??= loadFigureViews();
   await loading;
 }

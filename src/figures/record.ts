@@ -5,7 +5,7 @@ import { controlsOf, type Figure, firstValueOf } from '../model/figures/figure.t
 import { type FigureLayout, sizeOf } from '../model/figures/size.ts';
 import { LessonError } from '../model/lessons/calls.ts';
 import { filled, type Step, type Stop } from '../model/lessons/lesson.ts';
-import { parseViewAddress, type ViewName } from '../model/view-addresses.ts';
+import { IDEAS, isIdea, parseViewAddress, VIEW_NAMES, type ViewName } from '../model/view-addresses.ts';
 import { drawingOf, type Still } from '../scene/figure/drawing.ts';
 import type { Film } from '../scene/figure/film.ts';
 import type { View } from '../scene/scene.ts';
@@ -34,16 +34,22 @@ const MOST_STEPS = 150;
 /** Requests go on for so long after the last step, and where nothing else happens. */
 const [TAIL_MS, TRAFFIC_ONLY_MS] = [1_500, 8_000];
 
-const makers = new Map<ViewName, ViewMaker>();
+const makers = new Map<string, ViewMaker>();
 
-/** Recording cannot wait for a script, so views are loaded before it. */
-export async function loadFigureView(name: ViewName): Promise<void> {
-  makers.set(name, await loadViewMaker(name));
+/** Recording cannot wait for a script, so all views are loaded before it. */
+export async function loadFigureViews(): Promise<void> {
+  const addresses = [...VIEW_NAMES.filter((view) => view !== 'idea/NAME'), ...IDEAS.map((idea) => `idea/${idea}`)];
+  const load = async (address: string): Promise<unknown> =>
+    makers.set(
+      address,
+      await (isIdea(address) ? loadViewMaker('idea/NAME', address.slice(5)) : loadViewMaker(address as ViewName)),
+    );
+  await Promise.allSettled(addresses.map(load));
 }
 
 function viewAt(address: string): View {
-  const { view, names = [] } = parseViewAddress(address) ?? {};
-  const maker = view && makers.get(view);
+  const { view = '', names = [] } = parseViewAddress(address) ?? {};
+  const maker = makers.get(view === 'idea/NAME' ? `idea/${names[0]}` : view);
   if (!maker) throw new Error(`The view ${address} has not been loaded.`);
   return maker(...names);
 }

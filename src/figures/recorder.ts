@@ -4,6 +4,7 @@ import type { Figure, FigureCaption } from '../model/figures/figure.ts';
 import { workersIn } from '../model/figures/size.ts';
 import { keyOf } from '../model/keys.ts';
 import type { Conditions } from '../model/lessons/lesson.ts';
+import { isIdea } from '../model/view-addresses.ts';
 import type { FigureSight } from '../scene/figure/context.ts';
 import type { FilmFrame } from '../scene/figure/film.ts';
 import { type FigureScene, figureScene } from '../scene/figure/index.ts';
@@ -29,6 +30,8 @@ export interface Recording {
   /** The pod that `$pod` names. */
   readonly pod?: string;
 }
+
+const IDEA_SCALE = 1.125;
 
 /** These boxes change all the time, so a change of them alone is not a step. */
 const RUNNING = /^(users|counter|clock|logs|events|probe\/.*)$/;
@@ -164,7 +167,8 @@ export class Recorder {
         view,
         this.#watched,
         { hasControls: false, only: figure.show.length > 0 ? figure.show : undefined },
-        size,
+        // The picture of an idea is drawn a little larger, and shown at the size of the figure.
+        isIdea(figure.view ?? '') ? { width: size.width * IDEA_SCALE, height: size.height * IDEA_SCALE } : size,
       );
     const sight = this.#sight();
     const { queries: _, ...scene } = answered(

@@ -2,8 +2,9 @@
 import type { Replay } from '../export/replay.ts';
 import type { ClusterState } from '../model/cluster-state.ts';
 import { isSystemKey } from '../model/keys.ts';
-import { parseViewAddress, VIEW_NAMES } from '../model/view-addresses.ts';
+import { isIdea, parseViewAddress, VIEW_LIST } from '../model/view-addresses.ts';
 import type { Focus } from '../scene/focus.ts';
+import { pictureHeight } from '../scene/ideas/kit/frame.ts';
 import type { Scene } from '../scene/scene.ts';
 import { PictureError } from './picture-error.ts';
 
@@ -23,6 +24,7 @@ export async function drawn(replay: Replay, wanted: Framing, view: string, focus
   const at = (height: number): Promise<Scene> =>
     replay.scene(address, { ...focus, hasControls: false }, { width: wanted.width ?? WIDTH, height });
   if (wanted.height !== undefined) return at(wanted.height);
+  if (isIdea(address)) return at(pictureHeight(wanted.width ?? WIDTH));
   let best = await at(HIGHEST);
   const whole = wordsOf(best);
   for (let [low, high] = [LOWEST / HEIGHT_STEP, HIGHEST / HEIGHT_STEP]; low < high; ) {
@@ -42,7 +44,7 @@ const wordsOf = ({ boxes }: Scene): string =>
 
 export function checkView(address: string): void {
   if (parseViewAddress(address) === undefined)
-    throw new PictureError(`There is no view "${address}". The views are ${VIEW_NAMES.join(', ')}.`);
+    throw new PictureError(`There is no view "${address}". The views are ${VIEW_LIST}.`);
 }
 
 const LISTED = 12;

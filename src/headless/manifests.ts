@@ -7,6 +7,7 @@ import { isDumped } from '../model/dump/dumped.ts';
 import type { ClusterOptions } from '../model/options.ts';
 import { podState } from '../model/pod-status.ts';
 import { FIRST_VIEW } from '../model/view-addresses.ts';
+import { captionOfScene } from '../scene/caption.ts';
 import { drawn } from './framing.ts';
 import { PictureError } from './picture-error.ts';
 import { goToStep, inReplay, type Picture, type Wanted, withoutNote } from './pictures.ts';
@@ -52,7 +53,11 @@ export const pictureOfManifests = (given: readonly string[], applying: Applying,
     if (wanted.step === undefined) await untilSettled(replay);
     const step = await goToStep(replay, beginnings, wanted);
     const scene = await drawn(replay, wanted, wanted.step === undefined ? 'apps' : FIRST_VIEW, step?.focus);
-    return { scene, caption: withoutNote(step?.caption), warnings: [...notes, ...refusals.map(({ what }) => what)] };
+    return {
+      scene,
+      caption: withoutNote(step?.caption) ?? captionOfScene(scene),
+      warnings: [...notes, ...refusals.map(({ what }) => what)],
+    };
   });
 
 /** Turns the output of `kubectl get -o yaml` into manifests, as the editor offers to, and says what that leaves out. */

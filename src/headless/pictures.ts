@@ -5,7 +5,7 @@ import type { Lesson } from '../model/lessons/lesson.ts';
 import type { Run } from '../model/run.ts';
 import type { Telling } from '../model/story.ts';
 import { FIRST_VIEW } from '../model/view-addresses.ts';
-import type { Caption } from '../scene/caption.ts';
+import { type Caption, captionOfScene } from '../scene/caption.ts';
 import type { Scene } from '../scene/scene.ts';
 import { openEngine } from '../worker/open.ts';
 import { drawn, type Framing } from './framing.ts';
@@ -68,7 +68,8 @@ export const pictureOfRun = (run: Run, { view = FIRST_VIEW, telling }: SavedView
     });
     const warnings = missed.map(({ act, why }) => `"${act}" worked when the run was saved, and fails now: ${why}`);
     const step = await goToStep(replay, beginningsOf(run), wanted, telling);
-    return { scene: await drawn(replay, wanted, view, step?.focus), caption: withoutNote(step?.caption), warnings };
+    const scene = await drawn(replay, wanted, view, step?.focus);
+    return { scene, caption: withoutNote(step?.caption) ?? captionOfScene(scene), warnings };
   });
 
 export async function goToStep(

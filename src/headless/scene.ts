@@ -1,7 +1,7 @@
 /** From a cluster in this thread to the scene of any view. It needs no browser, so it works in Node and in a worker. */
 import type { SimulatedCluster } from '../engine/cluster.ts';
 import type { ClusterState } from '../model/cluster-state.ts';
-import { FIRST_VIEW, isViewAddress, VIEW_NAMES, viewFor } from '../model/view-addresses.ts';
+import { FIRST_VIEW, isViewAddress, VIEW_LIST, viewFor } from '../model/view-addresses.ts';
 import { answeredScene } from '../scene/answered.ts';
 import type { Focus } from '../scene/focus.ts';
 import type { Size } from '../scene/geometry.ts';
@@ -37,7 +37,7 @@ export interface SceneOptions {
 export async function sceneOf(watched: WatchedCluster, options: SceneOptions = {}): Promise<Scene> {
   const { view = FIRST_VIEW, size = { width: 1200, height: 640 }, focus } = options;
   if (typeof view === 'string' && !isViewAddress(view))
-    throw new Error(`There is no view "${view}". The views are ${VIEW_NAMES.join(', ')}.`);
+    throw new Error(`There is no view "${view}". The views are ${VIEW_LIST}.`);
   const draw = typeof view === 'string' ? await loadView(viewFor(view, watched.state)) : view;
   watched.cluster.publish();
   return answered(draw, watched, { hasControls: false, ...focus }, size);

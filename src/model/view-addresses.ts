@@ -50,7 +50,8 @@ export type IdeaName = (typeof IDEAS)[number];
 
 const IDEA = new RegExp(`^idea/(${IDEAS.join('|')})(?:/([A-Za-z]\\w*(?:/[\\w:@.-]{1,253}){1,2}))?$`);
 
-export const isIdea = (address: string): boolean => address.startsWith('idea/');
+/** `labels` is the older address of `idea/labels`. */
+export const isIdea = (address: string): boolean => address.startsWith('idea/') || address === 'labels';
 
 export type ViewName = (typeof VIEW_NAMES)[number];
 
@@ -58,10 +59,8 @@ export const FIRST_VIEW: ViewName = 'machines';
 
 /** Which view an address means, and the names in it: `node/NAME` and `kind-worker` for `node/kind-worker`. */
 export function parseViewAddress(address: string): { readonly view: ViewName; readonly names: string[] } | undefined {
-  // The picture's address before it was one.
-  if (address === 'labels') return parseViewAddress('idea/labels');
   if (isIdea(address)) {
-    const [, idea, subject = ''] = IDEA.exec(address) ?? [];
+    const [, idea, subject = ''] = IDEA.exec(address === 'labels' ? 'idea/labels' : address) ?? [];
     return idea === undefined ? undefined : { view: 'idea/NAME', names: [idea, subject] };
   }
   for (const view of VIEW_NAMES) {
@@ -74,7 +73,7 @@ export function parseViewAddress(address: string): { readonly view: ViewName; re
 export const isViewAddress = (address: string): boolean => parseViewAddress(address) !== undefined;
 
 /** Whether a view shows the inside of something or an idea, and so has a way out. */
-export const isInside = (address: string): boolean => /^(node\/|pod\/|idea\/|control-plane)/.test(address);
+export const isInside = (address: string): boolean => /^(node\/|pod\/|control-plane)/.test(address) || isIdea(address);
 
 /** The node that a view shows the inside of, or that its pod is on. */
 export function nodeOfView(address: string, state: ClusterState): string | undefined {
@@ -91,3 +90,6 @@ export function isFleet(state: ClusterState): boolean {
 /** The view that draws an address: Machines shows a large cluster as a fleet. */
 export const viewFor = (address: string, state: ClusterState): string =>
   address === 'machines' && isFleet(state) ? 'fleet' : address;
+
+/** For a message that says which addresses there are. */
+export const VIEW_LIST = `${VIEW_NAMES.join(', ')} (${IDEAS.join(', ')})`;

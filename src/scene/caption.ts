@@ -15,6 +15,12 @@ export interface Caption {
 export const captionOf = (caption: Caption | string): Caption =>
   typeof caption === 'string' ? { lines: [{ text: caption }] } : caption;
 
+/** What a scene says of itself, for when no story is told. */
+export const captionOfScene = ({ situation }: Scene): Caption | undefined =>
+  situation && {
+    lines: [{ text: situation.lead, isBold: true }, { text: situation.rest }].filter(({ text }) => text !== ''),
+  };
+
 const [PAD, NOTE, INDENT, LEADING] = [12, 20, 33, 1.4];
 
 /** The band is as high as its text. With a `height` the type gets smaller until the text fits. */

@@ -1,5 +1,5 @@
 /** The views and the parts of the picture that a lesson can name. */
-import { VIEW_NAMES } from '../../model/view-addresses.ts';
+import { IDEAS, VIEW_NAMES } from '../../model/view-addresses.ts';
 import { type Schema, text } from './forms.ts';
 
 export const PARTS = [
@@ -23,8 +23,16 @@ export const PART: Schema = {
   examples: [...DRAWN, 'node/kind-worker', 'Service/default/web'],
 };
 
+/** A name, in which `$pod` and the like stand for what the lesson has found. */
+const NAME = '([a-z0-9.-]|\\$\\w+\\b)+';
+const MAPS = VIEW_NAMES.filter((view) => view !== 'idea/NAME');
+const IDEA = `labels|idea/(${IDEAS.join('|')})(/[A-Za-z]\\w*(/([\\w:@.-]|\\$\\w)+){1,2})?`;
+
 export const VIEW: Schema = {
   ...text('The view that is shown from here on.'),
-  pattern: `^(${VIEW_NAMES.map((view) => view.replace(/[A-Z]+/g, () => '([a-z0-9.-]|\\$\\w+\\b)+')).join('|')})$`,
-  examples: VIEW_NAMES.map((view) => view.replace('NAMESPACE/NAME', 'default/web').replace('NAME', 'kind-worker')),
+  pattern: `^(${[...MAPS.map((view) => view.replace(/[A-Z]+/g, () => NAME)), IDEA].join('|')})$`,
+  examples: [
+    ...MAPS.map((view) => view.replace('NAMESPACE/NAME', 'default/web').replace('NAME', 'kind-worker')),
+    ...IDEAS.map((idea) => `idea/${idea}`),
+  ],
 };

@@ -77,7 +77,8 @@ export function sizeOf(source: string, layout: FigureLayout): FigureSize {
     isBeside && cards[0] ? [Math.max(...heights(cards)), ...heights(parts.filter(isStrip))] : heights(parts);
   const needed = bands.reduce((sum, band) => sum + band + ROW_GAP, 2 * PADDING - ROW_GAP);
   const asked = section(text, 'height')?.match(/\d+/g)?.map(Number);
-  const height = asked?.at(isWide ? 0 : -1) ?? (has('view') ? (isWide ? 480 : 560) : needed);
+  const ofView = /idea\//.test(section(text, 'view') ?? '') ? [384, 442] : [480, 560];
+  const height = asked?.at(isWide ? 0 : -1) ?? (has('view') ? (ofView[isWide ? 0 : 1] as number) : needed);
   const captions = section(text, 'captions')?.split(/^[ -]*\w[\w /=.-]*:/m) ?? [];
   const longest = Math.max(0, ...captions.map((one) => one.trim().replace(/\s+/g, ' ').length));
   const captionHeight = longest && Math.ceil(longest / (isWide ? 68 : 31)) * CAPTION_LINE + 8;

@@ -1,4 +1,4 @@
-import { isViewAddress, VIEW_NAMES } from '../../model/view-addresses.ts';
+import { isViewAddress, VIEW_LIST } from '../../model/view-addresses.ts';
 import { isLanguage, LANGUAGES, type LanguageCode } from '../../words/languages.ts';
 import { TEXT } from './address-text.ts';
 
@@ -85,7 +85,7 @@ export const LANGUAGE = {
 };
 
 export const VIEW = {
-  allowed: TEXT.oneOf(VIEW_NAMES.join(', ')),
+  allowed: TEXT.oneOf(VIEW_LIST),
   read: (view: string): { readonly view: string } | undefined => (isViewAddress(view) ? { view } : undefined),
   inForce: ({ view }: { readonly view: string }): string => view,
 };

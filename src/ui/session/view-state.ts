@@ -19,6 +19,7 @@ export type Dialog =
   | 'large-cluster'
   | 'keys'
   | 'search'
+  | 'ideas'
   | 'history'
   | 'export'
   | 'homework'

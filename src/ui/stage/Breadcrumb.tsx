@@ -1,10 +1,12 @@
 import type { ReactNode } from 'react';
+import { useStore } from 'zustand';
 import { Button } from '../kit/Button.tsx';
 import { Icon } from '../kit/icons.tsx';
 import { useSession } from '../session/context.ts';
 import { leaveView, pathToView } from '../session/inside.ts';
 import { useMirror, useView } from '../session/selectors.ts';
 import { openView } from '../session/view.ts';
+import { situationStore } from './band/situation.ts';
 import styles from './inside.module.css';
 import { TEXT } from './text.ts';
 
@@ -17,6 +19,7 @@ const nameOf = (address: string): string => NAMES[address] ?? address.replace(/^
 export function Breadcrumb({ isInBar = false }: { readonly isInBar?: boolean }): ReactNode {
   const session = useSession();
   const address = useView((state) => state.address);
+  const title = useStore(situationStore(session), (state) => state.title);
   const path = useMirror('frame', () => pathToView(session).join(' ')).split(' ');
   if (path.length < 2) return null;
   return (
@@ -31,7 +34,7 @@ export function Breadcrumb({ isInBar = false }: { readonly isInBar?: boolean }):
               aria-current={one === address ? 'location' : undefined}
               onClick={() => openView(session, one)}
             >
-              {nameOf(one)}
+              {(one === address && title) || nameOf(one)}
             </button>
           </li>
         ))}

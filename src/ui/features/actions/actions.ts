@@ -141,6 +141,13 @@ const VIEW: readonly Action[] = [
     run: (session) => openView(session, session.view.getState().address === 'apps' ? 'machines' : 'apps'),
   },
   {
+    id: 'ideas',
+    label: LABELS.ideas,
+    group: 'view',
+    enabled: always,
+    run: (session) => session.view.setState({ dialog: 'ideas' }),
+  },
+  {
     id: 'search',
     label: LABELS.search,
     keys: ['/'],

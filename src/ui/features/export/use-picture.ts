@@ -1,7 +1,8 @@
 import { useEffect, useState } from 'react';
-import { viewFor } from '../../../model/view-addresses.ts';
+import { isIdea, viewFor } from '../../../model/view-addresses.ts';
 import { askedScene } from '../../../scene/answered.ts';
 import type { Caption } from '../../../scene/caption.ts';
+import { captionOfScene } from '../../../scene/caption.ts';
 import type { Size } from '../../../scene/geometry.ts';
 import type { Scene } from '../../../scene/scene.ts';
 import { loadView } from '../../../scene/views.ts';
@@ -25,7 +26,7 @@ export function usePicture(alone: Size, withCaption: Size): Picture | undefined 
     let isWanted = true;
     const view = viewStore.getState().address;
     const caption = sentence && { lines: sentence.lines.map((line, i) => ({ ...line, isBold: i === 0 })) };
-    const size = caption ? withCaption : alone;
+    const size = caption || isIdea(view) ? withCaption : alone;
     const take = async (): Promise<void> => {
       const scene = await askedScene(
         (query) => source.query(query),
@@ -34,7 +35,7 @@ export function usePicture(alone: Size, withCaption: Size): Picture | undefined 
         focus,
         size,
       );
-      if (isWanted) setPicture({ view, scene, caption });
+      if (isWanted) setPicture({ view, scene, caption: caption ?? (isIdea(view) ? captionOfScene(scene) : undefined) });
     };
     void take();
     return () => {

@@ -1,24 +1,20 @@
-import { useMemo } from 'react';
+import { lazy, useMemo } from 'react';
 import { percentNow } from '../../../model/tallies.ts';
 import { say } from '../../../words/index.ts';
+import { Boundary } from '../../kit/failures/Boundary.tsx';
 import { useSession } from '../../session/context.ts';
 import { useSlowMirror } from '../../session/use-slow.ts';
-import { selectObject } from '../../session/view.ts';
-import { TEXT as REQUESTS } from '../requests/text.ts';
-import styles from './Apps.module.css';
 import { type Apps, appsOf } from './apps/apps.ts';
 import type { AppLine } from './apps/line.ts';
 import { HealthButton, type Tone } from './HealthButton.tsx';
-import { TEXT } from './text.ts';
+import { sentence, TEXT } from './text.ts';
 
 const TONES: Readonly<Record<AppLine['state'], Tone>> = { starts: 'plain', waits: 'warn', fails: 'bad' };
 
-/** More are counted only. */
-const MOST_LINES = 30;
+const AppLines = lazy(() => import('./AppLines.tsx'));
 
 /** Whether the user's apps are as they asked for; nothing as long as there are none. */
 export function AppsHealth() {
-  const session = useSession();
   const { count, lines } = useApps();
   const [first] = lines;
   if (first === undefined) {
@@ -37,32 +33,13 @@ export function AppsHealth() {
       title={TEXT.apps}
     >
       {(close) => (
-        <ul className={styles.list}>
-          {lines.slice(0, MOST_LINES).map(({ of, to, brief, why, failure }) => (
-            <li key={of}>
-              <button
-                type="button"
-                className={styles.line}
-                onClick={() => {
-                  close();
-                  if (to !== '') selectObject(session, to);
-                }}
-              >
-                <b>{sentence(say(brief))}</b>
-                <span>{failure === undefined ? say(why) : TEXT.lastFailure(REQUESTS.failure(failure))}</span>
-              </button>
-            </li>
-          ))}
-          {lines.length > MOST_LINES && <li>{TEXT.notShown(lines.length - MOST_LINES)}</li>}
-        </ul>
+        <Boundary>
+          <AppLines lines={lines} close={close} />
+        </Boundary>
       )}
     </HealthButton>
   );
 }
-
-/** Names stay as they are written; only what begins with a word of ours gets a capital. */
-const sentence = (text: string): string =>
-  text.replace(/^(nobody|old) /, (word) => word.charAt(0).toUpperCase() + word.slice(1));
 
 function useApps(): Apps {
   const { mirror } = useSession();

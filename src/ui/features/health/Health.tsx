@@ -19,9 +19,9 @@ export function Health() {
   return (
     <>
       <HealthButton tone={TONES[state]} text={text} title={TEXT.title}>
-        {() => (
+        {(close) => (
           <Boundary>
-            <HealthLines lines={lines} />
+            <HealthLines lines={lines} close={close} />
           </Boundary>
         )}
       </HealthButton>

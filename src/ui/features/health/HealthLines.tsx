@@ -4,6 +4,8 @@ import { Icon, type IconName } from '../../kit/icons.tsx';
 import { Explained, Label } from '../../kit/terms/Term.tsx';
 import { durationText } from '../../kit/time.ts';
 import { useNow } from '../../session/selectors.ts';
+import { Questions } from '../pictures/Questions.tsx';
+import { questionOfFunction } from '../pictures/questions-about.ts';
 import styles from './Health.module.css';
 import { TEXT } from './text.ts';
 
@@ -14,7 +16,7 @@ const ICONS: Readonly<Record<HealthLine['state'], IconName>> = {
 };
 
 /** Each function of Kubernetes, and whether it works. */
-export function HealthLines({ lines }: { readonly lines: readonly HealthLine[] }) {
+export function HealthLines({ lines, close }: { readonly lines: readonly HealthLine[]; close(): void }) {
   const now = useNow(1000);
   return (
     <>
@@ -31,6 +33,7 @@ export function HealthLines({ lines }: { readonly lines: readonly HealthLine[] }
             <span>
               <Explained text={say(fact)} />{' '}
               {lastAt !== undefined && TEXT.last(durationText(Math.max(1000, now - lastAt)))}
+              {state !== 'works' && <Questions questions={[questionOfFunction(id)]} onOpen={close} />}
             </span>
           </li>
         ))}

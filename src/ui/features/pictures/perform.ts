@@ -10,9 +10,9 @@ import { when } from '../../session/when.ts';
 import { call, lessonStore } from '../lesson/store.ts';
 
 interface Watching {
-  /** The speed of the picture that is open, and the one that the reader had before it. */
+  /** The speed of the picture that is open, and the last one that a picture has set. */
   speed?: Speed;
-  before?: Speed;
+  set?: Speed;
   /** The run that an example began. It can be replaced without asking. */
   exampleRun?: number;
 }
@@ -37,15 +37,17 @@ function forget(session: Session, name: string, value: string): void {
 const isFreePlay = (session: Session): boolean =>
   lessonStore(session).getState().lesson === undefined && session.playback.getState().led === undefined;
 
+/** A picture runs at its own speed unless the reader has chosen a fixed one, and leaves the speed as it found it. */
 function setPace(session: Session, speed: Speed | undefined): void {
   const { source, playback } = session;
   const watching = watchingOf(session);
-  source.oneByOne?.(speed === 'story');
+  const before = watching.speed;
   watching.speed = speed;
   if (!isFreePlay(session)) return;
-  const wanted = speed ?? watching.before;
-  watching.before = speed === undefined ? undefined : (watching.before ?? playback.getState().speed);
-  if (wanted !== undefined) source.speed(wanted);
+  const present = playback.getState().speed;
+  if (speed !== undefined && (present === 'story' || present === watching.set)) watching.set = speed;
+  else if (speed !== undefined || present !== before || watching.set === undefined) return;
+  source.speed(speed ?? 'story');
 }
 
 async function carryOut(session: Session, { acts, choices, command }: Attempt): Promise<void> {
@@ -68,7 +70,7 @@ async function startExample(session: Session, { cluster, steps, subject, choices
   setChoice(session, 'preparing', 'yes');
   createCluster(session, { seed: 1, ...cluster }, { playing: false, speed: 1 });
   watching.exampleRun = (await when(mirror.store, (position) => position.run !== run)).run;
-  const [, idea] = view.getState().address.split('/');
+  const [, idea = 'labels'] = view.getState().address.split('/');
   openView(session, ['idea', idea, subject ?? []].flat().join('/'));
   view.setState({ choices: { ...choices, preparing: 'yes' }, selection: null });
   // An act at the very end is the first thing that the reader watches.
@@ -81,6 +83,7 @@ async function startExample(session: Session, { cluster, steps, subject, choices
     else await Promise.all([attempt(session, step), source.play()]);
   }
   setChoice(session, 'preparing', undefined);
+  watching.set = watching.speed;
   source.speed(watching.speed ?? 1);
   source.play();
   if (opening !== undefined) await attempt(session, opening);

@@ -159,7 +159,10 @@ function Faults() {
 
 /** On a phone, also what else stands in the bar. */
 const menuOf = (isPhone: boolean): readonly (readonly [group: string, acts: readonly string[]])[] => [
-  [TEXT.menu.cluster, ['new-cluster', 'large-cluster', 'objects', 'search', 'bridge', ...(isPhone ? ['break'] : [])]],
+  [
+    TEXT.menu.cluster,
+    ['new-cluster', 'large-cluster', 'objects', 'ideas', 'search', 'bridge', ...(isPhone ? ['break'] : [])],
+  ],
   [TEXT.menu.run, ['copy-link', 'copy-embed', 'export', 'save-run', 'open-run', 'history']],
   [TEXT.menu.lessons, [...(isPhone ? ['learn'] : []), 'make-lesson', 'open-lesson', 'figures']],
   [TEXT.menu.page, [...(isPhone ? ['present'] : []), 'class', 'toggle-periodic', 'keys']],

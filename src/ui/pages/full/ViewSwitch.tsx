@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import { isFleet, isInside } from '../../../model/view-addresses.ts';
+import { isFleet, isIdea, isInside } from '../../../model/view-addresses.ts';
 import { Button } from '../../kit/Button.tsx';
 import { useMedia } from '../../kit/use-media.ts';
 import { useSession } from '../../session/context.ts';
@@ -8,9 +8,9 @@ import { openView } from '../../session/view.ts';
 import { TEXT } from './parts/text.ts';
 import styles from './TopBar.module.css';
 
-/** The views inside a machine count as Machines, and the Labels view counts as Apps. */
-const useShown = (): 'apps' | 'machines' =>
-  useView(({ address }) => (address === 'apps' || address === 'labels' ? 'apps' : 'machines'));
+/** The views inside a machine count as Machines. */
+const useShown = (): 'apps' | 'machines' | 'ideas' =>
+  useView(({ address }) => (isIdea(address) ? 'ideas' : address === 'apps' ? 'apps' : 'machines'));
 
 /** From so many machines on, tiles are worth offering. */
 const MANY_MACHINES = 8;
@@ -31,19 +31,19 @@ export function ViewSwitch(): ReactNode {
   const hasFleet = useHasFleet();
   const isOpen = useView(({ address, outer }) => (isInside(address) ? outer : address) === 'fleet');
   const kind = useShown();
-  const shown = hasFleet && isOpen ? 'fleet' : kind;
+  const shown = hasFleet && isOpen && kind !== 'ideas' ? 'fleet' : kind;
   if (useMedia('(max-width: 1099px)')) return <OtherView />;
   return (
     <fieldset className={styles.views} aria-label={TEXT.views.title}>
-      {(['machines', 'fleet', 'apps'] as const)
+      {(['machines', 'fleet', 'apps', 'ideas'] as const)
         .filter((view) => hasFleet || view !== 'fleet')
         .map((view) => (
           <button
             key={view}
             type="button"
             aria-pressed={view === shown}
-            title={view === 'fleet' ? undefined : `${TEXT.views[view]} (V)`}
-            onClick={() => openView(session, view)}
+            title={view === 'fleet' || view === 'ideas' ? undefined : `${TEXT.views[view]} (V)`}
+            onClick={() => (view === 'ideas' ? session.view.setState({ dialog: view }) : openView(session, view))}
           >
             {TEXT.views[view]}
           </button>

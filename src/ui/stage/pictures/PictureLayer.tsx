@@ -1,6 +1,11 @@
 /** What the stage adds to the picture of an idea. It is loaded with the first such picture. */
 import { type ReactNode, useEffect, useRef } from 'react';
+import { type IdeaName, parseViewAddress } from '../../../model/view-addresses.ts';
 import type { Action, Live, Scene } from '../../../scene/scene.ts';
+import { QUESTIONS } from '../../kit/picture-text.ts';
+import { useSession } from '../../session/context.ts';
+import { useView } from '../../session/selectors.ts';
+import { situationStore } from '../band/situation.ts';
 import { useSituation } from '../band/use-situation.ts';
 import { BeadLayer } from './BeadLayer.tsx';
 import { DragHandle } from './DragHandle.tsx';
@@ -19,10 +24,24 @@ export default function PictureLayer({ scene, live, perform }: PictureLayerProps
   useEffect(() => {
     latest.current = perform;
   });
+  const session = useSession();
+  const address = useView((state) => state.address);
+  const canAct = live.examples.length > 0;
   useEffect(() => {
-    latest.current({ do: 'pace', speed: live.speed });
-    return () => latest.current({ do: 'pace' });
-  }, [live.speed]);
+    session.source.oneByOne?.(live.speed === 'story');
+    // Where the cluster is only shown, the page around it decides how time runs.
+    if (canAct) latest.current({ do: 'pace', speed: live.speed });
+    return () => {
+      session.source.oneByOne?.(false);
+      if (canAct) latest.current({ do: 'pace' });
+    };
+  }, [session, live.speed, canAct]);
+  useEffect(() => {
+    const [idea, subject] = parseViewAddress(address)?.names ?? [];
+    const title = [QUESTIONS.titles[idea as IdeaName], subject?.split('/').at(-1)].filter(Boolean).join(': ');
+    situationStore(session).setState({ title });
+    return () => situationStore(session).setState({ title: undefined });
+  }, [session, address]);
   return (
     <>
       <p className="visually-hidden">{`${scene.situation?.lead ?? ''} ${scene.situation?.rest ?? ''}`}</p>
@@ -32,7 +51,7 @@ export default function PictureLayer({ scene, live, perform }: PictureLayerProps
         if (action?.do === 'drag') return <DragHandle key={box.id} box={box} action={action} perform={perform} />;
         return action?.do === 'type' && <TextField key={box.id} box={box} action={action} perform={perform} />;
       })}
-      {live.examples.length > 0 && <PictureBar width={scene.width} examples={live.examples} perform={perform} />}
+      {canAct && <PictureBar width={scene.width} examples={live.examples} perform={perform} />}
     </>
   );
 }

@@ -22,6 +22,7 @@ const LessonsDialog = lazy(() =>
   import('../presenter/LessonsDialog.tsx').then(({ LessonsDialog }) => ({ default: LessonsDialog })),
 );
 const SearchDialog = lazy(() => import('./SearchDialog.tsx').then(({ SearchDialog }) => ({ default: SearchDialog })));
+const IdeasDialog = lazy(() => import('../../../features/pictures/IdeasDialog.tsx'));
 const KeysDialog = lazy(() => import('./KeysDialog.tsx').then(({ KeysDialog }) => ({ default: KeysDialog })));
 const HistoryDialog = lazy(() =>
   import('./HistoryDialog.tsx').then(({ HistoryDialog }) => ({ default: HistoryDialog })),
@@ -59,6 +60,7 @@ export function Dialogs() {
       {dialog === 'homework' && <SetDialog />}
       {dialog === 'marking' && <MarkDialog />}
       {dialog === 'search' && <SearchDialog />}
+      {dialog === 'ideas' && <IdeasDialog />}
       {dialog === 'keys' && <KeysDialog />}
     </Boundary>
   );

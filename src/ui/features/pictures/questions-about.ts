@@ -1,0 +1,128 @@
+/** The questions that the pictures answer about an object, a component or a problem. */
+import { componentOf } from '../../../model/address.ts';
+import type { Pod } from '../../../model/api/generated/types.ts';
+import type { KubernetesObject } from '../../../model/api/object.ts';
+import { containersOf, type Template, templateOf } from '../../../model/api/pod-template.ts';
+import type { ClusterState } from '../../../model/cluster-state.ts';
+import { traitsOf } from '../../../model/kinds.ts';
+import { podState } from '../../../model/pod-status.ts';
+import type { Selection } from '../../../model/selection.ts';
+import { type IdeaName, isViewAddress } from '../../../model/view-addresses.ts';
+import type { Fact, HealthName } from '../../../words/facts.ts';
+import { QUESTIONS } from '../../kit/picture-text.ts';
+
+export interface Question {
+  readonly text: string;
+  readonly address: string;
+}
+
+type Special = keyof typeof QUESTIONS.special;
+type Asked = IdeaName | readonly [IdeaName, Special];
+
+function questionOf(asked: Asked, key?: string): Question {
+  const [idea, special] = typeof asked === 'string' ? [asked] : asked;
+  const address = `idea/${idea}/${key?.replace('//', '/')}`;
+  return {
+    text: special === undefined ? QUESTIONS.questions[idea] : QUESTIONS.special[special],
+    address: key !== undefined && isViewAddress(address) ? address : `idea/${idea}`,
+  };
+}
+
+const OF_KINDS: Readonly<Partial<Record<string, readonly Asked[]>>> = {
+  Service: ['request', 'labels', 'rules', 'entrances', 'reach'],
+  Ingress: ['routes'],
+  HTTPRoute: ['routes'],
+  Gateway: ['routes'],
+  NetworkPolicy: ['reach', 'labels'],
+  Node: ['capacity', 'drain'],
+  Namespace: ['namespaces', ['reach', 'pairs'], ['access', 'holders']],
+  ResourceQuota: ['namespaces'],
+  ConfigMap: ['config'],
+  Secret: ['config'],
+  PersistentVolumeClaim: ['storage'],
+  PersistentVolume: ['storage'],
+  PodDisruptionBudget: ['drain', 'labels'],
+  HorizontalPodAutoscaler: ['autoscaling'],
+  ServiceAccount: ['access'],
+  Role: ['access'],
+  ClusterRole: ['access'],
+  RoleBinding: ['access'],
+  ClusterRoleBinding: ['access'],
+};
+
+const OF_COMPONENTS: Readonly<Partial<Record<string, readonly IdeaName[]>>> = {
+  etcd: ['quorum'],
+  scheduler: ['capacity', 'placement'],
+  'controller-manager': ['replicas'],
+  'cloud-controller-manager': ['entrances'],
+  'kube-proxy': ['rules'],
+  coredns: ['namespaces'],
+};
+
+export function questionsAbout(state: ClusterState, selection: Selection | null): Question[] {
+  if (selection?.type === 'component')
+    return ['cluster' as const, ...(OF_COMPONENTS[componentOf(selection.address)] ?? [])].map((idea) =>
+      questionOf(idea),
+    );
+  const object = selection?.type === 'object' ? state.object(selection.key) : undefined;
+  if (selection?.type !== 'object' || object === undefined) return [];
+  const template = object.kind === 'Pod' || traitsOf(object.kind).pods ? templateOf(object) : undefined;
+  return (template ? ofPods(object, template) : (OF_KINDS[object.kind] ?? [])).map((one) =>
+    questionOf(one, selection.key),
+  );
+}
+
+/** What is wrong comes first, and then only what its spec gives a reason to ask. */
+function ofPods(object: KubernetesObject, template: Template): Asked[] {
+  const { pods, hasRollouts } = traitsOf(object.kind);
+  const [containers, volumes] = [containersOf(template), template.spec.volumes ?? []];
+  const isUnplaced = object.kind === 'Pod' && template.spec.nodeName === undefined;
+  const isFailing = object.kind === 'Pod' && podState(object as Pod).look === 'crash-loop';
+  const reads = ({ env, envFrom }: (typeof containers)[number]): unknown =>
+    envFrom?.length || env?.some(({ valueFrom }) => valueFrom?.configMapKeyRef ?? valueFrom?.secretKeyRef);
+  const all: readonly (Asked | false | undefined)[] = [
+    isUnplaced && ['capacity', 'unfit'],
+    isUnplaced && 'placement',
+    isFailing ? ['pod', 'unstarted'] : object.kind === 'Pod' && 'pod',
+    pods === 'to-completion' ? 'jobs' : 'replicas',
+    hasRollouts && (object.kind === 'Deployment' ? 'rollout' : 'owners'),
+    containers.some((one) => one.readinessProbe ?? one.livenessProbe ?? one.startupProbe) && 'probes',
+    containers.some(({ resources }) => resources?.limits) && 'limits',
+    (containers.some(reads) || volumes.some(({ configMap, secret }) => configMap ?? secret)) && 'config',
+    !isUnplaced && 'storage',
+    !isUnplaced && 'reach',
+    'access',
+  ];
+  return all.flatMap((one) => (one ? [one] : []));
+}
+
+const OF_PROBLEMS: readonly (readonly [RegExp, Asked])[] = [
+  [/^(room-awaited)$/, ['capacity', 'unfit']],
+  [/^(claim-|volume-)/, 'storage'],
+  [/^container-unready$/, 'probes'],
+  [/^(image-|container-)/, ['pod', 'unstarted']],
+  [/^quota-/, 'namespaces'],
+  [/^selector-/, 'labels'],
+  [/^(port-|requests-|dependency-)/, 'request'],
+  [/^rules-/, 'rules'],
+  [/^(call|dns|polic)/, 'reach'],
+  [/^job-/, 'jobs'],
+  [/^autoscaler-/, 'autoscaling'],
+  [/^member-/, 'owners'],
+  [/^(node-|pods-left)/, 'cluster'],
+];
+
+/** `of` is the key of the app or the Service that has the problem, and `to` that of the object that tells more. */
+export function questionOfProblem(state: ClusterState, why: Fact, of: string, to: string): Question[] {
+  const lacksRoom = why.say === 'pod-fits-nowhere' && why.refusals.some(({ because }) => /cpu|memory/.test(because));
+  const unplaced: Asked | undefined =
+    why.say !== 'pod-fits-nowhere' ? undefined : lacksRoom ? ['capacity', 'unfit'] : 'placement';
+  const asked = unplaced ?? OF_PROBLEMS.find(([pattern]) => pattern.test(why.say))?.[1];
+  if (asked === undefined) return questionsAbout(state, { type: 'object', key: of }).slice(0, 1);
+  const [idea] = [asked].flat();
+  if (idea === 'cluster' || (idea === 'rules' && !of.startsWith('Service/'))) return [questionOf(asked)];
+  return [questionOf(asked, to.startsWith('Pod/') || idea === 'autoscaling' ? to : of)];
+}
+
+export const questionOfFunction = (name: HealthName): Question =>
+  questionOf(name === 'etcd' ? 'quorum' : name === 'services' ? 'rules' : 'cluster');
