@@ -8,6 +8,7 @@ import { listenerOf } from '../components/runtime/processes.ts';
 import { versionOf } from '../components/runtime/shortcuts/steady-probes.ts';
 import type { Container, ContainerdState, Sandbox } from '../components/runtime/state.ts';
 import { countAnswer } from '../components/runtime/usage.ts';
+import { recordWork } from '../components/runtime/use-record.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import { nearestTick } from '../kernel/time.ts';
 import type { MessageOf } from '../kernel/types.ts';
@@ -111,6 +112,7 @@ export function answerOf(
     return isRaw ? UNKNOWN_SPEECH : { status: 200, body: '', headers: { [API_SERVER_AT]: machine } };
   if (!upstream) countAnswer(runtime, id);
   const row = runtime.containers.get(id) as Container;
+  if (!upstream) recordWork(runtime, row, kernel.now);
   const version = versionOf(runtime) + runtime.probeLines.changes;
   const answer = answerHttp(runtime, row, request, kernel.now, upstream);
   // Any request is load, except one that comes from the pod itself and leaves no trace, as that of an exec probe.

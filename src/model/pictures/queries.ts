@@ -4,6 +4,7 @@ import type { ContainerContents, ContainerName, ContainerRun, ContentsQuestion, 
 import type { PastRequest, PodLife, RequestFilter } from './past.ts';
 import type { Reach } from './reach.ts';
 import type { Exclusion, JobRun, Rollout, Shutdown } from './workloads.ts';
+import type { DrainProgress, NodeUse, ScalingHistory, UseStep } from './resources.ts';
 
 export interface PictureQueries {
   /** What RBAC lets somebody do in a namespace. Null while no API server runs. */
@@ -21,6 +22,13 @@ export interface PictureQueries {
   filesOnNode(about: { readonly node: string; readonly path: string }): readonly string[] | null;
   /** Whether a PersistentVolume that was bound to a claim of this name has been deleted lately. */
   wasVolumeDeleted(about: { readonly namespace: string; readonly claim: string }): boolean;
+  /** What one container of the pod with that UID has used lately, across its restarts, oldest first. */
+  containerUse(about: { readonly node: string; readonly uid: string; readonly container: string }): readonly UseStep[];
+  drainProgress(about: { readonly node: string }): DrainProgress;
+  /** What the pods of a node use now. */
+  nodeUse(about: { readonly node: string }): NodeUse;
+  /** `scaler` is `namespace/name`. */
+  scalingHistory(about: { readonly scaler: string }): ScalingHistory;
   /** The pods of a namespace whose names begin with `prefix` and that have changed lately, oldest first. */
   podLives(about: { readonly namespace: string; readonly prefix: string }): readonly PodLife[];
   /** `users` is the name of those whose requests are counted. Null if there is no such Deployment. */

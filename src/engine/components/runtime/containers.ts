@@ -37,6 +37,7 @@ import { runScript, waitTimer } from './scripts.ts';
 import { deliver } from './signals.ts';
 import { type Behaviour, exits } from './software/behaviour.ts';
 import type { Container, ContainerdState, Sandbox } from './state.ts';
+import { recordUse } from './use-record.ts';
 import { prepareMounts, withSubPaths } from './volumes.ts';
 import type { Signal } from './world.ts';
 
@@ -243,7 +244,7 @@ export function containerTimer(state: ContainerdState, kind: string, id: string,
     case 'reload':
       return reload(state, row, env);
     case 'leak':
-      return leak(state, row);
+      return leak(state, row, env.now);
     case 'oom':
       return finish(state, row, KILLED, env, 'OOMKilled');
     case 'stop':
@@ -273,7 +274,7 @@ export function advance(state: ContainerdState, row: Container, env: Env, answer
   else state.containers.set(id, after);
   if (wait.for === 'time') effects.push(waitTimer(`run/${id}`, wait, after.waits, env));
   if (isQuestion(wait)) effects.push(...askNetwork(state, after, wait, { for: 'script', key: id }, env));
-  return [...effects, ...signals.flatMap((signal) => deliver(state, signal))];
+  return [...effects, ...signals.flatMap((signal) => deliver(state, signal, env.now))];
 }
 
 /** The main process is gone: status, answers to those who stopped it, and the event. */
@@ -291,6 +292,7 @@ export function finish(state: ContainerdState, row: Container, exitCode: number,
   };
   const component = row.program.component === undefined ? undefined : row.program.component;
   state.containers.set(row.id, done);
+  if (stopping.length === 0 || state.forDisplay) recordUse(state, row, done, env.now);
   const effects: Effect[] = ['run', 'end', 'leak', 'oom', 'stop', 'kill'].map((kind) => cancel(`${kind}/${row.id}`));
   if (component !== undefined && state.containers.keysBy('component', component).size === 0) {
     const process = componentOf(state, row);
@@ -359,7 +361,7 @@ export function stopContainer(state: ContainerdState, request: StopContainer, me
   return [
     kill,
     ...signal,
-    ...deliver(state, { containerId, pid: 1, signal: signalNamed(row.config.stopSignal || 'TERM') }),
+    ...deliver(state, { containerId, pid: 1, signal: signalNamed(row.config.stopSignal || 'TERM') }, env.now),
   ];
 }
 

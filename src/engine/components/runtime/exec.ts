@@ -86,10 +86,14 @@ function missingProgram(state: ContainerdState, row: Container, argv: readonly s
 }
 
 /** Ends a command before its time; its jobs go on. */
-function abort(state: ContainerdState, key: string): Effect[] {
+function abort(state: ContainerdState, key: string, now: number): Effect[] {
   const row = state.containers.get(state.execs.delete(key)?.containerId ?? '');
   const left = row?.processes?.filter(({ owner, isJob }) => owner !== key || isJob);
-  return [cancel(`exec/${key}`), ...dropQuestions(state, key), ...(row && left ? setProcesses(state, row, left) : [])];
+  return [
+    cancel(`exec/${key}`),
+    ...dropQuestions(state, key),
+    ...(row && left ? setProcesses(state, row, left, now) : []),
+  ];
 }
 
 /** A command goes on: its sleep is over, or what it asked for has come. */
@@ -99,10 +103,10 @@ export function resumeExec(state: ContainerdState, key: string, env: Env, answer
   return exec && row ? runExec(state, key, exec, row, env, answer) : [];
 }
 
-export function execTimeout(state: ContainerdState, key: string): Effect[] {
+export function execTimeout(state: ContainerdState, key: string, env: Env): Effect[] {
   const exec = state.execs.get(key);
   if (!exec) return [];
-  return [...abort(state, key), reply(exec, { exitCode: 137, timedOut: true, stdout: text(exec.lines) })];
+  return [...abort(state, key, env.now), reply(exec, { exitCode: 137, timedOut: true, stdout: text(exec.lines) })];
 }
 
 function runExec(
@@ -143,7 +147,7 @@ function runExec(
   // The kernel kills all processes of a container together.
   if (wait.for === 'exit' && wait.isOutOfMemory && main)
     effects.push(...finish(state, main, wait.code, env, 'OOMKilled'));
-  return [...effects, ...signals.flatMap((signal) => deliver(state, signal))];
+  return [...effects, ...signals.flatMap((signal) => deliver(state, signal, env.now))];
 }
 
 const lastOf = (lines: readonly string[]): readonly string[] =>
@@ -173,7 +177,7 @@ function listen(state: ContainerdState, key: string, env: Env): Effect[] {
 export function typeInto(state: ContainerdState, key: string, { text, isOver }: StreamInput, env: Env): Effect[] {
   const exec = state.execs.get(key);
   if (!exec?.session) return [];
-  if (isOver) return abort(state, key);
+  if (isOver) return abort(state, key, env.now);
   if (text === INTERRUPT) return interrupt(state, key, exec, exec.session, env);
   const line = text === undefined ? {} : { text };
   state.execs.set(key, { ...exec, session: { ...exec.session, typed: [...exec.session.typed, line] } });
@@ -184,7 +188,7 @@ export function typeInto(state: ContainerdState, key: string, { text, isOver }: 
 function interrupt(state: ContainerdState, key: string, exec: Exec, session: Session, env: Env): Effect[] {
   const stopped = cancel(`exec/${key}`);
   if (!isInteractiveShell(exec.shell)) {
-    return [...abort(state, key), reply(exec, { exitCode: 130 })];
+    return [...abort(state, key, env.now), reply(exec, { exitCode: 130 })];
   }
   const shell = interruptShell(exec.shell);
   state.execs.set(key, { ...exec, shell, session: { ...session, typed: [], unfinished: '' } });

@@ -4,6 +4,7 @@ import type { ListPodStats, ListPodStatsResponse, MemoryNotification } from '../
 import { imageFor } from './images.ts';
 import { cpuOf, memoryOf } from './processes.ts';
 import type { Container, ContainerdState } from './state.ts';
+import { recordUse } from './use-record.ts';
 
 /** The kubelet's hard eviction threshold `memory.available<100Mi`. */
 const THRESHOLD_BYTES = 100 * 1_048_576;
@@ -30,10 +31,11 @@ export const leakLater = ({ id, config, program }: Container): Effect[] =>
     : [];
 
 /** The process of an image that leaks has grown. */
-export function leak(state: ContainerdState, before: Container): Effect[] {
+export function leak(state: ContainerdState, before: Container, now: number): Effect[] {
   const more = Math.round(((imageFor(before.config).leakMiBPerMinute ?? 0) * 1_048_576 * LEAK_EVERY_MS) / 60_000);
   const row = { ...before, program: { ...before.program, memoryBytes: before.program.memoryBytes + more } };
   state.containers.set(row.id, row);
+  recordUse(state, before, row, now);
   return [...account(state, more), ...outOfMemory(row), ...leakLater(row)];
 }
 

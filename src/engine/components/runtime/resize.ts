@@ -2,12 +2,14 @@ import { type Address, type Effect, send } from '../../kernel/types.ts';
 import type { UpdateContainerResources, UpdateContainerResourcesResponse } from '../../os/cri/messages.ts';
 import { memoryOf } from './processes.ts';
 import type { ContainerdState } from './state.ts';
+import { recordUse } from './use-record.ts';
 
 /** Gives a running container other limits, unless it uses more memory than it would be allowed. */
 export function updateResources(
   state: ContainerdState,
   { requestId, containerId, linux }: UpdateContainerResources,
   from: Address,
+  now: number,
 ): Effect[] {
   const row = state.containers.get(containerId);
   const limit = linux.memoryLimitBytes ?? 0;
@@ -16,7 +18,10 @@ export function updateResources(
     const error = `cannot decrease memory limits: attempting to set container "${row.config.name}" memory limit (${limit}) below current usage (${memoryOf(row)})`;
     return [send(from, { ...answer, error })];
   }
-  if (row !== undefined)
-    state.containers.set(containerId, { ...row, config: { ...row.config, linux: { ...row.config.linux, ...linux } } });
+  if (row !== undefined) {
+    const resized = { ...row, config: { ...row.config, linux: { ...row.config.linux, ...linux } } };
+    state.containers.set(containerId, resized);
+    recordUse(state, row, resized, now);
+  }
   return [send(from, answer)];
 }

@@ -8,9 +8,10 @@ import type { Answer, Assumption } from '../../os/shell/world.ts';
 import { noteAssumption } from './logs.ts';
 import { account, outOfMemory } from './memory.ts';
 import { freeDiskBytes, measureLater } from './node-files.ts';
-import { memoryOf, processesOf } from './processes.ts';
+import { cpuOf, memoryOf, processesOf } from './processes.ts';
 import { watchingTime } from './shortcuts/steady-probes.ts';
 import type { Container, ContainerdState, ScriptProcess } from './state.ts';
+import { recordUse } from './use-record.ts';
 import { type ScriptContext, worldOf } from './world.ts';
 
 /** Waits of a script that count as something happening; a loop that goes on longer counts as background. */
@@ -38,7 +39,7 @@ export function runScript(
   const isGate = !context.isTyped && (owner !== '' || container.config.isInit === true);
   const result = isGate && dependsOnUnknown(ran) ? passed(ran, assumptions) : ran;
   const others = (container.processes ?? []).filter((one) => one.owner !== owner);
-  const effects = setProcesses(state, container, [...others, ...processesOf(result.state, owner)]);
+  const effects = setProcesses(state, container, [...others, ...processesOf(result.state, owner)], env.now);
   for (const assumption of assumptions) noteAssumption(state, container.id, env.wallNow, assumption);
   if (usedBytes(state.files) > usedBefore) {
     effects.push(...measureLater(state, container));
@@ -65,10 +66,16 @@ function passed(result: ShellResult, assumptions: Assumption[]): ShellResult {
 }
 
 /** Stores what the scripts of a container are running. */
-export function setProcesses(state: ContainerdState, before: Container, processes: readonly ScriptProcess[]): Effect[] {
+export function setProcesses(
+  state: ContainerdState,
+  before: Container,
+  processes: readonly ScriptProcess[],
+  now: number,
+): Effect[] {
   if (deepEqual(before.processes ?? [], processes)) return [];
   const row = extended(before, { processes });
   state.containers.set(row.id, row);
   const grown = memoryOf(row) - memoryOf(before);
+  if (grown !== 0 || cpuOf(row) !== cpuOf(before)) recordUse(state, before, row, now);
   return grown === 0 ? [] : [...account(state, grown), ...outOfMemory(row)];
 }

@@ -87,7 +87,9 @@ function interruptMain(state: ContainerdState, row: Container, env: Env): Effect
   const code = killedBy('INT');
   if (shell === undefined) {
     if (program.kind === 'exit') return finish(state, row, code, env);
-    return program.onTerm === undefined ? undefined : deliver(state, { containerId: id, pid: 1, signal: 'INT' });
+    return program.onTerm === undefined
+      ? undefined
+      : deliver(state, { containerId: id, pid: 1, signal: 'INT' }, env.now);
   }
   const trapped = signalShell(shell, 'INT');
   if (trapped !== shell) return advance(state, { ...row, shell: endForeground(trapped, code) }, env);

@@ -13,7 +13,7 @@ const STOP_MS = 60;
 const ENDING = /^(TERM|INT|QUIT)$/;
 
 /** A process of a running container gets a signal. The first of a namespace ignores all that it has no handler for. */
-export function deliver(state: ContainerdState, sent: Signal): Effect[] {
+export function deliver(state: ContainerdState, sent: Signal, now: number): Effect[] {
   const { containerId: id, pid, signal } = sent;
   const row = state.containers.get(id);
   if (row?.state !== 'RUNNING' || signal === 'EXIT') return [];
@@ -24,7 +24,7 @@ export function deliver(state: ContainerdState, sent: Signal): Effect[] {
   const target = processes.find((one) => one.pid === pid);
   const running = target?.running?.program;
   if (running && !ENDING.test(signal) && signal !== 'KILL') return [];
-  if (target?.owner) return endBeside(state, row, target.owner, sent);
+  if (target?.owner) return endBeside(state, row, target.owner, sent, now);
   if (!shell) {
     if (signal === 'HUP') reload(state, row);
     return isFirst && program.onTerm === undefined ? [] : stops;
@@ -52,9 +52,9 @@ function atChild(shell: ShellState, { pid, signal }: Signal, onTerm?: number): S
 }
 
 /** Ends a process of an exec, or one that an exec has left behind. */
-function endBeside(state: ContainerdState, row: Container, key: string, sent: Signal): Effect[] {
+function endBeside(state: ContainerdState, row: Container, key: string, sent: Signal, now: number): Effect[] {
   const exec = state.execs.get(key);
-  const effects = setProcesses(state, row, row.processes?.filter(({ pid }) => pid !== sent.pid) ?? []);
+  const effects = setProcesses(state, row, row.processes?.filter(({ pid }) => pid !== sent.pid) ?? [], now);
   if (exec === undefined) return effects;
   state.execs.set(key, { ...exec, shell: atChild(exec.shell, sent) });
   return exec.wait.for === 'signal' || exec.wait.for === 'time' ? [...effects, timer(`exec/${key}`, 0)] : effects;

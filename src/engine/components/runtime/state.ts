@@ -185,6 +185,26 @@ export interface CpuDebt {
   readonly at: number;
 }
 
+/** What a container has wanted and been allowed from this moment on. `end` is the reason for which it has ended. */
+export interface UseSample {
+  readonly at: number;
+  readonly millis: number;
+  readonly bytes: number;
+  readonly cpuLimit: number;
+  readonly memoryLimit: number;
+  readonly end?: string;
+}
+
+export interface UseRecord {
+  /** The last container of this name whose start is among the samples. */
+  readonly id: string;
+  readonly samples: readonly UseSample[];
+  /** The CPU time that its answers have taken in earlier periods, and in the latest. */
+  readonly work: readonly (readonly [period: number, ms: number])[];
+  readonly period: number;
+  readonly workMs: number;
+}
+
 /** containerd: images, sandboxes, containers. */
 export interface ContainerdState {
   /** The cloud's disks that are mounted, each with what was last written to it. */
@@ -226,6 +246,8 @@ export interface ContainerdState {
   meters?: Table<Meter>;
   /** By container; absent until one with a CPU limit answers a request. */
   cpuDebts?: Table<CpuDebt>;
+  /** By the pod's UID and the container's name: see use-record.ts. */
+  forDisplay?: Table<UseRecord>;
   /** Images whose pulls fail, `*` for all. */
   registryFaults: readonly string[];
   probeFaults: readonly ProbeFault[];

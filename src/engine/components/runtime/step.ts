@@ -108,7 +108,7 @@ function act(state: ContainerdState, message: Message<ContainerdBody>, env: Env)
     case 'portForward':
       return portForward(state, body, message.from, env);
     case 'updateContainerResources':
-      return updateResources(state, body, message.from);
+      return updateResources(state, body, message.from, env.now);
     case 'networkProbe':
       return networkProbe(state, body, message, env);
     case 'readLogs':
@@ -200,7 +200,7 @@ function fire(state: ContainerdState, key: string, env: Env): Effect[] {
     case 'exec':
       return resumeExec(state, id, env);
     case 'exec-timeout':
-      return execTimeout(state, id);
+      return execTimeout(state, id, env);
     case 'net':
       return network(state, networkAnswered(state, Number(id)), env);
     default:

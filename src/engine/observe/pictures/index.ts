@@ -3,6 +3,8 @@ import type { AnswerOf, PictureQuery, PictureQueryName, QuestionOf } from '../..
 import { access, whoMay } from './access.ts';
 import { containerContents, containerRuns, filesOnNode, wasVolumeDeleted, writtenFiles } from './containers.ts';
 import { daemonExclusions } from './daemon-nodes.ts';
+import { containerUse, nodeUse } from './container-use.ts';
+import { drainProgress } from './drain-progress.ts';
 import type { Inspected } from './inspected.ts';
 import { jobRuns } from './job-runs.ts';
 import { podLives } from './pod-lives.ts';
@@ -10,6 +12,7 @@ import { reach } from './reach.ts';
 import { pastRequests } from './requests.ts';
 import { rolloutOf } from './rollout.ts';
 import { shutdowns } from './shutdowns.ts';
+import { scalingHistory } from './scaling-history.ts';
 
 const ANSWERS: {
   readonly [Name in PictureQueryName]: (cluster: Inspected, about: QuestionOf<Name>) => AnswerOf<Name>;
@@ -22,6 +25,10 @@ const ANSWERS: {
   filesOnNode,
   wasVolumeDeleted,
   writtenFiles,
+  containerUse,
+  drainProgress,
+  nodeUse,
+  scalingHistory,
   podLives,
   rollout: rolloutOf,
   daemonExclusions,

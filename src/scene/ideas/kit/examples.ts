@@ -53,3 +53,9 @@ export const clientPod = (name = 'client', namespace = 'default'): object => ({
   ...{ apiVersion: 'v1', kind: 'Pod', metadata: { name, namespace, labels: { app: name } } },
   spec: { containers: [{ name, image: 'curlimages/curl:8.11.1', command: ['sleep', 'infinity'] }] },
 });
+
+/** Says what images do, each with the fields of docs/images.md. It must be applied before their pods. */
+export const describedImages = (...images: readonly object[]): object => ({
+  ...{ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'orrery-images' } },
+  data: Object.fromEntries(images.map((image, i) => [`image-${i + 1}`, goYaml(image)])),
+});

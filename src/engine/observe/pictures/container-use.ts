@@ -1,0 +1,75 @@
+import { cpuMillis } from '../../../model/api/quantity.ts';
+import type { QuestionOf } from '../../../model/pictures/queries.ts';
+import type { NodeUse, UseStep } from '../../../model/pictures/resources.ts';
+import type { Requests } from '../../../model/resource-requests.ts';
+import { cpuOf, memoryOf } from '../../components/runtime/processes.ts';
+import type { Container, ContainerdState, UseRecord } from '../../components/runtime/state.ts';
+import { useRecordOf, WORK_PERIOD_MS } from '../../components/runtime/use-record.ts';
+import { networkOf } from '../../packets/machine-network.ts';
+import type { Inspected } from './inspected.ts';
+
+const runtimeOf = ({ kernel }: Inspected, node: string): ContainerdState | undefined =>
+  kernel.machines.has(node) ? networkOf(kernel, node).runtime : undefined;
+
+/** The CPU that answering has taken in the last whole period before a moment. */
+function workMillis({ work, period, workMs }: UseRecord, at: number): number {
+  const wanted = Math.floor(at / WORK_PERIOD_MS) - 1;
+  return ((period === wanted ? workMs : (work.find(([one]) => one === wanted)?.[1] ?? 0)) * 1000) / WORK_PERIOD_MS;
+}
+
+const allowedMillis = (runtime: ContainerdState, row: Container, now: number): number =>
+  Math.min(cpuOf(row) + workMillis(useRecordOf(runtime, row), now), row.config.linux.cpuLimitMillis || Infinity);
+
+/** The part of its CPU that each container gets while they want more than the node has. */
+function shareOf(runtime: ContainerdState, now: number): number {
+  const all = [...runtime.containers.by('running', 'yes')].reduce(
+    (sum, row) => sum + allowedMillis(runtime, row, now),
+    0,
+  );
+  return Math.min(1, cpuMillis(runtime.config.cpu) / all);
+}
+
+export function nodeUse(cluster: Inspected, { node }: QuestionOf<'nodeUse'>): NodeUse {
+  const runtime = runtimeOf(cluster, node);
+  const pods: Record<string, Requests> = {};
+  if (runtime === undefined) return { memoryBytes: 0, pods };
+  const { now } = cluster.kernel;
+  const share = shareOf(runtime, now);
+  for (const row of runtime.containers.by('running', 'yes'))
+    pods[row.podUid] = {
+      cpuMillis: (pods[row.podUid]?.cpuMillis ?? 0) + allowedMillis(runtime, row, now) * share,
+      memoryBytes: (pods[row.podUid]?.memoryBytes ?? 0) + memoryOf(row),
+    };
+  return { memoryBytes: runtime.memoryUsedBytes, pods };
+}
+
+export function containerUse(cluster: Inspected, { node, uid, container }: QuestionOf<'containerUse'>): UseStep[] {
+  const runtime = runtimeOf(cluster, node);
+  const rows = [...(runtime?.containers.values() ?? [])];
+  const own = rows.filter(({ podUid, config }) => podUid === uid && config.name === container);
+  const row = own.find(({ state }) => state === 'RUNNING') ?? own.at(-1);
+  if (runtime === undefined || row === undefined) return [];
+  const { now } = cluster.kernel;
+  const record = useRecordOf(runtime, row);
+  const { samples, work, period } = record;
+  const periodEnds = [...work.map(([one]) => one), period].flatMap((one) =>
+    [1, 2].map((later) => (one + later) * WORK_PERIOD_MS),
+  );
+  // Earlier shares are not recorded. The present one has held since the last container started.
+  const [share, sharedSince] = [shareOf(runtime, now), Math.max(...rows.map(({ upSince }) => upSince))];
+  const times = [...new Set([...samples.map(({ at }) => at), ...periodEnds, sharedSince])].filter((at) => at <= now);
+  return times
+    .sort((one, other) => one - other)
+    .flatMap((at): UseStep[] => {
+      const sample = samples.findLast((one) => one.at <= at);
+      if (sample === undefined) return [];
+      const { millis, bytes, cpuLimit, memoryLimit, end } = sample;
+      const isRunning = end === undefined;
+      const wantedMillis = isRunning ? millis + workMillis(record, at) : 0;
+      const got = Math.min(wantedMillis, cpuLimit || Infinity) * (at >= sharedSince ? share : 1);
+      const isOutOfMemory = end === 'OOMKilled' && sample.at === at;
+      // The kernel never lets a container have more than its limit.
+      const memoryBytes = isRunning ? Math.min(bytes, memoryLimit || Infinity) : 0;
+      return [{ at, isRunning, wantedMillis, cpuMillis: got, memoryBytes, cpuLimit, memoryLimit, isOutOfMemory }];
+    });
+}

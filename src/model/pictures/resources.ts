@@ -1,0 +1,47 @@
+/** What containers use, how a drain is going, and what an autoscaler has calculated. */
+import type { Scaling } from '../api/autoscalers.ts';
+import type { Requests } from '../resource-requests.ts';
+
+export interface NodeUse {
+  /** Of the whole machine. */
+  readonly memoryBytes: number;
+  /** By the UID of each pod that has a running container. */
+  readonly pods: Readonly<Record<string, Requests | undefined>>;
+}
+
+/** It holds until the next step. A limit of 0 is none, and a container that does not run uses nothing. */
+export interface UseStep {
+  readonly at: number;
+  readonly isRunning: boolean;
+  /** The CPU that it would use without a limit, and what it gets. */
+  readonly wantedMillis: number;
+  readonly cpuMillis: number;
+  readonly memoryBytes: number;
+  readonly cpuLimit: number;
+  readonly memoryLimit: number;
+  /** The kernel has killed it at this moment, for using more memory than its limit. */
+  readonly isOutOfMemory?: boolean;
+}
+
+export interface DrainProgress {
+  /** When the node was last cordoned, if that was lately. */
+  readonly cordonedAt?: number;
+  /** When a budget has last refused to let each pod be evicted, by the pod's key. */
+  readonly refusedAt: Readonly<Record<string, number | undefined>>;
+}
+
+/** One calculation of an autoscaler. `load` is the number of pods that would each be exactly at the target. */
+export interface ScalingStep {
+  readonly at: number;
+  readonly load: number;
+  readonly replicas: number;
+}
+
+export interface ScalingHistory {
+  readonly last: Scaling | null;
+  readonly steps: readonly ScalingStep[];
+  /** When the recommendation that keeps it from scaling down stops counting. */
+  readonly holdsUntil?: number;
+  /** What metrics-server has last measured for the pods, by their UIDs. */
+  readonly measured: Readonly<Record<string, Requests | undefined>>;
+}

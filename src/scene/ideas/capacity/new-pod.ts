@@ -1,0 +1,113 @@
+/** The pod that is looking for room, as long as its request, with the controls that change it. */
+
+import type { Act } from '../../../model/act.ts';
+import type { PriorityClass } from '../../../model/api/generated/types.ts';
+import { templateOf } from '../../apps.ts';
+import { BAD, GOOD, INK, ON_APP, SOFT } from '../../colours.ts';
+import { bottom, centre, point, rect, right } from '../../geometry.ts';
+import { doing, patch, refOf, targetOf } from '../kit/acts.ts';
+import { amountText, parseAmount, quantityFor, roundAmounts } from '../kit/amounts.ts';
+import { washed } from '../kit/colours.ts';
+import { button, choosing, knob, note, segments } from '../kit/controls.ts';
+import { box } from '../kit/marks.ts';
+import { isAdjustable } from '../kit/scheduling.ts';
+import type { Sheet } from '../kit/sheet.ts';
+import { ownObjects } from '../kit/subjects.ts';
+import { BODY, text } from '../kit/type.ts';
+import type { Room } from './room.ts';
+import { fitting, LEFT, lengthIn } from './rows.ts';
+import { TEXT } from './text.ts';
+
+export function addNewPod(sheet: Sheet, room: Room): void {
+  const { app, pod, resource, asked, decision } = room;
+  const length = lengthIn(sheet, room);
+  const area = rect(LEFT, sheet.by(52, 88), Math.min(sheet.width - 44, Math.max(8, length(asked))), 58);
+  const isPlaced = Boolean(pod?.spec.nodeName) && !room.isDragged;
+  const isStuck = !room.isDragged && !isPlaced && decision?.message !== undefined;
+  const request = asked === 0 ? TEXT.asksNothing : TEXT.asks(amountText(resource, asked));
+  const style = { width: sheet.by(740, 456), size: BODY + 2, isBold: true, align: 'start' } as const;
+  sheet.add('request-text', text(point(LEFT, sheet.by(26, 66)), request, style));
+  const status = isPlaced ? [[TEXT.hasNode]] : isStuck ? [[TEXT.pending], ['Pending']] : [];
+  const inner = { ...area, width: area.width - 20 };
+  sheet.add(
+    'new-pod',
+    [
+      box(area, {
+        radius: 12,
+        fill: washed(app.colour),
+        stroke: isStuck ? BAD : isPlaced ? GOOD : INK,
+        isDashed: true,
+      }),
+      fitting(inner, ON_APP, ...status),
+    ],
+    { label: request, selects: { type: 'object', key: app.key } },
+  );
+  segments(
+    sheet,
+    'resource',
+    rect(sheet.by(750, 276), 2, 200, 44),
+    (['cpu', 'memory'] as const).map((id) => ({
+      ...{ id, caption: TEXT.resource(id), isChosen: id === resource, action: choosing('resource', id) },
+    })),
+  );
+  if (room.allNodes > room.nodes.length) {
+    const words = TEXT.shown(room.nodes.length, room.allNodes);
+    sheet.add('more', text(sheet.by(point(850, 120), point(130, 24)), words, { width: 210, colour: SOFT }));
+  }
+  if (!isAdjustable(app)) return;
+  const end = point(right(area), centre(area).y);
+  const most = Math.max(...room.nodes.map(({ size }) => size));
+  const amounts = roundAmounts(resource, most, 16).filter((one) => one > othersOf(room));
+  const stops = [...new Set([...amounts, room.requested])]
+    .sort((one, other) => one - other)
+    .map((one) => ({
+      ...point(LEFT + Math.min(sheet.width - 44, length(one)), end.y),
+      ...{ value: String(one), label: amountText(resource, one) },
+    }));
+  const acts = asked === room.requested ? [] : resize(room);
+  knob(sheet, 'request', { ...end, x: Math.max(24, end.x) }, 'across', {
+    ...{ label: TEXT.knob, value: String(asked), stops, acts },
+  });
+  if (addPriority(sheet, room, bottom(area))) return;
+  const width = Math.min(250, sheet.width - end.x - 40);
+  if (width >= 150)
+    note(sheet, 'request', point(end.x + 24, end.y), isStuck ? TEXT.tryLess : TEXT.tryMore, {
+      ...{ side: 'right', width, lines: 2 },
+    });
+}
+
+const firstOf = ({ app }: Room) => templateOf(app.object)?.spec.containers[0];
+
+/** What the pod requests beside its first container, which is the one that the knob changes. */
+const othersOf = (room: Room): number =>
+  (templateOf(room.app.object)?.spec.containers.slice(1) ?? []).reduce(
+    (sum, { resources }) => sum + parseAmount(room.resource, resources?.requests?.[room.resource]),
+    0,
+  );
+
+/** A limit may not be below the request, so it rises with it. */
+function resize(room: Room): Act {
+  const { app, resource, asked } = room;
+  const { name, resources } = firstOf(room) ?? {};
+  const [own, limit] = [asked - othersOf(room), parseAmount(resource, resources?.limits?.[resource])];
+  const value = { [resource]: quantityFor(resource, own) };
+  const sorts = limit > 0 && limit < own ? ['requests', 'limits'] : ['requests'];
+  const containers = [{ name, resources: Object.fromEntries(sorts.map((sort) => [sort, value])) }];
+  const flags = sorts.map((sort) => `--${sort}=${resource}=${value[resource]}`).join(' ');
+  const line = `kubectl set resources ${targetOf(refOf(app.key))} -c ${name} ${flags}`;
+  return patch(app.key, { spec: { template: { spec: { containers } } } }, 'strategic', line);
+}
+
+/** Offers a PriorityClass to a pod that waits, and says whether it did. */
+function addPriority(sheet: Sheet, { app, pod, isDragged }: Room, low: number): boolean {
+  const higher = ownObjects<PriorityClass>(sheet, 'PriorityClass').find(
+    ({ value, metadata }) => !metadata.name.startsWith('system-') && value > (pod?.spec.priority ?? 0),
+  );
+  if (higher === undefined || pod === undefined || pod.spec.nodeName || isDragged) return false;
+  const act = patch(app.key, { spec: { template: { spec: { priorityClassName: higher.metadata.name } } } });
+  const at = sheet.by(point(950, low - 32), point(LEFT, 24));
+  const options = { isPrimary: true, align: sheet.by('end', 'start'), width: sheet.by(230, 250) } as const;
+  const area = button(sheet, 'priority', at, TEXT.priority, doing(act, 'priority'), options);
+  if (!sheet.isNarrow) note(sheet, 'priority', point(area.x - 4, at.y), TEXT.tryPriority, { side: 'left', width: 150 });
+  return true;
+}

@@ -1,0 +1,38 @@
+/** The scheduler counts what pods reserve, not what they use. */
+import { shortHost } from '../../../model/short-host.ts';
+import { amountText } from '../kit/amounts.ts';
+import type { Picture, Sheet } from '../kit/sheet.ts';
+import { EXAMPLES } from './examples.ts';
+import { addNewPod } from './new-pod.ts';
+import { isShortOf, overuserOn, type Room, roomOf } from './room.ts';
+import { addRow } from './rows.ts';
+import { TEXT } from './text.ts';
+
+export const picture: Picture = { draw, speed: 2, examples: EXAMPLES };
+
+function draw(sheet: Sheet): void {
+  const room = roomOf(sheet);
+  if (room === undefined) return;
+  const [top, gap] = sheet.by(room.nodes.length > 2 ? [132, 8] : [140, 20], [166, 14]) as [number, number];
+  const each = Math.min(230, (sheet.height - 4 - top + gap) / room.nodes.length);
+  for (const [i, node] of room.nodes.entries()) addRow(sheet, room, node, top + i * each, each - gap);
+  addNewPod(sheet, room);
+  sheet.say(leadOf(room), restOf(room));
+}
+
+function leadOf(room: Room): string {
+  const { pod, decision, resource, asked, isDragged, nodes } = room;
+  const amount = amountText(resource, asked);
+  if (isDragged) return TEXT.lead.dragged(amount);
+  if (pod === undefined) return TEXT.lead.noPod(room.app.object.metadata.name);
+  if (pod.spec.nodeName) return TEXT.lead.placed(amount, shortHost(pod.spec.nodeName));
+  if (decision?.message === undefined) return TEXT.lead.waiting;
+  return nodes.every(({ name }) => isShortOf(room, name, resource)) ? TEXT.lead.tooLarge(amount) : TEXT.lead.refused;
+}
+
+function restOf({ decision, nodes, asked }: Room): string {
+  if (decision?.preemption) return TEXT.rest.preemption;
+  const [over] = nodes.flatMap((node) => overuserOn(node) ?? []);
+  if (asked === 0 || over?.reserved === 0) return TEXT.rest.unreserved;
+  return over ? TEXT.rest.over : TEXT.rest.usual;
+}

@@ -1,0 +1,25 @@
+import type { States } from '../testing/reader.ts';
+
+export const STATES: States = {
+  'a pod fits on neither node': (reader) => reader.example().until(/really used: 0.3 CPUs.*Pending.*no node has/),
+  'its edge is held against the gaps': (reader) =>
+    reader
+      .example()
+      .choose('request', '1250')
+      .until(/Let go/),
+  'a smaller pod is placed': (reader) =>
+    reader
+      .example()
+      .set('request', '1250')
+      .wait(8_000)
+      .until(/Placed here.*1.25 CPUs on worker2/),
+  memory: (reader) => reader.example('memory').until(/4 GiB.*no node has/),
+  'use above the request': (reader) => reader.example('over').until(/report uses 2.4 CPUs.*not a limit/),
+  'a pod without a request': (reader) => reader.example('unreserved').until(/reserves nothing/),
+  'a priority is offered': (reader) => reader.example('preemption').until(/Raise its priority/),
+  preemption: (reader) =>
+    reader
+      .example('preemption')
+      .press('priority')
+      .until(/Pushed out a pod/),
+};

@@ -1,0 +1,109 @@
+/** How many pods were ready as the drain went on, against the line that the budget draws. */
+import { keyOfObject, templateOf } from '../../apps.ts';
+import { BAD, GOOD, INK, SOFT, WARN } from '../../colours.ts';
+import { bottom, point, type Rect, rect, right } from '../../geometry.ts';
+import { doing, patch } from '../kit/acts.ts';
+import { chart, scaleOf } from '../kit/charts.ts';
+import { button, knob } from '../kit/controls.ts';
+import { apply } from '../kit/examples.ts';
+import { line } from '../kit/marks.ts';
+import { cross } from '../kit/shapes.ts';
+import type { Sheet } from '../kit/sheet.ts';
+import { BODY, captioned, TITLE, text } from '../kit/type.ts';
+import { budgetFor } from './examples.ts';
+import { type Drain, readyCounts } from './progress.ts';
+import { TEXT } from './text.ts';
+
+/** The chart begins a little before the drain, and stands still once nothing changes any more. */
+const [BEFORE_MS, LEAST_MS] = [12_000, 80_000];
+const MOST_STOPS = 10;
+
+export function addReadiness(sheet: Sheet, drain: Drain): void {
+  const { app, cordonedAt, ready, budget } = drain;
+  const { now } = sheet.state;
+  const area = sheet.by(rect(8, 44, 590, 100), rect(8, 42, 440, 100));
+  const from = cordonedAt === undefined ? now - BEFORE_MS : cordonedAt - BEFORE_MS;
+  const counts = readyCounts(sheet, drain, from);
+  const to = Math.max(from + LEAST_MS, Math.min(now, (counts.at(-1)?.at ?? 0) + BEFORE_MS));
+  const wanted = budget?.status?.expectedPods ?? 0;
+  const most = Math.max(1, wanted, budget?.status?.desiredHealthy ?? 0, ...counts.map((one) => one.ready));
+  const [xOf, yOf] = [scaleOf(from, to, area.x, right(area)), scaleOf(0, most, bottom(area), area.y)];
+  const endOf = (i: number): number => counts[i + 1]?.at ?? (cordonedAt === undefined ? to : now);
+  const points = counts.flatMap((one, i) => [point(xOf(one.at), yOf(one.ready)), point(xOf(endOf(i)), yOf(one.ready))]);
+  const heading = TEXT.ready(ready, app.object.metadata.name);
+  const style = { size: TITLE, isBold: true, isName: true, align: 'start', colour: ready === 0 ? BAD : INK } as const;
+  sheet.add('ready', text(point(area.x, 18), heading, { ...style, width: area.width - 130 }));
+  sheet.add(
+    'time',
+    text(point(right(area) - sheet.by(0, 18), 20), TEXT.time, { width: 106, align: 'end', colour: SOFT }),
+  );
+  sheet.backdrop('chart', chart(area, points, GOOD), {
+    area,
+    label: TEXT.lowest(Math.min(...counts.map((one) => one.ready))),
+  });
+  const outage = counts.findIndex((one, i) => one.ready === 0 && i > 0);
+  if (outage > 0) {
+    const [start, end] = [xOf(counts[outage]?.at ?? 0), xOf(endOf(outage))];
+    const middle = Math.min(right(area) - 20, Math.max(start + 22, (start + end) / 2));
+    sheet.add('outage', [
+      line([point(start, bottom(area)), point(end, bottom(area))], { stroke: BAD, strokeWidth: 8 }),
+      cross(point(middle, bottom(area) - 24), 16),
+      end - start > 70 &&
+        !budget &&
+        text(point((start + end) / 2, area.y + 34), TEXT.down, {
+          width: end - start - 10,
+          colour: BAD,
+          isBold: true,
+        }).filter(({ whole }) => whole === undefined),
+    ]);
+  }
+  addBudget(sheet, drain, area, yOf, most);
+}
+
+function addBudget(sheet: Sheet, { app, budget }: Drain, area: Rect, yOf: (count: number) => number, most: number) {
+  const style = { width: sheet.by(300, 300), align: 'start' } as const;
+  if (budget === undefined) {
+    sheet.add(
+      'no-budget',
+      text(sheet.by(point(650, 54), point(8, 186)), TEXT.noBudget, {
+        ...style,
+        width: sheet.by(300, 210),
+        size: BODY,
+        isBold: true,
+      }),
+    );
+    const { name, namespace = '' } = app.object.metadata;
+    const labels = templateOf(app.object)?.metadata?.labels;
+    if (labels === undefined) return;
+    const act = apply(budgetFor(name, Math.max(1, app.pods.length - app.leaving - 1), labels, namespace));
+    button(sheet, 'budget', sheet.by(point(650, 104), point(226, 186)), TEXT.addBudget, doing(act), {
+      ...style,
+      width: 250,
+    });
+    return;
+  }
+  const current = budget.status?.desiredHealthy ?? 0;
+  const least = Number(sheet.choice('least') ?? current);
+  const y = yOf(least);
+  const knobX = right(area) + sheet.by(22, 8);
+  sheet.lines(
+    'least-line',
+    line([point(area.x, y), point(knobX, y)], { stroke: WARN, strokeWidth: 3.5, isDashed: true }),
+  );
+  const at = sheet.by(point(650, Math.min(y, 128)), point(8, 190));
+  sheet.add(
+    'rule',
+    captioned(at, TEXT.keep(least), 'PodDisruptionBudget', { ...style, width: sheet.by(304, 460), colour: WARN }),
+    {
+      ...{ selects: { type: 'object', key: keyOfObject(budget) }, label: TEXT.keep(least) },
+    },
+  );
+  const values = Array.from({ length: MOST_STOPS + 1 }, (_, i) => Math.round((i * most) / MOST_STOPS));
+  const stops = [...new Set([...values, current])]
+    .sort((one, other) => one - other)
+    .map((one) => ({ ...point(knobX, yOf(one)), value: String(one), label: TEXT.keep(one) }));
+  const change = patch(keyOfObject(budget), { spec: { minAvailable: least, maxUnavailable: null } }, 'merge');
+  knob(sheet, 'least', point(knobX, y), 'down', {
+    ...{ label: TEXT.knob, value: String(least), stops, acts: least === current ? [] : change },
+  });
+}

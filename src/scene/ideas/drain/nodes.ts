@@ -1,0 +1,152 @@
+/** The node that is emptied on the left, the other nodes on the right, and each deleted pod beside its replacement. */
+import type { Pod } from '../../../model/api/generated/types.ts';
+import { podState } from '../../../model/pod-status.ts';
+import { BAD, GOOD, INK, SOFT, WARN } from '../../colours.ts';
+import { bottom, centre, type Point, point, type Rect, rect, right } from '../../geometry.ts';
+import type { Colour } from '../../scene.ts';
+import { doing, typed } from '../kit/acts.ts';
+import { NODE_BAR, ON_NODE_BAR, TRAY } from '../kit/colours.ts';
+import { button, note } from '../kit/controls.ts';
+import { GLYPHS } from '../kit/glyphs.ts';
+import { around, arrow, box, shifted } from '../kit/marks.ts';
+import { addNode, BAR_HEIGHT, workersOf } from '../kit/nodes.ts';
+import { addPod, appTile, fewOf, shortPodName, tile } from '../kit/pods.ts';
+import { badge } from '../kit/shapes.ts';
+import type { Sheet } from '../kit/sheet.ts';
+import { BODY, text } from '../kit/type.ts';
+import type { Drain, Row } from './progress.ts';
+import { TEXT } from './text.ts';
+
+const MOST_ROWS = 4;
+const HEAD = 60;
+
+export const isEmptied = ({ isCordoned, rows }: Drain): boolean =>
+  isCordoned && rows.every(({ fate }) => fate === 'deleted' || fate === 'stays');
+
+export function addNodes(sheet: Sheet, drain: Drain): void {
+  const [from, to] = sheet.by(
+    [rect(6, 168, 430, 368), rect(584, 168, 370, 368)],
+    [rect(2, 226, 250, 430), rect(286, 226, 192, 430)],
+  ) as [Rect, Rect];
+  addNode(sheet, drain.node, from, drain.isCordoned ? { outline: isEmptied(drain) ? GOOD : WARN } : {});
+  addOtherNodes(sheet, drain, to);
+  const rows = fewOf(drain.rows, MOST_ROWS, ({ fate }) => fate === 'waits');
+  const head = sheet.by(HEAD, HEAD + 44);
+  const count = Math.min(MOST_ROWS, Math.max(3, rows.length, drain.others.length));
+  const pitch = (from.height - BAR_HEIGHT - head - 4) / count;
+  const size = Math.min(sheet.by(76, 58), pitch - 10);
+  const yOf = (i: number): number => from.y + head + (i + 0.5) * pitch;
+  const [left, across] = [right(from) - 12 - size / 2, to.x + 10 + size / 2];
+  for (const [i, row] of rows.entries()) {
+    addOld(sheet, drain, row, point(left, yOf(i)), size, left - size / 2 - from.x - 14);
+    if (row.replacement === undefined) continue;
+    addReplacing(sheet, row, point(left + size / 2 + 6, yOf(i)), point(across - size / 2 - 6, yOf(i)));
+    addNew(sheet, row.replacement, point(across, yOf(i)), size, right(to) - across - size / 2 - 12);
+  }
+  // The app's other pods stand in one row at the top, which leaves the rows below to the replacements.
+  const few = drain.others.slice(0, sheet.by(5, 2));
+  for (const [i, pod] of few.entries()) addPod(sheet, pod, point(to.x + 34 + i * 52, to.y + 34), 44);
+  addMore(sheet, 'others', point(right(to) - 36, to.y + 34), drain.others.length - few.length);
+  addMore(
+    sheet,
+    'rows',
+    point(right(from) - 40, bottom(from) - BAR_HEIGHT / 2),
+    drain.rows.length - rows.length,
+    ON_NODE_BAR,
+  );
+  if (few.length === 0 && rows.every(({ replacement }) => !replacement))
+    sheet.add(
+      'empty',
+      text(shifted(centre(to), 0, -20), TEXT.noneHere(drain.app.object.metadata.name.slice(0, 14)), {
+        width: to.width - 16,
+        lines: 3,
+        size: BODY,
+        colour: SOFT,
+      }),
+    );
+  addHead(sheet, drain, rect(from.x + 10, from.y + 8, from.width - 20, head - 14));
+}
+
+function addMore(sheet: Sheet, id: string, at: Point, count: number, colour: Colour = SOFT): void {
+  if (count > 0) sheet.add(`more/${id}`, text(at, `+${count}`, { width: 66, colour, isBold: true, isName: true }));
+}
+
+function addOtherNodes(sheet: Sheet, { node }: Drain, area: Rect): void {
+  const others = workersOf(sheet).filter((name) => name !== node);
+  if (others.length === 1) {
+    addNode(sheet, others[0] as string, area);
+    return;
+  }
+  const bar = rect(area.x, bottom(area) - BAR_HEIGHT, area.width, BAR_HEIGHT);
+  sheet.backdrop('other-nodes', [
+    box(area, { radius: 18, fill: TRAY }),
+    box(bar, { fill: NODE_BAR }),
+    text(centre(bar), TEXT.otherNodes(others.length), { width: bar.width - 8, colour: ON_NODE_BAR, isBold: true }),
+  ]);
+}
+
+function addHead(sheet: Sheet, drain: Drain, area: Rect): void {
+  const { node, rows } = drain;
+  if (!drain.isCordoned) {
+    const hasData = rows.some(({ pod }) => pod?.spec.volumes?.some(({ emptyDir }) => emptyDir));
+    const line = `kubectl drain ${node} --ignore-daemonsets${hasData ? ' --delete-emptydir-data' : ''}`;
+    const options = { isPrimary: true, align: 'start', width: Math.min(250, area.width) } as const;
+    const own = button(sheet, 'drain', point(area.x, area.y + 23), TEXT.drain, doing(typed(line), 'drain'), options);
+    if (sheet.isNarrow)
+      note(sheet, 'drain', point(own.x + 100, bottom(own)), TEXT.tryDrain, { side: 'below', width: 230 });
+    else note(sheet, 'drain', point(right(own) + 4, area.y + 23), TEXT.tryDrain, { side: 'right', width: 300 });
+    return;
+  }
+  const [words, colour] = isEmptied(drain) ? [TEXT.emptied, GOOD] : [TEXT.cordoned, WARN];
+  const style = { width: area.width - sheet.by(140, 0), lines: 2, colour, isBold: true, align: 'start' } as const;
+  sheet.add('status', text(point(area.x + 4, area.y + 22), words, style));
+  const reopen = doing({ act: 'cordon', node, unschedulable: false });
+  // A drain that still waits would otherwise go on evicting.
+  const interrupt = { act: 'type', terminal: '1', text: '\x03' } as const;
+  const action = 'acts' in reopen && !isEmptied(drain) ? { ...reopen, acts: [interrupt, ...reopen.acts] } : reopen;
+  const at = sheet.by(point(right(area), area.y + 23), point(area.x, area.y + 72));
+  button(sheet, 'reopen', at, TEXT.reopen, action, { align: sheet.by('end', 'start'), width: 130 });
+}
+
+function addOld(sheet: Sheet, { budget }: Drain, row: Row, at: Point, size: number, width: number): void {
+  const { key, uid, pod, app, fate } = row;
+  // A StatefulSet's new pod has the old one's key.
+  if (pod && fate !== 'deleted') addPod(sheet, pod, at, size, { id: `old/${uid}` });
+  else sheet.add(`old/${uid}`, tile(at, size, appTile(app, 'gone')), { area: around(at, size), label: TEXT.deleted });
+  if (fate === 'waits')
+    sheet.add(`held/${uid}`, badge(shifted(at, size * 0.42, -size * 0.36), GLYPHS.pause, WARN, 14), {
+      layer: 'control',
+    });
+  const style = { width, align: 'end', size: BODY, isBold: true, lines: 2 } as const;
+  const place = shifted(at, -size / 2 - 10);
+  if (fate === 'runs') {
+    const name = app?.object.metadata.name ?? shortPodName(key);
+    sheet.add(`fate/${uid}`, text(place, TEXT.pod(name), { ...style, lines: 1, isBold: false, isName: true }));
+    return;
+  }
+  const isOwn = budget !== undefined && app?.object.metadata.namespace === budget.metadata.namespace;
+  const [words, colour] = {
+    deleted: [TEXT.deleted, SOFT],
+    waits: [isOwn && !sheet.isNarrow ? TEXT.waits : TEXT.waitsShort, WARN],
+    stays: [TEXT.stays, INK],
+    bare: [TEXT.bare, BAD],
+  }[fate] as [string, Colour];
+  sheet.add(`fate/${uid}`, text(place, words, { ...style, colour }));
+}
+
+function addReplacing(sheet: Sheet, { uid }: Row, from: Point, to: Point): void {
+  sheet.lines(`replaced/${uid}`, [
+    arrow([from, to], SOFT, 2.5),
+    !sheet.isNarrow && text(point((from.x + to.x) / 2, from.y - 18), TEXT.replacedBy, { width: 140, colour: SOFT }),
+  ]);
+}
+
+function addNew(sheet: Sheet, pod: Pod, at: Point, size: number, width: number): void {
+  const { look } = podState(pod);
+  const isStarting = look === 'starting' || look === 'pulling' || look === 'not-ready';
+  addPod(sheet, pod, at, size, isStarting ? { tile: { state: 'starting' } } : {});
+  const state = look === 'running' ? 'ready' : isStarting ? 'starting' : look === 'pending' ? 'pending' : 'failing';
+  const colour = { ready: GOOD, starting: INK, pending: WARN, failing: BAD }[state];
+  const style = { width, align: 'start', size: BODY, isBold: true, lines: 2, colour } as const;
+  sheet.add(`new/${pod.metadata.uid}`, text(shifted(at, size / 2 + 10), TEXT.newPod(state), style));
+}

@@ -1,0 +1,37 @@
+import type { Reader, States } from '../testing/reader.ts';
+
+const draining = (reader: Reader, example?: string): Reader => reader.example(example).press('drain');
+
+export const STATES: States = {
+  'before the drain': (reader) => reader.example().until(/3 shop pods are ready.*at least 2/),
+  'the budget sets the pace': (reader) =>
+    draining(reader)
+      .wait(30_000)
+      .until(/2 shop pods.*waits.*new pod, starting|2 shop pods.*new pod, starting.*waits/),
+  'the node is empty': (reader) =>
+    draining(reader)
+      .wait(75_000)
+      .until(/3 shop pods.*(new pod, ready.*){3}has been drained/),
+  'without a budget the app is down': (reader) =>
+    draining(reader, 'noBudget')
+      .wait(16_000)
+      .until(/0 shop pods.*all at once/),
+  'a budget blocks for ever': (reader) => reader.example('blocked').until(/wait for ever/),
+  'a lower budget lets it go on': (reader) =>
+    reader
+      .example('blocked')
+      .set('least', '1')
+      .wait(10_000)
+      .until(/1 shop pod is ready.*deleted/),
+  'the pod of a DaemonSet stays': (reader) =>
+    draining(reader, 'daemon')
+      .wait(75_000)
+      .until(/stays \(DaemonSet\).*has been drained/),
+  'a drain is called off': (reader) =>
+    reader
+      .example('blocked')
+      .press('reopen')
+      .set('least', '1')
+      .wait(20_000)
+      .until(/3 shop pods.*worker takes new pods/, { withinMs: 0 }),
+};

@@ -1,0 +1,56 @@
+import type { Example } from '../../scene.ts';
+import { apply, describedImages, workload } from '../kit/examples.ts';
+import { TEXT } from './text.ts';
+
+const IMAGES = describedImages(
+  { image: 'report:1', cpuMillis: 850 },
+  { image: 'shop:1', memoryMiB: 30, leakMiBPerMinute: 180 },
+  { image: 'database:1', memoryMiB: 500 },
+  { image: 'cache:1', memoryMiB: 450 },
+  { image: 'shop:2', memoryMiB: 150, leakMiBPerMinute: 600 },
+);
+
+const app = (name: string, resources: object): object =>
+  workload(name, { image: `${name}:1`, container: { resources } });
+
+const pod = (name: string, image: string, resources: object): object => ({
+  ...{ apiVersion: 'v1', kind: 'Pod', metadata: { name } },
+  spec: { containers: [{ name, image, resources }] },
+});
+
+export const EXAMPLES: readonly Example[] = [
+  {
+    ...{ name: 'limits', title: TEXT.examples.limits },
+    steps: [
+      apply(
+        IMAGES,
+        app('report', { requests: { cpu: '100m' }, limits: { cpu: '400m' } }),
+        app('shop', { requests: { memory: '32Mi' }, limits: { memory: '176Mi' } }),
+      ),
+      { waitMs: 135_000 },
+    ],
+  },
+  {
+    name: 'none',
+    title: TEXT.examples.none,
+    steps: [apply(IMAGES, app('report', {}), app('shop', {})), { waitMs: 125_000 }],
+  },
+  {
+    ...{ name: 'eviction', title: TEXT.examples.eviction, subject: 'Node/kind-worker' },
+    cluster: {
+      machines: [
+        { name: 'kind-control-plane', role: 'control-plane' },
+        { name: 'kind-worker', role: 'worker', memory: '2Gi' },
+      ],
+    },
+    steps: [
+      apply(
+        IMAGES,
+        pod('database', 'database:1', { limits: { cpu: '500m', memory: '600Mi' } }),
+        pod('cache', 'cache:1', { requests: { memory: '350Mi' } }),
+        pod('shop', 'shop:2', {}),
+      ),
+      { waitMs: 25_000 },
+    ],
+  },
+];

@@ -1,0 +1,114 @@
+/** A node that runs out of memory: what each pod uses against what it has reserved, and who is evicted. */
+import type { Node, Pod } from '../../../model/api/generated/types.ts';
+import { objectsOf } from '../../../model/cluster-state.ts';
+import { isSystemKey } from '../../../model/keys.ts';
+import { requestsOf } from '../../../model/resource-requests.ts';
+import { shortHost } from '../../../model/short-host.ts';
+import { byAge, keyOfObject } from '../../apps.ts';
+import { BAD, INK, ON_APP, SOFT, SURFACE, SYSTEM_COLOUR } from '../../colours.ts';
+import { point, type Rect, rect, right } from '../../geometry.ts';
+import { amountText, parseAmount } from '../kit/amounts.ts';
+import { box, line, shifted } from '../kit/marks.ts';
+import { addNode } from '../kit/nodes.ts';
+import { addPod, fewOf } from '../kit/pods.ts';
+import { takesRoom } from '../kit/scheduling.ts';
+import { cross } from '../kit/shapes.ts';
+import type { Sheet } from '../kit/sheet.ts';
+import { BODY, captioned, TITLE, text } from '../kit/type.ts';
+import { TEXT } from './text.ts';
+
+const MOST_ROWS = 3;
+
+export const wasEvicted = ({ status }: Pod): boolean =>
+  status?.reason === 'Evicted' && status.message?.includes('resource: memory') === true;
+
+export function addFullNode(sheet: Sheet, name: string): void {
+  const use = sheet.ask('nodeUse', { node: name });
+  const size = parseAmount('memory', sheet.state.object<Node>(`Node//${name}`)?.status?.capacity?.memory) || 1;
+  const usedBy = (pod: Pod): number => use?.pods[pod.metadata.uid ?? '']?.memoryBytes ?? 0;
+  const all = objectsOf<Pod>(sheet.state, sheet.state.podsOnNode(name))
+    .filter((pod) => !isSystemKey(keyOfObject(pod)) && (takesRoom(pod) || wasEvicted(pod)))
+    .sort(byAge);
+  const pods = fewOf(all, MOST_ROWS, wasEvicted);
+  const tray = addNode(sheet, name, rect(4, 4, sheet.width - 8, sheet.height - 8));
+  const gauge = rect(tray.x + 6, tray.y + 46, tray.width - 12, 56);
+  const total = use?.memoryBytes ?? 0;
+  const colourOf = (pod: Pod): string => sheet.apps.ofPod(pod)?.colour ?? SYSTEM_COLOUR;
+  const rest = Math.max(0, total - pods.reduce((sum, pod) => sum + usedBy(pod), 0));
+  let x = gauge.x;
+  const parts = [[rest, SYSTEM_COLOUR] as const, ...pods.map((pod) => [usedBy(pod), colourOf(pod)] as const)].map(
+    ([amount, fill]) => {
+      const part = rect(
+        x,
+        gauge.y,
+        Math.max(0, Math.min((gauge.width * amount) / size, right(gauge) - x)),
+        gauge.height,
+      );
+      x += part.width;
+      return box(part, { radius: 6, fill, isSmooth: true });
+    },
+  );
+  const words = TEXT.nodeMemory(amountText('memory', Math.min(total, size)), amountText('memory', size));
+  sheet.add('gauge', [
+    text(point(gauge.x, tray.y + 20), words, { width: gauge.width, size: TITLE, isBold: true, align: 'start' }),
+    box(gauge, { radius: 8, fill: SURFACE }),
+    parts,
+    box(gauge, { radius: 8, stroke: INK }),
+  ]);
+  const pitch = sheet.by(118, 160);
+  for (const [i, pod] of pods.entries())
+    addRow(sheet, pod, usedBy(pod), size, rect(gauge.x, gauge.y + 72 + i * pitch, gauge.width, pitch - 12));
+  const evicted = all.filter(wasEvicted).length;
+  sheet.say(TEXT.nodeLead(evicted, shortHost(name)), TEXT.nodeRest);
+}
+
+function addRow(sheet: Sheet, pod: Pod, used: number, size: number, area: Rect): void {
+  const [key, isEvicted] = [keyOfObject(pod), wasEvicted(pod)];
+  const reserved = requestsOf(pod).memoryBytes;
+  const at = point(area.x + 38, area.y + sheet.by(50, 38));
+  addPod(sheet, pod, at, 72, isEvicted ? { tile: { state: 'gone' } } : {});
+  const qos = pod.status?.qosClass ?? '';
+  const promise = reserved === 0 ? TEXT.reservesNothing : TEXT.reserves(amountText('memory', reserved));
+  sheet.add(`promise/${key}`, captioned(shifted(at, 50), promise, qos, { width: sheet.by(240, 340), align: 'start' }));
+  const lane = sheet.by(rect(area.x + 340, at.y - 26, area.width - 340, 52), rect(area.x, at.y + 48, area.width, 52));
+  const middle = lane.y + lane.height / 2;
+  if (isEvicted) {
+    sheet.add(`use/${key}`, [
+      cross(point(lane.x + 20, middle), 19),
+      text(point(lane.x + 50, middle), TEXT.evicted, {
+        width: lane.width - 52,
+        lines: 2,
+        size: BODY + 2,
+        colour: BAD,
+        isBold: true,
+        align: 'start',
+      }),
+    ]);
+    return;
+  }
+  // One pod seldom has more than two thirds of a node.
+  const length = (amount: number): number => Math.min(lane.width, (1.5 * lane.width * amount) / size);
+  const [own, promised] = [length(used), length(reserved)];
+  const excess = used - reserved;
+  const words = excess > 0 ? TEXT.beyond(amountText('memory', excess)) : TEXT.inside;
+  const end = Math.max(own, promised);
+  const isAfter = lane.width - end > 190;
+  const style = { width: isAfter ? lane.width - end - 12 : end - 20, align: 'start', isBold: true, lines: 2 } as const;
+  const colour = sheet.apps.ofPod(pod)?.colour ?? SYSTEM_COLOUR;
+  const marks = text(point(lane.x + (isAfter ? end + 12 : 10), middle), words, {
+    ...style,
+    colour: isAfter ? (excess > 0 ? BAD : SOFT) : ON_APP,
+  });
+  const low = lane.y + lane.height + 7;
+  sheet.add(
+    `use/${key}`,
+    [
+      box({ ...lane, width: promised }, { radius: 8, fill: SURFACE }),
+      box({ ...lane, width: own }, { radius: 8, fill: colour, isSmooth: true }),
+      promised > 0 && (isAfter || excess <= 0) && box({ ...lane, width: promised }, { radius: 8, stroke: INK }),
+      excess > 0 && line([point(lane.x + promised, low), point(lane.x + own, low)], { stroke: BAD, strokeWidth: 5 }),
+      marks,
+    ],
+    { label: `${TEXT.uses(amountText('memory', used))}, ${words}` },
+  );
+}

@@ -1,0 +1,144 @@
+/** The pod's rules on either side of it, as controls where they can be changed. */
+import type { Act } from '../../../model/act.ts';
+import type { Deployment, Node, Taint } from '../../../model/api/generated/types.ts';
+import { shortHost } from '../../../model/short-host.ts';
+import { SOFT } from '../../colours.ts';
+import { centre, point, type Rect, rect } from '../../geometry.ts';
+import { doing, patch, scale } from '../kit/acts.ts';
+import { button, note, segments, toggle } from '../kit/controls.ts';
+import { GLYPHS } from '../kit/glyphs.ts';
+import { fewOf } from '../kit/pods.ts';
+import { isAdjustable } from '../kit/scheduling.ts';
+import { pill } from '../kit/shapes.ts';
+import type { Sheet } from '../kit/sheet.ts';
+import { BODY, text } from '../kit/type.ts';
+import { HOSTNAME, type Placement, type Rule, taintOf } from './rules.ts';
+import { TEXT } from './text.ts';
+
+const OFFERED_TAINT = 'repair';
+
+const changing = ({ app }: Placement, spec: object): Act => patch(app.key, { spec: { template: { spec } } }, 'merge');
+
+export function addRules(sheet: Sheet, placement: Placement): void {
+  const [first, second] = sheet.by(
+    [rect(10, 4, 370, 110), rect(590, 4, 364, 110)],
+    [rect(6, 0, 468, 84), rect(6, 92, 468, 56)],
+  ) as [Rect, Rect];
+  const { rule, nodes } = placement;
+  if (rule.is === 'selector') addSelector(sheet, placement, rule, first);
+  else if (rule.is === 'none') addTainting(sheet, nodes, first);
+  else addFixedRule(sheet, rule, first);
+  const taint = nodes.map(taintOf).find((one) => one !== undefined && !one.key.startsWith('node.kubernetes.io/'));
+  if (!isAdjustable(placement.app)) return;
+  if (taint) addToleration(sheet, placement, taint, second);
+  else addScaling(sheet, placement, second);
+}
+
+function addHeading(sheet: Sheet, area: Rect, words: string): void {
+  const style = { width: area.width, size: BODY, isBold: true, isName: true };
+  sheet.add('rule', text(point(centre(area).x, area.y + sheet.by(30, 16)), words, style));
+}
+
+const stripIn = (sheet: Sheet, area: Rect): Rect => rect(area.x, area.y + sheet.by(52, 34), area.width, 48);
+
+function addSelector(sheet: Sheet, placement: Placement, rule: Rule & { is: 'selector' }, area: Rect): void {
+  const { key, value } = rule;
+  addHeading(sheet, area, TEXT.needsLabel);
+  const found = placement.nodes.flatMap(({ metadata }) => metadata.labels?.[key] ?? []);
+  const values = fewOf(
+    [...new Set([...found, ...(value === undefined ? [] : [value])])].sort(),
+    2,
+    (one) => one === value,
+  );
+  const strip = stripIn(sheet, area);
+  if (!isAdjustable(placement.app) || values.some((one) => `${key}=${one}`.length > 11)) {
+    const words = value === undefined ? TEXT.any : `${key}=${value}`;
+    sheet.add('selector', pill(centre(strip), words, { width: area.width, tone: 'code', isName: true }));
+    return;
+  }
+  segments(
+    sheet,
+    'selector',
+    strip,
+    [undefined, ...values].map((one) => ({
+      ...{ id: one ?? 'any', caption: one === undefined ? TEXT.any : `${key}=${one}`, isChosen: one === value },
+      action: doing(changing(placement, { nodeSelector: { [key]: one ?? null } }), 'selector'),
+    })),
+  );
+  if (value !== undefined && placement.spec?.tolerations?.length && !sheet.isNarrow)
+    note(sheet, 'selector', point(area.x + 50, strip.y + 50), TEXT.tryAny, { side: 'below', width: 200 });
+}
+
+function addFixedRule(sheet: Sheet, rule: Exclude<Rule, { is: 'selector' | 'none' }>, area: Rect): void {
+  const { x, y } = centre(area);
+  if (rule.is === 'affinity') {
+    addHeading(sheet, area, TEXT.needsAffinity);
+    sheet.add(
+      'affinity',
+      pill(centre(stripIn(sheet, area)), rule.text, { width: area.width, tone: 'code', isName: true }),
+    );
+    return;
+  }
+  const scope = rule.key === HOSTNAME ? 'node' : rule.key.endsWith('zone') ? 'zone' : 'group';
+  const term = { apart: 'podAntiAffinity', spread: 'topologySpreadConstraints', together: 'podAffinity' }[rule.is];
+  sheet.add('rule', [
+    text(point(x, y - 12), TEXT.rule(rule.is, scope), { width: area.width, lines: 2, size: BODY + 2, isBold: true }),
+    text(point(x, y + 32), term, { width: area.width, colour: SOFT }),
+  ]);
+}
+
+/** Where the pod has no rule, the reader can taint a node. */
+function addTainting(sheet: Sheet, nodes: readonly Node[], area: Rect): void {
+  const isOffered = ({ key }: Taint): boolean => key === OFFERED_TAINT;
+  const node = nodes.find(({ spec }) => spec.taints?.some(isOffered)) ?? (nodes[0] as Node);
+  const [{ name }, taints = []] = [node.metadata, node.spec.taints];
+  const current = taints.find(isOffered)?.effect;
+  if (!sheet.canAct) return;
+  addHeading(sheet, area, TEXT.tainting(shortHost(name)));
+  const setting = (effect: string | undefined): Act => {
+    const all = [...taints.filter((one) => !isOffered(one)), ...(effect ? [{ key: OFFERED_TAINT, effect }] : [])];
+    const changes = [effect && `${OFFERED_TAINT}:${effect}`, current && `${OFFERED_TAINT}:${current}-`];
+    const line = `kubectl taint node ${name} ${changes.filter(Boolean).join(' ')}`;
+    return patch(`Node//${name}`, { spec: { taints: all } }, 'merge', line);
+  };
+  const strip = stripIn(sheet, area);
+  segments(
+    sheet,
+    'effect',
+    strip,
+    [undefined, 'NoSchedule', 'NoExecute'].map((effect) => ({
+      ...{ id: effect ?? 'none', caption: effect ?? TEXT.noTaint, isChosen: effect === current },
+      action: doing(effect === current ? [] : setting(effect), 'effect'),
+    })),
+  );
+  if (current === 'NoSchedule' && !sheet.isNarrow)
+    note(sheet, 'effect', point(area.x + 270, strip.y + 50), TEXT.tryEvict, { side: 'below', width: 230 });
+}
+
+function addToleration(sheet: Sheet, placement: Placement, { key }: Taint, area: Rect): void {
+  const all = placement.spec?.tolerations ?? [];
+  const others = all.filter((one) => one.key !== key);
+  const isOn = others.length < all.length;
+  const act = changing(placement, { tolerations: isOn ? others : [...others, { key, operator: 'Exists' }] });
+  const at = point(area.x, sheet.by(60, centre(area).y));
+  toggle(sheet, 'toleration', at, isOn, TEXT.tolerates, doing(act, 'toleration'), area.width);
+  if (isOn || placement.rule.is === 'none') return;
+  const target = point(at.x + 30, at.y + sheet.by(26, 24));
+  note(sheet, 'toleration', target, TEXT.tryToleration, { side: 'below', width: 170 });
+}
+
+function addScaling(sheet: Sheet, { app, rule }: Placement, area: Rect): void {
+  const replicas = (app.object as Deployment).spec.replicas ?? 1;
+  const at = point(area.x + sheet.by(30, 0), sheet.by(56, centre(area).y));
+  const options = { isPrimary: true, glyph: GLYPHS.plus, align: 'start', width: 250 } as const;
+  const add = button(sheet, 'add', at, TEXT.add, doing(scale(app.key, replicas + 1), 'add'), options);
+  if (replicas > 0)
+    button(sheet, 'remove', point(add.x + add.width + 36, at.y), '', doing(scale(app.key, replicas - 1)), {
+      ...{ glyph: GLYPHS.minus, label: TEXT.remove },
+    });
+  if (rule.is === 'apart' || rule.is === 'spread')
+    note(sheet, 'add', point(add.x + sheet.by(110, 60), at.y + 26), TEXT.tryAdd, {
+      side: 'below',
+      width: sheet.by(260, 170),
+    });
+}

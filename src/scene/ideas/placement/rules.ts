@@ -1,0 +1,110 @@
+/** What a pod demands of a node, what the nodes have, and the scheduler's verdicts in plain words. */
+import type { Node, PodSpec, Taint } from '../../../model/api/generated/types.ts';
+import { type App, templateOf } from '../../apps.ts';
+import { filterOn, hasWaitingPod, nodesFor, type Scheduling, schedulingOf } from '../kit/scheduling.ts';
+import type { Sheet } from '../kit/sheet.ts';
+import { appSubject } from '../kit/subjects.ts';
+import { TEXT } from './text.ts';
+
+export const HOSTNAME = 'kubernetes.io/hostname';
+
+/** The one rule that is drawn beside the pod. `key` is the label of nodes that it reads. */
+export type Rule =
+  | { readonly is: 'selector'; readonly key: string; readonly value: string | undefined }
+  | { readonly is: 'affinity'; readonly key: string; readonly text: string }
+  | { readonly is: 'apart' | 'spread' | 'together'; readonly key: string }
+  | { readonly is: 'none'; readonly key?: undefined };
+
+export interface Placement extends Scheduling {
+  readonly spec: PodSpec | undefined;
+  readonly rule: Rule;
+  readonly nodes: readonly Node[];
+  readonly allNodes: number;
+}
+
+const specOf = (app: App): PodSpec | undefined => templateOf(app.object)?.spec ?? app.sample[0]?.spec;
+
+export function placementOf(sheet: Sheet): Placement | undefined {
+  const app = appSubject(sheet, TEXT.lack, (one) => {
+    const hasRule = ruleOf(specOf(one), []).is !== 'none';
+    return (one.object.kind === 'DaemonSet' ? 0.1 : 1) + 2 * Number(hasRule) + 4 * Number(hasWaitingPod(one));
+  });
+  if (app === undefined) return undefined;
+  const scheduling = schedulingOf(sheet, app);
+  const { shown, all } = nodesFor(sheet, scheduling, sheet.by(4, 3));
+  const nodes = shown.flatMap((name) => sheet.state.object<Node>(`Node//${name}`) ?? []);
+  if (nodes.length === 0) {
+    sheet.lacks(TEXT.noNodes);
+    return undefined;
+  }
+  return { ...scheduling, spec: specOf(app), rule: ruleOf(specOf(app), nodes), nodes, allNodes: all };
+}
+
+/** Only rules that can rule a node out count. Without any, a label that somebody has given the nodes is offered. */
+function ruleOf(spec: PodSpec | undefined, nodes: readonly Node[]): Rule {
+  const { nodeAffinity, podAffinity, podAntiAffinity } = spec?.affinity ?? {};
+  const [apart] = podAntiAffinity?.requiredDuringSchedulingIgnoredDuringExecution ?? [];
+  if (apart) return { is: 'apart', key: apart.topologyKey };
+  const spread = spec?.topologySpreadConstraints?.find(
+    ({ whenUnsatisfiable }) => whenUnsatisfiable === 'DoNotSchedule',
+  );
+  if (spread) return { is: 'spread', key: spread.topologyKey };
+  const [together] = podAffinity?.requiredDuringSchedulingIgnoredDuringExecution ?? [];
+  if (together) return { is: 'together', key: together.topologyKey };
+  const selector = Object.entries(spec?.nodeSelector ?? {});
+  const isUnmet = ([key, value]: readonly [string, string]): boolean =>
+    nodes.some(({ metadata }) => metadata.labels?.[key] !== value);
+  const [key, value] = selector.find(isUnmet) ?? selector[0] ?? [];
+  if (key !== undefined) return { is: 'selector', key, value };
+  const term =
+    nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution?.nodeSelectorTerms[0]?.matchExpressions?.[0];
+  if (term) return { is: 'affinity', key: term.key, text: `${term.key} ${term.operator} ${term.values ?? ''}`.trim() };
+  const own = nodes.flatMap(({ metadata }) => Object.keys(metadata.labels ?? {})).find((one) => !one.includes('.io/'));
+  return own === undefined ? { is: 'none' } : { is: 'selector', key: own, value: undefined };
+}
+
+/** A taint that keeps pods out. One that somebody has set comes before those that Kubernetes sets. */
+export function taintOf({ spec }: Node): Taint | undefined {
+  const hard = spec.taints?.filter(({ effect }) => effect !== 'PreferNoSchedule') ?? [];
+  return hard.find(({ key }) => !key.startsWith('node.kubernetes.io/')) ?? hard[0];
+}
+
+export interface Verdict {
+  readonly is: 'chosen' | 'allowed' | 'refused' | 'unknown';
+  readonly words: string;
+  /** The scheduler's own words. */
+  readonly reasons?: string;
+}
+
+export function verdictOn(placement: Placement, { metadata: { name } }: Node): Verdict {
+  if (placement.pod?.spec.nodeName === name) return { is: 'chosen', words: TEXT.chosen };
+  const filter = filterOn(placement, name);
+  if (filter === undefined) return { is: 'unknown', words: '' };
+  if (filter.ok) return { is: 'allowed', words: TEXT.allowed };
+  const reasons = filter.reasons.join(', ');
+  const words = refusalWords(filter.plugin, reasons, placement.rule.key === HOSTNAME);
+  return { is: 'refused', words, reasons };
+}
+
+function refusalWords(plugin: string, reasons: string, isByNode: boolean): string {
+  const { refusals } = TEXT;
+  if (plugin.includes('Volume')) return refusals.volume;
+  switch (plugin) {
+    case 'NodeAffinity':
+      return refusals.label;
+    case 'TaintToleration':
+      return refusals.taint;
+    case 'NodeUnschedulable':
+      return refusals.cordoned;
+    case 'NodeResourcesFit':
+      return refusals.full;
+    case 'NodePorts':
+      return refusals.port;
+    case 'InterPodAffinity':
+      return reasons.includes('anti-affinity') ? refusals.apart : refusals.together;
+    case 'PodTopologySpread':
+      return reasons.includes('missing') ? refusals.label : isByNode ? refusals.crowded : refusals.crowdedZone;
+    default:
+      return refusals.other;
+  }
+}
