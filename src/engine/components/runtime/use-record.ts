@@ -22,7 +22,7 @@ const sampleOf = (row: Container, at: number): UseSample => ({
 });
 
 /** The record of a container and of those that it has replaced, with the start of the one that runs. */
-export function useRecordOf(state: ContainerdState, row: Container): UseRecord {
+export function recordOf(state: ContainerdState, row: Container): UseRecord {
   const known = state.forDisplay?.get(keyOf(row)) ?? { id: '', samples: [], work: [], period: 0, workMs: 0 };
   if (known.id === row.id || row.state !== 'RUNNING') return known;
   return { ...known, id: row.id, samples: [...known.samples, sampleOf(row, row.upSince)] };
@@ -36,14 +36,14 @@ function keep(state: ContainerdState, row: Container, record: UseRecord): void {
 
 /** A running container has grown, has got other limits, or has ended. */
 export function recordUse(state: ContainerdState, before: Container, after: Container, now: number): void {
-  const record = useRecordOf(state, before);
+  const record = recordOf(state, before);
   const sample = { ...sampleOf(after, now), ...(after.state !== 'RUNNING' && { end: after.reason }) };
   keep(state, before, { ...record, samples: [...record.samples, sample].slice(-MOST_SAMPLES) });
 }
 
 /** A container has answered a request. */
 export function recordWork(state: ContainerdState, row: Container, now: number): void {
-  const { id, samples, work, period, workMs } = useRecordOf(state, row);
+  const { id, samples, work, period, workMs } = recordOf(state, row);
   const [current, costMs] = [Math.floor(now / WORK_PERIOD_MS), imageFor(row.config).answerCpuMs];
   if (period === current) keep(state, row, { id, samples, work, period, workMs: workMs + costMs });
   else {

@@ -4,7 +4,7 @@ import type { NodeUse, UseStep } from '../../../model/pictures/resources.ts';
 import type { Requests } from '../../../model/resource-requests.ts';
 import { cpuOf, memoryOf } from '../../components/runtime/processes.ts';
 import type { Container, ContainerdState, UseRecord } from '../../components/runtime/state.ts';
-import { useRecordOf, WORK_PERIOD_MS } from '../../components/runtime/use-record.ts';
+import { recordOf, WORK_PERIOD_MS } from '../../components/runtime/use-record.ts';
 import { networkOf } from '../../packets/machine-network.ts';
 import type { Inspected } from './inspected.ts';
 
@@ -18,7 +18,7 @@ function workMillis({ work, period, workMs }: UseRecord, at: number): number {
 }
 
 const allowedMillis = (runtime: ContainerdState, row: Container, now: number): number =>
-  Math.min(cpuOf(row) + workMillis(useRecordOf(runtime, row), now), row.config.linux.cpuLimitMillis || Infinity);
+  Math.min(cpuOf(row) + workMillis(recordOf(runtime, row), now), row.config.linux.cpuLimitMillis || Infinity);
 
 /** The part of its CPU that each container gets while they want more than the node has. */
 function shareOf(runtime: ContainerdState, now: number): number {
@@ -50,7 +50,7 @@ export function containerUse(cluster: Inspected, { node, uid, container }: Quest
   const row = own.find(({ state }) => state === 'RUNNING') ?? own.at(-1);
   if (runtime === undefined || row === undefined) return [];
   const { now } = cluster.kernel;
-  const record = useRecordOf(runtime, row);
+  const record = recordOf(runtime, row);
   const { samples, work, period } = record;
   const periodEnds = [...work.map(([one]) => one), period].flatMap((one) =>
     [1, 2].map((later) => (one + later) * WORK_PERIOD_MS),

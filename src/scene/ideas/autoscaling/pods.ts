@@ -7,7 +7,7 @@ import { around, box, line } from '../kit/marks.ts';
 import { addPod } from '../kit/pods.ts';
 import type { Sheet } from '../kit/sheet.ts';
 import { BODY, text } from '../kit/type.ts';
-import { figureText, type Scaler, useOf } from './scaler.ts';
+import { figureText, measuredFor, type Scaler } from './scaler.ts';
 import { TEXT } from './text.ts';
 
 const MOST_SLOTS = 6;
@@ -31,7 +31,7 @@ export function addPods(sheet: Sheet, scaler: Scaler, area: Rect): void {
       continue;
     }
     addPod(sheet, pod, at, size - 4);
-    const use = useOf(scaler, pod);
+    const use = measuredFor(scaler, pod);
     const colour = use !== undefined && target !== undefined && use > target * TOLERATED ? WARN : GOOD;
     const isNew = scaler.trouble === undefined || podState(pod).look !== 'running';
     const figure = use === undefined ? (isNew ? TEXT.isNew : '?') : figureText(scaler, use);

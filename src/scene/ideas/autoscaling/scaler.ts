@@ -68,7 +68,7 @@ function troubleOf({ status }: HorizontalPodAutoscaler): Scaler['trouble'] {
 }
 
 /** What metrics-server has measured for a pod, in the unit of the target. */
-export function useOf({ history, resource, isPercent }: Scaler, pod: Pod): number | undefined {
+export function measuredFor({ history, resource, isPercent }: Scaler, pod: Pod): number | undefined {
   const measured = history.measured[pod.metadata.uid ?? ''];
   const requested = amountIn(requestsOf(pod), resource);
   if (measured === undefined || (isPercent && requested === 0)) return undefined;

@@ -62,7 +62,13 @@ export function addUsers(sheet: Sheet, { app }: Scaler, area: Rect): void {
     stops,
     acts: rate === current ? [] : change,
   });
-  note(sheet, 'rate', point(xOf(rate), y + 22), current > (STOPS * step) / 2 ? TEXT.tryLess : TEXT.tryMore, {
-    ...{ side: 'below', width: 200 },
-  });
+  note(
+    sheet,
+    'rate',
+    point(Math.min(xOf(rate), sheet.by(110, last)), y + 22),
+    current > (STOPS * step) / 2 ? TEXT.tryLess : TEXT.tryMore,
+    {
+      ...{ side: 'below', width: 200 },
+    },
+  );
 }
