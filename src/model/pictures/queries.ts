@@ -3,8 +3,8 @@ import type { Access, Holder, Identity, Resource } from './access.ts';
 import type { ContainerContents, ContainerName, ContainerRun, ContentsQuestion, WrittenFiles } from './containers.ts';
 import type { PastRequest, PodLife, RequestFilter } from './past.ts';
 import type { Reach } from './reach.ts';
-import type { Exclusion, JobRun, Rollout, Shutdown } from './workloads.ts';
 import type { DrainProgress, NodeUse, ScalingHistory, UseStep } from './resources.ts';
+import type { Exclusion, JobRun, Rollout, Shutdown } from './workloads.ts';
 
 export interface PictureQueries {
   /** What RBAC lets somebody do in a namespace. Null while no API server runs. */

@@ -1,9 +1,9 @@
 /** Answers the queries of the pictures of ideas, which src/model/pictures/queries.ts describes. */
 import type { AnswerOf, PictureQuery, PictureQueryName, QuestionOf } from '../../../model/pictures/queries.ts';
 import { access, whoMay } from './access.ts';
+import { containerUse, nodeUse } from './container-use.ts';
 import { containerContents, containerRuns, filesOnNode, wasVolumeDeleted, writtenFiles } from './containers.ts';
 import { daemonExclusions } from './daemon-nodes.ts';
-import { containerUse, nodeUse } from './container-use.ts';
 import { drainProgress } from './drain-progress.ts';
 import type { Inspected } from './inspected.ts';
 import { jobRuns } from './job-runs.ts';
@@ -11,8 +11,8 @@ import { podLives } from './pod-lives.ts';
 import { reach } from './reach.ts';
 import { pastRequests } from './requests.ts';
 import { rolloutOf } from './rollout.ts';
-import { shutdowns } from './shutdowns.ts';
 import { scalingHistory } from './scaling-history.ts';
+import { shutdowns } from './shutdowns.ts';
 
 const ANSWERS: {
   readonly [Name in PictureQueryName]: (cluster: Inspected, about: QuestionOf<Name>) => AnswerOf<Name>;

@@ -53,7 +53,10 @@ function keyIn(state: ClusterState, subject: string): string | undefined {
 function drawn(picture: Picture, state: ClusterState, focus: Focus, isNarrow: boolean, subject?: string): Sheet {
   const sheet = new Sheet(state, focus, isNarrow, subject);
   if (sheet.choice('preparing') !== undefined) {
-    sheet.add('preparing', text(point(sheet.width / 2, sheet.height / 2), TEXT.preparing, { width: 440, colour: SOFT }));
+    sheet.add(
+      'preparing',
+      text(point(sheet.width / 2, sheet.height / 2), TEXT.preparing, { width: 440, colour: SOFT }),
+    );
     sheet.say(TEXT.preparing);
     return sheet;
   }
