@@ -4,6 +4,7 @@ import { definition as metalLbController } from '../components/metallb/controlle
 import { definition as metalLbSpeaker } from '../components/metallb/speaker.ts';
 import { addComponents } from '../components.ts';
 import { answer } from '../os/network/http-proxy/answer.ts';
+import { explain } from '../os/network/http-proxy/explain.ts';
 import { type Routing, routing } from '../os/network/proxy-config.ts';
 import { announcerOf } from '../packets/announcers.ts';
 
@@ -12,5 +13,5 @@ export function load(): void {
   // Each has a name of its own, so that several can run on one node.
   const others = ['envoy-gateway', 'nginx-gateway'].map((component) => ({ ...gatewayController, component }));
   addComponents(gatewayController, ...others, ingressNginx, metalLbController, metalLbSpeaker);
-  Object.assign(routing, { answer, announcerOf } satisfies Routing);
+  Object.assign(routing, { answer, explain, announcerOf } satisfies Routing);
 }

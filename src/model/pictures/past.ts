@@ -33,6 +33,8 @@ export interface PodPhase {
 export interface RequestFilter {
   /** The name of those who have sent it. */
   readonly users?: string;
+  /** Only those of programs in pods and terminals, except the pods with these keys. */
+  readonly ofProgramsBut?: readonly string[];
   /** The namespace of the pod that has sent it or was to answer it. */
   readonly namespace?: string;
   /** The key of the pod that was to answer. */
@@ -41,6 +43,7 @@ export interface RequestFilter {
 }
 
 export interface PastRequest {
+  /** Negative, and without `users`, if it comes from the terminal of the laptop or of a node. */
   readonly id: number;
   readonly users: string;
   /** `outside`, a machine, or the key of a pod. */
@@ -58,6 +61,12 @@ export interface PastRequest {
   readonly pod?: string;
   /** It went over a connection that an earlier request had made. */
   readonly isKept: boolean;
+  readonly isTls: boolean;
+  /** The full names that its resolver tries, in order. */
+  readonly names?: readonly string[];
+  /** The address that it was sent to, and the port that it had at the last of its places. */
+  readonly address: string;
+  readonly lastPort?: number;
   readonly lookUp?: LookUp;
   readonly end: RequestEnd;
   readonly status?: number;

@@ -1,6 +1,7 @@
 /** What the pictures of ideas ask the engine, as functions from the question to the answer. Both are plain JSON. */
 import type { Access, Holder, Identity, Resource } from './access.ts';
 import type { ContainerContents, ContainerName, ContainerRun, ContentsQuestion, WrittenFiles } from './containers.ts';
+import type { ProxyQuestion, RouteRule } from './network.ts';
 import type { PastRequest, PodLife, RequestFilter } from './past.ts';
 import type { Reach } from './reach.ts';
 import type { DrainProgress, NodeUse, ScalingHistory, UseStep } from './resources.ts';
@@ -44,6 +45,9 @@ export interface PictureQueries {
     readonly labels: Readonly<Record<string, string>>;
     readonly service?: string;
   }): readonly Shutdown[];
+  /** The ports on which a pod takes connections. Those of `also` are tried first, because some programs take any. */
+  openPorts(about: { readonly pod: string; readonly also: readonly number[] }): readonly number[];
+  proxyRules(about: ProxyQuestion): readonly RouteRule[];
   /** The newest requests whose end is known, oldest first. */
   requests(about: RequestFilter): readonly PastRequest[];
 }

@@ -7,6 +7,7 @@ import { daemonExclusions } from './daemon-nodes.ts';
 import { drainProgress } from './drain-progress.ts';
 import type { Inspected } from './inspected.ts';
 import { jobRuns } from './job-runs.ts';
+import { openPorts, proxyRules } from './network.ts';
 import { podLives } from './pod-lives.ts';
 import { reach } from './reach.ts';
 import { pastRequests } from './requests.ts';
@@ -34,6 +35,8 @@ const ANSWERS: {
   daemonExclusions,
   jobRuns,
   shutdowns,
+  openPorts,
+  proxyRules,
   requests: pastRequests,
 };
 

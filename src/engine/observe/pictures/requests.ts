@@ -1,10 +1,25 @@
 import type { PastRequest, RequestFilter } from '../../../model/pictures/past.ts';
 import type { Request } from '../../inputs/users/state.ts';
+import type { KubectlState } from '../../programs/api-client/state.ts';
+import type { TypedRequest } from '../../programs/laptop/state.ts';
+import { LAPTOP } from '../../setup/machines.ts';
 import type { Inspected } from './inspected.ts';
 
 const BODY_LENGTH = 120;
 
-export function pastRequests({ inputs }: Inspected, { users, namespace, pod, most }: RequestFilter): PastRequest[] {
+export function pastRequests(cluster: Inspected, filter: RequestFilter): PastRequest[] {
+  const { users, namespace, pod, most } = filter;
+  const typed =
+    users === undefined ? cluster.kernel.state<KubectlState>(`kubectl@${LAPTOP}`)?.laptop?.forDisplay : undefined;
+  const ofTerminals = [...(typed?.values() ?? [])]
+    .map((one) => summaryOf(one, ''))
+    .filter(
+      (one) => (pod ?? one.pod) === one.pod && (namespace === undefined || one.pod?.startsWith(`Pod/${namespace}/`)),
+    );
+  return [...ofUsers(cluster, filter), ...ofTerminals].sort((one, other) => one.sentAt - other.sentAt).slice(-most);
+}
+
+function ofUsers({ inputs }: Inspected, { users, ofProgramsBut, namespace, pod, most }: RequestFilter): PastRequest[] {
   if (inputs.users === undefined) return [];
   const { over, underWay, users: senders } = inputs.users;
   const names = new Map(senders.map(({ id, name }) => [id, name]));
@@ -12,6 +27,8 @@ export function pastRequests({ inputs }: Inspected, { users, namespace, pod, mos
     const answerer = (request.inner ?? request).endpoint?.pod;
     return (
       request.outer === undefined &&
+      (ofProgramsBut === undefined ||
+        (request.script !== undefined && !request.script.waiting && !ofProgramsBut.includes(request.target.sender))) &&
       (users === undefined || (request.call === undefined && names.get(request.users) === users)) &&
       (pod === undefined || answerer === pod) &&
       (namespace === undefined || [request.target.sender, answerer].some((key) => key?.startsWith(`Pod/${namespace}/`)))
@@ -25,8 +42,8 @@ export function pastRequests({ inputs }: Inspected, { users, namespace, pod, mos
     .map((request) => summaryOf(request, names.get(request.users) ?? ''));
 }
 
-function summaryOf(request: Request, users: string): PastRequest {
-  const { id, sentAt, target, way, isKept, lookUp, end, status, body, inner } = request;
+function summaryOf(request: TypedRequest & Partial<Request>, users: string): PastRequest {
+  const { id, sentAt, target, way, packet, isKept = false, lookUp, end, status, body, inner } = request;
   const { endpoint } = inner ?? request;
   const [service] = way.hops.flatMap(({ matches }) =>
     matches.flatMap(({ rule: { fact } }) => ('service' in fact && fact.service ? String(fact.service) : [])),
@@ -35,6 +52,8 @@ function summaryOf(request: Request, users: string): PastRequest {
     ...{ id, users, sender: target.sender, sentAt, host: target.host, port: target.portThen ?? target.port },
     ...{ path: target.path, places: way.hops.map(({ place }) => place), isKept, lookUp },
     service: service && `Service/${service.split(':')[0]}`,
+    ...{ names: target.question?.names, address: packet.destination, lastPort: way.hops.at(-1)?.goes.port },
+    isTls: (target.sent ?? request.script?.sent)?.tls !== undefined,
     endpoint: endpoint?.address,
     pod: endpoint?.pod || undefined,
     end: end ?? 'lost',

@@ -1,5 +1,6 @@
 /** What an Ingress or Gateway controller hands to a proxy. `http-proxy/` follows it, and is loaded on first use. */
 import type { RouteFilter, RouteMatch } from '../../../model/api/gateway.ts';
+import type { ProxyQuestion, RouteRule } from '../../../model/pictures/network.ts';
 import type { Failure } from '../../../model/views/users.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
 import type { Headers, HttpQuestion, HttpReply, HttpRequest } from '../shell/network.ts';
@@ -79,6 +80,8 @@ export interface Routing {
    * turn and what came of it.
    */
   answer(config: ProxyConfig, request: ProxyRequest, turn: number, at: number, upstream?: HttpReply): ProxyAnswer;
+  /** For the picture of routes. */
+  explain(config: ProxyConfig, request: ProxyQuestion['request']): RouteRule[];
   /** The node that answers for a load balancer's address on the nodes' network. */
   announcerOf(kernel: Kernel, address: string): string | undefined;
 }

@@ -1,8 +1,25 @@
 import type { TerminalSize } from '../../../model/cluster.ts';
+import type { Endpoint, Packet, Way } from '../../../model/packet.ts';
+import type { Failure, RequestEnd } from '../../../model/views/users.ts';
 import { defineTable, type Table } from '../../kernel/table.ts';
 import { type Disk, defineDisk } from '../../os/shell/disk.ts';
 import type { ShellState } from '../../os/shell/state.ts';
+import type { Target } from '../../packets/target.ts';
 import type { LaptopCall, ProcessEvent } from './program.ts';
+
+/** A request from the terminal of the laptop or of a node, and what came of it. */
+export interface TypedRequest {
+  readonly id: number;
+  readonly sentAt: number;
+  readonly target: Target;
+  readonly packet: Packet;
+  readonly way: Way;
+  readonly endpoint: Endpoint | null;
+  readonly end: RequestEnd | null;
+  readonly status: number | null;
+  readonly body?: string;
+  readonly failure?: Failure;
+}
 
 /** The user's own computer: its files, its terminals and what runs in them. */
 export interface Laptop {
@@ -11,6 +28,8 @@ export interface Laptop {
   /** The shell of each terminal has its name; others run a command line for a program. */
   readonly shells: Table<Shell>;
   readonly processes: Table<Process>;
+  /** The latest requests of its terminals, oldest first. */
+  readonly forDisplay?: Table<TypedRequest>;
   /** What terminals show, in pieces, by `<terminal> <number>`. */
   readonly shown: Table<Piece>;
   /** What programs keep for the next time. */
@@ -106,6 +125,7 @@ const newFiles = defineDisk('laptop/files');
 const newTerminals = defineTable<Terminal>('laptop/terminals');
 const newShells = defineTable<Shell>('laptop/shells');
 const newProcesses = defineTable<Process>('laptop/processes');
+const newTypedRequests = defineTable<TypedRequest>('laptop/typed-requests');
 const newShown = defineTable<Piece>('laptop/shown');
 const newNotes = defineTable<{ readonly value: unknown }>('laptop/notes');
 const newStreams = defineTable<{ readonly process: string }>('laptop/streams');
@@ -116,6 +136,7 @@ export function newLaptop(): Laptop {
     terminals: newTerminals(),
     shells: newShells(),
     processes: newProcesses(),
+    forDisplay: newTypedRequests(),
     shown: newShown(),
     notes: newNotes(),
     streams: newStreams(),

@@ -1,4 +1,4 @@
-import type { Packet } from '../../../model/packet.ts';
+import type { Packet, Way } from '../../../model/packet.ts';
 import { NODE_NAME_SERVER } from '../../os/network/outside-names.ts';
 import { routing } from '../../os/network/proxy-config.ts';
 import type { MachineConfig } from '../../os/node/config.ts';
@@ -19,6 +19,8 @@ import { answerOf, connectFor, serverAt } from '../../packets/servers.ts';
 import type { Site } from '../../packets/site.ts';
 import { DNS_PORT, targetOf } from '../../packets/target.ts';
 import { machineOf, openWay } from '../../packets/way.ts';
+import { OUTSIDE } from '../../packets/wires.ts';
+import { type Recording, recorded } from './typed-requests.ts';
 
 /** Each request comes from another port: a load balancer chooses its node by that. */
 const FIRST_PORT = 49_152;
@@ -31,7 +33,7 @@ export const machineNamed = ({ kernel }: Site, wanted: string): MachineConfig | 
     .find(({ name, internalIP, isRemoved }) => internalIP && !isRemoved && (name === wanted || internalIP === wanted));
 
 /** Answers a program on a node, or without `from` one on the laptop. */
-export function askFrom(site: Site, from: string | undefined, question: Question): ReplyTo<Question> {
+export function askFrom(site: Recording, from: string | undefined, question: Question): ReplyTo<Question> {
   if (question.for === 'http' && from === undefined && /^(localhost|127\.[\d.]+|0\.0\.0\.0)$/.test(question.url.host))
     return requestPublished(site, question);
   if (question.for === 'http') return requestFrom(site, from, question);
@@ -73,7 +75,7 @@ function askAt(site: Site, from: string, source: string, question: NameQuestion)
 }
 
 /** Docker takes a connection to a published port of the laptop, and passes it on to the node. */
-function requestPublished(site: Site, question: HttpQuestion): HttpReply {
+function requestPublished(site: Recording, question: HttpQuestion): HttpReply {
   for (const { config } of site.kernel.machines.values()) {
     const { internalIP: host, publishedPorts } = config as MachineConfig;
     const port = publishedPorts?.[question.url.port];
@@ -86,12 +88,19 @@ function requestPublished(site: Site, question: HttpQuestion): HttpReply {
 
 /** One request from a node, or from outside: the way that those of users go, over the rules as they are just now. */
 function requestFrom(
-  site: Site,
+  site: Recording,
   from: string | undefined,
   { url: { host: address, port }, request }: HttpQuestion,
 ): HttpReply {
   const target = targetOf({ to: `http://${address === 'localhost' ? from : address}:${port}`, from }, site);
-  if ('because' in target) return { failure: 'no-name' };
+  const asked = {
+    sender: from ?? OUTSIDE,
+    host: request.headers.host?.split(':')[0] ?? address,
+    port,
+    path: request.path,
+    sent: { tls: request.tls },
+  };
+  if ('because' in target) return recorded(site, asked, { failure: 'no-name' });
   // The laptop has no route to the addresses of pods and Services.
   if (
     from === undefined &&
@@ -99,7 +108,12 @@ function requestFrom(
     !isPublic(site.kernel, address) &&
     !routing.announcerOf?.(site.kernel, address)
   )
-    return { failure: 'silence' };
+    return recorded(
+      site,
+      asked,
+      { failure: 'silence' },
+      { hops: [], obstacle: { because: 'no-route', machine: OUTSIDE, address } },
+    );
   const packet: Packet = {
     protocol: request.transport ?? 'tcp',
     source: target.source,
@@ -107,17 +121,12 @@ function requestFrom(
     destination: target.destination,
     port,
   };
-  return connect(site, packet, target, { ...request, host: request.headers.host?.split(':')[0] ?? address });
+  const way = openWay(site, packet, target.from, target.first);
+  return recorded(site, asked, connect(site, packet, way, { ...request, host: asked.host }), way);
 }
 
-function connect(
-  site: Site,
-  packet: Packet,
-  start: { from: string; first: string },
-  page: HttpRequest & { host: string },
-): HttpReply {
+function connect(site: Site, packet: Packet, way: Way, page: HttpRequest & { host: string }): HttpReply {
   const { kernel } = site;
-  const way = openWay(site, packet, start.from, start.first);
   if (way.obstacle !== undefined) return { failure: way.obstacle.because === 'rejected' ? 'refused' : 'silence' };
   const machine = machineOf(way);
   const { source, sourcePort, destination, port } = way.hops.at(-1)?.goes ?? packet;
@@ -144,5 +153,6 @@ function passOn(site: Site, pod: string, { url: { host, port }, request }: HttpQ
   if (found === undefined) return { failure: 'no-name' };
   const destination = found.startsWith('127.') ? source : found;
   const packet: Packet = { protocol: request.transport ?? 'tcp', source, sourcePort: FIRST_PORT, destination, port };
-  return connect(site, packet, target, { ...request, host: request.headers.host?.split(':')[0] ?? host });
+  const way = openWay(site, packet, from, target.first);
+  return connect(site, packet, way, { ...request, host: request.headers.host?.split(':')[0] ?? host });
 }

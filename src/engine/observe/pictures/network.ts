@@ -1,0 +1,32 @@
+/** Where the programs of pods listen, and which rules a proxy follows. */
+import type { Pod } from '../../../model/api/generated/types.ts';
+import { splitKey } from '../../../model/keys.ts';
+import type { ProxyQuestion, RouteRule } from '../../../model/pictures/network.ts';
+import type { QuestionOf } from '../../../model/pictures/queries.ts';
+import { containersAt } from '../../components/runtime/network.ts';
+import { listenerOf, programsOf } from '../../components/runtime/processes.ts';
+import { routing } from '../../os/network/proxy-config.ts';
+import { poweredMachine } from '../inside/node.ts';
+import type { Inspected } from './inspected.ts';
+
+function inside({ get, kernel }: Inspected, key: string) {
+  const { namespace, name } = splitKey(key);
+  const pod = get('Pod', namespace, name) as Pod | undefined;
+  const runtime = poweredMachine(kernel, pod?.spec.nodeName ?? '')?.runtime;
+  return { runtime, containers: (runtime && containersAt(runtime, pod?.status?.podIP ?? '')) || [] };
+}
+
+export function openPorts(cluster: Inspected, { pod, also }: QuestionOf<'openPorts'>): number[] {
+  const { containers } = inside(cluster, pod);
+  const known = containers.flatMap((one) => [
+    ...programsOf(one).flatMap(({ program }) => program.ports),
+    ...one.config.ports,
+  ]);
+  return [...new Set([...also, ...known])].filter((port) => listenerOf(containers, port, cluster.kernel.now));
+}
+
+export function proxyRules(cluster: Inspected, { pod, request }: ProxyQuestion): readonly RouteRule[] {
+  const { runtime, containers } = inside(cluster, pod);
+  const config = runtime?.sandboxes.get(containers[0]?.podSandboxId ?? '')?.proxy;
+  return (config && routing.explain?.(config, request)) ?? [];
+}
