@@ -2,6 +2,7 @@
 import {
   Activity,
   ArrowLeftRight,
+  ArrowRight,
   ArrowUpDown,
   Ban,
   Box,
@@ -15,6 +16,7 @@ import {
   Cpu,
   Crown,
   Database,
+  Dice5,
   Download,
   FileText,
   Folder,
@@ -59,6 +61,7 @@ import {
 export const GLYPHS = {
   activity: dataOf(Activity),
   arrowLeftRight: dataOf(ArrowLeftRight),
+  arrowRight: dataOf(ArrowRight),
   arrowUpDown: dataOf(ArrowUpDown),
   ban: dataOf(Ban),
   box: dataOf(Box),
@@ -72,6 +75,7 @@ export const GLYPHS = {
   cpu: dataOf(Cpu),
   crown: dataOf(Crown),
   database: dataOf(Database),
+  dice: dataOf(Dice5),
   download: dataOf(Download),
   fileText: dataOf(FileText),
   folder: dataOf(Folder),

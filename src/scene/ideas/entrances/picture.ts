@@ -1,0 +1,110 @@
+/** The type of a Service decides who can reach it: each type opens one more way in. */
+import type { Act } from '../../../model/act.ts';
+import type { Service } from '../../../model/api/generated/types.ts';
+import { keyOfObject } from '../../apps.ts';
+import { SOFT } from '../../colours.ts';
+import { point, rect } from '../../geometry.ts';
+import { attemptOf, doing, patch } from '../kit/acts.ts';
+import { button, choosing, note, segments, wasTried } from '../kit/controls.ts';
+import type { Picture, Sheet } from '../kit/sheet.ts';
+import { serviceSubject } from '../kit/subjects.ts';
+import { named, TITLE, text } from '../kit/type.ts';
+import { EXAMPLES } from './examples.ts';
+import { addGates } from './gates.ts';
+import { addNodes, nodesToShow } from './nodes.ts';
+import { TEXT } from './text.ts';
+import { hasCloud, isHeadless, tryingAll, usersOf, waysOf } from './ways.ts';
+
+export const picture: Picture = { draw, speed: 5, examples: EXAMPLES };
+
+const TYPES = ['ClusterIP', 'NodePort', 'LoadBalancer'] as const;
+const POLICIES = ['Cluster', 'Local'] as const;
+
+function draw(sheet: Sheet): void {
+  const service = serviceSubject(sheet, TEXT.lack, ({ spec }) =>
+    spec?.type === 'ExternalName' ? 0 : spec?.type === 'ClusterIP' ? 1 : 1.2,
+  );
+  if (service === undefined) return;
+  const { externalTrafficPolicy: policy, ports } = service.spec ?? {};
+  const arrangement = sheet.choice('arrangement') ?? (policy === 'Local' ? 'nodes' : 'gates');
+  if (arrangement === 'nodes' && ports?.[0]?.nodePort !== undefined) drawNodes(sheet, service);
+  else drawGates(sheet, service);
+}
+
+const stripOf = (sheet: Sheet) => sheet.by(rect(176, 16, 440, 56), rect(4, 4, 472, 50));
+
+function drawGates(sheet: Sheet, service: Service): void {
+  const [key, { name }, type] = [keyOfObject(service), service.metadata, service.spec?.type ?? 'ClusterIP'];
+  const ways = waysOf(sheet, service);
+  addGates(sheet, service, ways);
+  const strip = stripOf(sheet);
+  const next = TYPES[TYPES.indexOf(type as 'NodePort') + 1];
+  if (isHeadless(service))
+    sheet.add(
+      'headless',
+      named(point(12, sheet.by(44, 30)), 'clusterIP:', 'None', { width: 400, size: TITLE, align: 'start' }),
+    );
+  else {
+    if (!sheet.isNarrow)
+      sheet.add('type-name', text(point(12, 44), TEXT.type, { width: 156, size: TITLE, isBold: true, align: 'start' }));
+    const choices = TYPES.map((one) => ({
+      id: one,
+      caption: one,
+      isChosen: one === type,
+      action: doing(patch(key, { spec: { type: one } }, 'merge'), one),
+    }));
+    segments(sheet, 'type', strip, choices);
+  }
+  const corner = sheet.by(point(948, 44), point(474, 82));
+  if (usersOf(sheet, service).length === 0)
+    button(sheet, 'send', corner, TEXT.send, doing(tryingAll(sheet, service)), { isPrimary: true, align: 'end' });
+  else if (next !== undefined && !isHeadless(service) && !wasTried(sheet, next)) {
+    const x = strip.x + strip.width * (next === 'NodePort' ? 0.45 : 0.8);
+    note(sheet, next, point(x, strip.y + strip.height - 6), TEXT.tryType(next), { side: 'below', width: 280 });
+  } else if (ways[1]?.address !== undefined)
+    button(sheet, 'nodes', corner, TEXT.showNodes, choosing('arrangement', 'nodes'), { align: 'end' });
+  if (isHeadless(service)) sheet.say(TEXT.leadHeadless(name), TEXT.restHeadless);
+  else if (ways[2]?.isPending)
+    sheet.say(TEXT.leadPending(name), hasCloud(sheet) ? TEXT.restCreating : TEXT.restPending);
+  else sheet.say(TEXT.lead(name, type), TEXT.rest);
+}
+
+function drawNodes(sheet: Sheet, service: Service): void {
+  const [key, policy] = [keyOfObject(service), service.spec?.externalTrafficPolicy];
+  addNodes(sheet, service);
+  const strip = sheet.by(rect(270, 16, 440, 56), rect(4, 4, 472, 50));
+  sheet.add(
+    'policy-name',
+    text(sheet.by(point(12, 44), point(8, 72)), 'externalTrafficPolicy', {
+      width: 250,
+      isMono: true,
+      colour: SOFT,
+      align: 'start',
+    }),
+  );
+  const choices = POLICIES.map((one) => {
+    const attempt = attemptOf(patch(key, { spec: { externalTrafficPolicy: one } }, 'merge'), 'policy');
+    const action = { do: 'acts', ...attempt, choices: { ...attempt.choices, arrangement: 'nodes' } } as const;
+    return { id: one, caption: TEXT.policy[one], isChosen: one === policy, action };
+  });
+  segments(sheet, 'policy', strip, choices);
+  const asking = usersOf(sheet, service).map(({ spec }) => spec.via);
+  const missing = nodesToShow(sheet, service).filter((node) => !asking.includes(node));
+  const acts = missing.map(
+    (via): Act => ({ act: 'ask', users: { name: via, to: key, via, perSecond: 0.4, patienceMs: 1_000 } }),
+  );
+  const corner = sheet.by(point(948, 44), point(474, 110));
+  if (acts.length > 0 && sheet.canAct)
+    button(sheet, 'send', corner, TEXT.send, doing(acts), { isPrimary: true, align: 'end', width: 230 });
+  else if (sheet.canAct && !wasTried(sheet, 'policy'))
+    note(sheet, 'policy', sheet.by(point(712, 44), point(380, 54)), TEXT.tryPolicy, {
+      side: sheet.by('right', 'below'),
+      width: 190,
+      lines: 2,
+    });
+  else button(sheet, 'gates', corner, TEXT.showTypes, choosing('arrangement', 'gates'), { align: 'end', width: 230 });
+  sheet.say(
+    policy === 'Local' ? TEXT.leadLocal : TEXT.leadCluster,
+    policy === 'Local' ? TEXT.restLocal : TEXT.restCluster,
+  );
+}

@@ -1,0 +1,76 @@
+/** Where the stations of a request stand. */
+import { type Point, point, type Rect, rect } from '../../geometry.ts';
+import type { Sheet } from '../kit/sheet.ts';
+
+export interface PodPlace {
+  readonly card: Rect;
+  readonly name: Point;
+  /** The two ports on its edge: the one that is asked for in vain, and the one that is open. */
+  readonly closed: Point;
+  readonly open: Point;
+}
+
+const WIDE = {
+  terminal: rect(16, 404, 540, 124),
+  dns: rect(16, 12, 360, 84),
+  sender: point(76, 270),
+  senderName: point(16, 200),
+  service: rect(250, 130, 340, 184),
+  port: point(334, 270),
+  targetPort: point(506, 270),
+  /** Where requests are turned away in front of the Service, and where its pipe forks. */
+  gate: point(224, 270),
+  fork: point(612, 270),
+  cause: point(16, 352),
+  more: point(830, 522),
+};
+
+const NARROW: typeof WIDE = {
+  terminal: rect(8, 4, 464, 112),
+  dns: rect(150, 124, 322, 74),
+  sender: point(48, 166),
+  senderName: point(72, 220),
+  service: rect(100, 244, 372, 164),
+  port: point(190, 372),
+  targetPort: point(382, 372),
+  gate: point(74, 372),
+  fork: point(382, 430),
+  cause: point(8, 432),
+  more: point(240, 647),
+};
+
+export const layoutOf = (sheet: Sheet): typeof WIDE => sheet.by(WIDE, NARROW);
+
+export function podPlace(sheet: Sheet, i: number, count: number): PodPlace {
+  if (sheet.isNarrow) {
+    const x = count === 1 ? 244 : 8 + i * 236;
+    return {
+      card: rect(x, 506, 228, 126),
+      name: point(x + 114, 610),
+      closed: point(x + 58, 506),
+      open: point(x + 170, 506),
+    };
+  }
+  const y = count === 1 ? 106 : 34 + i * 246;
+  return {
+    card: rect(730, y, 218, 216),
+    name: point(839, y + 34),
+    closed: point(730, y + 96),
+    open: point(730, y + 164),
+  };
+}
+
+/** From the sender to the Service's port. */
+export function wayIn(sheet: Sheet): Point[] {
+  const { sender, gate } = layoutOf(sheet);
+  return sheet.isNarrow ? [sender, point(sender.x, gate.y), gate] : [sender, gate];
+}
+
+/** From the Service to a port of a pod. */
+export function wayOn(sheet: Sheet, to: Point): Point[] {
+  const { targetPort, fork } = layoutOf(sheet);
+  const corners = sheet.isNarrow
+    ? [point(fork.x, 444), point(to.x, 444)]
+    : [point(fork.x + 12, fork.y), point(fork.x + 12, to.y)];
+  return [targetPort, ...(to.y === targetPort.y ? [] : corners), to];
+}

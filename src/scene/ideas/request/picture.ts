@@ -1,0 +1,204 @@
+/** One request on its way: a name becomes an address, a Service takes it on one port and forwards it to another. */
+import type { PastRequest } from '../../../model/pictures/past.ts';
+import { BAD, BAD_SURFACE, GOOD, INK, OUTLINE, SOFT, SURFACE } from '../../colours.ts';
+import { centre, type Point, point, rect, right } from '../../geometry.ts';
+import { doing } from '../kit/acts.ts';
+import { TRAY } from '../kit/colours.ts';
+import { button, note } from '../kit/controls.ts';
+import { box, line, shifted } from '../kit/marks.ts';
+import { shortPodName } from '../kit/pods.ts';
+import { cross, pill, pipe, thinLine, tick } from '../kit/shapes.ts';
+import type { Picture, Sheet } from '../kit/sheet.ts';
+import { addCurl, addSender, isGood, REQUEST, resultOf, senderName, urlOf } from '../kit/traffic.ts';
+import { BODY, text } from '../kit/type.ts';
+import { EXAMPLES } from './examples.ts';
+import { layoutOf, wayIn, wayOn } from './layout.ts';
+import { addPods, type Door } from './pods.ts';
+import { addService } from './service.ts';
+import { TEXT } from './text.ts';
+import { podOf, stageOf, type Trip, tripOf } from './trip.ts';
+
+export const picture: Picture = { draw, speed: 1, examples: EXAMPLES };
+
+function draw(sheet: Sheet): void {
+  const trip = tripOf(sheet);
+  if (trip === undefined) return;
+  const { last, stage, service, sender } = trip;
+  const places = layoutOf(sheet);
+  addTerminal(sheet, trip);
+  addSender(sheet, sender, places.sender, sheet.by(96, 76));
+  sheet.add(
+    'sender-name',
+    senderName(sheet.by(shifted(places.senderName, 76), places.senderName), sender, {
+      width: sheet.by(150, 300),
+      align: 'start',
+    }),
+  );
+  if (last !== undefined && (last.names !== undefined || stage === 'name')) addDns(sheet, last, stage === 'name');
+  const isTurnedAway = stage === 'before' || stage === 'port';
+  const way = isTurnedAway
+    ? wayIn(sheet)
+    : [...wayIn(sheet), stage === 'pods' || service || trip.pods.length > 0 ? places.targetPort : places.port];
+  const isIdle = stage === undefined || stage === 'name';
+  sheet.lines('in', isIdle ? service && thinLine(way) : pipe(way, isTurnedAway || stage === 'pods' ? BAD : REQUEST));
+  if (service !== undefined) addService(sheet, service, trip.port);
+  else if (!isIdle && !isTurnedAway)
+    sheet.add(
+      'direct',
+      text(shifted(centre(places.service), 0, sheet.by(0, -10)), TEXT.direct(trip.pods.length), {
+        width: 320,
+        lines: 2,
+        size: BODY,
+        colour: SOFT,
+      }),
+    );
+  if (last !== undefined && !isTurnedAway && last.port === trip.port?.nodePort)
+    sheet.add(
+      'node-port',
+      pill(sheet.by(point(420, 104), point(330, 180)), TEXT.nodePort(String(last.port)), { width: 290 }),
+    );
+  const doors = addPods(sheet, trip);
+  if (isTurnedAway || stage === 'pods')
+    sheet.add('cross', cross(stage === 'pods' ? shifted(places.fork, 2) : places.gate));
+  if (last !== undefined && (isTurnedAway || stage === 'pods' || stage === 'way')) addCause(sheet, trip, last);
+  for (const request of trip.requests)
+    if (request.sender === sender) sheet.bead(request, beadWay(sheet, request, doors), REQUEST);
+  addNote(sheet, trip, doors);
+  say(sheet, trip);
+}
+
+function beadWay(sheet: Sheet, request: PastRequest, doors: ReadonlyMap<string, Door>): Point[] {
+  const [stage, door, { sender, fork }] = [stageOf(sheet, request), doors.get(podOf(request) ?? ''), layoutOf(sheet)];
+  if (stage === 'name') return [sender, dnsEnd(sheet)];
+  if (stage === 'before' || stage === 'port') return wayIn(sheet);
+  return [...wayIn(sheet), ...(door ? wayOn(sheet, door.at) : [layoutOf(sheet).targetPort, fork])];
+}
+
+function dnsEnd(sheet: Sheet): Point {
+  const { dns, sender } = layoutOf(sheet);
+  return sheet.by(point(sender.x, dns.y + dns.height), point(dns.x, sender.y));
+}
+
+function addDns(sheet: Sheet, { host, lookUp, failure }: PastRequest, isUnknown: boolean): void {
+  const { dns, sender } = layoutOf(sheet);
+  const [at, width] = [centre(dns), dns.width - 28];
+  const heading = !isUnknown
+    ? TEXT.dns
+    : failure?.because === 'no-name' && !lookUp?.rcode
+      ? TEXT.dnsUnknown
+      : TEXT.dnsSilent;
+  const way = [sender, dnsEnd(sheet)];
+  sheet.lines('to-dns', isUnknown ? pipe(way, BAD) : line(way, { stroke: SOFT, isDotted: true, strokeWidth: 4 }));
+  sheet.add('dns', [
+    box(dns, { radius: 18, fill: isUnknown ? BAD_SURFACE : SURFACE, stroke: isUnknown ? BAD : OUTLINE }),
+    text(shifted(at, 0, -16), heading, { width, isBold: true, size: BODY, colour: isUnknown ? BAD : INK }),
+    text(shifted(at, 0, 16), `${host} → ${lookUp?.records[0] ?? '?'}`, {
+      width,
+      size: BODY,
+      isMono: true,
+      isName: true,
+    }),
+    isUnknown && cross(shifted(dnsEnd(sheet), sheet.by(0, -18), sheet.by(18, 0))),
+  ]);
+}
+
+function addTerminal(sheet: Sheet, trip: Trip): void {
+  const { last, sender, service, port } = trip;
+  const { terminal, sender: from } = layoutOf(sheet);
+  sheet.backdrop('terminal', box(terminal, { radius: 18, fill: TRAY }));
+  if (!sheet.isNarrow && trip.stage !== 'before' && trip.stage !== 'port')
+    sheet.lines('typed-by', line([from, point(from.x, terminal.y)], { stroke: TRAY, strokeWidth: 8 }));
+  const { name, namespace } = service?.metadata ?? {};
+  const own = sender.startsWith('Pod/')
+    ? sender.startsWith(`Pod/${namespace}/`)
+      ? name
+      : `${name}.${namespace}`
+    : service?.spec?.clusterIP;
+  const url = last ? urlOf(last) : service ? `${own}${port?.port === 80 ? '' : `:${port?.port}`}` : '';
+  addCurl(sheet, rect(terminal.x + 16, terminal.y + 12, terminal.width - 30, 48), sender, trip, url);
+  const at = point(terminal.x + 32, terminal.y + terminal.height - sheet.by(32, 26));
+  if (last === undefined) {
+    const asking = doing({ act: 'ask', users: { from: sender, to: `http://${url}` } });
+    if (url !== '')
+      button(sheet, 'send', point(right(terminal) - 14, at.y), TEXT.send, asking, { isPrimary: true, align: 'end' });
+    return;
+  }
+  const body = last.body?.split('\n')[0]?.trim();
+  const words = body ? `${last.status} ${body}` : resultOf(last);
+  const shown = words.length > 34 ? `${words.slice(0, 33)}…` : words;
+  sheet.add(
+    'result',
+    [
+      (isGood(last) ? tick : cross)(at),
+      text(shifted(at, 28), shown, {
+        width: terminal.width - 72,
+        size: 23,
+        isBold: true,
+        isName: true,
+        align: 'start',
+        colour: isGood(last) ? GOOD : BAD,
+      }),
+    ],
+    { tooltip: words },
+  );
+}
+
+const causeOf = ({ stage }: Trip, { failure, port }: PastRequest): string =>
+  stage === 'port'
+    ? TEXT.noPort(String(port))
+    : stage === 'pods'
+      ? TEXT.noneReady
+      : TEXT.cause((failure?.because ?? '').replaceAll('-', '_'));
+
+function addCause(sheet: Sheet, trip: Trip, last: PastRequest): void {
+  const { cause, fork } = layoutOf(sheet);
+  const isLate = trip.stage === 'pods' || trip.stage === 'way';
+  const at = isLate
+    ? sheet.by(point(fork.x - 6, 352), point(8, trip.stage === 'way' ? 428 : 432))
+    : sheet.by(shifted(cause, 100), cause);
+  sheet.add(
+    'cause',
+    pill(at, causeOf(trip, last), {
+      tone: 'bad',
+      width: sheet.by(440, 350),
+      align: isLate ? sheet.by('end', 'start') : 'start',
+    }),
+  );
+}
+
+function addNote(sheet: Sheet, { stage, last, service, port }: Trip, doors: ReadonlyMap<string, Door>): void {
+  const places = layoutOf(sheet);
+  const open = last && doors.get(podOf(last) ?? '')?.listensOn;
+  if (service === undefined || last === undefined) return;
+  const below = { side: 'below', width: 260 } as const;
+  if (stage === 'door' && open !== undefined)
+    note(sheet, 'targetPort', shifted(places.targetPort, 0, 25), TEXT.tryPort(String(open)), below);
+  else if (stage === 'app' && sheet.choice('tried/url') === undefined && sheet.choice('tried/port') === undefined)
+    note(sheet, 'targetPort', shifted(places.targetPort, 0, 25), TEXT.tryAnother, below);
+  else if (stage === 'name' || (stage === 'port' && port !== undefined)) {
+    const { name } = service.metadata;
+    const wanted = port?.port === 80 ? name : `${name}:${port?.port}`;
+    const target = sheet.by(
+      point(right(places.terminal) - 12, places.terminal.y + 36),
+      point(360, places.terminal.y + 62),
+    );
+    if (wanted.length < 10 && last.sender.startsWith(`Pod/${service.metadata.namespace}/`))
+      note(sheet, 'url', target, TEXT.tryName(wanted), { side: sheet.by('right', 'below'), width: 200 });
+  }
+}
+
+function say(sheet: Sheet, trip: Trip): void {
+  const { last, stage } = trip;
+  if (last === undefined) sheet.say(TEXT.idle, TEXT.idleRest);
+  else if (stage === 'app' && podOf(last) !== undefined)
+    sheet.say(
+      TEXT.leadAnswer(shortPodName(podOf(last) ?? ''), String(last.status)),
+      trip.service ? TEXT.restService : TEXT.restDirect,
+    );
+  else if (stage === 'app') sheet.say(TEXT.leadOther(String(last.status)), TEXT.restDirect);
+  else if (stage === 'door')
+    sheet.say(TEXT.leadDoor(String(last.lastPort)), trip.service ? TEXT.restDoor : TEXT.restDirect);
+  else if (stage === 'name')
+    sheet.say(TEXT.leadName(last.host), last.sender.startsWith('Pod/') ? TEXT.restName : TEXT.restNameOutside);
+  else sheet.say(TEXT.leadStopped(causeOf(trip, last)), TEXT.rest(stage ?? ''));
+}

@@ -1,0 +1,46 @@
+/** The Service, which takes requests on one port and forwards them to another. Both can be changed. */
+import type { Service, ServicePort } from '../../../model/api/generated/types.ts';
+import { keyOfObject } from '../../apps.ts';
+import { centre, type Point, point } from '../../geometry.ts';
+import { patch } from '../kit/acts.ts';
+import { SERVICE, SERVICE_SURFACE } from '../kit/colours.ts';
+import { field } from '../kit/controls.ts';
+import { around, arrow, box, shifted } from '../kit/marks.ts';
+import type { Sheet } from '../kit/sheet.ts';
+import { captioned, named, TITLE } from '../kit/type.ts';
+import { layoutOf } from './layout.ts';
+import { TEXT } from './text.ts';
+
+export function addService(sheet: Sheet, service: Service, port: ServicePort | undefined): void {
+  const [key, places] = [keyOfObject(service), layoutOf(sheet)];
+  const area = places.service;
+  const caption = (at: Point, meaning: string, term: string) =>
+    captioned(shifted(at, 0, -56), meaning, term, { width: 160 });
+  sheet.add(
+    key,
+    [
+      box(area, { radius: 34, fill: SERVICE_SURFACE, stroke: SERVICE }),
+      named(point(centre(area).x, area.y + 28), 'Service', service.metadata.name, {
+        width: area.width - 40,
+        size: TITLE,
+        kindColour: SERVICE,
+      }),
+      caption(places.port, TEXT.accepts, 'port'),
+      caption(places.targetPort, TEXT.forwards, 'targetPort'),
+      arrow([shifted(places.port, 62), shifted(places.targetPort, -62)], SERVICE),
+    ],
+    { label: `Service ${service.metadata.name}`, selects: { type: 'object', key } },
+  );
+  if (port === undefined) return;
+  for (const name of ['port', 'targetPort'] as const) {
+    const value = sheet.choice(name) ?? String(port[name] ?? port.port);
+    const path = `/spec/ports/${service.spec?.ports?.indexOf(port)}/${name}`;
+    const change = { op: 'replace', path, value: /^\s*\d+\s*$/.test(value) ? Number(value) : value.trim() };
+    field(sheet, name, around(places[name], 108, 48), {
+      label: TEXT.field(name),
+      value,
+      size: TITLE,
+      acts: patch(key, [change], 'json'),
+    });
+  }
+}

@@ -1,0 +1,52 @@
+import { remove, typed } from '../kit/acts.ts';
+import type { Reader, States } from '../testing/reader.ts';
+
+const quiet = (reader: Reader): Reader => reader.example('success').act({ act: 'stopAsking' }).wait(1_000);
+const addressOf = (reader: Reader): string => /10\.96\.\d+\.\d+/.exec(reader.words)?.[0] ?? '';
+
+export const STATES: States = {
+  'a wrong targetPort': (reader) => reader.example().until(/nothing listens.*port 3000/),
+  'it is corrected': (reader) =>
+    reader
+      .example()
+      .set('targetPort', '8080')
+      .until(/200 OK.*answered/),
+  'a wrong port': (reader) => reader.example('port').until(/has no port 8080/),
+  'no ready pod': (reader) => reader.example('unready').until(/not ready.*no ready pod/),
+  'no pod at all': (reader) =>
+    reader
+      .example('success')
+      .act(remove('Deployment/default/shop'))
+      .until(/refused.*matches no pod/),
+  'a name that DNS does not know': (reader) => reader.example('name').until(/shoq → \?/),
+  'the name is corrected': (reader) =>
+    reader
+      .example('name')
+      .set('url', 'shop')
+      .until(/200 OK/),
+  'one curl from a pod, among other requests': (reader) =>
+    reader
+      .example('success')
+      .act(typed('kubectl exec client -- curl -s shop/healthz'))
+      .until(/shop\/healthz.*200 ok/),
+  'one curl from a node': (reader) =>
+    quiet(reader)
+      .act(typed(`docker exec kind-worker curl -s ${addressOf(reader)}`))
+      .until(/200 Welcome.*Node worker/),
+  'one curl from the laptop, which has no route': (reader) =>
+    quiet(reader)
+      .act(typed(`curl -m 2 ${addressOf(reader)}`))
+      .until(/Outside.*no route/),
+  'one curl from the laptop to a node port': (reader) =>
+    quiet(reader)
+      .act(
+        typed(
+          `kubectl patch svc shop -p '{"spec":{"type":"NodePort","ports":[{"port":80,"nodePort":30080}]}}'; sleep 2; curl kind-worker:30080`,
+        ),
+      )
+      .until(/200 Welcome.*node port 30080/),
+  'a curl straight to a pod': (reader) =>
+    quiet(reader)
+      .act(typed("kubectl exec client -- curl $(kubectl get pod -l app=shop -o jsonpath='{.items[0].status.podIP}')"))
+      .until(/No Service.*nothing listens/),
+};

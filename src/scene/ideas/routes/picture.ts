@@ -1,0 +1,150 @@
+/** One address for many apps: a proxy compares the host and the path of each request with its rules. */
+import { isHttpRoute } from '../../../model/gateways.ts';
+import { splitKey } from '../../../model/keys.ts';
+import { keyOfObject } from '../../apps.ts';
+import { BAD, BRAND, GOOD, SOFT } from '../../colours.ts';
+import { centre, type Point, point, rect } from '../../geometry.ts';
+import { doing, patch, typed } from '../kit/acts.ts';
+import { button, field, note, segments } from '../kit/controls.ts';
+import { GLYPHS } from '../kit/glyphs.ts';
+import { line, shifted } from '../kit/marks.ts';
+import { badge, cross, person, pill, pipe, thinLine } from '../kit/shapes.ts';
+import type { Picture, Sheet } from '../kit/sheet.ts';
+import { isGood, REQUEST, resultOf, TRAFFIC } from '../kit/traffic.ts';
+import { BODY, TITLE, text } from '../kit/type.ts';
+import { EXAMPLES } from './examples.ts';
+import { asking, type Site, siteOf } from './site.ts';
+import { addTable, isRedirect, proxyArea, splitOf } from './table.ts';
+import { TEXT } from './text.ts';
+
+export const picture: Picture = { draw, speed: 1, examples: EXAMPLES };
+
+const WEIGHTS = [10, 50, 100];
+
+function draw(sheet: Sheet): void {
+  const site = siteOf(sheet);
+  if (site === undefined) return;
+  const { last, rules, requests } = site;
+  const area = proxyArea(sheet);
+  const exits = addTable(sheet, site);
+  const user = sheet.by(point(60, centre(area).y + 30), point(50, 104));
+  const entry = sheet.by(point(area.x, user.y), point(user.x, area.y));
+  const winner = rules.find(({ verdict }) => verdict === 'wins');
+  const isStopped = last !== undefined && (last.status === undefined || (last.status >= 400 && winner === undefined));
+  if (!sheet.isNarrow && !last?.isTls)
+    sheet.lines(
+      'asks',
+      line([point(user.x, 70), shifted(user, 0, -52)], { stroke: BRAND, isDotted: true, strokeWidth: 4 }),
+    );
+  sheet.lines('in', last ? pipe([user, entry], isStopped ? BAD : REQUEST, 18) : thinLine([user, entry]));
+  sheet.add('user', person(user, last !== undefined && !isGood(last), sheet.by(1.4, 1.1)), { label: TRAFFIC.outside });
+  if (isStopped) sheet.add('cross', cross(shifted(entry, sheet.by(-20, 0), sheet.by(0, -14)), 18));
+  if (last?.isTls) addLock(sheet, user);
+  addResult(sheet, site, user, isStopped);
+  for (const request of requests.slice(-8)) {
+    const onward =
+      exits.get(request.pod ?? '') ??
+      (request.status === 503 ? exits.get(winner?.backends[0]?.service ?? '') : undefined);
+    sheet.bead(request, [user, entry, ...(onward ?? [])], REQUEST);
+  }
+  addControls(sheet, site);
+  say(sheet, site);
+}
+
+function addLock(sheet: Sheet, user: Point): void {
+  const at = sheet.by(shifted(user, 96), shifted(user, 0, 54));
+  sheet.add('lock', [
+    badge(at, GLYPHS.lock, GOOD, sheet.by(20, 15)),
+    text(sheet.by(shifted(user, 50, -70), shifted(at, 40)), TEXT.encrypted, {
+      width: sheet.by(196, 380),
+      lines: sheet.by(2, 1),
+      colour: SOFT,
+      align: sheet.by('middle', 'start'),
+    }),
+  ]);
+}
+
+function addResult(sheet: Sheet, { last, isFollowed }: Site, user: Point, isStopped: boolean): void {
+  if (last === undefined) return;
+  const style = { size: BODY, isBold: true, colour: isGood(last) ? GOOD : BAD };
+  const at = sheet.by(point(108, user.y + 76), point(96, 122));
+  const cause = isStopped && last.status !== undefined && isFollowed;
+  const words = sheet.isNarrow && cause ? `${last.status}: ${TEXT.noRule}` : resultOf(last);
+  sheet.add(
+    'result',
+    text(
+      at,
+      words,
+      sheet.isNarrow ? { ...style, width: 370, align: 'start' } : { ...style, width: 200, lines: 2, grows: 'down' },
+    ),
+  );
+  if (cause && !sheet.isNarrow)
+    sheet.add('cause', pill(shifted(at, 0, 62), TEXT.noRule, { width: 204, lines: 2, tone: 'bad' }));
+}
+
+function addControls(sheet: Sheet, site: Site): void {
+  const { last, rules, object, proxy, gateway, users } = site;
+  const host = last?.host || users?.spec.host || rules[0]?.host.replace('*', 'www') || 'localhost';
+  const value = sheet.choice('url') ?? `${last?.isTls ? 'https' : 'http'}://${host}${last?.path || '/'}`;
+  const bar = sheet.by(rect(16, 16, 584, 54), rect(8, 6, 464, 48));
+  const acts = asking(sheet, site, value);
+  field(sheet, 'url', bar, { label: TRAFFIC.address, value, size: TITLE, acts });
+  const corner = sheet.by(point(948, 43), point(472, 82));
+  const split = isHttpRoute(object) ? splitOf(object) : -1;
+  if (proxy === undefined && gateway === undefined) {
+    const install = doing(typed('kubectl apply -f ~/examples/install/ingress-nginx.yaml'));
+    button(sheet, 'install', corner, TEXT.install, install, { isPrimary: true, align: 'end', width: 330 });
+  } else if (last === undefined)
+    button(sheet, 'send', corner, TEXT.send, doing(acts), { isPrimary: true, align: 'end' });
+  else if (isHttpRoute(object) && split >= 0 && sheet.canAct) {
+    const [first, second] = (object.spec.rules?.[split]?.backendRefs ?? []).map(({ weight = 1 }) => weight);
+    const choices = WEIGHTS.map((weight) => {
+      const changes = [100 - weight, weight].map((value, i) => ({
+        op: 'add',
+        path: `/spec/rules/${split}/backendRefs/${i}/weight`,
+        value,
+      }));
+      const action = doing(patch(keyOfObject(object), changes, 'json'), 'weights');
+      return {
+        id: String(weight),
+        caption: `${100 - weight}:${weight}`,
+        isChosen: first === 100 - weight && second === weight,
+        action,
+      };
+    });
+    segments(sheet, 'weights', sheet.by(rect(648, 16, 300, 54), rect(206, 60, 266, 46)), choices);
+    note(sheet, 'weights', sheet.by(point(798, 66), point(380, 104)), TEXT.tryWeights, {
+      side: 'below',
+      width: sheet.by(300, 190),
+    });
+  } else if (last.status !== undefined) {
+    const words =
+      isRedirect(site) && !last.isTls
+        ? TEXT.tryTls
+        : new Set(rules.map((one) => one.host)).size > 1
+          ? TEXT.tryHost
+          : TEXT.tryPath;
+    note(sheet, 'url', sheet.by(point(600, 43), point(340, 52)), words, {
+      side: sheet.by('right', 'below'),
+      width: 320,
+    });
+  }
+}
+
+function say(sheet: Sheet, site: Site): void {
+  const { object, proxy, isFollowed, last, rules } = site;
+  const winner = rules.find(({ verdict }) => verdict === 'wins');
+  const names = winner?.backends.map(({ service }) => splitKey(service).name).join(', ') ?? '';
+  if (!isFollowed)
+    sheet.say(TEXT.leadUnread(object.kind, object.metadata.name), proxy ? TEXT.restIgnored : TEXT.restUnread);
+  else if (last?.status === undefined) sheet.say(last ? TEXT.leadUnreached : TEXT.leadIdle, TEXT.restPaths);
+  else if (winner === undefined) sheet.say(TEXT.leadNoRule(String(last.status)), TEXT.restNoRule);
+  else if (isRedirect(site)) sheet.say(TEXT.leadRedirect(String(last.status)), TEXT.restRedirect);
+  else if (last.status >= 500 && last.pod === last.places.at(-1))
+    sheet.say(TEXT.leadNoPods(names), TEXT.restNoPods(String(last.status)));
+  else
+    sheet.say(
+      TEXT.leadTo(names),
+      winner.backends.length > 1 ? TEXT.restWeights : last.isTls ? TEXT.restTls : TEXT.restPaths,
+    );
+}

@@ -1,0 +1,211 @@
+/** The proxy with its rules, and the Services that they lead to. */
+import type { HTTPRoute } from '../../../model/api/gateway.ts';
+import { matchText } from '../../../model/gateways.ts';
+import { splitKey } from '../../../model/keys.ts';
+import type { RouteRule } from '../../../model/pictures/network.ts';
+import { countEndpoints } from '../../../model/requests.ts';
+import { keyOfObject } from '../../apps.ts';
+import { BAD, BRAND, INK, mix, OUTLINE, SOFT, SURFACE } from '../../colours.ts';
+import { textWidth } from '../../drawing/measure.ts';
+import { bottom, centre, type Point, point, type Rect, rect, right } from '../../geometry.ts';
+import type { Colour } from '../../scene.ts';
+import { TRAY } from '../kit/colours.ts';
+import { box, curve, shifted } from '../kit/marks.ts';
+import { addPod, fewOf } from '../kit/pods.ts';
+import { cross, pill, pipe, serviceSign, thinLine, tick } from '../kit/shapes.ts';
+import type { Sheet } from '../kit/sheet.ts';
+import { podsBehind, REQUEST } from '../kit/traffic.ts';
+import { BODY, captioned, SMALL, TITLE, text } from '../kit/type.ts';
+import type { Site } from './site.ts';
+import { TEXT } from './text.ts';
+
+export const proxyArea = (sheet: Sheet): Rect => sheet.by(rect(216, 100, 384, 424), rect(8, 176, 464, 292));
+
+/** From the proxy's edge to a Service, and to each of its pods that is drawn, by key. */
+export type Exits = ReadonlyMap<string, readonly Point[]>;
+
+const colourOfService = (sheet: Sheet, service: string | undefined): Colour => sheet.apps.of(service)?.colour ?? BRAND;
+
+/** A prefix is written as it is. Other kinds of match say what they are. */
+function wordsOf({ match }: RouteRule): string {
+  const { path = { type: 'PathPrefix', value: '/' }, ...rest } = match;
+  const others = matchText({ ...rest, path: { type: 'Exact', value: '' } });
+  const value = path.value.replace(/^\(\?i:(.*)\)\.\*$|^\\Q(.*)\\E\.\*$/, '$1$2');
+  return `${path.type === 'Exact' ? '= ' : path.type === 'PathPrefix' ? '' : '~ '}${value} ${others}`.trim();
+}
+
+export function addTable(sheet: Sheet, site: Site): Exits {
+  const { object, proxy, isFollowed, gateway } = site;
+  const area = proxyArea(sheet);
+  const own = keyOfObject(object);
+  const ours = site.rules.filter(({ source, verdict }) => source === own || verdict === 'wins');
+  const rules = fewOf(ours, 3, ({ verdict }) => verdict === 'wins');
+  const title = gateway === undefined ? TEXT.controller(proxy !== undefined) : TEXT.gateway(proxy !== undefined);
+  const job = isFollowed ? TEXT.follows(object.kind) : proxy ? TEXT.ignores(object.kind) : TEXT.nobody(object.kind);
+  const more = ours.length - rules.length;
+  sheet.add(
+    'proxy',
+    [
+      box(area, {
+        radius: 30,
+        fill: proxy ? TRAY : SURFACE,
+        stroke: proxy ? INK : SOFT,
+        isDashed: !proxy,
+      }),
+      captioned(point(centre(area).x, area.y + 38), title, job, {
+        width: area.width - 24,
+        size: TITLE,
+        colour: isFollowed ? INK : BAD,
+      }),
+      more > 0 && text(point(centre(area).x, bottom(area) - 14), TEXT.more(more), { width: 300, colour: SOFT }),
+    ],
+    { label: `${title}: ${job}`, selects: { type: 'object', key: proxy ? keyOfObject(proxy) : own } },
+  );
+  const pitch = (area.height - 76 - (more > 0 ? 24 : 8)) / Math.max(2, rules.length);
+  const height = Math.min(sheet.by(124, 88), pitch - 8);
+  const rows = rules.map((_, i) =>
+    rect(
+      area.x + 14,
+      area.y + 76 + pitch * (i + (rules.length === 1 ? 0.5 : 0)) + (pitch - height) / 2,
+      area.width - 28,
+      height,
+    ),
+  );
+  for (const [i, rule] of rules.entries()) addRule(sheet, site, rule, rows[i] as Rect, i);
+  const winner = rules.find(({ verdict }) => verdict === 'wins');
+  const all = [...new Set(rules.flatMap(({ backends }) => backends.map(({ service }) => service)))];
+  const services = fewOf(all, sheet.by(3, 2), (key) => winner?.backends.some(({ service }) => service === key));
+  const exits = new Map<string, readonly Point[]>();
+  for (const [i, service] of services.entries()) {
+    const lane = i - (services.length - 1) / 2;
+    const at = sheet.by(point(770, 342 + lane * (services.length > 2 ? 146 : 190)), point(240 + lane * 236, 556));
+    for (const [n, rule] of rules.entries()) {
+      const weight = rule.backends.find((one) => one.service === service)?.weight;
+      if (weight === undefined) continue;
+      const from = sheet.by(point(right(area), centre(rows[n] as Rect).y), point(240, bottom(area)));
+      const way = curve(from, sheet.by(shifted(at, -84), shifted(at, 0, -20)), sheet.by('across', 'down'));
+      const share =
+        weight /
+        Math.max(
+          1,
+          rule.backends.reduce((sum, one) => sum + one.weight, 0),
+        );
+      const isTaken = rule === winner && share > 0 && !isRedirect(site);
+      const isEmpty = countEndpoints(sheet.state, service).ready === 0;
+      const colour = isEmpty ? BAD : REQUEST;
+      sheet.lines(
+        `way/${n}/${service}`,
+        isTaken ? pipe(way, colour, rule.backends.length > 1 ? 6 + 30 * share : 18) : thinLine(way),
+      );
+      if (isTaken) exits.set(service, way);
+      if (rule.backends.length > 1 && rule === (winner ?? rules.find(({ backends }) => backends.length > 1)))
+        sheet.add(
+          `share/${service}`,
+          pill(
+            sheet.by(shifted(at, 0, -50), shifted(at, lane < 0 ? -56 : 56, -50)),
+            TEXT.percent(Math.round(share * 100)),
+            { width: 110, size: sheet.by(TITLE, BODY) },
+          ),
+        );
+    }
+    addBackend(sheet, service, at, exits);
+  }
+  return exits;
+}
+
+export const isRedirect = ({ last }: Site): boolean =>
+  last?.status !== undefined && last.status >= 300 && last.status < 400 && last.pod === last.places.at(-1);
+
+function addRule(sheet: Sheet, site: Site, rule: RouteRule, area: Rect, i: number): void {
+  const { verdict, host, backends, source } = rule;
+  const wins = verdict === 'wins';
+  const { y } = centre(area);
+  const names = backends.map(({ service }) => splitKey(service).name).join(' + ');
+  const remark =
+    verdict === undefined
+      ? ''
+      : wins && isRedirect(site)
+        ? TEXT.redirects
+        : TEXT.verdict(
+            wins && !site.rules.some((other) => other.verdict === 'matches') ? 'alone' : verdict.replace('-', '_'),
+          );
+  const [left, half] = [area.x + 16, (area.width - 32) / 2];
+  const colour = verdict === undefined || wins ? INK : SOFT;
+  const hasHosts = site.rules.some((other) => other.host !== host) || verdict === 'other-host';
+  const words = `${hasHosts ? host : ''}${wordsOf(rule)}`;
+  const gap = area.height > 100 ? 22 : area.height > 70 ? 18 : 13;
+  sheet.add(
+    `rule/${i}`,
+    [
+      box(area, {
+        fill: wins ? mix(colourOfService(sheet, backends[0]?.service), 30) : SURFACE,
+        stroke: wins ? INK : OUTLINE,
+        strokeWidth: wins ? 3.5 : 2,
+      }),
+      text(point(left, y - gap), words, {
+        width: area.width - 70,
+        size: area.height > 100 ? 30 : TITLE,
+        isMono: true,
+        isBold: true,
+        isName: true,
+        align: 'start',
+        colour,
+      }),
+      text(point(left, y + gap), `→ ${names}`, {
+        width: 2 * half - Math.min(half + 6, textWidth(remark, { size: SMALL, isBold: true })) - 10,
+        size: BODY,
+        isName: true,
+        align: 'start',
+        colour,
+      }),
+      text(point(right(area) - 14, y + gap), remark, {
+        width: half + 6,
+        isBold: wins,
+        align: 'end',
+        colour: wins ? INK : SOFT,
+      }),
+      wins && tick(point(right(area) - 28, y - gap), 14),
+    ],
+    { label: `${host}${wordsOf(rule)} → ${names} ${remark}`, selects: { type: 'object', key: source } },
+  );
+}
+
+function addBackend(sheet: Sheet, service: string, at: Point, exits: Map<string, readonly Point[]>): void {
+  const [way, { name }] = [exits.get(service), splitKey(service)];
+  const exists = sheet.state.object(service) !== undefined;
+  sheet.add(service, serviceSign(at, name, sheet.by(180, 200), 50), {
+    label: `Service ${name}`,
+    selects: exists ? { type: 'object', key: service } : undefined,
+  });
+  const { pods, more } = podsBehind(sheet, service, 2);
+  if (countEndpoints(sheet.state, service).ready === 0) {
+    const words = pill(shifted(at, sheet.by(30, 0), sheet.by(48, 62)), exists ? TEXT.noPods : TEXT.noService, {
+      width: 226,
+      tone: 'bad',
+    });
+    sheet.add(`empty/${service}`, [words, cross(shifted(at, sheet.by(112, 0), sheet.by(0, 32)), sheet.by(18, 13))]);
+    return;
+  }
+  for (const [i, pod] of pods.entries()) {
+    const lane = (i - (pods.length - 1) / 2) * 68;
+    const place = sheet.by(point(922, at.y + lane), point(at.x + lane, 626));
+    const last = curve(sheet.by(shifted(at, 70), at), place, sheet.by('across', 'down'));
+    const isReady = sheet.apps.styleOf(pod).look === 'running';
+    sheet.lines(`to/${service}/${i}`, way && isReady ? pipe(last, REQUEST, 12) : thinLine(last));
+    addPod(sheet, pod, place, 58, { id: `${service}/${keyOfObject(pod)}` });
+    if (way) exits.set(keyOfObject(pod), [...way, ...last]);
+  }
+  if (more > 0)
+    sheet.add(
+      `more/${service}`,
+      text(sheet.by(point(852, at.y + 44), point(at.x + 92, 626)), `+${more}`, {
+        width: 54,
+        colour: SOFT,
+        isName: true,
+      }),
+    );
+}
+
+/** The rule of an HTTPRoute that splits requests between two Services. */
+export const splitOf = ({ spec }: HTTPRoute): number =>
+  spec.rules?.findIndex(({ backendRefs }) => backendRefs?.length === 2) ?? -1;

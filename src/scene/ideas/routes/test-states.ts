@@ -1,0 +1,39 @@
+import type { States } from '../testing/reader.ts';
+
+export const STATES: States = {
+  'the longest path wins': (reader) => reader.example().until(/stock longest match.*shop also matches.*200 OK/),
+  '/apiary does not match /api': (reader) =>
+    reader
+      .example()
+      .set('url', 'shop.test/apiary')
+      .until(/stock no match.*shop matches/),
+  'no controller': (reader) => reader.example('absent').until(/No Ingress controller.*refused/),
+  'the controller is installed': (reader) =>
+    reader
+      .example('absent')
+      .press('install')
+      .until(/200 OK/),
+  hosts: (reader) => reader.example('hosts').until(/shop.test\/.*shop matches.*stock.test\/.*another host/),
+  '404 without a rule': (reader) =>
+    reader
+      .example('hosts')
+      .set('url', 'http://news.test/')
+      .until(/404.*no rule matches/),
+  '503 without a pod': (reader) =>
+    reader
+      .example('hosts')
+      .set('url', 'http://stock.test/')
+      .until(/no ready pod.*503.*has no pod/),
+  'HTTP is redirected': (reader) => reader.example('tls').until(/redirects.*308/),
+  'TLS ends at the controller': (reader) =>
+    reader
+      .example('tls')
+      .set('url', 'https://shop.test/')
+      .until(/encrypted.*200 OK/),
+  'a Gateway with weights': (reader) => reader.example('gateway').until(/90\s?%.*10\s?%.*200 OK/),
+  'the weights change': (reader) =>
+    reader
+      .example('gateway')
+      .press('weights/50')
+      .until(/50\s?%.*50\s?%/),
+};
