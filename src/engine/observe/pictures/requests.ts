@@ -11,7 +11,7 @@ export function pastRequests(cluster: Inspected, filter: RequestFilter): PastReq
   const { users, namespace, pod, most } = filter;
   const typed =
     users === undefined ? cluster.kernel.state<KubectlState>(`kubectl@${LAPTOP}`)?.laptop?.forDisplay : undefined;
-  const ofTerminals = [...(typed?.values() ?? [])]
+  const ofTerminals = (typed?.requests ?? [])
     .map((one) => summaryOf(one, ''))
     .filter(
       (one) => (pod ?? one.pod) === one.pod && (namespace === undefined || one.pod?.startsWith(`Pod/${namespace}/`)),

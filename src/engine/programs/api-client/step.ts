@@ -102,7 +102,7 @@ function next(state: KubectlState, running: Running, env: Env): Effect[] {
     state.running.delete(String(id));
     state.applied.set(String(id), outcomes);
     state.forDisplay = { refused: outcomes.flatMap(({ status }) => (status as Status | undefined)?.message ?? []) };
-    if (state.laptop?.forDisplay) state.laptop.forDisplay = { failures: state.laptop.forDisplay.failures ?? [] };
+    if (state.laptop?.forDisplay) state.laptop.forDisplay = { ...state.laptop.forDisplay, refused: undefined };
     return [];
   }
   state.running.set(String(id), running);

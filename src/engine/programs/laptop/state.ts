@@ -28,8 +28,7 @@ export interface Laptop {
   /** The shell of each terminal has its name; others run a command line for a program. */
   readonly shells: Table<Shell>;
   readonly processes: Table<Process>;
-  /** The latest requests of its terminals, oldest first. */
-  readonly forDisplay?: Table<TypedRequest>;
+
   /** What terminals show, in pieces, by `<terminal> <number>`. */
   readonly shown: Table<Piece>;
   /** What programs keep for the next time. */
@@ -38,8 +37,11 @@ export interface Laptop {
   readonly streams: Table<{ readonly process: string }>;
   nextProcess: number;
   forDisplay?: {
+    /** The latest requests of its terminals, oldest first. */
+    readonly requests?: readonly TypedRequest[];
+
     /** Why objects of the last manifest were refused, if a program here has applied it. */
-    readonly refused?: readonly string[];
+    readonly refused?: readonly string[] | undefined;
     readonly failures?: readonly FailedCommand[];
   };
 }
@@ -125,7 +127,7 @@ const newFiles = defineDisk('laptop/files');
 const newTerminals = defineTable<Terminal>('laptop/terminals');
 const newShells = defineTable<Shell>('laptop/shells');
 const newProcesses = defineTable<Process>('laptop/processes');
-const newTypedRequests = defineTable<TypedRequest>('laptop/typed-requests');
+
 const newShown = defineTable<Piece>('laptop/shown');
 const newNotes = defineTable<{ readonly value: unknown }>('laptop/notes');
 const newStreams = defineTable<{ readonly process: string }>('laptop/streams');
@@ -136,7 +138,7 @@ export function newLaptop(): Laptop {
     terminals: newTerminals(),
     shells: newShells(),
     processes: newProcesses(),
-    forDisplay: newTypedRequests(),
+
     shown: newShown(),
     notes: newNotes(),
     streams: newStreams(),

@@ -32,12 +32,8 @@ export type Answerers = {
 /** Other parts add theirs. */
 export const ANSWERERS: Answerers = {
   find: ({ name }, { site }) => machineNamed(site, name)?.name ?? null,
-  network: ({ question }, { site, message, laptop }) =>
-    askFrom(
-      { ...site, typed: laptop.forDisplay },
-      message.from === message.to ? undefined : hostOf(message.to),
-      question,
-    ),
+  network: ({ question }, { site, message }) =>
+    askFrom(site, message.from === message.to ? undefined : hostOf(message.to), question),
   apiServer: ({ name }, { site, message, laptop }) => {
     const { kernel } = site;
     const here = message.from === message.to ? undefined : hostOf(message.to);

@@ -20,7 +20,7 @@ import type { Site } from '../../packets/site.ts';
 import { DNS_PORT, targetOf } from '../../packets/target.ts';
 import { machineOf, openWay } from '../../packets/way.ts';
 import { OUTSIDE } from '../../packets/wires.ts';
-import { type Recording, recorded } from './typed-requests.ts';
+import { recorded } from './typed-requests.ts';
 
 /** Each request comes from another port: a load balancer chooses its node by that. */
 const FIRST_PORT = 49_152;
@@ -33,7 +33,7 @@ export const machineNamed = ({ kernel }: Site, wanted: string): MachineConfig | 
     .find(({ name, internalIP, isRemoved }) => internalIP && !isRemoved && (name === wanted || internalIP === wanted));
 
 /** Answers a program on a node, or without `from` one on the laptop. */
-export function askFrom(site: Recording, from: string | undefined, question: Question): ReplyTo<Question> {
+export function askFrom(site: Site, from: string | undefined, question: Question): ReplyTo<Question> {
   if (question.for === 'http' && from === undefined && /^(localhost|127\.[\d.]+|0\.0\.0\.0)$/.test(question.url.host))
     return requestPublished(site, question);
   if (question.for === 'http') return requestFrom(site, from, question);
@@ -75,7 +75,7 @@ function askAt(site: Site, from: string, source: string, question: NameQuestion)
 }
 
 /** Docker takes a connection to a published port of the laptop, and passes it on to the node. */
-function requestPublished(site: Recording, question: HttpQuestion): HttpReply {
+function requestPublished(site: Site, question: HttpQuestion): HttpReply {
   for (const { config } of site.kernel.machines.values()) {
     const { internalIP: host, publishedPorts } = config as MachineConfig;
     const port = publishedPorts?.[question.url.port];
@@ -88,7 +88,7 @@ function requestPublished(site: Recording, question: HttpQuestion): HttpReply {
 
 /** One request from a node, or from outside: the way that those of users go, over the rules as they are just now. */
 function requestFrom(
-  site: Recording,
+  site: Site,
   from: string | undefined,
   { url: { host: address, port }, request }: HttpQuestion,
 ): HttpReply {

@@ -1,26 +1,25 @@
 /** A terminal's request is answered at once, so the pictures learn of it only from this record. */
 import type { Way } from '../../../model/packet.ts';
 import type { Failure } from '../../../model/views/users.ts';
-import type { Table } from '../../kernel/table.ts';
+
 import type { HttpReply } from '../../os/shell/network.ts';
 import type { Site } from '../../packets/site.ts';
 import { NOWHERE, type Target } from '../../packets/target.ts';
 import { endpointOf, machineOf } from '../../packets/way.ts';
+import { LAPTOP } from '../../setup/machines.ts';
+import type { KubectlState } from '../api-client/state.ts';
 import type { TypedRequest } from '../laptop/state.ts';
 
 const MOST_KEPT = 24;
 const BODY_LENGTH = 120;
 
-export type Recording = Site & { readonly typed?: Table<TypedRequest> | undefined };
-
 /** Returns the reply that it has noted. */
 export function recorded(
-  { kernel, typed }: Recording,
+  { kernel }: Site,
   asked: Partial<Target>,
   reply: HttpReply,
   way: Way = { hops: [] },
 ): HttpReply {
-  if (typed === undefined) return reply;
   const target = { ...NOWHERE, ...asked };
   const { host, port } = target;
   const packet = way.hops[0]?.came ?? { protocol: 'tcp', source: '', sourcePort: 0, destination: host, port };
@@ -44,16 +43,12 @@ export function recorded(
           status: null,
           failure: way.obstacle ?? failureOf(reply.failure),
         };
-  const id = ([...typed.values()].at(-1)?.id ?? 0) - 1;
-  typed.set(String(id), {
-    id,
-    sentAt: kernel.now,
-    target,
-    packet,
-    way,
-    endpoint: endpointOf(kernel, way) ?? null,
-    ...result,
+  const noted = { sentAt: kernel.now, target, packet, way, endpoint: endpointOf(kernel, way) ?? null, ...result };
+  kernel.update<KubectlState>(`kubectl@${LAPTOP}`, ({ laptop }) => {
+    if (laptop === undefined) return;
+    const earlier = laptop.forDisplay?.requests ?? [];
+    const id = (earlier.at(-1)?.id ?? 0) - 1;
+    laptop.forDisplay = { ...laptop.forDisplay, requests: [...earlier.slice(1 - MOST_KEPT), { id, ...noted }] };
   });
-  if (typed.size > MOST_KEPT) typed.delete(typed.firstKey() as string);
   return reply;
 }
