@@ -1,4 +1,5 @@
 /** A terminal's request is answered at once, so the pictures learn of it only from this record. */
+import { castDraft } from 'immer';
 import type { Way } from '../../../model/packet.ts';
 import type { Failure } from '../../../model/views/users.ts';
 
@@ -48,7 +49,10 @@ export function recorded(
     if (laptop === undefined) return;
     const earlier = laptop.forDisplay?.requests ?? [];
     const id = (earlier.at(-1)?.id ?? 0) - 1;
-    laptop.forDisplay = { ...laptop.forDisplay, requests: [...earlier.slice(1 - MOST_KEPT), { id, ...noted }] };
+    laptop.forDisplay = {
+      ...laptop.forDisplay,
+      requests: [...earlier.slice(1 - MOST_KEPT), castDraft({ id, ...noted })],
+    };
   });
   return reply;
 }

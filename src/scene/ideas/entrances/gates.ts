@@ -20,7 +20,7 @@ const corners = (...numbers: readonly number[]): Point[] =>
 const WIDE = {
   caller: (i: number) => point(76, 168 + i * 150),
   gate: (i: number) => point(470, 168 + i * 150),
-  gateSize: [230, 94] as const,
+  gateSize: [230, 94] as readonly [number, number],
   service: point(732, 318),
   pod: (i: number, count: number) => point(896, 318 + (i - (count - 1) / 2) * 130),
   /** The first caller is within it, and the other gates are in it. */

@@ -111,7 +111,9 @@ export function drawNames(sheet: Sheet, home: string, others: readonly string[],
       ways.set(key, [...way, end]);
       sheet.lines(
         `way/${key}`,
-        key === target ? pipe(way, last?.status === undefined ? BAD : colour) : sender && i === 0 && thinLine(way),
+        key === target
+          ? pipe(way, last?.status === undefined ? BAD : colour)
+          : sender !== undefined && i === 0 && thinLine(way),
       );
       if (key === target && last !== undefined && last.status === undefined)
         sheet.add('cross', cross(shifted(at, -116)));
@@ -121,7 +123,7 @@ export function drawNames(sheet: Sheet, home: string, others: readonly string[],
     addSender(sheet, sender, places.sender, sheet.by(84, 68));
     sheet.add(
       'sender-name',
-      senderName(point(places.sender.x - sheet.by(44, 34), places.sender.y - sheet.by(60, 50)), sender, {
+      senderName(point(places.sender.x - sheet.by(44, 34), places.sender.y - sheet.by(66, 53)), sender, {
         width: sheet.by(140, 110),
         align: 'start',
       }),
