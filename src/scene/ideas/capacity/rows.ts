@@ -54,7 +54,8 @@ export function addRow(sheet: Sheet, room: Room, node: NodeRoom, top: number, he
   const length = lengthIn(sheet, room);
   const area = rect(LEFT - 6, top, Math.max(150, length(node.size) + 12), height);
   addNode(sheet, node.name, area);
-  if (area.width >= 340) {
+  // The bar of a node without power ends in its plug.
+  if (area.width >= 340 && sheet.state.machine(node.name)?.powered !== false) {
     const style = { width: 130, align: 'end', colour: ON_NODE_BAR, isBold: true, isName: true } as const;
     const at = point(right(area) - 14, bottom(area) - BAR_HEIGHT / 2);
     if (node.name.length < 16 || area.width > 600)

@@ -30,6 +30,8 @@ export function addNodes(sheet: Sheet, drain: Drain): void {
   ) as [Rect, Rect];
   addNode(sheet, drain.node, from, drain.isCordoned ? { outline: isEmptied(drain) ? GOOD : WARN } : {});
   addOtherNodes(sheet, drain, to);
+  // The bar of a node without power ends in its plug.
+  const isOff = sheet.state.machine(drain.node)?.powered === false;
   const rows = fewOf(drain.rows, MOST_ROWS, ({ fate }) => fate === 'waits');
   const head = sheet.by(HEAD, HEAD + 44);
   const count = Math.min(MOST_ROWS, Math.max(3, rows.length, drain.others.length));
@@ -50,7 +52,7 @@ export function addNodes(sheet: Sheet, drain: Drain): void {
   addMore(
     sheet,
     'rows',
-    point(right(from) - 40, bottom(from) - BAR_HEIGHT / 2),
+    point(right(from) - (isOff ? 72 : 40), bottom(from) - BAR_HEIGHT / 2),
     drain.rows.length - rows.length,
     ON_NODE_BAR,
   );
