@@ -30,11 +30,10 @@ export function addNodes(sheet: Sheet, drain: Drain): void {
   ) as [Rect, Rect];
   addNode(sheet, drain.node, from, drain.isCordoned ? { outline: isEmptied(drain) ? GOOD : WARN } : {});
   addOtherNodes(sheet, drain, to);
-  // The bar of a node without power ends in its plug.
-  const isOff = sheet.state.machine(drain.node)?.powered === false;
-  const rows = fewOf(drain.rows, MOST_ROWS, ({ fate }) => fate === 'waits');
+  const isCut = drain.rows.length > MOST_ROWS;
+  const rows = fewOf(drain.rows, MOST_ROWS - Number(isCut), ({ fate }) => fate === 'waits');
   const head = sheet.by(HEAD, HEAD + 44);
-  const count = Math.min(MOST_ROWS, Math.max(3, rows.length, drain.others.length));
+  const count = Math.min(MOST_ROWS, Math.max(3, drain.rows.length));
   const pitch = (from.height - BAR_HEIGHT - head - 4) / count;
   const size = Math.min(sheet.by(76, 58), pitch - 10);
   const yOf = (i: number): number => from.y + head + (i + 0.5) * pitch;
@@ -49,13 +48,7 @@ export function addNodes(sheet: Sheet, drain: Drain): void {
   const few = drain.others.slice(0, sheet.by(5, 2));
   for (const [i, pod] of few.entries()) addPod(sheet, pod, point(to.x + 34 + i * 52, to.y + 34), 44);
   addMore(sheet, 'others', point(right(to) - 36, to.y + 34), drain.others.length - few.length);
-  addMore(
-    sheet,
-    'rows',
-    point(right(from) - (isOff ? 72 : 40), bottom(from) - BAR_HEIGHT / 2),
-    drain.rows.length - rows.length,
-    ON_NODE_BAR,
-  );
+  addMore(sheet, 'rows', point(left, yOf(rows.length)), drain.rows.length - rows.length);
   if (few.length === 0 && rows.every(({ replacement }) => !replacement))
     sheet.add(
       'empty',
@@ -69,8 +62,9 @@ export function addNodes(sheet: Sheet, drain: Drain): void {
   addHead(sheet, drain, rect(from.x + 10, from.y + 8, from.width - 20, head - 14));
 }
 
-function addMore(sheet: Sheet, id: string, at: Point, count: number, colour: Colour = SOFT): void {
-  if (count > 0) sheet.add(`more/${id}`, text(at, `+${count}`, { width: 66, colour, isBold: true, isName: true }));
+function addMore(sheet: Sheet, id: string, at: Point, count: number): void {
+  if (count > 0)
+    sheet.add(`more/${id}`, text(at, `+${count}`, { width: 66, colour: SOFT, isBold: true, isName: true }));
 }
 
 function addOtherNodes(sheet: Sheet, { node }: Drain, area: Rect): void {
