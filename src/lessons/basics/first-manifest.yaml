@@ -31,7 +31,7 @@ files:
         - containerPort: "8080"
 stops:
   - name: A pod in a file
-    view: labels
+    view: idea/labels
     edit: shop.yaml
     intro: |-
       A manifest describes an object, much as a Compose file describes a container. `apiVersion` and `kind` say what type it is, `metadata` names it, and `spec` says what you want. Click a line to see what it means.

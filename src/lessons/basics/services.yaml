@@ -21,7 +21,7 @@ files:
           targetPort: 80
 stops:
   - name: The address of a pod
-    view: labels
+    view: idea/labels
     objects: [Deployment, Service, Pod/shop-preview]
     intro: Every pod has its own IP address, which all other pods can reach. `kubectl get pods -o wide` shows it, and `-l app=shop` lists only the pods with that label.
     prepare:

@@ -5,6 +5,7 @@ import { useStore } from 'zustand';
 import type { FollowedRequest } from '../../model/views/users.ts';
 import type { Action, Scene } from '../../scene/scene.ts';
 import { Boundary } from '../kit/failures/Boundary.tsx';
+import { useSize } from '../kit/use-size.ts';
 import { useSession } from '../session/context.ts';
 import { useFollowed } from '../session/followed-request.ts';
 import { leaveView } from '../session/inside.ts';
@@ -15,7 +16,6 @@ import { Controls } from './band/Controls.tsx';
 import styles from './Diagram.module.css';
 import type { FlowProps } from './Flow.tsx';
 import { TEXT } from './text.ts';
-import { useSize } from './use-size.ts';
 
 export { useFocus } from './use-focus.ts';
 export { useRoom } from './use-room.ts';

@@ -1,6 +1,6 @@
-import { type ComponentType, use, useEffect, useId, useRef, useState } from 'react';
+import { useEffect, useId, useRef, useState } from 'react';
 import type { Trial } from '../../../model/lessons/calls.ts';
-import { type Control as Described, type Figure, type Slider, startOf } from '../../../model/lessons/lesson.ts';
+import { type Control as Described, type Slider, startOf } from '../../../model/lessons/lesson.ts';
 import { useSession } from '../../session/context.ts';
 import type { Session } from '../../session/session.ts';
 import { Printed } from '../lesson/Printed.tsx';
@@ -9,29 +9,9 @@ import { call, evidenceOf, lessonStore, stopDataOf, stopOf } from '../lesson/sto
 import { TEXT } from '../lesson/text.ts';
 import { useLesson } from '../lesson/use-lesson.ts';
 import styles from './Control.module.css';
-import { Members, Pods, Rules } from './figures/cards.tsx';
-import { Room } from './figures/Room.tsx';
-import { EvidenceContext, type FigureProps, percent, Row } from './figures/Row.tsx';
-import { Chain, Requests, Timeline } from './figures/readings.tsx';
+import { TrialFigure } from './TrialFigure.tsx';
 
-const FIGURES: Readonly<Record<Figure, ComponentType<FigureProps>>> = {
-  room: Room,
-  members: Members,
-  pods: Pods,
-  rules: Rules,
-  requests: Requests,
-  chain: Chain,
-  timeline: Timeline,
-  terminal: Terminal,
-};
-
-function Terminal({ trial }: FigureProps) {
-  return (
-    <Row>
-      <Printed lines={trial.printed} mark={use(EvidenceContext)?.mark} />
-    </Row>
-  );
-}
+const percent = (part: number, whole: number): string => `${(100 * part) / whole}%`;
 
 /** The present stop's control, with what the engine makes of its value. */
 export function Control() {
@@ -45,6 +25,7 @@ function Playing({ control }: { readonly control: Described }) {
   const locked = useLesson(({ phase }) => (phase === 'before' ? control.asked : undefined));
   const tried = useTrial(value);
   const evidence = useLesson(evidenceOf);
+  const shown = tried?.value === value ? evidence : undefined;
   const { slider, figures } = control;
   return (
     <div className={styles.control} data-own-scale={slider !== undefined && !figures.includes('room')}>
@@ -54,12 +35,20 @@ function Playing({ control }: { readonly control: Described }) {
         <Choices control={control} value={value} locked={locked} />
       )}
       <div className={styles.figures} aria-live="polite" aria-atomic="true" aria-busy={tried?.value !== value}>
-        <EvidenceContext value={tried?.value === value ? evidence : undefined}>
-          {figures.map((name) => {
-            const Drawn = FIGURES[name];
-            return tried && <Drawn key={name} control={control} {...tried} />;
-          })}
-        </EvidenceContext>
+        {tried &&
+          figures.map((figure) =>
+            figure === 'terminal' ? (
+              <Printed key={figure} lines={tried.trial.printed} mark={shown?.mark} />
+            ) : (
+              <TrialFigure
+                key={figure}
+                figure={figure}
+                control={control}
+                trial={tried.trial}
+                outlined={shown?.look ?? []}
+              />
+            ),
+          )}
       </div>
       {tried?.value !== value && <p className={styles.trying}>{TEXT.trying}</p>}
     </div>
@@ -109,7 +98,10 @@ function Ruler({ control, slider, value, locked }: InputProps & { readonly slide
   const every = [1, 2, 5, 10, 20, 50].find((round) => to / round <= 10) ?? 10 ** Math.ceil(Math.log10(to / 10));
   const ticks = Array.from({ length: Math.floor(to / every) + 1 }, (_, i) => i * every);
   return (
-    <Row name={control.label} note={<span className={styles.value}>{`${value} ${unit}`}</span>}>
+    <div>
+      <p className={styles.name}>
+        <b>{control.label}</b> <span className={styles.value}>{`${value} ${unit}`}</span>
+      </p>
       <div className={styles.ruler} style={{ '--at': percent(value, to), '--free': percent(most, to) }}>
         <input
           type="range"
@@ -135,7 +127,7 @@ function Ruler({ control, slider, value, locked }: InputProps & { readonly slide
           )}
         </div>
       </div>
-    </Row>
+    </div>
   );
 }
 
@@ -143,7 +135,10 @@ function Choices({ control, value, locked }: InputProps) {
   const session = useSession();
   const group = useId();
   return (
-    <Row name={control.label}>
+    <div>
+      <p className={styles.name}>
+        <b>{control.label}</b>
+      </p>
       <div role="radiogroup" aria-label={control.label} className={styles.choices}>
         {control.choices?.map(({ label }, i) => (
           <label key={label} title={i === locked ? TEXT.locked : undefined}>
@@ -159,6 +154,6 @@ function Choices({ control, value, locked }: InputProps) {
           </label>
         ))}
       </div>
-    </Row>
+    </div>
   );
 }

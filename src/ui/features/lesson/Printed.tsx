@@ -17,10 +17,7 @@ export function Printed({ lines, mark, label = TEXT.printed }: PrintedProps) {
     if (!isCommand)
       return row(/\S {3}/.test(text) ? 'table' : 'output', text, mark !== undefined && text.includes(mark));
     const [, seconds, command] = /^(?:sleep (\d+)(?:; |$))?(.*)/.exec(text) ?? [];
-    return [
-      seconds && row('later', TEXT.later(TEXT.timeline.seconds(Number(seconds)))),
-      command && row('command', command),
-    ];
+    return [seconds && row('later', TEXT.later(TEXT.seconds(Number(seconds)))), command && row('command', command)];
   });
   return createElement(
     'section',

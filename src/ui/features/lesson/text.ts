@@ -11,10 +11,4 @@ export const TEXT = {
     if (why === 'refused' || why === 'not-found') return setbacks[why](stop, line, what);
     return found === undefined ? setbacks.endless(stop, line, what) : setbacks.timeout(stop, line, what, found);
   },
-  members: {
-    ...MESSAGES.members,
-    roles: MESSAGES.members.roles as Readonly<Record<string, string>>,
-    count: (up: number, all: number, needed: number) =>
-      up < needed ? MESSAGES.members.tooFew(up, all, needed) : MESSAGES.members.count(up, all),
-  },
 };

@@ -8,7 +8,7 @@ import { withOnly } from './only-objects.ts';
 import styles from './StepPicture.module.css';
 import { TEXT } from './text.ts';
 
-const VIEWS = ['machines', 'apps', 'labels'] as const;
+const VIEWS = { machines: 'machines', apps: 'apps', labels: 'idea/labels' } as const;
 
 interface StepPictureProps {
   /** The objects that the step is about, as `Kind` or `Kind/name`; without them, all that are not the cluster's own. */
@@ -33,9 +33,14 @@ export function StepPicture({ objects, isWhole = false, children }: StepPictureP
     <div className={styles.picture}>
       <div className={styles.bar}>
         <fieldset aria-label={TEXT.views.label}>
-          {VIEWS.map((view) => (
-            <button key={view} type="button" aria-pressed={view === address} onClick={() => openView(session, view)}>
-              {TEXT.views[view]}
+          {Object.entries(VIEWS).map(([name, view]) => (
+            <button
+              key={name}
+              type="button"
+              aria-pressed={view === address || name === address}
+              onClick={() => openView(session, view)}
+            >
+              {TEXT.views[name as keyof typeof VIEWS]}
             </button>
           ))}
         </fieldset>

@@ -107,8 +107,7 @@ function Passed({ since }: { readonly since: number }) {
   if (seconds < 2) return null;
   return (
     <p className={styles.passed}>
-      <Icon name="clock" />{' '}
-      {LESSON.passed(seconds < 60 ? LESSON.timeline.seconds(seconds) : durationText(seconds * 1000))}
+      <Icon name="clock" /> {LESSON.passed(seconds < 60 ? LESSON.seconds(seconds) : durationText(seconds * 1000))}
     </p>
   );
 }

@@ -1,0 +1,37 @@
+import { type ReactNode, useRef } from 'react';
+import type { Trial } from '../../../model/lessons/calls.ts';
+import { type Control, isNamed } from '../../../model/lessons/lesson.ts';
+import { markShapes } from '../../../scene/drawing/shapes.ts';
+import { inset, rect } from '../../../scene/geometry.ts';
+import { type DrawnFigure, trialScene } from '../../../scene/trial/index.ts';
+import { Shapes } from '../../kit/Shapes.tsx';
+import { useSize } from '../../kit/use-size.ts';
+import styles from './Control.module.css';
+
+interface TrialFigureProps {
+  readonly figure: DrawnFigure;
+  readonly control: Control;
+  readonly trial: Trial;
+  /** The ids of the boxes that the lesson points at. */
+  readonly outlined: readonly string[];
+}
+
+/** One figure of a control, as wide as the control. */
+export function TrialFigure({ figure, control, trial, outlined }: TrialFigureProps): ReactNode {
+  const element = useRef<HTMLDivElement>(null);
+  const { width, height, boxes } = trialScene(figure, trial, control, useSize(element)?.width ?? 0);
+  return (
+    <div ref={element} className={styles.figure}>
+      <svg viewBox={`0 0 ${width} ${height}`} role="none">
+        {boxes.map((box) => (
+          <g key={box.id} transform={`translate(${box.x} ${box.y})`} role={box.label && 'img'} aria-label={box.label}>
+            <Shapes shapes={box.marks.flatMap(markShapes)} />
+            {isNamed(outlined, box.id) && (
+              <rect {...inset(rect(0, 0, box.width, box.height), -4)} rx={12} data-outlined={box.id} />
+            )}
+          </g>
+        ))}
+      </svg>
+    </div>
+  );
+}
