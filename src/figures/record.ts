@@ -44,7 +44,7 @@ export async function loadFigureViews(): Promise<void> {
       address,
       await (isIdea(address) ? loadViewMaker('idea/NAME', address.slice(5)) : loadViewMaker(address as ViewName)),
     );
-  await Promise.allSettled(addresses.map(load));
+  await Promise.all(addresses.map(load));
 }
 
 function viewAt(address: string): View {

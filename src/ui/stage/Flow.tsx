@@ -1,6 +1,6 @@
 /** The picture on the stage. It arrives after the rest of a page, together with React Flow and the first view. */
 import { type CoordinateExtent, ReactFlow, ReactFlowProvider, ViewportPortal } from '@xyflow/react';
-import { lazy, type ReactNode, useId, useMemo } from 'react';
+import { lazy, type ReactNode, useId, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
 import type { Size } from '../../scene/geometry.ts';
 import type { Action, Scene } from '../../scene/scene.ts';
@@ -10,12 +10,9 @@ import { useIsDrawing } from '../session/partition-drawing.ts';
 import { useMirror, usePreferences, useView } from '../session/selectors.ts';
 import { select } from '../session/view.ts';
 import { BoxNode } from './BoxNode.tsx';
-import { Scissors } from './cutting/Scissors.tsx';
 import styles from './Diagram.module.css';
-import { LookInside } from './LookInside.tsx';
 import { MotionLayer } from './motion/MotionLayer.tsx';
 import { Overview } from './Overview.tsx';
-import { TrailLayer } from './TrailLayer.tsx';
 import { TEXT } from './text.ts';
 import { useBoxEvents } from './use-box-events.ts';
 import { useCamera } from './use-camera.ts';
@@ -29,6 +26,7 @@ export { prepareView } from './use-scene.ts';
 const Sides = lazy(() => import('./cutting/Sides.tsx').then(({ Sides }) => ({ default: Sides })));
 const Outlines = lazy(() => import('./Outlines.tsx').then(({ Outlines }) => ({ default: Outlines })));
 
+const Tools = lazy(() => import('./Tools.tsx'));
 const PictureLayer = lazy(() => import('./pictures/PictureLayer.tsx'));
 const TileLayer = lazy(() => import('./tiles/TileLayer.tsx').then(({ TileLayer }) => ({ default: TileLayer })));
 const RequestLayer = lazy(() =>
@@ -65,6 +63,9 @@ function Picture({ size, isEmbedded, perform, renderOver }: FlowProps): ReactNod
   const showsMap = usePreferences((state) => state.showMinimap) && session.source.isConnected();
   const hasUsers = useMirror('users', () => session.mirror.users.length > 0);
   const isDrawing = useIsDrawing();
+  const [isTouched, setTouched] = useState(false);
+  const hasTrail = useStore(session.trail, ({ hops }) => hops.length > 0);
+  const isPointedAt = useView(({ selection }) => selection !== null) || hasTrail;
   const outlined = useStore(session.direction, (direction) => direction.outlined);
   // React Flow derives element ids from it, and a page may have two diagrams.
   const id = useId();
@@ -85,6 +86,7 @@ function Picture({ size, isEmbedded, perform, renderOver }: FlowProps): ReactNod
       data-view={address}
       data-waiting={!position.ready || undefined}
       data-tiles={hasTiles || undefined}
+      onPointerMoveCapture={() => setTouched(true)}
       {...events}
     >
       <ReactFlow
@@ -122,9 +124,9 @@ function Picture({ size, isEmbedded, perform, renderOver }: FlowProps): ReactNod
           <Boundary isFloating>
             {scene.live && <PictureLayer scene={scene} live={scene.live} perform={perform} />}
           </Boundary>
-          <TrailLayer scene={scene} />
-          {!isDrawing && <LookInside scene={scene} />}
-          {hasControls && !isDrawing && <Scissors scene={scene} />}
+          <Boundary isFloating>
+            {(isTouched || isPointedAt) && <Tools scene={scene} hasControls={hasControls} isDrawing={isDrawing} />}
+          </Boundary>
           <Boundary isFloating>{isDrawing && <Sides scene={scene} />}</Boundary>
           <Boundary isFloating>{outlined && <Outlines scene={scene} names={outlined} />}</Boundary>
           {renderOver?.(scene)}

@@ -46,7 +46,7 @@ export function LookInside({ scene }: { readonly scene: Scene }): ReactNode {
 
 function useHoveredId(): string | undefined {
   const stage = useStore(({ domNode }) => domNode);
-  const [id, setId] = useState<string>();
+  const [id, setId] = useState(() => stage?.querySelector<HTMLElement>('.react-flow__node:hover')?.dataset.id);
   useEffect(() => {
     const listening = new AbortController();
     const enter = ({ target }: PointerEvent): void => {
