@@ -26,6 +26,15 @@ describe('the engine and the model', () => {
     expect(found.filter((one) => one !== 'model/source.ts: Promise')).toEqual([]);
   });
 
+  it('take shortcuts only in files that are named for them', () => {
+    const isReducer = (file: string): boolean => /^engine\/(api|os|components)\//.test(file) && !isForTests(file);
+    const usesShortcut = (file: string): boolean =>
+      /\b(env|context)\.(heartbeats|backlog|shortcuts)\b|\b(heartbeats|backlog)\?\./.test(readSource(file));
+    const users = sourceFiles().filter(isReducer).filter(usesShortcut);
+    expect(users).toContain('engine/components/kubelet/shortcuts/probes.ts');
+    expect(users.filter((file) => !/\/shortcuts(\/|\.ts)/.test(file))).toEqual([]);
+  });
+
   it.each([
     'const now = Date.now();',
     'const today = new Date(0);',

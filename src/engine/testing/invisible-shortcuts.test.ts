@@ -210,6 +210,26 @@ it('a program that scales 100 pods to 200 sees four events for each, and the who
     expect(causesOf(cluster, metadata.name).join('\n')).toMatch(/start.*creat.*sandbox.*kubectl apply.* act$/is);
 });
 
+it('replicas get their own mounts and the newest settings', () => {
+  const container = script('echo $a $(cat /v/a) $(ls /own); touch /own/$HOSTNAME; sleep 999', {
+    envFrom: [{ configMapRef: { name: 'settings' } }],
+    volumeMounts: [{ name: 'v', mountPath: '/v' }, { name: 'own', mountPath: '/own' }],
+  });
+  const spec = { containers: [container], volumes: [...SETTINGS.volumes, { name: 'own', emptyDir: {} }] };
+  const template = { metadata: { labels: { app: 'copies' } }, spec };
+  const cluster = starts[0].fork();
+  for (const [replicas, a] of [[3, 'one'], [6, 'two']] as const) {
+    cluster.apply([
+      { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'settings' }, data: { a } },
+      { apiVersion: 'apps/v1', kind: 'Deployment', metadata: { name: 'copies' }, spec: { replicas, selector: { matchLabels: { app: 'copies' } }, template } },
+    ]);
+    cluster.advance(5_000);
+  }
+  const copies = cluster.list('Pod', 'default').filter(({ metadata }) => metadata.labels?.app === 'copies');
+  const logs = copies.map(({ metadata }) => cluster.logs('default', metadata.name)).sort();
+  expect(logs).toEqual([...Array(3).fill('one one\n'), ...Array(3).fill('two two\n')]);
+});
+
 const LEASES = '/apis/coordination.k8s.io/v1/leases';
 it.each<[string, (cluster: SimulatedCluster) => readonly KubernetesObject[]]>([
   ['list', (cluster) => cluster.list('Lease')],

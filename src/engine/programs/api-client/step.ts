@@ -141,7 +141,8 @@ const objectOf = ({ command, outcomes }: Running): KubernetesObject =>
   command.objects[outcomes.length] as KubernetesObject;
 
 function finish(state: KubectlState, { id, command, outcomes }: Running, outcome: Outcome, env: Env): Effect[] {
-  return next(state, { id, command, outcomes: [...outcomes, outcome] }, env);
+  // What is frozen is not searched for drafts, which would take quadratic time for a long list of objects.
+  return next(state, { id, command: Object.freeze(command), outcomes: Object.freeze([...outcomes, outcome]) }, env);
 }
 
 function take(state: KubectlState, answer: Answer, env: Env): Effect[] {
