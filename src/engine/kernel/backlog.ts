@@ -54,13 +54,13 @@ export class Backlog implements Deferring {
     return this.isBusy && (this.readUntil === null || this.kernel.now > this.readUntil);
   }
 
-  defer(subject: string, by: string, value: object): boolean {
+  defer(subject: string, by: string, cause: number, value: object): boolean {
     const { now } = this.kernel;
     this.inARow = now - this.lastAt < PAUSE_MS ? this.inARow + 1 : 1;
     this.lastAt = now;
     if (!this.isBusy) return false;
     if (now - this.sweptAt >= SWEEP_EVERY_MS) this.sweep();
-    this.writes.set(subject, (this.writes.get(subject) ?? []).concat([{ at: now, by, value }]));
+    this.writes.set(subject, (this.writes.get(subject) ?? []).concat([{ at: now, by, cause, value }]));
     return true;
   }
 
@@ -69,7 +69,19 @@ export class Backlog implements Deferring {
   }
 
   of(subject: string): Deferred[] {
-    return this.writes.get(subject)?.filter(({ at }) => this.kernel.now - at < KEPT_MS) ?? [];
+    return this.writes.get(subject)?.filter(({ at, isWritten }) => !isWritten && this.kernel.now - at < KEPT_MS) ?? [];
+  }
+
+  /** Also those that have been written. */
+  allOf(subject: string): readonly Deferred[] {
+    return this.writes.get(subject) ?? [];
+  }
+
+  markWritten(subject: string): void {
+    this.writes.set(
+      subject,
+      this.allOf(subject).map((one) => ({ ...one, isWritten: true })),
+    );
   }
 
   remove(subject: string): void {

@@ -157,7 +157,11 @@ export interface HeartbeatSkipping {
 export interface Deferred {
   readonly at: number;
   readonly by: string;
+  /** The message that led to it. */
+  readonly cause: number;
   readonly value: object;
+  /** It has been written since, and is kept only for its cause. */
+  readonly isWritten?: true;
 }
 
 /** The part of `Backlog` (backlog.ts) that components use. */
@@ -168,11 +172,11 @@ export interface Deferring {
   readonly holdsStatuses: boolean;
   readonly isWatched: boolean;
   /** Offers a write that nobody waits for. True: the backlog keeps it, and nothing has to be sent. */
-  defer(subject: string, by: string, value: object): boolean;
+  defer(subject: string, by: string, cause: number, value: object): boolean;
   subjects(): string[];
   /** The writes about one subject, oldest first. */
   of(subject: string): Deferred[];
-  remove(subject: string): void;
+  markWritten(subject: string): void;
   /** Somebody reads the states of pods, so none is held back for a while. */
   read(): void;
   /** Somebody watches, so the cluster never counts as busy again. */

@@ -24,7 +24,7 @@ import type { Kernel } from '../kernel/kernel.ts';
 import type { Message } from '../kernel/types.ts';
 import { cniChains } from '../packets/cni-rules.ts';
 import { networkOf } from '../packets/machine-network.ts';
-import { withDeferredEvents } from './deferred-events.ts';
+import { causeOfDeferred, withDeferredEvents } from './deferred-events.ts';
 import { objectOf } from './frames.ts';
 import { viewMessage } from './labels.ts';
 import { pendingAddress } from './pending-address.ts';
@@ -219,6 +219,9 @@ export class ClusterReader {
     const pending = pendingAddress(this.kernel, service as Service | undefined);
     if (pending !== undefined) return { id: pending };
     const key = this.keyOf(target);
+    const isFirst = target.kind === 'Event' && (this.store()?.keys.get(key ?? '')?.version ?? 1) === 1;
+    const cause = isFirst ? causeOfDeferred(this.kernel, target) : undefined;
+    if (cause !== undefined) return { id: cause };
     return key === undefined ? { id: 0 } : lastWriteOf(this.kernel, this.store(), key);
   }
 

@@ -1,7 +1,13 @@
 import type { Event } from '../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
-import type { Frame } from '../../model/cluster.ts';
-import { keyOfEvent, storedEvent, subjectsOf } from '../components/apiserver/shortcuts/deferred-events.ts';
+import type { Frame, ObjectRef } from '../../model/cluster.ts';
+import { eventSubject } from '../api/client/shortcuts.ts';
+import {
+  keyOfEvent,
+  objectOfEvent,
+  storedEvent,
+  subjectsOf,
+} from '../components/apiserver/shortcuts/deferred-events.ts';
 import { stamped } from '../components/apiserver/watch-cache.ts';
 import type { Store } from '../components/etcd/state.ts';
 import { KEPT_MS } from '../kernel/backlog.ts';
@@ -25,6 +31,12 @@ export function withDeferredEvents(
     .sort((a, b) => (a.key < b.key ? -1 : 1))
     .map(({ event }) => event);
 }
+
+/** The message that led to an Event that was deferred. No request of its own has carried it. */
+export const causeOfDeferred = ({ backlog }: Kernel, { namespace, name }: ObjectRef): number | undefined =>
+  backlog
+    ?.allOf(eventSubject(namespace ?? 'default', objectOfEvent(name)))
+    .find((one) => storedEvent(one).metadata.name === name)?.cause;
 
 /** Until it is stored, an Event has the version of the object that it is about. */
 function unstored(deferred: Deferred): KubernetesObject {

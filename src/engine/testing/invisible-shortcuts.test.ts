@@ -119,6 +119,7 @@ function outcome(cluster: SimulatedCluster, name: string): unknown {
   const events = cluster.eventsOf({ kind: 'Pod', namespace: 'default', name }) as Event[];
   return withoutChance({
     status,
+    order: Object.keys(status ?? {}),
     fields: metadata.managedFields,
     why: causesOf(cluster, name),
     events: events
@@ -148,6 +149,24 @@ describe('a pod that starts in a busy cluster', () => {
       expect(Math.max(...late)).toBeLessThanOrEqual(1000);
     },
   );
+
+  it('has Events with the same causes, before and after they are written, except for the two messages that carry one', () => {
+    const causes = (cluster: SimulatedCluster, from: number): string[][] =>
+      cluster
+        .eventsOf({ kind: 'Pod', namespace: 'default', name: 'app' })
+        .map(({ metadata: { name } }) =>
+          cluster
+            .why({ kind: 'Event', namespace: 'default', name })
+            .slice(from)
+            .map(({ from, to }) => `${from} ${to}`),
+        )
+        .sort();
+    const cluster = fast.fork();
+    expect(causes(cluster, 0)).toEqual(causes(plain, 2));
+    cluster.run('kubectl get events');
+    expect(causes(cluster, 0)).toEqual(causes(plain, 2));
+    expect(causes(cluster, 0)).toHaveLength(7);
+  });
 
   it('gets its own address and files', () => {
     const logs = ['own-address', 'own-name', 'on-host', 'configured', 'token'].map((name) =>
@@ -213,15 +232,26 @@ it('a program that scales 100 pods to 200 sees four events for each, and the who
 it('replicas get their own mounts and the newest settings', () => {
   const container = script('echo $a $(cat /v/a) $(ls /own); touch /own/$HOSTNAME; sleep 999', {
     envFrom: [{ configMapRef: { name: 'settings' } }],
-    volumeMounts: [{ name: 'v', mountPath: '/v' }, { name: 'own', mountPath: '/own' }],
+    volumeMounts: [
+      { name: 'v', mountPath: '/v' },
+      { name: 'own', mountPath: '/own' },
+    ],
   });
   const spec = { containers: [container], volumes: [...SETTINGS.volumes, { name: 'own', emptyDir: {} }] };
   const template = { metadata: { labels: { app: 'copies' } }, spec };
   const cluster = starts[0].fork();
-  for (const [replicas, a] of [[3, 'one'], [6, 'two']] as const) {
+  for (const [replicas, a] of [
+    [3, 'one'],
+    [6, 'two'],
+  ] as const) {
     cluster.apply([
       { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'settings' }, data: { a } },
-      { apiVersion: 'apps/v1', kind: 'Deployment', metadata: { name: 'copies' }, spec: { replicas, selector: { matchLabels: { app: 'copies' } }, template } },
+      {
+        apiVersion: 'apps/v1',
+        kind: 'Deployment',
+        metadata: { name: 'copies' },
+        spec: { replicas, selector: { matchLabels: { app: 'copies' } }, template },
+      },
     ]);
     cluster.advance(5_000);
   }

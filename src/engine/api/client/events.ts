@@ -146,7 +146,9 @@ export function recordEvent(
 }
 
 function create(client: ClientState, env: Env, occurrence: Occurrence, options?: CallOptions): Effect[] {
-  return isDeferred(client, env, occurrence) ? [] : call(client, env, creatingEvent(occurrence), EVENT_TAG, options);
+  return isDeferred(client, env, occurrence, options?.cause ?? env.messageId)
+    ? []
+    : call(client, env, creatingEvent(occurrence), EVENT_TAG, options);
 }
 
 export const pathOfEvents = (about: Involved): string => `/api/v1/namespaces/${namespaceOfEvent(about)}/events`;

@@ -44,7 +44,7 @@ export function publish(k: Kubelet, worker: PodWorker): PodWorker {
   ask(
     k,
     { method: 'PATCH', path, contentType: PATCH_TYPE, body, firstStatus: first },
-    { to: 'status', uid: worker.uid, version: worker.baseVersion, status: first?.status },
+    { to: 'status', uid: worker.uid, version: worker.baseVersion, status: first && worker.status },
     worker.changedBy || k.cause,
   );
   return update(k, worker, { publishing: true, changedBy: 0 });

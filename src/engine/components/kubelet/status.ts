@@ -333,10 +333,10 @@ function podPhase(
 
 // --- what to send -------------------------------------------------------------------------------------------------
 
-const FIELDS = [
+/** A patch replaces these as a whole. */
+export const PLAIN_FIELDS = [
   'phase',
   'hostIP',
-  'podIP',
   'qosClass',
   'startTime',
   'reason',
@@ -363,8 +363,9 @@ const knownEqual = new WeakMap<PodStatus, PodStatus>();
 
 function patchBetween(base: PodStatus, wanted: PodStatus): Record<string, unknown> | undefined {
   const patch: Record<string, unknown> = {};
-  for (const field of FIELDS) if (!deepEqual(base[field], wanted[field])) patch[field] = wanted[field] ?? null;
+  for (const field of PLAIN_FIELDS) if (!deepEqual(base[field], wanted[field])) patch[field] = wanted[field] ?? null;
   patchAddresses(patch, 'hostIPs', base.hostIPs, wanted.hostIPs);
+  if (base.podIP !== wanted.podIP) patch.podIP = wanted.podIP ?? null;
   patchAddresses(patch, 'podIPs', base.podIPs, wanted.podIPs);
   patchConditions(patch, base.conditions ?? NO_CONDITIONS, wanted.conditions ?? NO_CONDITIONS);
   for (const _ in patch) return patch;

@@ -59,7 +59,9 @@ export function failed(pod: Pod, note: string): PodEvent {
 /** Sends an event, or counts it in its series. */
 export function record({ state, env, effects }: Turn, event: PodEvent, cause: number): void {
   const { recorder, eventLimiter: limiter } = state.core.head;
-  const what = eventCall(recorder, event, env.wallNow, (occurrence) => isDeferred(state.client, env, occurrence));
+  const what = eventCall(recorder, event, env.wallNow, (occurrence) =>
+    isDeferred(state.client, env, occurrence, cause),
+  );
   if (what !== undefined)
     effects.push(...call(state.client, env, what, EVENT_TAG, { limiter, cause, periodic: false }));
 }

@@ -17,10 +17,10 @@ import { type Handling, resetting } from '../server.ts';
 
 /** The subjects of the backlog that can have Events in a namespace ('' for all), or about the objects of one name there. */
 export function subjectsOf(backlog: Deferring, namespace: string, about?: string): string[] {
-  if (namespace === '' || about === undefined)
-    return backlog.subjects().filter((subject) => namespace === '' || subject.startsWith(`${namespace}/`));
-  const subject = eventSubject(namespace, about);
-  return backlog.of(subject).length > 0 ? [subject] : [];
+  const isNear = (subject: string): boolean => namespace === '' || subject.startsWith(`${namespace}/`);
+  const subjects =
+    namespace === '' || about === undefined ? backlog.subjects().filter(isNear) : [eventSubject(namespace, about)];
+  return subjects.filter((subject) => backlog.of(subject).length > 0);
 }
 
 /** An Event's name is that of its object, a dot and a number. */
@@ -41,7 +41,7 @@ export function writeDeferredEvents(handling: Handling): Effect[] | undefined {
   const success = subjects
     .flatMap((subject) => backlog.of(subject).map(storedEvent))
     .map((value) => ({ op: 'put', key: keyOfEvent(value), value, lease: state.eventLease }));
-  for (const subject of subjects) backlog.remove(subject);
+  for (const subject of subjects) backlog.markWritten(subject);
   return askEtcd(state, { wait: 'list', from, request, since }, { type: 'txn', compare: [], success, failure: [] });
 }
 

@@ -7,6 +7,7 @@ import { after, type Kubelet, update } from '../kubelet.ts';
 import { type ProbeType, probeResult } from '../probe-results.ts';
 import { initContainersOf, isSidecar } from '../resources.ts';
 import type { PodWorker, Run } from '../state.ts';
+import { PLAIN_FIELDS } from '../status.ts';
 
 const HELD_MS = 5_000;
 
@@ -42,7 +43,9 @@ export function skipStatus(k: Kubelet, worker: PodWorker): PodWorker | undefined
   const times = skipped ?? [];
   const reached = sandbox === null ? 1 : isInitialized(k, worker) ? 3 : 2;
   const more = new Array<number>(Math.max(0, reached - times.length)).fill(k.env.wallNow);
-  const next = update(k, worker, { skipped: times.concat(more), changedBy: k.cause });
+  // Further syncs change nothing while the pod waits for its volumes.
+  const changedBy = skipped && sandbox === null ? worker.changedBy : k.cause;
+  const next = update(k, worker, { skipped: times.concat(more), changedBy });
   holdsStatus(k, next);
   return next;
 }
@@ -88,14 +91,21 @@ export function withSkippedTimes(status: PodStatus, { pod, skipped }: PodWorker)
   return extended(status, { startTime: toRFC3339(came as number), conditions });
 }
 
+const MERGED = [...PLAIN_FIELDS, 'hostIPs', 'podIP', 'podIPs'] as const;
+
 /** The first status of a pod that has only been scheduled has nothing to merge with. The server may store it as it is. */
 export function firstStatusOf({ env }: Kubelet, { stage, status, base, baseVersion: version }: PodWorker) {
   const [scheduled, other] = base?.conditions ?? [];
   if (stage !== 'sync' || base?.startTime || status.startTime === undefined || !env.backlog?.isBusy) return undefined;
   const isScheduled = scheduled?.type === 'PodScheduled' && !other && Object.keys(base ?? {}).length === 3;
   if (!isScheduled || (status.phase !== 'Running' && status.phase !== 'Pending')) return undefined;
-  const order = mapped(status.conditions ?? [], ({ type }) => ({ type }));
-  return { status, version, patch: extended(status, { '$setElementOrder/conditions': order }) };
+  // Its fields get the order that merging would give them.
+  const merged: Record<string, unknown> = extended(base as object, {});
+  for (const field of MERGED) if (status[field] !== undefined) merged[field] = status[field];
+  const conditions = status.conditions ?? [];
+  merged.conditions = mapped(conditions, (one) => (one.type === scheduled.type ? extended(scheduled, one) : one));
+  const order = mapped(conditions, ({ type }) => ({ type }));
+  return { status: merged, version, patch: extended(status, { '$setElementOrder/conditions': order }) };
 }
 
 /** A pod that waits for a ConfigMap or a Secret has no files yet, so they need not be written again when it comes. */
