@@ -100,7 +100,7 @@ export function firstStatusOf({ env }: Kubelet, { stage, status, base, baseVersi
   const isScheduled = scheduled?.type === 'PodScheduled' && !other && Object.keys(base ?? {}).length === 3;
   if (!isScheduled || (status.phase !== 'Running' && status.phase !== 'Pending')) return undefined;
   // Its fields get the order that merging would give them.
-  const merged: Record<string, unknown> = extended(base as object, {});
+  const merged = extended(base as Record<string, unknown>, {});
   for (const field of MERGED) if (status[field] !== undefined) merged[field] = status[field];
   const conditions = status.conditions ?? [];
   merged.conditions = mapped(conditions, (one) => (one.type === scheduled.type ? extended(scheduled, one) : one));
