@@ -6,7 +6,6 @@ import { attempt, createCluster } from '../../session/cluster.ts';
 import { perSession } from '../../session/per-session.ts';
 import type { Session } from '../../session/session.ts';
 import { openView, setChoice } from '../../session/view.ts';
-import { when } from '../../session/when.ts';
 import { call, lessonStore } from '../lesson/store.ts';
 
 interface Watching {
@@ -65,11 +64,13 @@ async function carryOut(session: Session, { acts, choices, command }: Attempt): 
 async function startExample(session: Session, { cluster, steps, subject, choices = {} }: Example): Promise<void> {
   const { mirror, source, view } = session;
   const watching = watchingOf(session);
-  const { run } = mirror;
-  if (mirror.marks.length > 0 && run !== watching.exampleRun && !confirm(STAGE_TEXT.replaces)) return;
+  if (mirror.marks.length > 0 && mirror.run !== watching.exampleRun && !confirm(STAGE_TEXT.replaces)) return;
   setChoice(session, 'preparing', 'yes');
   createCluster(session, { seed: 1, ...cluster }, { playing: false, speed: 1 });
-  watching.exampleRun = (await when(mirror.store, (position) => position.run !== run)).run;
+  // The engine answers in order, so the new cluster is there when this returns.
+  await call(session, 'pass', 1);
+  const { run } = mirror;
+  watching.exampleRun = run;
   const [, idea = 'labels'] = view.getState().address.split('/');
   openView(session, ['idea', idea, subject ?? []].flat().join('/'));
   view.setState({ choices: { ...choices, preparing: 'yes' }, selection: null });
@@ -77,7 +78,7 @@ async function startExample(session: Session, { cluster, steps, subject, choices
   const last = steps.at(-1);
   const opening = last !== undefined && 'act' in last ? last : undefined;
   for (const step of opening === undefined ? steps : steps.slice(0, -1)) {
-    if (mirror.run !== watching.exampleRun) return;
+    if (mirror.run !== run) return;
     // Without time running, an act would never get its answer.
     if ('waitMs' in step) await call(session, 'pass', mirror.now + step.waitMs);
     else await Promise.all([attempt(session, step), source.play()]);
