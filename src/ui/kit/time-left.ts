@@ -1,5 +1,5 @@
 import type { ActiveFault } from '../../model/cluster.ts';
-import { TEXT } from './fault-text.ts';
+import { TEXT } from './active-fault-text.ts';
 import { durationText } from './time.ts';
 
 /** `heals in 12 s`; of a fault without an end how long it has been. */

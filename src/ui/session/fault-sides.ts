@@ -1,6 +1,6 @@
 import { componentOf, hostOf } from '../../model/address.ts';
 import { LAPTOP } from '../../model/links.ts';
-import { TEXT } from '../kit/fault-text.ts';
+import { TEXT } from '../kit/active-fault-text.ts';
 import { componentName } from '../kit/hues.ts';
 
 /** Machines and processes by the names that sentences give them. */

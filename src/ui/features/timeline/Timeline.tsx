@@ -4,11 +4,11 @@ import { Icon } from '../../kit/icons.tsx';
 import { useSession } from '../../session/context.ts';
 import { useComparison, useIsReady, useMirror, usePreferences } from '../../session/selectors.ts';
 import { runAction } from '../actions/actions.ts';
-import { PastNotice } from './PastNotice.tsx';
 import styles from './Timeline.module.css';
 import { TEXT } from './text.ts';
 
 const Scrubber = lazy(() => import('./Scrubber.tsx').then(({ Scrubber }) => ({ default: Scrubber })));
+const PastNotice = lazy(() => import('./PastNotice.tsx').then(({ PastNotice }) => ({ default: PastNotice })));
 const Lanes = lazy(() => import('./Lanes.tsx').then(({ Lanes }) => ({ default: Lanes })));
 
 /** The run on one line; once something has happened, more of it for those who ask. */
@@ -24,7 +24,7 @@ export function Timeline({ children }: { readonly children?: ReactNode }) {
     <>
       <Suspense>{lanesOpen && <Lanes />}</Suspense>
       <section aria-label={TEXT.timeline} className={styles.line}>
-        <PastNotice />
+        <Suspense>{hasHappened && <PastNotice />}</Suspense>
         {hasHappened && !isComparing ? (
           <button
             type="button"

@@ -1,6 +1,6 @@
 import type { Pod } from '../../../model/api/generated/types.ts';
 import { sideOfPart } from '../../../model/links.ts';
-import { TEXT } from '../../kit/fault-text.ts';
+import { TEXT } from '../../kit/active-fault-text.ts';
 import { spokenSide } from '../../session/fault-sides.ts';
 import { drawingStore, press, type Side } from '../../session/partition-drawing.ts';
 import type { Session } from '../../session/session.ts';

@@ -1,0 +1,83 @@
+import { expect, type Page, test } from '@playwright/test';
+import { findings } from './findings.ts';
+
+test.use({ viewport: { width: 1600, height: 1000 } });
+
+const stage = (page: Page) => page.getByRole('application');
+
+async function openExample(page: Page, idea: string) {
+  await page.goto(`index.html?view=idea/${idea}`);
+  await page.getByRole('button', { name: 'Examples' }).click();
+  await page.getByRole('menuitem').first().click();
+}
+
+const smallestType = (page: Page) =>
+  stage(page)
+    .locator('text')
+    .evaluateAll((all) =>
+      Math.min(
+        ...all.map((one) => Number(one.getAttribute('font-size')) * ((one as SVGTextElement).getScreenCTM()?.a ?? 0)),
+      ),
+    );
+
+test('a story plays in the cluster one message at a time, in large type', async ({ page }) => {
+  await openExample(page, 'cluster');
+  await expect(stage(page).getByText('“Create Deployment shop”')).toBeVisible();
+  await expect(stage(page).getByText('“Create a pod”')).toBeVisible({ timeout: 60_000 });
+  await expect(stage(page).locator('[data-id^="message/"] [data-part]')).toHaveCount(1);
+  expect(await smallestType(page)).toBeGreaterThanOrEqual(18);
+  await page.setViewportSize({ width: 390, height: 844 });
+  await expect
+    .poll(
+      async () =>
+        (
+          await stage(page)
+            .getByRole('button', { name: /^Scheduler/ })
+            .boundingBox()
+        )?.x,
+    )
+    .toBeLessThan(390);
+  expect(await smallestType(page)).toBeGreaterThanOrEqual(14);
+});
+
+test('a label is dragged by pointer and by keyboard, and the command is one click away', async ({ page }) => {
+  await openExample(page, 'labels');
+  await expect(stage(page).getByText(/matches 2 of 4 pods/)).toBeAttached({ timeout: 60_000 });
+  await expect(page.locator('[data-beads] > div').first()).toBeAttached();
+  expect(await findings(page)).toEqual([]);
+  const label = page.getByRole('slider', { name: 'The label track=stable of the selector' });
+  const { x, y } = (await label.boundingBox())!;
+  await page.mouse.move(x + 20, y + 20);
+  await page.mouse.down();
+  await page.mouse.move(x + 520, y + 40, { steps: 4 });
+  await page.mouse.up();
+  await page.getByRole('button', { name: 'Show the command' }).click();
+  await expect(page.getByText(/^kubectl patch service\/shop .*"track":null/)).toBeVisible();
+  // Only the engine can give the third pod a pipe.
+  await expect(stage(page).locator('[data-id^="pipe/"]')).toHaveCount(3);
+  await label.press('ArrowLeft');
+  await label.press('Enter');
+  await expect(stage(page).locator('[data-id^="pipe/"]')).toHaveCount(2);
+});
+
+test('a selected object offers its pictures as questions, and Escape goes back', async ({ page }) => {
+  await page.goto('index.html?view=apps');
+  await page.getByRole('button', { name: 'Ideas' }).click();
+  await page.getByRole('button', { name: 'Network policies' }).click();
+  await stage(page).getByRole('button', { name: 'Show an example' }).click();
+  await stage(page)
+    .getByRole('button', { name: /^Pod db/ })
+    .click({ timeout: 60_000 });
+  await page.getByRole('button', { name: 'What may it do?' }).click();
+  await expect(stage(page).getByText('No Role is bound to it')).toBeVisible();
+  await expect(page).toHaveURL(/view=idea\/access\/Pod\/default\/db/);
+  await page.keyboard.press('Escape');
+  await expect(stage(page)).toHaveAttribute('data-view', 'apps');
+});
+
+test('the address of the Labels view opens its picture, and a missing subject is named', async ({ page }) => {
+  await page.goto('index.html?view=labels');
+  await expect(stage(page).getByRole('button', { name: /^Nothing here has a selector yet/ })).toBeVisible();
+  await page.goto('index.html?view=idea/replicas/Deployment/default/absent');
+  await expect(stage(page).getByRole('button', { name: /^There is no Deployment named absent/ })).toBeVisible();
+});
