@@ -1,7 +1,6 @@
 import { basename } from 'node:path';
 import type { Plugin, UserConfig } from 'vite';
 import { compiledMessages } from './compiled-messages.ts';
-import { deferModules } from './deferred-modules.ts';
 import { collectLicences } from './licences.mjs';
 
 /** Keeps each script's names to itself; src/worker/part-scripts.ts is the other half. */
@@ -48,7 +47,7 @@ function wrapped(): Plugin {
  */
 export const ENGINE_SCRIPTS: UserConfig['worker'] = {
   format: 'cjs' as 'es',
-  plugins: () => [compiledMessages(), deferModules(), wrapped(), collectLicences()],
+  plugins: () => [compiledMessages(), wrapped(), collectLicences()],
   rolldownOptions: {
     output: { dynamicImportInCjs: false, chunkFileNames: 'assets/[name].worker-[hash].js' },
   },

@@ -77,7 +77,7 @@ function whyWrongInWorker(_file: string, { specifier, target, isType }: Import):
   if (isAmong(target, 'words', 'languages')) return 'the worker sends facts; the page makes sentences of them';
   if (!isIn(target, 'engine')) return 'the worker does not know ui';
   // Each part is a script of its own, loaded when it is needed.
-  return isType || target === 'engine/cluster' || isIn(target, 'engine/parts')
+  return isType || isAmong(target, 'engine/cluster', 'engine/parts', 'engine/kernel/parts')
     ? undefined
     : 'the worker uses the engine only through engine/cluster';
 }
@@ -85,7 +85,7 @@ function whyWrongInWorker(_file: string, { specifier, target, isType }: Import):
 function whyWrongInEngine(file: string, { specifier, target, isType }: Import): string | undefined {
   if (target === undefined) {
     if (specifier === 'immer' || (specifier === 'js-yaml' && file === 'engine/api/yaml.ts')) return undefined;
-    if (specifier === '@marcbachmann/cel-js' && file === 'engine/api/kinds/custom/cel.ts') return undefined;
+    if (specifier === '@marcbachmann/cel-js' && file.startsWith('engine/api/kinds/custom/cel')) return undefined;
     if (/^(fflate|@noble\/hashes)\//.test(specifier) && isIn(file, 'engine/programs/helm')) return undefined;
     return `the engine imports immer, js-yaml in api/yaml.ts, CEL in kinds/custom/cel.ts, fflate and hashes in Helm, and no other package: not ${specifier}`;
   }
@@ -108,7 +108,6 @@ function whyWrongBetweenFolders(file: string, target: string, isType: boolean): 
   const height = (name: string, inner?: string): number => (inner === undefined ? FLOORS.length : FLOORS.indexOf(name));
   if (height(from, fromInner) < 0 || height(to, toInner) < 0)
     return `a folder that is no floor: use ${FLOORS.join(', ')}`;
-  if (from === 'parts' && target === 'engine/components') return undefined;
   if (height(from, fromInner) < height(to, toInner)) return `${from} may not import ${to}, which lies above it`;
   if (from !== to || fromInner === toInner) return undefined;
   // A component's messages are its interface: others may know their types, and nothing else.

@@ -13,13 +13,13 @@ import { RequestRunner } from './inputs/users/request-runner.ts';
 import { newUsersState } from './inputs/users/state.ts';
 import type { Kernel } from './kernel/kernel.ts';
 import { type Moment, returnTo, takeMoment } from './kernel/moment.ts';
+import { part, stopIfPartMissed } from './kernel/parts.ts';
 import type { Message as KernelMessage, MessageOf } from './kernel/types.ts';
+import { concernsAdministration } from './nodes/host.ts';
 import { FrameBuilder, type Inspected } from './observe/frames.ts';
 import { lightBody } from './observe/light-body.ts';
-import { administration } from './os/node/administration.ts';
 import type { Site } from './packets/site.ts';
 import { resumeProbesOn } from './packets/steady-probes.ts';
-import { hasLaptop, laptopPart } from './programs/laptop/part.ts';
 import type { MachineLayout } from './setup/machines.ts';
 
 declare module './os/node/administration.ts' {
@@ -91,7 +91,7 @@ export class ClusterClock extends ClusterQueries {
   advanceToPosition({ at, after }: Position): void {
     const { kernel } = this;
     if (kernel.delivered < after) this.advanceTo(at, () => kernel.delivered >= after);
-    this.loop.arrive(at);
+    (at > this.now && this.recovery ? this.recovery : this.loop).arrive(at);
   }
 
   /** Delivers exactly one message and says which. */
@@ -179,18 +179,19 @@ export class ClusterClock extends ClusterQueries {
     this.sharedWatches.delivered(message);
     followGroupChange(this.kernel, message);
     if (type === 'connect') this.requestRunner().take(message as MessageOf<'connect'>);
-    if (type === 'machineRequest' && hasLaptop()) {
+    if (type === 'machineRequest') {
       // A script can change a node or etcd long after the act that started it.
       this.kernel.heartbeats?.interrupt();
       this.kernel.visited.add(hostOf(message.to));
-      laptopPart().answerMachineRequest(this.site, message, this.kubectl().laptop);
+      part('terminal').answerMachineRequest(this.site, message, this.kubectl().laptop);
     }
     if (type === 'machineNews' && body.replaced) this.forgetMachines(body.replaced);
-    else administration.delivered?.(this.site, message);
+    else if (concernsAdministration(this.kernel, message)) part('administration').delivered(this.site, message);
     if (this.kernel.visited.size > 0) {
       for (const node of this.kernel.visited) resumeProbesOn(this.kernel, node);
       this.kernel.visited.clear();
     }
+    stopIfPartMissed();
     if (this.isReplaying) return;
     if (this.observers.size > 0) for (const { builder } of this.observers) builder.delivered(message);
     this.calls.delivered(message);

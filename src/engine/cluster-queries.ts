@@ -24,21 +24,17 @@ import type { Store } from './components/etcd/state.ts';
 import type { Position } from './inputs/event-loop.ts';
 import type { InputState } from './inputs/state.ts';
 import { sumOf } from './inputs/users/counting.ts';
-import { followRequest } from './inputs/users/following.ts';
 import { isAskingAt } from './inputs/users/scripts.ts';
 import { viewUsers } from './inputs/users/viewing.ts';
 import type { Kernel } from './kernel/kernel.ts';
 import { type PackedSnapshot, pack } from './kernel/pack.ts';
+import { part } from './kernel/parts.ts';
 import { digestOf, takeSnapshot } from './kernel/snapshot.ts';
 import { ClusterReader } from './observe/cluster-reader.ts';
-import { nodeDetails, serviceRules } from './observe/inside/node.ts';
-import { podDetails } from './observe/inside/pod.ts';
-import { answerPicture } from './observe/pictures/index.ts';
 import { networkOf } from './packets/machine-network.ts';
-import { viewRules } from './packets/rules-view.ts';
 import type { Site } from './packets/site.ts';
 import type { KubectlState } from './programs/api-client/state.ts';
-import { type FilePlace, hasLaptop, laptopPart } from './programs/laptop/part.ts';
+import type { FilePlace } from './programs/laptop/part.ts';
 import { isAtWork, viewTerminal } from './programs/laptop/screen.ts';
 import { LAPTOP } from './setup/machines.ts';
 
@@ -130,22 +126,22 @@ export class ClusterQueries {
 
   /** The node's rules by Service and as text, in kube-proxy's mode; undefined for a machine that does not exist. */
   rules(node: string): NodeRules | undefined {
-    return this.kernel.machines.has(node) ? viewRules(this.kernel, node) : undefined;
+    return this.kernel.machines.has(node) ? part('queries').viewRules(this.kernel, node) : undefined;
   }
 
   /** A node's routes, veth pairs and images; undefined while it has no power. */
   nodeDetails(node: string): NodeDetails | undefined {
-    return nodeDetails(this.kernel, node);
+    return part('queries').nodeDetails(this.kernel, node);
   }
 
   /** A node's rules for a Service (`namespace/name`), with what their last change replaced. */
   serviceRules(node: string, service: string): PortTree[] {
-    return serviceRules(this.kernel, node, service);
+    return part('queries').serviceRules(this.kernel, node, service);
   }
 
   /** What a node knows of a pod (`namespace/name`); without a node, how a pod that is gone has ended. */
   podDetails(pod: string, node?: string): PodDetails | undefined {
-    return podDetails(this.kernel, pod, node);
+    return part('queries').podDetails(this.kernel, pod, node);
   }
 
   ruleCounts(node: string): RuleCounts {
@@ -195,9 +191,8 @@ export class ClusterQueries {
 
   /** What the last word of a line may become at a terminal. */
   completions(terminal: string, line: string): readonly string[] {
-    if (!hasLaptop()) return [];
-    const part = laptopPart();
-    return part.complete(this.kubectl().laptop ?? part.create(), terminal, line, this.site);
+    const { complete, create } = part('terminal');
+    return complete(this.kubectl().laptop ?? create(), terminal, line, this.site);
   }
 
   /** A terminal, with its output from the character at `since` on. */
@@ -205,9 +200,9 @@ export class ClusterQueries {
     return viewTerminal(this.kubectl().laptop, id, since);
   }
 
-  /** The text of a file on a node, or in one of its containers. It needs the terminal to be loaded. */
+  /** The text of a file on a node, or in one of its containers. */
   nodeFile(path: string, place: FilePlace): string | undefined {
-    return laptopPart().nodeFile(this.site, this.kubectl().laptop, path, place);
+    return part('terminal').nodeFile(this.site, this.kubectl().laptop, path, place);
   }
 
   /** The last command lines of a terminal, oldest first. */
@@ -248,12 +243,12 @@ export class ClusterQueries {
    * thousand by id.
    */
   follow(id?: number | RequestLike): FollowedRequest | undefined {
-    return this.inputs.users && followRequest(this.inputs.users, this.site, this.faults, id);
+    return this.inputs.users && part('queries').followRequest(this.inputs.users, this.site, this.faults, id);
   }
 
   /** What the picture of an idea needs to know. These queries belong to the page, and change with it. */
   forPicture(query: PictureQuery): unknown {
-    return answerPicture(query, { ...this.site, inputs: this.inputs });
+    return part('pictures').answerPicture(query, { ...this.site, inputs: this.inputs });
   }
 
   snapshot(): PackedSnapshot {
@@ -275,5 +270,12 @@ export class ClusterQueries {
   /** @internal */
   protected kubectl(): KubectlState {
     return this.kernel.state<KubectlState>(KUBECTL) as KubectlState;
+  }
+}
+
+declare module './kernel/parts.ts' {
+  interface Parts {
+    pictures: typeof import('./parts/pictures.ts').default;
+    queries: typeof import('./parts/queries.ts').default;
   }
 }

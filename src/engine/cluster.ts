@@ -23,6 +23,7 @@ import { badRequest } from './api/status.ts';
 import type { YamlDocument } from './api/yaml.ts';
 import { ClusterClock } from './cluster-clock.ts';
 import { KUBECTL } from './cluster-queries.ts';
+import { momentParts, newParts } from './cluster-state.ts';
 import type { ActTarget } from './inputs/acts/act-target.ts';
 import { deletionOf } from './inputs/acts/acts.ts';
 import { submitGroupChange, takeGroupAnswer } from './inputs/acts/group-changes.ts';
@@ -32,13 +33,11 @@ import { factOfUsers, type UsersAct } from './inputs/users/acts.ts';
 import { beginUsers, endUsers } from './inputs/users/begin.ts';
 import { newUsersState } from './inputs/users/state.ts';
 import type { Moment } from './kernel/moment.ts';
+import { part, stopIfPartMissed } from './kernel/parts.ts';
 import type { BaseBody, Message as KernelMessage } from './kernel/types.ts';
-import { administration } from './os/node/administration.ts';
 import type { Site } from './packets/site.ts';
 import { checkUsers, targetOf } from './packets/target.ts';
-import { momentParts, newParts } from './parts/cluster-state.ts';
 import type { Outcome as Applied, RawOutcome } from './programs/api-client/state.ts';
-import { hasLaptop } from './programs/laptop/part.ts';
 import { switchOn, takeShortcuts } from './setup/bootstrap.ts';
 
 export type { Act, Outcome } from '../model/act.ts';
@@ -63,9 +62,7 @@ export type { Moment } from './kernel/moment.ts';
 export type { PackedSnapshot as Snapshot } from './kernel/pack.ts';
 export { hash32, mix } from './kernel/random.ts';
 export { nearestTick } from './kernel/time.ts';
-export { controllerLoop } from './observe/controller-loop.ts';
 export { failedCommands } from './observe/refused-objects.ts';
-export { requestPath } from './observe/request-path.ts';
 export { Lookahead } from './observe/story/lookahead.ts';
 export { OptionsError } from './setup/options.ts';
 
@@ -115,6 +112,7 @@ export function bootCluster(
 }
 
 function forPage(parts: ClusterParts): SimulatedCluster {
+  stopIfPartMissed();
   const cluster = new SimulatedCluster(...parts);
   if (cluster.options.shortcuts) takeShortcuts(cluster.kernel);
   cluster.kernel.objectLimit = isLarge(cluster.options) ? LARGE_OBJECT_LIMIT : PAGE_OBJECT_LIMIT;
@@ -188,7 +186,8 @@ export class SimulatedCluster extends ClusterClock implements ActTarget {
 
   /** Types into a terminal, and opens it if necessary. Read the output with `terminal`. */
   submitTyped(terminal: string, text: string, size?: TerminalSize): void {
-    if (!hasLaptop()) throw new Refusal('the terminal has not been loaded');
+    // While the terminal is missing, the input waits and time goes on.
+    part('terminal');
     const isCommand = this.terminal(terminal).waitsFor === 'command';
     const { id } = this.kernel.submit(KUBECTL, { type: 'typed', terminal, text, ...(size && { size }) });
     const [command = ''] = text.trim().split('\n');
@@ -210,7 +209,7 @@ export class SimulatedCluster extends ClusterClock implements ActTarget {
 
   /** Copies files into the laptop's home directory, by their paths from there. */
   submitFiles(terminal: string, files: Readonly<Record<string, string>>): void {
-    if (!hasLaptop()) throw new Refusal('the terminal has not been loaded');
+    part('terminal');
     this.kernel.submit(KUBECTL, { type: 'typed', terminal, text: '', files });
   }
 
@@ -234,9 +233,7 @@ export class SimulatedCluster extends ClusterClock implements ActTarget {
 
   /** Adds or removes a machine. Throws a `Refusal` that says why it cannot. */
   changeMachines(command: MachineCommand): void {
-    if (!administration.changeMachines)
-      throw new Refusal('the code that adds and removes machines has not been loaded');
-    const { name, messageId } = administration.changeMachines(this.site, command);
+    const { name, messageId } = part('administration').changeMachines(this.site, command);
     this.mark({
       at: this.now,
       kind: 'act',

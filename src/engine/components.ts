@@ -16,7 +16,8 @@ import { definition as machine } from './components/machine/index.ts';
 import { definition as metricsServer } from './components/metrics-server/index.ts';
 import { definition as containerd } from './components/runtime/index.ts';
 import { definition as scheduler } from './components/scheduler/index.ts';
-import type { ComponentDefinition, Definitions } from './kernel/types.ts';
+import { part } from './kernel/parts.ts';
+import type { Definitions } from './kernel/types.ts';
 import { definition as kubectl } from './programs/api-client/index.ts';
 
 const all = [
@@ -46,7 +47,8 @@ export const definitions = Object.fromEntries(
   all.map((definition) => [definition.component, definition]),
 ) as unknown as Definitions;
 
-/** Adds the components of a part that is loaded on first use (src/engine/parts/). */
-export function addComponents(...added: readonly Pick<ComponentDefinition, 'component'>[]): void {
-  for (const definition of added) Object.assign(definitions, { [definition.component]: definition });
-}
+const ROUTING = 'gateway-controller envoy-gateway nginx-gateway ingress-nginx metallb-controller metallb-speaker';
+for (const name of ROUTING.split(' '))
+  Object.defineProperty(definitions, name, {
+    get: () => part('routing').definitions.find(({ component }) => component === name),
+  });

@@ -24,13 +24,13 @@ import type { WatchEvent } from './api/client/messages.ts';
 import { KINDS } from './api/kinds/index.ts';
 import { noteRead, noteWatch } from './api/shortcuts/readers.ts';
 import { type SchedulingDecision, FAULT_KINDS as WORDLESS_KINDS, SimulatedCluster as Wordless } from './cluster.ts';
+import { momentParts, newParts, snapshotParts } from './cluster-state.ts';
 import { definitions } from './components.ts';
 import { restartedParts } from './inputs/restart.ts';
 import type { Moment } from './kernel/moment.ts';
 import { ENGINE_ID, type PackedSnapshot, unpack } from './kernel/pack.ts';
 import { deferredEventsFor } from './observe/deferred-events.ts';
-import { loadAllParts } from './parts/all.ts';
-import { momentParts, newParts, snapshotParts } from './parts/cluster-state.ts';
+import { loadAllParts } from './parts.ts';
 import {
   type ActiveFault,
   activeFault,
@@ -52,6 +52,8 @@ export type { Relation, Relations } from '../model/relations.ts';
 export * from './cluster.ts';
 // The names under which these were first released.
 export { Lookahead as Look, type OutcomePoll as Take, ReadOnlyCall as Aside } from './cluster.ts';
+export { controllerLoop } from './observe/controller-loop.ts';
+export { requestPath } from './observe/request-path.ts';
 export type {
   ActiveFault,
   Caption,

@@ -1,5 +1,5 @@
 /** Reads, checks and records figures, in Node and in a page's worker (figure.worker.ts). */
-import { loadAllParts } from '../engine/parts/all.ts';
+import { loadAllParts } from '../engine/parts.ts';
 import { loadFigureViews } from './record.ts';
 
 export { type Film, type FilmFrame, frameAt, sceneAt } from '../scene/figure/film.ts';

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { lessonAt } from '../../scripts/lesson-files.ts';
 import { createCluster } from '../engine/cluster.ts';
-import { loadAllParts } from '../engine/parts/all.ts';
+import { loadAllParts } from '../engine/parts.ts';
 import { COURSE } from '../lessons/course.ts';
 import { filled, isNamed, type Stop } from '../model/lessons/lesson.ts';
 import { variablesOf } from '../model/lessons/variation.ts';

@@ -1,4 +1,5 @@
-import { controllerLoop, FAULT_KINDS, outlineOf, requestPath, type SimulatedCluster } from '../engine/cluster.ts';
+import { FAULT_KINDS, outlineOf, type SimulatedCluster } from '../engine/cluster.ts';
+import { part } from '../engine/kernel/parts.ts';
 import { digestOf } from './digest.ts';
 import { tryApply } from './lessons/task-calls.ts';
 import type { Query, QueryAnswers, Run } from './protocol.ts';
@@ -31,9 +32,9 @@ export function answerOf(
     case 'ruleCounts':
       return cluster.ruleCounts(query.node);
     case 'request':
-      return requestPath(cluster.kernel, query.messages) ?? null;
+      return part('queries').requestPath(cluster.kernel, query.messages) ?? null;
     case 'controller':
-      return controllerLoop(cluster.kernel, query.address, query.name, query.about) ?? null;
+      return part('queries').controllerLoop(cluster.kernel, query.address, query.name, query.about) ?? null;
     case 'events':
       return cluster.eventsOf(query.ref);
     case 'assumptions':

@@ -6,6 +6,7 @@ import {
   type SimulatedCluster,
   unanswered,
 } from '../engine/cluster.ts';
+import { stopIfPartMissed } from '../engine/kernel/parts.ts';
 import type { BridgeRequest, BridgeResponse } from '../model/bridge.ts';
 import type { History } from './history.ts';
 import type { Player } from './player.ts';
@@ -124,6 +125,7 @@ export class BridgeClients {
       this.exchanges.set(id, { readOnlyCall, isWaiting: true });
       this.slowReplay.add(readOnlyCall.way, cluster.now, this.house.player.visitedRate);
     } catch {
+      stopIfPartMissed();
       // Only the copy has failed.
       this.tell(id, unanswered('lost'));
     }

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { loadAllParts } from '../engine/parts/all.ts';
+import { loadAllParts } from '../engine/parts.ts';
 import web from '../ui/features/examples/web.yaml?raw';
 import { TestHost } from './test-host.ts';
 

@@ -54,6 +54,7 @@ export class Follower {
   /** Moves on by what belongs to so much real time. */
   advance(before: History, realMs: number, stop: () => boolean): void {
     const history = this.run === undefined || this.isJoined ? before : this.join(before, this.run);
+    this.isJoined = true;
     const end = this.run?.inputs.at(-1);
     if (this.run !== undefined && end !== undefined && history.script.inputs.length < this.run.inputs.length) {
       history.load({ inputs: this.run.inputs, end }, stop);
@@ -78,7 +79,6 @@ export class Follower {
 
   /** Keeps what this run has in common with that one, and stands at the end of that. */
   private join(history: History, { options, inputs, choices }: LedRun): History {
-    this.isJoined = true;
     const { cluster } = history;
     if (!isSame([options, choices], [cluster.options, cluster.kernel.choices.saved]))
       return this.house.create(options, choices);

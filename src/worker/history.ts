@@ -125,15 +125,22 @@ export class History {
   advanceTo(target: number, stop?: (message: Message) => boolean): boolean {
     if (this.isPast) {
       this.isReplaying = true;
-      const isThere = this.head.replayTo(this.current, target, stop);
-      this.isReplaying = false;
-      return isThere;
+      try {
+        return this.head.replayTo(this.current, target, stop);
+      } finally {
+        this.isReplaying = false;
+      }
     }
     const from = this.now();
     const { workRemoved } = this.cluster;
-    const arrived = this.cluster.advanceTo(target, stop);
-    if (this.cluster.workRemoved > workRemoved) this.keepRemovedWork();
-    this.markEnd();
+    let arrived: boolean;
+    try {
+      arrived = this.cluster.advanceTo(target, stop);
+    } finally {
+      // A missing part stops the cluster on its way.
+      if (this.cluster.workRemoved > workRemoved) this.keepRemovedWork();
+      this.markEnd();
+    }
     this.head.settle();
     this.work += this.now() - from;
     if (this.isKeepingDue()) this.keep();
@@ -170,9 +177,12 @@ export class History {
     const from = this.now();
     const { head, current } = this;
     head.onEnter = (entered) => current.inputs.push(entered);
-    head.replayTo(script, script.end.at, stop);
-    head.onEnter = undefined;
-    this.markEnd();
+    try {
+      head.replayTo(script, script.end.at, stop);
+    } finally {
+      head.onEnter = undefined;
+      this.markEnd();
+    }
     this.work += this.now() - from;
     if (this.isKeepingDue()) this.keep();
     return head.isIn(script);
@@ -237,6 +247,24 @@ export class History {
     return this.branchOf(id);
   }
 
+  /** Gives a function that undoes all that happens from now on, and says whether anything has. */
+  undoing(): () => boolean {
+    const { current, nextId } = this;
+    const { end, lastChoice } = current;
+    const { entered } = this.head;
+    const { position } = this.cluster;
+    const inputs = current.inputs.length;
+    return () => {
+      if (this.head.entered === entered && !isBefore(position, this.cluster.position)) return false;
+      this.all.splice(0, this.all.length, ...this.all.filter(({ id }) => id < nextId));
+      this.nextId = nextId;
+      this.current = Object.assign(current, upTo(current, end, inputs), { lastChoice });
+      this.head = this.at({ ...current, ...upTo(current, position, entered) }, position.at);
+      this.changes++;
+      return true;
+    };
+  }
+
   /** Forgets all but the first moment. */
   restart(): void {
     const [first] = this.current.kept as [Kept];
@@ -299,9 +327,7 @@ export class History {
       name: nameOf(title, this.all),
       parent: parent.id,
       forkedAt: at.at,
-      inputs: parent.inputs.slice(0, entered),
-      kept: parent.kept.filter((kept) => !isBefore(at, kept) && kept.entered <= entered),
-      end: at,
+      ...upTo(parent, at, entered),
       lastChoice: this.cluster.kernel.choices.last,
     };
     this.all.push(this.current);
@@ -431,6 +457,13 @@ export class History {
     return (kept[i] as Kept).at;
   }
 }
+
+/** What a branch has up to a position, with so many of its inputs. */
+const upTo = ({ inputs, kept }: Branch, end: Position, entered: number): Pick<Branch, 'inputs' | 'kept' | 'end'> => ({
+  inputs: inputs.slice(0, entered),
+  kept: kept.filter((one) => !isBefore(end, one) && one.entered <= entered),
+  end,
+});
 
 /** A name for the branch that begins with an act. */
 function nameOf(title: string, known: readonly Branch[]): string {

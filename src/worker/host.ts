@@ -1,4 +1,5 @@
 import { type ClusterOptions, createCluster, type Outcome } from '../engine/cluster.ts';
+import { stopIfPartMissed } from '../engine/kernel/parts.ts';
 import type { Start } from '../model/playback.ts';
 import { answerOf } from './answers.ts';
 import { BridgeClients } from './bridge-clients.ts';
@@ -7,6 +8,7 @@ import type { History } from './history.ts';
 import { serveLesson } from './lessons/serve.ts';
 import { LongTasks } from './long-tasks.ts';
 import { Opening, sentenceOf } from './opening.ts';
+import { download as fromScripts, PartLoader } from './parts.ts';
 import { Player, TICK_MS } from './player.ts';
 import type { CompareWith, FromWorker, Query, QueryAnswers, RunRecord, ToWorker } from './protocol.ts';
 import type { Clock } from './real-time.ts';
@@ -31,6 +33,7 @@ export class Host {
   private readonly opening: Opening;
   private readonly longTasks: LongTasks;
   private readonly ticks: Ticks;
+  private readonly parts: PartLoader;
   private readonly player = new Player((part) => this.post({ type: 'story', run: this.shown.number, ...part }));
   private readonly bridgeClients: BridgeClients;
   private comparison: SideBySide | undefined;
@@ -38,12 +41,21 @@ export class Host {
   private options: ClusterOptions = {};
   private visible = true;
 
-  /** `outlives`: a component that fails is started again. Without it the engine stops there, which is what tests want. */
-  constructor(post: Post, clock: Clock, { outlives = false } = {}) {
+  /**
+   * `outlives`: a component that fails is started again. Without it the engine stops there, which is what
+   * tests want, and all its parts have to be loaded.
+   */
+  constructor(post: Post, clock: Clock, { outlives = false, download = fromScripts } = {}) {
     const { player } = this;
     this.post = post;
     this.clock = clock;
     this.ticks = new Ticks(clock, { restMs: () => this.restMs(), tick: (realMs) => this.tick(realMs) });
+    this.parts = new PartLoader({
+      download,
+      receive: (message) => this.receive(message),
+      wake: () => this.ticks.plan(),
+      onMissing: () => post({ type: 'scriptMissing' }),
+    });
     this.longTasks = new LongTasks(clock, post, (message) => this.receive(message));
     this.shown = new ShownRun({
       post,
@@ -70,8 +82,9 @@ export class Host {
   }
 
   receive(message: ToWorker): void {
+    if (this.parts.holds(message)) return;
     try {
-      this.handle(message);
+      this.parts.attempt(() => this.handle(message), message);
     } catch (error) {
       this.stop(error);
     }
@@ -153,9 +166,12 @@ export class Host {
       case 'visit':
         this.bridgeClients.receive(message.visit);
         break;
-      case 'query':
-        this.post({ type: 'answer', id: message.id, answer: this.answer(message.query) });
+      case 'query': {
+        const answer = this.answer(message.query);
+        stopIfPartMissed();
+        this.post({ type: 'answer', id: message.id, answer });
         break;
+      }
     }
     this.ticks.plan();
   }
@@ -170,9 +186,7 @@ export class Host {
           (isQuick ? runOf : wholeRunOf)(history, this.options, sight),
         ) ?? null
       );
-    const reply = serveLesson(query, history, this.player);
-    this.shown.tellHistory();
-    return reply;
+    return this.shown.wholly(() => serveLesson(query, history, this.player));
   }
 
   private input({ id, input, still }: Extract<ToWorker, { type: 'input' }>): void {
@@ -234,6 +248,7 @@ export class Host {
     try {
       this.comparison = SideBySide.begin(shown.history, options, what, stage);
     } catch (error) {
+      stopIfPartMissed();
       this.post({ type: 'compared', error: sentenceOf(error) });
     }
   }
@@ -252,6 +267,7 @@ export class Host {
   private restMs(): number | undefined {
     const { comparison, follower, player, shown } = this;
     const { history } = shown;
+    if (this.parts.holdsTime) return undefined;
     if (this.longTasks.isBusy || this.opening.isLoading) return 0;
     if (history === undefined) return undefined;
     if (!comparison?.isBehind && !(this.visible && (follower?.isBusy || player.isGoing(history)))) return undefined;
@@ -273,8 +289,9 @@ export class Host {
   }
 
   private work(run: (stop: Stop) => void, wantedMs?: number): void {
+    if (this.parts.holdsTime) return;
     try {
-      run(this.ticks.budget(wantedMs));
+      this.parts.attempt(() => run(this.ticks.budget(wantedMs)));
       this.shown.tellHistory();
     } catch (error) {
       this.stop(error);

@@ -30,7 +30,7 @@ export class Making implements LongTask {
   private readonly order: ClusterOrder;
   private readonly historyOf: (cluster: SimulatedCluster) => History;
   private readonly done: (history: History) => void;
-  private readonly boot: ReturnType<typeof bootCluster>;
+  private boot: ReturnType<typeof bootCluster> | undefined;
   private history: History | undefined;
   private running = { pods: 0, since: 0 };
   private systemPods = 0;
@@ -52,7 +52,11 @@ export class Making implements LongTask {
   goOn(stop: () => boolean): Progress | (() => void) {
     const { options, pods = 0 } = this.order;
     if (this.history === undefined) {
-      const booted = this.boot(stop);
+      // A boot that a missing part has stopped begins again.
+      const boot = this.boot ?? bootCluster(options, this.order.choices);
+      this.boot = undefined;
+      const booted = boot(stop);
+      this.boot = boot;
       if (typeof booted === 'number')
         return { of: 'nodes', all: workersOf(options), done: booted, isLarge: isLarge(options) };
       this.history = this.historyOf(booted);

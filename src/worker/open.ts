@@ -1,18 +1,12 @@
 import { withFewerFrames } from './fewer-frames.ts';
 import { Host } from './host.ts';
-import { PARTS } from './parts.ts';
 import type { FromWorker, ToWorker } from './protocol.ts';
-import { withParts } from './with-parts.ts';
 
 /** Starts an engine in this thread, worker or page; what comes back takes the messages for it. */
 export function openEngine(say: (message: FromWorker) => void): (message: ToWorker) => void {
   const clock = { now: () => performance.now(), after: (ms: number, call: () => void) => void setTimeout(call, ms) };
   const host = new Host(withFewerFrames(say, clock.now), clock, { outlives: true });
-  return withParts(
-    (message) => host.receive(message),
-    Object.values(PARTS),
-    () => say({ type: 'scriptMissing' }),
-  );
+  return (message) => host.receive(message);
 }
 
 /** Where the engine's script is loaded into a page, it leaves this there. */

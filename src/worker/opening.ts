@@ -1,4 +1,5 @@
 import { type Crash, createCluster, type SimulatedCluster } from '../engine/cluster.ts';
+import { stopIfPartMissed } from '../engine/kernel/parts.ts';
 import type { Start } from '../model/playback.ts';
 import { isLarge, speedFor, tooManyWorkers } from '../model/sizes.ts';
 import { History } from './history.ts';
@@ -52,6 +53,7 @@ export class Opening {
       });
       this.run = run;
     } catch (error) {
+      stopIfPartMissed();
       this.endLoading(run, { error: `the cluster of this run cannot be made: ${sentenceOf(error)}` });
     }
   }
@@ -69,6 +71,7 @@ export class Opening {
         return;
       }
     } catch (error) {
+      stopIfPartMissed();
       this.endLoading(run, { error: sentenceOf(error) });
       return;
     }

@@ -116,8 +116,8 @@ export class Playhead {
     const { cluster, onEnter } = this;
     const input = translate?.(cluster, recorded.input) ?? recorded.input;
     const entered = onEnter === undefined ? recorded : { ...recorded, ...cluster.position, input };
-    onEnter?.(entered);
     const take = perform(cluster, input);
+    onEnter?.(entered);
     this.entered++;
     if (typeof take === 'function') this.follow(entered, take);
     else entered.refusal = refusalOf(take);

@@ -1,4 +1,5 @@
 import type { Frame } from '../engine/cluster.ts';
+import { part, partMissedIn } from '../engine/kernel/parts.ts';
 import type { History } from './history.ts';
 import { PageObjects } from './page-objects.ts';
 import type { FromWorker, Playback, RunRecord } from './protocol.ts';
@@ -23,6 +24,8 @@ export class ShownRun {
   /** What of the history's changes the page knows. */
   private told = -1;
   private epoch = 0;
+  /** Frames of work that may yet be undone. */
+  private withheld: FromWorker[] | undefined;
   private unobserve: (() => void) | undefined;
 
   constructor(sender: Sender) {
@@ -62,7 +65,7 @@ export class ShownRun {
     this.unobserve = cluster.observe(
       (frame) => {
         const newest = Math.max(history.newest, frame.now);
-        sender.post({
+        this.post({
           type: 'frame',
           epoch,
           frame: sender.decorate(this.pageObjects?.reduce(frame) ?? frame),
@@ -76,6 +79,28 @@ export class ShownRun {
     );
     cluster.publish();
     this.tellHistory();
+  }
+
+  /** Does work that moves time and enters inputs in one go. If it misses a part, none of it has happened. */
+  wholly<Result>(work: () => Result): Result {
+    const undo = this.history?.undoing();
+    const frames: FromWorker[] = [];
+    let result: Result | undefined;
+    this.withheld = frames;
+    const missed = partMissedIn(() => {
+      result = work();
+    });
+    this.withheld = undefined;
+    if (missed !== undefined && undo?.()) this.show();
+    else for (const frame of frames) this.post(frame);
+    if (missed !== undefined) part(missed);
+    this.tellHistory();
+    return result as Result;
+  }
+
+  private post(frame: FromWorker): void {
+    if (this.withheld) this.withheld.push(frame);
+    else this.sender.post(frame);
   }
 
   /** Branches and kept moments, when there is something new to say of them. */

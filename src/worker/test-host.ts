@@ -13,12 +13,16 @@ export class TestHost {
   private due: { readonly at: number; readonly call: () => void }[] = [];
   private nextInput = 1;
 
-  constructor(options: object = { seed: 1 }, { playing = true, speed = 'story' as Speed } = {}) {
+  constructor(
+    options: object = { seed: 1 },
+    { playing = true, speed = 'story' as Speed } = {},
+    how?: ConstructorParameters<typeof Host>[2],
+  ) {
     const clock = {
       now: () => this.realMs,
       after: (ms: number, call: () => void) => void this.due.push({ at: this.realMs + ms, call }),
     };
-    this.host = new Host((message) => this.said.push(message), clock);
+    this.host = new Host((message) => this.said.push(message), clock, how);
     this.send({ type: 'create', options, playing, speed });
   }
 

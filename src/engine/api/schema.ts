@@ -1,3 +1,4 @@
+import { part } from '../kernel/parts.ts';
 import { SCHEMAS } from './generated/schemas.ts';
 
 /** Kinds of value a field can hold; a scalar's letter is its code in the generated table. */
@@ -54,13 +55,15 @@ const SCALARS: Readonly<Record<string, TypeSchema>> = {
 };
 const PRESENCES: Readonly<Record<string, Presence>> = { '!': 'always', '*': 'pointer', '0': 'null' };
 
+const lineOf = (struct: string): (() => string) | undefined => SCHEMAS[struct] ?? part('rare-kinds').schemas[struct];
+
 const parsed = new Map<string, StructSchema>();
 
 /** The schema of a struct by its short name (`Pod`, `PodSpec`); parsed when first asked for. */
 export function schemaOf(struct: string): StructSchema {
   let schema = parsed.get(struct);
   if (schema === undefined) {
-    const line = SCHEMAS[struct]?.();
+    const line = lineOf(struct)?.();
     if (line === undefined) throw new Error(`no schema ${struct}`);
     schema = parseStruct(struct, line);
     parsed.set(struct, schema);
@@ -68,19 +71,16 @@ export function schemaOf(struct: string): StructSchema {
   return schema;
 }
 
-/** For the schemas that are loaded on first use. */
-export const addSchemas = (more: typeof SCHEMAS): void => void Object.assign(SCHEMAS, more);
-
 export function hasSchema(struct: string): boolean {
-  return SCHEMAS[struct] !== undefined;
+  return lineOf(struct) !== undefined;
 }
 
 function parseStruct(name: string, line: string): StructSchema {
   const parts = line === '' ? [] : line.split(';');
   const isAtomic = parts[0] === 'A';
   const fields = new Map<string, FieldSchema>();
-  for (const part of isAtomic ? parts.slice(1) : parts) {
-    const field = parseField(part);
+  for (const text of isAtomic ? parts.slice(1) : parts) {
+    const field = parseField(text);
     fields.set(field.name, field);
   }
   return { name, isAtomic, fields };
@@ -112,4 +112,11 @@ function parseType(code: string): TypeSchema {
   if (code.startsWith('[')) return { kind: 'list', item: parseType(code.slice(1, -1)) };
   if (code.startsWith('{')) return { kind: 'map', item: parseType(code.slice(1, -1)) };
   return SCALARS[code] ?? { kind: 'struct', struct: code };
+}
+
+declare module '../kernel/parts.ts' {
+  interface Parts {
+    /** The schemas of the kinds in kinds/on-demand/, and their behaviour by plural. */
+    'rare-kinds': { readonly schemas: typeof SCHEMAS; readonly behaviours: Readonly<Record<string, object>> };
+  }
 }

@@ -1,5 +1,7 @@
 import type { Kernel } from '../kernel/kernel.ts';
 import type { Moment } from '../kernel/moment.ts';
+import { part, partMissedIn, stopIfPartMissed } from '../kernel/parts.ts';
+import { TICK_MS } from '../kernel/time.ts';
 import { type Address, ComponentError, type Message } from '../kernel/types.ts';
 import type { EventLoop } from './event-loop.ts';
 
@@ -30,9 +32,12 @@ interface Rewindable {
 /**
  * Keeps a cluster running when a component throws. A failed step may leave its state half changed, so the cluster
  * returns to the last kept moment, replays up to the same message, and crashes the process instead of delivering it.
+ * When a step needs a part that is not loaded, the replay ends just before it, and the cluster can go on from there later.
  */
 export class CrashRecovery {
   private readonly cluster: Rewindable;
+  /** How many messages have been handled to their end. */
+  private completed = 0;
   private readonly tell: (crash: Crash) => void;
   private kept: { readonly moment: Moment; readonly delivered: number } | undefined;
   /** If the kernel's next id differs from this, an act has happened since, and the kept moment cannot be replayed. */
@@ -72,12 +77,16 @@ export class CrashRecovery {
       const last = delivered + Math.max(KEPT_EVERY, moment.bytes / BYTES_PER_MESSAGE);
       let isStopped = false;
       const stops = (message: Message): boolean => {
+        this.completed = kernel.delivered;
+        stopIfPartMissed();
         isStopped = stop?.(message) === true;
         return isStopped || kernel.delivered >= last;
       };
       let isThere = false;
       try {
-        isThere = loop.advanceTo(target, stops);
+        this.undoIfPartMissed(moment, () => {
+          isThere = loop.advanceTo(target, stops);
+        });
       } catch (error) {
         if (!(error instanceof ComponentError) || error.at.id === kernel.fatal) throw error;
         this.outlive(error, moment);
@@ -90,6 +99,30 @@ export class CrashRecovery {
     }
   }
 
+  /** Like `EventLoop.arrive`. */
+  arrive(at: number): void {
+    const { kernel, loop } = this.cluster;
+    if (kernel.nextMessageId !== this.nextMessageId) this.kept = undefined;
+    this.undoIfPartMissed((this.kept ?? this.begin()).moment, () => loop.arrive(at));
+    this.nextMessageId = kernel.nextMessageId;
+  }
+
+  /** Undoes the step that has missed a part, and then lets it stop the caller. */
+  private undoIfPartMissed(from: Moment, advance: () => void): void {
+    const { kernel, loop } = this.cluster;
+    this.completed = kernel.delivered;
+    const missed = partMissedIn(advance);
+    if (missed === undefined) return;
+    // Events come after the messages of their time, so only a message that has missed a part has them behind it.
+    const at = kernel.delivered > this.completed ? kernel.now : kernel.now - TICK_MS;
+    this.replay(from, () => {
+      while (kernel.delivered < this.completed) loop.deliverNext();
+      loop.arrive(at);
+    });
+    this.nextMessageId = kernel.nextMessageId;
+    part(missed);
+  }
+
   private begin(): NonNullable<typeof this.kept> {
     this.keep(this.cluster.moment());
     return this.kept as NonNullable<typeof this.kept>;
@@ -98,15 +131,23 @@ export class CrashRecovery {
   private outlive({ at: message, message: error }: ComponentError, from: Moment): void {
     const { kernel, loop } = this.cluster;
     const { id, dueAt, to } = message;
+    this.replay(from, () => {
+      kernel.fatal = id;
+      loop.advanceTo(dueAt, (again) => again.id === id);
+    });
+    this.tell({ at: dueAt, address: to, error });
+  }
+
+  /** Returns to the moment, takes the inputs since then again, and goes on with `rest`. */
+  private replay(from: Moment, rest: () => void): void {
+    const { kernel, loop } = this.cluster;
     this.cluster.replay(from, () => {
       for (const { at, after, input } of this.repeats) {
         if (kernel.delivered < after) loop.advanceTo(at, () => kernel.delivered >= after);
         loop.arrive(at);
         input();
       }
-      kernel.fatal = id;
-      loop.advanceTo(dueAt, (again) => again.id === id);
+      rest();
     });
-    this.tell({ at: dueAt, address: to, error });
   }
 }

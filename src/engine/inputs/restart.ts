@@ -2,16 +2,17 @@
  * A snapshot of another engine has processes whose state this engine cannot continue. What is on the disks is a stable
  * format, so such a cluster comes back as after a power cut: every machine that was running boots again.
  */
+
 import type { Fault } from '../../model/cluster.ts';
 import { Backlog, type BacklogDump } from '../kernel/backlog.ts';
 import type { Disturbance } from '../kernel/disturbances.ts';
 import { Kernel } from '../kernel/kernel.ts';
+import { part } from '../kernel/parts.ts';
 import { ForeignReader, type Snapshot } from '../kernel/snapshot.ts';
 import { nearestTick } from '../kernel/time.ts';
 import { componentOf, type Definitions, hostOf, type Machine, type Process } from '../kernel/types.ts';
 import type { MachineConfig } from '../os/node/config.ts';
 import type { KubectlState } from '../programs/api-client/state.ts';
-import { laptopPart } from '../programs/laptop/part.ts';
 import { startKubeadm, takeShortcuts } from '../setup/bootstrap.ts';
 import { LAPTOP, planMachines } from '../setup/machines.ts';
 import type { ClusterParts, InputState } from './state.ts';
@@ -56,7 +57,7 @@ export function restartedParts(definitions: Definitions, snapshot: Snapshot): Cl
   const laptop = reader.field(states.get(kubectl.address), 'laptop');
   if (laptop !== undefined) {
     const files = reader.read(reader.field(laptop, 'files'));
-    kubectl.state = { ...(kubectl.state as KubectlState), laptop: { ...laptopPart().create(), files } };
+    kubectl.state = { ...(kubectl.state as KubectlState), laptop: { ...part('terminal').create(), files } };
   }
   const kubeadm = reader.lazily<{ created?: number; config?: { objects: unknown[] } }>(states.get(`kubeadm@${LAPTOP}`));
   if ((kubeadm.created ?? 0) < (kubeadm.config?.objects.length ?? 0)) startKubeadm(kernel, layout, old.options);

@@ -4,6 +4,7 @@
  * whether `now - since` is 1000 yet find the same.
  */
 const TICKS_PER_MS = 1024;
+export const TICK_MS = 1 / TICKS_PER_MS;
 
 /** The time that is nearest: for what comes from outside, and for chance. */
 export const nearestTick = (ms: number): number => Math.round(ms * TICKS_PER_MS) / TICKS_PER_MS;

@@ -217,7 +217,7 @@ export interface Env {
 
 export type Step<State, B extends Body = Body> = (state: State, message: Message<B>, env: Env) => Effect[];
 
-/** One row of components/index.ts: everything that the kernel knows of a component. */
+/** One row of components.ts: everything that the kernel knows of a component. */
 export interface ComponentDefinition<State = unknown, B extends Body = Body, Config = object> {
   /** First part of its address. */
   readonly component: string;

@@ -1,8 +1,9 @@
+import { TLS_FAILED } from '../api/client/messages.ts';
 import type { MachineState } from '../components/machine/state.ts';
 import { appendLog, filledIn } from '../components/runtime/logs.ts';
 import type { ContainerdState } from '../components/runtime/state.ts';
 import type { Kernel } from '../kernel/kernel.ts';
-import type { Body } from '../kernel/types.ts';
+import { type Body, hostOf, type Message } from '../kernel/types.ts';
 import { isAdministered, type MachineNews } from '../os/node/administration.ts';
 import type { MachineConfig } from '../os/node/config.ts';
 import { nodeFiles } from '../os/node/node-files.ts';
@@ -69,7 +70,26 @@ export class Host {
   }
 }
 
-export function hasAdministeredNode(kernel: Kernel): boolean {
+function hasAdministeredNode(kernel: Kernel): boolean {
   for (const name of kernel.machines.keys()) if (Host.named(kernel, name)?.isAdministered) return true;
   return false;
+}
+
+/** Whether a node's operating system has to act on a message that has just been delivered (watch.ts). */
+export function concernsAdministration(kernel: Kernel, { from, to, body }: Message): boolean {
+  switch (body.type) {
+    case 'filesChanged':
+    case 'etcdDeadline':
+    case 'etcdctlTimeout':
+    case 'reboot':
+      return true;
+    case 'start':
+      return /^(etcd|apiserver)@/.test(to) && hasAdministeredNode(kernel);
+    case 'connectionRefused':
+      if (to.startsWith('kubelet@')) return Host.named(kernel, hostOf(to))?.isAdministered === true;
+      break;
+    case 'apiResponse':
+      return (body.status === 401 || body.status === TLS_FAILED) && to.startsWith('kubelet@');
+  }
+  return to.startsWith('machine@') && from.startsWith('etcd@');
 }

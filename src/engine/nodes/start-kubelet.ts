@@ -3,7 +3,6 @@ import { type Manifests, readManifests } from '../components/kubelet/startup/man
 import type { MachineState } from '../components/machine/state.ts';
 import { withoutDrafts } from '../kernel/draft.ts';
 import { cancel, type Effect, type Env, send, timer } from '../kernel/types.ts';
-import { isAdministered } from '../os/node/administration.ts';
 import type { MachineConfig } from '../os/node/config.ts';
 import { StartError } from '../os/node/flags.ts';
 import { versionIn, wantedLink } from '../os/node/given-files.ts';
@@ -26,11 +25,10 @@ export interface AsStarted {
 }
 
 /** systemd starts the kubelet, which reads its files. If it cannot, systemd tries again every ten seconds. */
-export function startKubelet(state: MachineState, env: Env): Effect[] | undefined {
+export function startKubelet(state: MachineState, env: Env): Effect[] {
   const node = nodeDiskAt(env, env.host);
   // containerd has never run here, so there is no disk to read yet.
-  if (node === undefined) return state.config.isBare && [timer(START, RESTART_MS, { periodic: true })];
-  if (!isAdministered(node.config, node.files)) return undefined;
+  if (node === undefined) return [timer(START, RESTART_MS, { periodic: true })];
   const machine = withoutDrafts(state.config);
   const files = nodeFiles(node, env.wallNow);
   if (state.services.kubelet === 'inactive') {

@@ -1,6 +1,5 @@
 /** What follows from a delivered message on nodes whose processes read their files. */
 import type { Status } from '../../model/api/generated/types.ts';
-import { TLS_FAILED } from '../api/client/messages.ts';
 import type { ApiServerProcess } from '../components/apiserver/state.ts';
 import type { EtcdState } from '../components/etcd/state.ts';
 import type { KubeletState } from '../components/kubelet/state.ts';
@@ -11,7 +10,7 @@ import { OWN_PREFIX } from '../os/shell/assumptions.ts';
 import type { Site } from '../packets/site.ts';
 import { filesChanged } from './changed-files.ts';
 import { checkEtcdClients, dialEtcd, etcdClientOf } from './etcd-clients.ts';
-import { Host, hasAdministeredNode } from './host.ts';
+import { Host } from './host.ts';
 
 /** The API server that was started then has had its time to reach etcd. */
 interface EtcdDeadline extends BaseBody {
@@ -30,29 +29,18 @@ const DIAL_MS = 20_000;
 /** The journal has the same complaint at most so often. */
 const COMPLAINT_MS = 30_000;
 
+/** Takes the messages that `concernsAdministration` has chosen. */
 export function delivered({ kernel }: Site, message: Message): void {
   const { body, to } = message;
-  const isRefusal =
-    body.type === 'connectionRefused' ||
-    (body.type === 'apiResponse' && (body.status === 401 || body.status === TLS_FAILED));
-  const isStart = body.type === 'start' && /^(etcd|apiserver)@/.test(to);
-  if (
-    !(
-      isStart ||
-      body.type === 'filesChanged' ||
-      body.type === 'etcdDeadline' ||
-      (isRefusal && to.startsWith('kubelet@'))
-    )
-  )
-    return;
-  if (isStart && hasAdministeredNode(kernel)) checkEtcdClients(kernel, to);
+  if (body.type === 'start') checkEtcdClients(kernel, to);
   const host = Host.named(kernel, hostOf(to));
   if (host === undefined) return;
   if (hasType(message, 'filesChanged')) filesChanged(host, message);
   else if (body.type === 'etcdDeadline') giveUpOnEtcd(host, body.startedAt);
-  else if (isRefusal) noteRefusal(host, message);
+  else if (componentOf(to) === 'kubelet') noteRefusal(host, message);
   else if (componentOf(to) === 'etcd') afterEtcdStart(host);
-  else if (host.stateOf<ApiServerProcess>('apiserver')?.server.config.serving) afterApiServerStart(host);
+  else if (body.type === 'start' && host.stateOf<ApiServerProcess>('apiserver')?.server.config.serving)
+    afterApiServerStart(host);
 }
 
 /** What gRPC logs for each address of etcd that the API server cannot use; empty if it can use one. */
@@ -130,8 +118,7 @@ function afterEtcdStart(host: Host): void {
 /** The kubelet says in its journal why it cannot report. Source: pkg/kubelet/kubelet_node_status.go */
 function noteRefusal(host: Host, { from, body }: Message): void {
   const kubelet = host.stateOf<KubeletState>('kubelet');
-  if (kubelet === undefined || from !== kubelet.client.server || (body.type !== 'apiResponse' && !host.isAdministered))
-    return;
+  if (kubelet === undefined || from !== kubelet.client.server) return;
   const { host: address = hostOf(from), port = 6443 } = kubelet.client.credentials ?? {};
   if (address === '') return;
   const place = `${address}:${Math.abs(port)}`;

@@ -8,7 +8,8 @@ import { appendLog } from '../components/runtime/logs.ts';
 import { containersAt } from '../components/runtime/network.ts';
 import { listenerOf } from '../components/runtime/processes.ts';
 import type { Kernel } from '../kernel/kernel.ts';
-import { corefileReader, type DnsAnswer } from '../os/network/corefile.ts';
+import { part } from '../kernel/parts.ts';
+import type { DnsAnswer } from '../os/network/corefile.ts';
 import type { RecordType } from '../os/network/messages.ts';
 import { outsideAddresses } from '../os/network/outside-names.ts';
 import { networkOf } from './machine-network.ts';
@@ -46,7 +47,7 @@ export function askNameServer(
       () => kernel.randomOf(`dns@${machine}`),
       (name) => {
         const inCluster = (own: string) => state && recordsOf(state.client, own, type);
-        return corefileReader().answer(corefile, { name, type, client, inCluster, log });
+        return part('corefile').answer(corefile, { name, type, client, inCluster, log });
       },
     );
     const aliases = state && answer.name && type !== 'CNAME' ? aliasesOf(state.client, answer.name) : [];

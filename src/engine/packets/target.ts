@@ -8,9 +8,9 @@ import { candidates } from '../components/coredns/search-list.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import type { RecordType } from '../os/network/messages.ts';
 import { NODE_NAME_SERVER } from '../os/network/outside-names.ts';
-import { routing } from '../os/network/proxy-config.ts';
 import type { MachineConfig } from '../os/node/config.ts';
 import type { HttpRequest, Transport } from '../os/shell/network.ts';
+import { announcerOf } from './announcers.ts';
 import { isPublic } from './cloud-network.ts';
 import { machineWith, networkOf } from './machine-network.ts';
 import type { Question } from './name-server.ts';
@@ -252,7 +252,7 @@ function firstLegOf(spec: UsersSpec, wanted: Wanted, site: Site): Target | Failu
     const destination = kernel.machines.has(host) ? addressOfMachine(kernel, host) : host;
     const owner = isPublic(kernel, destination)
       ? CLOUD_HOST
-      : (machineWith(kernel, destination) ?? routing.announcerOf?.(kernel, destination));
+      : (machineWith(kernel, destination) ?? announcerOf(kernel, destination));
     const first = isOutside ? (spec.via ?? owner ?? entry) : entry;
     return { ...sender, first, destination, port, host: spec.host ?? host, path };
   }
@@ -261,7 +261,7 @@ function firstLegOf(spec: UsersSpec, wanted: Wanted, site: Site): Target | Failu
   const line = found?.spec?.ports?.find((one: ServicePort) => asked === undefined || one.port === asked);
   const hasBalancer = found?.spec?.type === 'LoadBalancer' && kernel.machines.has(CLOUD_HOST);
   const balancer = found?.status?.loadBalancer?.ingress?.[0]?.ip;
-  const announcer = balancer && spec.via === undefined ? routing.announcerOf?.(kernel, balancer) : undefined;
+  const announcer = balancer && spec.via === undefined ? announcerOf(kernel, balancer) : undefined;
   const isBalanced =
     isOutside && (spec.via === undefined ? hasBalancer || announcer !== undefined : spec.via === CLOUD_HOST);
   const own = isBalanced ? balancer : found?.spec?.clusterIP;

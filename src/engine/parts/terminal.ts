@@ -1,8 +1,7 @@
-import { corefiles } from '../components/coredns/corefile.ts';
-import { addCorefileReader } from '../os/network/corefile.ts';
+import { type Parts, part } from '../kernel/parts.ts';
 import { adminConfig, SERVER } from '../os/node/credentials.ts';
 import { NotModelled } from '../os/shell/assumptions.ts';
-import { addTools } from '../os/shell/builtins.ts';
+import { programsIn } from '../os/shell/builtins.ts';
 import { install } from '../os/shell/file-system.ts';
 import { quoted } from '../os/shell/state.ts';
 import { jq } from '../os/shell/tools/jq/index.ts';
@@ -14,7 +13,6 @@ import { keepApplied } from '../programs/laptop/copy-files.ts';
 import { examples } from '../programs/laptop/examples/index.ts';
 import { HOME, laptopFiles } from '../programs/laptop/files.ts';
 import { laptopWith } from '../programs/laptop/index.ts';
-import { addLaptop } from '../programs/laptop/part.ts';
 import type { TerminalWorld } from '../programs/laptop/program.ts';
 import { LAPTOP_PROGRAMS, PROGRAMS } from '../programs/laptop/programs/index.ts';
 import { sshKeygen } from '../programs/laptop/programs/ssh-keygen.ts';
@@ -24,6 +22,9 @@ import { answerMachineRequest, filesSeenAt, nodeFile } from '../programs/node-to
 
 const everywhere: Programs<TerminalWorld> = {
   ...PROGRAMS,
+  ...programsIn(() => part('administration').programs, 'faketime kubeadm scp'),
+  ...programsIn(() => part('archives').programs, 'tar gzip gunzip zcat'),
+  ...programsIn(() => part('helm').programs, 'helm'),
   kubectl,
   kustomize: ([, verb, ...args]) => {
     if (verb !== 'build') throw new NotModelled(`kustomize ${verb ?? 'without a command'}`);
@@ -32,31 +33,32 @@ const everywhere: Programs<TerminalWorld> = {
   'ssh-keygen': sshKeygen,
 };
 
-const programs: Installed = {
-  laptop: { ...everywhere, ...LAPTOP_PROGRAMS },
-  node: { ...everywhere },
+export const programs: Installed = {
+  laptop: {
+    ...everywhere,
+    ...LAPTOP_PROGRAMS,
+    ...programsIn(() => part('administration').programs, 'vagrant'),
+    ...programsIn(() => part('local-clusters').programs, 'kind minikube'),
+  },
+  node: {
+    ...everywhere,
+    ...programsIn(
+      () => part('administration').programs,
+      `crictl etcd etcdctl etcdutl iptables iptables-save journalctl nft systemctl df free nproc kubelet reboot service
+      ifconfig ip pgrep pidof ps shutdown apt apt-get apt-cache apt-mark dpkg sysctl swapoff swapon modprobe lsmod
+      lsb_release gpg apt-key containerd`,
+    ),
+  },
 };
 
-/** Installs another part's programs on the laptop, on the nodes, or on both. */
-export function addPrograms(added: Partial<Installed>): void {
-  Object.assign(programs.laptop, added.laptop);
-  Object.assign(programs.node, added.node);
-}
-
-/** Puts the terminal into the engine: until then nobody can type. */
-export function load(): void {
-  addCorefileReader(corefiles);
-  addTools({ kubectl: kubectlInPod, jq });
-  addLaptop({
-    ...laptopWith(programs),
-    create,
-    keepApplied,
-    answerMachineRequest,
-    nodeFile,
-    complete: (laptop, terminal, line, site) =>
-      completions({ laptop, terminal, list: site.list, files: filesSeenAt(laptop, terminal, site), programs }, line),
-  });
-}
+/** The laptop with kubectl, and the tools that containers share with it. */
+export default {
+  ...laptopWith(programs),
+  ...{ create, keepApplied, answerMachineRequest, nodeFile },
+  tools: { kubectl: kubectlInPod, jq },
+  complete: (laptop, terminal, line, site) =>
+    completions({ laptop, terminal, list: site.list, files: filesSeenAt(laptop, terminal, site), programs }, line),
+} satisfies Parts['terminal'];
 
 /** With what `kind create cluster` leaves on the user's computer. */
 function create(): Laptop {

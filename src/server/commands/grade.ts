@@ -1,7 +1,7 @@
 /** `kube-orrery grade`. */
 import { readdirSync, statSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { loadAllParts } from '../../engine/parts/all.ts';
+import { loadAllParts } from '../../engine/parts.ts';
 import { csvOf, possibleOf, type Row, rowsOf, totalOf, withFailure, withGrade } from '../../lessons/gradebook.ts';
 import { MAX_HAND_IN_BYTES } from '../../lessons/hand-in.ts';
 import { TEXT } from '../../lessons/homework-text.ts';

@@ -1,6 +1,6 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { createCluster, type SimulatedCluster } from '../../engine/cluster.ts';
-import { loadAllParts } from '../../engine/parts/all.ts';
+import { loadAllParts } from '../../engine/parts.ts';
 import type { Conditions, Where } from '../../model/lessons/lesson.ts';
 import { hasFields } from './fields.ts';
 import { groundOf, Performer } from './performer.ts';

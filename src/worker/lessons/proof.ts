@@ -1,5 +1,5 @@
 import { createCluster, type SimulatedCluster } from '../../engine/cluster.ts';
-import { loadAllParts } from '../../engine/parts/all.ts';
+import { loadAllParts } from '../../engine/parts.ts';
 import { LessonError, type LessonFailure, type StopData, type StopRun } from '../../model/lessons/calls.ts';
 import { type Control, type Lesson, type Names, type Stop, startOf } from '../../model/lessons/lesson.ts';
 import { filesAt } from '../../model/lessons/tasks.ts';

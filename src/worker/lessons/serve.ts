@@ -1,4 +1,5 @@
 import { Lookahead } from '../../engine/cluster.ts';
+import { part } from '../../engine/kernel/parts.ts';
 import {
   type LessonCall,
   type LessonCalls,
@@ -22,16 +23,12 @@ const EXACT_MS = 1_000;
 /** The story of chaos has no end. */
 const MOST_BEATS = 200;
 
-let teachingCalls: Partial<TeachingCalls> = {};
-
-export function addCalls(calls: TeachingCalls): void {
-  teachingCalls = calls;
-}
-
 /** Does what the page's runner asks for. Whatever a lesson gets wrong is an answer, and the cluster lives on. */
 export function serveLesson(asked: LessonCall, history: History, player: Player): LessonReply {
   try {
-    return { result: { ...callsOf(history, player), ...teachingCalls }[asked.call]?.(asked.with as never) };
+    const { call } = asked;
+    const answer = call === 'draft' || call === 'grade' ? part('teaching')[call] : callsOf(history, player)[call];
+    return { result: answer?.(asked.with as never) };
   } catch (error) {
     return {
       setback: error instanceof LessonError ? error.setback : { why: 'refused', path: '', what: String(error) },
@@ -101,4 +98,10 @@ function holdsSince(history: History, conditions: Conditions, after: number): nu
     else from = middle;
   }
   return to;
+}
+
+declare module '../../engine/kernel/parts.ts' {
+  interface Parts {
+    teaching: TeachingCalls;
+  }
 }

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { createCluster } from '../../engine/cluster.ts';
-import { loadAllParts } from '../../engine/parts/all.ts';
+import { loadAllParts } from '../../engine/parts.ts';
 import { lessonOf } from '../../lessons/test-example.ts';
 import type { Stop } from '../../model/lessons/lesson.ts';
 import { scoreOf } from '../../model/lessons/tasks.ts';

@@ -2,7 +2,6 @@ import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { lessonAt } from '../../../scripts/lesson-files.ts';
 import type { Stop } from '../../model/lessons/lesson.ts';
 import { Host } from '../host.ts';
-import { PARTS } from '../parts.ts';
 import type { FromWorker, ToWorker } from '../protocol.ts';
 import { record } from './record.ts';
 import { RECORDED } from './recording.ts';
@@ -99,9 +98,4 @@ it.each<ToWorker>([
   page.post(ACT);
   await page.pass();
   expect(page.heard.map(({ type }) => type)).toEqual(['frame']);
-});
-
-it('needs no part of the engine for the first step', () => {
-  const text = JSON.stringify([CREATE, ACT]);
-  expect(Object.entries(PARTS).filter(([, { namedBy }]) => namedBy.test(text))).toEqual([]);
 });

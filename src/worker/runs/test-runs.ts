@@ -1,7 +1,7 @@
 import { type Act, createCluster, type SimulatedCluster } from '../../engine/cluster.ts';
 import { definitions } from '../../engine/components.ts';
 import type { ComponentDefinition, Effect } from '../../engine/kernel/types.ts';
-import { loadAllParts } from '../../engine/parts/all.ts';
+import { loadAllParts } from '../../engine/parts.ts';
 import type { ClusterOptions } from '../../model/cluster.ts';
 import type { LoadReport, Run } from '../../model/run.ts';
 import { History } from '../history.ts';

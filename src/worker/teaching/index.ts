@@ -1,8 +1,6 @@
-/** What teachers need of the engine. The page loads it on first use, like a part of the engine. */
-import { addCalls } from '../lessons/serve.ts';
+/** What teachers need of the engine. The page loads it on first use, as a part. */
+import type { Parts } from '../../engine/kernel/parts.ts';
 import { draftOf } from './draft.ts';
 import { gradeOf } from './grade.ts';
 
-export function load(): void {
-  addCalls({ draft: draftOf, grade: gradeOf });
-}
+export default { draft: draftOf, grade: gradeOf } satisfies Parts['teaching'];

@@ -1,5 +1,5 @@
 import { createCluster } from '../../engine/cluster.ts';
-import { loadAllParts } from '../../engine/parts/all.ts';
+import { loadAllParts } from '../../engine/parts.ts';
 import { handInOf } from '../../lessons/hand-in.ts';
 import { homeworkOf } from '../../lessons/homework.ts';
 import type { Entry, StopData, StopRun } from '../../model/lessons/calls.ts';

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
 import { describe, expect, test } from 'vitest';
 import { groupOf, type KubernetesObject } from '../../../model/api/object.ts';
-import { loadAllParts } from '../../parts/all.ts';
+import { loadAllParts } from '../../parts.ts';
 import { type FieldError, invalidStatus } from '../status.ts';
 import { decode } from './decode.ts';
 import { applyDefaults } from './defaults.ts';

@@ -11,6 +11,7 @@ import { parseJson } from '../../api/json.ts';
 import { badRequest, invalidStatus, notFound, untypedError } from '../../api/status.ts';
 import { integerProblem, isFlagSet } from '../../api/strconv.ts';
 import { type Errors, forbidden, invalid, NEGATIVE } from '../../api/validation/field.ts';
+import { part } from '../../kernel/parts.ts';
 import type { Address, Effect } from '../../kernel/types.ts';
 import type { HttpResult } from './respond.ts';
 import { current, type Handling, keyOfRequest, type Result, refuse } from './server.ts';
@@ -114,18 +115,9 @@ export function passUp(state: ApiServerState, from: Address, input: StreamInput)
   return [];
 }
 
-/** `pods/proxy` and `services/proxy`. They are loaded on first use, from http-proxy.ts. */
-export const httpProxy: {
-  ask?(handling: Handling): Result;
-  /** `nodes/proxy`; undefined for a path that is not modelled. */
-  askNode?(handling: Handling): Result | undefined;
-  /** Undefined for a request to another subresource. */
-  answer?(status: number, body: unknown, request: ApiRequest): HttpResult | undefined;
-} = {};
-
 /** The answer of a kubelet as the client gets it. */
 export function kubeletAnswer(status: number, body: unknown, request: ApiRequest): HttpResult {
-  const proxied = httpProxy.answer?.(status, body, request);
+  const proxied = request.path.includes('/proxy') && part('rare-requests').answerAsProxy(status, body, request);
   if (proxied) return proxied;
   const { query } = request;
   // What a process in a pod has answered is passed on as it is.

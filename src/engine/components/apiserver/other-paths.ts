@@ -1,6 +1,7 @@
 import type { ApiRequest } from '../../api/client/messages.ts';
 import type { Kind } from '../../api/kinds/kind.ts';
 import { methodNotAllowed, unknownResource } from '../../api/status.ts';
+import { part } from '../../kernel/parts.ts';
 import {
   aggregatedDiscovery,
   apiGroup,
@@ -11,7 +12,6 @@ import {
   rootPaths,
   VERSION,
 } from './discovery.ts';
-import { fullApi } from './full-api/entry-points.ts';
 import { negotiate } from './negotiation.ts';
 import type { OtherPath } from './request-info.ts';
 
@@ -57,7 +57,7 @@ function documentAt(path: string, { accept }: ApiRequest, served: readonly Kind[
     case '/openapi/v3':
       return openApiIndex(served);
   }
-  if (path.startsWith('/openapi/')) return fullApi.openApiDocument?.(path, served);
+  if (path.startsWith('/openapi/')) return part('full-api').openApiDocument(path, served);
   const [, root, first, second, ...rest] = path.split('/');
   if (rest.length > 0) return undefined;
   if (root === 'api' && second === undefined) return apiResourceList(first ?? '', served);

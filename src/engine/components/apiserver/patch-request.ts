@@ -21,8 +21,8 @@ import {
   untypedError,
 } from '../../api/status.ts';
 import { parseYaml } from '../../api/yaml.ts';
+import { part } from '../../kernel/parts.ts';
 import { createObject, decodeBody, fromYaml, namespaceMismatch } from './create.ts';
-import { applyConfiguration } from './patch/server-side-apply.ts';
 import { answer, current, fieldsOfKind, type Handling, keyOfRequest, type Result, refuse, writerOf } from './server.ts';
 import { storeFirstStatus } from './shortcuts/first-status.ts';
 import { nameMismatch, replaceObject } from './update.ts';
@@ -153,7 +153,7 @@ function apply(handling: Handling): Result {
   if (version && version !== live?.metadata.resourceVersion) return refuse(conflict(info.resource, info.name));
   const force = request.query?.force === 'true';
   const type = fieldsOfKind(info.resource);
-  const applied = applyConfiguration(live, named, type, writerOf(handling, 'Apply'), force);
+  const applied = part('rare-requests').applyConfiguration(live, named, type, writerOf(handling, 'Apply'), force);
   if ('conflicts' in applied) {
     const causes = applied.conflicts.map(({ message, field }) => ({ reason: 'FieldManagerConflict', message, field }));
     return refuse(applyConflict(applied.message, causes));

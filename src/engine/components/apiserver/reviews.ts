@@ -1,10 +1,10 @@
 import type { PolicyRule } from '../../../model/api/generated/types.ts';
 import { badRequest, notAcceptable } from '../../api/status.ts';
+import { part } from '../../kernel/parts.ts';
 import { impersonated, type User } from './authentication.ts';
 import { isAllowed, isPathAllowed } from './authorization/index.ts';
 import { rulesFor } from './authorization/rbac.ts';
 import { fromYaml } from './create.ts';
-import { fullApi } from './full-api/entry-points.ts';
 import { MEDIA_TYPES, wantsOnlyTable } from './negotiation.ts';
 import { answer, type Handling, type Result, refuse } from './server.ts';
 import type { ApiServerState } from './state.ts';
@@ -35,7 +35,7 @@ export function review(handling: Handling): Result {
   const { apiVersion, kind } = info.resource;
   const answered = (status: object): Result =>
     answer(201, { kind, apiVersion, metadata: metadata ?? {}, ...(kind !== 'SelfSubjectReview' && { spec }), status });
-  if (kind === 'TokenReview' && fullApi.reviewToken) return fullApi.reviewToken(handling, spec);
+  if (kind === 'TokenReview') return part('full-api').reviewToken(handling, spec);
   switch (kind) {
     case 'SelfSubjectReview':
       return answered({ userInfo: { username: user.name, groups: user.groups } });

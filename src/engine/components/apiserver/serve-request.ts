@@ -1,6 +1,7 @@
 import type { Status } from '../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../model/api/object.ts';
 import type { ApiRequest } from '../../api/client/messages.ts';
+import { kinds } from '../../api/kinds/index.ts';
 import type { Kind } from '../../api/kinds/kind.ts';
 import { REVIEWS } from '../../api/kinds/reviews.ts';
 import {
@@ -10,6 +11,7 @@ import {
   unknownResource,
   unsupportedMediaType,
 } from '../../api/status.ts';
+import { part } from '../../kernel/parts.ts';
 import { type Address, type Effect, type Env, send } from '../../kernel/types.ts';
 import { aggregatedKinds, passOn } from './aggregator.ts';
 import { userOf } from './authentication.ts';
@@ -25,7 +27,7 @@ import { takeLease, waitForLease } from './event-leases.ts';
 import { servedKinds } from './extensions/served.ts';
 import { withProvisioner } from './first-claim.ts';
 import { firstEndpoints } from './first-endpoints.ts';
-import { fullApi } from './full-api/entry-points.ts';
+import { mayCallOut } from './full-api/entry-points.ts';
 import { checkHealth, isHealthPath } from './health.ts';
 import { isAcceptable, isReadable, MEDIA_TYPES } from './negotiation.ts';
 import { answerOtherPath } from './other-paths.ts';
@@ -34,7 +36,6 @@ import { get, list } from './read.ts';
 import { beginRecord, enter, noteUser } from './record.ts';
 import { isResourceRequest, requestInfo } from './request-info.ts';
 import { respond } from './respond.ts';
-import { review } from './reviews.ts';
 import { type Handling, keyOfRequest, noteWrite, optionsProblem, type Result, refuse } from './server.ts';
 import { endShortcuts } from './shortcuts/index.ts';
 import type { ApiServerState, Progress, Waiting } from './state.ts';
@@ -124,7 +125,10 @@ export function serve(
     return [...unread.flatMap((storage) => loadSeldom(state, storage)), ...question, ...watchDeadline(state)];
   }
   const first =
-    resource.kind === 'Endpoints' ? firstEndpoints(state, user) : fullApi.impliedObjects?.(state, env, resource);
+    resource.kind === 'Endpoints'
+      ? firstEndpoints(state, user)
+      : (resource === kinds.ipaddresses || resource === kinds.servicecidrs) &&
+        part('full-api').impliedObjects(state, env, resource);
   if (first) return [...askEtcd(state, { wait: 'list', from, request, since }, first), ...watchDeadline(state)];
   if (verb === 'watch') {
     const opened = openWatch(state, env, from, request, info);
@@ -132,7 +136,10 @@ export function serve(
       ? [...opened, ...noteDormant(state, from, request)]
       : [respond(from, request, refuse(opened as Status), warnings)];
   }
-  const result = withProvisioner(handling, fullApi.handle?.(handling, handle, progress) ?? handle(handling));
+  const result = withProvisioner(
+    handling,
+    mayCallOut(handling) ? part('full-api').handle(handling, handle, progress) : handle(handling),
+  );
   return carryOut(handling, isPerhapsOld(handling, result) ? { type: 'read', keys: [keyOfRequest(handling)] } : result);
 }
 
@@ -160,7 +167,7 @@ const BODY_VERBS: ReadonlySet<string> = new Set(['create', 'update', 'delete', '
 function handle(handling: Handling): Result {
   const problem = handling.request.method === 'GET' ? undefined : optionsProblem(handling);
   if (problem !== undefined) return refuse(problem);
-  if (REVIEWS.includes(handling.info.resource)) return review(handling);
+  if (REVIEWS.includes(handling.info.resource)) return part('rare-requests').review(handling);
   if (handling.info.subresource !== '') return handleSubresource(handling);
   switch (handling.info.verb) {
     case 'get':

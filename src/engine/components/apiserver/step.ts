@@ -1,16 +1,16 @@
 import type { KubernetesObject } from '../../../model/api/object.ts';
 import type { ApiRequest } from '../../api/client/messages.ts';
 import { untypedError } from '../../api/status.ts';
+import { part } from '../../kernel/parts.ts';
 import type { Address, Effect, Env, Message } from '../../kernel/types.ts';
 import { send } from '../../kernel/types.ts';
-import { administration } from '../../os/node/administration.ts';
 import type { EtcdReply, KeyValue, LeaseGrantResponse, RangeResponse, TxnResponse } from '../etcd/messages.ts';
 import { passBack } from './aggregator.ts';
 import { bootstrap, ENDPOINTS_KEY } from './bootstrap.ts';
 import { askEtcd, etcdOf, readFromEtcd, writeToEtcd } from './etcd-requests.ts';
 import { etcdFailed, etcdRefuses, listAgain, loseEtcd, watchCanceled } from './etcd-trouble.ts';
 import { beginLease } from './event-leases.ts';
-import { fullApi, WEBHOOK_TIMER } from './full-api/entry-points.ts';
+import { WEBHOOK_TIMER } from './full-api/entry-points.ts';
 import { etcdAnswered } from './health.ts';
 import { becomeReady, begin, kubeletRefuses, loseKubelet, takeTimer } from './housekeeping.ts';
 import { kubeletAnswer, passDown, passUp } from './kubelet-proxy.ts';
@@ -46,7 +46,7 @@ export function step({ server: state }: ApiServerProcess, message: Message, env:
     case 'apiRequest': {
       state.served++;
       const isChecked = state.config.serving !== undefined || body.credentials !== undefined;
-      const accepted = (isChecked && administration.acceptRequest?.(state, env, message.from, body)) || body;
+      const accepted = isChecked ? part('administration').acceptRequest(state, env, message.from, body) : body;
       return 'effect' in accepted ? [accepted] : serve(state, env, message.from, accepted, 0, NO_FRESH, env.now);
     }
     case 'txnResponse':
@@ -76,10 +76,10 @@ export function step({ server: state }: ApiServerProcess, message: Message, env:
     case 'start':
       return begin(state, env);
     case 'timer':
-      if (body.key.startsWith(WEBHOOK_TIMER)) return fullApi.takeTimer?.(state, env, body.key, serve) ?? NOTHING;
+      if (body.key.startsWith(WEBHOOK_TIMER)) return part('full-api').takeTimer(state, env, body.key, serve);
       return takeTimer(state, env, body.key);
     case 'connectAnswer':
-      return fullApi.takeAnswer?.(state, env, body, serve) ?? NOTHING;
+      return part('full-api').takeAnswer(state, env, body, serve);
     case 'connectionLost':
     case 'connectionRefused': {
       const { peer, requestId } = body;

@@ -2,17 +2,16 @@ import type { KubernetesObject } from '../../../model/api/object.ts';
 import { isRecord } from '../../api/scalars.ts';
 import { methodNotAllowed, notFound, unknownResource } from '../../api/status.ts';
 import { isFlagSet } from '../../api/strconv.ts';
+import { part } from '../../kernel/parts.ts';
 import { bind } from './binding.ts';
 import { evict } from './eviction.ts';
 import { admitWhole } from './full-api/entry-points.ts';
-import { askKubelet, commandOf, httpProxy } from './kubelet-proxy.ts';
+import { askKubelet, commandOf } from './kubelet-proxy.ts';
 import { patch } from './patch-request.ts';
-import { forwardPort } from './port-forward.ts';
 import { get } from './read.ts';
 import type { RequestInfo } from './request-info.ts';
 import { scale } from './scale.ts';
 import { type Handling, type Result, refuse } from './server.ts';
-import { createToken } from './token.ts';
 import { update } from './update.ts';
 
 const CONNECTS = /^(exec|attach|portforward|proxy)$/;
@@ -52,14 +51,14 @@ export function handleSubresource(given: Handling): Result {
     case 'attach':
       return askKubelet(handling, 'attach');
     case 'portforward':
-      return forwardPort(handling);
+      return part('rare-requests').forwardPort(handling);
     case 'proxy': {
-      const result = (info.resource.kind === 'Node' ? httpProxy.askNode : httpProxy.ask)?.(handling);
+      const result = part('rare-requests')[info.resource.kind === 'Node' ? 'askNode' : 'askAsProxy'](handling);
       if (result) return result;
       break;
     }
     case 'token':
-      return createToken(handling);
+      return part('rare-requests').createToken(handling);
   }
   return refuse(methodNotAllowed(notModelled(info)));
 }

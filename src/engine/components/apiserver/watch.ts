@@ -9,10 +9,11 @@ import { withSkippedRenewal } from '../../api/shortcuts/skipped-renewals.ts';
 import { expired, tooLargeResourceVersion, untypedError } from '../../api/status.ts';
 import { folderOf } from '../../api/storage-keys.ts';
 import { isFlagSet } from '../../api/strconv.ts';
+import { part } from '../../kernel/parts.ts';
 import { type Address, type Effect, type Env, send, timer } from '../../kernel/types.ts';
 import { asServed } from './conversion.ts';
 import { servedAt } from './extensions/served.ts';
-import { CONVERT_TIMER, fullApi } from './full-api/entry-points.ts';
+import { CONVERT_TIMER } from './full-api/entry-points.ts';
 import { changesAfter, knownTo } from './history.ts';
 import { listOptionsProblem, versionProblem } from './list-options.ts';
 import { negotiate } from './negotiation.ts';
@@ -111,8 +112,11 @@ export function openWatch(
       (row) => eventFor(filter, row, {}) ?? [],
     );
   }
-  if (resource.custom?.conversionWebhook && fullApi.openWatch)
-    return [...fullApi.openWatch(state, env, watcher, withInitial ? undefined : Number(version) || known), ...closing];
+  if (resource.custom?.conversionWebhook)
+    return [
+      ...part('full-api').openWatch(state, env, watcher, withInitial ? undefined : Number(version) || known),
+      ...closing,
+    ];
   state.watchers.set(key, watcher);
   return events.length > 0 ? [deliver(state, env.wallNow, watcher, events), ...closing] : closing;
 }

@@ -1,5 +1,5 @@
+import { part } from '../../kernel/parts.ts';
 import type { ComponentDefinition } from '../../kernel/types.ts';
-import { administration } from '../../os/node/administration.ts';
 import { createEtcd, type EtcdConfig, type EtcdDisk, type EtcdState } from './state.ts';
 import { peers, save, step } from './step.ts';
 import { view } from './view.ts';
@@ -15,8 +15,9 @@ export const definition: ComponentDefinition<EtcdState, never, EtcdConfig> = {
   component: 'etcd',
   inPlace: true,
   create: (config, disk, host) =>
-    (config.data && administration.openData?.(config, disk as EtcdDisk | undefined, host)) ??
-    createEtcd(config, disk, host),
+    config.data
+      ? part('administration').openData(config, disk as EtcdDisk | undefined, host)
+      : createEtcd(config, disk, host),
   step,
   // Peers send again what matters.
   datagrams: ['raft', 'hello', 'welcome', 'removed', 'forward'],

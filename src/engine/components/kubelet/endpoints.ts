@@ -1,12 +1,11 @@
-import type { kubeletEndpoints } from './logs.ts';
-import type { PodWorker } from './state.ts';
+import type { KubeletState, PodWorker } from './state.ts';
 
 const podList = (items: readonly object[]): object => ({ kind: 'PodList', apiVersion: 'v1', metadata: {}, items });
 
 const runningOf = ({ runs }: PodWorker) => Object.values(runs).filter(({ state }) => state === 'RUNNING');
 
 /** What a kubelet says of itself. Source: pkg/kubelet/server/server.go */
-export const ENDPOINTS: typeof kubeletEndpoints = {
+export const ENDPOINTS: Readonly<Record<string, (state: KubeletState) => unknown>> = {
   '/healthz': () => 'ok',
   // As the kubelet knows them, which may be ahead of the API server.
   '/pods': ({ pods }) =>

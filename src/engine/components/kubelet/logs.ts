@@ -16,19 +16,17 @@ import type {
   ReadLogs,
   ReadLogsResponse,
 } from '../../os/cri/messages.ts';
+import { ENDPOINTS } from './endpoints.ts';
 import { callRuntime, type Kubelet } from './kubelet.ts';
 import { containerOf, containersOf } from './resources.ts';
 import type { Caller, PodWorker, Run } from './state.ts';
-
-/** What `nodes/proxy` reaches, by path. It is filled on first use, from endpoints.ts. */
-export const kubeletEndpoints: Record<string, (state: Kubelet['state']) => unknown> = {};
 
 /** The kubelet's own API on port 10250. Source: pkg/kubelet/server/server.go, kubelet_pods.go (validateContainerLogStatus) */
 export function kubeletRequested(k: Kubelet, from: Address, request: KubeletRequest): void {
   const { op, namespace, pod, requestId } = request;
   const caller = { from, requestId };
   if (request.endpoint) {
-    reply(k, caller, 200, kubeletEndpoints[request.endpoint]?.(k.state));
+    reply(k, caller, 200, ENDPOINTS[request.endpoint]?.(k.state));
     return;
   }
   const worker = k.state.pods.by('key', `${namespace}/${pod}`)[0];

@@ -1,4 +1,5 @@
 import type { Container } from '../../../model/api/generated/types.ts';
+import { part } from '../../kernel/parts.ts';
 import type { Body } from '../../kernel/types.ts';
 import type {
   ContainerEvent,
@@ -8,7 +9,6 @@ import type {
   RemovePodSandbox,
   StopPodSandbox,
 } from '../../os/cri/messages.ts';
-import { administration } from '../../os/node/administration.ts';
 import { statsMeasured } from './eviction.ts';
 import { hookError } from './hooks.ts';
 import { imageInspected, imagePulled } from './image-pulls.ts';
@@ -173,7 +173,7 @@ function listed(k: Kubelet, { sandboxes, containers, error }: ListPodsResponse):
     }
   }
   k.state.ready = true;
-  if (state.config.isAdministered) administration.syncStaticPods?.(k);
+  if (state.config.isAdministered) part('administration').syncStaticPods(k);
   else for (const pod of staticPods(k)) if (!state.pods.has(pod.metadata.uid as string)) addPod(k, pod, true);
   for (const uid of [...state.pods.keys()]) syncSoon(k, uid);
   cleanUp(k);

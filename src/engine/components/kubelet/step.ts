@@ -1,8 +1,8 @@
 import type { Node, Pod } from '../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../model/api/object.ts';
 import { type Answer, type Delta, EVENT_TAG, namespacedKey, receive, startInformers } from '../../api/client/index.ts';
+import { part } from '../../kernel/parts.ts';
 import type { BaseBody, Body, Message, Step } from '../../kernel/types.ts';
-import { administration } from '../../os/node/administration.ts';
 import { claimAnswered } from './claims.ts';
 import { checkDisk } from './disk-pressure.ts';
 import { diskMounted, lookForDisks } from './disks.ts';
@@ -24,6 +24,7 @@ import { objectsAreKnown } from './pod-objects.ts';
 import { probeDue } from './probes.ts';
 import { deletionAnswered } from './remove-worker.ts';
 import { containerOf } from './resources.ts';
+import { forgetNewerVersion } from './restored-objects.ts';
 import { cleanUp, containerEvent, runtimeAnswered, runtimeGone } from './runtime-answers.ts';
 import { connectRuntime, runtimeStatus } from './runtime-link.ts';
 import { resumeProbes } from './shortcuts/probes.ts';
@@ -61,8 +62,6 @@ declare module '../../os/node/administration.ts' {
   interface Administration {
     /** Starts and ends static pods, and replaces their mirrors, until they match the manifests. */
     syncStaticPods(k: Kubelet): void;
-    /** An object has an earlier version than the kubelet knew, because etcd was restored. */
-    forgetNewerVersion(k: Kubelet, object: KubernetesObject): void;
   }
 }
 
@@ -100,7 +99,7 @@ export const step: Step<KubeletState, Body> = (state, message, env) => {
       break;
     case 'manifestsChanged':
       state.config = { ...state.config, manifests: body.manifests, isAdministered: true };
-      administration.syncStaticPods?.(k);
+      part('administration').syncStaticPods(k);
       break;
     case 'streamInput':
       passUp(k, message.from, body);
@@ -159,7 +158,7 @@ function fromRuntime(k: Kubelet, { body, sentAt }: Message): void {
 
 function observe(k: Kubelet, { informer, type, object, old }: Delta): void {
   if (old && Number(object.metadata.resourceVersion) < Number(old.metadata.resourceVersion))
-    administration.forgetNewerVersion?.(k, object);
+    forgetNewerVersion(k, object);
   switch (informer) {
     case 'pods':
       observePod(k, type, object as unknown as Pod);
@@ -202,8 +201,7 @@ function answered(k: Kubelet, answer: Answer): void {
   if (answer.tag === EVENT_TAG) return;
   const { to, uid, version = 0 } = answer.tag as Tag;
   const stored = answer.body as KubernetesObject;
-  if (answer.status === 200 && version > Number(stored.metadata?.resourceVersion))
-    administration.forgetNewerVersion?.(k, stored);
+  if (answer.status === 200 && version > Number(stored.metadata?.resourceVersion)) forgetNewerVersion(k, stored);
   switch (to) {
     case 'status':
       statusAnswered(k, uid, answer);
@@ -284,7 +282,7 @@ function fireRare(k: Kubelet, key: string): void {
       takeTurn(k, uid, container);
       break;
     case 'manifests':
-      administration.syncStaticPods?.(k);
+      part('administration').syncStaticPods(k);
       break;
     case 'lease':
       renewLease(k);

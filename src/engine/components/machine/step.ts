@@ -1,3 +1,4 @@
+import { part } from '../../kernel/parts.ts';
 import {
   type Body,
   type Effect,
@@ -9,7 +10,8 @@ import {
 } from '../../kernel/types.ts';
 import { type RuleChange, restoreRules } from '../../os/network/packet-filter.ts';
 import { prefixOf } from '../../os/network/routes.ts';
-import { administration } from '../../os/node/administration.ts';
+import { isAdministered } from '../../os/node/administration.ts';
+import { nodeDiskAt } from '../../os/node/node-files.ts';
 import type { IptablesRestored, Service, ServiceRequest } from './messages.ts';
 import { type MachineState, newReplaced } from './state.ts';
 
@@ -96,14 +98,19 @@ function agentOf(state: MachineState, tag: string): Effect | undefined {
 
 declare module '../../os/node/administration.ts' {
   interface Administration {
-    /** Starts the kubelet as its unit and its configuration say; undefined on a node whose files nobody has changed. */
-    startKubelet(state: MachineState, env: Env): Effect[] | undefined;
+    /** Starts the kubelet as its unit and its configuration say. */
+    startKubelet(state: MachineState, env: Env): Effect[];
   }
+}
+
+function readsFiles({ config }: MachineState, env: Env): boolean {
+  const node = nodeDiskAt(env, env.host);
+  return node ? isAdministered(node.config, node.files) : config.isBare === true;
 }
 
 function start(state: MachineState, service: Service, env: Env): Effect[] {
   if (state.services[service] === 'active') return [];
-  const fromFiles = service === 'kubelet' && administration.startKubelet?.(state, env);
+  const fromFiles = service === 'kubelet' && readsFiles(state, env) && part('administration').startKubelet(state, env);
   if (fromFiles) return fromFiles;
   state.services[service] = 'active';
   const config = state.config;

@@ -1,9 +1,11 @@
 /** The controllers of Ingresses, Gateways and load balancers that people install, and the proxies that they configure. */
+
 import { gatewayServedBy } from '../../../model/api/gateway.ts';
 import { userOfToken } from '../../api/tokens.ts';
+import { part } from '../../kernel/parts.ts';
 import { hash32 } from '../../kernel/random.ts';
 import type { AddOnConfig, ConfigureProxy } from '../../os/network/messages.ts';
-import { type ProxyConfig, routing } from '../../os/network/proxy-config.ts';
+import type { ProxyConfig } from '../../os/network/proxy-config.ts';
 import type { HttpReply } from '../../os/shell/network.ts';
 import { filesOf } from './files.ts';
 import { appendLog } from './logs.ts';
@@ -55,7 +57,13 @@ export function answerAsProxy(
   }
   const requests = (row.requests ?? 0) + 1;
   if (!upstream) state.containers.set(row.id, { ...row, requests });
-  const answer = routing.answer?.(config, request, upstream?.turn ?? hash32(String(requests) + row.id), at, upstream);
-  if (answer?.log) appendLog(state, row.id, at, [answer.log]);
+  const answer = part('routing').answer(
+    config,
+    request,
+    upstream?.turn ?? hash32(String(requests) + row.id),
+    at,
+    upstream,
+  );
+  if (answer.log) appendLog(state, row.id, at, [answer.log]);
   return answer;
 }

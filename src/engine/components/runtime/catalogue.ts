@@ -1,3 +1,4 @@
+import { part } from '../../kernel/parts.ts';
 import { COURSE_IMAGES } from './course-images.ts';
 import { GO, type Image, make, type Row } from './image.ts';
 import { NGINX, OFFICIAL_IMAGES, SHELL_ONLY } from './official-images.ts';
@@ -374,15 +375,11 @@ const kubectlRow = (name: string): Row => ({
   ...(name.startsWith('bitnami') && { user: '1001' }),
 });
 
-/** For the parts of the engine that bring images of their own. */
-export function addImages(rows: Readonly<Record<string, Row>>): void {
-  Object.assign(ROWS, rows);
-}
-
 /** The image of an application that Kubernetes' documentation uses, by its short name. */
 export function catalogueImage(name: string): Image | undefined {
-  const row = Object.hasOwn(ROWS, name)
-    ? ROWS[name]
+  const rows = name.startsWith('registry.k8s.io/e2e-test-images/') ? part('agnhost').images : ROWS;
+  const row = Object.hasOwn(rows, name)
+    ? rows[name]
     : /\/kubectl$|^alpine\/k8s$/.test(name)
       ? kubectlRow(name)
       : undefined;

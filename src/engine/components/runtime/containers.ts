@@ -1,4 +1,5 @@
 import { extended } from '../../api/share.ts';
+import { part } from '../../kernel/parts.ts';
 import { type Body, cancel, type Effect, type Env, type Message, send, timer } from '../../kernel/types.ts';
 import type {
   ContainerConfig,
@@ -9,7 +10,7 @@ import type {
   StartContainer,
   StopContainer,
 } from '../../os/cri/messages.ts';
-import { administration, isAdministered } from '../../os/node/administration.ts';
+import { isAdministered } from '../../os/node/administration.ts';
 import { removeTree } from '../../os/shell/disk.ts';
 import { isInteractive, isInteractiveShell, startInteractive } from '../../os/shell/interactive.ts';
 import { killedBy, signalNamed } from '../../os/shell/jobs.ts';
@@ -152,7 +153,7 @@ export function startContainer(state: ContainerdState, request: StartContainer, 
 function run(state: ContainerdState, row: Container, found: Behaviour, env: Env): Effect[] {
   const program = withoutForeignComponent(state, throttled(found, row), state.sandboxes.get(row.podSandboxId));
   const usual: Container = { ...row, program, state: 'RUNNING', startedAt: env.wallNow, upSince: env.now };
-  const read = isAdministered(state.config, state.files) ? administration.launch?.(state, usual, env) : undefined;
+  const read = isAdministered(state.config, state.files) ? part('administration').launch(state, usual, env) : undefined;
   const started = read ? { ...usual, program: read.program } : usual;
   const effects = startProcess(state, started, read?.config);
   if (read?.effects) effects.unshift(...read.effects);

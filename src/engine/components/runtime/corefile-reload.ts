@@ -1,6 +1,7 @@
 /** CoreDNS's plugin `reload`: it looks at its Corefile every 30 s, and keeps the old one if the new one is wrong. */
+import { part } from '../../kernel/parts.ts';
 import { type Effect, type Env, timer } from '../../kernel/types.ts';
-import { corefileReader, KUBEADM_COREFILE } from '../../os/network/corefile.ts';
+import { KUBEADM_COREFILE } from '../../os/network/corefile.ts';
 import { filesOf } from './files.ts';
 import { appendLog } from './logs.ts';
 import { corefilePath } from './software/coredns.ts';
@@ -16,7 +17,7 @@ function changedCorefile(state: ContainerdState, row: Container): string | undef
 export function reloadLater(state: ContainerdState, env: Env): Effect[] {
   return state.containers.by('component', 'coredns').flatMap((row) => {
     if (changedCorefile(state, row) === undefined) return [];
-    const running = corefileReader().start(row.program.corefile ?? KUBEADM_COREFILE, '');
+    const running = part('corefile').start(row.program.corefile ?? KUBEADM_COREFILE, '');
     const everyMs = 'reloadMs' in running && running.reloadMs;
     return everyMs ? timer(`reload/${row.id}`, everyMs - ((env.now - row.upSince) % everyMs), { periodic: false }) : [];
   });
@@ -25,7 +26,7 @@ export function reloadLater(state: ContainerdState, env: Env): Effect[] {
 export function reload(state: ContainerdState, row: Container, env: Env): Effect[] {
   const corefile = changedCorefile(state, row);
   if (corefile === undefined) return [];
-  const started = corefileReader().start(corefile, corefilePath(row.program.argv));
+  const started = part('corefile').start(corefile, corefilePath(row.program.argv));
   const log = (...lines: string[]): Effect[] => {
     appendLog(state, row.id, env.wallNow, lines);
     return [];

@@ -1,4 +1,5 @@
 import { extended } from '../../api/share.ts';
+import { part } from '../../kernel/parts.ts';
 import type { ContainerStatus, Mount } from '../../os/cri/messages.ts';
 import type { Content } from '../../os/shell/disk.ts';
 import { type FileSystem, fileSystem, type Place, type User } from '../../os/shell/file-system.ts';
@@ -8,7 +9,7 @@ import { freeDiskBytes, layerOf } from './node-files.ts';
 import { processTable } from './process-table.ts';
 import { programsOf } from './processes.ts';
 import type { Container, ContainerdState } from './state.ts';
-import { procfs, systemFile } from './system-files.ts';
+import { systemFile } from './system-files.ts';
 import { KUBELET, namesBelow, placeInVolume, resolved } from './volumes.ts';
 
 const SHARED_MEMORY_BYTES = 64 * 1_048_576;
@@ -99,7 +100,7 @@ function placeOf(state: ContainerdState, container: Container, path: string, now
   const { mounts, workingDir } = container.config;
   const given = (): Content | undefined => {
     const isCgroup = found?.mount.hostPath.match(/^\/(sys|$)/);
-    const own = (isCgroup && procfs.nodeFile?.(state, place.key)) || place.given();
+    const own = (isCgroup && part('procfs').nodeFile(state, place.key)) || place.given();
     if (typeof own === 'string') return own;
     const made = namesBelow(path.replace(/\/?$/, '/'), [
       ...mounts.map((one) => resolved(one.containerPath)),

@@ -6,8 +6,6 @@ import { logFileAt } from './log-files.ts';
 import { CNI_DIRECTORY, KINDNET_FILE, networkConfigText } from './network-config.ts';
 import type { ContainerdState } from './state.ts';
 
-const OURS = /^\/($|etc|root|kind|proc|usr($|\/(bin|lib))|var\/lib($|\/(etcd|dpkg|kubelet(?!\/(pods|plugins)))))/;
-
 export function fileAt(node: NodeDisk, path: string, now: number): Content | undefined {
   const runtime = node as Partial<ContainerdState>;
   if (path.startsWith('/var/log/')) return runtime.containers && logFileAt(node as ContainerdState, path, now);
@@ -16,5 +14,5 @@ export function fileAt(node: NodeDisk, path: string, now: number): Content | und
     if (!runtime.podSubnet || node.config.isBare) return undefined;
     return path === CNI_DIRECTORY ? [KINDNET_FILE] : networkConfigText('kindnet', runtime.podSubnet);
   }
-  return OURS.test(path) ? givenFiles(node.config as MachineConfig).get(path) : undefined;
+  return givenFiles(node.config as MachineConfig).get(path);
 }

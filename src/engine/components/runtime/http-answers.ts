@@ -4,7 +4,7 @@ import { WEBHOOK_AGENT } from '../../os/network/messages.ts';
 import { CONNECT_ONLY, type HttpQuestion, type HttpReply, RAW, STAND_IN, urlOf } from '../../os/shell/network.ts';
 import { answerAsProxy } from './add-ons.ts';
 import { filesOf } from './files.ts';
-import { type Exchange, imagePrograms } from './image-programs.ts';
+import { type Exchange, imageProgram } from './image-programs.ts';
 import { imageFor } from './images.ts';
 import { appendLog, dated, logRequest, noteAssumption } from './logs.ts';
 import { serving } from './processes.ts';
@@ -43,7 +43,7 @@ export function answerHttp(
   const proxied = answerAsProxy(state, row, request, at, upstream);
   if (proxied) return proxied;
   const exchange = { state, row, program, request, upMs: now - since, at, upstream };
-  const own = program.answeredBy && imagePrograms.get(program.answeredBy);
+  const own = program.answeredBy && imageProgram(program.answeredBy);
   if (own) return own.answer(exchange);
   if (program.http) return fromFiles(exchange);
   if (program.routes) return fromRoutes(exchange, program.routes);

@@ -1,11 +1,11 @@
 import type { Mount } from '../../os/cri/messages.ts';
 import { isTool } from '../../os/shell/builtins.ts';
 import { directories, type Tree, treeOf } from '../../os/shell/disk.ts';
+import { CONNECT } from '../../os/shell/network.ts';
 import { accountFiles, osRelease } from '../../os/shell/operating-systems.ts';
 import { matchesPattern } from '../../os/shell/regex.ts';
 import { isShell } from '../../os/shell/shells.ts';
 import { baseName, wordsOf } from '../../os/shell/tools/io.ts';
-import { CONNECT } from '../../os/shell/tools/network.ts';
 import { runnerTools } from '../../os/shell/tools/runners.ts';
 import type { Image } from './image.ts';
 

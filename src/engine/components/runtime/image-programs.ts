@@ -1,5 +1,7 @@
+import { part } from '../../kernel/parts.ts';
 import type { HttpReply } from '../../os/shell/network.ts';
 import type { Program } from '../../os/shell/world.ts';
+import type { Row } from './image.ts';
 import type { Behaviour } from './software/behaviour.ts';
 import type { HttpAnswer } from './software/web-servers.ts';
 import type { Container, ContainerdState, Incoming } from './state.ts';
@@ -23,8 +25,20 @@ export interface ImageProgram {
   answer(exchange: Exchange): HttpAnswer;
 }
 
-/** By the program's name. Parts of the engine fill it when they are loaded. */
-export const imagePrograms = new Map<string, ImageProgram>();
+/** The names of such programs. agnhost has two in its image. */
+export const isImageProgram = (name: string): boolean => /^(agnhost(-2)?|nnp)$/.test(name);
+
+export const imageProgram = (name: string): ImageProgram => part('agnhost')[name === 'nnp' ? 'nnp' : 'agnhost'];
 
 /** The method of a gRPC health check. Its path is the service, and the answer's body is the status. */
 export const GRPC_CHECK = 'GRPC';
+
+declare module '../../kernel/parts.ts' {
+  interface Parts {
+    agnhost: {
+      readonly agnhost: ImageProgram;
+      readonly nnp: ImageProgram;
+      readonly images: Readonly<Record<string, Row>>;
+    };
+  }
+}

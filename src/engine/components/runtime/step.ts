@@ -1,4 +1,5 @@
 import type { ContainerdView } from '../../../model/views/node.ts';
+import { part } from '../../kernel/parts.ts';
 import {
   type Address,
   type Body,
@@ -11,7 +12,7 @@ import {
   timer,
 } from '../../kernel/types.ts';
 import type { RuntimeFault } from '../../os/cri/faults.ts';
-import { administration, isAdministered, reportChanges } from '../../os/node/administration.ts';
+import { isAdministered, reportChanges } from '../../os/node/administration.ts';
 import type { HttpReply } from '../../os/shell/network.ts';
 import { configureProxy } from './add-ons.ts';
 import {
@@ -33,7 +34,6 @@ import { answerKubelet } from './kubelet-requests.ts';
 import { leakLater, listPodStats } from './memory.ts';
 import { apiAnswered, type NetworkStep, networkAnswered } from './network.ts';
 import { measure, measureTimer } from './node-files.ts';
-import { portForward } from './port-forward.ts';
 import { endProbes, networkProbe, probeAnswered } from './probes.ts';
 import { answerStatus, imageStatus, pullImage, pullTimer, statusEffects } from './pulls.ts';
 import { updateResources } from './resize.ts';
@@ -106,7 +106,7 @@ function act(state: ContainerdState, message: Message<ContainerdBody>, env: Env)
     case 'machineResponse':
       return etcdctlDone(body);
     case 'portForward':
-      return portForward(state, body, message.from, env);
+      return part('port-forward').portForward(state, body, message.from, env);
     case 'updateContainerResources':
       return updateResources(state, body, message.from, env.now);
     case 'networkProbe':
@@ -127,7 +127,7 @@ function act(state: ContainerdState, message: Message<ContainerdBody>, env: Env)
       return takeDiskMessage(state, body, env);
     case 'cniConfig':
       if (body.isFromFile || !isAdministered(state.config, state.files)) return cniConfig(state, body.subnet);
-      administration.writeNetworkConfig?.(state, body.subnet, env);
+      part('administration').writeNetworkConfig(state, body.subnet, env);
       return [];
     case 'cniResult': {
       const asked = state.asked.delete(String(body.requestId));
@@ -293,3 +293,9 @@ export function view(state: ContainerdState): ContainerdView {
 }
 
 const VIEW_MAX = 50;
+
+declare module '../../kernel/parts.ts' {
+  interface Parts {
+    'port-forward': Pick<typeof import('./port-forward.ts'), 'portForward'>;
+  }
+}

@@ -1,23 +1,28 @@
+import { part } from '../../kernel/parts.ts';
 import type { DnsConfig } from '../../os/cri/messages.ts';
 import { NODE_NAME_SERVER } from '../../os/network/outside-names.ts';
 import type { Content } from '../../os/shell/disk.ts';
 import type { Program, ShellWorld } from '../../os/shell/world.ts';
 import type { Container, ContainerdState, Sandbox } from './state.ts';
 
-/** What the kernel shows of itself. It is filled on first use (parts/procfs.ts). */
-export const procfs: {
-  /** A file below /proc or /sys. */
-  file?(state: ContainerdState, container: Container, path: string): Content | undefined;
-  /** The same on the node. */
-  nodeFile?(state: ContainerdState, path: string): Content | undefined;
-  /** A tool such as `df`, `mount`, `sysctl` or `chroot`. */
-  tool?(state: ContainerdState, container: Container, name: string): Program<never>;
-  runOnNode?(state: ContainerdState, world: ShellWorld, script: never): unknown;
-} = {};
+declare module '../../kernel/parts.ts' {
+  interface Parts {
+    /** What the kernel shows of itself. */
+    procfs: {
+      /** A file below /proc or /sys. */
+      file(state: ContainerdState, container: Container, path: string): Content | undefined;
+      /** The same on the node. */
+      nodeFile(state: ContainerdState, path: string): Content | undefined;
+      /** A tool such as `df`, `mount`, `sysctl` or `chroot`. */
+      tool(state: ContainerdState, container: Container, name: string): Program<never>;
+      runOnNode(state: ContainerdState, world: ShellWorld, script: never): unknown;
+    };
+  }
+}
 
 /** The files that the kubelet and the kernel make for a container. */
 export function systemFile(state: ContainerdState, container: Container, path: string): Content | undefined {
-  if (/^\/(proc|sys)(\/|$)/.test(path)) return procfs.file?.(state, container, path);
+  if (/^\/(proc|sys)(\/|$)/.test(path)) return part('procfs').file(state, container, path);
   if (!path.startsWith('/etc/')) return undefined;
   const sandbox = state.sandboxes.get(container.podSandboxId);
   if (!sandbox) return undefined;

@@ -1,27 +1,28 @@
 import { extended } from '../../api/share.ts';
+import { part } from '../../kernel/parts.ts';
 import type { Env } from '../../kernel/types.ts';
 import { assumeOutput, NotModelled, warn } from '../../os/shell/assumptions.ts';
 import { isTool } from '../../os/shell/builtins.ts';
 import { Failure } from '../../os/shell/failure.ts';
 import type { FileSystem } from '../../os/shell/file-system.ts';
+import { macOf } from '../../os/shell/network.ts';
 import { quoted } from '../../os/shell/state.ts';
 import { baseName, linesOf, print } from '../../os/shell/tools/io.ts';
-import { macOf } from '../../os/shell/tools/ip.ts';
 import type { Assumption, Io, Outcome, Run, ShellWorld } from '../../os/shell/world.ts';
 import { hasCapability } from './capabilities.ts';
 import { throttled } from './cpu-limits.ts';
 import { filesOf, userOf } from './files.ts';
 import { isNamesake, isOwn } from './image-content.ts';
-import { imagePrograms } from './image-programs.ts';
+import { imageProgram, isImageProgram } from './image-programs.ts';
 import { appendLog, filledIn } from './logs.ts';
 import { processTable } from './process-table.ts';
 import { neighboursOf, programsOf } from './processes.ts';
 import { afterEntrypoint, hasProgram, INSTALLED_MARK, launchOf, softwareOf, TASK_MS } from './programs.ts';
 import { type Behaviour, type Launch, option } from './software/behaviour.ts';
-import { isClient, runClient } from './software/clients.ts';
+import { clientNamed, isClient } from './software/clients.ts';
 import { smallServers } from './software/servers.ts';
 import type { Container, ContainerdState, Running, Sandbox } from './state.ts';
-import { addressOf, procfs } from './system-files.ts';
+import { addressOf } from './system-files.ts';
 
 /** A signal that a script has sent to a process. */
 export interface Signal {
@@ -109,16 +110,16 @@ export function worldOf(
     find: (argv) => {
       const [path = ''] = argv;
       const name = baseName(path);
-      if (imagePrograms.has(name) && isOwn(launch.image, name)) return imagePrograms.get(name)?.run;
+      if (isImageProgram(name) && isOwn(launch.image, name)) return imageProgram(name).run;
       const listens = Object.hasOwn(smallServers, name) && smallServers[name]?.({ ...launch, argv }) !== undefined;
       if ((isTool(path) && !listens && !isNamesake(launch.image, path)) || !hasProgram(files, launch, path))
         return undefined;
-      if (isClient(name)) return runClient;
+      if (isClient(name)) return clientNamed(name);
       if (PACKAGE_MANAGER.test(argv.join(' '))) return install;
       const isSoftware = softwareOf(state, container, afterEntrypoint({ ...launch, argv })) !== undefined;
       return isSoftware || afterEntrypoint({ ...launch, argv }).isPrepared
         ? runSoftware
-        : (procfs.tool?.(state, container, name) ?? (() => notModelled(name)));
+        : part('procfs').tool(state, container, name);
     },
     launch: (argv, started) => launched(context, launch, argv, started),
     filled: (lines) => filledIn(state, container, lines, env.wallNow),
@@ -127,14 +128,10 @@ export function worldOf(
       const target = container.processes?.find(({ running }) => running?.program.sites)?.pid ?? 1;
       signals.push({ containerId: container.id, pid: target, signal });
     },
-    runOnNode: (script) => procfs.runOnNode?.(state, world, script),
+    runOnNode: (script) => part('procfs').runOnNode(state, world, script),
   };
   const world: ContainerWorld = extended(files, own);
   return world;
-}
-
-function notModelled(program: string): never {
-  throw new NotModelled(`the program ${program}`);
 }
 
 const PACKAGE_MANAGER = /^(\S*\/)?(apk|apt|apt-get|yum|dnf|pip3?|npm|go) (.* )?(add|install|update|upgrade|clean)\b/;

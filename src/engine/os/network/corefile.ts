@@ -1,5 +1,3 @@
-/** CoreDNS's configuration. Any other than kubeadm's is read by code that is loaded on first use (coredns/plugins.ts). */
-import { assert } from '../../kernel/types.ts';
 import type { RecordType } from './messages.ts';
 
 export const KUBEADM_COREFILE = `.:53 {
@@ -57,13 +55,8 @@ export interface CorefileReader {
   answer(text: string, query: DnsQuery): DnsAnswer;
 }
 
-let reader: CorefileReader | undefined;
-
-export function addCorefileReader(loaded: CorefileReader): void {
-  reader = loaded;
-}
-
-export function corefileReader(): CorefileReader {
-  assert(reader, 'the reader of Corefiles has not been loaded');
-  return reader;
+declare module '../../kernel/parts.ts' {
+  interface Parts {
+    corefile: CorefileReader;
+  }
 }

@@ -1,8 +1,9 @@
 /** What an Ingress or Gateway controller hands to a proxy. `http-proxy/` follows it, and is loaded on first use. */
+
 import type { RouteFilter, RouteMatch } from '../../../model/api/gateway.ts';
 import type { ProxyQuestion, RouteRule } from '../../../model/pictures/network.ts';
 import type { Failure } from '../../../model/views/users.ts';
-import type { Kernel } from '../../kernel/kernel.ts';
+import type { ComponentDefinition } from '../../kernel/types.ts';
 import type { Headers, HttpQuestion, HttpReply, HttpRequest } from '../shell/network.ts';
 
 export interface ProxyConfig {
@@ -74,7 +75,7 @@ export interface ProxyAnswer {
 }
 
 /** What the engine needs of the part that has the controllers and their proxies. */
-export interface Routing {
+interface Routing {
   /**
    * `turn` decides among the backends. If the answer has `forward`, the caller sends that, and asks again with the same
    * turn and what came of it.
@@ -82,9 +83,11 @@ export interface Routing {
   answer(config: ProxyConfig, request: ProxyRequest, turn: number, at: number, upstream?: HttpReply): ProxyAnswer;
   /** For the picture of routes. */
   explain(config: ProxyConfig, request: ProxyQuestion['request']): RouteRule[];
-  /** The node that answers for a load balancer's address on the nodes' network. */
-  announcerOf(kernel: Kernel, address: string): string | undefined;
+  readonly definitions: readonly Pick<ComponentDefinition, 'component'>[];
 }
 
-/** Empty until the part is loaded, and until then no pod is a proxy and no address is announced. */
-export const routing: Partial<Routing> = {};
+declare module '../../kernel/parts.ts' {
+  interface Parts {
+    routing: Routing;
+  }
+}

@@ -1,17 +1,18 @@
 /**
  * Until somebody changes a node's files, its processes start from the machine's configuration, and the files only show
  * that configuration. After the first change the node is *administered*: its processes read their files. The code that
- * reads them is in `src/engine/nodes/`, and is loaded on first use. This module is where it plugs in.
+ * reads them is a part of the engine.
  */
+
 import type { BeatFact } from '../../../words/beat-facts.ts';
 import { type Address, type BaseBody, type Effect, send } from '../../kernel/types.ts';
 import type { Disk } from '../shell/disk.ts';
+import type { Programs } from '../shell/world.ts';
 
 /** Each module that calls a function of the part declares it here, with `declare module`. */
-// biome-ignore lint/suspicious/noEmptyInterface: other modules add its members.
-export interface Administration {}
-
-export const administration: Partial<Administration> = {};
+export interface Administration {
+  readonly tools: Programs;
+}
 
 /** Rows of a node's disk that are not files. */
 export const ADMINISTERED = 'administered';
@@ -59,5 +60,11 @@ export interface MachineNews extends BaseBody {
 declare module '../../kernel/types.ts' {
   interface Bodies {
     administration: FilesChanged | MachineNews;
+  }
+}
+
+declare module '../../kernel/parts.ts' {
+  interface Parts {
+    administration: Administration;
   }
 }

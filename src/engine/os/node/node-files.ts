@@ -1,12 +1,13 @@
 import { bytes } from '../../../model/api/quantity.ts';
 import { extended } from '../../api/share.ts';
+import { part } from '../../kernel/parts.ts';
 import { sha256Hex } from '../../kernel/sha256.ts';
 import type { Env } from '../../kernel/types.ts';
 import { NODE_NAME_SERVER } from '../network/outside-names.ts';
 import { type Content, type Disk, directories, type Tree, treeOf, usedBytes } from '../shell/disk.ts';
 import { type FileSystem, fileSystem, type Place, ROOT } from '../shell/file-system.ts';
 import { accountFiles, osRelease } from '../shell/operating-systems.ts';
-import { ADMINISTERED, administration, noteChange, SYSTEM_FILES } from './administration.ts';
+import { ADMINISTERED, noteChange, SYSTEM_FILES } from './administration.ts';
 
 /** What decides the files that a machine begins with. */
 export interface NodeSetup {
@@ -22,12 +23,16 @@ export interface NodeDisk {
   readonly files: Disk;
 }
 
-declare module './administration.ts' {
-  interface Administration {
+declare module '../../kernel/parts.ts' {
+  interface Parts {
     /** What the packages, kubeadm and the running system have put at a path. */
-    fileAt(node: NodeDisk, path: string, now: number): Content | undefined;
+    'node-files': { fileAt(node: NodeDisk, path: string, now: number): Content | undefined };
   }
 }
+
+/** The paths at which they may have put something. */
+const INSTALLED =
+  /^\/($|etc|root|kind|proc|usr($|\/(bin|lib))|var\/log\/|var\/lib($|\/(etcd|dpkg|kubelet(?!\/(pods|plugins)))))/;
 
 /** Undefined without power or a container runtime. */
 export function nodeDiskAt(env: Env, host: string): NodeDisk | undefined {
@@ -56,7 +61,8 @@ export function placeOnNode(node: NodeDisk, given: string, now: number, root = '
   const path = given.replace(/^\/var(?=\/run(\/|$))/, '');
   return {
     key: root + path.replace(/\/$/, ''),
-    given: () => merged(systemAt(config, path), administration.fileAt?.(node, path, now)),
+    given: () =>
+      merged(systemAt(config, path), INSTALLED.test(path) ? part('node-files').fileAt(node, path, now) : undefined),
     usual: (isDirectory) => {
       if (isDirectory) return VOLUME.test(path) ? { mode: 0o777 } : undefined;
       return PRIVATE.test(path) ? { mode: 0o600 } : path.includes('/bin/') ? { mode: 0o755 } : undefined;

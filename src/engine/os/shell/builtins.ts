@@ -1,23 +1,47 @@
+import { part } from '../../kernel/parts.ts';
 import { assume } from './assumptions.ts';
+import { CONNECT } from './network.ts';
 import { isShell } from './shells.ts';
-import { archiveTools } from './tools/archives.ts';
 import { basicTools } from './tools/basics.ts';
-import { fileTools } from './tools/files.ts';
 import { baseName, print } from './tools/io.ts';
-import { directly, networkTools } from './tools/network.ts';
-import { ownerTools } from './tools/owners.ts';
 import { runnerTools } from './tools/runners.ts';
-import { systemTools } from './tools/system.ts';
-import { textTools } from './tools/text.ts';
 import type { Program, Programs, ShellWorld } from './world.ts';
 
+/** The laptop adds what it needs of this part. */
+export interface TerminalPart {
+  readonly tools: Programs;
+}
+
+declare module '../../kernel/parts.ts' {
+  interface Parts {
+    'shell-tools': { readonly tools: Programs };
+    terminal: TerminalPart;
+  }
+}
+
+/** Programs of a part, whose names are known before it is loaded. */
+export function programsIn<World extends ShellWorld>(table: () => Programs<World>, names: string): Programs<World> {
+  const named = (name: string): [string, Program<World>] => [
+    name,
+    (argv, io) => (table()[name] as Program<World>)(argv, io),
+  ];
+  return Object.fromEntries(names.split(/\s+/).map(named));
+}
+
 /** The commands that come with the shell. */
-export const builtins: Record<string, Program> = {
+export const builtins: Programs = {
   ...basicTools,
-  ...ownerTools,
-  ...archiveTools,
-  ...networkTools(directly),
   ...runnerTools,
+  ...programsIn(
+    () => part('shell-tools').tools,
+    `chmod chown id chgrp groups whoami tar gzip gunzip zcat curl getent host nslookup ping wget ${CONNECT} ip ifconfig
+    dig nc ncat netcat telnet awk base64 cat column cut diff echo grep head paste printf sed seq shuf sort tail tee tr
+    hexdump uniq wc yes less more egrep fgrep cmp nl tac rev fold sha256sum envsubst dd du find ls mkdir mktemp rm stat
+    cp mv ln readlink realpath fallocate truncate unlink install touch rmdir ps kill pkill killall pgrep pidof hostname
+    uname`,
+  ),
+  ...programsIn(() => part('terminal').tools, 'kubectl jq'),
+  ...programsIn(() => part('administration').tools, 'openssl'),
   which: ([, ...names], io) => {
     const found = names.filter((name) => findsProgram(io.world, name));
     print(
@@ -27,16 +51,6 @@ export const builtins: Record<string, Program> = {
     return found.length === names.length ? 0 : 1;
   },
 };
-
-/** Adds tools that are too large for the engine's first script. Whoever runs a cluster does so before they are named. */
-export function addTools(tools: Programs): void {
-  Object.assign(builtins, tools);
-}
-
-/** In the built page these arrive later, and this is called again: see parts/deferred/shell-tools.ts. */
-export const addGeneralTools = (): void => addTools({ ...textTools, ...fileTools, ...systemTools });
-
-addGeneralTools();
 
 /** Whether the shell knows what a program of this name does. */
 export const isTool = (path: string): boolean => isShell(path) || Object.hasOwn(builtins, baseName(path));

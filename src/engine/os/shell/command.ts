@@ -4,12 +4,12 @@ import { expandFields, expandText } from './expand.ts';
 import type { Command } from './instructions.ts';
 import { attempt, ioOf } from './io.ts';
 import type { Machine } from './machine.ts';
+import { CONNECT } from './network.ts';
 import { resumeProgram, startProgram, type Waiting } from './process.ts';
 import { isShell } from './shells.ts';
 import { specials } from './special-builtins.ts';
 import { type Cleanup, type Frame, isLastCommand, type ShellWait } from './state.ts';
 import { baseName } from './tools/io.ts';
-import { CONNECT } from './tools/network.ts';
 import { runScriptFile, shell } from './tools/sh.ts';
 import type { Answer, Child, Io, Outcome, Program, ShellWorld } from './world.ts';
 

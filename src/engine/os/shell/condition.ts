@@ -1,7 +1,7 @@
 import { evaluate } from './arithmetic.ts';
 import { isAssumed } from './assumptions.ts';
 import { matchesPattern, regex } from './regex.ts';
-import { writtenAt } from './tools/listing.ts';
+import { writtenAt } from './tools/io.ts';
 import type { Io } from './world.ts';
 
 /** `test EXPRESSION`: 0 true, 1 false, 2 not an expression. Knows the operators of `[` and of bash's `[[`. */

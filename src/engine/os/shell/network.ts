@@ -157,3 +157,13 @@ const REASONS: Readonly<Record<number, string>> = {
 
 /** `404 Not Found`. */
 export const statusLine = (status: number): string => `${status} ${REASONS[status] ?? ''}`.trimEnd();
+
+/** The command that a redirection to bash's `/dev/tcp/HOST/PORT` stands for. */
+export const CONNECT = '%connect';
+
+/** The hardware address that goes with an IP address. */
+export const macOf = (address: string): string =>
+  `02:42:${address
+    .split('.')
+    .map((part) => Number(part).toString(16).padStart(2, '0'))
+    .join(':')}`;

@@ -4,8 +4,9 @@ import { call, receive } from '../../api/client/client.ts';
 import { type Answer, type Call, isSuccess } from '../../api/client/messages.ts';
 import { kindOf } from '../../api/kinds/index.ts';
 import { internalError, serviceUnavailable } from '../../api/status.ts';
+import { part } from '../../kernel/parts.ts';
 import { type Body, type Effect, type Env, type Step, send, timer } from '../../kernel/types.ts';
-import { type LaptopContext, laptopPart } from '../laptop/part.ts';
+import type { LaptopContext } from '../laptop/part.ts';
 import type { Laptop } from '../laptop/state.ts';
 import { mappingIn, pathOf, refusalOf, remarksOn, writeFor } from './apply.ts';
 import type { KubectlState, Mapping, Outcome, Running, TypeCommand } from './state.ts';
@@ -49,13 +50,13 @@ export const step: Step<KubectlState, Body> = (state, message, env) => {
   if (body.type === 'typed') return takeTyped(state, body, env);
   if (body.type === 'edited' && state.laptop) {
     const { terminal, text } = body;
-    return laptopPart().bring(contextOf(state, env), terminal, 'edit', text);
+    return part('terminal').bring(contextOf(state, env), terminal, 'edit', text);
   }
   if (body.type === 'downloaded' && state.laptop) {
     const { terminal, status, text, isOfEarlyRun = false } = body;
-    return laptopPart().bring(contextOf(state, env), terminal, 'download', { status, text, isOfEarlyRun });
+    return part('terminal').bring(contextOf(state, env), terminal, 'download', { status, text, isOfEarlyRun });
   }
-  const heard = state.laptop && laptopPart().hear(contextOf(state, env), message);
+  const heard = state.laptop && part('terminal').hear(contextOf(state, env), message);
   if (heard !== undefined) return heard;
   const received = receive(state.client, message, env);
   return received ? received.effects.concat(received.answers.flatMap((answer) => take(state, answer, env))) : [];
@@ -80,12 +81,12 @@ function commandOf(state: KubectlState, body: Body): Tag | undefined {
 }
 
 function takeTyped(state: KubectlState, { terminal, text, size, files }: TypeCommand, env: Env): Effect[] {
-  const part = laptopPart();
-  state.laptop ??= part.create();
+  const laptop = part('terminal');
+  state.laptop ??= laptop.create();
   const context = contextOf(state, env);
-  if (state.appliedFiles) part.keepApplied(context, state.appliedFiles);
+  if (state.appliedFiles) laptop.keepApplied(context, state.appliedFiles);
   delete state.appliedFiles;
-  return files ? part.copyFiles(context, terminal, files) : part.type(context, terminal, text, size);
+  return files ? laptop.copyFiles(context, terminal, files) : laptop.type(context, terminal, text, size);
 }
 
 const contextOf = ({ laptop, client }: KubectlState, env: Env): LaptopContext => ({
@@ -147,7 +148,7 @@ function finish(state: KubectlState, { id, command, outcomes }: Running, outcome
 
 function take(state: KubectlState, answer: Answer, env: Env): Effect[] {
   const where = answer.tag as Tag;
-  if ('process' in where) return laptopPart().take(contextOf(state, env), where, answer);
+  if ('process' in where) return part('terminal').take(contextOf(state, env), where, answer);
   if ('raw' in where) {
     const body = answer.status === 0 ? connectionStatus(answer) : answer.body;
     state.answered.set(String(where.raw), { status: answer.status, body, warnings: answer.warnings });

@@ -1,5 +1,6 @@
 import { KINDS } from '../../api/kinds/index.ts';
 import { parseYaml } from '../../api/yaml.ts';
+import { part } from '../../kernel/parts.ts';
 import type { Kubeconfig } from '../../os/node/kubeconfig-types.ts';
 import { builtins } from '../../os/shell/builtins.ts';
 import type { FileSystem } from '../../os/shell/file-system.ts';
@@ -29,9 +30,6 @@ const VALUES: Readonly<Record<string, string>> = {
   cascade: 'background foreground orphan',
 };
 
-/** What other programs offer after their arguments so far; undefined where a file may follow. */
-export const COMPLETERS = new Map<string, (args: readonly string[], word: string) => readonly string[] | undefined>();
-
 /** What the last word of a line may become: a program, a file, or for kubectl a verb, kind, name, namespace or flag. */
 export function completions(seat: Seat, line: string): readonly string[] {
   const words = (line.split(/[|;&(`]/).at(-1) ?? '')
@@ -56,7 +54,7 @@ function candidates(seat: Seat, [program, ...args]: readonly string[], word: str
     ];
   if (program === 'ssh') return namesOf(seat, 'node', '');
   if (program === 'kubectl' || program === 'k') return forKubectl(seat, args, word);
-  return COMPLETERS.get(program)?.(args, word) ?? filesFor(seat, word);
+  return (program === 'helm' ? part('helm').completions(args, word) : undefined) ?? filesFor(seat, word);
 }
 
 function forKubectl(seat: Seat, words: readonly string[], word: string): readonly string[] {

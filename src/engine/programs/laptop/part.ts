@@ -1,9 +1,11 @@
 import type { TerminalSize } from '../../../model/cluster.ts';
 import type { Answer } from '../../api/client/messages.ts';
 import type { ClientState } from '../../api/client/state.ts';
-import { assert, type Effect, type Env, type Message } from '../../kernel/types.ts';
+import type { Effect, Env, Message } from '../../kernel/types.ts';
+import type { Programs } from '../../os/shell/world.ts';
 import type { Site } from '../../packets/site.ts';
 import type { Outside } from './foreground.ts';
+import type { TerminalWorld } from './program.ts';
 import type { Laptop } from './state.ts';
 
 /**
@@ -44,15 +46,22 @@ export interface LaptopContext {
   readonly env: Env;
 }
 
-let part: LaptopPart | undefined;
-
-export function addLaptop(loaded: LaptopPart): void {
-  part = loaded;
+/** Programs of another part. */
+export interface Installer {
+  readonly programs: Programs<TerminalWorld>;
 }
 
-export const hasLaptop = (): boolean => part !== undefined;
+declare module '../../os/shell/builtins.ts' {
+  interface TerminalPart extends LaptopPart {}
+}
 
-export function laptopPart(): LaptopPart {
-  assert(part, 'the terminal has not been loaded');
-  return part;
+declare module '../../os/node/administration.ts' {
+  interface Administration extends Installer {}
+}
+
+declare module '../../kernel/parts.ts' {
+  interface Parts {
+    archives: Installer;
+    helm: Installer & { completions(args: readonly string[], word: string): readonly string[] | undefined };
+  }
 }

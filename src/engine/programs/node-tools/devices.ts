@@ -1,6 +1,6 @@
 import type { Sandbox } from '../../components/runtime/state.ts';
 import { routeText } from '../../os/network/routes.ts';
-import { macOf } from '../../os/shell/tools/ip.ts';
+import { macOf } from '../../os/shell/network.ts';
 import type { Device } from '../../os/shell/world.ts';
 import type { MachineNetwork } from '../../packets/machine-network.ts';
 

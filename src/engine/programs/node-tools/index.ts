@@ -1,5 +1,6 @@
 import { filesOf } from '../../components/runtime/files.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
+import { part } from '../../kernel/parts.ts';
 import { hostOf, type Message } from '../../kernel/types.ts';
 import { machineFor } from '../../os/network/machine-names.ts';
 import type { MachineConfig } from '../../os/node/config.ts';
@@ -10,7 +11,7 @@ import type { FileSystem } from '../../os/shell/file-system.ts';
 import { networkOf } from '../../packets/machine-network.ts';
 import type { Site } from '../../packets/site.ts';
 import { laptopFiles } from '../laptop/files.ts';
-import type { FilePlace } from '../laptop/part.ts';
+import type { FilePlace, Installer } from '../laptop/part.ts';
 import { type Laptop, newLaptop } from '../laptop/state.ts';
 import { askFrom, machineNamed } from './network.ts';
 
@@ -29,8 +30,24 @@ export type Answerers = {
   ) => MachineQueries[Kind]['result'] | undefined;
 };
 
-/** Other parts add theirs. */
-export const ANSWERERS: Answerers = {
+declare module '../../os/node/administration.ts' {
+  interface Administration {
+    readonly answerers: Answerers;
+  }
+}
+
+declare module '../../kernel/parts.ts' {
+  interface Parts {
+    'local-clusters': Installer & { readonly answerers: Answerers };
+  }
+}
+
+function answerersOf(kind: MachineQuery['kind']): Answerers {
+  if (kind in ANSWERERS) return ANSWERERS;
+  return part(kind === 'machines' || kind === 'replaceCluster' ? 'local-clusters' : 'administration').answerers;
+}
+
+const ANSWERERS: Answerers = {
   find: ({ name }, { site }) => machineNamed(site, name)?.name ?? null,
   network: ({ question }, { site, message }) =>
     askFrom(site, message.from === message.to ? undefined : hostOf(message.to), question),
@@ -52,7 +69,9 @@ export function answerMachineRequest(site: Site, delivered: Message, laptop = ne
   const message = delivered as Message<MachineRequest>;
   if (!site.kernel.processes.has(message.to)) return;
   const { query } = message.body;
-  const answer = ANSWERERS[query.kind] as ((query: MachineQuery, arrival: Arrival) => unknown) | undefined;
+  const answer = answerersOf(query.kind)[query.kind] as
+    | ((query: MachineQuery, arrival: Arrival) => unknown)
+    | undefined;
   const result = answer?.(query, { site, message, laptop });
   if (result !== undefined) respondTo(site.kernel, message, result);
 }

@@ -1,6 +1,5 @@
 import type { Packet, Way } from '../../../model/packet.ts';
 import { NODE_NAME_SERVER } from '../../os/network/outside-names.ts';
-import { routing } from '../../os/network/proxy-config.ts';
 import type { MachineConfig } from '../../os/node/config.ts';
 import {
   type HttpQuestion,
@@ -12,6 +11,7 @@ import {
   type Question,
   type ReplyTo,
 } from '../../os/shell/network.ts';
+import { announcerOf } from '../../packets/announcers.ts';
 import { isPublic } from '../../packets/cloud-network.ts';
 import { askNameServer, askOutside, type Question as NameQuestion } from '../../packets/name-server.ts';
 import { ping } from '../../packets/ping.ts';
@@ -106,7 +106,7 @@ function requestFrom(
     from === undefined &&
     machineNamed(site, address) === undefined &&
     !isPublic(site.kernel, address) &&
-    !routing.announcerOf?.(site.kernel, address)
+    !announcerOf(site.kernel, address)
   )
     return recorded(
       site,

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { createCluster } from '../../../engine/cluster.ts';
-import { loadAllParts } from '../../../engine/parts/all.ts';
+import { loadAllParts } from '../../../engine/parts.ts';
 import { type Definitions, fieldAt, fieldOffersAt } from './fields.ts';
 import { selectorLines } from './selector-lines.ts';
 

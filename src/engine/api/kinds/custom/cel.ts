@@ -1,20 +1,14 @@
 import { type ASTNode, Environment } from '@marcbachmann/cel-js';
 import { goRegex, PatternError } from '../../regex/go.ts';
 import type { Regex } from '../../regex/matcher.ts';
+import { registerLibraries } from './cel-libraries.ts';
 
-export type { ASTNode, Environment };
+export type { ASTNode };
 
 /** The library's own `matches` uses JavaScript's expressions and cannot be replaced, so calls to it are renamed. */
 const MATCHES = 'matchesAsInGo';
 
 let environment: Environment | undefined;
-let libraries: ((environment: Environment) => void) | undefined;
-
-/** Kubernetes' own functions, other than those for patterns, are loaded on first use. */
-export function addCelLibraries(register: typeof libraries): void {
-  libraries = register;
-  environment = undefined;
-}
 
 function compiled(pattern: string): Regex {
   const regex = goRegex(pattern);
@@ -46,7 +40,7 @@ export function celEnvironment(): Environment {
     )
     .registerFunction('string.findAll(string): list<string>', findAll)
     .registerFunction('string.findAll(string, int): list<string>', findAll);
-  libraries?.(environment);
+  registerLibraries(environment);
   return environment;
 }
 

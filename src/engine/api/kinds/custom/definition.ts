@@ -1,9 +1,13 @@
 import type { CustomResourceDefinition } from '../../../../model/api/generated/types.ts';
+import { part } from '../../../kernel/parts.ts';
 import { fill, mapField, mapShared } from '../../share.ts';
 import { CREATED_AT } from '../columns.ts';
 import { kind, subresource } from '../kind.ts';
-import { validateDefinition } from './definition-checks.ts';
+import type { validateDefinition } from './definition-checks.ts';
+import type { kindsOfDefinition } from './kind.ts';
 import { decoded } from './schema.ts';
+
+const validate: typeof validateDefinition = (...given) => part('custom-resources').validateDefinition(...given);
 
 export const customResourceDefinition = kind<CustomResourceDefinition>(
   'apiextensions.k8s.io/v1',
@@ -19,7 +23,7 @@ export const customResourceDefinition = kind<CustomResourceDefinition>(
     needsVersion: true,
     defaults,
     finish: withStoredVersion,
-    checks: { create: validateDefinition, update: validateDefinition },
+    checks: { create: validate, update: validate },
     columns: CREATED_AT,
   },
 );
@@ -41,4 +45,10 @@ function withStoredVersion(definition: CustomResourceDefinition): CustomResource
   const present = spec.versions.find(({ storage }) => storage)?.name;
   if (present === undefined || status?.storedVersions?.includes(present)) return definition;
   return { ...definition, status: { ...status, storedVersions: [...(status?.storedVersions ?? []), present] } };
+}
+
+declare module '../../../kernel/parts.ts' {
+  interface Parts {
+    'custom-resources': { validateDefinition: typeof validateDefinition; kindsOfDefinition: typeof kindsOfDefinition };
+  }
 }

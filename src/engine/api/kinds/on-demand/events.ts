@@ -30,10 +30,6 @@ const toServed = (stored: KubernetesObject): EventsEvent =>
 
 /** `events.k8s.io/v1`: the same objects as in the core group, under stricter rules. */
 export const eventsV1: Behaviour<EventsEvent> = {
-  struct: 'EventsEvent',
-  isCreatedByPut: true,
-  isUncollected: true,
-  isTransient: true,
   conversion: { toServed, toStored, storedField: (field) => field.replace(/^\w+/, (name) => IN_CORE[name] ?? name) },
   fields: selectable(
     ...'kind namespace name uid apiVersion resourceVersion fieldPath'.split(' ').map((name) => `regarding.${name}`),

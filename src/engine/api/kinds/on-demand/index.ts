@@ -1,16 +1,15 @@
-import { ON_DEMAND_SCHEMAS } from '../../generated/on-demand-schemas.ts';
-import { addSchemas } from '../../schema.ts';
-import type { Kind } from '../kind.ts';
 import { ipAddress, serviceCidr } from './addresses.ts';
 import { deviceClass, resourceClaim, resourceClaimTemplate, resourceSlice } from './devices.ts';
 import { eventsV1 } from './events.ts';
 import { flowSchema, priorityLevel } from './flow-control.ts';
-import { eventsV1 as namedEvents, ON_DEMAND } from './names.ts';
+import type { ON_DEMAND } from './names.ts';
 import { policy, policyBinding } from './policies.ts';
 import { csiNode, csiStorageCapacity, volumeAttributesClass } from './storage.ts';
 import { webhookConfiguration } from './webhooks.ts';
 
-const BEHAVIOURS: Readonly<Record<keyof typeof ON_DEMAND, object>> = {
+/** What the kinds of `names.ts` do. */
+export const BEHAVIOURS: Readonly<Record<keyof typeof ON_DEMAND | 'events', object>> = {
+  events: eventsV1,
   ipaddresses: ipAddress,
   servicecidrs: serviceCidr,
   csinodes: csiNode,
@@ -27,11 +26,3 @@ const BEHAVIOURS: Readonly<Record<keyof typeof ON_DEMAND, object>> = {
   flowschemas: flowSchema,
   prioritylevelconfigurations: priorityLevel,
 };
-
-/** Gives the kinds of `names.ts` their schemas and their behaviour. */
-export function completeKinds(): void {
-  addSchemas(ON_DEMAND_SCHEMAS);
-  for (const [plural, kind] of Object.entries<Kind>(ON_DEMAND))
-    Object.assign(kind, BEHAVIOURS[plural as keyof typeof ON_DEMAND]);
-  Object.assign(namedEvents, eventsV1);
-}

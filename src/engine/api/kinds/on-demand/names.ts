@@ -1,11 +1,16 @@
 import type { KubernetesObject } from '../../../../model/api/object.ts';
+import { part } from '../../../kernel/parts.ts';
 import { CREATED_AT } from '../columns.ts';
 import { type Kind, kind, subresource } from '../kind.ts';
 
 type More = Partial<Kind> & { readonly hasStatus?: true };
 
-const named = (group: string, name: string, { hasStatus, ...more }: More = {}): Kind =>
-  kind<KubernetesObject>(`${group}.k8s.io/v1`, name, {
+/** The fields of a kind that come with its behaviour. */
+const LATER = `checks checkName columns conversion defaults fields hasGeneration isNewGeneration isShownWhenDeleted
+needsVersion usage warnings`.split(/\s/) as (keyof Kind)[];
+
+function named(group: string, name: string, { hasStatus, ...more }: More = {}): Kind {
+  const known = kind<KubernetesObject>(`${group}.k8s.io/v1`, name, {
     namespaced: false,
     isSeldom: true,
     plural: `${name.toLowerCase().replace(/y$/, 'ie').replace(/ss$/, 'sse')}s`,
@@ -14,13 +19,20 @@ const named = (group: string, name: string, { hasStatus, ...more }: More = {}): 
     columns: CREATED_AT,
     ...more,
   });
+  for (const field of LATER) {
+    const usual = known[field];
+    const get = (): unknown => (part('rare-kinds').behaviours[known.plural] as Partial<Kind>)[field] ?? usual;
+    Object.defineProperty(known, field, { get, enumerable: true });
+  }
+  return known;
+}
 
 const admission = (name: string, more?: More): Kind =>
   named('admissionregistration', name, { categories: ['api-extensions'], ...more });
 
 /**
  * Kinds that few clusters use. Discovery and the controllers need only their names. Their schemas, defaults, checks and
- * columns are in the other files of this folder, which are loaded on first use (src/engine/parts/full-api.ts).
+ * columns are in the other files of this folder, which are loaded on first use (src/engine/parts/rare-kinds.ts).
  */
 export const ON_DEMAND = {
   ipaddresses: named('networking', 'IPAddress', { shortNames: ['ip'] }),
@@ -41,4 +53,12 @@ export const ON_DEMAND = {
 };
 
 /** Another view of the Events of the core group. */
-export const eventsV1 = named('events', 'Event', { namespaced: true, shortNames: ['ev'], isSeldom: false });
+export const eventsV1 = named('events', 'Event', {
+  namespaced: true,
+  shortNames: ['ev'],
+  isSeldom: false,
+  struct: 'EventsEvent',
+  isCreatedByPut: true,
+  isUncollected: true,
+  isTransient: true,
+});

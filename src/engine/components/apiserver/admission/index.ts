@@ -1,8 +1,7 @@
 import type { Status } from '../../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../../model/api/object.ts';
 import { kinds } from '../../../api/kinds/index.ts';
-import { administration } from '../../../os/node/administration.ts';
-import { fullApi } from '../full-api/entry-points.ts';
+import { part } from '../../../kernel/parts.ts';
 import { enter, noteChange } from '../record.ts';
 import type { Handling } from '../server.ts';
 import type { ApiServerConfig } from '../state.ts';
@@ -71,7 +70,7 @@ declare module '../../../os/node/administration.ts' {
 }
 
 const configured = ({ state: { config } }: Handling, usual: Plugins, isMutating: boolean): Plugins =>
-  (config.serving && administration.admissionPlugins?.(config, usual, isMutating)) ?? usual;
+  config.serving ? part('administration').admissionPlugins(config, usual, isMutating) : usual;
 
 /** Runs every mutating plugin and webhook on an object that is created or replaced. */
 export function admit(
@@ -83,7 +82,8 @@ export function admit(
   const first = runMutating(handling, verb, object, old);
   if (!handling.journal || !('object' in first)) return first;
   const attempt = { operation: verb.toUpperCase(), object: first.object, old };
-  const result = fullApi.mutate?.(handling, attempt, (changed) => runMutating(handling, verb, changed, old)) ?? first;
+  const result =
+    part('full-api').mutate(handling, attempt, (changed) => runMutating(handling, verb, changed, old)) ?? first;
   if ('object' in result) enter(handling.record, 'mutating');
   return result;
 }
@@ -122,7 +122,8 @@ export function review(
     if ('status' in result) return result.status;
   }
   enter(handling.record, 'validating');
-  const refused = handling.journal && fullApi.validate?.(handling, { operation: verb.toUpperCase(), object, old });
+  const refused =
+    handling.journal && part('full-api').validate(handling, { operation: verb.toUpperCase(), object, old });
   if (!refused) enter(handling.record, 'validating');
   return refused;
 }

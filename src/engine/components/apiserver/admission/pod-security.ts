@@ -2,9 +2,10 @@ import type { Namespace, Pod } from '../../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../../model/api/object.ts';
 import { forbidden, invalidStatus } from '../../../api/status.ts';
 import { type Errors, invalid } from '../../../api/validation/field.ts';
+import { part } from '../../../kernel/parts.ts';
 import { current, type Handling } from '../server.ts';
 import type { Admission, Plugin } from './plugin.ts';
-import { type Level, violations } from './pod-security-standards.ts';
+import type { Level } from './pod-security-standards.ts';
 
 const NAMESPACES = '/registry/namespaces/';
 const LABEL = 'pod-security.kubernetes.io/';
@@ -28,14 +29,14 @@ export const podSecurity: Plugin = (handling, _verb, object, old) => {
   if (spec === undefined || (old !== undefined && isPod && imagesOf((old as Pod).spec) === imagesOf(spec)))
     return { object };
   if (enforce !== undefined) {
-    const found = violations(enforce.level, spec);
+    const found = part('rare-requests').violations(enforce.level, spec);
     if (found.length > 0) {
       const detail = `violates PodSecurity ${JSON.stringify(enforce.text)}: ${found.join(', ')}`;
       return { status: forbidden(info.resource, object.metadata.name, detail) };
     }
   }
   if (warn !== undefined) {
-    const found = violations(warn.level, spec);
+    const found = part('rare-requests').violations(warn.level, spec);
     if (found.length > 0) warnings.push(`would violate PodSecurity ${JSON.stringify(warn.text)}: ${found.join(', ')}`);
   }
   return { object };
@@ -78,7 +79,8 @@ function checkNamespace(
 function offenders(level: Level, pods: readonly Pod[]): string[] {
   const byReasons = new Map<string, string[]>();
   for (const { spec, metadata } of pods) {
-    const reasons = violations(level, spec)
+    const reasons = part('rare-requests')
+      .violations(level, spec)
       .map((text) => text.split(' (')[0])
       .join(', ');
     if (reasons !== '' && !byReasons.get(reasons)?.push(metadata.name)) byReasons.set(reasons, [metadata.name]);

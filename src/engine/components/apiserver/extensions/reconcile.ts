@@ -2,10 +2,10 @@ import type { APIService, ClusterRole, CustomResourceDefinition } from '../../..
 import { isBeingDeleted, type KubernetesObject } from '../../../../model/api/object.ts';
 import { storageOf } from '../../../api/kinds/custom/resources.ts';
 import { deepEqual } from '../../../api/share.ts';
+import { part } from '../../../kernel/parts.ts';
 import { type Effect, type Env, timer } from '../../../kernel/types.ts';
 import { markedAsDeleting } from '../delete.ts';
 import { askEtcd } from '../etcd-requests.ts';
-import { fullApi } from '../full-api/entry-points.ts';
 import { asStored, unchanged } from '../server.ts';
 import type { ApiServerState } from '../state.ts';
 import { keysUnder, loadSeldom } from '../watch-cache.ts';
@@ -45,7 +45,9 @@ export function reconcileExtensions(state: ApiServerState, { wallNow }: Env): Ef
       key: API_SERVICES + one.metadata.name,
       object: withAvailability(state, one, wallNow),
     })),
-    ...(fullApi.checkedPolicies?.(state) ?? []).map((object) => ({ key: POLICIES + object.metadata.name, object })),
+    ...(state.objects.keysBy('collection', POLICIES).size > 0 ? part('full-api').checkedPolicies(state) : []).map(
+      (object) => ({ key: POLICIES + object.metadata.name, object }),
+    ),
     ...roles.map((one) => ({ key: ROLES + one.metadata.name, object: withAggregatedRules(one, roles) })),
   ];
   // One at a time: each write brings the next round, and no two definitions get the same name.

@@ -1,9 +1,9 @@
 import type { CustomResourceDefinition } from '../../../../model/api/generated/types.ts';
 import { groupOf } from '../../../../model/api/object.ts';
-import { kindsOfDefinition } from '../../../api/kinds/custom/kind.ts';
 import { compareVersions } from '../../../api/kinds/custom/resources.ts';
 import { kindAt, kinds, SERVED_KINDS } from '../../../api/kinds/index.ts';
 import type { Kind } from '../../../api/kinds/kind.ts';
+import { part } from '../../../kernel/parts.ts';
 import type { ApiServerState } from '../state.ts';
 
 export const DEFINITIONS = kinds.customresourcedefinitions.storage;
@@ -20,12 +20,17 @@ export function servedAt({ objects }: ApiServerState, apiVersion: string, plural
   const definition = objects.get(`${DEFINITIONS}${plural}.${groupOf(apiVersion)}`) as
     | CustomResourceDefinition
     | undefined;
-  return definition && kindsOfDefinition(definition).find((kind) => kind.apiVersion === apiVersion);
+  return (
+    definition &&
+    part('custom-resources')
+      .kindsOfDefinition(definition)
+      .find((kind) => kind.apiVersion === apiVersion)
+  );
 }
 
 /** All kinds that this server serves now, in the order of discovery. */
 export function servedKinds(state: ApiServerState): Kind[] {
-  const custom = definitionsOf(state).flatMap(kindsOfDefinition);
+  const custom = definitionsOf(state).flatMap((one) => part('custom-resources').kindsOfDefinition(one));
   const byName = (a: string, b: string): number => Number(a > b) - Number(a < b);
   custom.sort(
     (a, b) => byName(a.group, b.group) || compareVersions(a.version, b.version) || byName(a.plural, b.plural),

@@ -1,7 +1,9 @@
 import type { Status } from '../../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../../model/api/object.ts';
 import type { ApiRequest } from '../../../api/client/messages.ts';
+import { kinds } from '../../../api/kinds/index.ts';
 import type { Kind } from '../../../api/kinds/kind.ts';
+import { part } from '../../../kernel/parts.ts';
 import type { Address, Effect, Env } from '../../../kernel/types.ts';
 import type { ConnectAnswer } from '../../../os/network/messages.ts';
 import type { Admission } from '../admission/plugin.ts';
@@ -28,7 +30,7 @@ export type Serve = (
 ) => Effect[];
 
 /** Where the rest of the API server calls the code of this folder, which is loaded on first use. */
-export interface FullApi {
+interface FullApi {
   /** Runs `handle`, and holds the request whenever it has to wait for webhooks. */
   handle(handling: Handling, handle: (handling: Handling) => Result, progress: Progress | undefined): Result;
   /** `plugins` runs the built-in plugins again when a webhook has changed the object. */
@@ -50,16 +52,34 @@ export interface FullApi {
   checkedPolicies(state: ApiServerState): KubernetesObject[];
 }
 
-export const fullApi: Partial<FullApi> = {};
-
 /** The keys of this folder's timers begin with it. */
 export const WEBHOOK_TIMER = 'webhook/';
 /** With a watcher's key: there are changes to convert for it. */
 export const CONVERT_TIMER = `${WEBHOOK_TIMER}watch/`;
 
+const CONFIGURATIONS = [
+  kinds.mutatingwebhookconfigurations,
+  kinds.validatingwebhookconfigurations,
+  kinds.validatingadmissionpolicybindings,
+].map(({ storage }) => storage);
+
+/** Whether a webhook or a policy may have a say in the request. */
+export function mayCallOut({ state, info, request }: Handling): boolean {
+  if (info.resource.custom?.conversionWebhook) return true;
+  const isAdmitted = request.method !== 'GET' || info.subresource !== '';
+  return isAdmitted && CONFIGURATIONS.some((one) => state.objects.keysBy('collection', one).size > 0);
+}
+
 /** Both phases of admission, for a request between whose phases nothing happens. Only a refusal or a change is returned. */
 export function admitWhole(handling: Handling, attempt: Attempt): { status?: Status; object?: KubernetesObject } {
-  const mutated = fullApi.mutate?.(handling, attempt) ?? {};
-  const status = 'status' in mutated ? mutated.status : fullApi.validate?.(handling, { ...attempt, ...mutated });
+  if (!handling.journal) return {};
+  const mutated = part('full-api').mutate(handling, attempt) ?? {};
+  const status = 'status' in mutated ? mutated.status : part('full-api').validate(handling, { ...attempt, ...mutated });
   return status ? { status: status as Status } : mutated;
+}
+
+declare module '../../../kernel/parts.ts' {
+  interface Parts {
+    'full-api': FullApi;
+  }
 }

@@ -1,11 +1,12 @@
 import type { MatchCondition } from '../../../../model/api/generated/types.ts';
 import { evaluate } from '../../../api/kinds/custom/cel.ts';
-import { Authorizer, unsupportedIn } from '../../../api/kinds/custom/cel-libraries.ts';
+import { Authorizer } from '../../../api/kinds/custom/cel-libraries.ts';
 import { celValue } from '../../../api/kinds/custom/rules.ts';
 import { userOf } from '../authentication.ts';
 import { isAllowed, isPathAllowed } from '../authorization/index.ts';
 import type { Handling } from '../server.ts';
 import type { AdmissionRequest } from './matching.ts';
+import { unsupportedIn } from './unsupported-cel.ts';
 
 export type Variables = Record<string, unknown>;
 

@@ -19,7 +19,6 @@ const ALLOCATOR = 'ipallocator.k8s.io';
  * Source: pkg/controlplane/controller/defaultservicecidr, pkg/registry/core/service/ipallocator
  */
 export function impliedObjects(state: ApiServerState, env: Env, kind: Kind): object | undefined {
-  if (kind !== kinds.ipaddresses && kind !== kinds.servicecidrs) return undefined;
   const { objects } = state;
   const wanted = new Map<string, IPAddress | ServiceCIDR>(
     (kind === kinds.servicecidrs ? [defaultRange(state, env)] : addressesOf(state)).map((object) => [

@@ -1,4 +1,4 @@
-import { kinds } from '../../../api/kinds/index.ts';
+import type { Parts } from '../../../kernel/parts.ts';
 import type { Effect, Env } from '../../../kernel/types.ts';
 import type { ConnectAnswer } from '../../../os/network/messages.ts';
 import { inStoredVersion } from '../conversion.ts';
@@ -11,7 +11,7 @@ import { loadSeldom } from '../watch-cache.ts';
 import { sendCalls, takeReply } from './calls.ts';
 import { converting } from './conversion.ts';
 import { catchUp, deliverConverted, openWatch } from './converted-watches.ts';
-import { CONVERT_TIMER, type FullApi, type Serve, WEBHOOK_TIMER } from './entry-points.ts';
+import { CONVERT_TIMER, type Serve, WEBHOOK_TIMER } from './entry-points.ts';
 import { impliedObjects } from './implied-objects.ts';
 import { Interruption, Journal } from './journal.ts';
 import { checkPolicies } from './policies.ts';
@@ -19,7 +19,7 @@ import { reviewToken } from './token-review.ts';
 import { checkedPolicies } from './type-checking.ts';
 import { callMutating, callValidating } from './webhooks.ts';
 
-export const FULL_API: FullApi = {
+export const FULL_API: Parts['full-api'] = {
   handle,
   mutate: callMutating,
   validate: (handling, attempt) => checkPolicies(handling, attempt) ?? callValidating(handling, attempt),
@@ -35,17 +35,8 @@ export const FULL_API: FullApi = {
   checkedPolicies,
 };
 
-const CONFIGURATIONS = [
-  kinds.mutatingwebhookconfigurations,
-  kinds.validatingwebhookconfigurations,
-  kinds.validatingadmissionpolicybindings,
-].map(({ storage }) => storage);
-
 function handle(given: Handling, run: (handling: Handling) => Result, progress: Progress | undefined): Result {
-  const { state, env, info, request } = given;
-  const isAdmitted = request.method !== 'GET' || info.subresource !== '';
-  const isConfigured = isAdmitted && CONFIGURATIONS.some((one) => state.objects.keysBy('collection', one).size > 0);
-  if (!isConfigured && !info.resource.custom?.conversionWebhook) return run(given);
+  const { env, info } = given;
   const journal = new Journal(env, progress);
   const resource = converting(info.resource, journal, given.record);
   const attempt = (): Result => {

@@ -1,10 +1,10 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { SERVED_KINDS } from '../../../api/kinds/index.ts';
-import * as fullApi from '../../../parts/full-api.ts';
+import { loadAllParts } from '../../../parts.ts';
 import { openApiDocument } from './documents.ts';
 
-fullApi.load();
+loadAllParts();
 
 type Schemas = Record<string, { required?: string[]; properties?: Record<string, Record<string, unknown>> }>;
 

@@ -7,11 +7,11 @@ import type { Cell } from '../../../api/kinds/columns.ts';
 import { KINDS, kindNamed } from '../../../api/kinds/index.ts';
 import { podCells } from '../../../api/kinds/pod/cells.ts';
 import { toRFC3339 } from '../../../api/time.ts';
-import * as fullApi from '../../../parts/full-api.ts';
+import { loadAllParts } from '../../../parts.ts';
 import { agreement } from '../../../testing/agreement.ts';
 import { columnsOf, rowOf, tableOf } from './table.ts';
 
-fullApi.load();
+loadAllParts();
 
 const golden = (file: string): string =>
   readFileSync(new URL(`../../../testdata/golden/${file}`, import.meta.url), 'utf8');

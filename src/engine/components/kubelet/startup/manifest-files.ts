@@ -11,7 +11,7 @@ import { configurationIn } from '../../../os/node/documents.ts';
 import { StartError } from '../../../os/node/flags.ts';
 import { givenText, manifestPath } from '../../../os/node/given-files.ts';
 import type { FileSystem } from '../../../os/shell/file-system.ts';
-import { EMPTY_STATUS, type Kubelet, update } from '../kubelet.ts';
+import type { Kubelet } from '../kubelet.ts';
 import { objectNames } from '../state.ts';
 import { deleteMirror, ensureMirror, staticPods } from '../static-pods.ts';
 import { addPod, deletePod } from '../worker.ts';
@@ -90,15 +90,4 @@ export function syncStaticPods(k: Kubelet): void {
   for (const [key, pod] of wanted) if (!pods.by('key', key).some(({ isStatic }) => isStatic)) addPod(k, pod, true);
   for (const [key, mirror] of mirrors.entries())
     if (!wanted.has(key) && pods.by('key', key).length === 0) deleteMirror(k, mirror as Pod, '');
-}
-
-/** The kubelet takes the older object as the truth, and reports again what has happened since. */
-export function forgetNewerVersion(k: Kubelet, object: KubernetesObject): void {
-  const { kept, pods, mirrors } = k.state;
-  if (object.kind === 'Node') kept.set('node', object);
-  if (object.kind !== 'Pod') return;
-  const key = nameOf(object as Pod);
-  if (mirrors.has(key)) mirrors.set(key, object);
-  const base = { base: (object as Pod).status ?? EMPTY_STATUS, baseVersion: Number(object.metadata.resourceVersion) };
-  for (const worker of pods.by('key', key)) update(k, worker, base);
 }

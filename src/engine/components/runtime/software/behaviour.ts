@@ -26,7 +26,7 @@ export interface Behaviour {
   readonly http: HttpKind | undefined;
   readonly docRoot: string;
   readonly routes?: readonly Route[] | undefined;
-  /** The entry of `imagePrograms` that answers its requests. */
+  /** The `ImageProgram` that answers its requests. */
   readonly answeredBy?: string;
   /** What its code has to know when it answers, as plain data. */
   readonly knows?: unknown;

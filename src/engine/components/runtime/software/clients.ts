@@ -1,12 +1,8 @@
-import { assumeOutput, SUCCEEDS } from '../../../os/shell/assumptions.ts';
-import { baseName, print } from '../../../os/shell/tools/io.ts';
-import { connect, directly } from '../../../os/shell/tools/network.ts';
-import type { Io, Run } from '../../../os/shell/world.ts';
-import { option, portOf } from './behaviour.ts';
-import { mysql, psql, redisCli, type Server } from './database-clients.ts';
+import { part } from '../../../kernel/parts.ts';
+import type { Io, Program, Run } from '../../../os/shell/world.ts';
 
 /** A client of a database, as probes and init containers use it: it works when its server is there. */
-interface Client {
+export interface Client {
   readonly port: number;
   readonly portFlag?: string;
   /** Beginning of the names of its variables for host and port. */
@@ -16,7 +12,7 @@ interface Client {
   readonly down?: string;
   readonly code?: number;
   /** What it does once it has reached its server. */
-  readonly session?: (argv: readonly string[], io: Io, server: Server) => Run<number>;
+  readonly session?: 'mysql' | 'psql' | 'redisCli';
 }
 
 const POSTGRES: Client = {
@@ -37,7 +33,7 @@ const MONGO: Client = { port: 27_017, up: '{ ok: 1 }', down: 'MongoNetworkError:
 const REDIS: Client = {
   port: 6379,
   portFlag: 'p',
-  session: redisCli,
+  session: 'redisCli',
   down: 'Could not connect to Redis at @: Connection refused',
 };
 
@@ -45,14 +41,14 @@ const CLIENTS: Readonly<Record<string, Client>> = {
   ...{
     'redis-cli': REDIS,
     'valkey-cli': REDIS,
-    psql: { ...POSTGRES, session: psql },
+    psql: { ...POSTGRES, session: 'psql' },
     pg_dump: POSTGRES,
     mongosh: MONGO,
     mongo: MONGO,
   },
   ...{
-    mysql: { ...MYSQL, session: mysql },
-    mariadb: { ...MYSQL, session: mysql },
+    mysql: { ...MYSQL, session: 'mysql' },
+    mariadb: { ...MYSQL, session: 'mysql' },
     mysqldump: MYSQL,
     mysqladmin: MYSQL_ADMIN,
     'mariadb-admin': MYSQL_ADMIN,
@@ -69,34 +65,13 @@ const CLIENTS: Readonly<Record<string, Client>> = {
 
 export const isClient = (name: string): boolean => Object.hasOwn(CLIENTS, name);
 
-export function* runClient(words: readonly string[], io: Io): Run {
-  const name = baseName(words[0] ?? '');
-  const {
-    port: usual,
-    portFlag = 'port',
-    variables,
-    up,
-    down = 'Could not connect to @: Connection refused',
-    code = 1,
-    session,
-  } = CLIENTS[name] as Client;
-  const argv = words.map((word) => word.replace(/^-([hP])(?=\w)/, '-$1='));
-  const inUrl = /(?:postgres\w*|mongodb\S*|redis):\/\/(?:[^@/ ]*@)?([\w.:-]+)/.exec(argv.join(' '))?.[1];
-  const given = option(argv, 'h', 'host') ?? inUrl ?? (variables && io.get(`${variables}HOST`));
-  const host = given?.split(':')[0] || '127.0.0.1';
-  const port =
-    portOf(option(argv, portFlag, 'port') ?? (variables && io.get(`${variables}PORT`))) ?? portOf(given) ?? usual;
-  const server = {
-    host: host.startsWith('/') ? '127.0.0.1' : host,
-    port,
-    isLocal: /^(127\.|localhost$|\/)/.test(host),
-  };
-  const isUp = !(yield* connect(io, directly, server.host, port));
-  if (isUp && session) return yield* session(words, io, server);
-  const filled = (text: string): string => text.replace('@', `${host}:${port}`);
-  const isPing = /isready|health|-ready/.test(name) || argv.some((word) => /\b(ping|health)\b/i.test(word));
-  if (!isUp) io.err(filled(down));
-  else if (!isPing) assumeOutput(io, `what ${name} does once it has reached its server`, SUCCEEDS);
-  else if (up) print(io, [filled(up)]);
-  return isUp ? 0 : code;
+export const clientNamed =
+  (name: string): Program =>
+  (argv, io) =>
+    part('database-clients').runClient(CLIENTS[name] as Client, argv, io);
+
+declare module '../../../kernel/parts.ts' {
+  interface Parts {
+    'database-clients': { runClient(client: Client, argv: readonly string[], io: Io): Run };
+  }
 }

@@ -1,4 +1,5 @@
-import { corefileReader, KUBEADM_COREFILE } from '../../../os/network/corefile.ts';
+import { part } from '../../../kernel/parts.ts';
+import { KUBEADM_COREFILE } from '../../../os/network/corefile.ts';
 import { type Behaviour, exits, type Launch, main, option } from './behaviour.ts';
 
 export const corefilePath = (argv: readonly string[]): string => option(argv, 'conf') ?? 'Corefile';
@@ -11,7 +12,7 @@ export function coredns(launch: Launch): Behaviour {
   if (corefile === undefined)
     return exits(launch, 1, [`loading Caddyfile via flag: open ${path}: no such file or directory`]);
   if (corefile === KUBEADM_COREFILE) return program;
-  const started = corefileReader().start(corefile, path);
+  const started = part('corefile').start(corefile, path);
   if ('error' in started) return exits(launch, 1, [started.error]);
   const logs = program.logs.flatMap((line) => (line === '.:53' ? started.logs : line));
   return { ...program, corefile, ports: started.ports, logs };

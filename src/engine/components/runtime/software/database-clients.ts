@@ -1,9 +1,11 @@
 import { assumeOutput, SUCCEEDS } from '../../../os/shell/assumptions.ts';
-import { linesOf, print, read } from '../../../os/shell/tools/io.ts';
+import { baseName, linesOf, print, read } from '../../../os/shell/tools/io.ts';
 import { hostsEntry } from '../../../os/shell/tools/name-lookups.ts';
-import { directly } from '../../../os/shell/tools/network.ts';
+import { connect, directly } from '../../../os/shell/tools/network.ts';
 import { readOptions } from '../../../os/shell/tools/options.ts';
 import type { Io, Run } from '../../../os/shell/world.ts';
+import { option, portOf } from './behaviour.ts';
+import type { Client } from './clients.ts';
 import type { Command, Result } from './database-command.ts';
 import { COMMAND } from './database-command.ts';
 
@@ -44,7 +46,7 @@ function notModelled(io: Io, what: string, isTyped: boolean): number {
   return 0;
 }
 
-export function* redisCli(argv: readonly string[], io: Io, server: Server): Run<number> {
+function* redisCli(argv: readonly string[], io: Io, server: Server): Run<number> {
   const { operands, value, has } = readOptions(argv, 'h p a n u user pass', true);
   let password = value('a', 'pass') ?? io.get('REDISCLI_AUTH');
   const isForPeople = io.world.hasOpenInput === true && !io.isCaptured && !has('raw');
@@ -77,7 +79,7 @@ function redisLines(result: Result, isForPeople: boolean): readonly string[] {
   return value.length === 0 ? ['(empty array)'] : value.map((item, n) => `${n + 1}) ${JSON.stringify(item)}`);
 }
 
-export function* mysql(argv: readonly string[], io: Io, server: Server): Run<number> {
+function* mysql(argv: readonly string[], io: Io, server: Server): Run<number> {
   const attached = argv.find((word) => word.startsWith('-p'));
   const { operands, value, has } = readOptions(
     argv.filter((word) => word !== attached),
@@ -102,7 +104,7 @@ export function* mysql(argv: readonly string[], io: Io, server: Server): Run<num
   });
 }
 
-export function* psql(argv: readonly string[], io: Io, server: Server): Run<number> {
+function* psql(argv: readonly string[], io: Io, server: Server): Run<number> {
   const { operands, value, has } = readOptions(argv, 'h p U d c f v host port username dbname command');
   const [, urlUser, urlPassword, urlDatabase] =
     /postgres\w*:\/\/(?:([^:@]+)(?::([^@]*))?@)?[^/ ]*(?:\/(\w+))?/.exec(argv.join(' ')) ?? [];
@@ -163,4 +165,36 @@ function* statements(
       return 0;
     }))
   );
+}
+
+export function* runClient(client: Client, words: readonly string[], io: Io): Run {
+  const name = baseName(words[0] ?? '');
+  const {
+    port: usual,
+    portFlag = 'port',
+    variables,
+    up,
+    down = 'Could not connect to @: Connection refused',
+    code = 1,
+    session,
+  } = client;
+  const argv = words.map((word) => word.replace(/^-([hP])(?=\w)/, '-$1='));
+  const inUrl = /(?:postgres\w*|mongodb\S*|redis):\/\/(?:[^@/ ]*@)?([\w.:-]+)/.exec(argv.join(' '))?.[1];
+  const given = option(argv, 'h', 'host') ?? inUrl ?? (variables && io.get(`${variables}HOST`));
+  const host = given?.split(':')[0] || '127.0.0.1';
+  const port =
+    portOf(option(argv, portFlag, 'port') ?? (variables && io.get(`${variables}PORT`))) ?? portOf(given) ?? usual;
+  const server = {
+    host: host.startsWith('/') ? '127.0.0.1' : host,
+    port,
+    isLocal: /^(127\.|localhost$|\/)/.test(host),
+  };
+  const isUp = !(yield* connect(io, directly, server.host, port));
+  if (isUp && session) return yield* { mysql, psql, redisCli }[session](words, io, server);
+  const filled = (text: string): string => text.replace('@', `${host}:${port}`);
+  const isPing = /isready|health|-ready/.test(name) || argv.some((word) => /\b(ping|health)\b/i.test(word));
+  if (!isUp) io.err(filled(down));
+  else if (!isPing) assumeOutput(io, `what ${name} does once it has reached its server`, SUCCEEDS);
+  else if (up) print(io, [filled(up)]);
+  return isUp ? 0 : code;
 }

@@ -3,8 +3,7 @@ import { Failure } from '../failure.ts';
 import { matchesPattern } from '../regex.ts';
 import { quoted } from '../state.ts';
 import type { Io, Outcome } from '../world.ts';
-import { baseName, exists, isDirectory, linkOf, NO_SUCH_FILE, tree } from './io.ts';
-import { writtenAt } from './listing.ts';
+import { baseName, exists, isDirectory, linkOf, NO_SUCH_FILE, tree, writtenAt } from './io.ts';
 
 type Test = (path: string, value: string, io: Io, follows: boolean) => boolean;
 

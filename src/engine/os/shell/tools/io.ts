@@ -125,3 +125,6 @@ export const exists = (io: Io, path: string): boolean =>
 /** How the image's tools begin a complaint. */
 export const cannot = (io: Io, verb: string, path: string): string =>
   `${io.world.isBusybox ? "can't" : 'cannot'} ${verb} '${path}'`;
+
+/** When a file was written. */
+export const writtenAt = (io: Io, path: string): number => io.world.stat(io.path(path)).at;

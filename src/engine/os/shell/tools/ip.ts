@@ -10,13 +10,6 @@ function devicesOf({ world }: Io): readonly Device[] {
   return [LOOPBACK, ...world.devices()];
 }
 
-/** The hardware address that goes with an IP address. */
-export const macOf = (address: string): string =>
-  `02:42:${address
-    .split('.')
-    .map((part) => Number(part).toString(16).padStart(2, '0'))
-    .join(':')}`;
-
 /** The last address of a network, whose prefix is whole bytes here. */
 function broadcastOf(address: string): string {
   const [host = '', length] = address.split('/');

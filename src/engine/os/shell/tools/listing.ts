@@ -5,15 +5,13 @@ import { formatDate } from '../date.ts';
 import { Failure } from '../failure.ts';
 import type { Io } from '../world.ts';
 import { format } from './format.ts';
-import { cannot, each, exists, isDirectory, linkOf, NO_SUCH_FILE, print, tree } from './io.ts';
+import { cannot, each, exists, isDirectory, linkOf, NO_SUCH_FILE, print, tree, writtenAt } from './io.ts';
 import { readOptions } from './options.ts';
 import { nameOf } from './owners.ts';
 
 const BLOCK = 4096;
 
 export const modeOf = (io: Io, path: string): number => io.world.stat(io.path(path)).mode;
-/** When a file was written. */
-export const writtenAt = (io: Io, path: string): number => io.world.stat(io.path(path)).at;
 
 const bytesOf = (io: Io, path: string): number =>
   isDirectory(io, path) ? BLOCK : sizeOf(io.world.readFile(io.path(path)) ?? '');

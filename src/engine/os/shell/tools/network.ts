@@ -1,5 +1,5 @@
 import { Failure } from '../failure.ts';
-import { CONNECT_ONLY, type Trouble } from '../network.ts';
+import { CONNECT, CONNECT_ONLY, type Trouble } from '../network.ts';
 import type { Io, Network, Programs, Run } from '../world.ts';
 import { pause } from './basics.ts';
 import { curl, wget } from './http-clients.ts';
@@ -7,9 +7,6 @@ import { print } from './io.ts';
 import { ifconfig, ip } from './ip.ts';
 import { addressOf, getent, host, hostsEntry, nslookup } from './name-lookups.ts';
 import { amountOf, millisecondsOf, readOptions, within } from './options.ts';
-
-/** The command that a redirection to bash's `/dev/tcp/HOST/PORT` stands for. */
-export const CONNECT = '%connect';
 
 /** The way of a container: its script waits, and the runtime sends the packets. */
 export const directly: Network = function* (_io, question) {

@@ -1,7 +1,7 @@
-import { decodeBase64, encodeBase64, utf8 } from '../../../api/base64.ts';
+import { decodeBase64, encodeBase64 } from '../../../api/base64.ts';
 import { normalDiff, unifiedDiff } from '../../../api/unified-diff.ts';
 import { sha256Hex } from '../../../kernel/sha256.ts';
-import { assume, warn } from '../assumptions.ts';
+import { assume } from '../assumptions.ts';
 import { bulk, ENDLESS_BYTES, sizeOf } from '../bulk.ts';
 import { Failure } from '../failure.ts';
 import type { Io, Outcome, Programs, Run } from '../world.ts';
@@ -10,6 +10,7 @@ import { column, cut, paste, tr } from './columns.ts';
 import { head, tail } from './ends.ts';
 import { format, unescaped } from './format.ts';
 import { grep } from './grep.ts';
+import { hexdump } from './hexdump.ts';
 import { each, linesOf, orInput, print, read, readLines, readWhole, warnOfBulk, wordsOf, write } from './io.ts';
 import { amountOf, readOptions } from './options.ts';
 import { sed } from './sed.ts';
@@ -114,20 +115,6 @@ function wc(argv: readonly string[], io: Io): number {
     print(io, [counts.map((count) => String(count).padStart(width)).join(' ') + (path === '-' ? '' : ` ${path}`)]);
   }
   return 0;
-}
-
-/** Always as with `-C`, by which people look at what etcd holds. */
-function hexdump(argv: readonly string[], io: Io): number {
-  const { operands, has, value } = readOptions(argv, 'n e');
-  if (!has('C')) warn(io, 'hexdump without -C', 'it prints as with -C');
-  const bytes = [...utf8(read(io, operands[0])).subarray(0, Number(value('n') ?? Infinity))];
-  const hex = (number: number, width: number): string => number.toString(16).padStart(width, '0');
-  for (let at = 0; at < bytes.length; at += 16) {
-    const row = bytes.slice(at, at + 16);
-    const cells = row.map((byte, i) => `${i % 8 ? '' : ' '} ${hex(byte, 2)}`).join('');
-    print(io, [`${hex(at, 8)}${cells.padEnd(52)}|${String.fromCharCode(...row).replace(/[^ -~]/g, '.')}|`]);
-  }
-  return print(io, bytes.length > 0 ? [hex(bytes.length, 8)] : []);
 }
 
 const SEQUENCE_MAX = 100_000;

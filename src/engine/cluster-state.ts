@@ -1,13 +1,13 @@
-import type { SavedChoices } from '../../model/choices.ts';
-import type { ClusterOptions } from '../../model/cluster.ts';
-import { definitions } from '../components.ts';
-import type { ClusterParts, InputState } from '../inputs/state.ts';
-import type { Kernel } from '../kernel/kernel.ts';
-import { continueMoment, type Moment } from '../kernel/moment.ts';
-import { type PackedSnapshot, unpack } from '../kernel/pack.ts';
-import { restoreSnapshot } from '../kernel/snapshot.ts';
-import { bootstrap } from '../setup/bootstrap.ts';
-import { planMachines } from '../setup/machines.ts';
+import type { SavedChoices } from '../model/choices.ts';
+import type { ClusterOptions } from '../model/cluster.ts';
+import { definitions } from './components.ts';
+import type { ClusterParts, InputState } from './inputs/state.ts';
+import type { Kernel } from './kernel/kernel.ts';
+import { continueMoment, type Moment } from './kernel/moment.ts';
+import { type PackedSnapshot, unpack } from './kernel/pack.ts';
+import { restoreSnapshot } from './kernel/snapshot.ts';
+import { bootstrap } from './setup/bootstrap.ts';
+import { planMachines } from './setup/machines.ts';
 
 /** The parts of a new cluster. */
 export function newParts(options: ClusterOptions, choices?: SavedChoices, begin = bootstrap): ClusterParts {

@@ -1,0 +1,43 @@
+/**
+ * Code that a page downloads only when a run needs it. A part is constant, and loading it changes nothing else, so no
+ * result can depend on when that happens. src/engine/parts.ts lists the parts.
+ */
+import { EngineError } from './types.ts';
+
+/** By the name of its file in src/engine/parts/. The lowest floor that uses a part declares what it expects of it. */
+// biome-ignore lint/suspicious/noEmptyInterface: other modules add its members.
+export interface Parts {}
+
+export type PartName = keyof Parts;
+
+/** The program's cache of modules. Only what starts an engine writes to it. */
+export const loadedParts: Partial<Parts> = {};
+
+let missed: PartName | undefined;
+
+/** Stops the work at hand if the part is not loaded. Look it up before changing anything outside a component's step. */
+export function part<Name extends PartName>(name: Name): Parts[Name] {
+  const found = loadedParts[name];
+  if (found === undefined) {
+    missed ??= name;
+    stopIfPartMissed();
+  }
+  return found as Parts[Name];
+}
+
+/** A `catch` cannot undo the stop: it is thrown again here, which is called before anybody sees a result. */
+export function stopIfPartMissed(): void {
+  if (missed !== undefined) throw new EngineError(`the part ${missed} of the engine has not been loaded`);
+}
+
+/** Does the work, and names the part that has stopped it, if one has. */
+export function partMissedIn(work: () => void): PartName | undefined {
+  try {
+    work();
+  } catch (error) {
+    if (missed === undefined) throw error;
+  }
+  const name = missed;
+  missed = undefined;
+  return name;
+}

@@ -1,0 +1,48 @@
+import { loadedParts, type Parts } from './kernel/parts.ts';
+import administration from './parts/administration.ts';
+import agnhost from './parts/agnhost.ts';
+import archives from './parts/archives.ts';
+import corefile from './parts/corefile.ts';
+import customResources from './parts/custom-resources.ts';
+import databaseClients from './parts/database-clients.ts';
+import fullApi from './parts/full-api.ts';
+import helm from './parts/helm.ts';
+import localClusters from './parts/local-clusters.ts';
+import nodeFiles from './parts/node-files.ts';
+import pictures from './parts/pictures.ts';
+import portForward from './parts/port-forward.ts';
+import procfs from './parts/procfs.ts';
+import queries from './parts/queries.ts';
+import rareKinds from './parts/rare-kinds.ts';
+import rareRequests from './parts/rare-requests.ts';
+import routing from './parts/routing.ts';
+import shellTools from './parts/shell-tools.ts';
+import terminal from './parts/terminal.ts';
+
+/** Every part of the engine. A page never imports this: it loads one file of parts/ at a time (src/worker/parts.ts). */
+export const PARTS: Parts = {
+  administration,
+  agnhost,
+  archives,
+  corefile,
+  'custom-resources': customResources,
+  'database-clients': databaseClients,
+  'full-api': fullApi,
+  helm,
+  'local-clusters': localClusters,
+  'node-files': nodeFiles,
+  pictures,
+  'port-forward': portForward,
+  procfs,
+  queries,
+  'rare-kinds': rareKinds,
+  'rare-requests': rareRequests,
+  routing,
+  'shell-tools': shellTools,
+  terminal,
+};
+
+/** For Node and for figures, which have all parts in one script. */
+export function loadAllParts(): void {
+  Object.assign(loadedParts, PARTS);
+}

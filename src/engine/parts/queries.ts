@@ -1,0 +1,17 @@
+import { followRequest } from '../inputs/users/following.ts';
+import { controllerLoop } from '../observe/controller-loop.ts';
+import { nodeDetails, serviceRules } from '../observe/inside/node.ts';
+import { podDetails } from '../observe/inside/pod.ts';
+import { requestPath } from '../observe/request-path.ts';
+import { viewRules } from '../packets/rules-view.ts';
+
+/** Read-only queries that only some views ask. To add one, list it here and call it as `part('queries').name(…)`. */
+export default {
+  controllerLoop,
+  followRequest,
+  nodeDetails,
+  podDetails,
+  requestPath,
+  serviceRules,
+  viewRules,
+};

@@ -1,0 +1,17 @@
+import type { Parts } from '../kernel/parts.ts';
+import { archiveTools } from '../os/shell/tools/archives.ts';
+import { fileTools } from '../os/shell/tools/files.ts';
+import { diagnosticTools } from '../os/shell/tools/netcat.ts';
+import { directly, networkTools } from '../os/shell/tools/network.ts';
+import { ownerTools } from '../os/shell/tools/owners.ts';
+import { systemTools } from '../os/shell/tools/system.ts';
+import { textTools } from '../os/shell/tools/text.ts';
+
+/** The tools that only a script or a typed command can name, such as awk, curl and ps. */
+export default {
+  tools: {
+    ...{ ...ownerTools, ...archiveTools, ...textTools, ...fileTools, ...systemTools },
+    ...networkTools(directly),
+    ...diagnosticTools(directly),
+  },
+} satisfies Parts['shell-tools'];
