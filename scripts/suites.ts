@@ -43,6 +43,7 @@ export const LONG: readonly string[] = [
   'src/server/commands/released.test.ts',
   'src/engine/inputs/restart.test.ts',
   'src/server/commands/render.test.ts',
+  'src/worker/parts.test.ts',
   'src/worker/run-file.test.ts',
   'src/worker/runs/loading.test.ts',
   'src/worker/runs/released.test.ts',

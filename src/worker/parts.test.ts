@@ -54,6 +54,9 @@ class Page extends TestHost {
     this.send({ type: 'query', id: 0, query });
     await this.wait();
     const answers = this.said.slice(before).filter((one) => one.type === 'answer');
+    expect(
+      [...this.heard('crashed'), ...this.heard('stopped')].map(({ type, ...why }) => ({ ...why, run: type })),
+    ).toEqual([]);
     expect(answers).toHaveLength(1);
     return answers[0]?.answer as never;
   }
@@ -139,7 +142,7 @@ const SCHEMA = { type: 'object', 'x-kubernetes-validations': [{ rule: "quantity(
 /** Together they need every part. */
 const INPUTS: readonly Input[] = [
   SCRIPT_IN_SECRET,
-  { act: 'ask', users: { name: 'users', to: 'web', perSecond: 5 } as never },
+  { act: 'ask', users: { name: 'users', to: 'web', perSecond: 5 } },
   script('client', 'while sleep 2; do wget -qO- web | md5sum; nslookup web; done'),
   script('tools', 'sleep 4; echo {} | jq .; kubectl get pods; openssl version; df', 'alpine/k8s:1.35.0'),
   script('redis', 'sleep 2; redis-cli -h web ping; sleep 600', 'redis:7'),
@@ -177,8 +180,8 @@ const INPUTS: readonly Input[] = [
   ),
   request('GET', '/api/v1/nodes/kind-worker/proxy/healthz'),
   request('GET', '/apis/networking.k8s.io/v1/ipaddresses'),
-  { act: 'machine', command: { do: 'add' } as never },
-  { act: 'inject', fault: { kind: 'chaos' } as never },
+  { act: 'machine', command: { do: 'add' } },
+  { act: 'inject', fault: { kind: 'chaos', everyMs: 3_000, forMs: 10_000, kinds: ['link-latency', 'clock-skew'] } },
   typed('kubectl label ns default pod-security.kubernetes.io/warn=restricted; kubectl get deviceclasses'),
   typed('helm create shop; tar czf shop.tgz shop; helm install shop shop.tgz'),
   typed('kind get nodes'),
@@ -207,13 +210,12 @@ describe('parts that are loaded when they are missed', () => {
     lazy.send({ type: 'speed', speed: 10 });
     await lazy.wait(4_000);
     const node = await lazy.answer(NODE);
-    await lazy.answer({ ask: 'picture', name: 'podLives', about: {} } as Query);
+    await lazy.answer({ ask: 'picture', name: 'podLives', about: { namespace: 'default', prefix: '' } });
     const run = await lazy.answer({ ask: 'run' });
     for (const name of lazy.downloads) needed.add(name);
 
     // The page has heard everything once.
     expect(lazy.downloads).toEqual([...new Set(lazy.downloads)]);
-    expect([...lazy.heard('crashed'), ...lazy.heard('stopped')]).toEqual([]);
     expect(run?.inputs.map(({ input }) => input)).toHaveLength(INPUTS.length + 1);
     const happened = lazy.heard('frame').flatMap(({ frame }) => frame.happened.map(({ id }) => id));
     expect(happened).toHaveLength(new Set(happened).size);
@@ -222,7 +224,7 @@ describe('parts that are loaded when they are missed', () => {
       const page = new Page(parts);
       page.send({ type: 'pause' });
       page.send({ type: 'load', run: run as never });
-      await page.wait(600_000);
+      await page.wait(1_000);
       expect(page.heard('loaded')).toEqual([{ type: 'loaded', name: run?.name }]);
       expect(await page.answer({ ask: 'digest' })).toBe(run?.digest);
       expect(await page.answer(NODE)).toEqual(node);
@@ -234,38 +236,36 @@ describe('parts that are loaded when they are missed', () => {
     expect([...needed].sort()).toEqual(Object.keys(PARTS).sort());
   });
 
-  it.each(['basics/debugging', 'basics/ingress', 'basics/rbac'])(
-    'give the same stops in the lesson %s',
-    async (name) => {
-      const { lesson } = readLesson(readFileSync(new URL(`../lessons/${name}.yaml`, import.meta.url), 'utf8')) as {
-        lesson: Lesson;
+  it.each(['basics/volumes', 'basics/ingress', 'basics/rbac'])('give the same stops in the lesson %s', async (name) => {
+    const { lesson } = readLesson(readFileSync(new URL(`../lessons/${name}.yaml`, import.meta.url), 'utf8')) as {
+      lesson: Lesson;
+    };
+    const play = async (page: Page): Promise<unknown[]> => {
+      const seen: unknown[] = [];
+      const call = async (asked: object): Promise<unknown> => {
+        const reply = await page.answer({ ask: 'lesson', ...asked } as Query & { ask: 'lesson' });
+        expect(reply).not.toHaveProperty('setback');
+        seen.push(reply);
+        return Object(reply).result;
       };
-      const play = async (page: Page): Promise<unknown[]> => {
-        const seen: unknown[] = [];
-        const call = async (asked: object): Promise<unknown> => {
-          const reply = await page.answer({ ask: 'lesson', ...asked } as Query & { ask: 'lesson' });
-          expect(reply).not.toHaveProperty('setback');
-          seen.push(reply);
-          return Object(reply).result;
-        };
-        let names: Names = {};
-        for (const [i, stop] of lesson.stops.entries()) {
-          const files = filesAt(lesson, i);
-          const entry = (await call({ call: 'enter', with: { stop, files, names } })) as { names: Names; at: number };
-          names = entry.names;
-          const stopData = { stop, files, names };
-          if (stop.tasks) await call({ call: 'solve', with: { stopData, since: entry.at, marks: [] } });
-          else await call({ call: 'pass', with: Object(await call({ call: 'begin', with: stopData })).end });
-        }
-        const marks = page.heard('frame').flatMap(({ frame }) => frame.marks);
-        return [seen, marks, page.objects, await page.answer({ ask: 'run' })];
-      };
-      const lazy = new Page('lazily', { ...lesson.cluster, seed: 1 });
-      const seen = await play(lazy);
-      expect(lazy.downloads.length).toBeGreaterThan(1);
-      expect(seen).toEqual(await play(new Page('at once', { ...lesson.cluster, seed: 1 })));
-    },
-  );
+      let names: Names = {};
+      for (const [i, stop] of lesson.stops.entries()) {
+        const files = filesAt(lesson, i);
+        const entry = (await call({ call: 'enter', with: { stop, files, names } })) as { names: Names; at: number };
+        names = entry.names;
+        const stopData = { stop, files, names };
+        if (stop.tasks) await call({ call: 'solve', with: { stopData, since: entry.at, marks: [] } });
+        else await call({ call: 'pass', with: Object(await call({ call: 'begin', with: stopData })).end });
+      }
+      const marks = page.heard('frame').flatMap(({ frame }) => frame.marks);
+      return [seen, marks, page.objects, await page.answer({ ask: 'run' })];
+    };
+    const expected = await play(new Page('at once', { ...lesson.cluster, seed: 1 }));
+    const lazy = new Page('lazily', { ...lesson.cluster, seed: 1 });
+    const seen = await play(lazy);
+    expect(lazy.downloads.length).toBeGreaterThan(1);
+    expect(seen).toEqual(expected);
+  });
 
   it('let a script in a Secret read /proc', async () => {
     const page = new Page('lazily');

@@ -27,7 +27,7 @@ export const SYSTEM_FILES =
 
 /** What the static pods of kubeadm mount. It is there as long as nobody has changed a node's files. */
 export const KUBEADM_FILES =
-  /^\/(etc\/kubernetes\/(pki(\/etcd)?|(scheduler|controller-manager)\.conf)|var\/lib\/etcd)$/;
+  /^\/(etc\/kubernetes\/(pki(\/etcd)?|(scheduler|controller-manager)\.conf)|etc\/ssl\/certs|var\/lib\/etcd)$/;
 
 export function noteChange(disk: Disk, path: string): void {
   disk.set(CHANGED, { text: `${disk.get(CHANGED)?.text ?? ''}${path}\n` });

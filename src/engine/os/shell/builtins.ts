@@ -21,11 +21,13 @@ declare module '../../kernel/parts.ts' {
 
 /** Programs of a part, whose names are known before it is loaded. */
 export function programsIn<World extends ShellWorld>(table: () => Programs<World>, names: string): Programs<World> {
-  const named = (name: string): [string, Program<World>] => [
-    name,
-    (argv, io) => (table()[name] as Program<World>)(argv, io),
-  ];
-  return Object.fromEntries(names.split(/\s+/).map(named));
+  const named = (name: string): Program<World> => {
+    const real = (): Program<World> => table()[name] as Program<World>;
+    const program: Program<World> = (argv, io) => real()(argv, io);
+    // By this tag the shell tells whether a program waits (process.ts).
+    return Object.defineProperty(program, Symbol.toStringTag, { get: () => Reflect.get(real(), Symbol.toStringTag) });
+  };
+  return Object.fromEntries(names.split(/\s+/).map((name) => [name, named(name)]));
 }
 
 /** The commands that come with the shell. */

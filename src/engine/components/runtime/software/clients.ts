@@ -65,10 +65,10 @@ const CLIENTS: Readonly<Record<string, Client>> = {
 
 export const isClient = (name: string): boolean => Object.hasOwn(CLIENTS, name);
 
-export const clientNamed =
-  (name: string): Program =>
-  (argv, io) =>
-    part('database-clients').runClient(CLIENTS[name] as Client, argv, io);
+export const clientNamed = (name: string): Program =>
+  function* (argv, io) {
+    return yield* part('database-clients').runClient(CLIENTS[name] as Client, argv, io);
+  };
 
 declare module '../../../kernel/parts.ts' {
   interface Parts {
