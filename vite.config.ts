@@ -118,6 +118,7 @@ export default defineConfig(({ command }) => ({
   }),
   test: {
     environment: 'node',
+    setupFiles: ['scripts/test-setup.ts'],
     // Vitest empties style sheets, but exported pictures take their colours from one.
     css: { include: /\?raw$/ },
     maxWorkers: '100%',
