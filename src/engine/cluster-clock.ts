@@ -71,7 +71,7 @@ export class ClusterClock extends ClusterQueries {
   }
 
   /** When a planned fault starts, a fault ends or chaos strikes next. */
-  get nextDeedAt(): number | undefined {
+  get nextFaultAt(): number | undefined {
     return this.faultScheduler.next()?.at;
   }
 

@@ -1,7 +1,7 @@
 import type { SavedChoices } from '../model/choices.ts';
 import type { ClusterOptions } from '../model/cluster.ts';
 import { definitions } from './components.ts';
-import type { ClusterParts, InputState } from './inputs/state.ts';
+import type { InputState, KernelAndInputs } from './inputs/state.ts';
 import type { Kernel } from './kernel/kernel.ts';
 import { continueMoment, type Moment } from './kernel/moment.ts';
 import { type PackedSnapshot, unpack } from './kernel/pack.ts';
@@ -9,21 +9,21 @@ import { restoreSnapshot } from './kernel/snapshot.ts';
 import { bootstrap } from './setup/bootstrap.ts';
 import { planMachines } from './setup/machines.ts';
 
-/** The parts of a new cluster. */
-export function newParts(options: ClusterOptions, choices?: SavedChoices, begin = bootstrap): ClusterParts {
+/** The state of a new cluster. */
+export function newState(options: ClusterOptions, choices?: SavedChoices, begin = bootstrap): KernelAndInputs {
   const layout = planMachines(options);
   const kernel = begin(definitions, layout, options, choices);
   return [kernel, layout, { options, nextCommand: 1, nextFault: 1, faults: [], planned: [], chaos: [] }];
 }
 
-/** The parts of a cluster that continues a snapshot. Throws an `EngineError` for a snapshot that it cannot read. */
-export const snapshotParts = (snapshot: PackedSnapshot): ClusterParts =>
+/** The state of a cluster that continues a snapshot. Throws an `EngineError` for a snapshot that it cannot read. */
+export const stateOfSnapshot = (snapshot: PackedSnapshot): KernelAndInputs =>
   continued(restoreSnapshot(definitions, unpack(snapshot)));
 
-/** The parts of a cluster that continues from a moment. */
-export const momentParts = (moment: Moment): ClusterParts => continued(continueMoment(definitions, moment));
+/** The state of a cluster that continues from a moment. */
+export const stateOfMoment = (moment: Moment): KernelAndInputs => continued(continueMoment(definitions, moment));
 
-function continued({ kernel, more }: { kernel: Kernel; more: unknown }): ClusterParts {
+function continued({ kernel, more }: { kernel: Kernel; more: unknown }): KernelAndInputs {
   const kept = more as InputState;
   return [kernel, planMachines(kept.options), kept];
 }

@@ -23,12 +23,12 @@ import { badRequest } from './api/status.ts';
 import type { YamlDocument } from './api/yaml.ts';
 import { ClusterClock } from './cluster-clock.ts';
 import { KUBECTL } from './cluster-queries.ts';
-import { momentParts, newParts } from './cluster-state.ts';
+import { newState, stateOfMoment } from './cluster-state.ts';
 import type { ActTarget } from './inputs/acts/act-target.ts';
 import { deletionOf } from './inputs/acts/acts.ts';
 import { submitGroupChange, takeGroupAnswer } from './inputs/acts/group-changes.ts';
 import { callOf, responseOf } from './inputs/acts/rest.ts';
-import type { ClusterParts } from './inputs/state.ts';
+import type { KernelAndInputs } from './inputs/state.ts';
 import { factOfUsers, type UsersAct } from './inputs/users/acts.ts';
 import { beginUsers, endUsers } from './inputs/users/begin.ts';
 import { newUsersState } from './inputs/users/state.ts';
@@ -95,7 +95,7 @@ const LARGE_OBJECT_LIMIT = 40_000;
 
 /** A cluster for a page. With `choices` it generates the names and addresses that a saved run had. */
 export const createCluster = (options: ClusterOptions = {}, choices?: SavedChoices): SimulatedCluster =>
-  forPage(newParts(options, choices));
+  forPage(newState(options, choices));
 
 /**
  * The same, a little at a time. Each call of the result boots on until `stop` says true, and returns how far that has
@@ -105,21 +105,21 @@ export function bootCluster(
   options: ClusterOptions,
   choices?: SavedChoices,
 ): (stop: () => boolean) => number | SimulatedCluster {
-  const parts = newParts(options, choices, switchOn);
-  const [kernel] = parts;
+  const state = newState(options, choices, switchOn);
+  const [kernel] = state;
   const start = kernel.now;
-  return (stop) => (start === 0 || kernel.advanceTo(0, stop) ? forPage(parts) : 1 - kernel.now / start);
+  return (stop) => (start === 0 || kernel.advanceTo(0, stop) ? forPage(state) : 1 - kernel.now / start);
 }
 
-function forPage(parts: ClusterParts): SimulatedCluster {
+function forPage(state: KernelAndInputs): SimulatedCluster {
   stopIfPartMissed();
-  const cluster = new SimulatedCluster(...parts);
+  const cluster = new SimulatedCluster(...state);
   if (cluster.options.shortcuts) takeShortcuts(cluster.kernel);
   cluster.kernel.objectLimit = isLarge(cluster.options) ? LARGE_OBJECT_LIMIT : PAGE_OBJECT_LIMIT;
   return cluster;
 }
 
-export const continueFrom = (moment: Moment): SimulatedCluster => new SimulatedCluster(...momentParts(moment));
+export const continueFrom = (moment: Moment): SimulatedCluster => new SimulatedCluster(...stateOfMoment(moment));
 
 /** A cluster: it takes acts, and through its lower layers moves time and answers queries. It reports facts, not sentences. */
 export class SimulatedCluster extends ClusterClock implements ActTarget {

@@ -24,9 +24,9 @@ import type { WatchEvent } from './api/client/messages.ts';
 import { KINDS } from './api/kinds/index.ts';
 import { noteRead, noteWatch } from './api/shortcuts/readers.ts';
 import { type SchedulingDecision, FAULT_KINDS as WORDLESS_KINDS, SimulatedCluster as Wordless } from './cluster.ts';
-import { momentParts, newParts, snapshotParts } from './cluster-state.ts';
+import { newState, stateOfMoment, stateOfSnapshot } from './cluster-state.ts';
 import { definitions } from './components.ts';
-import { restartedParts } from './inputs/restart.ts';
+import { restartedState } from './inputs/restart.ts';
 import type { Moment } from './kernel/moment.ts';
 import { ENGINE_ID, type PackedSnapshot, unpack } from './kernel/pack.ts';
 import { deferredEventsFor } from './observe/deferred-events.ts';
@@ -117,6 +117,11 @@ export class SimulatedCluster extends Wordless implements Cluster {
     return super.list(kind, namespace);
   }
 
+  /** @deprecated Use `nextFaultAt`. */
+  get nextDeedAt(): number | undefined {
+    return this.nextFaultAt;
+  }
+
   override startFault(fault: Fault): ActiveFault {
     return activeFault(super.startFault(fault));
   }
@@ -194,7 +199,7 @@ export class SimulatedCluster extends Wordless implements Cluster {
 loadAllParts();
 
 export const createCluster = (options: ClusterOptions = {}): SimulatedCluster => {
-  const cluster = new SimulatedCluster(...newParts(options));
+  const cluster = new SimulatedCluster(...newState(options));
   if (options.shortcuts !== false) takeShortcuts(cluster.kernel);
   return cluster;
 };
@@ -205,11 +210,13 @@ export const createCluster = (options: ClusterOptions = {}): SimulatedCluster =>
  */
 export function restore(snapshot: PackedSnapshot): SimulatedCluster {
   const isForeign = snapshot.version === 2 && snapshot.engine !== ENGINE_ID;
-  return new SimulatedCluster(...(isForeign ? restartedParts(definitions, unpack(snapshot)) : snapshotParts(snapshot)));
+  return new SimulatedCluster(
+    ...(isForeign ? restartedState(definitions, unpack(snapshot)) : stateOfSnapshot(snapshot)),
+  );
 }
 
 /** Continues from a moment exactly as the original cluster would. */
-export const continueFrom = (moment: Moment): SimulatedCluster => new SimulatedCluster(...momentParts(moment));
+export const continueFrom = (moment: Moment): SimulatedCluster => new SimulatedCluster(...stateOfMoment(moment));
 
 /** The kinds of fault, by name. */
 export const FAULT_KINDS: Readonly<Record<string, FaultKind>> = Object.fromEntries(

@@ -6,7 +6,7 @@ import { LessonError } from '../model/lessons/calls.ts';
 import type { Lesson, Names } from '../model/lessons/lesson.ts';
 import type { RunInput } from '../model/run.ts';
 import { withCost } from '../model/work.ts';
-import { groundOf, type LessonHost, Performer } from '../worker/lessons/performer.ts';
+import { type LessonHost, lessonHostOf, Performer } from '../worker/lessons/performer.ts';
 import { enter } from '../worker/lessons/stops.ts';
 import { isBeforeFirstFrame } from './lesson.ts';
 
@@ -23,7 +23,7 @@ export interface FigureHost extends LessonHost {
 }
 
 export function hostOf(cluster: SimulatedCluster, before: readonly RunInput[] = []): FigureHost {
-  const ground = groundOf(cluster);
+  const ground = lessonHostOf(cluster);
   const inputs = [...before];
   return {
     ...ground,

@@ -5,7 +5,7 @@ import { loadAllParts } from '../engine/parts.ts';
 import { COURSE } from '../lessons/course.ts';
 import { filled, isNamed, type Stop } from '../model/lessons/lesson.ts';
 import { variablesOf } from '../model/lessons/variation.ts';
-import { groundOf } from '../worker/lessons/performer.ts';
+import { lessonHostOf } from '../worker/lessons/performer.ts';
 import { enter } from '../worker/lessons/stops.ts';
 import { sceneOf, watchCluster } from './scene.ts';
 
@@ -17,7 +17,7 @@ it.each(COURSE.challenges)('the picture of %s has everything that its cause poin
   const lesson = lessonAt(`src/lessons/challenges/${id}.yaml`);
   const watched = watchCluster(createCluster({ ...lesson.cluster, seed: 1 }));
   const stop = lesson.stops[0] as Stop;
-  const { names } = enter(groundOf(watched.cluster), {
+  const { names } = enter(lessonHostOf(watched.cluster), {
     stop,
     files: lesson.files ?? {},
     names: variablesOf(lesson, 1),

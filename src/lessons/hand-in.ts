@@ -9,12 +9,17 @@ export const MAX_HAND_IN_BYTES = 8_000_000;
 const NAME_LENGTH = 100;
 
 /** How far a student has come. */
-interface Place {
+interface StudentProgress {
   readonly answers: Readonly<Record<number, number>>;
   readonly visits: readonly (Entry & { readonly stopRun?: StopRun })[];
 }
 
-export function handInOf({ of, lesson }: Homework, run: Run, { answers, visits }: Place, student: string): HandIn {
+export function handInOf(
+  { of, lesson }: Homework,
+  run: Run,
+  { answers, visits }: StudentProgress,
+  student: string,
+): HandIn {
   const stops = visits.map(({ at, stopRun }, i): StopWork => {
     const stop = lesson.stops[i];
     const answerText = stop?.question?.answers[answers[i] ?? -1]?.text;

@@ -36,7 +36,7 @@ export interface Playback {
 }
 
 /** Where in which run a frame is. */
-export interface Place {
+export interface FramePosition {
   /** Grows with every new or loaded cluster. */
   readonly run: number;
   readonly branch: number;

@@ -5,7 +5,7 @@ import type { CompareWith, Difference } from './comparison.ts';
 import type { Frame } from './frame.ts';
 import type { LeaderPosition } from './lead.ts';
 import type { ClusterOptions } from './options.ts';
-import type { HistoryView, Place, Playback, Progress, Speed, Start } from './playback.ts';
+import type { FramePosition, HistoryView, Playback, Progress, Speed, Start } from './playback.ts';
 import type { Query, QueryAnswers } from './query.ts';
 import type { LedRun, LoadReport, Run, RunRecord } from './run.ts';
 import type { Beat, Telling } from './story.ts';
@@ -70,7 +70,7 @@ export type EngineEvent =
       readonly epoch: number;
       readonly frame: Frame;
       readonly playback: Playback;
-      readonly place: Place;
+      readonly place: FramePosition;
       /** With the first frame of a loaded run. */
       readonly record?: RunRecord;
     }

@@ -1,14 +1,14 @@
 /** The code of each view. To add one, see CONTRIBUTING.md. */
 
 import { FIRST_VIEW, type IdeaName, parseViewAddress, type ViewName } from '../model/view-addresses.ts';
-import type { Part } from './control-plane/context.ts';
+import type { ControlPlaneComponent } from './control-plane/context.ts';
 import { machinesView } from './machines/index.ts';
 import type { View } from './scene.ts';
 
 /** Gets the names in a view's address. */
 export type ViewMaker = (...names: string[]) => View;
 
-async function controlPlane(part?: Part): Promise<ViewMaker> {
+async function controlPlane(part?: ControlPlaneComponent): Promise<ViewMaker> {
   const { controlPlaneView } = await import('./control-plane/index.ts');
   return () => controlPlaneView(part);
 }

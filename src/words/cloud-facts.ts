@@ -1,5 +1,5 @@
 /** What the cloud can be asked for. */
-export type CloudDeed =
+export type CloudOperation =
   | 'GetInstance'
   | 'GetLoadBalancer'
   | 'EnsureLoadBalancer'
@@ -25,7 +25,7 @@ export type CloudFaultName =
 /** `of`: the machine, Service, range of pods or disk that it is about. */
 export interface CloudCall {
   who: string;
-  action: CloudDeed;
+  action: CloudOperation;
   of: string;
   machine?: string;
 }
@@ -65,7 +65,7 @@ export interface CloudBeatFacts {
   'balancer-updated': { service: string };
   'balancer-cancelled': { service: string };
   'balancer-deleted': { service: string; isGone: boolean };
-  'cloud-says-no': { action: CloudDeed; error: string };
+  'cloud-says-no': { action: CloudOperation; error: string };
   'machines-gone': OfNodes;
   'pods-collected': { node: string };
   'machines-off': OfNodes;

@@ -15,7 +15,7 @@ import { type Clock, Ticker } from './real-time.ts';
 import { SlowReplay } from './slow-replay.ts';
 
 /** What visitors need of whoever runs the cluster. */
-interface House {
+interface BridgeHost {
   readonly clock: Clock;
   readonly player: Player;
   history(): History | undefined;
@@ -56,37 +56,37 @@ const isRead = ({ method, path, query }: RestRequest): boolean =>
 /** Real programs that talk to the page's cluster: their writes are acts of the run, their reads are not, and time goes on for them. */
 export class BridgeClients {
   readonly slowReplay = new SlowReplay();
-  private readonly house: House;
+  private readonly host: BridgeHost;
   private readonly ticker: Ticker;
   private readonly exchanges = new Map<number, Exchange>();
   private heardAt = Number.NEGATIVE_INFINITY;
   /** The run and branch that they talk to. */
   private script: History['script'] | undefined;
 
-  constructor(house: House) {
-    this.house = house;
-    this.ticker = new Ticker(house.clock, (realMs) => this.beat(realMs));
+  constructor(host: BridgeHost) {
+    this.host = host;
+    this.ticker = new Ticker(host.clock, (realMs) => this.beat(realMs));
   }
 
   /** Whether time is theirs just now. The past can be looked at in peace, and a pause counts once all have hung up. */
   get haveTime(): boolean {
-    if (!this.areThere || this.house.history()?.isPast !== false) return false;
-    return this.exchanges.size > 0 || this.house.player.playing || this.slowReplay.isFlying(this.now);
+    if (!this.areThere || this.host.history()?.isPast !== false) return false;
+    return this.exchanges.size > 0 || this.host.player.playing || this.slowReplay.isFlying(this.now);
   }
 
   private get areThere(): boolean {
-    return this.exchanges.size > 0 || this.house.clock.now() - this.heardAt < LINGER_MS;
+    return this.exchanges.size > 0 || this.host.clock.now() - this.heardAt < LINGER_MS;
   }
 
   private get now(): number {
-    return this.house.history()?.cluster.now ?? 0;
+    return this.host.history()?.cluster.now ?? 0;
   }
 
   /** Null: nobody may visit any more. */
   receive(visit: BridgeRequest | null): void {
     this.ticker.catchUp(2 * BUSY_MS);
     this.dropStale();
-    this.heardAt = visit === null ? Number.NEGATIVE_INFINITY : this.house.clock.now();
+    this.heardAt = visit === null ? Number.NEGATIVE_INFINITY : this.host.clock.now();
     this.ticker.wake(BUSY_MS);
     if (visit === null) for (const id of [...this.exchanges.keys()]) this.take({ do: 'close', id });
     else this.take(visit);
@@ -99,10 +99,10 @@ export class BridgeClients {
 
   private take(visit: BridgeRequest): void {
     const { id } = visit;
-    const history = this.house.history();
+    const history = this.host.history();
     if (history === undefined) this.tell(id, unanswered('refused'));
     else if (visit.do === 'open') {
-      if (history.isPast) this.house.returnToNewest();
+      if (history.isPast) this.host.returnToNewest();
       if (isRead(visit.request)) this.read(history, id, visit.request);
       else this.write(history, id, visit.request);
     } else {
@@ -123,7 +123,7 @@ export class BridgeClients {
         return;
       }
       this.exchanges.set(id, { readOnlyCall, isWaiting: true });
-      this.slowReplay.add(readOnlyCall.way, cluster.now, this.house.player.visitedRate);
+      this.slowReplay.add(readOnlyCall.way, cluster.now, this.host.player.visitedRate);
     } catch {
       stopIfPartMissed();
       // Only the copy has failed.
@@ -137,7 +137,7 @@ export class BridgeClients {
       const call = cluster.calls.expect(request, (piece) => {
         const exchange = this.exchanges.get(id);
         if (exchange?.isWaiting)
-          this.slowReplay.add(cluster.calls.wayOf(call), cluster.now, this.house.player.visitedRate);
+          this.slowReplay.add(cluster.calls.wayOf(call), cluster.now, this.host.player.visitedRate);
         if (exchange !== undefined) this.tell(id, piece);
       });
       this.exchanges.set(id, { call, cluster, isWaiting: true, isSession: request.query?.stdout !== undefined });
@@ -151,19 +151,19 @@ export class BridgeClients {
     }
     listen?.();
     history.input(input, () => {});
-    this.house.player.begin(history);
+    this.host.player.begin(history);
   }
 
   private tell(id: number, piece: Piece): void {
     const exchange = this.exchanges.get(id);
     if (exchange !== undefined) exchange.isWaiting = false;
     if (isLastPiece(piece)) this.exchanges.delete(id);
-    this.house.tell({ id, piece });
+    this.host.tell({ id, piece });
   }
 
   /** Another run or branch is another cluster to them; a call does not even outlive a look into the past. */
   private dropStale(): void {
-    const history = this.house.history();
+    const history = this.host.history();
     const isOther = history?.script !== this.script;
     this.script = history?.script;
     if (isOther) {
@@ -178,13 +178,13 @@ export class BridgeClients {
 
   private beat(realMs: number): number | undefined {
     this.dropStale();
-    const history = this.house.history();
+    const history = this.host.history();
     if (history === undefined) return undefined;
     const { cluster } = history;
-    this.house.work((stop) => {
+    this.host.work((stop) => {
       if (!this.areThere) cluster.publish();
       if (!this.haveTime) return;
-      this.house.player.advanceVisited(history, realMs, stop);
+      this.host.player.advanceVisited(history, realMs, stop);
       for (const [id, exchange] of this.exchanges)
         if ('readOnlyCall' in exchange) for (const piece of exchange.readOnlyCall.take(cluster)) this.tell(id, piece);
     });

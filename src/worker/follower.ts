@@ -7,7 +7,7 @@ import type { LedRun, Playback, RunInput } from './protocol.ts';
 import type { Storyteller } from './storyteller.ts';
 
 /** What a follower needs of whoever runs the cluster. */
-interface House {
+interface FollowerHost {
   readonly story: Storyteller;
   create(options: ClusterOptions, choices?: SavedChoices): History;
   /** The history has come to another cluster. */
@@ -21,7 +21,7 @@ const isSame = (one: unknown, other: unknown): boolean => JSON.stringify(one) ==
 
 /** Keeps a cluster in step with one on another page: the same acts at the same places, the same time, the same beat. */
 export class Follower {
-  private readonly house: House;
+  private readonly host: FollowerHost;
   /** Until all of its inputs have been entered. */
   private run: LedRun | undefined;
   private isJoined = false;
@@ -33,8 +33,8 @@ export class Follower {
   /** Which story is told here for that. */
   private story: string | undefined;
 
-  constructor(house: House) {
-    this.house = house;
+  constructor(host: FollowerHost) {
+    this.host = host;
   }
 
   get isBusy(): boolean {
@@ -64,13 +64,13 @@ export class Follower {
     this.run = undefined;
     this.move(history, realMs, stop);
     this.tell(history);
-    this.house.story.advance(history, 0, stop);
+    this.host.story.advance(history, 0, stop);
     if (!this.isBusy) history.cluster.publish();
   }
 
   /** What the page is told with a frame. */
   playback(history: History): Playback {
-    const story = this.house.story.id;
+    const story = this.host.story.id;
     const isTold = this.told !== undefined && story !== undefined && this.story === this.storyKey;
     const told = isTold && this.told ? { story, beat: this.told.beat, isShown: this.told.isShown } : undefined;
     const led = history.differs === undefined ? 'exactly' : 'roughly';
@@ -81,7 +81,7 @@ export class Follower {
   private join(history: History, { options, inputs, choices }: LedRun): History {
     const { cluster } = history;
     if (!isSame([options, choices], [cluster.options, cluster.kernel.choices.saved]))
-      return this.house.create(options, choices);
+      return this.host.create(options, choices);
     const { inputs: own, end } = history.script;
     const isShared = (one: RunInput, i: number): boolean =>
       one.at === inputs[i]?.at && isSame(one.input, inputs[i].input);
@@ -91,7 +91,7 @@ export class Follower {
     if (other >= 0 || isBefore(theirs, end)) {
       const left = history.branch;
       history.cut(shared, isBefore(theirs, mine) ? theirs : mine);
-      this.house.show();
+      this.host.show();
       // What the user has done in it is theirs to keep.
       if (other < 0) history.remove(left);
     } else if (history.isPast && shared < inputs.length) this.seek(history, Number.MAX_VALUE);
@@ -118,15 +118,15 @@ export class Follower {
 
   private seek(history: History, at: number): void {
     history.seek(at);
-    this.house.show();
+    this.host.show();
   }
 
   private get storyKey(): string {
-    return `${this.house.story.id} ${this.told?.since} ${this.told?.telling}`;
+    return `${this.host.story.id} ${this.told?.since} ${this.told?.telling}`;
   }
 
   private tell(history: History): void {
-    const { story } = this.house;
+    const { story } = this.host;
     if (this.told === undefined || history.cluster.now < this.told.since) return;
     if (this.story !== this.storyKey) {
       story.tell(this.told.telling, undefined);

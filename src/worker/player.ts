@@ -118,7 +118,7 @@ export class Player {
     const { cluster } = history;
     const { now } = cluster;
     // At rest there are only heartbeats: the next one, rather than minutes without a word.
-    const isAtRest = cluster.settled && cluster.nextDeedAt === undefined && !history.isPast;
+    const isAtRest = cluster.settled && cluster.nextFaultAt === undefined && !history.isPast;
     const isOf = (address: string): boolean => address === component || address.startsWith(`${component}@`);
     const shows = ({ periodic, from, to }: Message): boolean =>
       (isAtRest || !periodic) && from !== to && (component === undefined || isOf(from) || isOf(to));

@@ -15,11 +15,11 @@ import type { MachineConfig } from '../os/node/config.ts';
 import type { KubectlState } from '../programs/api-client/state.ts';
 import { startKubeadm, takeShortcuts } from '../setup/bootstrap.ts';
 import { LAPTOP, planMachines } from '../setup/machines.ts';
-import type { ClusterParts, InputState } from './state.ts';
+import type { InputState, KernelAndInputs } from './state.ts';
 import { beginUsers } from './users/begin.ts';
 import { newUsersState } from './users/state.ts';
 
-export function restartedParts(definitions: Definitions, snapshot: Snapshot): ClusterParts {
+export function restartedState(definitions: Definitions, snapshot: Snapshot): KernelAndInputs {
   const reader = new ForeignReader(snapshot.shared);
   const old = reader.lazily<InputState>(snapshot.more);
   const layout = planMachines(old.options);

@@ -15,4 +15,4 @@ export interface InputState extends FaultState {
 }
 
 /** What a cluster is made of. */
-export type ClusterParts = [kernel: Kernel, layout: MachineLayout, inputs: InputState];
+export type KernelAndInputs = [kernel: Kernel, layout: MachineLayout, inputs: InputState];

@@ -170,7 +170,7 @@ function disturb(kernel: Kernel, { active, broken }: DisturbancesDump): void {
 const isObject = (value: unknown): value is Record<string, unknown> => typeof value === 'object' && value !== null;
 
 /** Where a value was written first; undefined for the list of shared ones. */
-interface Place {
+interface FirstOccurrence {
   readonly inside: Record<string, unknown> | unknown[] | undefined;
   readonly name: string | number;
   readonly copy: object;
@@ -180,10 +180,10 @@ interface Place {
 /** A value that is met again goes into the list of shared ones; what differs in one place only is written once then. */
 class Writer {
   readonly shared: unknown[] = [];
-  private readonly places = new Map<object, Place>();
+  private readonly places = new Map<object, FirstOccurrence>();
 
   /** What stands for the value at that place. */
-  write(value: unknown, inside?: Place['inside'], name: string | number = 0): unknown {
+  write(value: unknown, inside?: FirstOccurrence['inside'], name: string | number = 0): unknown {
     if (!isObject(value)) return value;
     const place = this.places.get(value);
     if (place !== undefined) return this.again(place);
@@ -216,7 +216,7 @@ class Writer {
     copy.orders = orders;
   }
 
-  private again(place: Place): { $: number } {
+  private again(place: FirstOccurrence): { $: number } {
     if (place.number < 0) {
       place.number = this.shared.push(place.copy) - 1;
       if (place.inside !== undefined) (place.inside as Record<string, unknown>)[place.name] = { $: place.number };

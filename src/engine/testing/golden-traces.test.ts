@@ -6,7 +6,7 @@ import roll from '../testdata/golden/traces/roll.jsonl?raw';
 import sets from '../testdata/golden/traces/sets.jsonl?raw';
 import { ControlPlane } from './control-plane.ts';
 import { compareStories, inCommon, linesOf, type Recorded, readTrace, toRecorded } from './golden-trace.ts';
-import type { Part } from './scripted-agent.ts';
+import type { PodScript } from './scripted-agent.ts';
 
 /** When node-b no longer handled its pods, and when it did again; the records were made side by side. */
 const NODE_B_DIES = 15.2;
@@ -29,9 +29,9 @@ interface Scenario {
 }
 
 /** Where the pods of each image landed, and how long they took, in the order of their creation. */
-function partsOf(records: readonly Recorded[], images: readonly string[]): Record<string, Part[]> {
+function partsOf(records: readonly Recorded[], images: readonly string[]): Record<string, PodScript[]> {
   const hashes: string[] = [];
-  const parts: Record<string, Part[]> = Object.fromEntries(images.map((image) => [image, []]));
+  const parts: Record<string, PodScript[]> = Object.fromEntries(images.map((image) => [image, []]));
   for (const { t, kind, type, name, labels } of records as (Recorded & { labels: Record<string, string> })[]) {
     if (kind !== 'pods' || type !== 'ADDED') continue;
     const hash = labels['pod-template-hash'] ?? labels['controller-revision-hash'] ?? labels['job-name'] ?? '';

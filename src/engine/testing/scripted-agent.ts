@@ -17,7 +17,7 @@ import {
 } from '../kernel/types.ts';
 
 /** What happens to the pods of one image, in the order of their creation; times in ms after the pod was bound. */
-export interface Part {
+export interface PodScript {
   readonly node: string;
   readonly startsAfterMs?: number;
   readonly readyAfterMs?: number;
@@ -27,7 +27,7 @@ export interface Part {
 
 export interface AgentConfig {
   readonly server: string;
-  readonly parts: Readonly<Record<string, readonly Part[]>>;
+  readonly parts: Readonly<Record<string, readonly PodScript[]>>;
   /** Node that stops handling its pods, and its Lease, at that time. */
   readonly dead?: { readonly node: string; readonly at: number; readonly until?: number };
   /** Nodes that renew a Lease. */
@@ -38,7 +38,7 @@ interface AgentState {
   readonly config: AgentConfig;
   readonly client: ClientState;
   readonly seen: Record<string, number>;
-  readonly roles: Table<Part>;
+  readonly roles: Table<PodScript>;
   readonly leased: Record<string, true>;
   addresses: number;
 }
@@ -56,9 +56,9 @@ const STOP_AFTER_MS = 780;
 const RENEW_EVERY_MS = 10_000;
 /** So long after it is back, a node reports that it is ready. */
 const REPORT_AFTER_MS = 3460;
-const DEFAULT_PART: Part = { node: 'node-a', startsAfterMs: 260, readyAfterMs: 1270 };
+const DEFAULT_PART: PodScript = { node: 'node-a', startsAfterMs: 260, readyAfterMs: 1270 };
 const newPods = defineTable<KubernetesObject>('scripted-agent/pods');
-const newRoles = defineTable<Part>('scripted-agent/roles');
+const newRoles = defineTable<PodScript>('scripted-agent/roles');
 
 /**
  * Plays scheduler, nodes and user for the control plane's part of a recorded run: pods land where they landed in the
@@ -138,7 +138,7 @@ function take(state: AgentState, delta: Delta): Effect[] {
   const old = delta.old as Pod | undefined;
   if (pod.metadata.deletionTimestamp && !old?.metadata.deletionTimestamp) return [timer(`stop ${key}`, STOP_AFTER_MS)];
   if (!pod.spec.nodeName || old?.spec.nodeName) return [];
-  const { startsAfterMs, readyAfterMs, endsAfterMs } = state.roles.get(key) as Part;
+  const { startsAfterMs, readyAfterMs, endsAfterMs } = state.roles.get(key) as PodScript;
   const effects: Effect[] = [];
   if (startsAfterMs !== undefined) effects.push(timer(`start ${key}`, startsAfterMs));
   if (readyAfterMs !== undefined) effects.push(timer(`ready ${key}`, readyAfterMs));
@@ -192,7 +192,7 @@ function fire(state: AgentState, key: string, env: Env): Effect[] {
 }
 
 /** A daemon's pod names its node itself. */
-function nodeOf(pod: Pod, part: Part): string {
+function nodeOf(pod: Pod, part: PodScript): string {
   const required = pod.spec.affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution;
   return required?.nodeSelectorTerms[0]?.matchFields?.[0]?.values?.[0] ?? part.node;
 }

@@ -11,7 +11,7 @@ import { foremost, replicasOf } from '../status.ts';
 import { TEXT } from '../text.ts';
 import { cardBoxes } from './card.ts';
 import type { Context } from './context.ts';
-import type { Place } from './layout.ts';
+import type { ComponentArea } from './layout.ts';
 import { type Line, linesIn, mono, remark, sentence, small, spoken } from './lines.ts';
 import { type Finding, findingsOf, findingText, refusalOf, refusingStage, STAGES } from './stages.ts';
 import { WORDS } from './text.ts';
@@ -27,7 +27,7 @@ const REQUEST_SHARE = 1.9;
 /** From this width on, what a stage found stands in two columns. */
 const TWO_COLUMNS = 560;
 
-export function apiServerBoxes(context: Context, place: Place): Box[] {
+export function apiServerBoxes(context: Context, place: ComponentArea): Box[] {
   const { state, request } = context;
   const { phase = 'ready' } = viewOf(foremost(replicasOf(state, 'apiserver')), 'apiserver') ?? {};
   const trouble = phase === 'ready' ? undefined : phase === 'etcd lost' ? WORDS.api.etcdLost : WORDS.api.starting;

@@ -10,13 +10,13 @@ import { replicaBoxes } from '../machines/part.ts';
 import type { Box, Mark } from '../scene.ts';
 import { foremost, replicasOf } from '../status.ts';
 import { TEXT } from '../text.ts';
-import { addressOfPart, type Context, type Part } from './context.ts';
-import { type Place, REPLICAS_HEIGHT } from './layout.ts';
+import { addressOfPart, type Context, type ControlPlaneComponent } from './context.ts';
+import { type ComponentArea, REPLICAS_HEIGHT } from './layout.ts';
 import { type Line, linesIn, sentence, small } from './lines.ts';
 import { WORDS } from './text.ts';
 
 export interface Card {
-  readonly part: Part;
+  readonly part: ControlPlaneComponent;
   /** How it is, in a few words. */
   readonly summary: string;
   readonly isBad?: boolean;
@@ -26,7 +26,9 @@ export interface Card {
   inside(room: Rect): Box[];
 }
 
-const ABOUT: Readonly<Record<Part, { name: string; icon: IconName; term: string; does: string; lease?: string }>> = {
+const ABOUT: Readonly<
+  Record<ControlPlaneComponent, { name: string; icon: IconName; term: string; does: string; lease?: string }>
+> = {
   apiserver: { name: TEXT.apiServer.title, icon: 'apiserver', term: 'API server', does: TEXT.apiServer.idle },
   etcd: { name: 'etcd', icon: 'etcd', term: 'etcd', does: TEXT.etcd.does },
   scheduler: {
@@ -48,12 +50,12 @@ const ABOUT: Readonly<Record<Part, { name: string; icon: IconName; term: string;
   },
 };
 
-export const nameOfPart = (part: Part): string => ABOUT[part].name;
+export const nameOfPart = (part: ControlPlaneComponent): string => ABOUT[part].name;
 
 const HEADING = 36;
 const PAD = 10;
 
-export function cardBoxes(context: Context, { area, isFolded }: Place, card: Card): Box[] {
+export function cardBoxes(context: Context, { area, isFolded }: ComponentArea, card: Card): Box[] {
   const { state, roles } = context;
   const { part } = card;
   const { name, term } = ABOUT[part];
@@ -99,13 +101,26 @@ export function cardBoxes(context: Context, { area, isFolded }: Place, card: Car
   ];
 }
 
-function headingMarks({ roles }: Context, part: Part, area: Rect, y: number, isBad: boolean, note: Items): Mark[] {
+function headingMarks(
+  { roles }: Context,
+  part: ControlPlaneComponent,
+  area: Rect,
+  y: number,
+  isBad: boolean,
+  note: Items,
+): Mark[] {
   const number = roles.numberOf(part);
   const left = [icon(ABOUT[part].icon, isBad ? BAD : hueOf(part), 18), title(ABOUT[part].name), ...note];
   return row(PAD + 2, area.width - PAD, y, left, [number !== undefined && stepNumber(number, hueOf(part))]);
 }
 
-function foldedMarks(context: Context, part: Part, area: Rect, summary: string, isBad: boolean): Mark[] {
+function foldedMarks(
+  context: Context,
+  part: ControlPlaneComponent,
+  area: Rect,
+  summary: string,
+  isBad: boolean,
+): Mark[] {
   const style = { colour: isBad ? BAD : FAINT, isBold: isBad };
   if (area.width >= 260 && area.height < 60)
     return headingMarks(context, part, area, area.height / 2, isBad, [optional(1, small(summary, style))]);
@@ -133,7 +148,7 @@ function foldedMarks(context: Context, part: Part, area: Rect, summary: string, 
   );
 }
 
-function absentBox(part: Part, area: Rect): Box {
+function absentBox(part: ControlPlaneComponent, area: Rect): Box {
   const { name, term } = ABOUT[part];
   const { absent, short } = TEXT.cloudController;
   const room = rect(PAD, area.height < 60 ? 4 : 10, area.width - 2 * PAD, area.height - 8);
@@ -146,7 +161,7 @@ function absentBox(part: Part, area: Rect): Box {
 }
 
 /** Who the Lease object names, which may be a replica that has died since. */
-function leaseLines({ state }: Context, part: Part): Line[] {
+function leaseLines({ state }: Context, part: ControlPlaneComponent): Line[] {
   const { lease } = ABOUT[part];
   if (lease === undefined) return [];
   const host = state.object<Lease>(`Lease/kube-system/${lease}`)?.spec?.holderIdentity?.split('_')[0];

@@ -16,9 +16,9 @@ const PARTS = {
   'cloud-controllers': 'cloud-controller-manager',
 } as const;
 
-export type Part = (typeof PARTS)[keyof typeof PARTS];
+export type ControlPlaneComponent = (typeof PARTS)[keyof typeof PARTS];
 
-export const addressOfPart = (part: Part): string =>
+export const addressOfPart = (part: ControlPlaneComponent): string =>
   `control-plane/${Object.entries(PARTS).find(([, component]) => component === part)?.[0]}`;
 
 export interface Context {
@@ -31,20 +31,20 @@ export interface Context {
   /** The keys of the objects that the reader or the story is on, the most important first. */
   readonly about: readonly string[];
   /** The part that gets the room. It is pinned when the address names it. */
-  readonly open: Part;
+  readonly open: ControlPlaneComponent;
   readonly isPinned: boolean;
   /** Whether a lesson leaves this in the picture. */
   has(name: string): boolean;
 }
 
-export function contextOf(state: ClusterState, focus: Focus, pinned: Part | undefined): Context {
+export function contextOf(state: ClusterState, focus: Focus, pinned: ControlPlaneComponent | undefined): Context {
   const { selection, step, only, points = [] } = focus;
   const questions = new Questions(focus);
   const messages = [...(selection?.type === 'message' ? [selection.id] : []), ...requestsOf(step)];
   const selected = selection?.type === 'object' ? [selection.key] : [];
   const named = only && new Set(only.map((name) => partNamed(name) ?? name));
   const has = (name: string): boolean => named?.has(name) !== false || name === 'apiserver' || name === pinned;
-  const runs = (part: Part | undefined): boolean =>
+  const runs = (part: ControlPlaneComponent | undefined): boolean =>
     part !== undefined && has(part) && replicasOf(state, part).length > 0;
   return {
     ...{ state, focus, questions, has },
@@ -59,7 +59,7 @@ export function contextOf(state: ClusterState, focus: Focus, pinned: Part | unde
   };
 }
 
-function partNamed(name: string): Part | undefined {
+function partNamed(name: string): ControlPlaneComponent | undefined {
   const component = name === 'cloud' ? 'cloud-controller-manager' : componentOf(name);
   return Object.values(PARTS).find((part) => part === component);
 }

@@ -5,7 +5,7 @@ import type { Lease } from '../../model/api/generated/types.ts';
 import type { Focus } from '../focus.ts';
 import { type Watched, watch } from '../testing/clusters.ts';
 import { flawsOf, textOf } from '../testing/flaws.ts';
-import type { Part } from './context.ts';
+import type { ControlPlaneComponent } from './context.ts';
 import { controlPlaneView } from './index.ts';
 
 const LAPTOP = { width: 1440, height: 728 };
@@ -21,7 +21,7 @@ function clusterAfter(commands: readonly string[], options: ClusterOptions = {})
 }
 
 /** What can be read in the boxes whose ids begin with `id`. */
-function read(watched: Watched, part: Part, id: string, focus: Focus = {}, size = LAPTOP): string {
+function read(watched: Watched, part: ControlPlaneComponent, id: string, focus: Focus = {}, size = LAPTOP): string {
   const scene = answered(controlPlaneView(part), watched, focus, size);
   expect(flawsOf(scene)).toEqual([]);
   return textOf(scene.boxes.filter((box) => box.id.startsWith(id)));

@@ -13,7 +13,7 @@ import { foremost, replicasOf } from '../status.ts';
 import { TEXT } from '../text.ts';
 import { cardBoxes } from './card.ts';
 import type { Context } from './context.ts';
-import type { Place } from './layout.ts';
+import type { ComponentArea } from './layout.ts';
 import { small } from './lines.ts';
 import { loopBoxes } from './loop.ts';
 import { WORDS } from './text.ts';
@@ -27,7 +27,7 @@ const MOST_ROWS = 2;
 const LOOP_HEIGHT = 290;
 const MOST_LOOP_HEIGHT = 420;
 
-export function controllersBoxes(context: Context, place: Place, part: Manager): Box[] {
+export function controllersBoxes(context: Context, place: ComponentArea, part: Manager): Box[] {
   const process = foremost(replicasOf(context.state, part));
   const { controllers = [], leading } = viewOf(process, part) ?? {};
   const names = controllers.map(({ name }) => name);

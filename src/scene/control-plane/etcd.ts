@@ -10,7 +10,7 @@ import { replicasOf } from '../status.ts';
 import { TEXT } from '../text.ts';
 import { cardBoxes } from './card.ts';
 import type { Context } from './context.ts';
-import type { Place } from './layout.ts';
+import type { ComponentArea } from './layout.ts';
 import { LINE, linesIn, mono, remark, sentence, small } from './lines.ts';
 import { groupBoxes, groupOf } from './raft.ts';
 import { WORDS } from './text.ts';
@@ -22,7 +22,7 @@ const MOST_KEYS = 14;
 const LEAST_KEYS = 4;
 const SIDE_BY_SIDE = 580;
 
-export function etcdBoxes(context: Context, place: Place): Box[] {
+export function etcdBoxes(context: Context, place: ComponentArea): Box[] {
   const { state } = context;
   const group = replicasOf(state, 'etcd').length > 1 ? groupOf(state) : undefined;
   const revision = TEXT.etcd.revisionIs(state.etcdRevision);

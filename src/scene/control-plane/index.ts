@@ -2,16 +2,16 @@
 import type { Box, View } from '../scene.ts';
 import { withFaults, withStep } from '../wires.ts';
 import { apiServerBoxes } from './api-server.ts';
-import { type Context, contextOf, type Part } from './context.ts';
+import { type Context, type ControlPlaneComponent, contextOf } from './context.ts';
 import { controllersBoxes } from './controllers.ts';
 import { etcdBoxes } from './etcd.ts';
-import { layoutOf, type Place } from './layout.ts';
+import { type ComponentArea, layoutOf } from './layout.ts';
 import { schedulerBoxes } from './scheduler.ts';
 import { surroundingBoxes, wiresOf } from './surroundings.ts';
 
 /** Unless a part is pinned, the room goes to the one that the story or the reader is on. */
 export const controlPlaneView =
-  (pinned?: Part): View =>
+  (pinned?: ControlPlaneComponent): View =>
   (state, focus, size) => {
     const context = contextOf(state, focus, pinned);
     const layout = layoutOf(context, size);
@@ -26,7 +26,7 @@ export const controlPlaneView =
     );
   };
 
-function partBoxes(context: Context, part: Part, place: Place): Box[] {
+function partBoxes(context: Context, part: ControlPlaneComponent, place: ComponentArea): Box[] {
   switch (part) {
     case 'apiserver':
       return apiServerBoxes(context, place);

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { answered } from '../../headless/scene.ts';
 import { anyCluster, anyFocus, anySize, clusterOf } from '../testing/clusters.ts';
 import { flawsOf } from '../testing/flaws.ts';
-import type { Part } from './context.ts';
+import type { ControlPlaneComponent } from './context.ts';
 import { controlPlaneView } from './index.ts';
 
 /** `SCENE_CLUSTERS=100 SCENE_SEED=7` tries more, and others. */
@@ -12,7 +12,7 @@ const clusters = fc.sample(anyCluster, {
   numRuns: Number(process.env.SCENE_CLUSTERS ?? 6),
 });
 
-const anyPart = fc.constantFrom<(Part | undefined)[]>(
+const anyPart = fc.constantFrom<(ControlPlaneComponent | undefined)[]>(
   ...([
     undefined,
     undefined,

@@ -1,9 +1,9 @@
 /** Gives each part its place: etcd left of the API server, the controllers and the scheduler right of it. */
 import { clamp, columns, type Rect, rect, type Size } from '../geometry.ts';
 import { replicasOf } from '../status.ts';
-import type { Context, Part } from './context.ts';
+import type { Context, ControlPlaneComponent } from './context.ts';
 
-export interface Place {
+export interface ComponentArea {
   readonly area: Rect;
   /** A folded part shows only its name and how it is. */
   readonly isFolded: boolean;
@@ -13,19 +13,21 @@ export interface Layout extends Size {
   readonly kubectl: Rect;
   readonly frame: Rect;
   readonly workers: Rect | undefined;
-  readonly places: ReadonlyMap<Part, Place>;
+  readonly places: ReadonlyMap<ControlPlaneComponent, ComponentArea>;
   /** The folded parts stand in a row above the open one, and there are no wires. */
   readonly isNarrow: boolean;
 }
 
-const SIDES: readonly (readonly Part[])[] = [
+const SIDES: readonly (readonly ControlPlaneComponent[])[] = [
   ['etcd', 'cloud-controller-manager'],
   ['apiserver'],
   ['controller-manager', 'scheduler'],
 ];
 
 /** The width that a part needs, the width that it gets when the address names it, and the height that it needs. */
-const NEEDS: Readonly<Record<Part, { readonly least: number; readonly roomy: number; readonly height: number }>> = {
+const NEEDS: Readonly<
+  Record<ControlPlaneComponent, { readonly least: number; readonly roomy: number; readonly height: number }>
+> = {
   apiserver: { least: 400, roomy: 620, height: 400 },
   etcd: { least: 230, roomy: 640, height: 200 },
   'controller-manager': { least: 420, roomy: 620, height: 300 },
@@ -62,7 +64,7 @@ export function layoutOf(context: Context, size: Size): Layout {
   const frame = rect(margin, top, size.width - 2 * margin, height - top - foot);
   const room = rect(frame.x + pad, frame.y + heading, frame.width - 2 * pad, frame.height - heading - pad);
   const places = new Map(isNarrow ? asTabs(context, sides.flat(), room, tabs) : asColumns(context, sides, room));
-  const hub = isNarrow ? frame : (places.get('apiserver') as Place).area;
+  const hub = isNarrow ? frame : (places.get('apiserver') as ComponentArea).area;
   return {
     ...{ width: size.width, height, frame, places, isNarrow },
     kubectl: rect(hub.x + (isNarrow ? 0 : 12), isNarrow ? 4 : 8, 100, 30),
@@ -70,28 +72,44 @@ export function layoutOf(context: Context, size: Size): Layout {
   };
 }
 
-function heightOf({ state }: Context, part: Part): number {
+function heightOf({ state }: Context, part: ControlPlaneComponent): number {
   const { length } = replicasOf(state, part);
   if (length <= 1) return NEEDS[part].height;
   return NEEDS[part].height + (part === 'etcd' ? 30 + length * MEMBER_HEIGHT : REPLICAS_HEIGHT);
 }
 
-function asTabs({ open, state }: Context, parts: readonly Part[], room: Rect, tabs: number): [Part, Place][] {
+function asTabs(
+  { open, state }: Context,
+  parts: readonly ControlPlaneComponent[],
+  room: Rect,
+  tabs: number,
+): [ControlPlaneComponent, ComponentArea][] {
   const others = parts.filter((part) => part !== open && replicasOf(state, part).length > 0);
   const cells = columns({ ...room, height: FOLDED_HEIGHT }, others.length, 4);
   return [
-    ...others.map((part, i): [Part, Place] => [part, { area: cells[i] as Rect, isFolded: true }]),
+    ...others.map((part, i): [ControlPlaneComponent, ComponentArea] => [
+      part,
+      { area: cells[i] as Rect, isFolded: true },
+    ]),
     [open, { area: { ...room, y: room.y + tabs, height: room.height - tabs }, isFolded: false }],
   ];
 }
 
 /** The open part is unfolded first, then the API server, then the others while there is room. */
-function asColumns(context: Context, all: readonly (readonly Part[])[], room: Rect): [Part, Place][] {
+function asColumns(
+  context: Context,
+  all: readonly (readonly ControlPlaneComponent[])[],
+  room: Rect,
+): [ControlPlaneComponent, ComponentArea][] {
   const { open, isPinned } = context;
   const sides = all
     .filter((parts) => parts.length > 0)
-    .map((parts) => ({ parts, main: parts.includes(open) ? open : (parts[0] as Part), width: FOLDED_WIDTH }));
-  const rank = (part: Part): number => (part === open ? 0 : part === 'apiserver' ? 1 : 2);
+    .map((parts) => ({
+      parts,
+      main: parts.includes(open) ? open : (parts[0] as ControlPlaneComponent),
+      width: FOLDED_WIDTH,
+    }));
+  const rank = (part: ControlPlaneComponent): number => (part === open ? 0 : part === 'apiserver' ? 1 : 2);
   let spare = room.width - sides.length * (FOLDED_WIDTH + GUTTER) + GUTTER;
   for (const side of [...sides].sort((one, other) => rank(one.main) - rank(other.main))) {
     const isOpen = side.main === open;
@@ -112,12 +130,17 @@ function asColumns(context: Context, all: readonly (readonly Part[])[], room: Re
   });
 }
 
-const stripsOf = (parts: readonly Part[]): number => (parts.length - 1) * (FOLDED_HEIGHT + GAP);
+const stripsOf = (parts: readonly ControlPlaneComponent[]): number => (parts.length - 1) * (FOLDED_HEIGHT + GAP);
 
 /** One or two parts above each other. */
-function stacked(context: Context, parts: readonly Part[], main: Part, column: Rect): [Part, Place][] {
+function stacked(
+  context: Context,
+  parts: readonly ControlPlaneComponent[],
+  main: ControlPlaneComponent,
+  column: Rect,
+): [ControlPlaneComponent, ComponentArea][] {
   const isFolded = column.width <= FOLDED_WIDTH;
-  const [upper, lower] = parts as [Part, Part?];
+  const [upper, lower] = parts as [ControlPlaneComponent, ControlPlaneComponent?];
   if (lower === undefined) return [[upper, { area: column, isFolded }]];
   const room = column.height - GAP;
   const [above, below] = [heightOf(context, upper), heightOf(context, lower)];
@@ -125,7 +148,7 @@ function stacked(context: Context, parts: readonly Part[], main: Part, column: R
   const areBothOpen = lower === 'scheduler' && !isAlone && above + below <= room;
   const shared = isFolded ? room / 2 : clamp((room * above) / (above + below), above, room - below);
   const split = Math.round(isFolded || areBothOpen ? shared : main === upper ? room - FOLDED_HEIGHT : FOLDED_HEIGHT);
-  const placeOf = (part: Part, area: Rect): [Part, Place] => [
+  const placeOf = (part: ControlPlaneComponent, area: Rect): [ControlPlaneComponent, ComponentArea] => [
     part,
     { area, isFolded: isFolded || (!areBothOpen && part !== main) },
   ];

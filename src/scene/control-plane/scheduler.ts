@@ -12,7 +12,7 @@ import { TEXT } from '../text.ts';
 import { cardBoxes } from './card.ts';
 import type { Context } from './context.ts';
 import { decisionPanel } from './decision.ts';
-import type { Place } from './layout.ts';
+import type { ComponentArea } from './layout.ts';
 import { LINE, type Line, linesIn, mono, PANEL_HEADING, type Panel, panel, sentence, small } from './lines.ts';
 import { arrow } from './loop.ts';
 import { WORDS } from './text.ts';
@@ -24,7 +24,7 @@ const GAP = 14;
 /** From this width on, the three steps stand side by side. */
 const WIDE = 600;
 
-export function schedulerBoxes(context: Context, place: Place): Box[] {
+export function schedulerBoxes(context: Context, place: ComponentArea): Box[] {
   const view = viewOf(foremost(replicasOf(context.state, 'scheduler')), 'scheduler');
   const waiting = QUEUES.reduce((sum, queue) => sum + (view?.counts[queue] ?? 0), 0);
   const summary = waiting === 0 ? TEXT.scheduler.empty : TEXT.scheduler.queue(waiting);

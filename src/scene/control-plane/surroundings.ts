@@ -8,7 +8,7 @@ import { machinesOf } from '../machines/context.ts';
 import type { Box, Wire } from '../scene.ts';
 import { nodeStatus, replicasOf, statusItem } from '../status.ts';
 import { TEXT } from '../text.ts';
-import type { Context, Part } from './context.ts';
+import type { Context, ControlPlaneComponent } from './context.ts';
 import type { Layout } from './layout.ts';
 import { mono } from './lines.ts';
 
@@ -84,7 +84,8 @@ export function wiresOf(context: Context, { places, kubectl, isNarrow }: Layout,
   if (isNarrow || hub === undefined) return [];
   const byId = new Map(boxes.map((box) => [box.id, box]));
   const middleOf = (id: string): number | undefined => byId.get(id) && centre(byId.get(id) as Rect).y;
-  const addresses = (part: Part): string[] => replicasOf(context.state, part).map(({ address }) => address);
+  const addresses = (part: ControlPlaneComponent): string[] =>
+    replicasOf(context.state, part).map(({ address }) => address);
   const plain = { carries: 'control', colour: WIRE, width: 1.5, to: 'apiserver', end: 'plug' } as const;
   const { x } = centre(kubectl);
   const wires: Wire[] = [

@@ -39,7 +39,7 @@ export interface Card {
   draw(area: Rect): Box[];
 }
 
-export interface Part {
+export interface FigureColumn {
   readonly cards: readonly Card[];
   /** Its share of the width beside other parts. */
   readonly weight: number;

@@ -10,7 +10,7 @@ import { type Point, rect, type Size } from '../geometry.ts';
 import { Questions } from '../questions.ts';
 import type { Box, Scene, Wire } from '../scene.ts';
 import { heading } from './card.ts';
-import type { Card, FigureContext, FigureSight, Part } from './context.ts';
+import type { Card, FigureColumn, FigureContext, FigureSight } from './context.ts';
 import { LEAST_CARD_HEIGHT, layoutOf } from './layout.ts';
 import {
   absentCard,
@@ -94,11 +94,11 @@ export function figureScene(state: ClusterState, focus: Focus, size: Size, sight
   };
 }
 
-function partOf(context: FigureContext, part: string): Part {
+function partOf(context: FigureContext, part: string): FigureColumn {
   const { state, namespace } = context;
   const [word = '', wanted] = part.split('/');
   const pod = state.object<Pod>(context.pod ?? '');
-  const one = (card: Card, weight: number): Part => ({ cards: [card], weight });
+  const one = (card: Card, weight: number): FigureColumn => ({ cards: [card], weight });
   if (isStrip(part)) return one(stripCard(context, part as 'output', pod), 1);
   if (isComponent(part)) return one(componentCard(context, part), 140);
   switch (word) {

@@ -1,7 +1,7 @@
 /** Places the parts of a figure side by side or above each other, and routes the wires between neighbours. */
 import { areSideBySide, heightOfPart, isStrip, PADDING, ROW_GAP } from '../../model/figures/size.ts';
 import { bottom, centre, columns, type Point, point, type Rect, rect, right, type Size } from '../geometry.ts';
-import type { Card, FigureContext, Part } from './context.ts';
+import type { Card, FigureColumn, FigureContext } from './context.ts';
 import { type Link, linksBetween } from './links.ts';
 
 export interface Layout {
@@ -14,16 +14,16 @@ const CARD_GAP = 8;
 export const LEAST_CARD_HEIGHT = 24;
 
 interface Row {
-  readonly parts: readonly Part[];
+  readonly parts: readonly FigureColumn[];
   readonly height: number;
 }
 
-export function layoutOf(context: FigureContext, parts: ReadonlyMap<string, Part>, size: Size): Layout {
+export function layoutOf(context: FigureContext, parts: ReadonlyMap<string, FigureColumn>, size: Size): Layout {
   const names = [...parts.keys()];
   const isBeside = areSideBySide(names, size.width);
   const main = names.filter((name) => !isStrip(name));
   const rowOf = (some: readonly string[]): Row => ({
-    parts: some.map((name) => parts.get(name) as Part),
+    parts: some.map((name) => parts.get(name) as FigureColumn),
     height: Math.max(...some.map((name) => heightOfPart(name, isBeside, context.workers, main.length === 1))),
   });
   const groups = [
@@ -40,7 +40,7 @@ export function layoutOf(context: FigureContext, parts: ReadonlyMap<string, Part
     y += area.height + ROW_GAP;
     return area;
   });
-  const chain = main.map((name) => parts.get(name) as Part);
+  const chain = main.map((name) => parts.get(name) as FigureColumn);
   const links = chain.map((part, i) => linksBetween(context, chain[i - 1]?.cards ?? [], part.cards));
   const layout = isBeside && areas[0] && chain[0] ? sideBySide(chain, links, areas[0]) : stacked(chain, links, areas);
   for (const [
@@ -68,9 +68,9 @@ function pile(places: Map<Card, Rect>, cards: readonly Card[], area: Rect, fills
   }
 }
 
-const holdsPods = ({ cards }: Part): boolean => cards.every(({ id }) => /^(pods\/|node\/|unplaced)/.test(id));
+const holdsPods = ({ cards }: FigureColumn): boolean => cards.every(({ id }) => /^(pods\/|node\/|unplaced)/.test(id));
 
-function sideBySide(chain: readonly Part[], links: readonly (readonly Link[])[], area: Rect): Building {
+function sideBySide(chain: readonly FigureColumn[], links: readonly (readonly Link[])[], area: Rect): Building {
   const places = new Map<Card, Rect>();
   const gap = chain.length > 3 ? 32 : chain.some(({ cards }) => cards[0]?.id.startsWith('probe')) ? 24 : 58;
   const unit = (area.width - gap * (chain.length - 1)) / chain.reduce((sum, { weight }) => sum + weight, 0);
@@ -118,7 +118,11 @@ function sideBySide(chain: readonly Part[], links: readonly (readonly Link[])[],
 const GUTTER = 44;
 
 /** A wire runs straight down between single cards, along the left to several, and along the right from several. */
-function stacked(chain: readonly Part[], links: readonly (readonly Link[])[], areas: readonly Rect[]): Building {
+function stacked(
+  chain: readonly FigureColumn[],
+  links: readonly (readonly Link[])[],
+  areas: readonly Rect[],
+): Building {
   const places = new Map<Card, Rect>();
   const wayInto = (i: number): 'down' | 'left' | 'right' | undefined => {
     if (!links[i]?.length) return undefined;

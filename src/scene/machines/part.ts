@@ -11,7 +11,7 @@ import { foremost, replicasOf } from '../status.ts';
 import { TEXT } from '../text.ts';
 import type { Context } from './context.ts';
 
-export interface Part {
+export interface ComponentTile {
   readonly component: string;
   readonly name: string;
   readonly icon: IconName;
@@ -29,7 +29,7 @@ export interface Part {
 
 const REPLICAS_HEIGHT = 24;
 
-export function partBoxes(context: Context, area: Rect, part: Part): Box[] {
+export function partBoxes(context: Context, area: Rect, part: ComponentTile): Box[] {
   const { state, roles } = context;
   const { component, name } = part;
   const replicas = replicasOf(state, component);
@@ -68,7 +68,7 @@ export function partBoxes(context: Context, area: Rect, part: Part): Box[] {
 }
 
 function headingOf(
-  part: Part,
+  part: ComponentTile,
   area: Rect,
   pad: number,
   isDown: boolean,

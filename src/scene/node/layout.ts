@@ -14,7 +14,7 @@ import { otherNodes, routesCard, usersOf } from './network.ts';
 import { podCard } from './pod.ts';
 import { type Card, Sheet, type Slot } from './sheet.ts';
 import { TEXT } from './text.ts';
-import { CRI_GAP, GUTTER, PAD, type Parts, WIRED, Wiring } from './wiring.ts';
+import { CRI_GAP, GUTTER, type NodeBoxes, PAD, WIRED, Wiring } from './wiring.ts';
 
 export const MARGIN = 8;
 export const TAB_HEIGHT = 28;
@@ -47,7 +47,7 @@ export function nodeScene(context: NodeContext, size: Size): Scene {
   const filter = filterOf(context);
   const rightWidth = isSideBySide ? clamp(Math.round(whole.width * 0.4), 340, 560) : whole.width;
   const left = isSideBySide ? { ...whole, width: whole.width - rightWidth - GUTTER } : whole;
-  const steeringAt = (y: number): Parts['steering'] => {
+  const steeringAt = (y: number): NodeBoxes['steering'] => {
     const side = { x: whole.x + whole.width - rightWidth, y, width: rightWidth };
     return shown.steering ? steeringHalf(context, filter, side, floorOf(side)) : undefined;
   };
@@ -76,14 +76,14 @@ export function nodeScene(context: NodeContext, size: Size): Scene {
 }
 
 /** `floor`: where the half should end. It goes further if what it holds needs more. */
-function runningHalf(context: NodeContext, filter: Filter, slot: Slot, floor: number): Parts['running'] {
+function runningHalf(context: NodeContext, filter: Filter, slot: Slot, floor: number): NodeBoxes['running'] {
   const [first, second] = columns({ ...slot, height: 0 }, 2, CRI_GAP) as [Rect, Rect];
   const [kubelet, runtime] = [agentBox(context, 'kubelet', first), agentBox(context, 'containerd', second)];
   const y = bottom(kubelet) + WIRED;
   return { kubelet, runtime, cards: runningCards(context, filter.open, { ...slot, y }, floor - y) };
 }
 
-function steeringHalf(context: NodeContext, filter: Filter, slot: Slot, floor: number): Parts['steering'] {
+function steeringHalf(context: NodeContext, filter: Filter, slot: Slot, floor: number): NodeBoxes['steering'] {
   const proxy = agentBox(context, 'kube-proxy', slot, filter.open && `Service/${filter.open}`);
   const y = bottom(proxy) + WIRED;
   return { proxy, rules: filterCard(context, filter, { ...slot, y }, floor - y) };

@@ -17,7 +17,7 @@ export const INSET = 22;
 const NAME_WIDTH = 280;
 
 /** The parts that are drawn. A lesson may leave out a half, or the routes. */
-export interface Parts {
+export interface NodeBoxes {
   readonly bar: Box;
   readonly running?: { readonly kubelet: Box; readonly runtime: Box; readonly cards: readonly Card[] };
   readonly steering?: { readonly proxy: Box; readonly rules: Card };
@@ -40,9 +40,9 @@ export class Wiring {
   /** Where wires from the API server cross the node's heading. */
   readonly crossings: number[] = [];
   readonly #context: NodeContext;
-  readonly #parts: Parts;
+  readonly #parts: NodeBoxes;
 
-  constructor(context: NodeContext, parts: Parts) {
+  constructor(context: NodeContext, parts: NodeBoxes) {
     this.#context = context;
     this.#parts = parts;
     if (parts.running) this.#running(parts.running);
@@ -50,7 +50,7 @@ export class Wiring {
     if (parts.routes) this.#network(parts.routes[0]);
   }
 
-  #running({ kubelet, runtime, cards }: NonNullable<Parts['running']>): void {
+  #running({ kubelet, runtime, cards }: NonNullable<NodeBoxes['running']>): void {
     const { open, details } = this.#context;
     const { isSideBySide, steering, routes: [routes] = [] } = this.#parts;
     this.#fromApiServer(kubelet, isSideBySide && kubelet.width >= NAME_WIDTH ? right(kubelet) - INSET : undefined);
@@ -74,7 +74,7 @@ export class Wiring {
       this.#drop(pod, routes, pod.x + INSET, {}, code(veth, { size: SMALL, colour: SOFT }));
   }
 
-  #steering({ proxy, rules: [rules] }: NonNullable<Parts['steering']>): void {
+  #steering({ proxy, rules: [rules] }: NonNullable<NodeBoxes['steering']>): void {
     const { isSideBySide, routes } = this.#parts;
     const mode = this.#context.details?.mode;
     const tool = mode && note(TEXT.atOnce(mode === 'nftables' ? 'nft' : 'iptables-restore'));

@@ -8,7 +8,7 @@ import { type Allowance, USUAL_LIMIT, WorkLimitError, withinLimit } from '../../
 import { reportOf } from '../commands/files.ts';
 import { whyTooLarge } from '../commands/progress.ts';
 import { lineOfBlock } from './blocks.ts';
-import { type Place, readFigureAt, siteFile } from './site-files.ts';
+import { readFigureAt, type SearchFolders, siteFile } from './site-files.ts';
 
 export { loadFigures } from '../../figures/index.ts';
 
@@ -28,7 +28,7 @@ const MOST_KNOWN = 500;
 /** `paths` are the files that it depends on. */
 export function buildFigure(
   text: string,
-  place: Place,
+  place: SearchFolders,
   allowance: Allowance = { limit: USUAL_LIMIT },
 ): Outcome & { readonly paths: readonly string[] } {
   const read = readFigureAt(text, place);

@@ -5,7 +5,7 @@ import { type Finding, reportOf } from '../commands/files.ts';
 import { type Block, isFigure, readMarkdown } from './blocks.ts';
 import { buildFigure } from './build.ts';
 import { readPage } from './html.ts';
-import { isInside, type Place, siteFile } from './site-files.ts';
+import { isInside, type SearchFolders, siteFile } from './site-files.ts';
 
 /** With `file`, an element names the file that has its text. */
 export type FoundFigure = Block & { readonly file?: string };
@@ -27,7 +27,7 @@ export const MARKDOWN_NAME = /\.(md|mdx|markdown)$/i;
 export function sourceOf(
   path: string,
   { line, text, file }: FoundFigure,
-): (Block & { path: string; place: Place }) | Finding {
+): (Block & { path: string; place: SearchFolders }) | Finding {
   const place = placeOf(path);
   if (file === undefined) return { line, text, path, place };
   const found = siteFile(file, place);
@@ -41,7 +41,7 @@ export function sourceOf(
 }
 
 /** The site's folder is the one in which the command runs, or the file's own if it lies elsewhere. */
-export function placeOf(path: string): Place {
+export function placeOf(path: string): SearchFolders {
   const folder = dirname(resolve(path));
   return { folders: [folder], root: isInside(process.cwd(), folder) ? process.cwd() : folder };
 }

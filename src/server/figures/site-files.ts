@@ -7,7 +7,7 @@ import { type FigureMistake, MAX_FIGURE_FILE_BYTES } from '../../model/figures/f
 import type { Files } from '../../model/lessons/lesson.ts';
 import { type Finding, textAt } from '../commands/files.ts';
 
-export interface Place {
+export interface SearchFolders {
   /** Where a relative path begins. With several, the first that has the file counts. */
   readonly folders: readonly string[];
   /** The site's folder. A path that begins with a slash begins here. */
@@ -22,7 +22,7 @@ export function isInside(root: string, path: string): boolean {
 /** The file's text and its real path, or why it may not or cannot be read. */
 export function siteFile(
   path: string,
-  { folders, root }: Place,
+  { folders, root }: SearchFolders,
 ): { readonly text: string; readonly at: string } | Finding {
   if (/^[a-z][a-z\d+.-]*:\/\//i.test(path))
     return { what: `"${path}" is an address. Save the file beside the page, and name it by its path.` };
@@ -44,7 +44,7 @@ export function siteFile(
 /** A figure with the texts of its files by their paths, and where they are on the disk. */
 export function readFigureAt(
   text: string,
-  place: Place,
+  place: SearchFolders,
 ): ReadFigure & { readonly files: Files; readonly paths: readonly string[] } {
   const mistakes: FigureMistake[] = [];
   const found = filesOf(text).flatMap(({ path, line }) => {

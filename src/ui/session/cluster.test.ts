@@ -1,6 +1,6 @@
 import { beforeEach, expect, it } from 'vitest';
 import type { Frame, MessageView } from '../../model/cluster.ts';
-import type { Place } from '../../worker/protocol.ts';
+import type { FramePosition } from '../../worker/protocol.ts';
 import { EMPTY_FRAME, requestNumbered } from '../testing/fixture.ts';
 import { createTestSession } from '../testing/session.ts';
 import { select, selectMessage } from './view.ts';
@@ -11,7 +11,12 @@ const session = createTestSession();
 let epoch = 0;
 let run = 0;
 
-function show(now: number, happened: readonly MessageView[], place: Partial<Place>, more: Partial<Frame> = {}): void {
+function show(
+  now: number,
+  happened: readonly MessageView[],
+  place: Partial<FramePosition>,
+  more: Partial<Frame> = {},
+): void {
   const frame: Frame = { ...EMPTY_FRAME, now, full: true, happened, ...more };
   session.source.emit({
     type: 'frame',

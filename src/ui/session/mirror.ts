@@ -13,7 +13,7 @@ import type {
 } from '../../model/cluster.ts';
 import type { ClusterState, PodCount } from '../../model/cluster-state.ts';
 import { type PodGrouping, PodGroups } from '../../model/pod-groups.ts';
-import type { BranchView, Place, RunRecord } from '../../worker/protocol.ts';
+import type { BranchView, FramePosition, RunRecord } from '../../worker/protocol.ts';
 import { createImmerStore } from '../kit/immer-store.ts';
 import { KeyIndex } from './key-index.ts';
 import { MirrorMachines } from './mirror-machines.ts';
@@ -45,7 +45,7 @@ const newPodGroups = (): Record<PodGrouping, PodGroups> => ({
 });
 
 /** The place of a frame that belongs to no run. */
-const placeOf = ({ now }: Frame): Place => ({ run: 0, branch: 1, newest: now, fresh: true });
+const placeOf = ({ now }: Frame): FramePosition => ({ run: 0, branch: 1, newest: now, fresh: true });
 
 /**
  * The cluster as the page knows it: frames in, objects and indexes out. Read-only for everybody else.
@@ -238,7 +238,7 @@ export class Mirror implements ClusterState {
     this.#topics.tell();
   }
 
-  #putPosition({ now, settled, etcdRevision }: Frame, epoch: number, { run, branch }: Place): void {
+  #putPosition({ now, settled, etcdRevision }: Frame, epoch: number, { run, branch }: FramePosition): void {
     this.#set('now', this.now !== now);
     this.#set('settled', this.settled !== settled);
     this.#set('revision', this.etcdRevision !== etcdRevision);
@@ -327,7 +327,7 @@ export class Mirror implements ClusterState {
     }
   }
 
-  #putHistory(frame: Frame, place: Place, loaded?: RunRecord): void {
+  #putHistory(frame: Frame, place: FramePosition, loaded?: RunRecord): void {
     const record = this.#records.add(frame, place, loaded);
     this.#set('record', record !== this.record);
     this.record = record;

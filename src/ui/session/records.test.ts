@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Frame, MessageView } from '../../model/cluster.ts';
 import type { Fact } from '../../words/facts.ts';
-import type { Place } from '../../worker/protocol.ts';
+import type { FramePosition } from '../../worker/protocol.ts';
 import { EMPTY_FRAME, requestNumbered } from '../testing/fixture.ts';
 import { Mirror } from './mirror.ts';
 
@@ -18,7 +18,7 @@ function frame(now: number, ids: readonly number[], full = false): Frame {
     marks: ids.map((id) => ({ at: id * 10, kind: 'act', fact: did(id) })),
   };
 }
-const place = (newest: number, more: Partial<Place> = {}): Place => ({
+const place = (newest: number, more: Partial<FramePosition> = {}): FramePosition => ({
   run: 1,
   branch: 1,
   newest,

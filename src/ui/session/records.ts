@@ -1,5 +1,5 @@
 import type { Caption, Frame, Mark, MessageView } from '../../model/cluster.ts';
-import type { BranchView, Place, RunRecord } from '../../worker/protocol.ts';
+import type { BranchView, FramePosition, RunRecord } from '../../worker/protocol.ts';
 import { type RequestSpan, withRequests } from './request-spans.ts';
 
 /** What is kept of the past for the panels and the timeline, for each branch; older entries are dropped. */
@@ -23,7 +23,7 @@ export class Records {
   #run = -1;
 
   /** Takes what a frame tells; gives the record of its branch. */
-  add(frame: Frame, { run, branch, fresh }: Place, loaded: BranchRecord | undefined): BranchRecord {
+  add(frame: Frame, { run, branch, fresh }: FramePosition, loaded: BranchRecord | undefined): BranchRecord {
     if (run !== this.#run || (run === 0 && frame.full)) {
       this.#run = run;
       this.#byBranch.clear();

@@ -3,7 +3,7 @@ import { createCluster, type SimulatedCluster } from '../../engine/cluster.ts';
 import { loadAllParts } from '../../engine/parts.ts';
 import type { Conditions, Where } from '../../model/lessons/lesson.ts';
 import { hasFields } from './fields.ts';
-import { groundOf, Performer } from './performer.ts';
+import { lessonHostOf, Performer } from './performer.ts';
 import { isRunOf } from './typed-commands.ts';
 import { Watch } from './watch.ts';
 
@@ -61,7 +61,7 @@ describe('in a cluster', () => {
   beforeAll(() => {
     loadAllParts();
     cluster = createCluster({ seed: 1, workers: 2 });
-    const performer = new Performer(groundOf(cluster), {});
+    const performer = new Performer(lessonHostOf(cluster), {});
     const policy = `{ apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: { name: web },
       spec: { podSelector: { matchLabels: { app: web } }, ingress: [{ from: [{ podSelector: { matchLabels: { run: friend } } }] }] } }`;
     performer.inTurn(

@@ -3,7 +3,7 @@ import type { SimulatedCluster } from '../../engine/cluster.ts';
 import type { StopData } from '../../model/lessons/calls.ts';
 import { filled, type Goal, type Step } from '../../model/lessons/lesson.ts';
 import { outputsOfCause, streakOf } from './goals.ts';
-import { groundOf, type LessonHost, PATIENCE_MS, Performer } from './performer.ts';
+import { type LessonHost, lessonHostOf, PATIENCE_MS, Performer } from './performer.ts';
 import { Watch } from './watch.ts';
 
 /** A broken cluster has to stay broken for so long when nobody helps, or after a wrong fix. */
@@ -26,7 +26,7 @@ export function flawsOfGoal(lessonHost: LessonHost, stopData: StopData): Flaw[] 
   const flaws = ofCause(start, stopData, goal);
   for (const [i, { do: steps }] of goal.wrongFixes?.entries() ?? []) {
     const path = `goal.wrongFixes[${i}].do`;
-    if (isMetAfter(groundOf(start.fork()), steps, path, LEFT_ALONE_MS))
+    if (isMetAfter(lessonHostOf(start.fork()), steps, path, LEFT_ALONE_MS))
       flaws.push([path, 'This wrong fix meets the goal. Rule it out with a condition in "also".']);
   }
   if (isMetAfter(lessonHost, [], 'goal', LEFT_ALONE_MS))

@@ -38,8 +38,8 @@ export interface LessonHost {
   advanceTo(target: number, stop?: (message: Message) => boolean): void;
 }
 
-/** A ground that keeps no past. */
-export function groundOf(cluster: SimulatedCluster): LessonHost {
+/** A host that keeps no past. */
+export function lessonHostOf(cluster: SimulatedCluster): LessonHost {
   const pending = new Map<OutcomePoll, (outcome: Outcome) => void>();
   return {
     cluster,

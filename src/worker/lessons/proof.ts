@@ -7,7 +7,7 @@ import { variablesOf } from '../../model/lessons/variation.ts';
 import { withCost } from '../../model/work.ts';
 import { flawsOfExam } from './exam-proof.ts';
 import { flawsOfGoal } from './goal-proof.ts';
-import { groundOf, type LessonHost } from './performer.ts';
+import { type LessonHost, lessonHostOf } from './performer.ts';
 import { enter, play } from './stops.ts';
 import { flawsOfTasks } from './tasks.ts';
 import { attempt } from './trial.ts';
@@ -31,7 +31,7 @@ export function flawsOf(lesson: Lesson, seed = lesson.cluster?.seed ?? 1, hear: 
   const first = known ?? withCost(() => createCluster(options));
   if (fresh.size >= KEPT_FRESH) fresh.clear();
   fresh.set(JSON.stringify(options), first);
-  const lessonHost = groundOf(first.result.fork());
+  const lessonHost = lessonHostOf(first.result.fork());
   const flaws: Flaw[] = [];
   let names: Names = variablesOf(lesson, seed);
   for (const [i, stop] of lesson.stops.entries()) {

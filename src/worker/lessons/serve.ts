@@ -12,7 +12,7 @@ import type { History } from '../history.ts';
 import type { Player } from '../player.ts';
 import { markExam } from './exams.ts';
 import { outputsOfCause, streakOf } from './goals.ts';
-import { groundOf, Performer } from './performer.ts';
+import { lessonHostOf, Performer } from './performer.ts';
 import { begin, enter, namesOf } from './stops.ts';
 import { reportOn, solve, startAt } from './task-calls.ts';
 import { attempt } from './trial.ts';
@@ -45,7 +45,7 @@ function callsOf(history: History, player: Player): Omit<LessonCalls, keyof Teac
       history.cluster.publish();
       return entry;
     },
-    tryEnter: (stopData) => enter(groundOf(history.cluster.fork()), stopData),
+    tryEnter: (stopData) => enter(lessonHostOf(history.cluster.fork()), stopData),
     find: (stopData) => namesOf(history.cluster, stopData),
     begin(stopData) {
       const stopRun = begin(history, stopData);

@@ -4,7 +4,7 @@ import { type Finding, filled, type Names, type Stop } from '../../model/lessons
 import { objectsOf, podsOf } from './counting.ts';
 import { fieldAt } from './fields.ts';
 import { nthName, withRenamed } from './generated-names.ts';
-import { APART_MS, groundOf, type LessonHost, PATIENCE_MS, Performer } from './performer.ts';
+import { APART_MS, type LessonHost, lessonHostOf, PATIENCE_MS, Performer } from './performer.ts';
 import { provideFiles } from './tasks.ts';
 import type { Watch } from './watch.ts';
 
@@ -66,7 +66,7 @@ export function play(lessonHost: LessonHost, stopData: StopData): StopRun {
   const stop = filled(stopData.stop, stopData.names);
   const { cluster } = lessonHost;
   const performer = begun(lessonHost, stopData);
-  if (stop.do === undefined && stop.until === undefined) return legOf(performer.watch, stop);
+  if (stop.do === undefined && stop.until === undefined) return stopRunOf(performer.watch, stop);
   const copy = cluster.fork();
   // Writes are counted from the first look on.
   performer.onLook = () =>
@@ -78,12 +78,12 @@ export function play(lessonHost: LessonHost, stopData: StopData): StopRun {
   const beat = look.beats.findLast(({ from, to }) => from < cluster.now && to < cluster.now + BEAT_ENDS_WITHIN_MS);
   const end = stop.until === undefined || (beat && beat === look.beats.at(-1)) ? look.endsAt : beat?.to;
   performer.pass(Math.max(0, (end ?? 0) - cluster.now));
-  return legOf(performer.watch, stop);
+  return stopRunOf(performer.watch, stop);
 }
 
 /** Plays a stop in a copy; only if it ends there are its acts begun in the cluster itself. */
 export function begin(lessonHost: LessonHost, stopData: StopData): StopRun {
-  const stopRun = play(groundOf(lessonHost.cluster.fork()), stopData);
+  const stopRun = play(lessonHostOf(lessonHost.cluster.fork()), stopData);
   begun(lessonHost, stopData);
   return stopRun;
 }
@@ -96,7 +96,7 @@ function begun(lessonHost: LessonHost, { stop, files, names }: StopData): Perfor
 }
 
 /** What has come of a stop by now. */
-export function legOf(watch: Watch, { question }: Stop): StopRun {
+export function stopRunOf(watch: Watch, { question }: Stop): StopRun {
   const happened = question?.answers.map(({ happens }) => watch.holds(happens)) ?? [];
   return { since: watch.since, end: watch.cluster.now, printed: watch.printed, happened };
 }

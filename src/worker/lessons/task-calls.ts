@@ -5,7 +5,7 @@ import type { TaskQuestion, TaskReport } from '../../model/lessons/calls.ts';
 import { filled } from '../../model/lessons/lesson.ts';
 import { editedIn } from '../../model/lessons/tasks.ts';
 import type { History } from '../history.ts';
-import { groundOf, Performer } from './performer.ts';
+import { lessonHostOf, Performer } from './performer.ts';
 import { markTasks, solveTasks } from './tasks.ts';
 import { Watch } from './watch.ts';
 
@@ -47,7 +47,7 @@ export function solve(history: History, { stopData, since, marks, terminal }: Ta
   const start = startAt(history, since);
   const view = terminal === undefined ? undefined : history.cluster.terminal(terminal, Number.MAX_SAFE_INTEGER);
   const isFree = view?.waitsFor === 'command' && view.host === undefined;
-  for (const host of [groundOf(history.cluster.fork()), history])
+  for (const host of [lessonHostOf(history.cluster.fork()), history])
     solveTasks(host, new Watch(host.cluster, start), tasks, marks, undefined, isFree ? terminal : undefined);
   history.cluster.publish();
 }

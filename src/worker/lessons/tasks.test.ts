@@ -4,7 +4,7 @@ import { loadAllParts } from '../../engine/parts.ts';
 import { lessonOf } from '../../lessons/test-example.ts';
 import type { Stop } from '../../model/lessons/lesson.ts';
 import { scoreOf } from '../../model/lessons/tasks.ts';
-import { groundOf, Performer } from './performer.ts';
+import { lessonHostOf, Performer } from './performer.ts';
 import { flawsOf } from './proof.ts';
 import { enter } from './stops.ts';
 import { markTasks } from './tasks.ts';
@@ -43,7 +43,7 @@ it('marks tasks however they were done, keeps them done, and picks the hint that
   const { stops, files = {} } = lessonOf(TEXT);
   const stop = stops[0] as Stop;
   const tasks = stop.tasks ?? [];
-  const host = groundOf(createCluster({ workers: 1 }));
+  const host = lessonHostOf(createCluster({ workers: 1 }));
   enter(host, { stop, files, names: {} });
   const start = host.cluster.fork();
   const after = (line: string, before?: ReturnType<typeof markTasks>) => {
@@ -79,7 +79,7 @@ it('lets the reader edit a file as its author wrote it, also after the lesson ha
   const { stops, files = {} } = lessonOf(
     TEXT.replace('    tasks:', '    prepare: [{ apply: map.yaml }, ls]\n    tasks:'),
   );
-  const host = groundOf(createCluster({ workers: 1 }));
+  const host = lessonHostOf(createCluster({ workers: 1 }));
   enter(host, { stop: stops[0] as Stop, files, names: {} });
   expect(host.cluster.laptopFile('map.yaml')).toBe(files['map.yaml']);
 });

@@ -2,7 +2,7 @@ import type { StopData } from '../../model/lessons/calls.ts';
 import { type Conditions, filled, type Task } from '../../model/lessons/lesson.ts';
 import { filesHandedOutAt } from '../../model/lessons/named-files.ts';
 import { COMMON_MISTAKES, type CommonMistake, type TaskMark } from '../../model/lessons/tasks.ts';
-import { APART_MS, groundOf, type LessonHost, PATIENCE_MS, Performer } from './performer.ts';
+import { APART_MS, type LessonHost, lessonHostOf, PATIENCE_MS, Performer } from './performer.ts';
 import { Watch } from './watch.ts';
 
 /** A task that is not done must stay so for this long when nobody helps. */
@@ -87,7 +87,7 @@ export function solveTasks(
 /** What is wrong with the tasks of a stop that was just entered. Afterwards they are solved in the host's cluster. */
 export function flawsOfTasks(lessonHost: LessonHost, { stop, names }: StopData): [string, string][] {
   const tasks = filled(stop.tasks ?? [], names);
-  const idle = new Performer(groundOf(lessonHost.cluster.fork()), {});
+  const idle = new Performer(lessonHostOf(lessonHost.cluster.fork()), {});
   let early = -1;
   idle.pass(LEFT_ALONE_MS, () => {
     early = markTasks(idle.watch, tasks).findIndex(({ isDone }) => isDone);

@@ -4,8 +4,8 @@ import type { Sample, StopData, Trial } from '../../model/lessons/calls.ts';
 import { type Control, filled, type Reading } from '../../model/lessons/lesson.ts';
 import { endpointsOf, hostsOf, podsOf, rulesOf } from './counting.ts';
 import { isWithin } from './fields.ts';
-import { groundOf, type LessonHost, Performer } from './performer.ts';
-import { legOf } from './stops.ts';
+import { type LessonHost, lessonHostOf, Performer } from './performer.ts';
+import { stopRunOf } from './stops.ts';
 
 /** Tries a value of a stop's control in a copy of the cluster, or in `host`. */
 export function attempt(original: SimulatedCluster, stopData: StopData, value: number, host?: LessonHost): Trial {
@@ -14,7 +14,7 @@ export function attempt(original: SimulatedCluster, stopData: StopData, value: n
   const control = stop.control as Control;
   const choice = control.choices?.[value];
   const ground =
-    host ?? groundOf(choice?.cluster ? createCluster({ ...original.options, ...choice.cluster }) : original.fork());
+    host ?? lessonHostOf(choice?.cluster ? createCluster({ ...original.options, ...choice.cluster }) : original.fork());
   const { cluster } = ground;
   const old = new Set(cluster.list('Pod').map(({ metadata }) => metadata.uid));
   const performer = new Performer(ground, filled(stopData.files, names));
@@ -24,7 +24,7 @@ export function attempt(original: SimulatedCluster, stopData: StopData, value: n
   if (control.seconds === undefined) performer.untilQuiet();
   else performer.pass(control.seconds * 1000);
   const made = podsOf(cluster, 'all', { are: 'new' }, old).map(({ metadata }) => metadata.name ?? '');
-  const stopRun = legOf(performer.watch, stop);
+  const stopRun = stopRunOf(performer.watch, stop);
   return {
     ...stopRun,
     ...sceneOf(cluster),

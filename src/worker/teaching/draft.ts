@@ -5,7 +5,7 @@ import { type Draft, type DraftedStop, LessonError, type PrintedLine } from '../
 import { CHECKED_SEEDS, type Finding, MAX_LESSON_BYTES, type Names, type Step } from '../../model/lessons/lesson.ts';
 import type { Run } from '../../model/run.ts';
 import { titleOf } from '../act-title.ts';
-import { groundOf, type LessonHost } from '../lessons/performer.ts';
+import { type LessonHost, lessonHostOf } from '../lessons/performer.ts';
 import { enter, play } from '../lessons/stops.ts';
 import { TERMINAL } from '../lessons/watch.ts';
 import { type Command, doneIn, type OtherAct } from './commands-of-run.ts';
@@ -93,7 +93,7 @@ class Drafter {
     let facts: DraftedStop['facts'] = [];
     try {
       for (const before of this.played) {
-        const host = remembering(groundOf(before.cluster.fork()));
+        const host = remembering(lessonHostOf(before.cluster.fork()));
         const { names } = enter(host, { stop, files: {}, names: before.names });
         const { printed, end } = play(host, { stop, files: {}, names });
         if (played.length === 0) {

@@ -12,7 +12,7 @@ import { variablesOf } from '../../model/lessons/variation.ts';
 import { type Allowance, USUAL_LIMIT, WorkLimitError, withinLimit } from '../../model/work.ts';
 import { History } from '../history.ts';
 import { streakOf } from '../lessons/goals.ts';
-import { groundOf, type LessonHost } from '../lessons/performer.ts';
+import { type LessonHost, lessonHostOf } from '../lessons/performer.ts';
 import { enter, play } from '../lessons/stops.ts';
 import { markTasks } from '../lessons/tasks.ts';
 import { Watch } from '../lessons/watch.ts';
@@ -40,7 +40,7 @@ export function gradeOf(
     crashed ??= address;
   };
   const history = withRun ? new History(cluster, () => 0, onCrash) : undefined;
-  const replay = new Replay(history ?? groundOf(cluster.outlive(onCrash)));
+  const replay = new Replay(history ?? lessonHostOf(cluster.outlive(onCrash)));
   const play = (): Grade['end'] => replay.lesson(lesson, work, variablesOf(lesson, seed));
   let end: Grade['end'];
   try {
@@ -125,7 +125,7 @@ class Replay {
     if (!(isLeft || work.isPlayed) || (stop.do ?? stop.until) === undefined) return {};
     // As on the page, a stop that would not end in the student's cluster is not begun.
     const isSure = this.inputs === 0 && !this.hasOpenWork;
-    if (!isSure && unlessStuck(() => play(groundOf(this.host.cluster.fork()), stopData)) === undefined) return {};
+    if (!isSure && unlessStuck(() => play(lessonHostOf(this.host.cluster.fork()), stopData)) === undefined) return {};
     return { stopRun: unlessStuck(() => play(this.host, stopData)) };
   }
 

@@ -2,7 +2,7 @@ import { extended } from '../../api/share.ts';
 import { part } from '../../kernel/parts.ts';
 import type { ContainerStatus, Mount } from '../../os/cri/messages.ts';
 import type { Content } from '../../os/shell/disk.ts';
-import { type FileSystem, fileSystem, type Place, type User } from '../../os/shell/file-system.ts';
+import { type DiskLocation, type FileSystem, fileSystem, type User } from '../../os/shell/file-system.ts';
 import { canHave, imageTree } from './image-content.ts';
 import { imageFor } from './images.ts';
 import { freeDiskBytes, layerOf } from './node-files.ts';
@@ -90,7 +90,7 @@ function throughProcess(state: ContainerdState, container: Container, path: stri
   return other ? [other, rest] : undefined;
 }
 
-function placeOf(state: ContainerdState, container: Container, path: string, now: number): Place {
+function placeOf(state: ContainerdState, container: Container, path: string, now: number): DiskLocation {
   const other = throughProcess(state, container, path);
   if (other) return placeOf(state, ...other, now);
   const found = mountAt(container, path);
@@ -111,7 +111,7 @@ function placeOf(state: ContainerdState, container: Container, path: string, now
   return extended(place, { given });
 }
 
-function placeInImage(state: ContainerdState, container: Container, path: string): Place {
+function placeInImage(state: ContainerdState, container: Container, path: string): DiskLocation {
   const { security, terminationMessagePath } = container.config;
   const image = imageFor(container.config);
   const isDevice = /^\/dev(\/|$)/.test(path) || path === terminationMessagePath;

@@ -7,7 +7,7 @@ import { nodeFiles, placeOnNode } from '../../os/node/node-files.ts';
 import { formatDate } from '../../os/shell/date.ts';
 import { bytesBelow, HAS_LINKS, putFile } from '../../os/shell/disk.ts';
 import { OutOfMemory } from '../../os/shell/failure.ts';
-import type { Place, Stat } from '../../os/shell/file-system.ts';
+import type { DiskLocation, Stat } from '../../os/shell/file-system.ts';
 import type { Container, ContainerdState } from './state.ts';
 
 /** Below it lie the volumes that Kubernetes makes, to which `fsGroup` applies. It does not apply to a hostPath. */
@@ -110,7 +110,7 @@ export function placeInVolume(
   mount: Mount,
   rest: string,
   now: number,
-): Place {
+): DiskLocation {
   const { hostPath, files, memoryBytes, readonly } = mount;
   const onNode = placeOnNode(state, resolved(rest ? `${hostPath.replace(/\/$/, '')}/${rest}` : hostPath), now);
   const common = { ...onNode, isTop: rest === '', isReadOnly: readonly || files !== undefined };
@@ -147,7 +147,7 @@ function writtenByKubelet(
   { hostPath, modes, owners, defaultMode = 0o644, serviceAccount }: Mount,
   rest: string,
   top: Omit<Stat, 'uid'>,
-): Pick<Place, 'given' | 'link' | 'usual'> {
+): Pick<DiskLocation, 'given' | 'link' | 'usual'> {
   const sandbox = state.sandboxes.get(podSandboxId);
   const made = sandbox && serviceAccount !== undefined && serviceAccountFiles(sandbox.config, serviceAccount);
   const { [UPDATED]: updated, ...files } = made || state.volumes.get(hostPath) || {};

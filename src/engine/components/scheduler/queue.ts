@@ -24,10 +24,10 @@ export interface QueuedPod {
   readonly gate?: string;
   /** The message that brought the pod here, or back. */
   readonly cause: number;
-  readonly place: Place;
+  readonly place: QueueName;
 }
 
-export type Place = 'active' | 'backoff' | 'errorBackoff' | 'unschedulable';
+export type QueueName = 'active' | 'backoff' | 'errorBackoff' | 'unschedulable';
 
 export interface QueueOptions {
   readonly initialBackoffMs: number;
@@ -90,7 +90,7 @@ export class SchedulingQueue {
   }
 
   /** How many wait at each place; gated pods are among the unschedulable ones. */
-  counts(): Record<Place, number> {
+  counts(): Record<QueueName, number> {
     const unschedulable = this.unschedulable.size;
     const backoff = this.backoff.size;
     const errorBackoff = this.errorBackoff.size;
@@ -103,7 +103,7 @@ export class SchedulingQueue {
   }
 
   /** The first pods at one place, the next one first. */
-  listed(place: Place, limit: number): QueuedPod[] {
+  listed(place: QueueName, limit: number): QueuedPod[] {
     if (place !== 'unschedulable') return this.heapOf(place).first(limit);
     const found: QueuedPod[] = [];
     for (const key of this.unschedulable.keys()) {
@@ -306,7 +306,7 @@ export class SchedulingQueue {
     this.waiting.set(plugin, groups.set(group, (groups.get(group) ?? new Set<string>()).add(key)));
   }
 
-  private heapOf(place: Exclude<Place, 'unschedulable'>): PriorityHeap<QueuedPod> {
+  private heapOf(place: Exclude<QueueName, 'unschedulable'>): PriorityHeap<QueuedPod> {
     return place === 'active' ? this.active : place === 'backoff' ? this.backoff : this.errorBackoff;
   }
 }

@@ -368,12 +368,12 @@ describe('faults', () => {
   it('stops an advance that asks at a planned fault and at its end', () => {
     const cluster = createCluster({ seed: 1 });
     cluster.inject({ kind: 'node-power-off', target: 'kind-worker', inMs: 30_000, forMs: 20_000 });
-    expect(cluster.nextDeedAt).toBe(30_000);
+    expect(cluster.nextFaultAt).toBe(30_000);
     const isNews = ({ periodic }: Message): boolean => !periodic;
     expect(cluster.advanceTo(100_000, isNews)).toBe(false);
     expect([cluster.now, cluster.faults.length]).toEqual([30_000, 1]);
     while (cluster.now < 50_000) cluster.advanceTo(50_000, isNews);
-    expect([cluster.now, cluster.faults.length, cluster.nextDeedAt]).toEqual([50_000, 0, undefined]);
+    expect([cluster.now, cluster.faults.length, cluster.nextFaultAt]).toEqual([50_000, 0, undefined]);
     const straight = createCluster({ seed: 1 });
     straight.inject({ kind: 'node-power-off', target: 'kind-worker', inMs: 30_000, forMs: 20_000 });
     for (const one of [cluster, straight]) one.advanceTo(80_000);

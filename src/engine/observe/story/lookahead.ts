@@ -42,7 +42,7 @@ interface Cluster extends Store, Asked {
   readonly settled: boolean;
   readonly isTypedIn: boolean;
   readonly faults: readonly ActiveFault[];
-  readonly nextDeedAt: number | undefined;
+  readonly nextFaultAt: number | undefined;
   advanceTo(target: number, stop: (message: Message) => boolean): boolean;
 }
 
@@ -60,7 +60,7 @@ export class Lookahead {
   private readonly limit: number;
   /** When something happened that had not happened before. */
   private newsAt: number;
-  private hasDeeds = false;
+  private hasFaults = false;
   /** An eviction was refused: kubectl drain waits, and asks again. */
   private isEvicting = false;
   private askAgainAt = 0;
@@ -139,7 +139,7 @@ export class Lookahead {
     // The page shows a write when etcd has committed it, which is before it reports it.
     if (what === 'requests') this.changes.push(this.requests.changedAt);
     else if (what !== 'event') this.changes.push(message.body.type === 'watchResponse' ? message.sentAt : at);
-    if (what === 'fault' || what === 'healed') this.hasDeeds = true;
+    if (what === 'fault' || what === 'healed') this.hasFaults = true;
     if (what === 'eviction-refused') this.isEvicting = true;
     if (what === 'probe-fails') this.newsAt = happening.at;
     this.scene.note(happening);
@@ -165,7 +165,7 @@ export class Lookahead {
 
   private endAt(now: number): End | undefined {
     const { cluster } = this;
-    if (cluster.nextDeedAt !== undefined) return undefined;
+    if (cluster.nextFaultAt !== undefined) return undefined;
     if (now < this.askAgainAt) return undefined;
     const quietMs = now - this.newsAt;
     if (this.requests.isUndecided && quietMs < REQUESTS_MS) return undefined;
@@ -174,7 +174,7 @@ export class Lookahead {
       this.askAgainAt = now + ASK_AGAIN_MS;
       return undefined;
     }
-    if (cluster.settled && cluster.faults.length === 0 && quietMs >= (this.hasDeeds ? ROUND_MS : 0)) {
+    if (cluster.settled && cluster.faults.length === 0 && quietMs >= (this.hasFaults ? ROUND_MS : 0)) {
       if (!this.scene.isWaiting() && !(this.isEvicting && cluster.isTypedIn)) return 'settled';
     }
     // Only that somebody hears nothing, or a probe that fails, can still lead to something.

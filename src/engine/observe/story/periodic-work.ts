@@ -12,7 +12,7 @@ const LONGEST_WAIT_MS = 370_000;
 /** CronJobs and autoscalers never finish. This decides how long a story waits for them. */
 export class PeriodicWork {
   private readonly scene: Scene;
-  private hasDeeds = false;
+  private hasNewDemand = false;
   /** The next run of a CronJob that this story's person has written, if that is soon. */
   private runAt = Number.NEGATIVE_INFINITY;
 
@@ -21,7 +21,7 @@ export class PeriodicWork {
   }
 
   note({ what, object, at }: Happening): void {
-    this.hasDeeds ||= what === 'desired-state-stored' || what === 'users';
+    this.hasNewDemand ||= what === 'desired-state-stored' || what === 'users';
     if (what !== 'desired-state-stored' || object?.kind !== 'CronJob') return;
     const { schedule, timeZone, suspend } = (object as CronJob).spec;
     const next = suspend ? undefined : nextTime(parseSchedule(schedule) as Schedule, at, timeZone);
@@ -31,7 +31,7 @@ export class PeriodicWork {
   /** Whether one of them has still to answer what was done, after so long without news. */
   isAwaited(now: number, quietMs: number): boolean {
     if (now < this.runAt + 1000) return true;
-    const scalers = this.hasDeeds ? (this.scene.all('HorizontalPodAutoscaler') as HorizontalPodAutoscaler[]) : [];
+    const scalers = this.hasNewDemand ? (this.scene.all('HorizontalPodAutoscaler') as HorizontalPodAutoscaler[]) : [];
     return scalers.some((scaler) => quietMs < (isHoldingBack(scaler) ? LONGEST_WAIT_MS : MEASURED_MS));
   }
 

@@ -5,7 +5,7 @@ import { sha256Hex } from '../../kernel/sha256.ts';
 import type { Env } from '../../kernel/types.ts';
 import { NODE_NAME_SERVER } from '../network/outside-names.ts';
 import { type Content, type Disk, directories, type Tree, treeOf, usedBytes } from '../shell/disk.ts';
-import { type FileSystem, fileSystem, type Place, ROOT } from '../shell/file-system.ts';
+import { type DiskLocation, type FileSystem, fileSystem, ROOT } from '../shell/file-system.ts';
 import { accountFiles, osRelease } from '../shell/operating-systems.ts';
 import { ADMINISTERED, noteChange, SYSTEM_FILES } from './administration.ts';
 
@@ -56,7 +56,7 @@ const VOLUME =
   /^\/var\/lib\/kubelet\/(pods\/.*\/|plugins\/)|^\/(var|opt)\/local-path-provisioner\/.|^\/tmp\/hostpath-provisioner\/./;
 const PRIVATE = /\.key$|^\/etc\/kubernetes\/.*\.(conf|yaml)$/;
 
-export function placeOnNode(node: NodeDisk, given: string, now: number, root = ''): Place {
+export function placeOnNode(node: NodeDisk, given: string, now: number, root = ''): DiskLocation {
   const { config, files: disk } = node;
   const path = given.replace(/^\/var(?=\/run(\/|$))/, '');
   return {

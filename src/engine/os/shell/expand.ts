@@ -2,7 +2,7 @@ import { evaluate } from './arithmetic.ts';
 import { assume } from './assumptions.ts';
 import { braces } from './braces.ts';
 import { bounded, Failure } from './failure.ts';
-import type { Part, Variable, Word } from './instructions.ts';
+import type { Variable, Word, WordPart } from './instructions.ts';
 import { matchesPattern, patternSource, regex, replaced } from './regex.ts';
 import type { ShellWorld } from './world.ts';
 
@@ -54,7 +54,7 @@ export function expandFields(word: Word, scope: Scope): string[] {
   );
 }
 
-function piecesOf(part: Part, isQuoted: boolean, scope: Scope): readonly string[] {
+function piecesOf(part: WordPart, isQuoted: boolean, scope: Scope): readonly string[] {
   if ('t' in part) return [part.t];
   const several = isQuoted && 'v' in part && indexOf(part, scope) !== '*' && wordsIn(part, scope);
   if (several) return several;
@@ -76,7 +76,7 @@ export const expandPattern = (word: Word, scope: Scope): string =>
     .map((part) => ('q' in part && part.q ? partText(part, scope).replace(/[*?[\\]/g, '\\$&') : partText(part, scope)))
     .join('');
 
-function partText(part: Part, scope: Scope): string {
+function partText(part: WordPart, scope: Scope): string {
   if ('t' in part) return part.t;
   if ('c' in part) return scope.output(part.c, part.isFile === true);
   if ('a' in part) return String(evaluate(expandText(part.a, scope), scope));

@@ -53,7 +53,7 @@ export interface User {
 export const ROOT: User = { uid: 0, gid: 0, groups: [] };
 
 /** Where a path lies on the disk, and what holds there until something is written. */
-export interface Place {
+export interface DiskLocation {
   readonly key: string;
   /** What the image, the operating system or the kubelet has put there. */
   given(): Content | undefined;
@@ -81,7 +81,7 @@ export interface Layout {
   /** Permissions hold this user back; root and the owner of the laptop may do anything. */
   readonly isRestricted?: boolean;
   readonly now: number;
-  place(path: string): Place;
+  place(path: string): DiskLocation;
   /** Asked only for a path that is not known. */
   mayHave?(path: string): boolean;
   /** Whether a directory that is not known is made when something is written into it. */

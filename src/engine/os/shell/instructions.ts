@@ -1,8 +1,8 @@
 /** A script as instructions: plain data, compiled once per text. */
 
 /** A word of a command: literal text and what gets expanded, in order. */
-export type Word = readonly Part[];
-export type Part =
+export type Word = readonly WordPart[];
+export type WordPart =
   | { readonly t: string; readonly q?: boolean }
   | Variable
   /** `$((...))`. */

@@ -1,5 +1,5 @@
 import type { Code } from './code.ts';
-import type { Command, Op, Part, Redirect, Word } from './instructions.ts';
+import type { Command, Op, Redirect, Word, WordPart } from './instructions.ts';
 import type { LexPart } from './lex.ts';
 import { literal } from './regex-syntax.ts';
 import { firstText, type TokenReader } from './token-reader.ts';
@@ -70,7 +70,7 @@ export class SimpleCommands {
   private test(captures: Captures): Word[] {
     const { tokens } = this;
     const words: Word[] = [];
-    let expression: Part[] | undefined;
+    let expression: WordPart[] | undefined;
     for (; !tokens.isWord(']]'); tokens.skipNewlines()) {
       const sign = tokens.next?.operator ?? tokens.next?.redirect;
       if (sign) tokens.skip();
@@ -100,7 +100,7 @@ export class SimpleCommands {
 
   private parts(parts: readonly LexPart[], captures: Captures): Word {
     const { out } = this;
-    return parts.map((part): Part => {
+    return parts.map((part): WordPart => {
       if ('t' in part) return part;
       if ('a' in part) return { a: this.parts(part.a, captures) };
       if ('v' in part) {

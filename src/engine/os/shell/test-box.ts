@@ -1,6 +1,6 @@
 import { mix } from '../../kernel/random.ts';
 import { defineDisk, directories, treeOf } from './disk.ts';
-import { type FileSystem, fileSystem, type Place, ROOT } from './file-system.ts';
+import { type DiskLocation, type FileSystem, fileSystem, ROOT } from './file-system.ts';
 import { runShell } from './run.ts';
 import { type ShellState, startShell } from './state.ts';
 import type { Answer, Run, ShellWorld } from './world.ts';
@@ -34,7 +34,7 @@ export class Box {
   }
 
   get files(): FileSystem {
-    const place = (path: string): Place => ({
+    const place = (path: string): DiskLocation => ({
       key: path.replace(/\/$/, ''),
       given: () => TREE.get(path),
       isTop: path === '/',

@@ -8,19 +8,19 @@ import type { Served } from './subcommand.ts';
 /** Of the clients in agnhost. */
 export const DIAL_TIMEOUT_MS = 5_000;
 
-export interface Place {
+export interface HostAndPort {
   readonly host: string;
   readonly port: number;
 }
 
-export function httpGet({ host, port }: Place, path: string): HttpQuestion {
+export function httpGet({ host, port }: HostAndPort, path: string): HttpQuestion {
   const headers = { host: `${host}:${port}`, 'user-agent': 'Go-http-client/1.1', 'accept-encoding': 'gzip' };
   const url = { scheme: 'http', host, port, path };
   return { for: 'http', url, request: { method: 'GET', path, headers }, timeoutMs: DIAL_TIMEOUT_MS };
 }
 
 /** Sends a text, and waits for one back. */
-export function message(transport: Transport, { host, port }: Place, body: string): HttpQuestion {
+export function message(transport: Transport, { host, port }: HostAndPort, body: string): HttpQuestion {
   const request = { method: RAW, transport, path: '/', headers: {}, body };
   return { for: 'http', url: { scheme: transport, host, port, path: '/' }, request, timeoutMs: DIAL_TIMEOUT_MS };
 }
@@ -32,7 +32,7 @@ export const textOf = (reply: HttpReply): string | undefined =>
 export const noSuchHost = (host: string): string => `lookup ${host}: no such host`;
 
 /** Why `httpGet` has brought no text. */
-export function getError({ host, port }: Place, path: string, reply: HttpReply): string {
+export function getError({ host, port }: HostAndPort, path: string, reply: HttpReply): string {
   const why = {
     'no-name': `dial tcp: ${noSuchHost(host)}`,
     refused: `dial tcp ${('address' in reply && reply.address) || host}:${port}: connect: connection refused`,

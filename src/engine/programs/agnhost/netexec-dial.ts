@@ -1,7 +1,7 @@
 import type { HttpAnswer } from '../../components/runtime/software/web-servers.ts';
 import type { HttpReply } from '../../os/shell/network.ts';
 import { httpError, ok } from './go.ts';
-import { getError, httpGet, marshal, message, noSuchHost, type Place, textOf } from './go-network.ts';
+import { getError, type HostAndPort, httpGet, marshal, message, noSuchHost, textOf } from './go-network.ts';
 import type { Served } from './subcommand.ts';
 
 /** What has come of the tries so far. */
@@ -46,7 +46,7 @@ export function dial({ query, upstream, log }: Served): HttpAnswer {
 
 const unresolved = (why: string): HttpAnswer => httpError(400, `host and/or port param are invalid. ${why}`);
 
-function readError(transport: string, { host, port }: Place, reply: HttpReply): string {
+function readError(transport: string, { host, port }: HostAndPort, reply: HttpReply): string {
   const why = 'failure' in reply && reply.failure === 'refused' ? 'read: connection refused' : 'i/o timeout';
   return `reading from ${transport} connection failed. err:'read ${transport} ${host}:${port}: ${why}'`;
 }

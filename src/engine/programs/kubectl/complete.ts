@@ -15,7 +15,7 @@ import { WITHOUT_VALUE } from './flag-table.ts';
 import { flagsOf } from './flags.ts';
 
 /** Where somebody presses Tab. Completion only looks: it is no act, and sends no request. */
-interface Seat {
+interface CompletionContext {
   readonly laptop: Laptop;
   readonly terminal: string;
   readonly programs: Installed;
@@ -31,19 +31,23 @@ const VALUES: Readonly<Record<string, string>> = {
 };
 
 /** What the last word of a line may become: a program, a file, or for kubectl a verb, kind, name, namespace or flag. */
-export function completions(seat: Seat, line: string): readonly string[] {
+export function completions(context: CompletionContext, line: string): readonly string[] {
   const words = (line.split(/[|;&(`]/).at(-1) ?? '')
     .trimStart()
     .replace(/^((sudo|watch|do|then) +)+/, '')
     .split(/ +/);
   const word = words.pop() ?? '';
   const before = line.slice(line.lastIndexOf(' ') + 1, line.length - word.length);
-  const found = new Set(candidates(seat, words, word).filter((one) => one.startsWith(word)));
+  const found = new Set(candidates(context, words, word).filter((one) => one.startsWith(word)));
   return [...found].sort().map((one) => before + one);
 }
 
-function candidates(seat: Seat, [program, ...args]: readonly string[], word: string): readonly string[] {
-  const { laptop, terminal, programs } = seat;
+function candidates(
+  context: CompletionContext,
+  [program, ...args]: readonly string[],
+  word: string,
+): readonly string[] {
+  const { laptop, terminal, programs } = context;
   // What runs in a container is not known here.
   if (laptop.terminals.get(terminal)?.waitsFor === 'nothing') return [];
   const isOnNode = laptop.shells.get(terminal)?.host !== undefined;
@@ -52,12 +56,12 @@ function candidates(seat: Seat, [program, ...args]: readonly string[], word: str
       ...Object.keys(builtins),
       ...Object.keys(isOnNode ? programs.node : programs.laptop).filter((name) => name !== 'kubeadm'),
     ];
-  if (program === 'ssh') return namesOf(seat, 'node', '');
-  if (program === 'kubectl' || program === 'k') return forKubectl(seat, args, word);
-  return (program === 'helm' ? part('helm').completions(args, word) : undefined) ?? filesFor(seat, word);
+  if (program === 'ssh') return namesOf(context, 'node', '');
+  if (program === 'kubectl' || program === 'k') return forKubectl(context, args, word);
+  return (program === 'helm' ? part('helm').completions(args, word) : undefined) ?? filesFor(context, word);
 }
 
-function forKubectl(seat: Seat, words: readonly string[], word: string): readonly string[] {
+function forKubectl(context: CompletionContext, words: readonly string[], word: string): readonly string[] {
   const { command, rest } = commandOf(words);
   if (rest.includes('--')) return [];
   const flags = flagsOf(command);
@@ -65,28 +69,28 @@ function forKubectl(seat: Seat, words: readonly string[], word: string): readonl
     flags.find(({ name, short, type }) => type !== 'b' && [`--${name}`, `-${short}`].includes(text))?.name;
   const awaited = (text?: string) => ((flagOf(text) ?? '') in WITHOUT_VALUE ? undefined : flagOf(text));
   const args = rest.filter((one, i) => !one.startsWith('-') && awaited(rest[i - 1]) === undefined);
-  const config = (parseYaml(laptopFiles(seat.laptop).readFile(`${HOME}/.kube/config`) ?? '').documents[0]?.value ??
+  const config = (parseYaml(laptopFiles(context.laptop).readFile(`${HOME}/.kube/config`) ?? '').documents[0]?.value ??
     {}) as Kubeconfig;
   const contexts = Array.isArray(config.contexts) ? config.contexts.filter((one) => typeof one?.name === 'string') : [];
   const current = contexts.find(({ name }) => name === config['current-context'])?.context?.namespace;
   const namespace = / (?:-n|--namespace)[ =]?(\S+)/.exec(` ${rest.join(' ')}`)?.[1] ?? String(current ?? 'default');
   const valuesOf = (flag: string, start: string): readonly string[] => {
-    if (flag === 'namespace') return namesOf(seat, 'namespace', '');
+    if (flag === 'namespace') return namesOf(context, 'namespace', '');
     if (flag === 'context') return contexts.map(({ name }) => name);
     if (flag !== 'container')
-      return VALUES[flag]?.split(' ') ?? (/file|kustomize|kubeconfig/.test(flag) ? filesFor(seat, start) : []);
-    const pod = seat.list('Pod', namespace).find(({ metadata }) => metadata.name === args[0]);
+      return VALUES[flag]?.split(' ') ?? (/file|kustomize|kubeconfig/.test(flag) ? filesFor(context, start) : []);
+    const pod = context.list('Pod', namespace).find(({ metadata }) => metadata.name === args[0]);
     return listAt<{ name: string }>(pod, 'spec.containers').map(({ name }) => name);
   };
   const [, joined, start = ''] = /^(-[\w-]+)=(.*)/.exec(word) ?? [];
   if (joined !== undefined) return valuesOf(flagOf(joined) ?? '', start).map((value) => `${joined}=${value}`);
   if (word.startsWith('-')) return flags.map(({ name, type }) => `--${name}${type === 'b' ? '' : '='}`);
   const flag = awaited(rest.at(-1)) ?? (command.endsWith('-context') ? 'context' : undefined);
-  return flag === undefined ? argumentsOf(seat, command, args, word, namespace) : valuesOf(flag, word);
+  return flag === undefined ? argumentsOf(context, command, args, word, namespace) : valuesOf(flag, word);
 }
 
 function argumentsOf(
-  seat: Seat,
+  context: CompletionContext,
   command: string,
   [first]: readonly string[],
   word: string,
@@ -94,22 +98,22 @@ function argumentsOf(
 ): readonly string[] {
   const under = commandsUnder(command);
   if (under.length > 0 || /^(create|config|run)\b/.test(command)) return under;
-  if (command === 'cp' || command === 'kustomize') return filesFor(seat, word);
+  if (command === 'cp' || command === 'kustomize') return filesFor(context, word);
   const [kind = '', name] = word.split('/');
-  if (name !== undefined) return namesOf(seat, kind, namespace).map((one) => `${kind}/${one}`);
-  if (/^(logs|exec|attach|port-forward|debug|top pod)$/.test(command)) return namesOf(seat, 'pod', namespace);
-  if (/cordon|drain|top node/.test(command)) return namesOf(seat, 'node', '');
-  return first === undefined ? KINDS.map(({ plural }) => plural) : namesOf(seat, first, namespace);
+  if (name !== undefined) return namesOf(context, kind, namespace).map((one) => `${kind}/${one}`);
+  if (/^(logs|exec|attach|port-forward|debug|top pod)$/.test(command)) return namesOf(context, 'pod', namespace);
+  if (/cordon|drain|top node/.test(command)) return namesOf(context, 'node', '');
+  return first === undefined ? KINDS.map(({ plural }) => plural) : namesOf(context, first, namespace);
 }
 
-function namesOf({ list }: Seat, called: string, namespace: string): string[] {
+function namesOf({ list }: CompletionContext, called: string, namespace: string): string[] {
   const found = KINDS.find(({ plural, singular, shortNames }) =>
     [plural, singular, ...shortNames].includes(called.replace(/\..*/, '')),
   );
   return found ? list(found.kind, found.namespaced ? namespace : undefined).map(({ metadata }) => metadata.name) : [];
 }
 
-function filesFor({ laptop, terminal, files }: Seat, word: string): string[] {
+function filesFor({ laptop, terminal, files }: CompletionContext, word: string): string[] {
   const { state } = laptop.shells.get(terminal) ?? {};
   const place = (path: string): string => absolute({ cwd: state?.cwd ?? HOME, env: state?.vars ?? { HOME } }, path);
   const folder = word.slice(0, word.lastIndexOf('/') + 1);

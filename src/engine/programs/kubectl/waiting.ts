@@ -5,7 +5,7 @@ import { refusalOf } from './failure.ts';
 import type { Found } from './found.ts';
 import type { Kubectl } from './kubectl.ts';
 
-type Place = Pick<Found, 'resource' | 'namespace' | 'name'>;
+type WatchedObject = Pick<Found, 'resource' | 'namespace' | 'name'>;
 
 interface ObjectList extends KubernetesObject {
   readonly items: readonly KubernetesObject[];
@@ -17,7 +17,7 @@ interface ObjectList extends KubernetesObject {
  */
 export function* follow<Result>(
   kubectl: Kubectl,
-  { resource, namespace, name }: Place,
+  { resource, namespace, name }: WatchedObject,
   look: (object: KubernetesObject | undefined) => Result | undefined,
   timeoutMs?: number,
   interruption?: Error,

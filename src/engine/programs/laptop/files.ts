@@ -2,7 +2,7 @@ import type { Env } from '../../kernel/types.ts';
 import { type NodeSetup, nodeFiles, nodeFilesAt } from '../../os/node/node-files.ts';
 import { directories, treeOf } from '../../os/shell/disk.ts';
 import { Failure } from '../../os/shell/failure.ts';
-import { type FileSystem, fileSystem, type Place, type User } from '../../os/shell/file-system.ts';
+import { type DiskLocation, type FileSystem, fileSystem, type User } from '../../os/shell/file-system.ts';
 import { accountFiles } from '../../os/shell/operating-systems.ts';
 import type { Laptop } from './state.ts';
 
@@ -17,7 +17,7 @@ const TREE = treeOf({
 });
 
 export function laptopFiles({ files }: Laptop, now = 0): FileSystem {
-  const place = (path: string): Place => ({
+  const place = (path: string): DiskLocation => ({
     key: path.replace(/\/$/, ''),
     given: () => TREE.get(path),
     usual: () => (path.startsWith(HOME) || path === '/etc/hosts' ? { uid: USER.uid, gid: USER.gid } : undefined),

@@ -3,7 +3,7 @@ import { FAULT_KINDS } from '../../inputs/faults/catalogue.ts';
 import type { Dice } from './dice.ts';
 
 /** What there is to break. */
-export interface Parts {
+export interface FaultTargets {
   readonly machines: readonly string[];
   readonly workers: readonly string[];
   /** Addresses of etcd's members. */
@@ -16,7 +16,7 @@ const SHORTEST_MS = 500;
 const LONGEST_MS = 300_000;
 
 /** A fault of this kind, made from what the catalogue says of it; mostly with an end of its own. */
-export function randomFault(dice: Dice, kind: string, parts: Parts): Fault {
+export function randomFault(dice: Dice, kind: string, parts: FaultTargets): Fault {
   const { on, options = {}, lasts } = FAULT_KINDS[kind] as (typeof FAULT_KINDS)[string];
   // A control plane that is gone takes etcd's data with it.
   const among = kind === 'cloud-vm-gone' ? { ...parts, machines: parts.workers } : parts;
@@ -30,7 +30,7 @@ export function randomFault(dice: Dice, kind: string, parts: Parts): Fault {
 }
 
 /** `pod 3` is for one of the pods that live when it happens. */
-function randomTarget(dice: Dice, on: string, parts: Parts): Partial<Fault> {
+function randomTarget(dice: Dice, on: string, parts: FaultTargets): Partial<Fault> {
   switch (on) {
     case 'machine':
       return { target: dice.pick(parts.machines) };
@@ -49,7 +49,7 @@ function randomTarget(dice: Dice, on: string, parts: Parts): Partial<Fault> {
   }
 }
 
-function sides(dice: Dice, { machines, components, members }: Parts): Partial<Fault> {
+function sides(dice: Dice, { machines, components, members }: FaultTargets): Partial<Fault> {
   const names = dice.chance(0.7) ? machines : [...components, ...members];
   const target = dice.some(names, dice.int(1, Math.max(1, Math.floor(names.length / 2))));
   if (dice.chance(0.4)) return { target };

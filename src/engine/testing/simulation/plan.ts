@@ -6,7 +6,7 @@ import { planMachines } from '../../setup/machines.ts';
 import type { RandomAction } from './acts.ts';
 import { withCrowd } from './crowd.ts';
 import { Dice } from './dice.ts';
-import { type Parts, randomFault } from './faults.ts';
+import { type FaultTargets, randomFault } from './faults.ts';
 import { randomDamage } from './files.ts';
 import { randomBalancing, randomUsers } from './requests.ts';
 import { withStorage } from './storage-acts.ts';
@@ -100,7 +100,7 @@ export function planOf(seed: number, profile: Profile, minutes: number): RandomR
 }
 
 /** What there is to break in a cluster of these options, and on machines that may be there later. */
-function partsOf(options: ClusterOptions, later: readonly string[] = []): Parts & { asking: readonly string[] } {
+function partsOf(options: ClusterOptions, later: readonly string[] = []): FaultTargets & { asking: readonly string[] } {
   const { machines, etcdHosts, controlPlaneHosts } = planMachines(options);
   const named = (role: string): string[] => machines.filter((one) => one.role === role).map(({ name }) => name);
   const workers = named('worker');

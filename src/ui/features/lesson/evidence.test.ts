@@ -4,7 +4,7 @@ import { createCluster } from '../../../engine/index.ts';
 import { sceneOf, watchCluster } from '../../../headless/scene.ts';
 import { filled, isNamed, type Names, objectsAt, shownAt, viewAt } from '../../../model/lessons/lesson.ts';
 import { filesAt, isHandsOn } from '../../../model/lessons/tasks.ts';
-import { groundOf } from '../../../worker/lessons/performer.ts';
+import { lessonHostOf } from '../../../worker/lessons/performer.ts';
 import { enter, play } from '../../../worker/lessons/stops.ts';
 import { solveTasks } from '../../../worker/lessons/tasks.ts';
 import { attempt } from '../../../worker/lessons/trial.ts';
@@ -19,7 +19,7 @@ it.each(lessonPaths().filter((path) => /basics|chapters|paths/.test(path)))(
   async (path) => {
     const lesson = lessonAt(path);
     const watched = watchCluster(createCluster({ seed: 1, ...lesson.cluster }));
-    const host = groundOf(watched.cluster);
+    const host = lessonHostOf(watched.cluster);
     const missing: string[] = [];
     let names: Names = {};
     for (const [i, stop] of lesson.stops.entries()) {

@@ -6,7 +6,7 @@ import { type Errors, invalid } from '../../validation/field.ts';
 import { evaluate } from './cel.ts';
 import { celNames } from './cel-types.ts';
 import { fieldOf, itemsOf, propertyOf, RULES, type Schema, valuesOf } from './schema.ts';
-import { type Place, placesIn, ROOT } from './values.ts';
+import { type FieldValue, placesIn, ROOT } from './values.ts';
 
 const BLOCKING: readonly FieldErrorType[] = ['NotSupported', 'Required', 'TooLong', 'TooMany', 'TypeInvalid'];
 const NOT_CHECKED =
@@ -16,13 +16,13 @@ const NOT_CHECKED =
  * Adds what the schema's CEL rules have against an object, unless `errors` shows that it has not the shape that they expect.
  * Source: staging/src/k8s.io/apiextensions-apiserver/pkg/apiserver/schema/cel/validation.go
  */
-export function validateRules(errors: Errors, root: Place): void {
+export function validateRules(errors: Errors, root: FieldValue): void {
   if (!errors.some(({ type }) => BLOCKING.includes(type))) checkBelow(errors, root, new Set());
   else if (hasRules(root.schema)) invalid(errors, ROOT, null, NOT_CHECKED);
 }
 
 /** A warning for each rule that the model cannot evaluate for this object, and that therefore does not reject it. */
-export function skippedRules(root: Place): string[] {
+export function skippedRules(root: FieldValue): string[] {
   const warnings = new Set<string>();
   if (hasRules(root.schema)) checkBelow([], root, warnings);
   return [...warnings];
@@ -36,7 +36,7 @@ function hasRules(schema: Schema | undefined): boolean {
   );
 }
 
-function checkBelow(errors: Errors, place: Place, warnings: Set<string>): void {
+function checkBelow(errors: Errors, place: FieldValue, warnings: Set<string>): void {
   if (place.value === null) return;
   for (const rule of place.schema[RULES] ?? []) check(errors, rule, place, warnings);
   // Unlike the errors of the schema, those of rules write the key of a map in brackets.
@@ -52,7 +52,7 @@ function checkBelow(errors: Errors, place: Place, warnings: Set<string>): void {
 function check(
   errors: Errors,
   { rule, message, messageExpression, reason, fieldPath = '', optionalOldSelf }: ValidationRule,
-  { at, schema, value, old }: Place,
+  { at, schema, value, old }: FieldValue,
   warnings: Set<string>,
 ): void {
   // A rule about a change needs an earlier value; any other spares what has not changed.

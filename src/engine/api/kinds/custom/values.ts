@@ -17,7 +17,7 @@ import {
 } from './schema.ts';
 
 /** A place in an object: what is there, what was there before, and what may be. */
-export interface Place {
+export interface FieldValue {
   readonly at: string;
   readonly schema: Schema;
   readonly value: unknown;
@@ -31,7 +31,7 @@ export const ROOT = '<nil>';
  * What is wrong with a value by its schema. What an update leaves as it was may stay wrong: the schema may be newer.
  * Source: k8s.io/kube-openapi/pkg/validation/validate, apiextensions-apiserver/pkg/apiserver/validation/{validation,ratcheting}.go
  */
-export function validateValue(errors: Errors, place: Place): void {
+export function validateValue(errors: Errors, place: FieldValue): void {
   const { at, schema, value, old } = place;
   if (deepEqual(value, old) || (value === null && schema.nullable)) return;
   const wanted = schema[INT_OR_STRING] ? 'integer,string' : schema.type;
@@ -54,7 +54,7 @@ export function validateValue(errors: Errors, place: Place): void {
 }
 
 /** The fields or items of a value that have a schema; an item has an earlier self only in a keyed list. */
-export function placesIn({ at, schema, value, old }: Place): Place[] {
+export function placesIn({ at, schema, value, old }: FieldValue): FieldValue[] {
   const items = itemsOf(schema);
   if (Array.isArray(value) && items) {
     const before: unknown[] = schema[LIST_TYPE] === 'map' && Array.isArray(old) ? old : [];
@@ -161,7 +161,7 @@ function validateObject(errors: Errors, at: string, schema: Schema, value: Field
 }
 
 /** When no alternative holds, the errors of the nearest one are shown too. */
-function validateJunctors(errors: Errors, { at, schema, value }: Place): void {
+function validateJunctors(errors: Errors, { at, schema, value }: FieldValue): void {
   const errorsBy = (alternative: Schema): Errors => {
     const found: Errors = [];
     validateValue(found, { at, schema: alternative, value });

@@ -1,16 +1,16 @@
 import type { Volume, VolumeProjection } from '../../../../model/api/generated/types.ts';
 
 /** Where a file of a volume comes to lie, and what it comes from. */
-interface Place {
+interface VolumeFile {
   readonly path: string;
   readonly source: string;
 }
 
 /** Files of one volume that lie on or inside each other. Source: pkg/api/pod/warnings.go (warningsForOverlappingVirtualPaths) */
 export function pathWarnings({ name, configMap, secret, downwardAPI, projected }: Volume): string[] {
-  const warn = (what: string, places: readonly Place[]): string[] =>
+  const warn = (what: string, places: readonly VolumeFile[]): string[] =>
     overlaps(places).map((pair) => `volume ${JSON.stringify(name)} (${what}): overlapping paths: ${pair}`);
-  const placesOf = (items: readonly { readonly path: string }[] = [], source = ''): Place[] =>
+  const placesOf = (items: readonly { readonly path: string }[] = [], source = ''): VolumeFile[] =>
     items.map(({ path }) => ({ path, source }));
   const ofSource = ({ configMap: map, secret: hidden, downwardAPI: own, serviceAccountToken }: VolumeProjection) => {
     if (map !== undefined) return placesOf(map.items, `ConfigMap ${JSON.stringify(map.name)}`);
@@ -30,8 +30,8 @@ export function pathWarnings({ name, configMap, secret, downwardAPI, projected }
   ];
 }
 
-function overlaps(places: readonly Place[]): string[] {
-  const seen: Place[] = [];
+function overlaps(places: readonly VolumeFile[]): string[] {
+  const seen: VolumeFile[] = [];
   return places.flatMap(({ path: given, source }) => {
     const place = { path: given.replace(/\/+$/, ''), source };
     const hits = seen.filter(({ path }) => path !== '' && place.path !== '' && isWithin(path, place.path));
@@ -42,4 +42,4 @@ function overlaps(places: readonly Place[]): string[] {
 
 const isWithin = (a: string, b: string): boolean => `${a}/`.startsWith(`${b}/`) || `${b}/`.startsWith(`${a}/`);
 
-const text = ({ path, source }: Place): string => `${JSON.stringify(path)}${source === '' ? '' : ` (${source})`}`;
+const text = ({ path, source }: VolumeFile): string => `${JSON.stringify(path)}${source === '' ? '' : ` (${source})`}`;

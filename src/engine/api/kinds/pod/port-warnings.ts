@@ -1,7 +1,7 @@
 import type { ContainerPort } from '../../../../model/api/generated/types.ts';
 import type { ContainerWithPath } from './containers.ts';
 
-interface Place {
+interface DeclaredPort {
   readonly path: string;
   readonly port: ContainerPort;
 }
@@ -9,7 +9,7 @@ interface Place {
 /** Ports of a pod that get in each other's way. Source: pkg/api/pod/warnings.go */
 export function portWarnings(containers: readonly ContainerWithPath[]): string[] {
   const places = containers.flatMap(({ path, container }) =>
-    (container.ports ?? []).map((port, i): Place => ({ path: `${path}.ports[${i}]`, port })),
+    (container.ports ?? []).map((port, i): DeclaredPort => ({ path: `${path}.ports[${i}]`, port })),
   );
   const clashes = places.flatMap(({ path, port }, i) => [
     ...(port.hostIP && !port.hostPort ? [`${path}: hostIP set without hostPort: ${goStruct(port)}`] : []),

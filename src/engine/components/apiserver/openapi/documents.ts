@@ -33,13 +33,13 @@ export function openApiDocument(path: string, served: readonly Described[]): obj
   return { openapi: '3.0.0', info: INFO, paths, components: { schemas } };
 }
 
-interface Parts {
+interface PathsAndSchemas {
   readonly paths: Schemas;
   readonly schemas: Schemas;
 }
 
-function partsOf(resources: readonly Described[], isV2: boolean): Parts {
-  const { paths, schemas }: Parts = { paths: {}, schemas: {} };
+function partsOf(resources: readonly Described[], isV2: boolean): PathsAndSchemas {
+  const { paths, schemas }: PathsAndSchemas = { paths: {}, schemas: {} };
   for (const resource of resources) {
     const name = addKind(schemas, resource, isV2);
     const place = resource.namespaced ? '/namespaces/{namespace}' : '';
@@ -100,7 +100,7 @@ function swaggerOf(served: readonly Described[]): object {
 }
 
 /** Version 2 has no `allOf` around references, no `oneOf`, and no bodies by media type. */
-function asSwagger({ paths, schemas }: Parts): Swagger {
+function asSwagger({ paths, schemas }: PathsAndSchemas): Swagger {
   const text = JSON.stringify({ paths, definitions: schemas });
   return JSON.parse(text.replaceAll('#/components/schemas/', '#/definitions/'), (key, value) => {
     if (key === 'requestBody') return undefined;

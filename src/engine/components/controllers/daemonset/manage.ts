@@ -1,7 +1,7 @@
 import type { DaemonSet, Node } from '../../../../model/api/generated/types.ts';
 import type { ControllerContext } from '../controller.ts';
 import { isUpdated } from './revisions.ts';
-import { limitsOf, type Part, type Spot, workOn } from './spot.ts';
+import { limitsOf, type Spot, type UpdateRole, workOn } from './spot.ts';
 import { type DaemonSetState, podsAt, totalsOf } from './state.ts';
 
 /** Most pods that one sync creates, and most that it deletes. */
@@ -82,8 +82,8 @@ export function planRollout(
   if (set.spec.updateStrategy?.type === 'OnDelete') return { create: [], remove: [] };
   const totals = totalsOf(state, key);
   const { maxSurge, maxUnavailable } = limitsOf(set, totals.desired);
-  const size = (part: Part) => state.spots.keysBy('part', `${key}/${part}`).size;
-  const nodesOf = (part: Part, most = BURST) => first(state, `${key}/${part}`, most);
+  const size = (part: UpdateRole) => state.spots.keysBy('part', `${key}/${part}`).size;
+  const nodesOf = (part: UpdateRole, most = BURST) => first(state, `${key}/${part}`, most);
   const oldPods = (nodes: readonly string[]) => nodes.flatMap((node) => oldPodAt(state, key, set, node, context));
   if (maxSurge === 0) {
     const room = Math.max(0, maxUnavailable - size('unavailable') - size('replace'));

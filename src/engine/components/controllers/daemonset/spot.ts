@@ -15,7 +15,7 @@ export interface Spot {
   readonly updated: boolean;
   /** A pod is missing here, or one has to go. */
   readonly hasWork: boolean;
-  readonly part: Part | undefined;
+  readonly part: UpdateRole | undefined;
   /** Counts as available for a rolling update with surge. */
   readonly serves: boolean;
   /** When a pod here will have been ready for minReadySeconds, in ms. */
@@ -23,11 +23,11 @@ export interface Spot {
 }
 
 /**
- * Part of a node in a rolling update: `unavailable` (it counts against the limit), `replace` (old and unavailable: goes
+ * The role of a node in a rolling update: `unavailable` (it counts against the limit), `replace` (old and unavailable: goes
  * at once), `candidate` (old and available), `surging` (the new pod beside the old is not available yet), `addNew` (gets
  * a new pod at once), `dropOld` (the old pod is not needed any more), `sunset` (an old available pod where none belongs).
  */
-export type Part = 'unavailable' | 'replace' | 'candidate' | 'surging' | 'addNew' | 'dropOld' | 'sunset';
+export type UpdateRole = 'unavailable' | 'replace' | 'candidate' | 'surging' | 'addNew' | 'dropOld' | 'sunset';
 
 /** What has to be done on one node. */
 export interface Work {
@@ -148,7 +148,7 @@ function partOf(
   pods: readonly Pod[],
   hash: string,
   now: number,
-): { readonly part: Part | undefined; readonly serves: boolean } {
+): { readonly part: UpdateRole | undefined; readonly serves: boolean } {
   const generation = templateGeneration(set);
   const isPodAvailable = (pod: Pod | undefined) =>
     pod !== undefined && isAvailable(pod, set.spec.minReadySeconds ?? 0, now);

@@ -57,7 +57,7 @@ export const ALSO_KNOWN = ['namespaces', 'leases'] as const satisfies readonly I
 export const KNOWN: ReadonlySet<string> = new Set([...COLLECTED, ...ALSO_KNOWN]);
 
 /** Where the owner of an object in a namespace is: its key in the graph if an informer knows its kind, and its path. */
-export interface Place {
+export interface OwnerLocation {
   readonly id?: string;
   readonly path: string;
 }
@@ -67,7 +67,7 @@ export function placeOf(
   owner: OwnerReference,
   namespace: string | undefined,
   context: ControllerContext,
-): Place | undefined {
+): OwnerLocation | undefined {
   const resource = resourceOf(owner, context);
   if (resource === undefined || (resource.namespaced && namespace === undefined)) return undefined;
   const key = resource.namespaced ? `${namespace}/${owner.name}` : owner.name;

@@ -13,15 +13,15 @@ import { type ActionBatches, type PodAction, planFor, statusOf, type World } fro
 import { expiredRevisions, revisionsOf } from './revisions.ts';
 
 /** The first action of each of the first `size` pods of the plan is under way. */
-interface Deeds {
-  readonly stage: 'deeds';
+interface ActionRound {
+  readonly stage: 'actions';
   readonly set: StatefulSet;
   readonly plan: ActionBatches;
   readonly size: number;
   /** What is written afterwards, of the pods as they were before. */
   readonly books: readonly Call[];
 }
-type Round = ClaimRound | Deeds | { readonly stage: 'failed'; readonly error: string };
+type Round = ClaimRound | ActionRound | { readonly stage: 'failed'; readonly error: string };
 
 /**
  * Gives each ordinal of a StatefulSet its pod and its claims. It needs no expectations: a second pod of one name is
@@ -58,12 +58,12 @@ export const statefulSetController: Controller<{ readonly claims: Claims }> = {
     const plan = planFor(world);
     const books = keepBooks(world, context);
     if (plan.length === 0) return books;
-    return carryOut({ stage: 'deeds', set, plan, size: SLOW_START_BATCH, books: books.calls ?? [] }, context);
+    return carryOut({ stage: 'actions', set, plan, size: SLOW_START_BATCH, books: books.calls ?? [] }, context);
   },
   resume({ claims }, key, progress, answers, context) {
     const round = progress as unknown as Round;
     if (round.stage === 'failed') return { retry: round.error };
-    if (round.stage === 'deeds') return afterActions(round, answers, context);
+    if (round.stage === 'actions') return afterActions(round, answers, context);
     const mayBelong = round.stage === 'recheck' ? isNamedFor(round.owner as StatefulSet) : undefined;
     return proceedClaims(claims, key, round, answers, context.store('pods'), mayBelong);
   },
@@ -91,7 +91,7 @@ function worldOf(set: StatefulSet, context: ControllerContext): World | Call[] {
   return { set, pods, ...revisions, claims: context.store('persistentvolumeclaims'), now: context.wallNow };
 }
 
-function carryOut(round: Deeds, context: ControllerContext): Outcome {
+function carryOut(round: ActionRound, context: ControllerContext): Outcome {
   const calls: Call[] = [];
   for (const [action] of round.plan.slice(0, round.size) as [PodAction][]) {
     if (typeof action.call === 'string') {
@@ -103,7 +103,7 @@ function carryOut(round: Deeds, context: ControllerContext): Outcome {
   return asking(calls, round);
 }
 
-function afterActions(round: Deeds, answers: readonly Answer[], context: ControllerContext): Outcome {
+function afterActions(round: ActionRound, answers: readonly Answer[], context: ControllerContext): Outcome {
   const { set, size } = round;
   const errors = answers.flatMap((answer, i) => {
     const error = isSuccess(answer) ? undefined : errorOf(answer);
@@ -147,7 +147,7 @@ function tell(
 }
 
 /** The status is written also when an action has failed. A write of a claim alone is no news that would bring the key back. */
-function conclude({ books: calls }: Deeds, error: string | undefined): Outcome {
+function conclude({ books: calls }: ActionRound, error: string | undefined): Outcome {
   if (error === undefined) return { calls, requeueAfterMs: LOOK_AGAIN_MS };
   return calls.length > 0 ? asking<Round>(calls, { stage: 'failed', error }) : { retry: error };
 }

@@ -6,7 +6,7 @@ import { filled } from '../../../../model/lessons/lesson.ts';
 import { NO_TRANSLATION, type Translation } from '../../../../words/catalogue.ts';
 import { languageOf } from '../../../../words/language.ts';
 import { LANGUAGES } from '../../../../words/languages.ts';
-import { groundOf, Performer } from '../../../../worker/lessons/performer.ts';
+import { lessonHostOf, Performer } from '../../../../worker/lessons/performer.ts';
 import { enter } from '../../../../worker/lessons/stops.ts';
 import { Mirror } from '../../../session/mirror.ts';
 import { readPicture } from '../picture.ts';
@@ -19,7 +19,7 @@ const fresh = createCluster({ seed: 1 });
 function firstBeatOf(name: string) {
   const { title, stops, files = {} } = lessonAt(`src/lessons/scenarios/${name}.yaml`);
   const stop = stops[0]!;
-  const ground = groundOf(fresh.fork());
+  const ground = lessonHostOf(fresh.fork());
   const { names } = enter(ground, { stop, files, names: {} });
   new Performer(ground, files).together(filled(stop.do ?? [], names), 'do');
   const look = new Lookahead(ground.cluster.fork(), 'gist', ground.cluster.now + 10_000);
