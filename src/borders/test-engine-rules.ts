@@ -86,8 +86,9 @@ function whyWrongInEngine(file: string, { specifier, target, isType }: Import): 
   if (target === undefined) {
     if (specifier === 'immer' || (specifier === 'js-yaml' && file === 'engine/api/yaml.ts')) return undefined;
     if (specifier === '@marcbachmann/cel-js' && file.startsWith('engine/api/kinds/custom/cel')) return undefined;
+    if (specifier.startsWith('@noble/hashes/') && file === 'engine/kernel/sha256.ts') return undefined;
     if (/^(fflate|@noble\/hashes)\//.test(specifier) && isIn(file, 'engine/programs/helm')) return undefined;
-    return `the engine imports immer, js-yaml in api/yaml.ts, CEL in kinds/custom/cel.ts, fflate and hashes in Helm, and no other package: not ${specifier}`;
+    return `the engine imports immer, js-yaml in api/yaml.ts, CEL in kinds/custom/cel.ts, hashes in sha256.ts and Helm, fflate in Helm, and no other package: not ${specifier}`;
   }
   if (FACTS.has(target)) return isType ? undefined : 'facts are types';
   // Only the entry for Node adds English sentences to the facts.
@@ -96,7 +97,7 @@ function whyWrongInEngine(file: string, { specifier, target, isType }: Import): 
   if (!isAmong(target, 'engine', 'model')) return 'the engine imports only itself and the model';
   if (isIn(file, 'engine/kernel'))
     return isIn(target, 'engine/kernel') ||
-      ['model/address', 'model/choices', 'model/sizes', 'model/work'].includes(target)
+      ['model/address', 'model/choices', 'model/utf8', 'model/sizes', 'model/work'].includes(target)
       ? undefined
       : 'the kernel knows no Kubernetes';
   return isIn(target, 'model') ? undefined : whyWrongBetweenFolders(file, target, isType);
