@@ -2,6 +2,7 @@ import { spendWork } from '../../model/work.ts';
 import { MAX_AT_ONCE_PER_PROCESS, MAX_MESSAGES_AT_ONCE } from './limits.ts';
 import { Machines } from './machines.ts';
 import { crash, runStep } from './run-step.ts';
+import type { Process } from './types.ts';
 import {
   ComponentError,
   type ConnectionRefusedBody,
@@ -44,10 +45,7 @@ export class Kernel extends Machines {
     return true;
   }
 
-  /**
-   * Delivers exactly one message, moving time to it; undefined when none is due by the end. As one long function it is
-   * compiled once, whereas V8 would copy short ones into every loop that advances a cluster.
-   */
+  /** Delivers exactly one message, moving time to it; undefined when none is due by the end. */
   deliverNext(end = Number.POSITIVE_INFINITY): Message | undefined {
     const message = this.agenda.next();
     if (message === undefined || message.dueAt > end) return undefined;
@@ -58,26 +56,37 @@ export class Kernel extends Machines {
     this.delivered++;
     this.current = message.id;
     this.log.atHand = message;
-    const { connections } = this;
-    if (!this.cutWires?.stops(message) && !connections.isOld(message)) {
-      const process = this.processes.get(message.to);
-      if (process === undefined) this.refuse(message);
-      else if (connections.dialling.size === 0 || !connections.connects(message)) {
-        try {
-          if (message.id === this.fatal) {
-            this.atOnce = 0;
-            crash(this, process, message);
-          } else if (this.atOnce > MAX_MESSAGES_AT_ONCE && this.atOnce > MAX_AT_ONCE_PER_PROCESS * this.processes.size)
-            throw new EngineError(`more than ${MAX_MESSAGES_AT_ONCE} messages while time stands still`);
-          else runStep(this, process, message);
-        } catch (error) {
-          throw new ComponentError(message, error);
-        }
-        this.tap?.(message);
-      }
-    }
+    this.deliver(message);
     this.current = 0;
     return message;
+  }
+
+  private deliver(message: Message): void {
+    const { connections } = this;
+    if (this.cutWires?.stops(message) || connections.isOld(message)) return;
+    const process = this.processes.get(message.to);
+    if (process === undefined) {
+      this.refuse(message);
+      return;
+    }
+    if (connections.dialling.size > 0 && connections.connects(message)) return;
+    try {
+      this.handle(process, message);
+    } catch (error) {
+      throw new ComponentError(message, error);
+    }
+    this.tap?.(message);
+  }
+
+  private handle(process: Process, message: Message): void {
+    if (message.id === this.fatal) {
+      this.atOnce = 0;
+      crash(this, process, message);
+      return;
+    }
+    if (this.atOnce > MAX_MESSAGES_AT_ONCE && this.atOnce > MAX_AT_ONCE_PER_PROCESS * this.processes.size)
+      throw new EngineError(`more than ${MAX_MESSAGES_AT_ONCE} messages while time stands still`);
+    runStep(this, process, message);
   }
 
   /** Moves the clock over an interval in which no message is due. */
