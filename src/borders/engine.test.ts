@@ -81,6 +81,22 @@ describe('imports below the page', () => {
   });
 });
 
+describe('a part of the engine', () => {
+  it('is looked up only by code that may import the file that declares it', () => {
+    const files = sourceFiles().filter((file) => file.startsWith('engine/') && !isForTests(file));
+    const found = (pattern: RegExp): (readonly [name: string, file: string])[] =>
+      files.flatMap((file) => [...readSource(file).matchAll(pattern)].map(([, name = '']) => [name, file] as const));
+    const declared = new Map(found(/(?<=interface Parts \{\n(?: {4}.*\n)*) {4}'?([a-z-]+)'?: /g));
+    const lookups = found(/\bpart\('([a-z-]+)'\)/g);
+    expect(lookups.length).toBeGreaterThan(declared.size);
+    const wrong = lookups.filter(([name, file]) => {
+      const target = withoutEnding(declared.get(name) ?? 'undeclared');
+      return whyWrong(file, { specifier: name, target, isType: false }) !== undefined;
+    });
+    expect(wrong).toEqual([]);
+  });
+});
+
 describe('files of the model, the engine and the worker', () => {
   it('build on each other, and never in a circle', () => {
     const files = sourceFiles().filter((file) => /^(model|engine|worker)\//.test(file) && !isForTests(file));
