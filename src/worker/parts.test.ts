@@ -142,7 +142,7 @@ const SCHEMA = { type: 'object', 'x-kubernetes-validations': [{ rule: "quantity(
 /** Together they need every part. */
 const INPUTS: readonly Input[] = [
   SCRIPT_IN_SECRET,
-  { act: 'ask', users: { name: 'users', to: 'web', perSecond: 5 } },
+  { act: 'ask', users: { name: 'users', to: 'Service/default/web', perSecond: 5 } },
   script('client', 'while sleep 2; do wget -qO- web | md5sum; nslookup web; done'),
   script('tools', 'sleep 4; echo {} | jq .; kubectl get pods; openssl version; df', 'alpine/k8s:1.35.0'),
   script('redis', 'sleep 2; redis-cli -h web ping; sleep 600', 'redis:7'),
