@@ -1,10 +1,12 @@
 /** Which way the imports of everything below the page may point: see ARCHITECTURE.md. */
 
 import { describe, expect, it } from 'vitest';
+import { PARTS } from '../engine/parts.ts';
 import { whyWrong } from './test-engine-rules.ts';
 import {
   circleIn,
   isForTests,
+  isIn,
   isOfPage,
   readSource,
   sourceFiles,
@@ -87,7 +89,10 @@ describe('a part of the engine', () => {
     const found = (pattern: RegExp): (readonly [name: string, file: string])[] =>
       files.flatMap((file) => [...readSource(file).matchAll(pattern)].map(([, name = '']) => [name, file] as const));
     const declared = new Map(found(/(?<=interface Parts \{\n(?: {4}.*\n)*) {4}'?([a-z-]+)'?: /g));
-    const lookups = found(/\bpart\('([a-z-]+)'\)/g);
+    const lookups = found(/\bpart\('([a-z-]+)'\)/g).filter(
+      ([name, file]) => declared.has(name) && !isIn(file, 'engine/parts'),
+    );
+    expect([...declared.keys()].sort()).toEqual(Object.keys(PARTS).sort());
     expect(lookups.length).toBeGreaterThan(declared.size);
     const wrong = lookups.filter(([name, file]) => {
       const target = withoutEnding(declared.get(name) ?? 'undeclared');

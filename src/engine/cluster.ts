@@ -151,7 +151,9 @@ export class SimulatedCluster extends ClusterClock implements ActTarget {
 
   /** The results of an apply, which can be taken once; undefined while it is under way. */
   applied(id: number): ApplyResult[] | undefined {
-    const outcomes = this.kubectl().applied.delete(String(id)) as readonly Applied[] | undefined;
+    const outcomes = this.takeOutcome(() => this.kubectl().applied.delete(String(id))) as
+      | readonly Applied[]
+      | undefined;
     return outcomes?.map((outcome) => ({ ...outcome, status: outcome.status as Status | undefined }));
   }
 
@@ -214,7 +216,7 @@ export class SimulatedCluster extends ClusterClock implements ActTarget {
   }
 
   answered(id: number): RawOutcome | undefined {
-    return this.kubectl().answered.delete(String(id));
+    return this.takeOutcome(() => this.kubectl().answered.delete(String(id)));
   }
 
   /** Changes etcd's membership without waiting; poll `groupChanged`. Throws a `GroupError` for an invalid command. */
@@ -228,7 +230,7 @@ export class SimulatedCluster extends ClusterClock implements ActTarget {
 
   /** etcd's answer, which can be taken once: empty on success, undefined while the change is under way. */
   groupChanged(id: number): string | undefined {
-    return takeGroupAnswer(this.kernel, id);
+    return this.takeOutcome(() => takeGroupAnswer(this.kernel, id));
   }
 
   /** Adds or removes a machine. Throws a `Refusal` that says why it cannot. */
@@ -273,6 +275,8 @@ export class SimulatedCluster extends ClusterClock implements ActTarget {
 
   /** Starts a fault, now or after `inMs`. Throws a `FaultError` that says what is wrong with it; nothing has happened then. */
   startFault(fault: Fault): ActiveFault {
+    // A planned fault sends no message yet.
+    this.recovery?.forget();
     return this.faultScheduler.start(fault);
   }
 
@@ -281,6 +285,7 @@ export class SimulatedCluster extends ClusterClock implements ActTarget {
    * id that is not active.
    */
   heal(id?: string): void {
+    this.recovery?.forget();
     this.faultScheduler.heal(id);
   }
 
@@ -309,6 +314,13 @@ export class SimulatedCluster extends ClusterClock implements ActTarget {
   stopAsking(name?: string): void {
     const body = { type: 'usersStop', ...(name !== undefined && { name }) } as const;
     this.actOfUsers(body, () => endUsers(this.inputs.users ?? newUsersState(), name));
+  }
+
+  /** A replay from an earlier moment would bring an outcome back that has been taken. */
+  private takeOutcome<T>(take: () => T | undefined): T | undefined {
+    const outcome = take();
+    if (outcome !== undefined) this.recovery?.take(take);
+    return outcome;
   }
 
   private actOfUsers(act: UsersAct, run: () => void): void {

@@ -225,7 +225,7 @@ describe('parts that are loaded when they are missed', () => {
       page.send({ type: 'pause' });
       page.send({ type: 'load', run: run as never });
       await page.wait(1_000);
-      expect(page.heard('loaded')).toEqual([{ type: 'loaded', name: run?.name }]);
+      expect(page.heard('loaded'), parts).toEqual([{ type: 'loaded', name: run?.name }]);
       expect(await page.answer({ ask: 'digest' })).toBe(run?.digest);
       expect(await page.answer(NODE)).toEqual(node);
       expect(page.objects).toEqual(lazy.objects);

@@ -58,6 +58,11 @@ export class CrashRecovery {
     this.repeats = [];
   }
 
+  /** The cluster was changed from outside in a way that a replay would not repeat. */
+  forget(): void {
+    this.kept = undefined;
+  }
+
   /** Takes an input that can be repeated. The kept moment stays of use: a new one for each request costs too much. */
   take<T>(input: () => T): T {
     const { kernel } = this.cluster;
