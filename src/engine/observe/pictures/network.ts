@@ -1,11 +1,12 @@
 /** Where the programs of pods listen, and which rules a proxy follows. */
+
 import type { Pod } from '../../../model/api/generated/types.ts';
 import { splitKey } from '../../../model/keys.ts';
 import type { ProxyQuestion, RouteRule } from '../../../model/pictures/network.ts';
 import type { QuestionOf } from '../../../model/pictures/queries.ts';
 import { containersAt } from '../../components/runtime/network.ts';
 import { listenerOf, programsOf } from '../../components/runtime/processes.ts';
-import { routing } from '../../os/network/proxy-config.ts';
+import { part } from '../../kernel/parts.ts';
 import { poweredMachine } from '../inside/node.ts';
 import type { Inspected } from './inspected.ts';
 
@@ -28,5 +29,5 @@ export function openPorts(cluster: Inspected, { pod, also }: QuestionOf<'openPor
 export function proxyRules(cluster: Inspected, { pod, request }: ProxyQuestion): readonly RouteRule[] {
   const { runtime, containers } = inside(cluster, pod);
   const config = runtime?.sandboxes.get(containers[0]?.podSandboxId ?? '')?.proxy;
-  return (config && routing.explain?.(config, request)) ?? [];
+  return config ? part('routing').explain(config, request) : [];
 }
