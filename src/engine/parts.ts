@@ -7,6 +7,7 @@ import customResources from './parts/custom-resources.ts';
 import databaseClients from './parts/database-clients.ts';
 import fullApi from './parts/full-api.ts';
 import helm from './parts/helm.ts';
+import jq from './parts/jq.ts';
 import localClusters from './parts/local-clusters.ts';
 import nodeFiles from './parts/node-files.ts';
 import pictures from './parts/pictures.ts';
@@ -29,6 +30,7 @@ export const PARTS: Parts = {
   'database-clients': databaseClients,
   'full-api': fullApi,
   helm,
+  jq,
   'local-clusters': localClusters,
   'node-files': nodeFiles,
   pictures,

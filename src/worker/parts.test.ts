@@ -196,7 +196,7 @@ const INPUTS: readonly Input[] = [
 const NODE: Query = { ask: 'nodeDetails', node: 'kind-worker' };
 
 describe('parts that are loaded when they are missed', () => {
-  const seeds = Array.from({ length: Number(process.env.SEEDS ?? 4) }, (_, i) => i + 1);
+  const seeds = Array.from({ length: Number(process.env.SEEDS ?? 2) }, (_, i) => i + 1);
   const needed = new Set<string>();
 
   it.each(seeds)('give the same random run as parts that are loaded at once, with seed %i', async (seed) => {

@@ -4,7 +4,6 @@ import { NotModelled } from '../os/shell/assumptions.ts';
 import { programsIn } from '../os/shell/builtins.ts';
 import { install } from '../os/shell/file-system.ts';
 import { quoted } from '../os/shell/state.ts';
-import { jq } from '../os/shell/tools/jq/index.ts';
 import type { Programs } from '../os/shell/world.ts';
 import { completions } from '../programs/kubectl/complete.ts';
 import { kubectlInPod } from '../programs/kubectl/in-cluster.ts';
@@ -55,7 +54,7 @@ export const programs: Installed = {
 export default {
   ...laptopWith(programs),
   ...{ create, keepApplied, answerMachineRequest, nodeFile },
-  tools: { kubectl: kubectlInPod, jq },
+  tools: { kubectl: kubectlInPod },
   complete: (laptop, terminal, line, site) =>
     completions({ laptop, terminal, list: site.list, files: filesSeenAt(laptop, terminal, site), programs }, line),
 } satisfies Parts['terminal'];

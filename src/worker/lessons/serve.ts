@@ -39,6 +39,8 @@ export function serveLesson(asked: LessonCall, history: History, player: Player)
 function callsOf(history: History, player: Player): Omit<LessonCalls, keyof TeachingCalls> {
   return {
     enter(stopData) {
+      // Nearly every lesson types commands, and its reader should not wait for the terminal in the middle of a stop.
+      part('terminal');
       // What was told last is not what this stop is about.
       if (stopData.stop.prepare ?? stopData.stop.do) player.story.end(history);
       const entry = enter(history, stopData);

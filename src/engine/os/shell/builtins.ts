@@ -15,6 +15,7 @@ export interface TerminalPart {
 declare module '../../kernel/parts.ts' {
   interface Parts {
     'shell-tools': { readonly tools: Programs };
+    jq: { readonly tools: Programs };
     terminal: TerminalPart;
   }
 }
@@ -42,7 +43,8 @@ export const builtins: Programs = {
     cp mv ln readlink realpath fallocate truncate unlink install touch rmdir ps kill pkill killall pgrep pidof hostname
     uname`,
   ),
-  ...programsIn(() => part('terminal').tools, 'kubectl jq'),
+  ...programsIn(() => part('terminal').tools, 'kubectl'),
+  ...programsIn(() => part('jq').tools, 'jq'),
   ...programsIn(() => part('administration').tools, 'openssl'),
   which: ([, ...names], io) => {
     const found = names.filter((name) => findsProgram(io.world, name));
