@@ -1,13 +1,10 @@
 import type { Container } from '../../../model/api/generated/types.ts';
-import { lastResultOf } from '../../api/share.ts';
 
 /**
  * Hash of a container's name and image: a change of either replaces the running container.
  * Source: pkg/kubelet/container/helpers.go (HashContainer)
  */
-export const hashOf = ({ name, image = '' }: Container): string => hashOfNames(name, image);
-
-const hashOfNames = lastResultOf((name: string, image: string) => fnv(`${name} ${image}`));
+export const hashOf = ({ name, image = '' }: Container): string => fnv(`${name} ${image}`);
 
 /**
  * What a back-off is counted for, beside the pod: a change of it starts anew.

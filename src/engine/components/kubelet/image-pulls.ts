@@ -1,5 +1,4 @@
 import type { Container } from '../../../model/api/generated/types.ts';
-import { lastResultOf } from '../../api/share.ts';
 import type {
   ImageStatusRequest,
   ImageStatusResponse,
@@ -39,11 +38,6 @@ export function pullPolicy({ imagePullPolicy, image = '' }: Container): string {
   return imagePullPolicy ?? (withTag(image).endsWith(':latest') ? 'Always' : 'IfNotPresent');
 }
 
-/** The Events of replicas share it. */
-const presentText = lastResultOf<string, void, string>(
-  (image) => `Container image "${image}" already present on machine and can be accessed by the pod`,
-);
-
 export function imageInspected(k: Kubelet, worker: PodWorker, container: Container, answer: ImageStatusResponse): void {
   const { name, image = '' } = container;
   const { pod, uid } = worker;
@@ -58,7 +52,14 @@ export function imageInspected(k: Kubelet, worker: PodWorker, container: Contain
   }
   const policy = pullPolicy(container);
   if (answer.image && policy !== 'Always') {
-    podEvent(k, pod, 'Normal', 'Pulled', presentText(image), name);
+    podEvent(
+      k,
+      pod,
+      'Normal',
+      'Pulled',
+      `Container image "${image}" already present on machine and can be accessed by the pod`,
+      name,
+    );
     createContainer(k, worker, container, answer.image);
     return;
   }

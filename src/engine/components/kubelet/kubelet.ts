@@ -126,10 +126,8 @@ const subjectOf = lastResultOf((pod: Pod, container: string): Involved => {
   const has = (list: readonly { name: string }[] | undefined) => list?.some(({ name }) => name === container);
   const { initContainers, ephemeralContainers } = pod.spec;
   const list = has(initContainers) ? 'initContainers' : has(ephemeralContainers) ? 'ephemeralContainers' : 'containers';
-  return involvedOf(pod, container === '' ? undefined : fieldPathOf(list, container));
+  return involvedOf(pod, container === '' ? undefined : `spec.${list}{${container}}`);
 });
-
-const fieldPathOf = lastResultOf((list: string, container: string) => `spec.${list}{${container}}`);
 
 /** Upstream names the Node by its name in place of its uid. */
 export function nodeEvent(k: Kubelet, type: EventType, reason: string, message: string): void {

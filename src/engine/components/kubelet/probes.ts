@@ -184,18 +184,9 @@ export function networkTarget(
   return { host: podIP, port: grpc?.port ?? 0, handler: { kind: 'grpc', service: grpc?.service ?? '' } };
 }
 
-const handlers = new WeakMap<HTTPGetAction, NetworkProbe['handler']>();
-
-/** What is asked of a web server, made once for all its probes. */
-function handlerOf(httpGet: HTTPGetAction): NetworkProbe['handler'] {
-  let handler = handlers.get(httpGet);
-  if (handler === undefined) {
-    const { path = '/', scheme = 'HTTP', httpHeaders = [] } = httpGet;
-    const headers = Object.fromEntries(httpHeaders.map(({ name, value }) => [name, value]));
-    handler = { kind: 'http', scheme, path: path.startsWith('/') ? path : `/${path}`, headers };
-    handlers.set(httpGet, handler);
-  }
-  return handler;
+function handlerOf({ path = '/', scheme = 'HTTP', httpHeaders = [] }: HTTPGetAction): NetworkProbe['handler'] {
+  const headers = Object.fromEntries(httpHeaders.map(({ name, value }) => [name, value]));
+  return { kind: 'http', scheme, path: path.startsWith('/') ? path : `/${path}`, headers };
 }
 
 function portOf(container: Container, port: number | string): number {

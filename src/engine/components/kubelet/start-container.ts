@@ -145,27 +145,9 @@ export function containerCreated(
   podEvent(k, worker.pod, 'Normal', 'Created', 'Container created', name);
   const image = worker.task && 'image' in worker.task ? worker.task.image : null;
   const old = worker.runs[name];
-  const run = createdRun(k, worker, worker.sandbox?.id ?? '', container, containerId, image);
-  const before = old ? { ...worker.before, [name]: old } : worker.before;
-  const task = { at: 'start' as const, container: name, containerId, image };
-  update(k, worker, { runs: { ...worker.runs, [name]: run }, before, task });
-  callRuntime<StartContainer>(k, { type: 'startContainer', containerId }, { uid: worker.uid, container: name });
-}
-
-/** A container that has just been created, as the runtime would describe it. */
-function createdRun(
-  k: Kubelet,
-  worker: PodWorker,
-  podSandboxId: string,
-  container: Container,
-  containerId: string,
-  image: RuntimeImage | null,
-): Writable<Run> {
-  const { name } = container;
-  const old = worker.runs[name];
-  return {
+  const run: Run = {
     id: containerId,
-    podSandboxId,
+    podSandboxId: worker.sandbox?.id ?? '',
     podUid: worker.uid,
     name,
     attempt: old ? old.attempt + 1 : 0,
@@ -180,6 +162,10 @@ function createdRun(
     imageRef: image?.repoDigests[0] ?? image?.id ?? '',
     hash: hashOf(container),
   };
+  const before = old ? { ...worker.before, [name]: old } : worker.before;
+  const task = { at: 'start' as const, container: name, containerId, image };
+  update(k, worker, { runs: { ...worker.runs, [name]: run }, before, task });
+  callRuntime<StartContainer>(k, { type: 'startContainer', containerId }, { uid: worker.uid, container: name });
 }
 
 export function containerStarted(

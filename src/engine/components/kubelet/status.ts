@@ -7,7 +7,7 @@ import type {
   PodStatus,
   VolumeMountStatus,
 } from '../../../model/api/generated/types.ts';
-import { deepEqual, extended, mapped, sharingEqual } from '../../api/share.ts';
+import { deepEqual, extended, mapped } from '../../api/share.ts';
 import { toRFC3339 } from '../../api/time.ts';
 import { shouldStart } from './compute-pod-actions.ts';
 import { conditionOf, podConditions } from './conditions.ts';
@@ -55,7 +55,7 @@ export function podStatus(worker: PodWorker, probes: ProbeResults, hostIP: strin
   if (worker.resize) conditions.unshift(...resizeConditions(worker, time));
   const status: PodStatus = {
     phase,
-    conditions: old.startTime ? sameList(old.conditions, conditions) : sharedConditions(phase, conditions),
+    conditions: sameList(old.conditions, conditions),
     hostIP,
     hostIPs: old.hostIP === hostIP && old.hostIPs ? old.hostIPs : [{ ip: hostIP }],
     qosClass: old.qosClass ?? qosClass(pod),
@@ -84,9 +84,6 @@ export function podStatus(worker: PodWorker, probes: ProbeResults, hostIP: strin
   if (message !== undefined) status.message = message;
   return status;
 }
-
-/** Pods that start in the same second have the same list, which the API server then decodes and stores once. */
-const sharedConditions = sharingEqual<PodCondition[]>();
 
 /**
  * The last status of a pod: it has ended, and so has every container, whatever is known of them.

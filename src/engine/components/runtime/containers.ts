@@ -2,7 +2,6 @@ import { extended } from '../../api/share.ts';
 import { part } from '../../kernel/parts.ts';
 import { type Body, cancel, type Effect, type Env, type Message, send, timer } from '../../kernel/types.ts';
 import type {
-  ContainerConfig,
   ContainerEvent,
   ContainerStatus,
   CreateContainer,
@@ -64,31 +63,18 @@ export function createContainer(
   const sandbox = state.sandboxes.get(podSandboxId);
   if (sandbox?.state !== 'READY')
     return answer({ code: 'NotFound', error: `failed to find sandbox id "${podSandboxId}": not found` });
-  const row = newContainer(state, sandbox, request.config, env);
-  if ('error' in row) return answer(row);
-  state.containers.set(row.id, row);
-  return answer({ containerId: row.id });
-}
-
-/** A container with its mounts prepared, or why it cannot be created. */
-function newContainer(
-  state: ContainerdState,
-  sandbox: Sandbox,
-  asked: ContainerConfig,
-  env: Env,
-): Container | { code: string; error: string } {
-  const mounted = withSubPaths(state, asked);
+  const mounted = withSubPaths(state, request.config);
   const config = typeof mounted === 'string' ? mounted : withEnvFiles(state, mounted);
-  if (typeof config === 'string') return { code: 'InvalidArgument', error: config };
+  if (typeof config === 'string') return answer({ code: 'InvalidArgument', error: config });
   const parsed = parseImageReference(config.image);
   const stored = parsed.ok && state.images.get(parsed.name);
-  if (!stored) return { code: 'NotFound', error: `image "${config.image}": not found` };
+  if (!stored) return answer({ code: 'NotFound', error: `image "${config.image}": not found` });
   prepareMounts(state, config, env.wallNow, (path) =>
     state.containers
       .by('sandbox', sandbox.id)
       .every((one) => !one.config.mounts.some(({ hostPath }) => hostPath === path)),
   );
-  return {
+  const row: Container = {
     id: chosenId(env, sandbox.config, config.name),
     podSandboxId: sandbox.id,
     podUid: sandbox.config.uid,
@@ -106,6 +92,8 @@ function newContainer(
     program: NOT_STARTED,
     waits: 0,
   };
+  state.containers.set(row.id, row);
+  return answer({ containerId: row.id });
 }
 
 // Images of the cluster's components in somebody's own pod are just programs.

@@ -1,4 +1,3 @@
-import { lastResultOf } from '../../api/share.ts';
 import { type Address, type Body, type Effect, type Env, type Message, send } from '../../kernel/types.ts';
 import type { NetworkProbe, NetworkProbeResponse, ProbeKind } from '../../os/cri/messages.ts';
 import { CONNECT_ONLY, type HttpRequest } from '../../os/shell/network.ts';
@@ -106,18 +105,12 @@ function probeResult(
 /** What the kubelet sends. */
 function requestOf(state: ContainerdState, { handler, probe, host, port }: NetworkProbe): Incoming & HttpRequest {
   if (handler.kind !== 'http') return { method: CONNECT_ONLY, host, port, path: '/', headers: {} };
-  const headers = headersOf(handler, agentOf(probe ? 'probe' : 'lifecycle', state.config.kubeletVersion));
+  const version = state.config.kubeletVersion.replace(/^v|\.\d+$/g, '');
+  const headers: Record<string, string> = { 'user-agent': `kube-${probe ? 'probe' : 'lifecycle'}/${version}` };
+  for (const name in handler.headers) headers[name.toLowerCase()] = handler.headers[name] as string;
   const client = state.podSubnet.replace(/\d+\/\d+$/, '1');
   return { method: 'GET', host: headers.host ?? host, port, path: handler.path, headers, client, ignoresHeaders: true };
 }
-
-const agentOf = lastResultOf((kind: string, version: string) => `kube-${kind}/${version.replace(/^v|\.\d+$/g, '')}`);
-
-const headersOf = lastResultOf((handler: { headers: Readonly<Record<string, string>> }, agent: string) => {
-  const headers: Record<string, string> = { 'user-agent': agent };
-  for (const name in handler.headers) headers[name.toLowerCase()] = handler.headers[name] as string;
-  return headers;
-});
 
 /** A probe or hook with a `host` of its own goes over the network, from the node. */
 function askOtherHost(state: ContainerdState, probe: NetworkProbe, from: Address, env: Env): Effect[] | undefined {
