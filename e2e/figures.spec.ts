@@ -75,7 +75,9 @@ test('a block and an element play with the script alone, and continue in Orrery'
   await menu.press('Enter');
   const saving = page.waitForEvent('download');
   await page.getByRole('menuitem', { name: 'SVG', exact: true }).click();
-  expect(readFileSync(await (await saving).path(), 'utf8')).toMatch(/>Service web<\/text>.*Readiness probe off</s);
+  expect(readFileSync(await (await saving).path(), 'utf8')).toMatch(
+    />Service<\/text>.*>web<\/text>.*Readiness probe off</s,
+  );
   await menu.press('Enter');
   const opening = context.waitForEvent('page');
   await page.getByRole('menuitem', { name: 'Open in Orrery' }).click();

@@ -34,6 +34,7 @@ export const LONG: readonly string[] = [
   'src/ui/features/lesson/runner.test.ts',
   'src/worker/lessons/proof.test.ts',
   'src/headless/causes.test.ts',
+  'src/figures/film.test.ts',
   'src/figures/gallery.test.ts',
   'src/server/commands/limits.test.ts',
   'src/worker/teaching/grade.test.ts',

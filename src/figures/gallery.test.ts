@@ -14,5 +14,8 @@ it.each(galleryEntries(galleryFiles()))('"$title" has no mistakes, and fits a ph
   expect(mistakesOf(figure)).toEqual([]);
   const { frames } = record(figure, { layout: 'narrow', moves: figure.button ? [true] : [] }).film;
   expect(frames.flatMap(({ scene }) => flawsOf(scene))).toEqual([]);
-  if (figure.view === undefined) expect(frames.at(-1)?.scene.height).toBe(sizeOf(text, 'narrow').height);
+  if (figure.view !== undefined) return;
+  expect(frames.at(-1)?.scene.height).toBe(sizeOf(text, 'narrow').height);
+  const marks = frames.flatMap(({ scene }) => scene.boxes.flatMap((box) => box.marks));
+  expect(marks.filter((mark) => mark.type === 'text' && mark.size < 14)).toEqual([]);
 });

@@ -33,6 +33,8 @@ const QUIET_WITH_FAULT_MS = 320_000;
 const MOST_STEPS = 150;
 /** Requests go on for so long after the last step, and where nothing else happens. */
 const [TAIL_MS, TRAFFIC_ONLY_MS] = [1_500, 8_000];
+/** The picture of an idea is looked at less often, and its pipes are longer. */
+const IDEA_TAIL_MS = 6_000;
 
 const makers = new Map<string, ViewMaker>();
 
@@ -128,7 +130,7 @@ class FigureRun {
     const { until, traffic, button, task, switch: toggle, slider } = this.#figure;
     const [performer, recorder] = [this.#performer, this.#recorder];
     // The requests are seen to flow before anything changes.
-    if (traffic) performer.pass(stops.length > 0 ? TAIL_MS : TRAFFIC_ONLY_MS);
+    if (traffic) performer.pass(stops.length > 0 ? this.#tailMs : TRAFFIC_ONLY_MS);
     recorder.lastStepAt = performer.watch.cluster.now;
     const isOpen = Boolean(button ?? task);
     this.#perform(stops, () => {
@@ -136,9 +138,9 @@ class FigureRun {
         return this.#untilQuiet(() => !isOpen && !toggle && !slider && recorder.pending.length > 0);
       if (!performer.pass(PATIENCE_MS, () => performer.watch.holds(until))) throw performer.never(until, 'until');
       recorder.lastStepAt = performer.watch.cluster.now;
-      performer.pass(traffic ? TAIL_MS : 300);
+      performer.pass(traffic ? this.#tailMs : 300);
     });
-    recorder.cut(TAIL_MS, isOpen ? undefined : this.#closing);
+    recorder.cut(this.#tailMs, isOpen ? undefined : this.#closing);
   }
 
   playMove(steps: readonly Step[], move: NonNullable<RecordOptions['moves']>[number]): void {
@@ -162,7 +164,11 @@ class FigureRun {
       performer.together([{ act: { ...act, terminal: TERMINAL } }], path);
       performer.pass(300);
     }
-    recorder.cut(TAIL_MS, task === undefined || recorder.isDone ? this.#closing : undefined);
+    recorder.cut(this.#tailMs, task === undefined || recorder.isDone ? this.#closing : undefined);
+  }
+
+  get #tailMs(): number {
+    return this.#figure.traffic && isIdea(this.#figure.view ?? '') ? IDEA_TAIL_MS : TAIL_MS;
   }
 
   get #closing(): Figure['captions'][number] | undefined {

@@ -6,7 +6,7 @@ import { keyOf } from '../model/keys.ts';
 import type { Conditions } from '../model/lessons/lesson.ts';
 import { isIdea } from '../model/view-addresses.ts';
 import type { FigureSight } from '../scene/figure/context.ts';
-import type { FilmFrame } from '../scene/figure/film.ts';
+import type { FilmFrame, Way } from '../scene/figure/film.ts';
 import { type FigureScene, figureScene } from '../scene/figure/index.ts';
 import type { Size } from '../scene/geometry.ts';
 import type { View } from '../scene/scene.ts';
@@ -15,10 +15,12 @@ import type { Watch } from '../worker/lessons/watch.ts';
 import { COUNTERS } from './phrases.ts';
 import { type Ended, RequestLog } from './requests.ts';
 
-export interface Shot extends Omit<FilmFrame, 'startMs'> {
+export interface Shot extends Omit<FilmFrame, 'startMs' | 'ways'> {
   readonly scene: FigureScene;
   /** Since the shot before it. */
   readonly ended: readonly Ended[];
+  /** The same in the picture of an idea, which says itself where its requests run. */
+  readonly beads: readonly { readonly sentAt: number; readonly way: string }[];
 }
 
 export interface Recording {
@@ -32,6 +34,9 @@ export interface Recording {
 }
 
 const IDEA_SCALE = 1.125;
+
+/** A pipe in the picture of an idea is known by its ends. */
+const wayOf = ({ points }: Way): string => JSON.stringify([points[0], points.at(-1)]);
 
 /** These boxes change all the time, so a change of them alone is not a step. */
 const RUNNING = /^(users|counter|clock|logs|events|probe\/.*)$/;
@@ -53,6 +58,7 @@ export class Recorder {
   readonly #watch: Watch;
   readonly #requests = new RequestLog();
   readonly #holding = new Set<FigureCaption>();
+  readonly #beadIds = new Set<string>();
   #ended: Ended[] = [];
   #pod: string | undefined;
   #caption = '';
@@ -114,7 +120,7 @@ export class Recorder {
     this.#ended = [];
     if (closing === undefined) return;
     this.#say(closing);
-    this.shots.push({ ...last, caption: this.#caption, isStep: true, ended: [] });
+    this.shots.push({ ...last, caption: this.#caption, isStep: true, ended: [], beads: [] });
   }
 
   #holds({ when }: FigureCaption): boolean {
@@ -136,12 +142,16 @@ export class Recorder {
 
   #shoot(mustKeep: boolean): void {
     const { cluster } = this.#watched;
-    const scene = this.#draw();
+    const { live, ...scene } = this.#draw();
+    const fresh = live?.beads.filter(({ id }) => !this.#beadIds.has(id)) ?? [];
+    for (const { id } of fresh) this.#beadIds.add(id);
+    const beads = fresh.map((bead) => ({ sentAt: bead.sentAt, way: wayOf(bead) }));
+    if (live) scene.ways = Object.fromEntries(live.beads.map(({ id: _, sentAt: __, ...way }) => [wayOf(way), way]));
     const whole = JSON.stringify(scene);
     const isOwn = this.#recording.view === undefined;
     const still = isOwn ? JSON.stringify(scene.boxes.filter(({ id }) => !RUNNING.test(id))) : whole;
     const isStep = mustKeep || (still !== this.#last.still && (isOwn || this.#hasChanged));
-    const isNew = isStep || whole !== this.#last.whole || this.#ended.length > 0;
+    const isNew = isStep || whole !== this.#last.whole || this.#ended.length + beads.length > 0;
     const before = whole === this.#last.whole ? this.shots.at(-1)?.scene : undefined;
     this.#last = { whole, still, at: cluster.now };
     this.#hasChanged = false;
@@ -157,18 +167,20 @@ export class Recorder {
       moves,
       isDone,
       ended: this.#ended.splice(0),
+      beads,
     });
   }
 
   #draw(): FigureScene {
     const { figure, size, view } = this.#recording;
+    const isPicture = isIdea(figure.view ?? '');
     if (view !== undefined)
       return answered(
         view,
         this.#watched,
-        { hasControls: false, only: figure.show.length > 0 ? figure.show : undefined },
+        { hasControls: false, isLive: isPicture, only: figure.show.length > 0 ? figure.show : undefined },
         // The picture of an idea is drawn a little larger, and shown at the size of the figure.
-        isIdea(figure.view ?? '') ? { width: size.width * IDEA_SCALE, height: size.height * IDEA_SCALE } : size,
+        isPicture ? { width: size.width * IDEA_SCALE, height: size.height * IDEA_SCALE } : size,
       );
     const sight = this.#sight();
     const { queries: _, ...scene } = answered(

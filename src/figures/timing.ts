@@ -38,8 +38,16 @@ export function timed(shots: readonly Shot[]): Pick<Film, 'frames' | 'durationMs
 
   let ms = 0;
   const requests: FilmRequest[] = [];
-  const frames = shots.map(({ ended, scene: { cardOfPod, empty: _, ...scene }, ...shot }, i) => {
+  const lastOnWay = new Map<string, number>();
+  const frames = shots.map(({ ended, beads, scene: { cardOfPod, ways, empty: _, ...scene }, ...shot }, i) => {
     const before = lengths[i - 1] ?? 0;
+    const [since, now] = [shots[i - 1]?.position.at ?? shot.position.at, shot.position.at];
+    for (const { sentAt, way } of before > 0 ? beads : []) {
+      const endMs = Math.round(ms - before * Math.min(1, (now - sentAt) / Math.max(1, now - since)));
+      if (endMs - (lastOnWay.get(way) ?? -Infinity) < REQUESTS_APART_MS) continue;
+      lastOnWay.set(way, endMs);
+      requests.push({ endMs, way, isBad: false });
+    }
     // Failures first, so that a sample never hides them; then each pod in turn.
     const each = [...ended.slice(i % Math.max(1, ended.length)), ...ended]
       .slice(0, ended.length)
@@ -48,18 +56,22 @@ export function timed(shots: readonly Shot[]): Pick<Film, 'frames' | 'durationMs
       each.reduce((sum, one) => sum + one.count, 0),
       Math.ceil(before / REQUESTS_APART_MS),
     );
-    for (let k = 0; k < count; k++) {
+    for (let k = 0; k < count && cardOfPod !== undefined; k++) {
       const { pod, isBad } = each[k % each.length] as Shot['ended'][number];
       const endMs = Math.round(ms - (before * (count - 1 - k)) / count);
       if (
         (isBad && !requests.at(-1)?.isBad) ||
         endMs - (requests.at(-1)?.endMs ?? -Infinity) >= REQUESTS_APART_MS * 0.7
       )
-        requests.push({ endMs, to: cardOfPod?.[pod], isBad });
+        requests.push({ endMs, way: cardOfPod?.[pod] ?? '', isBad });
     }
     const startMs = Math.round(ms);
     ms += Math.max(1, lengths[i] as number);
-    return { ...shot, scene, startMs };
+    return { ...shot, scene, ways, startMs };
   });
-  return { frames, durationMs: frames.at(-1)?.startMs ?? 0, requests };
+  return {
+    frames,
+    durationMs: frames.at(-1)?.startMs ?? 0,
+    requests: requests.sort((one, other) => one.endMs - other.endMs),
+  };
 }

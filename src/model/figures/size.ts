@@ -10,7 +10,7 @@ export type FigureLayout = 'wide' | 'narrow';
 export const WIDE_FROM = 620;
 export const PADDING = 16;
 /** Between parts that lie above each other. */
-export const ROW_GAP = 22;
+export const ROW_GAP = 28;
 export const CAPTION_LINE = 24;
 
 export interface FigureSize {
@@ -35,13 +35,13 @@ export const areSideBySide = (parts: readonly string[], width: number): boolean 
 
 /** The height that a part gets beside others, or above and below them. */
 export function heightOfPart(part: string, isBeside: boolean, workers: number, isAlone: boolean): number {
-  if (isStrip(part)) return part === 'terminal' ? 160 : 104;
-  if (/^(users|counter|clock)$/.test(part)) return isBeside ? 96 : 48;
-  if (part === 'nodes') return isBeside && isAlone ? 124 : Math.max(2, Math.min(workers, 5)) * 58 - 8;
-  if (part === 'probes') return 68;
-  if (/^pods\b/.test(part)) return isBeside && isAlone ? 124 : 148;
+  if (isStrip(part)) return part === 'terminal' ? 170 : 116;
+  if (/^(users|counter|clock)$/.test(part)) return isBeside ? 132 : 48;
+  if (part === 'nodes') return isBeside && isAlone ? 164 : Math.max(3, Math.min(workers, 5)) * 58;
+  if (part === 'probes') return 80;
+  if (/^pods\b/.test(part)) return isBeside && isAlone ? 150 : 168;
   if (/^[a-z]+s$/.test(part) && part !== 'ingress') return isBeside ? 132 : 112;
-  return isBeside && part !== 'pod' ? 80 : part.startsWith('node/') ? 64 : 48;
+  return isBeside ? 80 : part.startsWith('node/') ? 64 : 48;
 }
 
 /** The lines that belong to a key at the top level, without the key and without comments. */

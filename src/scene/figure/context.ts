@@ -1,12 +1,9 @@
 /** What the parts of a figure are drawn from, and what each of them returns. */
 import type { KubernetesObject } from '../../model/api/object.ts';
-import type { ClusterState } from '../../model/cluster-state.ts';
 import type { PrintedLine } from '../../model/lessons/calls.ts';
 import type { RequestEnd } from '../../model/views/users.ts';
-import type { Apps } from '../apps.ts';
 import type { Rect } from '../geometry.ts';
-import type { Questions } from '../questions.ts';
-import type { Box } from '../scene.ts';
+import type { Sheet } from '../ideas/kit/sheet.ts';
 
 /** What a figure shows, and what its recording has counted beyond the cluster's state. */
 export interface FigureSight {
@@ -24,23 +21,25 @@ export interface FigureSight {
 }
 
 export interface FigureContext extends FigureSight {
-  readonly state: ClusterState;
-  readonly apps: Apps;
-  readonly questions: Questions;
+  readonly sheet: Sheet;
 }
 
-/** One thing in a figure. Wires join the cards of neighbouring parts whose objects are related. */
+/** One thing in a figure. Pipes and arrows join the cards of neighbouring parts whose objects are related. */
 export interface Card {
   readonly id: string;
   readonly objects: readonly KubernetesObject[];
-  /** The height that it would like at a width. It has to make do with less. */
-  height(width: number): number;
-  /** The first box has the card's id. */
-  draw(area: Rect): Box[];
+  /** The height that it would like. It has to make do with less. */
+  readonly height: number;
+  /** What pipes and arrows touch, if that is not its whole area. */
+  core?(area: Rect): Rect;
+  /** `isSelected`: a Service beside it selects all its pods. */
+  draw(area: Rect, isSelected: boolean): void;
 }
 
 export interface FigureColumn {
   readonly cards: readonly Card[];
   /** Its share of the width beside other parts. */
   readonly weight: number;
+  /** Its cards stand side by side where they fit, as nodes do. */
+  readonly isRow?: boolean;
 }

@@ -41,9 +41,10 @@ export function drawingOf({ width, height, boxes, wires }: Scene): Drawing {
   const layer = (name: Layer): Drawing['groups'] =>
     boxes
       .filter((box) => box.layer === name && box.marks.length > 0)
-      .map(({ id, x, y, marks }) =>
-        name === 'item' ? [id, x, y, marks.flatMap(drawn), 1] : [id, x, y, marks.flatMap(drawn)],
-      );
+      .map(({ id, x, y, marks, isFixed }) => {
+        const group = [id, Math.round(x * 10) / 10, Math.round(y * 10) / 10, marks.flatMap(drawn)] as const;
+        return name === 'item' && !isFixed ? [...group, 1] : group;
+      });
   const lines = wires.map(
     (wire) =>
       [

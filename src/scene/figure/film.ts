@@ -2,7 +2,11 @@
 import type { Run } from '../../model/run.ts';
 import { BAD, ON_APP } from '../colours.ts';
 import { type Point, pathOf, pointAt, rect } from '../geometry.ts';
-import type { Box, Scene, Wire } from '../scene.ts';
+import { disc } from '../ideas/kit/marks.ts';
+import type { Box, PipeBead, Scene } from '../scene.ts';
+
+/** Where a bead runs, and what it looks like. */
+export type Way = Pick<PipeBead, 'points' | 'colour' | 'radius'>;
 
 export interface Film {
   /** The first one shows the cluster before anything has run. */
@@ -16,6 +20,8 @@ export interface Film {
 
 export interface FilmFrame {
   readonly scene: Scene;
+  /** The pipes that requests take now. Among parts, a way has the id of the card at its end, and the first also has ''. */
+  readonly ways?: Readonly<Partial<Record<string, Way>>>;
   readonly caption: string;
   /** When it is shown. Quick changes are slowed down, and long waits are shortened. */
   readonly startMs: number;
@@ -31,15 +37,15 @@ export interface FilmFrame {
 
 export interface FilmRequest {
   readonly endMs: number;
-  /** The id of the card at which it ends; absent if no pod that is shown was chosen for it. */
-  readonly to?: string;
+  /** It is drawn in the frames that have a way with this id. */
+  readonly way: string;
   readonly isBad: boolean;
 }
 
-const PIXELS_A_MS = 0.11;
-const LONGEST_CROSSING_MS = 3_000;
-/** A request keeps this far from the cards at both ends of a wire. */
-const CLEARANCE = 5;
+const PIXELS_A_MS = 0.15;
+const LONGEST_CROSSING_MS = 6_000;
+/** A request that fails turns red this far from its end. */
+const RED_PIXELS = 60;
 
 export const frameIndexAt = ({ frames }: Film, ms: number): number =>
   Math.max(
@@ -51,56 +57,21 @@ export const frameAt = (film: Film, ms: number): FilmFrame => film.frames[frameI
 
 /** The frame's scene with the requests that are on their way. */
 export function sceneAt(film: Film, ms: number): Scene {
-  const { scene } = frameAt(film, ms);
+  const { scene, ways } = frameAt(film, ms);
   const taken: Point[] = [];
-  const marks = film.requests.flatMap(({ endMs, to, isBad }): Box['marks'] => {
-    if (endMs <= ms || endMs > ms + LONGEST_CROSSING_MS) return [];
-    const wires = routeTo(scene.wires, to);
-    const found = placeOn(wires, (endMs - ms) * PIXELS_A_MS);
-    if (found === undefined) return [];
-    const { wire, x, y } = found;
-    // Requests for different pods share the first wires, and would cover each other there.
-    if (taken.some((other) => Math.hypot(other.x - x, other.y - y) < 11)) return [];
-    taken.push(found);
-    const fill = isBad && wire === wires.at(-1) ? BAD : (/var\(--app[^)]*\)/.exec(wire.colour)?.[0] ?? wire.colour);
-    return [
-      {
-        type: 'rect',
-        ...rect(Math.round(x * 2) / 2 - 4.5, Math.round(y * 2) / 2 - 4.5, 9, 9),
-        radius: 4.5,
-        fill,
-        stroke: ON_APP,
-        strokeWidth: 1.3,
-      },
-    ];
+  const marks = film.requests.flatMap(({ endMs, way: id, isBad }): Box['marks'] => {
+    const way = ways?.[id];
+    if (way === undefined || endMs <= ms || endMs > ms + LONGEST_CROSSING_MS) return [];
+    const [path, left] = [pathOf(way.points), (endMs - ms) * PIXELS_A_MS];
+    if (left >= path.length) return [];
+    const at = pointAt(path, 1 - left / path.length);
+    // Requests for different pods share the first pipes, and would cover each other there.
+    if (taken.some(({ x, y }) => Math.hypot(x - at.x, y - at.y) < 2 * way.radius)) return [];
+    taken.push(at);
+    const fill = isBad && left < RED_PIXELS ? BAD : way.colour;
+    return [disc(at, way.radius, { fill, stroke: ON_APP, strokeWidth: way.radius / 3.6 })];
   });
   if (marks.length === 0) return scene;
-  return {
-    ...scene,
-    boxes: [...scene.boxes, { id: 'requests', layer: 'item', ...rect(0, 0, scene.width, scene.height), marks }],
-  };
-}
-
-/** The wires from the first part that requests pass to a card; without one, only the first wire. */
-function routeTo(wires: readonly Wire[], to: string | undefined): Wire[] {
-  const open = wires.filter(({ carries, isDashed }) => carries === 'requests' && !isDashed);
-  const route: Wire[] = [];
-  for (
-    let wire = open.find((one) => one.to === to);
-    wire && !route.includes(wire);
-    wire = open.find((one) => one.to === route[0]?.from)
-  )
-    route.unshift(wire);
-  return to === undefined ? open.filter(({ from }) => from === 'users').slice(0, 1) : route;
-}
-
-/** The point that lies a distance before the end of a route. */
-function placeOn(route: readonly Wire[], distance: number): (Point & { readonly wire: Wire }) | undefined {
-  let left = distance;
-  for (const wire of route.toReversed()) {
-    const path = pathOf(wire.points);
-    if (left < path.length - 2 * CLEARANCE) return { wire, ...pointAt(path, 1 - (left + CLEARANCE) / path.length) };
-    left -= path.length - 2 * CLEARANCE;
-  }
-  return undefined;
+  const beads: Box = { id: 'requests', layer: 'card', ...rect(0, 0, scene.width, scene.height), marks };
+  return { ...scene, boxes: [...scene.boxes, beads] };
 }

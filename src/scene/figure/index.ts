@@ -1,29 +1,22 @@
 /** The picture of a figure: only the parts that its author names, in their order, joined where they are related. */
 import type { Pod } from '../../model/api/generated/types.ts';
 import type { ClusterState } from '../../model/cluster-state.ts';
-import { heightOfPart, isStrip } from '../../model/figures/size.ts';
-import { Apps, keyOfObject } from '../apps.ts';
-import { BAD, INVERSE } from '../colours.ts';
-import { icon } from '../drawing/row.ts';
+import { isStrip, WIDE_FROM } from '../../model/figures/size.ts';
+import { keyOfObject } from '../apps.ts';
+import { BAD, SOFT } from '../colours.ts';
 import type { Focus } from '../focus.ts';
-import { type Point, rect, type Size } from '../geometry.ts';
-import { Questions } from '../questions.ts';
-import type { Box, Scene, Wire } from '../scene.ts';
-import { heading } from './card.ts';
+import { type Point, pathOf, point, pointAt, type Size } from '../geometry.ts';
+import { arrow, placed } from '../ideas/kit/marks.ts';
+import { cross, pipe, thinLine } from '../ideas/kit/shapes.ts';
+import { Sheet } from '../ideas/kit/sheet.ts';
+import { SMALL } from '../ideas/kit/type.ts';
+import type { Box, Mark, Scene } from '../scene.ts';
+import { SLACK } from './card.ts';
 import type { Card, FigureColumn, FigureContext, FigureSight } from './context.ts';
-import { LEAST_CARD_HEIGHT, layoutOf } from './layout.ts';
-import {
-  absentCard,
-  clockCard,
-  componentCard,
-  counterCard,
-  isComponent,
-  kindNamed,
-  objectCard,
-  objectsNamed,
-  plainCard,
-  usersCard,
-} from './objects.ts';
+import { clockCard, counterCard, usersCard } from './counts.ts';
+import type { FilmFrame, Way } from './film.ts';
+import { layoutOf, type Route } from './layout.ts';
+import { absentCard, componentCard, isComponent, kindNamed, objectCard, objectsNamed } from './objects.ts';
 import { containerCards, lonePodCard, probeCards } from './one-pod.ts';
 import { nodeCards, podCards } from './pods.ts';
 import { stripCard } from './strips.ts';
@@ -35,56 +28,47 @@ export const PART_WORDS = [
   ...Object.keys(WORDS.components),
 ];
 
-export interface FigureScene extends Scene {
+export interface FigureScene extends Scene, Pick<FilmFrame, 'ways'> {
   /** The id of the card that holds each pod, by the pod's key. */
   readonly cardOfPod?: Readonly<Record<string, string>>;
   /** The parts that have nothing to show. */
   readonly empty?: readonly string[];
 }
 
+/** The player shrinks a wide picture by up to so many pixels before it takes the narrow one. */
+const MOST_SHRUNK = 683 - WIDE_FROM;
+
+/** It is drawn on a larger sheet, and scaled so that the kit's smallest type is shown with 14 px or more. */
 export function figureScene(state: ClusterState, focus: Focus, size: Size, sight: FigureSight): FigureScene {
-  const context = { ...sight, state, apps: new Apps(state), questions: new Questions(focus) };
-  const seen = new Set<string>();
-  const parts = new Map(
-    sight.parts.map((name) => {
-      const { cards, weight } = partOf(context, name);
-      // The same thing may be named twice, as in `services` and `service/web`.
-      const own = fitted(context, name, cards).map((card) =>
-        seen.has(card.id) ? { ...card, id: `${name}:${card.id}` } : card,
-      );
-      for (const { id } of own) seen.add(id);
-      return [name, { cards: own, weight }];
-    }),
-  );
-  const { places, routes } = layoutOf(context, parts, size);
-  const boxes = new Map<string, Box>();
+  const isNarrow = size.width < 500;
+  const scale = (14.01 / SMALL) * (isNarrow ? 1 : size.width / (size.width - MOST_SHRUNK));
+  const sheet = new Sheet(state, focus, isNarrow);
+  const context = { ...sight, sheet };
+  const parts = new Map(sight.parts.map((name) => [name, partOf(context, name)]));
+  const { places, routes } = layoutOf(context, parts, size, scale);
   for (const [card, area] of places)
-    for (const [i, box] of card.draw(area).entries()) {
-      const id = i === 0 ? card.id : boxes.has(box.id) ? `${card.id}:${box.id}` : box.id;
-      boxes.set(id, { ...box, id });
-    }
-  const wires = routes.map(
-    ({ link: { from, to, style }, points }): Wire => ({
-      id: `${from.id}>${to.id}`,
-      from: from.id,
-      to: to.id,
-      points,
-      ...style,
-    }),
-  );
-  const crosses = routes.flatMap(({ link, points }) =>
-    link.isFailing ? cross(`${link.from.id}>${link.to.id}/fails`, points) : [],
-  );
+    card.draw(
+      area,
+      routes.some(({ to, selectsAll }) => to === card && selectsAll),
+    );
+  addRoutes(sheet, routes);
+  const boxes = new Map<string, Box>();
+  for (const box of sheet.boxes) {
+    // The same thing may be drawn twice, as with `pods` and `nodes`.
+    let { id } = box;
+    while (boxes.has(id)) id += '+';
+    const [x, y, width, height] = [box.x * scale, box.y * scale, box.width * scale, box.height * scale];
+    const marks = box.marks.map((mark) => placed(widened(mark), box, scale));
+    boxes.set(id, { ...box, id, x, y, width, height, marks });
+  }
   const pods = [...places.keys()].flatMap(({ id, objects }) =>
     objects.flatMap((object) => (object.kind === 'Pod' ? [[keyOfObject(object), id]] : [])),
   );
+  const ways = waysOf(routes, scale);
   return {
-    ...size,
-    boxes: [...boxes.values(), ...crosses],
-    // A wire that requests take lies above one that shares its trunk.
-    wires: wires.sort((one, other) => one.width - other.width),
-    queries: context.questions.queries,
-    cardOfPod: Object.fromEntries(pods),
+    ...{ ...size, boxes: [...boxes.values()], wires: [], queries: sheet.questions.queries, ways },
+    // Of two cards that hold a pod, requests go to the one that has a pipe.
+    cardOfPod: Object.fromEntries([...pods, ...pods.filter(([, id = '']) => ways[id] !== undefined)]),
     empty: sight.parts.filter(
       (name) =>
         /\/|s$/.test(name) &&
@@ -95,71 +79,78 @@ export function figureScene(state: ClusterState, focus: Focus, size: Size, sight
 }
 
 function partOf(context: FigureContext, part: string): FigureColumn {
-  const { state, namespace } = context;
+  const { sheet, namespace } = context;
+  const { state } = sheet;
   const [word = '', wanted] = part.split('/');
   const pod = state.object<Pod>(context.pod ?? '');
   const one = (card: Card, weight: number): FigureColumn => ({ cards: [card], weight });
   if (isStrip(part)) return one(stripCard(context, part as 'output', pod), 1);
-  if (isComponent(part)) return one(componentCard(context, part), 140);
+  if (isComponent(part)) return one(componentCard(context, part), 190);
   switch (word) {
     case 'users':
-      return one(usersCard(context), 126);
+      return one(usersCard(context), 150);
     case 'counter':
-      return one(counterCard(context), 126);
+      return one(counterCard(context), 150);
     case 'clock':
-      return one(clockCard(context), 100);
+      return one(clockCard(context), 110);
     case 'pods':
-      return { cards: podCards(context, wanted), weight: 262 };
+      return { cards: podCards(context, wanted), weight: 370 };
     case 'nodes':
     case 'node': {
       const cards = nodeCards(context, wanted);
-      return { cards: cards.length > 0 ? cards : [absentCard(part, 'Node', wanted)], weight: 290 };
+      if (cards.length === 0) return one(absentCard(context, part, 'Node', wanted), 300);
+      return { cards, weight: wanted ? 300 : 425, isRow: wanted === undefined };
     }
     case 'pod':
       return one(
         lonePodCard(context, wanted ? (objectsNamed(state, namespace, 'Pod', wanted)[0] as Pod) : pod, part),
-        270,
+        390,
       );
     case 'probes':
-      return { cards: probeCards(context, pod), weight: 215 };
+      return { cards: probeCards(context, pod), weight: 390 };
     case 'containers':
-      return { cards: containerCards(pod), weight: 280 };
+      return { cards: containerCards(context, pod), weight: 450 };
   }
   const kind = kindNamed(word, state.kinds()) ?? word;
-  const cards = objectsNamed(state, namespace, kind, wanted).map((object) => objectCard(context, object));
+  const objects = objectsNamed(state, namespace, kind, wanted);
+  const cards = objects.map((object) => objectCard(context, object));
   return {
-    cards: cards.length > 0 ? cards : [absentCard(part, kind, wanted)],
-    weight: kind === 'Service' ? 146 : wanted ? 180 : 230,
+    cards: cards.length > 0 ? cards : [absentCard(context, part, kind, wanted)],
+    weight: kind === 'Service' ? 196 : wanted ? 215 : 280,
   };
 }
 
-/** As many cards as the part has room for. The last one counts the rest. */
-function fitted({ workers }: FigureContext, part: string, cards: readonly Card[]): readonly Card[] {
-  const most = Math.max(1, Math.floor((heightOfPart(part, false, workers, false) + 8) / (LEAST_CARD_HEIGHT + 4)));
-  if (cards.length <= most) return cards;
-  if (most === 1 || part === 'probes') return cards.slice(0, most);
-  const rest = cards.slice(most - 1);
-  const label = WORDS.more(rest.length);
-  const face = { icon: icon('plus'), titles: [heading(label)] as const, notes: [], label };
-  return [
-    ...cards.slice(0, most - 1),
-    plainCard(
-      `${part}/more`,
-      rest.flatMap(({ objects }) => objects),
-      face,
-    ),
-  ];
+function addRoutes(sheet: Sheet, routes: readonly Route[]): void {
+  // Where lines share a trunk, the one that works lies on top.
+  const rank = ({ shape, isFailing }: Route): number => (shape !== 'pipe' ? 0 : isFailing ? 1 : 2);
+  for (const route of routes.toSorted((one, other) => rank(one) - rank(other))) {
+    const { from, to, shape, colour, isFailing, points } = route;
+    const [id, way] = [`${from.id}>${to.id}`, pathOf(points)];
+    const before = (distance: number): Point => pointAt(way, 1 - distance / way.length);
+    if (shape === 'pipe') sheet.lines(id, pipe(points, isFailing ? BAD : colour));
+    else sheet.lines(id, shape === 'thin' ? thinLine(points) : arrow([...points.slice(0, -1), before(4)], SOFT, 3));
+    if (isFailing) sheet.add(`${id}/fails`, cross(before(12)), { layer: 'control' });
+  }
 }
 
-/** A red disc where a wire's requests fail. */
-function cross(id: string, points: readonly Point[]): Box {
-  const [from, end] = points.slice(-2) as [Point, Point];
-  const [x, y] = [end.x - 11 * Math.sign(end.x - from.x), end.y - 11 * Math.sign(end.y - from.y)];
+/** A request runs through one pipe after the other, and passes below what stands between them. */
+function waysOf(routes: readonly Route[], scale: number): Partial<Record<string, Way>> {
+  const ways: Partial<Record<string, Way>> = {};
+  for (const { from, to, colour, points } of routes.filter(({ shape }) => shape === 'pipe')) {
+    const own = points.map(({ x, y }) => point(x * scale, y * scale));
+    ways[to.id] ??= { points: [...(ways[from.id]?.points ?? []), ...own], colour, radius: 9 * scale };
+    if (from.id === 'users') ways[''] ??= ways[to.id];
+  }
+  return ways;
+}
+
+/** A text with the room that a wider font needs. */
+function widened(mark: Mark): Mark {
+  if (mark.type !== 'text') return mark;
+  const more = mark.width * (SLACK - 1);
   return {
-    ...{ id, layer: 'control', ...rect(x - 10, y - 10, 20, 20) },
-    marks: [
-      { type: 'rect', ...rect(0, 0, 20, 20), radius: 10, fill: BAD },
-      { type: 'path', d: 'M6.5 6.5l7 7m0-7-7 7', stroke: INVERSE, strokeWidth: 2 },
-    ],
+    ...mark,
+    x: mark.x - more * { start: 0, middle: 0.5, end: 1 }[mark.align ?? 'start'],
+    width: mark.width + more,
   };
 }

@@ -1,153 +1,149 @@
-/** Places the parts of a figure side by side or above each other, and routes the wires between neighbours. */
+/** Places the parts of a figure side by side or above each other, and routes the lines between neighbours. */
 import { areSideBySide, heightOfPart, isStrip, PADDING, ROW_GAP } from '../../model/figures/size.ts';
 import { bottom, centre, columns, type Point, point, type Rect, rect, right, type Size } from '../geometry.ts';
+import { plainCard } from './card.ts';
 import type { Card, FigureColumn, FigureContext } from './context.ts';
 import { type Link, linksBetween } from './links.ts';
+import { UNPLACED } from './pods.ts';
+import { WORDS } from './text.ts';
+
+export interface Route extends Link {
+  readonly points: readonly Point[];
+}
 
 export interface Layout {
   readonly places: ReadonlyMap<Card, Rect>;
-  readonly routes: readonly { readonly link: Link; readonly points: readonly Point[] }[];
+  readonly routes: readonly Route[];
 }
 
-const MARGIN = 19;
-const CARD_GAP = 8;
-export const LEAST_CARD_HEIGHT = 24;
+const [CARD_GAP, LEAST_HEIGHT] = [10, 32];
+/** The room for lines beside cards that lie above each other, and above cards that stand side by side. */
+const [GUTTER, BUS] = [66, 42];
+/** The height of the pods that wait above a row of nodes. */
+const WAITING = 54;
 
-interface Row {
-  readonly parts: readonly FigureColumn[];
-  readonly height: number;
+/** The cards that a part has room for. In a `row` they stand side by side, and lines reach them from above. */
+interface Fitted {
+  readonly area: Rect;
+  readonly row: readonly Card[];
+  readonly pile: readonly Card[];
 }
 
-export function layoutOf(context: FigureContext, parts: ReadonlyMap<string, FigureColumn>, size: Size): Layout {
+/** `size` is in pixels, and the result in the units of a sheet that is shown at `scale`. */
+export function layoutOf(
+  context: FigureContext,
+  parts: ReadonlyMap<string, FigureColumn>,
+  size: Size,
+  scale: number,
+): Layout {
   const names = [...parts.keys()];
-  const isBeside = areSideBySide(names, size.width);
   const main = names.filter((name) => !isStrip(name));
-  const rowOf = (some: readonly string[]): Row => ({
-    parts: some.map((name) => parts.get(name) as FigureColumn),
-    height: Math.max(...some.map((name) => heightOfPart(name, isBeside, context.workers, main.length === 1))),
-  });
-  const groups = [
-    ...(isBeside && main.length > 0 ? [main] : main.map((name) => [name])),
-    ...names.filter(isStrip).map((name) => [name]),
-  ];
-  const rows = groups.map(rowOf);
-  const margin = size.width < 500 ? 12 : MARGIN;
-  const scale =
-    (size.height - 2 * PADDING - ROW_GAP * (rows.length - 1)) / rows.reduce((sum, { height }) => sum + height, 0);
-  let y = PADDING;
-  const areas = rows.map(({ height }) => {
-    const area = rect(margin, y, size.width - 2 * margin, Math.max(LEAST_CARD_HEIGHT, Math.floor(height * scale)));
-    y += area.height + ROW_GAP;
-    return area;
-  });
-  const chain = main.map((name) => parts.get(name) as FigureColumn);
-  const links = chain.map((part, i) => linksBetween(context, chain[i - 1]?.cards ?? [], part.cards));
-  const layout = isBeside && areas[0] && chain[0] ? sideBySide(chain, links, areas[0]) : stacked(chain, links, areas);
-  for (const [
-    i,
-    {
-      parts: [part],
-    },
-  ] of rows.entries())
-    if (part !== undefined && !chain.includes(part)) layout.places.set(part.cards[0] as Card, areas[i] as Rect);
-  return layout;
-}
-
-type Building = Layout & { readonly places: Map<Card, Rect> };
-
-/** One card above the other, in the middle of the area or at its top. `fills`: they take all of it. */
-function pile(places: Map<Card, Rect>, cards: readonly Card[], area: Rect, fills: boolean, isCentred: boolean): void {
-  const gap = cards.length > 3 ? 4 : CARD_GAP;
-  const most = Math.floor((area.height - gap * (cards.length - 1)) / cards.length);
-  const heights = cards.map((card) => (fills ? most : Math.min(card.height(area.width), most)));
-  const used = heights.reduce((sum, height) => sum + height + gap, -gap);
-  let y = area.y + (isCentred ? Math.round((area.height - used) / 2) : 0);
-  for (const [i, card] of cards.entries()) {
-    places.set(card, rect(area.x, y, area.width, heights[i] as number));
-    y += (heights[i] as number) + gap;
-  }
-}
-
-const holdsPods = ({ cards }: FigureColumn): boolean => cards.every(({ id }) => /^(pods\/|node\/|unplaced)/.test(id));
-
-function sideBySide(chain: readonly FigureColumn[], links: readonly (readonly Link[])[], area: Rect): Building {
-  const places = new Map<Card, Rect>();
-  const gap = chain.length > 3 ? 32 : chain.some(({ cards }) => cards[0]?.id.startsWith('probe')) ? 24 : 58;
-  const unit = (area.width - gap * (chain.length - 1)) / chain.reduce((sum, { weight }) => sum + weight, 0);
-  let { x } = area;
-  for (const [_i, part] of chain.entries()) {
-    const own = rect(Math.round(x), area.y, Math.floor(unit * part.weight), area.height);
-    x += unit * part.weight + gap;
-    // Where requests are the subject, the pods need no names.
-    const isFree = !chain.some(({ cards }) => cards[0]?.id === 'users');
-    const { cards } = part;
-    if (chain.length === 1 && own.width / cards.length >= 120)
-      for (const [k, column] of columns(own, cards.length, 10).entries())
-        pile(
-          places,
-          cards.slice(k, k + 1),
-          { ...column, x: Math.round(column.x), width: Math.floor(column.width) },
-          holdsPods(part),
-          true,
-        );
-    else pile(places, cards, own, isFree && holdsPods(part), true);
-  }
-  const routes = links.flatMap((between) => {
-    const sources = [...new Set(between.map(({ from }) => from))];
-    return between.map((link) => {
-      const [from, to] = [places.get(link.from), places.get(link.to)] as [Rect, Rect];
-      const [start, end] = [point(right(from), centre(from).y), point(to.x, centre(to).y)];
-      if (
-        Math.abs(start.y - end.y) < to.height / 2 - 10 &&
-        between.filter((one) => one.from === link.from).length === 1
-      )
-        return { link, points: [start, point(end.x, start.y)] };
-      const lane = Math.round(
-        start.x + ((end.x - start.x) * 0.7 * (sources.indexOf(link.from) + 1)) / (sources.length + 1),
-      );
-      return {
-        link,
-        points: start.y === end.y ? [start, end] : [start, point(lane, start.y), point(lane, end.y), end],
-      };
+  const isBeside = areSideBySide(names, size.width) && main.length > 0;
+  const bands = [...(isBeside ? [main] : main.map((name) => [name])), ...names.filter(isStrip).map((name) => [name])];
+  const heights = bands.map((band) =>
+    Math.max(...band.map((name) => heightOfPart(name, isBeside, context.workers, main.length === 1))),
+  );
+  const stretch = (size.height - 2 * PADDING - ROW_GAP * (bands.length - 1)) / heights.reduce((sum, one) => sum + one);
+  const margin = size.width < 500 ? 10 : 19;
+  let y = PADDING / scale;
+  const all = bands.flatMap((band, i) => {
+    const own = band.map((name) => parts.get(name) as FigureColumn);
+    const gap = band.length > 3 ? 40 : band.includes('probes') ? 24 : band.includes('users') ? 64 : 48;
+    const unit =
+      ((size.width - 2 * margin) / scale - gap * (band.length - 1)) / own.reduce((sum, { weight }) => sum + weight, 0);
+    const [top, height] = [y, Math.max(LEAST_HEIGHT, ((heights[i] as number) * stretch) / scale)];
+    let x = margin / scale;
+    y += height + ROW_GAP / scale;
+    return own.map((part, k) => {
+      const area = rect(x, top, unit * part.weight, height);
+      x += area.width + gap;
+      return fitted(context, band[k] as string, part, area, isBeside && main.length === 1);
     });
   });
+  const cardsOf = (i: number): Card[] =>
+    main[i] === undefined ? [] : [...(all[i]?.pile ?? []), ...(all[i]?.row ?? [])];
+  const links = all.map((_, i) => linksBetween(context, cardsOf(i - 1), cardsOf(i)));
+  // In a narrow figure, a line runs straight down between single cards, along the left to several, and along the right from several.
+  const sideInto = (i: number): 'down' | 'left' | 'right' | undefined => {
+    if (isBeside || !links[i]?.length) return undefined;
+    return cardsOf(i - 1).length > 1 ? 'right' : cardsOf(i).length > 1 ? 'left' : 'down';
+  };
+  const places = new Map<Card, Rect>();
+  for (const [i, { area, row, pile }] of all.entries()) {
+    const left = sideInto(i) === 'left' ? GUTTER : 0;
+    const width = area.width - (sideInto(i) === 'right' || sideInto(i + 1) === 'right' ? GUTTER : 0);
+    const above = rect(area.x + left, area.y, width - left, row.length > 0 ? WAITING : area.height);
+    stack(places, pile, above, isBeside);
+    const hasBus = links[i]?.length || links[i + 1]?.length;
+    const taken = (pile.length > 0 ? WAITING + CARD_GAP : 0) + (hasBus ? BUS - CARD_GAP : 0);
+    const cells = columns(
+      rect(area.x, area.y + taken, width, area.height - taken),
+      row.length,
+      row.length > 3 ? 6 : CARD_GAP,
+    );
+    for (const [k, card] of row.entries()) stack(places, [card], cells[k] as Rect, true);
+  }
+  const coreOf = (card: Card): Rect => card.core?.(places.get(card) as Rect) ?? (places.get(card) as Rect);
+  const isInRow = (card: Card): boolean => all.some(({ row }) => row.includes(card));
+  /** From an upright lane to a card. Words may stand to the right of a low card's core. */
+  const branch = (card: Card, lane: number): Point[] => {
+    const [area, core] = [places.get(card) as Rect, coreOf(card)];
+    const [{ x, y: level }, bus] = [centre(core), core.y - BUS + CARD_GAP];
+    if (isInRow(card)) return [point(lane, bus), point(x, bus), point(x, core.y)];
+    const end = right(core.x > area.x ? core : area);
+    return [point(lane, level), point(lane < x ? core.x : end, level)];
+  };
+  const pointsOf = ({ from, to }: Link, i: number): Point[] => {
+    const [before, area] = [all[i - 1]?.area, all[i]?.area] as [Rect, Rect];
+    const [turn, side] = [Math.min(2, cardsOf(i - 1).indexOf(from)), sideInto(i)];
+    if (side === 'down' || side === 'left') {
+      const start = point(area.x + 26, bottom(coreOf(from)));
+      return [start, ...(side === 'down' ? [point(start.x, coreOf(to).y)] : branch(to, start.x))];
+    }
+    const lane = isBeside
+      ? right(before) + (area.x - right(before)) * (0.36 + 0.12 * turn)
+      : right(area) - 8 - 10 * turn;
+    return [...branch(from, lane).reverse(), ...branch(to, lane)];
+  };
+  const routes = links.flatMap((between, i) =>
+    between.map((link) => ({ ...link, points: distinct(pointsOf(link, i)) })),
+  );
   return { places, routes };
 }
 
-/** The room at the left or right of a row through which wires run. */
-const GUTTER = 44;
+const distinct = (points: readonly Point[]): Point[] =>
+  points.filter(({ x, y }, i) => i === 0 || Math.hypot(x - (points[i - 1]?.x ?? 0), y - (points[i - 1]?.y ?? 0)) > 0.1);
 
-/** A wire runs straight down between single cards, along the left to several, and along the right from several. */
-function stacked(
-  chain: readonly FigureColumn[],
-  links: readonly (readonly Link[])[],
-  areas: readonly Rect[],
-): Building {
-  const places = new Map<Card, Rect>();
-  const wayInto = (i: number): 'down' | 'left' | 'right' | undefined => {
-    if (!links[i]?.length) return undefined;
-    if (chain[i - 1]?.cards.length !== 1) return 'right';
-    return chain[i]?.cards.length === 1 ? 'down' : 'left';
+/** The last card counts those that have no room. */
+function fitted(
+  context: FigureContext,
+  name: string,
+  { cards, isRow }: FigureColumn,
+  area: Rect,
+  isAlone: boolean,
+): Fitted {
+  const across = isRow ? Math.floor((area.width + 6) / 103) : isAlone ? Math.floor(area.width / 240) : 0;
+  const down = Math.max(1, Math.floor((area.height + 5) / (LEAST_HEIGHT + 5)));
+  const few = (some: readonly Card[], most: number): readonly Card[] => {
+    if (some.length <= most || most === 1 || name === 'probes') return some.slice(0, most);
+    const rest = some.slice(most - 1);
+    const [label, objects] = [WORDS.more(rest.length), rest.flatMap((card) => card.objects)];
+    return [...some.slice(0, most - 1), plainCard(context, `${name}/more`, objects, { name: label, label })];
   };
-  for (const [i, part] of chain.entries()) {
-    const area = areas[i] as Rect;
-    const left = wayInto(i) === 'left' ? GUTTER : 0;
-    const narrower = wayInto(i) === 'right' || wayInto(i + 1) === 'right' ? GUTTER : 0;
-    const own = { ...area, x: area.x + left, width: area.width - left - narrower };
-    pile(places, part.cards, own, holdsPods(part), false);
+  const waiting = cards.filter(({ id }) => id === UNPLACED && area.height >= 190);
+  const others = cards.filter((card) => !waiting.includes(card));
+  const isInRow = across > 0 && (others.length <= across || across > down) && (isAlone || area.height >= 120);
+  return isInRow ? { area, row: few(others, across), pile: waiting } : { area, row: [], pile: few(cards, down) };
+}
+
+/** One card above the other, in the middle of the area or at its top. */
+function stack(places: Map<Card, Rect>, cards: readonly Card[], area: Rect, isCentred: boolean): void {
+  const gap = area.height / cards.length < 64 ? 5 : CARD_GAP;
+  const most = (area.height - gap * (cards.length - 1)) / cards.length;
+  const used = cards.reduce((sum, { height }) => sum + Math.min(height, most) + gap, -gap);
+  let y = area.y + (isCentred ? (area.height - used) / 2 : 0);
+  for (const card of cards) {
+    places.set(card, rect(area.x, y, area.width, Math.min(card.height, most)));
+    y += Math.min(card.height, most) + gap;
   }
-  const routes = links.flatMap((between, i) =>
-    between.map((link) => {
-      const [from, to] = [places.get(link.from), places.get(link.to)] as [Rect, Rect];
-      const { y } = centre(to);
-      if (wayInto(i) === 'down')
-        return { link, points: [point(centre(from).x, bottom(from)), point(centre(from).x, to.y)] };
-      if (wayInto(i) === 'left')
-        return { link, points: [point(from.x + 16, bottom(from)), point(from.x + 16, y), point(to.x, y)] };
-      const lane = right(areas[i] as Rect) - 3 - 9 * Math.min(2, chain[i - 1]?.cards.indexOf(link.from) ?? 0);
-      const start = point(right(from), centre(from).y);
-      return { link, points: [start, point(lane, start.y), point(lane, y), point(right(to), y)] };
-    }),
-  );
-  return { places, routes };
 }

@@ -1,4 +1,4 @@
-/** Which cards of two neighbouring parts a wire joins, and what it carries. */
+/** Which cards of two neighbouring parts are joined, and whether requests go that way. */
 import type { Pod } from '../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
 import { keyOf } from '../../model/keys.ts';
@@ -6,16 +6,21 @@ import { podTemplateOf, referencesOf } from '../../model/references.ts';
 import { selectsLabels } from '../../model/relations.ts';
 import { endpointsOf, mainUsers } from '../../model/requests.ts';
 import { keyOfObject } from '../apps.ts';
-import { mix, OUTLINE, SYSTEM_COLOUR, WIRE } from '../colours.ts';
-import type { Wire } from '../scene.ts';
+import { SYSTEM_COLOUR } from '../colours.ts';
+import type { Colour } from '../scene.ts';
 import type { Card, FigureContext } from './context.ts';
 
 export interface Link {
   readonly from: Card;
   readonly to: Card;
-  readonly style: Pick<Wire, 'carries' | 'colour' | 'width' | 'isDashed' | 'end'>;
+  /** Requests take a `pipe` now, and do not take a `thin` line. Any other relation is an `arrow`. */
+  readonly shape: 'pipe' | 'thin' | 'arrow';
+  /** Of the app that the requests are for. */
+  readonly colour: Colour;
   /** Requests that take it fail at its end. */
   readonly isFailing: boolean;
+  /** It comes from a Service that selects all the pods at its end. */
+  readonly selectsAll: boolean;
 }
 
 export function linksBetween(context: FigureContext, sources: readonly Card[], targets: readonly Card[]): Link[] {
@@ -25,7 +30,8 @@ export function linksBetween(context: FigureContext, sources: readonly Card[], t
 const podsIn = ({ objects }: Card): Pod[] => objects.filter((object): object is Pod => object.kind === 'Pod');
 
 function linkOf(context: FigureContext, from: Card, to: Card): Link | undefined {
-  const { state, apps, failing } = context;
+  const { sheet, failing } = context;
+  const { state, apps } = sheet;
   const users = mainUsers(state.users);
   const [source] = from.objects;
   const service = from.id === 'users' ? users?.service : source?.kind === 'Service' ? keyOfObject(source) : undefined;
@@ -40,25 +46,22 @@ function linkOf(context: FigureContext, from: Card, to: Card): Link | undefined 
           pods.some((pod) => failing[keyOfObject(pod)]))
       : from.objects.some((one) => to.objects.some((other) => areRelated(context, one, other)));
   if (!isRelated) return undefined;
-  if (from.id !== 'users' && source?.kind !== 'Service' && source?.kind !== 'Ingress')
-    return { from, to, isFailing: false, style: { colour: WIRE, width: 1.5, end: 'arrow' } };
+  const carries = from.id === 'users' || source?.kind === 'Service' || source?.kind === 'Ingress';
   const isFailing =
-    pods.length > 0 ? pods.some((pod) => failing[keyOfObject(pod)]) : from.id === 'users' && failing[''] !== undefined;
+    carries &&
+    (pods.length > 0
+      ? pods.some((pod) => failing[keyOfObject(pod)])
+      : from.id === 'users' && failing[''] !== undefined);
   const isServed =
     pods.length === 0 ||
     service === undefined ||
     endpoints.some(({ pod, isReady }) => isReady && pods.some((one) => keyOfObject(one) === pod));
-  if (!isServed && !isFailing)
-    return { from, to, isFailing, style: { colour: OUTLINE, width: 1.5, isDashed: true, carries: 'requests' } };
-  if (users === undefined) return { from, to, isFailing, style: { colour: WIRE, width: 1.5, end: 'arrow' } };
   const app =
-    apps.of(users.service ?? (pods[0] ? keyOfObject(pods[0]) : to.id)) ?? apps.all.find(({ isSystem }) => !isSystem);
-  const colour = mix(app?.colour ?? SYSTEM_COLOUR, 72);
+    apps.of(users?.service ?? (pods[0] ? keyOfObject(pods[0]) : to.id)) ?? apps.all.find(({ isSystem }) => !isSystem);
   return {
-    from,
-    to,
-    isFailing,
-    style: { colour, width: 5, carries: 'requests', end: isFailing ? undefined : 'arrow' },
+    ...{ from, to, isFailing, colour: app?.colour ?? SYSTEM_COLOUR },
+    shape: !isServed && !isFailing ? 'thin' : carries && users !== undefined ? 'pipe' : 'arrow',
+    selectsAll: source?.kind === 'Service' && pods.length > 0 && pods.every((pod) => areRelated(context, source, pod)),
   };
 }
 
@@ -70,13 +73,13 @@ function areRelated(context: FigureContext, one: KubernetesObject, other: Kubern
       selectsLabels(from, podTemplateOf(to)?.metadata?.labels)) ||
     referencesOf(from).some(({ kind, namespace, name }) => {
       const key = keyOf(kind, namespace, name);
-      return key === keyOfObject(to) || context.apps.of(keyOfObject(to))?.key === key;
+      return key === keyOfObject(to) || context.sheet.apps.of(keyOfObject(to))?.key === key;
     });
   return leadsTo(one, other) || leadsTo(other, one);
 }
 
 /** Directly, or through a ReplicaSet or a Job. */
-function owns({ apps }: FigureContext, owner: KubernetesObject, object: KubernetesObject): boolean {
+function owns({ sheet }: FigureContext, owner: KubernetesObject, object: KubernetesObject): boolean {
   if (object.metadata.ownerReferences?.some(({ uid }) => uid === owner.metadata.uid)) return true;
-  return object.kind === 'Pod' && object !== owner && apps.of(keyOfObject(object))?.object === owner;
+  return object.kind === 'Pod' && object !== owner && sheet.apps.of(keyOfObject(object))?.object === owner;
 }

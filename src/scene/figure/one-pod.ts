@@ -3,43 +3,51 @@ import type { Container, ContainerStatus, Pod, Probe } from '../../model/api/gen
 import { PROBE_HISTORY, type ProbeHistory, type ProbeType } from '../../model/node-details.ts';
 import { podState } from '../../model/pod-status.ts';
 import { keyOfObject } from '../apps.ts';
-import { BAD, GOOD, hueOf, INK, mix, SOFT, TRACK } from '../colours.ts';
-import { either, icon, optional, pod as podItem, row } from '../drawing/row.ts';
-import { rect } from '../geometry.ts';
+import { BAD, GOOD, INK, SOFT, TRACK } from '../colours.ts';
+import { bottom, centre, point, type Rect, rect, right } from '../geometry.ts';
+import { GLYPHS } from '../ideas/kit/glyphs.ts';
+import { type Drawing, disc, glyph } from '../ideas/kit/marks.ts';
+import { statusOf } from '../ideas/kit/opened-pod.ts';
+import { tile } from '../ideas/kit/pods.ts';
+import { cross, tick } from '../ideas/kit/shapes.ts';
+import { heart } from '../ideas/probes/hearts.ts';
 import { oneLine, TEXT } from '../node/text.ts';
-import type { Mark } from '../scene.ts';
 import { podLabel } from '../status.ts';
-import { heading, name, words } from './card.ts';
+import { ABSENT, INSET, LINE, line, lines, plainCard, title, words } from './card.ts';
 import type { Card, FigureContext } from './context.ts';
-import { absentCard, plainCard } from './objects.ts';
+import { absentCard } from './objects.ts';
+import { podTile } from './pod-group.ts';
 import { WORDS } from './text.ts';
 
-export function lonePodCard({ state, apps }: FigureContext, pod: Pod | undefined, id: string): Card {
-  if (pod === undefined) return absentCard(id, 'Pod');
+export function lonePodCard(context: FigureContext, pod: Pod | undefined, id: string): Card {
+  if (pod === undefined) return absentCard(context, id, 'Pod');
+  const { sheet } = context;
   const { text, look, restarts } = podState(pod);
   const status = text === 'Running' ? WORDS.podStatus(text, look === 'running') : text;
   const colour = look === 'crash-loop' || look === 'failed' ? BAD : look === 'running' ? SOFT : INK;
-  const whole = `${status} · ${WORDS.restarts(restarts)}`;
-  return {
-    id,
-    objects: [pod],
-    height: () => 48,
-    draw(area) {
-      const middle = area.height / 2;
-      const says = either(1, words(whole, { colour }), words(whole, { colour, size: 13 }), words(status, { colour }));
-      const marks = [
-        ...podItem(apps.styleOf(pod), 42).draw(0, middle),
-        ...row(52, area.width, middle - 11, [name(pod.metadata.name)]),
-        ...row(52, area.width, middle + 11, [says]),
-      ];
-      return [{ id, layer: 'card', ...area, label: podLabel(state, pod), marks }];
-    },
+  const draw = (area: Rect): void => {
+    const size = Math.min(72, area.height - 4);
+    const says =
+      area.height >= 3 * LINE
+        ? [line(status, { colour }), line(WORDS.restarts(restarts))]
+        : [line([`${status} · ${WORDS.restarts(restarts)}`, status], { colour })];
+    const all = [title(['Pod'], pod.metadata.name), ...says];
+    const drawing = [
+      tile(point(area.x + size / 2, centre(area).y), size, podTile(sheet, pod)),
+      lines(
+        rect(area.x + size + INSET, area.y, area.width - size - INSET, area.height),
+        area.height >= 2 * LINE ? all : says,
+      ),
+    ];
+    sheet.add(id, drawing, { area, label: podLabel(sheet.state, pod) });
   };
+  return { id, objects: [pod], height: 80, draw };
 }
 
 const TYPES: readonly ProbeType[] = ['startup', 'liveness', 'readiness'];
 
-export function probeCards({ questions }: FigureContext, pod: Pod | undefined): Card[] {
+export function probeCards(context: FigureContext, pod: Pod | undefined): Card[] {
+  const { questions } = context.sheet;
   const { namespace, name: own } = pod?.metadata ?? {};
   const node = pod?.spec.nodeName;
   const details =
@@ -48,16 +56,11 @@ export function probeCards({ questions }: FigureContext, pod: Pod | undefined): 
     TYPES.flatMap((type) => {
       const spec = container[`${type}Probe`];
       const history = details?.containers[container.name]?.probes[type];
-      return spec === undefined ? [] : probeCard(`probe/${container.name}/${type}`, type, spec, history);
+      return spec === undefined ? [] : probeCard(context, `probe/${container.name}/${type}`, type, spec, history);
     }),
   );
-  const none: Card = {
-    ...{ id: 'probes', objects: [], height: () => 24 },
-    draw: (area) => [
-      { id: 'probes', layer: 'card', ...area, marks: row(0, area.width, area.height / 2, [words(WORDS.noProbes)]) },
-    ],
-  };
-  return cards.length > 0 ? cards : [none];
+  const none = { name: WORDS.noProbes, label: WORDS.noProbes, paint: ABSENT };
+  return cards.length > 0 ? cards : [plainCard(context, 'probes', [], none)];
 }
 
 function targetOf({ httpGet, tcpSocket, grpc, exec }: Probe): string {
@@ -66,82 +69,61 @@ function targetOf({ httpGet, tcpSocket, grpc, exec }: Probe): string {
   return grpc ? `gRPC :${grpc.port}` : oneLine(exec?.command?.join(' ') ?? '');
 }
 
-function probeCard(id: string, type: ProbeType, spec: Probe, history: ProbeHistory | undefined): Card {
+function probeCard({ sheet }: FigureContext, id: string, type: ProbeType, spec: Probe, history?: ProbeHistory): Card {
   const results = history?.results ?? [];
   const inARow = results.length - 1 - results.lastIndexOf(true);
   const status = /statuscode: (\d+)/.exec(history?.output ?? '')?.[1];
   const passed = results.length === 0 ? WORDS.noResults : results.includes(true) ? WORDS.passed : '';
   const failed = inARow === 0 ? '' : WORDS.failed(inARow, status);
-  const title = TEXT.probe.names[type];
-  return {
-    id,
-    objects: [],
-    height: () => 68,
-    draw(area) {
-      const { width, height } = area;
-      const target = words(targetOf(spec), { size: 13, isMono: true, align: 'end' });
-      const marks =
-        height >= 60
-          ? [
-              ...row(0, width, 10, [heading(title)], [target]),
-              ...strip(results, 0, width, height / 2),
-              ...row(
-                0,
-                width,
-                height - 10,
-                [optional(1, words(passed))],
-                [words(failed, { colour: BAD, align: 'end' })],
-              ),
-            ]
-          : [...row(0, 82, height / 2, [heading(title)]), ...strip(results, 84, width, height / 2)];
-      return [{ id, layer: 'card', ...area, label: `${title} probe: ${failed || passed}`, marks }];
-    },
+  const name = TEXT.probe.names[type];
+  const draw = (area: Rect): void => {
+    const { x, y, width, height } = area;
+    const [middle, indent] = [centre(area).y, 108];
+    const heading = (level: number): Drawing => title([], name)(point(x, level), indent - 4);
+    const atEnd = { width: width - indent, colour: SOFT, align: 'end' } as const;
+    const drawing =
+      height >= 80
+        ? [
+            heading(y + 12),
+            words(point(right(area), y + 12), targetOf(spec), { ...atEnd, isMono: true }),
+            hearts(results, x, right(area), middle),
+            line(failed || passed, { colour: failed ? BAD : SOFT })(point(x, bottom(area) - 12), width),
+          ]
+        : [heading(middle), hearts(results, x + indent, right(area), middle)];
+    sheet.add(id, drawing, { area, label: `${name} probe: ${failed || passed}` });
   };
+  return { id, objects: [], height: 92, draw };
 }
 
-/** The last results, oldest first: a bar passed, and a cross failed. */
-function strip(results: readonly boolean[], from: number, to: number, y: number): Mark[] {
-  const half = Math.min(5.5, (to - from) / PROBE_HISTORY / 3);
-  const pitch = (to - from - 2 * half - 2) / (PROBE_HISTORY - 1);
-  return Array.from({ length: PROBE_HISTORY }, (_, i): Mark => {
-    const x = Math.round(from + half + 1 + i * pitch);
-    const side = Math.round(2 * half);
-    if (results[i] === false)
-      return {
-        type: 'path',
-        d: `M${x - side / 2} ${y - side / 2}l${side} ${side}m0-${side}-${side} ${side}`,
-        stroke: BAD,
-        strokeWidth: 2.2,
-      };
-    const height = results[i] ? 16 : 4;
-    return {
-      type: 'rect',
-      ...rect(x - 3.5, y - height / 2, 7, height),
-      radius: 2,
-      fill: results[i] ? mix(GOOD, 50) : TRACK,
-    };
+/** The last results, oldest first. */
+function hearts(results: readonly boolean[], from: number, to: number, y: number): Drawing {
+  const pitch = (to - from) / PROBE_HISTORY;
+  return Array.from({ length: PROBE_HISTORY }, (_, i) => {
+    const [at, result] = [point(from + (i + 0.5) * pitch, y), results[i]];
+    return result === undefined ? disc(at, 4, { fill: TRACK }) : heart(at, result, Math.min(0.85, pitch / 36));
   });
 }
 
-export function containerCards(pod: Pod | undefined): Card[] {
-  if (pod === undefined) return [absentCard('containers', 'Pod')];
-  const { spec, status } = pod;
-  const statuses = [...(status?.initContainerStatuses ?? []), ...(status?.containerStatuses ?? [])];
+export function containerCards(context: FigureContext, pod: Pod | undefined): Card[] {
+  if (pod === undefined) return [absentCard(context, 'containers', 'Pod')];
   const card = (container: Container, role?: string): Card => {
-    const own = statuses.find((one) => one.name === container.name);
+    const own = statusOf(pod, container);
     const { says, isBad } = stateOf(own);
-    const title = role === undefined ? container.name : `${container.name} (${role})`;
-    return plainCard(`${keyOfObject(pod)}/${container.name}`, [], {
-      icon: icon('containerd', says === 'Running' ? GOOD : hueOf('containerd'), 18),
-      titles: [name(title), name(container.name)],
+    const { running, terminated } = own?.state ?? {};
+    return plainCard(context, `${keyOfObject(pod)}/${container.name}`, [], {
+      sign: (at) => (isBad ? cross(at) : terminated ? tick(at) : glyph(at, GLYPHS.box, 27, running ? GOOD : SOFT)),
+      kinds: [role?.replace(/^./, (first) => first.toUpperCase()) ?? WORDS.container],
+      name: container.name,
       notes: own?.restartCount ? [`${says} · ${WORDS.restarts(own.restartCount)}`, says] : [says],
-      label: `${title}: ${says}`,
+      paint: running ? { stroke: INK, strokeWidth: 2.5 } : isBad || terminated ? undefined : ABSENT,
+      label: `${container.name}${role === undefined ? '' : ` (${role})`}: ${says}`,
       isBad,
     });
   };
+  const { initContainers = [], containers } = pod.spec;
   return [
-    ...(spec.initContainers ?? []).map((one) => card(one, one.restartPolicy === 'Always' ? WORDS.sidecar : WORDS.init)),
-    ...spec.containers.map((one) => card(one)),
+    ...initContainers.map((one) => card(one, one.restartPolicy === 'Always' ? WORDS.sidecar : WORDS.init)),
+    ...containers.map((one) => card(one)),
   ];
 }
 

@@ -3,18 +3,23 @@ import type { Pod } from '../../model/api/generated/types.ts';
 import { objectsOf } from '../../model/cluster-state.ts';
 import { requestedOn, requestsOf } from '../../model/resource-requests.ts';
 import { type App, byAge } from '../apps.ts';
-import { FAINT, SOFT } from '../colours.ts';
-import { ABSENT, CARD, DOWN } from '../drawing/boxes.ts';
-import { either, icon, optional, versionTag } from '../drawing/row.ts';
+import { BAD, FAINT, mix, SOFT } from '../colours.ts';
+import { bottom, centre, inset, point, type Rect, rect, right } from '../geometry.ts';
+import { TRAY } from '../ideas/kit/colours.ts';
+import { box } from '../ideas/kit/marks.ts';
+import { nodeBar } from '../ideas/kit/nodes.ts';
 import { nodeStatus } from '../status.ts';
-import { heading, name, words } from './card.ts';
+import { LINE, words } from './card.ts';
 import type { Card, FigureContext } from './context.ts';
-import { groupCard } from './pod-group.ts';
+import { addPods, groupCard, verdictOf } from './pod-group.ts';
 import { WORDS } from './text.ts';
 
+/** The id of the card with the pods that have no node yet. */
+export const UNPLACED = 'unplaced';
+
 /** The apps that the author made. With a name, only that one. */
-export const appsNamed = ({ apps, namespace }: FigureContext, wanted?: string): App[] =>
-  apps.all.filter(({ object: { metadata } }) =>
+const appsNamed = ({ sheet, namespace }: FigureContext, wanted?: string): App[] =>
+  sheet.apps.all.filter(({ object: { metadata } }) =>
     wanted === undefined ? metadata.namespace === namespace : metadata.name === wanted,
   );
 
@@ -31,15 +36,13 @@ export function podCards(context: FigureContext, wanted?: string): Card[] {
       const title = !isOnly ? own : revisions.length === 0 ? WORDS.pods : isOld ? WORDS.oldPods : WORDS.newPods;
       // A revision keeps its card when a rollout begins or ends.
       const hash = members[0]?.metadata.labels?.['pod-template-hash'] ?? (isOld ? tag : 'new');
-      const right = tag === '' ? [] : [optional(1, versionTag(tag, isOld || revisions.length === 0))];
-      return groupCard(context, `pods/${key}/${hash}`, members, { title, left: [heading(title)], right });
+      return groupCard(context, `pods/${key}/${hash}`, members, title, tag);
     });
   });
   if (bare.length === 0 && cards.length > 0) return cards;
   const pods = bare.flatMap((app) => app.pods);
   const title = wanted ?? (pods.length === 1 && !isOnly ? pods[0]?.metadata.name : undefined) ?? WORDS.pods;
-  const face = { title, left: [heading(title)], right: [], paint: pods.length === 0 ? ABSENT : CARD };
-  return [...cards, groupCard(context, `pods/${wanted ?? ''}`, pods, face)];
+  return [...cards, groupCard(context, `pods/${wanted ?? ''}`, pods, title)];
 }
 
 /** The tag of the image, if all the pods have one container with the same. */
@@ -49,7 +52,7 @@ function tagOf(pods: readonly Pod[]): string {
 }
 
 export function nodeCards(context: FigureContext, wanted?: string): Card[] {
-  const { state } = context;
+  const { state } = context.sheet;
   const own = appsNamed(context)
     .flatMap(({ pods }) => pods)
     .sort(byAge);
@@ -59,31 +62,50 @@ export function nodeCards(context: FigureContext, wanted?: string): Card[] {
     return role === 'worker' || own.some(({ spec }) => spec.nodeName === one);
   });
   const hasRequests = own.some((pod) => requestsOf(pod).cpuMillis > 0);
-  const cards = nodes.map((node) => {
-    const { word, colour, icon: sign } = nodeStatus(state, node);
-    const { powered, cpuMillis = 0 } = state.machine(node) ?? {};
-    const isWell = colour === FAINT;
-    const said = words(word, { colour: isWell ? SOFT : colour, isBold: !isWell, align: 'end' });
-    const cores = (millis: number): number => Math.round(millis / 100) / 10;
-    const face = {
-      title: `${node}, ${word}`,
-      left: [optional(3, icon('machine', SOFT, 18)), name(node)],
-      right: [isWell ? optional(2, said) : either(2, said, icon(sign, colour, 16))],
-      paint: powered ? CARD : DOWN,
-      note: hasRequests ? WORDS.cpu(cores(requestedOn(node, state).cpuMillis), cores(cpuMillis)) : undefined,
-      alarm: isWell ? undefined : words(word, { colour, isBold: true }),
-      isNode: true,
-    };
-    const card = groupCard(
-      context,
-      `node/${node}`,
-      own.filter(({ spec }) => spec.nodeName === node),
-      face,
-    );
-    return { ...card, objects: [...card.objects, ...objectsOf(state, [`Node//${node}`])] };
-  });
-  const unplaced = own.filter(({ spec }) => spec.nodeName === undefined);
-  if (unplaced.length === 0 || wanted !== undefined) return cards;
-  const face = { title: WORDS.noNode, left: [heading(WORDS.noNode)], right: [], paint: ABSENT, isNode: true };
-  return [...cards, groupCard(context, 'unplaced', unplaced, face)];
+  const on = (node?: string): Pod[] => own.filter(({ spec }) => spec.nodeName === node);
+  const cards = nodes.map((node) => nodeCard(context, node, on(node), hasRequests));
+  if (on().length === 0 || wanted !== undefined) return cards;
+  return [groupCard(context, UNPLACED, on(), WORDS.noNode), ...cards];
+}
+
+/** A tray on its bar, or beside it where the card is low. It says what is wrong, or else how much CPU is requested. */
+function nodeCard(context: FigureContext, node: string, pods: readonly Pod[], hasRequests: boolean): Card {
+  const { sheet } = context;
+  const { state } = sheet;
+  const id = `node/${node}`;
+  const { word, colour, isReady } = nodeStatus(state, node);
+  const { powered, cpuMillis = 0 } = state.machine(node) ?? {};
+  const { says, isBad } = verdictOf(context, pods);
+  const cores = (millis: number): number => Math.round(millis / 100) / 10;
+  const cpu = [cores(requestedOn(node, state).cpuMillis), cores(cpuMillis)] as const;
+  const [notes, ink] =
+    colour !== FAINT
+      ? [powered || isReady ? [word] : [`${word}, NotReady`, word], colour]
+      : isBad
+        ? [says, BAD]
+        : [hasRequests ? [WORDS.cpu(...cpu), WORDS.cpuShort(...cpu)] : [], SOFT];
+  const draw = (area: Rect): void => {
+    const { x, y, width, height } = area;
+    const isLow = height < 72;
+    const thickness = height < 110 ? 32 : 42;
+    const bar = isLow
+      ? rect(x, y, Math.min(width / 2, 128), height)
+      : rect(x, bottom(area) - thickness, width, thickness);
+    const tray = isLow
+      ? rect(right(bar) + 6, y + 4, width - bar.width - 14, height - 8)
+      : inset(rect(x, y, width, height - thickness), 6, height < 110 ? 4 : 9);
+    const style = { colour: ink, isBold: colour !== FAINT };
+    const isAbove = tray.height >= 66;
+    const most = tray.height >= 90 ? 2 : 1;
+    const note = isAbove
+      ? words(point(centre(tray).x, tray.y + 11), notes, { ...style, width: tray.width, lines: most, grows: 'down' })
+      : words(point(right(tray), centre(tray).y), notes, { ...style, width: tray.width - 50, align: 'end' });
+    const ground = box(area, { radius: 18, fill: powered ? TRAY : mix(SOFT, 16, TRAY) });
+    sheet.add(id, [ground, nodeBar(sheet, node, bar), note], { area, label: `${node}, ${word}: ${says[0]}` });
+    const free = isAbove
+      ? rect(tray.x, tray.y + note.length * LINE + 4, tray.width, tray.height - note.length * LINE - 4)
+      : { ...tray, width: (note[0]?.x ?? right(tray)) - tray.x - 10 };
+    addPods(sheet, id, pods, free);
+  };
+  return { id, objects: [...pods, ...objectsOf(state, [`Node//${node}`])], height: Number.POSITIVE_INFINITY, draw };
 }

@@ -1,22 +1,23 @@
 /** The parts of a figure that are lines of text: what commands print, a pod's log, and events. */
 import type { Event, Pod } from '../../model/api/generated/types.ts';
 import { objectsOf } from '../../model/cluster-state.ts';
-import { BAD, FAINT, INK, SOFT } from '../colours.ts';
-import { INSET as SUNKEN_CARD } from '../drawing/boxes.ts';
+import { BAD, FAINT, INK, OUTLINE, SOFT, SUNKEN } from '../colours.ts';
+import { inset, type Rect } from '../geometry.ts';
+import { box } from '../ideas/kit/marks.ts';
 import type { Colour } from '../scene.ts';
-import { cardBox, INSET, line, words } from './card.ts';
+import { INSET, LINE, line, lines } from './card.ts';
 import type { Card, FigureContext } from './context.ts';
 import { WORDS } from './text.ts';
 
 type Strip = keyof typeof WORDS.strips;
 type Line = readonly [text: string, colour: Colour];
 
-const PITCH = 18;
 /** Of one character, with the room to spare that all text in a figure has. */
-const LETTER = 8;
+const LETTER = 11.7;
 
 function linesOf(context: FigureContext, strip: Strip, pod: Pod | undefined): Line[] {
-  const { state, printed, questions, namespace } = context;
+  const { sheet, printed, namespace } = context;
+  const { state, questions } = sheet;
   if (strip === 'output' || strip === 'terminal')
     return printed.map(({ text, isCommand }) => (isCommand ? [`$ ${text}`, INK] : [text, SOFT]));
   if (strip === 'logs') {
@@ -38,34 +39,23 @@ function linesOf(context: FigureContext, strip: Strip, pod: Pod | undefined): Li
 export function stripCard(context: FigureContext, strip: Strip, pod: Pod | undefined): Card {
   const all = linesOf(context, strip, pod);
   const title = WORDS.strips[strip];
-  return {
-    id: strip,
-    objects: [],
-    height: () => 1000,
-    draw(area) {
-      const letters = Math.max(8, Math.floor((area.width - 2 * INSET) / LETTER));
-      const pieces = new RegExp(`\\S.{0,${letters - 1}}(?=\\s|$)|\\S{${letters}}`, 'g');
-      const broken = all.flatMap(([text, colour]): Line[] =>
-        (/\S {3,}\S/.test(text) ? [text] : (text.match(pieces) ?? [])).map((piece) => [piece, colour]),
-      );
-      const count = Math.max(1, Math.floor((area.height - 12) / PITCH));
-      const shown: Line[] = all.length === 0 ? [[title, FAINT]] : broken.slice(-count);
-      const top = (area.height - (count - 1) * PITCH) / 2;
-      const marks = shown.flatMap(([text, colour], i) =>
-        line(area, top + i * PITCH, [words(text, { size: 13, isMono: true, colour })]),
-      );
-      return [
-        cardBox(
-          strip,
-          area,
-          `${title}: ${all
-            .slice(-count)
-            .map(([text]) => text)
-            .join('. ')}`,
-          marks,
-          SUNKEN_CARD,
-        ),
-      ];
-    },
+  const draw = (area: Rect): void => {
+    const letters = Math.max(8, Math.floor((area.width - 2 * INSET) / LETTER));
+    const pieces = new RegExp(`\\S.{0,${letters - 1}}(?=\\s|$)|\\S{${letters}}`, 'g');
+    const broken = all.flatMap(([text, colour]): Line[] =>
+      (/\S {3,}\S/.test(text) ? [text] : (text.match(pieces) ?? [])).map((piece) => [piece, colour]),
+    );
+    const count = Math.max(1, Math.floor((area.height - 12) / LINE));
+    const shown: Line[] = all.length === 0 ? [[title, FAINT]] : broken.slice(-count);
+    const rows = Array.from({ length: count }, (_, i) =>
+      line(shown[i]?.[0] ?? '', { isMono: true, colour: shown[i]?.[1] }),
+    );
+    const said = all.slice(-count).map(([text]) => text);
+    const ground = box(area, { fill: SUNKEN, stroke: OUTLINE, strokeWidth: 2 });
+    context.sheet.add(strip, [ground, lines(inset(area, INSET, 0), rows)], {
+      area,
+      label: `${title}: ${said.join('. ')}`,
+    });
   };
+  return { id: strip, objects: [], height: Number.POSITIVE_INFINITY, draw };
 }

@@ -1,0 +1,75 @@
+import { readFileSync } from 'node:fs';
+import { beforeAll, expect, it } from 'vitest';
+import { type FigureLayout, WIDE_FROM } from '../model/figures/size.ts';
+import { centre, distanceTo, type Point } from '../scene/geometry.ts';
+import { flawsOf, textOf } from '../scene/testing/flaws.ts';
+import { type Film, frameAt, loadFigures, readFigure, record, sceneAt } from './index.ts';
+
+beforeAll(loadFigures);
+
+const FILES = Object.fromEntries(
+  ['shop.yaml', 'deny-all.yaml'].map((name) => [`./${name}`, readFileSync(`src/figures/gallery/${name}`, 'utf8')]),
+);
+const CLIENT = `prepare: kubectl run client --image=busybox:1.36 -- sleep infinity
+traffic: { from: Pod/default/client, perSecond: 3, patienceMs: 1000 }
+run: { apply: ./deny-all.yaml }`;
+
+function filmOf(text: string, layout: FigureLayout = 'wide'): Film {
+  const read = readFigure(`manifest: ./shop.yaml\n${text}`, FILES);
+  if ('mistakes' in read) throw new Error(JSON.stringify(read.mistakes));
+  return record(read.figure, { layout }).film;
+}
+
+const beadsAt = (film: Film, ms: number): Point[] =>
+  (sceneAt(film, ms).boxes.find(({ id }) => id === 'requests')?.marks ?? []).flatMap((mark) =>
+    mark.type === 'rect' ? centre(mark) : [],
+  );
+
+it.each([
+  ['show: [users, service/shop, pods/shop]', CLIENT, /do(es)? not answer/],
+  ['view: idea/reach', CLIENT, /deny-all/],
+  [
+    'view: idea/cluster\nshow: [workers, users]',
+    'traffic: 6/s\nrun: kubectl scale deploy/shop --replicas=5',
+    /worker3/,
+  ],
+])('beads run smoothly through the pipes of %j', (shown, rest, ending) => {
+  const film = filmOf(`${shown}\n${rest}`);
+  expect(textOf(frameAt(film, film.durationMs).scene.boxes)).toMatch(ending);
+  const times = Array.from({ length: Math.floor(film.durationMs / 16) }, (_, i) => 16 * i);
+  const moves = times.flatMap((ms) =>
+    beadsAt(film, ms).map((bead) => {
+      const ways = Object.values(frameAt(film, ms).ways ?? {});
+      expect(Math.min(...ways.map((way) => distanceTo(way?.points ?? [], bead)))).toBeLessThan(0.1);
+      return Math.min(...beadsAt(film, ms + 16).map(({ x, y }) => Math.hypot(x - bead.x, y - bead.y)));
+    }),
+  );
+  expect(moves.length).toBeGreaterThan(times.length);
+  // The others have arrived, or their pipe has moved.
+  expect(moves.filter((pixels) => pixels > 1 && pixels < 4).length / moves.length).toBeGreaterThan(0.9);
+});
+
+it('the picture of the cluster shows who acts, step by step', () => {
+  const { frames } = filmOf('view: idea/cluster\nrun: kubectl scale deploy/shop --replicas=4');
+  expect(frames.some(({ scene }) => /Run this pod on worker/.test(textOf(scene.boxes)))).toBe(true);
+  expect(frames.at(-1)?.scene.boxes.filter(({ id }) => id.startsWith('Pod/default/'))).toHaveLength(4);
+});
+
+it.each([
+  ['users, service/shop, nodes', /Users.*shop.*endpoints.*worker3/],
+  ['deployment/shop, replicasets, pods, output', /Deployment.*ReplicaSet.*Pods.*scaled/],
+  ['pod, probes, containers, logs', /Running.*No probes.*Container/],
+  ['nodes, pods, apiserver, etcd, clock, events', /worker3.*Pods.*API server.*etcd.*minutes.*Started/],
+])('the parts %s can be read in both layouts', (parts, wanted) => {
+  for (const layout of ['wide', 'narrow'] as const) {
+    const scenes = filmOf(
+      `show: [${parts}]\ntraffic: 2/s\nrun: kubectl scale deploy/shop --replicas=8`,
+      layout,
+    ).frames.map(({ scene }) => scene);
+    expect(scenes.flatMap(flawsOf)).toEqual([]);
+    const { boxes = [], width = 0 } = scenes.at(-1) ?? {};
+    expect(textOf(boxes)).toMatch(wanted);
+    const sizes = boxes.flatMap(({ marks }) => marks.flatMap((mark) => (mark.type === 'text' ? mark.size : [])));
+    expect(Math.min(...sizes) * Math.min(1, (WIDE_FROM - 2) / width)).toBeGreaterThanOrEqual(14);
+  }
+});

@@ -1,0 +1,80 @@
+/** The parts of a figure that count: the users with their requests, a counter and the clock. */
+import type { Pod } from '../../model/api/generated/types.ts';
+import { mainUsers } from '../../model/requests.ts';
+import { BAD, INK, SOFT } from '../colours.ts';
+import { bottom, centre, point, type Rect, rect, right } from '../geometry.ts';
+import { around } from '../ideas/kit/marks.ts';
+import { tile } from '../ideas/kit/pods.ts';
+import { person } from '../ideas/kit/shapes.ts';
+import { HUGE, TITLE } from '../ideas/kit/type.ts';
+import { INSET, LINE, line, lines, title, words } from './card.ts';
+import type { Card, FigureContext } from './context.ts';
+import { podTile } from './pod-group.ts';
+import { WORDS } from './text.ts';
+
+/** Three people, or the pod that sends the requests. The words stand above and below them, or else beside them. */
+export function usersCard({ sheet, counter, failing }: FigureContext): Card {
+  const users = mainUsers(sheet.state.users);
+  const { from = '', perSecond: rate = 1 } = users?.spec ?? {};
+  const client = from.startsWith('Pod/') ? sheet.state.object<Pod>(from) : undefined;
+  const name = from.startsWith('Pod/') ? WORDS.client : WORDS.users;
+  const pace = users?.isAsking ? [WORDS.perSecond(rate), WORDS.rate(rate), `${rate}/s`] : [WORDS.noRequests];
+  const notes = counter ? [`${counter.value} ${counter.label}`] : pace;
+  const style = { colour: counter?.isBad ? BAD : counter ? INK : SOFT, isBold: counter !== undefined };
+  const sad = failing[''] === undefined ? Object.keys(failing).length : 3;
+  const isHigh = ({ height }: Rect): boolean => height >= 160;
+  const core = (area: Rect): Rect => {
+    const height = Math.min(58, area.height);
+    const width = client ? height : Math.min(2.2 * height, area.width / (isHigh(area) ? 1 : 3));
+    return around(isHigh(area) ? centre(area) : point(area.x + width / 2, centre(area).y), width, height);
+  };
+  const draw = (area: Rect): void => {
+    const own = core(area);
+    const { x, y } = centre(own);
+    const scale = Math.min(own.height / 62, own.width / 136);
+    const who = client
+      ? tile(centre(own), own.height, podTile(sheet, client))
+      : [-1, 0, 1].map((i) => person(point(x + 46 * scale * i, y), i + 1 < sad, scale));
+    const beside = rect(right(own) + INSET, area.y, area.width - own.width - INSET, area.height);
+    const said = isHigh(area)
+      ? [
+          words(point(x, own.y - 17), name, { width: area.width, isBold: true }),
+          words(point(x, bottom(own) + 17), notes, { ...style, width: area.width, lines: 2, grows: 'down' }),
+        ]
+      : lines(beside, [...(area.height >= 2 * LINE ? [title([], name)] : []), line(notes, style)]);
+    sheet.add('users', [who, said], { area, label: `${name}, ${notes[0]}` });
+  };
+  return { id: 'users', objects: [], height: 162, core, draw };
+}
+
+/** A large number, with what it counts below it or beside it. */
+function numberCard({ sheet }: FigureContext, id: string, value: string, unit: string, isBad = false): Card {
+  const draw = (area: Rect): void => {
+    const { x, y } = centre(area);
+    const { width } = area;
+    const style = { colour: isBad ? BAD : INK, isBold: true, isName: true };
+    const drawing =
+      area.height >= 90
+        ? [
+            words(point(x, y - 18), value, { ...style, width, size: HUGE }),
+            words(point(x, y + 14), unit, { width, colour: SOFT, lines: 2, grows: 'down' }),
+          ]
+        : [
+            words(point(x - 6, y), value, { ...style, width: width / 2 - 6, size: TITLE, align: 'end' }),
+            line(unit)(point(x + 6, y), width / 2 - 6),
+          ];
+    sheet.add(id, drawing, { area, label: id === 'clock' ? `${WORDS.clock} ${value}` : `${value} ${unit}` });
+  };
+  return { id, objects: [], height: 100, draw };
+}
+
+export function counterCard(context: FigureContext): Card {
+  const { value = 0, label = '', isBad } = context.counter ?? {};
+  return numberCard(context, 'counter', `${value}`, label, isBad);
+}
+
+export function clockCard(context: FigureContext): Card {
+  const seconds = Math.floor(context.elapsedMs / 1000);
+  const time = `${Math.floor(seconds / 60)}:${`${seconds % 60}`.padStart(2, '0')}`;
+  return numberCard(context, 'clock', time, WORDS.minutes);
+}
