@@ -171,7 +171,7 @@ const INPUTS: readonly Input[] = [
         matchConstraints: {
           resourceRules: [{ apiGroups: [''], apiVersions: ['v1'], operations: ['CREATE'], resources: ['pods'] }],
         },
-        validations: [{ expression: "object.metadata.name != 'redis'" }],
+        validations: [{ expression: "object.metadata.name != 'root'" }],
       },
     }),
     object('admissionregistration.k8s.io/v1', 'ValidatingAdmissionPolicyBinding', 'names', {
