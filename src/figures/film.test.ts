@@ -73,3 +73,8 @@ it.each([
     expect(Math.min(...sizes) * Math.min(1, (WIDE_FROM - 2) / width)).toBeGreaterThanOrEqual(14);
   }
 });
+
+it('the address of a picture names its subject', () => {
+  const [first] = filmOf('view: idea/reach/Pod/default/db').frames;
+  expect(textOf(first?.scene.boxes ?? [])).toContain('There is no Pod named db');
+});
