@@ -1,5 +1,7 @@
 import { Lookahead } from '../../engine/cluster.ts';
 import { part } from '../../engine/kernel/parts.ts';
+// This module declares the part `terminal`.
+import type {} from '../../engine/os/shell/builtins.ts';
 import {
   type LessonCall,
   type LessonCalls,
