@@ -25,7 +25,11 @@ export function PictureBar({ width, examples, perform }: PictureBarProps): React
       run: () => perform({ do: 'example', example }),
     }));
   return (
-    <div className={`nopan nowheel ${styles.bar}`} style={{ width }} data-examples={isPreparing ? 'preparing' : 'ready'}>
+    <div
+      className={`nopan nowheel ${styles.bar}`}
+      style={{ width }}
+      data-examples={isPreparing ? 'preparing' : 'ready'}
+    >
       {command && (
         <Button look="plain" aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
           {STAGE_TEXT.showCommand}
