@@ -4,7 +4,7 @@ import type { Control, Figure } from '../../model/lessons/lesson.ts';
 import type { Scene } from '../scene.ts';
 import { drawPods, drawRoom, drawRules } from './nodes.ts';
 import { drawChain, drawMembers, drawRequests, drawTimeline } from './readings.ts';
-import { Rows } from './rows.ts';
+import { LEAST_WIDTH, Rows } from './rows.ts';
 
 export type DrawnFigure = Exclude<Figure, 'terminal'>;
 
@@ -17,9 +17,6 @@ const FIGURES: Readonly<Record<DrawnFigure, (rows: Rows, trial: Trial, control: 
   chain: drawChain,
   timeline: drawTimeline,
 };
-
-/** In less room than this, the scene is wider than the room, and is shown smaller. */
-const LEAST_WIDTH = 400;
 
 export function trialScene(figure: DrawnFigure, trial: Trial, control: Control, width: number): Scene {
   const rows = new Rows(Math.max(LEAST_WIDTH, Math.floor(width)));

@@ -18,7 +18,7 @@ import type { Heading, Rows } from './rows.ts';
 import { TEXT } from './text.ts';
 
 const APP = APP_COLOURS[0] as Colour;
-const BAR = 46;
+const BAR = 32;
 
 const cpuOf = (pod: Pod): number => requestsOf(pod).cpuMillis / 1000;
 const capacityOf = ({ status }: Node): number => cpuMillis(status?.allocatable?.cpu) / 1000;
@@ -65,7 +65,7 @@ export function drawRoom(rows: Rows, trial: Trial): void {
         ? span(at(free), at(asked), y, BAR, { fill: BAD_SURFACE, stroke: BAD })
         : span(at(asked), at(free), y, BAR, {}, TEXT.room.left((free - asked).toFixed(1)), { colour: SOFT }),
     ]);
-    rows.y += BAR + 14;
+    rows.y += BAR + 4;
   }
 }
 
@@ -79,10 +79,14 @@ function verdictOn(decision: SchedulingDecision | undefined, node: string): Pick
 }
 
 /** Each node with its pods. Where there is a Service, it also has their labels, and a dotted line around those that it lists. */
-export function drawPods(rows: Rows, { nodes, pods, listed, made }: Trial): void {
+export function drawPods(figure: Rows, { nodes, pods, listed, made }: Trial): void {
   const own = (pods as readonly Pod[]).filter(({ metadata }) => metadata.namespace === 'default');
-  rows.add('total', rows.heading({ name: listed ? TEXT.pods.endpoints(listed.length) : TEXT.pods.count(own.length) }));
-  for (const node of [...(nodes as readonly Node[]), ...(own.some(({ spec }) => !spec.nodeName) ? [undefined] : [])]) {
+  figure.add(
+    'total',
+    figure.heading({ name: listed ? TEXT.pods.endpoints(listed.length) : TEXT.pods.count(own.length) }),
+  );
+  const places = [...(nodes as readonly Node[]), ...(own.some(({ spec }) => !spec.nodeName) ? [undefined] : [])];
+  figure.columns(places, 300, (rows, node) => {
     const here = own.filter(({ spec }) => spec.nodeName === node?.metadata.name);
     const name = node?.metadata.name ?? TEXT.pods.unplaced;
     const note = here.length === 0 ? TEXT.pods.none : listed ? undefined : node?.spec?.podCIDR;
@@ -111,12 +115,12 @@ export function drawPods(rows: Rows, { nodes, pods, listed, made }: Trial): void
       ]);
     }
     rows.y += 8;
-  }
+  });
 }
 
 /** Where each node's rules lead, held against what the Service lists. */
-export function drawRules(rows: Rows, { rules, listed = [] }: Trial): void {
-  for (const { node, isKeptUp, addresses } of rules) {
+export function drawRules(figure: Rows, { rules, listed = [] }: Trial): void {
+  figure.columns(rules, 300, (rows, { node, isKeptUp, addresses }) => {
     const heading = rows.heading({
       name: node,
       isNode: true,
@@ -138,5 +142,5 @@ export function drawRules(rows: Rows, { rules, listed = [] }: Trial): void {
     });
     rows.add(`node/${node}`, [heading, chips]);
     rows.y += 4;
-  }
+  });
 }

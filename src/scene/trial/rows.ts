@@ -10,6 +10,9 @@ import { BODY, LEADING, named, SMALL, text } from '../ideas/kit/type.ts';
 import type { Box, Colour } from '../scene.ts';
 
 export const LINE = 36;
+const GUTTER = 12;
+/** In less room than this, the scene is wider than the room, and is shown smaller. */
+export const LEAST_WIDTH = 400;
 
 export interface Heading {
   readonly name: string;
@@ -61,7 +64,9 @@ export class Rows {
     });
     const hasRemark = remark.length > 0 && remark[0]?.whole === undefined;
     const used = end + (hasRemark ? 12 + boundsOf(remark).width : 0);
-    const isBeside = used + 16 + textWidth(result, { size: SMALL, isBold: true }) <= width;
+    // In a column every result stands below its name, so that the columns stay level.
+    const fits = width >= LEAST_WIDTH && used + 16 + textWidth(result, { size: SMALL, isBold: true }) <= width;
+    const isBeside = result === '' || fits;
     this.y += LINE + (isNode ? 0 : Math.max(0, title.length - 1) * BODY * LEADING);
     const style = { width, colour, isBold: true, lines: 3, grows: 'down', align: isBeside ? 'end' : 'start' } as const;
     const outcome = text(isBeside ? point(width, y) : point(0, this.y + 16), result, style);
@@ -72,6 +77,20 @@ export class Rows {
       hasRemark && remark,
       outcome,
     ];
+  }
+
+  /** Draws things side by side where each has that much room, and otherwise one below the other. */
+  columns<T>(all: readonly T[], leastWidth: number, draw: (rows: Rows, one: T) => void): void {
+    const step = (this.width + GUTTER) / all.length;
+    const isBeside = step - GUTTER >= leastWidth;
+    const top = this.y;
+    for (const [i, one] of all.entries()) {
+      const column = new Rows(isBeside ? step - GUTTER : this.width);
+      column.y = isBeside ? top : this.y;
+      draw(column, one);
+      this.boxes.push(...column.boxes.map((drawn) => ({ ...drawn, x: drawn.x + (isBeside ? i * step : 0) })));
+      this.y = Math.max(this.y, column.y);
+    }
   }
 
   /** The corners of so many cells, in as many lines as they need. Moves on past them. */
