@@ -22,7 +22,7 @@ const smallestType = (page: Page) =>
 
 test('a story plays in the cluster one message at a time, in large type', async ({ page }) => {
   await openExample(page, 'cluster');
-  await expect(stage(page).getByText('“Create Deployment shop”')).toBeVisible();
+  await expect(stage(page).getByText('“Run the app shop (a Deployment)”')).toBeVisible();
   await expect(stage(page).getByText('“Create a pod”')).toBeVisible({ timeout: 60_000 });
   await expect(stage(page).locator('[data-id^="message/"] [data-part]')).toHaveCount(1);
   expect(await smallestType(page)).toBeGreaterThanOrEqual(18);

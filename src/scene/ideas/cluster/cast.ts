@@ -34,6 +34,11 @@ export class Cast {
     return name === 'apiserver' && [...SPOKES, ...AGENTS, 'kubectl'].some((one) => this.#only?.includes(one));
   }
 
+  /** Whether a lesson or a figure asks for this very part. */
+  isAskedFor(name: string): boolean {
+    return this.#only?.includes(name) === true || this.acts(name);
+  }
+
   acts(id: string): boolean {
     return this.#acting.includes(id) || this.#acting.includes(componentOf(id));
   }

@@ -30,6 +30,8 @@ export function addControlPlane(sheet: Sheet, plane: Plane, cast: Cast): void {
   addApiServer(sheet, plane, cast);
   for (const name of SPOKES.filter((one) => cast.has(one))) {
     const { options, ...look } = lookOf(sheet, cast, name);
+    // Most clusters have no cloud, and an empty place would look like a fault.
+    if (name === 'cloud-controller-manager' && look.mode === 'absent' && !cast.isAskedFor(name)) continue;
     const sign = name === 'cloud-controller-manager' ? 'cloud' : name;
     const drawing = part(plane.spokes[name], name, TEXT.names[name], { ...look, icon: sign, size: sheet.by(BODY, 19) });
     sheet.add(name, faded(drawing, look.mode !== 'down' && cast.stepsBack(name)), {

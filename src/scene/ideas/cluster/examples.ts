@@ -10,6 +10,7 @@ export const SHOP = shopBehind('NodePort');
 const USERS = { act: 'ask', users: { to: 'Service/default/shop', via: 'kind-control-plane', perSecond: 6 } } as const;
 
 export const EXAMPLES: readonly Example[] = [
+  { name: 'one', title: TEXT.examples.one, cluster: { workers: 2 }, steps: [apply(workload('shop'))] },
   { name: 'app', title: TEXT.examples.app, cluster: { workers: 3 }, steps: [SHOP] },
   {
     name: 'cloud',

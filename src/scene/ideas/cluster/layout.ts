@@ -83,11 +83,11 @@ export function traysOf(sheet: Sheet, names: readonly string[], top: number, has
     const agentAt = (row: number): Rect =>
       sheet.isNarrow
         ? rect(area.x + 14, area.y + 10 + row * 42, area.width - 20, 34)
-        : rect(area.x + 20, area.y + 14 + row * 54, 158, 42);
+        : rect(area.x + 18, area.y + 7 + row * 58, 172, 52);
     const free = rect(area.x + 8, area.y + 22, area.width - 16, area.height - 76);
     const beside = sheet.isNarrow
       ? rect(free.x, area.y + 136, free.width, area.height - 188)
-      : rect(area.x + 188, free.y + 20, area.width - 196, free.height - 30);
+      : rect(area.x + 198, free.y + 20, area.width - 206, free.height - 30);
     return {
       ...{ name: names[i] as string, area, pods: hasAgents ? beside : free },
       agents: { kubelet: agentAt(0), containerd: agentAt(1), 'kube-proxy': agentAt(2) },

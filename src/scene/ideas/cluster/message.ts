@@ -1,5 +1,6 @@
 /** The one message that is shown, and what it says. */
 import { componentOf, hostOf } from '../../../model/address.ts';
+import type { Pod } from '../../../model/api/generated/types.ts';
 import type { MessageView } from '../../../model/frame.ts';
 import { isCommand, mainMessages } from '../../../model/main-messages.ts';
 import { shortHost } from '../../../model/short-host.ts';
@@ -16,7 +17,8 @@ export interface Shown {
 /** At a fixed speed, a message is shown for so long after it has arrived. */
 const LINGERS_MS = 1_500;
 
-export function shownMessage({ state: { now, messages = [] }, focus: { step } }: Sheet): Shown | undefined {
+export function shownMessage({ state, focus: { step } }: Sheet): Shown | undefined {
+  const { now, messages = [] } = state;
   if (step === undefined) {
     const message = messages.slice(-200).findLast(isCommand);
     return message && now - message.dueAt < LINGERS_MS ? { message, isTravelling: true } : undefined;
@@ -27,8 +29,21 @@ export function shownMessage({ state: { now, messages = [] }, focus: { step } }:
   const message = isTravelling
     ? main.findLast(({ sentAt }) => sentAt <= now)
     : (main.findLast((one) => isCommand(one) && componentOf(one.from) === speaker) ?? main.at(-1));
-  return message && { message, isTravelling };
+  if (message?.fact?.say !== 'binding-wanted') return message && { message, isTravelling };
+  // Bindings overtake each other, and the words must be about a pod that has moved.
+  const hasMoved = ({ fact, objects = [] }: MessageView): boolean =>
+    fact?.say === 'binding-wanted' &&
+    objects.some((key) => key.startsWith('Pod/') && state.object<Pod>(key)?.spec.nodeName !== undefined);
+  const moved = hasMoved(message) ? undefined : step.messages.find(hasMoved);
+  return moved ? { message: moved, isTravelling: false } : { message, isTravelling };
 }
+
+export const reportsReady = ({ focus: { step } }: Sheet, { fact, from }: MessageView, pod: Pod): boolean =>
+  step?.fact?.say === 'pods-ready' &&
+  hostOf(from) === pod.spec.nodeName &&
+  fact?.say === 'object-wanted' &&
+  fact.subresource === 'status' &&
+  fact.name === pod.metadata.name;
 
 /** The nodes that a step's messages go to or come from. */
 export const hostsOf = ({ focus: { step } }: Sheet): string[] =>
@@ -58,6 +73,7 @@ function plainWords({ fact, from, to }: MessageView, step: string | undefined): 
     case 'object-wanted': {
       const { verb, kind, name, subresource } = fact;
       if (verb === 'delete' || subresource === 'eviction') return says.delete(subresource ? 'Pod' : kind);
+      if (verb === 'create' && kind === 'Deployment' && sender === 'kubectl' && name) return says.run(name);
       if (verb === 'create') return says.create(kind, sender === 'kubectl' ? name : undefined);
       if (verb !== 'change' && verb !== 'replace') return undefined;
       if (subresource !== 'status') return subresource === 'scale' ? says.scale : says.change(kind);

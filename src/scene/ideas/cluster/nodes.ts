@@ -1,22 +1,24 @@
 /** The lower half: the nodes, with their agents and pods. */
 
+import type { Pod } from '../../../model/api/generated/types.ts';
 import { isSystemKey } from '../../../model/keys.ts';
 import { podsBy } from '../../../model/pod-groups.ts';
+import { viewOf } from '../../../model/views/components.ts';
 import { keyOfObject, oldestFirst } from '../../apps.ts';
-import { FAINT, SOFT } from '../../colours.ts';
-import { centre, type Point, point, right } from '../../geometry.ts';
+import { FAINT, hueOf, SOFT } from '../../colours.ts';
+import { centre, type Point, point, type Rect, right } from '../../geometry.ts';
 import { nodeStatus } from '../../status.ts';
 import { doing, remove } from '../kit/acts.ts';
-import { faded } from '../kit/marks.ts';
+import { type Drawing, faded, shifted } from '../kit/marks.ts';
 import { addNode, workersOf } from '../kit/nodes.ts';
-import { addMore, addPod, fewOf, grid } from '../kit/pods.ts';
-import { part, pill } from '../kit/shapes.ts';
+import { addMore, addPod, fewOf, grid, type TileState, tileOf } from '../kit/pods.ts';
+import { type PartOptions, part, partColours, pill } from '../kit/shapes.ts';
 import type { Sheet } from '../kit/sheet.ts';
 import { TEXT as KIT } from '../kit/text.ts';
 import { SMALL, text } from '../kit/type.ts';
 import type { Cast } from './cast.ts';
-import { AGENTS, type Tray } from './layout.ts';
-import { hostsOf } from './message.ts';
+import { AGENTS, type Agent, type Tray } from './layout.ts';
+import { hostsOf, reportsReady } from './message.ts';
 import { TEXT } from './text.ts';
 
 const MOST_NODES = 3;
@@ -32,8 +34,13 @@ export function nodesToShow(sheet: Sheet): string[] {
   return fewOf(all, MOST_NODES, (name) => urgent.includes(name) || busy.includes(name));
 }
 
-/** Returns where its pods stand, by their keys. */
-export function addTray(sheet: Sheet, { name, area, agents, pods: room }: Tray, cast: Cast): Map<string, Point> {
+/** Returns where its pods stand, by their keys. With `hasJobs`, the agents say what they do where there is room. */
+export function addTray(
+  sheet: Sheet,
+  { name, area, agents, pods: room }: Tray,
+  cast: Cast,
+  hasJobs: boolean,
+): Map<string, Point> {
   const { state } = sheet;
   const isOn = state.machine(name)?.powered !== false;
   addNode(sheet, name, area, { hasPlug: true });
@@ -41,11 +48,14 @@ export function addTray(sheet: Sheet, { name, area, agents, pods: room }: Tray, 
     const address = `${agent}@${name}`;
     const process = state.component(address);
     const mode = isOn ? cast.modeOf(address, process === undefined ? [] : [process]) : 'idle';
-    const drawing = part(agents[agent], agent, TEXT.names[agent], {
-      mode,
-      size: SMALL,
-      icon: sheet.by(ICONS[agent], undefined),
-    });
+    const drawing =
+      hasJobs && !sheet.isNarrow
+        ? withJob(agents[agent], agent, mode)
+        : part(agents[agent], agent, TEXT.names[agent], {
+            mode,
+            size: SMALL,
+            icon: sheet.by(ICONS[agent], undefined),
+          });
     sheet.add(address, faded(drawing, !isOn || (mode !== 'down' && cast.stepsBack(address))), {
       ...{ area: agents[agent], term: agent, selects: { type: 'component', address } },
       label: `${TEXT.names[agent]}, ${name}${mode === 'down' ? `, ${TEXT.down}` : ''}`,
@@ -60,6 +70,7 @@ export function addTray(sheet: Sheet, { name, area, agents, pods: room }: Tray, 
     const deletion = sheet.canAct && !pod.metadata.deletionTimestamp && KIT.deletePod(pod.metadata.name);
     addPod(sheet, pod, at, tiles.size, {
       layer: 'control',
+      tile: { state: stateOnNode(sheet, pod, cast) },
       ...(deletion && { action: doing(remove(key)), tooltip: deletion, label: deletion }),
     });
     places.set(key, at);
@@ -74,10 +85,38 @@ export function addTray(sheet: Sheet, { name, area, agents, pods: room }: Tray, 
   addStatus(
     sheet,
     name,
-    sheet.by(point(right(area), area.y), point(centre(area).x, area.y + (cast.has('kubelet') ? 69 : -8))),
+    sheet.by(point(right(area), area.y - 10), point(centre(area).x, area.y + (cast.has('kubelet') ? 69 : -8))),
     area.width,
   );
   return places;
+}
+
+/** Its two lines stand closer together than those of a larger part. */
+function withJob(area: Rect, agent: Agent, mode: PartOptions['mode']): Drawing {
+  const { ink } = partColours(hueOf(agent), mode);
+  const width = area.width - 8;
+  return [
+    part(area, agent, '', { mode }),
+    text(shifted(centre(area), 0, -12), TEXT.names[agent], { width, colour: ink, isBold: true }),
+    text(shifted(centre(area), 0, 10), mode === 'down' ? TEXT.down : TEXT.jobs[agent], {
+      width,
+      colour: mode === 'idle' ? SOFT : ink,
+    }),
+  ];
+}
+
+/** The API server knows of a pod before its kubelet does, and hears that it is ready only afterwards. */
+function stateOnNode(sheet: Sheet, pod: Pod, { shown }: Cast): TileState {
+  const { state } = tileOf(sheet, pod);
+  if (state !== 'starting' && state !== 'unready') return state;
+  if (shown !== undefined && reportsReady(sheet, shown.message, pod)) return 'ready';
+  const kubelet = viewOf(sheet.state.component(`kubelet@${pod.spec.nodeName}`), 'kubelet');
+  if (state === 'unready' || kubelet === undefined || kubelet.pods.length < kubelet.podCount) return state;
+  const own = `${pod.metadata.namespace}/${pod.metadata.name}`;
+  const hasBegun =
+    kubelet.pulls.some((one) => one.pod === own) ||
+    kubelet.pods.some(({ key, containers }) => key === own && containers.length > 0);
+  return hasBegun ? state : 'pending';
 }
 
 const ICONS = { kubelet: 'kubelet', containerd: 'containerd', 'kube-proxy': 'filter' } as const;

@@ -1,4 +1,5 @@
 /** The architecture as every introduction draws it. A story plays in it one message at a time. */
+import type { Node } from '../../../model/api/generated/types.ts';
 import { shortHost } from '../../../model/short-host.ts';
 import { bottom, point, right } from '../../geometry.ts';
 import { replicasOf } from '../../status.ts';
@@ -29,7 +30,7 @@ function draw(sheet: Sheet): void {
     top,
     AGENTS.some((agent) => cast.has(agent)),
   );
-  const pods = new Map(trays.flatMap((tray) => [...addTray(sheet, tray, cast)]));
+  const pods = new Map(trays.flatMap((tray, i) => [...addTray(sheet, tray, cast, i === 0 || trays.length < 3)]));
   if (hasPlane) {
     addControlPlane(sheet, plane, cast);
     const ways = waysOf(sheet, plane, trays, cast);
@@ -53,8 +54,14 @@ function describe(sheet: Sheet, nodes: readonly string[], hasPlane: boolean): vo
     const replicas = replicasOf(sheet.state, name);
     return replicas.length > 0 && !replicas.some(({ running }) => running);
   });
+  const silent = nodes.find((name) =>
+    sheet.state
+      .object<Node>(`Node//${name}`)
+      ?.status?.conditions?.some(({ type, status }) => type === 'Ready' && status === 'Unknown'),
+  );
   if (off !== undefined) sheet.say(TEXT.lostPower(shortHost(off)));
   else if (!hasPlane) sheet.say(TEXT.nodesLead);
   else if (down !== undefined) sheet.say(TEXT.isDown(TEXT.names[down]), TEXT.keepRunning);
+  else if (silent !== undefined) sheet.say(TEXT.outOfTouch(shortHost(silent)), TEXT.mayRun);
   else sheet.say(TEXT.lead, TEXT.rest);
 }

@@ -11,12 +11,17 @@ export const STATES: States = {
       .example('cloud')
       .wait(30_000)
       .until(/asks the cloud/),
-  'you apply': (reader) => applied(reader, 'copies-wanted').until(/Create Deployment shop/),
+  'one pod': (reader) =>
+    reader
+      .example('one')
+      .wait(20_000)
+      .until(/manages pods.*runs containers.*routes requests/),
+  'you apply': (reader) => applied(reader, 'copies-wanted').until(/Run the app shop/),
   'a controller creates pods': (reader) => applied(reader, 'pods-made').until(/Create a pod/),
   'the scheduler binds': (reader) => applied(reader, 'pods-placed').until(/Run this pod on worker/),
   'the kubelet starts': (reader) => applied(reader, 'containers-started').until(/Start the container/),
   'the kubelet reports': (reader) => applied(reader, 'pods-ready').until(/The pod is ready/),
-  'kube-proxy writes rules': (reader) => applied(reader, 'rules-written').until(/Route requests/),
+  'kube-proxy writes rules': (reader) => applied(reader, 'rules-written').until(/forwarding rules/),
   'a node has died': (reader) =>
     running(reader)
       .press('plug/kind-worker')
@@ -34,7 +39,7 @@ export const STATES: States = {
   'a node is cut off': (reader) =>
     running(reader)
       .act({ act: 'inject', fault: { kind: 'partition', target: ['kind-worker2'] } })
-      .until(/NotReady/, { stepMs: 5_000 }),
+      .until(/NotReady.*cannot know/, { stepMs: 5_000 }),
   'nodes and users': (reader) =>
     reader
       .example('nodes')

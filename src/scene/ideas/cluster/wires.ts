@@ -86,7 +86,7 @@ export function addMessage(
   const tray = trays.find(({ name }) => name === hostOf(message.from) || name === hostOf(message.to));
   const rest = restOf(
     points,
-    sender && point(right(sender) + (points === undefined ? 8 : -18), sender.y),
+    sender && point(right(sender) + (points === undefined || hostOf(message.from) === tray?.name ? 8 : -18), sender.y),
     tray && plane.bus,
   );
   const at = point(clamp(rest.x, TOKEN, sheet.width - TOKEN), rest.y);

@@ -6,7 +6,7 @@ import { BRAND, INK, SOFT } from '../../colours.ts';
 import { type Point, point, right } from '../../geometry.ts';
 import { doing, patch, refOf, targetOf } from '../kit/acts.ts';
 import { GLYPHS } from '../kit/glyphs.ts';
-import { boundsOf, type Drawing } from '../kit/marks.ts';
+import { boundsOf, type Drawing, faded } from '../kit/marks.ts';
 import { badge, pill } from '../kit/shapes.ts';
 import type { Sheet } from '../kit/sheet.ts';
 import { TEXT } from './text.ts';
@@ -47,7 +47,10 @@ export function addPodChip(
   const [key, value] = [keyOfObject(pod), pod.metadata.labels?.[wanted.key]];
   const isMet = isFulfilled(wanted.operator, wanted.values, value);
   const words = value === undefined ? TEXT.lacks(wanted.key) : `${wanted.key}=${value}`;
-  const drawing = chip(sheet, at, words, width, isAsked && isMet, value === undefined);
+  const drawing = faded(
+    chip(sheet, at, words, width, isAsked && isMet && value !== undefined, value === undefined),
+    !isAsked,
+  );
   const area = boundsOf(drawing);
   const next =
     [null, ...wanted.values, 'true'].find(

@@ -2,10 +2,16 @@ import type { Example } from '../../scene.ts';
 import { apply, service, UNTIL_READY, workload } from '../kit/examples.ts';
 import { TEXT } from './text.ts';
 
+/** No controller replaces such a pod when the reader changes its labels. */
+const barePod = (name: string, image: string, labels: object): object => ({
+  ...{ apiVersion: 'v1', kind: 'Pod', metadata: { name, labels } },
+  spec: { containers: [{ name, image }] },
+});
+
 const APPS = [
   workload('shop', { replicas: 2, labels: { track: 'stable' } }),
-  workload('shop-preview', { image: 'orrery/shop:1.1', labels: { app: 'shop', track: 'preview', beta: 'yes' } }),
-  workload('stock', { image: 'orrery/stock:1.0', labels: { track: 'stable' } }),
+  barePod('shop-preview', 'orrery/shop:1.1', { app: 'shop', track: 'preview', beta: 'yes' }),
+  barePod('stock', 'orrery/stock:1.0', { app: 'stock', track: 'stable' }),
 ];
 const SHOP = service('shop', { type: 'NodePort', selector: { app: 'shop', track: 'stable' } });
 const USERS = [{ act: 'ask', users: { to: 'Service/default/shop', perSecond: 5 } }, { waitMs: 2_000 }] as const;

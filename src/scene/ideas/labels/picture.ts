@@ -24,6 +24,12 @@ function draw(sheet: Sheet): void {
   const isUnready = object.kind === 'Service' && matching.some((pod) => podState(pod).look !== 'running');
   sheet.say(
     TEXT.lead(object.kind, object.metadata.name, matching.length, matching.length + others.length),
-    others.some(isOrphan) ? TEXT.restOrphan : isUnready ? TEXT.restUnready : TEXT.rest,
+    others.some(isOrphan)
+      ? TEXT.restOrphan
+      : isUnready
+        ? TEXT.restUnready
+        : object.kind === 'Deployment'
+          ? TEXT.restDeployment
+          : TEXT.rest,
   );
 }

@@ -79,7 +79,9 @@ export function addPods(sheet: Sheet, selection: Selection, shown: Shown, asked:
   const words =
     matching.length > 0
       ? isWhole && allServe
-        ? TEXT.in(object.kind)
+        ? selection.isPreview
+          ? TEXT.wouldGet
+          : TEXT.in(object.kind)
         : TEXT.matches
       : others.length > 0
         ? TEXT.none
@@ -112,7 +114,18 @@ function addLabelled(sheet: Sheet, selection: Selection, pod: Pod, cell: Rect, c
   const { state } = tileOf(sheet, pod);
   const isUnserved = selection.object.kind === 'Service' && selection.matching.includes(pod) && state !== 'ready';
   const isNew = state === 'starting' || state === 'pending';
-  const remark = isUnserved ? TEXT.notReady : isOrphan(pod) ? TEXT.orphan : isNew ? TEXT.isNew : TEXT.pod;
+  const replaces = [...selection.matching, ...selection.others].some(
+    (one) => isOrphan(one) && one.metadata.generateName === pod.metadata.generateName,
+  );
+  const remark = isUnserved
+    ? TEXT.notReady
+    : isOrphan(pod)
+      ? TEXT.orphan
+      : isNew
+        ? replaces
+          ? TEXT.replacement
+          : TEXT.isNew
+        : TEXT.pod;
   const style = {
     width: sheet.by(cell.width - 16, 126),
     lines: sheet.by(1, 2),

@@ -15,6 +15,8 @@ export interface Selection {
   readonly requirements: readonly Requirement[];
   /** A label of the matching pods that a Service's selector could have too. */
   readonly spare: Requirement | undefined;
+  /** Whether a dragged label has changed them. */
+  readonly isPreview: boolean;
   readonly matching: readonly Pod[];
   readonly others: readonly Pod[];
   /** The key of the namespace's next object that has a selector. */
@@ -70,6 +72,7 @@ export function selectionOf(sheet: Sheet): Selection | undefined {
   const next = here[(here.indexOf(object) + 1) % here.length];
   return {
     ...{ key: keyOfObject(object), object, requirements, spare: off[0] ?? (on.length > 0 ? undefined : unused[0]) },
+    isPreview: on.length + off.length > 0,
     matching: pods.filter((pod) => matches(requirements, pod.metadata.labels)),
     others: pods.filter((pod) => !matches(requirements, pod.metadata.labels)),
     next: next === undefined || next === object ? undefined : keyOfObject(next),

@@ -21,6 +21,7 @@ export function addSign(sheet: Sheet, selection: Selection, shown: readonly Requ
   const { x } = centre(area);
   const colour = isService ? SERVICE : SOFT;
   const y = bottom(area) - 31;
+  const { replicas } = (object as { spec?: { replicas?: number } }).spec ?? {};
   sheet.add(
     key,
     [
@@ -30,10 +31,14 @@ export function addSign(sheet: Sheet, selection: Selection, shown: readonly Requ
         size: TITLE,
         kindColour: colour,
       }),
-      text(point(x, area.y + 57), requirements.length === 0 ? TEXT.every : TEXT.selects, {
-        width: area.width - 20,
-        colour,
-      }),
+      text(
+        point(x, area.y + 57),
+        requirements.length === 0 ? TEXT.every : replicas === undefined ? TEXT.selects : TEXT.wants(replicas),
+        {
+          width: area.width - 20,
+          colour,
+        },
+      ),
     ],
     {
       label: TEXT.selector(object.kind, object.metadata.name, selectorText(requirements)),

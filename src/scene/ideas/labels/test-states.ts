@@ -21,6 +21,6 @@ export const STATES: States = {
     reader
       .example('workload')
       .press(/^label\/app\/Pod/)
-      .until(/new pod.*relabelled.*matches 3 of 4/),
+      .until(/replacement.*relabelled.*matches 3 of 4/),
   'a set-based selector of a policy': (reader) => reader.example('sets').until(/app in \(shop,stock\).*matches 3 of 4/),
 };

@@ -17,8 +17,8 @@ export interface Member {
   readonly doing: Doing;
   readonly look: 'waits' | 'runs' | 'done' | 'fails';
   readonly restarts: number;
-  /** Kubernetes' own word for a failure, and what it or the program has said. */
-  readonly failure?: { readonly reason: string; readonly message: string };
+  /** Kubernetes' own word for a failure, and its message. With an exit code, that is the program's last log line. */
+  readonly failure?: { readonly reason: string; readonly message: string; readonly exitCode?: number };
 }
 
 const REASONS: Readonly<Partial<Record<string, Doing>>> = {
@@ -51,10 +51,10 @@ export function membersOf(sheet: Sheet, pod: Pod): Member[] {
 
 type State = Pick<Member, 'doing' | 'look' | 'failure'>;
 
-const failing = (doing: Doing, reason: string, message = ''): State => ({
+const failing = (doing: Doing, reason: string, message = '', exitCode?: number): State => ({
   doing,
   look: 'fails',
-  failure: { reason, message },
+  failure: { reason, message, exitCode },
 });
 
 function stateOf(
@@ -80,7 +80,12 @@ function stateOf(
   if (terminated || reason === 'CrashLoopBackOff') {
     const last = terminated ?? status?.lastState?.terminated;
     const doing = REASONS[last?.reason ?? ''] ?? (last?.exitCode === 0 ? 'keepsEnding' : 'crashed');
-    return failing(doing, reason, details?.containers[container.name]?.lastExit?.lastLine);
+    return failing(
+      doing,
+      reason,
+      details?.containers[container.name]?.lastExit?.lastLine,
+      doing === 'cannotStart' ? undefined : last?.exitCode,
+    );
   }
   const known = REASONS[reason];
   if (known === 'noImage') return failing(known, reason, container.image);

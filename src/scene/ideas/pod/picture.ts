@@ -1,8 +1,10 @@
 /** A pod is one or more containers that share an address and can share files. */
+import type { Act } from '../../../model/act.ts';
 import type { Pod, Volume } from '../../../model/api/generated/types.ts';
-import { BAD, BAD_SURFACE, INK, SOFT } from '../../colours.ts';
+import { BAD, BAD_SURFACE, BRAND, INK, SOFT } from '../../colours.ts';
 import { bottom, centre, columns, inset, point, type Rect, rect, right } from '../../geometry.ts';
-import { doing } from '../kit/acts.ts';
+import type { Action } from '../../scene.ts';
+import { attemptOf } from '../kit/acts.ts';
 import { button, note, wasTried } from '../kit/controls.ts';
 import { GLYPHS } from '../kit/glyphs.ts';
 import { box, glyph, line } from '../kit/marks.ts';
@@ -12,7 +14,7 @@ import type { Picture, Sheet } from '../kit/sheet.ts';
 import { fittest, podSubject } from '../kit/subjects.ts';
 import { BODY, text } from '../kit/type.ts';
 import { addCard } from './cards.ts';
-import { type Member, membersOf } from './containers.ts';
+import { type Doing, type Member, membersOf } from './containers.ts';
 import { EXAMPLES } from './examples.ts';
 import { TEXT } from './text.ts';
 
@@ -20,6 +22,8 @@ export const picture: Picture = { draw, speed: 1, examples: EXAMPLES };
 
 const MOST_CARDS = 3;
 const MESSAGE_WORDS = 13;
+/** These failures are the pod's, and not those of one container. */
+const OF_POD: readonly Doing[] = ['noNode', 'noVolume', 'noNetwork'];
 
 interface Placed extends Member {
   readonly area: Rect;
@@ -46,8 +50,10 @@ function draw(sheet: Sheet): void {
     const style = { width: sheet.by(220, 130), align: 'end', isBold: true } as const;
     sheet.add('more', text(sheet.by(point(930, 34), point(456, 32)), TEXT.more(all.length - shown.length), style));
   }
-  if (failed) addFailure(sheet, failed);
-  else if (shared) addVolume(sheet, pod, shared, placed);
+  // A volume outlasts a crash. A narrow sheet has room for only one of the two.
+  const hasVolume = shared !== undefined && (!failed || (!sheet.isNarrow && !OF_POD.includes(failed.doing)));
+  if (failed) addFailure(sheet, failed, hasVolume);
+  if (hasVolume) addVolume(sheet, pod, shared, placed, failed !== undefined);
   addControls(sheet, pod, placed);
   if (failed) sheet.say(TEXT.failedLead(failed.container.name, TEXT.doing[failed.doing]), TEXT.failedRest(failed.role));
   else if (all.length === 1) sheet.say(TEXT.singleLead, TEXT.singleRest);
@@ -66,7 +72,23 @@ function areasOf(sheet: Sheet, count: number): Rect[] {
   return columns(rect(480 - width / 2, 136, width, 214), count, 26);
 }
 
-/** One address, with a wire to each container that runs. */
+const wireOf = (look: Member['look']) => ({
+  radius: 10,
+  ...(look === 'runs' ? { stroke: INK, strokeWidth: 5 } : { stroke: SOFT }),
+});
+
+/** The choice that holds the reader's last act, and the pod's uid and address before it. */
+const memoryOf = ({ metadata }: Pod): string =>
+  `address/${metadata.namespace}/${metadata.generateName ?? metadata.name}`;
+
+function comparedAddress(sheet: Sheet, pod: Pod): string | undefined {
+  const [act, uid, ip] = sheet.choice(memoryOf(pod))?.split(' ') ?? [];
+  if (!ip) return undefined;
+  if (uid !== pod.metadata.uid) return act === 'replace' ? TEXT.oldAddress(ip) : undefined;
+  return act === 'crash' && ip === pod.status?.podIP ? TEXT.sameAddress : undefined;
+}
+
+/** One address, with a wire to each container. */
 function addNetwork(sheet: Sheet, pod: Pod, placed: readonly Placed[]): void {
   const area = sheet.by(rect(296, 18, 400, 70), rect(46, 56, 398, 68));
   const ip = pod.status?.podIP;
@@ -78,24 +100,31 @@ function addNetwork(sheet: Sheet, pod: Pod, placed: readonly Placed[]): void {
     );
   sheet.lines(
     'network',
-    placed.map(({ area: to, look }) => look === 'runs' && line(wayTo(to), { stroke: INK, strokeWidth: 5, radius: 10 })),
+    placed.map(({ area: to, look }) => ip !== undefined && line(wayTo(to), wireOf(look))),
   );
   const words = ip === undefined ? TEXT.noAddress : pod.spec.hostNetwork ? TEXT.nodeAddress(ip) : TEXT.address(ip);
+  const compared = comparedAddress(sheet, pod);
+  const remark = compared ?? (placed.length > 1 ? TEXT.localhost : undefined);
   const style = { width: area.width - 70 };
   sheet.add(
     'address',
     [
       card(area, ip !== undefined),
       glyph(point(area.x + 32, y), GLYPHS.globe, 32, INK),
-      text(point(x + 24, placed.length > 1 ? y - 13 : y), words, { ...style, size: 23, isBold: true, isName: true }),
-      placed.length > 1 && text(point(x + 24, y + 15), TEXT.localhost, { ...style, colour: SOFT }),
+      text(point(x + 24, remark ? y - 13 : y), words, { ...style, size: 23, isBold: true, isName: true }),
+      remark !== undefined &&
+        text(point(x + 24, y + 15), remark, {
+          ...style,
+          colour: compared ? BRAND : SOFT,
+          isName: compared !== undefined,
+        }),
     ],
     { label: words },
   );
 }
 
-function addVolume(sheet: Sheet, pod: Pod, volume: Volume, placed: readonly Placed[]): void {
-  const area = sheet.by(rect(280, 394, 400, 70), rect(46, 522, 398, 68));
+function addVolume(sheet: Sheet, pod: Pod, volume: Volume, placed: readonly Placed[], isAside: boolean): void {
+  const area = sheet.by(isAside ? rect(32, 394, 330, 70) : rect(280, 394, 400, 70), rect(46, 522, 398, 68));
   const users = placed.filter((one) => mounts(one, volume));
   const { x, y } = centre(area);
   const wayFrom = (from: Rect) =>
@@ -105,9 +134,7 @@ function addVolume(sheet: Sheet, pod: Pod, volume: Volume, placed: readonly Plac
     );
   sheet.lines(
     'mounts',
-    users.map(({ area: from, look }) =>
-      line(wayFrom(from), { radius: 10, ...(look === 'runs' ? { stroke: INK, strokeWidth: 5 } : { stroke: SOFT }) }),
-    ),
+    users.map(({ area: from, look }) => line(wayFrom(from), wireOf(look))),
   );
   const files = sheet.ask('writtenFiles', containerName(pod, (users[0] as Placed).container))?.volumes[volume.name];
   const title = users.length > 1 ? TEXT.shared : TEXT.folder;
@@ -132,22 +159,27 @@ function addVolume(sheet: Sheet, pod: Pod, volume: Volume, placed: readonly Plac
 }
 
 /** The cause in the words of Kubernetes or of the program. A long message has its cause at its end. */
-function addFailure(sheet: Sheet, { container, failure }: Member): void {
-  const area = sheet.by(rect(32, 370, 896, 92), rect(16, 514, 448, 80));
-  const { reason = '', message = '' } = failure ?? {};
+function addFailure(sheet: Sheet, { container, doing: what, failure }: Member, isAside: boolean): void {
+  const area = sheet.by(isAside ? rect(378, 382, 550, 86) : rect(32, 370, 896, 92), rect(16, 514, 448, 80));
+  const { reason = '', message = '', exitCode } = failure ?? {};
   const words = message
-    .replace(/ preemption:.*/, '')
+    .replace(/ (no new claims to deallocate|preemption:).*/, '')
     .replace(/^\d{4}[-/][\d/: TZ.-]+ /, '')
     .split(/\s+/);
   const cause = `${words.length > MESSAGE_WORDS ? '…' : ''}${words.slice(-MESSAGE_WORDS).join(' ')}`;
+  const heading = `${OF_POD.includes(what) ? 'Pod' : container.name}: ${reason}${exitCode === undefined ? '' : `, ${TEXT.exitCode(String(exitCode))}`}`;
   const [{ x, y }, { width }] = [centre(area), inset(area, 12)];
   const style = { width, colour: BAD, isName: true };
   sheet.add(
     'failure/cause',
     [
       box(area, { fill: BAD_SURFACE, stroke: BAD }),
-      text(point(x, cause ? y - 24 : y), `${container.name}: ${reason}`, { ...style, size: BODY, isBold: true }),
-      text(point(x, y + 12), cause, { ...style, lines: 2, colour: INK }),
+      text(point(x, cause ? y - 24 : y), heading, { ...style, size: BODY, isBold: true }),
+      text(point(x, y + 12), cause && exitCode !== undefined ? TEXT.lastLine(cause) : cause, {
+        ...style,
+        lines: 2,
+        colour: INK,
+      }),
     ],
     { label: `${reason}: ${message}`, tooltip: message },
   );
@@ -155,18 +187,23 @@ function addFailure(sheet: Sheet, { container, failure }: Member): void {
 
 function addControls(sheet: Sheet, pod: Pod, placed: readonly Placed[]): void {
   const act = replacement(pod);
+  const remembering = (what: Act, name: string): Action => {
+    const attempt = attemptOf(what, name);
+    const before = `${name} ${pod.metadata.uid} ${pod.status?.podIP ?? ''}`;
+    return { do: 'acts', ...attempt, choices: { ...attempt.choices, [memoryOf(pod)]: before } };
+  };
   const y = sheet.by(512, 634);
   const last = placed.findLast(({ look, role }) => look === 'runs' && role === 'app');
   const isFirstTry = act !== undefined && placed.length > 1 && !wasTried(sheet, 'replace');
   if (act !== undefined) {
-    const area = button(sheet, 'replace', point(6, y), TEXT.replace, doing(act, 'replace'), { align: 'start' });
+    const area = button(sheet, 'replace', point(6, y), TEXT.replace, remembering(act, 'replace'), { align: 'start' });
     if (last && isFirstTry)
       note(sheet, 'replace', point(right(area) + 2, y), TEXT.tryReplace, { side: 'right', width: sheet.by(340, 270) });
   }
   // A narrow sheet has room for the note or for the second button.
   if (last === undefined || (sheet.isNarrow && isFirstTry)) return;
   const at = point(sheet.width - 6, y);
-  const action = doing(crash(pod, last.container), 'crash');
+  const action = remembering(crash(pod, last.container), 'crash');
   const area = button(sheet, 'crash', at, TEXT.crash, action, { align: 'end', glyph: GLYPHS.zap, width: 280 });
   if (!isFirstTry && !sheet.isNarrow)
     note(sheet, 'crash', point(area.x - 2, y), TEXT.tryCrash, { side: 'left', width: 340 });

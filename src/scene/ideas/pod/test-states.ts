@@ -10,16 +10,17 @@ export const STATES: States = {
     reader
       .example()
       .press('replace')
-      .until(/prepares.*waits for its turn.*waits for its turn/),
+      .until(/old pod had 10.*prepares.*waits for its turn.*waits for its turn/),
   'a crashed container restarts alone': (reader) =>
     reader
       .example()
       .press('replace')
       .wait(15_000)
       .press('crash')
-      .until(/restarted once/),
+      .until(/same as before the crash.*restarted once/),
   'one container': (reader) => reader.example('single').until(/has one container/),
-  'an init container fails': (reader) => reader.example('init').until(/crashed.*waits for its turn.*price list/),
+  'an init container fails': (reader) =>
+    reader.example('init').until(/crashed.*waits for its turn.*exit code 1.*Last log line.*price list/),
   'a Secret, an image and a command are missing': (reader) =>
     reader.example('start').until(/Secret is missing.*cannot be downloaded.*command cannot be started/),
   'a crash and too little memory': (reader) => reader.example('crash').until(/crashed.*too much memory.*baskets/),

@@ -17,13 +17,16 @@ import { TEXT } from './text.ts';
 export function addDesired(sheet: Sheet, { object, comparison }: Loop): void {
   const { desired, of = 'pods' } = comparison ?? {};
   const isScaled = traitsOf(object.kind).pods === 'replicas';
+  // Nobody asks for a number of endpoints: it follows from the pods that the Service selects.
+  const [heading, unit] =
+    of === 'endpoints' ? [TEXT.matching, 'pods' as const] : [isScaled ? TEXT.youWant : TEXT.wanted, of];
   const style = { width: sheet.by(216, 128), size: TITLE, colour: SOFT, isBold: true, lines: 2 };
   sheet.add('desired', [
-    text(sheet.by(point(116, 84), point(66, 44)), isScaled ? TEXT.youWant : TEXT.wanted, style),
+    text(sheet.by(point(116, 84), point(66, 44)), heading, style),
     text(sheet.by(point(116, 166), point(174, 44)), `${desired ?? '?'}`, {
       ...{ width: sheet.by(216, 84), size: sheet.by(112, 64), isBold: true, colour: INK },
     }),
-    text(sheet.by(point(116, 256), point(220, 44)), TEXT.units[of](desired ?? 0), {
+    text(sheet.by(point(116, 256), point(220, 44)), TEXT.units[unit](desired ?? 0), {
       ...{ ...style, width: sheet.by(216, isScaled ? 120 : 250), align: sheet.by('middle', 'start') },
     }),
   ]);
@@ -96,9 +99,9 @@ export function addController(sheet: Sheet, loop: Loop): void {
   );
   if (isDown || comparison === undefined) return;
   const style = { size: TITLE, colour: CONTROLLER, isBold: true, align: 'start', lines: 2 } as const;
-  const counted = correction ? TEXT.counted(correction.counted) : TEXT.counts(comparison.actual);
+  const counted = correction ? TEXT.countsNow(comparison.actual) : TEXT.counts(comparison.actual);
   const did = correction
-    ? TEXT.did[correction.did](correction.pods.length)
+    ? TEXT.did[correction.did](Math.abs(comparison.desired - correction.counted), correction.pods.length)
     : isIdle
       ? TEXT.nothingToDo
       : loop.isUpdating

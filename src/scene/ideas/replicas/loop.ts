@@ -14,6 +14,8 @@ import { TEXT } from './text.ts';
 
 /** A controller acts within milliseconds. The picture tells of it for this long. */
 export const TOLD_MS = 20_000;
+/** After this time the controller is drawn at rest again. */
+const CORRECTING_MS = 6_000;
 /** Pods that are created or deleted within this time are one correction. */
 const TOGETHER_MS = 300;
 
@@ -43,8 +45,9 @@ export interface Correction {
 }
 
 const keepsReplicas = ({ kind }: KubernetesObject): boolean => traitsOf(kind).pods === 'replicas';
+/** The node controller wants no number of nodes: it only notices those that fall silent. */
 const isCompared = ({ kind }: KubernetesObject): boolean =>
-  traitsOf(kind).controller !== undefined && kind !== 'CronJob' && kind !== 'Namespace';
+  traitsOf(kind).controller !== undefined && !['CronJob', 'Namespace', 'Node'].includes(kind);
 
 export function findSubject(sheet: Sheet): KubernetesObject | undefined {
   return subjectOf<KubernetesObject>(sheet, {
@@ -68,7 +71,7 @@ export function loopOf(sheet: Sheet, object: KubernetesObject): Loop {
   if (app !== undefined && keepsReplicas(object)) return { ...common, ...replicaLoop(sheet, app, lives) };
   const name = traitsOf(object.kind).controller ?? '';
   const loop = manager && sheet.questions.ask({ ask: 'controller', address: manager.address, name, about: [key] });
-  const own = loop && (loop.subject === key || object.kind === 'Node') ? loop : undefined;
+  const own = loop?.subject === key ? loop : undefined;
   const related = objectsOf(sheet.state, own?.related ?? []);
   const things = related.some(({ kind }) => kind === 'Pod') ? related.filter(({ kind }) => kind === 'Pod') : related;
   return {
@@ -107,7 +110,7 @@ function replicaLoop({ state }: Sheet, app: App, lives: readonly PodLife[]): Omi
     ...{ things, thingCount: things.length, isUpdating, restarted },
     controller: CONTROLLERS[app.object.kind] ?? app.object.kind,
     comparison: { of: 'pods', desired, actual: things.length },
-    correction: restarted === undefined && isNews(last?.at) ? last : undefined,
+    correction: restarted === undefined && last !== undefined && state.now - last.at < CORRECTING_MS ? last : undefined,
   };
 }
 

@@ -3,12 +3,14 @@ import type { Pod } from '../../../model/api/generated/types.ts';
 import { splitKey } from '../../../model/keys.ts';
 import { podState } from '../../../model/pod-status.ts';
 import { keyOfObject } from '../../apps.ts';
+import { textWidth } from '../../drawing/measure.ts';
 import { point } from '../../geometry.ts';
 import { doing } from '../kit/acts.ts';
 import { button, note } from '../kit/controls.ts';
 import { GLYPHS } from '../kit/glyphs.ts';
 import { grouping, pill } from '../kit/shapes.ts';
 import type { Picture, Sheet } from '../kit/sheet.ts';
+import { BODY, SMALL } from '../kit/type.ts';
 import { crash } from '../kit/workloads.ts';
 import { addController, addDesired, addNoController } from './controller.ts';
 import { EXAMPLES } from './examples.ts';
@@ -24,9 +26,10 @@ function draw(sheet: Sheet): void {
   if (object === undefined) return;
   const loop = loopOf(sheet, object);
   const key = keyOfObject(object);
-  // A Service or a Node does not contain what its controller counts.
+  // A Service does not contain what its controller counts.
   const { of = 'pods', actual = 0 } = loop.comparison ?? {};
-  const [kind, name] = loop.app ? [object.kind, object.metadata.name] : [TEXT.actual, TEXT.units[of](actual)];
+  const owner = object.kind === 'Deployment' && !loop.isUpdating ? TEXT.ofDeployment : object.kind;
+  const [kind, name] = loop.app ? [owner, object.metadata.name] : [TEXT.actual, TEXT.units[of](actual)];
   sheet.backdrop(`group/${key}`, grouping(groupOf(sheet), kind, name), {
     ...{ label: `${object.kind} ${object.metadata.name}`, selects: { type: 'object', key } },
   });
@@ -39,11 +42,15 @@ function draw(sheet: Sheet): void {
     addDesired(sheet, loop);
     addController(sheet, loop);
   }
-  if (target !== undefined)
+  const clearOfTitle =
+    278 +
+    textWidth(`${kind} ${name}`, { size: BODY, isBold: true }) +
+    textWidth(TEXT.tryDelete, { size: SMALL, isBold: true }) / 2;
+  if (target !== undefined && loop.restarted === undefined)
     note(
       sheet,
       'delete',
-      sheet.by(name.length < 12 && target.x > 640 ? target : point(640, 60), point(300, 530)),
+      sheet.by(target.x > clearOfTitle ? target : point(640, 60), point(300, 530)),
       TEXT.tryDelete,
       {
         ...{ side: sheet.by('above', 'below'), width: 330 },

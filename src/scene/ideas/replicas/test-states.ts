@@ -8,18 +8,24 @@ export const STATES: States = {
       .example()
       .press(/^Delete pod/)
       .wait(2_000)
-      .until(/counted 2.*created 1/),
+      .until(/now counts 3.*1 was missing, so it created 1/),
+  'and the controller rests again': (reader) =>
+    reader
+      .example()
+      .press(/^Delete pod/)
+      .wait(7_000)
+      .until(/deleted.*counts 3.*nothing to do/),
   'scaling up': (reader) =>
     reader
       .example()
       .press('more-pods')
-      .wait(8_000)
-      .until(/wants 4.*counted 3.*created 1/),
+      .wait(4_000)
+      .until(/wants 4.*now counts 4.*created 1/),
   'scaling down': (reader) =>
     reader
       .example()
       .press('fewer')
-      .until(/counted 3.*deleted 1/),
+      .until(/now counts 2.*1 was extra, so it deleted 1/),
   'a crashed container': (reader) =>
     reader
       .example()
@@ -40,9 +46,9 @@ export const STATES: States = {
       .wait(3_000)
       .until(/Has stopped/),
   'another controller': (reader) => reader.example('service').until(/endpoints.*EndpointSlice controller.*counts 3/),
-  'a node controller': (reader) => {
+  'nobody wants a number of nodes': (reader) => {
     reader.example().subject = 'Node/kind-worker';
-    reader.until(/ready nodes.*Node controller/);
+    reader.until(/^(?!.*Node controller)/s);
   },
   'many pods': (reader) =>
     reader

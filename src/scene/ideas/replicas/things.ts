@@ -36,8 +36,11 @@ export function addThings(sheet: Sheet, loop: Loop): Point | undefined {
     const thing = shown[i];
     const key = thing && keyOfObject(thing);
     if (thing === undefined || key === undefined) {
-      const state = i < count - missing ? 'ready' : 'pending';
-      sheet.add(`place/${i}`, tile(at, size, appTile(loop.app, state)));
+      const gap = [
+        box(around(at, size), { radius: size * 0.26, stroke: SOFT, isDotted: true }),
+        size > 90 && text(at, TEXT.missing, { width: size - 8, colour: SOFT, isBold: true }),
+      ];
+      sheet.add(`place/${i}`, i < count - missing ? tile(at, size, appTile(loop.app)) : gap);
       continue;
     }
     if (thing.kind === 'Pod') addDeletablePod(sheet, loop, thing as Pod, at, size);
@@ -58,7 +61,9 @@ export function addThings(sheet: Sheet, loop: Loop): Point | undefined {
   }
   addMore(sheet, 'more', cells);
   const last = places[shown.length - 1];
-  return shown[0]?.kind === 'Pod' && last ? shifted(last, 0, sheet.by(-size / 2 - 2, size / 2 + 38)) : undefined;
+  return shown[0]?.kind === 'Pod' && last
+    ? shifted(last, sheet.by(size / 4, 0), sheet.by(-size / 2 - 2, size / 2 + 38))
+    : undefined;
 }
 
 function addDeletablePod(sheet: Sheet, loop: Loop, pod: Pod, at: Point, size: number): void {

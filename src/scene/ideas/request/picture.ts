@@ -39,7 +39,7 @@ function draw(sheet: Sheet): void {
   const way = isTurnedAway
     ? wayIn(sheet)
     : [...wayIn(sheet), stage === 'pods' || service || trip.pods.length > 0 ? places.targetPort : places.port];
-  const isIdle = stage === undefined || stage === 'name';
+  const isIdle = stage === undefined || stage === 'name' || trip.isOutdated;
   sheet.lines('in', isIdle ? service && thinLine(way) : pipe(way, isTurnedAway || stage === 'pods' ? BAD : REQUEST));
   if (service !== undefined) addService(sheet, service, trip.port);
   else if (!isIdle && !isTurnedAway)
@@ -56,6 +56,11 @@ function draw(sheet: Sheet): void {
     sheet.add(
       'node-port',
       pill(sheet.by(point(420, 104), point(330, 180)), TEXT.nodePort(String(last.port)), { width: 290 }),
+    );
+  else if (service?.spec?.clusterIP !== undefined && !sheet.isNarrow)
+    sheet.add(
+      'address',
+      text(point(420, 113), service.spec.clusterIP, { width: 320, size: BODY, isMono: true, isName: true }),
     );
   const doors = addPods(sheet, trip);
   if (isTurnedAway || stage === 'pods')
@@ -124,19 +129,19 @@ function addTerminal(sheet: Sheet, trip: Trip): void {
     return;
   }
   const body = last.body?.split('\n')[0]?.trim();
-  const words = body ? `${last.status} ${body}` : resultOf(last);
+  const words = trip.isOutdated ? TEXT.earlier(resultOf(last)) : body ? `${resultOf(last)}: ${body}` : resultOf(last);
   const shown = words.length > 34 ? `${words.slice(0, 33)}…` : words;
   sheet.add(
     'result',
     [
-      (isGood(last) ? tick : cross)(at),
+      !trip.isOutdated && (isGood(last) ? tick : cross)(at),
       text(shifted(at, 28), shown, {
         width: terminal.width - 72,
         size: 23,
         isBold: true,
         isName: true,
         align: 'start',
-        colour: isGood(last) ? GOOD : BAD,
+        colour: trip.isOutdated ? SOFT : isGood(last) ? GOOD : BAD,
       }),
     ],
     { tooltip: words },
@@ -190,6 +195,7 @@ function addNote(sheet: Sheet, { stage, last, service, port }: Trip, doors: Read
 function say(sheet: Sheet, trip: Trip): void {
   const { last, stage } = trip;
   if (last === undefined) sheet.say(TEXT.idle, TEXT.idleRest);
+  else if (trip.isOutdated) sheet.say(TEXT.leadOutdated, TEXT.restOutdated);
   else if (stage === 'app' && podOf(last) !== undefined)
     sheet.say(
       TEXT.leadAnswer(shortPodName(podOf(last) ?? ''), String(last.status)),

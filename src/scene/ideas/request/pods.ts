@@ -67,8 +67,10 @@ function addCard(sheet: Sheet, trip: Trip, pod: Pod, place: PodPlace): Door {
       align: sheet.by('start', 'middle'),
     });
   const number = (at: Point, port: number | string, tone: 'good' | 'bad'): Drawing =>
-    pill(at, String(port), { width: 100, size: TITLE, tone, isName: true });
-  const answer = isLast && stage === 'app' && !isShut && isReady ? last : undefined;
+    pill(at, String(port), { width: 100, size: TITLE, tone, isName: true, paint: { isDashed: tone === 'bad' } });
+  // Each pod keeps its own last answer, because a bead is still on its way when the next request has been answered.
+  const own = trip.requests.findLast((one) => podOf(one) === key);
+  const answer = own?.status !== undefined && stage === 'app' && !isShut && isReady ? own : undefined;
   sheet.add(
     key,
     [

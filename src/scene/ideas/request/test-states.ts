@@ -11,13 +11,17 @@ export const STATES: States = {
       .example()
       .set('targetPort', '8080')
       .until(/200 OK.*answered/),
-  'a wrong port': (reader) => reader.example('port').until(/has no port 8080/),
+  'a wrong port': (reader) => reader.example('port').until(/ignores port 8080/),
   'no ready pod': (reader) => reader.example('unready').until(/not ready.*no ready pod/),
   'no pod at all': (reader) =>
     reader
       .example('success')
       .act(remove('Deployment/default/shop'))
       .until(/refused.*matches no pod/),
+  'the pods have gone since the last answer': (reader) =>
+    quiet(reader)
+      .act(remove('Deployment/default/shop'))
+      .until(/Earlier: 200 OK.*matches no pod/),
   'a name that DNS does not know': (reader) => reader.example('name').until(/shoq → \?/),
   'the name is corrected': (reader) =>
     reader
@@ -28,11 +32,11 @@ export const STATES: States = {
     reader
       .example('success')
       .act(typed('kubectl exec client -- curl -s shop/healthz'))
-      .until(/shop\/healthz.*200 ok/),
+      .until(/shop\/healthz.*200 OK: ok/),
   'one curl from a node': (reader) =>
     quiet(reader)
       .act(typed(`docker exec kind-worker curl -s ${addressOf(reader)}`))
-      .until(/200 Welcome.*Node worker/),
+      .until(/200 OK: Welcome.*Node worker/),
   'one curl from the laptop, which has no route': (reader) =>
     quiet(reader)
       .act(typed(`curl -m 2 ${addressOf(reader)}`))
@@ -44,7 +48,7 @@ export const STATES: States = {
           `kubectl patch svc shop -p '{"spec":{"type":"NodePort","ports":[{"port":80,"nodePort":30080}]}}'; sleep 2; curl kind-worker:30080`,
         ),
       )
-      .until(/200 Welcome.*node port 30080/),
+      .until(/200 OK: Welcome.*node port 30080/),
   'a curl straight to a pod': (reader) =>
     quiet(reader)
       .act(typed("kubectl exec client -- curl $(kubectl get pod -l app=shop -o jsonpath='{.items[0].status.podIP}')"))

@@ -1,6 +1,7 @@
 /** The latest request, and how far it got. */
 import type { Pod, Service, ServicePort } from '../../../model/api/generated/types.ts';
 import type { PastRequest } from '../../../model/pictures/past.ts';
+import { endpointsOf } from '../../../model/requests.ts';
 import { keyOfObject } from '../../apps.ts';
 import type { Sheet } from '../kit/sheet.ts';
 import { serviceSubject } from '../kit/subjects.ts';
@@ -19,6 +20,8 @@ export interface Trip extends Traffic {
   readonly port?: ServicePort;
   readonly pods: readonly Pod[];
   readonly more: number;
+  /** The last request was answered, but the Service has lost its ready pods since. */
+  readonly isOutdated: boolean;
 }
 
 const MOST_PODS = 2;
@@ -67,6 +70,10 @@ export function tripOf(sheet: Sheet): Trip | undefined {
   const service = meant?.spec?.clusterIP === 'None' || meant?.spec?.type === 'ExternalName' ? undefined : meant;
   return {
     ...{ ...traffic, last, stage, service, sender: last?.sender ?? callerFor(sheet, key ?? '') ?? 'outside' },
+    isOutdated:
+      stage === 'app' &&
+      service?.spec?.selector !== undefined &&
+      !endpointsOf(sheet.state, keyOfObject(service)).some(({ isReady }) => isReady),
     port: service && ((last && portOf(service, last, true)) ?? service.spec?.ports?.[0]),
     ...(key === undefined ? { pods: alone ? [alone] : [], more: 0 } : podsBehind(sheet, key, MOST_PODS, reached)),
   };
