@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { createCluster } from '../engine/index.ts';
 import { sceneOf, watchCluster } from '../headless/scene.ts';
-import { VIEW_NAMES } from '../model/view-addresses.ts';
+import { IDEAS, VIEW_NAMES } from '../model/view-addresses.ts';
 import { APP_COLOURS, BRAND, CANVAS, mix, pale } from '../scene/colours.ts';
 import { manifestsOf } from '../scene/testing/clusters.ts';
 import { paletteOf } from './palette.ts';
@@ -27,7 +27,8 @@ it("colours are those of the page's themes", () => {
 it('every view becomes an SVG that any viewer can draw', async () => {
   const watched = running();
   const pod = watched.state.keysOfKind('Pod').find((key) => key.startsWith('Pod/default/')) ?? '';
-  for (const name of VIEW_NAMES) {
+  const names = VIEW_NAMES.flatMap((name) => (name === 'idea/NAME' ? IDEAS.map((idea) => `idea/${idea}`) : name));
+  for (const name of names) {
     const view = name.replace('NAMESPACE/NAME', pod.slice('Pod/'.length)).replace('NAME', 'kind-worker');
     const svg = svgOf(await sceneOf(watched, { view }), { title: view, theme: 'auto' });
     expect(svg).toContain(`<title>${view}</title>`);
