@@ -38,12 +38,17 @@ export function shownMessage({ state, focus: { step } }: Sheet): Shown | undefin
   return moved ? { message: moved, isTravelling: false } : { message, isTravelling };
 }
 
-export const reportsReady = ({ focus: { step } }: Sheet, { fact, from }: MessageView, pod: Pod): boolean =>
+/** Whether the pod's kubelet has sent the report that this step is about. */
+export const reportsReady = ({ state, focus: { step } }: Sheet, pod: Pod): boolean =>
   step?.fact?.say === 'pods-ready' &&
-  hostOf(from) === pod.spec.nodeName &&
-  fact?.say === 'object-wanted' &&
-  fact.subresource === 'status' &&
-  fact.name === pod.metadata.name;
+  mainMessages(step).some(
+    ({ fact, from, sentAt }) =>
+      sentAt <= state.now &&
+      hostOf(from) === pod.spec.nodeName &&
+      fact?.say === 'object-wanted' &&
+      fact.subresource === 'status' &&
+      fact.name === pod.metadata.name,
+  );
 
 /** The nodes that a step's messages go to or come from. */
 export const hostsOf = ({ focus: { step } }: Sheet): string[] =>

@@ -70,7 +70,7 @@ export function addTray(
     const deletion = sheet.canAct && !pod.metadata.deletionTimestamp && KIT.deletePod(pod.metadata.name);
     addPod(sheet, pod, at, tiles.size, {
       layer: 'control',
-      tile: { state: stateOnNode(sheet, pod, cast) },
+      tile: { state: stateOnNode(sheet, pod) },
       ...(deletion && { action: doing(remove(key)), tooltip: deletion, label: deletion }),
     });
     places.set(key, at);
@@ -106,10 +106,10 @@ function withJob(area: Rect, agent: Agent, mode: PartOptions['mode']): Drawing {
 }
 
 /** The API server knows of a pod before its kubelet does, and hears that it is ready only afterwards. */
-function stateOnNode(sheet: Sheet, pod: Pod, { shown }: Cast): TileState {
+function stateOnNode(sheet: Sheet, pod: Pod): TileState {
   const { state } = tileOf(sheet, pod);
   if (state !== 'starting' && state !== 'unready') return state;
-  if (shown !== undefined && reportsReady(sheet, shown.message, pod)) return 'ready';
+  if (reportsReady(sheet, pod)) return 'ready';
   const kubelet = viewOf(sheet.state.component(`kubelet@${pod.spec.nodeName}`), 'kubelet');
   if (state === 'unready' || kubelet === undefined || kubelet.pods.length < kubelet.podCount) return state;
   const own = `${pod.metadata.namespace}/${pod.metadata.name}`;
