@@ -21,7 +21,7 @@ const MOST_STOPS = 10;
 export function addReadiness(sheet: Sheet, drain: Drain): void {
   const { app, cordonedAt, ready, budget } = drain;
   const { now } = sheet.state;
-  const area = sheet.by(rect(8, 44, 590, 100), rect(8, 42, 440, 100));
+  const area = sheet.by(rect(50, 50, 548, 94), rect(50, 48, 398, 94));
   const from = cordonedAt === undefined ? now - BEFORE_MS : cordonedAt - BEFORE_MS;
   const counts = readyCounts(sheet, drain, from);
   const to = Math.max(from + LEAST_MS, Math.min(now, (counts.at(-1)?.at ?? 0) + BEFORE_MS));
@@ -32,7 +32,7 @@ export function addReadiness(sheet: Sheet, drain: Drain): void {
   const points = counts.flatMap((one, i) => [point(xOf(one.at), yOf(one.ready)), point(xOf(endOf(i)), yOf(one.ready))]);
   const heading = TEXT.ready(ready, app.object.metadata.name);
   const style = { size: TITLE, isBold: true, isName: true, align: 'start', colour: ready === 0 ? BAD : INK } as const;
-  sheet.add('ready', text(point(area.x, 18), heading, { ...style, width: area.width - 130 }));
+  sheet.add('ready', text(point(8, 18), heading, { ...style, width: right(area) - 138 }));
   sheet.add(
     'time',
     text(point(right(area) - sheet.by(0, 18), 20), TEXT.time, { width: 106, align: 'end', colour: SOFT }),
@@ -41,6 +41,11 @@ export function addReadiness(sheet: Sheet, drain: Drain): void {
     area,
     label: TEXT.lowest(Math.min(...counts.map((one) => one.ready))),
   });
+  const axis = { width: 38, align: 'end', colour: SOFT, isName: true } as const;
+  sheet.add(
+    'scale',
+    [0, most].map((count) => text(point(area.x - 11, yOf(count)), String(count), axis)),
+  );
   const outage = counts.findIndex((one, i) => one.ready === 0 && i > 0);
   if (outage > 0) {
     const [start, end] = [xOf(counts[outage]?.at ?? 0), xOf(endOf(outage))];
@@ -88,7 +93,7 @@ function addBudget(sheet: Sheet, { app, budget }: Drain, area: Rect, yOf: (count
   const knobX = right(area) + sheet.by(22, 8);
   sheet.lines(
     'least-line',
-    line([point(area.x, y), point(knobX, y)], { stroke: WARN, strokeWidth: 3.5, isDashed: true }),
+    line([point(area.x, y), point(knobX, y)], { stroke: WARN, strokeWidth: 2.5, isDashed: true }),
   );
   const at = sheet.by(point(650, Math.min(y, 128)), point(8, 190));
   sheet.add(

@@ -23,15 +23,21 @@ const HEAD = 60;
 export const isEmptied = ({ isCordoned, rows }: Drain): boolean =>
   isCordoned && rows.every(({ fate }) => fate === 'deleted' || fate === 'stays');
 
+function statusOf(drain: Drain): [words: string, colour: Colour] {
+  if (!isEmptied(drain)) return [TEXT.cordoned, WARN];
+  const hasLostPods = drain.rows.some(({ app, fate }) => app === drain.app && fate === 'deleted');
+  return hasLostPods && drain.ready === 0 ? [TEXT.emptiedDown, BAD] : [TEXT.emptied, GOOD];
+}
+
 export function addNodes(sheet: Sheet, drain: Drain): void {
   const [from, to] = sheet.by(
     [rect(6, 168, 430, 368), rect(584, 168, 370, 368)],
     [rect(2, 226, 250, 430), rect(286, 226, 192, 430)],
   ) as [Rect, Rect];
-  addNode(sheet, drain.node, from, drain.isCordoned ? { outline: isEmptied(drain) ? GOOD : WARN } : {});
+  addNode(sheet, drain.node, from, drain.isCordoned ? { outline: statusOf(drain)[1] } : {});
   addOtherNodes(sheet, drain, to);
   const isCut = drain.rows.length > MOST_ROWS;
-  const rows = fewOf(drain.rows, MOST_ROWS - Number(isCut), ({ fate }) => fate === 'waits');
+  const rows = fewOf(drain.rows, MOST_ROWS - Number(isCut), ({ fate }) => fate === 'waits' || fate === 'retries');
   const head = sheet.by(HEAD, HEAD + 44);
   const count = Math.min(MOST_ROWS, Math.max(3, drain.rows.length));
   const pitch = (from.height - BAR_HEIGHT - head - 4) / count;
@@ -45,11 +51,12 @@ export function addNodes(sheet: Sheet, drain: Drain): void {
     addNew(sheet, row.replacement, point(across, yOf(i)), size, right(to) - across - size / 2 - 12);
   }
   // The app's other pods stand in one row at the top, which leaves the rows below to the replacements.
-  const few = drain.others.slice(0, sheet.by(5, 2));
+  const others = [...drain.others, ...drain.daemons];
+  const few = others.slice(0, sheet.by(5, 2));
   for (const [i, pod] of few.entries()) addPod(sheet, pod, point(to.x + 34 + i * 52, to.y + 34), 44);
-  addMore(sheet, 'others', point(right(to) - 36, to.y + 34), drain.others.length - few.length);
+  addMore(sheet, 'others', point(right(to) - 36, to.y + 34), others.length - few.length);
   addMore(sheet, 'rows', point(left, yOf(rows.length)), drain.rows.length - rows.length);
-  if (few.length === 0 && rows.every(({ replacement }) => !replacement))
+  if (drain.others.length === 0 && rows.every(({ replacement }) => !replacement))
     sheet.add(
       'empty',
       text(shifted(centre(to), 0, -20), TEXT.noneHere(drain.app.object.metadata.name.slice(0, 14)), {
@@ -93,7 +100,7 @@ function addHead(sheet: Sheet, drain: Drain, area: Rect): void {
     else note(sheet, 'drain', point(right(own) + 4, area.y + 23), TEXT.tryDrain, { side: 'right', width: 300 });
     return;
   }
-  const [words, colour] = isEmptied(drain) ? [TEXT.emptied, GOOD] : [TEXT.cordoned, WARN];
+  const [words, colour] = statusOf(drain);
   const style = { width: area.width - sheet.by(140, 0), lines: 2, colour, isBold: true, align: 'start' } as const;
   sheet.add('status', text(point(area.x + 4, area.y + 22), words, style));
   const reopen = doing({ act: 'cordon', node, unschedulable: false });
@@ -101,7 +108,10 @@ function addHead(sheet: Sheet, drain: Drain, area: Rect): void {
   const interrupt = { act: 'type', terminal: '1', text: '\x03' } as const;
   const action = 'acts' in reopen && !isEmptied(drain) ? { ...reopen, acts: [interrupt, ...reopen.acts] } : reopen;
   const at = sheet.by(point(right(area), area.y + 23), point(area.x, area.y + 72));
-  button(sheet, 'reopen', at, TEXT.reopen, action, { align: sheet.by('end', 'start'), width: 130 });
+  button(sheet, 'reopen', at, isEmptied(drain) ? TEXT.reopen : TEXT.cancel, action, {
+    align: sheet.by('end', 'start'),
+    width: 130,
+  });
 }
 
 function addOld(sheet: Sheet, { budget }: Drain, row: Row, at: Point, size: number, width: number): void {
@@ -124,6 +134,7 @@ function addOld(sheet: Sheet, { budget }: Drain, row: Row, at: Point, size: numb
   const [words, colour] = {
     deleted: [TEXT.deleted, SOFT],
     waits: [isOwn && !sheet.isNarrow ? TEXT.waits : TEXT.waitsShort, WARN],
+    retries: [TEXT.retries, INK],
     stays: [TEXT.stays, INK],
     bare: [TEXT.bare, BAD],
   }[fate] as [string, Colour];

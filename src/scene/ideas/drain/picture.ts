@@ -22,6 +22,7 @@ function restOf({ rows, budget, ready }: Drain): string {
   const has = (wanted: string): boolean => rows.some(({ fate }) => fate === wanted);
   const { expectedPods = 0, desiredHealthy = 0 } = budget?.status ?? {};
   if (has('waits')) return desiredHealthy >= expectedPods && budget ? TEXT.rest.forEver : TEXT.rest.waits;
+  if (has('retries')) return TEXT.rest.retries;
   if (has('bare')) return TEXT.rest.bare;
   if (has('deleted') && budget === undefined && ready === 0) return TEXT.rest.noBudget;
   return has('stays') ? TEXT.rest.stays : TEXT.rest.usual;

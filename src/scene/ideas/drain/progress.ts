@@ -13,8 +13,11 @@ import type { Sheet } from '../kit/sheet.ts';
 import { appOf, fittest, livesOf, subjectOf } from '../kit/subjects.ts';
 import { TEXT } from './text.ts';
 
-/** `waits`: a budget refuses its eviction. `stays`: it is a DaemonSet's. `bare`: nobody would replace it. */
-export type Fate = 'runs' | 'waits' | 'stays' | 'bare' | 'deleted';
+/**
+ * `waits`: a budget refuses its eviction. `retries`: the budget has refused it, but has a pod to spare by now.
+ * `stays`: it is a DaemonSet's. `bare`: nobody would replace it.
+ */
+export type Fate = 'runs' | 'waits' | 'retries' | 'stays' | 'bare' | 'deleted';
 
 export interface Row {
   readonly key: string;
@@ -36,6 +39,8 @@ export interface Drain {
   readonly rows: readonly Row[];
   /** The app's pods on other nodes that replace none of these. */
   readonly others: readonly Pod[];
+  /** The pods that the DaemonSets of this node have on the other workers. */
+  readonly daemons: readonly Pod[];
   readonly ready: number;
 }
 
@@ -90,19 +95,27 @@ export function drainOf(sheet: Sheet): Drain | undefined {
     .map((pod): Row => {
       const key = keyOfObject(pod);
       const fate = fateOf(pod, isClosed, progress?.refusedAt[key] !== undefined);
-      return { key, uid: pod.metadata.uid ?? '', pod, app: sheet.apps.ofPod(pod), fate };
+      const own = sheet.apps.ofPod(pod);
+      const isFree = fate === 'waits' && own !== undefined && hasPodToSpare(sheet, own);
+      return { key, uid: pod.metadata.uid ?? '', pod, app: own, fate: isFree ? 'retries' : fate };
     });
   // By name, so that a pod keeps its row when it is gone.
   const rank = (row: Row): string => `${row.app === app ? 0 : 1} ${row.key}`;
   const rows = [...deleted, ...present].sort((one, other) => (rank(one) < rank(other) ? -1 : 1));
   const replacements = new Set(rows.map(({ replacement }) => replacement?.metadata.uid));
   const staying = app.pods.filter((pod) => takesRoom(pod) && pod.metadata.deletionTimestamp === undefined);
+  const workers = workersOf(sheet).filter((name) => name !== node);
   return {
     ...{ app, node, rows, cordonedAt, isCordoned: isClosed, budget: budgetOf(sheet, app) },
     others: staying.filter(({ spec, metadata }) => spec.nodeName !== node && !replacements.has(metadata.uid)),
+    daemons: [...new Set(present.map((row) => row.app))]
+      .flatMap((one) => (one !== app && one?.object.kind === 'DaemonSet' ? one.sample : []))
+      .filter(({ spec }) => workers.includes(spec.nodeName ?? '')),
     ready: staying.filter((pod) => podState(pod).look === 'running').length,
   };
 }
+
+const hasPodToSpare = (sheet: Sheet, app: App): boolean => (budgetOf(sheet, app)?.status?.disruptionsAllowed ?? 0) > 0;
 
 function fateOf(pod: Pod, isClosed: boolean, isRefused: boolean): Fate {
   if (pod.metadata.deletionTimestamp !== undefined) return 'deleted';

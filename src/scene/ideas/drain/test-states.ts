@@ -8,6 +8,8 @@ export const STATES: States = {
     draining(reader)
       .wait(30_000)
       .until(/2 shop pods.*waits.*new pod, starting|2 shop pods.*new pod, starting.*waits/),
+  'a pod may go, and the drain has yet to try again': (reader) =>
+    draining(reader).until(/^(?!.*too few).*3 shop pods.*next try.*tries again/),
   'the node is empty': (reader) =>
     draining(reader)
       .wait(75_000)
@@ -15,7 +17,7 @@ export const STATES: States = {
   'without a budget the app is down': (reader) =>
     draining(reader, 'noBudget')
       .wait(16_000)
-      .until(/0 shop pods.*all at once/),
+      .until(/0 shop pods.*app is down.*all at once/),
   'a budget blocks for ever': (reader) => reader.example('blocked').until(/wait for ever/),
   'a lower budget lets it go on': (reader) =>
     reader

@@ -40,10 +40,16 @@ function draw(sheet: Sheet): void {
   const xOf = (i: number): number => left + (i + 0.5) * room;
   for (const [i, side] of sides.entries()) {
     addSide(sheet, group, side, i);
-    const places = side.members.flatMap((one) => (one.view ? point(xOf(members.indexOf(one)), discY(sheet)) : []));
-    const isLed = side.is === 'saves';
-    if (places.length > 1) sheet.lines(`wire/${i}`, line(places, { stroke: isLed ? ETCD : OUTLINE, strokeWidth: 5 }));
-    for (const one of side.members) addMember(sheet, group, one, xOf(members.indexOf(one)), room, isLed);
+    const running = side.members.flatMap((one) => (one.view ? members.indexOf(one) : []));
+    // The wire goes around a member that is stopped.
+    const places = running.flatMap((place, n) => {
+      const [at, before] = [point(xOf(place), discY(sheet)), running[n - 1] ?? place];
+      const detour = [before + 0.6, place - 0.6].map((one) => point(xOf(one), at.y - 54));
+      return place - before > 1 ? [...detour, at] : [at];
+    });
+    const stroke = side.is === 'saves' ? ETCD : OUTLINE;
+    if (places.length > 1) sheet.lines(`wire/${i}`, line(places, { stroke, strokeWidth: 5 }));
+    for (const one of side.members) addMember(sheet, group, one, xOf(members.indexOf(one)), room, side);
   }
   if (members.length > 1) addCut(sheet, group);
   const isStuck = sides.every(({ is }) => is === 'stuck');
@@ -57,13 +63,13 @@ function draw(sheet: Sheet): void {
       lines: 2,
     });
   addUsers(sheet, isStuck);
-  const { leader } = sides.find(({ is }) => is === 'saves') ?? {};
+  const { leader, votes = 0 } = sides.find(({ is }) => is === 'saves') ?? {};
   if (isStuck) sheet.say(TEXT.stuckLead(needed, voters), TEXT.stuckRest);
   else if (leader === undefined) sheet.say(TEXT.electsLead, TEXT.electsRest);
   else
     sheet.say(
       TEXT.lead(needed, voters),
-      sides.length > 1 ? TEXT.cutRest(leader.view?.term ?? 0) : TEXT.rest(voters - needed),
+      sides.length > 1 ? TEXT.cutRest(leader.view?.term ?? 0) : TEXT.rest(votes - needed),
     );
 }
 
@@ -114,10 +120,14 @@ function addCut(sheet: Sheet, group: Group): void {
       : { ...point(left + (i + 1) * room, y), value: String(i + 1), label: TEXT.cutAt(i + 1, members.length - i - 1) },
   );
   const at = stops.find((one) => one.value === value) ?? point(sheet.width - 28, y);
-  if (value !== NO_CUT) {
-    const from = top + sheet.by(88, 108);
+  const from = top + sheet.by(88, 108);
+  // The cut stays where it is until the reader lets go.
+  if (value !== actual && value !== NO_CUT)
+    sheet.lines('cut/planned', line([point(at.x, from), shifted(at, 0, -20)], { stroke: SOFT, isDashed: true }));
+  if (actual !== NO_CUT) {
+    const x = left + Number(actual) * room;
     const zigzag = Array.from({ length: 13 }, (_, i) =>
-      point(at.x + (i % 2 === 0 ? -1 : 1) * sheet.by(7, 2.5), from + ((y - 20 - from) * i) / 12),
+      point(x + (i % 2 === 0 ? -1 : 1) * sheet.by(7, 2.5), from + ((y - 20 - from) * i) / 12),
     );
     sheet.add('cut/line', line(zigzag, { stroke: BAD, strokeWidth: 4, radius: 0 }), { label: TEXT.cut });
   }
@@ -133,7 +143,7 @@ function addCut(sheet: Sheet, group: Group): void {
     stops.map((stop) => disc(stop, 6, { fill: OUTLINE })),
   ]);
   const handle = [
-    disc(at, 23, { fill: value === NO_CUT ? SOFT : BAD, stroke: SURFACE }),
+    disc(at, 23, { fill: value === NO_CUT || value !== actual ? SOFT : BAD, stroke: SURFACE }),
     glyph(at, GLYPHS.scissors, 28, INVERSE),
   ];
   draggable(sheet, 'cut', handle, { label: TEXT.cut, value, stops, acts: value === actual ? [] : acts });

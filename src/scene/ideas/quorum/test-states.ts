@@ -3,11 +3,16 @@ import type { States } from '../testing/reader.ts';
 export const STATES: States = {
   'five members are cut into three and two': (reader) =>
     reader.example().until(/3 of 5: a majority.*leader.*2 of 5: too few.*behind/),
+  'the cut is being dragged': (reader) =>
+    reader
+      .example()
+      .choose('cut', '2')
+      .until(/3 of 5.*2 of 5.*lacks \d+/),
   'the leader is cut off': (reader) =>
     reader
       .example()
       .set('cut', '2')
-      .until(/2 of 5: too few.*electing/, { stepMs: 50 }),
+      .until(/2 of 5: too few.*old leader.*electing/, { stepMs: 50 }),
   'the majority elects a new leader': (reader) =>
     reader
       .example()
@@ -36,5 +41,5 @@ export const STATES: States = {
     reader
       .example('lost')
       .press('etcd@kind-control-plane')
-      .until(/2 of 3: a majority saves/),
+      .until(/2 of 3: a majority saves.*cannot lose any/),
 };
