@@ -51,7 +51,10 @@ export function addJob(sheet: Sheet, job: Job | undefined, run: JobRun, colour: 
     sheet.lines(`pause/${i}`, pause(timeline, to, until, y));
     const x = timeline.xOf(to) + 20;
     if (until - to >= 3_000 && x < sheet.width - 150)
-      sheet.add(`waited/${i}`, remark(sheet, timeline, x, y - 17, TEXT.waits(pauseWords(until - to))));
+      sheet.add(
+        `waited/${i}`,
+        remark(sheet, timeline, x, y - 17, (shown[i + 1] ? TEXT.waits : TEXT.stillWaits)(pauseWords(until - to))),
+      );
   }
   sheet.lines('time', arrow([point(area.x, bottom(area)), point(right(area) + 12, bottom(area))], OUTLINE, 2.5));
   if (state === 'active') addNow(sheet, timeline);

@@ -36,6 +36,7 @@ export function attemptBar(
   const end = point(right, y);
   const caption = text(point((left + right) / 2 - 5, y), words, {
     width: right - left - 26,
+    lines: height >= 50 ? 2 : 1,
     colour: ink,
     isBold: true,
   });

@@ -1,4 +1,4 @@
-/** A Job runs pods until their work has succeeded, and a CronJob creates a Job at each time of its schedule. */
+/** A Job retries until it succeeds or runs out of tries, and a CronJob creates Jobs on a schedule. */
 import type { CronJob, Job } from '../../../model/api/generated/types.ts';
 import type { JobRun } from '../../../model/pictures/workloads.ts';
 import type { App } from '../../apps.ts';
@@ -50,8 +50,14 @@ function scheduleOf({ object }: App): string {
 }
 
 function restOf({ object }: App, runs: readonly JobRun[]): string {
-  const { suspend, concurrencyPolicy = 'Allow' } = (object as CronJob).spec;
+  const { suspend, startingDeadlineSeconds: deadline, concurrencyPolicy = 'Allow' } = (object as CronJob).spec;
   if (suspend) return TEXT.say.suspended;
+  if (
+    deadline !== undefined &&
+    concurrencyPolicy === 'Forbid' &&
+    runs.slice(-4).some(({ state }) => state === 'skipped')
+  )
+    return TEXT.say.deadline(TEXT.pause(deadline));
   const hasFailed = runs.slice(-3).some(({ attempts }) => attempts.some(({ state }) => state === 'failed'));
   return hasFailed ? TEXT.say.retries : TEXT.say.policies[concurrencyPolicy];
 }

@@ -2,11 +2,11 @@
 import type { CronJob } from '../../../model/api/generated/types.ts';
 import type { JobRun } from '../../../model/pictures/workloads.ts';
 import type { App } from '../../apps.ts';
-import { BAD, INK, LINE, SOFT, WARN } from '../../colours.ts';
+import { BAD, INK, LINE, mix, SOFT, WARN } from '../../colours.ts';
 import { bottom, point, rect, right } from '../../geometry.ts';
 import type { Colour } from '../../scene.ts';
 import { doing, patch } from '../kit/acts.ts';
-import { scaleOf } from '../kit/charts.ts';
+import { scaleOf, span } from '../kit/charts.ts';
 import { segments } from '../kit/controls.ts';
 import { GLYPHS } from '../kit/glyphs.ts';
 import { line } from '../kit/marks.ts';
@@ -44,12 +44,14 @@ export function addSchedule(sheet: Sheet, app: App, all: readonly JobRun[]): voi
     const wasBusy = all.some(
       ({ createdAt = Infinity, endedAt = Infinity }) => createdAt < run.dueAt && endedAt > run.dueAt,
     );
-    addRun(sheet, timeline, run, y, `run/${i}`, wasBusy && (app.object as CronJob).spec.concurrencyPolicy === 'Forbid');
+    const { concurrencyPolicy, startingDeadlineSeconds: deadline } = (app.object as CronJob).spec;
+    const blocked = deadline !== undefined && deadline < 60 ? TEXT.tooLate(TEXT.pause(deadline)) : TEXT.runs.blocked;
+    addRun(sheet, timeline, run, y, `run/${i}`, wasBusy && concurrencyPolicy === 'Forbid' ? blocked : undefined);
   }
   addNow(sheet, timeline);
 }
 
-function addRun(sheet: Sheet, timeline: Timeline, run: JobRun, y: number, id: string, wasBlocked: boolean): void {
+function addRun(sheet: Sheet, timeline: Timeline, run: JobRun, y: number, id: string, whyBlocked?: string): void {
   const { xOf, now } = timeline;
   const { key, dueAt, createdAt = now, state, attempts } = run;
   const x = xOf(dueAt);
@@ -57,8 +59,14 @@ function addRun(sheet: Sheet, timeline: Timeline, run: JobRun, y: number, id: st
   const bars = attempts.slice(-12).map((attempt, i, all) => {
     const next = all[i + 1]?.from ?? (state === 'active' ? now : undefined);
     const waits = attempt.state === 'failed' && next !== undefined && pause(timeline, attempt.to ?? now, next, y);
-    return [waits, attemptBar(timeline, attempt, y, 50, TEXT.attempts[attempt.state])];
+    return [waits, attemptBar(timeline, attempt, y, 50, TEXT.podIs(TEXT.attempts[attempt.state]))];
   });
+  // The Job is a frame around the tries of its pods.
+  if (key !== undefined)
+    sheet.lines(
+      `frame/${id}`,
+      span(xOf(createdAt) - 6, xOf(run.endedAt ?? now) + 6, y, 60, { fill: mix(timeline.colour, 35), radius: 14 }),
+    );
   sheet.add(
     id,
     [
@@ -73,10 +81,9 @@ function addRun(sheet: Sheet, timeline: Timeline, run: JobRun, y: number, id: st
   // A bar that has just begun is too short for its word.
   if (last?.state === 'running' && xOf(now) - xOf(last.from) < 104 && xOf(now) < sheet.width - 110)
     sheet.add(`working/${id}`, remark(sheet, timeline, xOf(now) + 10, y, TEXT.attempts.running, INK));
-  const [words, colour, at] =
-    state === 'skipped' && wasBlocked ? [TEXT.runs.blocked, WARN] : (remarkOn(run, isLate) ?? []);
+  const [words, colour, at] = state === 'skipped' && whyBlocked ? [whyBlocked, WARN] : (remarkOn(run, isLate) ?? []);
   if (words !== undefined)
-    sheet.add(`remark/${id}`, remark(sheet, timeline, xOf(at ?? dueAt) - 12, y + 41, words, colour));
+    sheet.add(`remark/${id}`, remark(sheet, timeline, xOf(at ?? dueAt) - 12, y + 42, words, colour));
 }
 
 function remarkOn(
@@ -88,7 +95,7 @@ function remarkOn(
   const place = attempts.findLastIndex((one) => one.state === 'failed');
   const [failed, next] = [attempts[place], attempts[place + 1]];
   if (failed?.to !== undefined)
-    return [next ? TEXT.retried(pauseWords(next.from - failed.to)) : TEXT.willRetry, BAD, failed.to];
+    return [next ? TEXT.retried(pauseWords(next.from - failed.to)) : TEXT.willRetry, SOFT, failed.to];
   return isLate ? [TEXT.runs.late, WARN] : undefined;
 }
 

@@ -9,7 +9,8 @@ export const STATES: States = {
       .press('crash')
       .wait(70_000)
       .until(/tried again after 1\d.s.*started late/),
-  'a skipped run': (reader) => reader.example('skipped').until(/skipped: the last/, { withinMs: 0 }),
+  'a skipped run': (reader) =>
+    reader.example('skipped').until(/skipped: may wait only 10.s.*startingDeadlineSeconds/, { withinMs: 0 }),
   'a run is replaced': (reader) =>
     reader
       .example('skipped')
@@ -22,7 +23,7 @@ export const STATES: States = {
       .press('policy/Allow')
       .wait(115_000)
       .until(/side by side/),
-  'growing pauses': (reader) => reader.example('limit').until(/waits 1\d.s.*waits 2\d.s.*new pod/),
+  'growing pauses': (reader) => reader.example('limit').until(/waited 1\d.s.*waited 2\d.s.*so far.*new pod/),
   backoffLimit: (reader) => reader.example('limit').until(/Gave up.*backoffLimit: 3/, { stepMs: 5_000 }),
   OnFailure: (reader) =>
     reader

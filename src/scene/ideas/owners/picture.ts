@@ -14,7 +14,7 @@ import { isActive } from '../kit/workloads.ts';
 import { EXAMPLES } from './examples.ts';
 import { addOutcome, remarkOf } from './outcome.ts';
 import { addPlaces } from './places.ts';
-import { KINDS, type Kind, type Row, rowOf } from './rows.ts';
+import { KINDS, type Kind, type Row, rowsOf } from './rows.ts';
 import { TEXT } from './text.ts';
 
 export const picture: Picture = { draw, speed: 1, examples: EXAMPLES };
@@ -22,7 +22,7 @@ export const picture: Picture = { draw, speed: 1, examples: EXAMPLES };
 function draw(sheet: Sheet): void {
   const subject = appSubject(sheet, TEXT.lack, ({ object }) => KINDS.includes(object.kind as Kind));
   if (subject === undefined) return;
-  const rows = KINDS.map((kind) => rowOf(sheet, kind, subject));
+  const rows = rowsOf(sheet, subject);
   for (const [i, row] of rows.entries())
     addRow(sheet, row, sheet.by(rect(2, 2 + i * 161, 956, 154), rect(2, 2 + i * 200, 476, 194)));
   addControls(sheet, rows);

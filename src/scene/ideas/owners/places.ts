@@ -7,7 +7,7 @@ import { doing, remove } from '../kit/acts.ts';
 import { CONTROLLER, NODE_BAR, ON_NODE_BAR, TRAY, washed } from '../kit/colours.ts';
 import { GLYPHS } from '../kit/glyphs.ts';
 import { around, box, glyph, line, shifted } from '../kit/marks.ts';
-import { addMore, addPod, appTile, fewOf, shortPodName, tile, tileOf } from '../kit/pods.ts';
+import { addMore, addPod, appTile, fewOf, shortPodName, tileOf } from '../kit/pods.ts';
 import { cylinder } from '../kit/shapes.ts';
 import type { Sheet } from '../kit/sheet.ts';
 import { TEXT as KIT } from '../kit/text.ts';
@@ -40,7 +40,7 @@ export function addPlaces(sheet: Sheet, row: Row, area: Rect): void {
 
 function addOne(
   sheet: Sheet,
-  { kind, app, successor, lives }: Row,
+  { kind, successor, lives }: Row,
   { pod, name, node, claim, exclusion }: Place,
   at: Point,
   pitch: number,
@@ -51,7 +51,13 @@ function addOne(
   const style = { width: pitch - 6, isMono: true, isName: true, isBold: isNew, colour: isNew ? CONTROLLER : SOFT };
   if (claim === undefined) sheet.add(`name/${id}`, text(shifted(at, 0, SIZE / 2 + 22), caption, style));
   if (pod === undefined) {
-    sheet.add(id, exclusion ? glyph(at, GLYPHS.ban, 46, SOFT) : tile(at, SIZE, appTile(app, 'pending')));
+    // A dashed tile would be a pod that exists and waits for a node.
+    sheet.add(
+      id,
+      exclusion
+        ? glyph(at, GLYPHS.ban, 46, SOFT)
+        : text(at, TEXT.notCreated, { width: SIZE + 10, lines: 2, colour: SOFT }),
+    );
     return;
   }
   if (isNew) sheet.lines(`new/${id}`, box(around(at, SIZE + 13), { radius: 22, stroke: CONTROLLER, strokeWidth: 4 }));
@@ -66,7 +72,7 @@ function addOne(
 
 /** The disk carries the name, because it stays while the pod is gone. */
 function addDisk(sheet: Sheet, { app }: Row, { claim = '', name = '' }: Place, at: Point): void {
-  sheet.lines(`mount/${claim}`, line([at, shifted(at, 0, 50)], { stroke: INK, strokeWidth: 5 }));
+  sheet.lines(`mount/${claim}`, line([shifted(at, 0, SIZE / 2), shifted(at, 0, 50)], { stroke: INK, strokeWidth: 5 }));
   sheet.add(
     claim,
     [

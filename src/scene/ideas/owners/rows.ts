@@ -31,11 +31,24 @@ export interface Row {
   readonly successor?: PodLife;
   /** A DaemonSet's latest pod is on a node that had none. It is then the `successor`. */
   readonly hasSpread?: boolean;
+  /** The latest news is that a DaemonSet has spread, which this workload does not do. */
+  readonly isUnmoved?: boolean;
   /** The names of a StatefulSet's pod that is not created yet, and of the one that it waits for. */
   readonly waiting?: readonly [string, string];
 }
 
-export function rowOf(sheet: Sheet, kind: Kind, subject: App): Row {
+/** Only the latest event is shown, so that an earlier replacement is not taken for the effect of a new node. */
+export function rowsOf(sheet: Sheet, subject: App): Row[] {
+  const rows = KINDS.map((kind) => rowOf(sheet, kind, subject));
+  const spreadAt = rows.find(({ hasSpread }) => hasSpread)?.successor?.createdAt ?? 0;
+  return rows.map((row) =>
+    !row.hasSpread && row.gone && spreadAt > (row.gone.deletedAt ?? 0)
+      ? { ...row, gone: undefined, successor: undefined, isUnmoved: true }
+      : row,
+  );
+}
+
+function rowOf(sheet: Sheet, kind: Kind, subject: App): Row {
   const namespace = subject.object.metadata.namespace;
   const suits = ({ object, isSystem }: App): number =>
     object.kind !== kind || (isSystem && !subject.isSystem) ? 0 : object.metadata.namespace === namespace ? 2 : 1;

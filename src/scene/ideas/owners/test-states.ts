@@ -15,7 +15,7 @@ export const STATES: States = {
       .press('delete')
       .press('add-node')
       .wait(20_000)
-      .until(/worker4.*new node gets/),
+      .until(/No extra pod.*No extra pod.*worker4.*new node gets/),
   'the order of a StatefulSet': (reader) => reader.example('order').until(/db-2 waits until db-1/),
   'a DaemonSet misses a node': (reader) => reader.example('taint').until(/keeps this pod away/),
   'the taint is tolerated': (reader) =>
@@ -29,5 +29,5 @@ export const STATES: States = {
       .start()
       .act(apply(workload('web', { replicas: 9 })))
       .wait(20_000)
-      .until(/\+\d.*None/),
+      .until(/\+\d.*You have none/),
 };

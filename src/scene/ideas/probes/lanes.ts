@@ -1,7 +1,8 @@
 /** Two pairs of lanes in time: each probe, and what its failures decide. */
 import type { Container, Pod, Probe } from '../../../model/api/generated/types.ts';
 import type { ProbeCheck } from '../../../model/node-details.ts';
-import { BAD, BAD_SURFACE, INK, ON_APP, SOFT, SURFACE, WARN } from '../../colours.ts';
+import type { PastRequest } from '../../../model/pictures/past.ts';
+import { BAD, BAD_SURFACE, GOOD, INK, ON_APP, SOFT, SURFACE, WARN } from '../../colours.ts';
 import { clamp, point, rect } from '../../geometry.ts';
 import { scaleOf, span, timeAxis } from '../kit/charts.ts';
 import { TRAY, WARN_SURFACE, washed } from '../kit/colours.ts';
@@ -105,14 +106,13 @@ export class Lanes {
       this.#addRemark(`checks/${id}`, y, probe === undefined ? TEXT.noProbe : TEXT.notAsked);
       return;
     }
-    // Of checks that would cover each other, the one that decided something stays, or else the earlier one.
-    const shown: ProbeCheck[] = [];
-    for (const check of checks) {
-      const last = shown.at(-1);
-      const isClose = last !== undefined && this.#xOf(check.at) - this.#xOf(last.at) < 26 * scale;
-      if (isClose && check.isDecisive) shown.pop();
-      if (!isClose || check.isDecisive) shown.push(check);
-    }
+    // A check that has decided something is always drawn, and the others where they have room.
+    const shown = checks.filter(
+      ({ isDecisive, hasPassed }, i) => isDecisive || (hasPassed && checks[i - 1]?.hasPassed === false),
+    );
+    for (const check of checks)
+      if (shown.every(({ at }) => Math.abs(this.#xOf(check.at) - this.#xOf(at)) >= 20 * scale)) shown.push(check);
+    shown.sort((one, other) => one.at - other.at);
     const marks = shown.map(({ type, at, hasPassed, isDecisive }) =>
       type === 'startup' && !hasPassed && !isDecisive
         ? badge(point(this.#xOf(at), y), GLYPHS.hourglass, SOFT, 15 * scale)
@@ -127,7 +127,7 @@ export class Lanes {
     this.#sheet.add(id, text(point((left + right) / 2, y), words, { width: right - left, colour: SOFT }));
   }
 
-  /** One bead stands for the requests of a moment, and a cross if any of them has failed. */
+  /** One request stands for those of a moment, at its own time: the first that has failed, or else the first. */
   #addRequests(colour: string): void {
     const { from, requests, checks } = this.#past;
     const y = this.#at.requests;
@@ -136,19 +136,26 @@ export class Lanes {
       return;
     }
     const slotMs = (this.#sheet.state.now - from) / REQUEST_SLOTS;
-    const slots = new Map<number, boolean>();
+    const slots = new Map<number, PastRequest>();
     for (const request of requests) {
       const slot = Math.floor(request.sentAt / Math.round(slotMs));
-      if (slot * slotMs >= from) slots.set(slot, slots.get(slot) === true || hasFailed(request));
+      const first = slots.get(slot);
+      if (slot * slotMs >= from && (!first || (hasFailed(request) && !hasFailed(first)))) slots.set(slot, request);
     }
-    const radius = this.#sheet.by(10, 7);
-    const marks = [...slots].map(([slot, isBad]) => {
-      const at = point(this.#xOf(slot * Math.round(slotMs)), y);
-      return isBad ? cross(at, radius + 3) : disc(at, radius, { fill: colour, stroke: INK, strokeWidth: 2 });
+    const radius = this.#sheet.by(9, 6);
+    const marks = [...slots.values()].map((request, i, all) => {
+      const at = point(this.#xOf(request.sentAt), y);
+      if (hasFailed(request)) return cross(at, radius + 3);
+      const next = all[i + 1];
+      const isCovered = next !== undefined && this.#xOf(next.sentAt) - at.x < 1.5 * radius;
+      return !isCovered && disc(at, radius, { fill: colour, stroke: INK, strokeWidth: 2 });
     });
     const stop = checks.findLast(({ type, isDecisive }) => type === 'readiness' && isDecisive)?.at;
-    const again = stop === undefined ? undefined : requests.find(({ sentAt }) => sentAt > stop + 2_000)?.sentAt;
-    const [start, end] = [this.#xOf(stop ?? 0) + 18, again ? this.#xOf(again - (again % slotMs)) - 16 : this.#at.right];
+    // The nodes take a moment to follow, so a few requests still come after the decision.
+    const last = requests.findLast(({ sentAt }) => stop !== undefined && sentAt <= stop + 2_000)?.sentAt;
+    const again = requests.find(({ sentAt }) => stop !== undefined && sentAt > stop + 2_000)?.sentAt;
+    const start = this.#xOf(Math.max(stop ?? 0, last ?? 0)) + 16;
+    const end = again === undefined ? this.#at.right : this.#xOf(again) - 16;
     const pause =
       stop !== undefined &&
       end - start > 20 &&
@@ -158,7 +165,7 @@ export class Lanes {
     });
   }
 
-  #stretch({ from, to, is, seconds = 0 }: Stretch, colour: string): Drawing {
+  #stretch({ from, to, is, seconds = 0, hasLosses }: Stretch, colour: string): Drawing {
     const [paint, ink] = (
       {
         works: [{ fill: colour, stroke: INK }, ON_APP],
@@ -173,12 +180,13 @@ export class Lanes {
     const draw = (words: string): Drawing[] =>
       span(start + 1, end - 1, this.#at.container, 54, paint, words, { colour: ink, size: BODY }) as Drawing[];
     if (is === 'crashed' && end - start < 24) return [];
+    if (is === 'broken' && !hasLosses) return draw(TEXT.failsChecks);
     if (is !== 'waits') return draw(TEXT.stretches[is]);
-    const whole = draw(TEXT.waits(seconds));
+    const whole = draw((to < this.#sheet.state.now ? TEXT.waited : TEXT.waits)(seconds));
     return [whole[1] ? whole : draw(TEXT.seconds(seconds)), cross(point(start, this.#at.container - 28), 13)];
   }
 
-  /** An arrow from each failure that has decided something. The newest has the words. */
+  /** An arrow from the latest failure that has decided something, and one from the pass that has undone it. */
   #addVerdict(
     id: string,
     checks: readonly ProbeCheck[],
@@ -191,20 +199,38 @@ export class Lanes {
     const waiting = checks.find(({ type, hasPassed }) => type === 'startup' && !hasPassed);
     if (waiting && decisive.length === 0) {
       const at = point(Math.min(this.#xOf(waiting.at) - 16, this.#at.right - 330), (from + to) / 2 + 6);
-      this.#sheet.add('patience', text(at, TEXT.patience, { width: 340, align: 'start', size: BODY, isBold: true }));
+      this.#sheet.add(
+        'patience',
+        text(at, TEXT.patience(container.startupProbe?.failureThreshold ?? 3), {
+          width: 340,
+          align: 'start',
+          size: BODY,
+          isBold: true,
+        }),
+      );
     }
     for (const { type, at } of decisive) {
-      const x = this.#xOf(at);
-      const [before, after] = [x - 28, this.#sheet.width - x - 28];
-      const isAfter = after >= this.#sheet.by(390, before);
-      const width = clamp(isAfter ? after : before, 200, 420);
-      const words = wordsOf(container[`${type}Probe`] ?? {});
+      const probe = container[`${type}Probe`] ?? {};
+      const passes = checks.filter((one) => type === 'readiness' && one.at > at && one.hasPassed);
+      const pass = passes[(probe.successThreshold ?? 1) - 1];
+      const [x, { width }] = [this.#xOf(at), this.#sheet];
+      const back = pass && this.#xOf(pass.at);
+      const isAfter = back === undefined && width - x - 28 >= this.#sheet.by(390, x - 28);
+      // The words go when the first of the failures that they count has left the picture.
+      const failures = checks.filter((one) => one.type === type && one.at <= at && !one.hasPassed).length;
+      const cause = failures >= (probe.failureThreshold ?? 3) ? wordsOf(probe) : '';
+      const verdict = (place: number, room: number, isOnRight: boolean, words: string, colour: string): Drawing => {
+        const marks = text(point(place + (isOnRight ? 16 : -16), (from + to) / 2 + 6), words, {
+          ...{ width: clamp(room - 28, 20, 440), lines: 2, size: this.#sheet.by(BODY, 19), isBold: true, colour },
+          align: isOnRight ? 'start' : 'end',
+        });
+        const fits = marks.every(({ whole }) => whole === undefined);
+        return [arrow([point(place, from + 24), point(place, to)], colour, 4.5), fits && marks];
+      };
       this.#sheet.add(`verdict/${id}`, [
-        arrow([point(x, from + 24), point(x, to)], BAD, 4.5),
-        text(point(x + (isAfter ? 16 : -16), (from + to) / 2 + 6), words, {
-          ...{ width, lines: 2, size: this.#sheet.by(BODY, 19), isBold: true, colour: BAD },
-          align: isAfter ? 'start' : 'end',
-        }),
+        verdict(x, isAfter ? width - x : x, isAfter, cause, BAD),
+        back !== undefined &&
+          verdict(back, Math.max(width - back, back - x), width - back > back - x, TEXT.resumes, GOOD),
       ]);
     }
   }

@@ -14,6 +14,8 @@ export interface Stretch {
   readonly is: 'works' | 'restarted' | 'starts' | 'broken' | 'crashed' | 'waits';
   /** How long a wait lasts in all. */
   readonly seconds?: number;
+  /** A request has failed during it. */
+  readonly hasLosses?: boolean;
 }
 
 export interface Past {
@@ -54,6 +56,11 @@ export function pastOf(sheet: Sheet, pod: Pod, container: Container): Past {
       ? own
       : [...own, { from: run.end.at, to: next ?? now, is: 'waits', seconds } as const];
   });
+  // A caller that gets no reply tries again, so a request can be sent during the start and only arrive after it.
+  const cameLater = (one: PastRequest): boolean =>
+    (container.startupProbe ?? container.readinessProbe) !== undefined &&
+    !hasFailed(one) &&
+    stretches.some(({ is, from, to }) => is === 'starts' && from <= one.sentAt && one.sentAt < to);
   return {
     ...{
       from,
@@ -62,7 +69,7 @@ export function pastOf(sheet: Sheet, pod: Pod, container: Container): Past {
       stretches: stretches.filter(({ to }) => to > from),
     },
     checks: checks.filter(({ at }) => at > from),
-    requests: requests.filter(({ sentAt }) => sentAt > from),
+    requests: requests.filter((one) => one.sentAt > from && !cameLater(one)),
   };
 }
 
@@ -99,5 +106,15 @@ function stretchesOf(
       changes.push({ from: noticed?.sentAt ?? at, is: 'broken' });
     }
   }
-  return changes.map((one, i) => ({ ...one, to: changes[i + 1]?.from ?? to }));
+  // Requests can show that it has broken before the next check does.
+  const answered = requests.findLast((one) => !hasFailed(one))?.sentAt ?? to;
+  const since = Math.max(answered, own.at(-1)?.at ?? to);
+  const unchecked = requests.find(({ sentAt, status }) => status !== undefined && sentAt > since && sentAt < to);
+  if (unchecked && [good, 'works'].includes(changes.at(-1)?.is ?? ''))
+    changes.push({ from: unchecked.sentAt, is: 'broken' });
+  return changes.map((change, i) => {
+    const until = changes[i + 1]?.from ?? to;
+    const hasLosses = requests.some((one) => hasFailed(one) && one.sentAt >= change.from && one.sentAt < until);
+    return { ...change, to: until, hasLosses };
+  });
 }

@@ -7,7 +7,7 @@ export const STATES: States = {
     const { boxes } = reader
       .example()
       .press('break')
-      .until(/3 failures: no more requests.*not ready/)
+      .until(/3 failures in a row: no more requests.*not ready/)
       .wait(4_000)
       .scene();
     expect(boxes.find(({ id }) => id === 'requests')?.label).toMatch(/, [1-9]\d* failed/);
@@ -16,13 +16,13 @@ export const STATES: States = {
     reader
       .example()
       .press('break')
-      .until(/3 failures: restart/)
+      .until(/3 failures in a row: restart/)
       .wait(14_000)
-      .until(/broken.*restarted/),
+      .until(/broken.*restarted.*requests again/),
   'a liveness probe kills a slow starter': (reader) => reader.example('slow').until(/before it has finished starting/),
   'a startup probe waits for it': (reader) => reader.example('startup').until(/works.*holds back/),
   'the back-off grows': (reader) =>
-    reader.example('crash').until(/after 1\d s.*after 2\d s.*after [45]\d s.*after 80 s/),
+    reader.example('crash').until(/after 1\d s.*after 2\d s.*after [45]\d s.*at least 80 s/),
   'the probes of any app can be failed': (reader) =>
     reader
       .example('startup')

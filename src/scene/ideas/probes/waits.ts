@@ -30,10 +30,14 @@ export function addWaits(sheet: Sheet, all: readonly Stretch[]): void {
       !sheet.isNarrow && text(point(58, y), TEXT.ended, { ...style, width: 156, colour: INK }),
       box(rect(left, y - 24, length, 48), { radius: 8, fill: WARN_SURFACE, stroke: WARN }),
       box(rect(left, y - 24, passed, 48), { radius: 8, fill: WARN, isSmooth: true }),
-      text(sheet.by(point(left + length + 14, y), point(left, y - 42)), TEXT.waits(seconds), {
-        ...style,
-        width: sheet.by(222, 400),
-      }),
+      text(
+        sheet.by(point(left + length + 14, y), point(left, y - 42)),
+        (to < sheet.state.now ? TEXT.waited : TEXT.waits)(seconds),
+        {
+          ...style,
+          width: sheet.by(222, 400),
+        },
+      ),
     ]);
   }
 }

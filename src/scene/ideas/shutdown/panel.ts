@@ -1,11 +1,11 @@
-/** The end of one pod on a timeline: its requests above its app, and its entry in the Service's list below. */
+/** The end of one pod on a timeline: its requests above its app, and the routing to it below. */
 import type { Shutdown } from '../../../model/pictures/workloads.ts';
 import { BAD, BAD_SURFACE, GOOD, INK, ON_APP, OUTLINE, SOFT, SURFACE, TRACK, WARN } from '../../colours.ts';
 import { bottom, point, type Rect, rect, right } from '../../geometry.ts';
 import type { Colour } from '../../scene.ts';
 import { scaleOf, span } from '../kit/charts.ts';
-import { pipeColour, SERVICE, SERVICE_SURFACE, washed } from '../kit/colours.ts';
-import { arrow, box, type Drawing, disc, line } from '../kit/marks.ts';
+import { pipeColour, SERVICE, SERVICE_SURFACE, WARN_SURFACE, washed } from '../kit/colours.ts';
+import { arrow, type BoxPaint, box, type Drawing, disc, line } from '../kit/marks.ts';
 import { cross } from '../kit/shapes.ts';
 import type { Sheet } from '../kit/sheet.ts';
 import { TEXT as KIT } from '../kit/text.ts';
@@ -48,7 +48,7 @@ export function addPanel(
   const began = shutdown?.deletedAt ?? sheet.state.now;
   const place = scaleOf(began - (lengthMs * BEFORE) / (1 - BEFORE), began + lengthMs, left, end);
   const xOf = (at = sheet.state.now): number => place(at);
-  const [requestsY, appY, listY] = sheet.by([100, 150, 196], [130, 178, 222]).map((y) => area.y + y) as [
+  const [requestsY, appY, routingY] = sheet.by([100, 150, 196], [130, 178, 222]).map((y) => area.y + y) as [
     number,
     number,
     number,
@@ -61,7 +61,7 @@ export function addPanel(
   const tone = lost > 0 || shutdown?.wasKilled ? BAD : verdict ? GOOD : OUTLINE;
   const label = (y: number, words: string): Drawing =>
     !sheet.isNarrow && text(point(left - 10, y), words, { width: 146, align: 'end', colour: SOFT });
-  const hasList = shutdown === undefined ? hasService : shutdown.endpoint !== undefined;
+  const isRouted = shutdown === undefined ? hasService : shutdown.endpoint !== undefined;
   sheet.backdrop(`${id}/card`, box(area, { radius: 20, fill: SURFACE, stroke: tone, strokeWidth: 2.5 }));
   sheet.add(`${id}/title`, [
     text(point(area.x + 16, area.y + 26), title, { width: sheet.by(600, 440), size: 23, isBold: true, align: 'start' }),
@@ -70,9 +70,9 @@ export function addPanel(
     }),
   ]);
   sheet.add(`${id}/lanes`, [
-    hasList && label(requestsY, TEXT.requests),
+    isRouted && label(requestsY, TEXT.requests),
     label(appY, TEXT.app),
-    hasList && label(listY, TEXT.list),
+    isRouted && label(routingY, TEXT.routing),
   ]);
   const timeY = requestsY - sheet.by(38, 76);
   if (index === 0)
@@ -105,20 +105,17 @@ export function addPanel(
       span(left, zero, requestsY, 44, { fill: pipeColour(colour) }),
       requestMarks({ requests }, xOf, left, requestsY, colour),
     ];
-    sheet.add(`${id}/app`, [running, hasList && [span(left, zero, listY, 30, ready, TEXT.ready), pipe]]);
+    sheet.add(`${id}/app`, [running, isRouted && [span(left, zero, routingY, 30, ready, TEXT.routed), pipe]]);
     return;
   }
   sheet.add(`${id}/app`, [appBars(shutdown, xOf, zero, end, appY, colour), running], { label: shutdown.key });
   const { endpoint } = shutdown;
   if (endpoint === undefined) return;
-  const [unready, removed, rerouted] = [xOf(endpoint.unreadyAt), xOf(endpoint.removedAt), xOf(endpoint.reroutedAt)];
-  sheet.add(`${id}/list`, [
-    span(left, zero, listY, 30, ready, TEXT.ready),
-    removed > unready &&
-      span(Math.max(zero, unready), removed, listY, 30, { stroke: SERVICE, isDashed: true }, TEXT.notReady, {
-        colour: SOFT,
-      }),
-    endpoint.removedAt !== undefined && wordsFrom(removed + 10, end, listY, TEXT.removed, SOFT),
+  const rerouted = xOf(endpoint.reroutedAt);
+  sheet.add(`${id}/routing`, [
+    span(left, zero, routingY, 30, ready, TEXT.routed),
+    rerouted > zero + 4 && span(zero, rerouted, routingY, 30, { fill: WARN_SURFACE, stroke: WARN }, TEXT.stillRouted),
+    endpoint.reroutedAt !== undefined && wordsFrom(rerouted + 10, end, routingY, TEXT.notRouted, SOFT),
   ]);
   const exit = shutdown.exitedAt === undefined ? end : xOf(shutdown.exitedAt);
   sheet.add(`${id}/requests`, [
@@ -126,7 +123,7 @@ export function addPanel(
     rerouted > exit + 2 && span(exit, rerouted, requestsY, 44, { fill: BAD_SURFACE, stroke: BAD }),
     requestMarks(shutdown, xOf, left, requestsY, colour),
   ]);
-  if (endpoint.reroutedAt === undefined) return;
+  if (endpoint.reroutedAt === undefined || index > 0) return;
   const delay = endpoint.reroutedAt - began;
   const style = {
     width: end - zero - sheet.by(130, 10),
@@ -136,11 +133,7 @@ export function addPanel(
   } as const;
   sheet.add(
     `${id}/delay`,
-    text(
-      point(zero + 10, requestsY - 38),
-      delay < 100 ? TEXT.reroutedAtOnce : (index === 0 && !sheet.isNarrow ? TEXT.lags : TEXT.stillSent)(seconds(delay)),
-      style,
-    ),
+    text(point(zero + 10, requestsY - 38), delay < 100 ? TEXT.reroutedAtOnce : TEXT.lags(seconds(delay)), style),
   );
 }
 
@@ -161,16 +154,14 @@ function appBars(
   const alive = { fill: colour, stroke: ON_APP };
   // An app that exits within a moment of its signal gets no bar of its own for that.
   const isPrompt = exit - signal < 30;
+  const until = Math.min(end, xOf());
   return [
     isOver && span(exit, xOf(), y, 42, { fill: wasKilled ? BAD_SURFACE : TRACK }),
+    isOver && wasKilled && wordsFrom(exit + 22, until, y, 'SIGKILL', BAD),
     isOver &&
-      wordsFrom(
-        exit + (wasKilled ? 22 : 12),
-        Math.min(end, xOf()),
-        y,
-        wasKilled ? 'SIGKILL' : TEXT.stopped,
-        wasKilled ? BAD : SOFT,
-      ),
+      !wasKilled &&
+      ((signalledAt !== undefined && wordsFrom(exit + 10, until, y, TEXT.signalled, SOFT)) ||
+        wordsFrom(exit + 10, until, y, TEXT.stopped, SOFT)),
     hasPreStop
       ? span(zero, isPrompt ? exit : signal, y, 42, alive, TEXT.keepsServing, ink)
       : isPrompt && span(zero - 8, exit, y, 42, alive),
@@ -194,9 +185,9 @@ function wordsFrom(from: number, to: number, y: number, words: string, colour: C
   return marks.every(({ whole }) => whole === undefined) && marks;
 }
 
-/** A bead for each request that has room, or a bar for each slow one. Lost ones come first. */
+/** A cross for every lost request, where it was sent, and a bead for each other that has room. Slow ones have a length. */
 function requestMarks(
-  { requests, exitedAt = Infinity }: Pick<Shutdown, 'requests' | 'exitedAt'>,
+  { requests, deletedAt = 0, exitedAt = Infinity }: Pick<Shutdown, 'requests'> & Partial<Shutdown>,
   xOf: Place,
   left: number,
   y: number,
@@ -204,24 +195,33 @@ function requestMarks(
 ): Drawing {
   const isSlow = requests.some(({ sentAt, endedAt, isLost }) => !isLost && endedAt - sentAt > SLOW_MS);
   const taken: (readonly [number, number, number])[] = [];
-  return requests
-    .toSorted((one, other) => Number(other.isLost) - Number(one.isLost))
-    .map(({ sentAt, endedAt, isLost }) => {
-      const from = xOf(sentAt);
-      const to = isSlow ? xOf(isLost ? Math.max(sentAt, Math.min(endedAt, exitedAt)) : endedAt) : from;
-      const gap = isSlow ? 8 : isLost ? 9 : BEAD_PITCH;
-      const isFree = (row: number): boolean =>
-        taken.every(([own, a, b]) => own !== row || from > b + gap || to < a - gap);
-      const row = (isSlow ? [-1, 0, 1] : !isLost ? [0] : taken.length % 2 ? [-0.7] : [0.7]).find(isFree);
-      if (row === undefined || from < left + 12) return false;
-      taken.push([row, from, to]);
-      const level = y + row * 14;
-      const paint = isLost ? { fill: BAD_SURFACE, stroke: BAD } : { fill: colour, stroke: ON_APP };
-      return [
-        to > from + 4
-          ? box(rect(from, level - 5, to - from, 10), { ...paint, strokeWidth: 1.5 })
-          : !isLost && disc(point(from, level), 8, paint),
-        isLost && cross(point(to, level), isSlow ? 10 : 12),
-      ];
+  const bar = (from: number, to: number, level: number, paint: BoxPaint): Drawing =>
+    to > from + 4 && box(rect(from, level - 5, to - from, 10), { ...paint, strokeWidth: 1.5 });
+  // Crosses take the rows in turn, so that close ones can still be counted.
+  const rows = isSlow ? [-1, 0, 1] : [-0.75, 0.75];
+  const lost = requests
+    .filter(({ isLost, endedAt }) => isLost && endedAt >= deletedAt)
+    .toSorted((one, other) => one.sentAt - other.sentAt)
+    .map(({ sentAt, endedAt }, i) => {
+      const [from, row] = [Math.max(left + 12, xOf(sentAt)), rows[i % rows.length] as number];
+      const to = isSlow ? Math.max(from, xOf(Math.min(endedAt, exitedAt))) : from;
+      taken.push([row, from - 8, to]);
+      return { from, to, level: y + row * 15 };
     });
+  const paint = { fill: colour, stroke: ON_APP };
+  const answered = requests.map(({ sentAt, endedAt, isLost }) => {
+    const [from, gap] = [xOf(sentAt), isSlow ? 8 : BEAD_PITCH];
+    const to = isSlow ? xOf(endedAt) : from;
+    const row = (isSlow ? rows : [0]).find((one) =>
+      taken.every(([own, a, b]) => own !== one || from > b + gap || to < a - gap),
+    );
+    if (isLost || row === undefined || from < left + 12) return false;
+    taken.push([row, from, to]);
+    return bar(from, to, y + row * 15, paint) || disc(point(from, y + row * 15), 8, paint);
+  });
+  return [
+    answered,
+    lost.map(({ from, to, level }) => bar(from, to, level, { fill: BAD_SURFACE, stroke: BAD })),
+    lost.map(({ from, level }) => cross(point(from, level), isSlow ? 9 : 10)),
+  ];
 }

@@ -1,6 +1,6 @@
 /** A deleted pod's app stops while requests are still sent to it, unless it waits. Two pods' ends are compared. */
 import type { Act } from '../../../model/act.ts';
-import type { Container, Service } from '../../../model/api/generated/types.ts';
+import type { Container, Deployment, Service } from '../../../model/api/generated/types.ts';
 import { objectsOf } from '../../../model/cluster-state.ts';
 import { traitsOf } from '../../../model/kinds.ts';
 import type { Shutdown } from '../../../model/pictures/workloads.ts';
@@ -52,8 +52,17 @@ function draw(sheet: Sheet): void {
     const requests = answered.map(({ sentAt }) => ({ sentAt, endedAt: sentAt, isLost: false }));
     addPanel(sheet, panel, TEXT.next(hasPause(next.spec.containers[0])), undefined, requests);
     const at = point(right(panel.area) - sheet.by(280, 165), centre(panel.area).y + 26);
+    const isReplacing = app.pods.filter(isActive).length > ((app.object as Deployment).spec.replicas ?? Infinity);
     if (service)
-      sheet.add('question', text(at, TEXT.question, { width: sheet.by(480, 280), size: BODY, colour: SOFT, lines: 3 }));
+      sheet.add(
+        'question',
+        text(at, isReplacing ? TEXT.starting : TEXT.question, {
+          width: sheet.by(480, 280),
+          size: BODY,
+          colour: SOFT,
+          lines: 3,
+        }),
+      );
   } else if (shown.length === 0) sheet.lacks(TEXT.noPod(name));
   addControls(sheet, app, service);
   describe(sheet, last);
@@ -72,7 +81,7 @@ function lengthOf(shown: readonly Shutdown[], now: number): number {
   const needs = shown.map(({ deletedAt, exitedAt = now, endpoint, wasKilled }) =>
     Math.max((exitedAt - deletedAt) * (wasKilled ? 1.9 : 1.15), (endpoint?.reroutedAt ?? 0) - deletedAt),
   );
-  return 2_800 * 2 ** Math.ceil(Math.log2(Math.max(1, ...needs.map((ms) => ms / 2_800))));
+  return 3_200 * 2 ** Math.ceil(Math.log2(Math.max(1, ...needs.map((ms) => ms / 3_200))));
 }
 
 function addControls(sheet: Sheet, app: App, service: Service | undefined): void {
@@ -105,7 +114,7 @@ function addControls(sheet: Sheet, app: App, service: Service | undefined): void
 function describe(sheet: Sheet, last: Shutdown | undefined): void {
   const { say } = TEXT;
   if (last === undefined) sheet.say(say.none);
-  else if (last.wasKilled) sheet.say(say.killed(seconds(last.graceMs)));
+  else if (last.wasKilled) sheet.say(say.killed(seconds(last.graceMs)), say.usualGrace);
   else if (last.exitedAt === undefined) sheet.say(say.terminating, last.endpoint ? say.listed : '');
   else if (lostOf(last) > 0) sheet.say(say.lost(lostOf(last)), last.hasPreStop ? '' : say.advice);
   else

@@ -2,14 +2,19 @@ import { apply, workload } from '../kit/examples.ts';
 import type { States } from '../testing/reader.ts';
 
 export const STATES: States = {
-  'lost requests': (reader) => reader.example().until(/\d+ requests lost.*removed.*routing lags/, { withinMs: 0 }),
+  'lost requests': (reader) => reader.example().until(/\d+ requests lost.*still sends.*routing is/, { withinMs: 0 }),
+  'the new pod starts first': (reader) =>
+    reader
+      .example()
+      .press('replace')
+      .until(/A new pod is starting/),
   'during the pause': (reader) =>
     reader
       .example()
       .press('replace')
       .until(/is terminating/)
       .wait(1_500)
-      .until(/keeps serving.*not ready/),
+      .until(/keeps serving.*still sends/),
   'preStop saves them': (reader) =>
     reader
       .example()
