@@ -26,6 +26,8 @@ const WIDE = {
   /** The first caller is within it, and the other gates are in it. */
   wall: corners(300, 92, 950, 92, 950, 534, 470, 534, 470, 238, 10, 238, 10, 92, 300, 92),
   title: point(934, 116),
+  /** A headless Service and DNS stand beside the way, and the caller's question takes a line of its own. */
+  aside: { service: point(630, 494), dns: point(630, 406), question: corners(76, 168, 76, 222, 560, 222, 560, 406) },
 };
 
 const NARROW: typeof WIDE = {
@@ -36,6 +38,7 @@ const NARROW: typeof WIDE = {
   pod: (i, count) => point(242 + (i - (count - 1) / 2) * 130, 610),
   wall: corners(4, 300, 4, 112, 163, 112, 163, 396, 477, 396, 477, 656, 4, 656, 4, 300),
   title: point(466, 634),
+  aside: { service: point(384, 552), dns: point(394, 468), question: corners(84, 236, 142, 236, 142, 440, 394, 440) },
 };
 
 export function addGates(sheet: Sheet, service: Service, ways: readonly Way[]): void {
@@ -66,8 +69,8 @@ export function addGates(sheet: Sheet, service: Service, ways: readonly Way[]): 
       }),
     );
   const isDirect = isHeadless(service);
-  const sign = isDirect ? sheet.by(point(732, 470), point(350, 484)) : places.service;
-  sheet.add(key, serviceSign(sign, service.metadata.name, sheet.by(180, 200)), {
+  const sign = isDirect ? places.aside.service : places.service;
+  sheet.add(key, serviceSign(sign, service.metadata.name, sheet.by(180, isDirect ? 170 : 200)), {
     label: `Service ${service.metadata.name}`,
     selects: { type: 'object', key },
   });
@@ -76,7 +79,8 @@ export function addGates(sheet: Sheet, service: Service, ways: readonly Way[]): 
   for (const [i, way] of ways.entries()) {
     const [from, gate] = [places.caller(i), places.gate(i)];
     const [half, halfDown] = sheet.by([places.gateSize[0] / 2, 0], [0, places.gateSize[1] / 2]) as [number, number];
-    const exit = shifted(gate, half, halfDown);
+    const isAside = isDirect && way.name === 'inside';
+    const exit = isAside ? gate : shifted(gate, half, halfDown);
     const last = way.requests.at(-1);
     // A request that was sent before the gate opened says nothing about it.
     const isFailing = last !== undefined && last.status === undefined && last.failure?.because !== 'no-address';
@@ -98,7 +102,8 @@ export function addGates(sheet: Sheet, service: Service, ways: readonly Way[]): 
       );
     addCaller(sheet, key, way, from, isIn);
     if (way.address === undefined && !way.isPending) addShut(sheet, way, gate, stop);
-    else addGate(sheet, way, gate, isDirect, isIn);
+    else addGate(sheet, way, isAside ? places.aside.dns : gate, isDirect, isIn);
+    if (isAside) sheet.lines('question', line(places.aside.question, { stroke: SOFT, strokeWidth: 4, isDotted: true }));
     for (const request of way.requests) {
       const pod = podAt.get(request.pod ?? '') ?? (isDirect ? exit : hub);
       sheet.bead(request, request.status === undefined ? [from, end] : [from, ...onward(pod)], colour);

@@ -66,7 +66,7 @@ function drawGates(sheet: Sheet, service: Service): void {
   if (isHeadless(service)) sheet.say(TEXT.leadHeadless(name), TEXT.restHeadless);
   else if (ways[2]?.isPending)
     sheet.say(TEXT.leadPending(name), hasCloud(sheet) ? TEXT.restCreating : TEXT.restPending);
-  else sheet.say(TEXT.lead(name, type), TEXT.rest);
+  else sheet.say(TEXT.lead(name, type), type === 'LoadBalancer' ? TEXT.restBalancer : TEXT.rest);
 }
 
 function drawNodes(sheet: Sheet, service: Service): void {

@@ -18,7 +18,7 @@ export const STATES: States = {
     reader
       .example()
       .press('type/LoadBalancer')
-      .until(/(gets in.*){3}Public load/, { withinMs: 60_000 })
+      .until(/(gets in.*){3}Load balancer/, { withinMs: 60_000 })
       .wait(20_000)
       .until(/(gets in.*){3}/),
   'back to ClusterIP': (reader) =>
@@ -27,7 +27,7 @@ export const STATES: States = {
       .press('type/ClusterIP')
       .wait(4_000)
       .until(/no port is open/),
-  'pending without a cloud': (reader) => reader.example('pending').until(/No cloud.*<pending>/),
+  'pending without a cloud': (reader) => reader.example('pending').until(/No balancer is provided.*<pending>/),
   'the policy Local': (reader) => reader.example('local').until(/dropped/),
   'the policy Cluster': (reader) =>
     reader

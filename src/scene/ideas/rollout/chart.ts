@@ -39,8 +39,8 @@ export function chartOf(sheet: Sheet, steps: readonly RolloutStep[], hasGoal: bo
   };
 }
 
-/** From the bottom up: the pods that are ready, the wanted version last, and then those that are not. */
-function stack(chart: Chart, x: number, parts: readonly (readonly [Tile, number])[], hasWords: boolean): Drawing {
+/** From the bottom up: the pods that are ready, the wanted version last, and then those that are not. Past steps are only colours. */
+function stack(chart: Chart, x: number, parts: readonly (readonly [Tile, number])[], isPast = false): Drawing {
   const unit = chart.area.height / chart.rows;
   const size = Math.min(unit - 7, chart.pitch - 12);
   let below = 0;
@@ -48,10 +48,14 @@ function stack(chart: Chart, x: number, parts: readonly (readonly [Tile, number]
     const from = below;
     below += count;
     // On a small tile, a badge would cover the word.
-    const hasWord = hasWords && (size >= 46 || look.state === 'ready' || look.state === 'pending');
+    const hasWord = !isPast && (size >= 46 || look.state === 'ready' || look.state === 'pending');
     if (size >= LEAST_TILE)
       return Array.from({ length: count }, (_, i) =>
-        tile(point(x, chart.level(from + i + 0.5)), size, hasWord ? look : { ...look, word: undefined }),
+        tile(
+          point(x, chart.level(from + i + 0.5)),
+          isPast ? size * 0.72 : size,
+          hasWord ? look : { ...look, word: isPast ? '' : undefined },
+        ),
       );
     const area = rect(x - 28, chart.level(below), 56, unit * count);
     const fill =
@@ -61,7 +65,7 @@ function stack(chart: Chart, x: number, parts: readonly (readonly [Tile, number]
     return (
       count > 0 && [
         box(area, { radius: 6, fill, stroke: style.colour, strokeWidth: 2, isDashed: isGoal }),
-        hasWords && area.height > 46 && text(point(x, area.y + 22), look.word ?? '', style),
+        !isPast && area.height > 46 && text(point(x, area.y + 22), look.word ?? '', style),
       ]
     );
   });
@@ -78,7 +82,7 @@ export function addColumns(sheet: Sheet, chart: Chart, tiles: readonly Tile[], w
       order.map((place) => [{ ...(tiles[place] as Tile), state }, step.pods[place]?.[state] ?? 0] as const),
     );
     const ready = step.pods.reduce((sum, one) => sum + one.ready, 0);
-    sheet.add(`step/${i}`, stack(chart, x, parts, isNow || i === 0), { label: TEXT.step(ready, total(step)) });
+    sheet.add(`step/${i}`, stack(chart, x, parts, !isNow && i > 0), { label: TEXT.step(ready, total(step)) });
     if (isNow) {
       if (hasGoal) addUnready(sheet, chart, x, step, ready);
       const ground = rect(x - pitch / 2 + 1, area.y - 4, pitch - 2, area.height + 56);
@@ -90,9 +94,11 @@ export function addColumns(sheet: Sheet, chart: Chart, tiles: readonly Tile[], w
   if (hasGoal && goal !== undefined) {
     const x = right(area) - pitch / 2;
     const parts = [[{ ...goal, state: 'pending' }, columns.at(-1)?.step.replicas ?? 0]] as const;
-    sheet.add('goal', stack(chart, x, parts, true));
+    sheet.add('goal', stack(chart, x, parts));
     sheet.add('time/goal', text(point(x, y), TEXT.goal, { ...caption, colour: SOFT }));
   }
+  if (!sheet.isNarrow)
+    sheet.add('time/axis', text(point(area.x - 12, y), TEXT.time, { width: 240, colour: SOFT, align: 'end' }));
   sheet.lines('time', arrow([point(area.x, y - 23), point(right(area) + 14, y - 23)], OUTLINE, 2.5));
 }
 

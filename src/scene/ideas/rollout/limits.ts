@@ -38,7 +38,7 @@ export function addLimits(sheet: Sheet, chart: Chart, deployment: Deployment, th
     const points = [...earlier, point(earlier.at(-1)?.x ?? area.x, y), point(right(area) + 10, y)];
     sheet.lines(`line/${limit}`, line(points, { stroke: colour, strokeWidth: 3, radius: 0 }));
     const written = dragged ?? deployment.spec.strategy?.rollingUpdate?.[limit] ?? '25%';
-    const words = isSurge ? TEXT.atMost(podsAt(value)) : TEXT.atLeast(podsAt(value));
+    const words = isSurge ? TEXT.atMost(now.replicas, value) : TEXT.atLeast(podsAt(value));
     const at = isSurge ? clamp(y - 28, 70, bottom(area) - 60) : clamp(y + 24, 128, bottom(area) - 4);
     addLabel(sheet, i, at, words, `${limit}: ${written}`, colour);
 

@@ -120,11 +120,9 @@ function describe(
     addHeadline(sheet, head.noProbe, BAD);
     sheet.say(say.lost, say.noProbe);
   } else {
-    addHeadline(
-      sheet,
-      head[phase === 'done' && steps.length < 4 ? 'all' : phase](version),
-      phase === 'done' && !hasLost ? GOOD : INK,
-    );
+    const rolling = steps.some(({ maxUnavailable }) => maxUnavailable > 0) ? head.eager : head.rolling;
+    const done = steps.length < 4 ? head.all : head.done;
+    addHeadline(sheet, (phase === 'done' ? done : rolling)(version), phase === 'done' && !hasLost ? GOOD : INK);
     sheet.say(say[phase](version), hasLost ? say.lost : say.rule);
   }
 }

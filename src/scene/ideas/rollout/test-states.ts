@@ -7,14 +7,14 @@ export const STATES: States = {
     reader
       .example()
       .until(/Updating to 1.1/, { withinMs: 0 })
-      .until(/at most 5.*at least 4/),
+      .until(/at most 4 \+ 1 extra.*at least 4/),
   done: (reader) =>
     reader
       .example()
       .wait(20_000)
       .until(/Updated to 1.1/)
       .until(/No request failed/),
-  'the default 25 %': (reader) => reader.example('usual').until(/at most 5.*25%.*at least 3.*25%/),
+  'the default 25 %': (reader) => reader.example('usual').until(/at most 4 \+ 1.*25%.*at least 3.*25%.*may go before/),
   'stuck for good': (reader) =>
     reader
       .example()
@@ -57,5 +57,5 @@ export const STATES: States = {
       .wait(40_000)
       .press('update')
       .wait(6_000)
-      .until(/at most 38/),
+      .until(/at most 30 \+ 8/),
 };
