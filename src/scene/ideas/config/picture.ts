@@ -6,11 +6,11 @@ import { button, note } from '../kit/controls.ts';
 import { GLYPHS } from '../kit/glyphs.ts';
 import { arrow, line, shifted } from '../kit/marks.ts';
 import { addOpenedPod, card, replacement } from '../kit/opened-pod.ts';
-import { badge, cross, tick } from '../kit/shapes.ts';
+import { badge, cross, pill, tick } from '../kit/shapes.ts';
 import type { Picture, Sheet } from '../kit/sheet.ts';
 import { BODY, text } from '../kit/type.ts';
 import { EXAMPLES } from './examples.ts';
-import { type Copy, lineOf, type Setting, settingOf } from './setting.ts';
+import { type Copy, isReplacement, lineOf, type Setting, settingOf } from './setting.ts';
 import { addSource, sizeFor } from './source.ts';
 import { TEXT } from './text.ts';
 
@@ -22,12 +22,19 @@ function draw(sheet: Sheet): void {
   const { pod, copies } = setting;
   const source = sheet.by(rect(6, 104, 250, 280), rect(6, 2, 468, 170));
   addSource(sheet, setting, source);
-  addOpenedPod(sheet, pod, sheet.by(rect(494, 4, 460, 474), rect(4, 278, 472, 326)), sheet.by(400, 424));
+  const frame = sheet.by(rect(494, 4, 460, 474), rect(4, 278, 472, 326));
+  const isNew = copies.every(({ is }) => is !== 'old') && isReplacement(sheet, pod);
+  addOpenedPod(sheet, pod, frame, frame.width - (isNew ? 220 : 60));
+  if (isNew)
+    sheet.add(
+      'new',
+      pill(point(right(frame) - 44, frame.y + 27), TEXT.newPod, { width: 150, align: 'end', tone: 'good' }),
+    );
   const areas = sheet.isNarrow
     ? columns(rect(16, 332, 448, 256), copies.length, 12)
     : copies.map((_, i) => rect(516, copies.length === 1 ? 146 : 62 + i * 204, 416, 192));
   for (const [i, copy] of copies.entries()) {
-    addWay(sheet, copy, source, areas[i] as Rect);
+    addWay(sheet, setting, copy, source, areas[i] as Rect);
     addCopy(sheet, setting, copy, areas[i] as Rect);
   }
   const stuck = copies.find(({ is, way }) => is === 'old' && way !== 'file');
@@ -54,7 +61,7 @@ function draw(sheet: Sheet): void {
 }
 
 /** A file that follows has a wide arrow. What is copied only once has a dotted one. */
-function addWay(sheet: Sheet, { way, is }: Copy, source: Rect, area: Rect): void {
+function addWay(sheet: Sheet, setting: Setting, { way, is }: Copy, source: Rect, area: Rect): void {
   const { x, y } = centre(area);
   const level = Math.max(source.y + 50, Math.min(bottom(source) - 24, y));
   const points = sheet.by(
@@ -71,12 +78,29 @@ function addWay(sheet: Sheet, { way, is }: Copy, source: Rect, area: Rect): void
   ]);
   const style = { lines: 3, size: sheet.by(BODY, 19), isBold: true, colour: isLive ? BRAND : INK } as const;
   const words = sheet.by(
-    text(point(372, level - 30), TEXT.ways[way], { ...style, width: 216, grows: 'up' }),
+    text(point(372, level - 34), TEXT.ways[way], { ...style, width: 216, grows: 'up' }),
     text(point(area.x + 28, 224), TEXT.ways[way], { ...style, width: Math.min(190, 2 * (x - area.x)), align: 'start' }),
   );
+  const middle = sheet.by(point(372, level), point(start.x, 224));
+  // A new value is either under way, or it is stopped on the way.
+  const isShort = setting.value !== undefined && !sheet.isNarrow && lineOf(setting, setting.value).length <= 8;
+  const moving = isShort
+    ? pill(middle, lineOf(setting, setting.value ?? ''), {
+        width: 150,
+        size: BODY,
+        isName: true,
+        colour: BRAND,
+        paint: { stroke: BRAND },
+      })
+    : badge(middle, GLYPHS.hourglass, BRAND, 14);
   sheet.add(`way/${way}/words`, [
     words,
-    is === 'blocked' && cross(sheet.by(point(372, level), point(start.x, 224)), 14),
+    is === 'blocked' && cross(middle, 14),
+    is === 'old' && (isLive ? moving : badge(middle, GLYPHS.ban, WARN, 14)),
+    is === 'old' &&
+      !isLive &&
+      !sheet.isNarrow &&
+      text(shifted(middle, 0, 32), TEXT.notSent, { width: 224, colour: WARN, isBold: true }),
   ]);
 }
 

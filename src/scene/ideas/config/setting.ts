@@ -2,7 +2,7 @@
 import type { Pod } from '../../../model/api/generated/types.ts';
 import { containerName } from '../kit/opened-pod.ts';
 import type { Sheet } from '../kit/sheet.ts';
-import { appOf, fittest, subjectOf } from '../kit/subjects.ts';
+import { appOf, fittest, livesOf, subjectOf } from '../kit/subjects.ts';
 import { TEXT } from './text.ts';
 import { isSecret, type Use, usesOf, valueIn } from './uses.ts';
 
@@ -76,6 +76,14 @@ export function settingOf(sheet: Sheet): Setting | undefined {
   });
   const isHidden = isSecret(source) && sheet.choice('shown') !== source;
   return { pod, source, key, value, copies, isHidden, place: all.indexOf(uses), count: all.length };
+}
+
+/** The pod has taken the place of one that was deleted lately. */
+export function isReplacement(sheet: Sheet, pod: Pod): boolean {
+  const app = sheet.apps.ofPod(pod);
+  const lives = app ? livesOf(sheet, app) : [];
+  const born = lives.find(({ uid }) => uid === pod.metadata.uid)?.createdAt;
+  return born !== undefined && lives.some(({ deletedAt = Infinity }) => deletedAt <= born);
 }
 
 /** One line that stands for a value: of several, the first in which any of the others differs from the cluster's. */

@@ -39,7 +39,13 @@ export function addSource(sheet: Sheet, setting: Setting, area: Rect): void {
       box(area, { radius: 18, fill: SURFACE, stroke: INK, strokeWidth: 3, isDashed: object === undefined }),
       text(point(x, area.y + sheet.by(28, 22)), TEXT.settings(isSecret(source)), { width, size: 23, isBold: true }),
       named(point(x, area.y + sheet.by(56, 48)), kind, name, { width, size: 19 }),
-      text(point(centre(slot).x, slot.y - 19), key, { width: slot.width, size: BODY, isMono: true, isName: true }),
+      text(point(centre(slot).x, slot.y - 19), key, {
+        colour: value === undefined ? BAD : INK,
+        width: slot.width,
+        size: BODY,
+        isMono: true,
+        isName: true,
+      }),
     ],
     { label: `${kind} ${name}`, selects: object && { type: 'object', key: source } },
   );

@@ -11,12 +11,12 @@ export const STATES: States = {
   'a new pod has the new value': (reader) =>
     raised(reader)
       .press('replace')
-      .until(/PRICE 15 up to date/),
+      .until(/new pod.*PRICE 15 up to date/),
   'a subPath never follows': (reader) =>
     raised(reader, 'subPath')
       .wait(180_000)
       .until(/shop\/price 15 up to date.*etc\/price 10 still the old/),
-  'a key is missing': (reader) => reader.example('missing').until(/no such key.*cannot start/),
+  'a key is missing': (reader) => reader.example('missing').until(/key is missing.*cannot start/),
   'the key is added': (reader) =>
     reader
       .example('missing')

@@ -21,7 +21,7 @@ const shop = (claim: object): object =>
 const WRITTEN: Example['steps'] = [
   apply(shop(CLAIM)),
   { waitMs: 30_000 },
-  typed('kubectl exec shop-0 -- touch /tmp/notes.txt /cache/notes.txt /data/notes.txt'),
+  typed('kubectl exec shop-0 -- touch /tmp/draft.txt /cache/pages.txt /data/orders.txt'),
   { waitMs: 2_000 },
 ];
 

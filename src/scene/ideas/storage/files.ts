@@ -1,8 +1,8 @@
 /** What is in a place: its files, or the news that they are gone. */
-import { BAD, FAINT, GOOD, INK, SOFT } from '../../colours.ts';
+import { BAD, BAD_SURFACE, FAINT, GOOD, INK, SOFT } from '../../colours.ts';
 import type { Point } from '../../geometry.ts';
 import { GLYPHS } from '../kit/glyphs.ts';
-import { type Drawing, glyph, shifted } from '../kit/marks.ts';
+import { around, box, type Drawing, glyph, shifted } from '../kit/marks.ts';
 import { cross, tick } from '../kit/shapes.ts';
 import { BODY, text } from '../kit/type.ts';
 import type { Place } from './places.ts';
@@ -30,7 +30,8 @@ export function files(
   if (first === undefined && !place.isSuccessor) return text(at, TEXT.empty, { width, colour: SOFT });
   if (first === undefined)
     return [
-      glyph(at, GLYPHS.fileText, size, FAINT, 1),
+      box(around(at, size * 1.3, size * 1.06), { radius: 12, fill: BAD_SURFACE, stroke: BAD, isDotted: true }),
+      glyph(at, GLYPHS.fileText, size * 0.8, FAINT, 1),
       cross(corner),
       text(below, loss, { ...style, colour: BAD, lines: 2, grows: 'down' }),
     ];

@@ -1,6 +1,6 @@
 /** Files last as long as the place that they are in: the container, the pod, or a PersistentVolume. */
 import type { Act } from '../../../model/act.ts';
-import { BAD, INK, SOFT, SURFACE } from '../../colours.ts';
+import { BAD, INK, SOFT, SURFACE, WARN } from '../../colours.ts';
 import { bottom, centre, point, type Rect, rect, right } from '../../geometry.ts';
 import { doing, remove } from '../kit/acts.ts';
 import { button, note, wasTried } from '../kit/controls.ts';
@@ -11,11 +11,14 @@ import type { Picture, Sheet } from '../kit/sheet.ts';
 import { BODY, text } from '../kit/type.ts';
 import { EXAMPLES } from './examples.ts';
 import { files } from './files.ts';
-import { claimKey, isTiedDown, type Place, type Places, placesOf } from './places.ts';
+import { claimKey, isFresh, isTiedDown, type Place, type Places, placesOf } from './places.ts';
 import { TEXT } from './text.ts';
 import { addClaimed, claimArea } from './volume.ts';
 
 export const picture: Picture = { draw, speed: 2, examples: EXAMPLES };
+
+/** They differ, so that nobody takes them for one file that is seen three times. */
+const FILE_NAMES = ['draft.txt', 'pages.txt', 'orders.txt'];
 
 function draw(sheet: Sheet): void {
   const places = placesOf(sheet);
@@ -28,7 +31,13 @@ function draw(sheet: Sheet): void {
     rect(16, frame.y + 52, scratch ? 216 : 448, 172),
   );
   const folder = sheet.by(rect(288 + shift, 170, 236, 258), rect(248, frame.y + 52, 216, 172));
-  addOpenedPod(sheet, pod, frame);
+  const isNew = places.isNewPod && isFresh(scratch ?? own);
+  addOpenedPod(sheet, pod, frame, frame.width - (isNew ? 200 : 48));
+  if (isNew)
+    sheet.add(
+      'new',
+      pill(point(right(frame) - 22, frame.y + 28), TEXT.newPod, { width: 150, align: 'end', tone: 'warn' }),
+    );
   const wire = { stroke: INK, strokeWidth: 5 };
   if (pod.spec.nodeName === undefined) {
     const words = isTiedDown(places) ? TEXT.tiedDown : claimed?.volume || !claimed ? TEXT.noNode : TEXT.waitsForVolume;
@@ -43,7 +52,7 @@ function draw(sheet: Sheet): void {
   } else {
     addPlace(sheet, 'own', container, own, false);
     if (scratch) {
-      addPlace(sheet, 'scratch', folder, scratch, own.isSuccessor && !own.files?.length);
+      addPlace(sheet, 'scratch', folder, scratch, isFresh(own));
       const { y } = centre(folder);
       sheet.lines('mount/scratch', line([point(right(container), y), point(folder.x, y)], wire));
     }
@@ -77,12 +86,18 @@ function draw(sheet: Sheet): void {
 function addPlace(sheet: Sheet, kind: 'own' | 'scratch', area: Rect, place: Place, hasOutlived: boolean): void {
   const { x } = centre(area);
   const width = area.width - 12;
-  const { name, term } = TEXT.places[kind];
+  const { term } = TEXT.places[kind];
+  const name = TEXT.places[kind][isFresh(place) ? 'newName' : 'name'];
   sheet.add(
     `place/${kind}`,
     [
       card(area, place.files !== undefined),
-      text(point(x, area.y + sheet.by(28, 20)), name, { width, size: sheet.by(23, BODY), isBold: true }),
+      text(point(x, area.y + sheet.by(28, 20)), name, {
+        width,
+        size: sheet.by(23, BODY),
+        isBold: true,
+        colour: isFresh(place) ? WARN : INK,
+      }),
       text(point(x, area.y + sheet.by(56, 44)), term, { width, colour: SOFT }),
       files(point(x, area.y + sheet.by(146, 98)), place, {
         size: sheet.by(84, 56),
@@ -98,7 +113,7 @@ function addPlace(sheet: Sheet, kind: 'own' | 'scratch', area: Rect, place: Plac
 function addControls(sheet: Sheet, places: Places): void {
   const { pod, container, own, scratch, claimed } = places;
   const runs = own.files !== undefined && pod.metadata.deletionTimestamp === undefined;
-  const paths = [own, scratch, claimed].flatMap((one) => (one ? `${one.path}/notes.txt` : []));
+  const paths = [own, scratch, claimed].flatMap((one, i) => (one ? `${one.path}/${FILE_NAMES[i]}` : []));
   const key = claimed?.claim?.metadata.deletionTimestamp ? undefined : claimed && claimKey(claimed);
   const closed = isTiedDown(places) && claimed?.node?.spec?.unschedulable ? claimed.node.metadata.name : undefined;
   const acts: readonly (readonly [keyof typeof TEXT.acts, Act | false | undefined])[] = [
@@ -107,7 +122,8 @@ function addControls(sheet: Sheet, places: Places): void {
       : ['write', runs && exec(pod, container, `touch ${paths.join(' ')}`)],
     ['crash', runs && crash(pod, container)],
     ['replace', replacement(pod)],
-    ['delete', key !== undefined && remove(key)],
+    // It comes after the first lesson, which is that the disk outlives the pod.
+    ['delete', key !== undefined && (places.isNewPod || sheet.subject === key || !replacement(pod)) && remove(key)],
   ];
   const placesOfButtons = sheet.by(
     [point(100, 28), point(340, 28), point(590, 28), point(836, 28)],

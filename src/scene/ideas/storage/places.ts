@@ -138,4 +138,7 @@ export const isTiedDown = ({ pod, claimed }: Places): boolean =>
   claimed?.node !== undefined &&
   pod.status?.conditions?.some(({ message }) => /volume.*node affinity/i.test(message ?? '')) === true;
 
+/** It has replaced another, and nothing has been written to it since. */
+export const isFresh = ({ isSuccessor, files }: Place): boolean => isSuccessor && !files?.length;
+
 export const claimKey = ({ claim }: Claimed): string | undefined => claim && keyOfObject(claim);

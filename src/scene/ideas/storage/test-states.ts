@@ -1,12 +1,12 @@
 import type { States } from '../testing/reader.ts';
 
 export const STATES: States = {
-  'a file in each place': (reader) => reader.example().until(/notes\.txt.*notes\.txt.*notes\.txt/),
+  'a file in each place': (reader) => reader.example().until(/draft\.txt.*pages\.txt.*orders\.txt/),
   'the container restarts': (reader) =>
     reader
       .example()
       .press('crash')
-      .until(/lost with.*still here.*still here/),
+      .until(/New container.*lost with.*still here.*still here/),
   'the pod is replaced': (reader) =>
     reader
       .example()
@@ -18,18 +18,20 @@ export const STATES: States = {
       .press('replace')
       .until(/lost with.*lost with/)
       .press('write')
-      .until(/notes\.txt.*notes\.txt.*notes\.txt/),
+      .until(/draft\.txt.*pages\.txt.*orders\.txt/),
   'a claim waits for its volume': (reader) => reader.example('new').until(/waits for a disk.*not made yet/),
   'a claim is still in use': (reader) =>
     reader
       .example()
+      .press('replace')
+      .until(/New folder/)
       .press('delete')
-      .until(/a pod still uses it/),
+      .until(/a pod still uses it.*will go with its claim/),
   'the volume is deleted with its claim': (reader) =>
     reader
       .example('inUse')
       .press('replace')
-      .until(/lost with.*lost with.*lost with.*policy is Delete/),
+      .until(/lost with.*lost with.*New claim.*New disk.*lost with.*policy is Delete/),
   'the volume is retained': (reader) =>
     reader
       .example('inUse')

@@ -13,10 +13,14 @@ import { cross, cylinder } from '../kit/shapes.ts';
 import type { Sheet } from '../kit/sheet.ts';
 import { BODY, text } from '../kit/type.ts';
 import { files } from './files.ts';
-import { type Claimed, claimKey, isTiedDown, type Places } from './places.ts';
+import { type Claimed, claimKey, isFresh, isTiedDown, type Places } from './places.ts';
 import { TEXT } from './text.ts';
 
 export const claimArea = (sheet: Sheet): Rect => sheet.by(rect(600, 418, 354, 68), rect(4, 400, 216, 108));
+
+/** An earlier claim of this name has been deleted, and nothing has been written since. */
+const isSecond = (claimed: Claimed): boolean =>
+  isFresh(claimed) || (claimed.kept !== undefined && !claimed.files?.length);
 
 export function addClaimed(sheet: Sheet, places: Places, claimed: Claimed): void {
   const { volume, kept } = claimed;
@@ -30,7 +34,10 @@ export function addClaimed(sheet: Sheet, places: Places, claimed: Claimed): void
   addClaim(sheet, claimed, claim);
   const way = sheet.by([point(x, claim.y), point(x, bottom(area))], [point(220, 454), point(area.x, 454)]);
   sheet.lines('binding', line(way, volume ? { stroke: INK, strokeWidth: 5 } : { stroke: SOFT, isDashed: true }));
-  const hasOutlived = places.own.isSuccessor && !places.own.files?.length;
+  const hasOutlived = isFresh(places.own);
+  const isNew = volume !== undefined && isSecond(claimed);
+  const isDoomed = claimed.claim?.metadata.deletionTimestamp && volume?.spec.persistentVolumeReclaimPolicy === 'Delete';
+  const fate = !volume ? TEXT.noVolume : isDoomed ? TEXT.doomed : isFresh(claimed) ? TEXT.oldDeleted : TEXT.outlives;
   const middle = point(x, area.y + sheet.by(node ? 168 : 184, 140));
   sheet.add(
     volume ? keyOfObject(volume) : 'volume',
@@ -39,9 +46,14 @@ export function addClaimed(sheet: Sheet, places: Places, claimed: Claimed): void
         area,
         volume ? { fill: TRAY, stroke: INK, strokeWidth: 3 } : { fill: SURFACE, stroke: SOFT, isDashed: true },
       ),
-      text(point(x, area.y + 22), TEXT.disk, { width: width - 50, size: BODY, isBold: true }),
+      text(point(x, area.y + 22), isNew ? TEXT.newDisk : TEXT.disk, {
+        width: width - 50,
+        size: BODY,
+        isBold: true,
+        colour: isNew ? WARN : INK,
+      }),
       text(point(x, area.y + sheet.by(72, 62)), 'PersistentVolume', { width, colour: SOFT }),
-      text(point(x, area.y + sheet.by(100, 87)), volume ? TEXT.outlives : TEXT.noVolume, { width, isBold: true }),
+      text(point(x, area.y + sheet.by(100, 87)), fate, { width, isBold: true, colour: isDoomed ? WARN : INK }),
       files(middle, claimed, {
         size: sheet.by(84, 56),
         width,
@@ -95,12 +107,18 @@ function addClaim(sheet: Sheet, claimed: Claimed, area: Rect): void {
     claim === undefined ? 'missing' : claim.metadata.deletionTimestamp ? 'inUse' : volume ? 'bound' : 'pending';
   const colour = { missing: BAD, inUse: WARN, bound: SOFT, pending: WARN }[is];
   const { x } = centre(area);
+  const isNew = claim !== undefined && isSecond(claimed);
   const [key, width] = [claimKey(claimed), area.width - 12];
   sheet.add(
     key ?? 'claim',
     [
       colour === WARN ? box(area, { radius: 16, fill: WARN_SURFACE, stroke: WARN }) : card(area, claim !== undefined),
-      text(point(x, area.y + 21), TEXT.claim, { width, size: BODY, isBold: true }),
+      text(point(x, area.y + 21), isNew ? TEXT.newClaim : TEXT.claim, {
+        width,
+        size: BODY,
+        isBold: true,
+        colour: isNew ? WARN : INK,
+      }),
       text(point(x, area.y + sheet.by(47, 68)), TEXT.claims[is], {
         width,
         lines: sheet.by(1, 3),
