@@ -5,6 +5,8 @@ import type { Requests } from '../resource-requests.ts';
 export interface NodeUse {
   /** Of the whole machine. */
   readonly memoryBytes: number;
+  /** The kubelet evicts a pod when less memory than this is available. */
+  readonly thresholdBytes: number;
   /** By the UID of each pod that has a running container. */
   readonly pods: Readonly<Record<string, Requests | undefined>>;
 }

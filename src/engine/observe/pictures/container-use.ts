@@ -1,7 +1,8 @@
-import { cpuMillis } from '../../../model/api/quantity.ts';
+import { bytes, cpuMillis } from '../../../model/api/quantity.ts';
 import type { QuestionOf } from '../../../model/pictures/queries.ts';
 import type { NodeUse, UseStep } from '../../../model/pictures/resources.ts';
 import type { Requests } from '../../../model/resource-requests.ts';
+import { MEMORY_THRESHOLD } from '../../components/kubelet/resources.ts';
 import { cpuOf, memoryOf } from '../../components/runtime/processes.ts';
 import type { Container, ContainerdState, UseRecord } from '../../components/runtime/state.ts';
 import { recordOf, WORK_PERIOD_MS } from '../../components/runtime/use-record.ts';
@@ -32,7 +33,8 @@ function shareOf(runtime: ContainerdState, now: number): number {
 export function nodeUse(cluster: Inspected, { node }: QuestionOf<'nodeUse'>): NodeUse {
   const runtime = runtimeOf(cluster, node);
   const pods: Record<string, Requests> = {};
-  if (runtime === undefined) return { memoryBytes: 0, pods };
+  const thresholdBytes = bytes(MEMORY_THRESHOLD);
+  if (runtime === undefined) return { memoryBytes: 0, thresholdBytes, pods };
   const { now } = cluster.kernel;
   const share = shareOf(runtime, now);
   for (const row of runtime.containers.by('running', 'yes'))
@@ -40,7 +42,7 @@ export function nodeUse(cluster: Inspected, { node }: QuestionOf<'nodeUse'>): No
       cpuMillis: (pods[row.podUid]?.cpuMillis ?? 0) + allowedMillis(runtime, row, now) * share,
       memoryBytes: (pods[row.podUid]?.memoryBytes ?? 0) + memoryOf(row),
     };
-  return { memoryBytes: runtime.memoryUsedBytes, pods };
+  return { memoryBytes: runtime.memoryUsedBytes, thresholdBytes, pods };
 }
 
 export function containerUse(cluster: Inspected, { node, uid, container }: QuestionOf<'containerUse'>): UseStep[] {

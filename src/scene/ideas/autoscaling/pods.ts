@@ -3,6 +3,7 @@ import { podState } from '../../../model/pod-status.ts';
 import { GOOD, INK, mix, OUTLINE, SOFT, WARN } from '../../colours.ts';
 import { bottom, centre, columns, point, type Rect, rect, right } from '../../geometry.ts';
 import { bar } from '../kit/charts.ts';
+import { CONTROLLER } from '../kit/colours.ts';
 import { around, box, line } from '../kit/marks.ts';
 import { addPod } from '../kit/pods.ts';
 import type { Sheet } from '../kit/sheet.ts';
@@ -19,7 +20,7 @@ const TOLERATED = 1.1;
 export function addPods(sheet: Sheet, scaler: Scaler, area: Rect): void {
   const { pods, target, object, resource, isPercent } = scaler;
   const heading = { width: area.width, size: BODY, isBold: true, align: 'start' } as const;
-  sheet.add('heading', text(point(area.x, area.y + 14), TEXT.heading(resource), heading));
+  sheet.add('heading', text(point(area.x, area.y + 14), TEXT.heading(resource, isPercent), heading));
   const count = Math.min(MOST_SLOTS, Math.max(object.spec.maxReplicas, pods.length));
   const slots = columns(rect(area.x, area.y, area.width - 84, area.height), Math.max(4, count), 6).slice(0, count);
   const size = Math.min(60, slots[0]?.width ?? 0);
@@ -67,5 +68,22 @@ export function addPods(sheet: Sheet, scaler: Scaler, area: Rect): void {
     line([point(area.x - 2, y), point(right(area) - 84, y)], { stroke: INK, strokeWidth: 3.5 }),
     text(point(right(area) - 78, y - 12), TEXT.target, side),
     text(point(right(area) - 78, y + 12), figureText(scaler, target), { ...side, isName: true }),
+  ]);
+  if (scaler.proposal === undefined) return;
+  const { average } = scaler.proposal;
+  const level = low - (low - top) * Math.min(1, average / (target * FULL));
+  const beside = level < y ? Math.min(level, y - 52) : Math.max(level, y + 52);
+  sheet.add('average', [
+    line([point(area.x - 2, level), point(right(area) - 84, level)], {
+      stroke: CONTROLLER,
+      strokeWidth: 3.5,
+      isDashed: true,
+    }),
+    text(point(right(area) - 78, beside - 12), TEXT.average, { ...side, colour: CONTROLLER }),
+    text(point(right(area) - 78, beside + 12), figureText(scaler, average), {
+      ...side,
+      colour: CONTROLLER,
+      isName: true,
+    }),
   ]);
 }

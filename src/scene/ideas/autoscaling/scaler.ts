@@ -78,12 +78,24 @@ export function measuredFor({ history, resource, isPercent }: Scaler, pod: Pod):
 export const figureText = ({ isPercent, resource }: Scaler, value: number): string =>
   isPercent ? TEXT.percent(value) : amountText(resource, value);
 
-export type Stage = NonNullable<Scaler['trouble']> | 'first' | 'most' | 'least' | 'holding' | 'up' | 'down' | 'steady';
+export type Stage =
+  | NonNullable<Scaler['trouble']>
+  | 'first'
+  | 'most'
+  | 'least'
+  | 'holding'
+  | 'up'
+  | 'down'
+  | 'unmeasured'
+  | 'steady';
 
 export function stageOf({ trouble, history: { last, holdsUntil } }: Scaler): Stage {
   if (trouble !== undefined || last === null) return trouble ?? 'first';
-  if (holdsUntil !== undefined && last.limit !== 'TooFewReplicas') return 'holding';
+  const isUnsure = last.proposals.some(({ assumed, kept }) => assumed > 0 && kept);
+  const isHolding = holdsUntil !== undefined && last.desired <= last.current && !isUnsure;
+  if (isHolding && last.limit !== 'TooFewReplicas') return 'holding';
   if (last.limit === 'TooManyReplicas' && last.recommended > last.desired) return 'most';
   if (last.desired !== last.current) return last.desired > last.current ? 'up' : 'down';
+  if (last.proposals.some(({ assumed }) => assumed > 0)) return 'unmeasured';
   return last.limit === 'TooFewReplicas' ? 'least' : 'steady';
 }

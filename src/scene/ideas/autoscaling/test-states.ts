@@ -9,6 +9,18 @@ export const STATES: States = {
       .example()
       .set('rate', '30')
       .until(/Adds pods/, SLOWLY),
+  'new pods have not been measured yet': (reader) =>
+    reader
+      .example()
+      .wait(5_000)
+      .set('rate', '40')
+      .until(/new new.*Unmeasured pods counted as 0/, SLOWLY),
+  'it catches up with an earlier calculation': (reader) =>
+    reader
+      .example()
+      .set('rate', '40')
+      .until(/Adds pods in steps: now 4/, SLOWLY)
+      .until(/had planned: now 5/, SLOWLY),
   'more pods share it': (reader) =>
     reader
       .example()

@@ -106,8 +106,8 @@ function addPriority(sheet: Sheet, { app, pod, isDragged }: Room, low: number): 
   if (higher === undefined || pod === undefined || pod.spec.nodeName || isDragged) return false;
   const act = patch(app.key, { spec: { template: { spec: { priorityClassName: higher.metadata.name } } } });
   const at = sheet.by(point(950, low - 32), point(LEFT, 24));
-  const options = { isPrimary: true, align: sheet.by('end', 'start'), width: sheet.by(230, 250) } as const;
+  const options = { isPrimary: true, align: sheet.by('end', 'start'), width: 262 } as const;
   const area = button(sheet, 'priority', at, TEXT.priority, doing(act, 'priority'), options);
-  if (!sheet.isNarrow) note(sheet, 'priority', point(area.x - 4, at.y), TEXT.tryPriority, { side: 'left', width: 150 });
+  if (!sheet.isNarrow) note(sheet, 'priority', point(area.x - 4, at.y), TEXT.tryPriority, { side: 'left', width: 170 });
   return true;
 }

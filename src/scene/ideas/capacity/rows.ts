@@ -1,29 +1,18 @@
 /** A node as a length: the pods' reservations in a row, the new pod in the gap after them, and below what is really used. */
 import { splitKey } from '../../../model/keys.ts';
 import { keyOfObject } from '../../apps.ts';
-import {
-  BAD,
-  BAD_SURFACE,
-  GOOD,
-  INK,
-  mix,
-  ON_APP,
-  OUTLINE,
-  SOFT,
-  SURFACE,
-  SYSTEM_COLOUR,
-  TRACK,
-} from '../../colours.ts';
+import { BAD, BAD_SURFACE, GOOD, INK, mix, ON_APP, OUTLINE, SOFT, SYSTEM_COLOUR, TRACK } from '../../colours.ts';
 import { bottom, centre, type Point, point, type Rect, rect, right } from '../../geometry.ts';
 import type { Colour, TextMark } from '../../scene.ts';
 import { podLabel } from '../../status.ts';
 import { amountText } from '../kit/amounts.ts';
-import { GOOD_SURFACE, ON_NODE_BAR } from '../kit/colours.ts';
-import { box, type Drawing, shifted } from '../kit/marks.ts';
+import { ON_NODE_BAR, washed } from '../kit/colours.ts';
+import { around, box, type Drawing, shifted } from '../kit/marks.ts';
 import { addNode, BAR_HEIGHT } from '../kit/nodes.ts';
 import { filterOn } from '../kit/scheduling.ts';
 import { cross, tick } from '../kit/shapes.ts';
 import type { Sheet } from '../kit/sheet.ts';
+import { appOf } from '../kit/subjects.ts';
 import { BODY, text } from '../kit/type.ts';
 import { isShortOf, type NodeRoom, overuserOn, type Room, type Tenant } from './room.ts';
 import { TEXT } from './text.ts';
@@ -61,6 +50,8 @@ export function addRow(sheet: Sheet, room: Room, node: NodeRoom, top: number, he
     if (node.name.length < 16 || area.width > 600)
       sheet.add(`size/${node.name}`, text(at, amountText(room.resource, node.size), style));
   }
+  if (node === room.nodes[0] && area.width > 600 && node.name.length < 22)
+    addSystem(sheet, room, node, point(right(area) - 350, bottom(area) - BAR_HEIGHT / 2));
   const lane = rect(LEFT, top + 7, length(node.size), height - BAR_HEIGHT - USE_HEIGHT - 11);
   let x = LEFT;
   for (const [i, tenant] of node.tenants.entries()) {
@@ -75,8 +66,34 @@ export function addRow(sheet: Sheet, room: Room, node: NodeRoom, top: number, he
     const width = Math.max(8, Math.min(gap.width, length(node.own.reserved)));
     addBlock(sheet, room, node.own, { ...gap, width }, true);
   } else addTrial(sheet, room, node, gap, length(room.asked));
+  const beside = LEFT + sheet.by(680, 340) + 14;
+  if (node.own && !room.isDragged)
+    addVictim(sheet, room, node, rect(beside, lane.y, sheet.width - 4 - beside, lane.height));
   if (node.isMeasured) addUse(sheet, room, node, rect(LEFT, bottom(lane) + 2, lane.width, USE_HEIGHT), length);
-  addVerdict(sheet, room, node, point(LEFT + sheet.by(680, 340) + 14, bottom(area) - sheet.by(38, 40)));
+  addVerdict(sheet, room, node, point(beside, bottom(area) - sheet.by(38, 40)));
+}
+
+/** The grey blocks are too thin for words, so the first node's bar explains them. */
+function addSystem(sheet: Sheet, { resource }: Room, { name, tenants }: NodeRoom, at: Point): void {
+  const reserved = tenants.reduce((sum, one) => sum + (one.app?.isSystem ? one.reserved : 0), 0);
+  if (reserved === 0) return;
+  const style = { width: 190, align: 'start', colour: ON_NODE_BAR, isName: true } as const;
+  sheet.add(`system/${name}`, [
+    box(around(at, 12, 22), { radius: 6, fill: SYSTEM_COLOUR }),
+    text(shifted(at, 14), TEXT.system(amountText(resource, reserved)), style),
+  ]);
+}
+
+/** The pod that had to go lies beside its node. */
+function addVictim(sheet: Sheet, { decision }: Room, node: NodeRoom, area: Rect): void {
+  const victims = decision?.preemption?.node === node.name ? decision.preemption.victims : [];
+  if (victims[0] === undefined) return;
+  const key = `Pod/${victims[0].pod}`;
+  const more = victims.length > 1 ? ` +${victims.length - 1}` : '';
+  const name = TEXT.pod(appOf(sheet, key)?.object.metadata.name ?? splitKey(key).name) + more;
+  const choices = [[name, TEXT.lowerPriority, TEXT.deleted], [name, TEXT.deleted], [TEXT.deleted]];
+  const marks = [box(area, { radius: 12, fill: BAD_SURFACE, stroke: BAD }), fitting(area, BAD, ...choices)];
+  sheet.add(`victim/${node.name}`, marks, { label: `${name}: ${TEXT.deleted}` });
 }
 
 function addBlock(sheet: Sheet, { resource }: Room, { pod, app, reserved }: Tenant, area: Rect, isNew = false): void {
@@ -113,10 +130,12 @@ function addTrial(sheet: Sheet, room: Room, node: NodeRoom, gap: Rect, wanted: n
   sheet.add(
     `gap/${node.name}`,
     [
-      box(inside, { radius: 12, fill: isTooLarge ? SURFACE : GOOD_SURFACE }),
+      box(inside, { radius: 12, fill: washed(room.app.colour) }),
       isTooLarge && box(outside, { radius: 12, fill: BAD_SURFACE }),
       width > 0 && box({ ...gap, width }, { radius: 12, stroke: isTooLarge ? BAD : GOOD, isDashed: true }),
-      isTooLarge ? fitting(inside, INK, [TEXT.free, free], [free], [TEXT.free]) : fitting(inside, GOOD, [TEXT.newPod]),
+      isTooLarge
+        ? fitting(inside, ON_APP, [TEXT.free, free], [free], [TEXT.free])
+        : fitting(inside, ON_APP, [TEXT.newPod]),
       isTooLarge && fitting(outside, BAD, [TEXT.over, amountText(room.resource, room.asked - node.free)], [TEXT.over]),
     ],
     { label: TEXT.gap(node.name, free) },

@@ -16,10 +16,10 @@ export const STATES: States = {
   memory: (reader) => reader.example('memory').until(/4 GiB.*no node has/),
   'use above the request': (reader) => reader.example('over').until(/report uses 2.4 CPUs.*not a limit/),
   'a pod without a request': (reader) => reader.example('unreserved').until(/reserves nothing/),
-  'a priority is offered': (reader) => reader.example('preemption').until(/Raise its priority/),
+  'a priority is offered': (reader) => reader.example('preemption').until(/Recreate as urgent/),
   preemption: (reader) =>
     reader
       .example('preemption')
       .press('priority')
-      .until(/Pushed out a pod/),
+      .until(/Pod stock.*deleted.*Took its place/),
 };

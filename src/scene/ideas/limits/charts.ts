@@ -16,6 +16,7 @@ import { type Charted, type Condition, conditionOf } from './subjects.ts';
 import { TEXT } from './text.ts';
 
 export const WINDOW_MS = 120_000;
+const HEADROOM = 1.15;
 
 export function addChart(sheet: Sheet, charted: Charted, area: Rect): void {
   const { resource, steps } = charted;
@@ -27,7 +28,9 @@ export function addChart(sheet: Sheet, charted: Charted, area: Rect): void {
   const wanted = (step: UseStep): number => (isCpu ? step.wantedMillis : step.memoryBytes);
   const limitAt = (step: UseStep): number => (isCpu ? step.cpuLimit : step.memoryLimit);
   const shown = steps.filter((_, i) => (steps[i + 1]?.at ?? now) > now - WINDOW_MS);
-  const most = ceilingOf(charted, Math.max(charted.limit, ...shown.map(wanted), ...shown.map(limitAt)));
+  const [need, allowed] = [Math.max(0, ...shown.map(wanted)), Math.max(charted.limit, ...shown.map(limitAt))];
+  // A CPU limit above what is wanted needs no room to rise, so the scale stays when it is dragged to the top.
+  const most = ceilingOf(charted, Math.max(need * HEADROOM, allowed * (isCpu ? 1 : HEADROOM)));
   const [xOf, yOf] = [scaleOf(now - WINDOW_MS, now, plot.x, right(plot)), scaleOf(0, most, bottom(plot), plot.y)];
   const trace = (value: (step: UseStep) => number): Point[] =>
     shown.flatMap((step, i) => [step.at, shown[i + 1]?.at ?? now].map((at) => point(xOf(at), yOf(value(step)))));
@@ -44,22 +47,30 @@ export function addChart(sheet: Sheet, charted: Charted, area: Rect): void {
     ],
     { area: plot, label: TEXT.uses(amountText(resource, shown.map(used).at(-1) ?? 0)) },
   );
-  const limit = Number(sheet.choice(resource) ?? charted.limit);
+  const { limit } = charted;
+  const dragged = Number(sheet.choice(resource) ?? limit);
   const y = yOf(limit);
   const last = shown.at(-1);
   if (limit > 0) {
-    const hasChanged = sheet.choice(resource) === undefined && shown.some((step) => limitAt(step) !== limit);
+    const hasChanged = shown.some((step) => limitAt(step) !== limit);
     const points = [...(hasChanged ? trace(limitAt) : [point(plot.x, y)]), point(right(plot), y)];
     sheet.lines(`limit/${resource}`, line(points, { stroke: INK, strokeWidth: 4, radius: 0 }));
   }
+  if (dragged !== limit) {
+    const points = [point(plot.x, yOf(dragged)), point(right(plot), yOf(dragged))];
+    sheet.lines(`planned/${resource}`, line(points, { stroke: INK, isDashed: true }));
+  }
   const amount = (value: (step: UseStep) => number): string => amountText(resource, last ? value(last) : 0);
   addLabels(sheet, resource, right(plot) - 24, [
+    dragged !== limit && { tone: 'plain', y: yOf(dragged), words: TEXT.newLimit(amountText(resource, dragged)) },
     limit > 0 && { tone: 'code', y: y - 40, words: TEXT.limit(amountText(resource, limit)) },
     condition === 'throttled' && { tone: 'warn', y: yOf(last ? wanted(last) : 0), words: TEXT.wants(amount(wanted)) },
     last?.isRunning === true &&
       (isCpu || limit === 0) &&
       (limit === 0 || y < bottom(plot) - 60) && {
-        ...{ tone: 'good', y: bottom(plot) - 22, words: (isCpu ? TEXT.gets : TEXT.uses)(amount(used)) },
+        tone: 'good',
+        y: Math.min(bottom(plot) - 22, yOf(used(last)) + 44),
+        words: (isCpu ? TEXT.gets : TEXT.uses)(amount(used)),
       },
   ]);
   const kills = shown.filter(({ at, isOutOfMemory }) => !isCpu && isOutOfMemory && at > now - WINDOW_MS);
@@ -73,7 +84,7 @@ export function addChart(sheet: Sheet, charted: Charted, area: Rect): void {
       text(point(right(plot), bottom(plot) + 20), TEXT.time, { width: 200, align: 'end', colour: SOFT }),
     );
   addOutcome(sheet, charted, condition, rect(area.x, bottom(area) - sheet.by(96, 64), area.width, sheet.by(90, 60)));
-  if (limit > 0) addKnob(sheet, charted, limit, most, (amount) => point(right(plot) + 2, yOf(amount)), condition);
+  if (limit > 0) addKnob(sheet, charted, dragged, most, (amount) => point(right(plot) + 2, yOf(amount)), condition);
 }
 
 interface Label {
@@ -93,9 +104,9 @@ function addLabels(sheet: Sheet, resource: string, x: number, labels: readonly (
   }
 }
 
-/** The top of the chart. It is a round amount, so that it seldom changes, and leaves room to raise the limit. */
-function ceilingOf({ resource }: Charted, highest: number): number {
-  const [unit, least] = [resource === 'cpu' ? 1000 / 64 : 2 ** 24, highest * 1.15];
+/** The top of the chart. It is a round amount, so that it seldom changes. */
+function ceilingOf({ resource }: Charted, least: number): number {
+  const unit = resource === 'cpu' ? 1000 / 64 : 2 ** 24;
   const power = unit * 2 ** Math.max(0, Math.ceil(Math.log2(least / unit)));
   return power * 0.75 >= least ? power * 0.75 : power;
 }
@@ -135,7 +146,7 @@ function addKnob(
     .map((one) => ({ ...placeOf(one), value: String(one), label: amountText(resource, one) }));
   const acts = limit === charted.limit ? [] : resize(charted, limit, isGuaranteed);
   knob(sheet, resource, placeOf(limit), 'down', { label: TEXT.knob(resource), value: String(limit), stops, acts });
-  if (condition === 'throttled')
+  if (condition === 'throttled' && limit === charted.limit)
     note(sheet, resource, shifted(placeOf(limit), -24), TEXT.tryRaise, { side: 'left', width: 290 });
 }
 

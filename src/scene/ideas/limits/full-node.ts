@@ -22,6 +22,13 @@ const MOST_ROWS = 3;
 export const wasEvicted = ({ status }: Pod): boolean =>
   status?.reason === 'Evicted' && status.message?.includes('resource: memory') === true;
 
+/** The kubelet's message names the use of each container that was above its request. */
+const usedAtEviction = ({ status }: Pod): number =>
+  [...(status?.message ?? '').matchAll(/was using (\w+)/g)].reduce(
+    (sum, [, amount]) => sum + parseAmount('memory', amount),
+    0,
+  );
+
 export function addFullNode(sheet: Sheet, name: string): void {
   const use = sheet.ask('nodeUse', { node: name });
   const size = parseAmount('memory', sheet.state.object<Node>(`Node//${name}`)?.status?.capacity?.memory) || 1;
@@ -49,12 +56,34 @@ export function addFullNode(sheet: Sheet, name: string): void {
     },
   );
   const words = TEXT.nodeMemory(amountText('memory', Math.min(total, size)), amountText('memory', size));
+  const room = Math.max(1, gauge.width * Math.min(1, rest / size) - 14);
+  const system = text(point(gauge.x + 10, gauge.y + 28), TEXT.system, { width: room, align: 'start', colour: ON_APP });
   sheet.add('gauge', [
     text(point(gauge.x, tray.y + 20), words, { width: gauge.width, size: TITLE, isBold: true, align: 'start' }),
     box(gauge, { radius: 8, fill: SURFACE }),
     parts,
+    all.length === pods.length && system.filter(({ whole }) => whole === undefined),
     box(gauge, { radius: 8, stroke: INK }),
   ]);
+  const freed = Math.min(
+    right(gauge) - x,
+    (gauge.width * all.reduce((sum, pod) => sum + usedAtEviction(pod) * Number(usedBy(pod) === 0), 0)) / size,
+  );
+  if (freed > 8) {
+    const marks = text(point(x + freed / 2, gauge.y + 28), TEXT.freed, { width: freed - 6, colour: BAD, isBold: true });
+    sheet.add('freed', [
+      box(rect(x + 2, gauge.y + 5, freed - 4, gauge.height - 10), { radius: 6, stroke: BAD, isDashed: true }),
+      freed > 150 && marks.filter(({ whole }) => whole === undefined),
+    ]);
+  }
+  if (use !== undefined) {
+    const edge = right(gauge) - gauge.width * Math.min(1, use.thresholdBytes / size);
+    sheet.add('threshold', [
+      line([point(edge, gauge.y - 6), point(edge, gauge.y + 62)], { stroke: BAD, strokeWidth: 4 }),
+      !sheet.isNarrow &&
+        text(point(right(gauge), tray.y + 20), TEXT.threshold, { width: 240, align: 'end', colour: BAD, isBold: true }),
+    ]);
+  }
   const pitch = sheet.by(118, 160);
   for (const [i, pod] of pods.entries())
     addRow(sheet, pod, usedBy(pod), size, rect(gauge.x, gauge.y + 72 + i * pitch, gauge.width, pitch - 12));
@@ -67,7 +96,7 @@ function addRow(sheet: Sheet, pod: Pod, used: number, size: number, area: Rect):
   const reserved = requestsOf(pod).memoryBytes;
   const at = point(area.x + 38, area.y + sheet.by(50, 38));
   addPod(sheet, pod, at, 72, isEvicted ? { tile: { state: 'gone' } } : {});
-  const qos = pod.status?.qosClass ?? '';
+  const qos = pod.status?.qosClass ? TEXT.qos(pod.status.qosClass) : '';
   const promise = reserved === 0 ? TEXT.reservesNothing : TEXT.reserves(amountText('memory', reserved));
   sheet.add(`promise/${key}`, captioned(shifted(at, 50), promise, qos, { width: sheet.by(240, 340), align: 'start' }));
   const lane = sheet.by(rect(area.x + 340, at.y - 26, area.width - 340, 52), rect(area.x, at.y + 48, area.width, 52));

@@ -1,6 +1,11 @@
 import type { States } from '../testing/reader.ts';
 
 export const STATES: States = {
+  'a dragged limit is not yet in force': (reader) =>
+    reader
+      .example()
+      .choose('cpu', '1000')
+      .until(/let go to set 1 CPU.*limit: 0.4/),
   'both reach their limits': (reader) =>
     reader.example().until(/wants 0.85 CPUs.*gets 0.4 CPUs.*Slowed down.*OOMKilled/, { withinMs: 0 }),
   'the container is killed': (reader) => reader.example().until(/Killed OOMKilled/),
@@ -9,7 +14,7 @@ export const STATES: States = {
       .example()
       .set('cpu', '1000')
       .wait(30_000)
-      .until(/Full speed/),
+      .until(/Not slowed down/),
   'a higher memory limit': (reader) =>
     reader
       .example()

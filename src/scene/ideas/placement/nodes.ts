@@ -51,7 +51,7 @@ function addDoor(sheet: Sheet, name: string, { is }: Verdict, from: Point, to: P
 function addBarrier(sheet: Sheet, name: string, { key, effect }: Taint, area: Rect, isOpen: boolean): void {
   const isRoomy = area.width > 270;
   const short = key.slice(key.lastIndexOf('/') + 1);
-  const meaning = isOpen ? TEXT.tolerated : isRoomy ? TEXT.barrier(effect) : TEXT.barrierShort;
+  const meaning = isOpen ? TEXT.tolerated : isRoomy ? TEXT.barrier(effect) : TEXT.barrierShort(effect);
   const term = isRoomy ? `Taint ${short}:${effect}` : effect === 'NoExecute' ? effect : `Taint ${short}`;
   sheet.add(
     `taint/${name}`,

@@ -4,6 +4,7 @@ import { BAD, GOOD, SOFT } from '../../colours.ts';
 import { columns, type Point, point, type Rect, rect } from '../../geometry.ts';
 import { faded, shifted } from '../kit/marks.ts';
 import { addPod, appTile, tile } from '../kit/pods.ts';
+import { isAdjustable } from '../kit/scheduling.ts';
 import type { Picture, Sheet } from '../kit/sheet.ts';
 import { BODY, text } from '../kit/type.ts';
 import { addRules } from './controls.ts';
@@ -40,8 +41,10 @@ function addNewPod(sheet: Sheet, { app, pod, decision }: Placement, at: Point, s
   const status = isPlaced ? TEXT.placed : decision?.message === undefined ? '' : TEXT.pending;
   const place = sheet.by(shifted(at, 0, -82), shifted(at, 48, -18));
   const style = { width: sheet.by(210, 186), isBold: true, align: sheet.by('middle', 'start') } as const;
+  // The random end of its name shows that each try is another pod.
+  const suffix = pod?.metadata.generateName ? pod.metadata.name.slice(-5) : '';
   sheet.add('new-pod', [
-    text(place, TEXT.newPod, { ...style, size: BODY }),
+    text(place, `${TEXT.newPod} ${suffix}`.trim(), { ...style, size: BODY, isName: true }),
     text(shifted(place, 0, 25), status, { ...style, colour: isPlaced ? GOOD : BAD }),
   ]);
 }
@@ -53,5 +56,6 @@ function restOf(placement: Placement): string {
   if (rule.is === 'apart' || rule.is === 'spread') return TEXT.rest.others;
   const isPassedOver = nodes.some((node) => taintOf(node) && verdictOn(placement, node).is === 'allowed');
   if (isPassedOver && spec?.tolerations?.length) return TEXT.rest.permits;
+  if (rule.is === 'selector' && placement.pod?.spec.nodeName && isAdjustable(placement.app)) return TEXT.rest.anew;
   return rule.is === 'none' && taints.length > 0 ? TEXT.rest.stays : TEXT.rest.usual;
 }

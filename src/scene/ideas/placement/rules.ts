@@ -76,13 +76,17 @@ export interface Verdict {
   readonly reasons?: string;
 }
 
-export function verdictOn(placement: Placement, { metadata: { name } }: Node): Verdict {
+export function verdictOn(placement: Placement, { metadata: { name, labels } }: Node): Verdict {
   if (placement.pod?.spec.nodeName === name) return { is: 'chosen', words: TEXT.chosen };
   const filter = filterOn(placement, name);
   if (filter === undefined) return { is: 'unknown', words: '' };
   if (filter.ok) return { is: 'allowed', words: TEXT.allowed };
   const reasons = filter.reasons.join(', ');
-  const words = refusalWords(filter.plugin, reasons, placement.rule.key === HOSTNAME);
+  const { rule } = placement;
+  // The scheduler stops at the taint, but a toleration alone would not open this node.
+  const lacksLabel = rule.is === 'selector' && rule.value !== undefined && labels?.[rule.key] !== rule.value;
+  const isBoth = lacksLabel && filter.plugin === 'TaintToleration';
+  const words = isBoth ? TEXT.refusals.taintAndLabel : refusalWords(filter.plugin, reasons, rule.key === HOSTNAME);
   return { is: 'refused', words, reasons };
 }
 

@@ -13,7 +13,7 @@ export const STATES: States = {
       .example()
       .press('selector/hdd')
       .wait(8_000)
-      .until(/Also allowed.*placed the pod on worker3?\./),
+      .until(/and wrong label.*Also allowed.*placed the pod on worker3?\./),
   'a toleration only permits': (reader) => reader.example('permits').until(/only permits/),
   'NoSchedule leaves running pods': (reader) => reader.example('evicts').until(/may stay/),
   'NoExecute evicts': (reader) =>
