@@ -62,19 +62,20 @@ function granting({ who, verb, resource, namespace }: Attempt): Act {
 }
 
 export function addOutcome(sheet: Sheet, attempt: Attempt, permit: Permit | undefined): void {
-  const request = `${attempt.verb} ${attempt.resource.name}`;
+  const { who, verb, resource } = attempt;
+  const request = verb === 'get' ? TEXT.triesOne(who.name, resource.name) : TEXT.tries(who.name, verb, resource.name);
   const granter = permit && splitKey(permit.role).name;
   const words =
     granter === undefined ? TEXT.forbidden : (permit?.isByName ? TEXT.grantedByName : TEXT.granted)(granter);
   const width = sheet.by(permit === undefined ? 480 : 620, 460);
   sheet.add('outcome', [
-    pill(sheet.by(point(330, 474), point(10, 539)), request, { width, tone: 'code', isName: true, align: 'start' }),
+    pill(sheet.by(point(330, 474), point(10, 539)), request, { width, isName: true, align: 'start' }),
     text(sheet.by(point(330, 515), point(10, 579)), words, {
       width,
       size: BODY,
       align: 'start',
       isBold: true,
-      isName: true,
+      isName: permit !== undefined,
       colour: permit ? GOOD : BAD,
     }),
   ]);

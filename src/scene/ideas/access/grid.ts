@@ -1,8 +1,8 @@
-/** A table of permissions: a column for each verb. A grant is a tick, and a missing one is an empty cell. */
+/** A table of permissions: a column for each verb. A grant is a tick, and a missing one is a lock. */
 import { type Permit, type Permits, VERBS, type Verb } from '../../../model/pictures/access.ts';
-import { BAD, BRAND, GOOD, INK, INVERSE, mix, SOFT, SURFACE } from '../../colours.ts';
+import { BAD, BRAND, GOOD, INK, INVERSE, mix, ON_APP, OUTLINE, SOFT, SURFACE } from '../../colours.ts';
 import { bottom, centre, inset, point, type Rect, rect, right } from '../../geometry.ts';
-import type { Action } from '../../scene.ts';
+import type { Action, Colour } from '../../scene.ts';
 import { GOOD_SURFACE } from '../kit/colours.ts';
 import { button, choosing, note } from '../kit/controls.ts';
 import { GLYPHS } from '../kit/glyphs.ts';
@@ -27,15 +27,15 @@ export interface Grid {
   readonly title: string;
   readonly rows: readonly Row[];
   readonly mostRows: number;
-  /** The number of the card that grants it, where there are several. */
-  numberOf(permit: Permit): number | undefined;
+  /** The colour of the card that grants it, if that is shown. */
+  colourOf(permit: Permit): Colour | undefined;
 }
 
 const USUAL: readonly Verb[] = ['get', 'list', 'create', 'delete'];
 
 export const cellId = (row: string, verb: Verb): string => `cell/${row}/${verb}`;
 
-export function addGrid(sheet: Sheet, { area, title, rows: all, mostRows, numberOf }: Grid): void {
+export function addGrid(sheet: Sheet, { area, title, rows: all, mostRows, colourOf }: Grid): void {
   const pages = Math.max(1, Math.ceil(all.length / mostRows));
   const page = Number(sheet.choice('page') ?? 0) % pages;
   const rows = all.slice(page * mostRows, (page + 1) * mostRows);
@@ -72,7 +72,7 @@ export function addGrid(sheet: Sheet, { area, title, rows: all, mostRows, number
         cellId(id, verb),
         inset(rect(left + j * width, y, width, height), 4),
         permit,
-        permit && numberOf(permit),
+        permit && colourOf(permit),
         cell(verb),
       );
     }
@@ -95,23 +95,24 @@ function addCell(
   id: string,
   area: Rect,
   permit: Permit | undefined,
-  number: number | undefined,
+  colour: Colour | undefined,
   options: BoxOptions,
 ): void {
   const isTried = sheet.choice('cell') === id;
-  const [at, ink] = [centre(area), permit?.isByName ? GOOD : INVERSE];
+  const [at, ink] = [centre(area), permit?.isByName ? GOOD : colour === undefined ? INVERSE : ON_APP];
   const outline = isTried && { stroke: permit === undefined ? BAD : INK, strokeWidth: 4 };
   const drawing = [
     box(area, {
       radius: 12,
-      fill: permit === undefined ? SURFACE : permit.isByName ? GOOD_SURFACE : GOOD,
+      fill: permit === undefined ? SURFACE : permit.isByName ? GOOD_SURFACE : (colour ?? GOOD),
       isSmooth: true,
       ...outline,
     }),
-    permit !== undefined &&
-      glyph(shifted(at, number === undefined ? 0 : -9), GLYPHS.check, number === undefined ? 30 : 24, ink, 3),
-    number !== undefined && text(shifted(at, 14), `${number}`, { width: 26, colour: ink, isBold: true }),
-    permit === undefined && isTried && cross(at, 17),
+    permit !== undefined
+      ? glyph(at, GLYPHS.check, 30, ink, 3)
+      : isTried
+        ? cross(at, 17)
+        : glyph(at, GLYPHS.lock, 22, OUTLINE),
   ];
   sheet.add(id, drawing, { area, ...options });
 }

@@ -3,7 +3,7 @@ import type { Identity, Permits, Resource, Verb } from '../../../model/pictures/
 import { VERBS } from '../../../model/pictures/access.ts';
 import { SOFT } from '../../colours.ts';
 import { shorten, textWidth } from '../../drawing/measure.ts';
-import { centre, point, type Rect, rect, right } from '../../geometry.ts';
+import { bottom, centre, point, type Rect, rect, right } from '../../geometry.ts';
 import { button, choosing, segments } from '../kit/controls.ts';
 import { GLYPHS } from '../kit/glyphs.ts';
 import { fewOf } from '../kit/pods.ts';
@@ -13,7 +13,7 @@ import { addOutcome, trying } from './attempt.ts';
 import { EXAMPLES } from './examples.ts';
 import { addGrid, cellId, type Row } from './grid.ts';
 import { identityOf, isSystem, keyOfIdentity, namespacesFor } from './identities.ts';
-import { addIdentity, addRoles, holdsIn } from './roles.ts';
+import { addIdentity, addRoles, colourOfCard, holdsIn } from './roles.ts';
 import { TEXT } from './text.ts';
 
 export const picture: Picture = { draw, speed: 1, examples: EXAMPLES };
@@ -24,6 +24,8 @@ interface Entry {
   readonly resource: Resource;
   readonly permits: Permits;
 }
+
+const MOST_ALONE = 2;
 
 const idOf = ({ group, name }: Resource): string => (group === '' ? name : `${name}.${group}`);
 
@@ -44,12 +46,11 @@ function draw(sheet: Sheet): void {
   else {
     const roles = access?.roles ?? [];
     const shown = fewOf(roles, sheet.by(3, 2), (role) => holdsIn(role, namespace));
-    addRoles(sheet, addIdentity(sheet, who), shown, roles.length - shown.length, namespace, table);
+    addRoles(sheet, addIdentity(sheet, who), shown, roles.length - shown.length, namespace);
     addGrid(sheet, {
       ...{ area: table, title: TEXT.may, mostRows: sheet.by(5, 4) },
       rows: entries.map((entry) => rowOf(sheet, entry, namespace, entry.resource.name, {})),
-      numberOf: ({ binding }) =>
-        (shown.length > 1 && shown.findIndex((one) => one.binding === binding) + 1) || undefined,
+      colourOf: ({ binding }) => colourOfCard(shown.findIndex((one) => one.binding === binding)),
     });
     const rest = roles.every((role) => holdsIn(role, namespace)) ? TEXT.rest : TEXT.restElsewhere;
     sheet.say(TEXT.lead(TEXT.kinds[who.kind], who.name, namespace), rest);
@@ -95,12 +96,24 @@ function drawHolders(sheet: Sheet, entries: readonly Entry[], namespace: string,
     .map(({ who, permits }) =>
       rowOf(sheet, { who, resource, permits }, namespace, who.name, { label: `${TEXT.kinds[who.kind]} ${who.name}` }),
     );
+  // A few accounts of the reader's would be lost among those that came with the cluster.
+  const own = holders?.filter(({ who }) => !isSystem(who)).length ?? 0;
+  const isFolded = own > 0 && own <= MOST_ALONE && own < rows.length && sheet.choice('built-in') === undefined;
+  if (isFolded)
+    button(
+      sheet,
+      'built-in',
+      point(table.x + 14, bottom(table) - 38),
+      TEXT.builtIn(rows.length - own),
+      choosing('built-in', 'shown'),
+      { align: 'start', width: 420 },
+    );
   addGrid(sheet, {
     area: table,
     title: TEXT.whoMay(resource.name),
-    rows,
+    rows: isFolded ? rows.slice(0, own) : rows,
     mostRows: sheet.by(6, 8),
-    numberOf: () => undefined,
+    colourOf: () => undefined,
   });
   if (holders?.length === 0)
     sheet.add('nobody', text(centre(table), TEXT.nobody, { width: 440, lines: 2, colour: SOFT }));

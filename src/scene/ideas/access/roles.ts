@@ -1,10 +1,11 @@
 /** The identity, and below it the roles that are bound to it. */
 import { splitKey } from '../../../model/keys.ts';
 import type { BoundRole, Identity } from '../../../model/pictures/access.ts';
-import { BAD, BRAND, GOOD, INK, INVERSE, SOFT, SURFACE } from '../../colours.ts';
-import { bottom, centre, point, type Rect, rect, right } from '../../geometry.ts';
+import { APP_COLOURS, BAD, BRAND, INK, ON_APP, SOFT, SURFACE } from '../../colours.ts';
+import { bottom, centre, point, type Rect, rect } from '../../geometry.ts';
+import type { Colour } from '../../scene.ts';
 import { GLYPHS } from '../kit/glyphs.ts';
-import { arrow, box, disc, faded, glyph, line, shifted } from '../kit/marks.ts';
+import { box, faded, glyph, line } from '../kit/marks.ts';
 import type { Sheet } from '../kit/sheet.ts';
 import { named, TITLE, text } from '../kit/type.ts';
 import { keyOfIdentity } from './identities.ts';
@@ -13,8 +14,12 @@ import { TEXT } from './text.ts';
 export const holdsIn = ({ binding }: BoundRole, namespace: string): boolean =>
   ['', namespace].includes(splitKey(binding).namespace);
 
+/** A role's card and the cells that it grants have one colour. There is none for a role that is not shown. */
+export const colourOfCard = (place: number): Colour | undefined => ROLE_COLOURS[place];
+const ROLE_COLOURS = ['lime', 'lilac', 'aqua'].map((name) => APP_COLOURS.find((one) => one.includes(name)));
+
 export function addIdentity(sheet: Sheet, who: Identity): Rect {
-  const area = sheet.by(rect(8, 8, 284, 108), rect(8, 4, 464, 62));
+  const area = sheet.by(rect(8, 8, 302, 108), rect(8, 4, 464, 62));
   const [key, { y }] = [keyOfIdentity(who), centre(area)];
   const style = { width: area.width - 90, align: 'start' } as const;
   const words = sheet.isNarrow
@@ -36,19 +41,12 @@ export function addIdentity(sheet: Sheet, who: Identity): Rect {
   return area;
 }
 
-/** A role that does not hold in the namespace steps back, and no arrow leads from it to the table. */
-export function addRoles(
-  sheet: Sheet,
-  card: Rect,
-  shown: readonly BoundRole[],
-  more: number,
-  namespace: string,
-  table: Rect,
-): void {
+/** A role that does not hold in the namespace steps back. */
+export function addRoles(sheet: Sheet, card: Rect, shown: readonly BoundRole[], more: number, namespace: string): void {
   const areaOf = (i: number): Rect =>
     sheet.by(
-      rect(46, 142 + i * 102, 246, 88),
-      rect(shown.length === 1 ? 110 : 8 + i * 236, 84, shown.length === 1 ? 260 : 228, 80),
+      rect(46, 142 + i * 102, 264, 88),
+      rect(shown.length === 1 ? 110 : 8 + i * 236, 84, shown.length === 1 ? 260 : 228, 88),
     );
   if (shown.length === 0)
     sheet.add('no-role', text(centre(areaOf(0)), TEXT.noRole, { width: 228, lines: 2, colour: SOFT }));
@@ -61,29 +59,19 @@ export function addRoles(
       ? TEXT.noSuchRole
       : binding.namespace === ''
         ? TEXT.boundEverywhere
-        : TEXT.boundIn(binding.namespace);
+        : (sheet.isNarrow || binding.namespace.length > 5 ? TEXT.onlyIn : TEXT.boundIn)(binding.namespace);
     const link = sheet.by(
       [point(26, bottom(card)), point(26, y), point(area.x, y)],
       [point(x, bottom(card)), point(x, area.y)],
     );
-    const onward = sheet.by(
-      [point(right(area), y), point(table.x - 3, y)],
-      [point(x, bottom(area)), point(x, table.y - 2)],
-    );
-    sheet.lines(`link/${role.binding}`, [
-      line(link, { stroke: BRAND, strokeWidth: 4 }),
-      holds && arrow(onward, GOOD, 4),
-    ]);
+    sheet.lines(`link/${role.binding}`, line(link, { stroke: BRAND, strokeWidth: 4 }));
     const width = area.width - 16;
     const drawing = [
       box(area, { fill: SURFACE, stroke: BRAND }),
-      named(point(x, y - 24), kind, name, { width, kindColour: BRAND }),
-      text(point(x, y + 2), sheet.by(TEXT.by(binding.kind), binding.kind), { width, colour: SOFT }),
-      text(point(x, y + 25), where, { width, colour: exists ? SOFT : BAD, isName: true }),
-      shown.length > 1 && [
-        disc(shifted(area, 2, -2), 14, { fill: GOOD }),
-        text(shifted(area, 2, -2), `${i + 1}`, { width: 20, colour: INVERSE, isBold: true }),
-      ],
+      holds && box(rect(area.x + 3, area.y + 3, area.width - 6, 31), { radius: 11, fill: colourOfCard(i) }),
+      named(point(x, area.y + 19), kind, name, { width, ...(holds && { colour: ON_APP, kindColour: ON_APP }) }),
+      text(point(x, y + 5), sheet.by(TEXT.by(binding.kind), binding.kind), { width, colour: SOFT }),
+      text(point(x, y + 28), where, { width, colour: exists ? SOFT : BAD, isName: true }),
     ];
     sheet.add(role.binding, faded(drawing, !holds && exists), {
       label: `${kind} ${name}, ${binding.kind} ${binding.name}, ${where}`,

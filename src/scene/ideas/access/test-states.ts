@@ -10,7 +10,7 @@ function tried(reader: Reader, cell: RegExp, answer: 'yes' | 'no'): Reader {
 export const STATES: States = {
   'an account that may only read': (reader) => reader.example().until(/Role reader.*may do what is ticked/),
   'a request is forbidden': (reader) =>
-    tried(reader.example(), /pods\/delete/, 'no').until(/Forbidden: no Role grants it/),
+    tried(reader.example(), /pods\/delete/, 'no').until(/Forbidden: nothing grants it in this namespace/),
   'it is granted, and two Roles add up': (reader) =>
     reader
       .example()
@@ -20,12 +20,18 @@ export const STATES: States = {
   'another namespace': (reader) =>
     tried(reader.example('two').press('namespace'), /pods\/get/, 'no').until(/Forbidden.*only in its own namespace/),
   'a ClusterRole through a RoleBinding': (reader) =>
-    tried(reader.example('local').press('namespace'), /pods\/list/, 'no').until(/ClusterRole reader by RoleBinding/),
+    tried(reader.example('local').press('namespace'), /pods\/list/, 'no').until(/ClusterRole reader via RoleBinding/),
   'a ClusterRole through a ClusterRoleBinding': (reader) =>
     tried(reader.example('global').press('namespace'), /pods\/list/, 'yes').until(/in all namespaces.*Allowed: reader/),
   'who may do this': (reader) =>
     reader
       .example('two')
       .press('mode/all')
-      .until(/Who may use pods.*support/),
+      .until(/^(?!.*system:).*Who may use pods.*support/),
+  'the built-in accounts': (reader) =>
+    reader
+      .example('two')
+      .press('mode/all')
+      .press('built-in')
+      .until(/support.*system:/),
 };

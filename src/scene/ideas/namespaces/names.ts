@@ -3,15 +3,15 @@ import type { Service } from '../../../model/api/generated/types.ts';
 import { splitKey } from '../../../model/keys.ts';
 import type { PastRequest } from '../../../model/pictures/past.ts';
 import { keyOfObject } from '../../apps.ts';
-import { BAD, GOOD, INK, SOFT } from '../../colours.ts';
+import { BAD, BRAND, GOOD, INK, mix, SOFT } from '../../colours.ts';
 import { textWidth } from '../../drawing/measure.ts';
 import { type Point, point, type Rect, rect, right } from '../../geometry.ts';
 import { doing } from '../kit/acts.ts';
-import { TRAY } from '../kit/colours.ts';
+import { CONTROLLER, TRAY } from '../kit/colours.ts';
 import { button, note } from '../kit/controls.ts';
 import { box, shifted } from '../kit/marks.ts';
 import { addPod, fewOf } from '../kit/pods.ts';
-import { cross, grouping, pill, pipe, serviceSign, thinLine, tick } from '../kit/shapes.ts';
+import { cross, pill, pipe, serviceSign, thinLine, tick } from '../kit/shapes.ts';
 import type { Sheet } from '../kit/sheet.ts';
 import { ownObjects } from '../kit/subjects.ts';
 import {
@@ -42,6 +42,14 @@ const NARROW: typeof WIDE = {
   curl: rect(8, 4, 464, 48),
 };
 const MOST_NAMES = 4;
+
+/** Each of the two namespaces has a colour, which also marks its part of a name. */
+const hueOfPlace = (place: number): string => (place === 0 ? BRAND : CONTROLLER);
+
+function paintOf(place: number, strength: number): { fill: string; stroke: string; strokeWidth: number } {
+  const hue = hueOfPlace(place);
+  return { fill: mix(hue, strength), stroke: hue, strokeWidth: 2 };
+}
 
 export function drawNames(sheet: Sheet, home: string, others: readonly string[], traffic: Traffic): void {
   const places = sheet.by(WIDE, NARROW);
@@ -77,12 +85,13 @@ export function drawNames(sheet: Sheet, home: string, others: readonly string[],
     }
     sheet.backdrop(
       `Namespace//${namespace}`,
-      sheet.isNarrow && i === 1
-        ? [
-            box(area, { radius: 24, stroke: SOFT, strokeWidth: 2 }),
-            named(point(area.x + 76, area.y + 30), 'Namespace', namespace, { width: 310, align: 'start' }),
-          ]
-        : grouping(area, 'Namespace', namespace),
+      [
+        box(area, { radius: 24, ...paintOf(i, 8), isDashed: true }),
+        named(shifted(area, sheet.isNarrow && i === 1 ? 76 : 22, 30), 'Namespace', namespace, {
+          width: area.width - sheet.by(44, i === 1 ? 158 : 44),
+          align: 'start',
+        }),
+      ],
       {
         label: `Namespace ${namespace}`,
         selects: { type: 'object', key: `Namespace//${namespace}` },
@@ -153,7 +162,7 @@ export function drawNames(sheet: Sheet, home: string, others: readonly string[],
     sheet.say(TEXT.leadIdle, TEXT.restAway);
     return;
   }
-  addSearch(sheet, places.dns, last);
+  addSearch(sheet, places.dns, last, [home, away]);
   for (const request of traffic.requests.slice(-8)) {
     const way = ways.get(serviceOf(sheet, request) ?? '');
     if (way !== undefined) sheet.bead(request, request.status === undefined ? way.slice(0, -1) : way, colour);
@@ -172,16 +181,25 @@ export function drawNames(sheet: Sheet, home: string, others: readonly string[],
   )
     note(sheet, 'url', sheet.by(point(512, 38), point(300, 48)), TEXT.tryName(other), {
       side: sheet.by('right', 'below'),
-      width: 400,
+      width: sheet.by(210, 400),
+      lines: sheet.by(2, 1),
     });
   const found = target && splitKey(target);
   if (found && last.status !== undefined && !sheet.isNarrow && (found.namespace !== home || last.host === wanted))
     sheet.add(
       'remark',
-      pill(point(found.namespace === home ? 306 : 400, 326), found.namespace === home ? TEXT.stays : TEXT.crosses, {
+      pill(point(300, 326), found.namespace === home ? TEXT.stays : TEXT.crosses, {
         width: 400,
         colour: found.namespace === home ? INK : GOOD,
         tone: found.namespace === home ? 'plain' : 'good',
+      }),
+    );
+  if (found && last.status !== undefined && !sheet.isNarrow)
+    sheet.add(
+      'answer',
+      pill(point(948, 38), TEXT.answer(found.namespace), {
+        ...{ width: 216, align: 'end', isName: true },
+        paint: paintOf(Number(found.namespace !== home), 18),
       }),
     );
   if (isUnknown) sheet.say(TEXT.leadUnknown(last.host, home), TEXT.restUnknown);
@@ -217,7 +235,12 @@ function addService(sheet: Sheet, service: Service, at: Point, colour: string | 
 }
 
 /** The names that the resolver has tried: what was typed, and what it has added. */
-function addSearch(sheet: Sheet, area: Rect, { host, names = [], lookUp }: PastRequest): void {
+function addSearch(
+  sheet: Sheet,
+  area: Rect,
+  { host, names = [], lookUp }: PastRequest,
+  namespaces: readonly (string | undefined)[],
+): void {
   const tried = names.slice(0, lookUp?.queries || 1);
   const shown = fewOf(tried, MOST_NAMES, (name) => name === tried.at(-1));
   const style = { size: sheet.by(23, 19), isMono: true, isName: true, align: 'start' } as const;
@@ -229,8 +252,8 @@ function addSearch(sheet: Sheet, area: Rect, { host, names = [], lookUp }: PastR
       sheet.isNarrow
         ? text(point(area.x + 14, area.y + 18), TEXT.search, { width: 440, isBold: true, align: 'start' })
         : text(point(area.x + 22, area.y + area.height / 2), TEXT.search, {
-            width: 210,
-            lines: 3,
+            width: 216,
+            lines: 4,
             size: 23,
             isBold: true,
             align: 'start',
@@ -239,9 +262,18 @@ function addSearch(sheet: Sheet, area: Rect, { host, names = [], lookUp }: PastR
         const y = sheet.by(area.y + area.height / 2 + (i - (shown.length - 1) / 2) * 38, area.y + 46 + i * 27);
         const isFound = name === lookUp?.name;
         const typedWidth = Math.min(end - x, textWidth(host, { ...style, isBold: true }));
+        // A try that fails on the way to the right name is no error.
+        const isPassed = !isFound && shown.includes(lookUp?.name ?? '');
+        const [, before = '', namespace = ''] = /^(.*\.)([^.]+)\.svc\./.exec(name) ?? [];
+        const place =
+          isFound && textWidth(name, { ...style, isBold: true }) < end - x ? namespaces.indexOf(namespace) : -1;
         return [
-          (isFound ? tick : cross)(point(x - 24, y), sheet.by(15, 12)),
-          text(point(x, y), host, { ...style, width: end - x, isBold: true, colour: INK }),
+          place >= 0 &&
+            box(rect(x + textWidth(before, style), y + sheet.by(15, 12), textWidth(namespace, style), 5), {
+              fill: hueOfPlace(place),
+            }),
+          !isPassed && (isFound ? tick : cross)(point(x - 24, y), sheet.by(15, 12)),
+          text(point(x, y), host, { ...style, width: end - x, isBold: !isPassed, colour: isPassed ? SOFT : INK }),
           end - x - typedWidth > 60 &&
             text(point(x + typedWidth, y), name.slice(host.length), {
               ...style,
@@ -249,11 +281,11 @@ function addSearch(sheet: Sheet, area: Rect, { host, names = [], lookUp }: PastR
               colour: SOFT,
             }),
           !sheet.isNarrow &&
-            text(point(right(area) - 18, y), isFound ? TEXT.found : TEXT.unknown, {
+            text(point(right(area) - 18, y), isFound ? TEXT.found : isPassed ? TEXT.next : TEXT.unknown, {
               width: 120,
-              isBold: true,
+              isBold: !isPassed,
               align: 'end',
-              colour: isFound ? GOOD : BAD,
+              colour: isFound ? GOOD : isPassed ? SOFT : BAD,
             }),
         ];
       }),

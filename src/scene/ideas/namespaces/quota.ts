@@ -7,8 +7,8 @@ import { bottom, centre, point, type Rect, rect, right } from '../../geometry.ts
 import { doing, patch, scale } from '../kit/acts.ts';
 import { button, note } from '../kit/controls.ts';
 import { GLYPHS } from '../kit/glyphs.ts';
-import { box, shifted } from '../kit/marks.ts';
-import { addMore, addPod, appTile, grid, tile } from '../kit/pods.ts';
+import { box } from '../kit/marks.ts';
+import { addMore, addPod, grid } from '../kit/pods.ts';
 import { cross, grouping } from '../kit/shapes.ts';
 import type { Sheet } from '../kit/sheet.ts';
 import { ownObjects } from '../kit/subjects.ts';
@@ -107,15 +107,7 @@ function addNamespace(sheet: Sheet, namespace: string, area: Rect, isHome: boole
   for (const [i, at] of cells.places.entries()) {
     const pod = i < standing ? pods[i] : undefined;
     if (pod !== undefined) addPod(sheet, pod, at, cells.size);
-    else
-      sheet.add(
-        `refused/${namespace}/${i}`,
-        [
-          tile(at, cells.size, appTile(apps.find(refusedOf), 'pending')),
-          cross(shifted(at, cells.size * 0.42, -cells.size * 0.42)),
-        ],
-        { label: TEXT.refused(1) },
-      );
+    else sheet.add(`refused/${namespace}/${i}`, cross(at, cells.size * 0.3), { label: TEXT.refused(1) });
   }
   addMore(sheet, `more/${namespace}`, cells);
   const y = bottom(area) - 36;

@@ -16,6 +16,8 @@ export interface Party {
   readonly key: string;
   readonly name: string;
   readonly namespace: string;
+  /** Whether an app in another namespace has the same name. */
+  readonly hasTwin?: boolean;
 }
 
 function partyOf(app: App | undefined): Party | undefined {
@@ -27,8 +29,12 @@ function partyOf(app: App | undefined): Party | undefined {
   return { app, pod, key: keyOfObject(pod), name, namespace };
 }
 
-export const partiesOf = ({ apps }: Sheet): Party[] =>
-  apps.all.flatMap((app) => (app.isSystem ? [] : (partyOf(app) ?? [])));
+export function partiesOf({ apps }: Sheet): Party[] {
+  const all = apps.all.flatMap((app) => (app.isSystem ? [] : (partyOf(app) ?? [])));
+  const homes = new Map(all.map(({ name, namespace }) => [name, namespace]));
+  const twins = new Set(all.filter(({ name, namespace }) => homes.get(name) !== namespace).map(({ name }) => name));
+  return all.map((one) => ({ ...one, hasTwin: twins.has(one.name) }));
+}
 
 export const wallOf = ({ state }: Sheet, { pod }: Party, direction: 'Ingress' | 'Egress'): NetworkPolicy[] =>
   policiesOf(storeOf(state), direction, pod);
@@ -61,11 +67,16 @@ export interface Pair {
   readonly why: string;
 }
 
-export function pairOf(reach: Reach | undefined, from: Party, to: Pick<Party, 'key' | 'name'>): Pair | undefined {
+export function pairOf(
+  reach: Reach | undefined,
+  from: Party,
+  to: Pick<Party, 'key' | 'name'> & Partial<Party>,
+): Pair | undefined {
   const [passage, names] = [reach?.[from.key]?.[to.key], reach?.[from.key]?.[DNS]];
   if (passage === undefined) return undefined;
   const { egress, ingress, open, closed } = passage;
-  const ends = [from.name, to.name] as const;
+  const isAway = to.namespace !== undefined && to.namespace !== from.namespace;
+  const ends = [isAway || from.hasTwin ? `${from.name}.${from.namespace}` : from.name, to.name] as const;
   const pair = (verdict: Verdict, why: string): Pair => ({ verdict, passage, why });
   if (!passes(egress)) return pair('out', TEXT.why.out(...ends, listed(egress.policies)));
   if (!passes(ingress)) return pair('in', TEXT.why.in(...ends, listed(ingress.policies)));

@@ -18,9 +18,14 @@ const wordsOf = (selector: LabelSelector): string =>
     .replace('kubernetes.io/metadata.name=', '')
     .replace(/[\w.-]+\.\w+\//g, '…/');
 
-function conditionsOf({ podSelector, namespaceSelector, ipBlock }: NetworkPolicyPeer, { ports }: PolicyRule): string[] {
+function conditionsOf(
+  { podSelector, namespaceSelector, ipBlock }: NetworkPolicyPeer,
+  { ports }: PolicyRule,
+  hasStrangers: boolean,
+): string[] {
   const [pods, namespaces] = [podSelector && wordsOf(podSelector), namespaceSelector && wordsOf(namespaceSelector)];
   const who = [ipBlock?.cidr, pods, namespaces && TEXT.namespace(namespaces)].filter(Boolean) as string[];
+  if (hasStrangers && pods && namespaceSelector === undefined) who.push(TEXT.here);
   const everybody = namespaceSelector ? TEXT.anyNamespace : podSelector ? TEXT.ownPods : TEXT.anybody;
   const where = ports
     .map(({ port, protocol, endPort }) => `${port ?? protocol}${endPort ? `-${endPort}` : ''}`)
@@ -36,10 +41,13 @@ export function labelAskedOf(policies: readonly NetworkPolicy[], { metadata }: P
   return key && `${key.replace(/.*\//, '…/')}=${metadata.labels?.[key]}`;
 }
 
-export function addRuleList(sheet: Sheet, area: Rect, policies: readonly NetworkPolicy[]): void {
+/** `hasStrangers`: pods of other namespaces call too, so a card says where its labels count. */
+export function addRuleList(sheet: Sheet, area: Rect, policies: readonly NetworkPolicy[], hasStrangers: boolean): void {
   const entries = policies
     .flatMap((one) => rulesOf(one, 'Ingress'))
-    .flatMap((rule) => (rule.peers.length === 0 ? [{}] : rule.peers).map((peer) => conditionsOf(peer, rule)));
+    .flatMap((rule) =>
+      (rule.peers.length === 0 ? [{}] : rule.peers).map((peer) => conditionsOf(peer, rule, hasStrangers)),
+    );
   const { x } = centre(area);
   const { width } = area;
   const heading =

@@ -92,8 +92,10 @@ export function drawTable(sheet: Sheet, target: Party, parties: readonly Party[]
       choosing('page', `${page + 1}`),
       { align: sheet.by('start', 'end') },
     );
+  const allowed = pairs.filter(({ pair }) => pair.passage.open.length > 0);
+  const partial = allowed.filter(({ pair }) => isBlocked(pair) || pair.verdict === 'partly').length;
   sheet.say(
-    TEXT.leadTable(pairs.filter(({ pair }) => pair.passage.open.length > 0).length, pairs.length),
+    `${TEXT.leadTable(allowed.length, pairs.length)}${partial > 0 ? ` ${TEXT.partly(partial)}` : ''}`,
     chosen?.pair.why ?? TEXT.bothSides,
   );
 }

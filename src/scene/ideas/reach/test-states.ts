@@ -2,7 +2,7 @@ import type { States } from '../testing/reader.ts';
 
 export const STATES: States = {
   'a wall with one gate': (reader) =>
-    reader.example().until(/Lets in only pods with app=stock.*No rule of protect-db lets (shop|client) into db/),
+    reader.example().until(/Lets in only pods with app=stock.*no rule lets (shop|client) into db .checked: protect-db/),
   'two policies in one wall': (reader) =>
     reader
       .example()
@@ -10,7 +10,7 @@ export const STATES: States = {
       .wait(7_000)
       .until(/2 NetworkPolicies add up.*app=shop/),
   'no policy': (reader) => reader.example('open').until(/No NetworkPolicy limits what comes into db/),
-  'default deny': (reader) => reader.example('deny').until(/default-deny Lets nobody in/),
+  'default deny': (reader) => reader.example('deny').until(/default-deny Lets no other pod in/),
   'outgoing walls': (reader) => reader.example('egress').until(/(?=.*no rule allows DNS)(?=.*no rule lets it out)/),
   'DNS is allowed': (reader) =>
     reader
@@ -18,8 +18,9 @@ export const STATES: States = {
       .press('fix/Pod/default/shop')
       .wait(7_000)
       .until(/^(?!.*no rule allows DNS)/),
-  and: (reader) => reader.example('and').until(/app=monitor and namespace ops.*no rule lets it in/),
-  or: (reader) => reader.example('or').until(/^(?!.*no rule).*app=monitor or namespace ops/),
+  and: (reader) =>
+    reader.example('and').until(/app=monitor and namespace ops.*no rule lets it in.*lets monitor\.default into/),
+  or: (reader) => reader.example('or').until(/^(?!.*no rule).*app=monitor and in this namespace or namespace ops/),
   'a cell names its rule': (reader) =>
     reader
       .example()

@@ -49,6 +49,7 @@ export function drawWalls(sheet: Sheet, target: Party, parties: readonly Party[]
     target,
     places,
     callers.every((one) => pairs.get(one)?.verdict === 'open'),
+    callers.some((one) => !isNear(one)),
   );
   const blocked = callers.find((one) => [pairs.get(one)].some((pair) => pair && isBlocked(pair)));
   for (const [i, caller] of callers.entries()) {
@@ -69,7 +70,13 @@ export function drawWalls(sheet: Sheet, target: Party, parties: readonly Party[]
   sheet.say((hasWall ? TEXT.leadWalled : TEXT.leadOpen)(target.name), hasWall || blocked ? why : '');
 }
 
-function addTarget(sheet: Sheet, target: Party, { wall, target: at, rules }: Places, isAllOpen: boolean): boolean {
+function addTarget(
+  sheet: Sheet,
+  target: Party,
+  { wall, target: at, rules }: Places,
+  isAllOpen: boolean,
+  hasStrangers: boolean,
+): boolean {
   const policies = wallOf(sheet, target, 'Ingress');
   const [only] = policies;
   const title = sheet.by(point(centre(wall).x, 22), point(240, bottom(wall) + 24));
@@ -95,7 +102,7 @@ function addTarget(sheet: Sheet, target: Party, { wall, target: at, rules }: Pla
     label: policies.map(({ metadata }) => metadata.name).join(', '),
     selects: { type: 'object', key: keyOfObject(only) },
   });
-  addRuleList(sheet, rules, policies);
+  addRuleList(sheet, rules, policies, hasStrangers);
   button(
     sheet,
     'wall',

@@ -7,7 +7,7 @@ import { centre, type Point, point, rect } from '../../geometry.ts';
 import { doing, patch, typed } from '../kit/acts.ts';
 import { button, field, note, segments } from '../kit/controls.ts';
 import { GLYPHS } from '../kit/glyphs.ts';
-import { line, shifted } from '../kit/marks.ts';
+import { curve, line, shifted } from '../kit/marks.ts';
 import { badge, cross, person, pill, pipe, thinLine } from '../kit/shapes.ts';
 import type { Picture, Sheet } from '../kit/sheet.ts';
 import { isGood, REQUEST, resultOf, TRAFFIC } from '../kit/traffic.ts';
@@ -26,7 +26,7 @@ function draw(sheet: Sheet): void {
   if (site === undefined) return;
   const { last, rules, requests } = site;
   const area = proxyArea(sheet);
-  const exits = addTable(sheet, site);
+  const { exits, door } = addTable(sheet, site);
   const user = sheet.by(point(60, centre(area).y + 30), point(50, 104));
   const entry = sheet.by(point(area.x, user.y), point(user.x, area.y));
   const winner = rules.find(({ verdict }) => verdict === 'wins');
@@ -36,26 +36,27 @@ function draw(sheet: Sheet): void {
       'asks',
       line([point(user.x, 70), shifted(user, 0, -52)], { stroke: BRAND, isDotted: true, strokeWidth: 4 }),
     );
-  sheet.lines('in', last ? pipe([user, entry], isStopped ? BAD : REQUEST, 18) : thinLine([user, entry]));
+  const wayIn = door === undefined ? [user, entry] : [user, ...curve(shifted(user, 40), door)];
+  sheet.lines('in', last ? pipe(wayIn, isStopped ? BAD : REQUEST, 18) : thinLine([user, entry]));
   sheet.add('user', person(user, last !== undefined && !isGood(last), sheet.by(1.4, 1.1)), { label: TRAFFIC.outside });
-  if (isStopped) sheet.add('cross', cross(shifted(entry, sheet.by(-20, 0), sheet.by(0, -14)), 18));
-  if (last?.isTls) addLock(sheet, user);
+  // A request that the proxy has answered has got into it.
+  const depth = last?.status === undefined ? sheet.by(-20, -14) : 8;
+  if (isStopped)
+    sheet.add('cross', cross(shifted(entry, sheet.by(depth, 0), sheet.by(0, depth)), 18), { layer: 'control' });
+  if (last?.isTls) addLock(sheet, user, wayIn[Math.floor(wayIn.length / 2)] as Point);
   addResult(sheet, site, user, isStopped);
   for (const request of requests.slice(-8)) {
-    const onward =
-      exits.get(request.pod ?? '') ??
-      (request.status === 503 ? exits.get(winner?.backends[0]?.service ?? '') : undefined);
-    sheet.bead(request, [user, entry, ...(onward ?? [])], REQUEST);
+    sheet.bead(request, [...wayIn, ...(exits.get(request.pod ?? '') ?? [])], REQUEST);
   }
   addControls(sheet, site);
   say(sheet, site);
 }
 
-function addLock(sheet: Sheet, user: Point): void {
-  const at = sheet.by(shifted(user, 96), shifted(user, 0, 54));
+function addLock(sheet: Sheet, user: Point, middle: Point): void {
+  const at = sheet.by(middle, shifted(user, 0, 54));
   sheet.add('lock', [
     badge(at, GLYPHS.lock, GOOD, sheet.by(20, 15)),
-    text(sheet.by(shifted(user, 50, -70), shifted(at, 40)), TEXT.encrypted, {
+    text(sheet.by(shifted(user, 50, -150), shifted(at, 40)), TEXT.encrypted, {
       width: sheet.by(196, 380),
       lines: sheet.by(2, 1),
       colour: SOFT,
@@ -67,7 +68,7 @@ function addLock(sheet: Sheet, user: Point): void {
 function addResult(sheet: Sheet, { last, isFollowed }: Site, user: Point, isStopped: boolean): void {
   if (last === undefined) return;
   const style = { size: BODY, isBold: true, colour: isGood(last) ? GOOD : BAD };
-  const at = sheet.by(point(108, user.y + 76), point(96, 122));
+  const at = sheet.by(point(isStopped ? 108 : 76, user.y + 76), point(96, 122));
   const cause = isStopped && last.status !== undefined && isFollowed;
   const words = sheet.isNarrow && cause ? `${last.status}: ${TEXT.noRule}` : resultOf(last);
   sheet.add(
@@ -75,7 +76,9 @@ function addResult(sheet: Sheet, { last, isFollowed }: Site, user: Point, isStop
     text(
       at,
       words,
-      sheet.isNarrow ? { ...style, width: 370, align: 'start' } : { ...style, width: 200, lines: 2, grows: 'down' },
+      sheet.isNarrow
+        ? { ...style, width: 370, align: 'start' }
+        : { ...style, width: isStopped ? 200 : 140, lines: isStopped ? 2 : 4, grows: 'down' },
     ),
   );
   if (cause && !sheet.isNarrow)

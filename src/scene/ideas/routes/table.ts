@@ -9,7 +9,7 @@ import { BAD, BRAND, INK, mix, OUTLINE, SOFT, SURFACE } from '../../colours.ts';
 import { textWidth } from '../../drawing/measure.ts';
 import { bottom, centre, type Point, point, type Rect, rect, right } from '../../geometry.ts';
 import type { Colour } from '../../scene.ts';
-import { TRAY } from '../kit/colours.ts';
+import { pipeColour, TRAY } from '../kit/colours.ts';
 import { box, curve, shifted } from '../kit/marks.ts';
 import { addPod, fewOf } from '../kit/pods.ts';
 import { cross, pill, pipe, serviceSign, thinLine, tick } from '../kit/shapes.ts';
@@ -34,7 +34,8 @@ function wordsOf({ match }: RouteRule): string {
   return `${path.type === 'Exact' ? '= ' : path.type === 'PathPrefix' ? '' : '~ '}${value} ${others}`.trim();
 }
 
-export function addTable(sheet: Sheet, site: Site): Exits {
+/** `door` is where requests enter the rule that wins. */
+export function addTable(sheet: Sheet, site: Site): { exits: Exits; door?: Point } {
   const { object, proxy, isFollowed, gateway } = site;
   const area = proxyArea(sheet);
   const own = keyOfObject(object);
@@ -75,6 +76,8 @@ export function addTable(sheet: Sheet, site: Site): Exits {
   const winner = rules.find(({ verdict }) => verdict === 'wins');
   const all = [...new Set(rules.flatMap(({ backends }) => backends.map(({ service }) => service)))];
   const services = fewOf(all, sheet.by(3, 2), (key) => winner?.backends.some(({ service }) => service === key));
+  const row = winner && rows[rules.indexOf(winner)];
+  const door = row && !sheet.isNarrow ? point(area.x, centre(row).y) : undefined;
   const exits = new Map<string, readonly Point[]>();
   for (const [i, service] of services.entries()) {
     const lane = i - (services.length - 1) / 2;
@@ -92,12 +95,13 @@ export function addTable(sheet: Sheet, site: Site): Exits {
         );
       const isTaken = rule === winner && share > 0 && !isRedirect(site);
       const isEmpty = countEndpoints(sheet.state, service).ready === 0;
-      const colour = isEmpty ? BAD : REQUEST;
+      // Without a pod to send them to, the proxy answers requests itself.
+      if (isTaken && isEmpty && rule.backends.length === 1) sheet.add('no-exit', cross(from, 16), { layer: 'control' });
       sheet.lines(
         `way/${n}/${service}`,
-        isTaken ? pipe(way, colour, rule.backends.length > 1 ? 6 + 30 * share : 18) : thinLine(way),
+        isTaken && !isEmpty ? pipe(way, REQUEST, rule.backends.length > 1 ? 6 + 30 * share : 18) : thinLine(way),
       );
-      if (isTaken) exits.set(service, way);
+      if (isTaken && !isEmpty) exits.set(service, way);
       if (rule.backends.length > 1 && rule === (winner ?? rules.find(({ backends }) => backends.length > 1)))
         sheet.add(
           `share/${service}`,
@@ -110,7 +114,7 @@ export function addTable(sheet: Sheet, site: Site): Exits {
     }
     addBackend(sheet, service, at, exits);
   }
-  return exits;
+  return { exits, door };
 }
 
 export const isRedirect = ({ last }: Site): boolean =>
@@ -131,12 +135,17 @@ function addRule(sheet: Sheet, site: Site, rule: RouteRule, area: Rect, i: numbe
           );
   const [left, half] = [area.x + 16, (area.width - 32) / 2];
   const colour = verdict === undefined || wins ? INK : SOFT;
-  const hasHosts = site.rules.some((other) => other.host !== host) || verdict === 'other-host';
-  const words = `${hasHosts ? host : ''}${wordsOf(rule)}`;
+  const words = `${host}${wordsOf(rule)}`;
   const gap = area.height > 100 ? 22 : area.height > 70 ? 18 : 13;
   sheet.add(
     `rule/${i}`,
     [
+      wins &&
+        !sheet.isNarrow &&
+        box(rect(area.x - 16, y - 9, area.width + (isRedirect(site) ? 16 : 32), 18), {
+          radius: 0,
+          fill: pipeColour(REQUEST),
+        }),
       box(area, {
         fill: wins ? mix(colourOfService(sheet, backends[0]?.service), 30) : SURFACE,
         stroke: wins ? INK : OUTLINE,

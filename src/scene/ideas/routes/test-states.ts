@@ -13,7 +13,7 @@ export const STATES: States = {
       .example('absent')
       .press('install')
       .until(/200 OK/),
-  hosts: (reader) => reader.example('hosts').until(/shop.test\/.*shop matches.*stock.test\/.*another host/),
+  hosts: (reader) => reader.example('hosts').until(/shop.test\/.*shop matches.*stock.test\/.*host differs/),
   '404 without a rule': (reader) =>
     reader
       .example('hosts')

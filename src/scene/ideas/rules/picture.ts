@@ -65,7 +65,7 @@ function addHeading(sheet: Sheet, { service, kept, isFresh, isNftables, total, t
   if (kept !== undefined)
     sheet.add(
       'remark',
-      pill(sheet.by(point(140, 112), point(76, 170)), TEXT.skips, { ...room, width: sheet.by(420, 262) }),
+      pill(sheet.by(point(140, 112), point(76, 170)), TEXT.remembered, { ...room, width: sheet.by(420, 262) }),
     );
   else if (isFresh)
     sheet.add('remark', pill(shifted(place, 0, sheet.by(-18, -10)), TEXT.rewritten, { ...room, tone: 'good' }));

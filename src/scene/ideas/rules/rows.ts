@@ -37,6 +37,9 @@ export const layoutOf = (sheet: Sheet): typeof WIDE => sheet.by(WIDE, NARROW);
 
 const RULE_HEIGHT = 62;
 
+/** Whether each request has the same chance of each of several pods. */
+const isEven = ({ total, kept, tree }: RuleTable): boolean => total > 1 && kept === undefined && !tree?.stickySeconds;
+
 export function addRows(sheet: Sheet, table: RuleTable): void {
   const { rows, total, kept, requests, isNftables } = table;
   const places = layoutOf(sheet);
@@ -78,17 +81,14 @@ export function addRows(sheet: Sheet, table: RuleTable): void {
           : [pipe(down, REQUEST, widthOf(total - row.place)), pipe(across, REQUEST, Math.min(24, widthOf(1)))],
       );
       addRule(sheet, table, row, y);
-      if (i > 0 && !isNftables && pitch > 100)
+      if (isEven(table) && !sheet.isNarrow)
         sheet.add(
-          `else/${i}`,
-          faded(
-            text(point(places.sender.x + 28, y - pitch / 2), TEXT.otherwise, {
-              width: 200,
-              colour: SOFT,
-              align: 'start',
-            }),
-            kept !== undefined,
-          ),
+          `share/${i}`,
+          text(point(places.pod - 46, y - 26), i > 0 && rows.length > 3 ? `1/${total}` : TEXT.share(total), {
+            width: 150,
+            align: 'end',
+            isBold: true,
+          }),
         );
     }
     addEndpoint(sheet, table, row, point(places.pod, y), pitch);
@@ -133,14 +133,15 @@ function addRule(sheet: Sheet, { isNftables, kept, total }: RuleTable, { address
     text(point(x, y - 13), words, { ...room, size: 23, isBold: true }),
     text(point(x, y + 15), `→ ${address}`, { ...room, isMono: true, isName: true, colour: SOFT }),
   ];
-  sheet.add(`rule/${address}`, faded(drawing, kept !== undefined), {
+  sheet.add(`rule/${address}`, faded(drawing, kept !== undefined && kept !== address), {
     label: `${words}: ${address}`,
     tooltip: rule?.chain,
     glides: true,
   });
 }
 
-function addEndpoint(sheet: Sheet, { requests, node }: RuleTable, row: Row, at: Point, pitch: number): void {
+function addEndpoint(sheet: Sheet, table: RuleTable, row: Row, at: Point, pitch: number): void {
+  const { requests, node, total } = table;
   const pod = sheet.state.object<Pod>(row.pod ?? '');
   const size = sheet.by(pitch > 100 ? 80 : 68, 54);
   if (pod === undefined)
@@ -159,13 +160,14 @@ function addEndpoint(sheet: Sheet, { requests, node }: RuleTable, row: Row, at: 
     return;
   }
   const bar = rect(at.x + 58, at.y + 8, 206, 18);
-  const width = Math.max(1, (bar.width * row.count) / Math.max(20, requests.length));
+  const width = Math.max(1, (bar.width * row.count) / requests.length);
   sheet.add(
     `count/${row.address}`,
     [
       text(point(bar.x, at.y - 14), label, { width: bar.width, size: TITLE, isBold: true, align: 'start' }),
       box(bar, { fill: TRACK }),
       box({ ...bar, width }, { fill: pod ? tileOf(sheet, pod).colour : INK, isSmooth: true }),
+      isEven(table) && box(rect(bar.x + bar.width / total - 1.5, bar.y - 4, 3, bar.height + 8), { fill: INK }),
     ],
     { tooltip: row.node === node ? TEXT.sameNode : row.node },
   );

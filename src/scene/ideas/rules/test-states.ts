@@ -26,7 +26,7 @@ export const STATES: States = {
       .example()
       .press('keep')
       .wait(5_000)
-      .until(/skips the rules.* 0 requests/),
+      .until(/chosen once.* 0 requests/),
   'no endpoints': (reader) => reader.example('empty').until(/REJECT.*No pod is ready/),
   'the first endpoint comes': (reader) =>
     reader
