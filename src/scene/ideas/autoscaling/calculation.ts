@@ -14,13 +14,16 @@ import { TEXT } from './text.ts';
 const WINDOW_MS = 7 * 60_000;
 
 export function addCalculation(sheet: Sheet, scaler: Scaler, stage: Stage, area: Rect): void {
-  const { proposal, history, object } = scaler;
+  const { history, object } = scaler;
+  const kind = remarkOn(scaler, stage);
+  // An earlier, higher result counts here, and not the last calculation.
+  const proposal = kind === 'earlier' ? undefined : scaler.proposal;
   const at = (wide: number, narrow: Point): Point =>
     sheet.by(point(centre(area).x, area.y + wide), point(area.x + narrow.x, area.y + narrow.y));
   const width = sheet.by(area.width - 16, 236);
   const left = Math.max(0, Math.ceil(((history.holdsUntil ?? 0) - sheet.state.now) / 1000));
   const clock = `${Math.floor(left / 60)}:${String(left % 60).padStart(2, '0')}`;
-  const remark = TEXT.remark(remarkOn(scaler, stage), history.last?.desired ?? 0, clock);
+  const remark = TEXT.remark(kind, history.last?.desired ?? 0, clock);
   const colour = scaler.trouble ? BAD : stage === 'most' || stage === 'holding' || stage === 'unmeasured' ? WARN : GOOD;
   const formula =
     proposal &&
@@ -28,7 +31,8 @@ export function addCalculation(sheet: Sheet, scaler: Scaler, stage: Stage, area:
   const exact = proposal && !proposal.kept ? (proposal.pods * proposal.average) / proposal.target : 0;
   const shortened = Math.round(exact * 100) / 100;
   const rounding = shortened % 1 > 0 ? TEXT.rounded(shortened) : '';
-  const result = proposal ? TEXT.needs(proposal.replicas) : scaler.trouble ? '<unknown>' : '';
+  const needed = kind === 'earlier' ? history.last?.desired : proposal?.replicas;
+  const result = needed !== undefined ? TEXT.needs(needed) : scaler.trouble ? '<unknown>' : '';
   sheet.add(
     'autoscaler',
     [

@@ -16,6 +16,8 @@ const MOST_SLOTS = 6;
 const FULL = 2.4;
 /** The autoscaler ignores a smaller excess. */
 const TOLERATED = 1.1;
+/** The share of the target by which two averages of the same figures can differ. */
+const ROUNDING = 0.025;
 
 export function addPods(sheet: Sheet, scaler: Scaler, area: Rect): void {
   const { pods, target, object, resource, isPercent } = scaler;
@@ -71,6 +73,10 @@ export function addPods(sheet: Sheet, scaler: Scaler, area: Rect): void {
   ]);
   if (scaler.proposal === undefined) return;
   const { average } = scaler.proposal;
+  // The autoscaler's figure may be older than the bars, or count pods that have none.
+  const uses = pods.flatMap((pod) => measuredFor(scaler, pod) ?? []);
+  if (Math.abs(uses.reduce((sum, use) => sum + use, 0) - average * uses.length) > uses.length * target * ROUNDING)
+    return;
   const level = low - (low - top) * Math.min(1, average / (target * FULL));
   const beside = level < y ? Math.min(level, y - 52) : Math.max(level, y + 52);
   sheet.add('average', [

@@ -20,7 +20,7 @@ export const STATES: States = {
       .example()
       .set('rate', '40')
       .until(/Adds pods in steps: now 4/, SLOWLY)
-      .until(/had planned: now 5/, SLOWLY),
+      .until(/needs 5 pods.*highest recent result/, SLOWLY),
   'more pods share it': (reader) =>
     reader
       .example()

@@ -15,7 +15,7 @@ export const STATES: States = {
     reader
       .example('one')
       .wait(20_000)
-      .until(/manages pods.*runs containers.*routes requests/),
+      .until(/manages pods.*runs containers.*sets up routing/),
   'you apply': (reader) => applied(reader, 'copies-wanted').until(/Run the app shop/),
   'a controller creates pods': (reader) => applied(reader, 'pods-made').until(/Create a pod/),
   'the scheduler binds': (reader) => applied(reader, 'pods-placed').until(/Run this pod on worker/),

@@ -44,12 +44,16 @@ export function selectorIn(object: KubernetesObject): Selector {
 
 export const dragName = ({ key }: Requirement): string => `label/${key}`;
 
+const hasSelector = (one: KubernetesObject | undefined): boolean =>
+  one !== undefined &&
+  [...KINDS, 'ReplicaSet', 'ReplicationController', 'Job'].includes(one.kind) &&
+  selectorIn(one) !== null;
+
+export const selectorsOf = (sheet: Sheet): KubernetesObject[] =>
+  KINDS.flatMap((kind) => ownObjects(sheet, kind)).filter(hasSelector);
+
 export function selectionOf(sheet: Sheet): Selection | undefined {
-  const hasSelector = (one: KubernetesObject | undefined): boolean =>
-    one !== undefined &&
-    [...KINDS, 'ReplicaSet', 'ReplicationController', 'Job'].includes(one.kind) &&
-    selectorIn(one) !== null;
-  const all = KINDS.flatMap((kind) => ownObjects(sheet, kind)).filter(hasSelector);
+  const all = selectorsOf(sheet);
   const from = (key: string): KubernetesObject | undefined =>
     // Selecting one of the pods must not change the selector that they are compared with.
     [sheet.state.object(key), key === sheet.subject ? appOf(sheet, key)?.object : undefined].find(hasSelector);

@@ -1,5 +1,11 @@
 import type { States } from '../testing/reader.ts';
 
+const BARE_POD = `apiVersion: v1
+kind: Pod
+metadata: { name: shop, labels: { app: shop, tier: web } }
+spec: { containers: [{ name: shop, image: "orrery/shop:1.0" }] }
+`;
+
 export const STATES: States = {
   'a Service selects by two labels': (reader) => reader.example().until(/matches 2 of 4 pods/),
   'a label is dragged away': (reader) =>
@@ -22,5 +28,11 @@ export const STATES: States = {
       .example('workload')
       .press(/^label\/app\/Pod/)
       .until(/replacement.*relabelled.*matches 3 of 4/),
+  'a pod that nothing selects': (reader) =>
+    reader
+      .start()
+      .act({ act: 'apply', text: BARE_POD })
+      .wait(5_000)
+      .until(/shop.*app=shop.*tier=web.*Nothing here has a selector/),
   'a set-based selector of a policy': (reader) => reader.example('sets').until(/app in \(shop,stock\).*matches 3 of 4/),
 };

@@ -6,7 +6,7 @@ export const STATES: States = {
     reader
       .example()
       .set('url', 'shop.prod')
-      .until(/shop.prod .dev.svc.cluster.local try the next shop.prod .svc.cluster.local found/),
+      .until(/shop.prod .dev.svc.cluster.local not found shop.prod .svc.cluster.local found/),
   'a name is not found': (reader) => reader.example('unknown').until(/stock unknown.*Unknown host/),
   'with its namespace it is': (reader) =>
     reader

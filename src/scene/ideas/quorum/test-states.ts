@@ -7,7 +7,7 @@ export const STATES: States = {
     reader
       .example()
       .choose('cut', '2')
-      .until(/3 of 5.*2 of 5.*lacks \d+/),
+      .until(/3 of 5.*2 of 5.*\d+ behind/),
   'the leader is cut off': (reader) =>
     reader
       .example()

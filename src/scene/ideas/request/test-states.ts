@@ -11,7 +11,7 @@ export const STATES: States = {
       .example()
       .set('targetPort', '8080')
       .until(/200 OK.*answered/),
-  'a wrong port': (reader) => reader.example('port').until(/ignores port 8080/),
+  'a wrong port': (reader) => reader.example('port').until(/is not on port 8080/),
   'no ready pod': (reader) => reader.example('unready').until(/not ready.*no ready pod/),
   'no pod at all': (reader) =>
     reader
