@@ -3,7 +3,8 @@ import { findings } from './findings.ts';
 
 test.use({ viewport: { width: 1600, height: 1000 } });
 
-const stage = (page: Page) => page.getByRole('application');
+// For a moment, the view that is being left is an application too.
+const stage = (page: Page) => page.locator('[role=application][data-view]');
 
 async function openExample(page: Page, idea: string) {
   await page.goto(`index.html?view=idea/${idea}`);
