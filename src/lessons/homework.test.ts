@@ -30,11 +30,11 @@ it('a condition stays only if it says no more than its task, and what only a sol
   expect(JSON.stringify(homeworkOf(lessonOf(text), 'tasks'))).toContain('NodePort');
 });
 
-const MEND = `lesson: 1
-title: Mend it
+const FIX = `lesson: 1
+title: Fix it
 files: { broken-web.yaml: 'image: ngnix', web.yaml: 'image: SOLVED' }
 stops:
-  - name: Mend it
+  - name: Fix it
     edit: broken-web.yaml
     intro: INTRO
     tasks: [{ text: Make the pod ready., until: { pods: all, are: ready }, solution: [kubectl apply -f web.yaml] }]
@@ -44,24 +44,24 @@ const filesWith = (text: string): string[] => Object.keys(homeworkOf(lessonOf(te
 it.each(['broken-web.yaml', 'web.yaml.bak', 'my.web.yaml', 'old_web.yaml', '/tmp/web.yaml', 'http://a/web.yaml'])(
   "a solution's file stays out of homework that names %s",
   (name) => {
-    expect(filesWith(MEND.replace('INTRO', `See ${name}.`))).toEqual(['broken-web.yaml']);
-    expect(filesWith(MEND.replace('INTRO', `A.\n    prepare: [echo ${name}]`))).toEqual(['broken-web.yaml']);
+    expect(filesWith(FIX.replace('INTRO', `See ${name}.`))).toEqual(['broken-web.yaml']);
+    expect(filesWith(FIX.replace('INTRO', `A.\n    prepare: [echo ${name}]`))).toEqual(['broken-web.yaml']);
   },
 );
 
 it.each(['web.yaml.', '`web.yaml`', './web.yaml', '~/web.yaml', '--filename=web.yaml'])('%s names the file', (name) => {
-  expect(filesWith(MEND.replace('INTRO', `See ${name}`))).toEqual(['broken-web.yaml', 'web.yaml']);
+  expect(filesWith(FIX.replace('INTRO', `See ${name}`))).toEqual(['broken-web.yaml', 'web.yaml']);
 });
 
 it("the name of a step, or a later step's text, hands out no file", () => {
-  expect(filesWith(`${MEND}  - { name: web.yaml, intro: You have written web.yaml., say: Well done. }`)).toEqual([
+  expect(filesWith(`${FIX}  - { name: web.yaml, intro: You have written web.yaml., say: Well done. }`)).toEqual([
     'broken-web.yaml',
   ]);
 });
 
 it('the teacher is told when a later step plays a solution', () => {
-  expect(giveawaysOf(lessonOf(MEND))).toEqual([]);
-  expect(giveawaysOf(lessonOf(`${MEND}  - { name: Next, say: Next., prepare: [{ apply: web.yaml }] }`))).toEqual([
+  expect(giveawaysOf(lessonOf(FIX))).toEqual([]);
+  expect(giveawaysOf(lessonOf(`${FIX}  - { name: Next, say: Next., prepare: [{ apply: web.yaml }] }`))).toEqual([
     { stop: 1, what: 'web.yaml' },
   ]);
 });
@@ -69,7 +69,7 @@ it('the teacher is told when a later step plays a solution', () => {
 it('values of `vary` that only a solution uses are left out, and the others are chosen as before', () => {
   const vary =
     'vary: { a: [u, v, w], b: [u, v, w], fix: [SOLVED], pair: [{ bad: p, good: SOLVED }, { bad: q, good: SOLVED }] }';
-  const lesson = lessonOf(MEND.replace('INTRO', 'Look at $b and $bad.').replace('files:', `${vary}\nfiles:`));
+  const lesson = lessonOf(FIX.replace('INTRO', 'Look at $b and $bad.').replace('files:', `${vary}\nfiles:`));
   const homework = homeworkOf(lesson);
   expect(JSON.stringify(homework)).not.toContain('SOLVED');
   expect(readHomework(JSON.stringify(homework))).toEqual(homework);
@@ -80,7 +80,7 @@ it('values of `vary` that only a solution uses are left out, and the others are 
 it('a condition is withheld if its field says where to look', () => {
   const until = '{ objects: Pod, where: { spec.containers.0.readinessProbe: { exists: true } } }';
   const isHidden = (intro: string): boolean => {
-    const { lesson } = homeworkOf(lessonOf(MEND.replace('{ pods: all, are: ready }', until).replace('INTRO', intro)));
+    const { lesson } = homeworkOf(lessonOf(FIX.replace('{ pods: all, are: ready }', until).replace('INTRO', intro)));
     return isWithheld(lesson.stops[0]?.tasks?.[0]?.until);
   };
   expect(['It gets requests too early.', 'Add a `readinessProbe`.'].map(isHidden)).toEqual([true, false]);
