@@ -80,12 +80,13 @@ export class Apps {
       if (root === pods[0]) for (const pod of pods) groups.set(pod, [[pod]]);
       else if (groups.get(root)?.push(pods) === undefined) groups.set(root, [pods]);
     }
-    const taken = new Set<Colour>();
-    this.all = [...groups.keys()].sort(byAge).map((object) => {
+    const roots = [...groups.keys()].sort(byAge);
+    const colours = coloursFor(roots.flatMap((one) => (isSystemKey(keyOfObject(one)) ? [] : one.metadata.name)));
+    this.all = roots.map((object) => {
       const key = keyOfObject(object);
       const own = groups.get(object) ?? [];
       const isSystem = isSystemKey(key);
-      const colour = isSystem ? SYSTEM_COLOUR : colourFor(object.metadata.name, taken);
+      const colour = isSystem ? SYSTEM_COLOUR : (colours.get(object.metadata.name) as Colour);
       const pods = joined(own);
       const leaving = own.reduce((sum, group) => sum + countOf(group, 'terminating'), 0);
       const sample = pods.length > MOST_SORTED ? own.flatMap(sampleOf) : pods;
@@ -157,18 +158,23 @@ export function isOutOfTouch(state: ClusterState, node: string): boolean {
 export const readyOf = (node: Node | undefined): string | undefined =>
   node?.status?.conditions?.find(({ type }) => type === 'Ready')?.status;
 
-/** The colour follows from the name, so it stays when other apps come and go; the next free one avoids twins. */
-function colourFor(name: string, taken: Set<Colour>): Colour {
-  if (taken.size === APP_COLOURS.length) taken.clear();
-  let place = [...name].reduce((sum, letter) => sum + letter.charCodeAt(0), 0);
-  // Pink is also the colour of Services, so an app gets it last.
-  const isFree = (colour: Colour): boolean =>
-    !taken.has(colour) && (!colour.includes('orchid') || taken.size === APP_COLOURS.length - 1);
-  if (APP_COLOURS[place % APP_COLOURS.length]?.includes('orchid')) place = 0;
-  while (!isFree(APP_COLOURS[place % APP_COLOURS.length] as Colour)) place++;
-  const colour = APP_COLOURS[place % APP_COLOURS.length] as Colour;
-  taken.add(colour);
-  return colour;
+/** The apps of the examples and lessons, by their place in `APP_COLOURS`. They choose first. */
+const USUAL = ['shop', 'stock', 'client', 'db database', 'web cache canary shop-new', 'report log-agent'];
+
+const usualPlace = (name: string): number => USUAL.findIndex((names) => names.split(' ').includes(name));
+
+/** A colour follows from the name, so it is the same in every cluster and namespace; the next free one avoids twins. */
+function coloursFor(names: readonly string[]): Map<string, Colour> {
+  const [colours, taken] = [new Map<string, Colour>(), new Set<number>()];
+  for (const name of new Set([...names.filter((one) => usualPlace(one) >= 0), ...names])) {
+    if (taken.size === APP_COLOURS.length) taken.clear();
+    let place = usualPlace(name);
+    if (place < 0) place = [...name].reduce((sum, letter) => sum + letter.charCodeAt(0), 0) % APP_COLOURS.length;
+    while (taken.has(place)) place = (place + 1) % APP_COLOURS.length;
+    taken.add(place);
+    colours.set(name, APP_COLOURS[place] as Colour);
+  }
+  return colours;
 }
 
 export { templateOf };

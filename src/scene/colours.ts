@@ -24,8 +24,8 @@ export const WARN = 'var(--warn)';
 export const BAD = 'var(--bad)';
 export const BAD_SURFACE = 'var(--bad-surface)';
 
-/** Apps are light fills, so that they differ from the components' strong hues in lightness too. */
-export const APP_COLOURS: readonly Colour[] = ['aqua', 'lime', 'lilac', 'mint', 'orchid', 'sky'].map(
+/** Apps are light fills, unlike the components' strong hues. None is green, amber or red like a status, or pink like a Service. */
+export const APP_COLOURS: readonly Colour[] = ['aqua', 'lilac', 'sand', 'sky', 'iris', 'ocean'].map(
   (name) => `var(--app-${name})`,
 );
 export const SYSTEM_COLOUR = 'var(--app-system)';

@@ -16,7 +16,7 @@ export const holdsIn = ({ binding }: BoundRole, namespace: string): boolean =>
 
 /** A role's card and the cells that it grants have one colour. There is none for a role that is not shown. */
 export const colourOfCard = (place: number): Colour | undefined => ROLE_COLOURS[place];
-const ROLE_COLOURS = ['lime', 'lilac', 'aqua'].map((name) => APP_COLOURS.find((one) => one.includes(name)));
+const ROLE_COLOURS = ['sand', 'lilac', 'sky'].map((name) => APP_COLOURS.find((one) => one.includes(name)));
 
 export function addIdentity(sheet: Sheet, who: Identity): Rect {
   const area = sheet.by(rect(8, 8, 302, 108), rect(8, 4, 464, 62));

@@ -28,11 +28,7 @@ export function tilesOf(app: App, { versions, steps, wanted }: Rollout): Tile[] 
     (_, i) => i === wanted || steps.some(({ pods }) => Object.values(pods[i] ?? {}).some(Boolean)),
   );
   const areDistinct = !shown.includes(undefined) && new Set(shown).size === shown.length;
-  // Pink is the colour of Services, and the others are in an order in which neighbours differ most.
-  const others = ['lilac', 'lime', 'sky', 'mint', 'aqua'].flatMap((name) =>
-    APP_COLOURS.filter((one) => one.includes(name)),
-  );
-  const colours = [...new Set([app.colour, ...others])];
+  const colours = [...new Set([app.colour, ...APP_COLOURS])];
   return versions.map(({ revision }, i) => ({
     ...appTile(app),
     colour: colours[i % colours.length] ?? app.colour,
