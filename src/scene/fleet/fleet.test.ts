@@ -48,7 +48,7 @@ describe('a cluster of 54 workers in three zones', () => {
     expect(textOf(boxOf(scene, 'zone/b'))).toBe('b 18 nodes All Ready 36 pods');
     const palette = { colour: (colour: string) => colour, font: '', mono: '' };
     const svg = sceneToSvg(scene, { title: '', palette });
-    expect(svg.match(/<rect [^>]*meter-track[^>]*\/><path [^>]*--app-aqua/g)?.length).toBe(54 + 1);
+    expect(svg.match(/<rect [^>]*meter-track[^>]*\/><path [^>]*--app-iris/g)?.length).toBe(54 + 1);
   });
 
   it('has the node under the pointer in its lens, and changes only the two tiles whose ring moves', () => {
