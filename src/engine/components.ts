@@ -1,7 +1,5 @@
 import { definition as apiserver } from './components/apiserver/index.ts';
-import { definition as cloud } from './components/cloud/index.ts';
 import { definition as cni } from './components/cni/index.ts';
-import { definition as cloudControllerManager } from './components/controllers/cloud/index.ts';
 import { definition as controllerManager } from './components/controllers/index.ts';
 import { definition as localPath } from './components/controllers/local-path/index.ts';
 import { definition as coredns } from './components/coredns/index.ts';
@@ -13,7 +11,6 @@ import { definition as kubeadm } from './components/kubeadm/index.ts';
 import { definition as kubelet } from './components/kubelet/index.ts';
 import { definition as loadBalancer } from './components/load-balancer/index.ts';
 import { definition as machine } from './components/machine/index.ts';
-import { definition as metricsServer } from './components/metrics-server/index.ts';
 import { definition as containerd } from './components/runtime/index.ts';
 import { definition as scheduler } from './components/scheduler/index.ts';
 import { part } from './kernel/parts.ts';
@@ -22,8 +19,6 @@ import { definition as kubectl } from './programs/api-client/index.ts';
 
 const all = [
   apiserver,
-  cloud,
-  cloudControllerManager,
   cni,
   containerd,
   controllerManager,
@@ -38,7 +33,6 @@ const all = [
   loadBalancer,
   localPath,
   machine,
-  metricsServer,
   scheduler,
 ];
 
@@ -47,8 +41,20 @@ export const definitions = Object.fromEntries(
   all.map((definition) => [definition.component, definition]),
 ) as unknown as Definitions;
 
-const ROUTING = 'gateway-controller envoy-gateway nginx-gateway ingress-nginx metallb-controller metallb-speaker';
-for (const name of ROUTING.split(' '))
-  Object.defineProperty(definitions, name, {
-    get: () => part('routing').definitions.find(({ component }) => component === name),
-  });
+/** The components that few clusters run, by the part that has them. */
+const IN_PARTS = {
+  routing: 'gateway-controller envoy-gateway nginx-gateway ingress-nginx metallb-controller metallb-speaker',
+  'optional-components': 'cloud cloud-controller-manager metrics-server',
+} as const;
+
+for (const [where, names] of Object.entries(IN_PARTS))
+  for (const name of names.split(' '))
+    Object.defineProperty(definitions, name, {
+      get: () => part(where as keyof typeof IN_PARTS).definitions.find(({ component }) => component === name),
+    });
+
+declare module './kernel/parts.ts' {
+  interface Parts {
+    'optional-components': { readonly definitions: readonly { readonly component: string }[] };
+  }
+}

@@ -2,6 +2,7 @@ import { loadedParts, type Parts } from './kernel/parts.ts';
 import administration from './parts/administration.ts';
 import agnhost from './parts/agnhost.ts';
 import archives from './parts/archives.ts';
+import controllers from './parts/controllers.ts';
 import corefile from './parts/corefile.ts';
 import customResources from './parts/custom-resources.ts';
 import databaseClients from './parts/database-clients.ts';
@@ -10,6 +11,7 @@ import helm from './parts/helm.ts';
 import jq from './parts/jq.ts';
 import localClusters from './parts/local-clusters.ts';
 import nodeFiles from './parts/node-files.ts';
+import optionalComponents from './parts/optional-components.ts';
 import pictures from './parts/pictures.ts';
 import portForward from './parts/port-forward.ts';
 import procfs from './parts/procfs.ts';
@@ -25,6 +27,7 @@ export const PARTS: Parts = {
   administration,
   agnhost,
   archives,
+  controllers,
   corefile,
   'custom-resources': customResources,
   'database-clients': databaseClients,
@@ -33,6 +36,7 @@ export const PARTS: Parts = {
   jq,
   'local-clusters': localClusters,
   'node-files': nodeFiles,
+  'optional-components': optionalComponents,
   pictures,
   'port-forward': portForward,
   procfs,

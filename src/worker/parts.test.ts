@@ -185,6 +185,8 @@ const INPUTS: readonly Input[] = [
   typed('kubectl label ns default pod-security.kubernetes.io/warn=restricted; kubectl get deviceclasses'),
   typed('helm create shop; tar czf shop.tgz shop; helm install shop shop.tgz'),
   typed('kind get nodes'),
+  typed('kubectl create job once --image=busybox:1.37 -- true'),
+  typed('kubectl apply -f https://github.com/kubernetes-sigs/metrics-server/releases/latest/download/components.yaml'),
   typed('ssh kind-worker "touch /etc/kubernetes/manifests/x; systemctl restart kubelet; crictl ps"'),
   typed('kubectl apply -f examples/install/metallb.yaml'),
   typed('kubectl port-forward deploy/web 8080:80 & sleep 3; curl -s localhost:8080'),

@@ -1,7 +1,8 @@
 import type { ControllerManagerView, ControllerView } from '../../../model/views/controller-manager.ts';
 import type { ComponentDefinition } from '../../kernel/types.ts';
-import type { Controller, ControllerManagerConfig } from './controller.ts';
-import { ControllerRegistry } from './registry.ts';
+import type { ControllerManagerConfig } from './controller.ts';
+import { awake } from './on-demand.ts';
+import { ControllerRegistry, type Listed } from './registry.ts';
 import { type ControllerManagerState, createControllerManager } from './state.ts';
 import { stepOf } from './step.ts';
 
@@ -22,7 +23,7 @@ export interface ManagerDefinition extends ComponentDefinition<ControllerManager
  */
 export function controllerManager(
   { component, name }: ManagerNames,
-  controllers: readonly Controller[],
+  controllers: readonly Listed[],
 ): ManagerDefinition {
   const registry = new ControllerRegistry(controllers);
   return {
@@ -51,7 +52,7 @@ function view(registry: ControllerRegistry, { manager }: ControllerManagerState)
         failing: own.queue.failures.size,
         syncs: own.syncs,
         lastSync: own.lastSync,
-        ...controller.view?.(own.own, manager.client.informers),
+        ...awake(controller).view?.(own.own, manager.client.informers),
       };
     }),
   };

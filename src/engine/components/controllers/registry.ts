@@ -1,16 +1,19 @@
 import type { InformerSpec } from '../../api/client/state.ts';
 import type { Controller } from './controller.ts';
 import { type InformerName, informersFor } from './informers.ts';
+import { awake, type Dormant } from './on-demand.ts';
+
+export type Listed = Controller | Dormant;
 
 /** The controllers of one process, with the informers that they need. */
 export class ControllerRegistry {
   /** In the order in which each sees a change. */
-  readonly controllers: readonly Controller[];
+  readonly controllers: readonly Listed[];
   readonly informers: Partial<Record<InformerName, InformerSpec>>;
-  private readonly byName: ReadonlyMap<string, Controller>;
-  private readonly observers = new Map<string, Controller[]>();
+  private readonly byName: ReadonlyMap<string, Listed>;
+  private readonly observers = new Map<string, Listed[]>();
 
-  constructor(controllers: readonly Controller[]) {
+  constructor(controllers: readonly Listed[]) {
     this.controllers = controllers;
     this.byName = new Map(controllers.map((controller) => [controller.name, controller]));
     this.informers = informersFor(new Set(controllers.flatMap(({ watches, reads = [] }) => [...watches, ...reads])));
@@ -20,12 +23,13 @@ export class ControllerRegistry {
   }
 
   named(name: string): Controller | undefined {
-    return this.byName.get(name);
+    const listed = this.byName.get(name);
+    return listed && awake(listed);
   }
 
-  observersOf(informer: string): readonly Controller[] {
+  observersOf(informer: string): readonly Listed[] {
     return this.observers.get(informer) ?? NOBODY;
   }
 }
 
-const NOBODY: readonly Controller[] = [];
+const NOBODY: readonly Listed[] = [];

@@ -8,6 +8,7 @@ import { newWorkqueue, type Workqueue } from '../../api/client/workqueue.ts';
 import { defineSnapshotClass } from '../../kernel/snapshot-class.ts';
 import { defineTable, type Table } from '../../kernel/table.ts';
 import type { Controller, ControllerManagerConfig, Progress } from './controller.ts';
+import { awake } from './on-demand.ts';
 import type { ControllerRegistry } from './registry.ts';
 
 /** A sync whose calls are under way. */
@@ -82,7 +83,7 @@ export function createControllerManager(
   const states: Record<string, ControllerState> = {};
   for (const controller of registry.controllers) {
     if (controller.wakesOn || config.disabled?.includes(controller.name)) continue;
-    states[controller.name] = newControllerState(controller);
+    states[controller.name] = newControllerState(awake(controller));
   }
   const manager = new ControllerManager({
     config,

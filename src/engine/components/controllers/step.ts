@@ -24,7 +24,8 @@ import type { Body, Effect, Env, Message, Step } from '../../kernel/types.ts';
 import { Context, type Tag } from './context.ts';
 import type { Controller, Outcome } from './controller.ts';
 import { followDefinition, isCustomInformer } from './custom-informers.ts';
-import type { ControllerRegistry } from './registry.ts';
+import { awake } from './on-demand.ts';
+import type { ControllerRegistry, Listed } from './registry.ts';
 import {
   type ControllerManager,
   type ControllerManagerState,
@@ -67,7 +68,7 @@ class Turn {
   private readonly env: Env;
   private readonly cause: Queued;
   private shared: Context | undefined;
-  private waking: Set<Controller> | undefined;
+  private waking: Set<Listed> | undefined;
   /** Those that may have got a key or a free worker. All others have taken what they could in an earlier turn. */
   private readonly withWork: Controller[] = [];
 
@@ -90,8 +91,8 @@ class Turn {
       return;
     }
     const [kind, name = '', ...rest] = key.split('/');
-    const controller = this.registry.named(name);
     const own = state.controllers[name];
+    const controller = own && this.registry.named(name);
     if (!controller || !own) return;
     this.withWork.push(controller);
     if (kind === 'workqueue') add(own.queue, rest.join('/'), { cause: message.id, periodic: message.periodic });
@@ -101,10 +102,12 @@ class Turn {
 
   run(): void {
     this.state.running = true;
-    this.withWork.push(...this.registry.controllers);
-    for (const controller of this.registry.controllers) {
-      const own = this.state.controllers[controller.name];
-      if (own) controller.start?.(own.own, this.context(controller, own));
+    for (const listed of this.registry.controllers) {
+      const own = this.state.controllers[listed.name];
+      if (!own) continue;
+      const controller = awake(listed);
+      this.withWork.push(controller);
+      controller.start?.(own.own, this.context(controller, own));
     }
   }
 
@@ -113,18 +116,21 @@ class Turn {
       this.effects.push(...followDefinition(this.state.client, delta, this.env));
     // Who watches definitions watches their objects too.
     const watched = isCustomInformer(delta.informer) ? 'customresourcedefinitions' : delta.informer;
-    for (const controller of this.registry.observersOf(watched)) {
-      const own = this.state.controllers[controller.name];
-      if (own) controller.observe(own.own, delta, this.context(controller, own));
-      else if (controller.wakesOn?.(delta)) this.waking = (this.waking ?? new Set<Controller>()).add(controller);
+    for (const listed of this.registry.observersOf(watched)) {
+      const own = this.state.controllers[listed.name];
+      if (own) {
+        const controller = awake(listed);
+        controller.observe(own.own, delta, this.context(controller, own));
+      } else if (listed.wakesOn?.(delta)) this.waking = (this.waking ?? new Set<Listed>()).add(listed);
     }
   }
 
   /** After all changes of a message, which the stores have already: nobody hears of one twice. */
   wake(): void {
     if (this.waking === undefined) return;
-    for (const controller of this.waking) {
-      if (this.state.config.disabled?.includes(controller.name)) continue;
+    for (const listed of this.waking) {
+      if (this.state.config.disabled?.includes(listed.name)) continue;
+      const controller = awake(listed);
       const own = newControllerState(controller);
       this.state.controllers[controller.name] = own;
       const context = this.context(controller, own);
@@ -171,9 +177,10 @@ class Turn {
   /** Lets every controller with free workers take keys from its queue. */
   pump(): void {
     if (!this.state.running || this.withWork.length === 0) return;
-    for (const controller of this.registry.controllers) {
-      const own = this.withWork.includes(controller) && this.state.controllers[controller.name];
-      if (!own) continue;
+    for (const { name } of this.registry.controllers) {
+      const controller = this.withWork.find((one) => one.name === name);
+      const own = controller && this.state.controllers[name];
+      if (!controller || !own) continue;
       while (own.queue.queued.size > 0 && own.queue.processing.size < controller.workers) {
         const next = take(own.queue);
         if (next === undefined) break;

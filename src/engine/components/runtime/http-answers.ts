@@ -1,4 +1,5 @@
 import { parseJson } from '../../api/json.ts';
+import { part } from '../../kernel/parts.ts';
 import type { Route } from '../../os/cri/image-description.ts';
 import { WEBHOOK_AGENT } from '../../os/network/messages.ts';
 import { CONNECT_ONLY, type HttpQuestion, type HttpReply, RAW, STAND_IN, urlOf } from '../../os/shell/network.ts';
@@ -9,7 +10,6 @@ import { imageFor } from './images.ts';
 import { appendLog, dated, logRequest, noteAssumption } from './logs.ts';
 import { serving } from './processes.ts';
 import { COMMAND } from './software/database-command.ts';
-import { answerCommand } from './software/databases.ts';
 import { errorPage, type HttpAnswer, serveFiles, withHeaders } from './software/web-servers.ts';
 import type { Container, ContainerdState, Incoming } from './state.ts';
 import { filled, placeholdersFor, placeholdersOf } from './templates.ts';
@@ -32,7 +32,8 @@ export function answerHttp(
   const { program, since } = found;
   const at = row.startedAt + now - row.upSince;
   if (request.method === CONNECT_ONLY) return { status: 200, body: '' };
-  if (request.method === COMMAND) return answerCommand(state, row, program, request, at) ?? standIn('');
+  if (request.method === COMMAND)
+    return part('database-clients').answerCommand(state, row, program, request, at) ?? standIn('');
   if (request.method === RAW && !program.answeredBy) return standIn('');
   // Only agnhost and the routes of a described image say what a webhook would.
   if (agentOf(request) === WEBHOOK_AGENT && !program.answeredBy && (!program.routes || program.component)) {

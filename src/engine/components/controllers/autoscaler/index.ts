@@ -3,6 +3,7 @@ import { objectKey } from '../../../api/client/informer.ts';
 import type { Answer } from '../../../api/client/messages.ts';
 import { defineTable, type Table } from '../../../kernel/table.ts';
 import { type Controller, DONE } from '../controller.ts';
+import { AUTOSCALER } from '../on-demand.ts';
 import type { Memory } from './behavior.ts';
 import { PERIOD_MS, proceed, type Round, reconcile } from './reconcile.ts';
 
@@ -11,13 +12,10 @@ const MAX_SHOWN = 100;
 
 /** Looks at each autoscaler every 15 s, and never sooner. Source: pkg/controller/podautoscaler/horizontal.go */
 export const autoscalerController: Controller<{ readonly memories: Table<Memory> }> = {
-  name: 'horizontal-pod-autoscaler-controller',
+  ...AUTOSCALER,
   serviceAccount: 'horizontal-pod-autoscaler',
   eventSource: 'horizontal-pod-autoscaler',
-  watches: ['horizontalpodautoscalers'],
-  reads: ['pods', 'customresourcedefinitions'],
   workers: 5,
-  wakesOn: () => true,
   create: () => ({ memories: newMemories() }),
   observe({ memories }, { type, object, old }, context) {
     if (type === 'update' && old?.metadata.uid === object.metadata.uid) return;

@@ -5,6 +5,7 @@ import { timeOf } from '../../../api/time.ts';
 import { pem, subjectIn } from '../../../os/node/credentials.ts';
 import { type Controller, DONE } from '../controller.ts';
 import { deleteCall, statusCall } from '../object-calls.ts';
+import { CERTIFICATES } from '../on-demand.ts';
 import { SIGNERS } from './signers.ts';
 
 const HOUR_MS = 3_600_000;
@@ -14,11 +15,9 @@ const HOUR_MS = 3_600_000;
  * cryptography: a certificate says what its request said. Source: pkg/controller/certificates/{signer,cleaner}
  */
 export const certificateController: Controller = {
-  name: 'certificatesigningrequest-signing-controller',
+  ...CERTIFICATES,
   serviceAccount: 'certificate-controller',
-  watches: ['certificatesigningrequests'],
   workers: 5,
-  wakesOn: () => true,
   create: () => ({}),
   observe: (_state, { object }, context) => context.enqueue(object.metadata.name),
   sync(_state, key, context) {

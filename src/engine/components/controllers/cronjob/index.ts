@@ -8,6 +8,7 @@ import { EPOCH_SECONDS, timeOf, toRFC3339 } from '../../../api/time.ts';
 import { defineTable, type Table } from '../../../kernel/table.ts';
 import { type Controller, type ControllerContext, DONE, type Outcome } from '../controller.ts';
 import { asking, createCall, deleteCall, getCall, statusCall, stored } from '../object-calls.ts';
+import { CRON_JOB } from '../on-demand.ts';
 import { errorOf, isNamespaceTerminating } from '../pod-control.ts';
 import { timesOf, zonedTime } from './times.ts';
 
@@ -32,10 +33,8 @@ type Round = Work &
 
 /** Makes a Job for each time of a schedule, and keeps a few that have ended. Source: pkg/controller/cronjob/cronjob_controllerv2.go */
 export const cronJobController: Controller<{ readonly nextRuns: Table<number> }> = {
-  name: 'cronjob-controller',
-  watches: ['cronjobs', 'jobs'],
+  ...CRON_JOB,
   workers: 5,
-  wakesOn: ({ informer }) => informer === 'cronjobs',
   create: () => ({ nextRuns: newRuns() }),
   view: ({ nextRuns }) => ({ nextRuns: Object.fromEntries([...nextRuns.entries()].slice(0, MAX_SHOWN)) }),
   observe(_state, { informer, object, old }, context) {

@@ -6,15 +6,14 @@ import { deepEqual, put } from '../../../api/share.ts';
 import { type Controller, DONE } from '../controller.ts';
 import { endpointsDiffer } from '../endpointslice/endpoint.ts';
 import { createCall, deleteCall, updateCall } from '../object-calls.ts';
+import { ENDPOINTS } from '../on-demand.ts';
 
 /** Lists the pods behind every Service in the Endpoints of its name. Source: pkg/controller/endpoint/endpoints_controller.go */
 export const endpointsController: Controller = {
-  name: 'endpoints-controller',
+  ...ENDPOINTS,
   serviceAccount: 'endpoint-controller',
-  watches: ['services', 'pods', 'endpoints'],
   workers: 5,
   maxRetries: 15,
-  wakesOn: ({ informer }) => informer === 'endpoints',
   create: () => ({}),
   observe(_state, { informer, type, object, old = object }, context) {
     const { labels, namespace = '' } = object.metadata;

@@ -15,18 +15,17 @@ import type { Controller } from '../controller.ts';
 import { groupOf } from '../endpointslice/endpoint.ts';
 import { MANAGED_BY, SERVICE_NAME } from '../endpointslice/reconcile.ts';
 import { createCall, deleteCall, updateCall } from '../object-calls.ts';
+import { MIRRORING } from '../on-demand.ts';
 
 const MIRROR = 'endpointslicemirroring-controller.k8s.io';
 
 /** Copies the Endpoints of a Service without a selector into slices, which are all that kube-proxy reads. Source: pkg/controller/endpointslicemirroring */
 export const mirroringController: Controller = {
-  name: 'endpointslice-mirroring-controller',
+  ...MIRRORING,
   serviceAccount: 'endpointslicemirroring-controller',
-  watches: ['endpoints', 'services', 'endpointslices'],
   workers: 5,
   maxRetries: 15,
   backoff: [1000, 100_000],
-  wakesOn: ({ informer }) => informer === 'endpoints',
   create: () => ({}),
   observe(_state, { informer, object }, context) {
     const { labels, namespace } = object.metadata;

@@ -6,6 +6,7 @@ import { endOf } from '../../../api/jobs.ts';
 import { observeOwner, observePod } from '../claims.ts';
 import { type Controller, type ControllerContext, DONE } from '../controller.ts';
 import { creationObserved, deletionObserved, forgetExpectations } from '../expectations.ts';
+import { JOB } from '../on-demand.ts';
 import { isFinished } from '../pod-control.ts';
 import { isTracked, releaseCall, uidOf } from './pods.ts';
 import { isOurs, proceed, type Round, reconcile } from './reconcile.ts';
@@ -20,12 +21,10 @@ const ORPHAN = 'orphan|';
  * no Job will count it. Source: pkg/controller/job/job_controller.go
  */
 export const jobController: Controller<JobState> = {
-  name: 'job-controller',
-  watches: ['jobs', 'pods'],
+  ...JOB,
   workers: 5,
   logsFailures: (_key, error) => ['job_controller.go:659', `syncing job: ${error}`],
   backoff: [1000, 60_000],
-  wakesOn: ({ informer, object }) => informer === 'jobs' || isTracked(object),
   create: createState,
   observe: (state, delta, context) => (delta.informer === 'pods' ? takePod : takeJob)(state, delta, context),
   sync(state, key, context) {

@@ -8,6 +8,7 @@ import { beginClaims, type ClaimRound, proceedClaims } from '../claim-round.ts';
 import { type Claims, newClaims, observeOwner, observePod } from '../claims.ts';
 import { type Controller, type ControllerContext, DONE, type Outcome } from '../controller.ts';
 import { asking, deleteCall, pathOf, statusCall } from '../object-calls.ts';
+import { STATEFUL_SET } from '../on-demand.ts';
 import { errorOf, readySince, SLOW_START_BATCH } from '../pod-control.ts';
 import { type ActionBatches, type PodAction, planFor, statusOf, type World } from './plan.ts';
 import { expiredRevisions, revisionsOf } from './revisions.ts';
@@ -28,10 +29,8 @@ type Round = ClaimRound | ActionRound | { readonly stage: 'failed'; readonly err
  * refused. Source: pkg/controller/statefulset/stateful_set.go
  */
 export const statefulSetController: Controller<{ readonly claims: Claims }> = {
-  name: 'statefulset-controller',
-  watches: ['statefulsets', 'pods', 'controllerrevisions', 'persistentvolumeclaims'],
+  ...STATEFUL_SET,
   workers: 5,
-  wakesOn: ({ informer }) => informer === 'statefulsets',
   create: () => ({ claims: newClaims('StatefulSet') }),
   observe({ claims }, delta, context) {
     const { informer, object, old, type } = delta;

@@ -14,6 +14,7 @@ import { attachedNameOf, FORCED_DETACH_MS } from '../../../api/volumes.ts';
 import { sha256Hex } from '../../../kernel/sha256.ts';
 import { defineTable, type Table } from '../../../kernel/table.ts';
 import { type Controller, type ControllerContext, DONE } from '../controller.ts';
+import { ATTACH_DETACH } from '../on-demand.ts';
 import { newUsers, noteUser, volumesIn } from './stores.ts';
 
 interface State {
@@ -48,13 +49,9 @@ const newTold = defineTable<readonly string[]>('attach-detach/told');
  * Source: pkg/controller/volume/attachdetach/reconciler/reconciler.go
  */
 export const attachDetachController: Controller<State> = {
-  name: 'attachdetach-controller',
-  watches: ['persistentvolumes', 'pods', 'volumeattachments', 'nodes'],
-  reads: ['csidrivers'],
+  ...ATTACH_DETACH,
   // Two would contend for the status of one Node.
   workers: 1,
-  wakesOn: ({ informer, object }) =>
-    informer === 'persistentvolumes' && (object as PersistentVolume).spec.csi !== undefined,
   create: () => ({ users: newUsers(), attachments: newAttachments(), unwantedSince: newTimes(), told: newTold() }),
   observe(state, delta, context) {
     for (const volume of concerned(state, delta, context)) context.enqueue(volume);

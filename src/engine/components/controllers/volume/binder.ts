@@ -3,7 +3,8 @@ import { objectKey } from '../../../api/client/informer.ts';
 import { claimKeyOf, isFullyBound } from '../../../api/volume-matching.ts';
 import { defineTable, type Table } from '../../../kernel/table.ts';
 import { type Controller, type ControllerContext, DONE } from '../controller.ts';
-import { claimsIn, isClaimKey, isOfStorage, newUsers, noteUser, volumesIn } from './stores.ts';
+import { BINDER } from '../on-demand.ts';
+import { claimsIn, isClaimKey, newUsers, noteUser, volumesIn } from './stores.ts';
 import { syncClaim } from './sync-claim.ts';
 import { releaseIfGone, syncVolume } from './sync-volume.ts';
 
@@ -24,11 +25,9 @@ const newPending = defineTable<true>('controllers/pending-claims');
  * Source: pkg/controller/volume/persistentvolume/pv_controller.go
  */
 export const persistentVolumeController: Controller<BinderState> = {
-  name: 'persistentvolume-controller',
+  ...BINDER,
   serviceAccount: 'persistent-volume-binder',
-  watches: ['persistentvolumes', 'persistentvolumeclaims', 'storageclasses', 'pods'],
   workers: 1,
-  wakesOn: isOfStorage,
   create: () => ({ users: newUsers(), pending: newPending(), isHopeful: false }),
   observe(state, delta, context) {
     if (delta.informer === 'pods') noteUser(state.users, delta);

@@ -5,14 +5,13 @@ import { replacing } from '../../../api/client/writes.ts';
 import { CLAIM_PROTECTION, VOLUME_PROTECTION } from '../../../api/volumes.ts';
 import type { Table } from '../../../kernel/table.ts';
 import { type Controller, DONE, type Outcome } from '../controller.ts';
-import { claimsIn, isOfStorage, newUsers, noteUser, volumesIn } from './stores.ts';
+import { CLAIM_PROTECTOR, VOLUME_PROTECTOR } from '../on-demand.ts';
+import { claimsIn, newUsers, noteUser, volumesIn } from './stores.ts';
 
 /** A deleted claim stays while a pod on some node names it, a finished one too. Source: pkg/controller/volume/pvcprotection */
 export const claimProtectionController: Controller<{ readonly users: Table<Pod> }> = {
-  name: 'pvc-protection-controller',
-  watches: ['pods', 'persistentvolumeclaims'],
+  ...CLAIM_PROTECTOR,
   workers: 1,
-  wakesOn: isOfStorage,
   create: () => ({ users: newUsers() }),
   observe({ users }, delta, context) {
     for (const key of delta.informer === 'pods' ? noteUser(users, delta) : [objectKey(delta.object)])
@@ -33,10 +32,8 @@ export const claimProtectionController: Controller<{ readonly users: Table<Pod> 
 
 /** A deleted volume stays while it is bound. Source: pkg/controller/volume/pvprotection */
 export const volumeProtectionController: Controller = {
-  name: 'pv-protection-controller',
-  watches: ['persistentvolumes'],
+  ...VOLUME_PROTECTOR,
   workers: 1,
-  wakesOn: isOfStorage,
   create: () => ({}),
   observe: (_state, { object }, context) => context.enqueue(object.metadata.name),
   sync(_state, key, context) {

@@ -1,5 +1,6 @@
 import { part } from '../../../kernel/parts.ts';
 import type { Io, Program, Run } from '../../../os/shell/world.ts';
+import type { answerCommand } from './databases.ts';
 
 /** A client of a database, as probes and init containers use it: it works when its server is there. */
 export interface Client {
@@ -72,6 +73,9 @@ export const clientNamed = (name: string): Program =>
 
 declare module '../../../kernel/parts.ts' {
   interface Parts {
-    'database-clients': { runClient(client: Client, argv: readonly string[], io: Io): Run };
+    'database-clients': {
+      runClient(client: Client, argv: readonly string[], io: Io): Run;
+      answerCommand: typeof answerCommand;
+    };
   }
 }

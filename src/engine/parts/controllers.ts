@@ -1,0 +1,26 @@
+import { autoscalerController } from '../components/controllers/autoscaler/index.ts';
+import { certificateController } from '../components/controllers/certificates/index.ts';
+import { cronJobController } from '../components/controllers/cronjob/index.ts';
+import { endpointsController } from '../components/controllers/endpoints/index.ts';
+import { mirroringController } from '../components/controllers/endpoints/mirroring.ts';
+import { jobController } from '../components/controllers/job/index.ts';
+import { statefulSetController } from '../components/controllers/statefulset/index.ts';
+import { attachDetachController } from '../components/controllers/volume/attach-detach.ts';
+import { persistentVolumeController } from '../components/controllers/volume/binder.ts';
+import { claimProtectionController, volumeProtectionController } from '../components/controllers/volume/protection.ts';
+import type { Parts } from '../kernel/parts.ts';
+
+/** The larger of the controllers that sleep until their first object exists. */
+export default [
+  jobController,
+  cronJobController,
+  statefulSetController,
+  autoscalerController,
+  endpointsController,
+  mirroringController,
+  certificateController,
+  persistentVolumeController,
+  claimProtectionController,
+  volumeProtectionController,
+  attachDetachController,
+] satisfies Parts['controllers'];
