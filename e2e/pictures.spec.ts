@@ -82,3 +82,18 @@ test('the address of the Labels view opens its picture, and a missing subject is
   await page.goto('index.html?view=idea/replicas/Deployment/default/absent');
   await expect(stage(page).getByRole('button', { name: /^There is no Deployment named absent/ })).toBeVisible();
 });
+
+test('on a low screen a panel opens beside the picture, which stays whole', async ({ page }) => {
+  await page.setViewportSize({ width: 1280, height: 720 });
+  await page.goto('index.html?view=idea/cluster');
+  await page.getByRole('button', { name: 'Terminal' }).click();
+  const panel = (await page.getByRole('region', { name: 'Terminal' }).boundingBox())!;
+  const outside = () =>
+    stage(page).evaluate((room) => {
+      const { right, bottom } = room.getBoundingClientRect();
+      const boxes = [...room.querySelectorAll('.react-flow__node')].map((node) => node.getBoundingClientRect());
+      return boxes.length === 0 ? -1 : boxes.filter((box) => box.right > right || box.bottom > bottom).length;
+    });
+  await expect.poll(outside).toBe(0);
+  expect((await stage(page).boundingBox())!.x).toBeGreaterThanOrEqual(panel.x + panel.width);
+});

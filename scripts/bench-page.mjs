@@ -6,6 +6,7 @@ import { readFileSync } from 'node:fs';
 import { chromium } from '@playwright/test';
 import { serve } from '../bin/serve.mjs';
 import { framesOfFleet } from './bench-fleet.mjs';
+import { framesOfPictures, frameTime } from './bench-frames.mjs';
 import { costOfRequests } from './bench-requests.mjs';
 import { firstStep, lessonOpening, lineTo, median, memoryOfGallery, pressDeploy, SLOWER } from './bench-visits.mjs';
 import { launchOptions } from './browser.mjs';
@@ -19,6 +20,7 @@ const FIGURES = {
   'page-frames-1x': (page) => framesWhile(page, 'speed=1', 100),
   'page-frames-story': (page) => framesWhile(page, '', 100),
   'page-frames-fleet': (page) => framesOfFleet(page, base),
+  'page-frames-pictures': (page) => framesOfPictures(page, base),
   'page-longest-task': taskOfManyPods,
   'page-story-task': taskOfFirstStory,
   'page-cpu-requests': () => costOfRequests(pageInOwnBrowser, base, 'page'),
@@ -85,23 +87,7 @@ async function openWith(page, query, replicas) {
 async function framesWhile(page, query, replicas) {
   const { apply } = await openWith(page, query, replicas);
   await apply();
-  const gaps = await page.evaluate(
-    (ms) =>
-      new Promise((resolve) => {
-        const found = [];
-        let last;
-        const end = performance.now() + ms;
-        const count = (now) => {
-          if (last !== undefined) found.push(now - last);
-          last = now;
-          if (now < end) requestAnimationFrame(count);
-          else resolve(found);
-        };
-        requestAnimationFrame(count);
-      }),
-    WATCHED_MS,
-  );
-  return gaps.sort((a, b) => a - b)[Math.floor(gaps.length * 0.95)];
+  return frameTime(page, WATCHED_MS);
 }
 
 /** While 1,000 pods start as fast as they can, for a visitor with a slow processor. */

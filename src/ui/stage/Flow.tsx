@@ -117,7 +117,8 @@ function Picture({ size, isEmbedded, perform, renderOver }: FlowProps): ReactNod
         multiSelectionKeyCode={null}
         deleteKeyCode={null}
         panActivationKeyCode={null}
-        attributionPosition="bottom-right"
+        // On a phone a picture fills its room, except for the strip above it.
+        attributionPosition={scene.live && hasControls && size.width < 600 ? 'top-left' : 'bottom-right'}
       >
         <ViewportPortal>
           <Boundary isFloating>{hasTiles && <TileLayer scene={scene} camera={camera} />}</Boundary>

@@ -56,7 +56,7 @@ export function button(
   return area;
 }
 
-/** A switch that begins at a point, with its caption to the right. */
+/** A switch that begins at a point, with its caption to the right. Where it cannot be pressed, it is a sign. */
 export function toggle(
   sheet: Sheet,
   id: string,
@@ -69,8 +69,12 @@ export function toggle(
   sheet.add(
     id,
     [
-      box(rect(at.x, at.y - 17, 58, 34), { radius: 17, fill: isOn ? BRAND : OUTLINE, isSmooth: true }),
-      disc(shifted(at, isOn ? 41 : 17), 13, { fill: SURFACE, isSmooth: true }),
+      sheet.canAct || action.do === 'choose'
+        ? [
+            box(rect(at.x, at.y - 17, 58, 34), { radius: 17, fill: isOn ? BRAND : OUTLINE, isSmooth: true }),
+            disc(shifted(at, isOn ? 41 : 17), 13, { fill: SURFACE, isSmooth: true }),
+          ]
+        : glyph(shifted(at, 46), isOn ? GLYPHS.check : GLYPHS.ban, 26, isOn ? INK : SOFT, 2.5),
       text(shifted(at, 70), caption, { ...LABEL, width: width - 70, lines: 2, align: 'start' }),
     ],
     { layer: 'control', label: TEXT.switched(caption, isOn), action },

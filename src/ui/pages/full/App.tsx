@@ -1,4 +1,5 @@
 import { lazy, type ReactNode, useEffect, useRef } from 'react';
+import { isIdea } from '../../../model/view-addresses.ts';
 import { listenToKeys } from '../../features/actions/shortcuts.ts';
 import { ClusterDiagram } from '../../features/diagram/ClusterDiagram.tsx';
 import { DropZone } from '../../features/editor/DropZone.tsx';
@@ -10,7 +11,7 @@ import { Boundary } from '../../kit/failures/Boundary.tsx';
 import { Handle } from '../../kit/Handle.tsx';
 import { Sheet } from '../../kit/Sheet.tsx';
 import { Explanation } from '../../kit/terms/Explanation.tsx';
-import { MEDIUM, PHONE, ROOMY, ROOMY_WITHOUT_GUIDE, useMedia } from '../../kit/use-media.ts';
+import { MEDIUM, PHONE, ROOMY, ROOMY_WITHOUT_GUIDE, useMedia, WIDE_AND_LOW } from '../../kit/use-media.ts';
 import { useSession } from '../../session/context.ts';
 import { useIsDrawing } from '../../session/partition-drawing.ts';
 import { preferences, showTheme } from '../../session/preferences.ts';
@@ -90,8 +91,16 @@ function useShowsGuide(): 'column' | 'over' | undefined {
   const sheet = useView((state) => state.sheet);
   // Two diagrams need the room.
   const isComparing = useComparison((state) => state.what !== null);
-  if (isMedium && !isComparing) return isOpen ? 'column' : undefined;
+  const isDockBeside = useIsDockBeside();
+  if (isMedium && !isComparing && !isDockBeside) return isOpen ? 'column' : undefined;
   return sheet === 'guide' ? 'over' : undefined;
+}
+
+/** Whether the open panel stands beside the picture of an idea, which cannot be laid out for a low room as the maps can. */
+function useIsDockBeside(): boolean {
+  const isOpen = usePreferences((state) => state.dockOpen);
+  const showsIdea = useView(({ address }) => isIdea(address));
+  return useMedia(WIDE_AND_LOW) && isOpen && showsIdea;
 }
 
 interface ArrangementProps {
@@ -99,6 +108,8 @@ interface ArrangementProps {
 }
 
 function OnDesk({ stage, showsGuide }: ArrangementProps & { readonly showsGuide: 'column' | 'over' | undefined }) {
+  const isDockBeside = useIsDockBeside();
+  const hasRoom = useMedia(showsGuide === 'column' ? ROOMY : ROOMY_WITHOUT_GUIDE) && !isDockBeside;
   return (
     <div className={styles.columns}>
       {showsGuide !== undefined && (
@@ -114,17 +125,19 @@ function OnDesk({ stage, showsGuide }: ArrangementProps & { readonly showsGuide:
         </aside>
       )}
       <div className={styles.rest}>
-        <div className={styles.upper}>
-          <main className={styles.middle}>
-            <EndsDifferently />
-            {stage}
-            <Below />
-          </main>
-          <Details isOver={useMedia(showsGuide === 'column' ? ROOMY : ROOMY_WITHOUT_GUIDE) === false} />
+        <div className={isDockBeside ? `${styles.work} ${styles.beside}` : styles.work}>
+          <div className={styles.upper}>
+            <main className={styles.middle}>
+              <EndsDifferently />
+              {stage}
+              <Below />
+            </main>
+            <Details isOver={!hasRoom} />
+          </div>
+          <Boundary>
+            <Dock isBeside={isDockBeside} />
+          </Boundary>
         </div>
-        <Boundary>
-          <Dock />
-        </Boundary>
         <Boundary>
           <DockedTimeline />
         </Boundary>

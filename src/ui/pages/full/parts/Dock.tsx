@@ -25,22 +25,28 @@ const PANELS = {
 const TABS = Object.keys(PANELS) as readonly DockTab[];
 const PANEL_ID = 'dock-panel';
 
-/** The panel that was asked for, between the diagram and the timeline; nothing as long as none was. */
-export function Dock() {
+/** The panel that was asked for, below the diagram or beside it; nothing as long as none was. */
+export function Dock({ isBeside = false }: { readonly isBeside?: boolean }) {
   const isOpen = usePreferences((state) => state.dockOpen);
   const height = usePreferences((state) => state.dockHeight);
   const tab = useView((state) => state.dockTab);
   if (!isOpen) return null;
   return (
-    <section className={styles.dock} aria-label={TEXT.tabs[tab]} style={{ height: `min(${height / 16}rem, 45vh)` }}>
-      <Handle
-        edge="top"
-        label={TEXT.resizeDock}
-        size={height}
-        least={120}
-        most={640}
-        onResize={(dockHeight) => preferences.setState({ dockHeight })}
-      />
+    <section
+      className={isBeside ? styles.beside : styles.dock}
+      aria-label={TEXT.tabs[tab]}
+      style={isBeside ? undefined : { height: `min(${height / 16}rem, 45vh)` }}
+    >
+      {!isBeside && (
+        <Handle
+          edge="top"
+          label={TEXT.resizeDock}
+          size={height}
+          least={120}
+          most={640}
+          onResize={(dockHeight) => preferences.setState({ dockHeight })}
+        />
+      )}
       <Panel tab={tab} />
     </section>
   );
