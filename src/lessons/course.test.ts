@@ -25,7 +25,7 @@ it('has a control in every chapter, and enough questions for a review', () => {
       stops.some(({ control }) => control),
       title,
     ).toBe(true);
-  for (const { title, stops } of lessons.filter((_, i) => /\/(basics|chapters|paths)\//.test(paths[i] ?? '')))
+  for (const { title, stops } of lessons.filter((_, i) => /\/(basics|advanced|chapters|paths)\//.test(paths[i] ?? '')))
     expect(stops.filter(({ question }) => question).length, title).toBeGreaterThan(1);
 });
 

@@ -19,6 +19,7 @@ export const COURSE = {
     'autoscaling',
     'debugging',
   ],
+  advanced: [] as string[],
   chapters: [
     'kubectl',
     'api-server',

@@ -13,7 +13,7 @@ export type Marking = 'safe' | 'tasks' | 'all';
 
 const OF_LESSON = ['lesson', 'title', 'tagline', 'description', 'minutes', 'parts', 'cluster'] as const;
 const OF_STOP = ['name', 'prepare', 'intro', 'button', 'do', 'until', 'control', 'show', 'view'] as const;
-const OF_WORK = ['edit', 'request', 'objects'] as const;
+const OF_WORK = ['edit', 'request', 'objects', 'docker', 'example', 'choices', 'touch', 'shop', 'speed'] as const;
 
 const pick = <T extends object, Key extends keyof T>(from: T, keys: readonly Key[]): Pick<T, Key> =>
   Object.fromEntries(keys.flatMap((key) => (from[key] === undefined ? [] : [[key, from[key]]]))) as Pick<T, Key>;
@@ -96,7 +96,9 @@ function varyOf(vary: NonNullable<Lesson['vary']>, isUsed: (name: string) => boo
 }
 
 function stopOf(stop: Stop, marking: Marking): Stop {
-  const { question, tasks, goal } = stop;
+  const { tasks, goal } = stop;
+  // A prediction before tasks earns no points, and the student's own work would answer it.
+  const question = tasks ? undefined : stop.question;
   const explains = marking === 'all' || !(question || isWorkedOn(stop));
   return {
     ...pick(stop, [...OF_STOP, ...OF_WORK]),
@@ -117,7 +119,11 @@ function tasksOf(tasks: readonly Task[], { intro }: Stop, marking: Marking): Tas
   return tasks.map((task) => {
     const canOpen = isShown || !task.afterPrevious;
     isShown = canOpen && (marking !== 'safe' || saysNoMore(task.until, `${intro} ${task.text}`));
-    return { ...pick(task, ['text', 'points', 'afterPrevious']), until: isShown ? task.until : WITHHELD, solution: [] };
+    return {
+      ...pick(task, ['text', 'example', 'points', 'afterPrevious']),
+      until: isShown ? task.until : WITHHELD,
+      solution: [],
+    };
   });
 }
 

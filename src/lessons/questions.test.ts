@@ -12,9 +12,9 @@ it('every question has three or four different answers', () => {
   expect(odd.map(({ place }) => place)).toEqual([]);
 });
 
-it('every question of the course points at something that shows its answer', () => {
-  const own = questions.filter(({ place }) => /basics|chapters|paths|first-visit/.test(place));
-  expect(own.filter(({ evidence }) => !evidence?.look).map(({ place }) => place)).toEqual([]);
+it('every question of the course says where its answer can be seen', () => {
+  const own = questions.filter(({ place }) => /basics|advanced|chapters|paths|first-visit/.test(place));
+  expect(own.filter(({ evidence }) => !evidence).map(({ place }) => place)).toEqual([]);
 });
 
 it.each<[string, (lengths: number[]) => number]>([

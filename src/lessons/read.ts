@@ -112,13 +112,18 @@ function* ofStop(stop: Stop, files: Files): Generator<Complaint> {
   for (const [i, { misconception: name }] of question?.answers.entries() ?? [])
     if (name !== undefined && /^[a-z-]+$/.test(name) && !Object.hasOwn(MISCONCEPTIONS, name))
       yield [`question.answers[${i}].misconception`, TEXT.misconception(name)];
+  for (const [i, { right, misconception, reply }] of question?.answers.entries() ?? [])
+    if (right ? misconception !== undefined : (right ?? misconception ?? reply) === undefined)
+      yield [`question.answers[${i}]`, TEXT.rightOrWrong];
+  if (stop.touch && !(stop.tasks ?? goal)) yield ['touch', TEXT.nothingToTouch];
+  if (stop.nudge && !stop.touch) yield ['nudge', TEXT.nothingToNudge];
   if (stop.typed && typeof stop.do?.find((step) => typeof step === 'string') !== 'string')
     yield ['typed', TEXT.nothingToType];
   if (stop.buttonAt !== undefined && !(stop.button && stop.do)) yield ['buttonAt', TEXT.noButton];
   if (control) yield* ofControl(control);
   const excluded = goal ? ['do', 'until', 'control', 'question'] : control ? ['do', 'until'] : [];
   for (const other of excluded) if (other in stop) yield [other, TEXT.alone(goal ? 'goal' : 'control', other)];
-  for (const other of stop.tasks ? ['do', 'until', 'control', 'question', 'goal', 'button'] : [])
+  for (const other of stop.tasks ? ['do', 'until', 'control', 'goal', 'button'] : [])
     if (other in stop) yield [other, TEXT.alone('tasks', other)];
   for (const other of stop.exam ? ['do', 'until', 'control', 'question', 'goal', 'tasks', 'button'] : [])
     if (other in stop) yield [other, TEXT.alone('exam', other)];

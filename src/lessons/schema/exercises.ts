@@ -8,23 +8,26 @@ import { conditions, counted, OUTCOME } from './conditions.ts';
 import { choice, fields, list, number, oneOf, type Schema, sentence, text, whole } from './forms.ts';
 import { PART, VIEW } from './picture.ts';
 
-export const ANSWER: Schema = {
-  ...fields(
-    'An answer.',
-    {
-      text: sentence('What it says.', 120),
-      right: { type: 'boolean', description: 'This is the right one.' },
-      misconception: {
-        ...sentence('The belief behind a wrong answer: the name of a known one, or a sentence.'),
-        examples: Object.keys(MISCONCEPTIONS),
-      },
-      happens: conditions('How the cluster would be at the end of the stop if this answer were right.', OUTCOME),
-    },
-    'text',
-    'happens',
-  ),
-  ...oneOf(['right', 'misconception']),
+export const AIDS = {
+  example: { ...text('YAML or a command that is shown as an example.'), maxLength: 1_500 },
+  mark: text('The lines of the file and of the output that have this text are highlighted and scrolled to.'),
 };
+
+export const ANSWER: Schema = fields(
+  'An answer.',
+  {
+    text: sentence('What it says.', 120),
+    right: { type: 'boolean', description: 'This is the right one.' },
+    misconception: {
+      ...sentence('The belief behind a wrong answer: the name of a known one, or a sentence.'),
+      examples: Object.keys(MISCONCEPTIONS),
+    },
+    reply: sentence('What is said to somebody who has chosen it.'),
+    happens: conditions('How the cluster would be at the end of the stop if this answer were right.', OUTCOME),
+  },
+  'text',
+  'happens',
+);
 
 export const CONTROL: Schema = {
   ...fields(
@@ -137,6 +140,7 @@ export const TASK = fields(
   {
     text: sentence('What to do.', 1_000),
     until: conditions('The task is done once this holds, however the reader got there.'),
+    ...AIDS,
     afterPrevious: { type: 'boolean', description: 'It counts only once the task before it is done.' },
     hints: list(
       'Hints. Those without "when" are shown one by one on request.',

@@ -2,7 +2,7 @@
 import { DIFFICULTIES, TOPICS } from '../../model/lessons/curriculum.ts';
 import { acts, CLUSTER, steps } from './actions.ts';
 import { CONDITION, conditions, counted, WHERE } from './conditions.ts';
-import { ANSWER, CONTROL, DOMAIN, EVIDENCE, EXAM, GOAL, TASK } from './exercises.ts';
+import { AIDS, ANSWER, CONTROL, DOMAIN, EVIDENCE, EXAM, GOAL, TASK } from './exercises.ts';
 import {
   choice,
   either,
@@ -39,6 +39,8 @@ const STOP = fields(
       ),
     ),
     intro: sentence('The text that is shown before the actions.', 800),
+    docker: sentence('How the same thing is done in Docker.', 240),
+    ...AIDS,
     question: fields(
       'A prediction, made before anything happens.',
       { ask: sentence('The question.'), answers: list('One is right.', ANSWER, 2, 5), evidence: EVIDENCE },
@@ -55,6 +57,15 @@ const STOP = fields(
     look: list('The parts that are highlighted.', PART),
     notes: sentence('Notes for the speaker.', 4_000),
     view: VIEW,
+    choices: map('What is chosen in the picture when the stop begins.', { type: 'string' }),
+    touch: either(
+      'The controls of the picture that the reader can use for the tasks or the goal.',
+      { type: 'boolean' },
+      list('Only those with these ids, which may end in *.', { type: 'string' }),
+    ),
+    nudge: { type: 'boolean', description: 'The yellow note of the picture says what to try.' },
+    shop: { type: 'boolean', description: 'From here on, a browser shows the page that the users get.' },
+    speed: { type: 'integer', description: 'How fast the cluster runs during the tasks.', enum: [1, 2, 5, 10] },
     control: CONTROL,
     goal: GOAL,
     exam: EXAM,
@@ -79,6 +90,11 @@ export const LESSON_SCHEMA: Schema = fields(
   'A lesson for Orrery.',
   {
     lesson: { type: 'integer', description: 'The version of the format.', enum: [1] },
+    revision: whole(
+      'Raise it when you rewrite the stops: work that was saved in the old ones is not resumed.',
+      1,
+      1_000,
+    ),
     title: sentence('Its name.', 100),
     tagline: sentence('The question that it answers.', 100),
     description: sentence('What it is about.'),
@@ -88,6 +104,13 @@ export const LESSON_SCHEMA: Schema = fields(
     difficulty: choice('How hard a challenge is.', DIFFICULTIES),
     domains: list('The domains of the CKAD and CKA curricula that it practises.', DOMAIN),
     explainedIn: list('Chapters of Learn that explain what happened underneath.', text('The name of one (kubelet).')),
+    learned: list('What the reader can do after it.', sentence('One thing.', 140), 1, 6),
+    commands: list(
+      'The commands that it teaches, for its last page and for the cheat sheet.',
+      fields('A command.', { run: text('The command line.'), text: sentence('What it does.', 100) }, 'run', 'text'),
+      1,
+      10,
+    ),
     cluster: CLUSTER,
     vary: map(
       'Variables that the seed chooses, to be used as $name.',

@@ -67,7 +67,7 @@ export const itemsOf = ({ stops }: Lesson): Item[] =>
   stops.flatMap(({ tasks = [], goal, question }, stop): Item[] => {
     const label = String(stop + 1);
     if (goal) return [{ stop, kind: 'goal', label, text: goal.text, points: 1 }];
-    if (question) return [{ stop, kind: 'question', label, text: question.ask, points: 1 }];
+    if (question && tasks.length === 0) return [{ stop, kind: 'question', label, text: question.ask, points: 1 }];
     return tasks.map(({ text, points = 1 }, i) => ({ stop, kind: 'task', label: `${label}.${i + 1}`, text, points }));
   });
 

@@ -10,6 +10,8 @@ export const CHECKED_SEEDS = 10;
 
 export interface Lesson {
   readonly lesson: 1;
+  /** Raised when its stops are rewritten, so that a place that was saved in the old ones is not resumed. */
+  readonly revision?: number;
   readonly title: string;
   readonly tagline?: string;
   readonly description?: string;
@@ -17,6 +19,9 @@ export interface Lesson {
   readonly parts?: readonly string[];
   /** The lessons of Learn that explain what happened underneath, by name. */
   readonly explainedIn?: readonly string[];
+  /** What the reader can do after it, and the commands for that. */
+  readonly learned?: readonly string[];
+  readonly commands?: readonly Command[];
   readonly topic?: Topic;
   readonly difficulty?: Difficulty;
   readonly domains?: readonly Domain[];
@@ -26,16 +31,31 @@ export interface Lesson {
   readonly stops: readonly Stop[];
 }
 
+export interface Command {
+  readonly run: string;
+  readonly text: string;
+}
+
 /** Whole numbers such as `8000..8999`, or a list of values or of names that belong together. */
 export type Variation = string | readonly (string | number | Names)[];
 
 export type Files = Readonly<Record<string, string>>;
 
-export interface Stop {
+/** What helps with a stop, or with one of its tasks. */
+export interface Aids {
+  /** YAML or a command, shown as it is. */
+  readonly example?: string;
+  /** The lines of the file and of the output that have this text are highlighted. */
+  readonly mark?: string;
+}
+
+export interface Stop extends Aids {
   readonly name: string;
   readonly prepare?: readonly Step[];
   readonly let?: Readonly<Record<string, Finding>>;
   readonly intro?: string;
+  /** How the same thing is done in Docker. */
+  readonly docker?: string;
   readonly question?: Question;
   readonly button?: string;
   /** The part of the picture on which the button stands. */
@@ -49,6 +69,16 @@ export interface Stop {
   readonly look?: readonly string[];
   /** The address of the view that is shown from here on. */
   readonly view?: string;
+  /** What is chosen in the picture when the stop begins. */
+  readonly choices?: Readonly<Record<string, string>>;
+  /** The controls of the picture that the reader can use: all, or those with these ids. */
+  readonly touch?: boolean | readonly string[];
+  /** Whether the picture's own note says what to try. */
+  readonly nudge?: boolean;
+  /** Whether the users' browser stands beside the picture from here on. */
+  readonly shop?: boolean;
+  /** How fast the cluster runs while the reader works on the tasks. */
+  readonly speed?: number;
   readonly notes?: string;
   readonly control?: Control;
   readonly goal?: Goal;
@@ -73,7 +103,7 @@ export type Step =
   | { readonly wait: Conditions }
   | { readonly act: Act };
 
-export interface Task {
+export interface Task extends Aids {
   readonly text: string;
   /** The task is done once this holds, however the reader got there. */
   readonly until: Conditions;
@@ -201,6 +231,8 @@ export interface Answer {
   readonly text: string;
   readonly right?: boolean;
   readonly misconception?: string;
+  /** What is said to somebody who has chosen it. */
+  readonly reply?: string;
   readonly happens: Conditions;
 }
 
@@ -313,6 +345,10 @@ export function objectsAt({ stops }: Lesson, index: number): readonly string[] |
   const objects = stops.slice(0, index + 1).findLast((stop) => stop.objects !== undefined)?.objects;
   return objects?.includes('all') ? undefined : objects;
 }
+
+/** Whether the users' browser is shown at a stop: as it says, or as the last stop that said so. */
+export const hasShopAt = ({ stops }: Lesson, index: number): boolean =>
+  stops.slice(0, index + 1).findLast(({ shop }) => shop !== undefined)?.shop === true;
 
 /** The view of a stop: its own, or that of the last stop that named one. A lesson that names none leaves it to the reader. */
 export function viewAt({ stops }: Lesson, index: number): string | undefined {

@@ -1,16 +1,17 @@
 import { createCluster, type SimulatedCluster } from '../../engine/cluster.ts';
 import { loadAllParts } from '../../engine/parts.ts';
 import { LessonError, type LessonFailure, type StopData, type StopRun } from '../../model/lessons/calls.ts';
-import { type Control, type Lesson, type Names, type Stop, startOf } from '../../model/lessons/lesson.ts';
+import { type Control, filled, type Lesson, type Names, type Stop, startOf } from '../../model/lessons/lesson.ts';
 import { filesAt } from '../../model/lessons/tasks.ts';
 import { variablesOf } from '../../model/lessons/variation.ts';
 import { withCost } from '../../model/work.ts';
 import { flawsOfExam } from './exam-proof.ts';
 import { flawsOfGoal } from './goal-proof.ts';
 import { type LessonHost, lessonHostOf } from './performer.ts';
-import { enter, play } from './stops.ts';
+import { enter, play, stopRunOf } from './stops.ts';
 import { flawsOfTasks } from './tasks.ts';
 import { attempt } from './trial.ts';
+import { Watch } from './watch.ts';
 
 /** Hears what came of each stop, and of each value of a control. */
 export type Listener = (stop: Stop, stopRun: StopRun, value?: number) => void;
@@ -51,7 +52,11 @@ export function flawsOf(lesson: Lesson, seed = lesson.cluster?.seed ?? 1, hear: 
 function ofStop(lessonHost: LessonHost, stopData: StopData, hear: Listener): Flaw[] {
   const { stop } = stopData;
   const { control, goal } = stop;
-  if (stop.tasks !== undefined) return flawsOfTasks(lessonHost, stopData);
+  if (stop.tasks !== undefined) {
+    const watch = new Watch(lessonHost.cluster);
+    const flaws = flawsOfTasks(lessonHost, stopData);
+    return flaws.length > 0 ? flaws : ofAnswers(stop, stopRunOf(watch, filled(stop, stopData.names)));
+  }
   if (stop.exam !== undefined) return flawsOfExam(lessonHost, stopData);
   if (goal !== undefined) return flawsOfGoal(lessonHost, stopData);
   return (control === undefined ? [undefined] : valuesOf(control)).flatMap((value) => {

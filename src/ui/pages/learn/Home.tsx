@@ -9,7 +9,7 @@ import { Done, Parts } from './Parts.tsx';
 import { Practise } from './Practise.tsx';
 import { keepProgress, type Progress, progress, progressText, takeIn } from './progress.ts';
 import { TEXT } from './text.ts';
-import { Basics, doneOf, WaysIn } from './WaysIn.tsx';
+import { Course, doneOf, WaysIn } from './WaysIn.tsx';
 
 interface HomeProps {
   readonly catalogue: Catalogue;
@@ -36,7 +36,8 @@ export function Home({ catalogue, onOpen }: HomeProps) {
             </a>
           )}
         </header>
-        <Basics basics={onShelf(catalogue, 'basics')} lessons={lessons} />
+        <Course name="basics" catalogue={catalogue} lessons={lessons} />
+        <Course name="advanced" catalogue={catalogue} lessons={lessons} />
         <section id="inside">
           <h2>{TEXT.ways.chapters.title}</h2>
           <p className="about">{TEXT.known(doneOf(chapters, lessons), chapters.length)}</p>

@@ -46,15 +46,28 @@ export function WaysIn({ catalogue, lessons }: { readonly catalogue: Catalogue; 
   );
 }
 
-/** The lessons of the first course, in their order. */
-export function Basics({ basics, lessons }: { readonly basics: Catalogue; readonly lessons: Progress }) {
-  const next = basics.find(({ id }) => !lessons[id]?.isDone);
+const COURSES = {
+  basics: { section: 'new', title: TEXT.ways.basics.title, about: TEXT.basicsAbout },
+  advanced: { section: 'further', ...TEXT.advanced },
+};
+
+interface CourseProps {
+  readonly name: keyof typeof COURSES;
+  readonly catalogue: Catalogue;
+  readonly lessons: Progress;
+}
+
+/** The lessons of a course, in their order. */
+export function Course({ name, catalogue, lessons }: CourseProps) {
+  const shelf = onShelf(catalogue, name);
+  const next = shelf.find(({ id }) => !lessons[id]?.isDone);
+  if (shelf.length === 0) return null;
   return (
-    <section id="new" className="basics">
-      <h2>{TEXT.ways.basics.title}</h2>
-      <p className="about">{TEXT.basicsAbout}</p>
+    <section id={COURSES[name].section} className="basics">
+      <h2>{COURSES[name].title}</h2>
+      <p className="about">{COURSES[name].about}</p>
       <ol>
-        {basics.map(({ id, title, tagline, minutes = 0 }, i) => (
+        {shelf.map(({ id, title, tagline, minutes = 0 }, i) => (
           <li key={id}>
             <a href={addressOf(id, lessons[id]?.stop)} data-next={id === next?.id}>
               <i>{lessons[id]?.isDone ? <Done /> : i + 1}</i> <b>{title}</b> <small>{TEXT.minutes(minutes)}</small>{' '}
