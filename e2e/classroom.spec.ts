@@ -2,10 +2,11 @@ import AxeBuilder from '@axe-core/playwright';
 import { expect, type Page } from '@playwright/test';
 import { test } from './own-server.ts';
 
-const LESSON = `lesson: 1
+const lessonIn = (view: string) => `lesson: 1
 title: One pod
 stops:
   - name: Ask
+    view: ${view}
     intro: There is no pod yet.
     notes: Wait for the hands.
     question:
@@ -16,59 +17,62 @@ stops:
     do: [kubectl run hello --image=nginx]
     until: { pods: hello, are: placed }
     say: It has a node now.
-  - { name: Done, say: That was all. }
+  - { name: Done, view: ${view}, say: That was all. }
 `;
 
 const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name });
 const pod = (page: Page) => page.locator('[data-part="Pod/default/hello"]');
 
-test('a lesson on the wall, its notes in a second window, and a student who follows, answers and comes back', async ({
-  page: wall,
-  context,
-  own,
-}) => {
-  await wall.goto(own.url);
-  await button(wall, /^Present/).click();
-  await button(wall, 'Lesson (L)').click();
-  const [chooser] = await Promise.all([wall.waitForEvent('filechooser'), button(wall, 'Open a file').click()]);
-  await chooser.setFiles({ name: 'one.yaml', mimeType: 'text/yaml', buffer: Buffer.from(LESSON) });
-  await button(wall, 'It starts it').click();
-  await wall.keyboard.press('c');
-  await button(wall, 'Start the class').click();
-  await expect(wall.getByText('0 students in the class')).toBeVisible();
-  await button(wall, /^Close$/).click();
-  const [notes] = await Promise.all([wall.waitForEvent('popup'), wall.keyboard.press('n')]);
-  await expect(notes.getByText('Wait for the hands.')).toBeVisible();
-  await expect(notes.getByText('The scheduler starts containers.')).toBeVisible();
+for (const view of ['machines', 'idea/cluster'])
+  test(`a lesson on the wall (${view}), its notes in a second window, and a student who follows and answers`, async ({
+    page: wall,
+    context,
+    own,
+  }) => {
+    await wall.goto(own.url);
+    await button(wall, /^Present/).click();
+    await button(wall, 'Lesson (L)').click();
+    const [chooser] = await Promise.all([wall.waitForEvent('filechooser'), button(wall, 'Open a file').click()]);
+    await chooser.setFiles({ name: 'one.yaml', mimeType: 'text/yaml', buffer: Buffer.from(lessonIn(view)) });
+    await button(wall, 'It starts it').click();
+    await wall.keyboard.press('c');
+    await button(wall, 'Start the class').click();
+    await expect(wall.getByText('0 students in the class')).toBeVisible();
+    await button(wall, /^Close$/).click();
+    const [notes] = await Promise.all([wall.waitForEvent('popup'), wall.keyboard.press('n')]);
+    await expect(notes.getByText('Wait for the hands.')).toBeVisible();
+    await expect(notes.getByText('The scheduler starts containers.')).toBeVisible();
 
-  const student = await context.newPage();
-  await student.goto(`${own.url}classroom`);
-  await button(student, 'It names a node').click();
-  await expect(wall.getByText('1 of 1 have answered')).toBeVisible();
-  await student.reload();
-  await expect(button(student, 'It names a node')).toHaveAttribute('aria-pressed', 'true');
-  await expect(button(notes, 'It names a node')).toContainText('50 %');
-  await expect(button(student, 'It names a node')).not.toContainText('%');
+    const student = await context.newPage();
+    await student.goto(`${own.url}classroom`);
+    await button(student, 'It names a node').click();
+    await expect(wall.getByText('1 of 1 have answered')).toBeVisible();
+    await student.reload();
+    await expect(button(student, 'It names a node')).toHaveAttribute('aria-pressed', 'true');
+    await expect(button(notes, 'It names a node')).toContainText('50 %');
+    await expect(button(student, 'It names a node')).not.toContainText('%');
 
-  await button(student, 'Explore').click();
-  await notes.keyboard.press('PageDown');
-  await expect(button(wall, 'It starts it')).toBeHidden();
-  await notes.keyboard.press('PageDown');
-  for (const page of [wall, notes]) await expect(pod(page)).toBeVisible();
-  await expect(pod(student)).toBeHidden();
-  await button(student, 'Back to the class').click();
-  await expect(pod(student)).toBeVisible();
-  await expect(button(student, /Right answer.*It names a node/)).toContainText('50 %');
-  expect((await new AxeBuilder({ page: student }).analyze()).violations).toEqual([]);
+    await button(student, 'Explore').click();
+    await notes.keyboard.press('PageDown');
+    await expect(button(wall, 'It starts it')).toBeHidden();
+    await notes.keyboard.press('PageDown');
+    for (const page of [wall, notes]) await expect(pod(page)).toBeVisible();
+    await expect(pod(student)).toBeHidden();
+    await button(student, 'Back to the class').click();
+    await expect(pod(student)).toBeVisible();
+    for (const page of [wall, student])
+      await expect(page.locator('[role=application][data-view]')).toHaveAttribute('data-view', view);
+    await expect(button(student, /Right answer.*It names a node/)).toContainText('50 %');
+    expect((await new AxeBuilder({ page: student }).analyze()).violations).toEqual([]);
 
-  await wall.keyboard.press('s');
-  await pod(wall).click();
-  await expect(student.locator('[data-spotlight="Pod/default/hello"]')).toBeVisible();
-  await wall.keyboard.press('d');
-  const drawing = wall.getByRole('img', { name: 'What you have drawn' });
-  await drawing.click();
-  await expect(drawing.locator('path')).toHaveCount(1);
-  await wall.keyboard.press('b');
-  await expect(student.getByText('has blanked the screen')).toBeVisible();
-  await expect(drawing.locator('path')).toHaveCount(0);
-});
+    await wall.keyboard.press('s');
+    await pod(wall).click();
+    await expect(student.locator('[data-spotlight="Pod/default/hello"]')).toBeVisible();
+    await wall.keyboard.press('d');
+    const drawing = wall.getByRole('img', { name: 'What you have drawn' });
+    await drawing.click();
+    await expect(drawing.locator('path')).toHaveCount(1);
+    await wall.keyboard.press('b');
+    await expect(student.getByText('has blanked the screen')).toBeVisible();
+    await expect(drawing.locator('path')).toHaveCount(0);
+  });

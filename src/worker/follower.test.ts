@@ -15,6 +15,9 @@ function follow(student: TestHost, teacher: TestHost): void {
     lead: { times: [teacher.now], told },
     run: teacher.ask({ ask: 'acts', branch: '', from: 0 }),
   });
+  // A picture sends these when it is shown or left.
+  student.send({ type: 'oneByOne', isOn: false });
+  student.send({ type: 'speed', speed: 'story' });
   student.pass();
   const seen = (host: TestHost) => [host.now, host.ask({ ask: 'digest' }), host.beats[host.told?.beat ?? -1]?.fact];
   expect(seen(student)).toEqual(seen(teacher));

@@ -17,8 +17,15 @@ import { ShownRun } from './shown-run.ts';
 import { SideBySide } from './side-by-side.ts';
 import { type Stop, Ticks } from './ticks.ts';
 
-/** Any other message comes from the user, and ends the following of another page. */
-const WHILE_LED: ReadonlySet<ToWorker['type']> = new Set(['follow', 'query', 'visible', 'inspect']);
+/** Any other message comes from the user, and ends the following of another page. A picture sets its pace by itself. */
+const WHILE_LED: ReadonlySet<ToWorker['type']> = new Set([
+  'follow',
+  'query',
+  'visible',
+  'inspect',
+  'oneByOne',
+  'speed',
+]);
 
 type Post = (message: FromWorker) => void;
 
