@@ -83,6 +83,7 @@ export function withGrade(row: Row, lesson: Lesson, grade: Grade): Row {
   const notes = [
     ...(ignored > 0 ? [TEXT.notes.ignored(ignored)] : []),
     ...unknown.slice(0, 1).map((name) => TEXT.notes.unknownName(plainName(name))),
+    ...(unknown.length === 0 && mayHaveOtherFiles(row, lesson, done) ? [TEXT.notes.filesUnknown] : []),
     ...(crashed ? [TEXT.notes.crashed(crashed)] : []),
     ...(end ? [TEXT.notes[end.why](end.stop + 1)] : []),
   ];
@@ -92,6 +93,14 @@ export function withGrade(row: Row, lesson: Lesson, grade: Grade): Row {
     points: itemsOf(lesson).map(({ points }, i) => (done[i] ? points : 0)),
     notes: [...row.notes, ...notes],
   };
+}
+
+/** The first hand-ins have no hash of the lesson's files, so any task that they lose may be lost to a change of those. */
+function mayHaveOtherFiles({ work }: Row, lesson: Lesson, done: Grade['done']): boolean {
+  if (work === undefined || work.of.given !== undefined || lesson.files === undefined) return false;
+  return itemsOf(lesson).some(
+    ({ kind, stop }, i) => kind !== 'question' && !done[i] && work.stops[stop]?.inputs?.length,
+  );
 }
 
 export const withFailure = (row: Row, error: unknown): Row => ({

@@ -53,6 +53,13 @@ it.each(['web.yaml.', '`web.yaml`', './web.yaml', '~/web.yaml', '--filename=web.
   expect(filesWith(FIX.replace('INTRO', `See ${name}`))).toEqual(['broken-web.yaml', 'web.yaml']);
 });
 
+it('a comment in a command hands out no file', () => {
+  expect(filesWith(FIX.replace('INTRO', 'A.\n    prepare: ["true # web.yaml is the fix"]'))).toEqual([
+    'broken-web.yaml',
+  ]);
+  expect(filesWith(FIX.replace('INTRO', `A.\n    prepare: ["echo 'a #1'; cat web.yaml"]`))).toContain('web.yaml');
+});
+
 it("the name of a step, or a later step's text, hands out no file", () => {
   expect(filesWith(`${FIX}  - { name: web.yaml, intro: You have written web.yaml., say: Well done. }`)).toEqual([
     'broken-web.yaml',

@@ -5,6 +5,8 @@ import { editedIn } from './tasks.ts';
 /** What may stand before a name that means the file in the home directory. */
 const IN_HOME = /(?:^|[^\p{L}\p{N}_./-])(?:-[a-z]|\.\.?\/|~\/|\$\{?(?:HOME|PWD)\}?\/|\/home\/user\/)?$/u;
 const GOES_ON = /^\.?[\p{L}\p{N}_/-]/u;
+/** With a quote after it, a `#` may be inside a string. */
+const COMMENT = /(?:^|\s)#[^'"\n]*$/gm;
 /** More characters than the patterns above look at. */
 const AROUND = 20;
 
@@ -25,7 +27,7 @@ export const filesNamedIn = (files: Files, texts: readonly string[]): string[] =
 /** The files that actions apply, or name in a command. */
 export const filesOfSteps = (files: Files, steps: readonly Step[]): string[] =>
   steps.flatMap((step) => {
-    if (typeof step === 'string') return filesNamedIn(files, [step]);
+    if (typeof step === 'string') return filesNamedIn(files, [step.replace(COMMENT, '')]);
     return 'apply' in step && Object.hasOwn(files, step.apply) ? step.apply : [];
   });
 

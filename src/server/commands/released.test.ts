@@ -9,7 +9,7 @@ import { lessonOf } from '../../lessons/test-example.ts';
 import { fromPayload } from '../../worker/payload.ts';
 import { run as check } from './check.ts';
 import { run as grade } from './grade.ts';
-import { printedBy } from './test-command.ts';
+import { folderWith, printedBy } from './test-command.ts';
 
 const FOLDER = 'src/worker/testdata/released/dbdfc09f/';
 const released = (file: string): string => readFileSync(FOLDER + file, 'utf8');
@@ -26,6 +26,18 @@ it('a hand-in gets the same marks, in the same CSV', async () => {
   const files = ['lesson.yaml', 'hand-in.json'].map((name) => `${FOLDER}open-a-shop.${name}`);
   const { code, out } = await printedBy(() => grade({ files, csv: '-' }));
   expect([code, out.replace(FOLDER, '')]).toEqual([0, released('open-a-shop.marks.csv')]);
+});
+
+it('a hand-in that loses a task gets a note, because it cannot tell whether the files have changed', async () => {
+  const work = JSON.parse(released('open-a-shop.hand-in.json'));
+  // Without the name of a pod, nothing in it depends on the files' text.
+  work.stops[0].inputs.pop();
+  const at = folderWith({
+    'lesson.yaml': released('open-a-shop.lesson.yaml').replace(/image: \S+/, 'image: nginx:1.72'),
+    'work.json': JSON.stringify({ ...work, names: {} }),
+  });
+  const { out } = await printedBy(() => grade({ files: [at('lesson.yaml'), at('work.json')] }));
+  expect(out).toMatch(/0\/5 .*does not record the lesson’s files/);
 });
 
 it('the lesson and the figures pass the check', async () => {
