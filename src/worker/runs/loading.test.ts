@@ -116,7 +116,19 @@ describe('a typed command that fails when a run is loaded', () => {
     const inputs = withoutFirst.inputs.map(({ at, after, input }) => ({ at, after, input }));
     const { missed, failing } = open({ ...run, inputs, choices: undefined }).report;
     expect(missed).toBeUndefined();
-    expect(failing).toHaveLength(3);
+    expect(failing).toEqual([{ act: 'kubectl get configmap | grep -q "^a "', why: 'exit status 1' }]);
+  });
+
+  it('is not listed for such a run if it is a mistake that failed in every release', () => {
+    const clumsy = new Player({ seed: 1, workers: 1 });
+    const mistakes = ['kubeclt get pods', 'kubectl gte pods', 'kubectl get pods --wide', 'kubectl logs shpo'];
+    mistakes.push('kubectl apply -f none.yaml', 'kubectl create namespace default', 'kubectl create deployment web');
+    for (const line of mistakes) clumsy.type(line);
+    const saved = clumsy.save();
+    expect(saved.inputs.filter(({ failed }) => failed)).toHaveLength(mistakes.length);
+    const inputs = saved.inputs.map(({ at, after, input }) => ({ at, after, input }));
+    const { report } = open({ ...saved, inputs, choices: undefined, ending: undefined, digest: 'of another engine' });
+    expect(report).toEqual({ differsAt: expect.any(Number) });
   });
 });
 

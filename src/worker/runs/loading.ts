@@ -3,6 +3,7 @@ import { digestOf } from '../digest.ts';
 import type { History } from '../history.ts';
 import { type Script, scriptOf } from '../playhead.ts';
 import type { LoadReport, Missed, Run } from '../protocol.ts';
+import { failedAlways } from './command-failure.ts';
 import { differencesOf, imagesOfUnknownHosts } from './ending.ts';
 import { OldNames } from './old-names.ts';
 
@@ -51,7 +52,7 @@ export class Loading {
       if (refusal !== undefined && !refused) missed.push({ act: titleOf(input), why: refusal });
       if (failure === undefined || failed) continue;
       const command = { act: failure.command ?? titleOf(input), why: failure.why };
-      if (isOfFirstReleases) failing.push(...(mayDiffer ? [command] : []));
+      if (isOfFirstReleases) failing.push(...(mayDiffer && !failedAlways(failure) ? [command] : []));
       else if (failure.isLineFailed || run.ending !== undefined) missed.push(command);
     }
     return {
