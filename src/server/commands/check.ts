@@ -3,7 +3,7 @@ import type { Trial } from '../../model/lessons/calls.ts';
 import { CHECKED_SEEDS, MAX_LESSON_BYTES } from '../../model/lessons/lesson.ts';
 import type { Listener } from '../../worker/lessons/proof.ts';
 import { loadFigures } from '../figures/build.ts';
-import { figuresIn, reportsOfFigure } from '../figures/findings.ts';
+import { figuresIn, lessonsIn, reportsOfFigure, sourceOf } from '../figures/findings.ts';
 import { EXAMPLES } from './examples.ts';
 import { reportOf, textAt } from './files.ts';
 import { findingsOf } from './lesson-findings.ts';
@@ -36,27 +36,33 @@ export async function run({ files, seeds = CHECKED_SEEDS, tell = false, ...limit
       continue;
     }
     const figures = figuresIn(path, text);
-    checked += figures?.length ?? 1;
-    if (figures === undefined) {
-      const findings = findingsOf(text, {
+    const lessons = figures === undefined ? [{ line: 1, text }] : lessonsIn(path, text);
+    checked += (figures?.length ?? 0) + lessons.length;
+    for (const lesson of lessons) {
+      const source = sourceOf(path, lesson);
+      if ('what' in source) {
+        report([reportOf(path, source)]);
+        continue;
+      }
+      const findings = findingsOf(source.text, {
         seeds,
         examples: EXAMPLES,
         hear: tell ? hear : undefined,
-        allowanceFor: (nth) => progress.allowanceFor(`Checking ${path}, seed ${nth} of ${seeds}`),
+        allowanceFor: (nth) => progress.allowanceFor(`Checking ${source.path}, seed ${nth} of ${seeds}`),
       });
-      report(findings.map((finding) => reportOf(path, finding)));
-    } else
-      for (const [i, figure] of figures.entries())
-        report(
-          reportsOfFigure(
-            path,
-            figure,
-            progress.allowanceFor(`Checking ${path}, figure ${i + 1} of ${figures.length}`),
-          ),
-        );
+      report(findings.map(({ line, what }) => reportOf(source.path, { line: line && source.line + line - 1, what })));
+    }
+    for (const [i, figure] of (figures ?? []).entries()) {
+      const allowance = progress.allowanceFor(`Checking ${path}, figure ${i + 1} of ${figures?.length}`);
+      report(reportsOfFigure(path, figure, allowance));
+    }
     progress.clear();
-    const what = figures ? `in ${counted(figures.length, 'figure')}` : `with ${counted(seeds, 'seed')}`;
-    if (mistakes === before) console.log(`${path}: ${figures?.length === 0 ? 'no figures' : `no mistakes ${what}`}`);
+    const found = [
+      ...(figures?.length ? [counted(figures.length, 'figure')] : []),
+      ...(lessons.length > 0 ? [counted(lessons.length, 'lesson')] : []),
+    ];
+    const what = figures ? `in ${found.join(' and ')}` : `with ${counted(seeds, 'seed')}`;
+    if (mistakes === before) console.log(`${path}: ${found.length === 0 ? 'no figures' : `no mistakes ${what}`}`);
   }
   if (checked === 0 && mistakes === 0) report([NOTHING_FOUND]);
   return mistakes === 0 ? 0 : 1;

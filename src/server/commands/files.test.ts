@@ -40,6 +40,19 @@ it('check reads the file that an element names, and fails if there is nothing to
   expect((await checked('latin.md')).err).toMatch(/latin.md:2: .*“ü” in Windows-1252/);
 });
 
+it('check reads the lessons that a page holds or names', async () => {
+  const wrong = 'lesson: 1\ntitle: A\nstops:\n  - { name: A, sya: B. }\n';
+  const at = folderWith({
+    'a.md': `# A\n\n<kube-orrery lesson="wrong.yaml"></kube-orrery>\n\n<div><kube-orrery>\n${wrong}</kube-orrery></div>\n`,
+    'wrong.yaml': wrong,
+  });
+  const { code, err } = await printedBy(() => check({ files: [at('a.md')] }));
+  expect([code, err]).toEqual([
+    1,
+    expect.stringMatching(/wrong.yaml:4: There is no field "sya".*a.md:9: There is no field "sya"/s),
+  ]);
+});
+
 it('figures keeps a page in UTF-16 as it is encoded, and leaves one in Windows-1252 alone', async () => {
   const page = '<head></head><p>Grüße</p><kube-orrery scenario=deploy></kube-orrery>';
   const at = folderWith({

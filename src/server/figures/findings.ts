@@ -12,13 +12,20 @@ export type FoundFigure = Block & { readonly file?: string };
 
 /** Undefined if the file is of another kind, such as a lesson. */
 export function figuresIn(path: string, text: string): readonly FoundFigure[] | undefined {
-  if (/\.html?$/i.test(path)) return readPage(text).blocks;
-  if (!MARKDOWN_NAME.test(path)) return isFigure(text) ? [{ line: 1, text }] : undefined;
+  return inPage(path, text, 'blocks') ?? (isFigure(text) ? [{ line: 1, text }] : undefined);
+}
+
+/** The lessons that the elements of a page hold or name. */
+export const lessonsIn = (path: string, text: string): readonly FoundFigure[] => inPage(path, text, 'lessons') ?? [];
+
+function inPage(path: string, text: string, what: 'blocks' | 'lessons'): readonly FoundFigure[] | undefined {
+  if (/\.html?$/i.test(path)) return readPage(text)[what];
+  if (!MARKDOWN_NAME.test(path)) return undefined;
   const { blocks, html } = readMarkdown(text, /\.mdx$/i.test(path));
   const elements = html.flatMap((piece) =>
-    readPage(piece.text).blocks.map((block) => ({ ...block, line: piece.line + block.line - 1 })),
+    readPage(piece.text)[what].map((block) => ({ ...block, line: piece.line + block.line - 1 })),
   );
-  return [...blocks, ...elements].sort((one, other) => one.line - other.line);
+  return [...(what === 'blocks' ? blocks : []), ...elements].sort((one, other) => one.line - other.line);
 }
 
 export const MARKDOWN_NAME = /\.(md|mdx|markdown)$/i;

@@ -15,6 +15,8 @@ export interface HtmlBlock extends Block {
 
 export interface HtmlPage {
   readonly blocks: readonly HtmlBlock[];
+  /** The lessons that a `<kube-orrery>` holds, or whose `file` on the same site it names. */
+  readonly lessons: readonly Pick<HtmlBlock, 'line' | 'text' | 'file'>[];
   readonly hasScript: boolean;
   /** Whether it has a `<kube-orrery>` of any sort. */
   readonly hasElement: boolean;
@@ -57,10 +59,20 @@ function blockOf(element: Html.Element): HtmlBlock | undefined {
   return { ...place(around ?? (hasClass(parent, 'highlight') ? parent : element), textOf(code)), attributes: [] };
 }
 
+function lessonOf(element: Html.Element): HtmlPage['lessons'] {
+  if (element.tagName !== 'kube-orrery') return [];
+  const [file, text] = [attribute(element, 'lesson'), textOf(element)];
+  const line = element.sourceCodeLocation?.startTag?.endLine ?? 1;
+  if (file !== undefined) return file.includes('.') && !file.includes('//') ? [{ line, text: '', file }] : [];
+  const blank = /^\s*\n/.exec(text)?.[0].split('\n').length ?? 1;
+  return /^\s*stops:/m.test(text) ? [{ line: line + blank - 1, text: withoutIndent(text) }] : [];
+}
+
 export function readPage(html: string): HtmlPage {
   const elements = elementsIn(parse(html, { sourceCodeLocationInfo: true }));
   return {
     blocks: elements.flatMap((element) => blockOf(element) ?? []),
+    lessons: elements.flatMap(lessonOf),
     hasScript: elements.some(
       (one) => one.tagName === 'script' && /(^|\/)kube-orrery\.js\b/.test(attribute(one, 'src') ?? ''),
     ),
