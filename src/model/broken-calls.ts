@@ -1,14 +1,16 @@
 /** Which of the calls that are inferred from the apps' configuration cannot succeed, by the objects alone. */
-import type { Deployment, Pod, Service } from './api/generated/types.ts';
+import { cidrContains } from './api/cidr.ts';
+import type { DaemonSet, Deployment, EndpointSlice, Job, Node, Pod, Service } from './api/generated/types.ts';
 import { controllerOf, type KubernetesObject } from './api/object.ts';
 import type { Template } from './api/pod-template.ts';
 import { portsOf } from './api/service-pods.ts';
-import { inferCalls } from './calls.ts';
+import { endOf } from './api/workload-status.ts';
+import { type InferredCall, inferCalls } from './calls.ts';
 import { isSystemKey, keyOf, splitKey } from './keys.ts';
-import { kindsWhere, WORKLOAD_KINDS } from './kinds.ts';
-import { type Direction, policiesAgainst } from './network-policies.ts';
+import { WORKLOAD_KINDS } from './kinds.ts';
+import { type Connection, type Direction, policiesAgainst } from './network-policies.ts';
 import type { ObjectStore } from './object-store.ts';
-import { podTemplateOf } from './references.ts';
+import { podTemplateOf, referencesOf } from './references.ts';
 import { selectsLabels } from './relations.ts';
 
 /** A NetworkPolicy, by its key, that forbids a call or the DNS lookup before it. */
@@ -17,41 +19,90 @@ export interface Block {
   readonly policy: string;
 }
 
-/** `from` and `service` are keys. With `no-pods`, nothing that the Service selects runs or is meant to. */
-export type BrokenCall = { readonly from: string; readonly service: string } & (
-  | Block
-  | { readonly because: 'no-pods'; readonly policy?: undefined }
-);
+/**
+ * `from` and `service` are keys. With `no-pods`, nothing that the Service selects runs or is meant to. With `no-dns`, the
+ * cluster's name server has no ready pod. `elsewhere` is a namespace that has a Service of the missing one's name.
+ */
+export type BrokenCall = { readonly from: string; readonly service: string } & Reason;
 
-const CALLERS = [...kindsWhere(({ pods }) => pods === 'replicas' || pods === 'per-node'), 'Pod'];
+interface Reason {
+  readonly because: Block['because'] | 'no-service' | 'no-port' | 'no-pods' | 'no-dns';
+  readonly policy?: string;
+  readonly port?: number;
+  readonly elsewhere?: string;
+}
 
+/** The calls to Services that do not exist come last, because such a Service often belongs to an optional feature. */
 export function brokenCalls(store: ObjectStore): BrokenCall[] {
-  const services = store.list('Service') as readonly Service[];
-  const idle = new Set(services.filter((service) => !isSystemKey(keyIn(service)) && isIdle(store, service)).map(keyIn));
-  if (idle.size === 0 && store.list('NetworkPolicy').length === 0) return [];
-  const callers = CALLERS.flatMap((kind) => store.list(kind)).filter(
-    (one) => controllerOf(one) === undefined && !isSystemKey(keyIn(one)) && isMeantToRun(one),
-  );
-  return callers.flatMap((caller) =>
-    inferCalls(store, caller).flatMap(({ service, port }): BrokenCall | [] => {
-      const { namespace, name } = splitKey(service);
-      const called = store.get('Service', namespace, name) as Service | undefined;
-      if (called === undefined) return [];
-      const from = keyIn(caller);
-      if (idle.has(service)) return { from, service, because: 'no-pods' };
-      const callees = workloadsBehind(store, called);
-      const blocks = (callees.length > 0 ? callees : [undefined]).map((one) =>
-        blockOf(store, caller, one, called, port),
-      );
-      return blocks[0] === undefined || blocks.includes(undefined) ? [] : { from, service, ...blocks[0] };
+  const own = (kinds: readonly string[]): KubernetesObject[] =>
+    kinds
+      .flatMap((kind) => store.list(kind))
+      .filter((one) => controllerOf(one) === undefined && !isSystemKey(keyIn(one)) && isMeantToRun(one));
+  const calls = own([...WORKLOAD_KINDS, 'Pod']).flatMap((caller) =>
+    inferCalls(store, caller).flatMap((call) => {
+      const reason = whyBroken(store, caller, call);
+      return reason ? { from: keyIn(caller), service: call.service, ...reason } : [];
     }),
   );
+  const routes = own(['Ingress']).flatMap((ingress) =>
+    referencesOf(ingress).flatMap(({ kind, namespace = '', name }) =>
+      kind === 'Service' && !store.get(kind, namespace, name)
+        ? { from: keyIn(ingress), service: keyOf(kind, namespace, name), ...missing(store, name) }
+        : [],
+    ),
+  );
+  return [...routes, ...calls.sort((a, b) => +(a.because === 'no-service') - +(b.because === 'no-service'))];
 }
+
+export const namespaceWith = (store: ObjectStore, service: string): string | undefined =>
+  store.list('Service').find(({ metadata }) => metadata.name === service)?.metadata.namespace;
+
+const missing = (store: ObjectStore, name: string): Reason => ({
+  because: 'no-service',
+  elsewhere: namespaceWith(store, name),
+});
+
+function whyBroken(
+  store: ObjectStore,
+  caller: KubernetesObject,
+  { service, port, source }: InferredCall,
+): Reason | undefined {
+  const { namespace, name } = splitKey(service);
+  const called = store.get('Service', namespace, name) as Service | undefined;
+  if (called === undefined) return missing(store, name);
+  const { clusterIP, ports, selector } = called.spec;
+  // A headless Service has no rules for ports, and a file may hold examples.
+  if (port && clusterIP && clusterIP !== 'None' && source.in !== 'file' && !ports?.some((one) => one.port === port))
+    return { because: 'no-port', port };
+  if (isIdle(store, called) || (clusterIP && !selector && !hasEndpoints(store, namespace, name)))
+    return { because: 'no-pods' };
+  if (store.list('NetworkPolicy').length > 0) {
+    const callees = workloadsBehind(store, called);
+    const blocks = (callees.length > 0 ? callees : [undefined]).map((one) => blockOf(store, caller, one, called, port));
+    if (!blocks.includes(undefined)) return blocks[0];
+  }
+  const hasNoDns = usesClusterDns(podTemplateOf(caller)) && !hasEndpoints(store, 'kube-system', 'kube-dns');
+  return hasNoDns ? { because: 'no-dns' } : undefined;
+}
+
+const hasEndpoints = (store: ObjectStore, namespace: string, service: string): boolean =>
+  (store.list('EndpointSlice', namespace) as readonly EndpointSlice[]).some(
+    ({ metadata, endpoints }) =>
+      metadata.labels?.['kubernetes.io/service-name'] === service &&
+      endpoints?.some(({ conditions }) => conditions?.ready !== false),
+  );
+
+const usesClusterDns = (pod: Template | undefined): boolean => !/^(Default|None)$/.test(pod?.spec?.dnsPolicy ?? '');
 
 const keyIn = ({ kind, metadata }: KubernetesObject): string => keyOf(kind, metadata.namespace, metadata.name);
 
-const isMeantToRun = (object: KubernetesObject): boolean =>
-  (object as Deployment).spec?.replicas !== 0 && !/Succeeded|Failed/.test((object as Pod).status?.phase ?? '');
+/** Not so a workload without replicas, a DaemonSet that fits no node, and whatever is suspended or has ended. */
+function isMeantToRun(object: KubernetesObject): boolean {
+  const { desiredNumberScheduled, observedGeneration } = (object as DaemonSet).status ?? {};
+  if (desiredNumberScheduled === 0 && observedGeneration) return false;
+  if (object.kind.endsWith('Job')) return !(object as Job).spec.suspend && !endOf(object as Job);
+  return (object as Deployment).spec?.replicas !== 0 && !/Succeeded|Failed/.test((object as Pod).status?.phase ?? '');
+}
 
 /** The workloads whose pods a Service selects, or else those pods themselves. */
 function workloadsBehind(store: ObjectStore, service: Service): KubernetesObject[] {
@@ -69,7 +120,7 @@ export const isIdle = (store: ObjectStore, service: Service): boolean =>
   service.spec.type !== 'ExternalName' &&
   workloadsBehind(store, service).length === 0;
 
-/** Only a call that is certain to be blocked counts: a template has no address, so every `ipBlock` is taken to allow it. */
+/** Only a call that is certain to be blocked counts: a template has no address, so an `ipBlock` allows it if it has any pod's. */
 export function blockOf(
   store: ObjectStore,
   caller: KubernetesObject,
@@ -79,8 +130,13 @@ export function blockOf(
 ): Block | undefined {
   const [from, to, dns] = [caller, callee, store.get('Deployment', 'kube-system', 'coredns')].map(templateIn);
   if (from === undefined || from.spec?.hostNetwork) return undefined;
+  const isIn: Connection['isIn'] = ({ cidr, except = [] }) =>
+    (store.list('Node') as readonly Node[]).some(({ spec: { podCIDR: pods } = {} }) => {
+      if (pods === undefined || to?.spec?.hostNetwork) return true;
+      return (covers(cidr, pods) || covers(pods, cidr)) && !except.some((range) => covers(range, pods));
+    });
   const against = (direction: Direction, pod: Template, other: Template, port: number, protocol: string) => {
-    const connection = { port, protocol: protocol.toLowerCase(), other: () => other, isIn: () => true };
+    const connection = { port, protocol: protocol.toLowerCase(), other: () => other, isIn };
     const [name] = policiesAgainst(store, direction, pod, connection) ?? [];
     return name && keyOf('NetworkPolicy', pod.metadata?.namespace, name);
   };
@@ -93,8 +149,13 @@ export function blockOf(
       between(to, port, protocol),
     );
   if (verdicts?.[0] !== undefined && !verdicts.includes(undefined)) return { because: 'policy', policy: verdicts[0] };
-  const policy = dns && !/^(Default|None)$/.test(from.spec?.dnsPolicy ?? '') && between(dns, 53, 'UDP');
+  const policy = dns && usesClusterDns(from) && between(dns, 53, 'UDP');
   return policy ? { because: 'dns', policy } : undefined;
+}
+
+function covers(outer: string, inner: string): boolean {
+  const [address = '', bits] = inner.split('/');
+  return Number(outer.split('/')[1]) <= Number(bits) && cidrContains(outer, address);
 }
 
 function templateIn(workload: KubernetesObject | undefined): Template | undefined {

@@ -36,8 +36,8 @@ export function inferCalls(store: ObjectStore, workload: KubernetesObject): Infe
   if (template === undefined) return [];
   const namespace = workload.metadata.namespace ?? 'default';
   const calls = new Map<string, InferredCall>();
-  for (const { value, name, ...source } of settingsOf(store, workload, template)) {
-    for (const { host, port, isCertain } of mentionsIn(value, name, source.in)) {
+  for (const { value, name, mentions, ...source } of settingsOf(store, workload, template)) {
+    for (const { host, port, isCertain } of mentions ?? mentionsIn(value, name, source.in)) {
       const named = serviceNamed(store, host, namespace);
       if (named === undefined) continue;
       const found = store.get('Service', ...named) as Service | undefined;
@@ -76,6 +76,20 @@ export function portOfCall({ port }: Pick<InferredCall, 'port'>, service: Servic
 interface Setting extends Omit<CallSource, 'text'> {
   readonly name: string;
   readonly value: string;
+  /** Of a file, which is searched only once. */
+  readonly mentions?: readonly Mention[];
+}
+
+const knownFiles = new WeakMap<object, readonly Setting[]>();
+
+function filesIn(data: Readonly<Record<string, string>>, configMap: string): readonly Setting[] {
+  const files =
+    knownFiles.get(data) ??
+    Object.entries(data).map(([name, value]) => {
+      return { name, value, in: 'file', mentions: [...mentionsIn(value, name, 'file')] } as const;
+    });
+  knownFiles.set(data, files);
+  return files.map((file) => ({ ...file, configMap }));
 }
 
 function settingsOf(store: ObjectStore, workload: KubernetesObject, template: Template): Setting[] {
@@ -83,9 +97,7 @@ function settingsOf(store: ObjectStore, workload: KubernetesObject, template: Te
     (store.get('ConfigMap', workload.metadata.namespace ?? 'default', name) as ConfigMap | undefined)?.data ?? {};
   const files = referencesOf(workload)
     .filter(({ kind, field }) => kind === 'ConfigMap' && field === 'volumes')
-    .flatMap(({ name: configMap }) =>
-      Object.entries(dataOf(configMap)).map(([name, value]): Setting => ({ name, value, in: 'file', configMap })),
-    );
+    .flatMap(({ name }) => filesIn(dataOf(name), name));
   // The app's own containers come first, so that an init container that only waits for a Service is not the source.
   const containers = containersOf(template).toReversed();
   return [
@@ -129,6 +141,8 @@ const WORD = /[\w.-]+(?::\d{2,5}(?![\w.]))?/g;
 const AFTER_SCHEME = /[a-z]:\/\/(?:[^\s/@]*@)?$/i;
 const AFTER_CLIENT =
   /(?:\b(?:curl|wget|nc|ping|nslookup|dig|telnet)\s(?:[^;|&\n]*\s)?|\s-h\s+|host(?:name)?["']?\s*[=: ]\s*["']?)$/i;
+/** In a connection string such as `Server=db;User=shop`. */
+const AFTER_KEY = /\b(?:host|server|data source)=(?:tcp:)?$/i;
 /** How much of the text before a word can say that it is a host. */
 const CONTEXT = 120;
 const NAMES_A_HOST = /(?:^|[_.-])(?:host|hosts|hostname|addr|address)$/i;
@@ -152,7 +166,7 @@ function* mentionsIn(value: string, name: string, where: CallSource['in']): Gene
     if (before.endsWith('/') && !isInUrl) continue;
     // A file has comments and examples, so a name in it is never certain.
     const isCertain = where !== 'file' && (isSpelledOut || isInUrl || (isWhole && NAMES_A_HOST.test(name)));
-    const isLikely = isWhole ? MAY_NAME_A_HOST.test(name) : !isVariable && AFTER_CLIENT.test(before);
+    const isLikely = isWhole ? MAY_NAME_A_HOST.test(name) : (isVariable ? AFTER_KEY : AFTER_CLIENT).test(before);
     if (isCertain || isSpelledOut || isInUrl || isLikely || port !== undefined) yield { host, port, isCertain };
   }
 }

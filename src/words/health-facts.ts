@@ -69,11 +69,17 @@ export interface AppFacts extends WorkloadAppFacts {
 
   /** Its configuration names that Service. */
   'app-cut-off': { app: string; service: string };
-  /** Of the manifest that was applied last. */
+  /** Of all manifests, as long as no later one has put them right. */
   'objects-refused': { count: number };
 
-  'call-broken': { because: 'policy' | 'dns' | 'no-pods'; policy?: string };
-  'scaled-to-zero': object;
+  /** `elsewhere`: a namespace that has a Service of the missing one's name. */
+  'call-broken': {
+    because: 'policy' | 'dns' | 'no-service' | 'no-port' | 'no-pods' | 'no-dns';
+    policy?: string;
+    port?: number;
+    elsewhere?: string;
+  };
+  'scaled-to-zero': { isDaemonSet: boolean };
   /** `message`: as Kubernetes says it. */
   'object-refused': { message: string };
   'pods-start': object;

@@ -79,7 +79,7 @@ export function stepsIn(
         ? sentence({ say: 'object-refused', message })
         : clipped(message).replace(/^./, (first) => first.toUpperCase()),
     }),
-    'calls-broken': (_, { because, policy }) => ({ why: sentence({ say: 'call-broken', because, policy }) }),
+    'calls-broken': (_, fact) => ({ why: sentence({ ...fact, say: 'call-broken' }) }),
     'rules-written': ({ ip, service }) => ({ address: ip ?? service }),
     'pods-leaving': serviceList,
     'pods-unready': serviceList,

@@ -1,13 +1,12 @@
+import { openRefusals } from '../../model/applied.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import type { KubectlState } from '../programs/api-client/state.ts';
 import type { FailedCommand } from '../programs/laptop/state.ts';
 
-const NONE: readonly string[] = [];
-
-/** For each object of the last manifest that did not get into the cluster, the reason as Kubernetes gave it. Each apply gives a new list. */
-export function refusedObjects(kernel: Kernel): readonly string[] {
+/** For each object that the page or a terminal could not apply after `since`, the reason as Kubernetes gave it. */
+export function refusedObjects(kernel: Kernel, since?: number): readonly string[] {
   const { laptop, forDisplay } = kubectlIn(kernel) ?? {};
-  return laptop?.forDisplay?.refused ?? forDisplay?.refused ?? NONE;
+  return openRefusals([...(forDisplay?.applies ?? []), ...(laptop?.forDisplay?.applies ?? [])], since);
 }
 
 /** The last programs at the terminals that ended with an error. */

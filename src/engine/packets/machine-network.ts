@@ -1,4 +1,4 @@
-import { cidrContains } from '../api/cidr.ts';
+import { cidrContains } from '../../model/api/cidr.ts';
 import type { Chain } from '../components/kube-proxy/rules.ts';
 import type { MachineState } from '../components/machine/state.ts';
 import {

@@ -3,6 +3,7 @@ import { gatewayServedBy } from '../../model/api/gateway.ts';
 import type * as Api from '../../model/api/generated/types.ts';
 import { controllerOf, type KubernetesObject } from '../../model/api/object.ts';
 import { containersOf } from '../../model/api/pod-template.ts';
+import { namespaceWith } from '../../model/broken-calls.ts';
 import { keyOf, splitKey } from '../../model/keys.ts';
 import { podState } from '../../model/pod-status.ts';
 import { podTemplateOf, type Reference, referencesOf } from '../../model/references.ts';
@@ -94,7 +95,7 @@ export function neededBy({ object, app }: Unit): Map<string, Reference> {
 }
 
 /** What it names and does not exist. */
-export function missingOf({ state }: AppsContext, unit: Unit, graph: CallGraph): Tile[] {
+export function missingOf({ state, store }: AppsContext, unit: Unit, graph: CallGraph): Tile[] {
   const objects = [...neededBy(unit)]
     .filter(([key, { isOptional }]) => state.object(key) === undefined && !isOptional)
     .map(([key]): Tile => {
@@ -112,9 +113,17 @@ export function missingOf({ state }: AppsContext, unit: Unit, graph: CallGraph):
         waiting,
       };
     });
-  const services = (graph.missing.get(unit) ?? []).map(
-    (call): Tile => ({ key: call.service, says: WORDS.need.named, tooltip: sourceText(call), isMissing: true }),
-  );
+  const services = (graph.missing.get(unit) ?? []).map((call): Tile => {
+    const { namespace, name } = splitKey(call.service);
+    const elsewhere = namespaceWith(store, name);
+    const isPlain = elsewhere === undefined && namespace === unit.object.metadata.namespace;
+    return {
+      key: call.service,
+      says: isPlain ? WORDS.need.named : WORDS.need.notIn(namespace),
+      tooltip: elsewhere === undefined ? sourceText(call) : WORDS.need.namesake(sourceText(call), elsewhere),
+      isMissing: true,
+    };
+  });
   return [...objects, ...services];
 }
 

@@ -1,4 +1,4 @@
-import { cidrContains } from '../../api/cidr.ts';
+import { cidrContains } from '../../../model/api/cidr.ts';
 import type { ProxyNode } from '../../os/network/fragments.ts';
 import type { PacketFilter } from '../../os/network/packet-filter.ts';
 import { formatDate } from '../../os/shell/date.ts';

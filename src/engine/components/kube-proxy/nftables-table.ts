@@ -1,4 +1,4 @@
-import { cidrContains } from '../../api/cidr.ts';
+import { cidrContains } from '../../../model/api/cidr.ts';
 import type { PacketFilter } from '../../os/network/packet-filter.ts';
 import { MASQUERADE, nft } from './nftables-rules.ts';
 import { fragmentsOf, rulesFor, sharedChains } from './port-rules.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
+import { cidrContains } from '../../../model/api/cidr.ts';
 import type { EndpointSlice, Service } from '../../../model/api/generated/types.ts';
-import { cidrContains } from '../../api/cidr.ts';
 import { type ProxyNode, serviceFragments } from '../../os/network/fragments.ts';
 import { endpointChain } from './chains.ts';
 import { nodeTables, portLines, probabilityText, saveText } from './iptables-save.ts';

@@ -1,8 +1,9 @@
 /** MetalLB's pools of addresses, for IPv4. Source: metallb/metallb api/v1beta1, internal/allocator */
+
+import { addressBits } from '../../../model/api/cidr.ts';
 import type { LabelSelector, Service } from '../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../model/api/object.ts';
 import { selects } from '../../../model/api/selectors.ts';
-import { addressBits } from '../../api/cidr.ts';
 import { flagOf } from '../../os/network/add-on.ts';
 import type { AddOnConfig } from '../../os/network/messages.ts';
 

@@ -21,7 +21,7 @@ export const areReady = (apps: readonly App[], scene: Scene): boolean =>
 /** How far several apps are, taken together. */
 export function readinessOf(apps: readonly App[], scene: Scene): BeatFact {
   const counts = apps.filter((app) => !isBatch(app)).map((app) => countsOf(app, scene));
-  const hasTrouble = scene.refused.length + scene.brokenCalls().length > 0 || !areReady(scene.allApps, scene);
+  const hasTrouble = scene.hasTrouble || !areReady(scene.allApps, scene);
   return {
     say: 'apps-ready',
     apps: counts.length,
@@ -67,10 +67,11 @@ export function refusedIn({ refused }: Scene): Closing | undefined {
 /** The step about a call that this story has left unable to succeed. */
 export function brokenIn(scene: Scene): Closing | undefined {
   const all = scene.brokenCalls();
-  const { from = '', service = '', because, policy } = all.find((call) => scene.isConcerned(call)) ?? {};
-  if (because === undefined) return undefined;
+  const call = all.find((one) => scene.isConcerned(one));
+  if (call === undefined) return undefined;
+  const { from, service, policy, ...reason } = call;
   const names = { app: splitKey(from).name, service: splitKey(service).name, policy: policy && splitKey(policy).name };
-  const fact: BeatFact = { say: 'calls-broken', ...names, because, others: all.length - 1 };
+  const fact: BeatFact = { say: 'calls-broken', ...names, ...reason, others: all.length - 1 };
   return { fact, objects: [from, service, ...(policy ? [policy] : [])] };
 }
 

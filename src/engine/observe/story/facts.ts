@@ -233,7 +233,7 @@ const FACTS: Readonly<Record<CommonTopic, Say>> = {
   },
   counted: ({ list }, scene) => {
     const { spec, status } = (list.at(-1) as Happening).object as Deployment;
-    const app = appOf(list, scene).name;
+    const app = appOf(list.slice(-1), scene).name;
     return { say: 'copies-counted', app, available: status?.availableReplicas ?? 0, wanted: spec?.replicas ?? 1 };
   },
   addressed: ({ list }) => ({ say: 'addresses-given', addresses: distinct(list, ({ detail }) => detail) }),

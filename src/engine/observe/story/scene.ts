@@ -1,8 +1,18 @@
-import type { Deployment, Event, Node, Pod, Service } from '../../../model/api/generated/types.ts';
+import type {
+  Deployment,
+  Event,
+  Job,
+  Node,
+  PersistentVolumeClaim,
+  Pod,
+  Service,
+} from '../../../model/api/generated/types.ts';
 import { controllerOf, type KubernetesObject } from '../../../model/api/object.ts';
-import { type BrokenCall, brokenCalls } from '../../../model/broken-calls.ts';
+import { endOf } from '../../../model/api/workload-status.ts';
+import { type BrokenCall, brokenCalls, isIdle } from '../../../model/broken-calls.ts';
 import type { Fault } from '../../../model/faults.ts';
 import { traitsOf, WORKLOAD_KINDS } from '../../../model/kinds.ts';
+import type { ObjectStore } from '../../../model/object-store.ts';
 import type { UsersView } from '../../../model/views/users.ts';
 import type { Quorum } from '../../../words/beat-facts.ts';
 import { CLOUD_HOST } from '../../api/client/cloud-api.ts';
@@ -54,8 +64,8 @@ export class Scene {
   /** Workloads that a person has written in this story. */
   private readonly applied = new Set<string>();
   /** What was wrong before the story began. */
-  private readonly refusedBefore: readonly string[];
   private readonly brokenBefore: ReadonlySet<string>;
+  private readonly began: number;
   private firstRevision = 0;
   /** By revision, from the first of the story. */
   private committedAt: number[] = [];
@@ -68,7 +78,7 @@ export class Scene {
     this.store = store;
     this.beginAt(revision);
     this.kernel = kernel;
-    this.refusedBefore = refusedObjects(kernel);
+    this.began = kernel.now;
     this.brokenBefore = new Set(this.brokenCalls().map((call) => JSON.stringify(call)));
     // Whose a set is will be asked when its owner is gone.
     for (const set of store.list('ReplicaSet')) this.appOf(keyOf(set), set);
@@ -192,16 +202,33 @@ export class Scene {
 
   /** Why objects of a manifest that was applied in this story were refused. */
   get refused(): readonly string[] {
-    const refused = refusedObjects(this.kernel);
-    return refused === this.refusedBefore ? [] : refused;
+    return refusedObjects(this.kernel, this.began);
+  }
+
+  /** Whether anything but the pods of long-running apps is not as it was asked for. */
+  get hasTrouble(): boolean {
+    const isOff = (one: KubernetesObject): boolean =>
+      one.kind === 'Service'
+        ? isIdle(this.objects, one as Service)
+        : one.kind === 'Job'
+          ? endOf(one as Job)?.type !== 'Complete'
+          : (one as PersistentVolumeClaim).status?.phase !== 'Bound';
+    return (
+      refusedObjects(this.kernel).length + this.brokenCalls().length > 0 ||
+      ['Service', 'Job', 'PersistentVolumeClaim'].some((kind) => this.all(kind).some(isOff))
+    );
   }
 
   brokenCalls(): readonly BrokenCall[] {
+    return brokenCalls(this.objects);
+  }
+
+  private get objects(): ObjectStore {
     const { store } = this;
-    return brokenCalls({
+    return {
       get: (kind, namespace, name) => store.get(kind, namespace || null, name),
       list: (...of) => store.list(...of),
-    });
+    };
   }
 
   /** Whether this story has broken a call, or has applied its caller. */

@@ -1,5 +1,5 @@
+import { cidrContains } from '../../../model/api/cidr.ts';
 import type { EndpointSlice, Service } from '../../../model/api/generated/types.ts';
-import { cidrContains } from '../../api/cidr.ts';
 import { type Endpoint, type ServicePort, servicePorts } from './service-ports.ts';
 
 /** What rules need to know about the machine that they are for. */

@@ -1,4 +1,5 @@
 import type { KubernetesObject } from '../../../model/api/object.ts';
+import type { Applied } from '../../../model/applied.ts';
 import type { TerminalSize } from '../../../model/cluster.ts';
 import { newClient } from '../../api/client/client.ts';
 import type { StreamInput } from '../../api/client/kubelet-api.ts';
@@ -104,8 +105,8 @@ export interface KubectlState {
   laptop?: Laptop;
   /** What the page has applied under the name of a file, until the laptop gets those files. */
   appliedFiles?: Record<string, readonly KubernetesObject[]>;
-  /** Why objects of the last manifest were refused, if the page has applied it. */
-  forDisplay?: { readonly refused: readonly string[] };
+  /** The last manifests that the page has applied. */
+  forDisplay?: { readonly applies: readonly Applied[] };
 }
 
 export interface KubectlConfig {

@@ -1,5 +1,6 @@
 import type { Status } from '../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../model/api/object.ts';
+import { withApplied } from '../../../model/applied.ts';
 import { call, receive } from '../../api/client/client.ts';
 import { type Answer, type Call, isSuccess } from '../../api/client/messages.ts';
 import { kindOf } from '../../api/kinds/index.ts';
@@ -102,8 +103,13 @@ function next(state: KubectlState, running: Running, env: Env): Effect[] {
   if (object === undefined) {
     state.running.delete(String(id));
     state.applied.set(String(id), outcomes);
-    state.forDisplay = { refused: outcomes.flatMap(({ status }) => (status as Status | undefined)?.message ?? []) };
-    if (state.laptop?.forDisplay) state.laptop.forDisplay = { ...state.laptop.forDisplay, refused: undefined };
+    const all = command.objects.map(({ kind, metadata }, i) => ({
+      object: `${kind.toLowerCase()}/${metadata.name}`,
+      message: (outcomes[i]?.status as Status | undefined)?.message ?? '',
+    }));
+    const accepted = all.flatMap(({ object, message }) => (message ? [] : object));
+    const applied = { at: env.now, accepted, refused: all.filter(({ message }) => message) };
+    state.forDisplay = { applies: withApplied(state.forDisplay?.applies, applied) };
     return [];
   }
   state.running.set(String(id), running);

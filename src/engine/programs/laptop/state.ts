@@ -1,3 +1,4 @@
+import type { Applied } from '../../../model/applied.ts';
 import type { TerminalSize } from '../../../model/cluster.ts';
 import type { Endpoint, Packet, Way } from '../../../model/packet.ts';
 import type { Failure, RequestEnd } from '../../../model/views/users.ts';
@@ -40,8 +41,10 @@ export interface Laptop {
     /** The latest requests of its terminals, oldest first. */
     readonly requests?: readonly TypedRequest[];
 
-    /** Why objects of the last manifest were refused, if a program here has applied it. */
-    readonly refused?: readonly string[] | undefined;
+    /** The last manifests that programs here have applied or deleted. */
+    readonly applies?: readonly Applied[];
+    /** What such a program has printed so far, while it runs. */
+    readonly applying?: string;
     readonly failures?: readonly FailedCommand[];
   };
 }

@@ -58,6 +58,63 @@ describe('the apps', () => {
     expect(appsOf(mirror).count).toBe(1);
   });
 
+  const calling = (name: string, value: string): string =>
+    app('api', `image: nginx, env: [{ name: ${name}, value: '${value}' }]`);
+  const db = app('db', 'image: nginx') + service('db', 'app: db');
+  const egress = (rule: string): string =>
+    `{ apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: { name: out }, spec: { podSelector: {}, policyTypes: [Egress], egress: [${rule}] } }`;
+
+  it.each([
+    ['That Service does not exist.', calling('DB_HOST', 'db')],
+    ['That Service does not exist there, but in namespace default.', calling('DB_ADDR', 'db.data.svc:80') + db],
+    ['That Service has no port 5432.', calling('DSN', 'Server=db:5432;User=shop') + db],
+    [
+      'No pod runs behind that Service.',
+      calling('DSN', 'Host=db;User=shop') + service('db', '').replace('selector: {  }, ', ''),
+    ],
+    [
+      'NetworkPolicy out blocks the call.',
+      calling('DB_HOST', 'db') + db + egress('{ to: [{ ipBlock: { cidr: 0.0.0.0/0, except: [10.0.0.0/8] } }] }'),
+    ],
+    [undefined, calling('DB_HOST', 'db') + db + egress('{ to: [{ ipBlock: { cidr: 10.0.0.0/8 } }] }')],
+    [
+      'That Service does not exist.',
+      `${db}{ apiVersion: networking.k8s.io/v1, kind: Ingress, metadata: { name: in }, spec: { defaultBackend: { service: { name: bd, port: { number: 80 } } } } }`,
+    ],
+  ])('say of a dependency: %s', (why, text) => {
+    expect(seenIn(30, text).map((line) => line[2])).toEqual(why === undefined ? [] : [why]);
+  });
+
+  it('cannot call each other without CoreDNS', () => {
+    expect(seenIn(30, calling('DB_HOST', 'db') + db)).toEqual([]);
+    cluster.run('kubectl scale deployment coredns -n kube-system --replicas=0');
+    expect(seenIn(10, '')).toEqual([
+      ['fails', 'api cannot reach db', expect.stringMatching(/^CoreDNS has no ready pod/)],
+    ]);
+  });
+
+  it.each(['page', 'terminal'])(
+    'count an object that the %s could not apply, until it is corrected or left out',
+    (way) => {
+      const refusedAfter = (text: string): readonly string[] => {
+        if (way === 'page') cluster.apply(text);
+        else cluster.run(`echo '${text}' | kubectl apply -f -`);
+        cluster.advance(1_000);
+        return mirror.refused ?? [];
+      };
+      const [one, two] = ['one', 'two'].map((name) => service(name, 'app: db')) as [string, string];
+      const spoilt = (text: string): string => text.replace('port: 80', 'port: 99999');
+      expect(refusedAfter(db + spoilt(one) + spoilt(two))).toHaveLength(2);
+      expect(refusedAfter(app('web', 'image: nginx'))).toHaveLength(2);
+      expect(refusedAfter(one)).toEqual([expect.stringMatching(/"two" is invalid.*99999/)]);
+      expect(refusedAfter(spoilt(two))).toEqual([expect.stringMatching(/"two" is invalid.*99999/)]);
+      expect(refusedAfter(two.replace('Service', 'Servcie'))).toHaveLength(2);
+      expect(refusedAfter(two)).toEqual([]);
+      expect(refusedAfter(db + spoilt(one))).toHaveLength(1);
+      expect(refusedAfter(db)).toEqual([]);
+    },
+  );
+
   it('do not work while a call cannot succeed', () => {
     const caller = app('api', "image: nginx, env: [{ name: DB_ADDR, value: 'db:80' }]") + service('db', 'app: db');
     const policy = (rules: string): string =>
@@ -224,6 +281,7 @@ it('looks at each of thousands of pods only a few times', () => {
   };
   const rest = { faults: [], planned: [], settled: true, etcdRevision: 1 };
   const set = {
+    apiVersion: 'apps/v1',
     kind: 'ReplicaSet',
     metadata: { name: 'web', namespace: 'default', uid: 'set' },
     spec: { replicas: 5000 },

@@ -84,10 +84,13 @@ export function appsOf(mirror: Mirror): Apps {
     };
     lines.push({ of: key, to: key, state: why.say === 'scaled-to-zero' ? 'waits' : 'fails', brief, why });
   }
-  for (const { from, service, because, policy } of brokenCalls(storeOf(mirror))) {
+  for (const { from, service, policy, ...reason } of brokenCalls(storeOf(mirror))) {
     const brief: AppFact = { say: 'app-cut-off', app: nameOf(from), service: nameOf(service) };
-    const why: AppFact = { say: 'call-broken', because, policy: policy && splitKey(policy).name };
-    lines.push({ of: callId(from, service), to: policy ?? service, state: 'fails', brief, why });
+    const why: AppFact = { say: 'call-broken', ...reason, policy: policy && splitKey(policy).name };
+    // An app may name a Service for a feature that it can do without.
+    const isMissing = reason.because === 'no-service';
+    const to = isMissing ? from : (policy ?? service);
+    lines.push({ of: callId(from, service), to, state: isMissing ? 'waits' : 'fails', brief, why });
   }
   const [message] = mirror.refused ?? [];
   if (message !== undefined) {

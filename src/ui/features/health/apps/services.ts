@@ -21,7 +21,7 @@ export function whyAlone(service: Service, mirror: Mirror): AppFact | undefined 
     Object.entries(selector).every(([key, value]) => labels[key] === value);
   if (pods.some((pod) => pod.metadata.namespace === namespace && isMeant(pod))) return undefined;
   // What makes such pods is there: they come.
-  const isPromised = WORKLOAD_KINDS.some((kind) =>
+  const maker = WORKLOAD_KINDS.find((kind) =>
     mirror.keysOfKind(kind).some((key) => {
       const { metadata: own, spec: desired } = mirror.object<Deployment>(key) as Deployment;
       return (
@@ -29,7 +29,10 @@ export function whyAlone(service: Service, mirror: Mirror): AppFact | undefined 
       );
     }),
   );
-  if (isPromised) return isIdle(storeOf(mirror), service) ? { say: 'scaled-to-zero' } : undefined;
+  if (maker !== undefined) {
+    const isStopped = !maker.endsWith('Job') && isIdle(storeOf(mirror), service);
+    return isStopped ? { say: 'scaled-to-zero', isDaemonSet: maker === 'DaemonSet' } : undefined;
+  }
   const elsewhere = pods.find(isMeant);
   const text = textOf(selector);
   const neighbours = pods.filter((pod) => pod.metadata.namespace === namespace);
