@@ -5,6 +5,7 @@ import type { ProxyQuestion, RouteRule } from './network.ts';
 import type { PastRequest, PodLife, RequestFilter } from './past.ts';
 import type { Reach } from './reach.ts';
 import type { DrainProgress, NodeUse, ScalingHistory, UseStep } from './resources.ts';
+import type { TrailEntry } from './trail.ts';
 import type { Exclusion, JobRun, Rollout, Shutdown } from './workloads.ts';
 
 export interface PictureQueries {
@@ -48,6 +49,8 @@ export interface PictureQueries {
   /** The ports on which a pod takes connections. Those of `also` are tried first, because some programs take any. */
   openPorts(about: { readonly pod: string; readonly also: readonly number[] }): readonly number[];
   proxyRules(about: ProxyQuestion): readonly RouteRule[];
+  /** What has been written since then, or since a person or a lost node last set something off. */
+  trail(about: { readonly since?: number }): readonly TrailEntry[];
   /** The newest requests whose end is known, oldest first. */
   requests(about: RequestFilter): readonly PastRequest[];
 }

@@ -71,7 +71,7 @@ export const placesOf = ({ target, way }: Request): string[] => [target.from, ..
 
 const isOfScript = ({ script, outer }: Request): boolean => (outer ? isOfScript(outer) : script !== undefined);
 
-/** The request with its answer; only a script and a test read the body. */
+/** The request with its answer; only a script and a test read the body, and pictures show it. */
 export const answeredWith = (
   request: Request,
   status: number,
@@ -81,5 +81,5 @@ export const answeredWith = (
   ...request,
   status,
   end: status >= 500 ? 'failed' : 'answered',
-  ...((isOfScript(request) || request.users === TESTER) && { body, ...(headers && { headers }) }),
+  ...(isOfScript(request) || request.users === TESTER ? { body, ...(headers && { headers }) } : { forDisplay: body }),
 });

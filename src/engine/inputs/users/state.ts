@@ -110,6 +110,8 @@ export interface Request {
   readonly end: RequestEnd | null;
   readonly status: number | null;
   readonly body?: string;
+  /** The body that users got. */
+  readonly forDisplay?: string;
   readonly headers?: Readonly<Record<string, string>>;
   /** The message with which a program in a container has asked. */
   readonly script?: {

@@ -14,6 +14,7 @@ import { pastRequests } from './requests.ts';
 import { rolloutOf } from './rollout.ts';
 import { scalingHistory } from './scaling-history.ts';
 import { shutdowns } from './shutdowns.ts';
+import { trailOf } from './trail.ts';
 
 const ANSWERS: {
   readonly [Name in PictureQueryName]: (cluster: Inspected, about: QuestionOf<Name>) => AnswerOf<Name>;
@@ -38,6 +39,7 @@ const ANSWERS: {
   openPorts,
   proxyRules,
   requests: pastRequests,
+  trail: trailOf,
 };
 
 export const answerPicture = ({ name, about }: PictureQuery, cluster: Inspected): unknown =>

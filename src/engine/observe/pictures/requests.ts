@@ -58,7 +58,7 @@ function summaryOf(request: TypedRequest & Partial<Request>, users: string): Pas
     pod: endpoint?.pod || undefined,
     end: end ?? 'lost',
     status: status ?? undefined,
-    body: body?.slice(0, BODY_LENGTH),
+    body: (body ?? request.forDisplay)?.slice(0, BODY_LENGTH),
     failure: inner?.failure ?? request.failure,
   };
 }

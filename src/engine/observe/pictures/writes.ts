@@ -1,5 +1,6 @@
 import type { KubernetesObject } from '../../../model/api/object.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
+import type { Message } from '../../kernel/types.ts';
 
 /** One committed change of an object. */
 export interface Write<T> {
@@ -14,13 +15,20 @@ export interface Write<T> {
 const RECENT_MS = 20 * 60_000;
 const MOST_MESSAGES = 30_000;
 
-/** The recent writes of the objects whose keys in etcd begin with `prefix`, such as `/registry/pods/default/web-`, oldest first. */
-export function recentWrites<T extends KubernetesObject>({ log, now }: Kernel, prefix: string): Write<T>[] {
-  const writes = new Map<string, Write<T> & { readonly revision: number }>();
+/** Newest first. */
+export function* recentMessages({ log, now }: Kernel): Generator<Message> {
   let left = MOST_MESSAGES;
-  for (const { body, sentAt } of log.backwards()) {
-    if (sentAt < now - RECENT_MS || left-- === 0) break;
-    if (body.type !== 'watchResponse' || sentAt > now) continue;
+  for (const message of log.backwards()) {
+    if (message.sentAt < now - RECENT_MS || left-- === 0) return;
+    if (message.sentAt <= now) yield message;
+  }
+}
+
+/** The recent writes of the objects whose keys in etcd begin with `prefix`, such as `/registry/pods/default/web-`, oldest first. */
+export function recentWrites<T extends KubernetesObject>(kernel: Kernel, prefix: string): Write<T>[] {
+  const writes = new Map<string, Write<T> & { readonly revision: number }>();
+  for (const { body, sentAt } of recentMessages(kernel)) {
+    if (body.type !== 'watchResponse') continue;
     // Each API server hears of a write. The earliest counts, and it is found last.
     for (const { type, kv, prev } of body.events ?? []) {
       if (!kv.key.startsWith(prefix)) continue;

@@ -1,5 +1,8 @@
 /** Which parts are drawn, and which of them act. */
 import { componentOf, isNodeAgent } from '../../../model/address.ts';
+import type { Pod } from '../../../model/api/generated/types.ts';
+import { objectsOf } from '../../../model/cluster-state.ts';
+import { isSystemKey } from '../../../model/keys.ts';
 import type { PartOptions } from '../kit/shapes.ts';
 import type { Sheet } from '../kit/sheet.ts';
 import { AGENTS, SPOKES } from './layout.ts';
@@ -7,6 +10,8 @@ import { type Shown, shownMessage } from './message.ts';
 
 export class Cast {
   readonly shown: Shown | undefined;
+  /** The picture begins nearly empty, and each part appears when it first has work. */
+  readonly isGrowing: boolean;
   readonly #only: readonly string[] | undefined;
   /** Addresses of a node's agents, and names of components. */
   readonly #acting: readonly string[];
@@ -19,13 +24,11 @@ export class Cast {
         name === 'cloud' ? 'cloud-controller-manager' : isNodeAgent(name) ? name : componentOf(name),
       );
     this.shown = shownMessage(sheet);
-    this.#only = only && named(only).map(componentOf);
-    const { from, to } = this.shown?.message ?? {};
-    const actors = from === undefined ? (step?.actors ?? []) : [from];
+    this.isGrowing = only?.includes('growing') === true;
+    const actors = step?.actors ?? (this.shown === undefined ? [] : [this.shown.message.from]);
     this.#acting = named(points.length > 0 ? points : actors);
-    // At a fixed speed, messages follow each other too quickly for the others to step back.
-    const isPointed = points.length > 0 || (step !== undefined && from !== undefined);
-    this.#involved = isPointed ? [...this.#acting, ...named(to === undefined ? [] : [to])] : [];
+    this.#only = this.isGrowing ? grown(sheet, actors.map(componentOf)) : only && named(only).map(componentOf);
+    this.#involved = points.length > 0 ? this.#acting : [];
   }
 
   /** A lesson or a figure may name only some of the parts. The API server is drawn with any that talks to it. */
@@ -43,6 +46,10 @@ export class Cast {
     return this.#acting.includes(id) || this.#acting.includes(componentOf(id));
   }
 
+  actsAnywhere(agent: string): boolean {
+    return this.#acting.some((one) => componentOf(one) === agent);
+  }
+
   stepsBack(id: string): boolean {
     return this.#involved.length > 0 && !this.#involved.includes(id) && !this.#involved.includes(componentOf(id));
   }
@@ -53,4 +60,17 @@ export class Cast {
     if (!processes.some(({ running }) => running)) return 'down';
     return this.acts(id) ? 'acting' : 'idle';
   }
+}
+
+function grown({ state }: Sheet, acting: readonly string[]): string[] {
+  const pods = objectsOf<Pod>(
+    state,
+    state.keysOfKind('Pod').filter((key) => !isSystemKey(key)),
+  );
+  const hasWorked = {
+    'controller-manager': pods.length > 0,
+    scheduler: pods.some(({ spec }) => spec.nodeName !== undefined),
+    kubelet: pods.some(({ status }) => status?.startTime !== undefined),
+  };
+  return ['kubectl', ...Object.entries(hasWorked).flatMap(([name, has]) => (has || acting.includes(name) ? name : []))];
 }

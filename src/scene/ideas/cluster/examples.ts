@@ -7,11 +7,14 @@ const shopBehind = (type: string) => apply(workload('shop', { replicas: 3 }), se
 
 export const SHOP = shopBehind('NodePort');
 
+export const ONE_POD = apply(workload('shop'));
+
 const USERS = { act: 'ask', users: { to: 'Service/default/shop', via: 'kind-control-plane', perSecond: 6 } } as const;
 
 export const EXAMPLES: readonly Example[] = [
-  { name: 'one', title: TEXT.examples.one, cluster: { workers: 2 }, steps: [apply(workload('shop'))] },
+  { name: 'one', title: TEXT.examples.one, cluster: { workers: 2 }, steps: [], choices: { parts: 'growing' } },
   { name: 'app', title: TEXT.examples.app, cluster: { workers: 3 }, steps: [SHOP] },
+  { name: 'ha', title: TEXT.examples.ha, cluster: { profile: 'ha', workers: 3 }, steps: [SHOP] },
   {
     name: 'cloud',
     title: TEXT.examples.cloud,

@@ -1,71 +1,67 @@
-/** Where the parts of the architecture stand, and the ways between them. */
+/** Where the parts stand. Each is next to the card that it writes, so that the trail reads in one direction. */
 import { bottom, centre, columns, type Point, point, type Rect, rect, right } from '../../geometry.ts';
+import { BAR_HEIGHT } from '../kit/nodes.ts';
 import type { Sheet } from '../kit/sheet.ts';
+import type { Trail } from './trail.ts';
 
-export const SPOKES = ['etcd', 'scheduler', 'cloud-controller-manager', 'controller-manager'] as const;
+export const SPOKES = ['controller-manager', 'scheduler', 'cloud-controller-manager', 'etcd'] as const;
 export const AGENTS = ['kubelet', 'containerd', 'kube-proxy'] as const;
 export type Spoke = (typeof SPOKES)[number];
 export type Agent = (typeof AGENTS)[number];
 
 export interface Plane {
-  readonly panel: Rect;
+  /** Together they are the ground of the control plane. */
+  readonly panels: readonly Rect[];
   readonly apiserver: Rect;
-  readonly spokes: Readonly<Record<Spoke, Rect>>;
-  readonly you: Point;
-  /** From each part, and from `kubectl`, to the API server. */
-  readonly ways: Readonly<Record<Spoke | 'kubectl', readonly Point[]>>;
-  /** The heights at which a message's words stand: above the upper parts, and between the control plane and the nodes. */
-  readonly quoteAbove: number;
-  readonly quoteBelow: number;
-  /** The height of the line from which the wires go down to the nodes. */
-  readonly bus: number;
+  readonly cards: readonly Rect[];
+  readonly spokes: Readonly<Record<Spoke | 'kubectl', Rect>>;
+  readonly nodesTop: number;
 }
 
-function widePlane(): Plane {
-  const apiserver = rect(446, 60, 200, 160);
+function widePlane({ slots, isOfOutage }: Trail, hasCloud: boolean): Plane {
+  const cards = columns(rect(20, 188, 920, 76), slots, 10);
+  const above = (first: number, last = first): Rect =>
+    rect((cards[first] as Rect).x, 36, right(cards[last] as Rect) - (cards[first] as Rect).x, 68);
+  const isLong = isOfOutage && slots === 5;
   const spokes = {
-    etcd: rect(156, 60, 224, 68),
-    scheduler: rect(712, 60, 226, 68),
-    'cloud-controller-manager': rect(156, 152, 224, 68),
-    'controller-manager': rect(712, 152, 226, 68),
+    kubectl: above(0),
+    'controller-manager': above(1, isLong && !hasCloud ? 2 : 1),
+    scheduler: above(isLong ? 3 : 2),
+    'cloud-controller-manager': above(isLong ? 2 : slots - 2),
+    etcd: above(slots - 1),
   };
-  const wayOf = (area: Rect): Point[] =>
-    (area.x < apiserver.x ? [right(area), apiserver.x] : [area.x, right(apiserver)]).map((x) =>
-      point(x, centre(area).y),
-    );
-  return {
-    ...{ panel: rect(142, 6, 810, 228), apiserver, spokes, you: point(68, 84) },
-    ways: {
-      ...waysOf(spokes, wayOf),
-      kubectl: [point(100, 92), point(124, 92), point(124, 140), point(apiserver.x, 140)],
-    },
-    ...{ quoteAbove: 31, quoteBelow: 261, bus: 291 },
-  };
+  const left = spokes['controller-manager'].x - 9;
+  const panels = [rect(left, 2, 958 - left, 310), rect(2, 168, 956, 144)];
+  return { panels, apiserver: rect(10, 177, 940, 126), cards, spokes, nodesTop: 360 };
 }
 
-function narrowPlane(): Plane {
-  const apiserver = rect(160, 146, 308, 70);
+function narrowPlane({ slots }: Trail, hasCloud: boolean): Plane {
+  const height = (326 - 6 * (slots - 1)) / slots;
+  const cards = Array.from({ length: slots }, (_, i) => rect(16, 68 + i * (height + 6), 226, height));
+  const beside = (row: number): Rect =>
+    hasCloud ? rect(300, 144 + row * 66, 172, 60) : rect(300, 144 + row * 88, 172, 82);
   const spokes = {
-    etcd: rect(12, 44, 220, 62),
-    scheduler: rect(248, 44, 220, 62),
-    'cloud-controller-manager': rect(12, 256, 220, 62),
-    'controller-manager': rect(248, 256, 220, 62),
+    kubectl: rect(300, 4, 172, 108),
+    'controller-manager': beside(0),
+    scheduler: beside(1),
+    'cloud-controller-manager': beside(2),
+    etcd: beside(hasCloud ? 3 : 2),
   };
-  const wayOf = (area: Rect): Point[] =>
-    (area.y < apiserver.y ? [bottom(area), apiserver.y] : [area.y, bottom(apiserver)]).map((y) =>
-      point(area.x < 200 ? 190 : 380, y),
-    );
-  return {
-    ...{ panel: rect(6, 2, 468, 326), apiserver, spokes, you: point(76, 154) },
-    ways: { ...waysOf(spokes, wayOf), kubectl: [point(102, 166), point(apiserver.x, 166)] },
-    ...{ quoteAbove: 352, quoteBelow: 352, bus: 380 },
-  };
+  const panels = [rect(2, 2, 260, 408), rect(2, 116, 476, 294)];
+  return { panels, apiserver: rect(8, 8, 242, 396), cards, spokes, nodesTop: 450 };
 }
 
-const waysOf = (spokes: Plane['spokes'], wayOf: (area: Rect) => Point[]): Record<Spoke, Point[]> =>
-  Object.fromEntries(SPOKES.map((name) => [name, wayOf(spokes[name])])) as Record<Spoke, Point[]>;
+export const planeOf = (sheet: Sheet, trail: Trail, hasCloud: boolean): Plane =>
+  sheet.by(widePlane, narrowPlane)(trail, hasCloud);
 
-export const planeOf = (sheet: Sheet): Plane => sheet.by(widePlane, narrowPlane)();
+/** From a part to the API server. */
+export function wayIn(sheet: Sheet, { apiserver, spokes }: Plane, name: Spoke | 'kubectl'): Point[] {
+  const { x, y } = centre(spokes[name]);
+  return sheet.by(
+    [point(x, bottom(spokes[name])), point(x, apiserver.y)],
+    [point(spokes[name].x, y), point(right(apiserver), y)],
+  );
+}
 
 export interface Tray {
   readonly name: string;
@@ -74,34 +70,54 @@ export interface Tray {
   readonly pods: Rect;
 }
 
-/** Without its agents, a tray is all for pods. */
-export function traysOf(sheet: Sheet, names: readonly string[], top: number, hasAgents: boolean): Tray[] {
-  const gap = sheet.by(14, 8);
-  const width = Math.min(sheet.width - 12, names.length * (sheet.by(380, 230) + gap) - gap);
-  const areas = columns(rect((sheet.width - width) / 2, top, width, sheet.height - 4 - top), names.length, gap);
-  return areas.map((area, i) => {
-    const agentAt = (row: number): Rect =>
-      sheet.isNarrow
-        ? rect(area.x + 14, area.y + 10 + row * 42, area.width - 20, 34)
-        : rect(area.x + 18, area.y + 7 + row * 58, 172, 52);
-    const free = rect(area.x + 8, area.y + 22, area.width - 16, area.height - 76);
-    const beside = sheet.isNarrow
-      ? rect(free.x, area.y + 136, free.width, area.height - 188)
-      : rect(area.x + 198, free.y + 20, area.width - 206, free.height - 30);
+/** With several agents, one tray is wider, so that they can say what they do. */
+export function traysOf(sheet: Sheet, names: readonly string[], top: number, agents: readonly Agent[]): Tray[] {
+  const gap = sheet.by(12, 8);
+  const width = Math.min(sheet.width - 12, names.length * (sheet.by(480, 240) + gap) - gap);
+  const extra = !sheet.isNarrow && agents.length > 1 && names.length > 2 ? 168 : 0;
+  const even = columns(rect((sheet.width - width) / 2, top, width - extra, sheet.height - 4 - top), names.length, gap);
+  const wide = sheet.focus.only
+    ? Math.max(
+        0,
+        names.findIndex((name) => sheet.state.machine(name)?.powered),
+      )
+    : 0;
+  return even.map((cell, i) => {
+    const area = { ...cell, x: cell.x + (i > wide ? extra : 0), width: cell.width + (i === wide ? extra : 0) };
+    const free = rect(area.x + 8, area.y + 8, area.width - 16, area.height - BAR_HEIGHT - 16);
+    const rowOf = (agent: Agent): Rect => agentIn(sheet, free, agents.length, Math.max(0, agents.indexOf(agent)));
+    const last = rowOf(agents.at(-1) ?? 'kubelet');
+    const beside = sheet.by(
+      rect(right(last) + 12, free.y, right(free) - right(last) - 12, free.height),
+      rect(free.x, bottom(last) + 5, free.width, bottom(free) - bottom(last) - 2),
+    );
     return {
-      ...{ name: names[i] as string, area, pods: hasAgents ? beside : free },
-      agents: { kubelet: agentAt(0), containerd: agentAt(1), 'kube-proxy': agentAt(2) },
+      ...{ name: names[i] as string, area, pods: agents.length > 0 ? beside : free },
+      agents: { kubelet: rowOf('kubelet'), containerd: rowOf('containerd'), 'kube-proxy': rowOf('kube-proxy') },
     };
   });
 }
 
-/** From the API server to an agent of a node, or to the node itself. */
-export function wayDown(sheet: Sheet, { apiserver, bus }: Plane, { area, agents }: Tray, to?: Agent): Point[] {
-  const trunk = sheet.by(centre(apiserver).x, 240);
-  const start = [point(trunk, bottom(apiserver)), point(trunk, bus)];
-  if (to === undefined) return [...start, point(centre(area).x, bus), point(centre(area).x, area.y)];
-  const { x, y } = centre(agents[to]);
-  if (to === 'kubelet') return [...start, point(x, bus), point(x, agents[to].y)];
-  const edge = area.x + sheet.by(9, 6);
-  return [...start, point(edge, bus), point(edge, y), point(agents[to].x, y)];
+function agentIn(sheet: Sheet, free: Rect, count: number, row: number): Rect {
+  if (sheet.isNarrow)
+    return count === 1 && free.width > 200
+      ? rect(free.x, free.y, free.width, 82)
+      : rect(free.x + 6, free.y + row * 35, free.width - 6, 31);
+  if (count === 1) return rect(free.x + 8, free.y + 13, free.width > 400 ? 214 : 160, 88);
+  const pitch = Math.min(52, (free.height + 4) / count);
+  const top = free.y + (free.height + 4 - count * pitch) / 2;
+  return rect(free.x + 10, top + row * pitch, free.width > 380 ? 292 : 126, pitch - (count > 2 ? 4 : 8));
+}
+
+/** From the API server, at `x`, to an agent of a node or to the node itself. `lane` keeps parallel ways apart. */
+export function wayDown(sheet: Sheet, plane: Plane, tray: Tray, to: Agent | undefined, lane = 0, x?: number): Point[] {
+  const { apiserver, nodesTop } = plane;
+  const target = to === undefined ? tray.area : tray.agents[to];
+  const isCovered = to !== undefined && target.y > tray.agents.kubelet.y;
+  const end = isCovered ? tray.area.x + 6 : centre(target).x + lane * 26;
+  const start = x ?? sheet.by(Math.max(end, apiserver.x + 20), centre(apiserver).x + lane * 26);
+  const level = nodesTop - sheet.by(lane > 0 ? 7 : 30, lane > 0 ? 9 : 23);
+  const down = Math.abs(start - end) < 1 ? [] : [point(start, level), point(end, level)];
+  const last = isCovered ? [point(end, centre(target).y), point(target.x, centre(target).y)] : [point(end, target.y)];
+  return [point(start, bottom(apiserver)), ...down, ...last];
 }

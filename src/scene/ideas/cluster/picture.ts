@@ -1,17 +1,24 @@
-/** The architecture as every introduction draws it. A story plays in it one message at a time. */
+/** The architecture. No part gives orders: each sees a card on the API server, does one job, and writes the next card. */
 import type { Node } from '../../../model/api/generated/types.ts';
 import { shortHost } from '../../../model/short-host.ts';
-import { bottom, point, right } from '../../geometry.ts';
+import { SOFT } from '../../colours.ts';
+import { bottom, centre, point, type Rect, right } from '../../geometry.ts';
 import { replicasOf } from '../../status.ts';
 import { note } from '../kit/controls.ts';
+import { shifted } from '../kit/marks.ts';
 import { BAR_HEIGHT } from '../kit/nodes.ts';
+import { appTile, tile } from '../kit/pods.ts';
 import type { Picture, Sheet } from '../kit/sheet.ts';
+import { text } from '../kit/type.ts';
+import { addArrows } from './arrows.ts';
+import { addBoard } from './board.ts';
 import { Cast } from './cast.ts';
 import { addControlPlane } from './control-plane.ts';
 import { EXAMPLES } from './examples.ts';
-import { AGENTS, planeOf, SPOKES, traysOf } from './layout.ts';
+import { AGENTS, type Plane, planeOf, SPOKES, traysOf } from './layout.ts';
 import { addMoreNodes, addTray, nodesToShow } from './nodes.ts';
 import { TEXT } from './text.ts';
+import { type Trail, trailOf } from './trail.ts';
 import { addUsers, addUsersInBrief } from './users.ts';
 import { addMessage, addWires, waysOf } from './wires.ts';
 
@@ -19,33 +26,72 @@ export const picture: Picture = { draw, speed: 'story', examples: EXAMPLES };
 
 function draw(sheet: Sheet): void {
   const cast = new Cast(sheet);
-  const plane = planeOf(sheet);
-  const hasPlane = cast.has('apiserver');
-  const top = hasPlane ? plane.bus + 20 : sheet.by(270, 300);
   const names = nodesToShow(sheet);
-  if (names.length === 0 && !hasPlane) sheet.lacks(TEXT.noNodes);
-  const trays = traysOf(
-    sheet,
-    names,
-    top,
-    AGENTS.some((agent) => cast.has(agent)),
-  );
-  const pods = new Map(trays.flatMap((tray, i) => [...addTray(sheet, tray, cast, i === 0 || trays.length < 3)]));
-  if (hasPlane) {
-    addControlPlane(sheet, plane, cast);
-    const ways = waysOf(sheet, plane, trays, cast);
-    addWires(sheet, ways);
-    addMessage(sheet, plane, trays, ways, cast);
-    if (cast.has('users')) addUsersInBrief(sheet, sheet.by(point(70, plane.quoteBelow), point(462, 24)));
-  } else if (cast.has('users')) addUsers(sheet, top, pods);
-  if (cast.shown === undefined) addMoreNodes(sheet, names.length, hasPlane ? plane.quoteBelow : top - 22);
-  const last = trays.at(-1);
-  if (last !== undefined && pods.size > 0 && !sheet.isNarrow && cast.shown === undefined)
-    note(sheet, 'plug', point(right(last.area) - 24, bottom(last.area) - BAR_HEIGHT + 4), TEXT.tryPlug, {
+  if (cast.has('apiserver')) drawWithControlPlane(sheet, cast, names);
+  else drawNodes(sheet, cast, names);
+  describe(sheet, names, cast.has('apiserver'));
+}
+
+function drawNodes(sheet: Sheet, cast: Cast, names: readonly string[]): void {
+  if (names.length === 0) sheet.lacks(TEXT.noNodes);
+  const top = sheet.by(278, 372);
+  const trays = traysOf(sheet, names, top, []);
+  const pods = new Map(trays.flatMap((tray) => [...addTray(sheet, tray, cast, false)]));
+  if (cast.has('users')) addUsers(sheet, top, pods);
+  addMoreNodes(sheet, names.length, top - 90);
+  const last = trays.at(-1)?.area;
+  if (last !== undefined && pods.size > 0)
+    note(sheet, 'plug', point(right(last) - 24, bottom(last) - BAR_HEIGHT + 7), TEXT.tryPlug, {
       side: 'above',
       width: 190,
     });
-  describe(sheet, names, hasPlane);
+}
+
+function drawWithControlPlane(sheet: Sheet, cast: Cast, names: readonly string[]): void {
+  const trail = trailOf(sheet);
+  const cloud = 'cloud-controller-manager';
+  const hasCloud = cast.has(cloud) && (replicasOf(sheet.state, cloud).length > 0 || cast.isAskedFor(cloud));
+  const plane = planeOf(sheet, hasCloud ? { ...trail, slots: 5 } : trail, hasCloud);
+  const agents = AGENTS.filter((agent) => cast.has(agent) || (cast.isGrowing && agent === 'kubelet'));
+  const trays = traysOf(sheet, names, plane.nodesTop, agents);
+  const busy =
+    (agents.length === 1 && trail.cards.findLast(({ what }) => what === 'placed')?.nodes[0]) ||
+    names.find((name) => (agents.length > 1 && !sheet.focus.only) || sheet.state.machine(name)?.powered);
+  // A long trail has the words that the agents' jobs would take.
+  const hasJobs = agents.length === 1 || trail.cards.length < 4 || !cast.has('kubectl');
+  const pods = trays.flatMap((tray) => [...addTray(sheet, tray, cast, hasJobs && tray.name === busy).values()]);
+  addControlPlane(sheet, plane, cast, trail);
+  addBoard(sheet, plane, cast, trail);
+  const arrows = addArrows({ sheet, plane, trays }, cast, trail);
+  const ways = waysOf(sheet, plane, trays, cast);
+  addWires(sheet, ways, arrows);
+  addMessage(sheet, plane, [...arrows.toReversed(), ...ways], cast);
+  if (cast.has('users')) addUsersInBrief(sheet, plane, cast);
+  if (cast.shown === undefined) addMoreNodes(sheet, names.length, plane.nodesTop - 24);
+  if (cast.isGrowing) addHelp(sheet, plane, trail, pods.at(-1));
+}
+
+/** For somebody who sees Kubernetes for the first time: what a pod is, and what to try. */
+function addHelp(sheet: Sheet, { spokes }: Plane, { cards }: Trail, pod: Rect | undefined): void {
+  const app = sheet.apps.all.find(({ isSystem }) => !isSystem);
+  if (app === undefined) {
+    const target = sheet.by(point(right(spokes.kubectl) - 38, 25), point(centre(spokes.kubectl).x, 114));
+    note(sheet, 'add', target, TEXT.tryRun, { side: sheet.by('right', 'below'), width: sheet.by(300, 180), lines: 2 });
+    return;
+  }
+  const at = point(spokes.etcd.x + sheet.by(36, 0), centre(spokes.etcd).y + sheet.by(0, 6));
+  sheet.add('legend', [
+    tile(at, sheet.by(46, 36), appTile(app)),
+    text(shifted(at, sheet.by(34, 26)), TEXT.whatPodIs, { width: 150, lines: 3, align: 'start', colour: SOFT }),
+  ]);
+  if (pod !== undefined && cards[0]?.what === 'wanted' && cards.at(-1)?.what === 'running')
+    note(
+      sheet,
+      'delete',
+      sheet.by(point(centre(pod).x, bottom(pod) + 2), point(right(pod) + 2, centre(pod).y)),
+      TEXT.tryDelete,
+      { side: sheet.by('below', 'right'), width: 130 },
+    );
 }
 
 function describe(sheet: Sheet, nodes: readonly string[], hasPlane: boolean): void {

@@ -1,31 +1,56 @@
 import { expect, it } from 'vitest';
-import type { Act } from '../../../model/act.ts';
 import { mainMessages } from '../../../model/main-messages.ts';
-import { apply, workload } from '../kit/examples.ts';
+import type { Scene } from '../../scene.ts';
+import { scale } from '../kit/acts.ts';
+import { apply, service, workload } from '../kit/examples.ts';
 import { Reader } from '../testing/reader.ts';
+import { ONE_POD } from './examples.ts';
 import { picture } from './picture.ts';
 
-/** What is said and drawn at the moment when each message of a story leaves. */
-function moments(act: Act, workers: number) {
-  const reader = new Reader(picture).start({ workers }).story(act);
-  return reader.beats.flatMap((step) =>
-    mainMessages(step).map(({ sentAt }) => {
-      const { boxes } = reader.goTo(step, sentAt).scene();
-      const pods = boxes.filter(({ id }) => id.startsWith('Pod/')).map(({ marks }) => marks);
-      return {
-        words: boxes.find(({ id }) => /^message\/\d/.test(id))?.label ?? '',
-        dashed: pods.filter((marks) => marks.some((mark) => 'isDashed' in mark && mark.isDashed)).length,
-        // A ready pod has only its own icon, and no badge.
-        ready: pods.filter((marks) => marks.length === 4 && !marks.some((mark) => 'isDashed' in mark && mark.isDashed))
-          .length,
-      };
-    }),
-  );
+const cardsOf = ({ boxes }: Scene): string[] =>
+  boxes.filter(({ id }) => id.startsWith('card/')).map(({ label = '' }) => label.replaceAll('\u00a0', ' '));
+
+/** The picture at the moment when each message of the story leaves, and at its end. */
+function* scenesOf(reader: Reader): Generator<Scene> {
+  for (const step of reader.beats) {
+    for (const { sentAt } of mainMessages(step)) yield reader.goTo(step, sentAt).scene();
+    yield reader.goTo(step, step.to).scene();
+  }
 }
 
-it('keeps a pod dashed until its kubelet has acted, and draws it ready when the kubelet says so', () => {
-  const all = moments(apply(workload('shop')), 2);
-  expect(all.find(({ words }) => words === 'This pod is yours')).toMatchObject({ dashed: 1, ready: 0 });
-  expect(all.find(({ words }) => words === 'The pod is ready')).toMatchObject({ dashed: 0, ready: 1 });
-  expect(all.at(-1)).toMatchObject({ words: 'Remember this', ready: 1 });
+it('brings in one part at a time, and keeps what each has written', () => {
+  const scenes = [...scenesOf(new Reader(picture).example('one').story(ONE_POD))];
+  const parts = scenes.map(
+    ({ boxes }) =>
+      boxes.flatMap(({ id }) => /^(controller|scheduler|kubelet(?=@kind-worker$))/.exec(id)?.[1] ?? []).length,
+  );
+  expect([...new Set(parts)]).toEqual([0, 1, 2, 3]);
+  expect([...new Set(scenes.map((scene) => cardsOf(scene).length))]).toEqual([0, 1, 2, 3, 4]);
+  expect(cardsOf(scenes.at(-1)!)).toEqual([
+    '1. You: Wanted: 1 pod',
+    '2. Controller: New pod',
+    '3. Scheduler: Assigned to worker',
+    '4. kubelet: It is running',
+  ]);
+});
+
+it('never shows a pod on a node before the card that put it there, also for a file of many objects', () => {
+  const file = apply(service('db'), ...['db', 'a', 'b', 'c'].map((name) => workload(name)));
+  const scenes = [...scenesOf(new Reader(picture).start({ workers: 3 }).story(file))];
+  const isOnNode = ({ id, y }: Scene['boxes'][number]): boolean => id.startsWith('Pod/') && y > 370;
+  const withPods = scenes.filter(({ boxes }) => boxes.some(isOnNode));
+  expect(withPods.length).toBeGreaterThan(5);
+  for (const scene of withPods) expect(cardsOf(scene).join()).toMatch(/Scheduler/);
+  expect(cardsOf(scenes.at(-1)!)[0]).toBe('1. You: Wanted: 4 pods');
+});
+
+it('begins a new trail with each change', () => {
+  const reader = new Reader(picture).example('app').wait(20_000).act(scale('Deployment/default/shop', 1)).wait(5_000);
+  expect(cardsOf(reader.scene())).toEqual([
+    '1. You: Wanted: 1 pod',
+    '2. Controller: 2 pods removed',
+    '3. Controller: Traffic to 1 pod',
+  ]);
+  reader.press('plug/kind-worker2').wait(1_000);
+  expect(cardsOf(reader.scene())).toEqual([]);
 });

@@ -1,49 +1,64 @@
 import type { Reader, States } from '../testing/reader.ts';
-import { SHOP } from './examples.ts';
+import { ONE_POD, SHOP } from './examples.ts';
 
+const first = (reader: Reader, say: string): Reader => reader.example('one').story(ONE_POD, say);
 const applied = (reader: Reader, say: string): Reader => reader.start({ workers: 3 }).story(SHOP, say);
 const running = (reader: Reader): Reader => reader.example('app').wait(20_000);
 const powerCut = { act: 'inject', fault: { kind: 'node-power-off', target: 'kind-worker' } } as const;
 
 export const STATES: States = {
+  'nothing yet': (reader) => reader.example('one').until(/a computer.*API server/),
+  'you ask': (reader) => first(reader, 'copies-wanted').until(/Wanted: 1.pod/),
+  'a controller creates a pod': (reader) => first(reader, 'pods-made').until(/counts 0 of 1/),
+  'the scheduler binds': (reader) => first(reader, 'pods-placed').until(/Assigned to worker.*needs a node/),
+  'the kubelet starts': (reader) => first(reader, 'containers-started').until(/docker run.*sees its pod/),
+  'the kubelet reports': (reader) => first(reader, 'pods-ready').until(/It is running.*Delete it/),
+  'you delete the pod': (reader) =>
+    reader
+      .example('one')
+      .press('add')
+      .wait(5_000)
+      .press(/^Pod\//)
+      .wait(5_000)
+      .until(/Pod deleted.*It is running/),
+  'kube-proxy writes rules': (reader) => applied(reader, 'rules-written').until(/Traffic to 3 pods/),
   'all parts': (reader) =>
+    reader
+      .start({ profile: 'cloud', workers: 3 })
+      .until(/starts pods.*runs containers.*routes requests.*asks the cloud/),
+  'in a cloud': (reader) =>
     reader
       .example('cloud')
       .wait(30_000)
-      .until(/asks the cloud/),
-  'one pod': (reader) =>
+      .until(/asks the cloud.*Running: 3/),
+  'three control planes': (reader) =>
     reader
-      .example('one')
+      .example('ha')
       .wait(20_000)
-      .until(/manages pods.*runs containers.*sets up routing/),
-  'you apply': (reader) => applied(reader, 'copies-wanted').until(/Run the app shop/),
-  'a controller creates pods': (reader) => applied(reader, 'pods-made').until(/Create a pod/),
-  'the scheduler binds': (reader) => applied(reader, 'pods-placed').until(/Run this pod on worker/),
-  'the kubelet starts': (reader) => applied(reader, 'containers-started').until(/Start the container/),
-  'the kubelet reports': (reader) => applied(reader, 'pods-ready').until(/The pod is ready/),
-  'kube-proxy writes rules': (reader) => applied(reader, 'rules-written').until(/forwarding rules/),
-  'a node has died': (reader) =>
-    running(reader)
-      .press('plug/kind-worker')
-      .wait(5_000)
-      .until(/not noticed yet/),
+      .until(/Control plane ×3/),
   'the node is missed': (reader) =>
     running(reader)
       .story(powerCut, 'nodes-silent')
-      .until(/worker has gone silent/),
+      .until(/worker is silent/),
+  'its pod is replaced': (reader) =>
+    running(reader)
+      .press('plug/kind-worker')
+      .wait(360_000)
+      .until(/counts 2 of 3.*is silent.*Traffic to 2 pods.*It is running/),
   'the scheduler is down': (reader) =>
     reader
       .example('scheduler')
       .wait(3_000)
-      .until(/no node yet.*has stopped/),
+      .until(/has stopped.*New pod/),
   'a node is cut off': (reader) =>
     running(reader)
       .act({ act: 'inject', fault: { kind: 'partition', target: ['kind-worker2'] } })
-      .until(/NotReady.*cannot know/, { stepMs: 5_000 }),
-  'nodes and users': (reader) =>
+      .until(/is silent.*cannot know/, { stepMs: 5_000 }),
+  'nodes and customers': (reader) => reader.example('nodes').until(/Welcome to.*All customers are served/),
+  'a node has died': (reader) =>
     reader
       .example('nodes')
       .press('plug/kind-worker')
       .wait(8_000)
-      .until(/% of requests are answered/),
+      .until(/Some customers get no answer/),
 };

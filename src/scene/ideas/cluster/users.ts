@@ -1,55 +1,62 @@
-/** The app's users, for whom all of this is done. */
+/** The app's customers, for whom all of this is done. */
 import { destinationsOf, mainUsers } from '../../../model/requests.ts';
-import { percentNow } from '../../../model/tallies.ts';
 import { BAD, BRAND, GOOD } from '../../colours.ts';
-import { type Point, point } from '../../geometry.ts';
-import { shifted } from '../kit/marks.ts';
-import { cross, person, pipe } from '../kit/shapes.ts';
+import { bottom, centre, type Point, point, type Rect, rect } from '../../geometry.ts';
+import { cross, pipe } from '../kit/shapes.ts';
 import type { Sheet } from '../kit/sheet.ts';
-import { TITLE, text } from '../kit/type.ts';
+import { addBrowser, customers, shopfrontOf, verdict, verdictText } from '../kit/shopfront.ts';
+import { text } from '../kit/type.ts';
+import type { Cast } from './cast.ts';
+import type { Plane } from './layout.ts';
 import { TEXT } from './text.ts';
 
 /** Above the nodes, with a pipe to each pod that gets their requests. */
-export function addUsers(sheet: Sheet, top: number, pods: ReadonlyMap<string, Point>): void {
-  const users = mainUsers(sheet.state.users);
-  const percent = users?.isAsking ? percentNow(users.seconds) : undefined;
-  if (users === undefined || percent === undefined) return;
-  const [x, bus] = [sheet.width / 2, top - 56];
-  const sad = Math.ceil(((100 - percent) * 3) / 100 - 0.3) || Number(percent < 100);
-  sheet.add('users', [
-    text(point(x, 34), TEXT.users(percent), {
-      width: sheet.width - 20,
-      size: TITLE,
-      isBold: true,
-      colour: percent < 100 ? BAD : GOOD,
-    }),
-    [-1, 0, 1].map((i) => person(point(x + i * 66, 108), i + 1 < sad, 1.2)),
-  ]);
-  const wayTo = (at: Point): Point[] => [point(x, 152), point(x, bus), point(at.x, bus), at];
-  const colour = sheet.apps.of(users.service)?.colour ?? BRAND;
-  const ends = destinationsOf(sheet.state, users).toSorted((one, other) => Number(other.isBad) - Number(one.isBad));
-  for (const { pod = '', isBad } of ends) {
-    const at = pods.get(pod);
-    if (at === undefined) continue;
-    sheet.lines(`pipe/${pod}`, pipe(wayTo(at), isBad ? BAD : colour));
-    if (isBad) sheet.add(`lost/${pod}`, cross(shifted(at, 0, -72)), { layer: 'control' });
+export function addUsers(sheet: Sheet, top: number, pods: ReadonlyMap<string, Rect>): void {
+  const front = shopfrontOf(sheet);
+  if (front === undefined) return;
+  const { percent, requests, shown, service } = front;
+  const window = sheet.by(rect(345, 6, 270, 164), rect(110, 112, 260, 140));
+  addBrowser(sheet, window, shown);
+  sheet.add(
+    'users',
+    [
+      customers(sheet.by(point(752, 96), point(388, 50)), percent, sheet.by(1.4, 1.05)),
+      verdict(sheet.by(point(316, 92), point(8, 48)), percent, {
+        ...{ width: sheet.by(310, 286), size: sheet.by(34, 30), align: sheet.by('end', 'start') },
+      }),
+    ],
+    { label: verdictText(percent), area: sheet.by(rect(6, 40, 880, 110), rect(4, 8, 472, 84)) },
+  );
+  const [{ x }, bus] = [centre(window), top - 56];
+  const wayTo = (pod: Rect, y = centre(pod).y): Point[] => [
+    ...[point(x, bottom(window) - 10), point(x, bus)],
+    ...[point(centre(pod).x, bus), point(centre(pod).x, y)],
+  ];
+  const colour = sheet.apps.of(service)?.colour ?? BRAND;
+  const ends = destinationsOf(sheet.state, mainUsers(sheet.state.users));
+  for (const { pod: key = '', isBad } of ends.toSorted((one, other) => Number(other.isBad) - Number(one.isBad))) {
+    const pod = pods.get(key);
+    if (pod === undefined) continue;
+    sheet.lines(`pipe/${key}`, pipe(isBad ? wayTo(pod, top) : wayTo(pod), isBad ? BAD : colour));
+    if (isBad) sheet.add(`lost/${key}`, cross(point(centre(pod).x, top), 20), { layer: 'control' });
   }
-  for (const request of sheet.ask('requests', { users: users.name, most: 16 }) ?? []) {
-    const at = pods.get(request.pod ?? '');
-    if (at !== undefined) sheet.bead(request, wayTo(shifted(at, 0, request.end === 'answered' ? 0 : -72)), colour);
+  for (const request of requests) {
+    const pod = pods.get(request.pod ?? '');
+    if (pod !== undefined) sheet.bead(request, request.end === 'answered' ? wayTo(pod) : wayTo(pod, top), colour);
   }
 }
 
-/** Beside the control plane there is room only for how they fare. */
-export function addUsersInBrief(sheet: Sheet, at: Point): void {
-  const users = mainUsers(sheet.state.users);
-  const percent = users?.isAsking ? percentNow(users.seconds) : undefined;
+/** Beside the control plane there is room only for how they fare. They stand in your place, if that is free. */
+export function addUsersInBrief(sheet: Sheet, { spokes }: Plane, cast: Cast): void {
+  const percent = shopfrontOf(sheet)?.percent;
   if (percent === undefined) return;
-  const style = {
-    width: sheet.by(134, 200),
-    colour: percent < 100 ? BAD : GOOD,
-    isBold: true,
-    align: sheet.by('middle', 'end'),
-  } as const;
-  sheet.add('users', text(at, TEXT.served(percent), style), { label: TEXT.users(percent) });
+  const { x } = centre(spokes.kubectl);
+  const small = { width: 200, colour: percent < 100 ? BAD : GOOD, isBold: true, align: 'end' } as const;
+  const drawing = cast.has('kubectl')
+    ? !sheet.isNarrow && text(point(944, 17), TEXT.served(percent), small)
+    : [
+        customers(point(x, sheet.by(38, 30)), percent, 0.85),
+        verdict(point(x, sheet.by(92, 84)), percent, { width: 184, size: 19 }),
+      ];
+  sheet.add('users', drawing, { label: verdictText(percent) });
 }

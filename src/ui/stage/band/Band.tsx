@@ -66,6 +66,8 @@ export function Band({ isEmbedded = false, isInert, controls, children }: BandPr
 const LONG = 150;
 
 function Lines({ sentence: { lines, numbered } }: { readonly sentence: Sentence }): ReactNode {
+  // The picture of an idea has no such numbers, or has its own.
+  const isNumbered = useView(({ address }) => !address.startsWith('idea/'));
   const all = lines.map(({ text }) => text).join(' ');
   return (
     <p key={all} className={styles.sentence} data-long={all.length > LONG}>
@@ -73,8 +75,8 @@ function Lines({ sentence: { lines, numbered } }: { readonly sentence: Sentence 
         <span
           key={text}
           className={i === 0 ? styles.lead : undefined}
-          data-number={component && numbered.indexOf(component) + 1}
-          data-indented={numbered.length > 0}
+          data-number={isNumbered ? component && numbered.indexOf(component) + 1 : undefined}
+          data-indented={isNumbered && numbered.length > 0}
           style={{ '--hue': component && hueOf(component) }}
         >
           <Explained text={text} />{' '}

@@ -1,0 +1,126 @@
+/** The chain of writes that the latest change has set off. */
+import { componentOf } from '../../../model/address.ts';
+import type { EndpointSlice, Node, Pod } from '../../../model/api/generated/types.ts';
+import type { KubernetesObject } from '../../../model/api/object.ts';
+import { isSystemKey, keyOf } from '../../../model/keys.ts';
+import { traitsOf } from '../../../model/kinds.ts';
+import type { TrailEntry } from '../../../model/pictures/trail.ts';
+import type { Kernel } from '../../kernel/kernel.ts';
+import { splitPath } from '../path.ts';
+import type { Inspected } from './inspected.ts';
+import { recentMessages, recentWrites, type Write } from './writes.ts';
+
+type AnyWrite = Write<KubernetesObject>;
+
+interface Change extends Omit<TrailEntry, 'nodes'> {
+  readonly node?: string;
+}
+
+/** The writes of one command follow each other, and each its request, within this time. */
+const ONE_COMMAND_MS = 400;
+/** Nodes that fall silent within this time belong to one outage. */
+const ONE_OUTAGE_MS = 60_000;
+
+export function trailOf({ kernel, inputs }: Inspected, { since }: { readonly since?: number }): TrailEntry[] {
+  const requests = requestsOfPeople(kernel);
+  const changes = recentWrites(kernel, '/registry/').flatMap((write) => changeOf(write, requests) ?? []);
+  const cuts = inputs.faults.filter((one) => /power|partition/.test(one.fault.kind) && one.since <= kernel.now);
+  const start =
+    since ??
+    Math.max(
+      startOfLast(changes, /wanted|deleted|applied/, ONE_COMMAND_MS),
+      startOfLast(changes, /silent/, ONE_OUTAGE_MS),
+      startOfLast(changes, /back/, ONE_OUTAGE_MS),
+      ...cuts.map((one) => one.since),
+    );
+  return merged(changes.filter(({ at }) => at >= start));
+}
+
+function startOfLast(changes: readonly Change[], kinds: RegExp, apartMs: number): number {
+  const times = changes.filter(({ what }) => kinds.test(what)).map(({ at }) => at);
+  return times.findLast((at, i) => i === 0 || at - (times[i - 1] as number) > apartMs) ?? 0;
+}
+
+/** When somebody last asked to write each object, by `Kind/name`. */
+function requestsOfPeople(kernel: Kernel): Map<string, number[]> {
+  const requests = new Map<string, number[]>();
+  for (const { body, to, sentAt } of recentMessages(kernel)) {
+    if (body.type !== 'apiRequest' || body.method === 'GET' || !/^(kubectl|helm)/.test(body.agent)) continue;
+    const path = componentOf(to) === 'apiserver' ? splitPath(body.path) : undefined;
+    const id = `${path?.kind}/${path?.name || (body.body as Partial<KubernetesObject> | undefined)?.metadata?.name}`;
+    if (path !== undefined) requests.set(id, [...(requests.get(id) ?? []), sentAt]);
+  }
+  return requests;
+}
+
+/** Uses up the request that has caused the write, if a person sent it. */
+function changeOf(write: AnyWrite, requests: Map<string, number[]>): Change | undefined {
+  const { object, at } = write;
+  const { kind, metadata } = object;
+  const times = requests.get(`${kind}/${metadata.name}`) ?? [];
+  const own = times.findIndex((sentAt) => sentAt <= at && at - sentAt < ONE_COMMAND_MS);
+  const key = keyOf(kind, metadata.namespace, metadata.name);
+  if (own >= 0) times.splice(own, 1);
+  else if (kind !== 'Node' && isSystemKey(key)) return undefined;
+  const found = own >= 0 ? ofPerson(write) : ofComponent(write);
+  return found && { at, key, count: 1, ...found };
+}
+
+type Found = Pick<Change, 'what' | 'node'> & { readonly count?: number };
+
+const replicasOf = (object: KubernetesObject | undefined): number | undefined =>
+  (object as { spec?: { replicas?: number } } | undefined)?.spec?.replicas;
+
+const isLeaving = ({ object, before, isRemoval }: AnyWrite): boolean =>
+  before?.metadata.deletionTimestamp === undefined && (isRemoval || object.metadata.deletionTimestamp !== undefined);
+
+function ofPerson(write: AnyWrite): Found {
+  const { object, before, isRemoval } = write;
+  if (isRemoval || isLeaving(write)) return { what: 'deleted' };
+  const count = traitsOf(object.kind).isScaled ? replicasOf(object) : undefined;
+  return count === undefined || count === replicasOf(before) ? { what: 'applied' } : { what: 'wanted', count };
+}
+
+const readiness = (object: Pod | Node | undefined): string | undefined =>
+  object?.status?.conditions?.find(({ type }) => type === 'Ready')?.status;
+
+const readyIn = (slice: EndpointSlice | undefined): number =>
+  slice?.endpoints?.filter(({ conditions }) => conditions?.ready).length ?? 0;
+
+function ofComponent(write: AnyWrite): Found | undefined {
+  if (write.object.kind === 'Pod') return ofPod(write as Write<Pod>);
+  if (write.object.kind === 'Node') {
+    const { object, before } = write as Write<Node>;
+    const [was, is] = [readiness(before) === 'Unknown', readiness(object) === 'Unknown'];
+    return was === is ? undefined : { what: is ? 'silent' : 'back', node: object.metadata.name };
+  }
+  if (write.object.kind !== 'EndpointSlice' || write.isRemoval) return undefined;
+  const { object, before } = write as Write<EndpointSlice>;
+  return readyIn(object) === readyIn(before) ? undefined : { what: 'endpoints', count: readyIn(object) };
+}
+
+function ofPod(write: Write<Pod>): Found | undefined {
+  const { object, before } = write;
+  const node = object.spec.nodeName;
+  if (isLeaving(write)) return { what: 'removed', node };
+  if (before === undefined) return { what: 'created' };
+  if (before.spec.nodeName !== node) return { what: 'placed', node };
+  return readiness(object) === 'True' && readiness(before) !== 'True' ? { what: 'running', node } : undefined;
+}
+
+/** One entry for each kind of change. Endpoints get a second one, once new pods run. */
+function merged(changes: readonly Change[]): TrailEntry[] {
+  const groups = new Map<string, Change[]>();
+  for (const change of changes) {
+    const id = `${change.what} ${change.what === 'endpoints' && groups.has('running false')}`;
+    const group = groups.get(id) ?? [];
+    group.push(change);
+    groups.set(id, group);
+  }
+  return [...groups.values()].map((group) => {
+    const { what, at, key } = group[0] as Change;
+    const latest = [...new Map(group.map((one) => [one.key, one.count])).values()];
+    const nodes = [...new Set(group.flatMap(({ node }) => node ?? []))];
+    return { what, at, key, nodes, count: latest.reduce((sum, count) => sum + count, 0) };
+  });
+}

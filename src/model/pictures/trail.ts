@@ -1,0 +1,24 @@
+/** What was written to the API server because of the latest change, in the order in which it began. */
+export interface TrailEntry {
+  /**
+   * By a person: `wanted` (so many pods), `deleted` and `applied`. Of nodes: `silent` and `back`. Of pods: `removed` by a
+   * controller, `created`, `placed` and `running`. Of Services: `endpoints`, which counts the ready ones.
+   */
+  readonly what:
+    | 'wanted'
+    | 'deleted'
+    | 'applied'
+    | 'silent'
+    | 'back'
+    | 'removed'
+    | 'created'
+    | 'placed'
+    | 'running'
+    | 'endpoints';
+  /** Of the first of its writes. */
+  readonly at: number;
+  readonly count: number;
+  /** The key of the first object that was written. */
+  readonly key: string;
+  readonly nodes: readonly string[];
+}

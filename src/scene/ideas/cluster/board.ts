@@ -1,0 +1,80 @@
+/** The API server, drawn as a board on which each part leaves a card. */
+import type { Pod } from '../../../model/api/generated/types.ts';
+import { BAD, BAD_SURFACE, hueOf, INK, INVERSE, mix, OUTLINE, SOFT, SURFACE } from '../../colours.ts';
+import { bottom, centre, point, type Rect, right } from '../../geometry.ts';
+import type { Colour } from '../../scene.ts';
+import { around, box, disc, faded, shifted } from '../kit/marks.ts';
+import { addPod, appTile, type TileState, tile } from '../kit/pods.ts';
+import type { Sheet } from '../kit/sheet.ts';
+import { SMALL, TITLE, text } from '../kit/type.ts';
+import type { Cast } from './cast.ts';
+import { lookOf, stacked } from './control-plane.ts';
+import type { Plane } from './layout.ts';
+import { TEXT } from './text.ts';
+import { type Card, type Trail, wordsOn } from './trail.ts';
+
+/** On a wide sheet, nothing may cross the board's lower edge to the left of this. */
+export const TITLE_END = 478;
+
+export const colourOf = (part: string): Colour => (part === 'kubectl' ? INK : hueOf(part));
+
+export function addBoard(sheet: Sheet, { apiserver: area, cards: slots }: Plane, cast: Cast, trail: Trail): void {
+  const { mode, job, copies, options } = lookOf(sheet, cast, 'apiserver', TEXT.jobs.apiserver);
+  const isDown = mode === 'down';
+  const colour = isDown ? BAD : hueOf('apiserver');
+  const at = point(area.x + 14, sheet.by(bottom(area) - 20, area.y + 20));
+  const name = text(at, TEXT.names.apiserver, {
+    width: 200,
+    size: sheet.by(TITLE, 21),
+    isBold: true,
+    align: 'start',
+    colour,
+  });
+  const next = sheet.by(shifted(at, (name[0]?.width ?? 0) + 12, 1), shifted(at, 0, 24));
+  const drawing = [
+    stacked(area, 'apiserver', copies),
+    box(area, { radius: 16, fill: isDown ? BAD_SURFACE : SURFACE, stroke: colour, strokeWidth: 3 }),
+    name,
+    text(next, job, { width: sheet.by(TITLE_END - 10 - next.x, 224), align: 'start', colour: isDown ? BAD : SOFT }),
+    slots
+      .slice(trail.cards.length)
+      .map((slot) => box(slot, { radius: 12, stroke: OUTLINE, strokeWidth: 1.5, isDotted: true })),
+  ];
+  sheet.backdrop('apiserver', faded(drawing, !isDown && cast.stepsBack('apiserver')), { ...options, area });
+  for (const [i, card] of trail.cards.entries()) addCard(sheet, slots[i] as Rect, card, i, trail);
+}
+
+const TILES: Readonly<Partial<Record<Card['what'], TileState>>> = {
+  created: 'pending',
+  running: 'ready',
+  removed: 'gone',
+};
+
+function addCard(sheet: Sheet, area: Rect, card: Card, place: number, { cards, waiting }: Trail): void {
+  const colour = colourOf(card.by);
+  const isNewest = place === cards.length - 1;
+  const pod = sheet.state.object<Pod>(card.key);
+  const state = card.key.startsWith('Pod/') ? TILES[card.what] : undefined;
+  const [size, y] = [area.width > 200 ? 46 : 36, centre(area).y];
+  const at = point(right(area) - size / 2 - 8, y);
+  const [number, words] = [point(area.x + 22, y), wordsOn(card)];
+  const [unplaced] = card.what === 'created' ? waiting : [];
+  const hasTile = state !== undefined && (area.width > 200 || unplaced !== undefined);
+  sheet.add(
+    `card/${card.what}`,
+    [
+      box(area, { radius: 12, fill: mix(colour, isNewest ? 16 : 7), stroke: colour, strokeWidth: isNewest ? 4 : 2 }),
+      disc(number, 15, { fill: colour }),
+      text(number, String(place + 1), { width: 20, isBold: true, colour: INVERSE }),
+      text(shifted(number, 22), words, {
+        width: area.width - 48 - (hasTile ? size + 6 : 0),
+        ...{ lines: area.height > 70 ? 3 : 2, size: SMALL, isBold: true, align: 'start' },
+        isName: card.by === 'kubectl' || card.nodes.length > 0,
+      }),
+      hasTile && tile(at, size, appTile(pod && sheet.apps.ofPod(pod), state)),
+    ],
+    { area, label: `${place + 1}. ${card.by === 'kubectl' ? TEXT.you : TEXT.names[card.by]}: ${words}` },
+  );
+  // It glides from here to its node.
+  if (unplaced !== undefined) addPod(sheet, unplaced, at, size, { layer: 'control', area: around(at, size) });
+}

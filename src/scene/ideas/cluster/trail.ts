@@ -1,0 +1,101 @@
+/** The cards on the API server: what each part has written since the latest change, and what made it act. */
+import type { Pod } from '../../../model/api/generated/types.ts';
+import { objectsOf } from '../../../model/cluster-state.ts';
+import { isSystemKey, splitKey } from '../../../model/keys.ts';
+import type { TrailEntry } from '../../../model/pictures/trail.ts';
+import { shortHost } from '../../../model/short-host.ts';
+import { keyOfObject, oldestFirst } from '../../apps.ts';
+import { replicasOf } from '../../status.ts';
+import { workersOf } from '../kit/nodes.ts';
+import type { Sheet } from '../kit/sheet.ts';
+import { TEXT } from './text.ts';
+
+export type Writer = 'kubectl' | 'controller-manager' | 'scheduler' | 'kubelet';
+export type Watcher = Exclude<Writer, 'kubectl'> | 'kube-proxy';
+
+export interface Card extends TrailEntry {
+  readonly by: Writer;
+  /** The part that acts on it. */
+  readonly watcher: Watcher | undefined;
+}
+
+export interface Trail {
+  readonly cards: readonly Card[];
+  /** How many cards there is room for. Services need one more. */
+  readonly slots: 4 | 5;
+  /** A node is missed, so the controllers write several cards in a row. */
+  readonly isOfOutage: boolean;
+  /** They exist only in the API server. */
+  readonly waiting: readonly Pod[];
+}
+
+const ROLES: Readonly<Record<TrailEntry['what'], readonly [Writer, Watcher?]>> = {
+  wanted: ['kubectl', 'controller-manager'],
+  deleted: ['kubectl', 'controller-manager'],
+  applied: ['kubectl', 'controller-manager'],
+  silent: ['controller-manager'],
+  back: ['kubelet'],
+  removed: ['controller-manager'],
+  created: ['controller-manager', 'scheduler'],
+  placed: ['scheduler', 'kubelet'],
+  running: ['kubelet'],
+  endpoints: ['controller-manager', 'kube-proxy'],
+};
+
+export function trailOf(sheet: Sheet): Trail {
+  const { state } = sheet;
+  const since = sheet.choice('since');
+  const written = sheet.ask('trail', since === undefined ? {} : { since: Number(since) }) ?? [];
+  const isUp = replicasOf(state, 'apiserver').some(({ running }) => running);
+  const unbound = state.unboundPods().filter((key) => isUp && !isSystemKey(key));
+  const waiting = oldestFirst(objectsOf<Pod>(state, unbound));
+  const entries = isUp ? [...written] : [];
+  if (waiting[0] !== undefined && !entries.some(({ what }) => what === 'created'))
+    entries.push({ what: 'created', at: state.now, count: waiting.length, key: keyOfObject(waiting[0]), nodes: [] });
+  const hasService = state.keysOfKind('Service').some((key) => !isSystemKey(key));
+  const slots = hasService || replicasOf(state, 'cloud-controller-manager').length > 0 ? 5 : 4;
+  const isAnyOff = (): boolean => workersOf(sheet).some((name) => state.machine(name)?.powered === false);
+  const isOfOutage = entries.length === 0 ? isAnyOff() : entries[0]?.what === 'silent';
+  const cards = mainOf(entries, isOfOutage).map((entry): Card => {
+    const [by, watcher] = ROLES[entry.what];
+    const isBarePod = entry.what === 'applied' && entry.key.startsWith('Pod/');
+    return { ...entry, by, watcher: isBarePod ? 'scheduler' : watcher };
+  });
+  return { cards: cards.slice(0, slots), slots, isOfOutage, waiting };
+}
+
+/** A person gets one card, a replaced pod is told by its replacement, and endpoints only matter first or last. */
+function mainOf(entries: readonly TrailEntry[], isOfOutage: boolean): TrailEntry[] {
+  const has = (what: TrailEntry['what']): boolean => entries.some((one) => one.what === what);
+  const ofPeople = entries.filter(({ what }) => ROLES[what][0] === 'kubectl');
+  const asked = ofPeople.find(({ what }) => what === 'wanted') ?? ofPeople[0];
+  const endpoints = entries.filter(({ what }) => what === 'endpoints').at(isOfOutage ? 0 : -1);
+  const isLate = !has('created') || entries.some(({ what, at }) => what === 'running' && at <= (endpoints?.at ?? 0));
+  const others = entries.filter((one) => {
+    if (one.what === 'endpoints') return one === endpoints && (isOfOutage || isLate);
+    return !ofPeople.includes(one) && !(one.what === 'removed' && has('created'));
+  });
+  return asked === undefined ? others : [asked, ...others];
+}
+
+export function wordsOn({ what, count, key, nodes }: Card): string {
+  const { cards } = TEXT;
+  const { kind, name } = splitKey(key);
+  if (what === 'applied' || what === 'deleted') return cards[what](count, kind === 'Pod' ? 'pod' : kind, name);
+  const node = shortHost(nodes[0] ?? '');
+  if (what === 'placed') return cards.placed(nodes.length, node);
+  return what === 'silent' || what === 'back' ? cards[what](count, node) : cards[what](count);
+}
+
+/** What a part has seen that made it act. */
+export function reasonOf({ state, apps }: Sheet, { cards }: Trail, watcher: Watcher): string {
+  if (watcher === 'scheduler' || watcher === 'kubelet') return TEXT.sees[watcher];
+  const made = cards.find(({ what }) => what === 'created');
+  const pod = state.object<Pod>(made?.key ?? '');
+  const app = pod && apps.ofPod(pod);
+  const wanted = (app?.object as { spec?: { replicas?: number } } | undefined)?.spec?.replicas;
+  // A rollout, or a file with several apps, has no one number.
+  const isPlain = cards[0]?.what !== 'applied' && (cards[0]?.what !== 'wanted' || cards[0].count === wanted);
+  if (made === undefined || wanted === undefined || made.count > wanted || !isPlain) return TEXT.sees.change;
+  return TEXT.sees.count(wanted - made.count, wanted);
+}

@@ -1,0 +1,100 @@
+/** What is at stake: the page that an app really answers with, and the customers who get it or do not. */
+import english from '../../../languages/en/ideas/shopfront.json';
+import type { Pod } from '../../../model/api/generated/types.ts';
+import type { PastRequest } from '../../../model/pictures/past.ts';
+import { mainUsers } from '../../../model/requests.ts';
+import { shortHost } from '../../../model/short-host.ts';
+import { percentNow } from '../../../model/tallies.ts';
+import { catalogue } from '../../../words/catalogue.ts';
+import { BAD, GOOD, INK, SOFT } from '../../colours.ts';
+import { bottom, centre, type Point, point, type Rect } from '../../geometry.ts';
+import { GLYPHS } from './glyphs.ts';
+import { type Drawing, glyph, shifted } from './marks.ts';
+import { browser, person } from './shapes.ts';
+import type { Sheet } from './sheet.ts';
+import { isGood, resultOf } from './traffic.ts';
+import { HUGE, type TextOptions, TITLE, text } from './type.ts';
+
+const TEXT = catalogue('ideas/shopfront', english);
+
+/** The browser loads its page again after this virtual time, so that each answer can be read. */
+const RELOADS_MS = 1_500;
+
+export interface Shopfront {
+  /** How many of the latest requests were answered, from 0 to 100. */
+  readonly percent: number;
+  /** The newest whose end is known, oldest first. */
+  readonly requests: readonly PastRequest[];
+  /** The one whose answer the browser shows. */
+  readonly shown: PastRequest | undefined;
+  /** The key of the Service that they call. */
+  readonly service: string | undefined;
+}
+
+/** Undefined while nobody sends requests. */
+export function shopfrontOf(sheet: Sheet): Shopfront | undefined {
+  const users = mainUsers(sheet.state.users);
+  const percent = users?.isAsking ? percentNow(users.seconds) : undefined;
+  if (users === undefined || percent === undefined) return undefined;
+  const requests = sheet.ask('requests', { users: users.name, most: 12 }) ?? [];
+  const loadedAt = Math.floor((requests.at(-1)?.sentAt ?? 0) / RELOADS_MS) * RELOADS_MS;
+  const shown = requests.findLast(({ sentAt }) => sentAt < loadedAt) ?? requests[0];
+  return { percent, requests, shown, service: users.service };
+}
+
+/** `orrery/shop` ends its page with its version and its pod's name. */
+const SIGNATURE = / \(version (\S+), pod \S+\)$/;
+
+/** A browser with the answer to a request, and below it who gave it. It needs at least 200 by 120. */
+export function addBrowser(
+  sheet: Sheet,
+  area: Rect,
+  request: PastRequest | undefined,
+  footer: 'node' | 'version' = 'node',
+): void {
+  const isBad = request !== undefined && !isGood(request);
+  const body = request?.body?.replace(/<[^>]*>?/g, ' ').trim() ?? '';
+  const page = request && (isBad || body === '' ? resultOf(request) : body.replace(SIGNATURE, '').replace(/\s+/g, ' '));
+  const node = sheet.state.object<Pod>(request?.pod ?? '')?.spec.nodeName;
+  const version = SIGNATURE.exec(body)?.[1];
+  const source = footer === 'version' ? version && TEXT.version(version) : node && TEXT.from(shortHost(node));
+  const sign = isBad ? GLYPHS.ban : version === undefined ? GLYPHS.globe : GLYPHS.coffee;
+  const middle = point(centre(area).x + 26, area.y + 30 + (area.height - 56) / 2);
+  const ink = isBad ? BAD : INK;
+  const style = { width: area.width - 76, lines: 2, size: TITLE, isBold: true, isName: true, colour: ink };
+  const words = text(middle, page ?? '', style);
+  const start = Math.min(middle.x, ...words.map(({ x }) => x));
+  sheet.add(
+    'browser',
+    [
+      browser(area, isBad),
+      page !== undefined && [glyph(point(start - 28, middle.y), sign, 38, ink), words],
+      text(point(centre(area).x, bottom(area) - 19), source ?? '', {
+        width: area.width - 16,
+        colour: SOFT,
+        isName: true,
+      }),
+    ],
+    { area, label: TEXT.browser(page ?? '') },
+  );
+}
+
+/** Three customers in a row, 170 by 62 at scale 1. As many are sad as the failing requests' share says. */
+export function customers(at: Point, percent: number, scale = 1): Drawing {
+  const sad = percent === 100 ? 0 : percent === 0 ? 3 : percent > 50 ? 1 : 2;
+  return [0, 1, 2].map((i) => person(shifted(at, (i - 1) * 56 * scale), [1, 2, 0].indexOf(i) < sad, scale));
+}
+
+/** How they fare, in two lines around a point: "Some customers" and "get no answer". */
+export function verdict(at: Point, percent: number, options: TextOptions): Drawing {
+  const size = options.size ?? HUGE;
+  return [
+    text(shifted(at, 0, -size / 2), TEXT.who(percent), {
+      ...{ ...options, size, isBold: true },
+      colour: percent < 100 ? BAD : GOOD,
+    }),
+    text(shifted(at, 0, size / 2 + 3), TEXT.fare(percent), { ...options, size: size > TITLE ? 23 : 19, colour: SOFT }),
+  ];
+}
+
+export const verdictText = (percent: number): string => `${TEXT.who(percent)} ${TEXT.fare(percent)}`;
