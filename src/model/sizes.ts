@@ -26,8 +26,6 @@ export const LARGE = {
   revisions: 4_000,
   /** `runUntil` checks its condition when an object has changed, and not after every message. */
   objects: 2_000,
-  /** A PodDisruptionBudget follows the changes of its pods once a second. */
-  podsOfBudget: 200,
   /** A new EndpointSlice does not make the controller compare all of its Service's slices again. */
   slicesOfService: 3,
 } as const;

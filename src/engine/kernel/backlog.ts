@@ -1,14 +1,14 @@
 import { LARGE } from '../../model/sizes.ts';
 import type { Conditions } from './disturbances.ts';
 import { defineTable, type Table } from './table.ts';
-import type { Deferred, Deferring } from './types.ts';
+import type { Address, Deferred, Deferring } from './types.ts';
 
 const PAUSE_MS = 10_000;
-/** For so long after somebody has read pods, kubelets report every state. */
-const READ_MS = 600_000;
 /** How long a write is kept if nobody asks for it: as long as an Event lives. */
 export const KEPT_MS = 3_600_000;
 const SWEEP_EVERY_MS = 300_000;
+/** To a load balancer, an API server and etcd, back again, and etcd's watch response. */
+const MESSAGES_OF_WRITE = 7;
 
 const newWrites = defineTable<readonly Deferred[]>('kernel/backlog');
 
@@ -16,7 +16,6 @@ export interface BacklogDump {
   readonly inARow: number;
   readonly lastAt: number;
   readonly sweptAt: number;
-  readonly readUntil: number | null;
   readonly isWatched: boolean;
   readonly writes: Table<readonly Deferred[]>;
 }
@@ -30,18 +29,18 @@ export class Backlog implements Deferring {
   private inARow = 0;
   private lastAt = 0;
   private sweptAt = 0;
-  private readUntil: number | null = null;
   private readonly writes = newWrites();
-  private readonly kernel: Conditions;
+  private sorted: { readonly changes: number; readonly all: readonly Deferred[] } | undefined;
+  private readonly kernel: Conditions & { nextMessageId: number };
 
-  constructor(kernel: Conditions, dump?: BacklogDump) {
+  constructor(kernel: Conditions & { nextMessageId: number }, dump?: BacklogDump) {
     Object.assign(this, dump);
     this.kernel = kernel;
   }
 
   dump(): BacklogDump {
-    const { inARow, lastAt, sweptAt, readUntil, isWatched, writes } = this;
-    return { inARow, lastAt, sweptAt, readUntil, isWatched, writes };
+    const { inARow, lastAt, sweptAt, isWatched, writes } = this;
+    return { inARow, lastAt, sweptAt, isWatched, writes };
   }
 
   get isBusy(): boolean {
@@ -50,17 +49,15 @@ export class Backlog implements Deferring {
     return isUndisturbed && this.inARow > LARGE.eventsInARow && now - this.lastAt < PAUSE_MS;
   }
 
-  get holdsStatuses(): boolean {
-    return this.isBusy && (this.readUntil === null || this.kernel.now > this.readUntil);
-  }
-
-  defer(subject: string, by: string, cause: number, value: object): boolean {
+  defer(subject: string, from: Address, to: Address, by: string, cause: number, value: object): boolean {
     const { now } = this.kernel;
     this.inARow = now - this.lastAt < PAUSE_MS ? this.inARow + 1 : 1;
     this.lastAt = now;
     if (!this.isBusy) return false;
     if (now - this.sweptAt >= SWEEP_EVERY_MS) this.sweep();
-    this.writes.set(subject, (this.writes.get(subject) ?? []).concat([{ at: now, by, cause, value }]));
+    const id = this.kernel.nextMessageId;
+    this.kernel.nextMessageId += MESSAGES_OF_WRITE;
+    this.writes.set(subject, this.allOf(subject).concat([{ at: now, by, cause, value, id, from, to }]));
     return true;
   }
 
@@ -77,6 +74,14 @@ export class Backlog implements Deferring {
     return this.writes.get(subject) ?? [];
   }
 
+  /** All of them, oldest first. */
+  inOrder(): readonly Deferred[] {
+    const { changes } = this.writes;
+    if (this.sorted?.changes !== changes)
+      this.sorted = { changes, all: [...this.writes.values()].flat().sort((a, b) => (a.id ?? 0) - (b.id ?? 0)) };
+    return this.sorted.all;
+  }
+
   markWritten(subject: string): void {
     this.writes.set(
       subject,
@@ -86,10 +91,6 @@ export class Backlog implements Deferring {
 
   remove(subject: string): void {
     this.writes.delete(subject);
-  }
-
-  read(): void {
-    this.readUntil = this.kernel.now + READ_MS;
   }
 
   watch(): void {

@@ -176,7 +176,7 @@ export class MessageLog {
 }
 
 /** Place of the last item, in the order of their ids, at or before this id; -1 when there is none. */
-function lastAtOrBefore<T>(items: readonly T[], id: number, idOf: (item: T) => number): number {
+export function lastAtOrBefore<T>(items: readonly T[], id: number, idOf: (item: T) => number): number {
   let low = 0;
   let high = items.length;
   while (low < high) {

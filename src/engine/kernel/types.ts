@@ -160,6 +160,10 @@ export interface Deferred {
   /** The message that led to it. */
   readonly cause: number;
   readonly value: object;
+  /** The first of the ids that are kept free for its messages, their sender and the server. Older snapshots have none. */
+  readonly id?: number;
+  readonly from?: Address;
+  readonly to?: Address;
   /** It has been written since, and is kept only for its cause. */
   readonly isWritten?: true;
 }
@@ -168,17 +172,12 @@ export interface Deferred {
 export interface Deferring {
   /** Hundreds of writes have come in a row, nothing is disturbed, and nobody watches. */
   readonly isBusy: boolean;
-  /** It is busy, and nobody has lately read what would show that a status was held back. */
-  readonly holdsStatuses: boolean;
-  readonly isWatched: boolean;
   /** Offers a write that nobody waits for. True: the backlog keeps it, and nothing has to be sent. */
-  defer(subject: string, by: string, cause: number, value: object): boolean;
+  defer(subject: string, from: Address, to: Address, by: string, cause: number, value: object): boolean;
   subjects(): string[];
   /** The writes about one subject, oldest first. */
   of(subject: string): Deferred[];
   markWritten(subject: string): void;
-  /** Somebody reads the states of pods, so none is held back for a while. */
-  read(): void;
   /** Somebody watches, so the cluster never counts as busy again. */
   watch(): void;
 }

@@ -24,7 +24,8 @@ import type { Kernel } from '../kernel/kernel.ts';
 import type { Message } from '../kernel/types.ts';
 import { cniChains } from '../packets/cni-rules.ts';
 import { networkOf } from '../packets/machine-network.ts';
-import { causeOfDeferred, withDeferredEvents } from './deferred-events.ts';
+import { withDeferredEvents, writeOfDeferred } from './deferred-events.ts';
+import { findMessage } from './deferred-messages.ts';
 import { objectOf } from './frames.ts';
 import { viewMessage } from './labels.ts';
 import { pendingAddress } from './pending-address.ts';
@@ -220,19 +221,19 @@ export class ClusterReader {
     if (pending !== undefined) return { id: pending };
     const key = this.keyOf(target);
     const isFirst = target.kind === 'Event' && (this.store()?.keys.get(key ?? '')?.version ?? 1) === 1;
-    const cause = isFirst ? causeOfDeferred(this.kernel, target) : undefined;
-    if (cause !== undefined) return { id: cause };
+    const deferred = isFirst ? writeOfDeferred(this.kernel, target) : undefined;
+    if (deferred !== undefined) return { id: deferred };
     return key === undefined ? { id: 0 } : lastWriteOf(this.kernel, this.store(), key);
   }
 
   /** A message that is in flight or still in the log. */
   message(id: number): { message: MessageView; body: unknown; fact: Fact } | undefined {
-    const message = this.kernel.message(id);
+    const message = findMessage(this.kernel, id);
     return message && { message: this.view(message), body: message.body, fact: factFor(this.kernel, message) };
   }
 
   view(message: Message): MessageView {
-    return viewMessage(message, (id) => this.kernel.message(id));
+    return viewMessage(message, (id) => findMessage(this.kernel, id));
   }
 }
 

@@ -13,6 +13,7 @@ import type { Store } from '../components/etcd/state.ts';
 import { KEPT_MS } from '../kernel/backlog.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import type { Deferred, Deferring } from '../kernel/types.ts';
+import { messagesOfDeferred } from './deferred-messages.ts';
 import { keyOf } from './frames.ts';
 
 /**
@@ -32,11 +33,15 @@ export function withDeferredEvents(
     .map(({ event }) => event);
 }
 
-/** The message that led to an Event that was deferred. No request of its own has carried it. */
-export const causeOfDeferred = ({ backlog }: Kernel, { namespace, name }: ObjectRef): number | undefined =>
-  backlog
+/** The transaction that would have stored an Event that was deferred. */
+export function writeOfDeferred(kernel: Kernel, { namespace, name }: ObjectRef): number | undefined {
+  const deferred = kernel.backlog
     ?.allOf(eventSubject(namespace ?? 'default', objectOfEvent(name)))
-    .find((one) => storedEvent(one).metadata.name === name)?.cause;
+    .find((one) => storedEvent(one).metadata.name === name);
+  return (
+    deferred && (messagesOfDeferred(kernel, deferred).find(({ body }) => body.type === 'txn')?.id ?? deferred.cause)
+  );
+}
 
 /** Until it is stored, an Event has the version of the object that it is about. */
 function unstored(deferred: Deferred): KubernetesObject {

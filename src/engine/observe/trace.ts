@@ -3,6 +3,7 @@ import type { Fact } from '../../words/facts.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import { isTimer } from '../kernel/message-log.ts';
 import type { Message } from '../kernel/types.ts';
+import { findMessage } from './deferred-messages.ts';
 import { viewMessage } from './labels.ts';
 import { explain } from './narrate/links.ts';
 import { chainOf, followersOf } from './why.ts';
@@ -64,7 +65,7 @@ class Spans {
     if (asked !== undefined && sentAt - asked > WAITED_MS && !isTimer(message)) {
       this.span(message, 2, 'wait', parent, from, { say: 'turn-awaited' }, asked, sentAt);
     }
-    const { label, failed } = viewMessage(message, (other) => this.kernel.message(other));
+    const { label, failed } = viewMessage(message, (other) => findMessage(this.kernel, other));
     if (body.requestId !== undefined && body.reply && !STREAMS.has(body.type)) {
       const answered = this.open.get(`${to} ${from} ${body.requestId}`);
       if (answered !== undefined) {
@@ -106,7 +107,7 @@ class Spans {
     start: number,
     end: number,
   ): Draft {
-    const { actor, failed, objects } = viewMessage(message, (other) => this.kernel.message(other));
+    const { actor, failed, objects } = viewMessage(message, (other) => findMessage(this.kernel, other));
     const also = part === 0 ? this.kernel.log.also.get(message.id) : undefined;
     const links = also?.flatMap((other) => this.handledIn.get(other) ?? []);
     const draft: Draft = {

@@ -5,6 +5,7 @@ import type { Store } from '../components/etcd/state.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import { isSameTimer, isTimer } from '../kernel/message-log.ts';
 import type { Message } from '../kernel/types.ts';
+import { findMessage, messagesFrom } from './deferred-messages.ts';
 import { viewMessage } from './labels.ts';
 import { isLight } from './light-body.ts';
 import { classifyWrite, narrate } from './narrate/index.ts';
@@ -38,7 +39,7 @@ function writes({ body }: Message, key: string): boolean {
 export function chainOf(kernel: Kernel, id: number): { chain: Message[]; end: CauseEnd; everyMs?: number } {
   const chain: Message[] = [];
   const timers: number[] = [];
-  let next = kernel.message(id);
+  let next = findMessage(kernel, id);
   while (next !== undefined && chain.length < MAX_LINKS) {
     const message = next;
     if (message.periodic && isTimer(message)) {
@@ -51,7 +52,7 @@ export function chainOf(kernel: Kernel, id: number): { chain: Message[]; end: Ca
     }
     chain.push(message);
     if (message.cause === 0) return { chain, end: endAt(message) };
-    next = kernel.message(message.cause);
+    next = findMessage(kernel, message.cause);
   }
   // Who set a timer that waits for minutes may be forgotten: its own ringing is the beginning then.
   const last = chain.at(-1);
@@ -88,7 +89,7 @@ export const factFor = (kernel: Kernel, message: Message): Fact =>
 
 function linkOf(kernel: Kernel, message: Message): Cause {
   const { id, from, to, sentAt, dueAt } = message;
-  const { label, actor, objects } = viewMessage(message, (other) => kernel.message(other));
+  const { label, actor, objects } = viewMessage(message, (other) => findMessage(kernel, other));
   const told = narrate(message, kernel)[0]?.fact;
   const also = kernel.log.also.get(id);
   return {
@@ -137,10 +138,10 @@ const hostIn = (target: string): string => target.slice(target.indexOf('@') + 1)
 /** All that followed from some messages, oldest first, those of them included that followed from others; `parent` says from which. */
 export function* followersOf(kernel: Kernel, from: readonly number[]): Generator<{ message: Message; parent: number }> {
   const reached = new Set(from);
-  const isOfFault = from.some((id) => isFaultOrHeal(kernel.message(id)));
+  const isOfFault = from.some((id) => isFaultOrHeal(findMessage(kernel, id)));
   /** What is known to have come of something else. */
   const others = new Set<number>();
-  for (const message of kernel.log.from(Math.min(...from))) {
+  for (const message of messagesFrom(kernel, Math.min(...from))) {
     let parent = reachedBefore(kernel, message, reached);
     if (parent === 0 && isOfFault) parent = silenceBefore(kernel, message, reached, others);
     if (parent === 0) continue;

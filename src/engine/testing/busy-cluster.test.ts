@@ -1,7 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Event, Pod } from '../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
-import type { KubeletState } from '../components/kubelet/state.ts';
 import { createCluster, restore, type SimulatedCluster } from '../index.ts';
 import { Checker } from './simulation/checker.ts';
 import { namesOf, podsIn, servers, service } from './workloads.ts';
@@ -57,13 +56,12 @@ describe('a busy cluster that takes shortcuts', () => {
     expect(fast.kernel.delivered).toBeLessThan(plain.kernel.delivered * 0.9);
   });
 
-  it('goes on from a snapshot as the original does, also when etcd crashes while statuses are held back', () => {
+  it('goes on from a snapshot as the original does, also when etcd crashes while pods start', () => {
     const cluster = busy(true);
     new Checker(cluster);
     cluster.apply(deployment('web', 210));
-    const isHolding = (): boolean =>
-      (cluster.kernel.state<KubeletState>('kubelet@kind-worker')?.unpublished.size ?? 0) > 0;
-    expect(cluster.runUntil(isHolding, 20_000)).toBe(true);
+    cluster.advance(1_500);
+    expect(cluster.kernel.backlog?.isBusy).toBe(true);
     const restored = restore(JSON.parse(JSON.stringify(cluster.snapshot())));
     for (const one of [cluster, restored]) {
       one.inject({ kind: 'component-crash', target: 'etcd' });

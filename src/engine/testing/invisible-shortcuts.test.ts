@@ -67,7 +67,6 @@ const SPECS: Record<string, object> = {
 const PODS = '/api/v1/namespaces/default/pods';
 const pod = (name: string, spec: object) => ({ apiVersion: 'v1', kind: 'Pod', metadata: { name }, spec });
 
-/** `apply` reads the pod first, which would end a shortcut. */
 const create = (cluster: SimulatedCluster, name: string, spec: object): void =>
   cluster.submit({ method: 'POST', path: PODS, body: pod(name, spec) }, () => {});
 
@@ -135,9 +134,42 @@ const timesOf = ({ status }: Pod): number[] =>
   );
 
 describe('a pod that starts in a busy cluster', () => {
-  it('takes fewer writes while nobody looks', () => {
-    const [few, many] = [fast, plain].map((one) => one.store()?.keys.get('/registry/pods/default/app')?.version);
-    expect([few, many]).toEqual([3, 6]);
+  it('has Events that are deferred while nobody looks', () => {
+    expect(fast.kernel.backlog?.of('default/app')).toHaveLength(7);
+  });
+
+  it('has gone through the same states for a watch that begins in the past', () => {
+    const [seen, expected] = [fast, plain].map((one, i) => {
+      const cluster = one.fork();
+      const query = { resourceVersion: String(starts[i]?.store()?.revision), fieldSelector: 'metadata.name=app' };
+      const states: unknown[] = [];
+      cluster.watch({ method: 'GET', path: PODS, query }, ({ type, object }) =>
+        states.push(withoutChance([type, (object as Pod).status])),
+      );
+      cluster.advance(1_000);
+      return states;
+    });
+    expect(expected).toHaveLength(6);
+    expect(seen).toEqual(expected);
+  });
+
+  it('has the same trace and the same effects', () => {
+    const [seen, expected] = starts.map((one) => {
+      const cluster = one.fork();
+      create(cluster, 'app', SPECS.app as object);
+      const act = cluster.kernel.log.acts.at(-1)?.id as number;
+      cluster.advance(15_000);
+      // Waits are a matter of time, and so is whether an answer of etcd also ends a probe of the API server.
+      const spans = (cluster.trace(act)?.spans ?? []).filter(
+        ({ kind, service, to }) => kind !== 'wait' && ![service, to].includes('containerd@kind-control-plane'),
+      );
+      return [
+        spans.map(({ kind, service, to, name, response }) => `${kind} ${service} ${to} ${name} ${response}`),
+        cluster.effects(act).list.map(({ sentence }) => sentence),
+      ].map((lines) => lines.map((line) => line.replace(/app\.\w+|[0-9a-f-]{36}|\d+/g, 'N')).sort());
+    });
+    expect(expected?.[0]?.filter((line) => /^request .* POST events/.test(line))).toHaveLength(7);
+    expect(seen).toEqual(expected);
   });
 
   it.each(Object.keys(SPECS))(
@@ -150,22 +182,21 @@ describe('a pod that starts in a busy cluster', () => {
     },
   );
 
-  it('has Events with the same causes, before and after they are written, except for the two messages that carry one', () => {
-    const causes = (cluster: SimulatedCluster, from: number): string[][] =>
+  it('has Events with the same causes, before and after they are written', () => {
+    const causes = (cluster: SimulatedCluster): string[][] =>
       cluster
         .eventsOf({ kind: 'Pod', namespace: 'default', name: 'app' })
         .map(({ metadata: { name } }) =>
           cluster
             .why({ kind: 'Event', namespace: 'default', name })
-            .slice(from)
-            .map(({ from, to }) => `${from} ${to}`),
+            .map(({ from, to, sentence }) => `${from} ${to} ${sentence}`.replace(/app\.\w+|\d+/g, 'N')),
         )
         .sort();
     const cluster = fast.fork();
-    expect(causes(cluster, 0)).toEqual(causes(plain, 2));
+    expect(causes(cluster)).toEqual(causes(plain));
     cluster.run('kubectl get events');
-    expect(causes(cluster, 0)).toEqual(causes(plain, 2));
-    expect(causes(cluster, 0)).toHaveLength(7);
+    expect(causes(cluster)).toEqual(causes(plain));
+    expect(causes(cluster)).toHaveLength(7);
   });
 
   it('gets its own address and files', () => {

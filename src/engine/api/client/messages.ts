@@ -19,8 +19,6 @@ export interface Call {
   readonly credentials?: Credentials;
   /** It goes to the cloud instead: see `cloudCall`. */
   readonly isCloud?: true;
-  /** What a kubelet's patch makes of the status of this version of a pod (kubelet/shortcuts/starting-pods.ts). */
-  readonly firstStatus?: { readonly status: object; readonly version: number };
 }
 
 /** What a client has read from a kubeconfig file: where it connects, whom it trusts, and how it proves who it is. */

@@ -15,11 +15,23 @@ export const inBursts = (waitMs: number, { now, backlog }: Env): number =>
 export const eventSubject = (namespace: string, name: string): string => namespacedKey(namespace, name);
 
 /** Whether the backlog of a busy cluster has taken a new Event. It takes the normal ones about pods and nodes. */
-export function isDeferred(client: ClientState, { backlog }: Env, occurrence: Occurrence, cause: number): boolean {
+export function isDeferred(
+  client: ClientState,
+  { backlog, self }: Env,
+  occurrence: Occurrence,
+  cause: number,
+): boolean {
   const { about, type } = occurrence;
   if (backlog === undefined || !client.dialled) return false;
   if (type !== 'Normal' || (about.kind !== 'Pod' && about.kind !== 'Node')) return false;
-  return backlog.defer(eventSubject(namespaceOfEvent(about), about.name), client.agent, cause, occurrence);
+  return backlog.defer(
+    eventSubject(namespaceOfEvent(about), about.name),
+    self,
+    client.server,
+    client.agent,
+    cause,
+    occurrence,
+  );
 }
 
 interface Election {

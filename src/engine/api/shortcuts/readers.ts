@@ -4,9 +4,8 @@ import type { Env } from '../../kernel/types.ts';
 type Shortcuts = Pick<Env, 'heartbeats' | 'backlog'>;
 
 /** A read of Leases shows a skipped renewal once. The renewals after it are stored, each with a version of its own. */
-export function noteRead({ heartbeats, backlog }: Shortcuts, kind: string): void {
+export function noteRead({ heartbeats }: Shortcuts, kind: string): void {
   if (kind === 'Lease') heartbeats?.interrupt();
-  else if (kind === 'Pod' || kind === 'EndpointSlice' || kind === 'Endpoints') backlog?.read();
 }
 
 /** A watch sees each write. Without a kind, it watches everything. */

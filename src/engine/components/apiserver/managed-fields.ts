@@ -79,7 +79,7 @@ function withDeferredStatus(
 }
 
 /** The entry of the only writer of a status, with the fields of its `own` earlier entry. */
-export function statusEntry(
+function statusEntry(
   before: unknown,
   after: unknown,
   type: FieldType,

@@ -24,7 +24,6 @@ import { parseYaml } from '../../api/yaml.ts';
 import { part } from '../../kernel/parts.ts';
 import { createObject, decodeBody, fromYaml, namespaceMismatch } from './create.ts';
 import { answer, current, fieldsOfKind, type Handling, keyOfRequest, type Result, refuse, writerOf } from './server.ts';
-import { storeFirstStatus } from './shortcuts/first-status.ts';
 import { nameMismatch, replaceObject } from './update.ts';
 
 const APPLY = 'application/apply-patch+yaml';
@@ -42,8 +41,6 @@ export function patch(handling: Handling): Result {
   if (info.resource.custom && !CUSTOM_PATCHES.includes(type)) return refuse(unsupportedMediaType(CUSTOM_PATCHES));
   const key = keyOfRequest(handling);
   const live = current(handling, key);
-  const write = live && storeFirstStatus(handling, key, live);
-  if (write) return write;
   const read = readPatch(request.body, type);
   if ('status' in read) return refuse(read.status);
   if (live === undefined) return refuse(notFound(info.resource, info.name));

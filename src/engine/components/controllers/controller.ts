@@ -54,7 +54,7 @@ export interface ControllerContext {
   /** How the process was started. */
   readonly config: ControllerManagerConfig;
   /** Absent in a cluster that sends every heartbeat. */
-  readonly shortcuts?: Pick<Env, 'heartbeats' | 'backlog'>;
+  readonly shortcuts?: Pick<Env, 'heartbeats'>;
   /** Controllers read only from the shared informers' stores. */
   store<T extends KubernetesObject = KubernetesObject>(informer: InformerName): Table<T>;
   random(): number;

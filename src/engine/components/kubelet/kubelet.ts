@@ -29,8 +29,6 @@ export interface Tag {
   readonly uid: string;
   /** The version that the kubelet knew when it asked. */
   readonly version?: number;
-  /** A first status, which replaces the stored one. */
-  readonly status?: object;
 }
 
 export type Writable<T> = { -readonly [Field in keyof T]: T[Field] };
@@ -73,7 +71,6 @@ export function update(k: Kubelet, worker: PodWorker, change: Partial<PodWorker>
     publishing: worker.publishing,
     deleting: worker.deleting,
     changedBy: worker.changedBy,
-    skipped: worker.skipped,
   };
   for (const name in change) {
     const value = change[name as keyof PodWorker];

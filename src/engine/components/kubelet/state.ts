@@ -165,8 +165,6 @@ export interface PodWorker {
   readonly deleting: boolean;
   /** The message that has changed `status` since it was last sent, or 0. */
   readonly changedBy: number;
-  /** While no status has been worked out: when the pod came, got its sandbox, and began its regular containers. */
-  readonly skipped: readonly number[] | null;
   /** While its resources change. Then `pod` has those that the node has granted. */
   readonly resize?: Resize | null;
 }

@@ -1,9 +1,8 @@
 import type { Pod, PodStatus } from '../../../model/api/generated/types.ts';
 import type { Answer } from '../../api/client/index.ts';
 import { deepEqual } from '../../api/share.ts';
-import { after, ask, EMPTY_STATUS, type Kubelet, PATCH_TYPE, pathOf, type Tag, update } from './kubelet.ts';
+import { after, ask, EMPTY_STATUS, type Kubelet, PATCH_TYPE, pathOf, update } from './kubelet.ts';
 import { probeResults } from './probe-results.ts';
-import { firstStatusOf, holdsStatus, skipStatus, withSkippedTimes } from './shortcuts/starting-pods.ts';
 import type { PodWorker } from './state.ts';
 import { finalStatus, podStatus, statusPatch } from './status.ts';
 
@@ -12,11 +11,11 @@ const BATCH_MS = 10_000;
 
 /** Computes the pod's status and has it published. */
 export function refreshStatus(k: Kubelet, worker: PodWorker): PodWorker {
-  return skipStatus(k, worker) ?? setStatus(k, worker, statusNow(k, worker));
+  return setStatus(k, worker, statusNow(k, worker));
 }
 
 const statusNow = ({ state, env }: Kubelet, worker: PodWorker): PodStatus =>
-  withSkippedTimes(podStatus(worker, probeResults(state, worker.uid), state.config.internalIP, env.wallNow), worker);
+  podStatus(worker, probeResults(state, worker.uid), state.config.internalIP, env.wallNow);
 
 /** The status of a pod that has ended: nothing more will be said of it. */
 export function finishStatus(k: Kubelet, worker: PodWorker): PodWorker {
@@ -24,27 +23,22 @@ export function finishStatus(k: Kubelet, worker: PodWorker): PodWorker {
 }
 
 export function setStatus(k: Kubelet, worker: PodWorker, status: PodStatus): PodWorker {
-  return publish(
-    k,
-    deepEqual(status, worker.status) ? worker : update(k, worker, { status, changedBy: k.cause, skipped: null }),
-  );
+  return publish(k, deepEqual(status, worker.status) ? worker : update(k, worker, { status, changedBy: k.cause }));
 }
 
 /** Sends what differs from what the API server has, one PATCH at a time; deletes the object of a pod that is done. */
 export function publish(k: Kubelet, worker: PodWorker): PodWorker {
   if (worker.publishing || worker.gone) return worker;
   const target = worker.isStatic ? (k.state.mirrors.get(worker.key) as Pod | undefined) : worker.pod;
-  if (target === undefined || worker.base === null || holdsStatus(k, worker)) return worker;
-  if (worker.skipped) return publish(k, update(k, worker, { status: statusNow(k, worker), skipped: null }));
-  const first = firstStatusOf(k, worker);
-  const status = first?.patch ?? statusPatch(worker.base, publishable(worker, worker.base));
+  if (target === undefined || worker.base === null) return worker;
+  const status = statusPatch(worker.base, publishable(worker, worker.base));
   if (status === undefined) return finishDeletion(k, worker, target);
   const body = { metadata: { uid: target.metadata.uid }, status };
   const path = `${pathOf(target)}/status`;
   ask(
     k,
-    { method: 'PATCH', path, contentType: PATCH_TYPE, body, firstStatus: first },
-    { to: 'status', uid: worker.uid, version: worker.baseVersion, status: first && worker.status },
+    { method: 'PATCH', path, contentType: PATCH_TYPE, body },
+    { to: 'status', uid: worker.uid, version: worker.baseVersion },
     worker.changedBy || k.cause,
   );
   return update(k, worker, { publishing: true, changedBy: 0 });
@@ -88,9 +82,7 @@ export function statusAnswered(k: Kubelet, uid: string, answer: Answer): void {
   const stored = answer.body as Pod;
   const sent = update(k, worker, { publishing: false });
   if (answer.status === 200) {
-    // What the server has made of a first status says the same, so the two need not be compared.
-    const isStored = (answer.tag as Tag).status === sent.status;
-    publish(k, observeStored(k, isStored ? update(k, sent, { status: stored.status }) : sent, stored));
+    publish(k, observeStored(k, sent, stored));
   } else if (answer.status !== 404) {
     retryLater(k, uid);
   }

@@ -331,7 +331,7 @@ function podPhase(
 // --- what to send -------------------------------------------------------------------------------------------------
 
 /** A patch replaces these as a whole. */
-export const PLAIN_FIELDS = [
+const PLAIN_FIELDS = [
   'phase',
   'hostIP',
   'qosClass',

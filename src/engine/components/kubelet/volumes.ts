@@ -17,7 +17,6 @@ import { hostPathProblem } from './host-paths.ts';
 import { after, type Kubelet, type Writable } from './kubelet.ts';
 import { dataOf, type Plural, storedObject } from './pod-objects.ts';
 import { containerOf, containersOf, initContainersOf } from './resources.ts';
-import { skipsRefresh } from './shortcuts/starting-pods.ts';
 import type { PodWorker } from './state.ts';
 
 /** A changed ConfigMap reaches the files at the pod's next regular sync, once a minute. */
@@ -27,7 +26,7 @@ const SYNC_FREQUENCY_MS = 60_000;
 export function objectChanged(k: Kubelet, name: string): void {
   for (const uid of k.state.pods.keysBy('object', name)) {
     const worker = k.state.pods.get(uid);
-    if (worker?.stage !== 'sync' || worker.syncedAt === 0 || skipsRefresh(k, worker)) continue;
+    if (worker?.stage !== 'sync' || worker.syncedAt === 0) continue;
     const left = SYNC_FREQUENCY_MS - ((k.env.now - worker.syncedAt) % SYNC_FREQUENCY_MS);
     after(k, `volume/${uid}`, left);
   }

@@ -58,7 +58,6 @@ export function addPod(k: Kubelet, stored: Pod, isStatic: boolean): void {
     publishing: false,
     deleting: false,
     changedBy: 0,
-    skipped: null,
   };
   if (resize) Object.assign(worker, { resize });
   state.pods.set(uid, worker);

@@ -1,5 +1,6 @@
+import type { Kernel } from '../../kernel/kernel.ts';
 import { defineTable, type Table } from '../../kernel/table.ts';
-import type { Address } from '../../kernel/types.ts';
+import { type Address, componentOf } from '../../kernel/types.ts';
 
 export interface LoadBalancerConfig {
   readonly backends: readonly Address[];
@@ -68,3 +69,14 @@ export function createLoadBalancer(config: LoadBalancerConfig): LoadBalancerStat
 export const CHECK_MS = 2_000;
 export const FALL = 3;
 export const RISE = 2;
+
+/** The API server that gets what a client sends to this address. */
+export function serverBehind(kernel: Pick<Kernel, 'state'>, client: Address, address: Address): Address {
+  if (componentOf(address) !== 'load-balancer') return address;
+  const balancer = kernel.state<LoadBalancerState>(address);
+  return (
+    balancer?.connections.get(String(balancer.current.get(client)))?.backend ??
+    balancer?.backends[0]?.address ??
+    address
+  );
+}

@@ -9,11 +9,11 @@
 import { LARGE } from '../../../model/sizes.ts';
 import { watchAgain } from '../../api/client/informer.ts';
 import type { ClientState, InformerState } from '../../api/client/state.ts';
-import type { LoadBalancerState } from '../../components/load-balancer/state.ts';
+import { serverBehind } from '../../components/load-balancer/state.ts';
 import { NOTHING } from '../../kernel/disturbances.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
 import { defineTable } from '../../kernel/table.ts';
-import { type Address, type Body, componentOf, type Message, type Process } from '../../kernel/types.ts';
+import type { Address, Body, Message, Process } from '../../kernel/types.ts';
 import { type Member, SHARING, type Sharing } from './components.ts';
 
 /** What can begin or end a watch, or show that it works. */
@@ -73,7 +73,9 @@ export class SharedWatches {
     const { client } = member.state;
     const sharing = sharingOf(member);
     if (!isWatching(member) || this.isDisturbed(member) || sharing.isBusy?.(member)) return;
-    const key = `${member.component} ${this.serverOf(member)} ${sharing.settingsOf?.(member) ?? ''}`;
+    // Each of several API servers can fall behind by itself, so there is a group for each.
+    const server = serverBehind(this.kernel, member.address, client.server);
+    const key = `${member.component} ${server} ${sharing.settingsOf?.(member) ?? ''}`;
     const leader = this.leaderOf(key);
     if (leader === undefined) client.leads = { key, followers: newFollowers() };
     else if (!sharing.isAhead?.(member, leader)) {
@@ -152,13 +154,6 @@ export class SharedWatches {
     if (disturbances === null || disturbances.active.size === 0) return false;
     const isSlow = disturbances.slowness(address) + disturbances.slowness(`machine@${host}`) > 0;
     return isSlow || disturbances.wire(address, client.server) !== NOTHING;
-  }
-
-  /** Each of several API servers can fall behind by itself, so there is a group for each. */
-  private serverOf({ address, state: { client } }: Member): Address | undefined {
-    if (componentOf(client.server) !== 'load-balancer') return client.server;
-    const balancer = this.kernel.state<LoadBalancerState>(client.server);
-    return balancer?.connections.get(String(balancer.current.get(address)))?.backend;
   }
 
   private send({ address, state: { client } }: Member, body: Body): void {

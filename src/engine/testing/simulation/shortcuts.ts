@@ -10,7 +10,6 @@ export function shortcutsAtWork({ kernel }: SimulatedCluster): string[] {
   );
   return Object.entries({
     'deferred Events': (kernel.backlog?.subjects().length ?? 0) > 0,
-    'held statuses': kernel.backlog?.holdsStatuses && kubelets.some(({ unpublished }) => unpublished.size > 0),
     'shared watches': kubelets.some(({ client }) => client.follows),
     'sleeping Leases': kubelets.some(({ node }) => node.isAsleep),
     'steady probes': kubelets.some(({ probes }) =>

@@ -20,8 +20,7 @@ export function endShortcuts(handling: Handling): Effect[] | undefined {
   // The informers of the model's own add-ons are told from real clients by their encoding.
   if (request.accept !== PROTOBUF && !COMPONENT.test(user.name)) {
     if (info.verb === 'watch') noteWatch(env, info.resource.kind);
-    else if (!isOwnLease(handling) && !(info.verb === 'create' && info.resource.kind === 'Pod'))
-      noteRead(env, info.resource.kind);
+    else if (!isOwnLease(handling)) noteRead(env, info.resource.kind);
     if (request.method !== 'GET') noteWrite(handling);
   }
   return attempt === 0 ? writeDeferredEvents(handling) : undefined;

@@ -4,7 +4,6 @@ import { objectKey } from '../../../api/client/informer.ts';
 import type { Delta } from '../../../api/client/state.ts';
 import { NO_TIME, timeOf, toRFC3339 } from '../../../api/time.ts';
 import { type Controller, type ControllerContext, DONE, type Outcome } from '../controller.ts';
-import { enqueueForPods } from '../shortcuts/index.ts';
 import {
   DELETION_TIMEOUT_MS,
   disruptedPods,
@@ -50,7 +49,7 @@ function observePod(delta: Delta, context: ControllerContext): void {
     const selector = selectorOf(budget.spec.selector);
     const isSelected = matches(selector, pod.metadata.labels);
     if (isSelected) found.push(budget);
-    if (isSelected || (old !== undefined && matches(selector, old.metadata.labels))) enqueue(budget, context);
+    if (isSelected || (old !== undefined && matches(selector, old.metadata.labels))) context.enqueue(objectKey(budget));
   }
   if (found.length > 1 && delta.type === 'add') {
     const { name, namespace } = pod.metadata;
@@ -59,9 +58,6 @@ function observePod(delta: Delta, context: ControllerContext): void {
     context.event(pod, 'Warning', 'MultiplePodDisruptionBudgets', message);
   }
 }
-
-const enqueue = (budget: PodDisruptionBudget, context: ControllerContext): void =>
-  enqueueForPods(context, objectKey(budget), budget.status?.expectedPods ?? 0);
 
 function looksSame(old: Pod, pod: Pod): boolean {
   const isReady = (one: Pod) => one.status?.conditions?.find(({ type }) => type === 'Ready')?.status;
