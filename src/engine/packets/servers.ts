@@ -1,5 +1,7 @@
 import { healthOfProxy } from '../components/kube-proxy/health-ports.ts';
 import type { KubeProxyState } from '../components/kube-proxy/state.ts';
+import type { Process } from '../kernel/types.ts';
+import { fullState } from './shared-rules.ts';
 import { proxyConfigOf } from '../components/runtime/add-ons.ts';
 import { waitForCpu } from '../components/runtime/cpu-limits.ts';
 import { answerHttp, type HttpAnswer } from '../components/runtime/http-answers.ts';
@@ -52,7 +54,7 @@ export function serverAt(
   const apiServer = own === network.address && port === API_PORT && kernel.processes.get(`apiserver@${machine}`);
   if (apiServer) return `${API_SERVER} ${apiServer.startedAt} ${port}`;
   const proxy = own === network.address ? kernel.processes.get(`kube-proxy@${machine}`) : undefined;
-  if (proxy === undefined || healthOfProxy(proxy.state as KubeProxyState, port, kernel.now) === undefined)
+  if (proxy === undefined || healthOfProxy(fullState(kernel, proxy) as KubeProxyState, port, kernel.now) === undefined)
     return undefined;
   return `${PROXY} ${proxy.startedAt} ${port}`;
 }
@@ -106,7 +108,7 @@ export function answerOf(
   if (id === PROXY)
     return isRaw
       ? UNKNOWN_SPEECH
-      : healthOfProxy(kernel.state(`kube-proxy@${machine}`) as KubeProxyState, request.port, kernel.now);
+      : healthOfProxy(fullState(kernel, kernel.processes.get(`kube-proxy@${machine}`) as Process) as KubeProxyState, request.port, kernel.now);
   const runtime = networkOf(kernel, machine).runtime as ContainerdState;
   if (id === API_SERVER || runtime.containers.get(id)?.program.component === 'kube-apiserver')
     return isRaw ? UNKNOWN_SPEECH : { status: 200, body: '', headers: { [API_SERVER_AT]: machine } };

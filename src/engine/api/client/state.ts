@@ -19,7 +19,7 @@ export interface ClientState {
   /** The least deadline of the calls under way, or one before it: then the timer rings. */
   expiresAt: number;
   readonly informers: Record<string, InformerState>;
-  /** The process whose watches keep some of its stores current, in place of its own (inputs/shared-watches/). */
+  /** The kube-proxy that watches Services and EndpointSlices in its place (inputs/shared-watches/). */
   follows?: Address;
   /** The processes for which it does that, and what they have in common. */
   leads?: { readonly key: string; readonly followers: Table<true> };

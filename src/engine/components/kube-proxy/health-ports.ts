@@ -8,7 +8,7 @@ interface HttpAnswer {
 }
 
 /** `healthzBindAddress` of kube-proxy. */
-const HEALTHZ_PORT = 10_256;
+export const HEALTHZ_PORT = 10_256;
 
 /**
  * What kube-proxy answers to load balancers on a port of its machine; undefined when it does not listen there. The port

@@ -309,7 +309,7 @@ export interface KubeletState {
   readonly calls: Table<CriCall>;
   readonly callers: Table<Caller>;
   readonly images: Table<RuntimeImage>;
-  serviceEnv: Table<readonly EnvVariable[]>;
+  readonly serviceEnv: Table<readonly EnvVariable[]>;
   /** The runtime has said what it runs: workers may start. */
   ready: boolean;
   cleaned: boolean;

@@ -91,7 +91,7 @@ describe('nodes that share watches', () => {
     };
     change();
     const grouped = followersIn(shared).length;
-    expect(grouped).toBeGreaterThanOrEqual(WORKERS.length * 2 - 2);
+    expect(grouped).toBeGreaterThanOrEqual(WORKERS.length - 1);
     expect(followersIn(plain)).toEqual([]);
     for (const fault of faults) {
       for (const pick of [followerIn, leaderIn]) {
@@ -127,7 +127,7 @@ describe('nodes that share watches', () => {
       cluster.apply(serviceOf(2));
       cluster.advance(3_000);
     }
-    expect(followersIn(shared).length).toBe(WORKERS.length * 2);
+    expect(followersIn(shared).length).toBe(WORKERS.length);
     expect(nodesOf(shared)).toEqual(nodesOf(plain));
   });
 
@@ -143,10 +143,31 @@ describe('nodes that share watches', () => {
     cluster.apply(serviceOf(2));
     cluster.advance(3_000);
     const told = [...cluster.kernel.log.from(since)].filter(({ body }) => body.type === 'watchEvents');
-    expect(new Set(told.map(({ to }) => to).filter((to) => /^kube(let|-proxy)@/.test(to))).size).toBe(2);
+    expect(new Set(told.map(({ to }) => to).filter((to) => to.startsWith('kube-proxy@'))).size).toBe(1);
     WORKERS.forEach((node, i) => {
       expect(views.get(`machine@${node}`)).toMatchObject({ endpoints: { 'default/s2': [`10.244.2.${200 + i}`] } });
     });
+  });
+
+  it('keep no table in common, and still tell a load balancer where the pods of a Service are', () => {
+    const [plain, shared] = [false, true].map((isShared) => {
+      const cluster = clusterOf({ profile: 'cloud' }, isShared);
+      cluster.run('kubectl create deployment web --image=nginx:1.27');
+      const spec = { type: 'LoadBalancer', externalTrafficPolicy: 'Local', selector: { app: 'web' }, ports: [{ port: 80 }] };
+      cluster.apply({ apiVersion: 'v1', kind: 'Service', metadata: { name: 'web' }, spec });
+      cluster.advance(120_000);
+      const answers = new Set<string>();
+      cluster.advanceTo(cluster.now + 30_000, ({ from, body }) => {
+        if (body.type === 'healthChecked') answers.add(`${from} ${body.status}`);
+        return false;
+      });
+      const proxies = [...cluster.kernel.processes.keys()].filter((address) => address.startsWith('kube-proxy@'));
+      const tables = new Set(proxies.map((address) => clientOf(cluster, address)?.informers.services?.objects));
+      expect([tables.size, followersIn(cluster).length > 0]).toEqual([proxies.length, isShared]);
+      return [...answers].sort();
+    });
+    expect(plain?.join()).toMatch(/200.*503|503.*200/);
+    expect(shared).toEqual(plain);
   });
 
   it('continue from a snapshot and from a moment exactly as the original', () => {

@@ -1,9 +1,8 @@
 /**
- * In a large cluster, a change that every node's kube-proxy or kubelet would receive is delivered and applied once.
- * Processes in the same state form a group: its leader keeps watching, and the followers end those watches and share
- * the leader's tables. A follower gets a copy and its own watches back as soon as anything could set it apart: a fault
- * on its link, the loss of its connection, or its end. It joins again when it has caught up.
- * See docs/decisions/0006-shared-watches.md.
+ * In a large cluster, a change that every node's kube-proxy would receive is delivered and applied once. Those in the
+ * same state form a group: its leader keeps watching, and the followers end their watches. A follower gets a copy of the
+ * leader's Services and its own watches back as soon as anything could set it apart: a fault on its link, the loss of its
+ * connection, or its end. It joins again when it has caught up. See docs/decisions/0006-shared-watches.md.
  */
 
 import { LARGE } from '../../../model/sizes.ts';
@@ -14,7 +13,10 @@ import { NOTHING } from '../../kernel/disturbances.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
 import { defineTable } from '../../kernel/table.ts';
 import type { Address, Body, Message, Process } from '../../kernel/types.ts';
-import { type Member, SHARING, type Sharing } from './components.ts';
+import { fullState } from '../../packets/shared-rules.ts';
+import { HEALTHZ_PORT, healthOfProxy } from '../../components/kube-proxy/health-ports.ts';
+import type { KubeProxyState } from '../../components/kube-proxy/state.ts';
+import { copyRules, dropRules, informersOf, isAhead, isBusy, type Member } from './kube-proxy.ts';
 
 /** What can begin or end a watch, or show that it works. */
 const CLIENT_NEWS: ReadonlySet<string> = new Set([
@@ -42,8 +44,9 @@ export class SharedWatches {
   }
 
   /** After each message, its receiver may have lost its watches, or caught up with the others. */
-  delivered({ to, body }: Message): void {
+  delivered({ from, to, body }: Message): void {
     if (this.kernel.machines.size <= this.maxMachinesApart || this.kernel.heartbeats === undefined) return;
+    if (body.type === 'healthCheck' && body.port !== HEALTHZ_PORT) this.answerForFollower(to, from, body.port);
     const member = CLIENT_NEWS.has(body.type) ? this.memberAt(to) : undefined;
     if (member === undefined) return;
     const { follows, leads } = member.state.client;
@@ -69,16 +72,23 @@ export class SharedWatches {
     for (const member of apart) this.leave(member);
   }
 
+  /** A follower does not know the Services, so it cannot answer on their health check ports by itself. */
+  private answerForFollower(address: Address, asker: Address, port: number): void {
+    const member = this.memberAt(address);
+    if (member?.state.client.follows === undefined) return;
+    const answer = healthOfProxy(fullState(this.kernel, member) as KubeProxyState, port, this.kernel.now);
+    if (answer) this.send(member, { type: 'healthChecked', port, status: answer.status }, asker);
+  }
+
   private join(member: Member): void {
-    const { client } = member.state;
-    const sharing = sharingOf(member);
-    if (!isWatching(member) || this.isDisturbed(member) || sharing.isBusy?.(member)) return;
+    const { client, rules, minSyncMs, mode } = member.state;
+    if (!isWatching(member) || this.isDisturbed(member) || isBusy(member)) return;
     // Each of several API servers can fall behind by itself, so there is a group for each.
     const server = serverBehind(this.kernel, member.address, client.server);
-    const key = `${member.component} ${server} ${sharing.settingsOf?.(member) ?? ''}`;
+    const key = JSON.stringify([server, rules, minSyncMs, mode]);
     const leader = this.leaderOf(key);
     if (leader === undefined) client.leads = { key, followers: newFollowers() };
-    else if (!sharing.isAhead?.(member, leader)) {
+    else if (!isAhead(member, leader)) {
       for (const informer of informersOf(member)) {
         this.send(member, { type: 'stopWatch', watchId: informer.requestId });
         informer.requestId = 0;
@@ -88,13 +98,9 @@ export class SharedWatches {
   }
 
   private follow(member: Member, leader: Member): void {
-    const theirs = informersOf(leader);
-    informersOf(member).forEach((informer, i) => {
-      informer.objects = (theirs[i] as InformerState).objects;
-    });
     member.state.client.follows = leader.address;
     leader.state.client.leads?.followers.set(member.address, true);
-    sharingOf(member).follow(member, leader, this.kernel);
+    dropRules(this.kernel, member, leader);
   }
 
   private leave(member: Member): void {
@@ -104,11 +110,11 @@ export class SharedWatches {
     const leader = this.memberAt(client.follows) as Member;
     leader.state.client.leads?.followers.delete(member.address);
     client.follows = undefined;
-    sharingOf(member).leave(member, leader, this.kernel);
+    copyRules(this.kernel, member, leader);
     const theirs = informersOf(leader);
     informersOf(member).forEach((informer, i) => {
-      informer.objects = informer.objects.copy();
-      informer.resourceVersion = (theirs[i] as InformerState).resourceVersion;
+      const { objects, resourceVersion } = theirs[i] as InformerState;
+      Object.assign(informer, { objects: objects.copy(), resourceVersion });
       // The API server sends what has happened since. An informer that has lost its connection lists anew by itself.
       if (informer.phase === 'watching') this.send(member, watchAgain(client, informer));
     });
@@ -146,7 +152,7 @@ export class SharedWatches {
 
   private memberAt(address: Address): Member | undefined {
     const process = this.kernel.processes.get(address);
-    return process !== undefined && SHARING.has(process.component) ? (process as Member) : undefined;
+    return process?.component === 'kube-proxy' ? (process as Member) : undefined;
   }
 
   private isDisturbed({ address, host, state: { client } }: Member): boolean {
@@ -156,19 +162,10 @@ export class SharedWatches {
     return isSlow || disturbances.wire(address, client.server) !== NOTHING;
   }
 
-  private send({ address, state: { client } }: Member, body: Body): void {
+  private send({ address, state: { client } }: Member, body: Body, to = client.server): void {
     const { kernel } = this;
-    kernel.post(address, client.server, body, kernel.arrival(address, client.server, kernel.now), kernel.current, true);
+    kernel.post(address, to, body, kernel.arrival(address, to, kernel.now), kernel.current, true);
   }
 }
 
-const sharingOf = ({ component }: Member): Sharing => SHARING.get(component) as Sharing;
-
-const informersOf = (member: Member): InformerState[] =>
-  sharingOf(member).informers.map((name) => member.state.client.informers[name] as InformerState);
-
-function isWatching(member: Member): boolean {
-  const { informers } = member.state.client;
-  for (const name of sharingOf(member).informers) if (informers[name]?.phase !== 'watching') return false;
-  return true;
-}
+const isWatching = (member: Member): boolean => informersOf(member).every(({ phase }) => phase === 'watching');

@@ -10,7 +10,7 @@ export function shortcutsAtWork({ kernel }: SimulatedCluster): string[] {
   );
   return Object.entries({
     'deferred Events': (kernel.backlog?.subjects().length ?? 0) > 0,
-    'shared watches': kubelets.some(({ client }) => client.follows),
+    'shared watches': [...kernel.processes.values()].some(({ state }) => Object(state).client?.follows),
     'sleeping Leases': kubelets.some(({ node }) => node.isAsleep),
     'steady probes': kubelets.some(({ probes }) =>
       [...probes.values()].some(({ everyMs, isOpen }) => everyMs > 0 && !isOpen),

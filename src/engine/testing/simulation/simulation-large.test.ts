@@ -8,7 +8,7 @@ it('large clusters take every shortcut, heal, and end as they do without shortcu
   const outcomes = [1, 2].map((seed) => runPlan(planOf(seed, 'large', 1), { compare: true }));
   expect(outcomes.map(({ failure }) => failure)).toEqual([undefined, undefined]);
   const taken = [...new Set(outcomes.flatMap(({ shortcuts }) => shortcuts))].sort();
-  expect(taken).toEqual(['deferred Events', 'held statuses', 'shared watches', 'sleeping Leases', 'steady probes']);
+  expect(taken).toEqual(['deferred Events', 'shared watches', 'sleeping Leases', 'steady probes']);
 });
 
 it('the comparison finds a pod that is not ready in only one of two runs', () => {
