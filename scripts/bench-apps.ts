@@ -94,52 +94,115 @@ const stateful: App = (name, replicas) => {
 
 export const APPS: Readonly<Record<string, App>> = { bare, app, stateful };
 
-/** The services of Google's Online Boutique: each with its port, its probes' protocol and period, and those that it calls. */
-const BOUTIQUE: Readonly<Record<string, readonly [port: number, probe: string, period: number, calls?: string]>> = {
-  frontend: [8080, 'httpGet', 10, 'productcatalog currency cart recommendation shipping checkout ad'],
-  adservice: [9555, 'grpc', 15],
-  cartservice: [7070, 'grpc', 10],
-  checkoutservice: [5050, 'grpc', 10, 'productcatalog shipping payment email currency cart'],
-  currencyservice: [7000, 'grpc', 10],
-  emailservice: [8080, 'grpc', 5],
-  paymentservice: [50051, 'grpc', 10],
-  productcatalogservice: [3550, 'grpc', 10],
-  recommendationservice: [8080, 'grpc', 5, 'productcatalog'],
-  shippingservice: [50051, 'grpc', 5],
-  'redis-cart': [6379, 'tcpSocket', 5],
+interface Shop {
+  /** The container's port, and its Service's if that differs. */
+  readonly ports?: readonly [container: number, service?: number];
+  /** Requested and greatest CPU, then requested and greatest memory. */
+  readonly size?: string;
+  readonly probe?: object;
+  /** The Services whose addresses it is given, and how many other variables it has. */
+  readonly calls?: string;
+  readonly flags?: number;
+}
+
+const EVERY_5 = { periodSeconds: 5 };
+const PAGE = { path: '/_healthz', port: 8080, httpHeaders: [{ name: 'Cookie', value: 'session=probe' }] };
+
+/** The workloads of Google's Online Boutique v0.10.6. A probe without a handler of its own uses gRPC. */
+const BOUTIQUE: Readonly<Record<string, Shop>> = {
+  frontend: {
+    ports: [8080, 80],
+    probe: { httpGet: PAGE, initialDelaySeconds: 10 },
+    calls: 'productcatalog currency cart recommendation shipping checkout ad shoppingassistant',
+    flags: 2,
+  },
+  adservice: {
+    ports: [9555],
+    size: '200 300 180 300',
+    probe: { initialDelaySeconds: 20, periodSeconds: 15 },
+    flags: 1,
+  },
+  currencyservice: { ports: [7000], flags: 2 },
+  cartservice: { ports: [7070], size: '200 300 64 128', probe: { initialDelaySeconds: 15 }, calls: 'redis-cart' },
+  'redis-cart': { ports: [6379], size: '70 125 200 256', probe: { ...EVERY_5, tcpSocket: { port: 6379 } } },
+  loadgenerator: { size: '300 500 256 512', calls: 'frontend', flags: 2 },
+  recommendationservice: { ports: [8080], size: '100 200 220 450', probe: EVERY_5, calls: 'productcatalog', flags: 2 },
+  checkoutservice: { ports: [5050], calls: 'productcatalog shipping payment email currency cart', flags: 1 },
+  emailservice: { ports: [8080, 5000], probe: EVERY_5, flags: 2 },
+  paymentservice: { ports: [50051], flags: 2 },
+  shippingservice: { ports: [50051], probe: EVERY_5, flags: 2 },
+  productcatalogservice: { ports: [3550], flags: 2 },
 };
 const REGISTRY = 'us-central1-docker.pkg.dev/online-boutique-ci/microservices-demo';
+const CONFINED = {
+  allowPrivilegeEscalation: false,
+  capabilities: { drop: ['ALL'] },
+  privileged: false,
+  readOnlyRootFilesystem: true,
+};
+const WAIT_FOR_SHOP = `for try in $(seq 1 12); do
+  echo "Try $try"
+  code=$(wget --server-response http://frontend:80 2>&1 | awk '/^  HTTP/{print $2}')
+  if [ $code -eq 200 ]; then exit 0; fi
+  sleep 10
+done
+exit 1`;
 
-/** The shape of Online Boutique: 12 Deployments with their Services and accounts. Its load generator waits for the shop. */
+/** Online Boutique's 12 Deployments, 12 Services and 11 accounts, with their ports, probes, resources and volumes. */
 export function boutique(namespace: string): Manifest[] {
-  const part = (name: string, port: number | undefined, more: object, initContainers?: object[]): Manifest[] => {
-    const container = {
-      name: 'server',
-      image: name === 'redis-cart' ? 'redis:alpine' : `${REGISTRY}/${name}:v0.10.6`,
-      resources: { requests: { cpu: '100m', memory: '64Mi' }, limits: { cpu: '200m', memory: '256Mi' } },
-      securityContext: {
-        allowPrivilegeEscalation: false,
-        capabilities: { drop: ['ALL'] },
-        readOnlyRootFilesystem: true,
-      },
-      ...more,
+  const workloads = Object.entries(BOUTIQUE).flatMap(([name, shop]): Manifest[] => {
+    const metadata = { name, namespace };
+    const isRedis = name === 'redis-cart';
+    const command = ['/bin/sh', '-exc', WAIT_FOR_SHOP];
+    const pod = {
+      securityContext: { fsGroup: 1000, runAsGroup: 1000, runAsNonRoot: true, runAsUser: 1000 },
+      containers: [{ ...containerOf(name, shop), ...(isRedis && REDIS) }],
+      ...(isRedis ? { volumes: [{ name: 'data', emptyDir: {} }] } : { serviceAccountName: name }),
+      ...(!shop.ports && {
+        initContainers: [{ name: 'wait', image: 'busybox:1.38.0', command, securityContext: CONFINED }],
+      }),
     };
-    const securityContext = { fsGroup: 1000, runAsGroup: 1000, runAsNonRoot: true, runAsUser: 1000 };
-    const pod = { serviceAccountName: name, securityContext, initContainers, containers: [container] };
+    const [targetPort, port = targetPort] = shop.ports ?? [];
+    const spec = { selector: { app: name }, ports: [{ name: 'main', port, targetPort }] };
+    const service = { apiVersion: 'v1', kind: 'Service', metadata, spec };
+    const external = {
+      ...service,
+      metadata: { name: 'frontend-external', namespace },
+      spec: { ...spec, type: 'LoadBalancer' },
+    };
     return [
-      { apiVersion: 'v1', kind: 'ServiceAccount', metadata: { name, namespace } },
-      ...workload({ name, namespace, port, pod }),
+      ...workload({ name, namespace, pod }),
+      ...(port ? [service] : []),
+      ...(name === 'frontend' ? [external] : []),
+      ...(isRedis ? [] : [{ apiVersion: 'v1', kind: 'ServiceAccount', metadata }]),
     ];
-  };
-  const services = Object.entries(BOUTIQUE).flatMap(([name, [port, protocol, periodSeconds, calls]]) => {
-    const probe = { [protocol]: { port }, periodSeconds, initialDelaySeconds: periodSeconds > 5 ? 10 : 0 };
-    const env = (calls?.split(' ') ?? []).map((other) => ({
-      name: `${other.toUpperCase()}_SERVICE_ADDR`,
-      value: `${other}service:${BOUTIQUE[`${other}service`]?.[0]}`,
-    }));
-    return part(name, port, { ports: [{ containerPort: port }], env, readinessProbe: probe, livenessProbe: probe });
   });
-  const command = ['sh', '-c', 'until wget -q -O /dev/null http://frontend:8080; do sleep 10; done'];
-  const load = part('loadgenerator', undefined, {}, [{ name: 'frontend-check', image: 'busybox:1.36', command }]);
-  return [{ apiVersion: 'v1', kind: 'Namespace', metadata: { name: namespace, namespace: '' } }, ...services, ...load];
+  return [{ apiVersion: 'v1', kind: 'Namespace', metadata: { name: namespace, namespace: '' } }, ...workloads];
+}
+
+const REDIS = { image: 'redis:alpine', volumeMounts: [{ name: 'data', mountPath: '/data' }] };
+
+function containerOf(name: string, { ports, size = '100 200 64 128', probe = {}, calls, flags = 0 }: Shop): object {
+  const [cpu, mostCpu, memory, mostMemory] = size.split(' ');
+  const addresses = (calls?.split(' ') ?? []).map((short) => {
+    const other = short in BOUTIQUE ? short : `${short}service`;
+    const value = `${other}:${BOUTIQUE[other]?.ports?.at(-1) ?? 80}`;
+    return { name: `${other.replace('-', '_').toUpperCase()}_ADDR`, value };
+  });
+  const others = [
+    ports ? { name: 'PORT', value: String(ports[0]) } : { name: 'USERS', value: '10' },
+    ports ? { name: 'DISABLE_PROFILER', value: '1' } : { name: 'RATE', value: '1' },
+  ];
+  const check = 'httpGet' in probe || 'tcpSocket' in probe ? probe : { ...probe, grpc: { port: ports?.[0] } };
+  return {
+    name: 'server',
+    image: `${REGISTRY}/${name}:v0.10.6`,
+    env: [...others.slice(0, flags), ...addresses],
+    resources: {
+      requests: { cpu: `${cpu}m`, memory: `${memory}Mi` },
+      limits: { cpu: `${mostCpu}m`, memory: `${mostMemory}Mi` },
+    },
+    securityContext: CONFINED,
+    ...(ports && { ports: [{ containerPort: ports[0] }], readinessProbe: check, livenessProbe: check }),
+  };
 }

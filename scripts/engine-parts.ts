@@ -31,11 +31,16 @@ function wrapped(): Plugin {
         }
       };
       takeIn(entry.imports);
-      for (const chunk of chunks) {
-        if (chunk === entry || taken.has(chunk.fileName)) continue;
-        const needs = chunk.imports.filter((file) => file !== entry.fileName).map(nameOf);
-        chunk.code = `self.enginePart={needs:${JSON.stringify(needs)},run:${scriptOf(chunk)}};`;
-      }
+      const parts = chunks.filter((chunk) => chunk !== entry && !taken.has(chunk.fileName));
+      // With all that a script needs, each after what it needs itself, they can be requested at the same time.
+      const needsOf = (chunk: typeof entry): string[] =>
+        parts
+          .filter(({ fileName }) => chunk.imports.includes(fileName))
+          .flatMap((other) => [...needsOf(other), nameOf(other.fileName)]);
+      const needs = parts.map((chunk) => [nameOf(chunk.fileName), [...new Set(needsOf(chunk))]] as const);
+      shared += `self.engineParts={};self.engineNeeds=${JSON.stringify(Object.fromEntries(needs.filter(([, files]) => files.length > 0)))};`;
+      for (const chunk of parts)
+        chunk.code = `self.engineParts[${JSON.stringify(nameOf(chunk.fileName))}]=${scriptOf(chunk)};`;
       entry.code = `${shared}(${scriptOf(entry)})(self.engineExports={},${require});`;
     },
   };

@@ -1,4 +1,4 @@
-import { loadedParts, type Parts } from './kernel/parts.ts';
+import { addPart, type PartName, type Parts } from './kernel/parts.ts';
 import administration from './parts/administration.ts';
 import agnhost from './parts/agnhost.ts';
 import archives from './parts/archives.ts';
@@ -50,5 +50,5 @@ export const PARTS: Parts = {
 
 /** For Node and for figures, which have all parts in one script. */
 export function loadAllParts(): void {
-  Object.assign(loadedParts, PARTS);
+  for (const [name, code] of Object.entries(PARTS)) addPart(name as PartName, code);
 }

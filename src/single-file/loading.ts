@@ -96,9 +96,9 @@ function workerUrl(root: string, path: string, files: Files): string {
   const parts = Object.keys(files).filter((other) => other !== path && isOfWorker(other));
   return blobUrl(
     path,
-    `self.engineUrl=${JSON.stringify(root + path)};self.importScripts=(address)=>({`,
+    `self.engineUrl=${JSON.stringify(root + path)};self.importScripts=(...all)=>all.forEach((address)=>({`,
     ...parts.flatMap((part) => [`${JSON.stringify(root + part)}(){`, files[part] as string, '\n},']),
-    '})[address]();',
+    '})[address]());',
     files[path] as string,
   );
 }

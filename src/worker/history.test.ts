@@ -2,8 +2,9 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Outcome } from '../engine/cluster.ts';
 import { type ClusterOptions, createCluster, type Fault } from '../engine/index.ts';
+import { HISTORY_BYTES } from './checkpoints.ts';
 import { digestOf } from './digest.ts';
-import { HISTORY_BYTES, History } from './history.ts';
+import { History } from './history.ts';
 import type { Input } from './protocol.ts';
 
 const deployment = (name: string, replicas: number): Input => ({

@@ -1,9 +1,7 @@
 import {
-  type Choice,
   type Crash,
   continueFrom,
   type Message,
-  type Moment,
   type Outcome,
   type Position,
   perform,
@@ -11,50 +9,11 @@ import {
 } from '../engine/cluster.ts';
 import { isLarge } from '../model/sizes.ts';
 import { titleOf } from './act-title.ts';
+import { type Branch, type Kept, nameOf, upTo } from './branch.ts';
+import { Checkpoints } from './checkpoints.ts';
 import { isBefore, Playhead, type RecordedInput, type Script } from './playhead.ts';
 import type { BranchView, HistoryView, Input } from './protocol.ts';
 import { FULL, MAX_INPUT_CHARS, sizeOf, sizeUpTo } from './runs/room.ts';
-
-/** Memory for the past of all branches together; beyond it moments are thinned out, the oldest most. */
-export const HISTORY_BYTES = 96 * 2 ** 20;
-/** Engine work between two kept moments: about what going to a moment costs at most. */
-const KEPT_EVERY_MS = 30;
-/** The same in messages: clocks may stand still. */
-const KEPT_EVERY_MESSAGES = 3_000;
-/** A moment of many objects costs more: keeping it must stay a small part of the work. */
-const WORK_PER_COST = 6;
-/** A large cluster has memory for only a few moments, so most of those that it kept at that rate would be dropped. */
-const LARGE = { workPerCost: 24, messages: 100 * KEPT_EVERY_MESSAGES };
-const MACHINES_PER_LIMIT = 350;
-/** Up to so much work, going to a moment counts as quick. */
-const QUICK_MS = 4 * KEPT_EVERY_MS;
-/** The few moments of a large cluster lie almost evenly: an older one counts half only after so much work. */
-const LARGE_AGE_MS = 30_000;
-/** About what each message before a moment adds to its memory: the objects that it wrote; measured. */
-const MESSAGE_BYTES = 180;
-
-interface Kept extends Position {
-  readonly moment: Moment;
-  /** How many inputs of the branch came before. */
-  readonly entered: number;
-  readonly pending: Playhead['pending'];
-  /** Engine work since the beginning of the run, in ms. */
-  readonly work: number;
-  readonly bytes: number;
-}
-
-interface Branch extends Script {
-  readonly id: number;
-  name: string;
-  readonly parent?: number;
-  /** Where it left its parent. */
-  readonly forkedAt: number;
-  readonly inputs: RecordedInput[];
-  kept: Kept[];
-  end: Position;
-  /** The last random choice before its end. */
-  lastChoice: Choice | undefined;
-}
 
 /**
  * The past of a run and its other futures. A run is its first moment and its inputs; kept moments make any time of it
@@ -67,10 +26,7 @@ export class History {
   private nextId = 2;
   /** Grows when there is something new to say of branches and kept moments. */
   changes = 0;
-  /** Engine work since the last kept moment, in ms. */
-  private work = 0;
-  /** What keeping a moment has cost lately, in ms. */
-  private cost = 0;
+  private readonly checkpoints: Checkpoints;
   private readonly now: () => number;
   readonly isLarge: boolean;
   /** Who hears of a component that fails; without anybody it throws. */
@@ -91,6 +47,7 @@ export class History {
       lastChoice: cluster.kernel.choices.last,
     };
     this.all = [this.current];
+    this.checkpoints = new Checkpoints(this.all, realNow, this.isLarge);
     this.keep();
   }
 
@@ -142,8 +99,8 @@ export class History {
       this.markEnd();
     }
     this.head.settle();
-    this.work += this.now() - from;
-    if (this.isKeepingDue()) this.keep();
+    this.checkpoints.work += this.now() - from;
+    if (this.checkpoints.isDue(this.current)) this.keep();
     return arrived;
   }
 
@@ -183,8 +140,8 @@ export class History {
       head.onEnter = undefined;
       this.markEnd();
     }
-    this.work += this.now() - from;
-    if (this.isKeepingDue()) this.keep();
+    this.checkpoints.work += this.now() - from;
+    if (this.checkpoints.isDue(this.current)) this.keep();
     return head.isIn(script);
   }
 
@@ -218,7 +175,7 @@ export class History {
       if (isStopped) return (head.cluster.now - from) / (to - from || 1);
       this.head = head;
       this.current = branch;
-      this.work = 0;
+      this.checkpoints.work = 0;
       this.changes++;
       return undefined;
     };
@@ -273,7 +230,7 @@ export class History {
     this.current.end = first;
     this.current.lastChoice = first.moment.choices.last;
     this.head = new Playhead(this.secured(continueFrom(first.moment)));
-    this.work = 0;
+    this.checkpoints.work = 0;
   }
 
   private at(branch: Branch, at: number): Playhead {
@@ -370,77 +327,14 @@ export class History {
     return {
       branches,
       current: this.current.id,
-      keptFrom: this.quickFrom(),
-      bytes: this.bytes(),
-      limit: this.limit,
+      keptFrom: this.checkpoints.quickFrom(this.current),
+      bytes: this.checkpoints.bytes(),
+      limit: this.checkpoints.limitFor(this.cluster),
     };
   }
 
-  // --- kept moments ----------------------------------------------------------------------------------------------
-
-  /** One moment of the largest cluster takes half of what a small one has for all. */
-  private get limit(): number {
-    return HISTORY_BYTES * Math.ceil(this.cluster.kernel.machines.size / MACHINES_PER_LIMIT);
-  }
-
-  private last({ kept }: Branch): Kept {
-    return kept[kept.length - 1] as Kept;
-  }
-
-  private isKeepingDue(): boolean {
-    const messages = this.current.end.after - this.last(this.current).after;
-    const every = this.isLarge ? LARGE : { workPerCost: WORK_PER_COST, messages: KEPT_EVERY_MESSAGES };
-    return this.work >= Math.max(KEPT_EVERY_MS, this.cost * every.workPerCost) || messages >= every.messages;
-  }
-
-  /** Keeps the newest moment. */
   private keep(): void {
-    const from = this.now();
-    const { entered, pending, cluster } = this.head;
-    const { kept } = this.current;
-    const { at, after } = cluster.position;
-    const before = kept[kept.length - 1];
-    if (before?.at === at && before.after === after && before.entered === entered) return;
-    const moment = cluster.moment();
-    const bytes = moment.bytes + (after - (before?.after ?? after)) * MESSAGE_BYTES;
-    kept.push({ at, after, moment, entered, pending, work: (before?.work ?? 0) + this.work, bytes });
-    this.work = 0;
-    const cost = this.now() - from;
-    this.cost = this.isLarge ? cost : (3 * this.cost + cost) / 4;
-    while (this.bytes() > this.limit && this.thinOut());
-    this.changes++;
-  }
-
-  private bytes(): number {
-    const counted = new Set<Kept>();
-    let bytes = 0;
-    for (const { kept } of this.all) {
-      for (const moment of kept) {
-        if (counted.has(moment)) continue;
-        counted.add(moment);
-        bytes += moment.bytes;
-      }
-    }
-    return bytes;
-  }
-
-  /** Lets go of the moment that will be missed least; false when only firsts and lasts are left. */
-  private thinOut(): boolean {
-    let best: { kept: Kept; loss: number } | undefined;
-    for (const branch of this.all) {
-      const { kept } = branch;
-      const isShown = branch === this.current;
-      const end = this.last(branch).work;
-      for (let i = 1; i < kept.length - 1; i++) {
-        const [before, moment, after] = kept.slice(i - 1, i + 2) as [Kept, Kept, Kept];
-        const age = 1 + (end - moment.work) / (this.isLarge ? LARGE_AGE_MS : QUICK_MS);
-        const loss = ((after.work - before.work) / age) * (isShown ? 1 : 0.1);
-        if (best === undefined || loss < best.loss) best = { kept: moment, loss };
-      }
-    }
-    if (best === undefined) return false;
-    for (const branch of this.all) branch.kept = branch.kept.filter((moment) => moment !== best.kept);
-    return true;
+    if (this.checkpoints.keep(this.current, this.head)) this.changes++;
   }
 
   /** Lets go of all kept moments but the first: every other one takes longer to reach. */
@@ -448,27 +342,4 @@ export class History {
     for (const branch of this.all) branch.kept.length = 1;
     this.changes++;
   }
-
-  /** From when on every moment of this branch is quick to reach. */
-  private quickFrom(): number {
-    const { kept } = this.current;
-    let i = kept.length - 1;
-    while (i > 0 && (kept[i] as Kept).work - (kept[i - 1] as Kept).work <= QUICK_MS + this.cost * WORK_PER_COST) i--;
-    return (kept[i] as Kept).at;
-  }
-}
-
-/** What a branch has up to a position, with so many of its inputs. */
-const upTo = ({ inputs, kept }: Branch, end: Position, entered: number): Pick<Branch, 'inputs' | 'kept' | 'end'> => ({
-  inputs: inputs.slice(0, entered),
-  kept: kept.filter((one) => !isBefore(end, one) && one.entered <= entered),
-  end,
-});
-
-/** A name for the branch that begins with an act. */
-function nameOf(title: string, known: readonly Branch[]): string {
-  const name = title.slice(0, 40);
-  let n = 1;
-  while (known.some((branch) => branch.name === (n === 1 ? name : `${name} (${n})`))) n++;
-  return n === 1 ? name : `${name} (${n})`;
 }

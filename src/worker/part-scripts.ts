@@ -11,12 +11,11 @@ interface Scope {
     createElement(tag: 'script'): object;
   };
   readonly location: { readonly href: string };
-  importScripts(url: string): void;
-  /** The script that was loaded last, and the scripts that it needs beside the engine's. */
-  readonly enginePart: {
-    readonly needs: readonly string[];
-    run(exports: object, require: (file: string) => object): void;
-  };
+  importScripts(...urls: string[]): void;
+  /** The scripts that each one needs beside the engine's, in the order in which they have to run. */
+  readonly engineNeeds: Readonly<Record<string, readonly string[]>>;
+  /** The scripts that have arrived. */
+  readonly engineParts: Readonly<Record<string, (exports: object, require: (file: string) => object) => void>>;
   loadEnginePart(file: string): Promise<object>;
 }
 
@@ -28,18 +27,22 @@ export function allowParts(): void {
   const loaded = new Map(Object.entries(scope.engineShared ?? {}));
   const require = (file: string): object => loaded.get(file) ?? scope.engineExports;
   scope.loadEnginePart = async (file) => {
-    if (loaded.has(file)) return require(file);
-    const src = new URL(file, own).href;
-    if (document === undefined) scope.importScripts(src);
-    else
-      await new Promise((onload, onerror) =>
-        document.head.append(Object.assign(document.createElement('script'), { src, onload, onerror })),
-      );
-    const { needs, run } = scope.enginePart;
-    for (const needed of needs) await scope.loadEnginePart(needed);
-    const exports = {};
-    run(exports, require);
-    loaded.set(file, exports);
-    return exports;
+    const files = [...(scope.engineNeeds[file] ?? []), file];
+    const missing = files.filter((one) => !loaded.has(one)).map((one) => new URL(one, own).href);
+    if (document === undefined) scope.importScripts(...missing);
+    else {
+      const add = (src: string): Promise<unknown> =>
+        new Promise((onload, onerror) =>
+          document.head.append(Object.assign(document.createElement('script'), { src, onload, onerror })),
+        );
+      await Promise.all(missing.map(add));
+    }
+    for (const one of files) {
+      if (loaded.has(one)) continue;
+      const exports = {};
+      (scope.engineParts[one] as Scope['engineParts'][string])(exports, require);
+      loaded.set(one, exports);
+    }
+    return require(file);
   };
 }

@@ -1,7 +1,7 @@
 /** A run is the same whether the engine's parts are loaded at once or when they are missed. */
 import { readFileSync } from 'node:fs';
 import { afterAll, describe, expect, it } from 'vitest';
-import { loadedParts, type PartName } from '../engine/kernel/parts.ts';
+import { forgetParts, type PartName } from '../engine/kernel/parts.ts';
 import { loadAllParts, PARTS } from '../engine/parts.ts';
 import { Dice } from '../engine/testing/simulation/dice.ts';
 import { readLesson } from '../lessons/read.ts';
@@ -20,7 +20,7 @@ class Page extends TestHost {
   private readonly underWay: Promise<unknown>[];
 
   constructor(parts: 'lazily' | 'at once', options: object = { seed: 1 }, speed: Speed = 10) {
-    for (const name of Object.keys(loadedParts)) delete loadedParts[name as PartName];
+    forgetParts();
     if (parts === 'at once') loadAllParts();
     const downloads: PartName[] = [];
     const underWay: Promise<unknown>[] = [];

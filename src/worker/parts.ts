@@ -1,4 +1,4 @@
-import { loadedParts, type PartName, partMissedIn } from '../engine/kernel/parts.ts';
+import { addPart, type PartName, partMissedIn } from '../engine/kernel/parts.ts';
 import type { ToWorker } from './protocol.ts';
 
 /** Fetches the script of a part. */
@@ -67,7 +67,7 @@ export class PartLoader {
   private async load(name: PartName): Promise<void> {
     this.isLoading = true;
     try {
-      Object.assign(loadedParts, { [name]: (await this.host.download(name)).default });
+      addPart(name, (await this.host.download(name)).default);
     } catch {
       this.failed.add(name);
       this.host.onMissing();

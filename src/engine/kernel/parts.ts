@@ -10,14 +10,21 @@ export interface Parts {}
 
 export type PartName = keyof Parts;
 
-/** The program's cache of modules. Only what starts an engine writes to it. */
-export const loadedParts: Partial<Parts> = {};
+/** The program's cache of modules. Nothing can replace a part that is in it. */
+const loaded = new Map<PartName, unknown>();
+
+export function addPart(name: PartName, code: unknown): void {
+  if (!loaded.has(name)) loaded.set(name, code);
+}
+
+/** For tests, which play a page that has downloaded nothing yet. */
+export const forgetParts = (): void => loaded.clear();
 
 let missed: PartName | undefined;
 
 /** Stops the work at hand if the part is not loaded. Look it up before changing anything outside a component's step. */
 export function part<Name extends PartName>(name: Name): Parts[Name] {
-  const found = loadedParts[name];
+  const found = loaded.get(name);
   if (found === undefined) {
     missed ??= name;
     stopIfPartMissed();

@@ -1,7 +1,5 @@
 import { healthOfProxy } from '../components/kube-proxy/health-ports.ts';
 import type { KubeProxyState } from '../components/kube-proxy/state.ts';
-import type { Process } from '../kernel/types.ts';
-import { fullState } from './shared-rules.ts';
 import { proxyConfigOf } from '../components/runtime/add-ons.ts';
 import { waitForCpu } from '../components/runtime/cpu-limits.ts';
 import { answerHttp, type HttpAnswer } from '../components/runtime/http-answers.ts';
@@ -13,12 +11,13 @@ import { countAnswer } from '../components/runtime/usage.ts';
 import { recordWork } from '../components/runtime/use-record.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import { nearestTick } from '../kernel/time.ts';
-import type { MessageOf } from '../kernel/types.ts';
+import type { MessageOf, Process } from '../kernel/types.ts';
 import type { Connect } from '../os/network/messages.ts';
 import { WORLD_ADDRESS } from '../os/network/outside-names.ts';
 import { API_SERVER_AT } from '../os/shell/api-http.ts';
 import { type HttpQuestion, type HttpReply, RAW, STAND_IN, type Transport } from '../os/shell/network.ts';
 import { networkOf } from './machine-network.ts';
+import { fullState } from './shared-rules.ts';
 import { resumeProbesOn } from './steady-probes.ts';
 
 /** An HTTP request as a process gets it. */
@@ -108,7 +107,11 @@ export function answerOf(
   if (id === PROXY)
     return isRaw
       ? UNKNOWN_SPEECH
-      : healthOfProxy(fullState(kernel, kernel.processes.get(`kube-proxy@${machine}`) as Process) as KubeProxyState, request.port, kernel.now);
+      : healthOfProxy(
+          fullState(kernel, kernel.processes.get(`kube-proxy@${machine}`) as Process) as KubeProxyState,
+          request.port,
+          kernel.now,
+        );
   const runtime = networkOf(kernel, machine).runtime as ContainerdState;
   if (id === API_SERVER || runtime.containers.get(id)?.program.component === 'kube-apiserver')
     return isRaw ? UNKNOWN_SPEECH : { status: 200, body: '', headers: { [API_SERVER_AT]: machine } };

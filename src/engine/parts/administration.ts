@@ -18,7 +18,8 @@ import { RUN_ON_NODE, restartMachine, runTool } from '../programs/node-tools/too
 import { answerShareKubeconfig, vagrant } from '../programs/node-tools/vagrant.ts';
 import { faketime } from '../programs/openssl/faketime.ts';
 import { openssl } from '../programs/openssl/index.ts';
-// What it shares with the terminal stays in that script.
+// What it shares with the terminal stays in that script. Both of these are always needed too, so they come with it.
+import './node-files.ts';
 import './terminal.ts';
 
 /** The tools of the nodes, and how their processes read their files. */

@@ -153,7 +153,12 @@ describe('nodes that share watches', () => {
     const [plain, shared] = [false, true].map((isShared) => {
       const cluster = clusterOf({ profile: 'cloud' }, isShared);
       cluster.run('kubectl create deployment web --image=nginx:1.27');
-      const spec = { type: 'LoadBalancer', externalTrafficPolicy: 'Local', selector: { app: 'web' }, ports: [{ port: 80 }] };
+      const spec = {
+        type: 'LoadBalancer',
+        externalTrafficPolicy: 'Local',
+        selector: { app: 'web' },
+        ports: [{ port: 80 }],
+      };
       cluster.apply({ apiVersion: 'v1', kind: 'Service', metadata: { name: 'web' }, spec });
       cluster.advance(120_000);
       const answers = new Set<string>();

@@ -8,14 +8,14 @@
 import { LARGE } from '../../../model/sizes.ts';
 import { watchAgain } from '../../api/client/informer.ts';
 import type { ClientState, InformerState } from '../../api/client/state.ts';
+import { HEALTHZ_PORT, healthOfProxy } from '../../components/kube-proxy/health-ports.ts';
+import type { KubeProxyState } from '../../components/kube-proxy/state.ts';
 import { serverBehind } from '../../components/load-balancer/state.ts';
 import { NOTHING } from '../../kernel/disturbances.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
 import { defineTable } from '../../kernel/table.ts';
 import type { Address, Body, Message, Process } from '../../kernel/types.ts';
 import { fullState } from '../../packets/shared-rules.ts';
-import { HEALTHZ_PORT, healthOfProxy } from '../../components/kube-proxy/health-ports.ts';
-import type { KubeProxyState } from '../../components/kube-proxy/state.ts';
 import { copyRules, dropRules, informersOf, isAhead, isBusy, type Member } from './kube-proxy.ts';
 
 /** What can begin or end a watch, or show that it works. */

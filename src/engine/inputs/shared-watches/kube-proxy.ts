@@ -27,7 +27,8 @@ export const isAhead = ({ state }: Member, { state: leader }: Member): boolean =
 export function dropRules(kernel: Kernel, member: Member, leader: Member): void {
   const { address, host, state } = member;
   kernel.agenda.cancel(address, 'sync');
-  for (const table of [state.changed, state.written, ...informersOf(member).map(({ objects }) => objects)]) table.clear();
+  for (const table of [state.changed, state.written, ...informersOf(member).map(({ objects }) => objects)])
+    table.clear();
   Object.assign(state, { dueAt: 0, queuedAt: 0, last: null });
   kernel.update<MachineState>(`machine@${host}`, (machine) => {
     Object.assign(machine, { packetFilter: null, forDisplay: undefined, rulesFrom: leader.host });
@@ -35,24 +36,28 @@ export function dropRules(kernel: Kernel, member: Member, leader: Member): void 
 }
 
 /** It gets what it would have had by now. */
-export function copyRules(kernel: Kernel, { address, host, state }: Member, { host: leaderHost, state: leader }: Member): void {
-    const { endpoints, lastSyncAt, syncs, queuedAt, last, heardVersion, writtenVersion } = leader;
-    Object.assign(state, { endpoints, lastSyncAt, syncs, queuedAt, last, heardVersion, writtenVersion });
-    state.written = leader.written.copy();
-    state.needFullSync = false;
-    for (const [key, change] of leader.changed.entries()) state.changed.set(key, change);
-    if (state.changed.size > 0) {
-      state.dueAt = Math.max(kernel.now, lastSyncAt + state.minSyncMs);
-      kernel.setTimer(address, 'sync', state.dueAt, kernel.current, false);
-    } else state.queuedAt = 0;
-    const packetFilter = restoreRules(null, {
-      full: { config: state.rules, node: nodeOf(state) },
-      large: endpoints > LARGE_CLUSTER_ENDPOINTS,
-      set: [...state.written.entries()],
-      remove: [],
-    });
-    const { packetFilterAt, forDisplay } = kernel.state<MachineState>(`machine@${leaderHost}`) as MachineState;
-    kernel.update<MachineState>(`machine@${host}`, (machine) => {
-      Object.assign(machine, { packetFilter, packetFilterAt, forDisplay: forDisplay?.copy(), rulesFrom: undefined });
-    });
+export function copyRules(
+  kernel: Kernel,
+  { address, host, state }: Member,
+  { host: leaderHost, state: leader }: Member,
+): void {
+  const { endpoints, lastSyncAt, syncs, queuedAt, last, heardVersion, writtenVersion } = leader;
+  Object.assign(state, { endpoints, lastSyncAt, syncs, queuedAt, last, heardVersion, writtenVersion });
+  state.written = leader.written.copy();
+  state.needFullSync = false;
+  for (const [key, change] of leader.changed.entries()) state.changed.set(key, change);
+  if (state.changed.size > 0) {
+    state.dueAt = Math.max(kernel.now, lastSyncAt + state.minSyncMs);
+    kernel.setTimer(address, 'sync', state.dueAt, kernel.current, false);
+  } else state.queuedAt = 0;
+  const packetFilter = restoreRules(null, {
+    full: { config: state.rules, node: nodeOf(state) },
+    large: endpoints > LARGE_CLUSTER_ENDPOINTS,
+    set: [...state.written.entries()],
+    remove: [],
+  });
+  const { packetFilterAt, forDisplay } = kernel.state<MachineState>(`machine@${leaderHost}`) as MachineState;
+  kernel.update<MachineState>(`machine@${host}`, (machine) => {
+    Object.assign(machine, { packetFilter, packetFilterAt, forDisplay: forDisplay?.copy(), rulesFrom: undefined });
+  });
 }
