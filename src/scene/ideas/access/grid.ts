@@ -1,8 +1,8 @@
 /** A table of permissions: a column for each verb. A grant is a tick, and a missing one is a lock. */
 import { type Permit, type Permits, VERBS, type Verb } from '../../../model/pictures/access.ts';
-import { BAD, BRAND, GOOD, INK, INVERSE, mix, ON_APP, OUTLINE, SOFT, SURFACE } from '../../colours.ts';
+import { BAD, BRAND, GOOD, INK, INVERSE, mix, OUTLINE, SOFT, SURFACE } from '../../colours.ts';
 import { bottom, centre, inset, point, type Rect, rect, right } from '../../geometry.ts';
-import type { Action, Colour } from '../../scene.ts';
+import type { Action } from '../../scene.ts';
 import { GOOD_SURFACE } from '../kit/colours.ts';
 import { button, choosing, note } from '../kit/controls.ts';
 import { GLYPHS } from '../kit/glyphs.ts';
@@ -27,22 +27,20 @@ export interface Grid {
   readonly title: string;
   readonly rows: readonly Row[];
   readonly mostRows: number;
-  /** The colour of the card that grants it, if that is shown. */
-  colourOf(permit: Permit): Colour | undefined;
 }
 
 const USUAL: readonly Verb[] = ['get', 'list', 'create', 'delete'];
 
 export const cellId = (row: string, verb: Verb): string => `cell/${row}/${verb}`;
 
-export function addGrid(sheet: Sheet, { area, title, rows: all, mostRows, colourOf }: Grid): void {
+export function addGrid(sheet: Sheet, { area, title, rows: all, mostRows }: Grid): void {
   const pages = Math.max(1, Math.ceil(all.length / mostRows));
   const page = Number(sheet.choice('page') ?? 0) % pages;
   const rows = all.slice(page * mostRows, (page + 1) * mostRows);
   const isGranted = (verb: Verb): boolean => all.some(({ permits }) => permits[verb] !== undefined);
   const wanted = VERBS.filter((verb) => USUAL.includes(verb) || isGranted(verb));
   const verbs = fewOf(wanted, sheet.by(7, 4), (verb) => USUAL.includes(verb));
-  const width = Math.min(sheet.by(110, 72), (area.width - 150) / verbs.length);
+  const width = Math.min(sheet.by(170, 72), (area.width - 150) / verbs.length);
   const [left, top] = [right(area) - 10 - width * verbs.length, area.y + 100];
   const height = Math.min(94, (bottom(area) - 8 - top) / Math.max(1, rows.length));
   sheet.backdrop('table', [
@@ -67,14 +65,7 @@ export function addGrid(sheet: Sheet, { area, title, rows: all, mostRows, colour
     sheet.add(`row/${id}`, words, { tooltip: name, ...head });
     for (const [j, verb] of verbs.entries()) {
       const permit = permits[verb];
-      addCell(
-        sheet,
-        cellId(id, verb),
-        inset(rect(left + j * width, y, width, height), 4),
-        permit,
-        permit && colourOf(permit),
-        cell(verb),
-      );
+      addCell(sheet, cellId(id, verb), inset(rect(left + j * width, y, width, height), 4), permit, cell(verb));
     }
   }
   if (pages > 1)
@@ -90,21 +81,14 @@ export function addGrid(sheet: Sheet, { area, title, rows: all, mostRows, colour
     });
 }
 
-function addCell(
-  sheet: Sheet,
-  id: string,
-  area: Rect,
-  permit: Permit | undefined,
-  colour: Colour | undefined,
-  options: BoxOptions,
-): void {
+function addCell(sheet: Sheet, id: string, area: Rect, permit: Permit | undefined, options: BoxOptions): void {
   const isTried = sheet.choice('cell') === id;
-  const [at, ink] = [centre(area), permit?.isByName ? GOOD : colour === undefined ? INVERSE : ON_APP];
+  const [at, ink] = [centre(area), permit?.isByName ? GOOD : INVERSE];
   const outline = isTried && { stroke: permit === undefined ? BAD : INK, strokeWidth: 4 };
   const drawing = [
     box(area, {
       radius: 12,
-      fill: permit === undefined ? SURFACE : permit.isByName ? GOOD_SURFACE : (colour ?? GOOD),
+      fill: permit === undefined ? SURFACE : permit.isByName ? GOOD_SURFACE : GOOD,
       isSmooth: true,
       ...outline,
     }),

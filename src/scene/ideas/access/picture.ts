@@ -1,19 +1,19 @@
-/** Who may do what: Roles tick cells of a table, and whatever is not ticked is forbidden. */
+/** Who may do what: one request as the API server checks it, or a table in which whatever is not ticked is forbidden. */
 import type { Identity, Permits, Resource, Verb } from '../../../model/pictures/access.ts';
 import { VERBS } from '../../../model/pictures/access.ts';
 import { SOFT } from '../../colours.ts';
 import { shorten, textWidth } from '../../drawing/measure.ts';
 import { bottom, centre, point, type Rect, rect, right } from '../../geometry.ts';
-import { button, choosing, segments } from '../kit/controls.ts';
+import { button, choosing } from '../kit/controls.ts';
 import { GLYPHS } from '../kit/glyphs.ts';
-import { fewOf } from '../kit/pods.ts';
 import type { Picture, Sheet } from '../kit/sheet.ts';
 import { SMALL, text } from '../kit/type.ts';
 import { addOutcome, trying } from './attempt.ts';
+import { holdsIn } from './bindings.ts';
+import { drawCheck } from './check.ts';
 import { EXAMPLES } from './examples.ts';
 import { addGrid, cellId, type Row } from './grid.ts';
 import { identityOf, isSystem, keyOfIdentity, namespacesFor } from './identities.ts';
-import { addIdentity, addRoles, colourOfCard, holdsIn } from './roles.ts';
 import { TEXT } from './text.ts';
 
 export const picture: Picture = { draw, speed: 1, examples: EXAMPLES };
@@ -34,35 +34,34 @@ function draw(sheet: Sheet): void {
   if (who === undefined) return;
   const namespaces = namespacesFor(sheet, who);
   const namespace = namespaces.find((one) => one === sheet.choice('namespace')) ?? (namespaces[0] as string);
-  const mode = sheet.choice('mode') ?? (sheet.subject?.startsWith('Namespace/') ? 'all' : 'one');
+  const mode = sheet.choice('mode') ?? (sheet.subject?.startsWith('Namespace/') ? 'all' : 'check');
   const access = sheet.ask('access', { who, namespace });
   if (access === null) sheet.lacks(TEXT.noServer);
+  if (mode === 'check') {
+    drawCheck(sheet, who, access ?? undefined, namespaces);
+    return;
+  }
   const entries = (access?.rows ?? []).map((row) => ({ who, ...row }));
-  const table =
-    mode === 'all'
-      ? sheet.by(rect(8, 8, 944, 436), rect(4, 4, 472, 508))
-      : sheet.by(rect(330, 8, 622, 436), rect(4, 186, 472, 326));
+  const table = sheet.by(rect(8, 8, 944, 436), rect(4, 4, 472, 508));
   if (mode === 'all') drawHolders(sheet, entries, namespace, table);
   else {
     const roles = access?.roles ?? [];
-    const shown = fewOf(roles, sheet.by(3, 2), (role) => holdsIn(role, namespace));
-    addRoles(sheet, addIdentity(sheet, who), shown, roles.length - shown.length, namespace);
     addGrid(sheet, {
-      ...{ area: table, title: TEXT.may, mostRows: sheet.by(5, 4) },
+      ...{ area: table, title: TEXT.may, mostRows: 6 },
       rows: entries.map((entry) => rowOf(sheet, entry, namespace, entry.resource.name, {})),
-      colourOf: ({ binding }) => colourOfCard(shown.findIndex((one) => one.binding === binding)),
     });
     const rest = roles.every((role) => holdsIn(role, namespace)) ? TEXT.rest : TEXT.restElsewhere;
     sheet.say(TEXT.lead(TEXT.kinds[who.kind], who.name, namespace), rest);
   }
   addNamespaces(sheet, namespaces, namespace, table);
-  const modes = (['one', 'all'] as const).map((id) => ({
-    id,
-    caption: TEXT.modes[id],
-    isChosen: id === mode,
-    action: choosing('mode', id),
-  }));
-  segments(sheet, 'mode', rect(8, sheet.height - 54, 300, 50), modes);
+  const y = sheet.height - 29;
+  const other = mode === 'all' ? 'one' : 'all';
+  const back = button(sheet, 'mode/check', point(8, y), TEXT.modes.check, choosing('mode', 'check'), {
+    align: 'start',
+  });
+  button(sheet, `mode/${other}`, point(right(back) + 8, y), TEXT.modes[other], choosing('mode', other), {
+    align: 'start',
+  });
 }
 
 /** It also draws the outcome, if one of its cells is the one that was tried. */
@@ -113,7 +112,6 @@ function drawHolders(sheet: Sheet, entries: readonly Entry[], namespace: string,
     title: TEXT.whoMay(resource.name),
     rows: isFolded ? rows.slice(0, own) : rows,
     mostRows: sheet.by(6, 8),
-    colourOf: () => undefined,
   });
   if (holders?.length === 0)
     sheet.add('nobody', text(centre(table), TEXT.nobody, { width: 440, lines: 2, colour: SOFT }));

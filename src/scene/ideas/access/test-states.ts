@@ -8,30 +8,29 @@ function tried(reader: Reader, cell: RegExp, answer: 'yes' | 'no'): Reader {
 }
 
 export const STATES: States = {
-  'an account that may only read': (reader) => reader.example().until(/Role reader.*may do what is ticked/),
-  'a request is forbidden': (reader) =>
-    tried(reader.example(), /pods\/delete/, 'no').until(/Forbidden: nothing grants it in this namespace/),
-  'it is granted, and two Roles add up': (reader) =>
-    reader
-      .example()
-      .press(/pods\/delete/)
-      .press('grant')
-      .until(/Allowed: delete-pods grants it/),
+  'a bound Role allows a request': (reader) => tried(reader.example(), /list-pods/, 'yes').until(/Allowed.*grants it/),
+  'a Role that is not bound grants nothing': (reader) =>
+    tried(reader.example(), /delete-pods/, 'no').until(/Forbidden.*does not list it.*not bound/),
+  'it is bound, and two Roles add up': (reader) =>
+    tried(reader.example().press(/bind\/restarter/), /delete-pods/, 'yes').until(/Allowed.*restarter.*grants it/),
+  'a binding is deleted': (reader) =>
+    tried(reader.example().press(/bind\/reader/), /list-pods/, 'no').until(/Forbidden/),
   'another namespace': (reader) =>
-    tried(reader.example('two').press('namespace'), /pods\/get/, 'no').until(/Forbidden.*only in its own namespace/),
+    tried(reader.example('two').press('namespace'), /list-pods/, 'no').until(/Forbidden.*only in its own namespace/),
   'a ClusterRole through a RoleBinding': (reader) =>
-    tried(reader.example('local').press('namespace'), /pods\/list/, 'no').until(/ClusterRole reader via RoleBinding/),
+    tried(reader.example('local').press('namespace'), /list-pods/, 'no').until(/only in shop ClusterRole reader/),
   'a ClusterRole through a ClusterRoleBinding': (reader) =>
-    tried(reader.example('global').press('namespace'), /pods\/list/, 'yes').until(/in all namespaces.*Allowed: reader/),
+    tried(reader.example('global').press('namespace'), /list-pods/, 'yes').until(/Allowed.*in all namespaces/),
+  'a cell of the table is granted': (reader) =>
+    tried(reader.example('two').press('table'), /secrets\/get/, 'no')
+      .press('grant')
+      .until(/Allowed: get-secrets grants it/),
   'who may do this': (reader) =>
     reader
       .example('two')
+      .press('table')
       .press('mode/all')
-      .until(/^(?!.*system:).*Who may use pods.*support/),
-  'the built-in accounts': (reader) =>
-    reader
-      .example('two')
-      .press('mode/all')
+      .until(/^(?!.*system:).*Who may use pods.*robot/)
       .press('built-in')
-      .until(/support.*system:/),
+      .until(/robot.*system:/),
 };

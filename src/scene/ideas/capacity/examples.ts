@@ -25,8 +25,9 @@ const example = (name: keyof typeof TEXT.examples, tenants: readonly object[], r
 
 const STOCK = asking('stock', { cpu: '3', memory: '2Gi' }, on('kind-worker'));
 const DATABASE = asking('database', { cpu: '2400m', memory: '3Gi' }, on('kind-worker2'));
-const URGENT = { apiVersion: 'scheduling.k8s.io/v1', kind: 'PriorityClass', metadata: { name: 'urgent' }, value: 1000 };
-const SLOW_TO_STOP = { terminationGracePeriodSeconds: 10 };
+const priority = (name: string, value: number): object => ({
+  ...{ apiVersion: 'scheduling.k8s.io/v1', kind: 'PriorityClass', metadata: { name }, value },
+});
 
 export const EXAMPLES: readonly Example[] = [
   example('cpu', [STOCK, DATABASE], { cpu: '2250m', memory: '1Gi' }),
@@ -45,7 +46,12 @@ export const EXAMPLES: readonly Example[] = [
   example('unreserved', [STOCK, asking('report', {}, on('kind-worker2'))], { cpu: '2' }),
   example(
     'preemption',
-    [URGENT, STOCK, asking('database', { cpu: '2400m' }, { ...on('kind-worker2'), ...SLOW_TO_STOP })],
+    [
+      priority('urgent', 1000),
+      priority('important', 500),
+      STOCK,
+      asking('database', { cpu: '2400m' }, { ...on('kind-worker2'), priorityClassName: 'important' }),
+    ],
     { cpu: '2250m' },
   ),
 ];

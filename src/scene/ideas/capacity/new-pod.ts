@@ -25,9 +25,10 @@ export function addNewPod(sheet: Sheet, room: Room): void {
   const isPlaced = Boolean(pod?.spec.nodeName) && !room.isDragged;
   const isStuck = !room.isDragged && !isPlaced && decision?.message !== undefined;
   const request = asked === 0 ? TEXT.asksNothing : TEXT.asks(amountText(resource, asked));
-  const style = { width: sheet.by(740, 456), size: BODY + 2, isBold: true, align: 'start' } as const;
+  const rank = pod?.spec.priority ? [[TEXT.ranked(TEXT.newPod, pod.spec.priority)]] : [];
+  const style = { width: sheet.by(730, 456), size: sheet.by(28, BODY + 2), isBold: true, align: 'start' } as const;
   sheet.add('request-text', text(point(LEFT, sheet.by(26, 66)), request, style));
-  const status = isPlaced ? [[TEXT.hasNode]] : isStuck ? [[TEXT.pending], ['Pending']] : [];
+  const status = isPlaced ? [...rank, [TEXT.hasNode]] : isStuck ? [[TEXT.pending], ['Pending']] : [];
   const inner = { ...area, width: area.width - 20 };
   sheet.add(
     'new-pod',
@@ -100,9 +101,9 @@ function resize(room: Room): Act {
 
 /** Offers a PriorityClass to a pod that waits, and says whether it did. */
 function addPriority(sheet: Sheet, { app, pod, isDragged }: Room, low: number): boolean {
-  const higher = ownObjects<PriorityClass>(sheet, 'PriorityClass').find(
-    ({ value, metadata }) => !metadata.name.startsWith('system-') && value > (pod?.spec.priority ?? 0),
-  );
+  const higher = ownObjects<PriorityClass>(sheet, 'PriorityClass')
+    .sort((one, other) => other.value - one.value)
+    .find(({ value, metadata }) => !metadata.name.startsWith('system-') && value > (pod?.spec.priority ?? 0));
   if (higher === undefined || pod === undefined || pod.spec.nodeName || isDragged) return false;
   const act = patch(app.key, { spec: { template: { spec: { priorityClassName: higher.metadata.name } } } });
   const at = sheet.by(point(950, low - 32), point(LEFT, 24));

@@ -1,7 +1,19 @@
 /** A node as a length: the pods' reservations in a row, the new pod in the gap after them, and below what is really used. */
 import { splitKey } from '../../../model/keys.ts';
 import { keyOfObject } from '../../apps.ts';
-import { BAD, BAD_SURFACE, GOOD, INK, mix, ON_APP, OUTLINE, SOFT, SYSTEM_COLOUR, TRACK } from '../../colours.ts';
+import {
+  BAD,
+  BAD_SURFACE,
+  GOOD,
+  INK,
+  mix,
+  ON_APP,
+  OUTLINE,
+  SOFT,
+  SURFACE,
+  SYSTEM_COLOUR,
+  TRACK,
+} from '../../colours.ts';
 import { bottom, centre, type Point, point, type Rect, rect, right } from '../../geometry.ts';
 import type { Colour, TextMark } from '../../scene.ts';
 import { podLabel } from '../../status.ts';
@@ -39,6 +51,10 @@ export function fitting(area: Rect, colour: Colour, ...choices: readonly (readon
   return roomy.find((marks) => marks.length > 0 && marks.every(({ whole }) => whole === undefined)) ?? [];
 }
 
+/** Whether one of the user's pods has a priority, which then decides who is pushed out. */
+const isRanked = ({ nodes }: Room): boolean =>
+  nodes.some(({ tenants }) => tenants.some(({ app, pod }) => !app?.isSystem && pod.spec.priority));
+
 export function addRow(sheet: Sheet, room: Room, node: NodeRoom, top: number, height: number): void {
   const length = lengthIn(sheet, room);
   const area = rect(LEFT - 6, top, Math.max(150, length(node.size) + 12), height);
@@ -50,7 +66,7 @@ export function addRow(sheet: Sheet, room: Room, node: NodeRoom, top: number, he
     if (node.name.length < 16 || area.width > 600)
       sheet.add(`size/${node.name}`, text(at, amountText(room.resource, node.size), style));
   }
-  if (node === room.nodes[0] && area.width > 600 && node.name.length < 22)
+  if (node === room.nodes[0] && area.width > 600 && node.name.length < 22 && !isRanked(room))
     addSystem(sheet, room, node, point(right(area) - 350, bottom(area) - BAR_HEIGHT / 2));
   const lane = rect(LEFT, top + 7, length(node.size), height - BAR_HEIGHT - USE_HEIGHT - 11);
   let x = LEFT;
@@ -91,18 +107,21 @@ function addVictim(sheet: Sheet, { decision }: Room, node: NodeRoom, area: Rect)
   const key = `Pod/${victims[0].pod}`;
   const more = victims.length > 1 ? ` +${victims.length - 1}` : '';
   const name = TEXT.pod(appOf(sheet, key)?.object.metadata.name ?? splitKey(key).name) + more;
-  const choices = [[name, TEXT.lowerPriority, TEXT.deleted], [name, TEXT.deleted], [TEXT.deleted]];
+  const choices = [[name, TEXT.lowest(victims[0].priority), TEXT.deleted], [name, TEXT.deleted], [TEXT.deleted]];
   const marks = [box(area, { radius: 12, fill: BAD_SURFACE, stroke: BAD }), fitting(area, BAD, ...choices)];
   sheet.add(`victim/${node.name}`, marks, { label: `${name}: ${TEXT.deleted}` });
 }
 
-function addBlock(sheet: Sheet, { resource }: Room, { pod, app, reserved }: Tenant, area: Rect, isNew = false): void {
+function addBlock(sheet: Sheet, room: Room, { pod, app, reserved }: Tenant, area: Rect, isNew = false): void {
   const isLeaving = pod.metadata.deletionTimestamp !== undefined;
   const colour = app?.colour ?? SYSTEM_COLOUR;
-  const [key, amount] = [keyOfObject(pod), amountText(resource, reserved)];
+  const [key, amount] = [keyOfObject(pod), amountText(room.resource, reserved)];
   const name = isLeaving ? TEXT.leaving : isNew ? TEXT.newPod : TEXT.pod(app?.object.metadata.name ?? '');
   const fill = isLeaving ? TRACK : isNew ? colour : mix(colour, app?.isSystem ? 100 : 45, '#ffffff');
-  const choices = [[name, TEXT.reserves(amount)], [name, amount], [TEXT.reserves(amount)], [amount]];
+  const short = isNew ? name : (app?.object.metadata.name ?? '');
+  const ranked =
+    isRanked(room) && !isLeaving ? [[TEXT.ranked(short, pod.spec.priority ?? 0), TEXT.reserves(amount)]] : [];
+  const choices = [...ranked, [name, TEXT.reserves(amount)], [name, amount], [TEXT.reserves(amount)], [amount]];
   sheet.add(
     key,
     [
@@ -130,11 +149,11 @@ function addTrial(sheet: Sheet, room: Room, node: NodeRoom, gap: Rect, wanted: n
   sheet.add(
     `gap/${node.name}`,
     [
-      box(inside, { radius: 12, fill: washed(room.app.colour) }),
+      box(inside, { radius: 12, fill: isTooLarge ? SURFACE : washed(room.app.colour) }),
       isTooLarge && box(outside, { radius: 12, fill: BAD_SURFACE }),
       width > 0 && box({ ...gap, width }, { radius: 12, stroke: isTooLarge ? BAD : GOOD, isDashed: true }),
       isTooLarge
-        ? fitting(inside, ON_APP, [TEXT.free, free], [free], [TEXT.free])
+        ? fitting(inside, INK, [TEXT.free, free], [free], [TEXT.free])
         : fitting(inside, ON_APP, [TEXT.newPod]),
       isTooLarge && fitting(outside, BAD, [TEXT.over, amountText(room.resource, room.asked - node.free)], [TEXT.over]),
     ],

@@ -21,5 +21,5 @@ export const STATES: States = {
     reader
       .example('preemption')
       .press('priority')
-      .until(/Pod stock.*deleted.*Took its place/),
+      .until(/Pod stock only priority 0 deleted.*Took its place.*database, priority 500/),
 };

@@ -1,11 +1,13 @@
 /** Three callers, each further away, and the gate through which each gets in or at which it is turned away. */
+
 import type { Service } from '../../../model/api/generated/types.ts';
 import { keyOfObject } from '../../apps.ts';
 import { BAD, BRAND, GOOD, INK, mix, SOFT, SURFACE, WARN } from '../../colours.ts';
 import { type Point, point } from '../../geometry.ts';
-import { GOOD_SURFACE, SERVICE } from '../kit/colours.ts';
+import { GOOD_SURFACE, NODE_BAR, ON_NODE_BAR, SERVICE } from '../kit/colours.ts';
 import { GLYPHS } from '../kit/glyphs.ts';
-import { around, box, curve, line, shifted } from '../kit/marks.ts';
+import { around, box, curve, disc, line, shifted } from '../kit/marks.ts';
+import { LAMP_ON } from '../kit/nodes.ts';
 import { addPod, appTile, tile } from '../kit/pods.ts';
 import { badge, cross, person, pipe, serviceSign, thinLine, tick } from '../kit/shapes.ts';
 import type { Sheet } from '../kit/sheet.ts';
@@ -157,6 +159,7 @@ function addGate(
   const [width, height] = sheet.by(WIDE, NARROW).gateSize;
   const title = isPending ? (hasCloud(sheet) ? TEXT.creating : TEXT.noCloud) : isDirect ? TEXT.byDns : TEXT.gate[name];
   const detail = isPending ? '<pending>' : isDirect ? 'headless' : name === 'node' ? `:${address}` : address;
+  const nodes = name === 'node' && !sheet.isNarrow ? sheet.state.machineNames().slice(0, 2) : [];
   const corner = shifted(at, -width / 2 + sheet.by(0, 16), sheet.by(0, -height / 2));
   const paint = isPending
     ? { fill: SURFACE, stroke: SOFT, isDashed: true }
@@ -171,7 +174,16 @@ function addGate(
         lines: 2,
         isBold: true,
       }),
-      text(shifted(at, sheet.by(6, 0), 30), detail, { width: width - 6, colour: SOFT, isName: true }),
+      nodes.length === 0 &&
+        text(shifted(at, sheet.by(6, 0), 30), detail, { width: width - 6, colour: SOFT, isName: true }),
+      nodes.map((node, i) => {
+        const place = shifted(at, (i - (nodes.length - 1) / 2) * 108, 27);
+        return [
+          box(around(place, 102, 28), { radius: 8, fill: NODE_BAR }),
+          disc(shifted(place, -40), 5, { fill: sheet.state.machine(node)?.powered ? LAMP_ON : NODE_BAR }),
+          text(shifted(place, 8), detail, { width: 82, colour: ON_NODE_BAR, isName: true }),
+        ];
+      }),
       isIn ? tick(corner) : isPending && hasCloud(sheet) ? badge(corner, GLYPHS.hourglass, WARN) : cross(corner),
     ],
     { label: `${title}: ${detail}` },

@@ -8,7 +8,7 @@ import { attemptOf, doing, patch } from '../kit/acts.ts';
 import { button, choosing, note, segments, wasTried } from '../kit/controls.ts';
 import type { Picture, Sheet } from '../kit/sheet.ts';
 import { serviceSubject } from '../kit/subjects.ts';
-import { named, TITLE, text } from '../kit/type.ts';
+import { captioned, named, TITLE, text } from '../kit/type.ts';
 import { EXAMPLES } from './examples.ts';
 import { addGates } from './gates.ts';
 import { addNodes, nodesToShow } from './nodes.ts';
@@ -31,7 +31,7 @@ function draw(sheet: Sheet): void {
   else drawGates(sheet, service);
 }
 
-const stripOf = (sheet: Sheet) => sheet.by(rect(176, 16, 440, 56), rect(4, 4, 472, 50));
+const stripOf = (sheet: Sheet) => sheet.by(rect(270, 16, 420, 56), rect(4, 4, 472, 50));
 
 function drawGates(sheet: Sheet, service: Service): void {
   const [key, { name }, type] = [keyOfObject(service), service.metadata, service.spec?.type ?? 'ClusterIP'];
@@ -46,7 +46,10 @@ function drawGates(sheet: Sheet, service: Service): void {
     );
   else {
     if (!sheet.isNarrow)
-      sheet.add('type-name', text(point(12, 44), TEXT.type, { width: 156, size: TITLE, isBold: true, align: 'start' }));
+      sheet.add(
+        'type-name',
+        captioned(point(12, 44), TEXT.question, TEXT.type, { width: 250, size: 28, align: 'start' }),
+      );
     const choices = TYPES.map((one) => ({
       id: one,
       caption: one,

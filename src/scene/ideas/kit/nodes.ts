@@ -13,7 +13,8 @@ import { TEXT } from './text.ts';
 import { named } from './type.ts';
 
 export const BAR_HEIGHT = 46;
-const [LAMP_ON, LAMP_WRONG, ON_BAR_SOFT] = ['#62e08a', '#ff8a75', '#c4cdd8'];
+export const LAMP_ON = '#62e08a';
+const [LAMP_WRONG, ON_BAR_SOFT] = ['#ff8a75', '#c4cdd8'];
 
 export interface NodeOptions extends BoxOptions {
   /** The reader can pull its plug. */

@@ -125,7 +125,7 @@ export function resultOf({ status, failure, end }: PastRequest): string {
 export const isGood = ({ status }: PastRequest): boolean => status !== undefined && status < 400;
 
 /** Sends the same requests to another address: a stream goes on, and a pod's command is typed again. */
-function sendingTo(url: string, sender: string, { users, requests }: Traffic): Act {
+export function sendingTo(url: string, sender: string, { users, requests }: Traffic): Act {
   const to = /^https?:\/\//.test(url) ? url : `http://${url}`;
   if (users !== undefined || requests.length === 0 || !sender.startsWith('Pod/')) {
     const { name, perSecond } = users?.isScript ? ({} as Partial<UsersView['spec']>) : (users?.spec ?? {});

@@ -103,6 +103,9 @@ export function addPods(sheet: Sheet, selection: Selection, shown: Shown, asked:
   for (const [i, pod] of shown.others.entries()) add(pod, outside.cells[i] as Rect);
   if (isService) addPipes(sheet, selection, places);
   else addHint(sheet, inside, chips.length, shown.matching.length);
+  const last = outside.cells[shown.others.length - 1];
+  if (isService && spare !== undefined && !selection.isPreview && last !== undefined && !sheet.isNarrow)
+    note(sheet, 'relabel', point(centre(last).x, 222), TEXT.tryRelabel, { side: 'above', width: 300 });
 }
 
 function addLabelled(sheet: Sheet, selection: Selection, pod: Pod, cell: Rect, chips: readonly Requirement[]): Point {
@@ -117,6 +120,8 @@ function addLabelled(sheet: Sheet, selection: Selection, pod: Pod, cell: Rect, c
   const replaces = [...selection.matching, ...selection.others].some(
     (one) => isOrphan(one) && one.metadata.generateName === pod.metadata.generateName,
   );
+  const app = sheet.apps.ofPod(pod)?.object.metadata.name ?? '';
+  const usual = app.length <= sheet.by(12, 8) && cell.width > 150 ? app : TEXT.pod;
   const remark = isUnserved
     ? TEXT.notReady
     : isOrphan(pod)
@@ -125,12 +130,12 @@ function addLabelled(sheet: Sheet, selection: Selection, pod: Pod, cell: Rect, c
         ? replaces
           ? TEXT.replacement
           : TEXT.isNew
-        : TEXT.pod;
+        : usual;
   const style = {
     width: sheet.by(cell.width - 16, 126),
     lines: sheet.by(1, 2),
     colour: isUnserved ? WARN : SOFT,
-    isBold: remark !== TEXT.pod,
+    isBold: remark !== usual,
   };
   sheet.add(`remark/${key}`, text(sheet.by(shifted(at, 0, 62), point(404, at.y)), remark, style), { glides: true });
   for (const [i, one] of chips.entries()) {

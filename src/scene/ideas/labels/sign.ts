@@ -1,11 +1,13 @@
 /** The object that selects, with the labels that it asks for. Those of a Service can be dragged away and back. */
+
 import { type Requirement, selectorText } from '../../../model/api/selectors.ts';
+import { splitKey } from '../../../model/keys.ts';
 import { SOFT, SURFACE } from '../../colours.ts';
 import { textWidth } from '../../drawing/measure.ts';
 import { bottom, centre, type Point, point, type Rect, rect, right } from '../../geometry.ts';
 import { patch } from '../kit/acts.ts';
 import { SERVICE, SERVICE_SURFACE } from '../kit/colours.ts';
-import { button, choosing, draggable, note } from '../kit/controls.ts';
+import { button, choosing, draggable, note, wasTried } from '../kit/controls.ts';
 import { boundsOf, box, shifted } from '../kit/marks.ts';
 import type { Sheet } from '../kit/sheet.ts';
 import { named, SMALL, TITLE, text } from '../kit/type.ts';
@@ -94,8 +96,18 @@ export function addSign(sheet: Sheet, selection: Selection, shown: readonly Requ
     const place = sheet.by(point(edge + 4, y), point(edge - 60, y + 19));
     note(sheet, dragName(last), place, TEXT.tryDrag, { side: sheet.by('right', 'below'), width: 300 });
   }
-  if (next !== undefined && !sheet.isNarrow)
-    button(sheet, 'next', point(944, 31), TEXT.next, choosing('selector', next), { align: 'end' });
+  if (sheet.isNarrow) return;
+  // The other selectors are for later.
+  if (
+    next !== undefined &&
+    (!sheet.canAct || !isService || requirements.length + Number(spare !== undefined) < 2 || wasTried(sheet, 'relabel'))
+  )
+    button(sheet, 'next', point(944, 31), TEXT.next(splitKey(next).kind), choosing('selector', next), {
+      align: 'end',
+      width: 296,
+    });
+  else if (isService)
+    sheet.add('question', text(point(800, 36), TEXT.question, { width: 290, lines: 2, size: TITLE, isBold: true }));
 }
 
 function addLabel(

@@ -1,10 +1,12 @@
 import type { Example } from '../../scene.ts';
-import { apply, describedImages, workload } from '../kit/examples.ts';
+import { typed } from '../kit/acts.ts';
+import { apply, describedImages, UNTIL_READY, workload } from '../kit/examples.ts';
 import { TEXT } from './text.ts';
 
 const IMAGES = describedImages(
   { image: 'report:1', cpuMillis: 850 },
   { image: 'shop:1', memoryMiB: 30, leakMiBPerMinute: 180 },
+  { image: 'shop:3', cpuMillis: 600, memoryMiB: 150 },
   { image: 'database:1', memoryMiB: 500 },
   { image: 'cache:1', memoryMiB: 450 },
   { image: 'shop:2', memoryMiB: 150, leakMiBPerMinute: 600 },
@@ -18,7 +20,30 @@ const pod = (name: string, image: string, resources: object): object => ({
   spec: { containers: [{ name, image, resources }] },
 });
 
+/** The kubelet does not lower the memory limit of a running container below its use, so this one restarts for that. */
+const STEADY = {
+  ...{ apiVersion: 'v1', kind: 'Pod', metadata: { name: 'shop' } },
+  spec: {
+    containers: [
+      {
+        ...{ name: 'shop', image: 'shop:3' },
+        resources: { requests: { cpu: '100m', memory: '32Mi' }, limits: { cpu: '1', memory: '224Mi' } },
+        resizePolicy: [{ resourceName: 'memory', restartPolicy: 'RestartContainer' }],
+      },
+    ],
+  },
+};
+/** A node begins to record its containers' use at the first change. */
+const FIRST_CHANGE = typed(
+  `kubectl patch pod shop --subresource resize -p '{"spec":{"containers":[{"name":"shop","resources":{"limits":{"cpu":"900m"}}}]}}'`,
+);
+
 export const EXAMPLES: readonly Example[] = [
+  {
+    name: 'steady',
+    title: TEXT.examples.steady,
+    steps: [apply(IMAGES, STEADY), UNTIL_READY, FIRST_CHANGE, { waitMs: 70_000 }],
+  },
   {
     ...{ name: 'limits', title: TEXT.examples.limits },
     steps: [

@@ -12,9 +12,9 @@ import { box, line, shifted } from '../kit/marks.ts';
 import { addNode } from '../kit/nodes.ts';
 import { addPod, fewOf } from '../kit/pods.ts';
 import { takesRoom } from '../kit/scheduling.ts';
-import { cross } from '../kit/shapes.ts';
+import { cross, part } from '../kit/shapes.ts';
 import type { Sheet } from '../kit/sheet.ts';
-import { BODY, captioned, TITLE, text } from '../kit/type.ts';
+import { BODY, TITLE, text } from '../kit/type.ts';
 import { TEXT } from './text.ts';
 
 const MOST_ROWS = 3;
@@ -45,14 +45,14 @@ export function addFullNode(sheet: Sheet, name: string): void {
   let x = gauge.x;
   const parts = [[rest, SYSTEM_COLOUR] as const, ...pods.map((pod) => [usedBy(pod), colourOf(pod)] as const)].map(
     ([amount, fill]) => {
-      const part = rect(
+      const piece = rect(
         x,
         gauge.y,
         Math.max(0, Math.min((gauge.width * amount) / size, right(gauge) - x)),
         gauge.height,
       );
-      x += part.width;
-      return box(part, { radius: 6, fill, isSmooth: true });
+      x += piece.width;
+      return box(piece, { radius: 6, fill, isSmooth: true });
     },
   );
   const words = TEXT.nodeMemory(amountText('memory', Math.min(total, size)), amountText('memory', size));
@@ -84,27 +84,36 @@ export function addFullNode(sheet: Sheet, name: string): void {
         text(point(right(gauge), tray.y + 20), TEXT.threshold, { width: 240, align: 'end', colour: BAD, isBold: true }),
     ]);
   }
-  const pitch = sheet.by(118, 160);
+  const pitch = sheet.by(96, 160);
   for (const [i, pod] of pods.entries())
     addRow(sheet, pod, usedBy(pod), size, rect(gauge.x, gauge.y + 72 + i * pitch, gauge.width, pitch - 12));
   const evicted = all.filter(wasEvicted).length;
+  if (!sheet.isNarrow) {
+    const options = { job: TEXT.kubelet, mode: evicted > 0 ? 'acting' : 'idle' } as const;
+    sheet.add('kubelet', part(rect(gauge.x, 420, gauge.width, 58), 'kubelet', 'kubelet', options));
+  }
   sheet.say(TEXT.nodeLead(evicted, shortHost(name)), TEXT.nodeRest);
 }
 
 function addRow(sheet: Sheet, pod: Pod, used: number, size: number, area: Rect): void {
   const [key, isEvicted] = [keyOfObject(pod), wasEvicted(pod)];
   const reserved = requestsOf(pod).memoryBytes;
-  const at = point(area.x + 38, area.y + sheet.by(50, 38));
+  const at = point(area.x + 38, area.y + 38);
   addPod(sheet, pod, at, 72, isEvicted ? { tile: { state: 'gone' } } : {});
   const qos = pod.status?.qosClass ? TEXT.qos(pod.status.qosClass) : '';
   const promise = reserved === 0 ? TEXT.reservesNothing : TEXT.reserves(amountText('memory', reserved));
-  sheet.add(`promise/${key}`, captioned(shifted(at, 50), promise, qos, { width: sheet.by(240, 340), align: 'start' }));
+  sheet.add(
+    `promise/${key}`,
+    text(shifted(at, 50), promise, { width: sheet.by(240, 340), size: BODY, isBold: true, align: 'start' }),
+    { label: `${promise}, ${qos}`, tooltip: qos },
+  );
   const lane = sheet.by(rect(area.x + 340, at.y - 26, area.width - 340, 52), rect(area.x, at.y + 48, area.width, 52));
   const middle = lane.y + lane.height / 2;
   if (isEvicted) {
+    const over = usedAtEviction(pod) - reserved;
     sheet.add(`use/${key}`, [
       cross(point(lane.x + 20, middle), 19),
-      text(point(lane.x + 50, middle), TEXT.evicted, {
+      text(point(lane.x + 50, middle), over > 0 ? TEXT.evictedOver(amountText('memory', over)) : TEXT.evicted, {
         width: lane.width - 52,
         lines: 2,
         size: BODY + 2,

@@ -1,6 +1,8 @@
 /** Too much CPU slows a container down, too much memory kills it, and a full node evicts pods. */
+
 import { splitKey } from '../../../model/keys.ts';
 import { rect } from '../../geometry.ts';
+import { addQuestion } from '../kit/question.ts';
 import type { Picture, Sheet } from '../kit/sheet.ts';
 import { addChart, WINDOW_MS } from './charts.ts';
 import { EXAMPLES } from './examples.ts';
@@ -19,8 +21,9 @@ function draw(sheet: Sheet): void {
   const cpu = chartedFor(sheet, 'cpu');
   const memory = cpu && chartedFor(sheet, 'memory', cpu.pod);
   if (cpu === undefined || memory === undefined) return;
-  addChart(sheet, cpu, sheet.by(rect(8, 4, 450, 532), rect(6, 0, 470, 322)));
-  addChart(sheet, memory, sheet.by(rect(504, 4, 450, 532), rect(6, 336, 470, 322)));
+  if (!sheet.isNarrow) addQuestion(sheet, TEXT.question);
+  addChart(sheet, cpu, sheet.by(rect(8, 48, 450, 488), rect(6, 0, 470, 322)));
+  addChart(sheet, memory, sheet.by(rect(504, 48, 450, 488), rect(6, 336, 470, 322)));
   const since = sheet.state.now - WINDOW_MS;
   sheet.say(TEXT.cpuSentence(conditionOf(cpu, since)), TEXT.memorySentence(conditionOf(memory, since)));
 }

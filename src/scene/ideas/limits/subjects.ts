@@ -50,6 +50,6 @@ export function conditionOf({ resource, steps, limit }: Charted, since: number):
   if (!last.isRunning)
     return kill && !steps.some(({ at, isRunning }) => isRunning && at > kill.at) ? 'killed' : 'stopped';
   if (resource === 'cpu' && last.cpuLimit > 0 && last.wantedMillis > last.cpuLimit) return 'throttled';
-  if (kill && kill.at > since) return 'restarted';
+  if (kill && kill.at > since && limit <= kill.memoryLimit) return 'restarted';
   return limit > 0 ? 'within' : 'unlimited';
 }

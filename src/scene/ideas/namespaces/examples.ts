@@ -29,7 +29,7 @@ const calling = (name: string, ...more: readonly object[]): Example['steps'] => 
 ];
 
 export const EXAMPLES: readonly Example[] = [
-  { name: 'twins', title: TEXT.examples.twins, steps: calling('shop') },
+  { name: 'twins', title: TEXT.examples.twins, steps: calling('shop', ...app('stock', 'prod')) },
   { name: 'unknown', title: TEXT.examples.unknown, steps: calling('stock', ...app('stock', 'prod')) },
   {
     name: 'quota',

@@ -1,13 +1,14 @@
 import type { States } from '../testing/reader.ts';
 
 export const STATES: States = {
-  'a short name stays in its namespace': (reader) => reader.example().until(/shop .dev.svc.cluster.local found/),
+  'a short name stays in its namespace': (reader) =>
+    reader.example().until(/shop .dev.svc.cluster.local.*Service shop in dev/),
   'the search list leads to the other one': (reader) =>
     reader
       .example()
-      .set('url', 'shop.prod')
-      .until(/shop.prod .dev.svc.cluster.local not found shop.prod .svc.cluster.local found/),
-  'a name is not found': (reader) => reader.example('unknown').until(/stock unknown.*Unknown host/),
+      .press('name/shop.prod')
+      .until(/shop.prod .dev.svc.cluster.local shop.prod .svc.cluster.local.*Service shop in prod/),
+  'a name is not found': (reader) => reader.example('unknown').until(/stock .dev.svc.*Unknown host/),
   'with its namespace it is': (reader) =>
     reader
       .example('unknown')

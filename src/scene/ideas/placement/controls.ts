@@ -5,7 +5,7 @@ import { shortHost } from '../../../model/short-host.ts';
 import { SOFT } from '../../colours.ts';
 import { centre, point, type Rect, rect } from '../../geometry.ts';
 import { doing, patch, scale } from '../kit/acts.ts';
-import { button, note, segments, toggle } from '../kit/controls.ts';
+import { button, note, segments, toggle, wasTried } from '../kit/controls.ts';
 import { GLYPHS } from '../kit/glyphs.ts';
 import { fewOf } from '../kit/pods.ts';
 import { isAdjustable } from '../kit/scheduling.ts';
@@ -21,7 +21,7 @@ const changing = ({ app }: Placement, spec: object): Act => patch(app.key, { spe
 
 export function addRules(sheet: Sheet, placement: Placement): void {
   const [first, second] = sheet.by(
-    [rect(10, 4, 370, 110), rect(590, 4, 364, 110)],
+    [rect(8, 40, 370, 110), rect(616, 40, 338, 110)],
     [rect(6, 0, 468, 84), rect(6, 92, 468, 56)],
   ) as [Rect, Rect];
   const { rule, nodes } = placement;
@@ -65,8 +65,11 @@ function addSelector(sheet: Sheet, placement: Placement, rule: Rule & { is: 'sel
       action: doing(changing(placement, { nodeSelector: { [key]: one ?? null } }), 'selector'),
     })),
   );
-  if (value !== undefined && placement.spec?.tolerations?.length && !sheet.isNarrow)
-    note(sheet, 'selector', point(area.x + 50, strip.y + 50), TEXT.tryAny, { side: 'below', width: 200 });
+  if (value === undefined && !placement.nodes.some(taintOf))
+    note(sheet, 'selector', point(strip.x + strip.width - 80, strip.y + 46), TEXT.tryLabel, {
+      side: 'below',
+      width: 170,
+    });
 }
 
 function addFixedRule(sheet: Sheet, rule: Exclude<Rule, { is: 'selector' | 'none' }>, area: Rect): void {
@@ -112,7 +115,7 @@ function addTainting(sheet: Sheet, nodes: readonly Node[], area: Rect): void {
     })),
   );
   if (current === 'NoSchedule' && !sheet.isNarrow)
-    note(sheet, 'effect', point(area.x + 270, strip.y + 50), TEXT.tryEvict, { side: 'below', width: 230 });
+    note(sheet, 'effect', point(area.x + 270, strip.y + 46), TEXT.tryEvict, { side: 'below', width: 230 });
 }
 
 function addToleration(sheet: Sheet, placement: Placement, { key }: Taint, area: Rect): void {
@@ -120,16 +123,17 @@ function addToleration(sheet: Sheet, placement: Placement, { key }: Taint, area:
   const others = all.filter((one) => one.key !== key);
   const isOn = others.length < all.length;
   const act = changing(placement, { tolerations: isOn ? others : [...others, { key, operator: 'Exists' }] });
-  const at = point(area.x, sheet.by(60, centre(area).y));
+  const at = point(area.x, sheet.by(100, centre(area).y));
   toggle(sheet, 'toleration', at, isOn, TEXT.tolerates, doing(act, 'toleration'), area.width);
   if (isOn || placement.rule.is === 'none') return;
-  const target = point(at.x + 30, at.y + sheet.by(26, 24));
+  const target = point(at.x + sheet.by(54, 30), at.y + 24);
   note(sheet, 'toleration', target, TEXT.tryToleration, { side: 'below', width: 170 });
 }
 
 function addScaling(sheet: Sheet, { app, rule }: Placement, area: Rect): void {
+  if (rule.is === 'selector' && rule.value === undefined && !wasTried(sheet, 'selector')) return;
   const replicas = (app.object as Deployment).spec.replicas ?? 1;
-  const at = point(area.x + sheet.by(30, 0), sheet.by(56, centre(area).y));
+  const at = point(area.x + sheet.by(30, 0), sheet.by(116, centre(area).y));
   const options = { isPrimary: true, glyph: GLYPHS.plus, align: 'start', width: 250 } as const;
   const add = button(sheet, 'add', at, TEXT.add, doing(scale(app.key, replicas + 1), 'add'), options);
   if (replicas > 0)

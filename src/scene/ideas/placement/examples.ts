@@ -40,6 +40,15 @@ const TAINT = patch('Node//kind-worker', { spec: { taints: [{ key: 'repair', eff
 
 export const EXAMPLES: readonly Example[] = [
   {
+    ...{ name: 'label', title: TEXT.examples.label },
+    cluster: clusterOf(
+      { labels: { disk: 'hdd' }, cpu: '8' },
+      { labels: { disk: 'hdd' }, cpu: '4' },
+      { labels: { disk: 'ssd' }, cpu: '2' },
+    ),
+    steps: [shop({}, 1, { resources: { requests: { cpu: '500m' } } }), UNTIL_READY],
+  },
+  {
     name: 'rules',
     title: TEXT.examples.rules,
     cluster: DISKS,

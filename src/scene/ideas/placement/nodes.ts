@@ -1,35 +1,52 @@
 /** Each node with its taint as a barrier, its label, the app's pods, and the scheduler's verdict at its door. */
+
 import type { Node, Taint } from '../../../model/api/generated/types.ts';
 import { BAD, GOOD, INK, INVERSE, OUTLINE, SOFT, WARN } from '../../colours.ts';
-import { bottom, centre, type Point, point, type Rect, rect } from '../../geometry.ts';
-import { WARN_SURFACE } from '../kit/colours.ts';
-import { box, curve, line, shifted } from '../kit/marks.ts';
+import { bottom, centre, type Point, point, type Rect, rect, right } from '../../geometry.ts';
+import { doing, patch } from '../kit/acts.ts';
+import { amountText, parseAmount } from '../kit/amounts.ts';
+import { ON_NODE_BAR, WARN_SURFACE } from '../kit/colours.ts';
+import { note } from '../kit/controls.ts';
+import { GLYPHS } from '../kit/glyphs.ts';
+import { boundsOf, box, curve, line, shifted } from '../kit/marks.ts';
 import { addNode, BAR_HEIGHT } from '../kit/nodes.ts';
 import { addMore, addPod, appTile, fewOf, grid, tile } from '../kit/pods.ts';
 import { takesRoom } from '../kit/scheduling.ts';
-import { cross, pill, tick } from '../kit/shapes.ts';
+import { badge, cross, pill, tick } from '../kit/shapes.ts';
 import type { Sheet } from '../kit/sheet.ts';
 import { livesOf } from '../kit/subjects.ts';
-import { BODY, text } from '../kit/type.ts';
+import { BODY, captioned, text } from '../kit/type.ts';
 import { HOSTNAME, type Placement, taintOf, type Verdict, verdictOn } from './rules.ts';
 import { TEXT } from './text.ts';
 
 const BARRIER = 62;
-/** For so long a pod that a taint has evicted is still drawn. */
-const EVICTED_MS = 60_000;
+/** For so long a pod that was deleted or evicted is still drawn. */
+const GONE_MS = 60_000;
 
 export function addPlace(sheet: Sheet, placement: Placement, node: Node, area: Rect, from: Point): void {
   const { name } = node.metadata;
   const verdict = verdictOn(placement, node);
   const taint = taintOf(node);
   addNode(sheet, name, area, verdict.is === 'chosen' ? { outline: GOOD } : {});
+  // Its size is one reason for its score.
+  const cpus = parseAmount('cpu', node.status?.allocatable?.cpu);
+  if (verdict.score !== undefined && area.width > 300 && name.length < 14 && sheet.state.machine(name)?.powered) {
+    const at = point(right(area) - 12, bottom(area) - BAR_HEIGHT / 2);
+    sheet.add(
+      `size/${name}`,
+      text(at, amountText('cpu', cpus), { width: 110, align: 'end', colour: ON_NODE_BAR, isName: true }),
+    );
+  }
   addDoor(sheet, name, verdict, from, point(centre(area).x, area.y - 18));
   const colour = verdict.is === 'refused' ? BAD : GOOD;
   const style = { width: area.width - 14, lines: sheet.by(2, 3), size: sheet.by(BODY + 2, BODY), colour, isBold: true };
   const wordsHeight = sheet.by(60, 80);
-  sheet.add(`verdict/${name}`, text(point(centre(area).x, area.y + 6 + wordsHeight / 2), verdict.words, style), {
-    tooltip: verdict.reasons,
-  });
+  const middle = point(centre(area).x, area.y + 6 + wordsHeight / 2);
+  const words =
+    verdict.score === undefined
+      ? text(middle, verdict.words, style)
+      : captioned(middle, verdict.words, verdict.score, { ...style, lines: 1 });
+  sheet.add(`verdict/${name}`, words, { tooltip: verdict.reasons });
   let [top, low] = [area.y + wordsHeight + 8, bottom(area) - BAR_HEIGHT - 6];
   if (taint) {
     // A pod that was placed before the taint was set has not passed it.
@@ -51,61 +68,76 @@ function addDoor(sheet: Sheet, name: string, { is }: Verdict, from: Point, to: P
 function addBarrier(sheet: Sheet, name: string, { key, effect }: Taint, area: Rect, isOpen: boolean): void {
   const isRoomy = area.width > 270;
   const short = key.slice(key.lastIndexOf('/') + 1);
-  const meaning = isOpen ? TEXT.tolerated : isRoomy ? TEXT.barrier(effect) : TEXT.barrierShort(effect);
-  const term = isRoomy ? `Taint ${short}:${effect}` : effect === 'NoExecute' ? effect : `Taint ${short}`;
+  const meaning = isRoomy ? TEXT.barrier(effect) : TEXT.barrierShort(effect);
+  const term = isOpen ? TEXT.tolerated : effect === 'NoExecute' ? effect : `Taint ${short}`;
   sheet.add(
     `taint/${name}`,
     [
-      box(area, {
-        radius: 10,
-        stroke: WARN,
-        ...(isOpen ? { isDotted: true } : { fill: WARN_SURFACE, strokeWidth: 3.5 }),
-      }),
+      box(area, { radius: 10, stroke: WARN, fill: WARN_SURFACE, strokeWidth: 3.5 }),
+      isOpen && isRoomy && badge(point(area.x + 30, centre(area).y), GLYPHS.keyRound, GOOD, 20),
       text(shifted(centre(area), 0, -12), meaning, { width: area.width - 10, size: BODY, colour: WARN, isBold: true }),
-      text(shifted(centre(area), 0, 14), term, { width: area.width - 10, colour: INK, isName: true }),
+      text(shifted(centre(area), 0, 14), term, { width: area.width - 10, colour: isOpen ? GOOD : INK, isName: true }),
     ],
     { label: `${TEXT.barrier(effect)}: Taint ${key}:${effect}`, tooltip: `${key}:${effect}` },
   );
 }
 
-/** The label that the rule reads. It is dark where it is the one that the selector asks for. */
-function addLabel(sheet: Sheet, { rule }: Placement, { metadata }: Node, at: Point, width: number): boolean {
+/** The label that the rule reads. It is dark where it is the one that the selector asks for, and a click changes it. */
+function addLabel(sheet: Sheet, { rule, nodes }: Placement, node: Node, at: Point, width: number): boolean {
   if (rule.key === undefined || rule.key === HOSTNAME) return false;
-  const [value, key] = [metadata.labels?.[rule.key], rule.key.slice(rule.key.lastIndexOf('/') + 1)];
-  const isWanted = rule.is === 'selector' && value !== undefined && value === rule.value;
-  const options = { width, tone: isWanted ? 'code' : 'plain', isMono: true, isName: true } as const;
-  sheet.add(
-    `label/${metadata.name}`,
-    value === undefined
-      ? text(at, TEXT.noLabel(key), { width, colour: SOFT, isName: true })
-      : pill(at, `${key}=${value}`, { ...options, colour: isWanted ? INVERSE : INK }),
+  const { name, labels } = node.metadata;
+  const [value, key] = [labels?.[rule.key], rule.key.slice(rule.key.lastIndexOf('/') + 1)];
+  if (value === undefined) {
+    sheet.add(`label/${name}`, text(at, TEXT.noLabel(key), { width, colour: SOFT, isName: true }));
+    return true;
+  }
+  const wanted = rule.is === 'selector' ? rule.value : undefined;
+  const options = { width, tone: value === wanted ? 'code' : 'plain', isMono: true, isName: true } as const;
+  const chip = pill(at, `${key}=${value}`, { ...options, colour: value === wanted ? INVERSE : INK });
+  const area = boundsOf(chip);
+  const differs = wanted !== undefined && value !== wanted;
+  const drawing = [chip, differs && badge(point(right(area) - 4, area.y - 2), GLYPHS.notEqual, BAD, 11)];
+  const next = [wanted, ...nodes.map(({ metadata }) => metadata.labels?.[rule.key])].find(
+    (one) => one && one !== value,
   );
+  if (wanted === undefined || next === undefined || rule.key.includes('.io/') || !sheet.canAct) {
+    sheet.add(`label/${name}`, drawing);
+    return true;
+  }
+  const command = `kubectl label node ${name} --overwrite ${rule.key}=${next}`;
+  const act = patch(`Node//${name}`, { metadata: { labels: { [rule.key]: next } } }, 'merge', command);
+  const label = TEXT.relabel(name, `${key}=${next}`);
+  sheet.add(`label/${name}`, drawing, { label, tooltip: label, action: doing(act, 'relabel') });
+  if (node === nodes[0] && !nodes.some(taintOf) && nodes.length < 4 && !sheet.isNarrow && area.width < 130)
+    note(sheet, 'relabel', point(area.x - 1, at.y), TEXT.tryRelabel, { side: 'left', width: 88, lines: 2 });
   return true;
 }
 
 function addPods(sheet: Sheet, { app, pod: newest }: Placement, node: string, taint: Taint | undefined, area: Rect) {
   const pods = app.pods.filter((pod) => pod.spec.nodeName === node && takesRoom(pod));
   const isEvicting = taint?.effect === 'NoExecute';
-  const lately = sheet.state.now - EVICTED_MS;
+  const lately = sheet.state.now - GONE_MS;
   const gone = livesOf(sheet, app).findLast((life) => life.node === node && (life.deletedAt ?? lately) > lately);
-  const evicted = isEvicting && pods.every(({ metadata }) => metadata.deletionTimestamp) ? gone : undefined;
-  const caption = evicted
-    ? TEXT.evicted
+  const former = pods.every(({ metadata }) => metadata.deletionTimestamp) ? gone : undefined;
+  const caption = former
+    ? isEvicting
+      ? TEXT.evicted
+      : TEXT.deleted
     : taint?.effect === 'NoSchedule' && pods.some((pod) => pod !== newest) && TEXT.stays;
   const below = caption && area.height >= 76 ? 28 : 0;
-  const cells = grid(area, evicted ? 1 : pods.length, { largest: 76, smallest: 40, gap: 8, below });
+  const cells = grid(area, former ? 1 : pods.length, { largest: 76, smallest: 40, gap: 8, below });
   if (caption && below > 0) {
-    const style = { width: area.width + 12, colour: evicted ? BAD : SOFT, isBold: true };
+    const style = { width: area.width + 12, colour: former && isEvicting ? BAD : SOFT, isBold: true };
     const y = Math.max(...cells.places.map((one) => one.y), cells.more?.at.y ?? 0) + cells.size / 2 + 16;
     sheet.add(`fate/${node}`, text(point(centre(area).x, y), caption, style));
   }
-  if (evicted) {
+  if (former) {
     const at = cells.places[0] as Point;
     const drawing = [
       tile(at, cells.size, appTile(app, 'gone')),
-      cross(shifted(at, cells.size / 2, 12 - cells.size / 2), 13),
+      isEvicting && cross(shifted(at, cells.size / 2, 12 - cells.size / 2), 13),
     ];
-    sheet.add(evicted.key, drawing, { label: TEXT.evicted });
+    sheet.add(former.key, drawing, { label: caption || undefined });
     return;
   }
   for (const [i, pod] of fewOf(pods, cells.places.length, (one) => one === newest).entries())

@@ -1,9 +1,12 @@
 /** Rules rule nodes out, and the scheduler picks among the rest. */
+
 import { shortHost } from '../../../model/short-host.ts';
-import { BAD, GOOD, SOFT } from '../../colours.ts';
-import { columns, type Point, point, type Rect, rect } from '../../geometry.ts';
-import { faded, shifted } from '../kit/marks.ts';
+import { BAD, INK, mix, SOFT } from '../../colours.ts';
+import { bottom, columns, type Point, point, type Rect, rect } from '../../geometry.ts';
+import { SCHEDULER } from '../kit/colours.ts';
+import { box, faded, shifted } from '../kit/marks.ts';
 import { addPod, appTile, tile } from '../kit/pods.ts';
+import { addQuestion } from '../kit/question.ts';
 import { isAdjustable } from '../kit/scheduling.ts';
 import type { Picture, Sheet } from '../kit/sheet.ts';
 import { BODY, text } from '../kit/type.ts';
@@ -19,34 +22,44 @@ function draw(sheet: Sheet): void {
   const placement = placementOf(sheet);
   if (placement === undefined) return;
   const { nodes, allNodes, pod, decision } = placement;
-  const [at, size] = sheet.by([point(480, 100), 80], [point(240, 194), 68]) as [Point, number];
+  const [at, size] = sheet.by([point(485, 90), 68], [point(194, 196), 60]) as [Point, number];
+  const desk = sheet.by(rect(394, 8, 182, 164), rect(152, 158, 322, 76));
+  const from = sheet.by(point(at.x, bottom(desk)), point(240, bottom(desk)));
+  if (!sheet.isNarrow) addQuestion(sheet, TEXT.question, 376);
   const areas = columns(sheet.by(rect(6, 236, 948, 300), rect(3, 312, 474, 344)), nodes.length, sheet.by(16, 6));
-  for (const [i, node] of nodes.entries()) addPlace(sheet, placement, node, areas[i] as Rect, shifted(at, 0, size / 2));
-  addNewPod(sheet, placement, at, size);
+  for (const [i, node] of nodes.entries()) addPlace(sheet, placement, node, areas[i] as Rect, from);
+  addScheduler(sheet, placement, desk, at, size);
   addRules(sheet, placement);
   if (allNodes > nodes.length) {
-    const style = { width: sheet.by(170, 150), colour: SOFT, align: 'end' } as const;
-    sheet.add('more', text(point(sheet.width - 6, sheet.by(140, 232)), TEXT.moreNodes(allNodes - nodes.length), style));
+    const style = { width: sheet.by(170, 140), colour: SOFT, align: 'end' } as const;
+    sheet.add('more', text(sheet.by(point(954, 20), point(144, 222)), TEXT.moreNodes(allNodes - nodes.length), style));
   }
   const node = pod?.spec.nodeName;
   const waiting = decision?.message === undefined ? TEXT.lead.waiting : TEXT.lead.nowhere;
   sheet.say(node ? TEXT.lead.placed(shortHost(node)) : pod ? waiting : TEXT.lead.noPod, restOf(placement));
 }
 
-/** It waits up here until it has a node, and leaves a pale copy behind. */
-function addNewPod(sheet: Sheet, { app, pod, decision }: Placement, at: Point, size: number): void {
+/** A new pod waits with the scheduler until it has a node, and leaves a pale copy behind. */
+function addScheduler(sheet: Sheet, { app, pod, decision }: Placement, area: Rect, at: Point, size: number): void {
   const isPlaced = Boolean(pod?.spec.nodeName);
+  const isStuck = !isPlaced && decision?.message !== undefined;
+  const style = { width: sheet.by(174, 230), isBold: true, align: sheet.by('middle', 'start') } as const;
+  const status = isPlaced ? TEXT.placed : isStuck ? TEXT.pending : '';
+  sheet.add(
+    'scheduler',
+    [
+      box(area, { radius: 18, fill: mix(SCHEDULER, 10), stroke: SCHEDULER }),
+      text(sheet.by(shifted(at, 0, -58), shifted(at, 44, -14)), 'Scheduler', {
+        ...style,
+        size: BODY,
+        colour: SCHEDULER,
+      }),
+      text(sheet.by(shifted(at, 0, 58), shifted(at, 44, 14)), status, { ...style, colour: isStuck ? BAD : INK }),
+    ],
+    { layer: 'card' },
+  );
   if (pod && !isPlaced) addPod(sheet, pod, at, size);
   else sheet.add('origin', faded(tile(at, size, appTile(app, 'pending'))));
-  const status = isPlaced ? TEXT.placed : decision?.message === undefined ? '' : TEXT.pending;
-  const place = sheet.by(shifted(at, 0, -82), shifted(at, 48, -18));
-  const style = { width: sheet.by(210, 186), isBold: true, align: sheet.by('middle', 'start') } as const;
-  // The random end of its name shows that each try is another pod.
-  const suffix = pod?.metadata.generateName ? pod.metadata.name.slice(-5) : '';
-  sheet.add('new-pod', [
-    text(place, `${TEXT.newPod} ${suffix}`.trim(), { ...style, size: BODY, isName: true }),
-    text(shifted(place, 0, 25), status, { ...style, colour: isPlaced ? GOOD : BAD }),
-  ]);
 }
 
 function restOf(placement: Placement): string {

@@ -74,21 +74,40 @@ export interface Verdict {
   readonly words: string;
   /** The scheduler's own words. */
   readonly reasons?: string;
+  /** Where several nodes were left, and the scheduler has compared them. */
+  readonly score?: string;
 }
 
 export function verdictOn(placement: Placement, { metadata: { name, labels } }: Node): Verdict {
-  if (placement.pod?.spec.nodeName === name) return { is: 'chosen', words: TEXT.chosen };
+  const scored = placement.decision?.nodes.find(({ node }) => node === name);
+  const score = scored?.total === undefined ? undefined : TEXT.score(scored.total);
+  const parts = Object.entries(scored?.scores ?? {}).map(([plugin, { weighted }]) => `${plugin}: ${weighted}`);
+  const rating = { score, reasons: parts.join(', ') || undefined };
+  const { rule } = placement;
+  const lacksLabel = rule.is === 'selector' && rule.value !== undefined && labels?.[rule.key] !== rule.value;
+  // Labels can change after the decision, which is never made again.
+  if (placement.pod?.spec.nodeName === name)
+    return lacksLabel ? { is: 'chosen', words: TEXT.checkedOnce } : { is: 'chosen', words: TEXT.chosen, ...rating };
   const filter = filterOn(placement, name);
   if (filter === undefined) return { is: 'unknown', words: '' };
-  if (filter.ok) return { is: 'allowed', words: TEXT.allowed };
+  if (filter.ok && lacksLabel) return { is: 'unknown', words: '' };
+  if (filter.ok)
+    return { is: 'allowed', words: isTied(placement, scored?.total) ? TEXT.tied : TEXT.allowed, ...rating };
   const reasons = filter.reasons.join(', ');
-  const { rule } = placement;
+  const hasGotLabel =
+    rule.is === 'selector' && !lacksLabel && filter.plugin === 'NodeAffinity' && isOnlyDemand(placement);
+  if (hasGotLabel) return { is: 'unknown', words: TEXT.labelledLate };
   // The scheduler stops at the taint, but a toleration alone would not open this node.
-  const lacksLabel = rule.is === 'selector' && rule.value !== undefined && labels?.[rule.key] !== rule.value;
   const isBoth = lacksLabel && filter.plugin === 'TaintToleration';
   const words = isBoth ? TEXT.refusals.taintAndLabel : refusalWords(filter.plugin, reasons, rule.key === HOSTNAME);
   return { is: 'refused', words, reasons };
 }
+
+const isOnlyDemand = ({ spec }: Placement): boolean =>
+  Object.keys(spec?.nodeSelector ?? {}).length === 1 && spec?.affinity?.nodeAffinity === undefined;
+
+const isTied = ({ decision }: Placement, total: number | undefined): boolean =>
+  total !== undefined && decision?.nodes.find(({ node }) => node === decision.node)?.total === total;
 
 function refusalWords(plugin: string, reasons: string, isByNode: boolean): string {
   const { refusals } = TEXT;

@@ -1,19 +1,36 @@
 import type { States } from '../testing/reader.ts';
 
 export const STATES: States = {
-  'nothing fits': (reader) => reader.example().until(/Wrong label.*Kept out.*Wrong label.*Pending/),
-  'a toleration opens the tainted node': (reader) =>
+  'the best score wins': (reader) => reader.example().until(/Chosen \d+ points.*Also allowed \d+ points/),
+  'a label rules nodes out': (reader) =>
     reader
       .example()
+      .press('selector/ssd')
+      .wait(8_000)
+      .until(/Wrong label.*old pod.*placed the pod on worker3/),
+  'a node gets the label': (reader) =>
+    reader
+      .example()
+      .press('selector/ssd')
+      .wait(8_000)
+      .press('label/kind-worker2')
+      .until(/ready for the next pod/)
+      .press('add')
+      .wait(8_000)
+      .until(/placed the pod on worker2/),
+  'nothing fits': (reader) => reader.example('rules').until(/Wrong label.*Kept out.*Wrong label.*Pending/),
+  'a toleration opens the tainted node': (reader) =>
+    reader
+      .example('rules')
       .press('toleration')
       .wait(8_000)
       .until(/placed the pod on worker2/),
   'another label is asked for': (reader) =>
     reader
-      .example()
+      .example('rules')
       .press('selector/hdd')
       .wait(8_000)
-      .until(/and wrong label.*Also allowed.*placed the pod on worker3?\./),
+      .until(/and wrong label.*placed the pod on worker3?\./),
   'a toleration only permits': (reader) => reader.example('permits').until(/only permits/),
   'NoSchedule leaves running pods': (reader) => reader.example('evicts').until(/may stay/),
   'NoExecute evicts': (reader) =>

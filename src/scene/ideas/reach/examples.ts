@@ -50,8 +50,8 @@ const [MONITOR, OPS] = [{ podSelector: app('monitor') }, { namespaceSelector: in
 const TO_DB = { to: [{ podSelector: app('db') }] };
 
 export const EXAMPLES: readonly Example[] = [
-  example('wall', TIERS, intoDb({ podSelector: app('stock') })),
   example('open', TIERS),
+  example('wall', TIERS, intoDb({ podSelector: app('stock') })),
   example('deny', TIERS, policy('default-deny', { podSelector: {}, policyTypes: ['Ingress'] })),
   example('egress', TIERS, outOf('stock', TO_DB, TO_DNS), outOf('shop', TO_DB), outOf('client', TO_DNS)),
   example('and', MONITORS, intoDb({ ...MONITOR, ...OPS })),

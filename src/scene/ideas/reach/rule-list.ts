@@ -1,17 +1,20 @@
-/** Whom a wall lets in: each entry of its rules is a card, and the conditions on one card must all hold. */
+/** The policies that make a wall, each as a card that says whom it lets in. */
+
 import type { LabelSelector, NetworkPolicy, NetworkPolicyPeer, Pod } from '../../../model/api/generated/types.ts';
 import { selectorOf, selectorText } from '../../../model/api/selectors.ts';
 import { type PolicyRule, rulesOf } from '../../../model/network-policies.ts';
-import { BAD, GOOD, INK, SOFT } from '../../colours.ts';
-import { bottom, centre, point, type Rect, rect } from '../../geometry.ts';
-import { GOOD_SURFACE } from '../kit/colours.ts';
-import { box } from '../kit/marks.ts';
+import { byAge, keyOfObject } from '../../apps.ts';
+import { GOOD, INK, SOFT } from '../../colours.ts';
+import { bottom, centre, point, type Rect, rect, right } from '../../geometry.ts';
+import { doing, remove } from '../kit/acts.ts';
+import { GOOD_SURFACE, TRAY } from '../kit/colours.ts';
+import { GLYPHS } from '../kit/glyphs.ts';
+import { around, box, glyph } from '../kit/marks.ts';
 import type { Sheet } from '../kit/sheet.ts';
 import { text } from '../kit/type.ts';
 import { TEXT } from './text.ts';
 
-const LINE = 25;
-const GAP = 25;
+const [HEAD, LINE] = [31, 24];
 
 const wordsOf = (selector: LabelSelector): string =>
   selectorText(selectorOf(selector))
@@ -41,45 +44,53 @@ export function labelAskedOf(policies: readonly NetworkPolicy[], { metadata }: P
   return key && `${key.replace(/.*\//, '…/')}=${metadata.labels?.[key]}`;
 }
 
-/** `hasStrangers`: pods of other namespaces call too, so a card says where its labels count. */
-export function addRuleList(sheet: Sheet, area: Rect, policies: readonly NetworkPolicy[], hasStrangers: boolean): void {
-  const entries = policies
-    .flatMap((one) => rulesOf(one, 'Ingress'))
+/** One line for each condition. Those of an entry must all hold, and any of the entries is enough. */
+function linesOf(policy: NetworkPolicy, hasStrangers: boolean): string[] {
+  return rulesOf(policy, 'Ingress')
     .flatMap((rule) =>
       (rule.peers.length === 0 ? [{}] : rule.peers).map((peer) => conditionsOf(peer, rule, hasStrangers)),
+    )
+    .flatMap((conditions, i) =>
+      conditions.map((words, j) =>
+        j > 0 ? `${TEXT.and} ${words}` : i > 0 ? `${TEXT.or} ${words}` : TEXT.letsIn(words),
+      ),
     );
-  const { x } = centre(area);
-  const { width } = area;
-  const heading =
-    entries.length === 0
-      ? TEXT.nobody
-      : entries.every(([first]) => /^\S+=/.test(first ?? ''))
-        ? TEXT.letsIn
-        : TEXT.letsInOthers;
-  const style = { width, isBold: true, lines: 2, grows: 'down', colour: entries.length === 0 ? BAD : INK } as const;
-  sheet.add('rules', text(point(x, area.y + 12), heading, style));
-  let y = area.y + 30;
-  for (const [i, conditions] of entries.entries()) {
-    const card = rect(area.x, y, width, conditions.length * LINE + 10);
-    if (i > 0 && bottom(card) + (i < entries.length - 1 ? GAP : 0) > bottom(area)) {
-      sheet.add(
-        'rules/more',
-        text(point(x, y - GAP / 2 + 2), TEXT.moreRules(entries.length - i), { width, colour: SOFT }),
-      );
+}
+
+/** `hasStrangers`: pods of other namespaces call too, so a card says where its labels count. */
+export function addRuleList(sheet: Sheet, area: Rect, policies: readonly NetworkPolicy[], hasStrangers: boolean): void {
+  let { y } = area;
+  for (const [i, policy] of policies.toSorted(byAge).entries()) {
+    const room = Math.floor((bottom(area) - y - HEAD - (i < policies.length - 1 ? LINE : 0)) / LINE);
+    if (room < 1) {
+      const at = point(centre(area).x, y + 10);
+      sheet.add('rules/more', text(at, TEXT.moreRules(policies.length - i), { width: area.width, colour: SOFT }));
       return;
     }
-    const lines = conditions.map((words, j) => (j === 0 ? words : `${TEXT.and} ${words}`));
+    const all = linesOf(policy, hasStrangers);
+    const lines =
+      all.length === 0 ? [TEXT.nobody] : all.length > room ? [...all.slice(0, room - 1), `${all[room - 1]} …`] : all;
+    const card = rect(area.x, y, area.width, HEAD + lines.length * LINE);
+    const [key, { name }] = [keyOfObject(policy), policy.metadata];
+    const style = { width: card.width - 20, align: 'start', isName: true } as const;
+    const paint = all.length === 0 ? { fill: TRAY, stroke: INK } : { fill: GOOD_SURFACE, stroke: GOOD };
     sheet.add(
-      `rules/${i}`,
+      key,
       [
-        i > 0 && text(point(x, y - GAP / 2), TEXT.or, { width, isBold: true }),
-        box(card, { radius: 10, fill: GOOD_SURFACE, stroke: GOOD, strokeWidth: 2 }),
+        box(card, { radius: 10, strokeWidth: 2, ...paint }),
+        text(point(card.x + 10, y + 16), name, { ...style, width: card.width - 54, colour: SOFT }),
         lines.map((words, j) =>
-          text(point(x, y + 17 + j * LINE), words, { width: width - 10, isName: true, isBold: true, colour: GOOD }),
+          text(point(card.x + 10, y + 40 + j * LINE), words, { ...style, isBold: true, colour: paint.stroke }),
         ),
       ],
-      { label: lines.join(' '), tooltip: lines.join(' ') },
+      { label: `NetworkPolicy ${name}: ${lines.join(' ')}`, tooltip: all.join(' '), selects: { type: 'object', key } },
     );
-    y = bottom(card) + GAP;
+    const corner = point(right(card) - 18, y + 16);
+    const label = TEXT.remove(name);
+    if (sheet.canAct)
+      sheet.add(`remove/${name}`, glyph(corner, GLYPHS.trash, 22, INK), {
+        ...{ layer: 'control', area: around(corner, 36), label, tooltip: label, action: doing(remove(key)) },
+      });
+    y = bottom(card) + 6;
   }
 }

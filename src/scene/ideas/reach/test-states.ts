@@ -1,16 +1,25 @@
 import type { States } from '../testing/reader.ts';
 
 export const STATES: States = {
+  'no policy': (reader) => reader.example().until(/No NetworkPolicy limits what comes into db/),
   'a wall with one gate': (reader) =>
-    reader.example().until(/Lets in only pods with app=stock.*no rule lets (shop|client) into db .checked: protect-db/),
-  'two policies in one wall': (reader) =>
+    reader.example('wall').until(/lets in app=stock.*no rule lets (shop|client) into db .checked: protect-db/),
+  'three policies in one wall': (reader) =>
     reader
       .example()
+      .press('wall')
+      .wait(2_000)
       .press('fix/Pod/default/shop')
+      .wait(2_000)
+      .press('fix/Pod/default/stock')
       .wait(7_000)
-      .until(/2 NetworkPolicies add up.*app=shop/),
-  'no policy': (reader) => reader.example('open').until(/No NetworkPolicy limits what comes into db/),
-  'default deny': (reader) => reader.example('deny').until(/default-deny Lets no other pod in/),
+      .until(/3 NetworkPolicies add up.*a wall, with no gate.*lets in app=shop.*lets in app=stock/),
+  'the last policy is deleted': (reader) =>
+    reader
+      .example('wall')
+      .press('remove/protect-db')
+      .until(/No policy/),
+  'default deny': (reader) => reader.example('deny').until(/default-deny a wall, with no gate/),
   'outgoing walls': (reader) => reader.example('egress').until(/(?=.*no rule allows DNS)(?=.*no rule lets it out)/),
   'DNS is allowed': (reader) =>
     reader
@@ -23,7 +32,7 @@ export const STATES: States = {
   or: (reader) => reader.example('or').until(/^(?!.*no rule).*app=monitor and in this namespace or namespace ops/),
   'a cell names its rule': (reader) =>
     reader
-      .example()
+      .example('wall')
       .press('mode/table')
       .press('cell/Pod/default/stock>Pod/default/db')
       .press('try')

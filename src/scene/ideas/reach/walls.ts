@@ -1,12 +1,12 @@
 /** One app behind the wall that its policies make, and a few others that call it. */
 import { DNS } from '../../../model/pictures/reach.ts';
-import { keyOfObject } from '../../apps.ts';
-import { BAD, INK, SOFT } from '../../colours.ts';
+import { BAD, CANVAS, GOOD, INK, SOFT } from '../../colours.ts';
 import { bottom, centre, type Point, point, type Rect, rect } from '../../geometry.ts';
-import { doing, remove } from '../kit/acts.ts';
+import { doing } from '../kit/acts.ts';
 import { button, choosing, note } from '../kit/controls.ts';
 import { around, box, shifted } from '../kit/marks.ts';
 import { addPod, fewOf } from '../kit/pods.ts';
+import { addQuestion } from '../kit/question.ts';
 import { cross, pill, pipe, thinLine, tick } from '../kit/shapes.ts';
 import type { Sheet } from '../kit/sheet.ts';
 import { BODY, named, text } from '../kit/type.ts';
@@ -30,8 +30,8 @@ interface Places {
 
 const placesOf = (sheet: Sheet): Places =>
   sheet.by(
-    { wall: rect(600, 50, 350, 422), target: point(800, 130), rules: rect(682, 228, 250, 232) },
-    { wall: rect(10, 318, 460, 240), target: point(96, 446), rules: rect(196, 378, 258, 172) },
+    { wall: rect(600, 50, 350, 484), target: point(800, 120), rules: rect(672, 218, 262, 300) },
+    { wall: rect(10, 318, 460, 240), target: point(96, 446), rules: rect(190, 372, 266, 180) },
   );
 
 export function drawWalls(sheet: Sheet, target: Party, parties: readonly Party[]): void {
@@ -44,6 +44,7 @@ export function drawWalls(sheet: Sheet, target: Party, parties: readonly Party[]
     asked.find((one) => [pairs.get(one)].some((pair) => pair && isBlocked(pair) === blocked));
   const callers = fewOf(asked, MOST_CALLERS, (one) => one === firstThat(true) || one === firstThat(false));
   const places = placesOf(sheet);
+  if (!sheet.isNarrow) addQuestion(sheet, TEXT.question(target.name.length > 24 ? 'Pod' : target.name), 570);
   const hasWall = addTarget(
     sheet,
     target,
@@ -83,34 +84,21 @@ function addTarget(
   const width = sheet.by(356, 460);
   addPod(sheet, target.pod, at, sheet.by(104, 88));
   sheet.add('target', named(shifted(at, 0, sheet.by(74, 68)), 'Pod', target.name, { width: sheet.by(240, 156) }));
-  const place = point(sheet.width - 10, sheet.height - 29);
   if (only === undefined) {
-    sheet.add('open', text(centre(rules), TEXT.open, { width: rules.width, lines: 3, size: BODY, isBold: true }));
+    const place = sheet.by(point(800, 400), point(350, 631));
+    sheet.add(
+      'open',
+      text(sheet.by(point(800, 280), centre(rules)), TEXT.open, { width: 250, lines: 3, size: BODY, isBold: true }),
+    );
     const area = button(sheet, 'wall', place, TEXT.addWall, doing(buildWall(target), 'wall'), {
-      align: 'end',
-      isPrimary: isAllOpen,
+      ...{ width: sheet.by(280, 230), isPrimary: isAllOpen },
     });
     if (isAllOpen) note(sheet, 'wall', point(centre(area).x, area.y - 2), TEXT.tryWall, { side: 'above', width: 280 });
     return false;
   }
   sheet.backdrop('wall/target', box(wall, { radius: 34, ...WALL }));
-  const name =
-    policies.length > 1
-      ? text(title, TEXT.policies(policies.length), { width, size: BODY, isBold: true })
-      : named(title, 'NetworkPolicy', only.metadata.name, { width });
-  sheet.add('policy', name, {
-    label: policies.map(({ metadata }) => metadata.name).join(', '),
-    selects: { type: 'object', key: keyOfObject(only) },
-  });
+  sheet.add('policy', text(title, TEXT.policies(policies.length), { width, size: BODY, isBold: true }));
   addRuleList(sheet, rules, policies, hasStrangers);
-  button(
-    sheet,
-    'wall',
-    place,
-    TEXT.removeWall(policies.length),
-    doing(policies.map((one) => remove(keyOfObject(one)))),
-    { align: 'end', width: sheet.by(300, 214) },
-  );
   return true;
 }
 
@@ -188,13 +176,22 @@ function addWay(sheet: Sheet, { caller, target, at, places, hasWall, hasNote }: 
   sheet.add(`gates/${caller.key}`, [isWalledIn && stop !== exit && tick(exit, 13), stop === exit && cross(exit, 15)], {
     layer: 'control',
   });
+  if (hasWall && stop === undefined)
+    sheet.backdrop(`opening/${caller.key}`, [
+      box(around(gate, sheet.by(14, 84), sheet.by(84, 14)), { radius: 0, fill: CANVAS }),
+      [-42, 42].map((by) =>
+        box(around(sheet.by(shifted(gate, 0, by), shifted(gate, by)), 20), { radius: 5, fill: GOOD }),
+      ),
+    ]);
   if (hasWall && stop !== exit)
     sheet.add(`gate/${caller.key}`, (stop === undefined ? tick : cross)(gate, 21), { layer: 'control' });
   const x = stop === exit ? 164 : 572;
   const align = sheet.by(stop === exit ? 'start' : 'end', 'middle') as 'start' | 'end' | 'middle';
   const tone = stop !== undefined ? 'bad' : verdict === 'partly' ? 'warn' : 'good';
-  const words = pill(sheet.by(point(x, at.y - 34), point(at.x, 200)), TEXT.verdicts[verdict], {
-    width: sheet.by(256, 154),
+  const opener = verdict === 'allowed' && !sheet.isNarrow ? pair.passage.ingress.allowedBy?.policy : undefined;
+  const finding = opener !== undefined && opener.length < 14 ? TEXT.openedBy(opener) : TEXT.verdicts[verdict];
+  const words = pill(sheet.by(point(x, at.y - 34), point(at.x, 200)), finding, {
+    width: sheet.by(272, 154),
     lines: sheet.by(1, 3),
     tone,
     align,

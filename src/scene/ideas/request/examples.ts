@@ -19,8 +19,8 @@ const example = (name: keyof typeof TEXT.examples, url: string, targetPort = 808
 });
 
 export const EXAMPLES: readonly Example[] = [
-  example('targetPort', 'shop', 3000),
   example('success', 'shop'),
+  example('targetPort', 'shop', 3000),
   example('port', 'shop:8080'),
   example('unready', 'shop', 8080, NEVER_READY),
   example('name', 'shoq'),

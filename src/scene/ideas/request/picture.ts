@@ -1,4 +1,5 @@
 /** One request on its way: a name becomes an address, a Service takes it on one port and forwards it to another. */
+
 import type { PastRequest } from '../../../model/pictures/past.ts';
 import { BAD, BAD_SURFACE, GOOD, INK, OUTLINE, SOFT, SURFACE } from '../../colours.ts';
 import { centre, type Point, point, rect, right } from '../../geometry.ts';
@@ -7,6 +8,7 @@ import { TRAY } from '../kit/colours.ts';
 import { button, note } from '../kit/controls.ts';
 import { box, line, shifted } from '../kit/marks.ts';
 import { shortPodName } from '../kit/pods.ts';
+import { addQuestion } from '../kit/question.ts';
 import { cross, pill, pipe, thinLine, tick } from '../kit/shapes.ts';
 import type { Picture, Sheet } from '../kit/sheet.ts';
 import { addCurl, addSender, isGood, REQUEST, resultOf, senderName, urlOf } from '../kit/traffic.ts';
@@ -25,6 +27,7 @@ function draw(sheet: Sheet): void {
   if (trip === undefined) return;
   const { last, stage, service, sender } = trip;
   const places = layoutOf(sheet);
+  if (!sheet.isNarrow) addQuestion(sheet, TEXT.question, 700);
   addTerminal(sheet, trip);
   addSender(sheet, sender, places.sender, sheet.by(96, 76));
   sheet.add(
@@ -55,7 +58,7 @@ function draw(sheet: Sheet): void {
   if (last !== undefined && !isTurnedAway && last.port === trip.port?.nodePort)
     sheet.add(
       'node-port',
-      pill(sheet.by(point(420, 104), point(330, 180)), TEXT.nodePort(String(last.port)), { width: 290 }),
+      pill(sheet.by(point(490, 104), point(330, 180)), TEXT.nodePort(String(last.port)), { width: 290 }),
     );
   else if (service?.spec?.clusterIP !== undefined && !sheet.isNarrow)
     sheet.add(
@@ -86,7 +89,7 @@ function dnsEnd(sheet: Sheet): Point {
 
 function addDns(sheet: Sheet, { host, lookUp, failure }: PastRequest, isUnknown: boolean): void {
   const { dns, sender } = layoutOf(sheet);
-  const [at, width] = [centre(dns), dns.width - 28];
+  const [at, width] = [centre(dns), dns.width - 16];
   const heading = !isUnknown
     ? TEXT.dns
     : failure?.because === 'no-name' && !lookUp?.rcode
@@ -177,7 +180,7 @@ function addNote(sheet: Sheet, { stage, last, service, port }: Trip, doors: Read
   if (service === undefined || last === undefined) return;
   const below = { side: 'below', width: 260 } as const;
   if (stage === 'door' && open !== undefined)
-    note(sheet, 'targetPort', shifted(places.targetPort, 0, 25), TEXT.tryPort(String(open)), below);
+    note(sheet, 'targetPort', shifted(places.targetPort, 0, 25), TEXT.tryPort, below);
   else if (stage === 'app' && sheet.choice('tried/url') === undefined && sheet.choice('tried/port') === undefined)
     note(sheet, 'targetPort', shifted(places.targetPort, 0, 25), TEXT.tryAnother, below);
   else if (stage === 'name' || (stage === 'port' && port !== undefined)) {

@@ -71,6 +71,8 @@ function addCard(sheet: Sheet, trip: Trip, pod: Pod, place: PodPlace): Door {
   // Each pod keeps its own last answer, because a bead is still on its way when the next request has been answered.
   const own = trip.requests.findLast((one) => podOf(one) === key);
   const answer = own?.status !== undefined && stage === 'app' && !isShut && isReady ? own : undefined;
+  const answers = trip.requests.filter(isGood);
+  const share = answers.filter((one) => podOf(one) === key).length;
   sheet.add(
     key,
     [
@@ -82,7 +84,15 @@ function addCard(sheet: Sheet, trip: Trip, pod: Pod, place: PodPlace): Door {
       !isReady && beside(place.closed, TEXT.unready, BAD),
       answer && [
         (isGood(answer) ? tick : cross)(sheet.by(shifted(place.closed, 28), place.closed)),
-        beside(place.closed, isGood(answer) ? TEXT.answered : TEXT.erred, isGood(answer) ? INK : BAD),
+        beside(
+          place.closed,
+          isGood(answer)
+            ? answers.length > 1 && !sheet.isNarrow
+              ? TEXT.share(share, answers.length)
+              : TEXT.answered
+            : TEXT.erred,
+          isGood(answer) ? INK : BAD,
+        ),
       ],
     ],
     {

@@ -5,10 +5,15 @@ const quiet = (reader: Reader): Reader => reader.example('success').act({ act: '
 const addressOf = (reader: Reader): string => /10\.96\.\d+\.\d+/.exec(reader.words)?.[0] ?? '';
 
 export const STATES: States = {
-  'a wrong targetPort': (reader) => reader.example().until(/nothing listens.*port 3000/),
-  'it is corrected': (reader) =>
+  'the pods share the requests': (reader) =>
     reader
       .example()
+      .wait(6_000)
+      .until(/200 OK.*answered \d+ of the last/),
+  'a wrong targetPort': (reader) => reader.example('targetPort').until(/nothing listens.*port 3000/),
+  'it is corrected': (reader) =>
+    reader
+      .example('targetPort')
       .set('targetPort', '8080')
       .until(/200 OK.*answered/),
   'a wrong port': (reader) => reader.example('port').until(/is not on port 8080/),

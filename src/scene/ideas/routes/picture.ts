@@ -1,4 +1,5 @@
 /** One address for many apps: a proxy compares the host and the path of each request with its rules. */
+
 import { isHttpRoute } from '../../../model/gateways.ts';
 import { splitKey } from '../../../model/keys.ts';
 import { keyOfObject } from '../../apps.ts';
@@ -8,6 +9,7 @@ import { doing, patch, typed } from '../kit/acts.ts';
 import { button, field, note, segments } from '../kit/controls.ts';
 import { GLYPHS } from '../kit/glyphs.ts';
 import { curve, line, shifted } from '../kit/marks.ts';
+import { addQuestion } from '../kit/question.ts';
 import { badge, cross, person, pill, pipe, thinLine } from '../kit/shapes.ts';
 import type { Picture, Sheet } from '../kit/sheet.ts';
 import { isGood, REQUEST, resultOf, TRAFFIC } from '../kit/traffic.ts';
@@ -34,7 +36,7 @@ function draw(sheet: Sheet): void {
   if (!sheet.isNarrow && !last?.isTls)
     sheet.lines(
       'asks',
-      line([point(user.x, 70), shifted(user, 0, -52)], { stroke: BRAND, isDotted: true, strokeWidth: 4 }),
+      line([point(user.x, 92), shifted(user, 0, -52)], { stroke: BRAND, isDotted: true, strokeWidth: 4 }),
     );
   const wayIn = door === undefined ? [user, entry] : [user, ...curve(shifted(user, 40), door)];
   sheet.lines('in', last ? pipe(wayIn, isStopped ? BAD : REQUEST, 18) : thinLine([user, entry]));
@@ -48,6 +50,7 @@ function draw(sheet: Sheet): void {
   for (const request of requests.slice(-8)) {
     sheet.bead(request, [...wayIn, ...(exits.get(request.pod ?? '') ?? [])], REQUEST);
   }
+  if (!sheet.isNarrow) addQuestion(sheet, TEXT.question, 590);
   addControls(sheet, site);
   say(sheet, site);
 }
@@ -89,10 +92,10 @@ function addControls(sheet: Sheet, site: Site): void {
   const { last, rules, object, proxy, gateway, users } = site;
   const host = last?.host || users?.spec.host || rules[0]?.host.replace('*', 'www') || 'localhost';
   const value = sheet.choice('url') ?? `${last?.isTls ? 'https' : 'http'}://${host}${last?.path || '/'}`;
-  const bar = sheet.by(rect(16, 16, 584, 54), rect(8, 6, 464, 48));
+  const bar = sheet.by(rect(8, 44, 532, 48), rect(8, 6, 464, 48));
   const acts = asking(sheet, site, value);
   field(sheet, 'url', bar, { label: TRAFFIC.address, value, size: TITLE, acts });
-  const corner = sheet.by(point(948, 43), point(472, 82));
+  const corner = sheet.by(point(948, 68), point(472, 82));
   const split = isHttpRoute(object) ? splitOf(object) : -1;
   if (proxy === undefined && gateway === undefined) {
     const install = doing(typed('kubectl apply -f ~/examples/install/ingress-nginx.yaml'));
@@ -115,8 +118,8 @@ function addControls(sheet: Sheet, site: Site): void {
         action,
       };
     });
-    segments(sheet, 'weights', sheet.by(rect(648, 16, 300, 54), rect(206, 60, 266, 46)), choices);
-    note(sheet, 'weights', sheet.by(point(798, 66), point(380, 104)), TEXT.tryWeights, {
+    segments(sheet, 'weights', sheet.by(rect(648, 44, 300, 48), rect(206, 60, 266, 46)), choices);
+    note(sheet, 'weights', sheet.by(point(798, 90), point(380, 104)), TEXT.tryWeights, {
       side: 'below',
       width: sheet.by(300, 190),
     });
@@ -127,11 +130,27 @@ function addControls(sheet: Sheet, site: Site): void {
         : new Set(rules.map((one) => one.host)).size > 1
           ? TEXT.tryHost
           : TEXT.tryPath;
-    note(sheet, 'url', sheet.by(point(600, 43), point(340, 52)), words, {
+    if (words === TEXT.tryPath && addPaths(sheet, site, `${last.isTls ? 'https' : 'http'}://${host}`)) return;
+    note(sheet, 'url', sheet.by(point(540, 68), point(340, 52)), words, {
       side: sheet.by('right', 'below'),
       width: 320,
     });
   }
+}
+
+/** Offers paths around the longest prefix, among them one that only looks like it, and says whether it did. */
+function addPaths(sheet: Sheet, site: Site, origin: string): boolean {
+  const [prefix = '/'] = site.rules
+    .flatMap(({ match: { path } }) => (path?.type === 'PathPrefix' ? path.value.replace(/(.)\/$/, '$1') : []))
+    .sort((one, other) => other.length - one.length);
+  if (prefix === '/' || prefix.length > 6 || sheet.isNarrow || !sheet.canAct) return false;
+  const choices = [`${prefix}/items`, '/cart', `${prefix}ary`].map((path) => ({
+    ...{ id: path, caption: path, isChosen: path === site.last?.path },
+    action: doing(asking(sheet, site, origin + path), 'url'),
+  }));
+  segments(sheet, 'path', rect(556, 44, 396, 48), choices);
+  note(sheet, 'url', point(780, 88), TEXT.tryPaths, { side: 'below', width: 320 });
+  return true;
 }
 
 function say(sheet: Sheet, site: Site): void {

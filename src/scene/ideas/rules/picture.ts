@@ -1,18 +1,21 @@
 /** A Service is no proxy: it is a few rules on the caller's own node, which pick a pod for each new connection. */
+
 import type { Deployment } from '../../../model/api/generated/types.ts';
 import { shortHost } from '../../../model/short-host.ts';
 import { keyOfObject } from '../../apps.ts';
-import { point, right } from '../../geometry.ts';
+import { SOFT } from '../../colours.ts';
+import { bottom, centre, point, right } from '../../geometry.ts';
 import { doing, scale } from '../kit/acts.ts';
-import { SERVICE } from '../kit/colours.ts';
-import { button, note, toggle } from '../kit/controls.ts';
+import { SERVICE, SERVICE_SURFACE } from '../kit/colours.ts';
+import { button, note, toggle, wasTried } from '../kit/controls.ts';
 import { GLYPHS } from '../kit/glyphs.ts';
-import { shifted } from '../kit/marks.ts';
+import { arrow, box, line, shifted } from '../kit/marks.ts';
 import { addNode } from '../kit/nodes.ts';
-import { pill } from '../kit/shapes.ts';
+import { addQuestion } from '../kit/question.ts';
+import { part } from '../kit/shapes.ts';
 import type { Picture, Sheet } from '../kit/sheet.ts';
 import { addSender } from '../kit/traffic.ts';
-import { BODY, SMALL, text } from '../kit/type.ts';
+import { BODY, text } from '../kit/type.ts';
 import { EXAMPLES } from './examples.ts';
 import { addRows, layoutOf } from './rows.ts';
 import { type RuleTable, tableOf } from './table.ts';
@@ -27,7 +30,10 @@ function draw(sheet: Sheet): void {
   const places = layoutOf(sheet);
   addNode(sheet, node, places.tray);
   addSender(sheet, sender, places.sender, sheet.by(76, 64));
-  addHeading(sheet, table);
+  if (!sheet.isNarrow)
+    sheet.add('caller', text(shifted(places.sender, 0, 58), TEXT.caller, { width: 110, isBold: true }));
+  addQuestion(sheet, TEXT.question, sheet.by(500, 464));
+  addList(sheet, table);
   addRows(sheet, table);
   addControls(sheet, table);
   const [name, host] = [service.metadata.name, shortHost(node)];
@@ -41,37 +47,29 @@ function draw(sheet: Sheet): void {
     );
 }
 
-function addHeading(sheet: Sheet, { service, kept, isFresh, isNftables, total, tree }: RuleTable): void {
-  const { sender, tray } = layoutOf(sheet);
-  const at = shifted(sender, sheet.by(54, 42), sheet.by(-28, -24));
-  const style = { width: right(tray) - at.x - 8, align: 'start', size: BODY } as const;
-  sheet.add(
-    keyOfObject(service),
+/** The Service is nothing but this list, and kube-proxy keeps it in step with the pods. */
+function addList(sheet: Sheet, { service, isFresh, tree }: RuleTable): void {
+  const { panel, proxy, pod } = layoutOf(sheet);
+  const key = keyOfObject(service);
+  const { name } = service.metadata;
+  const at = shifted(panel, sheet.by(18, 70), sheet.by(24, 20));
+  const style = { width: right(panel) - at.x - 8, size: BODY, align: 'start', isBold: true, isName: true } as const;
+  sheet.backdrop(
+    key,
     [
-      text(at, TEXT.calls(service.metadata.name), { ...style, isBold: true, isName: true, colour: SERVICE }),
-      text(shifted(at, 0, 26), sheet.isNarrow ? TEXT.onlyRules : TEXT.noProxy, {
-        ...style,
-        size: sheet.by(BODY, SMALL),
-      }),
+      box(panel, { radius: 24, fill: SERVICE_SURFACE, stroke: SERVICE }),
+      text(at, sheet.isNarrow ? `Service ${name}` : TEXT.list(name), { ...style, colour: SERVICE }),
     ],
-    {
-      label: `Service ${service.metadata.name}`,
-      tooltip: service.spec?.clusterIP,
-      selects: { type: 'object', key: keyOfObject(service) },
-    },
+    { label: `Service ${name}`, tooltip: service.spec?.clusterIP, selects: { type: 'object', key } },
   );
-  const place = sheet.by(point(136, 128), point(84, 182));
-  const room = { width: sheet.by(390, 390), align: 'start' } as const;
-  if (kept !== undefined)
-    sheet.add(
-      'remark',
-      pill(sheet.by(point(140, 112), point(76, 170)), TEXT.remembered, { ...room, width: sheet.by(420, 262) }),
-    );
-  else if (isFresh)
-    sheet.add('remark', pill(shifted(place, 0, sheet.by(-18, -10)), TEXT.rewritten, { ...room, tone: 'good' }));
-  else if (tree?.stickySeconds) sheet.add('remark', pill(shifted(place, 0, sheet.by(-18, -10)), TEXT.sticky, room));
-  else if (isNftables && total > 0)
-    sheet.add('remark', pill(shifted(place, 0, sheet.by(-18, -10)), TEXT.draws(total - 1), room));
+  const { x, y } = centre(proxy);
+  const job = isFresh && tree !== undefined ? TEXT.rewritten : TEXT.writes;
+  sheet.add('kube-proxy', part(proxy, 'kube-proxy', 'kube-proxy', { job, mode: isFresh ? 'acting' : 'idle' }));
+  sheet.lines('writes', arrow([point(x, proxy.y), point(x, bottom(panel) + 2)], SERVICE, isFresh ? 6 : 3.5));
+  const sight = [point(right(proxy), y), point(pod, y), point(pod, bottom(panel) + 6)];
+  sheet.lines('watches', line(sight, { stroke: SERVICE, strokeWidth: 3.5, isDotted: true }));
+  if (!sheet.isNarrow)
+    sheet.add('watching', text(point(pod + 16, y - 34), TEXT.watches, { width: 240, align: 'start', colour: SOFT }));
 }
 
 function addControls(sheet: Sheet, { service, users, sender, requests, total }: RuleTable): void {
@@ -80,7 +78,7 @@ function addControls(sheet: Sheet, { service, users, sender, requests, total }: 
   const app = sheet.apps.of(key);
   const replicas = (app?.object as Deployment | undefined)?.spec?.replicas;
   if (app !== undefined && replicas !== undefined) {
-    const [y, x] = [sheet.by(34, 28), sheet.width - 38];
+    const [y, x] = [sheet.by(26, 68), sheet.width - 38];
     const fewer = point(x - 166, y);
     if (replicas > 0)
       button(sheet, 'fewer', fewer, '', doing(scale(app.key, replicas - 1), 'scale'), {
@@ -96,17 +94,21 @@ function addControls(sheet: Sheet, { service, users, sender, requests, total }: 
     else if (total > 1)
       note(sheet, 'scale', shifted(fewer, -28), TEXT.tryFewer, { side: 'left', width: sheet.by(184, 230) });
   }
-  const at = sheet.by(point(560, 506), point(12, 632));
+  const at = sheet.by(point(640, 508), point(12, 632));
   if (users?.isAsking && !users.isScript) {
     const keepAlive = !users.spec.keepAlive;
+    // It is a second idea, so it comes after the first has been tried.
+    if (keepAlive && replicas !== undefined && !wasTried(sheet, 'scale') && !wasTried(sheet, 'keep')) return;
+    if (keepAlive && !sheet.isNarrow)
+      note(sheet, 'keep', shifted(at, 200, -26), TEXT.tryKeep, { side: 'above', width: 200 });
     toggle(
       sheet,
       'keep',
       at,
       !keepAlive,
       TEXT.keep,
-      doing({ act: 'ask', users: { ...users.spec, keepAlive } }),
-      sheet.by(390, 460),
+      doing({ act: 'ask', users: { ...users.spec, keepAlive } }, 'keep'),
+      sheet.by(316, 460),
     );
   } else if (requests.length === 0 || !users?.isAsking)
     button(sheet, 'send', at, TEXT.send, doing({ act: 'ask', users: { from: sender, to: key, perSecond: 4 } }), {

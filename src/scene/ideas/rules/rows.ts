@@ -1,149 +1,136 @@
-/** Each rule beside the pod that it leads to. Connections run down the rules until one of them matches. */
+/** The list of rules, each beside the pod that it leads to. A die picks one of them for each new connection. */
 import type { Pod } from '../../../model/api/generated/types.ts';
-import { BAD, BAD_SURFACE, INK, SOFT, TRACK } from '../../colours.ts';
+import { keyOfObject } from '../../apps.ts';
+import { BAD, BAD_SURFACE, INK, OUTLINE, SOFT, SURFACE, TRACK } from '../../colours.ts';
 import { type Point, point, rect } from '../../geometry.ts';
-import { SERVICE, SERVICE_SURFACE } from '../kit/colours.ts';
+import { SERVICE } from '../kit/colours.ts';
 import { GLYPHS } from '../kit/glyphs.ts';
-import { box, faded, glyph, shifted } from '../kit/marks.ts';
+import { around, box, curve, faded, glyph, shifted } from '../kit/marks.ts';
 import { addPod, appTile, tile, tileOf } from '../kit/pods.ts';
 import { cross, pipe, thinLine } from '../kit/shapes.ts';
 import type { Sheet } from '../kit/sheet.ts';
+import { livesOf } from '../kit/subjects.ts';
 import { REQUEST } from '../kit/traffic.ts';
 import { BODY, TITLE, text } from '../kit/type.ts';
 import type { Row, RuleTable } from './table.ts';
 import { TEXT } from './text.ts';
 
 const WIDE = {
-  tray: rect(12, 8, 520, 524),
-  sender: point(80, 62),
-  left: 30,
-  width: 440,
-  top: 122,
-  height: 356,
-  pod: 680,
-  bypass: 590,
+  tray: rect(8, 54, 612, 482),
+  sender: point(64, 250),
+  panel: rect(140, 64, 468, 330),
+  die: point(212, 250),
+  rows: rect(356, 108, 240, 284),
+  proxy: rect(230, 422, 378, 60),
+  pod: 700,
 };
 const NARROW: typeof WIDE = {
-  tray: rect(6, 62, 316, 540),
-  sender: point(50, 108),
-  left: 14,
-  width: 298,
-  top: 184,
-  height: 366,
-  pod: 420,
-  bypass: 348,
+  tray: rect(4, 98, 344, 506),
+  sender: point(52, 138),
+  panel: rect(12, 180, 328, 296),
+  die: point(52, 344),
+  rows: rect(132, 216, 200, 256),
+  proxy: rect(12, 496, 328, 58),
+  pod: 384,
 };
 export const layoutOf = (sheet: Sheet): typeof WIDE => sheet.by(WIDE, NARROW);
 
-const RULE_HEIGHT = 62;
-
-/** Whether each request has the same chance of each of several pods. */
-const isEven = ({ total, kept, tree }: RuleTable): boolean => total > 1 && kept === undefined && !tree?.stickySeconds;
+const RULE_HEIGHT = 56;
+const MOST_SLOTS = 4;
+/** For so long a rule that has been erased leaves a trace. */
+const TRACE_MS = 20_000;
 
 export function addRows(sheet: Sheet, table: RuleTable): void {
-  const { rows, total, kept, requests, isNftables } = table;
-  const places = layoutOf(sheet);
+  const { rows, total, kept, requests } = table;
+  const { sender, die, rows: area, pod } = layoutOf(sheet);
   if (rows.length === 0) {
     addRejection(sheet, table);
     return;
   }
   const hidden = total - rows.filter(({ rule }) => rule).length;
   // Three rows keep their places when one of them goes.
-  const pitch = places.height / Math.max(3, rows.length + Number(hidden > 0));
-  const slotOf = (row: Row): number => rows.indexOf(row) + Number(hidden > 0 && row.place >= total - 1);
-  const yOf = (slot: number): number => places.top + pitch * (slot + 0.5);
-  const trunk = (y: number): Point => point(places.sender.x, y);
-  const side = sheet.by(shifted(places.sender, 0, 50), shifted(places.sender, 0, 62));
-  const wayTo = (row: Row, isKept: boolean): Point[] => {
-    const y = yOf(slotOf(row));
-    const between = isKept ? [side, point(places.bypass, side.y), point(places.bypass, y)] : [trunk(y)];
-    return [places.sender, ...between, point(places.pod, y)];
+  const pitch = area.height / Math.max(3, rows.length + Number(hidden > 0));
+  const yOf = (slot: number): number => area.y + pitch * (slot + 0.5);
+  const onward = (row: Row): Point[] => {
+    const y = yOf(rows.indexOf(row));
+    return [...curve(shifted(die, 24), point(area.x, y)), point(pod, y)];
   };
-  const isIdle = kept !== undefined || requests.length === 0;
-  if (isNftables) {
-    const height = pitch * (rows.length + Number(hidden > 0) - 1) + RULE_HEIGHT + 12;
-    const area = rect(places.left - 5, yOf(0) - RULE_HEIGHT / 2 - 6, places.width + 10, height);
-    sheet.add('map', faded(box(area, { radius: 18, fill: SERVICE_SURFACE, stroke: SERVICE }), kept !== undefined));
-  }
+  sheet.lines('in', requests.length > 0 ? pipe([sender, die], REQUEST, 22) : thinLine([sender, die]));
   for (const [i, row] of rows.entries()) {
-    const y = yOf(slotOf(row));
-    const above = i === 0 ? places.sender : trunk(yOf(slotOf(rows[i - 1] as Row)));
-    const [down, across] = [
-      [above, trunk(y)],
-      [trunk(y), point(places.pod, y)],
-    ];
-    const widthOf = (shares: number): number => Math.max(12, (42 * shares) / Math.max(1, total));
-    if (row.rule !== undefined) {
-      sheet.lines(
-        `way/${row.address}`,
-        isIdle
-          ? [thinLine(down), thinLine(across)]
-          : [pipe(down, REQUEST, widthOf(total - row.place)), pipe(across, REQUEST, Math.min(24, widthOf(1)))],
-      );
-      addRule(sheet, table, row, y);
-      if (isEven(table) && !sheet.isNarrow)
-        sheet.add(
-          `share/${i}`,
-          text(point(places.pod - 46, y - 26), i > 0 && rows.length > 3 ? `1/${total}` : TEXT.share(total), {
-            width: 150,
-            align: 'end',
-            isBold: true,
-          }),
-        );
-    }
-    addEndpoint(sheet, table, row, point(places.pod, y), pitch);
+    const isUsed = requests.length > 0 && (kept === undefined || kept === row.address);
+    sheet.lines(`way/${row.address}`, isUsed ? pipe(onward(row), REQUEST) : thinLine(onward(row)));
+    if (row.rule !== undefined) addRule(sheet, table, row, yOf(i));
+    addEndpoint(sheet, table, row, point(pod, yOf(i)), pitch);
   }
-  if (hidden > 0)
-    sheet.add(
-      'more',
-      text(point(places.sender.x + 36, yOf(rows.filter(({ place }) => place < total - 1).length)), TEXT.more(hidden), {
-        width: 220,
-        colour: SOFT,
-        align: 'start',
-      }),
-    );
-  const keptRow = rows.find(({ address }) => address === kept);
-  if (keptRow !== undefined) sheet.lines('kept', pipe(wayTo(keptRow, true), REQUEST));
+  addDie(sheet, table);
+  const spare = point(area.x + area.width / 2, yOf(rows.length));
+  if (hidden > 0) sheet.add('more', text(spare, TEXT.more(hidden), { width: area.width, colour: SOFT }));
+  else if (rows.length < MOST_SLOTS - 1) addErased(sheet, table, spare);
   for (const request of requests.slice(-16)) {
     const row = rows.find(({ address }) => address === request.endpoint);
-    if (row !== undefined) sheet.bead(request, wayTo(row, request.isKept), REQUEST);
+    if (row !== undefined) sheet.bead(request, [sender, ...onward(row)], REQUEST);
   }
+}
+
+function addDie(sheet: Sheet, { kept, tree, isNftables, total }: RuleTable): void {
+  const { die } = layoutOf(sheet);
+  const size = sheet.by(76, 60);
+  const words =
+    kept !== undefined
+      ? TEXT.remembered
+      : tree?.stickySeconds
+        ? TEXT.sticky
+        : isNftables
+          ? TEXT.draws(total - 1)
+          : TEXT.random;
+  sheet.add(
+    'die',
+    [
+      box(around(die, size), { radius: 18, fill: SURFACE, stroke: SERVICE }),
+      glyph(die, kept === undefined ? GLYPHS.dice : GLYPHS.lock, size * 0.7, SERVICE),
+      !sheet.isNarrow && text(shifted(die, -4, 58), words, { width: 126, lines: 4, grows: 'down', isBold: true }),
+    ],
+    { label: words },
+  );
 }
 
 function addRule(sheet: Sheet, { isNftables, kept, total }: RuleTable, { address, rule, place }: Row, y: number): void {
-  const { left, width } = layoutOf(sheet);
-  const oneIn = rule?.oneIn ?? 1;
-  const words = isNftables
-    ? TEXT.drawn(place)
-    : oneIn > 1
-      ? place > 0
-        ? TEXT.oneOfRest(oneIn)
-        : TEXT.oneIn(oneIn)
-      : total > 1
-        ? TEXT.rest
-        : TEXT.all;
-  const room = { width: width - sheet.by(84, 62), align: 'start' } as const;
-  const x = left + sheet.by(72, 54);
+  const { x, width } = layoutOf(sheet).rows;
+  const words = isNftables ? TEXT.drawn(place) : TEXT.chance(total);
+  const room = { width: width - 22, align: 'start' } as const;
   const drawing = [
-    box(rect(left, y - RULE_HEIGHT / 2, width, RULE_HEIGHT), {
-      fill: SERVICE_SURFACE,
-      stroke: isNftables ? undefined : SERVICE,
-    }),
-    glyph(point(left + sheet.by(38, 28), y), oneIn > 1 ? GLYPHS.dice : GLYPHS.arrowRight, 34, SERVICE),
-    text(point(x, y - 13), words, { ...room, size: 23, isBold: true }),
-    text(point(x, y + 15), `→ ${address}`, { ...room, isMono: true, isName: true, colour: SOFT }),
+    box(rect(x, y - RULE_HEIGHT / 2, width, RULE_HEIGHT), { radius: 10, fill: SURFACE, stroke: SERVICE }),
+    text(point(x + 12, y - 12), words, { ...room, size: BODY, isBold: true }),
+    text(point(x + 12, y + 13), address, { ...room, isMono: true, isName: true, colour: SOFT }),
   ];
   sheet.add(`rule/${address}`, faded(drawing, kept !== undefined && kept !== address), {
-    label: `${words}: ${address}`,
-    tooltip: rule?.chain,
-    glides: true,
+    ...{ label: `${words}: ${address}`, tooltip: rule?.chain, glides: true },
   });
 }
 
-function addEndpoint(sheet: Sheet, table: RuleTable, row: Row, at: Point, pitch: number): void {
-  const { requests, node, total } = table;
+/** The rule of the pod that was deleted last. */
+function addErased(sheet: Sheet, { service, rows }: RuleTable, at: Point): void {
+  const app = sheet.apps.of(keyOfObject(service));
+  const life = (app === undefined ? [] : livesOf(sheet, app))
+    .filter(
+      ({ key, ip, deletedAt = 0 }) =>
+        ip && deletedAt > sheet.state.now - TRACE_MS && deletedAt > 0 && !rows.some(({ pod }) => pod === key),
+    )
+    .sort((one, other) => (one.deletedAt ?? 0) - (other.deletedAt ?? 0))
+    .at(-1);
+  if (life === undefined) return;
+  const { rows: area, pod } = layoutOf(sheet);
+  sheet.add('erased', [
+    box(around(at, area.width, RULE_HEIGHT), { radius: 10, stroke: OUTLINE, isDashed: true }),
+    text(at, TEXT.erased, { width: area.width - 16, size: BODY, colour: SOFT }),
+  ]);
+  const [place, size] = [point(pod, at.y), sheet.by(76, 50)];
+  sheet.add(life.key, tile(place, size, appTile(app, 'gone')), { area: around(place, size), glides: true });
+}
+
+function addEndpoint(sheet: Sheet, { requests, node }: RuleTable, row: Row, at: Point, pitch: number): void {
   const pod = sheet.state.object<Pod>(row.pod ?? '');
-  const size = sheet.by(pitch > 100 ? 80 : 68, 54);
+  const size = sheet.by(pitch > 80 ? 76 : 62, 50);
   if (pod === undefined)
     sheet.add(`endpoint/${row.address}`, tile(at, size, appTile(undefined, row.pod ? 'gone' : 'ready')), {
       label: row.address,
@@ -152,14 +139,11 @@ function addEndpoint(sheet: Sheet, table: RuleTable, row: Row, at: Point, pitch:
   if (requests.length === 0) return;
   const label = TEXT.got(row.count);
   if (sheet.isNarrow) {
-    sheet.add(
-      `count/${row.address}`,
-      text(shifted(at, 0, 42), String(row.count), { width: 90, size: BODY, isBold: true }),
-      { label },
-    );
+    const count = text(shifted(at, 60), String(row.count), { width: 60, size: BODY, isBold: true });
+    sheet.add(`count/${row.address}`, count, { label });
     return;
   }
-  const bar = rect(at.x + 58, at.y + 8, 206, 18);
+  const bar = rect(at.x + 54, at.y + 6, 198, 18);
   const width = Math.max(1, (bar.width * row.count) / requests.length);
   sheet.add(
     `count/${row.address}`,
@@ -167,16 +151,16 @@ function addEndpoint(sheet: Sheet, table: RuleTable, row: Row, at: Point, pitch:
       text(point(bar.x, at.y - 14), label, { width: bar.width, size: TITLE, isBold: true, align: 'start' }),
       box(bar, { fill: TRACK }),
       box({ ...bar, width }, { fill: pod ? tileOf(sheet, pod).colour : INK, isSmooth: true }),
-      isEven(table) && box(rect(bar.x + bar.width / total - 1.5, bar.y - 4, 3, bar.height + 8), { fill: INK }),
     ],
     { tooltip: row.node === node ? TEXT.sameNode : row.node },
   );
 }
 
 function addRejection(sheet: Sheet, { tree, requests, service }: RuleTable): void {
-  const { left, width, top, sender, pod } = layoutOf(sheet);
-  const y = top + 110;
-  const way = [sender, point(sender.x, y - 60)];
+  const { panel, die, sender, pod } = layoutOf(sheet);
+  const [left, width, y] = [panel.x + sheet.by(40, 8), panel.width - sheet.by(60, 16), die.y];
+  const stop = sheet.by(point(left - 4, y), point(sender.x, y - 50));
+  const way = [sender, stop];
   const jump = tree?.entries.find((one) => one.jump === 'REJECT' || one.jump === 'DROP')?.jump;
   if (jump === undefined) {
     sheet.add(
@@ -189,19 +173,19 @@ function addRejection(sheet: Sheet, { tree, requests, service }: RuleTable): voi
   sheet.add('rejection', [
     box(rect(left, y - 45, width, 90), { fill: BAD_SURFACE, stroke: BAD }),
     text(point(left + width / 2, y - 15), jump === 'DROP' ? TEXT.drops : TEXT.rejects, {
-      width: width - 20,
+      width: width - 30,
       size: TITLE,
       isBold: true,
       colour: BAD,
     }),
     text(point(left + width / 2, y + 18), jump, { width: width - 20, isMono: true, colour: SOFT }),
-    cross(point(sender.x, y - 50), 20),
+    cross(stop, 20),
   ]);
-  const at = point(sheet.by(pod + 60, 402), y);
+  const at = point(sheet.by(pod + 90, 414), y);
   sheet.add('no-pods', [
     tile(at, 80, appTile(sheet.apps.of(`Service/${service.metadata.namespace}/${service.metadata.name}`), 'pending')),
     text(shifted(at, 0, 66), TEXT.noPods, {
-      width: sheet.by(300, 146),
+      width: sheet.by(300, 124),
       lines: 3,
       size: BODY,
       isBold: true,

@@ -5,33 +5,44 @@ import { TEXT } from './text.ts';
 
 const CLAIM = { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } };
 
-const shop = (claim: object): object =>
-  workload('shop', {
-    kind: 'StatefulSet',
-    container: {
-      volumeMounts: [
-        { name: 'cache', mountPath: '/cache' },
-        { name: 'data', mountPath: '/data' },
-      ],
-    },
-    pod: { volumes: [{ name: 'cache', emptyDir: {} }] },
-    spec: { serviceName: 'shop', volumeClaimTemplates: [{ metadata: { name: 'data' }, spec: claim }] },
-  });
+const MOUNTS = {
+  volumeMounts: [
+    { name: 'cache', mountPath: '/cache' },
+    { name: 'data', mountPath: '/data' },
+  ],
+};
+const CACHE = { name: 'cache', emptyDir: {} };
 
-const WRITTEN: Example['steps'] = [
-  apply(shop(CLAIM)),
+/** A StatefulSet makes a new claim when the old one has been deleted. */
+const STATEFUL = workload('shop', {
+  ...{ kind: 'StatefulSet', container: MOUNTS, pod: { volumes: [CACHE] } },
+  spec: { serviceName: 'shop', volumeClaimTemplates: [{ metadata: { name: 'data' }, spec: CLAIM }] },
+});
+
+/** The pods of a Deployment have different names, which shows that a new one is another pod. */
+const PLAIN = [
+  { apiVersion: 'v1', kind: 'PersistentVolumeClaim', metadata: { name: 'data' }, spec: CLAIM },
+  workload('shop', {
+    container: MOUNTS,
+    pod: { volumes: [CACHE, { name: 'data', persistentVolumeClaim: { claimName: 'data' } }] },
+  }),
+];
+
+const written = (target: string, ...objects: readonly object[]): Example['steps'] => [
+  apply(...objects),
   { waitMs: 30_000 },
-  typed('kubectl exec shop-0 -- touch /tmp/draft.txt /cache/pages.txt /data/orders.txt'),
+  typed(`kubectl exec ${target} -- touch /tmp/draft.txt /cache/pages.txt /data/orders.txt`),
   { waitMs: 2_000 },
 ];
+const WRITTEN = written('shop-0', STATEFUL);
 
 const example = (name: keyof typeof TEXT.examples, steps: Example['steps'], workers = 1): Example => ({
   ...{ name, title: TEXT.examples[name], cluster: { workers }, steps },
 });
 
 export const EXAMPLES: readonly Example[] = [
-  example('files', WRITTEN),
-  example('new', [apply(shop(CLAIM)), { waitMs: 500 }]),
+  example('files', written('deployment/shop', ...PLAIN)),
+  example('new', [apply(STATEFUL), { waitMs: 500 }]),
   example('inUse', [...WRITTEN, remove('PersistentVolumeClaim/default/data-shop-0'), { waitMs: 1_000 }]),
   example(
     'tied',

@@ -1,45 +1,57 @@
-/** What is in a place: its files, or the news that they are gone. */
-import { BAD, BAD_SURFACE, FAINT, GOOD, INK, SOFT } from '../../colours.ts';
+/** What is in a place: its files, with a button that writes one more. */
+import type { Act } from '../../../model/act.ts';
+import { BAD, GOOD, INK, SOFT, SURFACE } from '../../colours.ts';
 import type { Point } from '../../geometry.ts';
+import { attemptOf } from '../kit/acts.ts';
+import { button } from '../kit/controls.ts';
 import { GLYPHS } from '../kit/glyphs.ts';
 import { around, box, type Drawing, glyph, shifted } from '../kit/marks.ts';
-import { cross, tick } from '../kit/shapes.ts';
+import { exec } from '../kit/opened-pod.ts';
+import type { Sheet } from '../kit/sheet.ts';
 import { BODY, text } from '../kit/type.ts';
-import type { Place } from './places.ts';
+import { isFresh, type Place, type Places } from './places.ts';
 import { TEXT } from './text.ts';
 
-export interface FilesOptions {
-  readonly size: number;
-  readonly width: number;
-  /** Something that used it has been replaced, so files that are still here have survived that. */
-  readonly hasOutlived: boolean;
-  /** What is said if they are gone. */
-  readonly loss: string;
+const MOST_DRAWN = 5;
+
+/** The count stands below the point. */
+export function files(sheet: Sheet, at: Point, place: Place, width: number, isOld: boolean): Drawing {
+  if (place.files === undefined) return [];
+  const [count, size] = [place.files.length, sheet.by(72, 52)];
+  const drawn = Math.min(count, MOST_DRAWN);
+  const isLost = count === 0 && place.isSuccessor;
+  const words = isLost ? TEXT.startsEmpty : isOld && count > 0 ? TEXT.survived(count) : TEXT.files(count);
+  const colour = isLost ? BAD : count === 0 ? SOFT : isOld ? GOOD : INK;
+  const middle = shifted(at, sheet.canAct ? -30 : 0);
+  return [
+    count === 0 && box(around(middle, size * 0.7, size * 0.86), { radius: 8, stroke: colour, isDashed: true }),
+    Array.from({ length: drawn }, (_, i) => {
+      const one = shifted(middle, (i - (drawn - 1) / 2) * 14);
+      return [
+        box(around(one, size * 0.66, size * 0.82), { radius: 8, fill: SURFACE }),
+        glyph(one, GLYPHS.fileText, size, colour, 1.6),
+      ];
+    }),
+    text(shifted(at, 0, size / 2 + 20), words, { width, size: BODY, isBold: true, colour }),
+  ];
 }
 
-/** The words stand below the point. */
-export function files(
-  at: Point,
-  place: Omit<Place, 'path'>,
-  { size, width, hasOutlived, loss }: FilesOptions,
-): Drawing {
-  const [first, ...others] = place.files ?? [];
-  const [below, corner] = [shifted(at, 0, size / 2 + 18), shifted(at, size * 0.36, size * 0.28)];
-  const style = { width, size: BODY, isBold: true };
-  if (place.files === undefined) return [];
-  if (first === undefined && !place.isSuccessor) return text(at, TEXT.empty, { width, colour: SOFT });
-  if (first === undefined)
-    return [
-      box(around(at, size * 1.3, size * 1.06), { radius: 12, fill: BAD_SURFACE, stroke: BAD, isDotted: true }),
-      glyph(at, GLYPHS.fileText, size * 0.8, FAINT, 1),
-      cross(corner),
-      text(below, loss, { ...style, colour: BAD, lines: 2, grows: 'down' }),
-    ];
-  const name = `${first.split('/').at(-1)}${others.length > 0 ? ` +${others.length}` : ''}`;
-  return [
-    glyph(at, GLYPHS.fileText, size, INK, 1.8),
-    hasOutlived
-      ? [tick(corner), text(below, TEXT.survived, { ...style, colour: GOOD })]
-      : text(below, name, { width, isMono: true, isName: true }),
-  ];
+/** The container has been replaced, and the reader has written nothing to this place since. */
+export const hasOutlived = (sheet: Sheet, { own }: Places, { path }: Place): boolean =>
+  isFresh(own) && sheet.choice(`written/${path}`) !== own.id;
+
+export const isRunning = ({ own, pod }: Places): boolean =>
+  own.files !== undefined && pod.metadata.deletionTimestamp === undefined;
+
+export function addWriting(sheet: Sheet, places: Places, id: string, at: Point, { path, files = [] }: Place): void {
+  if (!isRunning(places)) return;
+  const act: Act = exec(places.pod, places.container, `touch ${path}/file-${files.length + 1}.txt`);
+  button(
+    sheet,
+    `write/${id}`,
+    shifted(at, 62),
+    '',
+    { do: 'acts', ...attemptOf(act), choices: { [`written/${path}`]: places.own.id } },
+    { glyph: GLYPHS.plus, label: TEXT.write(path) },
+  );
 }

@@ -23,6 +23,12 @@ export interface Place {
   readonly isSuccessor: boolean;
 }
 
+/** A place in the pod, with the ids of its own box and of the one that it has replaced. */
+export interface PodPlace extends Place {
+  readonly id: string;
+  readonly formerId: string | undefined;
+}
+
 export interface Claimed extends Place {
   readonly name: string;
   readonly claim: PersistentVolumeClaim | undefined;
@@ -36,8 +42,8 @@ export interface Claimed extends Place {
 export interface Places {
   readonly pod: Pod;
   readonly container: Container;
-  readonly own: Place;
-  readonly scratch: Place | undefined;
+  readonly own: PodPlace;
+  readonly scratch: PodPlace | undefined;
   readonly claimed: Claimed | undefined;
   /** The pod has replaced another since it was last looked at. */
   readonly isNewPod: boolean;
@@ -77,21 +83,32 @@ export function placesOf(sheet: Sheet): Places | undefined {
   const container = fittest(pod.spec.containers, interest) as Container;
   const written = sheet.ask('writtenFiles', containerName(pod, container));
   const app = sheet.apps.ofPod(pod);
-  const isNewPod =
-    app !== undefined &&
-    livesOf(sheet, app).some(({ uid, deletedAt }, _, all) => {
-      const born = all.find((one) => one.uid === pod.metadata.uid)?.createdAt;
-      return uid !== pod.metadata.uid && deletedAt !== undefined && born !== undefined && deletedAt <= born;
-    });
+  const lives = app === undefined ? [] : livesOf(sheet, app);
+  const born = lives.find(({ uid }) => uid === pod.metadata.uid)?.createdAt;
+  const former = lives.findLast(
+    ({ uid, deletedAt }) =>
+      uid !== pod.metadata.uid && deletedAt !== undefined && born !== undefined && deletedAt <= born,
+  );
+  const isNewPod = former !== undefined;
   const mounts = mountsOf(container);
   const scratch = mounts.find(({ claim }) => claim === undefined);
   const claimed =
     mounts.find(({ claim }) => claim && sheet.subject?.endsWith(`/${claim}`)) ?? mounts.find(({ claim }) => claim);
-  const hasRestarted = (statusOf(pod, container)?.restartCount ?? 0) > 0;
+  const [{ uid }, restarts] = [pod.metadata, statusOf(pod, container)?.restartCount ?? 0];
+  const formerId =
+    restarts > 0
+      ? `container/${uid}/${restarts - 1}`
+      : former && `container/${former.uid}/${former.changes.at(-1)?.restarts ?? 0}`;
   return {
     ...{ pod, container, isNewPod },
-    own: { path: '/tmp', files: written?.own, isSuccessor: isNewPod || hasRestarted },
-    scratch: scratch && { path: scratch.path, files: written?.volumes[scratch.name], isSuccessor: isNewPod },
+    own: {
+      ...{ path: '/tmp', files: written?.own, isSuccessor: formerId !== undefined },
+      ...{ id: `container/${uid}/${restarts}`, formerId },
+    },
+    scratch: scratch && {
+      ...{ path: scratch.path, files: written?.volumes[scratch.name], isSuccessor: isNewPod },
+      ...{ id: `folder/${uid}`, formerId: former && `folder/${former.uid}` },
+    },
     claimed: claimed?.claim
       ? claimedOf(sheet, pod, claimed.claim, claimed.path, written?.volumes[claimed.name])
       : undefined,

@@ -1,22 +1,22 @@
 /** Outside the pod: the claim, and the volume that it reserves. */
 import { keyOfObject } from '../../apps.ts';
-import { BAD, INK, SOFT, SURFACE, WARN } from '../../colours.ts';
-import { bottom, centre, point, type Rect, rect } from '../../geometry.ts';
+import { BAD, INK, OUTLINE, SOFT, SURFACE, TRACK, WARN } from '../../colours.ts';
+import { bottom, centre, point, type Rect, rect, right } from '../../geometry.ts';
+import type { Paint } from '../../scene.ts';
 import { doing, patch } from '../kit/acts.ts';
 import { TRAY, WARN_SURFACE } from '../kit/colours.ts';
 import { toggle } from '../kit/controls.ts';
 import { GLYPHS } from '../kit/glyphs.ts';
-import { box, glyph, line } from '../kit/marks.ts';
+import { type Drawing, glyph, line } from '../kit/marks.ts';
 import { nodeBar, workersOf } from '../kit/nodes.ts';
-import { card } from '../kit/opened-pod.ts';
 import { cross, cylinder } from '../kit/shapes.ts';
 import type { Sheet } from '../kit/sheet.ts';
-import { BODY, text } from '../kit/type.ts';
-import { files } from './files.ts';
+import { text } from '../kit/type.ts';
+import { addWriting, files, hasOutlived } from './files.ts';
 import { type Claimed, claimKey, isFresh, isTiedDown, type Places } from './places.ts';
 import { TEXT } from './text.ts';
 
-export const claimArea = (sheet: Sheet): Rect => sheet.by(rect(600, 418, 354, 68), rect(4, 400, 216, 108));
+export const claimArea = (sheet: Sheet): Rect => sheet.by(rect(566, 282, 166, 118), rect(4, 296, 216, 100));
 
 /** An earlier claim of this name has been deleted, and nothing has been written since. */
 const isSecond = (claimed: Claimed): boolean =>
@@ -26,105 +26,106 @@ export function addClaimed(sheet: Sheet, places: Places, claimed: Claimed): void
   const { volume, kept } = claimed;
   // Where there is only one node, it does not matter that the volume is tied to it.
   const node = workersOf(sheet).length > 1 || isTiedDown(places) ? claimed.node : undefined;
-  const area = sheet.by(rect(684, 76, 270, node ? 272 : 312), rect(244, 394, 232, 216));
-  const bar = rect(area.x, bottom(area) + 6, area.width, 40);
+  const area = sheet.by(rect(752, node ? 56 : 76, 204, node ? 300 : 324), rect(244, 288, 232, 206));
   const claim = claimArea(sheet);
   const { x } = centre(area);
   const width = area.width - 14;
   addClaim(sheet, claimed, claim);
-  const way = sheet.by([point(x, claim.y), point(x, bottom(area))], [point(220, 454), point(area.x, 454)]);
+  const y = sheet.by(node ? 300 : 358, centre(claim).y);
+  const way = [point(right(claim), y), point(area.x + 8, y)];
   sheet.lines('binding', line(way, volume ? { stroke: INK, strokeWidth: 5 } : { stroke: SOFT, isDashed: true }));
-  const hasOutlived = isFresh(places.own);
-  const isNew = volume !== undefined && isSecond(claimed);
   const isDoomed = claimed.claim?.metadata.deletionTimestamp && volume?.spec.persistentVolumeReclaimPolicy === 'Delete';
-  const fate = !volume ? TEXT.noVolume : isDoomed ? TEXT.doomed : isFresh(claimed) ? TEXT.oldDeleted : TEXT.outlives;
-  const middle = point(x, area.y + sheet.by(node ? 168 : 184, 140));
+  const fate = !volume ? TEXT.noVolume : isDoomed ? TEXT.doomed : '';
+  const middle = point(x, area.y + sheet.by(162, 128));
+  const paint = volume ? { fill: TRAY, stroke: INK, strokeWidth: 3 } : { fill: SURFACE, stroke: SOFT, isDashed: true };
   sheet.add(
     volume ? keyOfObject(volume) : 'volume',
     [
-      cylinder(
-        area,
-        volume ? { fill: TRAY, stroke: INK, strokeWidth: 3 } : { fill: SURFACE, stroke: SOFT, isDashed: true },
-      ),
-      text(point(x, area.y + 22), isNew ? TEXT.newDisk : TEXT.disk, {
-        width: width - 50,
-        size: BODY,
-        isBold: true,
-        colour: isNew ? WARN : INK,
+      cylinder(area, paint),
+      text(point(x, area.y + 22), volume && isSecond(claimed) ? TEXT.newDisk : TEXT.disk, {
+        ...{ width: width - 30, size: 23, isBold: true },
       }),
-      text(point(x, area.y + sheet.by(72, 62)), 'PersistentVolume', { width, colour: SOFT }),
-      text(point(x, area.y + sheet.by(100, 87)), fate, { width, isBold: true, colour: isDoomed ? WARN : INK }),
-      files(middle, claimed, {
-        size: sheet.by(84, 56),
-        width,
-        hasOutlived,
-        loss: sheet.by(TEXT.lostWith.claim, TEXT.lost),
+      text(point(x, area.y + sheet.by(66, 60)), 'PersistentVolume', { width, colour: SOFT }),
+      text(point(x, area.y + sheet.by(90, 84)), fate, {
+        ...{ width, lines: sheet.by(2, 1), grows: 'down', isBold: true, colour: isDoomed ? WARN : INK },
       }),
+      files(sheet, middle, claimed, width, hasOutlived(sheet, places, claimed)),
     ],
     { area, label: `${TEXT.disk}, PersistentVolume`, selects: volume && { type: 'object', key: keyOfObject(volume) } },
   );
-  if (node)
+  addWriting(sheet, places, 'claim', middle, claimed);
+  const hasOld = kept !== undefined || claimed.isSuccessor;
+  if (node && !(hasOld && sheet.isNarrow)) {
+    const bar = sheet.by(rect(area.x, bottom(area) + 6, area.width, 40), rect(4, 404, 226, 40));
     sheet.add('node', [
       nodeBar(sheet, node.metadata.name, bar, 30),
-      isTiedDown(places) && cross(point(bar.x + bar.width - 20, bar.y + 20), 15),
+      isTiedDown(places) && cross(point(right(bar) - 20, bar.y + 20), 15),
     ]);
-  if (kept) {
-    const old = sheet.by(rect(554, 168, 120, 180), rect(4, 514, 216, 96));
-    const at = centre(old);
-    sheet.add(
-      keyOfObject(kept.volume),
-      [
-        cylinder(old, { fill: TRAY, stroke: INK }),
-        (kept.files?.length ?? 0) > 0 &&
-          glyph(sheet.by(point(at.x, at.y - 12), point(34, at.y + 14)), GLYPHS.fileText, sheet.by(48, 36), INK),
-        text(sheet.by(point(at.x, at.y + 44), point(134, at.y + 12)), TEXT.kept, {
-          width: sheet.by(110, 160),
-          lines: sheet.by(2, 1),
-          isBold: true,
-        }),
-      ],
-      { area: old, label: TEXT.kept, selects: { type: 'object', key: keyOfObject(kept.volume) } },
-    );
   }
+  if (hasOld) addOldDisk(sheet, kept);
   const isKept = volume?.spec.persistentVolumeReclaimPolicy === 'Retain';
   if (volume && sheet.canAct && (isKept || claimed.claim?.metadata.deletionTimestamp)) {
     const act = patch(keyOfObject(volume), { spec: { persistentVolumeReclaimPolicy: isKept ? 'Delete' : 'Retain' } });
     toggle(
       sheet,
       'retain',
-      sheet.by(point(600, 515), point(4, 636)),
+      sheet.by(point(416, 24), point(4, 590)),
       isKept,
       TEXT.retain,
       doing(act),
-      sheet.by(356, 236),
+      sheet.by(300, 236),
     );
   }
+}
+
+/** The disk of an earlier claim of this name, which has been kept or deleted. */
+function addOldDisk(sheet: Sheet, kept: Claimed['kept']): void {
+  const area = sheet.by(rect(574, 84, 150, 180), rect(4, 404, 216, 90));
+  const at = centre(area);
+  const [words, key] = [kept ? TEXT.kept : TEXT.oldDeleted, kept && keyOfObject(kept.volume)];
+  const file = sheet.by(point(at.x, at.y - 14), point(32, at.y + 14));
+  sheet.add(
+    key ?? 'old-disk',
+    [
+      cylinder(area, kept ? { fill: TRAY, stroke: INK } : { fill: TRACK, stroke: OUTLINE }),
+      kept ? Boolean(kept.files?.length) && glyph(file, GLYPHS.fileText, sheet.by(48, 36), INK) : cross(file),
+      text(sheet.by(point(at.x, at.y + 44), point(136, at.y + 14)), words, {
+        ...{ width: sheet.by(136, 156), lines: 2, isBold: true, colour: kept ? INK : BAD },
+      }),
+    ],
+    { area, label: words, selects: key === undefined ? undefined : { type: 'object', key } },
+  );
+}
+
+/** A claim is a ticket, with a notch in each side: whichever pod shows it gets the disk. */
+function ticket({ x, y, width, height }: Rect, paint: Paint): Drawing {
+  const [far, low, notch] = [x + width, y + height, y + 40];
+  const left = [point(x, notch + 10), point(x + 11, notch), point(x, notch - 10)];
+  const opposite = [point(far, notch - 10), point(far - 11, notch), point(far, notch + 10)];
+  const corners = [point(x, y), point(far, y), ...opposite, point(far, low), point(x, low), ...left, point(x, y)];
+  return [
+    line(corners, { ...paint, radius: 0 }),
+    line([point(x + 16, notch), point(far - 16, notch)], { stroke: SOFT, isDotted: true }),
+  ];
 }
 
 function addClaim(sheet: Sheet, claimed: Claimed, area: Rect): void {
   const { claim, volume, name } = claimed;
   const is =
     claim === undefined ? 'missing' : claim.metadata.deletionTimestamp ? 'inUse' : volume ? 'bound' : 'pending';
-  const colour = { missing: BAD, inUse: WARN, bound: SOFT, pending: WARN }[is];
+  const colour = { missing: BAD, inUse: WARN, bound: INK, pending: WARN }[is];
   const { x } = centre(area);
-  const isNew = claim !== undefined && isSecond(claimed);
   const [key, width] = [claimKey(claimed), area.width - 12];
   sheet.add(
     key ?? 'claim',
     [
-      colour === WARN ? box(area, { radius: 16, fill: WARN_SURFACE, stroke: WARN }) : card(area, claim !== undefined),
-      text(point(x, area.y + 21), isNew ? TEXT.newClaim : TEXT.claim, {
+      ticket(area, { fill: colour === WARN ? WARN_SURFACE : SURFACE, stroke: colour, isDashed: claim === undefined }),
+      text(point(x, area.y + 20), claim && isSecond(claimed) ? TEXT.newClaim : TEXT.claim, {
         width,
-        size: BODY,
+        size: 23,
         isBold: true,
-        colour: isNew ? WARN : INK,
       }),
-      text(point(x, area.y + sheet.by(47, 68)), TEXT.claims[is], {
-        width,
-        lines: sheet.by(1, 3),
-        colour,
-        isBold: is !== 'bound',
-      }),
+      text(point(x, area.y + 20 + area.height / 2), TEXT.claims[is], { width, lines: sheet.by(3, 2), colour }),
     ],
     { label: `PersistentVolumeClaim ${name}: ${TEXT.claims[is]}`, selects: key ? { type: 'object', key } : undefined },
   );

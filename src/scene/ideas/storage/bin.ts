@@ -1,0 +1,43 @@
+/** What has been thrown away. A container or a folder keeps its id, so it is seen falling in. */
+import { BAD, FAINT, OUTLINE, SOFT, TRACK } from '../../colours.ts';
+import { centre, point, type Rect, rect } from '../../geometry.ts';
+import { GLYPHS } from '../kit/glyphs.ts';
+import { box, glyph } from '../kit/marks.ts';
+import { cross } from '../kit/shapes.ts';
+import type { Sheet } from '../kit/sheet.ts';
+import { captioned, text } from '../kit/type.ts';
+import type { Places } from './places.ts';
+import { TEXT } from './text.ts';
+
+export function addBin(sheet: Sheet, { own, scratch }: Places, left: number): void {
+  const area = sheet.by(rect(left, 416, 540, 118), rect(4, 500, 472, 68));
+  const isEmpty = own.formerId === undefined;
+  sheet.backdrop('bin', [
+    box(area, { radius: 22, stroke: OUTLINE, isDashed: true }),
+    (isEmpty || !sheet.isNarrow) && glyph(point(area.x + 28, centre(area).y), GLYPHS.trash, 34, FAINT),
+    isEmpty && text(point(area.x + 58, centre(area).y), TEXT.bin, { width: 400, align: 'start', colour: SOFT }),
+  ]);
+  const placeOf = (i: number): Rect =>
+    sheet.by(rect(left + 54 + i * 242, 430, 232, 90), rect(8 + i * 234, 504, 230, 60));
+  for (const [i, [kind, place]] of (
+    [
+      ['own', own],
+      ['scratch', scratch],
+    ] as const
+  ).entries()) {
+    if (place?.formerId === undefined) continue;
+    const card = placeOf(i);
+    const { y } = centre(card);
+    const { oldName } = TEXT.places[kind];
+    sheet.add(
+      place.formerId,
+      [
+        box(card, { radius: 16, fill: TRACK, stroke: OUTLINE }),
+        glyph(point(card.x + 26, y), GLYPHS.fileText, 40, SOFT, 1.5),
+        cross(point(card.x + 36, y + 14), 11),
+        captioned(point(card.x + 54, y), oldName, TEXT.lost, { width: card.width - 58, align: 'start', colour: BAD }),
+      ],
+      { area: card, glides: true, label: `${oldName}, ${TEXT.lost}` },
+    );
+  }
+}
