@@ -17,7 +17,7 @@ const NAME = { size: 19, isMono: true, isName: true, align: 'start' } as const;
 
 export function addSearch(sheet: Sheet, area: Rect, request: PastRequest, services: readonly Service[]): void {
   const { host, names = [], lookUp } = request;
-  const found = lookUp?.records.length ? names.indexOf(lookUp.name) : -1;
+  const found = lookUp?.records.length ? names.indexOf(lookUp.name ?? '') : -1;
   const tried = found < 0 ? lookUp?.queries || 1 : found + 1;
   const shown = fewOf(names, MOST_ROWS, (name) => name === names[found]);
   const tries = { ...area, width: sheet.by(500, area.width) };

@@ -4,7 +4,7 @@ import { bottom, centre, point, type Rect, rect, right } from '../../geometry.ts
 import { doing, remove } from '../kit/acts.ts';
 import { button, note, wasTried } from '../kit/controls.ts';
 import { line } from '../kit/marks.ts';
-import { addOpenedPod, card, crash, replacement } from '../kit/opened-pod.ts';
+import { addOpenedPod, card, crash, replacement, statusOf } from '../kit/opened-pod.ts';
 import { addQuestion } from '../kit/question.ts';
 import { pill } from '../kit/shapes.ts';
 import type { Picture, Sheet } from '../kit/sheet.ts';
@@ -65,6 +65,7 @@ function draw(sheet: Sheet): void {
 function addPlace(sheet: Sheet, places: Places, kind: 'own' | 'scratch', area: Rect, place: PodPlace): void {
   const { x } = centre(area);
   const width = area.width - 12;
+  const restarts = statusOf(places.pod, places.container)?.restartCount ?? 0;
   const { term } = TEXT.places[kind];
   const name = TEXT.places[kind][place.isSuccessor ? 'newName' : 'name'];
   const at = point(x, area.y + sheet.by(124, 94));
@@ -76,10 +77,9 @@ function addPlace(sheet: Sheet, places: Places, kind: 'own' | 'scratch', area: R
       text(point(x, area.y + sheet.by(56, 44)), term, { width, colour: SOFT }),
       files(sheet, at, place, width, kind === 'scratch' && hasOutlived(sheet, places, place)),
       kind === 'own' &&
-        place.isSuccessor &&
-        !places.isNewPod &&
+        restarts > 0 &&
         !sheet.isNarrow &&
-        text(point(x, bottom(area) - 36), TEXT.unlikeDocker, { width, lines: 2, colour: SOFT }),
+        text(point(x, bottom(area) - 36), TEXT.unlikeDocker(restarts), { width, lines: 2, colour: SOFT }),
       place.files === undefined && kind === 'own' && text(at, TEXT.waits, { width, lines: 2, colour: SOFT }),
     ],
     { area, glides: true, label: `${name}, ${term}` },
