@@ -159,7 +159,14 @@ export const readyOf = (node: Node | undefined): string | undefined =>
   node?.status?.conditions?.find(({ type }) => type === 'Ready')?.status;
 
 /** The apps of the examples and lessons, by their place in `APP_COLOURS`. They choose first. */
-const USUAL = ['shop', 'stock', 'client', 'db database', 'web cache canary shop-new', 'report log-agent'];
+const USUAL = [
+  'shop',
+  'stock',
+  'client',
+  'db database',
+  'web cache canary shop-new monitor',
+  'report log-agent backup',
+];
 
 const usualPlace = (name: string): number => USUAL.findIndex((names) => names.split(' ').includes(name));
 
