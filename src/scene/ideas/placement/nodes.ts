@@ -137,7 +137,7 @@ function addPods(sheet: Sheet, { app, pod: newest }: Placement, node: string, ta
       tile(at, cells.size, appTile(app, 'gone')),
       isEvicting && cross(shifted(at, cells.size / 2, 12 - cells.size / 2), 13),
     ];
-    sheet.add(former.key, drawing, { label: caption || undefined });
+    sheet.add(`former/${node}`, drawing, { label: caption || undefined });
     return;
   }
   for (const [i, pod] of fewOf(pods, cells.places.length, (one) => one === newest).entries())

@@ -44,7 +44,8 @@ export function drawWalls(sheet: Sheet, target: Party, parties: readonly Party[]
     asked.find((one) => [pairs.get(one)].some((pair) => pair && isBlocked(pair) === blocked));
   const callers = fewOf(asked, MOST_CALLERS, (one) => one === firstThat(true) || one === firstThat(false));
   const places = placesOf(sheet);
-  if (!sheet.isNarrow) addQuestion(sheet, TEXT.question(target.name.length > 24 ? 'Pod' : target.name), 570);
+  if (!sheet.isNarrow)
+    addQuestion(sheet, target.name.length > 14 ? TEXT.plainQuestion : TEXT.question(target.name), 570);
   const hasWall = addTarget(
     sheet,
     target,
