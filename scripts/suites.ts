@@ -49,6 +49,7 @@ export const LONG: readonly string[] = [
   'src/worker/runs/loading.test.ts',
   'src/worker/runs/released.test.ts',
   // What was recorded in the field, and real programs beside the model.
+  'src/engine/programs/kubectl/special-cases.test.ts',
   'src/engine/testing/field-cases.test.ts',
   'src/engine/testing/field-manifests.test.ts',
   'src/engine/testing/field-stories.test.ts',

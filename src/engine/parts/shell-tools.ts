@@ -1,4 +1,7 @@
 import type { Parts } from '../kernel/parts.ts';
+import { jobCommands } from '../os/shell/job-commands.ts';
+import { jobPipes } from '../os/shell/job-pipes.ts';
+import { timing } from '../os/shell/timing.ts';
 import { archiveTools } from '../os/shell/tools/archives.ts';
 import { fileTools } from '../os/shell/tools/files.ts';
 import { diagnosticTools } from '../os/shell/tools/netcat.ts';
@@ -9,6 +12,9 @@ import { textTools } from '../os/shell/tools/text.ts';
 
 /** The tools that only a script or a typed command can name, such as awk, curl and ps. */
 export default {
+  timing,
+  jobCommands,
+  jobPipes,
   tools: {
     ...{ ...ownerTools, ...archiveTools, ...textTools, ...fileTools, ...systemTools },
     ...networkTools(directly),

@@ -48,7 +48,7 @@ describe('authorization', () => {
     const controller = 'system:serviceaccount:kube-system:replicaset-controller';
     expect(
       as(controller, { method: 'POST', path: `${PODS}?dryRun=All`, body: pod('x'), query: { dryRun: 'All' } }).status,
-    ).toBe(404);
+    ).toBe(403);
     expect(as(controller, { method: 'POST', path: PODS, body: pod('x'), query: { dryRun: 'All' } }).status).toBe(201);
     expect(as(controller, { method: 'GET', path: '/api/v1/secrets' }).status).toBe(403);
   });

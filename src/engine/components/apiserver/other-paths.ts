@@ -57,7 +57,7 @@ function documentAt(path: string, { accept }: ApiRequest, served: readonly Kind[
     case '/openapi/v3':
       return openApiIndex(served);
   }
-  if (path.startsWith('/openapi/')) return part('full-api').openApiDocument(path, served);
+  if (/^\/(openapi|\.well-known)\//.test(path)) return part('full-api').openApiDocument(path, served);
   const [, root, first, second, ...rest] = path.split('/');
   if (rest.length > 0) return undefined;
   if (root === 'api' && second === undefined) return apiResourceList(first ?? '', served);

@@ -122,7 +122,7 @@ function decodePart(part: string): string {
   }
 }
 
-function verbOf(request: ApiRequest, name: string): Verb {
+export function verbOf(request: ApiRequest, name: string): Verb {
   switch (request.method) {
     case 'GET':
       if (name !== '') return 'get';

@@ -63,18 +63,10 @@ function rulesStatus(state: ApiServerState, user: User, namespace: string): obje
   const isPath = ({ nonResourceURLs }: PolicyRule): boolean => (nonResourceURLs ?? []).length > 0;
   return {
     incomplete: false,
-    nonResourceRules: [...rules.filter(isPath), OPEN_PATHS].map(({ verbs, nonResourceURLs }) => ({
+    nonResourceRules: rules.filter(isPath).map(({ verbs, nonResourceURLs }) => ({
       verbs,
       nonResourceURLs,
     })),
     resourceRules: rules.filter((rule) => !isPath(rule)),
   };
 }
-
-/** What this server answers to everybody; upstream's role `system:discovery` names them. */
-const OPEN_PATHS: PolicyRule = {
-  verbs: ['get'],
-  nonResourceURLs: '/api/* /api /apis/* /apis /healthz /livez /openapi/* /openapi /readyz /version/ /version'.split(
-    ' ',
-  ),
-};

@@ -15,7 +15,7 @@ import { part } from '../../kernel/parts.ts';
 import { type Address, type Effect, type Env, send } from '../../kernel/types.ts';
 import { aggregatedKinds, passOn } from './aggregator.ts';
 import { userOf } from './authentication.ts';
-import { authorize, speakFor } from './authorization/index.ts';
+import { authorize, authorizeOtherPath, speakFor } from './authorization/index.ts';
 import { bindingsOf } from './authorization/rbac.ts';
 import { inStoredVersion } from './conversion.ts';
 import { create } from './create.ts';
@@ -70,6 +70,8 @@ export function serve(
       ),
     ];
   if (!isResourceRequest(info)) {
+    const refused = authorizeOtherPath(state, request);
+    if (refused) return [respond(from, request, refuse(refused), warnings)];
     if (isHealthPath(info.path)) return checkHealth(state, env, from, request);
     return (
       passOn(state, env, from, request) ?? [

@@ -31,11 +31,12 @@ describe('a fresh server', () => {
     expect(slice.endpoints.map((endpoint) => endpoint.addresses)).toEqual([['172.18.0.2']]);
   });
 
-  it('answers discovery, version and health to everybody', () => {
-    const get = (path: string, accept?: string) =>
-      server.call({ method: 'GET', path, user: '', ...(accept && { accept }) });
-    expect(get('/version').body).toMatchObject({ major: '1', minor: '35' });
-    expect(get('/readyz')).toMatchObject({ status: 200, body: 'ok' });
+  it('answers version and health to everybody, and discovery to those who have logged in', () => {
+    const get = (path: string, accept?: string, user = 'jo') =>
+      server.call({ method: 'GET', path, user, ...(accept && { accept }) });
+    expect(get('/version', undefined, '').body).toMatchObject({ major: '1', minor: '35' });
+    expect(get('/readyz', undefined, '')).toMatchObject({ status: 200, body: 'ok' });
+    expect(get('/api', undefined, '').status).toBe(403);
     expect(get('/api').body).toMatchObject({ kind: 'APIVersions' });
     const accept = 'application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList,application/json';
     expect(get('/apis', accept).body).toMatchObject({ kind: 'APIGroupDiscoveryList' });

@@ -365,23 +365,24 @@ const ROWS: Record<string, Row> = {
   },
 };
 
-/** Many projects publish an image of kubectl. Only that of Kubernetes itself has no shell. */
-const kubectlRow = (name: string): Row => ({
-  ...SHELL_ONLY,
-  sizeMB: 20,
-  hasShell: !name.startsWith('registry.k8s.io/'),
-  tools: ['kubectl'],
-  ...(name !== 'alpine/k8s' && { entrypoint: ['kubectl'], cmd: [] }),
-  ...(name.startsWith('bitnami') && { user: '1001' }),
-});
+/** Images whose entry point is known to be kubectl, also in a mirror. Of others with such a name that is not known. */
+const STARTS_KUBECTL =
+  /(^|\/)((bitnami(legacy)?|alpine|rancher|d3fk|registry\.k8s\.io)\/|lachlanevenson\/k8s-)kubectl$/;
+
+function toolboxRow(name: string): Row | undefined {
+  const row = { ...SHELL_ONLY, sizeMB: 20, tools: ['kubectl'] };
+  // Nixery builds an image from the packages in its path, and gives it no entry point.
+  const [registry, ...packages] = name.split('/');
+  if (registry === 'nixery.dev')
+    return { ...row, tools: packages, hasShell: packages.some((one) => /^(shell|bash|busybox)/.test(one)) };
+  if (!STARTS_KUBECTL.test(name)) return name === 'alpine/k8s' ? row : undefined;
+  const hasShell = !/(rancher|d3fk|k8s\.io)\/kubectl$/.test(name);
+  return { ...row, hasShell, entrypoint: ['kubectl'], cmd: [], ...(name.includes('bitnami') && { user: '1001' }) };
+}
 
 /** The image of an application that Kubernetes' documentation uses, by its short name. */
 export function catalogueImage(name: string): Image | undefined {
   const rows = name.startsWith('registry.k8s.io/e2e-test-images/') ? part('agnhost').images : ROWS;
-  const row = Object.hasOwn(rows, name)
-    ? rows[name]
-    : /\/kubectl$|^alpine\/k8s$/.test(name)
-      ? kubectlRow(name)
-      : undefined;
+  const row = Object.hasOwn(rows, name) ? rows[name] : toolboxRow(name);
   return row && make(name, row, true);
 }

@@ -24,7 +24,8 @@ export function imageOf(reference: ImageReference): Image {
   const { tag } = reference;
   return remembered(`${name} ${tag}`, () => {
     const image = clusterImage(name) ?? catalogueImage(name);
-    if (!image) return { ...UNKNOWN_IMAGE, name, hasShell: !DISTROLESS.test(`${name}:${tag}`) };
+    const tools = name.includes('kubectl') ? ['kubectl'] : UNKNOWN_IMAGE.tools;
+    if (!image) return { ...UNKNOWN_IMAGE, name, tools, hasShell: !DISTROLESS.test(`${name}:${tag}`) };
     if (/^(alpine|debian|ubuntu)$/.test(name) && (/^\d/.test(tag) || (tag === 'latest' && name !== 'ubuntu')))
       return { ...image, release: versionOf(image, tag).replace(name === 'debian' ? /\..*/ : '', '') };
     if (name === 'orrery/shop') return { ...image, ...SHOP_VERSIONS.get(tag) };

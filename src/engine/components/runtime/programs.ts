@@ -120,7 +120,10 @@ export function findProgram(
   if (misfit) return `error mounting "${misfit.hostPath}" to rootfs at "${misfit.containerPath}": not a directory`;
   // Arguments are for an entry point that nobody knows, unless they are plainly a command.
   const isForEntrypoint = !given.image.known && container.config.command.length === 0;
-  if (isForEntrypoint && !(given.image.hasShell && /^(\/\S*\/)?((ba)?sh|sleep|tail|echo)$/.test(given.argv[0] ?? '')))
+  if (
+    isForEntrypoint &&
+    !(given.image.hasShell && /^(\/\S*\/)?((ba)?sh|sleep|tail|echo|kubectl)$/.test(given.argv[0] ?? ''))
+  )
     return shared(unmetDemand(given) ?? unknown(given, `the program of the image ${container.config.image}`));
   const problem = startProblem(files, given);
   if (problem) return problem;

@@ -1,7 +1,10 @@
 import { part } from '../../kernel/parts.ts';
 import { assume } from './assumptions.ts';
+import type { jobCommands } from './job-commands.ts';
+import type { jobPipes } from './job-pipes.ts';
 import { CONNECT } from './network.ts';
 import { isShell } from './shells.ts';
+import type { timing } from './timing.ts';
 import { basicTools } from './tools/basics.ts';
 import { baseName, print } from './tools/io.ts';
 import { runnerTools } from './tools/runners.ts';
@@ -14,7 +17,12 @@ export interface TerminalPart {
 
 declare module '../../kernel/parts.ts' {
   interface Parts {
-    'shell-tools': { readonly tools: Programs };
+    'shell-tools': {
+      readonly tools: Programs;
+      readonly timing: typeof timing;
+      readonly jobCommands: typeof jobCommands;
+      readonly jobPipes: typeof jobPipes;
+    };
     jq: { readonly tools: Programs };
     terminal: TerminalPart;
   }

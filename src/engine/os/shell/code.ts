@@ -52,7 +52,7 @@ export class Code {
   markTested(from: number): void {
     for (let i = from; i < this.end; i++) {
       const op = this.ops[i] as Op;
-      if (op.op === 'check') this.ops[i] = { op: 'check', tested: true };
+      if (op.op === 'check') this.ops[i] = { ...op, tested: true };
       if (op.op === 'run') this.ops[i] = { op: 'run', command: { ...op.command, tested: true } };
     }
   }

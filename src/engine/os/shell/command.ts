@@ -117,6 +117,6 @@ function startChild(m: Machine, { script, name, args = [], options = '', timeout
     ? s.vars
     : Object.fromEntries(s.exported.filter((key) => key in s.vars).map((key) => [key, s.vars[key]]));
   const functions = Object.fromEntries(Object.entries(s.functions).filter(([key]) => s.exported.includes(key)));
-  Object.assign(s, { vars, functions, traps: {}, options, status: 0 });
+  Object.assign(s, { vars, functions, traps: {}, options, status: 0, children: [] });
   m.pushFrame(frame);
 }

@@ -8,6 +8,8 @@ const programs = new Map<string, Script>();
 const PROGRAMS_MAX = 500;
 /** The variable that holds the subject of the innermost `case`. */
 export const CASE_SUBJECT = '%case';
+/** The command for a `time` that stands before a pipeline or a compound command. */
+export const TIME_WHOLE = '%time';
 
 /** Compiles a script once per text; a script that cannot be read gives what the shell would print. */
 export function compile(source: string): Script {
@@ -90,16 +92,35 @@ class Compiler {
     const negate = tokens.isWord('!');
     const start = out.end;
     if (negate) tokens.skip();
-    this.command();
-    if (tokens.isOperator('|')) this.pipes(start);
+    if (tokens.isWord('time')) this.timed(start);
+    else {
+      this.command();
+      if (tokens.isOperator('|')) this.pipes(start);
+    }
     if (negate) {
       out.markTested(start);
       out.push({ op: 'not' });
     }
   }
 
+  /** Before a simple command `time` is a command itself. In bash it also measures a whole pipeline or compound command. */
+  private timed(start: number): void {
+    const { tokens, out } = this;
+    tokens.skip();
+    const options = tokens.isWord('-p') ? [[{ t: tokens.plainWord() }]] : [];
+    const isCompound = tokens.isOperator('(') || /^(\{|if|for|while|until|case)$/.test(tokens.plain ?? '');
+    const plain = { assigns: [], words: [], redirects: [], captures: 0, tested: false };
+    const command = isCompound || !tokens.next?.word ? plain : this.words.command([[{ t: 'time' }]]);
+    const isWhole = isCompound || tokens.isOperator('|');
+    const words = [[{ t: isWhole ? TIME_WHOLE : 'time' }], ...options, ...command.words.slice(1)];
+    out.push({ op: 'run', command: { ...command, words } });
+    if (isCompound) this.command();
+    if (tokens.isOperator('|')) this.pipes(start, true);
+    else if (isWhole) out.push({ op: 'check', tested: true, isTimed: true });
+  }
+
   /** One stage after the other, each in a subshell: the left one's output is the right one's input. */
-  private pipes(start: number): void {
+  private pipes(start: number, isTimed = false): void {
     const { tokens, out } = this;
     const stages: (readonly Op[])[] = [];
     while (tokens.isOperator('|')) {
@@ -123,7 +144,7 @@ class Compiler {
       }
       out.append(stages.map(() => ({ op: 'unpipe' })));
     }
-    out.push({ op: 'check', tested: false });
+    out.push({ op: 'check', tested: false, ...(isTimed && { isTimed }) });
   }
 
   private arithmetic(expression = ''): void {

@@ -43,8 +43,8 @@ export type Op =
   | { readonly op: 'not' | 'ok' | 'captured' | 'piped' | 'unpipe' | 'filtered' }
   | { readonly op: 'unfor' | 'endsub' | 'endjob' | 'return' }
   | { readonly op: 'capture'; readonly filters?: readonly (readonly Word[])[] }
-  /** `set -e` looks at the status. */
-  | { readonly op: 'check'; readonly tested: boolean }
+  /** `set -e` looks at the status. With `isTimed`, bash's `time` ends here. */
+  | { readonly op: 'check'; readonly tested: boolean; readonly isTimed?: true }
   | { readonly op: 'redirect'; readonly redirects: readonly Redirect[]; readonly captures: number; to: number }
   | { readonly op: 'unredirect'; readonly reads: boolean }
   | { readonly op: 'for'; readonly words: readonly Word[]; readonly captures: number }

@@ -1,11 +1,22 @@
+import { part } from '../../kernel/parts.ts';
 import { Failure } from './failure.ts';
 import type { Machine } from './machine.ts';
-import { type Frame, IDLE, type Job, type Mutable, type ShellState, type ShellWait, signalShell } from './state.ts';
-import { NOWHERE } from './streams.ts';
+import {
+  childrenOf,
+  type Frame,
+  IDLE,
+  type Job,
+  type Mutable,
+  type ShellState,
+  type ShellWait,
+  signalShell,
+} from './state.ts';
+import type { JobStatus } from './world.ts';
 
 /** Jobs of one script, those that have ended included. */
 export const JOBS_MAX = 100;
 const AT_ONCE: ShellWait = { for: 'time', until: 0 };
+const NO_CHILD = 127;
 const SIGNALS: Readonly<Record<string, number>> = {
   EXIT: 0,
   HUP: 1,
@@ -34,20 +45,41 @@ export function fork(m: Machine): void {
   if (s.jobs.length >= JOBS_MAX) throw new Failure("can't fork: Resource temporarily unavailable", 2);
   const { source, pc } = m.frame as Frame;
   const frame: Frame = { source, pc, kind: 'main', args: m.list('@'), name: m.get('0') ?? 'sh' };
-  const outs = Object.entries(m.streams.outs).map(([fd, to]) => [fd, typeof to === 'number' ? NOWHERE : to]);
+  const outs = Object.entries(m.streams.outs).map(([fd, to]) => [
+    fd,
+    typeof to === 'number' ? part('shell-tools').jobPipes.open(m, to) : to,
+  ]);
   const own = { pid: ++s.lastPid, frames: [frame], outs: [Object.fromEntries(outs)], traps: {}, jobs: [], partial: '' };
-  s.jobs = [...s.jobs, { state: { ...s, ...IDLE, ...own, vars: { ...s.vars } }, wait: AT_ONCE }];
+  const state = { ...s, ...IDLE, ...own, children: [], vars: { ...s.vars } };
+  const siblings = childrenOf(s).slice(-JOBS_MAX);
+  if (!m.world.jobs) s.jobs = [...s.jobs, { state, wait: AT_ONCE }];
+  const pid = m.world.jobs?.detach(state) ?? String(state.pid);
+  if (typeof m.streams.outs[1] === 'number') part('shell-tools').jobPipes.hold(m, pid);
+  m.ownVars['!'] = pid;
+  s.children = [...siblings, pid];
   s.status = 0;
 }
 
-const jobNamed = ({ jobs }: ShellState, target: string): Job | undefined =>
-  target.startsWith('%')
-    ? jobs.at((Number(target.slice(1)) || 0) - 1)
-    : jobs.find(({ state }) => String(state.pid) === target);
+const statusesOf = (s: ShellState): JobStatus[] =>
+  s.jobs.map(({ state, wait }) => ({
+    pid: String(state.pid),
+    number: childrenOf(s).indexOf(String(state.pid)) + 1,
+    code: wait.for === 'exit' ? wait.code : undefined,
+  }));
+
+/** All jobs that are known, also those of other shells. */
+export const jobsOf = ({ world, s }: Machine): readonly JobStatus[] => world.jobs?.list() ?? statusesOf(s);
+
+/** By its process id, by `%number`, or with `%%`, `%+` and `%` the latest. */
+export const jobNamed = (jobs: readonly JobStatus[], target: string): JobStatus | undefined =>
+  jobs.findLast(
+    ({ pid, number }) => pid === target || (number > 0 && [`%${number}`, '%', '%%', '%+'].includes(target)),
+  );
 
 /** Sends a signal to the job with this process id or `%number`; false if none runs. */
 export function signalJob(s: Mutable<ShellState>, target: string, signal: string): boolean {
-  const job = jobNamed(s, target);
+  const { pid } = jobNamed(statusesOf(s), target) ?? {};
+  const job = s.jobs.find(({ state }) => String(state.pid) === pid);
   if (!job || !isRunning(job)) return false;
   if (signal === 'EXIT') return true;
   const state = signal === 'KILL' ? job.state : signalShell(job.state, signal);
@@ -56,15 +88,31 @@ export function signalJob(s: Mutable<ShellState>, target: string, signal: string
   return true;
 }
 
-/** `wait`: for all jobs, for some, or with `-n` for the next; a signal with a trap ends it. */
-export function waitForJobs({ s }: Machine, args: readonly string[]): number | ShellWait {
+/** `wait`: for all jobs of this very shell, for some, or with `-n` for the next; a signal with a trap ends it. */
+export function waitForJobs(m: Machine, args: readonly string[]): number | ShellWait {
+  const { s } = m;
   const [signal] = s.signals;
   if (signal !== undefined && s.subs.length === 0) return killedBy(signal);
-  const targets = args.filter((word) => word !== '-n');
-  const meant = targets.length > 0 ? targets.flatMap((target) => jobNamed(s, target) ?? []) : s.jobs;
-  const over = meant.filter((job) => !isRunning(job));
-  if (over.length < meant.length && !(args.includes('-n') && over.length > 0)) return { for: 'signal' };
-  s.jobs = s.jobs.filter((job) => !over.includes(job));
-  const last = over.at(-1)?.wait;
-  return args.length > 0 && last?.for === 'exit' ? last.code : 0;
+  const children = childrenOf(s);
+  // A subshell numbers its own jobs from 1.
+  const all = jobsOf(m).map((job) => (s.subs.length > 0 ? { ...job, number: children.indexOf(job.pid) + 1 } : job));
+  const own = all.filter(({ pid }) => children.includes(pid));
+  const isNext = args.includes('-n');
+  const targets = args.filter((word) => !word.startsWith('-'));
+  // The status of a job that `wait -n` has taken can still be asked for.
+  const isOuter = (pid: string): boolean => s.subs.some(({ outer }) => outer.children?.includes(pid));
+  const known = isNext ? own : all.filter((job) => own.includes(job) || (job.code !== undefined && !isOuter(job.pid)));
+  const named = targets.map((target) => jobNamed(known, target));
+  const meant = targets.length > 0 ? named.filter((job) => job !== undefined) : own;
+  const over = meant.filter(({ code }) => code !== undefined).slice(0, isNext ? 1 : undefined);
+  if (over.length < meant.length && !(isNext && over.length > 0)) return { for: 'signal' };
+  const taken = over.map(({ pid }) => pid);
+  s.children = children.filter((pid) => !taken.includes(pid));
+  if (isNext) return over[0]?.code ?? NO_CHILD;
+  s.jobs = s.jobs.filter(({ state }) => !taken.includes(String(state.pid)));
+  for (const target of targets.filter((_target, i) => !named[i] && m.isBash))
+    m.complain(
+      target.startsWith('%') ? `wait: ${target}: no such job` : `wait: pid ${target} is not a child of this shell`,
+    );
+  return targets.length === 0 ? 0 : (named.at(-1)?.code ?? NO_CHILD);
 }

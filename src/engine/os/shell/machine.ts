@@ -4,6 +4,7 @@ import { matchesPattern } from './regex.ts';
 import {
   type Captured,
   type Cleanup,
+  childrenOf,
   type Depths,
   END_WITH,
   type Frame,
@@ -133,9 +134,10 @@ export class Machine implements Scope {
   /** What a subshell changes is as before when it ends. */
   startSub(next: Sub['next'], deadline?: number): void {
     const { vars, exported, functions, options, traps, cwd } = this.s;
-    const outer = { vars: { ...vars }, exported, functions, options, traps, cwd };
+    const outer = { vars: { ...vars }, exported, functions, options, traps, cwd, children: childrenOf(this.s) };
     this.s.subs = [...this.s.subs, { outer, depths: this.depths, next, ...(deadline !== undefined && { deadline }) }];
     this.s.traps = {};
+    this.s.children = [];
   }
 
   /** Ends the subshell at this index, and those in it. */
@@ -192,6 +194,12 @@ export class Machine implements Scope {
     return path;
   }
 
+  /** A script that runs under its own name is taken for bash's, unless the system is BusyBox. */
+  get isBash(): boolean {
+    const name = this.get('0') ?? '';
+    return name.endsWith('bash') || !(this.world.isBusybox || /(^|\/)(da)?sh$/.test(name));
+  }
+
   get isStrict(): boolean {
     return this.s.options.includes('u') && !this.world.isUnknownImage;
   }
@@ -217,7 +225,7 @@ export class Machine implements Scope {
     if (name === '?') return String(this.captured[0]?.before ?? status);
     if (name === '0') return frames.findLast((frame) => frame.name)?.name;
     if (name === '$') return String(this.world.pid ?? 1);
-    if (name === '!') return String(lastPid);
+    if (name === '!') return this.s.jobs.length > 0 ? String(lastPid) : undefined;
     if (name === '#') return String(this.list('@').length);
     if (name === '-') return options;
     if (name === 'RANDOM') return String(Math.floor(this.world.random() * 32_768));

@@ -1,7 +1,7 @@
-import { isRunning, JOBS_MAX } from './jobs.ts';
+import { isRunning } from './jobs.ts';
 import { isQuestion } from './network.ts';
 import { runSlice } from './slice.ts';
-import type { Job, ShellState, ShellWait } from './state.ts';
+import { type Job, type ShellState, type ShellWait, waitsForJobs } from './state.ts';
 import type { Answer, ShellWorld } from './world.ts';
 
 export interface ShellResult {
@@ -28,17 +28,28 @@ export function runShell(before: ShellState, world: ShellWorld, answer?: Answer)
     lastPid = result.state.lastPid;
     return { state: result.state, wait: result.wait };
   };
-  // Jobs of jobs become the script's own.
-  const runJob = (job: Job): Job[] => {
-    if (!isRunning(job) || (job.wait.for === 'time' && job.wait.until > world.now)) return [job];
-    const { state, wait } = run(job.state);
-    return [{ state: { ...state, jobs: [] }, wait }, ...state.jobs];
+  // The jobs of jobs are in the same list, so each can wait for its own and signal any.
+  let { jobs } = before;
+  const runJob = ({ state: { pid } }: Job): void => {
+    const job = jobs.find(({ state }) => state.pid === pid);
+    if (!job || !isRunning(job) || (job.wait.for === 'time' && job.wait.until > world.now)) return;
+    const { state, wait } = run({ ...job.state, jobs });
+    jobs = state.jobs.map((one) =>
+      one.state.pid === pid && isRunning(one) ? { state: { ...state, jobs: [] }, wait } : one,
+    );
   };
-  const main = run({ ...before, jobs: before.jobs.flatMap(runJob).slice(0, JOBS_MAX) });
-  const isNew = ({ state }: Job): boolean => state.pid > before.lastPid;
-  const jobs = main.state.jobs.flatMap((job) => (isNew(job) ? runJob(job) : [job])).slice(0, JOBS_MAX);
-  const hasNews = main.state.pending?.argv[0] === 'wait' && jobs.some((job) => isNew(job) && !isRunning(job));
-  const next = firstOf(hasNews ? { ...main, wait: { for: 'time', until: 0 } } : main, jobs, before.asker);
+  for (const job of jobs) runJob(job);
+  const main = run({ ...before, jobs });
+  jobs = main.state.jobs;
+  for (const job of jobs) if (job.state.pid > before.lastPid) runJob(job);
+  // Whoever waits for jobs looks again if one has ended since it last ran.
+  const woken = (job: Job, seen: readonly Job[]): Job =>
+    waitsForJobs(job.state) && isRunning(job) && jobs.some((one) => !isRunning(one) && !seen.includes(one))
+      ? { ...job, wait: { for: 'time', until: 0 } }
+      : job;
+  const first = woken(main, main.state.jobs);
+  jobs = jobs.map((job) => woken(job, before.jobs));
+  const next = firstOf(first, jobs, before.asker);
   const isLate = next.wait.for === 'time' && next.wait.until <= world.now;
   const wait: ShellWait = isLate ? { for: 'time', until: world.now + JOB_END_MS } : next.wait;
   return {

@@ -30,12 +30,13 @@ export class SimpleCommands {
     private readonly compile: (source: string) => readonly Op[],
   ) {}
 
-  command(): Command {
+  /** `first` are words that have been read already. */
+  command(first: Word[] = []): Command {
     const { tokens } = this;
     const assigns: [string, Word][] = [];
     const redirects: Redirect[] = [];
     const captures = { count: 0 };
-    let words = tokens.isWord('[[') ? this.test(captures) : [];
+    let words = tokens.isWord('[[') ? [...first, ...this.test(captures)] : first;
     for (let token = tokens.next; token?.word || token?.redirect; token = tokens.next) {
       if (!token.word) {
         redirects.push(this.redirect(captures));

@@ -1,4 +1,5 @@
 import { spendWork } from '../../../model/work.ts';
+import { part } from '../../kernel/parts.ts';
 import { complaintOf } from './assumptions.ts';
 import { resumeCommand, runCommand } from './command.ts';
 import { CASE_SUBJECT, compile } from './compile.ts';
@@ -32,6 +33,7 @@ export function runSlice(state: ShellState, world: ShellWorld, answer?: Answer):
   const m = new Machine(state, world);
   const late = state.subs.findIndex(({ deadline = Infinity }) => deadline <= world.now);
   if (late >= 0) m.endSub(late, world.isBusybox ? killedBy('TERM') : TIMED_OUT);
+  if (state.captures.some(({ jobs }) => jobs)) part('shell-tools').jobPipes.drain(m);
   let wait = m.s.pending && guarded(m, () => resumeCommand(m, answer));
   for (; wait === undefined && m.steps < STEPS_PER_SLICE; m.steps++) wait = guarded(m, () => step(m));
   if (wait !== undefined) m.s.busy = 0;
@@ -92,6 +94,9 @@ function step(m: Machine): ShellWait | undefined {
   const program = compile(frame?.source ?? '');
   if ('error' in program) throw new Failure(program.error, 2);
   const op = frame && program[frame.pc];
+  const jobs = s.captures.at(-1)?.jobs;
+  if (jobs && /^(captured|piped|filtered)$/.test(op?.op ?? '') && !part('shell-tools').jobPipes.close(m, jobs))
+    return { for: 'signal' };
   if (op) m.goto(frame.pc + 1);
   if (op?.op === 'run') return runCommand(m, op.command);
   if (!op) m.leaveFrame();
@@ -130,11 +135,6 @@ function jumps(m: Machine, op: Extract<Op, { to: number }>, frame: Frame): boole
       return false;
     case 'fork':
       fork(m);
-      // A world that runs programs of its own keeps the jobs itself.
-      if (m.world.jobs) {
-        m.set('!', m.world.jobs.detach((s.jobs.at(-1) as ShellState['jobs'][0]).state));
-        s.jobs = [];
-      }
       return true;
     case 'function':
       s.functions = { ...s.functions, [op.name]: { source: frame.source, pc: frame.pc + 1 } };
@@ -150,6 +150,7 @@ function execute(m: Machine, op: Op): void {
       s.status = op.op === 'not' && s.status === 0 ? 1 : 0;
       break;
     case 'check':
+      if (op.isTimed) part('shell-tools').timing.stop(m);
       if (!op.tested) m.check();
       break;
     case 'unredirect':

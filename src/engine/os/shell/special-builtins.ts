@@ -1,6 +1,8 @@
+import { part } from '../../kernel/parts.ts';
 import { arrayCommands, unset } from './arrays.ts';
 import { isAssumed } from './assumptions.ts';
 import { findsProgram } from './builtins.ts';
+import { TIME_WHOLE } from './compile.ts';
 import { keyedMark } from './expand.ts';
 import { Failure } from './failure.ts';
 import { INTERACT } from './interactive.ts';
@@ -8,8 +10,9 @@ import { signalNamed, waitForJobs } from './jobs.ts';
 import type { Machine, Special } from './machine.ts';
 import { type Cleanup, END_WITH, type Frame, quoted } from './state.ts';
 import { NO_SUCH_FILE, print, read } from './tools/io.ts';
+import { TIME_PROGRAM } from './tools/runners.ts';
 import { readShellOptions } from './tools/sh.ts';
-import type { Io } from './world.ts';
+import type { Io, Program } from './world.ts';
 
 const enter = (m: Machine, source: string, kind: Frame['kind'], cleanup: Cleanup): undefined =>
   void m.pushFrame({ source, pc: 0, args: [], kind, cleanup });
@@ -76,7 +79,21 @@ export const specials: Readonly<Record<string, Special>> = {
     return cd(m, stack, io) || unset(m, ['DIRSTACK[-1]']) || print(io, [stack.join(' ')]);
   },
   getopts,
-  wait: (m, args) => m.world.jobs?.wait(args) ?? waitForJobs(m, args),
+  wait: waitForJobs,
+  disown: (...given) => part('shell-tools').jobCommands.disown(...given),
+  jobs: (m, args, cleanup, io) => {
+    const own = m.world.jobs && (m.world.find?.(['jobs']) as Program | undefined);
+    return own
+      ? (own(['jobs', ...args], io) as number)
+      : part('shell-tools').jobCommands.listJobs(m, args, cleanup, io);
+  },
+  ...Object.fromEntries(
+    ['time', TIME_WHOLE, TIME_PROGRAM].map((name): [string, Special] => [
+      name,
+      (...given) => part('shell-tools').timing.start(name)(...given),
+    ]),
+  ),
+  '%timed': (...given) => part('shell-tools').timing.timed(...given),
   command: (m, args, _cleanup, io) => (args[0] === '-v' ? describe(m, args[1] ?? '', io) : { script: quoted(args) }),
   type: (m, args, _cleanup, io) => describe(m, args.at(-1) ?? '', io, `${args.at(-1)} is `),
 };

@@ -43,6 +43,8 @@ export interface Settings {
   readonly options: string;
   readonly traps: Readonly<Record<string, string>>;
   readonly cwd: string;
+  /** The process ids of the jobs that it has started and not yet waited for. Older snapshots lack it. */
+  readonly children?: readonly string[];
 }
 
 /** A script in the middle of its work: plain data, replaced and never changed in place. */
@@ -63,13 +65,15 @@ export interface ShellState extends Settings {
   readonly partial: string;
   /** What runs in the background. */
   readonly jobs: readonly Job[];
-  /** `$!`. */
+  /** The last process id that was given to a job. */
   readonly lastPid: number;
   /** Who of the script and its jobs asked the network last. */
   readonly asker: number;
   readonly exitCode: number | undefined;
   /** Slices in a row that ended because they were long enough, and not with a wait. */
   readonly busy: number;
+  /** Each `time` that is still measuring. */
+  readonly timers?: readonly { readonly since: number; readonly format: 'bash' | 'busybox' | 'posix' }[];
   /** The last things that it has wanted to read and that the model cannot know. */
   readonly missed?: readonly string[];
 }
@@ -86,6 +90,8 @@ export interface Captured {
   /** The rest of the pipeline, if it can take lines as they come; and its status once it has. */
   readonly filters?: readonly (readonly string[])[];
   readonly status?: number;
+  /** The file through which jobs write to it, and those that have to end before it is complete. */
+  readonly jobs?: { readonly file: `/${string}`; readonly pids: readonly string[] };
 }
 
 /** Where text goes: the log, the log marked as an error, a file by its path, or a capture by its number. */
@@ -175,6 +181,13 @@ export const IDLE = {
   pending: undefined,
   busy: 0,
 } as const satisfies Partial<ShellState>;
+
+/** Whether it waits for jobs: in `wait`, or without a command for those that write to its pipe. */
+export const waitsForJobs = ({ pending, captures }: ShellState): boolean =>
+  pending ? pending.argv[0] === 'wait' : captures.at(-1)?.jobs !== undefined;
+
+export const childrenOf = ({ children, jobs }: ShellState): readonly string[] =>
+  children ?? jobs.map(({ state }) => String(state.pid));
 
 /** Delivers a signal: a trap runs once the command in the foreground is over; without a trap nothing happens. */
 export function signalShell(state: ShellState, signal: string): ShellState {

@@ -25,6 +25,7 @@ test.each([
   ['timeout 5 sh -c "until false; do sleep 2; done"; echo $? $SECONDS', ['143 5']],
   ["export A=1; echo '$A $B' | envsubst '$A'", ['1 $B']],
   ["printf 'a bbb c\\ndd e f\\n' | column -t", ['a   bbb  c', 'dd  e    f']],
+  ['time sleep 61 2>&1 | head -1; time -p false 2>/dev/null; echo $?', ['real\t1m 1.00s', '1']],
   ['shuf -i 1-3 | sort | xargs', ['1 2 3']],
 ])('%s', (script, lines) => {
   expect(output(script)).toEqual(lines);

@@ -13,7 +13,7 @@ export interface ShellWorld extends FileSystem {
   /** A program of the world's own, which comes before the tools of the same name. */
   readonly find?: (argv: readonly string[]) => Program<never> | undefined;
   /** A world that keeps the jobs itself: `detach` runs the copy of the shell that `&` has made, and gives its process id. */
-  readonly jobs?: { detach(job: ShellState): string; wait(args: readonly string[]): number | ShellWait };
+  readonly jobs?: { detach(job: ShellState): string; list(): readonly JobStatus[] };
   /** How much a pipe or a `$(...)` takes. */
   readonly captureMax?: number;
   /** After how many slices in a row a loop is slowed down further. */
@@ -131,3 +131,11 @@ export type Programs<World extends ShellWorld = ShellWorld> = Readonly<Record<st
 
 /** A world's way to the network. */
 export type Network = <Q extends Question>(io: Io, question: Q) => Run<ReplyTo<Q>>;
+
+/** A job as `wait` sees it. It has a `code` once it has ended. */
+export interface JobStatus {
+  readonly pid: string;
+  /** What `%1` means. */
+  readonly number: number;
+  readonly code?: number | undefined;
+}

@@ -38,8 +38,14 @@ export function issued(
   content: Parameters<typeof issue>[0],
   file: string,
   ca?: Certificate,
+  validityMs?: number,
 ): Certificate {
-  return issue(content, { ca, key: newKeyId(`${node.name}/${file}`, io.world.wallNow), now: clockOf(io) });
+  return issue(content, {
+    ca,
+    key: newKeyId(`${node.name}/${file}`, io.world.wallNow),
+    now: clockOf(io),
+    ...(validityMs && { validityMs }),
+  });
 }
 
 /** Writes those that are missing; `only` is the name of one, or `all`. */

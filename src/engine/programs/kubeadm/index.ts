@@ -8,6 +8,7 @@ import { only } from '../node-tools/tool.ts';
 import { checkExpiration, renewCommand } from './certs.ts';
 import { init, initPhase } from './init.ts';
 import { join, reset } from './join.ts';
+import { userKubeconfig } from './kubeconfig.ts';
 import { COMPONENTS } from './node.ts';
 import { askNode, Session, type Work } from './session.ts';
 import { givenSettings, settingsText } from './settings.ts';
@@ -34,6 +35,7 @@ const COMMANDS: Readonly<Record<string, Command>> = {
   'upgrade node': upgradeNode,
   'certs check-expiration': checkExpiration,
   'certs renew': renewCommand,
+  'kubeconfig user': userKubeconfig,
   'config images list': (session) => session.say(imagesOf(session).join('\n')),
   'config images pull': (session) =>
     session.say(
@@ -54,7 +56,8 @@ const FLAGS = `v help? config kubeconfig output force? yes? ignore-preflight-err
   token-ttl~ ttl~ description print-join-command? certificate-key certificate-renewal? etcd-upgrade? upload-certs?
   kubernetes-version pod-network-cidr service-cidr service-dns-domain control-plane? control-plane-endpoint
   apiserver-advertise-address apiserver-bind-port# apiserver-cert-extra-sans image-repository cert-dir patches dry-run?
-  discovery-token discovery-token-ca-cert-hash discovery-token-unsafe-skip-ca-verification? skip-token-print?`;
+  discovery-token discovery-token-ca-cert-hash discovery-token-unsafe-skip-ca-verification? skip-token-print?
+  client-name org validity-period~`;
 const SHORT = { v: 'v', o: 'output', f: 'force', y: 'yes', h: 'help' };
 
 export function* kubeadm(argv: readonly string[], io: Io<TerminalWorld>): Work<number> {
@@ -63,6 +66,12 @@ export function* kubeadm(argv: readonly string[], io: Io<TerminalWorld>): Work<n
   const version = versionIn(io.world.readFile('/usr/bin/kubeadm'), 'kubeadm');
   if (version === undefined) throw new Failure('command not found', 127);
   try {
+    // A subcommand that is not modelled is named as such, whatever flags it has.
+    const words = argv.slice(1).join(' ');
+    const isKnown = (one: string): boolean =>
+      `${words} `.startsWith(`${one} `) || words.startsWith(`${one.split(' ')[0]} -`);
+    if (/^\w/.test(words) && !/ (-h|--help)\b/.test(words) && !Object.keys(COMMANDS).some(isKnown))
+      throw only(Object.keys(COMMANDS).join(', '));
     const flags = new Flags(argv.slice(1), FLAGS, SHORT);
     const name = Object.keys(COMMANDS).find((one) => `${flags.operands.join(' ')} `.startsWith(`${one} `));
     if (flags.operands.length === 0 || flags.isOn('help')) {

@@ -7,6 +7,7 @@ import { certificatePem } from '../../os/node/certificates.ts';
 import { StartError } from '../../os/node/flags.ts';
 import { manifestPath } from '../../os/node/given-files.ts';
 import { KUBERNETES_VERSION } from '../../os/node/manifests.ts';
+import { CERTIFICATES } from '../../os/node/pki.ts';
 import { configMaps } from '../../setup/config-maps.ts';
 import { only } from '../node-tools/tool.ts';
 import { authority, writeCertificates, writeKubeconfigs } from './certs.ts';
@@ -19,9 +20,17 @@ import {
   writeKubeletCredentials,
   writeManifests,
 } from './node.ts';
-import { ADMIN_CONF, type Session, type Work } from './session.ts';
+import { ADMIN_CONF, KUBELET_CONF, type Session, type Work } from './session.ts';
 import { endpointOf, givenSettings, type Settings, settingsText } from './settings.ts';
 import { checkToken, joinCommand, newToken, storeToken, uploadCertificates } from './tokens.ts';
+
+/** What a phase can be limited to. */
+const PARTS: ReadonlyMap<string, readonly string[]> = new Map([
+  ['certs', [...CERTIFICATES.map(({ name }) => name), 'sa']],
+  ['kubeconfig', ['admin', 'super-admin', 'kubelet', 'controller-manager', 'scheduler']],
+  ['control-plane', ['apiserver', 'controller-manager', 'scheduler']],
+  ['addon', ['coredns', 'kube-proxy']],
+]);
 
 export function checkAddress({ flags, node }: Session): void {
   const address = flags.text('apiserver-advertise-address') ?? node.ip;
@@ -102,11 +111,19 @@ export function* initPhase(session: Session, [phase = '', part = 'all']: readonl
   const settings = givenSettings(session);
   checkAddress(session);
   if (['upload-certs', 'addon', 'mark-control-plane'].includes(phase)) session.connectWith();
+  const parts = PARTS.get(phase);
+  if (parts && part !== 'all' && !parts.includes(part))
+    throw new StartError(`unknown command "${part}" for "kubeadm init phase ${phase}"`);
   switch (phase) {
     case 'certs':
       return yield* writeCertificates(session, settings, part);
     case 'kubeconfig':
-      return yield* writeKubeconfigs(session, settings, part);
+      yield* writeKubeconfigs(session, settings, part);
+      if (part !== 'all' && part !== 'kubelet') return;
+      if (session.read(KUBELET_CONF) !== undefined)
+        return session.say(`[kubeconfig] Using existing kubeconfig file: "${KUBELET_CONF}"`);
+      writeKubeletCredentials(session, endpointOf(session, settings), authority(session));
+      return session.say('[kubeconfig] Writing "kubelet.conf" kubeconfig file');
     case 'etcd':
       return writeManifests(session, settings, ['etcd']);
     case 'control-plane':

@@ -21,11 +21,10 @@ import {
   writeKubeletCredentials,
   writeManifests,
 } from './node.ts';
-import { ADMIN_CONF, type Session, type Work } from './session.ts';
+import { ADMIN_CONF, KUBELET_CONF, type Session, type Work } from './session.ts';
 import { type Settings, storedSettings } from './settings.ts';
 import { checkToken, downloadCertificates, fieldsOf, isExpired, SECRETS, SHARED_FILES, TOKEN_GROUP } from './tokens.ts';
 
-const KUBELET_CONF = `${KUBERNETES_DIRECTORY}/kubelet.conf`;
 const REQUESTS = '/apis/certificates.k8s.io/v1/certificatesigningrequests';
 /** The model's kubeadm also does what the cluster does for it: checking the token, and approving the request. */
 const AS_CLUSTER = { user: 'system:serviceaccount:kube-system:certificate-controller\nsystem:masters' };

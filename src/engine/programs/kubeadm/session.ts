@@ -14,6 +14,7 @@ import type { NodeFacts, Order } from './orders.ts';
 
 export type Work<Result = void> = Run<Result>;
 
+export const KUBELET_CONF = `${KUBERNETES_DIRECTORY}/kubelet.conf`;
 export const ADMIN_CONF = `${KUBERNETES_DIRECTORY}/admin.conf`;
 /** So long a phase lasts at least, so that the story can tell them apart. */
 const PHASE_MS = 1_500;

@@ -66,8 +66,9 @@ export function givenSettings(session: Session): Settings {
   };
 }
 
-export function* storedSettings(session: Session, tag: string): Work<Settings> {
-  session.say(`[${tag}] Reading configuration from the "kubeadm-config" ConfigMap in namespace "kube-system"...`);
+export function* storedSettings(session: Session, tag?: string): Work<Settings> {
+  if (tag)
+    session.say(`[${tag}] Reading configuration from the "kubeadm-config" ConfigMap in namespace "kube-system"...`);
   const { data } = yield* session.call<ConfigMap>({ method: 'GET', path: SETTINGS_PATH });
   return settingsIn(session, data?.ClusterConfiguration ?? '');
 }

@@ -4,8 +4,8 @@ import { remarksOn, writeFor } from '../api-client/apply.ts';
 import { withLastApplied } from '../api-client/last-applied.ts';
 import { type Run, sleep } from '../laptop/program.ts';
 import { removeOne, untilGone } from './delete.ts';
-import { Failure, joined, refusalOf, wrong } from './failure.ts';
-import { type Manifest, manifestsOf } from './files.ts';
+import { Failure, failuresIn, refusalOf, throwAll, withoutFailures, wrong } from './failure.ts';
+import { type Manifest, manifestEntries } from './files.ts';
 import { pathOf } from './found.ts';
 import { type Kubectl, statusOf } from './kubectl.ts';
 import { nameOf, printerOf } from './print/printer.ts';
@@ -37,9 +37,12 @@ export function* apply(kubectl: Kubectl): Run {
   const output = flags.text('output');
   const print = yield* printerOf(kubectl);
   const suffix = dryRun === 'none' ? '' : dryRun === 'client' ? ' (dry run)' : ' (server dry run)';
-  const failures: Failure[] = [];
+  const entries = yield* manifestEntries(kubectl);
+  const failures = failuresIn(entries);
   const shown: KubernetesObject[] = [];
-  for (const manifest of (yield* manifestsOf(kubectl, failures)).filter(isWanted(flags.text('selector')))) {
+  const wanted = withoutFailures(entries).filter(isWanted(flags.text('selector')));
+  if (wanted.length + failures.length === 0) throw wrong('no objects passed to apply');
+  for (const manifest of wanted) {
     try {
       const { object, done } = isServerSide
         ? yield* applyOnServer(kubectl, manifest, dryRun)
@@ -56,8 +59,7 @@ export function* apply(kubectl: Kubectl): Run {
   const list = { apiVersion: 'v1', items: shown, kind: 'List', metadata: {} } as unknown as KubernetesObject;
   if (print !== undefined && output !== 'name' && only !== undefined)
     kubectl.out(print(more.length === 0 ? only : list));
-  const failure = joined(failures);
-  if (failure !== undefined) throw failure;
+  throwAll(failures);
   if (flags.isOn('prune')) yield* prune(kubectl, shown, dryRun);
   return 0;
 }

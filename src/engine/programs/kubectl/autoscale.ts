@@ -2,7 +2,7 @@ import type { KubernetesObject } from '../../../model/api/object.ts';
 import type { Run } from '../laptop/program.ts';
 import { submit } from './create.ts';
 import { groupVersion } from './discovery.ts';
-import { wrong } from './failure.ts';
+import { visitAll, wrong } from './failure.ts';
 import { objectsFound } from './found.ts';
 import { object as made } from './generate/workloads.ts';
 import type { Kubectl } from './kubectl.ts';
@@ -23,12 +23,11 @@ export function* autoscale(kubectl: Kubectl): Run {
   ];
   const dryRun = dryRunOf(kubectl);
   const report = yield* reporterOf(kubectl, dryRun);
-  const { list, failure } = yield* objectsFound(kubectl);
-  if (failure !== undefined) throw failure;
-  for (const { resource, name } of list) {
+  const { list, entries } = yield* objectsFound(kubectl);
+  yield* visitAll(entries, function* ({ resource, name }) {
     if (!resource.subresources.some(({ subresource }) => subresource === 'scale'))
       throw wrong(
-        `cannot autoscale a ${resource.kind}: could not find scale subresource for ${resource.plural} in discovery information`,
+        `cannot autoscale a ${resource.kind}: could not find scale subresource for ${resource.group}/${resource.version}, Resource=${resource.plural} in discovery information`,
       );
     const spec = {
       maxReplicas: most,
@@ -42,7 +41,7 @@ export function* autoscale(kubectl: Kubectl): Run {
       status,
     });
     report(yield* submit(kubectl, scaler, dryRun), 'autoscaled');
-  }
+  });
   if (list.length === 0) throw wrong('no objects passed to autoscale');
   return 0;
 }

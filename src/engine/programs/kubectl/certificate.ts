@@ -2,7 +2,7 @@ import type { KubernetesObject } from '../../../model/api/object.ts';
 import { toRFC3339 } from '../../api/time.ts';
 import type { Run } from '../laptop/program.ts';
 import { listAt } from './describe/at.ts';
-import { wrong } from './failure.ts';
+import { visitAll, wrong } from './failure.ts';
 import { objectsFound, pathOf } from './found.ts';
 import type { Kubectl } from './kubectl.ts';
 import { reporterOf } from './writing.ts';
@@ -20,14 +20,14 @@ export function* certificate(kubectl: Kubectl): Run {
   const [type, other] = isApproval ? ['Approved', 'Denied'] : ['Denied', 'Approved'];
   const done = isApproval ? 'approved' : 'denied';
   const report = yield* reporterOf(kubectl, 'none');
-  const { list, failure } = yield* objectsFound(kubectl, ['certificatesigningrequests', ...args]);
-  for (const one of list) {
+  const { entries } = yield* objectsFound(kubectl, ['certificatesigningrequests', ...args]);
+  yield* visitAll(entries, function* (one) {
     const old = listAt<Condition>(one.object, 'status.conditions');
     if (old.some((condition) => condition.type === other))
       throw wrong(`certificate signing request ${JSON.stringify(one.name)} is already ${other}`);
     if (old.some((condition) => condition.type === type) && !flags.isOn('force')) {
       report(one.object, done);
-      continue;
+      return;
     }
     const condition = {
       type,
@@ -39,7 +39,6 @@ export function* certificate(kubectl: Kubectl): Run {
     const { status } = one.object as KubernetesObject & { readonly status?: object };
     const body = { ...one.object, status: { ...status, conditions: [...old, condition] } };
     report(yield* kubectl.call({ method: 'PUT', path: `${pathOf(one)}/approval`, body }), done);
-  }
-  if (failure !== undefined) throw failure;
+  });
   return 0;
 }

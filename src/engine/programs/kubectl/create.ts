@@ -5,8 +5,8 @@ import { withLastApplied } from '../api-client/last-applied.ts';
 import type { Run } from '../laptop/program.ts';
 import { collectionOf, resourceOf } from './discovery.ts';
 import { editedCopy } from './edit.ts';
-import { Failure, joined, refusalOf, wrong } from './failure.ts';
-import { manifestsOf } from './files.ts';
+import { refusalOf, visitAll, wrong } from './failure.ts';
+import { manifestEntries } from './files.ts';
 import { binding, role } from './generate/access.ts';
 import { configMap, contentOf, genericSecret, type Sources, secretOf, withHash } from './generate/data.ts';
 import { disruptionBudget, priorityClass, quota } from './generate/policies.ts';
@@ -26,11 +26,10 @@ export function* create(kubectl: Kubectl): Run {
   if (!flags.has('filename') && !flags.has('kustomize')) throw wrong('must specify one of -f and -k');
   const dryRun = dryRunOf(kubectl);
   const report = yield* reporterOf(kubectl, dryRun);
-  const failures: Failure[] = [];
-  for (const manifest of yield* manifestsOf(kubectl, failures)) {
+  yield* visitAll(yield* manifestEntries(kubectl), function* (manifest) {
     const { resource, namespace, source } = manifest;
     const wanted = flags.isOn('edit') ? yield* editedCopy(kubectl, manifest.object) : manifest.object;
-    if (wanted === undefined) continue;
+    if (wanted === undefined) return;
     const made = saved(kubectl, recorded(kubectl, wanted), namespace);
     const call = {
       method: 'POST',
@@ -39,15 +38,8 @@ export function* create(kubectl: Kubectl): Run {
       // What `get -o yaml` has printed can be created again.
       body: { ...made, metadata: without(made.metadata, 'resourceVersion') },
     } as const;
-    try {
-      report(dryRun === 'client' ? made : yield* kubectl.call(call, `creating ${JSON.stringify(source)}`), 'created');
-    } catch (error) {
-      if (!(error instanceof Failure) || error.status === undefined) throw error;
-      failures.push(error);
-    }
-  }
-  const failure = joined(failures);
-  if (failure !== undefined) throw failure;
+    report(dryRun === 'client' ? made : yield* kubectl.call(call, `creating ${JSON.stringify(source)}`), 'created');
+  });
   return 0;
 }
 

@@ -1,9 +1,9 @@
 import type { KubernetesObject } from '../../../model/api/object.ts';
 import { nextOrLine, type Run } from '../laptop/program.ts';
 import { collectionOf, type Resource, singularName } from './discovery.ts';
-import { Failure, joined, wrong } from './failure.ts';
-import { namedManifestsOf } from './files.ts';
-import { objectName } from './found.ts';
+import { Failure, visitAll, withoutFailures, wrong } from './failure.ts';
+import { namedManifestEntries } from './files.ts';
+import { listOf, objectName } from './found.ts';
 import type { Kubectl } from './kubectl.ts';
 import { sendRaw } from './raw.ts';
 import { targetsOf } from './targets.ts';
@@ -36,7 +36,8 @@ export function* remove(kubectl: Kubectl): Run {
   if (output !== '' && output !== 'name')
     throw wrong(`unexpected -o output mode: ${output}. We only support '-o name'`);
   const deletion = { grace: graceOf(kubectl), cascade: cascadeOf(kubectl), dryRun: dryRunOf(kubectl) };
-  const doomed = yield* doomedOf(kubectl);
+  const entries = yield* doomedOf(kubectl);
+  const doomed = withoutFailures(entries);
   if (flags.isOn('interactive') && !(yield* isConfirmed(kubectl, doomed))) return 0;
   if (deletion.grace === 0 && flags.isOn('force'))
     kubectl.warn(
@@ -45,18 +46,14 @@ export function* remove(kubectl: Kubectl): Run {
   if (flags.has('namespace') && doomed.some(({ resource }) => !resource.namespaced))
     kubectl.warn('deleting cluster-scoped resources, not scoped to the provided namespace');
   const ignores = flags.isOn('ignore-not-found') || isPicked(kubectl);
-  const failures: Failure[] = [];
   const deleted: (Doomed & { readonly uid?: string })[] = [];
-  for (const one of doomed) {
+  yield* visitAll(entries, function* (one) {
     try {
       deleted.push({ ...one, ...(yield* removeOne(kubectl, one, deletion)) });
     } catch (error) {
-      if (!(error instanceof Failure) || error.status === undefined) throw error;
-      if (!(ignores && error.isNotFound)) failures.push(error);
+      if (!(ignores && error instanceof Failure && error.isNotFound)) throw error;
     }
-  }
-  const failure = joined(failures);
-  if (failure !== undefined) throw failure;
+  });
   if (doomed.length === 0) kubectl.out('No resources found\n');
   if (flags.isOn('wait') && deletion.dryRun === 'none') yield* untilGone(kubectl, deleted);
   return 0;
@@ -99,23 +96,25 @@ export function cascadeOf(kubectl: Kubectl): string {
 }
 
 /** What is to go, by name: selectors are looked up. */
-function* doomedOf(kubectl: Kubectl): Run<readonly Doomed[]> {
+function* doomedOf(kubectl: Kubectl): Run<readonly (Doomed | Failure)[]> {
   const { flags } = kubectl;
   if (flags.has('filename') || flags.has('kustomize'))
-    return (yield* namedManifestsOf(kubectl)).map(({ object, ...place }) => ({ ...place, name: object.metadata.name }));
-  const doomed: Doomed[] = [];
+    return (yield* namedManifestEntries(kubectl)).map((one) => {
+      if (one instanceof Failure) return one;
+      const { object, ...place } = one;
+      return { ...place, name: object.metadata.name };
+    });
+  const doomed: (Doomed | Failure)[] = [];
   for (const { resource, namespace, name } of (yield* targetsOf(kubectl, kubectl.args)).list) {
     if (name !== undefined) {
       doomed.push({ resource, namespace, name });
       continue;
     }
-    const [labels, fields] = [flags.text('selector'), flags.text('field-selector')];
-    const query = { ...(labels !== '' && { labelSelector: labels }), ...(fields !== '' && { fieldSelector: fields }) };
-    const path = collectionOf(resource, namespace);
-    const { items } = yield* kubectl.get<{ items: readonly KubernetesObject[] }>(path, query);
-    doomed.push(
-      ...items.map(({ metadata }) => ({ resource, namespace: metadata.namespace ?? '', name: metadata.name })),
-    );
+    const listed = yield* listOf(kubectl, resource, namespace);
+    if (listed instanceof Failure) doomed.push(listed);
+    else
+      for (const { metadata } of listed.items)
+        doomed.push({ resource, namespace: metadata.namespace ?? '', name: metadata.name });
   }
   return doomed;
 }

@@ -2,7 +2,7 @@ import type { KubernetesObject } from '../../../model/api/object.ts';
 import type { Run } from '../laptop/program.ts';
 import { submit } from './create.ts';
 import { at, listAt } from './describe/at.ts';
-import { Failure, joined, wrong } from './failure.ts';
+import { visitAll, wrong } from './failure.ts';
 import { type Found, objectsFound } from './found.ts';
 import { object as made } from './generate/workloads.ts';
 import type { Kubectl } from './kubectl.ts';
@@ -20,18 +20,9 @@ export function* expose(kubectl: Kubectl): Run {
   const dryRun = dryRunOf(kubectl);
   const report = yield* reporterOf(kubectl, dryRun);
   const found = yield* objectsFound(kubectl, kubectl.args, { ignoresSelector: true });
-  const failures = found.failure === undefined ? [] : [found.failure];
-  for (const one of found.list) {
-    try {
-      const service = overridden(kubectl, serviceFor(kubectl, one));
-      report(yield* submit(kubectl, service, dryRun), 'exposed');
-    } catch (error) {
-      if (!(error instanceof Failure)) throw error;
-      failures.push(error);
-    }
-  }
-  const failure = joined(failures);
-  if (failure !== undefined) throw failure;
+  yield* visitAll(found.entries, function* (one) {
+    report(yield* submit(kubectl, overridden(kubectl, serviceFor(kubectl, one)), dryRun), 'exposed');
+  });
   return 0;
 }
 
@@ -49,7 +40,8 @@ function portsOf(object: KubernetesObject): readonly Port[] {
 
 function serviceFor(kubectl: Kubectl, { object, resource, name }: Found): KubernetesObject {
   const { flags } = kubectl;
-  if (!KINDS.includes(object.kind)) throw wrong(`cannot expose a ${resource.kind}.${resource.group}`);
+  if (!KINDS.includes(object.kind))
+    throw wrong(`cannot expose a ${resource.kind}${resource.group && `.${resource.group}`}`);
   const selector = flags.has('selector') ? pairsOf(flags.text('selector')) : selectorOf(object);
   const known = portsOf(object);
   const isHeadless = flags.text('cluster-ip') === 'None';

@@ -6,7 +6,7 @@ import { absolute } from '../laptop/paths.ts';
 import { listDirectory, nextOrLine, type Run, readFile } from '../laptop/program.ts';
 import { transfer } from '../laptop/programs/transfer.ts';
 import { type Resource, resourceOf } from './discovery.ts';
-import { Failure, wrong } from './failure.ts';
+import { Failure, failuresIn, throwAll, withoutFailures, wrong } from './failure.ts';
 import type { Kubectl } from './kubectl.ts';
 import { kustomize } from './kustomize/build.ts';
 
@@ -24,26 +24,37 @@ export interface Manifest {
 
 const ENDINGS = /\.(json|yaml|yml)$/;
 
-/** Every object that `-f`, `-R` and `-k` name. Source: staging/src/k8s.io/cli-runtime/pkg/resource/builder.go */
-export function* manifestsOf(kubectl: Kubectl, skipped?: Failure[]): Run<readonly Manifest[]> {
-  const manifests: Manifest[] = [];
-  for (const { object, source } of yield* objectsOf(kubectl)) {
+/**
+ * Every object that `-f`, `-R` and `-k` name, or why it cannot be used.
+ * Source: staging/src/k8s.io/cli-runtime/pkg/resource/builder.go
+ */
+export function* manifestEntries(kubectl: Kubectl): Run<readonly (Manifest | Failure)[]> {
+  const entries: (Manifest | Failure)[] = [];
+  const unread: Failure[] = [];
+  for (const { object, source } of yield* objectsOf(kubectl, unread)) {
     try {
-      manifests.push(yield* placed(kubectl, object, source));
+      entries.push(yield* placed(kubectl, object, source));
     } catch (error) {
-      // Who collects them goes on with the other objects, unless the server cannot be reached.
-      if (!(error instanceof Failure && error.message.startsWith('error: ')) || skipped === undefined) throw error;
-      skipped.push(error);
+      // The command goes on with the other objects, unless the server cannot be reached.
+      if (!(error instanceof Failure && error.message.startsWith('error: '))) throw error;
+      entries.push(error);
     }
   }
-  return manifests;
+  return [...entries, ...unread];
+}
+
+/** The same for a command that does nothing unless all can be used. */
+export function* manifestsOf(kubectl: Kubectl): Run<readonly Manifest[]> {
+  const entries = yield* manifestEntries(kubectl);
+  throwAll(failuresIn(entries));
+  return withoutFailures(entries);
 }
 
 /** The same for a command that looks them up by their names. */
-export function* namedManifestsOf(kubectl: Kubectl): Run<readonly Manifest[]> {
-  const manifests = yield* manifestsOf(kubectl);
-  if (manifests.some(({ object }) => !object.metadata.name)) throw wrong('resource name may not be empty');
-  return manifests;
+export function* namedManifestEntries(kubectl: Kubectl): Run<readonly (Manifest | Failure)[]> {
+  return (yield* manifestEntries(kubectl)).map((one) =>
+    one instanceof Failure || one.object.metadata.name ? one : wrong('resource name may not be empty'),
+  );
 }
 
 interface Sourced {
@@ -51,17 +62,23 @@ interface Sourced {
   readonly source: string;
 }
 
-/** The same without a word with the server. */
-export function* objectsOf(kubectl: Kubectl): Run<readonly Sourced[]> {
+/** The same without a word with the server. With `unread`, a faulty document ends only its own file. */
+export function* objectsOf(kubectl: Kubectl, unread?: Failure[]): Run<readonly Sourced[]> {
   const { flags, invocation } = kubectl;
   const folder = flags.text('kustomize');
   const names = flags.list('filename');
   if (names.length > 0 && folder !== '') throw wrong('only one of -f or -k can be specified');
   if (folder !== '') return (yield* kustomize(invocation, folder)).map((object) => ({ object, source: folder }));
   const found: Sourced[] = [];
-  for (const { text, source } of yield* textsOf(kubectl, names))
-    found.push(...readObjects(text, source).map((object) => ({ object, source })));
-  if (found.length === 0) throw wrong(`no objects passed to ${kubectl.command}`);
+  for (const { text, source } of yield* textsOf(kubectl, names)) {
+    try {
+      for (const object of eachObject(text, source)) found.push({ object, source });
+    } catch (error) {
+      if (!(error instanceof Failure) || unread === undefined) throw error;
+      unread.push(error);
+    }
+  }
+  if (found.length === 0 && !unread?.length) throw wrong(`no objects passed to ${kubectl.command}`);
   return found;
 }
 
@@ -111,7 +128,7 @@ function* filesIn(path: string, name: string, isDeep: boolean): Run<Text[] | und
   if (names === undefined) return undefined;
   const texts: Text[] = [];
   for (const inner of [...names].sort()) {
-    const source = `${name.replace(/\/$/, '')}/${inner}`;
+    const source = `${name.replace(/\/$/, '')}/${inner}`.replace(/^\.\//, '');
     const text = yield* readFile(`${path}/${inner}`);
     if (text === undefined) {
       if (isDeep) texts.push(...((yield* filesIn(`${path}/${inner}`, source, isDeep)) ?? []));
@@ -138,11 +155,13 @@ function* textAt({ invocation }: Kubectl, url: string): Run<string> {
 }
 
 /** The objects of a text; lists are their items. */
-export function readObjects(text: string, source: string): KubernetesObject[] {
+export const readObjects = (text: string, source: string): KubernetesObject[] => [...eachObject(text, source)];
+
+function* eachObject(text: string, source: string): Iterable<KubernetesObject> {
   const { documents, error } = parseYaml(text);
+  for (const { value } of documents) yield* objectsIn(value, source);
   if (error !== undefined)
     throw wrong(`error parsing ${source}: error converting YAML to JSON: yaml: ${inGoWords(text, error)}`);
-  return documents.flatMap(({ value }) => objectsIn(value, source));
 }
 
 /** The commonest slips of indentation, in the words that people search for. */

@@ -1,8 +1,8 @@
 import type { KubernetesObject } from '../../../model/api/object.ts';
 import type { Run } from '../laptop/program.ts';
 import { collectionOf, type Resource } from './discovery.ts';
-import { Failure, joined } from './failure.ts';
-import { namedManifestsOf } from './files.ts';
+import { Failure, failuresIn, joined, withoutFailures } from './failure.ts';
+import { namedManifestEntries } from './files.ts';
 import type { Kubectl } from './kubectl.ts';
 import { type TargetOptions, targetsOf } from './targets.ts';
 
@@ -20,6 +20,8 @@ export interface Found {
 
 export interface FoundObjects {
   readonly list: readonly Found[];
+  /** The same, with a failure in the place of each that could not be found. */
+  readonly entries: readonly (Found | Failure)[];
   readonly isSingle: boolean;
   /** What could not be found; the others are acted upon all the same. */
   readonly failure?: Failure;
@@ -39,8 +41,7 @@ interface ObjectList extends KubernetesObject {
 /** Reads every object that arguments, selectors or files name. */
 export function* objectsFound(kubectl: Kubectl, args = kubectl.args, options: TargetOptions = {}): Run<FoundObjects> {
   const { flags } = kubectl;
-  const list: Found[] = [];
-  const failures: Failure[] = [];
+  const list: (Found | Failure)[] = [];
   const look = function* (found: Omit<Found, 'object'>): Run<void> {
     try {
       list.push({ ...found, object: yield* kubectl.get(pathOf(found)) });
@@ -48,18 +49,22 @@ export function* objectsFound(kubectl: Kubectl, args = kubectl.args, options: Ta
       if (!(error instanceof Failure) || error.status === undefined) throw error;
       const alike = error.isNotFound && options.prefixes ? yield* beginningWith(kubectl, found) : [];
       list.push(...alike);
-      if (alike.length === 0) failures.push(error);
+      if (alike.length === 0) list.push(error);
     }
   };
   if (flags.has('filename') || flags.has('kustomize')) {
-    const manifests = yield* namedManifestsOf(kubectl);
-    if (flags.isOn('local')) {
-      const own = manifests.map(({ written, ...one }) => ({ ...one, object: written, name: written.metadata?.name }));
-      return ended(own, own.length === 1, []);
+    const manifests = yield* namedManifestEntries(kubectl);
+    for (const one of manifests) {
+      if (one instanceof Failure) {
+        list.push(one);
+        continue;
+      }
+      const { resource, namespace, object, written, source } = one;
+      const place = { resource, namespace, name: object.metadata.name, source };
+      if (flags.isOn('local')) list.push({ ...place, object: written });
+      else yield* look(place);
     }
-    for (const { resource, namespace, object, source } of manifests)
-      yield* look({ resource, namespace, name: object.metadata.name, source });
-    return ended(list, manifests.length === 1, failures);
+    return ended(list, manifests.length === 1);
   }
   const targets = yield* targetsOf(kubectl, args, options);
   for (const { resource, namespace, name } of targets.list) {
@@ -67,15 +72,30 @@ export function* objectsFound(kubectl: Kubectl, args = kubectl.args, options: Ta
       yield* look({ resource, namespace, name });
       continue;
     }
-    const [labels, fields] = [flags.text('selector'), flags.text('field-selector')];
-    const query = { ...(labels !== '' && { labelSelector: labels }), ...(fields !== '' && { fieldSelector: fields }) };
-    const { items, apiVersion, kind } = yield* kubectl.get<ObjectList>(collectionOf(resource, namespace), query);
+    const listed = yield* listOf(kubectl, resource, namespace);
+    if (listed instanceof Failure) {
+      list.push(listed);
+      continue;
+    }
+    const { items, apiVersion, kind } = listed;
     for (const item of items) {
       const object = item.kind === undefined ? { ...item, apiVersion, kind: kind.replace(/List$/, '') } : item;
       list.push({ resource, namespace: item.metadata.namespace ?? '', name: item.metadata.name, object });
     }
   }
-  return ended(list, targets.isSingle, failures);
+  return ended(list, targets.isSingle);
+}
+
+/** The objects of one kind that the selectors pick. A refusal is returned, because the other kinds are still listed. */
+export function* listOf(kubectl: Kubectl, resource: Resource, namespace: string): Run<ObjectList | Failure> {
+  const [labels, fields] = [kubectl.flags.text('selector'), kubectl.flags.text('field-selector')];
+  const query = { ...(labels !== '' && { labelSelector: labels }), ...(fields !== '' && { fieldSelector: fields }) };
+  try {
+    return yield* kubectl.get<ObjectList>(collectionOf(resource, namespace), query);
+  } catch (error) {
+    if (error instanceof Failure && error.status !== undefined) return error;
+    throw error;
+  }
 }
 
 /** `describe` takes the beginning of a name for all that have it. */
@@ -92,7 +112,7 @@ function* beginningWith(kubectl: Kubectl, { resource, namespace, name }: Omit<Fo
     }));
 }
 
-function ended(list: readonly Found[], isSingle: boolean, failures: readonly Failure[]): FoundObjects {
-  const failure = joined(failures);
-  return { list, isSingle, ...(failure && { failure }) };
+function ended(entries: readonly (Found | Failure)[], isSingle: boolean): FoundObjects {
+  const failure = joined(failuresIn(entries));
+  return { list: withoutFailures(entries), entries, isSingle, ...(failure && { failure }) };
 }

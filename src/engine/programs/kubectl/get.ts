@@ -6,8 +6,8 @@ import { age } from '../../api/kinds/age.ts';
 import { close, next, open, type Run } from '../laptop/program.ts';
 import { numberAt } from './describe/at.ts';
 import { fullName, type Resource, singularName } from './discovery.ts';
-import { Failure, joined, refusalOf, wrong } from './failure.ts';
-import { namedManifestsOf } from './files.ts';
+import { Failure, joined, refusalOf, throwAll, wrong } from './failure.ts';
+import { namedManifestEntries } from './files.ts';
 import { type Kubectl, statusOf } from './kubectl.ts';
 import { type Printer, printerOf, relaxed } from './print/printer.ts';
 import { type Row, type Table, type TableOptions, TablePrinter } from './print/table.ts';
@@ -30,20 +30,32 @@ export function* get(kubectl: Kubectl): Run {
   const printer = yield* printerOf(kubectl, true);
   if (printer !== undefined && flags.isOn('show-labels'))
     throw wrong(`--show-labels option cannot be used with ${flags.text('output')} printer`);
-  const targets = yield* wantedOf(kubectl);
+  const unusable: Failure[] = [];
+  const targets = yield* wantedOf(kubectl, unusable);
+  const isOneFile = printer !== undefined && flags.list('filename').length === 1;
+  if (isOneFile || targets.list.length === 0 || flags.isOn('watch') || flags.isOn('watch-only')) throwAll(unusable);
   if (flags.isOn('watch') || flags.isOn('watch-only')) return yield* watch(kubectl, targets, printer);
-  return printer === undefined ? yield* printTables(kubectl, targets) : yield* printObjects(kubectl, targets, printer);
+  try {
+    const code = yield* printer === undefined ? printTables(kubectl, targets) : printObjects(kubectl, targets, printer);
+    if (unusable.length === 0) return code;
+  } catch (error) {
+    if (!(error instanceof Failure)) throw error;
+    unusable.push(error);
+  }
+  throw joined(unusable);
 }
 
 /** From the command line, or from files. */
-function* wantedOf(kubectl: Kubectl): Run<Targets> {
+function* wantedOf(kubectl: Kubectl, unusable: Failure[]): Run<Targets> {
   const { flags } = kubectl;
   if (!flags.has('filename') && !flags.has('kustomize'))
     return yield* targetsOf(kubectl, kubectl.args, { allowsAll: true });
   const list: Target[] = [];
-  for (const { resource, namespace, object } of yield* namedManifestsOf(kubectl))
-    list.push({ resource, namespace, name: object.metadata.name });
-  return { list, isSingle: list.length === 1 };
+  for (const one of yield* namedManifestEntries(kubectl)) {
+    if (one instanceof Failure) unusable.push(one);
+    else list.push({ resource: one.resource, namespace: one.namespace, name: one.object.metadata.name });
+  }
+  return { list, isSingle: list.length === 1 && unusable.length === 0 };
 }
 
 function queryOf({ flags }: Kubectl, { name }: Target): Record<string, string> {

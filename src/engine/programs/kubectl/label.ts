@@ -1,11 +1,12 @@
 import { checkLabelValue } from '../../../model/api/names.ts';
 import type { KubernetesObject } from '../../../model/api/object.ts';
+import { deepEqual } from '../../api/share.ts';
 import type { Run } from '../laptop/program.ts';
-import { joined, wrong } from './failure.ts';
+import { throwAll, visitAll, wrong } from './failure.ts';
 import { objectsFound, pathOf } from './found.ts';
 import type { Kubectl } from './kubectl.ts';
 import { parsePairs, splitPairs } from './pairs.ts';
-import { recordOf } from './record.ts';
+import { CHANGE_CAUSE, recordOf } from './record.ts';
 import { dryRunOf, reporterOf, writeQuery } from './writing.ts';
 
 type Texts = Readonly<Record<string, string>>;
@@ -22,40 +23,35 @@ export function* label(kubectl: Kubectl): Run {
     if (problems.length > 0)
       throw wrong(`invalid label value: ${JSON.stringify(`${name}=${value}`)}: ${problems.join(';')}`);
   }
-  if (removed.some((name) => name in set))
-    throw wrong(`can not both modify and remove ${isLabel ? 'a label' : 'an annotation'} in the same command`);
-  if (named.length === 0 && !flags.has('filename'))
+  const both = removed.filter((name) => Object.hasOwn(set, name)).join(', ');
+  if (both !== '')
+    throw wrong(
+      `can not both modify and remove ${isLabel ? 'a label in the same command' : `the following annotation(s) in the same command: ${both}`}`,
+    );
+  if (named.length === 0 && !flags.has('filename') && !flags.has('kustomize'))
     throw wrong('one or more resources must be specified as <resource> <name> or <resource>/<name>');
+  for (const other of flags.isOn('all') ? ['selector', 'field-selector'] : [])
+    if (flags.has(other)) throw wrong(`cannot set --all and --${other} at the same time`);
   const lists = flags.isOn('list');
   if (pairs.length === 0 && !lists) throw wrong(`at least one ${isLabel ? 'label' : 'annotation'} update is required`);
   const dryRun = dryRunOf(kubectl);
   const report = yield* reporterOf(kubectl, dryRun);
-  const { list, isSingle, failure } = yield* objectsFound(kubectl, named);
-  const failures = failure === undefined ? [] : [failure];
-  for (const one of list) {
+  const { entries, isSingle } = yield* objectsFound(kubectl, named);
+  if (!isSingle && flags.has('resource-version'))
+    throw wrong('--resource-version may only be used with a single resource');
+  yield* visitAll(entries, function* (one) {
     const { object, name, resource } = one;
     const before: Texts = object.metadata[field] ?? {};
+    for (const key of isLabel && !lists && dryRun !== 'client' ? removed : [])
+      if (!(key in before)) kubectl.out(`label ${JSON.stringify(key)} not found.\n`);
+    if (!flags.isOn('overwrite')) checkNotTaken(before, set, isLabel);
+    const after = changed(object, field, set, removed);
     if (lists) {
       if (!isSingle) kubectl.out(`Listing ${field} for ${resource.kind}.${resource.group}/${name}:\n`);
-      for (const [key, value] of Object.entries(before)) kubectl.out(`${isSingle ? '' : ' '}${key}=${value}\n`);
-      continue;
+      for (const [key, value] of Object.entries(after.metadata[field] ?? {}))
+        kubectl.out(`${isSingle ? '' : ' '}${key}=${value}\n`);
+      return;
     }
-    const taken = flags.isOn('overwrite')
-      ? undefined
-      : Object.keys(set).find((key) => key in before && before[key] !== set[key]);
-    if (taken !== undefined) {
-      failures.push(
-        wrong(
-          isLabel
-            ? `'${taken}' already has a value (${before[taken]}), and --overwrite is false`
-            : '--overwrite is false but found the following declared annotation(s): ' +
-                `'${taken}' already has a value (${before[taken]})`,
-        ),
-      );
-      continue;
-    }
-    for (const key of isLabel ? removed : [])
-      if (!(key in before)) kubectl.out(`label ${JSON.stringify(key)} not found.\n`);
     const record = recordOf(kubectl);
     const changes = { ...set, ...Object.fromEntries(removed.map((key) => [key, null])) };
     const version = flags.has('resource-version') && { resourceVersion: flags.text('resource-version') };
@@ -64,25 +60,32 @@ export function* label(kubectl: Kubectl): Run {
       ...version,
       ...(record && { annotations: { ...(isLabel ? {} : changes), ...record } }),
     };
-    const done = isLabel ? doneTo(before, set, removed, flags.isOn('overwrite')) : 'annotated';
+    const done = isLabel ? doneTo(before, after.metadata.labels ?? {}, flags.isOn('overwrite')) : 'annotated';
     if (dryRun === 'client') {
-      report(changed(object, field, set, removed), done);
-      continue;
+      report(after, done);
+      return;
     }
     const { fieldValidation: _, ...query } = writeQuery(kubectl, dryRun);
     const contentType = 'application/merge-patch+json';
     report(yield* kubectl.call({ method: 'PATCH', path: pathOf(one), query, contentType, body: { metadata } }), done);
-  }
-  const all = joined(failures);
-  if (all !== undefined) throw all;
+  });
   return 0;
 }
 
-function doneTo(before: Texts, set: Texts, removed: readonly string[], overwrites: boolean): string {
-  const isGone = removed.some((key) => key in before);
-  const isNew = Object.entries(set).some(([key, value]) => before[key] !== value);
-  if (!isGone && !isNew) return 'not labeled';
-  return isGone && !isNew && !overwrites ? 'unlabeled' : 'labeled';
+/** The annotation with the cause of a change may always be replaced. */
+function checkNotTaken(before: Texts, set: Texts, isLabel: boolean): void {
+  const taken = Object.keys(set)
+    .filter((key) => Object.hasOwn(before, key) && before[key] !== set[key] && (isLabel || key !== CHANGE_CAUSE))
+    .map((key) => `'${key}' already has a value (${before[key]})`);
+  if (isLabel) throwAll(taken.map((text) => wrong(`${text}, and --overwrite is false`)));
+  else if (taken.length > 0)
+    throw wrong(`--overwrite is false but found the following declared annotation(s): ${taken.join('; ')}`);
+}
+
+/** kubectl says `unlabeled` when the object has become shorter. */
+function doneTo(before: Texts, after: Texts, overwrites: boolean): string {
+  if (deepEqual(before, after)) return 'not labeled';
+  return !overwrites && JSON.stringify(after).length < JSON.stringify(before).length ? 'unlabeled' : 'labeled';
 }
 
 function changed(

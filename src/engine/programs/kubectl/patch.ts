@@ -9,7 +9,7 @@ import { parseYaml } from '../../api/yaml.ts';
 import { absolute } from '../laptop/paths.ts';
 import type { Run } from '../laptop/program.ts';
 import { readFile } from '../laptop/program.ts';
-import { refusalOf, wrong } from './failure.ts';
+import { refusalOf, visitAll, wrong } from './failure.ts';
 import { objectsFound, pathOf } from './found.ts';
 import { type Kubectl, statusOf } from './kubectl.ts';
 import { recordOf } from './record.ts';
@@ -32,14 +32,14 @@ export function* patch(kubectl: Kubectl): Run {
   const dryRun = dryRunOf(kubectl);
   const report = yield* reporterOf(kubectl, dryRun);
   const subresource = flags.text('subresource');
-  const { list, failure } = yield* objectsFound(kubectl);
-  for (const one of list) {
+  const { entries } = yield* objectsFound(kubectl);
+  yield* visitAll(entries, function* (one) {
     const path = pathOf(one) + (subresource === '' ? '' : `/${subresource}`);
     const before = subresource === '' ? one.object : yield* kubectl.get(path);
     if (dryRun === 'client') {
       const after = patchedHere(before, type, body);
       report(after, deepEqual(before, after) ? 'patched (no change)' : 'patched');
-      continue;
+      return;
     }
     const { fieldValidation: _, ...query } = writeQuery(kubectl, dryRun);
     const answer = yield* kubectl.ask({ method: 'PATCH', path, query, contentType, body });
@@ -60,8 +60,8 @@ export function* patch(kubectl: Kubectl): Run {
       });
     const isSame = after.metadata.resourceVersion === before.metadata.resourceVersion && dryRun === 'none';
     report(after, isSame ? 'patched (no change)' : 'patched');
-  }
-  if (failure !== undefined) throw failure;
+  });
+  if (entries.length === 0) throw wrong('no objects passed to patch');
   return 0;
 }
 

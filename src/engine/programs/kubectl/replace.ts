@@ -2,8 +2,8 @@ import type { KubernetesObject } from '../../../model/api/object.ts';
 import type { Run } from '../laptop/program.ts';
 import { cascadeOf, type Deletion, removeOne, untilGone } from './delete.ts';
 import { collectionOf } from './discovery.ts';
-import { Failure, joined, wrong } from './failure.ts';
-import { type Manifest, manifestsOf } from './files.ts';
+import { Failure, visitAll, withoutFailures, wrong } from './failure.ts';
+import { type Manifest, manifestEntries, manifestsOf } from './files.ts';
 import { pathOf } from './found.ts';
 import type { Kubectl } from './kubectl.ts';
 import { sendRaw } from './raw.ts';
@@ -22,20 +22,16 @@ export function* replace(kubectl: Kubectl): Run {
   if ((flags.duration('timeout') ?? 0) !== 0 && !isForced) throw wrong('--timeout must have --force specified');
   if (isForced && dryRun !== 'none') throw wrong('--dry-run can not be used when --force is set');
   const report = yield* reporterOf(kubectl, dryRun);
-  const manifests = yield* manifestsOf(kubectl);
+  const manifests = isForced ? yield* manifestsOf(kubectl) : yield* manifestEntries(kubectl);
   if (isForced)
-    yield* clearAway(kubectl, manifests, { grace: grace === 0 ? 1 : grace, cascade: cascadeOf(kubectl), dryRun });
-  const failures: Failure[] = [];
-  for (const manifest of manifests) {
-    try {
-      report(yield* write(kubectl, manifest, dryRun, isForced), 'replaced');
-    } catch (error) {
-      if (!(error instanceof Failure) || error.status === undefined) throw error;
-      failures.push(error);
-    }
-  }
-  const failure = joined(failures);
-  if (failure !== undefined) throw failure;
+    yield* clearAway(kubectl, withoutFailures(manifests), {
+      grace: grace === 0 ? 1 : grace,
+      cascade: cascadeOf(kubectl),
+      dryRun,
+    });
+  yield* visitAll<Manifest>(manifests, function* (manifest) {
+    report(yield* write(kubectl, manifest, dryRun, isForced), 'replaced');
+  });
   return 0;
 }
 

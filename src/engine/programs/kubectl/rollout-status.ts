@@ -2,7 +2,7 @@ import type { KubernetesObject } from '../../../model/api/object.ts';
 import type { Run } from '../laptop/program.ts';
 import { at, listAt, numberAt } from './describe/at.ts';
 import { REVISION } from './describe/workloads.ts';
-import { Failure, wrong } from './failure.ts';
+import { Failure, visitAll, wrong } from './failure.ts';
 import { objectsFound } from './found.ts';
 import type { Kubectl } from './kubectl.ts';
 import { follow } from './waiting.ts';
@@ -15,12 +15,12 @@ interface Progress {
 /** Source: staging/src/k8s.io/kubectl/pkg/cmd/rollout/rollout_status.go */
 export function* rolloutStatus(kubectl: Kubectl): Run {
   const { flags, args } = kubectl;
-  if (args.length === 0 && !flags.has('filename')) throw wrong('required resource not specified');
+  if (args.length === 0 && !flags.has('filename') && !flags.has('kustomize'))
+    throw wrong('required resource not specified');
   const found = yield* objectsFound(kubectl, args, { allowsAll: true });
-  if (found.failure !== undefined) throw found.failure;
-  if (found.list.length === 0) kubectl.err(`No resources found in ${yield* kubectl.namespace()} namespace.\n`);
+  if (found.entries.length === 0) kubectl.err(`No resources found in ${yield* kubectl.namespace()} namespace.\n`);
   const timeout = flags.duration('timeout') || undefined;
-  for (const one of found.list) {
+  yield* visitAll(found.entries, function* (one) {
     const result = yield* follow<true | Failure>(
       kubectl,
       one,
@@ -39,7 +39,7 @@ export function* rolloutStatus(kubectl: Kubectl): Run {
     );
     if (result === undefined) throw wrong('timed out waiting for the condition');
     if (result instanceof Failure) throw result;
-  }
+  });
   return 0;
 }
 

@@ -7,15 +7,16 @@ import { at, numberAt } from './describe/at.ts';
 import { podTemplate, selectorLine } from './describe/pod-parts.ts';
 import { Sheet } from './describe/sheet.ts';
 import { REVISION } from './describe/workloads.ts';
-import { singularName } from './discovery.ts';
-import { wrong } from './failure.ts';
+import { fullName } from './discovery.ts';
+import { type Failure, visitAll, wrong } from './failure.ts';
 import { type Found, objectsFound, pathOf } from './found.ts';
 import { type Kubectl, statusOf } from './kubectl.ts';
 import { align, DESCRIBE_TABS } from './print/tab-writer.ts';
+import { CHANGE_CAUSE } from './record.ts';
 import { changeAll } from './set.ts';
 import { dryRunOf, reporterOf } from './writing.ts';
 
-const CHANGE_CAUSE = 'kubernetes.io/change-cause';
+const WITH_HISTORY = ['Deployment', 'DaemonSet', 'StatefulSet'];
 const HASH = 'pod-template-hash';
 
 interface Template {
@@ -61,13 +62,11 @@ function* revisionsOf(kubectl: Kubectl, { object, namespace }: Found): Run<reado
     .sort((a, b) => a.number - b.number);
 }
 
-function* workloads(kubectl: Kubectl): Run<readonly Found[]> {
+function* workloads(kubectl: Kubectl): Run<readonly (Found | Failure)[]> {
   const { flags, args } = kubectl;
-  if (args.length === 0 && !flags.has('filename')) throw wrong('required resource not specified');
-  const found = yield* objectsFound(kubectl, args, { allowsAll: true });
-  if (found.failure !== undefined) throw found.failure;
-  if (found.list.length === 0) kubectl.err(`No resources found in ${yield* kubectl.namespace()} namespace.\n`);
-  return found.list;
+  if (args.length === 0 && !flags.has('filename') && !flags.has('kustomize'))
+    throw wrong('required resource not specified');
+  return (yield* objectsFound(kubectl, args, { allowsAll: true })).entries;
 }
 
 export function* rolloutHistory(kubectl: Kubectl): Run {
@@ -75,15 +74,14 @@ export function* rolloutHistory(kubectl: Kubectl): Run {
   const wanted = flags.number('revision') ?? 0;
   if (wanted < 0) throw wrong(`revision must be a positive integer: ${wanted}`);
   const report = yield* reporterOf(kubectl, 'none');
-  for (const one of yield* workloads(kubectl)) {
-    if (!['Deployment', 'DaemonSet', 'StatefulSet'].includes(one.resource.kind))
-      throw wrong(`no history viewer has been implemented for ${JSON.stringify(one.resource.kind)}`);
+  yield* visitAll(yield* workloads(kubectl), function* (one) {
+    checkHistory(one, 'history');
     const revisions = yield* revisionsOf(kubectl, one);
     if (wanted === 0) {
       const lines = revisions.map(({ number, annotations }) => `${number}\t${annotations[CHANGE_CAUSE] || '<none>'}\n`);
       const table = align(`REVISION\tCHANGE-CAUSE\n${lines.join('')}`, DESCRIBE_TABS);
       report(one.object, `\n${revisions.length === 0 ? 'No rollout history found.' : table}`);
-      continue;
+      return;
     }
     const revision = revisions.find(({ number }) => number === wanted);
     if (revision === undefined) throw wrong('unable to find the specified revision');
@@ -91,8 +89,15 @@ export function* rolloutHistory(kubectl: Kubectl): Run {
     podTemplate(sheet, annotated(revision));
     const shown = flags.has('output') ? ({ ...one.object, spec: revision.template } as KubernetesObject) : one.object;
     report(shown, `with revision #${wanted}\n${sheet.raw}`);
-  }
+  });
   return 0;
+}
+
+function checkHistory({ resource: { kind, group } }: Found, what: string): void {
+  if (!WITH_HISTORY.includes(kind))
+    throw wrong(
+      `error retrieving ${what} for "${kind}${group && `.${group}`}", no visitor method exists for {${group} ${kind}}`,
+    );
 }
 
 /** Why it was made stands among the annotations of its template. */
@@ -119,7 +124,8 @@ export function* rolloutUndo(kubectl: Kubectl): Run {
   const dryRun = dryRunOf(kubectl);
   const report = yield* reporterOf(kubectl, dryRun);
   const wanted = flags.number('to-revision') ?? 0;
-  for (const one of yield* workloads(kubectl)) {
+  yield* visitAll(yield* workloads(kubectl), function* (one) {
+    checkHistory(one, 'rollbacker');
     const { object } = one;
     const revisions = yield* revisionsOf(kubectl, one);
     if (wanted === 0 && revisions.length < 2)
@@ -134,7 +140,7 @@ export function* rolloutUndo(kubectl: Kubectl): Run {
       const sheet = new Sheet(invocation.now());
       podTemplate(sheet, revision.template);
       report(object, object.kind === 'Deployment' ? sheet.raw : `will roll back to ${sheet.raw}`);
-      continue;
+      return;
     }
     if (at(object, 'spec.paused'))
       throw wrong(
@@ -142,13 +148,13 @@ export function* rolloutUndo(kubectl: Kubectl): Run {
       );
     if (deepEqual(withoutHash(revision.template), withoutHash(at<Template>(object, 'spec.template') as Template))) {
       report(object, `skipped rollback (current template already matches revision ${wanted})`);
-      continue;
+      return;
     }
     const query = dryRun === 'server' && { query: { dryRun: 'All' } };
     const answer = yield* kubectl.ask({ method: 'PATCH', path: pathOf(one), ...query, ...rollback(object, revision) });
     if (answer.status >= 400) throw wrong(`failed restoring revision ${wanted}: ${statusOf(answer).message}`);
     report(object, 'rolled back');
-  }
+  });
   return 0;
 }
 
@@ -177,15 +183,16 @@ const RESTARTED = 'kubectl.kubernetes.io/restartedAt';
 export function* rolloutChange(kubectl: Kubectl): Run {
   const { command, args, invocation } = kubectl;
   const verb = command.split(' ')[1] as 'restart' | 'pause' | 'resume';
-  if (args.length === 0 && !kubectl.flags.has('filename')) throw wrong('required resource not specified');
+  if (args.length === 0 && !kubectl.flags.has('filename') && !kubectl.flags.has('kustomize'))
+    throw wrong('required resource not specified');
   const done = { restart: 'restarted', pause: 'paused', resume: 'resumed' }[verb];
   return yield* changeAll(kubectl, {
     named: args,
     done,
     what: '',
-    change: (object) => {
+    change: (object, { resource }) => {
       const spec = at<Record<string, unknown>>(object, 'spec') ?? {};
-      const called = `${singularName({ kind: `${object.kind}s`, group: 'apps' })} ${JSON.stringify(object.metadata.name)}`;
+      const called = `error: ${fullName(resource)} ${JSON.stringify(object.metadata.name)}`;
       if (verb !== 'restart') {
         if (object.kind !== 'Deployment')
           throw wrong(`${called} ${verb === 'pause' ? 'pausing' : 'resuming'} is not supported`);
@@ -198,10 +205,14 @@ export function* rolloutChange(kubectl: Kubectl): Run {
       }
       if (spec.paused) throw wrong(`${called} can't restart paused deployment (run rollout resume first)`);
       const template = at<Template>(object, 'spec.template');
-      if (template === undefined || !['Deployment', 'DaemonSet', 'StatefulSet'].includes(object.kind))
+      if (template === undefined || !WITH_HISTORY.includes(object.kind))
         throw wrong(`${called} restarting is not supported`);
       const old = template.metadata?.annotations as Readonly<Record<string, string>> | undefined;
       const annotations = { ...old, [RESTARTED]: toRFC3339(invocation.now()) };
+      if (deepEqual(old, annotations))
+        throw wrong(
+          `failed to create patch for ${object.metadata.name}: if restart has already been triggered within the past second, please wait before attempting to trigger another`,
+        );
       const changed = { ...template, metadata: { ...template.metadata, annotations } };
       return { ...object, spec: { ...spec, template: changed } } as KubernetesObject;
     },

@@ -21,6 +21,8 @@ export function* scale(kubectl: Kubectl): Run {
   const dryRun = dryRunOf(kubectl);
   const report = yield* reporterOf(kubectl, dryRun);
   const { list, failure } = yield* objectsFound(kubectl);
+  const version = flags.text('resource-version');
+  if (version !== '' && list.length > 1) throw wrong('cannot use --resource-version with multiple resources');
   if (list.length === 0) throw failure ?? wrong('no objects passed to scale');
   const expected = flags.number('current-replicas') ?? -1;
   const contentType = 'application/merge-patch+json';
@@ -29,6 +31,9 @@ export function* scale(kubectl: Kubectl): Run {
       const { spec } = one.object as Scaled;
       if (expected >= 0 && spec?.replicas !== expected)
         throw wrong(`Expected replicas to be ${expected}, was ${spec?.replicas ?? 0}`);
+      const { resourceVersion } = one.object.metadata;
+      if (version !== '' && version !== resourceVersion)
+        throw wrong(`Expected resource version to be ${version}, was ${resourceVersion}`);
       const { fieldManager: _, fieldValidation: __, ...query } = writeQuery(kubectl, dryRun);
       const body = { spec: { replicas } };
       yield* kubectl.call({ method: 'PATCH', path: `${pathOf(one)}/scale`, query, contentType, body });

@@ -1,12 +1,13 @@
 import type { Container, EnvVar } from '../../../model/api/generated/types.ts';
 import { checkEnvVarName } from '../../../model/api/names.ts';
 import type { KubernetesObject } from '../../../model/api/object.ts';
+import { decodeBase64 } from '../../api/base64.ts';
 import type { Run } from '../laptop/program.ts';
 import { at } from './describe/at.ts';
 import { wrong } from './failure.ts';
 import { objectsFound } from './found.ts';
 import type { Kubectl } from './kubectl.ts';
-import { changeAll, changePodSpec, containerFilter, withContainers } from './set.ts';
+import { changeAll, changePodSpec, containerFilter, objectProblem, withContainers } from './set.ts';
 
 interface Change {
   readonly added: readonly EnvVar[];
@@ -83,19 +84,26 @@ function* variablesFrom(kubectl: Kubectl): Run<readonly EnvVar[]> {
 }
 
 function changed(
-  { flags }: Kubectl,
+  kubectl: Kubectl,
   object: KubernetesObject,
   { added, removed }: Change,
   look: (container: Container) => void,
 ): KubernetesObject {
-  const isMeant = containerFilter(flags.text('containers'));
-  return changePodSpec(object, (spec) =>
-    withContainers(spec, (container) => {
+  const { flags } = kubectl;
+  const pattern = flags.text('containers');
+  const isMeant = containerFilter(pattern);
+  return changePodSpec(object, (spec) => {
+    if (![...spec.containers, ...(spec.initContainers ?? [])].some(isMeant))
+      kubectl.warn(`${object.kind}/${object.metadata.name} does not have any containers matching "${pattern}"`);
+    return withContainers(spec, (container) => {
       if (!isMeant(container)) return container;
       const { env = [] } = container;
-      const clash = added.find(({ name }) => env.some((old) => old.name === name));
+      const clash = env.find((old) => added.some(({ name, value }) => old.name === name && old.value !== value));
       if (clash && !flags.isOn('overwrite'))
-        throw wrong(`'${clash.name}' already has a value (${clash.value ?? ''}), and --overwrite is false`);
+        throw objectProblem(
+          object,
+          `'${clash.name}' already has a value (${clash.value ?? ''}), and --overwrite is false`,
+        );
       const kept = env
         .filter(({ name }) => !removed.includes(name))
         .map((old) => added.findLast(({ name }) => name === old.name) ?? old);
@@ -103,24 +111,39 @@ function changed(
       const after: Container = { ...container, env: all };
       look(after);
       return all.length === 0 && container.env === undefined ? container : after;
-    }),
-  );
+    });
+  });
 }
 
 function* list(kubectl: Kubectl, named: readonly string[], change: Change): Run {
   const { list: found, failure } = yield* objectsFound(kubectl, named);
-  for (const { object } of found)
-    changed(kubectl, object, change, ({ name, env = [] }) => {
-      kubectl.out(`# ${object.kind} ${object.metadata.name}, container ${name}\n`);
-      for (const variable of env)
-        kubectl.out(
-          variable.valueFrom === undefined
-            ? `${variable.name}=${variable.value ?? ''}\n`
-            : `# ${variable.name} from ${sourceOf(variable.valueFrom)}\n`,
-        );
-    });
   if (failure !== undefined) throw failure;
+  for (const { object, namespace } of found) {
+    const containers: Container[] = [];
+    changed(kubectl, object, change, (container) => containers.push(container));
+    for (const { name, env = [] } of containers) {
+      kubectl.out(`# ${object.kind} ${object.metadata.name}, container ${name}\n`);
+      for (const { name: key, value = '', valueFrom } of env) {
+        const text = valueFrom ? yield* resolved(kubectl, namespace, valueFrom) : value;
+        kubectl.out(valueFrom && text === undefined ? `# ${key} from ${sourceOf(valueFrom)}\n` : `${key}=${text}\n`);
+      }
+    }
+  }
   return 0;
+}
+
+/** What `--resolve` finds in a ConfigMap or a Secret. */
+function* resolved(
+  kubectl: Kubectl,
+  namespace: string,
+  from: NonNullable<EnvVar['valueFrom']>,
+): Run<string | undefined> {
+  const { configMapKeyRef, secretKeyRef } = from;
+  const reference = configMapKeyRef ?? secretKeyRef;
+  if (!reference || !kubectl.flags.isOn('resolve')) return undefined;
+  const path = `/api/v1/namespaces/${namespace}/${secretKeyRef ? 'secrets' : 'configmaps'}/${reference.name}`;
+  const text = at<Record<string, string>>((yield* kubectl.ask({ method: 'GET', path })).body, 'data')?.[reference.key];
+  return secretKeyRef && text ? decodeBase64(text) : text;
 }
 
 function sourceOf({ configMapKeyRef, secretKeyRef, fieldRef, resourceFieldRef }: NonNullable<EnvVar['valueFrom']>) {

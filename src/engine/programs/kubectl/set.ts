@@ -5,7 +5,7 @@ import { matchesPattern } from '../../os/shell/regex.ts';
 import type { JsonMap } from '../api-client/patch-type.ts';
 import { threeWayPatch } from '../api-client/three-way-patch.ts';
 import type { Run } from '../laptop/program.ts';
-import { Failure, joined, wrong } from './failure.ts';
+import { Failure, throwAll, wrong } from './failure.ts';
 import { type Found, objectsFound, pathOf } from './found.ts';
 import { limitsOf } from './generate/policies.ts';
 import { type Kubectl, statusOf } from './kubectl.ts';
@@ -20,14 +20,15 @@ export interface Change {
   readonly done: string;
   /** What is patched, as an error names it. */
   readonly what: string;
-  change(object: KubernetesObject): KubernetesObject;
+  /** What it adds to `problems` is reported at the end, and does not keep the object from being patched. */
+  change(object: KubernetesObject, found: Found, problems: Failure[]): KubernetesObject;
 }
 
 /** Source: staging/src/k8s.io/kubectl/pkg/cmd/set/set_image.go */
 export function* setImage(kubectl: Kubectl): Run {
   const { named, pairs } = splitPairs(kubectl.args, 'image');
   const { set: images } = parsePairs(pairs, 'image', false);
-  if (named.length === 0 && !kubectl.flags.has('filename'))
+  if (named.length === 0 && !kubectl.flags.has('filename') && !kubectl.flags.has('kustomize'))
     throw wrong('one or more resources must be specified as <resource> <name> or <resource>/<name>');
   if (pairs.length === 0) throw wrong('at least one image update is required');
   if (pairs.length > 1 && '*' in images)
@@ -38,12 +39,12 @@ export function* setImage(kubectl: Kubectl): Run {
     named,
     done: 'image updated',
     what: 'image update to pod template',
-    change: (object) =>
+    change: (object, _found, problems) =>
       changePodSpec(object, (spec) => {
         const names = [...(spec.initContainers ?? []), ...spec.containers].map(({ name }) => name);
         for (const name of Object.keys(images))
           if (name !== '*' && !names.includes(name))
-            throw wrong(`unable to find container named ${JSON.stringify(name)}`);
+            problems.push(wrong(`error: unable to find container named ${JSON.stringify(name)}`));
         return withContainers(spec, (container) => ({
           ...container,
           image: images[container.name] ?? images['*'] ?? container.image,
@@ -66,7 +67,7 @@ export function* setResources(kubectl: Kubectl): Run {
     change: (object) =>
       changePodSpec(object, (spec) => {
         if (!spec.containers.some(isMeant) && !spec.initContainers?.some(isMeant))
-          throw wrong(`unable to find container named ${flags.text('containers')}`);
+          throw wrong(`error: unable to find container named ${flags.text('containers')}`);
         return withContainers(spec, (container) => {
           if (!isMeant(container)) return container;
           const { resources = {} } = container;
@@ -97,6 +98,12 @@ interface Templated extends KubernetesObject {
   readonly spec: { readonly template?: { readonly spec: PodSpec }; readonly jobTemplate?: Templated };
 }
 
+/** Among several errors, an empty line follows it. */
+export function objectProblem({ kind, metadata }: KubernetesObject, why: string): Failure {
+  const message = `error: ${kind.toLowerCase()}s/${metadata.name} ${why}`;
+  return new Failure(message, 1, undefined, `${message}\n`);
+}
+
 /** Changes the spec of the pods that an object makes, or of the pod itself. */
 export function changePodSpec(object: KubernetesObject, change: (spec: PodSpec) => PodSpec): KubernetesObject {
   const { spec } = object as Templated;
@@ -104,9 +111,7 @@ export function changePodSpec(object: KubernetesObject, change: (spec: PodSpec) 
   if (spec?.jobTemplate !== undefined)
     return { ...object, spec: { ...spec, jobTemplate: changePodSpec(spec.jobTemplate, change) } } as KubernetesObject;
   if (spec?.template === undefined)
-    throw wrong(
-      `${object.kind.toLowerCase()}s/${object.metadata.name} the object is not a pod or does not have a pod template: *v1.${object.kind}`,
-    );
+    throw objectProblem(object, `the object is not a pod or does not have a pod template: *v1.${object.kind}`);
   const template = { ...spec.template, spec: change(spec.template.spec) };
   return { ...object, spec: { ...spec, template } } as KubernetesObject;
 }
@@ -115,11 +120,16 @@ export function changePodSpec(object: KubernetesObject, change: (spec: PodSpec) 
 export function* changeAll(kubectl: Kubectl, { named, done, what, change }: Change): Run {
   const dryRun = dryRunOf(kubectl);
   const report = yield* reporterOf(kubectl, dryRun);
-  const { list, failure } = yield* objectsFound(kubectl, named, { allowsAll: kubectl.command.startsWith('rollout') });
+  const isRollout = kubectl.command.startsWith('rollout');
+  const { list, failure } = yield* objectsFound(kubectl, named, { allowsAll: isRollout });
+  // The commands of `set` change nothing unless they find every object, except for `set selector`.
+  if (failure !== undefined && !isRollout && kubectl.command !== 'set selector') throw failure;
+  if (isRollout && list.length === 0 && failure === undefined)
+    kubectl.err(`No resources found in ${yield* kubectl.namespace()} namespace.\n`);
   const failures = failure === undefined ? [] : [failure];
   for (const one of list) {
     try {
-      const after = recorded(kubectl, change(one.object));
+      const after = recorded(kubectl, change(one.object, one, failures));
       const body = patchBetween(one, after);
       if (body === undefined) continue;
       if (dryRun === 'client') {
@@ -129,15 +139,17 @@ export function* changeAll(kubectl: Kubectl, { named, done, what, change }: Chan
       const { fieldValidation: _, ...query } = writeQuery(kubectl, dryRun);
       const contentType = 'application/strategic-merge-patch+json';
       const answer = yield* kubectl.ask({ method: 'PATCH', path: pathOf(one), query, contentType, body });
-      if (answer.status >= 400) throw wrong(`failed to patch ${what}: ${statusOf(answer).message}`);
+      if (answer.status >= 400)
+        throw wrong(
+          `failed to patch${what && ` ${what}`}${what.startsWith('resources') ? '' : ':'} ${statusOf(answer).message}`,
+        );
       report(answer.body as KubernetesObject, done);
     } catch (error) {
       if (!(error instanceof Failure)) throw error;
       failures.push(error);
     }
   }
-  const all = joined(failures);
-  if (all !== undefined) throw all;
+  throwAll(failures);
   return 0;
 }
 

@@ -1,6 +1,6 @@
 import type { Run } from '../laptop/program.ts';
 import { at } from './describe/at.ts';
-import { Failure, joined, wrong } from './failure.ts';
+import { joined, visitAll, wrong } from './failure.ts';
 import { objectsFound, pathOf } from './found.ts';
 import type { Kubectl } from './kubectl.ts';
 import { dryRunOf, reporterOf } from './writing.ts';
@@ -27,22 +27,14 @@ export function* taint(kubectl: Kubectl): Run {
   const dryRun = dryRunOf(kubectl);
   const report = yield* reporterOf(kubectl, dryRun);
   const found = yield* objectsFound(kubectl, named);
-  const failures = found.failure === undefined ? [] : [found.failure];
-  for (const node of found.list) {
-    try {
-      const { taints, done } = changed(node.name, at<readonly Taint[]>(node.object, 'spec.taints') ?? [], change);
-      const query = { fieldManager: 'kubectl-taint', ...(dryRun === 'server' && { dryRun: 'All' }) };
-      const contentType = 'application/strategic-merge-patch+json';
-      const body = { spec: { taints: taints.length === 0 ? null : taints } };
-      const call = { method: 'PATCH', path: pathOf(node), contentType, query, body } as const;
-      report(dryRun === 'client' ? node.object : yield* kubectl.call(call), done);
-    } catch (error) {
-      if (!(error instanceof Failure)) throw error;
-      failures.push(error);
-    }
-  }
-  const failure = joined(failures);
-  if (failure !== undefined) throw failure;
+  yield* visitAll(found.entries, function* (node) {
+    const { taints, done } = changed(node.name, at<readonly Taint[]>(node.object, 'spec.taints') ?? [], change);
+    const query = { fieldManager: 'kubectl-taint', ...(dryRun === 'server' && { dryRun: 'All' }) };
+    const contentType = 'application/strategic-merge-patch+json';
+    const body = { spec: { taints: taints.length === 0 ? null : taints } };
+    const call = { method: 'PATCH', path: pathOf(node), contentType, query, body } as const;
+    report(dryRun === 'client' ? node.object : yield* kubectl.call(call), done);
+  });
   return 0;
 }
 

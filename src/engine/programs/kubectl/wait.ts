@@ -2,7 +2,7 @@ import type { KubernetesObject } from '../../../model/api/object.ts';
 import { goValue } from '../../api/go-value.ts';
 import { findAll, parseJsonPath } from '../../api/jsonpath.ts';
 import { type Run, sleep } from '../laptop/program.ts';
-import { Failure, wrong } from './failure.ts';
+import { Failure, visitAll, wrong } from './failure.ts';
 import { type Found, objectName, objectsFound } from './found.ts';
 import type { Kubectl } from './kubectl.ts';
 import { nameOf, printerOf, relaxed } from './print/printer.ts';
@@ -24,11 +24,15 @@ export function* wait(kubectl: Kubectl): Run {
   const end = invocation.now() + (given < 0 ? WEEK_MS : given);
   const isForDelete = wanted.toLowerCase() === 'delete';
   const found = yield* lookFor(kubectl, wanted.toLowerCase() === 'create' ? end : undefined);
-  if (found.failure !== undefined && !(isForDelete && found.failure.isNotFound)) throw found.failure;
-  for (const one of found.list) {
-    const object = yield* until(kubectl, one, isForDelete ? undefined : isMet, Math.max(0, end - invocation.now()));
+  const entries = found.entries.filter((one) => !(isForDelete && one instanceof Failure && one.isNotFound));
+  yield* visitAll(entries, function* (one) {
+    const left = end - invocation.now();
+    if (given === 0 && (isForDelete || !isMet(one.object))) throw wrong(`condition not met for ${objectName(one)}`);
+    // All objects share the timeout. Once it has passed, kubectl does not look at the remaining ones.
+    if (given !== 0 && left <= 0 && !isForDelete) throw wrong(`${TIMED_OUT} on ${objectName(one)}`);
+    const object = yield* until(kubectl, one, isForDelete ? undefined : isMet, Math.max(0, left));
     kubectl.out(print === undefined ? `${nameOf(object)} condition met\n` : print(object));
-  }
+  });
   if (found.list.length === 0 && !isForDelete) throw wrong('no matching resources found');
   return 0;
 }
@@ -89,9 +93,11 @@ function conditionOf(text: string): IsMet {
     throw wrong("jsonpath wait has to have a value after equal sign, like --for=jsonpath='{.status.readyReplicas}'=3");
   const parsed = parseJsonPath(relaxed(path));
   return (object) => {
-    const [first] = findAll(parsed, object)[0] ?? [];
+    const [first, ...more] = findAll(parsed, object)[0] ?? [];
     if (first === undefined) return false;
+    if (wanted === undefined) return true;
+    if (more.length > 0) throw wrong('given jsonpath expression matches more than one value');
     if (typeof first === 'object') throw wrong('jsonpath leads to a nested object or list which is not supported');
-    return wanted === undefined || goValue(first).trim() === wanted;
+    return goValue(first).trim() === wanted;
   };
 }

@@ -1,7 +1,8 @@
 import { cancel, timer } from '../../kernel/types.ts';
 import { Failure } from '../../os/shell/failure.ts';
-import type { ShellWait } from '../../os/shell/state.ts';
-import type { Io } from '../../os/shell/world.ts';
+import { killedBy, signalNamed } from '../../os/shell/jobs.ts';
+import { waitsForJobs } from '../../os/shell/state.ts';
+import type { Io, JobStatus } from '../../os/shell/world.ts';
 import { show } from './screen.ts';
 import type { Job, Laptop, Shell } from './state.ts';
 import { type LaptopStep, SHELL_TIMER } from './step.ts';
@@ -10,6 +11,13 @@ import { release } from './system-calls.ts';
 /** Process ids look like those of a computer that has been on for a while. */
 const FIRST_PID = 16_000;
 const MOST_SHELLS = 100;
+/** What bash says of a job that a signal has ended. */
+const ENDINGS: Readonly<Record<string, string>> = {
+  TERM: 'Terminated',
+  KILL: 'Killed',
+  HUP: 'Hangup',
+  INT: 'Interrupt',
+};
 
 /** Ends a process, and the shells that run for it. */
 export function stop(step: LaptopStep, id: string): void {
@@ -42,17 +50,19 @@ export function addJob({ laptop, effects }: LaptopStep, parent: string, state: S
   return pid;
 }
 
-/** Notes how a shell in the background has ended. */
-export function endJob(laptop: Laptop, id: string, pid: string, end: string): void {
+/** Notes how a shell in the background has ended, and wakes its parent if that waits. */
+export function endJob({ laptop, tasks }: LaptopStep, id: string, pid: string, end: string): void {
   const ended = (shell: Shell): Shell => ({
     ...shell,
     jobs: shell.jobs.map((job) => (job.pid === pid ? { ...job, end } : job)),
     ...(shell.outer && { outer: ended(shell.outer) }),
   });
-  laptop.shells.set(id, ended(laptop.shells.get(id) as Shell));
+  const shell = laptop.shells.get(id) as Shell;
+  laptop.shells.set(id, ended(shell));
+  if (waitsForJobs(shell.state)) tasks.push({ shell: id });
 }
 
-/** The lines of `jobs`, for all or for those that have ended; these are forgotten then. */
+/** The lines of `jobs`, for all or for those that have ended; these are not listed again. */
 export function reportJobs(laptop: Laptop, id: string, which: 'all' | 'ended'): string {
   const shell = laptop.shells.get(id) as Shell;
   const { jobs } = shell;
@@ -60,7 +70,12 @@ export function reportJobs(laptop: Laptop, id: string, which: 'all' | 'ended'): 
     end === undefined && which === 'ended'
       ? ''
       : `[${number}]${'+-'[jobs.length - 1 - i] ?? ' '}  ${(end ?? 'Running').padEnd(24)}${line}${end ? '' : ' &'}\n`;
-  laptop.shells.set(id, { ...shell, jobs: jobs.filter(({ end }) => end === undefined) });
+  const reported = [...(shell.reported ?? []), ...jobs.filter(({ end }) => end !== undefined)].slice(-MOST_SHELLS);
+  laptop.shells.set(id, {
+    ...shell,
+    jobs: jobs.filter(({ end }) => end === undefined),
+    ...(reported.length > 0 && { reported }),
+  });
   return jobs.map(lineOf).join('');
 }
 
@@ -71,20 +86,24 @@ const runningIn = ({ laptop }: LaptopStep, id: string): readonly Job[] =>
 
 const isCalled = ({ number, pid }: Job, name: string): boolean => [`%${number}`, '%', '%%', pid].includes(name);
 
-function terminate(step: LaptopStep, id: string, { pid }: Job): void {
+function terminate(step: LaptopStep, id: string, { pid }: Job, signal = 'TERM'): void {
   stopShell(step, pid);
-  endJob(step.laptop, id, pid, 'Terminated');
+  endJob(step, id, pid, ENDINGS[signal] ?? 'Terminated');
 }
 
 const kill: Command = (step, id, args, io) => {
-  const codes = args
-    .filter((arg) => !arg.startsWith('-'))
-    .map((arg) => {
-      const job = runningIn(step, id).findLast((one) => isCalled(one, arg));
-      if (job !== undefined) terminate(step, id, job);
-      else io.err(`bash: kill: ${arg.startsWith('%') ? `${arg}: no such job` : `(${arg}) - No such process`}`);
-      return job === undefined ? 1 : 0;
-    });
+  const optionCount = /^-[sn]$/.test(args[0] ?? '') ? 2 : Number(args[0]?.startsWith('-') ?? false);
+  const signal = signalNamed(args[optionCount - 1]?.replace(/^-/, '') ?? 'TERM');
+  const codes = args.slice(optionCount).map((arg) => {
+    // A process id may also be that of another shell's job.
+    const owner = (!arg.startsWith('%') && step.laptop.shells.get(arg)?.parent) || id;
+    const job = runningIn(step, owner).findLast((one) => isCalled(one, arg));
+    if (job === undefined)
+      io.err(`bash: kill: ${arg.startsWith('%') ? `${arg}: no such job` : `(${arg}) - No such process`}`);
+    // Signal 0 only asks whether the process is there.
+    else if (signal !== 'EXIT' && signal !== 'CONT') terminate(step, owner, job, signal);
+    return job === undefined ? 1 : 0;
+  });
   if (codes.length > 0) return Math.max(...codes);
   io.err('kill: usage: kill [-s sigspec | -n signum | -sigspec] pid | jobspec ... or kill -l [sigspec]');
   return 2;
@@ -96,13 +115,13 @@ const killByName: Command = (step, id, args) => {
   return found.length > 0 ? 0 : 1;
 };
 
-/** `wait`: the shell is woken when one of its jobs ends. */
-export function waitForJobs(laptop: Laptop, id: string, args: readonly string[]): number | ShellWait {
-  const meant = (laptop.shells.get(id) as Shell).jobs.filter(
-    (job) => args.length === 0 || args.some((arg) => isCalled(job, arg)),
-  );
-  if (meant.some(({ end }) => end === undefined)) return { for: 'signal' };
-  return args.length === 0 ? 0 : Number(meant.at(-1)?.end?.match(/\d+/) ?? 0);
+/** The jobs of a shell, for `wait`. The shell is woken when one of them ends. */
+export function statusesOf(laptop: Laptop, id: string): JobStatus[] {
+  const { jobs, reported = [] } = laptop.shells.get(id) as Shell;
+  return [...reported.map((job) => ({ ...job, number: 0 })), ...jobs].map(({ pid, number, end }) => {
+    const signal = Object.keys(ENDINGS).find((name) => ENDINGS[name] === end);
+    return { pid, number, code: end === undefined ? end : signal ? killedBy(signal) : Number(end.match(/\d+/) ?? 0) };
+  });
 }
 
 /** Commands that only a shell at a terminal has. */
@@ -112,7 +131,7 @@ export const JOB_COMMANDS: Readonly<Record<string, Command>> = {
   pkill: killByName,
   jobs: (step, id, args, io) => {
     const pids = runningIn(step, id).map(({ pid }) => `${pid}\n`);
-    io.out(args.includes('-p') ? pids.join('') : reportJobs(step.laptop, id, 'all'));
+    io.out(args.some((arg) => /^-\w*p/.test(arg)) ? pids.join('') : reportJobs(step.laptop, id, 'all'));
     return 0;
   },
   history: ({ laptop }, id, _args, io) => {

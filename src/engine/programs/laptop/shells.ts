@@ -10,7 +10,7 @@ import { baseName } from '../../os/shell/tools/io.ts';
 import type { Answer } from '../../os/shell/world.ts';
 import { noteEnd, noteOutput } from './ended.ts';
 import { filesAt, USER } from './files.ts';
-import { addJob, endJob, JOB_COMMANDS, reportJobs, stop, stopShell, waitForJobs } from './jobs.ts';
+import { addJob, endJob, JOB_COMMANDS, reportJobs, statusesOf, stop, stopShell } from './jobs.ts';
 import { promptOf } from './logins.ts';
 import type { LaptopCall, TerminalWorld } from './program.ts';
 import { show, waitFor } from './screen.ts';
@@ -160,8 +160,7 @@ function end(step: LaptopStep, id: string, code: number): void {
   const shell = laptop.shells.get(id) as Shell;
   stopShell(step, id);
   if (shell.parent !== undefined) {
-    endJob(laptop, shell.parent, id, code === 0 ? 'Done' : `Exit ${code}`);
-    if (laptop.shells.get(shell.parent)?.state.pending?.argv[0] === 'wait') tasks.push({ shell: shell.parent });
+    endJob(step, shell.parent, id, code === 0 ? 'Done' : `Exit ${code}`);
     return;
   }
   if (shell.owner !== undefined) {
@@ -197,7 +196,7 @@ function worldOf(step: LaptopStep, id: string): TerminalWorld {
         return (argv, io) => JOB_COMMANDS[name]?.(step, id, argv.slice(1), io) ?? 0;
       return Object.hasOwn(programs, name) ? programs[name] : undefined;
     },
-    jobs: { detach: (job) => addJob(step, id, job), wait: (args) => waitForJobs(laptop, id, args) },
+    jobs: { detach: (job) => addJob(step, id, job), list: () => statusesOf(laptop, id) },
     hasOpenInput: laptop.terminals.has(id),
   };
 }

@@ -97,6 +97,8 @@ export interface Shell {
   readonly parent?: string;
   /** Shells in the background, oldest first. */
   readonly jobs: readonly Job[];
+  /** The latest jobs whose end has been shown. `wait` can still tell their exit codes. */
+  readonly reported?: readonly Job[];
   /** The node on which it runs. */
   readonly host?: string;
   /** The shell that had the terminal before `ssh`, and gets it back. */

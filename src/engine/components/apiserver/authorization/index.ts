@@ -2,8 +2,8 @@ import type { Status } from '../../../../model/api/generated/types.ts';
 import type { ApiRequest } from '../../../api/client/messages.ts';
 import { forbidden } from '../../../api/status.ts';
 import { UNKNOWN_USER } from '../../../api/tokens.ts';
-import { impersonated, type User } from '../authentication.ts';
-import type { Attributes } from '../request-info.ts';
+import { impersonated, type User, userOf } from '../authentication.ts';
+import { type Attributes, verbOf } from '../request-info.ts';
 import type { ApiServerState } from '../state.ts';
 import { isAllowedForNode } from './node.ts';
 import { isAllowedByRoles, rulesFor } from './rbac.ts';
@@ -36,12 +36,30 @@ export function isAllowed(
   return isAllowedByRoles(state.objects, state.policyVersion, user, asked);
 }
 
-/** What everybody is answered, without a role. */
-const PUBLIC = /^\/(api|apis|healthz|livez|openapi|readyz|version)(\/|$)/;
+/** `/apis/GROUP/VERSION/namespaces/NAMESPACE/PLURAL/NAME/SUBRESOURCE`, of a kind that need not exist. */
+const RESOURCE_PATH = /^\/(?:api|apis\/([^/]+))\/[^/]+\/(?:namespaces\/([^/]+)\/)?([^/]+)\/?([^/]*)\/?([^/]*)/;
+
+/** The same for a path at which no resource is served. Who may not ask does not learn whether anything is there. */
+export function authorizeOtherPath(state: ApiServerState, request: ApiRequest): Status | undefined {
+  const { path, method, impersonate } = request;
+  const asker = userOf(request.user);
+  if (asker.id === UNKNOWN_USER) return UNAUTHORIZED;
+  const user = impersonate ? speakFor(state, asker, impersonate) : asker;
+  if (!('groups' in user)) return user;
+  const [, group = '', namespace = '', plural, name = '', subresource = ''] = RESOURCE_PATH.exec(path) ?? [];
+  if (plural !== undefined) {
+    const asked = { verb: verbOf(request, name), resource: { group, plural }, namespace, name, subresource };
+    return authorize(state, user, asked, request);
+  }
+  const verb = method.toLowerCase();
+  if (isPathAllowed(state, user, verb, path)) return undefined;
+  const message = `forbidden: User ${JSON.stringify(user.name)} cannot ${verb} path ${JSON.stringify(path)}`;
+  return { ...UNAUTHORIZED, message, reason: 'Forbidden', details: {}, code: 403 };
+}
 
 /** Whether somebody may ask for a path that is none of a resource. */
 export function isPathAllowed(state: ApiServerState, user: User, verb: string, path: string): boolean {
-  if (user.groups.includes(MASTERS) || (verb === 'get' && PUBLIC.test(path))) return true;
+  if (user.groups.includes(MASTERS)) return true;
   return rulesFor(state.objects, state.policyVersion, user, '').some(
     ({ verbs, nonResourceURLs = [] }) =>
       (verbs.includes('*') || verbs.includes(verb)) &&

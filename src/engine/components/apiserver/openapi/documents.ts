@@ -1,6 +1,7 @@
 import { SERVED_KINDS } from '../../../api/kinds/index.ts';
 import { groupVersionPath, type Resource } from '../../../api/resources.ts';
 import { hasSchema } from '../../../api/schema.ts';
+import { TOKEN_ISSUER } from '../../../api/tokens.ts';
 import { VERSION } from '../discovery.ts';
 import { publishedSchema } from './custom-schemas.ts';
 import { addStruct, referenceTo, type Schemas } from './schemas.ts';
@@ -26,12 +27,22 @@ const OPERATIONS: readonly (readonly [verb: string, method: string, isNamed: boo
 
 /** `/openapi/v2`, or `/openapi/v3/...` of a group and version. Source: staging/src/k8s.io/apiserver/pkg/server/routes/openapi.go */
 export function openApiDocument(path: string, served: readonly Described[]): object | undefined {
+  if (path === '/.well-known/openid-configuration') return OPENID_CONFIGURATION;
   if (path === '/openapi/v2') return swaggerOf(served);
   const resources = served.filter((resource) => path === `/openapi/v3${groupVersionPath(resource)}`);
   if (resources.length === 0) return undefined;
   const { paths, schemas } = partsOf(resources, false);
   return { openapi: '3.0.0', info: INFO, paths, components: { schemas } };
 }
+
+/** Who issues the tokens of service accounts. Source: pkg/serviceaccount/openidmetadata.go */
+const OPENID_CONFIGURATION = {
+  issuer: TOKEN_ISSUER,
+  jwks_uri: `${TOKEN_ISSUER}/openid/v1/jwks`,
+  response_types_supported: ['id_token'],
+  subject_types_supported: ['public'],
+  id_token_signing_alg_values_supported: ['RS256'],
+};
 
 interface PathsAndSchemas {
   readonly paths: Schemas;

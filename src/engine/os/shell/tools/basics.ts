@@ -10,7 +10,7 @@ import { baseName, print } from './io.ts';
 import { amountOf, millisecondsOf, readOptions } from './options.ts';
 
 /** Commands whose effect nothing here could observe. */
-const WITHOUT_EFFECT = ': true break continue sync stty hash disown logger renice';
+const WITHOUT_EFFECT = ': true break continue sync stty hash logger renice';
 /** Commands that change a setting that is not modelled, or print it. */
 const SETTINGS = ['ulimit', 'umask', 'shopt'];
 

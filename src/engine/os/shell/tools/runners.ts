@@ -11,9 +11,13 @@ const before =
   (valued: string, words = 0): Program =>
   (argv) => ({ script: quoted(readOptions(argv, valued, true).operands.slice(words)) });
 
+/** The command for `time` where it is a program, such as /usr/bin/time, and not bash's keyword. */
+export const TIME_PROGRAM = '%time-program';
+
 /** The tools that run other commands. */
 export const runnerTools: Programs = {
-  ...Object.fromEntries(['nohup', 'setsid', 'time', 'busybox', 'tini', 'dumb-init'].map((name) => [name, before('')])),
+  ...Object.fromEntries(['nohup', 'setsid', 'busybox', 'tini', 'dumb-init'].map((name) => [name, before('')])),
+  time: ([, ...args]) => ({ script: quoted([TIME_PROGRAM, ...args]) }),
   nice: before('n'),
   stdbuf: before('o e i'),
   gosu: before('', 1),

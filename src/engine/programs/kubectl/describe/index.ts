@@ -88,7 +88,7 @@ const QUIET = new Set([
 export function* describe(kubectl: Kubectl): Run {
   const { flags, args } = kubectl;
   if (args.length === 0 && !flags.has('filename') && !flags.has('kustomize')) throw wrong(kubectl.nothingNamed());
-  const found = yield* objectsFound(kubectl, args, { allowsAll: true, prefixes: true });
+  const found = yield* objectsFound(kubectl, args, { allowsAll: true, prefixes: args.length === 2 });
   let isFirst = true;
   for (const { object, isByPrefix } of found.list) {
     const text = yield* describeObject(kubectl, object);

@@ -106,7 +106,12 @@ export function withHash(object: KubernetesObject): KubernetesObject {
 /** kubectl hashes the name too; kustomize an empty one. */
 export function hashOf(object: KubernetesObject, name: string): string {
   const { kind, data, type } = object as KubernetesObject & { readonly data?: Data; readonly type?: string };
-  const text = goJson({ kind, name, data: data ?? {}, ...(kind === 'Secret' && { type: type ?? '' }) });
+  const text = goJson({
+    kind,
+    name,
+    data: data ?? (name === '' ? '' : {}),
+    ...(kind === 'Secret' && { type: type ?? '' }),
+  });
   const letters: Readonly<Record<string, string>> = { 0: 'g', 1: 'h', 3: 'k', a: 'm', e: 't' };
   return [...sha256Hex(text).slice(0, 10)].map((c) => letters[c] ?? c).join('');
 }

@@ -1,17 +1,27 @@
 import type { KubernetesObject } from '../../../../model/api/object.ts';
-import { type Labels, matches, parseSelector } from '../../../../model/api/selectors.ts';
-import { fieldTypeOf } from '../../../api/patch/field-type.ts';
-import { applyJsonPatch } from '../../../api/patch/json-patch.ts';
-import { applyStrategicMergePatch } from '../../../api/patch/strategic-merge-patch.ts';
-import { goRegex, PatternError } from '../../../api/regex/go.ts';
+import type { Labels } from '../../../../model/api/selectors.ts';
 import { parseYaml } from '../../../api/yaml.ts';
 import { absolute } from '../../laptop/paths.ts';
 import { type Invocation, listDirectory, type Run, readFile } from '../../laptop/program.ts';
-import { at } from '../describe/at.ts';
-import { wrong } from '../failure.ts';
+import { at, listAt } from '../describe/at.ts';
+import { Failure, wrong } from '../failure.ts';
 import { configMap, genericSecret, hashOf } from '../generate/data.ts';
+import {
+  duplicateIn,
+  groupOf,
+  type Item,
+  idOf,
+  idText,
+  itemOf,
+  itemsWith,
+  moved,
+  versionOf,
+  withPairs,
+} from './item.ts';
 import { type Generator, type Kustomization, type Patch, readKustomization } from './kustomization.ts';
-import { type Item, renamed, transformed, withPairs } from './transform.ts';
+import { misconfigured, patched } from './patches.ts';
+import { withReferences } from './references.ts';
+import { withImages, withMetadata, withReplicas } from './transform.ts';
 
 /** Kinds that others need come first, webhooks last, and all others at the star. */
 const ORDER = `Namespace ResourceQuota StorageClass CustomResourceDefinition ServiceAccount Role ClusterRole RoleBinding
@@ -20,125 +30,194 @@ Deployment StatefulSet CronJob PodDisruptionBudget * MutatingWebhookConfiguratio
   /\s/,
 );
 
+/** The folder of a kustomization. */
+interface Place extends Invocation {
+  /** Its files have to be in or below the folder. */
+  readonly isRestricted: boolean;
+  /** The folders that have led here. */
+  readonly above: readonly string[];
+}
+
 /** What a folder with a kustomization stands for. Source: sigs.k8s.io/kustomize/api/krusty */
-export function* kustomize(invocation: Invocation, folder: string): Run<readonly KubernetesObject[]> {
+export function* kustomize(
+  invocation: Invocation,
+  folder: string,
+  isRestricted = true,
+): Run<readonly KubernetesObject[]> {
   const cwd = absolute(invocation, folder);
   if ((yield* listDirectory(cwd)) === undefined)
     throw wrong(
       `must build at directory: not a valid directory: evalsymlink failure on '${folder}' : lstat ${cwd}: no such file or directory`,
     );
-  const items = yield* build({ ...invocation, cwd, err: (text) => invocation.err(text) }, [], []);
+  const place: Place = { ...invocation, cwd, err: (text) => invocation.err(text), isRestricted, above: [] };
+  const hashed = (yield* build(place, yield* readKustomization(place), [])).map((item) => {
+    const { object, isHashed } = item;
+    if (!isHashed) return item;
+    return moved(item, withPairs(object, 'metadata', { name: `${object.metadata.name}-${hashOf(object, '')}` }));
+  });
   const rank = ({ kind }: KubernetesObject): number => ORDER.indexOf(ORDER.includes(kind) ? kind : '*');
-  const id = ({ apiVersion, kind, metadata }: KubernetesObject): string =>
-    `${apiVersion} ${kind}|${metadata.namespace ?? '~'}|${metadata.name}`;
-  return renamed(items, (name, { object, isHashed }) => (isHashed ? `${name}-${hashOf(object, '')}` : name))
+  const key = (object: KubernetesObject): string => {
+    const id = idOf(object);
+    return `${groupOf(id) || '~G'}_${versionOf(id)}_${id.kind}|${id.namespace || '~X'}|${id.name}`;
+  };
+  return withReferences(hashed)
     .map(({ object }) => object)
-    .sort((a, b) => rank(a) - rank(b) || (id(a) < id(b) ? -1 : 1));
+    .filter(({ metadata }) => (metadata.annotations?.['config.kubernetes.io/local-config'] ?? 'false') === 'false')
+    .sort((a, b) => rank(a) - rank(b) || (key(a) < key(b) ? -1 : 1));
 }
 
-/** `given` is what a component works on, `above` the folders that have led here. */
-function* build(place: Invocation, given: readonly Item[], above: readonly string[]): Run<Item[]> {
-  if (above.includes(place.cwd)) throw wrong(`accumulating resources: cycle detected at '${place.cwd}'`);
-  const own = yield* readKustomization(place);
-  const below = (entry: string, items: readonly Item[]): Run<Item[]> =>
-    build({ ...place, cwd: absolute(place, entry) }, items, [...above, place.cwd]);
-  let items = [...given];
-  for (const entry of [...(own.resources ?? []), ...(own.bases ?? [])]) {
-    const isFolder = (yield* listDirectory(absolute(place, entry))) !== undefined;
-    items.push(...(yield* isFolder ? below(entry, []) : itemsIn(place, entry)));
-  }
+/** `given` is what a component works on. The order of the steps decides which names a patch sees. */
+function* build(place: Place, own: Kustomization, given: readonly Item[]): Run<readonly Item[]> {
+  let items = given;
+  for (const entry of [...(own.resources ?? []), ...(own.bases ?? [])])
+    items = yield* withResource(place, items, entry);
   for (const kind of ['ConfigMap', 'Secret'])
     for (const generator of (kind === 'Secret' ? own.secretGenerator : own.configMapGenerator) ?? [])
       items = joined(items, yield* generated(place, kind, generator, own), generator);
-  for (const entry of own.components ?? []) items = yield* below(entry, items);
+  for (const entry of own.components ?? []) items = yield* buildBelow(place, entry, items);
   const merges = (own.patchesStrategicMerge ?? []).map((path) => (path.includes('\n') ? { patch: path } : { path }));
-  for (const patch of [...merges, ...(own.patches ?? []), ...(own.patchesJson6902 ?? [])])
-    items = yield* patched(place, items, patch);
-  return transformed(items, own);
+  for (const patch of [...merges, ...(own.patches ?? [])]) items = patched(items, patch, yield* textOf(place, patch));
+  items = withMetadata(items, own);
+  for (const patch of own.patchesJson6902 ?? []) items = patched(items, patch, yield* textOf(place, patch));
+  return withImages(withReplicas(items, own), own);
 }
 
-function* itemsIn(place: Invocation, entry: string): Run<Item[]> {
+/** Builds a base, or with `given` a component. */
+function* buildBelow(place: Place, entry: string, given?: readonly Item[]): Run<readonly Item[]> {
+  const below = { ...place, cwd: absolute(place, entry), above: [...place.above, place.cwd] };
+  const { cwd } = below;
+  const visited = below.above.findLast((one) => isInside(one, cwd));
+  if (visited) throw wrong(`cycle detected: candidate root '${cwd}' contains visited root '${visited}'`);
+  const own = yield* within(`couldn't make target for path '${cwd}'`, readKustomization(below));
+  if (given && own.kind !== 'Component')
+    throw wrong(
+      `accumulating components: accumulateDirectory: "expected kind 'Component' for path '${cwd}' but got '${own.kind ?? 'Kustomization'}'"`,
+    );
+  if (!given && own.kind === 'Component') throw wrong(`expected kind != 'Component' for path '${cwd}'`);
+  return yield* within(`recursed accumulation of path '${cwd}'`, build(below, own, given ?? []));
+}
+
+/** Says in an error where it arose. */
+function* within<Result>(where: string, work: Run<Result>): Run<Result> {
+  try {
+    return yield* work;
+  } catch (error) {
+    throw error instanceof Failure ? wrong(`${where}: ${error.listed}`) : error;
+  }
+}
+
+const missing = (path: string): string => `evalsymlink failure on '${path}' : lstat ${path}: no such file or directory`;
+
+const isInside = (path: string, folder: string): boolean => `${path}/`.startsWith(folder.replace(/\/?$/, '/'));
+
+/** Why a kustomization may not read this file. */
+function trespass(place: Place, entry: string): string | undefined {
   const path = absolute(place, entry);
-  const refusal = (why: string): Error =>
-    wrong(`accumulating resources: accumulation err='accumulating resources from '${entry}': ${why}'`);
-  const text = yield* readFile(path);
-  if (text === undefined) throw refusal(`open ${path}: no such file or directory`);
-  const { documents, error } = parseYaml(text);
-  if (error !== undefined) throw refusal(`MalformedYAMLError: yaml: ${error.message} in File: ${entry}`);
-  return documents.map(({ value }) => {
-    const name = at(value, 'metadata.name');
-    if (name === undefined) throw refusal('missing metadata.name in object');
-    return { object: value as KubernetesObject, names: [String(name)] };
-  });
+  if (!place.isRestricted || isInside(path, place.cwd)) return undefined;
+  return `security; file '${path}' is not in or below '${place.cwd}'`;
 }
 
-function* generated(place: Invocation, kind: string, from: Generator, own: Kustomization): Run<Item> {
-  const { name, namespace, type = 'Opaque' } = from;
+/** Kustomize tries an entry as a file and then as a folder, and its errors tell of both attempts. */
+function* withResource(place: Place, items: readonly Item[], entry: string): Run<readonly Item[]> {
+  const path = absolute(place, entry);
+  const refusal = (asFile: string, asFolder = `must build at directory: '${path}': file is not directory`): Error =>
+    wrong(`accumulating resources: accumulation err='${asFile}': ${asFolder}`);
+  const from = `accumulating resources from '${entry}'`;
+  const twiceIn = (some: readonly Item[]): string | undefined => {
+    const id = duplicateIn(some);
+    return id && `may not add resource with an already registered id: ${idText(id)}`;
+  };
+  if ((yield* listDirectory(path)) !== undefined) {
+    try {
+      const all = [...items, ...(yield* buildBelow(place, entry))];
+      if (twiceIn(all)) throw wrong(`recursed merging from path '${path}': ${twiceIn(all)}`);
+      return all;
+    } catch (error) {
+      throw error instanceof Failure ? refusal(`${from}: '${path}' must resolve to a file`, error.listed) : error;
+    }
+  }
+  if (/^(https?:|ssh:|git@|github\.com\/)/.test(entry)) throw wrong(`the remote resource '${entry}' is not modelled`);
+  const text = yield* readFile(path);
+  if (text === undefined)
+    throw refusal(`${from}: ${missing(path)}`, `must build at directory: not a valid directory: ${missing(path)}`);
+  if (trespass(place, entry)) throw refusal(`${from}: ${trespass(place, entry)}`);
+  const { documents, error } = parseYaml(text);
+  if (error !== undefined)
+    throw wrong(`accumulating resources: ${from}: MalformedYAMLError: yaml: ${error.message} in File: ${entry}`);
+  const added = documents
+    .flatMap(({ value }) =>
+      /List$/.test(at(value, 'kind') ?? '') && at(value, 'items') ? listAt(value, 'items') : [value],
+    )
+    .map((value) => {
+      const lacking = ['kind', 'metadata.name'].find((field) => !at(value, field));
+      if (lacking) throw refusal(`${from}: missing ${lacking} in object`);
+      return itemOf(value as KubernetesObject);
+    });
+  if (twiceIn(added)) throw refusal(`${from}: ${twiceIn(added)}`);
+  const all = [...items, ...added];
+  if (twiceIn(all)) throw refusal(`merging resources from '${entry}': ${twiceIn(all)}`);
+  return all;
+}
+
+function* generated(place: Place, kind: string, from: Generator, own: Kustomization): Run<Item> {
+  const { name, namespace, type = 'Opaque', files = [] } = from;
   const literals = (from.literals ?? []).map((pair) => pair.replace(/^([^=]*=)(["'])(.*)\2$/s, '$1$3'));
-  const sources = { literals, files: from.files ?? [], envs: from.envs ?? [] };
-  const plain = yield* kind === 'Secret' ? genericSecret(place, name, type, sources) : configMap(place, name, sources);
+  const envs = [...(from.envs ?? []), ...(from.env ? [String(from.env)] : [])];
+  for (const [what, entries] of Object.entries({ 'env source files': envs, 'file sources': files }))
+    for (const entry of entries.map((one) => one.replace(/^[^=]*=/, ''))) {
+      const path = absolute(place, entry);
+      const isFolder = (yield* listDirectory(path)) !== undefined;
+      const why = isFolder
+        ? `'${path}' must resolve to a file`
+        : (yield* readFile(path)) === undefined
+          ? missing(path)
+          : trespass(place, entry);
+      if (why) throw wrong(`loading KV pairs: ${what}: [${entries.join(' ')}]: ${why}`);
+    }
+  // A key without a value is empty, whereas `kubectl create` takes it from the environment.
+  const [bare, sources] = [
+    { ...place, env: {} },
+    { literals, files, envs },
+  ];
+  const twice = literals.map((pair) => pair.split('=')[0]).find((key, i, keys) => keys.indexOf(key) < i);
+  if (twice) throw wrong(`configmap ${name} illegally repeats the key \`${twice}\``);
+  const plain = yield* kind === 'Secret' ? genericSecret(bare, name, type, sources) : configMap(bare, name, sources);
   const options = [own.generatorOptions, from.options];
   const object = options.reduce(
-    (marked, some) =>
-      withPairs(withPairs(marked, 'metadata.labels', some?.labels), 'metadata.annotations', some?.annotations),
+    (marked, some) => ({
+      ...withPairs(withPairs(marked, 'metadata.labels', some?.labels), 'metadata.annotations', some?.annotations),
+      ...(some?.immutable && { immutable: true }),
+    }),
     namespace ? withPairs(plain, 'metadata', { namespace }) : plain,
   );
-  return { object, names: [name], isHashed: !options.some((some) => some?.disableNameSuffixHash) };
+  return { ...itemOf(object), isHashed: !options.some((some) => some?.disableNameSuffixHash) };
 }
 
-/** A generated object is new, or goes into one of a base. */
-function joined(items: readonly Item[], made: Item, { name, behavior }: Generator): Item[] {
-  const { kind } = made.object;
-  const old = items.find(({ object, names }) => object.kind === kind && names.includes(name));
-  if ((behavior === 'merge' || behavior === 'replace') !== (old !== undefined)) {
-    const why = old ? 'exists; behavior must be merge or replace' : 'does not exist; cannot merge or replace';
-    throw wrong(`merging from generator: ${kind} "${name}" ${why}`);
-  }
+/** A generated object is new, or goes into one of a base that has or had its name and namespace. */
+function joined(items: readonly Item[], made: Item, { behavior }: Generator): Item[] {
+  const id = idOf(made.object);
+  const [old, ...more] = itemsWith(items, id);
+  const refusal = (why: string): Error => wrong(`merging from generator: id ${idText(id)} ${why}`);
+  if (more.length > 0) throw refusal('is ambiguous: found multiple objects that could accept merge');
+  if ((behavior === 'merge' || behavior === 'replace') !== (old !== undefined))
+    throw refusal(old ? 'exists; behavior must be merge or replace' : 'does not exist; cannot merge or replace');
   if (old === undefined) return [...items, made];
+  const base = { ...made.object, metadata: old.object.metadata };
   const object = ['data', 'metadata.labels', 'metadata.annotations'].reduce(
     (merged, path) => withPairs(merged, path, at<Labels>(made.object, path)),
-    behavior === 'merge' ? old.object : { ...made.object, metadata: old.object.metadata },
+    behavior === 'merge' ? { ...base, ...old.object } : base,
   );
-  return items.with(items.indexOf(old), { ...old, object, isHashed: old.isHashed && made.isHashed });
+  return items.with(items.indexOf(old), { ...old, object, isHashed: Boolean(old.isHashed && made.isHashed) });
 }
 
-function* patched(place: Invocation, items: Item[], { path, patch, target }: Patch): Run<Item[]> {
-  const text = path === undefined ? patch : yield* readFile(absolute(place, String(path)));
-  if (typeof text !== 'string') throw wrong(`failed to get the patch file from path(${path}): file does not exist`);
-  const { documents, error } = parseYaml(text);
-  if (error !== undefined) throw wrong(`unable to parse SM or JSON patch from [${path ?? text}]: ${error.message}`);
-  return documents.reduce((before, { value: change }) => {
-    const meant = target ?? { kind: at(change, 'kind') ?? '', name: at(change, 'metadata.name') ?? '' };
-    if (!target && !before.some((item) => isMeant(item, meant)))
-      throw wrong(`no resource matches strategic merge patch "${meant.kind}/${meant.name}"`);
-    return before.flatMap((item) => {
-      if (!isMeant(item, meant)) return item;
-      return at(change, '$patch') === 'delete' ? [] : { ...item, object: changed(item.object, change) };
-    });
-  }, items);
-}
-
-function isMeant(
-  { object, names }: Item,
-  { kind = '.*', name = '.*', labelSelector = '' }: NonNullable<Patch['target']>,
-): boolean {
-  const read = parseSelector(String(labelSelector));
-  if ('error' in read) throw wrong(read.error);
-  const fits = (pattern: string, text: string): boolean => {
-    const regex = goRegex(`^(?:${pattern})$`);
-    if (regex instanceof PatternError) throw wrong(regex.message);
-    return regex.test(text);
-  };
-  return (
-    fits(kind, String(object.kind)) &&
-    names.some((one) => fits(name, one)) &&
-    matches(read.selector, object.metadata.labels)
-  );
-}
-
-function changed(object: KubernetesObject, change: unknown): KubernetesObject {
-  if (Array.isArray(change)) return applyJsonPatch(object, change) as KubernetesObject;
-  const { apiVersion, kind, metadata } = object;
-  const meant = withPairs({ ...(change as KubernetesObject), apiVersion, kind }, 'metadata', { name: metadata.name });
-  return applyStrategicMergePatch(object as never, meant as never, fieldTypeOf(kind)) as never;
+function* textOf(place: Place, entry: Patch): Run<string> {
+  const { path, patch } = entry;
+  if (path && patch) throw misconfigured(entry, "patch and path can't be set at the same time");
+  if (!path && !patch) throw misconfigured(entry, 'must specify one of patch and path');
+  if (!path) return String(patch);
+  const whole = absolute(place, String(path));
+  const text = yield* readFile(whole);
+  const why = trespass(place, whole);
+  if (text !== undefined && why === undefined) return text;
+  throw misconfigured(entry, `failed to get the patch file from path(${path}): ${why ?? missing(whole)}`);
 }

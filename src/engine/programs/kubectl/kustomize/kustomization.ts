@@ -1,11 +1,13 @@
 import type { Labels } from '../../../../model/api/selectors.ts';
 import { parseYaml } from '../../../api/yaml.ts';
 import { type Invocation, type Run, readFile } from '../../laptop/program.ts';
+import { at } from '../describe/at.ts';
 import { wrong } from '../failure.ts';
 import type { Sources } from '../generate/data.ts';
 
 interface GeneratorOptions {
   readonly disableNameSuffixHash?: boolean;
+  readonly immutable?: boolean;
   readonly labels?: Labels;
   readonly annotations?: Labels;
 }
@@ -14,14 +16,20 @@ export interface Generator extends Partial<Sources> {
   readonly name: string;
   readonly namespace?: string;
   readonly type?: string;
+  readonly env?: string;
   readonly behavior?: string;
   readonly options?: GeneratorOptions;
 }
 
+export type Target = Readonly<
+  Partial<Record<'group' | 'version' | 'kind' | 'name' | 'namespace' | 'labelSelector' | 'annotationSelector', string>>
+>;
+
 export interface Patch {
   readonly path?: string;
   readonly patch?: string;
-  readonly target?: { readonly kind?: string; readonly name?: string; readonly labelSelector?: string };
+  readonly target?: Target;
+  readonly options?: { readonly allowNameChange?: boolean; readonly allowKindChange?: boolean };
 }
 
 export interface Kustomization {
@@ -57,8 +65,20 @@ const FIELDS_BY_SHAPE = {
   'list of texts': 'resources bases components patchesStrategicMerge',
   'list of maps': 'labels images replicas configMapGenerator secretGenerator patches patchesJson6902',
 };
+const GENERATOR = 'name namespace behavior literals files envs env options';
+/** The fields of the entries of a list. A misspelt one is an error. */
+const ENTRY_FIELDS = {
+  labels: 'pairs includeSelectors includeTemplates fields',
+  images: 'name newName newTag digest tagSuffix',
+  replicas: 'name count',
+  configMapGenerator: GENERATOR,
+  secretGenerator: `${GENERATOR} type`,
+  patches: 'path patch target options',
+  patchesJson6902: 'path patch target options',
+  generatorOptions: 'labels annotations disableNameSuffixHash immutable',
+};
 const NOT_MODELLED =
-  /^(replacements|vars|helm(Charts|Globals)|transformers|generators|validators|configurations|crds|openapi|sortOptions|buildMetadata)$/;
+  /^(fields|tagSuffix|replacements|vars|helm(Charts|Globals)|transformers|generators|validators|configurations|crds|openapi|sortOptions|buildMetadata)$/;
 const SUCCESSORS = {
   bases: 'resources',
   commonLabels: 'labels',
@@ -69,9 +89,13 @@ const SUCCESSORS = {
 /** The kustomization of the working directory. A field that is not understood is refused, never passed over. */
 export function* readKustomization(invocation: Invocation): Run<Kustomization> {
   const { cwd } = invocation;
-  let text: string | undefined;
-  for (const name of ['kustomization.yaml', 'kustomization.yml', 'Kustomization'])
-    text ??= yield* readFile(`${cwd}/${name}`);
+  const texts: string[] = [];
+  for (const name of ['kustomization.yaml', 'kustomization.yml', 'Kustomization']) {
+    const found = yield* readFile(`${cwd}/${name}`);
+    if (found !== undefined) texts.push(found);
+  }
+  const [text, ...more] = texts;
+  if (more.length > 0) throw wrong(`Found multiple kustomization files under: ${cwd}\n`);
   if (text === undefined)
     throw wrong(
       `unable to find one of 'kustomization.yaml', 'kustomization.yml' or 'Kustomization' in directory '${cwd}'`,
@@ -82,11 +106,15 @@ export function* readKustomization(invocation: Invocation): Run<Kustomization> {
   if (fields.length === 0) throw wrong('kustomization.yaml is empty');
   for (const [field, value] of fields) {
     const shape = Object.entries(FIELDS_BY_SHAPE).find(([, names]) => names.split(' ').includes(field))?.[0];
-    if (NOT_MODELLED.test(field)) throw wrong(`the field "${field}" of the kustomization in '${cwd}' is not modelled`);
-    if (shape === undefined) throw wrong(`invalid Kustomization: json: unknown field "${field}"`);
-    checkShape(field, value, shape);
+    checkField(field, shape !== undefined, cwd);
+    checkShape(field, value, String(shape));
   }
   const own: Kustomization = Object.fromEntries(fields);
+  for (const [list, known] of Object.entries(ENTRY_FIELDS))
+    for (const entry of [at<object>(own, list) ?? []].flat())
+      for (const field of Object.keys(entry)) checkField(field, known.split(' ').includes(field), cwd);
+  checkTexts(own);
+  checkKind(own, cwd);
   for (const generator of [...(own.configMapGenerator ?? []), ...(own.secretGenerator ?? [])]) {
     checkShape('name', generator.name, 'text');
     for (const field of ['literals', 'files', 'envs'] as const)
@@ -100,7 +128,45 @@ export function* readKustomization(invocation: Invocation): Run<Kustomization> {
   return own;
 }
 
+function checkField(field: string, isKnown: boolean, cwd: string): void {
+  if (NOT_MODELLED.test(field)) throw wrong(`the field "${field}" of the kustomization in '${cwd}' is not modelled`);
+  if (!isKnown) throw wrong(`invalid Kustomization: json: unknown field "${field}"`);
+}
+
+/** An unquoted `newTag: 1.27` or `enabled: true` is not a string. */
+function checkTexts({ images = [], labels = [], replicas = [], commonLabels, commonAnnotations }: Kustomization): void {
+  const fields = [
+    ['Image.images.newTag', images.map(({ newTag }) => newTag)],
+    ['Label.labels.pairs', labels.flatMap(({ pairs }) => Object.values(pairs ?? {}))],
+    ['Kustomization.commonLabels', Object.values(commonLabels ?? {})],
+    ['Kustomization.commonAnnotations', Object.values(commonAnnotations ?? {})],
+  ] as const;
+  if (replicas.some(({ count }) => typeof count === 'string'))
+    throw wrong(
+      'invalid Kustomization: json: cannot unmarshal string into Go struct field Replica.replicas.count of type int64',
+    );
+  for (const [field, values] of fields)
+    for (const type of values.map((value) => typeof value))
+      if (type === 'number' || type === 'boolean')
+        throw wrong(
+          `invalid Kustomization: json: cannot unmarshal ${type === 'number' ? type : 'bool'} into Go struct field ${field} of type string`,
+        );
+}
+
+function checkKind({ kind = 'Kustomization', apiVersion }: Kustomization, cwd: string): void {
+  const version = `kustomize.config.k8s.io/${kind === 'Component' ? 'v1alpha1' : 'v1beta1'}`;
+  const problems = [
+    ...(/^(Kustomization|Component)$/.test(kind) ? [] : ['kind should be Kustomization or Component']),
+    ...(apiVersion && apiVersion !== version ? [`apiVersion for ${kind} should be ${version}`] : []),
+  ];
+  if (problems.length > 0) throw wrong(`Failed to read kustomization file under ${cwd}:\n${problems.join('\n')}`);
+}
+
 function checkShape(field: string, value: unknown, shape: string): void {
+  if (field === 'patches' && Array.isArray(value) && value.some((one) => typeof one === 'string'))
+    throw wrong(
+      'invalid Kustomization: json: cannot unmarshal string into Go struct field Kustomization.patches of type types.Patch',
+    );
   const shapeOf = (one: unknown): string =>
     typeof one === 'string' ? 'text' : one && typeof one === 'object' ? 'map' : '';
   const fits = Array.isArray(value)

@@ -9,7 +9,10 @@ import { kustomize } from './build.ts';
 export function* showKustomized(kubectl: Kubectl): Run {
   const { args, flags, invocation } = kubectl;
   if (args.length > 1) throw wrong('specify one path to kustomization.yaml');
-  const text = (yield* kustomize(invocation, args[0] ?? '.')).map((object) => goYaml(object)).join('---\n');
+  const isRestricted = flags.text('load-restrictor') !== 'LoadRestrictionsNone';
+  const text = (yield* kustomize(invocation, args[0] ?? '.', isRestricted))
+    .map((object) => goYaml(object))
+    .join('---\n');
   const file = flags.text('output');
   if (file === '') kubectl.out(text);
   else if (!(yield* writeFile(absolute(invocation, file), text)))

@@ -1,113 +1,143 @@
+/** What a kustomization says of all its objects. Source: sigs.k8s.io/kustomize/api/internal/builtins */
 import type { KubernetesObject } from '../../../../model/api/object.ts';
-import { kindOf } from '../../../api/kinds/index.ts';
-import { at } from '../describe/at.ts';
+import { isObject } from '../../../api/patch/json.ts';
+import { wrong } from '../failure.ts';
+import {
+  changedAt,
+  duplicateIn,
+  type Fields,
+  type Item,
+  idOf,
+  idsOf,
+  idText,
+  isBuiltIn,
+  isClusterScoped,
+  moved,
+  withPairs,
+} from './item.ts';
 import type { Kustomization } from './kustomization.ts';
+import { matcherOf } from './patches.ts';
 
-/** An object on its way through bases and overlays. */
-export interface Item {
-  readonly object: KubernetesObject;
-  /** An overlay may call it by any name that it has had. */
-  readonly names: readonly string[];
-  /** Its name gets a hash of its content, at the very end. */
-  readonly isHashed?: boolean;
-}
-
-type Fields = Record<string, unknown>;
-
-const TEMPLATES = ['spec.template', 'spec.jobTemplate', 'spec.jobTemplate.spec.template'];
 const KEEP_THEIR_NAMES = ['Namespace', 'CustomResourceDefinition', 'APIService'];
+const SCALED = ['Deployment', 'StatefulSet', 'ReplicaSet', 'ReplicationController'];
+const PLACEMENT = [
+  ...['podAffinity', 'podAntiAffinity'].flatMap((kind) => [
+    `affinity.${kind}.preferredDuringSchedulingIgnoredDuringExecution.podAffinityTerm`,
+    `affinity.${kind}.requiredDuringSchedulingIgnoredDuringExecution`,
+  ]),
+  'topologySpreadConstraints',
+].map((path) => `spec.template.spec.${path}.labelSelector`);
 
-/** Fields that hold the name of another object, by its kind. */
-const REFERENCES = Object.entries({
-  ConfigMap: /^configMap(Ref|KeyRef)?\.name$/,
-  PersistentVolume: /\.volumeName$/,
-  PersistentVolumeClaim: /\.claimName$/,
-  Secret: /^(secret(Ref|KeyRef)?|imagePullSecrets)\.name$|\.secretName$/,
-  Service: /^service\.name$|\.serviceName$/,
-  ServiceAccount: /\.serviceAccountName$/,
-  StorageClass: /\.storageClassName$/,
-});
+/** Selectors that get labels only if they have `matchLabels` already. */
+const OPTIONAL_SELECTORS: ReadonlyMap<string, readonly string[]> = new Map([
+  ['Deployment', PLACEMENT],
+  ['StatefulSet', PLACEMENT],
+  ['Job', ['spec.selector']],
+  ['CronJob', ['spec.jobTemplate.spec.selector']],
+  ['PodDisruptionBudget', ['spec.selector']],
+  ['NetworkPolicy', ['spec.podSelector', 'spec.ingress.from.podSelector', 'spec.egress.to.podSelector']],
+]);
 
-/** What a kustomization says of all its objects: names, namespace, labels, replicas and images. */
-export function transformed(items: readonly Item[], own: Kustomization): Item[] {
-  const { namePrefix = '', nameSuffix = '', namespace } = own;
-  const named = renamed(items, (name, { object }) =>
-    KEEP_THEIR_NAMES.includes(object.kind) ? name : namePrefix + name + nameSuffix,
-  );
-  return named.map((item) => {
-    let object = mapped(marked(item.object, own), (fields, parent) => {
-      if (typeof fields.image === 'string' && /ontainers$/.test(parent)) fields.image = imageFor(fields.image, own);
-      if (namespace && parent === 'subjects' && itemCalled(named, fields.kind, fields.name))
-        fields.namespace = namespace;
-    });
-    if (namespace && object.kind === 'Namespace') object = withPairs(object, 'metadata', { name: namespace });
-    else if (namespace && kindOf(object)?.namespaced !== false) object = withPairs(object, 'metadata', { namespace });
-    const replicas = own.replicas?.find(({ name }) => item.names.includes(name))?.count;
-    if (replicas !== undefined && /^(Deployment|Replica|StatefulSet)/.test(object.kind))
-      object = withPairs(object, 'spec', { replicas });
-    return { ...item, object };
-  });
+/** The namespace, the prefix and suffix of names, labels and annotations. */
+export function withMetadata(items: readonly Item[], own: Kustomization): Item[] {
+  const { namespace } = own;
+  const placed = namespace ? items.map((item) => moved(item, inNamespace(item.object, namespace))) : items;
+  const twice = namespace && duplicateIn(placed);
+  if (twice) throw wrong(`namespace transformation produces ID conflict: ${idText(twice)}`);
+  return placed.map((item) => renamed({ ...item, object: labelled(item.object, own) }, own));
 }
 
-/** Gives objects other names; who refers to one of them follows. */
-export function renamed(items: readonly Item[], nameFor: (name: string, item: Item) => string): Item[] {
-  const named = items.map((item) => {
-    const name = nameFor(item.object.metadata.name, item);
-    return { ...item, object: withPairs(item.object, 'metadata', { name }), names: [...item.names, name] };
-  });
-  const follow = (fields: Fields, parent: string): void => {
-    for (const [field, name] of Object.entries(fields)) {
-      const kind =
-        (field === 'name' && fields.kind) || REFERENCES.find(([, path]) => path.test(`${parent}.${field}`))?.[0];
-      fields[field] = itemCalled(named, kind, name)?.object.metadata.name ?? name;
-    }
-  };
-  return named.map((item) => ({ ...item, object: mapped(item.object, follow) }));
+function inNamespace(object: KubernetesObject, namespace: string): KubernetesObject {
+  const { kind, apiVersion } = object;
+  const put = (fields: Fields): Fields => ({ ...fields, namespace });
+  if (kind === 'Namespace' && apiVersion === 'v1') return withPairs(object, 'metadata', { name: namespace });
+  if (kind === 'APIService') return withPairs(object, 'spec.service', { namespace });
+  if (kind === 'CustomResourceDefinition')
+    return changedAt(object, 'spec.conversion.webhook.clientConfig.service.namespace'.split('.'), () => namespace);
+  const placed = isClusterScoped(idOf(object)) ? object : withPairs(object, 'metadata', { namespace });
+  if (!/^(Cluster)?RoleBinding$/.test(kind)) return placed;
+  // Other subjects follow only as references, if their service accounts are part of the build.
+  return changedAt(placed, ['subjects'], (subject: Fields) => (subject.name === 'default' ? put(subject) : subject));
 }
 
-/** A copy with more entries in the map at a path. */
-export function withPairs<Whole>(whole: Whole, path: string, pairs: object | undefined): Whole {
-  if (pairs === undefined) return whole;
-  const [field = '', ...rest] = path.split('.');
-  return { ...whole, ...(path === '' ? pairs : { [field]: withPairs(at(whole, field), rest.join('.'), pairs) }) };
+function renamed(item: Item, { namePrefix = '', nameSuffix = '' }: Kustomization): Item {
+  if (KEEP_THEIR_NAMES.includes(item.object.kind)) return item;
+  const called = (one: Item, before: string, after: string): Item =>
+    moved(one, withPairs(one.object, 'metadata', { name: before + one.object.metadata.name + after }));
+  const first = namePrefix ? { ...called(item, namePrefix, ''), prefixes: [...item.prefixes, namePrefix] } : item;
+  return nameSuffix ? { ...called(first, '', nameSuffix), suffixes: [...item.suffixes, nameSuffix] } : first;
 }
 
-const itemCalled = (items: readonly Item[], kind: unknown, name: unknown): Item | undefined =>
-  items.find(({ object, names }) => object.kind === kind && names.includes(name as string));
-
-/** A copy, each of whose maps `change` has had in its hands. */
-function mapped<Value>(value: Value, change: (fields: Fields, parent: string) => void, parent = ''): Value {
-  if (Array.isArray(value)) return value.map((item) => mapped(item, change, parent)) as Value;
-  if (typeof value !== 'object' || value === null) return value;
-  const fields = Object.fromEntries(
-    Object.entries(value).map(([field, inner]) => [field, mapped(inner, change, field)]),
-  );
-  change(fields, parent);
-  return fields as Value;
+function templatesOf({ kind }: KubernetesObject): string[] {
+  if (kind === 'CronJob') return ['spec.jobTemplate.metadata', 'spec.jobTemplate.spec.template.metadata'];
+  return [...SCALED, 'DaemonSet', 'Job'].includes(kind) ? ['spec.template.metadata'] : [];
 }
 
-function marked(object: KubernetesObject, own: Kustomization): KubernetesObject {
-  const templates = TEMPLATES.filter((path) => at(object, path)).map((path) => `${path}.metadata`);
+function labelled(object: KubernetesObject, own: Kustomization): KubernetesObject {
   const common = own.commonLabels ? [{ pairs: own.commonLabels, includeSelectors: true, includeTemplates: true }] : [];
+  const templates = templatesOf(object);
   let result = object;
+  for (const { pairs, includeSelectors, includeTemplates } of [...(own.labels ?? []), ...common]) {
+    const isDeep = includeSelectors || includeTemplates;
+    for (const path of ['metadata', ...(isDeep ? templates : [])]) result = withPairs(result, `${path}.labels`, pairs);
+    if (isDeep && object.kind === 'StatefulSet')
+      result = changedAt(result, ['spec', 'volumeClaimTemplates'], (claim) =>
+        withPairs(claim, 'metadata.labels', pairs),
+      );
+    if (includeSelectors) result = withSelectors(result, pairs);
+  }
   for (const path of ['metadata', ...templates])
     result = withPairs(result, `${path}.annotations`, own.commonAnnotations);
-  for (const { pairs, includeSelectors, includeTemplates } of [...(own.labels ?? []), ...common]) {
-    const places = ['metadata', ...(includeSelectors || includeTemplates ? templates : [])];
-    for (const path of places) result = withPairs(result, `${path}.labels`, pairs);
-    for (const path of includeSelectors ? selectorsOf(object) : []) result = withPairs(result, path, pairs);
-  }
   return result;
 }
 
-function selectorsOf(object: KubernetesObject): string[] {
-  if (/^(Service|ReplicationController)$/.test(object.kind)) return ['spec.selector'];
-  if (object.apiVersion === 'apps/v1') return ['spec.selector.matchLabels'];
-  return ['spec.selector.matchLabels', 'spec.podSelector.matchLabels'].filter((path) => at(object, path));
+function withSelectors(object: KubernetesObject, pairs: object): KubernetesObject {
+  const { kind, apiVersion } = object;
+  if (/^(Service|ReplicationController)$/.test(kind))
+    return apiVersion.endsWith('v1') ? withPairs(object, 'spec.selector', pairs) : object;
+  const isWorkload = /^(Deployment|ReplicaSet|DaemonSet|StatefulSet)$/.test(kind);
+  return ((isBuiltIn(idOf(object)) && OPTIONAL_SELECTORS.get(kind)) || []).reduce(
+    (whole, path) => changedAt(whole, [...path.split('.'), 'matchLabels'], (old: object) => ({ ...old, ...pairs })),
+    isWorkload ? withPairs(object, 'spec.selector.matchLabels', pairs) : object,
+  );
 }
 
-function imageFor(image: string, { images = [] }: Kustomization): string {
-  const [, name = '', version = ''] = /^(.*?)((?::[^:/@]+)?(?:@.+)?)$/.exec(image) ?? [];
-  const { newName = name, newTag, digest } = images.find((entry) => entry.name === name) ?? {};
-  return newName + ((newTag ? `:${newTag}` : '') + (digest ? `@${digest}` : '') || version);
+export function withReplicas(items: readonly Item[], { replicas = [] }: Kustomization): readonly Item[] {
+  return replicas.reduce((before, { name, count = 0 }) => {
+    const isMeant = (item: Item): boolean => idsOf(item).some((id) => id.name === name && SCALED.includes(id.kind));
+    if (!before.some(isMeant))
+      throw wrong(
+        `resource with name ${name} does not match a config with the following GVK [${SCALED.map((kind) => `${kind}.[noVer].[noGrp]`).join(' ')}]`,
+      );
+    return before.map((item) =>
+      isMeant(item) ? { ...item, object: withPairs(item.object, 'spec', { replicas: count }) } : item,
+    );
+  }, items);
+}
+
+/** The entries apply in turn, so a later one sees the names that an earlier one has given. */
+export function withImages(items: readonly Item[], { images = [] }: Kustomization): readonly Item[] {
+  return images.reduce((before, { name: pattern = '', newName, newTag, digest }) => {
+    const fits = matcherOf(pattern);
+    const change = (image: unknown): unknown => {
+      const [, name = '', version = ''] = /^(.*?)((?::[^:/@]+)?(?:@.+)?)$/s.exec(String(image)) ?? [];
+      if (!fits(name)) return image;
+      return (newName || name) + ((newTag ? `:${newTag}` : '') + (digest ? `@${digest}` : '') || version);
+    };
+    return before.map((item) =>
+      item.object.kind === 'CustomResourceDefinition' ? item : { ...item, object: inContainers(item.object, change) },
+    );
+  }, items);
+}
+
+/** Images are found in lists of containers at any depth, also in custom resources. */
+function inContainers<Value>(value: Value, change: (image: unknown) => unknown): Value {
+  if (Array.isArray(value)) return value.map((one) => inContainers(one, change)) as Value;
+  if (!isObject(value)) return value;
+  return Object.fromEntries(
+    Object.entries(value).map(([field, inner]) => [
+      field,
+      /^(containers|initContainers)$/.test(field) ? changedAt(inner, ['image'], change) : inContainers(inner, change),
+    ]),
+  ) as Value;
 }
