@@ -32,6 +32,22 @@ const service = (name: string, app = name, targetPort: string | number = 80): st
 
 const together = (...documents: string[]): string => documents.join('\n---\n');
 
+it('long names that differ in the middle stay different when they are shortened', () => {
+  const names = ['orders', 'billing', 'billing2'].map((part) => `acme-platform-production-europe-${part}-worker-main`);
+  const others = Array.from({ length: 6 }, (_, i) => `app-${i}`);
+  const scene = draw(running(together(...[...names, ...others].map((name) => deployment(name))), 1_000));
+  const shown = names.map((name) => /…[\w-]+/.exec(said(scene, `Deployment/default/${name}`))?.[0]);
+  expect(shown).toEqual([/^…orders-/, /^…billing-/, /^…billing2-/].map((start) => expect.stringMatching(start)));
+});
+
+it('a Service that is named in the wrong namespace is not called missing beside its namesake', () => {
+  const caller = deployment('api', "env: [{name: DB_ADDR, value: 'db.data.svc:80'}]");
+  const scene = draw(running(together(caller, deployment('db'), service('db')), 1_000));
+  const tile = scene.boxes.find(({ id }) => id.includes('Service/data/db'));
+  expect(textOf(tile ? [tile] : [])).toMatch(/not in data/);
+  expect(tile?.tooltip).toMatch(/exists in namespace default/);
+});
+
 it('a pod that waits for a Secret has a red line to its placeholder, until the Secret exists', () => {
   const watched = running(deployment('blog', 'envFrom: [{secretRef: {name: password}}]'));
   const [pod] = watched.state.keysOfKind('Pod').filter((key) => key.includes('/blog-'));

@@ -13,7 +13,17 @@ import { TEXT } from '../text.ts';
 import { type CallGraph, callText, isServed } from './calls.ts';
 import { changeChip } from './changes.ts';
 import { type AppsContext, summaryIn } from './context.ts';
-import { type Figure, LINE_HEIGHT, nameOf, note, objectBox, paintOf, problemBoxes, tileBox, toggle } from './figure.ts';
+import {
+  type Figure,
+  LINE_HEIGHT,
+  note,
+  objectBox,
+  ownNameOf,
+  paintOf,
+  problemBoxes,
+  tileBox,
+  toggle,
+} from './figure.ts';
 import { gatewayCard, gatewayProblems, routeCard, routeProblems } from './gateway-cards.ts';
 import { guardsOf, missingOf, problemsOf } from './notes.ts';
 import { closedPort, isOpenToOutside, PORT_HEIGHT, portBox, portText, typeOf } from './ports.ts';
@@ -88,7 +98,7 @@ export function closedCard(context: AppsContext, unit: Unit, app: App, graph: Ca
   const colour = colourOfCounts(summary, trouble);
   const counts = summary && either(2, note(summary.long, colour), note(summary.short, colour));
   const card = workloadBox(context, unit, app, graph, area, [
-    ...row(10, size.card - 6, 15, [nameOf(metadata.name, size.card > 180 ? 14 : 13)]),
+    ...row(10, size.card - 6, 15, [ownNameOf(context, app.object, size.card > 180 ? 14 : 13)]),
     ...row(10, size.card - 6, 32, [optional(1, note(kind)), kind === 'Pod' && trouble ? undefined : counts]),
     ...row(10 + shown.length * GLYPH_PITCH + 2, size.card - 26, 51, [podsNote(app, shown.length, trouble)]),
   ]);
@@ -180,7 +190,7 @@ export function plainCard(context: AppsContext, unit: Unit, graph: CallGraph, si
   const area = rect(0, 0, size.card, 60);
   const [port] = ports;
   const [kind, says] = port === undefined ? [note(object.kind), objectNote(context, unit)] : serviceNotes(unit, port);
-  const words = [nameOf(object.metadata.name, 13), kind, says].flatMap((item, i) =>
+  const words = [ownNameOf(context, object, 13), kind, says].flatMap((item, i) =>
     row(10, area.width - 6, 14 + 16 * i, [item]),
   );
   const key = keyOfObject(object);

@@ -1,9 +1,11 @@
 /** A part of the picture in its own coordinates, and the small boxes that many such parts have. */
+import type { KubernetesObject } from '../../model/api/object.ts';
 import { splitKey } from '../../model/keys.ts';
 import { BAD, FAINT, INK, SOFT, WARN, WIRE } from '../colours.ts';
 import { ABSENT, acting, CARD, DOWN, ground } from '../drawing/boxes.ts';
 import type { IconName } from '../drawing/icons.ts';
 import { wrap } from '../drawing/measure.ts';
+import { shortenAmong } from '../drawing/names.ts';
 import { code, type Item, icon, optional, row, SMALL, text } from '../drawing/row.ts';
 import { type Rect, rect, type Size } from '../geometry.ts';
 import type { Box, Mark, Paint, Wire } from '../scene.ts';
@@ -28,6 +30,16 @@ export const note = (words: string, colour = FAINT): Item =>
   text(words, { size: SMALL, colour, isBold: colour === BAD });
 
 export const nameOf = (name: string, size = 14): Item => text(name, { size, colour: INK, isBold: true, isName: true });
+
+/** Where a workload's or a Service's name is shortened, it keeps the part that tells it from the others of its namespace. */
+export function ownNameOf({ store }: AppsContext, { kind, metadata }: KubernetesObject, size = 14): Item {
+  const { name, namespace } = metadata;
+  const cut = (width: number): Item => {
+    const others = store.list(kind, namespace).map((one) => one.metadata.name);
+    return nameOf(shortenAmong(name, others, { size, isBold: true }, width), size);
+  };
+  return { ...nameOf(name, size), cut };
+}
 
 export const spokenName = (key: string): string => {
   const { kind, namespace, name } = splitKey(key);

@@ -10,7 +10,7 @@ import type { CallGraph } from './calls.ts';
 import { colourOfCounts, troubleOf, workloadBox } from './cards.ts';
 import { changeChip } from './changes.ts';
 import { type AppsContext, summaryIn } from './context.ts';
-import { type Figure, LINE_HEIGHT, nameOf, note, problemBoxes, TILE_HEIGHT, tileBox, toggle } from './figure.ts';
+import { type Figure, LINE_HEIGHT, note, ownNameOf, problemBoxes, TILE_HEIGHT, tileBox, toggle } from './figure.ts';
 import { guardsOf, missingOf, needsOf, problemsOf, type Tile } from './notes.ts';
 import { ownedBoxes } from './owned.ts';
 import { closedPort, headHeight, openPort, PORT_HEIGHT } from './ports.ts';
@@ -80,7 +80,7 @@ export function openCard(context: AppsContext, unit: Unit, app: App, graph: Call
 }
 
 function headMarks(context: AppsContext, app: App, width: number): Box['marks'] {
-  const { kind, metadata } = app.object;
+  const { kind } = app.object;
   const summary = kind === 'Pod' ? undefined : summaryIn(context, app.object);
   const counts = summary && optional(1, note(summary.long, colourOfCounts(summary, troubleOf(context, app))));
   // Beside a lesson's tasks, a strategy that nobody has chosen is noise.
@@ -90,7 +90,7 @@ function headMarks(context: AppsContext, app: App, width: number): Box['marks'] 
     !(context.focus.isNarrowed && isDefault) &&
     optional(1, note(`· ${strategyOf(app.object as Deployment)}`));
   return [
-    ...row(PAD, width - 30, 19, [nameOf(metadata.name, 15)], [counts]),
+    ...row(PAD, width - 30, 19, [ownNameOf(context, app.object, 15)], [counts]),
     ...row(PAD, width - PAD, 37, [note(kind), strategy], [], 4),
   ];
 }

@@ -119,7 +119,7 @@ function setBox(
       [
         isKept ? note(`${TEXT.pods(0)}, ${WORDS.set.kept}`) : note(counts, summary?.isBad ? BAD : INK),
         revision && optional(2, note(`· ${revision}`)),
-        image && optional(1, note(`· ${image}`)),
+        image && optional(1, note(`· ${image}`), note(`· ${image.replace(/^[^:@]*(?=:)/, '…')}`)),
         older > 0 && optional(3, note(`· ${WORDS.set.older(older)}`)),
       ],
       [],

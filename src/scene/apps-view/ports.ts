@@ -10,7 +10,7 @@ import type { Box, Mark, Paint, Wire } from '../scene.ts';
 import { TEXT } from '../text.ts';
 import { changeChip } from './changes.ts';
 import type { AppsContext } from './context.ts';
-import { nameOf, note, objectBox, paintOf } from './figure.ts';
+import { note, objectBox, ownNameOf, paintOf } from './figure.ts';
 import { WORDS } from './text.ts';
 import type { Port } from './units.ts';
 
@@ -47,7 +47,7 @@ export function closedPort(context: AppsContext, port: Port, area: Rect, isNamed
     area.width < 50
       ? centred(0, area.width, ANCHOR, [icon('service', HUE)])
       : [
-          ...row(7, to, 13, [isNamed ? nameOf(service.metadata.name, SMALL) : note('Service')]),
+          ...row(7, to, 13, [isNamed ? ownNameOf(context, service, SMALL) : note('Service')]),
           ...row(
             7,
             to,
@@ -97,7 +97,7 @@ export function openPort(
   const short = note(`${typeOf(service)} ${portText(service)}`);
   const count = note(TEXT.filter.endpoints(endpoints.length));
   const box = portBox(context, port, area, [
-    ...row(from, to, 17, [optional(1, note('Service')), nameOf(service.metadata.name, 13)]),
+    ...row(from, to, 17, [optional(1, note('Service')), ownNameOf(context, service, 13)]),
     ...row(from, to, 34, [service.spec.clusterIP === 'None' ? short : either(1, address, short)]),
     ...row(from, to, 53, [note(WORDS.service.selects)], [more > 0 && optional(1, note(`+${more}`))]),
     ...labels.flatMap(([name, value], i) =>
