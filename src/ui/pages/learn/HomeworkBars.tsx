@@ -22,7 +22,7 @@ import own from './homework.module.css';
 export function HomeworkBar({ lesson, present }: { readonly lesson: Lesson; readonly present: number }) {
   const session = useSession();
   const { isPackage, keeping } = useStore(workStore(session));
-  const [isAsking, setIsAsking] = useState(false);
+  const [asking, setAsking] = useState<'step' | 'all'>();
   const stop = lesson.stops[present];
   const { kept, keptInLms, notKept, notReported, otherTab } = TEXT.work;
   const warning = keeping === 'other-tab' ? otherTab : keeping === 'failed' && (isPackage ? notReported : notKept);
@@ -39,24 +39,34 @@ export function HomeworkBar({ lesson, present }: { readonly lesson: Lesson; read
         </div>
         <div>
           {stop && isWorkedOn(stop) && (
-            <button type="button" onClick={() => void restartStop(session)}>
+            <button type="button" onClick={() => setAsking('step')}>
               {TEXT.work.again}
             </button>
           )}
           {!isPackage && (
-            <button type="button" onClick={() => setIsAsking(true)}>
+            <button type="button" onClick={() => setAsking('all')}>
               {TEXT.work.allAgain}
             </button>
           )}
         </div>
         {warning && <p role="alert">{warning}</p>}
       </header>
-      {isAsking && (
+      {asking === 'step' && (
+        <Confirmation
+          title={TEXT.work.stepAgainTitle}
+          yes={TEXT.work.again}
+          onYes={() => void restartStop(session)}
+          onClose={() => setAsking(undefined)}
+        >
+          {TEXT.work.stepAgainAbout}
+        </Confirmation>
+      )}
+      {asking === 'all' && (
         <Confirmation
           title={TEXT.work.againTitle}
           yes={TEXT.work.allAgain}
           onYes={() => void startAnew(session)}
-          onClose={() => setIsAsking(false)}
+          onClose={() => setAsking(undefined)}
         >
           {TEXT.work.againAbout}
         </Confirmation>
