@@ -57,12 +57,14 @@ function newSentence(beat: Beat): Sentence {
 
 /**
  * A step's sentence states its result, so it waits until the picture shows that. Until then the band says where to look,
- * or what the reader has just done.
+ * or what the reader has just done. It names no program of a node in a view that draws none.
  */
-export function whileMoving(sentence: Sentence): Sentence {
+export function whileMoving(sentence: Sentence, view = 'machines'): Sentence {
   const [{ text = '', component } = {}] = sentence.lines;
   if (component === 'kubectl' || /^(broken|zone-lost)$/.test(sentence.beat?.fact.say ?? ''))
     return { ...sentence, lines: [{ text, component }] };
-  const subject = sentence.beat?.isOfRequests ? 'requests' : (component?.replaceAll('-', '_') ?? 'other');
+  const isHidden = /^(kubelet|containerd|kube-proxy)$/.test(component ?? '') && /^(app|control-plane)/.test(view);
+  const part = isHidden ? undefined : component?.replaceAll('-', '_');
+  const subject = sentence.beat?.isOfRequests ? 'requests' : (part ?? 'other');
   return { ...sentence, lines: [{ text: TEXT.watch(subject), component }] };
 }

@@ -30,6 +30,7 @@ interface BandProps {
 export function Band({ isEmbedded = false, isInert, controls, children }: BandProps): ReactNode {
   const session = useSession();
   const sentence = useSentence();
+  const view = useView(({ address }) => address);
   const isMoving = useStore(session.story, ({ told }) => told?.isShown === false);
   const isTelling = useStore(session.story, ({ told }) => told !== undefined);
   const { lead, rest } = useStore(situationStore(session));
@@ -43,7 +44,7 @@ export function Band({ isEmbedded = false, isInert, controls, children }: BandPr
         )}
         <div className={styles.words}>
           {sentence?.beat && !isMoving && <Later beat={sentence.beat} />}
-          {sentence && <Lines sentence={sentence.beat && isMoving ? whileMoving(sentence) : sentence} />}
+          {sentence && <Lines sentence={sentence.beat && isMoving ? whileMoving(sentence, view) : sentence} />}
           {!sentence && outdated && (
             <p className={styles.idle}>
               <b>{TEXT.earlier(beatText(outdated.fact).title)}</b> <span>{TEXT.movedOn}</span>
