@@ -23,6 +23,7 @@ export const LONG: readonly string[] = [
   // Every story, example, lesson and kind of fault, played to its end.
   'src/engine/nodes/administration.test.ts',
   'src/engine/inputs/faults/faults.test.ts',
+  'src/engine/observe/story/agreement.test.ts',
   'src/engine/observe/story/stories.test.ts',
   'src/engine/testing/ha.test.ts',
   'src/engine/testing/large-cluster.test.ts',

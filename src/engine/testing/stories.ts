@@ -40,7 +40,7 @@ const does =
 
 const USERS: Act = { act: 'ask', users: { to: 'Service/default/web', perSecond: 10, waits: true } };
 
-const GATEWAY_API = apply(JSON.stringify({ apiVersion: 'v1', kind: 'List', items: gatewayApi() }));
+export const GATEWAY_API = apply(JSON.stringify({ apiVersion: 'v1', kind: 'List', items: gatewayApi() }));
 
 const BUDGET = `apiVersion: policy/v1
 kind: PodDisruptionBudget

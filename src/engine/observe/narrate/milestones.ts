@@ -23,7 +23,8 @@ export function milestoneOf(
   const object = after ?? before;
   if (object === undefined) return undefined;
   if (kindOf(object)) return BY_KIND[object.kind]?.(before as never, after as never);
-  return before || !object.apiVersion.includes('.')
+  // The model has controllers for the kinds of the Gateway API and of MetalLB.
+  return before || !object.apiVersion.includes('.') || /^(gateway\.networking|metallb)\./.test(object.apiVersion)
     ? undefined
     : { say: 'custom-stored', kind: object.kind, name: object.metadata.name };
 }

@@ -231,9 +231,9 @@ const FACTS: Readonly<Record<CommonTopic, Say>> = {
       ? { say: 'set-made', app, set, copies }
       : { say: 'set-scaled', app, set, before: copiesOf(before) ?? 0, now: copies };
   },
-  counted: ({ list }, scene) => {
-    const { spec, status } = (list.at(-1) as Happening).object as Deployment;
-    const app = appOf(list.slice(-1), scene).name;
+  counted: ({ list }) => {
+    const { metadata, spec, status } = (list.at(-1) as Happening).object as Deployment;
+    const app = metadata.name;
     return { say: 'copies-counted', app, available: status?.availableReplicas ?? 0, wanted: spec?.replicas ?? 1 };
   },
   addressed: ({ list }) => ({ say: 'addresses-given', addresses: distinct(list, ({ detail }) => detail) }),
