@@ -40,6 +40,11 @@ test.beforeAll(async () => {
       '/lesson.html': page(lesson),
       '/file.html': page('<kube-orrery figure="probe.txt"></kube-orrery>'),
       '/probe.txt': PROBE ?? '',
+      '/encodings.html': page(
+        '<kube-orrery figure="wide.txt"></kube-orrery><kube-orrery figure="latin.txt"></kube-orrery>',
+      ),
+      '/wide.txt': Buffer.from(PROBE ?? '', 'utf16le'),
+      '/latin.txt': Buffer.from(`# Grüße\n${PROBE}`, 'latin1'),
       '/goal.html': page(`<kube-orrery allow-acts>
         lesson: 1
         title: Fix it
@@ -98,6 +103,12 @@ test('a figure in a file beside the page is saved as PNG, GIF and video, also af
     expect(bytes.subarray(0, 64).toString('latin1')).toMatch(start);
     expect(bytes.length).toBeGreaterThan(5_000);
   }
+});
+
+test('an element reads a file in UTF-16 without a byte order mark, and names another encoding', async ({ page }) => {
+  await page.goto(`${docs.url}encodings.html`);
+  await expect(page.getByRole('button', { name: 'Delete /ready' })).toBeVisible(SLOW);
+  await expect(page.getByText(/latin\.txt is not UTF-8: line 1 .*“ü” in Windows-1252/)).toBeVisible();
 });
 
 test('the gallery shows its figures without the engine or a shift, and the playground follows the text', async ({

@@ -20,7 +20,7 @@ export async function someHost(
     headers = {},
     pages = {},
     folder = 'dist',
-  }: { folder?: string; headers?: Record<string, string>; pages?: Record<string, string> } = {},
+  }: { folder?: string; headers?: Record<string, string>; pages?: Record<string, string | Buffer> } = {},
 ): Promise<SomeHost> {
   const answer = filesOf(folder);
   const missing: string[] = [];

@@ -125,7 +125,7 @@ class KubeOrrery extends HTMLElement {
       if (scope.orreryFigure) open();
       else then(loadScript('figure', EMBED), open);
     };
-    const showLesson = (source: Promise<string>, fail?: () => void): void => {
+    const showLesson = (source: Promise<string>, fail?: (error: Error) => void): void => {
       this.#reserve(`${this.#frameHeight}px`);
       then(source, (yaml) => this.#showFrame(yaml), fail);
     };
@@ -138,7 +138,7 @@ class KubeOrrery extends HTMLElement {
     else if (hasYaml) showFigure({ text });
     // The frame belongs to no origin, so without CORS headers only this page can read a file beside it.
     else if (lesson?.includes('.') && file.origin === location.origin)
-      showLesson(textAt(file), () => this.#showFrame());
+      showLesson(textAt(file), (error) => (error.cause ? this.#fail(error) : this.#showFrame()));
     else this.#showFrame();
   }
 
@@ -186,9 +186,12 @@ class KubeOrrery extends HTMLElement {
 async function textAt(url: URL): Promise<string> {
   const response = await fetch(url).catch(() => undefined);
   if (!response?.ok) throw new Error(`Orrery cannot read ${url}.`);
-  // This script has no room for decode-text.ts. The YAML reader refuses what remains of another encoding.
-  const bytes = new Uint8Array(await response.arrayBuffer());
-  return new TextDecoder({ 255: 'utf-16le', 254: 'utf-16be' }[bytes[0] as number]).decode(bytes);
+  const file = await response.blob();
+  const text = await file.text();
+  // Whatever is not plain UTF-8 has one of these two characters, and is left to the reader of all files.
+  if (!/[\0\ufffd]/.test(text)) return text;
+  await loadScript('text', EMBED);
+  return (globalThis as FigureScope as Required<FigureScope>).orreryText(file, url);
 }
 
 function addressOf(element: HTMLElement, yaml?: string): string {
