@@ -46,6 +46,13 @@ export interface PictureQueries {
     readonly labels: Readonly<Record<string, string>>;
     readonly service?: string;
   }): readonly Shutdown[];
+  /** What each running member of etcd has stored under one key of a ConfigMap, by its address. */
+  storedValues(about: {
+    readonly namespace: string;
+    readonly name: string;
+    readonly key: string;
+    readonly members: readonly string[];
+  }): Readonly<Record<string, string | undefined>>;
   /** The ports on which a pod takes connections. Those of `also` are tried first, because some programs take any. */
   openPorts(about: { readonly pod: string; readonly also: readonly number[] }): readonly number[];
   proxyRules(about: ProxyQuestion): readonly RouteRule[];

@@ -32,18 +32,10 @@ export interface DrainProgress {
   readonly refusedAt: Readonly<Record<string, number | undefined>>;
 }
 
-/** One calculation of an autoscaler. `load` is the number of pods that would each be exactly at the target. */
-export interface ScalingStep {
-  readonly at: number;
-  readonly load: number;
-  readonly replicas: number;
-}
-
 export interface ScalingHistory {
   readonly last: Scaling | null;
-  readonly steps: readonly ScalingStep[];
   /** When the recommendation that keeps it from scaling down stops counting. */
   readonly holdsUntil?: number;
-  /** What metrics-server has last measured for the pods, by their UIDs. */
-  readonly measured: Readonly<Record<string, Requests | undefined>>;
+  /** What the cluster's pods use now, by their UIDs. */
+  readonly inUse: Readonly<Record<string, Requests | undefined>>;
 }

@@ -11,6 +11,8 @@ export interface Rollout {
 }
 
 export interface Version {
+  /** Of its ReplicaSet. */
+  readonly name: string;
   /** Of the first container. */
   readonly image: string;
   readonly revision: number;
@@ -45,7 +47,7 @@ export interface JobRun {
   readonly attempts: readonly JobAttempt[];
 }
 
-/** One run of the first container of a Job's pod. */
+/** One run of the container that decides a Job's pod: one that has failed, or else the last to end. */
 export interface JobAttempt {
   readonly pod: string;
   readonly from: number;
@@ -62,7 +64,9 @@ export interface Shutdown {
   readonly deletedAt: number;
   readonly graceMs: number;
   readonly hasPreStop: boolean;
-  /** Its first container got SIGTERM, and exited. */
+  /** Of its preStop hook: 0 without one, and absent if that does something else than `sleep`. */
+  readonly sleepSeconds?: number;
+  /** The container that was killed, or else the one that serves, got SIGTERM and exited. */
   readonly signalledAt?: number;
   readonly exitedAt?: number;
   readonly wasKilled: boolean;

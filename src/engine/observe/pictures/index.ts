@@ -15,6 +15,7 @@ import { rolloutOf } from './rollout.ts';
 import { scalingHistory } from './scaling-history.ts';
 import { shutdowns } from './shutdowns.ts';
 import { trailOf } from './trail.ts';
+import { storedValues } from './stored-values.ts';
 
 const ANSWERS: {
   readonly [Name in PictureQueryName]: (cluster: Inspected, about: QuestionOf<Name>) => AnswerOf<Name>;
@@ -36,6 +37,7 @@ const ANSWERS: {
   daemonExclusions,
   jobRuns,
   shutdowns,
+  storedValues,
   openPorts,
   proxyRules,
   requests: pastRequests,

@@ -1,4 +1,4 @@
-import type { ContainerState, CronJob, Job, Pod } from '../../../model/api/generated/types.ts';
+import type { ContainerState, ContainerStatus, CronJob, Job, Pod } from '../../../model/api/generated/types.ts';
 import { controllerOf, isControlledBy } from '../../../model/api/object.ts';
 import { keyOf, splitKey } from '../../../model/keys.ts';
 import type { QuestionOf } from '../../../model/pictures/queries.ts';
@@ -75,12 +75,30 @@ function unusedTimes(
   return times;
 }
 
+const statusesOf = ({ status }: Pod): ContainerStatus[] => [
+  ...(status?.containerStatuses ?? []),
+  ...(status?.initContainerStatuses ?? []),
+];
+
+/** A sidecar never decides, and an init container only by failing. */
+function decisiveContainer(pod: Pod): string | undefined {
+  const sidecars = pod.spec.initContainers?.filter((one) => one.restartPolicy === 'Always').map(({ name }) => name);
+  const hasFailed = ({ name, state, lastState }: ContainerStatus): boolean =>
+    !sidecars?.includes(name) && Boolean((state?.terminated ?? (state?.waiting && lastState?.terminated))?.exitCode);
+  const finishOf = ({ state }: ContainerStatus): number =>
+    timeOf(state?.terminated?.finishedAt) ?? Number.MAX_SAFE_INTEGER;
+  const [last] = (pod.status?.containerStatuses ?? []).toSorted((one, other) => finishOf(other) - finishOf(one));
+  return (statusesOf(pod).find(hasFailed) ?? last)?.name;
+}
+
 function attemptsOf(writes: readonly Write<Pod>[]): JobAttempt[] {
   const attempts = new Map<string, JobAttempt>();
+  const latest = new Map(writes.map(({ object }) => [object.metadata.uid, object]));
   for (const { at, object: pod, isRemoval } of writes) {
     const { namespace, name, creationTimestamp, deletionTimestamp } = pod.metadata;
     const key = keyOf('Pod', namespace, name);
-    const status = pod.status?.containerStatuses?.find((one) => one.name === pod.spec.containers[0]?.name);
+    const decisive = decisiveContainer(latest.get(pod.metadata.uid) ?? pod);
+    const status = statusesOf(pod).find((one) => one.name === decisive);
     const states = [status?.lastState, status?.state].flatMap((one): ContainerState[] =>
       one?.running || one?.terminated?.startedAt ? [one] : [],
     );

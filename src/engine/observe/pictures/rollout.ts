@@ -62,6 +62,7 @@ export function rolloutOf(cluster: Inspected, { namespace, name, users }: Questi
   countRequests(cluster, users, steps);
   return {
     versions: sets.map(({ metadata, spec }) => ({
+      name: metadata.name,
       image: spec.template?.spec?.containers[0]?.image ?? '',
       revision: Number(metadata.annotations?.[REVISION] ?? 0),
     })),

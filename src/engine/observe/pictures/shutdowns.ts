@@ -1,10 +1,12 @@
-import type { EndpointSlice, Pod } from '../../../model/api/generated/types.ts';
+import type { EndpointSlice, Pod, Service } from '../../../model/api/generated/types.ts';
 import { keyOf } from '../../../model/keys.ts';
 import type { QuestionOf } from '../../../model/pictures/queries.ts';
+import { servingContainer } from '../../../model/pictures/serving-container.ts';
 import type { Shutdown } from '../../../model/pictures/workloads.ts';
 import type { KubeletState } from '../../components/kubelet/state.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
 import { hostOf } from '../../kernel/types.ts';
+import { usable } from '../../os/network/fragments.ts';
 import { servicePorts } from '../../os/network/service-ports.ts';
 import type { Inspected } from './inspected.ts';
 import { recentWrites, type Write } from './writes.ts';
@@ -29,19 +31,33 @@ export function shutdowns(
   }
   if (ends.size === 0) return [];
   const slices = service ? recentWrites<EndpointSlice>(kernel, `/registry/endpointslices/${namespace}/${service}`) : [];
+  const spec = (cluster.get('Service', namespace, service ?? '') as Service | undefined)?.spec;
   const rules = ruleWrites(kernel, `${namespace}/${service}`);
   const requests = [...(inputs.users?.over.values() ?? []), ...(inputs.users?.underWay.values() ?? [])];
   return [...ends.values()].slice(-MOST_SHUTDOWNS).map(({ at: deletedAt, object: pod }) => {
     const { name, uid = '', deletionGracePeriodSeconds = 0 } = pod.metadata;
-    const [key, ip, container] = [keyOf('Pod', namespace, name), pod.status?.podIP, pod.spec.containers[0]];
+    const [key, ip] = [keyOf('Pod', namespace, name), pod.status?.podIP];
     const record = kernel.state<KubeletState>(`kubelet@${pod.spec.nodeName}`)?.forDisplay?.get(`${namespace}/${name}`);
     const isOwn = record !== undefined && record.ip === ip && record.beganAt >= deletedAt - 1_000;
-    const { signal, exit } = (isOwn && record.containers.find((one) => one.name === container?.name)) || {};
+    const ended = isOwn ? record.containers : [];
+    const wasKilled = ({ signal, exit }: Partial<(typeof ended)[number]>): boolean =>
+      exit?.code === KILLED && signal !== undefined && exit.at >= signal.killAt - 1;
+    // One that had to be killed has held up the whole pod.
+    const container =
+      pod.spec.containers.find((one) => ended.some((own) => own.name === one.name && wasKilled(own))) ??
+      servingContainer(pod.spec.containers, spec);
+    const { signal, exit } = ended.find((one) => one.name === container?.name) ?? {};
+    const preStop = container?.lifecycle?.preStop;
     const endpoint = endpointOf(slices, rules, uid, ip, deletedAt);
     return {
       ...{ key, uid, ip, deletedAt, endpoint, graceMs: deletionGracePeriodSeconds * 1000 },
-      ...{ hasPreStop: container?.lifecycle?.preStop !== undefined, signalledAt: signal?.at, exitedAt: exit?.at },
-      wasKilled: exit?.code === KILLED && signal !== undefined && exit.at >= signal.killAt - 1,
+      ...{
+        hasPreStop: preStop !== undefined,
+        sleepSeconds: preStop ? preStop.sleep?.seconds : 0,
+        signalledAt: signal?.at,
+        exitedAt: exit?.at,
+      },
+      wasKilled: wasKilled({ signal, exit }),
       requests: requests
         .filter(
           ({ endpoint: to, sentAt, outer }) =>
@@ -73,11 +89,7 @@ function ruleWrites({ log, now, processes }: Kernel, service: string): RuleWrite
     if (body.type !== 'iptablesRestore' || dueAt > now || !processes.has(from)) continue;
     const rules = body.rules.set.find(([key]) => key === service)?.[1];
     if (rules === undefined) continue;
-    const targets = servicePorts(rules.service, rules.slices).flatMap(({ endpoints }) => {
-      // Without a ready endpoint, kube-proxy falls back on terminating ones that still serve.
-      const ready = endpoints.filter((one) => one.ready);
-      return ready.length > 0 ? ready : endpoints.filter(({ serving, terminating }) => serving && terminating);
-    });
+    const targets = servicePorts(rules.service, rules.slices).flatMap(({ endpoints }) => usable(endpoints));
     writes.push({ at: dueAt, node: hostOf(from), targets: new Set(targets.map(({ ip }) => ip)) });
   }
   return writes;

@@ -71,6 +71,33 @@ describe('the queries of workloads', () => {
     expect(requests.at(-1)!.sentAt).toBeLessThanOrEqual(endpoint!.reroutedAt!);
   });
 
+  it('follow the container that serves, which need not be the first', () => {
+    const hook = 'ports: [{containerPort: 80}], lifecycle: {preStop: {sleep: {seconds: 3}}}';
+    const cluster = running(
+      SLOW,
+      web('slow:1', hook).replace('containers: [', 'containers: [{name: a, image: redis}, '),
+    );
+    const name = cluster.list('Pod', 'default')[0]!.metadata.name;
+    perform(cluster, { act: 'delete', ref: { kind: 'Pod', namespace: 'default', name } });
+    cluster.advance(10_000);
+    const [one] = shutdowns(inspected(cluster), { namespace: 'default', prefix: 'web', labels: {}, service: 'web' });
+    expect(one!.sleepSeconds).toBe(3);
+    expect(one!.exitedAt! - one!.deletedAt).toBeGreaterThan(3_000);
+  });
+
+  it('follow the container that makes a Job fail', () => {
+    const cluster = running(`
+apiVersion: batch/v1
+kind: Job
+metadata: {name: two}
+spec:
+  backoffLimit: 0
+  template: {spec: {restartPolicy: Never, containers: [{name: a, image: busybox, command: ["true"]}, {name: b, image: busybox, command: ["false"]}]}}
+`);
+    const [run] = jobRuns(inspected(cluster), { key: 'Job/default/two' });
+    expect(run!.attempts.map(({ state }) => state)).toEqual(['failed']);
+  });
+
   it('tell a taint from a selector', () => {
     expect(daemonExclusions(inspected(running(web('nginx', '', 'DaemonSet'))), WEB)).toEqual({
       'kind-control-plane': 'taint',

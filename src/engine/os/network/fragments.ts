@@ -120,7 +120,7 @@ function fragmentFor(
 ): PortFragment {
   const prefers = node ? topologyPreference(port, node) : undefined;
   const cluster = usesCluster(port) ? usable(port.endpoints, prefers) : NO_ENDPOINTS;
-  const local = node && usesLocal(port) ? usable(onNode(port, node.name, localByNode), undefined) : NO_ENDPOINTS;
+  const local = node && usesLocal(port) ? usable(onNode(port, node.name, localByNode)) : NO_ENDPOINTS;
   const hasEndpoints = cluster.length > 0 || (usesLocal(port) && port.endpoints.some(isUsable));
   return {
     port,
@@ -132,7 +132,7 @@ function fragmentFor(
   };
 }
 
-function usable(endpoints: readonly Endpoint[], prefers: ((e: Endpoint) => boolean) | undefined): readonly Endpoint[] {
+export function usable(endpoints: readonly Endpoint[], prefers?: (e: Endpoint) => boolean): readonly Endpoint[] {
   const ready = endpoints.filter((endpoint) => endpoint.ready && (!prefers || prefers(endpoint)));
   return ready.length > 0 ? ready : endpoints.filter((endpoint) => endpoint.serving && endpoint.terminating);
 }

@@ -1,16 +1,28 @@
 import type { Act } from '../../../model/act.ts';
 import type { Example } from '../../scene.ts';
+import { patch, typed } from '../kit/acts.ts';
 import { apply, describedImages, service, UNTIL_READY, workload } from '../kit/examples.ts';
-import { METRICS_SERVER } from './metrics-server.ts';
 import { TEXT } from './text.ts';
 
-const IMAGES = describedImages({ image: 'shop:1', ports: [8080], answerCpuMs: 20 });
+const IMAGES = describedImages({ image: 'shop:1', ports: [8080], answerCpuMs: 44 });
 
-const scaler = (maxReplicas: number): object => ({
+const METRICS_SERVER: Example['steps'] = [
+  typed('kubectl apply -f https://github.com/kubernetes-sigs/metrics-server/releases/latest/download/components.yaml'),
+  { waitMs: 5_000 },
+  // The kubelets of kind sign their own certificates.
+  patch(
+    'Deployment/kube-system/metrics-server',
+    [{ op: 'add', path: '/spec/template/spec/containers/0/args/-', value: '--kubelet-insecure-tls' }],
+    'json',
+  ),
+];
+
+const scaler = (spec: object): object => ({
   ...{ apiVersion: 'autoscaling/v2', kind: 'HorizontalPodAutoscaler', metadata: { name: 'shop' } },
   spec: {
-    ...{ scaleTargetRef: { apiVersion: 'apps/v1', kind: 'Deployment', name: 'shop' }, minReplicas: 1, maxReplicas },
+    ...{ scaleTargetRef: { apiVersion: 'apps/v1', kind: 'Deployment', name: 'shop' }, minReplicas: 1, maxReplicas: 10 },
     metrics: [{ type: 'Resource', resource: { name: 'cpu', target: { type: 'Utilization', averageUtilization: 50 } } }],
+    ...spec,
   },
 });
 
@@ -19,17 +31,20 @@ const asking = (perSecond: number): Act => ({
   users: { to: 'Service/default/shop', from: 'kind-worker', perSecond },
 });
 
-function example(name: keyof typeof TEXT.examples, most: number, requests: object, ...then: Example['steps']): Example {
+function example(name: keyof typeof TEXT.examples, spec: object, requests: object, ...then: Example['steps']): Example {
   const shop = workload('shop', { replicas: 2, image: 'shop:1', container: { resources: { requests } } });
-  const start = [apply(...METRICS_SERVER, IMAGES, shop, service('shop')), UNTIL_READY, asking(10), { waitMs: 30_000 }];
-  return { name, title: TEXT.examples[name], steps: [...start, apply(scaler(most)), { waitMs: 60_000 }, ...then] };
+  const start = [...METRICS_SERVER, apply(IMAGES, shop, service('shop')), UNTIL_READY, asking(4), { waitMs: 50_000 }];
+  return {
+    ...{ name, title: TEXT.examples[name], choices: { ratePerUser: '2' } },
+    steps: [...start, apply(scaler(spec)), { waitMs: 65_000 }, ...then],
+  };
 }
 
-const REQUESTS = { cpu: '280m' };
+const REQUESTS = { cpu: '200m' };
 
 export const EXAMPLES: readonly Example[] = [
-  example('rush', 6, REQUESTS, { waitMs: 60_000 }),
-  example('calm', 6, REQUESTS, asking(40), { waitMs: 75_000 }, asking(5), { waitMs: 240_000 }),
-  example('most', 3, REQUESTS, asking(35), { waitMs: 75_000 }),
-  example('unknown', 6, {}),
+  example('rush', { behavior: { scaleDown: { stabilizationWindowSeconds: 60 } } }, REQUESTS),
+  example('calm', {}, REQUESTS, asking(12), { waitMs: 75_000 }, asking(2), { waitMs: 150_000 }),
+  example('most', { maxReplicas: 3 }, REQUESTS, asking(12), { waitMs: 75_000 }),
+  example('unknown', {}, {}),
 ];

@@ -3,12 +3,12 @@ import type { Proposal } from '../../../model/api/autoscalers.ts';
 import type { HorizontalPodAutoscaler, Pod } from '../../../model/api/generated/types.ts';
 import { keyOf } from '../../../model/keys.ts';
 import type { ScalingHistory } from '../../../model/pictures/resources.ts';
-import { requestsOf } from '../../../model/resource-requests.ts';
+import { type Requests, requestsOf } from '../../../model/resource-requests.ts';
 import type { App } from '../../apps.ts';
-import { amountIn, amountText, parseAmount, type Resource } from '../kit/amounts.ts';
+import { amountIn, parseAmount, type Resource } from '../kit/amounts.ts';
 import { takesRoom } from '../kit/scheduling.ts';
 import type { Sheet } from '../kit/sheet.ts';
-import { appOf, ownObjects, subjectOf } from '../kit/subjects.ts';
+import { appOf, fittest, ownObjects, subjectOf } from '../kit/subjects.ts';
 import { TEXT } from './text.ts';
 
 export interface Scaler {
@@ -20,6 +20,12 @@ export interface Scaler {
   /** The target and the pods' use are percentages of their requests, or else amounts. */
   readonly isPercent: boolean;
   readonly target: number | undefined;
+  /** The target for one pod as an amount, and what all pods use now. */
+  readonly share: number | undefined;
+  readonly used: number;
+  /** How many such shares they use now, and how many the autoscaler has last measured. */
+  readonly load: number | undefined;
+  readonly reading: number | undefined;
   /** The calculation that counts; absent while there is none. */
   readonly proposal: Proposal | undefined;
   /** Why it calculates nothing. */
@@ -43,20 +49,26 @@ export function scalerOf(sheet: Sheet): Scaler | undefined {
   const { namespace, name } = object.metadata;
   const history = sheet.ask('scalingHistory', { scaler: `${namespace}/${name}` }) ?? {
     last: null,
-    steps: [],
-    measured: {},
+    inUse: {},
   };
   const app = sheet.apps.of(targetKeyOf(object));
   const trouble = troubleOf(object);
-  const proposal = trouble ? undefined : history.last?.proposals[0];
+  const proposal = trouble ? undefined : fittest(history.last?.proposals ?? [], ({ replicas }) => 1 + replicas);
   const metrics = (object.spec.metrics ?? []).flatMap(({ resource }) => resource ?? []);
   const metric = metrics.find((one) => one.name === proposal?.resource) ?? metrics[0];
   const resource = metric?.name === 'memory' ? 'memory' : 'cpu';
   const { averageUtilization, averageValue } = metric?.target ?? {};
+  const isPercent = averageValue === undefined;
+  const target = isPercent ? averageUtilization : parseAmount(resource, averageValue);
+  const pods = app?.pods.filter((pod) => takesRoom(pod) && pod.metadata.deletionTimestamp === undefined) ?? [];
+  const sum = (of: (pod: Pod) => Requests | undefined): number =>
+    pods.reduce((all, pod) => all + amountIn(of(pod), resource), 0);
+  const used = sum(({ metadata }) => history.inUse[metadata.uid ?? '']);
+  const share = (isPercent ? (sum(requestsOf) * (target ?? 0)) / (100 * pods.length) : target) || undefined;
   return {
-    ...{ object, app, history, resource, proposal, trouble, isPercent: averageValue === undefined },
-    pods: app?.pods.filter((pod) => takesRoom(pod) && pod.metadata.deletionTimestamp === undefined) ?? [],
-    target: averageUtilization ?? (averageValue === undefined ? undefined : parseAmount(resource, averageValue)),
+    ...{ object, app, history, resource, proposal, trouble, isPercent, pods, target, share, used },
+    load: share && used / share,
+    reading: proposal && (proposal.pods * proposal.average) / proposal.target,
   };
 }
 
@@ -67,17 +79,6 @@ function troubleOf({ status }: HorizontalPodAutoscaler): Scaler['trouble'] {
   return failed.reason?.endsWith('Metric') ? 'noMetrics' : 'noTarget';
 }
 
-/** What metrics-server has measured for a pod, in the unit of the target. */
-export function measuredFor({ history, resource, isPercent }: Scaler, pod: Pod): number | undefined {
-  const measured = history.measured[pod.metadata.uid ?? ''];
-  const requested = amountIn(requestsOf(pod), resource);
-  if (measured === undefined || (isPercent && requested === 0)) return undefined;
-  return isPercent ? Math.floor((100 * amountIn(measured, resource)) / requested) : amountIn(measured, resource);
-}
-
-export const figureText = ({ isPercent, resource }: Scaler, value: number): string =>
-  isPercent ? TEXT.percent(value) : amountText(resource, value);
-
 export type Stage =
   | NonNullable<Scaler['trouble']>
   | 'first'
@@ -86,16 +87,26 @@ export type Stage =
   | 'holding'
   | 'up'
   | 'down'
-  | 'unmeasured'
+  | 'measuring'
+  | 'slowed'
   | 'steady';
 
-export function stageOf({ trouble, history: { last, holdsUntil } }: Scaler): Stage {
+/** Measurements are some seconds old. One that differs from the present load by more than this is not shown. */
+const isOutdated = ({ load, reading = 0 }: Scaler): boolean =>
+  load !== undefined && Math.abs(load - reading) > Math.max(0.3, 0.12 * load);
+
+export function stageOf(scaler: Scaler): Stage {
+  const { trouble, proposal, target, history } = scaler;
+  const { last, holdsUntil } = history;
   if (trouble !== undefined || last === null) return trouble ?? 'first';
-  const isUnsure = last.proposals.some(({ assumed, kept }) => assumed > 0 && kept);
-  const isHolding = holdsUntil !== undefined && last.desired <= last.current && !isUnsure;
-  if (isHolding && last.limit !== 'TooFewReplicas') return 'holding';
+  if (isOutdated(scaler) || (scaler.isPercent && proposal?.target !== target)) return 'measuring';
   if (last.limit === 'TooManyReplicas' && last.recommended > last.desired) return 'most';
   if (last.desired !== last.current) return last.desired > last.current ? 'up' : 'down';
-  if (last.proposals.some(({ assumed }) => assumed > 0)) return 'unmeasured';
-  return last.limit === 'TooFewReplicas' ? 'least' : 'steady';
+  if (holdsUntil !== undefined && last.limit !== 'TooFewReplicas') return 'holding';
+  if (last.limit === 'TooFewReplicas') return 'least';
+  return last.recommended === last.current ? 'steady' : 'slowed';
 }
+
+/** The result of its last calculation, while that is about the present load. */
+export const neededOf = ({ history, proposal }: Scaler, stage: Stage): number | undefined =>
+  proposal === undefined || stage === 'measuring' ? undefined : history.last?.recommended;

@@ -24,30 +24,22 @@ export function addUsers(sheet: Sheet, { app }: Scaler, area: Rect): void {
   const users = sheet.state.users.find(({ service = '', isScript }) => !isScript && services.includes(service));
   const current = users?.isAsking ? (users.spec.perSecond ?? 1) : 0;
   const rate = Number(sheet.choice('rate') ?? current);
-  const step = current <= 40 ? 5 : current <= 200 ? 25 : 125;
+  const step = Number(sheet.choice('ratePerUser') ?? (current <= 40 ? 5 : current <= 200 ? 25 : 125));
   const [to, from] = [services[0], workersOf(sheet)[0]];
   if (to === undefined) {
     sheet.add('no-service', text(centre(area), TEXT.noService, { width: area.width, lines: 4 }));
     return;
   }
-  const crowd = Math.min(STOPS, Math.ceil(rate / step));
-  const placeOf = (i: number) =>
-    sheet.by(
-      point(centre(area).x + (i % 2 === 0 ? -30 : 30), bottom(area) - 162 - Math.floor(i / 2) * 50),
-      point(area.x + 18 + i * 28, area.y + 28),
-    );
-  const people = Array.from({ length: crowd }, (_, i) => person(placeOf(i), false, sheet.by(0.76, 0.62)));
-  const [y, first, last] = sheet.by([bottom(area) - 74, area.x + 20, right(area) - 20], [area.y + 26, 282, 452]) as [
-    number,
-    number,
-    number,
-  ];
-  const caption = text(sheet.by(point(centre(area).x, y - 42), point(area.x, area.y + 70)), TEXT.rate(rate), {
-    ...{ width: sheet.by(area.width + 10, 240), size: BODY, isBold: true, align: sheet.by('middle', 'start') },
+  const [y, first, last] = [bottom(area) - sheet.by(26, 24), area.x + 22, right(area) - sheet.by(300, 22)];
+  const xOf = scaleOf(0, STOPS * step, first, last);
+  const people = Array.from({ length: Math.min(STOPS, Math.ceil(rate / step)) }, (_, i) =>
+    person(point(xOf((i + 0.5) * step), y - sheet.by(46, 44)), false, sheet.by(0.95, 0.7)),
+  );
+  const caption = text(sheet.by(point(last + 34, y), point(area.x, area.y + 14)), TEXT.rate(rate), {
+    ...{ width: sheet.by(270, 460), size: BODY, isBold: true, align: 'start' },
   });
   sheet.add('users', [people, caption], { label: TEXT.rate(rate) });
   if (!sheet.canAct) return;
-  const xOf = scaleOf(0, STOPS * step, first, last);
   sheet.lines('track', line([point(first, y), point(last, y)], { stroke: OUTLINE, strokeWidth: 8 }));
   const stops = [...new Set([...Array.from({ length: STOPS + 1 }, (_, i) => i * step), current])]
     .sort((one, other) => one - other)
@@ -62,13 +54,7 @@ export function addUsers(sheet: Sheet, { app }: Scaler, area: Rect): void {
     stops,
     acts: rate === current ? [] : change,
   });
-  note(
-    sheet,
-    'rate',
-    point(Math.min(xOf(rate), sheet.by(110, last)), y + 22),
-    current > (STOPS * step) / 2 ? TEXT.tryLess : TEXT.tryMore,
-    {
-      ...{ side: 'below', width: 200 },
-    },
-  );
+  const isLow = xOf(rate) < (first + last) / 2;
+  const [words, side] = isLow ? ([TEXT.tryMore, 'right'] as const) : ([TEXT.tryLess, 'left'] as const);
+  note(sheet, 'rate', point(xOf(rate) + (isLow ? 22 : -22), y), words, { side, width: 250 });
 }

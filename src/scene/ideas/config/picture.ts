@@ -6,6 +6,7 @@ import { button, note } from '../kit/controls.ts';
 import { GLYPHS } from '../kit/glyphs.ts';
 import { arrow, line, shifted } from '../kit/marks.ts';
 import { addOpenedPod, card, replacement } from '../kit/opened-pod.ts';
+import { addQuestion } from '../kit/question.ts';
 import { badge, cross, pill, tick } from '../kit/shapes.ts';
 import type { Picture, Sheet } from '../kit/sheet.ts';
 import { BODY, text } from '../kit/type.ts';
@@ -22,6 +23,7 @@ function draw(sheet: Sheet): void {
   const { pod, copies } = setting;
   const source = sheet.by(rect(6, 104, 250, 280), rect(6, 2, 468, 170));
   addSource(sheet, setting, source);
+  if (!sheet.isNarrow && setting.count === 1) addQuestion(sheet, TEXT.question, 480);
   const frame = sheet.by(rect(494, 4, 460, 474), rect(4, 278, 472, 326));
   const isNew = copies.every(({ is }) => is !== 'old') && isReplacement(sheet, pod);
   addOpenedPod(sheet, pod, frame, frame.width - (isNew ? 220 : 60));
@@ -40,7 +42,7 @@ function draw(sheet: Sheet): void {
   const stuck = copies.find(({ is, way }) => is === 'old' && way !== 'file');
   const isFollowing = copies.some(({ is, way }) => is === 'old' && way === 'file');
   const act = replacement(pod);
-  if (act !== undefined) {
+  if (act !== undefined && !sheet.boxes.some(({ id }) => id === 'note/value')) {
     const at = sheet.by(point(724, 512), point(6, 634));
     const area = button(sheet, 'replace', at, TEXT.replace, doing(act, 'replace'), {
       align: sheet.by('middle', 'start'),
@@ -77,9 +79,12 @@ function addWay(sheet: Sheet, setting: Setting, { way, is }: Copy, source: Rect,
     arrow([head, end], colour, isLive ? 7 : 4),
   ]);
   const style = { lines: 3, size: sheet.by(BODY, 19), isBold: true, colour: isLive ? BRAND : INK } as const;
+  // The rule would give the result away, so it is written once the reader has changed the value.
+  const isUntried = is === 'current' && sheet.boxes.some(({ id }) => id === 'note/value');
+  const rule = isUntried ? TEXT.untried(way) : TEXT.ways[way];
   const words = sheet.by(
-    text(point(372, level - 34), TEXT.ways[way], { ...style, width: 216, grows: 'up' }),
-    text(point(area.x + 28, 224), TEXT.ways[way], { ...style, width: Math.min(190, 2 * (x - area.x)), align: 'start' }),
+    text(point(372, level - 34), rule, { ...style, width: 216, grows: 'up' }),
+    text(point(area.x + 28, 224), rule, { ...style, width: Math.min(190, 2 * (x - area.x)), align: 'start' }),
   );
   const middle = sheet.by(point(372, level), point(start.x, 224));
   // A new value is either under way, or it is stopped on the way.

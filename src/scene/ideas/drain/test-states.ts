@@ -9,7 +9,7 @@ export const STATES: States = {
       .wait(30_000)
       .until(/2 shop pods.*waits.*new pod, starting|2 shop pods.*new pod, starting.*waits/),
   'a pod may go, and the drain has yet to try again': (reader) =>
-    draining(reader).until(/^(?!.*too few).*3 shop pods.*next try.*tries again/),
+    draining(reader).until(/^(?!.*too few).*3 shop pods.*may go now.*tries again/),
   'the node is empty': (reader) =>
     draining(reader)
       .wait(75_000)

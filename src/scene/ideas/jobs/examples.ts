@@ -37,12 +37,13 @@ const example = (name: keyof typeof TEXT.examples, ...steps: Example['steps']): 
   name,
   title: TEXT.examples[name],
   steps,
+  cluster: { workers: 1 },
 });
 
 export const EXAMPLES: readonly Example[] = [
-  example('cron', cronJob(42, { concurrencyPolicy: 'Forbid' }), { waitMs: 187_000 }),
+  example('tasks', job(jobSpec('sleep 20', { suspend: true, completions: 4, backoffLimit: 2 })), { waitMs: 2_000 }),
+  example('cron', cronJob(42, { concurrencyPolicy: 'Forbid' }), { waitMs: 115_000 }),
   example('skipped', cronJob(80, { concurrencyPolicy: 'Forbid', startingDeadlineSeconds: 10 }), { waitMs: 195_000 }),
   example('limit', job(jobSpec('sleep 8; exit 1', { backoffLimit: 3 })), { waitMs: 65_000 }),
   example('inPlace', job(jobSpec(THIRD_TIME, {}, 'OnFailure')), { waitMs: 20_000 }),
-  example('parallel', job(jobSpec('sleep 15', { completions: 6, parallelism: 2 })), { waitMs: 25_000 }),
 ];

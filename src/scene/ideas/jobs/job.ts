@@ -1,31 +1,33 @@
-/** One Job: a lane for each attempt. */
+/** One Job: what it counts, and inside its frame a lane for each attempt. */
 import type { Job } from '../../../model/api/generated/types.ts';
+import { splitKey } from '../../../model/keys.ts';
 import type { JobRun } from '../../../model/pictures/workloads.ts';
-import { BAD, GOOD, INK, OUTLINE, SOFT } from '../../colours.ts';
-import { bottom, point, rect, right } from '../../geometry.ts';
+import { BAD, GOOD, mix, OUTLINE, SOFT, SURFACE } from '../../colours.ts';
+import { bottom, centre, inset, point, rect, right } from '../../geometry.ts';
 import type { Colour } from '../../scene.ts';
 import { scaleOf } from '../kit/charts.ts';
-import { arrow } from '../kit/marks.ts';
+import { CONTROLLER } from '../kit/colours.ts';
+import { arrow, box, disc, shifted } from '../kit/marks.ts';
+import { cross, tick } from '../kit/shapes.ts';
 import type { Sheet } from '../kit/sheet.ts';
-import { BODY, TITLE, text } from '../kit/type.ts';
+import { BODY, captioned, named, TITLE, text } from '../kit/type.ts';
 import { addNow, attemptBar, pause, pauseWords, remark, type Timeline } from './lane.ts';
 import { TEXT } from './text.ts';
 
-const MOST_LANES = 6;
+const MOST_LANES = 7;
 
 export function addJob(sheet: Sheet, job: Job | undefined, run: JobRun, colour: Colour): void {
   const { attempts, state, endedAt } = run;
   const now = endedAt ?? sheet.state.now;
   const pods = [...new Set(attempts.map(({ pod }) => pod))];
   const shown = attempts.slice(-MOST_LANES);
-  const { completions = 1, backoffLimit = 6, parallelism = 1 } = job?.spec ?? {};
-  const expected = Math.max(completions, Math.min(backoffLimit + 1, 4));
-  const lanes = Math.min(MOST_LANES, Math.max(shown.length, state === 'active' ? expected : 1));
-  const area = sheet.by(rect(110, 66, 820, 366), rect(86, 84, 374, 400));
+  const { completions = 1, parallelism = 1 } = job?.spec ?? {};
+  const expected = Math.max(completions, 4);
+  const lanes = Math.min(MOST_LANES, Math.max(shown.length, expected));
+  const area = sheet.by(rect(110, 178, 820, 256), rect(90, 232, 362, 262));
   const from = shown[0]?.from ?? run.dueAt;
   // The scale changes seldom, so that the bars are seen to grow.
-  const length =
-    endedAt === undefined ? 60_000 * 2 ** Math.ceil(Math.log2(Math.max(1, (now - from) / 60_000))) : now - from;
+  const length = 110_000 * 2 ** Math.ceil(Math.log2(Math.max(1, (now - from) / 110_000)));
   const timeline: Timeline = {
     area,
     now,
@@ -33,65 +35,119 @@ export function addJob(sheet: Sheet, job: Job | undefined, run: JobRun, colour: 
     xOf: scaleOf(from, from + Math.max(1_000, length), area.x, right(area) - 10),
   };
   const pitch = area.height / lanes;
-  const height = Math.min(72, pitch - 16);
+  const height = Math.min(48, pitch - 6);
   for (const [i, attempt] of shown.entries()) {
     const { pod, to, state: own } = attempt;
     const y = area.y + (i + 0.5) * pitch;
     const name = TEXT.pod(pods.indexOf(pod) + 1);
     sheet.add(
       `lane/${i}`,
-      text(point(area.x - 14, y), name, { width: area.x - 16, size: BODY, align: 'end', isBold: true, isName: true }),
+      text(point(area.x - 14, y), name, { width: area.x - 24, size: BODY, align: 'end', isBold: true, isName: true }),
     );
     sheet.add(`attempt/${i}`, attemptBar(timeline, attempt, y, height, TEXT.attempts[own]), {
       label: `${name}: ${TEXT.attempts[own]}`,
       selects: { type: 'object', key: pod },
     });
+    if (
+      own === 'running' &&
+      timeline.xOf(now) - timeline.xOf(attempt.from) < 104 &&
+      timeline.xOf(now) < right(area) - 110
+    )
+      sheet.add(`working/${i}`, remark(sheet, timeline, timeline.xOf(now) + 12, y, TEXT.attempts.running));
     const until = shown[i + 1]?.from ?? (state === 'active' ? now : undefined);
     if (parallelism > 1 || own !== 'failed' || to === undefined || until === undefined) continue;
     sheet.lines(`pause/${i}`, pause(timeline, to, until, y));
     const x = timeline.xOf(to) + 20;
-    if (until - to >= 3_000 && x < sheet.width - 150)
+    if (until - to >= 3_000 && timeline.xOf(until) < sheet.width - 240)
       sheet.add(
         `waited/${i}`,
-        remark(sheet, timeline, x, y - 17, (shown[i + 1] ? TEXT.waits : TEXT.stillWaits)(pauseWords(until - to))),
+        remark(
+          sheet,
+          timeline,
+          Math.max(x, timeline.xOf(until) + 8),
+          y,
+          (shown[i + 1] ? TEXT.waits : TEXT.stillWaits)(pauseWords(until - to)),
+        ),
       );
   }
   sheet.lines('time', arrow([point(area.x, bottom(area)), point(right(area) + 12, bottom(area))], OUTLINE, 2.5));
-  if (state === 'active') addNow(sheet, timeline);
-  else
-    sheet.add(
-      'took',
-      text(point(right(area), bottom(area) + 20), pauseWords(now - run.dueAt), {
-        width: 200,
-        align: 'end',
-        colour: SOFT,
-      }),
-    );
-  addVerdict(sheet, job, run);
+  addCounts(sheet, job, run);
+  if (attempts.length === 0)
+    sheet.add('no-pod', text(centre(area), TEXT.noPod, { width: area.width, size: TITLE, colour: SOFT }));
+  else if (state === 'active') addNow(sheet, timeline);
+  else {
+    const style = { width: 200, align: 'end', colour: SOFT } as const;
+    sheet.add('took', text(point(right(area), bottom(area) + 17), TEXT.took(pauseWords(now - from)), style));
+  }
 }
 
-function addVerdict(sheet: Sheet, job: Job | undefined, { state, reason, attempts }: JobRun): void {
-  const { completions = 1, parallelism = 1, backoffLimit = 6, template } = job?.spec ?? {};
-  const done = job?.status?.succeeded ?? 0;
-  const hasFailed = attempts.some((one) => one.state === 'failed');
+const MOST_SLOTS = 7;
+
+/** The Job's frame, with a slot for each success that it needs and for each failure that would end it. */
+function addCounts(sheet: Sheet, job: Job | undefined, run: JobRun): void {
+  const { state, reason, attempts, key = '' } = run;
+  const { completions = 1, backoffLimit = 6, template } = job?.spec ?? {};
   const isInPlace = template?.spec?.restartPolicy === 'OnFailure';
-  const progress = TEXT.progress(done, completions, parallelism);
-  const [meaning, term] =
-    reason === 'BackoffLimitExceeded'
-      ? [TEXT.gaveUp, `backoffLimit: ${backoffLimit}`]
-      : state === 'failed' || state === 'deleted'
-        ? [TEXT.runs[state], reason ?? '']
-        : hasFailed && parallelism === 1
-          ? [isInPlace ? TEXT.samePod : TEXT.newPod, `restartPolicy: ${template?.spec?.restartPolicy}`]
-          : [progress, `completions: ${completions}, parallelism: ${parallelism}`];
-  const colour = state === 'failed' ? BAD : state === 'complete' ? GOOD : INK;
-  const style = { width: sheet.by(470, 468), align: 'start' } as const;
-  const at = sheet.by(point(10, 492), point(6, 540));
-  sheet.add('verdict', [
-    text(at, meaning, { ...style, size: TITLE, isBold: true, colour }),
-    text(point(at.x, at.y + 29), term, { ...style, isMono: true, isName: true, colour: SOFT }),
-  ]);
+  const done = job?.status?.succeeded ?? 0;
+  const failed = isInPlace ? attempts.filter((one) => one.state === 'failed').length : (job?.status?.failed ?? 0);
+  const frame = sheet.by(rect(6, 48, 948, 420), rect(4, 44, 472, 484));
+  const colour = state === 'failed' ? BAD : state === 'complete' ? GOOD : CONTROLLER;
+  const doing = decisionOf(job, run);
+  const title = shifted(frame, 18, 28);
+  sheet.backdrop(
+    'job',
+    [
+      box(frame, { radius: 20, fill: SURFACE, stroke: colour, strokeWidth: 3 }),
+      box(inset({ ...frame, height: sheet.by(122, 182) }, 3), { radius: 17, fill: mix(colour, 8, SURFACE) }),
+      named(title, 'Job', splitKey(key).name, {
+        width: sheet.by(300, 436),
+        size: TITLE,
+        align: 'start',
+        kindColour: colour,
+      }),
+      text(sheet.by(shifted(title, 912), shifted(title, 0, 30)), doing, {
+        ...{
+          width: sheet.by(600, 440),
+          size: sheet.by(TITLE, BODY),
+          isBold: true,
+          colour,
+          align: sheet.by('end', 'start'),
+        },
+      }),
+    ],
+    { label: doing, selects: { type: 'object', key } },
+  );
+  const counts = [
+    [TEXT.needs(completions), 'completions', done, completions, tick, GOOD],
+    [TEXT.allows(backoffLimit), 'backoffLimit', failed, backoffLimit, cross, BAD],
+  ] as const;
+  for (const [i, [meaning, term, count, slots, sign, stroke]] of counts.entries()) {
+    const at = sheet.by(shifted(title, i * 470, 58), shifted(title, 0, 74 + i * 50));
+    const drawn = Math.max(slots, count);
+    const pitch = Math.min(40, 200 / drawn);
+    const placeOf = (n: number) => shifted(at, 252 + n * pitch);
+    const marks =
+      drawn > MOST_SLOTS
+        ? text(placeOf(0), TEXT.soFar(count), { width: 190, align: 'start', size: BODY, isBold: true, colour: stroke })
+        : Array.from({ length: drawn }, (_, n) =>
+            n < count ? sign(placeOf(n), pitch * 0.45) : disc(placeOf(n), pitch * 0.4, { stroke, isDashed: true }),
+          );
+    sheet.add(`count/${term}`, [captioned(at, meaning, term, { width: 228, align: 'start' }), marks], {
+      label: `${meaning}: ${TEXT.soFar(count)}`,
+    });
+  }
   if (state === 'failed')
     sheet.say(TEXT.say.failed, reason === 'BackoffLimitExceeded' ? TEXT.say.limit(backoffLimit) : reason);
   else sheet.say(TEXT.say.job(done, completions), isInPlace ? TEXT.say.samePod : TEXT.say.newPod);
+}
+
+function decisionOf(job: Job | undefined, { state, reason, attempts }: JobRun): string {
+  const { completions = 1, suspend, template } = job?.spec ?? {};
+  if (reason === 'BackoffLimitExceeded') return TEXT.gaveUp;
+  if (state === 'failed' || state === 'deleted') return TEXT.runs[state];
+  if (state === 'complete') return TEXT.complete;
+  if (suspend) return TEXT.suspended;
+  if (attempts.at(-1)?.state !== 'failed')
+    return TEXT.remaining(Math.max(0, completions - (job?.status?.succeeded ?? 0)));
+  return template?.spec?.restartPolicy === 'OnFailure' ? TEXT.samePod : TEXT.newPod;
 }

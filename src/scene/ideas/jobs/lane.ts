@@ -60,10 +60,7 @@ export const pauseWords = (ms: number): string => TEXT.pause(Math.round(ms / 100
 
 export function addNow(sheet: Sheet, { xOf, now, area }: Timeline): void {
   const x = xOf(now);
-  sheet.backdrop(
-    'now-line',
-    line([point(x, area.y), point(x, bottom(area))], { stroke: mix(BRAND, 60), strokeWidth: 3 }),
-  );
+  sheet.lines('now-line', line([point(x, area.y), point(x, bottom(area))], { stroke: mix(BRAND, 60), strokeWidth: 3 }));
   sheet.add(
     'now',
     text(point(Math.min(x, sheet.width - 32), bottom(area) + 15), TEXT.now, { width: 62, colour: BRAND, isBold: true }),

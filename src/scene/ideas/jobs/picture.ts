@@ -2,14 +2,12 @@
 import type { CronJob, Job } from '../../../model/api/generated/types.ts';
 import type { JobRun } from '../../../model/pictures/workloads.ts';
 import type { App } from '../../apps.ts';
-import { point, right } from '../../geometry.ts';
-import { doing } from '../kit/acts.ts';
-import { button, note } from '../kit/controls.ts';
-import { GLYPHS } from '../kit/glyphs.ts';
+import { point } from '../../geometry.ts';
+import { addQuestion } from '../kit/question.ts';
 import type { Picture, Sheet } from '../kit/sheet.ts';
 import { appSubject } from '../kit/subjects.ts';
 import { TITLE, text } from '../kit/type.ts';
-import { crash, isActive } from '../kit/workloads.ts';
+import { addCrash, addJobControls } from './controls.ts';
 import { EXAMPLES } from './examples.ts';
 import { addJob } from './job.ts';
 import { addPolicy, addSchedule } from './schedule.ts';
@@ -28,19 +26,19 @@ function draw(sheet: Sheet): void {
   const latest = runs.findLast((run) => run.key !== undefined);
   const isRare = (runs.at(-1)?.dueAt ?? 0) - (runs.at(-2)?.dueAt ?? Infinity) > LONGEST_GAP_MS;
   const isJob = key.startsWith('Job/') || (isRare && latest !== undefined);
-  sheet.add(
-    'headline',
-    text(point(sheet.width / 2, sheet.by(24, 34)), isJob ? TEXT.jobHead : TEXT.cronHead(scheduleOf(app)), {
-      ...{ width: sheet.width - 16, size: TITLE, isBold: true, lines: sheet.by(1, 2), isName: true },
-    }),
-  );
+  if (isJob) addQuestion(sheet, TEXT.question);
+  else {
+    const style = { width: sheet.width - 16, size: TITLE, isBold: true, lines: sheet.by(1, 2), isName: true };
+    sheet.add('headline', text(point(sheet.width / 2, sheet.by(24, 34)), TEXT.cronHead(scheduleOf(app)), style));
+  }
   sheet.say(TEXT.jobHead);
   if (!isJob) {
     addSchedule(sheet, app, runs);
     addPolicy(sheet, app);
     sheet.say(TEXT.say.cron, restOf(app, runs));
   } else if (latest !== undefined) addJob(sheet, sheet.state.object<Job>(latest.key ?? ''), latest, app.colour);
-  addCrash(sheet, app);
+  if (app.object.kind === 'Job') addJobControls(sheet, app.object as Job, latest);
+  addCrash(sheet, app, isJob);
 }
 
 function scheduleOf({ object }: App): string {
@@ -60,14 +58,4 @@ function restOf({ object }: App, runs: readonly JobRun[]): string {
     return TEXT.say.deadline(TEXT.pause(deadline));
   const hasFailed = runs.slice(-3).some(({ attempts }) => attempts.some(({ state }) => state === 'failed'));
   return hasFailed ? TEXT.say.retries : TEXT.say.policies[concurrencyPolicy];
-}
-
-function addCrash(sheet: Sheet, { pods }: App): void {
-  const pod = pods.findLast((one) => isActive(one) && one.status?.containerStatuses?.[0]?.state?.running);
-  if (pod === undefined) return;
-  const at = sheet.by(point(956, 510), point(4, 630));
-  const options = { glyph: GLYPHS.zap, align: sheet.by('end', 'start'), width: 270 } as const;
-  const area = button(sheet, 'crash', at, TEXT.crash, doing(crash(pod), 'crash'), options);
-  const target = sheet.by(point(890, area.y + 6), point(right(area), at.y));
-  note(sheet, 'crash', target, TEXT.tryIt, { side: sheet.by('above', 'right'), width: 180 });
 }

@@ -7,6 +7,7 @@ import { bottom, point, rect, right } from '../../geometry.ts';
 import type { Colour } from '../../scene.ts';
 import { doing, patch } from '../kit/acts.ts';
 import { scaleOf, span } from '../kit/charts.ts';
+import { CONTROLLER } from '../kit/colours.ts';
 import { segments } from '../kit/controls.ts';
 import { GLYPHS } from '../kit/glyphs.ts';
 import { line } from '../kit/marks.ts';
@@ -28,6 +29,8 @@ export function addSchedule(sheet: Sheet, app: App, all: readonly JobRun[]): voi
   const from = Math.min(first, now);
   const xOf = scaleOf(from, Math.max(last, from + 3 * period, now) + period / 2, area.x, right(area));
   const timeline: Timeline = { area, now, colour: app.colour, xOf };
+  if (!sheet.isNarrow)
+    sheet.add('clock', text(point(area.x - 44, area.y - 16), TEXT.clock, { width: 100, align: 'end', colour: SOFT }));
   let freeFrom = Number.NEGATIVE_INFINITY;
   for (const [i, run] of runs.entries()) {
     const [x, y] = [xOf(run.dueAt), area.y + 32 + (i * area.height) / 4];
@@ -39,7 +42,12 @@ export function addSchedule(sheet: Sheet, app: App, all: readonly JobRun[]): voi
     if (!sheet.isNarrow)
       sheet.add(
         `lane/${i}`,
-        text(point(area.x - 24, y), name, { width: 124, align: 'end', colour: run.key ? INK : SOFT }),
+        text(point(area.x - 24, y), name, {
+          width: 124,
+          align: 'end',
+          colour: run.key ? CONTROLLER : SOFT,
+          isBold: run.key !== undefined,
+        }),
       );
     const wasBusy = all.some(
       ({ createdAt = Infinity, endedAt = Infinity }) => createdAt < run.dueAt && endedAt > run.dueAt,
@@ -65,7 +73,11 @@ function addRun(sheet: Sheet, timeline: Timeline, run: JobRun, y: number, id: st
   if (key !== undefined)
     sheet.lines(
       `frame/${id}`,
-      span(xOf(createdAt) - 6, xOf(run.endedAt ?? now) + 6, y, 60, { fill: mix(timeline.colour, 35), radius: 14 }),
+      span(xOf(createdAt) - 6, xOf(run.endedAt ?? now) + 6, y, 62, {
+        fill: mix(CONTROLLER, 10),
+        stroke: CONTROLLER,
+        radius: 14,
+      }),
     );
   sheet.add(
     id,
@@ -101,11 +113,16 @@ function remarkOn(
 
 export function addPolicy(sheet: Sheet, { key, object }: App): void {
   const { concurrencyPolicy = 'Allow' } = (object as CronJob).spec;
-  const area = sheet.by(rect(258, 486, 400, 48), rect(4, 548, 472, 48));
-  const [first, second] = sheet.by([point(246, 497), point(246, 522)], [point(6, 528), point(474, 528)]);
+  const area = sheet.by(rect(278, 486, 412, 48), rect(4, 548, 472, 48));
+  const [first, second] = sheet.by([point(268, 497), point(268, 522)], [point(6, 528), point(474, 528)]);
   sheet.add('policy-name', [
     text(first, TEXT.overlap, { width: sheet.by(244, 256), isBold: true, align: sheet.by('end', 'start') }),
-    text(second, 'concurrencyPolicy', { width: 210, isMono: true, colour: SOFT, align: 'end' }),
+    text(second, sheet.by(`concurrencyPolicy: ${concurrencyPolicy}`, concurrencyPolicy), {
+      width: sheet.by(266, 210),
+      isName: true,
+      colour: SOFT,
+      align: 'end',
+    }),
   ]);
   const all = POLICIES.map((id) => ({
     ...{ id, caption: TEXT.policies[id], isChosen: id === concurrencyPolicy },

@@ -1,11 +1,34 @@
 import type { States } from '../testing/reader.ts';
 
 export const STATES: States = {
-  'on schedule': (reader) => reader.example().until(/Every minute.*succeeded.*succeeded/, { withinMs: 0 }),
-  'a crash delays the next run': (reader) =>
+  'a Job that has not started': (reader) => reader.example().until(/on hold.*Needs 4 successes/, { withinMs: 0 }),
+  'a failed pod is replaced': (reader) =>
     reader
       .example()
-      .wait(15_000)
+      .press('start')
+      .wait(35_000)
+      .press('crash')
+      .until(/new pod/)
+      .wait(20_000)
+      .until(/waited 1\d.s/),
+  'several pods at a time': (reader) =>
+    reader
+      .example()
+      .press('parallel/2')
+      .until(/Done.*took [45]\d.s/),
+  'it runs again': (reader) =>
+    reader
+      .example()
+      .press('start')
+      .wait(120_000)
+      .press('parallel/4')
+      .wait(12_000)
+      .until(/Pod 4 working.*4 more/, { withinMs: 0 }),
+  'on schedule': (reader) => reader.example('cron').until(/Every minute.*succeeded/, { withinMs: 0 }),
+  'a crash delays the next run': (reader) =>
+    reader
+      .example('cron')
+      .wait(27_000)
       .press('crash')
       .wait(70_000)
       .until(/tried again after 1\d.s.*started late/),
@@ -23,16 +46,11 @@ export const STATES: States = {
       .press('policy/Allow')
       .wait(115_000)
       .until(/side by side/),
-  'growing pauses': (reader) => reader.example('limit').until(/waited 1\d.s.*waited 2\d.s.*so far.*new pod/),
-  backoffLimit: (reader) => reader.example('limit').until(/Gave up.*backoffLimit: 3/, { stepMs: 5_000 }),
+  'growing pauses': (reader) => reader.example('limit').until(/waited 1\d.s.*waited 2\d.s.*new pod/),
+  backoffLimit: (reader) => reader.example('limit').until(/Gave up.*3 failures/, { stepMs: 5_000 }),
   OnFailure: (reader) =>
     reader
       .example('inPlace')
-      .wait(40_000)
-      .until(/succeeded.*same pod.*OnFailure/),
-  parallelism: (reader) =>
-    reader
-      .example('parallel')
-      .until(/4 of 6 done, 2 at a time/)
-      .wait(8_000),
+      .until(/same pod.*OnFailure/)
+      .until(/Pod 1.*Pod 1.*Pod 1.*Done/),
 };

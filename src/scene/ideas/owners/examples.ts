@@ -3,7 +3,7 @@ import { apply, service, workload } from '../kit/examples.ts';
 import { readyAfter } from '../kit/workloads.ts';
 import { TEXT } from './text.ts';
 
-const container = readyAfter(3);
+const container = readyAfter(2);
 const CLAIM = {
   metadata: { name: 'data' },
   spec: { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } },
@@ -24,12 +24,25 @@ const DATABASE = apply(
 const WORKERS = { controlPlanes: 0, workers: 3 };
 
 export const EXAMPLES: readonly Example[] = [
-  { name: 'three', title: TEXT.examples.three, cluster: WORKERS, steps: [OTHERS, DATABASE, { waitMs: 60_000 }] },
+  {
+    name: 'three',
+    title: TEXT.examples.three,
+    cluster: WORKERS,
+    subject: 'Deployment/default/shop',
+    steps: [OTHERS, DATABASE, { waitMs: 60_000 }],
+  },
   {
     name: 'order',
+    subject: 'StatefulSet/default/db',
     title: TEXT.examples.order,
     cluster: WORKERS,
-    steps: [OTHERS, { waitMs: 20_000 }, DATABASE, { waitMs: 4_000 }],
+    steps: [OTHERS, { waitMs: 20_000 }, DATABASE, { waitMs: 1_000 }],
   },
-  { name: 'taint', title: TEXT.examples.taint, cluster: { workers: 2 }, steps: [OTHERS, DATABASE, { waitMs: 60_000 }] },
+  {
+    name: 'taint',
+    title: TEXT.examples.taint,
+    cluster: { workers: 2 },
+    subject: 'DaemonSet/default/log-agent',
+    steps: [OTHERS, DATABASE, { waitMs: 60_000 }],
+  },
 ];

@@ -1,14 +1,12 @@
-/** Beside each workload: what has come back for the pod that was deleted, or why a pod is missing. */
-import { shortHost } from '../../../model/short-host.ts';
-import { INK, OUTLINE, SOFT } from '../../colours.ts';
-import { centre, point, type Rect, rect } from '../../geometry.ts';
-import { CONTROLLER, NODE_BAR, ON_NODE_BAR, TRAY, washed } from '../kit/colours.ts';
+/** Below the pods: what has come back for the one that was deleted, or why one is missing. */
+import { INK, SOFT } from '../../colours.ts';
+import { centre, point, type Rect, right } from '../../geometry.ts';
+import { CONTROLLER, TRAY } from '../kit/colours.ts';
 import { GLYPHS } from '../kit/glyphs.ts';
-import { around, arrow, box, glyph, line, shifted } from '../kit/marks.ts';
+import { around, arrow, box, glyph, shifted } from '../kit/marks.ts';
 import { appTile, shortPodName, tile } from '../kit/pods.ts';
-import { cylinder } from '../kit/shapes.ts';
 import type { Sheet } from '../kit/sheet.ts';
-import { BODY, text } from '../kit/type.ts';
+import { TITLE, text } from '../kit/type.ts';
 import type { Row } from './rows.ts';
 import { TEXT } from './text.ts';
 
@@ -20,77 +18,49 @@ export function remarkOf({ waiting, places, gone }: Row): string | undefined {
 
 export function addOutcome(sheet: Sheet, row: Row, area: Rect): void {
   const { kind, app, gone, successor, places } = row;
-  if (app === undefined) return;
-  const [middle, id] = [centre(area), `outcome/${kind}`];
-  const remark = remarkOf(row) ?? (row.hasSpread ? TEXT.joined : row.isUnmoved ? TEXT.unmoved : undefined);
+  const style = { size: TITLE, isBold: true, colour: CONTROLLER, lines: 2 };
+  const remark = remarkOf(row) ?? (row.hasSpread ? TEXT.joined : undefined);
   if (remark !== undefined) {
     sheet.add(
-      id,
-      text(middle, remark, {
-        width: area.width - 16,
-        size: BODY,
-        lines: 5,
-        isBold: true,
-        colour: remark === TEXT.unmoved ? SOFT : CONTROLLER,
-        isName: true,
-      }),
+      'outcome',
+      text(shifted(centre(area), 0, 20), remark, { ...style, width: area.width - 16, isName: true }),
     );
     return;
   }
-  const reach = sheet.by(66, 48);
-  const [from, to] = [shifted(middle, -reach, -34), shifted(middle, reach, -34)];
-  const size = sheet.by(54, 46);
-  const hasDisk = places.some(({ claim }) => claim);
-  const drop = gone && hasDisk ? 14 : 0;
-  const link = [shifted(from, size / 2 + 8, drop), shifted(to, -size / 2 - 8, drop)];
-  sheet.lines(`arrow/${kind}`, arrow(link, gone ? CONTROLLER : OUTLINE));
+  sheet.backdrop('ground', box(area, { radius: 18, fill: TRAY }));
   if (gone === undefined) {
-    sheet.add(id, [
-      glyph(from, GLYPHS.trash, 40, SOFT),
-      tile(to, size, { ...appTile(app, 'pending'), glyph: GLYPHS.question }),
-      text(point(middle.x, middle.y + 28), TEXT.question, { width: area.width - 12, colour: SOFT, lines: 2 }),
+    const middle = shifted(centre(area), 0, sheet.by(0, 24));
+    sheet.add('outcome', [
+      glyph(shifted(middle, -70), GLYPHS.trash, 42, SOFT),
+      arrow([shifted(middle, -34), shifted(middle, 30)], SOFT),
+      tile(shifted(middle, 70), 52, { ...appTile(app, 'pending'), glyph: GLYPHS.question }),
     ]);
     return;
   }
-  const name = { width: 2 * reach - 4, isMono: true, isName: true };
-  const isReplaced = successor !== undefined;
+  const size = 52;
+  const from = shifted(area, sheet.by(90, 60), sheet.by(36, 52));
+  const to = shifted(from, sheet.by(150, 104));
+  const name = { width: sheet.by(144, 100), isMono: true, isName: true };
   const isSamePod = places.some(({ pod }) => pod?.metadata.name === gone.key.split('/').at(-1));
   sheet.add(isSamePod ? `gone/${gone.uid}` : gone.key, tile(from, size, appTile(app, 'gone')), {
-    glides: true,
-    label: gone.key,
+    ...{ glides: true, label: gone.key, area: around(from, size) },
   });
-  // What the old pod and the new one have in common is drawn once: the disk between them, or the node around them.
-  const disk = shifted(middle, 0, -52);
-  if (hasDisk)
-    sheet.lines(`disk/${kind}`, [
-      line([shifted(disk, -reach), disk], { stroke: OUTLINE, strokeWidth: 4 }),
-      isReplaced && line([disk, shifted(disk, reach)], { stroke: INK, strokeWidth: 4 }),
-      cylinder(around(disk, sheet.by(44, 34), 36), { fill: washed(app.colour), stroke: INK }),
-    ]);
-  const node = kind === 'DaemonSet' && isReplaced ? gone.node : undefined;
-  if (node !== undefined) {
-    const ground = rect(area.x + sheet.by(8, 2), middle.y - 69, area.width - sheet.by(18, 6), 134);
-    const bar = { ...ground, y: middle.y + 29, height: 36 };
-    const words = sheet.by(`${TEXT.verdicts[kind]}: ${shortHost(node)}`, TEXT.verdicts[kind]);
-    sheet.backdrop(`node/${id}`, [
-      box(ground, { radius: 12, fill: TRAY }),
-      box(bar, { radius: 12, fill: NODE_BAR }),
-      text(centre(bar), words, { width: bar.width - 8, size: BODY, colour: ON_NODE_BAR, isBold: true, isName: true }),
-    ]);
-  }
-  const verdict = !isReplaced
+  const hasDisk = places.some(({ claim }) => claim);
+  const verdict = !successor
     ? TEXT.notReplaced
     : kind === 'StatefulSet' && !hasDisk
       ? TEXT.sameName
       : TEXT.verdicts[kind];
-  sheet.add(id, [
-    tile(to, size, appTile(app, isReplaced ? 'ready' : 'pending')),
-    text(shifted(from, 0, size / 2 + 16), shortPodName(gone.key), { ...name, colour: SOFT }),
-    successor && text(shifted(to, 0, size / 2 + 16), shortPodName(successor.key), { ...name, colour: INK }),
-    node === undefined &&
-      text(point(middle.x, middle.y + sheet.by(46, 48)), verdict, {
-        ...{ width: area.width - 8, size: sheet.by(23, 19), lines: sheet.by(1, 2), isBold: true },
-        colour: isReplaced ? CONTROLLER : SOFT,
-      }),
+  const left = to.x + sheet.by(90, 56);
+  sheet.add('outcome', [
+    text(shifted(from, 0, size / 2 + 17), shortPodName(gone.key), { ...name, colour: SOFT }),
+    successor && [
+      arrow([shifted(from, size / 2 + 8), shifted(to, -size / 2 - 8)], CONTROLLER),
+      tile(to, size, appTile(app)),
+      text(shifted(to, 0, size / 2 + 17), shortPodName(successor.key), { ...name, colour: INK }),
+    ],
+    text(point(left, centre(area).y), verdict, {
+      ...{ ...style, width: right(area) - left - 10, lines: 3, align: 'start', colour: successor ? CONTROLLER : SOFT },
+    }),
   ]);
 }

@@ -1,20 +1,18 @@
-/** Three kinds of workload side by side: what their pods are tied to shows in what comes back after a deletion. */
-import type { Act } from '../../../model/act.ts';
-import { keyOfObject } from '../../apps.ts';
-import { OUTLINE, SOFT, SURFACE } from '../../colours.ts';
+/** One kind of workload at a time: what it asks for decides what comes back after a deletion. */
+import type { Deployment } from '../../../model/api/generated/types.ts';
+import type { App } from '../../apps.ts';
 import { centre, point, type Rect, rect, right } from '../../geometry.ts';
-import { doing, patch, remove } from '../kit/acts.ts';
-import { button, note, wasTried } from '../kit/controls.ts';
+import { doing, patch, scale } from '../kit/acts.ts';
+import { button, choosing, note, segments, wasTried } from '../kit/controls.ts';
 import { GLYPHS } from '../kit/glyphs.ts';
-import { box, line } from '../kit/marks.ts';
+import { addQuestion } from '../kit/question.ts';
 import type { Picture, Sheet } from '../kit/sheet.ts';
 import { appSubject } from '../kit/subjects.ts';
 import { BODY, text } from '../kit/type.ts';
-import { isActive } from '../kit/workloads.ts';
 import { EXAMPLES } from './examples.ts';
 import { addOutcome, remarkOf } from './outcome.ts';
 import { addPlaces } from './places.ts';
-import { KINDS, type Kind, type Row, rowsOf } from './rows.ts';
+import { appOfKind, KINDS, type Kind, type Row, rowOf } from './rows.ts';
 import { TEXT } from './text.ts';
 
 export const picture: Picture = { draw, speed: 1, examples: EXAMPLES };
@@ -22,77 +20,50 @@ export const picture: Picture = { draw, speed: 1, examples: EXAMPLES };
 function draw(sheet: Sheet): void {
   const subject = appSubject(sheet, TEXT.lack, ({ object }) => KINDS.includes(object.kind as Kind));
   if (subject === undefined) return;
-  const rows = rowsOf(sheet, subject);
-  for (const [i, row] of rows.entries())
-    addRow(sheet, row, sheet.by(rect(2, 2 + i * 161, 956, 154), rect(2, 2 + i * 200, 476, 194)));
-  addControls(sheet, rows);
-  const remarked = rows.find(remarkOf);
-  if (remarked?.waiting) sheet.say(TEXT.say.order);
-  else if (remarked) sheet.say(TEXT.say.excluded);
+  const apps = KINDS.flatMap((kind) => appOfKind(sheet, kind, subject) ?? []);
+  // Another subject begins with its own kind.
+  const choice = `kind/${subject.key}`;
+  const row = rowOf(sheet, apps.find(({ object }) => object.kind === sheet.choice(choice)) ?? subject);
+  addQuestion(sheet, TEXT.question);
+  addKinds(sheet, row, apps, choice);
+  addPlaces(sheet, row, sheet.by(rect(6, 112, 948, 316), rect(4, 104, 472, 356)));
+  addOutcome(sheet, row, sheet.by(rect(6, 440, 948, 98), rect(4, 470, 472, 132)));
+  addAmount(sheet, row);
+  if (row.waiting) sheet.say(TEXT.say.order);
+  else if (remarkOf(row)) sheet.say(TEXT.say.excluded);
   else sheet.say(TEXT.say.lead, TEXT.say.rest);
 }
 
-function addRow(sheet: Sheet, row: Row, area: Rect): void {
-  const { kind, app } = row;
-  const { x, y, height } = area;
-  const pods = sheet.by(rect(x + 232, y + 2, 448, 150), rect(x + 4, y + 40, 282, 150));
-  const outcome = sheet.by(rect(right(pods) + 8, y, 266, height), rect(right(pods), y + 40, 190, 150));
-  const meaning = { size: sheet.by(23, BODY), isBold: true, align: 'start', lines: sheet.by(3, 1) } as const;
-  sheet.backdrop(
-    `row/${kind}`,
-    [
-      box(area, { radius: 20, fill: SURFACE, stroke: OUTLINE, strokeWidth: 2, isDashed: app === undefined }),
-      text(sheet.by(point(x + 18, y + 80), point(x + 14, y + 24)), TEXT.meanings[kind], {
-        ...meaning,
-        width: sheet.by(212, 322),
-        grows: 'up',
-      }),
-      text(sheet.by(point(x + 18, y + 112), point(right(area) - 14, y + 24)), kind, {
-        ...{ width: sheet.by(200, 124), size: BODY, colour: SOFT, align: sheet.by('start', 'end') },
-      }),
-      app &&
-        !sheet.isNarrow &&
-        line([point(outcome.x, y + 16), point(outcome.x, y + height - 16)], { stroke: OUTLINE, strokeWidth: 1.5 }),
-    ],
-    app && {
-      label: `${kind} ${app.object.metadata.name}`,
-      tooltip: app.object.metadata.name,
-      selects: { type: 'object', key: app.key },
-    },
-  );
-  if (row.places.length === 0)
-    sheet.add(
-      `none/${kind}`,
-      text(centre(pods), app ? TEXT.noPods : TEXT.none, { width: pods.width - 20, colour: SOFT, lines: 2 }),
-    );
-  addPlaces(sheet, row, pods);
-  addOutcome(sheet, row, outcome);
+function addKinds(sheet: Sheet, { kind }: Row, apps: readonly App[], choice: string): void {
+  if (apps.length < 2) return;
+  const area: Rect = sheet.by(rect(6, 50, 170 * apps.length, 50), rect(4, 46, 472, 50));
+  const kinds = apps.map(({ object }) => object.kind);
+  const all = kinds.map((id) => ({ id, caption: id, isChosen: id === kind, action: choosing(choice, id) }));
+  segments(sheet, 'kind', area, all);
+  const next = kinds.find((one) => !wasTried(sheet, one));
+  if (next !== undefined && wasTried(sheet, kind) && !sheet.isNarrow)
+    note(sheet, 'kind', point(right(area), centre(area).y), TEXT.tryKind(next), { side: 'right', width: 220 });
 }
 
-function addControls(sheet: Sheet, rows: readonly Row[]): void {
-  const y = sheet.by(513, 632);
-  const deletions = rows.flatMap(({ places }): Act[] => {
-    const pods = places.flatMap(({ pod }) => (pod && isActive(pod) ? pod : []));
-    const pod = pods[1] ?? pods[0];
-    return pod ? [remove(keyOfObject(pod))] : [];
-  });
-  const hasNote = deletions.length > 0 && !wasTried(sheet, 'delete') && !rows.some(remarkOf);
-  if (deletions.length > 0) {
-    const options = { glyph: GLYPHS.trash, align: 'end', isPrimary: true, width: 284 } as const;
-    const area = button(
-      sheet,
-      'delete',
-      point(sheet.width - 2, y),
-      TEXT.deleteEach,
-      doing(deletions, 'delete'),
-      options,
+function addAmount(sheet: Sheet, { kind, app, places }: Row): void {
+  if (!sheet.canAct) return;
+  const at = sheet.by(point(954, 75), point(476, 632));
+  const options = { align: 'end', width: 210 } as const;
+  if (kind !== 'DaemonSet') {
+    const { replicas = 1 } = (app.object as Deployment).spec;
+    const step = (id: 'more' | 'fewer', x: number, by: number, glyph: string): Rect =>
+      button(sheet, id, point(x, at.y), '', doing(scale(app.key, replicas + by)), {
+        ...options,
+        glyph,
+        label: TEXT[id],
+      });
+    step('more', at.x, 1, GLYPHS.plus);
+    sheet.add(
+      'amount',
+      text(point(at.x - 99, at.y), TEXT.pods(replicas), { width: 86, size: BODY, isBold: true, isName: true }),
     );
-    if (hasNote) note(sheet, 'delete', point(area.x, y), TEXT.tryIt, { side: 'left', width: 180 });
-  }
-  const { app, places = [] } = rows.at(-1) ?? {};
-  if (app === undefined || (hasNote && sheet.isNarrow)) return;
-  const [at, options] = [point(sheet.by(238, 2), y), { align: 'start', width: sheet.by(240, 188) } as const];
-  if (places.some(({ exclusion }) => exclusion === 'taint')) {
+    if (replicas > 0) step('fewer', at.x - 144, -1, GLYPHS.minus);
+  } else if (places.some(({ exclusion }) => exclusion === 'taint')) {
     const tolerate = patch(app.key, { spec: { template: { spec: { tolerations: [{ operator: 'Exists' }] } } } });
     button(sheet, 'tolerate', at, TEXT.tolerate, doing(tolerate), options);
   } else

@@ -1,102 +1,128 @@
-/** A workload's pods: alike, or each on its disk, or each on its node. */
+/** A workload's list of what it wants, and below each entry the pod for it: alone, on its disk, or on its node. */
 import { shortHost } from '../../../model/short-host.ts';
 import { keyOfObject } from '../../apps.ts';
-import { INK, ON_APP, SOFT } from '../../colours.ts';
-import { type Point, point, type Rect, rect } from '../../geometry.ts';
+import { INK, mix, ON_APP, OUTLINE, SOFT, SURFACE } from '../../colours.ts';
+import { bottom, type Point, point, type Rect, rect } from '../../geometry.ts';
 import { doing, remove } from '../kit/acts.ts';
-import { CONTROLLER, NODE_BAR, ON_NODE_BAR, TRAY, washed } from '../kit/colours.ts';
+import { CONTROLLER, washed } from '../kit/colours.ts';
+import { note } from '../kit/controls.ts';
 import { GLYPHS } from '../kit/glyphs.ts';
-import { around, box, glyph, line, shifted } from '../kit/marks.ts';
-import { addMore, addPod, appTile, fewOf, shortPodName, tileOf } from '../kit/pods.ts';
-import { cylinder } from '../kit/shapes.ts';
+import { around, arrow, box, glyph, line, shifted } from '../kit/marks.ts';
+import { addNode } from '../kit/nodes.ts';
+import { addMore, addPod, fewOf, shortPodName, tileOf } from '../kit/pods.ts';
+import { cylinder, pill } from '../kit/shapes.ts';
 import type { Sheet } from '../kit/sheet.ts';
 import { TEXT as KIT } from '../kit/text.ts';
-import { text } from '../kit/type.ts';
+import { BODY, named, text } from '../kit/type.ts';
 import type { Place, Row } from './rows.ts';
 import { TEXT } from './text.ts';
 
-const SIZE = 62;
+const SIZE = 76;
 
 export function addPlaces(sheet: Sheet, row: Row, area: Rect): void {
-  const { kind, places, successor } = row;
-  const most = sheet.by(4, 3);
+  const { kind, app, places, successor } = row;
+  const list = { ...area, height: sheet.by(106, 134) };
+  const title = shifted(list, 18, 28);
+  sheet.backdrop(
+    'list',
+    [
+      box(list, { radius: 18, fill: mix(CONTROLLER, 6, SURFACE), stroke: CONTROLLER }),
+      named(title, kind, app.object.metadata.name, {
+        width: sheet.by(250, 440),
+        align: 'start',
+        kindColour: CONTROLLER,
+      }),
+      text(sheet.by(shifted(title, 912), shifted(title, 0, 30)), TEXT.meanings[kind], {
+        ...{ width: sheet.by(650, 448), size: BODY, align: sheet.by('end', 'start') },
+      }),
+    ],
+    { label: `${kind} ${app.object.metadata.name}`, selects: { type: 'object', key: app.key } },
+  );
+  const most = sheet.by(5, 3);
   const matters = ({ pod, exclusion }: Place) => exclusion || pod === undefined || pod.metadata.uid === successor?.uid;
   const shown = fewOf(places, places.length > most ? most - 1 : most, matters);
   const pitch = area.width / Math.max(3, Math.min(most, places.length));
-  const placeAt = (i: number): Point => point(area.x + (i + 0.5) * pitch, area.y + (kind === 'Deployment' ? 58 : 44));
+  const placeAt = (i: number): Point => point(area.x + (i + 0.5) * pitch, bottom(list) + 84);
   for (const [i, place] of shown.entries()) {
-    const at = shifted(placeAt(i), 0, kind === 'DaemonSet' ? 12 : 0);
-    if (place.node !== undefined) addNode(sheet, place.node, rect(at.x - pitch / 2 + 3, area.y + 8, pitch - 6, 132));
+    const at = placeAt(i);
+    if (place.node !== undefined)
+      addNode(sheet, place.node, rect(at.x - pitch / 2 + 5, at.y - 52, pitch - 10, bottom(area) - at.y + 52));
     if (place.claim !== undefined) addDisk(sheet, row, place, at);
+    addEntry(sheet, row, place, point(at.x, bottom(list) - 30), at, pitch, i);
     addOne(sheet, row, place, at, pitch);
   }
   if (shown.length < places.length)
-    addMore(sheet, `more/${kind}`, {
+    addMore(sheet, 'others', {
       size: SIZE,
       places: [],
       more: { count: places.length - shown.length, at: placeAt(shown.length) },
     });
+  if (shown[0]?.pod && !row.waiting && row.gone === undefined)
+    note(sheet, kind, point(placeAt(0).x, bottom(area) - (kind === 'Deployment' ? 52 : 0)), TEXT.tryIt, {
+      side: 'below',
+      width: 400,
+    });
+}
+
+/** What the workload wants in this place, with an arrow to the pod that it has created for it. */
+function addEntry(
+  sheet: Sheet,
+  { successor }: Row,
+  { pod, name, node }: Place,
+  at: Point,
+  to: Point,
+  pitch: number,
+  i: number,
+): void {
+  const isNew = pod !== undefined && pod.metadata.uid === successor?.uid;
+  const words = name ?? (node === undefined ? TEXT.any : pitch > 160 ? TEXT.on(shortHost(node)) : shortHost(node));
+  const paint = { stroke: CONTROLLER, isDashed: pod === undefined, strokeWidth: isNew ? 4 : 2 };
+  sheet.add(`entry/${i}`, pill(at, words, { width: pitch - 16, size: BODY, isName: true, paint }));
+  const way = [shifted(at, 0, 20), shifted(to, 0, -SIZE / 2 - 4)];
+  if (pod !== undefined) sheet.lines(`link/${i}`, arrow(way, isNew ? CONTROLLER : OUTLINE, isNew ? 5 : 3));
+  if (isNew && !sheet.isNarrow)
+    sheet.add(
+      'created',
+      text(shifted(at, 12, 46), TEXT.created, { width: 100, align: 'start', isBold: true, colour: CONTROLLER }),
+    );
 }
 
 function addOne(
   sheet: Sheet,
   { kind, successor, lives }: Row,
-  { pod, name, node, claim, exclusion }: Place,
+  { pod, exclusion, name, node }: Place,
   at: Point,
   pitch: number,
 ): void {
-  const id = `place/${kind}/${name ?? node ?? pod?.metadata.name}`;
-  const caption = name ?? (node === undefined && pod ? shortPodName(keyOfObject(pod)) : '');
-  const isNew = pod !== undefined && pod.metadata.uid === successor?.uid;
-  const style = { width: pitch - 6, isMono: true, isName: true, isBold: isNew, colour: isNew ? CONTROLLER : SOFT };
-  if (claim === undefined) sheet.add(`name/${id}`, text(shifted(at, 0, SIZE / 2 + 22), caption, style));
   if (pod === undefined) {
     // A dashed tile would be a pod that exists and waits for a node.
-    sheet.add(
-      id,
-      exclusion
-        ? glyph(at, GLYPHS.ban, 46, SOFT)
-        : text(at, TEXT.notCreated, { width: SIZE + 10, lines: 2, colour: SOFT }),
-    );
+    const words = text(at, TEXT.notCreated, { width: pitch - 20, colour: SOFT });
+    sheet.add(`place/${name ?? node}`, exclusion ? glyph(at, GLYPHS.ban, 46, SOFT) : words);
     return;
   }
-  if (isNew) sheet.lines(`new/${id}`, box(around(at, SIZE + 13), { radius: 22, stroke: CONTROLLER, strokeWidth: 4 }));
+  const key = keyOfObject(pod);
+  const isNew = pod.metadata.uid === successor?.uid;
+  const style = { width: pitch - 16, size: BODY, isMono: true, isName: true, colour: isNew ? CONTROLLER : INK };
+  sheet.add(`name/${key}`, text(shifted(at, 0, SIZE / 2 + 18), shortPodName(key), { ...style, isBold: isNew }));
   const { state } = tileOf(sheet, pod);
   const life = lives.find(({ uid }) => uid === pod.metadata.uid);
   const isStarting = state === 'unready' && life?.createdAt && life.changes.every(({ look }) => look !== 'running');
   addPod(sheet, pod, at, SIZE, {
     tile: { state: isStarting ? 'starting' : state },
-    ...(sheet.canAct && { action: doing(remove(keyOfObject(pod)), 'delete'), label: KIT.deletePod(pod.metadata.name) }),
+    ...(sheet.canAct && { action: doing(remove(key), kind), label: KIT.deletePod(pod.metadata.name) }),
   });
 }
 
-/** The disk carries the name, because it stays while the pod is gone. */
-function addDisk(sheet: Sheet, { app }: Row, { claim = '', name = '' }: Place, at: Point): void {
-  sheet.lines(`mount/${claim}`, line([shifted(at, 0, SIZE / 2), shifted(at, 0, 50)], { stroke: INK, strokeWidth: 5 }));
+function addDisk(sheet: Sheet, { app }: Row, { claim = '', name = '', pod }: Place, at: Point): void {
+  const disk = around(shifted(at, 0, 100), 124, 54);
+  const way = [at, shifted(at, 72), shifted(at, 72, 100), shifted(at, 60, 100)];
+  if (pod) sheet.lines(`mount/${claim}`, line(way, { stroke: INK, strokeWidth: 4, radius: 10 }));
   sheet.add(
     claim,
     [
-      cylinder(rect(at.x - 42, at.y + 44, 84, 58), { fill: washed(appTile(app).colour), stroke: SOFT }),
-      text(shifted(at, 0, 83), name, { width: 76, colour: ON_APP, isMono: true, isName: true }),
+      cylinder(disk, { fill: washed(app.colour), stroke: SOFT }),
+      text(shifted(at, 0, 110), TEXT.disk(name.replace(/.*-/, '')), { width: 116, colour: ON_APP, isName: true }),
     ],
     { label: TEXT.diskOf(name), selects: { type: 'object', key: claim } },
-  );
-}
-
-function addNode(sheet: Sheet, name: string, { x, y, width, height }: Rect): void {
-  const short = shortHost(name);
-  sheet.backdrop(
-    `node/${name}`,
-    [
-      box(rect(x, y, width, height), { radius: 16, fill: TRAY }),
-      box(rect(x, y + height - 36, width, 36), { radius: 12, fill: NODE_BAR }),
-      text(point(x + width / 2, y + height - 18), short, {
-        width: width - 8,
-        colour: ON_NODE_BAR,
-        isBold: true,
-        isName: true,
-      }),
-    ],
-    { label: `${KIT.node} ${name}`, selects: { type: 'object', key: `Node//${name}` } },
   );
 }

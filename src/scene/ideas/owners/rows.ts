@@ -1,4 +1,4 @@
-/** One workload of each kind, with the places of its pods and its latest replacement. */
+/** A workload with the places of its pods and its latest replacement. */
 import type { Pod, StatefulSet } from '../../../model/api/generated/types.ts';
 import type { PodLife } from '../../../model/pictures/past.ts';
 import type { Exclusion } from '../../../model/pictures/workloads.ts';
@@ -23,7 +23,7 @@ export interface Place {
 
 export interface Row {
   readonly kind: Kind;
-  readonly app?: App;
+  readonly app: App;
   readonly places: readonly Place[];
   readonly lives: readonly PodLife[];
   /** The pod that was deleted last, and the one that was created after that. */
@@ -31,29 +31,20 @@ export interface Row {
   readonly successor?: PodLife;
   /** A DaemonSet's latest pod is on a node that had none. It is then the `successor`. */
   readonly hasSpread?: boolean;
-  /** The latest news is that a DaemonSet has spread, which this workload does not do. */
-  readonly isUnmoved?: boolean;
   /** The names of a StatefulSet's pod that is not created yet, and of the one that it waits for. */
   readonly waiting?: readonly [string, string];
 }
 
-/** Only the latest event is shown, so that an earlier replacement is not taken for the effect of a new node. */
-export function rowsOf(sheet: Sheet, subject: App): Row[] {
-  const rows = KINDS.map((kind) => rowOf(sheet, kind, subject));
-  const spreadAt = rows.find(({ hasSpread }) => hasSpread)?.successor?.createdAt ?? 0;
-  return rows.map((row) =>
-    !row.hasSpread && row.gone && spreadAt > (row.gone.deletedAt ?? 0)
-      ? { ...row, gone: undefined, successor: undefined, isUnmoved: true }
-      : row,
-  );
-}
-
-function rowOf(sheet: Sheet, kind: Kind, subject: App): Row {
+/** The workload of a kind that is closest to the subject. */
+export function appOfKind(sheet: Sheet, kind: Kind, subject: App): App | undefined {
   const namespace = subject.object.metadata.namespace;
   const suits = ({ object, isSystem }: App): number =>
     object.kind !== kind || (isSystem && !subject.isSystem) ? 0 : object.metadata.namespace === namespace ? 2 : 1;
-  const app = subject.object.kind === kind ? subject : fittest(sheet.apps.all, suits);
-  if (app === undefined) return { kind, places: [], lives: [] };
+  return subject.object.kind === kind ? subject : fittest(sheet.apps.all, suits);
+}
+
+export function rowOf(sheet: Sheet, app: App): Row {
+  const kind = app.object.kind as Kind;
   const lives = livesOf(sheet, app);
   const gone = fittest(lives, ({ deletedAt }) => deletedAt ?? 0);
   const follows = ({ createdAt = -1, deletedAt, key, node }: PodLife): boolean =>

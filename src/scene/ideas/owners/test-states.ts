@@ -1,21 +1,26 @@
 import { apply, workload } from '../kit/examples.ts';
-import type { States } from '../testing/reader.ts';
+import type { Reader, States } from '../testing/reader.ts';
+
+const deleting = (reader: Reader, kind: string): Reader =>
+  reader
+    .example()
+    .press(`kind/${kind}`)
+    .press(/^Pod\//)
+    .wait(3_000);
 
 export const STATES: States = {
-  'three kinds': (reader) => reader.example().until(/db-2.*worker3/, { withinMs: 0 }),
-  'one of each is deleted': (reader) =>
-    reader
-      .example()
-      .press('delete')
-      .wait(3_000)
-      .until(/New random name.*Same name and disk.*Same node/),
+  'a Deployment': (reader) => reader.example().until(/wants a number.*any pod/, { withinMs: 0 }),
+  'its pod comes back with a new name': (reader) =>
+    deleting(reader, 'Deployment').until(/Now StatefulSet.*created.*A new name: any/),
+  'a StatefulSet keeps name and disk': (reader) => deleting(reader, 'StatefulSet').until(/db-0 db-0 The same name/),
+  'a DaemonSet keeps the node': (reader) => deleting(reader, 'DaemonSet').until(/on the same node/),
   'a new node': (reader) =>
     reader
       .example()
-      .press('delete')
+      .press('kind/DaemonSet')
       .press('add-node')
       .wait(20_000)
-      .until(/No extra pod.*No extra pod.*worker4.*new node gets/),
+      .until(/worker4.*new node gets/),
   'the order of a StatefulSet': (reader) => reader.example('order').until(/db-2 waits until db-1/),
   'a DaemonSet misses a node': (reader) => reader.example('taint').until(/keeps this pod away/),
   'the taint is tolerated': (reader) =>
@@ -29,5 +34,5 @@ export const STATES: States = {
       .start()
       .act(apply(workload('web', { replicas: 9 })))
       .wait(20_000)
-      .until(/\+\d.*You have none/),
+      .until(/\+\d.*9 pods/),
 };

@@ -12,15 +12,18 @@ import { BODY, TITLE, text } from '../kit/type.ts';
 import type { Member } from './containers.ts';
 import { TEXT } from './text.ts';
 
-export function addCard(sheet: Sheet, pod: Pod, member: Member, area: Rect): void {
+export function addCard(sheet: Sheet, pod: Pod, member: Member, area: Rect, isShort: boolean, files = 0): void {
   const { container, role, turn, look, restarts } = member;
   const { name, image = '' } = container;
-  const words = member.doing === 'runs' && restarts > 0 ? TEXT.restarted(restarts) : TEXT.doing[member.doing];
+  const state = member.doing === 'runs' && restarts > 0 ? TEXT.restarted(restarts) : TEXT.doing[member.doing];
+  const words = member.doing === 'runs' && files > 0 ? `${state}, ${TEXT.sees(files)}` : state;
   const colour = { waits: SOFT, runs: GOOD, done: SOFT, fails: BAD }[look];
   const { x } = centre(area);
-  const sign = sheet.by(point(x, area.y + 112), point(area.x + 44, centre(area).y));
-  const [left, width] = sheet.by([x, area.width - 24], [area.x + 84, area.width - 92]);
-  const style = { width, align: sheet.by('middle', 'start') } as const;
+  // A short card has its icon at the side, and room for buttons below.
+  const by = <T>(upright: T, short: T): T => (isShort || sheet.isNarrow ? short : upright);
+  const sign = by(point(x, area.y + 104), point(area.x + 44, area.y + 57));
+  const [left, width] = by([x, area.width - 24], [area.x + 84, area.width - 92]);
+  const style = { width, align: by('middle', 'start') } as const;
   const ownGlyph = role === 'sidecar' ? GLYPHS.repeat : role === 'init' ? GLYPHS.settings : glyphFor(name, image);
   sheet.add(
     `container/${name}`,
@@ -30,10 +33,10 @@ export function addCard(sheet: Sheet, pod: Pod, member: Member, area: Rect): voi
         disc(shifted(area, 4, 4), 17, { fill: INK, stroke: SURFACE }),
         text(shifted(area, 4, 4), String(turn), { width: 30, colour: INVERSE, isBold: true, isName: true }),
       ],
-      text(point(left, area.y + sheet.by(30, 21)), name, {
-        ...{ ...style, size: sheet.by(TITLE, BODY), isBold: true, isName: true },
+      text(point(left, area.y + by(30, 21)), name, {
+        ...{ ...style, size: by(TITLE, BODY), isBold: true, isName: true },
       }),
-      text(point(left, area.y + sheet.by(61, 46)), TEXT.roles[role], {
+      text(point(left, area.y + by(58, 46)), TEXT.roles[role], {
         ...{ ...style, colour: SOFT },
       }),
       look === 'runs' && [
@@ -43,8 +46,8 @@ export function addCard(sheet: Sheet, pod: Pod, member: Member, area: Rect): voi
       look === 'done' && tick(sign, 27),
       look === 'fails' && cross(sign, 27),
       look === 'waits' && badge(sign, member.doing === 'pulls' ? GLYPHS.download : GLYPHS.hourglass, SOFT, 27),
-      text(point(left, area.y + sheet.by(174, 84)), words, {
-        ...{ ...style, lines: 2, size: sheet.by(BODY, 19), colour, isBold: true },
+      text(point(left, area.y + by(166, 84)), words, {
+        ...{ ...style, lines: 2, size: by(BODY, 19), colour, isBold: true },
       }),
     ],
     { area, label: `${name}, ${TEXT.roles[role]}: ${words}`, tooltip: image },

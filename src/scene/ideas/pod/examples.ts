@@ -8,9 +8,9 @@ const script = (name: string, lines: string, more: object = {}): object => ({
   ...more,
 });
 
-const LOGS = script('logs', 'sleep 2; touch /shared/shop.log; tail -f /shared/shop.log', {
+const LOGS = script('logs', 'sleep 2; touch /tmp/started; sleep infinity', {
   restartPolicy: 'Always',
-  startupProbe: { exec: { command: ['test', '-f', '/shared/shop.log'] }, periodSeconds: 1, failureThreshold: 30 },
+  startupProbe: { exec: { command: ['test', '-f', '/tmp/started'] }, periodSeconds: 1, failureThreshold: 30 },
 });
 
 const shopAfter = (setUp: string): object =>
@@ -27,8 +27,17 @@ const shopOf = (...containers: readonly object[]): object => workload('shop', { 
 const image = 'orrery/shop:1.0';
 
 const WORKLOADS: Readonly<Record<keyof typeof TEXT.examples, object>> = {
-  together: shopAfter('sleep 3; echo "mug,10" > /shared/prices.csv'),
-  single: workload('shop'),
+  together: workload('shop', {
+    pod: {
+      containers: [
+        { name: 'shop', image, ports: [{ containerPort: 8080 }], volumeMounts },
+        script('helper', 'sleep infinity'),
+      ],
+      volumes: [{ name: 'shared', emptyDir: {} }],
+      terminationGracePeriodSeconds: 2,
+    },
+  }),
+  order: shopAfter('sleep 3; echo "mug,10" > /shared/prices.csv'),
   init: shopAfter('echo "cannot download the price list"; exit 1'),
   start: shopOf(
     { name: 'mail', image, envFrom: [{ secretRef: { name: 'mail-password' } }] },

@@ -1,33 +1,28 @@
 /** A pod is one or more containers that share an address and can share files. */
-import type { Act } from '../../../model/act.ts';
 import type { Pod, Volume } from '../../../model/api/generated/types.ts';
 import { BAD, BAD_SURFACE, BRAND, INK, SOFT } from '../../colours.ts';
-import { bottom, centre, columns, inset, point, type Rect, rect, right } from '../../geometry.ts';
-import type { Action } from '../../scene.ts';
-import { attemptOf } from '../kit/acts.ts';
-import { button, note, wasTried } from '../kit/controls.ts';
+import { bottom, centre, clamp, columns, inset, point, type Rect, rect, right } from '../../geometry.ts';
+import { wasTried } from '../kit/controls.ts';
 import { GLYPHS } from '../kit/glyphs.ts';
 import { box, glyph, line } from '../kit/marks.ts';
-import { addOpenedPod, card, containerName, crash, replacement } from '../kit/opened-pod.ts';
+import { addOpenedPod, card, containerName } from '../kit/opened-pod.ts';
 import { fewOf } from '../kit/pods.ts';
+import { addQuestion } from '../kit/question.ts';
 import type { Picture, Sheet } from '../kit/sheet.ts';
 import { fittest, podSubject } from '../kit/subjects.ts';
 import { BODY, text } from '../kit/type.ts';
 import { addCard } from './cards.ts';
 import { type Doing, type Member, membersOf } from './containers.ts';
+import { addCardButtons, addOutside, addReplace, memoryOf, type Placed, wasCrashed } from './events.ts';
 import { EXAMPLES } from './examples.ts';
 import { TEXT } from './text.ts';
 
-export const picture: Picture = { draw, speed: 1, examples: EXAMPLES };
+export const picture: Picture = { draw, speed: 2, examples: EXAMPLES };
 
 const MOST_CARDS = 3;
 const MESSAGE_WORDS = 13;
 /** These failures are the pod's, and not those of one container. */
 const OF_POD: readonly Doing[] = ['noNode', 'noVolume', 'noNetwork'];
-
-interface Placed extends Member {
-  readonly area: Rect;
-}
 
 const sizeOf = ({ spec }: Pod): number => spec.containers.length + (spec.initContainers?.length ?? 0);
 
@@ -41,20 +36,29 @@ function draw(sheet: Sheet): void {
   const shared = fittest(pod.spec.volumes ?? [], (volume) =>
     volume.name.startsWith('kube-api-access-') ? 0 : shown.filter((one) => mounts(one, volume)).length,
   );
-  const areas = areasOf(sheet, shown.length);
+  const frame = frameOf(sheet, shown.length);
+  const areas = areasOf(sheet, frame, shown.length);
   const placed = shown.map((member, i) => ({ ...member, area: areas[i] as Rect }));
-  addOpenedPod(sheet, pod, sheet.by(rect(6, 4, 948, 474), rect(4, 2, 472, 602)), sheet.by(250, 300));
+  // A crash of the reader's is explained by the kubelet, and not by a message.
+  const hasCause = failed !== undefined && !(failed.doing === 'crashed' && wasCrashed(sheet, pod));
+  addQuestion(
+    sheet,
+    TEXT.questions[hasCause ? 'why' : pod.spec.initContainers ? 'order' : all.length === 1 ? 'single' : 'share'],
+  );
+  addOpenedPod(sheet, pod, frame, sheet.by(250, 300));
   addNetwork(sheet, pod, placed);
-  for (const member of placed) addCard(sheet, pod, member, member.area);
   if (all.length > shown.length) {
     const style = { width: sheet.by(220, 130), align: 'end', isBold: true } as const;
-    sheet.add('more', text(sheet.by(point(930, 34), point(456, 32)), TEXT.more(all.length - shown.length), style));
+    sheet.add('more', text(point(right(frame) - 22, frame.y + 30), TEXT.more(all.length - shown.length), style));
   }
-  // A volume outlasts a crash. A narrow sheet has room for only one of the two.
-  const hasVolume = shared !== undefined && (!failed || (!sheet.isNarrow && !OF_POD.includes(failed.doing)));
-  if (failed) addFailure(sheet, failed, hasVolume);
-  if (hasVolume) addVolume(sheet, pod, shared, placed, failed !== undefined);
-  addControls(sheet, pod, placed);
+  const folder = hasCause ? undefined : shared;
+  if (failed && hasCause) addFailure(sheet, failed, frame);
+  const files = folder && addVolume(sheet, pod, folder, frame, placed);
+  for (const one of placed)
+    addCard(sheet, pod, one, one.area, shown.length < MOST_CARDS, folder && mounts(one, folder) ? files?.length : 0);
+  if (shown.length < MOST_CARDS) addCardButtons(sheet, pod, placed, files && folder, files ?? []);
+  addReplace(sheet, pod, files ?? [], !hasCause && (shown.length === MOST_CARDS || wasTried(sheet, 'crash')));
+  if (right(frame) < sheet.width - 100) addOutside(sheet, pod, placed, frame);
   if (failed) sheet.say(TEXT.failedLead(failed.container.name, TEXT.doing[failed.doing]), TEXT.failedRest(failed.role));
   else if (all.length === 1) sheet.say(TEXT.singleLead, TEXT.singleRest);
   else sheet.say(TEXT.lead(all.length), pod.spec.initContainers ? TEXT.restOrder : TEXT.rest);
@@ -63,44 +67,42 @@ function draw(sheet: Sheet): void {
 const mounts = ({ container }: Member, { name }: Volume): boolean =>
   container.volumeMounts?.some((one) => one.name === name) === true;
 
-function areasOf(sheet: Sheet, count: number): Rect[] {
+/** Up to two containers leave room beside the pod. */
+const frameOf = (sheet: Sheet, count: number): Rect =>
+  sheet.by(rect(6, 48, count < MOST_CARDS ? 740 : 948, 432), rect(4, 42, 472, 562));
+
+function areasOf(sheet: Sheet, frame: Rect, count: number): Rect[] {
   if (sheet.isNarrow) {
-    const top = 142 + (MOST_CARDS - count) * 62;
-    return Array.from({ length: count }, (_, i) => rect(46, top + i * 125, 398, 114));
+    const [height, gap] = count < MOST_CARDS ? [150, 42] : [112, 5];
+    return Array.from({ length: count }, (_, i) => rect(46, 170 + i * (height + gap), 398, height));
   }
-  const width = Math.min(896, count * 440);
-  return columns(rect(480 - width / 2, 136, width, 214), count, 26);
+  const width = Math.min(frame.width - 40, count * 440);
+  const [top, height] = count < MOST_CARDS ? [174, 170] : [166, 200];
+  return columns(rect(centre(frame).x - width / 2, top, width, height), count, count < MOST_CARDS ? 36 : 22);
 }
 
-const wireOf = (look: Member['look']) => ({
-  radius: 10,
-  ...(look === 'runs' ? { stroke: INK, strokeWidth: 5 } : { stroke: SOFT }),
-});
-
-/** The choice that holds the reader's last act, and the pod's uid and address before it. */
-const memoryOf = ({ metadata }: Pod): string =>
-  `address/${metadata.namespace}/${metadata.generateName ?? metadata.name}`;
+const WIRE = { radius: 10, stroke: INK, strokeWidth: 3 };
 
 function comparedAddress(sheet: Sheet, pod: Pod): string | undefined {
-  const [act, uid, ip] = sheet.choice(memoryOf(pod))?.split(' ') ?? [];
-  if (!ip) return undefined;
-  if (uid !== pod.metadata.uid) return act === 'replace' ? TEXT.oldAddress(ip) : undefined;
-  return act === 'crash' && ip === pod.status?.podIP ? TEXT.sameAddress : undefined;
+  const before = memoryOf(sheet, pod);
+  if (!before?.ip || !pod.status?.podIP) return undefined;
+  if (before.uid !== pod.metadata.uid) return before.ip === pod.status.podIP ? undefined : TEXT.newAddress;
+  return wasCrashed(sheet, pod) && before.ip === pod.status.podIP ? TEXT.sameAddress : undefined;
 }
 
 /** One address, with a wire to each container. */
 function addNetwork(sheet: Sheet, pod: Pod, placed: readonly Placed[]): void {
-  const area = sheet.by(rect(296, 18, 400, 70), rect(46, 56, 398, 68));
+  const area = sheet.by(rect(296, 60, 400, 66), rect(46, 94, 398, 66));
   const ip = pod.status?.podIP;
   const { x, y } = centre(area);
   const wayTo = (to: Rect) =>
     sheet.by(
-      [point(480, bottom(area)), point(480, 110), point(centre(to).x, 110), point(centre(to).x, to.y)],
+      [point(x, bottom(area)), point(x, 146), point(centre(to).x, 146), point(centre(to).x, to.y)],
       [point(area.x, y), point(22, y), point(22, centre(to).y), point(to.x, centre(to).y)],
     );
   sheet.lines(
     'network',
-    placed.map(({ area: to, look }) => ip !== undefined && line(wayTo(to), wireOf(look))),
+    placed.map(({ area: to }) => ip !== undefined && line(wayTo(to), WIRE)),
   );
   const words = ip === undefined ? TEXT.noAddress : pod.spec.hostNetwork ? TEXT.nodeAddress(ip) : TEXT.address(ip);
   const compared = comparedAddress(sheet, pod);
@@ -123,44 +125,62 @@ function addNetwork(sheet: Sheet, pod: Pod, placed: readonly Placed[]): void {
   );
 }
 
-function addVolume(sheet: Sheet, pod: Pod, volume: Volume, placed: readonly Placed[], isAside: boolean): void {
-  const area = sheet.by(isAside ? rect(32, 394, 330, 70) : rect(280, 394, 400, 70), rect(46, 522, 398, 68));
+/** Returns the names of its files, if the pod itself keeps them. */
+function addVolume(
+  sheet: Sheet,
+  pod: Pod,
+  volume: Volume,
+  frame: Rect,
+  placed: readonly Placed[],
+): string[] | undefined {
+  const area = sheet.by(rect(centre(frame).x - 330, 392, 660, 76), rect(46, 526, 398, 68));
   const users = placed.filter((one) => mounts(one, volume));
-  const { x, y } = centre(area);
-  const wayFrom = (from: Rect) =>
-    sheet.by(
-      [point(centre(from).x, bottom(from)), point(centre(from).x, 372), point(x, 372), point(x, area.y)],
+  const { y } = centre(area);
+  const wayFrom = (from: Rect) => {
+    const x = clamp(centre(from).x, area.x + 20, right(area) - 20);
+    return sheet.by(
+      [point(x, bottom(from)), point(x, area.y)],
       [point(right(from), centre(from).y), point(461, centre(from).y), point(461, y), point(right(area), y)],
     );
+  };
   sheet.lines(
     'mounts',
-    users.map(({ area: from, look }) => line(wayFrom(from), wireOf(look))),
+    users.map(({ area: from }) => line(wayFrom(from), WIRE)),
   );
-  const files = sheet.ask('writtenFiles', containerName(pod, (users[0] as Placed).container))?.volumes[volume.name];
+  const files = sheet
+    .ask('writtenFiles', containerName(pod, (users[0] as Placed).container))
+    ?.volumes[volume.name]?.map((path) => path.slice(1));
   const title = users.length > 1 ? TEXT.shared : TEXT.folder;
-  const content =
+  const remark =
     files === undefined
       ? volume.name
-      : files
-          .map((path) => path.slice(1))
-          .slice(0, 3)
-          .join(', ') || TEXT.empty;
-  const style = { width: area.width - 70 };
+      : files.length === 0
+        ? TEXT.empty
+        : wasCrashed(sheet, pod)
+          ? TEXT.kept(files.length)
+          : TEXT.files(files.length);
+  const style = { width: sheet.by(290, 330), align: 'start' } as const;
+  const shown = sheet.isNarrow ? [] : (files ?? []).slice(-3);
   sheet.add(
     'volume',
     [
       card(area),
       glyph(point(area.x + 32, y), GLYPHS.folder, 32, INK),
-      text(point(x + 24, y - 13), title, { ...style, size: 23, isBold: true }),
-      text(point(x + 24, y + 15), content, { ...style, isMono: true, isName: true, colour: SOFT }),
+      text(point(area.x + 60, y - 13), title, { ...style, size: 23, isBold: true }),
+      text(point(area.x + 60, y + 15), remark, { ...style, isName: true, colour: files?.length ? BRAND : SOFT }),
+      shown.map((name, i) => [
+        glyph(point(area.x + 400 + i * 102, y - 13), GLYPHS.fileText, 36, BRAND),
+        text(point(area.x + 400 + i * 102, y + 20), name, { width: 98, isName: true }),
+      ]),
     ],
-    { label: `${title}: ${content}` },
+    { label: `${title}: ${files?.join(', ') || remark}` },
   );
+  return files;
 }
 
 /** The cause in the words of Kubernetes or of the program. A long message has its cause at its end. */
-function addFailure(sheet: Sheet, { container, doing: what, failure }: Member, isAside: boolean): void {
-  const area = sheet.by(isAside ? rect(378, 382, 550, 86) : rect(32, 370, 896, 92), rect(16, 514, 448, 80));
+function addFailure(sheet: Sheet, { container, doing: what, failure }: Member, frame: Rect): void {
+  const area = sheet.by(rect(26, 378, frame.width - 40, 90), rect(16, 521, 448, 78));
   const { reason = '', message = '', exitCode } = failure ?? {};
   const words = message
     .replace(/ (no new claims to deallocate|preemption:).*/, '')
@@ -183,28 +203,4 @@ function addFailure(sheet: Sheet, { container, doing: what, failure }: Member, i
     ],
     { label: `${reason}: ${message}`, tooltip: message },
   );
-}
-
-function addControls(sheet: Sheet, pod: Pod, placed: readonly Placed[]): void {
-  const act = replacement(pod);
-  const remembering = (what: Act, name: string): Action => {
-    const attempt = attemptOf(what, name);
-    const before = `${name} ${pod.metadata.uid} ${pod.status?.podIP ?? ''}`;
-    return { do: 'acts', ...attempt, choices: { ...attempt.choices, [memoryOf(pod)]: before } };
-  };
-  const y = sheet.by(512, 634);
-  const last = placed.findLast(({ look, role }) => look === 'runs' && role === 'app');
-  const isFirstTry = act !== undefined && placed.length > 1 && !wasTried(sheet, 'replace');
-  if (act !== undefined) {
-    const area = button(sheet, 'replace', point(6, y), TEXT.replace, remembering(act, 'replace'), { align: 'start' });
-    if (last && isFirstTry)
-      note(sheet, 'replace', point(right(area) + 2, y), TEXT.tryReplace, { side: 'right', width: sheet.by(340, 270) });
-  }
-  // A narrow sheet has room for the note or for the second button.
-  if (last === undefined || (sheet.isNarrow && isFirstTry)) return;
-  const at = point(sheet.width - 6, y);
-  const action = remembering(crash(pod, last.container), 'crash');
-  const area = button(sheet, 'crash', at, TEXT.crash, action, { align: 'end', glyph: GLYPHS.zap, width: 280 });
-  if (!isFirstTry && !sheet.isNarrow)
-    note(sheet, 'crash', point(area.x - 2, y), TEXT.tryCrash, { side: 'left', width: 340 });
 }

@@ -111,12 +111,15 @@ export class Lanes {
       ({ isDecisive, hasPassed }, i) => isDecisive || (hasPassed && checks[i - 1]?.hasPassed === false),
     );
     for (const check of checks)
-      if (shown.every(({ at }) => Math.abs(this.#xOf(check.at) - this.#xOf(at)) >= 20 * scale)) shown.push(check);
+      if (shown.every(({ at }) => Math.abs(this.#xOf(check.at) - this.#xOf(at)) >= 30 * scale)) shown.push(check);
     shown.sort((one, other) => one.at - other.at);
-    const marks = shown.map(({ type, at, hasPassed, isDecisive }) =>
+    // Two checks that both matter may be closer than a heart is wide.
+    const places: number[] = [];
+    for (const { at } of shown) places.push(Math.max(this.#xOf(at), (places.at(-1) ?? -Infinity) + 30 * scale));
+    const marks = shown.map(({ type, hasPassed, isDecisive }, i) =>
       type === 'startup' && !hasPassed && !isDecisive
-        ? badge(point(this.#xOf(at), y), GLYPHS.hourglass, SOFT, 15 * scale)
-        : heart(point(this.#xOf(at), y), hasPassed, scale),
+        ? badge(point(places[i] as number, y), GLYPHS.hourglass, SOFT, 15 * scale)
+        : heart(point(places[i] as number, y), hasPassed, scale),
     );
     const failed = checks.filter(({ hasPassed }) => !hasPassed).length;
     sheet.add(`checks/${id}`, marks, { label: TEXT.tally(checks.length - failed, failed) });

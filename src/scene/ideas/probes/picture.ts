@@ -3,7 +3,7 @@ import type { Container, Pod } from '../../../model/api/generated/types.ts';
 import { SOFT } from '../../colours.ts';
 import { point, right } from '../../geometry.ts';
 import { doing } from '../kit/acts.ts';
-import { button, note } from '../kit/controls.ts';
+import { button, note, wasTried } from '../kit/controls.ts';
 import { GLYPHS } from '../kit/glyphs.ts';
 import { shifted } from '../kit/marks.ts';
 import { exec, statusOf } from '../kit/opened-pod.ts';
@@ -84,6 +84,10 @@ function addControl(sheet: Sheet, pod: Pod, container: Container, { details, str
   const caption = servesHomePage ? TEXT.breakApp : TEXT.failChecks;
   const area = button(sheet, 'break', at, caption, doing(act, 'break'), { ...options, glyph: GLYPHS.zap });
   note(sheet, 'break', point(right(area) + 2, at.y), TEXT.tryIt, { side: 'right', width: 200 });
+  // Failing only one of the two probes shows why there are two.
+  if (!wasTried(sheet, 'break') || !container.readinessProbe || !container.livenessProbe) return;
+  const unready = doing({ act: 'inject', fault: { kind: 'probe-fail', target, probe: 'readiness' } });
+  button(sheet, 'unready', point(right(area) + 8, at.y), TEXT.failReadiness, unready, { align: 'start', width: 214 });
 }
 
 function storyOf(pod: Pod, container: Container, { checks, stretches, details }: Past): keyof typeof TEXT.stories {

@@ -19,6 +19,13 @@ export const STATES: States = {
       .until(/3 failures in a row: restart/)
       .wait(14_000)
       .until(/broken.*restarted.*requests again/),
+  'readiness alone never restarts it': (reader) =>
+    reader
+      .example()
+      .choose('tried/break', 'yes')
+      .press('unready')
+      .wait(45_000)
+      .until(/^(?!.*restart it).*never restarts/, { withinMs: 0 }),
   'a liveness probe kills a slow starter': (reader) => reader.example('slow').until(/before it has finished starting/),
   'a startup probe waits for it': (reader) => reader.example('startup').until(/works.*holds back/),
   'the back-off grows': (reader) =>

@@ -1,9 +1,10 @@
 import type { Example } from '../../scene.ts';
 import { apply, service, UNTIL_READY, workload } from '../kit/examples.ts';
+import { prices } from './price.ts';
 import { TEXT } from './text.ts';
 
 const SERVING: Example['steps'] = [
-  apply(workload('shop'), service('shop', { type: 'NodePort' })),
+  apply(prices(10), workload('shop'), service('shop', { type: 'NodePort' })),
   UNTIL_READY,
   { act: 'ask', users: { to: 'Service/default/shop', via: 'kind-worker', perSecond: 2 } },
   { waitMs: 3_000 },
@@ -19,12 +20,7 @@ const example = (name: keyof typeof TEXT.examples, members: number, ...steps: Ex
 });
 
 export const EXAMPLES: readonly Example[] = [
-  example(
-    'five',
-    5,
-    { act: 'inject', fault: { kind: 'partition', target: FIVE.slice(0, 3), to: FIVE.slice(3) } },
-    { waitMs: 30_000 },
-  ),
+  example('five', 5),
   example('three', 3),
   example('one', 1),
   example(

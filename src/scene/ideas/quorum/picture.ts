@@ -1,18 +1,20 @@
 /** etcd saves a change only where a majority of its members can talk to each other. */
 import type { Act } from '../../../model/act.ts';
 import { mainUsers } from '../../../model/requests.ts';
-import { BAD, BAD_SURFACE, GOOD, INVERSE, OUTLINE, SOFT, SURFACE, WARN } from '../../colours.ts';
+import { BAD, BAD_SURFACE, GOOD, INK, INVERSE, OUTLINE, SOFT, SURFACE, WARN } from '../../colours.ts';
 import { clamp, point, rect } from '../../geometry.ts';
-import { GOOD_SURFACE, WARN_SURFACE } from '../kit/colours.ts';
-import { draggable, note } from '../kit/controls.ts';
+import { GOOD_SURFACE, TRAY, WARN_SURFACE } from '../kit/colours.ts';
+import { draggable, note, wasTried } from '../kit/controls.ts';
 import { GLYPHS } from '../kit/glyphs.ts';
-import { box, disc, glyph, line, shifted } from '../kit/marks.ts';
+import { arrow, box, disc, glyph, line, shifted } from '../kit/marks.ts';
 import { addPod } from '../kit/pods.ts';
+import { addQuestion } from '../kit/question.ts';
 import { cross, person, pipe, tick } from '../kit/shapes.ts';
 import type { Picture, Sheet } from '../kit/sheet.ts';
-import { BODY, TITLE, text } from '../kit/type.ts';
+import { BODY, text } from '../kit/type.ts';
 import { EXAMPLES } from './examples.ts';
-import { type Group, groupOf, type Side } from './members.ts';
+import { type Group, groupOf, type Member, type Side } from './members.ts';
+import { addSaving, priceOf } from './price.ts';
 import { TEXT } from './text.ts';
 import { addMember, discY, ETCD } from './towers.ts';
 
@@ -24,7 +26,7 @@ const NO_CUT = 'none';
 /** The left edge of the members' row, and the room of each. The handle of the cut rests to the right of the row. */
 const rowOf = (sheet: Sheet, { members }: Group) => {
   const width = sheet.by(920, 468);
-  return { left: sheet.by(20, 6), room: width / members.length, top: sheet.by(44, 62), low: sheet.by(410, 476) };
+  return { left: sheet.by(20, 6), room: width / members.length, top: sheet.by(122, 166), low: sheet.by(466, 508) };
 };
 
 function draw(sheet: Sheet): void {
@@ -35,34 +37,34 @@ function draw(sheet: Sheet): void {
   }
   const { members, sides, voters, needed } = group;
   const { left, room } = rowOf(sheet, group);
-  const title = { width: sheet.width - 12, lines: sheet.by(1, 2), size: sheet.by(TITLE, BODY), isBold: true };
-  sheet.add('title', text(point(sheet.width / 2, sheet.by(20, 28)), TEXT.title(members.length), title));
-  const xOf = (i: number): number => left + (i + 0.5) * room;
+  addQuestion(sheet, TEXT.question);
+  const price = priceOf(sheet, group);
+  const xOf = (one: Member): number => left + (members.indexOf(one) + 0.5) * room;
   for (const [i, side] of sides.entries()) {
     addSide(sheet, group, side, i);
-    const running = side.members.flatMap((one) => (one.view ? members.indexOf(one) : []));
-    // The wire goes around a member that is stopped.
-    const places = running.flatMap((place, n) => {
-      const [at, before] = [point(xOf(place), discY(sheet)), running[n - 1] ?? place];
-      const detour = [before + 0.6, place - 0.6].map((one) => point(xOf(one), at.y - 54));
-      return place - before > 1 ? [...detour, at] : [at];
-    });
-    const stroke = side.is === 'saves' ? ETCD : OUTLINE;
-    if (places.length > 1) sheet.lines(`wire/${i}`, line(places, { stroke, strokeWidth: 5 }));
-    for (const one of side.members) addMember(sheet, group, one, xOf(members.indexOf(one)), room, side);
+    const { leader } = side;
+    const y = discY(sheet);
+    const followers = side.members.filter((one) => one.view && one !== leader);
+    if (leader)
+      sheet.lines(
+        `wire/${i}`,
+        followers.map((one) => {
+          const way = [
+            point(xOf(leader), y - 30),
+            point(xOf(leader), y - 76),
+            point(xOf(one), y - 76),
+            point(xOf(one), y - 40),
+          ];
+          return arrow(way, side.is === 'saves' ? ETCD : OUTLINE, 4);
+        }),
+      );
+    for (const one of side.members) addMember(sheet, group, one, xOf(one), room, side, price);
   }
-  if (members.length > 1) addCut(sheet, group);
   const isStuck = sides.every(({ is }) => is === 'stuck');
-  if (members.length === 1 && !isStuck)
-    note(sheet, 'stop', point(xOf(0) + 40, discY(sheet)), TEXT.tryStop, { side: 'right', width: 180 });
-  const stopped = members.findIndex(({ view }) => view === undefined);
-  if (isStuck && stopped >= 0 && members.slice(stopped, stopped + 2).every(({ view }) => view === undefined))
-    note(sheet, 'start', point(xOf(stopped), discY(sheet) + sheet.by(72, 86)), TEXT.tryStart, {
-      side: 'below',
-      width: 150,
-      lines: 2,
-    });
-  addUsers(sheet, isStuck);
+  const isWhole = sides.length === 1 && members.every(({ view }) => view);
+  addSaving(sheet, group, price);
+  if (members.length > 1 && (!isStuck || sides.length > 1)) addCut(sheet, group, isWhole && wasTried(sheet, 'save'));
+  else if (isStuck) addUsers(sheet);
   const { leader, votes = 0 } = sides.find(({ is }) => is === 'saves') ?? {};
   if (isStuck) sheet.say(TEXT.stuckLead(needed, voters), TEXT.stuckRest);
   else if (leader === undefined) sheet.say(TEXT.electsLead, TEXT.electsRest);
@@ -82,36 +84,41 @@ function addSide(sheet: Sheet, group: Group, { votes, is }: Side, place: number)
     place === 0 ? [left, edge - gap] : [edge + gap, sheet.width - left];
   const [from, to] = between(cut);
   // The words of a small side need more room than its members.
-  const least = sheet.by(270, 190);
+  const least = sheet.by(320, 216);
   const [start, end] = between(gap === 0 ? cut : clamp(cut, least, sheet.width - least));
-  const height = sheet.by(78, 98);
-  const [x, width] = [(start + end) / 2, end - start - 12];
+  const height = sheet.by(104, 122);
+  const [x, width, y] = [(start + end) / 2, end - start - 12, low - height];
+  const { voters, needed } = group;
+  const pitch = Math.min(40, (width - 16) / voters);
+  const placeOf = (i: number) => point(x + (i - (voters - 1) / 2) * pitch, y + 25);
+  const bar = placeOf(needed - 0.5);
+  const count = TEXT.count(votes, voters);
+  const verdict = TEXT.verdict(is, needed);
   sheet.backdrop(
     `side/${place}`,
     [
-      box(rect(from, top + height + 6, to - from, low - top - height - 6), { radius: 18, fill }),
-      box(rect(start, top, end - start, height), { radius: 18, fill, stroke: ink }),
-      text(point(x, top + 24), TEXT.count(votes, group.voters, is !== 'stuck'), {
-        width,
-        size: sheet.by(TITLE, 19),
-        colour: ink,
-        isBold: true,
-      }),
-      text(point(x, top + sheet.by(55, 63)), TEXT.verdicts[is], {
+      box(rect(from, top, to - from, y - top - 6), { radius: 18, fill: group.sides.length > 1 ? fill : TRAY }),
+      box(rect(start, y, end - start, height), { radius: 18, fill, stroke: ink }),
+      Array.from({ length: voters }, (_, i) =>
+        disc(placeOf(i), pitch * 0.32, i < votes ? { fill: ETCD } : { stroke: SOFT, isDashed: true }),
+      ),
+      line([shifted(bar, 0, -19), shifted(bar, 0, 19)], { stroke: INK, strokeWidth: 4 }),
+      text(point(x, y + 58), count, { width, size: BODY, colour: ink, isBold: true }),
+      text(point(x, y + sheet.by(85, 94)), verdict, {
         width,
         lines: sheet.by(1, 2),
-        size: BODY,
+        size: sheet.by(BODY, 19),
         colour: ink,
       }),
     ],
-    { label: `${TEXT.count(votes, group.voters, is !== 'stuck')}, ${TEXT.verdicts[is]}`, term: 'etcd' },
+    { label: `${count}, ${verdict}`, term: 'etcd' },
   );
 }
 
-function addCut(sheet: Sheet, group: Group): void {
+function addCut(sheet: Sheet, group: Group, hasNote: boolean): void {
   const { members, sides, cuts } = group;
   const { left, room, top, low } = rowOf(sheet, group);
-  const y = low + 28;
+  const y = low + 42;
   const actual = sides.length > 1 ? String(sides[0]?.members.length) : NO_CUT;
   const value = sheet.choice('cut') ?? actual;
   const stops = members.map((_, i) =>
@@ -120,18 +127,18 @@ function addCut(sheet: Sheet, group: Group): void {
       : { ...point(left + (i + 1) * room, y), value: String(i + 1), label: TEXT.cutAt(i + 1, members.length - i - 1) },
   );
   const at = stops.find((one) => one.value === value) ?? point(sheet.width - 28, y);
-  const from = top + sheet.by(88, 108);
+  const [from, to] = [top, low - sheet.by(110, 128)];
   // The cut stays where it is until the reader lets go.
   if (value !== actual && value !== NO_CUT)
-    sheet.lines('cut/planned', line([point(at.x, from), shifted(at, 0, -20)], { stroke: SOFT, isDashed: true }));
+    sheet.lines('cut/planned', line([point(at.x, from), point(at.x, to)], { stroke: SOFT, isDashed: true }));
   if (actual !== NO_CUT) {
     const x = left + Number(actual) * room;
     const zigzag = Array.from({ length: 13 }, (_, i) =>
-      point(x + (i % 2 === 0 ? -1 : 1) * sheet.by(7, 2.5), from + ((y - 20 - from) * i) / 12),
+      point(x + (i % 2 === 0 ? -1 : 1) * sheet.by(7, 2.5), from + ((to - from) * i) / 12),
     );
     sheet.add('cut/line', line(zigzag, { stroke: BAD, strokeWidth: 4, radius: 0 }), { label: TEXT.cut });
   }
-  if (!sheet.canAct) return;
+  if (!sheet.canAct || (actual === NO_CUT && !wasTried(sheet, 'save'))) return;
   const addresses = members.map(({ address }) => address);
   const fault = { kind: 'partition', target: addresses.slice(0, Number(value)), to: addresses.slice(Number(value)) };
   const acts: Act[] = [
@@ -148,7 +155,7 @@ function addCut(sheet: Sheet, group: Group): void {
   ];
   draggable(sheet, 'cut', handle, { label: TEXT.cut, value, stops, acts: value === actual ? [] : acts });
   const side = at.x > sheet.width / 2 ? 'left' : 'right';
-  if (members.some(({ view }) => view === undefined)) return;
+  if (!hasNote) return;
   note(sheet, 'cut', shifted(at, side === 'left' ? -24 : 24), TEXT.tryCut, {
     side,
     width: sheet.by(340, 230),
@@ -157,7 +164,7 @@ function addCut(sheet: Sheet, group: Group): void {
 }
 
 /** Requests do not pass through etcd, so they go on without it. */
-function addUsers(sheet: Sheet, isStuck: boolean): void {
+function addUsers(sheet: Sheet): void {
   const users = mainUsers(sheet.state.users);
   const requests = users?.isAsking ? (sheet.ask('requests', { users: users.name, most: 12 }) ?? []) : [];
   const key = requests.findLast(({ pod }) => pod)?.pod;
@@ -171,7 +178,7 @@ function addUsers(sheet: Sheet, isStuck: boolean): void {
   sheet.lines('users/pipe', pipe(way, isServed ? app.colour : BAD));
   for (const request of requests) sheet.bead(request, way, app.colour);
   addPod(sheet, pod, to, 54);
-  const words = !isServed ? TEXT.notServed : isStuck ? TEXT.stillServed : TEXT.served;
+  const words = !isServed ? TEXT.notServed : TEXT.stillServed;
   sheet.add('users/verdict', [
     (isServed ? tick : cross)(shifted(to, 54), 14),
     text(shifted(to, 78), words, {
@@ -179,7 +186,7 @@ function addUsers(sheet: Sheet, isStuck: boolean): void {
       lines: sheet.by(1, 3),
       size: BODY,
       align: 'start',
-      isBold: isStuck,
+      isBold: true,
     }),
   ]);
 }

@@ -1,45 +1,45 @@
-import type { States } from '../testing/reader.ts';
+import type { Reader, States } from '../testing/reader.ts';
+
+const saved = (reader: Reader, example?: string): Reader => reader.example(example).press('save').wait(500);
+const MEMBER = 'etcd@kind-control-plane';
 
 export const STATES: States = {
-  'five members are cut into three and two': (reader) =>
-    reader.example().until(/3 of 5: a majority.*leader.*2 of 5: too few.*behind/),
-  'the cut is being dragged': (reader) =>
-    reader
-      .example()
-      .choose('cut', '2')
-      .until(/3 of 5.*2 of 5.*\d+ behind/),
+  'five members agree': (reader) => reader.example().until(/5 of 5 members(.*price 10){5}/, { withinMs: 0 }),
+  'all save a change': (reader) => saved(reader).until(/Price 11 is saved, on 5 members/),
   'the leader is cut off': (reader) =>
-    reader
-      .example()
+    saved(reader)
+      .set('cut', '3')
+      .until(/electing.*2 of 5.*fewer than 3/, { stepMs: 50 }),
+  'only the majority saves': (reader) =>
+    saved(reader)
       .set('cut', '2')
-      .until(/2 of 5: too few.*old leader.*electing/, { stepMs: 50 }),
-  'the majority elects a new leader': (reader) =>
-    reader
-      .example()
-      .set('cut', '2')
-      .wait(6_000)
-      .until(/too few.*behind.*a majority.*leader/),
+      .wait(1_000)
+      .press('save')
+      .until(/price 11.*price 11.*Price 12 is saved, on 3/, { withinMs: 5_000 }),
+  'the minority is on the right': (reader) =>
+    saved(reader)
+      .set('cut', '3')
+      .wait(2_000)
+      .press('save')
+      .until(/Price 12 is saved, on 3/, { withinMs: 5_000 }),
   'the cut heals': (reader) =>
-    reader
-      .example()
+    saved(reader)
+      .set('cut', '3')
+      .wait(9_000)
+      .press('save')
       .set('cut', 'none')
-      .until(/^(?!.*behind).*5 of 5/),
+      .until(/Price 12 is saved, on 5/),
   'three members': (reader) => reader.example('three').until(/3 of 3.*lose 1 member/),
-  'one of three is cut off': (reader) =>
-    reader
-      .example('three')
-      .set('cut', '1')
-      .wait(8_000)
-      .until(/1 of 3.*2 of 3/),
-  'one member': (reader) => reader.example('one').until(/1 of 1.*cannot lose/),
+  'one member': (reader) => saved(reader, 'one').until(/1 of 1.*cannot lose/),
   'pods serve without a majority': (reader) =>
     reader
       .example('lost')
-      .wait(20_000)
-      .until(/1 of 3: too few.*still answers/),
+      .press('save')
+      .wait(8_000)
+      .until(/1 of 3.*not saved: no majority.*still answers/),
   'a member starts again': (reader) =>
     reader
       .example('lost')
-      .press('etcd@kind-control-plane')
-      .until(/2 of 3: a majority saves.*cannot lose any/),
+      .press(MEMBER)
+      .until(/2 of 3.*can save.*cannot lose any/),
 };

@@ -1,38 +1,46 @@
-/** A member is a disc with its role, above the newest entries of its log. */
+/** A member is a disc with its role, above its own copy of a price. */
 import type { Act } from '../../../model/act.ts';
 import { shortHost } from '../../../model/short-host.ts';
-import { BAD, FAINT, hueOf, INK, INVERSE, OUTLINE, SOFT, SURFACE, TRACK, WARN } from '../../colours.ts';
-import { centre, point, type Rect, rect } from '../../geometry.ts';
-import type { Colour, TextMark } from '../../scene.ts';
+import { BAD, FAINT, hueOf, INK, INVERSE, SOFT, SURFACE, TRACK, WARN } from '../../colours.ts';
+import { centre, point } from '../../geometry.ts';
 import { doing } from '../kit/acts.ts';
 import { NOTE, WARN_SURFACE } from '../kit/colours.ts';
 import { GLYPHS } from '../kit/glyphs.ts';
 import { around, box, disc, glyph, line, shifted } from '../kit/marks.ts';
 import { badge, cross } from '../kit/shapes.ts';
 import type { Sheet } from '../kit/sheet.ts';
-import { text } from '../kit/type.ts';
+import { TITLE, text } from '../kit/type.ts';
 import type { Group, Member, Side } from './members.ts';
+import type { Price } from './price.ts';
 import { TEXT } from './text.ts';
 
 export const ETCD = hueOf('etcd');
-export const discY = (sheet: Sheet): number => sheet.by(200, 236);
+export const discY = (sheet: Sheet): number => sheet.by(222, 256);
 
-const BLOCKS = 5;
 /** A follower hears of a commit a moment after its leader, which does not make it behind. */
 const USUAL_LAG = 2;
 
-function roleOf({ view }: Member, { newest }: Group, side: Side): keyof typeof TEXT.roles {
+function roleOf({ view }: Member, { newest, sides }: Group, side: Side): keyof typeof TEXT.roles {
   if (view === undefined) return 'stopped';
   const { role, log, term, commit = 0, leader } = view;
   if (role === 'leader' && (side.is === 'stuck' || side.leader?.view !== view)) return 'oldLeader';
   if (role === 'leader') return log.some(({ kind }) => kind === 'empty') && term > 2 ? 'newLeader' : 'leader';
   if (role === 'joining' || role === 'learner') return 'joining';
+  if (side.is === 'stuck' && sides.length > 1) return 'cutOff';
   if (newest - commit > USUAL_LAG) return 'behind';
   if (role !== 'follower' || !leader) return 'candidate';
   return side.is === 'saves' ? 'follower' : 'waits';
 }
 
-export function addMember(sheet: Sheet, group: Group, member: Member, x: number, room: number, side: Side): void {
+export function addMember(
+  sheet: Sheet,
+  group: Group,
+  member: Member,
+  x: number,
+  room: number,
+  side: Side,
+  price: Price,
+): void {
   const { address, host, view } = member;
   const role = roleOf(member, group, side);
   const isLed = side.is === 'saves';
@@ -79,50 +87,37 @@ export function addMember(sheet: Sheet, group: Group, member: Member, x: number,
       ...{ area: around(at, 2 * radius), label: sheet.canAct ? `${label}. ${hint}` : label, tooltip: label },
       ...{
         selects: { type: 'component', address },
-        action: acts.length > 0 ? doing(acts, view ? 'stop' : 'start') : undefined,
+        action: acts.length > 0 ? doing(acts, 'stop') : undefined,
       },
     },
   );
-  if (room >= 90)
+  if (room >= 130)
     sheet.add(
       `role/${address}`,
-      text(shifted(at, 0, radius + sheet.by(18, 28)), TEXT.roles[role], {
-        width: room - sheet.by(26, 8),
-        lines: sheet.by(1, 2),
+      text(shifted(at, 0, radius + 18), TEXT.roles[role], {
+        width: room - sheet.by(26, 12),
+        isName: true,
         colour,
         isBold: role !== 'follower',
       }),
     );
-  addLog(sheet, group, member, x, Math.min(150, room - sheet.by(34, 22)));
-}
-
-/** New entries come in at the top. A member that is behind lacks the upper one, and one that is stopped keeps its own. */
-function addLog(sheet: Sheet, { newest }: Group, { address, view }: Member, x: number, width: number): void {
-  const { commit = 0, lastIndex = 0 } = view ?? {};
-  const [top, step] = sheet.by([274, 25], [326, 28]);
-  const blockAt = (row: number): Rect => rect(x - width / 2, top + row * step, width, step - 3);
-  const wordsIn = (area: Rect, words: string, colour: Colour): TextMark[] =>
-    text(centre(area), words, { width: width - 2, isBold: true, colour }).filter(({ whole }) => whole === undefined);
-  if (view === undefined) {
-    const blocks = Array.from({ length: BLOCKS }, (_, row) => box(blockAt(row), { radius: 6, fill: OUTLINE }));
-    sheet.backdrop(`log/${address}`, [blocks, wordsIn(blockAt(BLOCKS - 1), TEXT.kept, INK)], { label: TEXT.kept });
-    return;
-  }
-  const missing = Number(newest - commit > USUAL_LAG);
-  const marks = Array.from({ length: BLOCKS }, (_, row) => {
-    const area = blockAt(row);
-    if (row < missing)
-      return [
-        box(area, { radius: 6, stroke: WARN, strokeWidth: 2, isDashed: true }),
-        wordsIn(area, TEXT.missing(newest - commit), WARN),
-      ];
-    const isWaiting = row === 0 && lastIndex - commit > USUAL_LAG;
-    const index = String(isWaiting ? lastIndex : commit);
-    const number = text(point(x, area.y + area.height / 2), width >= 150 ? TEXT.change(index) : `#${index}`, {
-      ...{ width: width - 2, isBold: true, isName: true, colour: isWaiting ? WARN : INVERSE },
-    });
-    const paint = isWaiting ? { fill: WARN_SURFACE, stroke: WARN } : { fill: ETCD };
-    return [box(area, { radius: 6, ...paint }), row === missing && width >= 66 && number];
-  });
-  sheet.add(`log/${address}`, marks, { label: TEXT.log(commit, newest - commit) });
+  const value = price.copies[address];
+  if (view === undefined || price.newest === 0) return;
+  const isOld = value !== price.newest;
+  const copy = around(shifted(at, 0, radius + sheet.by(58, 56)), Math.min(140, room - 14), 46);
+  const words = room > 130 ? TEXT.price(String(value ?? '–')) : String(value ?? '–');
+  sheet.add(
+    `copy/${address}`,
+    [
+      box(copy, { radius: 10, ...(isOld ? { fill: WARN_SURFACE, stroke: WARN, isDashed: true } : { fill: ETCD }) }),
+      text(centre(copy), words, {
+        width: copy.width - 6,
+        size: TITLE,
+        isBold: true,
+        isName: true,
+        colour: isOld ? WARN : INVERSE,
+      }),
+    ],
+    { label: TEXT.price(String(value ?? '–')) },
+  );
 }

@@ -1,26 +1,31 @@
 /** The desired number, and the controller with the arrows of its loop. */
 import { traitsOf } from '../../../model/kinds.ts';
 import { keyOfObject } from '../../apps.ts';
-import { BAD, GOOD, INK, INVERSE, OUTLINE, SOFT } from '../../colours.ts';
+import { BAD, GOOD, INK, INVERSE, mix, OUTLINE, SOFT, SURFACE } from '../../colours.ts';
 import { type Point, point, rect } from '../../geometry.ts';
 import { doing, scale } from '../kit/acts.ts';
 import { CONTROLLER } from '../kit/colours.ts';
 import { button } from '../kit/controls.ts';
 import { GLYPHS } from '../kit/glyphs.ts';
-import { arrow, glyph } from '../kit/marks.ts';
+import { around, arrow, box, glyph } from '../kit/marks.ts';
 import { part } from '../kit/shapes.ts';
 import type { Sheet } from '../kit/sheet.ts';
 import { TITLE, text } from '../kit/type.ts';
 import type { Loop } from './loop.ts';
 import { TEXT } from './text.ts';
 
-export function addDesired(sheet: Sheet, { object, comparison }: Loop): void {
+export function addDesired(sheet: Sheet, { object, comparison, isUpdating }: Loop): void {
   const { desired, of = 'pods' } = comparison ?? {};
   const isScaled = traitsOf(object.kind).pods === 'replicas';
   // Nobody asks for a number of endpoints: it follows from the pods that the Service selects.
   const [heading, unit] =
     of === 'endpoints' ? [TEXT.matching, 'pods' as const] : [isScaled ? TEXT.youWant : TEXT.wanted, of];
   const style = { width: sheet.by(216, 128), size: TITLE, colour: SOFT, isBold: true, lines: 2 };
+  if (object.kind === 'Deployment' && !isUpdating && !sheet.isNarrow)
+    sheet.backdrop('replica-set', [
+      box(rect(6, 56, 220, 286), { radius: 24, fill: mix(CONTROLLER, 6, SURFACE), stroke: CONTROLLER }),
+      text(point(116, 36), TEXT.stored, { width: 228, isBold: true, colour: CONTROLLER }),
+    ]);
   sheet.add('desired', [
     text(sheet.by(point(116, 84), point(66, 44)), heading, style),
     text(sheet.by(point(116, 166), point(174, 44)), `${desired ?? '?'}`, {
@@ -56,6 +61,23 @@ export function addNoController(sheet: Sheet): void {
   );
   const style = { width: sheet.by(210, 440), size: TITLE, colour: SOFT, isBold: true, lines: sheet.by(5, 2) };
   sheet.add('desired', text(sheet.by(point(116, 200), point(240, 60)), TEXT.byHand, style));
+}
+
+const MOST_COUNTED = 12;
+
+/** The pods as the controller counted them before it acted: a missing one is a gap, and an extra one is red. */
+function addGap(sheet: Sheet, desired: number, counted: number): void {
+  const count = Math.max(desired, counted);
+  if (count > MOST_COUNTED) return;
+  const pitch = Math.min(44, 196 / count);
+  const paintOf = (i: number) =>
+    i >= counted ? { stroke: BAD, isDashed: true } : { fill: i >= desired ? BAD : CONTROLLER };
+  sheet.add(
+    'gap',
+    Array.from({ length: count }, (_, i) =>
+      box(around(point(516 + (i + 0.5) * pitch, 386), pitch * 0.8), { radius: pitch * 0.2, ...paintOf(i) }),
+    ),
+  );
 }
 
 export function addController(sheet: Sheet, loop: Loop): void {
@@ -99,7 +121,7 @@ export function addController(sheet: Sheet, loop: Loop): void {
   );
   if (isDown || comparison === undefined) return;
   const style = { size: TITLE, colour: CONTROLLER, isBold: true, align: 'start', lines: 2 } as const;
-  const counted = correction ? TEXT.countsNow(comparison.actual) : TEXT.counts(comparison.actual);
+  const counted = correction ? TEXT.counted(correction.counted) : TEXT.counts(comparison.actual);
   const did = correction
     ? TEXT.did[correction.did](Math.abs(comparison.desired - correction.counted), correction.pods.length)
     : isIdle
@@ -107,6 +129,7 @@ export function addController(sheet: Sheet, loop: Loop): void {
       : loop.isUpdating
         ? TEXT.updating
         : TEXT.notYet;
+  if (correction && !sheet.isNarrow) addGap(sheet, comparison.desired, correction.counted);
   sheet.add(
     'wants',
     text(sheet.by(point(130, 386), point(192, 102)), TEXT.wants(comparison.desired), {
@@ -117,7 +140,7 @@ export function addController(sheet: Sheet, loop: Loop): void {
   );
   sheet.add(
     'counts',
-    text(sheet.by(point(346, 386), point(66, 250)), counted, { ...style, width: sheet.by(300, 176), lines: 1 }),
+    text(sheet.by(point(346, 386), point(66, 250)), counted, { ...style, width: sheet.by(170, 176), lines: 1 }),
   );
   sheet.add(
     'does',

@@ -28,7 +28,7 @@ function draw(sheet: Sheet): void {
   const key = keyOfObject(object);
   // A Service does not contain what its controller counts.
   const { of = 'pods', actual = 0 } = loop.comparison ?? {};
-  const owner = object.kind === 'Deployment' && !loop.isUpdating ? TEXT.ofDeployment : object.kind;
+  const owner = object.kind === 'Deployment' ? TEXT.ofDeployment : object.kind;
   const [kind, name] = loop.app ? [owner, object.metadata.name] : [TEXT.actual, TEXT.units[of](actual)];
   sheet.backdrop(`group/${key}`, grouping(groupOf(sheet), kind, name), {
     ...{ label: `${object.kind} ${object.metadata.name}`, selects: { type: 'object', key } },

@@ -8,7 +8,7 @@ export const STATES: States = {
       .example()
       .press(/^Delete pod/)
       .wait(2_000)
-      .until(/now counts 3.*1 was missing, so it created 1/),
+      .until(/counted 2.*1 was missing, so it created 1/),
   'and the controller rests again': (reader) =>
     reader
       .example()
@@ -20,12 +20,12 @@ export const STATES: States = {
       .example()
       .press('more-pods')
       .wait(4_000)
-      .until(/wants 4.*now counts 4.*created 1/),
+      .until(/wants 4.*counted 3.*created 1/),
   'scaling down': (reader) =>
     reader
       .example()
       .press('fewer')
-      .until(/now counts 2.*1 was extra, so it deleted 1/),
+      .until(/counted 3.*1 was extra, so it deleted 1/),
   'a crashed container': (reader) =>
     reader
       .example()

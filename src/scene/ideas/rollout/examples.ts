@@ -11,32 +11,27 @@ export function setImage(tag: string, key = 'Deployment/default/shop', name = 's
   return patch(key, changes, 'strategic', `kubectl set image ${targetOf(refOf(key))} ${name}=${image}`);
 }
 
-const CAREFUL = { ...readyAfter(3), lifecycle: { preStop: { sleep: { seconds: 2 } } } };
+const CAREFUL = { ...readyAfter(2), lifecycle: { preStop: { sleep: { seconds: 2 } } } };
 const ONE_BY_ONE = { rollingUpdate: { maxSurge: 1, maxUnavailable: 0 } };
 const USERS = { act: 'ask', users: { to: 'Service/default/shop', via: 'kind-control-plane', perSecond: 4 } } as const;
 
 function example(
   name: keyof typeof TEXT.examples,
   strategy: object,
-  tag: string,
-  waitMs: number,
-  container: object = CAREFUL,
+  container: object,
+  ...then: Example['steps']
 ): Example {
   const shop = apply(
     workload('shop', { replicas: 4, container, spec: { strategy } }),
     service('shop', { type: 'NodePort' }),
   );
-  return {
-    name,
-    title: TEXT.examples[name],
-    steps: [shop, UNTIL_READY, USERS, { waitMs: 3_000 }, setImage(tag), { waitMs }],
-  };
+  return { name, title: TEXT.examples[name], steps: [shop, UNTIL_READY, USERS, { waitMs: 3_000 }, ...then] };
 }
 
 export const EXAMPLES: readonly Example[] = [
-  example('careful', ONE_BY_ONE, '1.1', 7_500),
-  example('usual', {}, '1.1', 2_000),
-  example('stuck', ONE_BY_ONE, '3.0', 10_000),
-  example('recreate', { type: 'Recreate' }, '1.1', 4_000, readyAfter(3)),
-  example('lost', ONE_BY_ONE, '2.0', 4_000, {}),
+  example('careful', ONE_BY_ONE, CAREFUL),
+  example('usual', {}, CAREFUL),
+  example('stuck', ONE_BY_ONE, CAREFUL, setImage('3.0'), { waitMs: 10_000 }),
+  example('recreate', { type: 'Recreate' }, readyAfter(3)),
+  example('lost', ONE_BY_ONE, {}, setImage('2.0'), { waitMs: 1_000 }),
 ];

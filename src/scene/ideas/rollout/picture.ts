@@ -1,128 +1,132 @@
 /** A rolling update replaces pods a few at a time, and goes on only when the new ones are ready. */
 import type { Act } from '../../../model/act.ts';
 import type { Deployment } from '../../../model/api/generated/types.ts';
-import type { Rollout } from '../../../model/pictures/workloads.ts';
+import type { Rollout, RolloutStep } from '../../../model/pictures/workloads.ts';
 import type { App } from '../../apps.ts';
 import { BAD, GOOD, INK } from '../../colours.ts';
-import { bottom, centre, point, right } from '../../geometry.ts';
+import { point, rect, right } from '../../geometry.ts';
 import { doing } from '../kit/acts.ts';
-import { button, note } from '../kit/controls.ts';
-import { pill } from '../kit/shapes.ts';
+import { button, note, segments, wasTried } from '../kit/controls.ts';
+import { addQuestion } from '../kit/question.ts';
 import type { Picture, Sheet } from '../kit/sheet.ts';
 import { appSubject } from '../kit/subjects.ts';
-import { TITLE, text } from '../kit/type.ts';
+import { BODY, text } from '../kit/type.ts';
 import { rollout as rolloutCommand } from '../kit/workloads.ts';
-import { addColumns, addRequests, type Chart, chartOf } from './chart.ts';
 import { EXAMPLES, setImage } from './examples.ts';
-import { addLimits } from './limits.ts';
-import { type Phase, phaseOf, tilesOf } from './progress.ts';
+import { addDeployment } from './limits.ts';
+import { type Phase, phaseOf, tilesOf, total } from './progress.ts';
+import { addRows } from './rows.ts';
 import { TEXT } from './text.ts';
 
 export const picture: Picture = { draw, speed: 1, examples: EXAMPLES };
 
+const OTHER_KINDS = ['StatefulSet', 'DaemonSet'];
+const BROKEN = '3.0';
+
 function draw(sheet: Sheet): void {
-  const app = appSubject(
-    sheet,
-    TEXT.lack,
-    ({ object, revisions }) => object.kind === 'Deployment' && 1 + revisions.length,
+  const app = appSubject(sheet, TEXT.lack, ({ object: { kind }, revisions }) =>
+    kind === 'Deployment' ? 2 + revisions.length : OTHER_KINDS.includes(kind),
   );
   if (app === undefined) return;
+  const { namespace = '', name } = app.object.metadata;
+  if (app.object.kind !== 'Deployment') {
+    sheet.lacks(TEXT.otherKind(app.object.kind, name));
+    return;
+  }
   const deployment = app.object as Deployment;
-  const { namespace = '', name } = deployment.metadata;
   const users = sheet.state.users.findLast(
     ({ service, isScript }) => !isScript && sheet.apps.of(service) === app,
   )?.name;
+  addQuestion(sheet, TEXT.question);
   const rollout = sheet.ask('rollout', { namespace, name, users });
-  if (!rollout) {
-    addHeadline(sheet, TEXT.head.idle(name), INK);
+  if (!rollout || rollout.versions.length === 0) {
     sheet.say(TEXT.say.idle);
     return;
   }
   const phase = phaseOf(deployment, rollout);
-  const isOver = phase === 'idle' || phase === 'done';
   const tiles = tilesOf(app, rollout);
-  const chart = chartOf(sheet, rollout.steps, !isOver);
-  addColumns(sheet, chart, tiles, rollout.wanted, !isOver);
-  addRequests(sheet, chart);
-  addLimits(sheet, chart, deployment, isOver ? [updateOf(app)] : []);
+  addRows(sheet, app, rollout, tiles, users);
+  const [words, colour] = describe(sheet, deployment, rollout, phase, tiles[rollout.wanted]?.word ?? '');
+  const next = phase === 'done' ? [updateOf(app)] : [];
+  addDeployment(sheet, deployment, rollout.steps.at(-1) as RolloutStep, { phase, words, colour, next });
   addControls(sheet, app, phase, rollout);
-  describe(sheet, deployment, rollout, phase, chart, tiles[rollout.wanted]?.word ?? '');
 }
 
-const imageOf = ({ object }: App): string => (object as Deployment).spec.template.spec?.containers[0]?.image ?? '';
-const isShop = (app: App): boolean => imageOf(app).startsWith('orrery/shop:');
+const containerOf = ({ object }: App) => (object as Deployment).spec.template.spec?.containers[0];
 
 /** Only the shop has versions that the picture knows. Any other app gets new pods of the same image. */
-const updateOf = (app: App): Act =>
-  isShop(app) ? shopVersion(app, imageOf(app).endsWith(':1.1') ? '1.0' : '1.1') : rolloutCommand('restart', app.key);
+const shopTag = (app: App): string | undefined => /^orrery\/shop:(.+)/.exec(containerOf(app)?.image ?? '')?.[1];
 
-const shopVersion = ({ key, object }: App, tag: string): Act =>
-  setImage(tag, key, (object as Deployment).spec.template.spec?.containers[0]?.name);
+const updateOf = (app: App): Act =>
+  shopTag(app)
+    ? setImage(shopTag(app) === '1.1' ? '1.0' : '1.1', app.key, containerOf(app)?.name)
+    : rolloutCommand('restart', app.key);
 
 function addControls(sheet: Sheet, app: App, phase: Phase, { versions }: Rollout): void {
-  const [y, align] = [sheet.by(514, 586), 'start'] as const;
+  if (!sheet.canAct) return;
+  const [own, y] = [shopTag(app), 78];
   const isStuck = phase === 'stuck' || phase === 'overdue';
-  const update = button(sheet, 'update', point(sheet.by(262, 4), y), TEXT.update, doing(updateOf(app), 'update'), {
-    align,
-    isPrimary: phase === 'idle',
-  });
-  const undoing = doing(rolloutCommand('undo', app.key), 'undo');
-  const undo =
-    versions.length > 1
-      ? button(sheet, 'undo', point(right(update) + 8, y), TEXT.undo, undoing, { align, isPrimary: isStuck })
-      : update;
-  const breaking = doing(shopVersion(app, '3.0'), 'break');
-  const broken = isShop(app)
-    ? button(sheet, 'break', point(right(undo) + 8, y), TEXT.broken, breaking, { align })
-    : undefined;
-  const [name, target, words] =
-    phase === 'idle' ? ['update', update, TEXT.tryUpdate] : phase === 'done' ? ['break', broken, TEXT.tryBroken] : [];
-  if (name === undefined || target === undefined || words === undefined) return;
-  const side = sheet.by(name === 'update' ? 'left' : 'right', 'below');
-  const at = sheet.by(point(side === 'left' ? target.x : right(target), y), point(centre(target).x, bottom(target)));
-  note(sheet, name, at, words, { side, width: sheet.by(side === 'left' ? 250 : 944 - at.x, 300) });
+  let end: number;
+  if (own === undefined) {
+    const options = { align: 'start', isPrimary: phase === 'idle' } as const;
+    end = right(button(sheet, 'update', point(8, y), TEXT.update, doing(updateOf(app), 'update'), options));
+  } else {
+    const area = rect(sheet.by(120, 6), y - 25, sheet.by(400, 320), 50);
+    end = right(area);
+    if (!sheet.isNarrow)
+      sheet.add(
+        'version-name',
+        text(point(8, y), TEXT.version, { width: 106, size: BODY, isBold: true, align: 'start' }),
+      );
+    const all = ['1.0', '1.1', BROKEN].map((tag) => ({
+      ...{ id: tag, caption: tag === BROKEN ? TEXT.broken(tag) : ` ${tag} `, isChosen: tag === own },
+      action: doing(setImage(tag, app.key, containerOf(app)?.name), tag === BROKEN ? 'break' : 'update'),
+    }));
+    segments(sheet, 'version', area, all);
+  }
+  if (versions.length > 1 && (isStuck || own === undefined)) {
+    const undoing = doing(rolloutCommand('undo', app.key));
+    button(sheet, 'undo', point(end + 8, y), TEXT.undo, undoing, { align: 'start', isPrimary: isStuck, width: 144 });
+    return;
+  }
+  const [at, side] = sheet.by([point(end + 2, y), 'right'] as const, [point(end / 2, y + 25), 'below'] as const);
+  if (phase === 'idle') note(sheet, 'update', at, own ? TEXT.tryVersion : TEXT.tryUpdate, { side, width: 420 });
+  else if (phase !== 'done' || sheet.isNarrow) return;
+  else if (own && !wasTried(sheet, 'break')) note(sheet, 'break', at, TEXT.tryBroken, { side, width: 420 });
 }
 
-function addHeadline(sheet: Sheet, words: string, colour: string): void {
-  const style = { width: sheet.width - 16, size: TITLE, isBold: true, lines: sheet.by(1, 2), colour, isName: true };
-  sheet.add('headline', text(point(sheet.width / 2, sheet.by(24, 36)), words, style));
-}
-
+/** Says the sentence, and returns what the Deployment is doing with its colour. */
 function describe(
   sheet: Sheet,
-  { metadata, spec }: Deployment,
-  { steps }: Rollout,
+  { spec }: Deployment,
+  { steps, wanted }: Rollout,
   phase: Phase,
-  chart: Chart,
   version: string,
-): void {
+): [string, string] {
   const { head, say } = TEXT;
-  const isRecreate = spec.strategy?.type === 'Recreate';
   const hasLost = steps.slice(1).some(({ failed }) => failed > 0);
   const hasProbe = spec.template.spec?.containers.some(({ readinessProbe }) => readinessProbe);
   if (phase === 'stuck' || phase === 'overdue') {
-    addHeadline(sheet, head.stuck(version), BAD);
     sheet.say(say.stuck(version), phase === 'overdue' ? say.overdue : say.noRollback);
-    const from = (chart.columns.at(-1)?.x ?? 0) + chart.pitch / 2 + 6;
-    const width = right(chart.area) - chart.pitch - 6 - from;
-    const at = point(from + width / 2, bottom(chart.area) - 70);
-    if (width > 180)
-      sheet.add('stuck', pill(at, TEXT.noRollback, { width: Math.min(width, 210), lines: 4, tone: 'bad' }), {
-        layer: 'control',
-      });
-  } else if (phase === 'idle' || phase === 'paused') {
-    addHeadline(sheet, head[phase](metadata.name), INK);
-    sheet.say(say[phase]);
-  } else if (isRecreate) {
-    addHeadline(sheet, head.recreate, hasLost ? BAD : INK);
-    sheet.say(say.recreate);
-  } else if (hasLost && !hasProbe) {
-    addHeadline(sheet, head.noProbe, BAD);
-    sheet.say(say.lost, say.noProbe);
-  } else {
-    const rolling = steps.some(({ maxUnavailable }) => maxUnavailable > 0) ? head.eager : head.rolling;
-    const done = steps.length < 4 ? head.all : head.done;
-    addHeadline(sheet, (phase === 'done' ? done : rolling)(version), phase === 'done' && !hasLost ? GOOD : INK);
-    sheet.say(say[phase](version), hasLost ? say.lost : say.rule);
+    return [head.stuck(version), BAD];
   }
+  if (phase === 'idle' || phase === 'paused') {
+    sheet.say(say[phase]);
+    return [phase === 'idle' ? head.idle(spec.replicas ?? 1) : head.paused, INK];
+  }
+  if (spec.strategy?.type === 'Recreate') {
+    sheet.say(say.recreate);
+    return [head.recreate, hasLost ? BAD : INK];
+  }
+  if (hasLost && !hasProbe) {
+    sheet.say(say.lost, say.noProbe);
+    return [head.noProbe, BAD];
+  }
+  sheet.say(say[phase](version), hasLost ? say.lost : say.rule);
+  const now = steps.at(-1) as RolloutStep;
+  const { ready = 0, starting = 0 } = now.pods[wanted] ?? {};
+  const isBlocked = starting > 0 && total(now) > ready + starting;
+  if (phase === 'rolling') return [isBlocked ? head.blocked : head.rolling, INK];
+  const seconds = Math.round(((steps.at(-1)?.at ?? 0) - (steps[0]?.at ?? 0)) / 1000);
+  return [head.done(version, seconds), GOOD];
 }

@@ -35,14 +35,3 @@ export function tilesOf(app: App, { versions, steps, wanted }: Rollout): Tile[] 
     word: areDistinct ? tags[i] : `#${revision}`,
   }));
 }
-
-/** At most so many steps, with the first and the last. Each also counts the requests of those that it stands for. */
-export function thinned(steps: readonly RolloutStep[], most: number): RolloutStep[] {
-  if (steps.length <= most) return [...steps];
-  const places = Array.from({ length: most }, (_, i) => Math.round((i * (steps.length - 1)) / (most - 1)));
-  return places.map((place, i) => {
-    const own = steps.slice((places[i - 1] ?? -1) + 1, place + 1);
-    const sum = (name: 'requests' | 'failed'): number => own.reduce((all, step) => all + step[name], 0);
-    return { ...(steps[place] as RolloutStep), requests: sum('requests'), failed: sum('failed') };
-  });
-}

@@ -1,21 +1,13 @@
 import type { Act } from '../../../model/act.ts';
 import type { Example } from '../../scene.ts';
-import { patch } from '../kit/acts.ts';
 import { apply, service, type WorkloadOptions, workload } from '../kit/examples.ts';
 import { readyAfter } from '../kit/workloads.ts';
 import { TEXT } from './text.ts';
 
-export const PAUSE = { preStop: { sleep: { seconds: 2 } } };
-
-/** They stop after a while, because the engine remembers only the latest requests, and the earlier pod's must be among them. */
 export const visitors = (to: string, from: string): Act => ({
   act: 'ask',
-  users: { name: 'visitors', to, from, perSecond: 14, times: 280 },
+  users: { name: 'visitors', to, from, perSecond: 10 },
 });
-
-const VISITORS = visitors('Service/default/shop', 'kind-control-plane');
-const changed = (container: object): Act =>
-  patch('Deployment/default/shop', { spec: { template: { spec: { containers: [{ name: 'shop', ...container }] } } } });
 
 const SLOW_IMAGE = {
   ...{ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'orrery-images' } },
@@ -24,28 +16,11 @@ const SLOW_IMAGE = {
   },
 };
 
-/** The change starts a rollout, in which the first pod still ends as it was defined. */
-function example(
-  name: keyof typeof TEXT.examples,
-  options: WorkloadOptions,
-  change: object,
-  ...before: readonly object[]
-): Example {
-  const shop = apply(...before, workload('shop', { container: readyAfter(2), ...options }), service('shop'));
-  return {
-    name,
-    title: TEXT.examples[name],
-    steps: [
-      shop,
-      { waitMs: 60_000 },
-      VISITORS,
-      { waitMs: 3_000 },
-      changed(change),
-      { waitMs: 17_000 },
-      VISITORS,
-      { waitMs: 2_000 },
-    ],
-  };
+function example(name: keyof typeof TEXT.examples, options: WorkloadOptions, ...before: readonly object[]): Example {
+  const shop = apply(...before, workload('shop', { container: readyAfter(1), ...options }), service('shop'));
+  const steps = [shop, { waitMs: 60_000 }, visitors('Service/default/shop', 'kind-control-plane'), { waitMs: 5_000 }];
+  // With one worker, the new pod does not wait for its image.
+  return { name, title: TEXT.examples[name], steps, cluster: { workers: 1 } };
 }
 
 /** As a container's first process, this server has no handler for SIGTERM. */
@@ -59,7 +34,7 @@ const DEAF = {
 };
 
 export const EXAMPLES: readonly Example[] = [
-  example('lost', {}, { lifecycle: PAUSE }),
-  example('slow', { image: 'slow-shop:1' }, { lifecycle: PAUSE }, SLOW_IMAGE),
-  { ...example('killed', DEAF, { env: [{ name: 'RELEASE', value: '2' }] }), cluster: { workers: 1 } },
+  example('lost', {}),
+  example('slow', { image: 'slow-shop:1' }, SLOW_IMAGE),
+  example('killed', DEAF),
 ];

@@ -1,24 +1,28 @@
-/** A deleted pod's app stops while requests are still sent to it, unless it waits. Two pods' ends are compared. */
-import type { Act } from '../../../model/act.ts';
-import type { Container, Deployment, Service } from '../../../model/api/generated/types.ts';
+/** A deleted pod's app stops while requests are still sent to it, unless it waits. */
+import type { Deployment, Service } from '../../../model/api/generated/types.ts';
 import { objectsOf } from '../../../model/cluster-state.ts';
 import { traitsOf } from '../../../model/kinds.ts';
+import { servingContainer } from '../../../model/pictures/serving-container.ts';
 import type { Shutdown } from '../../../model/pictures/workloads.ts';
 import { type App, keyOfObject, selects, templateOf } from '../../apps.ts';
-import { SOFT } from '../../colours.ts';
-import { centre, point, rect, right } from '../../geometry.ts';
-import { doing, patch, remove } from '../kit/acts.ts';
-import { button, note, toggle } from '../kit/controls.ts';
-import { workersOf } from '../kit/nodes.ts';
+import { BAD, GOOD, OUTLINE, SOFT } from '../../colours.ts';
+import { point } from '../../geometry.ts';
+import { wasTried } from '../kit/controls.ts';
+import { GLYPHS } from '../kit/glyphs.ts';
+import { around, box, glyph, shifted } from '../kit/marks.ts';
+import { addQuestion } from '../kit/question.ts';
 import type { Picture, Sheet } from '../kit/sheet.ts';
 import { appSubject } from '../kit/subjects.ts';
-import { BODY, text } from '../kit/type.ts';
-import { isActive, rollout } from '../kit/workloads.ts';
-import { EXAMPLES, PAUSE, visitors } from './examples.ts';
-import { addPanel, lostOf, seconds } from './panel.ts';
+import { BODY, HUGE, TITLE, text } from '../kit/type.ts';
+import { isActive } from '../kit/workloads.ts';
+import { addReplace, addWait, sleepOf } from './controls.ts';
+import { EXAMPLES } from './examples.ts';
+import { addPanel, lostOf, seconds, timelineOf } from './panel.ts';
 import { TEXT } from './text.ts';
 
 export const picture: Picture = { draw, speed: 1, examples: EXAMPLES };
+
+const RECENT_MS = 30_000;
 
 function draw(sheet: Sheet): void {
   const services = objectsOf<Service>(sheet.state, sheet.state.keysOfKind('Service'));
@@ -34,81 +38,81 @@ function draw(sheet: Sheet): void {
   const labels = templateOf(app.object)?.metadata?.labels ?? {};
   const all =
     sheet.ask('shutdowns', { namespace, prefix: name.slice(0, 52), labels, service: service?.metadata.name }) ?? [];
-  const last = all.at(-1);
-  const earlier = all.findLast(({ hasPreStop }) => hasPreStop !== last?.hasPreStop) ?? all.at(-2);
-  const shown = [earlier, last].filter((one) => one !== undefined);
-  const lengthMs = lengthOf(shown, sheet.state.now);
-  const panelAt = (i: number) => ({
-    ...{ index: i, lengthMs, colour: app.colour, hasService: service !== undefined },
-    area: sheet.by(rect(2, 2 + i * 240, 956, 228), rect(2, 2 + i * 258, 476, 250)),
-  });
-  for (const [i, one] of shown.entries()) addPanel(sheet, panelAt(i), titleOf(one), one);
-  const next = app.pods.find(isActive);
-  if (shown.length < 2 && next !== undefined) {
-    const panel = panelAt(shown.length);
-    const answered = (sheet.ask('requests', { pod: keyOfObject(next), most: 40 }) ?? []).filter(
-      ({ end }) => end === 'answered',
-    );
-    const requests = answered.map(({ sentAt }) => ({ sentAt, endedAt: sentAt, isLost: false }));
-    addPanel(sheet, panel, TEXT.next(hasPause(next.spec.containers[0])), undefined, requests);
-    const at = point(right(panel.area) - sheet.by(280, 165), centre(panel.area).y + 26);
-    const isReplacing = app.pods.filter(isActive).length > ((app.object as Deployment).spec.replicas ?? Infinity);
-    if (service)
-      sheet.add(
-        'question',
-        text(at, isReplacing ? TEXT.starting : TEXT.question, {
-          width: sheet.by(480, 280),
-          size: BODY,
-          colour: SOFT,
-          lines: 3,
-        }),
-      );
-  } else if (shown.length === 0) sheet.lacks(TEXT.noPod(name));
-  addControls(sheet, app, service);
-  describe(sheet, last);
-}
-
-const hasPause = (container: Container | undefined): boolean => container?.lifecycle?.preStop !== undefined;
-
-function titleOf({ hasPreStop, wasKilled, deletedAt, exitedAt = Infinity }: Shutdown): string {
-  if (wasKilled) return TEXT.titles.killed;
-  if (hasPreStop) return TEXT.titles.pause;
-  return exitedAt - deletedAt < 500 ? TEXT.titles.plain : TEXT.titles.stopping;
+  const container = servingContainer(templateOf(app.object)?.spec.containers ?? [], service?.spec);
+  const pods = app.pods.filter(isActive);
+  const isReplacing = pods.length > ((app.object as Deployment).spec?.replicas ?? Infinity);
+  // The engine forgets old requests, and a pod without them would seem to have lost none.
+  const known = all.filter(
+    ({ deletedAt, requests }) =>
+      sheet.state.now - deletedAt < RECENT_MS || requests.some(({ sentAt }) => sentAt < deletedAt),
+  );
+  const latest = known.at(-1);
+  // After the reader's change, a pod with the earlier setting ends first.
+  const isOutdated =
+    wasTried(sheet, 'wait') && latest !== undefined && latest.sleepSeconds !== sleepOf(container) && !latest.wasKilled;
+  const shown = isOutdated || (isReplacing && latest?.exitedAt !== undefined) ? undefined : latest;
+  const [next] = pods;
+  if (shown === undefined && next === undefined) {
+    sheet.lacks(TEXT.noPod(name));
+    return;
+  }
+  addQuestion(sheet, TEXT.question);
+  const timeline = timelineOf(sheet, lengthOf(shown, sheet.state.now));
+  if (shown) addPanel(sheet, timeline, app, shown.endpoint !== undefined, shown);
+  else if (next) {
+    const requests = (sheet.ask('requests', { pod: keyOfObject(next), most: 40 }) ?? [])
+      .filter(({ end }) => end === 'answered')
+      .map(({ sentAt }) => ({ sentAt, endedAt: sentAt, isLost: false }));
+    addPanel(sheet, timeline, app, service !== undefined, undefined, requests);
+    const [from, words] = [timeline.xOf(0) + 20, isOutdated ? TEXT.preparing : isReplacing ? TEXT.starting : ''];
+    const at = point((from + timeline.end) / 2, (timeline.routingY + timeline.appY) / 2);
+    const future = around(at, timeline.end - from, timeline.appY - timeline.routingY + 56);
+    sheet.add('next', [
+      box(future, { radius: 18, stroke: OUTLINE, isDashed: true }),
+      words === ''
+        ? glyph(at, GLYPHS.question, 90, OUTLINE)
+        : text(at, words, { width: future.width - 20, size: TITLE, colour: SOFT, lines: 3 }),
+    ]);
+  }
+  const setting = shown ? shown.sleepSeconds : sleepOf(container);
+  const place = known.findLastIndex(({ sleepSeconds }) => sleepSeconds !== setting);
+  // The last pod with the earlier setting only made way for the new one. The reader has watched the one before it.
+  const [watched, last] = [known[place - 1], known[place]];
+  const earlier = watched?.sleepSeconds === last?.sleepSeconds ? watched : last;
+  addVerdict(sheet, shown, earlier);
+  addReplace(sheet, app, service);
+  if (latest?.exitedAt !== undefined || known.length > 1 || wasTried(sheet, 'wait'))
+    addWait(sheet, app, service, container, timeline);
+  describe(sheet, shown);
 }
 
 /** It doubles when more is needed, so that the scale seldom changes. */
-function lengthOf(shown: readonly Shutdown[], now: number): number {
-  const needs = shown.map(({ deletedAt, exitedAt = now, endpoint, wasKilled }) =>
-    Math.max((exitedAt - deletedAt) * (wasKilled ? 1.9 : 1.15), (endpoint?.reroutedAt ?? 0) - deletedAt),
-  );
-  return 3_200 * 2 ** Math.ceil(Math.log2(Math.max(1, ...needs.map((ms) => ms / 3_200))));
+function lengthOf(shown: Shutdown | undefined, now: number): number {
+  const { deletedAt = now, exitedAt = now, endpoint, wasKilled } = shown ?? {};
+  const needed = Math.max((exitedAt - deletedAt) * (wasKilled ? 1.3 : 1), (endpoint?.reroutedAt ?? 0) - deletedAt);
+  return 3_600 * 2 ** Math.ceil(Math.log2(Math.max(1, needed / 3_600)));
 }
 
-function addControls(sheet: Sheet, app: App, service: Service | undefined): void {
-  const [container] = templateOf(app.object)?.spec.containers ?? [];
-  const pod = app.pods.find(isActive);
-  if (pod === undefined) return;
-  const hasRollouts = traitsOf(app.object.kind).hasRollouts === true;
-  const [node] = workersOf(sheet);
-  const isAsked = sheet.state.users.some(
-    ({ isAsking, spec, service: key }) => isAsking && !spec.times && sheet.apps.of(key) === app,
-  );
-  const requests: Act[] = service && node && !isAsked ? [visitors(keyOfObject(service), node)] : [];
-  const replace = hasRollouts ? rollout('restart', app.key) : remove(keyOfObject(pod));
-  const at = sheet.by(point(956, 508), point(476, 622));
-  const caption = hasRollouts ? TEXT.replace : TEXT.delete;
-  const area = button(sheet, 'replace', at, caption, doing([...requests, replace], 'replace'), {
-    isPrimary: true,
-    align: 'end',
-    width: 280,
-  });
-  note(sheet, 'replace', point(area.x, at.y), TEXT.tryIt, { side: 'left', width: 180 });
-  // A hook of the user's own is not ours to remove.
-  const preStop = container?.lifecycle?.preStop;
-  if (!hasRollouts || container === undefined || (preStop && !preStop.sleep) || !sheet.canAct) return;
-  const containers = [{ name: container.name, lifecycle: preStop ? { preStop: null } : PAUSE }];
-  const change = doing([...requests, patch(app.key, { spec: { template: { spec: { containers } } } })]);
-  toggle(sheet, 'pause', sheet.by(point(8, 508), point(8, 556)), preStop !== undefined, TEXT.pause, change, 460);
+function addVerdict(sheet: Sheet, shown: Shutdown | undefined, earlier: Shutdown | undefined): void {
+  const at = sheet.by(point(950, 466), point(474, 506));
+  const style = { width: sheet.by(460, 468), align: 'end' } as const;
+  if (shown !== undefined) {
+    const { exitedAt, deletedAt, endpoint, wasKilled, requests } = shown;
+    const lost = lostOf(shown);
+    const isOver = exitedAt !== undefined && endpoint?.reroutedAt !== undefined && requests.length > 0;
+    const words =
+      wasKilled && lost === 0
+        ? TEXT.killed(seconds((exitedAt ?? 0) - deletedAt))
+        : lost > 0 || isOver
+          ? TEXT.lost(lost)
+          : '';
+    const colour = lost > 0 || wasKilled ? BAD : GOOD;
+    sheet.add('verdict', text(at, words, { ...style, size: sheet.by(HUGE, TITLE), isBold: true, colour }));
+  }
+  if (earlier?.sleepSeconds !== undefined && earlier.requests.length > 0) {
+    const words = TEXT.earlier(earlier.sleepSeconds, lostOf(earlier));
+    sheet.add('earlier', text(shifted(at, 0, 42), words, { ...style, size: BODY, colour: SOFT }));
+  }
 }
 
 function describe(sheet: Sheet, last: Shutdown | undefined): void {

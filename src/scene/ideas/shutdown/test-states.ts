@@ -1,41 +1,34 @@
 import { apply, workload } from '../kit/examples.ts';
-import type { States } from '../testing/reader.ts';
+import type { Reader, States } from '../testing/reader.ts';
+
+const replaced = (reader: Reader, example?: string): Reader => reader.example(example).press('replace').wait(6_000);
 
 export const STATES: States = {
-  'lost requests': (reader) => reader.example().until(/\d+ requests lost.*still sends.*routing is/, { withinMs: 0 }),
+  'a pod answers': (reader) => reader.example().until(/now answers sends here/, { withinMs: 0 }),
   'the new pod starts first': (reader) =>
     reader
       .example()
       .press('replace')
-      .until(/A new pod is starting/),
-  'during the pause': (reader) =>
-    reader
-      .example()
-      .press('replace')
-      .until(/is terminating/)
-      .wait(1_500)
-      .until(/keeps serving.*still sends/),
+      .until(/A new pod starts first/),
+  'lost requests': (reader) =>
+    replaced(reader).until(/still sends.*updated 1.s later.*\d requests lost/, { withinMs: 0 }),
+  'a new setting needs a new pod': (reader) =>
+    replaced(reader)
+      .set('wait', '2')
+      .wait(2_000)
+      .until(/with this setting/, { withinMs: 0 }),
   'preStop saves them': (reader) =>
-    reader
-      .example()
-      .press('replace')
-      .wait(15_000)
-      .until(/\d+ requests lost.*No request lost/),
-  'open requests finish': (reader) =>
-    reader
-      .example('slow')
-      .press('replace')
-      .wait(15_000)
-      .until(/\d+ requests lost.*No request lost/),
-  SIGKILL: (reader) => reader.example('killed').until(/Killed after 5.s.*SIGKILL.*ignores SIGTERM/, { withinMs: 0 }),
+    replaced(reader)
+      .set('wait', '2')
+      .until(/keeps serving.*still sends.*No request lost.*waiting 0.s: \d lost/, { withinMs: 10_000 }),
+  'open requests are cut off': (reader) => replaced(reader, 'slow').until(/cut off.*\d+ requests lost/),
+  SIGKILL: (reader) => replaced(reader, 'killed').until(/SIGKILL.*ignores SIGTERM.*Killed after 5.s/),
   'preStop off again': (reader) =>
-    reader
-      .example()
-      .press('pause')
+    replaced(reader)
+      .set('wait', '3')
       .wait(15_000)
-      .press('replace')
-      .wait(15_000)
-      .until(/No request lost.*\d+ requests lost/),
+      .set('wait', '0')
+      .until(/\d requests? lost.*waiting 3.s: 0 lost/),
   'no Service': (reader) =>
     reader
       .start()

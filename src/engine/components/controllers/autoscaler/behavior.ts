@@ -1,6 +1,5 @@
 import type { Proposal, Scaling } from '../../../../model/api/autoscalers.ts';
 import type { HorizontalPodAutoscalerSpec, HPAScalingRules } from '../../../../model/api/generated/types.ts';
-import type { ScalingStep } from '../../../../model/pictures/resources.ts';
 
 export type Series = readonly (readonly [at: number, replicas: number])[];
 
@@ -11,7 +10,6 @@ export interface Memory {
   /** Replicas that it has added, or taken away. */
   readonly changes: Series;
   readonly last: Scaling | null;
-  readonly forDisplay?: readonly ScalingStep[];
 }
 
 /** `--horizontal-pod-autoscaler-downscale-stabilization` */

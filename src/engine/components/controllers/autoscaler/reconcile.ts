@@ -26,7 +26,6 @@ import { read } from './metrics.ts';
 export const PERIOD_MS = 15_000;
 /** The longest period that a policy may have. */
 const MAX_POLICY_SECONDS = 1800;
-const STEPS_SHOWN = 48;
 
 interface Work {
   readonly scaler: HorizontalPodAutoscaler;
@@ -208,9 +207,7 @@ function calculate(memories: Table<Memory>, before: Work, answer: Answer, contex
     ...within(memory.recommendations, Math.max(...windowsOf(spec)), now),
     [now, last.recommended] as const,
   ];
-  const load = Math.max(0, ...last.proposals.map(({ pods, average, target }) => (pods * average) / target));
-  const forDisplay = [...(memory.forDisplay ?? []), { at: now, load, replicas: last.desired }].slice(-STEPS_SHOWN);
-  memories.set(objectKey(scaler), { ...memory, recommendations, last, forDisplay });
+  memories.set(objectKey(scaler), { ...memory, recommendations, last });
   const metric = good[0]?.name ?? '';
   const judged = saying(work, ...saidOf(last, metric));
   if (last.desired === current) return writeStatus(desiring(judged, current), context);

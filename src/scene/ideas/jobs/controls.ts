@@ -1,0 +1,83 @@
+/** Starting a Job, choosing how many pods it runs at a time, and crashing one of them. */
+import type { Act } from '../../../model/act.ts';
+import type { Job } from '../../../model/api/generated/types.ts';
+import type { JobRun } from '../../../model/pictures/workloads.ts';
+import { type App, keyOfObject } from '../../apps.ts';
+import { point, rect, right } from '../../geometry.ts';
+import { doing, patch, remove } from '../kit/acts.ts';
+import { button, note, segments } from '../kit/controls.ts';
+import { apply } from '../kit/examples.ts';
+import { GLYPHS } from '../kit/glyphs.ts';
+import { crash, statusOf } from '../kit/opened-pod.ts';
+import type { Sheet } from '../kit/sheet.ts';
+import { captioned } from '../kit/type.ts';
+import { isActive } from '../kit/workloads.ts';
+import { TEXT } from './text.ts';
+
+const mainAt = (sheet: Sheet) => sheet.by(point(6, 506), point(4, 630));
+
+/** A Job that has ended cannot start again, so a copy takes its place, without what the API server has generated. */
+function again(job: Job, parallelism: number): Act[] {
+  const { selector, template, ...spec } = job.spec;
+  const isGenerated = (label: string): boolean => /(^|\/)(controller-uid|job-name)$/.test(label);
+  const labels = Object.fromEntries(
+    Object.entries(template.metadata?.labels ?? {}).filter(([one]) => !isGenerated(one)),
+  );
+  const { name, namespace, labels: own, annotations } = job.metadata;
+  const copy = {
+    ...{ apiVersion: 'batch/v1', kind: 'Job' },
+    metadata: {
+      name,
+      namespace,
+      annotations,
+      labels: Object.fromEntries(Object.entries(own ?? {}).filter(([one]) => !isGenerated(one))),
+    },
+    spec: {
+      ...spec,
+      parallelism,
+      ...(spec.manualSelector && { selector }),
+      template: { ...template, metadata: { ...template.metadata, labels } },
+    },
+  };
+  return [remove(keyOfObject(job)), apply(copy)];
+}
+
+export function addJobControls(sheet: Sheet, job: Job, run: JobRun | undefined): void {
+  const { suspend, completions = 1, parallelism = 1 } = job.spec;
+  const key = keyOfObject(job);
+  const isOver = run?.state === 'complete' || run?.state === 'failed';
+  const options = { isPrimary: true, align: 'start', glyph: GLYPHS.play } as const;
+  if (isOver) button(sheet, 'again', mainAt(sheet), TEXT.again, doing(again(job, parallelism)), options);
+  else if (suspend) {
+    const start = doing(patch(key, { spec: { suspend: false } }), 'start');
+    const area = button(sheet, 'start', mainAt(sheet), TEXT.start, start, options);
+    note(sheet, 'start', point(right(area), mainAt(sheet).y), TEXT.tryIt, { side: 'right', width: 180 });
+  }
+  if (completions < 2 || !sheet.canAct) return;
+  const area = sheet.by(rect(714, 482, 240, 48), rect(236, 540, 240, 48));
+  sheet.add(
+    'parallel-name',
+    captioned(point(area.x - 12, area.y + 24), TEXT.atATime, 'parallelism', { width: 200, align: 'end' }),
+  );
+  const all = [1, 2, 3, 4].slice(0, completions).map((count) => ({
+    ...{ id: String(count), caption: String(count), isChosen: count === parallelism },
+    action: doing(isOver ? again(job, count) : patch(key, { spec: { parallelism: count, suspend: false } })),
+  }));
+  segments(sheet, 'parallel', area, all);
+}
+
+export function addCrash(sheet: Sheet, { pods }: App, isJob: boolean): void {
+  const [act] = pods
+    .filter(isActive)
+    .toReversed()
+    .flatMap((pod) =>
+      pod.spec.containers.filter((one) => statusOf(pod, one)?.state?.running).map((one) => crash(pod, one)),
+    );
+  if (act === undefined) return;
+  const isLeft = isJob || sheet.isNarrow;
+  const at = isLeft ? mainAt(sheet) : point(956, 510);
+  const options = { glyph: GLYPHS.zap, align: isLeft ? 'start' : 'end', width: 262 } as const;
+  const area = button(sheet, 'crash', at, TEXT.crash, doing(act, 'crash'), options);
+  const target = isLeft ? point(right(area), at.y) : point(890, area.y + 6);
+  note(sheet, 'crash', target, TEXT.tryIt, { side: isLeft ? 'right' : 'above', width: 180 });
+}

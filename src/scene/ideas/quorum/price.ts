@@ -1,0 +1,76 @@
+/** A price that the reader saves in a ConfigMap, so that each member's own copy of it can be seen. */
+import type { Act } from '../../../model/act.ts';
+import { BAD, GOOD, WARN } from '../../colours.ts';
+import { bottom, point, right } from '../../geometry.ts';
+import { attemptOf, typed } from '../kit/acts.ts';
+import { button, note, wasTried } from '../kit/controls.ts';
+import type { Sheet } from '../kit/sheet.ts';
+import { TITLE, text } from '../kit/type.ts';
+import type { Group } from './members.ts';
+import { TEXT } from './text.ts';
+
+const PLACE = { namespace: 'default', name: 'orrery-price' };
+
+export const prices = (price: number): object => ({
+  ...{ apiVersion: 'v1', kind: 'ConfigMap', metadata: PLACE },
+  data: { price: String(price) },
+});
+
+/** For a few seconds after a cut, the load balancer still sends some requests to API servers without a majority. */
+function saving(price: number, exists: boolean): Act {
+  const change = exists
+    ? `patch configmap ${PLACE.name} -p '{"data":{"price":"${price}"}}'`
+    : `create configmap ${PLACE.name} --from-literal=price=${price}`;
+  return typed(`for try in 1 2 3 4 5 6; do timeout 1 kubectl -n ${PLACE.namespace} ${change} && break; done`);
+}
+
+export interface Price {
+  /** By the members' addresses. */
+  readonly copies: Readonly<Record<string, number | undefined>>;
+  /** Each saved price is higher than the one before. It is 0 before the first. */
+  readonly newest: number;
+}
+
+export function priceOf(sheet: Sheet, { members }: Group): Price {
+  const stored = sheet.ask('storedValues', { ...PLACE, key: 'price', members: members.map(({ address }) => address) });
+  const entries = Object.entries(stored ?? {}).map(
+    ([address, value]) => [address, Number(value) || undefined] as const,
+  );
+  return { copies: Object.fromEntries(entries), newest: Math.max(0, ...entries.map(([, value]) => value ?? 0)) };
+}
+
+/** The button that saves the next price, and what has come of the last one. */
+export function addSaving(sheet: Sheet, { sides, members }: Group, { copies, newest }: Price): void {
+  const asked = Number(sheet.choice('price') ?? 0);
+  const next = Math.max(asked, newest, 9) + 1;
+  const attempt = attemptOf(saving(next, newest > 0), 'save');
+  const isCut = sides.length > 1;
+  const action = {
+    do: 'acts',
+    ...attempt,
+    choices: { ...attempt.choices, price: String(next), ...(isCut && { 'tried/again': 'yes' }) },
+  } as const;
+  const area = button(sheet, 'save', point(sheet.by(20, 6), 80), TEXT.save(next), action, {
+    isPrimary: true,
+    align: 'start',
+  });
+  const [at, side] = sheet.by([point(right(area), 80), 'right'] as const, [point(110, bottom(area)), 'below'] as const);
+  note(sheet, 'save', at, TEXT.trySave, { side, width: 470 });
+  if (asked === 0) return;
+  if (isCut && !wasTried(sheet, 'again')) {
+    note(sheet, 'again', at, TEXT.tryAgain, { side, width: 470 });
+    return;
+  }
+  const isStuck = sides.every(({ is }) => is === 'stuck');
+  const count = Object.values(copies).filter((one) => one === newest).length;
+  const [words, colour] =
+    newest >= asked
+      ? [TEXT.saved(newest, count), GOOD]
+      : isStuck
+        ? [TEXT.refused(asked), BAD]
+        : [TEXT.saving(asked), WARN];
+  const style = { width: sheet.by(930 - right(area), 468), size: TITLE, isBold: true, align: 'start', colour } as const;
+  sheet.add('saving', text(sheet.by(point(right(area) + 20, 80), point(6, 134)), words, style));
+  if (!sheet.isNarrow && (wasTried(sheet, 'again') || members.length === 1))
+    note(sheet, 'stop', point(880, 118), TEXT.tryStop, { side: 'above', width: 230, lines: 3 });
+}

@@ -1,0 +1,124 @@
+/** The old pods above the pipe of the requests, and the new ones below it. A deleted pod leaves a grey tile. */
+import type { Pod } from '../../../model/api/generated/types.ts';
+import { controllerOf } from '../../../model/api/object.ts';
+import type { Rollout } from '../../../model/pictures/workloads.ts';
+import { podState } from '../../../model/pod-status.ts';
+import { type App, keyOfObject } from '../../apps.ts';
+import { BAD, GOOD, INK, OUTLINE, SOFT } from '../../colours.ts';
+import { type Point, point } from '../../geometry.ts';
+import { around, box, shifted } from '../kit/marks.ts';
+import { addMore, addPod, fewOf, type Tile, tile } from '../kit/pods.ts';
+import { cross, person, pipe } from '../kit/shapes.ts';
+import type { Sheet } from '../kit/sheet.ts';
+import { livesOf } from '../kit/subjects.ts';
+import { isGood, REQUEST } from '../kit/traffic.ts';
+import { BODY, text } from '../kit/type.ts';
+import { isActive } from '../kit/workloads.ts';
+import { TEXT } from './text.ts';
+
+interface Entry {
+  readonly key: string;
+  /** The place of its version. */
+  readonly version: number;
+  readonly state: 'ready' | 'starting' | 'failing' | 'gone';
+  readonly createdAt: number;
+  readonly pod?: Pod;
+}
+
+const pipeY = (sheet: Sheet): number => sheet.by(252, 274);
+
+function entriesOf(sheet: Sheet, app: App, { versions, steps }: Rollout): Entry[] {
+  const versionOf = (set = ''): number => versions.findIndex(({ name }) => name === set.split('/').at(-1));
+  const lives = livesOf(sheet, app);
+  const since = steps.length > 1 ? (steps[0]?.at ?? 0) : Infinity;
+  const births = new Map(lives.map(({ key, createdAt = 0 }) => [key, createdAt]));
+  const living = app.pods.filter(isActive).map((pod): Entry => {
+    const [key, { look, restarts }] = [keyOfObject(pod), podState(pod)];
+    const state = look === 'running' ? 'ready' : look === 'crash-loop' || restarts > 0 ? 'failing' : 'starting';
+    const createdAt = births.get(key) ?? (pod.status?.phase === 'Pending' ? Number.MAX_SAFE_INTEGER : 0);
+    return { key, pod, state, createdAt, version: versionOf(controllerOf(pod)?.name) };
+  });
+  const gone = lives
+    .filter(({ key, deletedAt = -1 }) => deletedAt >= since && !living.some((one) => one.key === key))
+    .map(({ key, owner, createdAt = 0 }): Entry => ({ key, createdAt, state: 'gone', version: versionOf(owner) }));
+  return [...living, ...gone].sort((a, b) => a.createdAt - b.createdAt || (a.key < b.key ? -1 : 1));
+}
+
+export function addRows(sheet: Sheet, app: App, rollout: Rollout, tiles: readonly Tile[], users?: string): void {
+  const { wanted, steps } = rollout;
+  const entries = entriesOf(sheet, app, rollout);
+  const replicas = steps.at(-1)?.replicas ?? 0;
+  const isIdle = steps.length === 1 && entries.every(({ version }) => version === wanted);
+  const isNew = ({ version }: Entry): boolean => version === wanted && !isIdle;
+  const rows = [entries.filter((one) => !isNew(one)), entries.filter((one) => isNew(one) && one.pod)];
+  const most = sheet.by(6, 5);
+  const columns = Math.max(4, Math.min(most, Math.max(replicas, ...rows.map(({ length }) => length))));
+  const [left, y, size] = [sheet.by(270, 70), pipeY(sheet), sheet.by(72, 58)];
+  const pitch = (sheet.width - 6 - left) / columns;
+  const places = new Map<string, Point>();
+  for (const [row, all] of rows.entries()) {
+    const side = row === 0 ? -1 : 1;
+    const placeAt = (i: number): Point => point(left + (i + 0.5) * pitch, y + side * sheet.by(62, 56));
+    const kept = all.length > most ? all.filter(({ pod }) => pod) : all;
+    const shown = fewOf(kept, kept.length > most ? most - 1 : most, ({ state }) => state !== 'ready');
+    for (const [i, { key, pod, state, version }] of shown.entries()) {
+      const [at, look] = [placeAt(i), { ...(tiles[version] ?? (tiles[0] as Tile)), state }];
+      places.set(key, at);
+      if (pod) addPod(sheet, pod, at, size, { tile: look });
+      else sheet.add(key, tile(at, size, look), { area: around(at, size), glides: true, label: TEXT.states.gone });
+      if (state === 'ready') sheet.lines(`branch/${key}`, pipe([point(at.x, y), at], REQUEST, 12));
+      const style = { width: pitch - 4, colour: state === 'failing' ? BAD : SOFT, isBold: state === 'failing' };
+      if (state === 'ready' || shown.findLastIndex((one) => one.state === state) !== i) continue;
+      const words = text(shifted(at, 0, side * (size / 2 + 16)), TEXT.states[state], style);
+      if (words.every(({ whole }) => whole === undefined)) sheet.add(`state/${key}`, words);
+    }
+    if (shown.length < kept.length)
+      addMore(sheet, `more/${row}`, {
+        size,
+        places: [],
+        more: { count: kept.length - shown.length, at: placeAt(most - 1) },
+      });
+    else if (row === 1)
+      for (let i = shown.length; i < Math.min(columns, replicas); i++)
+        sheet.backdrop(`room/${i}`, box(around(placeAt(i), size), { radius: 18, stroke: OUTLINE, isDotted: true }));
+    const name = row === 1 ? TEXT.rows.new : isIdle ? TEXT.rows.running : TEXT.rows.old;
+    const style = {
+      width: sheet.by(110, 70),
+      lines: 2,
+      size: sheet.by(BODY, 19),
+      isBold: true,
+      colour: INK,
+      align: 'end',
+    } as const;
+    sheet.add(`row/${row}`, text(point(left + 4, placeAt(0).y), name, style));
+  }
+  addTraffic(sheet, rollout, places, left + (columns - 0.5) * pitch, users);
+}
+
+function addTraffic(
+  sheet: Sheet,
+  { steps }: Rollout,
+  places: ReadonlyMap<string, Point>,
+  end: number,
+  users?: string,
+): void {
+  const from = point(sheet.by(66, 26), pipeY(sheet));
+  const start = shifted(from, sheet.by(30, 18));
+  sheet.lines('pipe', pipe([start, point(end, from.y)], REQUEST, 12));
+  const requests = users === undefined ? [] : (sheet.ask('requests', { users, most: 12 }) ?? []);
+  const isFailing = requests.slice(-3).some((one) => !isGood(one));
+  sheet.add('users', [person(from, isFailing, sheet.by(1.1, 0.7)), isFailing && cross(shifted(start, 40))]);
+  for (const request of requests) {
+    const to = places.get(request.pod ?? '');
+    sheet.bead(
+      request,
+      to ? [start, point(to.x, from.y), to] : [start, shifted(start, 40)],
+      isGood(request) ? REQUEST : BAD,
+    );
+  }
+  if (steps.every((step) => step.requests === 0)) return;
+  const failed = steps.reduce((sum, step) => sum + step.failed, 0);
+  const style = { width: sheet.by(140, 460), lines: sheet.by(3, 1), size: BODY, isBold: true, grows: 'down' } as const;
+  const at = sheet.by(point(72, from.y + 56), point(240, from.y + 130));
+  sheet.add('requests', text(at, TEXT.failed(failed), { ...style, colour: failed > 0 ? BAD : GOOD }));
+}
