@@ -9,6 +9,7 @@ const EXAMPLES = 'src/ui/features/examples';
 export function lessonAt(path: string): Lesson {
   const names = readdirSync(EXAMPLES).filter((name) => name.endsWith('.yaml'));
   const examples = Object.fromEntries(names.map((name) => [name, readFileSync(`${EXAMPLES}/${name}`, 'utf8')]));
+  examples['metrics-server.yaml'] = readFileSync('src/model/metrics-server.yaml', 'utf8');
   const read = readLesson(readFileSync(path, 'utf8'), examples);
   if ('mistakes' in read) throw new Error(read.mistakes.map(({ message }) => `${path}: ${message}`).join('\n'));
   return read.lesson;

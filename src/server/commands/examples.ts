@@ -1,6 +1,6 @@
 import type { Files } from '../../model/lessons/lesson.ts';
 
-const BY_PATH = import.meta.glob<string>('../../ui/features/examples/*.yaml', {
+const BY_PATH = import.meta.glob<string>(['../../ui/features/examples/*.yaml', '../../model/metrics-server.yaml'], {
   query: '?raw',
   import: 'default',
   eager: true,

@@ -14,8 +14,8 @@ import { pastRequests } from './requests.ts';
 import { rolloutOf } from './rollout.ts';
 import { scalingHistory } from './scaling-history.ts';
 import { shutdowns } from './shutdowns.ts';
-import { trailOf } from './trail.ts';
 import { storedValues } from './stored-values.ts';
+import { trailOf } from './trail.ts';
 
 const ANSWERS: {
   readonly [Name in PictureQueryName]: (cluster: Inspected, about: QuestionOf<Name>) => AnswerOf<Name>;

@@ -1,21 +1,12 @@
 import type { Act } from '../../../model/act.ts';
+import metricsServer from '../../../model/metrics-server.yaml?raw';
 import type { Example } from '../../scene.ts';
-import { patch, typed } from '../kit/acts.ts';
 import { apply, describedImages, service, UNTIL_READY, workload } from '../kit/examples.ts';
 import { TEXT } from './text.ts';
 
 const IMAGES = describedImages({ image: 'shop:1', ports: [8080], answerCpuMs: 44 });
 
-const METRICS_SERVER: Example['steps'] = [
-  typed('kubectl apply -f https://github.com/kubernetes-sigs/metrics-server/releases/latest/download/components.yaml'),
-  { waitMs: 5_000 },
-  // The kubelets of kind sign their own certificates.
-  patch(
-    'Deployment/kube-system/metrics-server',
-    [{ op: 'add', path: '/spec/template/spec/containers/0/args/-', value: '--kubelet-insecure-tls' }],
-    'json',
-  ),
-];
+const METRICS_SERVER: Act = { act: 'apply', text: metricsServer };
 
 const scaler = (spec: object): object => ({
   ...{ apiVersion: 'autoscaling/v2', kind: 'HorizontalPodAutoscaler', metadata: { name: 'shop' } },
@@ -33,7 +24,7 @@ const asking = (perSecond: number): Act => ({
 
 function example(name: keyof typeof TEXT.examples, spec: object, requests: object, ...then: Example['steps']): Example {
   const shop = workload('shop', { replicas: 2, image: 'shop:1', container: { resources: { requests } } });
-  const start = [...METRICS_SERVER, apply(IMAGES, shop, service('shop')), UNTIL_READY, asking(4), { waitMs: 50_000 }];
+  const start = [METRICS_SERVER, apply(IMAGES, shop, service('shop')), UNTIL_READY, asking(4), { waitMs: 50_000 }];
   return {
     ...{ name, title: TEXT.examples[name], choices: { ratePerUser: '2' } },
     steps: [...start, apply(scaler(spec)), { waitMs: 65_000 }, ...then],

@@ -21,7 +21,9 @@ function saving(price: number, exists: boolean): Act {
   const change = exists
     ? `patch configmap ${PLACE.name} -p '{"data":{"price":"${price}"}}'`
     : `create configmap ${PLACE.name} --from-literal=price=${price}`;
-  return typed(`for try in 1 2 3 4 5 6; do kubectl -n ${PLACE.namespace} ${change} --request-timeout=1s && break; done`);
+  return typed(
+    `for try in 1 2 3 4 5 6; do kubectl -n ${PLACE.namespace} ${change} --request-timeout=1s && break; done`,
+  );
 }
 
 export interface Price {

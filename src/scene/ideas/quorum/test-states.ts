@@ -1,7 +1,7 @@
 import type { Reader, States } from '../testing/reader.ts';
 
 const saved = (reader: Reader, example?: string): Reader => reader.example(example).press('save').wait(500);
-const MEMBER = 'etcd@kind-control-plane';
+const MEMBER = 'member/etcd@kind-control-plane';
 
 export const STATES: States = {
   'five members agree': (reader) => reader.example().until(/5 of 5 members(.*price 10){5}/, { withinMs: 0 }),

@@ -66,8 +66,9 @@ export function addMember(
     [19, 0],
     [-19, 0],
   ] as const;
+  // With its address as its id, the stage would draw every heartbeat as a line.
   sheet.add(
-    address,
+    `member/${address}`,
     [
       isLeader &&
         line(

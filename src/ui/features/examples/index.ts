@@ -1,6 +1,7 @@
 import english from '../../../languages/en/examples.json';
 import { goYaml } from '../../../model/api/go-yaml.ts';
 import { gatewayApi } from '../../../model/install-files/gateway-api.ts';
+import metricsServer from '../../../model/metrics-server.yaml?raw';
 import { catalogue } from '../../../words/catalogue.ts';
 import admissionApps from './admission-apps.yaml?raw';
 import admissionPolicy from './admission-policy.yaml?raw';
@@ -19,7 +20,6 @@ import initContainers from './init-containers.yaml?raw';
 import job from './job.yaml?raw';
 import livenessExec from './liveness-exec.yaml?raw';
 import loadBalancer from './load-balancer.yaml?raw';
-import metricsServer from './metrics-server.yaml?raw';
 import networkPolicy from './network-policy.yaml?raw';
 import nginxDeployment from './nginx-deployment.yaml?raw';
 import nodeAffinity from './node-affinity.yaml?raw';

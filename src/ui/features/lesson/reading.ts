@@ -2,7 +2,11 @@ import { type Read, readLesson } from '../../../lessons/read.ts';
 
 export { lineIn } from '../../../lessons/read.ts';
 
-const EXAMPLES = import.meta.glob<string>('../examples/*.yaml', { query: '?raw', import: 'default', eager: true });
+const EXAMPLES = import.meta.glob<string>(['../examples/*.yaml', '../../../model/metrics-server.yaml'], {
+  query: '?raw',
+  import: 'default',
+  eager: true,
+});
 
 /** Reads a lesson's text; it may apply the gallery's examples by the names of their files. */
 export const read = (text: string): Read =>
