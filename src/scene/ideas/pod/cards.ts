@@ -16,7 +16,8 @@ export function addCard(sheet: Sheet, pod: Pod, member: Member, area: Rect, isSh
   const { container, role, turn, look, restarts } = member;
   const { name, image = '' } = container;
   const state = member.doing === 'runs' && restarts > 0 ? TEXT.restarted(restarts) : TEXT.doing[member.doing];
-  const words = member.doing === 'runs' && files > 0 ? `${state}, ${TEXT.sees(files)}` : state;
+  const words =
+    member.doing === 'runs' && files > 0 && !(sheet.isNarrow && restarts > 0) ? `${state}, ${TEXT.sees(files)}` : state;
   const colour = { waits: SOFT, runs: GOOD, done: SOFT, fails: BAD }[look];
   const { x } = centre(area);
   // A short card has its icon at the side, and room for buttons below.

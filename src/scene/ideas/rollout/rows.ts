@@ -68,8 +68,13 @@ export function addRows(sheet: Sheet, app: App, rollout: Rollout, tiles: readonl
       else sheet.add(key, tile(at, size, look), { area: around(at, size), glides: true, label: TEXT.states.gone });
       if (state === 'ready') sheet.lines(`branch/${key}`, pipe([point(at.x, y), at], REQUEST, 12));
       const style = { width: pitch - 4, colour: state === 'failing' ? BAD : SOFT, isBold: state === 'failing' };
-      if (state === 'ready' || shown.findLastIndex((one) => one.state === state) !== i) continue;
-      const words = text(shifted(at, 0, side * (size / 2 + 16)), TEXT.states[state], style);
+      if (state === 'ready' || shown.length < kept.length || shown.findLastIndex((one) => one.state === state) !== i)
+        continue;
+      const words = text(
+        shifted(at, 0, side * (size / 2 + (row === 0 && state !== 'gone' ? 22 : 16))),
+        TEXT.states[state],
+        style,
+      );
       if (words.every(({ whole }) => whole === undefined)) sheet.add(`state/${key}`, words);
     }
     if (shown.length < kept.length)
