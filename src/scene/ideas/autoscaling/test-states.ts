@@ -25,5 +25,5 @@ export const STATES: States = {
   'it waits before scaling down': (reader) => reader.example('calm').until(/needs 1 Keeps 5 spare pods for \d+/),
   'and then scales down': (reader) => reader.example('calm').until(/Removes \d pod/, SLOWLY),
   'maxReplicas is reached': (reader) => reader.example('most').until(/needs 6.*more than 3 pods/),
-  'without a request it knows nothing': (reader) => reader.example('unknown').until(/load is unknown.*reserve/),
+  'without a request it knows nothing': (reader) => reader.example('unknown').until(/It cannot calculate.*reserve/),
 };
