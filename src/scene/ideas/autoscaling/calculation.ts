@@ -11,12 +11,14 @@ import { neededOf, type Scaler, type Stage } from './scaler.ts';
 import { TEXT } from './text.ts';
 
 export function addCalculation(sheet: Sheet, scaler: Scaler, stage: Stage, area: Rect): void {
-  const { history, object, trouble, proposal, reading = 0 } = scaler;
+  const { history, object, trouble, proposal, load = 0, reading = 0 } = scaler;
   const { current = 0, desired = 0 } = history.last ?? {};
   const left = Math.max(0, Math.ceil(((history.holdsUntil ?? 0) - sheet.state.now) / 1000));
   const needed = neededOf(scaler, stage);
+  // The figure of the bar is written where it leads to the same result as the measured one.
+  const amount = Math.ceil(load) === needed ? load : reading;
   // Rounded up like the number of pods, so that 3.02 does not read as 3.
-  const filled = Math.ceil(reading * 10 - 1e-6) / 10;
+  const filled = Math.ceil(amount * 10 - 1e-6) / 10;
   const finding =
     needed === undefined
       ? TEXT.finding(stage)
