@@ -9,6 +9,7 @@ import databaseClients from './parts/database-clients.ts';
 import fullApi from './parts/full-api.ts';
 import helm from './parts/helm.ts';
 import jq from './parts/jq.ts';
+import kustomize from './parts/kustomize.ts';
 import localClusters from './parts/local-clusters.ts';
 import nodeFiles from './parts/node-files.ts';
 import optionalComponents from './parts/optional-components.ts';
@@ -34,6 +35,7 @@ export const PARTS: Parts = {
   'full-api': fullApi,
   helm,
   jq,
+  kustomize,
   'local-clusters': localClusters,
   'node-files': nodeFiles,
   'optional-components': optionalComponents,

@@ -144,7 +144,11 @@ const INPUTS: readonly Input[] = [
   SCRIPT_IN_SECRET,
   { act: 'ask', users: { name: 'users', to: 'Service/default/web', perSecond: 5 } },
   script('client', 'while sleep 2; do wget -qO- web | md5sum; nslookup web; done'),
-  script('tools', 'sleep 4; echo {} | jq .; kubectl get pods; openssl version; df', 'alpine/k8s:1.35.0'),
+  script(
+    'tools',
+    'sleep 4; echo {} | jq .; kubectl get pods; kubectl kustomize; openssl version; df',
+    'alpine/k8s:1.35.0',
+  ),
   script('redis', 'sleep 2; redis-cli -h web ping; sleep 600', 'redis:7'),
   apply(pod('agnhost', { image: 'registry.k8s.io/e2e-test-images/agnhost:2.59', args: ['netexec'] })),
   apply(

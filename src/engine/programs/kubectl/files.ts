@@ -1,5 +1,6 @@
 import type { KubernetesObject } from '../../../model/api/object.ts';
 import { parseYaml, type YamlError } from '../../api/yaml.ts';
+import { part } from '../../kernel/parts.ts';
 import { statusLine, urlOf } from '../../os/shell/network.ts';
 import { NOT_FETCHED } from '../laptop/http.ts';
 import { absolute } from '../laptop/paths.ts';
@@ -8,7 +9,13 @@ import { transfer } from '../laptop/programs/transfer.ts';
 import { type Resource, resourceOf } from './discovery.ts';
 import { Failure, failuresIn, throwAll, withoutFailures, wrong } from './failure.ts';
 import type { Kubectl } from './kubectl.ts';
-import { kustomize } from './kustomize/build.ts';
+import type { kustomize } from './kustomize/build.ts';
+
+declare module '../../kernel/parts.ts' {
+  interface Parts {
+    kustomize: { readonly kustomize: typeof kustomize };
+  }
+}
 
 /** An object of a file, with where it belongs. */
 export interface Manifest {
@@ -68,7 +75,8 @@ export function* objectsOf(kubectl: Kubectl, unread?: Failure[]): Run<readonly S
   const folder = flags.text('kustomize');
   const names = flags.list('filename');
   if (names.length > 0 && folder !== '') throw wrong('only one of -f or -k can be specified');
-  if (folder !== '') return (yield* kustomize(invocation, folder)).map((object) => ({ object, source: folder }));
+  if (folder !== '')
+    return (yield* part('kustomize').kustomize(invocation, folder)).map((object) => ({ object, source: folder }));
   const found: Sourced[] = [];
   for (const { text, source } of yield* textsOf(kubectl, names)) {
     try {
