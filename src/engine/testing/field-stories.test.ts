@@ -14,7 +14,7 @@ const ENDINGS: Readonly<Record<string, RegExp>> = {
   'wordpress-mysql.yaml': /Secret mysql-pass/,
   'bank-of-anthos.yaml': /Secret jwt-key/,
   'petclinic.yaml': /REPOSITORY_PREFIX/,
-  'online-boutique.yaml': /12 pods/,
+  'online-boutique.yaml': /^frontend cannot reach Service shoppingassistantservice/,
 };
 
 describe.runIf(files.length > 0)('the story of a file that people apply', () => {

@@ -38,7 +38,9 @@ export const WORKLOADS: Checks<WorkloadBeatFacts> = {
       [isSuspended, spec?.suspend],
     ];
   },
-  'job-pods-made': ({ pods }, { ownPods }) => [[pods, ownPods.length]],
+  'job-pods-made': ({ job, pods }, { ownPods }) => [
+    [pods, ownPods.filter(({ metadata }) => metadata.name.startsWith(`${job}-`)).length],
+  ],
   'job-advances': ({ job, succeeded }, seen) => [[succeeded, jobOf(job, seen)?.status?.succeeded]],
   'job-pod-failed': ({ job, failed }, seen) => [[failed, jobOf(job, seen)?.status?.failed]],
   'job-suspended': ({ job }, seen) => [[true, jobOf(job, seen)?.spec.suspend]],
