@@ -117,8 +117,7 @@ function Picture({ size, isEmbedded, perform, renderOver }: FlowProps): ReactNod
         multiSelectionKeyCode={null}
         deleteKeyCode={null}
         panActivationKeyCode={null}
-        // On a phone a picture fills its room, except for the strip above it.
-        attributionPosition={scene.live && hasControls && size.width < 600 ? 'top-left' : 'bottom-right'}
+        attributionPosition="bottom-right"
       >
         <ViewportPortal>
           <Boundary isFloating>{hasTiles && <TileLayer scene={scene} camera={camera} />}</Boundary>

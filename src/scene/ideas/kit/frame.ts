@@ -18,13 +18,15 @@ import { SMALL, TITLE, text } from './type.ts';
 const LEAST_SCALE = 14.01 / SMALL;
 /** On the stage, the buttons for examples and the command stand above the picture. */
 const BAR = 36;
+/** React Flow's credit stands below it. */
+const CREDIT = 12;
 const MARGIN = 0.985;
 
 export const pictureView =
   (picture: Picture, subject: string): View =>
   (state, focus, size) => {
     const top = focus.isLive && focus.hasControls ? BAR : 0;
-    const room = { width: size.width, height: size.height - top };
+    const room = { width: size.width, height: size.height - (top && top + CREDIT) };
     const [wide, narrow] = [scaleFor(WIDE, room), scaleFor(NARROW, room)];
     const isNarrow = room.width < WIDE.width * LEAST_SCALE || narrow > wide;
     const sheet = drawn(picture, state, focus, isNarrow, keyIn(state, subject));
