@@ -20,6 +20,7 @@ import { FrameBuilder, type Inspected } from './observe/frames.ts';
 import { lightBody } from './observe/light-body.ts';
 import type { Site } from './packets/site.ts';
 import { resumeProbesOn } from './packets/steady-probes.ts';
+import type { TypedRequest } from './packets/target.ts';
 import type { MachineLayout } from './setup/machines.ts';
 
 declare module './os/node/administration.ts' {
@@ -183,7 +184,8 @@ export class ClusterClock extends ClusterQueries {
       // A script can change a node or etcd long after the act that started it.
       this.kernel.heartbeats?.interrupt();
       this.kernel.visited.add(hostOf(message.to));
-      part('terminal').answerMachineRequest(this.site, message, this.kubectl().laptop);
+      const send = (request: TypedRequest): void => this.requestRunner().sendFromTerminal(request, message);
+      part('terminal').answerMachineRequest(this.site, message, send, this.kubectl().laptop);
     }
     if (type === 'machineNews' && body.replaced) this.forgetMachines(body.replaced);
     else if (concernsAdministration(this.kernel, message)) part('administration').delivered(this.site, message);

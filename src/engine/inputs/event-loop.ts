@@ -60,7 +60,7 @@ export class EventLoop {
     const pauses = (message: Message): boolean => {
       isStopped = stop?.(message) === true;
       const { type } = message.body;
-      return isStopped || type === 'connect' || type === 'machineNews';
+      return isStopped || type === 'connect' || type === 'machineRequest' || type === 'machineNews';
     };
     for (;;) {
       const event = this.next();

@@ -1,14 +1,12 @@
 import { healthOfProxy } from '../components/kube-proxy/health-ports.ts';
 import type { KubeProxyState } from '../components/kube-proxy/state.ts';
 import { proxyConfigOf } from '../components/runtime/add-ons.ts';
-import { waitForCpu } from '../components/runtime/cpu-limits.ts';
-import { answerHttp, type HttpAnswer } from '../components/runtime/http-answers.ts';
+import type { HttpAnswer } from '../components/runtime/http-answers.ts';
 import { containersAt, requestOf } from '../components/runtime/network.ts';
 import { listenerOf } from '../components/runtime/processes.ts';
+import { receive } from '../components/runtime/receive.ts';
 import { versionOf } from '../components/runtime/shortcuts/steady-probes.ts';
 import type { Container, ContainerdState, Sandbox } from '../components/runtime/state.ts';
-import { countAnswer } from '../components/runtime/usage.ts';
-import { recordWork } from '../components/runtime/use-record.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import { nearestTick } from '../kernel/time.ts';
 import type { MessageOf, Process } from '../kernel/types.ts';
@@ -41,13 +39,13 @@ export function serverAt(
   address: string,
   port: number,
   transport?: Transport,
+  isLoopback = address === '127.0.0.1',
 ): string | undefined {
   if (address === WORLD_ADDRESS) return WEB_PORTS.has(port) && !transport ? WORLD : undefined;
   const network = networkOf(kernel, machine);
   const { runtime } = network;
   const own = network.isLocal(address) ? network.address : address;
-  const container =
-    runtime && listenerOf(containersAt(runtime, own) ?? [], port, kernel.now, address === '127.0.0.1', transport);
+  const container = runtime && listenerOf(containersAt(runtime, own) ?? [], port, kernel.now, isLoopback, transport);
   if (container !== undefined) return `${container.id} ${container.startedAt} ${port}`;
   if (transport) return undefined;
   const apiServer = own === network.address && port === API_PORT && kernel.processes.get(`apiserver@${machine}`);
@@ -115,13 +113,11 @@ export function answerOf(
   const runtime = networkOf(kernel, machine).runtime as ContainerdState;
   if (id === API_SERVER || runtime.containers.get(id)?.program.component === 'kube-apiserver')
     return isRaw ? UNKNOWN_SPEECH : { status: 200, body: '', headers: { [API_SERVER_AT]: machine } };
-  if (!upstream) countAnswer(runtime, id);
   const row = runtime.containers.get(id) as Container;
-  if (!upstream) recordWork(runtime, row, kernel.now);
   const version = versionOf(runtime) + runtime.probeLines.changes;
-  const answer = answerHttp(runtime, row, request, kernel.now, upstream);
+  const answer = receive(runtime, row, request, kernel.now, upstream);
   // Any request is load, except one that comes from the pod itself and leaves no trace, as that of an exec probe.
-  const isOwn = request.client?.split(':')[0] === runtime.sandboxes.get(row.podSandboxId)?.ip;
+  const isOwn = ['127.0.0.1', runtime.sandboxes.get(row.podSandboxId)?.ip].includes(request.client.split(':')[0]);
   if (!isOwn || versionOf(runtime) + runtime.probeLines.changes !== version)
     resumeProbesOn(kernel, machine, row.podUid);
   if (answer.resumesAfterMs !== undefined) {
@@ -133,13 +129,6 @@ export function answerOf(
     );
   }
   return answer;
-}
-
-/** How long that server's answer waits, because its container has used up its CPU limit. */
-export function cpuWaitOf(kernel: Kernel, machine: string, server: string): number {
-  const { runtime } = networkOf(kernel, machine);
-  const container = runtime?.containers.get(idOf(server));
-  return runtime && container ? waitForCpu(runtime, container, kernel.now) : 0;
 }
 
 /** The request that a server sends from its own pod before it answers. */

@@ -58,9 +58,24 @@ export interface Target {
   readonly portThen?: number;
   /** Of what is sent to the address; TCP if absent. */
   readonly transport?: Transport;
+  /** The destination stands for the sender's own 127.0.0.1. */
+  readonly isLoopback?: true;
   /** What users or a proxy send beside host and path, and the turn in which a proxy has chosen the pod. */
   readonly sent?: Partial<HttpRequest>;
   readonly turn?: number | undefined;
+}
+
+/** A request or a lookup from the terminal of the laptop or of a node. */
+export interface TypedRequest {
+  readonly target: Target;
+  /** Absent for a lookup. */
+  readonly sent?: HttpRequest;
+  readonly patienceMs: number;
+  readonly connectMs?: number;
+  /** Why it cannot leave its computer. */
+  readonly failure?: Failure;
+  /** Docker passes it on from a port of the laptop. */
+  readonly isPublished?: boolean;
 }
 
 /** The target of a request that cannot be sent. */
@@ -206,7 +221,7 @@ export function targetOf(spec: UsersSpec, site: Site): Target | Failure {
   if ('because' in wanted) return wanted;
   const target = firstLegOf(spec, wanted, site);
   const { method, headers } = spec;
-  if ('because' in target || !(wanted.isTls || method || headers)) return target;
+  if ('because' in target || !(wanted.isTls !== undefined || method || headers)) return target;
   const sent: Target['sent'] = {
     ...(method && { method }),
     headers: Object.fromEntries(Object.entries(headers ?? {}).map(([name, value]) => [name.toLowerCase(), value])),

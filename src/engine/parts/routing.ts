@@ -4,6 +4,7 @@ import { definition as metalLbController } from '../components/metallb/controlle
 import { definition as metalLbSpeaker } from '../components/metallb/speaker.ts';
 import type { Parts } from '../kernel/parts.ts';
 import { answer } from '../os/network/http-proxy/answer.ts';
+import { objectionTo } from '../os/network/http-proxy/certificates.ts';
 import { explain } from '../os/network/http-proxy/explain.ts';
 
 /** Each has a name of its own, so that several can run on one node. */
@@ -21,5 +22,6 @@ const definitions: Parts['routing']['definitions'] = [
 export default {
   answer,
   explain,
+  objectionTo,
   definitions,
 } satisfies Parts['routing'];

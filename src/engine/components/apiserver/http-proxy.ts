@@ -3,7 +3,7 @@
 import type { Pod, Service } from '../../../model/api/generated/types.ts';
 import type { ApiRequest } from '../../api/client/messages.ts';
 import { badRequest, notFound, serviceUnavailable } from '../../api/status.ts';
-import { NO_ANSWER } from '../../os/shell/network.ts';
+import { asGoError, NO_ANSWER } from '../../os/shell/network.ts';
 import { askPod } from './port-forward.ts';
 import { readyEndpoints } from './ready-endpoints.ts';
 import type { HttpResult } from './respond.ts';
@@ -73,7 +73,7 @@ export function answerAsProxy(_status: number, answer: unknown, request: ApiRequ
   if (own === undefined) return undefined;
   const { page } = (answer ?? {}) as { page?: Page };
   if (page === undefined || page.status === NO_ANSWER) {
-    const why = page ? page.body || 'EOF' : String(answer).replace(/^dial tcp4 127\.0\.0\.1/, 'dial tcp ');
+    const why = page ? asGoError(page.body) : String(answer).replace(/^dial tcp4 127\.0\.0\.1/, 'dial tcp ');
     return { code: 503, body: serviceUnavailable(`error trying to reach service: ${why}`) };
   }
   const given = Object.entries(page.headers ?? {}).map(([name, value]) => [name.toLowerCase(), value] as const);

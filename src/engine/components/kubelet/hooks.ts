@@ -20,7 +20,7 @@ export function hookError(
   const about = `for Container ${goQuoted(name)} in Pod ${goQuoted(podRef(pod))} failed - error:`;
   if (answer.type === 'networkProbeResponse') {
     // HTTPS that was answered with plain HTTP is tried again without it.
-    if (answer.outcome === 'plain') return undefined;
+    if (answer.outcome === 'plain' && !answer.url) return undefined;
     const error = answer.error === undefined ? connectionError(target, answer) : grpcError(answer);
     return error && `HTTP lifecycle hook (${httpGet?.path ?? ''}) ${about} ${error}`;
   }
@@ -32,20 +32,37 @@ export function hookError(
   return `Exec lifecycle hook ([${command.join(' ')}]) ${about} ${why}, message: ${goQuoted(stdout + stderr)}`;
 }
 
+/** Why a hook fails before anything is sent. The API accepts `tcpSocket`, but the kubelet has no such hook. */
+export function unsendable(
+  pod: Pod,
+  { name }: Container,
+  { httpGet }: LifecycleHandler,
+  { port }: NetworkTarget,
+): string | undefined {
+  if (!httpGet) return 'Cannot run handler: invalid handler';
+  const about = `for Container ${goQuoted(name)} in Pod ${goQuoted(podRef(pod))}`;
+  return port === 0
+    ? `HTTP lifecycle hook (${httpGet.path ?? ''}) ${about} failed - error: ${noSuchPort(httpGet.port)}`
+    : undefined;
+}
+
+export const noSuchPort = (port: string | number): string => `strconv.Atoi: parsing "${port}": invalid syntax`;
+
 /** The error of Go's HTTP client when a request got no answer. */
 export function connectionError(
   target: NetworkTarget | undefined,
-  { outcome }: NetworkProbeResponse,
+  { outcome, url: last, body }: NetworkProbeResponse,
 ): string | undefined {
   if (outcome === 'connected' || target?.handler.kind !== 'http') return undefined;
-  const { host, port, handler } = target;
-  const url = `Get "${handler.scheme.toLowerCase()}://${host}:${port}${handler.path}"`;
+  const { scheme, host, port, path } = last ?? { ...target, ...target.handler };
+  const isUsual = last && port === (scheme === 'https' ? 443 : 80);
+  const url = `Get "${scheme.toLowerCase()}://${host}${isUsual ? '' : `:${port}`}${path}"`;
   switch (outcome) {
     case 'refused':
       return `${url}: dial tcp ${host}:${port}: connect: connection refused`;
     case 'timeout':
       return `${url}: context deadline exceeded (Client.Timeout exceeded while awaiting headers)`;
-    case 'plain':
-      return `${url}: http: server gave HTTP response to HTTPS client`;
+    default:
+      return `${url}: ${body}`;
   }
 }

@@ -2,7 +2,8 @@ import type { Container, HTTPGetAction, Probe } from '../../../model/api/generat
 import { cancel } from '../../kernel/types.ts';
 import type { ExecSync, ExecSyncResponse, NetworkProbe, NetworkProbeResponse } from '../../os/cri/messages.ts';
 import { goDuration } from './backoff.ts';
-import { connectionError, type NetworkTarget } from './hooks.ts';
+import { expand } from './env.ts';
+import { connectionError, type NetworkTarget, noSuchPort } from './hooks.ts';
 import { after, callRuntime, grpcError, type Kubelet, podEvent } from './kubelet.ts';
 import { recordAfter, withResult } from './probe-history.ts';
 import { keyOf, type ProbeType, probeResult } from './probe-results.ts';
@@ -15,6 +16,8 @@ import { syncSoon } from './work.ts';
 const TYPES: readonly ProbeType[] = ['startup', 'liveness', 'readiness'];
 /** An error of the probe itself (not a failure) is tried again. Source: pkg/kubelet/prober/prober.go (maxProbeRetries) */
 const MAX_ERRORS = 3;
+/** So much of a body or of a command's output is read. */
+const OUTPUT_MAX = 10_240;
 
 function specOf(container: Container | undefined, type: ProbeType): Probe | undefined {
   if (type === 'liveness') return container?.livenessProbe;
@@ -151,15 +154,24 @@ function sendProbe(
   const common = { containerId: probe.containerId, timeoutSeconds: spec.timeoutSeconds ?? 1, probe: probe.type };
   if (probe.everyMs > 0) Object.assign(common, { everyMs: probe.everyMs });
   if (spec.exec) {
-    const command = spec.exec.command ?? [];
+    const command = commandOf(spec, container);
     callRuntime<ExecSync>(k, { type: 'execSync', command, ...common }, about, true);
     return;
   }
   const target = networkTarget(worker, container, spec);
   const { port } = spec.httpGet ?? spec.tcpSocket ?? target;
   // Without a port of that name nothing is asked.
-  if (target.port === 0) probeErrored(k, worker, probe, key, `strconv.Atoi: parsing "${port}": invalid syntax`);
+  if (target.port === 0) probeErrored(k, worker, probe, key, noSuchPort(port));
   else callRuntime<NetworkProbe>(k, { type: 'networkProbe', ...target, ...common }, about, true);
+}
+
+/** `$(NAME)` is expanded with the literal values of the container's variables, so one with `valueFrom` becomes empty. */
+function commandOf({ exec }: Probe, { env }: Container): readonly string[] {
+  const literal = (wanted: string): string | undefined => {
+    const found = env?.findLast(({ name }) => name === wanted);
+    return found && (found.value ?? '');
+  };
+  return (exec?.command ?? []).map((word) => expand(word, literal));
 }
 
 /** The probe itself went wrong: that says nothing of the container. */
@@ -186,7 +198,7 @@ export function networkTarget(
 
 function handlerOf({ path = '/', scheme = 'HTTP', httpHeaders = [] }: HTTPGetAction): NetworkProbe['handler'] {
   const headers = Object.fromEntries(httpHeaders.map(({ name, value }) => [name, value]));
-  return { kind: 'http', scheme, path: path.startsWith('/') ? path : `/${path}`, headers };
+  return { kind: 'http', scheme, path: path.replace(/^(\w+:\/\/[^/]*)?\/?/, '/').replace(/#.*/, ''), headers };
 }
 
 function portOf(container: Container, port: number | string): number {
@@ -198,7 +210,7 @@ type Outcome = { readonly result: 'success' | 'failure'; readonly output: string
 
 /** The text that the Unhealthy event carries. Source: pkg/probe/{http,tcp,grpc,exec} */
 function outcomeOf(
-  spec: Probe,
+  { spec, container }: LiveProbe,
   target: NetworkTarget | undefined,
   answer: ExecSyncResponse | NetworkProbeResponse,
 ): Outcome | undefined {
@@ -206,16 +218,20 @@ function outcomeOf(
   if (answer.type === 'execSyncResponse') {
     if (answer.error) return undefined;
     if (answer.timedOut) {
-      const command = (spec.exec?.command ?? []).join(' ');
+      const command = commandOf(spec, container).join(' ');
       return { result: 'failure', output: `command timed out: "${command}" timed out after ${timeout()}` };
     }
-    return { result: answer.exitCode === 0 ? 'success' : 'failure', output: answer.stdout + answer.stderr };
+    return {
+      result: answer.exitCode === 0 ? 'success' : 'failure',
+      output: (answer.stdout + answer.stderr).slice(0, OUTPUT_MAX),
+    };
   }
   if (target === undefined) return undefined;
   const { host, port, handler } = target;
   const { outcome } = answer;
   if (handler.kind === 'tcp') {
     if (outcome === 'connected') return { result: 'success', output: '' };
+    if (outcome === 'failed') return { result: 'failure', output: answer.body ?? '' };
     const why = outcome === 'refused' ? 'connect: connection refused' : 'i/o timeout';
     return { result: 'failure', output: `dial tcp ${host}:${port}: ${why}` };
   }
@@ -233,7 +249,8 @@ function outcomeOf(
     return { result: 'failure', output: `service unhealthy (responded with "${answer.grpcStatus ?? 'UNKNOWN'}")` };
   }
   const code = answer.statusCode ?? 0;
-  if (outcome === 'connected' && code >= 200 && code < 400) return { result: 'success', output: answer.body ?? '' };
+  if (outcome === 'connected' && code >= 200 && code < 400)
+    return { result: 'success', output: String(answer.body ?? '').slice(0, OUTPUT_MAX) };
   return { result: 'failure', output: connectionError(target, answer) ?? `HTTP probe failed with statuscode: ${code}` };
 }
 
@@ -244,7 +261,7 @@ export function probeAnswered(k: Kubelet, key: string, answer: ExecSyncResponse 
   if (live === undefined) return;
   const { probe, worker, container, spec } = live;
   const target = spec.exec ? undefined : networkTarget(worker, container, spec);
-  const outcome = outcomeOf(spec, target, answer);
+  const outcome = outcomeOf(live, target, answer);
   if (outcome === undefined) {
     const errors = probe.errors + 1;
     if (errors < MAX_ERRORS) {

@@ -105,7 +105,7 @@ function hookAnswered(
   const hook = isPreStop ? container.lifecycle?.preStop : container.lifecycle?.postStart;
   if (hook === undefined) return;
   const target = hook.exec ? undefined : networkTarget(worker, container, hook);
-  if (answer.type === 'networkProbeResponse' && answer.outcome === 'plain') {
+  if (answer.type === 'networkProbeResponse' && answer.outcome === 'plain' && !answer.url) {
     const { host, port } = target ?? { host: '', port: 0 };
     const text = `request to HTTPS lifecycle hook ${host}:${port} got HTTP response, retry with HTTP succeeded`;
     podEvent(k, pod, 'Warning', 'LifecycleHTTPFallback', text);

@@ -12,6 +12,7 @@ import type {
 } from '../../os/cri/messages.ts';
 import { environmentOf, expand } from './env.ts';
 import { hashOf } from './hash.ts';
+import { unsendable } from './hooks.ts';
 import { descriptionOf, portsOf } from './image-hints.ts';
 import { after, callRuntime, type Kubelet, podEvent, podRef, update, type Writable } from './kubelet.ts';
 import { networkTarget } from './probes.ts';
@@ -220,7 +221,10 @@ function runPostStart(k: Kubelet, worker: PodWorker, container: Container, run: 
     callRuntime<ExecSync>(k, { type: 'execSync', containerId: run.id, command, timeoutSeconds: 0 }, about);
   } else {
     const target = networkTarget(waiting, container, { httpGet, tcpSocket });
-    callRuntime<NetworkProbe>(k, { type: 'networkProbe', containerId: run.id, ...target, timeoutSeconds: 30 }, about);
+    const error = unsendable(worker.pod, container, { httpGet }, target);
+    if (error) postStartEnded(k, waiting, container, error);
+    else
+      callRuntime<NetworkProbe>(k, { type: 'networkProbe', containerId: run.id, ...target, timeoutSeconds: 0 }, about);
   }
 }
 

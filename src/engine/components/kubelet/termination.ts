@@ -4,6 +4,7 @@ import type { ExecSync, NetworkProbe, RemoveContainer, StopContainer, StopPodSan
 import { release } from './admission.ts';
 import { releaseClaims } from './claims.ts';
 import type { Kill } from './compute-pod-actions.ts';
+import { unsendable } from './hooks.ts';
 import { after, callRuntime, type Kubelet, podEvent, syncAtRelist, update } from './kubelet.ts';
 import { networkTarget, stopProbes } from './probes.ts';
 import { removeWorker } from './remove-worker.ts';
@@ -117,7 +118,10 @@ function preStop(k: Kubelet, { uid, pod }: PodWorker, { name, id }: Run, hook: L
   } else if (worker && container && (hook.httpGet || hook.tcpSocket)) {
     const target = networkTarget(worker, container, hook);
     const timeoutSeconds = Math.ceil(left / 1000);
-    callRuntime<NetworkProbe>(k, { type: 'networkProbe', containerId: id, ...target, timeoutSeconds }, about);
+    if (unsendable(pod, container, hook, target)) {
+      podEvent(k, pod, 'Warning', 'FailedPreStopHook', 'PreStopHook failed', name);
+      after(k, `pre-stop/${uid}/${name}`, 0);
+    } else callRuntime<NetworkProbe>(k, { type: 'networkProbe', containerId: id, ...target, timeoutSeconds }, about);
   }
 }
 

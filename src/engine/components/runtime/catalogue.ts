@@ -113,6 +113,7 @@ const ROWS: Record<string, Row> = {
     versions: '14.0',
     cmd: ['/run.sh'],
     ports: [9042],
+    notHttp: [9042],
     startMs: 15000,
     memoryMiB: 900,
   },

@@ -27,14 +27,15 @@ export function throttled(program: Behaviour, { config }: Container): Behaviour 
   return startMs === program.startMs && afterMs === program.afterMs ? program : { ...program, startMs, afterMs };
 }
 
-/** Charges a container for one answer, and says how long the answer waits for the CPU. */
-export function waitForCpu(state: ContainerdState, { id, config }: Container, now: number): number {
+/** Says how long an answer waits for the CPU, and charges the container for it if it is work. */
+export function waitForCpu(state: ContainerdState, { id, config }: Container, now: number, isWork: boolean): number {
   const share = config.linux.cpuLimitMillis / ONE_CORE;
   if (share === 0) return 0;
-  state.cpuDebts ??= newDebts();
-  const { ms = 0, at = now } = state.cpuDebts.get(id) ?? {};
-  const owed = Math.max(0, ms - (now - at) * share) + imageFor(config).answerCpuMs;
+  const { ms = 0, at = now } = state.cpuDebts?.get(id) ?? {};
+  const owed = Math.max(0, ms - (now - at) * share) + (isWork ? imageFor(config).answerCpuMs : 0);
   const waitMs = Math.max(0, owed / share - PERIOD_MS);
-  if (waitMs <= QUEUE_MAX_MS) state.cpuDebts.set(id, { ms: owed, at: now });
+  if (!isWork || waitMs > QUEUE_MAX_MS) return waitMs;
+  state.cpuDebts ??= newDebts();
+  state.cpuDebts.set(id, { ms: owed, at: now });
   return waitMs;
 }

@@ -2,10 +2,18 @@ import { parseJson } from '../../api/json.ts';
 import { part } from '../../kernel/parts.ts';
 import type { Route } from '../../os/cri/image-description.ts';
 import { WEBHOOK_AGENT } from '../../os/network/messages.ts';
-import { CONNECT_ONLY, type HttpQuestion, type HttpReply, RAW, STAND_IN, urlOf } from '../../os/shell/network.ts';
+import {
+  CONNECT_ONLY,
+  type HttpQuestion,
+  type HttpReply,
+  NO_ANSWER,
+  RAW,
+  STAND_IN,
+  urlOf,
+} from '../../os/shell/network.ts';
 import { answerAsProxy } from './add-ons.ts';
 import { filesOf } from './files.ts';
-import { type Exchange, imageProgram } from './image-programs.ts';
+import { type Exchange, GRPC_CHECK, imageProgram } from './image-programs.ts';
 import { imageFor } from './images.ts';
 import { appendLog, dated, logRequest, noteAssumption } from './logs.ts';
 import { serving } from './processes.ts';
@@ -16,10 +24,7 @@ import { filled, placeholdersFor, placeholdersOf } from './templates.ts';
 
 export type { HttpAnswer };
 
-/**
- * One HTTP request to a container that listens. If the answer has `forward`, the caller sends that from the container's
- * pod, and asks again with what came of it as `upstream`.
- */
+/** What the program that listens says to a request. Only `receive` calls it. */
 export function answerHttp(
   state: ContainerdState,
   row: Container,
@@ -32,6 +37,7 @@ export function answerHttp(
   const { program, since } = found;
   const at = row.startedAt + now - row.upSince;
   if (request.method === CONNECT_ONLY) return { status: 200, body: '' };
+  if (request.method === GRPC_CHECK && !program.answeredBy) return { status: 200, body: 'SERVING' };
   if (request.method === COMMAND)
     return part('database-clients').answerCommand(state, row, program, request, at) ?? standIn('');
   if (request.method === RAW && !program.answeredBy) return standIn('');
@@ -101,6 +107,7 @@ const TROUBLES = { 'no-name': 'no such host', refused: 'connection refused', sil
 
 function troubleOf(reply: HttpReply, calls: string): string | undefined {
   if ('failure' in reply) return TROUBLES[reply.failure];
+  if (reply.status === NO_ANSWER) return TROUBLES.empty;
   if (reply.status >= 400) return `status ${reply.status}`;
   const result = calls.startsWith('http') ? undefined : parseJson(reply.text);
   return result && 'value' in result ? (result.value as { error?: string } | null)?.error : undefined;
@@ -118,7 +125,8 @@ function calling(address: string, hops: number | undefined): HttpAnswer {
 
 /** A request that has been passed on so often goes in a circle. */
 const HOPS_MAX = 10;
-const FORWARD_TIMEOUT_MS = 4_000;
+/** It gives up a connection before users do, so that they see its error. */
+const FORWARD = { connectMs: 4_000, timeoutMs: 60_000 };
 
 function forwarded(address: string, { method = 'GET', headers, body, hops = 0 }: Partial<Incoming>): HttpAnswer {
   const url = urlOf(address);
@@ -129,15 +137,17 @@ function forwarded(address: string, { method = 'GET', headers, body, hops = 0 }:
     headers: { ...headers, host: url.host },
     hops: hops + 1,
     ...(body && { body }),
+    ...(url.scheme === 'https' && { tls: { serverName: url.host, trusts: 'all' as const } }),
   };
-  const forward: HttpQuestion = { for: 'http', url, request, timeoutMs: FORWARD_TIMEOUT_MS };
+  const forward: HttpQuestion = { for: 'http', url, request, ...FORWARD };
   return { ...errorPage(502), forward };
 }
 
 const MADE_BY_ANOTHER = 'This stands in for a file that another container of the pod has written.\n';
 
 function fromFiles({ state, row, program, request, at, upstream }: Exchange): HttpAnswer {
-  const { host, port, client = '', method } = request;
+  const { port, client = '', method, headers, tls } = request;
+  const host = request.host.toLowerCase().replace(/:\d+$/, '');
   const path = request.path.replace(/\?.*/, '');
   const files = filesOf(state, row, at);
   const fill = (text: string): string => filled(text, row, placeholdersOf(state, row, at));
@@ -151,11 +161,11 @@ function fromFiles({ state, row, program, request, at, upstream }: Exchange): Ht
     remote_addr: remote,
     hostname: sandbox?.config.hostname ?? '',
     server_addr: sandbox?.ip || state.config.internalIP,
-    scheme: 'http',
+    scheme: tls ? 'https' : 'http',
   };
   const read = (name: string): string | undefined =>
     files.readFile(name) ?? (files.mayHave(name) ? MADE_BY_ANOTHER : undefined);
-  const own = serveFiles(program, { path, host, port, values, read, list: files.list });
+  const own = serveFiles(program, { path, host, port, headers, values, read, list: files.list });
   if ('passTo' in own && !upstream) return forwarded(own.passTo, request);
   const answer = 'passTo' in own ? passedOn(upstream as HttpReply) : own;
   if (method === undefined) return answer;
@@ -166,13 +176,13 @@ function fromFiles({ state, row, program, request, at, upstream }: Exchange): Ht
     program.sites && row.config.mounts.some(({ containerPath }) => /^\/var\/log\/nginx\/?$/.test(containerPath));
   if (isInVolume) files.writeFile('/var/log/nginx/access.log', `${dated(text, at)}\n`, true);
   else logRequest(state, row.id, at, text, isProbe(request));
-  if (request.ignoresHeaders) return { status: answer.status, body: answer.body, headers: answer.headers };
+  if (request.isFromKubelet) return { status: answer.status, body: answer.body, headers: answer.headers };
   const isApache = imageFor(row.config).docRoot.includes('apache');
   const server = program.sites ? 'nginx/{version}' : isApache ? 'Apache/{version} (Unix)' : '';
   return withHeaders(answer, fill(server), at, answer.file === undefined ? undefined : files.stat(answer.file).at);
 }
 
 const passedOn = (reply: HttpReply): HttpAnswer =>
-  'failure' in reply
-    ? errorPage(reply.failure === 'silence' ? 504 : 502)
+  'failure' in reply || reply.status === NO_ANSWER
+    ? errorPage('failure' in reply && reply.failure === 'silence' ? 504 : 502)
     : { status: reply.status, body: reply.text, ...(reply.headers && { headers: reply.headers }) };

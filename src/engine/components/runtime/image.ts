@@ -36,6 +36,8 @@ export interface Image
   readonly http: HttpKind | undefined;
   /** The commands of which database it understands. */
   readonly speaks?: 'redis' | 'mysql' | 'postgres';
+  /** Those of the ports that answer HTTP in another protocol. */
+  readonly notHttp?: readonly number[];
   /** Directory whose files it serves. */
   readonly docRoot: string;
   /** Exit code after SIGTERM; undefined: as process 1 it ignores the signal and waits for SIGKILL. */

@@ -8,20 +8,18 @@ import {
   inReplyTo,
   isAddress,
   type LookupQuestion,
+  patienceOf,
   type Question,
   type ReplyTo,
 } from '../../os/shell/network.ts';
 import type { Answer } from '../../os/shell/world.ts';
 import { askApiServer, hangUp, replyFromApi } from './api-requests.ts';
-import { answerHttp } from './http-answers.ts';
-import { listenerOf, neighboursOf, serving } from './processes.ts';
 import { isLoopback } from './software/behaviour.ts';
 import type { Ask, Asker, Container, ContainerdState, Sandbox } from './state.ts';
 import { addressOf } from './system-files.ts';
 
-/** Time-outs of the resolver and of web clients. */
+/** The resolver's timeout. */
 const DNS_TIMEOUT_MS = 5_000;
-const HTTP_TIMEOUT_MS = 10_000;
 /** A program takes so long to start: a loop without a pause is no faster than that. */
 const START_MS = 15;
 /** The network tells of a time-out itself; a little later a script gives up in any case. */
@@ -39,40 +37,27 @@ export function askNetwork(
   if (!sandbox) return [];
   const requestId = state.nextId++;
   const body = requestOf(state, sandbox, question, requestId);
-  const said = askOwnPod(state, container, question, env);
   state.asks.set(String(requestId), {
     asker,
     question,
-    ...(said && { said }),
     ...(body.address && { address: body.address }),
   });
-  if (said) return [timer(`net/${requestId}`, START_MS)];
   return [
     send(`machine@${env.host}`, body, { delayMs: START_MS }),
     timer(`net/${requestId}`, body.patienceMs + SLACK_MS),
   ];
 }
 
-/** What a server answers that listens on the pod's loopback alone: no packet from elsewhere gets there. */
-function askOwnPod(state: ContainerdState, container: Container, question: Question, { now }: Env): Ask['said'] {
-  if (question.for !== 'http' || question.request.transport || !isLoopback(question.url.host)) return undefined;
-  const { host, port } = question.url;
-  const row = listenerOf(neighboursOf(state, container), port, now, true);
-  const request = { ...question.request, host, port, client: LOOPBACK };
-  return row && !serving(row, port, now) ? answerHttp(state, row, request, now) : undefined;
-}
-
 /** What the machine is handed for a question from a pod. */
 export function requestOf(state: ContainerdState, sandbox: Sandbox, question: Question, requestId: number): Connect {
   const { config } = sandbox;
   const source = addressOf(state, sandbox);
-  const patienceMs = question.timeoutMs || (question.for === 'http' ? HTTP_TIMEOUT_MS : DNS_TIMEOUT_MS);
   const common = {
     type: 'connect',
     requestId,
     pod: `Pod/${config.namespace}/${config.name}`,
     source,
-    patienceMs,
+    ...(question.for === 'http' ? patienceOf(question) : { patienceMs: question.timeoutMs || DNS_TIMEOUT_MS }),
   } as const;
   if (question.for === 'ping') return { ...common, address: question.address, isPing: true };
   // A pod's loopback is its own, not the machine's.
@@ -89,7 +74,7 @@ export function requestOf(state: ContainerdState, sandbox: Sandbox, question: Qu
       : isAddress(host)
         ? { address: own(host) }
         : lookUpOf({ for: 'lookup', name: host });
-  return { ...common, ...to, http: { port, request: question.request } };
+  return { ...common, ...to, ...(isLoopback(host) && { isLoopback: true }), http: { port, request: question.request } };
 }
 
 const LOOPBACK = '127.0.0.1';

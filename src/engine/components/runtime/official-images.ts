@@ -94,6 +94,7 @@ export const OFFICIAL_IMAGES: Record<string, Row> = {
     cmd: ['memcached'],
     programs: ['memcached'],
     ports: [11211],
+    notHttp: [11211],
   },
   postgres: {
     system: 'debian',
@@ -167,6 +168,7 @@ export const OFFICIAL_IMAGES: Record<string, Row> = {
     cmd: ['rabbitmq-server'],
     programs: ['rabbitmq-server'],
     ports: [5672, 15672, 15692],
+    notHttp: [5672],
     startMs: 8000,
     memoryMiB: 140,
   },

@@ -1,36 +1,38 @@
 import { type Address, type Body, type Effect, type Env, type Message, send } from '../../kernel/types.ts';
-import type { NetworkProbe, NetworkProbeResponse, ProbeKind } from '../../os/cri/messages.ts';
-import { CONNECT_ONLY, type HttpRequest } from '../../os/shell/network.ts';
-import { answerHttp } from './http-answers.ts';
+import type { NetworkProbe, ProbeKind } from '../../os/cri/messages.ts';
+import { CONNECT_ONLY } from '../../os/shell/network.ts';
 import { GRPC_CHECK } from './image-programs.ts';
-import { answerKubelet } from './kubelet-requests.ts';
-import { askNetwork } from './network.ts';
-import { listenerOf, serving } from './processes.ts';
-import { isLoopback } from './software/behaviour.ts';
+import { type ProbeResult, probeResponse, sendProbe } from './kubelet-requests.ts';
+import { handshake } from './receive.ts';
 import type { Asked, Container, ContainerdState, Incoming } from './state.ts';
-import { addressOf, NODE_DNS } from './system-files.ts';
+
+/** How a probe ends when a fault makes it fail. */
+const FAULTY: Readonly<Record<NetworkProbe['handler']['kind'], ProbeResult>> = {
+  http: { outcome: 'connected', statusCode: 500, body: 'internal error' },
+  grpc: { outcome: 'connected', grpcStatus: 'NOT_SERVING' },
+  tcp: { outcome: 'refused' },
+};
 
 /** A probe's or hook's connection from the node to the pod. */
-export function networkProbe(state: ContainerdState, request: NetworkProbe, message: Message, env: Env): Effect[] {
-  const { requestId, handler } = request;
-  const isFaulted = state.probeFaults.length > 0;
-  const asked = isFaulted || handler.kind !== 'http' ? undefined : processOf(state, request);
-  if (asked !== undefined && handler.kind === 'http') {
+export function networkProbe(state: ContainerdState, probe: NetworkProbe, { from }: Message, env: Env): Effect[] {
+  const { requestId, handler, host, port, timeoutSeconds } = probe;
+  const row = state.containers.get(probe.containerId);
+  if (!row) return probeResponse({ from, requestId }, { outcome: 'timeout' });
+  if (isFaulty(state, row, probe.probe)) return probeResponse({ from, requestId }, FAULTY[handler.kind]);
+  const request = requestOf(state, probe);
+  const scheme = handler.kind === 'http' ? handler.scheme.toLowerCase() : 'tcp';
+  const asked = handler.kind === 'http' && processOf(state, probe);
+  if (asked && (scheme === 'https' || !handshake(state, row, row.program, request))) {
     // The process itself knows how it is.
     const id = state.nextId++;
     const peer = `${asked}@${env.host}`;
-    state.asked.set(String(id), { for: 'probe', from: message.from, requestId, peer });
-    const question = { method: 'GET', path: handler.path, user: '', agent: 'kube-probe' };
+    state.asked.set(String(id), { for: 'probe', from, requestId, peer });
+    const question = { method: 'GET', path: request.path, user: '', agent: 'kube-probe' };
     return [send(peer, { type: 'apiRequest', requestId: id, ...question } as Body)];
   }
-  const remote = isFaulted ? undefined : askOtherHost(state, request, message.from, env);
-  if (remote) return remote;
-  const result = probeResult(state, request, env.now);
-  if ('row' in result) {
-    const asker = { for: 'probe', key: result.row.id, request: result.request, from: message.from, requestId } as const;
-    return answerKubelet(state, result.row, asker, env);
-  }
-  return [send(message.from, { type: 'networkProbeResponse', reply: true, requestId, ...result } as Body)];
+  const until = timeoutSeconds > 0 ? env.now + timeoutSeconds * 1000 : undefined;
+  const asker = { for: 'probe', key: row.id, request, from, requestId, until } as const;
+  return sendProbe(state, row, asker, { scheme, host, port, path: request.path }, env);
 }
 
 /** The process of the engine behind a container, if it answers probes itself. */
@@ -53,9 +55,10 @@ export function probeAnswered(
   status: number | undefined,
   body: unknown,
 ): Effect[] {
-  const result = status === undefined ? { outcome: 'refused' } : { outcome: 'connected', statusCode: status, body };
-  const { from, requestId } = asked;
-  return [send(from, { type: 'networkProbeResponse', reply: true, requestId, ...result } as Body)];
+  return probeResponse(
+    asked,
+    status === undefined ? { outcome: 'refused' } : { outcome: 'connected', statusCode: status, body: body as string },
+  );
 }
 
 /** The process ended with probes open. */
@@ -67,67 +70,22 @@ export function endProbes(state: ContainerdState, peer: Address): Effect[] {
   });
 }
 
-type ProbeResult = Omit<NetworkProbeResponse, 'type' | 'reply' | 'requestId'>;
-
-/** How a probe ends, or the container that is to answer its request. */
-function probeResult(
-  state: ContainerdState,
-  request: NetworkProbe,
-  now: number,
-): ProbeResult | { row: Container; request: Incoming } {
-  const { containerId, port, handler, probe, host } = request;
-  const probed = state.containers.get(containerId);
-  if (!probed) return { outcome: 'timeout' };
-  if (isFaulty(state, probed, probe)) {
-    if (handler.kind === 'http') return { outcome: 'connected', statusCode: 500, body: 'internal error' };
-    return handler.kind === 'grpc' ? { outcome: 'connected', grpcStatus: 'NOT_SERVING' } : { outcome: 'refused' };
-  }
-  const row = listenerOf(state.containers.by('sandbox', probed.podSandboxId), port, now, isLoopback(host));
-  if (!row) return { outcome: 'refused' };
-  if (handler.kind === 'tcp') return { outcome: 'connected' };
-  const program = serving(row, port, now, true)?.program;
-  if (program && !program.isUnknown) {
-    // The client waits for a greeting that another kind of server never sends.
-    if (handler.kind === 'grpc' && !program.grpc.includes(port)) return { outcome: 'timeout' };
-    const isTls = program.tls.includes(port);
-    if (handler.kind === 'http' && handler.scheme === 'HTTPS' && !isTls) return { outcome: 'plain' };
-    if (handler.kind === 'http' && handler.scheme === 'HTTP' && isTls)
-      return { outcome: 'connected', statusCode: 400, body: 'Client sent an HTTP request to an HTTPS server.\n' };
-  }
-  if (handler.kind === 'grpc') {
-    const check = { method: GRPC_CHECK, path: handler.service, host, port };
-    const status = program?.answeredBy ? answerHttp(state, row, check, now).body : 'SERVING';
-    return { outcome: 'connected', grpcStatus: status as 'SERVING' };
-  }
-  return { row, request: requestOf(state, request) };
-}
-
-/** What the kubelet sends. */
-function requestOf(state: ContainerdState, { handler, probe, host, port }: NetworkProbe): Incoming & HttpRequest {
-  if (handler.kind !== 'http') return { method: CONNECT_ONLY, host, port, path: '/', headers: {} };
+/** What the kubelet sends. Source: pkg/probe/http/request.go */
+function requestOf(state: ContainerdState, { handler, probe, host, port }: NetworkProbe): Incoming {
+  const common = { host, port, client: state.podSubnet.replace(/\d+\/\d+$/, '1'), isFromKubelet: true } as const;
+  if (handler.kind === 'tcp') return { ...common, method: CONNECT_ONLY, path: '/', headers: {} };
+  if (handler.kind === 'grpc') return { ...common, method: GRPC_CHECK, path: handler.service, headers: {} };
   const version = state.config.kubeletVersion.replace(/^v|\.\d+$/g, '');
-  const headers: Record<string, string> = { 'user-agent': `kube-${probe ? 'probe' : 'lifecycle'}/${version}` };
-  for (const name in handler.headers) headers[name.toLowerCase()] = handler.headers[name] as string;
-  const client = state.podSubnet.replace(/\d+\/\d+$/, '1');
-  return { method: 'GET', host: headers.host ?? host, port, path: handler.path, headers, client, ignoresHeaders: true };
-}
-
-/** A probe or hook with a `host` of its own goes over the network, from the node. */
-function askOtherHost(state: ContainerdState, probe: NetworkProbe, from: Address, env: Env): Effect[] | undefined {
-  const { containerId: key, host, port, handler, requestId, timeoutSeconds } = probe;
-  const row = state.containers.get(key);
-  const sandbox = row && state.sandboxes.get(row.podSandboxId);
-  if (!sandbox || host === '' || host === addressOf(state, sandbox) || isLoopback(host)) return undefined;
-  const request = requestOf(state, probe);
-  const url = {
-    scheme: handler.kind === 'http' ? handler.scheme.toLowerCase() : 'tcp',
-    host,
-    port,
-    path: request.path,
+  const headers: Record<string, string> = {
+    host: `${host}:${port}`,
+    'user-agent': `kube-${probe ? 'probe' : 'lifecycle'}/${version}`,
+    accept: '*/*',
   };
-  const question = { for: 'http', url, request, isTrusting: true, timeoutMs: timeoutSeconds * 1000 } as const;
-  const node = { ...sandbox, config: { ...sandbox.config, hostNetwork: true, dns: NODE_DNS } };
-  return askNetwork(state, row, question, { for: 'probe', key, request, from, requestId, isRemote: true }, env, node);
+  for (const [name, value] of Object.entries(handler.headers)) {
+    if (value === '' && /^(accept|user-agent|host)$/i.test(name)) delete headers[name.toLowerCase()];
+    else headers[name.toLowerCase()] = value;
+  }
+  return { ...common, method: 'GET', host: headers.host?.split(':')[0] ?? host, path: handler.path, headers };
 }
 
 /** Whether a fault makes this probe of the container fail. */

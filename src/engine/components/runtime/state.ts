@@ -20,7 +20,7 @@ import type { ProxyConfig } from '../../os/network/proxy-config.ts';
 import type { MachineConfig } from '../../os/node/config.ts';
 import type { MachineResponse } from '../../os/node/machine-requests.ts';
 import { type Disk, defineDisk } from '../../os/shell/disk.ts';
-import type { HttpRequest, Question } from '../../os/shell/network.ts';
+import type { HttpRequest, Question, Url } from '../../os/shell/network.ts';
 import type { ShellState, ShellWait } from '../../os/shell/state.ts';
 import { preloadedImages } from './image-store.ts';
 import type { Behaviour } from './software/behaviour.ts';
@@ -273,7 +273,11 @@ export type Asker =
       readonly for: 'probe' | 'portForward';
       readonly key: string;
       readonly request: Incoming;
-      /** It has gone to another host, whose answer is the result. */
+      /** Where a probe or hook goes. `request.host` is what its Host header says. */
+      readonly url?: Url;
+      /** When its sender gives up. */
+      readonly until?: number | undefined;
+      /** What it waits for is the answer itself, and not a request that the server has made. */
       readonly isRemote?: true;
       readonly from: Address;
       readonly requestId: number;
@@ -286,8 +290,8 @@ export interface Incoming extends Partial<HttpRequest> {
   readonly port: number;
   /** Address and port that it comes from, as the process sees it. */
   readonly client?: string;
-  /** Of the answer's headers, its sender looks only at `Location`. */
-  readonly ignoresHeaders?: true;
+  /** It is a probe or a hook. Of the answer's headers, only `Location` matters then. */
+  readonly isFromKubelet?: true;
 }
 
 /** A question to the network, on its way. */
@@ -298,8 +302,8 @@ export interface Ask {
   readonly address?: string;
   /** The API server that it has reached. */
   readonly server?: Address;
-  /** What a server has said that only its own pod can reach. */
-  readonly said?: { readonly status: number; readonly body: string };
+  /** The answer that a slow server on this node is about to give to the kubelet. */
+  readonly said?: Pick<ConnectAnswer, 'status' | 'body' | 'headers'>;
 }
 
 export type ContainerdBody =

@@ -11,15 +11,15 @@ import { NODE_NAME_SERVER } from '../../os/network/outside-names.ts';
 import { type HttpQuestion, type HttpReply, inReplyTo, NO_ANSWER } from '../../os/shell/network.ts';
 import { outageAt } from '../../packets/cloud-network.ts';
 import { askNameServer, askOutside, type Question } from '../../packets/name-server.ts';
-import { answerOf, connectFor, cpuWaitOf, isProxy, isServing, serverAt } from '../../packets/servers.ts';
+import { answerOf, connectFor, isProxy, isServing, serverAt } from '../../packets/servers.ts';
 import type { Site } from '../../packets/site.ts';
-import { NOWHERE, type Target, targetOf } from '../../packets/target.ts';
+import { NOWHERE, type Target, type TypedRequest, targetOf } from '../../packets/target.ts';
 import { endpointOf, machineOf, openAgain, openWay, travel } from '../../packets/way.ts';
 import { isOn } from '../../packets/wires.ts';
 import { endCall, failedCallOf, startCalls } from './app-calls.ts';
 import { bootsOn, isTracked } from './connections.ts';
 import { countEnd, countEndpoint, countSent, countWait } from './counting.ts';
-import { answeredWith, arrivedAs, askedBy, isLookUp, newRequest, placesOf, TESTER } from './request.ts';
+import { answeredWith, arrivedAs, askedBy, isLookUp, newRequest, placesOf, TERMINAL, TESTER } from './request.ts';
 import { answerPing, answerScript, replyTo, targetOfScript, usersOfScript } from './scripts.ts';
 import type { Due, Request, Users, UsersState } from './state.ts';
 import { isOpenFor } from './waiting.ts';
@@ -28,6 +28,8 @@ import { isOpenFor } from './waiting.ts';
 const AGAIN_MS = 1_000;
 /** A resolver asks again after this (`options timeout`). */
 const ASK_AGAIN_MS = 5_000;
+/** It gives up after its second try (`options attempts`). */
+const RESOLVER_MS = 2 * ASK_AGAIN_MS;
 /** The world outside takes so long to say an address. */
 const FORWARD_MS = 20;
 /** Whoever finds no address knows it after this. */
@@ -131,8 +133,30 @@ export class RequestRunner {
     const { now } = this.kernel;
     const users = usersOfScript(this.usersState, body, now);
     if (users) countSent(users, now);
-    const request = newRequest(this.usersState, users, targetOfScript(machine, body), now, body.patienceMs);
+    const request = this.withPatience(users, targetOfScript(machine, body), body);
     this.begin({ ...request, script: { ...script, ...(body.http && { sent: body.http.request }) } });
+  }
+
+  /** A program at the terminal of the laptop or of a node has a request. */
+  sendFromTerminal({ target, failure, isPublished = false, sent, ...patience }: TypedRequest, message: Message): void {
+    const { id: cause, from: replyTo, to: machine, body } = message;
+    const terminal = { machine, isPublished };
+    const script = { requestId: body.requestId ?? 0, cause, periodic: false, replyTo, terminal, ...(sent && { sent }) };
+    const request = { ...this.withPatience(undefined, target, patience), users: TERMINAL, script };
+    if (failure === undefined) this.begin(request);
+    else if (failure.because === 'no-name') this.refuse(request, failure, GIVEN_UP_MS / 2);
+    else this.later('end', request.until - request.sentAt, { ...request, failure, isLost: true, end: 'lost' });
+  }
+
+  private withPatience(
+    users: Users | undefined,
+    target: Target,
+    patience: Pick<Connect, 'patienceMs' | 'connectMs'>,
+  ): Request {
+    const { now } = this.kernel;
+    const { patienceMs, connectMs = patienceMs } = patience;
+    const request = newRequest(this.usersState, users, target, now, Math.min(connectMs, patienceMs));
+    return connectMs < patienceMs ? { ...request, openUntil: now + patienceMs } : request;
   }
 
   private begin(request: Request): void {
@@ -213,7 +237,14 @@ export class RequestRunner {
     const machine = machineOf(request.way);
     const { destination: address, port } = arrivedAs(request);
     const isName = isLookUp(request);
-    const server = serverAt(this.kernel, machine, address, port, isName ? undefined : request.target.transport);
+    const server = serverAt(
+      this.kernel,
+      machine,
+      address,
+      port,
+      isName ? undefined : request.target.transport,
+      request.target.isLoopback,
+    );
     if (server === undefined) {
       this.refuse(request, { because: 'nobody-listens', machine, address, port }, ms);
       return;
@@ -225,7 +256,11 @@ export class RequestRunner {
     if (isName) this.lookUp(this.unlost(request), machine, ms);
     // There, back, and there again with the request itself; a datagram needs no handshake.
     else
-      this.later('serve', (packet.protocol === 'udp' ? 1 : 3) * ms, this.unlost({ ...request, server, isOpen: true }));
+      this.later(
+        'serve',
+        (packet.protocol === 'udp' ? 1 : 3) * ms,
+        this.unlost({ ...request, server, isOpen: true, until: request.openUntil ?? request.until }),
+      );
   }
 
   /** A name server has got the question. Each name of the search list is a question of its own. */
@@ -291,7 +326,7 @@ export class RequestRunner {
     } else if (answer !== undefined && (answer.status !== NO_ANSWER || request.script)) {
       const slow = answer.delayMs && !request.script?.replyTo ? { ...served, isSlow: true as const } : served;
       const answered = answeredWith(this.unlost(slow), answer.status, answer.body, answer.headers);
-      const workMs = WORK_MS + (answer.delayMs ?? 0) + cpuWaitOf(kernel, machine, request.server);
+      const workMs = WORK_MS + (answer.delayMs ?? 0) + (answer.waitMs ?? 0);
       this.endLater(workMs + back, answer.failure ? { ...answered, failure: answer.failure } : answered);
     } else this.refuse(served, { because: 'reset', machine, address: arrivedAs(request).destination }, back / 2);
   }
@@ -306,7 +341,11 @@ export class RequestRunner {
   }
 
   /** The proxy of an Ingress controller or a Gateway hands the request on to a pod, as a client of its own. */
-  private relay(request: Request, machine: string, { url, request: onward, timeoutMs = 0, turn }: HttpQuestion): void {
+  private relay(
+    request: Request,
+    machine: string,
+    { url, request: onward, timeoutMs = 0, connectMs = timeoutMs, turn }: HttpQuestion,
+  ): void {
     const { now } = this.kernel;
     const { destination: source } = arrivedAs(request);
     const { sender, host } = request.target;
@@ -315,7 +354,10 @@ export class RequestRunner {
     const sent = askedBy(request).method ? onward : unlogged;
     const ends = { sender, from: machine, first: machine, source, destination: url.host, port: url.port };
     const target = { ...ends, host: onward.headers.host?.split(':')[0] ?? host, path: url.path, sent, turn };
-    const inner = newRequest(this.usersState, undefined, target, now, Math.min(request.until - now, timeoutMs));
+    const inner = this.withPatience(undefined, target, {
+      patienceMs: Math.min(request.until - now, timeoutMs),
+      connectMs,
+    });
     this.send({ ...inner, users: request.users, outer: request });
   }
 
@@ -346,9 +388,10 @@ export class RequestRunner {
     const lost: Request = { ...request, failure, isLost: true };
     const again = request.packet.protocol === 'udp' ? Number.POSITIVE_INFINITY : AGAIN_MS * 2 ** (request.tries - 1);
     const wait = isLookUp(request) ? ASK_AGAIN_MS : again;
-    const left = request.until - this.kernel.now;
+    const until = isLookUp(request) ? Math.min(request.until, request.sentAt + RESOLVER_MS) : request.until;
+    const left = until - this.kernel.now;
     if (wait < left) this.later('try', wait, lost);
-    else this.later('end', Math.max(0, left), { ...lost, end: 'lost', endsAt: request.until });
+    else this.later('end', Math.max(0, left), { ...lost, end: 'lost', endsAt: until });
   }
 
   /** Whatever would come of it comes too late: nobody waits so long. */

@@ -1,5 +1,5 @@
 import type { Hop, Packet } from '../../../model/packet.ts';
-import { CONNECT_ONLY } from '../../os/shell/network.ts';
+import { CONNECT_ONLY, NO_ANSWER } from '../../os/shell/network.ts';
 import type { Asked } from '../../packets/servers.ts';
 import type { Target } from '../../packets/target.ts';
 import { FIRST_PORT, type Request, type Users, type UsersState } from './state.ts';
@@ -8,6 +8,8 @@ const LAST_PORT = 60_999;
 
 /** In place of the id of some users, for a request that only tests whether something answers. */
 export const TESTER = -1;
+/** The same for a request from the terminal of the laptop or of a node. */
+export const TERMINAL = -2;
 
 /** A request before its first packet is sent. Without `users` nobody counts it. */
 export function newRequest(
@@ -59,7 +61,12 @@ export const arrivedAs = ({ way }: Request): Packet => (way.hops.at(-1) as Hop).
 /** The request as the process that answers it sees it. */
 export function askedBy(request: Request): Asked {
   const { source, sourcePort, port } = arrivedAs(request);
-  const asked = { host: request.target.host, path: request.target.path, port, client: `${source}:${sourcePort}` };
+  const asked = {
+    host: request.target.host,
+    path: request.target.path,
+    port,
+    client: `${request.target.isLoopback ? '127.0.0.1' : source}:${sourcePort}`,
+  };
   // Nothing is known of a call's protocol, so it succeeds when its connection is accepted.
   if (request.call !== undefined) return { ...asked, method: CONNECT_ONLY };
   const sent = request.target.sent ?? request.script?.sent;
@@ -80,6 +87,6 @@ export const answeredWith = (
 ): Request => ({
   ...request,
   status,
-  end: status >= 500 ? 'failed' : 'answered',
+  end: status >= 500 || status === NO_ANSWER ? 'failed' : 'answered',
   ...(isOfScript(request) || request.users === TESTER ? { body, ...(headers && { headers }) } : { forDisplay: body }),
 });

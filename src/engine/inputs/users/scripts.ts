@@ -2,7 +2,8 @@ import { candidates } from '../../components/coredns/search-list.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
 import { hostOf, type Message } from '../../kernel/types.ts';
 import type { Connect, ConnectAnswer } from '../../os/network/messages.ts';
-import type { HttpReply } from '../../os/shell/network.ts';
+import type { MachineResponse } from '../../os/node/machine-requests.ts';
+import { type HttpReply, NO_ANSWER } from '../../os/shell/network.ts';
 import { networkOf } from '../../packets/machine-network.ts';
 import { ping } from '../../packets/ping.ts';
 import type { Site } from '../../packets/site.ts';
@@ -36,6 +37,7 @@ export function targetOfScript(machine: string, body: Connect): Target {
     source,
     host: hostIn(body),
     path: http?.request.path ?? '',
+    ...(body.isLoopback && { isLoopback: body.isLoopback }),
     ...(http?.request.transport && { transport: http.request.transport }),
   };
   if (lookUp === undefined) return { ...common, destination: address, port: http?.port ?? 0 };
@@ -78,6 +80,20 @@ export function answerScript(kernel: Kernel, request: Request, users: Users | un
     users.script = { lastAt: users.script.lastAt, ...(service && { service }) };
   }
   if (script.waiting) return;
+  if (script.terminal) {
+    const { requestId, replyTo: to = '', terminal, cause } = script;
+    const reply = script.sent ? replyTo(request) : (lookUp ?? { records: [], isLost: true });
+    // Docker has accepted the connection already.
+    const isCut = terminal.isPublished && end === 'refused';
+    const done: MachineResponse = {
+      type: 'machineResponse',
+      reply: true,
+      requestId,
+      result: isCut ? { failure: 'empty' } : reply,
+    };
+    kernel.post(terminal.machine, to, done, kernel.arrival(terminal.machine, to, kernel.now), cause, false);
+    return;
+  }
   const answer: ConnectAnswer = {
     type: 'connectAnswer',
     reply: true,
@@ -85,6 +101,7 @@ export function answerScript(kernel: Kernel, request: Request, users: Users | un
     outcome: end === 'lost' ? 'timeout' : end === 'refused' ? 'refused' : 'answered',
     ...(hasAddress && { address: packet.destination }),
     ...(status !== null && { status, body: body ?? '' }),
+    ...(request.failure?.because === 'reset' && { status: NO_ANSWER }),
     ...(headers && { headers }),
     ...(lookUp && { lookUp }),
   };
@@ -101,6 +118,7 @@ export function answerScript(kernel: Kernel, request: Request, users: Users | un
 /** What came of a request that is over, for the server that has sent it. */
 export function replyTo({ status, body = '', headers, end, failure, packet }: Request): HttpReply {
   if (status !== null) return { status, text: body, ...(headers && { headers }) };
+  if (failure?.because === 'reset') return { status: NO_ANSWER, text: '' };
   if (failure?.because === 'no-name') return { failure: 'no-name' };
   return { failure: end === 'lost' ? 'silence' : 'refused', address: packet.destination };
 }

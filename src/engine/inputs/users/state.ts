@@ -75,6 +75,8 @@ export interface Request {
   readonly sentAt: number;
   /** Nobody waits any longer then. */
   readonly until: number;
+  /** Takes the place of `until` once the connection is open. */
+  readonly openUntil?: number;
   readonly target: Target;
   readonly packet: Packet;
   readonly way: Way;
@@ -124,6 +126,8 @@ export interface Request {
     readonly carried?: unknown;
     /** Who has sent it, if not the machine's containerd. */
     readonly replyTo?: string;
+    /** Of a terminal's request: whom it has asked, and whether Docker passes the request on from a port of the laptop. */
+    readonly terminal?: { readonly machine: string; readonly isPublished: boolean };
   };
   readonly failure?: Failure;
 }

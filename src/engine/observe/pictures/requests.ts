@@ -1,25 +1,14 @@
 import type { PastRequest, RequestFilter } from '../../../model/pictures/past.ts';
+import { TERMINAL } from '../../inputs/users/request.ts';
 import type { Request } from '../../inputs/users/state.ts';
-import type { KubectlState } from '../../programs/api-client/state.ts';
-import type { TypedRequest } from '../../programs/laptop/state.ts';
-import { LAPTOP } from '../../setup/machines.ts';
 import type { Inspected } from './inspected.ts';
 
 const BODY_LENGTH = 120;
 
-export function pastRequests(cluster: Inspected, filter: RequestFilter): PastRequest[] {
-  const { users, namespace, pod, most } = filter;
-  const typed =
-    users === undefined ? cluster.kernel.state<KubectlState>(`kubectl@${LAPTOP}`)?.laptop?.forDisplay : undefined;
-  const ofTerminals = (typed?.requests ?? [])
-    .map((one) => summaryOf(one, ''))
-    .filter(
-      (one) => (pod ?? one.pod) === one.pod && (namespace === undefined || one.pod?.startsWith(`Pod/${namespace}/`)),
-    );
-  return [...ofUsers(cluster, filter), ...ofTerminals].sort((one, other) => one.sentAt - other.sentAt).slice(-most);
-}
-
-function ofUsers({ inputs }: Inspected, { users, ofProgramsBut, namespace, pod, most }: RequestFilter): PastRequest[] {
+export function pastRequests(
+  { inputs }: Inspected,
+  { users, ofProgramsBut, namespace, pod, most }: RequestFilter,
+): PastRequest[] {
   if (inputs.users === undefined) return [];
   const { over, underWay, users: senders } = inputs.users;
   const names = new Map(senders.map(({ id, name }) => [id, name]));
@@ -27,6 +16,7 @@ function ofUsers({ inputs }: Inspected, { users, ofProgramsBut, namespace, pod, 
     const answerer = (request.inner ?? request).endpoint?.pod;
     return (
       request.outer === undefined &&
+      (request.users !== TERMINAL || request.script?.sent !== undefined) &&
       (ofProgramsBut === undefined ||
         (request.script !== undefined && !request.script.waiting && !ofProgramsBut.includes(request.target.sender))) &&
       (users === undefined || (request.call === undefined && names.get(request.users) === users)) &&
@@ -42,7 +32,7 @@ function ofUsers({ inputs }: Inspected, { users, ofProgramsBut, namespace, pod, 
     .map((request) => summaryOf(request, names.get(request.users) ?? ''));
 }
 
-function summaryOf(request: TypedRequest & Partial<Request>, users: string): PastRequest {
+function summaryOf(request: Request, users: string): PastRequest {
   const { id, sentAt, target, way, packet, isKept = false, lookUp, end, status, body, inner } = request;
   const { endpoint } = inner ?? request;
   const [service] = way.hops.flatMap(({ matches }) =>

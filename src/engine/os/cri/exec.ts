@@ -2,6 +2,7 @@
 
 import type { PortRequest, StreamInput } from '../../api/client/kubelet-api.ts';
 import type { BaseBody } from '../../kernel/types.ts';
+import type { Url } from '../shell/network.ts';
 import type { ContainerConfig } from './configs.ts';
 import type { CriResponse } from './response.ts';
 
@@ -78,8 +79,11 @@ export interface NetworkProbeResponse extends CriResponse, Steady {
   /**
    * `connected`: TCP is open, HTTP gave `statusCode`, gRPC gave `grpcStatus`. `refused`: nobody listens. `timeout`: it
    * listens (or the packets are lost) and nothing came back. `plain`: HTTPS was answered with plain HTTP.
+   * `failed`: `body` has the client's error.
    */
-  readonly outcome: 'connected' | 'refused' | 'timeout' | 'plain';
+  readonly outcome: 'connected' | 'refused' | 'timeout' | 'plain' | 'failed';
+  /** Where redirects have led. */
+  readonly url?: Url | undefined;
   readonly statusCode?: number;
   readonly grpcStatus?: 'SERVING' | 'NOT_SERVING' | 'UNIMPLEMENTED' | 'NOT_FOUND';
   readonly body?: string;

@@ -10,6 +10,8 @@ export interface ImageDescription {
   readonly startCpuMs?: number;
   readonly answerCpuMs?: number;
   readonly ports?: readonly number[];
+  /** Those of the ports that speak HTTPS. */
+  readonly tls?: readonly number[];
   readonly memoryMiB?: number;
   /** What its memory grows by while it runs. */
   readonly leakMiBPerMinute?: number;
@@ -97,6 +99,7 @@ const ROUTE: Record<keyof Route, Check> = {
 };
 const DESCRIPTION: Record<keyof ImageDescription | 'image', Check> = {
   ...{ image: text, sizeMB: whole(1, 100_000), startMs: whole(0, DAY_MS), ports: listOf(whole(1, 65_535)) },
+  tls: listOf(whole(1, 65_535)),
   ...{ startCpuMs: whole(0, DAY_MS), answerCpuMs: whole(0, 60_000) },
   ...{ memoryMiB: whole(1, 1e6), leakMiBPerMinute: whole(0, 1e6), cpuMillis: whole(0, 1e6) },
   ...{ exitAfterMs: whole(0, DAY_MS), exitCode: whole(0, 255), user: text, env: mapOf(() => text), logs: listOf(text) },

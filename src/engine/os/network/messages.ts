@@ -51,7 +51,11 @@ export interface Connect extends BaseBody {
   readonly http?: { readonly port: number; readonly request: HttpRequest };
   /** One ICMP packet to the address. */
   readonly isPing?: true;
+  /** It goes to 127.0.0.1, which `address` stands for, and so also reaches servers that listen only there. */
+  readonly isLoopback?: true;
   readonly patienceMs: number;
+  /** The part of that time in which the connection has to be open. */
+  readonly connectMs?: number;
 }
 
 /** The User-Agent of the API server's calls to webhooks. */

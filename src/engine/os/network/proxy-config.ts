@@ -81,6 +81,8 @@ interface Routing {
    * turn and what came of it.
    */
   answer(config: ProxyConfig, request: ProxyRequest, turn: number, at: number, upstream?: HttpReply): ProxyAnswer;
+  /** Why a client rejects a certificate. */
+  objectionTo(pem: string, tls: NonNullable<HttpRequest['tls']>): string | undefined;
   /** For the picture of routes. */
   explain(config: ProxyConfig, request: ProxyQuestion['request']): RouteRule[];
   readonly definitions: readonly Pick<ComponentDefinition, 'component'>[];

@@ -39,10 +39,15 @@ export function runCommand(m: Machine, command: Command): ShellWait | undefined 
 /** Goes on with the command that waited; a wait if it still does. */
 export function resumeCommand(m: Machine, answer: Answer | undefined): ShellWait | undefined {
   if (!m.s.pending) return undefined;
-  const { argv, wait, cleanup, progress, signal } = m.s.pending;
+  const { argv, wait, progress, signal, assigned = [] } = m.s.pending;
   const isOver = argv[0] === 'wait' || (wait.for === 'time' && wait.until <= m.world.now) || answer?.for === wait.for;
   if (!isOver) return wait;
+  const cleanup = { ...m.s.pending.cleanup, lent: assigned.map(([key]) => m.lend(key)) };
   m.s.pending = undefined;
+  for (const [key, value] of assigned) {
+    m.set(key, value);
+    m.export(key);
+  }
   const [name = '', ...args] = argv;
   const find = (): Program => programOf(m.world, argv) ?? (() => 127);
   return proceed(m, argv, cleanup, (io) =>
@@ -68,8 +73,14 @@ function proceed(
   else if ('again' in outcome) return proceed(m, argv, cleanup, (next) => run(m, argv, next), outcome.again);
   else if ('script' in outcome) startChild(m, outcome, cleanup);
   else {
+    const assigned = cleanup.lent.map(([name]) => [name, m.get(name) ?? ''] as const);
     m.giveBack(cleanup.lent);
-    m.s.pending = { argv, ...('wait' in outcome ? outcome : { wait: outcome }), cleanup: { ...cleanup, lent: [] } };
+    m.s.pending = {
+      argv,
+      ...(assigned.length > 0 && { assigned }),
+      ...('wait' in outcome ? outcome : { wait: outcome }),
+      cleanup: { ...cleanup, lent: [] },
+    };
   }
   return m.s.pending?.wait;
 }

@@ -16,6 +16,14 @@ export function urlOf(text: string): Url | undefined {
   return { scheme, host, port: Number(port || (scheme === 'https' ? 443 : 80)), path: path.replace(/^\/?/, '/') };
 }
 
+/** Where a redirect leads from an address. */
+export function redirectedTo(from: Url, { status, headers }: Pick<Page, 'status' | 'headers'>): Url | undefined {
+  const location = headers?.Location ?? headers?.location;
+  if (!location || ![301, 302, 303, 307, 308].includes(status)) return undefined;
+  if (/^(\w+:)?\/\//.test(location)) return urlOf(location.replace(/^(?=\/)/, `${from.scheme}:`));
+  return { ...from, path: location.startsWith('/') ? location : from.path.replace(/[^/?]*(\?.*)?$/, '') + location };
+}
+
 export const isAddress = (word: string): boolean => /^\d+(\.\d+){3}$/.test(word);
 
 export type Headers = Readonly<Record<string, string>>;
@@ -33,7 +41,7 @@ export interface HttpRequest {
   /** How many servers have passed it on. */
   readonly hops?: number | undefined;
   /** For HTTPS: the name that the client asks for, and whether it takes any certificate, or those of an authority that it was given. */
-  readonly tls?: { readonly serverName: string; readonly trusts?: 'all' | 'authority' };
+  readonly tls?: { readonly serverName: string; readonly trusts?: 'all' | 'authority' } | undefined;
 }
 
 export const CONNECT_ONLY = '';
@@ -58,6 +66,18 @@ export type HttpReply = (Page | { readonly failure: Trouble; readonly address?: 
 
 /** In place of a status, when the server closes the connection or the TLS handshake fails. The text then says why. */
 export const NO_ANSWER = 0;
+/** Such texts, in curl's words. */
+export const NOT_TLS = 'TLS connect error: error:0A00010B:SSL routines::wrong version number';
+export const SELF_SIGNED = 'SSL certificate problem: self-signed certificate';
+export const NOT_HTTP_ANSWER = 'Received HTTP/0.9 when not allowed';
+
+/** The same in the words of Go's HTTP client. */
+export function asGoError(why: string): string {
+  if (why === NOT_TLS) return 'http: server gave HTTP response to HTTPS client';
+  if (why === NOT_HTTP_ANSWER) return 'net/http: HTTP/1.x transport connection broken: malformed HTTP response';
+  return why || 'EOF';
+}
+
 /** Carries the subject of the server's certificate to the client, which does not show it as a header. */
 export const CERTIFICATE_HEADER = ':certificate';
 
@@ -92,7 +112,9 @@ export interface HttpQuestion {
   readonly for: 'http';
   readonly url: Url;
   readonly request: HttpRequest;
+  /** For the whole request, and for opening its connection. */
   readonly timeoutMs?: number;
+  readonly connectMs?: number;
   /** The client's certificate. */
   readonly certificate?: string;
   /** It takes the server's certificate although no public authority has signed it. */
@@ -101,6 +123,15 @@ export interface HttpQuestion {
   readonly turn?: number;
   /** Of a request that a server sends before it answers: how far it has come, as plain data. The reply brings it back. */
   readonly carried?: unknown;
+}
+
+/** Linux gives up a connection after six more tries. A client without a timeout then waits for as long as this model does. */
+const [CONNECT_MS, ANSWER_MS] = [130_000, 600_000];
+
+/** How long a client waits, wherever it runs. */
+export function patienceOf({ timeoutMs, connectMs }: HttpQuestion): { patienceMs: number; connectMs: number } {
+  const patienceMs = timeoutMs || ANSWER_MS;
+  return { patienceMs, connectMs: Math.min(patienceMs, connectMs || CONNECT_MS) };
 }
 
 /** The reply with what its question wants back. */

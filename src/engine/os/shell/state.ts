@@ -139,6 +139,8 @@ export interface Pending {
   readonly argv: readonly string[];
   readonly wait: ShellWait;
   readonly cleanup: Cleanup;
+  /** The variables that were set in front of the command. They hold whenever it runs, and not while it waits. */
+  readonly assigned?: readonly (readonly [name: string, value: string])[];
   /** How far a program has come; absent for the shell's own commands, which are simply called again. */
   readonly progress?: Progress;
   /** The signal that has ended the wait of a program that catches it. */

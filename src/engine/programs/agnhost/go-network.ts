@@ -1,9 +1,14 @@
 // How Go's packages net and net/http connect, and what they say when that fails.
 import { escapeHtmlInJson, withSortedKeys } from '../../api/json.ts';
 import type { HttpAnswer } from '../../components/runtime/software/web-servers.ts';
-import { type HttpQuestion, type HttpReply, NO_ANSWER, RAW, type Transport } from '../../os/shell/network.ts';
-import { httpError } from './go.ts';
-import type { Served } from './subcommand.ts';
+import {
+  asGoError,
+  type HttpQuestion,
+  type HttpReply,
+  NO_ANSWER,
+  RAW,
+  type Transport,
+} from '../../os/shell/network.ts';
 
 /** Of the clients in agnhost. */
 export const DIAL_TIMEOUT_MS = 5_000;
@@ -37,7 +42,7 @@ export function getError({ host, port }: HostAndPort, path: string, reply: HttpR
     'no-name': `dial tcp: ${noSuchHost(host)}`,
     refused: `dial tcp ${('address' in reply && reply.address) || host}:${port}: connect: connection refused`,
     silence: 'context deadline exceeded (Client.Timeout exceeded while awaiting headers)',
-    empty: 'EOF',
+    empty: asGoError('text' in reply ? reply.text : ''),
   }['failure' in reply ? reply.failure : 'empty'];
   return `Get "http://${host}:${port}${path}": ${why}`;
 }
@@ -48,16 +53,6 @@ export const SILENCE: HttpAnswer = { status: NO_ANSWER, body: '' };
 /** What an HTTP server sends back for a text that is no HTTP request. */
 export const NOT_HTTP =
   'HTTP/1.1 400 Bad Request\r\nContent-Type: text/plain; charset=utf-8\r\nConnection: close\r\n\r\n400 Bad Request';
-
-/** The answer if client and server do not agree on TLS. No authority has signed the certificates of these servers. */
-export function tlsRefusal({ request: { tls, port, method, headers }, exchange }: Served): HttpAnswer | undefined {
-  // The runtime has checked the scheme of a probe or a hook, and the simulated users speak what the server does.
-  if (method === undefined || /^kube-(probe|lifecycle)/.test(headers?.['user-agent'] ?? '')) return undefined;
-  if (!exchange.program.tls.includes(port))
-    return tls && { status: NO_ANSWER, body: 'TLS connect error: server gave HTTP response to HTTPS client' };
-  if (tls === undefined) return httpError(400, 'Client sent an HTTP request to an HTTPS server.');
-  return tls.trusts ? undefined : { status: NO_ANSWER, body: 'SSL certificate problem: self-signed certificate' };
-}
 
 /** `json.Marshal` of a map. */
 export const marshal = (value: unknown): string => escapeHtmlInJson(JSON.stringify(withSortedKeys(value)));

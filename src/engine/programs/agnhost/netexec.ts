@@ -2,7 +2,7 @@ import { toRFC3339Micro } from '../../api/time.ts';
 import type { HttpAnswer } from '../../components/runtime/software/web-servers.ts';
 import { statusLine } from '../../os/shell/network.ts';
 import { fatal, httpError, log, ok, queryUnescape } from './go.ts';
-import { marshal, NOT_HTTP, SILENCE, tlsRefusal } from './go-network.ts';
+import { marshal, NOT_HTTP, SILENCE } from './go-network.ts';
 import { dial } from './netexec-dial.ts';
 import { exit, shell, shutdown } from './netexec-process.ts';
 import { bindError, nextSignal, running, sleep } from './serve.ts';
@@ -40,11 +40,7 @@ export const netexec: Subcommand = {
   },
   answer(given) {
     const served = overridden(given);
-    return (
-      tlsRefusal(served) ??
-      (Object.hasOwn(HANDLERS, served.path) ? HANDLERS[served.path] : undefined)?.(served) ??
-      now(served)
-    );
+    return (Object.hasOwn(HANDLERS, served.path) ? HANDLERS[served.path] : undefined)?.(served) ?? now(served);
   },
   answerText({ request: { transport, body = '', client = '', port }, hostname, log: write }) {
     if (transport === undefined) return ok(NOT_HTTP);

@@ -1,5 +1,5 @@
 import { ok } from './go.ts';
-import { NOT_HTTP, tlsRefusal } from './go-network.ts';
+import { NOT_HTTP } from './go-network.ts';
 import { serve } from './serve.ts';
 import type { Subcommand } from './subcommand.ts';
 
@@ -26,12 +26,9 @@ export const porter: Subcommand = {
       request.port,
     );
     const json = { Method: request.method ?? 'GET', Body: value };
-    return (
-      tlsRefusal(served) ??
-      (flags.isOn('json-response')
-        ? { ...ok(JSON.stringify(json)), headers: { 'Content-Type': 'application/json' } }
-        : ok(value))
-    );
+    return flags.isOn('json-response')
+      ? { ...ok(JSON.stringify(json)), headers: { 'Content-Type': 'application/json' } }
+      : ok(value);
   },
   answerText: ({ request, exchange }) =>
     ok(request.transport ? textFor(exchange.program.knows, 'SCTP_', request.port) : NOT_HTTP),

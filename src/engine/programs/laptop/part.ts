@@ -4,6 +4,7 @@ import type { ClientState } from '../../api/client/state.ts';
 import type { Effect, Env, Message } from '../../kernel/types.ts';
 import type { Programs } from '../../os/shell/world.ts';
 import type { Site } from '../../packets/site.ts';
+import type { TypedRequest } from '../../packets/target.ts';
 import type { Outside } from './foreground.ts';
 import type { TerminalWorld } from './program.ts';
 import type { Laptop } from './state.ts';
@@ -25,7 +26,12 @@ export interface LaptopPart {
   /** What the last word of a line may become. */
   complete(laptop: Laptop, terminal: string, line: string, site: Site): readonly string[];
   /** Answers a request that has arrived at a machine. */
-  answerMachineRequest(site: Site, message: Message, laptop: Laptop | undefined): void;
+  answerMachineRequest(
+    site: Site,
+    message: Message,
+    send: (request: TypedRequest) => void,
+    laptop: Laptop | undefined,
+  ): void;
   /** Reads a file without a message, for somebody who only looks. */
   nodeFile(site: Site, laptop: Laptop | undefined, path: string, place: FilePlace): string | undefined;
   /** An answer to one of its requests. */

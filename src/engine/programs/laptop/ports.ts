@@ -1,6 +1,7 @@
+import { cancel } from '../../kernel/types.ts';
 import type { PortReply } from './program.ts';
 import type { Laptop, Process } from './state.ts';
-import type { LaptopStep } from './step.ts';
+import { type LaptopStep, PROCESS_TIMER } from './step.ts';
 
 /** Not a real port: `minikube tunnel` has it while it runs, and answers with a `TunnelRoute`. */
 export const TUNNEL_PORT = -1;
@@ -17,9 +18,11 @@ export function listenerAt(laptop: Laptop, host: string | undefined, port: numbe
 }
 
 /** Answers a process that has dialled, if it still waits. */
-export function respond({ laptop, tasks }: LaptopStep, to: string, reply: PortReply): void {
+export function respond({ laptop, tasks, effects }: LaptopStep, to: string, reply: PortReply): void {
   const isAnswered = tasks.some((task) => !('shell' in task) && task.process === to);
-  if (laptop.processes.get(to)?.ask?.ask === 'dial' && !isAnswered) tasks.push({ process: to, reply });
+  if (laptop.processes.get(to)?.ask?.ask !== 'dial' || isAnswered) return;
+  tasks.push({ process: to, reply });
+  effects.push(cancel(PROCESS_TIMER + to));
 }
 
 /** A process is over: whoever waits at its ports gets no answer. */

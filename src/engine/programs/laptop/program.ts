@@ -81,7 +81,7 @@ export type LaptopCall =
   /** Takes a port of its computer; false when another process has it. */
   | { readonly ask: 'listen'; readonly port: number }
   /** Asks the process that has a port; answered with nothing when there is none. */
-  | { readonly ask: 'dial'; readonly port: number; readonly request: HttpRequest }
+  | { readonly ask: 'dial'; readonly port: number; readonly request: HttpRequest; readonly timeoutMs?: number }
   | { readonly ask: 'respond'; readonly to: string; readonly reply: PortReply }
   /** What programs keep for the next time, by name. */
   | { readonly ask: 'recall'; readonly name: string }
@@ -183,9 +183,10 @@ export function* askMachine<Kind extends keyof MachineQueries>(
   now: number,
   asked: MachineQuery & { readonly kind: Kind },
   host?: string,
+  takesMs = 0,
 ): Run<MachineQueries[Kind]['result'] | undefined> {
   yield { ask: 'machine', query: asked, ...(host && { host }) };
-  const event = yield* next(now + MACHINE_PATIENCE_MS);
+  const event = yield* next(now + takesMs + MACHINE_PATIENCE_MS);
   return event.type === 'done' ? (event.result as MachineQueries[Kind]['result']) : undefined;
 }
 

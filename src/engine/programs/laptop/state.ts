@@ -8,20 +8,6 @@ import type { ShellState } from '../../os/shell/state.ts';
 import type { Target } from '../../packets/target.ts';
 import type { LaptopCall, ProcessEvent } from './program.ts';
 
-/** A request from the terminal of the laptop or of a node, and what came of it. */
-export interface TypedRequest {
-  readonly id: number;
-  readonly sentAt: number;
-  readonly target: Target;
-  readonly packet: Packet;
-  readonly way: Way;
-  readonly endpoint: Endpoint | null;
-  readonly end: RequestEnd | null;
-  readonly status: number | null;
-  readonly body?: string;
-  readonly failure?: Failure;
-}
-
 /** The user's own computer: its files, its terminals and what runs in them. */
 export interface Laptop {
   readonly files: Disk;
@@ -38,9 +24,6 @@ export interface Laptop {
   readonly streams: Table<{ readonly process: string }>;
   nextProcess: number;
   forDisplay?: {
-    /** The latest requests of its terminals, oldest first. */
-    readonly requests?: readonly TypedRequest[];
-
     /** The last manifests that programs here have applied or deleted. */
     readonly applies?: readonly Applied[];
     /** What such a program has printed so far, while it runs. */

@@ -114,6 +114,7 @@ function answerHere(step: LaptopStep, id: string, process: Process, ask: LaptopC
     case 'dial': {
       const [listener] = listenerAt(laptop, host, ask.port) ?? [];
       if (listener === undefined) return { reply: undefined };
+      if (ask.timeoutMs) step.effects.push(timer(PROCESS_TIMER + id, ask.timeoutMs, { periodic: true }));
       notify(step, listener, { type: 'request', from: id, port: ask.port, request: ask.request });
       return undefined;
     }

@@ -8,6 +8,7 @@ import { interruptShell } from '../../os/shell/interactive.ts';
 import { foregroundOf, type Outside, waitingAt } from './foreground.ts';
 import { stop } from './jobs.ts';
 import { logIn } from './logins.ts';
+import { respond } from './ports.ts';
 import type { ProcessEvent } from './program.ts';
 import { show } from './screen.ts';
 import { runShellOf } from './shells.ts';
@@ -142,7 +143,8 @@ function wake(step: LaptopStep, id: string): void {
   if (process?.isHeld) {
     step.laptop.processes.set(id, { ...process, isHeld: false });
     makeCall(step, id);
-  } else goOnWith(step, id);
+  } else if (process?.ask.ask === 'dial') respond(step, id, { failure: 'silence' });
+  else goOnWith(step, id);
 }
 
 /** Lets shells and processes go on until all of them wait. */

@@ -10,6 +10,7 @@ import type { Disk } from '../../os/shell/disk.ts';
 import type { FileSystem } from '../../os/shell/file-system.ts';
 import { networkOf } from '../../packets/machine-network.ts';
 import type { Site } from '../../packets/site.ts';
+import type { TypedRequest } from '../../packets/target.ts';
 import { laptopFiles } from '../laptop/files.ts';
 import type { FilePlace, Installer } from '../laptop/part.ts';
 import { type Laptop, newLaptop } from '../laptop/state.ts';
@@ -20,6 +21,8 @@ export interface Arrival {
   readonly site: Site;
   readonly message: Message<MachineRequest>;
   readonly laptop: Laptop;
+  /** Hands a request to the network, which answers the message when that is over. */
+  readonly send: (request: TypedRequest) => void;
 }
 
 /** How each kind of query is answered. Undefined means that the answer is sent later. */
@@ -49,8 +52,10 @@ function answerersOf(kind: MachineQuery['kind']): Answerers {
 
 const ANSWERERS: Answerers = {
   find: ({ name }, { site }) => machineNamed(site, name)?.name ?? null,
-  network: ({ question }, { site, message }) =>
-    askFrom(site, message.from === message.to ? undefined : hostOf(message.to), question),
+  network: ({ question }, { site, message, send }) => {
+    const asked = askFrom(site, message.from === message.to ? undefined : hostOf(message.to), question);
+    return 'target' in asked ? void send(asked) : asked;
+  },
   apiServer: ({ name }, { site, message, laptop }) => {
     const { kernel } = site;
     const here = message.from === message.to ? undefined : hostOf(message.to);
@@ -65,14 +70,19 @@ const ANSWERERS: Answerers = {
 };
 
 /** Answers a request that has arrived at a machine. `laptop` is absent until somebody has typed. */
-export function answerMachineRequest(site: Site, delivered: Message, laptop = newLaptop()): void {
+export function answerMachineRequest(
+  site: Site,
+  delivered: Message,
+  send: Arrival['send'],
+  laptop = newLaptop(),
+): void {
   const message = delivered as Message<MachineRequest>;
   if (!site.kernel.processes.has(message.to)) return;
   const { query } = message.body;
   const answer = answerersOf(query.kind)[query.kind] as
     | ((query: MachineQuery, arrival: Arrival) => unknown)
     | undefined;
-  const result = answer?.(query, { site, message, laptop });
+  const result = answer?.(query, { site, message, laptop, send });
   if (result !== undefined) respondTo(site.kernel, message, result);
 }
 

@@ -5,7 +5,7 @@ import { kinds } from '../../../api/kinds/index.ts';
 import { isRecord } from '../../../api/scalars.ts';
 import { cancel, type Effect, type Env, send, timer } from '../../../kernel/types.ts';
 import { type Connect, type ConnectAnswer, SERVED_CERTIFICATE, WEBHOOK_AGENT } from '../../../os/network/messages.ts';
-import { STAND_IN } from '../../../os/shell/network.ts';
+import { asGoError, STAND_IN } from '../../../os/shell/network.ts';
 import { ask } from '../etcd-requests.ts';
 import { readyEndpoints } from '../ready-endpoints.ts';
 import type { ApiServerState, PendingCall, Waiting, WebhookReply } from '../state.ts';
@@ -132,7 +132,7 @@ function replyOf(call: PendingCall, env: Env, answer: ConnectAnswer | undefined)
   const certificate = headers[SERVED_CERTIFICATE];
   const untrusted = certificate === undefined ? undefined : tlsProblem(certificate, call, env.wallNow);
   if (untrusted) return failed(`tls: failed to verify certificate: ${untrusted}`);
-  if (!status) return failed('EOF');
+  if (!status) return failed(asGoError(body));
   if (status >= 300)
     return {
       error:

@@ -22,6 +22,8 @@ export interface Behaviour {
   /** Those of the ports that are bound to 127.0.0.1. */
   readonly local?: readonly number[];
   readonly tls: readonly number[];
+  /** What it shows on those ports, where that is known. */
+  readonly certificates?: readonly string[];
   readonly grpc: readonly number[];
   readonly http: HttpKind | undefined;
   readonly docRoot: string;

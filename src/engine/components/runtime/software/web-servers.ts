@@ -2,7 +2,7 @@ import type { Failure as RequestFailure } from '../../../../model/views/users.ts
 import { sizeOf } from '../../../os/shell/bulk.ts';
 import { formatDate } from '../../../os/shell/date.ts';
 import { Failure } from '../../../os/shell/failure.ts';
-import { type HttpQuestion, STAND_IN, statusLine } from '../../../os/shell/network.ts';
+import { type Headers, type HttpQuestion, STAND_IN, statusLine } from '../../../os/shell/network.ts';
 import { regex } from '../../../os/shell/regex.ts';
 import { absolute } from '../../../os/shell/streams.ts';
 import { type Behaviour, portOf } from './behaviour.ts';
@@ -21,6 +21,8 @@ export interface HttpAnswer {
   readonly route?: string;
   /** How long the server waits before it sends it. */
   readonly delayMs?: number;
+  /** How long it has to wait for the CPU before that. */
+  readonly waitMs?: number;
   /** The file that it is. */
   readonly file?: string;
   readonly headers?: Readonly<Record<string, string>>;
@@ -31,15 +33,16 @@ export interface FileRequest {
   readonly path: string;
   readonly host: string;
   readonly port: number;
+  readonly headers: Headers | undefined;
   /** The variables of nginx. */
   readonly values: Readonly<Record<string, string>>;
   read(path: string): string | undefined;
   list(path: string): readonly string[] | undefined;
 }
 
-export const errorPage = (status: number): HttpAnswer => ({
+export const errorPage = (status: number, why?: string): HttpAnswer => ({
   status,
-  body: `<html>\n<head><title>${statusLine(status)}</title></head>\n<body>\n<center><h1>${statusLine(status)}</h1></center>\n</body>\n</html>\n`,
+  body: `<html>\n<head><title>${why ? `${status} ${why}` : statusLine(status)}</title></head>\n<body>\n<center><h1>${statusLine(status)}</h1></center>\n${why ? `<center>${why}</center>\n` : ''}</body>\n</html>\n`,
 });
 
 /** What a server of files answers: nginx by its configuration, the others from their directory. */

@@ -1,13 +1,21 @@
 import { mix } from '../../../kernel/random.ts';
-import { CERTIFICATE_HEADER, type Headers, type HttpReply, isAddress, NO_ANSWER } from '../../shell/network.ts';
+import {
+  CERTIFICATE_HEADER,
+  type Headers,
+  type HttpReply,
+  isAddress,
+  NO_ANSWER,
+  NOT_TLS,
+} from '../../shell/network.ts';
 import type { ProxyAnswer, ProxyBackend, ProxyConfig, ProxyRequest, VirtualServer } from '../proxy-config.ts';
 import { isValidFor, objectionTo, readCertificate } from './certificates.ts';
 import { modified, redirectOf, rewritten } from './filters.ts';
 import { ruleFor, serverFor } from './matching.ts';
 import { type Exchange, type LocalReply, SOFTWARE } from './software.ts';
 
-/** So long a proxy waits for a pod (`proxy-connect-timeout` of ingress-nginx). */
-const PATIENCE_MS = 5_000;
+/** So long a proxy waits for a connection to a pod, and by default for its answer. */
+const CONNECT_MS = 5_000;
+const [NGINX_MS, ENVOY_MS] = [60_000, 15_000];
 /** A request that has been passed on so often goes in a circle. */
 const HOPS_MAX = 10;
 
@@ -24,7 +32,7 @@ export function answer(
   const { tls, port } = request;
   if (!config.servers.some((server) => server.port === port)) return closed('');
   const speaksTls = config.servers.some((server) => server.port === port && server.certificates);
-  if (tls && !speaksTls) return closed('TLS connect error: error:0A00010B:SSL routines::wrong version number');
+  if (tls && !speaksTls) return closed(NOT_TLS);
   if (speaksTls && !tls) return software.withoutTls ?? closed('');
   // A client names no server when it is given an address.
   const greeted = tls && serverFor(config, port, isAddress(tls.serverName) ? '' : tls.serverName);
@@ -90,13 +98,13 @@ function route(
     });
   exchange.address = addresses?.[Math.floor(mix(turn + 1) * addresses.length)];
   if (upstream !== undefined)
-    return 'status' in upstream
+    return 'status' in upstream && upstream.status !== NO_ANSWER
       ? finished({
           status: upstream.status,
           body: upstream.text,
           ...(upstream.headers && { headers: upstream.headers }),
         })
-      : local(config, exchange, upstream.failure === 'silence' ? 'timeout' : 'refused');
+      : local(config, exchange, 'failure' in upstream && upstream.failure === 'silence' ? 'timeout' : 'refused');
   if (exchange.address === undefined) {
     const made = local(config, exchange, addresses ? 'no-endpoints' : 'invalid-backend');
     return backend ? { ...made, failure: { because: 'no-backend', service } } : made;
@@ -111,8 +119,12 @@ function route(
   const [host = '', port] = exchange.address.split(':');
   const url = { scheme: 'http', host, port: Number(port), path: sent.path };
   const onward = { method, ...sent, hops: hops + 1, ...(body !== undefined && { body }) };
-  const timeoutMs = Math.min(rule.timeoutMs || PATIENCE_MS, PATIENCE_MS);
-  return { status: 502, body: '', forward: { for: 'http', url, request: onward, timeoutMs, turn } };
+  const timeoutMs = rule.timeoutMs || (config.software.includes('nginx') ? NGINX_MS : ENVOY_MS);
+  return {
+    status: 502,
+    body: '',
+    forward: { for: 'http', url, request: onward, timeoutMs, connectMs: CONNECT_MS, turn },
+  };
 }
 
 /** `chance` is in [0, 1). Undefined if no backend has a weight. */

@@ -2,7 +2,7 @@
 import type { Secret } from '../../../../model/api/generated/types.ts';
 import { decodeBase64 } from '../../../api/base64.ts';
 import { subjectIn } from '../../node/credentials.ts';
-import type { HttpRequest } from '../../shell/network.ts';
+import { type HttpRequest, SELF_SIGNED } from '../../shell/network.ts';
 import { coversOneLabel } from './matching.ts';
 
 export interface Certificate {
@@ -38,7 +38,7 @@ export function certificateIn(secret: Secret | undefined): string | undefined {
  */
 export function objectionTo(pem: string, { serverName, trusts }: NonNullable<HttpRequest['tls']>): string | undefined {
   if (trusts === 'all') return undefined;
-  if (trusts === undefined) return 'SSL certificate problem: self-signed certificate';
+  if (trusts === undefined) return SELF_SIGNED;
   return isValidFor(pem, serverName)
     ? undefined
     : `SSL: no alternative certificate subject name matches target hostname '${serverName}'`;

@@ -9,7 +9,9 @@ import {
   type HttpQuestion,
   type HttpReply,
   NO_ANSWER,
+  NOT_HTTP_ANSWER,
   type Page,
+  redirectedTo,
   statusLine,
   type Url,
   urlOf,
@@ -22,22 +24,24 @@ import { hostsEntry } from './name-lookups.ts';
 import { amountOf, millisecondsOf, type Options, readOptions, within } from './options.ts';
 
 /** What curl and wget want of a request, apart from its address. */
-interface Wanted extends Pick<HttpQuestion, 'timeoutMs' | 'certificate' | 'isTrusting'> {
+interface Wanted extends Pick<HttpQuestion, 'timeoutMs' | 'connectMs' | 'certificate' | 'isTrusting'> {
   readonly method?: string | undefined;
   /** As they are typed; a later one replaces an earlier one. */
   readonly headers: readonly string[];
   readonly body?: string | undefined;
-  readonly follows: boolean;
+  /** How many redirects it follows; absent if it shows them instead. */
+  readonly follows: number | undefined;
   /** `host:port:address`. */
   readonly resolved?: readonly string[];
   /** It was given an authority to trust, and still checks the server's name. */
   readonly hasAuthority?: boolean;
 }
 
-const REDIRECTS_MAX = 20;
+const TOO_MANY = 'Maximum';
 
 function* fetchPage(io: Io, network: Network, first: Url, wanted: Wanted): Run<HttpReply> {
-  const { method, headers: given, body, follows, resolved = [], hasAuthority, ...how } = wanted;
+  const { method, headers: given, body: data, follows, resolved = [], hasAuthority, ...how } = wanted;
+  let body = data;
   for (let [url, count] = [first, 0]; ; count++) {
     const { scheme, host, port, path } = url;
     const address =
@@ -59,11 +63,13 @@ function* fetchPage(io: Io, network: Network, first: Url, wanted: Wanted): Run<H
     const reply = yield* fetchPieces(io, network, { for: 'http', url: { ...url, host: address }, request, ...how });
     if ('status' in reply && reply.status === NO_ANSWER)
       return { failure: 'empty', ...(reply.text && { why: reply.text }) };
-    const { Location: location, 'X-Orrery': standIn } = ('status' in reply && reply.headers) || {};
-    if (standIn && io.world.assume && io.isCaptured && !io.isDiscarded)
+    if ('failure' in reply) return reply;
+    if (reply.headers?.['X-Orrery'] && io.world.assume && io.isCaptured && !io.isDiscarded)
       assumeOutput(io, `the answer of ${place}${path}`, 'a stand-in is used');
-    const next = follows && location && urlOf(location.startsWith('/') ? `${scheme}://${place}${location}` : location);
-    if (!next || count === REDIRECTS_MAX) return reply;
+    const next = follows !== undefined && redirectedTo(url, reply);
+    if (!next) return reply;
+    if (count === follows) return { failure: 'empty', why: `${TOO_MANY} (${count}) redirects followed` };
+    if (reply.status < 307) body = undefined;
     url = next;
   }
 }
@@ -105,14 +111,18 @@ export function* wget(argv: readonly string[], io: Io, network: Network): Run {
     if (url === undefined) throw new Failure(`bad address '${word}'`);
     const body = value('post-data');
     const headers = [`user-agent: ${value('U', 'user-agent') ?? 'Wget'}`, ...(body ? [FORM] : []), ...values('header')];
-    const how = { follows: true, isTrusting: has('no-check-certificate'), ...within(value('T', 'timeout')) };
+    // BusyBox's own TLS code checks no certificate. Alpine replaces it with one that does.
+    const isTrusting = has('no-check-certificate') || (io.world.isBusybox === true && !io.world.has?.('apk'));
+    const how = { follows: 20, isTrusting, ...within(value('T', 'timeout')) };
     const reply = yield* fetchPage(io, network, url, { headers, body, ...how });
     if ('failure' in reply && reply.failure === 'no-name') throw new Failure(`bad address '${url.host}'`);
     tell(`Connecting to ${word.replace(/^\w+:\/\//, '').split('/')[0]}`);
     if ('failure' in reply) {
       const refused = `can't connect to remote host (${reply.address ?? url.host}): Connection refused`;
       const words = { refused, silence: 'download timed out', empty: 'error getting response', 'no-name': '' };
-      throw new Failure(reply.why ?? words[reply.failure]);
+      throw new Failure(
+        reply.why?.startsWith(TOO_MANY) ? 'too many redirections' : (reply.why ?? words[reply.failure]),
+      );
     }
     if (has('S', 'server-response')) for (const line of headOf(reply)) io.err(`  ${line}`);
     if (reply.status >= 400) throw new Failure(`server returned error: HTTP/1.1 ${statusLine(reply.status)}`);
@@ -128,7 +138,7 @@ export function* wget(argv: readonly string[], io: Io, network: Network): Run {
 }
 
 const DATA = ['d', 'data', 'data-binary', 'data-raw', 'json'];
-const CURL_VALUES = `${DATA.join(' ')} H header X request o output w write-out m max-time connect-timeout cacert E cert key resolve u user A user-agent b cookie e retry retry-delay retry-max-time url noproxy interface`;
+const CURL_VALUES = `${DATA.join(' ')} H header X request o output w write-out m max-time connect-timeout max-redirs cacert E cert key resolve u user A user-agent b cookie e retry retry-delay retry-max-time url noproxy interface`;
 
 /** curl's exit code, and its sentence. */
 type CurlError = readonly [code: number, why: string];
@@ -173,12 +183,13 @@ function wantedBy({ has, value, values }: Options, io: Io): Wanted {
       ...values('H', 'header'),
     ],
     body: parts.length > 0 ? parts.join('&') : undefined,
-    follows: has('L', 'location'),
+    follows: has('L', 'location') ? amountOf(value('max-redirs') ?? '50') : undefined,
     resolved: values('resolve'),
     isTrusting: has('k', 'insecure', 'cacert'),
     hasAuthority: !has('k', 'insecure'),
     ...(file && { certificate: read(io, file) }),
-    ...within(value('m', 'max-time', 'connect-timeout')),
+    ...within(value('m', 'max-time')),
+    connectMs: millisecondsOf(value('connect-timeout') ?? '0'),
   };
 }
 
@@ -196,6 +207,8 @@ function errorOf(
   if (failure === 'silence') return [28, `Connection timed out after ${ms} milliseconds`];
   if (failure === 'refused')
     return [7, `Failed to connect to ${host} port ${port} after 0 ms: Could not connect to server`];
+  if (why?.startsWith(TOO_MANY)) return [47, why];
+  if (why === NOT_HTTP_ANSWER) return [1, why];
   return [why?.startsWith('SSL') ? 60 : why?.startsWith('TLS') ? 35 : 52, why ?? 'Empty reply from server'];
 }
 

@@ -6,6 +6,7 @@ import {
   type HttpQuestion,
   type HttpReply,
   type HttpRequest,
+  patienceOf,
   type Question,
   RAW,
   type ReplyTo,
@@ -33,9 +34,6 @@ export const originOf = ({ scheme, host, port }: Url): string => `${scheme}://${
 export const isOutside = ({ host }: Url): boolean =>
   /\.[a-z]{2,}$/i.test(host) && !/\.(local|localhost|internal|svc|default|test|example|lan)$/i.test(host);
 
-/** Linux gives up a connection after six more tries. */
-const CONNECT_MS = 130_000;
-
 /** The way to the network from the laptop, or from a node that somebody has logged in to. */
 export const fromTerminal = function* (io: Io<TerminalWorld>, question: Question): Waiting<ReplyTo<Question>> {
   const { world } = io;
@@ -43,12 +41,13 @@ export const fromTerminal = function* (io: Io<TerminalWorld>, question: Question
     const reply = yield* askMachine(world.wallNow, { kind: 'network', question }, world.host);
     return reply ?? (question.for === 'ping' ? {} : { records: [], isLost: true });
   }
-  const { url, request: asked, isTrusting, timeoutMs = CONNECT_MS } = question;
+  const { url, request: asked, isTrusting } = question;
   if (isOutside(url) && !['GET', 'HEAD'].includes(asked.method))
     return { failure: 'empty', why: 'Addresses outside the model can only be read' };
   if (isApiServer(originOf(url)) && !isTrusting) return UNTRUSTED;
+  const until = world.now + patienceOf(question).connectMs;
   const reply = yield* transfer({ out: io.out, err: io.errText, now: () => world.wallNow }, question, world.host);
-  if ('failure' in reply && reply.failure === 'silence') yield* pause(io, timeoutMs);
+  if ('failure' in reply && reply.failure === 'silence' && until > world.now) yield* pause(io, until - world.now);
   return reply;
 } as Network;
 
@@ -69,9 +68,10 @@ export function* transfer(invocation: Output, question: HttpQuestion, host?: str
     const answer = yield* download(invocation, `https://${place}${url.path}`);
     return answer.status === 0 ? { failure: 'empty', why: NOT_FETCHED } : answer;
   }
+  const { patienceMs: timeoutMs } = patienceOf(question);
   const isLocal = /^(localhost|127\.[\d.]+|0\.0\.0\.0)$/.test(address);
   if (isLocal) {
-    const reply = (yield { ask: 'dial', port, request: asked }) as PortReply | undefined;
+    const reply = (yield { ask: 'dial', port, request: asked, timeoutMs }) as PortReply | undefined;
     if (reply !== undefined) return 'relayAs' in reply ? yield* askApi(invocation, asked, reply.relayAs) : reply;
   }
   const mayTunnel = host === undefined && (isLocal || address.startsWith('10.96.'));
@@ -82,7 +82,9 @@ export function* transfer(invocation: Output, question: HttpQuestion, host?: str
     kind: 'network',
     question: target ? { ...question, url: { ...url, host: target } } : question,
   } as const;
-  const reply = (yield* askMachine(invocation.now(), query, target ? route.node : host)) as HttpReply | undefined;
+  const reply = (yield* askMachine(invocation.now(), query, target ? route.node : host, timeoutMs)) as
+    | HttpReply
+    | undefined;
   if (reply && 'status' in reply && reply.headers?.[API_SERVER_AT] && asked.method !== CONNECT_ONLY)
     return question.isTrusting ? yield* askApi(invocation, asked, identity) : UNTRUSTED;
   return reply ?? { failure: 'silence' };
