@@ -20,6 +20,7 @@ import queries from './parts/queries.ts';
 import rareKinds from './parts/rare-kinds.ts';
 import rareRequests from './parts/rare-requests.ts';
 import routing from './parts/routing.ts';
+import serverStartup from './parts/server-startup.ts';
 import shellTools from './parts/shell-tools.ts';
 import terminal from './parts/terminal.ts';
 
@@ -32,6 +33,7 @@ export const PARTS: Parts = {
   corefile,
   'custom-resources': customResources,
   'database-clients': databaseClients,
+  'server-startup': serverStartup,
   'full-api': fullApi,
   helm,
   jq,

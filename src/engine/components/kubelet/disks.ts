@@ -22,7 +22,7 @@ export function disksAreMounted(k: Kubelet, { uid }: PodWorker): boolean {
     const name = lookup.volume ? attachedNameOf(lookup.volume) : '';
     if (!status?.volumesInUse?.includes(name)) after(k, 'node-status', 0);
     else if (status.volumesAttached?.some((one) => one.name === name)) {
-      tell(k, { type: 'mountDisk', disk: diskIn(lookup) ?? '' });
+      tell(k, { type: 'mountDisk', disk: diskIn(lookup) ?? '', fsType: lookup.volume?.spec.csi?.fsType });
       after(k, `mount/${uid}`, MOUNT_AGAIN_MS);
     }
   }

@@ -36,6 +36,7 @@ import { hasInstaller, startInstaller } from './run-installers.ts';
 import { runScript, waitTimer } from './scripts.ts';
 import { deliver } from './signals.ts';
 import { type Behaviour, exits } from './software/behaviour.ts';
+import { writeData } from './software/startup.ts';
 import type { Container, ContainerdState, Sandbox } from './state.ts';
 import { recordUse } from './use-record.ts';
 import { prepareMounts, withSubPaths } from './volumes.ts';
@@ -140,6 +141,7 @@ export function startContainer(state: ContainerdState, request: StartContainer, 
 
 function run(state: ContainerdState, row: Container, found: Behaviour, env: Env): Effect[] {
   const program = withoutForeignComponent(state, throttled(found, row), state.sandboxes.get(row.podSandboxId));
+  if (program.data) writeData(filesOf(state, row, env.wallNow), program);
   const usual: Container = { ...row, program, state: 'RUNNING', startedAt: env.wallNow, upSince: env.now };
   const read = isAdministered(state.config, state.files) ? part('administration').launch(state, usual, env) : undefined;
   const started = read ? { ...usual, program: read.program } : usual;

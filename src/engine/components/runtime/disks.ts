@@ -16,7 +16,7 @@ import type { ContainerdState } from './state.ts';
 export function takeDiskMessage(state: ContainerdState, body: DiskMount | DiskRead, env: Env): Effect[] {
   const { disk } = body;
   const root = mountPointOf(disk);
-  if (body.type === 'mountDisk') return [toDisk({ type: 'readDisk', disk })];
+  if (body.type === 'mountDisk') return [toDisk({ type: 'readDisk', disk, fsType: body.fsType })];
   const { [disk]: known, ...others } = state.disks ?? {};
   if (body.type !== 'diskRead') {
     // Once more, for what a cut wire may have lost.
@@ -50,6 +50,7 @@ function contentOf({ files }: ContainerdState, root: string): DiskContent {
   const folders = [...files.indexValues('directory')].filter(
     (folder) => folder === root || folder.startsWith(`${root}/`),
   );
-  const paths = folders.flatMap((folder) => [...files.keysBy('directory', folder)]).sort();
+  const below = folders.flatMap((folder) => [...files.keysBy('directory', folder)]).sort();
+  const paths = files.get(root)?.mode === undefined ? below : [root, ...below];
   return Object.fromEntries(paths.map((path) => [path.slice(root.length), files.get(path) ?? {}]));
 }

@@ -62,6 +62,10 @@ export function filesOf(
 export const isFromImage = (container: Container, path: string): boolean =>
   !/^\/(proc|sys|etc\/(host|resolv))/.test(resolved(path)) && mountAt(container, resolved(path)) === undefined;
 
+/** Two containers that have the same key for a path share it. */
+export const keyOnDisk = (state: ContainerdState, container: Container, path: string): string =>
+  placeOf(state, container, resolved(path), 0).key;
+
 /** The mount with the longest fitting path, and what is left of the path below it. */
 function mountAt({ config, podUid }: Container, path: string): { mount: Mount; rest: string } | undefined {
   let mount: Mount | undefined;
@@ -126,7 +130,7 @@ function placeInImage(state: ContainerdState, container: Container, path: string
       ...(isUsers && { uid: security?.uid ?? 0 }),
       ...(isProgram() && { mode: 0o755 }),
     }),
-    isReadOnly: !isDevice && security?.isReadOnly === true,
+    isReadOnly: !isDevice && security?.isReadOnly === true && !`${path}/`.startsWith(`${image.volume}/`),
     isTop: path === '/',
     room: () => freeDiskBytes(state),
   };

@@ -92,7 +92,7 @@ function fromRoutes(exchange: Exchange, routes: readonly Route[]): HttpAnswer {
     requests: () => requests,
     response: () => response,
   };
-  const fill = (text: string): string => filled(text, row, placeholders);
+  const fill = (text: string): string => filled(text, row, placeholders, exchange.program.env);
   if (calls && !upstream) return calling(fill(calls), request.hops);
   // The requests of users are too many for a log.
   if (log && request.method) appendLog(state, row.id, at, [fill(log)]);
@@ -128,7 +128,11 @@ const HOPS_MAX = 10;
 /** It gives up a connection before users do, so that they see its error. */
 const FORWARD = { connectMs: 4_000, timeoutMs: 60_000 };
 
-function forwarded(address: string, { method = 'GET', headers, body, hops = 0 }: Partial<Incoming>): HttpAnswer {
+function forwarded(
+  address: string,
+  { method = 'GET', headers, body, hops = 0 }: Partial<Incoming>,
+  addressOf = (name: string): string => name,
+): HttpAnswer {
   const url = urlOf(address);
   if (url === undefined || hops >= HOPS_MAX) return errorPage(502);
   const request = {
@@ -139,7 +143,7 @@ function forwarded(address: string, { method = 'GET', headers, body, hops = 0 }:
     ...(body && { body }),
     ...(url.scheme === 'https' && { tls: { serverName: url.host, trusts: 'all' as const } }),
   };
-  const forward: HttpQuestion = { for: 'http', url, request, ...FORWARD };
+  const forward: HttpQuestion = { for: 'http', url: { ...url, host: addressOf(url.host) }, request, ...FORWARD };
   return { ...errorPage(502), forward };
 }
 
@@ -166,7 +170,7 @@ function fromFiles({ state, row, program, request, at, upstream }: Exchange): Ht
   const read = (name: string): string | undefined =>
     files.readFile(name) ?? (files.mayHave(name) ? MADE_BY_ANOTHER : undefined);
   const own = serveFiles(program, { path, host, port, headers, values, read, list: files.list });
-  if ('passTo' in own && !upstream) return forwarded(own.passTo, request);
+  if ('passTo' in own && !upstream) return forwarded(own.passTo, request, own.addressOf);
   const answer = 'passTo' in own ? passedOn(upstream as HttpReply) : own;
   if (method === undefined) return answer;
   const line = `${remote} - - [{date}] "${method} ${request.path} HTTP/1.1" ${answer.status} ${method === 'HEAD' ? 0 : answer.body.length}`;

@@ -52,6 +52,10 @@ export interface Image
   readonly accounts: Readonly<Record<string, number>>;
   /** The further groups that its /etc/group gives a user, by their numbers. */
   readonly memberships?: Readonly<Record<number, readonly number[]>>;
+  /** The version of its program, as its tag says it. */
+  readonly version?: string;
+  /** Its `VOLUME`, which can be written even if the root file system is read-only. */
+  readonly volume?: string;
   /** The release of its system, where the tag says it. */
   readonly release?: string;
   /** The component of the cluster that this image is. */

@@ -7,6 +7,7 @@ import { clusterImage } from './cluster-images.ts';
 import { SHOP_VERSIONS } from './course-images.ts';
 import { type Image, make, type Row, UNKNOWN_IMAGE } from './image.ts';
 import { canonicalName, type ImageReference, parseImageReference } from './image-reference.ts';
+import { postgresOf } from './official-images.ts';
 import { canBeRepository, canBeTag } from './registry.ts';
 import { OLD_ECHO } from './routes.ts';
 
@@ -30,7 +31,9 @@ export function imageOf(reference: ImageReference): Image {
       return { ...image, release: versionOf(image, tag).replace(name === 'debian' ? /\..*/ : '', '') };
     if (name === 'orrery/shop') return { ...image, ...SHOP_VERSIONS.get(tag) };
     if (name.endsWith('/echoserver') && /^1\.[0-4]$/.test(tag)) return { ...image, routes: OLD_ECHO, logs: [] };
-    return image.system && tag.includes('alpine') ? { ...image, system: 'alpine' } : image;
+    const system = image.system && tag.includes('alpine') ? 'alpine' : image.system;
+    const tagged = { ...image, system, version: versionOf(image, tag) } as const;
+    return name === 'postgres' ? postgresOf(tagged) : tagged;
   });
 }
 

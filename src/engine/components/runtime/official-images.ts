@@ -1,5 +1,5 @@
 import { directories } from '../../os/shell/disk.ts';
-import { GO, type Row } from './image.ts';
+import { GO, type Image, type Row } from './image.ts';
 import { nginxFiles } from './software/nginx-files.ts';
 
 export const NGINX: Row = {
@@ -47,6 +47,13 @@ CustomLog /proc/self/fd/1 common
 // A shell without a terminal reads end-of-file and exits 0 at once, as it really does.
 export const SHELL_ONLY: Row = { sizeMB: 3.6, cmd: ['sh'], memoryMiB: 1, cpuMillis: 0, startMs: 20, onTerm: undefined };
 
+/** Since version 18 the data has a directory for each major version, and on Alpine the account has another number. */
+export function postgresOf(image: Image): Image {
+  const [major, volume] = [Number.parseInt(image.version ?? '', 10), '/var/lib/postgresql'];
+  const accounts = image.system === 'alpine' ? { postgres: 70 } : image.accounts;
+  return { ...image, accounts, ...(major >= 18 && { volume, env: { PGDATA: `${volume}/${major}/docker` } }) };
+}
+
 /** Those of Docker's official images that are described. */
 export const OFFICIAL_IMAGES: Record<string, Row> = {
   nginx: NGINX,
@@ -72,6 +79,7 @@ export const OFFICIAL_IMAGES: Record<string, Row> = {
     tools: ['redis-*', 'gosu'],
     files: { '/data/': '' },
     accounts: { redis: 999 },
+    volume: '/data',
     sizeMB: 45,
     versions: '2.8 3.2 4.0 5.0 6.2 7.4 8.4',
     entrypoint: ['docker-entrypoint.sh'],
@@ -101,6 +109,7 @@ export const OFFICIAL_IMAGES: Record<string, Row> = {
     tools: ['pg*', 'psql', '*db', '*user', 'bash', 'gosu', 'openssl', 'less'],
     portVariable: 'PGPORT',
     accounts: { postgres: 999 },
+    volume: '/var/lib/postgresql/data',
     env: { PGDATA: '/var/lib/postgresql/data' },
     files: { '/var/lib/postgresql/data/': '', '/docker-entrypoint-initdb.d/': '' },
     sizeMB: 155,
@@ -113,13 +122,13 @@ export const OFFICIAL_IMAGES: Record<string, Row> = {
     startMs: 2500,
     memoryMiB: 40,
     logs: [
-      'PostgreSQL init process complete; ready for start up.',
       '{time} UTC [1] LOG:  listening on IPv4 address "0.0.0.0", port 5432',
       '{time} UTC [1] LOG:  database system is ready to accept connections',
     ],
   },
   mysql: {
     accounts: { mysql: 999 },
+    volume: '/var/lib/mysql',
     files: { '/var/lib/mysql/': '', '/etc/mysql/conf.d/': '', '/docker-entrypoint-initdb.d/': '' },
     portVariable: 'MYSQL_TCP_PORT',
     sizeMB: 230,
@@ -138,6 +147,8 @@ export const OFFICIAL_IMAGES: Record<string, Row> = {
     ],
   },
   mariadb: {
+    files: { '/var/lib/mysql/': '' },
+    volume: '/var/lib/mysql',
     portVariable: 'MYSQL_TCP_PORT',
     sizeMB: 115,
     versions: '10.11 11.8 12.1',
@@ -150,6 +161,8 @@ export const OFFICIAL_IMAGES: Record<string, Row> = {
     memoryMiB: 120,
   },
   mongo: {
+    files: { '/data/db/': '' },
+    volume: '/data/db',
     sizeMB: 290,
     versions: '4.4 5.0 6.0 7.0 8.2',
     entrypoint: ['docker-entrypoint.sh'],

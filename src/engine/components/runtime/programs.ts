@@ -6,7 +6,7 @@ import { DEFAULT_PATH } from '../../os/shell/state.ts';
 import { absolute } from '../../os/shell/streams.ts';
 import { baseName } from '../../os/shell/tools/io.ts';
 import { interpreterOf, scriptFile } from '../../os/shell/tools/sh.ts';
-import { filesOf } from './files.ts';
+import { filesOf, isFromImage, keyOnDisk } from './files.ts';
 import { canHave, isNamesake, isOfAnotherType, isOwn, isUtility } from './image-content.ts';
 import { isImageProgram } from './image-programs.ts';
 import { imageFor, versionOf } from './images.ts';
@@ -21,8 +21,8 @@ import {
   unknown,
 } from './software/behaviour.ts';
 import { isClient } from './software/clients.ts';
-import { unmetDemand } from './software/demands.ts';
 import { server, servers, smallServers } from './software/servers.ts';
+import { started } from './software/startup.ts';
 import { workers } from './software/workers.ts';
 import type { Container, ContainerdState } from './state.ts';
 
@@ -81,6 +81,20 @@ export function launchOf(state: ContainerdState, container: Container, files = f
     list: (path) => (list(path) ?? []).filter((name) => !name.startsWith('..')),
     refusal,
     mayHave,
+    stat: (path) => ((list(path) ?? read(path)) === undefined ? undefined : files.stat(path)),
+    isMounted: (path) => !isFromImage(container, path),
+    isInUse: (directory) =>
+      !isFromImage(container, directory) &&
+      state.containers
+        .by('running', 'yes')
+        .some(
+          (other) =>
+            other.id !== container.id &&
+            programsOf(other).some(
+              ({ program: { data } }) =>
+                data && keyOnDisk(state, other, data.directory) === keyOnDisk(state, container, directory),
+            ),
+        ),
   };
 }
 
@@ -124,7 +138,7 @@ export function findProgram(
     isForEntrypoint &&
     !(given.image.hasShell && /^(\/\S*\/)?((ba)?sh|sleep|tail|echo|kubectl)$/.test(given.argv[0] ?? ''))
   )
-    return shared(unmetDemand(given) ?? unknown(given, `the program of the image ${container.config.image}`));
+    return shared(started(given, unknown(given, `the program of the image ${container.config.image}`)));
   const problem = startProblem(files, given);
   if (problem) return problem;
   const launch = scriptOf(given) ? given : afterEntrypoint(given);
@@ -134,8 +148,9 @@ export function findProgram(
     return exits(launch, 255, [`exec ${script}: ${interpreter ? 'no such file or directory' : 'exec format error'}`]);
   const program =
     script || !hasProgram(files, launch, launch.argv[0] ?? '') ? undefined : softwareOf(state, container, launch);
-  if (program?.isDaemon) return exits(launch, 0, program.logs);
-  return shared(program ?? { ...serves(launch), kind: 'shell', startMs: 0, memoryBytes: LEAST_BYTES });
+  if (program && !program.upstreams) return program.isDaemon ? exits(launch, 0, program.logs) : shared(program);
+  // A program that looks up names has to wait, so a shell runs it, from its entry point on.
+  return shared({ ...serves(program ? given : launch), kind: 'shell', startMs: 0, memoryBytes: LEAST_BYTES });
 }
 
 /** An entry point script runs what it is given, or the image's program with these options. */
@@ -161,11 +176,15 @@ export function softwareOf(state: ContainerdState, container: Container, launch:
     isOwn(launch.image, name) && !(launch.image.hasShell && isTool(name)) && !launch.image.tools.includes(name);
   if (isMain && launch.argv.some((word) => /^--(version|help)$/.test(word)))
     return unknown({ ...launch, taskMs: 0 }, launch.argv.join(' '));
-  const refusal = isMain && launch.isPrepared ? unmetDemand(launch) : undefined;
-  const program = refusal ?? from(workers) ?? (isMain ? (from(servers) ?? server(launch)) : from(smallServers));
+  const program = from(workers) ?? (isMain ? started(launch, from(servers) ?? server(launch)) : from(smallServers));
   if (program === undefined) return isTool(name) || isUtility(name) || isClient(name) ? undefined : unknown(launch);
   if (program.component !== undefined || program.isProxy || program.ports.length === 0) return program;
-  const others = neighboursOf(state, container).flatMap(programsOf);
+  // nginx keeps its ports when it reads its configuration again.
+  const others = neighboursOf(state, container).flatMap((one) =>
+    programsOf(one).filter(
+      (other) => !(one === container && other.program.sites && other.program.argv.join() === launch.argv.join()),
+    ),
+  );
   const taken = program.ports.find((port) => others.some((other) => other.program.ports.includes(port)));
   if (taken === undefined) return program;
   // nginx tries five times, half a second apart.

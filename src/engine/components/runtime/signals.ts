@@ -23,14 +23,21 @@ export function deliver(state: ContainerdState, sent: Signal, now: number): Effe
   const { shell, program, processes = [] } = row;
   const target = processes.find((one) => one.pid === pid);
   const running = target?.running?.program;
-  if (running && !ENDING.test(signal) && signal !== 'KILL') return [];
+  const reloads = signal === 'HUP' && running?.sites !== undefined && !target?.owner;
+  if (
+    running &&
+    !ENDING.test(signal) &&
+    signal !== 'KILL' &&
+    !(reloads && !target?.isJob && row.wait?.for === 'signal')
+  )
+    return [];
   if (target?.owner) return endBeside(state, row, target.owner, sent, now);
   if (!shell) {
     if (signal === 'HUP') reload(state, row);
     return isFirst && program.onTerm === undefined ? [] : stops;
   }
   const next =
-    running?.catchesSignals && !target?.isJob && signal !== 'KILL'
+    (running?.catchesSignals || reloads) && !target?.isJob && signal !== 'KILL'
       ? signalForeground(shell, signal)
       : pid === 1
         ? atFirstProcess(shell, signal, running?.onTerm)

@@ -1,6 +1,7 @@
 import { toRFC3339, toRFC3339Micro } from '../../api/time.ts';
 import { parseImageReference } from './image-reference.ts';
 import { imageFor, versionOf } from './images.ts';
+import type { Behaviour } from './software/behaviour.ts';
 import type { Container, ContainerdState, Incoming } from './state.ts';
 import { addressOf } from './system-files.ts';
 
@@ -66,13 +67,13 @@ export function placeholdersFor({ method = 'GET', path, host, client = '', heade
 }
 
 /** Fills in `{name}`, `{env.NAME}` and `{name|what stands there when it is empty}`. Other braces stay. */
-export function filled(text: string, container: Container, placeholders: Placeholders): string {
+export function filled(text: string, container: Container, placeholders: Placeholders, env?: Behaviour['env']): string {
   const { config } = container;
   return text.replace(/\{(env\.)?(\w+)(?:\|((?:[^{}]|\{\w+\})*))?\}/g, (all, isVariable, name: string, other = '') => {
     if (!isVariable && !Object.hasOwn(placeholders, name)) return all;
     const value = isVariable
-      ? (config.envs.findLast(({ key }) => key === name)?.value ?? imageFor(config).env[name])
+      ? (env?.[name] ?? config.envs.findLast(({ key }) => key === name)?.value ?? imageFor(config).env[name])
       : placeholders[name]?.();
-    return String(value ?? '') || filled(other, container, placeholders);
+    return String(value ?? '') || filled(other, container, placeholders, env);
   });
 }

@@ -77,14 +77,16 @@ export function prepareMounts(
     if (KUBEADM_FILES.test(hostPath) && !isAdministered(state.config, state.files)) continue;
     const { key, given } = placeOnNode(state, resolved(hostPath), now);
     const row = state.files.get(key);
+    // The kubelet makes a subPath with the mode of its volume.
+    const { mode } = (subPath && state.files.get(key.slice(0, -subPath.length - 1))) || {};
     if (row ? row.isRemoved : given() === undefined)
-      putFile(state.files, key, { at: now, ...(isFile && { text: '' }) });
+      putFile(state.files, key, { at: now, ...(mode && { mode }), ...(isFile && { text: '' }) });
   }
   if (!security?.fsGroup) return;
   for (const { hostPath, readonly, isLocal } of mounts) {
     if (readonly || !(isLocal || hostPath.startsWith(`${KUBELET}plugins/`)) || !isFirst(hostPath)) continue;
     const root = state.files.get(hostPath);
-    if (isLocal)
+    if (isLocal || root?.mode !== undefined)
       state.files.set(hostPath, { ...root, gid: security.fsGroup, mode: (root?.mode ?? 0o755) | SET_GROUP | 0o770 });
     giveToGroup(state, hostPath, security.fsGroup, security.keepsOwners);
   }

@@ -17,10 +17,19 @@ import { imageProgram, isImageProgram } from './image-programs.ts';
 import { appendLog, filledIn } from './logs.ts';
 import { processTable } from './process-table.ts';
 import { neighboursOf, programsOf } from './processes.ts';
-import { afterEntrypoint, hasProgram, INSTALLED_MARK, launchOf, softwareOf, TASK_MS } from './programs.ts';
+import {
+  afterEntrypoint,
+  environmentOf,
+  hasProgram,
+  INSTALLED_MARK,
+  launchOf,
+  softwareOf,
+  TASK_MS,
+} from './programs.ts';
 import { type Behaviour, type Launch, option } from './software/behaviour.ts';
 import { clientNamed, isClient } from './software/clients.ts';
 import { smallServers } from './software/servers.ts';
+import { writeData } from './software/startup.ts';
 import type { Container, ContainerdState, Running, Sandbox } from './state.ts';
 import { addressOf } from './system-files.ts';
 
@@ -150,16 +159,28 @@ function launched(
     started.env.find((one) => one.startsWith(`${name}=`))?.slice(name.length + 1);
   const { isTask } = container.config;
   const taskMs = pid !== 1 ? 0 : isTask || !(isLast || env(DETACHED)) ? TASK_MS : undefined;
-  const launch = afterEntrypoint({ ...usual, argv, cwd, env, taskMs, ...(input !== undefined && { input }) });
+  const launch = afterEntrypoint({
+    ...usual,
+    argv,
+    cwd,
+    env,
+    taskMs,
+    isInScript: true,
+    ...(input !== undefined && { input }),
+  });
   const found = softwareOf(state, container, launch);
-  const program = found && throttled(found, container);
+  const inherited = environmentOf(state, container);
+  const own = started.env
+    .map((one) => one.split(/=(.*)/s, 2))
+    .filter(([name = '', value]) => inherited[name] !== value);
+  const program = found && { ...throttled(found, container), ...(found.routes && { env: Object.fromEntries(own) }) };
   if (program === undefined && !launch.isPrepared) throw new NotModelled(`the program ${argv[0]}`);
   if (program === undefined) return { script: quoted(launch.argv) };
   // After `service x start; tail -f log` something serves.
   const isStart = argv.includes('start') || baseName(argv[0] ?? '').startsWith('start');
   const startsServer = program.isUnknown && program.kind === 'exit' && pid === 1 && !isTask && isStart;
   if ((program.isDaemon || startsServer) && !env(DETACHED))
-    return { script: `${DETACHED}=1 ${quoted(launch.argv)} & sleep ${program.startMs / 1000}` };
+    return { script: `${DETACHED}=1 ${quoted(argv)} & sleep ${program.startMs / 1000}` };
   return program;
 }
 
@@ -170,19 +191,29 @@ function* runSoftware(argv: readonly string[], io: Io<ContainerWorld>): Run {
     world.signalServer(NGINX_SIGNALS[option(argv, 's') ?? ''] ?? 'TERM');
     return 0;
   }
-  const program = world.launch(argv, {
-    cwd: io.cwd,
-    env: io.env(),
-    input: io.isPiped ? io.input() : undefined,
-    isLast: io.isLast(),
-  });
-  if (typeof program === 'number' || !('kind' in program)) return program;
+  const launch = (): Outcome | Behaviour =>
+    world.launch(argv, { cwd: io.cwd, env: io.env(), input: io.isPiped ? io.input() : undefined, isLast: io.isLast() });
+  const found = launch();
+  if (typeof found === 'number' || !('kind' in found)) return found;
+  const program = yield* resolved(io, found);
+  if (program === undefined) return 1;
   if (program.assumption) assumeOutput(io, program.assumption.unknown, program.assumption.outcome);
-  const running: Running = { program, since: world.now };
+  writeData(world, program);
+  let running: Running = { program, since: world.now };
   print(io, world.filled(program.logs));
-  if (program.kind === 'serve') yield { for: 'signal', running };
+  // nginx reads its configuration again on SIGHUP, and keeps the old one if the new one is wrong.
+  while (program.kind === 'serve' && (yield { for: 'signal', running }) === 'HUP') {
+    const read = launch() as Behaviour;
+    const next = read.sites ? yield* resolved(io, read, running) : undefined;
+    print(io, read.lastWords ?? []);
+    if (next) running = { ...running, program: next };
+  }
   if (program.afterMs > 0) yield { for: 'time', until: world.now + program.afterMs, running };
   return print(io, world.filled(program.lastWords ?? [])) || program.exitCode;
+}
+
+function* resolved(io: Io, program: Behaviour, running?: Running): Run<Behaviour | undefined> {
+  return program.upstreams ? yield* part('server-startup').resolveUpstreams(io, program, running) : program;
 }
 
 /** People need their tools, so this works also when it is typed. */

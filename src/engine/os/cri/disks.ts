@@ -1,7 +1,8 @@
 import type { BaseBody } from '../../kernel/types.ts';
+import type { FileRow } from '../shell/disk.ts';
 
 /** What is on a disk, by path below its root; a folder has no text. */
-export type DiskContent = Readonly<Record<string, { readonly text?: string }>>;
+export type DiskContent = Readonly<Record<string, FileRow>>;
 
 /** Where a node has a volume that is none of its own folders. */
 export const mountPointOf = (volume: string): string => `/var/lib/kubelet/plugins/${volume}`;
@@ -10,6 +11,7 @@ export const mountPointOf = (volume: string): string => `/var/lib/kubelet/plugin
 export interface DiskMount extends BaseBody {
   readonly type: 'mountDisk' | 'unmountDisk';
   readonly disk: string;
+  readonly fsType?: string | undefined;
 }
 
 export interface DiskMounted extends BaseBody {
@@ -23,6 +25,8 @@ export interface DiskAccess extends BaseBody {
   readonly type: 'readDisk' | 'writeDisk';
   readonly disk: string;
   readonly content?: DiskContent;
+  /** What a new disk is formatted with. */
+  readonly fsType?: string | undefined;
 }
 
 export interface DiskRead extends BaseBody {

@@ -1,11 +1,8 @@
 import type { Applied } from '../../../model/applied.ts';
 import type { TerminalSize } from '../../../model/cluster.ts';
-import type { Endpoint, Packet, Way } from '../../../model/packet.ts';
-import type { Failure, RequestEnd } from '../../../model/views/users.ts';
 import { defineTable, type Table } from '../../kernel/table.ts';
 import { type Disk, defineDisk } from '../../os/shell/disk.ts';
 import type { ShellState } from '../../os/shell/state.ts';
-import type { Target } from '../../packets/target.ts';
 import type { LaptopCall, ProcessEvent } from './program.ts';
 
 /** The user's own computer: its files, its terminals and what runs in them. */

@@ -80,7 +80,8 @@ export function databaseManifest(form: CreateForm): string {
   });
   const postgres = {
     ...{ name: 'postgres', image: 'postgres:16', ports: [{ containerPort: 5432 }] },
-    env: [password('POSTGRES_PASSWORD')],
+    // A new cloud disk is not empty, and initdb needs a directory that is.
+    env: [password('POSTGRES_PASSWORD'), { name: 'PGDATA', value: '/var/lib/postgresql/data/pgdata' }],
     volumeMounts: [{ name: 'data', mountPath: '/var/lib/postgresql/data' }],
   };
   const claim = {

@@ -73,9 +73,10 @@ function orderDisk(order: Order, context: ControllerContext): Outcome {
 }
 
 function volumeOfDisk(order: Order, { name, zone, sizeGiB }: Disk): PersistentVolume {
+  const fsType = order.storageClass.parameters?.['csi.storage.k8s.io/fstype'] ?? 'ext4';
   return volumeOf(
     order,
-    { csi: { driver: DISK_DRIVER, volumeHandle: name, fsType: 'ext4' }, capacity: { storage: `${sizeGiB}Gi` } },
+    { csi: { driver: DISK_DRIVER, volumeHandle: name, fsType }, capacity: { storage: `${sizeGiB}Gi` } },
     ZONE,
     zone,
   );

@@ -1,6 +1,7 @@
 import type { Route } from '../../../os/cri/image-description.ts';
 import type { ContainerConfig } from '../../../os/cri/messages.ts';
 import { SUCCEEDS } from '../../../os/shell/assumptions.ts';
+import type { Stat } from '../../../os/shell/file-system.ts';
 import type { Assumption } from '../../../os/shell/world.ts';
 import type { HttpKind, Image } from '../image.ts';
 import type { Site } from './nginx-config.ts';
@@ -36,6 +37,17 @@ export interface Behaviour {
   readonly catchesSignals?: boolean;
   /** The servers of nginx's configuration. */
   readonly sites?: readonly Site[];
+  /** The names that nginx has to look up before it starts, and what it has found for them. */
+  readonly upstreams?: readonly { readonly name: string; readonly complaint: string }[];
+  readonly addresses?: Readonly<Record<string, string>>;
+  /** A database's directory, and what it writes there when it starts. */
+  readonly data?: {
+    readonly directory: string;
+    readonly owner: Partial<Stat>;
+    readonly files: Readonly<Record<string, string>>;
+  };
+  /** The variables that a script has set or changed for it. */
+  readonly env?: Readonly<Record<string, string>>;
   /** CoreDNS's configuration, where it is not that of kubeadm. */
   readonly corefile?: string;
   /** It goes into the background, and the command ends at once. */
@@ -65,6 +77,8 @@ export interface Launch {
   readonly taskMs: number | undefined;
   /** The image's entry point script has run before it. */
   readonly isPrepared?: boolean;
+  /** A script starts it, and not the runtime. */
+  readonly isInScript?: boolean;
   /** 0: none. */
   readonly memoryLimit: number;
   readonly security: ContainerConfig['security'];
@@ -75,6 +89,11 @@ export interface Launch {
   list(path: string): readonly string[];
   /** Whether a file that the model does not know may be there. */
   mayHave(path: string): boolean;
+  /** Undefined if there is nothing at that path. */
+  stat(path: string): Stat | undefined;
+  isMounted(path: string): boolean;
+  /** Whether a database in another container has this data directory. */
+  isInUse(directory: string): boolean;
   /** Why it cannot write there. */
   refusal(path: string): string | undefined;
 }

@@ -1,4 +1,5 @@
 import type { FileSystem } from '../../../os/shell/file-system.ts';
+import type { Behaviour } from './behaviour.ts';
 
 /** The method of a request that carries a `Command`, as JSON. */
 export const COMMAND = 'COMMAND';
@@ -23,7 +24,7 @@ export type Result =
   | { readonly column: readonly string[] };
 
 export interface DatabaseServer {
-  readonly argv: readonly string[];
+  readonly program: Behaviour;
   readonly files: FileSystem;
   env(name: string): string | undefined;
 }

@@ -21,7 +21,7 @@ export function answerCommand(
   const { speaks } = imageFor(row.config);
   if (!speaks || command?.speaks !== speaks || !Array.isArray(command.words) || program.isUnknown) return undefined;
   const server: DatabaseServer = {
-    argv: program.argv,
+    program,
     files: filesOf(state, row, at),
     env: (name) => row.config.envs.findLast(({ key }) => key === name)?.value,
   };

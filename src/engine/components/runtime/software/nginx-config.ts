@@ -74,7 +74,8 @@ function readFile(path: string, text: string, include: (pattern: string) => Dire
   return top;
 }
 
-const SETTINGS = /^(root|alias|index|return|try_files|autoindex|stub_status|\w+_pass)$/;
+const SETTINGS =
+  /^(root|alias|index|return|try_files|autoindex|stub_status|resolver|set|auth_basic|allow|deny|absolute_redirect|\w+_pass)$/;
 const named = (block: readonly Directive[], ...names: string[]): Directive[] =>
   block.filter(({ name }) => names.includes(name));
 
@@ -114,10 +115,12 @@ function withUpstream(location: Location, section: readonly Directive[]): Locati
 
 function locationsOf(match: readonly string[], block: readonly Directive[], outer: readonly Directive[]): Location[] {
   const all = [
-    ...named(outer, 'root', 'index', 'autoindex', 'return'),
+    ...named(outer, 'root', 'index', 'autoindex', 'return', 'resolver', 'set', 'auth_basic', 'absolute_redirect'),
     ...block.filter(({ name }) => SETTINGS.test(name)),
   ];
-  const settings = Object.fromEntries(all.map(({ name, args }) => [name.replace(/^(?!proxy)\w+_pass$/, 'pass'), args]));
+  const settings = Object.fromEntries(
+    all.map(({ name, args }) => [name === 'set' ? (args[0] ?? '') : name.replace(/^(?!proxy)\w+_pass$/, 'pass'), args]),
+  );
   return [
     ...named(block, 'location').flatMap((inner) => locationsOf(inner.args, inner.block, all)),
     { match, settings },

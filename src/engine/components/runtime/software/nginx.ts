@@ -1,3 +1,4 @@
+import { part } from '../../../kernel/parts.ts';
 import { Failure } from '../../../os/shell/failure.ts';
 import { matchesPattern } from '../../../os/shell/regex.ts';
 import { absolute } from '../../../os/shell/streams.ts';
@@ -38,13 +39,27 @@ function configured(launch: Launch, path: string): Behaviour {
   const { argv } = launch;
   if (launch.read(absolute(HOME, path)) === undefined)
     throw new Failure(`open() "${path}" failed (2: No such file or directory)`);
-  const config = readConfig(path, includesOf(launch));
+  const includes = includesOf(launch);
+  let isAsShipped = true;
+  const config = readConfig(path, (pattern) => {
+    const found = includes(pattern);
+    isAsShipped &&= found.every(([name, text]) => launch.image.files[name] === text);
+    const name = absolute(HOME, pattern);
+    // The other images have files that the model does not know.
+    if (found.length === 0 && launch.image.name === 'nginx' && !/[*?[]/.test(name) && !launch.mayHave(name))
+      throw new Failure(`open() "${name}" failed (2: No such file or directory)`);
+    return found;
+  });
   const sites = sitesOf(config);
+  const checked = isAsShipped ? {} : part('server-startup').checkNginx(launch, config);
   if (argv.some((word) => /^-t$/i.test(word)))
-    return exits(launch, 0, [
-      `nginx: the configuration file ${path} syntax is ok`,
-      `nginx: configuration file ${path} test is successful`,
-    ]);
+    return {
+      ...exits(launch, 0, [
+        `nginx: the configuration file ${path} syntax is ok`,
+        `nginx: configuration file ${path} test is successful`,
+      ]),
+      ...checked,
+    };
   const setting = (wanted: string): string | undefined =>
     config.flatMap((one) => [one, ...one.block]).find(({ name }) => name === wanted)?.args[0];
   const temporary = setting('client_body_temp_path') ?? '/var/cache/nginx/client_temp';
@@ -62,6 +77,7 @@ function configured(launch: Launch, path: string): Behaviour {
   const isDaemon = setting('daemon') !== 'off' && !/daemon +off/.test(argv.join(' '));
   return {
     ...main(launch),
+    ...checked,
     sites,
     ports: [...open, ...local],
     local,

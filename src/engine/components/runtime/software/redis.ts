@@ -1,11 +1,11 @@
 import { parseJson } from '../../../api/json.ts';
+import { above } from '../../../os/shell/file-system.ts';
 import { matchesPattern } from '../../../os/shell/regex.ts';
+import { absolute } from '../../../os/shell/streams.ts';
 import { option } from './behaviour.ts';
 import type { Command, DatabaseServer, Result } from './database-command.ts';
 import { setting } from './servers.ts';
 
-/** The keys are kept where Redis saves them, so they outlive the container only on a volume. */
-const DUMP = '/data/dump.rdb';
 const DEFAULTS: Readonly<Record<string, string>> = {
   ...{
     maxmemory: '0',
@@ -18,13 +18,23 @@ const DEFAULTS: Readonly<Record<string, string>> = {
 };
 const UNITS: Readonly<Record<string, number>> = { k: 1e3, kb: 1024, m: 1e6, mb: 1024 ** 2, g: 1e9, gb: 1024 ** 3 };
 
-function configured({ argv, files }: DatabaseServer, name: string): string {
-  const value = option(argv, name) ?? setting(files.readFile(argv[1] ?? ''), name) ?? DEFAULTS[name] ?? '';
+function configured({ program: { argv, knows }, files }: DatabaseServer, name: string): string {
+  const value =
+    option(argv, name) ?? setting(String(knows ?? files.readFile(argv[1] ?? '') ?? ''), name) ?? DEFAULTS[name] ?? '';
   return name === 'maxmemory'
     ? value.replace(/^(\d+)(\w+)$/, (all, count, unit) =>
         String(count * (UNITS[unit.toLowerCase()] ?? Number.NaN) || all),
       )
     : value;
+}
+
+/** The keys are kept where Redis saves them, so they outlive the container only on a volume. */
+function dumpOf(server: DatabaseServer): string {
+  const { argv, knows } = server.program;
+  const savesNothing = (option(argv, 'save') ?? setting(String(knows ?? ''), 'save'))?.replaceAll('"', '') === '';
+  const path = absolute('/data', `${configured(server, 'dir')}/dump.rdb`);
+  const isInMemory = (savesNothing && configured(server, 'appendonly') !== 'yes') || server.files.refusal(path);
+  return isInMemory ? '/dev/redis' : path;
 }
 
 type Keys = Map<string, string | string[]>;
@@ -75,11 +85,15 @@ const COMMANDS: Readonly<Record<string, readonly [number, (keys: Keys, ...words:
 /** Strings, counters and lists. Undefined for a command that is not modelled. */
 export function redisCommand(
   server: DatabaseServer,
-  { words: [given = 'ping', ...args], password }: Command,
+  { words: [given = 'ping', ...args], password, isLocal }: Command,
 ): Result | undefined {
   const name = given.toLowerCase();
   const wanted = configured(server, 'requirepass');
   const wrong = { error: 'WRONGPASS invalid username-password pair or user is disabled.' };
+  if (wanted === '' && !isLocal && configured(server, 'protected-mode') === 'yes')
+    return {
+      error: 'DENIED Redis is running in protected mode because protected mode is enabled and no password is set.',
+    };
   if (name === 'auth') return args.at(-1) === wanted ? OK : wrong;
   if (wanted !== '' && password !== wanted) return { error: 'NOAUTH Authentication required.' };
   const [verb = '', key = ''] = args.map((word) => word.toLowerCase());
@@ -87,11 +101,12 @@ export function redisCommand(
     return verb === 'get' && Object.hasOwn(DEFAULTS, key) ? { value: [key, configured(server, key)] } : undefined;
   const [least, run] = (Object.hasOwn(COMMANDS, name) && COMMANDS[name]) || [0];
   if (args.length < least) return { error: `ERR wrong number of arguments for '${name}' command` };
-  const before = server.files.readFile(DUMP) ?? '{}';
+  const dump = dumpOf(server);
+  const before = server.files.readFile(dump) ?? '{}';
   const parsed = parseJson(before);
   const keys: Keys = new Map(Object.entries(('value' in parsed && parsed.value) || {}));
   const result = run?.(keys, ...args);
   const after = JSON.stringify(Object.fromEntries(keys));
-  server.files.makeDirectory('/data');
-  return after === before || server.files.writeFile(DUMP, after, false) ? result : undefined;
+  server.files.makeDirectory(above(dump));
+  return after === before || server.files.writeFile(dump, after, false) ? result : undefined;
 }

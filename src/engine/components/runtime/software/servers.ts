@@ -80,7 +80,11 @@ function redis(launch: Launch): Behaviour {
     return exits(launch, 1, [`1:C {time} # Fatal error, can't open config file '${path}': No such file or directory`]);
   const usual = argv.some((word) => word.endsWith('-sentinel')) ? '26379' : undefined;
   const isDaemon = (option(argv, 'daemonize') ?? setting(file, 'daemonize')) === 'yes';
-  return { ...server(launch, setting(file, 'port') ?? usual, option(argv, 'bind') ?? setting(file, 'bind')), isDaemon };
+  return {
+    ...server(launch, setting(file, 'port') ?? usual, option(argv, 'bind') ?? setting(file, 'bind')),
+    isDaemon,
+    ...(file && { knows: file }),
+  };
 }
 
 function postgres(launch: Launch): Behaviour {

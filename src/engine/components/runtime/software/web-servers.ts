@@ -2,7 +2,14 @@ import type { Failure as RequestFailure } from '../../../../model/views/users.ts
 import { sizeOf } from '../../../os/shell/bulk.ts';
 import { formatDate } from '../../../os/shell/date.ts';
 import { Failure } from '../../../os/shell/failure.ts';
-import { type Headers, type HttpQuestion, STAND_IN, statusLine } from '../../../os/shell/network.ts';
+import {
+  type Headers,
+  type HttpQuestion,
+  isAddress,
+  NO_ANSWER,
+  STAND_IN,
+  statusLine,
+} from '../../../os/shell/network.ts';
 import { regex } from '../../../os/shell/regex.ts';
 import { absolute } from '../../../os/shell/streams.ts';
 import { type Behaviour, portOf } from './behaviour.ts';
@@ -47,27 +54,53 @@ export const errorPage = (status: number, why?: string): HttpAnswer => ({
 
 /** What a server of files answers: nginx by its configuration, the others from their directory. */
 export function serveFiles(
-  { sites, docRoot, http }: Behaviour,
+  { sites, docRoot, http, addresses = {} }: Behaviour,
   request: FileRequest,
-): HttpAnswer | { readonly passTo: string } {
+): HttpAnswer | { readonly passTo: string; addressOf(name: string): string } {
   if (sites === undefined)
     return fileAt(`${docRoot}/${request.path}`, ['index.html'], http === 'listing' ? 200 : 404, request);
   const { settings = {} } = locationOf(sites, request) ?? {};
   const { root = ['/etc/nginx/html'], alias, index = ['index.html'], try_files: tries, autoindex } = settings;
-  const filled = (text: string): string =>
-    text.replace(/\$\{?([a-z_]+)\}?/g, (_all, name: string) => request.values[name] ?? '');
+  const { values, headers = {}, port } = request;
+  const filled = (text: string, depth = 0): string =>
+    text.replace(/\$\{?([a-z_]\w*)\}?/gi, (_all, name: string) => {
+      const own = depth < 3 && settings[`$${name}`]?.[1];
+      return own
+        ? filled(own, depth + 1)
+        : String(
+            values[name] ?? headers[name.replace(/^(http_)?/, (is) => (is ? '' : '$')).replaceAll('_', '-')] ?? '',
+          );
+    });
+  const redirect = (status: number, to: string): HttpAnswer => {
+    const origin = `${values.scheme}://${request.host}${port === (values.scheme === 'https' ? 443 : 80) ? '' : `:${port}`}`;
+    const isAbsolute = /^\/(?!\/)/.test(to) && settings.absolute_redirect?.[0] !== 'off';
+    return { ...errorPage(status), headers: { Location: isAbsolute ? origin + to : to } };
+  };
   if (settings.return) {
     const [status, text] = settings.return;
     const code = Number(status) || 302;
-    if (code >= 301 && code <= 308) return { ...errorPage(code), headers: { Location: filled(text ?? status ?? '') } };
+    if (code >= 301 && code <= 308) return redirect(code, filled(text ?? status ?? ''));
+    if (code === 444) return { status: NO_ANSWER, body: '' };
     return text === undefined && code !== 200 ? errorPage(code) : { status: code, body: filled(text ?? '') };
   }
+  if (settings.deny?.[0] === 'all' && !settings.allow) return errorPage(403);
+  if ((settings.auth_basic?.[0] ?? 'off') !== 'off' && !headers.authorization) return errorPage(401);
   if (settings.stub_status) return { status: 200, body: 'Active connections: 1\n' };
   if (settings.proxy_pass) {
     // With a path of its own it replaces the part of the request's that the location has matched.
     const [, origin, own] = /^(\w+:\/\/[^/]*)(.*)/.exec(filled(settings.proxy_pass[0] ?? '')) ?? [];
     const matched = own ? (locationOf(sites, request)?.match.at(-1)?.length ?? 0) : 0;
-    return { passTo: `${origin}${own}${request.values.request_uri?.slice(matched)}` };
+    const isDynamic = /^[^/]*(\/\/)?[^/]*\$/.test(settings.proxy_pass[0] ?? '');
+    // A name that comes from a variable needs a `resolver`, which knows no search list.
+    if (isDynamic && !settings.resolver && !/\/\/[\d.]+(:|$)/.test(origin ?? '')) return errorPage(502);
+    const addressOf = (name: string): string =>
+      Object.hasOwn(addresses, name)
+        ? (addresses[name] as string)
+        : isDynamic && !isAddress(name)
+          ? name.replace(/\.?$/, '.')
+          : name;
+    const rest = own && settings.proxy_pass[0]?.includes('$') ? '' : values.request_uri?.slice(matched);
+    return { passTo: `${origin}${own}${rest}`, addressOf };
   }
   if (settings.pass)
     return {
@@ -76,7 +109,12 @@ export function serveFiles(
       headers: STAND_IN,
     };
   const prefix = alias ? (locationOf(sites, request)?.match.at(-1) ?? '') : '';
-  const answers = (tries?.map(filled) ?? [request.path]).map((path) =>
+  const isDirectory =
+    !tries &&
+    !request.path.endsWith('/') &&
+    request.list(absolute('/', (alias ?? root)[0] + request.path.slice(prefix.length)));
+  if (isDirectory) return redirect(301, `${request.path}/`);
+  const answers = (tries?.map((one) => filled(one)) ?? [request.path]).map((path) =>
     path.startsWith('=')
       ? errorPage(Number(path.slice(1)) || 404)
       : fileAt((alias ?? root)[0] + path.slice(prefix.length), index, autoindex?.[0] === 'on' ? 200 : 403, request),
