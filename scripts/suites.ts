@@ -56,6 +56,8 @@ export const LONG: readonly string[] = [
   'src/engine/testing/field-stories.test.ts',
   'src/engine/testing/inside-the-cluster.test.ts',
   'src/engine/testing/real-network/',
+  'src/engine/testing/same-by-every-route.test.ts',
+  'src/engine/testing/server-startup.test.ts',
   'src/engine/testing/traffic-cases.test.ts',
   'src/engine/testing/workload-cases.test.ts',
   'src/server/bridge/client-node.test.ts',

@@ -1,5 +1,5 @@
 import type { KubernetesObject } from '../../model/api/object.ts';
-import { createCluster, type SimulatedCluster } from '../index.ts';
+import { type ClusterOptions, createCluster, type SimulatedCluster } from '../index.ts';
 
 /** One thing that a user did, or looked at. Numbers of `apply` point into `given`. */
 export interface FieldStep {
@@ -17,6 +17,7 @@ export interface FieldStep {
 export interface FieldCase {
   readonly name: string;
   readonly source: string;
+  readonly cluster?: ClusterOptions;
   readonly given: readonly string[];
   readonly steps: readonly FieldStep[];
   /** The answer of a real cluster, in words. */
@@ -26,8 +27,8 @@ export interface FieldCase {
 }
 
 /** Plays a case on a new cluster and tells what each step says. */
-export function playCase({ given, steps }: FieldCase): string[] {
-  const cluster = createCluster();
+export function playCase({ given, steps, cluster: options }: FieldCase): string[] {
+  const cluster = createCluster(options);
   return steps.flatMap((step) => play(cluster, given, step));
 }
 

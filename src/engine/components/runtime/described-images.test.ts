@@ -87,7 +87,7 @@ describe('the images of courses', () => {
     ],
     [
       'pg',
-      'psql -U postgres -tAc "select 1"; psql -h pg -U postgres -c "select 1" 2>&1 | grep -c "password authentication failed"',
+      'psql -U postgres -tAc "select 1"; psql -h pg -U postgres -c "select 1" 2>&1 | grep -c "no password supplied"',
       '1\n1',
     ],
   ])('in %s: %s', (pod, script, printed) => expect(inPod(pod, script)).toBe(printed));

@@ -21,7 +21,8 @@ shop.settle();
 
 function outputOf(script: string, cluster = shop.fork(), spec: object = {}): string {
   cluster.apply(pod('client', { image: 'busybox', command: ['sh', '-c', script] }, spec));
-  cluster.advance(20_000);
+  // Linux gives up a connection after 130 s.
+  cluster.advance(150_000);
   return cluster.logs('default', 'client');
 }
 
