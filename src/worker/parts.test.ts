@@ -149,6 +149,7 @@ const INPUTS: readonly Input[] = [
     'sleep 4; echo {} | jq .; kubectl get pods; kubectl kustomize; openssl version; df',
     'alpine/k8s:1.35.0',
   ),
+  apply(pod('postgres', { image: 'postgres:16', env: [{ name: 'POSTGRES_PASSWORD', value: 'spring' }] })),
   script('redis', 'sleep 2; redis-cli -h web ping; sleep 600', 'redis:7'),
   apply(pod('agnhost', { image: 'registry.k8s.io/e2e-test-images/agnhost:2.59', args: ['netexec'] })),
   apply(

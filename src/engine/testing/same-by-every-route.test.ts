@@ -114,6 +114,12 @@ describe('a request has one result by every route', () => {
     },
   );
 
+  it('goes to the proxy that a variable names', () => {
+    const line = `for no in a ${host}; do no_proxy=$no http_proxy=127.0.0.1:9 curl -s -o /dev/null ${host}/ok; echo $?; done`;
+    for (const start of ['kubectl exec client -- sh -c', 'ssh kind-worker'])
+      expect(run(`${start} ${quoted([line])}`)).toBe('7\n0');
+  });
+
   it('waits equally long for a connection that nobody answers', () => {
     const line = `curl -s -o /dev/null -w '%{time_total}' 10.96.99.99`;
     for (const start of ['kubectl exec client -- sh -c', 'ssh kind-worker', 'sh -c'])

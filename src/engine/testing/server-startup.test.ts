@@ -106,6 +106,23 @@ describe('a database on an old disk', () => {
     expect(opens()).toBe('winter');
   });
 
+  it.each([
+    ['mongo:7', 'mongosh -u root -p % --eval "db.runCommand({ping: 1})"', 'Authentication failed'],
+    ['mysql:8.4', 'mysqladmin ping -p%', 'Access denied'],
+  ])('%s tells other clients too that a later password is wrong', (image, client, said) => {
+    const { start, run } = bench();
+    const env = (password: string) => ({
+      MYSQL_ROOT_PASSWORD: password,
+      MONGO_INITDB_ROOT_USERNAME: 'root',
+      MONGO_INITDB_ROOT_PASSWORD: password,
+    });
+    start(CLAIM, database(image, env('spring')));
+    run('kubectl delete pod db');
+    start(database(image, env('autumn')));
+    expect(run(`kubectl exec db -- ${client.replace('%', 'autumn')}`)).toContain(said);
+    expect(run(`kubectl exec db -- ${client.replace('%', 'spring')}`)).toMatch(/ok: 1|is alive/);
+  });
+
   it('cannot share it with another one', () => {
     const { start, run } = bench();
     start(CLAIM, database('mysql:8.4'));
@@ -126,6 +143,8 @@ describe('nginx', () => {
     [passing('api:80'), 'invalid URL prefix'],
     ['server { listen 443 ssl; }', 'no "ssl_certificate" is defined'],
     ['server { listen 443 ssl; ssl_certificate /no.crt; }', 'cannot load certificate "/no.crt"'],
+    ['server { lisen 80; }', 'unknown directive "lisen"'],
+    ['server { listen 80 server_name a; }', 'invalid parameter "server_name"'],
     ['include /no.conf;', 'open() "/no.conf" failed'],
     ['server { location / {} location / {} }', 'duplicate location "/"'],
     ['server { listen 80 default_server; } server { listen 80 default_server; }', 'a duplicate default server'],

@@ -14,6 +14,8 @@ export interface Client {
   readonly code?: number;
   /** What it does once it has reached its server. */
   readonly session?: 'mysql' | 'psql' | 'redisCli';
+  /** Without a session: how it logs in. */
+  readonly login?: 'mysql' | 'mongo';
 }
 
 const POSTGRES: Client = {
@@ -29,8 +31,13 @@ const MYSQL: Client = {
   variables: 'MYSQL_',
   down: "ERROR 2003 (HY000): Can't connect to MySQL server on '@' (111)",
 };
-const MYSQL_ADMIN: Client = { ...MYSQL, up: 'mysqld is alive' };
-const MONGO: Client = { port: 27_017, up: '{ ok: 1 }', down: 'MongoNetworkError: connect ECONNREFUSED @' };
+const MYSQL_ADMIN: Client = { ...MYSQL, up: 'mysqld is alive', login: 'mysql' };
+const MONGO: Client = {
+  port: 27_017,
+  login: 'mongo',
+  up: '{ ok: 1 }',
+  down: 'MongoNetworkError: connect ECONNREFUSED @',
+};
 const REDIS: Client = {
   port: 6379,
   portFlag: 'p',
@@ -50,7 +57,7 @@ const CLIENTS: Readonly<Record<string, Client>> = {
   ...{
     mysql: { ...MYSQL, session: 'mysql' },
     mariadb: { ...MYSQL, session: 'mysql' },
-    mysqldump: MYSQL,
+    mysqldump: { ...MYSQL, login: 'mysql' },
     mysqladmin: MYSQL_ADMIN,
     'mariadb-admin': MYSQL_ADMIN,
   },

@@ -167,6 +167,15 @@ function* statements(
   );
 }
 
+function loginOf(speaks: 'mysql' | 'mongo', argv: readonly string[], io: Io): Omit<Command, 'isLocal'> {
+  const attached = (flag: string): string | undefined =>
+    argv.find((word) => word.startsWith(flag))?.slice(2) || undefined;
+  const [, urlUser, urlPassword] = /mongodb\S*:\/\/([^:@]+):([^@]*)@/.exec(argv.join(' ')) ?? [];
+  const user = attached('-u') ?? option(argv, 'u', 'user', 'username') ?? urlUser;
+  const other = speaks === 'mysql' ? io.get('MYSQL_PWD') : (option(argv, 'p') ?? urlPassword);
+  return { speaks, words: [], user, password: attached('-p') ?? option(argv, 'password') ?? other };
+}
+
 export function* runClient(client: Client, words: readonly string[], io: Io): Run {
   const name = baseName(words[0] ?? '');
   const {
@@ -191,6 +200,12 @@ export function* runClient(client: Client, words: readonly string[], io: Io): Ru
   };
   const isUp = !(yield* connect(io, directly, server.host, port));
   if (isUp && session) return yield* { mysql, psql, redisCli }[session](words, io, server);
+  const refusal = isUp && client.login && (yield* ask(io, server, loginOf(client.login, words, io)));
+  if (refusal && 'error' in refusal) {
+    io.err(refusal.error);
+    // A server that refuses the login is alive.
+    return client.login === 'mysql' && words.includes('ping') ? 0 : 1;
+  }
   const filled = (text: string): string => text.replace('@', `${host}:${port}`);
   const isPing = /isready|health|-ready/.test(name) || argv.some((word) => /\b(ping|health)\b/i.test(word));
   if (!isUp) io.err(filled(down));

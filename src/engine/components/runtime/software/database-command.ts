@@ -4,9 +4,12 @@ import type { Behaviour } from './behaviour.ts';
 /** The method of a request that carries a `Command`, as JSON. */
 export const COMMAND = 'COMMAND';
 
+/** The file in MongoDB's data directory that holds the login of its first user. */
+export const MONGO_ROOT = 'collection-0.wt';
+
 /** What a client sends to a database. */
 export interface Command {
-  readonly speaks: 'redis' | 'mysql' | 'postgres';
+  readonly speaks: 'redis' | 'mysql' | 'postgres' | 'mongo';
   /** The words of a command of Redis, or SQL statements; none for a mere login. */
   readonly words: readonly string[];
   readonly user?: string | undefined;

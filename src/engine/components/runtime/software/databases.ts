@@ -3,7 +3,7 @@ import { filesOf } from '../files.ts';
 import { imageFor } from '../images.ts';
 import type { Container, ContainerdState, Incoming } from '../state.ts';
 import type { Behaviour } from './behaviour.ts';
-import type { Command, DatabaseServer } from './database-command.ts';
+import { type Command, type DatabaseServer, MONGO_ROOT } from './database-command.ts';
 import { redisCommand } from './redis.ts';
 import { sqlCommand } from './sql.ts';
 import type { HttpAnswer } from './web-servers.ts';
@@ -18,7 +18,14 @@ export function answerCommand(
 ): HttpAnswer | undefined {
   const parsed = parseJson(request.body ?? '');
   const command = ('value' in parsed ? parsed.value : undefined) as Command | undefined;
-  const { speaks } = imageFor(row.config);
+  const { speaks, name } = imageFor(row.config);
+  if (name === 'mongo' && command?.speaks === 'mongo') {
+    const root = filesOf(state, row, at).readFile(`${program.data?.directory}/${MONGO_ROOT}`);
+    const isRefused = root && command.user !== undefined && root !== `${command.user}:${command.password}`;
+    return isRefused
+      ? { status: 200, body: JSON.stringify({ error: 'MongoServerError: Authentication failed.' }) }
+      : undefined;
+  }
   if (!speaks || command?.speaks !== speaks || !Array.isArray(command.words) || program.isUnknown) return undefined;
   const server: DatabaseServer = {
     program,

@@ -105,6 +105,9 @@ function mysql(launch: Launch): Behaviour {
 
 function apache(launch: Launch): Behaviour {
   const file = fileOf(launch, option(launch.argv, 'f') ?? '/usr/local/apache2/conf/httpd.conf');
+  const pidFile = absolute('/usr/local/apache2', setting(file, 'PidFile') ?? 'logs/httpd.pid');
+  const why = launch.image.name === 'httpd' && launch.refusal(pidFile);
+  if (why) return exits(launch, 1, [`[core:error] [pid 1:tid 1] ${why}: AH00099: could not create ${pidFile}`]);
   return {
     ...server(launch, setting(file, 'Listen')),
     docRoot: setting(file, 'DocumentRoot') ?? launch.image.docRoot,

@@ -1,13 +1,16 @@
 import { encodeBase64 } from '../../../api/base64.ts';
+import { cidrContains } from '../../../api/cidr.ts';
 import { addressInName } from '../../network/outside-names.ts';
 import { NEXT_PIECE } from '../api-http.ts';
-import { assumeOutput, NotModelled } from '../assumptions.ts';
+import { assumeOutput, NotModelled, warn } from '../assumptions.ts';
 import { sizeOf } from '../bulk.ts';
 import { Failure } from '../failure.ts';
 import {
   CERTIFICATE_HEADER,
+  CONNECT_ONLY,
   type HttpQuestion,
   type HttpReply,
+  isAddress,
   NO_ANSWER,
   NOT_HTTP_ANSWER,
   type Page,
@@ -31,6 +34,7 @@ interface Wanted extends Pick<HttpQuestion, 'timeoutMs' | 'connectMs' | 'certifi
   readonly body?: string | undefined;
   /** How many redirects it follows; absent if it shows them instead. */
   readonly follows: number | undefined;
+  readonly usesProxy?: boolean;
   /** `host:port:address`. */
   readonly resolved?: readonly string[];
   /** It was given an authority to trust, and still checks the server's name. */
@@ -38,9 +42,27 @@ interface Wanted extends Pick<HttpQuestion, 'timeoutMs' | 'connectMs' | 'certifi
 }
 
 const TOO_MANY = 'Maximum';
+const NO_PROXY = 'Failed to connect to proxy';
+
+/** The proxy that the environment names for an address. `HTTP_PROXY` in capitals does not count. */
+function proxyFor(io: Io, { scheme, host }: Url): Url | undefined {
+  const variable = (name: string): string | undefined =>
+    io
+      .env()
+      .find((one) => one.startsWith(`${name}=`))
+      ?.slice(name.length + 1);
+  const proxy = variable(`${scheme}_proxy`) || (scheme === 'https' && variable('HTTPS_PROXY'));
+  if (!proxy) return undefined;
+  const exempt = (variable('no_proxy') ?? variable('NO_PROXY') ?? '')
+    .split(/[, ]+/)
+    .map((one) => one.replace(/^\./, ''));
+  const covers = (one: string): boolean =>
+    one === '*' || `.${host}`.endsWith(`.${one}`) || (one.includes('/') && isAddress(host) && cidrContains(one, host));
+  return exempt.some(covers) ? undefined : urlOf(proxy);
+}
 
 function* fetchPage(io: Io, network: Network, first: Url, wanted: Wanted): Run<HttpReply> {
-  const { method, headers: given, body: data, follows, resolved = [], hasAuthority, ...how } = wanted;
+  const { method, headers: given, body: data, follows, resolved = [], hasAuthority, usesProxy = true, ...how } = wanted;
   let body = data;
   for (let [url, count] = [first, 0]; ; count++) {
     const { scheme, host, port, path } = url;
@@ -60,6 +82,13 @@ function* fetchPage(io: Io, network: Network, first: Url, wanted: Wanted): Run<H
       headers,
       ...(body !== undefined && { body }),
     };
+    const via = usesProxy ? proxyFor(io, url) : undefined;
+    if (via) {
+      const knock = { method: CONNECT_ONLY, path: '/', headers: {} };
+      const reached = yield* network(io, { for: 'http', url: via, request: knock, ...how });
+      if ('failure' in reached) return { ...reached, why: `${NO_PROXY} ${via.host} port ${via.port}` };
+      warn(io, `what the proxy ${via.host} does`, 'it is assumed to pass the request on');
+    }
     const reply = yield* fetchPieces(io, network, { for: 'http', url: { ...url, host: address }, request, ...how });
     if ('status' in reply && reply.status === NO_ANSWER)
       return { failure: 'empty', ...(reply.text && { why: reply.text }) };
@@ -113,7 +142,7 @@ export function* wget(argv: readonly string[], io: Io, network: Network): Run {
     const headers = [`user-agent: ${value('U', 'user-agent') ?? 'Wget'}`, ...(body ? [FORM] : []), ...values('header')];
     // BusyBox's own TLS code checks no certificate. Alpine replaces it with one that does.
     const isTrusting = has('no-check-certificate') || (io.world.isBusybox === true && !io.world.has?.('apk'));
-    const how = { follows: 20, isTrusting, ...within(value('T', 'timeout')) };
+    const how = { follows: 20, isTrusting, usesProxy: value('Y') !== 'off', ...within(value('T', 'timeout')) };
     const reply = yield* fetchPage(io, network, url, { headers, body, ...how });
     if ('failure' in reply && reply.failure === 'no-name') throw new Failure(`bad address '${url.host}'`);
     tell(`Connecting to ${word.replace(/^\w+:\/\//, '').split('/')[0]}`);
@@ -185,6 +214,7 @@ function wantedBy({ has, value, values }: Options, io: Io): Wanted {
     body: parts.length > 0 ? parts.join('&') : undefined,
     follows: has('L', 'location') ? amountOf(value('max-redirs') ?? '50') : undefined,
     resolved: values('resolve'),
+    usesProxy: !has('noproxy'),
     isTrusting: has('k', 'insecure', 'cacert'),
     hasAuthority: !has('k', 'insecure'),
     ...(file && { certificate: read(io, file) }),
@@ -203,6 +233,7 @@ function errorOf(
   { failure, why }: Extract<HttpReply, { failure: unknown }>,
   ms: number,
 ): CurlError {
+  if (why?.startsWith(NO_PROXY)) return [failure === 'no-name' ? 5 : failure === 'silence' ? 28 : 7, why];
   if (failure === 'no-name') return [6, `Could not resolve host: ${host}`];
   if (failure === 'silence') return [28, `Connection timed out after ${ms} milliseconds`];
   if (failure === 'refused')

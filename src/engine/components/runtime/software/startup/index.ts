@@ -1,4 +1,5 @@
 import { type Behaviour, exits, type Launch, option } from '../behaviour.ts';
+import { MONGO_ROOT } from '../database-command.ts';
 import { setting } from '../servers.ts';
 import { fail, isReadOnly, StartFailure, type Startup, secret, serverUser } from './entrypoint.ts';
 import { mysql } from './mysql.ts';
@@ -38,7 +39,8 @@ const mongo: Startup = (launch, usual) => {
   );
   if (to < from || to > from + 1)
     abort(62, `Wrong mongod version: the featureCompatibilityVersion of the data is ${made}`);
-  return { ...usual, data: { directory, owner: uid ? { uid } : {}, files: { [marker]: `${made}\n` } } };
+  const root = user && !launch.read(marker) && { [`${directory}/${MONGO_ROOT}`]: `${user}:${password}` };
+  return { ...usual, data: { directory, owner: uid ? { uid } : {}, files: { [marker]: `${made}\n`, ...root } } };
 };
 
 /** Source: docker-library/redis. Since version 8 it stays root if it cannot change its user. */

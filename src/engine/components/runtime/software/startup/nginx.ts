@@ -1,4 +1,5 @@
 /** What nginx checks in its configuration before it listens. The messages were compared with those of nginx 1.22. */
+
 import { Failure } from '../../../../os/shell/failure.ts';
 import { absolute } from '../../../../os/shell/streams.ts';
 import { addressOf } from '../../../../os/shell/tools/name-lookups.ts';
@@ -6,6 +7,7 @@ import type { Io, Network, Run } from '../../../../os/shell/world.ts';
 import type { Running } from '../../state.ts';
 import type { Behaviour, Launch } from '../behaviour.ts';
 import type { Directive } from '../nginx-config.ts';
+import { checkDirectives } from './nginx-directives.ts';
 
 const flatten = (block: readonly Directive[]): Directive[] => block.flatMap((one) => [one, ...flatten(one.block)]);
 const named = (block: readonly Directive[], wanted: string): Directive[] => block.filter(({ name }) => name === wanted);
@@ -15,6 +17,7 @@ export function checkNginx(
   config: readonly Directive[],
 ): Pick<Behaviour, 'upstreams' | 'certificates'> {
   const all = flatten(config);
+  checkDirectives(config, launch.image.name !== 'nginx' || named(config, 'load_module').length > 0);
   for (const section of [...named(config, 'http'), ...named(config, 'stream')]) checkServers(section);
   for (const { block } of all) {
     const matches = named(block, 'location').filter(({ args }) => !args[0]?.startsWith('~'));
