@@ -1,5 +1,5 @@
+import { cidrContains } from '../../../../model/api/cidr.ts';
 import { encodeBase64 } from '../../../api/base64.ts';
-import { cidrContains } from '../../../api/cidr.ts';
 import { addressInName } from '../../network/outside-names.ts';
 import { NEXT_PIECE } from '../api-http.ts';
 import { assumeOutput, NotModelled, warn } from '../assumptions.ts';
