@@ -75,6 +75,8 @@ export function filesOf(directory) {
     response.writeHead(200, {
       'content-type': type ?? 'application/octet-stream',
       ...(zipped && { 'content-encoding': 'gzip' }),
+      // The engine fetches its scripts before it imports them. Their names change with their content.
+      ...(/\.worker-[\w-]+\.js$/.test(file) && { 'cache-control': 'max-age=600' }),
     });
     if (request.method === 'HEAD') response.end();
     // A visitor who leaves in the middle is no error of ours.

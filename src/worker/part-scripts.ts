@@ -29,8 +29,12 @@ export function allowParts(): void {
   scope.loadEnginePart = async (file) => {
     const files = [...(scope.engineNeeds[file] ?? []), file];
     const missing = files.filter((one) => !loaded.has(one)).map((one) => new URL(one, own).href);
-    if (document === undefined) scope.importScripts(...missing);
-    else {
+    if (document === undefined) {
+      // Chromium imports scripts one after the other, so they are fetched into its cache first.
+      if (missing.length > 1 && scope.engineUrl === undefined)
+        await Promise.allSettled(missing.map(async (url) => (await fetch(url)).blob()));
+      scope.importScripts(...missing);
+    } else {
       const add = (src: string): Promise<unknown> =>
         new Promise((onload, onerror) =>
           document.head.append(Object.assign(document.createElement('script'), { src, onload, onerror })),

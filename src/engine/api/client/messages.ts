@@ -89,8 +89,6 @@ export interface StopWatch extends BaseBody {
   readonly watchId: number;
 }
 
-export type ApiBody = ApiRequest | ApiResponse | WatchEvents | WatchClosed | StopWatch;
-
 /** What came of a call. `status` 0 means that no answer came: see `error`. */
 export interface Answer {
   readonly tag: unknown;

@@ -5,8 +5,8 @@ import { firstDifference, resultsOf } from './shortcuts.ts';
 import { startCluster } from './start.ts';
 
 it('large clusters take every shortcut, heal, and end as they do without shortcuts', { timeout: 900_000 }, () => {
-  const outcomes = [1, 2].map((seed) => runPlan(planOf(seed, 'large', 1), { compare: true }));
-  expect(outcomes.map(({ failure }) => failure)).toEqual([undefined, undefined]);
+  const outcomes = [1, 2, 3].map((seed) => runPlan(planOf(seed, 'large', 1), { compare: true }));
+  expect(outcomes.map(({ failure }) => failure)).toEqual([undefined, undefined, undefined]);
   const taken = [...new Set(outcomes.flatMap(({ shortcuts }) => shortcuts))].sort();
   expect(taken).toEqual(['deferred Events', 'shared watches', 'sleeping Leases', 'steady probes']);
 });
