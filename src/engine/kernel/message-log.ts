@@ -37,8 +37,6 @@ export class MessageLog {
   readonly also = new Map<number, readonly number[]>();
   /** The message that is being delivered, which may be older than the periodic messages that are kept. */
   atHand: Message | undefined;
-  /** Somebody observes the cluster, and may ask about any message. */
-  isObserved = false;
   /** Nobody will ask for causes, so only the last few thousand messages are kept. */
   isShort = false;
   private chunks: Chunk[] = [];
@@ -111,7 +109,6 @@ export class MessageLog {
     const copy = new MessageLog();
     const isBefore = ({ id }: Message): boolean => id < newest;
     copy.lighten = log.lighten;
-    copy.isObserved = log.isObserved;
     copy.isShort = log.isShort;
     copy.acts = log.acts.filter(isBefore);
     for (const chunk of log.chunks) {

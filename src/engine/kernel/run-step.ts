@@ -118,10 +118,6 @@ class StepEnv implements Env {
     return this.kernel.objectLimit;
   }
 
-  get isUnobserved(): boolean {
-    return !this.kernel.log.isObserved && this.kernel.backlog?.isBusy === true;
-  }
-
   get heartbeats(): HeartbeatSkipping | undefined {
     return this.kernel.heartbeats;
   }

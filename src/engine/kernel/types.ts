@@ -205,8 +205,6 @@ export interface Env {
   machineAt?(host: string): { readonly config: object; diskOf(component: string): unknown } | undefined;
   /** For `choose` in choices.ts. A component that is tested by itself has none. */
   readonly choices?: Chooser;
-  /** Nothing needs to be recorded for views of this message. Never decide anything by it. */
-  readonly isUnobserved?: boolean;
   /** Absent in a cluster that takes no shortcuts. A component uses this and `backlog` only in its `shortcuts`. */
   readonly heartbeats?: HeartbeatSkipping | undefined;
   readonly backlog?: Deferring | undefined;

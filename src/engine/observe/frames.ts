@@ -106,7 +106,6 @@ export class FrameBuilder {
     this.inspected = inspected;
     this.kernel = kernel;
     this.store = store;
-    kernel.log.isObserved = true;
   }
 
   /** Takes note of a delivered message. */

@@ -15,23 +15,12 @@ export const inBursts = (waitMs: number, { now, backlog }: Env): number =>
 export const eventSubject = (namespace: string, name: string): string => namespacedKey(namespace, name);
 
 /** Whether the backlog of a busy cluster has taken a new Event. It takes the normal ones about pods and nodes. */
-export function isDeferred(
-  client: ClientState,
-  { backlog, self }: Env,
-  occurrence: Occurrence,
-  cause: number,
-): boolean {
+export function isDeferred(client: ClientState, env: Env, occurrence: Occurrence, cause: number): boolean {
   const { about, type } = occurrence;
-  if (backlog === undefined || !client.dialled) return false;
+  if (env.backlog === undefined || !client.dialled) return false;
   if (type !== 'Normal' || (about.kind !== 'Pod' && about.kind !== 'Node')) return false;
-  return backlog.defer(
-    eventSubject(namespaceOfEvent(about), about.name),
-    self,
-    client.server,
-    client.agent,
-    cause,
-    occurrence,
-  );
+  const subject = eventSubject(namespaceOfEvent(about), about.name);
+  return env.backlog.defer(subject, env.self, client.server, client.agent, cause, occurrence);
 }
 
 interface Election {

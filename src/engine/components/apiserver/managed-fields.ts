@@ -3,8 +3,8 @@ import type { KubernetesObject } from '../../../model/api/object.ts';
 import type { FieldType } from '../../api/patch/field-type.ts';
 import type { JsonObject } from '../../api/patch/json.ts';
 import { extended } from '../../api/share.ts';
-import { compareObjects, hasOwnedField, type Reset, setsAField, UNOWNED, UNOWNED_METADATA } from './patch/compare.ts';
-import { deferredEntry, depthOf } from './patch/deferred-entry.ts';
+import { compareObjects, hasOwnedField, type Reset, UNOWNED, UNOWNED_METADATA } from './patch/compare.ts';
+import { deferredEntry } from './patch/deferred-entry.ts';
 import { difference, EMPTY_SET, type FieldSet, isEmptySet, union, without } from './patch/field-set.ts';
 import { readFieldSet } from './patch/read-field-set.ts';
 
@@ -34,8 +34,6 @@ export function trackUpdate<T extends KubernetesObject>(
   type: FieldType,
   writer: Writer,
 ): T {
-  const deferred = live && writer.subresource === 'status' ? withDeferredStatus(live, next, type, writer) : undefined;
-  if (deferred !== undefined) return withEntries(next, deferred);
   const sent = next.metadata.managedFields;
   const wantsReset = sent !== undefined && sent.length === 1 && Object.keys(sent[0] as object).length === 0;
   const before = wantsReset ? [] : entriesBefore(live?.metadata.managedFields ?? [], sent ?? []);
@@ -43,61 +41,6 @@ export function trackUpdate<T extends KubernetesObject>(
   const { changed, removed } = compareObjects(old, next as unknown as JsonObject, type, writer.reset);
   const entries = wantsReset ? [] : withChanges(before, changed, removed, next.apiVersion, writer);
   return withEntries(next, entries);
-}
-
-/** Writes of a status whose fields are still to be worked out; each keeps two statuses in memory. */
-const MAX_DEFERRED = 4;
-
-/**
- * The entries after a write that changes only a status of which nobody else owns anything. No other entry changes then,
- * and the writer's fields are worked out when somebody reads them. Undefined for all other writes.
- */
-function withDeferredStatus(
-  live: KubernetesObject,
-  next: KubernetesObject,
-  type: FieldType,
-  writer: Writer,
-): ManagedFieldsEntry[] | undefined {
-  const old = live as unknown as JsonObject;
-  const now = next as unknown as JsonObject;
-  for (const name in now) if (now[name] !== old[name] && name !== 'status') return undefined;
-  for (const name in old) if (now[name] === undefined) return undefined;
-  const before = old.status;
-  const after = now.status;
-  if (!setsAField(before, after, type.field?.('status')?.type)) return undefined;
-  const entries: ManagedFieldsEntry[] = [];
-  let own: ManagedFieldsEntry | undefined;
-  for (const entry of live.metadata.managedFields ?? []) {
-    if (own === undefined && isOf(entry, writer, next.apiVersion)) own = entry;
-    else if (entry.subresource || isEmptySet(entry.fieldsV1 as FieldSet) || 'f:status' in (entry.fieldsV1 as FieldSet))
-      return undefined;
-    else entries.push(entry);
-  }
-  if (own !== undefined && depthOf(own) >= MAX_DEFERRED) return undefined;
-  entries.push(statusEntry(before, after, type, writer, next.apiVersion, own));
-  return arranged(entries.slice());
-}
-
-/** The entry of the only writer of a status, with the fields of its `own` earlier entry. */
-function statusEntry(
-  before: unknown,
-  after: unknown,
-  type: FieldType,
-  writer: Writer,
-  apiVersion: string,
-  own?: ManagedFieldsEntry,
-): ManagedFieldsEntry {
-  const { reset } = writer;
-  const fields = (): FieldSet => {
-    const { changed, removed } = compareObjects(
-      { status: before } as JsonObject,
-      { status: after } as JsonObject,
-      type,
-      reset,
-    );
-    return own === undefined ? changed : union(difference(own.fieldsV1 as FieldSet, removed), changed);
-  };
-  return deferredEntry(writer, apiVersion, fields, own === undefined ? 1 : depthOf(own) + 1);
 }
 
 const isOf = (entry: ManagedFieldsEntry, writer: Writer, apiVersion: string): boolean =>
@@ -136,7 +79,7 @@ export function entriesForCreate(
   }
   const sent = object as unknown as JsonObject;
   const fields = (): FieldSet => compareObjects(undefined, sent, type, writer.reset).changed;
-  if (hasOwnedField(sent, type, writer.reset)) return [deferredEntry(writer, object.apiVersion, fields, 1)];
+  if (hasOwnedField(sent, type, writer.reset)) return [deferredEntry(writer, object.apiVersion, fields)];
   const changed = fields();
   return isEmptySet(changed) ? [] : [newEntry(writer, object.apiVersion, changed)];
 }

@@ -84,7 +84,7 @@ export function serve(
       ]
     );
   }
-  const record = env.periodic || env.isUnobserved ? undefined : beginRecord(request, info, state.policyVersion);
+  const record = env.periodic ? undefined : beginRecord(request, info, state.policyVersion);
   const needsCache = info.verb === 'watch' || info.verb === 'list';
   if (state.phase !== 'ready' || (state.staleSince !== null && needsCache)) {
     return [respond(from, request, refuse(notReady(state, env)), warnings)];

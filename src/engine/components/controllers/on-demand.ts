@@ -1,4 +1,5 @@
 import type { PersistentVolume } from '../../../model/api/generated/types.ts';
+import type { Delta } from '../../api/client/state.ts';
 import { part } from '../../kernel/parts.ts';
 import type { Controller } from './controller.ts';
 import { isTracked } from './job/pods.ts';
@@ -17,71 +18,34 @@ declare module '../../kernel/parts.ts' {
 export const awake = (listed: Controller | Dormant): Controller =>
   'sync' in listed ? listed : (part('controllers').find(({ name }) => name === listed.name) as Controller);
 
-export const JOB: Dormant = {
-  name: 'job-controller',
-  watches: ['jobs', 'pods'],
-  wakesOn: ({ informer, object }) => informer === 'jobs' || isTracked(object),
-};
+const dormant = (name: string, watches: Controller['watches'], wakesOn: Dormant['wakesOn'] = () => true): Dormant => ({
+  name: `${name}-controller`,
+  watches,
+  wakesOn,
+});
+/** It wakes with the first object of the first informer. */
+const owning = (name: string, ...watches: Controller['watches']): Dormant =>
+  dormant(name, watches, ({ informer }) => informer === watches[0]);
+const isOfJob = ({ informer, object }: Delta): boolean => informer === 'jobs' || isTracked(object);
+const isOfEndpoints = ({ informer }: Delta): boolean => informer === 'endpoints';
+const isOfCsi = ({ informer, object }: Delta): boolean =>
+  informer === 'persistentvolumes' && (object as PersistentVolume).spec.csi !== undefined;
+const [VOLUMES, CLAIMS] = ['persistentvolumes', 'persistentvolumeclaims'] as const;
 
-export const CRON_JOB: Dormant = {
-  name: 'cronjob-controller',
-  watches: ['cronjobs', 'jobs'],
-  wakesOn: ({ informer }) => informer === 'cronjobs',
-};
-
-export const STATEFUL_SET: Dormant = {
-  name: 'statefulset-controller',
-  watches: ['statefulsets', 'pods', 'controllerrevisions', 'persistentvolumeclaims'],
-  wakesOn: ({ informer }) => informer === 'statefulsets',
-};
-
+export const JOB = dormant('job', ['jobs', 'pods'], isOfJob);
+export const CRON_JOB = owning('cronjob', 'cronjobs', 'jobs');
+export const STATEFUL_SET = owning('statefulset', 'statefulsets', 'pods', 'controllerrevisions', CLAIMS);
 export const AUTOSCALER: Dormant = {
-  name: 'horizontal-pod-autoscaler-controller',
-  watches: ['horizontalpodautoscalers'],
+  ...dormant('horizontal-pod-autoscaler', ['horizontalpodautoscalers']),
   reads: ['pods', 'customresourcedefinitions'],
-  wakesOn: () => true,
 };
-
-export const ENDPOINTS: Dormant = {
-  name: 'endpoints-controller',
-  watches: ['services', 'pods', 'endpoints'],
-  wakesOn: ({ informer }) => informer === 'endpoints',
-};
-
-export const MIRRORING: Dormant = {
-  name: 'endpointslice-mirroring-controller',
-  watches: ['endpoints', 'services', 'endpointslices'],
-  wakesOn: ({ informer }) => informer === 'endpoints',
-};
-
-export const CERTIFICATES: Dormant = {
-  name: 'certificatesigningrequest-signing-controller',
-  watches: ['certificatesigningrequests'],
-  wakesOn: () => true,
-};
-
-export const BINDER: Dormant = {
-  name: 'persistentvolume-controller',
-  watches: ['persistentvolumes', 'persistentvolumeclaims', 'storageclasses', 'pods'],
-  wakesOn: isOfStorage,
-};
-
-export const CLAIM_PROTECTOR: Dormant = {
-  name: 'pvc-protection-controller',
-  watches: ['pods', 'persistentvolumeclaims'],
-  wakesOn: isOfStorage,
-};
-
-export const VOLUME_PROTECTOR: Dormant = {
-  name: 'pv-protection-controller',
-  watches: ['persistentvolumes'],
-  wakesOn: isOfStorage,
-};
-
+export const ENDPOINTS = dormant('endpoints', ['services', 'pods', 'endpoints'], isOfEndpoints);
+export const MIRRORING = owning('endpointslice-mirroring', 'endpoints', 'services', 'endpointslices');
+export const CERTIFICATES = dormant('certificatesigningrequest-signing', ['certificatesigningrequests']);
+export const BINDER = dormant('persistentvolume', [VOLUMES, CLAIMS, 'storageclasses', 'pods'], isOfStorage);
+export const CLAIM_PROTECTOR = dormant('pvc-protection', ['pods', CLAIMS], isOfStorage);
+export const VOLUME_PROTECTOR = dormant('pv-protection', [VOLUMES], isOfStorage);
 export const ATTACH_DETACH: Dormant = {
-  name: 'attachdetach-controller',
-  watches: ['persistentvolumes', 'pods', 'volumeattachments', 'nodes'],
+  ...dormant('attachdetach', [VOLUMES, 'pods', 'volumeattachments', 'nodes'], isOfCsi),
   reads: ['csidrivers'],
-  wakesOn: ({ informer, object }) =>
-    informer === 'persistentvolumes' && (object as PersistentVolume).spec.csi !== undefined,
 };

@@ -21,7 +21,6 @@ export class Witness {
   constructor(kernel: Kernel, revision: number) {
     this.kernel = kernel;
     this.revision = revision;
-    kernel.log.isObserved = true;
     this.lastAct = kernel.log.acts.findLast(({ sentAt }) => sentAt < kernel.now)?.id ?? 0;
   }
 

@@ -54,21 +54,6 @@ export function compareObjects(
   return { changed, removed };
 }
 
-/** Whether a comparison of two structs is sure to find a changed field. It looks into lists whose items are in place. */
-export function setsAField(before: unknown, after: unknown, type: FieldType | undefined): boolean {
-  if (type?.shape !== 'struct' || type.atomic || !isObject(before) || !isObject(after)) return false;
-  for (const name in after) {
-    const old = before[name];
-    const next = after[name];
-    const inner = next === old || next === undefined ? undefined : type.field?.(name)?.type;
-    if (inner === undefined) continue;
-    if (old === undefined || (inner.atomic && !deepEqual(old, next))) return true;
-    const isInPlace = !inner.atomic && Array.isArray(old) && Array.isArray(next) && areAligned(old, next, inner);
-    if (isInPlace && next.some((item, i) => setsAField(old[i], item, inner.element))) return true;
-  }
-  return false;
-}
-
 /** Whether a new object is sure to have a field that somebody can own, at its top or in its spec. */
 export function hasOwnedField(object: JsonObject, type: FieldType, reset: Reset): boolean {
   for (const name in object) {

@@ -7,10 +7,7 @@ import type { FieldSet } from './field-set.ts';
 
 /** A class, so that immer does not freeze it. */
 class Deferred {
-  constructor(
-    public fields: FieldSet | (() => FieldSet),
-    public depth: number,
-  ) {}
+  constructor(public fields: FieldSet | (() => FieldSet)) {}
 }
 
 const DEFERRED = Symbol('deferred fields');
@@ -22,23 +19,17 @@ const FIELDS = {
   get(this: Entry): FieldSet {
     const deferred = this[DEFERRED] as Deferred;
     if (typeof deferred.fields === 'function') deferred.fields = deferred.fields();
-    deferred.depth = 0;
     return deferred.fields;
   },
 };
 
-/** `depth` counts this entry and the unread ones that `fields` will read. */
 export function deferredEntry(
   { manager, operation, time, subresource }: ManagedFieldsEntry,
   apiVersion: string,
   fields: () => FieldSet,
-  depth: number,
 ): ManagedFieldsEntry {
   const entry: ManagedFieldsEntry = { manager, operation, apiVersion, time, fieldsType: 'FieldsV1' };
   Object.defineProperty(entry, 'fieldsV1', FIELDS);
   if (subresource !== undefined) entry.subresource = subresource;
-  return Object.defineProperty(entry, DEFERRED, { value: new Deferred(fields, depth) });
+  return Object.defineProperty(entry, DEFERRED, { value: new Deferred(fields) });
 }
-
-/** 0 for an entry whose fields are known. */
-export const depthOf = (entry: Entry): number => entry[DEFERRED]?.depth ?? 0;
