@@ -5,7 +5,7 @@ import type { Answer, Call } from './messages.ts';
 
 const collectionOf = (object: KubernetesObject): string =>
   collectionPath(kindOf(object) as Resource, object.metadata.namespace);
-const pathOf = (object: KubernetesObject): string => `${collectionOf(object)}/${object.metadata.name}`;
+export const pathOf = (object: KubernetesObject): string => `${collectionOf(object)}/${object.metadata.name}`;
 
 /** The call that creates an object of a built-in kind. */
 export function creating<Any extends KubernetesObject>(body: Any): Call {
@@ -18,14 +18,12 @@ export function replacing<Any extends KubernetesObject>(body: Any, subresource: 
 }
 
 /** The call that merges something into the status of this object, and of no later one of its name. */
-export function patchingStatus(object: KubernetesObject, status: object): Call {
-  const body = { metadata: { uid: object.metadata.uid }, status };
-  return {
-    method: 'PATCH',
-    path: `${pathOf(object)}/status`,
-    contentType: 'application/strategic-merge-patch+json',
-    body,
-  };
+export const patchingStatus = (object: KubernetesObject, status: object): Call =>
+  patching(`${pathOf(object)}/status`, { metadata: { uid: object.metadata.uid }, status });
+
+/** The call that sends a strategic merge patch. */
+export function patching(path: string, body: object): Call {
+  return { method: 'PATCH', path, contentType: 'application/strategic-merge-patch+json', body };
 }
 
 /** The call that deletes this object, and no later one of its name. */

@@ -4,6 +4,7 @@ import { selects } from '../../../model/api/selectors.ts';
 import { namespacedKey, objectKey } from '../../api/client/informer.ts';
 import type { Call } from '../../api/client/messages.ts';
 import type { Delta } from '../../api/client/state.ts';
+import { patching } from '../../api/client/writes.ts';
 import { deepEqual } from '../../api/share.ts';
 import { defineTable, type Table } from '../../kernel/table.ts';
 import { pathOfPod } from './pod-control.ts';
@@ -117,12 +118,9 @@ export function pendingClaims(claims: Claims, key: string, owner: OwnerObject, p
 export function claimCall(pod: Pod, owner: KubernetesObject): Call {
   const { uid } = pod.metadata;
   const reference = controllerOf(pod) ? { $patch: 'delete', uid: owner.metadata.uid } : controllerReference(owner);
-  return {
-    method: 'PATCH',
-    path: pathOfPod(pod.metadata.namespace as string, pod.metadata.name),
-    contentType: 'application/strategic-merge-patch+json',
-    body: { metadata: { ownerReferences: [reference], uid } },
-  };
+  return patching(pathOfPod(pod.metadata.namespace as string, pod.metadata.name), {
+    metadata: { ownerReferences: [reference], uid },
+  });
 }
 
 function findOwners(claims: Claims, pair: string, pod: KubernetesObject, found: string[]): void {

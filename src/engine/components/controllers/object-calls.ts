@@ -1,17 +1,9 @@
 import type { KubernetesObject } from '../../../model/api/object.ts';
 import type { Call } from '../../api/client/messages.ts';
-import { kindOf } from '../../api/kinds/index.ts';
-import { collectionPath, type Resource } from '../../api/resources.ts';
+import { pathOf } from '../../api/client/writes.ts';
 import type { Outcome, Progress } from './controller.ts';
 
-const collectionOf = (object: KubernetesObject): string =>
-  collectionPath(kindOf(object) as Resource, object.metadata.namespace);
-
-/** Where an object of a built-in kind is. */
-export const pathOf = (object: KubernetesObject): string => `${collectionOf(object)}/${object.metadata.name}`;
 export const getCall = (object: KubernetesObject): Call => ({ method: 'GET', path: pathOf(object) });
-export const createCall = (body: KubernetesObject): Call => ({ method: 'POST', path: collectionOf(body), body });
-export const updateCall = (body: KubernetesObject): Call => ({ method: 'PUT', path: pathOf(body), body });
 
 /** Writes a status, if the object is still the version given. */
 export function statusCall(object: KubernetesObject, status: object): Call {

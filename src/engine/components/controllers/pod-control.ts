@@ -2,7 +2,7 @@ import type { Pod, PodCondition, PodTemplateSpec } from '../../../model/api/gene
 import { controllerReference, type KubernetesObject } from '../../../model/api/object.ts';
 import type { Answer, Call } from '../../api/client/messages.ts';
 import { isSuccess } from '../../api/client/messages.ts';
-import { timeOf } from '../../api/time.ts';
+import { timeOf, toRFC3339 } from '../../api/time.ts';
 import type { ControllerContext } from './controller.ts';
 
 /** Most pods that one sync of a ReplicaSet creates or deletes (BurstReplicas). */
@@ -120,7 +120,18 @@ export function isAvailable(pod: Pod, minReadySeconds: number, now: number): boo
  * Part of a strategic merge patch that puts a condition behind the pod's others, or over the one of its type. Without an
  * order a patch puts new elements first. Source: pkg/util/pod/pod.go (PatchPodStatus)
  */
-export function patchOfCondition(pod: Pod, condition: { readonly type: string }): object {
+export function patchOfDisruption(pod: Pod, reason: string, message: string, now: number): object {
+  const { generation } = pod.metadata;
+  const observed = generation !== undefined && { observedGeneration: generation };
+  const time = toRFC3339(now);
+  const condition = {
+    type: 'DisruptionTarget',
+    status: 'True',
+    ...observed,
+    lastTransitionTime: time,
+    reason,
+    message,
+  };
   const others = (pod.status?.conditions ?? []).filter(({ type }) => type !== condition.type);
   const order = [...others, condition].map(({ type }) => ({ type }));
   return { '$setElementOrder/conditions': order, conditions: [condition] };

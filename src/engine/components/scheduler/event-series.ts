@@ -2,6 +2,7 @@ import type { Pod } from '../../../model/api/generated/types.ts';
 import { eventName, type Occurrence } from '../../api/client/event-objects.ts';
 import { creatingEvent, involvedOf, pathOfEvents } from '../../api/client/events.ts';
 import type { Call } from '../../api/client/messages.ts';
+import { patching } from '../../api/client/writes.ts';
 import { toRFC3339Micro } from '../../api/time.ts';
 import { defineTable, type Table } from '../../kernel/table.ts';
 
@@ -74,12 +75,9 @@ export function eventCall(
     const isTold = known.count === 1 || now - known.toldAt >= REFRESH_MS;
     recorder.series.set(key, { ...known, count, lastAt: now, toldAt: isTold ? now : known.toldAt });
     if (!isTold) return undefined;
-    return {
-      method: 'PATCH',
-      path: `${pathOfEvents(about)}/${known.name}`,
-      contentType: 'application/strategic-merge-patch+json',
-      body: { series: { count, lastObservedTime: toRFC3339Micro(now) } },
-    };
+    return patching(`${pathOfEvents(about)}/${known.name}`, {
+      series: { count, lastObservedTime: toRFC3339Micro(now) },
+    });
   }
   recorder.made++;
   recorder.series.set(key, { name: eventName(occurrence), count: 1, lastAt: now, toldAt: now });

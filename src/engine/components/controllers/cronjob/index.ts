@@ -2,12 +2,13 @@ import type { CronJob, CronJobStatus, Job, JobSpec, ObjectReference } from '../.
 import { controllerOf, controllerReference, isBeingDeleted, isControlledBy } from '../../../../model/api/object.ts';
 import { objectKey } from '../../../api/client/informer.ts';
 import { type Answer, isSuccess } from '../../../api/client/messages.ts';
+import { creating } from '../../../api/client/writes.ts';
 import { endOf } from '../../../api/jobs.ts';
 import { deepEqual } from '../../../api/share.ts';
 import { EPOCH_SECONDS, timeOf, toRFC3339 } from '../../../api/time.ts';
 import { defineTable, type Table } from '../../../kernel/table.ts';
 import { type Controller, type ControllerContext, DONE, type Outcome } from '../controller.ts';
-import { asking, createCall, deleteCall, getCall, statusCall, stored } from '../object-calls.ts';
+import { asking, deleteCall, getCall, statusCall, stored } from '../object-calls.ts';
 import { CRON_JOB } from '../on-demand.ts';
 import { errorOf, isNamespaceTerminating } from '../pod-control.ts';
 import { timesOf, zonedTime } from './times.ts';
@@ -172,7 +173,7 @@ function dueTime({ cron, status }: Work, context: ControllerContext): number | n
 function start(work: Work, due: number | null): Outcome {
   return due === null
     ? writeStatus(work)
-    : asking<Round>([createCall(jobFor(work.cron, due))], { ...work, stage: 'create', due });
+    : asking<Round>([creating(jobFor(work.cron, due))], { ...work, stage: 'create', due });
 }
 
 /** The minute is in the name, so that a second try makes no second Job. */

@@ -9,6 +9,7 @@ import { selects } from '../../../../model/api/selectors.ts';
 import { objectKey } from '../../../api/client/informer.ts';
 import type { Call } from '../../../api/client/messages.ts';
 import type { Delta } from '../../../api/client/state.ts';
+import { patching } from '../../../api/client/writes.ts';
 import { deepEqual } from '../../../api/share.ts';
 import type { Table } from '../../../kernel/table.ts';
 import type { ControllerContext } from '../controller.ts';
@@ -43,12 +44,7 @@ export function claimSet(deployment: Deployment, set: ReplicaSet): Call {
   const reference = controllerOf(set)
     ? { $patch: 'delete', uid: deployment.metadata.uid }
     : controllerReference(deployment);
-  return {
-    method: 'PATCH',
-    path: pathOfSet(set),
-    contentType: 'application/strategic-merge-patch+json',
-    body: { metadata: { ownerReferences: [reference], uid } },
-  };
+  return patching(pathOfSet(set), { metadata: { ownerReferences: [reference], uid } });
 }
 
 /** Wakes the Deployment of a ReplicaSet; of an orphan, every one that might adopt it. */

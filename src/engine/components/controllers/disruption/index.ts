@@ -2,8 +2,10 @@ import type { Deployment, Pod, PodDisruptionBudget } from '../../../../model/api
 import { matches, selectorOf, selectorText } from '../../../../model/api/selectors.ts';
 import { objectKey } from '../../../api/client/informer.ts';
 import type { Delta } from '../../../api/client/state.ts';
+import { patchingStatus } from '../../../api/client/writes.ts';
 import { NO_TIME, timeOf, toRFC3339 } from '../../../api/time.ts';
 import { type Controller, type ControllerContext, DONE, type Outcome } from '../controller.ts';
+import { statusCall } from '../object-calls.ts';
 import {
   DELETION_TIMEOUT_MS,
   disruptedPods,
@@ -107,7 +109,7 @@ function updateStatus(budget: PodDisruptionBudget, context: ControllerContext): 
   const figures = { currentHealthy, desiredHealthy: expectation.desired, expectedPods: expectation.expected };
   const status = statusOf(budget, figures, disrupted.pods, now);
   const later = disrupted.recheckMs === undefined ? {} : { requeueAfterMs: disrupted.recheckMs };
-  return status === undefined ? later : { calls: [write(budget, status)], ...later };
+  return status === undefined ? later : { calls: [statusCall(budget, status)], ...later };
 }
 
 /** Nothing may go while the figures cannot be worked out. */
@@ -119,13 +121,7 @@ function failSafe(budget: PodDisruptionBudget, error: string, context: Controlle
   if (known?.reason === 'SyncFailed' && known.message === error && old.disruptionsAllowed === 0)
     return { retry: error };
   const conditions = withCondition(budget, 'False', 'SyncFailed', error, context.wallNow);
-  return { calls: [write(budget, { ...old, disruptionsAllowed: 0, conditions })] };
-}
-
-function write(budget: PodDisruptionBudget, status: PodDisruptionBudget['status']) {
-  const { namespace, name } = budget.metadata;
-  const path = `/apis/policy/v1/namespaces/${namespace}/poddisruptionbudgets/${name}/status`;
-  return { method: 'PUT' as const, path, body: { ...budget, status } };
+  return { calls: [statusCall(budget, { ...old, disruptionsAllowed: 0, conditions })] };
 }
 
 /** When the pod was to be disrupted, if it still lives in spite of it; a kubelet may take its time. */
@@ -150,9 +146,6 @@ function resetStale(key: string, context: ControllerContext): Outcome {
   if (pod === undefined || at === undefined) return DONE;
   const leftMs = at + DELETION_TIMEOUT_MS - context.wallNow;
   if (leftMs > 0) return { requeueAfterMs: leftMs };
-  const { namespace, name, uid } = pod.metadata;
   const condition = { type: 'DisruptionTarget', status: 'False', lastTransitionTime: toRFC3339(context.wallNow) };
-  const path = `/api/v1/namespaces/${namespace}/pods/${name}/status`;
-  const body = { metadata: { uid }, status: { conditions: [condition] } };
-  return { calls: [{ method: 'PATCH', path, contentType: 'application/strategic-merge-patch+json', body }] };
+  return { calls: [patchingStatus(pod, { conditions: [condition] })] };
 }

@@ -1,11 +1,12 @@
 import type { Endpoints, Pod, Service } from '../../../../model/api/generated/types.ts';
 import { matchesAll } from '../../../../model/api/selectors.ts';
 import { objectKey } from '../../../api/client/informer.ts';
+import { creating, replacing } from '../../../api/client/writes.ts';
 import { ENDPOINTS_MANAGER, endpointsOf, OVER_CAPACITY, selectsPods } from '../../../api/endpoints.ts';
 import { deepEqual, put } from '../../../api/share.ts';
 import { type Controller, DONE } from '../controller.ts';
 import { endpointsDiffer } from '../endpointslice/endpoint.ts';
-import { createCall, deleteCall, updateCall } from '../object-calls.ts';
+import { deleteCall } from '../object-calls.ts';
 import { ENDPOINTS } from '../on-demand.ts';
 
 /** Lists the pods behind every Service in the Endpoints of its name. Source: pkg/controller/endpoint/endpoints_controller.go */
@@ -39,7 +40,7 @@ export const endpointsController: Controller = {
       service,
       context.store<Pod>('pods').by('label', `${service.metadata.namespace}/${pair.join('=')}`),
     );
-    if (live === undefined) return { calls: [createCall(wanted)] };
+    if (live === undefined) return { calls: [creating(wanted)] };
     const { labels } = wanted.metadata;
     if (deepEqual(live.subsets, wanted.subsets) && deepEqual(live.metadata.labels, labels)) return DONE;
     const annotations = put(
@@ -47,6 +48,6 @@ export const endpointsController: Controller = {
       OVER_CAPACITY,
       wanted.metadata.annotations?.[OVER_CAPACITY] as string,
     );
-    return { calls: [updateCall({ ...wanted, metadata: { ...live.metadata, labels, annotations } })] };
+    return { calls: [replacing({ ...wanted, metadata: { ...live.metadata, labels, annotations } })] };
   },
 };

@@ -9,12 +9,13 @@ import type {
 import { controllerReference } from '../../../../model/api/object.ts';
 import { objectKey } from '../../../api/client/informer.ts';
 import type { Call } from '../../../api/client/messages.ts';
+import { creating, replacing } from '../../../api/client/writes.ts';
 import { MAX_ADDRESSES, SKIP_MIRROR } from '../../../api/endpoints.ts';
 import { deepEqual } from '../../../api/share.ts';
 import type { Controller } from '../controller.ts';
 import { groupOf } from '../endpointslice/endpoint.ts';
 import { MANAGED_BY, SERVICE_NAME } from '../endpointslice/reconcile.ts';
-import { createCall, deleteCall, updateCall } from '../object-calls.ts';
+import { deleteCall } from '../object-calls.ts';
 import { MIRRORING } from '../on-demand.ts';
 
 const MIRROR = 'endpointslicemirroring-controller.k8s.io';
@@ -46,9 +47,9 @@ export const mirroringController: Controller = {
       missing.delete(group);
       if (wanted === undefined) calls.push(deleteCall(live));
       else if (!deepEqual(live.endpoints, wanted.endpoints) || !deepEqual(live.metadata.labels, wanted.metadata.labels))
-        calls.push(updateCall({ ...wanted, metadata: { ...live.metadata, ...wanted.metadata } }));
+        calls.push(replacing({ ...wanted, metadata: { ...live.metadata, ...wanted.metadata } }));
     }
-    return { calls: [...[...missing.values()].map(createCall), ...calls] };
+    return { calls: [...[...missing.values()].map(creating), ...calls] };
   },
 };
 

@@ -1,6 +1,7 @@
 import type { OwnerReference } from '../../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../../model/api/object.ts';
 import { type Answer, type Call, isSuccess } from '../../../api/client/messages.ts';
+import { patching } from '../../../api/client/writes.ts';
 import { kindOf } from '../../../api/kinds/index.ts';
 import { collectionPath, type Resource } from '../../../api/resources.ts';
 import { type ControllerContext, DONE, type Outcome } from '../controller.ts';
@@ -157,12 +158,7 @@ function withoutOwners(object: KubernetesObject, owners: readonly OwnerReference
       context,
     );
   const ownerReferences = owners.map((owner) => ({ $patch: 'delete', uid: owner.uid }));
-  return {
-    method: 'PATCH',
-    path: selfPath(object, context),
-    contentType: 'application/strategic-merge-patch+json',
-    body: { metadata: { ownerReferences, uid: object.metadata.uid } },
-  };
+  return patching(selfPath(object, context), { metadata: { ownerReferences, uid: object.metadata.uid } });
 }
 
 function withoutFinalizer(object: KubernetesObject, finalizer: string, context: ControllerContext): Call {

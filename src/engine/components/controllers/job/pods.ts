@@ -1,9 +1,10 @@
 import type { Container, Job, Pod, PodFailurePolicyRule, PodSpec } from '../../../../model/api/generated/types.ts';
 import { controllerReference, isBeingDeleted, type KubernetesObject } from '../../../../model/api/object.ts';
 import type { Call } from '../../../api/client/messages.ts';
+import { pathOf } from '../../../api/client/writes.ts';
 import { mapField } from '../../../api/share.ts';
 import { timeOf } from '../../../api/time.ts';
-import { pathOf, stored } from '../object-calls.ts';
+import { stored } from '../object-calls.ts';
 
 /** Keeps a pod in the API until its Job has counted it. */
 const TRACKING = 'batch.kubernetes.io/job-tracking';

@@ -2,6 +2,7 @@ import type { Job, JobStatus, Pod } from '../../../../model/api/generated/types.
 import { isBeingDeleted } from '../../../../model/api/object.ts';
 import { objectKey } from '../../../api/client/informer.ts';
 import { type Answer, isSuccess } from '../../../api/client/messages.ts';
+import { pathOf } from '../../../api/client/writes.ts';
 import { endOf, trueCondition } from '../../../api/jobs.ts';
 import { deepEqual } from '../../../api/share.ts';
 import { toRFC3339 } from '../../../api/time.ts';
@@ -9,7 +10,7 @@ import { beginClaims, type ClaimRound, proceedClaims } from '../claim-round.ts';
 import type { OwnerObject } from '../claims.ts';
 import { type ControllerContext, DONE, type Outcome } from '../controller.ts';
 import { areExpectationsMet, creationObserved, deletionObserved, expectPods } from '../expectations.ts';
-import { asking, pathOf, statusCall } from '../object-calls.ts';
+import { asking, statusCall } from '../object-calls.ts';
 import {
   createPodCall,
   deletePodCall,

@@ -1,5 +1,6 @@
 import type { Node, Taint } from '../../../../model/api/generated/types.ts';
 import type { Call } from '../../../api/client/messages.ts';
+import { patching } from '../../../api/client/writes.ts';
 
 export const NOT_READY = 'node.kubernetes.io/not-ready';
 export const UNREACHABLE = 'node.kubernetes.io/unreachable';
@@ -105,10 +106,5 @@ export function patchLabels(node: Node): Call | undefined {
     if (value !== undefined && current[to] !== value) labels[to] = value;
   }
   if (Object.keys(labels).length === 0) return undefined;
-  return {
-    method: 'PATCH',
-    path: `/api/v1/nodes/${node.metadata.name}`,
-    contentType: 'application/strategic-merge-patch+json',
-    body: { metadata: { labels } },
-  };
+  return patching(`/api/v1/nodes/${node.metadata.name}`, { metadata: { labels } });
 }

@@ -1,10 +1,10 @@
 import type { Node, Pod } from '../../../../model/api/generated/types.ts';
 import { objectKey } from '../../../api/client/informer.ts';
 import { type Answer, type Call, isSuccess } from '../../../api/client/messages.ts';
-import { toRFC3339 } from '../../../api/time.ts';
+import { patchingStatus } from '../../../api/client/writes.ts';
 import { defineTable, type Table } from '../../../kernel/table.ts';
 import { type Controller, type ControllerContext, DONE, type Outcome } from '../controller.ts';
-import { patchOfCondition } from '../pod-control.ts';
+import { patchOfDisruption } from '../pod-control.ts';
 
 interface PodGcState {
   /** Pods that have ended, by `namespace/name`. */
@@ -143,23 +143,10 @@ function advance(
 
 /** A pod that has not ended by itself has failed; why is told of those whose node is gone. */
 function failing(pod: Pod, isOrphan: boolean, context: ControllerContext): Call | undefined {
-  const { name, namespace, uid, generation } = pod.metadata;
   const phase = pod.status?.phase;
   if (phase === 'Succeeded' || phase === 'Failed') return undefined;
-  const condition = {
-    type: 'DisruptionTarget',
-    status: 'True',
-    ...(generation !== undefined && { observedGeneration: generation }),
-    lastTransitionTime: toRFC3339(context.wallNow),
-    reason: 'DeletionByPodGC',
-    message: 'PodGC: node no longer exists',
-  };
-  return {
-    method: 'PATCH',
-    path: `/api/v1/namespaces/${namespace}/pods/${name}/status`,
-    contentType: 'application/strategic-merge-patch+json',
-    body: { metadata: { uid }, status: { phase: 'Failed', ...(isOrphan && patchOfCondition(pod, condition)) } },
-  };
+  const why = patchOfDisruption(pod, 'DeletionByPodGC', 'PodGC: node no longer exists', context.wallNow);
+  return patchingStatus(pod, { phase: 'Failed', ...(isOrphan && why) });
 }
 
 function deletion(key: string): Call {

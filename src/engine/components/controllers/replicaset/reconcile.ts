@@ -2,6 +2,7 @@ import type { Pod, ReplicaSet, ReplicaSetStatus } from '../../../../model/api/ge
 import { controllerOf, isBeingDeleted } from '../../../../model/api/object.ts';
 import { objectKey } from '../../../api/client/informer.ts';
 import { type Answer, type Call, isSuccess } from '../../../api/client/messages.ts';
+import { pathOf } from '../../../api/client/writes.ts';
 import { without } from '../../../api/share.ts';
 import type { Table } from '../../../kernel/table.ts';
 import { beginClaims, type ClaimRound, proceedClaims } from '../claim-round.ts';
@@ -14,7 +15,7 @@ import {
   expectPods,
   forgetExpectations,
 } from '../expectations.ts';
-import { pathOf, statusCall } from '../object-calls.ts';
+import { statusCall } from '../object-calls.ts';
 import {
   BURST_REPLICAS,
   createPodCall,

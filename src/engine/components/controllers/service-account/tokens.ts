@@ -3,9 +3,10 @@ import type { KubernetesObject } from '../../../../model/api/object.ts';
 import { encodeBase64 } from '../../../api/base64.ts';
 import { objectKey } from '../../../api/client/informer.ts';
 import { isSuccess } from '../../../api/client/messages.ts';
+import { replacing } from '../../../api/client/writes.ts';
 import { ROOT_CA_BUNDLE, tokenOf } from '../../../api/tokens.ts';
 import { type Controller, DONE } from '../controller.ts';
-import { deleteCall, updateCall } from '../object-calls.ts';
+import { deleteCall } from '../object-calls.ts';
 import { errorOf } from '../pod-control.ts';
 
 const NAME = 'kubernetes.io/service-account.name';
@@ -46,7 +47,7 @@ export const tokenController: Controller = {
     if (!isSuccess(answer)) return answer.status === 404 ? { calls: [deleteCall(secret)] } : { retry: errorOf(answer) };
     const account = answer.body as KubernetesObject;
     const isItsOwn = [undefined, account.metadata.uid].includes(secret.metadata.annotations?.[UID]);
-    return { calls: [isItsOwn ? updateCall(filled(secret, account)) : deleteCall(secret)] };
+    return { calls: [isItsOwn ? replacing(filled(secret, account)) : deleteCall(secret)] };
   },
 };
 

@@ -2,12 +2,13 @@ import type { ControllerRevision, Pod, StatefulSet } from '../../../../model/api
 import { controllerOf, type KubernetesObject } from '../../../../model/api/object.ts';
 import { objectKey } from '../../../api/client/informer.ts';
 import { type Answer, type Call, isSuccess } from '../../../api/client/messages.ts';
+import { pathOf } from '../../../api/client/writes.ts';
 import { ordinalOf } from '../../../api/ordinals.ts';
 import { deepEqual } from '../../../api/share.ts';
 import { beginClaims, type ClaimRound, proceedClaims } from '../claim-round.ts';
 import { type Claims, newClaims, observeOwner, observePod } from '../claims.ts';
 import { type Controller, type ControllerContext, DONE, type Outcome } from '../controller.ts';
-import { asking, deleteCall, pathOf, statusCall } from '../object-calls.ts';
+import { asking, deleteCall, statusCall } from '../object-calls.ts';
 import { STATEFUL_SET } from '../on-demand.ts';
 import { errorOf, readySince, SLOW_START_BATCH } from '../pod-control.ts';
 import { type ActionBatches, type PodAction, planFor, statusOf, type World } from './plan.ts';

@@ -7,10 +7,11 @@ import type {
 } from '../../../../model/api/generated/types.ts';
 import { isBeingDeleted } from '../../../../model/api/object.ts';
 import type { Call } from '../../../api/client/messages.ts';
+import { creating, replacing } from '../../../api/client/writes.ts';
 import { firstOrdinal, isWanted, POD_NAME } from '../../../api/ordinals.ts';
 import type { Table } from '../../../kernel/table.ts';
 import { HASH_LABEL } from '../history.ts';
-import { createCall, stored, updateCall } from '../object-calls.ts';
+import { stored } from '../object-calls.ts';
 import { BURST_REPLICAS, deletePodCall, isAvailable, isFinished } from '../pod-control.ts';
 import { isStale, newClaim, newMember, withIdentity, withRetention } from './members.ts';
 
@@ -71,7 +72,7 @@ function create(world: World, ordinal: number): PodAction[] {
   const kept = type === 'OnDelete' ? 0 : (rollingUpdate?.partition ?? countOf(world, world.current));
   const pod = newMember(set, ordinal < firstOrdinal(set) + kept ? world.current : world.update, ordinal);
   if (claimsOf(world, pod).some(({ claim }) => claim && isStale(claim, pod))) return [];
-  return [...missingClaims(world, pod), { pod: pod.metadata.name, verb: 'Create', call: createCall(pod) }];
+  return [...missingClaims(world, pod), { pod: pod.metadata.name, verb: 'Create', call: creating(pod) }];
 }
 
 function repair(world: World, pod: Pod, ordinal: number): PodAction[] {
@@ -83,7 +84,7 @@ function repair(world: World, pod: Pod, ordinal: number): PodAction[] {
     ...retention(world, pod, ordinal),
   ];
   if (labels?.[POD_NAME] !== name)
-    actions.push({ pod: name, verb: 'Update', call: updateCall(withIdentity(pod, ordinal)) });
+    actions.push({ pod: name, verb: 'Update', call: replacing(withIdentity(pod, ordinal)) });
   return actions;
 }
 
@@ -101,7 +102,7 @@ function missingClaims(world: World, member: Pod): PodAction[] {
   const pod = member.metadata.name;
   return claimsOf(world, member).flatMap(({ template, name, claim }): PodAction[] => {
     if (claim === undefined)
-      return [{ pod, claim: name, verb: 'Create', call: createCall(newClaim(world.set, template, name)) }];
+      return [{ pod, claim: name, verb: 'Create', call: creating(newClaim(world.set, template, name)) }];
     return isBeingDeleted(claim) ? [{ pod, verb: 'Create', call: `pvc ${name} is being deleted` }] : [];
   });
 }
@@ -109,7 +110,7 @@ function missingClaims(world: World, member: Pod): PodAction[] {
 function retention(world: World, pod: Pod, ordinal: number): PodAction[] {
   return claimsOf(world, pod).flatMap(({ claim }) => {
     const owned = claim && withRetention(claim, world.set, pod, ordinal);
-    return owned ? [{ pod: pod.metadata.name, call: updateCall(owned) }] : [];
+    return owned ? [{ pod: pod.metadata.name, call: replacing(owned) }] : [];
   });
 }
 

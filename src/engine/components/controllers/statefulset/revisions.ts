@@ -3,10 +3,10 @@ import { controllerReference, isBeingDeleted } from '../../../../model/api/objec
 import { selects } from '../../../../model/api/selectors.ts';
 import { objectKey } from '../../../api/client/informer.ts';
 import type { Call } from '../../../api/client/messages.ts';
+import { creating, replacing } from '../../../api/client/writes.ts';
 import type { Table } from '../../../kernel/table.ts';
 import { computeHash } from '../hash.ts';
 import { historyOf, revisionOf } from '../history.ts';
-import { createCall, updateCall } from '../object-calls.ts';
 import { revisionOfPod, type World } from './plan.ts';
 
 const LABEL = 'controller.kubernetes.io/hash';
@@ -27,7 +27,7 @@ export function revisionsOf(
   if (isBeingDeleted(set) && (update === undefined || orphans.length > 0)) return [];
   if (orphans.length > 0)
     return orphans.map((one) =>
-      updateCall({
+      replacing({
         ...one,
         metadata: {
           ...one.metadata,
@@ -35,9 +35,9 @@ export function revisionsOf(
         },
       }),
     );
-  if (update === undefined) return [createCall(withFreeName(set, revision, store))];
+  if (update === undefined) return [creating(withFreeName(set, revision, store))];
   // Back to an earlier template: its revision becomes the newest.
-  if (update.revision < revision - 1) return [updateCall({ ...update, revision } as ControllerRevision)];
+  if (update.revision < revision - 1) return [replacing({ ...update, revision } as ControllerRevision)];
   return { current: own.find(({ metadata }) => metadata.name === set.status?.currentRevision) ?? update, update };
 }
 

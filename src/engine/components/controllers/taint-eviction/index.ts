@@ -1,10 +1,10 @@
 import type { Node, Pod, Taint } from '../../../../model/api/generated/types.ts';
 import { objectKey } from '../../../api/client/informer.ts';
 import { isSuccess } from '../../../api/client/messages.ts';
-import { toRFC3339 } from '../../../api/time.ts';
+import { patchingStatus } from '../../../api/client/writes.ts';
 import { defineTable, type Table } from '../../../kernel/table.ts';
 import { type Controller, type ControllerContext, DONE } from '../controller.ts';
-import { patchOfCondition } from '../pod-control.ts';
+import { patchOfDisruption } from '../pod-control.ts';
 import { tolerationMs } from './tolerations.ts';
 
 interface TaintEvictionState {
@@ -61,22 +61,9 @@ export const taintEvictionController: Controller<TaintEvictionState> = {
     if (pod === undefined || pod.metadata.deletionTimestamp !== undefined) return DONE;
     context.log('taint_eviction.go:111', 'Deleting pod', { controller: 'taint-eviction-controller', pod: key });
     context.event(pod, 'Normal', 'TaintManagerEviction', `Marking for deletion Pod ${key}`);
-    const { namespace, name, uid, generation } = pod.metadata;
-    const condition = {
-      type: 'DisruptionTarget',
-      status: 'True',
-      ...(generation !== undefined && { observedGeneration: generation }),
-      lastTransitionTime: toRFC3339(context.wallNow),
-      reason: 'DeletionByTaintManager',
-      message: 'Taint manager: deleting due to NoExecute taint',
-    };
-    const patch = {
-      method: 'PATCH' as const,
-      path: `/api/v1/namespaces/${namespace}/pods/${name}/status`,
-      contentType: 'application/strategic-merge-patch+json',
-      body: { metadata: { uid }, status: patchOfCondition(pod, condition) },
-    };
-    return { calls: [patch], progress: 'marked' };
+    const message = 'Taint manager: deleting due to NoExecute taint';
+    const status = patchOfDisruption(pod, 'DeletionByTaintManager', message, context.wallNow);
+    return { calls: [patchingStatus(pod, status)], progress: 'marked' };
   },
   resume(_state, key, progress, [answer]) {
     if (answer === undefined || answer.status === 404) return DONE;
