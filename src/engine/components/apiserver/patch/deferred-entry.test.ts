@@ -5,7 +5,7 @@ import { fieldTypeOf } from '../../../api/patch/field-type.ts';
 import { entriesForCreate, trackUpdate } from '../managed-fields.ts';
 import { resetting } from '../server.ts';
 
-const spec = { containers: [{ name: 'c', image: 'nginx' }] };
+const spec = { containers: [{ name: 'c', image: 'nginx' }], restartPolicy: 'Never' };
 const pod = { apiVersion: 'v1', kind: 'Pod', metadata: { name: 'a', labels: { app: 'a' } }, spec } as Pod;
 const writer = { manager: 'kubectl', operation: 'Update', time: '0', reset: resetting(['status']) } as const;
 const deferred = () => entriesForCreate(pod, fieldTypeOf('Pod'), writer);
