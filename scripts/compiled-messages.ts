@@ -52,8 +52,8 @@ export function languageScripts(): Plugin {
 /** The sentences of each lesson by its name, and as `index` those with which Learn lists the lessons. */
 function phraseGroups(): Record<string, readonly string[]> {
   const lessons = lessonPaths().map((path) => [basename(path, '.yaml'), lessonAt(path)] as const);
-  const index = lessons.flatMap(([, { title, tagline, description }]) =>
-    [title, tagline ?? [], description ?? []].flat(),
+  const index = lessons.flatMap(([, { title, tagline, description, commands = [] }]) =>
+    [title, tagline ?? [], description ?? [], commands.map(({ text }) => text)].flat(),
   );
   return { ...Object.fromEntries(lessons.map(([name, lesson]) => [name, sentencesOf(lesson)])), index };
 }

@@ -71,5 +71,9 @@ async function pagesOf(template: string): Promise<Map<string, string>> {
         .replace('<div id="root"></div>', () => `<div id="root">${body}</div>${script}`),
     ];
   };
-  return new Map([pageOf({ catalogue }), ...lessons.map(({ id, lesson }) => pageOf({ catalogue, id, lesson }))]);
+  const withCommands = catalogue.map((listing, i) => ({ ...listing, commands: lessons[i]?.lesson.commands }));
+  return new Map([
+    pageOf({ catalogue: withCommands }),
+    ...lessons.map(({ id, lesson }) => pageOf({ catalogue, id, lesson })),
+  ]);
 }

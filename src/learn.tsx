@@ -9,6 +9,7 @@ import './ui/kit/styles/fonts.css';
 import './ui/kit/styles/tokens.css';
 import './ui/kit/styles/base.css';
 import './ui/pages/learn/learn.css';
+import './ui/pages/learn/ending.css';
 import './ui/pages/learn/parts.css';
 import './ui/pages/learn/practise.css';
 import './ui/pages/learn/ways-in.css';

@@ -29,10 +29,20 @@ export interface Focus {
   readonly lens?: string | null;
   /** False where the cluster is only shown: no control that changes it is drawn. */
   readonly hasControls?: boolean;
+  readonly guided?: Guidance;
   /** The scene is for the stage, which moves its beads. Elsewhere they are drawn where they are. */
   readonly isLive?: boolean;
   /** What the engine has answered to the scene's queries. Views read it through `Questions`. */
   readonly answers?: Readonly<Record<string, unknown>>;
+}
+
+/** What a lesson's step allows in the picture of an idea. Such a picture always fits its room, and offers no examples. */
+export interface Guidance {
+  /** The ids of the controls that work, which may end in `*`. */
+  readonly touch: readonly string[];
+  readonly hasNote: boolean;
+  /** A question is open, which the picture's sentence might answer. */
+  readonly isSilent: boolean;
 }
 
 export type Step = Pick<Beat, 'actors' | 'parts' | 'controllers' | 'objects' | 'messages' | 'isOfRequests'> &

@@ -37,7 +37,7 @@ export interface TaskQuestion {
   readonly marks: readonly TaskMark[];
   /** So much time passes first. */
   readonly passMs?: number;
-  /** Solutions are typed at this terminal, if it is free. */
+  /** The reader's terminal. Solutions are typed there, if it is free. */
   readonly terminal?: string;
 }
 
@@ -51,6 +51,13 @@ export interface EditedFile {
 export interface TaskReport {
   readonly marks: readonly TaskMark[];
   readonly files: readonly EditedFile[];
+  readonly latest?: LatestCommand;
+}
+
+/** The last command of this stop in the reader's terminal, and the beginning of its output. */
+export interface LatestCommand {
+  readonly line: string;
+  readonly output: string;
 }
 
 /** From the acts of a stop to the moment at which it is reached, in virtual time. */

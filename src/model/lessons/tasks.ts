@@ -5,15 +5,34 @@ import type { Files, Lesson, Stop, Task } from './lesson.ts';
 /** Errors that beginners meet in any lesson, by what is printed. The first that matches counts. */
 export const COMMON_MISTAKES = {
   kind: 'no matches for kind',
+  compose: "Object 'Kind' is missing",
+  syntax: 'error converting YAML to JSON',
+  env: 'of type v1.EnvVar',
   list: 'cannot unmarshal array',
   map: 'cannot unmarshal object',
   keys: 'of type v1.',
   type: 'cannot unmarshal',
   immutable: 'field is immutable',
+  fixedPod: 'pod updates may not change fields',
   field: 'unknown field',
+  resource: "doesn't have a resource type",
+  dashes: 'exec [POD] [COMMAND] is not supported',
+  docker: 'docker: command not found',
 } as const;
 
 export type CommonMistake = keyof typeof COMMON_MISTAKES;
+
+const ERROR_LINE = /^(error\b|Error\b|The \S+ "\S+" is invalid|Unable to connect|curl: \(|wget: |\S+: .*not found$).*/m;
+/** What kubectl puts before the reason: the file, the status and the type. */
+const PREAMBLE =
+  /^.*?(cannot be handled as a \w+|error converting YAML to JSON|error when \w+ "[^"]*"(?!.*handled as)): /;
+const ERROR_LENGTH = 160;
+
+/** The first error in a command's output, without its preamble and cut to about two lines. */
+export function errorIn(output: string): string | undefined {
+  const error = ERROR_LINE.exec(output)?.[0].replace(PREAMBLE, '… ');
+  return error && error.length > ERROR_LENGTH ? `${error.slice(0, ERROR_LENGTH).replace(/ \S*$/, '')} …` : error;
+}
 
 export interface TaskMark {
   readonly isDone: boolean;

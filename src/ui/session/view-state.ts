@@ -2,6 +2,7 @@ import type { KubernetesObject } from '../../model/api/object.ts';
 import type { ObjectRef } from '../../model/cluster.ts';
 import type { ClusterState } from '../../model/cluster-state.ts';
 import type { Link, Selection } from '../../model/selection.ts';
+import type { Guidance } from '../../scene/focus.ts';
 import type { Input } from '../../worker/protocol.ts';
 
 export type DockTab = 'terminal' | 'yaml' | 'events' | 'messages' | 'rules' | 'trace';
@@ -71,6 +72,7 @@ export interface View {
   readonly traced: ObjectRef | number | null;
   /** Leaves out the objects that a lesson's step is not about. */
   readonly narrow?: (state: ClusterState) => ClusterState;
+  readonly guided?: Guidance;
   /** The keyboard is to go to the editor as soon as it is there. */
   readonly toWrite: boolean;
   /** Text that a gallery entry, a dropped file or the guide put into the editor; `seq` makes each one new. */

@@ -75,13 +75,13 @@ export function Diagram({
   }, [session, isPhone, isTelling]);
   useEffect(() => {
     // The full page has its own table of keys.
-    if (!isEmbedded) return;
+    if (!(isEmbedded && hasBreadcrumb)) return;
     const leave = ({ key, defaultPrevented }: KeyboardEvent): void => {
       if (key === 'Escape' && !defaultPrevented) leaveView(session);
     };
     addEventListener('keydown', leave);
     return () => removeEventListener('keydown', leave);
-  }, [session, isEmbedded]);
+  }, [session, isEmbedded, hasBreadcrumb]);
   const starting = <p className={styles.starting}>{TEXT.starting}</p>;
   return (
     <div className={styles.stage} data-stage="">

@@ -21,11 +21,12 @@ export function useReaderFocus(hasControls: boolean): Focus {
   const selection = useView((state) => state.selection);
   const choices = useView((state) => state.choices);
   const preview = useView((state) => state.preview);
+  const guided = useView((state) => state.guided);
   const { only, points, commandsFrom } = useStore(session.direction);
   const labels = useStore(pointingStore(session), (state) => state.labels);
   return useMemo(
-    () => ({ selection, choices, preview, only, points, commandsFrom, labels, hasControls }),
-    [selection, choices, preview, only, points, commandsFrom, labels, hasControls],
+    () => ({ selection, choices, preview, only, points, commandsFrom, labels, hasControls, guided }),
+    [selection, choices, preview, only, points, commandsFrom, labels, hasControls, guided],
   );
 }
 

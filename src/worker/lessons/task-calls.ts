@@ -7,6 +7,7 @@ import { editedIn } from '../../model/lessons/tasks.ts';
 import type { History } from '../history.ts';
 import { lessonHostOf, Performer } from './performer.ts';
 import { markTasks, solveTasks } from './tasks.ts';
+import { commandsSince, terminalLengths } from './typed-commands.ts';
 import { Watch } from './watch.ts';
 
 /** Going back to the start of a stop is too slow to repeat several times a second. */
@@ -19,8 +20,11 @@ export function startAt(history: History, since: number): SimulatedCluster {
   return start;
 }
 
+const MOST_OUTPUT = 2_000;
+
 /** Marks the tasks, after letting `passMs` go by. What holds only for a moment on the way counts too. */
-export function reportOn(history: History, { stopData, since, marks: before, passMs }: TaskQuestion): TaskReport {
+export function reportOn(history: History, question: TaskQuestion): TaskReport {
+  const { stopData, since, marks: before, passMs, terminal } = question;
   const { cluster } = history;
   const tasks = filled(stopData.stop.tasks ?? [], stopData.names);
   const start = startAt(history, since);
@@ -38,7 +42,9 @@ export function reportOn(history: History, { stopData, since, marks: before, pas
     text: cluster.laptopFile(name) ?? '',
     original: start.laptopFile(name) ?? '',
   }));
-  return { marks: markTasks(new Watch(cluster, start), tasks, marks), files };
+  const typed = commandsSince(cluster, terminalLengths(start), true).find((one) => one.terminal === terminal);
+  const latest = typed?.line ? { line: typed.line, output: typed.output.slice(0, MOST_OUTPUT).trim() } : undefined;
+  return { marks: markTasks(new Watch(cluster, start), tasks, marks), files, latest };
 }
 
 /** Plays the solutions of the open tasks. They are tried in a copy first, so nothing happens if they fail. */

@@ -5,6 +5,7 @@ import type { SimulatedCluster } from '../../engine/cluster.ts';
 export type TerminalLengths = Readonly<Record<string, number>>;
 
 export interface TypedCommand {
+  readonly terminal: string;
   /** Empty for output that belongs to an earlier command. */
   readonly line: string;
   readonly output: string;
@@ -42,7 +43,9 @@ export function commandsSince(cluster: SimulatedCluster, lengths: TerminalLength
       commands.push({ line, output: '' });
       echoed = line.split('\n').length - 1;
     }
-    return commands.slice(isLatest ? -1 : 0).map((command) => ({ ...command, hasFailed: ERROR.test(command.output) }));
+    return commands
+      .slice(isLatest ? -1 : 0)
+      .map((command) => ({ ...command, terminal: id, hasFailed: ERROR.test(command.output) }));
   });
 }
 

@@ -40,7 +40,8 @@ export function switchPower({ faults }: ClusterState, machine: string): Act[] {
   return [{ act: 'inject', fault: { kind: 'node-power-off', target: machine } }];
 }
 
-function commandOf(act: Act): string | undefined {
+/** The command line that does the same, if there is one. */
+export function commandOf(act: Act): string | undefined {
   switch (act.act) {
     case 'delete':
       return `kubectl delete ${targetOf(act.ref)}`;

@@ -42,7 +42,7 @@ export function button(
     width,
     CONTROL_HEIGHT,
   );
-  if (!sheet.canAct && action.do !== 'choose') return area;
+  if (!sheet.offers(id) && action.do !== 'choose') return area;
   const colour = isPrimary ? ON_BRAND : INK;
   sheet.add(
     id,
@@ -131,7 +131,7 @@ export function draggable(sheet: Sheet, name: string, drawing: Drawing, { label,
 
 /** A round handle at the end of an amount. */
 export function knob(sheet: Sheet, name: string, at: Point, direction: 'across' | 'down', drag: Drag): void {
-  if (!sheet.canAct) return;
+  if (!sheet.offers(name)) return;
   const sign = direction === 'across' ? GLYPHS.chevronsLeftRight : GLYPHS.chevronsUpDown;
   draggable(sheet, name, [disc(at, 21, { fill: INK, stroke: SURFACE }), glyph(at, sign, 26, INVERSE, 2.6)], drag);
 }
@@ -147,11 +147,11 @@ export interface Field {
 
 /** A line of text that the reader can change. Its note has the same name. */
 export function field(sheet: Sheet, name: string, area: Rect, { label, value, acts, size = 21 }: Field): void {
-  const isTypedInto = sheet.canAct && sheet.focus.isLive;
+  const isTypedInto = sheet.offers(name) && sheet.focus.isLive;
   sheet.add(
     name,
     [
-      box(area, { radius: 10, fill: SURFACE, stroke: sheet.canAct ? BRAND : OUTLINE }),
+      box(area, { radius: 10, fill: SURFACE, stroke: sheet.offers(name) ? BRAND : OUTLINE }),
       !isTypedInto && text(centre(area), value, { width: area.width - 16, size, isMono: true, isName: true }),
     ],
     { layer: 'control', label, action: { do: 'type', name, value, size, ...attemptOf(acts, name) } },
@@ -173,6 +173,7 @@ export function note(
   words: string,
   { side, width, lines }: NoteOptions,
 ): void {
+  if (sheet.focus.guided?.hasNote === false) return;
   if (!sheet.canAct || wasTried(sheet, name) || sheet.choice(name) !== undefined) return;
   const style = { ...LABEL, width: width - 22, lines, colour: ON_APP };
   const size = inset(boundsOf(text(target, words, style)), -11, -6);

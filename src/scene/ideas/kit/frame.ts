@@ -28,10 +28,11 @@ export const pictureView =
     const top = focus.isLive && focus.hasControls ? BAR : 0;
     const room = { width: size.width, height: size.height - (top && top + CREDIT) };
     const [wide, narrow] = [scaleFor(WIDE, room), scaleFor(NARROW, room)];
-    const isNarrow = room.width < WIDE.width * LEAST_SCALE || narrow > wide;
+    const least = focus.guided ? 0 : LEAST_SCALE;
+    const isNarrow = room.width < WIDE.width * least || narrow > wide;
     const sheet = drawn(picture, state, focus, isNarrow, keyIn(state, subject));
     if (!focus.isLive) drawBeads(sheet);
-    const scale = Math.max(LEAST_SCALE, isNarrow ? narrow : wide);
+    const scale = Math.max(least, isNarrow ? narrow : wide);
     return sceneOf(sheet, picture, room, top, scale);
   };
 
@@ -88,7 +89,7 @@ function drawLack(sheet: Sheet, id: string, sentence: string, { examples: [examp
     ],
     { label: sentence },
   );
-  if (example !== undefined)
+  if (example !== undefined && !sheet.focus.guided)
     button(sheet, 'example', point(x, y + 125), TEXT.showExample, { do: 'example', example }, { isPrimary: true });
   sheet.say(sentence);
 }
@@ -130,7 +131,7 @@ function sceneOf(sheet: Sheet, { speed, examples }: Picture, room: Size, top: nu
       ...(own && { own: [at(own[0]), at(own[1])] as const }),
     })),
     queries: sheet.questions.queries,
-    situation: sheet.situation,
-    ...(sheet.focus.isLive && { live: { speed, beads, examples: sheet.canAct ? examples : [] } }),
+    situation: sheet.focus.guided?.isSilent ? undefined : sheet.situation,
+    ...(sheet.focus.isLive && { live: { speed, beads, examples: sheet.focus.hasControls ? examples : [] } }),
   };
 }

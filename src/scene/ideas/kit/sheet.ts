@@ -1,5 +1,6 @@
 /** What a picture draws on. It has one of two fixed sizes, and the finished scene is scaled to the room that it has. */
 import type { ClusterState } from '../../../model/cluster-state.ts';
+import { isNamed } from '../../../model/lessons/lesson.ts';
 import type { AnswerOf, PictureQueryName, QuestionOf } from '../../../model/pictures/queries.ts';
 import type { Speed } from '../../../model/playback.ts';
 import { Apps } from '../../apps.ts';
@@ -68,7 +69,12 @@ export class Sheet implements Size {
 
   /** Whether the reader may change the cluster. */
   get canAct(): boolean {
-    return this.focus.hasControls === true;
+    return this.focus.hasControls === true || Boolean(this.focus.guided?.touch.length);
+  }
+
+  /** Whether the control with this id works. A lesson may allow only some. */
+  offers(id: string): boolean {
+    return this.canAct && isNamed(this.focus.guided?.touch ?? ['*'], id);
   }
 
   /** The first value on a wide sheet, and the second on a narrow one. */
@@ -92,7 +98,7 @@ export class Sheet implements Size {
     if (marks.length === 0 && area === undefined) return;
     const { x, y, width, height } = area ?? boundsOf(marks);
     const [whole] = marks.flatMap((mark) => (mark.type === 'text' && mark.whole) || []);
-    const works = action !== undefined && (this.canAct || isForViewing(action));
+    const works = action !== undefined && (this.offers(id) || isForViewing(action));
     this.boxes.push({
       ...{ id, layer: 'item', x, y, width, height, marks, tooltip: whole, isFixed: !glides },
       ...options,

@@ -47,8 +47,8 @@ export function newEditorState(session: Session, doc: string, hooks: Hooks): Edi
   return EditorState.create({ doc, extensions: extensions(session, hooks) });
 }
 
-/** Shows what was said about lines: underlined, in the gutter, and as a line of its own below. */
-export function showRemarks(session: Session, view: EditorView, remarks: readonly Remark[]): void {
+/** Shows what was said about lines: underlined, in the gutter, and unless `isBrief` as a line of its own below. */
+export function showRemarks(session: Session, view: EditorView, remarks: readonly Remark[], isBrief = false): void {
   const { doc } = view.state;
   view.dispatch(
     setDiagnostics(
@@ -56,7 +56,7 @@ export function showRemarks(session: Session, view: EditorView, remarks: readonl
       remarks.map((remark) => diagnostic(doc, remark)),
     ),
   );
-  view.dispatch({ effects: setRemarks.of(remarks) });
+  view.dispatch({ effects: setRemarks.of(isBrief ? [] : remarks) });
   const [first] = remarks;
   // A lesson is checked while it is written: the cursor stays the writer's.
   if (first !== undefined && !(editorStore(session).getState().isLesson && view.hasFocus))

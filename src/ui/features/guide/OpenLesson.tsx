@@ -100,7 +100,7 @@ function Content({ stop: { name, intro, control, question, goal, say, tasks, exa
       {goal && <Goal goal={goal} />}
       {goal && !isReached && <Hints goal={goal} />}
       {exam && <Said text={TEXT.examInLearn} />}
-      <Question />
+      <Question isHeld={tasks !== undefined} />
       {isReached && printed && <Printed lines={printed} mark={question?.evidence?.mark} />}
       <div aria-live="polite">{isReached && <Said text={say} />}</div>
       {isReached && goal?.cause && (

@@ -28,19 +28,19 @@ export function Asking({ question, onAnswer }: { readonly question: Question; on
   );
 }
 
-/** What is said to an answer: that it was wrong, which one is right, and what lies behind the mistake. */
+/** What is said to an answer: that it was wrong, which one is right, and the reply to it. */
 export function verdictOf(
   { answers }: Question,
   choice = DONT_KNOW,
 ): readonly [wrong: string, right: string, why: string] {
   const given = answers[choice];
   if (!answers.some(({ right }) => right)) return ['', given ? TEXT.youSaid(given.text) : '', ''];
-  if (given?.right) return ['', `${TEXT.right} ${given.text}.`, ''];
+  if (given?.right) return ['', `${TEXT.right} ${given.text}.`, given.reply ?? ''];
   const belief = given?.misconception && TEXT.belief(MISCONCEPTIONS[given.misconception] ?? given.misconception);
   return [
     given ? TEXT.wrong(given.text) : '',
     TEXT.answerIs(answers.find(({ right }) => right)?.text ?? ''),
-    belief ?? '',
+    given?.reply ?? belief ?? '',
   ];
 }
 
@@ -56,20 +56,25 @@ export function Verdict({ question, choice, evidence }: VerdictProps) {
   return (
     <p className={styles.verdict}>
       {wrong && (
-        <b data-wrong="">
-          <Icon name="close" /> <Prose text={wrong} />
-        </b>
-      )}{' '}
-      {why && <span>{why} </span>}
-      <b>
-        <Icon name="check" /> <Prose text={right} />
-      </b>
-      {evidence && (
-        <span className={styles.evidence}>
-          {' '}
-          <Prose text={evidence} />
+        <span data-tone="bad">
+          <b>
+            <Icon name="close" /> <Prose text={wrong} />
+          </b>{' '}
+          <Prose text={why} />{' '}
         </span>
       )}
+      <span data-tone="good">
+        <b>
+          <Icon name="check" /> <Prose text={right} />
+        </b>{' '}
+        {!wrong && <Prose text={why} />}
+        {evidence && (
+          <span className={styles.evidence}>
+            {' '}
+            <Prose text={evidence} />
+          </span>
+        )}
+      </span>
     </p>
   );
 }

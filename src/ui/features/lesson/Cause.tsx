@@ -9,7 +9,7 @@ import { openView } from '../../session/view.ts';
 import styles from './Cause.module.css';
 import { Printed } from './Printed.tsx';
 import { Prose } from './Prose.tsx';
-import { report } from './runner.ts';
+import { report, showOwnView } from './runner.ts';
 import { call, lessonStore, stopDataOf, stopOf } from './store.ts';
 import { TEXT } from './text.ts';
 
@@ -67,6 +67,7 @@ function showBroken(session: Session, { view, look }: Explanation, at: number): 
     const now = lessonStore(session).getState();
     if (now.visits !== visits || now.index !== index) return;
     direct(session, direction);
+    showOwnView(session);
     session.source.seek(Number.MAX_VALUE);
     session.source.play();
   };

@@ -2,14 +2,14 @@ import { Button } from '../../kit/Button.tsx';
 import { useSession } from '../../session/context.ts';
 import styles from './lesson.module.css';
 import { next, setAuto, skip } from './runner.ts';
-import { isAtEnd, type LessonState, stopOf } from './store.ts';
+import { isAtEnd, type LessonState, playsWithoutBeats, stopOf } from './store.ts';
 import { TEXT } from './text.ts';
 import { useLesson } from './use-lesson.ts';
 
 /** What the next press does; undefined while a question or a goal is open. */
 export function onwardLabel(state: LessonState): string | undefined {
   const stop = stopOf(state);
-  if (state.phase === 'playing') return TEXT.nextBeat;
+  if (state.phase === 'playing') return playsWithoutBeats(state) ? TEXT.skip : TEXT.nextBeat;
   if (state.phase === 'reached') return isAtEnd(state) ? TEXT.finish : TEXT.goOn;
   if (stop?.tasks) return TEXT.skip;
   return (stop?.question ?? stop?.goal) ? undefined : (stop?.button ?? (stop?.control ? TEXT.conclude : TEXT.showMe));
@@ -21,12 +21,13 @@ export function Onward({ onFinish }: { onFinish(): void }) {
   const label = useLesson(onwardLabel);
   const isLast = useLesson(isAtEnd);
   const isPlaying = useLesson(({ phase }) => phase === 'playing');
+  const hasBeats = !useLesson(playsWithoutBeats);
   const isHeld = useLesson(({ auto }) => auto === 'nothing');
   const isSkipping = useLesson((state) => state.phase === 'before' && stopOf(state)?.tasks !== undefined);
   if (label === undefined) return null;
   return (
     <div className={styles.onward}>
-      {isPlaying && (
+      {isPlaying && hasBeats && (
         <>
           <Button
             look="plain"
@@ -44,7 +45,7 @@ export function Onward({ onFinish }: { onFinish(): void }) {
         className={styles.press}
         data-quiet={isPlaying || isSkipping}
         data-focus=""
-        onClick={isLast ? onFinish : () => void next(session)}
+        onClick={isLast ? onFinish : () => void (isPlaying && !hasBeats ? skip : next)(session)}
       >
         {label}
       </button>

@@ -2,7 +2,7 @@ import { useSession } from '../../session/context.ts';
 import { Asking, Verdict } from './Asking.tsx';
 import styles from './lesson.module.css';
 import { answer } from './runner.ts';
-import { evidenceOf, stopOf } from './store.ts';
+import { evidenceOf, isAsking, stopOf } from './store.ts';
 import { TEXT } from './text.ts';
 import { useLesson } from './use-lesson.ts';
 
@@ -13,10 +13,10 @@ export function Question({ isHeld = false }: { readonly isHeld?: boolean }) {
   const phase = useLesson((state) => state.phase);
   const choice = useLesson(({ answers, index }) => answers[index]);
   const happened = useLesson(({ visits, index }) => visits[index]?.stopRun?.happened);
-  const isAnswered = useLesson((state) => state.isAnswered);
+  const isOpen = useLesson(isAsking);
   const evidence = useLesson(evidenceOf);
   if (question === undefined) return null;
-  if (phase === 'before' && !(isHeld && isAnswered))
+  if (phase === 'before' && (isOpen || !isHeld))
     return <Asking question={question} onAnswer={(given) => void answer(session, given, isHeld)} />;
   const given = question.answers[choice ?? -1];
   // In homework no answer is known to be right.

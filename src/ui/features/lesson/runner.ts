@@ -6,7 +6,7 @@ import { type Entry, LessonError } from '../../../model/lessons/calls.ts';
 import { filled, type Lesson, type Stop, shownAt, viewAt } from '../../../model/lessons/lesson.ts';
 import { isHandsOn } from '../../../model/lessons/tasks.ts';
 import { variablesOf } from '../../../model/lessons/variation.ts';
-import { isViewAddress } from '../../../model/view-addresses.ts';
+import { FIRST_VIEW, isViewAddress } from '../../../model/view-addresses.ts';
 import '../../../words/index.ts';
 import type { Speed } from '../../../worker/protocol.ts';
 import { markForeign } from '../../session/authorship.ts';
@@ -70,7 +70,7 @@ function subscribe(session: Session): void {
     if (stop === stopOf(before) && phase === before.phase && saysOnStage === before.saysOnStage) return;
     // Within a stop the reader may look elsewhere.
     const view = viewOf(now);
-    if (view !== undefined && (index !== before.index || view !== viewOf(before))) openView(session, view);
+    if (view !== undefined && (index !== before.index || view !== viewOf(before))) showOwnView(session);
     // The text of open tasks stands beside them, and is too long for the stage.
     const lead = saysOnStage
       ? (stop?.tasks && phase === 'before' ? stop.name : sentenceOf(now))?.replaceAll('`', '')
@@ -86,8 +86,15 @@ function subscribe(session: Session): void {
   });
 }
 
+/** Shows the view of the present stop, with the stop's choices. */
+export function showOwnView(session: Session): void {
+  const choices = stopOf(state(session))?.choices;
+  openView(session, viewOf(state(session)) ?? FIRST_VIEW);
+  if (choices !== undefined) session.view.setState({ choices });
+}
+
 /** The address of the view that the current stop names; undefined until the values of its `$names` are known. */
-function viewOf(now: LessonState): string | undefined {
+export function viewOf(now: LessonState): string | undefined {
   const { lesson, index, visits } = now;
   const address = evidenceOf(now)?.view ?? (lesson && filled(viewAt(lesson, index), visits[index]?.names ?? {}));
   return address !== undefined && isViewAddress(address) ? address : undefined;
@@ -358,14 +365,18 @@ async function begin(session: Session, isTold = true): Promise<void> {
 const leftAt = (session: Session, index: number): number =>
   state(session).visits[index + 1]?.from ?? session.playback.getState().newest;
 
-/** Does the open tasks. If the reader has made their solutions fail, they are played from the start of the stop. */
-async function solve(session: Session): Promise<void> {
+/** Does the open ones of the first `count` tasks. If the reader has made their solutions fail, they are played from the start of the stop. */
+async function solve(session: Session, count = Number.POSITIVE_INFINITY): Promise<void> {
   if (areAllDone(marksOf(state(session)))) return;
   session.source.pause();
-  const play = () => call(session, 'solve', { ...taskQuestionOf(state(session)), terminal: '1' });
+  const play = () => call(session, 'solve', { ...taskQuestionOf(state(session), count), terminal: '1' });
   await play().catch(() => rewind(session).then(play));
-  keepMarks(session, stopOf(state(session))?.tasks?.map(() => ({ isDone: true })) ?? []);
+  keepMarks(session, stopOf(state(session))?.tasks?.map((_, i) => ({ isDone: i < count })) ?? []);
 }
+
+/** Does one task for the reader, who stays at the stop. */
+export const solveTask = (session: Session, index: number): Promise<void> =>
+  inTurn(session, () => solve(session, index + 1));
 
 /** Undoes all that the reader has done in the present stop. */
 export const restartStop = (session: Session): Promise<void> => inTurn(session, () => rewind(session));

@@ -7,7 +7,7 @@ import {
   type StopRun,
 } from '../../../model/lessons/calls.ts';
 import type { ExamAttempt } from '../../../model/lessons/exam.ts';
-import { type Evidence, filled, type Lesson, type Names, type Stop } from '../../../model/lessons/lesson.ts';
+import { type Evidence, filled, type Lesson, type Names, type Stop, viewAt } from '../../../model/lessons/lesson.ts';
 import { filesAt, type TaskMark } from '../../../model/lessons/tasks.ts';
 import type { Beat } from '../../../model/story.ts';
 import { createImmerStore } from '../../kit/immer-store.ts';
@@ -33,6 +33,8 @@ export interface LessonPlace {
   readonly answers: Readonly<Record<number, number>>;
   /** Absent where `answers` count as they did before the built-in questions got more of them. */
   readonly edition?: 2;
+  /** Of the lesson in which the place is. */
+  readonly revision?: number;
   readonly visits: readonly Visit[];
   /** Of the stop's control, once it was touched. */
   readonly value?: number;
@@ -105,8 +107,33 @@ export function evidenceOf(state: LessonState): Evidence | undefined {
 export const isAtEnd = ({ lesson, index, phase }: LessonState): boolean =>
   phase === 'reached' && index + 1 === lesson?.stops.length;
 
-export const placeOf = ({ index, phase, answers, visits, value, moves, attempt }: LessonState): LessonPlace => ({
+/** Whether the present stop's question waits for its answer. */
+export function isAsking(state: LessonState): boolean {
+  const { question, tasks } = stopOf(state) ?? {};
+  const isAnswered = state.isAnswered || (tasks !== undefined && state.index in state.answers);
+  return question !== undefined && state.phase === 'before' && !isAnswered;
+}
+
+/** Whether a saved place is one in this lesson, and not in stops that have been rewritten since. */
+export const isPlaceIn = ({ revision, index }: LessonPlace, lesson: Lesson | string): boolean =>
+  typeof lesson === 'string' || (revision === lesson.revision && index < lesson.stops.length);
+
+/** The picture of an idea shows one thing, and the steps of a story would speak of parts that it does not draw. */
+export const playsWithoutBeats = ({ lesson, index, saysOnStage }: LessonState): boolean =>
+  !saysOnStage && lesson !== undefined && /^idea\/(?!cluster)/.test(viewAt(lesson, index) ?? '');
+
+export const placeOf = ({
+  lesson,
+  index,
+  phase,
+  answers,
+  visits,
+  value,
+  moves,
+  attempt,
+}: LessonState): LessonPlace => ({
   edition: 2,
+  revision: lesson?.revision,
   index,
   phase,
   answers,

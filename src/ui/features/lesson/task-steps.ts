@@ -2,17 +2,25 @@
 import type { TaskQuestion } from '../../../model/lessons/calls.ts';
 import type { TaskMark } from '../../../model/lessons/tasks.ts';
 import type { Session } from '../../session/session.ts';
-import { type LessonState, lessonStore, stopDataOf } from './store.ts';
+import { type LessonState, lessonStore, stopDataOf, stopOf } from './store.ts';
 
 const NO_MARKS: readonly TaskMark[] = [];
 
 export const marksOf = ({ visits, index }: LessonState): readonly TaskMark[] => visits[index]?.marks ?? NO_MARKS;
 
-export const taskQuestionOf = (state: LessonState): TaskQuestion => ({
-  stopData: stopDataOf(state, state.index),
-  since: state.visits[state.index]?.at ?? 0,
-  marks: marksOf(state),
-});
+/** About all tasks of the present stop, or about the first `count`. */
+export function taskQuestionOf(state: LessonState, count?: number): TaskQuestion {
+  const { stop, ...rest } = stopDataOf(state, state.index);
+  return {
+    stopData: { ...rest, stop: { ...stop, tasks: stop.tasks?.slice(0, count) } },
+    since: state.visits[state.index]?.at ?? 0,
+    marks: marksOf(state),
+  };
+}
+
+/** The index of the first task that is not done; -1 if there is none. */
+export const openTaskOf = (state: LessonState): number =>
+  stopOf(state)?.tasks?.findIndex((_, i) => !marksOf(state)[i]?.isDone) ?? -1;
 
 export const areAllDone = (marks: readonly TaskMark[] = []): boolean =>
   marks.length > 0 && marks.every(({ isDone }) => isDone);

@@ -2,10 +2,12 @@ import { isWorthTelling } from '../../../model/lessons/worth-telling.ts';
 import { prefersReducedMotion } from '../../../worker/client.ts';
 import type { Session } from '../../session/session.ts';
 import { goToBeat } from '../../session/story.ts';
-import { call, lessonStore } from './store.ts';
+import { call, lessonStore, playsWithoutBeats } from './store.ts';
 
 /** Time without beats passes in so many steps, so that requests and changes are seen. */
 const GLIDE = { steps: 40, stepMs: 50 };
+/** Where no beats are told, time passes at its real speed, but takes no longer than this. */
+const WATCHED_MS = 7_000;
 /** What the motion of a beat has come to stands at least so long. */
 const AFTER_MOTION_MS = 600;
 
@@ -37,10 +39,11 @@ export class Telling {
     const ends = [this.session.story, this.session.playback, lessonStore(this.session)].map((store) =>
       store.subscribe(() => this.wake()),
     );
-    if (this.session.playback.getState().speed === 'story') await this.tellBeats();
-    else await this.runAtSpeed();
+    const isWatched = playsWithoutBeats(lessonStore(this.session).getState());
+    if (this.session.playback.getState().speed !== 'story') await this.runAtSpeed();
+    else if (!isWatched) await this.tellBeats();
     for (const end of ends) end();
-    await this.glide();
+    await this.glide(isWatched);
   }
 
   private get isOver(): boolean {
@@ -103,12 +106,13 @@ export class Telling {
     if (this.request !== 'leave') this.session.source.pause();
   }
 
-  private async glide(): Promise<void> {
+  private async glide(isWatched: boolean): Promise<void> {
     if (this.request === 'next') this.request = undefined;
     const from = this.session.playback.getState().frameNow;
     const isSeen = !prefersReducedMotion() && this.end - from > 1_000;
-    for (let step = 1; isSeen && step < GLIDE.steps && this.request === undefined; step++) {
-      await call(this.session, 'pass', from + ((this.end - from) * step) / GLIDE.steps);
+    const steps = isWatched ? Math.min(this.end - from, WATCHED_MS) / GLIDE.stepMs : GLIDE.steps;
+    for (let step = 1; isSeen && step < steps && this.request === undefined; step++) {
+      await call(this.session, 'pass', from + ((this.end - from) * step) / steps);
       await new Promise((resolve) => setTimeout(resolve, GLIDE.stepMs));
     }
     if (this.request === 'leave') return;

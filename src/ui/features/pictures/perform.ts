@@ -1,5 +1,6 @@
 /** Carries out what the reader does in the picture of an idea. */
 import type { Speed } from '../../../model/playback.ts';
+import { commandOf } from '../../../scene/ideas/kit/acts.ts';
 import type { Attempt, Example, PictureAction } from '../../../scene/scene.ts';
 import { STAGE_TEXT } from '../../kit/picture-text.ts';
 import { attempt, createCluster } from '../../session/cluster.ts';
@@ -7,6 +8,7 @@ import { perSession } from '../../session/per-session.ts';
 import type { Session } from '../../session/session.ts';
 import { openView, setChoice } from '../../session/view.ts';
 import { call, lessonStore } from '../lesson/store.ts';
+import { runInTerminal } from '../terminal/run.ts';
 
 interface Watching {
   /** The speed of the picture that is open, and the last one that a picture has set. */
@@ -55,6 +57,10 @@ async function carryOut(session: Session, { acts, choices, command }: Attempt): 
     choices: { ...view.getState().choices, ...choices, ...(acts.length > 0 && { command: command ?? '' }) },
   });
   if (acts.length > 0 && isFreePlay(session)) source.play();
+  // In a lesson the reader sees the command, and a task or a hand-in counts it as if it had been typed.
+  const isTyped = view.getState().guided && command !== undefined && acts.every(commandOf);
+  if (isTyped) return runInTerminal(session, command);
+  if (view.getState().guided) source.play();
   for (const act of acts) {
     await attempt(session, act);
     if (view.getState().refusal !== null) return;

@@ -10,7 +10,7 @@ import { tell } from '../../session/story.ts';
 import { openView, select } from '../../session/view.ts';
 import { closeLesson, openLesson } from '../lesson/runner.ts';
 import { lessonNamed } from '../lesson/source.ts';
-import { lessonStore, placeOf, stopOf } from '../lesson/store.ts';
+import { isPlaceIn, lessonStore, placeOf, stopOf } from '../lesson/store.ts';
 import { type Moment, readMoment, type Sight } from './read.ts';
 
 /** What is shown now; of an engine that has stopped, the run that stopped it. `isQuick`: without the digest of its end. */
@@ -49,7 +49,8 @@ export async function openMoment(session: Session, text: string): Promise<void> 
   const sight: Sight = session.past.getState().loaded?.sight ?? moment.sight;
   const { selection = null, lesson } = sight;
   closeLesson(session);
-  if (lesson && source) await openLesson(session, source, { id: lesson.id, place: lesson.place, auto: 'nothing' });
+  if (lesson && source && (lesson.place === undefined || isPlaceIn(lesson.place, source)))
+    await openLesson(session, source, { id: lesson.id, place: lesson.place, auto: 'nothing' });
   if (sight.view !== undefined) openView(session, sight.view);
   select(session, selection);
   session.camera.setState({ shown: sight.camera, wanted: sight.camera });

@@ -11,17 +11,25 @@ import { runInTerminal } from '../terminal/run.ts';
 import { type FileState, fileStateOf } from './file-state.ts';
 import { filesStore, noteEdit, type OpenFile, saveFiles } from './files.ts';
 import styles from './ManifestEditor.module.css';
+import { markLines } from './marked-lines.ts';
 import { TEXT } from './text.ts';
 
 const COMPARE_EVERY_MS = 700;
 
 const commandFor = (name: string): string => `kubectl apply -f ${name}`;
 
+interface ManifestEditorProps {
+  /** The file that is shown, where the page has the tabs and reports errors by itself. */
+  readonly name?: string;
+  /** Lines with this text are highlighted. */
+  readonly mark?: string;
+}
+
 /** The files that the present stop edits. They are the laptop's own, so the terminal sees the same text. */
-export function ManifestEditor() {
+export function ManifestEditor({ name: given, mark }: ManifestEditorProps) {
   const files = useStore(filesStore(useSession()), (state) => state.files);
   const [chosen, setChosen] = useState<string>();
-  const shown = files.find(({ name }) => name === chosen) ?? files[0];
+  const shown = files.find(({ name }) => name === (given ?? chosen)) ?? files[0];
   const tabs = files.map(({ name }) =>
     files.length === 1 ? (
       <b key={name}>{name}</b>
@@ -31,15 +39,11 @@ export function ManifestEditor() {
       </button>
     ),
   );
-  const [state, setState] = useState<FileState>();
   return (
     <section className={styles.files} aria-label={TEXT.file.label}>
-      <header>
-        <div>{tabs}</div>
-        <span data-state={state}>{state && TEXT.file.states[state]}</span>
-      </header>
+      {given === undefined && <header>{tabs}</header>}
       {files.map((file) => (
-        <File key={file.name} file={file} isShown={file === shown} onState={setState} />
+        <File key={file.name} file={file} isShown={file === shown} isBrief={given !== undefined} mark={mark} />
       ))}
     </section>
   );
@@ -48,10 +52,12 @@ export function ManifestEditor() {
 interface FileProps {
   readonly file: OpenFile;
   readonly isShown: boolean;
-  onState(state: FileState | undefined): void;
+  readonly isBrief: boolean;
+  readonly mark: string | undefined;
 }
 
-function File({ file: { name, text, original, edition }, isShown, onState }: FileProps) {
+function File({ file: { name, text, original, edition }, isShown, isBrief, mark }: FileProps) {
+  const [state, setState] = useState<FileState>();
   const session = useSession();
   const host = useRef<HTMLDivElement>(null);
   const [view, setView] = useState<EditorView>();
@@ -66,7 +72,7 @@ function File({ file: { name, text, original, edition }, isShown, onState }: Fil
       readSoon(session, written);
     };
     const options = { label: TEXT.file.editor(name), placeholder: TEXT.file.empty, keys: TEXT.file.keys };
-    const hooks = { apply: () => void apply(session, name, opened), changed, beginner: options };
+    const hooks = { apply: () => void apply(session, name, opened, isBrief), changed, beginner: options };
     const opened = openEditor(newEditorState(session, given.current, hooks), host.current);
     opened.contentDOM.addEventListener('blur', () => saveFiles(session));
     setView(opened);
@@ -74,22 +80,25 @@ function File({ file: { name, text, original, edition }, isShown, onState }: Fil
       saveFiles(session);
       opened.destroy();
     };
-  }, [session, name]);
+  }, [session, name, isBrief]);
   // biome-ignore lint/correctness/useExhaustiveDependencies: only a new edition replaces what is being typed.
   useEffect(() => {
     if (view === undefined || view.state.doc.toString().trimEnd() === text.trimEnd()) return;
     given.current = text;
     replaceText(session, view, text);
   }, [session, view, edition]);
-  useEffect(() => (view && isShown ? compare(session, view, onState) : undefined), [session, view, isShown, onState]);
+  useEffect(() => (view && isShown ? compare(session, view, setState) : undefined), [session, view, isShown]);
+  useEffect(() => view && markLines(view, mark), [view, mark]);
   return (
     <div className={styles.file} hidden={!isShown}>
       <div ref={host} className={styles.code} />
       <footer>
-        <Button look="primary" onClick={() => view && void apply(session, name, view)}>
+        <Button look="primary" onClick={() => view && void apply(session, name, view, isBrief)}>
           {TEXT.file.apply}
         </Button>
-        <code>{commandFor(name)}</code>
+        <p>
+          <code>{commandFor(name)}</code> <span data-state={state}>{state && TEXT.file.states[state]}</span>
+        </p>
         <Button look="plain" title={TEXT.file.resetHelp} onClick={() => view && replaceText(session, view, original)}>
           {TEXT.file.reset}
         </Button>
@@ -99,16 +108,16 @@ function File({ file: { name, text, original, edition }, isShown, onState }: Fil
 }
 
 /** Runs the real command in the terminal, and repeats at their lines what the cluster objects to. */
-async function apply(session: Session, name: string, view: EditorView): Promise<void> {
+async function apply(session: Session, name: string, view: EditorView, isBrief: boolean): Promise<void> {
   saveFiles(session);
   const text = view.state.doc.toString();
   const outcome = await session.source.query({ ask: 'tryApply', text });
-  if (outcome !== null && text === view.state.doc.toString()) showRemarks(session, view, remarksOf(outcome));
+  if (outcome !== null && text === view.state.doc.toString()) showRemarks(session, view, remarksOf(outcome), isBrief);
   await runInTerminal(session, commandFor(name));
 }
 
 /** Compares the text with the cluster whenever either has changed, until the returned function is called. */
-function compare(session: Session, view: EditorView, onState: FileProps['onState']): () => void {
+function compare(session: Session, view: EditorView, onState: (state: FileState | undefined) => void): () => void {
   let compared = '';
   let isOver = false;
   const look = async (): Promise<void> => {

@@ -1,4 +1,4 @@
-import { useState } from 'react';
+import { type ReactNode, useState } from 'react';
 import { isWithheld } from '../../../model/lessons/homework.ts';
 import type { Step, Task } from '../../../model/lessons/lesson.ts';
 import type { TaskMark } from '../../../model/lessons/tasks.ts';
@@ -6,6 +6,7 @@ import { Icon } from '../../kit/icons.tsx';
 import { Prose } from '../lesson/Prose.tsx';
 import { Said } from '../lesson/Said.tsx';
 import { TEXT as LESSON } from '../lesson/text.ts';
+import { Example } from './Example.tsx';
 import styles from './TaskList.module.css';
 import { TEXT } from './text.ts';
 
@@ -38,6 +39,7 @@ export function TaskList({ tasks, marks, showsFeedback }: TaskListProps) {
               {isWithheld(task.until) && <small> ({LESSON.markedLater})</small>}
             </p>
             {state === 'now' && <Help task={task} feedback={feedback} />}
+            {state !== 'done' && <Example text={task.example} />}
           </li>
         );
       })}
@@ -45,42 +47,43 @@ export function TaskList({ tasks, marks, showsFeedback }: TaskListProps) {
   );
 }
 
-function Help({ task: { hints = [], solution }, feedback }: { readonly task: Task; readonly feedback?: string }) {
-  const [level, setLevel] = useState(0);
-  const general = hints.filter(({ when }) => when === undefined);
-  const last = general.length + (solution.length > 0 ? 1 : 0);
-  const more = level === 0 ? TEXT.hint : level < general.length ? TEXT.anotherHint : TEXT.showSolution;
+function Help({ task, feedback }: { readonly task: Task; readonly feedback?: string }) {
+  const { button, shown } = useHints(task);
   return (
     <>
-      {last > 0 && (
-        <button type="button" aria-expanded={level > 0} onClick={() => setLevel(level > 0 ? 0 : 1)}>
-          {level > 0 ? TEXT.hide : general.length > 0 ? TEXT.hint : TEXT.solution}
-        </button>
-      )}
+      {button}
       <div className={styles.help} aria-live="polite">
         <Said className={styles.feedback} text={feedback} />
-        {level > general.length ? <Solution steps={solution} /> : <Said text={general[level - 1]?.text} />}
-        {level > 0 && last > 1 && (
-          <button type="button" onClick={() => setLevel((level % last) + 1)}>
-            {level === last ? TEXT.hint : more}
-          </button>
-        )}
+        {shown}
       </div>
     </>
   );
 }
 
+/** One button goes through a task's hints to its solution, and then hides them. */
+export function useHints({ hints = [], solution }: Task): { button: ReactNode; shown: ReactNode; isSolution: boolean } {
+  const [level, setLevel] = useState(0);
+  const general = hints.filter(({ when }) => when === undefined);
+  const last = general.length + (solution.length > 0 ? 1 : 0);
+  const more = level >= general.length ? TEXT.solution : level === 0 ? TEXT.hint : TEXT.anotherHint;
+  const isSolution = level > general.length;
+  return {
+    isSolution,
+    button: last > 0 && (
+      <button type="button" aria-expanded={level > 0} onClick={() => setLevel((level + 1) % (last + 1))}>
+        {level === last ? TEXT.hide : more}
+      </button>
+    ),
+    shown: isSolution ? <Solution steps={solution} /> : level > 0 && <Said text={general[level - 1]?.text} />,
+  };
+}
+
 /** The commands and files of a solution, as the reader would type them. */
-export function Solution({ steps }: { readonly steps: readonly Step[] }) {
+function Solution({ steps }: { readonly steps: readonly Step[] }) {
   const lines = steps.flatMap((step) => {
     if (typeof step === 'string') return `$ ${step.trim()}`;
     if ('apply' in step) return step.apply.includes(':') ? step.apply.trimEnd() : `$ kubectl apply -f ${step.apply}`;
     return 'write' in step ? Object.entries(step.write).map(([name, text]) => `# ${name}\n${text.trimEnd()}\n`) : [];
   });
-  return (
-    // biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls.
-    <section className={styles.solution} aria-label={TEXT.solution} tabIndex={0}>
-      <pre>{lines.join('\n')}</pre>
-    </section>
-  );
+  return <Example label={TEXT.solution} text={lines.join('\n')} />;
 }

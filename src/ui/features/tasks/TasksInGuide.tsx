@@ -7,6 +7,7 @@ import { stopOf } from '../lesson/store.ts';
 import { marksOf } from '../lesson/task-steps.ts';
 import { useLesson } from '../lesson/use-lesson.ts';
 import { runInTerminal } from '../terminal/run.ts';
+import { Example } from './Example.tsx';
 import styles from './TaskList.module.css';
 import { TaskList } from './TaskList.tsx';
 import { TEXT } from './text.ts';
@@ -27,6 +28,7 @@ export function TasksInGuide() {
   };
   return (
     <>
+      <Example text={stop.example} />
       <TaskList tasks={stop.tasks} marks={marks} showsFeedback />
       <div className={styles.tools}>
         {files !== '' && (

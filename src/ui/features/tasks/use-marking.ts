@@ -1,12 +1,19 @@
 import { useEffect } from 'react';
+import type { LatestCommand } from '../../../model/lessons/calls.ts';
+import { createImmerStore } from '../../kit/immer-store.ts';
 import { useSession } from '../../session/context.ts';
+import { perSession } from '../../session/per-session.ts';
 import { isPast } from '../../session/playback.ts';
 import type { Session } from '../../session/session.ts';
 import { report } from '../lesson/runner.ts';
-import { call, lessonStore } from '../lesson/store.ts';
+import { call, lessonStore, stopOf } from '../lesson/store.ts';
 import { keepMarks, taskQuestionOf } from '../lesson/task-steps.ts';
 import { useLesson } from '../lesson/use-lesson.ts';
+import { terminalsStore } from '../terminal/terminals.ts';
 import { forgetFiles, takeFiles } from './files.ts';
+
+/** The reader's last command in the present stop. */
+export const latestStore = perSession(() => createImmerStore<Partial<LatestCommand>>({}));
 
 const MARK_EVERY_MS = 400;
 /** Marking may take this share of the engine's time. */
@@ -21,7 +28,7 @@ export function useMarking(): void {
   useEffect(() => {
     if (visit === undefined) return;
     const { speed } = session.playback.getState();
-    session.source.speed(1);
+    session.source.speed(stopOf(lessonStore(session).getState())?.speed ?? 1);
     // A step that the reader has come back to stands still, or the later steps would be replayed.
     if (!isPast(session.playback.getState())) session.source.play();
     let timer: ReturnType<typeof setTimeout> | undefined;
@@ -37,6 +44,7 @@ export function useMarking(): void {
       isOver = true;
       clearTimeout(timer);
       forgetFiles(session);
+      latestStore(session).setState({}, true);
       session.source.speed(speed);
     };
   }, [session, visit]);
@@ -46,12 +54,14 @@ export function useMarking(): void {
 export async function mark(session: Session, passMs?: number): Promise<void> {
   const asked = lessonStore(session).getState();
   try {
-    const { marks, files } = await call(session, 'mark', { ...taskQuestionOf(asked), passMs });
+    const terminal = terminalsStore(session).getState().current;
+    const { marks, files, latest } = await call(session, 'mark', { ...taskQuestionOf(asked), passMs, terminal });
     const { visits, index, isBusy, lesson } = lessonStore(session).getState();
     if (isBusy || lesson !== asked.lesson || index !== asked.index || visits[index]?.at !== asked.visits[index]?.at)
       return;
     keepMarks(session, marks);
     takeFiles(session, files);
+    latestStore(session).setState({ line: latest?.line, output: latest?.output });
   } catch (error) {
     if (lessonStore(session).getState().lesson === asked.lesson) await report(session, error);
   }

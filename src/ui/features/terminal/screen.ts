@@ -106,8 +106,21 @@ export class Screen {
     this.xterm.write((isNew ? ERASE_ALL : this.backToLineStart()) + whole + last, () => {
       const isBehind = this.state === 'behind';
       this.state = 'idle';
+      if (whole !== '' && this.marked) this.showMarked();
       if (isBehind) this.draw();
     });
+  }
+
+  /** Scrolls back to the first marked line of the last command's output, if that has left the screen. */
+  private showMarked(): void {
+    const buffer = this.xterm.buffer.active;
+    let first: number | undefined;
+    for (let y = buffer.baseY + buffer.cursorY - 1; y >= 0; y--) {
+      const line = buffer.getLine(y)?.translateToString(true) ?? '';
+      if (line.startsWith('$ ')) break;
+      if (this.marked?.test(line)) first = y;
+    }
+    if (first !== undefined && first < buffer.baseY) this.xterm.scrollToLine(Math.max(0, first - 1));
   }
 
   private backToLineStart(): string {

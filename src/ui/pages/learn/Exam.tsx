@@ -1,10 +1,9 @@
-import { lazy, useEffect } from 'react';
+import { useEffect } from 'react';
 import type { Exam, ExamAttempt } from '../../../model/lessons/exam.ts';
 import { Problems } from '../../features/lesson/Problems.tsx';
 import { Prose } from '../../features/lesson/Prose.tsx';
 import { stopOf } from '../../features/lesson/store.ts';
 import { useLesson } from '../../features/lesson/use-lesson.ts';
-import { StepPicture } from '../../features/tasks/StepPicture.tsx';
 import { Button } from '../../kit/Button.tsx';
 import { Boundary } from '../../kit/failures/Boundary.tsx';
 import { useSession } from '../../session/context.ts';
@@ -15,12 +14,11 @@ import { TaskTable, TaskText } from './ExamTasks.tsx';
 import styles from './exam.module.css';
 import { changeAttempt, useAttempt } from './exam-attempt.ts';
 import { TEXT } from './exam-text.ts';
-import layout from './hands-on.module.css';
-import { TEXT as LEARN } from './text.ts';
-
-const Terminal = lazy(() =>
-  import('../../features/terminal/Terminal.tsx').then(({ Terminal }) => ({ default: Terminal })),
-);
+import card from './step/card.module.css';
+import { Frame } from './step/Frame.tsx';
+import layout from './step/frame.module.css';
+import { StepPicture } from './step/StepPicture.tsx';
+import { Terminal } from './step/Tools.tsx';
 
 interface ExamProps {
   readonly exam: Exam;
@@ -36,45 +34,41 @@ export function ExamPage({ exam, catalogue, onAgain }: ExamProps) {
   // biome-ignore lint/correctness/useExhaustiveDependencies: each of these brings a new heading.
   useEffect(() => document.querySelector('h1')?.focus({ preventScroll: true }), [shown, marks]);
   return (
-    <div className={layout.page}>
-      <ExamBar exam={exam} attempt={attempt} onAgain={onAgain} />
-      <main key={`${shown} ${marks === undefined}`} className={layout.work} data-edits="false">
-        <div className={`${layout.words} ${styles.words}`}>
-          {attempt && shown !== undefined && task ? (
-            <>
-              <TaskText exam={exam} index={shown} />
-              {marks && <Review task={task} marks={marks[shown] ?? []} catalogue={catalogue} />}
-            </>
-          ) : attempt && marks ? (
-            <Result exam={exam} attempt={attempt} marks={marks} catalogue={catalogue} />
-          ) : (
-            <Instructions exam={exam} attempt={attempt} />
-          )}
-          <Problems />
-        </div>
-      </main>
-      <section
-        className={`${layout.cluster} ${styles.cluster}`}
-        data-marked={marks !== undefined}
-        aria-label={LEARN.cluster}
-      >
-        {attempt === undefined || (endedAt !== undefined && marks === undefined) ? (
+    <Frame
+      holds={marks ? 'terminal' : 'words'}
+      header={<ExamBar exam={exam} attempt={attempt} onAgain={onAgain} />}
+      picture={
+        attempt === undefined || (endedAt !== undefined && marks === undefined) ? (
           <p className="starting" role="status">
             {attempt ? TEXT.marking : TEXT.preparing}
           </p>
         ) : (
-          <>
-            <div className={layout.dock}>
+          <div className={styles.cluster}>
+            {marks && <StepPicture isWhole />}
+            <div className={styles.terminal}>
               <Boundary>
                 <Terminal takesFocus={false} />
               </Boundary>
             </div>
-            {marks && <StepPicture isWhole />}
+          </div>
+        )
+      }
+    >
+      <div key={`${shown} ${marks === undefined}`} className={`${layout.words} ${styles.words}`}>
+        {attempt && shown !== undefined && task ? (
+          <>
+            <TaskText exam={exam} index={shown} />
+            {marks && <Review task={task} marks={marks[shown] ?? []} catalogue={catalogue} />}
           </>
+        ) : attempt && marks ? (
+          <Result exam={exam} attempt={attempt} marks={marks} catalogue={catalogue} />
+        ) : (
+          <Instructions exam={exam} attempt={attempt} />
         )}
-      </section>
-      <footer className={layout.foot}>{attempt && <Turning exam={exam} attempt={attempt} />}</footer>
-    </div>
+        <Problems />
+      </div>
+      <div className={`${card.actions} ${styles.turning}`}>{attempt && <Turning exam={exam} attempt={attempt} />}</div>
+    </Frame>
   );
 }
 
@@ -112,7 +106,7 @@ function Turning({ exam, attempt: { shown, flagged, marks } }: { readonly exam: 
           {shown === 0 ? overview : TEXT.previous}
         </Button>
       )}
-      <span className={layout.count}>
+      <span className={card.links}>
         {shown !== undefined && marks === undefined && (
           <label className={styles.flag}>
             <input

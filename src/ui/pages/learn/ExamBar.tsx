@@ -8,7 +8,7 @@ import { outcomeOf, scoreText } from './ExamTasks.tsx';
 import styles from './exam.module.css';
 import { changeAttempt, deadlineOf, endAttempt } from './exam-attempt.ts';
 import { TEXT } from './exam-text.ts';
-import { TEXT as LEARN } from './text.ts';
+import { BackToLearn } from './step/Frame.tsx';
 
 /** A screen reader is told when so many minutes are left. */
 const WARNINGS = [1, 5, 15];
@@ -25,14 +25,12 @@ interface ExamBarProps extends Pick<Attempting, 'exam'> {
 
 export function ExamBar({ exam, attempt, onAgain }: ExamBarProps) {
   return (
-    <header className={styles.bar}>
-      <a href="index.html#fix-it">
-        <Icon name="chevronLeft" size={14} /> {LEARN.learn}
-      </a>
+    <>
+      <BackToLearn section="#fix-it" />
       {attempt && <TaskNumbers exam={exam} attempt={attempt} />}
       {attempt && attempt.endedAt === undefined && <Clock exam={exam} attempt={attempt} />}
       {attempt?.marks && <Button onClick={onAgain}>{TEXT.again}</Button>}
-    </header>
+    </>
   );
 }
 
@@ -44,7 +42,7 @@ function TaskNumbers({ exam, attempt: { shown, flagged, marks } }: Attempting) {
     onClick: () => changeAttempt(session, { shown: index }),
   });
   return (
-    <nav aria-label={TEXT.tasks}>
+    <nav className={styles.numbers} aria-label={TEXT.tasks}>
       <button {...button(undefined)}>{marks ? TEXT.result : TEXT.overview}</button>
       {exam.tasks.map((task, i) => {
         const isFlagged = marks === undefined && flagged.includes(i);
@@ -84,7 +82,7 @@ function Clock({ exam, attempt }: Attempting) {
   const warning = WARNINGS.find((minutes) => seconds <= minutes * 60);
   const twoDigits = (count: number): string => String(Math.floor(count) % 60).padStart(2, '0');
   return (
-    <div>
+    <div className={styles.time}>
       <span role="timer" aria-label={TEXT.timeLeft} className={styles.clock} data-late={warning !== undefined}>
         <Icon name="clock" /> {`${Math.floor(seconds / 3600)}:${twoDigits(seconds / 60)}:${twoDigits(seconds)}`}
       </span>

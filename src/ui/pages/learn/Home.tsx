@@ -35,6 +35,11 @@ export function Home({ catalogue, onOpen }: HomeProps) {
               <b>{TEXT.review.title(due.title)}</b> <span>{TEXT.review.about}</span>
             </a>
           )}
+          {catalogue.some(({ id, commands }) => commands && lessons[id]?.isDone) && (
+            <a className="card" href="#cheat-sheet">
+              <b>{TEXT.cheatSheet.title}</b> <span>{TEXT.cheatSheet.offer}</span>
+            </a>
+          )}
         </header>
         <Course name="basics" catalogue={catalogue} lessons={lessons} />
         <Course name="advanced" catalogue={catalogue} lessons={lessons} />

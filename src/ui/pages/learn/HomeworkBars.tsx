@@ -11,46 +11,37 @@ import { call, type LessonState, lessonStore, stopDataOf, stopOf } from '../../f
 import { marksOf } from '../../features/lesson/task-steps.ts';
 import { useLesson } from '../../features/lesson/use-lesson.ts';
 import { saveFiles } from '../../features/tasks/files.ts';
-import { TEXT as TASKS } from '../../features/tasks/text.ts';
 import { Button } from '../../kit/Button.tsx';
 import { Dialog } from '../../kit/Dialog.tsx';
 import form from '../../kit/Form.module.css';
 import { useSession } from '../../session/context.ts';
-import styles from './hands-on.module.css';
-import own from './homework.module.css';
+import { usePlayback } from '../../session/selectors.ts';
+import styles from './step/frame.module.css';
+import { Progress } from './step/Progress.tsx';
+import { isYourTurn } from './step/YourTurn.tsx';
 
-export function HomeworkBar({ lesson, present }: { readonly lesson: Lesson; readonly present: number }) {
+export function HomeworkHeader({ lesson }: { readonly lesson: Lesson }) {
   const session = useSession();
   const { isPackage, keeping } = useStore(workStore(session));
   const [asking, setAsking] = useState<'step' | 'all'>();
-  const stop = lesson.stops[present];
+  const stop = useLesson(stopOf);
   const { kept, keptInLms, notKept, notReported, otherTab } = TEXT.work;
   const warning = keeping === 'other-tab' ? otherTab : keeping === 'failed' && (isPackage ? notReported : notKept);
   return (
     <>
-      <header className={`${styles.bar} ${own.bar}`}>
-        <div>
-          {!isPackage && <span>{TEXT.work.label}</span>}
-          <b>{lesson.title}</b>
-        </div>
-        <div>
-          <span>{TASKS.step(present + 1, lesson.stops.length)}</span>
-          {!warning && <small>{keeping === 'lms' ? keptInLms : kept}</small>}
-        </div>
-        <div>
-          {stop && isWorkedOn(stop) && (
-            <button type="button" onClick={() => setAsking('step')}>
-              {TEXT.work.again}
-            </button>
-          )}
-          {!isPackage && (
-            <button type="button" onClick={() => setAsking('all')}>
-              {TEXT.work.allAgain}
-            </button>
-          )}
-        </div>
-        {warning && <p role="alert">{warning}</p>}
-      </header>
+      <b>{isPackage ? lesson.title : `${TEXT.work.label}: ${lesson.title}`}</b>
+      <Progress lesson={lesson} isFixed />
+      {warning ? <p role="alert">{warning}</p> : <small>{keeping === 'lms' ? keptInLms : kept}</small>}
+      {stop && isWorkedOn(stop) && (
+        <button type="button" className={styles.link} onClick={() => setAsking('step')}>
+          {TEXT.work.again}
+        </button>
+      )}
+      {!isPackage && (
+        <button type="button" className={styles.link} onClick={() => setAsking('all')}>
+          {TEXT.work.allAgain}
+        </button>
+      )}
       {asking === 'step' && (
         <Confirmation
           title={TEXT.work.stepAgainTitle}
@@ -82,9 +73,11 @@ function openCount(state: LessonState): number {
     .length;
 }
 
-export function HomeworkFoot({ isSet }: { readonly isSet: boolean }) {
+export function HomeworkButtons() {
   const session = useSession();
   const state = useLesson((all) => all);
+  const isSet = state.preparing === undefined && state.visits[state.index] !== undefined;
+  const isStopped = usePlayback(({ playing }) => !playing) && isSet && !state.isBusy && isAtWork(state);
   const isPackage = useStore(workStore(session), (work) => work.isPackage);
   const [dialog, setDialog] = useState<'leave' | 'blocked' | 'end'>();
   const close = (): void => setDialog(undefined);
@@ -101,7 +94,15 @@ export function HomeworkFoot({ isSet }: { readonly isSet: boolean }) {
     else setDialog('blocked');
   };
   return (
-    <footer className={styles.foot}>
+    <>
+      {isStopped && (
+        <>
+          <small>{TEXT.work.paused}</small>
+          <Button icon="play" onClick={() => session.source.play()}>
+            {TEXT.work.play}
+          </Button>
+        </>
+      )}
       <Button
         look={isLast && mayLeave ? 'primary' : 'outlined'}
         data-focus={isLast && mayLeave ? '' : undefined}
@@ -109,8 +110,7 @@ export function HomeworkFoot({ isSet }: { readonly isSet: boolean }) {
       >
         {isPackage ? TEXT.work.finish : TEXT.work.handIn}
       </Button>
-      <span className={styles.count} />
-      {isSet && !mayLeave && <Onward onFinish={close} />}
+      {isSet && !mayLeave && !isYourTurn(state) && <Onward onFinish={close} />}
       {mayLeave && !isLast && (
         <Button
           look={isAtWork(state) && open > 0 ? 'outlined' : 'primary'}
@@ -131,7 +131,7 @@ export function HomeworkFoot({ isSet }: { readonly isSet: boolean }) {
         </Confirmation>
       )}
       {dialog === 'end' && (isPackage ? <ScoreDialog onClose={close} /> : <HandInDialog onClose={close} />)}
-    </footer>
+    </>
   );
 }
 

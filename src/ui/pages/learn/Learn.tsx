@@ -3,6 +3,7 @@ import type { Lesson } from '../../../model/lessons/lesson.ts';
 import { toPayload } from '../../../worker/payload.ts';
 import { namesLesson } from '../../features/lesson/recognise.ts';
 import { Boundary } from '../../kit/failures/Boundary.tsx';
+import { CheatSheet } from './CheatSheet.tsx';
 import { Cover } from './Cover.tsx';
 import type { PageData } from './catalogue.ts';
 import { Home } from './Home.tsx';
@@ -75,6 +76,7 @@ export function Learn({ data }: { readonly data: PageData }) {
         <Review id={id} lesson={lesson} />
       </Boundary>
     );
+  if (!lesson && hash === '#cheat-sheet') return <CheatSheet catalogue={data.catalogue} />;
   if (!isPlayed)
     return lesson ? <Cover data={data} lesson={lesson} /> : <Home catalogue={data.catalogue} onOpen={open} />;
   return (

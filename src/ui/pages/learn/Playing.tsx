@@ -16,17 +16,16 @@ import { createSession } from '../../session/create-session.ts';
 import { usePlayback } from '../../session/selectors.ts';
 import type { Session } from '../../session/session.ts';
 import { loadPicture } from '../../stage/Diagram.tsx';
-import { Challenge } from './Challenge.tsx';
-import { Chapter } from './Chapter.tsx';
-import type { PageData } from './catalogue.ts';
-import { End, missedOf } from './End.tsx';
-import { HandsOn } from './HandsOn.tsx';
+import { type PageData, standingOf } from './catalogue.ts';
+import { End, missedOf, NextLesson } from './End.tsx';
 import { note, progress, progressIdOf, schedule } from './progress.ts';
 import { resume } from './resume.ts';
 import { Sheet } from './Sheet.tsx';
 import { Spoken } from './Spoken.tsx';
+import { BackToLearn } from './step/Frame.tsx';
+import { Progress } from './step/Progress.tsx';
+import { Step } from './step/Step.tsx';
 import { TEXT } from './text.ts';
-import { isByHand } from './YourTurn.tsx';
 
 const ExamPage = lazy(() => import('./Exam.tsx').then(({ ExamPage }) => ({ default: ExamPage })));
 
@@ -57,12 +56,7 @@ export function Playing(props: PlayingProps) {
 function PlayedLesson({ data, source }: PlayingProps) {
   const session = useSession();
   const lesson = useLesson((state) => state.lesson);
-  const { goal, exam } = useLesson(stopOf) ?? {};
-  // Controls, and actions that the reader starts by hand, have their place in a chapter's layout.
-  const isLikeChapter = useLesson((state) => {
-    const stop = stopOf(state, state.preparing);
-    return stop?.control !== undefined || isByHand(stop);
-  });
+  const exam = useLesson(stopOf)?.exam;
   const hasProblems = useLesson(({ problems }) => problems.length > 0);
   const failure = usePlayback(({ missing, stopped }) => missing ?? stopped);
   const [isOver, setIsOver] = useState(false);
@@ -103,25 +97,33 @@ function PlayedLesson({ data, source }: PlayingProps) {
   const again = (): void => void start(session, source, data.id);
   const afresh = (): void => void start(session, source, data.id, lessonStore(session).getState().index);
   return (
-    <div data-part={lesson.parts?.[0]}>
+    <>
       {isOver ? (
         <End data={data} lesson={lesson} />
       ) : exam ? (
         <Boundary fallback={<p className="starting">{TEXT.starting}</p>}>
           <ExamPage exam={exam} catalogue={data.catalogue} onAgain={again} />
         </Boundary>
-      ) : goal ? (
-        <Challenge data={data} goal={goal} onAgain={again} />
-      ) : isHandsOn(lesson) && !isLikeChapter ? (
-        <HandsOn lesson={lesson} onFinish={finish} onAfresh={afresh} />
       ) : (
-        <Chapter lesson={lesson} onFinish={finish} />
+        <Step
+          lesson={lesson}
+          header={
+            <>
+              <BackToLearn section={lesson.topic && '#fix-it'} />
+              <b>{lesson.stops.length > 1 ? lesson.title : (standingOf(data).place ?? lesson.title)}</b>
+              <Progress lesson={lesson} />
+            </>
+          }
+          afterGoal={<NextLesson data={data} />}
+          onFinish={finish}
+          onAfresh={afresh}
+        />
       )}
       {exam === undefined && <Spoken isOver={isOver} />}
       <Boundary isFloating>
         <Explanation />
       </Boundary>
-    </div>
+    </>
   );
 }
 

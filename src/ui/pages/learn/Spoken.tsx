@@ -1,14 +1,14 @@
 import { beatText } from '../../../words/index.ts';
 import { verdictOf } from '../../features/lesson/Asking.tsx';
 import { onwardLabel } from '../../features/lesson/Onward.tsx';
-import { evidenceOf, type LessonState, stopOf } from '../../features/lesson/store.ts';
+import { evidenceOf, isAsking, type LessonState, stopOf } from '../../features/lesson/store.ts';
 import { marksOf } from '../../features/lesson/task-steps.ts';
 import { TEXT as LESSON } from '../../features/lesson/text.ts';
 import { useLesson } from '../../features/lesson/use-lesson.ts';
 import { TEXT as TASKS } from '../../features/tasks/text.ts';
 import { durationText } from '../../kit/time.ts';
+import { isYourTurn, requestOf } from './step/YourTurn.tsx';
 import { TEXT } from './text.ts';
-import { isYourTurn, requestOf } from './YourTurn.tsx';
 
 /** The sentence of the beat that the lesson tells just now. */
 export function beatSentence({ beat }: LessonState): string {
@@ -35,18 +35,21 @@ function piecesOf(state: LessonState): readonly (string | undefined | false)[] {
   if (stop === undefined || visits[index] === undefined || state.preparing !== undefined) return [];
   if (phase === 'playing') return [beatSentence(state)];
   const { name, intro, question, control, goal, say } = stop;
-  if (stop.tasks !== undefined) {
+  if (stop.tasks !== undefined && !isAsking(state)) {
     const marks = marksOf(state);
     const open = marks.findIndex(({ isDone }) => !isDone);
     const task = stop.tasks[open];
     const count = TASKS.count(marks.filter(({ isDone }) => isDone).length, stop.tasks.length);
-    return [`${count}.`, phase === 'reached' ? say : (task?.hints?.[marks[open]?.hint ?? -1]?.text ?? task?.text)];
+    const { hint = -1, mistake } = marks[open] ?? {};
+    if (phase === 'reached') return [`${count}.`, ...(question ? verdictOf(question, answers[index]) : []), say];
+    return [`${count}.`, task?.hints?.[hint]?.text ?? (mistake && TASKS.mistakes[mistake]) ?? task?.text];
   }
-  const label = onwardLabel(state);
+  const label = isAsking(state) ? undefined : onwardLabel(state);
   const press = label && LESSON.spoken.press(label);
   const opening = [
     LESSON.place(index + 1, lesson?.stops.length ?? 0, name).replace(/[^?]$/, '$&.'),
     intro,
+    stop.docker,
     control && LESSON.spoken.control(control.label),
     goal?.text,
   ];

@@ -7,6 +7,8 @@ export interface Listing
   extends Pick<Lesson, 'title' | 'tagline' | 'description' | 'minutes' | 'parts' | 'topic' | 'difficulty' | 'domains'> {
   readonly id: string;
   readonly shelf: LessonGroup;
+  /** Only the home page has them, for the cheat sheet. */
+  readonly commands?: Lesson['commands'];
 }
 
 export type Catalogue = readonly Listing[];

@@ -1,6 +1,7 @@
 import type { Lesson } from '../../../model/lessons/lesson.ts';
 import { openLesson } from '../../features/lesson/runner.ts';
 import { lessonNamed } from '../../features/lesson/source.ts';
+import { isPlaceIn } from '../../features/lesson/store.ts';
 import { workToResume } from '../../features/runs/kept.ts';
 import { readMoment } from '../../features/runs/read.ts';
 import { markOwnFrom } from '../../session/authorship.ts';
@@ -23,6 +24,7 @@ export async function resume(session: Session, asked?: Asked): Promise<boolean> 
     const { text, place, id = asked?.id } = sight.lesson ?? {};
     const source = text ?? asked?.lesson ?? (await lessonNamed(id ?? ''));
     if (source === undefined || place === undefined || (asked && asked.index !== place.index)) return false;
+    if (!isPlaceIn(place, source)) return false;
     if (!(await loadRun(session, run))) return false;
     if (kept.isOwn) markOwnFrom(session, session.mirror.run);
     return await openLesson(session, source, { id, place, saysOnStage: false });

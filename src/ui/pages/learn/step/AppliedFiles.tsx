@@ -1,5 +1,5 @@
-import type { Files, Stop } from '../../../model/lessons/lesson.ts';
-import styles from './playing.module.css';
+import type { Files, Stop } from '../../../../model/lessons/lesson.ts';
+import styles from './tools.module.css';
 
 /** The files that a stop is about to apply, so that the reader knows what is asked for. */
 export function AppliedFiles({ stop, files = {} }: { readonly stop: Stop; readonly files: Files | undefined }) {

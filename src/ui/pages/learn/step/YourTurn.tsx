@@ -1,19 +1,22 @@
 /** The reader starts a stop's actions by hand: with a button in the picture, or by typing its command. */
 import { type FormEvent, useState } from 'react';
-import type { Stop } from '../../../model/lessons/lesson.ts';
-import { centre, type Point, pathOf, pointAt } from '../../../scene/geometry.ts';
-import type { Scene } from '../../../scene/scene.ts';
-import { longestPiece } from '../../../scene/wires.ts';
-import { Prose } from '../../features/lesson/Prose.tsx';
-import { next } from '../../features/lesson/runner.ts';
-import { type LessonState, stopOf } from '../../features/lesson/store.ts';
-import { TEXT } from '../../features/lesson/text.ts';
-import { Button } from '../../kit/Button.tsx';
-import { Icon, type IconName } from '../../kit/icons.tsx';
-import { useSession } from '../../session/context.ts';
+import type { Stop } from '../../../../model/lessons/lesson.ts';
+import { centre, type Point, pathOf, pointAt } from '../../../../scene/geometry.ts';
+import type { Scene } from '../../../../scene/scene.ts';
+import { longestPiece } from '../../../../scene/wires.ts';
+import { Prose } from '../../../features/lesson/Prose.tsx';
+import { next } from '../../../features/lesson/runner.ts';
+import { type LessonState, stopOf } from '../../../features/lesson/store.ts';
+import { TEXT } from '../../../features/lesson/text.ts';
+import { Button } from '../../../kit/Button.tsx';
+import { Icon, type IconName } from '../../../kit/icons.tsx';
+import { useSession } from '../../../session/context.ts';
 import styles from './your-turn.module.css';
 
-export const isByHand = (stop: Stop | undefined): boolean => stop?.typed === true || stop?.buttonAt !== undefined;
+const isByHand = (stop: Stop | undefined): boolean => stop?.typed === true || stop?.buttonAt !== undefined;
+
+/** Whether an answer starts nothing, because the reader does the rest. */
+export const waitsForReader = (stop: Stop): boolean => isByHand(stop) || stop.tasks !== undefined;
 
 /** Whether the present stop waits for the reader to start it by hand. */
 export function isYourTurn(state: LessonState): boolean {

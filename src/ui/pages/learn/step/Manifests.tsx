@@ -1,13 +1,13 @@
 import { useState } from 'react';
-import { splitKey } from '../../../model/keys.ts';
-import { kindsWhere } from '../../../model/kinds.ts';
-import { Yaml } from '../../features/inspector/YamlView.tsx';
-import { Button } from '../../kit/Button.tsx';
-import { useSession } from '../../session/context.ts';
-import { useNow } from '../../session/selectors.ts';
+import { splitKey } from '../../../../model/keys.ts';
+import { kindsWhere } from '../../../../model/kinds.ts';
+import { Yaml } from '../../../features/inspector/YamlView.tsx';
+import { Button } from '../../../kit/Button.tsx';
+import { useSession } from '../../../session/context.ts';
+import { useNow } from '../../../session/selectors.ts';
+import { TEXT } from '../text.ts';
 import { commandFor } from './commands.ts';
-import styles from './playing.module.css';
-import { TEXT } from './text.ts';
+import styles from './tools.module.css';
 
 const KINDS = [
   ...kindsWhere(({ hasRollouts }) => hasRollouts),

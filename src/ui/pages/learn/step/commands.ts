@@ -1,4 +1,4 @@
-import { splitKey } from '../../../model/keys.ts';
+import { splitKey } from '../../../../model/keys.ts';
 
 /** The line that does something with an object. */
 export function commandFor(verb: 'describe' | 'edit', key: string): string {

@@ -1,0 +1,34 @@
+import { Compartment, StateEffect, type Text } from '@codemirror/state';
+import { Decoration, EditorView } from '@codemirror/view';
+
+const marking = new Compartment();
+const MARKED = Decoration.line({ class: 'marked' });
+const LOOK = EditorView.theme({
+  '.cm-line.marked': {
+    backgroundColor: 'color-mix(in srgb, var(--evidence) 16%, transparent)',
+    boxShadow: 'inset 3px 0 0 var(--evidence)',
+  },
+});
+
+const startsOf = (doc: Text, text: string): number[] =>
+  Array.from({ length: doc.lines }, (_, i) => doc.line(i + 1)).flatMap((line) =>
+    line.text.includes(text) ? line.from : [],
+  );
+
+/** Highlights the lines that have a text, in the place of those before, and scrolls to the first. */
+export function markLines(view: EditorView, text: string | undefined): undefined {
+  if (marking.get(view.state) === undefined) view.dispatch({ effects: StateEffect.appendConfig.of(marking.of([])) });
+  if (text === undefined) return void view.dispatch({ effects: marking.reconfigure([]) });
+  const lines = EditorView.decorations.compute(['doc'], ({ doc }) =>
+    Decoration.set(startsOf(doc, text).map((at) => MARKED.range(at))),
+  );
+  view.dispatch({ effects: marking.reconfigure([LOOK, lines]) });
+  const [first] = startsOf(view.state.doc, text);
+  if (first === undefined || view.hasFocus) return;
+  view.dispatch({ selection: { anchor: view.state.doc.lineAt(first).to } });
+  // CodeMirror's own scrolling would move the page around the editor too.
+  view.requestMeasure({
+    read: () => view.lineBlockAt(Math.min(first, view.state.doc.length)).top - view.scrollDOM.clientHeight / 3,
+    write: (top) => view.scrollDOM.scrollTo({ top }),
+  });
+}

@@ -1,0 +1,22 @@
+import type { Command } from '../../../model/lessons/lesson.ts';
+import { Prose } from '../../features/lesson/Prose.tsx';
+
+export function Commands({ title, commands }: { readonly title: string; readonly commands: readonly Command[] }) {
+  return (
+    <section className="commands">
+      <h2>{title}</h2>
+      <dl>
+        {commands.map(({ run, text }) => (
+          <div key={run}>
+            <dt>
+              <Prose text={text} />
+            </dt>
+            <dd>
+              <code>{run}</code>
+            </dd>
+          </div>
+        ))}
+      </dl>
+    </section>
+  );
+}

@@ -1,0 +1,36 @@
+import type { ReactNode } from 'react';
+import { previous } from '../../../features/lesson/runner.ts';
+import { useLesson } from '../../../features/lesson/use-lesson.ts';
+import { TEXT } from '../../../features/tasks/text.ts';
+import { useSession } from '../../../session/context.ts';
+import type { Leading } from './Card.tsx';
+import styles from './card.module.css';
+
+interface ActionsProps extends Pick<Leading, 'homework'> {
+  /** Quiet ways aside, such as a hint. */
+  readonly links?: ReactNode;
+  /** The button of the step itself, which homework has too. */
+  readonly own?: ReactNode;
+  /** What leads on. */
+  readonly children?: ReactNode;
+}
+
+/** The last row of the card. */
+export function Actions({ homework, links, own, children }: ActionsProps) {
+  const session = useSession();
+  const isFirst = useLesson(({ index }) => index === 0);
+  return (
+    <div className={styles.actions}>
+      <div className={styles.links}>
+        {!homework && !isFirst && (
+          <button type="button" onClick={() => void previous(session)}>
+            {TEXT.back}
+          </button>
+        )}
+        {!homework && links}
+      </div>
+      {own}
+      {homework?.buttons ?? children}
+    </div>
+  );
+}

@@ -1,0 +1,74 @@
+/** What the step asks, what came of it, and the way on. They stand together, and nothing else on the page narrates. */
+import type { ReactNode } from 'react';
+import { useStore } from 'zustand';
+import type { Stop } from '../../../../model/lessons/lesson.ts';
+import { Onward } from '../../../features/lesson/Onward.tsx';
+import { Question } from '../../../features/lesson/Question.tsx';
+import { Said } from '../../../features/lesson/Said.tsx';
+import { isAsking, playsWithoutBeats } from '../../../features/lesson/store.ts';
+import { openTaskOf } from '../../../features/lesson/task-steps.ts';
+import { TEXT as LESSON } from '../../../features/lesson/text.ts';
+import { useLesson } from '../../../features/lesson/use-lesson.ts';
+import { Example } from '../../../features/tasks/Example.tsx';
+import { useSession } from '../../../session/context.ts';
+import { beatSentence } from '../Spoken.tsx';
+import { Actions } from './Actions.tsx';
+import styles from './card.module.css';
+import { GoalCard } from './GoalCard.tsx';
+import { TaskCard } from './TaskCard.tsx';
+import type { ToolChoice } from './use-tools.ts';
+import { isYourTurn, waitsForReader, YourTurn } from './YourTurn.tsx';
+
+/** How the reader gets on from a step. */
+export interface Leading {
+  onFinish?(): void;
+  /** The links that follow a challenge. */
+  readonly afterGoal?: ReactNode;
+  /** Homework leads one way with buttons of its own, lists all tasks at once, and keeps its conclusions for later. */
+  readonly homework?: { readonly buttons: ReactNode; readonly ending: string | undefined };
+}
+
+export interface CardProps extends Leading {
+  readonly stop: Stop;
+  readonly tools: ToolChoice;
+}
+
+export function Card({ isSet, ...props }: CardProps & { readonly isSet: boolean }) {
+  const { stop, homework } = props;
+  const isOpen = useLesson(isAsking);
+  const task = useLesson(openTaskOf);
+  return (
+    <section className={styles.card} aria-label={stop.name}>
+      {!isSet ? (
+        <Actions homework={homework} />
+      ) : stop.goal ? (
+        <GoalCard goal={stop.goal} {...props} />
+      ) : stop.tasks && !isOpen ? (
+        <TaskCard key={task} tasks={stop.tasks} {...props} />
+      ) : (
+        <WatchCard {...props} />
+      )}
+    </section>
+  );
+}
+
+/** A step that the lesson plays, after a prediction if it asks for one. */
+function WatchCard({ stop, homework, onFinish = () => {} }: CardProps) {
+  const session = useSession();
+  const state = useLesson((all) => all);
+  const isMoving = useStore(session.story, ({ told }) => told?.isShown === false) || playsWithoutBeats(state);
+  const { phase } = state;
+  const isTurn = isYourTurn(state);
+  return (
+    <>
+      {!isAsking(state) && <Said className={styles.asked} text={stop.question?.ask} />}
+      <Question isHeld={waitsForReader(stop)} />
+      {phase === 'before' && <Example text={stop.example} />}
+      {isTurn && <YourTurn stop={stop} />}
+      {phase === 'before' && stop.control && !stop.question && <p>{LESSON.tryFirst}</p>}
+      {phase === 'playing' && <Said className={styles.beat} text={isMoving ? LESSON.watch : beatSentence(state)} />}
+      {phase === 'reached' && <Said className={styles.say} text={stop.say ?? homework?.ending} />}
+      <Actions homework={homework}>{!isTurn && !isAsking(state) && <Onward onFinish={onFinish} />}</Actions>
+    </>
+  );
+}

@@ -1,0 +1,33 @@
+/** The layout of everything that Learn plays: a slim header, a column to read and work in, and the picture. */
+import type { ReactNode } from 'react';
+import { Icon } from '../../../kit/icons.tsx';
+import { TEXT } from '../text.ts';
+import styles from './frame.module.css';
+
+interface FrameProps {
+  readonly header: ReactNode;
+  readonly picture: ReactNode;
+  /** The widest thing in the column. A terminal needs more room than a file, and a file more than sentences. */
+  readonly holds: 'words' | 'file' | 'terminal';
+  readonly children: ReactNode;
+}
+
+export function Frame({ header, picture, holds, children }: FrameProps) {
+  return (
+    <div className={styles.frame} data-holds={holds}>
+      <header className={styles.header}>{header}</header>
+      <main className={styles.column}>{children}</main>
+      <section className={styles.side} aria-label={TEXT.cluster}>
+        {picture}
+      </section>
+    </div>
+  );
+}
+
+export function BackToLearn({ section = '' }: { readonly section?: string }) {
+  return (
+    <a className={styles.back} href={`index.html${section}`}>
+      <Icon name="chevronLeft" size={14} /> <span>{TEXT.learn}</span>
+    </a>
+  );
+}

@@ -1,0 +1,42 @@
+import type { Lesson } from '../../../../model/lessons/lesson.ts';
+import { goTo } from '../../../features/lesson/runner.ts';
+import { TEXT as LESSON } from '../../../features/lesson/text.ts';
+import { useLesson } from '../../../features/lesson/use-lesson.ts';
+import { useSession } from '../../../session/context.ts';
+import { TEXT } from '../text.ts';
+import styles from './frame.module.css';
+
+/** A segment for each step, filled as far as the step is done. `isFixed`: the reader cannot jump between steps. */
+export function Progress({ lesson: { stops }, isFixed }: { readonly lesson: Lesson; readonly isFixed?: boolean }) {
+  const session = useSession();
+  const { visits, index, preparing, phase } = useLesson((state) => state);
+  const present = preparing ?? index;
+  const shareOf = (i: number): number => {
+    if (i !== present) return Number(i < present);
+    const marks = visits[i]?.marks ?? [];
+    if (preparing === undefined && phase === 'reached') return 1;
+    return marks.filter(({ isDone }) => isDone).length / Math.max(1, marks.length);
+  };
+  if (stops.length < 2) return null;
+  return (
+    <nav className={styles.progress} aria-label={TEXT.steps}>
+      {stops.map(({ name }, i) => {
+        const label = LESSON.place(i + 1, stops.length, name);
+        return (
+          <button
+            key={label}
+            type="button"
+            title={label}
+            aria-label={label}
+            aria-current={i === present ? 'step' : undefined}
+            disabled={isFixed}
+            onClick={() => void goTo(session, i)}
+          >
+            <i style={{ backgroundSize: `${100 * shareOf(i)}% 100%` }} />
+          </button>
+        );
+      })}
+      <span>{`${present + 1} / ${stops.length}`}</span>
+    </nav>
+  );
+}

@@ -1,0 +1,106 @@
+import { type ReactNode, useEffect, useState } from 'react';
+import { isWorkedOn } from '../../../../model/lessons/homework.ts';
+import type { Lesson, Stop } from '../../../../model/lessons/lesson.ts';
+import { Control } from '../../../features/experiment/Control.tsx';
+import { Problems } from '../../../features/lesson/Problems.tsx';
+import { Prose } from '../../../features/lesson/Prose.tsx';
+import { Paragraphs } from '../../../features/lesson/Said.tsx';
+import { isAsking, stopOf } from '../../../features/lesson/store.ts';
+import { openTaskOf } from '../../../features/lesson/task-steps.ts';
+import { TEXT as LESSON } from '../../../features/lesson/text.ts';
+import { useLesson } from '../../../features/lesson/use-lesson.ts';
+import { TEXT as TASKS } from '../../../features/tasks/text.ts';
+import { useMarking } from '../../../features/tasks/use-marking.ts';
+import { Button } from '../../../kit/Button.tsx';
+import { Boundary } from '../../../kit/failures/Boundary.tsx';
+import { Icon } from '../../../kit/icons.tsx';
+import { useSession } from '../../../session/context.ts';
+import { TEXT } from '../text.ts';
+import { Card, type Leading } from './Card.tsx';
+import { Frame } from './Frame.tsx';
+import styles from './frame.module.css';
+import { listenToKeys, useStepFocus } from './keys.ts';
+import { Record } from './Record.tsx';
+import { StepPicture } from './StepPicture.tsx';
+import { Tools } from './Tools.tsx';
+import { useTools } from './use-tools.ts';
+import { isYourTurn } from './YourTurn.tsx';
+
+interface StepProps extends Leading {
+  readonly lesson: Lesson;
+  /** All of the header but the switch to the whole cluster. */
+  readonly header: ReactNode;
+  /** Plays the lesson up to the present step in a new cluster. */
+  onAfresh?(): void;
+}
+
+/** The present step of a lesson, a chapter, a path, a challenge or homework. */
+export function Step({ lesson, header, onAfresh, ...leading }: StepProps) {
+  const session = useSession();
+  const state = useLesson((all) => all);
+  const index = state.preparing ?? state.index;
+  const isSet = state.preparing === undefined && state.visits[index] !== undefined;
+  const stop = stopOf(state, index) as Stop;
+  const isAtWork = isSet && isWorkedOn(stop) && !isAsking(state);
+  const tools = useTools(stop, index);
+  /** The step in which the reader has asked for the whole cluster. */
+  const [wholeAt, setWholeAt] = useState<number>();
+  const isWhole = wholeAt === index;
+  const { onFinish } = leading;
+  useMarking();
+  useEffect(() => listenToKeys(session, onFinish), [session, onFinish]);
+  useStepFocus(isSet ? `${index} ${state.phase} ${isYourTurn(state)} ${openTaskOf(state)}` : '', isAtWork && index);
+  const hasControl = isSet && stop.control !== undefined && !isWhole;
+  return (
+    <Frame
+      holds={!isWorkedOn(stop) ? 'words' : stop.edit === undefined ? 'terminal' : 'file'}
+      header={
+        <>
+          {header}
+          <button type="button" className={styles.whole} onClick={() => setWholeAt(isWhole ? undefined : index)}>
+            <Icon name={isWhole ? 'close' : 'map'} /> <span>{isWhole ? TASKS.own : TASKS.whole}</span>
+          </button>
+        </>
+      }
+      picture={
+        hasControl ? (
+          <div className={styles.control}>
+            <Boundary resetKey={index}>
+              <Control />
+            </Boundary>
+          </div>
+        ) : isSet ? (
+          <StepPicture
+            isWhole={isWhole}
+            isEarlier={tools.tab === 'cause'}
+            offersFreePlay={leading.homework === undefined}
+          />
+        ) : (
+          state.isBusy && <p className="starting">{state.visits.length > 0 ? LESSON.preparing : TEXT.starting}</p>
+        )
+      }
+    >
+      <div key={`words ${index}`} className={styles.words} ref={toTop}>
+        <h1 tabIndex={-1}>{stop.name}</h1>
+        {isSet && <Paragraphs text={stop.intro} />}
+        {isSet && stop.docker && (
+          <p className={styles.docker}>
+            <b>Docker</b> <Prose text={stop.docker} />
+          </p>
+        )}
+        <Problems />
+        {state.problems.length > 0 && onAfresh && <Button onClick={onAfresh}>{TASKS.fresh}</Button>}
+      </div>
+      {(isSet || leading.homework) && (
+        <Card key={`card ${index}`} stop={stop} isSet={isSet} tools={tools} {...leading} />
+      )}
+      {isAtWork ? (
+        <Tools key={index} stop={stop} tools={tools} onAgain={stop.goal && !leading.homework ? onAfresh : undefined} />
+      ) : (
+        isSet && <Record stop={stop} files={lesson.files} />
+      )}
+    </Frame>
+  );
+}
+
+const toTop = (words: HTMLElement | null): void => words?.parentElement?.scrollTo(0, 0);

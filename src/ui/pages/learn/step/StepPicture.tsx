@@ -1,0 +1,126 @@
+import { useEffect } from 'react';
+import { isWorkedOn } from '../../../../model/lessons/homework.ts';
+import { objectsAt, shownAt } from '../../../../model/lessons/lesson.ts';
+import { isHandsOn } from '../../../../model/lessons/tasks.ts';
+import { FIRST_VIEW } from '../../../../model/view-addresses.ts';
+import { ClusterDiagram } from '../../../features/diagram/ClusterDiagram.tsx';
+import { showOwnView, viewOf } from '../../../features/lesson/runner.ts';
+import { isAsking, lessonStore, stopOf } from '../../../features/lesson/store.ts';
+import { TEXT as LESSON } from '../../../features/lesson/text.ts';
+import { useLesson } from '../../../features/lesson/use-lesson.ts';
+import { fragmentOf, takeMoment } from '../../../features/runs/moment.ts';
+import { withOnly } from '../../../features/tasks/only-objects.ts';
+import { TEXT } from '../../../features/tasks/text.ts';
+import { Button } from '../../../kit/Button.tsx';
+import { Boundary } from '../../../kit/failures/Boundary.tsx';
+import { Icon } from '../../../kit/icons.tsx';
+import { useSession } from '../../../session/context.ts';
+import { useView } from '../../../session/selectors.ts';
+import type { Session } from '../../../session/session.ts';
+import { openView } from '../../../session/view.ts';
+import styles from './picture.module.css';
+import { ButtonInPicture, isYourTurn } from './YourTurn.tsx';
+
+const VIEWS = { machines: 'machines', apps: 'apps', labels: 'idea/labels' } as const;
+
+interface StepPictureProps {
+  /** Nothing is left out, and the reader chooses the view. */
+  readonly isWhole: boolean;
+  /** It shows a challenge's cluster as it was while it was broken. */
+  readonly isEarlier?: boolean;
+  readonly offersFreePlay?: boolean;
+}
+
+/** The picture of the present step, with the controls that the step allows. */
+export function StepPicture({ isWhole, isEarlier = false, offersFreePlay }: StepPictureProps) {
+  const address = useView((state) => state.address);
+  const own = useLesson(viewOf) ?? FIRST_VIEW;
+  const turn = useLesson((state) => (isYourTurn(state) ? stopOf(state) : undefined));
+  useGuidance(isWhole || isEarlier);
+  useWhole(isWhole);
+  return (
+    <div className={styles.picture} data-idea={address.startsWith('idea/')}>
+      {isWhole && <Views offersFreePlay={offersFreePlay} />}
+      {isEarlier && (
+        <b className={styles.earlier}>
+          <Icon name="history" size={14} /> {LESSON.cause.broken}
+        </b>
+      )}
+      <div className={styles.stage}>
+        <Boundary resetKey={own}>
+          <ClusterDiagram
+            isEmbedded
+            hasWords={false}
+            hasBreadcrumb={address !== own && !isEarlier && !address.startsWith('idea/')}
+            renderOver={(scene) => turn?.buttonAt && <ButtonInPicture stop={turn} scene={scene} />}
+          />
+        </Boundary>
+      </div>
+    </div>
+  );
+}
+
+/** Tells the stage which objects and controls the step has. `isAside`: the reader is looking at something else. */
+function useGuidance(isAside: boolean): void {
+  const { view } = useSession();
+  const stop = useLesson(stopOf);
+  const isSilent = useLesson(isAsking);
+  const objects = useLesson(({ lesson, index }) => lesson && objectsAt(lesson, index));
+  const hasTasks = useLesson(({ lesson }) => lesson !== undefined && isHandsOn(lesson));
+  useEffect(() => {
+    const allowed = stop && isWorkedOn(stop) && !isSilent && !isAside && stop.touch;
+    const touch = allowed === true ? ['*'] : allowed || [];
+    const isNarrowed = !isAside && (objects !== undefined || (hasTasks && stop?.goal === undefined));
+    view.setState({
+      guided: { touch, hasNote: stop?.nudge === true, isSilent },
+      narrow: isNarrowed ? (state) => withOnly(state, objects) : undefined,
+    });
+    return () => view.setState({ guided: undefined, narrow: undefined });
+  }, [view, stop, isSilent, isAside, objects, hasTasks]);
+}
+
+/** Shows all parts of the cluster for as long as `isWhole` lasts, also when the lesson directs the stage anew. */
+function useWhole(isWhole: boolean): void {
+  const session = useSession();
+  useEffect(() => {
+    if (!isWhole) return;
+    const { direction } = session;
+    const showAll = (): void => direction.getState().only && direction.setState({ only: undefined });
+    const stop = direction.subscribe(showAll);
+    showAll();
+    openView(session, FIRST_VIEW);
+    return () => {
+      stop();
+      const { lesson, index } = lessonStore(session).getState();
+      direction.setState({ only: lesson && shownAt(lesson, index) });
+      showOwnView(session);
+    };
+  }, [session, isWhole]);
+}
+
+function Views({ offersFreePlay }: Pick<StepPictureProps, 'offersFreePlay'>) {
+  const session = useSession();
+  const address = useView((state) => state.address);
+  return (
+    <div className={styles.views}>
+      <fieldset aria-label={TEXT.views.label}>
+        {Object.entries(VIEWS).map(([name, view]) => (
+          <button key={name} type="button" aria-pressed={view === address} onClick={() => openView(session, view)}>
+            {TEXT.views[name as keyof typeof VIEWS]}
+          </button>
+        ))}
+      </fieldset>
+      {offersFreePlay && (
+        <Button look="plain" onClick={() => void openInFreePlay(session)}>
+          {TEXT.freePlay}
+        </Button>
+      )}
+    </div>
+  );
+}
+
+/** The cluster goes along, with its files and its terminal. The lesson stays here, for the Back button. */
+async function openInFreePlay(session: Session): Promise<void> {
+  const moment = await takeMoment(session);
+  location.assign(`../index.html${await fragmentOf({ ...moment, sight: { view: moment.sight.view } })}`);
+}

@@ -1,0 +1,125 @@
+import type { Task } from '../../../../model/lessons/lesson.ts';
+import { Onward } from '../../../features/lesson/Onward.tsx';
+import { Prose } from '../../../features/lesson/Prose.tsx';
+import { Question } from '../../../features/lesson/Question.tsx';
+import { next, solveTask } from '../../../features/lesson/runner.ts';
+import { Said } from '../../../features/lesson/Said.tsx';
+import { marksOf, openTaskOf } from '../../../features/lesson/task-steps.ts';
+import { TEXT as LESSON } from '../../../features/lesson/text.ts';
+import { useLesson } from '../../../features/lesson/use-lesson.ts';
+import { Example } from '../../../features/tasks/Example.tsx';
+import { TaskList, useHints } from '../../../features/tasks/TaskList.tsx';
+import { TEXT } from '../../../features/tasks/text.ts';
+import { runInTerminal } from '../../../features/terminal/run.ts';
+import { Button } from '../../../kit/Button.tsx';
+import { Icon } from '../../../kit/icons.tsx';
+import { useSession } from '../../../session/context.ts';
+import { Actions } from './Actions.tsx';
+import type { CardProps } from './Card.tsx';
+import styles from './card.module.css';
+import { Feedback } from './Feedback.tsx';
+
+const NO_TASK: Task = { text: '', until: [], solution: [] };
+
+/** One task at a time, and the step's conclusion once all are done. */
+export function TaskCard({
+  stop,
+  tasks,
+  tools,
+  homework,
+  onFinish = () => {},
+}: CardProps & { tasks: readonly Task[] }) {
+  const session = useSession();
+  const marks = useLesson(marksOf);
+  const index = useLesson(openTaskOf);
+  const isBusy = useLesson((state) => state.isBusy);
+  const task = tasks[index];
+  const hints = useHints(task ?? NO_TASK);
+  const { request, question } = stop;
+  const { wantedFile } = tools;
+  return (
+    <>
+      {homework ? (
+        <TaskList tasks={tasks} marks={marks} />
+      ) : (
+        task && (
+          <div className={styles.task}>
+            <h2 tabIndex={-1}>
+              <Prose text={task.text} />
+            </h2>
+            {tasks.length > 1 && <Ticks tasks={tasks} present={index} />}
+          </div>
+        )
+      )}
+      {task && !hints.isSolution && <Example text={homework ? stop.example : (task.example ?? stop.example)} />}
+      {task && <Feedback task={task} mark={marks[index]} />}
+      <div className={styles.hint} aria-live="polite">
+        {hints.shown}
+      </div>
+      {!task && question && (
+        <>
+          <Said className={styles.asked} text={question.ask} />
+          <Question isHeld />
+          <Said className={styles.say} text={stop.say} />
+        </>
+      )}
+      {!task && !question && (
+        <div className={styles.success} data-tone="good">
+          <Icon name="check" /> <Said text={stop.say ?? homework?.ending ?? TEXT.wellDone} />
+        </div>
+      )}
+      <Actions
+        homework={homework}
+        links={
+          task && (
+            <>
+              {hints.button}
+              {hints.isSolution ? (
+                <button type="button" onClick={() => void solveTask(session, index)}>
+                  {LESSON.yourTurn.forMe}
+                </button>
+              ) : (
+                <button type="button" onClick={() => isBusy || void next(session)}>
+                  {LESSON.skip}
+                </button>
+              )}
+            </>
+          )
+        }
+        own={
+          <>
+            {wantedFile !== undefined && (
+              <Button onClick={() => tools.setTab(`file/${wantedFile}`)}>{TEXT.file.open(wantedFile)}</Button>
+            )}
+            {request !== undefined && (
+              <Button icon="play" title={request} onClick={() => void runInTerminal(session, request)}>
+                {TEXT.sendRequest}
+              </Button>
+            )}
+          </>
+        }
+      >
+        {task ? (
+          <Button className={styles.later} disabled>
+            {LESSON.goOn}
+          </Button>
+        ) : (
+          <Onward onFinish={onFinish} />
+        )}
+      </Actions>
+    </>
+  );
+}
+
+function Ticks({ tasks, present }: { readonly tasks: readonly Task[]; readonly present: number }) {
+  const marks = useLesson(marksOf);
+  return (
+    <span className={styles.ticks} role="img" aria-label={TEXT.place(present + 1, tasks.length)}>
+      {tasks.map(({ text }, i) => (
+        <i key={text} title={text.replaceAll('`', '')} data-state={marks[i]?.isDone ? 'done' : i === present && 'now'}>
+          {marks[i]?.isDone ? <Icon name="check" size={12} /> : i + 1}
+        </i>
+      ))}
+    </span>
+  );
+}

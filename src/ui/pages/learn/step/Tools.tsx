@@ -1,0 +1,151 @@
+import { lazy, useEffect, useState } from 'react';
+import { useStore } from 'zustand';
+import type { Stop } from '../../../../model/lessons/lesson.ts';
+import { editedIn, errorIn } from '../../../../model/lessons/tasks.ts';
+import { Cause } from '../../../features/lesson/Cause.tsx';
+import { restartStop } from '../../../features/lesson/runner.ts';
+import { call } from '../../../features/lesson/store.ts';
+import { useLesson } from '../../../features/lesson/use-lesson.ts';
+import { TEXT as TASKS } from '../../../features/tasks/text.ts';
+import { latestStore, mark } from '../../../features/tasks/use-marking.ts';
+import { runInTerminal } from '../../../features/terminal/run.ts';
+import { Button } from '../../../kit/Button.tsx';
+import { Boundary } from '../../../kit/failures/Boundary.tsx';
+import { Tabs } from '../../../kit/Tabs.tsx';
+import { useSession } from '../../../session/context.ts';
+import { isPast } from '../../../session/playback.ts';
+import { usePlayback } from '../../../session/selectors.ts';
+import { TEXT } from '../text.ts';
+import { commandFor } from './commands.ts';
+import styles from './tools.module.css';
+import { fileOf, type Tab, type ToolChoice } from './use-tools.ts';
+
+export const Terminal = lazy(() =>
+  import('../../../features/terminal/Terminal.tsx').then(({ Terminal }) => ({ default: Terminal })),
+);
+const Events = lazy(() => import('../../../features/events/Events.tsx').then(({ Events }) => ({ default: Events })));
+const Manifests = lazy(() => import('./Manifests.tsx').then(({ Manifests }) => ({ default: Manifests })));
+const ManifestEditor = lazy(() =>
+  import('../../../features/tasks/ManifestEditor.tsx').then(({ ManifestEditor }) => ({ default: ManifestEditor })),
+);
+
+const WAIT_SECONDS = 30;
+
+interface ToolsProps {
+  readonly stop: Stop;
+  readonly tools: ToolChoice;
+  /** Starts a challenge anew, with another variation. */
+  readonly onAgain: (() => void) | undefined;
+}
+
+/** The files and the terminal in which the reader works. They take all the room that the task leaves. */
+export function Tools({ stop, tools: { tab, setTab, mark: marked }, onAgain }: ToolsProps) {
+  const session = useSession();
+  const { goal } = stop;
+  const files = editedIn(stop);
+  const file = fileOf(tab);
+  const isMet = useLesson(({ phase }) => phase === 'reached');
+  const isEarlier = usePlayback(isPast);
+  const [isLarge, setIsLarge] = useState(false);
+  const run = (line: string): void => {
+    setTab('terminal');
+    void runInTerminal(session, line);
+  };
+  // A click in the picture asks kubectl, which shows the command along with the details.
+  useEffect(() =>
+    session.view.subscribe(({ selection }, before) => {
+      if (selection === null || selection === before.selection || file !== undefined || tab === 'cause') return;
+      if (selection.type === 'object') run(commandFor('describe', selection.key));
+      else if (goal) run('kubectl get all');
+    }),
+  );
+  const wait = (ms: number): Promise<unknown> =>
+    goal ? call(session, 'pass', session.playback.getState().frameNow + ms) : mark(session, ms);
+  const panels = [
+    'terminal' as const,
+    ...(goal ? (['yaml'] as const) : []),
+    ...(files.length < 2 ? (['events'] as const) : []),
+    ...(isMet && (goal?.cause ?? goal?.wrongFixes) ? (['cause'] as const) : []),
+  ];
+  return (
+    <div className={styles.tools} data-large={isLarge}>
+      <Tabs<Tab>
+        label={TEXT.panels.label}
+        tabs={[
+          ...files.map((name) => ({ id: `file/${name}` as const, label: name })),
+          ...panels.map((id) => ({ id, label: TEXT.panels[id] })),
+        ]}
+        selected={tab}
+        onSelect={setTab}
+        extra={
+          <>
+            <Button
+              small
+              look="plain"
+              title={TASKS.waitHelp(WAIT_SECONDS)}
+              disabled={isEarlier}
+              onClick={() => void wait(WAIT_SECONDS * 1000)}
+            >
+              {TASKS.wait(WAIT_SECONDS)}
+            </Button>
+            <Button
+              small
+              look="plain"
+              icon="history"
+              label={onAgain ? TEXT.again : TASKS.again}
+              onClick={onAgain ?? (() => void restartStop(session))}
+            />
+            <Button
+              small
+              look="plain"
+              icon={isLarge ? 'chevronDown' : 'chevronUp'}
+              label={isLarge ? TASKS.smaller : TASKS.larger}
+              onClick={() => setIsLarge(!isLarge)}
+            />
+          </>
+        }
+      >
+        {/* The editor keeps its history and the terminal its size while another tab is shown. */}
+        <div className={styles.panels}>
+          {files.length > 0 && (
+            <div className={styles.editing} data-shown={file !== undefined}>
+              <Boundary>
+                <ManifestEditor name={file ?? files[0]} mark={marked} />
+              </Boundary>
+              <LastOutput onOpen={() => setTab('terminal')} />
+            </div>
+          )}
+          <div data-shown={tab === 'terminal'}>
+            <Boundary>
+              <Terminal takesFocus={false} marked={marked?.replace(/[^\w :-]/g, '\\$&')} />
+            </Boundary>
+          </div>
+          {file === undefined && tab !== 'terminal' && (
+            <div className={styles[tab]}>
+              <Boundary resetKey={tab}>
+                {tab === 'yaml' ? (
+                  <Manifests onRun={run} />
+                ) : tab === 'cause' && goal ? (
+                  <Cause goal={goal} />
+                ) : (
+                  <Events />
+                )}
+              </Boundary>
+            </div>
+          )}
+        </div>
+      </Tabs>
+    </div>
+  );
+}
+
+/** Below the editor, the answer to Apply or to a request. An error stands with the task instead. */
+function LastOutput({ onOpen }: { onOpen(): void }) {
+  const { line, output = '' } = useStore(latestStore(useSession()));
+  if (output === '' || errorIn(output) !== undefined) return null;
+  return (
+    <button type="button" className={styles.last} title={line} onClick={onOpen}>
+      <samp>{output}</samp>
+    </button>
+  );
+}
