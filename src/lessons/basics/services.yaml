@@ -1,10 +1,20 @@
 lesson: 1
+revision: 2
 title: Services and labels
 tagline: How do other pods find mine?
 description: You give the shop one name and address that stay the same while its pods come and go.
 minutes: 9
 parts: [services, kube-proxy, dns]
 explainedIn: [service, kube-proxy, request]
+learned:
+  - Give a group of pods one name that outlives them.
+  - Tell a Service's `port` from its `targetPort`.
+  - Find out why a Service reaches the wrong pods, or none.
+commands:
+  - { run: kubectl get pods -o wide, text: List pods with their IP addresses }
+  - { run: kubectl get pods --show-labels, text: List pods with their labels }
+  - { run: kubectl describe service shop, text: Show a Service's selector and the pods that it has found }
+  - { run: kubectl exec client -- curl shop, text: Call a Service from inside the cluster }
 cluster: { workers: 2 }
 files:
   service.yaml: |
@@ -15,15 +25,12 @@ files:
     spec:
       selector:
         app: shop
-        track: stable
       ports:
         - port: 80
           targetPort: 80
 stops:
-  - name: The address of a pod
-    view: idea/labels
-    objects: [Deployment, Service, Pod/shop-preview]
-    intro: Every pod has its own IP address, which all other pods can reach. `kubectl get pods -o wide` shows it, and `-l app=shop` lists only the pods with that label.
+  - name: Every pod has an address
+    view: idea/request
     prepare:
       - apply: |
           apiVersion: apps/v1
@@ -44,68 +51,119 @@ stops:
                 containers:
                   - name: shop
                     image: orrery/shop:1.1
-          ---
-          apiVersion: apps/v1
-          kind: Deployment
-          metadata:
-            name: stock
-          spec:
-            replicas: 1
-            selector:
-              matchLabels:
-                app: stock
-            template:
-              metadata:
-                labels:
-                  app: stock
-              spec:
-                containers:
-                  - name: stock
-                    image: orrery/stock:1.0
       - kubectl run client --image=curlimages/curl:8.17.0 -- sleep infinity
-      - wait: { pods: all, are: ready, count: 4 }
+      - wait: { pods: all, are: ready, count: 3 }
+      - kubectl exec client -- curl -sS $(kubectl get pods -l app=shop -o jsonpath='{.items[0].status.podIP}'):8080
     let:
-      pod: { pods: app=shop, take: metadata.name }
       ip: { pods: app=shop, take: status.podIP }
+    request: kubectl exec client -- curl -sS -m 3 $ip:8080
+    intro: The shop runs in two pods, and each has its own IP address. A third pod, `client`, can call either of them.
+    tasks:
+      - text: Press "Send a request", and watch it travel to a pod.
+        until: { output: Welcome to the shop }
+        solution: ['kubectl exec client -- curl -sS -m 3 $ip:8080']
+    say: The shop answered. The client had to know the pod's IP address.
+
+  - name: The pods are replaced
+    request: kubectl exec client -- curl -sS -m 3 $ip:8080
+    intro: Pods are replaced all the time, by every update and after every failure.
     question:
-      ask: We note the IP address of a Deployment's pod, and delete the pod. Who has that address a little later?
+      ask: A Deployment replaces its pods. What happens to a request to an old pod's IP address?
       answers:
-        - text: The pod that replaces it
-          misconception: A replacement inherits the address of the old pod.
+        - text: The replacement answers it
+          reply: A replacement is a new pod, and it inherits nothing from the old one.
           happens: { pods: app=shop, are: new, where: { status.podIP: $ip } }
-        - text: One of the Deployment's other pods
-          misconception: The remaining pods take over the addresses of a deleted one.
-          happens: { pods: app=shop, are: old, where: { status.podIP: $ip } }
-        - text: None of the Deployment's pods
+        - text: Nobody answers it
           right: true
-          happens: { pods: app=shop, where: { status.podIP: $ip }, count: 0 }
-      evidence: { text: 'Compare the two lists: the new pod has a new address.', look: [Pod/default/shop-*] }
-    do:
-      - kubectl get pods -l app=shop -o wide
-      - kubectl delete pod $pod
-      - sleep 5; kubectl get pods -l app=shop -o wide
-    until: { pods: app=shop, are: ready, count: 2 }
-    say: A pod's address lasts only as long as the pod. Callers need a name that stays, and that is a Service.
+          happens: { reaches: 'http://$ip:8080', from: client, count: 0 }
+        - text: The Deployment forwards it to another pod
+          reply: A Deployment only creates and deletes pods. Requests never pass through it.
+          happens: { reaches: 'http://$ip:8080', from: client }
+      evidence: { text: The new pods have new addresses. }
+    tasks:
+      - text: Delete the shop's pods with `kubectl delete pods -l app=shop`.
+        until: { pods: app=shop, are: old, count: 0 }
+        solution: [kubectl delete pods -l app=shop]
+      - text: Send the same request again.
+        afterPrevious: true
+        until: { output: 'curl: (' }
+        solution: ['kubectl exec client -- curl -sS -m 3 $ip:8080']
+    say: Callers need a name that stays. That is a Service.
 
   - name: Two ports
     edit: service.yaml
-    objects: [Deployment/shop, Service/shop, Pod/shop-preview]
+    touch: [targetPort]
     request: kubectl exec client -- curl -sS -m 3 shop
-    intro: Other pods call a Service by its name, like a service in Compose. Its `selector` says which pods answer. Callers use its `port`, and it passes them on to the pods' `targetPort`.
+    intro: Pods call a Service by its name and its `port`. It passes each request on to the `targetPort` of a pod.
+    docker: In Compose, containers also call each other by the name of the service.
     tasks:
-      - text: Apply the file, and press "Send a request".
-        until: [{ objects: Service/shop }, { ran: kubectl exec curl }]
-        solution: [kubectl apply -f service.yaml, sleep 2, kubectl exec client -- curl -sS -m 3 shop]
-      - text: The shop listens on port 8080. Fix the Service, and press "Send a request" again. It runs `curl shop` inside a pod named `client`, because only pods know that name.
-        until: [{ objects: Service/shop }, { output: pod shop- }, { reaches: 'http://shop', from: client }]
+      - text: Apply the file, and send a request to the name `shop`.
+        until: [{ objects: Service/shop }, { output: Failed to connect to shop }]
         hints:
-          - when: [{ objects: Service/shop }, { reaches: 'http://shop', from: client }]
-            text: 'The Service works now. Press "Send a request" to see the answer.'
+          - when: { objects: Service/shop }
+            text: The Service exists. Now press "Send a request".
+          - when: { output: Could not resolve host }
+            text: No Service is named `shop` yet. Press Apply first.
+        solution: [kubectl apply -f service.yaml, sleep 2, kubectl exec client -- curl -sS -m 3 shop]
+      - text: Make the client reach the shop.
+        mark: targetPort
+        until: [{ output: Welcome to the shop }, { reaches: 'http://shop', from: client }]
+        hints:
+          - when: { reaches: 'http://shop', from: client }
+            text: The Service works now. Send a request to see the answer.
           - when: { objects: Service/shop, where: { spec.ports.0.port: { not: 80 } } }
             text: '`curl shop` calls port 80, so `port` has to stay 80. The port of the pods is `targetPort`.'
           - when: { objects: Service/shop, where: { spec.ports.0.targetPort: { not: 8080 } } }
-            text: The Service has found the pods, but it sends requests to a port on which nothing listens.
-          - text: Change `targetPort`, and apply again.
+            text: 'The request reaches a pod, but nothing listens on that port. Look at the picture: where does the shop listen?'
+          - text: Change `targetPort` to 8080, and apply the file again.
+        solution:
+          - write:
+              service.yaml: |
+                apiVersion: v1
+                kind: Service
+                metadata:
+                  name: shop
+                spec:
+                  selector:
+                    app: shop
+                  ports:
+                    - port: 80
+                      targetPort: 8080
+          - kubectl apply -f service.yaml
+          - sleep 3; kubectl exec client -- curl -sS -m 3 shop
+    say: The name works, whichever pods exist. Send a few more requests, and see that each goes to a random pod.
+
+  - name: A Service finds pods by their labels
+    view: idea/labels/Service/default/shop
+    shop: true
+    edit: service.yaml
+    mark: 'app: shop'
+    prepare:
+      - write:
+          service.yaml: |
+            apiVersion: v1
+            kind: Service
+            metadata:
+              name: shop
+            spec:
+              selector:
+                app: shop
+              ports:
+                - port: 80
+                  targetPort: 8080
+      - kubectl apply -f service.yaml
+      - kubectl run preview --image=orrery/shop:1.1 --labels=app=shop,track=preview --env='GREETING=Everything is free!'
+      - wait: { endpoints: shop, count: 3 }
+      - users: { to: Service/default/shop, from: Pod/default/client, perSecond: 2 }
+      - wait: { requests: answered, count: 6.. }
+    intro: A Service sends requests to the ready pods that have every label in its `selector`. A colleague's test pod has that label too, so some customers now read that everything is free.
+    tasks:
+      - text: Only the two real pods have the label `track=stable`. Add it to the selector, and apply the file.
+        until: [{ endpoints: shop, count: 2 }, { objects: Service/shop, where: { spec.selector.track: stable } }]
+        hints:
+          - when: { endpoints: shop, count: 0 }
+            text: Now no pod has all the labels of the selector. Check their spelling.
+          - text: 'Write `track: stable` on a new line below `app: shop`, with the same indentation.'
         solution:
           - write:
               service.yaml: |
@@ -121,27 +179,30 @@ stops:
                     - port: 80
                       targetPort: 8080
           - kubectl apply -f service.yaml
-          - sleep 3; kubectl exec client -- curl -sS -m 3 shop
-    say: Send a few more requests. Each goes to one of the pods, chosen at random. The EndpointSlice lists their addresses, and the cluster keeps it up to date.
+    say: The test pod still runs, but gets no more customers. Labels are the only link between a Service and its pods.
 
-  - name: A Service finds pods by their labels
+  - name: A typo in the selector
     edit: service.yaml
-    request: kubectl exec client -- curl -sS -m 3 shop
+    mark: 'app: '
     prepare:
-      - kubectl run shop-preview --image=orrery/shop:1.1 --labels=app=shop,track=preview
-    intro: A Service does not name its pods or their Deployment. It sends requests to the ready pods that have every label in its selector. Click a line of the selector to see which pods have that label.
+      - kubectl delete pod preview --ignore-not-found
+    intro: The cluster checks field names and types when you apply a file.
+    question:
+      ask: You change a Service's selector to a label that no pod has. What happens?
+      answers:
+        - text: kubectl reports an error
+          reply: The cluster cannot know that it is a typo, because such pods might be created later.
+          happens: { objects: Service/shop, where: { spec.selector.app: shop } }
+        - text: It is accepted, and requests fail
+          right: true
+          happens: { endpoints: shop, count: 0 }
+        - text: It is accepted, and the old pods keep answering
+          reply: A Service does not remember pods. It uses those that match right now.
+          happens: { endpoints: shop }
+      evidence: { text: Both pods are healthy but neither matches. }
     tasks:
-      - text: List the pods with the option `--show-labels`.
-        until: { ran: kubectl get pods --show-labels }
-        solution: [kubectl get pods --show-labels]
-      - text: Edit the selector so that all three shop pods match, and no others. Apply it.
-        until: [{ endpoints: shop, count: 3 }, { objects: Service/shop, where: { spec.selector.app: shop } }]
-        hints:
-          - when: { objects: Service/shop, where: { spec.selector.app: { not: shop } } }
-            text: 'Keep `app: shop`, which is the label that all three have in common.'
-          - when: { endpoints: shop, count: ..2 }
-            text: All three pods are healthy, but not all of them have both labels of the selector.
-          - text: Delete the line with `track`.
+      - text: 'Try it: change `app: shop` to `app: shpo`, and apply the file.'
+        until: [{ endpoints: shop, count: 0 }, { requests: unanswered }]
         solution:
           - write:
               service.yaml: |
@@ -151,84 +212,48 @@ stops:
                   name: shop
                 spec:
                   selector:
-                    app: shop
+                    app: shpo
                   ports:
                     - port: 80
                       targetPort: 8080
           - kubectl apply -f service.yaml
-      - text: Send requests until `shop-preview` answers one.
-        until: { output: pod shop-preview }
-        solution: ['for i in $(seq 40); do kubectl exec client -- curl -sS shop; done | sort -u']
-    say: Fewer labels in a selector match more pods. Labels are the only link between a Service and its pods.
-
-  - name: A typo in the selector
-    intro: The cluster checks field names and types when you apply a file. It does the same for `kubectl patch`, which changes single fields of an object.
-    prepare:
-      - apply: |
-          apiVersion: v1
-          kind: Service
-          metadata:
-            name: shop
-          spec:
-            selector:
-              app: shop
-            ports:
-              - port: 80
-                targetPort: 8080
-      - kubectl delete pod shop-preview --ignore-not-found
-    question:
-      ask: We change a Service's selector to a label that no pod has. What happens?
-      answers:
-        - text: kubectl reports an error
-          misconception: The API server checks that a selector matches something.
-          happens: { objects: Service/shop, where: { spec.selector.app: shop } }
-        - text: It is accepted, and requests fail
-          right: true
-          happens: [{ output: patched }, { endpoints: shop, count: 0 }]
-        - text: It is accepted, and the old pods keep answering
-          misconception: A Service remembers the pods that it once selected.
-          happens: { endpoints: shop }
-      evidence: { text: The outlined Service has no endpoints., look: [Service/default/shop], mark: 'curl:' }
-    do:
-      - kubectl patch service shop -p '{"spec":{"selector":{"app":"shpo"}}}'
-      - sleep 3; kubectl exec client -- curl -sS -m 3 shop
-    until: { endpoints: shop, count: 0 }
-    say: Nothing warns you of a selector that matches no pod. When a Service does not answer, compare its selector with the pods' labels first.
+    say: When a Service does not answer, compare its selector with the pods' labels first.
 
   - name: Write your own
-    view: apps
-    objects: [Deployment, Service]
-    edit: stock-service.yaml
-    request: kubectl exec client -- curl -sS -m 3 shop/stock
+    view: idea/request
+    shop: false
+    edit: stock.yaml
+    request: kubectl exec client -- curl -sS -m 3 stock
     prepare:
-      - apply: |
-          apiVersion: v1
-          kind: Service
-          metadata:
-            name: shop
-          spec:
-            selector:
-              app: shop
-            ports:
-              - port: 80
-                targetPort: 8080
-    intro: 'The shop''s page `/stock` calls `http://stock`, but there is no such Service yet. The stock pods have the label `app: stock` and listen on port 8080. A Service has `apiVersion: v1`, and its selector needs no `matchLabels`.'
+      - users: stop
+      - kubectl set selector service shop app=shop
+      - kubectl create deployment stock --image=orrery/stock:1.0
+      - wait: { pods: app=stock, are: ready }
+      - kubectl exec client -- curl -sS -m 3 stock || true
+    intro: 'A second app counts the stock. Its pod has the label `app: stock` and listens on port 8080, but nobody can find it by name.'
+    example: |
+      apiVersion: v1
+      kind: Service
+      metadata: { name: shop }
+      spec:
+        selector: { app: shop }
+        ports: [{ port: 80, targetPort: 8080 }]
     tasks:
-      - text: Write and apply a Service named `stock`, on port 80.
-        until: [{ objects: Service/stock }, { reaches: 'http://stock', from: client, contains: teapots }]
+      - text: Write and apply a Service named `stock`, and send it a request.
+        until: [{ output: teapots }, { reaches: 'http://stock', from: client, contains: teapots }]
         hints:
-          - when: { output: cannot unmarshal object, latest: true }
-            text: In a Service the labels stand directly below `selector`, and each entry of `ports` begins with a dash.
+          - when: { reaches: 'http://stock', from: client, contains: teapots }
+            text: Your Service works. Send a request to see the answer.
           - when: { objects: Service/stock, where: { spec.selector.app: { not: stock } } }
             text: 'The Service exists, but its selector does not ask for `app: stock`.'
           - when: { objects: Service/stock, where: { spec.ports.0.port: { not: 80 } } }
-            text: The shop calls port 80, so that has to be the Service's `port`.
+            text: The client calls port 80, so that has to be the Service's `port`.
           - when: { objects: Service/stock, where: { spec.ports.0.targetPort: { not: 8080 } } }
-            text: The stock pods listen on port 8080. Without `targetPort`, a Service uses the same number as its `port`.
-          - text: '`spec` needs a `selector` and `ports`, a list whose entry has `port` and `targetPort`. `cat service.yaml` shows the shop''s.'
+            text: The stock pod listens on port 8080. Without `targetPort`, a Service uses the same number as its `port`.
+          - text: Two words differ from the example, the name and the label.
         solution:
           - write:
-              stock-service.yaml: |
+              stock.yaml: |
                 apiVersion: v1
                 kind: Service
                 metadata:
@@ -239,8 +264,6 @@ stops:
                   ports:
                     - port: 80
                       targetPort: 8080
-          - kubectl apply -f stock-service.yaml
-      - text: Send a request, which the shop passes on to the stock service.
-        until: { output: teapots }
-        solution: [kubectl exec client -- curl -sS -m 3 shop/stock]
+          - kubectl apply -f stock.yaml
+          - sleep 3; kubectl exec client -- curl -sS -m 3 stock
     say: A Deployment runs an app, and a Service gives it a name inside the cluster. A later lesson lets users in from outside.
