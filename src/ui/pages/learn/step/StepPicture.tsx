@@ -1,6 +1,6 @@
-import { useEffect } from 'react';
+import { lazy, useEffect } from 'react';
 import { isWorkedOn } from '../../../../model/lessons/homework.ts';
-import { objectsAt, shownAt } from '../../../../model/lessons/lesson.ts';
+import { hasShopAt, objectsAt, shownAt } from '../../../../model/lessons/lesson.ts';
 import { isHandsOn } from '../../../../model/lessons/tasks.ts';
 import { FIRST_VIEW } from '../../../../model/view-addresses.ts';
 import { ClusterDiagram } from '../../../features/diagram/ClusterDiagram.tsx';
@@ -21,6 +21,8 @@ import { openView } from '../../../session/view.ts';
 import styles from './picture.module.css';
 import { ButtonInPicture, isYourTurn } from './YourTurn.tsx';
 
+const Shop = lazy(() => import('./Shop.tsx').then(({ Shop }) => ({ default: Shop })));
+
 const VIEWS = { machines: 'machines', apps: 'apps', labels: 'idea/labels' } as const;
 
 interface StepPictureProps {
@@ -36,6 +38,7 @@ export function StepPicture({ isWhole, isEarlier = false, offersFreePlay }: Step
   const address = useView((state) => state.address);
   const own = useLesson(viewOf) ?? FIRST_VIEW;
   const turn = useLesson((state) => (isYourTurn(state) ? stopOf(state) : undefined));
+  const hasShop = useLesson(({ lesson, index }) => lesson !== undefined && hasShopAt(lesson, index));
   useGuidance(isWhole || isEarlier);
   useWhole(isWhole);
   return (
@@ -46,6 +49,7 @@ export function StepPicture({ isWhole, isEarlier = false, offersFreePlay }: Step
           <Icon name="history" size={14} /> {LESSON.cause.broken}
         </b>
       )}
+      <Boundary isFloating>{hasShop && !isWhole && !isEarlier && <Shop />}</Boundary>
       <div className={styles.stage}>
         <Boundary resetKey={own}>
           <ClusterDiagram

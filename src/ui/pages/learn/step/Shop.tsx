@@ -1,0 +1,28 @@
+import { useState } from 'react';
+import { markShapes } from '../../../../scene/drawing/shapes.ts';
+import type { Answers } from '../../../../scene/questions.ts';
+import { shopWindow } from '../../../../scene/shop-window.ts';
+import { Shapes } from '../../../kit/Shapes.tsx';
+import { useSession } from '../../../session/context.ts';
+import { useNow } from '../../../session/selectors.ts';
+import { useAnswers } from '../../../stage/Diagram.tsx';
+import styles from './picture.module.css';
+
+/** The users' browser and their mood, above the picture. */
+export function Shop() {
+  const { mirror } = useSession();
+  const now = useNow(500);
+  const [answers, setAnswers] = useState<Answers>();
+  const { width, height, boxes, queries = [] } = shopWindow(mirror, answers);
+  useAnswers(queries, now, setAnswers);
+  if (boxes.length === 0) return null;
+  return (
+    <svg className={styles.shop} viewBox={`0 0 ${width} ${height}`} role="none">
+      {boxes.map(({ id, label, marks }) => (
+        <g key={id} {...{ role: 'img', 'aria-label': label }}>
+          <Shapes shapes={marks.flatMap(markShapes)} />
+        </g>
+      ))}
+    </svg>
+  );
+}
