@@ -95,7 +95,7 @@ stops:
     touch: [targetPort]
     request: kubectl exec client -- curl -sS -m 3 shop
     intro: Pods call a Service by its name and its `port`. It passes each request on to the `targetPort` of a pod.
-    docker: In Compose, containers also call each other by the name of the service.
+    docker: Compose services also call each other by name.
     tasks:
       - text: Apply the file, and send a request to the name `shop`.
         until: [{ objects: Service/shop }, { output: Failed to connect to shop }]
@@ -135,6 +135,7 @@ stops:
 
   - name: A Service finds pods by their labels
     view: idea/labels/Service/default/shop
+    objects: [Deployment/shop, Service/shop, Pod/preview]
     shop: true
     edit: service.yaml
     mark: 'app: shop'
@@ -156,7 +157,8 @@ stops:
       - wait: { endpoints: shop, count: 3 }
       - users: { to: Service/default/shop, from: Pod/default/client, perSecond: 2 }
       - wait: { requests: answered, count: 6.. }
-    intro: A Service sends requests to the ready pods that have every label in its `selector`. A colleague's test pod has that label too, so some customers now read that everything is free.
+    intro: >-
+      A Service sends requests to the ready pods that have every label in its `selector`. A colleague's test pod also has `app: shop`, so some customers now read that everything is free.
     tasks:
       - text: Only the two real pods have the label `track=stable`. Add it to the selector, and apply the file.
         until: [{ endpoints: shop, count: 2 }, { objects: Service/shop, where: { spec.selector.track: stable } }]
@@ -199,7 +201,7 @@ stops:
         - text: It is accepted, and the old pods keep answering
           reply: A Service does not remember pods. It uses those that match right now.
           happens: { endpoints: shop }
-      evidence: { text: Both pods are healthy but neither matches. }
+      evidence: { text: 'Both pods are healthy, but neither matches.' }
     tasks:
       - text: 'Try it: change `app: shop` to `app: shpo`, and apply the file.'
         until: [{ endpoints: shop, count: 0 }, { requests: unanswered }]
@@ -221,6 +223,7 @@ stops:
 
   - name: Write your own
     view: idea/request
+    objects: [Deployment/stock, Service/stock, Pod/client]
     shop: false
     edit: stock.yaml
     request: kubectl exec client -- curl -sS -m 3 stock
@@ -250,7 +253,7 @@ stops:
             text: The client calls port 80, so that has to be the Service's `port`.
           - when: { objects: Service/stock, where: { spec.ports.0.targetPort: { not: 8080 } } }
             text: The stock pod listens on port 8080. Without `targetPort`, a Service uses the same number as its `port`.
-          - text: Two words differ from the example, the name and the label.
+          - text: Copy the example, and change its name and its label to `stock`.
         solution:
           - write:
               stock.yaml: |

@@ -21,6 +21,7 @@ export function startAt(history: History, since: number): SimulatedCluster {
 }
 
 const MOST_OUTPUT = 2_000;
+const PROMPT = /(\$|root@\S+#) \n$/;
 
 /** Marks the tasks, after letting `passMs` go by. What holds only for a moment on the way counts too. */
 export function reportOn(history: History, question: TaskQuestion): TaskReport {
@@ -43,7 +44,9 @@ export function reportOn(history: History, question: TaskQuestion): TaskReport {
     original: start.laptopFile(name) ?? '',
   }));
   const typed = commandsSince(cluster, terminalLengths(start), true).find((one) => one.terminal === terminal);
-  const latest = typed?.line ? { line: typed.line, output: typed.output.slice(0, MOST_OUTPUT).trim() } : undefined;
+  const latest = typed?.line
+    ? { line: typed.line, output: typed.output.replace(PROMPT, '').slice(0, MOST_OUTPUT).trim() }
+    : undefined;
   return { marks: markTasks(new Watch(cluster, start), tasks, marks), files, latest };
 }
 

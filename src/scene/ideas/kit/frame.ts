@@ -16,6 +16,8 @@ import { SMALL, TITLE, text } from './type.ts';
 
 /** At this scale the smallest type has 14 px. A room that is smaller still is panned. */
 const LEAST_SCALE = 14.01 / SMALL;
+/** Beside a lesson the room is about square. The arrangement for phones is taken only below this scale. */
+const GUIDED_WIDE_SCALE = 0.6;
 /** On the stage, the buttons for examples and the command stand above the picture. */
 const BAR = 36;
 /** React Flow's credit stands below it. */
@@ -29,7 +31,8 @@ export const pictureView =
     const room = { width: size.width, height: size.height - (top && top + CREDIT) };
     const [wide, narrow] = [scaleFor(WIDE, room), scaleFor(NARROW, room)];
     const least = focus.guided ? 0 : LEAST_SCALE;
-    const isNarrow = room.width < WIDE.width * least || narrow > wide;
+    const prefersWide = focus.guided && wide > GUIDED_WIDE_SCALE;
+    const isNarrow = room.width < WIDE.width * least || (narrow > wide && !prefersWide);
     const sheet = drawn(picture, state, focus, isNarrow, keyIn(state, subject));
     if (!focus.isLive) drawBeads(sheet);
     const scale = Math.max(least, isNarrow ? narrow : wide);

@@ -96,7 +96,7 @@ export function addSign(sheet: Sheet, selection: Selection, shown: readonly Requ
     const place = sheet.by(point(edge + 4, y), point(edge - 60, y + 19));
     note(sheet, dragName(last), place, TEXT.tryDrag, { side: sheet.by('right', 'below'), width: 300 });
   }
-  if (sheet.isNarrow) return;
+  if (sheet.isNarrow || sheet.focus.guided) return;
   // The other selectors are for later.
   if (
     next !== undefined &&

@@ -139,6 +139,8 @@ export const theme = EditorView.theme({
 
 /** Only the numbers of the lines, on the ground of the text. */
 export const plainGutter = EditorView.theme({
+  // A lesson's editor is small, so the help for the field under the cursor takes room only while it is used.
+  '&:not(.cm-focused) .cm-panels': { display: 'none' },
   '&.cm-editor .cm-gutters': { paddingLeft: 'var(--space-2)', backgroundColor: 'var(--surface)', borderRight: '0' },
   '&.cm-editor .cm-lineNumbers .cm-gutterElement': { paddingRight: 'var(--space-2)' },
   '&.cm-editor .cm-activeLineGutter': { backgroundColor: 'transparent' },

@@ -4,6 +4,7 @@ import type { Lesson, Stop } from '../../../../model/lessons/lesson.ts';
 import { Control } from '../../../features/experiment/Control.tsx';
 import { Problems } from '../../../features/lesson/Problems.tsx';
 import { Prose } from '../../../features/lesson/Prose.tsx';
+import { restartStop } from '../../../features/lesson/runner.ts';
 import { Paragraphs } from '../../../features/lesson/Said.tsx';
 import { isAsking, stopOf } from '../../../features/lesson/store.ts';
 import { openTaskOf } from '../../../features/lesson/task-steps.ts';
@@ -95,7 +96,12 @@ export function Step({ lesson, header, onAfresh, ...leading }: StepProps) {
         <Card key={`card ${index}`} stop={stop} isSet={isSet} tools={tools} {...leading} />
       )}
       {isAtWork ? (
-        <Tools key={index} stop={stop} tools={tools} onAgain={stop.goal && !leading.homework ? onAfresh : undefined} />
+        <Tools
+          key={index}
+          stop={stop}
+          tools={tools}
+          onAgain={leading.homework ? undefined : stop.goal ? onAfresh : () => void restartStop(session)}
+        />
       ) : (
         isSet && <Record stop={stop} files={lesson.files} />
       )}

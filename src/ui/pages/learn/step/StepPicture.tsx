@@ -42,7 +42,7 @@ export function StepPicture({ isWhole, isEarlier = false, offersFreePlay }: Step
   useGuidance(isWhole || isEarlier);
   useWhole(isWhole);
   return (
-    <div className={styles.picture} data-idea={address.startsWith('idea/')}>
+    <div className={styles.picture}>
       {isWhole && <Views offersFreePlay={offersFreePlay} />}
       {isEarlier && (
         <b className={styles.earlier}>

@@ -3,7 +3,6 @@ import { useStore } from 'zustand';
 import type { Stop } from '../../../../model/lessons/lesson.ts';
 import { editedIn, errorIn } from '../../../../model/lessons/tasks.ts';
 import { Cause } from '../../../features/lesson/Cause.tsx';
-import { restartStop } from '../../../features/lesson/runner.ts';
 import { call } from '../../../features/lesson/store.ts';
 import { useLesson } from '../../../features/lesson/use-lesson.ts';
 import { TEXT as TASKS } from '../../../features/tasks/text.ts';
@@ -34,7 +33,7 @@ const WAIT_SECONDS = 30;
 interface ToolsProps {
   readonly stop: Stop;
   readonly tools: ToolChoice;
-  /** Starts a challenge anew, with another variation. */
+  /** Starts the step anew, and a challenge with another variation. Homework offers that in its header, and asks first. */
   readonly onAgain: (() => void) | undefined;
 }
 
@@ -68,7 +67,7 @@ export function Tools({ stop, tools: { tab, setTab, mark: marked }, onAgain }: T
     ...(isMet && (goal?.cause ?? goal?.wrongFixes) ? (['cause'] as const) : []),
   ];
   return (
-    <div className={styles.tools} data-large={isLarge}>
+    <div className={styles.tools} data-large={isLarge} data-done={isMet}>
       <Tabs<Tab>
         label={TEXT.panels.label}
         tabs={[
@@ -88,13 +87,9 @@ export function Tools({ stop, tools: { tab, setTab, mark: marked }, onAgain }: T
             >
               {TASKS.wait(WAIT_SECONDS)}
             </Button>
-            <Button
-              small
-              look="plain"
-              icon="history"
-              label={onAgain ? TEXT.again : TASKS.again}
-              onClick={onAgain ?? (() => void restartStop(session))}
-            />
+            {onAgain && (
+              <Button small look="plain" icon="history" label={goal ? TEXT.again : TASKS.again} onClick={onAgain} />
+            )}
             <Button
               small
               look="plain"
