@@ -14,7 +14,8 @@ const press = (page: Pick<Page, 'getByRole'>, name: string): Promise<void> =>
   page.getByRole('button', { name, exact: true }).click();
 
 async function type(page: Pick<Page, 'getByRole'>, line: string): Promise<void> {
-  const input = page.getByRole('tabpanel').getByRole('textbox');
+  await page.getByRole('tab', { name: 'Terminal' }).click();
+  const input = page.getByRole('textbox', { name: /^Terminal/ });
   await input.fill(line);
   await input.press('Enter');
 }
@@ -133,6 +134,7 @@ test('a SCORM package works by itself in a platform, reports its score and resum
 
   const second = await visit({ suspend_data, core: { score: core.score, entry: 'resume' } });
   const frame = second.frameLocator('iframe');
+  await frame.getByRole('tab', { name: 'Terminal' }).click(SLOW);
   await expect(frame.getByRole('log')).toContainText('deployment.apps/shop scaled', SLOW);
   await type(frame, EXPOSE);
   await expect(frame.getByRole('img', { name: 'done' })).toHaveCount(2, SLOW);

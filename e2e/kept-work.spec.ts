@@ -54,7 +54,7 @@ test("a teacher's challenge stays solved, and counts as progress", async ({ page
   await typeLine(page, SOLUTION);
   await kept(page, '"phase":"reached"');
   await page.reload();
-  await expectSolved(page, '1 move');
+  await expect(page.getByRole('heading', { name: 'Fixed in 1 move.' })).toBeVisible();
   const { lessons } = JSON.parse(await page.evaluate(() => localStorage['orrery.progress']));
   expect(Object.values(lessons)).toMatchObject([{ isDone: true, moves: 1 }]);
 });

@@ -36,16 +36,29 @@ async function waitUntil(page: Page, isThere: () => Promise<boolean>): Promise<v
     if (await isThere()) return;
     await press(page, 'Wait 30 s');
   }
-  expect(await isThere(), await page.getByRole('log').innerText()).toBe(true);
+  expect(await isThere(), await page.getByRole('main').innerText()).toBe(true);
+}
+
+const isTypable = (step: Step): boolean =>
+  typeof step === 'string' || 'apply' in step || 'write' in step || 'wait' in step;
+
+/** For a task that is done in the picture, such as pulling a plug. */
+async function haveItDone(page: Page): Promise<void> {
+  while (!(await button(page, 'Do it for me').isVisible())) await press(page, /^(Hint|Another hint|Solution)$/);
+  await press(page, 'Do it for me');
+}
+
+async function predict(page: Page, { question }: Stop): Promise<void> {
+  if (question === undefined) return;
+  await expect(page.getByRole('button', { name: 'I don’t know' })).toBeVisible();
+  await page.keyboard.press(`${question.answers.findIndex(({ right }) => right) + 1}`);
 }
 
 /** Answers, starts what the step does, and skips to its end. */
-async function watch(page: Page, { question, typed, buttonAt, do: [command] = [] }: Stop): Promise<void> {
+async function watch(page: Page, stop: Stop): Promise<void> {
+  const { question, typed, buttonAt, do: [command] = [] } = stop;
   const focused = page.locator(':focus');
-  if (question !== undefined) {
-    await expect(page.getByRole('button', { name: 'I don’t know' })).toBeVisible();
-    await page.keyboard.press(`${question.answers.findIndex(({ right }) => right) + 1}`);
-  }
+  await predict(page, stop);
   if (typed) {
     await expect(page.getByRole('textbox', { name: 'Command' })).toBeFocused();
     await page.keyboard.insertText(command as string);
@@ -56,7 +69,7 @@ async function watch(page: Page, { question, typed, buttonAt, do: [command] = []
   }
   const [skip, end] = [button(page, 'Skip'), button(page, /^(Continue|Finish)$/)];
   await expect(skip.or(end)).toBeVisible({ timeout: 90_000 });
-  if (await skip.isVisible()) await page.keyboard.press('Shift+Tab');
+  if (await button(page, 'Next').isVisible()) await page.keyboard.press('Shift+Tab');
   // If the step ended just before a key arrived, that key would leave it.
   await skip.and(focused).evaluateAll((buttons) => (buttons[0] as HTMLElement | undefined)?.click());
   await expect(end).toBeVisible({ timeout: 90_000 });
@@ -97,10 +110,13 @@ for (const path of lessonPaths().filter((one) => WANTED.test(one) && /lessons\/(
         await expect(page.locator('samp[data-marked=true]').last()).toBeVisible();
         return keepPicture();
       }
+      if (tasks !== undefined) await predict(page, stop);
       for (const [k, { solution }] of tasks?.entries() ?? []) {
-        await typeSteps(page, solution, files);
-        const done = page.getByRole('list', { name: 'Tasks' }).getByRole('img', { name: 'done' });
-        await waitUntil(page, async () => (await done.count()) > k);
+        if (solution.every(isTypable)) await typeSteps(page, solution, files);
+        else await haveItDone(page);
+        const open = page.getByRole('img', { name: `Task ${k + 1} of` }).or(button(page, 'Skip'));
+        const later = page.getByRole('img', { name: new RegExp(`^Task [${k + 2}-9] of`) });
+        await waitUntil(page, async () => (await later.isVisible()) || (await open.count()) === 0);
       }
       if (tasks === undefined) await watch(page, stop);
       await keepPicture();

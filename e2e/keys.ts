@@ -28,8 +28,18 @@ export async function press(page: Page, name: string | RegExp): Promise<void> {
   await page.keyboard.press('Enter');
 }
 
+/** Goes through the tabs below the task with the arrow key. */
+export async function openTab(page: Page, name: string): Promise<void> {
+  const selected = page.getByRole('tab', { selected: true });
+  await tabTo(page, selected);
+  while ((await selected.innerText()) !== name) await page.keyboard.press('ArrowRight');
+}
+
 /** Types lines at the terminal. */
 export async function run(page: Page, text: string): Promise<void> {
+  await expect(page.getByRole('tab', { name: 'Terminal' }).or(prompt(page)).first()).toBeVisible();
+  const tab = page.getByRole('tab', { name: 'Terminal', selected: false });
+  if (await tab.isVisible()) await openTab(page, 'Terminal');
   await tabTo(page, prompt(page));
   for (const line of text.trimEnd().split('\n')) {
     await page.keyboard.insertText(line);

@@ -17,7 +17,6 @@ export const COMMON_MISTAKES = {
   field: 'unknown field',
   resource: "doesn't have a resource type",
   dashes: 'exec [POD] [COMMAND] is not supported',
-  docker: 'docker: command not found',
 } as const;
 
 export type CommonMistake = keyof typeof COMMON_MISTAKES;

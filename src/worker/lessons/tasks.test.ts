@@ -3,11 +3,12 @@ import { createCluster } from '../../engine/cluster.ts';
 import { loadAllParts } from '../../engine/parts.ts';
 import { lessonOf } from '../../lessons/test-example.ts';
 import type { Stop } from '../../model/lessons/lesson.ts';
-import { scoreOf } from '../../model/lessons/tasks.ts';
+import { errorIn, scoreOf } from '../../model/lessons/tasks.ts';
 import { lessonHostOf, Performer } from './performer.ts';
 import { flawsOf } from './proof.ts';
 import { enter } from './stops.ts';
 import { markTasks } from './tasks.ts';
+import { outputSince } from './typed-commands.ts';
 import { Watch } from './watch.ts';
 
 const TEXT = `
@@ -62,6 +63,39 @@ it('marks tasks however they were done, keeps them done, and picks the hint that
   const blue = after(`kubectl patch configmap look -p '{"data":{"colour":"blue"}}'`);
   expect(scoreOf(tasks, blue)).toEqual({ earned: 3, possible: 4 });
   expect(after('kubectl delete configmap look', blue)).toEqual([{ isDone: true }, { isDone: true }]);
+});
+
+const podWith = (more: string): string =>
+  `echo '{ apiVersion: v1, kind: Pod, metadata: { name: shop }, spec: { containers: [{ name: shop, image: nginx${more} }] } }' | kubectl apply -f -`;
+
+it.each([
+  ['compose', `echo 'services: { web: { image: nginx } }' | kubectl apply -f -`, "Object 'Kind' is missing"],
+  ['syntax', `echo 'kind: a: b' | kubectl apply -f -`, '… yaml: '],
+  ['env', podWith(', env: [GREETING=Hello]'), 'cannot unmarshal string'],
+  ['fixedPod', podWith(', env: [{ name: GREETING, value: Hello }]'), 'pod updates may not change fields'],
+  ['resource', 'kubectl describe shop', 'resource type "shop"'],
+  ['dashes', 'kubectl exec shop ls', 'is not supported anymore'],
+])('knows the mistake %s, and keeps the reason of its error', (mistake, line, reason) => {
+  loadAllParts();
+  const host = lessonHostOf(createCluster({ workers: 1 }));
+  const performer = new Performer(host, {});
+  performer.inTurn([podWith(''), line], 'test');
+  expect(markTasks(performer.watch, lessonOf(TEXT).stops[0]?.tasks ?? [])[0]?.mistake).toBe(mistake);
+  const error = errorIn(outputSince(host.cluster, {}, true).join('\n'));
+  expect(error).toContain(reason);
+  expect(error?.length).toBeLessThan(165);
+});
+
+it('checks the answers of a question against what the tasks bring about', () => {
+  const asking = (count: number): string =>
+    `${TEXT}    question:
+      ask: Is it still there?
+      answers:
+        - { text: 'No', right: true, happens: { objects: ConfigMap/look, count: ${count} } }
+        - { text: 'Yes', reply: It was deleted., happens: { objects: ConfigMap/look } }`;
+  expect(flawsOf(lessonOf(asking(0)))).toEqual([]);
+  expect(flawsOf(lessonOf(asking(1)))).toEqual([['stops[0].question.answers[0].happens', expect.any(String)]]);
+  expect(() => lessonOf(asking(0).replace('reply: It was deleted.,', ''))).toThrow('A wrong one needs a "reply"');
 });
 
 it('proves that tasks are open at first and that their solutions work', () => {

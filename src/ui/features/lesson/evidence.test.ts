@@ -14,7 +14,7 @@ import { withOnly } from '../tasks/only-objects.ts';
 /** The room that the picture of a chapter has on a laptop. */
 const SIZE = { width: 760, height: 500 };
 
-it.each(lessonPaths().filter((path) => /basics|chapters|paths/.test(path)))(
+it.each(lessonPaths().filter((path) => /basics|advanced|chapters|paths/.test(path)))(
   'in %s, what is pointed at is in the picture, and what is marked is printed',
   async (path) => {
     const lesson = lessonAt(path);
@@ -37,6 +37,7 @@ it.each(lessonPaths().filter((path) => /basics|chapters|paths/.test(path)))(
       };
       if (buttonAt !== undefined) await lookFor([buttonAt]);
       if (tasks !== undefined) solveTasks(host, new Watch(host.cluster), tasks);
+      if (tasks !== undefined && look.length > 0) await lookFor(look, view);
       if (tasks !== undefined || (control && mark === undefined)) continue;
       const stopData = { stop, files, names };
       const { printed } = control ? attempt(host.cluster, stopData, control.asked ?? 0) : play(host, stopData);

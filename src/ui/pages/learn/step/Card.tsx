@@ -1,5 +1,5 @@
 /** What the step asks, what came of it, and the way on. They stand together, and nothing else on the page narrates. */
-import type { ReactNode } from 'react';
+import { type ReactNode, useEffect, useRef } from 'react';
 import { useStore } from 'zustand';
 import type { Stop } from '../../../../model/lessons/lesson.ts';
 import { Onward } from '../../../features/lesson/Onward.tsx';
@@ -37,8 +37,15 @@ export function Card({ isSet, ...props }: CardProps & { readonly isSet: boolean 
   const { stop, homework } = props;
   const isOpen = useLesson(isAsking);
   const task = useLesson(openTaskOf);
+  const isOver = useLesson(({ phase }) => phase === 'reached');
+  const card = useRef<HTMLElement>(null);
+  // Where the column is too short for everything, the introduction makes room once the reader has got somewhere.
+  useEffect(() => {
+    if (task > 0 || (isOver && (stop.tasks ?? stop.goal ?? stop.question)))
+      card.current?.scrollIntoView({ block: 'start' });
+  }, [task, isOver, stop]);
   return (
-    <section className={styles.card} aria-label={stop.name}>
+    <section ref={card} className={styles.card} aria-label={stop.name}>
       {!isSet ? (
         <Actions homework={homework} />
       ) : stop.goal ? (

@@ -39,4 +39,4 @@ export function Feedback({ task, mark }: { readonly task: Task; readonly mark: T
 }
 
 /** On a phone the card has often scrolled away by the time that a command fails. */
-const intoSight = (element: HTMLElement | null): void => element?.scrollIntoView({ block: 'nearest' });
+const intoSight = (element: HTMLElement | null): void => element?.parentElement?.scrollIntoView({ block: 'start' });

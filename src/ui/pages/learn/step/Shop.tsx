@@ -17,7 +17,7 @@ export function Shop() {
   useAnswers(queries, now, setAnswers);
   if (boxes.length === 0) return null;
   return (
-    <svg className={styles.shop} viewBox={`0 0 ${width} ${height}`} role="none">
+    <svg className={styles.shop} viewBox={`0 0 ${width} ${height}`} role="none" data-shop="">
       {boxes.map(({ id, label, marks }) => (
         <g key={id} {...{ role: 'img', 'aria-label': label }}>
           <Shapes shapes={marks.flatMap(markShapes)} />

@@ -63,7 +63,7 @@ export function Tools({ stop, tools: { tab, setTab, mark: marked }, onAgain }: T
   const panels = [
     'terminal' as const,
     ...(goal ? (['yaml'] as const) : []),
-    ...(files.length < 2 ? (['events'] as const) : []),
+    ...(files.length === 0 ? (['events'] as const) : []),
     ...(isMet && (goal?.cause ?? goal?.wrongFixes) ? (['cause'] as const) : []),
   ];
   return (
