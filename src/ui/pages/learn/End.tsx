@@ -7,8 +7,8 @@ import { Commands } from './Commands.tsx';
 import { addressOf, type PageData, standingOf } from './catalogue.ts';
 import { ExplainedIn } from './ExplainedIn.tsx';
 import { Sheet } from './Sheet.tsx';
+import { useFocus } from './step/use-focus.ts';
 import { TEXT } from './text.ts';
-import { useFocus } from './use-focus.ts';
 
 /** The stops whose questions were not answered rightly. */
 export const missedOf = ({ lesson, answers }: LessonState): number[] =>

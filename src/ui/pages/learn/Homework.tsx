@@ -14,7 +14,7 @@ import { createSession } from '../../session/create-session.ts';
 import { usePlayback } from '../../session/selectors.ts';
 import { HomeworkButtons, HomeworkHeader } from './HomeworkBars.tsx';
 import { Sheet } from './Sheet.tsx';
-import { Spoken } from './Spoken.tsx';
+import { Spoken } from './step/Spoken.tsx';
 import { Step } from './step/Step.tsx';
 import { TEXT } from './text.ts';
 

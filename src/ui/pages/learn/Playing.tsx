@@ -21,9 +21,9 @@ import { End, missedOf, NextLesson } from './End.tsx';
 import { note, progress, progressIdOf, schedule } from './progress.ts';
 import { resume } from './resume.ts';
 import { Sheet } from './Sheet.tsx';
-import { Spoken } from './Spoken.tsx';
 import { BackToLearn } from './step/Frame.tsx';
 import { Progress } from './step/Progress.tsx';
+import { Spoken } from './step/Spoken.tsx';
 import { Step } from './step/Step.tsx';
 import { TEXT } from './text.ts';
 

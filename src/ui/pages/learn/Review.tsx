@@ -5,8 +5,8 @@ import { Prose } from '../../features/lesson/Prose.tsx';
 import { addressOf } from './catalogue.ts';
 import { note, progress, schedule } from './progress.ts';
 import { Sheet } from './Sheet.tsx';
+import { useFocus } from './step/use-focus.ts';
 import { TEXT } from './text.ts';
-import { useFocus } from './use-focus.ts';
 
 const ASKED = 2;
 

@@ -1,7 +1,4 @@
-import english from '../../../languages/en/learn.json';
-import { catalogue } from '../../../words/catalogue.ts';
-
-const MESSAGES = catalogue('learn', english);
+import { TEXT as MESSAGES } from './step/text.ts';
 
 export const TEXT = {
   ...MESSAGES,

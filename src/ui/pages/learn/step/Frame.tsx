@@ -1,8 +1,8 @@
 /** The layout of everything that Learn plays: a slim header, a column to read and work in, and the picture. */
 import type { ReactNode } from 'react';
 import { Icon } from '../../../kit/icons.tsx';
-import { TEXT } from '../text.ts';
 import styles from './frame.module.css';
+import { TEXT } from './text.ts';
 
 interface FrameProps {
   readonly header: ReactNode;

@@ -5,8 +5,8 @@ import { Yaml } from '../../../features/inspector/YamlView.tsx';
 import { Button } from '../../../kit/Button.tsx';
 import { useSession } from '../../../session/context.ts';
 import { useNow } from '../../../session/selectors.ts';
-import { TEXT } from '../text.ts';
 import { commandFor } from './commands.ts';
+import { TEXT } from './text.ts';
 import styles from './tools.module.css';
 
 const KINDS = [

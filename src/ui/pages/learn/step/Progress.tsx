@@ -3,8 +3,8 @@ import { goTo } from '../../../features/lesson/runner.ts';
 import { TEXT as LESSON } from '../../../features/lesson/text.ts';
 import { useLesson } from '../../../features/lesson/use-lesson.ts';
 import { useSession } from '../../../session/context.ts';
-import { TEXT } from '../text.ts';
 import styles from './frame.module.css';
+import { TEXT } from './text.ts';
 
 /** A segment for each step, filled as far as the step is done. `isFixed`: the reader cannot jump between steps. */
 export function Progress({ lesson: { stops }, isFixed }: { readonly lesson: Lesson; readonly isFixed?: boolean }) {

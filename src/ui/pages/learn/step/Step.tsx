@@ -16,7 +16,6 @@ import { Button } from '../../../kit/Button.tsx';
 import { Boundary } from '../../../kit/failures/Boundary.tsx';
 import { Icon } from '../../../kit/icons.tsx';
 import { useSession } from '../../../session/context.ts';
-import { TEXT } from '../text.ts';
 import { Card, type Leading } from './Card.tsx';
 import { Frame } from './Frame.tsx';
 import styles from './frame.module.css';
@@ -24,6 +23,7 @@ import { listenToKeys, useStepFocus } from './keys.ts';
 import { Record } from './Record.tsx';
 import { StepPicture } from './StepPicture.tsx';
 import { Tools } from './Tools.tsx';
+import { TEXT } from './text.ts';
 import { useTools } from './use-tools.ts';
 import { isYourTurn } from './YourTurn.tsx';
 

@@ -105,6 +105,9 @@ function useWhole(isWhole: boolean): void {
 function Views({ offersFreePlay }: Pick<StepPictureProps, 'offersFreePlay'>) {
   const session = useSession();
   const address = useView((state) => state.address);
+  // The other views would name the cause of a challenge.
+  const isSecret = useLesson((state) => stopOf(state)?.goal !== undefined && state.phase !== 'reached');
+  if (isSecret) return null;
   return (
     <div className={styles.views}>
       <fieldset aria-label={TEXT.views.label}>

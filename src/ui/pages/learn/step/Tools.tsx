@@ -14,8 +14,8 @@ import { Tabs } from '../../../kit/Tabs.tsx';
 import { useSession } from '../../../session/context.ts';
 import { isPast } from '../../../session/playback.ts';
 import { usePlayback } from '../../../session/selectors.ts';
-import { TEXT } from '../text.ts';
 import { commandFor } from './commands.ts';
+import { TEXT } from './text.ts';
 import styles from './tools.module.css';
 import { fileOf, type Tab, type ToolChoice } from './use-tools.ts';
 

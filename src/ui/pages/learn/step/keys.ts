@@ -3,7 +3,7 @@ import { isWorkedOn } from '../../../../model/lessons/homework.ts';
 import { answer, next, previous } from '../../../features/lesson/runner.ts';
 import { isAsking, isAtEnd, lessonStore, stopOf } from '../../../features/lesson/store.ts';
 import type { Session } from '../../../session/session.ts';
-import { useFocus } from '../use-focus.ts';
+import { useFocus } from './use-focus.ts';
 import { waitsForReader } from './YourTurn.tsx';
 
 /**

@@ -1,14 +1,14 @@
-import { beatText } from '../../../words/index.ts';
-import { verdictOf } from '../../features/lesson/Asking.tsx';
-import { onwardLabel } from '../../features/lesson/Onward.tsx';
-import { evidenceOf, isAsking, type LessonState, stopOf } from '../../features/lesson/store.ts';
-import { marksOf } from '../../features/lesson/task-steps.ts';
-import { TEXT as LESSON } from '../../features/lesson/text.ts';
-import { useLesson } from '../../features/lesson/use-lesson.ts';
-import { TEXT as TASKS } from '../../features/tasks/text.ts';
-import { durationText } from '../../kit/time.ts';
-import { isYourTurn, requestOf } from './step/YourTurn.tsx';
+import { beatText } from '../../../../words/index.ts';
+import { verdictOf } from '../../../features/lesson/Asking.tsx';
+import { onwardLabel } from '../../../features/lesson/Onward.tsx';
+import { evidenceOf, isAsking, type LessonState, stopOf } from '../../../features/lesson/store.ts';
+import { marksOf } from '../../../features/lesson/task-steps.ts';
+import { TEXT as LESSON } from '../../../features/lesson/text.ts';
+import { useLesson } from '../../../features/lesson/use-lesson.ts';
+import { TEXT as TASKS } from '../../../features/tasks/text.ts';
+import { durationText } from '../../../kit/time.ts';
 import { TEXT } from './text.ts';
+import { isYourTurn, requestOf } from './YourTurn.tsx';
 
 /** The sentence of the beat that the lesson tells just now. */
 export function beatSentence({ beat }: LessonState): string {
