@@ -5,7 +5,7 @@ import type { Files, Lesson, Stop, Task } from './lesson.ts';
 /** Errors that beginners meet in any lesson, by what is printed. The first that matches counts. */
 export const COMMON_MISTAKES = {
   kind: 'no matches for kind',
-  compose: "Object 'Kind' is missing",
+  compose: 'kind not set',
   syntax: 'error converting YAML to JSON',
   env: 'of type v1.EnvVar',
   list: 'cannot unmarshal array',
@@ -24,7 +24,7 @@ export type CommonMistake = keyof typeof COMMON_MISTAKES;
 const ERROR_LINE = /^(error\b|Error\b|The \S+ "\S+" is invalid|Unable to connect|curl: \(|wget: |\S+: .*not found$).*/m;
 /** What kubectl puts before the reason: the file, the status and the type. */
 const PREAMBLE =
-  /^.*?(cannot be handled as a \w+|error converting YAML to JSON|error when \w+ "[^"]*"(?!.*handled as)): /;
+  /^.*?(cannot be handled as a \w+|error validating data|error converting YAML to JSON|error when \w+ "[^"]*"(?!.*handled as)): /;
 const ERROR_LENGTH = 160;
 
 /** The first error in a command's output, without its preamble and cut to about two lines. */

@@ -69,7 +69,7 @@ const podWith = (more: string): string =>
   `echo '{ apiVersion: v1, kind: Pod, metadata: { name: shop }, spec: { containers: [{ name: shop, image: nginx${more} }] } }' | kubectl apply -f -`;
 
 it.each([
-  ['compose', `echo 'services: { web: { image: nginx } }' | kubectl apply -f -`, "Object 'Kind' is missing"],
+  ['compose', `echo 'services: { web: { image: nginx } }' | kubectl apply -f -`, 'kind not set'],
   ['syntax', `echo 'kind: a: b' | kubectl apply -f -`, '… yaml: '],
   ['env', podWith(', env: [GREETING=Hello]'), 'cannot unmarshal string'],
   ['fixedPod', podWith(', env: [{ name: GREETING, value: Hello }]'), 'pod updates may not change fields'],
