@@ -135,9 +135,9 @@ test('work survives a reload and going back, and a step can be started again or 
   await expect(editor(page)).toContainText('targetPort: 8080');
 
   await button(page, 'Show the whole cluster').click();
-  await expect(page.getByRole('application')).toHaveAttribute('data-view', 'machines');
+  await expect(page.locator('[data-view]')).toHaveAttribute('data-view', 'machines');
   await button(page, 'Back to the picture').click();
-  await expect(page.getByRole('application')).toHaveAttribute('data-view', 'idea/request');
+  await expect(page.locator('[data-view]')).toHaveAttribute('data-view', 'idea/request');
   await button(page, 'Show the whole cluster').click();
   await button(page, 'Open in free play').click();
   await expect(page).not.toHaveURL(/learn/);

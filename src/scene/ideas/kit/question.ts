@@ -3,8 +3,9 @@ import { point } from '../../geometry.ts';
 import type { Sheet } from './sheet.ts';
 import { TITLE, text } from './type.ts';
 
-/** One line in the upper left corner, which is 44 high. */
+/** One line in the upper left corner, which is 44 high. A lesson has a heading of its own. */
 export function addQuestion(sheet: Sheet, words: string, width = sheet.width - 16): void {
+  if (sheet.focus.guided) return;
   const style = { width, size: sheet.by(28, TITLE), isBold: true, align: 'start' } as const;
   sheet.add('question', text(point(8, 21), words, style));
 }

@@ -5,7 +5,7 @@ const marking = new Compartment();
 const MARKED = Decoration.line({ class: 'marked' });
 const LOOK = EditorView.theme({
   '.cm-line.marked': {
-    backgroundColor: 'color-mix(in srgb, var(--evidence) 16%, transparent)',
+    backgroundColor: 'color-mix(in srgb, var(--evidence) 8%, transparent)',
     boxShadow: 'inset 3px 0 0 var(--evidence)',
   },
 });

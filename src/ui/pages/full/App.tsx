@@ -4,6 +4,7 @@ import { listenToKeys } from '../../features/actions/shortcuts.ts';
 import { ClusterDiagram } from '../../features/diagram/ClusterDiagram.tsx';
 import { DropZone } from '../../features/editor/DropZone.tsx';
 import { Guide } from '../../features/guide/Guide.tsx';
+import { useLesson } from '../../features/lesson/use-lesson.ts';
 import { Timeline } from '../../features/timeline/Timeline.tsx';
 import { AfterPaint } from '../../kit/AfterPaint.tsx';
 import { Button } from '../../kit/Button.tsx';
@@ -100,7 +101,9 @@ function useShowsGuide(): 'column' | 'over' | undefined {
 function useIsDockBeside(): boolean {
   const isOpen = usePreferences((state) => state.dockOpen);
   const showsIdea = useView(({ address }) => isIdea(address));
-  return useMedia(WIDE_AND_LOW) && isOpen && showsIdea;
+  // It would take the place of the guide, which has the lesson's tasks and marks them.
+  const hasLesson = useLesson(({ lesson }) => lesson !== undefined);
+  return useMedia(WIDE_AND_LOW) && isOpen && showsIdea && !hasLesson;
 }
 
 interface ArrangementProps {
