@@ -1,10 +1,19 @@
 lesson: 1
+revision: 2
 title: Deployments
 tagline: How do I keep several pods running?
-description: You let a Deployment create, replace and update the shop's pods, and write one yourself.
-minutes: 9
+description: You hand the shop to a Deployment, try hard to break it, and watch it heal.
+minutes: 8
 parts: [controller-manager, scheduler]
 explainedIn: [controller-manager, scheduler]
+learned:
+  - Keep any number of identical pods running.
+  - Explain why a deleted pod is replaced, and remove an app for good.
+  - Change all pods of an app by changing one template.
+commands:
+  - { run: kubectl scale deployment shop --replicas=3, text: Change the number of pods }
+  - { run: kubectl delete pods -l app=shop, text: Delete all pods that have a label }
+  - { run: kubectl delete deployment shop, text: Remove an app with all its pods }
 cluster: { workers: 2 }
 files:
   shop.yaml: |
@@ -24,14 +33,14 @@ files:
         spec:
           containers:
             - name: shop
-              image: orrery/shop:1.0
+              image: orrery/shop:1.1
   stock.yaml: |
     apiVersion: apps/v1
     kind: Deployment
     metadata:
       name: stock
     spec:
-      replicas: 2
+      replicas: 1
       selector:
         matchLabels:
           app: stock
@@ -40,90 +49,125 @@ files:
           labels:
             app: shop
         spec:
-          # The containers are missing.
+          containers:
+            - name: stock
+              image: orrery/stock:1.0
 stops:
-  - name: Ask for pods
-    view: apps
+  - name: Closed all night
+    view: idea/cluster
+    show: [workers, users]
     edit: shop.yaml
-    intro: |-
-      A Deployment keeps a number of identical pods running. Its `spec` has three parts: `replicas` says how many, `template` is the pod that you know from the last lesson, and `selector` names the label by which it recognises its pods.
-    tasks:
-      - text: Apply the file.
-        until: { pods: app=shop, are: ready }
-        solution: [kubectl apply -f shop.yaml]
-      - text: Change it so that three pods run.
-        until: [{ pods: app=shop, are: ready, count: 3 }, { objects: Deployment/shop, where: { spec.replicas: 3 } }]
-        hints:
-          - when: { objects: Deployment/shop, where: { spec.replicas: { above: 3 } } }
-            text: That is more than three. Lower `replicas`, and the Deployment removes the extra pods.
-          - text: Change `replicas`, and apply again.
-        solution:
-          - write:
-              shop.yaml: |
-                apiVersion: apps/v1
-                kind: Deployment
-                metadata:
-                  name: shop
-                spec:
-                  replicas: 3
-                  selector:
-                    matchLabels:
-                      app: shop
-                  template:
-                    metadata:
-                      labels:
-                        app: shop
-                    spec:
-                      containers:
-                        - name: shop
-                          image: orrery/shop:1.0
-          - kubectl apply -f shop.yaml
-    say: The Deployment made a ReplicaSet, which is the object that counts the pods. Each pod has a generated name, and they are spread over the nodes.
-
-  - name: One pod fewer
-    intro: In the first lesson, a deleted pod was gone for good. These pods belong to a Deployment.
+    mark: replicas
     prepare:
-      - kubectl get deployment shop || kubectl create deployment shop --image=orrery/shop:1.0
+      - kubectl create service nodeport shop --tcp=80:8080
+      - users: { to: Service/default/shop, via: kind-control-plane, perSecond: 4 }
+      - wait: { requests: unanswered, count: 8.. }
+    intro: Your only pod was lost at 3 a.m., and nobody replaced it. You need something that stays awake. It is called a Deployment.
+    tasks:
+      - text: '`template` describes a pod, and `replicas` says how many of them you want. Press Apply.'
+        until: [{ pods: app=shop, are: ready }, { requests: answered, count: 14.. }]
+        solution: [kubectl apply -f shop.yaml]
+    say: The shop is open. This time you did not create the pod. You asked for one, and the cluster made it from the template.
+
+  - name: Say how many
+    view: idea/replicas/Deployment/default/shop
+    shop: true
+    touch: [more-pods, fewer]
+    prepare:
+      - kubectl get deployment shop || kubectl create deployment shop --image=orrery/shop:1.1
+      - kubectl scale deployment shop --replicas=1
+      - sleep 20
+    intro: A program in the cluster, a controller, keeps comparing two numbers. One is how many pods you want, and the other is how many there are.
+    docker: '`docker compose up --scale` counts once. A controller never stops.'
+    tasks:
+      - text: The lunchtime rush is coming. Press + in the picture until you have five pods.
+        until: { pods: app=shop, are: ready, count: 5.. }
+        solution: [kubectl scale deployment shop --replicas=5]
+      - text: The rush is over. Go down to three.
+        afterPrevious: true
+        until: [{ objects: Deployment/shop, where: { spec.replicas: 3 } }, { pods: app=shop, are: ready, count: 3 }]
+        solution: [kubectl scale deployment shop --replicas=3]
+    say: You changed only a number, and the controller created and deleted the pods. It keeps that number in a helper object, the ReplicaSet.
+
+  - name: Try to break it
+    touch: ['Pod/*']
+    prepare:
       - kubectl scale deployment shop --replicas=3
-      - sleep 120
-      - wait: { pods: app=shop, are: ready, count: 3 }
+      - sleep 30
     let:
       pod: { pods: app=shop, take: metadata.name }
-    question:
-      ask: A Deployment has three pods, and we delete one. What happens?
-      answers:
-        - text: A new pod with a new name is created
-          right: true
-          happens: { pods: app=shop, are: new, count: 1 }
-        - text: The pod comes back under the same name
-          misconception: A deleted pod is restarted, like a container.
-          happens: { pods: $pod }
-        - text: The Deployment lowers its replicas to two
-          misconception: Deleting a pod changes what its Deployment asks for.
-          happens: { objects: Deployment/shop, where: { spec.replicas: 2 } }
-        - text: Two pods run until the file is applied again
-          misconception: The cluster acts only when a file is applied.
-          happens: { pods: app=shop, count: 2 }
-      evidence: { text: One of the three pods is only seconds old., look: [Deployment/default/shop] }
-    do:
-      - kubectl delete pod $pod
-      - sleep 3; kubectl get pods
-    until: { pods: app=shop, are: ready, count: 3 }
-    say: A controller in the cluster keeps comparing what you asked for with what exists, and fixes the difference. It would do the same if a node failed.
-
-  - name: Change the template
-    edit: shop.yaml
-    request: kubectl exec deployment/shop -- curl -s localhost:8080
-    intro: You had to delete a pod by hand to change it. When the `template` of a Deployment changes, it replaces the pods for you, a few at a time.
+    intro: In the first lesson, deleting one pod closed your shop. See if you can close it now.
     tasks:
-      - text: Update the shop to `orrery/shop:1.1`, and watch the picture.
-        until:
-          - { pods: app=shop, are: ready, where: { spec.containers.0.image: 'orrery/shop:1.1' } }
-          - { pods: app=shop, where: { spec.containers.0.image: { not: 'orrery/shop:1.1' } }, count: 0 }
-        hints:
-          - when: { objects: Deployment/shop, where: { spec.template.spec.containers.0.image: 'orrery/shop:1.1' } }
-            text: The Deployment starts a new pod, waits until it is ready, and only then removes an old one.
-          - text: Change the tag in the last line, and apply.
+      - text: Click a pod to delete it, and watch the controller.
+        until: [{ pods: app=shop, are: new }, { pods: app=shop, are: ready, count: 3 }]
+        solution: [kubectl delete pod $pod]
+      - text: That was quick. Delete another one, and watch your customers this time.
+        afterPrevious: true
+        until: [{ any: [{ pods: app=shop, are: new, count: 2.. }, { output: deleted, count: 2.. }] }, { pods: app=shop, are: ready, count: 3 }]
+        solution: ["kubectl delete $(kubectl get pods -l app=shop --sort-by=.metadata.creationTimestamp -o name | head -1)"]
+    say: Each time, the controller counted two, wanted three, and created a new pod. Meanwhile, the other two served your customers.
+
+  - name: All of them at once
+    prepare:
+      - kubectl scale deployment shop --replicas=3
+      - sleep 30
+    intro: 'Every pod from the template carries the same tag, the label `app: shop`. With it, one command can hit them all.'
+    question:
+      ask: You delete all three pods of a Deployment at once. What happens?
+      answers:
+        - text: Three new pods start at once
+          right: true
+          happens: { pods: app=shop, are: new, count: 3 }
+        - text: Nothing, as no pod is left to copy
+          reply: New pods are made from the template, and not from other pods.
+          happens: { pods: app=shop, count: 0 }
+        - text: The last pod is protected
+          reply: Nothing stops you from deleting a pod. The controller only repairs things afterwards.
+          happens: { pods: app=shop, are: old }
+        - text: The Deployment now wants no pods
+          reply: Deleting pods changes what there is. What you want is still three.
+          happens: { objects: Deployment/shop, where: { spec.replicas: 0 } }
+      evidence: { text: 'The controller made up for all three, and the shop was back in seconds.' }
+    tasks:
+      - text: Do your worst.
+        example: kubectl delete pods -l app=shop
+        until: [{ pods: app=shop, are: old, count: 0 }, { pods: app=shop, are: ready, count: 3 }]
+        solution: [kubectl delete pods -l app=shop]
+    say: The controller does not care why pods are missing. It does the same at 3 a.m., when a node has failed.
+
+  - name: Change them all
+    edit: shop.yaml
+    mark: 'value:'
+    prepare:
+      - write:
+          shop.yaml: |
+            apiVersion: apps/v1
+            kind: Deployment
+            metadata:
+              name: shop
+            spec:
+              replicas: 3
+              selector:
+                matchLabels:
+                  app: shop
+              template:
+                metadata:
+                  labels:
+                    app: shop
+                spec:
+                  containers:
+                    - name: shop
+                      image: orrery/shop:1.1
+                      env:
+                        - name: GREETING
+                          value: Teapots on sale
+      - kubectl apply -f shop.yaml || kubectl replace --force -f shop.yaml
+      - kubectl rollout status deployment shop
+      - sleep 30
+    intro: The teapots have sold out, but the page still advertises them. Last time, you had to close the shop to change its sign.
+    tasks:
+      - text: Write a new greeting in the last line, and press Apply.
+        until: [{ pods: app=shop, are: old, count: 0 }, { pods: app=shop, are: ready }, { pods: app=shop, where: { spec.containers.0.env.GREETING.value: Teapots on sale }, count: 0 }]
         solution:
           - write:
               shop.yaml: |
@@ -144,29 +188,57 @@ stops:
                       containers:
                         - name: shop
                           image: orrery/shop:1.1
+                          env:
+                            - name: GREETING
+                              value: Mugs on sale
           - kubectl apply -f shop.yaml
-      - text: List the `replicasets` with kubectl.
-        afterPrevious: true
-        until: { any: [{ ran: kubectl get replicasets }, { ran: kubectl get all }] }
-        hints:
-          - text: It works like `kubectl get pods`. The short name is `rs`.
-        solution: [kubectl get replicasets]
-    say: Each version of the template has its own ReplicaSet. After the rollout the old one is kept with zero pods, so that you can go back to it.
+    say: The template changed, so the Deployment replaced the pods one by one. The shop stayed open.
 
-  - name: The selector and the labels
-    edit: stock.yaml
-    intro: The stock service needs a Deployment too. Somebody copied the shop's file and did not finish it. The labels in the `template` have to match the `selector`, or the Deployment would not recognise its own pods.
+  - name: The app that will not leave
+    view: idea/cluster
+    shop: false
+    prepare:
+      - kubectl create deployment experiment --image=nginx:1.27 --replicas=4
+      - wait: { pods: app=experiment, are: ready, count: 4 }
+    intro: A colleague's Deployment, `experiment`, is crowding your nodes. You know by now that deleting its pods will not help.
+    question:
+      ask: You delete a Deployment. What happens to its pods?
+      answers:
+        - text: They keep running, but are no longer replaced
+          reply: Each pod records who owns it, and the cluster removes whatever has lost its owner.
+          happens: { pods: app=experiment, are: old }
+        - text: They are deleted, and new ones start
+          reply: The number that was wanted is deleted too, so nothing is missing.
+          happens: { pods: app=experiment, are: new }
+        - text: They are deleted along with it
+          right: true
+          happens: { pods: app=experiment, count: 0 }
+      evidence: { text: Only the shop's pods are left. }
     tasks:
-      - text: Finish the file, so that two pods run `orrery/stock:1.0`.
+      - text: Delete the Deployment `experiment`. You know the verb.
+        until: [{ objects: Deployment/experiment, count: 0 }, { pods: app=experiment, count: 0 }]
+        hints:
+          - when: { pods: app=experiment, are: new }
+            text: They keep coming back, because the Deployment still wants four.
+          - text: The verb is `delete`, the type is `deployment`, and the name is `experiment`.
+        solution: [kubectl delete deployment experiment]
+    say: To get rid of an app, delete its Deployment.
+
+  - name: On your own
+    edit: stock.yaml
+    mark: 'app: '
+    intro: The stock app needs a Deployment too, but its file was copied in a hurry. A Deployment recognises its pods by the label in its `selector`.
+    tasks:
+      - text: Get two pods of `stock` running.
         until: { pods: app=stock, are: ready, count: 2, where: { spec.containers.0.image: 'orrery/stock:1.0' } }
         hints:
           - when: { objects: Deployment/stock, where: { spec.selector.matchLabels.app: shop } }
             text: 'This Deployment uses the shop''s label, but each app needs its own. A selector cannot be changed, so run `kubectl delete deployment stock`, and use `app: stock` in both places.'
-          - when: { objects: Deployment/stock, where: { spec.template.spec.containers.0.image: { not: 'orrery/stock:1.0' } } }
-            text: The Deployment exists, but its image is not `orrery/stock:1.0`.
           - when: { output: does not match template, latest: true }
-            text: 'The selector asks for `app: stock`, so the template needs that label. It also needs `containers`, as in any pod.'
-          - text: Replace the comment with `containers`, written as in a pod. Then compare the two `app` lines.
+            text: 'The selector looks for `app: stock`, but the template gives its pods another label. The Deployment would never find them.'
+          - when: { objects: Deployment/stock, where: { spec.replicas: { not: 2 } } }
+            text: The Deployment exists, but it does not ask for two pods. Set `replicas`.
+          - text: Compare the two `app` lines, and look at `replicas`.
         solution:
           - write:
               stock.yaml: |
@@ -188,67 +260,4 @@ stops:
                         - name: stock
                           image: orrery/stock:1.0
           - kubectl apply -f stock.yaml
-    say: 'A Deployment has `spec` twice: the outer one is its own, and the one inside `template` is that of its pods.'
-
-  - name: Remove the Deployment
-    intro: The stock service's pods were created by a ReplicaSet, which was created by the Deployment.
-    prepare:
-      - kubectl get deployment stock || kubectl create deployment stock --image=orrery/stock:1.0 --replicas=2
-    question:
-      ask: We delete a Deployment. What happens to its pods?
-      answers:
-        - text: They keep running, but are no longer replaced
-          misconception: Deleting an object leaves behind what it has created.
-          happens: { pods: app=stock, are: old }
-        - text: They are deleted along with the Deployment
-          right: true
-          happens: { pods: app=stock, count: 0 }
-        - text: They are deleted, and the ReplicaSet replaces them
-          misconception: A ReplicaSet outlives its Deployment.
-          happens: { pods: app=stock, are: new }
-      evidence: { text: 'No ReplicaSet and no pod of `stock` is left.', look: [Namespace//default] }
-    do:
-      - kubectl delete deployment stock
-      - sleep 5; kubectl get replicasets,pods
-    until: { pods: app=stock, count: 0 }
-    say: Each object knows its owner, and is deleted with it. To get rid of an app, delete its Deployment and not its pods.
-
-  - name: Write your own
-    edit: cache.yaml
-    intro: 'A Deployment has `apiVersion: apps/v1`. Remember the three parts of its `spec`: how many pods, which label they have, and what they look like.'
-    tasks:
-      - text: Write and apply a Deployment named `cache`, with two pods that run `redis:7`.
-        until:
-          objects: Deployment/cache
-          where: { status.readyReplicas: 2, spec.replicas: 2, spec.template.spec.containers.*.image: { contains: 'redis:7' } }
-        hints:
-          - when: { objects: Deployment/cache, where: { spec.replicas: { not: 2 } } }
-            text: The Deployment exists, but it does not ask for two pods. Set `replicas`.
-          - when: { objects: Deployment/cache, where: { spec.template.spec.containers.0.image: { not: 'redis:7' } } }
-            text: The Deployment exists, but its image is not `redis:7`.
-          - when: { output: no matches for kind, latest: true }
-            text: 'The kind is `Deployment`, with a capital D, and it belongs to `apiVersion: apps/v1`.'
-          - text: '`spec` needs `replicas`, `selector` with `matchLabels`, and `template`. The template has `metadata` with the same `labels`, and a `spec` with `containers`.'
-          - text: 'kubectl can write a first draft: `kubectl create deployment cache --image=redis:7 --dry-run=client -o yaml > cache.yaml`.'
-        solution:
-          - write:
-              cache.yaml: |
-                apiVersion: apps/v1
-                kind: Deployment
-                metadata:
-                  name: cache
-                spec:
-                  replicas: 2
-                  selector:
-                    matchLabels:
-                      app: cache
-                  template:
-                    metadata:
-                      labels:
-                        app: cache
-                    spec:
-                      containers:
-                        - name: redis
-                          image: redis:7
-          - kubectl apply -f cache.yaml
-    say: This is how almost every app runs in Kubernetes. Its pods come and go, each with a new address, so next they need one address that stays.
+    say: Both apps now look after themselves. Their pods come and go, each with a new address, so next they need a name that stays.

@@ -1,10 +1,18 @@
 lesson: 1
+revision: 2
 title: Probes
 tagline: How does Kubernetes know that my app works?
-description: You keep requests away from pods that are still starting, and have pods restarted when they hang.
+description: You keep customers away from pods that are still starting, and have containers restarted when they hang.
 minutes: 8
 parts: [kubelet, services]
 explainedIn: [kubelet, service]
+learned:
+  - Keep requests away from a pod with a readiness probe.
+  - Have a stuck container restarted with a liveness probe.
+  - Give a slow app time with a startup probe.
+commands:
+  - { run: kubectl get pods, text: Show which pods are ready and how often they have restarted }
+  - { run: 'kubectl set image deployment/shop shop=orrery/shop:2.1', text: Release another version }
 cluster: { workers: 2 }
 files:
   shop.yaml: |
@@ -13,7 +21,7 @@ files:
     metadata:
       name: shop
     spec:
-      replicas: 2
+      replicas: 1
       selector:
         matchLabels:
           app: shop
@@ -24,120 +32,51 @@ files:
         spec:
           containers:
             - name: shop
+              lifecycle: { preStop: { sleep: { seconds: 2 } } }
               image: orrery/shop:2.0
-              envFrom:
-                - configMapRef:
-                    name: shop-config
 stops:
-  - name: A slow start
-    view: apps
-    objects: [Deployment/shop, Service/shop]
+  - name: Help that hurts
+    view: idea/cluster
+    show: [workers, users]
     prepare:
-      - apply: |
-          apiVersion: v1
-          kind: ConfigMap
-          metadata:
-            name: shop-config
-          data:
-            GREETING: Hello
-          ---
-          apiVersion: v1
-          kind: Service
-          metadata:
-            name: shop
-          spec:
-            selector:
-              app: shop
-            ports:
-              - port: 80
-                targetPort: 8080
-          ---
-          apiVersion: apps/v1
-          kind: Deployment
-          metadata:
-            name: stock
-          spec:
-            replicas: 1
-            selector:
-              matchLabels:
-                app: stock
-            template:
-              metadata:
-                labels:
-                  app: stock
-              spec:
-                containers:
-                  - name: stock
-                    image: orrery/stock:1.0
-          ---
-          apiVersion: v1
-          kind: Service
-          metadata:
-            name: stock
-          spec:
-            selector:
-              app: stock
-            ports:
-              - port: 80
-                targetPort: 8080
-          ---
-          apiVersion: apps/v1
-          kind: Deployment
-          metadata:
-            name: shop
-          spec:
-            replicas: 2
-            selector:
-              matchLabels:
-                app: shop
-            template:
-              metadata:
-                labels:
-                  app: shop
-              spec:
-                containers:
-                  - name: shop
-                    image: orrery/shop:1.1
-                    envFrom:
-                      - configMapRef:
-                          name: shop-config
-      - kubectl run client --image=curlimages/curl:8.17.0 -- sleep infinity
-      - wait: { pods: all, are: ready, count: 4 }
-    intro: Version 2.0 of the shop loads its catalogue for 15 seconds before it listens. It has no probe, which is a check of whether a container works.
-    question:
-      ask: We roll out an app that takes 15 seconds to start listening, and has no probes. What do its callers see?
-      answers:
-        - text: The old version, until the new one listens
-          misconception: Kubernetes waits for a container's port to open.
-          happens: { output: version 1.1 }
-        - text: Errors, until the new one listens
-          right: true
-          happens: { output: 'curl: (' }
-        - text: A delay, and then the new version
-          misconception: A Service queues requests until a pod can answer.
-          happens: { output: version 2.0 }
-      evidence: { text: The pods count as ready while they refuse connections., mark: 'curl:', look: [Deployment/default/shop] }
-    do:
-      - kubectl set image deployment/shop shop=orrery/shop:2.0
-      - sleep 9; kubectl get pods -l app=shop; kubectl exec client -- curl -sS -m 3 shop
-    until: { pods: app=shop, are: old, count: 0 }
-    say: Without a probe, a pod is ready as soon as its process has started. The old pods were removed too early.
-
-  - name: Ready for requests
-    edit: shop.yaml
-    request: kubectl exec client -- curl -sS -m 3 shop
-    intro: A `readinessProbe` is a check that the kubelet repeats, like Docker's `HEALTHCHECK`. While it fails, the pod gets no requests and a rollout waits. The shop answers at `/healthz` on port 8080.
+      - kubectl create service nodeport shop --tcp=80:8080
+      - apply: shop.yaml
+      - kubectl rollout status deployment shop
+      - sleep 20
+      - users: { to: Service/default/shop, via: kind-control-plane, perSecond: 4 }
+      - wait: { requests: answered, count: 8.. }
+    intro: Version 2.0 of your shop loads its catalogue for 15 seconds before it answers. A rush is coming, so you want more pods.
     tasks:
-      - text: Give the container a `readinessProbe` whose `httpGet` has that `path` and `port`, and wait until the new pods are ready.
-        until: { pods: app=shop, are: ready, count: 2, where: { spec.containers.0.readinessProbe.httpGet.path: /healthz } }
+      - text: Add two pods, and watch your customers.
+        example: kubectl scale deployment shop --replicas=3
+        until: [{ pods: app=shop, are: new }, { requests: unanswered, count: 8.. }]
+        solution: [kubectl scale deployment shop --replicas=3]
+    say: More pods made it worse! Kubernetes sent them customers as soon as they were running, because it cannot see that they are still loading.
+
+  - name: Ask before sending
+    view: idea/probes/Deployment/default/shop
+    shop: true
+    edit: shop.yaml
+    speed: 2
+    prepare:
+      - kubectl apply -f shop.yaml
+      - sleep 40
+    intro: The node can keep asking a container whether it is ready. That check is a readiness probe.
+    docker: It is like `HEALTHCHECK`, which Kubernetes ignores.
+    tasks:
+      - text: Add this below `image`, apply it, and watch the new pod start.
+        example: |
+          readinessProbe:
+            httpGet: { path: /healthz, port: 8080 }
+            periodSeconds: 5
+        mark: 'image:'
+        until: { pods: app=shop, are: ready, where: { spec.containers.0.readinessProbe.httpGet.port: 8080 } }
         hints:
           - when: { objects: Deployment/shop, where: { spec.template.spec.containers.0.readinessProbe.httpGet.port: { exists: true, not: 8080 } } }
             text: The probe goes straight to the container, so it needs the container's port 8080 and not the Service's.
-          - when: { objects: Deployment/shop, where: { spec.template.spec.containers.0.readinessProbe.httpGet.path: { exists: true, not: /healthz } } }
-            text: 'The probe asks for another path. The shop reports its health at `/healthz`.'
           - when: { objects: Deployment/shop, where: { spec.template.spec.containers.0.readinessProbe: { exists: true } } }
-            text: The new pod is running but not ready, and the old ones keep answering. "Wait 30 s" shortens the wait.
-          - text: '`readinessProbe` lines up with `image`. Its `httpGet` has a `path` and a `port`.'
+            text: The new pod is running but not ready, so the old one keeps serving your customers.
+          - text: '`readinessProbe` has to begin in the same column as `image`.'
         solution:
           - write:
               shop.yaml: |
@@ -146,7 +85,7 @@ stops:
                 metadata:
                   name: shop
                 spec:
-                  replicas: 2
+                  replicas: 1
                   selector:
                     matchLabels:
                       app: shop
@@ -157,67 +96,18 @@ stops:
                     spec:
                       containers:
                         - name: shop
+                          lifecycle: { preStop: { sleep: { seconds: 2 } } }
                           image: orrery/shop:2.0
-                          envFrom:
-                            - configMapRef:
-                                name: shop-config
                           readinessProbe:
                             httpGet:
                               path: /healthz
                               port: 8080
                             periodSeconds: 5
           - kubectl apply -f shop.yaml
-    say: This rollout took longer, because each old pod stayed until a new one could answer.
+    say: Each heart is one check. The new pod got no customers until a check had passed.
 
-  - name: The app hangs
-    intro: Version 2.1 has a bug. After a minute it answers every request with an error, although its process keeps running.
-    prepare:
-      - apply: |
-          apiVersion: apps/v1
-          kind: Deployment
-          metadata:
-            name: shop
-          spec:
-            replicas: 2
-            selector:
-              matchLabels:
-                app: shop
-            template:
-              metadata:
-                labels:
-                  app: shop
-              spec:
-                containers:
-                  - name: shop
-                    image: orrery/shop:2.1
-                    envFrom:
-                      - configMapRef:
-                          name: shop-config
-                    readinessProbe:
-                      httpGet:
-                        path: /healthz
-                        port: 8080
-                      periodSeconds: 5
-      - kubectl rollout status deployment shop
-    question:
-      ask: A container's readiness probe starts to fail, and keeps failing. What does Kubernetes do?
-      answers:
-        - text: It restarts the container
-          misconception: readiness-restarts
-          happens: { restarts: app=shop }
-        - text: It replaces the pod with a new one
-          misconception: A Deployment replaces pods that are not ready.
-          happens: { pods: app=shop, are: new }
-        - text: It only stops sending requests
-          right: true
-          happens: [{ endpoints: shop, count: 0 }, { restarts: app=shop, count: 0 }]
-      evidence: { text: READY is 0/1 and RESTARTS is 0., mark: 0/1, look: [Deployment/default/shop] }
-    do: [sleep 120; kubectl get pods -l app=shop]
-    until: { endpoints: shop, count: 0 }
-    say: A readiness probe never restarts anything. These pods would stay like this for ever.
-
-  - name: Restart when stuck
-    edit: shop.yaml
+  - name: The shop hangs
+    speed: 10
     prepare:
       - write:
           shop.yaml: |
@@ -226,7 +116,7 @@ stops:
             metadata:
               name: shop
             spec:
-              replicas: 2
+              replicas: 1
               selector:
                 matchLabels:
                   app: shop
@@ -237,23 +127,92 @@ stops:
                 spec:
                   containers:
                     - name: shop
-                      image: orrery/shop:2.1
-                      envFrom:
-                        - configMapRef:
-                            name: shop-config
+                      lifecycle: { preStop: { sleep: { seconds: 2 } } }
+                      image: orrery/shop:2.0
                       readinessProbe:
                         httpGet:
                           path: /healthz
                           port: 8080
                         periodSeconds: 5
-    intro: A `livenessProbe` has the same fields. When it fails three times in a row, the kubelet restarts the container.
+      - kubectl apply -f shop.yaml
+      - kubectl rollout status deployment shop
+    intro: Version 2.1 has a bug. After a minute it answers everything with an error, although its process keeps running.
+    question:
+      ask: A container's readiness probe starts to fail, and keeps failing. What does Kubernetes do?
+      answers:
+        - text: It restarts the container
+          misconception: readiness-restarts
+          reply: Not ready can also mean busy or still loading, and a restart would make that worse.
+          happens: { restarts: app=shop }
+        - text: It replaces the pod with a new one
+          reply: The controller counts pods, whether they are ready or not. None is missing.
+          happens: { pods: app=shop, are: new, count: 2.. }
+        - text: It only stops sending requests
+          right: true
+          happens: [{ endpoints: shop, count: 0 }, { restarts: app=shop, count: 0 }]
+      evidence: { text: 'The checks fail and the requests have stopped, but the container is left as it is.' }
     tasks:
-      - text: Add a liveness probe for `/healthz`.
-        until: { pods: app=shop, are: ready, where: { spec.containers.0.livenessProbe.httpGet.path: /healthz, spec.containers.0.livenessProbe.httpGet.port: 8080 } }
+      - text: Release it, and watch the hearts. Time runs ten times as fast here.
+        example: kubectl set image deployment/shop shop=orrery/shop:2.1
+        until: [{ pods: app=shop, are: old, count: 0 }, { endpoints: shop, count: 0 }, { requests: unanswered, count: 100.. }]
+        solution: ['kubectl set image deployment/shop shop=orrery/shop:2.1']
+    say: Your shop would stay like this for ever. It needs a second kind of check.
+
+  - name: Still alive?
+    edit: shop.yaml
+    speed: 10
+    prepare:
+      - write:
+          shop.yaml: |
+            apiVersion: apps/v1
+            kind: Deployment
+            metadata:
+              name: shop
+            spec:
+              replicas: 1
+              selector:
+                matchLabels:
+                  app: shop
+              template:
+                metadata:
+                  labels:
+                    app: shop
+                spec:
+                  containers:
+                    - name: shop
+                      lifecycle: { preStop: { sleep: { seconds: 2 } } }
+                      image: orrery/shop:2.1
+                      readinessProbe:
+                        httpGet:
+                          path: /healthz
+                          port: 8080
+                        periodSeconds: 5
+    intro: A liveness probe asks whether the container is beyond help. After three failures in a row, the node steps in.
+    question:
+      ask: A container's liveness probe fails three times in a row. What happens?
+      answers:
+        - text: The container restarts in the same pod
+          right: true
+          happens: { restarts: app=shop }
+        - text: The pod is replaced on another node
+          reply: The node's kubelet deals with it on the spot, as it does with a crash.
+          happens: { pods: app=shop, are: new, count: 2.. }
+        - text: The previous version of the app comes back
+          reply: A probe never changes which version you have asked for.
+          happens: { pods: app=shop, where: { spec.containers.0.image: 'orrery/shop:2.0' } }
+      evidence: { text: 'After the restart, the shop works for another minute.' }
+    tasks:
+      - text: Add this below the other probe, apply it, and wait until the shop hangs again.
+        example: |
+          livenessProbe:
+            httpGet: { path: /healthz, port: 8080 }
+            periodSeconds: 5
+        mark: readinessProbe
+        until: [{ restarts: app=shop, where: { spec.containers.0.livenessProbe.httpGet.port: 8080 } }, { endpoints: shop }]
         hints:
           - when: { objects: Deployment/shop, where: { spec.template.spec.containers.0.livenessProbe.httpGet.port: { exists: true, not: 8080 } } }
             text: 'The shop listens on port 8080. A liveness probe for another port always fails, and would restart healthy containers for ever.'
-          - text: Copy the readiness probe, and rename the copy.
+          - text: '`livenessProbe` has to begin in the same column as `readinessProbe`.'
         solution:
           - write:
               shop.yaml: |
@@ -262,7 +221,7 @@ stops:
                 metadata:
                   name: shop
                 spec:
-                  replicas: 2
+                  replicas: 1
                   selector:
                     matchLabels:
                       app: shop
@@ -273,10 +232,8 @@ stops:
                     spec:
                       containers:
                         - name: shop
+                          lifecycle: { preStop: { sleep: { seconds: 2 } } }
                           image: orrery/shop:2.1
-                          envFrom:
-                            - configMapRef:
-                                name: shop-config
                           readinessProbe:
                             httpGet:
                               path: /healthz
@@ -288,8 +245,97 @@ stops:
                               port: 8080
                             periodSeconds: 5
           - kubectl apply -f shop.yaml
-      - text: Press "Wait 30 s" until a container has hung and been restarted.
-        afterPrevious: true
-        until: { restarts: app=shop, where: { spec.containers.0.livenessProbe.httpGet.port: 8080 } }
-        solution: [sleep 90]
-    say: 'A restart hides the bug but does not fix it. Take care with slow starters too: a liveness probe that begins too early kills them, and a `startupProbe` prevents that.'
+    say: Readiness decides who gets requests, and liveness decides who is restarted. The bug is still yours to fix.
+
+  - name: Too impatient
+    edit: shop.yaml
+    speed: 5
+    mark: livenessProbe
+    prepare:
+      - kubectl delete deployment shop --ignore-not-found
+      - write:
+          shop.yaml: |
+            apiVersion: apps/v1
+            kind: Deployment
+            metadata:
+              name: shop
+            spec:
+              replicas: 1
+              selector:
+                matchLabels:
+                  app: shop
+              template:
+                metadata:
+                  labels:
+                    app: shop
+                spec:
+                  containers:
+                    - name: shop
+                      lifecycle: { preStop: { sleep: { seconds: 2 } } }
+                      image: orrery/shop:2.0
+                      readinessProbe:
+                        httpGet:
+                          path: /healthz
+                          port: 8080
+                        periodSeconds: 5
+                      livenessProbe:
+                        httpGet:
+                          path: /healthz
+                          port: 8080
+                        periodSeconds: 3
+      - kubectl apply -f shop.yaml
+      - wait: { restarts: app=shop, count: 2.. }
+    intro: You are back on 2.0, and it is killed before it has loaded. A startup probe holds back the other probes until it has passed once.
+    example: |
+      startupProbe:
+        httpGet: { path: /healthz, port: 8080 }
+        periodSeconds: 2
+        failureThreshold: 3  # gives up after 3 tries
+    tasks:
+      - text: Give the shop the 15 seconds that it needs, and keep its liveness probe.
+        until: { pods: app=shop, are: ready, where: { spec.containers.0.image: 'orrery/shop:2.0', spec.containers.0.livenessProbe: { exists: true } } }
+        hints:
+          - when: { objects: Deployment/shop, where: { spec.template.spec.containers.0.livenessProbe: { exists: false } } }
+            text: Without a liveness probe, nothing restarts a shop that hangs. Put it back.
+          - when: { objects: Deployment/shop, where: { spec.template.spec.containers.0.startupProbe.failureThreshold: { below: 8 }, spec.template.spec.containers.0.startupProbe.periodSeconds: { atMost: 2 } } }
+            text: The startup probe gives up too early as well. Its `periodSeconds` times its `failureThreshold` has to be well over 15.
+          - text: Add the example below the other probes, with a `failureThreshold` of 15.
+        solution:
+          - write:
+              shop.yaml: |
+                apiVersion: apps/v1
+                kind: Deployment
+                metadata:
+                  name: shop
+                spec:
+                  replicas: 1
+                  selector:
+                    matchLabels:
+                      app: shop
+                  template:
+                    metadata:
+                      labels:
+                        app: shop
+                    spec:
+                      containers:
+                        - name: shop
+                          lifecycle: { preStop: { sleep: { seconds: 2 } } }
+                          image: orrery/shop:2.0
+                          readinessProbe:
+                            httpGet:
+                              path: /healthz
+                              port: 8080
+                            periodSeconds: 5
+                          livenessProbe:
+                            httpGet:
+                              path: /healthz
+                              port: 8080
+                            periodSeconds: 3
+                          startupProbe:
+                            httpGet:
+                              path: /healthz
+                              port: 8080
+                            periodSeconds: 2
+                            failureThreshold: 15
+          - kubectl apply -f shop.yaml
+    say: The shop now has time to start, gets customers only when it is ready, and is restarted if it hangs.

@@ -1,10 +1,18 @@
 lesson: 1
+revision: 2
 title: Rolling updates and rollback
 tagline: How do I release without an outage?
-description: You release a new version of the shop, get stuck with a broken one, and go back.
-minutes: 7
+description: You release a new version of the shop while it stays open, get stuck with a broken one, and go back.
+minutes: 8
 parts: [controller-manager, services]
 explainedIn: [rollout, controller-manager]
+learned:
+  - Release a new version while the app keeps answering.
+  - Recognise a stuck rollout, and undo it.
+  - Set the pace with `maxSurge` and `maxUnavailable`.
+commands:
+  - { run: kubectl rollout history deployment shop, text: List the earlier versions of a Deployment }
+  - { run: kubectl rollout undo deployment shop, text: Go back to the previous version }
 cluster: { workers: 2 }
 files:
   shop.yaml: |
@@ -13,7 +21,9 @@ files:
     metadata:
       name: shop
     spec:
-      replicas: 3
+      replicas: 4
+      strategy:
+        type: Recreate
       selector:
         matchLabels:
           app: shop
@@ -24,80 +34,50 @@ files:
         spec:
           containers:
             - name: shop
-              image: orrery/shop:1.1
+              image: orrery/shop:1.0
               envFrom:
                 - configMapRef:
                     name: shop-config
               readinessProbe:
-                httpGet:
-                  path: /healthz
-                  port: 8080
-                periodSeconds: 5
+                httpGet: { path: /healthz, port: 8080 }
+                initialDelaySeconds: 3
+                periodSeconds: 1
+              lifecycle:
+                preStop: { sleep: { seconds: 2 } }
 stops:
-  - name: Set the pace
-    view: apps
-    objects: [Deployment/shop, Service/shop]
-    edit: shop.yaml
-    request: kubectl exec client -- curl -sS -m 3 shop
+  - name: Closed for an update
+    view: idea/rollout/Deployment/default/shop
+    shop: true
+    touch: [version/1.1]
     prepare:
-      - apply: |
-          apiVersion: v1
-          kind: ConfigMap
-          metadata:
-            name: shop-config
-          data:
-            GREETING: Hello
-          ---
-          apiVersion: v1
-          kind: Service
-          metadata:
-            name: shop
-          spec:
-            selector:
-              app: shop
-            ports:
-              - port: 80
-                targetPort: 8080
-          ---
-          apiVersion: apps/v1
-          kind: Deployment
-          metadata:
-            name: stock
-          spec:
-            replicas: 1
-            selector:
-              matchLabels:
-                app: stock
-            template:
-              metadata:
-                labels:
-                  app: stock
-              spec:
-                containers:
-                  - name: stock
-                    image: orrery/stock:1.0
-          ---
-          apiVersion: v1
-          kind: Service
-          metadata:
-            name: stock
-          spec:
-            selector:
-              app: stock
-            ports:
-              - port: 80
-                targetPort: 8080
+      - kubectl create service nodeport shop --tcp=80:8080
+      - kubectl create configmap shop-config --from-literal=GREETING=Welcome
       - apply: shop.yaml
-      - kubectl run client --image=curlimages/curl:8.17.0 -- sleep infinity
-      - wait: { endpoints: shop, count: 3 }
-    intro: '`strategy.rollingUpdate` stands beside `replicas`, and sets the pace of a rollout. `maxSurge` is how many extra pods there may be, and `maxUnavailable` is how many may be missing.'
+      - wait: { endpoints: shop, count: 4 }
+      - sleep 3
+      - users: { to: Service/default/shop, via: kind-control-plane, perSecond: 4 }
+      - wait: { requests: answered, count: 8.. }
+    intro: Version 1.1 is ready, and the shop is full of customers. Somebody has set this Deployment to stop all old pods before it starts new ones.
+    docker: '`docker compose up` also stops a container before it starts the new one.'
     tasks:
-      - text: Release `orrery/shop:2.0`, with a `maxSurge` of 3 and a `maxUnavailable` of 0.
-        until: { objects: Deployment/shop, where: { spec.template.spec.containers.0.image: 'orrery/shop:2.0', spec.strategy.rollingUpdate.maxSurge: 3, spec.strategy.rollingUpdate.maxUnavailable: 0 } }
-        hints:
-          - when: { objects: Deployment/shop, where: { spec.template.spec.containers.0.image: 'orrery/shop:2.0' } }
-            text: The image is right, but the strategy is not. `strategy` belongs to the Deployment's own `spec`, beside `replicas`.
-          - text: Below `replicas`, add `strategy`, then `rollingUpdate`, and in it the two numbers.
+      - text: Choose version 1.1 in the picture, and watch your customers.
+        until: &released [{ pods: app=shop, are: ready, count: 4, where: { spec.containers.0.image: 'orrery/shop:1.1' } }]
+        solution: ['kubectl set image deployment/shop shop=orrery/shop:1.1']
+    say: For a few seconds, nobody was there to answer. Let's do that release again, and do it better.
+
+  - name: A few at a time
+    edit: shop.yaml
+    touch: [version/1.1]
+    prepare:
+      - kubectl delete deployment shop --ignore-not-found --cascade=foreground
+      - kubectl apply -f shop.yaml
+      - wait: { endpoints: shop, count: 4 }
+      - sleep 10
+    intro: You are back on 1.0. A rolling update swaps a few pods, waits until the new ones are ready, and then swaps the next.
+    tasks:
+      - text: Change `Recreate` to `RollingUpdate`, and apply the file.
+        mark: 'type:'
+        until: { objects: Deployment/shop, where: { spec.strategy.type: RollingUpdate } }
         solution:
           - write:
               shop.yaml: |
@@ -106,10 +86,177 @@ stops:
                 metadata:
                   name: shop
                 spec:
-                  replicas: 3
+                  replicas: 4
                   strategy:
+                    type: RollingUpdate
+                  selector:
+                    matchLabels:
+                      app: shop
+                  template:
+                    metadata:
+                      labels:
+                        app: shop
+                    spec:
+                      containers:
+                        - name: shop
+                          image: orrery/shop:1.0
+                          envFrom:
+                            - configMapRef:
+                                name: shop-config
+                          readinessProbe:
+                            httpGet: { path: /healthz, port: 8080 }
+                            initialDelaySeconds: 3
+                            periodSeconds: 1
+                          lifecycle:
+                            preStop: { sleep: { seconds: 2 } }
+          - kubectl apply -f shop.yaml
+      - text: Choose version 1.1 again.
+        afterPrevious: true
+        until: *released
+        solution: ['kubectl set image deployment/shop shop=orrery/shop:1.1']
+    say: This time, ready pods were there throughout. `RollingUpdate` is the default, and the readiness probe tells it when to go on.
+
+  - name: A broken release
+    touch: [version/3.0]
+    speed: 2
+    prepare:
+      - write: &good
+          shop.yaml: |
+            apiVersion: apps/v1
+            kind: Deployment
+            metadata:
+              name: shop
+            spec:
+              replicas: 4
+              strategy:
+                type: RollingUpdate
+              selector:
+                matchLabels:
+                  app: shop
+              template:
+                metadata:
+                  labels:
+                    app: shop
+                spec:
+                  containers:
+                    - name: shop
+                      image: orrery/shop:1.1
+                      envFrom:
+                        - configMapRef:
+                            name: shop-config
+                      readinessProbe:
+                        httpGet: { path: /healthz, port: 8080 }
+                        initialDelaySeconds: 3
+                        periodSeconds: 1
+                      lifecycle:
+                        preStop: { sleep: { seconds: 2 } }
+      - kubectl apply -f shop.yaml
+      - kubectl rollout status deployment shop
+    intro: It is Friday afternoon, and version 3.0 crashes as soon as it starts. Nobody has noticed yet.
+    question:
+      ask: You roll out a version whose pods never become ready. What happens?
+      answers:
+        - text: Kubernetes goes back to the old version
+          misconception: rolls-back
+          reply: You asked for the new version, so it keeps trying. Going back is your decision.
+          happens: { objects: Deployment/shop, where: { spec.template.spec.containers.0.image: 'orrery/shop:1.1' } }
+        - text: It gets stuck, and old pods keep answering
+          right: true
+          happens: [{ endpoints: shop, count: 3 }, { pods: app=shop, are: unready }]
+        - text: All pods are replaced, and the shop goes down
+          reply: The rollout goes on only when a new pod is ready, and none ever is.
+          happens: { endpoints: shop, count: 0 }
+      evidence: { text: Three old pods still serve your customers. }
+    tasks:
+      - text: Release version 3.0.
+        until: { restarts: app=shop, count: 3.. }
+        solution: ['kubectl set image deployment/shop shop=orrery/shop:3.0']
+    say: The rollout is stuck, which protects your users. It stays stuck until you act.
+
+  - name: Go back
+    intro: A Deployment remembers its earlier templates. Each is called a revision.
+    tasks:
+      - text: List the revisions.
+        example: kubectl rollout history deployment shop
+        until: { ran: kubectl rollout history }
+        solution: [kubectl rollout history deployment shop]
+      - text: Now use `undo` in place of `history`.
+        until:
+          - { objects: Deployment/shop, where: { spec.template.spec.containers.0.image: { not: 'orrery/shop:3.0' } } }
+          - { pods: app=shop, are: ready, count: 4 }
+        solution: [kubectl rollout undo deployment shop]
+    say: Your weekend is saved. If the bad version is in a file, correct that too, or the next apply brings it back.
+
+  - name: What undo covers
+    prepare:
+      - write: *good
+      - kubectl apply -f shop.yaml
+      - kubectl rollout status deployment shop
+      - kubectl patch configmap shop-config -p '{"data":{"GREETING":"Everything is free!"}}'
+      - kubectl set image deployment/shop shop=orrery/shop:2.0; kubectl rollout status deployment shop
+      - sleep 5
+    intro: On Monday, a colleague releases 2.0 and changes the greeting in the ConfigMap. Look at what your page says now!
+    question:
+      ask: A release has changed both the image and a ConfigMap. What does `rollout undo` bring back?
+      answers:
+        - text: Only the old image
+          right: true
+          happens: [{ pods: app=shop, are: ready, count: 4, where: { spec.containers.0.image: 'orrery/shop:1.1' } }, { objects: ConfigMap/shop-config, where: { data.GREETING: { contains: free } } }]
+        - text: The old image and the old settings
+          misconception: undo-restores-config
+          reply: The template has only the ConfigMap's name, and not its contents.
+          happens: { objects: ConfigMap/shop-config, where: { data.GREETING: Welcome } }
+        - text: Only the settings
+          reply: The image is part of the template, so it goes back. The ConfigMap is a separate object.
+          happens: { pods: app=shop, are: ready, count: 4, where: { spec.containers.0.image: 'orrery/shop:2.0' } }
+      evidence: { text: 'The pods run 1.1 again, and everything is still free.' }
+    tasks:
+      - text: Undo the release.
+        until: [{ pods: app=shop, are: ready, count: 4 }, { pods: app=shop, are: old, count: 0 }]
+        solution: [kubectl rollout undo deployment shop]
+    say: A revision is only the pod template. ConfigMaps, Secrets and data stay as they are.
+
+  - name: Set the pace
+    edit: shop.yaml
+    speed: 2
+    mark: 'type:'
+    prepare:
+      - kubectl patch configmap shop-config -p '{"data":{"GREETING":"Welcome"}}'
+      - write: *good
+      - kubectl apply -f shop.yaml
+      - kubectl rollout restart deployment shop; kubectl rollout status deployment shop
+    intro: The greeting is fixed, and 2.0 gets another chance. It starts slowly, so you want to speed up its rollout.
+    example: |
+      type: RollingUpdate
+      rollingUpdate:
+        maxSurge: 1        # extra pods allowed
+        maxUnavailable: 1  # missing pods allowed
+    tasks:
+      - text: Release `orrery/shop:2.0` so that all four new pods start at once, and none is ever missing.
+        until:
+          - { objects: Deployment/shop, where: { spec.strategy.rollingUpdate.maxSurge: { oneOf: [4, 100%] }, spec.strategy.rollingUpdate.maxUnavailable: { oneOf: [0, 0%] } } }
+          - { pods: app=shop, are: ready, count: 4, where: { spec.containers.0.image: 'orrery/shop:2.0' } }
+        hints:
+          - when: { objects: Deployment/shop, where: { spec.template.spec.containers.0.image: 'orrery/shop:2.0', spec.strategy.rollingUpdate.maxSurge: 4, spec.strategy.rollingUpdate.maxUnavailable: 0 } }
+            text: All four are loading, and the old pods serve your customers meanwhile.
+          - when: { objects: Deployment/shop, where: { spec.template.spec.containers.0.image: 'orrery/shop:2.0' } }
+            text: The image is right, but the pace is not. You need four extra pods, and no missing ones.
+          - when: { objects: Deployment/shop, where: { spec.strategy.rollingUpdate.maxSurge: 4 } }
+            text: A new pace alone starts no rollout. Change the image too.
+          - text: Put `rollingUpdate` below `type`, with a `maxSurge` of 4 and a `maxUnavailable` of 0.
+        solution:
+          - write:
+              shop.yaml: |
+                apiVersion: apps/v1
+                kind: Deployment
+                metadata:
+                  name: shop
+                spec:
+                  replicas: 4
+                  strategy:
+                    type: RollingUpdate
                     rollingUpdate:
-                      maxSurge: 3
+                      maxSurge: 4
                       maxUnavailable: 0
                   selector:
                     matchLabels:
@@ -126,137 +273,10 @@ stops:
                             - configMapRef:
                                 name: shop-config
                           readinessProbe:
-                            httpGet:
-                              path: /healthz
-                              port: 8080
-                            periodSeconds: 5
+                            httpGet: { path: /healthz, port: 8080 }
+                            initialDelaySeconds: 3
+                            periodSeconds: 1
+                          lifecycle:
+                            preStop: { sleep: { seconds: 2 } }
           - kubectl apply -f shop.yaml
-      - text: Wait for its end with `kubectl rollout status deployment shop`.
-        afterPrevious: true
-        until: { output: successfully rolled out, latest: true }
-        solution: [kubectl rollout status deployment shop]
-    say: With this strategy all three new pods start at once, and the old ones answer until those are ready. A pipeline uses `rollout status` to find out whether a release has worked.
-
-  - name: A broken release
-    intro: Version 3.0 crashes when it starts. The Deployment has a readiness probe.
-    prepare:
-      - apply: |
-          apiVersion: apps/v1
-          kind: Deployment
-          metadata:
-            name: shop
-          spec:
-            replicas: 3
-            strategy:
-              rollingUpdate:
-                maxSurge: 3
-                maxUnavailable: 0
-            selector:
-              matchLabels:
-                app: shop
-            template:
-              metadata:
-                labels:
-                  app: shop
-              spec:
-                containers:
-                  - name: shop
-                    image: orrery/shop:2.0
-                    envFrom:
-                      - configMapRef:
-                          name: shop-config
-                    readinessProbe:
-                      httpGet:
-                        path: /healthz
-                        port: 8080
-                      periodSeconds: 5
-      - kubectl rollout status deployment shop
-    question:
-      ask: We roll out a version whose pods never become ready. What is the state two minutes later?
-      answers:
-        - text: Kubernetes has gone back to the old version
-          misconception: rolls-back
-          happens: { objects: Deployment/shop, where: { spec.template.spec.containers.0.image: 'orrery/shop:2.0' } }
-        - text: The old pods answer, and the new ones keep failing
-          right: true
-          happens: [{ endpoints: shop, count: 3 }, { pods: app=shop, are: unready }]
-        - text: The old pods are gone, and nobody answers the requests
-          misconception: A rollout removes old pods whether or not the new ones work.
-          happens: { endpoints: shop, count: 0 }
-      evidence: { text: 'The Service still has the three old pods as ready endpoints.', mark: '1/1', look: [Service/default/shop] }
-    do:
-      - kubectl set image deployment/shop shop=orrery/shop:3.0
-      - sleep 120; kubectl get pods -l app=shop
-    until: { restarts: app=shop }
-    say: The rollout is stuck, which protects your users. It stays stuck until you act.
-
-  - name: Go back
-    request: kubectl exec client -- curl -sS -m 3 shop
-    intro: '`kubectl rollout` has the subcommands `history` and `undo`. Each takes the type and the name.'
-    tasks:
-      - text: List the Deployment's revisions.
-        until: { ran: kubectl rollout history }
-        solution: [kubectl rollout history deployment shop]
-      - text: Go back to the version that worked.
-        until:
-          - { objects: Deployment/shop, where: { spec.template.spec.containers.0.image: { not: 'orrery/shop:3.0' } } }
-          - { pods: app=shop, are: unready, count: 0 }
-        hints:
-          - text: '`undo` goes back by one revision. Applying `shop.yaml` again would work too.'
-        solution: [kubectl rollout undo deployment shop]
-    say: The old ReplicaSet was still there, so nothing had to start. After an undo, correct the file in Git too, or the next apply brings the bug back.
-
-  - name: What undo covers
-    intro: A release often changes the settings along with the image.
-    prepare:
-      - apply: |
-          apiVersion: apps/v1
-          kind: Deployment
-          metadata:
-            name: shop
-          spec:
-            replicas: 3
-            strategy:
-              rollingUpdate:
-                maxSurge: 3
-                maxUnavailable: 0
-            selector:
-              matchLabels:
-                app: shop
-            template:
-              metadata:
-                labels:
-                  app: shop
-              spec:
-                containers:
-                  - name: shop
-                    image: orrery/shop:2.0
-                    envFrom:
-                      - configMapRef:
-                          name: shop-config
-                    readinessProbe:
-                      httpGet:
-                        path: /healthz
-                        port: 8080
-                      periodSeconds: 5
-      - kubectl rollout status deployment shop
-      - kubectl patch configmap shop-config -p '{"data":{"GREETING":"New look"}}'
-      - kubectl set image deployment/shop shop=orrery/shop:1.1; kubectl rollout status deployment shop
-    question:
-      ask: A release has changed both the image and a ConfigMap. What does `rollout undo` bring back?
-      answers:
-        - text: Only the old image
-          right: true
-          happens: { output: New look (version 2.0 }
-        - text: The old image and the old settings
-          misconception: undo-restores-config
-          happens: { output: Hello (version 2.0 }
-        - text: Only the settings
-          misconception: A revision is a copy of the app's configuration.
-          happens: { output: Hello (version 1.1 }
-      evidence: { text: 'The old version answers with the new greeting from the ConfigMap.', mark: 'New look', look: [ConfigMap/default/shop-config] }
-    do:
-      - kubectl rollout undo deployment shop
-      - sleep 40; kubectl exec client -- curl -sS -m 3 shop
-    until: { output: (version }
-    say: A revision is only the pod template. ConfigMaps, Secrets and data stay as they are.
+    say: That was fast and safe. The price is room for twice as many pods while it lasts.

@@ -1,10 +1,18 @@
 lesson: 1
+revision: 2
 title: Secrets
 tagline: Where do passwords go?
-description: You store the shop's payment key in a Secret, mount it as a file, and see how little base64 hides.
-minutes: 6
+description: You store the shop's payment key in a Secret, see how little base64 hides, and replace the key when it leaks.
+minutes: 7
 parts: [kubelet, etcd]
 explainedIn: [etcd, kubelet]
+learned:
+  - Keep a password in a Secret, and out of your files.
+  - Explain why base64 protects nothing.
+  - Mount a Secret as a file that follows its changes.
+commands:
+  - { run: kubectl create secret generic payment --from-literal=key=teapot123, text: Store a value in a Secret }
+  - { run: "kubectl get secret payment -o jsonpath='{.data.key}' | base64 -d", text: Read a value of a Secret }
 cluster: { workers: 2 }
 files:
   shop.yaml: |
@@ -13,7 +21,7 @@ files:
     metadata:
       name: shop
     spec:
-      replicas: 2
+      replicas: 1
       selector:
         matchLabels:
           app: shop
@@ -25,124 +33,129 @@ files:
           containers:
             - name: shop
               image: orrery/shop:1.1
-              envFrom:
-                - configMapRef:
-                    name: shop-config
+              env:
+                - name: PAYMENT_KEY
+                  valueFrom:
+                    secretKeyRef:
+                      name: payment
+                      key: key
 stops:
-  - name: Store a key
-    view: apps
-    objects: [Deployment/shop, Service/shop, Secret, ConfigMap]
+  - name: A key that is not in Git
+    view: idea/config/Deployment/default/shop
+    shop: true
+    choices: { rules: later }
+    speed: 5
     prepare:
-      - apply: |
-          apiVersion: v1
-          kind: ConfigMap
-          metadata:
-            name: shop-config
-          data:
-            GREETING: Hello
-          ---
-          apiVersion: v1
-          kind: Service
-          metadata:
-            name: shop
-          spec:
-            selector:
-              app: shop
-            ports:
-              - port: 80
-                targetPort: 8080
-          ---
-          apiVersion: apps/v1
-          kind: Deployment
-          metadata:
-            name: stock
-          spec:
-            replicas: 1
-            selector:
-              matchLabels:
-                app: stock
-            template:
-              metadata:
-                labels:
-                  app: stock
-              spec:
-                containers:
-                  - name: stock
-                    image: orrery/stock:1.0
-          ---
-          apiVersion: v1
-          kind: Service
-          metadata:
-            name: stock
-          spec:
-            selector:
-              app: stock
-            ports:
-              - port: 80
-                targetPort: 8080
+      - kubectl create service nodeport shop --tcp=80:8080
       - apply: shop.yaml
-    intro: A Secret is like a ConfigMap, but it is a type of its own so that fewer people can be allowed to read it. Create it with a command, to keep the value out of the files that you commit.
+      - wait: { pods: app=shop, where: { status.containerStatuses.0.state.waiting.reason: CreateContainerConfigError } }
+      - users: { to: Service/default/shop, via: kind-control-plane, perSecond: 4 }
+      - wait: { requests: unanswered, count: 8.. }
+    intro: Your shop now takes payments, and cannot start without the key for them. That belongs in a Secret, which is like a ConfigMap for passwords.
     tasks:
-      - text: Run `kubectl create secret generic payment --from-literal=key=teapot123`.
-        until: { objects: Secret/payment, where: { data.key: '*' } }
+      - text: Create it with a command, so that the key is in no file.
+        example: |
+          kubectl create secret generic payment \
+            --from-literal=key=teapot123
+        until: [{ objects: Secret/payment, where: { data.key: '*' } }, { endpoints: shop }]
         hints:
-          - when: { objects: Secret/payment }
+          - when: { objects: Secret/payment, where: { data.key: { exists: false } } }
             text: The Secret has no key named `key`. Delete it, and create it again.
         solution: [kubectl create secret generic payment --from-literal=key=teapot123]
-      - text: Show the Secret as YAML.
+      - text: The shop is open. Now look at what the cluster has stored.
+        example: kubectl get secret payment -o yaml
+        mark: 'key:'
         until: { ran: kubectl get secret -o yaml, contains: 'key:' }
-        hints:
-          - text: Add `-o yaml` to `kubectl get secret payment`.
         solution: [kubectl get secret payment -o yaml]
-    say: The value is shown as a string of letters and digits.
+    say: Your key has turned into a jumble of letters. That looks safe.
 
   - name: Who can read it?
-    intro: The value does not look like what you typed.
     prepare:
       - kubectl delete secret payment --ignore-not-found; kubectl create secret generic payment --from-literal=key=teapot123
+      - kubectl exec deployment/shop -- printenv PAYMENT_KEY | grep -qx teapot123 || kubectl rollout restart deployment shop
+      - kubectl rollout status deployment shop
+    intro: 'A colleague pastes that output into a public chat, with the line `key: dGVhcG90MTIz`.'
     question:
-      ask: Somebody may run `kubectl get secret`. Can they get at the original value?
+      ask: A stranger sees the output of `kubectl get secret -o yaml`. Can they get the original value?
       answers:
         - text: No, it is encrypted with the cluster's key
-          misconception: The values of a Secret are encrypted.
+          reply: A cluster can encrypt Secrets on its disk, but what kubectl shows is never encrypted.
           happens: { output: teapot123, count: 0 }
-        - text: Yes, with one more command
+        - text: Yes, with one command
           right: true
           happens: { output: teapot123 }
-        - text: No, only a hash of it is stored
-          misconception: A Secret stores a hash, as a table of passwords does.
+        - text: No, it is only a hash
+          reply: The app needs the original value, so a hash would be of no use.
           happens: { output: teapot123, count: 0 }
-      evidence: { text: This is the original value., mark: teapot123, look: [Secret/default/payment] }
-    do:
-      - kubectl get secret payment -o jsonpath='{.data.key}' | base64 -d; echo
-    until: { output: teapot123 }
+      evidence: { text: That is your key., mark: teapot123 }
+    tasks:
+      - text: Be the stranger.
+        example: echo dGVhcG90MTIz | base64 -d
+        until: { ran: base64, contains: teapot123 }
+        hints:
+          - when: { ran: base64, latest: true }
+            text: Capital and small letters matter here, and the 0 is a zero.
+        solution: [echo dGVhcG90MTIz | base64 -d; echo]
     say: Base64 is an encoding and not encryption. A Secret is protected by permissions, which a later lesson covers.
 
-  - name: Mount it as a file
+  - name: The key as a file
     edit: shop.yaml
-    intro: 'A Secret can become variables with `envFrom` and `secretRef`, or files, one for each key. Files take two steps: the pod lists the Secret under `volumes`, and the container names that volume under `volumeMounts`.'
+    prepare:
+      - write:
+          shop.yaml: |
+            apiVersion: apps/v1
+            kind: Deployment
+            metadata:
+              name: shop
+            spec:
+              replicas: 1
+              selector:
+                matchLabels:
+                  app: shop
+              template:
+                metadata:
+                  labels:
+                    app: shop
+                spec:
+                  volumes:
+                    - name: payment
+                      secret:
+                        secretName: payment
+                  containers:
+                    - name: shop
+                      image: orrery/shop:1.1
+                      env:
+                        - name: PAYMENT_KEY
+                          valueFrom:
+                            secretKeyRef:
+                              name: payment
+                              key: key
+    intro: Before you replace the leaked key, give the shop a second way to read it. The file now lists the Secret under `volumes`, as a folder.
+    docker: Compose also mounts its `secrets` as files.
     tasks:
-      - text: Mount the Secret `payment` at `/etc/payment`. A volume has a `name`, and `secret` with a `secretName`. Its mount has the same `name`, and a `mountPath`.
+      - text: Mount that folder in the container. Add this below `image`, and apply it.
+        example: |
+          volumeMounts:
+            - name: payment
+              mountPath: /etc/payment
+        mark: 'image:'
         until:
-          - { pods: app=shop, are: ready, where: { spec.volumes.*.secret.secretName: payment, spec.containers.0.volumeMounts.*.mountPath: /etc/payment } }
+          - { pods: app=shop, are: ready, where: { spec.containers.0.volumeMounts.*.mountPath: /etc/payment } }
           - { pods: app=shop, are: old, count: 0 }
         hints:
-          - when: { output: 'volumeMounts[0].', latest: true }
-            text: 'The entry of `volumeMounts` has the volume''s `name` and a `mountPath`.'
           - when: { output: unknown field, latest: true }
-            text: '`volumes` belongs to the pod and lines up with `containers`. `volumeMounts` belongs to the container and lines up with `image`.'
-          - when: { objects: Deployment/shop, where: { spec.template.spec.volumes: { exists: true }, spec.template.spec.containers.0.volumeMounts: { exists: false } } }
-            text: The pod has the volume, but the container does not mount it yet.
-          - text: The entry of `volumeMounts` has the volume's `name` and a `mountPath`.
+            text: '`volumeMounts` lines up with `image`, and `mountPath` lines up with `name`.'
+          - when: { output: Not found, latest: true }
+            text: The mount needs the name of the volume, which is `payment`.
         solution:
-          - write:
+          - write: &mounted
               shop.yaml: |
                 apiVersion: apps/v1
                 kind: Deployment
                 metadata:
                   name: shop
                 spec:
-                  replicas: 2
+                  replicas: 1
                   selector:
                     matchLabels:
                       app: shop
@@ -151,72 +164,64 @@ stops:
                       labels:
                         app: shop
                     spec:
-                      containers:
-                        - name: shop
-                          image: orrery/shop:1.1
-                          envFrom:
-                            - configMapRef:
-                                name: shop-config
-                          volumeMounts:
-                            - name: payment
-                              mountPath: /etc/payment
                       volumes:
                         - name: payment
                           secret:
                             secretName: payment
+                      containers:
+                        - name: shop
+                          image: orrery/shop:1.1
+                          volumeMounts:
+                            - name: payment
+                              mountPath: /etc/payment
+                          env:
+                            - name: PAYMENT_KEY
+                              valueFrom:
+                                secretKeyRef:
+                                  name: payment
+                                  key: key
           - kubectl apply -f shop.yaml
-      - text: Read the file with `kubectl exec deployment/shop -- cat /etc/payment/key`.
+      - text: Each key of the Secret is now a file. Read yours.
+        example: kubectl exec deployment/shop -- cat /etc/payment/key
         until: { ran: kubectl exec, contains: teapot123 }
-        solution: [sleep 5, kubectl exec deployment/shop -- cat /etc/payment/key; echo]
-    say: ConfigMaps are mounted in the same way, which is how a pod gets a configuration file.
+        solution: [kubectl exec deployment/shop -- cat /etc/payment/key; echo]
+    say: The container now has the key twice, as a variable and as a file. ConfigMaps are mounted in the same way.
 
-  - name: A new key
-    intro: Variables kept their old value when you changed a ConfigMap. This Secret is mounted as a file.
+  - name: Change the locks
+    choices: { rules: later, shown: Secret/default/payment }
+    touch: [value]
+    speed: 10
     prepare:
-      - apply: |
-          apiVersion: apps/v1
-          kind: Deployment
-          metadata:
-            name: shop
-          spec:
-            replicas: 2
-            selector:
-              matchLabels:
-                app: shop
-            template:
-              metadata:
-                labels:
-                  app: shop
-              spec:
-                containers:
-                  - name: shop
-                    image: orrery/shop:1.1
-                    envFrom:
-                      - configMapRef:
-                          name: shop-config
-                    volumeMounts:
-                      - name: payment
-                        mountPath: /etc/payment
-                volumes:
-                  - name: payment
-                    secret:
-                      secretName: payment
-      - kubectl rollout status deployment shop
+      - write: *mounted
+      - kubectl apply -f shop.yaml; kubectl rollout status deployment shop
+    intro: The payment company has sent you a new key, `kettle456`.
     question:
-      ask: We change a Secret that pods have mounted. What is in the file two minutes later?
+      ask: You change a Secret that a pod has as a variable and as a file. Which of them gets the new value?
       answers:
-        - text: The old value
-          misconception: A mounted Secret is copied once, when the pod starts.
-          happens: { output: teapot123 }
-        - text: The new value, because the pods were replaced
-          misconception: Changing a Secret restarts the pods that use it.
-          happens: { pods: app=shop, are: new }
-        - text: The new value, in the same pods
+        - text: Neither of them
+          reply: That is true of the variable. The node keeps mounted files up to date.
+          happens: { file: /etc/payment/key, in: app=shop, contains: teapot123 }
+        - text: Both of them
+          reply: A variable is copied only when the container starts, just as with a ConfigMap.
+          happens: { succeeds: kubectl exec deployment/shop -- printenv PAYMENT_KEY, contains: kettle456 }
+        - text: Only the file
           right: true
-          happens: [{ output: kettle456 }, { pods: app=shop, are: new, count: 0 }]
-      evidence: { text: 'The file has the new key.', mark: 'kettle456', look: [Secret/default/payment] }
-    do:
-      - kubectl patch secret payment -p '{"stringData":{"key":"kettle456"}}'
-      - sleep 120; kubectl exec deployment/shop -- cat /etc/payment/key; echo
-    until: { objects: Secret/payment }
+          happens: [{ file: /etc/payment/key, in: app=shop, contains: kettle456 }, { pods: app=shop, are: new, count: 0 }]
+      evidence: { text: 'The file followed after a delay, and the variable did not.' }
+    tasks:
+      - text: Replace the key in the picture with `kettle456`, press Enter, and watch both copies.
+        until: { file: /etc/payment/key, in: app=shop, contains: kettle456 }
+        solution:
+          - kubectl patch secret payment -p '{"stringData":{"key":"kettle456"}}'
     say: The kubelet updates mounted files after a short delay. Your program still has to read the file again.
+
+  - name: On your own
+    choices: { shown: Secret/default/payment }
+    intro: The leaked key stops working tonight, and one copy of it is still in your shop.
+    tasks:
+      - text: Get the new key into the variable too.
+        until: [{ endpoints: shop }, { succeeds: kubectl exec deployment/shop -- printenv PAYMENT_KEY, contains: kettle456 }]
+        hints:
+          - text: You did the same after you had changed a ConfigMap. The command begins with `kubectl rollout`.
+        solution: [kubectl rollout restart deployment shop]
+    say: The old key is gone, and the stranger has nothing.

@@ -80,7 +80,8 @@ function addWay(sheet: Sheet, setting: Setting, { way, is }: Copy, source: Rect,
   ]);
   const style = { lines: 3, size: sheet.by(BODY, 19), isBold: true, colour: isLive ? BRAND : INK } as const;
   // The rule would give the result away, so it is written once the reader has changed the value.
-  const isUntried = is === 'current' && sheet.boxes.some(({ id }) => id === 'note/value');
+  const isAsked = sheet.choice('rules') === 'later' || sheet.boxes.some(({ id }) => id === 'note/value');
+  const isUntried = isAsked && setting.copies.every((one) => one.is !== 'old');
   const rule = isUntried ? TEXT.untried(way) : TEXT.ways[way];
   const words = sheet.by(
     text(point(372, level - 34), rule, { ...style, width: 216, grows: 'up' }),
