@@ -346,10 +346,6 @@ export function objectsAt({ stops }: Lesson, index: number): readonly string[] |
   return objects?.includes('all') ? undefined : objects;
 }
 
-/** Whether the users' browser is shown at a stop: as it says, or as the last stop that said so. */
-export const hasShopAt = ({ stops }: Lesson, index: number): boolean =>
-  stops.slice(0, index + 1).findLast(({ shop }) => shop !== undefined)?.shop === true;
-
 /** The view of a stop: its own, or that of the last stop that named one. A lesson that names none leaves it to the reader. */
 export function viewAt({ stops }: Lesson, index: number): string | undefined {
   if (stops.every(({ view, question }) => (view ?? question?.evidence?.view) === undefined)) return undefined;

@@ -69,3 +69,7 @@ export function writeFileAct(name: string, text: string): Act {
   while (lines.includes(end)) end += '_';
   return { act: 'type', terminal: 'lesson-files', text: `cat > ${name} <<'${end}'\n${lines}\n${end}\n` };
 }
+
+/** Whether the users' browser is shown at a stop: as it says, or as the last stop that said so. */
+export const hasShopAt = ({ stops }: Lesson, index: number): boolean =>
+  stops.slice(0, index + 1).findLast(({ shop }) => shop !== undefined)?.shop === true;

@@ -2,7 +2,8 @@ import { Button } from '../../kit/Button.tsx';
 import { useSession } from '../../session/context.ts';
 import styles from './lesson.module.css';
 import { next, setAuto, skip } from './runner.ts';
-import { isAtEnd, type LessonState, playsWithoutBeats, stopOf } from './store.ts';
+import { playsWithoutBeats } from './standing.ts';
+import { isAtEnd, type LessonState, stopOf } from './store.ts';
 import { TEXT } from './text.ts';
 import { useLesson } from './use-lesson.ts';
 

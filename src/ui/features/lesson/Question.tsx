@@ -2,7 +2,8 @@ import { useSession } from '../../session/context.ts';
 import { Asking, Verdict } from './Asking.tsx';
 import styles from './lesson.module.css';
 import { answer } from './runner.ts';
-import { evidenceOf, isAsking, stopOf } from './store.ts';
+import { isAsking } from './standing.ts';
+import { evidenceOf, stopOf } from './store.ts';
 import { TEXT } from './text.ts';
 import { useLesson } from './use-lesson.ts';
 

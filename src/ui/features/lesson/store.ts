@@ -7,7 +7,7 @@ import {
   type StopRun,
 } from '../../../model/lessons/calls.ts';
 import type { ExamAttempt } from '../../../model/lessons/exam.ts';
-import { type Evidence, filled, type Lesson, type Names, type Stop, viewAt } from '../../../model/lessons/lesson.ts';
+import { type Evidence, filled, type Lesson, type Names, type Stop } from '../../../model/lessons/lesson.ts';
 import { filesAt, type TaskMark } from '../../../model/lessons/tasks.ts';
 import type { Beat } from '../../../model/story.ts';
 import { createImmerStore } from '../../kit/immer-store.ts';
@@ -106,21 +106,6 @@ export function evidenceOf(state: LessonState): Evidence | undefined {
 
 export const isAtEnd = ({ lesson, index, phase }: LessonState): boolean =>
   phase === 'reached' && index + 1 === lesson?.stops.length;
-
-/** Whether the present stop's question waits for its answer. */
-export function isAsking(state: LessonState): boolean {
-  const { question, tasks } = stopOf(state) ?? {};
-  const isAnswered = state.isAnswered || (tasks !== undefined && state.index in state.answers);
-  return question !== undefined && state.phase === 'before' && !isAnswered;
-}
-
-/** Whether a saved place is one in this lesson, and not in stops that have been rewritten since. */
-export const isPlaceIn = ({ revision, index }: LessonPlace, lesson: Lesson | string): boolean =>
-  typeof lesson === 'string' || (revision === lesson.revision && index < lesson.stops.length);
-
-/** The picture of an idea shows one thing, and the steps of a story would speak of parts that it does not draw. */
-export const playsWithoutBeats = ({ lesson, index, saysOnStage }: LessonState): boolean =>
-  !saysOnStage && lesson !== undefined && /^idea\/(?!cluster)/.test(viewAt(lesson, index) ?? '');
 
 export const placeOf = ({
   lesson,

@@ -2,7 +2,8 @@ import { isWorthTelling } from '../../../model/lessons/worth-telling.ts';
 import { prefersReducedMotion } from '../../../worker/client.ts';
 import type { Session } from '../../session/session.ts';
 import { goToBeat } from '../../session/story.ts';
-import { call, lessonStore, playsWithoutBeats } from './store.ts';
+import { playsWithoutBeats } from './standing.ts';
+import { call, lessonStore } from './store.ts';
 
 /** Time without beats passes in so many steps, so that requests and changes are seen. */
 const GLIDE = { steps: 40, stepMs: 50 };

@@ -10,7 +10,8 @@ import { tell } from '../../session/story.ts';
 import { openView, select } from '../../session/view.ts';
 import { closeLesson, openLesson } from '../lesson/runner.ts';
 import { lessonNamed } from '../lesson/source.ts';
-import { isPlaceIn, lessonStore, placeOf, stopOf } from '../lesson/store.ts';
+import { isPlaceIn } from '../lesson/standing.ts';
+import { lessonStore, placeOf, stopOf } from '../lesson/store.ts';
 import { type Moment, readMoment, type Sight } from './read.ts';
 
 /** What is shown now; of an engine that has stopped, the run that stopped it. `isQuick`: without the digest of its end. */

@@ -1,7 +1,7 @@
 import type { Lesson } from '../../../model/lessons/lesson.ts';
 import { openLesson } from '../../features/lesson/runner.ts';
 import { lessonNamed } from '../../features/lesson/source.ts';
-import { isPlaceIn } from '../../features/lesson/store.ts';
+import { isPlaceIn } from '../../features/lesson/standing.ts';
 import { workToResume } from '../../features/runs/kept.ts';
 import { readMoment } from '../../features/runs/read.ts';
 import { markOwnFrom } from '../../session/authorship.ts';

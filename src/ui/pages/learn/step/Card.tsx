@@ -5,7 +5,7 @@ import type { Stop } from '../../../../model/lessons/lesson.ts';
 import { Onward } from '../../../features/lesson/Onward.tsx';
 import { Question } from '../../../features/lesson/Question.tsx';
 import { Said } from '../../../features/lesson/Said.tsx';
-import { isAsking, playsWithoutBeats } from '../../../features/lesson/store.ts';
+import { isAsking, playsWithoutBeats } from '../../../features/lesson/standing.ts';
 import { openTaskOf } from '../../../features/lesson/task-steps.ts';
 import { TEXT as LESSON } from '../../../features/lesson/text.ts';
 import { useLesson } from '../../../features/lesson/use-lesson.ts';

@@ -1,7 +1,8 @@
 import { beatText } from '../../../../words/index.ts';
 import { verdictOf } from '../../../features/lesson/Asking.tsx';
 import { onwardLabel } from '../../../features/lesson/Onward.tsx';
-import { evidenceOf, isAsking, type LessonState, stopOf } from '../../../features/lesson/store.ts';
+import { isAsking } from '../../../features/lesson/standing.ts';
+import { evidenceOf, type LessonState, stopOf } from '../../../features/lesson/store.ts';
 import { marksOf } from '../../../features/lesson/task-steps.ts';
 import { TEXT as LESSON } from '../../../features/lesson/text.ts';
 import { useLesson } from '../../../features/lesson/use-lesson.ts';

@@ -1,11 +1,12 @@
 import { lazy, useEffect } from 'react';
 import { isWorkedOn } from '../../../../model/lessons/homework.ts';
-import { hasShopAt, objectsAt, shownAt } from '../../../../model/lessons/lesson.ts';
-import { isHandsOn } from '../../../../model/lessons/tasks.ts';
+import { objectsAt, shownAt } from '../../../../model/lessons/lesson.ts';
+import { hasShopAt, isHandsOn } from '../../../../model/lessons/tasks.ts';
 import { FIRST_VIEW } from '../../../../model/view-addresses.ts';
 import { ClusterDiagram } from '../../../features/diagram/ClusterDiagram.tsx';
 import { showOwnView, viewOf } from '../../../features/lesson/runner.ts';
-import { isAsking, lessonStore, stopOf } from '../../../features/lesson/store.ts';
+import { isAsking } from '../../../features/lesson/standing.ts';
+import { lessonStore, stopOf } from '../../../features/lesson/store.ts';
 import { TEXT as LESSON } from '../../../features/lesson/text.ts';
 import { useLesson } from '../../../features/lesson/use-lesson.ts';
 import { fragmentOf, takeMoment } from '../../../features/runs/moment.ts';

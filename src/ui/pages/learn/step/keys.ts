@@ -1,7 +1,8 @@
 import { useEffect } from 'react';
 import { isWorkedOn } from '../../../../model/lessons/homework.ts';
 import { answer, next, previous } from '../../../features/lesson/runner.ts';
-import { isAsking, isAtEnd, lessonStore, stopOf } from '../../../features/lesson/store.ts';
+import { isAsking } from '../../../features/lesson/standing.ts';
+import { isAtEnd, lessonStore, stopOf } from '../../../features/lesson/store.ts';
 import type { Session } from '../../../session/session.ts';
 import { useFocus } from './use-focus.ts';
 import { waitsForReader } from './YourTurn.tsx';

@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import { EXAMPLE, lessonOf } from '../../../lessons/test-example.ts';
-import { isPlaceIn, NO_LESSON, placeOf } from './store.ts';
+import { isPlaceIn } from './standing.ts';
+import { NO_LESSON, placeOf } from './store.ts';
 
 it('a place that was saved before its lesson was rewritten is not resumed', () => {
   const lesson = lessonOf(EXAMPLE);
