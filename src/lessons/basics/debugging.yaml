@@ -145,6 +145,7 @@ stops:
     say: Events say what Kubernetes did, and logs say what your program did. This version needs a developer, so you go back to 1.1.
 
   - name: Running, but no customers
+    mark: readinessProbe
     edit: shop.yaml
     prepare:
       - kubectl delete deployment shop --ignore-not-found --cascade=foreground

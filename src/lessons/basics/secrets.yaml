@@ -32,6 +32,7 @@ files:
         spec:
           containers:
             - name: shop
+              lifecycle: { preStop: { sleep: { seconds: 2 } } }
               image: orrery/shop:1.1
               env:
                 - name: PAYMENT_KEY
@@ -61,7 +62,10 @@ stops:
         hints:
           - when: { objects: Secret/payment, where: { data.key: { exists: false } } }
             text: The Secret has no key named `key`. Delete it, and create it again.
-        solution: [kubectl create secret generic payment --from-literal=key=teapot123]
+        solution:
+          - |-
+            kubectl create secret generic payment \
+              --from-literal=key=teapot123
       - text: The shop is open. Now look at what the cluster has stored.
         example: kubectl get secret payment -o yaml
         mark: 'key:'
@@ -70,6 +74,9 @@ stops:
     say: Your key has turned into a jumble of letters. That looks safe.
 
   - name: Who can read it?
+    view: idea/cluster
+    show: [workers, users]
+    shop: false
     prepare:
       - kubectl delete secret payment --ignore-not-found; kubectl create secret generic payment --from-literal=key=teapot123
       - kubectl exec deployment/shop -- printenv PAYMENT_KEY | grep -qx teapot123 || kubectl rollout restart deployment shop
@@ -99,6 +106,9 @@ stops:
     say: Base64 is an encoding and not encryption. A Secret is protected by permissions, which a later lesson covers.
 
   - name: The key as a file
+    view: idea/config/Deployment/default/shop
+    shop: true
+    choices: { rules: later }
     edit: shop.yaml
     prepare:
       - write:
@@ -123,6 +133,7 @@ stops:
                         secretName: payment
                   containers:
                     - name: shop
+                      lifecycle: { preStop: { sleep: { seconds: 2 } } }
                       image: orrery/shop:1.1
                       env:
                         - name: PAYMENT_KEY
@@ -170,6 +181,7 @@ stops:
                             secretName: payment
                       containers:
                         - name: shop
+                          lifecycle: { preStop: { sleep: { seconds: 2 } } }
                           image: orrery/shop:1.1
                           volumeMounts:
                             - name: payment
