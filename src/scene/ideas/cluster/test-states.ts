@@ -1,3 +1,4 @@
+import { scale } from '../kit/acts.ts';
 import type { Reader, States } from '../testing/reader.ts';
 import { ONE_POD, SHOP } from './examples.ts';
 
@@ -55,6 +56,14 @@ export const STATES: States = {
       .act({ act: 'inject', fault: { kind: 'partition', target: ['kind-worker2'] } })
       .until(/is silent.*cannot know/, { stepMs: 5_000 }),
   'nodes and customers': (reader) => reader.example('nodes').until(/Welcome to.*All customers are served/),
+  'customers are served as soon as the shop is back': (reader) =>
+    reader
+      .example('nodes')
+      .act(scale('Deployment/default/shop', 0))
+      .until(/All customers get no answer/)
+      .act(scale('Deployment/default/shop', 1))
+      .until(/Welcome to/)
+      .until(/All customers are served/, { withinMs: 0 }),
   'a node has died': (reader) =>
     reader
       .example('nodes')

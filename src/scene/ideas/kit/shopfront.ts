@@ -2,6 +2,7 @@
 import english from '../../../languages/en/ideas/shopfront.json';
 import type { Pod } from '../../../model/api/generated/types.ts';
 import type { PastRequest } from '../../../model/pictures/past.ts';
+import { hasCondition } from '../../../model/pod-status.ts';
 import { mainUsers } from '../../../model/requests.ts';
 import { shortHost } from '../../../model/short-host.ts';
 import { percentNow } from '../../../model/tallies.ts';
@@ -36,10 +37,25 @@ export function shopfrontOf(sheet: Sheet): Shopfront | undefined {
   const users = mainUsers(sheet.state.users);
   const percent = users?.isAsking ? percentNow(users.seconds) : undefined;
   if (users === undefined || percent === undefined) return undefined;
-  const requests = sheet.ask('requests', { users: users.name, most: 12 }) ?? [];
+  const past = sheet.ask('requests', { users: users.name, most: 30 }) ?? [];
+  const requests = past.slice(-12);
   const loadedAt = Math.floor((requests.at(-1)?.sentAt ?? 0) / RELOADS_MS) * RELOADS_MS;
   const shown = requests.findLast(({ sentAt }) => sentAt < loadedAt) ?? requests[0];
-  return { percent, requests, shown, service: users.service };
+  return { percent: hasRecovered(sheet, past) ? 100 : percent, requests, shown, service: users.service };
+}
+
+/** Whether the latest request was answered, and no earlier failure could happen again. */
+function hasRecovered({ state }: Sheet, past: readonly PastRequest[]): boolean {
+  const firstAnswered = past.findIndex(isGood);
+  const isOver = ({ pod: key }: PastRequest, i: number): boolean => {
+    // It found no pod at all, and one has answered ever since.
+    if (key === undefined) return i < firstAnswered;
+    const pod = state.object<Pod>(key);
+    if (pod === undefined || pod.metadata.deletionTimestamp !== undefined || !hasCondition(pod, 'Ready')) return true;
+    // Its pod was still starting.
+    return i < past.findIndex((one) => one.pod === key && isGood(one));
+  };
+  return past.slice(-1).some(isGood) && past.every((one, i) => isGood(one) || isOver(one, i));
 }
 
 /** `orrery/shop` ends its page with its version and its pod's name. */

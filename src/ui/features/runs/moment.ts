@@ -5,6 +5,7 @@ import { runToPayload } from '../../../worker/run-file.ts';
 import { runThatStopped } from '../../session/cluster.ts';
 import { loadRun } from '../../session/load-run.ts';
 import { preferences } from '../../session/preferences.ts';
+import { say } from '../../session/said.ts';
 import type { Session } from '../../session/session.ts';
 import { tell } from '../../session/story.ts';
 import { openView, select } from '../../session/view.ts';
@@ -13,6 +14,7 @@ import { lessonNamed } from '../lesson/source.ts';
 import { isPlaceIn } from '../lesson/standing.ts';
 import { lessonStore, placeOf, stopOf } from '../lesson/store.ts';
 import { type Moment, readMoment, type Sight } from './read.ts';
+import { TEXT } from './text.ts';
 
 /** What is shown now; of an engine that has stopped, the run that stopped it. `isQuick`: without the digest of its end. */
 export async function takeMoment(session: Session, isQuick = false): Promise<Moment> {
@@ -50,8 +52,10 @@ export async function openMoment(session: Session, text: string): Promise<void> 
   const sight: Sight = session.past.getState().loaded?.sight ?? moment.sight;
   const { selection = null, lesson } = sight;
   closeLesson(session);
-  if (lesson && source && (lesson.place === undefined || isPlaceIn(lesson.place, source)))
-    await openLesson(session, source, { id: lesson.id, place: lesson.place, auto: 'nothing' });
+  if (lesson && source) {
+    if (lesson.place !== undefined && !isPlaceIn(lesson.place, source)) say(session, TEXT.lessonRewritten);
+    else await openLesson(session, source, { id: lesson.id, place: lesson.place, auto: 'nothing' });
+  }
   if (sight.view !== undefined) openView(session, sight.view);
   select(session, selection);
   session.camera.setState({ shown: sight.camera, wanted: sight.camera });
