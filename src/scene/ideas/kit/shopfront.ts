@@ -46,16 +46,17 @@ export function shopfrontOf(sheet: Sheet): Shopfront | undefined {
 
 /** Whether the latest request was answered, and no earlier failure could happen again. */
 function hasRecovered({ state }: Sheet, past: readonly PastRequest[]): boolean {
-  const firstAnswered = past.findIndex(isGood);
-  const isOver = ({ pod: key }: PastRequest, i: number): boolean => {
-    // It found no pod at all, and one has answered ever since.
-    if (key === undefined) return i < firstAnswered;
-    const pod = state.object<Pod>(key);
-    if (pod === undefined || pod.metadata.deletionTimestamp !== undefined || !hasCondition(pod, 'Ready')) return true;
-    // Its pod was still starting.
-    return i < past.findIndex((one) => one.pod === key && isGood(one));
+  const end = past.findLastIndex((one) => !isGood(one)) + 1;
+  const answers = past.slice(end);
+  const isOutOfService = ({ pod: key }: PastRequest): boolean => {
+    const pod = state.object<Pod>(key ?? '');
+    return pod ? pod.metadata.deletionTimestamp !== undefined || !hasCondition(pod, 'Ready') : key !== undefined;
   };
-  return past.slice(-1).some(isGood) && past.every((one, i) => isGood(one) || isOver(one, i));
+  const isPast = (one: PastRequest): boolean =>
+    one.pod === undefined || isOutOfService(one) || answers.some(({ pod }) => pod === one.pod);
+  // Four failures in a row were an outage, which the next answer ends. Fewer can be chance.
+  const wasOutage = past.slice(Math.max(0, end - 4), end).every((one) => !isGood(one) && isPast(one));
+  return answers.length > 0 && (wasOutage || past.every((one) => isGood(one) || isOutOfService(one)));
 }
 
 /** `orrery/shop` ends its page with its version and its pod's name. */
