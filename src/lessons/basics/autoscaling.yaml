@@ -1,11 +1,20 @@
 lesson: 1
+revision: 2
 title: Autoscaling
 tagline: How does the shop keep up with a rush?
-description: You let an autoscaler set the number of pods from their CPU usage, and see how it reacts.
+description: A rush overwhelms the shop. You let an autoscaler choose the number of pods, and play the crowd yourself.
 minutes: 7
 parts: [controller-manager, kubelet]
 explainedIn: [controller-manager]
 cluster: { workers: 2 }
+learned:
+  - Let a HorizontalPodAutoscaler choose the number of pods.
+  - Tell how it reacts when the load rises and when it falls.
+  - Repair an autoscaler whose pods have no CPU request.
+commands:
+  - { run: kubectl top pods, text: Shows what each pod really uses. }
+  - { run: kubectl get hpa, text: Shows the load and the target of each autoscaler. }
+  - { run: kubectl describe hpa shop, text: 'Says why it has scaled, or why it cannot.' }
 files:
   autoscaler.yaml: |
     apiVersion: autoscaling/v2
@@ -18,7 +27,7 @@ files:
         kind: Deployment
         name: shop
       minReplicas: 2
-      maxReplicas: 3
+      maxReplicas: 6
       metrics:
         - type: Resource
           resource:
@@ -26,20 +35,66 @@ files:
             target:
               type: Utilization
               averageUtilization: 50
+  shop.yaml: |
+    apiVersion: apps/v1
+    kind: Deployment
+    metadata:
+      name: shop
+    spec:
+      selector:
+        matchLabels:
+          app: shop
+      template:
+        metadata:
+          labels:
+            app: shop
+        spec:
+          containers:
+            - name: shop
+              image: orrery/shop:1.2
 stops:
   - name: A rush
-    view: apps
-    objects: [Deployment/shop, Service/shop, HorizontalPodAutoscaler]
+    view: idea/replicas/Deployment/default/shop
+    shop: true
     edit: autoscaler.yaml
+    mark: Replicas
+    speed: 10
     prepare:
       - apply: metrics-server.yaml
       - apply: |
           apiVersion: v1
           kind: ConfigMap
           metadata:
-            name: shop-config
+            name: orrery-images
           data:
-            GREETING: Hello
+            shop: |
+              image: orrery/shop:1.2
+              ports: [8080]
+              answerCpuMs: 44
+              routes:
+                - { body: Teapots at half price! }
+          ---
+          apiVersion: apps/v1
+          kind: Deployment
+          metadata:
+            name: shop
+          spec:
+            selector:
+              matchLabels:
+                app: shop
+            template:
+              metadata:
+                labels:
+                  app: shop
+              spec:
+                containers:
+                  - name: shop
+                    image: orrery/shop:1.2
+                    resources:
+                      requests:
+                        cpu: 200m
+                      limits:
+                        cpu: 200m
           ---
           apiVersion: v1
           kind: Service
@@ -51,84 +106,46 @@ stops:
             ports:
               - port: 80
                 targetPort: 8080
-          ---
-          apiVersion: apps/v1
-          kind: Deployment
-          metadata:
-            name: stock
-          spec:
-            replicas: 1
-            selector:
-              matchLabels:
-                app: stock
-            template:
-              metadata:
-                labels:
-                  app: stock
-              spec:
-                containers:
-                  - name: stock
-                    image: orrery/stock:1.0
-          ---
-          apiVersion: v1
-          kind: Service
-          metadata:
-            name: stock
-          spec:
-            selector:
-              app: stock
-            ports:
-              - port: 80
-                targetPort: 8080
-          ---
-          apiVersion: apps/v1
-          kind: Deployment
-          metadata:
-            name: shop
-          spec:
-            replicas: 2
-            selector:
-              matchLabels:
-                app: shop
-            template:
-              metadata:
-                labels:
-                  app: shop
-              spec:
-                containers:
-                  - name: shop
-                    image: orrery/shop:1.1
-                    envFrom:
-                      - configMapRef:
-                          name: shop-config
-                    readinessProbe:
-                      httpGet:
-                        path: /healthz
-                        port: 8080
-                      periodSeconds: 5
-                    resources:
-                      requests:
-                        cpu: 20m
-                        memory: 64Mi
-                      limits:
-                        memory: 128Mi
+      - kubectl scale deployment shop --replicas=2
       - wait: { rules: shop, count: 2 }
-      - users: { to: Service/default/shop, from: kind-worker, perSecond: 40 }
+      - users: { to: Service/default/shop, from: kind-worker, perSecond: 12 }
       - sleep 60
-    intro: Customers are sending 40 requests a second. A HorizontalPodAutoscaler changes `replicas` so that the pods use a set share of their CPU request. Each of them requests `20m`. It gets its figures from metrics-server, which is installed.
+    intro: Your teapots were on television, and two pods cannot keep up. You could add pods by hand, but the next rush may come at night.
+    docker: An autoscaler chooses the number in `--scale` for you.
     tasks:
-      - text: See what the pods use, with `kubectl top pods`.
-        until: { ran: kubectl top pods }
+      - text: Each pod may use `200m` of CPU. See how busy they are with `kubectl top pods`.
+        until: { ran: kubectl top }
+        mark: shop-
         solution: [kubectl top pods]
-      - text: Apply the autoscaler, and wait until it has added a pod.
-        until: [{ objects: HorizontalPodAutoscaler/shop }, { pods: app=shop, are: ready, count: 3.. }]
+      - text: This autoscaler adds pods when they are busy. Apply it, and watch your customers.
+        until: [{ objects: HorizontalPodAutoscaler/shop }, { pods: app=shop, are: ready, count: 5.. }]
         hints:
-          - when: { objects: HorizontalPodAutoscaler/shop }
-            text: The autoscaler looks at the figures every 15 seconds. "Wait 30 s" shortens the wait.
+          - when: { objects: HorizontalPodAutoscaler/shop, where: { spec.maxReplicas: { below: 5 } } }
+            text: This rush needs more pods than that. Set `maxReplicas` back to 6.
         solution: [kubectl apply -f autoscaler.yaml]
-      - text: '`kubectl get hpa` shows that usage is still above the target. Allow up to six pods.'
-        until: [{ objects: HorizontalPodAutoscaler/shop }, { pods: app=shop, are: ready, count: 4.. }]
+    say: The shop has grown by itself. This is a HorizontalPodAutoscaler, or HPA.
+
+  - name: You are the crowd
+    view: idea/autoscaling/HorizontalPodAutoscaler/default/shop
+    choices: { ratePerUser: '2' }
+    edit: autoscaler.yaml
+    touch: [rate]
+    speed: 10
+    prepare:
+      - kubectl apply -f autoscaler.yaml
+      - sleep 60
+    intro: The autoscaler aims for pods that use half of their CPU request. It works out how many such pods the whole load would fill.
+    tasks:
+      - text: In the picture, drag the users all the way to the right.
+        until: { objects: HorizontalPodAutoscaler/shop, where: { status.currentMetrics.0.resource.current.averageUtilization: { above: 55 } } }
+        solution:
+          - users: { to: Service/default/shop, from: kind-worker, perSecond: 16 }
+      - text: It needs more pods than it may have. Allow up to ten, and apply the file.
+        mark: maxReplicas
+        until: [{ objects: HorizontalPodAutoscaler/shop, where: { spec.maxReplicas: { above: 6 } } }, { pods: app=shop, are: ready, count: 7.. }]
         hints:
+          - when: { objects: HorizontalPodAutoscaler/shop, where: { spec.maxReplicas: { above: 6 } } }
+            text: Keep the users at the right end. The autoscaler looks every 15 seconds.
           - text: Raise `maxReplicas`.
         solution:
           - write:
@@ -143,7 +160,7 @@ stops:
                     kind: Deployment
                     name: shop
                   minReplicas: 2
-                  maxReplicas: 6
+                  maxReplicas: 10
                   metrics:
                     - type: Resource
                       resource:
@@ -152,10 +169,10 @@ stops:
                           type: Utilization
                           averageUtilization: 50
           - kubectl apply -f autoscaler.yaml
-    say: Usage at twice the target asks for twice the pods. The percentage refers to the request, so pods without one cannot be scaled this way.
+    say: It takes only as many pods as the load needs. `maxReplicas` keeps a rush from eating your whole cluster.
 
   - name: Two opinions
-    intro: The autoscaler sets the Deployment's `replicas`, and so can you.
+    speed: 5
     prepare:
       - apply: |
           apiVersion: autoscaling/v2
@@ -168,7 +185,7 @@ stops:
               kind: Deployment
               name: shop
             minReplicas: 2
-            maxReplicas: 6
+            maxReplicas: 10
             metrics:
               - type: Resource
                 resource:
@@ -176,48 +193,117 @@ stops:
                   target:
                     type: Utilization
                     averageUtilization: 50
+      - users: { to: Service/default/shop, from: kind-worker, perSecond: 16 }
+      - sleep 30
+    intro: The autoscaler sets the Deployment's `replicas`, and so can you.
     question:
-      ask: An autoscaler runs a busy Deployment. We scale it to two by hand. How many pods are there a minute later?
+      ask: An autoscaler runs a busy Deployment. You scale it to three by hand. What happens next?
       answers:
-        - text: Two, and the autoscaler is switched off
-          misconception: Scaling by hand overrides the autoscaler.
-          happens: { objects: Deployment/shop, where: { spec.replicas: 2 } }
-        - text: More than two again
+        - text: It stays at three
+          reply: Your command does not switch the autoscaler off. It only changes a number.
+          happens: { objects: Deployment/shop, where: { spec.replicas: 3 } }
+        - text: It shrinks, and soon grows again
           right: true
-          happens: { objects: Deployment/shop, where: { spec.replicas: { above: 2 } } }
-        - text: As before, because the command is refused
-          misconception: An autoscaler locks the number of replicas.
+          happens: [{ output: scaled }, { objects: Deployment/shop, where: { spec.replicas: { above: 3 } } }]
+        - text: The command is refused
+          reply: Nothing locks `replicas`. Whoever writes it last wins, for a while.
           happens: { output: scaled, count: 0 }
-      evidence: { text: 'The autoscaler has raised the number again.', mark: '/50%', look: [Deployment/default/shop] }
-    do: [kubectl scale deployment shop --replicas=2, sleep 60; kubectl get hpa]
-    until: { objects: Deployment/shop }
-    say: The autoscaler simply writes the field again. Leave `replicas` out of your file, or every apply will remove pods for a while.
+      evidence: { text: The autoscaler has raised the number again. }
+    tasks:
+      - text: Run `kubectl scale deployment shop --replicas=3`, and watch the pods.
+        until: [{ ran: kubectl scale }, { pods: app=shop, are: new, count: 2.. }, { objects: Deployment/shop, where: { spec.replicas: { above: 3 } } }]
+        solution: [kubectl scale deployment shop --replicas=3]
+    say: Leave `replicas` out of an autoscaled Deployment's file, or every apply will do the same.
 
   - name: The rush is over
-    intro: The autoscaler added pods within seconds.
+    touch: [rate]
+    speed: 10
+    prepare:
+      - sleep 45
+    intro: The programme has ended, and your customers are going to bed.
     question:
-      ask: All requests to an autoscaled app stop. How many pods does it have two minutes later?
+      ask: An autoscaler measures that the load has almost gone. What does it do with the spare pods?
       answers:
-        - text: None at all
-          misconception: An autoscaler scales an idle app to zero.
-          happens: { pods: app=shop, count: 0 }
-        - text: Its minimum
-          misconception: An autoscaler removes pods as quickly as it adds them.
-          happens: { pods: app=shop, count: 2 }
-        - text: Still more than its minimum
+        - text: It removes them at once
+          reply: It adds pods at once, but it is careful about removing them.
+          happens: { pods: app=shop, count: ..3 }
+        - text: It keeps them for a few minutes
           right: true
-          happens: { pods: app=shop, count: 3.. }
-      evidence: { text: 'Usage is far below the target, and the pods are still there.', mark: '/50%', look: [Deployment/default/shop] }
-    do:
-      - users: stop
-      - sleep 120; kubectl get hpa
-    until: { objects: Deployment/shop }
-    say: By default it keeps the highest number that it wanted in the last five minutes, in case the load comes back.
-
-  - name: Back to normal
-    intro: Give it the rest of those five minutes.
+          happens: [{ pods: app=shop, count: 4.. }, { objects: HorizontalPodAutoscaler/shop, where: { status.conditions.AbleToScale.reason: ScaleDownStabilized } }]
+        - text: It keeps them until you scale down
+          reply: It scales in both directions. Watch the countdown in the picture.
+          happens: { objects: HorizontalPodAutoscaler/shop, where: { spec.behavior.scaleDown.selectPolicy: Disabled } }
+      evidence: { text: 'It waits five minutes, in case the load comes back.' }
     tasks:
-      - text: Wait until only two pods are left, and then show the autoscaler with kubectl.
-        until: [{ pods: app=shop, count: ..2 }, { ran: kubectl hpa, latest: true }]
-        solution: [sleep 300, kubectl get hpa]
-    say: The autoscaler changes the number of pods and not of nodes. Adding machines is the job of another add-on.
+      - text: Drag the users down to 2 requests a second.
+        until: { objects: HorizontalPodAutoscaler/shop, where: { status.currentMetrics.0.resource.current.averageUtilization: { below: 18 } } }
+        solution:
+          - users: { to: Service/default/shop, from: kind-worker, perSecond: 2 }
+    say: If you wait, you will see the shop shrink to `minReplicas`.
+
+  - name: Half of what?
+    edit: shop.yaml
+    mark: 'image:'
+    touch: [rate]
+    speed: 10
+    prepare:
+      - kubectl delete hpa shop --ignore-not-found
+      - kubectl apply -f shop.yaml
+      - kubectl scale deployment shop --replicas=2
+      - kubectl rollout status deployment shop
+      - users: { to: Service/default/shop, from: kind-worker, perSecond: 12 }
+      - apply: |
+          apiVersion: autoscaling/v2
+          kind: HorizontalPodAutoscaler
+          metadata:
+            name: shop
+          spec:
+            scaleTargetRef:
+              apiVersion: apps/v1
+              kind: Deployment
+              name: shop
+            minReplicas: 2
+            maxReplicas: 10
+            metrics:
+              - type: Resource
+                resource:
+                  name: cpu
+                  target:
+                    type: Utilization
+                    averageUtilization: 50
+      - sleep 60
+    intro: The programme is being repeated. But a colleague has tidied up `shop.yaml`, and now the autoscaler adds no pods.
+    tasks:
+      - text: Find out what it lacks, and make the shop grow again.
+        until: [{ objects: HorizontalPodAutoscaler/shop, where: { status.conditions.ScalingActive.status: 'True', status.desiredReplicas: { above: 2 } } }, { pods: app=shop, are: ready, count: 3.. }]
+        hints:
+          - when: { objects: Deployment/shop, where: { spec.template.spec.containers.0.resources.requests.cpu: { above: 450m } } }
+            text: With such a large request, two pods look like enough. Try `200m`.
+          - when: { objects: Deployment/shop, where: { spec.template.spec.containers.0.resources.requests.cpu: { exists: true } } }
+            text: That was it. The new pods have to be measured first, which takes about a minute.
+          - text: The target is 50% of a pod's CPU request. What do these pods request?
+          - text: 'Below `image`, add `resources: { requests: { cpu: 200m } }`.'
+        solution:
+          - write:
+              shop.yaml: |
+                apiVersion: apps/v1
+                kind: Deployment
+                metadata:
+                  name: shop
+                spec:
+                  selector:
+                    matchLabels:
+                      app: shop
+                  template:
+                    metadata:
+                      labels:
+                        app: shop
+                    spec:
+                      containers:
+                        - name: shop
+                          image: orrery/shop:1.2
+                          resources:
+                            requests:
+                              cpu: 200m
+          - kubectl apply -f shop.yaml
+    say: The shop is ready for any rush. An autoscaler needs requests, and an add-on that measures the pods, which here is metrics-server.

@@ -1,11 +1,20 @@
 lesson: 1
+revision: 2
 title: Ingress and Gateway
 tagline: How do users get in?
-description: You open the shop to the outside, first with an Ingress and then with the Gateway API.
-minutes: 9
+description: Customers on the internet cannot reach your shop. You open one front door, and send each URL to the right app.
+minutes: 7
 parts: [services, cloud]
 explainedIn: [request, cloud-controller]
 cluster: { workers: 2 }
+learned:
+  - Let customers in with an Ingress and its controller.
+  - Send each host and path to the right Service.
+  - Write the same rules as an HTTPRoute of the Gateway API.
+commands:
+  - { run: kubectl get ingress, text: Lists the Ingresses with their hosts and addresses. }
+  - { run: kubectl describe ingress shop, text: Shows each rule and the pods behind it. }
+  - { run: 'kubectl get gateways,httproutes', text: Lists the Gateways and their routes. }
 files:
   ingress.yaml: |
     apiVersion: networking.k8s.io/v1
@@ -23,19 +32,7 @@ files:
                 backend:
                   service:
                     name: shop
-                    port:
-                      number: 80
-  gateway.yaml: |
-    apiVersion: gateway.networking.k8s.io/v1
-    kind: Gateway
-    metadata:
-      name: public
-    spec:
-      gatewayClassName: orrery
-      listeners:
-        - name: http
-          protocol: HTTP
-          port: 80
+                    port: { number: 80 }
   route.yaml: |
     apiVersion: gateway.networking.k8s.io/v1
     kind: HTTPRoute
@@ -44,21 +41,38 @@ files:
     spec:
       parentRefs:
         - name: public
-      hostnames:
-        - shop.test
+      hostnames: [shop.test]
+      rules:
+        - matches:
+            - path: { type: PathPrefix, value: / }
+          backendRefs:
+            - name: shop
+              port: 80
 stops:
-  - name: Rules for HTTP
-    view: apps
-    objects: [Deployment/shop, Deployment/stock, Service/shop, Service/stock, Ingress, Gateway, HTTPRoute]
-    intro: So far only pods could call the shop. An Ingress holds rules that send outside requests to Services, by host name and path.
+  - name: Nobody is at the door
+    view: idea/routes
+    shop: true
+    touch: [install]
+    speed: 5
     prepare:
       - apply: |
-          apiVersion: v1
-          kind: ConfigMap
+          apiVersion: apps/v1
+          kind: Deployment
           metadata:
-            name: shop-config
-          data:
-            GREETING: Hello
+            name: shop
+          spec:
+            replicas: 2
+            selector:
+              matchLabels:
+                app: shop
+            template:
+              metadata:
+                labels:
+                  app: shop
+              spec:
+                containers:
+                  - name: shop
+                    image: orrery/shop:1.1
           ---
           apiVersion: v1
           kind: Service
@@ -99,78 +113,44 @@ stops:
             ports:
               - port: 80
                 targetPort: 8080
-          ---
-          apiVersion: apps/v1
-          kind: Deployment
-          metadata:
-            name: shop
-          spec:
-            replicas: 2
-            selector:
-              matchLabels:
-                app: shop
-            template:
-              metadata:
-                labels:
-                  app: shop
-              spec:
-                containers:
-                  - name: shop
-                    image: orrery/shop:1.1
-                    envFrom:
-                      - configMapRef:
-                          name: shop-config
-                    readinessProbe:
-                      httpGet:
-                        path: /healthz
-                        port: 8080
-                      periodSeconds: 5
-                    resources:
-                      requests:
-                        cpu: 100m
-                        memory: 64Mi
-                      limits:
-                        memory: 128Mi
-    question:
-      ask: We apply an Ingress in a new cluster, and call one of its nodes. What happens?
-      answers:
-        - text: The app answers
-          misconception: Kubernetes has a built-in proxy for Ingress rules.
-          happens: { output: (version }
-        - text: The Ingress is stored, but nothing answers
-          right: true
-          happens: [{ objects: Ingress/shop }, { output: 'curl: (7)' }]
-        - text: The Ingress is rejected, because its class is unknown
-          misconception: The API server checks that a controller exists.
-          happens: { objects: Ingress/shop, count: 0 }
-      evidence: { text: 'The Ingress has no address, and the connection is refused.', mark: 'curl: (7)', look: [Ingress/default/shop] }
-    do:
-      - kubectl apply -f ingress.yaml
-      - |-
-        sleep 10; curl -sS -H 'Host: shop.test' kind-control-plane
-    until: { objects: Ingress/shop }
-    say: An Ingress is only a set of rules. A controller, which you install, runs the proxy that follows them.
-
-  - name: Install a controller
-    edit: ingress.yaml
-    request: |-
-      curl -sS -H 'Host: shop.test' kind-control-plane
-    intro: 'This controller listens on port 80 of the node `kind-control-plane`. In a cloud it would have a Service of `type: LoadBalancer` with a public address.'
+      - apply: ingress.yaml
+      - wait: [{ rules: shop, count: 2 }, { rules: stock }]
+      - users: { to: 'http://kind-control-plane/', host: shop.test, perSecond: 1.5 }
+      - wait: { requests: unanswered, count: 4.. }
+    intro: Customers type `shop.test`, and get nothing. You have a rule that sends them to the shop, called an Ingress. But a rule needs a proxy that follows it.
+    docker: It is like nginx or Traefik in front of your Compose services.
     tasks:
-      - text: Apply `examples/install/ingress-nginx.yaml`, and send requests until the shop answers.
-        until: { output: (version }
-        solution:
-          - kubectl apply -f examples/install/ingress-nginx.yaml
-          - |-
-            sleep 30; curl -sS -H 'Host: shop.test' kind-control-plane
-      - text: Add a second path, `/api`, that leads to the Service `stock`.
+      - text: That proxy is called an Ingress controller. Press "Install a controller" in the picture.
+        until: { requests: answered, count: 2.. }
+        solution: [kubectl apply -f examples/install/ingress-nginx.yaml]
+    say: Your first customers from outside are in. Kubernetes comes without a controller, and one is enough for all your apps.
+
+  - name: Two apps at one address
+    edit: ingress.yaml
+    mark: 'path: /'
+    prepare:
+      - users: { to: 'http://kind-control-plane/api', host: shop.test, perSecond: 1.5 }
+      - sleep 3
+    intro: Your phone app asks `shop.test/api` for the stock, but gets the shop's front page.
+    tasks:
+      - text: Add a second path, `/api`, that leads to the Service `stock`. Apply the file.
+        example: |
+          - path: /api
+            pathType: Prefix
+            backend:
+              service:
+                name: stock
+                port: { number: 80 }
         until:
-          - { objects: Ingress/shop, where: { spec.rules.*.http.paths: { has: { path: /api, backend.service.name: stock } } } }
+          - { objects: Ingress/shop, where: { spec.rules.*.http.paths: { has: { path: /api, pathType: Prefix, backend.service.name: stock } } } }
           - { reaches: 'http://kind-control-plane/api', host: shop.test, contains: teapots }
+          - { reaches: 'http://kind-control-plane/', host: shop.test, contains: Welcome }
         hints:
           - when: { objects: Ingress/shop, where: { spec.rules.*.http.paths: { has: { backend.service.port.number: 8080 } } } }
-            text: 'A backend''s `port` is that of the Service, which is 80.'
-          - text: Copy the entry of `paths`, and change its `path` and the Service's `name`.
+            text: A backend's `port` is that of the Service, which is 80.
+          - when: { not: { objects: Ingress/shop, where: { spec.rules.*.http.paths: { has: { path: /, backend.service.name: shop } } } } }
+            text: Now the front page is lost. Keep the path `/` for the shop, and add `/api` below it.
+          - text: Add the lines at the end of the file, with the new dash exactly below the dash of the first path.
         solution:
           - write:
               ingress.yaml: |
@@ -189,86 +169,105 @@ stops:
                             backend:
                               service:
                                 name: shop
-                                port:
-                                  number: 80
+                                port: { number: 80 }
                           - path: /api
                             pathType: Prefix
                             backend:
                               service:
                                 name: stock
-                                port:
-                                  number: 80
+                                port: { number: 80 }
           - kubectl apply -f ingress.yaml
-    say: One address now serves two apps. The longest matching path wins, whatever the order.
+    say: Both rules match `/api`. The longest path wins, whatever their order in the file.
 
-  - name: Another name
-    intro: 'The rule has `host: shop.test`.'
-    prepare:
-      - kubectl apply -f examples/install/ingress-nginx.yaml
-      - apply: |
-          apiVersion: networking.k8s.io/v1
-          kind: Ingress
-          metadata:
-            name: shop
-          spec:
-            ingressClassName: nginx
-            rules:
-              - host: shop.test
-                http:
-                  paths:
-                    - path: /
-                      pathType: Prefix
-                      backend:
-                        service:
-                          name: shop
-                          port:
-                            number: 80
-                    - path: /api
-                      pathType: Prefix
-                      backend:
-                        service:
-                          name: stock
-                          port:
-                            number: 80
-      - sleep 30
+  - name: A page for beekeepers
+    request: |-
+      curl -sS -H 'Host: shop.test' kind-control-plane/apiary
+    intro: The shop now sells honey too, on the page `/apiary`.
     question:
-      ask: An Ingress has one rule, for the host `shop.test`. A request arrives for another host. What does it get?
+      ask: An Ingress sends the prefix `/api` to the stock app, and `/` to the shop. Who gets `/apiary`?
       answers:
-        - text: Status 404 from the controller
+        - text: The stock app
+          reply: The letters match, but a prefix is compared in whole parts, from slash to slash.
+          happens: { reaches: 'http://kind-control-plane/apiary', host: shop.test, contains: teapots }
+        - text: The shop
           right: true
-          happens: { output: 404 Not Found }
-        - text: The answer of the only app there is
-          misconception: The first rule is the default.
-          happens: { output: (version }
+          happens: { reaches: 'http://kind-control-plane/apiary', host: shop.test, contains: Welcome }
+        - text: Nobody, so the answer is 404
+          reply: The prefix `/` matches every path, so the shop gets whatever is left.
+          happens: { reaches: 'http://kind-control-plane/apiary', host: shop.test, status: 404 }
+      evidence: { text: Only the rule for `/` matches. }
+    tasks:
+      - text: Press "Send a request" to ask for `/apiary`, and see which way it takes.
+        until: { ran: curl kind-control-plane/apiary, contains: version }
+        solution:
+          - |-
+            curl -sS -H 'Host: shop.test' kind-control-plane/apiary
+    say: '`/api` matches `/api` and `/api/items`, but not `/apiary`.'
+
+  - name: Three more letters
+    touch: [url, 'path/*']
+    prepare:
+      - users: { to: 'http://kind-control-plane/', host: shop.test, perSecond: 1.5 }
+      - sleep 3
+    intro: Some customers put `www.` in front of every address. That name leads to the same proxy.
+    question:
+      ask: An Ingress has rules only for the host `shop.test`. What does a request for `www.shop.test` get?
+      answers:
+        - text: Status 404 from the proxy
+          right: true
+          happens: { reaches: 'http://kind-control-plane/', host: www.shop.test, status: 404 }
+        - text: The shop's page
+          reply: A host has to match exactly. To the proxy, `www.shop.test` is another site.
+          happens: { reaches: 'http://kind-control-plane/', host: www.shop.test, contains: Welcome }
         - text: A refused connection
-          misconception: The controller listens separately for each host.
-          happens: { output: 'curl: (7)' }
-      evidence: { text: 'The only rule is for `shop.test`.', mark: '<h1>404', look: [Ingress/default/shop] }
-    do:
-      - |-
-        curl -sS -H 'Host: other.test' kind-control-plane
-    until: { objects: Ingress/shop }
-    say: The proxy reads the Host header of each request. That is how many sites share one address.
+          reply: The proxy accepts the connection first, and only then reads which host is wanted.
+          happens: { connects: 'kind-control-plane:80', count: 0 }
+      evidence: { text: 'No rule matches, so no app sees the request.' }
+    tasks:
+      - text: In the address bar, go to `www.shop.test`.
+        until: { requests: unanswered, count: 2.. }
+        solution:
+          - users: { to: 'http://kind-control-plane/', host: www.shop.test, perSecond: 1.5 }
+    say: Each host needs a rule of its own. That is how many sites share one address.
 
   - name: The Gateway API
-    edit: [route.yaml, gateway.yaml]
-    request: |-
-      curl -sS -H 'Host: shop.test' $(kubectl get gateway public -o jsonpath='{.status.addresses[0].value}')
+    view: idea/routes/HTTPRoute/default/shop
+    edit: route.yaml
+    mark: 'path:'
+    touch: [url, 'path/*']
     prepare:
       - kubectl delete ingress shop --ignore-not-found
       - kubectl apply -f examples/install/gateway-api.yaml
       - sleep 20
-    intro: 'The Gateway API is the successor of Ingress, and its controller is now installed. It splits the work: a Gateway opens a port, and each app attaches an HTTPRoute to it.'
+      - apply: |
+          apiVersion: gateway.networking.k8s.io/v1
+          kind: Gateway
+          metadata:
+            name: public
+          spec:
+            gatewayClassName: orrery
+            listeners:
+              - name: http
+                protocol: HTTP
+                port: 80
+      - apply: route.yaml
+      - sleep 20
+      - users: { to: Gateway/default/public/api, host: shop.test, perSecond: 1.5 }
+      - sleep 6
+    intro: Ingress has a successor. The proxy is now called a Gateway, and the rules an HTTPRoute. A colleague has moved the shop over, but forgot the phone app.
     tasks:
-      - text: Apply `gateway.yaml`.
-        until: { objects: Gateway/public }
-        solution: [kubectl apply -f gateway.yaml]
-      - text: Give the route a list `rules`. Its entry has a list `backendRefs`, with the `name` and the `port` of the Service `shop`.
-        until: [{ objects: HTTPRoute/shop }, { reaches: Gateway/default/public, host: shop.test, contains: version }]
+      - text: Send `/api` to the stock app again, and everything else to the shop.
+        until:
+          - { reaches: Gateway/default/public/api, host: shop.test, contains: teapots }
+          - { reaches: Gateway/default/public, host: shop.test, contains: Welcome }
         hints:
-          - when: { objects: HTTPRoute/shop, where: { spec.rules.0.backendRefs.0.port: { exists: true, not: 80 } } }
+          - when: { objects: HTTPRoute/shop, where: { spec.rules.*.backendRefs.*.port: 8080 } }
             text: A backend's `port` is that of the Service, which is 80.
-          - text: '`rules` is a list, and so is `backendRefs` inside its entry. Ctrl-Space knows these fields too.'
+          - when: { objects: HTTPRoute/shop, where: { spec.rules.0.backendRefs: { length: 2 } } }
+            text: Two backends in one rule share its requests. `/api` needs a rule of its own.
+          - when: { objects: HTTPRoute/shop, where: { spec.rules: { length: 1 }, spec.rules.0.backendRefs.0.name: stock } }
+            text: Now the front page is lost. Keep the path `/` for the shop, and add `/api` below it.
+          - text: Copy the last five lines, and change `value` and `name` in the copy.
         solution:
           - write:
               route.yaml: |
@@ -279,11 +278,17 @@ stops:
                 spec:
                   parentRefs:
                     - name: public
-                  hostnames:
-                    - shop.test
+                  hostnames: [shop.test]
                   rules:
-                    - backendRefs:
+                    - matches:
+                        - path: { type: PathPrefix, value: / }
+                      backendRefs:
                         - name: shop
                           port: 80
+                    - matches:
+                        - path: { type: PathPrefix, value: /api }
+                      backendRefs:
+                        - name: stock
+                          port: 80
           - kubectl apply -f route.yaml
-    say: A route can also match headers, and split requests between Services by weight. For a new project, prefer it to Ingress.
+    say: Both apps are open again. You will meet Ingress in many clusters, but prefer the Gateway API for a new project.

@@ -1,232 +1,226 @@
 lesson: 1
+revision: 2
 title: Jobs and CronJobs
 tagline: How do I run something once, or every night?
-description: You count the shop's stock with a Job, see what happens when one fails, and put it on a schedule.
-minutes: 7
+description: Your customers are waiting for their invoices. You send them with a Job, crash it, speed it up and put it on a schedule.
+minutes: 6
 parts: [controller-manager]
 explainedIn: [controller-manager]
 cluster: { workers: 2 }
+learned:
+  - Run work that has an end as a Job.
+  - Tell what a Job does when a pod fails.
+  - Run a Job again, with several pods at a time.
+  - Put a Job on a schedule with a CronJob.
+commands:
+  - { run: kubectl get jobs, text: Shows how far each Job has got. }
+  - { run: kubectl logs job/invoices, text: Shows the output of one of its pods. }
+  - { run: kubectl delete job invoices, text: Deletes a Job and its pods. }
+  - { run: kubectl get cronjobs, text: Shows each schedule and its last run. }
 files:
   job.yaml: |
     apiVersion: batch/v1
     kind: Job
     metadata:
-      name: count
+      name: invoices
     spec:
+      completions: 4
+      parallelism: 1
       template:
         spec:
+          restartPolicy: Never
           containers:
-            - name: check
-              image: curlimages/curl:8.17.0
-              command: [curl, -fsS, 'http://stock']
+            - name: send
+              image: busybox:1.37
+              command: [sh, -c, 'sleep 10; echo Invoice sent']
+  cron.yaml: |
+    apiVersion: batch/v1
+    kind: CronJob
+    metadata:
+      name: invoices
+    spec:
+      schedule: '0 3 * * *'
+      jobTemplate:
+        spec:
+          template:
+            spec:
+              restartPolicy: Never
+              containers:
+                - name: send
+                  image: busybox:1.37
+                  command: [sh, -c, 'sleep 30; echo Invoice sent']
 stops:
-  - name: Run it once
-    view: apps
-    objects: [Job, CronJob]
-    edit: job.yaml
+  - name: Work that has an end
+    view: idea/jobs
+    touch: [start]
+    speed: 5
     prepare:
       - apply: |
-          apiVersion: v1
-          kind: ConfigMap
+          apiVersion: batch/v1
+          kind: Job
           metadata:
-            name: shop-config
-          data:
-            GREETING: Hello
-          ---
-          apiVersion: v1
-          kind: Service
-          metadata:
-            name: shop
+            name: invoices
           spec:
-            selector:
-              app: shop
-            ports:
-              - port: 80
-                targetPort: 8080
-          ---
-          apiVersion: apps/v1
-          kind: Deployment
-          metadata:
-            name: stock
-          spec:
-            replicas: 1
-            selector:
-              matchLabels:
-                app: stock
+            completions: 4
+            suspend: true
             template:
-              metadata:
-                labels:
-                  app: stock
               spec:
+                restartPolicy: Never
                 containers:
-                  - name: stock
-                    image: orrery/stock:1.0
-          ---
-          apiVersion: v1
-          kind: Service
-          metadata:
-            name: stock
-          spec:
-            selector:
-              app: stock
-            ports:
-              - port: 80
-                targetPort: 8080
-          ---
-          apiVersion: apps/v1
-          kind: Deployment
-          metadata:
-            name: shop
-          spec:
-            replicas: 2
-            selector:
-              matchLabels:
-                app: shop
-            template:
-              metadata:
-                labels:
-                  app: shop
-              spec:
-                containers:
-                  - name: shop
-                    image: orrery/shop:1.1
-                    envFrom:
-                      - configMapRef:
-                          name: shop-config
-                    readinessProbe:
-                      httpGet:
-                        path: /healthz
-                        port: 8080
-                      periodSeconds: 5
-                    resources:
-                      requests:
-                        cpu: 100m
-                        memory: 64Mi
-                      limits:
-                        memory: 128Mi
-      - wait: { endpoints: stock }
-    intro: A Deployment would restart a program that has finished. A Job runs its pod until it exits with code 0. `command` replaces the image's `ENTRYPOINT`.
+                  - name: send
+                    image: busybox:1.37
+                    command: [sh, -c, 'sleep 10; echo Invoice sent']
+    intro: Four customers are waiting for their invoices. A program sends one and exits, so a Deployment would restart it for ever. A Job runs pods only until enough have succeeded.
+    docker: Each pod is like one `docker run` that ends with exit code 0.
     tasks:
-      - text: Apply the Job. The error says what is missing from the pod's `spec`.
-        until: { objects: Job/count, where: { status.succeeded: 1 } }
+      - text: Press "Start the Job" in the picture, and watch it count to four.
+        until: { objects: Job/invoices, where: { status.succeeded: 4 } }
+        solution:
+          - |-
+            kubectl patch job invoices -p '{"spec":{"suspend":false}}'
+      - text: Finished pods stay, with their logs. Run `kubectl logs job/invoices`.
+        mark: Invoice sent
+        until: { ran: kubectl logs, contains: Invoice sent }
+        solution: [kubectl logs job/invoices]
+    say: Four pods have succeeded, so the Job is complete and starts no more.
+
+  - name: A crash halfway
+    touch: [crash, again]
+    speed: 5
+    prepare:
+      - kubectl delete job invoices --ignore-not-found
+      - apply: |
+          apiVersion: batch/v1
+          kind: Job
+          metadata:
+            name: invoices
+          spec:
+            completions: 4
+            template:
+              spec:
+                restartPolicy: Never
+                containers:
+                  - name: send
+                    image: busybox:1.37
+                    command: [sh, -c, 'sleep 90; echo Invoice sent']
+      - wait: { pods: job-name=invoices, are: ready }
+    let:
+      pod: { pods: job-name=invoices, are: ready, take: metadata.name }
+    intro: The next batch of invoices is on its way, and the mail server is slow today.
+    question:
+      ask: 'A Job''s pod has `restartPolicy: Never`, and crashes before its work is done. What happens?'
+      answers:
+        - text: The Job fails at once
+          reply: '`Never` applies only to the container in that pod. The Job still wants its successes.'
+          happens: { objects: Job/invoices, where: { status.conditions.Failed.status: 'True' } }
+        - text: The same pod starts again
+          reply: 'That is what `restartPolicy: OnFailure` does. With `Never`, a failed pod stays failed.'
+          happens: { restarts: job-name=invoices }
+        - text: A new pod tries again
+          right: true
+          happens: { pods: job-name=invoices, are: new }
+      evidence: { text: 'The Job waited a moment, and started another pod.' }
+    tasks:
+      - text: Press "Crash a pod", and wait a few seconds.
+        until: [{ objects: Job/invoices, where: { status.failed: { atLeast: 1 }, status.ready: 1 } }]
+        solution:
+          - break: { kind: container-crash, target: default/$pod/send }
+    say: The pause doubles with each failure. After six retries, or as many as `backoffLimit` says, the Job gives up.
+
+  - name: The next morning
+    edit: job.yaml
+    mark: completions
+    prepare:
+      - kubectl delete job invoices --ignore-not-found
+      - kubectl apply -f job.yaml
+      - wait: { objects: Job/invoices, where: { status.conditions.Complete.status: 'True' } }
+    intro: This is the Job's file. Yesterday's run is complete, and there are four new orders.
+    question:
+      ask: You apply the unchanged file of a Job that is complete. What happens?
+      answers:
+        - text: It runs again, in new pods
+          reply: '`docker run` would. `kubectl apply` only makes sure that the Job exists as described, and it does.'
+          happens: { pods: job-name=invoices, are: new }
+        - text: Its finished pods start again
+          reply: A pod that has finished never runs again.
+          happens: { restarts: job-name=invoices }
+        - text: Nothing runs
+          right: true
+          happens: { pods: job-name=invoices, are: new, count: 0 }
+      evidence: { text: 'kubectl says "unchanged", and no pod is added.', mark: unchanged }
+    tasks:
+      - text: Apply the file as it is.
+        until: { ran: kubectl apply }
+        solution: [kubectl apply -f job.yaml]
+    say: A Job runs only once. To run it again, you delete it and create it anew.
+
+  - name: All at once
+    edit: job.yaml
+    mark: parallelism
+    speed: 5
+    intro: '`completions` is how many pods have to succeed, and `parallelism` is how many may run at a time.'
+    tasks:
+      - text: Run the Job again, with all four pods at the same time.
+        example: kubectl delete job invoices
+        until:
+          - { pods: job-name=invoices, are: new, count: 4.. }
+          - { objects: Job/invoices, where: { spec.parallelism: { atLeast: 4 }, status.succeeded: { atLeast: 4 } } }
         hints:
-          - when: { output: restartPolicy, latest: true }
-            text: 'The default `restartPolicy` is `Always`, which makes no sense for a Job. Add `restartPolicy: Never` beside `containers`.'
+          - when: { objects: Job/invoices, count: 0 }
+            text: 'The old Job is gone. Now apply the file with `parallelism: 4`.'
+          - when: [{ objects: Job/invoices, where: { spec.parallelism: { atLeast: 2 } } }, { pods: job-name=invoices, are: new, count: 0 }]
+            text: You have changed yesterday's Job, which is still complete. Delete it, and apply the file again.
+          - when: [{ objects: Job/invoices, where: { spec.parallelism: { below: 4 } } }, { pods: job-name=invoices, are: new }]
+            text: It runs, but not all at once. Raise `parallelism`, delete the Job, and apply the file again.
+          - text: Raise `parallelism`, delete the Job, and apply the file.
         solution:
           - write:
               job.yaml: |
                 apiVersion: batch/v1
                 kind: Job
                 metadata:
-                  name: count
+                  name: invoices
                 spec:
+                  completions: 4
+                  parallelism: 4
                   template:
                     spec:
                       restartPolicy: Never
                       containers:
-                        - name: check
-                          image: curlimages/curl:8.17.0
-                          command: [curl, -fsS, 'http://stock']
+                        - name: send
+                          image: busybox:1.37
+                          command: [sh, -c, 'sleep 10; echo Invoice sent']
+          - kubectl delete job invoices --ignore-not-found
           - kubectl apply -f job.yaml
-      - text: Read its output with `kubectl logs job/count`.
-        until: { ran: kubectl logs, contains: teapots }
-        solution: [kubectl logs job/count]
-    say: The finished pod stays, so that you can read its logs. It is deleted with its Job.
-
-  - name: Once more?
-    intro: The Job has completed.
-    prepare:
-      - kubectl delete job count --ignore-not-found
-      - write:
-          job.yaml: |
-            apiVersion: batch/v1
-            kind: Job
-            metadata:
-              name: count
-            spec:
-              template:
-                spec:
-                  restartPolicy: Never
-                  containers:
-                    - name: check
-                      image: curlimages/curl:8.17.0
-                      command: [curl, -fsS, 'http://stock']
-      - kubectl apply -f job.yaml
-      - wait: { objects: Job/count, where: { status.succeeded: 1 } }
-      - sleep 30
-    question:
-      ask: We apply the unchanged file of a Job that has completed. What happens?
-      answers:
-        - text: It runs again, in a new pod
-          misconception: Applying a Job starts it.
-          happens: { pods: job-name=count, are: new }
-        - text: Its finished pod is started again
-          misconception: A completed pod can be restarted.
-          happens: { restarts: job-name=count }
-        - text: It does not run again
-          right: true
-          happens: { pods: job-name=count, are: new, count: 0 }
-      evidence: { text: 'The Job is unchanged, and still has its one pod.', mark: 'unchanged', look: [Job/default/count] }
-    do: [kubectl apply -f job.yaml, sleep 10; kubectl get jobs]
-    until: { output: unchanged }
-    say: A Job is an object like any other, and this one is already as described. To run it again, delete it first.
-
-  - name: A Job that fails
-    intro: 'This Job calls a host that does not exist. It has `restartPolicy: Never` and `backoffLimit: 2`.'
-    prepare:
-      - write:
-          broken.yaml: |
-            apiVersion: batch/v1
-            kind: Job
-            metadata:
-              name: broken
-            spec:
-              backoffLimit: 2
-              template:
-                spec:
-                  restartPolicy: Never
-                  containers:
-                    - name: check
-                      image: curlimages/curl:8.17.0
-                      command: [curl, -fsS, 'http://nowhere']
-    question:
-      ask: 'A Job with `restartPolicy: Never` and `backoffLimit: 2` always fails. How many pods does it leave behind?'
-      answers:
-        - text: One
-          misconception: Never means that the Job does not try again.
-          happens: { pods: job-name=broken, count: 1 }
-        - text: Two
-          misconception: The limit counts attempts, and not retries.
-          happens: { pods: job-name=broken, count: 2 }
-        - text: Three
-          right: true
-          happens: { pods: job-name=broken, count: 3 }
-        - text: More and more
-          misconception: A Job tries until it succeeds.
-          happens: { pods: job-name=broken, count: 4.. }
-      evidence: { text: 'Each attempt has left a pod.', mark: 'Error', look: [Job/default/broken] }
-    do: [kubectl apply -f broken.yaml, sleep 90; kubectl get pods -l job-name=broken]
-    until: { objects: Job/broken, where: { status.conditions.Failed.status: 'True' } }
-    say: The first attempt and two retries each had a pod, with a growing pause between them. Then the Job failed for good.
+    say: The same work took about a quarter of the time.
 
   - name: On a schedule
     edit: cron.yaml
-    prepare: [kubectl delete job broken count --ignore-not-found]
-    intro: 'A CronJob creates Jobs. It has `apiVersion: batch/v1`, a `schedule` as in cron, and a `jobTemplate` whose `spec` is that of a Job. `cat job.yaml` shows yours.'
+    mark: schedule
+    speed: 10
+    intro: You do not want to do this by hand every day. A CronJob creates a new Job on a schedule. This one would run at 3:00 every night.
     tasks:
-      - text: Write a CronJob named `count` that counts the stock every minute, which is `'* * * * *'`.
-        until: { objects: CronJob/count, where: { spec.schedule: { oneOf: ['* * * * *', '*/1 * * * *'] } } }
+      - text: Your customers will not wait that long. Send invoices every minute, and watch two runs finish.
+        example: |
+          # minute hour day month weekday
+          # A star means "every".
+          schedule: '30 * * * *'  # at half past
+        until: { objects: Job, count: 2.., where: { metadata.ownerReferences.0.kind: CronJob, status.succeeded: 1 } }
         hints:
           - when: { output: error converting YAML, latest: true }
             text: Put the schedule in quotes, because a star has a meaning of its own in YAML.
-          - text: The path to the containers is `spec.jobTemplate.spec.template.spec`.
+          - when: { objects: CronJob, where: { spec.schedule: { is: '1 * * * *' } } }
+            text: That means once an hour, at one minute past. For every minute, the first field is a star too.
+          - when: { objects: CronJob, where: { spec.schedule: { is: '0 3 * * *' } } }
+            text: The CronJob exists, but it is waiting for 3:00. Change its `schedule`.
+          - text: Every minute of every hour of every day is five stars.
         solution:
           - write:
               cron.yaml: |
                 apiVersion: batch/v1
                 kind: CronJob
                 metadata:
-                  name: count
+                  name: invoices
                 spec:
                   schedule: '* * * * *'
                   jobTemplate:
@@ -235,11 +229,8 @@ stops:
                         spec:
                           restartPolicy: Never
                           containers:
-                            - name: check
-                              image: curlimages/curl:8.17.0
-                              command: [curl, -fsS, 'http://stock']
+                            - name: send
+                              image: busybox:1.37
+                              command: [sh, -c, 'sleep 30; echo Invoice sent']
           - kubectl apply -f cron.yaml
-      - text: Wait until one of its Jobs has completed.
-        until: { objects: Job, where: { metadata.ownerReferences.0.kind: CronJob, status.succeeded: 1 } }
-        solution: [sleep 70]
-    say: A CronJob makes Jobs, and a Job makes pods. By default the last three successful Jobs are kept.
+    say: The invoices now go out without you. A CronJob makes Jobs, and each Job makes pods.

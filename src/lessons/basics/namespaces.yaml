@@ -1,11 +1,21 @@
 lesson: 1
+revision: 2
 title: Names and namespaces
 tagline: How do several teams share a cluster?
-description: The stock service moves to a namespace of its own, and the shop has to find it there.
-minutes: 7
+description: The stock service has moved to another team's namespace, and the shop has to find it there.
+minutes: 6
 parts: [dns, apiserver]
 explainedIn: [dns]
 cluster: { workers: 2 }
+learned:
+  - Look into another namespace with `-n`.
+  - Run a second copy of an app in a namespace of its own.
+  - Call a Service in another namespace as `SERVICE.NAMESPACE`.
+commands:
+  - { run: kubectl get services -n depot, text: Lists the Services of one namespace. }
+  - { run: kubectl get pods -A, text: Lists the pods of all namespaces. }
+  - { run: kubectl create namespace dev, text: Creates a namespace. }
+  - { run: kubectl apply -f stock.yaml -n dev, text: Applies a file in that namespace. }
 files:
   stock.yaml: |
     apiVersion: apps/v1
@@ -42,60 +52,17 @@ files:
     metadata:
       name: shop-config
     data:
-      GREETING: Hello
+      GREETING: Welcome to the shop
+      STOCK_HOST: stock
 stops:
-  - name: Folders for objects
-    view: apps
-    objects: [Deployment, Service]
+  - name: Where has the stock gone?
+    view: idea/namespaces
+    shop: true
+    touch: [url, 'name/*']
     prepare:
+      - kubectl create namespace depot
+      - apply: config.yaml
       - apply: |
-          apiVersion: v1
-          kind: ConfigMap
-          metadata:
-            name: shop-config
-          data:
-            GREETING: Hello
-          ---
-          apiVersion: v1
-          kind: Service
-          metadata:
-            name: shop
-          spec:
-            selector:
-              app: shop
-            ports:
-              - port: 80
-                targetPort: 8080
-          ---
-          apiVersion: apps/v1
-          kind: Deployment
-          metadata:
-            name: stock
-          spec:
-            replicas: 1
-            selector:
-              matchLabels:
-                app: stock
-            template:
-              metadata:
-                labels:
-                  app: stock
-              spec:
-                containers:
-                  - name: stock
-                    image: orrery/stock:1.0
-          ---
-          apiVersion: v1
-          kind: Service
-          metadata:
-            name: stock
-          spec:
-            selector:
-              app: stock
-            ports:
-              - port: 80
-                targetPort: 8080
-          ---
           apiVersion: apps/v1
           kind: Deployment
           metadata:
@@ -116,148 +83,148 @@ stops:
                     envFrom:
                       - configMapRef:
                           name: shop-config
+          ---
+          apiVersion: v1
+          kind: Service
+          metadata:
+            name: shop
+          spec:
+            selector:
+              app: shop
+            ports:
+              - port: 80
+                targetPort: 8080
+          ---
+          apiVersion: apps/v1
+          kind: Deployment
+          metadata:
+            name: stock
+            namespace: depot
+          spec:
+            replicas: 1
+            selector:
+              matchLabels:
+                app: stock
+            template:
+              metadata:
+                labels:
+                  app: stock
+              spec:
+                containers:
+                  - name: stock
+                    image: orrery/stock:1.0
+          ---
+          apiVersion: v1
+          kind: Service
+          metadata:
+            name: stock
+            namespace: depot
+          spec:
+            selector:
+              app: stock
+            ports:
+              - port: 80
+                targetPort: 8080
       - kubectl run client --image=curlimages/curl:8.17.0 -- sleep infinity
-    intro: A name has to be unique only within a namespace. So far everything was in the namespace `default`. The option `-n NAME` makes kubectl work in another one, and `-A` lists the objects of all namespaces.
+      - wait: [{ pods: all, are: ready, count: 3 }, { rules: shop, count: 2 }, { rules: stock, namespace: depot }]
+      - users: { to: Service/default/shop/stock, from: kind-worker, perSecond: 1 }
+      - users: { name: client, to: 'http://stock', from: Pod/default/client, perSecond: 1.5 }
+      - wait: { requests: unanswered, count: 8.. }
+    intro: The shop's stock page is broken. The depot team has moved `stock` into a folder of its own, called a namespace. Yours is named `default`.
+    docker: Compose projects keep their names apart in a similar way.
     tasks:
-      - text: List the pods of all namespaces.
-        until: { ran: kubectl get pods, contains: coredns }
-        solution: [kubectl get pods -A]
-      - text: Create a namespace named `warehouse`, with `kubectl create`.
-        until: { objects: Namespace/warehouse }
+      - text: '`kubectl get services` shows only your namespace. Add `-n depot` to look into theirs.'
+        mark: stock
+        until: { ran: kubectl get, contains: stock }
         hints:
-          - text: The type is `namespace`.
-        solution: [kubectl create namespace warehouse]
-      - text: Apply `stock.yaml` in that namespace.
-        until: { endpoints: stock, namespace: warehouse }
-        hints:
-          - when: { output: unchanged, latest: true }
-            text: That went to `default`, where the stock service already exists. Add `-n warehouse`.
-        solution: [kubectl apply -f stock.yaml -n warehouse]
-    say: There are now two Services named `stock`. The pods in `kube-system` are parts of Kubernetes itself.
-
-  - name: Two of the same name
-    intro: The pod `client` is in `default`.
-    prepare:
-      - apply: |
-          apiVersion: v1
-          kind: Namespace
-          metadata:
-            name: warehouse
-          ---
-          apiVersion: apps/v1
-          kind: Deployment
-          metadata:
-            name: stock
-          spec:
-            replicas: 1
-            selector:
-              matchLabels:
-                app: stock
-            template:
-              metadata:
-                labels:
-                  app: stock
-              spec:
-                containers:
-                  - name: stock
-                    image: orrery/stock:1.0
-          ---
-          apiVersion: v1
-          kind: Service
-          metadata:
-            name: stock
-          spec:
-            selector:
-              app: stock
-            ports:
-              - port: 80
-                targetPort: 8080
-          ---
-          apiVersion: apps/v1
-          kind: Deployment
-          metadata:
-            name: stock
-            namespace: warehouse
-          spec:
-            replicas: 1
-            selector:
-              matchLabels:
-                app: stock
-            template:
-              metadata:
-                labels:
-                  app: stock
-              spec:
-                containers:
-                  - name: stock
-                    image: orrery/stock:1.0
-          ---
-          apiVersion: v1
-          kind: Service
-          metadata:
-            name: stock
-            namespace: warehouse
-          spec:
-            selector:
-              app: stock
-            ports:
-              - port: 80
-                targetPort: 8080
-    question:
-      ask: Two namespaces each have a Service `stock`. A pod in one of them calls `http://stock`. Who answers?
-      answers:
-        - text: The one in the caller's namespace
-          right: true
-          happens: [{ output: namespace default, count: 4 }]
-        - text: The one that was created last
-          misconception: A Service's name is global, and the newest one wins.
-          happens: { output: namespace warehouse, count: 4 }
-        - text: Sometimes one, and sometimes the other
-          misconception: Services of the same name share their requests.
-          happens: [{ output: namespace default }, { output: namespace warehouse }]
-      evidence: { text: 'Every answer comes from `default`.', mark: '(namespace default)', look: [Service/default/stock] }
-    do:
-      - for i in 1 2 3 4; do kubectl exec client -- curl -sS -m 3 stock ; done
-    until: { output: teapots }
-    say: A short name is looked up in the caller's own namespace. The full name is `stock.default.svc.cluster.local`.
+          - when: { ran: kubectl get services, latest: true }
+            text: There is no `stock` in this list. Run `kubectl get services -n depot`.
+        solution: [kubectl get services -n depot]
+      - text: The pod `client` cannot find `stock` either. In the picture, make it call `shop` instead.
+        until: { requests: answered, count: 2.. }
+        solution:
+          - users: { name: client, to: 'http://shop', from: Pod/default/client, perSecond: 1.5 }
+    say: A pod completes a short name with its own namespace. `shop.default` exists, but `stock.default` does not.
 
   - name: Across the border
-    intro: '`stock.warehouse` is short for the full name of the other Service.'
+    touch: [url, 'name/*']
+    prepare:
+      - users: { name: client, to: 'http://stock', from: Pod/default/client, perSecond: 1.5 }
+      - sleep 3
+    intro: You can add the namespace to a name yourself, as in `stock.depot`.
     question:
-      ask: A pod calls a Service in another namespace, by a name that includes the namespace. What happens?
+      ask: A pod calls a Service in another team's namespace, by a name that includes the namespace. What happens?
       answers:
         - text: The connection is blocked
           misconception: namespaces-isolate
-          happens: { output: 'curl: (28)' }
+          reply: Separate Docker networks would block it. Namespaces all share one network.
+          happens: { reaches: 'http://stock.depot', from: client, count: 0 }
         - text: The name is not found
-          misconception: DNS answers only for the caller's own namespace.
-          happens: { output: Could not resolve }
+          reply: The cluster has one DNS, which knows the Services of every namespace.
+          happens: { reaches: 'dns:stock.depot.svc.cluster.local', from: client, count: 0 }
         - text: It gets an answer
           right: true
-          happens: { output: namespace warehouse }
-      evidence: { text: 'The answer comes from `warehouse`.', mark: '(namespace warehouse)', look: [Service/warehouse/stock] }
-    do: [kubectl exec client -- curl -sS -m 3 stock.warehouse]
-    until: { output: teapots }
-    say: Namespaces separate names, permissions and quotas, but not the network. That takes a NetworkPolicy.
-
-  - name: Finish the move
-    edit: config.yaml
-    request: kubectl exec client -- curl -sS -m 3 shop/stock
-    intro: The shop calls the host that is named in its variable `STOCK_HOST`, or `stock` without it.
+          happens: { reaches: 'http://stock.depot', from: client }
+      evidence: { text: The requests cross into `depot`. }
     tasks:
-      - text: Delete the Deployment and the Service `stock` in `default`.
-        until: [{ objects: Service/stock, count: 0 }, { objects: Deployment/stock, count: 0 }]
+      - text: In the picture, call `stock.depot`.
+        until: { requests: answered, count: 2.. }
+        solution:
+          - users: { name: client, to: 'http://stock.depot', from: Pod/default/client, perSecond: 1.5 }
+    say: Namespaces separate names, but not traffic. A later lesson builds real walls.
+
+  - name: A namespace of your own
+    speed: 2
+    prepare:
+      - users: { name: client, to: 'http://stock.dev', from: Pod/default/client, perSecond: 1.5 }
+      - sleep 3
+    intro: You want a copy of the stock app to experiment with. The client is already calling `stock.dev`, which does not exist yet.
+    question:
+      ask: One namespace has a Service named `stock`. You apply another Service `stock` in a second namespace. What happens?
+      answers:
+        - text: It is refused, because the name is taken
+          reply: A name has to be unique only within its namespace.
+          happens: { objects: Service/stock, namespace: dev, count: 0 }
+        - text: Both exist, side by side
+          right: true
+          happens: { objects: Service/stock, namespace: '*', count: 2.. }
+        - text: It replaces the first one
+          reply: That would happen in the same namespace. In another one, it is another object.
+          happens: { objects: Service/stock, namespace: depot, count: 0 }
+      evidence: { text: DNS now knows both `stock.dev` and `stock.depot`. }
+    tasks:
+      - text: Run `kubectl create namespace dev`.
+        until: { objects: Namespace/dev }
+        solution: [kubectl create namespace dev]
+      - text: Run `kubectl apply -f stock.yaml`, and add the option that puts it into `dev`.
+        until: { rules: stock, namespace: dev }
         hints:
-          - text: '`kubectl delete -f stock.yaml` deletes both.'
-        solution: [kubectl delete -f stock.yaml --ignore-not-found]
-      - text: Make the shop's `/stock` page work again, with the Service in `warehouse`.
-        until: [{ pods: app=shop, are: new }, { reaches: 'http://shop/stock', from: client, contains: warehouse }]
+          - when: { objects: Service/stock }
+            text: That went to `default`. Undo it with `kubectl delete -f stock.yaml`, and apply it with `-n dev`.
+          - text: Add `-n dev`.
+        solution: [kubectl apply -f stock.yaml -n dev]
+    say: One file can serve every namespace. That is how teams keep a test copy beside the real app.
+
+  - name: Repair the stock page
+    edit: config.yaml
+    mark: STOCK_HOST
+    speed: 2
+    prepare:
+      - kubectl delete -f stock.yaml --ignore-not-found
+      - users: { name: client, to: 'http://stock', from: Pod/default/client, perSecond: 1.5 }
+      - sleep 3
+    intro: Your customers are still waiting. The shop calls the host in its variable `STOCK_HOST`, which comes from this ConfigMap.
+    tasks:
+      - text: Make the shop show the depot's stock.
+        until: { reaches: 'http://shop/stock', from: client, contains: depot }
         hints:
-          - when: { objects: ConfigMap/shop-config, where: { data.STOCK_HOST: { exists: true, not: stock.warehouse } } }
+          - when: { objects: ConfigMap/shop-config, where: { data.STOCK_HOST: stock.dev } }
+            text: That is your test copy. The real stock is in `depot`.
+          - when: [{ objects: ConfigMap/shop-config, where: { data.STOCK_HOST: { contains: stock.depot } } }, { pods: app=shop, are: new, count: 0 }]
+            text: The name is right, but running pods keep their old variables. Run `kubectl rollout restart deployment shop`.
+          - when: { objects: ConfigMap/shop-config, where: { data.STOCK_HOST: { oneOf: [depot, depot.stock, depot/stock] } } }
             text: The name of a Service in another namespace has the form `SERVICE.NAMESPACE`.
-          - when: [{ objects: ConfigMap/shop-config, where: { data.STOCK_HOST: '*' } }, { pods: app=shop, are: old }]
-            text: The ConfigMap has changed, but these pods got their variables before that.
-          - text: Add `STOCK_HOST` to the ConfigMap, apply it, and restart the Deployment.
+          - text: Change `STOCK_HOST`, apply the file, and restart the Deployment.
         solution:
           - write:
               config.yaml: |
@@ -266,8 +233,8 @@ stops:
                 metadata:
                   name: shop-config
                 data:
-                  GREETING: Hello
-                  STOCK_HOST: stock.warehouse
+                  GREETING: Welcome to the shop
+                  STOCK_HOST: stock.depot
           - kubectl apply -f config.yaml
           - kubectl rollout restart deployment shop
-    say: Only Services can be reached across namespaces by name. A pod can use ConfigMaps and Secrets only from its own.
+    say: The teapots are back. A pod can call Services in any namespace, but it can use only the ConfigMaps and Secrets of its own.

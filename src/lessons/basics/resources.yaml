@@ -1,11 +1,20 @@
 lesson: 1
-title: Requests and limits
-tagline: How much CPU and memory does my pod get?
-description: You reserve room for the shop, and see what happens when it asks for too much or gets too little.
+revision: 2
+title: Resource requests
+tagline: Why is there no room for my pod?
+description: The shop cannot start, although the nodes are almost idle. You find out who has reserved them, and make room.
 minutes: 7
 parts: [scheduler, kubelet]
 explainedIn: [scheduler, containerd]
-cluster: { workers: 2 }
+cluster: { workers: 2, nodeResources: { cpu: '4', memory: 8Gi } }
+learned:
+  - Reserve CPU and memory for a pod with `requests`.
+  - Find out why a pod is Pending.
+  - Tell what a pod reserves from what it really uses.
+commands:
+  - { run: kubectl describe pod NAME, text: Its events say why it has no node. }
+  - { run: kubectl describe node NAME, text: Shows what each pod has reserved on a node. }
+  - { run: kubectl set resources deployment shop --requests=cpu=600m, text: Changes a request without a file. }
 files:
   shop.yaml: |
     apiVersion: apps/v1
@@ -13,7 +22,9 @@ files:
     metadata:
       name: shop
     spec:
-      replicas: 2
+      replicas: 1
+      strategy:
+        type: Recreate
       selector:
         matchLabels:
           app: shop
@@ -25,27 +36,92 @@ files:
           containers:
             - name: shop
               image: orrery/shop:1.1
-              envFrom:
-                - configMapRef:
-                    name: shop-config
-              readinessProbe:
-                httpGet:
-                  path: /healthz
-                  port: 8080
-                periodSeconds: 5
+  stock.yaml: |
+    apiVersion: apps/v1
+    kind: Deployment
+    metadata:
+      name: stock
+    spec:
+      replicas: 2
+      strategy:
+        type: Recreate
+      selector:
+        matchLabels:
+          app: stock
+      template:
+        metadata:
+          labels:
+            app: stock
+        spec:
+          containers:
+            - name: stock
+              image: orrery/stock:1.0
+              resources:
+                requests:
+                  cpu: 3
+  photos.yaml: |
+    apiVersion: apps/v1
+    kind: Deployment
+    metadata:
+      name: photos
+    spec:
+      replicas: 1
+      selector:
+        matchLabels:
+          app: photos
+      template:
+        metadata:
+          labels:
+            app: photos
+        spec:
+          containers:
+            - name: photos
+              image: photos:1.0
+              resources:
+                requests:
+                  cpu: 250m
 stops:
-  - name: Reserve some room
-    view: apps
-    objects: [Deployment/shop]
-    edit: shop.yaml
+  - name: No room for the shop
+    view: idea/capacity/Deployment/default/shop
+    choices: { resource: cpu }
+    shop: true
+    touch: [request]
+    speed: 2
     prepare:
       - apply: |
           apiVersion: v1
           kind: ConfigMap
           metadata:
-            name: shop-config
+            name: orrery-images
           data:
-            GREETING: Hello
+            photos: |
+              image: photos:1.0
+              cpuMillis: 2000
+      - apply: stock.yaml
+      - wait: { pods: app=stock, are: ready, count: 2 }
+      - apply: |
+          apiVersion: apps/v1
+          kind: Deployment
+          metadata:
+            name: shop
+          spec:
+            replicas: 1
+            strategy:
+              type: Recreate
+            selector:
+              matchLabels:
+                app: shop
+            template:
+              metadata:
+                labels:
+                  app: shop
+              spec:
+                containers:
+                  - name: shop
+                    image: orrery/shop:1.1
+                    resources:
+                      requests:
+                        cpu: 2
           ---
           apiVersion: v1
           kind: Service
@@ -57,44 +133,44 @@ stops:
             ports:
               - port: 80
                 targetPort: 8080
-          ---
-          apiVersion: apps/v1
-          kind: Deployment
-          metadata:
-            name: stock
-          spec:
-            replicas: 1
-            selector:
-              matchLabels:
-                app: stock
-            template:
-              metadata:
-                labels:
-                  app: stock
-              spec:
-                containers:
-                  - name: stock
-                    image: orrery/stock:1.0
-          ---
-          apiVersion: v1
-          kind: Service
-          metadata:
-            name: stock
-          spec:
-            selector:
-              app: stock
-            ports:
-              - port: 80
-                targetPort: 8080
-      - apply: shop.yaml
-    intro: A container's `resources` has two parts. `requests` is what is reserved for it when a node is chosen. `limits` is the most that it may use, like `docker run --memory`. `100m` is a tenth of a CPU core. Memory is written in `Mi`, because `m` always means a thousandth.
+      - sleep 5
+      - users: { to: Service/default/shop, from: kind-worker, perSecond: 2 }
+      - wait: { requests: unanswered, count: 6.. }
+    intro: Your shop is closed, because its pod has no node. The pod wants to reserve 2 CPUs, and neither node has that much left.
     tasks:
-      - text: Request `100m` of `cpu` and `64Mi` of `memory`, and limit the memory to `128Mi`.
-        until: { pods: app=shop, are: ready, where: { spec.containers.0.resources.requests.cpu: 100m, spec.containers.0.resources.requests.memory: 64Mi, spec.containers.0.resources.limits.memory: 128Mi } }
+      - text: In the picture, drag the edge of the new pod to the left until it fits.
+        until: { pods: app=shop, are: ready }
         hints:
-          - when: { objects: Deployment/shop, where: { spec.template.spec.containers.0.resources.requests.cpu: { atLeast: 1 } } }
-            text: Without the `m`, the number means whole cores.
-          - text: '`resources` lines up with `image`. `requests` and `limits` each have keys such as `cpu` and `memory`.'
+          - when: { objects: Deployment/shop, where: { spec.template.spec.containers.0.resources.requests.cpu: 1 } }
+            text: So close! 3 + 1 would be exactly 4, but the system pods of Kubernetes reserve 0.1 CPUs on each node.
+          - text: Each node has 0.9 CPUs left. Let go of the round handle below that.
+        solution: [kubectl set resources deployment shop --requests=cpu=750m]
+    say: The shop is open. What a pod reserves is called its request, and it only gets a node with that much left.
+
+  - name: Write it down
+    edit: shop.yaml
+    mark: 'image:'
+    speed: 2
+    intro: Requests belong in your file. CPU is counted in thousandths, so `600m` is 0.6 CPUs. `Mi` is about a megabyte.
+    tasks:
+      - text: Request `600m` of CPU and `64Mi` of memory for the shop, and apply the file.
+        example: |
+          image: orrery/shop:1.1
+          resources:
+            requests:
+              cpu: 250m
+              memory: 32Mi
+        until: { pods: app=shop, are: ready, where: { spec.containers.0.resources.requests.cpu: 600m, spec.containers.0.resources.requests.memory: 64Mi } }
+        hints:
+          - when: { objects: Deployment/shop, where: { spec.template.spec.containers.0.resources.requests.cpu: 1 } }
+            text: So close! 3 + 1 would be exactly 4, but the system pods of Kubernetes reserve 0.1 CPUs on each node.
+          - when: { objects: Deployment/shop, where: { spec.template.spec.containers.0.resources.requests.cpu: { above: 1 } } }
+            text: Without the `m`, the number means whole CPUs.
+          - when: { objects: Deployment/shop, where: { spec.template.spec.containers.0.resources.requests.memory: { below: 1Mi } } }
+            text: Write `64Mi`. A plain number means bytes, and `m` means thousandths of a byte.
+          - when: { objects: Deployment/shop, where: { spec.template.spec.containers.0.resources.requests.cpu: 250m, spec.template.spec.containers.0.resources.requests.memory: 32Mi } }
+            text: Those are the numbers of the example. The shop needs `600m` and `64Mi`.
+          - text: Add the lines at the end of the file. `resources` lines up with `image`.
         solution:
           - write:
               shop.yaml: |
@@ -103,7 +179,9 @@ stops:
                 metadata:
                   name: shop
                 spec:
-                  replicas: 2
+                  replicas: 1
+                  strategy:
+                    type: Recreate
                   selector:
                     matchLabels:
                       app: shop
@@ -115,133 +193,118 @@ stops:
                       containers:
                         - name: shop
                           image: orrery/shop:1.1
-                          envFrom:
-                            - configMapRef:
-                                name: shop-config
-                          readinessProbe:
-                            httpGet:
-                              path: /healthz
-                              port: 8080
-                            periodSeconds: 5
                           resources:
                             requests:
-                              cpu: 100m
+                              cpu: 600m
                               memory: 64Mi
-                            limits:
-                              memory: 128Mi
           - kubectl apply -f shop.yaml
-      - text: Describe the node `kind-worker`, and look at its "Allocated resources".
-        until: { ran: kubectl describe node }
-        solution: [kubectl describe node kind-worker]
-    say: A node adds up the requests of its pods. What they really use does not appear here.
+    say: Memory is reserved in the same way. A node needs enough of both.
 
-  - name: An idle giant
-    objects: [Deployment/report]
-    intro: Each of the two workers has four cores, and they are almost idle.
+  - name: A hungry neighbour
+    edit: photos.yaml
+    mark: 'cpu:'
+    speed: 2
     prepare:
-      - write:
-          report.yaml: |
-            apiVersion: apps/v1
-            kind: Deployment
-            metadata:
-              name: report
-            spec:
-              replicas: 3
-              selector:
-                matchLabels:
-                  app: report
-              template:
-                metadata:
-                  labels:
-                    app: report
-                spec:
-                  containers:
-                    - name: report
-                      image: orrery/stock:1.0
-                      resources:
-                        requests:
-                          cpu: 3
-                          memory: 64Mi
+      - kubectl set resources deployment shop --requests=cpu=600m,memory=64Mi
+    intro: A new app resizes the shop's product photos. It works hard, but its request is small.
     question:
-      ask: Two idle nodes have four cores each. We ask for three pods that each request three cores and use almost none. How many run?
+      ask: A pod requests 0.25 CPUs, but its program could keep 2 busy. The node is almost idle. What happens?
       answers:
-        - text: All three
-          misconception: actual-usage
-          happens: { pods: app=report, are: ready, count: 3 }
+        - text: It is slowed down to 0.25 CPUs
+          reply: That is what `docker run --cpus` does. Kubernetes calls that a limit, and this pod has none.
+          happens: { succeeds: kubectl exec deployment/photos -- cat /sys/fs/cgroup/cpu.max, contains: '25000' }
+        - text: It gets no node
+          reply: Nobody knows in advance what a program will use. Only the request has to fit.
+          happens: { pods: app=photos, are: unplaced }
+        - text: It runs at full speed
+          right: true
+          happens: { succeeds: kubectl exec deployment/photos -- cat /sys/fs/cgroup/cpu.max, contains: max }
+      evidence: { text: It uses CPU that others have reserved but leave idle. }
+    tasks:
+      - text: Apply `photos.yaml`, and watch the thin bar of what is really used.
+        until: { pods: app=photos, are: ready }
+        solution: [kubectl apply -f photos.yaml]
+    say: A request is not a limit. It only guarantees a pod its share when the node gets busy.
+
+  - name: More shop pods
+    speed: 2
+    prepare:
+      - kubectl delete deployment photos --ignore-not-found
+    intro: The photos are done, and a sale is coming. You want four shop pods.
+    question:
+      ask: Two almost idle nodes each have 0.9 CPUs for the shop. You ask for four pods that each request 0.6. How many run?
+      answers:
         - text: Two
           right: true
-          happens: { pods: app=report, are: ready, count: 2 }
-        - text: None
-          misconception: A Deployment starts either all of its pods or none.
-          happens: { pods: app=report, are: ready, count: 0 }
-      evidence: { text: One pod has no node., mark: Pending, look: [Deployment/default/report] }
-    do:
-      - kubectl apply -f report.yaml
-      - sleep 10; kubectl get pods -l app=report
-    until: { pods: app=report, are: ready, count: 2 }
-    say: The scheduler counts requests and not usage. A pod that fits nowhere stays Pending.
-
-  - name: Make it fit
-    edit: report.yaml
-    intro: The events of a pending pod say why each node was ruled out. One node has a taint, which reserves it for the control plane, so look at what the other two lack.
+          happens: { pods: app=shop, are: ready, count: 2 }
+        - text: Three
+          reply: 1.8 CPUs would be enough for three, but a pod cannot be split between two nodes.
+          happens: { pods: app=shop, are: ready, count: 3 }
+        - text: All four
+          misconception: actual-usage
+          reply: The nodes are idle, but only reservations count when a pod is given a node.
+          happens: { pods: app=shop, are: ready, count: 4 }
+      evidence: { text: One pod fits on each node. }
     tasks:
-      - text: Find the reason in the pod's events.
+      - text: Run `kubectl scale deployment shop --replicas=4`.
+        until: [{ pods: app=shop, count: 4 }, { pods: app=shop, are: ready, count: 2.. }]
+        solution: [kubectl scale deployment shop --replicas=4]
+      - text: Ask why, with `kubectl describe pods -l app=shop`.
+        mark: Insufficient cpu
+        afterPrevious: true
         until: { output: Insufficient cpu }
+        solution: [kubectl describe pods -l app=shop]
+    say: A pod that fits nowhere waits as Pending. "Insufficient cpu" means reserved, and not busy.
+
+  - name: Make room
+    edit: stock.yaml
+    speed: 2
+    prepare:
+      - kubectl scale deployment shop --replicas=4
+    intro: Two shop pods are still waiting, and the sale is about to start.
+    tasks:
+      - text: See who has reserved the CPUs, with `kubectl describe node kind-worker`.
+        mark: stock-
+        until: { ran: kubectl describe node }
+        solution: [kubectl describe node kind-worker]
+      - text: Get all four shop pods running. Keep their requests, and keep both stock pods.
+        until:
+          - { pods: app=shop, are: ready, count: 4.., where: { spec.containers.0.resources.requests.cpu: { atLeast: 600m } } }
+          - { pods: app=stock, are: ready, count: 2.. }
         hints:
-          - text: Use `kubectl describe pod` with the pod's name, or click the pod in the picture.
-        solution: [kubectl describe pods -l app=report | grep FailedScheduling]
-      - text: Get all three pods to run.
-        until: { pods: app=report, are: ready, count: 3.. }
-        hints:
-          - when: [{ pods: app=report, are: unplaced }, { objects: Deployment/report, where: { spec.template.spec.containers.0.resources.requests.cpu: { below: 3 } } }]
-            text: A new pod has to fit beside the old ones before those are removed. Ask for less still.
-          - text: These pods need far less than one core. Try `200m`.
+          - when: { objects: Deployment/shop, where: { spec.template.spec.containers.0.resources.requests.cpu: { below: 600m } } }
+            text: The shop needs its `600m` during the sale. Give it back, and look at what the stock pods really use.
+          - when: { objects: Deployment/stock, where: { spec.replicas: { below: 2 } } }
+            text: That makes room, but both stock pods have to stay.
+          - when: { objects: Deployment/stock, where: { spec.template.spec.containers.0.resources.requests.cpu: { above: 3 } } }
+            text: Without the `m`, the number means whole CPUs.
+          - when: { objects: Deployment/stock, where: { spec.template.spec.containers.0.resources.requests.cpu: { above: 2, below: 3 } } }
+            text: Ask for less still. Remember that the system pods take 0.1 CPUs of each node.
+          - text: Each stock pod reserves 3 CPUs and uses almost none. Try `500m` in `stock.yaml`.
         solution:
           - write:
-              report.yaml: |
+              stock.yaml: |
                 apiVersion: apps/v1
                 kind: Deployment
                 metadata:
-                  name: report
+                  name: stock
                 spec:
-                  replicas: 3
+                  replicas: 2
+                  strategy:
+                    type: Recreate
                   selector:
                     matchLabels:
-                      app: report
+                      app: stock
                   template:
                     metadata:
                       labels:
-                        app: report
+                        app: stock
                     spec:
                       containers:
-                        - name: report
+                        - name: stock
                           image: orrery/stock:1.0
                           resources:
                             requests:
-                              cpu: 200m
-                              memory: 64Mi
-          - kubectl apply -f report.yaml
-    say: Request what a pod normally uses. More wastes nodes, and less crowds them.
-
-  - name: Over the limit
-    objects: [Deployment/shop]
-    intro: The shop needs about 40 MiB of memory, and we limit it to 16 MiB.
-    prepare: [kubectl delete deployment report --ignore-not-found]
-    question:
-      ask: A container needs more memory than its limit allows. What happens?
-      answers:
-        - text: It runs, but more slowly
-          misconception: A memory limit throttles, as a CPU limit does.
-          happens: { restarts: app=shop, count: 0 }
-        - text: Its pod stays Pending
-          misconception: The scheduler knows how much memory a program needs.
-          happens: { pods: app=shop, are: unplaced }
-        - text: It is killed and restarted
-          right: true
-          happens: { restarts: app=shop }
-      evidence: { text: 'The new pods were killed for using too much memory.', mark: 'OOMKilled', look: [Deployment/default/shop] }
-    do:
-      - kubectl set resources deployment shop --requests=memory=16Mi --limits=memory=16Mi
-      - sleep 30; kubectl describe pods -l app=shop | grep -A2 'Last State'
-    until: { restarts: app=shop }
-    say: The reason is `OOMKilled`, for "out of memory". A CPU limit is gentler, and only slows the container down.
+                              cpu: 500m
+          - kubectl apply -f stock.yaml
+    say: The waiting pods started by themselves. Request about what a pod really needs, because nobody else can reserve that room.
