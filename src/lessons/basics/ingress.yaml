@@ -205,7 +205,8 @@ stops:
     say: '`/api` matches `/api` and `/api/items`, but not `/apiary`.'
 
   - name: Three more letters
-    touch: [url, 'path/*']
+    request: |-
+      curl -sS -H 'Host: www.shop.test' kind-control-plane
     prepare:
       - users: { to: 'http://kind-control-plane/', host: shop.test, perSecond: 1.5 }
       - sleep 3
@@ -224,10 +225,12 @@ stops:
           happens: { connects: 'kind-control-plane:80', count: 0 }
       evidence: { text: 'No rule matches, so no app sees the request.' }
     tasks:
-      - text: In the address bar, go to `www.shop.test`.
-        until: { requests: unanswered, count: 2.. }
+      - text: Press "Send a request" to ask for `www.shop.test`.
+        mark: '<h1>404'
+        until: { output: 404 Not Found }
         solution:
-          - users: { to: 'http://kind-control-plane/', host: www.shop.test, perSecond: 1.5 }
+          - |-
+            curl -sS -H 'Host: www.shop.test' kind-control-plane
     say: Each host needs a rule of its own. That is how many sites share one address.
 
   - name: The Gateway API

@@ -14,8 +14,8 @@ learned:
 commands:
   - { run: kubectl get services -n depot, text: Lists the Services of one namespace. }
   - { run: kubectl get pods -A, text: Lists the pods of all namespaces. }
-  - { run: kubectl create namespace dev, text: Creates a namespace. }
-  - { run: kubectl apply -f stock.yaml -n dev, text: Applies a file in that namespace. }
+  - { run: kubectl create namespace test, text: Creates a namespace. }
+  - { run: kubectl apply -f stock.yaml -n test, text: Applies a file in that namespace. }
 files:
   stock.yaml: |
     apiVersion: apps/v1
@@ -58,7 +58,7 @@ stops:
   - name: Where has the stock gone?
     view: idea/namespaces
     shop: true
-    touch: [url, 'name/*']
+    touch: [name/shop]
     prepare:
       - kubectl create namespace depot
       - apply: config.yaml
@@ -147,7 +147,7 @@ stops:
     say: A pod completes a short name with its own namespace. `shop.default` exists, but `stock.default` does not.
 
   - name: Across the border
-    touch: [url, 'name/*']
+    touch: [name/stock.depot]
     prepare:
       - users: { name: client, to: 'http://stock', from: Pod/default/client, perSecond: 1.5 }
       - sleep 3
@@ -176,33 +176,33 @@ stops:
   - name: A namespace of your own
     speed: 2
     prepare:
-      - users: { name: client, to: 'http://stock.dev', from: Pod/default/client, perSecond: 1.5 }
+      - users: { name: client, to: 'http://stock.test', from: Pod/default/client, perSecond: 1.5 }
       - sleep 3
-    intro: You want a copy of the stock app to experiment with. The client is already calling `stock.dev`, which does not exist yet.
+    intro: You want a copy of the stock app to experiment with. The client is already calling `stock.test`, which does not exist yet.
     question:
       ask: One namespace has a Service named `stock`. You apply another Service `stock` in a second namespace. What happens?
       answers:
         - text: It is refused, because the name is taken
           reply: A name has to be unique only within its namespace.
-          happens: { objects: Service/stock, namespace: dev, count: 0 }
+          happens: { objects: Service/stock, namespace: test, count: 0 }
         - text: Both exist, side by side
           right: true
           happens: { objects: Service/stock, namespace: '*', count: 2.. }
         - text: It replaces the first one
           reply: That would happen in the same namespace. In another one, it is another object.
           happens: { objects: Service/stock, namespace: depot, count: 0 }
-      evidence: { text: DNS now knows both `stock.dev` and `stock.depot`. }
+      evidence: { text: DNS now knows both `stock.test` and `stock.depot`. }
     tasks:
-      - text: Run `kubectl create namespace dev`.
-        until: { objects: Namespace/dev }
-        solution: [kubectl create namespace dev]
-      - text: Run `kubectl apply -f stock.yaml`, and add the option that puts it into `dev`.
-        until: { rules: stock, namespace: dev }
+      - text: Run `kubectl create namespace test`.
+        until: { objects: Namespace/test }
+        solution: [kubectl create namespace test]
+      - text: Run `kubectl apply -f stock.yaml`, and add the option that puts it into `test`.
+        until: { rules: stock, namespace: test }
         hints:
           - when: { objects: Service/stock }
-            text: That went to `default`. Undo it with `kubectl delete -f stock.yaml`, and apply it with `-n dev`.
-          - text: Add `-n dev`.
-        solution: [kubectl apply -f stock.yaml -n dev]
+            text: That went to `default`. Undo it with `kubectl delete -f stock.yaml`, and apply it with `-n test`.
+          - text: Add `-n test`.
+        solution: [kubectl apply -f stock.yaml -n test]
     say: One file can serve every namespace. That is how teams keep a test copy beside the real app.
 
   - name: Repair the stock page
@@ -218,7 +218,7 @@ stops:
       - text: Make the shop show the depot's stock.
         until: { reaches: 'http://shop/stock', from: client, contains: depot }
         hints:
-          - when: { objects: ConfigMap/shop-config, where: { data.STOCK_HOST: stock.dev } }
+          - when: { objects: ConfigMap/shop-config, where: { data.STOCK_HOST: stock.test } }
             text: That is your test copy. The real stock is in `depot`.
           - when: [{ objects: ConfigMap/shop-config, where: { data.STOCK_HOST: { contains: stock.depot } } }, { pods: app=shop, are: new, count: 0 }]
             text: The name is right, but running pods keep their old variables. Run `kubectl rollout restart deployment shop`.
