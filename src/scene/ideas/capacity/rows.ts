@@ -196,6 +196,9 @@ function addUse(sheet: Sheet, { resource }: Room, node: NodeRoom, lane: Rect, le
 function addVerdict(sheet: Sheet, room: Room, node: NodeRoom, at: Point): void {
   const filter = filterOn(room, node.name);
   if (room.isDragged || (filter === undefined && node.own === undefined)) return;
+  // Room that became free after the pod was placed would contradict the verdict.
+  const hasRoomNow = node.own === undefined && node.free >= room.asked;
+  if (room.pod?.spec.nodeName && hasRoomNow && isShortOf(room, node.name, room.resource)) return;
   const { preemption } = room.decision ?? {};
   const victim = preemption?.node === node.name ? preemption.victims[0] : undefined;
   const isGood = node.own !== undefined || filter?.ok === true;
