@@ -126,6 +126,7 @@ stops:
     say: Your first customers from outside are in. Kubernetes comes without a controller, and one is enough for all your apps.
 
   - name: Two apps at one address
+    shop: false
     edit: ingress.yaml
     mark: 'path: /'
     prepare:

@@ -160,7 +160,7 @@ stops:
         solution: [kubectl exec deployment/shop -- touch /data/order-1.txt]
       - text: Crash the container again.
         afterPrevious: true
-        until: [{ restarts: app=shop }, { pods: app=shop, are: ready }]
+        until: [{ restarts: app=shop, count: 2.. }, { writes: Pod/$second }, { pods: app=shop, are: ready }]
         solution:
           - break: { kind: container-crash, target: default/$second/shop }
     say: This time the order survived. The new container found the same folder.
