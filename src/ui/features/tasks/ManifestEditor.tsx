@@ -16,7 +16,11 @@ import { TEXT } from './text.ts';
 
 const COMPARE_EVERY_MS = 700;
 
-const commandFor = (name: string): string => `kubectl apply -f ${name}`;
+const KUSTOMIZATION = /^kustomization\.ya?ml$/;
+
+/** A kustomization is not a manifest. It is applied by the name of its folder, and only kubectl can judge it. */
+const commandFor = (name: string): string =>
+  KUSTOMIZATION.test(name) ? 'kubectl apply -k .' : `kubectl apply -f ${name}`;
 
 interface ManifestEditorProps {
   /** The file that is shown, where the page has the tabs and reports errors by itself. */
@@ -87,7 +91,8 @@ function File({ file: { name, text, original, edition }, isShown, isBrief, mark 
     given.current = text;
     replaceText(session, view, text);
   }, [session, view, edition]);
-  useEffect(() => (view && isShown ? compare(session, view, setState) : undefined), [session, view, isShown]);
+  const isCompared = isShown && !KUSTOMIZATION.test(name);
+  useEffect(() => (view && isCompared ? compare(session, view, setState) : undefined), [session, view, isCompared]);
   useEffect(() => view && markLines(view, mark), [view, mark]);
   return (
     <div className={styles.file} hidden={!isShown}>
@@ -111,7 +116,7 @@ function File({ file: { name, text, original, edition }, isShown, isBrief, mark 
 async function apply(session: Session, name: string, view: EditorView, isBrief: boolean): Promise<void> {
   saveFiles(session);
   const text = view.state.doc.toString();
-  const outcome = await session.source.query({ ask: 'tryApply', text });
+  const outcome = KUSTOMIZATION.test(name) ? null : await session.source.query({ ask: 'tryApply', text });
   if (outcome !== null && text === view.state.doc.toString()) showRemarks(session, view, remarksOf(outcome), isBrief);
   await runInTerminal(session, commandFor(name));
 }
