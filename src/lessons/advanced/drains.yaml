@@ -1,0 +1,151 @@
+lesson: 1
+title: Drains and disruption budgets
+tagline: How do I repair a node while the shop stays open?
+description: You empty a node for repairs, first with an outage and then without one.
+minutes: 8
+parts: [apiserver, controller-manager]
+explainedIn: [upgrade, node-dies]
+learned:
+  - Empty a node for maintenance, and open it again.
+  - Keep an app up during a drain with a PodDisruptionBudget.
+  - Unblock a drain that waits for ever.
+commands:
+  - run: kubectl drain kind-worker --ignore-daemonsets
+    text: Close a node and evict its pods
+  - run: kubectl uncordon kind-worker
+    text: Open it again
+  - run: kubectl get pdb
+    text: Show how many pods each budget lets go
+cluster: { workers: 2 }
+files:
+  budget.yaml: |
+    apiVersion: policy/v1
+    kind: PodDisruptionBudget
+    metadata:
+      name: shop
+    spec:
+      minAvailable: 2
+      selector:
+        matchLabels: { app: shop }
+stops:
+  - name: A node needs repairs
+    view: idea/drain/Node/kind-worker
+    shop: true
+    touch: [drain]
+    speed: 2
+    prepare:
+      - kubectl cordon kind-worker2
+      - apply: |
+          apiVersion: apps/v1
+          kind: Deployment
+          metadata: { name: shop }
+          spec:
+            replicas: 3
+            selector: { matchLabels: { app: shop } }
+            template:
+              metadata: { labels: { app: shop } }
+              spec:
+                containers:
+                  - name: shop
+                    image: orrery/shop:2.0
+                    readinessProbe: { httpGet: { path: /healthz, port: 8080 }, periodSeconds: 1 }
+                    lifecycle: { preStop: { sleep: { seconds: 2 } } }
+      - kubectl create service nodeport shop --tcp=80:8080
+      - wait: { endpoints: shop, count: 3 }
+      - kubectl uncordon kind-worker2
+      - users: { to: Service/default/shop, via: kind-control-plane, perSecond: 2 }
+      - wait: { requests: answered, count: 20.. }
+    intro: The node with all three shop pods needs a new kernel. A drain closes a node to new pods, and evicts those that it has. This shop takes 15 seconds to start.
+    tasks:
+      - text: Press "Drain this node", and keep an eye on the customers.
+        until: { pods: app=shop, node: kind-worker2, are: ready, count: 3 }
+        solution: [kubectl drain kind-worker --ignore-daemonsets]
+    say: Pods do not move. All three were deleted at once, and the shop was closed until their replacements were ready.
+
+  - name: The node is back
+    intro: The repair is done. `kubectl uncordon` opens the node to pods again.
+    question:
+      ask: You uncordon a drained node. How many of the app's three pods return to it?
+      answers:
+        - text: All three
+          reply: Those pods no longer exist, and their replacements have never been there.
+          happens: { pods: app=shop, node: kind-worker, count: 3 }
+        - text: One or two, to even things out
+          reply: Kubernetes does not rebalance running pods. Only new pods are placed.
+          happens: { pods: app=shop, node: kind-worker, count: 1..2 }
+        - text: None of them
+          right: true
+          happens: { pods: app=shop, node: kind-worker, count: 0 }
+      evidence:
+        text: The node is open, and still empty.
+    tasks:
+      - text: Run `kubectl uncordon kind-worker`.
+        until: { objects: Node/kind-worker, where: { spec.unschedulable: { exists: false } } }
+        solution: [kubectl uncordon kind-worker]
+    say: Now the whole shop is on the second node, which needs the same repair.
+
+  - name: One at a time
+    view: idea/drain/Node/kind-worker2
+    edit: budget.yaml
+    mark: minAvailable
+    touch: [drain]
+    speed: 5
+    intro: A PodDisruptionBudget says how many pods have to stay ready. A drain must ask it before each eviction.
+    tasks:
+      - text: Apply the budget.
+        until: { objects: PodDisruptionBudget/shop }
+        solution: [kubectl apply -f budget.yaml]
+      - text: Drain the second node. Errors in the terminal only mean "not yet".
+        until: { pods: app=shop, node: kind-worker, are: ready, count: 3 }
+        solution: [kubectl drain kind-worker2 --ignore-daemonsets]
+    say: With a budget, a drain takes longer, because each eviction waits for a ready replacement. The shop stays open.
+
+  - name: How safe is it?
+    view: idea/drain/Node/kind-worker
+    speed: 2
+    intro: A colleague trusts the budget, and wants to restart the shop quickly.
+    question:
+      ask: A budget keeps two of three pods ready. You run `kubectl delete` on all three. How many are deleted?
+      answers:
+        - text: None, because the command is refused
+          reply: A budget can refuse an eviction, but a deletion is a different request.
+          happens: { pods: app=shop, are: new, count: 0 }
+        - text: All three at once
+          right: true
+          happens: { pods: app=shop, are: new, count: 3 }
+        - text: One, and the others have to wait
+          reply: That is what a drain does. `kubectl delete` never asks the budget.
+          happens: { pods: app=shop, are: new, count: 1 }
+      evidence:
+        text: The number of ready pods fell through the line.
+    tasks:
+      - text: Run `kubectl delete pods -l app=shop`.
+        until: { pods: app=shop, are: old, count: 0 }
+        solution: [kubectl delete pods -l app=shop]
+    say: A budget holds back only evictions. It does not help against a deletion, a crash or a dead node.
+
+  - name: Too careful
+    touch: [drain, reopen]
+    speed: 5
+    prepare:
+      - wait: { pods: app=shop, are: ready, count: 3 }
+      - kubectl uncordon kind-worker2
+      - sed 's/ 2$/ 3/' budget.yaml | kubectl apply -f -
+      - sleep 5
+    intro: After that scare, the owner insists on three ready pods at all times. And the first node needs another repair.
+    tasks:
+      - text: Drain `kind-worker` without lowering the budget. Ctrl-C stops a drain that waits.
+        until:
+          - { objects: PodDisruptionBudget/shop, where: { spec.minAvailable: 3 } }
+          - { pods: app=shop, node: kind-worker, count: 0 }
+          - { pods: app=shop, are: ready, count: 4.. }
+        hints:
+          - when: { not: { objects: PodDisruptionBudget/shop, where: { spec.minAvailable: 3 } } }
+            text: 'The owner wants `minAvailable: 3`. Put it back, or start this step again.'
+          - when: [{ output: Cannot evict }, { objects: Deployment/shop, where: { spec.replicas: 3 } }]
+            text: Three of three have to stay, so none may ever go. Stop the drain. What would give the budget a pod to spare?
+          - text: Scale the shop to four replicas, and then drain the node.
+        solution:
+          - kubectl scale deployment shop --replicas=4
+          - kubectl drain kind-worker --ignore-daemonsets
+    say: A budget needs a pod to spare. Without one, it blocks every repair and every upgrade of the cluster.

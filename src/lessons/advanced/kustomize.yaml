@@ -1,0 +1,188 @@
+lesson: 1
+title: Kustomize
+tagline: How do test and production share their files?
+description: You keep one description of the shop, and write down only what differs in production.
+minutes: 7
+parts: [kubectl]
+explainedIn: [kubectl]
+learned:
+  - Change replicas and images in an overlay, without touching the base.
+  - Roll out a changed setting with a generated ConfigMap.
+commands:
+  - run: kubectl kustomize .
+    text: Print what the overlay in this folder would apply
+  - run: kubectl apply -k .
+    text: Apply an overlay
+cluster: { workers: 2 }
+files:
+  shop.yaml: |
+    apiVersion: apps/v1
+    kind: Deployment
+    metadata: { name: shop }
+    spec:
+      replicas: 1
+      selector: { matchLabels: { app: shop } }
+      template:
+        metadata: { labels: { app: shop } }
+        spec:
+          containers:
+            - name: web
+              image: orrery/shop:1.0
+              envFrom: [{ configMapRef: { name: look } }]
+              readinessProbe: { tcpSocket: { port: 8080 }, periodSeconds: 1 }
+              lifecycle: { preStop: { sleep: { seconds: 2 } } }
+    ---
+    apiVersion: v1
+    kind: Service
+    metadata: { name: shop }
+    spec:
+      type: NodePort
+      selector: { app: shop }
+      ports: [{ port: 80, targetPort: 8080 }]
+  base.yaml: |
+    resources: [shop.yaml]
+    configMapGenerator:
+      - name: look
+        literals: [GREETING=Test shop. Do not order!]
+  kustomization.yaml: |
+    resources: [base]
+    replicas:
+      - { name: shop, count: 3 }
+stops:
+  - name: The wrong copy
+    view: idea/rollout/Deployment/default/shop
+    shop: true
+    edit: kustomization.yaml
+    prepare:
+      - mkdir base && mv shop.yaml base && mv base.yaml base/kustomization.yaml
+      - kubectl apply -k base
+      - wait: { endpoints: shop }
+      - sleep 3
+      - users: { to: Service/default/shop, perSecond: 3 }
+      - wait: { requests: ended, count: 8.. }
+    intro: 'Somebody applied the test files to the real shop. With Kustomize there are no copies to mix up: one base, and an overlay that lists only what differs.'
+    example: |
+      base/shop.yaml
+      base/kustomization.yaml
+      kustomization.yaml
+    docker: An overlay is like `compose.override.yaml`.
+    tasks:
+      - text: The overlay for the real shop asks for three replicas. Apply it.
+        mark: count
+        until: { pods: app=shop, are: ready, count: 3 }
+        hints:
+          - when: { ran: kubectl apply -f, contains: error, latest: true }
+            text: 'An overlay is not a manifest. Name its folder with `-k`: `kubectl apply -k .`.'
+        solution: ['kubectl apply -k .']
+      - text: 'See what was sent to the cluster: `kubectl kustomize .`.'
+        mark: 'replicas:'
+        until: { ran: kubectl kustomize }
+        solution: [kubectl kustomize .]
+    say: kubectl merged the two on your computer, and sent ordinary manifests. The base still says one replica.
+
+  - name: The right greeting
+    edit: kustomization.yaml
+    mark: GREETING
+    speed: 2
+    prepare:
+      - write:
+          kustomization.yaml: |
+            resources: [base]
+            replicas:
+              - { name: shop, count: 3 }
+            configMapGenerator:
+              - name: look
+                behavior: merge
+                literals: [GREETING=Welcome to the real shop]
+    intro: Customers still read "Do not order!" That greeting comes from a ConfigMap which Kustomize generates, and the overlay now replaces it.
+    question:
+      ask: Pods read a generated ConfigMap as variables. You change a value and apply the overlay. When do they get it?
+      answers:
+        - text: Only when you restart them yourself
+          reply: That is true of a handwritten ConfigMap. A generated one gets a new name, which changes the pod template.
+          happens: { reaches: Service/default/shop, contains: Do not order }
+        - text: Now, through a rolling update
+          right: true
+          happens: { pods: app=shop, are: new, count: 3 }
+        - text: Now, in the running pods
+          reply: The variables of a running container never change. It takes new pods.
+          happens: { pods: app=shop, are: old, count: 3 }
+      evidence:
+        text: All three pods were replaced.
+    tasks:
+      - text: Apply the overlay.
+        until: [{ pods: app=shop, are: old, count: 0 }, { pods: app=shop, are: ready, count: 3 }]
+        solution: ['kubectl apply -k .']
+    say: The ConfigMap's name ends in a hash of its content, so every new value starts a rollout.
+
+  - name: A release with a slip
+    edit: kustomization.yaml
+    mark: web
+    example: &container |
+      # base/shop.yaml
+      containers:
+        - name: web
+          image: orrery/shop:1.0
+    speed: 2
+    prepare:
+      - write:
+          kustomization.yaml: |
+            resources: [base]
+            replicas:
+              - { name: shop, count: 3 }
+            configMapGenerator:
+              - name: look
+                behavior: merge
+                literals: [GREETING=Welcome to the real shop]
+            images:
+              - { name: web, newTag: '1.1' }
+    intro: "`images` swaps the tag of an image. A colleague wrote the container's name, `web`, where the image's name belongs."
+    question:
+      ask: An overlay names an image that the base does not use. What happens when you apply it?
+      answers:
+        - text: Nothing changes, and there is no error
+          right: true
+          happens: [{ output: shop unchanged }, { pods: app=shop, are: new, count: 0 }]
+        - text: kubectl stops with an error
+          reply: That would be kinder. But an entry that matches no image is silently skipped.
+          happens: { output: 'error:' }
+        - text: New pods fail to download that image
+          reply: The name is only what Kustomize searches for. It never gets into a pod.
+          happens: { pods: app=shop, are: new }
+      evidence:
+        text: The terminal says `unchanged`, and the pods still run 1.0.
+    tasks:
+      - text: Apply the overlay as it is.
+        until: { ran: kubectl apply -k }
+        solution: ['kubectl apply -k .']
+    say: Kustomize does not warn you, so read the result with `kubectl kustomize` before you rely on it.
+
+  - name: Release it properly
+    edit: kustomization.yaml
+    speed: 2
+    example: *container
+    intro: The customers are waiting for version 1.1, and the weekend needs a fourth pod. Other teams use the base, so it has to stay as it is.
+    tasks:
+      - text: Run four pods of version 1.1, and change only the overlay.
+        until:
+          - { pods: app=shop, are: ready, count: 4, where: { spec.containers.0.image: 'orrery/shop:1.1' } }
+          - &base { file: base/shop.yaml, contains: 'shop:1.0' }
+          - { file: kustomization.yaml, contains: orrery/shop }
+        hints:
+          - when: { not: *base }
+            text: The base has changed. Put `orrery/shop:1.0` back.
+          - text: "The image's name is what stands before the colon in the base: `orrery/shop`."
+        solution:
+          - write:
+              kustomization.yaml: |
+                resources: [base]
+                replicas:
+                  - { name: shop, count: 4 }
+                configMapGenerator:
+                  - name: look
+                    behavior: merge
+                    literals: [GREETING=Welcome to the real shop]
+                images:
+                  - { name: orrery/shop, newTag: '1.1' }
+          - kubectl apply -k .
+    say: One short file says everything that is special about production. Overlays can also set a `namespace`, and change any field with `patches`.

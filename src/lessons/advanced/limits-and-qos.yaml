@@ -1,0 +1,194 @@
+lesson: 1
+title: Limits and QoS classes
+tagline: Who suffers when CPU or memory runs out?
+description: You see a limit slow the shop down and kill it, and protect it on a node that runs out of memory.
+minutes: 8
+parts: [kubelet, containerd]
+explainedIn: [kubelet, scheduler]
+learned:
+  - Tell what a CPU limit does from what a memory limit does.
+  - Say which pod a full node evicts first.
+  - Protect an important pod with the class Guaranteed.
+commands:
+  - run: kubectl describe pod shop
+    text: Show a pod's limits, its QoS class and why it last stopped
+  - run: kubectl get events --field-selector reason=Evicted
+    text: List recent evictions
+cluster:
+  machines:
+    - { name: kind-control-plane, role: control-plane }
+    - { name: kind-worker, role: worker, memory: 2Gi }
+files:
+  report.yaml: |
+    apiVersion: v1
+    kind: Pod
+    metadata: { name: report }
+    spec:
+      containers:
+        - name: report
+          image: report:1
+          resources:
+            limits: { cpu: 500m, memory: 1400Mi }
+  first.yaml: |
+    apiVersion: v1
+    kind: Pod
+    metadata: { name: shop, labels: { app: shop } }
+    spec:
+      containers:
+        - name: shop
+          image: shop:1
+          resources:
+            requests: { cpu: 100m, memory: 32Mi }
+            limits: { cpu: 200m, memory: 448Mi }
+          resizePolicy:
+            - { resourceName: memory, restartPolicy: RestartContainer }
+  shop.yaml: |
+    apiVersion: v1
+    kind: Pod
+    metadata: { name: shop, labels: { app: shop } }
+    spec:
+      containers:
+        - name: shop
+          image: shop:1
+stops:
+  - name: The shop is slow
+    view: idea/limits/Pod/default/shop
+    shop: true
+    touch: [cpu]
+    speed: 5
+    prepare:
+      - apply: |
+          apiVersion: v1
+          kind: ConfigMap
+          metadata: { name: orrery-images }
+          data:
+            shop: |
+              { image: 'shop:1', ports: [8080], cpuMillis: 600, memoryMiB: 350, routes: [{ body: Welcome to the shop }] }
+            report: |
+              { image: 'report:1', memoryMiB: 1300 }
+      - kubectl apply -f first.yaml
+      - kubectl create service nodeport shop --tcp=80:8080
+      - wait: { endpoints: shop }
+      - |-
+        kubectl patch pod shop --subresource resize -p '{"spec":{"containers":[{"name":"shop","resources":{"limits":{"cpu":"300m"}}}]}}'
+      - sleep 65
+      - users: { to: Service/default/shop, perSecond: 1 }
+      - wait: { requests: ended, count: 4.. }
+    intro: Customers say that the shop crawls, but nothing has crashed and no log shows an error. It wants more CPU than its limit allows.
+    docker: Limits are `docker run --cpus` and `--memory`.
+    tasks:
+      - text: Drag the CPU limit above what the shop wants.
+        until: { pods: shop, where: { spec.containers.0.resources.limits.cpu: { above: 600m } } }
+        solution:
+          - |-
+            kubectl patch pod shop --subresource resize -p '{"spec":{"containers":[{"name":"shop","resources":{"limits":{"cpu":"800m"}}}]}}'
+    say: At its CPU limit, a container is only made to wait. This is called throttling.
+
+  - name: Saving memory
+    touch: [memory]
+    speed: 2
+    intro: Memory is expensive, and the owner wants to save some. The shop needs 350 MiB.
+    question:
+      ask: A container needs more memory than its limit. What happens to it?
+      answers:
+        - text: It slows down, as with CPU
+          reply: A program can wait for CPU. Waiting does not make its data any smaller.
+          happens: { restarts: shop, count: 0 }
+        - text: Its pod goes to a larger node
+          reply: The node has room. The limit belongs to the container, and would be the same anywhere.
+          happens: { pods: shop, node: kind-worker, count: 0 }
+        - text: It is killed, and started again
+          right: true
+          happens: { restarts: shop }
+      evidence:
+        text: The reason is `OOMKilled`, which means "out of memory".
+    tasks:
+      - text: Drag the memory limit below what the shop uses.
+        until: { pods: shop, where: { status.containerStatuses.0.lastState.terminated.reason: OOMKilled } }
+        solution:
+          - |-
+            kubectl patch pod shop --subresource resize -p '{"spec":{"containers":[{"name":"shop","resources":{"limits":{"memory":"256Mi"}}}]}}'
+    say: Too little CPU makes customers wait. Too little memory closes the shop.
+
+  - name: The whole node is full
+    view: idea/limits/Node/kind-worker
+    edit: report.yaml
+    speed: 2
+    prepare:
+      - kubectl delete pod shop --now
+      - kubectl apply -f shop.yaml
+      - wait: { endpoints: shop }
+      - sleep 15
+    intro: Annoyed, you have removed all requests and limits from the shop. Then the monthly report arrives, and it needs a lot of memory.
+    tasks:
+      - text: Apply the file. At the red line, the node has to throw a pod out, or evict it.
+        until: { pods: shop, where: { status.reason: Evicted } }
+        solution: [kubectl apply -f report.yaml]
+    say: The node threw out the shop, although the report is far larger. Pods that use more than they have reserved go first.
+
+  - name: Three classes
+    view: idea/cluster
+    show: [workers, users]
+    shop: false
+    mark: QoS
+    intro: Each pod has a quality of service (QoS) class. BestEffort has no requests or limits. Guaranteed has requests equal to its limits. Burstable is all the rest.
+    question:
+      ask: A pod's file sets limits for CPU and memory, and no requests. Which QoS class does it get?
+      answers:
+        - text: Guaranteed
+          right: true
+          happens: { pods: report, where: { status.qosClass: Guaranteed } }
+        - text: Burstable
+          reply: It looks that way, but a missing request is filled in from the limit.
+          happens: { pods: report, where: { status.qosClass: Burstable } }
+        - text: BestEffort
+          reply: That is the class of the evicted shop, which sets nothing at all.
+          happens: { pods: report, where: { status.qosClass: BestEffort } }
+      evidence:
+        view: idea/limits/Node/kind-worker
+        text: The report's limits were copied into its requests.
+    tasks:
+      - text: The report is such a pod. Run `kubectl describe pod report`.
+        until: { ran: kubectl describe, contains: Guaranteed }
+        solution: [kubectl describe pod report]
+    say: A Guaranteed pod can never use more than it has reserved, so it is among the last to be evicted.
+
+  - name: Protect the shop
+    view: idea/limits/Node/kind-worker
+    shop: true
+    edit: shop.yaml
+    speed: 2
+    prepare:
+      - kubectl delete pod shop report --now --ignore-not-found
+      - sleep 10
+    intro: The report is done, and the shop is still closed. It uses 0.6 CPUs and 350 MiB. A smaller app reserves its share like this.
+    example: |
+      image: stock:1
+      resources:
+        requests: { cpu: 100m, memory: 32Mi }
+        limits: { cpu: 200m, memory: 64Mi }
+    tasks:
+      - text: Open the shop again as a Guaranteed pod that is neither throttled nor killed.
+        until: { pods: shop, are: ready, where: { status.qosClass: Guaranteed, spec.containers.0.resources.limits.cpu: { atLeast: 600m }, spec.containers.0.resources.limits.memory: { above: 350Mi } } }
+        hints:
+          - when: { pods: shop, where: { status.qosClass: { not: Guaranteed } } }
+            text: Requests and limits must be equal. A pod keeps its class, so run `kubectl delete pod shop` before you apply again.
+          - when: { any: [{ pods: shop, where: { spec.containers.0.resources.limits.cpu: { below: 600m } } }, { pods: shop, where: { spec.containers.0.resources.limits.memory: { atMost: 350Mi } } }] }
+            text: The shop needs more than that. Run `kubectl delete pod shop`, and try `800m` and `448Mi`.
+          - text: Use the same numbers twice, a little above what the shop uses.
+        solution:
+          - write:
+              shop.yaml: |
+                apiVersion: v1
+                kind: Pod
+                metadata: { name: shop, labels: { app: shop } }
+                spec:
+                  containers:
+                    - name: shop
+                      image: shop:1
+                      resources:
+                        requests: { cpu: 800m, memory: 448Mi }
+                        limits: { cpu: 800m, memory: 448Mi }
+          - kubectl delete pod shop --ignore-not-found
+          - kubectl apply -f shop.yaml
+    say: The shop's memory is now reserved, and the scheduler will not promise it to any report.

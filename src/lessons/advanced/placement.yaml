@@ -1,0 +1,213 @@
+lesson: 1
+title: Choosing nodes
+tagline: How do I decide where my pods run?
+description: You steer the shop with node labels, taints and tolerations, and spread its pods across the nodes.
+minutes: 8
+parts: [scheduler]
+explainedIn: [scheduler, zone-outage]
+learned:
+  - Send pods to nodes with a certain label.
+  - Reserve a node with a taint, and let chosen pods in.
+  - Spread replicas, so that one failure does not take them all.
+commands:
+  - run: kubectl label node kind-worker disk=ssd --overwrite
+    text: Set a label on a node
+  - run: kubectl taint node kind-worker3 reserved:NoSchedule
+    text: Keep new pods off a node
+  - run: kubectl taint node kind-worker3 reserved-
+    text: Remove that taint
+cluster:
+  machines:
+    - { name: kind-control-plane, role: control-plane }
+    - { name: kind-worker, role: worker, cpu: '8', labels: { disk: hdd } }
+    - { name: kind-worker2, role: worker, cpu: '4', labels: { disk: hdd } }
+    - { name: kind-worker3, role: worker, cpu: '2', labels: { disk: ssd } }
+files:
+  first.yaml: |
+    apiVersion: apps/v1
+    kind: Deployment
+    metadata: { name: shop }
+    spec:
+      replicas: 1
+      strategy: { type: Recreate }
+      selector: { matchLabels: { app: shop } }
+      template:
+        metadata: { labels: { app: shop } }
+        spec:
+          containers:
+            - name: shop
+              image: orrery/shop:1.1
+              resources: { requests: { cpu: 500m } }
+  shop.yaml: |
+    apiVersion: apps/v1
+    kind: Deployment
+    metadata: { name: shop }
+    spec:
+      replicas: 2
+      strategy: { type: Recreate }
+      selector: { matchLabels: { app: shop } }
+      template:
+        metadata: { labels: { app: shop } }
+        spec:
+          containers:
+            - name: shop
+              image: orrery/shop:1.1
+              resources: { requests: { cpu: 500m } }
+          affinity:
+            podAntiAffinity:
+              requiredDuringSchedulingIgnoredDuringExecution:
+                - topologyKey: kubernetes.io/hostname
+                  labelSelector: { matchLabels: { app: shop } }
+stops:
+  - name: A slow disk
+    view: idea/placement/Deployment/default/shop
+    shop: true
+    touch: [selector/ssd]
+    speed: 2
+    prepare:
+      - kubectl apply -f first.yaml
+      - kubectl create service nodeport shop --tcp=80:8080
+      - wait: { endpoints: shop }
+      - sleep 3
+      - users: { to: Service/default/shop, via: kind-control-plane, perSecond: 2 }
+      - wait: { requests: answered, count: 4.. }
+    intro: The shop needs a fast disk, but the scheduler does not know that, and chose the roomiest node. Nodes have labels too, and a pod can ask for one.
+    example: |
+      nodeSelector:
+        disk: ssd
+    tasks:
+      - text: Ask for `disk=ssd` at the top of the picture.
+        until: { pods: app=shop, are: ready, node: kind-worker3 }
+        solution:
+          - |-
+            kubectl patch deployment shop -p '{"spec":{"template":{"spec":{"nodeSelector":{"disk":"ssd"}}}}}'
+    say: A new pod started on the only node that fits. Node affinity is the longer form of this rule, which can also say "one of these" or "preferably".
+
+  - name: Keep out
+    speed: 2
+    intro: The database team wants the fast node for itself. A taint is a "keep out" sign on a node.
+    question:
+      ask: A node gets a taint with the effect `NoSchedule`. What happens to a pod that already runs there?
+      answers:
+        - text: It is deleted at once
+          reply: Only the stronger effect `NoExecute` throws running pods out.
+          happens: { pods: app=shop, are: old, count: 0 }
+        - text: It moves to another node
+          reply: Pods never move, and the scheduler looks at each pod only until it has a node.
+          happens: { pods: app=shop, node: kind-worker }
+        - text: It keeps running there
+          right: true
+          happens: { pods: app=shop, are: ready, node: kind-worker3 }
+      evidence:
+        text: The sign is up, and the shop still serves its customers.
+    tasks:
+      - text: Run `kubectl taint node kind-worker3 reserved:NoSchedule`.
+        until: { objects: Node/kind-worker3, where: { spec.taints: { has: { key: reserved, effect: NoSchedule } } } }
+        hints:
+          - when: { output: not found, latest: true }
+            text: The picture shortens names. The node's full name is `kind-worker3`.
+        solution: ['kubectl taint node kind-worker3 reserved:NoSchedule']
+    say: Nothing has broken yet. The trouble comes with the next pod.
+
+  - name: A pass for the shop
+    touch: [toleration]
+    speed: 2
+    intro: A pod gets past a taint only if it carries a matching pass, called a toleration.
+    example: |
+      tolerations:
+        - { key: reserved, operator: Exists }
+    tasks:
+      - text: 'First see the trouble: `kubectl delete pod -l app=shop`.'
+        until: { pods: app=shop, are: old, count: 0 }
+        solution: [kubectl delete pod -l app=shop]
+      - text: No node is left for the shop. Give it the pass, with the switch in the picture.
+        afterPrevious: true
+        until: [{ pods: app=shop, are: old, count: 0 }, { pods: app=shop, are: ready }]
+        solution:
+          - |-
+            kubectl patch deployment shop -p '{"spec":{"template":{"spec":{"tolerations":[{"key":"reserved","operator":"Exists"}]}}}}'
+    say: The toleration only lets the pod in. It is still the label that sends it there.
+
+  - name: Not all in one basket
+    touch: [add]
+    speed: 2
+    prepare:
+      - kubectl taint node kind-worker3 reserved- || true
+      - kubectl label nodes --all disk-
+      - kubectl delete deployment shop
+      - kubectl apply -f shop.yaml
+      - sleep 15
+      - wait: { pods: app=shop, are: ready, count: 2 }
+      - sleep 10
+    intro: 'All nodes have fast disks now. So that one failure cannot close the shop, it has a new rule: never two shop pods on one node. This is anti-affinity.'
+    question:
+      ask: Required anti-affinity keeps an app's pods on different nodes. You want four pods on three nodes. What happens?
+      answers:
+        - text: The fourth waits for a node
+          right: true
+          happens: { pods: app=shop, are: unplaced, count: 1.. }
+        - text: The fourth shares the roomiest node
+          reply: A required rule is never bent, however much room there is. A preferred one would be.
+          happens: { pods: app=shop, are: placed, count: 4.. }
+        - text: Scaling is refused
+          reply: The pod is created first. Only then does the scheduler look for a node.
+          happens: { pods: app=shop, count: ..3 }
+      evidence:
+        text: Every node already has one, so the pod stays Pending.
+    tasks:
+      - text: Press "Add a pod" twice.
+        until: [{ pods: app=shop, count: 4.. }, { pods: app=shop, are: ready, count: 3 }]
+        solution: [kubectl scale deployment shop --replicas=4]
+    say: The shop survives a failed node, but it can never have more pods than nodes.
+
+  - name: Spread them evenly
+    edit: shop.yaml
+    mark: ffinity
+    speed: 2
+    intro: 'The sale starts tomorrow. A spread constraint is a gentler rule: the numbers of pods on the nodes may differ by at most `maxSkew`.'
+    example: |
+      topologySpreadConstraints:
+        - maxSkew: 1
+          topologyKey: kubernetes.io/hostname
+          nodeTaintsPolicy: Honor
+          whenUnsatisfiable: DoNotSchedule
+          labelSelector: { matchLabels: { app: shop } }
+    tasks:
+      - text: Run six shop pods, two on each node.
+        until:
+          - { pods: app=shop, are: ready, count: 6, where: { spec.topologySpreadConstraints: { exists: true } } }
+          - { pods: app=shop, node: kind-worker, count: 2 }
+          - { pods: app=shop, node: kind-worker3, count: 2 }
+        hints:
+          - when: { objects: Deployment/shop, where: { spec.template.spec.topologySpreadConstraints: { exists: true }, spec.template.spec.affinity: { exists: true } } }
+            text: The old rule still applies. Remove the whole `affinity` block.
+          - when: { objects: Deployment/shop, where: { spec.template.spec.topologySpreadConstraints: { exists: true }, spec.replicas: { not: 6 } } }
+            text: The rule is in place. Now set `replicas` to 6.
+          - when: { objects: Deployment/shop, where: { spec.template.spec.topologySpreadConstraints.0.nodeTaintsPolicy: { exists: false }, spec.template.spec.topologySpreadConstraints: { exists: true } } }
+            text: 'Without `nodeTaintsPolicy: Honor`, the tainted control-plane node counts as a node with no pods.'
+          - text: Put the example in the place of `affinity`, with the same indentation.
+        solution:
+          - write:
+              shop.yaml: |
+                apiVersion: apps/v1
+                kind: Deployment
+                metadata: { name: shop }
+                spec:
+                  replicas: 6
+                  strategy: { type: Recreate }
+                  selector: { matchLabels: { app: shop } }
+                  template:
+                    metadata: { labels: { app: shop } }
+                    spec:
+                      containers:
+                        - name: shop
+                          image: orrery/shop:1.1
+                          resources: { requests: { cpu: 500m } }
+                      topologySpreadConstraints:
+                        - maxSkew: 1
+                          topologyKey: kubernetes.io/hostname
+                          nodeTaintsPolicy: Honor
+                          whenUnsatisfiable: DoNotSchedule
+                          labelSelector: { matchLabels: { app: shop } }
+          - kubectl apply -f shop.yaml
+    say: A failed node now costs only a third of the shop. With the key `topology.kubernetes.io/zone`, the same rule spreads pods across data centres.

@@ -1,0 +1,208 @@
+lesson: 1
+title: Security contexts
+tagline: What can an intruder do in my container?
+description: You play the intruder in your own shop, and then take away what made it easy.
+minutes: 8
+parts: [kubelet, containerd, apiserver]
+explainedIn: [containerd, api-server]
+learned:
+  - Run a container as an ordinary user, with read-only files.
+  - Make a namespace refuse unsafe pods.
+commands:
+  - run: kubectl exec deploy/shop -- id
+    text: Show the user that a container runs as
+  - run: kubectl label namespace default pod-security.kubernetes.io/enforce=restricted
+    text: Refuse unsafe pods in a namespace
+cluster: { workers: 1 }
+files:
+  shop.yaml: |
+    apiVersion: apps/v1
+    kind: Deployment
+    metadata: { name: shop }
+    spec:
+      strategy: { type: Recreate }
+      selector: { matchLabels: { app: shop } }
+      template:
+        metadata: { labels: { app: shop } }
+        spec:
+          containers:
+            - name: shop
+              image: orrery/shop:1.1
+stops:
+  - name: An intruder
+    view: idea/pod/Deployment/default/shop
+    shop: true
+    prepare:
+      - kubectl apply -f shop.yaml
+      - kubectl create service nodeport shop --tcp=80:8080
+      - wait: { endpoints: shop }
+      - sleep 3
+      - users: { to: Service/default/shop, perSecond: 2 }
+      - wait: { requests: answered, count: 4.. }
+    intro: A bug in the shop lets strangers run commands in its container. Play the stranger, with `kubectl exec`.
+    tasks:
+      - text: 'Find out who you are: `kubectl exec deploy/shop -- id`.'
+        mark: root
+        until: { output: uid=0 }
+        solution: [kubectl exec deploy/shop -- id]
+      - text: 'Leave something behind: `kubectl exec deploy/shop -- touch /etc/backdoor`.'
+        until: { file: /etc/backdoor, in: app=shop }
+        solution: [kubectl exec deploy/shop -- touch /etc/backdoor]
+    say: You are root, and can change any file of the shop, while the customers notice nothing. Many images run as root.
+
+  - name: No more root
+    edit: shop.yaml
+    mark: runAsNonRoot
+    speed: 2
+    prepare:
+      - write:
+          shop.yaml: |
+            apiVersion: apps/v1
+            kind: Deployment
+            metadata: { name: shop }
+            spec:
+              strategy: { type: Recreate }
+              selector: { matchLabels: { app: shop } }
+              template:
+                metadata: { labels: { app: shop } }
+                spec:
+                  containers:
+                    - name: shop
+                      image: orrery/shop:1.1
+                      securityContext:
+                        runAsNonRoot: true
+    intro: A `securityContext` says what a container may be and do. This file has one now.
+    question:
+      ask: 'An image runs as root, and you set `runAsNonRoot: true`. What happens?'
+      answers:
+        - text: It runs as another user
+          reply: It sounds like that, but this field only checks the user. It does not choose one.
+          happens: { pods: app=shop, are: new, where: { status.phase: Running } }
+        - text: The file is refused
+          reply: The API server never looks into images. Only the node finds out.
+          happens: { pods: app=shop, are: old }
+        - text: It does not start
+          right: true
+          happens: &refused { pods: app=shop, where: { status.containerStatuses.0.state.waiting.reason: CreateContainerConfigError } }
+      evidence:
+        text: The node refuses to start the container.
+    tasks:
+      - text: Apply the file.
+        until: *refused
+        solution: [kubectl apply -f shop.yaml]
+    say: The shop is very safe now, and closed. It needs a user to run as.
+
+  - name: An ordinary user
+    edit: shop.yaml
+    mark: runAs
+    speed: 2
+    intro: Any number but 0 is an ordinary user. A read-only file system also closes the places where such a user could write, such as `/tmp`.
+    docker: These are `docker run --user 1000 --read-only`.
+    example: |
+      securityContext:
+        runAsNonRoot: true
+        runAsUser: 1000
+        readOnlyRootFilesystem: true
+    tasks:
+      - text: Add the two lines, and apply the file.
+        until: { pods: app=shop, are: ready, where: { spec.containers.0.securityContext.runAsUser: { above: 0 }, spec.containers.0.securityContext.readOnlyRootFilesystem: true } }
+        hints:
+          - when: { pods: app=shop, are: ready, where: { spec.containers.0.securityContext.readOnlyRootFilesystem: { exists: false } } }
+            text: 'The shop is open. Now add `readOnlyRootFilesystem: true` too.'
+        solution:
+          - write:
+              shop.yaml: |
+                apiVersion: apps/v1
+                kind: Deployment
+                metadata: { name: shop }
+                spec:
+                  strategy: { type: Recreate }
+                  selector: { matchLabels: { app: shop } }
+                  template:
+                    metadata: { labels: { app: shop } }
+                    spec:
+                      containers:
+                        - name: shop
+                          image: orrery/shop:1.1
+                          securityContext:
+                            runAsNonRoot: true
+                            runAsUser: 1000
+                            readOnlyRootFilesystem: true
+          - kubectl apply -f shop.yaml
+      - text: 'Break in again: `kubectl exec deploy/shop -- touch /etc/backdoor`.'
+        afterPrevious: true
+        mark: Read-only
+        until: { output: Read-only file system }
+        solution: [kubectl exec deploy/shop -- touch /etc/backdoor || true]
+    say: The intruder gets nowhere. An app that has to write something gets a volume for just that folder.
+
+  - name: A rule for everyone
+    view: idea/replicas/Deployment/default/shop
+    mark: Warning
+    intro: A label on a namespace makes the API server check pods against a Pod Security Standard. The shop does not yet meet the strictest one, `restricted`.
+    question:
+      ask: A namespace begins to enforce a standard that your app does not meet. You then scale from one pod to three. How many run?
+      answers:
+        - text: Only the old one
+          right: true
+          happens: { pods: app=shop, count: 1 }
+        - text: None at all
+          reply: A pod is checked when it is created. For a running pod you get only a warning.
+          happens: { pods: app=shop, count: 0 }
+        - text: All three, since the Deployment is older
+          reply: Each new pod is checked, whoever creates it.
+          happens: { pods: app=shop, count: 3 }
+      evidence:
+        text: The Deployment wants three pods, and two are refused.
+    tasks:
+      - text: Run `kubectl label namespace default pod-security.kubernetes.io/enforce=restricted`.
+        until: &enforced { objects: Namespace/default, where: { metadata.labels.pod-security.kubernetes.io/enforce: restricted } }
+        solution: [kubectl label namespace default pod-security.kubernetes.io/enforce=restricted]
+      - text: Run `kubectl scale deployment shop --replicas=3`.
+        afterPrevious: true
+        until: { objects: Deployment/shop, where: { status.conditions.ReplicaFailure.status: true } }
+        hints:
+          - when: { pods: app=shop, count: 3 }
+            text: These pods were created before the rule. Delete one, and watch what happens.
+        solution: [kubectl scale deployment shop --replicas=3]
+    say: Checking an object before it is stored is called admission.
+
+  - name: Meet the standard
+    edit: shop.yaml
+    speed: 2
+    intro: Three things are missing. The shop must not gain rights, must drop root's special powers (capabilities), and must filter its calls to the kernel (seccomp).
+    example: |
+      allowPrivilegeEscalation: false
+      capabilities: { drop: [ALL] }
+      seccompProfile: { type: RuntimeDefault }
+    tasks:
+      - text: Get three shop pods running, and keep the rule.
+        until: [*enforced, { pods: app=shop, are: ready, count: 3, where: { spec.containers.0.securityContext.allowPrivilegeEscalation: false } }]
+        hints:
+          - when: { output: would violate, latest: true }
+            text: The warning in the terminal lists what is still missing.
+          - text: All three lines belong in `securityContext`, aligned with `runAsUser`.
+        solution:
+          - write:
+              shop.yaml: |
+                apiVersion: apps/v1
+                kind: Deployment
+                metadata: { name: shop }
+                spec:
+                  strategy: { type: Recreate }
+                  selector: { matchLabels: { app: shop } }
+                  template:
+                    metadata: { labels: { app: shop } }
+                    spec:
+                      containers:
+                        - name: shop
+                          image: orrery/shop:1.1
+                          securityContext:
+                            runAsNonRoot: true
+                            runAsUser: 1000
+                            readOnlyRootFilesystem: true
+                            allowPrivilegeEscalation: false
+                            capabilities: { drop: [ALL] }
+                            seccompProfile: { type: RuntimeDefault }
+          - kubectl apply -f shop.yaml
+    say: The shop serves its customers with hardly any rights, and no new pod in this namespace can run as root.

@@ -1,0 +1,192 @@
+lesson: 1
+title: StorageClasses
+tagline: Where do disks come from, and where do they go?
+description: You have disks made on demand, lose the shop's orders once, and make sure that it cannot happen again.
+minutes: 8
+parts: [controller-manager, scheduler]
+explainedIn: [controller-manager, scheduler]
+learned:
+  - Have disks made on demand by a StorageClass.
+  - Explain why a local disk ties a pod to its node.
+  - Keep data after its claim is deleted, with the reclaim policy Retain.
+commands:
+  - run: kubectl get storageclasses
+    text: List the kinds of disk on offer
+  - run: kubectl get pvc,pv
+    text: List claims and disks, with their access modes and reclaim policies
+cluster: { workers: 2 }
+files:
+  class.yaml: |
+    apiVersion: storage.k8s.io/v1
+    kind: StorageClass
+    metadata:
+      name: fast
+    provisioner: rancher.io/local-path
+    volumeBindingMode: WaitForFirstConsumer
+stops:
+  - name: No disk, no shop
+    view: idea/storage/StatefulSet/default/shop
+    shop: true
+    edit: class.yaml
+    speed: 5
+    prepare:
+      - kubectl cordon kind-worker2
+      - apply: |
+          apiVersion: apps/v1
+          kind: StatefulSet
+          metadata: { name: shop }
+          spec:
+            serviceName: shop
+            selector: { matchLabels: { app: shop } }
+            template:
+              metadata: { labels: { app: shop } }
+              spec:
+                containers:
+                  - { name: shop, image: 'orrery/shop:1.1', volumeMounts: [{ name: data, mountPath: /data }] }
+            volumeClaimTemplates:
+              - metadata: { name: data }
+                spec: { storageClassName: fast, accessModes: [ReadWriteOnce], resources: { requests: { storage: 1Gi } } }
+      - kubectl create service nodeport shop --tcp=80:8080
+      - users: { to: Service/default/shop, via: kind-control-plane, perSecond: 1 }
+      - wait: { requests: ended, count: 6.. }
+    intro: The shop does not open. Its claim asks for a disk of the class `fast`. A StorageClass names the provisioner, which is the program that makes such disks.
+    docker: A provisioner is like a volume driver. Most use the CSI standard.
+    tasks:
+      - text: 'See which classes exist: `kubectl get storageclasses`.'
+        until: { ran: kubectl get, contains: PROVISIONER }
+        solution: [kubectl get storageclasses]
+      - text: There is no class `fast`. Apply the file.
+        until: { pods: app=shop, are: ready }
+        solution: [kubectl apply -f class.yaml]
+    say: The provisioner made a disk, a PersistentVolume, and the shop opened. A claim that names no class gets the default one.
+
+  - name: Where is the disk?
+    speed: 2
+    prepare:
+      - kubectl uncordon kind-worker2
+      - kubectl exec shop-0 -- touch /data/orders.txt
+      - kubectl cordon kind-worker
+      - sleep 12
+    intro: The first orders are on the disk, which this class makes as a folder on one node. That node is now closed for repairs, and another is free.
+    question:
+      ask: A pod's disk is a folder on a cordoned node. You delete the pod. What does its replacement do?
+      answers:
+        - text: It starts elsewhere, and the disk follows
+          reply: A network disk could follow. A folder on a node cannot.
+          happens: { pods: app=shop, node: kind-worker2 }
+        - text: It waits for that node
+          right: true
+          happens: { pods: app=shop, are: unplaced }
+        - text: It starts elsewhere, with an empty disk
+          reply: A claim stays bound to its disk. It is never quietly given another.
+          happens: { objects: PersistentVolume, count: 2 }
+      evidence:
+        text: The pod must run where its disk is.
+    tasks:
+      - text: Run `kubectl delete pod shop-0`.
+        until: { pods: app=shop, are: unplaced }
+        solution: [kubectl delete pod shop-0]
+    say: A cloud's disks can follow a pod within their zone. With the access mode `ReadWriteOnce`, only one node uses a disk at a time.
+
+  - name: Spring cleaning
+    speed: 5
+    prepare:
+      - kubectl uncordon kind-worker
+      - wait: { pods: app=shop, are: ready }
+      - kubectl exec shop-0 -- touch /data/more-orders.txt
+      - sleep 12
+    let:
+      disk: { objects: PersistentVolume, take: metadata.name }
+    intro: The node is open again, and the orders have survived. Now a colleague tidies up, and deletes both the pod and its claim.
+    question:
+      ask: A StorageClass with default settings made a disk. You delete its claim and its pod. What happens to the disk?
+      answers:
+        - text: It is deleted, with all its files
+          right: true
+          happens: { objects: PersistentVolume/$disk, count: 0 }
+        - text: It is kept until you delete it
+          reply: A named Docker volume would be. Here, the disk goes with its claim unless you say otherwise.
+          happens: { objects: PersistentVolume/$disk, where: { status.phase: Released } }
+        - text: The next claim of that name gets it
+          reply: A new claim is a different object, whatever its name, and gets a new disk.
+          happens: { objects: PersistentVolumeClaim, where: { spec.volumeName: $disk } }
+      evidence:
+        text: The new disk starts empty.
+    tasks:
+      - text: Run `kubectl delete pvc/data-shop-0 pod/shop-0`.
+        until: [{ objects: PersistentVolume/$disk, count: 0 }, { pods: app=shop, are: ready }]
+        hints:
+          - when: [{ objects: PersistentVolumeClaim, where: { metadata.deletionTimestamp: { exists: true } } }, { pods: app=shop, are: leaving, count: 0 }]
+            text: A claim stays as long as a pod uses it. Delete the pod too.
+        solution: [kubectl delete pvc/data-shop-0 pod/shop-0]
+    say: The orders are gone. The disk's reclaim policy was `Delete`, which is the default.
+
+  - name: Keep the disk
+    touch: [retain]
+    speed: 5
+    prepare:
+      - kubectl exec shop-0 -- touch /data/orders.txt
+      - kubectl delete pvc data-shop-0 --wait=false
+      - sleep 10
+    let:
+      second: { objects: PersistentVolume, where: { status.phase: Bound }, take: metadata.name }
+    intro: New orders have come in, and the claim has been deleted again! It lasts only as long as its pod. With the reclaim policy `Retain`, a disk outlives its claim.
+    tasks:
+      - text: Switch on "Keep the disk".
+        until: { objects: PersistentVolume, where: { spec.persistentVolumeReclaimPolicy: Retain } }
+        hints:
+          - when: { objects: PersistentVolume/$second, count: 0 }
+            text: 'Too late: the disk went with its claim. Start this step again.'
+        solution:
+          - |-
+            kubectl patch pv $second -p '{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}'
+      - text: 'Now let the claim go: `kubectl delete pod shop-0`.'
+        until: [{ objects: PersistentVolume, where: { status.phase: Released, spec.persistentVolumeReclaimPolicy: Retain } }, { pods: app=shop, are: ready }]
+        solution: [kubectl delete pod shop-0]
+    say: The shop has an empty disk again, but the old one still holds the orders, and an administrator can bring it back.
+
+  - name: Safe from the start
+    view: idea/storage/Pod/default/invoices
+    shop: false
+    edit: class.yaml
+    speed: 5
+    prepare:
+      - users: stop
+      - apply: |
+          apiVersion: v1
+          kind: PersistentVolumeClaim
+          metadata: { name: invoices }
+          spec: { storageClassName: safe, accessModes: [ReadWriteOnce], resources: { requests: { storage: 1Gi } } }
+          ---
+          apiVersion: v1
+          kind: Pod
+          metadata: { name: invoices }
+          spec:
+            volumes: [{ name: data, persistentVolumeClaim: { claimName: invoices } }]
+            containers:
+              - { name: invoices, image: 'orrery/stock:1.0', volumeMounts: [{ name: data, mountPath: /data }] }
+    intro: Nobody will remember that switch for every disk. A class can set the policy for all the disks that it makes. The invoices wait for a class named `safe`.
+    example: |
+      provisioner: rancher.io/local-path
+      reclaimPolicy: Delete
+    tasks:
+      - text: Give the invoices a disk that outlives its claim.
+        until: [{ objects: PersistentVolume, where: { spec.storageClassName: safe, spec.persistentVolumeReclaimPolicy: Retain } }, { pods: invoices, are: ready }]
+        hints:
+          - when: { objects: StorageClass/safe, where: { reclaimPolicy: Delete } }
+            text: This class deletes its disks, and its policy cannot be changed. Start this step again, and use `Retain`.
+          - when: { output: reclaimPolicy, latest: true }
+            text: The policy of an existing class cannot be changed. Name the new class `safe`.
+          - text: 'Change the name in the file, and add `reclaimPolicy: Retain` without indentation.'
+        solution:
+          - write:
+              class.yaml: |
+                apiVersion: storage.k8s.io/v1
+                kind: StorageClass
+                metadata:
+                  name: safe
+                provisioner: rancher.io/local-path
+                volumeBindingMode: WaitForFirstConsumer
+                reclaimPolicy: Retain
+          - kubectl apply -f class.yaml
+    say: Every disk of this class now survives a careless deletion. You still need backups for a disk that breaks.
