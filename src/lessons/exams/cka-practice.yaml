@@ -105,7 +105,7 @@ stops:
         - title: Add a default StorageClass
           domain: cka/storage
           points: 5
-          lessons: [volumes, unbound-claim]
+          lessons: [storage-classes, volumes, unbound-claim]
           text: |
             Create a StorageClass `$class` that uses the same provisioner as the existing one.
             - Its volumes are kept when their claim is deleted, and are created only once a pod needs them.
@@ -135,7 +135,7 @@ stops:
         - title: Route with a Gateway
           domain: cka/networking
           points: 7
-          lessons: [ingress, ingress-503]
+          lessons: [canary, ingress, ingress-503]
           text: |
             The Gateway API and a controller for it are installed. In the namespace `cove`, publish two Services for the host `www.$domain`.
             - Create a Gateway `web` with an HTTP listener on port 80.
@@ -219,7 +219,7 @@ stops:
         - title: Take a node out of service
           domain: cka/architecture
           points: 3
-          lessons: [blocked-drain, after-maintenance]
+          lessons: [drains, blocked-drain, after-maintenance]
           text: |
             The node `$serviced` gets new memory tonight. Keep new pods away from it, and remove all pods from it except those of DaemonSets. Their local data may be lost.
           prepare:
@@ -292,7 +292,7 @@ stops:
         - title: Set a priority and spread pods
           domain: cka/workloads
           points: 4
-          lessons: [scheduler, rollout-deadlock]
+          lessons: [placement, scheduler, rollout-deadlock]
           text: |
             The Deployment `checkout` in the namespace `harbor` matters to the business.
             - Create a PriorityClass `business` whose value is one less than the highest that a user has defined, and give it to the pods.
@@ -413,7 +413,7 @@ stops:
         - title: Give each pod a name
           domain: cka/networking
           points: 6
-          lessons: [services, dns, other-namespace]
+          lessons: [service-types, services, dns, other-namespace]
           text: |
             The namespace `kelp` has a StatefulSet `store`. Do not change it.
             - Create the Service that gives each of its pods a DNS name of its own.
@@ -480,7 +480,7 @@ stops:
         - title: Install a Helm chart
           domain: cka/architecture
           points: 3
-          lessons: [ignored-overlay]
+          lessons: [helm]
           text: |
             Add the Helm repository `https://charts.orrery.example` under the name `orrery`.
             - Install version 1.1.0 of its chart `web` as the release `$app` in a new namespace `marsh`, with one replica.
@@ -500,7 +500,7 @@ stops:
         - title: Use a custom resource
           domain: cka/architecture
           points: 3
-          lessons: [api-server]
+          lessons: [api-versions, api-server]
           text: |
             An operator has added a kind in the API group `ops.example.com`.
             - Write the full name of its CustomResourceDefinition to `~/definition.txt`.
@@ -579,7 +579,7 @@ stops:
         - title: Run an agent on the control plane
           domain: cka/workloads
           points: 4
-          lessons: [missing-agent, reserved-node]
+          lessons: [daemonsets, missing-agent, reserved-node]
           text: |
             In the namespace `outpost`, create a DaemonSet `monitor` with the image `quay.io/prometheus/node-exporter:v1.8.2`.
             - It runs on every control-plane node, including future ones, and on no worker. Do not change the nodes.

@@ -191,7 +191,7 @@ stops:
         - title: Add a sidecar
           domain: ckad/design
           points: 7
-          lessons: [silent-sidecar, still-initializing]
+          lessons: [sidecars, silent-sidecar, still-initializing]
           text: |
             The Deployment `orders` in the namespace `fjord` writes to `/var/log/app/orders.log`, so `kubectl logs` shows nothing.
             - Add a container `shipper` with the image `busybox:1.36` that prints the lines of that file as they are written.
@@ -230,7 +230,7 @@ stops:
         - title: Run without privileges
           domain: ckad/configuration
           points: 6
-          lessons: [restricted, read-only]
+          lessons: [security-contexts, restricted, read-only]
           text: |
             In the namespace `grove`, run a pod `worker` with the image `busybox:1.36` and the command `sleep infinity`.
             - Its process has the user ID $uid and the primary group $gid.
@@ -265,7 +265,7 @@ stops:
         - title: Release a canary
           domain: ckad/deployment
           points: 5
-          lessons: [services, two-versions]
+          lessons: [canary, services, two-versions]
           text: |
             In the namespace `heath`, the Service `hello` leads to the Deployment `hello`, which runs version 1.0.
             - Create a Deployment `hello-canary` with the image `gcr.io/google-samples/hello-app:2.0`.
@@ -440,7 +440,7 @@ stops:
         - title: Write an overlay
           domain: ckad/deployment
           points: 5
-          lessons: [ignored-overlay]
+          lessons: [kustomize, ignored-overlay]
           text: |
             `~/site/base` holds a Kustomize base. Do not change it.
             - Write an overlay in `~/site/prod` that puts the app into the namespace `lagoon`, with $replicas replicas of `nginx:$tag`.
@@ -541,7 +541,7 @@ stops:
         - title: Fit into a quota
           domain: ckad/configuration
           points: 6
-          lessons: [resources, no-pods, exit-137]
+          lessons: [quotas, resources, no-pods, exit-137]
           text: |
             The Deployment `cache` in the namespace `oasis` should have three pods, and has none. Do not change the namespace’s quota.
             - Let the three pods request equal shares of exactly the CPU and the memory that the quota allows for requests.
@@ -567,7 +567,7 @@ stops:
         - title: Update an old manifest
           domain: ckad/observability
           points: 5
-          lessons: [old-manifest]
+          lessons: [api-versions, old-manifest]
           text: |
             `~/legacy.yaml` was written for a much older cluster. Correct the file so that it applies here with the same meaning, and apply it. Its objects belong to the namespace `prairie`.
           prepare:
@@ -636,7 +636,7 @@ stops:
         - title: Upgrade a Helm release
           domain: ckad/deployment
           points: 5
-          lessons: [friday-release]
+          lessons: [helm]
           text: |
             The namespace `quarry` has two Helm releases of the chart `orrery/web`. The repository has been added.
             - Upgrade `$app` to version 1.1.0 of the chart, with $replicas replicas. It has to keep the values that it has now.
