@@ -4,6 +4,7 @@ import { browserTests, resultsOf } from './scripts/suites.ts';
 
 // Not the port of `npm start`: with that still running, the tests would talk to the wrong server.
 const port = Number(process.env.E2E_PORT ?? 4174);
+const origin = `http://127.0.0.1:${port}`;
 
 export default defineConfig({
   testDir: 'e2e',
@@ -17,10 +18,12 @@ export default defineConfig({
   expect: { timeout: 30_000 },
   reporter: [['list'], ['json', { outputFile: resultsOf('e2e') }]],
   use: {
-    baseURL: `http://127.0.0.1:${port}/`,
+    baseURL: `${origin}/`,
     actionTimeout: 30_000,
     launchOptions: launchOptions(),
-    // Each test is a first visit, after which all files would be fetched for offline use.
+    // Each test is a returning visitor, except in first-visit.spec.ts.
+    storageState: { cookies: [], origins: [{ origin, localStorage: [{ name: 'orrery.welcomed', value: 'yes' }] }] },
+    // Each has a new profile, for which all files would be fetched for offline use.
     serviceWorkers: 'block',
     screenshot: 'only-on-failure',
   },

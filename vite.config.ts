@@ -100,7 +100,7 @@ export default defineConfig(({ command }) => ({
       client: {
         build: {
           rolldownOptions: {
-            input: [page('index.html'), page('compare.html'), page('class.html'), page('learn/index.html')],
+            input: [page('index.html'), page('compare.html'), page('class.html'), page('learn/index.html'), page('src/visit.tsx')],
             output: { codeSplitting: firstLoadChunks() },
           },
         },

@@ -26,15 +26,3 @@ test('a Deployment and its Service are created without typing a manifest', async
   await expect(page.getByRole('button', { name: /^Users: They call Service shop.*100%/ })).toBeVisible();
 });
 
-test('a first visit begins nearly empty, and a part appears when the story reaches it', async ({ page }) => {
-  await page.goto('index.html');
-  const part = (id: string) => page.locator(`[data-stage] [data-part="${id}"]`);
-  await expect(part('apiserver')).toBeVisible();
-  await expect(part('etcd')).toBeHidden();
-  await page.getByRole('button', { name: 'Deploy a web app' }).click();
-  await expect(part('etcd')).toBeVisible();
-  await expect(part('kubelet@kind-worker')).toBeHidden();
-  await page.getByRole('button', { name: 'Skip to the result' }).click();
-  for (const id of ['scheduler', 'kubelet@kind-worker', 'cloud-controller-manager'])
-    await expect(part(id)).toBeVisible();
-});

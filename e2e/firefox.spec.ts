@@ -28,13 +28,13 @@ function journeys(): void {
     host.close();
   });
 
-  test('first visit: a web app, and a node without power', async () => {
-    await page.goto(`${host.url}index.html?seed=1`);
-    await (await button(page, /^Deploy a web app/)).click();
-    await (await button(page, /^Skip to the result/)).click();
-    await button(page, /^Service web, .*3 of 3/);
-    await (await button(page, /^Cut its power/)).click();
-    await button(page, /^Node kind-worker\d?, No power/);
+  test('first visit: a plug is pulled, and the whole cluster has the same run', async () => {
+    await page.goto(`${host.url}index.html?tour`);
+    await (await button(page, /^Pull the plug of kind-worker2/)).click();
+    await (await button(page, /^1 minute/)).click();
+    await button(page, /^Wait and see/);
+    await (await button(page, /^Show the whole cluster/)).click();
+    await button(page, /^Node kind-worker2, No power/);
   });
 
   test('the single file works from file://, with the terminal and Learn', async () => {

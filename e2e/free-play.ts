@@ -2,7 +2,7 @@ import { expect, type Locator, type Page } from '@playwright/test';
 
 export const button = (page: Page, name: string | RegExp): Locator => page.getByRole('button', { name });
 
-/** The Service of the first visit's web app, with all of its pods ready. */
+/** The Service of the guide's web app, with all of its pods ready. */
 export const webService = (page: Page): Locator => button(page, /^Service web, .*3 of 3/);
 
 /** Deploys that app, and waits until the tab has kept the run. */
@@ -13,6 +13,10 @@ export async function deployWeb(page: Page): Promise<void> {
   await kept(page, '"selection"');
   await page.keyboard.press('Escape');
 }
+
+/** For a server of a test's own: its plain address then leads to the full page. */
+export const asReturning = (page: Page): Promise<unknown> =>
+  page.addInitScript(() => localStorage.setItem('orrery.welcomed', 'yes'));
 
 /** Waits until the tab's storage has that text. */
 export const kept = (page: Page, text: string): Promise<void> =>

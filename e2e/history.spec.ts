@@ -126,8 +126,8 @@ test('a link and a file replay the run; a damaged one leaves the present run alo
   await expect(other.getByRole('button', { name: /^Node kind-worker2, No power/ })).toBeVisible();
 
   // What was shown when a link was copied is what it opens.
-  const steps = page.getByRole('list', { name: 'Steps of the guide' });
-  await steps.getByRole('button', { name: /^Deploy a web app/ }).click();
+  const steps = page.getByRole('list', { name: 'Steps so far' });
+  for (const earlier of await page.getByRole('button', { name: /^\d+ earlier$/ }).all()) await earlier.click();
   await steps.getByRole('button', { name: /The pods are scheduled/ }).click();
   await expect(page.getByText('Step 3 of 9')).toBeVisible();
   await choose(page, 'Copy a link to this moment');
@@ -163,7 +163,7 @@ const linkTo = async (name: string): Promise<string> => {
   return `index.html#run=${await toPayload(JSON.stringify(JSON.parse(text)), 'run')}`;
 };
 
-test('an old run that ends the same opens without a notice and without the first visit', async ({ page }) => {
+test('an old run that ends the same opens without a notice and without the guide of free play', async ({ page }) => {
   await page.goto(await linkTo('deploy-and-node-death'));
   await expect(page.getByRole('status').filter({ hasText: /^Loaded “.*”\.$/ })).toBeAttached();
   await expect(page.getByRole('list', { name: 'Steps so far' })).toBeVisible();

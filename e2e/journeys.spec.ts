@@ -8,36 +8,14 @@ async function open(page: Page, query = 'seed=1'): Promise<void> {
   await expect(page.getByRole('button', { name: /^API server, running/ })).toBeVisible();
 }
 
-test('first visit, by mouse: a web app, a node without power, and healing', async ({ page }) => {
+test('free play, by keyboard alone: a web app, and back to one of its steps', async ({ page }) => {
   await open(page);
-  await page.getByRole('button', { name: 'Deploy a web app' }).click();
-  await skip(page).click();
-  const service = page.getByRole('button', { name: /^Service web, .*3 of 3/ });
-  await expect(service).toBeVisible();
-  const node = /^\S+/.exec((await page.getByText(/runs one of your three replicas/).textContent()) ?? '')?.[0];
-  await page.getByRole('button', { name: 'Cut its power' }).click();
-  await expect(page.getByRole('button', { name: new RegExp(`^Node ${node}, No power, API: Ready`) })).toBeVisible();
-  // The silence is noticed, the pods are replaced: Story pace goes there by itself.
-  await expect(page.getByRole('button', { name: new RegExp(`^Node ${node}, No power, API: NotReady`) })).toBeVisible();
-  // What was read is still there, and can be opened again.
-  const steps = page.getByRole('list', { name: 'Steps of the guide' });
-  await expect(steps.getByText(`${node} loses power`)).toBeVisible();
-  await steps.getByRole('button', { name: /^Deploy a web app/ }).click();
-  await steps.getByRole('button', { name: /Desired state is stored/ }).click();
-  await expect(page.getByRole('region', { name: 'In the past' })).toBeVisible();
-});
-
-test('first visit, by keyboard alone', async ({ page }) => {
-  await open(page);
-  await page.getByRole('button', { name: 'Deploy a web app' }).focus();
-  await page.keyboard.press('Enter');
-  await expect(skip(page)).toBeEnabled();
-  await skip(page).focus();
-  await page.keyboard.press('Enter');
+  await page.getByRole('button', { name: 'Deploy a web app' }).press('Enter');
+  await skip(page).press('Enter');
   await expect(page.getByRole('button', { name: /^Service web, .*3 of 3/ })).toBeVisible();
-  await page.getByRole('button', { name: 'Cut its power' }).focus();
-  await page.keyboard.press('Enter');
-  await expect(page.getByRole('button', { name: /^Node kind-worker\d?, No power/ })).toBeVisible();
+  const steps = page.getByRole('list', { name: 'Steps so far' });
+  await steps.getByRole('button', { name: /The pods are scheduled/ }).press('Enter');
+  await expect(page.getByRole('region', { name: 'In the past' })).toBeVisible();
 });
 
 test('without a worker the engine runs in the page, and the page says so', async ({ page }) => {

@@ -1,4 +1,5 @@
 import { expect, test } from '@playwright/test';
+import { asReturning } from './free-play.ts';
 import { deploy } from './deploy.ts';
 import { someHost } from './some-host.ts';
 
@@ -6,6 +7,7 @@ test.use({ serviceWorkers: 'allow' });
 
 test('with its server gone the page opens again, and a reload brings cluster and selection back', async ({ page }) => {
   const host = await someHost('/sub/');
+  await asReturning(page);
   await page.goto(host.url);
   await page.getByRole('button', { name: 'Deploy a web app' }).click();
   await page.getByRole('button', { name: 'Skip to the result' }).click();
@@ -29,6 +31,7 @@ test('after a new deployment the new page works offline, while the worker of the
   const folder = test.info().outputPath('site');
   deploy(folder, 'a');
   const host = await someHost('/', { folder });
+  await asReturning(page);
   await page.goto(host.url);
   await expect.poll(() => page.evaluate(() => navigator.serviceWorker.controller?.state)).toBe('activated');
   deploy(folder, 'b');

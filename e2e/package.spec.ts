@@ -3,6 +3,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { expect, test } from '@playwright/test';
+import { asReturning } from './free-play.ts';
 
 const PROGRAM = `
 import { type Cluster, createCluster } from 'kube-orrery';
@@ -47,6 +48,7 @@ test('the package installs outside the checkout, serves the page, and runs the e
     cwd: home,
   });
   const said = await new Promise<string>((resolve) => server.stdout.once('data', (text) => resolve(String(text))));
+  await asReturning(page);
   await page.goto(/http:\/\/127\.0\.0\.1:\d+\//.exec(said)?.[0] ?? said);
   await expect(page.getByRole('button', { name: /^API server, running/ })).toBeVisible();
   server.kill();

@@ -7,7 +7,7 @@ async function open(page: Page, address = 'index.html?seed=1'): Promise<void> {
   await expect(page.getByRole('button', { name: /^API server, running/ })).toBeVisible();
 }
 
-test('on the first visit most of the window is the diagram', async ({ page }) => {
+test('at first, most of the window is the diagram', async ({ page }) => {
   await page.setViewportSize({ width: 1600, height: 1000 });
   await open(page);
   const box = await page.locator('[data-stage]').boundingBox();

@@ -21,11 +21,13 @@ const smallestType = (page: Page) =>
       ),
     );
 
-test('a story plays in the cluster one message at a time, in large type', async ({ page }) => {
+test('a story brings in one part of the cluster at a time and leaves a trail, in large type', async ({ page }) => {
   await openExample(page, 'cluster');
-  await expect(stage(page).getByText('“Run the app shop (a Deployment)”')).toBeVisible();
-  await expect(stage(page).getByText('“Create a pod”')).toBeVisible({ timeout: 60_000 });
-  await expect(stage(page).locator('[data-id^="message/"] [data-part]')).toHaveCount(1);
+  await stage(page).getByRole('button', { name: 'Run an app' }).click();
+  await expect(stage(page).getByRole('button', { name: /^1\. You: Wanted: 1.pod/ })).toBeVisible();
+  await expect(stage(page).getByText('Scheduler')).toHaveCount(0);
+  await expect(stage(page).getByRole('button', { name: /^3\. Scheduler: Assigned/ })).toBeVisible({ timeout: 60_000 });
+  await expect(stage(page).getByRole('button', { name: '2. Controller: New pod' })).toBeVisible();
   expect(await smallestType(page)).toBeGreaterThanOrEqual(18);
   await page.setViewportSize({ width: 390, height: 844 });
   await expect

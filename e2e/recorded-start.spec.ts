@@ -1,17 +1,5 @@
 import { expect, type Page, test } from '@playwright/test';
-
-/** Holds back what the page asks for until `release`; `asked` resolves when it does. */
-async function hold(page: Page, what: RegExp): Promise<{ asked: Promise<unknown>; release(): void }> {
-  let release = (): void => {};
-  const held = new Promise<void>((resolve) => {
-    release = resolve;
-  });
-  await page.route(what, async (route) => {
-    await held;
-    await route.continue();
-  });
-  return { asked: page.waitForRequest(what), release };
-}
+import { hold } from './hold.ts';
 
 /** The markup of the diagram's boxes, once it has stopped changing. */
 async function pictureOf(page: Page): Promise<string> {
@@ -24,9 +12,8 @@ async function pictureOf(page: Page): Promise<string> {
   }
 }
 
-/** Resolves when the engine has answered: only it knows what a run consists of. */
-const engineHasTakenOver = (page: Page): Promise<unknown> =>
-  page.waitForFunction(() => Object.keys(sessionStorage).length > 0);
+/** Resolves when the engine has answered: the page then loads the code that keeps its run. */
+const engineHasTakenOver = (page: Page): Promise<unknown> => page.waitForRequest(/assets\/keep-/);
 
 test('the HTML says what Orrery is before any script has arrived', async ({ page }) => {
   const { release } = await hold(page, /\.js$/);
@@ -62,31 +49,25 @@ test('without the recording the page waits for the engine', async ({ page }) => 
   await expect(page.getByRole('button', { name: /^API server, running/ })).toBeVisible();
 });
 
-test('the first step is told before the engine is there, and later commands wait for it', async ({ page }) => {
+test('the cluster is shown before the engine is there, and commands wait for it', async ({ page }) => {
   const { asked, release } = await hold(page, /engine\.worker/);
   await page.goto('index.html');
   await expect(page.getByRole('button', { name: /^API server, running/ })).toBeVisible();
   await asked;
   await page.getByRole('button', { name: 'Deploy a web app' }).click();
-  await expect(page.getByText('Step 1 of 9')).toBeVisible();
-  await page.getByRole('button', { name: 'Skip to the result' }).click();
   release();
+  await page.getByRole('button', { name: 'Skip to the result' }).click();
   await expect(page.getByRole('button', { name: /^Service web, .*3 of 3/ })).toBeVisible();
 });
 
 test('the picture does not change when the engine takes over from the recording', async ({ page }) => {
   const { release } = await hold(page, /engine\.worker/);
-  await page.addInitScript(() => localStorage.setItem('orrery.preferences', '{"pace":"calm","version":2}'));
   await page.goto('index.html');
-  await page.getByRole('button', { name: 'Show all parts' }).click();
-  await page.getByRole('button', { name: 'Deploy a web app' }).click();
-  await page.getByRole('button', { name: 'Pause' }).click();
-  await expect(page.getByText(/validates this desired state/).first()).toBeVisible();
-  await expect(page.getByRole('button', { name: /^Deployment web/ }).first()).toBeVisible();
+  await expect(page.getByRole('button', { name: /^API server, running/ })).toBeVisible();
+  await expect(page.locator('[data-awaits-fonts]')).toHaveCount(0);
   const recorded = await pictureOf(page);
   release();
   await engineHasTakenOver(page);
-  await expect(page.getByText('Step 1 of 9')).toBeVisible();
   expect(await pictureOf(page)).toBe(recorded);
 });
 

@@ -1,6 +1,7 @@
 import { copyFileSync, mkdirSync, readdirSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
 import { expect, type Page, test } from '@playwright/test';
+import { asReturning } from './free-play.ts';
 
 test.use({ offline: true, permissions: ['clipboard-read', 'clipboard-write'] });
 
@@ -52,6 +53,7 @@ test('the full page works from a file: the terminal, a reload, a link and anothe
 });
 
 test('Learn works from a file, with its links and the Back button', async ({ page }) => {
+  await asReturning(page);
   await page.goto(alone());
   await page.getByRole('link', { name: 'Learn', exact: true }).click();
   await page.locator('a[href*="page=learn/kubelet.html"]').first().click();

@@ -6,7 +6,7 @@ test.use({ viewport: { width: 1600, height: 1000 }, contextOptions: { reducedMot
 
 const stage = (page: Page): Locator => page.locator('[data-stage]');
 
-/** The first visit's app runs, and users are answered. */
+/** The guide's app runs, and users are answered. */
 async function deploy(page: Page, query = ''): Promise<void> {
   await page.goto(`index.html?${query}`);
   await button(page, 'Deploy a web app').click();

@@ -33,12 +33,12 @@ function journeys(path: string): void {
     for (const made of hosts) made.close();
   });
 
-  test('first visit: a web app, a node without power, and a reload', async () => {
-    await open('index.html?seed=1');
-    await browser.click(/^Deploy a web app/);
-    await browser.click(/^Skip to the result/);
-    await browser.control(/^Service web, .*3 of 3/);
-    await browser.click(/^Cut its power/);
+  test('first visit: a plug is pulled, and the whole cluster outlives a reload', async () => {
+    await open('index.html?tour');
+    await browser.click(/^Pull the plug of kind-worker2/);
+    await browser.click(/^1 minute/);
+    await browser.control(/^Wait and see/);
+    await browser.click(/^Show the whole cluster/);
     await browser.control(/^Node kind-worker\d?, No power/);
     await expect.poll(() => browser.evaluate('Object.values(sessionStorage).join()')).toContain('node-power-off');
     await browser.reload();

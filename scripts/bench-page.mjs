@@ -8,7 +8,7 @@ import { serve } from '../bin/serve.mjs';
 import { framesOfFleet } from './bench-fleet.mjs';
 import { framesOfPictures, frameTime } from './bench-frames.mjs';
 import { costOfRequests } from './bench-requests.mjs';
-import { firstStep, lessonOpening, lineTo, median, memoryOfGallery, pressDeploy, SLOWER } from './bench-visits.mjs';
+import { firstStep, lessonOpening, lineTo, median, memoryOfGallery, pullPlug, SLOWER } from './bench-visits.mjs';
 import { launchOptions } from './browser.mjs';
 
 /** 10 nodes; 100 pods for the frames, 1,000 for the tasks. */
@@ -26,7 +26,7 @@ const FIGURES = {
   'page-cpu-requests': () => costOfRequests(pageInOwnBrowser, base, 'page'),
   'page-cpu-requests-all': () => costOfRequests(pageInOwnBrowser, base, 'all'),
   'embeds-20': memoryOfEmbeds,
-  'page-cpu-rest': (page) => usage(page, ''),
+  'page-cpu-rest': (page) => usage(page, '?seed=1'),
   'page-cpu-1x': (page) => usage(page, '?seed=1&speed=1'),
 };
 /** Until a page that was opened has done all that opening it brings. */
@@ -103,11 +103,11 @@ async function taskOfManyPods(page) {
 }
 
 /**
- * While a first visitor with a slow processor is told the story of the web app. The processor is not slowed down for it: what
+ * While a reader with a slow processor is told the story of the web app. The processor is not slowed down for it: what
  * a browser does to that end is processor time too, and of a busy machine's not the right share.
  */
 async function taskOfFirstStory(page) {
-  await page.goto(new URL('index.html', base).href);
+  await page.goto(new URL('index.html?seed=1', base).href);
   const deploy = page.getByRole('button', { name: 'Deploy a web app' });
   await deploy.waitFor();
   await page.waitForTimeout(OPENING_MS);
@@ -117,7 +117,7 @@ async function taskOfFirstStory(page) {
     await page.evaluate(() =>
       [...document.querySelectorAll('button')].find((button) => /^Deploy /.test(button.textContent)).click(),
     );
-    await shown(page, /Cut its power/);
+    await shown(page, /This cluster is yours/);
   });
   return longest * SLOWER;
 }
@@ -128,7 +128,7 @@ async function taskOfLoading(page) {
   const longest = [];
   for (let visit = 0; visit < 3; visit++) {
     const visitor = await browser.newPage({ viewport: page.viewportSize() });
-    await visitor.addInitScript(pressDeploy);
+    await visitor.addInitScript(pullPlug);
     longest.push(
       await longestTask(visitor, async () => {
         await visitor.goto(`http://127.0.0.1:${line.address().port}/index.html`, { waitUntil: 'commit' });

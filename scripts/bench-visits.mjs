@@ -11,19 +11,19 @@ export const median = (values) => values.toSorted((a, b) => a - b)[values.length
 export const lineTo = (server) => slowLine(server.address().port, { bitsPerSecond: 1_600_000, roundTripMs: 150 });
 
 /**
- * Runs in the page, which watches itself because each question from outside would be work for it. It presses "Deploy ..."
- * as soon as it can, and logs when the step's sentence and the diagram have been painted. Wires are drawn last.
+ * Runs in the page, which watches itself because each question from outside would be work for it. It pulls a plug as soon
+ * as it can, and logs when the dead node and the narrator's answer have been painted.
  */
-export function pressDeploy() {
-  let isPressed = false;
+export function pullPlug() {
+  let isPulled = false;
   const look = () => {
-    const deploy = [...document.querySelectorAll('button')].find((button) => /^Deploy /.test(button.textContent));
-    if (!isPressed && deploy?.disabled === false) {
-      isPressed = true;
-      setTimeout(() => deploy.click());
+    const plug = document.querySelector('main button[title]');
+    if (!isPulled && plug) {
+      isPulled = true;
+      setTimeout(() => plug.click());
     }
-    const isTold = document.body?.textContent.includes('You apply web with 3 replicas');
-    if (isTold && document.querySelector('.react-flow__edge'))
+    const isTold = document.body?.textContent.includes('is dead, and requests still go to it');
+    if (isTold && document.querySelector('main button[title^="Plug "]'))
       setTimeout(() => console.log(`told ${performance.now()}`));
     else requestAnimationFrame(look);
   };
@@ -40,14 +40,14 @@ async function newVisitor(page) {
 
 /**
  * How long a first visitor with a slow line and a slow processor waits for the first step: from opening the page, over
- * pressing "Deploy ..." as soon as that can be done, until the step is on the screen. The median of five visits.
+ * pulling a plug as soon as that can be done, until its result is on the screen. The median of five visits.
  */
 export async function firstStep(page, server) {
   const line = await lineTo(server);
   const times = [];
   for (let visit = 0; visit < 5; visit++) {
     const visitor = await newVisitor(page);
-    await visitor.addInitScript(pressDeploy);
+    await visitor.addInitScript(pullPlug);
     const told = visitor.waitForEvent('console', { predicate: (line) => /^told /.test(line.text()), timeout: 120_000 });
     await visitor.goto(`http://127.0.0.1:${line.address().port}/index.html`, { waitUntil: 'commit' });
     times.push(Number((await told).text().slice('told '.length)));

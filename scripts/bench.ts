@@ -122,7 +122,7 @@ const SIZES: Readonly<Record<string, string>> = {
 };
 /** Figures of the built page in a real Chromium, by scripts/bench-page.mjs. */
 const PAGE: Readonly<Record<string, Omit<Figure, 'measure'>>> = {
-  'page-first-act': { unit: 'ms on a slow line', target: 3000 },
+  'page-first-act': { unit: 'ms on a slow line', target: 2700 },
   'page-lesson': { unit: 'ms', target: 1000 },
   'page-load-task': { unit: 'CPU ms, 4 times slower', target: 50 },
   'gallery-memory': { unit: 'MB', target: 150 },

@@ -6,8 +6,8 @@ import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import type { EnvironmentOptions, Plugin, Rolldown } from 'vite';
-import { RECORDED_SCRIPT } from '../src/worker/recorded/recording.ts';
-import { pictureFiles } from './first-load-chunks.ts';
+import { RECORDED_SCRIPT, RECORDED_VISIT_SCRIPT } from '../src/worker/recorded/recording.ts';
+import { pictureFiles, visitFiles } from './first-load-chunks.ts';
 
 /** In the order in which they are built: the embed names its player, and the offline worker all files. */
 export const CLASSIC: Readonly<Record<string, EnvironmentOptions>> = {
@@ -58,7 +58,7 @@ export function withoutCors(): Plugin {
       order: 'post',
       handler(html, { path, bundle = {} }) {
         const plain = html.replaceAll(' crossorigin', '');
-        if (path !== '/embed.html') return withBoot(plain, path === '/index.html' ? diagramFiles(bundle) : '');
+        if (path !== '/embed.html') return withBoot(plain, path === '/index.html' ? laterFiles(bundle, plain) : '');
         const attrs = { name: 'orrery-player', content: player.join(' ') };
         return { html: plain.replace('type="module"', 'defer'), tags: [{ tag: 'meta', attrs, injectTo: 'head' }] };
       },
@@ -66,11 +66,18 @@ export function withoutCors(): Plugin {
   };
 }
 
-/** Tells src/boot.ts what the full page's diagram needs. */
-function diagramFiles(bundle: Rolldown.OutputBundle): string {
-  const modules = pictureFiles(bundle).map((file) => `./${file}`);
-  const recording = Object.keys(bundle).find((file) => file.includes(RECORDED_SCRIPT));
-  return ` data-later="${modules.join(' ')}" data-recording="./${recording}"`;
+/** Tells src/boot.ts what the full page's diagram needs, and what a first visit needs instead of the full page. */
+function laterFiles(bundle: Rolldown.OutputBundle, html: string): string {
+  const recording = (name: string): string[] => Object.keys(bundle).filter((file) => file.includes(name));
+  const lists = {
+    later: pictureFiles(bundle),
+    recording: recording(RECORDED_SCRIPT),
+    visit: visitFiles(bundle).filter((file) => file.endsWith('.js') || !html.includes(file)),
+    'visit-recording': recording(RECORDED_VISIT_SCRIPT),
+  };
+  return Object.entries(lists)
+    .map(([name, files]) => ` data-${name}="${files.map((file) => `./${file}`).join(' ')}"`)
+    .join('');
 }
 
 /**
@@ -94,7 +101,7 @@ function withBoot(html: string, attributes: string): string {
     .replace(preload, '')
     .replace('<script type="module"', `${linkTo('shell')}${boot}$&`)
     .replace(script, '')
-    .replace('</head>', `${linkTo('cluster')}$&`);
+    .replace('</head>', `${linkTo('session')}$&`);
 }
 
 /** Pictures for previews of links, and what only an embed needs. */

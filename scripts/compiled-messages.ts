@@ -36,7 +36,7 @@ export function languageScripts(): Plugin {
         const adding = (sentences: readonly string[]): string =>
           `Object.assign(globalThis.phrases??={},${JSON.stringify(Object.fromEntries(sentences.map((one) => [one, phrases[one]])))})`;
         const messages = JSON.stringify(compiled(JSON.stringify(catalogues), `src/languages/${code}`));
-        const fields = `code:"${code}",script:document.currentScript.src,catalogues:${messages},phrases:${adding(groups['first-visit'] ?? [])}`;
+        const fields = `code:"${code}",script:document.currentScript.src,catalogues:${messages},phrases:${adding([])}`;
         this.emitFile({
           type: 'asset',
           fileName: `languages/${code}.js`,

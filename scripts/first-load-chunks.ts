@@ -4,6 +4,7 @@ import { normalizePath, type Plugin, type Rolldown } from 'vite';
 const source = (path: string): string => normalizePath(fileURLToPath(new URL(`../src/${path}`, import.meta.url)));
 
 const FULL_PAGE = source('main.tsx');
+const VISIT = source('visit.tsx');
 const PLAYING = source('ui/pages/learn/Playing.tsx');
 const PICTURE = source('ui/stage/Flow.tsx');
 
@@ -13,6 +14,7 @@ type Chunk = readonly [name: string, roots: readonly string[], only?: RegExp];
 const PAGE_CHUNKS: readonly Chunk[] = [
   ['shell', [FULL_PAGE, source('learn.tsx')]],
   ['words', [FULL_PAGE, source('words/first-words.ts')]],
+  ['session', [FULL_PAGE, VISIT]],
   ['cluster', [FULL_PAGE, PLAYING]],
   // A style sheet that came later would have the whole page styled again.
   ['cluster', [PICTURE], /\.css$/],
@@ -21,12 +23,16 @@ const PAGE_CHUNKS: readonly Chunk[] = [
 
 /** What only the picture on the stage needs. It arrives while the rest of the page is rendered. */
 const PICTURE_CHUNKS: readonly Chunk[] = [
-  ['react-flow', [PICTURE], /\/node_modules\//],
+  ['react-flow', [PICTURE], /\/node_modules\/(?!lucide)/],
+  ['drawing', [VISIT, PICTURE]],
   ['first-view', [source('scene/views.ts')]],
   ['stage', [PICTURE]],
 ];
 
-const CHUNKS = [...PAGE_CHUNKS, ...PICTURE_CHUNKS];
+/** The kit and the picture of the cluster, which the stage also loads for the picture of any idea. */
+const VISIT_CHUNKS: readonly Chunk[] = [['picture-kit', [VISIT], /^(?!.*(pages\/visit\/|visit\.(tsx?|json)$))/]];
+
+const CHUNKS = [...PAGE_CHUNKS, ...PICTURE_CHUNKS, ...VISIT_CHUNKS];
 const NAMES = [...new Set(CHUNKS.map(([name]) => name))];
 
 /** The files of the picture's chunks, in the order in which they can run. */
@@ -34,6 +40,17 @@ export const pictureFiles = (bundle: Rolldown.OutputBundle): string[] =>
   PICTURE_CHUNKS.flatMap(([name]) =>
     Object.values(bundle).flatMap((file) => (file.type === 'chunk' && file.name === name ? file.fileName : [])),
   );
+
+/** The modules of a first visit in the order in which they can run, and the styles that they bring. */
+export function visitFiles(bundle: Rolldown.OutputBundle): string[] {
+  const files = new Set<string>();
+  const add = (chunk: Rolldown.OutputChunk): void => {
+    for (const name of chunk.imports) if (!files.has(name)) add(bundle[name] as Rolldown.OutputChunk);
+    for (const file of [...(chunk.viteMetadata?.importedCss ?? []), chunk.fileName]) files.add(file);
+  };
+  for (const file of Object.values(bundle)) if (file.type === 'chunk' && file.facadeModuleId === VISIT) add(file);
+  return [...files];
+}
 
 /**
  * Puts the full page's first load into a few chunks, each small enough to run in a short task. Left alone, the bundler makes a chunk for each combination of

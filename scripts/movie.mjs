@@ -1,4 +1,4 @@
-// Makes the moving picture of the README from the build in dist/: the first visit's story, as "Export…" saves it.
+// Makes the moving picture of the README from the build in dist/: the story of the guide's web app, as "Export…" saves it.
 import { statSync } from 'node:fs';
 import { chromium } from '@playwright/test';
 import { serve } from '../bin/serve.mjs';

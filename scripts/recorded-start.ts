@@ -1,14 +1,16 @@
 import { resolve } from 'node:path';
 import type { Plugin } from 'vite';
-import { RECORDED_SCRIPT } from '../src/worker/recorded/recording.ts';
+import { RECORDED_SCRIPT, RECORDED_VISIT_SCRIPT } from '../src/worker/recorded/recording.ts';
 import { bundled } from './bundled.ts';
-import { lessonAt } from './lesson-files.ts';
 
-const RECORDER = resolve(import.meta.dirname, '../src/worker/recorded/record.ts');
+const RECORDERS = {
+  [RECORDED_SCRIPT]: '../src/worker/recorded/record.ts',
+  [RECORDED_VISIT_SCRIPT]: '../src/headless/record-visit.ts',
+};
 
 /**
- * Runs the default cluster and the first step of the first visit while the page is built, and makes a script of what the
- * engine says: src/boot.ts loads that with the diagram's code, and the page shows it while the engine is still on its way.
+ * Runs the default cluster and the opening of the first visit while the page is built, and makes a script of what the engine
+ * says in each. src/boot.ts loads one of them, and the page shows it while the engine is still on its way.
  */
 export function recordedStart(): Plugin {
   return {
@@ -16,10 +18,11 @@ export function recordedStart(): Plugin {
     apply: 'build',
     applyToEnvironment: ({ name }) => name === 'client',
     async buildStart() {
-      const { record } = await bundled<typeof import('../src/worker/recorded/record.ts')>(RECORDER);
-      const json = JSON.stringify(record(lessonAt('src/lessons/first-visit.yaml')));
-      const source = `recording = JSON.parse(${JSON.stringify(json)});`;
-      this.emitFile({ type: 'asset', name: `${RECORDED_SCRIPT}.js`, source });
+      for (const [name, path] of Object.entries(RECORDERS)) {
+        const { record } = await bundled<{ record(): unknown }>(resolve(import.meta.dirname, path));
+        const source = `self["${name}"] = JSON.parse(${JSON.stringify(JSON.stringify(record()))});`;
+        this.emitFile({ type: 'asset', name: `${name}.js`, source });
+      }
     },
   };
 }

@@ -14,7 +14,7 @@ import { launchOptions } from './browser.mjs';
 
 const { values } = parseArgs({
   options: {
-    page: { type: 'string', default: 'index.html' },
+    page: { type: 'string', default: 'index.html?seed=1' },
     out: { type: 'string', default: 'docs/images/main' },
     size: { type: 'string', default: '1600x1000' },
     press: { type: 'string', multiple: true, default: ['^Deploy a web app$', '^Scheduler'] },

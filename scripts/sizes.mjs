@@ -9,10 +9,10 @@ import { gzipSync } from 'node:zlib';
 
 const KB = 1000;
 /** What may not be exceeded. Of an embed it is all that comes before Play. */
-const BUDGETS = { 'index.html': 275 * KB, 'embed.html': 16 * KB, 'kube-orrery.js': 4 * KB };
+const BUDGETS = { 'index.html': 275 * KB, 'first visit': 275 * KB, 'embed.html': 16 * KB, 'kube-orrery.js': 4 * KB };
 
 /** Comes beside the page, or after it. */
-const IS_LATER = /worker-|recorded-start-|fonts-|\.woff2$/;
+const IS_LATER = /worker-|recorded-|fonts-|\.woff2$/;
 
 const dist = fileURLToPath(new URL('../dist/', import.meta.url));
 if (!existsSync(join(dist, 'index.html'))) {
@@ -23,8 +23,9 @@ if (!existsSync(join(dist, 'index.html'))) {
 const rows = Object.entries(BUDGETS).map(([name, budget]) => ({ name, bytes: sum(filesOf(name)), budget }));
 /** Scripts that come after a page, by the start of their names. */
 const LATER_BUDGETS = {
-  // The rest of a first visit.
+  // What a page shows until the engine is there.
   'recorded-start': 30 * KB,
+  'recorded-visit': 30 * KB,
   'engine.worker': 580 * KB,
   // The first use of the terminal: its programs for the engine, and its panel, which is mostly xterm.js.
   'terminal.worker': 110 * KB,
@@ -57,10 +58,16 @@ for (const file of assets().filter((name) => IS_LATER.test(name)))
   console.log(`  ${kilobytes(gzipped(file))}  ${file}`);
 if (rows.some(({ bytes, budget }) => bytes > budget)) process.exitCode = 1;
 
-/** The page itself, and the scripts and styles that it names: what those import is named there too. */
+/**
+ * The page itself, and the scripts and styles that it names: what those import is named there too. index.html names those of
+ * the full page and those of a first visit, of which src/boot.ts loads one set.
+ */
 function filesOf(name) {
-  const named = name.endsWith('.html') ? readFileSync(join(dist, name), 'utf8').match(/(?<=\.\/)assets\/[^" ]+/g) : [];
-  return [name, ...new Set(named.filter((file) => !IS_LATER.test(file)))];
+  const isVisit = name === 'first visit';
+  const page = isVisit ? 'index.html' : name;
+  const html = page.endsWith('.html') ? readFileSync(join(dist, page), 'utf8') : '';
+  const own = html.replace(isVisit ? / data-(main|later)="[^"]*"/g : / data-visit="[^"]*"/, '');
+  return [page, ...new Set(own.match(/(?<=\.\/)assets\/[^" ]+/g)?.filter((file) => !IS_LATER.test(file)))];
 }
 
 function assets() {

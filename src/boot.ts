@@ -1,4 +1,5 @@
 /** Starts a page's own script once the reader's language is there: modules take their words when they load. */
+import { isFirstVisit } from './ui/kit/first-visit.ts';
 import { loadLanguage, wantedLanguage } from './ui/kit/language.ts';
 import { warmUpFonts } from './ui/kit/warm-up-fonts.ts';
 
@@ -7,9 +8,14 @@ const { src, dataset } = document.currentScript as HTMLScriptElement;
 /** The lessons whose sentences are in the page itself. */
 const lessons = document.querySelector<HTMLMetaElement>('meta[name=orrery-lessons]')?.content.split(' ');
 
-const modules = dataset.main?.split(' ') ?? [];
+/** A first visit has scripts, styles and a recording of its own. */
+const ofVisit = dataset.visit !== undefined && isFirstVisit() ? dataset.visit.split(' ') : undefined;
+const recording = ofVisit ? dataset.visitRecording : dataset.recording;
+
+const modules = ofVisit?.filter((file) => file.endsWith('.js')) ?? dataset.main?.split(' ') ?? [];
 /** The diagram's modules. The page is rendered while they arrive, and says so itself if they do not. */
-const laterModules = dataset.later?.split(' ') ?? [];
+const laterModules = (ofVisit ? undefined : dataset.later?.split(' ')) ?? [];
+const styled = Promise.all(ofVisit?.filter((file) => file.endsWith('.css')).map(loadStyles) ?? []);
 
 /** The page's own text is painted first. A hidden page paints nothing. */
 const painted = new Promise((resolve) => {
@@ -18,10 +24,11 @@ const painted = new Promise((resolve) => {
 }).then(() => {
   // React Flow is the largest of the diagram's, and keeps the connection busy until the others are asked for.
   preload([...modules, ...laterModules.slice(0, 1)]);
-  if (laterModules.length > 0) void warmUpFonts();
+  if (laterModules.length > 0 || ofVisit) void warmUpFonts();
 });
 
 void Promise.all([loadLanguage(wantedLanguage(), new URL('.', src).href, lessons), painted]).then(async () => {
+  if ((await styled).includes(false)) return reportFailure();
   // Each module runs as soon as it has arrived, and in a task of its own.
   for (const [index, module] of modules.entries()) {
     if (!(await run(module))) return reportFailure();
@@ -33,11 +40,10 @@ void Promise.all([loadLanguage(wantedLanguage(), new URL('.', src).href, lessons
 
 function fetchDiagram(): void {
   preload(laterModules.slice(1));
-  const src = dataset.recording;
-  if (src === undefined) return;
+  if (recording === undefined) return;
   // Without it the page waits for the engine.
   const script = Object.assign(document.createElement('script'), {
-    src,
+    src: recording,
     onerror: () => script.remove(),
   });
   document.head.append(script);
@@ -46,6 +52,13 @@ function fetchDiagram(): void {
 function preload(files: readonly string[]): void {
   for (const href of files)
     document.head.append(Object.assign(document.createElement('link'), { rel: 'modulepreload', href }));
+}
+
+function loadStyles(href: string): Promise<boolean> {
+  return new Promise((resolve) => {
+    const events = { onload: () => resolve(true), onerror: () => resolve(false) };
+    document.head.append(Object.assign(document.createElement('link'), { rel: 'stylesheet', href, ...events }));
+  });
 }
 
 /** Resolves to whether the module has arrived. */

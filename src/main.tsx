@@ -1,5 +1,4 @@
 import { followLessonOfAddress } from './ui/features/actions/lesson-actions.ts';
-import { introduceParts } from './ui/features/guide/introduction.ts';
 import { workToResume } from './ui/features/runs/kept.ts';
 import { keepForReload } from './ui/features/runs/reload.ts';
 import { loadRunOfAddress } from './ui/features/runs/runs.ts';
@@ -23,6 +22,12 @@ import './ui/pages/full/welcome.css';
 const root = document.getElementById('root');
 if (root === null) throw new Error('The page has no element #root.');
 
+// The development server has no src/boot.ts to choose the page.
+if (import.meta.env.DEV && (await import('./ui/kit/first-visit.ts')).isFirstVisit()) {
+  await import('./visit.tsx');
+  await new Promise(() => {});
+}
+
 const start = startOptions(location.search);
 keepPreferences(() => localStorage);
 // The development server can show a made-up cluster: index.html#fixture.
@@ -38,15 +43,13 @@ const session = createSession(
     : createWorkerSource({ ...start, startsAfter: pictureLoaded, after }),
 );
 session.view.setState({ address: start.view });
-// Where the guide is no column, a first visitor would not find it.
+// Where the guide is no column, a reader who has never closed it would not find it.
 if (!preferences.getState().visited && !location.hash.startsWith('#run=')) session.view.setState({ sheet: 'guide' });
 if (!isFixture) {
   session.source.create(start.options, { playing: start.playing, speed: start.speed, pods: start.pods });
   if (offerOf('bridge')) void import('./ui/features/bridge/link.ts').then(({ startBridge }) => startBridge(session));
   resumeClass(session);
   const before = workToResume();
-  const isPlainVisit = before === undefined && location.search === '' && location.hash === '';
-  if (isPlainVisit && !preferences.getState().visited) introduceParts(session);
   if (before === undefined) void loadRunOfAddress(session);
   void keepForReload(session, before);
   keepForOffline();

@@ -15,8 +15,6 @@ export interface Focus {
   readonly points?: readonly string[];
   /** Earlier commands are not shown: they have prepared an exercise, and would give it away. */
   readonly commandsFrom?: number;
-  /** On a first visit, the components that the story has reached. The others keep their places but are not drawn. */
-  readonly reached?: readonly string[];
   /** What the reader has folded, unfolded or paged to, by the name that the `choose` action gave. */
   readonly choices?: Readonly<Record<string, string>>;
   /** Objects that are not applied. The Apps view draws them among the others. */

@@ -7,7 +7,7 @@ import type { Beat, Telling, WholeStory } from '../story.ts';
 import type { SchedulingDecision } from '../views/scheduler.ts';
 import type { ExamMarks } from './exam.ts';
 import type { HandIn } from './homework.ts';
-import type { Conditions, Files, Lesson, Names, Stop } from './lesson.ts';
+import type { Files, Lesson, Names, Stop } from './lesson.ts';
 import type { TaskMark } from './tasks.ts';
 
 /** A stop with all that it refers to. */
@@ -158,8 +158,6 @@ export interface LessonCalls extends TeachingCalls {
   enter(stopData: StopData): Entry;
   /** Prepares it in a copy, to learn whether that works. */
   tryEnter(stopData: StopData): Entry;
-  /** Only finds its names. */
-  find(stopData: StopData): Names;
   /** Does its acts, and looks ahead for the moment at which it is reached. */
   begin(stopData: StopData): StopRun;
   /** Only does its acts. */
@@ -180,8 +178,6 @@ export interface LessonCalls extends TeachingCalls {
   story(what: { readonly since: number; readonly telling: Telling; readonly until?: number }): WholeStory;
   /** Marks its exam. */
   markExam(what: { readonly stopData: StopData; readonly since: number }): ExamMarks;
-  /** Since when something holds that did not at `after`; null when it does not. */
-  since(what: { readonly conditions: Conditions; readonly after: number }): number | null;
 }
 
 export type LessonCall = {

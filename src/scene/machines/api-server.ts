@@ -127,7 +127,7 @@ const statusText = (label: string): string => REASONS[label] ?? label;
 /** The object that the step's latest message is about; without a step, the selected one or the one written last. */
 function inHand(context: Context): { key?: string; answer?: MessageView } {
   const { state, focus } = context;
-  const { step, selection, reached } = focus;
+  const { step, selection } = focus;
   const kind = step?.objects[0]?.split('/')[0];
   const sent = step?.messages.filter(({ sentAt }) => sentAt <= state.now) ?? [];
   const about = sent
@@ -142,7 +142,7 @@ function inHand(context: Context): { key?: string; answer?: MessageView } {
     return { key, answer: answers.find(({ label }) => label === '201') ?? answers.at(-1) };
   }
   if (selection?.type === 'object' && state.object(selection.key)) return { key: selection.key };
-  const newest = state.marks.length === 0 || reached?.length === 0 ? undefined : newestObjects(context, 1)[0]?.[0];
+  const newest = state.marks.length === 0 ? undefined : newestObjects(context, 1)[0]?.[0];
   return newest === undefined || isSystemKey(newest) ? {} : { key: newest };
 }
 

@@ -47,7 +47,7 @@ const MOST_ASKED = 200;
 const ON_REQUEST = ['cni', 'control-planes'];
 
 export function contextOf(state: ClusterState, focus: Focus): Context {
-  const { selection, step, only, points = [], reached, choices } = focus;
+  const { selection, step, only, points = [], choices } = focus;
   const apps = new Apps(state);
   const users = mainUsers(state.users);
   const selected = selection?.type === 'object' ? [selection.key] : [];
@@ -84,7 +84,7 @@ export function contextOf(state: ClusterState, focus: Focus): Context {
     roles: new Roles(focus),
     service: [...wanted, ...services].find((key) => key !== undefined && services.includes(key)),
     hasControls: focus.hasControls === true,
-    shows: (part) => has(part) && (reached === undefined || isReached(part, reached, users, apps)),
+    shows: has,
   };
 }
 
@@ -93,16 +93,6 @@ function serviceOf(state: ClusterState, key: string): string {
   const { kind, namespace } = splitKey(key);
   const name = kind === 'EndpointSlice' && state.object(key)?.metadata.labels?.['kubernetes.io/service-name'];
   return name ? keyOf('Service', namespace, name) : key;
-}
-
-function isReached(part: string, reached: readonly string[], users: UsersView | undefined, apps: Apps): boolean {
-  if (['kubectl', 'apiserver', 'workers'].includes(part)) return true;
-  if (part === 'users') return (users?.total.sent ?? 0) > 0;
-  if (part === 'workloads' || part === 'services') return reached.length > 0;
-  // A new pod is in the scheduler's queue before a sentence says so.
-  if (part === 'scheduler' && apps.all.some(({ isSystem, pods }) => !isSystem && pods.length > 0)) return true;
-  // The runtime is the one that pulls and starts for the kubelet, so they appear together.
-  return reached.includes(part === 'containerd' ? 'kubelet' : part);
 }
 
 /** The names of the machines that have a role. */

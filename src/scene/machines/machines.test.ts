@@ -78,16 +78,6 @@ describe('the architecture', () => {
     ))
       expect(`/registry/${etcdKeyOf(state, object)}`).toBe(storageKeyOf(object));
   });
-
-  it('on a first visit shows the hub and the empty nodes, and the other parts where they will be', () => {
-    const empty = watch(createCluster({ seed: 1 }));
-    const [before, after] = [look(empty, { reached: [] }), look(empty, { reached: ['etcd'] })];
-    expect(['etcd', 'scheduler', 'controller-manager', 'kubelet@kind-worker', 'users'].map(before.box)).toEqual(
-      Array(5).fill(undefined),
-    );
-    expect(after.box('etcd')).toEqual(look(empty).box('etcd'));
-    expect(before.box('apiserver')).toEqual(look(empty).box('apiserver'));
-  });
 });
 
 it('a pod waits with the scheduler, and then comes to its node through the API server', () => {

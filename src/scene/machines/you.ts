@@ -48,7 +48,7 @@ export function you(context: Context, layout: Layout, places: Places): Drawing {
         create,
         TEXT.you.create,
         { do: 'create' },
-        { icon: 'plus', isPrimary: context.focus.reached === undefined, size: height > 30 ? 14 : 13 },
+        { icon: 'plus', isPrimary: true, size: height > 30 ? 14 : 13 },
       ),
     );
   if (hasSidebar) {

@@ -25,7 +25,7 @@ export interface Preferences {
   /** Heartbeats and other periodic traffic on the diagram. */
   readonly showPeriodic: boolean;
   readonly showMinimap: boolean;
-  /** The first visit was finished or sent away. */
+  /** The guide of free play was closed. */
   readonly visited: boolean;
 }
 

@@ -53,9 +53,7 @@ export interface View {
   readonly outer: string;
   /** What the reader has folded, unfolded or paged to in that view. */
   readonly choices: Readonly<Record<string, string>>;
-  /** On a first visit the picture begins nearly empty, and each part appears when the first story reaches it. */
-  readonly isIntroducing: boolean;
-  /** The run came from a link or a file, so the first visit's guide is not about it. */
+  /** The run came from a link or a file, so the guide of free play is not about it. */
   readonly isGivenRun: boolean;
   /** Objects of the editor's text that are drawn although they are not applied. */
   readonly preview?: readonly KubernetesObject[];
@@ -84,7 +82,6 @@ export const INITIAL_VIEW: View = {
   address: 'machines',
   outer: 'machines',
   choices: {},
-  isIntroducing: false,
   isGivenRun: false,
   dockTab: 'yaml',
   sheet: null,

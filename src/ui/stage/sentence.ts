@@ -11,8 +11,6 @@ export interface Sentence {
   readonly lines: readonly Line[];
   /** The components that the lines are about, in the order of their numbers. */
   readonly numbered: readonly string[];
-  /** All the components that it names. */
-  readonly named: readonly string[];
 }
 
 export interface Line {
@@ -50,9 +48,7 @@ function newSentence(beat: Beat): Sentence {
     { text: lead, component: first },
     { text: rest, component: second },
   ].filter(({ text }) => text !== '');
-  const said = `${lead} ${rest}`.toLowerCase();
-  const named = NUMBERED.split(' ').filter((component) => said.includes(componentName(component).toLowerCase()));
-  return { beat, lines, named, numbered: lines.flatMap(({ component }) => component ?? []) };
+  return { beat, lines, numbered: lines.flatMap(({ component }) => component ?? []) };
 }
 
 /**

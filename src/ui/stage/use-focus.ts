@@ -1,13 +1,10 @@
 /** What the reader and the story point a view at. */
 import { useMemo } from 'react';
 import { useStore } from 'zustand';
-import { componentOf } from '../../model/address.ts';
 import type { Focus } from '../../scene/focus.ts';
 import { useSession } from '../session/context.ts';
 import { pointingStore } from '../session/pointing.ts';
 import { useView } from '../session/selectors.ts';
-import type { StoryState } from '../session/story.ts';
-import { sentenceOf } from './sentence.ts';
 import { useSentence } from './use-sentence.ts';
 
 export function useFocus(hasControls: boolean): Focus {
@@ -30,20 +27,7 @@ export function useReaderFocus(hasControls: boolean): Focus {
   );
 }
 
-export function useStoryFocus(): Pick<Focus, 'step' | 'numbered' | 'reached'> {
+export function useStoryFocus(): Pick<Focus, 'step' | 'numbered'> {
   const sentence = useSentence();
-  const isIntroducing = useView((state) => state.isIntroducing);
-  const reached = useStore(useSession().story, (story) => (isIntroducing ? reachedIn(story) : undefined));
-  return useMemo(
-    () => ({ step: sentence?.beat, numbered: sentence?.numbered, reached: reached?.split(' ').filter(Boolean) }),
-    [sentence, reached],
-  );
-}
-
-/** The components that the steps so far were about, separated by spaces. */
-function reachedIn({ story, told }: StoryState): string {
-  const steps = story?.beats.slice(0, (told?.beat ?? -1) + 1) ?? [];
-  // Every write ends in etcd, whether the sentence says so or not.
-  const reached = steps.flatMap((step) => ['etcd', ...step.actors.map(componentOf), ...sentenceOf(step).named]);
-  return [...new Set(reached)].join(' ');
+  return useMemo(() => ({ step: sentence?.beat, numbered: sentence?.numbered }), [sentence]);
 }

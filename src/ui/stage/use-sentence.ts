@@ -9,6 +9,6 @@ export function useSentence(): Sentence | undefined {
   const says = useStore(session.direction, (state) => state.says);
   return useMemo(() => {
     if (says === undefined) return beat && sentenceOf(beat);
-    return { lines: [says.lead, says.rest ?? ''].filter(Boolean).map((text) => ({ text })), numbered: [], named: [] };
+    return { lines: [says.lead, says.rest ?? ''].filter(Boolean).map((text) => ({ text })), numbered: [] };
   }, [beat, says]);
 }

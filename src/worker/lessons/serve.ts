@@ -9,19 +9,16 @@ import {
   type LessonReply,
   type TeachingCalls,
 } from '../../model/lessons/calls.ts';
-import { type Conditions, filled } from '../../model/lessons/lesson.ts';
+import { filled } from '../../model/lessons/lesson.ts';
 import type { History } from '../history.ts';
 import type { Player } from '../player.ts';
 import { markExam } from './exams.ts';
 import { outputsOfCause, streakOf } from './goals.ts';
 import { lessonHostOf, Performer } from './performer.ts';
-import { begin, enter, namesOf } from './stops.ts';
+import { begin, enter } from './stops.ts';
 import { reportOn, solve, startAt } from './task-calls.ts';
 import { attempt } from './trial.ts';
-import { Watch } from './watch.ts';
 
-/** How exactly the moment is looked for at which a condition came true. */
-const EXACT_MS = 1_000;
 /** The story of chaos has no end. */
 const MOST_BEATS = 200;
 
@@ -50,7 +47,6 @@ function callsOf(history: History, player: Player): Omit<LessonCalls, keyof Teac
       return entry;
     },
     tryEnter: (stopData) => enter(lessonHostOf(history.cluster.fork()), stopData),
-    find: (stopData) => namesOf(history.cluster, stopData),
     begin(stopData) {
       const stopRun = begin(history, stopData);
       if (stopData.stop.do !== undefined || (stopRun.end > stopRun.since && player.story.isTold)) player.begin(history);
@@ -88,20 +84,7 @@ function callsOf(history: History, player: Player): Omit<LessonCalls, keyof Teac
       return { beats: look.beats, endsAt: look.endsAt };
     },
     markExam: ({ stopData, since }) => markExam(history.cluster, stopData, startAt(history, since)),
-    since: ({ conditions, after }) => holdsSince(history, conditions, after),
   };
-}
-
-function holdsSince(history: History, conditions: Conditions, after: number): number | null {
-  if (!new Watch(history.cluster).holds(conditions)) return null;
-  let [from, to] = [after, history.cluster.now];
-  while (to - from > EXACT_MS) {
-    const middle = Math.round((from + to) / 2);
-    const then = history.playheadAt(middle)?.cluster;
-    if (then !== undefined && new Watch(then).holds(conditions)) to = middle;
-    else from = middle;
-  }
-  return to;
 }
 
 declare module '../../engine/kernel/parts.ts' {

@@ -6,14 +6,14 @@ import { attempt } from '../../session/cluster.ts';
 import { useSession } from '../../session/context.ts';
 import { useMirror, useObject } from '../../session/selectors.ts';
 import { runAction } from '../actions/actions.ts';
-import { hide } from './FirstVisit.tsx';
+import { hide } from './FreePlayGuide.tsx';
 import styles from './Guide.module.css';
 import { Head } from './Step.tsx';
 import { TEXT } from './text.ts';
 
 const WORDS = catalogue('fleet-guide', english);
 
-/** What to try in a large cluster. The first visit is about three replicas on three nodes, so it does not fit here. */
+/** What to try in a large cluster. */
 export function FleetGuide(): ReactNode {
   const session = useSession();
   const [container] = useObject<Deployment>('Deployment/default/web')?.spec.template.spec?.containers ?? [];

@@ -4,7 +4,7 @@ import { Boundary } from '../../kit/failures/Boundary.tsx';
 import { useSession } from '../../session/context.ts';
 import { useMirror, usePlayback, useView } from '../../session/selectors.ts';
 import { useLesson } from '../lesson/use-lesson.ts';
-import { FirstVisit } from './FirstVisit.tsx';
+import { FreePlayGuide } from './FreePlayGuide.tsx';
 import styles from './Guide.module.css';
 
 const OpenLesson = lazy(() => import('./OpenLesson.tsx').then(({ OpenLesson }) => ({ default: OpenLesson })));
@@ -13,7 +13,7 @@ const FleetGuide = lazy(() => import('./FleetGuide.tsx').then(({ FleetGuide }) =
 
 const RunGuide = lazy(() => import('./RunGuide.tsx').then(({ RunGuide }) => ({ default: RunGuide })));
 
-/** The left column: the lesson or the run that was opened, or else the first visit. */
+/** The left column: the lesson or the run that was opened, or else what to try in free play. */
 export function Guide() {
   const isOpened = useLesson(({ lesson, problems }) => lesson !== undefined || problems.length > 0);
   const { mirror } = useSession();
@@ -23,7 +23,7 @@ export function Guide() {
   return (
     <div className={styles.guide}>
       <Boundary>
-        {isOpened ? <OpenLesson /> : isLarge ? <FleetGuide /> : isGivenRun ? <RunGuide /> : <FirstVisit />}
+        {isOpened ? <OpenLesson /> : isLarge ? <FleetGuide /> : isGivenRun ? <RunGuide /> : <FreePlayGuide />}
       </Boundary>
     </div>
   );

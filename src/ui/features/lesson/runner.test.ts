@@ -1,5 +1,4 @@
 import { expect, it, vi } from 'vitest';
-import firstVisit from '../../../lessons/first-visit.yaml?lesson';
 import { EXAMPLE } from '../../../lessons/test-example.ts';
 import { createWorkerSource } from '../../../worker/client.ts';
 import type { LineListeners } from '../../../worker/engine-connection.ts';
@@ -7,7 +6,6 @@ import { openEngine } from '../../../worker/open.ts';
 import type { ToWorker } from '../../../worker/protocol.ts';
 import { createSession } from '../../session/create-session.ts';
 import type { Session } from '../../session/session.ts';
-import { Follower } from './following.ts';
 import { movesOf } from './moves.ts';
 import { answer, closeLesson, goTo, next, openLesson, previous, skip } from './runner.ts';
 import { call, isAtEnd, lessonStore, sentenceOf, stopOf } from './store.ts';
@@ -79,36 +77,6 @@ async function freePlay(session: Session): Promise<void> {
   closeLesson(session);
 }
 
-async function pass(session: Session, ms: number): Promise<void> {
-  session.source.pause();
-  await call(session, 'pass', session.mirror.now + ms);
-}
-
-it('beside free play, the first visit follows what is done and what is undone', async () => {
-  await freePlay(session);
-  const follower = new Follower(session, firstVisit);
-  const end = follower.start();
-  const followed = follower.store.getState;
-  const comesTo = (stop: number) => until(() => followed().reachedAt.length === stop);
-  await follower.act();
-  await pass(session, 15_000);
-  await until(() => followed().names.node !== undefined);
-  expect(followed().names.node).not.toBe(session.mirror.users[0]?.entry);
-  await follower.act();
-  await pass(session, 60_000);
-  await comesTo(3);
-  await session.source.input({ act: 'heal' });
-  await pass(session, 30_000);
-  await comesTo(2);
-  await session.source.input({ act: 'inject', fault: { kind: 'node-power-off', target: 'kind-worker3' } });
-  await pass(session, 400_000);
-  await comesTo(4);
-  const [, , noticed = 0, healed = 0] = followed().reachedAt;
-  expect(Math.round((healed - noticed) / 60_000)).toBe(5);
-  await freePlay(session);
-  await comesTo(1);
-  end();
-});
 
 it('of what was typed only changes are moves', async () => {
   await freePlay(session);

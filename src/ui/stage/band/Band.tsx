@@ -39,9 +39,7 @@ export function Band({ isEmbedded = false, isInert, controls, children }: BandPr
   return (
     <div className={styles.container} inert={isInert}>
       <div className={styles.band} data-embedded={isEmbedded}>
-        {!isEmbedded && (
-          <div className={styles.keys}>{(sentence ? sentence.beat : outdated) ? <Keys /> : <ShowAll />}</div>
-        )}
+        {!isEmbedded && <div className={styles.keys}>{(sentence ? sentence.beat : outdated) && <Keys />}</div>}
         <div className={styles.words}>
           {sentence?.beat && !isMoving && <Later beat={sentence.beat} />}
           {sentence && <Lines sentence={sentence.beat && isMoving ? whileMoving(sentence, view) : sentence} />}
@@ -125,16 +123,5 @@ function Keys(): ReactNode {
       />
       <span>{TEXT.step((told?.beat ?? 0) + 1, story?.isWhole ? story.beats.length : undefined)}</span>
     </>
-  );
-}
-
-/** On a first visit the parts appear one by one, unless the reader wants them all. */
-function ShowAll(): ReactNode {
-  const { view } = useSession();
-  if (!useView((state) => state.isIntroducing)) return null;
-  return (
-    <Button small onClick={() => view.setState({ isIntroducing: false })}>
-      {TEXT.showAll}
-    </Button>
   );
 }

@@ -49,7 +49,7 @@ export function NewClusterDialog({ isLarge = false }: { readonly isLarge?: boole
       speed: speedFor(options, speed),
       pods,
     });
-    // The guide's first visit is about an empty cluster. A large one has a guide of its own.
+    // The guide of free play begins with an empty cluster. A large one has a guide of its own.
     if (pods !== undefined && !isLargeCluster(options)) preferences.setState({ leftOpen: false });
     if (pods !== undefined && options.zones !== undefined)
       openView(session, isLargeCluster(options) ? 'machines' : 'fleet');

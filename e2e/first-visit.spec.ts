@@ -1,0 +1,84 @@
+import { expect, type Page, test } from '@playwright/test';
+import { findings } from './findings.ts';
+import { button } from './free-play.ts';
+import { hold } from './hold.ts';
+
+test.use({ storageState: { cookies: [], origins: [] } });
+
+const heading = (page: Page, name: string) => page.getByRole('heading', { name });
+const plug = (page: Page, node: string) => button(page, new RegExp(`${node}(?!\\d)`));
+const QUESTION = 'What does Kubernetes do when a computer dies?';
+
+test('by keyboard: a plug, the repair, one part at a time, and the same run in the full page', async ({ page }) => {
+  await page.goto('index.html');
+  await expect(page.getByText('Espresso 2 €')).toBeVisible();
+  const shown = await page.evaluate(() => {
+    const texts = [...document.querySelectorAll('header > :not(select), h1, svg text, section p')];
+    return texts.map(({ textContent }) => textContent).join(' ');
+  });
+  expect(shown.match(/[\p{L}\d]+/gu)?.length).toBeLessThanOrEqual(60);
+  expect(shown).not.toMatch(/\d+\.\d+|shop-/);
+  await plug(page, 'kind-worker2').press('Enter');
+  await expect(page.getByText('get no answer')).toBeVisible();
+  await button(page, '1 hour').press('Enter');
+  for (const next of ['Wait and see', 'Who fixed that?']) {
+    await expect(button(page, next)).toBeFocused({ timeout: 60_000 });
+    await page.keyboard.press('Enter');
+  }
+  for (const part of ['apiserver', 'card/silent', 'kube-proxy@kind-worker', 'card/created', 'scheduler', 'card/running']) {
+    await expect(page.locator(`[data-part="${part}"]`)).toBeVisible();
+    await expect(page.locator('[data-part=etcd]')).toHaveCount(0);
+    await page.keyboard.press('Enter');
+  }
+  await expect(page.locator('[data-part=etcd]')).toBeVisible();
+  await expect(page.getByRole('link', { name: 'Start the course' })).toBeFocused();
+  await button(page, 'Explore this cluster').press('Enter');
+  await expect(button(page, /^Node kind-worker2, No power/)).toBeVisible();
+  await expect(button(page, /^Service shop/)).toBeVisible();
+  await page.goto('index.html');
+  await expect(button(page, /^API server, running/)).toBeVisible();
+});
+
+test('a plug can be pulled before the engine is there, and nothing of the full page is loaded', async ({ page }) => {
+  const requested: string[] = [];
+  page.on('request', (request) => requested.push(request.url()));
+  const { release } = await hold(page, /engine\.worker/);
+  await page.goto('index.html');
+  await plug(page, 'kind-worker3').click();
+  await expect(page.getByText('get no answer')).toBeVisible();
+  await button(page, '1 minute').click();
+  expect(requested.filter((url) => /(react-flow|full-page|recorded-start)-.*\.js/.test(url))).toEqual([]);
+  release();
+  await expect(heading(page, 'Everybody is served again')).toBeVisible({ timeout: 60_000 });
+  await button(page, 'Back').click();
+  await expect(page.getByText('The node worker3 is dead')).toBeVisible();
+  await button(page, 'Back').click();
+  await expect(heading(page, QUESTION)).toBeVisible();
+});
+
+test('an address with an option goes to the full page, and its guide leads to the tour', async ({ page }) => {
+  await page.route(/recorded-visit/, (route) => route.abort());
+  await page.goto('index.html?workers=2');
+  await page.getByRole('link', { name: /^Take the tour/ }).click();
+  await expect(plug(page, 'kind-worker3')).toBeVisible();
+  await button(page, 'Show the whole cluster').click();
+  await expect(button(page, /^Service shop/)).toBeVisible();
+  expect(new URL(page.url()).searchParams.has('tour')).toBe(false);
+});
+
+for (const [colorScheme, width, height, lang] of [
+  ['light', 1280, 720, 'en'],
+  ['dark', 390, 844, 'de'],
+] as const)
+  test(`axe finds nothing, and nothing scrolls, at ${width} pixels in ${lang}`, async ({ page }) => {
+    await page.setViewportSize({ width, height });
+    await page.emulateMedia({ colorScheme, reducedMotion: 'reduce' });
+    await page.goto(`index.html?lang=${lang}`);
+    await plug(page, 'kind-worker').click();
+    await expect(button(page, /^1 minute/i)).toBeInViewport({ ratio: 1 });
+    expect(await findings(page)).toEqual([]);
+    const overflow = await page
+      .locator('[data-step]')
+      .evaluate((all) => [all.scrollWidth - all.clientWidth, all.scrollHeight - all.clientHeight]);
+    expect(overflow).toEqual([0, 0]);
+  });

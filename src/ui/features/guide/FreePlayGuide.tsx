@@ -1,0 +1,87 @@
+import type { ReactNode } from 'react';
+import { useStore } from 'zustand';
+import { Button } from '../../kit/Button.tsx';
+import { TOUR } from '../../kit/first-visit.ts';
+import { useSession } from '../../session/context.ts';
+import { preferences } from '../../session/preferences.ts';
+import { useIsReady, useMirror } from '../../session/selectors.ts';
+import type { Session } from '../../session/session.ts';
+import { hasNextBeat } from '../../session/story.ts';
+import { selectObject, showTab } from '../../session/view.ts';
+import { runAction } from '../actions/actions.ts';
+import styles from './Guide.module.css';
+import { Head } from './Step.tsx';
+import { Told } from './Told.tsx';
+import { TEXT } from './text.ts';
+
+/** Beside free play: something to begin with, the steps so far, and ways on. */
+export function FreePlayGuide(): ReactNode {
+  const session = useSession();
+  const { mirror, source, story } = session;
+  const isReady = useIsReady();
+  const isEmpty = useMirror('frame', () => !mirror.keysOfKind('Deployment').some((key) => key.includes('/default/')));
+  const list = useStore(story, (state) => state.list);
+  const isTelling = useStore(story, (state) => hasNextBeat(state) || state.told?.isShown === false);
+  const deploy = (): void => void import('./web-app.ts').then(({ deployWebApp }) => deployWebApp(session));
+  return (
+    <>
+      <Head title={TEXT.freePlay} closeLabel={TEXT.close} onClose={() => hide(session)} />
+      <div className={styles.freePlay}>
+        {isTelling ? (
+          // It stands above the list of steps, which grows and would push it away from under the pointer.
+          <button type="button" className={styles.skip} onClick={() => source.runUntilIdle()}>
+            {TEXT.hurry}
+          </button>
+        ) : (
+          <p>{isEmpty ? TEXT.deployWhy : TEXT.yours}</p>
+        )}
+        {isEmpty && !isTelling && (
+          <Button look="primary" className={styles.primary} disabled={!isReady} onClick={deploy}>
+            {TEXT.deploy}
+          </Button>
+        )}
+        <Told beats={list} />
+        {!isTelling && <Ways />}
+      </div>
+    </>
+  );
+}
+
+function Ways(): ReactNode {
+  const session = useSession();
+  const node = useMirror('any-machine', () =>
+    session.mirror.machineNames().find((name) => !session.mirror.machine(name)?.powered),
+  );
+  return (
+    <section className={styles.next} aria-label={TEXT.next}>
+      {node !== undefined && (
+        <button type="button" className={styles.way} onClick={() => switchOn(session, node)}>
+          <b>{TEXT.powerBack(node)}</b>
+        </button>
+      )}
+      <button type="button" className={styles.way} onClick={() => runAction(session, 'break')}>
+        <b>{TEXT.breakMore}</b> {TEXT.breakMoreWhy}
+      </button>
+      <button type="button" className={styles.way} onClick={() => showTab(session, 'yaml')}>
+        <b>{TEXT.ownApp}</b> {TEXT.ownAppWhy}
+      </button>
+      <a className={styles.way} href="learn/index.html">
+        <b>{TEXT.learn}</b> {TEXT.learnWhy}
+      </a>
+      <a className={styles.way} href={`index.html?${TOUR}`}>
+        <b>{TEXT.tour}</b> {TEXT.tourWhy}
+      </a>
+    </section>
+  );
+}
+
+function switchOn(session: Session, node: string): void {
+  runAction(session, 'power-on', { type: 'object', key: `Node//${node}` });
+  if (!session.playback.getState().playing) session.source.play();
+  selectObject(session, `Node//${node}`);
+}
+
+export function hide(session: Session): void {
+  preferences.setState({ leftOpen: false, visited: true });
+  session.view.setState({ sheet: null });
+}

@@ -1,0 +1,44 @@
+/** How far the cluster has come with an outage. The narrator says only what follows from this. */
+import type { Node, Pod } from '../../../model/api/generated/types.ts';
+import { type ClusterState, objectsOf } from '../../../model/cluster-state.ts';
+import { SHOP_PODS } from '../../../model/first-visit.ts';
+import { podState } from '../../../model/pod-status.ts';
+import { mainUsers } from '../../../model/requests.ts';
+import { percentNow } from '../../../model/tallies.ts';
+
+export interface Outage {
+  /** The workers without power. */
+  readonly off: readonly string[];
+  /** Those of them that have a pod of the shop, and that the API server still takes for ready. */
+  readonly unnoticed: readonly string[];
+  readonly isDark: boolean;
+  /** The shop's pods that are ready on a node with power. */
+  readonly running: number;
+  readonly areAllServed: boolean;
+}
+
+export function outageOf(state: ClusterState): Outage {
+  const workers = state.machineNames().filter((name) => state.machine(name)?.role === 'worker');
+  const off = workers.filter((name) => state.machine(name)?.powered === false);
+  const pods = objectsOf<Pod>(
+    state,
+    state.keysOfKind('Pod').filter((key) => key.startsWith('Pod/default/')),
+  ).filter((pod) => podState(pod).look === 'running');
+  const isReady = (name: string): boolean =>
+    state.object<Node>(`Node//${name}`)?.status?.conditions?.find(({ type }) => type === 'Ready')?.status === 'True';
+  return {
+    off,
+    unnoticed: off.filter((name) => isReady(name) && pods.some(({ spec }) => spec.nodeName === name)),
+    isDark: off.length > 0 && off.length === workers.length,
+    running: pods.filter(({ spec }) => !off.includes(spec.nodeName ?? '')).length,
+    areAllServed: percentNow(mainUsers(state.users)?.seconds ?? []) === 100,
+  };
+}
+
+/** The step that is true after a plug has been pulled or put back. */
+export function stepFor({ off, unnoticed, isDark, running }: Outage): 'back' | 'dark' | 'cut' | 'short' | 'harmless' {
+  if (off.length === 0) return 'back';
+  if (isDark) return 'dark';
+  if (unnoticed.length > 0) return 'cut';
+  return running < SHOP_PODS ? 'short' : 'harmless';
+}

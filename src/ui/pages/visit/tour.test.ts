@@ -1,0 +1,103 @@
+import { afterEach, expect, it, vi } from 'vitest';
+import { record } from '../../../headless/record-visit.ts';
+import type { RecordedVisit } from '../../../model/first-visit.ts';
+import { createWorkerSource } from '../../../worker/client.ts';
+import { createSession } from '../../session/create-session.ts';
+import type { Session } from '../../session/session.ts';
+import { narrationOf } from './narration.ts';
+import { outageOf } from './outage.ts';
+import { REPLAY_STEPS, type Step } from './steps.ts';
+import { Tour } from './tour.ts';
+
+const recording: RecordedVisit = JSON.parse(JSON.stringify(record()));
+const [ONE, TWO, THREE] = ['kind-worker', 'kind-worker2', 'kind-worker3'];
+let live: Session;
+
+afterEach(() => live.close());
+
+function visit(recorded?: RecordedVisit) {
+  live = createSession(createWorkerSource({ inPage: true }));
+  const tour = new Tour(live, recorded);
+  const comesTo = async (step: Step): Promise<string> => {
+    await tour.settled;
+    await vi.waitUntil(() => tour.store.getState().step === step, { timeout: 120_000 });
+    await tour.settled;
+    const { lead, rest } = narrationOf(tour.store.getState(), outageOf(live.mirror));
+    return `${lead} ${rest}`;
+  };
+  const plug = (...nodes: readonly string[]): void => {
+    for (const node of nodes) tour.plug(node);
+  };
+  return { tour, comesTo, plug };
+}
+
+it.each([ONE, TWO, THREE])('the engine goes on where the recording is after the plug of %s', async (node) => {
+  const { tour, plug } = visit(recording);
+  plug(node);
+  const recorded = tour.store.getState().shown as Session;
+  expect(recorded).not.toBe(live);
+  expect(outageOf(recorded.mirror).unnoticed).toEqual([node]);
+  await tour.settled;
+  expect(tour.store.getState()).toMatchObject({ step: 'cut', shown: live });
+  const last = recording.cuts[node]?.at(-1)?.frame;
+  live.source.pause();
+  await live.source.query({ ask: 'lesson', call: 'pass', with: last?.now ?? 0 });
+  const [theirs, ours] = [recorded, live].map(({ mirror }) =>
+    mirror.podsOnNode(node).filter((key) => key.includes('/shop-')),
+  );
+  expect(ours).toEqual(theirs);
+  const untilEnd = (seconds: readonly { at: number }[] = []) => seconds.filter(({ at }) => at < (last?.now ?? 0) - 5_000);
+  expect(untilEnd(live.mirror.users[0]?.seconds)).toMatchObject(
+    untilEnd(last?.users?.[0]?.seconds).map(({ meanMs: _mean, ...tally }: { at: number; meanMs?: number }) => tally),
+  );
+});
+
+it('shows the repair, and then rewinds to each write, forwards and backwards', async () => {
+  const { tour, comesTo, plug } = visit();
+  plug(TWO);
+  expect(await comesTo('cut')).toMatch(/worker2 is dead/);
+  tour.next(0);
+  expect(await comesTo('noticed')).toMatch(/^Right\. It noticed after [45]\d seconds.*only two run/);
+  tour.next();
+  expect(await comesTo('replaced')).toMatch(/A new pod runs on worker3?,/);
+  const seen = [];
+  for (const step of REPLAY_STEPS) {
+    tour.next();
+    await comesTo(step);
+    const { unnoticed, running, areAllServed } = outageOf(live.mirror);
+    seen.push([step, unnoticed.length, running, areAllServed, live.mirror.unboundPods().length].join());
+  }
+  expect(seen).toEqual([
+    'board,1,2,false,0',
+    'missed,0,2,false,0',
+    'routed,0,2,true,0',
+    'created,0,2,true,1',
+    'placed,0,2,true,0',
+    'started,0,3,true,0',
+    'whole,0,3,true,0',
+  ]);
+  for (const _ of [1, 2, 3]) tour.back();
+  await comesTo('created');
+  expect(live.mirror.unboundPods()).toHaveLength(1);
+  await tour.leave();
+  expect(outageOf(live.mirror)).toMatchObject({ off: [TWO], running: 3 });
+});
+
+it('follows a reader who pulls every plug, puts one back, and goes back to the start', async () => {
+  const { tour, comesTo, plug } = visit(recording);
+  plug(ONE, ONE);
+  await comesTo('back');
+  plug(ONE, TWO, THREE);
+  await comesTo('dark');
+  plug(THREE);
+  expect(await comesTo('cut')).toMatch(/Two nodes are dead/);
+  tour.next(2);
+  expect(await comesTo('noticed')).toMatch(/only one runs/);
+  tour.next();
+  expect(await comesTo('replaced')).toMatch(/New pods are running/);
+  plug(ONE, ONE);
+  await comesTo('harmless');
+  tour.restart();
+  await comesTo('start');
+  expect(outageOf(live.mirror)).toMatchObject({ off: [], running: 3 });
+});

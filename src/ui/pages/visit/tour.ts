@@ -1,0 +1,243 @@
+/** Leads one reader through the first visit. It sets the speed and goes back in time; all else is the engine's doing. */
+import { createStore } from 'zustand/vanilla';
+import { pullingPlug, type RecordedVisit, SHOP_PODS, VISIT_CLUSTER, VISIT_SETUP } from '../../../model/first-visit.ts';
+import type { TrailEntry } from '../../../model/pictures/trail.ts';
+import { switchPower } from '../../../scene/ideas/kit/acts.ts';
+import { createCluster } from '../../session/cluster.ts';
+import type { Session } from '../../session/session.ts';
+import { outageOf, stepFor } from './outage.ts';
+import { Prelude } from './prelude.ts';
+import { isReplay, REPLAY, REPLAY_STEPS, type Replayed, type ReplayStep, type Step } from './steps.ts';
+
+export interface Place {
+  readonly step: Step;
+  /** When the first plug of this outage was pulled, and the latest. */
+  readonly since?: number;
+  readonly cutAt?: number;
+  /** The reader's answer to how long it takes to notice. */
+  readonly guess?: number;
+  /** What has been written since the outage began, as of the last result. */
+  readonly trail: readonly TrailEntry[];
+}
+
+export interface TourState extends Place {
+  /** The recording's session until the engine has caught up with it. Undefined while there is nothing to show. */
+  readonly shown: Session | undefined;
+  /** Where "Back" leads, last first, each with the time at which it was left. */
+  readonly before: readonly (Place & { readonly at: number })[];
+}
+
+const FAST: Readonly<Partial<Record<Step, number>>> = { noticing: 12, replacing: 50 };
+/** Time stops this long after a step began, so that nothing happens before the reader has asked for it. */
+const HOLDS_AFTER_MS = 25_000;
+/** A repair that has not come by then will not come. */
+const GIVES_UP_MS = 12 * 60_000;
+
+export class Tour {
+  readonly store = createStore<TourState>(() => ({ step: 'start', trail: [], shown: undefined, before: [] }));
+  readonly #live: Session;
+  #recording: RecordedVisit | undefined;
+  #prelude: Prelude | undefined;
+  /** What the reader asks for is done in order, and only once the engine is there. */
+  #work: Promise<unknown> = Promise.resolve();
+  #pending = 0;
+  #off = '';
+  #enteredAt = 0;
+  readonly #stopWatching: () => void;
+
+  constructor(live: Session, recording: RecordedVisit | undefined) {
+    this.#live = live;
+    this.#recording = recording;
+    this.#stopWatching = live.mirror.subscribe('frame', () => this.#watch());
+    this.restart();
+  }
+
+  restart(): void {
+    this.#prelude?.pause();
+    const prelude = this.#recording && new Prelude(this.#recording);
+    this.#prelude = prelude;
+    this.store.setState({ step: 'start', trail: [], shown: prelude?.session, before: [] }, true);
+    this.#then(() => this.#open(prelude));
+  }
+
+  /** Pulls a node's plug, or puts it back. */
+  plug(node: string): void {
+    const prelude = this.#prelude;
+    if (prelude?.pull(node)) {
+      const at = prelude.cut?.at;
+      this.store.setState({ step: 'cut', since: at, cutAt: at, before: [{ step: 'start', trail: [], at: 0 }] });
+      return;
+    }
+    this.#then(async () => {
+      const { source, mirror } = this.#live;
+      await Promise.all(switchPower(mirror, node).map((act) => source.input(act)));
+      await this.#pass(mirror.now + 1);
+      this.#followPlugs();
+    });
+  }
+
+  /** `guess` is the answer to the question of the step `cut`. */
+  next(guess?: number): void {
+    const { step, trail } = this.store.getState();
+    if (step === 'cut' || step === 'noticed' || step === 'short') {
+      this.#enter({ step: step === 'cut' ? 'noticing' : 'replacing', guess });
+      this.#then(async () => this.#run());
+    } else if (isReplay(step) || hasRepair(trail))
+      this.#then(async () => {
+        const { step: now } = this.store.getState();
+        const later = REPLAY_STEPS.slice(isReplay(now) ? REPLAY_STEPS.indexOf(now) + 1 : 0);
+        const next = later.find((one) => this.#timeOf(one) !== undefined);
+        if (next === undefined) return;
+        const leftAt = this.#live.mirror.now;
+        await this.#seek(this.#timeOf(next) as number);
+        this.#enter({ step: next }, leftAt);
+      });
+  }
+
+  back(): void {
+    if (this.store.getState().before[0]?.step === 'start') this.restart();
+    else
+      this.#then(async () => {
+        const [last, ...before] = this.store.getState().before;
+        if (last === undefined) return;
+        if (last.step === 'start') return this.restart();
+        const { at, ...place } = last;
+        await this.#seek(at);
+        this.store.setState({ ...place, before, shown: this.#live }, true);
+      });
+  }
+
+  /** Hands the run over as it is at its newest moment. */
+  leave(): Promise<unknown> {
+    this.#stopWatching();
+    this.#then(() => this.#seek(Number.MAX_VALUE));
+    return this.#work;
+  }
+
+  /** Resolves when all that was asked for has been done. */
+  get settled(): Promise<unknown> {
+    return this.#work;
+  }
+
+  #then(task: () => Promise<unknown>): void {
+    this.#pending++;
+    this.#work = this.#work
+      .then(task)
+      .catch(reportError)
+      .finally(() => this.#pending--);
+  }
+
+  /** Makes the cluster, and brings it to the moment that the recording shows. */
+  async #open(prelude: Prelude | undefined): Promise<void> {
+    const { source, mirror } = this.#live;
+    createCluster(this.#live, VISIT_CLUSTER, { playing: false, speed: 1 });
+    for (const [act, until] of VISIT_SETUP) {
+      void source.input(act);
+      await this.#pass(until);
+    }
+    if (prelude !== undefined) {
+      // The picture's queries have a script of their own, which must not hold up the first live frame.
+      await this.#trailSince(mirror.now);
+      if (this.#prelude !== prelude) return;
+      prelude.pause();
+      this.#prelude = undefined;
+      if (prelude.cut !== undefined) {
+        await this.#pass(prelude.cut.at);
+        void source.input(pullingPlug(prelude.cut.node));
+      }
+      await this.#pass(prelude.session.mirror.now + 1);
+      prelude.session.close();
+    }
+    this.#off = outageOf(mirror).off.join();
+    this.store.setState({ shown: this.#live });
+    this.#run();
+  }
+
+  #pass(to: number): Promise<unknown> {
+    return this.#live.source.query({ ask: 'lesson', call: 'pass', with: to });
+  }
+
+  async #trailSince(since: number): Promise<readonly TrailEntry[]> {
+    return (await this.#live.source.query({ ask: 'picture', name: 'trail', about: { since } })) as TrailEntry[];
+  }
+
+  async #seek(at: number): Promise<void> {
+    const { source, mirror } = this.#live;
+    const { epoch } = mirror;
+    source.pause();
+    await new Promise<void>((resolve) => {
+      const stop = mirror.subscribe('frame', () => {
+        if (mirror.epoch === epoch) return;
+        stop();
+        resolve();
+      });
+      source.seek(at);
+    });
+    this.#off = outageOf(mirror).off.join();
+  }
+
+  #timeOf(step: ReplayStep): number | undefined {
+    const { trail, since } = this.store.getState();
+    const { of, afterMs = 1 }: Replayed = REPLAY[step];
+    const at = of === undefined ? since : trail.find(({ what }) => what === of)?.at;
+    return at === undefined ? undefined : at + afterMs;
+  }
+
+  /** "Back" skips the steps that only wait, and those that only answer a plug. */
+  #enter(next: Partial<Place> & Pick<Place, 'step'>, leftAt = this.store.getState().shown?.mirror.now ?? 0): void {
+    const { shown: _shown, before, ...place } = this.store.getState();
+    const isKept = place.step !== next.step && !/^(noticing|replacing|back|dark|harmless)$/.test(place.step);
+    this.store.setState({ ...next, before: isKept ? [{ ...place, at: leftAt }, ...before] : before });
+  }
+
+  #run(): void {
+    const { source, mirror } = this.#live;
+    this.#enteredAt = mirror.now;
+    source.speed(FAST[this.store.getState().step] ?? 1);
+    source.play();
+  }
+
+  #followPlugs(): void {
+    const { mirror } = this.#live;
+    const outage = outageOf(mirror);
+    const { since, trail } = this.store.getState();
+    const isAnother = outage.off.some((name) => !this.#off.split(',').includes(name));
+    const isNewOutage = since === undefined || this.#off === '' || hasRepair(trail);
+    const cutAt = Math.max(...mirror.faults.map((fault) => fault.since));
+    const step = stepFor(outage);
+    const begun = isAnother && step !== 'harmless' && { cutAt, ...(isNewOutage && { since: cutAt, trail: [] }) };
+    this.#off = outage.off.join();
+    this.#enter({ step, guess: undefined, ...begun });
+    this.#run();
+  }
+
+  #watch(): void {
+    const { mirror, source, playback } = this.#live;
+    const { step, since = 0, shown } = this.store.getState();
+    if (this.#pending > 0 || shown !== this.#live || isReplay(step) || !playback.getState().playing) return;
+    const outage = outageOf(mirror);
+    const waited = mirror.now - this.#enteredAt;
+    const isThere =
+      step === 'noticing'
+        ? outage.unnoticed.length === 0 && outage.areAllServed
+        : step === 'replacing' && outage.running >= SHOP_PODS && outage.areAllServed;
+    // After going back, the plugs that were pulled later are pulled again.
+    if (outage.off.join() !== this.#off) this.#followPlugs();
+    else if (isThere)
+      this.#then(async () => {
+        source.speed(1);
+        const trail = await this.#trailSince(since);
+        const isWhole = outage.running >= SHOP_PODS;
+        this.#enter({ step: !isWhole ? 'noticed' : hasRepair(trail) ? 'replaced' : 'harmless', trail });
+        this.#run();
+      });
+    else if (FAST[step] !== undefined && waited > GIVES_UP_MS) {
+      this.#enter({ step: 'dark' });
+      this.#run();
+    } else if (/^(cut|noticed|short|dark)$/.test(step) && waited > HOLDS_AFTER_MS) source.pause();
+  }
+}
+
+/** Whether a pod was created and runs, so that the second half has something to show. */
+export const hasRepair = (trail: readonly TrailEntry[]): boolean =>
+  trail.some(({ what }) => what === 'created') && trail.some(({ what }) => what === 'running');
