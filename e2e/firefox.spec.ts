@@ -31,7 +31,7 @@ function journeys(): void {
   test('first visit: a plug is pulled, and the whole cluster has the same run', async () => {
     await page.goto(`${host.url}index.html?tour`);
     await (await button(page, /^Pull the plug of kind-worker2/)).click();
-    await (await button(page, /^1 minute/)).click();
+    await (await button(page, /^About a minute/)).click();
     await button(page, /^Wait and see/);
     await (await button(page, /^Show the whole cluster/)).click();
     await button(page, /^Node kind-worker2, No power/);

@@ -20,7 +20,7 @@ test('by keyboard: a plug, the repair, one part at a time, and the same run in t
   expect(shown).not.toMatch(/\d+\.\d+|shop-/);
   await plug(page, 'kind-worker2').press('Enter');
   await expect(page.getByText('get no answer')).toBeVisible();
-  await button(page, '1 hour').press('Enter');
+  await button(page, 'An hour').press('Enter');
   for (const next of ['Wait and see', 'Who fixed that?']) {
     await expect(button(page, next)).toBeFocused({ timeout: 60_000 });
     await page.keyboard.press('Enter');
@@ -46,12 +46,12 @@ test('a plug can be pulled before the engine is there, and nothing of the full p
   await page.goto('index.html');
   await plug(page, 'kind-worker3').click();
   await expect(page.getByText('get no answer')).toBeVisible();
-  await button(page, '1 minute').click();
+  await button(page, 'About a minute').click();
   expect(requested.filter((url) => /(react-flow|full-page|recorded-start)-.*\.js/.test(url))).toEqual([]);
   release();
   await expect(heading(page, 'Everybody is served again')).toBeVisible({ timeout: 60_000 });
   await button(page, 'Back').click();
-  await expect(page.getByText('The node worker3 is dead')).toBeVisible();
+  await expect(page.getByText('One node is dead')).toBeVisible();
   await button(page, 'Back').click();
   await expect(heading(page, QUESTION)).toBeVisible();
 });
@@ -75,7 +75,7 @@ for (const [colorScheme, width, height, lang] of [
     await page.emulateMedia({ colorScheme, reducedMotion: 'reduce' });
     await page.goto(`index.html?lang=${lang}`);
     await plug(page, 'kind-worker').click();
-    await expect(button(page, /^1 minute/i)).toBeInViewport({ ratio: 1 });
+    await expect(button(page, /minute$/i)).toBeInViewport({ ratio: 1 });
     expect(await findings(page)).toEqual([]);
     const overflow = await page
       .locator('[data-step]')

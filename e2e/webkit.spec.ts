@@ -36,7 +36,7 @@ function journeys(path: string): void {
   test('first visit: a plug is pulled, and the whole cluster outlives a reload', async () => {
     await open('index.html?tour');
     await browser.click(/^Pull the plug of kind-worker2/);
-    await browser.click(/^1 minute/);
+    await browser.click(/^About a minute/);
     await browser.control(/^Wait and see/);
     await browser.click(/^Show the whole cluster/);
     await browser.control(/^Node kind-worker\d?, No power/);

@@ -20,11 +20,12 @@ import { reasonOf, type Trail } from './trail.ts';
 export function addControlPlane(sheet: Sheet, plane: Plane, cast: Cast, trail: Trail): void {
   if (!cast.isGrowing && cast.has('etcd')) addPanel(sheet, plane);
   for (const name of SPOKES.filter((one) => cast.has(one))) {
-    const { options, mode, job, copies } = lookOf(sheet, cast, name, jobOf(sheet, plane, trail, name));
+    const { options, mode, job, copies } = lookOf(sheet, cast, name, jobOf(sheet, cast, trail, name));
     // Most clusters have no cloud, and an empty place would look like a fault.
     if (name === 'cloud-controller-manager' && mode === 'absent' && !cast.isAskedFor(name)) continue;
     const area = plane.spokes[name];
-    const drawing = [stacked(area, name, copies), labelled(area, name, TEXT.names[name], job, mode)];
+    const title = name === 'controller-manager' && !cast.isGrowing ? TEXT.controllers : TEXT.names[name];
+    const drawing = [stacked(area, name, copies), labelled(area, name, title, job, mode)];
     sheet.add(name, faded(drawing, mode !== 'down' && cast.stepsBack(name)), { ...options, area });
   }
   if (cast.has('kubectl')) addYou(sheet, plane, cast);
@@ -47,12 +48,13 @@ function addPanel(sheet: Sheet, { panels, spokes }: Plane): void {
 }
 
 /** Where there is no arrow with the reason, the part says it. The controllers have many jobs, and name their latest. */
-function jobOf(sheet: Sheet, { spokes }: Plane, trail: Trail, name: Spoke): string {
+function jobOf(sheet: Sheet, cast: Cast, trail: Trail, name: Spoke): string {
   const latest = trail.cards.findLast(({ by }) => by === name)?.what;
   if (latest === 'silent' || (latest === 'endpoints' && trail.isOfOutage)) return TEXT.jobs[latest];
-  const isCounting = latest === 'created' && (trail.isOfOutage || sheet.isNarrow);
-  if (isCounting) return reasonOf(sheet, trail, 'controller-manager');
-  return name === 'controller-manager' && spokes[name].width < 200 ? TEXT.jobs.brief : TEXT.jobs[name];
+  const isOver = trail.cards.some(({ what }) => what === 'running');
+  const isCounting = latest === 'created' && !isOver && (trail.isOfOutage || sheet.isNarrow);
+  if (isCounting) return reasonOf(sheet, trail, 'controller-manager', !cast.isGrowing);
+  return name === 'controller-manager' && !cast.isGrowing ? TEXT.jobs.brief : TEXT.jobs[name];
 }
 
 /** The other copies of a part, behind it. */

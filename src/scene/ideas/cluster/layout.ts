@@ -79,7 +79,7 @@ export function traysOf(sheet: Sheet, names: readonly string[], top: number, age
   const wide = sheet.focus.only
     ? Math.max(
         0,
-        names.findIndex((name) => sheet.state.machine(name)?.powered),
+        names.findLastIndex((name) => sheet.state.machine(name)?.powered),
       )
     : 0;
   return even.map((cell, i) => {
@@ -92,11 +92,15 @@ export function traysOf(sheet: Sheet, names: readonly string[], top: number, age
       rect(free.x, bottom(last) + 5, free.width, bottom(free) - bottom(last) - 2),
     );
     return {
-      ...{ name: names[i] as string, area, pods: agents.length > 0 ? beside : free },
+      ...{ name: names[i] as string, area, pods: agents.length > 0 ? beside : inOneRow(free) },
       agents: { kubelet: rowOf('kubelet'), containerd: rowOf('containerd'), 'kube-proxy': rowOf('kube-proxy') },
     };
   });
 }
+
+/** A pipe comes down to each pod, so none may stand below another. */
+const inOneRow = (free: Rect): Rect =>
+  free.height > 170 ? rect(free.x, free.y + 22, free.width, 116) : free;
 
 function agentIn(sheet: Sheet, free: Rect, count: number, row: number): Rect {
   if (sheet.isNarrow)

@@ -41,7 +41,7 @@ export function addTray(sheet: Sheet, tray: Tray, cast: Cast, hasJobs: boolean):
   addNode(sheet, name, area, { hasPlug: !cast.isGrowing });
   for (const agent of AGENTS.filter((one) => cast.has(one))) addAgent(sheet, tray, agent, cast, hasJobs);
   const pods = oldestFirst((podsBy(state, 'node').get(name) ?? []).filter((pod) => !isSystemKey(keyOfObject(pod))));
-  const tiles = grid(room, pods.length, { largest: room.height > 140 ? 116 : 92, smallest: 36, gap: 8 });
+  const tiles = grid(room, pods.length, { largest: cast.has('apiserver') ? 92 : 116, smallest: 36, gap: 8 });
   const shown = fewOf(pods, tiles.places.length, (pod) => sheet.focus.step?.objects.includes(keyOfObject(pod)));
   const places = new Map<string, Rect>();
   // Where the plug is the one thing to try, a click on a pod must not delete it.
@@ -71,7 +71,8 @@ function addAgent(sheet: Sheet, { name, agents }: Tray, agent: Agent, cast: Cast
   const process = sheet.state.component(address);
   const mode = isOn ? cast.modeOf(address, process === undefined ? [] : [process]) : 'idle';
   const isPulling = agent === 'kubelet' && (viewOf(process, 'kubelet')?.pulls.length ?? 0) > 0;
-  const usual = isPulling ? TEXT.pulls : area.height > 80 ? TEXT.likeDocker : TEXT.jobs[agent];
+  const ofKubelet = cast.has('scheduler') ? TEXT.likeDocker : TEXT.reports;
+  const usual = isPulling ? TEXT.pulls : area.height > 80 ? ofKubelet : TEXT.jobs[agent];
   const job = mode === 'down' ? TEXT.down : usual;
   const hasRoom = area.height > 60 || area.width > 260;
   const drawing = labelled(area, agent, TEXT.names[agent], hasJobs && hasRoom ? job : undefined, mode);

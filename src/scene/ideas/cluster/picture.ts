@@ -1,7 +1,7 @@
 /** The architecture. No part gives orders: each sees a card on the API server, does one job, and writes the next card. */
 import type { Node } from '../../../model/api/generated/types.ts';
 import { shortHost } from '../../../model/short-host.ts';
-import { SOFT } from '../../colours.ts';
+import { GOOD, SOFT } from '../../colours.ts';
 import { bottom, centre, point, type Rect, right } from '../../geometry.ts';
 import { replicasOf } from '../../status.ts';
 import { note } from '../kit/controls.ts';
@@ -38,6 +38,7 @@ function drawNodes(sheet: Sheet, cast: Cast, names: readonly string[]): void {
   const trays = traysOf(sheet, names, top, []);
   const pods = new Map(trays.flatMap((tray) => [...addTray(sheet, tray, cast, false)]));
   if (cast.has('users')) addUsers(sheet, top, pods);
+  if (pods.size <= 6) namePods(sheet, pods);
   addMoreNodes(sheet, names.length, top - 90);
   const last = trays.at(-1)?.area;
   if (last !== undefined && pods.size > 0)
@@ -45,6 +46,19 @@ function drawNodes(sheet: Sheet, cast: Cast, names: readonly string[]): void {
       side: 'above',
       width: 190,
     });
+}
+
+/** With the choice `newSince`, a time, the pods that were created after it say so. */
+function namePods(sheet: Sheet, pods: ReadonlyMap<string, Rect>): void {
+  const since = Number(sheet.choice('newSince'));
+  const lives = Number.isNaN(since) ? [] : (sheet.ask('podLives', { namespace: 'default', prefix: '' }) ?? []);
+  for (const [key, pod] of pods) {
+    const isNew = lives.some((life) => life.key === key && (life.createdAt ?? 0) > since);
+    const style = { width: pod.width + 8, colour: isNew ? GOOD : SOFT, isBold: isNew };
+    const isCovered = [...pods.values()].some(({ x, y }) => x === pod.x && y > pod.y);
+    if (!isCovered && pod.width > 56)
+      sheet.add(`word/${key}`, text(point(centre(pod).x, bottom(pod) + 16), isNew ? TEXT.isNew : 'Pod', style));
+  }
 }
 
 function drawWithControlPlane(sheet: Sheet, cast: Cast, names: readonly string[]): void {
@@ -56,7 +70,7 @@ function drawWithControlPlane(sheet: Sheet, cast: Cast, names: readonly string[]
   const trays = traysOf(sheet, names, plane.nodesTop, agents);
   const busy =
     (agents.length === 1 && trail.cards.findLast(({ what }) => what === 'placed')?.nodes[0]) ||
-    names.find((name) => (agents.length > 1 && !sheet.focus.only) || sheet.state.machine(name)?.powered);
+    (sheet.focus.only ? names.findLast((name) => sheet.state.machine(name)?.powered) : names[0]);
   // A long trail has the words that the agents' jobs would take.
   const hasJobs = agents.length === 1 || trail.cards.length < 4 || !cast.has('kubectl');
   const pods = trays.flatMap((tray) => [...addTray(sheet, tray, cast, hasJobs && tray.name === busy).values()]);

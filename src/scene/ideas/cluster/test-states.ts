@@ -45,7 +45,7 @@ export const STATES: States = {
     running(reader)
       .press('plug/kind-worker')
       .wait(360_000)
-      .until(/counts 2 of 3.*is silent.*Traffic to 2 pods.*It is running/),
+      .until(/is silent.*Traffic to 2 pods.*It is running/),
   'the scheduler is down': (reader) =>
     reader
       .example('scheduler')

@@ -88,7 +88,7 @@ export function wordsOn({ what, count, key, nodes }: Card): string {
 }
 
 /** What a part has seen that made it act. */
-export function reasonOf({ state, apps }: Sheet, { cards }: Trail, watcher: Watcher): string {
+export function reasonOf({ state, apps }: Sheet, { cards }: Trail, watcher: Watcher, areSeveral = false): string {
   if (watcher === 'scheduler' || watcher === 'kubelet') return TEXT.sees[watcher];
   const made = cards.find(({ what }) => what === 'created');
   const pod = state.object<Pod>(made?.key ?? '');
@@ -96,6 +96,6 @@ export function reasonOf({ state, apps }: Sheet, { cards }: Trail, watcher: Watc
   const wanted = (app?.object as { spec?: { replicas?: number } } | undefined)?.spec?.replicas;
   // A rollout, or a file with several apps, has no one number.
   const isPlain = cards[0]?.what !== 'applied' && (cards[0]?.what !== 'wanted' || cards[0].count === wanted);
-  if (made === undefined || wanted === undefined || made.count > wanted || !isPlain) return TEXT.sees.change;
-  return TEXT.sees.count(wanted - made.count, wanted);
+  if (made === undefined || wanted === undefined || made.count > wanted || !isPlain) return areSeveral ? TEXT.jobs.brief : TEXT.sees.change;
+  return TEXT.sees[areSeveral ? 'countAll' : 'count'](wanted - made.count, wanted);
 }

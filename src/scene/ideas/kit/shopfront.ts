@@ -40,7 +40,9 @@ export function shopfrontOf(sheet: Sheet): Shopfront | undefined {
   const past = sheet.ask('requests', { users: users.name, most: 30 }) ?? [];
   const requests = past.slice(-12);
   const loadedAt = Math.floor((requests.at(-1)?.sentAt ?? 0) / RELOADS_MS) * RELOADS_MS;
-  const shown = requests.findLast(({ sentAt }) => sentAt < loadedAt) ?? requests[0];
+  // While time is hurried, the browser would flash between red and white.
+  const failed = percent < 100 && sheet.choice('hurried') ? requests.findLast((one) => !isGood(one)) : undefined;
+  const shown = failed ?? requests.findLast(({ sentAt }) => sentAt < loadedAt) ?? requests[0];
   return { percent: hasRecovered(sheet, past) ? 100 : percent, requests, shown, service: users.service };
 }
 

@@ -48,6 +48,7 @@ export function Visit({ tour, onLeave }: VisitProps): ReactNode {
           {TEXT.learn}
         </a>
         <Language />
+        {document.documentElement.lang !== 'en' && <small>{TEXT.machineTranslated}</small>}
         <button type="button" disabled={isLeaving} onClick={leave}>
           {isLeaving ? TEXT.opening : TEXT.wholeCluster}
         </button>
@@ -80,7 +81,12 @@ function focusAt({ step, since, trail }: Place): Focus {
   const only = partsAt(step);
   if (!isReplay(step)) {
     const isAsked = step === 'start' || step === 'back';
-    return { only, hasControls: true, choices: isAsked ? {} : { 'tried/plug': 'yes' } };
+    const choices = {
+      ...(!isAsked && { 'tried/plug': 'yes' }),
+      ...(step === 'noticing' && { hurried: 'yes' }),
+      ...(step === 'replaced' && { newSince: `${since}` }),
+    };
+    return { only, hasControls: true, choices };
   }
   const { actor }: Replayed = REPLAY[step];
   const node = trail.find(({ what }) => what === 'running')?.nodes[0];

@@ -9,13 +9,13 @@ export interface Narration {
   readonly rest: string;
 }
 
-export function narrationOf({ step, trail, since = 0, guess }: Place, { off, unnoticed, running }: Outage): Narration {
+export function narrationOf({ step, trail, since = 0, guess }: Place, { unnoticed, running }: Outage): Narration {
   const entry = (what: string) => trail.find((one) => one.what === what);
   const node = shortHost(entry('placed')?.nodes[0] ?? '');
   const { steps } = TEXT;
   switch (step) {
     case 'cut':
-      return { ...steps.cut, lead: steps.cut.lead(unnoticed.length, shortHost(unnoticed[0] ?? off[0] ?? '')) };
+      return { ...steps.cut, lead: steps.cut.lead(unnoticed.length) };
     case 'noticed': {
       const seconds = Math.round(((entry('silent')?.at ?? since) - since) / 1000);
       return { ...steps.noticed, lead: steps.noticed.lead(`${guess}`, seconds), rest: TEXT.fewer(running) };

@@ -55,7 +55,7 @@ it.each([ONE, TWO, THREE])('the engine goes on where the recording is after the 
 it('shows the repair, and then rewinds to each write, forwards and backwards', async () => {
   const { tour, comesTo, plug } = visit();
   plug(TWO);
-  expect(await comesTo('cut')).toMatch(/worker2 is dead/);
+  expect(await comesTo('cut')).toMatch(/One node is dead/);
   tour.next(0);
   expect(await comesTo('noticed')).toMatch(/^Right\. It noticed after [45]\d seconds.*only two run/);
   tour.next();
