@@ -100,7 +100,13 @@ export default defineConfig(({ command }) => ({
       client: {
         build: {
           rolldownOptions: {
-            input: [page('index.html'), page('compare.html'), page('class.html'), page('learn/index.html'), page('src/visit.tsx')],
+            input: [
+              page('index.html'),
+              page('compare.html'),
+              page('class.html'),
+              page('learn/index.html'),
+              page('src/ui/pages/visit/start.tsx'),
+            ],
             output: { codeSplitting: firstLoadChunks() },
           },
         },

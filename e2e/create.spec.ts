@@ -25,4 +25,3 @@ test('a Deployment and its Service are created without typing a manifest', async
   await page.getByRole('button', { name: 'Send requests' }).click();
   await expect(page.getByRole('button', { name: /^Users: They call Service shop.*100%/ })).toBeVisible();
 });
-

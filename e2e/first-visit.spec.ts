@@ -25,7 +25,14 @@ test('by keyboard: a plug, the repair, one part at a time, and the same run in t
     await expect(button(page, next)).toBeFocused({ timeout: 60_000 });
     await page.keyboard.press('Enter');
   }
-  for (const part of ['apiserver', 'card/silent', 'kube-proxy@kind-worker', 'card/created', 'scheduler', 'card/running']) {
+  for (const part of [
+    'apiserver',
+    'card/silent',
+    'kube-proxy@kind-worker',
+    'card/created',
+    'scheduler',
+    'card/running',
+  ]) {
     await expect(page.locator(`[data-part="${part}"]`)).toBeVisible();
     await expect(page.locator('[data-part=etcd]')).toHaveCount(0);
     await page.keyboard.press('Enter');

@@ -12,4 +12,3 @@ export async function hold(page: Page, what: RegExp): Promise<{ asked: Promise<u
   });
   return { asked: page.waitForRequest(what), release };
 }
-

@@ -1,6 +1,6 @@
 import { expect, test } from '@playwright/test';
-import { asReturning } from './free-play.ts';
 import { deploy } from './deploy.ts';
+import { asReturning } from './free-play.ts';
 import { someHost } from './some-host.ts';
 
 test.use({ serviceWorkers: 'allow' });

@@ -4,7 +4,7 @@ import { normalizePath, type Plugin, type Rolldown } from 'vite';
 const source = (path: string): string => normalizePath(fileURLToPath(new URL(`../src/${path}`, import.meta.url)));
 
 const FULL_PAGE = source('main.tsx');
-const VISIT = source('visit.tsx');
+const VISIT = source('ui/pages/visit/start.tsx');
 const PLAYING = source('ui/pages/learn/Playing.tsx');
 const PICTURE = source('ui/stage/Flow.tsx');
 

@@ -24,7 +24,7 @@ if (root === null) throw new Error('The page has no element #root.');
 
 // The development server has no src/boot.ts to choose the page.
 if (import.meta.env.DEV && (await import('./ui/kit/first-visit.ts')).isFirstVisit()) {
-  await import('./visit.tsx');
+  await import('./ui/pages/visit/start.tsx');
   await new Promise(() => {});
 }
 

@@ -1,11 +1,15 @@
+import type { RecordedVisit } from '../model/first-visit.ts';
 import type { ClusterSource, SourceEvent } from '../model/source.ts';
 import { type EngineConnection, openLine } from './engine-connection.ts';
 import { holdingInputs } from './held-inputs.ts';
 import type { FromWorker, ToWorker } from './protocol.ts';
+import { loadRecording, RECORDED_VISIT_SCRIPT } from './recorded/recording.ts';
 import { StandIn } from './recorded/stand-in.ts';
 
 /** For an export, which runs an engine of its own. */
 export { openLine };
+
+export const loadVisitRecording = (): Promise<RecordedVisit | undefined> => loadRecording(RECORDED_VISIT_SCRIPT);
 
 export interface WorkerSourceOptions {
   /** Run the engine in this thread, without a worker. */

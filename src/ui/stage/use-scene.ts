@@ -12,7 +12,7 @@ import { useSession } from '../session/context.ts';
 import type { Position } from '../session/mirror.ts';
 import { pointingStore } from '../session/pointing.ts';
 import { useMirror, useView } from '../session/selectors.ts';
-import { useAnswers } from './use-answers.ts';
+import { useAnswers } from '../session/use-answers.ts';
 import { useReaderFocus, useStoryFocus } from './use-focus.ts';
 import { useRedraw } from './use-redraw.ts';
 

@@ -99,8 +99,7 @@ export function traysOf(sheet: Sheet, names: readonly string[], top: number, age
 }
 
 /** A pipe comes down to each pod, so none may stand below another. */
-const inOneRow = (free: Rect): Rect =>
-  free.height > 170 ? rect(free.x, free.y + 22, free.width, 116) : free;
+const inOneRow = (free: Rect): Rect => (free.height > 170 ? rect(free.x, free.y + 22, free.width, 116) : free);
 
 function agentIn(sheet: Sheet, free: Rect, count: number, row: number): Rect {
   if (sheet.isNarrow)

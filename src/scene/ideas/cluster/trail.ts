@@ -96,6 +96,7 @@ export function reasonOf({ state, apps }: Sheet, { cards }: Trail, watcher: Watc
   const wanted = (app?.object as { spec?: { replicas?: number } } | undefined)?.spec?.replicas;
   // A rollout, or a file with several apps, has no one number.
   const isPlain = cards[0]?.what !== 'applied' && (cards[0]?.what !== 'wanted' || cards[0].count === wanted);
-  if (made === undefined || wanted === undefined || made.count > wanted || !isPlain) return areSeveral ? TEXT.jobs.brief : TEXT.sees.change;
+  if (made === undefined || wanted === undefined || made.count > wanted || !isPlain)
+    return areSeveral ? TEXT.jobs.brief : TEXT.sees.change;
   return TEXT.sees[areSeveral ? 'countAll' : 'count'](wanted - made.count, wanted);
 }

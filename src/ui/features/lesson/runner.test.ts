@@ -77,7 +77,6 @@ async function freePlay(session: Session): Promise<void> {
   closeLesson(session);
 }
 
-
 it('of what was typed only changes are moves', async () => {
   await freePlay(session);
   const type = async (text: string): Promise<void> => {
@@ -95,3 +94,8 @@ it('of what was typed only changes are moves', async () => {
   await type(`kubectl delete pod ${pod}\n`);
   expect(movesOf(session.mirror.record, 0)).toBe(2);
 });
+
+async function pass(session: Session, ms: number): Promise<void> {
+  session.source.pause();
+  await call(session, 'pass', session.mirror.now + ms);
+}

@@ -1,4 +1,4 @@
-/** The picture of the cluster as plain SVG, so that a first visit needs nothing of the stage but its beads. */
+/** The picture of the cluster as plain SVG, so that a first visit needs neither the stage nor React Flow. */
 import { memo, type ReactNode, useMemo, useRef, useState } from 'react';
 import { useStore } from 'zustand';
 import { markShapes } from '../../../scene/drawing/shapes.ts';
@@ -10,9 +10,9 @@ import type { Answers } from '../../../scene/questions.ts';
 import type { Box, Layer } from '../../../scene/scene.ts';
 import { Shapes } from '../../kit/Shapes.tsx';
 import { useSize } from '../../kit/use-size.ts';
+import { BeadLayer } from '../../session/BeadLayer.tsx';
 import { useSession } from '../../session/context.ts';
-import { BeadLayer } from '../../stage/pictures/BeadLayer.tsx';
-import { useAnswers } from '../../stage/use-answers.ts';
+import { useAnswers } from '../../session/use-answers.ts';
 import { TEXT } from './text.ts';
 import styles from './visit.module.css';
 

@@ -13,6 +13,7 @@ const recording: RecordedVisit = JSON.parse(JSON.stringify(record()));
 const [ONE, TWO, THREE] = ['kind-worker', 'kind-worker2', 'kind-worker3'];
 let live: Session;
 
+vi.stubGlobal('document', { addEventListener: () => {} });
 afterEach(() => live.close());
 
 function visit(recorded?: RecordedVisit) {
@@ -46,7 +47,8 @@ it.each([ONE, TWO, THREE])('the engine goes on where the recording is after the 
     mirror.podsOnNode(node).filter((key) => key.includes('/shop-')),
   );
   expect(ours).toEqual(theirs);
-  const untilEnd = (seconds: readonly { at: number }[] = []) => seconds.filter(({ at }) => at < (last?.now ?? 0) - 5_000);
+  const untilEnd = (seconds: readonly { at: number }[] = []) =>
+    seconds.filter(({ at }) => at < (last?.now ?? 0) - 5_000);
   expect(untilEnd(live.mirror.users[0]?.seconds)).toMatchObject(
     untilEnd(last?.users?.[0]?.seconds).map(({ meanMs: _mean, ...tally }: { at: number; meanMs?: number }) => tally),
   );

@@ -123,7 +123,7 @@ export class Tour {
     this.#pending++;
     this.#work = this.#work
       .then(task)
-      .catch(reportError)
+      .catch((error) => console.error(error))
       .finally(() => this.#pending--);
   }
 

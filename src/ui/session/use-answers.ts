@@ -2,7 +2,7 @@
 import { useEffect, useRef } from 'react';
 import type { Query } from '../../model/query.ts';
 import { type Answers, queryId } from '../../scene/questions.ts';
-import { useSession } from '../session/context.ts';
+import { useSession } from './context.ts';
 
 /** Asks again when the queries or `version` change. One round is under way at a time, so a busy engine is asked less often. */
 export function useAnswers(queries: readonly Query[], version: unknown, receive: (answers: Answers) => void): void {

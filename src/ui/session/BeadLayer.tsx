@@ -1,10 +1,10 @@
 import { type ReactNode, useEffect, useRef } from 'react';
-import { pathOf } from '../../../scene/geometry.ts';
-import type { PipeBead } from '../../../scene/scene.ts';
-import { beadMs } from '../../../scene/travel.ts';
-import { prefersReducedMotion } from '../../../worker/client.ts';
-import { useSession } from '../../session/context.ts';
-import styles from './pictures.module.css';
+import { pathOf } from '../../scene/geometry.ts';
+import type { PipeBead } from '../../scene/scene.ts';
+import { beadMs } from '../../scene/travel.ts';
+import { prefersReducedMotion } from '../../worker/client.ts';
+import styles from './BeadLayer.module.css';
+import { useSession } from './context.ts';
 
 const MOST_RUNNING = 24;
 /** A scene brings several new requests at once. They set off as far apart as they were sent, but within this real time. */
