@@ -15,7 +15,7 @@ test('free play, by keyboard alone: a web app, and back to one of its steps', as
   await expect(page.getByRole('button', { name: /^Service web, .*3 of 3/ })).toBeVisible();
   const steps = page.getByRole('list', { name: 'Steps so far' });
   await steps.getByRole('button', { name: /The pods are scheduled/ }).press('Enter');
-  await expect(page.getByRole('region', { name: 'In the past' })).toBeVisible();
+  await expect(page.getByText('Step 3 of 9')).toBeVisible();
 });
 
 test('without a worker the engine runs in the page, and the page says so', async ({ page }) => {

@@ -23,9 +23,10 @@ const smallestType = (page: Page) =>
 
 test('a story brings in one part of the cluster at a time and leaves a trail, in large type', async ({ page }) => {
   await openExample(page, 'cluster');
+  await expect(stage(page).getByText('Ask for one container')).toBeVisible();
+  await expect(stage(page).locator('[data-part=scheduler]')).toHaveCount(0);
   await stage(page).getByRole('button', { name: 'Run an app' }).click();
   await expect(stage(page).getByRole('button', { name: /^1\. You: Wanted: 1.pod/ })).toBeVisible();
-  await expect(stage(page).getByText('Scheduler')).toHaveCount(0);
   await expect(stage(page).getByRole('button', { name: /^3\. Scheduler: Assigned/ })).toBeVisible({ timeout: 60_000 });
   await expect(stage(page).getByRole('button', { name: '2. Controller: New pod' })).toBeVisible();
   expect(await smallestType(page)).toBeGreaterThanOrEqual(18);

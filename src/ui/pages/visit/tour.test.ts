@@ -2,6 +2,9 @@ import { afterEach, expect, it, vi } from 'vitest';
 import { record } from '../../../headless/record-visit.ts';
 import type { RecordedVisit } from '../../../model/first-visit.ts';
 import { createWorkerSource } from '../../../worker/client.ts';
+import type { LineListeners } from '../../../worker/engine-connection.ts';
+import { openEngine } from '../../../worker/open.ts';
+import type { ToWorker } from '../../../worker/protocol.ts';
 import { createSession } from '../../session/create-session.ts';
 import type { Session } from '../../session/session.ts';
 import { narrationOf } from './narration.ts';
@@ -14,14 +17,21 @@ const [ONE, TWO, THREE] = ['kind-worker', 'kind-worker2', 'kind-worker3'];
 let live: Session;
 
 vi.stubGlobal('document', { addEventListener: () => {} });
+vi.stubGlobal('matchMedia', () => ({ matches: true }));
+vi.mock('../../../worker/engine-connection.ts', () => ({
+  openLine({ hear }: LineListeners) {
+    const post = openEngine((message) => queueMicrotask(() => hear(message)));
+    return { post: (message: ToWorker) => queueMicrotask(() => post(message)) };
+  },
+}));
 afterEach(() => live.close());
 
 function visit(recorded?: RecordedVisit) {
-  live = createSession(createWorkerSource({ inPage: true }));
+  live = createSession(createWorkerSource());
   const tour = new Tour(live, recorded);
   const comesTo = async (step: Step): Promise<string> => {
     await tour.settled;
-    await vi.waitUntil(() => tour.store.getState().step === step, { timeout: 120_000 });
+    await vi.waitUntil(() => tour.store.getState().step === step, { timeout: 60_000 });
     await tour.settled;
     const { lead, rest } = narrationOf(tour.store.getState(), outageOf(live.mirror));
     return `${lead} ${rest}`;
