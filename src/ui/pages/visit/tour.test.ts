@@ -16,12 +16,12 @@ const recording: RecordedVisit = JSON.parse(JSON.stringify(record()));
 const [ONE, TWO, THREE] = ['kind-worker', 'kind-worker2', 'kind-worker3'];
 let live: Session;
 
-vi.stubGlobal('document', { addEventListener: () => {} });
+vi.stubGlobal('document', { addEventListener: () => {}, querySelector: () => null });
 vi.stubGlobal('matchMedia', () => ({ matches: true }));
 vi.mock('../../../worker/engine-connection.ts', () => ({
   openLine({ hear }: LineListeners) {
     const post = openEngine((message) => queueMicrotask(() => hear(message)));
-    return { post: (message: ToWorker) => queueMicrotask(() => post(message)) };
+    return { post: (message: ToWorker) => queueMicrotask(() => post(message)), close: () => post({ type: 'pause' }) };
   },
 }));
 afterEach(() => live.close());
