@@ -56,7 +56,7 @@ export interface PictureQueries {
   /** The ports on which a pod takes connections. Those of `also` are tried first, because some programs take any. */
   openPorts(about: { readonly pod: string; readonly also: readonly number[] }): readonly number[];
   proxyRules(about: ProxyQuestion): readonly RouteRule[];
-  /** What has been written since then, or since a person or a lost node last set something off. */
+  /** What a person or a lost node has set off last. With `since`, it is the repair of the outage that began then. */
   trail(about: { readonly since?: number }): readonly TrailEntry[];
   /** The newest requests whose end is known, oldest first. */
   requests(about: RequestFilter): readonly PastRequest[];

@@ -17,7 +17,7 @@ import styles from './Diagram.module.css';
 import type { FlowProps } from './Flow.tsx';
 import { TEXT } from './text.ts';
 
-export { useAnswers } from './use-answers.ts';
+export { useAnswers } from '../session/use-answers.ts';
 export { useFocus } from './use-focus.ts';
 export { useRoom } from './use-room.ts';
 export { useSentence } from './use-sentence.ts';

@@ -24,16 +24,24 @@ const ONE_OUTAGE_MS = 60_000;
 export function trailOf({ kernel, inputs }: Inspected, { since }: { readonly since?: number }): TrailEntry[] {
   const requests = requestsOfPeople(kernel);
   const changes = recentWrites(kernel, '/registry/').flatMap((write) => changeOf(write, requests) ?? []);
+  if (since !== undefined) return merged(ofOutage(changes.filter(({ at }) => at >= since)));
   const cuts = inputs.faults.filter((one) => /power|partition/.test(one.fault.kind) && one.since <= kernel.now);
-  const start =
-    since ??
-    Math.max(
-      startOfLast(changes, /wanted|deleted|applied/, ONE_COMMAND_MS),
-      startOfLast(changes, /silent/, ONE_OUTAGE_MS),
-      startOfLast(changes, /back/, ONE_OUTAGE_MS),
-      ...cuts.map((one) => one.since),
-    );
+  const start = Math.max(
+    startOfLast(changes, /wanted|deleted|applied/, ONE_COMMAND_MS),
+    startOfLast(changes, /silent/, ONE_OUTAGE_MS),
+    startOfLast(changes, /back/, ONE_OUTAGE_MS),
+    ...cuts.map((one) => one.since),
+  );
   return merged(changes.filter(({ at }) => at >= start));
+}
+
+/** From the first silent node on, without what a node that has come back does meanwhile. */
+function ofOutage(changes: readonly Change[]): Change[] {
+  const start = changes.find(({ what }) => what === 'silent')?.at ?? Number.POSITIVE_INFINITY;
+  const created = new Set(changes.filter(({ what }) => what === 'created').map(({ key }) => key));
+  return changes.filter(
+    ({ what, at, key }) => at >= start && what !== 'back' && (what !== 'running' || created.has(key)),
+  );
 }
 
 function startOfLast(changes: readonly Change[], kinds: RegExp, apartMs: number): number {

@@ -107,6 +107,12 @@ it('follows a reader who pulls every plug, puts one back, and goes back to the s
   expect(await comesTo('noticed')).toMatch(/only one runs/);
   tour.next();
   expect(await comesTo('replaced')).toMatch(/New pods are running/);
+  expect(
+    tour.store
+      .getState()
+      .trail.map(({ what }) => what)
+      .join(' '),
+  ).toBe('silent endpoints removed created placed running endpoints');
   plug(ONE, ONE);
   await comesTo('harmless');
   tour.restart();
