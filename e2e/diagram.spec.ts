@@ -30,7 +30,9 @@ test('the default cluster has every part of the architecture', async ({ page }) 
 });
 
 test('the CNI plugin of each node is drawn when a lesson names it', async ({ page }) => {
-  await page.goto('learn/cni.html#1');
+  const body = '{ lesson: 1, title: CNI, stops: [{ name: Plugins, show: [workers, cni], intro: Each node has one. }] }';
+  await page.route('**/learn/plugins.yaml', (route) => route.fulfill({ body }));
+  await page.goto('learn/index.html?lesson=plugins.yaml#1');
   for (const node of WORKERS.slice(0, 2))
     await expect(page.getByRole('button', { name: new RegExp(`^CNI on ${node}\\b`) })).toBeVisible();
 });

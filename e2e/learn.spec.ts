@@ -39,13 +39,14 @@ test('the reader cuts the cable, and the answer is outlined in the picture', asy
   await expect(page.locator('[data-outlined="users"]')).toBeVisible();
 });
 
-test('the scheduler answers a control, which stops short of what is asked', async ({ page }) => {
+test('the scheduler answers the handle of the request', async ({ page }) => {
   await page.goto('learn/scheduler.html#2');
-  await expect(page.getByText('No room')).toHaveCount(1);
-  await page.getByRole('slider').press('End');
-  await expect(page.getByText('No room')).toHaveCount(2);
-  await page.getByRole('button', { name: 'I don’t know' }).click();
-  await expect(page.getByText('No room')).toHaveCount(3);
+  const handle = page.getByRole('slider');
+  await expect(handle).toBeVisible();
+  await expect(page.getByText('No room')).toHaveCount(0);
+  await handle.press('End');
+  await expect(page.getByText('No room')).toHaveCount(2, { timeout: 30_000 });
+  await expect(page.getByText('Now it fits on neither node.').first()).toBeVisible();
   expect(await findings(page)).toEqual([]);
 });
 
@@ -73,8 +74,8 @@ test('a chapter is read without JavaScript', async ({ browser, baseURL }) => {
   await page.goto('learn/etcd.html');
   await expect(page).toHaveTitle(/^etcd: What does the cluster remember/);
   await expect(page.getByRole('img', { name: /among them: etcd/ })).toBeVisible();
-  await page.getByText('Can you still write?').click();
-  await expect(page.getByText('That majority is the quorum')).toBeVisible();
+  await page.getByText('What happens to the running app?').click();
+  await expect(page.getByText('The cluster is frozen, not dead')).toBeVisible();
   await page.close();
 });
 

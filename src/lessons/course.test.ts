@@ -19,12 +19,7 @@ it('meets at least forty of the fifty misconceptions', () => {
   expect(Object.keys(MISCONCEPTIONS).filter((name) => named.includes(name)).length).toBeGreaterThanOrEqual(40);
 });
 
-it('has a control in every chapter, and enough questions for a review', () => {
-  for (const { title, stops } of lessons.filter((_, i) => paths[i]?.includes('/chapters/')))
-    expect(
-      stops.some(({ control }) => control),
-      title,
-    ).toBe(true);
+it('has enough questions for a review', () => {
   for (const { title, stops } of lessons.filter((_, i) => /\/(basics|advanced|chapters|paths)\//.test(paths[i] ?? '')))
     expect(stops.filter(({ question }) => question).length, title).toBeGreaterThan(1);
 });

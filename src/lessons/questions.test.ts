@@ -36,14 +36,14 @@ it('where the text asks for a cut, the reader makes it', () => {
 });
 
 it('an answer that a released version saved is still the same answer', () => {
-  const { stops } = lessonAt('src/lessons/chapters/controller-manager.yaml');
-  const saved = { 0: 1, 1: 1, 3: 2, 4: -1 };
-  const { answers } = answersNow('controller-manager', { answers: saved });
+  const { stops } = lessonAt('src/lessons/paths/control-plane-down.yaml');
+  const saved = { 0: 1, 1: 0, 2: 1, 3: -1 };
+  const { answers } = answersNow('control-plane-down', { answers: saved });
   expect(Object.entries(answers).map(([stop, i]) => stops[Number(stop)]?.question?.answers[i]?.text)).toEqual([
-    'It is gone, and nothing replaces it',
-    'The Deployment itself',
-    'A new pod with a new name appears',
+    'Nothing at all',
+    'Yes, on the same node',
+    'A third of the requests are still sent to it',
     undefined,
   ]);
-  expect(answersNow('controller-manager', { answers: saved, edition: 2 }).answers).toEqual(saved);
+  expect(answersNow('control-plane-down', { answers: saved, edition: 2 }).answers).toEqual(saved);
 });

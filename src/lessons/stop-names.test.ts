@@ -14,7 +14,7 @@ it.each([
   ['chapters/cni', 'Walls are a wish too', 4],
   ['paths/apply', 'The wish is kept', 0],
   ['paths/apply', 'Pods on paper', 1],
-  ['chapters/api-server', 'Whoever was away catches up', 4],
+  ['chapters/api-server', 'Whoever was away catches up', 5],
   ['paths/request', 'In by any door', 0],
   ['challenges/wrong-door', 'Knocking at the wrong door', 0],
   ['scenarios/scale', 'From three copies to six', 0],

@@ -1,149 +1,138 @@
 lesson: 1
+revision: 2
 title: API server
 tagline: Why does everything go through the API server?
 description: The components of Kubernetes do not give each other orders. They read and write through the API server, which checks every request and notifies everyone who watches.
-minutes: 5
+minutes: 6
 parts: [apiserver]
+learned:
+  - Name the checks that every request has to pass.
+  - Explain how components work together without calling each other.
+commands:
+  - { run: kubectl get deployment shop -o yaml, text: Show an object as it is stored }
+  - { run: kubectl get pods --watch, text: Be told of every change to pods }
+cluster: { workers: 2 }
 stops:
   - name: Everything is an object
-    view: control-plane/api-server
-    show: [kubectl, apiserver]
-    intro: The API server is the cluster’s front end. Everything that the cluster knows is stored as an object. The simplest is a ConfigMap, which holds a few settings.
-    button: Write one, and read it back
+    view: idea/cluster
+    show: [kubectl, controller-manager, scheduler, workers, kubelet]
+    intro: You want to open a shop. You never tell a computer to run it. You put a note on the cluster’s noticeboard, the API server.
+    docker: The Docker daemon also takes your requests, but it does the work itself.
     typed: true
     do:
-      - kubectl create configmap greeting --from-literal=text=hello
-      - kubectl get configmap greeting -o yaml
-    say: 'This is the stored object: a `kind`, a name in its `metadata`, and its content. Pods and nodes have the same form, and are created, read, changed and deleted with the same requests.'
+      - kubectl create deployment shop --image=orrery/shop:1.1
+    until: { pods: app=shop, are: ready }
+    say: Each component saw a note, did one job, and wrote down the result. The notes are called objects, and the API server keeps them all.
+    notes: Follow the numbers, and ask the class to find an arrow that does not touch the API server.
 
   - name: Three checks for every request
+    view: idea/access/ServiceAccount/default/monitor
+    touch: ['bind/*']
     prepare:
-      - kubectl create namespace strict
-      - kubectl label namespace strict pod-security.kubernetes.io/enforce=baseline
-    intro: 'The API server knows who is calling. Before it stores anything it asks: is the caller authorized, is the object valid, and does admission allow it?'
-    control:
-      label: The request
-      choices:
-        - label: You label a node
-          do:
-            - kubectl label node kind-worker2 disk=fast
-        - label: A stranger labels a node
-          do:
-            - kubectl label node kind-worker2 disk=fast --as=mallory
-        - label: A negative number of replicas
-          do:
-            - kubectl create deployment web --image=nginx:1.27 --replicas=-1
-        - label: A pod with all privileges
-          do:
-            - kubectl run root -n strict --image=nginx:1.27 --privileged
-        - label: One node labels another
-          do:
-            - kubectl label node kind-worker2 disk=fast --as=system:node:kind-worker --as-group=system:nodes
-      asked: 4
-      seconds: 0
-      figures: [chain, terminal]
-      readings:
-        - { label: Authorized, output: 'cannot ', count: 0 }
-        - { label: Valid, output: Invalid value, count: 0 }
-        - { label: Admitted, output: forbidden, count: 0 }
-        - { label: Stored, objects: Node, where: { metadata.labels.disk: fast } }
+      - kubectl create serviceaccount monitor
+      - kubectl create role reader --verb=get,list --resource=pods
+    intro: Whoever writes here controls the shop, so the API server checks who is calling, and what they may do. Your monitoring program is known, but has no rights.
+    tasks:
+      - text: Let it list pods. Use the switch to give it the Role `reader`.
+        until: { can: list pods, as: 'system:serviceaccount:default:monitor' }
+        solution: ['kubectl create rolebinding reader --role=reader --serviceaccount=default:monitor']
+    say: These two checks are authentication and authorization. A third, admission, looks at what a caller wants to write.
+    notes: Mention that objects are also validated. Mutating admission runs before validation, and validating admission after it.
+
+  - name: A stolen key
+    view: idea/cluster
+    show: [kubectl, workers, kubelet]
+    intro: Each node’s agent, the kubelet, has a key for the API server. Suppose that a thief takes the key of worker, and tries to close worker2.
     question:
       ask: With the credentials of one node, somebody tries to change another node. Does it work?
       answers:
         - text: Yes, every node is trusted
           misconception: kubelet-may-all
-          happens: { objects: Node, where: { metadata.labels.disk: fast } }
+          reply: A node is trusted only with itself and its own pods.
+          happens: { objects: Node, where: { spec.unschedulable: true } }
         - text: Yes, but a controller undoes it
-          misconception: Controllers repair changes that were not allowed.
-          happens: { output: labeled }
+          reply: Nothing has to be undone, because the checks come before the write.
+          happens: { output: patched }
         - text: No, the API server refuses it
           right: true
           happens: { output: forbidden }
       evidence:
-        text: The request ends at the outlined check, and the marked line is the API server’s reason.
-        look: [reading/3]
+        text: The marked line is the API server’s reason, and the outlined node is unchanged.
+        look: [node/kind-worker2]
         mark: forbidden
+    do:
+      - kubectl patch node kind-worker2 -p '{"spec":{"unschedulable":true}}' --as=system:node:kind-worker --as-group=system:nodes
     say: The cluster’s own components pass the same checks as you. With a single entry point, there is only one place to secure.
-    notes: The names are authentication, authorization, validation and admission. Mutating admission runs before validation, validating admission after it.
 
   - name: A new pod arrives
-    view: control-plane
-    show: [kubectl, apiserver, scheduler, workers]
-    intro: The scheduler picks a node for each new pod. But first it has to hear of it.
+    show: [kubectl, controller-manager, scheduler, workers, kubelet]
+    intro: The shop needs a second pod, and the scheduler has to pick a node for it. But first it has to hear of it.
     question:
       ask: How soon does the scheduler act on a new pod?
       answers:
-        - text: As soon as kubectl calls it
-          misconception: controllers-call
-          happens: { messages: kubectl to scheduler }
+        - text: In a few seconds, when it next asks
+          misconception: polling
+          reply: It does not ask again and again. It keeps one request open.
+          happens: { seconds: 2.. }
         - text: Within milliseconds
           right: true
           happens: { seconds: 0 }
-        - text: In a few seconds, when it next asks
-          misconception: polling
-          happens: { seconds: 2.. }
-      evidence:
-        text: The outlined watch told the scheduler of the pod as soon as it was stored.
-        look: [watch/scheduler]
+        - text: At its next round, once a minute
+          reply: There are no rounds. It is told of each pod as soon as that is stored.
+          happens: { seconds: 30.. }
+      evidence: { text: 'The dotted arrow is the news of the pod, on its way to the scheduler.' }
+    typed: true
     do:
-      - kubectl run first --image=nginx:1.27
-    until: { pods: first, are: placed }
+      - kubectl scale deployment shop --replicas=2
+    until: { pods: app=shop, are: placed, count: 2 }
     say: 'The scheduler asked once to be told of every change to pods. That open request is a watch, and every component has some.'
 
   - name: Cut the scheduler off
-    view: machines
     prepare:
-      - wait: { pods: first, are: ready }
-    show: [kubectl, apiserver, scheduler, workers, kubelet]
-    intro: On each node an agent, the kubelet, starts the pods. Now cut the connections between the scheduler and all workers.
+      - wait: { pods: app=shop, are: ready, count: 2 }
+    intro: Now cut the scheduler’s connection to the API server. It can still reach both workers. We then ask for a third pod.
     question:
-      ask: The scheduler cannot reach any worker. Does a new pod still start?
+      ask: The scheduler can reach every worker, but not the API server. Does a new pod start?
       answers:
-        - text: No, it cannot hand the pod over
-          misconception: controllers-call
-          happens: { containers: second, count: 0 }
-        - text: Yes, but only after a long timeout
-          misconception: The scheduler tries the node first, and falls back to the API server.
-          happens: { seconds: 30.. }
-        - text: Yes, as if nothing had happened
+        - text: No, it waits without a node
           right: true
-          happens: [{ containers: second }, { messages: scheduler to kubelet, count: 0 }]
-      evidence:
-        text: The outlined pod is ready, although the scheduler never reached its node.
-        look: [Pod/default/second]
-    button: Cut it off from the workers
+          happens: { pods: app=shop, are: unplaced }
+        - text: Yes, the scheduler calls a worker
+          misconception: controllers-call
+          reply: The scheduler never talks to a node, and it has not even heard of this pod.
+          happens: { messages: scheduler to kubelet }
+        - text: Yes, the API server picks a node
+          reply: The API server stores decisions, but leaves them to others.
+          happens: { pods: app=shop, are: placed, count: 3 }
+      evidence: { text: The cards end at the new pod. Nobody has assigned it. }
+    button: Cut it off
     buttonAt: scheduler
     do:
-      - break: { kind: partition, target: scheduler, to: [kind-worker, kind-worker2, kind-worker3] }
-      - kubectl run second --image=nginx:1.27
-    until: { pods: second, are: ready }
-    say: Those connections are never used, so the diagram has none. The scheduler writes its choice to the API server, and the kubelet sees it in its own watch.
+      - break: { kind: partition, target: scheduler, to: [apiserver] }
+      - kubectl scale deployment shop --replicas=3
+      - sleep 3
+    until: { pods: app=shop, are: unplaced }
+    say: Components only work together through the API server. The two pods that already run are not affected.
 
   - name: After an outage
-    prepare:
-      - heal: all
-      - break: { kind: kubelet-stop, target: kind-worker }
-      - kubectl run third --image=nginx:1.27 --overrides='{"spec":{"nodeName":"kind-worker"}}'
-      - wait: { pods: third, are: placed }
-    intro: The kubelet of kind-worker is stopped. Meanwhile a third pod was assigned to its node.
+    intro: The third pod is still waiting. It was announced while the scheduler could not listen.
     question:
-      ask: A kubelet was down when a pod was assigned to it. What happens when it returns?
+      ask: The scheduler was cut off when a pod was created. What happens when it is back?
       answers:
-        - text: It finds the pod, and starts it by itself
-          right: true
-          happens: { containers: third }
         - text: 'Nothing: it has missed the order'
           misconception: api-pushes
-          happens: { containers: third, count: 0 }
-        - text: The pod has gone to another node
-          misconception: pods-move
-          happens: { pods: third, node: kind-worker, count: 0 }
-      evidence:
-        text: The outlined pod runs on kind-worker. Nobody applied it again.
-        look: [Pod/default/third]
-    button: Start the kubelet
-    buttonAt: kubelet@kind-worker
+          reply: The pod is a stored object, and is still there to be read.
+          happens: { pods: app=shop, are: unplaced }
+        - text: It finds the pod, and picks a node
+          right: true
+          happens: { pods: app=shop, are: ready, count: 3 }
+        - text: It deletes the pod, and asks for a new one
+          reply: A pod can wait for as long as it takes. This is still the same one.
+          happens: { pods: app=shop, are: new }
+      evidence: { text: 'All three pods run, and you did not have to ask again.' }
+    button: Connect it again
+    buttonAt: scheduler
     do:
       - heal: all
-    until: { pods: third, are: ready }
+    until: { pods: app=shop, are: ready, count: 3 }
     say: There are no orders to miss. A component that starts reads the desired state, and watches from there. So any component can crash and recover.

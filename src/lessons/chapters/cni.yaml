@@ -1,117 +1,140 @@
 lesson: 1
+revision: 2
 title: CNI
 tagline: Who gives out addresses?
 description: The network plugin on each node connects pods to the network. See where a pod’s address comes from, how long it lasts, and who can reach it.
-minutes: 4
+minutes: 5
 parts: [cni]
-files:
-  closed.yaml: |
-    apiVersion: networking.k8s.io/v1
-    kind: NetworkPolicy
-    metadata: { name: own-namespace-only }
-    spec:
-      podSelector: {}
-      ingress: [{ from: [{ podSelector: {} }] }]
+learned:
+  - Say where a pod’s address comes from, and how long it lasts.
+  - Keep other pods out with a NetworkPolicy.
+commands:
+  - { run: kubectl get pods -o wide, text: List pods with their IP addresses }
+cluster: { workers: 2 }
 stops:
   - name: An address for each pod
-    show: [apiserver, workers, kubelet, containerd, cni]
-    intro: Before a pod’s first container starts, containerd calls the node’s network plugin. CNI is the name of that call.
-    button: Start a pod
+    view: idea/cluster
+    show: [kubectl, workers, kubelet, containerd]
+    intro: Nobody can visit your shop without an address. Before a pod’s first container starts, containerd calls the node’s network plugin. CNI is the name of that call.
+    docker: The plugin does the job of Docker’s bridge network, but across computers.
+    button: Start the shop
     do:
-      - kubectl create deployment web --image=nginx:1.27
-      - sleep 15; kubectl get pods -o custom-columns=NAME:metadata.name,ADDRESS:status.podIP,NODE:spec.nodeName
-    until: { pods: app=web, are: ready }
+      - kubectl create deployment shop --image=orrery/shop:1.1
+      - sleep 15; kubectl get pods -o custom-columns=ADDRESS:status.podIP,NODE:spec.nodeName
+    until: { pods: app=shop, are: ready }
     say: The plugin gave the pod a network connection and an address of its own. So any number of pods on a node can use port 80.
 
   - name: No two alike
-    intro: The plugins never ask each other, yet no address is given twice. Add pods, and look at the third number.
-    control:
-      label: Run
-      slider: { from: 1, to: 9, unit: pods }
-      start: 1
-      do:
-        - kubectl scale deployment web --replicas=$value
-      figures: [pods]
+    view: idea/rules/Service/default/shop
+    touch: [add]
+    speed: 2
+    prepare:
+      - kubectl expose deployment shop --port=80 --target-port=8080
+      - kubectl run client --image=curlimages/curl:8.17.0 -- sleep infinity
+      - wait: [{ rules: shop }, { pods: client, are: ready }]
+    intro: This list has the address of each shop pod. The plugins of the two nodes never ask each other, yet no address is given twice.
+    tasks:
+      - text: Press + until there are four pods, and compare the third number of their addresses.
+        until: { rules: shop, count: 4.. }
+        solution: [kubectl scale deployment shop --replicas=4]
     say: Each node gives out addresses from a range of its own. So an address also tells every other node where to send the packet.
 
   - name: A replacement pod
+    view: idea/pod/Deployment/default/shop
+    touch: [replace]
+    speed: 2
+    prepare:
+      - kubectl scale deployment shop --replicas=1
+      - break: { kind: kube-proxy-stop, target: kind-worker }
+      - break: { kind: kube-proxy-stop, target: kind-worker2 }
+      - sleep 10
+      - wait: { pods: app=shop, count: 1 }
     let:
-      address: { pods: app=web, take: status.podIP }
-    show: [apiserver, workers, kubelet, cni, kube-proxy]
-    intro: Back to one pod. Replace it while kube-proxy, the other networking component on each worker, is stopped.
+      address: { pods: app=shop, take: status.podIP }
+    intro: Back to one pod. We have stopped kube-proxy, the other networking component on each worker.
     question:
       ask: A pod is replaced while kube-proxy is stopped. What address does the new one get?
       answers:
         - text: None, without kube-proxy
           misconception: proxy-gives-addresses
-          happens: { pods: app=web, where: { status.podIP: '*' }, count: 0 }
-        - text: The same as before
-          misconception: pods-move
-          happens: { pods: app=web, where: { status.podIP: $address } }
-        - text: A different one than before
+          reply: kube-proxy only looks after the addresses of Services.
+          happens: { pods: app=shop, where: { status.podIP: '*' }, count: 0 }
+        - text: A different one
           right: true
-          happens: [{ pods: app=web, are: ready }, { pods: app=web, where: { status.podIP: $address }, count: 0 }]
-      evidence:
-        text: Compare the two addresses in the terminal. The outlined pod got its new one while every kube-proxy was down.
-        look: ['Pod/default/web-*']
-        mark: '10.244.'
-    do:
-      - break: { kind: kube-proxy-stop, target: kind-worker }
-      - break: { kind: kube-proxy-stop, target: kind-worker2 }
-      - break: { kind: kube-proxy-stop, target: kind-worker3 }
-      - kubectl get pods -o custom-columns=NAME:metadata.name,ADDRESS:status.podIP
-      - kubectl delete pods -l app=web
-      - sleep 15; kubectl get pods -o custom-columns=NAME:metadata.name,ADDRESS:status.podIP
-    until: { pods: app=web, are: ready }
+          happens: { pods: app=shop, are: new, where: { status.podIP: { not: $address } } }
+        - text: The same as before
+          reply: To the plugin it is just another pod, which gets the next free address.
+          happens: { pods: app=shop, are: new, where: { status.podIP: $address } }
+      evidence: { text: The new pod has a new address. }
+    tasks:
+      - text: Press “Replace the pod”, and watch its address.
+        until: [{ pods: app=shop, are: old, count: 0 }, { pods: app=shop, are: ready }]
+        solution: [kubectl delete pods -l app=shop]
     say: Addresses come from the network plugin alone, and a new pod gets a new one. Never write a pod’s address down.
 
   - name: A call from another namespace
+    view: idea/cluster
+    show: [workers]
     prepare:
       - heal: all
       - kubectl create namespace other
       - wait: { objects: ServiceAccount, namespace: other }
       - kubectl run stranger -n other --image=busybox:1.36 -- sleep 3600
-      - wait: [{ pods: stranger, namespace: other, are: ready }, { running: kube-proxy, count: 4 }]
+      - wait: [{ pods: stranger, namespace: other, are: ready }, { running: kube-proxy, count: 3 }]
     let:
-      address: { pods: app=web, take: status.podIP }
-    show: [apiserver, workers, cni, users]
+      address: { pods: app=shop, take: status.podIP }
     intro: 'Another team runs a pod, stranger, in a namespace of its own: a folder for its objects. It calls your pod by its address.'
     question:
       ask: A pod calls the address of a pod in another namespace. Does it get through?
       answers:
         - text: No, namespaces are isolated
           misconception: namespaces-isolate
+          reply: Separate Docker networks are, but all namespaces share one network.
           happens: { requests: unanswered }
         - text: Yes, with no further setup
           right: true
           happens: { requests: answered, count: 10.. }
         - text: Only through a Service
-          misconception: Pods can be reached only through Services.
+          reply: A Service is a convenience. The pod’s own address works without it.
           happens: { requests: unanswered }
       evidence:
-        text: The outlined count shows that every request of the stranger was answered.
-        look: [users]
+        text: The stranger gets in, just like your own client.
+        view: idea/reach/Deployment/default/shop
     do:
-      - users: { from: Pod/other/stranger, to: 'http://$address', perSecond: 5 }
-    until: { requests: ended, count: 15.. }
+      - users: { from: Pod/other/stranger, to: 'http://$address:8080', perSecond: 2 }
+    until: { requests: ended, count: 10.. }
     say: Every pod can reach every pod, on any node and in any namespace. A namespace separates names, not networks.
 
   - name: Isolation has to be declared
-    view: apps
-    intro: If you want isolation, you have to declare it. This NetworkPolicy only lets in pods from your own namespace.
-    button: Apply the policy
-    typed: true
-    do:
-      - kubectl apply -f closed.yaml
-    until: { requests: unanswered, count: 15.. }
+    view: idea/reach/Deployment/default/shop
+    touch: true
+    intro: If you want a wall around the shop, you have to ask for one. It is called a NetworkPolicy.
+    tasks:
+      - text: Keep the stranger out, but let your client in.
+        until:
+          - { reaches: 'http://$address:8080', from: client }
+          - { reaches: 'http://$address:8080', from: stranger, namespace: other, count: 0 }
+        hints:
+          - when: { reaches: 'http://$address:8080', from: client, count: 0 }
+            text: The wall keeps everybody out. Now let the client in.
+          - text: Add a policy first.
+        solution:
+          - apply: |
+              apiVersion: networking.k8s.io/v1
+              kind: NetworkPolicy
+              metadata: { name: shop-from-client }
+              spec:
+                podSelector: { matchLabels: { app: shop } }
+                ingress: [{ from: [{ podSelector: { matchLabels: { run: client } } }] }]
     say: The stranger’s packets are now dropped by the network plugin. With a plugin that does not support NetworkPolicy, the policy has no effect.
 
   - name: Inside the node
     prepare:
       - users: stop
     let:
-      pod: { pods: app=web, take: metadata.name }
+      pod: { pods: app=shop, take: metadata.name }
     view: pod/default/$pod
+    show: [workers, cni]
     look: [cni]
     intro: Finally, look at what the plugin built for your pod.
-    say: A veth pair joins the pod’s sandbox to its node, and a route leads the pod’s address there. The other nodes’ ranges are reached through eth0.
+    say: A virtual cable, called a veth pair, joins the pod to its node. A route leads the pod’s address there.

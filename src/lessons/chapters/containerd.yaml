@@ -1,130 +1,131 @@
 lesson: 1
+revision: 2
 title: containerd
 tagline: What is a container?
 description: A container is an ordinary process, started from an image and isolated from others. containerd pulls the image, starts the process, and reports when it exits.
 minutes: 5
 parts: [containerd]
+learned:
+  - Explain why a crashing container waits longer and longer.
+  - Say what a new container starts with, and what it loses.
+commands:
+  - { run: kubectl get pods, text: See how often containers have restarted }
+  - { run: kubectl rollout restart deployment shop, text: Replace the pods with fresh ones }
+cluster: { workers: 2 }
 files:
-  app.yaml: |
+  shop.yaml: |
     apiVersion: v1
     kind: ConfigMap
-    metadata: { name: settings }
-    data: { COLOUR: blue }
+    metadata: { name: prices }
+    data: { price: '10' }
     ---
-    apiVersion: v1
-    kind: Pod
-    metadata: { name: app }
+    apiVersion: apps/v1
+    kind: Deployment
+    metadata: { name: shop }
     spec:
-      nodeName: kind-worker
-      containers:
-        - name: nginx
-          image: nginx:1.27
-          envFrom: [{ configMapRef: { name: settings } }]
+      strategy: { type: Recreate }
+      selector: { matchLabels: { app: shop } }
+      template:
+        metadata: { labels: { app: shop } }
+        spec:
+          containers:
+            - name: shop
+              image: orrery/shop:1.1
+              env: [{ name: PRICE, valueFrom: { configMapKeyRef: { name: prices, key: price } } }]
 stops:
   - name: From image to process
-    view: node/kind-worker
-    show: [apiserver, workers, kubelet, containerd]
-    intro: The kubelet decides what has to run. To run it, the kubelet calls containerd on the same node.
-    button: Start a pod
+    view: idea/cluster
+    show: [kubectl, workers, kubelet, containerd]
+    intro: Your shop is an image. The kubelet decides what has to run on its node, and calls containerd to run it.
+    docker: Docker itself uses containerd to run your containers.
+    button: Start the shop
     do:
-      - apply: app.yaml
-    until: { pods: app, are: ready }
+      - apply: shop.yaml
+    until: { pods: app=shop, are: ready }
     say: containerd pulled the image, a package of files, and started one program from it. That isolated process is the container.
 
   - name: It lives as long as its process
-    intro: When the process exits, the container stops, and the kubelet asks for another. Choose how long this program lasts before it fails.
-    control:
-      label: The program fails after
-      slider: { from: 4, to: 120, step: 4, unit: s }
-      start: 20
-      do:
-        - kubectl run brief --image=busybox:1.36 -- sh -c 'sleep $value; exit 1'
-      seconds: 120
-      figures: [timeline]
-      readings:
-        - { label: The pod exists, pods: brief }
-        - { label: A process runs, containers: brief }
-        - { label: Restarts, restarts: brief }
+    view: idea/probes/Deployment/default/shop
+    intro: When the process exits, the container stops, and the kubelet asks for another. Version 3.0 of the shop has a bug, and exits at once.
+    button: Release version 3.0
+    do:
+      - kubectl set image deployment/shop shop=orrery/shop:3.0
+    until: { restarts: app=shop, count: 4.. }
     say: The first restart comes at once. Then the kubelet waits about 10 seconds, 20, 40, up to five minutes, so that a broken program does not keep the node busy.
 
   - name: Between two tries
-    view: pod/default/brief
-    intro: Did you see the pauses grow? During one, kubectl shows Error or CrashLoopBackOff. A pod also has a phase, which scripts often check. Start a second pod that keeps crashing.
+    view: idea/pod/Deployment/default/shop
+    intro: During these pauses, kubectl shows Error or CrashLoopBackOff. A pod also has a phase, which scripts often check.
     question:
       ask: A pod’s container crashes again and again. What is the pod’s phase?
       answers:
         - text: CrashLoopBackOff
           misconception: status-is-phase
-          happens: { pods: brief, where: { status.phase: CrashLoopBackOff } }
+          reply: That is the reason why the container waits. It is not a phase of the pod.
+          happens: { pods: app=shop, where: { status.phase: CrashLoopBackOff } }
         - text: Running
           right: true
-          happens: { pods: brief, where: { status.phase: Running } }
+          happens: { pods: app=shop, where: { status.phase: Running } }
         - text: Failed
-          misconception: running-is-ready
-          happens: { pods: brief, where: { status.phase: Failed } }
-        - text: Pending
-          misconception: A pod is Pending whenever none of its containers runs.
-          happens: { pods: brief, where: { status.phase: Pending } }
+          reply: A pod has failed only when nobody will try again.
+          happens: { pods: app=shop, where: { status.phase: Failed } }
       evidence:
-        text: The outlined container has crashed again, and yet the marked line gives the phase as Running.
-        look: [container/brief]
+        text: The container keeps crashing, and yet the marked line gives the phase as Running.
         mark: Running
+    typed: true
     do:
-      - kubectl run brief --image=busybox:1.36 -- sh -c 'sleep 2; exit 1'
-      - sleep 15; kubectl get pod brief -o custom-columns=PHASE:status.phase
-    until: { restarts: brief }
+      - kubectl get pods -o custom-columns=PHASE:status.phase
+    until: { restarts: app=shop }
     say: The phase is Running as long as the kubelet keeps trying. To know whether an app works, look at “ready”.
 
-  - name: Changing a ConfigMap
-    view: pod/default/app
-    prepare:
-      - kubectl delete pod brief
-    intro: The web server got `COLOUR=blue` in its environment, from a ConfigMap. Change the ConfigMap, and wait a good while.
-    question:
-      ask: You change a ConfigMap from blue to green. What is in the environment of the running container?
-      answers:
-        - text: Green, in the same container
-          misconception: config-updates-env
-          happens: { output: green }
-        - text: Green, after an automatic restart
-          misconception: Changing a ConfigMap restarts the pods that use it.
-          happens: [{ restarts: app }, { output: green }]
-        - text: Still blue, in the same container
-          right: true
-          happens: { output: blue }
-      evidence:
-        text: The marked line is from 90 seconds after the change. The outlined container was never restarted.
-        look: [container/nginx]
-        mark: blue
-    do:
-      - kubectl patch configmap settings -p '{"data":{"COLOUR":"green"}}'
-      - sleep 90; kubectl exec app -- printenv COLOUR
-    say: A process gets its environment once, when it starts. Only the next container will see the new value.
-
   - name: A file and a crash
+    view: idea/storage/Deployment/default/shop
+    touch: [crash]
+    speed: 2
     prepare:
-      - kubectl exec app -- touch /tmp/diary
-    intro: The app has written a file, `/tmp/diary`. Now make it crash.
+      - kubectl set image deployment/shop shop=orrery/shop:1.1
+      - wait: { pods: app=shop, are: ready, where: { spec.containers.0.image: 'orrery/shop:1.1' } }
+    let:
+      pod: { pods: app=shop, take: metadata.name }
+    intro: The working version is back. It keeps its orders in a file inside the container.
     question:
       ask: A container writes a file, crashes, and is restarted. Is the file still there?
       answers:
+        - text: Yes, it is the same pod
+          reply: The pod is the same, but its container is made anew. `docker restart` would have kept the file.
+          happens: { succeeds: kubectl exec $pod -- cat /tmp/orders }
+        - text: Yes, because it is on the same node
+          reply: The node keeps the image, but does not hand the old container’s files on.
+          happens: { succeeds: kubectl exec $pod -- cat /tmp/orders }
         - text: No, the new container does not have it
           right: true
-          happens: { output: No such file }
-        - text: Yes, it is the same pod
-          misconception: A container is a small computer that reboots with its disk.
-          happens: { output: No such file, count: 0 }
-        - text: Yes, because it is on the same node
-          misconception: What a container writes is kept on its node.
-          happens: { output: No such file, count: 0 }
-      evidence:
-        text: The outlined container has one restart, and the marked line shows that the file is missing.
-        look: [container/nginx]
-        mark: No such file
-    button: Crash the container
-    buttonAt: container/nginx
-    do:
-      - break: { kind: container-crash, target: default/app }
-      - sleep 15; kubectl exec app -- cat /tmp/diary
-    until: { restarts: app }
+          happens: { succeeds: kubectl exec $pod -- cat /tmp/orders, count: 0 }
+      evidence: { text: The new container starts without the file. }
+    tasks:
+      - text: Write the file.
+        example: kubectl exec deploy/shop -- touch /tmp/orders
+        until: { file: /tmp/orders, in: app=shop }
+        solution: [kubectl exec deploy/shop -- touch /tmp/orders]
+      - text: Press “Crash the container”.
+        afterPrevious: true
+        until: [{ restarts: app=shop }, { pods: app=shop, are: ready }, { not: { file: /tmp/orders, in: app=shop } }]
+        solution:
+          - break: { kind: container-crash, target: default/$pod }
     say: A restart is a new container from the untouched image. Data that has to survive belongs in a volume.
+
+  - name: Changing a ConfigMap
+    view: idea/config/Deployment/default/shop
+    touch: [raise, replace]
+    speed: 2
+    intro: The shop gets its price as an environment variable, from a stored setting called a ConfigMap.
+    tasks:
+      - text: Raise the price, and see what the shop has.
+        until: { objects: ConfigMap/prices, where: { data.price: { not: '10' } } }
+        solution: ['kubectl patch configmap prices -p ''{"data":{"price":"15"}}''']
+      - text: The shop still charges 10. Make it use the new price.
+        afterPrevious: true
+        until: [{ pods: app=shop, are: new }, { pods: app=shop, are: old, count: 0 }, { pods: app=shop, are: ready }]
+        hints:
+          - text: Waiting does not help. It takes a new process, so replace the pod.
+        solution: [kubectl rollout restart deployment shop]
+    say: A process gets its environment once, when it starts. Only the next container will see the new value.

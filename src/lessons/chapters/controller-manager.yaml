@@ -1,129 +1,128 @@
 lesson: 1
+revision: 2
 title: Controller manager
 tagline: Who keeps three replicas running?
 description: A controller keeps comparing the desired state with the actual state, and closes the gap. Take pods away and watch it reconcile.
 minutes: 5
 parts: [controller-manager]
+learned:
+  - Explain how a controller compares what you want with what exists.
+  - Change the desired state instead of fighting the controller.
+commands:
+  - { run: kubectl scale deployment shop --replicas=3, text: Change how many pods you want }
+  - { run: kubectl get replicasets, text: Compare the desired and the actual number }
+cluster: { workers: 2 }
 stops:
   - name: A pod on its own
-    view: machines
+    view: idea/replicas
+    shop: true
+    touch: ['Pod/*']
     prepare:
-      - kubectl run lonely --image=nginx:1.27
-    show: [kubectl, apiserver, workers]
-    intro: Kubernetes is famous for bringing things back. Here is one pod, made by hand.
-    question:
-      ask: A pod that was made by hand is deleted. What happens next?
-      answers:
-        - text: The same pod starts again
-          misconception: bare-pod-returns
-          happens: { pods: all }
-        - text: A new pod takes its place
-          misconception: bare-pod-returns
-          happens: { pods: all, are: new }
-        - text: It is gone, and nothing replaces it
-          right: true
-          happens: { pods: all, count: 0 }
-      evidence:
-        text: The outlined workers run none of your pods.
-        look: ['node/kind-worker*']
-    typed: true
-    do:
-      - kubectl delete pod lonely
+      - kubectl run shop --image=orrery/shop:1.1 --labels=app=shop
+      - kubectl expose pod shop --port=80 --target-port=8080 --type=NodePort
+      - wait: { rules: shop }
+      - users: { to: Service/default/shop, via: kind-control-plane, perSecond: 2 }
+      - wait: { requests: answered, count: 6.. }
+    intro: Kubernetes is famous for bringing things back. Your shop is one pod, made by hand.
+    tasks:
+      - text: Click the pod to delete it, and watch the customers.
+        until: [{ objects: Pod/shop, count: 0 }, { requests: unanswered, count: 4.. }]
+        solution: [kubectl delete pod shop]
     say: No object says that this pod should exist, so nothing replaces it. For that you need an object that outlives its pods.
 
   - name: Ask for a number
-    view: apps
-    show: [kubectl, apiserver, controller-manager, workers]
+    view: idea/cluster
+    show: [kubectl, controller-manager, scheduler, workers, kubelet]
     intro: 'A Deployment is such an object: “keep three replicas of this running”. The controller manager reads it.'
-    question:
-      ask: You create a Deployment with three replicas. Who owns the pods?
-      answers:
-        - text: The Deployment itself
-          misconception: deployment-makes-pods
-          happens: { pods: app=web, where: { metadata.ownerReferences.0.kind: Deployment } }
-        - text: The nodes that run them
-          misconception: A pod belongs to its node.
-          happens: { pods: app=web, where: { metadata.ownerReferences.0.kind: Node } }
-        - text: 'Nobody: they only share a label'
-          misconception: Labels are the only link between objects.
-          happens: { pods: app=web, where: { metadata.ownerReferences: '*' }, count: 0 }
-        - text: Another object, in between
-          right: true
-          happens: { pods: app=web, where: { metadata.ownerReferences.0.kind: ReplicaSet }, count: 3 }
-      evidence:
-        text: The outlined ReplicaSet stands between the Deployment and its pods.
-        look: ['ReplicaSet/default/web-*']
-        mark: replicaset
+    docker: Compose has `replicas` too, but counts only when you run `up`.
     typed: true
     do:
-      - kubectl create deployment web --image=nginx:1.27 --replicas=3
-      - sleep 1; kubectl get deployments,replicasets,pods -o name
-    until: { pods: app=web, are: ready, count: 3 }
-    say: One controller made a ReplicaSet for this version of the app. A second made pods for the ReplicaSet. Each has one small job.
+      - kubectl create deployment shop --image=orrery/shop:1.1 --replicas=3
+    until: [{ pods: app=shop, are: ready, count: 3 }, { requests: answered, count: 10.. }]
+    say: The shop is open again. One controller made a ReplicaSet, which holds the number. A second counted no pods, and created three.
+    notes: Point out that the controller only writes pod objects. It starts nothing.
 
   - name: Compare, and close the gap
-    intro: Three pods run. Drag the slider to the number that you want.
-    control:
-      label: You ask for
-      slider: { from: 0, to: 9, unit: replicas }
-      start: 3
-      do:
-        - kubectl scale deployment web --replicas=$value
-      figures: [pods, terminal]
+    view: idea/replicas/Deployment/default/shop
+    touch: [more-pods, fewer]
+    intro: The large number is what you want, the desired state. The pods are what exists, the actual state.
+    tasks:
+      - text: A sale begins. Press + until you want five pods.
+        until: { pods: app=shop, are: ready, count: 5.. }
+        solution: [kubectl scale deployment shop --replicas=5]
+      - text: The sale is over. Go back to three.
+        afterPrevious: true
+        until: { pods: app=shop, are: ready, count: 3 }
+        solution: [kubectl scale deployment shop --replicas=3]
     say: 'The controller counts, and adds or removes only the difference. Like a thermostat: you set the temperature, not how long to heat.'
 
   - name: Take one away
-    view: control-plane/controllers
-    look: [controller/replicaset-controller]
+    touch: ['Pod/*']
+    prepare:
+      - kubectl scale deployment shop --replicas=3
+      - sleep 10
     let:
-      pod: { pods: app=web, take: metadata.name }
+      pod: { pods: app=shop, take: metadata.name }
     intro: The desired state says three. This time, change the actual state.
     question:
       ask: You delete one of a Deployment’s three pods. What happens?
       answers:
         - text: The same pod starts on another node
           misconception: pods-move
-          happens: { pods: $pod }
+          reply: 'Compare the names: the deleted pod is gone for good.'
+          happens: { pods: app=shop, are: old, count: 3 }
         - text: Two are left until you apply again
-          misconception: A manifest is carried out once, like a script.
-          happens: { pods: app=web, count: 2 }
+          reply: Your number is stored, and the controller never stops comparing.
+          happens: { pods: app=shop, are: new, count: 0 }
         - text: A new pod with a new name appears
           right: true
-          happens: { pods: app=web, are: new, count: 1 }
-      evidence:
-        text: The outlined loop compared the numbers, and sent a POST for one more pod.
-        look: [controller-manager/compare, controller-manager/write]
-    do:
-      - kubectl delete pod $pod
-    until: { pods: app=web, are: ready, count: 3 }
-    say: The ReplicaSet wanted three pods, found two, and created one. A pod is never moved or revived. It is replaced.
+          happens: { pods: app=shop, are: new }
+      evidence: { text: 'The controller counted one too few, and created one.' }
+    tasks:
+      - text: Click a pod to delete it.
+        until: [{ pods: app=shop, are: new }, { pods: app=shop, are: old, count: ..2 }]
+        solution: [kubectl delete pod $pod]
+    say: A pod is never moved or revived. It is replaced.
 
   - name: While the controller is down
-    view: machines
     prepare:
       - break: { kind: component-crash, target: controller-manager, stay: true }
-      - kubectl delete pods -l app=web
-      - wait: { objects: Pod, count: 0 }
-    intro: The controller manager has crashed, and all three pods were deleted meanwhile. Nothing replaces them. The Deployment still says “3 of 3 ready”, because its status is not updated.
+      - kubectl delete pods -l app=shop
+      - wait: [{ objects: Pod, count: 0 }, { requests: unanswered, count: 10.. }]
+    intro: The controller manager has crashed, and all three pods were deleted meanwhile. Nobody is counting, so the shop stays closed.
     question:
       ask: Pods were deleted while the controller manager was down. What does it do when it is back?
       answers:
         - text: It creates three new pods
           right: true
-          happens: { pods: app=web, are: new, count: 3 }
+          happens: { pods: app=shop, are: new, count: 3 }
         - text: 'Nothing: nobody told it'
           misconception: controllers-call
-          happens: { pods: app=web, count: 0 }
+          reply: It needs no message. It counts what is there now.
+          happens: { pods: app=shop, count: 0 }
         - text: It starts the three old pods again
-          misconception: pods-move
-          happens: { pods: app=web, are: old, count: 3 }
+          reply: Nothing is left of the old pods. Only their template and their number are stored.
+          happens: { pods: app=shop, are: old, count: 3 }
       evidence:
         text: The three outlined pods were created after the controller manager had returned.
-        look: ['Pod/default/web-*']
+        look: ['Pod/default/shop-*']
     button: Start it again
-    buttonAt: controller-manager
+    buttonAt: controller
     do:
       - heal: all
-    until: { pods: app=web, are: ready, count: 3 }
+    until: [{ pods: app=shop, are: ready, count: 3 }, { requests: answered, count: 10.. }]
     say: A controller does not need to know what happened. It compares the actual state with the desired state. Most of Kubernetes is dozens of such loops.
     notes: This is called level-triggered, as opposed to edge-triggered.
+
+  - name: A quiet night
+    touch: ['Pod/*', more-pods, fewer]
+    intro: At night one pod is enough, and the other two cost money.
+    tasks:
+      - text: Get down to one pod, and make it stay that way.
+        until: [{ objects: Deployment/shop, where: { spec.replicas: 1 } }, { pods: app=shop, are: ready, count: 1 }]
+        hints:
+          - when: [{ pods: app=shop, are: new }, { objects: Deployment/shop, where: { spec.replicas: 3 } }]
+            text: The controller has replaced it, because you still want three.
+          - text: Change the number that you want.
+        solution: [kubectl scale deployment shop --replicas=1]
+    say: You cannot win against a controller. Change what you want, and it does the work.

@@ -1,92 +1,64 @@
 lesson: 1
+revision: 2
 title: DNS
 tagline: Who turns names into addresses?
 description: Pods find each other by the names of Services. CoreDNS answers for them, and is itself just two pods behind a Service.
-minutes: 4
+minutes: 5
 parts: [dns]
+learned:
+  - Call a Service in another namespace by its name.
+  - Tell a broken name server from a broken network.
+commands:
+  - { run: kubectl exec client -- nslookup shop, text: Look up a name from inside a pod }
+  - { run: kubectl get deployment coredns -n kube-system, text: Check the cluster’s name server }
+cluster: { workers: 2 }
 stops:
   - name: Call it by its name
+    view: idea/request/Service/default/shop
+    request: kubectl exec client -- curl -sS -m 3 shop
     prepare:
-      - apply: web.yaml
-      - wait: { rules: web, count: 3 }
-      - kubectl run client --image=nicolaka/netshoot -- sleep 3600
-      - wait: { pods: client, are: ready }
+      - kubectl create deployment shop --image=orrery/shop:1.1 --replicas=2
+      - kubectl expose deployment shop --port=80 --target-port=8080
+      - kubectl run client --image=nicolaka/netshoot -- sleep infinity
+      - wait: [{ rules: shop, count: 2 }, { pods: client, are: ready }]
     let:
-      address: { objects: Service/web, take: spec.clusterIP }
-    show: [apiserver, workers, services, dns]
+      address: { objects: Service/shop, take: spec.clusterIP }
     intro: Nobody wants addresses in their code. Every Service has a name, and CoreDNS, the cluster’s name server, knows them all.
-    question:
-      ask: A pod looks up the name of a Service with three pods. What does it get?
-      answers:
-        - text: The addresses of all three pods
-          misconception: DNS spreads the requests over the pods.
-          happens: { output: '10.244.' }
-        - text: The address of one pod, in turn
-          misconception: round-robin
-          happens: { output: '10.244.' }
-        - text: One address, that of the Service
-          right: true
-          happens: { output: $address }
-      evidence:
-        text: The marked address belongs to the outlined Service. Pods have addresses that begin with 10.244.
-        look: [Service/default/web]
-        mark: $address
-    do:
-      - kubectl exec client -- nslookup web.default.svc.cluster.local
+    docker: Compose services also call each other by name.
+    tasks:
+      - text: Press “Send a request”, and see which address the name `shop` stands for.
+        until: { output: Welcome to the shop }
+        solution: [kubectl exec client -- curl -sS -m 3 shop]
     say: The name leads to the Service’s address, and the node’s rules pick a pod. So the answer stays true while pods come and go.
 
   - name: Short names
+    view: idea/namespaces
+    objects: [Deployment/stock, Service/stock, Pod/client]
+    touch: ['name/*']
     prepare:
-      - kubectl create namespace shop
-      - kubectl create deployment cart -n shop --image=nginx:1.27
-      - kubectl expose deployment cart -n shop --port=80
-    intro: The client and web are in the namespace default. A second Service, cart, is in the namespace shop. Try some names.
-    control:
-      label: The client calls
-      choices:
-        - label: web
-          do:
-            - kubectl exec client -- curl -sSI web | head -1
-        - label: web.default
-          do:
-            - kubectl exec client -- curl -sSI web.default | head -1
-        - label: cart
-          do:
-            - kubectl exec client -- curl -sSI cart | head -1
-        - label: cart.shop
-          do:
-            - kubectl exec client -- curl -sSI cart.shop | head -1
-      asked: 3
-      seconds: 0
-      figures: [chain, terminal]
-      readings:
-        - { label: Name is found, output: not resolve, count: 0 }
-        - { label: A pod answers, output: 200 OK }
-    question:
-      ask: A pod in the namespace default calls cart.shop, a Service in another namespace. Is it answered?
-      answers:
-        - text: No, names stop at the namespace
-          misconception: namespaces-isolate
-          happens: { output: not resolve }
-        - text: Yes, by a pod of cart
-          right: true
-          happens: { output: 200 OK }
-        - text: No, the name is found but blocked
-          misconception: namespaces-isolate
-          happens: [{ output: not resolve, count: 0 }, { output: 200 OK, count: 0 }]
-      evidence:
-        text: Both checks pass, and the marked line is the response from the other namespace.
-        look: [reading/2]
-        mark: 200 OK
+      - kubectl create namespace depot
+      - kubectl create deployment stock -n depot --image=orrery/stock:1.0
+      - kubectl expose deployment stock -n depot --port=80 --target-port=8080
+      - wait: { rules: stock, namespace: depot }
+      - users: { from: Pod/default/client, to: 'http://stock', perSecond: 2 }
+      - wait: { requests: unanswered, count: 4.. }
+    intro: The stock is counted by another team, in a namespace of its own, depot. Your client calls `stock`, and finds nothing.
+    tasks:
+      - text: Try the names in the picture, until one reaches the stock.
+        until: { any: [{ output: teapots }, { requests: answered }] }
+        solution:
+          - users: { from: Pod/default/client, to: 'http://stock.depot', perSecond: 2 }
     say: A short name is completed with the caller’s own namespace. Add the other namespace, and any Service can be found.
 
   - name: A name that comes later
+    view: idea/request
+    objects: [all]
     prepare:
-      - kubectl delete service,deployment cart -n shop
-      - users: { from: Pod/default/client, to: 'http://api', perSecond: 5 }
-      - wait: { requests: unanswered, count: 15.. }
-    show: [apiserver, workers, services, dns, users]
-    intro: The client keeps calling `api`, a Service that does not exist yet.
+      - users: stop
+      - kubectl delete service,deployment stock -n depot
+      - users: { from: Pod/default/client, to: 'http://store', perSecond: 2 }
+      - wait: { requests: unanswered, count: 6.. }
+    intro: The shop is getting a second name, `store`. The client already calls it, but that Service does not exist yet.
     question:
       ask: A client was started before the Service that it calls. You create the Service. What does the client need to get through?
       answers:
@@ -95,41 +67,57 @@ stops:
           happens: [{ requests: answered }, { restarts: client, count: 0 }]
         - text: A restart of its container
           misconception: order-matters
+          reply: A pod gets no list of names when it starts. It asks CoreDNS when it needs one.
           happens: { requests: answered, count: 0 }
         - text: A restart of CoreDNS
-          misconception: CoreDNS reads the Services only when it starts.
+          reply: CoreDNS hears of new Services while it runs.
           happens: { requests: answered, count: 0 }
-      evidence:
-        text: The outlined count shows the earlier failures, and that the same client is answered now.
-        look: [users]
+      evidence: { text: The same client is answered now. }
     typed: true
     do:
-      - kubectl expose deployment web --name=api --port=80
-    until: { requests: answered, count: 70.. }
+      - kubectl expose deployment shop --name=store --port=80 --target-port=8080
+    until: { requests: answered, count: 10.. }
     say: CoreDNS watches the API server like everybody else, and soon knows the name. Apps that try again can be started in any order.
 
   - name: CoreDNS is down
     prepare:
       - kubectl scale deployment coredns -n kube-system --replicas=0
-      - wait: [{ running: coredns, count: 0 }, { requests: unanswered, count: 60.. }]
+      - wait: [{ running: coredns, count: 0 }, { requests: unanswered, count: 30.. }]
     intro: CoreDNS is an ordinary Deployment, and somebody has scaled it to zero. Calls by name fail.
     question:
       ask: CoreDNS is down. Can a pod still reach a Service by its address?
       answers:
         - text: No, Services are down with it
           misconception: service-is-process
-          happens: { output: 200 OK, count: 0 }
-        - text: No, the pod network is down too
-          misconception: The pod network depends on CoreDNS.
-          happens: { output: 200 OK, count: 0 }
+          reply: A Service’s address works through rules on the node, which CoreDNS never touches.
+          happens: { output: Welcome, count: 0 }
         - text: Yes, only the lookup of names fails
           right: true
-          happens: { output: 200 OK }
+          happens: { output: Welcome }
+        - text: No, the whole pod network is down too
+          reply: CoreDNS is only a phone book. The lines work without it.
+          happens: { output: Welcome, count: 0 }
       evidence:
-        text: The outlined calls by name all fail, but the marked line is a response from the address.
-        look: [users]
-        mark: 200 OK
+        text: The marked line is the shop’s answer to a call by address.
+        mark: Welcome
     do:
-      - kubectl exec client -- curl -sSI $address | head -1
-    until: { requests: ended, count: 5.. }
-    say: Calls by name still fail, but curl got “200 OK” from the address. Only name resolution is broken, not the network. When you see this, look at CoreDNS.
+      - users: stop
+      - sleep 15; kubectl exec client -- curl -sS $address
+    until: { output: Welcome }
+    say: Only name resolution is broken, not the network. When addresses work and names do not, look at CoreDNS.
+
+  - name: Bring the names back
+    speed: 2
+    prepare:
+      - users: { from: Pod/default/client, to: 'http://shop', perSecond: 2 }
+      - wait: { requests: unanswered, count: 4.. }
+    intro: Your customers do not know the address. The Deployment is called `coredns`, and is in the namespace `kube-system`.
+    example: kubectl scale deployment NAME -n NAMESPACE --replicas=2
+    tasks:
+      - text: Make the name `shop` work again.
+        until: [{ running: coredns }, { requests: answered, count: 4.. }]
+        hints:
+          - when: { output: not found, latest: true }
+            text: Check the name, and add `-n kube-system`.
+        solution: [kubectl scale deployment coredns -n kube-system --replicas=2]
+    say: CoreDNS read all Services from the API server, and the shop has its name back.

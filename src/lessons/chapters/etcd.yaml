@@ -1,142 +1,140 @@
 lesson: 1
+revision: 2
 title: etcd
 tagline: What does the cluster remember?
 description: Everything that a cluster knows is stored in etcd, on several computers that have to agree. Take its members away, and see what stops and what keeps working.
-minutes: 5
+minutes: 6
 parts: [etcd]
+learned:
+  - Work out how many members etcd can lose.
+  - Say what stops without a majority, and what keeps running.
 cluster: { etcdMembers: 3, workers: 2 }
 stops:
   - name: The only data store
-    view: control-plane/etcd
-    show: [kubectl, apiserver, etcd]
-    intro: The API server keeps nothing on a disk of its own. It hands every object to etcd, a small database. Here etcd has three members.
-    button: Write something
+    view: idea/cluster
+    show: [kubectl, etcd, workers]
+    prepare:
+      - kubectl create deployment shop --image=orrery/shop:1.1 --replicas=2
+      - kubectl expose deployment shop --port=80 --target-port=8080 --type=NodePort
+      - wait: { rules: shop, count: 2 }
+      - users: { to: Service/default/shop, via: kind-worker, perSecond: 2 }
+      - wait: { requests: answered, count: 6.. }
+    intro: Your shop’s settings must survive a broken disk. The API server keeps nothing on a disk of its own. It hands every object to etcd, a small database.
+    button: Store a price
     do:
-      - kubectl create configmap note --from-literal=text=hello
+      - kubectl create configmap orrery-price --from-literal=price=10
     look: [etcd]
+    say: The price is now in etcd, like every pod and node. Let us look inside.
+
+  - name: Three copies
+    view: idea/quorum
+    touch: [save]
+    intro: This etcd runs on three computers, its members. The one with the crown is the leader.
+    tasks:
+      - text: Save a new price, and watch the three copies.
+        until: { writes: ConfigMap/orrery-price }
+        solution: ['kubectl patch configmap orrery-price -p ''{"data":{"price":"11"}}''']
     say: One member, the leader, put the change in its log and sent it to the others. Each has a full copy of everything.
 
   - name: How many have to agree?
-    intro: Switch members off, and try to write.
-    control:
-      label: Members switched off
-      choices:
-        - label: None
-        - label: One
-          do:
-            - break: { kind: node-power-off, target: kind-etcd2 }
-            - sleep 5
-        - label: Two
-          do:
-            - break: { kind: node-power-off, target: kind-etcd2 }
-            - break: { kind: node-power-off, target: kind-etcd }
-            - sleep 5
-      asked: 1
-      do:
-        - kubectl create configmap second
-      seconds: 1
-      figures: [members, terminal]
-    question:
-      ask: One of three etcd members is off. Can you still write?
-      answers:
-        - text: No, all three must confirm
-          misconception: write-waits-for-all
-          happens: { objects: ConfigMap/second, count: 0 }
-        - text: Yes, the other two are enough
-          right: true
-          happens: { output: created }
-        - text: No, it is read-only until that member returns
-          misconception: Any failure makes etcd read-only.
-          happens: { output: created, count: 0 }
-      evidence:
-        text: Two of the outlined members are up, and the marked line confirms the write.
-        look: [etcd]
-        mark: created
-    say: 'A write counts once more than half of the members have it. That majority is the quorum: two of three. One alone refuses.'
-    notes: Any two majorities share a member. That is why nothing that was confirmed can be forgotten.
-
-  - name: Who talks to etcd?
-    view: machines
-    show: [kubectl, apiserver, etcd, workers, kubelet]
-    intro: Now cut every connection between etcd and the workers.
-    question:
-      ask: No worker can reach etcd. Do new pods still start?
-      answers:
-        - text: Yes, as quickly as before
-          right: true
-          happens: [{ containers: app=web, count: 3 }, { messages: kubelet to etcd, count: 0 }]
-        - text: No, the workers cannot look them up
-          misconception: all-read-etcd
-          happens: { containers: app=web, count: 0 }
-        - text: Yes, but they cannot report that they are ready
-          misconception: all-read-etcd
-          happens: { pods: app=web, are: ready, count: 0 }
-      evidence:
-        text: The outlined pods started and reported “Ready” while their nodes were cut off from etcd.
-        look: ['Pod/default/web-*']
-    button: Cut it off from the workers
-    buttonAt: etcd
-    do:
-      - break: { kind: partition, target: [kind-worker, kind-worker2], to: [etcd@kind-control-plane, kind-etcd, kind-etcd2] }
-      - apply: web.yaml
-    until: { rules: web, count: 3 }
-    say: Only the API server ever talks to etcd. Everybody else asks the API server. That is why the diagram shows no such connection.
+    touch: [save, 'member/*']
+    intro: Computers fail. See whether the shop can still change its prices.
+    tasks:
+      - text: Click one member to stop it. Try the leader, if you dare.
+        until: { running: etcd, count: ..2 }
+        solution:
+          - break: { kind: component-crash, target: etcd@kind-etcd2, stay: true }
+          - sleep 5
+      - text: Save another price.
+        afterPrevious: true
+        until: { writes: ConfigMap/orrery-price }
+        hints:
+          - when: { running: etcd, count: ..1 }
+            text: Too many members are stopped. Click one to start it again.
+        solution: ['kubectl patch configmap orrery-price -p ''{"data":{"price":"12"}}''']
+    say: 'A write counts once more than half of the members have it. That majority is the quorum: two of three.'
+    notes: Ask why half is not enough. Any two majorities share a member, so nothing that was confirmed can be forgotten.
 
   - name: Without a majority
+    shop: true
+    touch: ['member/*']
     prepare:
       - heal: all
-      - users: { to: Service/default/web, perSecond: 5 }
-      - wait: { requests: answered, count: 40.. }
-    show: [kubectl, apiserver, etcd, workers, services, users]
-    intro: Users are visiting the web app. Switch off two of the three members.
+      - break: { kind: component-crash, target: etcd@kind-etcd2, stay: true }
+      - sleep 20
+      - wait: { running: etcd, count: 2 }
+    intro: One member is stopped, and customers are in the shop. Now switch off a second one.
     question:
       ask: etcd loses its majority. What happens to the running app?
       answers:
         - text: Its pods stop
           misconception: quorum-kills-pods
-          happens: { containers: app=web, count: ..2 }
+          reply: A node keeps its containers running until it is told otherwise.
+          happens: { containers: app=shop, count: ..1 }
         - text: It runs, but nobody can reach it
           misconception: traffic-through-control-plane
+          reply: Customers’ requests pass through neither etcd nor the API server.
           happens: { requests: unanswered }
         - text: Users notice nothing
           right: true
           happens: [{ requests: answered }, { requests: unanswered, count: 0 }]
-      evidence:
-        text: etcd has no quorum, and the outlined count shows no failed request.
-        look: [users]
-    button: Switch two members off
-    buttonAt: etcd
-    do:
-      - break: { kind: node-power-off, target: kind-etcd }
-      - break: { kind: node-power-off, target: kind-etcd2 }
-      - kubectl create configmap third
-    until: { requests: ended, count: 30.. }
+      evidence: { text: 'etcd cannot save, and the customers are still served.' }
+    tasks:
+      - text: Click a second member to stop it.
+        until: [{ running: etcd, count: ..1 }, { requests: ended, count: 6.. }]
+        solution:
+          - break: { kind: component-crash, target: etcd@kind-etcd, stay: true }
     say: The cluster is frozen, not dead. Nothing can be changed, but what runs keeps running.
 
   - name: The power returns
-    view: control-plane/etcd
-    intro: Switch both members on again, and look for the note from the beginning.
+    shop: false
+    intro: No price can be changed, and no lost pod replaced. Start the members again.
     question:
       ask: etcd was without a majority for a while. What is left of the data from before?
       answers:
-        - text: Nothing, without a backup
-          misconception: quorum-kills-pods
-          happens: { objects: ConfigMap/note, count: 0 }
-        - text: Only what the surviving member had
-          misconception: A member that loses power loses its data.
-          happens: { objects: ConfigMap/note, count: 0 }
         - text: Every write that was ever confirmed
           right: true
-          happens: { output: 'note ' }
-      evidence:
-        text: The outlined members have the same log again, and the marked line is the note from the first step.
-        look: ['etcd@*']
-        mark: note 
+          happens: { output: 'orrery-price ' }
+        - text: Nothing, without a backup
+          reply: The members were stopped, but their disks are intact.
+          happens: { objects: ConfigMap/orrery-price, count: 0 }
+        - text: Only what all three members had
+          reply: A member that has missed something copies it from the leader.
+          happens: { objects: ConfigMap/orrery-price, where: { data.price: '10' } }
+      evidence: { text: All three members have the newest price again. }
     button: Switch them on
-    buttonAt: etcd
     do:
       - heal: all
       - sleep 40
-      - kubectl get configmap note
+      - kubectl get configmap orrery-price
     until: { running: etcd, count: 3 }
     say: Every confirmed write was on at least two disks. The members elect a leader and go on. A backup is for when the disks are lost.
+
+  - name: Who talks to etcd?
+    view: idea/replicas/Deployment/default/shop
+    show: [kubectl, etcd, controller-manager, scheduler, workers, kubelet]
+    intro: Now cut every connection between etcd and the workers. We then ask for a third pod.
+    question:
+      ask: No worker can reach etcd. Do new pods still start?
+      answers:
+        - text: Yes, as quickly as before
+          right: true
+          happens: [{ pods: app=shop, are: ready, count: 3 }, { messages: kubelet to etcd, count: 0 }]
+        - text: No, the workers cannot look them up
+          misconception: all-read-etcd
+          reply: Workers look their pods up in the API server.
+          happens: { containers: app=shop, count: 2 }
+        - text: Yes, but they cannot report that they are ready
+          reply: Their reports also go to the API server, which saves them.
+          happens: { pods: app=shop, are: ready, count: 2 }
+      evidence:
+        text: The third pod runs. Only one line leads to the outlined etcd.
+        view: idea/cluster
+        look: [etcd]
+    button: Cut it off from the workers
+    buttonAt: desired
+    do:
+      - break: { kind: partition, target: [kind-worker, kind-worker2], to: [etcd@kind-control-plane, kind-etcd, kind-etcd2] }
+      - kubectl scale deployment shop --replicas=3
+    until: { pods: app=shop, are: ready, count: 3 }
+    say: Only the API server ever talks to etcd. Everybody else asks the API server.

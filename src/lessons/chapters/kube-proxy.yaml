@@ -1,114 +1,140 @@
 lesson: 1
+revision: 2
 title: kube-proxy
 tagline: Who writes the rules?
 description: kube-proxy makes the address of a Service work on every node. Stop it, and see what it was doing.
 minutes: 5
 parts: [kube-proxy]
+learned:
+  - Explain how a request to a Service reaches a pod.
+  - Recognize a node whose rules are out of date.
+  - Say why one pod can get all of a client’s requests.
+cluster: { workers: 2 }
+files:
+  shop.yaml: |
+    apiVersion: apps/v1
+    kind: Deployment
+    metadata: { name: shop }
+    spec:
+      replicas: 2
+      selector: { matchLabels: { app: shop } }
+      template:
+        metadata: { labels: { app: shop } }
+        spec:
+          nodeSelector: { kubernetes.io/hostname: kind-worker2 }
+          containers: [{ name: shop, image: 'orrery/shop:1.1' }]
+    ---
+    apiVersion: v1
+    kind: Service
+    metadata: { name: shop }
+    spec:
+      selector: { app: shop }
+      ports: [{ port: 80, targetPort: 8080 }]
+    ---
+    apiVersion: v1
+    kind: Pod
+    metadata: { name: client }
+    spec:
+      nodeName: kind-worker
+      containers: [{ name: client, image: 'curlimages/curl:8.17.0', command: [sleep, infinity] }]
 stops:
   - name: One address, three pods
-    view: node/kind-worker2
+    view: idea/rules/Service/default/shop
+    touch: [add]
     prepare:
-      - kubectl create deployment web --image=nginx:1.27 --replicas=3
-    show: [apiserver, workers, kube-proxy, services]
-    intro: 'Pods come and go, so callers use one stable address: a Service. Something has to make that address lead to the pods.'
-    button: Create a Service
-    typed: true
-    do:
-      - kubectl expose deployment web --port=80 --type=NodePort
-    until: { rules: web, count: 3 }
-    say: 'On every node kube-proxy wrote the same rule into Linux: “a packet for this Service goes to one of these three pods”.'
+      - apply: shop.yaml
+      - wait: [{ rules: shop, count: 2 }, { pods: client, are: ready }]
+      - users: { from: Pod/default/client, to: Service/default/shop, perSecond: 4 }
+      - wait: { requests: answered, count: 40.. }
+    intro: Callers reach your shop at one stable address, a Service. On each node, a list of rules sends them on to a pod. The shop is getting busy.
+    tasks:
+      - text: Press + to add a third pod, and watch the list.
+        until: { rules: shop, count: 3.. }
+        solution: [kubectl scale deployment shop --replicas=3]
+    say: kube-proxy saw the new pod, and added a rule for it. It does the same on every node.
+    notes: Mention that these are iptables or nftables rules in the node’s kernel.
 
   - name: Stop it
+    view: idea/cluster
+    show: [workers, kube-proxy]
+    shop: true
     prepare:
-      - users: { to: Service/default/web, perSecond: 5 }
-      - wait: { requests: answered, count: 40.. }
-    show: [apiserver, workers, kube-proxy, services, users]
-    intro: Users come in through kind-worker2, and its rules spread them over the pods.
+      - kubectl scale deployment shop --replicas=3
+      - sleep 10
+    intro: The caller runs on worker, and the shop on worker2. Each node has its own kube-proxy.
     question:
-      ask: kube-proxy stops on the node where users come in. What happens to their requests?
+      ask: kube-proxy stops on the caller’s node. What happens to the requests?
       answers:
         - text: They all fail
           misconception: through-kube-proxy
+          reply: The name suggests that, but the rules are in Linux, and they stay there.
           happens: { requests: unanswered }
         - text: They are all answered
           right: true
-          happens: [{ requests: answered }, { requests: unanswered, count: 0 }]
-        - text: Only the pod on that node answers
-          misconception: kube-proxy carries requests between nodes.
+          happens: [{ requests: pods, count: 3 }, { requests: unanswered, count: 0 }]
+        - text: They all go to the same pod
+          reply: The random choice is part of the rules, so it goes on too.
           happens: { requests: pods, count: 1 }
       evidence:
-        text: kube-proxy is not running, but the outlined rules are still in the kernel, and lead to all three pods.
-        look: [filter/kind-worker2]
+        text: The outlined kube-proxy is stopped, and requests still reach all three pods.
+        view: idea/rules/Service/default/shop
+        look: [kube-proxy]
     button: Stop kube-proxy
-    buttonAt: kube-proxy@kind-worker2
+    buttonAt: kube-proxy@kind-worker
     do:
-      - break: { kind: kube-proxy-stop, target: kind-worker2 }
+      - break: { kind: kube-proxy-stop, target: kind-worker }
     until: { requests: ended, count: 30.. }
     say: Despite its name, no request passes through kube-proxy. It only writes the rules. Linux follows them, with or without it.
 
   - name: What stays, and what does not
-    intro: kube-proxy is still stopped on kind-worker2. Change the number of pods, and compare that node’s rules with the others.
-    control:
-      label: Scale to
-      slider: { from: 1, to: 5, unit: pods, free: 3 }
-      start: 3
-      asked: 5
-      do:
-        - kubectl scale deployment web --replicas=$value
-      seconds: 20
-      figures: [rules, requests]
+    view: idea/rules/Service/default/shop
+    touch: [fewer]
+    speed: 2
+    intro: kube-proxy is still stopped. The rush is over, and two pods would do.
     question:
-      ask: Users come in through a node whose kube-proxy is stopped. You go from three ready pods to five. How many answer them?
+      ask: A node’s kube-proxy is stopped, and you remove one of three pods. What happens to requests from that node?
       answers:
-        - text: 'Three: the ones from before'
+        - text: About a third of them fail
           right: true
-          happens: { requests: pods, count: 3 }
-        - text: 'Five: ready pods get requests'
-          misconception: ready-everywhere
-          happens: { requests: pods, count: 5 }
-        - text: None, until all nodes agree
+          happens: [{ requests: unanswered }, { rules: shop, node: kind-worker, count: 3 }]
+        - text: The other two pods get them all
           misconception: same-state
-          happens: { requests: unanswered }
-      evidence:
-        text: The outlined node has no rule for the two new pods.
-        look: [node/kind-worker2]
+          reply: The API server knows that the pod is gone, but nobody updates this node’s list.
+          happens: { requests: unanswered, count: 0 }
+        - text: All fail until the list is right
+          reply: Two of the three rules still lead to a pod.
+          happens: { requests: answered, count: 0 }
+      evidence: { text: The list still has a rule for the pod that is gone. }
+    tasks:
+      - text: Press − once, and watch the customers.
+        until: [{ endpoints: shop, count: ..2 }, { requests: unanswered, count: 3.. }, { requests: ended, count: 25.. }]
+        solution: [kubectl scale deployment shop --replicas=2]
     say: Each node uses the last rules that it got. Old rules miss new pods, and lead to pods that are gone. Even a healthy node is a moment behind.
 
   - name: Catching up
     prepare:
-      - kubectl scale deployment web --replicas=2
-      - wait: { requests: unanswered, count: 20.. }
-    intro: One pod is gone, and kind-worker2 still sends some of the users to it.
+      - kubectl scale deployment shop --replicas=2
+      - wait: [{ endpoints: shop, count: 2 }, { requests: unanswered, count: 3.. }]
+    intro: Some customers are still sent to a pod that no longer exists.
     button: Start kube-proxy again
-    buttonAt: kube-proxy@kind-worker2
+    buttonAt: kube-proxy
     do:
       - heal: all
-    until: [{ rules: web, node: kind-worker2, count: 2 }, { requests: answered, count: 80.. }]
+      - sleep 20
+    until: { rules: shop, node: kind-worker, count: 2 }
     say: kube-proxy read the current endpoints and rewrote its rules. It is one more loop that compares and corrects.
 
   - name: Whose turn is it?
-    view: machines
+    shop: false
     prepare:
-      - users: stop
-      - kubectl scale deployment web --replicas=3
-      - sleep 10
-    intro: Three pods again. This client keeps its connection open, as browsers and gRPC do.
-    question:
-      ask: A client sends 30 requests to a Service over one connection. How do three pods share them?
-      answers:
-        - text: Ten each, in turn
-          misconception: round-robin
-          happens: { requests: pods, count: 3 }
-        - text: About ten each, at random
-          misconception: A Service picks a pod for each request.
-          happens: { requests: pods, count: 3 }
-        - text: One pod gets them all
-          right: true
-          happens: { requests: pods, count: 1 }
-      evidence:
-        text: Only one line leads from the outlined users to a pod, although the Service has three.
-        look: [users]
+      - kubectl scale deployment shop --replicas=3
+      - sleep 6
+      - wait: { rules: shop, count: 3 }
+    intro: So far, each request has opened a new connection. Browsers and gRPC clients keep theirs open.
+    button: Keep one connection open
     do:
-      - users: { to: Service/default/web, perSecond: 5, keepAlive: true }
-    until: { requests: ended, count: 30.. }
+      - users: stop
+      - users: { from: Pod/default/client, to: Service/default/shop, perSecond: 4, keepAlive: true }
+    until: { requests: ended, count: 40.. }
     say: The rules pick a pod at random once for each connection. Every later request on that connection goes to the same pod.
+    notes: Ask whether more pods would help this client.

@@ -1,101 +1,92 @@
 lesson: 1
+revision: 2
 title: kubectl
 tagline: You ask. Who acts?
 description: kubectl is how you talk to a cluster. Ask it for a pod, and see what “created” and “deleted” really promise.
 minutes: 4
 parts: [kubectl]
-files:
-  empty.yaml: |
-    apiVersion: v1
-    kind: Pod
-    metadata: { name: trial }
+learned:
+  - Tell what “created” and “deleted” really promise.
+  - Check what became of an object.
+commands:
+  - { run: kubectl get nodes, text: List the cluster’s computers }
+  - { run: kubectl get pods, text: See what became of your pods }
+cluster: { workers: 2 }
 stops:
   - name: You and the API server
-    show: [kubectl, apiserver, workers]
+    view: idea/cluster
+    show: [kubectl, workers]
     intro: A cluster is a few computers that run programs for you. You talk to it with kubectl, a small program on your own laptop.
+    docker: kubectl is to a cluster what the `docker` command is to one computer.
     button: Ask what is there
     typed: true
     do:
       - kubectl get nodes
-    say: kubectl asked the API server, and printed four computers, called nodes. One runs the API server. The three below it work for you.
-    notes: kubectl is an HTTP client. Anything that it does, curl can do.
+    look: ['node/*']
+    say: kubectl asked the API server, and printed three computers, called nodes. One runs the API server. The two below it work for you.
+    notes: Mention that kubectl is an HTTP client. Anything that it does, curl can do.
 
   - name: Your first pod
-    intro: Programs run in pods. Ask for one with a web server in it.
+    intro: Programs run in pods. Ask for one with your web shop in it.
     question:
-      ask: kubectl answers “pod/hello created”. What is true at that moment?
+      ask: kubectl answers “pod/shop created”. What is true at that moment?
       answers:
-        - text: The web server is running
+        - text: The shop is running
           misconception: applied-runs
-          happens: { containers: hello }
+          reply: That is what `docker run` does. kubectl is finished as soon as your pod is stored.
+          happens: { containers: shop }
         - text: The pod is stored, but nothing runs
           right: true
-          happens: [{ pods: hello }, { containers: hello, count: 0 }]
+          happens: [{ pods: shop }, { containers: shop, count: 0 }]
         - text: kubectl is installing it on one of the nodes
-          misconception: kubectl logs in to the nodes and starts things there.
+          reply: kubectl only ever talks to the API server.
           happens: { messages: kubectl to kubelet }
       evidence:
-        text: The marked line is printed already, but the outlined pod’s container has not started.
-        look: [Pod/default/hello]
+        text: The marked line is printed already, but the pod’s container has not started.
         mark: created
     typed: true
     do:
-      - kubectl run hello --image=nginx:1.27
-    until: { pods: hello }
+      - kubectl run shop --image=orrery/shop:1.1
+    until: { pods: shop }
     say: “Created” only means that your Pod object is stored. A node is picked almost at once, but nothing runs there yet.
 
   - name: Others do the work
+    show: [kubectl, scheduler, workers, kubelet]
     intro: You could close your laptop now. Other components of the cluster read the desired state and carry it out.
     button: Let them work
-    until: { pods: hello, are: ready }
-    look: [workers]
+    until: { pods: shop, are: ready }
     say: Seconds later a worker runs the pod. You never said which one, or how. The next chapters introduce the components that did the work.
 
   - name: Ask for anything
-    intro: Try other pods, and see how far each one gets.
-    control:
-      label: You ask for
-      choices:
-        - label: A web server
-          do:
-            - kubectl run trial --image=nginx:1.27
-        - label: A pod without containers
-          do:
-            - kubectl apply -f empty.yaml
-        - label: A version that does not exist
-          do:
-            - kubectl run trial --image=nginx:99
-      asked: 2
-      seconds: 15
-      figures: [chain, terminal]
-      readings:
-        - { label: Sent, messages: kubectl to apiserver }
-        - { label: Stored, pods: trial }
-        - { label: Scheduled, pods: trial, are: placed }
-        - { label: Running, pods: trial, are: ready }
+    intro: You want to try the next version of the shop, but you mistype its number.
     question:
-      ask: You ask for nginx:99, which does not exist. What does kubectl say?
+      ask: You ask for an image version that does not exist. What does kubectl say?
       answers:
         - text: “Created”, as always
           right: true
           happens: [{ output: created }, { containers: trial, count: 0 }]
         - text: 'An error: no such version'
-          misconception: applied-runs
+          reply: Nobody has looked for the image yet. A node does that later.
           happens: { output: created, count: 0 }
         - text: 'Nothing: it waits until the pod runs'
-          misconception: kubectl waits for the result of what it asks for.
+          reply: kubectl waits for the result only if you ask it to.
           happens: { output: created, count: 0 }
       evidence:
-        text: The marked line says “created”, but the pod never gets past the outlined point.
-        look: [reading/4]
+        text: The marked line says “created”, but the pod’s node cannot find the image.
+        view: idea/pod/Pod/default/trial
         mark: created
+    typed: true
+    do:
+      - kubectl run trial --image=orrery/shop:9.9
+      - sleep 10; kubectl get pods
+    until: { pods: trial, are: placed }
     say: The pod is valid, so it is accepted. It fails later, on a node. To learn what became of an object, check with `kubectl get`.
     notes: This is why a pipeline needs kubectl rollout status or kubectl wait after an apply.
 
   - name: Deleting a pod
-    view: pod/default/slow
-    show: [kubectl, apiserver, workers, kubelet, containerd]
+    view: idea/cluster
     prepare:
+      - kubectl delete pod trial
       - kubectl run slow --image=busybox:1.36 -- sleep 3600
       - wait: { pods: slow, are: ready }
     intro: A second pod, slow, runs a program that does not react when it is asked to stop.
@@ -104,20 +95,18 @@ stops:
       answers:
         - text: At once
           misconception: delete-immediate
+          reply: A program first gets time to finish what it is doing.
           happens: { seconds: ..5 }
         - text: Never
-          misconception: A program has to agree to be stopped.
+          reply: It is asked first, but it cannot refuse for ever.
           happens: { objects: Pod/slow }
         - text: After half a minute
           right: true
           happens: { seconds: 29..40 }
-        - text: After five minutes
-          misconception: A pod is killed only when its node gives up on it.
-          happens: { seconds: 240.. }
       evidence:
-        text: The outlined list shows the request to stop, and the kill 30 seconds later.
-        look: [termination]
+        text: The marked line shows the pod just after you deleted it.
         mark: Terminating
+    typed: true
     do:
       - kubectl delete pod slow --wait=false
       - kubectl get pods

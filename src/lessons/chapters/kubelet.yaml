@@ -1,149 +1,167 @@
 lesson: 1
+revision: 2
 title: kubelet
 tagline: Who starts containers?
 description: The kubelet is the cluster’s agent on each node. It runs the pods that are assigned to its node, checks on them, and sends heartbeats.
 minutes: 6
 parts: [kubelet]
+learned:
+  - Tell a restarted container from a replaced pod.
+  - Read “Running, but not ready” correctly.
+  - Explain what happens when a kubelet falls silent.
+commands:
+  - { run: kubectl get pods, text: Show what the kubelets report about their pods }
+  - { run: kubectl get nodes, text: Show which nodes still send heartbeats }
+cluster: { workers: 2 }
 files:
-  app.yaml: |
+  shop.yaml: |
     apiVersion: v1
     kind: Pod
-    metadata: { name: app }
+    metadata: { name: shop, labels: { app: shop } }
     spec:
-      nodeName: kind-worker
+      nodeSelector: { kubernetes.io/hostname: kind-worker }
       containers:
-        - name: nginx
-          image: nginx:1.27
-          readinessProbe: { httpGet: { port: 80 }, periodSeconds: 2 }
+        - name: shop
+          image: orrery/shop:1.1
+          readinessProbe: { httpGet: { path: /healthz, port: 8080 }, periodSeconds: 2 }
 stops:
   - name: Pods assigned to this node
-    view: node/kind-worker
-    show: [apiserver, workers, kubelet]
-    intro: 'Every node runs a kubelet. It watches for one thing: pods that are assigned to its own node.'
-    button: Assign a pod to kind-worker
+    view: idea/cluster
+    show: [kubectl, scheduler, workers, kubelet]
+    shop: true
+    prepare:
+      - break: { kind: kubelet-stop, target: kind-worker }
+      - apply: shop.yaml
+      - kubectl expose pod shop --port=80 --target-port=8080 --type=NodePort
+      - users: { to: Service/default/shop, via: kind-control-plane, perSecond: 2 }
+      - wait: { requests: unanswered, count: 6.. }
+    intro: The shop’s pod has a node, and still nothing runs. Only that node’s agent, the kubelet, can start it, and it is stopped.
+    docker: The kubelet does what you would do with `docker run` on that computer.
+    button: Start the kubelet
+    buttonAt: kubelet@kind-worker
     do:
-      - apply: app.yaml
-    until: { pods: app, are: ready }
+      - heal: all
+    until: [{ pods: shop, are: ready }, { requests: answered, count: 10.. }]
     say: The kubelet started the container, and reported its status. What `kubectl get pods` shows for a running pod is that report.
 
   - name: A crash
-    view: pod/default/app
-    show: [apiserver, controller-manager, workers, kubelet]
-    intro: Make the pod’s container crash. To make it harder, the controller manager is stopped at the same time.
+    view: idea/pod/Pod/default/shop
+    touch: ['crash/*']
+    speed: 2
+    prepare:
+      - break: { kind: component-crash, target: controller-manager, stay: true }
+      - wait: { running: controller-manager, count: 0 }
+    intro: Here is the pod from inside. We have stopped the controller manager, which replaces lost pods.
     question:
       ask: A container crashes while the controller manager is down. What happens?
       answers:
         - text: It stays down until that is back
           misconception: manager-restarts
-          happens: { containers: app, count: 0 }
+          reply: Controllers look after pods. Containers are the job of their own node.
+          happens: { containers: shop, count: 0 }
         - text: It restarts in the same pod
           right: true
-          happens: { restarts: app, count: 1 }
+          happens: { restarts: shop }
         - text: A new pod replaces it
           misconception: restart-is-new-pod
+          reply: The pod was never lost. Only the container inside it ended.
           happens: { pods: all, are: new }
-      evidence:
-        text: The outlined container has one restart, and the marked line shows the same pod as before.
-        look: [container/nginx]
-        mark: Running
-    button: Crash the container
-    buttonAt: container/nginx
-    do:
-      - break: { kind: component-crash, target: controller-manager, stay: true }
-      - break: { kind: container-crash, target: default/app }
-      - sleep 10; kubectl get pod app
-    until: [{ restarts: app }, { pods: app, are: ready }]
+      evidence: { text: 'The container has restarted, and the pod is the same as before.' }
+    tasks:
+      - text: Press “Crash”.
+        until: [{ restarts: shop }, { pods: shop, are: ready }]
+        solution:
+          - break: { kind: container-crash, target: default/shop }
     say: The kubelet restarts containers by itself, in place. The pod keeps its name and its address. Only the restart count goes up.
 
   - name: Are you ready?
+    view: idea/probes/Pod/default/shop
+    touch: [break]
+    speed: 2
     prepare:
       - heal: all
-      - wait: { writes: Lease/kube-controller-manager, namespace: kube-system, count: 3.. }
-    show: [apiserver, workers, kubelet]
+      - kubectl replace --force -f shop.yaml
+      - sleep 50
+      - wait: { rules: shop }
     intro: Every two seconds the kubelet asks this app whether it can take requests. That is its readiness probe.
+    docker: It is like a `HEALTHCHECK`.
     question:
       ask: An app begins to fail its readiness probe. What does the kubelet do?
       answers:
         - text: It only reports “not ready”
           right: true
-          happens: [{ pods: app, are: unready }, { containers: app }]
+          happens: [{ pods: shop, are: unready }, { containers: shop }]
         - text: It restarts the container
           misconception: readiness-restarts
-          happens: { restarts: app, count: 2.. }
-        - text: It stops calling the pod “Running”
-          misconception: running-is-ready
-          happens: { output: Running, count: 0 }
+          reply: The app may just be busy, so a failed readiness probe never causes a restart.
+          happens: { restarts: shop }
         - text: It deletes the pod
-          misconception: A pod that is not ready is replaced.
-          happens: { pods: app, count: 0 }
-      evidence:
-        text: The outlined container is running, but not ready. The marked line says 0/1.
-        look: [container/nginx]
-        mark: 0/1
-    button: Make the probe fail
-    buttonAt: container/nginx
-    do:
-      - break: { kind: probe-fail, target: default/app, probe: readiness }
-      - sleep 15; kubectl get pod app
-    until: { pods: app, are: unready }
-    say: 'It is Running, but 0/1 ready, so it gets no requests. Only a failed liveness probe causes a restart. The one restart here is from the earlier crash.'
+          reply: The pod stays, and the kubelet keeps asking in case it recovers.
+          happens: { pods: shop, count: 0 }
+      evidence: { text: 'After three failed checks the requests stop, but the container runs on.' }
+    tasks:
+      - text: Make its checks fail, with the button in the picture.
+        until: { pods: shop, are: unready }
+        solution:
+          - break: { kind: probe-fail, target: default/shop }
+    say: It is Running, but not ready, so it gets no requests. For a restart you would add a liveness probe.
 
   - name: Heartbeats
-    view: machines
+    view: idea/cluster
+    show: [controller-manager, workers, kubelet]
+    shop: false
     prepare:
       - heal: all
-      - wait: [{ pods: app, are: ready }, { writes: Lease/kind-worker, namespace: kube-node-lease }]
-    intro: Every ten seconds the kubelet sends a heartbeat. Hold it back for a while, and see what the cluster makes of the silence.
-    control:
-      label: The kubelet is silent for
-      slider: { from: 5, to: 90, step: 5, unit: s, free: 20 }
-      start: 15
-      asked: 40
-      do:
-        - break: { kind: kubelet-stop, target: kind-worker, forMs: $valueMs }
-      seconds: 90
-      figures: [timeline]
-      readings:
-        - { label: Heartbeats, writes: Lease/kind-worker, namespace: kube-node-lease }
-        - { label: Node counts as ready, objects: Node/kind-worker, where: { status.conditions.Ready.status: 'True' } }
-        - { label: Container runs, containers: app }
+      - wait: [{ pods: shop, are: ready }, { writes: Lease/kind-worker, namespace: kube-node-lease }]
+    intro: The shop has recovered. Every ten seconds the kubelet also tells the API server that it is alive. That is its heartbeat.
     question:
-      ask: A kubelet is silent for 40 seconds. Does its node count as lost?
+      ask: A kubelet stops. When does its node count as lost?
       answers:
-        - text: Yes, after the first missed heartbeat
+        - text: At the first missed heartbeat
           misconception: noticed-at-once
-          happens: { objects: Event, where: { reason: NodeNotReady } }
-        - text: Yes, after three missed heartbeats
-          misconception: A node is checked like a probe, with three tries.
-          happens: { objects: Event, where: { reason: NodeNotReady } }
-        - text: No, it has to be silent for longer than that
+          reply: One late heartbeat may just be a busy network, so the cluster waits longer.
+          happens: { seconds: ..20 }
+        - text: After almost a minute
           right: true
-          happens: { objects: Event, where: { reason: NodeNotReady }, count: 0 }
+          happens: { seconds: 40..60 }
+        - text: Never, while its containers run
+          reply: Only the kubelet could report that they run, and it is silent.
+          happens: { objects: Node/kind-worker, where: { status.conditions.Ready.status: 'True' } }
       evidence:
-        text: The heartbeats have a gap, but the outlined bar has none.
-        look: [reading/2]
+        text: A controller has noticed the silence of the outlined node.
+        look: [node/kind-worker]
+    button: Stop the kubelet
+    buttonAt: kubelet@kind-worker
+    do:
+      - break: { kind: kubelet-stop, target: kind-worker }
+    until: { objects: Node/kind-worker, where: { status.conditions.Ready.status: Unknown } }
     say: The cluster waits 50 seconds from the last heartbeat. Beyond that the node counts as lost, though its container never stops.
-    notes: Let the class move the slider to find the limit. The heartbeat is a Lease, and the limit is node-monitor-grace-period.
+    notes: Ask what a shorter limit would cost. The heartbeat is a Lease, and the limit is node-monitor-grace-period.
 
   - name: Who starts the control plane?
-    view: machines
-    show: [kubectl, apiserver, scheduler, control-planes, workers, kubelet]
+    show: [kubectl, scheduler, workers, kubelet]
+    prepare:
+      - heal: all
+      - wait: { rules: shop }
+      - sleep 15
     intro: The scheduler runs in a pod too, on the control-plane node. But who would schedule the scheduler?
     question:
       ask: You delete the scheduler’s own pod. What happens?
       answers:
         - text: 'It is gone: that node has no kubelet'
           misconception: kubelet-only-workers
+          reply: The control-plane node has a kubelet too, although it is not drawn here.
           happens: { running: scheduler, count: 0 }
+        - text: Its new pod waits for a scheduler
+          misconception: all-pods-scheduled
+          reply: Then no cluster could ever start. This pod needs no scheduler.
+          happens: { pods: component=kube-scheduler, namespace: kube-system, are: unplaced }
         - text: The scheduler keeps running
           right: true
           happens: [{ running: scheduler }, { restarts: component=kube-scheduler, namespace: kube-system, count: 0 }]
-        - text: Its new pod waits for a scheduler
-          misconception: all-pods-scheduled
-          happens: { pods: component=kube-scheduler, namespace: kube-system, are: unplaced }
       evidence:
-        text: The outlined scheduler never stopped. The outlined kubelet runs it.
-        look: [scheduler, kubelet@kind-control-plane]
+        text: The outlined scheduler never stopped.
+        look: [scheduler]
     do:
       - kubectl delete pod -n kube-system kube-scheduler-kind-control-plane
     until: { pods: component=kube-scheduler, namespace: kube-system, are: new }

@@ -1,182 +1,192 @@
 lesson: 1
+revision: 2
 title: Scheduler
 tagline: Which node gets the pod?
 description: The scheduler filters out the nodes that have no room, scores the rest, and binds the pod to the best one. Drag a pod’s CPU request and see it decide.
-minutes: 6
+minutes: 7
 parts: [scheduler]
-cluster: { nodeResources: { cpu: '4', memory: 8Gi } }
+learned:
+  - Tell from the requests whether a pod fits on a node.
+  - Keep new pods off a node with a taint or a cordon.
+  - Explain why running pods never move to an empty node.
+commands:
+  - { run: kubectl describe node kind-worker, text: Show how much of a node is reserved }
+  - { run: kubectl cordon kind-worker, text: Close a node to new pods }
+  - { run: kubectl uncordon kind-worker, text: Open it again }
+cluster: { workers: 2, nodeResources: { cpu: '4', memory: 8Gi } }
 files:
-  guest.yaml: |
-    apiVersion: v1
-    kind: Pod
-    metadata: { name: guest }
+  shop.yaml: |
+    apiVersion: apps/v1
+    kind: Deployment
+    metadata: { name: shop }
     spec:
-      tolerations: [{ key: gpu, operator: Exists }]
-      containers: [{ name: app, image: 'nginx:1.27' }]
+      strategy: { type: Recreate }
+      selector: { matchLabels: { app: shop } }
+      template:
+        metadata: { labels: { app: shop } }
+        spec:
+          terminationGracePeriodSeconds: 1
+          containers: [{ name: shop, image: 'orrery/shop:1.1', resources: { requests: { cpu: 500m } } }]
   tenants.yaml: |
     apiVersion: v1
-    kind: List
-    items:
-      - apiVersion: v1
-        kind: Pod
-        metadata: { name: db }
-        spec:
-          nodeName: kind-worker
-          containers: [{ name: app, image: 'nginx:1.27', resources: { requests: { cpu: 2, memory: 2Gi } } }]
-      - apiVersion: v1
-        kind: Pod
-        metadata: { name: api }
-        spec:
-          nodeName: kind-worker
-          containers: [{ name: app, image: 'nginx:1.27', resources: { requests: { cpu: 1, memory: 1Gi } } }]
-      - apiVersion: v1
-        kind: Pod
-        metadata: { name: cache }
-        spec:
-          nodeName: kind-worker2
-          containers: [{ name: app, image: 'nginx:1.27', resources: { requests: { cpu: 1, memory: 2Gi } } }]
-      - apiVersion: v1
-        kind: Pod
-        metadata: { name: batch }
-        spec:
-          nodeName: kind-worker3
-          containers: [{ name: app, image: 'nginx:1.27', resources: { requests: { cpu: 2, memory: 2Gi } } }]
+    kind: Pod
+    metadata: { name: stock }
+    spec:
+      nodeName: kind-worker
+      containers: [{ name: app, image: 'orrery/stock:1.0', resources: { requests: { cpu: 3 } } }]
+    ---
+    apiVersion: v1
+    kind: Pod
+    metadata: { name: search }
+    spec:
+      nodeName: kind-worker2
+      containers: [{ name: app, image: 'nginx:1.27', resources: { requests: { cpu: 2400m } } }]
 stops:
   - name: A pod without a node
-    view: control-plane/scheduler
-    show: [kubectl, apiserver, scheduler, workers]
-    intro: A new pod belongs to no node. The scheduler watches for such pods.
-    question:
-      ask: The scheduler has just finished with a pod. What has changed?
-      answers:
-        - text: The pod has a node’s name in it
-          right: true
-          happens: [{ pods: hello, are: placed }, { containers: hello, count: 0 }]
-        - text: Its container is running on a node
-          misconception: scheduler-starts
-          happens: { containers: hello }
-        - text: A node has got an order to start it
-          misconception: controllers-call
-          happens: { messages: scheduler to kubelet }
-      evidence:
-        text: The outlined binding is all that the scheduler wrote.
-        look: [scheduler/bind]
-    typed: true
+    view: idea/cluster
+    show: [kubectl, controller-manager, scheduler, workers, kubelet]
+    shop: true
+    prepare:
+      - break: { kind: component-crash, target: scheduler, stay: true }
+      - apply: shop.yaml
+      - kubectl expose deployment shop --port=80 --target-port=8080 --type=NodePort
+      - users: { to: Service/default/shop, via: kind-control-plane, perSecond: 2 }
+      - wait: { requests: unanswered, count: 10.. }
+    intro: Your shop is closed. Its pod exists, but only as a record, because nobody has picked a computer for it. That is the job of the scheduler, which is stopped.
+    docker: Docker has one computer, so it never has to choose.
+    button: Start the scheduler
+    buttonAt: scheduler
     do:
-      - kubectl run hello --image=nginx:1.27
-    until: { pods: hello, are: placed }
-    say: The scheduler fills in one field, `nodeName`. Starting the pod is up to that node. The hard part is the choice.
+      - heal: all
+    until: [{ pods: app=shop, are: ready }, { requests: answered, count: 10.. }]
+    say: The scheduler only wrote a node’s name into the pod. That node saw it, and started the shop. The hard part is the choice.
+    notes: Point at the card that the scheduler writes. It is called a binding, and it sets spec.nodeName.
 
   - name: Who has room?
+    view: idea/capacity/Deployment/default/shop
+    shop: false
+    touch: [request]
+    nudge: true
+    speed: 2
     prepare:
-      - kubectl delete pod hello
       - apply: tenants.yaml
-    intro: 'A pod’s request says how much CPU it needs. Drag the slider to change it. Of the nodes with room, the one with the most CPU left scores best.'
-    control:
-      label: Pod asks for
-      slider: { from: 0.1, to: 4, step: 0.1, unit: CPU, free: 2.5 }
-      start: 1.5
-      asked: 3
-      do:
-        - apply: |
-            apiVersion: v1
-            kind: Pod
-            metadata: { name: new }
-            spec:
-              containers:
-                - { name: app, image: 'nginx:1.27', resources: { requests: { cpu: '$value', memory: 1Gi } } }
-      seconds: 1
-      figures: [room]
+      - wait: { pods: all, are: ready, count: 3 }
+    intro: Two other apps have moved in. Each pod reserves some CPU, which is called its request. A sale is coming, and the shop needs more.
+    tasks:
+      - text: Drag the round handle until only one node has room for the shop, and let go.
+        until: { pods: app=shop, are: placed, where: { spec.containers.0.resources.requests.cpu: { above: 900m } } }
+        hints:
+          - when: { pods: app=shop, are: unplaced, where: { spec.containers.0.resources.requests.cpu: { above: 1500m } } }
+            text: Now it fits on neither node. Drag back a little.
+          - text: Choose between 1 and 1.5 CPUs.
+        solution: [kubectl set resources deployment shop --requests=cpu=1250m]
+    say: The scheduler first rules out the nodes without room. Then it scores the others, and emptier nodes score higher.
+    notes: Hold the handle, and let the class call out which nodes are left before you let go.
+
+  - name: A bigger pod
+    touch: [request]
+    speed: 2
+    intro: The thin bars show what the pods really use. Both nodes are nearly idle.
     question:
-      ask: Three nodes have 0.9, 2.9 and 1.9 CPUs free, and their pods are idle. What if a pod asks for 3?
+      ask: Two idle nodes have 0.9 and 1.5 CPUs that are not reserved. What happens to a pod that requests 2?
       answers:
         - text: It runs on the idle CPUs
           misconception: actual-usage
-          happens: { pods: new, are: placed }
-        - text: Other pods move to make room
-          misconception: pods-move
-          happens: { pods: all, are: old, count: ..3 }
+          reply: A reservation counts even while it is unused, like a booked table.
+          happens: { pods: app=shop, are: placed }
+        - text: It gets a share of each node
+          reply: Together they have enough, but a pod always runs on one node.
+          happens: { pods: app=shop, are: placed }
         - text: It waits, and no node gets it
           right: true
-          happens: { pods: new, are: unplaced }
-        - text: It gets the 2.9 CPUs that are free
-          misconception: A pod gets as much of its request as there is.
-          happens: { pods: new, node: kind-worker2 }
-      evidence:
-        text: Even the outlined node, which has the most room, is 0.1 CPU short.
-        look: [node/kind-worker2]
+          happens: { pods: app=shop, are: unplaced }
+      evidence: { text: The red part is what each node lacks. }
+    tasks:
+      - text: Drag the handle to 2 CPUs.
+        until: { pods: app=shop, where: { spec.containers.0.resources.requests.cpu: { atLeast: 2 } } }
+        solution: [kubectl set resources deployment shop --requests=cpu=2]
     say: A pod has to fit on one node, and what counts is the other pods’ requests, not what they use. It stays Pending until there is room.
-    notes: First filter, then score. The scores are the sums of all the scheduler’s plugins.
 
   - name: A taint and a toleration
+    view: idea/placement/Deployment/default/shop
+    touch: [toleration]
+    speed: 2
     prepare:
+      - kubectl delete pod search --ignore-not-found
       - kubectl taint node kind-worker gpu=true:NoSchedule
-    look: [node/kind-worker]
-    intro: 'Room is not the only filter. kind-worker, the fullest node, now has a taint: only pods that tolerate it can be scheduled there.'
+      - kubectl set resources deployment shop --requests=cpu=400m
+      - wait: { pods: app=shop, are: ready, where: { spec.containers.0.resources.requests.cpu: 400m } }
+    intro: 'The shop is small again. Room is not the only filter: worker, the fuller node, now has a keep-out sign, called a taint. A toleration lets a pod past it.'
     question:
       ask: A pod tolerates the taint of the fullest node. Where does it go?
       answers:
         - text: To the tainted node
           misconception: toleration-attracts
-          happens: { pods: guest, node: kind-worker }
-        - text: 'Nowhere: it stays Pending'
-          misconception: A pod with a toleration can run only on a tainted node.
-          happens: { pods: guest, are: unplaced }
+          reply: The toleration only lets that node compete. It adds no points.
+          happens: { pods: app=shop, node: kind-worker }
         - text: To an emptier node without the taint
           right: true
-          happens: { pods: guest, node: kind-worker2 }
-      evidence:
-        text: In the outlined table kind-worker passes the filter, and another node has the higher score.
-        look: [scheduler/decision]
-    typed: true
-    do:
-      - kubectl apply -f guest.yaml
-    until: { pods: guest, are: placed }
-    say: A toleration allows a node, but does not prefer it. The tainted node passed the filter, and lost on score. To ask for a node, use a node selector.
+          happens: { pods: app=shop, node: kind-worker2 }
+        - text: 'Nowhere: it stays Pending'
+          reply: A toleration never rules a node out.
+          happens: { pods: app=shop, are: unplaced }
+      evidence: { text: 'Both nodes are allowed now, and the emptier one has more points.' }
+    tasks:
+      - text: Switch the toleration on.
+        until: { pods: app=shop, are: placed, where: { spec.tolerations: { has: { key: gpu } } } }
+        solution:
+          - kubectl patch deployment shop -p '{"spec":{"template":{"spec":{"tolerations":[{"key":"gpu","operator":"Exists"}]}}}}'
+    say: A toleration allows a node, but does not prefer it. To ask for a node, use a node selector.
+    notes: First filter, then score. The scores are the sums of all the scheduler’s plugins.
 
   - name: Before maintenance
-    view: machines
     prepare:
       - kubectl taint node kind-worker gpu-
-    intro: Before maintenance you mark a node as unschedulable, which is called cordoning. kind-worker runs two pods.
+      - kubectl delete pod stock --ignore-not-found
+      - kubectl scale deployment shop --replicas=2
+      - wait: { pods: app=shop, are: ready, count: 2 }
+    intro: The shop now has a pod on each node. Before maintenance you close a node, which is called cordoning. We then add a third pod.
     question:
       ask: You cordon a node. What happens to its pods?
       answers:
         - text: They are evicted at once
           misconception: cordon-evicts
-          happens: { pods: all, node: kind-worker, count: ..1 }
+          reply: Only the scheduler looks at a cordon, and it has finished with these pods.
+          happens: { pods: app=shop, node: kind-worker, count: 0 }
         - text: They keep running there
           right: true
-          happens: { containers: all, node: kind-worker, count: 2 }
+          happens: { containers: app=shop, node: kind-worker, count: 1 }
         - text: They leave once replacements are ready
-          misconception: cordon-evicts
-          happens: { pods: all, are: new }
-      evidence:
-        text: The two outlined pods still run on the cordoned node.
-        look: [Pod/default/db, Pod/default/api]
+          reply: Nothing asks for replacements, because no pod is missing.
+          happens: { pods: app=shop, node: kind-worker, count: 0 }
+      evidence: { text: 'The cordoned node keeps its pod, and the new one went to the other node.' }
     typed: true
     do:
       - kubectl cordon kind-worker
-    look: [node/kind-worker]
+      - kubectl scale deployment shop --replicas=3
+    until: { pods: app=shop, are: ready, count: 3 }
     say: A cordon is one more filter, and filters are for new pods only. To empty a node there is `kubectl drain`.
 
   - name: An empty node
+    view: idea/cluster
+    show: [workers, users]
     prepare:
-      - kubectl delete pods --all
-      - kubectl create deployment web --image=nginx:1.27 --replicas=6
-    intro: We deleted all the old pods and created six new ones. None went to kind-worker, which is still cordoned. Uncordon it, and give the cluster two minutes.
+      - kubectl drain kind-worker --ignore-daemonsets --delete-emptydir-data --force
+      - wait: { pods: app=shop, are: ready, node: kind-worker2, count: 3 }
+    intro: We drained worker, so all three pods now run on worker2. The maintenance is over. Open the node again, and give the cluster two minutes.
     question:
-      ask: Two nodes run three pods each, and an empty node is uncordoned. How many does it get?
+      ask: One node runs all three pods, and an empty node is uncordoned. How many does it get?
       answers:
-        - text: Two, so that all have the same
+        - text: One at once, to even things out
           misconception: rebalances
-          happens: { pods: app=web, node: kind-worker }
-        - text: One, and more over time
-          misconception: rebalances
-          happens: { pods: app=web, node: kind-worker }
-        - text: None, until new pods are created
+          reply: The scheduler only looks at pods that have no node yet.
+          happens: { pods: app=shop, node: kind-worker }
+        - text: One, after a minute or so
+          reply: No timer is running. A pod stays on its node for life.
+          happens: { pods: app=shop, node: kind-worker }
+        - text: None of them
           right: true
-          happens: { pods: app=web, node: kind-worker, count: 0 }
+          happens: { pods: app=shop, node: kind-worker, count: 0 }
       evidence:
         text: Two minutes later the outlined node is still empty.
         look: [node/kind-worker]
@@ -184,5 +194,19 @@ stops:
     do:
       - kubectl uncordon kind-worker
       - sleep 120
-    look: [node/kind-worker]
-    say: The scheduler decides once for each pod, and never rebalances. The empty node gets its share when new pods are created.
+    say: The scheduler decides once for each pod, and never rebalances. One power cut would now close the whole shop.
+    notes: Ask how the class would fix this, before you go on.
+
+  - name: Use both nodes
+    show: [kubectl, controller-manager, scheduler, workers, kubelet]
+    touch: [add, 'Pod/*']
+    intro: You cannot move a pod, but you can give the scheduler something new to decide.
+    tasks:
+      - text: Get the shop running on both nodes.
+        until:
+          - { pods: app=shop, are: ready, node: kind-worker }
+          - { pods: app=shop, are: ready, node: kind-worker2 }
+        hints:
+          - text: Any new pod will do. Add one, or click one to delete it.
+        solution: [kubectl scale deployment shop --replicas=4]
+    say: The new pod went to the emptier node. The shop can now lose either of them.

@@ -48,7 +48,7 @@ function draw(sheet: Sheet): void {
 }
 
 /** The Service is nothing but this list, and kube-proxy keeps it in step with the pods. */
-function addList(sheet: Sheet, { service, isFresh, tree }: RuleTable): void {
+function addList(sheet: Sheet, { service, isFresh, isStopped, tree }: RuleTable): void {
   const { panel, proxy, pod } = layoutOf(sheet);
   const key = keyOfObject(service);
   const { name } = service.metadata;
@@ -63,6 +63,10 @@ function addList(sheet: Sheet, { service, isFresh, tree }: RuleTable): void {
     { label: `Service ${name}`, tooltip: service.spec?.clusterIP, selects: { type: 'object', key } },
   );
   const { x, y } = centre(proxy);
+  if (isStopped) {
+    sheet.add('kube-proxy', part(proxy, 'kube-proxy', 'kube-proxy', { job: TEXT.stopped, mode: 'down' }));
+    return;
+  }
   const job = isFresh && tree !== undefined ? TEXT.rewritten : TEXT.writes;
   sheet.add('kube-proxy', part(proxy, 'kube-proxy', 'kube-proxy', { job, mode: isFresh ? 'acting' : 'idle' }));
   sheet.lines('writes', arrow([point(x, proxy.y), point(x, bottom(panel) + 2)], SERVICE, isFresh ? 6 : 3.5));

@@ -65,7 +65,7 @@ export function addRows(sheet: Sheet, table: RuleTable): void {
   addDie(sheet, table);
   const spare = point(area.x + area.width / 2, yOf(rows.length));
   if (hidden > 0) sheet.add('more', text(spare, TEXT.more(hidden), { width: area.width, colour: SOFT }));
-  else if (rows.length < MOST_SLOTS - 1) addErased(sheet, table, spare);
+  else if (rows.length < MOST_SLOTS - 1 && !table.isStopped) addErased(sheet, table, spare);
   for (const request of requests.slice(-16)) {
     const row = rows.find(({ address }) => address === request.endpoint);
     if (row !== undefined) sheet.bead(request, [sender, ...onward(row)], REQUEST);
@@ -128,11 +128,11 @@ function addErased(sheet: Sheet, { service, rows }: RuleTable, at: Point): void 
   sheet.add(life.key, tile(place, size, appTile(app, 'gone')), { area: around(place, size), glides: true });
 }
 
-function addEndpoint(sheet: Sheet, { requests, node }: RuleTable, row: Row, at: Point, pitch: number): void {
+function addEndpoint(sheet: Sheet, { requests, node, isStopped }: RuleTable, row: Row, at: Point, pitch: number): void {
   const pod = sheet.state.object<Pod>(row.pod ?? '');
   const size = sheet.by(pitch > 80 ? 76 : 62, 50);
   if (pod === undefined)
-    sheet.add(`endpoint/${row.address}`, tile(at, size, appTile(undefined, row.pod ? 'gone' : 'ready')), {
+    sheet.add(`endpoint/${row.address}`, tile(at, size, appTile(undefined, row.pod || isStopped ? 'gone' : 'ready')), {
       label: row.address,
     });
   else addPod(sheet, pod, at, size);

@@ -38,6 +38,8 @@ export interface RuleTable {
   /** The endpoint of the connection that is kept open. */
   readonly kept?: string;
   readonly isFresh: boolean;
+  /** The node's kube-proxy does not run, so its rules stay as they are. */
+  readonly isStopped: boolean;
 }
 
 const MOST_ROWS = 4;
@@ -80,6 +82,7 @@ export function tableOf(sheet: Sheet): RuleTable | undefined {
       ...shown.map((rule) => rowOf(rule.address, rules.indexOf(rule), rule)),
       ...(isUnlisted ? [rowOf(kept, rules.length)] : []),
     ],
+    isStopped: state.component(`kube-proxy@${node}`)?.running === false,
     isFresh: tree?.changedAt !== undefined && state.now - tree.changedAt < FRESH_MS,
   };
 }

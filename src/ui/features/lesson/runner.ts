@@ -206,8 +206,8 @@ export function next(session: Session): Promise<void> {
     if (phase === 'playing') return runnerOf(session).telling?.hurry('next');
     const hasTasks = stopOf(state(session))?.tasks !== undefined;
     if (phase === 'before') await begin(session);
-    // Who skips tasks wants the next stop.
-    if (phase === 'before' && !hasTasks) return;
+    // Who skips tasks wants the next stop, but an audience has to see their result.
+    if (phase === 'before' && (!hasTasks || session.view.getState().presenting)) return;
     if (isAtEnd(state(session))) return;
     if (stopOf(state(session), index + 1)?.prepare) set(session, { preparing: index + 1 });
     await enter(session, index + 1);
