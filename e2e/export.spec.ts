@@ -90,7 +90,7 @@ test('a handout has a picture for each step, and can keep its answers for the en
   const steps = await page.getByRole('heading', { level: 2 }).count();
   await expect(page.getByRole('img', { name: /^The cluster at the step/ })).toHaveCount(steps);
   expect(await findings(page)).toEqual([]);
-  const answer = page.getByText('The scheduler fills in one field');
+  const answer = page.getByText('A cordon is one more filter');
   await expect(answer).toBeVisible();
   const pdf = await page.pdf({ format: 'A4', path: test.info().outputPath('handout.pdf') });
   expect(String(pdf).match(/\/Type \/Page\b/g)?.length).toBeGreaterThan(1);
@@ -98,6 +98,6 @@ test('a handout has a picture for each step, and can keep its answers for the en
   await expect(answer).toHaveCount(0);
   await page.getByLabel('Answers').selectOption('At the end');
   await expect(page.locator('section', { has: page.getByRole('heading', { name: 'Answers' }) })).toContainText(
-    'fills in one field',
+    'one more filter',
   );
 });

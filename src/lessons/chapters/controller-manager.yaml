@@ -38,7 +38,7 @@ stops:
     typed: true
     do:
       - kubectl create deployment shop --image=orrery/shop:1.1 --replicas=3
-    until: [{ pods: app=shop, are: ready, count: 3 }, { requests: answered, count: 10.. }]
+    until: [{ pods: app=shop, are: ready, count: 3 }, { requests: answered, count: 24.. }]
     say: The shop is open again. One controller made a ReplicaSet, which holds the number. A second counted no pods, and created three.
     notes: Point out that the controller only writes pod objects. It starts nothing.
 
@@ -110,7 +110,7 @@ stops:
     buttonAt: controller
     do:
       - heal: all
-    until: [{ pods: app=shop, are: ready, count: 3 }, { requests: answered, count: 10.. }]
+    until: [{ pods: app=shop, are: ready, count: 3 }, { requests: answered, count: 24.. }]
     say: A controller does not need to know what happened. It compares the actual state with the desired state. Most of Kubernetes is dozens of such loops.
     notes: This is called level-triggered, as opposed to edge-triggered.
 

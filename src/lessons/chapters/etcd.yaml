@@ -103,6 +103,7 @@ stops:
           happens: { objects: ConfigMap/orrery-price, where: { data.price: '10' } }
       evidence: { text: All three members have the newest price again. }
     button: Switch them on
+    buttonAt: side/0
     do:
       - heal: all
       - sleep 40
@@ -111,7 +112,6 @@ stops:
     say: Every confirmed write was on at least two disks. The members elect a leader and go on. A backup is for when the disks are lost.
 
   - name: Who talks to etcd?
-    view: idea/replicas/Deployment/default/shop
     show: [kubectl, etcd, controller-manager, scheduler, workers, kubelet]
     intro: Now cut every connection between etcd and the workers. We then ask for a third pod.
     question:
@@ -132,7 +132,7 @@ stops:
         view: idea/cluster
         look: [etcd]
     button: Cut it off from the workers
-    buttonAt: desired
+    buttonAt: side/0
     do:
       - break: { kind: partition, target: [kind-worker, kind-worker2], to: [etcd@kind-control-plane, kind-etcd, kind-etcd2] }
       - kubectl scale deployment shop --replicas=3

@@ -41,7 +41,7 @@ stops:
     buttonAt: kubelet@kind-worker
     do:
       - heal: all
-    until: [{ pods: shop, are: ready }, { requests: answered, count: 10.. }]
+    until: [{ pods: shop, are: ready }, { requests: answered, count: 24.. }]
     say: The kubelet started the container, and reported its status. What `kubectl get pods` shows for a running pod is that report.
 
   - name: A crash

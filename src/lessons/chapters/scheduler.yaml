@@ -58,7 +58,7 @@ stops:
     buttonAt: scheduler
     do:
       - heal: all
-    until: [{ pods: app=shop, are: ready }, { requests: answered, count: 10.. }]
+    until: [{ pods: app=shop, are: ready }, { requests: answered, count: 24.. }]
     say: The scheduler only wrote a node’s name into the pod. That node saw it, and started the shop. The hard part is the choice.
     notes: Point at the card that the scheduler writes. It is called a binding, and it sets spec.nodeName.
 
@@ -86,7 +86,7 @@ stops:
   - name: A bigger pod
     touch: [request]
     speed: 2
-    intro: The thin bars show what the pods really use. Both nodes are nearly idle.
+    intro: The other pods reserve a lot, but they really use almost nothing. Both nodes are nearly idle.
     question:
       ask: Two idle nodes have 0.9 and 1.5 CPUs that are not reserved. What happens to a pod that requests 2?
       answers:
@@ -172,6 +172,7 @@ stops:
     show: [workers, users]
     prepare:
       - kubectl drain kind-worker --ignore-daemonsets --delete-emptydir-data --force
+      - sleep 15
       - wait: { pods: app=shop, are: ready, node: kind-worker2, count: 3 }
     intro: We drained worker, so all three pods now run on worker2. The maintenance is over. Open the node again, and give the cluster two minutes.
     question:

@@ -96,7 +96,7 @@ function addTainting(sheet: Sheet, nodes: readonly Node[], area: Rect): void {
   const node = nodes.find(({ spec }) => spec.taints?.some(isOffered)) ?? (nodes[0] as Node);
   const [{ name }, taints = []] = [node.metadata, node.spec.taints];
   const current = taints.find(isOffered)?.effect;
-  if (!sheet.canAct) return;
+  if (!sheet.offers('effect/NoSchedule')) return;
   addHeading(sheet, area, TEXT.tainting(shortHost(name)));
   const setting = (effect: string | undefined): Act => {
     const all = [...taints.filter((one) => !isOffered(one)), ...(effect ? [{ key: OFFERED_TAINT, effect }] : [])];
