@@ -51,6 +51,10 @@ test('homework is set, done across a reload, handed in and marked', async ({ pag
   await type(student, `${DEPLOY}; ${EXPOSE}`);
   await expect(student.getByRole('img', { name: 'done' })).toHaveCount(1, SLOW);
   expect(await findings(student)).toEqual([]);
+  await press(student, 'Start this step again');
+  await expect(student.getByRole('dialog', { name: 'Start this step again?' })).toBeVisible();
+  await student.keyboard.press('Escape');
+  await expect(student.getByRole('img', { name: 'done' })).toHaveCount(1);
   await press(student, 'Next step');
   await press(student, 'Go on');
   await press(student, 'All eight');

@@ -53,6 +53,25 @@ it.each(['web.yaml.', '`web.yaml`', './web.yaml', '~/web.yaml', '--filename=web.
   expect(filesWith(FIX.replace('INTRO', `See ${name}`))).toEqual(['broken-web.yaml', 'web.yaml']);
 });
 
+it.each([
+  ['Please fix the pod.', false],
+  ['Look at the Deployment `fix`.', false],
+  ['A.\n    prepare: [kubectl create namespace fix, echo fix]', false],
+  ['Run `kubectl apply -f fix`.', true],
+  ['Read the file `fix`.', true],
+  ['Read ~/fix.', true],
+  ['A.\n    prepare: [kubectl create configmap c --from-file=fix]', true],
+])("a solution's file that is named like a word: %s", (intro, isGiven) => {
+  const lesson = FIX.replaceAll(' web.yaml', ' fix').replace('INTRO', intro);
+  expect(filesWith(lesson)).toEqual(['broken-web.yaml', ...(isGiven ? ['fix'] : [])]);
+});
+
+it('a word hands out a file that no solution uses only if it is written as code', () => {
+  const lesson = FIX.replace('files: {', 'files: { answers: SOLVED,');
+  expect(filesWith(lesson.replace('INTRO', 'Find the answers.'))).not.toContain('answers');
+  expect(filesWith(lesson.replace('INTRO', 'Fill in `answers`.'))).toContain('answers');
+});
+
 it('a comment in a command hands out no file', () => {
   expect(filesWith(FIX.replace('INTRO', 'A.\n    prepare: ["true # web.yaml is the fix"]'))).toEqual([
     'broken-web.yaml',

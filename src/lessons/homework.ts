@@ -1,7 +1,15 @@
 /** Makes homework of a lesson. Every field is left out unless it is named here, so a new one cannot give anything away. */
 import { type Homework, isWorkedOn, type LessonSignature, WITHHELD } from '../model/lessons/homework.ts';
 import type { Conditions, Files, Goal, Lesson, Names, Question, Step, Stop, Task } from '../model/lessons/lesson.ts';
-import { filesHandedOutAt, filesOfSteps, ownStepsOf } from '../model/lessons/named-files.ts';
+import {
+  filesHandedOutAt,
+  filesOfSteps,
+  isWord,
+  namesFile,
+  ownStepsOf,
+  showsAsFile,
+  textsIn,
+} from '../model/lessons/named-files.ts';
 import { editedIn } from '../model/lessons/tasks.ts';
 import { hashOf } from '../model/lessons/variation.ts';
 
@@ -48,8 +56,25 @@ export function homeworkOf(lesson: Lesson, marking: Marking = 'safe'): Homework 
 /** The files that the student is given or that the lesson's own actions use. The others belong to solutions. */
 export function studentFilesOf({ stops, files = {} }: Lesson): Files {
   const used = stops.flatMap((stop) => [...handedOut(files, stop), ...filesOfSteps(files, ownStepsOf(stop))]);
-  return Object.fromEntries(Object.entries(files).filter(([name]) => used.includes(name)));
+  const isGiven = (name: string): boolean => used.includes(name) && (!isWord(name) || isMeant(name, stops, files));
+  return Object.fromEntries(Object.entries(files).filter(([name]) => isGiven(name)));
 }
+
+/** Whether a word in the lesson means the file of that name. Of a solution's file that has to be beyond doubt. */
+function isMeant(word: string, stops: readonly Stop[], files: Files): boolean {
+  const steps = stops.flatMap(ownStepsOf);
+  const commands = steps.filter((step) => typeof step === 'string');
+  const others = steps.filter((step) => typeof step !== 'string');
+  if ([...stops.flatMap(editedIn), ...filesOfSteps(files, others)].includes(word)) return true;
+  const worked = stops.filter(({ tasks, edit }) => tasks ?? edit).map(withoutSolutions);
+  const texts = textsIn(worked.map(({ intro, tasks }) => [intro, tasks]));
+  if ([...commands, ...texts].some((text) => showsAsFile(text, word))) return true;
+  const code = texts.flatMap((text) => text.match(/`[^`]*`/g) ?? []);
+  const isOfSolution = filesOfSteps(files, stops.flatMap(solutionsOf)).includes(word);
+  return !isOfSolution && [...commands, ...code].some((text) => namesFile(text, word));
+}
+
+const solutionsOf = ({ tasks = [], goal }: Stop): Step[] => [...tasks, goal].flatMap((one) => one?.solution ?? []);
 
 const handedOut = (files: Files, stop: Stop): string[] => filesHandedOutAt(files, withoutSolutions(stop));
 
@@ -63,7 +88,9 @@ export const withoutSolutions = (stop: Stop): Stop => ({
  * The files and commands of solutions that homework has to contain, because the lesson's own actions use them later.
  * `stop` is the index of the stop that does.
  */
-export function giveawaysOf({ stops, files = {} }: Lesson): { readonly stop: number; readonly what: string }[] {
+export function giveawaysOf(lesson: Lesson): { readonly stop: number; readonly what: string }[] {
+  const { stops } = lesson;
+  const files = studentFilesOf(lesson);
   const partsOf = (steps: readonly Step[]): string[] => [
     ...filesOfSteps(files, steps),
     ...steps.flatMap((step) => (typeof step === 'string' ? step.trim() : [])),
@@ -74,8 +101,7 @@ export function giveawaysOf({ stops, files = {} }: Lesson): { readonly stop: num
     const own = partsOf(ownStepsOf(stop));
     const found = own.filter((what) => secret.delete(what)).map((what) => ({ stop: index, what }));
     for (const what of [...own, ...handedOut(files, stop)]) given.add(what);
-    const solutions = [...(stop.tasks ?? []), stop.goal].flatMap((one) => one?.solution ?? []);
-    for (const what of partsOf(solutions)) if (!given.has(what)) secret.add(what);
+    for (const what of partsOf(solutionsOf(stop))) if (!given.has(what)) secret.add(what);
     return found;
   });
 }
@@ -157,10 +183,11 @@ function saysNoMore(conditions: Conditions, text: string): boolean {
 
 /** It is in the student's link, so it hashes nothing secret: a hash of the right answers could be found by trying. */
 export function signatureOf(lesson: Lesson): Required<LessonSignature> {
-  const { title, cluster, vary, stops, files = {} } = lesson;
+  const { title, cluster, vary, stops } = lesson;
+  const files = studentFilesOf(lesson);
   const hash = (value: unknown): string => hashOf(JSON.stringify(value)).toString(36);
   const setup = stops.map((stop) => [stop.prepare, stop.do, stop.tasks?.length, stop.question?.answers.length]);
-  const texts = Object.entries(studentFilesOf(lesson)).sort(([one], [other]) => (one < other ? -1 : 1));
+  const texts = Object.entries(files).sort(([one], [other]) => (one < other ? -1 : 1));
   const given = stops.map((stop) => {
     const { control } = stop;
     const actions = [control?.asked, control?.do, control?.choices?.map((choice) => [choice.cluster, choice.do])];

@@ -20,6 +20,16 @@ export function namesFile(text: string, name: string): boolean {
   return false;
 }
 
+/** A name such as `fix` or `web` may be a word of a sentence, or the name of an object. */
+export const isWord = (name: string): boolean => /^[\p{L}\p{N}_-]+$/u.test(name) && !/.file$/.test(name);
+
+/** A flag, a path, a command or a noun after which a word can only mean a file. */
+const BEFORE_FILE = String.raw`(?:\s-[fk][ =]?|--(?:[\w-]*file\w*|values)[ =](?:[\w.-]+=)?|[.~]/|<\s*|\b(?:[Ff]ile|[Ss]cript|Datei|archivo|fichero) \x60?|(?:^|[;|&(\x60])\s*(?:cat|vim?|nano|(?:ba)?sh|source|cp|mv|less|diff|grep|sed|awk|head|tail|base64|chmod) (?:[^;|&\x60\n]* )?)["']?`;
+
+/** Whether a text makes it plain that such a word means the file. */
+export const showsAsFile = (text: string, word: string): boolean =>
+  new RegExp(String.raw`${BEFORE_FILE}${word}(?!\.?[\p{L}\p{N}_/\-])`, 'mu').test(text);
+
 /** The files that any of the texts names. */
 export const filesNamedIn = (files: Files, texts: readonly string[]): string[] =>
   Object.keys(files).filter((name) => texts.some((text) => namesFile(text, name)));
@@ -44,5 +54,5 @@ export function filesHandedOutAt(files: Files, stop: Stop): string[] {
   return [...new Set([...editedIn(stop), ...filesNamedIn(files, textsIn([stop.intro, stop.tasks]))])];
 }
 
-const textsIn = (value: unknown): string[] =>
+export const textsIn = (value: unknown): string[] =>
   typeof value === 'string' ? [value] : typeof value === 'object' && value ? Object.values(value).flatMap(textsIn) : [];
