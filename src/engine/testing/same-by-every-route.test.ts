@@ -215,3 +215,44 @@ describe('probes and hooks are as strict as the kubelet', () => {
     expect(warnings('web')).toMatch(complaint);
   });
 });
+
+it('nc answers an HTTP probe only with a response from its input', () => {
+  const { start, pod: podNamed } = bench();
+  const scripts = ['nc -lk -p 80', 'echo hi | nc -l -p 80', 'printf "HTTP/1.1 500 No\\r\\n\\r\\n" | nc -l -p 80'];
+  scripts.push('printf "HTTP/1.1 200 OK\\r\\n\\r\\nhi" | nc -l -p 80');
+  const probed = (script: string, n: number): object =>
+    pod(`nc-${n}`, {
+      ...{ image: 'busybox', command: ['sh', '-c', `while true; do ${script}; done`] },
+      readinessProbe: { httpGet: { port: 80 } },
+    });
+  start(scripts.map(probed));
+  const ready = scripts.map((_, n) => podNamed(`nc-${n}`).status?.containerStatuses?.[0]?.ready);
+  expect(ready).toEqual([false, false, false, true]);
+});
+
+it('psql logs in from a node and the laptop as it does from a pod', () => {
+  const { start, run, pod: podNamed } = bench();
+  const image = 'postgres:17';
+  start(
+    pod('db', { image, env: variables({ POSTGRES_PASSWORD: 'right' }) }),
+    pod('client', { image, command: ['sleep', '9999'] }),
+    service('db', [{ port: 5432, nodePort: 30_432 }], 'NodePort'),
+  );
+  for (const password of ['right', 'wrong']) {
+    const login = `env PGPASSWORD=${password} psql -h ${podNamed('db').status?.hostIP} -p 30432 -U postgres -tAc 'select 1'`;
+    const places = ['kubectl exec client -- ', 'docker exec kind-worker ', ''];
+    const said = password === 'right' ? /^1$/ : /password authentication failed/;
+    expect(places.map((place) => run(place + login))).toEqual(places.map(() => expect.stringMatching(said)));
+  }
+});
+
+it.each([
+  ['(exit 1) | (exit 2) | (exit 3) | true; echo ${PIPESTATUS[@]}', '1 2 3 0'],
+  ['echo a | grep b | cat; echo ${PIPESTATUS[@]}; false; echo ${PIPESTATUS[@]} ${PIPESTATUS[0]}', '0 1 0\n1 1'],
+  ['set -o pipefail; (exit 4) | (exit 5) | cat; echo $?', '5'],
+  ['{ time ! false; } 2>/dev/null; echo $?; { time ! true | true; } 2>/dev/null; echo $?', '0\n1'],
+])('the laptop and a pod agree with bash on %s', (script, said) => {
+  const { start, run } = bench();
+  start(pod('shell', { image: 'debian', command: ['sleep', '9999'] }));
+  expect([run(script), run(quoted(['kubectl', 'exec', 'shell', '--', 'bash', '-c', script]))]).toEqual([said, said]);
+});

@@ -89,10 +89,10 @@ class Compiler {
 
   private pipeline(): void {
     const { tokens, out } = this;
-    const negate = tokens.isWord('!');
+    let negate = tokens.isWord('!');
     const start = out.end;
     if (negate) tokens.skip();
-    if (tokens.isWord('time')) this.timed(start);
+    if (tokens.isWord('time')) negate = this.timed(start) !== negate;
     else {
       this.command();
       if (tokens.isOperator('|')) this.pipes(start);
@@ -103,11 +103,13 @@ class Compiler {
     }
   }
 
-  /** Before a simple command `time` is a command itself. In bash it also measures a whole pipeline or compound command. */
-  private timed(start: number): void {
+  /** Before a simple command `time` is a command itself. In bash it also measures a whole pipeline or compound command. Returns whether a `!` follows it. */
+  private timed(start: number): boolean {
     const { tokens, out } = this;
     tokens.skip();
     const options = tokens.isWord('-p') ? [[{ t: tokens.plainWord() }]] : [];
+    const negate = tokens.isWord('!');
+    if (negate) tokens.skip();
     const isCompound = tokens.isOperator('(') || /^(\{|if|for|while|until|case)$/.test(tokens.plain ?? '');
     const plain = { assigns: [], words: [], redirects: [], captures: 0, tested: false };
     const command = isCompound || !tokens.next?.word ? plain : this.words.command([[{ t: 'time' }]]);
@@ -117,6 +119,7 @@ class Compiler {
     if (isCompound) this.command();
     if (tokens.isOperator('|')) this.pipes(start, true);
     else if (isWhole) out.push({ op: 'check', tested: true, isTimed: true });
+    return negate;
   }
 
   /** One stage after the other, each in a subshell: the left one's output is the right one's input. */
@@ -142,7 +145,7 @@ class Compiler {
         out.append(stage);
         out.enclose(out.end - stage.length, 'sub');
       }
-      out.append(stages.map(() => ({ op: 'unpipe' })));
+      out.append(stages.map((_, n) => ({ op: 'unpipe', isFirst: n === 0 })));
     }
     out.push({ op: 'check', tested: false, ...(isTimed && { isTimed }) });
   }

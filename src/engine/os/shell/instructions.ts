@@ -40,7 +40,9 @@ export interface Command {
 export type Op =
   | { readonly op: 'run'; readonly command: Command }
   | { readonly op: 'jump' | 'ifOk' | 'ifFail'; to: number }
-  | { readonly op: 'not' | 'ok' | 'captured' | 'piped' | 'unpipe' | 'filtered' }
+  | { readonly op: 'not' | 'ok' | 'captured' | 'piped' | 'filtered' }
+  /** One for each stage of a pipeline but the last, from right to left. */
+  | { readonly op: 'unpipe'; readonly isFirst: boolean }
   | { readonly op: 'unfor' | 'endsub' | 'endjob' | 'return' }
   | { readonly op: 'capture'; readonly filters?: readonly (readonly Word[])[] }
   /** `set -e` looks at the status. With `isTimed`, bash's `time` ends here. */

@@ -117,8 +117,16 @@ export class Machine implements Scope {
     this.unwind(depths);
     this.giveBack(lent);
     s.status = status;
+    if ('PIPESTATUS[0]' in s.vars) this.setPipeStatus([]);
     if (exits) this.exit(status);
     else if (!tested) this.check();
+  }
+
+  /** Without any, PIPESTATUS has the status of the last command. */
+  setPipeStatus(statuses: readonly number[]): void {
+    const vars = this.ownVars;
+    for (let n = 0; `PIPESTATUS[${n}]` in vars; n++) delete vars[`PIPESTATUS[${n}]`];
+    for (const [n, status] of statuses.entries()) vars[`PIPESTATUS[${n}]`] = String(status);
   }
 
   /** A failure that nobody looks at runs the trap for ERR, and with `set -e` ends the shell. */
@@ -215,6 +223,7 @@ export class Machine implements Scope {
 
   list(name: string): readonly string[] {
     if (name === '@' || name === '*') return this.s.frames[this.caller]?.args ?? [];
+    if (name === 'PIPESTATUS' && !('PIPESTATUS[0]' in this.s.vars)) return [this.get('?') ?? '0'];
     return Object.entries(this.s.vars).flatMap(([key, value]) => (key.startsWith(`${name}[`) ? [value] : []));
   }
 
@@ -223,6 +232,7 @@ export class Machine implements Scope {
     if (name === 'PWD') return cwd;
     if (Object.hasOwn(vars, name)) return vars[name];
     if (name === '?') return String(this.captured[0]?.before ?? status);
+    if (name === 'PIPESTATUS' || name === 'PIPESTATUS[0]') return vars['PIPESTATUS[0]'] ?? this.get('?');
     if (name === '0') return frames.findLast((frame) => frame.name)?.name;
     if (name === '$') return String(this.world.pid ?? 1);
     if (name === '!') return this.s.jobs.length > 0 ? String(lastPid) : undefined;

@@ -186,21 +186,21 @@ function execute(m: Machine, op: Op): void {
   }
 }
 
-function pipe(m: Machine, { op }: Op): void {
+function pipe(m: Machine, op: Op): void {
   const { s, streams } = m;
-  const statusOf = (left: number, right: number): number => {
-    Object.assign(m.ownVars, { 'PIPESTATUS[0]': String(left), 'PIPESTATUS[1]': String(right) });
-    return right || (s.options.includes('P') ? left : 0);
+  const end = (statuses: readonly number[]): void => {
+    m.setPipeStatus(statuses);
+    s.status = (s.options.includes('P') ? statuses.findLast(Boolean) : statuses.at(-1)) ?? 0;
   };
-  if (op === 'piped') {
+  if (op.op === 'piped') {
     s.inputs = [...s.inputs, streams.popCapture().text];
     s.values = [...s.values, { text: '', before: s.status }];
-  } else if (op === 'unpipe') {
-    s.status = statusOf(s.values.at(-1)?.before ?? 0, s.status);
+  } else if (op.op === 'unpipe') {
+    end([s.values.at(-1)?.before ?? 0, ...(op.isFirst ? [s.status] : m.list('PIPESTATUS').map(Number))]);
     s.inputs = s.inputs.slice(0, -1);
     s.values = s.values.slice(0, -1);
   } else {
     const capture = streams.popCapture();
-    s.status = statusOf(s.status, passOn(m, capture, streams.outs[1]));
+    end([s.status, ...passOn(m, capture, streams.outs[1])]);
   }
 }

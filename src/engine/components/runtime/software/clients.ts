@@ -1,5 +1,5 @@
 import { part } from '../../../kernel/parts.ts';
-import type { Io, Program, Run } from '../../../os/shell/world.ts';
+import type { Io, Network, Program, Run } from '../../../os/shell/world.ts';
 import type { answerCommand } from './databases.ts';
 
 /** A client of a database, as probes and init containers use it: it works when its server is there. */
@@ -73,15 +73,16 @@ const CLIENTS: Readonly<Record<string, Client>> = {
 
 export const isClient = (name: string): boolean => Object.hasOwn(CLIENTS, name);
 
-export const clientNamed = (name: string): Program =>
+/** Without a `network` it runs in a container. */
+export const clientNamed = (name: string, network?: Network): Program =>
   function* (argv, io) {
-    return yield* part('database-clients').runClient(CLIENTS[name] as Client, argv, io);
+    return yield* part('database-clients').runClient(CLIENTS[name] as Client, argv, io, network);
   };
 
 declare module '../../../kernel/parts.ts' {
   interface Parts {
     'database-clients': {
-      runClient(client: Client, argv: readonly string[], io: Io): Run;
+      runClient(client: Client, argv: readonly string[], io: Io, network?: Network): Run;
       answerCommand: typeof answerCommand;
     };
   }

@@ -3,7 +3,7 @@ import { baseName, linesOf, print, read } from '../../../os/shell/tools/io.ts';
 import { hostsEntry } from '../../../os/shell/tools/name-lookups.ts';
 import { connect, directly } from '../../../os/shell/tools/network.ts';
 import { readOptions } from '../../../os/shell/tools/options.ts';
-import type { Io, Run } from '../../../os/shell/world.ts';
+import type { Io, Network, Run } from '../../../os/shell/world.ts';
 import { option, portOf } from './behaviour.ts';
 import type { Client } from './clients.ts';
 import type { Command, Result } from './database-command.ts';
@@ -14,13 +14,18 @@ export interface Server {
   readonly host: string;
   readonly port: number;
   readonly isLocal: boolean;
+  readonly network: Network;
 }
 
 /** Undefined when the server, or this command of it, is not modelled. */
-function* ask(io: Io, { host, port, isLocal }: Server, command: Omit<Command, 'isLocal'>): Run<Result | undefined> {
+function* ask(
+  io: Io,
+  { host, port, isLocal, network }: Server,
+  command: Omit<Command, 'isLocal'>,
+): Run<Result | undefined> {
   const url = { scheme: 'tcp', host: hostsEntry(io, host) ?? host, port, path: '/' };
   const request = { method: COMMAND, path: '/', headers: {}, body: JSON.stringify({ ...command, isLocal }) };
-  const reply = yield* directly(io, { for: 'http', url, request });
+  const reply = yield* network(io, { for: 'http', url, request });
   if ('failure' in reply) return { error: `Error: lost the connection to ${host}:${port}` };
   return reply.headers || !reply.text.startsWith('{') ? undefined : (JSON.parse(reply.text) as Result);
 }
@@ -176,7 +181,7 @@ function loginOf(speaks: 'mysql' | 'mongo', argv: readonly string[], io: Io): Om
   return { speaks, words: [], user, password: attached('-p') ?? option(argv, 'password') ?? other };
 }
 
-export function* runClient(client: Client, words: readonly string[], io: Io): Run {
+export function* runClient(client: Client, words: readonly string[], io: Io, network = directly): Run {
   const name = baseName(words[0] ?? '');
   const {
     port: usual,
@@ -196,9 +201,11 @@ export function* runClient(client: Client, words: readonly string[], io: Io): Ru
   const server = {
     host: host.startsWith('/') ? '127.0.0.1' : host,
     port,
-    isLocal: /^(127\.|localhost$|\/)/.test(host),
+    // A forwarded port arrives on the pod's loopback, and a node port does not.
+    isLocal: /^(127\.|localhost$|\/)/.test(host) && Reflect.get(io.world, 'host') === undefined,
+    network,
   };
-  const isUp = !(yield* connect(io, directly, server.host, port));
+  const isUp = !(yield* connect(io, network, server.host, port));
   if (isUp && session) return yield* { mysql, psql, redisCli }[session](words, io, server);
   const refusal = isUp && client.login && (yield* ask(io, server, loginOf(client.login, words, io)));
   if (refusal && 'error' in refusal) {

@@ -1,3 +1,4 @@
+import { NO_ANSWER, NOT_HTTP_ANSWER } from '../../../os/shell/network.ts';
 import { absolute } from '../../../os/shell/streams.ts';
 import {
   type Behaviour,
@@ -127,10 +128,16 @@ function listener(launch: Launch, address: string | undefined): Behaviour {
   };
 }
 
-const netcat = (launch: Launch): Behaviour | undefined =>
-  launch.argv.some((word) => /^-\w*l|^--listen$/.test(word))
-    ? listener(launch, option(launch.argv, 'p') ?? launch.argv.findLast((word) => /^\d+$/.test(word)))
-    : undefined;
+/** It sends its input to whoever connects, so it speaks HTTP only if that is a response. */
+function netcat(launch: Launch): Behaviour | undefined {
+  const { argv, input = '' } = launch;
+  if (!argv.some((word) => /^-\w*l|^--listen$/.test(word))) return undefined;
+  const program = listener(launch, option(argv, 'p') ?? argv.findLast((word) => /^\d+$/.test(word)));
+  if (argv.some((word) => /^-\w*[ec]$|^--(sh-)?exec/.test(word))) return program;
+  const [, status, body = ''] = /^HTTP\/1\.[01] (\d{3})(?:.*?\n\r?\n(.*))?/s.exec(input) ?? [];
+  const route = status ? { status: Number(status), body } : { status: NO_ANSWER, body: input && NOT_HTTP_ANSWER };
+  return { ...program, routes: [route] };
+}
 
 /** The servers of BusyBox, which many images have. */
 export const smallServers: Behaviours = {

@@ -1,3 +1,4 @@
+import { clientNamed } from '../../../components/runtime/software/clients.ts';
 import { Failure } from '../../../os/shell/failure.ts';
 import { quoted } from '../../../os/shell/state.ts';
 import { diagnosticTools } from '../../../os/shell/tools/netcat.ts';
@@ -40,6 +41,8 @@ const sudo: Program = ([, ...args]) => {
   return (args[at] ?? 'su') === 'su' ? 0 : { script: quoted(command) };
 };
 
+const DATABASE_CLIENTS = ['psql', 'pg_isready', 'mysql', 'mysqladmin', 'redis-cli'];
+
 const onLaptop = says('it is installed only on the laptop.', 127);
 const noNames = says("the cluster's names are known only inside pods: try kubectl exec POD -- nslookup NAME.", 1);
 
@@ -50,6 +53,7 @@ export const LAPTOP_PROGRAMS: Programs = { dig: noNames, host: noNames, nslookup
 export const PROGRAMS: Programs = {
   ...networkTools(fromTerminal),
   ...diagnosticTools(fromTerminal),
+  ...Object.fromEntries(DATABASE_CLIENTS.map((name) => [name, clientNamed(name, fromTerminal)])),
   clear: says(`${CLEAR}\x1b[3J`),
   // Tab works without it, also for aliases.
   complete: says(''),
