@@ -1,4 +1,5 @@
 import { DueQueue } from './heap.ts';
+import { WAITS_ASIDE_MS } from './limits.ts';
 import type { Address, Message } from './types.ts';
 import { hasType, type MessageOf } from './types.ts';
 
@@ -95,6 +96,13 @@ export class Agenda {
     return [news, beats].flatMap(({ items }) =>
       items.filter(({ from, to, body }) => from !== to && body.reply === true),
     );
+  }
+
+  /** Drops the requests that a process has put off, such as those behind a client's rate limit: they end with it. */
+  dropUnsent(address: Address, now: number): void {
+    const isUnsent = ({ from, to, sentAt, body }: Message): boolean =>
+      sentAt > now + WAITS_ASIDE_MS && from === address && to !== address && body.reply !== true;
+    if (this.queue.news.items.some(isUnsent)) this.takeBack(isUnsent);
   }
 
   /** Everything that will be delivered, in the order of it: without timers that were cancelled or replaced. */

@@ -153,6 +153,7 @@ export class Machines extends Traffic {
     this.cutWires?.processEnded(address, peers);
     this.connections.forget(address);
     this.agenda.dismiss(address);
+    this.agenda.dropUnsent(address, this.now);
     const told = peers.filter((peer) => this.processes.has(peer));
     if (isSilent) this.connections.hang(address, told);
     else {
