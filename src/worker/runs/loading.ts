@@ -4,6 +4,7 @@ import type { History } from '../history.ts';
 import { type Script, scriptOf } from '../playhead.ts';
 import type { LoadReport, Missed, Run } from '../protocol.ts';
 import { failedAlways } from './command-failure.ts';
+import { newFailures, WRITES } from './corrections.ts';
 import { differencesOf, imagesOfUnknownHosts } from './ending.ts';
 import { OldNames } from './old-names.ts';
 
@@ -44,12 +45,17 @@ export class Loading {
     const mayDiffer = differsAt !== undefined || run.digest === undefined;
     const isOfFirstReleases = run.choices === undefined;
     if (mayDiffer && isOfFirstReleases) this.finishCommands();
-    const differences = run.ending && !isSame ? differencesOf(run.ending, history.cluster) : [];
+    const differences = run.ending && !isSame ? [...differencesOf(run.ending, history.cluster)] : [];
     const missed: Missed[] = mayDiffer && isOfFirstReleases ? imagesOfUnknownHosts(history.cluster) : [];
+    if (mayDiffer && run.ending === undefined) missed.push(...newFailures(history.cluster));
     const failing: Missed[] = [];
     for (const [i, { input, refusal, failure }] of history.script.inputs.entries()) {
       const { refused, failed } = run.inputs[i] ?? {};
       if (refusal !== undefined && !refused) missed.push({ act: titleOf(input), why: refusal });
+      const isDoneNow = refused
+        ? refusal === undefined
+        : failed && failure === undefined && WRITES.test(titleOf(input));
+      if (mayDiffer && isDoneNow) differences.push({ of: titleOf(input), was: 'Error', is: 'OK' });
       if (failure === undefined || failed) continue;
       const command = { act: failure.command ?? titleOf(input), why: failure.why };
       if (isOfFirstReleases) failing.push(...(mayDiffer && !failedAlways(failure) ? [command] : []));

@@ -1,0 +1,47 @@
+/**
+ * A run without an `ending` does not say how its pods fared. But the releases that saved such runs did not model these
+ * failures, so a pod that now has one of them has fared differently.
+ */
+import type { SimulatedCluster } from '../../engine/cluster.ts';
+import type { Event, Pod } from '../../model/api/generated/types.ts';
+import type { Missed } from '../../model/run.ts';
+
+const anyOf = (...patterns: RegExp[]): RegExp =>
+  new RegExp(`.*(?:${patterns.map(({ source }) => source).join('|')}).*`);
+
+/** What a server logs when its disk, its user or its configuration keeps it from starting. */
+const AT_START = anyOf(
+  /\[emerg\] (?:host not found|unknown directive|invalid (?:number|parameter|URL)|cannot load|no "ssl_cert|(?:a )?duplicate)/,
+  /initdb: error|Error: in 18\+|FATAL: {2}(?:data directory|database files|could not create lock)|"root" execution/,
+  /could not access the server configuration|--initialize specified|Invalid MySQL server|Failed to find valid data/,
+  /mysqld: Can't create|Unable to lock|ignore-db-dir|NonExistentPath|IllegalOperation|Wrong mongod|Error setting up listener/,
+  /failed switching to|chown: changing ownership of '\/(?:data|var\/lib)|FATAL CONFIG FILE|append-only dir|but are exclusive/,
+  /mkdir: cannot create directory '\/var\/lib\/(?:postgresql|mysql)/,
+);
+
+/** What the kubelet says when a probe goes astray, or reaches a server that does not speak HTTP. */
+const OF_PROBES = anyOf(/probe failed: Get .*(?:no such host|redirects|: EOF|malformed HTTP|dial tcp 127\.0\.0\.1)/);
+
+export function newFailures(cluster: SimulatedCluster): Missed[] {
+  const events = cluster.list('Event') as Event[];
+  const found = (cluster.list('Pod') as Pod[]).flatMap(({ metadata: { namespace = '', name, uid }, spec, status }) =>
+    (status?.containerStatuses ?? []).flatMap((container) => {
+      if (container.ready || container.state?.terminated?.exitCode === 0) return [];
+      const hasEnded =
+        container.state?.running === undefined && (container.restartCount > 0 || container.state?.terminated);
+      const said = events.flatMap(({ involvedObject, message = '' }) => (involvedObject.uid === uid ? message : []));
+      const isRedirected = (message: string): boolean =>
+        message.includes('probe failed: Get "https:') && !JSON.stringify(spec.containers).includes('"scheme":"HTTPS"');
+      const why =
+        (hasEnded ? AT_START.exec(cluster.logs(namespace, name, container.name))?.[0] : undefined) ??
+        said.find((message) => OF_PROBES.test(message) || isRedirected(message));
+      return why === undefined ? [] : [[container.image, { act: `start pod ${name}`, why }] as const];
+    }),
+  );
+  // Replicas fail alike.
+  return [...new Map(found).values()];
+}
+
+/** A command that changes the cluster. */
+export const WRITES =
+  /\b(?:kubectl|k) (?:.* )?(?:annotate|apply|create|delete|edit|expose|label|patch|replace|run|scale|set|taint|drain)\b|\bhelm (?:install|upgrade|uninstall|rollback)\b/;
