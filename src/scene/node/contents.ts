@@ -106,7 +106,7 @@ export function resourcesCard({ state, node }: NodeContext, slot: Slot): Card {
   const count = allocatable?.pods !== undefined && words.pods(requests.pods, allocatable.pods);
   const kubelet = viewOf(state.component(`kubelet@${node}`), 'kubelet');
   const pressure = kubelet?.memoryPressure ? words.pressure : kubelet?.diskPressure && words.diskPressure;
-  const aside = pressure ? note(pressure, BAD) : count && optional(1, note(count));
+  const aside = pressure ? note(pressure, BAD) : count && optional(1, note(words.withSystem(count)), note(count));
   sheet.line([title(words.title, 13)], [aside], HEADING_HEIGHT);
   const resources = [
     { name: words.cpu, field: 'cpuMillis', has: cpuMillis(allocatable?.cpu), format: cpuText },

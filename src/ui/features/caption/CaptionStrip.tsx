@@ -55,9 +55,9 @@ const LEAST_MS = 700;
 
 /** The newest caption. None goes before it could be read, unless it stops being true: of a burst only the last is seen. */
 function useReadable(): Caption | undefined {
-  const { mirror } = useSession();
+  const { mirror, view } = useSession();
   const captions = useCaptions();
-  const newest = useMirror('frame', () => newestOf(mirror.captions, mirror.now));
+  const newest = useMirror('frame', () => newestOf(mirror.captions, mirror.now, view.getState().address));
   const [shown, setShown] = useState(newest);
   const shownAt = useRef(Number.NEGATIVE_INFINITY);
   const holds = shown !== undefined && stillHolds(shown, captions);

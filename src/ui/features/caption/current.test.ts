@@ -18,3 +18,12 @@ it('has no caption for what happened long ago', () => {
   expect(newestOf([first, later], 5_000)).toBe(later);
   expect(newestOf([first, later], 120_000)).toBeUndefined();
 });
+
+it('has no caption about another node inside a node', () => {
+  const placed = (node: string): Caption => ({
+    ...first,
+    fact: { say: 'pod-placed', pod: 'a', node } as Caption['fact'],
+  });
+  const captions = [placed('one'), placed('two')];
+  expect(['node/one', 'machines'].map((view) => newestOf(captions, 5, view))).toEqual(captions);
+});

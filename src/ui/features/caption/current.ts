@@ -3,9 +3,13 @@ import type { Caption } from '../../../model/cluster.ts';
 /** A caption tells what has just happened, which after so much virtual time it no longer has. */
 const FRESH_MS = 30_000;
 
-/** The newest caption up to now, unless it is old. */
-export function newestOf(captions: readonly Caption[], now: number): Caption | undefined {
-  const newest = captions.at(-1);
+/** The newest caption up to now, unless it is old. The view of a node has none about another node. */
+export function newestOf(captions: readonly Caption[], now: number, view = ''): Caption | undefined {
+  const [kind, own] = view.split('/');
+  const newest = captions.findLast(({ fact }) => {
+    const { who = '', node = /^kubelet@(.*)/.exec(who)?.[1] ?? own } = fact as { who?: string; node?: string };
+    return kind !== 'node' || node === own;
+  });
   return newest !== undefined && now - newest.at <= FRESH_MS ? newest : undefined;
 }
 
