@@ -24,6 +24,7 @@ export const LONG: readonly string[] = [
   'src/engine/nodes/administration.test.ts',
   'src/engine/inputs/faults/faults.test.ts',
   'src/engine/observe/story/agreement.test.ts',
+  'src/ui/features/health/apps/verdicts.test.ts',
   'src/engine/observe/story/stories.test.ts',
   'src/engine/testing/ha.test.ts',
   'src/engine/testing/large-cluster.test.ts',

@@ -1,164 +1,178 @@
-/** Which of the calls that are inferred from the apps' configuration cannot succeed, by the objects alone. */
-import { cidrContains } from './api/cidr.ts';
-import type { DaemonSet, Deployment, EndpointSlice, Job, Node, Pod, Service } from './api/generated/types.ts';
+/** Which of the calls that are inferred from the apps' configuration cannot succeed, by the objects and what listens. */
+import type { EndpointSlice, Pod, Service, StatefulSet } from './api/generated/types.ts';
 import { controllerOf, type KubernetesObject } from './api/object.ts';
 import type { Template } from './api/pod-template.ts';
-import { portsOf } from './api/service-pods.ts';
-import { endOf } from './api/workload-status.ts';
+import { type Block, blockFromOutside, blockTo, usesClusterDns } from './blocked-calls.ts';
 import { type InferredCall, inferCalls } from './calls.ts';
 import { isSystemKey, keyOf, splitKey } from './keys.ts';
 import { WORKLOAD_KINDS } from './kinds.ts';
-import { type Connection, type Direction, policiesAgainst } from './network-policies.ts';
+import { type ClosedPort, closedAmong, closedPortOf, type Listener, targetsOf } from './listeners.ts';
 import type { ObjectStore } from './object-store.ts';
-import { podTemplateOf, referencesOf } from './references.ts';
+import { podTemplateOf } from './references.ts';
 import { selectsLabels } from './relations.ts';
-
-/** A NetworkPolicy, by its key, that forbids a call or the DNS lookup before it. */
-export interface Block {
-  readonly because: 'policy' | 'dns';
-  readonly policy: string;
-}
+import { type Backend, backendsOf, proxiesOf } from './routes.ts';
+import { isIdle, isMeantToRun } from './service-workloads.ts';
 
 /**
- * `from` and `service` are keys. With `no-pods`, nothing that the Service selects runs or is meant to. With `no-dns`, the
- * cluster's name server has no ready pod. `elsewhere` is a namespace that has a Service of the missing one's name.
+ * `from` and `service` are keys. They are the same if the Service fails whoever calls it. With `no-pods`, nothing that
+ * the Service selects runs or is meant to. With `no-dns`, the cluster's name server has no ready pod. `elsewhere` is a
+ * namespace that has a Service of the missing one's name.
  */
 export type BrokenCall = { readonly from: string; readonly service: string } & Reason;
 
-interface Reason {
-  readonly because: Block['because'] | 'no-service' | 'no-port' | 'no-pods' | 'no-dns';
+export interface Reason extends Partial<ClosedPort> {
+  readonly because:
+    | Block['because']
+    | 'no-service'
+    | 'no-port'
+    | 'no-pods'
+    | 'no-dns'
+    | 'no-member'
+    | 'node-dns'
+    | 'not-local'
+    | 'no-tls'
+    | 'closed';
   readonly policy?: string;
-  readonly port?: number;
+  readonly port?: number | string;
   readonly elsewhere?: string;
 }
 
 /** The calls to Services that do not exist come last, because such a Service often belongs to an optional feature. */
-export function brokenCalls(store: ObjectStore): BrokenCall[] {
+export function brokenCalls(store: ObjectStore, listeners: readonly Listener[]): BrokenCall[] {
   const own = (kinds: readonly string[]): KubernetesObject[] =>
-    kinds
-      .flatMap((kind) => store.list(kind))
-      .filter((one) => controllerOf(one) === undefined && !isSystemKey(keyIn(one)) && isMeantToRun(one));
-  const calls = own([...WORKLOAD_KINDS, 'Pod']).flatMap((caller) =>
-    inferCalls(store, caller).flatMap((call) => {
-      const reason = whyBroken(store, caller, call);
-      return reason ? { from: keyIn(caller), service: call.service, ...reason } : [];
-    }),
-  );
-  const routes = own(['Ingress']).flatMap((ingress) =>
-    referencesOf(ingress).flatMap(({ kind, namespace = '', name }) =>
-      kind === 'Service' && !store.get(kind, namespace, name)
-        ? { from: keyIn(ingress), service: keyOf(kind, namespace, name), ...missing(store, name) }
-        : [],
-    ),
-  );
-  return [...routes, ...calls.sort((a, b) => +(a.because === 'no-service') - +(b.because === 'no-service'))];
+    kinds.flatMap((kind) => store.list(kind)).filter((one) => !controllerOf(one) && !isSystemKey(keyIn(one)));
+  const calls = own([...WORKLOAD_KINDS, 'Pod'])
+    .filter(isMeantToRun)
+    .flatMap((caller) =>
+      inferCalls(store, caller).flatMap((given) => {
+        const call = { ...given, service: aliasedBy(store, given.service) };
+        const reason = whyBroken(store, listeners, caller, call);
+        return reason ? { from: keyIn(caller), service: call.service, ...reason } : [];
+      }),
+    );
+  const routes = own(['Ingress', 'HTTPRoute']).flatMap((route) => {
+    const broken = backendsOf(route).flatMap((backend) => {
+      const reason = whyUnrouted(store, listeners, route, backend);
+      return reason ? { from: keyIn(route), service: backend.service, ...reason } : [];
+    });
+    return [...new Map(broken.map((one) => [one.service, one])).values()];
+  });
+  const named = new Set([...routes, ...calls].map(({ service }) => service));
+  const services = (own(['Service']) as Service[]).flatMap((service) => {
+    const key = keyIn(service);
+    const closed = closedPortOf(store, listeners, service);
+    const reason = closed ? ({ because: 'closed', ...closed } as const) : blockFromOutside(store, service);
+    return reason && !named.has(key) ? { from: key, service: key, ...reason } : [];
+  });
+  calls.sort((a, b) => +(a.because === 'no-service') - +(b.because === 'no-service'));
+  return [...routes, ...services, ...calls];
 }
 
 export const namespaceWith = (store: ObjectStore, service: string): string | undefined =>
   store.list('Service').find(({ metadata }) => metadata.name === service)?.metadata.namespace;
 
-const missing = (store: ObjectStore, name: string): Reason => ({
-  because: 'no-service',
-  elsewhere: namespaceWith(store, name),
-});
+function missing(store: ObjectStore, service: string): Reason {
+  return { because: 'no-service', elsewhere: namespaceWith(store, splitKey(service).name) };
+}
 
+function serviceAt(store: ObjectStore, key: string): Service | undefined {
+  const { namespace, name } = splitKey(key);
+  return store.get('Service', namespace, name) as Service | undefined;
+}
+
+/** The Service for which an ExternalName stands, or else that one itself. */
+function aliasedBy(store: ObjectStore, key: string): string {
+  const { externalName = '' } = serviceAt(store, key)?.spec ?? {};
+  const [, name, namespace] = /^([\w-]+)\.([\w-]+)\.svc\.cluster\.local\.?$/.exec(externalName) ?? [];
+  return name ? keyOf('Service', namespace, name) : key;
+}
+
+/** Follows a call as a request would: from its name, through the Service's rules and the policies, to the server. */
 function whyBroken(
   store: ObjectStore,
+  listeners: readonly Listener[],
   caller: KubernetesObject,
-  { service, port, source }: InferredCall,
+  call: InferredCall,
 ): Reason | undefined {
-  const { namespace, name } = splitKey(service);
-  const called = store.get('Service', namespace, name) as Service | undefined;
-  if (called === undefined) return missing(store, name);
-  const { clusterIP, ports, selector } = called.spec;
-  // A headless Service has no rules for ports, and a file may hold examples.
-  if (port && clusterIP && clusterIP !== 'None' && source.in !== 'file' && !ports?.some((one) => one.port === port))
-    return { because: 'no-port', port };
-  if (isIdle(store, called) || (clusterIP && !selector && !hasEndpoints(store, namespace, name)))
-    return { because: 'no-pods' };
-  if (store.list('NetworkPolicy').length > 0) {
-    const callees = workloadsBehind(store, called);
-    const blocks = (callees.length > 0 ? callees : [undefined]).map((one) => blockOf(store, caller, one, called, port));
-    if (!blocks.includes(undefined)) return blocks[0];
+  const called = serviceAt(store, call.service);
+  if (called === undefined) return missing(store, call.service);
+  const { namespace = '', name } = called.metadata;
+  const { clusterIP, ports = [], selector, internalTrafficPolicy } = called.spec;
+  const template = podTemplateOf(caller);
+  const isHeadless = clusterIP === 'None';
+  // A file may hold examples.
+  const port = call.source.in === 'file' && !ports.some((one) => one.port === call.port) ? undefined : call.port;
+  const meant = ports.filter((one) => port === undefined || one.port === port);
+  if (asksNodeForNames(template)) return { because: 'node-dns' };
+  // A headless Service has no rules for ports.
+  if (port && clusterIP && !isHeadless && meant.length === 0) return { because: 'no-port', port };
+  const endpoints = endpointsOf(store, namespace, name);
+  if (isIdle(store, called) || (clusterIP && !selector && endpoints.length === 0)) return { because: 'no-pods' };
+  const [member = '', next] = call.host.split('.');
+  if (isHeadless && next === name && member !== name && call.source.in !== 'file' && !hasMember(store, called, member))
+    return { because: 'no-member', pod: member };
+  const block = blockTo(store, caller, called, call.port);
+  if (block) return block;
+  if (usesClusterDns(template) && endpointsOf(store, 'kube-system', 'kube-dns').length === 0)
+    return { because: 'no-dns' };
+  if (internalTrafficPolicy === 'Local' && !isHeadless && endpoints.length > 0) {
+    const nodes = new Set(endpoints.map(({ nodeName }) => nodeName));
+    const callers = { ...called, spec: { selector: template?.metadata?.labels } };
+    const isApart = ({ spec, metadata }: Pod): boolean =>
+      spec.nodeName !== undefined && !nodes.has(spec.nodeName) && selectsLabels(callers, metadata.labels);
+    if ((store.list('Pod', caller.metadata.namespace) as Pod[]).some(isApart)) return { because: 'not-local' };
   }
-  const hasNoDns = usesClusterDns(podTemplateOf(caller)) && !hasEndpoints(store, 'kube-system', 'kube-dns');
-  return hasNoDns ? { because: 'no-dns' } : undefined;
+  // A name without a port may mean any port, and the Service is checked by itself.
+  const to = port === undefined ? undefined : isHeadless ? port : meant.length === 1 ? meant[0] : undefined;
+  const targets = to === undefined ? [] : targetsOf(store, listeners, called, to);
+  const closed = closedAmong(targets);
+  if (closed) return { because: 'closed', ...closed };
+  const plain = call.scheme === 'https' && targets.find((one) => one.plain?.includes(one.target));
+  return plain ? { because: 'no-tls', target: plain.target } : undefined;
 }
 
-const hasEndpoints = (store: ObjectStore, namespace: string, service: string): boolean =>
-  (store.list('EndpointSlice', namespace) as readonly EndpointSlice[]).some(
-    ({ metadata, endpoints }) =>
-      metadata.labels?.['kubernetes.io/service-name'] === service &&
-      endpoints?.some(({ conditions }) => conditions?.ready !== false),
-  );
+function whyUnrouted(
+  store: ObjectStore,
+  listeners: readonly Listener[],
+  route: KubernetesObject,
+  { service, port }: Backend,
+): Reason | undefined {
+  const called = serviceAt(store, service);
+  if (called === undefined) return missing(store, service);
+  if (called.spec.type === 'ExternalName') return undefined;
+  const meant = called.spec.ports?.find((one) => one.port === port || one.name === port);
+  if (meant === undefined) return { because: 'no-port', port };
+  // A proxy gets its endpoints from the API server, and looks up no name.
+  const blocks = proxiesOf(store, route).map((proxy) => blockTo(store, proxy, called, meant.port));
+  if (blocks.length > 0 && blocks.every((one) => one?.because === 'policy')) return blocks[0];
+  const closed = closedAmong(targetsOf(store, listeners, called, meant));
+  return closed && { because: 'closed', ...closed };
+}
 
-const usesClusterDns = (pod: Template | undefined): boolean => !/^(Default|None)$/.test(pod?.spec?.dnsPolicy ?? '');
+/** Whether a pod has that name under a headless Service, or a StatefulSet is going to create it. */
+function hasMember(store: ObjectStore, { metadata: { namespace = '', name } }: Service, member: string): boolean {
+  const isOf = ({ metadata, spec }: StatefulSet): boolean => {
+    const ordinal = Number(member.slice(metadata.name.length + 1)) - (spec.ordinals?.start ?? 0);
+    return spec.serviceName === name && member.startsWith(`${metadata.name}-`) && ordinal < (spec.replicas ?? 1);
+  };
+  return (
+    /^\d+-/.test(member) ||
+    (store.list('StatefulSet', namespace) as StatefulSet[]).some(isOf) ||
+    endpointsOf(store, namespace, name).some(({ hostname }) => hostname === member) ||
+    (store.list('Pod', namespace) as Pod[]).some(({ spec }) => spec.hostname === member && spec.subdomain === name)
+  );
+}
+
+const endpointsOf = (store: ObjectStore, namespace: string, service: string) =>
+  (store.list('EndpointSlice', namespace) as readonly EndpointSlice[])
+    .filter(({ metadata }) => metadata.labels?.['kubernetes.io/service-name'] === service)
+    .flatMap(({ endpoints }) => endpoints?.filter(({ conditions }) => conditions?.ready !== false) ?? []);
+
+/** On the host's network, ClusterFirst means Default. */
+function asksNodeForNames(pod: Template | undefined): boolean {
+  const { dnsPolicy = 'ClusterFirst', hostNetwork, dnsConfig, hostAliases } = pod?.spec ?? {};
+  const isOfNode = dnsPolicy === 'Default' || (dnsPolicy === 'ClusterFirst' && hostNetwork === true);
+  return isOfNode && !dnsConfig?.nameservers && !hostAliases;
+}
 
 const keyIn = ({ kind, metadata }: KubernetesObject): string => keyOf(kind, metadata.namespace, metadata.name);
-
-/** Not so a workload without replicas, a DaemonSet that fits no node, and whatever is suspended or has ended. */
-function isMeantToRun(object: KubernetesObject): boolean {
-  const { desiredNumberScheduled, observedGeneration } = (object as DaemonSet).status ?? {};
-  if (desiredNumberScheduled === 0 && observedGeneration) return false;
-  if (object.kind.endsWith('Job')) return !(object as Job).spec.suspend && !endOf(object as Job);
-  return (object as Deployment).spec?.replicas !== 0 && !/Succeeded|Failed/.test((object as Pod).status?.phase ?? '');
-}
-
-/** The workloads whose pods a Service selects, or else those pods themselves. */
-function workloadsBehind(store: ObjectStore, service: Service): KubernetesObject[] {
-  const among = (kinds: readonly string[]): KubernetesObject[] =>
-    kinds
-      .flatMap((kind) => store.list(kind, service.metadata.namespace))
-      .filter((one) => isMeantToRun(one) && selectsLabels(service, podTemplateOf(one)?.metadata?.labels));
-  const workloads = among(WORKLOAD_KINDS);
-  return workloads.length > 0 ? workloads : among(['Pod']);
-}
-
-/** Whether a Service selects pods, and none of them runs or is meant to. */
-export const isIdle = (store: ObjectStore, service: Service): boolean =>
-  Object.keys(service.spec.selector ?? {}).length > 0 &&
-  service.spec.type !== 'ExternalName' &&
-  workloadsBehind(store, service).length === 0;
-
-/** Only a call that is certain to be blocked counts: a template has no address, so an `ipBlock` allows it if it has any pod's. */
-export function blockOf(
-  store: ObjectStore,
-  caller: KubernetesObject,
-  callee: KubernetesObject | undefined,
-  service: Service,
-  called: number | undefined,
-): Block | undefined {
-  const [from, to, dns] = [caller, callee, store.get('Deployment', 'kube-system', 'coredns')].map(templateIn);
-  if (from === undefined || from.spec?.hostNetwork) return undefined;
-  const isIn: Connection['isIn'] = ({ cidr, except = [] }) =>
-    (store.list('Node') as readonly Node[]).some(({ spec: { podCIDR: pods } = {} }) => {
-      if (pods === undefined || to?.spec?.hostNetwork) return true;
-      return (covers(cidr, pods) || covers(pods, cidr)) && !except.some((range) => covers(range, pods));
-    });
-  const against = (direction: Direction, pod: Template, other: Template, port: number, protocol: string) => {
-    const connection = { port, protocol: protocol.toLowerCase(), other: () => other, isIn };
-    const [name] = policiesAgainst(store, direction, pod, connection) ?? [];
-    return name && keyOf('NetworkPolicy', pod.metadata?.namespace, name);
-  };
-  const between = (other: Template, port: number, protocol: string): string | undefined =>
-    against('Egress', from, other, port, protocol) ?? against('Ingress', other, from, port, protocol);
-  const ports = service.spec.ports?.filter(({ port }) => called === undefined || port === called);
-  const verdicts =
-    to &&
-    portsOf({ ...service, spec: { ports } }, to as Pod).map(({ port = 0, protocol = 'TCP' }) =>
-      between(to, port, protocol),
-    );
-  if (verdicts?.[0] !== undefined && !verdicts.includes(undefined)) return { because: 'policy', policy: verdicts[0] };
-  const policy = dns && usesClusterDns(from) && between(dns, 53, 'UDP');
-  return policy ? { because: 'dns', policy } : undefined;
-}
-
-function covers(outer: string, inner: string): boolean {
-  const [address = '', bits] = inner.split('/');
-  return Number(outer.split('/')[1]) <= Number(bits) && cidrContains(outer, address);
-}
-
-function templateIn(workload: KubernetesObject | undefined): Template | undefined {
-  const template = workload && podTemplateOf(workload);
-  return template && { ...template, metadata: { ...template.metadata, namespace: workload.metadata.namespace } };
-}

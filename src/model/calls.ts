@@ -18,7 +18,9 @@ export interface InferredCall {
   readonly exists: boolean;
   /** As it is written, which is what the app would look up. */
   readonly host: string;
+  /** As it is written, or as the scheme or a variable beside it says. */
   readonly port?: number;
+  readonly scheme?: string;
   readonly source: CallSource;
 }
 
@@ -36,21 +38,43 @@ export function inferCalls(store: ObjectStore, workload: KubernetesObject): Infe
   if (template === undefined) return [];
   const namespace = workload.metadata.namespace ?? 'default';
   const calls = new Map<string, InferredCall>();
-  for (const { value, name, mentions, ...source } of settingsOf(store, workload, template)) {
-    for (const { host, port, isCertain } of mentions ?? mentionsIn(value, name, source.in)) {
+  for (const { value, name, mentions, portBeside, ...source } of settingsOf(store, workload, template)) {
+    for (const { host, port: written, scheme, isCertain } of mentions ?? mentionsIn(value, name, source.in)) {
       const named = serviceNamed(store, host, namespace);
       if (named === undefined) continue;
       const found = store.get('Service', ...named) as Service | undefined;
       const isOwn = found && named[0] === namespace && selectsLabels(found, template.metadata?.labels);
       const service = keyOf('Service', ...named);
       if (isOwn || calls.has(service) || (found === undefined && !isCertain)) continue;
-      const address = port === undefined ? host : `${host}:${port}`;
+      const address = written === undefined ? host : `${host}:${written}`;
+      // In a file, a URL without a port may name an upstream of nginx.
+      const port = written ?? portBeside ?? (mentions ? undefined : USUAL_PORTS.get(scheme ?? ''));
       const text = source.in === 'env' ? `${name}=${address}` : `${name}: ${address}`;
-      calls.set(service, { service, exists: found !== undefined, host, port, source: { text, ...source } });
+      calls.set(service, {
+        service,
+        exists: found !== undefined,
+        host,
+        port,
+        ...(scheme && { scheme }),
+        source: { text, ...source },
+      });
     }
   }
   return [...calls.values()];
 }
+
+const USUAL_PORTS = new Map(
+  Object.entries({
+    http: 80,
+    https: 443,
+    postgres: 5432,
+    postgresql: 5432,
+    mysql: 3306,
+    redis: 6379,
+    mongodb: 27_017,
+    amqp: 5672,
+  }),
+);
 
 /** The highest rate at which requests continue along calls, because each may lead to dozens. */
 export const MOST_WITH_CALLS = 100;
@@ -76,6 +100,8 @@ export function portOfCall({ port }: Pick<InferredCall, 'port'>, service: Servic
 interface Setting extends Omit<CallSource, 'text'> {
   readonly name: string;
   readonly value: string;
+  /** The value of `DB_PORT`, for `DB_HOST`. */
+  readonly portBeside?: number;
   /** Of a file, which is searched only once. */
   readonly mentions?: readonly Mention[];
 }
@@ -127,18 +153,26 @@ function settingsOfContainer(
       variables.set(name, { name, value: namespace ?? 'default', in: 'env' });
     else variables.delete(name);
   }
-  return [...variables.values(), { name: 'command', value: expand([...command, ...args].join(' ')), in: 'command' }];
+  const withPort = (one: Setting): Setting => {
+    const port = /HOST(NAME)?$/.test(one.name) && variables.get(one.name.replace(/HOST(NAME)?$/, 'PORT'));
+    return port && /^\d+$/.test(port.value) && one.name !== 'HOST' ? { ...one, portBeside: Number(port.value) } : one;
+  };
+  return [
+    ...[...variables.values()].map(withPort),
+    { name: 'command', value: expand([...command, ...args].join(' ')), in: 'command' },
+  ];
 }
 
 interface Mention {
   readonly host: string;
   readonly port?: number;
+  readonly scheme?: string;
   /** It can be nothing but a host name. Otherwise it counts only if a Service has that name. */
   readonly isCertain: boolean;
 }
 
 const WORD = /[\w.-]+(?::\d{2,5}(?![\w.]))?/g;
-const AFTER_SCHEME = /[a-z]:\/\/(?:[^\s/@]*@)?$/i;
+const AFTER_SCHEME = /([a-z]{1,12}):\/\/(?:[^\s/@]*@)?$/i;
 const AFTER_CLIENT =
   /(?:\b(?:curl|wget|nc|ping|nslookup|dig|telnet)\s(?:[^;|&\n]*\s)?|\s-h\s+|host(?:name)?["']?\s*[=: ]\s*["']?)$/i;
 /** In a connection string such as `Server=db;User=shop`. */
@@ -162,12 +196,16 @@ function* mentionsIn(value: string, name: string, where: CallSource['in']): Gene
     const port = digits === undefined ? undefined : Number(digits);
     const isWhole = isVariable && /^(?:[\w.:-]+,)*$/.test(before) && /^(?:,|$)/.test(value.slice(index + word.length));
     const isSpelledOut = /\.svc(?:\.|$)/.test(host);
-    const isInUrl = AFTER_SCHEME.test(before);
+    const scheme = AFTER_SCHEME.exec(before)?.[1];
+    const isInUrl = scheme !== undefined;
+    // A port that is not a number is filled in later.
+    const isComplete = value[index + word.length] !== ':';
     if (before.endsWith('/') && !isInUrl) continue;
     // A file has comments and examples, so a name in it is never certain.
     const isCertain = where !== 'file' && (isSpelledOut || isInUrl || (isWhole && NAMES_A_HOST.test(name)));
     const isLikely = isWhole ? MAY_NAME_A_HOST.test(name) : (isVariable ? AFTER_KEY : AFTER_CLIENT).test(before);
-    if (isCertain || isSpelledOut || isInUrl || isLikely || port !== undefined) yield { host, port, isCertain };
+    if (isCertain || isSpelledOut || isInUrl || isLikely || port !== undefined)
+      yield { host, port, isCertain, ...(isComplete && { scheme }) };
   }
 }
 

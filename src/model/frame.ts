@@ -2,6 +2,7 @@ import type { Fact, HealthName, MessageFact } from '../words/facts.ts';
 import type { Address } from './address.ts';
 import type { KubernetesObject } from './api/object.ts';
 import type { ActiveFault } from './faults.ts';
+import type { Listener } from './listeners.ts';
 import type { MachineRole } from './options.ts';
 import type { ComponentView } from './views/components.ts';
 import type { UsersView } from './views/users.ts';
@@ -38,6 +39,8 @@ export interface Frame {
   readonly health?: readonly HealthLine[];
   /** Why objects of the manifest that was applied last were refused; absent when none was. */
   readonly refused?: readonly string[];
+  /** What the pods behind the user's Services listen on; absent when it has not changed, and in a full frame when there are none. */
+  readonly listeners?: readonly Listener[];
   /** All users that send or have sent requests; absent when there never were any. */
   readonly users?: readonly UsersView[];
 }

@@ -110,7 +110,7 @@ export interface AppBeatFacts {
   /** Of the manifest that was just applied. `message` is about the first of them. */
   'objects-refused': { count: number; message: string };
   /** A call that the app's configuration names. `others`: how many more in the cluster cannot succeed. */
-  'calls-broken': { app: string; service: string; others: number } & AppFacts['call-broken'];
+  'calls-broken': { app?: string; service: string; others: number } & AppFacts['call-broken'];
   /** `set` and `oldSet` are ReplicaSets; `old`: how many pods the old one has. */
   'rollout-pods-made': { app: string; set: string; pods: number; oldSet: string; old: number };
   'rollout-done': { app: string; set: string; oldSet: string; ready: number };

@@ -67,18 +67,38 @@ export interface AppFacts extends WorkloadAppFacts {
   /** Of requests to it, in percent. */
   'app-answers': { app: string; percent: number };
 
-  /** Its configuration names that Service. */
-  'app-cut-off': { app: string; service: string };
+  /** Its configuration names that Service. Without `app`, the Service fails whoever calls it. */
+  'app-cut-off': { app?: string; service: string };
+  'route-unready': { kind: string; name: string };
+  /** Its pods are ready now, but not for long. */
+  'app-restarts': { app: string };
   /** Of all manifests, as long as no later one has put them right. */
   'objects-refused': { count: number };
 
-  /** `elsewhere`: a namespace that has a Service of the missing one's name. */
+  /** `elsewhere`: a namespace that has a Service of the missing one's name. `target`: the pod's port, and `open` those that it has. */
   'call-broken': {
-    because: 'policy' | 'dns' | 'no-service' | 'no-port' | 'no-pods' | 'no-dns';
+    because:
+      | 'policy'
+      | 'dns'
+      | 'no-service'
+      | 'no-port'
+      | 'no-pods'
+      | 'no-dns'
+      | 'no-member'
+      | 'node-dns'
+      | 'not-local'
+      | 'no-tls'
+      | 'closed';
     policy?: string;
-    port?: number;
+    port?: number | string;
     elsewhere?: string;
+    target?: string;
+    open?: string;
+    listens?: 'elsewhere' | 'assumed' | 'local' | 'nowhere';
+    pod?: string;
   };
+  /** It names an object that does not exist, its controller objects, or else it has no controller. */
+  'route-flawed': { kind?: string; name?: string; message?: string };
   'scaled-to-zero': { isDaemonSet: boolean };
   /** `message`: as Kubernetes says it. */
   'object-refused': { message: string };

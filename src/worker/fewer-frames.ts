@@ -39,5 +39,7 @@ function withEarlier(view: UsersView, earlier: readonly UsersView[] | undefined)
 function hasNews({ frame }: FrameMessage): boolean {
   const { now, full, gone, inFlight, faults, planned, settled, nextAt, etcdRevision, refused, users, ...news } = frame;
   const isEmpty = (value: unknown): boolean => value === undefined || (Array.isArray(value) && value.length === 0);
-  return full || ![...Object.values(news), ...Object.values(gone ?? {})].every(isEmpty);
+  return (
+    full || frame.listeners !== undefined || ![...Object.values(news), ...Object.values(gone ?? {})].every(isEmpty)
+  );
 }

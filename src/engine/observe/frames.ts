@@ -1,5 +1,5 @@
 import { isNodeAgent, NODE_AGENTS } from '../../model/address.ts';
-import type { Lease } from '../../model/api/generated/types.ts';
+import type { EndpointSlice, Lease } from '../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
 import type { Caption, ComponentView, Frame, Mark, MessageView } from '../../model/cluster.ts';
 import { LARGE } from '../../model/sizes.ts';
@@ -15,6 +15,7 @@ import { sharersOf } from '../packets/shared-rules.ts';
 import { componentView } from './component-view.ts';
 import { health } from './health.ts';
 import { viewMessage } from './labels.ts';
+import { listenersOf } from './listeners.ts';
 import { MachineViews } from './machine-views.ts';
 import { narrate } from './narrate/index.ts';
 import { refusedObjects } from './refused-objects.ts';
@@ -82,6 +83,8 @@ export class FrameBuilder {
   private takenAt = 0;
   private lookedAt = Number.NEGATIVE_INFINITY;
   private told = '';
+  private toldListeners = '';
+  private readonly slices = new Map<string, EndpointSlice>();
   /** The newest write that a caption was made of, and its keys. */
   private toldRevision = 0;
   private readonly toldKeys = new Set<string>();
@@ -205,6 +208,7 @@ export class FrameBuilder {
       nextAt: kernel.agenda.nextPendingAt(),
       etcdRevision: store?.revision ?? 0,
       ...this.health(full, marks.length > 0),
+      ...this.listeners(full, objects),
       ...(refused.length > 0 && { refused }),
       ...(users && { users }),
     };
@@ -272,6 +276,24 @@ export class FrameBuilder {
     if (!full && text === this.told) return {};
     this.told = text;
     return { health: lines };
+  }
+
+  /** What listens behind the Services, if it has changed. It is checked when their endpoints change, and with the health. */
+  private listeners(full: boolean, objects: Frame['objects']): Pick<Frame, 'listeners'> {
+    if (full) {
+      this.slices.clear();
+      this.toldListeners = '[]';
+    }
+    const changed = objects.filter(([key]) => key.startsWith('EndpointSlice/'));
+    for (const [key, slice] of changed) {
+      if (slice) this.slices.set(key, slice as EndpointSlice);
+      else this.slices.delete(key);
+    }
+    if (this.lookedAt !== this.kernel.now && (changed.length === 0 || this.isBrief)) return {};
+    const listeners = listenersOf(this.kernel, this.slices.values());
+    const before = this.toldListeners;
+    this.toldListeners = JSON.stringify(listeners);
+    return this.toldListeners === before ? {} : { listeners };
   }
 
   /** Whether a page watches a cluster that is too large for it to know all about every node. */

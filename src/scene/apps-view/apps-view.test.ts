@@ -40,6 +40,12 @@ it('long names that differ in the middle stay different when they are shortened'
   expect(shown).toEqual([/^…orders-/, /^…billing-/, /^…billing2-/].map((start) => expect.stringMatching(start)));
 });
 
+it('an image that is too long for its ReplicaSet keeps its tag', () => {
+  const image = 'ghcr.io/acme/a-storefront-with-a-very-long-name-that-goes-on-and-on-and-on-and-on-and-on:2.7.1';
+  const scene = draw(running(deployment('shop').replace('nginx', `'${image}'`)));
+  expect(textOf(scene.boxes.filter(({ id }) => id.startsWith('ReplicaSet/')))).toMatch(/…:2\.7\.1/);
+});
+
 it('a Service that is named in the wrong namespace is not called missing beside its namesake', () => {
   const caller = deployment('api', "env: [{name: DB_ADDR, value: 'db.data.svc:80'}]");
   const scene = draw(running(together(caller, deployment('db'), service('db')), 1_000));

@@ -1,6 +1,6 @@
 /** The lines between the units of a namespace: routes, inferred calls and calls that were seen. */
 import type { Ingress, Service } from '../../model/api/generated/types.ts';
-import { type Block, blockOf } from '../../model/broken-calls.ts';
+import { type Block, blockOf } from '../../model/blocked-calls.ts';
 import { callId, type InferredCall, inferCalls, isCallMade, portOfCall } from '../../model/calls.ts';
 import type { UsersView } from '../../model/cluster.ts';
 import { keyOf, splitKey } from '../../model/keys.ts';

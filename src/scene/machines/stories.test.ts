@@ -2,11 +2,9 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { perform } from '../../engine/inputs/acts/acts.ts';
 import { begin, lookAhead, STORIES, type StoryToTell, wordsOf } from '../../engine/testing/stories.ts';
-import { type Claim, disagreements } from '../../engine/testing/story-agreement.ts';
+import { disagreements } from '../../engine/testing/story-agreement.ts';
 import { answered, watchCluster } from '../../headless/scene.ts';
-import type { Beat } from '../../model/story.ts';
 import { percentNow } from '../../model/tallies.ts';
-import type { Box, Scene } from '../scene.ts';
 import {
   type AppPlan,
   anyStory,
@@ -15,29 +13,12 @@ import {
   storyOf,
   UNKNOWN_KIND,
 } from '../testing/random-stories.ts';
+import { claimsOnScene } from '../testing/step-claims.ts';
 import { loadView } from '../views.ts';
 
-const machines = await loadView('machines');
-
-/** What a step's words say of the pods that it is about, beside what the scene draws of them. */
-function claimsOnScene(beat: Beat, { boxes }: Scene): Claim[] {
-  const { fact, objects } = beat;
-  const isIn = (pod: Box, card: Box): boolean =>
-    pod.x >= card.x && pod.x < card.x + card.width && pod.y >= card.y && pod.y < card.y + card.height;
-  const pods = boxes.filter(({ id }) => id.startsWith('Pod/') && objects.includes(id));
-  const within = (place: RegExp): number =>
-    pods.filter((pod) => boxes.some((card) => place.test(card.id) && isIn(pod, card))).length;
-  const words = wordsOf(beat);
-  const claims: Claim[] = [];
-  if (words.includes('only an object in etcd')) claims.push([0, within(/^node\//)]);
-  const waiting = /(\w+) still waits? for a node/.exec(words)?.[1];
-  if (waiting !== undefined) claims.push([Number(waiting) || 1, within(/^scheduler$/)]);
-  if (fact.say === 'pods-placed')
-    for (const { node, pods: count } of fact.nodes) claims.push([count, within(new RegExp(`^node/${node}$`))]);
-  if (fact.say === 'pods-unplaced') claims.push([fact.pods, within(/^scheduler$/)]);
-  if (fact.say === 'pods-gone') claims.push([0, pods.length]);
-  return claims;
-}
+const VIEWS = await Promise.all(
+  (['machines', 'apps', 'idea/cluster'] as const).map(async (name) => [name, await loadView(name)] as const),
+);
 
 function told(story: StoryToTell, seed = 1): { words: string[]; wrong: string[] } {
   const cluster = begin(story, seed);
@@ -45,7 +26,9 @@ function told(story: StoryToTell, seed = 1): { words: string[]; wrong: string[] 
   const watched = watchCluster(cluster);
   const wrong = disagreements(cluster, beats, endsAt, (step) => {
     cluster.publish();
-    return claimsOnScene(step, answered(machines, watched, { step }, { width: 1600, height: 900 }));
+    return VIEWS.flatMap(([name, view]) =>
+      claimsOnScene(step, cluster, name, answered(view, watched, { step }, { width: 1600, height: 900 })),
+    );
   });
   return { words: beats.map(wordsOf), wrong };
 }
@@ -110,6 +93,13 @@ describe('a story ends with', () => {
   it('a call that cannot succeed', () => {
     expect(wordsIn({ does: 'policy' }).at(-1)).toMatch(/^api cannot reach Service web.* only-web does not allow DNS/);
     expect(wordsIn({ does: 'scale' }).at(-1)).toMatch(/^api cannot reach Service web. No pod runs/);
+  });
+
+  it('a Service whose pods listen on another port', () => {
+    const text = 'kubectl create deployment web --image=nginx; kubectl expose deployment web --port=8080\n';
+    const { words, wrong } = told({ title: '', act: (it) => void perform(it, { act: 'type', terminal: '1', text }) });
+    expect(words.at(-1)).toMatch(/^Service web cannot be reached. Connections go to port 8080, but .* port 80\./);
+    expect(wrong).toEqual([]);
   });
 
   it('all workloads that a drain has left stuck', () => {

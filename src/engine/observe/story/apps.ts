@@ -70,9 +70,13 @@ export function brokenIn(scene: Scene): Closing | undefined {
   const call = all.find((one) => scene.isConcerned(one));
   if (call === undefined) return undefined;
   const { from, service, policy, ...reason } = call;
-  const names = { app: splitKey(from).name, service: splitKey(service).name, policy: policy && splitKey(policy).name };
+  const names = {
+    ...(from !== service && { app: splitKey(from).name }),
+    service: splitKey(service).name,
+    policy: policy && splitKey(policy).name,
+  };
   const fact: BeatFact = { say: 'calls-broken', ...names, ...reason, others: all.length - 1 };
-  return { fact, objects: [from, service, ...(policy ? [policy] : [])] };
+  return { fact, objects: [...new Set([from, service, policy ?? service])] };
 }
 
 export type Closing = Pick<Beat, 'fact' | 'objects'>;

@@ -1,5 +1,6 @@
 import type {
   Deployment,
+  EndpointSlice,
   Event,
   Job,
   Node,
@@ -9,10 +10,12 @@ import type {
 } from '../../../model/api/generated/types.ts';
 import { controllerOf, type KubernetesObject } from '../../../model/api/object.ts';
 import { endOf } from '../../../model/api/workload-status.ts';
-import { type BrokenCall, brokenCalls, isIdle } from '../../../model/broken-calls.ts';
+import { type BrokenCall, brokenCalls } from '../../../model/broken-calls.ts';
 import type { Fault } from '../../../model/faults.ts';
 import { traitsOf, WORKLOAD_KINDS } from '../../../model/kinds.ts';
 import type { ObjectStore } from '../../../model/object-store.ts';
+import { routeFlaws } from '../../../model/routes.ts';
+import { isIdle } from '../../../model/service-workloads.ts';
 import type { UsersView } from '../../../model/views/users.ts';
 import type { Quorum } from '../../../words/beat-facts.ts';
 import { CLOUD_HOST } from '../../api/client/cloud-api.ts';
@@ -21,6 +24,7 @@ import type { EtcdState } from '../../components/etcd/state.ts';
 import { machinesOfOutage } from '../../inputs/faults/targets.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
 import { type Address, componentOf, hostOf, type Message } from '../../kernel/types.ts';
+import { listenersOf } from '../listeners.ts';
 import { keyOf } from '../message-types/type.ts';
 import { condition, readyIn } from '../narrate/statuses.ts';
 import { refusedObjects } from '../refused-objects.ts';
@@ -44,6 +48,9 @@ export interface App {
   /** Undefined for a pod that nobody else asked for, or where every node gets one. */
   readonly wanted?: number;
 }
+
+/** The same fault, whichever pod shows it. */
+const identityOf = ({ pod: _, ...call }: BrokenCall): string => JSON.stringify(call);
 
 /** The cluster as sentences need to know it: whose a pod is, and how many there are. */
 export class Scene {
@@ -79,7 +86,7 @@ export class Scene {
     this.beginAt(revision);
     this.kernel = kernel;
     this.began = kernel.now;
-    this.brokenBefore = new Set(this.brokenCalls().map((call) => JSON.stringify(call)));
+    this.brokenBefore = new Set(this.brokenCalls().map(identityOf));
     // Whose a set is will be asked when its owner is gone.
     for (const set of store.list('ReplicaSet')) this.appOf(keyOf(set), set);
   }
@@ -214,13 +221,13 @@ export class Scene {
           ? endOf(one as Job)?.type !== 'Complete'
           : (one as PersistentVolumeClaim).status?.phase !== 'Bound';
     return (
-      refusedObjects(this.kernel).length + this.brokenCalls().length > 0 ||
+      refusedObjects(this.kernel).length + this.brokenCalls().length + routeFlaws(this.objects).length > 0 ||
       ['Service', 'Job', 'PersistentVolumeClaim'].some((kind) => this.all(kind).some(isOff))
     );
   }
 
   brokenCalls(): readonly BrokenCall[] {
-    return brokenCalls(this.objects);
+    return brokenCalls(this.objects, listenersOf(this.kernel, this.store.list('EndpointSlice') as EndpointSlice[]));
   }
 
   private get objects(): ObjectStore {
@@ -233,7 +240,7 @@ export class Scene {
 
   /** Whether this story has broken a call, or has applied its caller. */
   isConcerned(call: BrokenCall): boolean {
-    return !this.brokenBefore.has(JSON.stringify(call)) || this.applied.has(call.from);
+    return !this.brokenBefore.has(identityOf(call)) || this.applied.has(call.from);
   }
 
   get hasUsers(): boolean {

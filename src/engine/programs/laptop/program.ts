@@ -14,6 +14,8 @@ export interface TerminalWorld extends ShellWorld {
   readonly size: TerminalSize;
   /** A terminal shows what the shell prints; no other program collects it. */
   readonly isShown: boolean;
+  /** Tells the page what a command has printed while it applied a manifest. */
+  readonly noteApplied: (command: string, printed: string, isDone: boolean) => void;
 }
 
 export function invocationOf(argv: readonly string[], io: Io<TerminalWorld>): Invocation {

@@ -8,7 +8,7 @@ import { runShell } from '../../os/shell/run.ts';
 import { deadlineOf } from '../../os/shell/slice.ts';
 import { baseName } from '../../os/shell/tools/io.ts';
 import type { Answer } from '../../os/shell/world.ts';
-import { noteEnd, noteOutput } from './ended.ts';
+import { noteApplied, noteEnd, withNotes } from './ended.ts';
 import { filesAt, USER } from './files.ts';
 import { addJob, endJob, JOB_COMMANDS, reportJobs, statusesOf, stop, stopShell } from './jobs.ts';
 import { promptOf } from './logins.ts';
@@ -44,8 +44,8 @@ export function runShellOf(step: LaptopStep, id: string, answer?: Answer): void 
   const isSameProgram = is?.progress !== undefined && is.progress.turns[0] === was?.progress?.turns[0];
   if (before !== undefined && !isSameProgram) {
     stop(step, before);
-    if (shell.owner === undefined) noteEnd(laptop, shell.terminal, was?.argv ?? [], text, env.now);
-  } else if (isSameProgram && shell.owner === undefined) noteOutput(laptop, was?.argv ?? [], text);
+    if (shell.owner === undefined) noteEnd(laptop, shell.terminal, was?.argv ?? [], text);
+  }
   const kept = isSameProgram ? before : undefined;
   const process = kept ?? (wait.for === 'call' ? String(laptop.nextProcess++) : undefined);
   laptop.shells.set(id, { ...rest, jobs, said, state: { ...state, partial: '' }, ...(process && { process }) });
@@ -190,11 +190,13 @@ function worldOf(step: LaptopStep, id: string): TerminalWorld {
     slicesPerPause: 8,
     user: host === undefined ? USER : ROOT,
     has: (path) => Object.hasOwn(programs, baseName(path)) || isTool(path),
-    find: ([path = '']) => {
-      const name = baseName(path);
+    noteApplied: (...outcome) => noteApplied(laptop, env.now, ...outcome),
+    find: (words) => {
+      const name = baseName(words[0] ?? '');
       if (Object.hasOwn(JOB_COMMANDS, name))
         return (argv, io) => JOB_COMMANDS[name]?.(step, id, argv.slice(1), io) ?? 0;
-      return Object.hasOwn(programs, name) ? programs[name] : undefined;
+      const program = Object.hasOwn(programs, name) ? programs[name] : undefined;
+      return program && withNotes(program, words);
     },
     jobs: { detach: (job) => addJob(step, id, job), list: () => statusesOf(laptop, id) },
     hasOpenInput: laptop.terminals.has(id),

@@ -23,8 +23,6 @@ export interface Laptop {
   forDisplay?: {
     /** The last manifests that programs here have applied or deleted. */
     readonly applies?: readonly Applied[];
-    /** What such a program has printed so far, while it runs. */
-    readonly applying?: string;
     readonly failures?: readonly FailedCommand[];
   };
 }

@@ -84,11 +84,16 @@ export const APPS: Checks<AppBeatFacts> = {
     const unknown = /no matches for kind "(\w+)"/.exec(message)?.[1];
     return [[0, unknown === undefined ? 0 : seen.cluster.list(unknown).length]];
   },
-  'calls-broken': ({ because, service, policy = '', port, elsewhere }, seen) => {
+  'calls-broken': ({ because, service, policy = '', port, elsewhere, target, pod }, seen) => {
     const [called] = seen.about<Service>('Service');
     if (because === 'no-pods') return [[0, seen.endpointsOf(service)]];
     if (because === 'no-dns') return [[0, seen.endpointsOf('kube-dns')]];
     if (because === 'no-port') return [[false, called?.spec.ports?.some((one) => one.port === port)]];
+    if (because === 'no-member') return [[false, seen.named<Pod>('Pod', pod ?? '')?.spec.subdomain === service]];
+    if (because === 'not-local') return [['Local', called?.spec.internalTrafficPolicy]];
+    if (because === 'node-dns') return [seen.exists('Service', service)];
+    if (because === 'closed' || because === 'no-tls')
+      return [[true, seen.endpointsOf(service) > 0 && target !== undefined]];
     if (because !== 'no-service') return [seen.exists('NetworkPolicy', policy)];
     return [
       [undefined, called],

@@ -48,7 +48,8 @@ function useApps(): Apps {
   const epoch = useSlowMirror('place', () => `${mirror.run} ${mirror.branch} ${mirror.epoch}`);
   const health = useSlowMirror('health', () => mirror.health);
   const refused = useSlowMirror('health', () => mirror.refused);
+  const listeners = useSlowMirror('health', () => mirror.listeners);
   const answers = useSlowMirror('users', () => mirror.users.map(({ seconds }) => percentNow(seconds)).join());
   // biome-ignore lint/correctness/useExhaustiveDependencies: they stand for what is read of the mirror.
-  return useMemo(() => appsOf(mirror), [mirror, revision, epoch, health, refused, answers]);
+  return useMemo(() => appsOf(mirror), [mirror, revision, epoch, health, refused, listeners, answers]);
 }

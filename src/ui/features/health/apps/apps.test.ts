@@ -82,7 +82,8 @@ describe('the apps', () => {
       `${db}{ apiVersion: networking.k8s.io/v1, kind: Ingress, metadata: { name: in }, spec: { defaultBackend: { service: { name: bd, port: { number: 80 } } } } }`,
     ],
   ])('say of a dependency: %s', (why, text) => {
-    expect(seenIn(30, text).map((line) => line[2])).toEqual(why === undefined ? [] : [why]);
+    const ofIngress = text.includes('kind: Ingress') ? ['No Ingress controller is running for it.'] : [];
+    expect(seenIn(30, text).map((line) => line[2])).toEqual(why === undefined ? [] : [why, ...ofIngress]);
   });
 
   it('cannot call each other without CoreDNS', () => {
@@ -93,12 +94,12 @@ describe('the apps', () => {
     ]);
   });
 
-  it.each(['page', 'terminal'])(
+  it.each(['page', 'terminal', 'terminal >/dev/null 2>&1', 'terminal 2>&1 | tee log'])(
     'count an object that the %s could not apply, until it is corrected or left out',
     (way) => {
       const refusedAfter = (text: string): readonly string[] => {
         if (way === 'page') cluster.apply(text);
-        else cluster.run(`echo '${text}' | kubectl apply -f -`);
+        else cluster.run(`echo '${text}' | kubectl apply -f - ${way.slice('terminal'.length)}`);
         cluster.advance(1_000);
         return mirror.refused ?? [];
       };

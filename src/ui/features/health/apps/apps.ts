@@ -7,6 +7,7 @@ import { isSystemKey, keyOf, splitKey } from '../../../../model/keys.ts';
 import { kindsWhere, traitsOf } from '../../../../model/kinds.ts';
 import { storeOf } from '../../../../model/object-store.ts';
 import { podsOwnedBy, sampleOf } from '../../../../model/pod-groups.ts';
+import { routeFlaws } from '../../../../model/routes.ts';
 import type { Mirror } from '../../../session/mirror.ts';
 import { unanswered } from './answers.ts';
 import { conditionOf, isReady } from './conditions.ts';
@@ -14,7 +15,7 @@ import type { AppFact, AppLine } from './line.ts';
 import { oldRules } from './old-rules.ts';
 import { whyAlone } from './services.ts';
 import { type Surroundings, surroundingsIn } from './surroundings.ts';
-import { whyPod } from './why-pod.ts';
+import { whyPod, whyRestarting } from './why-pod.ts';
 import { autoscalerLine, jobLine, whyHeld } from './workloads.ts';
 
 /** What is wrong with the apps, if anything. */
@@ -48,7 +49,7 @@ interface Counted {
 /** Of more pods than this the others will have the same reason. */
 const MOST_ASKED = 50;
 
-/** How the user's apps are, from the API objects alone. Only what is not as asked for is looked at closely. */
+/** How the user's apps are, from the API objects and what listens. Only what is not as asked for is looked at closely. */
 export function appsOf(mirror: Mirror): Apps {
   const around = surroundingsIn(mirror);
   const lines: AppLine[] = [];
@@ -61,6 +62,7 @@ export function appsOf(mirror: Mirror): Apps {
       const [wanted, ready] = countsOf(kind, object);
       if (ready < wanted) lines.push(lineOf(key, [wanted, ready], podsOf(object, mirror), around, object));
       else if (isChanging(object, wanted)) lines.push(changeOf(key, podsOf(object, mirror), around));
+      else lines.push(...restartsOf(key, podsOf(object, mirror), mirror.now));
     }
   }
   const own = (kind: string): string[] =>
@@ -74,6 +76,7 @@ export function appsOf(mirror: Mirror): Apps {
     count += 1;
     const isOver = pod.status?.phase === 'Succeeded' || pod.metadata.deletionTimestamp !== undefined;
     if (!isOver && !isReady(pod)) lines.push(lineOf(key, [1, 0], [[key, pod]], around));
+    else if (!isOver) lines.push(...restartsOf(key, [[key, pod]], mirror.now));
   }
   for (const key of mirror.keysOfKind('Service')) {
     const why = isSystemKey(key) ? undefined : whyAlone(mirror.object<Service>(key) as Service, mirror);
@@ -84,13 +87,22 @@ export function appsOf(mirror: Mirror): Apps {
     };
     lines.push({ of: key, to: key, state: why.say === 'scaled-to-zero' ? 'waits' : 'fails', brief, why });
   }
-  for (const { from, service, policy, ...reason } of brokenCalls(storeOf(mirror))) {
-    const brief: AppFact = { say: 'app-cut-off', app: nameOf(from), service: nameOf(service) };
+  for (const { from, service, policy, ...reason } of brokenCalls(storeOf(mirror), mirror.listeners ?? [])) {
+    const brief: AppFact = {
+      say: 'app-cut-off',
+      service: nameOf(service),
+      ...(from !== service && { app: nameOf(from) }),
+    };
     const why: AppFact = { say: 'call-broken', ...reason, policy: policy && splitKey(policy).name };
     // An app may name a Service for a feature that it can do without.
     const isMissing = reason.because === 'no-service';
     const to = isMissing ? from : (policy ?? service);
-    lines.push({ of: callId(from, service), to, state: isMissing ? 'waits' : 'fails', brief, why });
+    const state = isMissing || reason.listens === 'assumed' ? 'waits' : 'fails';
+    lines.push({ of: from === service ? service : callId(from, service), to, state, brief, why });
+  }
+  for (const { of, ...flaw } of routeFlaws(storeOf(mirror))) {
+    const brief: AppFact = { say: 'route-unready', kind: splitKey(of).kind, name: nameOf(of) };
+    lines.push({ of, to: of, state: 'waits', brief, why: { say: 'route-flawed', ...flaw } });
   }
   const [message] = mirror.refused ?? [];
   if (message !== undefined) {
@@ -158,6 +170,15 @@ function lineOf(
     ? { say: 'pods-left', by: 'controllers' }
     : { say: staying.length === 0 ? 'pods-unmade' : 'pods-start' };
   return { of: key, to: key, state: isLeft ? 'waits' : 'starts', brief: { say: 'app-starts', ...count }, why };
+}
+
+/** An app that is ready just now, between two crashes. */
+function restartsOf(key: string, pods: Pods, now: number): AppLine[] {
+  for (const [to, pod] of pods) {
+    const why = whyRestarting(pod, now);
+    if (why) return [{ of: key, to, state: 'waits', brief: { say: 'app-restarts', app: nameOf(key) }, why }];
+  }
+  return [];
 }
 
 /** Whether pods of another version are to take the place of those that are there. */

@@ -1,7 +1,7 @@
 import type { Deployment, EndpointSlice, Pod, Service, ServicePort } from '../../../../model/api/generated/types.ts';
-import { isIdle } from '../../../../model/broken-calls.ts';
 import { WORKLOAD_KINDS } from '../../../../model/kinds.ts';
 import { storeOf } from '../../../../model/object-store.ts';
+import { isIdle } from '../../../../model/service-workloads.ts';
 import type { Mirror } from '../../../session/mirror.ts';
 import type { AppFact } from './line.ts';
 

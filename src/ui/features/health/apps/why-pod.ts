@@ -1,4 +1,5 @@
 import type { ContainerStatus, Pod } from '../../../../model/api/generated/types.ts';
+import { virtualTime } from '../../panel/api-time.ts';
 import { conditionOf } from './conditions.ts';
 import type { AppFact } from './line.ts';
 import { refusalsIn } from './refusals.ts';
@@ -49,4 +50,19 @@ function whyContainer({ name, image, state, lastState, restartCount }: Container
   const hasFailed = reason === 'CrashLoopBackOff' || (restartCount > 0 && ended !== undefined && ended.exitCode !== 0);
   if (!hasFailed || state?.running !== undefined) return undefined;
   return { say: 'container-ends', container: name, exitCode: ended?.exitCode, reason: ended?.reason };
+}
+
+const SLACK_MS = 5_000;
+
+/** A running container that has ended at least twice, and has not yet outlasted its previous run. */
+export function whyRestarting({ status }: Pod, now: number): AppFact | undefined {
+  for (const { name, restartCount, state, lastState } of status?.containerStatuses ?? []) {
+    const { startedAt, finishedAt, exitCode, reason } = lastState?.terminated ?? {};
+    // `Unknown` is what a restart of the node leaves.
+    if (restartCount < 2 || reason === 'Unknown') continue;
+    const [since, from, to] = [state?.running?.startedAt, startedAt, finishedAt].map((time) => virtualTime(time));
+    if (since !== undefined && from !== undefined && to !== undefined && now - since <= to - from + SLACK_MS)
+      return { say: 'container-ends', container: name, exitCode, reason };
+  }
+  return undefined;
 }

@@ -1,0 +1,72 @@
+import type { EndpointSlice } from '../../model/api/generated/types.ts';
+import { isSystemNamespace, keyOf } from '../../model/keys.ts';
+import { type Listener, portText } from '../../model/listeners.ts';
+import { containersAt } from '../components/runtime/network.ts';
+import { listenerOf, programsOf, serving } from '../components/runtime/processes.ts';
+import type { Container } from '../components/runtime/state.ts';
+import type { Kernel } from '../kernel/kernel.ts';
+import { networkOf } from '../packets/machine-network.ts';
+
+type Endpoint = NonNullable<EndpointSlice['endpoints']>[number];
+
+/** A server that is still starting counts as listening. */
+const STARTED = Number.POSITIVE_INFINITY;
+/** Only a program that takes every port has this one. */
+const ANY_PORT = 0;
+
+/** Asks the containers behind the user's Services, with the function that also finds the server for a request. */
+export function listenersOf(kernel: Kernel, slices: Iterable<EndpointSlice>): Listener[] {
+  const found = new Map<string, Listener>();
+  for (const slice of slices) {
+    const { namespace = '', labels } = slice.metadata;
+    if (isSystemNamespace(namespace)) continue;
+    const service = keyOf('Service', namespace, labels?.['kubernetes.io/service-name'] ?? '');
+    for (const [owner, { nodeName = '', addresses, targetRef }] of samplesOf(slice)) {
+      if (found.has(`${service} ${owner}`) || !kernel.machines.has(nodeName)) continue;
+      const { runtime } = networkOf(kernel, nodeName);
+      const containers = (runtime && containersAt(runtime, addresses[0] ?? '')) ?? [];
+      // The kubelet is about to report a container that has ended, and its ports say nothing about the Service.
+      const running = containers.filter(({ state }) => state === 'RUNNING');
+      if (running.length > 0)
+        found.set(`${service} ${owner}`, { service, pod: targetRef?.name ?? '', ...portsIn(running, slice) });
+    }
+  }
+  return [...found.values()];
+}
+
+function portsIn(containers: readonly Container[], slice: EndpointSlice): Omit<Listener, 'service' | 'pod'> {
+  const find = (port: number, isLoopback = false, transport?: 'udp' | 'sctp') =>
+    listenerOf(containers, port, STARTED, isLoopback, transport);
+  if (find(ANY_PORT)) return {};
+  const programs = containers.flatMap(programsOf).map(({ program }) => program);
+  const isAssumed = programs.some(({ isUnknown }) => isUnknown);
+  const declared = isAssumed ? containers.flatMap(({ config }) => config.ports) : [];
+  const asked = (slice.ports ?? []).flatMap(({ port }) => port ?? []);
+  const ports = [...new Set([...programs.flatMap((one) => one.ports), ...declared, ...asked])];
+  const others = (slice.ports ?? []).flatMap(({ port = 0, protocol = 'TCP' }) =>
+    protocol !== 'TCP' && find(port, false, protocol === 'UDP' ? 'udp' : 'sctp') ? portText(port, protocol) : [],
+  );
+  const isPlain = (port: number): boolean => {
+    const container = find(port);
+    const program = container && serving(container, port, STARTED)?.program;
+    return program !== undefined && !program.isUnknown && !program.tls.includes(port);
+  };
+  return {
+    open: [...ports.filter((port) => find(port)).map(String), ...others],
+    local: ports.filter((port) => !find(port) && find(port, true)).map(String),
+    plain: ports.filter(isPlain).map(String),
+    ...(isAssumed && { isAssumed }),
+  };
+}
+
+const samples = new WeakMap<EndpointSlice, ReadonlyMap<string, Endpoint>>();
+
+/** One ready endpoint for each owner, which is known by the beginning of its pods' names. */
+function samplesOf(slice: EndpointSlice): ReadonlyMap<string, Endpoint> {
+  const ready = (): Endpoint[] =>
+    (slice.endpoints ?? []).filter(({ conditions, targetRef }) => conditions?.ready && targetRef?.kind === 'Pod');
+  const ownerOf = ({ targetRef }: Endpoint): string => targetRef?.name?.replace(/-(\d+|\w{5})$/, '') ?? '';
+  const known = samples.get(slice) ?? new Map(ready().map((one) => [ownerOf(one), one]));
+  samples.set(slice, known);
+  return known;
+}
