@@ -25,6 +25,7 @@ export const LONG: readonly string[] = [
   'src/engine/inputs/faults/faults.test.ts',
   'src/engine/observe/story/agreement.test.ts',
   'src/ui/features/health/apps/verdicts.test.ts',
+  'src/worker/runs/corrections.test.ts',
   'src/engine/observe/story/stories.test.ts',
   'src/engine/testing/ha.test.ts',
   'src/engine/testing/large-cluster.test.ts',

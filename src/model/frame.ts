@@ -2,7 +2,6 @@ import type { Fact, HealthName, MessageFact } from '../words/facts.ts';
 import type { Address } from './address.ts';
 import type { KubernetesObject } from './api/object.ts';
 import type { ActiveFault } from './faults.ts';
-import type { Listener } from './listeners.ts';
 import type { MachineRole } from './options.ts';
 import type { ComponentView } from './views/components.ts';
 import type { UsersView } from './views/users.ts';
@@ -43,6 +42,21 @@ export interface Frame {
   readonly listeners?: readonly Listener[];
   /** All users that send or have sent requests; absent when there never were any. */
   readonly users?: readonly UsersView[];
+}
+
+/** One ready pod, which stands for all of its owner's behind that Service. Ports are written `80` or `53/UDP`. */
+export interface Listener {
+  /** The key of the Service. */
+  readonly service: string;
+  readonly pod: string;
+  /** The ports that accept a connection from outside the pod. Absent if all do. */
+  readonly open?: readonly string[];
+  /** Those that are bound to 127.0.0.1. */
+  readonly local?: readonly string[];
+  /** The open ports that are known to speak no TLS. */
+  readonly plain?: readonly string[];
+  /** Its program is not described, and is assumed to listen on the ports that its container declares. */
+  readonly isAssumed?: boolean;
 }
 
 export interface MachineView {

@@ -1,23 +1,9 @@
 /** What the pods behind a Service listen on. Kubernetes does not know that, so the engine asks their containers. */
 import type { Pod, Service, ServicePort } from './api/generated/types.ts';
 import { portsOf } from './api/service-pods.ts';
+import type { Listener } from './frame.ts';
 import { keyOf } from './keys.ts';
 import type { ObjectStore } from './object-store.ts';
-
-/** One ready pod, which stands for all of its owner's behind that Service. Ports are written `80` or `53/UDP`. */
-export interface Listener {
-  /** The key of the Service. */
-  readonly service: string;
-  readonly pod: string;
-  /** The ports that accept a connection from outside the pod. Absent if all do. */
-  readonly open?: readonly string[];
-  /** Those that are bound to 127.0.0.1. */
-  readonly local?: readonly string[];
-  /** The open ports that are known to speak no TLS. */
-  readonly plain?: readonly string[];
-  /** Its program is not described, and is assumed to listen on the ports that its container declares. */
-  readonly isAssumed?: boolean;
-}
 
 /** A port on which nothing listens. `pod` is named if other pods of the Service do listen there. */
 export interface ClosedPort {

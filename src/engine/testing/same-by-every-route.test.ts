@@ -247,7 +247,9 @@ it('psql logs in from a node and the laptop as it does from a pod', () => {
 });
 
 it.each([
+  // biome-ignore lint/suspicious/noTemplateCurlyInString: it is the shell's.
   ['(exit 1) | (exit 2) | (exit 3) | true; echo ${PIPESTATUS[@]}', '1 2 3 0'],
+  // biome-ignore lint/suspicious/noTemplateCurlyInString: it is the shell's.
   ['echo a | grep b | cat; echo ${PIPESTATUS[@]}; false; echo ${PIPESTATUS[@]} ${PIPESTATUS[0]}', '0 1 0\n1 1'],
   ['set -o pipefail; (exit 4) | (exit 5) | cat; echo $?', '5'],
   ['{ time ! false; } 2>/dev/null; echo $?; { time ! true | true; } 2>/dev/null; echo $?', '0\n1'],

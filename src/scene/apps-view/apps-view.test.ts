@@ -42,7 +42,10 @@ it('long names that differ in the middle stay different when they are shortened'
 
 it('an image that is too long for its ReplicaSet keeps its tag', () => {
   const image = 'ghcr.io/acme/a-storefront-with-a-very-long-name-that-goes-on-and-on-and-on-and-on-and-on:2.7.1';
-  const scene = draw(running(deployment('shop').replace('nginx', `'${image}'`)));
+  const watched = running(deployment('shop'));
+  watched.cluster.apply(deployment('shop').replace('nginx', `'${image}'`));
+  watched.cluster.advance(15_000);
+  const scene = draw(watched);
   expect(textOf(scene.boxes.filter(({ id }) => id.startsWith('ReplicaSet/')))).toMatch(/…:2\.7\.1/);
 });
 

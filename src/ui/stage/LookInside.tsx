@@ -6,6 +6,7 @@ import { Icon } from '../kit/icons.tsx';
 import { useSession } from '../session/context.ts';
 import { useView } from '../session/selectors.ts';
 import { openView } from '../session/view.ts';
+import { freeCorner } from './free-corner.ts';
 import styles from './inside.module.css';
 import { isShownBy } from './keyboard.ts';
 import { TEXT } from './text.ts';
@@ -24,14 +25,15 @@ export function LookInside({ scene }: { readonly scene: Scene }): ReactNode {
     scene.boxes.find((one) => one.id === hovered && canOpen(one)) ??
     scene.boxes.find((one) => isShownBy(one, selection) && canOpen(one));
   if (box?.opens === undefined) return null;
-  const { opens, x, y, width, layer } = box;
-  const hasWords = width >= WITH_WORDS && (layer !== 'item' || isShownBy(box, selection));
+  const { opens, width, layer } = box;
+  const wantsWords = width >= WITH_WORDS && (layer !== 'item' || isShownBy(box, selection));
+  const { x, y, hasWords } = freeCorner(box, scene, wantsWords);
   return (
     <button
       type="button"
       data-look-inside=""
       className={`nopan ${styles.lookInside}`}
-      style={{ left: x + width, top: y }}
+      style={{ left: x, top: y }}
       aria-label={TEXT.lookInside}
       title={TEXT.lookInside}
       // The keyboard goes in with Enter.

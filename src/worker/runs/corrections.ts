@@ -20,7 +20,7 @@ const AT_START = anyOf(
 );
 
 /** What the kubelet says when a probe goes astray, or reaches a server that does not speak HTTP. */
-const OF_PROBES = anyOf(/probe failed: Get .*(?:no such host|redirects|: EOF|malformed HTTP|dial tcp 127\.0\.0\.1)/);
+const OF_PROBES = anyOf(/probe failed: Get .*(?:redirects|: EOF|malformed HTTP|dial tcp 127\.0\.0\.1)/);
 
 export function newFailures(cluster: SimulatedCluster): Missed[] {
   const events = cluster.list('Event') as Event[];
@@ -32,9 +32,11 @@ export function newFailures(cluster: SimulatedCluster): Missed[] {
       const said = events.flatMap(({ involvedObject, message = '' }) => (involvedObject.uid === uid ? message : []));
       const isRedirected = (message: string): boolean =>
         message.includes('probe failed: Get "https:') && !JSON.stringify(spec.containers).includes('"scheme":"HTTPS"');
+      const isOfTcpHook = (message: string): boolean =>
+        message === 'PostStartHook failed' && spec.containers.some(({ lifecycle }) => lifecycle?.postStart?.tcpSocket);
       const why =
         (hasEnded ? AT_START.exec(cluster.logs(namespace, name, container.name))?.[0] : undefined) ??
-        said.find((message) => OF_PROBES.test(message) || isRedirected(message));
+        said.find((message) => OF_PROBES.test(message) || isRedirected(message) || isOfTcpHook(message));
       return why === undefined ? [] : [[container.image, { act: `start pod ${name}`, why }] as const];
     }),
   );

@@ -70,6 +70,18 @@ it.each([
   expect(resumed).toEqual({ ...workOf(...before, typed(count)), done: standing.done });
 });
 
+it('an attempt that is finished stays finished after another visit, also if one input alone is too long', async () => {
+  const { api, keeper } = visit();
+  const standing = { earned: 5, possible: 5, done: ['1.1'], isFinished: true };
+  const work = workOf({ inputs: [{ ms: 1, type: JSON.stringify(typed(5_000)) }] } as never);
+  expect(await keeper.save(work, standing)).toBe(true);
+  const next = visit({ suspend_data: api.cmi.suspend_data, core: { lesson_status: 'completed' } });
+  expect(await next.keeper.load()).toMatchObject({ done: ['1.1'] });
+  await next.keeper.save(work, standing);
+  next.keeper.close();
+  expect(JSON.parse(next.api.renderCMIToJSONString()).cmi.core).toMatchObject({ exit: '', lesson_status: 'completed' });
+});
+
 it('finds the API around a frame, also behind a window of another origin and an opener', () => {
   const topOf = (fields: object): object => Object.defineProperty(fields, 'parent', { value: fields });
   const { api } = visit();

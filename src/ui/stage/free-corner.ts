@@ -1,0 +1,30 @@
+import { bottom, type Point, right } from '../../scene/geometry.ts';
+import type { Box, Scene } from '../../scene/scene.ts';
+
+/** The button's height, and its width without words. */
+const SIZE = 24;
+/** Its width with the longest translation. */
+const WITH_WORDS = 124;
+
+/** Where a box's button covers no text: the button's top right corner, and whether it has room for its words. */
+export function freeCorner(box: Box, { boxes }: Scene, wantsWords: boolean): Point & { readonly hasWords: boolean } {
+  const corners = [
+    { x: right(box) + 12, y: box.y - 17 },
+    { x: right(box) + 12, y: bottom(box) - 12 },
+    { x: right(box) - 2, y: bottom(box) - SIZE - 2 },
+    { x: right(box) + SIZE - 4, y: box.y + box.height / 2 - 12 },
+  ];
+  const places = (wantsWords ? [true, false] : [false]).flatMap((hasWords) =>
+    corners.map((corner) => ({ ...corner, hasWords })),
+  );
+  const isFree = ({ x, y, hasWords }: (typeof places)[number]): boolean =>
+    boxes.every((other) =>
+      other.marks.every((mark) => {
+        if (mark.type !== 'text') return true;
+        const [left, middle] = [other.x + mark.x, other.y + mark.y];
+        const isBeside = left >= x || left + mark.width <= x - (hasWords ? WITH_WORDS : SIZE);
+        return isBeside || Math.abs(middle - y - SIZE / 2) >= (SIZE + mark.size) / 2 - 1;
+      }),
+    );
+  return places.find(isFree) ?? { ...(corners[0] as Point), hasWords: false };
+}
