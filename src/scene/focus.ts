@@ -30,6 +30,8 @@ export interface Focus {
   readonly guided?: Guidance;
   /** The scene is for the stage, which moves its beads. Elsewhere they are drawn where they are. */
   readonly isLive?: boolean;
+  /** Virtual time per real time, while the stage's clock runs at a steady speed. */
+  readonly speed?: number;
   /** What the engine has answered to the scene's queries. Views read it through `Questions`. */
   readonly answers?: Readonly<Record<string, unknown>>;
 }

@@ -7,22 +7,23 @@ import { GLYPHS } from '../kit/glyphs.ts';
 import { box, glyph, shifted } from '../kit/marks.ts';
 import type { Sheet } from '../kit/sheet.ts';
 import { BODY, TITLE, text } from '../kit/type.ts';
-import { neededOf, type Scaler, type Stage } from './scaler.ts';
+import { figureOf, neededOf, type Scaler, type Stage } from './scaler.ts';
 import { TEXT } from './text.ts';
 
+/** It divides the figures that the picture shows, and is left out where they do not lead to the autoscaler's result. */
+function divisionOf({ resource, used, share = 0, proposal }: Scaler, needed: number): string {
+  const [load, each] = [figureOf(resource, used), figureOf(resource, share)];
+  const filled = Math.round((100 * load) / each) / 100;
+  if (Math.ceil(filled) === needed) return TEXT.needs(load, each, filled, needed);
+  return proposal?.kept && each > 0 ? TEXT.isClose(load, each, filled, needed) : TEXT.measured(needed);
+}
+
 export function addCalculation(sheet: Sheet, scaler: Scaler, stage: Stage, area: Rect): void {
-  const { history, object, trouble, proposal, load = 0, reading = 0 } = scaler;
+  const { history, object, trouble } = scaler;
   const { current = 0, desired = 0 } = history.last ?? {};
   const left = Math.max(0, Math.ceil(((history.holdsUntil ?? 0) - sheet.state.now) / 1000));
   const needed = neededOf(scaler, stage);
-  // The figure of the bar is written where it leads to the same result as the measured one.
-  const amount = Math.ceil(load) === needed ? load : reading;
-  // Rounded up like the number of pods, so that 3.02 does not read as 3.
-  const filled = Math.ceil(amount * 10 - 1e-6) / 10;
-  const finding =
-    needed === undefined
-      ? TEXT.finding(stage)
-      : (proposal?.kept && Math.ceil(filled) !== needed ? TEXT.isClose : TEXT.needs)(filled, needed);
+  const finding = needed === undefined ? TEXT.finding(stage) : divisionOf(scaler, needed);
   const spare = current - Math.max(needed ?? 0, object.spec.minReplicas ?? 1);
   const count =
     stage === 'holding' ? spare : stage === 'up' || stage === 'down' ? Math.abs(desired - current) : desired;

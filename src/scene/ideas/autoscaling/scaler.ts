@@ -32,6 +32,10 @@ export interface Scaler {
   readonly trouble: 'noRequest' | 'noMetrics' | 'noTarget' | undefined;
 }
 
+/** In CPUs or MiB, rounded as the picture writes it. */
+export const figureOf = (resource: Resource, amount: number): number =>
+  resource === 'cpu' ? Number((amount / 1000).toFixed(amount < 10 ? 3 : 2)) : Math.round(amount / 2 ** 20);
+
 const targetKeyOf = ({ metadata, spec }: HorizontalPodAutoscaler): string =>
   keyOf(spec.scaleTargetRef.kind, metadata.namespace, spec.scaleTargetRef.name);
 

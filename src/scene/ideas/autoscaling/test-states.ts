@@ -4,12 +4,12 @@ const SLOWLY = { stepMs: 3_000, withinMs: 300_000 };
 
 export const STATES: States = {
   'two pods are enough': (reader) =>
-    reader.example().until(/fills 1.8 pods, so it needs 2.*nothing to do/, { withinMs: 0 }),
+    reader.example().until(/0.18 ÷ 0.1 = 1.8, so it needs 2.*enough/, { withinMs: 0 }),
   'the load rises': (reader) =>
     reader
       .example()
       .set('rate', '12')
-      .until(/use 0.[345]\d? CPUs.*Measuring/),
+      .until(/pods: 0.[345]\d? CPUs.*Measuring/),
   'it adds pods': (reader) =>
     reader
       .example()

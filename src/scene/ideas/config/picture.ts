@@ -2,14 +2,18 @@
 import { BAD, BRAND, GOOD, INK, SOFT, WARN } from '../../colours.ts';
 import { bottom, centre, columns, point, type Rect, rect, right } from '../../geometry.ts';
 import { doing } from '../kit/acts.ts';
+import { TRAY } from '../kit/colours.ts';
 import { button, note } from '../kit/controls.ts';
 import { GLYPHS } from '../kit/glyphs.ts';
-import { arrow, line, shifted } from '../kit/marks.ts';
+import { arrow, box, line, shifted } from '../kit/marks.ts';
 import { addOpenedPod, card, replacement } from '../kit/opened-pod.ts';
 import { addQuestion } from '../kit/question.ts';
 import { badge, cross, pill, tick } from '../kit/shapes.ts';
 import type { Picture, Sheet } from '../kit/sheet.ts';
-import { BODY, text } from '../kit/type.ts';
+import { isJustCreated, isJustNow } from '../kit/slow-motion.ts';
+import { livesOf } from '../kit/subjects.ts';
+import { TEXT as KIT } from '../kit/text.ts';
+import { BODY, captioned, text } from '../kit/type.ts';
 import { EXAMPLES } from './examples.ts';
 import { type Copy, isReplacement, lineOf, type Setting, settingOf } from './setting.ts';
 import { addSource, sizeFor } from './source.ts';
@@ -20,11 +24,26 @@ export const picture: Picture = { draw, speed: 8, examples: EXAMPLES };
 function draw(sheet: Sheet): void {
   const setting = settingOf(sheet);
   if (setting === undefined) return;
-  const { pod, copies } = setting;
+  const { pod } = setting;
   const source = sheet.by(rect(6, 104, 250, 280), rect(6, 2, 468, 170));
   addSource(sheet, setting, source);
   if (!sheet.isNarrow && setting.count === 1) addQuestion(sheet, TEXT.question, 480);
   const frame = sheet.by(rect(494, 4, 460, 474), rect(4, 278, 472, 326));
+  const app = sheet.apps.ofPod(pod);
+  const lives = app ? livesOf(sheet, app) : [];
+  const hasFollowed = lives.some(({ deletedAt }) => isJustNow(sheet, deletedAt, 2));
+  if (hasFollowed && isJustCreated(sheet, pod, lives)) {
+    sheet.backdrop('gap', [
+      box(frame, { radius: 34, stroke: SOFT, isDashed: true }),
+      captioned(centre(frame), TEXT.gone, KIT.slowMotion, { width: frame.width - 24 }),
+    ]);
+    sheet.say(TEXT.gone);
+    return;
+  }
+  const isCopying = hasFollowed && isJustCreated(sheet, pod, lives, 2);
+  const copies = setting.copies.map(
+    (one): Copy => (isCopying && one.is === 'current' ? { ...one, value: undefined, is: 'copying' } : one),
+  );
   const isNew = copies.every(({ is }) => is !== 'old') && isReplacement(sheet, pod);
   addOpenedPod(sheet, pod, frame, frame.width - (isNew ? 220 : 60));
   if (isNew)
@@ -33,8 +52,13 @@ function draw(sheet: Sheet): void {
       pill(point(right(frame) - 44, frame.y + 27), TEXT.newPod, { width: 150, align: 'end', tone: 'good' }),
     );
   const areas = sheet.isNarrow
-    ? columns(rect(16, 332, 448, 256), copies.length, 12)
-    : copies.map((_, i) => rect(516, copies.length === 1 ? 146 : 62 + i * 204, 416, 192));
+    ? columns(rect(20, 338, 440, 246), copies.length, 8)
+    : copies.map((_, i) => rect(524, copies.length === 1 ? 180 : 98 + i * 180, 400, 172));
+  const container = sheet.by(rect(514, 58, 420, 402), rect(13, 330, 454, 262));
+  sheet.backdrop('container', [
+    card(container, copies.every(({ is }) => is !== 'blocked' && is !== 'starting')),
+    !sheet.isNarrow && text(point(centre(container).x, 79), TEXT.appSees, { width: 380, size: BODY, isBold: true }),
+  ]);
   for (const [i, copy] of copies.entries()) {
     addWay(sheet, setting, copy, source, areas[i] as Rect);
     addCopy(sheet, setting, copy, areas[i] as Rect);
@@ -55,7 +79,7 @@ function draw(sheet: Sheet): void {
   }
   const story = copies.some(({ is }) => is === 'blocked')
     ? 'missing'
-    : isFollowing
+    : copies.some(({ is }) => is === 'kept') ? 'kept' : isFollowing
       ? 'following'
       : (stuck?.way ?? (setting.source.startsWith('Secret/') ? 'secret' : 'usual'));
   const { lead, rest } = TEXT.stories[story === 'file' ? 'following' : story];
@@ -102,6 +126,7 @@ function addWay(sheet: Sheet, setting: Setting, { way, is }: Copy, source: Rect,
   sheet.add(`way/${way}/words`, [
     words,
     is === 'blocked' && cross(middle, 14),
+    is === 'copying' && moving,
     is === 'old' && (isLive ? moving : badge(middle, GLYPHS.ban, WARN, 14)),
     is === 'old' &&
       !isLive &&
@@ -115,27 +140,27 @@ function addCopy(sheet: Sheet, setting: Setting, copy: Copy, area: Rect): void {
   const { x } = centre(area);
   const width = area.width - 16;
   const isFollowing = is === 'old' && way === 'file';
-  const words = isFollowing ? TEXT.following : TEXT.copies[is];
-  const colour = { current: GOOD, old: WARN, blocked: BAD, unset: SOFT, starting: SOFT }[is];
+  const words = isFollowing || is === 'copying' ? TEXT.following : TEXT.copies[is];
+  const colour = { current: GOOD, old: WARN, blocked: BAD, unset: SOFT, starting: SOFT, kept: WARN, copying: BRAND }[is];
   const shown = value === undefined ? '' : lineOf(setting, value);
-  const at = point(x, area.y + sheet.by(112, 140));
-  const corner = point(right(area) - 8, area.y + 6);
+  const at = point(x, area.y + sheet.by(101, 134));
+  const corner = point(right(area) - sheet.by(22, 8), area.y + sheet.by(22, 6));
   sheet.add(
     `copy/${way}`,
     [
-      card(area, value !== undefined),
-      text(point(x, area.y + sheet.by(27, 42)), TEXT.kinds[way], {
+      box(area, { radius: 12, fill: TRAY }),
+      text(point(x, area.y + sheet.by(24, 40)), TEXT.kinds[way], {
         width: width - 24,
         lines: sheet.by(1, 2),
         size: sheet.by(23, BODY),
         isBold: true,
       }),
-      text(point(x, area.y + sheet.by(56, 88)), name, { width, isMono: true, isName: true, colour: SOFT }),
+      text(point(x, area.y + sheet.by(52, 84)), setting.key === '' ? `${name}*` : name, { width, isMono: true, isName: true, colour: SOFT }),
       text(at, shown, { width, size: sizeFor(shown), isBold: true, isName: true, colour: is === 'old' ? WARN : BRAND }),
       is === 'blocked' && cross(at, 26),
       is === 'current' && tick(corner),
       is === 'old' && badge(corner, isFollowing ? GLYPHS.hourglass : GLYPHS.notEqual, WARN),
-      text(point(x, bottom(area) - sheet.by(26, 44)), words, {
+      text(point(x, bottom(area) - sheet.by(22, 42)), words, {
         width,
         lines: sheet.by(1, 3),
         size: sheet.by(BODY, 19),

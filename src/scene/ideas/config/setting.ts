@@ -9,7 +9,7 @@ import { isSecret, type Use, usesOf, valueIn } from './uses.ts';
 export interface Copy extends Use {
   /** Absent while the container does not run, or if it lacks it. */
   readonly value: string | undefined;
-  readonly is: 'current' | 'old' | 'blocked' | 'unset' | 'starting';
+  readonly is: 'current' | 'old' | 'blocked' | 'unset' | 'starting' | 'kept' | 'copying';
 }
 
 export interface Setting {
@@ -71,6 +71,8 @@ export function settingOf(sheet: Sheet): Setting | undefined {
   const isMissing = key === '' ? state.object(source) === undefined : value === undefined;
   const copies = shown.map((use): Copy => {
     if (!contents) return { ...use, value: undefined, is: isMissing && !use.isOptional ? 'blocked' : 'starting' };
+    // Without the object, nothing says which keys the container has got from it.
+    if (key === '' && isMissing && (use.way === 'variable' || !use.isOptional)) return { ...use, value: undefined, is: 'kept' };
     const own = (use.way === 'variable' ? contents.variables : contents.files)[use.name];
     return { ...use, value: own, is: own !== value ? 'old' : own === undefined ? 'unset' : 'current' };
   });

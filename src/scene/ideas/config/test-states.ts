@@ -1,4 +1,6 @@
 import { expect } from 'vitest';
+import { remove } from '../kit/acts.ts';
+import { apply, workload } from '../kit/examples.ts';
 import type { Reader, States } from '../testing/reader.ts';
 
 const raised = (reader: Reader, example?: string): Reader => reader.example(example).press('raise');
@@ -35,4 +37,15 @@ export const STATES: States = {
       .press('show')
       .set('value', 'mug7')
       .until(/PASSWORD teapot42.*password mug7 up to date/),
+  'the old pod goes first': (reader) => raised(reader).playing().press('replace').until(/old pod is gone/),
+  'then the value is copied': (reader) =>
+    raised(reader).playing().press('replace').until(/old pod is gone/).until(/starts 15.*PRICE the new value/),
+  'a running pod keeps the variables of a deleted ConfigMap': (reader) =>
+    reader
+      .start()
+      .act(apply({ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'all' }, data: { A: '1' } }))
+      .act(apply(workload('shop', { container: { envFrom: [{ configMapRef: { name: 'all' } }] } })))
+      .until(/A 1 up to date/)
+      .act(remove('ConfigMap/default/all'))
+      .until(/^(?!.*not set).*does not exist.*keeps the values/),
 };

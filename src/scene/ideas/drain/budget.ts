@@ -1,17 +1,18 @@
 /** How many pods were ready as the drain went on, against the line that the budget draws. */
 import { keyOfObject, templateOf } from '../../apps.ts';
 import { BAD, GOOD, INK, SOFT, WARN } from '../../colours.ts';
-import { bottom, point, type Rect, rect, right } from '../../geometry.ts';
+import { bottom, centre, point, type Rect, rect, right } from '../../geometry.ts';
 import { doing, patch } from '../kit/acts.ts';
 import { chart, scaleOf } from '../kit/charts.ts';
-import { button, knob } from '../kit/controls.ts';
+import { button, knob, note } from '../kit/controls.ts';
 import { apply } from '../kit/examples.ts';
 import { line } from '../kit/marks.ts';
 import { cross } from '../kit/shapes.ts';
 import type { Sheet } from '../kit/sheet.ts';
 import { BODY, captioned, TITLE, text } from '../kit/type.ts';
 import { budgetFor } from './examples.ts';
-import { type Drain, readyCounts } from './progress.ts';
+import { isEmptied } from './nodes.ts';
+import { type Drain, isStuck, readyCounts } from './progress.ts';
 import { TEXT } from './text.ts';
 
 /** The chart begins a little before the drain, and stands still once nothing changes any more. */
@@ -21,7 +22,7 @@ const MOST_STOPS = 10;
 export function addReadiness(sheet: Sheet, drain: Drain): void {
   const { app, cordonedAt, ready, budget } = drain;
   const { now } = sheet.state;
-  const area = sheet.by(rect(50, 50, 548, 94), rect(50, 48, 398, 94));
+  const area = sheet.by(rect(50, 90, 548, 90), rect(50, 48, 398, 94));
   const from = cordonedAt === undefined ? now - BEFORE_MS : cordonedAt - BEFORE_MS;
   const counts = readyCounts(sheet, drain, from);
   const to = Math.max(from + LEAST_MS, Math.min(now, (counts.at(-1)?.at ?? 0) + BEFORE_MS));
@@ -31,11 +32,11 @@ export function addReadiness(sheet: Sheet, drain: Drain): void {
   const endOf = (i: number): number => counts[i + 1]?.at ?? (cordonedAt === undefined ? to : now);
   const points = counts.flatMap((one, i) => [point(xOf(one.at), yOf(one.ready)), point(xOf(endOf(i)), yOf(one.ready))]);
   const heading = TEXT.ready(ready, app.object.metadata.name);
-  const style = { size: TITLE, isBold: true, isName: true, align: 'start', colour: ready === 0 ? BAD : INK } as const;
-  sheet.add('ready', text(point(8, 18), heading, { ...style, width: right(area) - 138 }));
+  const style = { size: sheet.by(BODY, TITLE), isBold: true, isName: true, align: 'start', colour: ready === 0 ? BAD : INK } as const;
+  sheet.add('ready', text(point(8, sheet.by(60, 18)), heading, { ...style, width: right(area) - 138 }));
   sheet.add(
     'time',
-    text(point(right(area) - sheet.by(0, 18), 20), TEXT.time, { width: 106, align: 'end', colour: SOFT }),
+    text(point(right(area) - sheet.by(0, 18), sheet.by(60, 20)), TEXT.time, { width: 106, align: 'end', colour: SOFT }),
   );
   sheet.backdrop('chart', chart(area, points, GOOD), {
     area,
@@ -65,12 +66,13 @@ export function addReadiness(sheet: Sheet, drain: Drain): void {
   addBudget(sheet, drain, area, yOf, most);
 }
 
-function addBudget(sheet: Sheet, { app, budget }: Drain, area: Rect, yOf: (count: number) => number, most: number) {
+function addBudget(sheet: Sheet, drain: Drain, area: Rect, yOf: (count: number) => number, most: number) {
+  const { app, budget } = drain;
   const style = { width: sheet.by(300, 300), align: 'start' } as const;
   if (budget === undefined) {
     sheet.add(
       'no-budget',
-      text(sheet.by(point(650, 54), point(8, 186)), TEXT.noBudget, {
+      text(sheet.by(point(650, 94), point(8, 186)), TEXT.noBudget, {
         ...style,
         width: sheet.by(300, 210),
         size: BODY,
@@ -81,7 +83,7 @@ function addBudget(sheet: Sheet, { app, budget }: Drain, area: Rect, yOf: (count
     const labels = templateOf(app.object)?.metadata?.labels;
     if (labels === undefined) return;
     const act = apply(budgetFor(name, Math.max(1, app.pods.length - app.leaving - 1), labels, namespace));
-    button(sheet, 'budget', sheet.by(point(650, 104), point(226, 186)), TEXT.addBudget, doing(act), {
+    button(sheet, 'budget', sheet.by(point(650, 144), point(226, 186)), TEXT.addBudget, doing(act), {
       ...style,
       width: 250,
     });
@@ -95,7 +97,7 @@ function addBudget(sheet: Sheet, { app, budget }: Drain, area: Rect, yOf: (count
     'least-line',
     line([point(area.x, y), point(knobX, y)], { stroke: WARN, strokeWidth: 2.5, isDashed: true }),
   );
-  const at = sheet.by(point(650, Math.min(y, 128)), point(8, 190));
+  const at = sheet.by(point(650, Math.min(y, 166)), point(8, 190));
   sheet.add(
     'rule',
     captioned(at, TEXT.keep(least), 'PodDisruptionBudget', { ...style, width: sheet.by(304, 460), colour: WARN }),
@@ -111,4 +113,6 @@ function addBudget(sheet: Sheet, { app, budget }: Drain, area: Rect, yOf: (count
   knob(sheet, 'least', point(knobX, y), 'down', {
     ...{ label: TEXT.knob, value: String(least), stops, acts: least === current ? [] : change },
   });
+  if (!sheet.isNarrow && y < centre(area).y && (isEmptied(drain) || isStuck(drain)))
+    note(sheet, 'least', point(knobX, y + 24), TEXT.tryLeast, { side: 'below', width: 240 });
 }

@@ -1,4 +1,4 @@
-/** The node that is emptied on the left, the other nodes on the right, and each deleted pod beside its replacement. */
+/** The node that is emptied, the other nodes, and each deleted pod beside its replacement. */
 import type { Pod } from '../../../model/api/generated/types.ts';
 import { podState } from '../../../model/pod-status.ts';
 import { BAD, GOOD, INK, SOFT, WARN } from '../../colours.ts';
@@ -14,7 +14,7 @@ import { addPod, appTile, fewOf, shortPodName, tile } from '../kit/pods.ts';
 import { badge } from '../kit/shapes.ts';
 import type { Sheet } from '../kit/sheet.ts';
 import { BODY, text } from '../kit/type.ts';
-import type { Drain, Row } from './progress.ts';
+import { type Drain, isStuck, type Row } from './progress.ts';
 import { TEXT } from './text.ts';
 
 const MOST_ROWS = 4;
@@ -24,6 +24,7 @@ export const isEmptied = ({ isCordoned, rows }: Drain): boolean =>
   isCordoned && rows.every(({ fate }) => fate === 'deleted' || fate === 'stays');
 
 function statusOf(drain: Drain): [words: string, colour: Colour] {
+  if (isStuck(drain)) return [TEXT.stuck, BAD];
   if (!isEmptied(drain)) return [TEXT.cordoned, WARN];
   const hasLostPods = drain.rows.some(({ app, fate }) => app === drain.app && fate === 'deleted');
   return hasLostPods && drain.ready === 0 ? [TEXT.emptiedDown, BAD] : [TEXT.emptied, GOOD];
@@ -31,11 +32,16 @@ function statusOf(drain: Drain): [words: string, colour: Colour] {
 
 export function addNodes(sheet: Sheet, drain: Drain): void {
   const [from, to] = sheet.by(
-    [rect(6, 168, 430, 368), rect(584, 168, 370, 368)],
+    [rect(6, 202, 400, 334), rect(554, 202, 400, 334)],
     [rect(2, 226, 250, 430), rect(286, 226, 192, 430)],
   ) as [Rect, Rect];
-  addNode(sheet, drain.node, from, drain.isCordoned ? { outline: statusOf(drain)[1] } : {});
-  addOtherNodes(sheet, drain, to);
+  // Two workers keep their sides, so the picture is mirrored while the second is the one to drain.
+  const workers = workersOf(sheet);
+  const way = workers.length === 2 && workers[1] === drain.node ? -1 : 1;
+  const at = (x: number, y: number): Point => point(way > 0 ? x : sheet.width - x, y);
+  const placed = (area: Rect): Rect => ({ ...area, x: way > 0 ? area.x : sheet.width - right(area) });
+  addNode(sheet, drain.node, placed(from), drain.isCordoned ? { outline: statusOf(drain)[1] } : {});
+  addOtherNodes(sheet, drain, placed(to));
   const isCut = drain.rows.length > MOST_ROWS;
   const rows = fewOf(drain.rows, MOST_ROWS - Number(isCut), ({ fate }) => fate === 'waits' || fate === 'retries');
   const head = sheet.by(HEAD, HEAD + 44);
@@ -45,28 +51,28 @@ export function addNodes(sheet: Sheet, drain: Drain): void {
   const yOf = (i: number): number => from.y + head + (i + 0.5) * pitch;
   const [left, across] = [right(from) - 12 - size / 2, to.x + 10 + size / 2];
   for (const [i, row] of rows.entries()) {
-    addOld(sheet, drain, row, point(left, yOf(i)), size, left - size / 2 - from.x - 14);
+    addOld(sheet, drain, row, at(left, yOf(i)), size, left - size / 2 - from.x - 14, way);
     if (row.replacement === undefined) continue;
-    addReplacing(sheet, row, point(left + size / 2 + 6, yOf(i)), point(across - size / 2 - 6, yOf(i)));
-    addNew(sheet, row.replacement, point(across, yOf(i)), size, right(to) - across - size / 2 - 12);
+    addReplacing(sheet, row, at(left + size / 2 + 6, yOf(i)), at(across - size / 2 - 6, yOf(i)));
+    addNew(sheet, row.replacement, at(across, yOf(i)), size, right(to) - across - size / 2 - 12, way);
   }
   // The app's other pods stand in one row at the top, which leaves the rows below to the replacements.
   const others = [...drain.others, ...drain.daemons];
   const few = others.slice(0, sheet.by(5, 2));
-  for (const [i, pod] of few.entries()) addPod(sheet, pod, point(to.x + 34 + i * 52, to.y + 34), 44);
-  addMore(sheet, 'others', point(right(to) - 36, to.y + 34), others.length - few.length);
-  addMore(sheet, 'rows', point(left, yOf(rows.length)), drain.rows.length - rows.length);
+  for (const [i, pod] of few.entries()) addPod(sheet, pod, at(to.x + 34 + i * 52, to.y + 34), 44);
+  addMore(sheet, 'others', at(right(to) - 36, to.y + 34), others.length - few.length);
+  addMore(sheet, 'rows', at(left, yOf(rows.length)), drain.rows.length - rows.length);
   if (drain.others.length === 0 && rows.every(({ replacement }) => !replacement))
     sheet.add(
       'empty',
-      text(shifted(centre(to), 0, -20), TEXT.noneHere(drain.app.object.metadata.name.slice(0, 14)), {
+      text(shifted(centre(placed(to)), 0, -20), TEXT.noneHere(drain.app.object.metadata.name.slice(0, 14)), {
         width: to.width - 16,
         lines: 3,
         size: BODY,
         colour: SOFT,
       }),
     );
-  addHead(sheet, drain, rect(from.x + 10, from.y + 8, from.width - 20, head - 14));
+  addHead(sheet, drain, placed(rect(from.x + 10, from.y + 8, from.width - 20, head - 14)));
 }
 
 function addMore(sheet: Sheet, id: string, at: Point, count: number): void {
@@ -97,7 +103,7 @@ function addHead(sheet: Sheet, drain: Drain, area: Rect): void {
     const own = button(sheet, 'drain', point(area.x, area.y + 23), TEXT.drain, doing(typed(line), 'drain'), options);
     if (sheet.isNarrow)
       note(sheet, 'drain', point(own.x + 100, bottom(own)), TEXT.tryDrain, { side: 'below', width: 230 });
-    else note(sheet, 'drain', point(right(own) + 4, area.y + 23), TEXT.tryDrain, { side: 'right', width: 300 });
+    else note(sheet, 'drain', point(right(own) + 4, area.y + 23), TEXT.tryDrain, { side: 'right', width: Math.min(300, sheet.width - right(own) - 20), lines: 2 });
     return;
   }
   const [words, colour] = statusOf(drain);
@@ -114,7 +120,7 @@ function addHead(sheet: Sheet, drain: Drain, area: Rect): void {
   });
 }
 
-function addOld(sheet: Sheet, { budget }: Drain, row: Row, at: Point, size: number, width: number): void {
+function addOld(sheet: Sheet, { budget }: Drain, row: Row, at: Point, size: number, width: number, way: number): void {
   const { key, uid, pod, app, fate } = row;
   // A StatefulSet's new pod has the old one's key.
   if (pod && fate !== 'deleted') addPod(sheet, pod, at, size, { id: `old/${uid}` });
@@ -123,8 +129,8 @@ function addOld(sheet: Sheet, { budget }: Drain, row: Row, at: Point, size: numb
     sheet.add(`held/${uid}`, badge(shifted(at, size * 0.42, -size * 0.36), GLYPHS.pause, WARN, 14), {
       layer: 'control',
     });
-  const style = { width, align: 'end', size: BODY, isBold: true, lines: 2 } as const;
-  const place = shifted(at, -size / 2 - 10);
+  const style = { width, align: way > 0 ? 'end' : 'start', size: BODY, isBold: true, lines: 2 } as const;
+  const place = shifted(at, -way * (size / 2 + 10));
   if (fate === 'runs') {
     const name = app?.object.metadata.name ?? shortPodName(key);
     sheet.add(`fate/${uid}`, text(place, TEXT.pod(name), { ...style, lines: 1, isBold: false, isName: true }));
@@ -148,12 +154,12 @@ function addReplacing(sheet: Sheet, { uid }: Row, from: Point, to: Point): void 
   ]);
 }
 
-function addNew(sheet: Sheet, pod: Pod, at: Point, size: number, width: number): void {
+function addNew(sheet: Sheet, pod: Pod, at: Point, size: number, width: number, way: number): void {
   const { look } = podState(pod);
   const isStarting = look === 'starting' || look === 'pulling' || look === 'not-ready';
   addPod(sheet, pod, at, size, isStarting ? { tile: { state: 'starting' } } : {});
   const state = look === 'running' ? 'ready' : isStarting ? 'starting' : look === 'pending' ? 'pending' : 'failing';
   const colour = { ready: GOOD, starting: INK, pending: WARN, failing: BAD }[state];
-  const style = { width, align: 'start', size: BODY, isBold: true, lines: 2, colour } as const;
-  sheet.add(`new/${pod.metadata.uid}`, text(shifted(at, size / 2 + 10), TEXT.newPod(state), style));
+  const style = { width, align: way > 0 ? 'start' : 'end', size: BODY, isBold: true, lines: 2, colour } as const;
+  sheet.add(`new/${pod.metadata.uid}`, text(shifted(at, way * (size / 2 + 10)), TEXT.newPod(state), style));
 }

@@ -1,10 +1,11 @@
 /** A drain deletes a node's pods, new ones start elsewhere, and a budget sets the pace. */
 import { shortHost } from '../../../model/short-host.ts';
+import { addQuestion } from '../kit/question.ts';
 import type { Picture, Sheet } from '../kit/sheet.ts';
 import { addReadiness } from './budget.ts';
 import { EXAMPLES } from './examples.ts';
 import { addNodes, isEmptied } from './nodes.ts';
-import { type Drain, drainOf } from './progress.ts';
+import { type Drain, drainOf, isStuck } from './progress.ts';
 import { TEXT } from './text.ts';
 
 export const picture: Picture = { draw, speed: 4, examples: EXAMPLES };
@@ -12,16 +13,17 @@ export const picture: Picture = { draw, speed: 4, examples: EXAMPLES };
 function draw(sheet: Sheet): void {
   const drain = drainOf(sheet);
   if (drain === undefined) return;
+  if (!sheet.isNarrow) addQuestion(sheet, TEXT.question);
   addReadiness(sheet, drain);
   addNodes(sheet, drain);
   const stage = isEmptied(drain) ? 'emptied' : drain.isCordoned ? 'cordoned' : 'open';
   sheet.say(TEXT.lead(stage, shortHost(drain.node)), restOf(drain));
 }
 
-function restOf({ rows, budget, ready }: Drain): string {
+function restOf(drain: Drain): string {
+  const { rows, budget, ready } = drain;
   const has = (wanted: string): boolean => rows.some(({ fate }) => fate === wanted);
-  const { expectedPods = 0, desiredHealthy = 0 } = budget?.status ?? {};
-  if (has('waits')) return desiredHealthy >= expectedPods && budget ? TEXT.rest.forEver : TEXT.rest.waits;
+  if (has('waits')) return isStuck(drain) ? TEXT.rest.forEver : TEXT.rest.waits;
   if (has('retries')) return TEXT.rest.retries;
   if (has('bare')) return TEXT.rest.bare;
   if (has('deleted') && budget === undefined && ready === 0) return TEXT.rest.noBudget;

@@ -115,6 +115,12 @@ export function drainOf(sheet: Sheet): Drain | undefined {
   };
 }
 
+/** The budget asks for every pod, so no eviction will ever be allowed. */
+export const isStuck = ({ rows, budget }: Drain): boolean =>
+  budget?.status !== undefined &&
+  (budget.status.desiredHealthy ?? 0) >= (budget.status.expectedPods ?? 0) &&
+  rows.some(({ fate }) => fate === 'waits');
+
 const hasPodToSpare = (sheet: Sheet, app: App): boolean => (budgetOf(sheet, app)?.status?.disruptionsAllowed ?? 0) > 0;
 
 function fateOf(pod: Pod, isClosed: boolean, isRefused: boolean): Fate {

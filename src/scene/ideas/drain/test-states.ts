@@ -1,3 +1,4 @@
+import { expect } from 'vitest';
 import type { Reader, States } from '../testing/reader.ts';
 
 const draining = (reader: Reader, example?: string): Reader => reader.example(example).press('drain');
@@ -9,7 +10,7 @@ export const STATES: States = {
       .wait(30_000)
       .until(/2 shop pods.*waits.*new pod, starting|2 shop pods.*new pod, starting.*waits/),
   'a pod may go, and the drain has yet to try again': (reader) =>
-    draining(reader).until(/^(?!.*too few).*3 shop pods.*may go now.*tries again/),
+    draining(reader).until(/^(?!.*too few).*3 shop pods.*waits for its turn.*tries again/),
   'the node is empty': (reader) =>
     draining(reader)
       .wait(75_000)
@@ -18,7 +19,7 @@ export const STATES: States = {
     draining(reader, 'noBudget')
       .wait(16_000)
       .until(/0 shop pods.*app is down.*all at once/),
-  'a budget blocks for ever': (reader) => reader.example('blocked').until(/wait for ever/),
+  'a budget blocks for ever': (reader) => reader.example('blocked').until(/Stuck for ever.*wait for ever/),
   'a lower budget lets it go on': (reader) =>
     reader
       .example('blocked')
@@ -36,4 +37,10 @@ export const STATES: States = {
       .set('least', '1')
       .wait(20_000)
       .until(/3 shop pods.*worker takes new pods/, { withinMs: 0 }),
+  'the nodes keep their sides for a second drain': (reader) => {
+    const { boxes } = draining(reader).wait(100_000).press('reopen').wait(1_000).press('drain').wait(30_000).scene();
+    const xOf = (id: string) => boxes.find((one) => one.id === id)?.x ?? Number.NaN;
+    expect(xOf('reopen')).toBeGreaterThan(500);
+    expect(xOf('node/kind-worker')).toBeLessThan(xOf('node/kind-worker2'));
+  },
 };

@@ -4,7 +4,8 @@ import type { Job } from '../../../model/api/generated/types.ts';
 import type { JobRun } from '../../../model/pictures/workloads.ts';
 import { type App, keyOfObject } from '../../apps.ts';
 import { point, rect, right } from '../../geometry.ts';
-import { doing, patch, remove } from '../kit/acts.ts';
+import type { Action } from '../../scene.ts';
+import { attemptOf, doing, patch, remove } from '../kit/acts.ts';
 import { button, note, segments } from '../kit/controls.ts';
 import { apply } from '../kit/examples.ts';
 import { GLYPHS } from '../kit/glyphs.ts';
@@ -47,7 +48,12 @@ export function addJobControls(sheet: Sheet, job: Job, run: JobRun | undefined):
   const key = keyOfObject(job);
   const isOver = run?.state === 'complete' || run?.state === 'failed';
   const options = { isPrimary: true, align: 'start', glyph: GLYPHS.play } as const;
-  if (isOver) button(sheet, 'again', mainAt(sheet), TEXT.again, doing(again(job, parallelism)), options);
+  const took = String((run?.endedAt ?? 0) - (run?.attempts[0]?.from ?? 0));
+  const rerun = (count: number): Action => ({
+    ...{ do: 'acts', ...attemptOf(again(job, count)) },
+    ...(run?.state === 'complete' && run.attempts.length > 0 && { choices: { [`took/${key}`]: took } }),
+  });
+  if (isOver) button(sheet, 'again', mainAt(sheet), TEXT.again, rerun(parallelism), options);
   else if (suspend) {
     const start = doing(patch(key, { spec: { suspend: false } }), 'start');
     const area = button(sheet, 'start', mainAt(sheet), TEXT.start, start, options);
@@ -61,7 +67,7 @@ export function addJobControls(sheet: Sheet, job: Job, run: JobRun | undefined):
   );
   const all = [1, 2, 3, 4].slice(0, completions).map((count) => ({
     ...{ id: String(count), caption: String(count), isChosen: count === parallelism },
-    action: doing(isOver ? again(job, count) : patch(key, { spec: { parallelism: count, suspend: false } })),
+    action: isOver ? rerun(count) : doing(patch(key, { spec: { parallelism: count, suspend: false } })),
   }));
   segments(sheet, 'parallel', area, all);
 }

@@ -2,7 +2,7 @@ import type { Example } from '../../scene.ts';
 import { apply } from '../kit/examples.ts';
 import { TEXT } from './text.ts';
 
-const NAME = { name: 'report' };
+const NAME = { name: 'resize-photos' };
 
 const jobSpec = (script: string, spec: object = {}, restartPolicy = 'Never'): object => ({
   ...spec,

@@ -3,11 +3,11 @@ import type { Job } from '../../../model/api/generated/types.ts';
 import { splitKey } from '../../../model/keys.ts';
 import type { JobRun } from '../../../model/pictures/workloads.ts';
 import { BAD, GOOD, mix, OUTLINE, SOFT, SURFACE } from '../../colours.ts';
-import { bottom, centre, inset, point, rect, right } from '../../geometry.ts';
+import { bottom, centre, clamp, inset, point, rect, right } from '../../geometry.ts';
 import type { Colour } from '../../scene.ts';
 import { scaleOf } from '../kit/charts.ts';
 import { CONTROLLER } from '../kit/colours.ts';
-import { arrow, box, disc, shifted } from '../kit/marks.ts';
+import { arrow, boundsOf, box, disc, line, shifted } from '../kit/marks.ts';
 import { cross, tick } from '../kit/shapes.ts';
 import type { Sheet } from '../kit/sheet.ts';
 import { BODY, captioned, named, TITLE, text } from '../kit/type.ts';
@@ -76,8 +76,13 @@ export function addJob(sheet: Sheet, job: Job | undefined, run: JobRun, colour: 
     sheet.add('no-pod', text(centre(area), TEXT.noPod, { width: area.width, size: TITLE, colour: SOFT }));
   else if (state === 'active') addNow(sheet, timeline);
   else {
-    const style = { width: 200, align: 'end', colour: SOFT } as const;
-    sheet.add('took', text(point(right(area), bottom(area) + 17), TEXT.took(pauseWords(now - from)), style));
+    const [x, earlier] = [timeline.xOf(now), sheet.choice(`took/${run.key}`)];
+    const took = pauseWords(now - from);
+    const words = earlier === undefined ? TEXT.took(took) : TEXT.tookAgain(took, pauseWords(Number(earlier)));
+    const style = { width: 400, isBold: true };
+    const half = boundsOf(text(area, words, style)).width / 2;
+    sheet.lines('end', line([point(x, area.y), point(x, bottom(area) + 5)], { stroke: SOFT, isDashed: true }));
+    sheet.add('took', text(point(clamp(x, half + 20, right(area) - half), bottom(area) + 18), words, style));
   }
 }
 
@@ -119,7 +124,9 @@ function addCounts(sheet: Sheet, job: Job | undefined, run: JobRun): void {
   );
   const counts = [
     [TEXT.needs(completions), 'completions', done, completions, tick, GOOD],
-    [TEXT.allows(backoffLimit), 'backoffLimit', failed, backoffLimit, cross, BAD],
+    isInPlace
+      ? ([TEXT.allows(backoffLimit), 'backoffLimit', failed, backoffLimit, cross, BAD] as const)
+      : ([TEXT.givesUp(backoffLimit + 1), `backoffLimit: ${backoffLimit}`, failed, backoffLimit + 1, cross, BAD] as const),
   ] as const;
   for (const [i, [meaning, term, count, slots, sign, stroke]] of counts.entries()) {
     const at = sheet.by(shifted(title, i * 470, 58), shifted(title, 0, 74 + i * 50));
@@ -132,7 +139,7 @@ function addCounts(sheet: Sheet, job: Job | undefined, run: JobRun): void {
         : Array.from({ length: drawn }, (_, n) =>
             n < count ? sign(placeOf(n), pitch * 0.45) : disc(placeOf(n), pitch * 0.4, { stroke, isDashed: true }),
           );
-    sheet.add(`count/${term}`, [captioned(at, meaning, term, { width: 228, align: 'start' }), marks], {
+    sheet.add(`count/${i}`, [captioned(at, meaning, term, { width: 228, align: 'start' }), marks], {
       label: `${meaning}: ${TEXT.soFar(count)}`,
     });
   }
@@ -146,7 +153,7 @@ function decisionOf(job: Job | undefined, { state, reason, attempts }: JobRun): 
   if (reason === 'BackoffLimitExceeded') return TEXT.gaveUp;
   if (state === 'failed' || state === 'deleted') return TEXT.runs[state];
   if (state === 'complete') return TEXT.complete;
-  if (suspend) return TEXT.suspended;
+  if (suspend) return attempts.length === 0 ? TEXT.notStarted : TEXT.suspended;
   if (attempts.at(-1)?.state !== 'failed')
     return TEXT.remaining(Math.max(0, completions - (job?.status?.succeeded ?? 0)));
   return template?.spec?.restartPolicy === 'OnFailure' ? TEXT.samePod : TEXT.newPod;

@@ -1,7 +1,7 @@
 import type { States } from '../testing/reader.ts';
 
 export const STATES: States = {
-  'a Job that has not started': (reader) => reader.example().until(/on hold.*Needs 4 successes/, { withinMs: 0 }),
+  'a Job that has not started': (reader) => reader.example().until(/not been started.*4 tasks/, { withinMs: 0 }),
   'a failed pod is replaced': (reader) =>
     reader
       .example()
@@ -47,10 +47,12 @@ export const STATES: States = {
       .wait(115_000)
       .until(/side by side/),
   'growing pauses': (reader) => reader.example('limit').until(/waited 1\d.s.*waited 2\d.s.*new pod/),
-  backoffLimit: (reader) => reader.example('limit').until(/Gave up.*3 failures/, { stepMs: 5_000 }),
+  backoffLimit: (reader) => reader.example('limit').until(/Gave up.*at failure 4/, { stepMs: 5_000 }),
   OnFailure: (reader) =>
     reader
       .example('inPlace')
       .until(/same pod.*OnFailure/)
       .until(/Pod 1.*Pod 1.*Pod 1.*Done/),
+  'the earlier run is kept for comparison': (reader) =>
+    reader.example().press('start').wait(120_000).press('parallel/4').until(/took 2\d.s .before: [89]\d.s/),
 };

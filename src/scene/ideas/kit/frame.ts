@@ -8,7 +8,7 @@ import type { Action, Box, Scene, View } from '../../scene.ts';
 import { beadMs } from '../../travel.ts';
 import { button } from './controls.ts';
 import { GLYPHS } from './glyphs.ts';
-import { around, box, disc, glyph, placed } from './marks.ts';
+import { around, boundsOf, box, disc, glyph, placed } from './marks.ts';
 import { NARROW, type Picture, Sheet, WIDE } from './sheet.ts';
 import { exists, sayMissing } from './subjects.ts';
 import { TEXT } from './text.ts';
@@ -36,8 +36,19 @@ export const pictureView =
     const sheet = drawn(picture, state, focus, isNarrow, keyIn(state, subject));
     if (!focus.isLive) drawBeads(sheet);
     const scale = Math.max(least, isNarrow ? narrow : wide);
-    return sceneOf(sheet, picture, room, top, scale);
+    const scene = sceneOf(sheet, picture, room, top, scale);
+    const { speed = 1 } = focus;
+    return top > 0 && speed > 1 ? { ...scene, boxes: [...scene.boxes, fastClock(speed, isNarrow)] } : scene;
   };
+
+/** It stands in the bar above the sheet. */
+function fastClock(speed: number, isNarrow: boolean): Box {
+  const words = isNarrow ? `${speed}×` : TEXT.fastClock(speed);
+  const style = { width: 400, size: 15, colour: SOFT, isBold: true, align: 'start' } as const;
+  const marks = [glyph(point(10, 10), GLYPHS.clock, 18, SOFT), ...text(point(26, 10), words, style)];
+  const area = { x: 16, y: 8, width: boundsOf(marks).width + 2, height: 20 };
+  return { id: 'fast-clock', layer: 'item', ...area, marks, isFixed: true, label: TEXT.fastClock(speed) };
+}
 
 const scaleFor = (sheet: Size, room: Size): number =>
   MARGIN * Math.min(room.width / sheet.width, room.height / sheet.height);

@@ -6,8 +6,10 @@ import { GLYPHS } from '../kit/glyphs.ts';
 import { around, arrow, box, glyph, shifted } from '../kit/marks.ts';
 import { appTile, shortPodName, tile } from '../kit/pods.ts';
 import type { Sheet } from '../kit/sheet.ts';
+import { isJustNow } from '../kit/slow-motion.ts';
+import { TEXT as KIT } from '../kit/text.ts';
 import { TITLE, text } from '../kit/type.ts';
-import type { Row } from './rows.ts';
+import { type Row, tileId } from './rows.ts';
 import { TEXT } from './text.ts';
 
 /** Why one of its places has no pod. */
@@ -41,13 +43,12 @@ export function addOutcome(sheet: Sheet, row: Row, area: Rect): void {
   const from = shifted(area, sheet.by(90, 60), sheet.by(36, 52));
   const to = shifted(from, sheet.by(150, 104));
   const name = { width: sheet.by(144, 100), isMono: true, isName: true };
-  const isSamePod = places.some(({ pod }) => pod?.metadata.name === gone.key.split('/').at(-1));
-  sheet.add(isSamePod ? `gone/${gone.uid}` : gone.key, tile(from, size, appTile(app, 'gone')), {
+  sheet.add(tileId(kind, gone.key, gone.uid), tile(from, size, appTile(app, 'gone')), {
     ...{ glides: true, label: gone.key, area: around(from, size) },
   });
   const hasDisk = places.some(({ claim }) => claim);
   const verdict = !successor
-    ? TEXT.notReplaced
+    ? `${TEXT.notReplaced}${isJustNow(sheet, gone.deletedAt) ? ` (${KIT.slowMotion})` : ''}`
     : kind === 'StatefulSet' && !hasDisk
       ? TEXT.sameName
       : TEXT.verdicts[kind];

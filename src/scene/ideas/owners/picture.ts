@@ -40,9 +40,8 @@ function addKinds(sheet: Sheet, { kind }: Row, apps: readonly App[], choice: str
   const kinds = apps.map(({ object }) => object.kind);
   const all = kinds.map((id) => ({ id, caption: id, isChosen: id === kind, action: choosing(choice, id) }));
   segments(sheet, 'kind', area, all);
-  const next = kinds.find((one) => !wasTried(sheet, one));
-  if (next !== undefined && wasTried(sheet, kind) && !sheet.isNarrow)
-    note(sheet, 'kind', point(right(area), centre(area).y), TEXT.tryKind(next), { side: 'right', width: 220 });
+  if (kinds.some((one) => !wasTried(sheet, one)) && wasTried(sheet, kind) && !sheet.isNarrow)
+    note(sheet, 'kind', point(right(area), centre(area).y), TEXT.tryKind, { side: 'right', width: 220 });
 }
 
 function addAmount(sheet: Sheet, { kind, app, places }: Row): void {

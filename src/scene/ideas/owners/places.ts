@@ -1,7 +1,7 @@
 /** A workload's list of what it wants, and below each entry the pod for it: alone, on its disk, or on its node. */
 import { shortHost } from '../../../model/short-host.ts';
 import { keyOfObject } from '../../apps.ts';
-import { INK, mix, ON_APP, OUTLINE, SOFT, SURFACE } from '../../colours.ts';
+import { BAD, INK, mix, ON_APP, OUTLINE, SOFT, SURFACE } from '../../colours.ts';
 import { bottom, type Point, point, type Rect, rect } from '../../geometry.ts';
 import { doing, remove } from '../kit/acts.ts';
 import { CONTROLLER, washed } from '../kit/colours.ts';
@@ -14,7 +14,7 @@ import { cylinder, pill } from '../kit/shapes.ts';
 import type { Sheet } from '../kit/sheet.ts';
 import { TEXT as KIT } from '../kit/text.ts';
 import { BODY, named, text } from '../kit/type.ts';
-import type { Place, Row } from './rows.ts';
+import { type Place, type Row, tileId } from './rows.ts';
 import { TEXT } from './text.ts';
 
 const SIZE = 76;
@@ -90,10 +90,17 @@ function addEntry(
 function addOne(
   sheet: Sheet,
   { kind, successor, lives }: Row,
-  { pod, exclusion, name, node }: Place,
+  { pod, exclusion, name, node, isGap }: Place,
   at: Point,
   pitch: number,
 ): void {
+  if (isGap) {
+    sheet.add(`gap/${at.x}`, [
+      box(around(at, SIZE), { radius: 20, stroke: BAD, isDashed: true }),
+      text(shifted(at, 0, SIZE / 2 + 18), TEXT.missing, { width: pitch - 16, colour: BAD, isBold: true }),
+    ]);
+    return;
+  }
   if (pod === undefined) {
     // A dashed tile would be a pod that exists and waits for a node.
     const words = text(at, TEXT.notCreated, { width: pitch - 20, colour: SOFT });
@@ -108,19 +115,21 @@ function addOne(
   const life = lives.find(({ uid }) => uid === pod.metadata.uid);
   const isStarting = state === 'unready' && life?.createdAt && life.changes.every(({ look }) => look !== 'running');
   addPod(sheet, pod, at, SIZE, {
+    id: tileId(kind, key, pod.metadata.uid),
     tile: { state: isStarting ? 'starting' : state },
     ...(sheet.canAct && { action: doing(remove(key), kind), label: KIT.deletePod(pod.metadata.name) }),
   });
 }
 
-function addDisk(sheet: Sheet, { app }: Row, { claim = '', name = '', pod }: Place, at: Point): void {
+function addDisk(sheet: Sheet, { app, successor }: Row, { claim = '', name = '', pod }: Place, at: Point): void {
   const disk = around(shifted(at, 0, 100), 124, 54);
+  const isTakenOver = pod !== undefined && pod.metadata.uid === successor?.uid;
   const way = [at, shifted(at, 72), shifted(at, 72, 100), shifted(at, 60, 100)];
-  if (pod) sheet.lines(`mount/${claim}`, line(way, { stroke: INK, strokeWidth: 4, radius: 10 }));
+  if (pod) sheet.lines(`mount/${claim}`, line(way, { stroke: isTakenOver ? CONTROLLER : INK, strokeWidth: 4, radius: 10 }));
   sheet.add(
     claim,
     [
-      cylinder(disk, { fill: washed(app.colour), stroke: SOFT }),
+      cylinder(disk, { fill: washed(app.colour), stroke: isTakenOver ? CONTROLLER : SOFT }),
       text(shifted(at, 0, 110), TEXT.disk(name.replace(/.*-/, '')), { width: 116, colour: ON_APP, isName: true }),
     ],
     { label: TEXT.diskOf(name), selects: { type: 'object', key: claim } },

@@ -1,10 +1,11 @@
 /** A workload with the places of its pods and its latest replacement. */
-import type { Pod, StatefulSet } from '../../../model/api/generated/types.ts';
+import type { Node, Pod, StatefulSet } from '../../../model/api/generated/types.ts';
 import type { PodLife } from '../../../model/pictures/past.ts';
 import type { Exclusion } from '../../../model/pictures/workloads.ts';
 import { podState } from '../../../model/pod-status.ts';
 import type { App } from '../../apps.ts';
 import type { Sheet } from '../kit/sheet.ts';
+import { isJustCreated, isJustNow } from '../kit/slow-motion.ts';
 import { fittest, livesOf } from '../kit/subjects.ts';
 import { inPlaces, isActive } from '../kit/workloads.ts';
 
@@ -19,6 +20,8 @@ export interface Place {
   readonly claim?: string;
   readonly node?: string;
   readonly exclusion?: Exclusion;
+  /** Its pod has just been deleted. */
+  readonly isGap?: boolean;
 }
 
 export interface Row {
@@ -43,7 +46,22 @@ export function appOfKind(sheet: Sheet, kind: Kind, subject: App): App | undefin
   return subject.object.kind === kind ? subject : fittest(sheet.apps.all, suits);
 }
 
+/** A deleted pod leaves its place at once, and its successor takes it a moment later. */
 export function rowOf(sheet: Sheet, app: App): Row {
+  const row = presentRow(sheet, app);
+  const { gone, lives, hasSpread, successor } = row;
+  if (gone === undefined || hasSpread) return row;
+  const isAway = (pod: Pod): boolean =>
+    pod.metadata.deletionTimestamp !== undefined ||
+    (isJustNow(sheet, gone.deletedAt) && isJustCreated(sheet, pod, lives));
+  const places = row.places.map((one) => (one.pod && isAway(one.pod) ? { ...one, pod: undefined, isGap: true } : one));
+  return { ...row, places, successor: isJustNow(sheet, gone.deletedAt) ? undefined : successor };
+}
+
+/** A StatefulSet's new pod has the old one's key, and must not be taken for the same tile. */
+export const tileId = (kind: Kind, key: string, uid = ''): string => (kind === 'StatefulSet' ? `${key}/${uid}` : key);
+
+function presentRow(sheet: Sheet, app: App): Row {
   const kind = app.object.kind as Kind;
   const lives = livesOf(sheet, app);
   const gone = fittest(lives, ({ deletedAt }) => deletedAt ?? 0);
@@ -66,6 +84,7 @@ export function rowOf(sheet: Sheet, app: App): Row {
 
 /** A pod that is created so long after the others is not one of the first. */
 const LATER_MS = 10_000;
+const PASSING = /^node\.(kubernetes\.io\/not-ready|cloudprovider\.kubernetes\.io\/uninitialized)$/;
 const MOST_PLACES = 1_000;
 
 function namedPlaces({ state }: Sheet, { object, pods }: App): Pick<Row, 'places' | 'waiting'> {
@@ -90,6 +109,8 @@ function nodePlaces(sheet: Sheet, { object, pods }: App): Place[] {
   return sheet.state.keysOfKind('Node').map((key) => {
     const node = key.slice('Node//'.length);
     const pod = byNode.get(node);
-    return { node, pod, exclusion: pod ? undefined : exclusions[node] };
+    // A node that is still joining has taints that go away by themselves.
+    const isJoining = sheet.state.object<Node>(key)?.spec.taints?.every((one) => PASSING.test(one.key)) ?? true;
+    return { node, pod, exclusion: pod || (exclusions[node] === 'taint' && isJoining) ? undefined : exclusions[node] };
   });
 }

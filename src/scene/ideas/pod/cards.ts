@@ -1,6 +1,6 @@
 /** A container is a card in its pod. */
 import type { Pod } from '../../../model/api/generated/types.ts';
-import { BAD, BAD_SURFACE, GOOD, INK, INVERSE, ON_APP, SOFT, SURFACE } from '../../colours.ts';
+import { BAD, BAD_SURFACE, GOOD, hueOf, INK, INVERSE, ON_APP, SOFT, SURFACE } from '../../colours.ts';
 import { centre, point, type Rect } from '../../geometry.ts';
 import { GLYPHS } from '../kit/glyphs.ts';
 import { box, disc, glyph, shifted } from '../kit/marks.ts';
@@ -8,9 +8,13 @@ import { card } from '../kit/opened-pod.ts';
 import { glyphFor, tileOf } from '../kit/pods.ts';
 import { badge, cross, tick } from '../kit/shapes.ts';
 import type { Sheet } from '../kit/sheet.ts';
-import { BODY, TITLE, text } from '../kit/type.ts';
+import { BODY, HUGE, TITLE, text } from '../kit/type.ts';
 import type { Member } from './containers.ts';
+import { memoryOf, wasCrashed } from './events.ts';
 import { TEXT } from './text.ts';
+
+/** A card of this height has room for a large icon and its image. */
+const LARGE = 260;
 
 export function addCard(sheet: Sheet, pod: Pod, member: Member, area: Rect, isShort: boolean, files = 0): void {
   const { container, role, turn, look, restarts } = member;
@@ -22,9 +26,21 @@ export function addCard(sheet: Sheet, pod: Pod, member: Member, area: Rect, isSh
   const { x } = centre(area);
   // A short card has its icon at the side, and room for buttons below.
   const by = <T>(upright: T, short: T): T => (isShort || sheet.isNarrow ? short : upright);
-  const sign = by(point(x, area.y + 104), point(area.x + 44, area.y + 57));
-  const [left, width] = by([x, area.width - 24], [area.x + 84, area.width - 92]);
-  const style = { width, align: by('middle', 'start') } as const;
+  const isLarge = area.height >= LARGE;
+  const large = sheet.by(
+    { sign: shifted(area, 130, 128), left: area.x + 250, width: area.width - 266, rows: [62, 102, 184], radius: 88 },
+    { sign: point(x, area.y + 92), left: x, width: area.width - 24, rows: [190, 224, 296], radius: 68 },
+  );
+  const { sign, left, width, rows, radius } = isLarge
+    ? large
+    : by(
+        { sign: point(x, area.y + 104), left: x, width: area.width - 24, rows: [30, 58, 166], radius: 30 },
+        { sign: shifted(area, 44, 57), left: area.x + 84, width: area.width - 92, rows: [21, 46, 84], radius: 30 },
+      );
+  const rowAt = (i: number) => point(left, area.y + (rows[i] as number));
+  const style = { width, align: left === x ? 'middle' : 'start' } as const;
+  // It then has the outline of the kubelet, which has restarted it.
+  const isRestarted = look === 'runs' && restarts > 0 && wasCrashed(sheet, pod) && memoryOf(sheet, pod)?.container === name;
   const ownGlyph = role === 'sidecar' ? GLYPHS.repeat : role === 'init' ? GLYPHS.settings : glyphFor(name, image);
   sheet.add(
     `container/${name}`,
@@ -34,21 +50,21 @@ export function addCard(sheet: Sheet, pod: Pod, member: Member, area: Rect, isSh
         disc(shifted(area, 4, 4), 17, { fill: INK, stroke: SURFACE }),
         text(shifted(area, 4, 4), String(turn), { width: 30, colour: INVERSE, isBold: true, isName: true }),
       ],
-      text(point(left, area.y + by(30, 21)), name, {
-        ...{ ...style, size: by(TITLE, BODY), isBold: true, isName: true },
+      text(rowAt(0), name, {
+        ...{ ...style, size: isLarge ? HUGE : by(TITLE, BODY), isBold: true, isName: true },
       }),
-      text(point(left, area.y + by(58, 46)), TEXT.roles[role], {
-        ...{ ...style, colour: SOFT },
-      }),
+      text(rowAt(1), TEXT.roles[role], { ...style, colour: SOFT }),
+      isLarge && text(shifted(rowAt(1), 0, 30), image, { ...style, colour: SOFT, isMono: true, isName: true }),
+      isRestarted && box(area, { radius: 16, stroke: hueOf('kubelet'), strokeWidth: 5 }),
       look === 'runs' && [
-        disc(sign, 30, { fill: tileOf(sheet, pod).colour, stroke: INK }),
-        glyph(sign, ownGlyph, 34, ON_APP),
+        disc(sign, radius, { fill: tileOf(sheet, pod).colour, stroke: INK }),
+        glyph(sign, ownGlyph, radius * 1.13, ON_APP),
       ],
-      look === 'done' && tick(sign, 27),
-      look === 'fails' && cross(sign, 27),
-      look === 'waits' && badge(sign, member.doing === 'pulls' ? GLYPHS.download : GLYPHS.hourglass, SOFT, 27),
-      text(point(left, area.y + by(166, 84)), words, {
-        ...{ ...style, lines: 2, size: by(BODY, 19), colour, isBold: true },
+      look === 'done' && tick(sign, radius * 0.9),
+      look === 'fails' && cross(sign, radius * 0.9),
+      look === 'waits' && badge(sign, member.doing === 'pulls' ? GLYPHS.download : GLYPHS.hourglass, SOFT, radius * 0.9),
+      text(rowAt(2), words, {
+        ...{ ...style, lines: 2, size: isLarge ? TITLE : by(BODY, 19), colour, isBold: true },
       }),
     ],
     { area, label: `${name}, ${TEXT.roles[role]}: ${words}`, tooltip: image },

@@ -7,10 +7,13 @@ import type { Action } from '../../scene.ts';
 import { attemptOf, doing } from '../kit/acts.ts';
 import { button, note, wasTried } from '../kit/controls.ts';
 import { GLYPHS } from '../kit/glyphs.ts';
-import { arrow, box, glyph, shifted } from '../kit/marks.ts';
+import { around, box, glyph, shifted } from '../kit/marks.ts';
 import { crash, exec, replacement } from '../kit/opened-pod.ts';
 import type { Sheet } from '../kit/sheet.ts';
-import { BODY, captioned, text } from '../kit/type.ts';
+import { isJustCreated } from '../kit/slow-motion.ts';
+import { livesOf } from '../kit/subjects.ts';
+import { TEXT as KIT } from '../kit/text.ts';
+import { BODY, captioned, TITLE, text } from '../kit/type.ts';
 import type { Member } from './containers.ts';
 import { TEXT } from './text.ts';
 
@@ -114,11 +117,28 @@ export function addOutside(sheet: Sheet, pod: Pod, placed: readonly Placed[], fr
       ],
       { label: `kubelet: ${words}`, term: 'kubelet' },
     );
-    const to = crashed && point(right(crashed.area) - 40, crashed.area.y);
-    if (to) sheet.lines('restart', arrow([shifted(area, 60), shifted(area, 60, -18), shifted(to, 0, -18), to], hue, 4));
   }
+  addOldPod(sheet, pod, rect(x, 334, width, 146));
+}
+
+/** The pod that the reader has replaced stands in its empty place for a moment, before the new one is drawn. */
+export function addGap(sheet: Sheet, pod: Pod, frame: Rect): boolean {
+  const [before, app] = [memoryOf(sheet, pod), sheet.apps.ofPod(pod)];
+  if (before?.act !== 'replace' || before.uid === pod.metadata.uid || !app || pod.spec.initContainers) return false;
+  if (!isJustCreated(sheet, pod, livesOf(sheet, app))) return false;
+  const middle = centre(frame);
+  sheet.backdrop('gap', [
+    box(frame, { radius: 34, stroke: SOFT, isDashed: true }),
+    captioned(shifted(middle, 0, -130), TEXT.gone, KIT.slowMotion, { width: frame.width - 24, size: TITLE }),
+  ]);
+  addOldPod(sheet, pod, around(shifted(middle, 0, 20), 184, 146));
+  sheet.say(TEXT.gone);
+  return true;
+}
+
+function addOldPod(sheet: Sheet, pod: Pod, area: Rect): void {
+  const [before, { width }] = [memoryOf(sheet, pod), area];
   if (before?.act !== 'replace' || before.uid === pod.metadata.uid) return;
-  const area = rect(x, 334, width, 146);
   const row = (i: number, sign: string, words: string) => [
     glyph(shifted(area, 24, 76 + i * 38), sign, 24, SOFT),
     text(shifted(area, 42, 76 + i * 38), words, { width: width - 48, align: 'start', colour: SOFT, isName: true }),
@@ -127,10 +147,10 @@ export function addOutside(sheet: Sheet, pod: Pod, placed: readonly Placed[], fr
     'old-pod',
     [
       box(area, { radius: 26, fill: TRACK, stroke: OUTLINE }),
-      text(point(centre(area).x, area.y + 30), TEXT.oldPod, { ...style, size: BODY, isBold: true, colour: SOFT }),
+      text(point(centre(area).x, area.y + 30), TEXT.oldPod, { width: width - 12, size: BODY, isBold: true, colour: SOFT }),
       before.ip !== undefined && row(0, GLYPHS.globe, before.ip),
       before.files > 0 && row(1, GLYPHS.trash, TEXT.files(before.files)),
     ],
-    { label: TEXT.oldPod },
+    { label: TEXT.oldPod, glides: true },
   );
 }

@@ -4,16 +4,17 @@ import { BAD, BAD_SURFACE, BRAND, INK, SOFT } from '../../colours.ts';
 import { bottom, centre, clamp, columns, inset, point, type Rect, rect, right } from '../../geometry.ts';
 import { wasTried } from '../kit/controls.ts';
 import { GLYPHS } from '../kit/glyphs.ts';
-import { box, glyph, line } from '../kit/marks.ts';
+import { arrow, box, glyph, line } from '../kit/marks.ts';
 import { addOpenedPod, card, containerName } from '../kit/opened-pod.ts';
 import { fewOf } from '../kit/pods.ts';
 import { addQuestion } from '../kit/question.ts';
+import { pill } from '../kit/shapes.ts';
 import type { Picture, Sheet } from '../kit/sheet.ts';
 import { fittest, podSubject } from '../kit/subjects.ts';
 import { BODY, text } from '../kit/type.ts';
 import { addCard } from './cards.ts';
 import { type Doing, type Member, membersOf } from './containers.ts';
-import { addCardButtons, addOutside, addReplace, memoryOf, type Placed, wasCrashed } from './events.ts';
+import { addCardButtons, addGap, addOutside, addReplace, memoryOf, type Placed, wasCrashed } from './events.ts';
 import { EXAMPLES } from './examples.ts';
 import { TEXT } from './text.ts';
 
@@ -37,14 +38,15 @@ function draw(sheet: Sheet): void {
     volume.name.startsWith('kube-api-access-') ? 0 : shown.filter((one) => mounts(one, volume)).length,
   );
   const frame = frameOf(sheet, shown.length);
-  const areas = areasOf(sheet, frame, shown.length);
-  const placed = shown.map((member, i) => ({ ...member, area: areas[i] as Rect }));
   // A crash of the reader's is explained by the kubelet, and not by a message.
   const hasCause = failed !== undefined && !(failed.doing === 'crashed' && wasCrashed(sheet, pod));
+  const areas = areasOf(sheet, frame, shown.length, hasCause || shared !== undefined);
+  const placed = shown.map((member, i) => ({ ...member, area: areas[i] as Rect }));
   addQuestion(
     sheet,
     TEXT.questions[hasCause ? 'why' : pod.spec.initContainers ? 'order' : all.length === 1 ? 'single' : 'share'],
   );
+  if (addGap(sheet, pod, frame)) return;
   addOpenedPod(sheet, pod, frame, sheet.by(250, 300));
   addNetwork(sheet, pod, placed);
   if (all.length > shown.length) {
@@ -71,7 +73,9 @@ const mounts = ({ container }: Member, { name }: Volume): boolean =>
 const frameOf = (sheet: Sheet, count: number): Rect =>
   sheet.by(rect(6, 48, count < MOST_CARDS ? 740 : 948, 432), rect(4, 42, 472, 562));
 
-function areasOf(sheet: Sheet, frame: Rect, count: number): Rect[] {
+function areasOf(sheet: Sheet, frame: Rect, count: number, hasFooter: boolean): Rect[] {
+  if (count === 1)
+    return [sheet.by(rect(46, 166, 660, hasFooter ? 190 : 270), rect(46, 180, 398, hasFooter ? 220 : 380))];
   if (sheet.isNarrow) {
     const [height, gap] = count < MOST_CARDS ? [150, 42] : [112, 5];
     return Array.from({ length: count }, (_, i) => rect(46, 170 + i * (height + gap), 398, height));
@@ -97,7 +101,9 @@ function addNetwork(sheet: Sheet, pod: Pod, placed: readonly Placed[]): void {
   const { x, y } = centre(area);
   const wayTo = (to: Rect) =>
     sheet.by(
-      [point(x, bottom(area)), point(x, 146), point(centre(to).x, 146), point(centre(to).x, to.y)],
+      placed.length === 1
+        ? [point(x, bottom(area)), point(x, to.y)]
+        : [point(x, bottom(area)), point(x, 150), point(centre(to).x, 150), point(centre(to).x, to.y)],
       [point(area.x, y), point(22, y), point(22, centre(to).y), point(to.x, centre(to).y)],
     );
   sheet.lines(
@@ -106,7 +112,18 @@ function addNetwork(sheet: Sheet, pod: Pod, placed: readonly Placed[]): void {
   );
   const words = ip === undefined ? TEXT.noAddress : pod.spec.hostNetwork ? TEXT.nodeAddress(ip) : TEXT.address(ip);
   const compared = comparedAddress(sheet, pod);
-  const remark = compared ?? (placed.length > 1 ? TEXT.localhost : undefined);
+  const [one, other] = placed.map(({ area: own }) => own);
+  const isLinked = placed.length === 2 && ip !== undefined && !sheet.isNarrow;
+  if (isLinked && one && other) {
+    const [from, to] = [point(centre(one).x, 150), point(centre(other).x, 150)];
+    sheet.lines('localhost/way', [
+      arrow([to, from, point(from.x, one.y - 3)], BRAND, 4),
+      arrow([from, to, point(to.x, other.y - 3)], BRAND, 4),
+    ]);
+    const look = { width: 280, colour: BRAND, paint: { stroke: BRAND } };
+    sheet.add('localhost', pill(point((from.x + to.x) / 2, 150), TEXT.linked, look));
+  }
+  const remark = compared ?? (placed.length > 1 && !isLinked ? TEXT.localhost : undefined);
   const style = { width: area.width - 70 };
   sheet.add(
     'address',
@@ -155,7 +172,7 @@ function addVolume(
     files === undefined
       ? volume.name
       : files.length === 0
-        ? TEXT.empty
+        ? volume.emptyDir ? TEXT.emptyForNow : TEXT.empty
         : wasCrashed(sheet, pod)
           ? TEXT.kept(files.length)
           : TEXT.files(files.length);
@@ -167,7 +184,7 @@ function addVolume(
       card(area),
       glyph(point(area.x + 32, y), GLYPHS.folder, 32, INK),
       text(point(area.x + 60, y - 13), title, { ...style, size: 23, isBold: true }),
-      text(point(area.x + 60, y + 15), remark, { ...style, isName: true, colour: files?.length ? BRAND : SOFT }),
+      text(point(area.x + 60, y + 15), remark, { ...style, ...(files?.length === 0 && { width: area.width - 70 }), isName: true, colour: files?.length ? BRAND : SOFT }),
       shown.map((name, i) => [
         glyph(point(area.x + 400 + i * 102, y - 13), GLYPHS.fileText, 36, BRAND),
         text(point(area.x + 400 + i * 102, y + 20), name, { width: 98, isName: true }),

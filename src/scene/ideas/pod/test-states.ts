@@ -32,7 +32,7 @@ export const STATES: States = {
   'one container': (reader) =>
     shopWith(reader, {})
       .wait(20_000)
-      .until(/has one container/),
+      .until(/orrery.shop:1.*has one container/),
   'an init container fails': (reader) =>
     reader.example('init').until(/exit code 1.*Last log line.*price list.*crashed.*waits for its turn/),
   'a Secret, an image and a command are missing': (reader) =>
@@ -42,4 +42,6 @@ export const STATES: States = {
   'no node has room': (reader) => shopWith(reader, { resources: { requests: { cpu: '99' } } }).until(/no node fits/),
   'it may not run as root': (reader) => shopWith(reader, { securityContext: { runAsNonRoot: true } }).until(/as root/),
   'the name of the image is invalid': (reader) => shopWith(reader, { image: 'Shop:1' }).until(/name is invalid/),
+  'the old pod goes before the new one comes': (reader) =>
+    reader.example().playing().press('replace').wait(500).until(/whole pod is gone.*Deleted pod/, { withinMs: 0 }),
 };

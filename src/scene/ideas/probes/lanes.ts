@@ -2,6 +2,7 @@
 import type { Container, Pod, Probe } from '../../../model/api/generated/types.ts';
 import type { ProbeCheck } from '../../../model/node-details.ts';
 import type { PastRequest } from '../../../model/pictures/past.ts';
+import { podState } from '../../../model/pod-status.ts';
 import { BAD, BAD_SURFACE, GOOD, INK, ON_APP, SOFT, SURFACE, WARN } from '../../colours.ts';
 import { clamp, point, rect } from '../../geometry.ts';
 import { scaleOf, span, timeAxis } from '../kit/charts.ts';
@@ -59,7 +60,7 @@ export class Lanes {
     const alive = this.#past.checks.filter(({ type }) => type !== 'readiness');
     this.#addChecks('ready', at.ready, ready, readinessProbe);
     this.#addChecks('alive', at.alive, alive, livenessProbe ?? startupProbe);
-    this.#addRequests(colour);
+    this.#addRequests(colour, sheet.apps.ofPod(pod)?.sample.some((one) => one.metadata.uid !== pod.metadata.uid && podState(one).look === 'running'));
     sheet.add(
       'container',
       this.#past.stretches.map((one) => this.#stretch(one, colour)),
@@ -131,7 +132,7 @@ export class Lanes {
   }
 
   /** One request stands for those of a moment, at its own time: the first that has failed, or else the first. */
-  #addRequests(colour: string): void {
+  #addRequests(colour: string, hasOthers = false): void {
     const { from, requests, checks } = this.#past;
     const y = this.#at.requests;
     if (requests.length === 0) {
@@ -159,10 +160,11 @@ export class Lanes {
     const again = requests.find(({ sentAt }) => stop !== undefined && sentAt > stop + 2_000)?.sentAt;
     const start = this.#xOf(Math.max(stop ?? 0, last ?? 0)) + 16;
     const end = again === undefined ? this.#at.right : this.#xOf(again) - 16;
+    const words = hasOthers && end - start > 230 ? TEXT.elsewhere : TEXT.paused;
     const pause =
       stop !== undefined &&
       end - start > 20 &&
-      span(start, end, y, 34, { stroke: SOFT, isDashed: true }, TEXT.paused, { colour: SOFT });
+      span(start, end, y, 34, { stroke: SOFT, isDashed: true }, words, { colour: SOFT });
     this.#sheet.add('requests', [pause, marks], {
       label: TEXT.requestTally(requests.length, requests.filter(hasFailed).length),
     });
@@ -183,6 +185,10 @@ export class Lanes {
     const draw = (words: string): Drawing[] =>
       span(start + 1, end - 1, this.#at.container, 54, paint, words, { colour: ink, size: BODY }) as Drawing[];
     if (is === 'crashed' && end - start < 24) return [];
+    const isAlive = !this.#past.checks.some((one) => one.type !== 'readiness' && !one.hasPassed && one.at >= from && one.at <= to);
+    // A failing readiness probe alone does nothing to the container.
+    if (is === 'broken' && !hasLosses && isAlive)
+      return span(start + 1, end - 1, this.#at.container, 54, { fill: colour, stroke: INK }, TEXT.runsOn, { colour: ON_APP, size: BODY });
     if (is === 'broken' && !hasLosses) return draw(TEXT.failsChecks);
     if (is !== 'waits') return draw(TEXT.stretches[is]);
     const whole = draw((to < this.#sheet.state.now ? TEXT.waited : TEXT.waits)(seconds));

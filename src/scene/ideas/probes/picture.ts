@@ -42,7 +42,7 @@ function draw(sheet: Sheet): void {
   new Lanes(sheet, past).add(pod, container);
   addLegend(sheet, past);
   addControl(sheet, pod, container, past);
-  if (!sheet.boxes.some(({ action }) => action)) {
+  if (!sheet.offers('break') || probesOf(container).length === 0) {
     const style = { width: sheet.by(540, 464), size: 23, align: 'start', isBold: true } as const;
     sheet.add('title', text(point(10, sheet.by(30, 42)), TEXT.title(probesOf(container).length), style));
   }

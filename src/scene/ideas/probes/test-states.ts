@@ -25,7 +25,7 @@ export const STATES: States = {
       .choose('tried/break', 'yes')
       .press('unready')
       .wait(45_000)
-      .until(/^(?!.*restart it).*never restarts/, { withinMs: 0 }),
+      .until(/^(?!.*(restart it|fails checks)).*other pods.*keeps running.*never restarts/, { withinMs: 0 }),
   'a liveness probe kills a slow starter': (reader) => reader.example('slow').until(/before it has finished starting/),
   'a startup probe waits for it': (reader) => reader.example('startup').until(/works.*holds back/),
   'the back-off grows': (reader) =>

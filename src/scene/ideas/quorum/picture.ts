@@ -1,7 +1,7 @@
 /** etcd saves a change only where a majority of its members can talk to each other. */
 import type { Act } from '../../../model/act.ts';
 import { mainUsers } from '../../../model/requests.ts';
-import { BAD, BAD_SURFACE, GOOD, INK, INVERSE, OUTLINE, SOFT, SURFACE, WARN } from '../../colours.ts';
+import { BAD, BAD_SURFACE, GOOD, INVERSE, OUTLINE, SOFT, SURFACE, WARN } from '../../colours.ts';
 import { clamp, point, rect } from '../../geometry.ts';
 import { GOOD_SURFACE, TRAY, WARN_SURFACE } from '../kit/colours.ts';
 import { draggable, note, wasTried } from '../kit/controls.ts';
@@ -91,7 +91,7 @@ function addSide(sheet: Sheet, group: Group, { votes, is }: Side, place: number)
   const { voters, needed } = group;
   const pitch = Math.min(40, (width - 16) / voters);
   const placeOf = (i: number) => point(x + (i - (voters - 1) / 2) * pitch, y + 25);
-  const bar = placeOf(needed - 0.5);
+  const majority = rect(placeOf(-0.5).x, y + 7, needed * pitch, 36);
   const count = TEXT.count(votes, voters);
   const verdict = TEXT.verdict(is, needed);
   sheet.backdrop(
@@ -102,7 +102,7 @@ function addSide(sheet: Sheet, group: Group, { votes, is }: Side, place: number)
       Array.from({ length: voters }, (_, i) =>
         disc(placeOf(i), pitch * 0.32, i < votes ? { fill: ETCD } : { stroke: SOFT, isDashed: true }),
       ),
-      line([shifted(bar, 0, -19), shifted(bar, 0, 19)], { stroke: INK, strokeWidth: 4 }),
+      box(majority, { radius: 18, stroke: ink }),
       text(point(x, y + 58), count, { width, size: BODY, colour: ink, isBold: true }),
       text(point(x, y + sheet.by(85, 94)), verdict, {
         width,

@@ -16,6 +16,9 @@ export const prices = (price: number): object => ({
   data: { price: String(price) },
 });
 
+/** By then the command below has given up. */
+const TRYING_MS = 7_000;
+
 /** For a few seconds after a cut, the load balancer still sends some requests to API servers without a majority. */
 function saving(price: number, exists: boolean): Act {
   const change = exists
@@ -44,13 +47,13 @@ export function priceOf(sheet: Sheet, { members }: Group): Price {
 /** The button that saves the next price, and what has come of the last one. */
 export function addSaving(sheet: Sheet, { sides, members }: Group, { copies, newest }: Price): void {
   const asked = Number(sheet.choice('price') ?? 0);
-  const next = Math.max(asked, newest, 9) + 1;
+  const next = Math.max(newest, 9) + 1;
   const attempt = attemptOf(saving(next, newest > 0), 'save');
   const isCut = sides.length > 1;
   const action = {
     do: 'acts',
     ...attempt,
-    choices: { ...attempt.choices, price: String(next), ...(isCut && { 'tried/again': 'yes' }) },
+    choices: { ...attempt.choices, price: String(next), askedAt: String(Math.ceil(sheet.state.now / 1000) * 1000), ...(isCut && { 'tried/again': 'yes' }) },
   } as const;
   const area = button(sheet, 'save', point(sheet.by(20, 6), 80), TEXT.save(next), action, {
     isPrimary: true,
@@ -70,9 +73,11 @@ export function addSaving(sheet: Sheet, { sides, members }: Group, { copies, new
       ? [TEXT.saved(newest, count), GOOD]
       : isStuck
         ? [TEXT.refused(asked), BAD]
-        : [TEXT.saving(asked), WARN];
+        : sheet.state.now - Number(sheet.choice('askedAt')) > TRYING_MS
+          ? [TEXT.dropped(asked), BAD]
+          : [TEXT.saving(asked), WARN];
   const style = { width: sheet.by(930 - right(area), 468), size: TITLE, isBold: true, align: 'start', colour } as const;
   sheet.add('saving', text(sheet.by(point(right(area) + 20, 80), point(6, 134)), words, style));
-  if (!sheet.isNarrow && (wasTried(sheet, 'again') || members.length === 1))
+  if (!sheet.isNarrow && (wasTried(sheet, 'cut') || members.some(({ view }) => !view) || members.length === 1))
     note(sheet, 'stop', point(880, 118), TEXT.tryStop, { side: 'above', width: 230, lines: 3 });
 }

@@ -7,7 +7,7 @@ import { doing } from '../kit/acts.ts';
 import { NOTE, WARN_SURFACE } from '../kit/colours.ts';
 import { GLYPHS } from '../kit/glyphs.ts';
 import { around, box, disc, glyph, line, shifted } from '../kit/marks.ts';
-import { badge, cross } from '../kit/shapes.ts';
+import { badge, cross, tick } from '../kit/shapes.ts';
 import type { Sheet } from '../kit/sheet.ts';
 import { TITLE, text } from '../kit/type.ts';
 import type { Group, Member, Side } from './members.ts';
@@ -20,14 +20,14 @@ export const discY = (sheet: Sheet): number => sheet.by(222, 256);
 /** A follower hears of a commit a moment after its leader, which does not make it behind. */
 const USUAL_LAG = 2;
 
-function roleOf({ view }: Member, { newest, sides }: Group, side: Side): keyof typeof TEXT.roles {
+function roleOf({ view }: Member, { newest, sides }: Group, side: Side, isOld: boolean): keyof typeof TEXT.roles {
   if (view === undefined) return 'stopped';
   const { role, log, term, commit = 0, leader } = view;
   if (role === 'leader' && (side.is === 'stuck' || side.leader?.view !== view)) return 'oldLeader';
   if (role === 'leader') return log.some(({ kind }) => kind === 'empty') && term > 2 ? 'newLeader' : 'leader';
   if (role === 'joining' || role === 'learner') return 'joining';
   if (side.is === 'stuck' && sides.length > 1) return 'cutOff';
-  if (newest - commit > USUAL_LAG) return 'behind';
+  if (isOld && newest - commit > USUAL_LAG) return 'behind';
   if (role !== 'follower' || !leader) return 'candidate';
   return side.is === 'saves' ? 'follower' : 'waits';
 }
@@ -42,7 +42,7 @@ export function addMember(
   price: Price,
 ): void {
   const { address, host, view } = member;
-  const role = roleOf(member, group, side);
+  const role = roleOf(member, group, side, price.copies[address] !== price.newest);
   const isLed = side.is === 'saves';
   const radius = Math.min(sheet.by(36, 30), room / 2 - 6);
   const at = point(x, discY(sheet));
@@ -118,6 +118,7 @@ export function addMember(
         isName: true,
         colour: isOld ? WARN : INVERSE,
       }),
+      !isOld && sheet.choice('price') === String(value) && room > 130 && tick(shifted(copy, copy.width - 2, 2), 11),
     ],
     { label: TEXT.price(String(value ?? '–')) },
   );

@@ -7,9 +7,10 @@ import { doing, scale } from '../kit/acts.ts';
 import { CONTROLLER } from '../kit/colours.ts';
 import { button } from '../kit/controls.ts';
 import { GLYPHS } from '../kit/glyphs.ts';
-import { around, arrow, box, glyph } from '../kit/marks.ts';
+import { arrow, box, glyph } from '../kit/marks.ts';
 import { part } from '../kit/shapes.ts';
 import type { Sheet } from '../kit/sheet.ts';
+import { TEXT as KIT } from '../kit/text.ts';
 import { TITLE, text } from '../kit/type.ts';
 import type { Loop } from './loop.ts';
 import { TEXT } from './text.ts';
@@ -22,10 +23,7 @@ export function addDesired(sheet: Sheet, { object, comparison, isUpdating }: Loo
     of === 'endpoints' ? [TEXT.matching, 'pods' as const] : [isScaled ? TEXT.youWant : TEXT.wanted, of];
   const style = { width: sheet.by(216, 128), size: TITLE, colour: SOFT, isBold: true, lines: 2 };
   if (object.kind === 'Deployment' && !isUpdating && !sheet.isNarrow)
-    sheet.backdrop('replica-set', [
-      box(rect(6, 56, 220, 286), { radius: 24, fill: mix(CONTROLLER, 6, SURFACE), stroke: CONTROLLER }),
-      text(point(116, 36), TEXT.stored, { width: 228, isBold: true, colour: CONTROLLER }),
-    ]);
+    sheet.backdrop('replica-set', box(rect(6, 56, 220, 286), { radius: 24, fill: mix(CONTROLLER, 6, SURFACE), stroke: CONTROLLER }), { tooltip: TEXT.stored });
   sheet.add('desired', [
     text(sheet.by(point(116, 84), point(66, 44)), heading, style),
     text(sheet.by(point(116, 166), point(174, 44)), `${desired ?? '?'}`, {
@@ -63,25 +61,10 @@ export function addNoController(sheet: Sheet): void {
   sheet.add('desired', text(sheet.by(point(116, 200), point(240, 60)), TEXT.byHand, style));
 }
 
-const MOST_COUNTED = 12;
-
-/** The pods as the controller counted them before it acted: a missing one is a gap, and an extra one is red. */
-function addGap(sheet: Sheet, desired: number, counted: number): void {
-  const count = Math.max(desired, counted);
-  if (count > MOST_COUNTED) return;
-  const pitch = Math.min(44, 196 / count);
-  const paintOf = (i: number) =>
-    i >= counted ? { stroke: BAD, isDashed: true } : { fill: i >= desired ? BAD : CONTROLLER };
-  sheet.add(
-    'gap',
-    Array.from({ length: count }, (_, i) =>
-      box(around(point(516 + (i + 0.5) * pitch, 386), pitch * 0.8), { radius: pitch * 0.2, ...paintOf(i) }),
-    ),
-  );
-}
-
 export function addController(sheet: Sheet, loop: Loop): void {
-  const { controller = '', isDown, correction, comparison } = loop;
+  const { controller = '', isDown, correction, comparison, awaited = [] } = loop;
+  // A third name beside Deployment and ReplicaSet would only confuse, so the tooltip has it.
+  const name = loop.object.kind === 'Deployment' ? TEXT.plainController : TEXT.controller(controller);
   const area = areaOf(sheet);
   const mode = isDown ? 'down' : correction ? 'acting' : 'idle';
   const job = isDown ? TEXT.stopped : TEXT.compares;
@@ -92,16 +75,16 @@ export function addController(sheet: Sheet, loop: Loop): void {
     [
       part(area, 'controller-manager', '', { mode }),
       glyph(point(area.x + 32, area.y + area.height / 2), GLYPHS.refreshCw, 32, ink),
-      [job, TEXT.controller(controller)].map((one, i) =>
+      [job, name].map((one, i) =>
         text(point(words.x + 8, words.y + words.height / 2 + (i === 0 ? -14 : 15)), one, {
           ...{ width: words.width - 10, align: 'start', isName: i === 1, isBold: i === 0, size: i === 0 ? 23 : 19 },
           colour: mode === 'idle' ? (i === 0 ? INK : SOFT) : ink,
         }),
       ),
     ],
-    { label: `${TEXT.controller(controller)}: ${job}` },
+    { label: `${TEXT.controller(controller)}: ${job}`, tooltip: TEXT.controller(controller) },
   );
-  const isIdle = correction === undefined && comparison?.desired === comparison?.actual && !loop.isUpdating;
+  const isIdle = correction === undefined && awaited.length === 0 && comparison?.desired === comparison?.actual && !loop.isUpdating;
   const colour = isDown ? OUTLINE : CONTROLLER;
   const ways: Point[][] = sheet.by(
     [
@@ -121,15 +104,14 @@ export function addController(sheet: Sheet, loop: Loop): void {
   );
   if (isDown || comparison === undefined) return;
   const style = { size: TITLE, colour: CONTROLLER, isBold: true, align: 'start', lines: 2 } as const;
-  const counted = correction ? TEXT.counted(correction.counted) : TEXT.counts(comparison.actual);
-  const did = correction
+  const counted = TEXT.counts(comparison.actual - awaited.length);
+  const did = awaited.length > 0 ? TEXT.short(awaited.length) : correction
     ? TEXT.did[correction.did](Math.abs(comparison.desired - correction.counted), correction.pods.length)
     : isIdle
       ? TEXT.nothingToDo
       : loop.isUpdating
         ? TEXT.updating
         : TEXT.notYet;
-  if (correction && !sheet.isNarrow) addGap(sheet, comparison.desired, correction.counted);
   sheet.add(
     'wants',
     text(sheet.by(point(130, 386), point(192, 102)), TEXT.wants(comparison.desired), {
@@ -144,6 +126,8 @@ export function addController(sheet: Sheet, loop: Loop): void {
   );
   sheet.add(
     'does',
-    text(sheet.by(point(746, 386), point(272, 250)), did, { ...style, width: 204, colour: isIdle ? GOOD : CONTROLLER }),
+    text(sheet.by(point(746, 386), point(272, 250)), did, { ...style, width: 204, colour: isIdle ? GOOD : awaited.length > 0 ? BAD : CONTROLLER }),
   );
+  if (awaited.length > 0 && !sheet.isNarrow)
+    sheet.add('slow', text(point(746, 420), KIT.slowMotion, { width: 204, align: 'start', colour: SOFT }));
 }

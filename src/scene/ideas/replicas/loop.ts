@@ -8,6 +8,7 @@ import type { Comparison } from '../../../model/views/controller-loop.ts';
 import { type App, keyOfObject } from '../../apps.ts';
 import { foremost, replicasOf } from '../../status.ts';
 import type { Sheet } from '../kit/sheet.ts';
+import { isJustCreated, isJustNow } from '../kit/slow-motion.ts';
 import { appOf, livesOf, subjectOf } from '../kit/subjects.ts';
 import { inPlaces } from '../kit/workloads.ts';
 import { TEXT } from './text.ts';
@@ -15,7 +16,7 @@ import { TEXT } from './text.ts';
 /** A controller acts within milliseconds. The picture tells of it for this long. */
 export const TOLD_MS = 20_000;
 /** After this time the controller is drawn at rest again. */
-const CORRECTING_MS = 6_000;
+const CORRECTING_MS = 6_500;
 /** Pods that are created or deleted within this time are one correction. */
 const TOGETHER_MS = 300;
 
@@ -35,6 +36,9 @@ export interface Loop {
   readonly correction?: Correction;
   /** The pod whose container has crashed or restarted, if that is the latest news. */
   readonly restarted?: string;
+  readonly hasJustCrashed?: boolean;
+  /** The keys of new pods whose places are still drawn empty, in slow motion. */
+  readonly awaited?: readonly string[];
 }
 
 export interface Correction {
@@ -90,7 +94,8 @@ const CONTROLLERS: Readonly<Record<string, string>> = {
 };
 
 /** A Deployment's pods are counted by the controller of its ReplicaSets. */
-function replicaLoop({ state }: Sheet, app: App, lives: readonly PodLife[]): Omit<Loop, 'object' | 'isDown' | 'lives'> {
+function replicaLoop(sheet: Sheet, app: App, lives: readonly PodLife[]): Omit<Loop, 'object' | 'isDown' | 'lives'> {
+  const { state } = sheet;
   const desired = (app.object as ReplicaSet).spec.replicas ?? 1;
   const things: Pod[] = inPlaces(app, lives);
   const isUpdating = app.revisions.length > 0;
@@ -106,8 +111,10 @@ function replicaLoop({ state }: Sheet, app: App, lives: readonly PodLife[]): Omi
     .sort((a, b) => b.at - a.at)[0];
   const isNews = (at = Number.NEGATIVE_INFINITY): boolean => state.now - at < TOLD_MS;
   const restarted = isNews(restart?.at) && (restart?.at ?? 0) > (last?.at ?? 0) ? restart?.key : undefined;
+  const awaited = isUpdating ? [] : things.filter((pod) => isJustCreated(sheet, pod, lives)).map(keyOfObject);
   return {
-    ...{ things, thingCount: things.length, isUpdating, restarted },
+    ...{ things, thingCount: things.length, isUpdating, restarted, awaited },
+    hasJustCrashed: isJustNow(sheet, restart?.at),
     controller: CONTROLLERS[app.object.kind] ?? app.object.kind,
     comparison: { of: 'pods', desired, actual: things.length },
     correction: restarted === undefined && last !== undefined && state.now - last.at < CORRECTING_MS ? last : undefined,

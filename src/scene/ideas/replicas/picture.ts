@@ -8,6 +8,7 @@ import { point } from '../../geometry.ts';
 import { doing } from '../kit/acts.ts';
 import { button, note } from '../kit/controls.ts';
 import { GLYPHS } from '../kit/glyphs.ts';
+import { addQuestion } from '../kit/question.ts';
 import { grouping, pill } from '../kit/shapes.ts';
 import type { Picture, Sheet } from '../kit/sheet.ts';
 import { BODY, SMALL } from '../kit/type.ts';
@@ -33,6 +34,7 @@ function draw(sheet: Sheet): void {
   sheet.backdrop(`group/${key}`, grouping(groupOf(sheet), kind, name), {
     ...{ label: `${object.kind} ${object.metadata.name}`, selects: { type: 'object', key } },
   });
+  if (!sheet.isNarrow && loop.app) addQuestion(sheet, TEXT.question, 390);
   const target = addThings(sheet, loop);
   addGone(sheet, loop);
   if (loop.controller === undefined) {
@@ -57,16 +59,16 @@ function draw(sheet: Sheet): void {
       },
     );
   const running = (loop.things as Pod[]).find((one) => one.kind === 'Pod' && podState(one).look === 'running');
-  const at = sheet.by(point(956, 514), point(476, 630));
+  const at = sheet.by(point(956, 506), point(476, 630));
   if (loop.restarted !== undefined)
     sheet.add(
       'restart',
-      pill(sheet.by(point(236, 26), point(476, 618)), TEXT.byKubelet, {
-        ...{ tone: 'warn', width: sheet.by(700, 330), lines: sheet.by(1, 3), align: sheet.by('start', 'end') },
+      pill(sheet.by(point(954, 24), point(476, 618)), TEXT.byKubelet, {
+        ...{ tone: 'warn', width: sheet.by(540, 330), lines: sheet.by(1, 3), align: 'end' },
       }),
       { layer: 'control' },
     );
-  else if (running !== undefined)
+  if (running !== undefined && (loop.restarted === undefined || !sheet.isNarrow))
     button(sheet, 'crash', at, TEXT.crash, doing(crash(running), 'delete'), {
       glyph: GLYPHS.zap,
       align: 'end',

@@ -8,7 +8,7 @@ export const STATES: States = {
       .example()
       .press(/^Delete pod/)
       .wait(2_000)
-      .until(/counted 2.*1 was missing, so it created 1/),
+      .until(/counts 3.*1 was missing, so it created 1/),
   'and the controller rests again': (reader) =>
     reader
       .example()
@@ -20,12 +20,12 @@ export const STATES: States = {
       .example()
       .press('more-pods')
       .wait(4_000)
-      .until(/wants 4.*counted 3.*created 1/),
+      .until(/wants 4.*counts 4.*created 1/),
   'scaling down': (reader) =>
     reader
       .example()
       .press('fewer')
-      .until(/counted 3.*1 was extra, so it deleted 1/),
+      .until(/counts 2.*1 was extra, so it deleted 1/),
   'a crashed container': (reader) =>
     reader
       .example()
@@ -56,4 +56,7 @@ export const STATES: States = {
       .act(scale('Deployment/default/shop', 60))
       .wait(40_000)
       .until(/\+\d+.*counts 60/),
+  'the gap stands for a moment': (reader) =>
+    reader.example().playing().press(/^Delete pod/).wait(500).until(/missing.*counts 2 1 too few/, { withinMs: 0 }),
+  'the crash is seen': (reader) => reader.example().playing().press('crash').wait(1_500).until(/crashed.*Crash a/),
 };

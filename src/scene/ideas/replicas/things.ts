@@ -35,12 +35,13 @@ export function addThings(sheet: Sheet, loop: Loop): Point | undefined {
   for (const [i, at] of places.entries()) {
     const thing = shown[i];
     const key = thing && keyOfObject(thing);
-    if (thing === undefined || key === undefined) {
+    const isAwaited = key !== undefined && loop.awaited?.includes(key);
+    if (thing === undefined || key === undefined || isAwaited) {
       const gap = [
-        box(around(at, size), { radius: size * 0.26, stroke: SOFT, isDotted: true }),
-        size > 90 && text(at, TEXT.missing, { width: size - 8, colour: SOFT, isBold: true }),
+        box(around(at, size), { radius: size * 0.26, stroke: BAD, isDashed: true }),
+        size > 90 && text(at, TEXT.missing, { width: size - 8, colour: BAD, isBold: true }),
       ];
-      sheet.add(`place/${i}`, i < count - missing ? tile(at, size, appTile(loop.app)) : gap);
+      sheet.add(`place/${i}`, i < count - missing && !isAwaited ? tile(at, size, appTile(loop.app)) : gap);
       continue;
     }
     if (thing.kind === 'Pod') addDeletablePod(sheet, loop, thing as Pod, at, size);
@@ -53,7 +54,7 @@ export function addThings(sheet: Sheet, loop: Loop): Point | undefined {
     sheet.add(`name/${key}`, text(shifted(at, 0, size / 2 + 22), shortPodName(key), style));
     const isRestarted = key === restarted;
     if (!isRestarted && !isNew(key)) continue;
-    const hasRestarted = isRestarted && podState(thing as Pod).look !== 'crash-loop';
+    const hasRestarted = isRestarted && !loop.hasJustCrashed && podState(thing as Pod).look !== 'crash-loop';
     const words = !isRestarted ? TEXT.new : hasRestarted ? TEXT.restarted : TEXT.crashed;
     const paint = isRestarted ? { tone: 'warn' as const } : { colour: CONTROLLER, paint: { stroke: CONTROLLER } };
     const tag = pill(shifted(at, 0, size / 2 - 12), words, { width: isRestarted ? 160 : size + 16, ...paint });
@@ -74,8 +75,10 @@ function addDeletablePod(sheet: Sheet, loop: Loop, pod: Pod, at: Point, size: nu
   // A pod that has never been ready is still starting.
   const phases = loop.lives.find(({ uid }) => uid === pod.metadata.uid);
   const isStarting = state === 'unready' && phases?.createdAt && phases.changes.every(({ look }) => look !== 'running');
+  const isRestarted = key === loop.restarted;
+  const own = isStarting || (isRestarted && state === 'unready') ? 'starting' : state;
   addPod(sheet, pod, at, size, {
-    tile: { state: isStarting ? 'starting' : state },
+    tile: { state: isRestarted && loop.hasJustCrashed ? 'failing' : own },
     ...(sheet.canAct && { action: { do: 'acts', ...attempt, choices }, label: KIT.deletePod(pod.metadata.name) }),
   });
 }

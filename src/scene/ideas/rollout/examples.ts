@@ -29,7 +29,7 @@ function example(
 }
 
 export const EXAMPLES: readonly Example[] = [
-  example('careful', ONE_BY_ONE, CAREFUL),
+  { ...example('careful', ONE_BY_ONE, CAREFUL), choices: { limits: 'later' } },
   example('usual', {}, CAREFUL),
   example('stuck', ONE_BY_ONE, CAREFUL, setImage('3.0'), { waitMs: 10_000 }),
   example('recreate', { type: 'Recreate' }, readyAfter(3)),

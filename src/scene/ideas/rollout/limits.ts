@@ -7,7 +7,7 @@ import { INK, mix, SOFT, SURFACE } from '../../colours.ts';
 import { centre, point, type Rect, rect, right } from '../../geometry.ts';
 import { doing, patch } from '../kit/acts.ts';
 import { CONTROLLER } from '../kit/colours.ts';
-import { button } from '../kit/controls.ts';
+import { button, wasTried } from '../kit/controls.ts';
 import { GLYPHS } from '../kit/glyphs.ts';
 import { box, shifted } from '../kit/marks.ts';
 import type { Sheet } from '../kit/sheet.ts';
@@ -27,7 +27,9 @@ export interface Decision {
 
 export function addDeployment(sheet: Sheet, deployment: Deployment, now: RolloutStep, decision: Decision): void {
   const { phase, words, colour } = decision;
-  const hasLimits = phase !== 'idle';
+  // In the first example they wait until the reader has watched one update.
+  const isEarly = sheet.choice('limits') === 'later' && !wasTried(sheet, 'again') && !wasTried(sheet, 'break');
+  const hasLimits = phase === 'done' || (phase !== 'idle' && !isEarly);
   const area = sheet.by(rect(6, 392, 948, hasLimits ? 144 : 60), rect(4, 424, 472, hasLimits ? 232 : 90));
   const top = shifted(area, 16, sheet.by(30, 22));
   sheet.backdrop(
@@ -82,7 +84,7 @@ function addLimit(
   const bound = now.replicas + sign * value;
   const count = i === 0 ? total(now) : now.pods.reduce((sum, { ready }) => sum + ready, 0);
   const isBlocking = phase !== 'done' && sign * count >= sign * bound;
-  const words = (i === 0 ? TEXT.atMost : TEXT.atLeast)(count, bound);
+  const words = (i === 0 ? TEXT.atMost : TEXT.atLeast)(value);
   const written = deployment.spec.strategy?.rollingUpdate?.[limit] ?? '25%';
   const { y } = centre(area);
   const style = { width: area.width - 136, align: 'start' } as const;
@@ -101,13 +103,13 @@ function addLimit(
     { label: words },
   );
   for (const by of [-1, 1]) {
-    const wanted = value + sign * by;
+    const wanted = value + by;
     if (wanted < 0 || wanted > now.replicas) continue;
     // The API server refuses zero for both.
     const changes = { [limit]: wanted, ...(wanted === 0 && now[other] === 0 && { [other]: 1 }) };
     const change = patch(keyOfObject(deployment), { spec: { strategy: { rollingUpdate: changes } } });
     const at = point(right(area) - 64 + by * 29, y);
-    button(sheet, `${limit}/${wanted > value ? 'more' : 'less'}`, at, '', doing([change, ...next]), {
+    button(sheet, `${limit}/${wanted > value ? 'more' : 'less'}`, at, '', doing([change, ...next], 'again'), {
       ...{ glyph: by > 0 ? GLYPHS.plus : GLYPHS.minus, label: `${limit}: ${wanted}` },
     });
   }

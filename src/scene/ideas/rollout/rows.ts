@@ -22,6 +22,7 @@ interface Entry {
   readonly version: number;
   readonly state: 'ready' | 'starting' | 'failing' | 'gone';
   readonly createdAt: number;
+  readonly deletedAt?: number;
   readonly pod?: Pod;
 }
 
@@ -40,7 +41,7 @@ function entriesOf(sheet: Sheet, app: App, { versions, steps }: Rollout): Entry[
   });
   const gone = lives
     .filter(({ key, deletedAt = -1 }) => deletedAt >= since && !living.some((one) => one.key === key))
-    .map(({ key, owner, createdAt = 0 }): Entry => ({ key, createdAt, state: 'gone', version: versionOf(owner) }));
+    .map(({ key, owner, createdAt = 0, deletedAt }): Entry => ({ key, createdAt, deletedAt, state: 'gone', version: versionOf(owner) }));
   return [...living, ...gone].sort((a, b) => a.createdAt - b.createdAt || (a.key < b.key ? -1 : 1));
 }
 
@@ -50,7 +51,9 @@ export function addRows(sheet: Sheet, app: App, rollout: Rollout, tiles: readonl
   const replicas = steps.at(-1)?.replicas ?? 0;
   const isIdle = steps.length === 1 && entries.every(({ version }) => version === wanted);
   const isNew = ({ version }: Entry): boolean => version === wanted && !isIdle;
-  const rows = [entries.filter((one) => !isNew(one)), entries.filter((one) => isNew(one) && one.pod)];
+  // Old pods look alike, so they are drawn in the order of their deletion, each above the new pod that let it go.
+  const endOf = ({ deletedAt = Number.MAX_SAFE_INTEGER }: Entry): number => deletedAt;
+  const rows = [entries.filter((one) => !isNew(one)).sort((a, b) => endOf(a) - endOf(b)), entries.filter((one) => isNew(one) && one.pod)];
   const most = sheet.by(6, 5);
   const columns = Math.max(4, Math.min(most, Math.max(replicas, ...rows.map(({ length }) => length))));
   const [left, y, size] = [sheet.by(270, 70), pipeY(sheet), sheet.by(72, 58)];
@@ -64,8 +67,9 @@ export function addRows(sheet: Sheet, app: App, rollout: Rollout, tiles: readonl
     for (const [i, { key, pod, state, version }] of shown.entries()) {
       const [at, look] = [placeAt(i), { ...(tiles[version] ?? (tiles[0] as Tile)), state }];
       places.set(key, at);
-      if (pod) addPod(sheet, pod, at, size, { tile: look });
-      else sheet.add(key, tile(at, size, look), { area: around(at, size), glides: true, label: TEXT.states.gone });
+      const id = row === 0 && !isIdle ? `old/${i}` : key;
+      if (pod) addPod(sheet, pod, at, size, { id, tile: look });
+      else sheet.add(id, tile(at, size, look), { area: around(at, size), glides: true, label: TEXT.states.gone });
       if (state === 'ready') sheet.lines(`branch/${key}`, pipe([point(at.x, y), at], REQUEST, 12));
       const style = { width: pitch - 4, colour: state === 'failing' ? BAD : SOFT, isBold: state === 'failing' };
       if (state === 'ready' || shown.length < kept.length || shown.findLastIndex((one) => one.state === state) !== i)

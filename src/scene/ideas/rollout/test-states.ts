@@ -1,3 +1,4 @@
+import { expect } from 'vitest';
 import { scale } from '../kit/acts.ts';
 import { apply, workload } from '../kit/examples.ts';
 import type { States } from '../testing/reader.ts';
@@ -9,7 +10,7 @@ export const STATES: States = {
       .example()
       .press('version/1.1')
       .wait(5_000)
-      .until(/deleted.*until a new one is ready.*5 pods: at most 5.*4 ready: at least 4/),
+      .until(/^(?!.*maxSurge).*deleted.*each time a new one is ready/),
   done: (reader) =>
     reader
       .example()
@@ -20,7 +21,7 @@ export const STATES: States = {
       .example('usual')
       .press('version/1.1')
       .wait(1_000)
-      .until(/at most 5.*25%.*at least 3.*25%/),
+      .until(/Extra pods allowed: 1.*25%.*Missing pods allowed: 1.*25%/),
   'stuck for good': (reader) =>
     reader
       .example()
@@ -49,7 +50,7 @@ export const STATES: States = {
       .press('version/1.1')
       .wait(20_000)
       .press('maxSurge/more')
-      .until(/6 pods: at most 6/),
+      .until(/Extra pods allowed: 2/),
   'no rollout yet': (reader) =>
     reader
       .start()
@@ -63,11 +64,16 @@ export const STATES: States = {
       .wait(40_000)
       .press('version/1.1')
       .wait(4_000)
-      .until(/at most 38/),
+      .until(/Extra pods allowed: 8/),
   'a StatefulSet': (reader) =>
     reader
       .start()
       .act(apply(workload('db', { kind: 'StatefulSet' })))
       .wait(5_000)
       .until(/only.*Deployments.*db is a StatefulSet/),
+  'old pods go from left to right': (reader) => {
+    const { boxes } = reader.example().press('version/1.1').wait(9_000).scene();
+    const areGone = boxes.filter(({ id }) => id.startsWith('old/')).map(({ label }) => label === 'deleted');
+    expect(areGone).toEqual([true, true, false, false]);
+  },
 };

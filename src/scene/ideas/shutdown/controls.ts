@@ -3,9 +3,11 @@ import type { Act } from '../../../model/act.ts';
 import type { Container, Service } from '../../../model/api/generated/types.ts';
 import { traitsOf } from '../../../model/kinds.ts';
 import { type App, keyOfObject } from '../../apps.ts';
-import { OUTLINE, SOFT } from '../../colours.ts';
+import { ON_APP, OUTLINE, SOFT } from '../../colours.ts';
 import { point, right } from '../../geometry.ts';
 import { doing, patch, refOf, remove, targetOf, typed } from '../kit/acts.ts';
+import { span } from '../kit/charts.ts';
+import { washed } from '../kit/colours.ts';
 import { button, knob, note, wasTried } from '../kit/controls.ts';
 import { disc, line, shifted } from '../kit/marks.ts';
 import { workersOf } from '../kit/nodes.ts';
@@ -49,6 +51,7 @@ export function addWait(
   service: Service | undefined,
   container: Container | undefined,
   { xOf, appY }: Timeline,
+  isPlanned: boolean,
 ): void {
   const actual = sleepOf(container);
   if (!traitsOf(app.object.kind).hasRollouts || !container || actual === undefined || !sheet.canAct) return;
@@ -64,6 +67,11 @@ export function addWait(
     line(stops, { stroke: OUTLINE, strokeWidth: 6 }),
     stops.map((stop) => disc(stop, 8, { fill: OUTLINE })),
   ]);
+  if (value > 0 && (isPlanned || value !== actual))
+    sheet.add(
+      'wait/planned',
+      span(xOf(0), placeOf(value).x, appY, 56, { fill: washed(app.colour), stroke: ON_APP, isDashed: true }, TEXT.willWait, { colour: ON_APP }),
+    );
   const at = sheet.by(shifted(placeOf(0), -32, -11), point(6, y + 42));
   const style = { width: sheet.by(at.x - 4, 340), align: sheet.by('end', 'start') } as const;
   sheet.add('wait/name', [

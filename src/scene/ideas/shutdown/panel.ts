@@ -91,8 +91,13 @@ export function addPanel(
       ];
     }),
   );
-  if (reroutedAt !== undefined && app.pods.some(isActive))
-    sheet.add('others', wordsFrom(rerouted + 16, end, from + 26, TEXT.others, SOFT));
+  const others = wordsFrom(rerouted + 96, end, from + 34, TEXT.others, SOFT);
+  if (reroutedAt !== undefined && app.pods.some(isActive) && others)
+    sheet.add('others', [
+      arrow([point(rerouted + 14, from), point(rerouted + 14, from + 34), point(rerouted + 40, from + 34)], BRAND, 3),
+      tile(point(rerouted + 66, from + 34), 44, appTile(app)),
+      others,
+    ]);
   if (shutdown && requests.some(({ sentAt, isLost, endedAt }) => isLost && sentAt < began - 100 && endedAt >= began))
     sheet.add('cut-off', wordsFrom(rerouted + 16, end, to - 16, TEXT.cutOff, BAD));
 }

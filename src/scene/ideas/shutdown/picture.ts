@@ -82,7 +82,7 @@ function draw(sheet: Sheet): void {
   addVerdict(sheet, shown, earlier);
   addReplace(sheet, app, service);
   if (latest?.exitedAt !== undefined || known.length > 1 || wasTried(sheet, 'wait'))
-    addWait(sheet, app, service, container, timeline);
+    addWait(sheet, app, service, container, timeline, shown === undefined);
   describe(sheet, shown);
 }
 

@@ -4,7 +4,7 @@ import type { Reader, States } from '../testing/reader.ts';
 const replaced = (reader: Reader, example?: string): Reader => reader.example(example).press('replace').wait(6_000);
 
 export const STATES: States = {
-  'a pod answers': (reader) => reader.example().until(/now answers sends here/, { withinMs: 0 }),
+  'a pod answers': (reader) => reader.example().until(/now answers sends to this pod/, { withinMs: 0 }),
   'the new pod starts first': (reader) =>
     reader
       .example()
@@ -16,7 +16,7 @@ export const STATES: States = {
     replaced(reader)
       .set('wait', '2')
       .wait(2_000)
-      .until(/with this setting/, { withinMs: 0 }),
+      .until(/with this setting.*will wait/, { withinMs: 0 }),
   'preStop saves them': (reader) =>
     replaced(reader)
       .set('wait', '2')

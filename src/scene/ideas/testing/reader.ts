@@ -112,6 +112,12 @@ export class Reader {
     return this.wait(Math.max(0, at - this.cluster.now));
   }
 
+  /** The page's clock runs at the picture's speed, so moments that are shown in slow motion can be seen. */
+  playing(): this {
+    this.focus = { ...this.focus, speed: Number(this.picture.speed) };
+    return this;
+  }
+
   choose(name: string, value: string): this {
     this.focus = { ...this.focus, choices: { ...this.focus.choices, [name]: value } };
     return this;
