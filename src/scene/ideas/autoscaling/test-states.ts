@@ -3,8 +3,7 @@ import type { States } from '../testing/reader.ts';
 const SLOWLY = { stepMs: 3_000, withinMs: 300_000 };
 
 export const STATES: States = {
-  'two pods are enough': (reader) =>
-    reader.example().until(/0.18 ÷ 0.1 = 1.8, so it needs 2.*enough/, { withinMs: 0 }),
+  'two pods are enough': (reader) => reader.example().until(/0.18 ÷ 0.1 = 1.8, so it needs 2.*enough/, { withinMs: 0 }),
   'the load rises': (reader) =>
     reader
       .example()

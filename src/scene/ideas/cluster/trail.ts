@@ -8,6 +8,7 @@ import { keyOfObject, oldestFirst } from '../../apps.ts';
 import { replicasOf } from '../../status.ts';
 import { workersOf } from '../kit/nodes.ts';
 import type { Sheet } from '../kit/sheet.ts';
+import { appOf } from '../kit/subjects.ts';
 import { TEXT } from './text.ts';
 
 export type Writer = 'kubectl' | 'controller-manager' | 'scheduler' | 'kubelet';
@@ -17,6 +18,8 @@ export interface Card extends TrailEntry {
   readonly by: Writer;
   /** The part that acts on it. */
   readonly watcher: Watcher | undefined;
+  /** How many pods the workload of a deleted pod still wants, which is why another one comes. */
+  readonly wanted?: number;
 }
 
 export interface Trail {
@@ -59,7 +62,9 @@ export function trailOf(sheet: Sheet): Trail {
   const cards = mainOf(entries, isOfOutage).map((entry): Card => {
     const [by, watcher] = ROLES[entry.what];
     const isBarePod = entry.what === 'applied' && entry.key.startsWith('Pod/');
-    return { ...entry, by, watcher: isBarePod ? 'scheduler' : watcher };
+    const app = entry.what === 'deleted' && entry.key.startsWith('Pod/') ? appOf(sheet, entry.key) : undefined;
+    const wanted = (app?.object as { spec?: { replicas?: number } } | undefined)?.spec?.replicas;
+    return { ...entry, by, wanted, watcher: isBarePod ? 'scheduler' : watcher };
   });
   return { cards: cards.slice(0, slots), slots, isOfOutage, waiting };
 }
@@ -78,9 +83,10 @@ function mainOf(entries: readonly TrailEntry[], isOfOutage: boolean): TrailEntry
   return asked === undefined ? others : [asked, ...others];
 }
 
-export function wordsOn({ what, count, key, nodes }: Card): string {
+export function wordsOn({ what, count, key, nodes, wanted }: Card): string {
   const { cards } = TEXT;
   const { kind, name } = splitKey(key);
+  if (wanted !== undefined) return cards.stillWanted(wanted, count);
   if (what === 'applied' || what === 'deleted') return cards[what](count, kind === 'Pod' ? 'pod' : kind, name);
   const node = shortHost(nodes[0] ?? '');
   if (what === 'placed') return cards.placed(nodes.length, node);

@@ -56,7 +56,10 @@ function draw(sheet: Sheet): void {
     : copies.map((_, i) => rect(524, copies.length === 1 ? 180 : 98 + i * 180, 400, 172));
   const container = sheet.by(rect(514, 58, 420, 402), rect(13, 330, 454, 262));
   sheet.backdrop('container', [
-    card(container, copies.every(({ is }) => is !== 'blocked' && is !== 'starting')),
+    card(
+      container,
+      copies.every(({ is }) => is !== 'blocked' && is !== 'starting'),
+    ),
     !sheet.isNarrow && text(point(centre(container).x, 79), TEXT.appSees, { width: 380, size: BODY, isBold: true }),
   ]);
   for (const [i, copy] of copies.entries()) {
@@ -79,9 +82,11 @@ function draw(sheet: Sheet): void {
   }
   const story = copies.some(({ is }) => is === 'blocked')
     ? 'missing'
-    : copies.some(({ is }) => is === 'kept') ? 'kept' : isFollowing
-      ? 'following'
-      : (stuck?.way ?? (setting.source.startsWith('Secret/') ? 'secret' : 'usual'));
+    : copies.some(({ is }) => is === 'kept')
+      ? 'kept'
+      : isFollowing
+        ? 'following'
+        : (stuck?.way ?? (setting.source.startsWith('Secret/') ? 'secret' : 'usual'));
   const { lead, rest } = TEXT.stories[story === 'file' ? 'following' : story];
   sheet.say(lead, rest);
 }
@@ -141,7 +146,9 @@ function addCopy(sheet: Sheet, setting: Setting, copy: Copy, area: Rect): void {
   const width = area.width - 16;
   const isFollowing = is === 'old' && way === 'file';
   const words = isFollowing || is === 'copying' ? TEXT.following : TEXT.copies[is];
-  const colour = { current: GOOD, old: WARN, blocked: BAD, unset: SOFT, starting: SOFT, kept: WARN, copying: BRAND }[is];
+  const colour = { current: GOOD, old: WARN, blocked: BAD, unset: SOFT, starting: SOFT, kept: WARN, copying: BRAND }[
+    is
+  ];
   const shown = value === undefined ? '' : lineOf(setting, value);
   const at = point(x, area.y + sheet.by(101, 134));
   const corner = point(right(area) - sheet.by(22, 8), area.y + sheet.by(22, 6));
@@ -155,7 +162,12 @@ function addCopy(sheet: Sheet, setting: Setting, copy: Copy, area: Rect): void {
         size: sheet.by(23, BODY),
         isBold: true,
       }),
-      text(point(x, area.y + sheet.by(52, 84)), setting.key === '' ? `${name}*` : name, { width, isMono: true, isName: true, colour: SOFT }),
+      text(point(x, area.y + sheet.by(52, 84)), setting.key === '' ? `${name}*` : name, {
+        width,
+        isMono: true,
+        isName: true,
+        colour: SOFT,
+      }),
       text(at, shown, { width, size: sizeFor(shown), isBold: true, isName: true, colour: is === 'old' ? WARN : BRAND }),
       is === 'blocked' && cross(at, 26),
       is === 'current' && tick(corner),

@@ -72,7 +72,8 @@ export function settingOf(sheet: Sheet): Setting | undefined {
   const copies = shown.map((use): Copy => {
     if (!contents) return { ...use, value: undefined, is: isMissing && !use.isOptional ? 'blocked' : 'starting' };
     // Without the object, nothing says which keys the container has got from it.
-    if (key === '' && isMissing && (use.way === 'variable' || !use.isOptional)) return { ...use, value: undefined, is: 'kept' };
+    if (key === '' && isMissing && (use.way === 'variable' || !use.isOptional))
+      return { ...use, value: undefined, is: 'kept' };
     const own = (use.way === 'variable' ? contents.variables : contents.files)[use.name];
     return { ...use, value: own, is: own !== value ? 'old' : own === undefined ? 'unset' : 'current' };
   });

@@ -37,9 +37,17 @@ export const STATES: States = {
       .press('show')
       .set('value', 'mug7')
       .until(/PASSWORD teapot42.*password mug7 up to date/),
-  'the old pod goes first': (reader) => raised(reader).playing().press('replace').until(/old pod is gone/),
+  'the old pod goes first': (reader) =>
+    raised(reader)
+      .playing()
+      .press('replace')
+      .until(/old pod is gone/),
   'then the value is copied': (reader) =>
-    raised(reader).playing().press('replace').until(/old pod is gone/).until(/starts 15.*PRICE the new value/),
+    raised(reader)
+      .playing()
+      .press('replace')
+      .until(/old pod is gone/)
+      .until(/starts 15.*PRICE the new value/),
   'a running pod keeps the variables of a deleted ConfigMap': (reader) =>
     reader
       .start()

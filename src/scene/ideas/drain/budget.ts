@@ -32,7 +32,13 @@ export function addReadiness(sheet: Sheet, drain: Drain): void {
   const endOf = (i: number): number => counts[i + 1]?.at ?? (cordonedAt === undefined ? to : now);
   const points = counts.flatMap((one, i) => [point(xOf(one.at), yOf(one.ready)), point(xOf(endOf(i)), yOf(one.ready))]);
   const heading = TEXT.ready(ready, app.object.metadata.name);
-  const style = { size: sheet.by(BODY, TITLE), isBold: true, isName: true, align: 'start', colour: ready === 0 ? BAD : INK } as const;
+  const style = {
+    size: sheet.by(BODY, TITLE),
+    isBold: true,
+    isName: true,
+    align: 'start',
+    colour: ready === 0 ? BAD : INK,
+  } as const;
   sheet.add('ready', text(point(8, sheet.by(60, 18)), heading, { ...style, width: right(area) - 138 }));
   sheet.add(
     'time',

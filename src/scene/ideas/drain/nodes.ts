@@ -103,7 +103,12 @@ function addHead(sheet: Sheet, drain: Drain, area: Rect): void {
     const own = button(sheet, 'drain', point(area.x, area.y + 23), TEXT.drain, doing(typed(line), 'drain'), options);
     if (sheet.isNarrow)
       note(sheet, 'drain', point(own.x + 100, bottom(own)), TEXT.tryDrain, { side: 'below', width: 230 });
-    else note(sheet, 'drain', point(right(own) + 4, area.y + 23), TEXT.tryDrain, { side: 'right', width: Math.min(300, sheet.width - right(own) - 20), lines: 2 });
+    else
+      note(sheet, 'drain', point(right(own) + 4, area.y + 23), TEXT.tryDrain, {
+        side: 'right',
+        width: Math.min(300, sheet.width - right(own) - 20),
+        lines: 2,
+      });
     return;
   }
   const [words, colour] = statusOf(drain);

@@ -126,7 +126,14 @@ function addCounts(sheet: Sheet, job: Job | undefined, run: JobRun): void {
     [TEXT.needs(completions), 'completions', done, completions, tick, GOOD],
     isInPlace
       ? ([TEXT.allows(backoffLimit), 'backoffLimit', failed, backoffLimit, cross, BAD] as const)
-      : ([TEXT.givesUp(backoffLimit + 1), `backoffLimit: ${backoffLimit}`, failed, backoffLimit + 1, cross, BAD] as const),
+      : ([
+          TEXT.givesUp(backoffLimit + 1),
+          `backoffLimit: ${backoffLimit}`,
+          failed,
+          backoffLimit + 1,
+          cross,
+          BAD,
+        ] as const),
   ] as const;
   for (const [i, [meaning, term, count, slots, sign, stroke]] of counts.entries()) {
     const at = sheet.by(shifted(title, i * 470, 58), shifted(title, 0, 74 + i * 50));

@@ -54,5 +54,10 @@ export const STATES: States = {
       .until(/same pod.*OnFailure/)
       .until(/Pod 1.*Pod 1.*Pod 1.*Done/),
   'the earlier run is kept for comparison': (reader) =>
-    reader.example().press('start').wait(120_000).press('parallel/4').until(/took 2\d.s .before: [89]\d.s/),
+    reader
+      .example()
+      .press('start')
+      .wait(120_000)
+      .press('parallel/4')
+      .until(/took 2\d.s .before: [89]\d.s/),
 };

@@ -125,7 +125,8 @@ function addDisk(sheet: Sheet, { app, successor }: Row, { claim = '', name = '',
   const disk = around(shifted(at, 0, 100), 124, 54);
   const isTakenOver = pod !== undefined && pod.metadata.uid === successor?.uid;
   const way = [at, shifted(at, 72), shifted(at, 72, 100), shifted(at, 60, 100)];
-  if (pod) sheet.lines(`mount/${claim}`, line(way, { stroke: isTakenOver ? CONTROLLER : INK, strokeWidth: 4, radius: 10 }));
+  if (pod)
+    sheet.lines(`mount/${claim}`, line(way, { stroke: isTakenOver ? CONTROLLER : INK, strokeWidth: 4, radius: 10 }));
   sheet.add(
     claim,
     [

@@ -36,7 +36,13 @@ export const STATES: States = {
       .wait(20_000)
       .until(/\+\d.*9 pods/),
   'the disk waits under the gap': (reader) =>
-    reader.example().playing().press('kind/StatefulSet').press(/^Pod\//).wait(300).until(/disk 0.*missing/, { withinMs: 0 }),
+    reader
+      .example()
+      .playing()
+      .press('kind/StatefulSet')
+      .press(/^Pod\//)
+      .wait(300)
+      .until(/disk 0.*missing/, { withinMs: 0 }),
   'a joining node needs no toleration': (reader) => {
     reader.example().press('kind/DaemonSet').press('add-node');
     for (let i = 0; i < 60; i++) reader.wait(300).until(/Add a node/, { withinMs: 0 });

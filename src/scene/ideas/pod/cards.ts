@@ -40,7 +40,8 @@ export function addCard(sheet: Sheet, pod: Pod, member: Member, area: Rect, isSh
   const rowAt = (i: number) => point(left, area.y + (rows[i] as number));
   const style = { width, align: left === x ? 'middle' : 'start' } as const;
   // It then has the outline of the kubelet, which has restarted it.
-  const isRestarted = look === 'runs' && restarts > 0 && wasCrashed(sheet, pod) && memoryOf(sheet, pod)?.container === name;
+  const isRestarted =
+    look === 'runs' && restarts > 0 && wasCrashed(sheet, pod) && memoryOf(sheet, pod)?.container === name;
   const ownGlyph = role === 'sidecar' ? GLYPHS.repeat : role === 'init' ? GLYPHS.settings : glyphFor(name, image);
   sheet.add(
     `container/${name}`,
@@ -62,7 +63,8 @@ export function addCard(sheet: Sheet, pod: Pod, member: Member, area: Rect, isSh
       ],
       look === 'done' && tick(sign, radius * 0.9),
       look === 'fails' && cross(sign, radius * 0.9),
-      look === 'waits' && badge(sign, member.doing === 'pulls' ? GLYPHS.download : GLYPHS.hourglass, SOFT, radius * 0.9),
+      look === 'waits' &&
+        badge(sign, member.doing === 'pulls' ? GLYPHS.download : GLYPHS.hourglass, SOFT, radius * 0.9),
       text(rowAt(2), words, {
         ...{ ...style, lines: 2, size: isLarge ? TITLE : by(BODY, 19), colour, isBold: true },
       }),

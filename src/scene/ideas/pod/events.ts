@@ -147,7 +147,12 @@ function addOldPod(sheet: Sheet, pod: Pod, area: Rect): void {
     'old-pod',
     [
       box(area, { radius: 26, fill: TRACK, stroke: OUTLINE }),
-      text(point(centre(area).x, area.y + 30), TEXT.oldPod, { width: width - 12, size: BODY, isBold: true, colour: SOFT }),
+      text(point(centre(area).x, area.y + 30), TEXT.oldPod, {
+        width: width - 12,
+        size: BODY,
+        isBold: true,
+        colour: SOFT,
+      }),
       before.ip !== undefined && row(0, GLYPHS.globe, before.ip),
       before.files > 0 && row(1, GLYPHS.trash, TEXT.files(before.files)),
     ],

@@ -172,7 +172,9 @@ function addVolume(
     files === undefined
       ? volume.name
       : files.length === 0
-        ? volume.emptyDir ? TEXT.emptyForNow : TEXT.empty
+        ? volume.emptyDir
+          ? TEXT.emptyForNow
+          : TEXT.empty
         : wasCrashed(sheet, pod)
           ? TEXT.kept(files.length)
           : TEXT.files(files.length);
@@ -184,7 +186,12 @@ function addVolume(
       card(area),
       glyph(point(area.x + 32, y), GLYPHS.folder, 32, INK),
       text(point(area.x + 60, y - 13), title, { ...style, size: 23, isBold: true }),
-      text(point(area.x + 60, y + 15), remark, { ...style, ...(files?.length === 0 && { width: area.width - 70 }), isName: true, colour: files?.length ? BRAND : SOFT }),
+      text(point(area.x + 60, y + 15), remark, {
+        ...style,
+        ...(files?.length === 0 && { width: area.width - 70 }),
+        isName: true,
+        colour: files?.length ? BRAND : SOFT,
+      }),
       shown.map((name, i) => [
         glyph(point(area.x + 400 + i * 102, y - 13), GLYPHS.fileText, 36, BRAND),
         text(point(area.x + 400 + i * 102, y + 20), name, { width: 98, isName: true }),

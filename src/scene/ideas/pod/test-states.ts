@@ -43,5 +43,10 @@ export const STATES: States = {
   'it may not run as root': (reader) => shopWith(reader, { securityContext: { runAsNonRoot: true } }).until(/as root/),
   'the name of the image is invalid': (reader) => shopWith(reader, { image: 'Shop:1' }).until(/name is invalid/),
   'the old pod goes before the new one comes': (reader) =>
-    reader.example().playing().press('replace').wait(500).until(/whole pod is gone.*Deleted pod/, { withinMs: 0 }),
+    reader
+      .example()
+      .playing()
+      .press('replace')
+      .wait(500)
+      .until(/whole pod is gone.*Deleted pod/, { withinMs: 0 }),
 };

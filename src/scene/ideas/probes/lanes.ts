@@ -60,7 +60,12 @@ export class Lanes {
     const alive = this.#past.checks.filter(({ type }) => type !== 'readiness');
     this.#addChecks('ready', at.ready, ready, readinessProbe);
     this.#addChecks('alive', at.alive, alive, livenessProbe ?? startupProbe);
-    this.#addRequests(colour, sheet.apps.ofPod(pod)?.sample.some((one) => one.metadata.uid !== pod.metadata.uid && podState(one).look === 'running'));
+    this.#addRequests(
+      colour,
+      sheet.apps
+        .ofPod(pod)
+        ?.sample.some((one) => one.metadata.uid !== pod.metadata.uid && podState(one).look === 'running'),
+    );
     sheet.add(
       'container',
       this.#past.stretches.map((one) => this.#stretch(one, colour)),
@@ -154,7 +159,11 @@ export class Lanes {
       const isCovered = next !== undefined && this.#xOf(next.sentAt) - at.x < 1.5 * radius;
       return !isCovered && disc(at, radius, { fill: colour, stroke: INK, strokeWidth: 2 });
     });
-    const stop = checks.findLast(({ type, isDecisive }) => type === 'readiness' && isDecisive)?.at;
+    const ready = checks.filter(({ type }) => type === 'readiness');
+    // Once the first of the failures is forgotten, none of them is known as the decisive one.
+    const hasLongFailed = ready.length > 3 && ready.every(({ hasPassed }) => !hasPassed);
+    const stop =
+      ready.findLast(({ isDecisive }) => isDecisive)?.at ?? (hasLongFailed ? requests.at(-1)?.sentAt : undefined);
     // The nodes take a moment to follow, so a few requests still come after the decision.
     const last = requests.findLast(({ sentAt }) => stop !== undefined && sentAt <= stop + 2_000)?.sentAt;
     const again = requests.find(({ sentAt }) => stop !== undefined && sentAt > stop + 2_000)?.sentAt;
@@ -185,10 +194,15 @@ export class Lanes {
     const draw = (words: string): Drawing[] =>
       span(start + 1, end - 1, this.#at.container, 54, paint, words, { colour: ink, size: BODY }) as Drawing[];
     if (is === 'crashed' && end - start < 24) return [];
-    const isAlive = !this.#past.checks.some((one) => one.type !== 'readiness' && !one.hasPassed && one.at >= from && one.at <= to);
+    const isAlive = !this.#past.checks.some(
+      (one) => one.type !== 'readiness' && !one.hasPassed && one.at >= from && one.at <= to,
+    );
     // A failing readiness probe alone does nothing to the container.
     if (is === 'broken' && !hasLosses && isAlive)
-      return span(start + 1, end - 1, this.#at.container, 54, { fill: colour, stroke: INK }, TEXT.runsOn, { colour: ON_APP, size: BODY });
+      return span(start + 1, end - 1, this.#at.container, 54, { fill: colour, stroke: INK }, TEXT.runsOn, {
+        colour: ON_APP,
+        size: BODY,
+      });
     if (is === 'broken' && !hasLosses) return draw(TEXT.failsChecks);
     if (is !== 'waits') return draw(TEXT.stretches[is]);
     const whole = draw((to < this.#sheet.state.now ? TEXT.waited : TEXT.waits)(seconds));

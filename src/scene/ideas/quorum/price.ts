@@ -53,7 +53,12 @@ export function addSaving(sheet: Sheet, { sides, members }: Group, { copies, new
   const action = {
     do: 'acts',
     ...attempt,
-    choices: { ...attempt.choices, price: String(next), askedAt: String(Math.ceil(sheet.state.now / 1000) * 1000), ...(isCut && { 'tried/again': 'yes' }) },
+    choices: {
+      ...attempt.choices,
+      price: String(next),
+      askedAt: String(Math.ceil(sheet.state.now / 1000) * 1000),
+      ...(isCut && { 'tried/again': 'yes' }),
+    },
   } as const;
   const area = button(sheet, 'save', point(sheet.by(20, 6), 80), TEXT.save(next), action, {
     isPrimary: true,

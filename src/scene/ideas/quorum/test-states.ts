@@ -43,5 +43,10 @@ export const STATES: States = {
       .press(MEMBER)
       .until(/2 of 3.*can save.*cannot lose any/),
   'a refused value is not queued': (reader) =>
-    reader.example('lost').press('save').wait(15_000).press(MEMBER).until(/can save.*Save value 11.*Value 11 was refused/),
+    reader
+      .example('lost')
+      .press('save')
+      .wait(15_000)
+      .press(MEMBER)
+      .until(/can save.*Save value 11.*Value 11 was refused/),
 };

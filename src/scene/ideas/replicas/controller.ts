@@ -23,7 +23,11 @@ export function addDesired(sheet: Sheet, { object, comparison, isUpdating }: Loo
     of === 'endpoints' ? [TEXT.matching, 'pods' as const] : [isScaled ? TEXT.youWant : TEXT.wanted, of];
   const style = { width: sheet.by(216, 128), size: TITLE, colour: SOFT, isBold: true, lines: 2 };
   if (object.kind === 'Deployment' && !isUpdating && !sheet.isNarrow)
-    sheet.backdrop('replica-set', box(rect(6, 56, 220, 286), { radius: 24, fill: mix(CONTROLLER, 6, SURFACE), stroke: CONTROLLER }), { tooltip: TEXT.stored });
+    sheet.backdrop(
+      'replica-set',
+      box(rect(6, 56, 220, 286), { radius: 24, fill: mix(CONTROLLER, 6, SURFACE), stroke: CONTROLLER }),
+      { tooltip: TEXT.stored },
+    );
   sheet.add('desired', [
     text(sheet.by(point(116, 84), point(66, 44)), heading, style),
     text(sheet.by(point(116, 166), point(174, 44)), `${desired ?? '?'}`, {
@@ -84,7 +88,8 @@ export function addController(sheet: Sheet, loop: Loop): void {
     ],
     { label: `${TEXT.controller(controller)}: ${job}`, tooltip: TEXT.controller(controller) },
   );
-  const isIdle = correction === undefined && awaited.length === 0 && comparison?.desired === comparison?.actual && !loop.isUpdating;
+  const isIdle =
+    correction === undefined && awaited.length === 0 && comparison?.desired === comparison?.actual && !loop.isUpdating;
   const colour = isDown ? OUTLINE : CONTROLLER;
   const ways: Point[][] = sheet.by(
     [
@@ -105,13 +110,16 @@ export function addController(sheet: Sheet, loop: Loop): void {
   if (isDown || comparison === undefined) return;
   const style = { size: TITLE, colour: CONTROLLER, isBold: true, align: 'start', lines: 2 } as const;
   const counted = TEXT.counts(comparison.actual - awaited.length);
-  const did = awaited.length > 0 ? TEXT.short(awaited.length) : correction
-    ? TEXT.did[correction.did](Math.abs(comparison.desired - correction.counted), correction.pods.length)
-    : isIdle
-      ? TEXT.nothingToDo
-      : loop.isUpdating
-        ? TEXT.updating
-        : TEXT.notYet;
+  const did =
+    awaited.length > 0
+      ? TEXT.short(awaited.length)
+      : correction
+        ? TEXT.did[correction.did](Math.abs(comparison.desired - correction.counted), correction.pods.length)
+        : isIdle
+          ? TEXT.nothingToDo
+          : loop.isUpdating
+            ? TEXT.updating
+            : TEXT.notYet;
   sheet.add(
     'wants',
     text(sheet.by(point(130, 386), point(192, 102)), TEXT.wants(comparison.desired), {
@@ -126,7 +134,11 @@ export function addController(sheet: Sheet, loop: Loop): void {
   );
   sheet.add(
     'does',
-    text(sheet.by(point(746, 386), point(272, 250)), did, { ...style, width: 204, colour: isIdle ? GOOD : awaited.length > 0 ? BAD : CONTROLLER }),
+    text(sheet.by(point(746, 386), point(272, 250)), did, {
+      ...style,
+      width: 204,
+      colour: isIdle ? GOOD : awaited.length > 0 ? BAD : CONTROLLER,
+    }),
   );
   if (awaited.length > 0 && !sheet.isNarrow)
     sheet.add('slow', text(point(746, 420), KIT.slowMotion, { width: 204, align: 'start', colour: SOFT }));

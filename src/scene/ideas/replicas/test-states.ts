@@ -57,6 +57,17 @@ export const STATES: States = {
       .wait(40_000)
       .until(/\+\d+.*counts 60/),
   'the gap stands for a moment': (reader) =>
-    reader.example().playing().press(/^Delete pod/).wait(500).until(/missing.*counts 2 1 too few/, { withinMs: 0 }),
-  'the crash is seen': (reader) => reader.example().playing().press('crash').wait(1_500).until(/crashed.*Crash a/),
+    reader
+      .example()
+      .playing()
+      .press(/^Delete pod/)
+      .wait(500)
+      .until(/missing.*counts 2 1 too few/, { withinMs: 0 }),
+  'the crash is seen': (reader) =>
+    reader
+      .example()
+      .playing()
+      .press('crash')
+      .wait(1_500)
+      .until(/crashed.*Crash a/),
 };

@@ -80,7 +80,10 @@ function addControls(sheet: Sheet, app: App, phase: Phase, { versions }: Rollout
       );
     const all = ['1.0', '1.1', BROKEN].map((tag) => ({
       ...{ id: tag, caption: tag === BROKEN ? TEXT.broken(tag) : ` ${tag} `, isChosen: tag === own },
-      action: doing(setImage(tag, app.key, containerOf(app)?.name), tag === BROKEN ? 'break' : phase === 'done' ? 'again' : 'update'),
+      action: doing(
+        setImage(tag, app.key, containerOf(app)?.name),
+        tag === BROKEN ? 'break' : phase === 'done' ? 'again' : 'update',
+      ),
     }));
     segments(sheet, 'version', area, all);
   }
@@ -126,7 +129,8 @@ function describe(
   const now = steps.at(-1) as RolloutStep;
   const { ready = 0, starting = 0 } = now.pods[wanted] ?? {};
   const isBlocked = starting > 0 && total(now) > ready + starting;
-  if (phase === 'rolling') return [isBlocked ? (now.maxUnavailable === 0 ? head.oneByOne : head.blocked) : head.rolling, INK];
+  if (phase === 'rolling')
+    return [isBlocked ? (now.maxUnavailable === 0 ? head.oneByOne : head.blocked) : head.rolling, INK];
   const seconds = Math.round(((steps.at(-1)?.at ?? 0) - (steps[0]?.at ?? 0)) / 1000);
   return [head.done(version, seconds), GOOD];
 }

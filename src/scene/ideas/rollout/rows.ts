@@ -41,7 +41,15 @@ function entriesOf(sheet: Sheet, app: App, { versions, steps }: Rollout): Entry[
   });
   const gone = lives
     .filter(({ key, deletedAt = -1 }) => deletedAt >= since && !living.some((one) => one.key === key))
-    .map(({ key, owner, createdAt = 0, deletedAt }): Entry => ({ key, createdAt, deletedAt, state: 'gone', version: versionOf(owner) }));
+    .map(
+      ({ key, owner, createdAt = 0, deletedAt }): Entry => ({
+        key,
+        createdAt,
+        deletedAt,
+        state: 'gone',
+        version: versionOf(owner),
+      }),
+    );
   return [...living, ...gone].sort((a, b) => a.createdAt - b.createdAt || (a.key < b.key ? -1 : 1));
 }
 
@@ -53,7 +61,10 @@ export function addRows(sheet: Sheet, app: App, rollout: Rollout, tiles: readonl
   const isNew = ({ version }: Entry): boolean => version === wanted && !isIdle;
   // Old pods look alike, so they are drawn in the order of their deletion, each above the new pod that let it go.
   const endOf = ({ deletedAt = Number.MAX_SAFE_INTEGER }: Entry): number => deletedAt;
-  const rows = [entries.filter((one) => !isNew(one)).sort((a, b) => endOf(a) - endOf(b)), entries.filter((one) => isNew(one) && one.pod)];
+  const rows = [
+    entries.filter((one) => !isNew(one)).sort((a, b) => endOf(a) - endOf(b)),
+    entries.filter((one) => isNew(one) && one.pod),
+  ];
   const most = sheet.by(6, 5);
   const columns = Math.max(4, Math.min(most, Math.max(replicas, ...rows.map(({ length }) => length))));
   const [left, y, size] = [sheet.by(270, 70), pipeY(sheet), sheet.by(72, 58)];

@@ -70,7 +70,15 @@ export function addWait(
   if (value > 0 && (isPlanned || value !== actual))
     sheet.add(
       'wait/planned',
-      span(xOf(0), placeOf(value).x, appY, 56, { fill: washed(app.colour), stroke: ON_APP, isDashed: true }, TEXT.willWait, { colour: ON_APP }),
+      span(
+        xOf(0),
+        placeOf(value).x,
+        appY,
+        56,
+        { fill: washed(app.colour), stroke: ON_APP, isDashed: true },
+        TEXT.willWait,
+        { colour: ON_APP },
+      ),
     );
   const at = sheet.by(shifted(placeOf(0), -32, -11), point(6, y + 42));
   const style = { width: sheet.by(at.x - 4, 340), align: sheet.by('end', 'start') } as const;
