@@ -59,7 +59,8 @@ files:
 stops:
   - name: A file from the attic
     view: idea/cluster
-    show: [kubectl, apiserver, workers, users]
+    show: [kubectl, apiserver, workers]
+    shop: true
     edit: shop.yaml
     mark: apiVersion
     prepare:
@@ -70,7 +71,20 @@ stops:
     tasks:
       - text: Apply the file.
         until: { output: no matches for kind }
-        solution: [kubectl apply -f shop.yaml || true]
+        solution:
+          - write:
+              shop.yaml: |
+                apiVersion: extensions/v1beta1
+                kind: Deployment
+                metadata: { name: shop }
+                spec:
+                  replicas: 2
+                  template:
+                    metadata: { labels: { app: shop } }
+                    spec:
+                      containers:
+                        - { name: shop, image: 'orrery/shop:1.1' }
+          - kubectl apply -f shop.yaml || true
       - text: 'Ask which version this cluster has: `kubectl api-resources | grep Deployment`.'
         mark: apps/v1
         until: { output: apps/v1 }
@@ -165,7 +179,16 @@ stops:
     tasks:
       - text: Apply the file.
         until: { output: is invalid }
-        solution: [kubectl apply -f sale.yaml || true]
+        solution:
+          - write:
+              sale.yaml: |
+                apiVersion: shop.example/v1
+                kind: Sale
+                metadata: { name: summer }
+                spec:
+                  percent: 90
+                  replicas: 4
+          - kubectl apply -f sale.yaml || true
     say: Custom kinds get the same checks, permissions and kubectl commands as built-in ones.
 
   - name: Plan the winter sale

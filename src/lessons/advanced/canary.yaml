@@ -22,14 +22,18 @@ files:
     metadata: { name: canary }
     spec:
       replicas: 1
-      selector: { matchLabels: { app: shop, track: new } }
+      selector:
+        matchLabels: { app: shop, track: new }
       template:
-        metadata: { labels: { app: shop, track: new } }
+        metadata:
+          labels: { app: shop, track: new }
         spec:
           containers:
             - name: shop
               image: orrery/shop:2.1
-              env: [{ name: GREETING, value: The new shop }]
+              env:
+                - name: GREETING
+                  value: The new shop
   route.yaml: |
     apiVersion: gateway.networking.k8s.io/v1
     kind: HTTPRoute
@@ -93,7 +97,7 @@ stops:
         mark: HTTP/
         until: { output: HTTP/1.1 500 }
         solution: [sleep 62, 'kubectl exec deploy/canary -- curl -si localhost:8080']
-    say: Somebody has to watch a canary. But three customers in four have noticed nothing.
+    say: Somebody has to watch a canary. But three requests in four still get a good answer.
 
   - name: Flip a switch
     intro: The labels `track=stable` and `track=new` tell the two versions apart. A selector can choose just one of them.
@@ -106,7 +110,7 @@ stops:
         solution: ['kubectl set selector service shop app=shop,track=stable']
     say: No pod had to start or stop. Running two full versions, and switching everyone like this, is called a blue-green release.
 
-  - name: Exactly one in ten
+  - name: One in ten
     view: idea/routes
     speed: 1
     prepare:

@@ -28,7 +28,9 @@ files:
           containers:
             - name: shop
               image: orrery/shop:1.1
-              readinessProbe: { tcpSocket: { port: 8080 }, periodSeconds: 1 }
+              readinessProbe:
+                tcpSocket: { port: 8080 }
+                periodSeconds: 1
   photos.yaml: |
     apiVersion: apps/v1
     kind: Deployment
@@ -43,7 +45,9 @@ files:
             - name: photos
               image: python:3.13-alpine
               command: [python, -m, http.server, '8080']
-              readinessProbe: { tcpSocket: { port: 8080 }, periodSeconds: 1 }
+              readinessProbe:
+                tcpSocket: { port: 8080 }
+                periodSeconds: 1
   checkout.yaml: |
     apiVersion: apps/v1
     kind: Deployment
@@ -57,8 +61,12 @@ files:
           containers:
             - name: checkout
               image: orrery/shop:1.1
-              env: [{ name: GREETING, value: Thank you for your order }]
-              readinessProbe: { tcpSocket: { port: 8080 }, periodSeconds: 1 }
+              env:
+                - name: GREETING
+                  value: Thank you for your order
+              readinessProbe:
+                tcpSocket: { port: 8080 }
+                periodSeconds: 1
 stops:
   - name: Every release loses orders
     view: idea/shutdown/Deployment/default/shop
@@ -94,7 +102,9 @@ stops:
                   containers:
                     - name: shop
                       image: orrery/shop:1.1
-                      readinessProbe: { tcpSocket: { port: 8080 }, periodSeconds: 1 }
+                      readinessProbe:
+                        tcpSocket: { port: 8080 }
+                        periodSeconds: 1
                       lifecycle:
                         preStop: { sleep: { seconds: 3 } }
     intro: A `preStop` hook runs before the app is told to stop. The one in this file just waits for three seconds.
@@ -199,12 +209,16 @@ stops:
                       containers:
                         - name: checkout
                           image: orrery/shop:1.1
-                          env: [{ name: GREETING, value: Thank you for your order }]
-                          readinessProbe: { tcpSocket: { port: 8080 }, periodSeconds: 1 }
+                          env:
+                            - name: GREETING
+                              value: Thank you for your order
+                          readinessProbe:
+                            tcpSocket: { port: 8080 }
+                            periodSeconds: 1
                           lifecycle:
                             preStop: { sleep: { seconds: 3 } }
           - kubectl apply -f checkout.yaml
-      - text: Prove it by replacing the pod once more.
+      - text: The old pod had no hook yet. Replace the pod once more, to see yours work.
         afterPrevious: true
         until: { pods: app=checkout, are: leaving, where: *waits }
         solution: [kubectl rollout restart deployment checkout]

@@ -9,7 +9,7 @@ learned:
   - Change replicas and images in an overlay, without touching the base.
   - Roll out a changed setting with a generated ConfigMap.
 commands:
-  - run: kubectl kustomize .
+  - run: kubectl kustomize
     text: Print what the overlay in this folder would apply
   - run: kubectl apply -k .
     text: Apply an overlay
@@ -62,9 +62,10 @@ stops:
       - wait: { requests: ended, count: 8.. }
     intro: 'Somebody applied the test files to the real shop. With Kustomize there are no copies to mix up: one base, and an overlay that lists only what differs.'
     example: |
-      base/shop.yaml
-      base/kustomization.yaml
-      kustomization.yaml
+      # base/shop.yaml
+      kind: Deployment
+      spec:
+        replicas: 1
     docker: An overlay is like `compose.override.yaml`.
     tasks:
       - text: The overlay for the real shop asks for three replicas. Apply it.
@@ -72,12 +73,18 @@ stops:
         until: { pods: app=shop, are: ready, count: 3 }
         hints:
           - when: { ran: kubectl apply -f, contains: error, latest: true }
-            text: 'An overlay is not a manifest. Name its folder with `-k`: `kubectl apply -k .`.'
-        solution: ['kubectl apply -k .']
-      - text: 'See what was sent to the cluster: `kubectl kustomize .`.'
+            text: An overlay is not a manifest. `kubectl apply -k .` names its folder instead.
+        solution:
+          - write:
+              kustomization.yaml: |
+                resources: [base]
+                replicas:
+                  - { name: shop, count: 3 }
+          - kubectl apply -k .
+      - text: 'See what was sent to the cluster: `kubectl kustomize`.'
         mark: 'replicas:'
         until: { ran: kubectl kustomize }
-        solution: [kubectl kustomize .]
+        solution: [kubectl kustomize]
     say: kubectl merged the two on your computer, and sent ordinary manifests. The base still says one replica.
 
   - name: The right greeting
@@ -112,7 +119,17 @@ stops:
     tasks:
       - text: Apply the overlay.
         until: [{ pods: app=shop, are: old, count: 0 }, { pods: app=shop, are: ready, count: 3 }]
-        solution: ['kubectl apply -k .']
+        solution:
+          - write:
+              kustomization.yaml: |
+                resources: [base]
+                replicas:
+                  - { name: shop, count: 3 }
+                configMapGenerator:
+                  - name: look
+                    behavior: merge
+                    literals: [GREETING=Welcome to the real shop]
+          - kubectl apply -k .
     say: The ConfigMap's name ends in a hash of its content, so every new value starts a rollout.
 
   - name: A release with a slip
@@ -154,7 +171,19 @@ stops:
     tasks:
       - text: Apply the overlay as it is.
         until: { ran: kubectl apply -k }
-        solution: ['kubectl apply -k .']
+        solution:
+          - write:
+              kustomization.yaml: |
+                resources: [base]
+                replicas:
+                  - { name: shop, count: 3 }
+                configMapGenerator:
+                  - name: look
+                    behavior: merge
+                    literals: [GREETING=Welcome to the real shop]
+                images:
+                  - { name: web, newTag: '1.1' }
+          - kubectl apply -k .
     say: Kustomize does not warn you, so read the result with `kubectl kustomize` before you rely on it.
 
   - name: Release it properly

@@ -84,7 +84,7 @@ stops:
           - when: { pods: app=shop, are: new }
             text: That was the shop's namespace. Add `-n lab`.
         solution: [kubectl delete pods --all -n lab]
-    say: The shop is open. The refused pods show up only in `kubectl get events -n lab`.
+    say: The shop is open. `kubectl get events -n lab` lists the refused pods.
 
   - name: A way around it?
     view: idea/namespaces/ResourceQuota/lab/budget

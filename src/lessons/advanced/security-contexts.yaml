@@ -30,7 +30,7 @@ files:
               image: orrery/shop:1.1
 stops:
   - name: An intruder
-    view: idea/pod/Deployment/default/shop
+    view: idea/storage/Deployment/default/shop
     shop: true
     prepare:
       - kubectl apply -f shop.yaml
@@ -51,6 +51,7 @@ stops:
     say: You are root, and can change any file of the shop, while the customers notice nothing. Many images run as root.
 
   - name: No more root
+    view: idea/pod/Deployment/default/shop
     edit: shop.yaml
     mark: runAsNonRoot
     speed: 2
@@ -134,7 +135,7 @@ stops:
         mark: Read-only
         until: { output: Read-only file system }
         solution: [kubectl exec deploy/shop -- touch /etc/backdoor || true]
-    say: The intruder gets nowhere. An app that has to write something gets a volume for just that folder.
+    say: The intruder can no longer change the shop's files. An app that has to write something gets a volume for just that folder.
 
   - name: A rule for everyone
     view: idea/replicas/Deployment/default/shop
@@ -169,6 +170,7 @@ stops:
 
   - name: Meet the standard
     edit: shop.yaml
+    mark: readOnlyRoot
     speed: 2
     intro: Three things are missing. The shop must not gain rights, must drop root's special powers (capabilities), and must filter its calls to the kernel (seccomp).
     example: |
