@@ -67,10 +67,13 @@ export function addLink(sheet: Sheet, check: Check, link: Link, i: number, hasNo
   sheet.add(`line/${i}`, line([anchor, point(anchor.x, at.y), ...end], paint), { layer: bound ? 'card' : 'frame' });
   const kind = bound?.kind ?? 'RoleBinding';
   const where = bound === undefined ? TEXT.unbound : bound.namespace ? TEXT.onlyIn(bound.namespace) : TEXT.everywhere;
-  const style = { width: 280, size: BODY, isBold: true, colour: bound ? INK : SOFT };
+  const style = { width: 280, size: BODY, isBold: true, colour: INK };
   sheet.add(
     `chain/${i}`,
-    [chain(at, sheet.by(46, 32), bound !== undefined), !sheet.isNarrow && text(shifted(at, 0, -33), kind, style)],
+    [
+      chain(at, sheet.by(46, 32), bound !== undefined),
+      !sheet.isNarrow && bound && text(shifted(at, 0, -33), kind, style),
+    ],
     {
       label: `${kind}, ${where}`,
       selects: link.binding === undefined ? undefined : { type: 'object', key: link.binding },

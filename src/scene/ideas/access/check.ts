@@ -5,7 +5,7 @@ import { BAD, BRAND, GOOD, INK, mix, SOFT, SURFACE } from '../../colours.ts';
 import { bottom, centre, point, type Rect, rect, right } from '../../geometry.ts';
 import { button, choosing, note, segments, wasTried } from '../kit/controls.ts';
 import { GLYPHS } from '../kit/glyphs.ts';
-import { box, glyph, shifted } from '../kit/marks.ts';
+import { around, box, glyph, shifted } from '../kit/marks.ts';
 import { fewOf } from '../kit/pods.ts';
 import { addQuestion } from '../kit/question.ts';
 import { cross, pipe, thinLine, tick } from '../kit/shapes.ts';
@@ -131,9 +131,21 @@ function addWay(sheet: Sheet, sender: Rect, [, name]: Request, namespace: string
     box(target, { radius: 22, stroke: SOFT, strokeWidth: 2 }),
     named(point(thing.x, target.y + 22), sheet.by('Namespace', TEXT.within), namespace, { ...style, size: 19 }),
   ]);
+  const middle = shifted(thing, 0, sheet.by(0, -6));
   sheet.add('resource', [
     box(rect(thing.x - 34, y - 34, 68, sheet.by(68, 56)), { fill: SURFACE, stroke: INK }),
-    glyph(shifted(thing, 0, sheet.by(0, -6)), name === 'pods' ? GLYPHS.box : GLYPHS.lock, 38, INK),
+    name === 'pods'
+      ? [-12, 12].flatMap((across) =>
+          [-12, 12].map((down) =>
+            box(around(shifted(middle, across, down), 19), {
+              radius: 5,
+              fill: mix(BRAND, 30),
+              stroke: INK,
+              strokeWidth: 2,
+            }),
+          ),
+        )
+      : glyph(middle, GLYPHS.lock, 38, INK),
     text(shifted(thing, 0, sheet.by(56, 36)), name, { ...style, isBold: true }),
   ]);
   return target;

@@ -3,17 +3,17 @@ import { apply } from '../kit/examples.ts';
 import { binding, role } from './attempt.ts';
 import { TEXT } from './text.ts';
 
-const ROBOT = { kind: 'ServiceAccount', name: 'robot', namespace: 'shop' } as const;
+const ROBOT = { kind: 'ServiceAccount', name: 'robot', namespace: 'dev' } as const;
 const READING = [{ apiGroups: [''], resources: ['pods'], verbs: ['get', 'list'] }];
-const READER = [role('reader', READING, 'shop'), binding('Role', 'reader', ROBOT, 'shop')];
+const READER = [role('reader', READING, 'dev'), binding('Role', 'reader', ROBOT, 'dev')];
 const RESTARTING = [{ apiGroups: [''], resources: ['pods'], verbs: ['delete'] }];
 
 const example = (name: keyof typeof TEXT.examples, ...objects: readonly object[]): Example => ({
-  ...{ name, title: TEXT.examples[name], subject: 'ServiceAccount/shop/robot' },
+  ...{ name, title: TEXT.examples[name], subject: 'ServiceAccount/dev/robot' },
   steps: [
     apply(
-      { apiVersion: 'v1', kind: 'Namespace', metadata: { name: 'shop' } },
-      { apiVersion: 'v1', kind: 'ServiceAccount', metadata: { name: 'robot', namespace: 'shop' } },
+      { apiVersion: 'v1', kind: 'Namespace', metadata: { name: 'dev' } },
+      { apiVersion: 'v1', kind: 'ServiceAccount', metadata: { name: 'robot', namespace: 'dev' } },
       ...objects,
     ),
     { waitMs: 1_000 },
@@ -21,8 +21,8 @@ const example = (name: keyof typeof TEXT.examples, ...objects: readonly object[]
 });
 
 export const EXAMPLES: readonly Example[] = [
-  example('reader', ...READER, role('restarter', RESTARTING, 'shop')),
-  example('two', ...READER, role('restarter', RESTARTING, 'shop'), binding('Role', 'restarter', ROBOT, 'shop')),
-  example('local', role('reader', READING), binding('ClusterRole', 'reader', ROBOT, 'shop')),
+  example('reader', ...READER, role('restarter', RESTARTING, 'dev')),
+  example('two', ...READER, role('restarter', RESTARTING, 'dev'), binding('Role', 'restarter', ROBOT, 'dev')),
+  example('local', role('reader', READING), binding('ClusterRole', 'reader', ROBOT, 'dev')),
   example('global', role('reader', READING), binding('ClusterRole', 'reader', ROBOT)),
 ];

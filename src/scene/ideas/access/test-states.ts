@@ -10,7 +10,7 @@ function tried(reader: Reader, cell: RegExp, answer: 'yes' | 'no'): Reader {
 export const STATES: States = {
   'a bound Role allows a request': (reader) => tried(reader.example(), /list-pods/, 'yes').until(/Allowed.*grants it/),
   'a Role that is not bound grants nothing': (reader) =>
-    tried(reader.example(), /delete-pods/, 'no').until(/Forbidden.*does not list it.*not bound/),
+    tried(reader.example(), /delete-pods/, 'no').until(/Forbidden.*does not cover this.*not bound/),
   'it is bound, and two Roles add up': (reader) =>
     tried(reader.example().press(/bind\/restarter/), /delete-pods/, 'yes').until(/Allowed.*restarter.*grants it/),
   'a binding is deleted': (reader) =>
@@ -18,7 +18,7 @@ export const STATES: States = {
   'another namespace': (reader) =>
     tried(reader.example('two').press('namespace'), /list-pods/, 'no').until(/Forbidden.*only in its own namespace/),
   'a ClusterRole through a RoleBinding': (reader) =>
-    tried(reader.example('local').press('namespace'), /list-pods/, 'no').until(/only in shop ClusterRole reader/),
+    tried(reader.example('local').press('namespace'), /list-pods/, 'no').until(/bound in dev ClusterRole reader/),
   'a ClusterRole through a ClusterRoleBinding': (reader) =>
     tried(reader.example('global').press('namespace'), /list-pods/, 'yes').until(/Allowed.*in all namespaces/),
   'a cell of the table is granted': (reader) =>

@@ -23,14 +23,14 @@ const example = (name: keyof typeof TEXT.examples, tenants: readonly object[], r
   steps: [apply(IMAGES, ...tenants), UNTIL_READY, apply(asking('shop', requests)), { waitMs: 8_000 }],
 });
 
-const STOCK = asking('stock', { cpu: '3', memory: '2Gi' }, on('kind-worker'));
-const DATABASE = asking('database', { cpu: '2400m', memory: '3Gi' }, on('kind-worker2'));
+const STOCK = asking('stock', { cpu: '3' }, on('kind-worker'));
+const DATABASE = asking('database', { cpu: '2400m' }, on('kind-worker2'));
 const priority = (name: string, value: number): object => ({
   ...{ apiVersion: 'scheduling.k8s.io/v1', kind: 'PriorityClass', metadata: { name }, value },
 });
 
 export const EXAMPLES: readonly Example[] = [
-  example('cpu', [STOCK, DATABASE], { cpu: '2250m', memory: '1Gi' }),
+  example('cpu', [STOCK, DATABASE], { cpu: '2250m' }),
   {
     ...example(
       'memory',
@@ -38,7 +38,7 @@ export const EXAMPLES: readonly Example[] = [
         asking('stock', { memory: '5Gi' }, on('kind-worker')),
         asking('database', { memory: '6Gi' }, on('kind-worker2')),
       ],
-      { cpu: '250m', memory: '4Gi' },
+      { cpu: '500m', memory: '4Gi' },
     ),
     choices: { resource: 'memory' },
   },

@@ -28,7 +28,11 @@ export function addNewPod(sheet: Sheet, room: Room): void {
   const rank = pod?.spec.priority ? [[TEXT.ranked(TEXT.newPod, pod.spec.priority)]] : [];
   const style = { width: sheet.by(730, 456), size: sheet.by(28, BODY + 2), isBold: true, align: 'start' } as const;
   sheet.add('request-text', text(point(LEFT, sheet.by(26, 66)), request, style));
-  const status = isPlaced ? [...rank, [TEXT.hasNode]] : isStuck ? [[TEXT.pending], ['Pending']] : [];
+  const status = [
+    ...(isStuck ? [[TEXT.pending], ['Pending']] : isPlaced ? rank : []),
+    [TEXT.newPod],
+    TEXT.newPod.split(' '),
+  ];
   const inner = { ...area, width: area.width - 20 };
   sheet.add(
     'new-pod',
@@ -43,14 +47,15 @@ export function addNewPod(sheet: Sheet, room: Room): void {
     ],
     { label: request, selects: { type: 'object', key: app.key } },
   );
-  segments(
-    sheet,
-    'resource',
-    rect(sheet.by(750, 276), 2, 200, 44),
-    (['cpu', 'memory'] as const).map((id) => ({
-      ...{ id, caption: TEXT.resource(id), isChosen: id === resource, action: choosing('resource', id) },
-    })),
-  );
+  if (room.hasOther)
+    segments(
+      sheet,
+      'resource',
+      rect(sheet.by(750, 276), 2, 200, 44),
+      (['cpu', 'memory'] as const).map((id) => ({
+        ...{ id, caption: TEXT.resource(id), isChosen: id === resource, action: choosing('resource', id) },
+      })),
+    );
   if (room.allNodes > room.nodes.length) {
     const words = TEXT.shown(room.nodes.length, room.allNodes);
     sheet.add('more', text(sheet.by(point(850, 120), point(130, 24)), words, { width: 210, colour: SOFT }));
@@ -68,6 +73,8 @@ export function addNewPod(sheet: Sheet, room: Room): void {
   const acts = asked === room.requested ? [] : resize(room);
   knob(sheet, 'request', { ...end, x: Math.max(24, end.x) }, 'across', {
     ...{ label: TEXT.knob, value: String(asked), stops, acts },
+    // A smaller request must not hand the picture to the other resource.
+    choices: { resource },
   });
   if (addPriority(sheet, room, bottom(area))) return;
   const width = Math.min(250, sheet.width - end.x - 40);

@@ -34,6 +34,8 @@ export interface Room extends Scheduling {
   readonly requested: number;
   readonly asked: number;
   readonly isDragged: boolean;
+  /** Whether the pod also requests the resource that is not shown. */
+  readonly hasOther: boolean;
   readonly nodes: readonly NodeRoom[];
   readonly allNodes: number;
 }
@@ -62,6 +64,7 @@ export function roomOf(sheet: Sheet): Room | undefined {
     ...{ ...scheduling, resource, requested, asked: Number(dragged ?? requested), isDragged: dragged !== undefined },
     nodes: shown.map((name) => nodeRoom(sheet, name, resource, scheduling.pod)),
     allNodes: all,
+    hasOther: requestOf(app, scheduling.pod, resource === 'cpu' ? 'memory' : 'cpu') > 0 || requested === 0,
   };
 }
 

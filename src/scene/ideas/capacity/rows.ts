@@ -121,7 +121,14 @@ function addBlock(sheet: Sheet, room: Room, { pod, app, reserved }: Tenant, area
   const short = isNew ? name : (app?.object.metadata.name ?? '');
   const ranked =
     isRanked(room) && !isLeaving ? [[TEXT.ranked(short, pod.spec.priority ?? 0), TEXT.reserves(amount)]] : [];
-  const choices = [...ranked, [name, TEXT.reserves(amount)], [name, amount], [TEXT.reserves(amount)], [amount]];
+  const choices = [
+    ...ranked,
+    [name, TEXT.reserves(amount)],
+    [name, amount],
+    ...(isNew ? [[name], name.split(' ')] : []),
+    [TEXT.reserves(amount)],
+    [amount],
+  ];
   sheet.add(
     key,
     [
@@ -154,14 +161,20 @@ function addTrial(sheet: Sheet, room: Room, node: NodeRoom, gap: Rect, wanted: n
       width > 0 && box({ ...gap, width }, { radius: 12, stroke: isTooLarge ? BAD : GOOD, isDashed: true }),
       isTooLarge
         ? fitting(inside, INK, [TEXT.free, free], [free], [TEXT.free])
-        : fitting(inside, ON_APP, [TEXT.newPod]),
-      isTooLarge && fitting(outside, BAD, [TEXT.over, amountText(room.resource, room.asked - node.free)], [TEXT.over]),
+        : fitting(inside, ON_APP, [TEXT.newPod], TEXT.newPod.split(' ')),
+      isTooLarge && fitting(outside, BAD, [TEXT.over]),
     ],
     { label: TEXT.gap(node.name, free) },
   );
 }
 
-function addUse(sheet: Sheet, { resource }: Room, node: NodeRoom, lane: Rect, length: (amount: number) => number) {
+function addUse(
+  sheet: Sheet,
+  { resource, asked, nodes }: Room,
+  node: NodeRoom,
+  lane: Rect,
+  length: (amount: number) => number,
+) {
   const all = [...node.tenants, ...(node.own ? [node.own] : [])];
   const parts: Drawing[] = [];
   let x = lane.x;
@@ -179,14 +192,21 @@ function addUse(sheet: Sheet, { resource }: Room, node: NodeRoom, lane: Rect, le
       over.app?.object.metadata.name ?? '',
       amountText(resource, over.used),
     );
+  // The pod would fit beside what is used, and does not fit beside what is reserved.
+  const idle =
+    node === nodes[0] && asked > node.free && total + asked <= node.size
+      ? TEXT.idle(amountText(resource, total))
+      : undefined;
   const [after, within] = [rect(x, lane.y, right(lane) - x, 30), rect(lane.x, lane.y, x - lane.x, 30)];
   const isAfter = after.width > within.width;
   const style = {
     width: (isAfter ? after : within).width - 10,
     align: 'start',
     colour: isAfter ? INK : ON_APP,
+    size: BODY,
+    isBold: true,
   } as const;
-  const marks = [special ?? usual, usual, amountText(resource, total)]
+  const marks = [special ?? idle ?? usual, usual, amountText(resource, total)]
     .map((words) => text(point((isAfter ? x : lane.x) + 8, lane.y + 15), words, style))
     .find((one) => one.every(({ whole }) => whole === undefined));
   sheet.add(`use/${node.name}`, [parts, marks], { area: lane, label: special ?? usual });
@@ -206,6 +226,7 @@ function addVerdict(sheet: Sheet, room: Room, node: NodeRoom, at: Point): void {
   let words = node.own ? TEXT.placed : isGood ? TEXT.fitsToo : TEXT.ruledOut;
   if (!isGood && isShortOf(room, node.name, other)) words = TEXT.lacks(other);
   if (!isGood && isShortOf(room, node.name, room.resource)) words = TEXT.noRoom;
+  if (isGood && !node.own && isFuller(room, node)) words = TEXT.fuller;
   if (victim) words = node.own ? TEXT.preempted : TEXT.preempting;
   const colour = isGood ? GOOD : BAD;
   const sign = (isGood ? tick : cross)(sheet.by(shifted(at, 18, 12), shifted(at, 54, -18)), sheet.by(18, 13));
@@ -214,4 +235,11 @@ function addVerdict(sheet: Sheet, room: Room, node: NodeRoom, at: Point): void {
     : text(shifted(at, 44, 12), words, { width: 204, lines: 2, size: BODY, align: 'start', colour, isBold: true });
   const detail = victim ? splitKey(`Pod/${victim.pod}`).name : filter?.ok === false ? filter.reasons.join(', ') : '';
   sheet.add(`verdict/${node.name}`, [sign, marks], { label: `${words} ${detail}`, tooltip: detail || undefined });
+}
+
+/** It has scored less than the pod's node, and has a smaller share free. */
+function isFuller({ nodes, decision }: Room, node: NodeRoom): boolean {
+  const chosen = nodes.find(({ own }) => own);
+  const score = ({ name }: NodeRoom): number => decision?.nodes.find((one) => one.node === name)?.total ?? 0;
+  return chosen !== undefined && score(node) < score(chosen) && node.free / node.size < chosen.free / chosen.size;
 }

@@ -22,4 +22,19 @@ export const STATES: States = {
       .example('preemption')
       .press('priority')
       .until(/Pod stock only priority 0 deleted.*Took its place.*database, priority 500/),
+  'a second drag stays with the CPU': (reader) =>
+    reader
+      .example()
+      .set('request', '1250')
+      .wait(8_000)
+      .set('request', '500')
+      .wait(8_000)
+      .until(/Fits, but is fuller.*0.5 CPUs on worker2/, { withinMs: 0 }),
+  'a drag stays with the memory': (reader) => {
+    reader.example('memory').focus = { hasControls: true };
+    reader
+      .set('request', String(2 ** 29))
+      .wait(8_000)
+      .until(/512 MiB on worker/, { withinMs: 0 });
+  },
 };

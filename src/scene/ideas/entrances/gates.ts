@@ -1,13 +1,14 @@
 /** Three callers, each further away, and the gate through which each gets in or at which it is turned away. */
 
 import type { Service } from '../../../model/api/generated/types.ts';
+import { shortHost } from '../../../model/short-host.ts';
 import { keyOfObject } from '../../apps.ts';
 import { BAD, BRAND, GOOD, INK, mix, SOFT, SURFACE, WARN } from '../../colours.ts';
 import { type Point, point } from '../../geometry.ts';
 import { GOOD_SURFACE, NODE_BAR, ON_NODE_BAR, SERVICE } from '../kit/colours.ts';
 import { GLYPHS } from '../kit/glyphs.ts';
 import { around, box, curve, disc, line, shifted } from '../kit/marks.ts';
-import { LAMP_ON } from '../kit/nodes.ts';
+import { LAMP_ON, workersOf } from '../kit/nodes.ts';
 import { addPod, appTile, tile } from '../kit/pods.ts';
 import { badge, cross, person, pipe, serviceSign, thinLine, tick } from '../kit/shapes.ts';
 import type { Sheet } from '../kit/sheet.ts';
@@ -82,7 +83,9 @@ export function addGates(sheet: Sheet, service: Service, ways: readonly Way[]): 
     const [from, gate] = [places.caller(i), places.gate(i)];
     const [half, halfDown] = sheet.by([places.gateSize[0] / 2, 0], [0, places.gateSize[1] / 2]) as [number, number];
     const isAside = isDirect && way.name === 'inside';
-    const exit = isAside ? gate : shifted(gate, half, halfDown);
+    // The Service's own address is no stop on the way, so it stands on the Service.
+    const isStraight = way.name === 'inside' && !isDirect && !sheet.isNarrow && way.address !== undefined;
+    const exit = isAside || isStraight ? gate : shifted(gate, half, halfDown);
     const last = way.requests.at(-1);
     // A request that was sent before the gate opened says nothing about it.
     const isFailing = last !== undefined && last.status === undefined && last.failure?.because !== 'no-address';
@@ -104,6 +107,15 @@ export function addGates(sheet: Sheet, service: Service, ways: readonly Way[]): 
       );
     addCaller(sheet, key, way, from, isIn);
     if (way.address === undefined && !way.isPending) addShut(sheet, way, gate, stop);
+    else if (isStraight)
+      sheet.add(
+        'gate/inside',
+        [
+          (isIn ? tick : cross)(gate),
+          text(shifted(sign, 0, 46), way.address ?? '', { width: 150, colour: SERVICE, isName: true }),
+        ],
+        { label: `${TEXT.gate.inside}: ${way.address}` },
+      );
     else addGate(sheet, way, isAside ? places.aside.dns : gate, isDirect, isIn);
     if (isAside) sheet.lines('question', line(places.aside.question, { stroke: SOFT, strokeWidth: 4, isDotted: true }));
     for (const request of way.requests) {
@@ -157,9 +169,10 @@ function addGate(
   isIn: boolean,
 ): void {
   const [width, height] = sheet.by(WIDE, NARROW).gateSize;
-  const title = isPending ? (hasCloud(sheet) ? TEXT.creating : TEXT.noCloud) : isDirect ? TEXT.byDns : TEXT.gate[name];
+  const usual = name === 'node' && !sheet.isNarrow ? TEXT.portOnNodes(address) : TEXT.gate[name];
+  const title = isPending ? (hasCloud(sheet) ? TEXT.creating : TEXT.noCloud) : isDirect ? TEXT.byDns : usual;
   const detail = isPending ? '<pending>' : isDirect ? 'headless' : name === 'node' ? `:${address}` : address;
-  const nodes = name === 'node' && !sheet.isNarrow ? sheet.state.machineNames().slice(0, 2) : [];
+  const nodes = name === 'node' && !sheet.isNarrow ? workersOf(sheet).slice(0, 2) : [];
   const corner = shifted(at, -width / 2 + sheet.by(0, 16), sheet.by(0, -height / 2));
   const paint = isPending
     ? { fill: SURFACE, stroke: SOFT, isDashed: true }
@@ -168,7 +181,7 @@ function addGate(
     `gate/${name}`,
     [
       box(around(at, width, height), { radius: 18, ...paint }),
-      text(shifted(at, sheet.by(6, 0), -13), title, {
+      text(shifted(at, sheet.by(6, 0), nodes.length > 0 ? -17 : -13), title, {
         width: width - sheet.by(36, 8),
         size: sheet.by(BODY, 19),
         lines: 2,
@@ -177,11 +190,11 @@ function addGate(
       nodes.length === 0 &&
         text(shifted(at, sheet.by(6, 0), 30), detail, { width: width - 6, colour: SOFT, isName: true }),
       nodes.map((node, i) => {
-        const place = shifted(at, (i - (nodes.length - 1) / 2) * 108, 27);
+        const place = shifted(at, (i - (nodes.length - 1) / 2) * 108, 28);
         return [
           box(around(place, 102, 28), { radius: 8, fill: NODE_BAR }),
           disc(shifted(place, -40), 5, { fill: sheet.state.machine(node)?.powered ? LAMP_ON : NODE_BAR }),
-          text(shifted(place, 8), detail, { width: 82, colour: ON_NODE_BAR, isName: true }),
+          text(shifted(place, 8), shortHost(node), { width: 82, colour: ON_NODE_BAR, isName: true }),
         ];
       }),
       isIn ? tick(corner) : isPending && hasCloud(sheet) ? badge(corner, GLYPHS.hourglass, WARN) : cross(corner),

@@ -7,7 +7,7 @@ export const STATES: States = {
       .example()
       .press('type/NodePort')
       .wait(6_000)
-      .until(/gets in.*gets in.*:3\d{4}.*no public address/),
+      .until(/gets in.*gets in.*Port 3\d{4}.*no public address/),
   'the cloud makes a load balancer': (reader) =>
     reader
       .example()

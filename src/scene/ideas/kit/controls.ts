@@ -121,11 +121,19 @@ export interface Drag {
   readonly stops: readonly DragStop[];
   /** What letting go at that value does; nothing if the cluster has that value already. */
   readonly acts: Act | readonly Act[];
+  /** What else letting go chooses. */
+  readonly choices?: Readonly<Record<string, string>>;
 }
 
 /** Something that can be dragged to one of several stops, or moved there with the arrow keys. Its note has the same name. */
-export function draggable(sheet: Sheet, name: string, drawing: Drawing, { label, value, stops, acts }: Drag): void {
-  const action = { do: 'drag', name, value, stops, ...attemptOf(acts, name) } as const;
+export function draggable(
+  sheet: Sheet,
+  name: string,
+  drawing: Drawing,
+  { label, value, stops, acts, choices }: Drag,
+): void {
+  const attempt = attemptOf(acts, name);
+  const action = { do: 'drag', name, value, stops, ...attempt, choices: { ...attempt.choices, ...choices } } as const;
   sheet.add(name, drawing, { layer: 'control', label, action, glides: sheet.choice(name) === undefined });
 }
 

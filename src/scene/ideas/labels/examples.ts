@@ -9,7 +9,8 @@ const barePod = (name: string, image: string, labels: object): object => ({
 });
 
 const APPS = [
-  workload('shop', { replicas: 2, labels: { track: 'stable' } }),
+  barePod('shop', 'orrery/shop:1.0', { app: 'shop', track: 'stable' }),
+  barePod('shop-2', 'orrery/shop:1.0', { app: 'shop', track: 'stable' }),
   barePod('shop-preview', 'orrery/shop:1.1', { app: 'shop', track: 'preview', beta: 'yes' }),
   barePod('stock', 'orrery/stock:1.0', { app: 'stock', track: 'stable' }),
 ];

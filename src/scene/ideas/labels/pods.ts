@@ -5,7 +5,7 @@ import { podState } from '../../../model/pod-status.ts';
 import { endpointsOf } from '../../../model/requests.ts';
 import { keyOfObject } from '../../apps.ts';
 import { BAD, INK, SOFT, WARN } from '../../colours.ts';
-import { bottom, centre, type Point, point, type Rect, rect } from '../../geometry.ts';
+import { bottom, centre, clamp, type Point, point, type Rect, rect, right } from '../../geometry.ts';
 import { SERVICE } from '../kit/colours.ts';
 import { note } from '../kit/controls.ts';
 import { curve, shifted } from '../kit/marks.ts';
@@ -13,7 +13,7 @@ import { addPod, appTile, fewOf, tileOf } from '../kit/pods.ts';
 import { pipe, selected, thinLine } from '../kit/shapes.ts';
 import type { Sheet } from '../kit/sheet.ts';
 import { appOf } from '../kit/subjects.ts';
-import { text } from '../kit/type.ts';
+import { TITLE, text } from '../kit/type.ts';
 import { addPodChip } from './chips.ts';
 import { isOrphan, type Selection } from './selection.ts';
 import { signOf } from './sign.ts';
@@ -35,77 +35,123 @@ export function podsToShow(sheet: Sheet, { matching, others, requirements }: Sel
   return { matching: shown, others: fewOf(others, room, near.some(isOrphan) ? isOrphan : isNear) };
 }
 
+/** Neighbours that all match, or all do not. */
 interface Group {
+  readonly isMatching: boolean;
   readonly area: Rect;
+  readonly pods: readonly Pod[];
   /** A pod's column on a wide sheet, and its row on a narrow one. */
   readonly cells: readonly Rect[];
 }
 
-function groupsOf(sheet: Sheet, { matching, others }: Shown): readonly [Group, Group] {
-  const [inside, count] = [Math.max(1, matching.length), Math.max(1, matching.length) + others.length];
-  const pitch = sheet.by(Math.min(250, 916 / count), Math.min(110, 366 / count));
-  const groupAt = (start: number, cells: number): Group => ({
-    area: sheet.by(rect(start, 208, cells * pitch, 326), rect(8, start, 464, cells * pitch + 46)),
-    cells: Array.from({ length: cells }, (_, i) =>
-      sheet.by(rect(start + i * pitch, 208, pitch, 326), rect(8, start + 42 + i * pitch, 464, pitch)),
-    ),
+/** Each pod keeps its column whatever its labels are, and the dotted line moves. */
+function columnsOf({ pods }: Selection, { matching, others }: Shown): Group[] {
+  const shown = pods.filter((pod) => matching.includes(pod) || others.includes(pod));
+  const pitch = Math.min(250, 928 / shown.length);
+  const cellOf = (i: number): Rect => rect(480 + (i - shown.length / 2) * pitch, 208, pitch, 326);
+  const matchesAt = (i: number): boolean => matching.includes(shown[i] as Pod);
+  const starts = [...shown.keys()].filter((i) => i === 0 || matchesAt(i) !== matchesAt(i - 1));
+  return starts.map((start, n) => {
+    const own = shown.slice(start, starts[n + 1]);
+    const area = { ...cellOf(start), width: own.length * pitch };
+    return { isMatching: matchesAt(start), area, pods: own, cells: own.map((_, i) => cellOf(start + i)) };
   });
-  const first = sheet.by(16 + (916 - count * pitch) / 3, 190);
-  return [groupAt(first, inside), groupAt(first + inside * pitch + sheet.by(14, 50), others.length)];
+}
+
+/** A phone has room for only two headings, so the pods that match come first. */
+function rowsOf({ matching, others }: Shown): Group[] {
+  const inside = Math.max(1, matching.length);
+  const pitch = Math.min(110, 366 / (inside + others.length));
+  const groupAt = (start: number, pods: readonly Pod[]): Group => ({
+    ...{ isMatching: pods === matching, pods, area: rect(8, start, 464, Math.max(1, pods.length) * pitch + 46) },
+    cells: pods.map((_, i) => rect(8, start + 42 + i * pitch, 464, pitch)),
+  });
+  return [groupAt(190, matching), ...(others.length > 0 ? [groupAt(240 + inside * pitch, others)] : [])];
 }
 
 export function addPods(sheet: Sheet, selection: Selection, shown: Shown, asked: readonly Requirement[]): void {
   const { object, matching, others, spare } = selection;
-  const [inside, outside] = groupsOf(sheet, shown);
+  const groups = sheet.isNarrow ? rowsOf(shown) : columnsOf(selection, shown);
+  const [inside, outside] = [groups.filter((one) => one.isMatching), groups.filter((one) => !one.isMatching)];
   const isService = object.kind === 'Service';
   const colour = isService ? SERVICE : INK;
-  sheet.backdrop('selected', selected(inside.area, colour), { area: rect(0, 0, sheet.width, sheet.height) });
-  const heading = (id: string, { area }: Group, words: string, more: number, ink: string): void => {
-    const all = more > 0 ? `${words} (+${more})` : words;
-    const at = sheet.by(point(centre(area).x, bottom(area) - 32), point(area.x + 66, area.y + 24));
-    sheet.add(
-      id,
-      text(at, all, {
-        width: area.width - sheet.by(16, 76),
-        lines: sheet.by(2, 1),
-        colour: ink,
-        isBold: true,
-        align: sheet.by('middle', 'start'),
-      }),
-    );
-  };
-  const isWhole = shown.matching.length > 1 || sheet.isNarrow;
-  const allServe = !isService || matching.every((pod) => podState(pod).look === 'running');
-  const words =
-    matching.length > 0
-      ? isWhole && allServe
-        ? selection.isPreview
-          ? TEXT.wouldGet
-          : TEXT.in(object.kind)
-        : TEXT.matches
-      : others.length > 0
-        ? TEXT.none
-        : TEXT.noPods;
-  heading(
-    'in',
-    inside,
-    words,
-    matching.length - shown.matching.length,
-    matching.length === 0 && others.length > 0 ? BAD : colour,
+  sheet.backdrop(
+    'selected',
+    inside.map(({ area }) => selected(area, colour)),
+    { area: rect(0, 0, sheet.width, sheet.height) },
   );
-  if (others.length > 0) heading('out', outside, TEXT.out, others.length - shown.others.length, SOFT);
+  const allServe = !isService || matching.every((pod) => podState(pod).look === 'running');
+  const whole = !allServe ? TEXT.matches : selection.isPreview ? TEXT.wouldGet : TEXT.in(object.kind);
+  const [none, noneColour] = others.length > 0 ? [TEXT.none, BAD] : [TEXT.noPods, colour];
+  for (const [i, group] of inside.entries()) {
+    const words = matching.length === 0 ? none : group.pods.length > 1 || sheet.isNarrow ? whole : TEXT.matches;
+    addHeading(
+      sheet,
+      'in',
+      i,
+      group,
+      words,
+      matching.length - shown.matching.length,
+      matching.length === 0 ? noneColour : colour,
+    );
+  }
+  if (inside.length === 0)
+    sheet.add(
+      'in',
+      text(point(centre(signOf(sheet)).x, 186), none, { width: 400, size: TITLE, isBold: true, colour: noneColour }),
+    );
+  for (const [i, group] of outside.entries())
+    addHeading(sheet, 'out', i, group, TEXT.out, others.length - shown.others.length, SOFT);
   const chips = [...asked, ...(spare === undefined ? [] : [spare])].slice(0, sheet.by(3, 2));
-  const add = (pod: Pod, cell: Rect): [string, Point] => [
-    keyOfObject(pod),
-    addLabelled(sheet, selection, pod, cell, chips),
-  ];
-  const places = new Map(shown.matching.map((pod, i) => add(pod, inside.cells[i] as Rect)));
-  for (const [i, pod] of shown.others.entries()) add(pod, outside.cells[i] as Rect);
+  const places = new Map<string, Point>();
+  for (const { pods, cells, isMatching } of groups)
+    for (const [i, pod] of pods.entries()) {
+      const at = addLabelled(sheet, selection, pod, cells[i] as Rect, chips);
+      if (isMatching) places.set(keyOfObject(pod), at);
+    }
   if (isService) addPipes(sheet, selection, places);
-  else addHint(sheet, inside, chips.length, shown.matching.length);
-  const last = outside.cells[shown.others.length - 1];
-  if (isService && spare !== undefined && !selection.isPreview && last !== undefined && !sheet.isNarrow)
-    note(sheet, 'relabel', point(centre(last).x, 222), TEXT.tryRelabel, { side: 'above', width: 300 });
+  else if (inside[0] !== undefined) addHint(sheet, inside[0], chips.length, shown.matching.length);
+  const last = outside.at(-1)?.cells.at(-1);
+  if (
+    isService &&
+    spare !== undefined &&
+    chips.length === 2 &&
+    !selection.isPreview &&
+    last !== undefined &&
+    !sheet.isNarrow
+  )
+    note(sheet, 'relabel', point(centre(last).x, 433), TEXT.tryLabel, { side: 'below', width: 220 });
+}
+
+/** The first group of its kind counts the pods that are not drawn. */
+function addHeading(
+  sheet: Sheet,
+  id: string,
+  i: number,
+  { area }: Group,
+  words: string,
+  more: number,
+  colour: string,
+): void {
+  const at = sheet.by(point(centre(area).x, bottom(area) - 28), point(area.x + 66, area.y + 24));
+  const style = {
+    width: area.width - sheet.by(16, 76),
+    lines: sheet.by(2, 1),
+    align: sheet.by('middle', 'start'),
+  } as const;
+  sheet.add(
+    i === 0 ? id : `${id}/${i}`,
+    text(at, more > 0 && i === 0 ? `${words} (+${more})` : words, { ...style, colour, isBold: true }),
+  );
+}
+
+const programOf = ({ spec }: Pod): string | undefined => spec.containers[0]?.image?.replace(/[:@][^/]*$/, '');
+
+/** It is among the newest of its ReplicaSet, which has lost as many pods to a change of labels. */
+function isReplacement({ pods }: Selection, pod: Pod): boolean {
+  const siblings = pods.filter(({ metadata }) => metadata.generateName === pod.metadata.generateName);
+  const lost = siblings.filter(isOrphan).length;
+  return lost > 0 && siblings.slice(-lost).includes(pod);
 }
 
 function addLabelled(sheet: Sheet, selection: Selection, pod: Pod, cell: Rect, chips: readonly Requirement[]): Point {
@@ -117,29 +163,35 @@ function addLabelled(sheet: Sheet, selection: Selection, pod: Pod, cell: Rect, c
   const { state } = tileOf(sheet, pod);
   const isUnserved = selection.object.kind === 'Service' && selection.matching.includes(pod) && state !== 'ready';
   const isNew = state === 'starting' || state === 'pending';
-  const replaces = [...selection.matching, ...selection.others].some(
-    (one) => isOrphan(one) && one.metadata.generateName === pod.metadata.generateName,
-  );
+  const [first = pod] = selection.matching;
+  const isStranger =
+    selection.object.kind === 'Service' && selection.matching.includes(pod) && programOf(pod) !== programOf(first);
   const app = sheet.apps.ofPod(pod)?.object.metadata.name ?? '';
   const usual = app.length <= sheet.by(12, 8) && cell.width > 150 ? app : TEXT.pod;
   const remark = isUnserved
     ? TEXT.notReady
     : isOrphan(pod)
       ? TEXT.orphan
-      : isNew
-        ? replaces
-          ? TEXT.replacement
-          : TEXT.isNew
-        : usual;
+      : isReplacement(selection, pod)
+        ? TEXT.replacement
+        : isNew
+          ? TEXT.isNew
+          : isStranger
+            ? TEXT.stranger
+            : usual;
   const style = {
     width: sheet.by(cell.width - 16, 126),
     lines: sheet.by(1, 2),
-    colour: isUnserved ? WARN : SOFT,
+    colour: isUnserved || isStranger ? WARN : SOFT,
     isBold: remark !== usual,
   };
   sheet.add(`remark/${key}`, text(sheet.by(shifted(at, 0, 62), point(404, at.y)), remark, style), { glides: true });
   for (const [i, one] of chips.entries()) {
-    const place = sheet.by(point(at.x, 373 + i * 41), point(236, at.y + (i - (chips.length - 1) / 2) * 40));
+    // The first label is the lowest, where a note can point at it.
+    const place = sheet.by(
+      point(at.x, 373 + (chips.length - 1 - i) * 41),
+      point(236, at.y + (i - (chips.length - 1) / 2) * 40),
+    );
     addPodChip(sheet, pod, one, one !== selection.spare, place, sheet.by(cell.width - 12, 196));
   }
   return at;
@@ -168,8 +220,8 @@ function addPipes(sheet: Sheet, { key }: Selection, places: ReadonlyMap<string, 
 }
 
 function addHint(sheet: Sheet, { area, cells: [first] }: Group, chips: number, pods: number): void {
-  const x = sheet.by(Math.max(area.x + 40, centre(signOf(sheet)).x), 40);
-  sheet.lines('link', thinLine([point(x, bottom(signOf(sheet))), point(x, area.y)]));
+  const x = sheet.by(clamp(centre(signOf(sheet)).x, area.x + 40, right(area) - 40), 40);
+  sheet.lines('link', thinLine(curve(point(Math.min(x, 596), bottom(signOf(sheet))), point(x, area.y), 'down')));
   if (first === undefined || pods === 0 || chips === 0) return;
   const fitsBelow = !sheet.isNarrow && chips === 1;
   const at = fitsBelow ? point(centre(first).x, 394) : point(sheet.by(x + 230, 260), area.y - 4);

@@ -17,6 +17,8 @@ export interface Selection {
   readonly spare: Requirement | undefined;
   /** Whether a dragged label has changed them. */
   readonly isPreview: boolean;
+  /** All of the namespace, the oldest first. */
+  readonly pods: readonly Pod[];
   readonly matching: readonly Pod[];
   readonly others: readonly Pod[];
   /** The key of the namespace's next object that has a selector. */
@@ -77,6 +79,7 @@ export function selectionOf(sheet: Sheet): Selection | undefined {
   return {
     ...{ key: keyOfObject(object), object, requirements, spare: off[0] ?? (on.length > 0 ? undefined : unused[0]) },
     isPreview: on.length + off.length > 0,
+    pods,
     matching: pods.filter((pod) => matches(requirements, pod.metadata.labels)),
     others: pods.filter((pod) => !matches(requirements, pod.metadata.labels)),
     next: next === undefined || next === object ? undefined : keyOfObject(next),

@@ -27,7 +27,7 @@ export const STATES: States = {
     reader
       .example('workload')
       .press(/^label\/app\/Pod/)
-      .until(/replacement.*relabelled.*matches 3 of 4/),
+      .until(/relabelled.*replacement.*matches 3 of 4/),
   'a pod that nothing selects': (reader) =>
     reader
       .start()
@@ -35,4 +35,12 @@ export const STATES: States = {
       .wait(5_000)
       .until(/shop.*app=shop.*tier=web.*Nothing here has a selector/),
   'a set-based selector of a policy': (reader) => reader.example('sets').until(/app in \(shop,stock\).*matches 3 of 4/),
+  'relabelled pods keep their places, and none is added': (reader) =>
+    reader
+      .example()
+      .set('label/track', 'off')
+      .press('label/app/Pod/default/stock')
+      .press('label/app/Pod/default/shop')
+      .wait(5_000)
+      .until(/Which pods.*app not set.*shop-2.*shop-preview.*another app.*matches 3 of 4/, { withinMs: 0 }),
 };

@@ -9,20 +9,22 @@ import { chart, scaleOf } from '../kit/charts.ts';
 import { knob, note, wasTried } from '../kit/controls.ts';
 import { arrow, box, line, shifted } from '../kit/marks.ts';
 import { addPod } from '../kit/pods.ts';
-import { cross, pill, type Tone } from '../kit/shapes.ts';
+import { cross } from '../kit/shapes.ts';
 import type { Sheet } from '../kit/sheet.ts';
-import { captioned, TITLE, text } from '../kit/type.ts';
+import { BODY, captioned, TITLE, text } from '../kit/type.ts';
 import { type Charted, type Condition, conditionOf } from './subjects.ts';
 import { TEXT } from './text.ts';
 
 export const WINDOW_MS = 60_000;
 const HEADROOM = 1.15;
+/** The room at the right of a chart for the values of this moment, and the height that each of them needs. */
+const [PRESENT, LABEL_PITCH] = [216, 28];
 
 export function addChart(sheet: Sheet, charted: Charted, area: Rect): void {
   const { resource, steps } = charted;
   const { now } = sheet.state;
   const [head, foot] = sheet.by([54, 150], [58, 72]) as [number, number];
-  const plot = rect(area.x, area.y + head, area.width - 26, area.height - head - foot);
+  const plot = rect(area.x, area.y + head, area.width - PRESENT, area.height - head - foot);
   const isCpu = resource === 'cpu';
   const used = (step: UseStep): number => (isCpu ? step.cpuMillis : step.memoryBytes);
   const wanted = (step: UseStep): number => (isCpu ? step.wantedMillis : step.memoryBytes);
@@ -39,7 +41,7 @@ export function addChart(sheet: Sheet, charted: Charted, area: Rect): void {
   const trace = (value: (step: UseStep) => number): Point[] =>
     shown.flatMap((step, i) => [step.at, shown[i + 1]?.at ?? now].map((at) => point(xOf(at), yOf(value(step)))));
   const condition = conditionOf(charted, now - WINDOW_MS);
-  const title = { width: 180, size: TITLE, isBold: true, align: 'start' } as const;
+  const title = { width: 124, size: TITLE, isBold: true, align: 'start' } as const;
   sheet.add(`title/${resource}`, text(point(area.x, area.y + 20), TEXT.resource(resource), title));
   const isDenied = shown.some((step) => wanted(step) > used(step));
   sheet.backdrop(
@@ -73,24 +75,26 @@ export function addChart(sheet: Sheet, charted: Charted, area: Rect): void {
     sheet.lines('peak', line(points, { stroke: WARN, isDashed: true }));
   }
   const amount = (value: (step: UseStep) => number): string => amountText(resource, last ? value(last) : 0);
-  addLabels(sheet, resource, plot.x + 4, [
-    dragged !== limit && {
-      tone: 'plain',
-      y: Math.max(plot.y + 8, yOf(dragged)),
-      words: TEXT.newLimit(amountText(resource, dragged)),
-    },
-    limit > 0 && { tone: 'code', y: y - plot.y < 20 ? y + 8 : y - 24, words: TEXT.limit(amountText(resource, limit)) },
-    isCut && { tone: 'warn', y: yOf(need) - 22, words: TEXT.peak(amountText(resource, need)) },
+  addLabels(sheet, resource, plot, [
+    isCut && { name: 'warn', colour: WARN, y: yOf(need), words: TEXT.peak(amountText(resource, need)) },
     condition === 'throttled' && {
-      tone: 'warn',
-      y: yOf(last ? wanted(last) : 0) - 22,
+      name: 'warn',
+      colour: WARN,
+      y: yOf(last ? wanted(last) : 0),
       words: TEXT.wants(amount(wanted)),
     },
+    dragged !== limit && {
+      name: 'plain',
+      colour: SOFT,
+      y: yOf(dragged),
+      words: TEXT.newLimit(amountText(resource, dragged)),
+    },
+    limit > 0 && { name: 'code', colour: INK, y, words: TEXT.limit(amountText(resource, limit)) },
     last?.isRunning === true &&
-      (isCpu || condition === 'within' || limit === 0) &&
-      (limit === 0 || y < bottom(plot) - 60) && {
-        tone: 'good',
-        y: Math.min(bottom(plot) - 22, yOf(used(last)) + 28),
+      (isCpu || condition === 'within' || limit === 0) && {
+        name: 'good',
+        colour: GOOD,
+        y: yOf(used(last)),
         words: (isCpu ? TEXT.gets : TEXT.uses)(amount(used)),
       },
   ]);
@@ -100,28 +104,35 @@ export function addChart(sheet: Sheet, charted: Charted, area: Rect): void {
     kills.map(({ at, memoryLimit }) => cross(point(Math.max(24, xOf(at)), yOf(memoryLimit)), 19)),
   );
   if (!sheet.isNarrow)
+    sheet.add(`time/${resource}`, [
+      text(point(plot.x, bottom(plot) + 16), TEXT.time, { width: 160, align: 'start', colour: SOFT }),
+      text(point(right(plot), bottom(plot) + 16), TEXT.now, { width: 70, align: 'end', colour: SOFT }),
+    ]);
+  if (condition === 'killed' && steps.filter(({ isOutOfMemory }) => isOutOfMemory).length > 1)
     sheet.add(
-      `time/${resource}`,
-      text(point(plot.x, bottom(plot) + 16), TEXT.time, { width: 200, align: 'start', colour: SOFT }),
+      'retries',
+      text(point(area.x + 130, area.y + 22), TEXT.retries, { width: 316, lines: 2, align: 'start', colour: BAD }),
     );
   addOutcome(sheet, charted, condition, rect(area.x, bottom(area) - sheet.by(112, 64), area.width, sheet.by(112, 60)));
   if (limit > 0) addKnob(sheet, charted, dragged, most, (amount) => point(right(plot) + 2, yOf(amount)), condition);
 }
 
 interface Label {
-  readonly tone: Tone;
+  readonly name: string;
+  readonly colour: string;
   readonly y: number;
   readonly words: string;
 }
 
-/** Words on the chart's lines. One that would cover an earlier one is left out. */
-function addLabels(sheet: Sheet, resource: string, x: number, labels: readonly (Label | false)[]): void {
-  const taken: number[] = [];
-  for (const { tone, y, words } of labels.filter((one) => one !== false)) {
-    if (taken.some((one) => Math.abs(one - y) < 37)) continue;
-    taken.push(y);
-    const options = { width: 260, tone, align: 'start', isMono: false, isBold: true } as const;
-    sheet.add(`label/${resource}/${tone}`, pill(point(x, y), words, options));
+/** The values of this moment stand where the chart ends, each at its level or as near to it as the others allow. */
+function addLabels(sheet: Sheet, resource: string, plot: Rect, labels: readonly (Label | false)[]): void {
+  const all = labels.filter((one) => one !== false).sort((one, other) => one.y - other.y);
+  let free = plot.y + 10;
+  for (const [i, { name, colour, y, words }] of all.entries()) {
+    const level = Math.min(Math.max(y, free), bottom(plot) - 8 - (all.length - 1 - i) * LABEL_PITCH);
+    free = level + LABEL_PITCH;
+    const style = { width: PRESENT - 26, size: BODY, colour, align: 'start', isBold: true } as const;
+    sheet.add(`label/${resource}/${name}`, text(point(right(plot) + 28, level), words, style));
   }
 }
 
@@ -132,14 +143,19 @@ function ceilingOf({ resource }: Charted, least: number): number {
   return power * 0.75 >= least ? power * 0.75 : power;
 }
 
-function addOutcome(sheet: Sheet, { resource, pod, container }: Charted, condition: Condition, area: Rect): void {
+function addOutcome(
+  sheet: Sheet,
+  { resource, pod, container, steps }: Charted,
+  condition: Condition,
+  area: Rect,
+): void {
   const size = sheet.by(68, 50);
   const at = sheet.by(point(area.x + 310, area.y + 38), point(area.x + 30, area.y + 30));
   addPod(sheet, pod, at, size, { id: `pod/${resource}` });
   if (condition === 'unknown') return;
   const restarts = pod.status?.containerStatuses?.find(({ name }) => name === container.name)?.restartCount ?? 0;
   const [meaning, term, colour] = {
-    stopped: [TEXT.outcome.stopped, '', SOFT],
+    stopped: [steps.at(-1)?.isOutOfMemory ? TEXT.outcome.stoppedForMemory : TEXT.outcome.stopped, '', SOFT],
     killed: [TEXT.outcome.killed, TEXT.term.killed, BAD],
     restarted: [TEXT.outcome.restarted, TEXT.term.restarted(restarts), BAD],
     throttled: [TEXT.outcome.throttled, TEXT.term.throttled, WARN],
@@ -192,7 +208,7 @@ function addKnob(
   const isNext = resource === 'cpu' || wasTried(sheet, 'cpu');
   if (isNext && (condition === 'throttled' || condition === 'within'))
     note(sheet, resource, shifted(placeOf(limit), -24, 0), condition === 'within' ? TEXT.tryLower : TEXT.tryRaise, {
-      ...{ side: 'left', width: 220 },
+      ...{ side: 'left', width: 206 },
     });
 }
 

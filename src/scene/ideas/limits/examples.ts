@@ -1,3 +1,4 @@
+import type { Act } from '../../../model/act.ts';
 import type { Example } from '../../scene.ts';
 import { typed } from '../kit/acts.ts';
 import { apply, describedImages, UNTIL_READY, workload } from '../kit/examples.ts';
@@ -6,7 +7,8 @@ import { TEXT } from './text.ts';
 const IMAGES = describedImages(
   { image: 'report:1', cpuMillis: 850 },
   { image: 'shop:1', memoryMiB: 30, leakMiBPerMinute: 180 },
-  { image: 'shop:3', cpuMillis: 600, memoryMiB: 150 },
+  { image: 'report:2', cpuMillis: 600 },
+  { image: 'shop:3', memoryMiB: 150 },
   { image: 'database:1', memoryMiB: 500 },
   { image: 'cache:1', memoryMiB: 450 },
   { image: 'shop:2', memoryMiB: 150, leakMiBPerMinute: 600 },
@@ -27,22 +29,32 @@ const STEADY = {
     containers: [
       {
         ...{ name: 'shop', image: 'shop:3' },
-        resources: { requests: { cpu: '100m', memory: '32Mi' }, limits: { cpu: '1', memory: '224Mi' } },
+        resources: { requests: { cpu: '100m', memory: '32Mi' }, limits: { memory: '224Mi' } },
         resizePolicy: [{ resourceName: 'memory', restartPolicy: 'RestartContainer' }],
       },
     ],
   },
 };
 /** A node begins to record its containers' use at the first change. */
-const FIRST_CHANGE = typed(
-  `kubectl patch pod shop --subresource resize -p '{"spec":{"containers":[{"name":"shop","resources":{"limits":{"cpu":"900m"}}}]}}'`,
-);
+const firstChange = (name: string): Act =>
+  typed(
+    `kubectl patch pod ${name} --subresource resize -p '{"spec":{"containers":[{"name":"${name}","resources":{"requests":{"cpu":"50m"}}}]}}'`,
+  );
+/** Each chart has a pod of its own, so that a kill for memory does not end the experiment with the CPU. */
+const BUSY = pod('report', 'report:2', { requests: { cpu: '100m' }, limits: { cpu: '900m' } });
 
 export const EXAMPLES: readonly Example[] = [
   {
     name: 'steady',
     title: TEXT.examples.steady,
-    steps: [apply(IMAGES, STEADY), UNTIL_READY, FIRST_CHANGE, { waitMs: 70_000 }],
+    steps: [
+      apply(IMAGES, BUSY, STEADY),
+      UNTIL_READY,
+      firstChange('report'),
+      { waitMs: 1_000 },
+      firstChange('shop'),
+      { waitMs: 70_000 },
+    ],
   },
   {
     ...{ name: 'limits', title: TEXT.examples.limits },

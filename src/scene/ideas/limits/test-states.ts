@@ -29,7 +29,7 @@ export const STATES: States = {
     reader
       .example('limits')
       .choose('cpu', '1000')
-      .until(/let go to set 1 CPU.*limit: 0.4/),
+      .until(/new: 1 CPU.*limit: 0.4/),
   'both reach their limits': (reader) =>
     reader.example('limits').until(/wants 0.85 CPUs.*gets 0.4 CPUs.*Slowed down.*OOMKilled/, { withinMs: 0 }),
   'the container is killed': (reader) => reader.example('limits').until(/Killed .OOMKilled/),
@@ -52,4 +52,16 @@ export const STATES: States = {
       .example('eviction')
       .until(/Evicted.*has evicted one/, { stepMs: 1_000 })
       .wait(3_000),
+  'a kill for memory leaves the other pod slowed down': (reader) =>
+    reader
+      .example()
+      .set('cpu', '300')
+      .wait(12_000)
+      .set('memory', String(96 * MIB))
+      .wait(45_000)
+      .until(/report Slowed down.*longer waits.*shop Killed/, { withinMs: 5_000 }),
+  'one pod in both charts is killed': (reader) => {
+    reader.example().set('memory', String(96 * MIB)).subject = 'Pod/default/shop';
+    reader.until(/Stopped by memory/);
+  },
 };

@@ -31,6 +31,7 @@ const calling = (name: string, ...more: readonly object[]): Example['steps'] => 
 export const EXAMPLES: readonly Example[] = [
   { name: 'twins', title: TEXT.examples.twins, steps: calling('shop', ...app('stock', 'prod')) },
   { name: 'unknown', title: TEXT.examples.unknown, steps: calling('stock', ...app('stock', 'prod')) },
+  { name: 'search', title: TEXT.examples.search, steps: calling('shop.prod'), choices: { search: 'shown' } },
   {
     name: 'quota',
     title: TEXT.examples.quota,

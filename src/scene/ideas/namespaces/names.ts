@@ -26,6 +26,7 @@ import {
   urlOf,
 } from '../kit/traffic.ts';
 import { BODY, named, text } from '../kit/type.ts';
+import { addReading } from './reading.ts';
 import { addSearch } from './search.ts';
 import { TEXT } from './text.ts';
 
@@ -121,7 +122,7 @@ export function drawNames(sheet: Sheet, home: string, others: readonly string[],
         `way/${key}`,
         key === target
           ? pipe(way, last?.status === undefined ? BAD : colour)
-          : sender !== undefined && i === 0 && thinLine(way),
+          : sender !== undefined && last === undefined && i === 0 && thinLine(way),
       );
       if (key === target && last !== undefined && last.status === undefined)
         sheet.add('cross', cross(shifted(at, -116)));
@@ -162,7 +163,8 @@ export function drawNames(sheet: Sheet, home: string, others: readonly string[],
     sheet.say(TEXT.leadIdle, TEXT.restAway);
     return;
   }
-  addSearch(sheet, places.dns, last, drawn);
+  if (sheet.choice('search') !== undefined || !addReading(sheet, places.dns, last, home))
+    addSearch(sheet, places.dns, last, drawn);
   for (const request of traffic.requests.slice(-8)) {
     const way = ways.get(serviceOf(sheet, request) ?? '');
     if (way !== undefined) sheet.bead(request, request.status === undefined ? way.slice(0, -1) : way, colour);

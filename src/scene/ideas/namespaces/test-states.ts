@@ -1,14 +1,13 @@
 import type { States } from '../testing/reader.ts';
 
 export const STATES: States = {
-  'a short name stays in its namespace': (reader) =>
-    reader.example().until(/shop .dev.svc.cluster.local.*Service shop in dev/),
+  'a short name stays in its namespace': (reader) => reader.example().until(/dev none given.*Service shop in dev/),
   'the search list leads to the other one': (reader) =>
     reader
-      .example()
-      .press('name/shop.prod')
+      .example('search')
       .until(/shop.prod .dev.svc.cluster.local shop.prod .svc.cluster.local.*Service shop in prod/),
-  'a name is not found': (reader) => reader.example('unknown').until(/stock .dev.svc.*Unknown host/),
+  'a name is not found': (reader) =>
+    reader.example('unknown').until(/stock.*dev none given.*no such name.*Unknown host/),
   'with its namespace it is': (reader) =>
     reader
       .example('unknown')
@@ -30,4 +29,9 @@ export const STATES: States = {
       .press('raise')
       .until(/4 of 4 pods/)
       .wait(3_000),
+  'a name with its namespace': (reader) =>
+    reader
+      .example()
+      .press('name/shop.prod')
+      .until(/prod in which namespace.*Service shop in prod/),
 };

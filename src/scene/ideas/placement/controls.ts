@@ -140,8 +140,9 @@ function addScaling(sheet: Sheet, { app, rule }: Placement, area: Rect): void {
     button(sheet, 'remove', point(add.x + add.width + 36, at.y), '', doing(scale(app.key, replicas - 1)), {
       ...{ glyph: GLYPHS.minus, label: TEXT.remove },
     });
-  if (rule.is === 'apart' || rule.is === 'spread')
-    note(sheet, 'add', point(add.x + sheet.by(110, 60), at.y + 26), TEXT.tryAdd, {
+  const isSpreading = rule.is === 'apart' || rule.is === 'spread';
+  if (isSpreading || (wasTried(sheet, 'relabel') && !sheet.isNarrow))
+    note(sheet, 'add', point(add.x + sheet.by(110, 60), at.y + 26), isSpreading ? TEXT.tryAdd : TEXT.tryNext, {
       side: 'below',
       width: sheet.by(260, 170),
     });

@@ -1,11 +1,13 @@
 /** Each node with its taint as a barrier, its label, the app's pods, and the scheduler's verdict at its door. */
 
-import type { Node, Taint } from '../../../model/api/generated/types.ts';
-import { BAD, GOOD, INK, INVERSE, OUTLINE, SOFT, WARN } from '../../colours.ts';
+import type { Node, Pod, Taint } from '../../../model/api/generated/types.ts';
+import { objectsOf } from '../../../model/cluster-state.ts';
+import { requestsOf } from '../../../model/resource-requests.ts';
+import { BAD, GOOD, INK, INVERSE, OUTLINE, SOFT, SURFACE, WARN } from '../../colours.ts';
 import { bottom, centre, type Point, point, type Rect, rect, right } from '../../geometry.ts';
 import { doing, patch } from '../kit/acts.ts';
-import { amountText, parseAmount } from '../kit/amounts.ts';
-import { ON_NODE_BAR, WARN_SURFACE } from '../kit/colours.ts';
+import { amountIn, amountText, parseAmount } from '../kit/amounts.ts';
+import { WARN_SURFACE } from '../kit/colours.ts';
 import { note } from '../kit/controls.ts';
 import { GLYPHS } from '../kit/glyphs.ts';
 import { boundsOf, box, curve, line, shifted } from '../kit/marks.ts';
@@ -28,24 +30,18 @@ export function addPlace(sheet: Sheet, placement: Placement, node: Node, area: R
   const verdict = verdictOn(placement, node);
   const taint = taintOf(node);
   addNode(sheet, name, area, verdict.is === 'chosen' ? { outline: GOOD } : {});
-  // Its size is one reason for its score.
-  const cpus = parseAmount('cpu', node.status?.allocatable?.cpu);
-  if (verdict.score !== undefined && area.width > 300 && name.length < 14 && sheet.state.machine(name)?.powered) {
-    const at = point(right(area) - 12, bottom(area) - BAR_HEIGHT / 2);
-    sheet.add(
-      `size/${name}`,
-      text(at, amountText('cpu', cpus), { width: 110, align: 'end', colour: ON_NODE_BAR, isName: true }),
-    );
-  }
   addDoor(sheet, name, verdict, from, point(centre(area).x, area.y - 18));
   const colour = verdict.is === 'refused' ? BAD : GOOD;
   const style = { width: area.width - 14, lines: sheet.by(2, 3), size: sheet.by(BODY + 2, BODY), colour, isBold: true };
   const wordsHeight = sheet.by(60, 80);
   const middle = point(centre(area).x, area.y + 6 + wordsHeight / 2);
   const words =
-    verdict.score === undefined
+    verdict.why === undefined
       ? text(middle, verdict.words, style)
-      : captioned(middle, verdict.words, verdict.score, { ...style, lines: 1 });
+      : captioned(shifted(middle, 0, sheet.by(0, -10)), verdict.words, verdict.why, {
+          ...style,
+          lines: sheet.by(1, 2),
+        });
   sheet.add(`verdict/${name}`, words, { tooltip: verdict.reasons });
   let [top, low] = [area.y + wordsHeight + 8, bottom(area) - BAR_HEIGHT - 6];
   if (taint) {
@@ -55,8 +51,39 @@ export function addPlace(sheet: Sheet, placement: Placement, node: Node, area: R
     addBarrier(sheet, name, taint, rect(area.x + 6, top, area.width - 12, BARRIER), isOpen);
     top += BARRIER + 6;
   }
+  if (addRoom(sheet, placement, node, rect(area.x + 16, top, area.width - 32, 30))) [top, low] = [top + 34, low - 8];
   if (addLabel(sheet, placement, node, point(centre(area).x, low - 20), area.width - 8)) low -= 44;
   addPods(sheet, placement, name, taint, rect(area.x + 8, top, area.width - 16, low - top));
+}
+
+const cpusOf = ({ status }: Node): number => parseAmount('cpu', status?.allocatable?.cpu);
+
+/** Where the nodes differ in size, each shows its CPUs as a bar, with the reserved part dark. */
+function addRoom(sheet: Sheet, { nodes }: Placement, node: Node, area: Rect): boolean {
+  if (nodes.some(taintOf) || new Set(nodes.map(cpusOf)).size < 2) return false;
+  const { name } = node.metadata;
+  const pods = objectsOf<Pod>(sheet.state, sheet.state.podsOnNode(name)).filter(takesRoom);
+  const reserved = Math.min(
+    cpusOf(node),
+    pods.reduce((sum, pod) => sum + amountIn(requestsOf(pod), 'cpu'), 0),
+  );
+  const bar = (cpus: number): Rect =>
+    rect(area.x, area.y + 22, (area.width * cpus) / Math.max(...nodes.map(cpusOf)), 10);
+  const free = amountText('cpu', cpusOf(node) - reserved);
+  sheet.add(
+    `size/${name}`,
+    [
+      text(shifted(area, 0, 8), sheet.isNarrow ? free : TEXT.free(free), {
+        width: area.width,
+        align: 'start',
+        isName: true,
+      }),
+      box(bar(cpusOf(node)), { radius: 3, fill: SURFACE, stroke: SOFT, strokeWidth: 1.5 }),
+      box(bar(reserved), { radius: 3, fill: SOFT, isSmooth: true }),
+    ],
+    { label: TEXT.free(free) },
+  );
+  return true;
 }
 
 function addDoor(sheet: Sheet, name: string, { is }: Verdict, from: Point, to: Point): void {
@@ -83,7 +110,7 @@ function addBarrier(sheet: Sheet, name: string, { key, effect }: Taint, area: Re
 }
 
 /** The label that the rule reads. It is dark where it is the one that the selector asks for, and a click changes it. */
-function addLabel(sheet: Sheet, { rule, nodes }: Placement, node: Node, at: Point, width: number): boolean {
+function addLabel(sheet: Sheet, { rule, nodes, app }: Placement, node: Node, at: Point, width: number): boolean {
   if (rule.key === undefined || rule.key === HOSTNAME) return false;
   const { name, labels } = node.metadata;
   const [value, key] = [labels?.[rule.key], rule.key.slice(rule.key.lastIndexOf('/') + 1)];
@@ -108,21 +135,34 @@ function addLabel(sheet: Sheet, { rule, nodes }: Placement, node: Node, at: Poin
   const act = patch(`Node//${name}`, { metadata: { labels: { [rule.key]: next } } }, 'merge', command);
   const label = TEXT.relabel(name, `${key}=${next}`);
   sheet.add(`label/${name}`, drawing, { label, tooltip: label, action: doing(act, 'relabel') });
-  if (node === nodes[0] && !nodes.some(taintOf) && nodes.length < 4 && !sheet.isNarrow && area.width < 130)
-    note(sheet, 'relabel', point(area.x - 1, at.y), TEXT.tryRelabel, { side: 'left', width: 88, lines: 2 });
+  const isEmpty = !app.pods.some(({ spec }) => spec.nodeName === name);
+  if (node === nodes[1] && differs && isEmpty && !nodes.some(taintOf) && !sheet.isNarrow && next.length < 8)
+    note(sheet, 'relabel', point(at.x, area.y - 2), TEXT.tryRelabel(next), { side: 'above', width, lines: 2 });
   return true;
 }
 
-function addPods(sheet: Sheet, { app, pod: newest }: Placement, node: string, taint: Taint | undefined, area: Rect) {
+function addPods(
+  sheet: Sheet,
+  { app, pod: newest, rule }: Placement,
+  node: string,
+  taint: Taint | undefined,
+  area: Rect,
+) {
   const pods = app.pods.filter((pod) => pod.spec.nodeName === node && takesRoom(pod));
   const isEvicting = taint?.effect === 'NoExecute';
   const lately = sheet.state.now - GONE_MS;
   const gone = livesOf(sheet, app).findLast((life) => life.node === node && (life.deletedAt ?? lately) > lately);
   const former = pods.every(({ metadata }) => metadata.deletionTimestamp) ? gone : undefined;
+  const isOutruled =
+    rule.is === 'selector' &&
+    rule.value !== undefined &&
+    sheet.state.object(`Node//${node}`)?.metadata.labels?.[rule.key] !== rule.value;
   const caption = former
     ? isEvicting
       ? TEXT.evicted
-      : TEXT.deleted
+      : isOutruled && area.width > 280
+        ? TEXT.neverMoves
+        : TEXT.deleted
     : taint?.effect === 'NoSchedule' && pods.some((pod) => pod !== newest) && TEXT.stays;
   const below = caption && area.height >= 76 ? 28 : 0;
   const cells = grid(area, former ? 1 : pods.length, { largest: 76, smallest: 40, gap: 8, below });

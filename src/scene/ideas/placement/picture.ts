@@ -1,11 +1,11 @@
 /** Rules rule nodes out, and the scheduler picks among the rest. */
 
 import { shortHost } from '../../../model/short-host.ts';
-import { BAD, INK, mix, SOFT } from '../../colours.ts';
-import { bottom, columns, type Point, point, type Rect, rect } from '../../geometry.ts';
+import { BAD, mix, SOFT } from '../../colours.ts';
+import { bottom, centre, columns, type Point, point, type Rect, rect } from '../../geometry.ts';
 import { SCHEDULER } from '../kit/colours.ts';
-import { box, faded, shifted } from '../kit/marks.ts';
-import { addPod, appTile, tile } from '../kit/pods.ts';
+import { box, shifted } from '../kit/marks.ts';
+import { addPod } from '../kit/pods.ts';
 import { addQuestion } from '../kit/question.ts';
 import { isAdjustable } from '../kit/scheduling.ts';
 import type { Picture, Sheet } from '../kit/sheet.ts';
@@ -39,27 +39,28 @@ function draw(sheet: Sheet): void {
   sheet.say(node ? TEXT.lead.placed(shortHost(node)) : pod ? waiting : TEXT.lead.noPod, restOf(placement));
 }
 
-/** A new pod waits with the scheduler until it has a node, and leaves a pale copy behind. */
-function addScheduler(sheet: Sheet, { app, pod, decision }: Placement, area: Rect, at: Point, size: number): void {
+/** A new pod waits with the scheduler until it has a node. Without one, the scheduler says what it does. */
+function addScheduler(sheet: Sheet, { pod, decision }: Placement, area: Rect, at: Point, size: number): void {
   const isPlaced = Boolean(pod?.spec.nodeName);
   const isStuck = !isPlaced && decision?.message !== undefined;
   const style = { width: sheet.by(174, 230), isBold: true, align: sheet.by('middle', 'start') } as const;
-  const status = isPlaced ? TEXT.placed : isStuck ? TEXT.pending : '';
+  const isHere = pod !== undefined && !isPlaced;
+  const job = { width: sheet.by(166, 306), lines: sheet.by(4, 2) };
   sheet.add(
     'scheduler',
     [
       box(area, { radius: 18, fill: mix(SCHEDULER, 10), stroke: SCHEDULER }),
-      text(sheet.by(shifted(at, 0, -58), shifted(at, 44, -14)), 'Scheduler', {
+      text(sheet.by(shifted(at, 0, -58), shifted(at, 44, -24)), 'Scheduler', {
         ...style,
         size: BODY,
         colour: SCHEDULER,
       }),
-      text(sheet.by(shifted(at, 0, 58), shifted(at, 44, 14)), status, { ...style, colour: isStuck ? BAD : INK }),
+      isStuck && text(sheet.by(shifted(at, 0, 58), shifted(at, 44, 14)), TEXT.pending, { ...style, colour: BAD }),
+      !isHere && text(shifted(centre(area), 0, 12), TEXT.job, job),
     ],
     { layer: 'card' },
   );
-  if (pod && !isPlaced) addPod(sheet, pod, at, size);
-  else sheet.add('origin', faded(tile(at, size, appTile(app, 'pending'))));
+  if (isHere) addPod(sheet, pod, at, size);
 }
 
 function restOf(placement: Placement): string {

@@ -1,5 +1,6 @@
 /** What a pod demands of a node, what the nodes have, and the scheduler's verdicts in plain words. */
 import type { Node, PodSpec, Taint } from '../../../model/api/generated/types.ts';
+import type { NodeDecision } from '../../../model/views/scheduler.ts';
 import { type App, templateOf } from '../../apps.ts';
 import { filterOn, hasWaitingPod, nodesFor, type Scheduling, schedulingOf } from '../kit/scheduling.ts';
 import type { Sheet } from '../kit/sheet.ts';
@@ -74,15 +75,17 @@ export interface Verdict {
   readonly words: string;
   /** The scheduler's own words. */
   readonly reasons?: string;
-  /** Where several nodes were left, and the scheduler has compared them. */
-  readonly score?: string;
+  /** What has decided, where several nodes were left and the scheduler has compared them. */
+  readonly why?: string;
 }
 
 export function verdictOn(placement: Placement, { metadata: { name, labels } }: Node): Verdict {
   const scored = placement.decision?.nodes.find(({ node }) => node === name);
-  const score = scored?.total === undefined ? undefined : TEXT.score(scored.total);
   const parts = Object.entries(scored?.scores ?? {}).map(([plugin, { weighted }]) => `${plugin}: ${weighted}`);
-  const rating = { score, reasons: parts.join(', ') || undefined };
+  const rating =
+    scored?.total === undefined
+      ? {}
+      : { why: whyOf(placement, scored), reasons: `${TEXT.score(scored.total)} (${parts.join(', ')})` };
   const { rule } = placement;
   const lacksLabel = rule.is === 'selector' && rule.value !== undefined && labels?.[rule.key] !== rule.value;
   // Labels can change after the decision, which is never made again.
@@ -96,11 +99,37 @@ export function verdictOn(placement: Placement, { metadata: { name, labels } }: 
   const reasons = filter.reasons.join(', ');
   const hasGotLabel =
     rule.is === 'selector' && !lacksLabel && filter.plugin === 'NodeAffinity' && isOnlyDemand(placement);
-  if (hasGotLabel) return { is: 'unknown', words: TEXT.labelledLate };
+  if (hasGotLabel) return { is: 'allowed', words: TEXT.labelledLate, why: TEXT.forNext };
   // The scheduler stops at the taint, but a toleration alone would not open this node.
   const isBoth = lacksLabel && filter.plugin === 'TaintToleration';
   const words = isBoth ? TEXT.refusals.taintAndLabel : refusalWords(filter.plugin, reasons, rule.key === HOSTNAME);
   return { is: 'refused', words, reasons };
+}
+
+const MERITS: Readonly<Record<string, string>> = {
+  NodeResourcesFit: 'room',
+  PodTopologySpread: 'spread',
+  ImageLocality: 'image',
+  NodeAffinity: 'preference',
+  InterPodAffinity: 'preference',
+  TaintToleration: 'preference',
+};
+
+/** The score in which the winner is furthest ahead: of this node, or for the winner itself of the second best. */
+function whyOf({ decision }: Placement, own: NodeDecision): string | undefined {
+  const winner = decision?.nodes.find(({ node }) => node === decision.node);
+  const [second] = (decision?.nodes ?? [])
+    .filter((one) => one !== winner)
+    .sort((a, b) => (b.total ?? 0) - (a.total ?? 0));
+  const loser = own === winner ? second : own;
+  if (winner === undefined || loser?.total === undefined) return undefined;
+  if (loser.total === winner.total) return own === winner ? TEXT.byLot : undefined;
+  const lead = (plugin: string): number =>
+    (winner.scores?.[plugin]?.weighted ?? 0) - (loser.scores?.[plugin]?.weighted ?? 0);
+  const [plugin = ''] = Object.keys(MERITS)
+    .filter((one) => lead(one) > 0)
+    .sort((a, b) => lead(b) - lead(a));
+  return (own === winner ? TEXT.ahead : TEXT.behind)(MERITS[plugin] ?? 'other');
 }
 
 const isOnlyDemand = ({ spec }: Placement): boolean =>

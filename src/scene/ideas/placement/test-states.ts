@@ -1,20 +1,21 @@
 import type { States } from '../testing/reader.ts';
 
 export const STATES: States = {
-  'the best score wins': (reader) => reader.example().until(/Chosen \d+ points.*Also allowed \d+ points/),
+  'the best score wins': (reader) =>
+    reader.example().until(/Chosen has more room 7.4 CPUs free.*Also allowed but has less room/),
   'a label rules nodes out': (reader) =>
     reader
       .example()
       .press('selector/ssd')
       .wait(8_000)
-      .until(/Wrong label.*old pod.*placed the pod on worker3/),
+      .until(/Wrong label.*never move.*placed the pod on worker3/),
   'a node gets the label': (reader) =>
     reader
       .example()
       .press('selector/ssd')
       .wait(8_000)
       .press('label/kind-worker2')
-      .until(/ready for the next pod/)
+      .until(/Label fits for the next pod/)
       .press('add')
       .wait(8_000)
       .until(/placed the pod on worker2/),

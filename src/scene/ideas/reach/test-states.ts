@@ -13,13 +13,13 @@ export const STATES: States = {
       .wait(2_000)
       .press('fix/Pod/default/stock')
       .wait(7_000)
-      .until(/3 NetworkPolicies add up.*a wall, with no gate.*lets in app=shop.*lets in app=stock/),
+      .until(/3 NetworkPolicies guard.*opens no gate.*lets in app=shop.*lets in app=stock/),
   'the last policy is deleted': (reader) =>
     reader
       .example('wall')
       .press('remove/protect-db')
       .until(/No policy/),
-  'default deny': (reader) => reader.example('deny').until(/default-deny a wall, with no gate/),
+  'default deny': (reader) => reader.example('deny').until(/default-deny opens no gate/),
   'outgoing walls': (reader) => reader.example('egress').until(/(?=.*no rule allows DNS)(?=.*no rule lets it out)/),
   'DNS is allowed': (reader) =>
     reader
@@ -42,4 +42,14 @@ export const STATES: States = {
       .example('egress')
       .press('mode/table')
       .until(/DNS Internet/),
+  'the wall outlasts the first policy': (reader) =>
+    reader
+      .example()
+      .press('wall')
+      .wait(2_000)
+      .press('fix/Pod/default/shop')
+      .wait(2_000)
+      .press('remove/protect-db')
+      .wait(3_000)
+      .until(/A NetworkPolicy guards.*keeps the wall up/),
 };

@@ -30,7 +30,7 @@ interface Places {
 
 const placesOf = (sheet: Sheet): Places =>
   sheet.by(
-    { wall: rect(600, 50, 350, 484), target: point(800, 120), rules: rect(672, 218, 262, 300) },
+    { wall: rect(600, 50, 350, 484), target: point(800, 120), rules: rect(672, 218, 262, 254) },
     { wall: rect(10, 318, 460, 240), target: point(96, 446), rules: rect(190, 372, 266, 180) },
   );
 
@@ -53,7 +53,8 @@ export function drawWalls(sheet: Sheet, target: Party, parties: readonly Party[]
     callers.every((one) => pairs.get(one)?.verdict === 'open'),
     callers.some((one) => !isNear(one)),
   );
-  const blocked = callers.find((one) => [pairs.get(one)].some((pair) => pair && isBlocked(pair)));
+  const refused = callers.filter((one) => [pairs.get(one)].some((pair) => pair && isBlocked(pair)));
+  const blocked = refused[Math.floor(refused.length / 2)];
   for (const [i, caller] of callers.entries()) {
     const offset = i - (callers.length - 1) / 2;
     const at = sheet.by(point(88, 244 + offset * 146), point(240 + offset * 157, 100));
@@ -68,7 +69,7 @@ export function drawWalls(sheet: Sheet, target: Party, parties: readonly Party[]
     button(sheet, 'more', point(290, 511), TEXT.moreCallers(all.length - callers.length), choosing('mode', 'table'), {
       align: 'start',
     });
-  const why = pairs.get(blocked ?? (callers[0] as Party))?.why;
+  const why = pairs.get(refused[0] ?? (callers[0] as Party))?.why;
   sheet.say((hasWall ? TEXT.leadWalled : TEXT.leadOpen)(target.name), hasWall || blocked ? why : '');
 }
 
@@ -100,6 +101,11 @@ function addTarget(
   sheet.backdrop('wall/target', box(wall, { radius: 34, ...WALL }));
   sheet.add('policy', text(title, TEXT.policies(policies.length), { width, size: BODY, isBold: true }));
   addRuleList(sheet, rules, policies, hasStrangers);
+  if (!sheet.isNarrow)
+    sheet.add(
+      'wall-rule',
+      text(point(centre(wall).x, bottom(wall) - 34), TEXT.stands, { width: 300, lines: 2, isBold: true }),
+    );
   return true;
 }
 

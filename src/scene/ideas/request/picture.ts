@@ -132,8 +132,12 @@ function addTerminal(sheet: Sheet, trip: Trip): void {
     return;
   }
   const body = last.body?.split('\n')[0]?.trim();
-  const words = trip.isOutdated ? TEXT.earlier(resultOf(last)) : body ? `${resultOf(last)}: ${body}` : resultOf(last);
-  const shown = words.length > 34 ? `${words.slice(0, 33)}…` : words;
+  const isSilent = last.status === undefined && last.failure?.because !== 'no-name' && !sheet.isNarrow;
+  const result = isSilent ? TEXT.unanswered(resultOf(last), last.end === 'lost') : resultOf(last);
+  const words = trip.isOutdated ? TEXT.earlier(resultOf(last)) : body ? `${result}: ${body}` : result;
+  // A long answer first loses its remarks in brackets, and then whole words.
+  const brief = words.length > 34 ? words.replace(/ \(.*/, '') : words;
+  const shown = brief.length > 34 ? `${brief.slice(0, 33).replace(/ \S{0,12}$/, '')}…` : brief;
   sheet.add(
     'result',
     [
@@ -187,11 +191,11 @@ function addNote(sheet: Sheet, { stage, last, service, port }: Trip, doors: Read
     const { name } = service.metadata;
     const wanted = port?.port === 80 ? name : `${name}:${port?.port}`;
     const target = sheet.by(
-      point(right(places.terminal) - 12, places.terminal.y + 36),
+      point(right(places.terminal) - 70, places.terminal.y + 62),
       point(360, places.terminal.y + 62),
     );
     if (wanted.length < 10 && last.sender.startsWith(`Pod/${service.metadata.namespace}/`))
-      note(sheet, 'url', target, TEXT.tryName(wanted), { side: sheet.by('right', 'below'), width: 200 });
+      note(sheet, 'url', target, TEXT.tryName(wanted), { side: 'below', width: 200 });
   }
 }
 

@@ -9,13 +9,13 @@ export const STATES: States = {
     reader
       .example()
       .wait(6_000)
-      .until(/200 OK.*answered \d+ of the last/),
+      .until(/200 OK.*got \d+ of the last/),
   'a wrong targetPort': (reader) => reader.example('targetPort').until(/nothing listens.*port 3000/),
   'it is corrected': (reader) =>
     reader
       .example('targetPort')
       .set('targetPort', '8080')
-      .until(/200 OK.*answered/),
+      .until(/200 OK.*(answered|got)/),
   'a wrong port': (reader) => reader.example('port').until(/is not on port 8080/),
   'no ready pod': (reader) => reader.example('unready').until(/not ready.*no ready pod/),
   'no pod at all': (reader) =>
@@ -58,4 +58,9 @@ export const STATES: States = {
     quiet(reader)
       .act(typed("kubectl exec client -- curl $(kubectl get pod -l app=shop -o jsonpath='{.items[0].status.podIP}')"))
       .until(/No Service.*nothing listens/),
+  'the Service moves to another port': (reader) =>
+    reader
+      .example()
+      .set('port', '81')
+      .until(/gave up waiting.*Type shop:81/),
 };

@@ -73,7 +73,10 @@ function addResult(sheet: Sheet, { last, isFollowed }: Site, user: Point, isStop
   const style = { size: BODY, isBold: true, colour: isGood(last) ? GOOD : BAD };
   const at = sheet.by(point(isStopped ? 108 : 76, user.y + 76), point(96, 122));
   const cause = isStopped && last.status !== undefined && isFollowed;
-  const words = sheet.isNarrow && cause ? `${last.status}: ${TEXT.noRule}` : resultOf(last);
+  const app =
+    isGood(last) && last.pod !== last.places.at(-1) ? sheet.apps.of(last.pod)?.object.metadata.name : undefined;
+  const result = app !== undefined && app.length <= 12 ? TEXT.from(resultOf(last), app) : resultOf(last);
+  const words = sheet.isNarrow && cause ? `${last.status}: ${TEXT.noRule}` : result;
   sheet.add(
     'result',
     text(

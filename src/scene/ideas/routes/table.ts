@@ -16,6 +16,7 @@ import { cross, pill, pipe, serviceSign, thinLine, tick } from '../kit/shapes.ts
 import type { Sheet } from '../kit/sheet.ts';
 import { podsBehind, REQUEST } from '../kit/traffic.ts';
 import { BODY, captioned, SMALL, TITLE, text } from '../kit/type.ts';
+import { comparison, nearMissOf } from './comparison.ts';
 import type { Site } from './site.ts';
 import { TEXT } from './text.ts';
 
@@ -63,7 +64,7 @@ export function addTable(sheet: Sheet, site: Site): { exits: Exits; door?: Point
     { label: `${title}: ${job}`, selects: { type: 'object', key: proxy ? keyOfObject(proxy) : own } },
   );
   const pitch = (area.height - 76 - (more > 0 ? 24 : 8)) / Math.max(2, rules.length);
-  const height = Math.min(sheet.by(124, 88), pitch - 8);
+  const height = Math.min(sheet.by(136, 88), pitch - 8);
   const rows = rules.map((_, i) =>
     rect(
       area.x + 14,
@@ -125,18 +126,24 @@ function addRule(sheet: Sheet, site: Site, rule: RouteRule, area: Rect, i: numbe
   const wins = verdict === 'wins';
   const { y } = centre(area);
   const names = backends.map(({ service }) => splitKey(service).name).join(' + ');
+  const near = nearMissOf(rule, site.last);
+  const miss = near && near.join('').length <= 10 ? TEXT.nearMiss(...near) : undefined;
   const remark =
-    verdict === undefined
-      ? ''
-      : wins && isRedirect(site)
-        ? TEXT.redirects
-        : TEXT.verdict(
-            wins && !site.rules.some((other) => other.verdict === 'matches') ? 'alone' : verdict.replace('-', '_'),
-          );
+    miss !== undefined
+      ? miss
+      : verdict === undefined
+        ? ''
+        : wins && isRedirect(site)
+          ? TEXT.redirects
+          : TEXT.verdict(
+              wins && !site.rules.some((other) => other.verdict === 'matches') ? 'alone' : verdict.replace('-', '_'),
+            );
   const [left, half] = [area.x + 16, (area.width - 32) / 2];
   const colour = verdict === undefined || wins ? INK : SOFT;
   const words = `${host}${wordsOf(rule)}`;
-  const gap = area.height > 100 ? 22 : area.height > 70 ? 18 : 13;
+  const compared = area.height > 130 && comparison(point(left, area.y + 30), area.width - 24, rule, words, site.last);
+  const gap = compared ? 43 : area.height > 100 ? 22 : area.height > 70 ? 18 : 13;
+  const room = miss === undefined ? half + 6 : 220;
   sheet.add(
     `rule/${i}`,
     [
@@ -151,29 +158,30 @@ function addRule(sheet: Sheet, site: Site, rule: RouteRule, area: Rect, i: numbe
         stroke: wins ? INK : OUTLINE,
         strokeWidth: wins ? 3.5 : 2,
       }),
-      text(point(left, y - gap), words, {
-        width: area.width - 70,
-        size: area.height > 100 ? 30 : TITLE,
-        isMono: true,
-        isBold: true,
-        isName: true,
-        align: 'start',
-        colour,
-      }),
+      compared ||
+        text(point(left, y - gap), words, {
+          width: area.width - 70,
+          size: area.height > 100 ? 30 : TITLE,
+          isMono: true,
+          isBold: true,
+          isName: true,
+          align: 'start',
+          colour,
+        }),
       text(point(left, y + gap), `→ ${names}`, {
-        width: 2 * half - Math.min(half + 6, textWidth(remark, { size: SMALL, isBold: true })) - 10,
+        width: 2 * half - Math.min(room, textWidth(remark, { size: SMALL, isBold: true })) - 10,
         size: BODY,
         isName: true,
         align: 'start',
         colour,
       }),
       text(point(right(area) - 14, y + gap), remark, {
-        width: half + 6,
-        isBold: wins,
+        width: room,
+        isBold: wins || miss !== undefined,
         align: 'end',
-        colour: wins ? INK : SOFT,
+        colour: wins ? INK : miss === undefined ? SOFT : BAD,
       }),
-      wins && tick(point(right(area) - 28, y - gap), 14),
+      wins && tick(point(right(area) - (compared ? 22 : 28), compared ? area.y + 4 : y - gap), 14),
     ],
     { label: `${host}${wordsOf(rule)} → ${names} ${remark}`, selects: { type: 'object', key: source } },
   );

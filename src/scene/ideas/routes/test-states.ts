@@ -6,7 +6,7 @@ export const STATES: States = {
     reader
       .example()
       .set('url', 'shop.test/apiary')
-      .until(/stock no match.*shop matches/),
+      .until(/apiary is not api.*shop matches.*200 OK from shop/),
   'no controller': (reader) => reader.example('absent').until(/No Ingress controller.*refused/),
   'the controller is installed': (reader) =>
     reader

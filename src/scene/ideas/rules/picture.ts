@@ -3,14 +3,14 @@
 import type { Deployment } from '../../../model/api/generated/types.ts';
 import { shortHost } from '../../../model/short-host.ts';
 import { keyOfObject } from '../../apps.ts';
-import { SOFT } from '../../colours.ts';
+
 import { bottom, centre, point, right } from '../../geometry.ts';
 import { doing, scale } from '../kit/acts.ts';
-import { SERVICE, SERVICE_SURFACE } from '../kit/colours.ts';
+import { ON_NODE_BAR, SERVICE, SERVICE_SURFACE } from '../kit/colours.ts';
 import { button, note, toggle, wasTried } from '../kit/controls.ts';
 import { GLYPHS } from '../kit/glyphs.ts';
 import { arrow, box, line, shifted } from '../kit/marks.ts';
-import { addNode } from '../kit/nodes.ts';
+import { addNode, BAR_HEIGHT } from '../kit/nodes.ts';
 import { addQuestion } from '../kit/question.ts';
 import { part } from '../kit/shapes.ts';
 import type { Picture, Sheet } from '../kit/sheet.ts';
@@ -29,6 +29,10 @@ function draw(sheet: Sheet): void {
   const { node, sender, service, total, kept, isNftables, tree } = table;
   const places = layoutOf(sheet);
   addNode(sheet, node, places.tray);
+  if (!sheet.isNarrow && total > 0 && shortHost(node).length < 14 && sheet.state.machine(node)?.powered) {
+    const corner = point(right(places.tray) - 16, bottom(places.tray) - BAR_HEIGHT / 2);
+    sheet.add('copies', text(corner, TEXT.copies, { width: 340, align: 'end', isBold: true, colour: ON_NODE_BAR }));
+  }
   addSender(sheet, sender, places.sender, sheet.by(76, 64));
   if (!sheet.isNarrow)
     sheet.add('caller', text(shifted(places.sender, 0, 58), TEXT.caller, { width: 110, isBold: true }));
@@ -48,7 +52,7 @@ function draw(sheet: Sheet): void {
 }
 
 /** The Service is nothing but this list, and kube-proxy keeps it in step with the pods. */
-function addList(sheet: Sheet, { service, isFresh, isStopped, tree }: RuleTable): void {
+function addList(sheet: Sheet, { service, isFresh, isStopped, tree, total }: RuleTable): void {
   const { panel, proxy, pod } = layoutOf(sheet);
   const key = keyOfObject(service);
   const { name } = service.metadata;
@@ -72,8 +76,11 @@ function addList(sheet: Sheet, { service, isFresh, isStopped, tree }: RuleTable)
   sheet.lines('writes', arrow([point(x, proxy.y), point(x, bottom(panel) + 2)], SERVICE, isFresh ? 6 : 3.5));
   const sight = [point(right(proxy), y), point(pod, y), point(pod, bottom(panel) + 6)];
   sheet.lines('watches', line(sight, { stroke: SERVICE, strokeWidth: 3.5, isDotted: true }));
-  if (!sheet.isNarrow)
-    sheet.add('watching', text(point(pod + 16, y - 34), TEXT.watches, { width: 240, align: 'start', colour: SOFT }));
+  if (!sheet.isNarrow && isFresh && total > 0)
+    sheet.add(
+      'recount',
+      text(point(pod + 54, 88), TEXT.recount, { width: 200, align: 'start', colour: SERVICE, isBold: true }),
+    );
 }
 
 function addControls(sheet: Sheet, { service, users, sender, requests, total }: RuleTable): void {

@@ -1,11 +1,12 @@
 /** The list of rules, each beside the pod that it leads to. A die picks one of them for each new connection. */
 import type { Pod } from '../../../model/api/generated/types.ts';
+import { shortHost } from '../../../model/short-host.ts';
 import { keyOfObject } from '../../apps.ts';
 import { BAD, BAD_SURFACE, INK, OUTLINE, SOFT, SURFACE, TRACK } from '../../colours.ts';
 import { type Point, point, rect } from '../../geometry.ts';
 import { SERVICE } from '../kit/colours.ts';
 import { GLYPHS } from '../kit/glyphs.ts';
-import { around, box, curve, faded, glyph, shifted } from '../kit/marks.ts';
+import { around, box, curve, disc, faded, glyph, shifted } from '../kit/marks.ts';
 import { addPod, appTile, tile, tileOf } from '../kit/pods.ts';
 import { cross, pipe, thinLine } from '../kit/shapes.ts';
 import type { Sheet } from '../kit/sheet.ts';
@@ -36,9 +37,9 @@ const NARROW: typeof WIDE = {
 export const layoutOf = (sheet: Sheet): typeof WIDE => sheet.by(WIDE, NARROW);
 
 const RULE_HEIGHT = 56;
-const MOST_SLOTS = 4;
+const USUAL_SLOTS = 3;
 /** For so long a rule that has been erased leaves a trace. */
-const TRACE_MS = 20_000;
+const TRACE_MS = 120_000;
 
 export function addRows(sheet: Sheet, table: RuleTable): void {
   const { rows, total, kept, requests } = table;
@@ -49,14 +50,19 @@ export function addRows(sheet: Sheet, table: RuleTable): void {
   }
   const hidden = total - rows.filter(({ rule }) => rule).length;
   // Three rows keep their places when one of them goes.
-  const pitch = area.height / Math.max(3, rows.length + Number(hidden > 0));
+  const pitch = area.height / Math.max(USUAL_SLOTS, rows.length + Number(hidden > 0));
   const yOf = (slot: number): number => area.y + pitch * (slot + 0.5);
+  // Rules are in the order of their addresses, so an erased one leaves its gap where it was.
+  const erased = hidden > 0 || table.isStopped ? [] : erasedOf(sheet, table);
+  const slotOf = (row: Row): number =>
+    rows.indexOf(row) + erased.filter(({ ip }) => row.rule === undefined || `${ip}:` < row.address).length;
   const onward = (row: Row): Point[] => {
-    const y = yOf(rows.indexOf(row));
+    const y = yOf(slotOf(row));
     return [...curve(shifted(die, 24), point(area.x, y)), point(pod, y)];
   };
   sheet.lines('in', requests.length > 0 ? pipe([sender, die], REQUEST, 22) : thinLine([sender, die]));
-  for (const [i, row] of rows.entries()) {
+  for (const row of rows) {
+    const i = slotOf(row);
     const isUsed = requests.length > 0 && (kept === undefined || kept === row.address);
     sheet.lines(`way/${row.address}`, isUsed ? pipe(onward(row), REQUEST) : thinLine(onward(row)));
     if (row.rule !== undefined) addRule(sheet, table, row, yOf(i));
@@ -65,15 +71,25 @@ export function addRows(sheet: Sheet, table: RuleTable): void {
   addDie(sheet, table);
   const spare = point(area.x + area.width / 2, yOf(rows.length));
   if (hidden > 0) sheet.add('more', text(spare, TEXT.more(hidden), { width: area.width, colour: SOFT }));
-  else if (rows.length < MOST_SLOTS - 1 && !table.isStopped) addErased(sheet, table, spare);
+  const gaps = [...Array(USUAL_SLOTS).keys()].filter((slot) => !rows.some((row) => slotOf(row) === slot));
+  for (const [i, life] of erased.entries()) addErased(sheet, table, life, point(spare.x, yOf(gaps[i] as number)));
   for (const request of requests.slice(-16)) {
     const row = rows.find(({ address }) => address === request.endpoint);
     if (row !== undefined) sheet.bead(request, [sender, ...onward(row)], REQUEST);
   }
 }
 
-function addDie(sheet: Sheet, { kept, tree, isNftables, total }: RuleTable): void {
+/** The pips of a die, from one to four, as cells of a grid of three by three. */
+const FACES = ['4', '26', '246', '0268'].map((cells) =>
+  [...cells].map((cell) => [(Number(cell) % 3) - 1, Math.floor(Number(cell) / 3) - 1] as const),
+);
+
+function addDie(sheet: Sheet, { kept, tree, isNftables, total, rows, requests }: RuleTable): void {
   const { die } = layoutOf(sheet);
+  // It shows the number of the rule that the last connection has met.
+  const face = isNftables
+    ? undefined
+    : FACES[rows.find(({ address }) => address === requests.at(-1)?.endpoint)?.place ?? -1];
   const size = sheet.by(76, 60);
   const words =
     kept !== undefined
@@ -87,7 +103,9 @@ function addDie(sheet: Sheet, { kept, tree, isNftables, total }: RuleTable): voi
     'die',
     [
       box(around(die, size), { radius: 18, fill: SURFACE, stroke: SERVICE }),
-      glyph(die, kept === undefined ? GLYPHS.dice : GLYPHS.lock, size * 0.7, SERVICE),
+      kept === undefined && face
+        ? face.map(([x, y]) => disc(shifted(die, (x * size) / 4.4, (y * size) / 4.4), size / 11, { fill: SERVICE }))
+        : glyph(die, kept === undefined ? GLYPHS.dice : GLYPHS.lock, size * 0.7, SERVICE),
       !sheet.isNarrow && text(shifted(die, -4, 58), words, { width: 126, lines: 4, grows: 'down', isBold: true }),
     ],
     { label: words },
@@ -108,19 +126,28 @@ function addRule(sheet: Sheet, { isNftables, kept, total }: RuleTable, { address
   });
 }
 
-/** The rule of the pod that was deleted last. */
-function addErased(sheet: Sheet, { service, rows }: RuleTable, at: Point): void {
+type Life = ReturnType<typeof livesOf>[number];
+
+/** The pods that were deleted last, as many as there are free rows, in the order that their rules had. */
+function erasedOf(sheet: Sheet, { service, rows }: RuleTable): Life[] {
   const app = sheet.apps.of(keyOfObject(service));
-  const life = (app === undefined ? [] : livesOf(sheet, app))
+  return (app === undefined ? [] : livesOf(sheet, app))
     .filter(
       ({ key, ip, deletedAt = 0 }) =>
-        ip && deletedAt > sheet.state.now - TRACE_MS && deletedAt > 0 && !rows.some(({ pod }) => pod === key),
+        ip &&
+        deletedAt > Math.max(0, sheet.state.now - TRACE_MS) &&
+        !rows.some(({ pod, address }) => pod === key || address.startsWith(`${ip}:`)),
     )
-    .sort((one, other) => (one.deletedAt ?? 0) - (other.deletedAt ?? 0))
-    .at(-1);
-  if (life === undefined) return;
+    .sort((one, other) => (other.deletedAt ?? 0) - (one.deletedAt ?? 0))
+    .filter(({ key }, i, all) => all.findIndex((one) => one.key === key) === i)
+    .slice(0, Math.max(0, USUAL_SLOTS - rows.length))
+    .sort((one, other) => (`${one.ip}:` < `${other.ip}:` ? -1 : 1));
+}
+
+function addErased(sheet: Sheet, { service }: RuleTable, life: Life, at: Point): void {
+  const app = sheet.apps.of(keyOfObject(service));
   const { rows: area, pod } = layoutOf(sheet);
-  sheet.add('erased', [
+  sheet.add(`erased/${life.key}`, [
     box(around(at, area.width, RULE_HEIGHT), { radius: 10, stroke: OUTLINE, isDashed: true }),
     text(at, TEXT.erased, { width: area.width - 16, size: BODY, colour: SOFT }),
   ]);
@@ -143,12 +170,15 @@ function addEndpoint(sheet: Sheet, { requests, node, isStopped }: RuleTable, row
     sheet.add(`count/${row.address}`, count, { label });
     return;
   }
-  const bar = rect(at.x + 54, at.y + 6, 198, 18);
+  const host = pitch > 80 && row.node !== undefined ? shortHost(row.node) : undefined;
+  const bar = rect(at.x + 54, at.y + (host ? -5 : 6), 198, host ? 14 : 18);
   const width = Math.max(1, (bar.width * row.count) / requests.length);
   sheet.add(
     `count/${row.address}`,
     [
-      text(point(bar.x, at.y - 14), label, { width: bar.width, size: TITLE, isBold: true, align: 'start' }),
+      text(point(bar.x, bar.y - 20), label, { width: bar.width, size: TITLE, isBold: true, align: 'start' }),
+      host !== undefined &&
+        text(point(bar.x, at.y + 25), TEXT.on(host), { width: bar.width, align: 'start', colour: SOFT, isName: true }),
       box(bar, { fill: TRACK }),
       box({ ...bar, width }, { fill: pod ? tileOf(sheet, pod).colour : INK, isSmooth: true }),
     ],

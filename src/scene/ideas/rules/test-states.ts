@@ -36,5 +36,22 @@ export const STATES: States = {
       .press('add')
       .until(/Every connection/)
       .wait(2_000),
-  nftables: (reader) => reader.example('nftables').until(/If it is 2.*nftables draws 0 to 2/),
+  nftables: (reader) => reader.example('nftables').until(/number 2.*nftables draws 0 to 2/),
+  'the remaining rules keep their places': (reader) => {
+    const places = () =>
+      reader
+        .scene()
+        .boxes.filter(({ id }) => id.startsWith('rule/'))
+        .map(({ id, y }) => `${id} ${y}`);
+    reader.example();
+    const before = places();
+    reader
+      .press('fewer')
+      .wait(3_000)
+      .press('fewer')
+      .wait(3_000)
+      .until(/(rule erased.*){2}/);
+    if (!places().every((one) => before.includes(one)))
+      throw new Error(`A rule has moved: ${before} and then ${places()}.`);
+  },
 };

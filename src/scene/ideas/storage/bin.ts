@@ -1,5 +1,7 @@
 /** What has been thrown away. A container or a folder keeps its id, so it is seen falling in. */
-import { BAD, FAINT, OUTLINE, SOFT, TRACK } from '../../colours.ts';
+
+import { keyOfObject } from '../../apps.ts';
+import { BAD, FAINT, mix, OUTLINE, SOFT, TRACK } from '../../colours.ts';
 import { centre, point, type Rect, rect } from '../../geometry.ts';
 import { GLYPHS } from '../kit/glyphs.ts';
 import { box, glyph } from '../kit/marks.ts';
@@ -9,7 +11,7 @@ import { captioned, text } from '../kit/type.ts';
 import type { Places } from './places.ts';
 import { TEXT } from './text.ts';
 
-export function addBin(sheet: Sheet, { own, scratch }: Places, left: number): void {
+export function addBin(sheet: Sheet, { own, scratch, pod, formerPod }: Places, left: number): void {
   const area = sheet.by(rect(left, 416, 540, 118), rect(4, 500, 472, 68));
   const isEmpty = own.formerId === undefined;
   sheet.backdrop('bin', [
@@ -17,8 +19,21 @@ export function addBin(sheet: Sheet, { own, scratch }: Places, left: number): vo
     (isEmpty || !sheet.isNarrow) && glyph(point(area.x + 28, centre(area).y), GLYPHS.trash, 34, FAINT),
     isEmpty && text(point(area.x + 58, centre(area).y), TEXT.bin, { width: 400, align: 'start', colour: SOFT }),
   ]);
+  const hasPod = formerPod !== undefined && !sheet.isNarrow;
+  if (hasPod) {
+    const frame = rect(left + 50, 421, 486, 108);
+    // The pod of a StatefulSet has the key of its successor.
+    sheet.backdrop(
+      formerPod === keyOfObject(pod) ? 'old-pod' : formerPod,
+      [
+        box(frame, { radius: 20, fill: mix(SOFT, 16), stroke: SOFT }),
+        text(point(frame.x + 16, frame.y + 17), TEXT.oldPod, { width: 300, align: 'start', isBold: true }),
+      ],
+      { area: frame, glides: true, label: TEXT.oldPod },
+    );
+  }
   const placeOf = (i: number): Rect =>
-    sheet.by(rect(left + 54 + i * 242, 430, 232, 90), rect(8 + i * 234, 504, 230, 60));
+    sheet.by(rect(left + 57 + i * 238, hasPod ? 453 : 440, 232, 70), rect(8 + i * 234, 504, 230, 60));
   for (const [i, [kind, place]] of (
     [
       ['own', own],

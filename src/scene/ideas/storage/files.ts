@@ -15,12 +15,19 @@ import { TEXT } from './text.ts';
 const MOST_DRAWN = 5;
 
 /** The count stands below the point. */
-export function files(sheet: Sheet, at: Point, place: Place, width: number, isOld: boolean): Drawing {
+export function files(
+  sheet: Sheet,
+  at: Point,
+  place: Place,
+  width: number,
+  isOld: boolean,
+  whenNew = TEXT.startsEmpty,
+): Drawing {
   if (place.files === undefined) return [];
   const [count, size] = [place.files.length, sheet.by(72, 52)];
   const drawn = Math.min(count, MOST_DRAWN);
   const isLost = count === 0 && place.isSuccessor;
-  const words = isLost ? TEXT.startsEmpty : isOld && count > 0 ? TEXT.survived(count) : TEXT.files(count);
+  const words = isLost ? whenNew : isOld && count > 0 ? TEXT.survived(count) : TEXT.files(count);
   const colour = isLost ? BAD : count === 0 ? SOFT : isOld ? GOOD : INK;
   const middle = shifted(at, sheet.canAct ? -30 : 0);
   return [

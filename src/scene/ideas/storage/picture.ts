@@ -17,7 +17,7 @@ import { TEXT } from './text.ts';
 import { addClaimed, claimArea } from './volume.ts';
 
 /** A container that crashes again waits ten seconds and more for its restart. */
-export const picture: Picture = { draw, speed: 5, examples: EXAMPLES };
+export const picture: Picture = { draw, speed: 3, examples: EXAMPLES };
 
 function draw(sheet: Sheet): void {
   const places = placesOf(sheet);
@@ -75,11 +75,24 @@ function addPlace(sheet: Sheet, places: Places, kind: 'own' | 'scratch', area: R
       card(area, place.files !== undefined),
       text(point(x, area.y + sheet.by(28, 20)), name, { width, size: sheet.by(23, BODY), isBold: true }),
       text(point(x, area.y + sheet.by(56, 44)), term, { width, colour: SOFT }),
-      files(sheet, at, place, width, kind === 'scratch' && hasOutlived(sheet, places, place)),
+      files(
+        sheet,
+        at,
+        place,
+        width,
+        kind === 'scratch' && hasOutlived(sheet, places, place),
+        kind === 'own' ? TEXT.onlyImage : undefined,
+      ),
       kind === 'own' &&
         restarts > 0 &&
         !sheet.isNarrow &&
-        text(point(x, bottom(area) - 36), TEXT.unlikeDocker(restarts), { width, lines: 2, colour: SOFT }),
+        text(point(x, bottom(area) - 36), TEXT.unlikeDocker, {
+          width,
+          lines: 2,
+          size: BODY,
+          isBold: true,
+          colour: BAD,
+        }),
       place.files === undefined && kind === 'own' && text(at, TEXT.waits, { width, lines: 2, colour: SOFT }),
     ],
     { area, glides: true, label: `${name}, ${term}` },

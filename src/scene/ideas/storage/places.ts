@@ -47,6 +47,8 @@ export interface Places {
   readonly claimed: Claimed | undefined;
   /** The pod has replaced another since it was last looked at. */
   readonly isNewPod: boolean;
+  /** The key of that other pod, until a container of the new one restarts. */
+  readonly formerPod: string | undefined;
 }
 
 const claimKeys = ({ metadata, spec }: Pod): string[] =>
@@ -100,7 +102,7 @@ export function placesOf(sheet: Sheet): Places | undefined {
       ? `container/${uid}/${restarts - 1}`
       : former && `container/${former.uid}/${former.changes.at(-1)?.restarts ?? 0}`;
   return {
-    ...{ pod, container, isNewPod },
+    ...{ pod, container, isNewPod, formerPod: restarts === 0 ? former?.key : undefined },
     own: {
       ...{ path: '/tmp', files: written?.own, isSuccessor: formerId !== undefined },
       ...{ id: `container/${uid}/${restarts}`, formerId },

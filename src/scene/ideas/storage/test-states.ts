@@ -6,12 +6,12 @@ export const STATES: States = {
     reader
       .example()
       .press('crash')
-      .until(/New container.*starts empty.*survived.*survived.*Old container/),
+      .until(/New container.*only the image.*survived.*survived.*Old container/),
   'the pod is replaced': (reader) =>
     reader
       .example()
       .press('replace')
-      .until(/starts empty.*starts empty.*survived.*Old container.*Old folder/),
+      .until(/only the image.*starts empty.*survived.*Old pod.*Old container.*Old folder/),
   'more files are written': (reader) =>
     reader
       .example()
