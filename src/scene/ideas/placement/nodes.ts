@@ -51,8 +51,9 @@ export function addPlace(sheet: Sheet, placement: Placement, node: Node, area: R
     addBarrier(sheet, name, taint, rect(area.x + 6, top, area.width - 12, BARRIER), isOpen);
     top += BARRIER + 6;
   }
-  if (addRoom(sheet, placement, node, rect(area.x + 16, top, area.width - 32, 30))) [top, low] = [top + 34, low - 8];
-  if (addLabel(sheet, placement, node, point(centre(area).x, low - 20), area.width - 8)) low -= 44;
+  const hasRoom = addRoom(sheet, placement, node, rect(area.x + 16, top, area.width - 32, 30));
+  if (hasRoom) top += 36;
+  if (addLabel(sheet, placement, node, point(centre(area).x, low - 20), area.width - 8)) low -= hasRoom ? 54 : 44;
   addPods(sheet, placement, name, taint, rect(area.x + 8, top, area.width - 16, low - top));
 }
 

@@ -2,7 +2,7 @@ import type { States } from '../testing/reader.ts';
 
 export const STATES: States = {
   'the best score wins': (reader) =>
-    reader.example().until(/Chosen has more room 7.4 CPUs free.*Also allowed but has less room/),
+    reader.example().until(/Chosen had more room 7.4 CPUs free.*Also allowed had less room/),
   'a label rules nodes out': (reader) =>
     reader
       .example()

@@ -101,7 +101,8 @@ function addTarget(
   sheet.backdrop('wall/target', box(wall, { radius: 34, ...WALL }));
   sheet.add('policy', text(title, TEXT.policies(policies.length), { width, size: BODY, isBold: true }));
   addRuleList(sheet, rules, policies, hasStrangers);
-  if (!sheet.isNarrow)
+  // Where namespaces are the point, the cards need all the attention.
+  if (!sheet.isNarrow && !hasStrangers)
     sheet.add(
       'wall-rule',
       text(point(centre(wall).x, bottom(wall) - 34), TEXT.stands, { width: 300, lines: 2, isBold: true }),

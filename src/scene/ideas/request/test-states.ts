@@ -9,7 +9,7 @@ export const STATES: States = {
     reader
       .example()
       .wait(6_000)
-      .until(/200 OK.*got \d+ of the last/),
+      .until(/200 OK.*got \d+ of \d+ requests/),
   'a wrong targetPort': (reader) => reader.example('targetPort').until(/nothing listens.*port 3000/),
   'it is corrected': (reader) =>
     reader
