@@ -3,6 +3,9 @@ title: Back up and restore etcd
 description: You save a snapshot of etcd, change the cluster, and take it back to the snapshot.
 minutes: 5
 parts: [etcd, apiserver, kubelet]
+learned:
+  - Save a snapshot of etcd.
+  - Take a cluster back to a snapshot.
 cluster: { workers: 2 }
 stops:
   - name: A snapshot
@@ -26,10 +29,10 @@ stops:
           right: true
           happens: [{ objects: Deployment/new }, { objects: Deployment/old, count: 0 }]
         - text: Only `old`
-          misconception: The restore command changes the running etcd.
+          reply: The snapshot is unpacked, but etcd does not know of the new directory yet.
           happens: { objects: Deployment/new, count: 0 }
         - text: Both of them
-          misconception: A restore adds the missing objects to the running cluster.
+          reply: A restore never merges. etcd has either the old data or the new.
           happens: [{ objects: Deployment/new }, { objects: Deployment/old }]
       evidence: { text: etcd still serves the data that it had., mark: new, look: [etcd] }
     do:
@@ -44,13 +47,13 @@ stops:
       ask: We point etcd's manifest at the restored directory. What happens to the running container of `new`?
       answers:
         - text: It keeps running beside `old`
-          misconception: A restore adds the missing objects to the running cluster.
+          reply: Its pod is not in the snapshot, so nothing says that it should run.
           happens: [{ containers: app=new }, { pods: app=old }]
         - text: Its kubelet stops it
           right: true
           happens: { pods: app=new, count: 0 }
         - text: Its kubelet adds its pod to etcd again
-          misconception: Kubelets report the pods that the API server does not know.
+          reply: A kubelet makes its node match the API server, and not the other way round.
           happens: { pods: app=new }
       evidence: { text: Only the pod from the snapshot is there., mark: old-, look: [workers] }
     do:

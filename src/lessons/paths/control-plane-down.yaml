@@ -3,8 +3,13 @@ title: The control plane goes down
 description: Switch off the computer that runs the cluster. Find out what users notice, and what happens when something else breaks too.
 minutes: 4
 parts: [apiserver, etcd, kubelet, kube-proxy, controller-manager]
+learned:
+  - Say what keeps working without the control plane.
+  - Explain why a second failure is then not repaired.
 stops:
   - name: Lights out
+    view: idea/cluster
+    show: [etcd, controller-manager, scheduler, workers, kubelet, users]
     prepare:
       - apply: web.yaml
       - wait: { rules: web, count: 3 }
@@ -21,15 +26,17 @@ stops:
           happens: [{ requests: answered }, { requests: unanswered, count: 0 }]
         - text: The site is down at once
           misconception: traffic-through-control-plane
+          reply: Requests go straight to the workers, which still have power.
           happens: { requests: unanswered }
         - text: Every third request fails
           misconception: traffic-through-control-plane
+          reply: None of the app’s three pods ran on that computer.
           happens: { requests: unanswered }
       evidence:
-        text: The control plane is dark, and the outlined count shows no failed request.
+        text: The control plane is down, and the outlined users are all served.
         look: [users]
     button: Cut its power
-    buttonAt: node/kind-control-plane
+    buttonAt: apiserver
     do:
       - break: { kind: node-power-off, target: kind-control-plane }
     until: { requests: ended, count: 50.. }
@@ -42,12 +49,14 @@ stops:
       answers:
         - text: Not until the API server does
           misconception: no-restart-without-api
+          reply: The kubelet needs nobody’s permission to restart a container.
           happens: { containers: $pod, count: 0 }
         - text: Yes, on the same node
           right: true
           happens: { containers: $pod }
         - text: Yes, on another node
           misconception: pods-move
+          reply: That would take a new pod, and nobody can create one now.
           happens: { pods: app=web, are: new }
       evidence:
         text: The outlined pod answers requests again, on the same node as before.
@@ -65,17 +74,17 @@ stops:
       ask: A worker dies while the control plane is down. What is the situation two minutes later?
       answers:
         - text: The other nodes have routed around it
-          misconception: Nodes check on each other.
+          reply: Nodes do not check on each other. Only the control plane does that.
           happens: { rules: web, node: kind-worker2, count: 2 }
         - text: Its pod has been replaced elsewhere
-          misconception: Kubelets take over the pods of a dead node.
+          reply: That takes a controller and the scheduler, and both are off.
           happens: { pods: app=web, are: new }
         - text: A third of the requests are still sent to it
           right: true
           happens: [{ rules: web, node: kind-worker2, count: 3 }, { requests: unanswered, count: 100.. }]
       evidence:
-        text: The outlined rules still list three pods, and the outlined count shows the lost requests.
-        look: [kube-proxy@kind-worker2, users]
+        text: Some of the outlined users still get no answer.
+        look: [users]
     button: Cut its power
     buttonAt: node/kind-worker
     do:
@@ -86,7 +95,7 @@ stops:
   - name: Lights on
     intro: Give both computers their power back.
     button: Switch them on
-    buttonAt: node/kind-control-plane
+    buttonAt: apiserver
     do:
       - heal: all
     until: [{ containers: app=web, count: 3 }, { writes: Lease/kube-controller-manager, namespace: kube-system, count: 10.. }, { rules: web, count: 3 }]

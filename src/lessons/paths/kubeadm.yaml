@@ -3,6 +3,9 @@ title: A cluster from nothing
 description: You turn two bare machines into a cluster with kubeadm, and see what each step adds.
 minutes: 6
 parts: [kubelet, apiserver, cni]
+learned:
+  - Build a cluster with kubeadm.
+  - Explain why a new node is NotReady.
 cluster: { bare: true, workers: 1 }
 stops:
   - name: The first node
@@ -12,13 +15,13 @@ stops:
       ask: We run `kubeadm init` on the first machine. What does `kubectl get nodes` show afterwards?
       answers:
         - text: One node, which is Ready
-          misconception: kubeadm installs everything that a node needs.
+          reply: kubeadm leaves the choice of a pod network to you.
           happens: { objects: Node, where: { status.conditions.Ready.status: 'True' } }
         - text: One node, which is NotReady
           right: true
           happens: { objects: Node, count: 1, where: { status.conditions.Ready.status: 'False' } }
         - text: Both machines, which are NotReady
-          misconception: The control plane finds the other machines by itself.
+          reply: The control plane does not look for machines. Each has to join.
           happens: { objects: Node, count: 2 }
       evidence: { text: The node is there but NotReady., mark: NotReady, look: [node/kind-control-plane] }
     do:
@@ -40,10 +43,10 @@ stops:
       ask: We run the join command on the worker. Does it get a pod network too?
       answers:
         - text: No, we have to apply the manifest again
-          misconception: A DaemonSet covers only the nodes that existed when it was created.
+          reply: A DaemonSet also covers nodes that join later.
           happens: { objects: Node/kind-worker, where: { status.conditions.Ready.status: 'False' } }
         - text: No, workers do not need one
-          misconception: The pod network belongs to the control plane.
+          reply: Every node needs the plugin, to give its pods addresses.
           happens: { pods: app=kindnet, namespace: kube-system, count: 1 }
         - text: Yes, the DaemonSet starts a pod there
           right: true

@@ -3,6 +3,9 @@ title: A rollout across 60 nodes
 description: In a large cluster a rolling update comes in waves. See how large they are, how far a bad version gets, and why a DaemonSet takes so much longer.
 minutes: 5
 parts: [controller-manager, scheduler, kubelet]
+learned:
+  - Work out how many pods a rollout replaces at a time.
+  - Say how much of an app a bad version takes away.
 cluster: { controlPlanes: 0, workers: 60, zones: [zone-a, zone-b, zone-c], addons: false }
 files:
   web.yaml: |
@@ -40,13 +43,13 @@ stops:
       ask: A Deployment with 80 replicas gets a new image. How many new pods are created before the first one is available?
       answers:
         - text: One
-          misconception: A rolling update replaces one pod at a time.
+          reply: The default limits are percentages, so a large app is updated in large waves.
           happens: { pods: app=web, are: new, count: 1 }
         - text: '40'
           right: true
           happens: { pods: app=web, are: new, count: 40 }
         - text: All 80
-          misconception: A rolling update starts the whole new version before it stops the old one.
+          reply: Only a quarter may be extra, and another quarter may be missing.
           happens: { pods: app=web, are: new, count: 80 }
       evidence:
         text: The outlined legend counts 40 new pods and 60 old ones.
@@ -69,13 +72,13 @@ stops:
       ask: A Deployment with 80 replicas is updated to an image that does not exist. How many pods keep serving?
       answers:
         - text: All 80
-          misconception: An old pod stops only when a new one is ready.
+          reply: A quarter may be unavailable, so those pods are stopped at once.
           happens: { pods: app=web, are: ready, count: 80 }
         - text: '60'
           right: true
           happens: { pods: app=web, are: ready, count: 60 }
         - text: None
-          misconception: A rollout goes on whether or not the new pods work.
+          reply: After the first wave, the rollout waits for new pods to become available.
           happens: { pods: app=web, are: ready, count: 0 }
       evidence:
         text: The outlined Deployment has lost a quarter of its pods.
@@ -99,10 +102,10 @@ stops:
           right: true
           happens: { pods: app=agent, are: old, count: 55..56 }
         - text: A quarter of them
-          misconception: A DaemonSet has the same update strategy as a Deployment.
+          reply: That is the default of a Deployment. A DaemonSet is more careful.
           happens: { pods: app=agent, are: old, count: ..45 }
         - text: All, because each node has only one
-          misconception: A DaemonSet updates all nodes at once.
+          reply: Then one bad version would break every node at once.
           happens: { pods: app=agent, are: old, count: 0 }
       evidence:
         text: The outlined legend shows that most pods still have the old version.

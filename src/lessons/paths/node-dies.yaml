@@ -3,6 +3,9 @@ title: A node dies
 description: A computer that fails cannot announce it. See how long the cluster takes to notice, what users lose meanwhile, and which pods come back.
 minutes: 5
 parts: [kubelet, apiserver, controller-manager, kube-proxy, scheduler]
+learned:
+  - Say how long a lost node costs requests, and when its pods are replaced.
+  - Explain why the cluster waits before it gives up on a node.
 stops:
   - name: Silence
     prepare:
@@ -11,22 +14,24 @@ stops:
       - kubectl run lonely --image=nginx:1.27 --overrides='{"spec":{"nodeName":"kind-worker"}}'
       - users: { to: Service/default/web, perSecond: 5 }
       - wait: { requests: answered, count: 40.. }
-    show: [apiserver, controller-manager, scheduler, workers, kubelet, services, users]
+    view: idea/cluster
+    show: [controller-manager, scheduler, workers, kubelet, users]
     intro: kind-worker runs one of three replicas of a web app, and a pod that was made by hand. Cut its network cable.
     question:
       ask: A node drops off the network. For how long are users still sent to it?
       answers:
         - text: A second or two
           misconception: noticed-at-once
+          reply: A lost node cannot say that it is lost. Its heartbeats have to be missed first.
           happens: { seconds: ..10 }
         - text: Nearly a minute
           right: true
           happens: { seconds: 35..65 }
         - text: About five minutes
-          misconception: A node counts as ready until its pods are replaced.
+          reply: That is how long it takes to replace the pods. Requests avoid them much sooner.
           happens: { seconds: 240.. }
       evidence:
-        text: The outlined count shows how many requests were lost before the rules changed.
+        text: The outlined users lost requests until a controller noticed the silence.
         look: [users]
     button: Cut the cable
     buttonAt: node/kind-worker
@@ -38,7 +43,7 @@ stops:
   - name: Dead, or only silent?
     prepare:
       - wait: { requests: answered, count: 60.. }
-    intro: The cluster says NotReady. It has no news of the node’s two pods, hence the question marks.
+    intro: The cluster says NotReady. It has no news of the node’s two pods.
     question:
       ask: A node is cut off and counts as NotReady. What are its containers doing?
       answers:
@@ -47,9 +52,10 @@ stops:
           happens: { containers: all, node: kind-worker, count: 2 }
         - text: They stopped when the cable was cut
           misconception: unreachable-is-dead
+          reply: The computer still has power. Only its messages are lost.
           happens: { containers: all, node: kind-worker, count: 0 }
         - text: Their kubelet has shut them down
-          misconception: A kubelet stops its pods when it cannot reach the API server.
+          reply: A kubelet that hears nothing keeps doing what it was last told.
           happens: { containers: all, node: kind-worker, count: 0 }
       evidence:
         text: This is the inside of the node, which the API cannot see. The outlined container is running.
@@ -67,16 +73,18 @@ stops:
       answers:
         - text: Both are replaced
           misconception: bare-pod-returns
+          reply: No controller counts a hand-made pod, so none misses it.
           happens: { pods: lonely }
         - text: Only the Deployment’s
           right: true
           happens: [{ pods: app=web, are: new, count: 1 }, { pods: lonely, count: 0 }]
         - text: 'Neither: they move as they are'
           misconception: pods-move
+          reply: A pod stays on its node for life. It can only be replaced.
           happens: { pods: app=web, are: old, count: 3 }
       evidence:
-        text: The outlined Deployment has three pods again. The outlined pod, lonely, is terminating and has no successor.
-        look: [Deployment/default/web, Pod/default/lonely]
+        text: The web app has a new pod. The outlined hand-made pod has no successor.
+        look: [Pod/default/lonely]
     until: { rules: web, node: kind-worker2, count: 3 }
     say: Both pods were marked for deletion. The ReplicaSet counted two and created a third. No controller replaces a pod that was made by hand.
 
@@ -87,9 +95,10 @@ stops:
       answers:
         - text: Its share of the app again
           misconception: rebalances
+          reply: The app has its three pods, so the scheduler has nothing to place.
           happens: { pods: app=web, node: kind-worker }
         - text: Its two old pods
-          misconception: A node that returns keeps what it ran.
+          reply: They were marked for deletion while it was away.
           happens: { pods: lonely }
         - text: None of your pods any more
           right: true

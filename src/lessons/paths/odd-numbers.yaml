@@ -3,10 +3,13 @@ title: Why odd numbers
 description: Three members or five, but never four. Break etcd groups of each size and find out what the rule is really for.
 minutes: 4
 parts: [etcd, apiserver, etcd]
+learned:
+  - Work out how many members etcd can lose.
+  - Explain why a fourth member does not help.
 cluster: { etcdMembers: 4, workers: 1 }
 stops:
   - name: One more, to be safe
-    view: control-plane/etcd
+    view: idea/quorum
     show: [kubectl, apiserver, etcd]
     intro: Somebody thought that three etcd members were too few, and added a fourth.
     button: Write something
@@ -35,12 +38,13 @@ stops:
       answers:
         - text: Yes, that is what the fourth is for
           misconception: four-beats-three
+          reply: The fourth member also raises the majority, from two to three.
           happens: { output: created }
         - text: No, two of four are too few
           right: true
           happens: { objects: ConfigMap/second, count: 0 }
         - text: Yes, if the leader is among the survivors
-          misconception: A leader can decide by itself.
+          reply: A leader cannot confirm a write without a majority.
           happens: { objects: ConfigMap/second }
       evidence:
         text: Two of the four outlined members are up, and they have no quorum.
@@ -57,15 +61,16 @@ stops:
           happens: { objects: ConfigMap/third, count: 0 }
         - text: Both halves, separately
           misconception: odd-prevents-split
+          reply: Each half still counts all four members, and has only two of them.
           happens: { output: created }
         - text: The half that has the leader
-          misconception: A leader can decide by itself.
+          reply: A leader cannot confirm a write without a majority.
           happens: { objects: ConfigMap/third }
       evidence:
         text: Each outlined member asks for votes, and none gets the three that it needs.
-        look: ['etcd@*']
+        look: ['member/*']
     button: Split the network
-    buttonAt: etcd
+    buttonAt: side/0
     do:
       - break: { kind: partition, target: [kind-etcd2, kind-etcd3] }
       - sleep 5; kubectl create configmap third
@@ -75,7 +80,7 @@ stops:
   - name: Together again
     intro: Fix the network, and try once more.
     button: Fix the network
-    buttonAt: etcd
+    buttonAt: side/0
     do:
       - heal: all
       - sleep 30; kubectl create configmap fourth

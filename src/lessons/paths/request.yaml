@@ -3,6 +3,9 @@ title: Where does my request go
 description: Follow requests from a user into a node, through its rules and across the pod network, and see which components they never meet.
 minutes: 3
 parts: [services, kube-proxy, cni, containerd]
+learned:
+  - Follow a request from a node’s port to a pod.
+  - Name the components that a request never meets.
 stops:
   - name: A node without the pod
     prepare:
@@ -11,33 +14,35 @@ stops:
       - wait: { pods: app=web, are: placed }
       - kubectl uncordon kind-worker2 kind-worker3
       - kubectl create service nodeport web --tcp=80:80 --node-port=30080
-    show: [apiserver, workers, kube-proxy, services, users]
+    view: idea/cluster
+    show: [workers]
     intro: The only pod runs on kind-worker. Its Service has the node port 30080, and users call that port on kind-worker2.
     question:
       ask: A request comes to the node port of a node that has no such pod. What happens?
       answers:
         - text: It is refused by that node
-          misconception: A node port is open only where a pod runs.
+          reply: A node port is open on every node, wherever the pods run.
           happens: { requests: unanswered }
         - text: It waits until it times out
-          misconception: A node port is open only where a pod runs.
+          reply: The node knows where the pod is, so nothing has to wait.
           happens: { requests: unanswered }
         - text: A pod is started on that node
-          misconception: A Service starts pods where they are needed.
+          reply: A Service never starts pods. It only leads to those that exist.
           happens: { pods: app=web, are: new }
         - text: It is passed on to the pod
           right: true
           happens: { requests: answered, count: 10.. }
       evidence:
         text: The outlined rules on kind-worker2 lead to the outlined pod on another node.
-        look: [kube-proxy@kind-worker2, 'Pod/default/web-*']
+        view: idea/rules/Service/default/web
+        look: ['rule/*', 'Pod/default/web-*']
     do:
       - users: { to: Service/default/web, perSecond: 5 }
     until: { requests: ended, count: 15.. }
     say: Every node has the rules. They change the packet’s destination to the pod’s address, and the pod network carries it there.
 
   - name: A random pick for each connection
-    view: node/kind-worker2
+    view: idea/rules/Service/default/web
     intro: With more pods, the rules have a choice.
     button: Add two pods
     do:
@@ -46,7 +51,6 @@ stops:
     say: The rules pick a pod at random. They know nothing about load, and do not even prefer the pod on their own node.
 
   - name: What is on the way?
-    view: machines
     intro: To find out what a request needs, take things away.
     control:
       label: Switch off
@@ -70,12 +74,14 @@ stops:
       answers:
         - text: 'They fail: nobody looks the pod up'
           misconception: traffic-through-control-plane
+          reply: The pods’ addresses are already in the node’s rules.
           happens: { requests: unanswered }
         - text: They are all answered
           right: true
           happens: [{ requests: answered }, { requests: unanswered, count: 0 }]
         - text: 'They fail: nobody passes them on'
           misconception: through-kube-proxy
+          reply: Linux passes them on. kube-proxy only wrote the rules.
           happens: { requests: unanswered }
       evidence:
         text: Every outlined bar is full.

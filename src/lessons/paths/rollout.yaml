@@ -3,6 +3,9 @@ title: A rollout without a lost request
 description: A rolling update replaces pods one by one. See what users notice of it, tune it, and then roll out a bad version.
 minutes: 6
 parts: [controller-manager, kubelet, services, kube-proxy]
+learned:
+  - Roll out a version without losing a request.
+  - Say what a rollback brings back, and what it does not.
 files:
   app.yaml: |
     apiVersion: apps/v1
@@ -29,23 +32,24 @@ stops:
       - break: { kind: link-latency, target: kube-proxy@kind-worker2, to: apiserver, ms: 2000 }
       - users: { to: Service/default/web, perSecond: 10 }
       - wait: { requests: answered, count: 40.. }
-    show: [apiserver, controller-manager, workers, kubelet, kube-proxy, services, users]
+    view: idea/rollout/Deployment/default/web
     intro: A rolling update stops an old pod only when a new one is ready. As in a busy cluster, changes take two seconds to reach kube-proxy here.
     question:
       ask: In a rolling update three pods are ready at all times. Can requests be lost?
       answers:
         - text: No, a pod leaves the endpoints before it stops
           misconception: endpoint-first
+          reply: Both begin at the same moment, and neither waits for the other.
           happens: { requests: unanswered, count: 0 }
         - text: Yes, a few whenever an old pod stops
           right: true
           happens: { requests: unanswered }
         - text: Yes, all of them until the update is over
-          misconception: A Service is switched to the new pods at the end of a rollout.
+          reply: Old and new pods serve side by side during the update.
           happens: { requests: answered, count: 0 }
       evidence:
-        text: The outlined count shows the requests that failed, although three pods were ready throughout.
-        look: [users]
+        text: Requests still came to this old pod after it had stopped.
+        view: idea/shutdown/Deployment/default/web
     typed: true
     do:
       - kubectl set image deployment/web nginx=nginx:1.28
@@ -69,6 +73,7 @@ stops:
     say: The pause has to outlast the slowest node’s rules. Until they have changed, the old pod simply keeps answering.
 
   - name: Not one lost
+    view: idea/shutdown/Deployment/default/web
     prepare:
       - kubectl patch deployment web -p '{"spec":{"template":{"spec":{"containers":[{"name":"nginx","lifecycle":{"preStop":{"sleep":{"seconds":5}}}}]}}}}'
       - sleep 30
@@ -82,7 +87,7 @@ stops:
     say: Every request was answered. The readiness probe protects requests when a pod starts, and the pause protects them when it stops.
 
   - name: A bad version
-    view: apps
+    view: idea/rollout/Deployment/default/web
     prepare:
       - heal: all
       - kubectl patch deployment web -p '{"spec":{"progressDeadlineSeconds":30}}'
@@ -92,16 +97,16 @@ stops:
       answers:
         - text: It goes back to the old version
           misconception: rolls-back
+          reply: A Deployment never rolls back by itself.
           happens: { pods: app=web, are: unready, count: 0 }
         - text: It stops the old pods anyway
-          misconception: A deadline forces the rollout through.
+          reply: The deadline only changes the Deployment’s status.
           happens: { pods: app=web, are: ready, count: 0 }
         - text: It reports that, and keeps trying
           right: true
           happens: [{ pods: app=web, are: unready }, { requests: unanswered, count: 0 }]
       evidence:
-        text: 'Both outlined ReplicaSets remain: the old one with three ready pods, the new one with a pod that cannot pull its image.'
-        look: ['ReplicaSet/default/web-*']
+        text: The three old pods still serve, and the new one cannot pull its image.
     do:
       - kubectl patch configmap settings -p '{"data":{"COLOUR":"green"}}'
       - kubectl set image deployment/web nginx=nginx:99
@@ -117,13 +122,13 @@ stops:
           happens: { objects: ConfigMap/settings, where: { data.COLOUR: green } }
         - text: Both of them
           misconception: undo-restores-config
+          reply: The ConfigMap is a separate object, and has no history.
           happens: { objects: ConfigMap/settings, where: { data.COLOUR: blue } }
         - text: The ConfigMap, but not the image
-          misconception: A rollback undoes the last change to the settings.
+          reply: It is the other way round. The image is part of the pod template.
           happens: [{ objects: ConfigMap/settings, where: { data.COLOUR: blue } }, { pods: app=web, are: unready }]
       evidence:
-        text: The old pods serve again, but the marked line shows that the outlined ConfigMap is still green.
-        look: [ConfigMap/default/settings]
+        text: The bad pod is gone, but the marked line shows that the ConfigMap is still green.
         mark: green
     intro: Roll the release back.
     typed: true

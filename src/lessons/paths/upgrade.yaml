@@ -3,6 +3,9 @@ title: Upgrade a cluster
 description: You upgrade the control plane with kubeadm, and then the kubelets, one node at a time.
 minutes: 5
 parts: [apiserver, kubelet]
+learned:
+  - Upgrade the control plane, and then the kubelets.
+  - Tell which version a node shows.
 cluster: { workers: 2 }
 stops:
   - name: The control plane first
@@ -15,10 +18,10 @@ stops:
       ask: We run `kubeadm upgrade apply v1.35.7`. How many nodes show the new version afterwards?
       answers:
         - text: All three nodes
-          misconception: kubeadm upgrades the whole cluster from one node.
+          reply: kubeadm only changes the machine on which you run it.
           happens: { objects: Node, count: 3, where: { status.nodeInfo.kubeletVersion: v1.35.7 } }
         - text: Only the control-plane node
-          misconception: The version of a node is that of the control plane on it.
+          reply: Its API server is new, but its kubelet is not.
           happens: { objects: Node, count: 1, where: { status.nodeInfo.kubeletVersion: v1.35.7 } }
         - text: None of them
           right: true
@@ -39,10 +42,10 @@ stops:
           right: true
           happens: { restarts: component=kube-apiserver, namespace: kube-system, count: 0 }
         - text: Its container restarts
-          misconception: Containers are child processes of the kubelet.
+          reply: The new kubelet finds the container running, and leaves it alone.
           happens: { restarts: component=kube-apiserver, namespace: kube-system }
         - text: It stays down
-          misconception: Containers are child processes of the kubelet.
+          reply: It never goes down, because it is not a child process of the kubelet.
           happens: { running: apiserver, count: 0 }
       evidence: { text: 'The API server answers, and the node has the new version.', mark: v1.35.7, look: [apiserver] }
     do:

@@ -3,6 +3,9 @@ title: A zone fails
 description: A third of the nodes lose power at once. See which app survives, how slowly the cluster evicts pods, and why the careful app then has pods that stay Pending.
 minutes: 8
 parts: [scheduler, controller-manager, kubelet]
+learned:
+  - Say what spreading over zones protects, and what it costs.
+  - Explain why evictions slow down when many nodes fail.
 cluster: { controlPlanes: 0, workers: 18, zones: [zone-a, zone-b, zone-c], addons: false }
 files:
   apps.yaml: |
@@ -49,9 +52,11 @@ stops:
           happens: { pods: app=plain, are: old, count: 18 }
         - text: Two thirds are replaced in the other zones
           misconception: rebalances
+          reply: The scheduler only looks at pods that have no node yet.
           happens: { pods: app=plain, are: new, count: 12 }
         - text: Some move to the empty nodes
           misconception: pods-move
+          reply: A pod stays on its node for life. It can only be replaced.
           happens: { pods: app=plain, node: kind-worker }
       evidence:
         text: The outlined zone still has every pod of `plain`, and a third of those of `spread`.
@@ -69,12 +74,13 @@ stops:
       answers:
         - text: 18 and 18, because they are replaced at once
           misconception: noticed-at-once
+          reply: The cluster waits for five minutes, in case the nodes come back.
           happens: { pods: app=plain, are: ready, count: 18 }
         - text: 0 and 12
           right: true
           happens: [{ pods: app=plain, are: ready, count: 0 }, { pods: app=spread, are: ready, count: 12 }]
         - text: 0 and 0, because the constraint is broken
-          misconception: A topology spread constraint also applies to pods that already run.
+          reply: A spread constraint is only checked when a pod is scheduled.
           happens: { pods: app=spread, are: ready, count: 0 }
       evidence:
         text: The outlined Deployments show how many of their pods are ready.
@@ -92,13 +98,13 @@ stops:
       ask: All six nodes of a zone fail together. How do they get their taints?
       answers:
         - text: All in the same second
-          misconception: Nodes that fail together are tainted together.
+          reply: They are noticed together, but evictions have a speed limit.
           happens: { objects: Node, where: { spec.taints: { has: { effect: NoExecute } } }, count: 6 }
         - text: Node by node, ten seconds apart
           right: true
           happens: { objects: Node, where: { spec.taints: { has: { effect: NoExecute } } }, count: 4 }
         - text: Not at all, while a whole zone is down
-          misconception: The cluster waits for a zone to return, however long that takes.
+          reply: The cluster holds back only when all zones are down.
           happens: { objects: Node, where: { spec.taints: { has: { effect: NoExecute } } }, count: 0 }
       evidence:
         text: In the outlined zone the countdowns are ten seconds apart, and two nodes still wait for their taint.
@@ -119,13 +125,13 @@ stops:
       ask: An app must be spread evenly over three zones, and one of them is down. Where do its replacement pods go?
       answers:
         - text: To the two zones that are left
-          misconception: The scheduler ignores a zone whose nodes are not ready.
+          reply: The lost zone still counts, so more pods elsewhere would be uneven.
           happens: { pods: app=spread, are: ready, count: 18 }
         - text: 'Nowhere: they stay Pending'
           right: true
           happens: { pods: app=spread, are: unplaced, count: 6 }
         - text: To the nodes without power
-          misconception: A spread constraint overrides the taints of a node.
+          reply: Their taints keep new pods away.
           happens: { pods: app=spread, are: placed, count: 18 }
       evidence:
         text: Six pods wait in the queue of the outlined scheduler.
@@ -165,10 +171,10 @@ stops:
       ask: In a zone of 51 nodes, 31 fail. How many have a NoExecute taint four and a half minutes later?
       answers:
         - text: All 31
-          misconception: The pods of a failed node are always evicted after five minutes.
+          reply: So many failures may be a network fault, so the cluster slows down.
           happens: { objects: Node, where: { spec.taints: { has: { effect: NoExecute } } }, count: 31 }
         - text: About 20, one every ten seconds
-          misconception: The rate of evictions does not depend on how much of a zone has failed.
+          reply: That is the usual rate. It drops when most of a large zone is unhealthy.
           happens: { objects: Node, where: { spec.taints: { has: { effect: NoExecute } } }, count: 15..25 }
         - text: Three or four
           right: true
