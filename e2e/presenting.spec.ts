@@ -66,3 +66,19 @@ test('time in an embed runs only while it is on the screen', async ({ page, base
   await page.getByTitle('diagram').scrollIntoViewIfNeeded();
   await expect.poll(moves).toBe(true);
 });
+
+test('a clicker does the task of a chapter, and stays for its result', async ({ page }, info) => {
+  await page.setViewportSize({ width: 1280, height: 720 });
+  await page.goto('index.html?seed=1&lesson=controller-manager');
+  const task = page.getByText('Click the pod to delete it').first();
+  await expect(task).toBeVisible();
+  await page.getByRole('button', { name: /^Present/ }).click();
+  await expect(page.getByRole('button', { name: /^Leave/ })).toBeVisible();
+  await expect(task).toBeVisible();
+  await page.screenshot({ path: info.outputPath('task.png') });
+  await page.keyboard.press('PageDown');
+  await expect(page.getByText('No object says that this pod should exist').first()).toBeVisible();
+  await page.screenshot({ path: info.outputPath('result.png') });
+  await page.keyboard.press('PageDown');
+  await expect(page.getByText('A Deployment is such an object').first()).toBeVisible();
+});

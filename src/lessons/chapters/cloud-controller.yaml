@@ -80,7 +80,7 @@ stops:
         - text: After six minutes, as always
           reply: Here the cluster can ask whether the machine still exists, so it need not wait.
           happens: { seconds: 300.. }
-      evidence: { text: 'The node is gone, and the shop has its three pods again.' }
+      evidence: { text: 'The shop has its three pods again, on the other two nodes.' }
     button: Delete the machine
     buttonAt: node/kind-worker
     do:

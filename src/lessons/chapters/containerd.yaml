@@ -36,20 +36,22 @@ stops:
   - name: From image to process
     view: idea/cluster
     show: [kubectl, workers, kubelet, containerd]
-    intro: Your shop is an image. The kubelet decides what has to run on its node, and calls containerd to run it.
+    intro: Your shop is an image. The kubelet decides what has to run on its node, and calls a container runtime to run it. Here that is containerd.
     docker: Docker itself uses containerd to run your containers.
     button: Start the shop
     do:
-      - apply: shop.yaml
+      - kubectl create deployment shop --image=orrery/shop:1.1
     until: { pods: app=shop, are: ready }
     say: containerd pulled the image, a package of files, and started one program from it. That isolated process is the container.
 
   - name: It lives as long as its process
     view: idea/probes/Deployment/default/shop
-    intro: When the process exits, the container stops, and the kubelet asks for another. Version 3.0 of the shop has a bug, and exits at once.
-    button: Release version 3.0
-    do:
+    prepare:
+      - apply: shop.yaml
       - kubectl set image deployment/shop shop=orrery/shop:3.0
+      - wait: { restarts: app=shop, count: 2.. }
+    intro: When the process exits, the container stops, and the kubelet asks for another. Version 3.0 of the shop has a bug, and exits at once.
+    button: Let it keep trying
     until: { restarts: app=shop, count: 4.. }
     say: The first restart comes at once. Then the kubelet waits about 10 seconds, 20, 40, up to five minutes, so that a broken program does not keep the node busy.
 
@@ -79,15 +81,16 @@ stops:
     say: The phase is Running as long as the kubelet keeps trying. To know whether an app works, look at “ready”.
 
   - name: A file and a crash
-    view: idea/storage/Deployment/default/shop
+    view: idea/storage/Deployment/default/orders
     touch: [crash]
     speed: 2
     prepare:
       - kubectl set image deployment/shop shop=orrery/shop:1.1
-      - wait: { pods: app=shop, are: ready, where: { spec.containers.0.image: 'orrery/shop:1.1' } }
+      - kubectl create deployment orders --image=orrery/shop:1.1
+      - wait: { pods: all, are: ready, count: 2 }
     let:
-      pod: { pods: app=shop, take: metadata.name }
-    intro: The working version is back. It keeps its orders in a file inside the container.
+      pod: { pods: app=orders, take: metadata.name }
+    intro: The working version is back. A second app keeps the orders in a file inside its container.
     question:
       ask: A container writes a file, crashes, and is restarted. Is the file still there?
       answers:
@@ -103,12 +106,12 @@ stops:
       evidence: { text: The new container starts without the file. }
     tasks:
       - text: Write the file.
-        example: kubectl exec deploy/shop -- touch /tmp/orders
-        until: { file: /tmp/orders, in: app=shop }
-        solution: [kubectl exec deploy/shop -- touch /tmp/orders]
+        example: kubectl exec deploy/orders -- touch /tmp/orders
+        until: { file: /tmp/orders, in: app=orders }
+        solution: [kubectl exec deploy/orders -- touch /tmp/orders]
       - text: Press “Crash the container”.
         afterPrevious: true
-        until: [{ restarts: app=shop }, { pods: app=shop, are: ready }, { not: { file: /tmp/orders, in: app=shop } }]
+        until: [{ restarts: app=orders }, { pods: app=orders, are: ready }, { not: { file: /tmp/orders, in: app=orders } }]
         solution:
           - break: { kind: container-crash, target: default/$pod }
     say: A restart is a new container from the untouched image. Data that has to survive belongs in a volume.

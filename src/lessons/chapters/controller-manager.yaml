@@ -14,7 +14,8 @@ commands:
 cluster: { workers: 2 }
 stops:
   - name: A pod on its own
-    view: idea/replicas
+    view: idea/cluster
+    show: [kubectl, controller-manager, scheduler, workers, kubelet]
     shop: true
     touch: ['Pod/*']
     prepare:
@@ -31,8 +32,6 @@ stops:
     say: No object says that this pod should exist, so nothing replaces it. For that you need an object that outlives its pods.
 
   - name: Ask for a number
-    view: idea/cluster
-    show: [kubectl, controller-manager, scheduler, workers, kubelet]
     intro: 'A Deployment is such an object: “keep three replicas of this running”. The controller manager reads it.'
     docker: Compose has `replicas` too, but counts only when you run `up`.
     typed: true
@@ -88,7 +87,7 @@ stops:
     prepare:
       - break: { kind: component-crash, target: controller-manager, stay: true }
       - kubectl delete pods -l app=shop
-      - wait: [{ objects: Pod, count: 0 }, { requests: unanswered, count: 10.. }]
+      - wait: [{ objects: Pod, count: 0 }, { requests: unanswered, count: 24.. }]
     intro: The controller manager has crashed, and all three pods were deleted meanwhile. Nobody is counting, so the shop stays closed.
     question:
       ask: Pods were deleted while the controller manager was down. What does it do when it is back?

@@ -22,7 +22,6 @@ stops:
     typed: true
     do:
       - kubectl get nodes
-    look: ['node/*']
     say: kubectl asked the API server, and printed three computers, called nodes. One runs the API server. The two below it work for you.
     notes: Mention that kubectl is an HTTP client. Anything that it does, curl can do.
 
@@ -89,6 +88,7 @@ stops:
       - kubectl delete pod trial
       - kubectl run slow --image=busybox:1.36 -- sleep 3600
       - wait: { pods: slow, are: ready }
+      - sleep 2
     intro: A second pod, slow, runs a program that does not react when it is asked to stop.
     question:
       ask: You delete a pod whose program ignores the request to stop. When is it gone?

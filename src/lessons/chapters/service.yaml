@@ -27,6 +27,7 @@ files:
             - name: shop
               image: orrery/shop:1.1
               readinessProbe: { httpGet: { path: /healthz, port: 8080 }, periodSeconds: 2 }
+              lifecycle: { preStop: { sleep: { seconds: 2 } } }
 stops:
   - name: A Service for three pods
     view: idea/request
@@ -50,6 +51,7 @@ stops:
     shop: true
     prepare:
       - kubectl run stray --image=orrery/shop:1.1 --labels=app=test --env='GREETING=Test, do not order!'
+      - sleep 10
       - wait: { pods: stray, are: ready }
     intro: 'Labels are name tags on pods. This Service looks for `app=shop`: that is its selector. A colleague’s test pod, stray, has another label.'
     tasks:

@@ -72,7 +72,8 @@ function addAgent(sheet: Sheet, { name, agents }: Tray, agent: Agent, cast: Cast
   const mode = isOn ? cast.modeOf(address, process === undefined ? [] : [process]) : 'idle';
   const isPulling = agent === 'kubelet' && (viewOf(process, 'kubelet')?.pulls.length ?? 0) > 0;
   const ofKubelet = cast.has('scheduler') ? TEXT.likeDocker : TEXT.reports;
-  const usual = isPulling ? TEXT.pulls : area.height > 80 ? ofKubelet : TEXT.jobs[agent];
+  const own = agent === 'kubelet' && area.height > 80 ? ofKubelet : TEXT.jobs[agent];
+  const usual = isPulling ? TEXT.pulls : own;
   const job = mode === 'down' ? TEXT.down : usual;
   const hasRoom = area.height > 60 || area.width > 260;
   const drawing = labelled(area, agent, TEXT.names[agent], hasJobs && hasRoom ? job : undefined, mode);
