@@ -44,8 +44,9 @@ test('the scheduler answers the handle of the request', async ({ page }) => {
   const handle = page.getByRole('slider');
   await expect(handle).toBeVisible();
   await expect(page.getByText('No room')).toHaveCount(0);
-  await handle.press('End');
-  await expect(page.getByText('No room')).toHaveCount(2, { timeout: 30_000 });
+  for (let i = 0; i < 6; i++) await handle.press('ArrowRight');
+  await handle.press('Enter');
+  await expect(page.getByText('No room')).toHaveCount(2);
   await expect(page.getByText('Now it fits on neither node.').first()).toBeVisible();
   expect(await findings(page)).toEqual([]);
 });
