@@ -34,6 +34,12 @@ export const COURSE_IMAGES: Readonly<Record<string, Row>> = {
   },
 };
 
+/** All that is published under `orrery/`. */
+export const COURSE_TAGS: ReadonlyMap<string, readonly string[]> = new Map([
+  ['orrery/shop', ['1.0', '1.1', '2.0', '2.1', '3.0']],
+  ['orrery/stock', ['1.0']],
+]);
+
 /** The shop's later versions each have a flaw that a lesson is about. */
 export const SHOP_VERSIONS: ReadonlyMap<string, Partial<Image>> = new Map([
   ['2.0', { startMs: 15_000, logs: ['{time} shop 2.0 is loading its catalogue, which takes 15 seconds'] }],

@@ -51,6 +51,15 @@ describe('registries', () => {
     expect(pullError(reference(text))).toBeUndefined();
   });
 
+  it('have only the listed names and tags under orrery/', () => {
+    for (const text of ['shop:1.0', 'shop:1.1', 'shop:2.0', 'shop:2.1', 'shop:3.0', 'stock:1.0'])
+      expect(pullError(reference(`orrery/${text}`)), text).toBeUndefined();
+    for (const text of ['orrery/shpo:1.0', 'docker.io/orrery/web', 'orrery/shop/shop:1.0'])
+      expect(pullError(reference(text))?.message, text).toContain('repository does not exist');
+    for (const text of ['shop', 'shop:1', 'shop:1.2', 'shop:v1.0', 'shop:1.0-alpine', 'stock:1.1'])
+      expect(pullError(reference(`orrery/${text}`))?.code, text).toBe('NotFound');
+  });
+
   it('lack a version that nobody published, and a word that is none', () => {
     expect(pullError(reference('nginx:1.161'))).toEqual({
       code: 'NotFound',

@@ -1,4 +1,5 @@
 import { wordsOf } from '../../os/shell/tools/io.ts';
+import { COURSE_TAGS } from './course-images.ts';
 import type { Image } from './image.ts';
 
 /** Docker's official images, past and present. Source: the folders of docker-library/docs. */
@@ -33,11 +34,14 @@ const NEWER_MINORS = 12;
 
 /** Whether a registry can have a repository of this short name. */
 export const canBeRepository = (name: string): boolean =>
-  !MEANT_TO_FAIL.test(name) && (name.includes('/') || OFFICIAL.has(name));
+  name.startsWith('orrery/')
+    ? COURSE_TAGS.has(name)
+    : !MEANT_TO_FAIL.test(name) && (name.includes('/') || OFFICIAL.has(name));
 
 /** Whether an image can have this tag, now or in some years: `redis:8.10` can be, `nginx:1.161` and `nginx:bad` cannot. */
 export function canBeTag({ name, versions }: Image, tag: string): boolean {
   if (MEANT_TO_FAIL.test(tag)) return false;
+  if (COURSE_TAGS.get(name)?.includes(tag) === false) return false;
   if (versions === '') return true;
   const isOfficial = OFFICIAL.has(name);
   const [, v, major, minor = 0, patch = 0] =
