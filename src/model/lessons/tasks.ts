@@ -21,6 +21,10 @@ export const COMMON_MISTAKES = {
 
 export type CommonMistake = keyof typeof COMMON_MISTAKES;
 
+/** The common mistake that an error, or a command's output, tells of. */
+export const mistakeOf = (output: string): CommonMistake | undefined =>
+  (Object.keys(COMMON_MISTAKES) as CommonMistake[]).find((name) => output.includes(COMMON_MISTAKES[name]));
+
 const ERROR_LINE = /^(error\b|Error\b|The \S+ "\S+" is invalid|Unable to connect|curl: \(|wget: |\S+: .*not found$).*/m;
 /** What kubectl puts before the reason: the file, the status and the type. */
 const PREAMBLE =

@@ -9,6 +9,8 @@ import { perSession } from '../../session/per-session.ts';
 import { useView } from '../../session/selectors.ts';
 import type { Session } from '../../session/session.ts';
 import { example } from '../examples/index.ts';
+import { Coach } from '../tasks/Coach.tsx';
+import { isComposeText } from '../tasks/compose.ts';
 import { goToLine, newEditorState, openEditor, replaceText, showRemarks } from './code-mirror.ts';
 import { DumpPane } from './DumpPane.tsx';
 import { readDraft, saveDraft } from './draft.ts';
@@ -16,7 +18,7 @@ import styles from './Editor.module.css';
 import { applyText, editorStore } from './editor-store.ts';
 import { openFiles } from './files.ts';
 import { Gallery } from './Gallery.tsx';
-import { readSoon } from './outline.ts';
+import { outlineStore, readSoon } from './outline.ts';
 import { PreviewButton } from './PreviewButton.tsx';
 import { Results } from './Results.tsx';
 import { TEXT } from './text.ts';
@@ -45,6 +47,7 @@ export function Editor() {
   const session = useSession();
   const host = useRef<HTMLDivElement>(null);
   const pane = useStore(editorStore(session), (state) => state.pane);
+  const isCompose = useStore(outlineStore(session), ({ outline }) => isComposeText(outline?.text ?? ''));
   useEffect(() => {
     if (host.current === null) return;
     const view = openEditor(bufferOf(session).kept ?? firstState(session), host.current);
@@ -70,6 +73,7 @@ export function Editor() {
         <div ref={host} className={styles.code} />
       </div>
       <div className={styles.aside}>
+        <Coach advice={isCompose ? 'composeFile' : undefined} />
         <DumpPane replace={(read, cleaned) => replaceRead(session, read, cleaned)} />
         {pane === 'examples' ? <Gallery /> : <Results goTo={(line) => goTo(session, line)} />}
       </div>

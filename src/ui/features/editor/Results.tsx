@@ -1,14 +1,16 @@
 import { useStore } from 'zustand';
 import type { ApplyResult } from '../../../model/cluster.ts';
 import { keyOf } from '../../../model/keys.ts';
+import { mistakeOf } from '../../../model/lessons/tasks.ts';
 import { Badge } from '../../kit/Badge.tsx';
 import { Button } from '../../kit/Button.tsx';
 import { Icon } from '../../kit/icons.tsx';
 import { useSession } from '../../session/context.ts';
 import { usePlayback } from '../../session/selectors.ts';
 import { selectObject } from '../../session/view.ts';
+import { Coach } from '../tasks/Coach.tsx';
 import styles from './Editor.module.css';
-import { editorStore } from './editor-store.ts';
+import { editorStore, withoutDiff } from './editor-store.ts';
 import { TEXT } from './text.ts';
 
 /** What came of the last apply, object by object. */
@@ -109,12 +111,29 @@ function Result({
         )}
         {line !== undefined && <LineButton line={line} goTo={goTo} />}
       </div>
-      {isFailed && <p className={styles.sentence}>{status?.message}</p>}
+      {isFailed && <Refusal message={status?.message} />}
       {warnings.map((warning) => (
         <p key={warning} className={styles.warning}>
           <Icon name="warning" size={13} /> {TEXT.warning}: {warning}
         </p>
       ))}
+    </>
+  );
+}
+
+/** Plain words come first. The end of a long error is there on request. */
+function Refusal({ message = '' }: { readonly message?: string }) {
+  const brief = withoutDiff(message);
+  return (
+    <>
+      <Coach advice={mistakeOf(message)} />
+      <p className={styles.sentence}>{brief}</p>
+      {brief !== message && (
+        <details className={styles.whole}>
+          <summary>{TEXT.wholeError}</summary>
+          {message}
+        </details>
+      )}
     </>
   );
 }

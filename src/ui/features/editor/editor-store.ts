@@ -104,6 +104,10 @@ export function showOutcome(session: Session, outcome: InputResult): void {
   }));
 }
 
+/** The API server follows a refused change of a pod with the fields that may change, and with a diff in JSON. */
+export const withoutDiff = (message = ''): string =>
+  message.replace(/\n@@ .*/s, '').replace(/(may not change fields) other than .*/s, '$1 …');
+
 /** What has to be said at which line. */
 export function remarksOf({ error, results = [], lines = [] }: InputResult): readonly Remark[] {
   if (error !== undefined) {
@@ -112,8 +116,7 @@ export function remarksOf({ error, results = [], lines = [] }: InputResult): rea
   }
   return results.flatMap(({ verb, status, warnings = [] }, i) => {
     const line = lines[i] ?? 1;
-    // The diff that follows a refused change of a pod would hide the manifest.
-    const message = status?.message?.split('\n@@ ')[0] ?? '';
+    const message = withoutDiff(status?.message);
     const refusal: readonly Remark[] = verb === 'failed' ? [{ line, severity: 'error', message }] : [];
     return [...refusal, ...warnings.map((message): Remark => ({ line, severity: 'warning', message }))];
   });

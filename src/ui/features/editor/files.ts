@@ -6,6 +6,7 @@ import type { Session } from '../../session/session.ts';
 import { openEditorWith, showTab } from '../../session/view.ts';
 import { isLessonText } from '../lesson/recognise.ts';
 import { isRunText, loadRunText } from '../runs/runs.ts';
+import { isComposeText } from '../tasks/compose.ts';
 import { editorStore } from './editor-store.ts';
 import { chosenFiles, droppedFiles, type FoundFile, joinFiles, type ReadFile, whySkipped } from './folders.ts';
 import { TEXT } from './text.ts';
@@ -107,6 +108,7 @@ async function openSeveral(session: Session, found: readonly FoundFile[], isBesi
     unread: [] as string[],
   };
   let size = 0;
+  let compose: ReadFile | undefined;
   for (const { file, path, isUnread } of found) {
     if (isUnread) {
       skipped.unread.push(path);
@@ -116,6 +118,7 @@ async function openSeveral(session: Session, found: readonly FoundFile[], isBesi
     const read = await readTextFile(file);
     if ('problem' in read) return refuse(session, read.problem);
     const why = whySkipped({ path, text: read.text });
+    if (why === 'other' && file.size <= MOST_BYTES && isComposeText(read.text)) compose ??= { path, text: read.text };
     if (why !== undefined) skipped[why].push(path);
     else {
       manifests.push({ path, text: read.text });
@@ -127,6 +130,8 @@ async function openSeveral(session: Session, found: readonly FoundFile[], isBesi
     .filter((why) => skipped[why].length > 0)
     .map((why) => TEXT.skipped[why](namesOf(skipped[why])));
   if (manifests.length === 0 && isBesideChart) return editorStore(session).setState({ skipped: notes.join(' ') });
+  // The editor says what to do with it.
+  if (manifests.length === 0 && compose) return openText(session, compose.text, compose.path);
   if (manifests.length === 0) return refuse(session, [TEXT.noManifests, ...notes].join(' '));
   openText(session, joinFiles(manifests), TEXT.files(manifests.length));
   if (notes.length > 0) editorStore(session).setState({ skipped: notes.join(' ') });

@@ -1,4 +1,4 @@
-import { lazy, use, useEffect, useRef, useState } from 'react';
+import { lazy, type ReactNode, use, useEffect, useRef, useState } from 'react';
 import { useStore } from 'zustand';
 import { Button } from '../../kit/Button.tsx';
 import { Boundary } from '../../kit/failures/Boundary.tsx';
@@ -21,10 +21,11 @@ interface TerminalProps {
   readonly marked?: string;
   /** False where the keyboard may be at work elsewhere when the terminal appears. */
   readonly takesFocus?: boolean;
+  readonly below?: ReactNode;
 }
 
 /** A shell on the user's computer. It fills its parent. */
-export function Terminal({ marked, takesFocus = true }: TerminalProps) {
+export function Terminal({ marked, takesFocus = true, below }: TerminalProps) {
   const session = useSession();
   use(font);
   const current = useStore(terminalsStore(session), (state) => state.current);
@@ -43,6 +44,7 @@ export function Terminal({ marked, takesFocus = true }: TerminalProps) {
           )}
         </Boundary>
         <DownloadBar />
+        {below}
       </div>
       <Bar />
     </div>

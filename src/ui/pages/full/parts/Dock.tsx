@@ -11,7 +11,9 @@ import { TEXT } from './text.ts';
 
 const PANELS = {
   terminal: lazy(() =>
-    import('../../../features/terminal/Terminal.tsx').then(({ Terminal }) => ({ default: Terminal })),
+    import('../../../features/terminal/CoachedTerminal.tsx').then(({ CoachedTerminal }) => ({
+      default: CoachedTerminal,
+    })),
   ),
   yaml: lazy(() => import('./YamlPanel.tsx').then(({ YamlPanel }) => ({ default: YamlPanel }))),
   events: lazy(() => import('../../../features/events/Events.tsx').then(({ Events }) => ({ default: Events }))),

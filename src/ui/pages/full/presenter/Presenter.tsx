@@ -48,7 +48,7 @@ export function Presenter({ stage, caption, details }: PresenterProps) {
   useEffect(() => serveNotes(session), [session]);
   useEffect(() => tellAsides(session), [session]);
   // What is typed right after T must not be taken for more keys of the presenter.
-  useEffect(() => void import('../../../features/terminal/Terminal.tsx'), []);
+  useEffect(() => void import('../../../features/terminal/CoachedTerminal.tsx'), []);
   return (
     <main ref={element} tabIndex={-1} className={styles.presenter}>
       <h1 className="visually-hidden">{TEXT.title}</h1>
