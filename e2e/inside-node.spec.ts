@@ -21,6 +21,9 @@ test('inside a node and a pod, the pictures explain the rules and a crash loop',
   await expect(rules.nth(1)).toHaveAccessibleName(/chance 1\/2/);
 
   await stage.getByRole('button', { name: /^Pod broken/ }).dblclick();
+  await expect(page.locator('[data-view="idea/pod/Pod/default/broken"]')).toBeVisible();
+  await expect(stage).not.toContainText(/veth|KUBE-/);
+  await stage.getByRole('button', { name: 'Network details' }).click();
   await expect(page.getByRole('navigation', { name: 'Where you are' })).toContainText(/kind-worker.*broken/);
   await expect(stage.getByText('Last output: no database')).toBeVisible({ timeout: 60_000 });
   await expect(stage.getByText(/^back-off ends in \d+ s$/)).toBeVisible({ timeout: 60_000 });

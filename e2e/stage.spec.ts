@@ -72,11 +72,12 @@ test('a pulled plug costs one request in three, and a lost one is followed to th
   await expect(button(page, /^Users: They have stopped calling Service web/)).toBeVisible();
 });
 
-test('things are grabbed: the scale handle, a wire, a cut', async ({ page }) => {
+test('things are grabbed: the scale buttons, a wire, a cut', async ({ page }) => {
   await deploy(page);
-  const edge = (await page.getByRole('slider', { name: 'Replicas of web' }).boundingBox())!;
-  await drag(page, { x: edge.x + 10, y: edge.y + 10 }, 38);
+  await button(page, 'Scale web up by one replica').click({ clickCount: 2 });
   await expect(button(page, /^Deployment web, \d of 5 ready/)).toBeVisible();
+  await button(page, 'Scale web down by one replica').press('Enter');
+  await expect(button(page, /^Deployment web, \d of 4 ready/)).toBeVisible();
   const wire = await wireOf(page, 'kind-worker');
   await page.mouse.move(wire.x, wire.y);
   await button(page, 'Cut this wire').click();

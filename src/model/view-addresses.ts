@@ -78,7 +78,8 @@ export const isInside = (address: string): boolean => /^(node\/|pod\/|control-pl
 /** The node that a view shows the inside of, or that its pod is on. */
 export function nodeOfView(address: string, state: ClusterState): string | undefined {
   if (address.startsWith('node/')) return address.slice('node/'.length);
-  return address.startsWith('pod/') ? state.object<Pod>(`P${address.slice(1)}`)?.spec.nodeName : undefined;
+  const [, pod] = /^(?:pod|idea\/pod\/Pod)\/(.*)/.exec(address) ?? [];
+  return pod && state.object<Pod>(`Pod/${pod}`)?.spec.nodeName;
 }
 
 /** Whether the cluster has too many workers to give each a card. */

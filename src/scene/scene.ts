@@ -122,8 +122,7 @@ export type Action =
   | { readonly do: 'terminal' }
   | { readonly do: 'power'; readonly machine: string; readonly isOn: boolean }
   | { readonly do: 'cut-zone'; readonly zone: string }
-  /** Dragged by `step` pixels for each replica. */
-  | { readonly do: 'scale'; readonly key: string; readonly replicas: number; readonly step: number }
+  | { readonly do: 'scale'; readonly key: string; readonly replicas: number; readonly by: 1 | -1 }
   | { readonly do: 'send-requests'; readonly service: string }
   | { readonly do: 'follow'; readonly users: string; readonly isBad: boolean; readonly endpoint?: string }
   | { readonly do: 'follow-calls'; readonly isOn: boolean }

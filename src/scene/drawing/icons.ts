@@ -19,6 +19,7 @@ export const ICONS = {
   object: 'M5 2.5h7l3.5 3.5v11.5H5zM11.5 2.5V6.5h4M8 11h4.5M8 14h4.5',
   users: `${circle(7.5, 6.5, 3)}M2 16.5c0-6 11-6 11 0M13.2 4a3 3 0 0 1 0 5M15.3 12.4Q18 13.5 18 16.5`,
   terminal: 'M3.5 5.5 8 10l-4.5 4.5m7 0h6',
+  minus: 'M4 10h12',
   plus: 'M10 4v12M4 10h12',
   check: 'm4 10.5 4 4 8-8.5',
   cross: 'm5 5 10 10m0-10L5 15',
@@ -32,7 +33,6 @@ export const ICONS = {
   down: 'm5 7.5 5 5 5-5',
   up: 'm5 12.5 5-5 5 5',
   next: 'm7.5 5 5 5-5 5',
-  grip: 'M8 4v12m4-12v12',
 } as const;
 
 export type IconName = keyof typeof ICONS;

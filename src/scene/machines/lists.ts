@@ -324,34 +324,22 @@ function details(
     );
   if (revisions.length > 0) return revisions;
   const { replicas } = summary;
-  const hasHandle = hasControls && replicas !== undefined;
-  const line = plainLine('replicas', height, 23, [shapes(app, 1)], [hasHandle && space(76)]);
+  const canScale = hasControls && replicas !== undefined;
+  const line = plainLine('replicas', height, 23, [shapes(app, 1)], [canScale && space(72)]);
   const draw = (area: Rect): Box[] => {
-    if (!hasHandle) return line.draw(area);
-    const grip = rect(right(area) - 72, area.y, 72, 24);
-    const marks = [
-      ground(grip, 6, { fill: SURFACE, stroke: LINE }),
-      ...centred(
-        2,
-        70,
-        12,
-        [optional(1, icon('grip', SOFT, 13)), text(TEXT.lists.scale, { size: SMALL, colour: SOFT })],
-        2,
-      ),
-    ];
-    const action = { do: 'scale', key, replicas, step: 20 } as const;
-    return [
-      ...line.draw(area),
-      {
-        id: `scale/${key}`,
-        layer: 'control',
-        ...grip,
-        marks,
-        action,
-        label: TEXT.lists.replicasOf(app.object.metadata.name),
-        tooltip: TEXT.lists.dragToScale,
-      },
-    ];
+    if (!canScale) return line.draw(area);
+    const steps = replicas > 0 ? ([-1, 1] as const) : ([1] as const);
+    const buttons = steps.map((by): Box => {
+      const place = rect(right(area) - (by < 0 ? 68 : 32), area.y, 32, 24);
+      const label = (by < 0 ? TEXT.lists.scaleDown : TEXT.lists.scaleUp)(app.object.metadata.name);
+      const sign = centred(0, place.width, 12, [icon(by < 0 ? 'minus' : 'plus', INK, 15)]);
+      return {
+        ...{ id: `scale/${by}/${key}`, layer: 'control', ...place, label, tooltip: label },
+        marks: [ground(place, 6, { fill: SURFACE, stroke: LINE }), ...sign],
+        action: { do: 'scale', key, replicas, by },
+      };
+    });
+    return [...line.draw(area), ...buttons];
   };
   return [{ height, draw }];
 }

@@ -85,13 +85,14 @@ function rowPitch(count: number, { width, height }: Rect): number | undefined {
   return each >= 22 ? Math.min(30, each) : undefined;
 }
 
-export function podBox({ state, roles }: Context, pod: Pod, area: Rect, marks: readonly Mark[]): Box {
+export function podBox({ state, roles, hasControls }: Context, pod: Pod, area: Rect, marks: readonly Mark[]): Box {
   const key = keyOfObject(pod);
   const label = podLabel(state, pod);
   return {
     ...{ id: key, layer: 'item', ...area, marks, label, tooltip: label },
     selects: { type: 'object', key },
-    opens: `pod/${pod.metadata.namespace}/${pod.metadata.name}`,
+    // Only a stage with controls has the button that leads on from the plain picture to the details.
+    opens: hasControls ? `idea/pod/${key}` : `p${key.slice(1)}`,
     isActive: roles.concerns(key),
   };
 }

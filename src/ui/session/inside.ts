@@ -17,9 +17,9 @@ export function insideOf(selection: Selection | null): string | undefined {
 
 function candidateFor(selection: Selection | null): string | undefined {
   if (selection?.type === 'object') {
-    const { kind, namespace, name } = splitKey(selection.key);
+    const { kind, name } = splitKey(selection.key);
     if (kind === 'Node') return `node/${name}`;
-    return kind === 'Pod' ? `pod/${namespace}/${name}` : undefined;
+    return kind === 'Pod' ? `idea/pod/${selection.key}` : undefined;
   }
   if (selection?.type !== 'component') return undefined;
   const component = componentOf(selection.address);

@@ -13,7 +13,6 @@ import { useView } from '../session/selectors.ts';
 import styles from './Diagram.module.css';
 import type { FlowNode } from './flow.ts';
 import { hasOwnTabStop, isShownBy, isWalkable, objectKeyOf, tabStopStore } from './keyboard.ts';
-import { ScaleHandle } from './ScaleHandle.tsx';
 
 /** One box of a scene. The stage listens to the clicks and keys of all of them. */
 export const BoxNode = memo(function BoxNode({ data: { box, way } }: NodeProps<FlowNode>): ReactNode {
@@ -25,11 +24,7 @@ export const BoxNode = memo(function BoxNode({ data: { box, way } }: NodeProps<F
       <svg ref={picture} className={styles.picture} width={box.width} height={box.height} aria-hidden="true">
         <Shapes shapes={box.marks.flatMap(markShapes)} />
       </svg>
-      {box.action?.do === 'scale' ? (
-        <ScaleHandle box={box} action={box.action} />
-      ) : (
-        isWalkable(box) && <Target box={box} />
-      )}
+      {isWalkable(box) && <Target box={box} />}
     </>
   );
 });

@@ -128,7 +128,8 @@ const VIEW: readonly Action[] = [
         session.view.setState({ sheet: null, selection: null });
         // Going into a box selects it, so that selection does not take an Escape of its own.
         const closedSheet = sheet !== null && matchMedia(PHONE).matches;
-        if (!closedSheet && (selection === null || insideOf(selection) === address)) leaveView(session);
+        if (!closedSheet && (selection === null || insideOf(selection) === address.replace(/^pod/, 'idea/pod/Pod')))
+          leaveView(session);
       }
     },
   },

@@ -10,11 +10,13 @@ import styles from './pictures.module.css';
 interface PictureBarProps {
   readonly width: number;
   readonly examples: readonly Example[];
+  /** The address of the view that shows the network and the processes of the picture's pod. */
+  readonly details?: string;
   perform(action: Action): void;
 }
 
 /** Above a picture: its examples, and the command that does what the reader did last. */
-export function PictureBar({ width, examples, perform }: PictureBarProps): ReactNode {
+export function PictureBar({ width, examples, details, perform }: PictureBarProps): ReactNode {
   const command = useView(({ choices }) => choices.command);
   const isPreparing = useView(({ choices }) => choices.preparing !== undefined);
   const [isOpen, setOpen] = useState(false);
@@ -33,6 +35,11 @@ export function PictureBar({ width, examples, perform }: PictureBarProps): React
       {command && (
         <Button look="plain" aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
           {STAGE_TEXT.showCommand}
+        </Button>
+      )}
+      {details && (
+        <Button look="plain" icon="search" onClick={() => perform({ do: 'open', view: details })}>
+          {STAGE_TEXT.details}
         </Button>
       )}
       <MenuButton label={STAGE_TEXT.examples} items={items} align="end">

@@ -42,6 +42,8 @@ export default function PictureLayer({ scene, live, perform }: PictureLayerProps
     situationStore(session).setState({ title });
     return () => situationStore(session).setState({ title: undefined });
   }, [session, address]);
+  const pod = address.startsWith('idea/pod') ? scene.boxes.find(({ id }) => id.startsWith('Pod/')) : undefined;
+  const details = pod && `p${pod.id.slice(1)}`;
   return (
     <>
       <p className="visually-hidden">{`${scene.situation?.lead ?? ''} ${scene.situation?.rest ?? ''}`}</p>
@@ -51,7 +53,7 @@ export default function PictureLayer({ scene, live, perform }: PictureLayerProps
         if (action?.do === 'drag') return <DragHandle key={box.id} box={box} action={action} perform={perform} />;
         return action?.do === 'type' && <TextField key={box.id} box={box} action={action} perform={perform} />;
       })}
-      {canAct && <PictureBar width={scene.width} examples={live.examples} perform={perform} />}
+      {canAct && <PictureBar width={scene.width} examples={live.examples} details={details} perform={perform} />}
     </>
   );
 }
