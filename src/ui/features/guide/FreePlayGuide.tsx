@@ -1,10 +1,12 @@
-import type { ReactNode } from 'react';
+import { lazy, type ReactNode } from 'react';
 import { useStore } from 'zustand';
+import { isIdea } from '../../../model/view-addresses.ts';
 import { Button } from '../../kit/Button.tsx';
+import { Boundary } from '../../kit/failures/Boundary.tsx';
 import { TOUR } from '../../kit/first-visit.ts';
 import { useSession } from '../../session/context.ts';
 import { preferences } from '../../session/preferences.ts';
-import { useIsReady, useMirror } from '../../session/selectors.ts';
+import { useIsReady, useMirror, useView } from '../../session/selectors.ts';
 import type { Session } from '../../session/session.ts';
 import { hasNextBeat } from '../../session/story.ts';
 import { selectObject, showTab } from '../../session/view.ts';
@@ -14,6 +16,8 @@ import { Head } from './Step.tsx';
 import { Told } from './Told.tsx';
 import { TEXT } from './text.ts';
 
+const Suggestions = lazy(() => import('../pictures/Suggestions.tsx'));
+
 /** Beside free play: something to begin with, the steps so far, and ways on. */
 export function FreePlayGuide(): ReactNode {
   const session = useSession();
@@ -22,6 +26,7 @@ export function FreePlayGuide(): ReactNode {
   const isEmpty = useMirror('frame', () => !mirror.keysOfKind('Deployment').some((key) => key.includes('/default/')));
   const list = useStore(story, (state) => state.list);
   const isTelling = useStore(story, (state) => hasNextBeat(state) || state.told?.isShown === false);
+  const isPicture = useView(({ address }) => isIdea(address));
   const deploy = (): void => void import('./web-app.ts').then(({ deployWebApp }) => deployWebApp(session));
   return (
     <>
@@ -40,6 +45,7 @@ export function FreePlayGuide(): ReactNode {
             {TEXT.deploy}
           </Button>
         )}
+        <Boundary>{(!isTelling || isPicture) && <Suggestions />}</Boundary>
         <Told beats={list} />
         {!isTelling && <Ways />}
       </div>

@@ -1,0 +1,80 @@
+import { expect, type Page, test } from '@playwright/test';
+import { button, typeLine } from './free-play.ts';
+
+const COMPOSE = 'services:\n  web:\n    image: nginx\n';
+const POD =
+  'apiVersion: v1\nkind: Pod\nmetadata: {name: shop}\nspec:\n  containers:\n  - name: shop\n    image: orrery/shop:1.0\n';
+const lessonLink = (page: Page) => page.getByRole('link', { name: 'Learn to write a manifest' });
+
+async function write(page: Page, text: string): Promise<void> {
+  await page.locator('.cm-content').click();
+  await page.keyboard.press('ControlOrMeta+a');
+  await page.keyboard.insertText(text);
+}
+
+test.beforeEach(({ page }) => page.goto('./?seed=1'));
+
+test('one click on a suggestion opens its picture with a running shop', async ({ page }) => {
+  for (const [name, note] of [
+    [/^Delete a pod/, 'Click a pod to delete it'],
+    [/^Pull a plug/, 'Pull a plug'],
+    [/^Release an update/, 'Start an update'],
+    [/^Send a crowd/, 'Drag: more users'],
+  ] as const) {
+    await page.getByRole('region', { name: 'Things to try' }).getByRole('button', { name }).click();
+    await expect(page.locator('.react-flow')).toContainText(note, { timeout: 30_000 });
+    await expect(page.locator('[data-examples="ready"]')).toBeVisible();
+  }
+});
+
+test('the editor explains a Compose file, its variables, and a pod that cannot change', async ({ page }) => {
+  await button(page, /^Bring your own app/).click();
+  await write(page, POD);
+  await button(page, /^Apply/).click();
+  await button(page, 'Skip to the result').last().click();
+  const result = page.getByRole('region', { name: 'Result' });
+  await expect(result).toContainText('Pod shop');
+  await write(page, `${POD}    env:\n    - GREETING=Hello\n`);
+  await button(page, /^Apply/).click();
+  await expect(result).toContainText('Kubernetes needs two lines', { timeout: 30_000 });
+  await write(page, `${POD}    env:\n    - {name: GREETING, value: Hello}\n`);
+  await button(page, /^Apply/).click();
+  await expect(result).toContainText('Your YAML is fine', { timeout: 30_000 });
+  expect(await result.innerText()).not.toContain('@@');
+  await result.getByText('The whole error').click();
+  expect(await result.innerText()).toContain('@@');
+  await write(page, COMPOSE);
+  await lessonLink(page).click();
+  await expect(page).toHaveTitle(/Reading and writing YAML/);
+});
+
+test('the terminal coaches, until the next command', async ({ page }) => {
+  await page
+    .getByRole('tab', { name: 'Terminal' })
+    .or(button(page, /^Terminal/))
+    .first()
+    .click();
+  await typeLine(page, 'kubectl describe shop');
+  await expect(page.getByText('kubectl needs the kind of the object')).toBeVisible();
+  await typeLine(page, 'kubectl exec shop ls');
+  await expect(page.getByText('before the command, as in')).toBeVisible();
+  await typeLine(page, 'docker compose up');
+  await expect(lessonLink(page)).toBeVisible();
+  await typeLine(page, 'echo fine');
+  await expect(lessonLink(page)).toBeHidden();
+  await page.getByLabel('Command line').evaluate((line, text) => {
+    const clipboardData = new DataTransfer();
+    clipboardData.setData('text', text);
+    line.dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true }));
+  }, COMPOSE);
+  await expect(lessonLink(page)).toBeVisible();
+});
+
+test('a Compose file among other files is opened and recognised', async ({ page }) => {
+  await button(page, /^Bring your own app/).click();
+  const file = (name: string, text: string) => ({ name, mimeType: 'text/yaml', buffer: Buffer.from(text) });
+  await page
+    .locator('input[type=file][multiple]')
+    .setInputFiles([file('ci.yml', 'on: push'), file('compose.yml', COMPOSE)]);
+  await expect(lessonLink(page)).toBeVisible();
+});
