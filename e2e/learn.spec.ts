@@ -61,6 +61,7 @@ test('a broken cluster is fixed in the terminal, and looking is free', async ({ 
 
 test('a challenge describes what is clicked, says what its goal lacks, and edits its own app', async ({ page }) => {
   await page.goto('learn/now-and-then.html?seed=1#1');
+  await page.getByRole('button', { name: 'Show the whole cluster' }).click();
   await page.getByRole('button', { name: /^Service wiki/ }).click();
   await expect(page.getByRole('log')).toContainText(/Selector: +app=wiki/);
   await page.getByRole('textbox').pressSequentially('kubectl delete pod memo\n');

@@ -19,7 +19,7 @@ test('an attempt keeps its seed across a reload, shows its cause when it is solv
   await button(page, 'Wait 30 s').press('Enter');
   await button(page, 'Show the cause').press('Enter');
   await expect(page.locator('samp[data-marked=true]').last()).toContainText('DeploymentPaused');
-  await expect(page.locator('[data-outlined^="Deployment/"]')).toBeAttached();
+  await expect(page.locator('[data-outlined="deployment"]')).toBeAttached();
   expect(await keptSeed(page)).toBe(seed);
   expect(await findings(page)).toEqual([]);
   await button(page, 'Start again').press('Enter');

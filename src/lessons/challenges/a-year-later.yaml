@@ -11,7 +11,8 @@ stops:
     prepare:
       - "ssh kind-control-plane faketime -f \"-$days\"d kubeadm certs renew apiserver"
       - "sleep 3"
-    view: machines
+    view: idea/cluster
+    show: [kubectl, apiserver, workers]
     intro: "Nobody has upgraded this cluster for over a year. This morning, kubectl stopped working."
     goal:
       text: kubectl works again
@@ -24,6 +25,7 @@ stops:
       solution:
         - "ssh kind-control-plane kubeadm certs renew apiserver"
       cause:
+        view: idea/cluster
         look: [apiserver]
         commands:
           - run: "ssh kind-control-plane kubeadm certs check-expiration"

@@ -20,7 +20,8 @@ stops:
       - kubectl annotate node $node maintenance=unfinished
       - kubectl delete pods -l app=$app
       - wait: { requests: unanswered, count: 40.. }
-    show: [kubectl, apiserver, workers, services, users]
+    view: idea/cluster
+    show: [workers, users]
     intro: The workers were serviced last night, and `$app` is still down. The work on `$node` is not finished, so that node must stay empty.
     goal:
       text: All answered for 10 s, nothing on $node
@@ -38,7 +39,8 @@ stops:
       solution:
         - kubectl get nodes -o name | grep worker | grep -vx node/$node | xargs kubectl uncordon
       cause:
-        look: [node/kind-worker, node/kind-worker2, node/kind-worker3]
+        view: idea/placement/Deployment/default/$app
+        look: ['taint/*']
         commands:
           - { run: kubectl events --types=Warning, mark: were unschedulable, text: The scheduler says why no node fits. }
           - { run: kubectl get nodes, mark: SchedulingDisabled, text: All three workers are cordoned. }

@@ -22,7 +22,8 @@ stops:
       - kubectl create poddisruptionbudget $app --selector=app=$app --min-available=1
       - wait: { objects: PodDisruptionBudget/$app, namespace: $ns, where: { status.currentHealthy: 1 } }
       - sleep 3
-    show: [kubectl, apiserver, workers, services]
+    view: idea/cluster
+    show: [workers]
     intro: You have to empty `$node` for a kernel update, but `kubectl drain $node --ignore-daemonsets` keeps retrying. The owners of `$app` in `$ns` insist that one of its pods is always available.
     goal:
       text: $node is drained, and $app is still protected
@@ -43,8 +44,8 @@ stops:
         - kubectl scale deployment $app --replicas=2
         - kubectl drain $node --ignore-daemonsets
       cause:
-        view: apps
-        look: [Deployment/$ns/$app]
+        view: idea/drain/Deployment/$ns/$app
+        look: [rule]
         commands:
           - { run: 'kubectl drain $node --ignore-daemonsets --timeout=2s 2>&1 | grep -m1 budget', mark: disruption budget, text: The eviction is refused. }
           - { run: kubectl get pdb, mark: $app, text: The budget allows no disruption. }

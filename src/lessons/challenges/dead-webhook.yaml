@@ -35,7 +35,7 @@ stops:
       - kubectl create deployment $app --image=nginx:1.27 --replicas=2
       - wait: { objects: Deployment/$app, where: { status.conditions.ReplicaFailure.status: true } }
       - sleep 3
-    view: apps
+    view: idea/replicas/Deployment/default/$app
     intro: The new Deployment `$app` gets no pods, and neither does anything else. The company requires that no pod of an app is created without being checked. Make sure that this outage cannot happen again.
     goal:
       text: Both pods ready, and the check still enforced
@@ -59,6 +59,7 @@ stops:
         - kubectl rollout restart deployment $checker -n $home && kubectl rollout status deployment $checker -n $home
         - kubectl rollout restart deployment $app
       cause:
+        view: apps
         look: [Deployment/$home/$checker]
         commands:
           - { run: 'kubectl events --types=Warning | tail -1', mark: failed calling webhook, text: The API server cannot reach a webhook. }

@@ -36,7 +36,7 @@ stops:
       - apply: app.yaml
       - wait: { restarts: app=$app, namespace: $ns, count: 4.. }
       - sleep 3
-    view: apps
+    view: idea/replicas/Deployment/$ns/$app
     intro: The workers of `$app` in the namespace `$ns` die right after they start. Their command is correct. No pod here may be allowed more than 512Mi of memory.
     goal:
       text: Both workers keep running, within 512Mi
@@ -56,7 +56,8 @@ stops:
       solution:
         - kubectl set resources deployment $app --limits=memory=$enough
       cause:
-        look: [Deployment/$ns/$app]
+        view: idea/limits/Deployment/$ns/$app
+        look: [outcome/memory]
         commands:
           - { run: 'kubectl describe pods | grep -m1 -A2 "Last State"', mark: OOMKilled, text: The kernel killed the container for its memory. }
           - { run: 'kubectl describe deployment $app | grep -A8 Command', mark: $needs, text: The program takes more than the limit of $limit. }

@@ -45,7 +45,7 @@ stops:
       - kubectl apply -f job.yaml
       - wait: { objects: Job/$job, where: { status.conditions.Failed.status: true } }
       - sleep 3
-    view: apps
+    view: idea/jobs/Job/default/$job
     intro: The release waits for the Job `$job`, which was created from `job.yaml` in your home directory. It has failed twice.
     goal:
       text: The Job $job has completed
@@ -63,7 +63,8 @@ stops:
         - kubectl delete job $job
         - kubectl apply -f job.yaml
       cause:
-        look: [Job/default/$job]
+        view: idea/pod/Job/default/$job
+        look: [failure/cause]
         commands:
           - { run: kubectl events --for job/$job, mark: BackoffLimitExceeded, text: The Job has used up its retries. }
           - { run: kubectl logs job/$job, mark: unknown TARGET, text: The script says which value it expects. }

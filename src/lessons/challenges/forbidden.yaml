@@ -19,7 +19,8 @@ stops:
       - kubectl create deployment $account --image=busybox:1.36 -- sleep infinity
       - kubectl set serviceaccount deployment $account $account
       - kubectl rollout status deployment $account
-    view: apps
+    view: idea/cluster
+    show: [workers]
     intro: The ServiceAccount `$account` in `$ns` should be able to read the $resource of its namespace, and nothing more. The API server answers it with 403.
     goal:
       text: $account may list $resource, and no more
@@ -39,7 +40,8 @@ stops:
       solution:
         - kubectl patch rolebinding $account --type=json -p '[{"op":"replace","path":"/subjects/0/namespace","value":"$ns"}]'
       cause:
-        look: [Deployment/$ns/$account]
+        view: idea/access/ServiceAccount/$ns/$account
+        look: [chain/0]
         commands:
           - { run: 'kubectl get $resource --as=system:serviceaccount:$ns:$account', mark: Forbidden, text: The error names the account in full. }
           - { run: kubectl get rolebindings -o wide, mark: default/$account, text: The binding is for an account in another namespace. }

@@ -42,7 +42,8 @@ stops:
       - kubectl delete pods --all
       - wait: { pods: app=$app, are: ready }
       - sleep 3
-    view: apps
+    view: idea/cluster
+    show: [workers]
     intro: The app `$app` counts its starts in a file, and logs the number. It has a bound claim, yet every new pod begins at 1. Fix that, and prove it by replacing the pod.
     goal:
       text: A new pod remembers an earlier one
@@ -62,7 +63,8 @@ stops:
         - kubectl rollout status deployment $app
         - kubectl delete pods -l app=$app
       cause:
-        look: [PersistentVolumeClaim/default/$app-data, Deployment/default/$app]
+        view: idea/storage/Deployment/default/$app
+        look: ['PersistentVolume/*']
         commands:
           - { run: kubectl logs deployment/$app, mark: saved in, text: The app writes to `$data`. }
           - { run: 'kubectl describe deployment $app | grep -A1 Mounts', mark: from data, text: The volume is mounted somewhere else. }

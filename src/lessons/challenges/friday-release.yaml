@@ -23,7 +23,8 @@ stops:
       - kubectl patch deployment $app -p '{"spec":{"strategy":{"type":"Recreate","rollingUpdate":null}}}'
       - kubectl set image deployment/$app $program=$program:$bad
       - wait: { requests: unanswered, count: 40.. }
-    show: [kubectl, apiserver, workers, services, users]
+    view: idea/cluster
+    show: [workers, users]
     intro: A colleague released a new version of `$app` and went home. It has been down ever since.
     goal:
       text: All requests answered for 10 s
@@ -36,8 +37,8 @@ stops:
       solution:
         - kubectl rollout undo deployment $app
       cause:
-        view: apps
-        look: [Deployment/default/$app]
+        view: idea/pod/Deployment/default/$app
+        look: [failure/cause]
         commands:
           - { run: kubectl get pods, mark: Image, text: The status says that the image cannot be pulled. }
           - { run: kubectl get replicasets -o wide, mark: '$program:$bad', text: The new ReplicaSet has another tag than the old one. }

@@ -17,7 +17,8 @@ stops:
       - wait: { pods: app=$app, namespace: $ns, are: ready }
       - "ssh kind-control-plane 'cd /etc/kubernetes/pki/etcd; etcdctl --cacert ca.crt --cert server.crt --key server.key snapshot save /opt/backup.db'"
       - "kubectl delete namespace $ns"
-    view: machines
+    view: idea/cluster
+    show: [kubectl, apiserver, etcd, workers]
     intro: "Somebody has deleted the namespace `$ns`, and nobody has its manifests. Last night’s snapshot of etcd is in `/opt/backup.db` on `kind-control-plane`."
     goal:
       text: $ns is back, with its ConfigMap
@@ -31,6 +32,7 @@ stops:
         - "ssh kind-control-plane etcdutl snapshot restore /opt/backup.db --data-dir /var/lib/restored"
         - "ssh kind-control-plane \"sed -i 's#path: /var/lib/etcd#path: /var/lib/restored#' /etc/kubernetes/manifests/etcd.yaml\""
       cause:
+        view: idea/cluster
         look: [etcd]
         commands:
           - run: "ssh kind-control-plane etcdutl snapshot status /opt/backup.db -w table"

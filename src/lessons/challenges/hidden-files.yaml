@@ -31,7 +31,8 @@ stops:
       - kubectl expose deployment $app --type=NodePort --port=80
       - wait: { rules: $app, count: 2 }
       - sleep 3
-    view: apps
+    view: idea/cluster
+    show: [workers]
     intro: A ConfigMap adds `/$page` to the web server `$app`. That works, but the image’s own home page now answers with 403.
     goal:
       text: The image’s home page is back, beside /$page
@@ -47,6 +48,7 @@ stops:
       solution:
         - kubectl patch deployment $app --type=json -p '[{"op":"replace","path":"/spec/template/spec/containers/0/volumeMounts/0","value":{"name":"extra","mountPath":"/usr/share/nginx/html/$page","subPath":"$page"}}]'
       cause:
+        view: apps
         look: [ConfigMap/default/extra, Deployment/default/$app]
         commands:
           - { run: kubectl exec deployment/$app -- ls /usr/share/nginx/html, mark: $page, text: 'The directory holds the ConfigMap’s file, and no `index.html`.' }

@@ -33,7 +33,7 @@ stops:
       - kubectl apply -k prod
       - wait: { pods: app=$app, are: ready, count: 2 }
       - sleep 3
-    view: apps
+    view: idea/rollout/Deployment/default/$app
     intro: The overlay in `~/prod` should run `$app` with `nginx:$tag`. After `kubectl apply -k prod`, the pods still have 1.26. Other teams use `~/base`, so leave it as it is.
     goal:
       text: The overlay deploys nginx:$tag
@@ -52,6 +52,7 @@ stops:
         - "sed -i 's/name: web/name: nginx/' prod/kustomization.yaml"
         - kubectl apply -k prod
       cause:
+        view: apps
         look: [Deployment/default/$app]
         commands:
           - { run: 'kubectl kustomize prod | grep -A2 containers', mark: 'nginx:1.26', text: The overlay’s output still has the old tag. }

@@ -19,7 +19,8 @@ stops:
       - wait: [{ rules: $app, count: 2 }, { rules: tea, count: 2 }, { pods: app=ingress-nginx, namespace: ingress-nginx, are: ready }]
       - users: { to: 'http://kind-control-plane/$app', host: www.$domain, perSecond: 5 }
       - wait: { requests: unanswered, count: 40.. }
-    view: apps
+    view: idea/cluster
+    show: [workers, users]
     intro: '`www.$domain/tea` works, and `www.$domain/$app` answers with 503. Other apps in the cluster call the Service `$app` directly, and must not notice your fix.'
     goal:
       text: All requests to /$app answered for 10 s
@@ -36,7 +37,8 @@ stops:
       solution:
         - kubectl patch ingress site --type=json -p '[{"op":"replace","path":"/spec/rules/0/http/paths/1/backend/service/port/number","value":$port}]'
       cause:
-        look: [Ingress/default/site]
+        view: idea/routes/Ingress/default/site
+        look: [rule/0]
         commands:
           - { run: 'kubectl describe ingress site | grep -A5 Rules', mark: '$app:80 ()', text: This backend has no endpoints. }
           - { run: kubectl get service $app, mark: $port/TCP, text: The Service has no port 80. }

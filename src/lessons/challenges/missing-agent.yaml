@@ -27,7 +27,8 @@ stops:
       - apply: agent.yaml
       - wait: { pods: app=$agent, are: ready, count: 2 }
       - sleep 3
-    show: [kubectl, apiserver, workers, services]
+    view: idea/cluster
+    show: [workers]
     intro: The DaemonSet `$agent` should run on all three workers, and not on the control plane. It reports that all its pods are ready, but there are only two. Leave the nodes as they are.
     goal:
       text: A ready agent on each of the three workers
@@ -45,7 +46,8 @@ stops:
       solution:
         - kubectl patch daemonset $agent -p '{"spec":{"template":{"spec":{"tolerations":[{"key":"hardware","operator":"Exists"}]}}}}'
       cause:
-        look: [node/$node]
+        view: idea/owners/DaemonSet/default/$agent
+        look: [outcome]
         commands:
           - { run: kubectl get daemonset $agent, mark: $agent, text: The DaemonSet wants only two pods. }
           - { run: 'kubectl describe nodes | grep -E "^(Name|Taints)"', mark: hardware=$kind, text: The third worker has a taint. }

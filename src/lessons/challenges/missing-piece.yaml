@@ -24,7 +24,8 @@ stops:
       - kubectl patch deployment $app -p '{"spec":{"strategy":{"type":"Recreate","rollingUpdate":null}}}'
       - kubectl patch deployment $app -p '{"spec":{"template":{"spec":{"containers":[{"name":"nginx","env":[{"name":"$variable","valueFrom":{"configMapKeyRef":{"name":"$app-$suffix","key":"$key"}}}]}]}}}}'
       - wait: { requests: unanswered, count: 40.. }
-    show: [kubectl, apiserver, workers, services, users]
+    view: idea/cluster
+    show: [workers, users]
     intro: The new version of `$app` worked in the test cluster, with `$variable` set to `$sample`. Here its containers do not even start.
     goal:
       text: All answered for 10 s, with $variable set
@@ -39,8 +40,8 @@ stops:
       solution:
         - kubectl create configmap $app-$suffix --from-literal=$key=$sample
       cause:
-        view: apps
-        look: [Deployment/default/$app]
+        view: idea/config/Deployment/default/$app
+        look: [value]
         commands:
           - { run: kubectl get pods, mark: CreateContainerConfigError, text: The kubelet cannot put the container’s configuration together. }
           - { run: 'kubectl describe deployment $app | grep -A1 Environment', mark: $app-$suffix, text: The variable comes from a ConfigMap that does not exist. }

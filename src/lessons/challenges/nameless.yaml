@@ -19,7 +19,8 @@ stops:
       - wait: { requests: answered, count: 25.. }
       - kubectl scale deployment coredns -n kube-system --replicas=0
       - wait: { requests: unanswered, count: 40.. }
-    show: [kubectl, apiserver, workers, services, dns, users]
+    view: idea/cluster
+    show: [workers, users]
     intro: Somebody saved money by removing “unused” pods. Everything about `$app` looks right, but the pod `$caller` cannot call it.
     goal:
       text: All requests answered for 10 s
@@ -32,7 +33,8 @@ stops:
       solution:
         - kubectl scale deployment coredns -n kube-system --replicas=2
       cause:
-        look: [Deployment/kube-system/coredns]
+        view: idea/namespaces/Pod/default/$caller
+        look: [Namespace//kube-system]
         commands:
           - { run: kubectl exec $caller -- wget -T 2 -O- $app, mark: bad address, text: The call fails before it has an address. }
           - { run: kubectl get deployments -n kube-system, mark: coredns, text: The cluster’s DNS server has no pods. }

@@ -19,7 +19,8 @@ stops:
       - kubectl patch deployment $app -p '{"spec":{"strategy":{"type":"Recreate","rollingUpdate":null}}}'
       - kubectl patch deployment $app -p '{"spec":{"template":{"spec":{"containers":[{"name":"nginx","readinessProbe":{"httpGet":{"path":"$path","port":80},"periodSeconds":3}}]}}}}'
       - wait: { requests: unanswered, count: 40.. }
-    show: [kubectl, apiserver, workers, services, users]
+    view: idea/cluster
+    show: [workers, users]
     intro: The pods of `$app` got a health check, to make them more reliable. Keep the check, and get the visitors back.
     goal:
       text: All answered for 10 s, with a probe
@@ -34,8 +35,8 @@ stops:
       solution:
         - kubectl patch deployment $app -p '{"spec":{"template":{"spec":{"containers":[{"name":"nginx","readinessProbe":{"httpGet":{"path":"/"}}}]}}}}'
       cause:
-        view: apps
-        look: [Deployment/default/$app]
+        view: idea/probes/Deployment/default/$app
+        look: [checks/ready]
         commands:
           - { run: kubectl events --types=Warning, mark: 'statuscode: 404', text: 'The server answers the probe, but with 404.' }
           - { run: kubectl logs deployment/$app --tail=2, mark: GET $path, text: The probe asks for a page that does not exist. }

@@ -23,7 +23,8 @@ stops:
       - wait: { requests: answered, count: 25.. }
       - kubectl set selector service $app app=$typo
       - wait: { requests: unanswered, count: 40.. }
-    show: [kubectl, apiserver, workers, services, users]
+    view: idea/cluster
+    show: [workers, users]
     intro: All three pods are running, yet every visitor is turned away. Begin with `kubectl get pods,services`.
     goal:
       text: All requests answered for 10 s
@@ -38,8 +39,8 @@ stops:
       solution:
         - kubectl set selector service $app app=$app
       cause:
-        view: apps
-        look: [Service/default/$app]
+        view: idea/labels/Service/default/$app
+        look: ['label/app*']
         commands:
           - { run: kubectl get service $app -o wide, mark: app=$typo, text: The Service selects a misspelled label. }
           - { run: kubectl get pods --show-labels, mark: app=$app, text: No pod has that label. }

@@ -24,7 +24,8 @@ stops:
       - wait: { objects: ResourceQuota/budget, where: { status.hard: '*' } }
       - kubectl delete pods -l app=$app
       - wait: { requests: unanswered, count: 40.. }
-    show: [kubectl, apiserver, workers, services, users]
+    view: idea/cluster
+    show: [workers, users]
     intro: The Deployment wants three pods, and there are none to look at. The new budget of this namespace has to stay as it is.
     goal:
       text: All answered for 10 s by three pods, within the quota
@@ -41,8 +42,8 @@ stops:
       solution:
         - kubectl set resources deployment $app --requests=$resource=$fits
       cause:
-        view: apps
-        look: [Deployment/default/$app]
+        view: idea/namespaces/Namespace/default
+        look: [quota/default]
         commands:
           - { run: kubectl get replicasets, mark: $app, text: 'The ReplicaSet wants three pods, and has none.' }
           - { run: 'kubectl events --types=Warning | tail -1', mark: must specify, text: The API server rejects each pod that it tries to create. }

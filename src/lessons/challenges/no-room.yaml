@@ -24,7 +24,8 @@ stops:
       - kubectl patch deployment $app -p '{"spec":{"strategy":{"type":"Recreate","rollingUpdate":null}}}'
       - kubectl set resources deployment $app --requests=$resource=$wrong
       - wait: { requests: unanswered, count: 40.. }
-    show: [kubectl, apiserver, workers, services, users]
+    view: idea/cluster
+    show: [workers, users]
     intro: Somebody gave `$app` a small resource request. Now none of its pods is running. They should keep a request.
     goal:
       text: All answered for 10 s, with a request
@@ -39,8 +40,8 @@ stops:
       solution:
         - kubectl set resources deployment $app --requests=$resource=$right
       cause:
-        view: apps
-        look: [Deployment/default/$app]
+        view: idea/capacity/Deployment/default/$app
+        look: [request-text]
         commands:
           - { run: kubectl events --types=Warning, mark: Insufficient $resource, text: No node has enough $resource. }
           - { run: 'kubectl describe deployment $app | grep -A1 Requests', mark: '$resource:', text: The request has the wrong unit. }

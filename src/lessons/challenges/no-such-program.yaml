@@ -31,7 +31,8 @@ stops:
       - kubectl expose deployment $app --type=NodePort --port=80 --target-port=$port
       - users: { to: Service/default/$app, perSecond: 5 }
       - wait: [{ restarts: app=$app, count: 2.. }, { requests: unanswered, count: 40.. }]
-    show: [kubectl, apiserver, workers, services, users]
+    view: idea/cluster
+    show: [workers, users]
     intro: On a laptop, `docker run hashicorp/http-echo:1.0 -text=$word -listen=:$port` works. The Deployment `$app` is meant to do the same.
     goal:
       text: All requests answered with “$word” for 10 s
@@ -45,8 +46,8 @@ stops:
       solution:
         - kubectl patch deployment $app --type=json -p '[{"op":"move","from":"/spec/template/spec/containers/0/command","path":"/spec/template/spec/containers/0/args"}]'
       cause:
-        view: apps
-        look: [Deployment/default/$app]
+        view: idea/pod/Deployment/default/$app
+        look: [failure/cause]
         commands:
           - { run: 'kubectl events --types=Warning | grep -m1 Failed', mark: executable file not found, text: The runtime took the first flag for the name of a program. }
           - { run: 'kubectl describe deployment $app | grep -A2 Command', mark: -text=, text: The flags stand where the program should. }

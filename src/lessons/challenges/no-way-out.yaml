@@ -38,7 +38,8 @@ stops:
       - kubectl apply -f policy.yaml
       - users: { from: Pod/$ns/$caller, to: 'http://$app', perSecond: 5 }
       - wait: { requests: unanswered, count: 40.. }
-    view: apps
+    view: idea/cluster
+    show: [workers, users]
     intro: In `$ns`, the pod `$caller` may call `$app` but not `admin`. Since `policy.yaml` was applied, its calls to `http://$app` time out too.
     goal:
       text: All answered for 10 s, admin out of reach
@@ -54,7 +55,8 @@ stops:
       solution:
         - kubectl patch networkpolicy $caller-egress --type=json -p '[{"op":"add","path":"/spec/egress/-","value":{"to":[{"namespaceSelector":{"matchLabels":{"kubernetes.io/metadata.name":"kube-system"}}}],"ports":[{"port":53,"protocol":"UDP"},{"port":53,"protocol":"TCP"}]}}]'
       cause:
-        look: [Pod/$ns/$caller]
+        view: idea/namespaces/Pod/$ns/$caller
+        look: [search]
         commands:
           - { run: 'kubectl exec $caller -- wget -q -O- $(kubectl get service $app -o jsonpath={.spec.clusterIP}) | grep title', mark: Welcome, text: 'By its address, the Service answers.' }
           - { run: kubectl exec $caller -- nslookup -timeout=1 $app, mark: timed out, text: The DNS server cannot be reached. }

@@ -13,7 +13,7 @@ stops:
       - "sleep 5"
       - "kubectl create deployment $app --image=nginx:1.27 --replicas=2"
       - "sleep 3"
-    view: machines
+    view: idea/replicas/Deployment/default/$app
     intro: "A colleague has tidied up the control-plane node. Since then, the pods of `$app` stay Pending."
     goal:
       text: Both pods are ready
@@ -26,6 +26,7 @@ stops:
       solution:
         - "ssh kind-control-plane mv /etc/kubernetes/kube-scheduler.yaml /etc/kubernetes/manifests/"
       cause:
+        view: idea/cluster
         look: [scheduler]
         commands:
           - run: "ssh kind-control-plane ls /etc/kubernetes"

@@ -14,7 +14,8 @@ stops:
       - wait: { pods: app=$app, are: ready, count: 3 }
       - kubectl rollout pause deployment $app
       - kubectl set image deployment/$app nginx=nginx:$new
-    view: apps
+    view: idea/cluster
+    show: [workers]
     intro: The pipeline set the image of `$app` to `nginx:$new` and reported success. Every pod still runs `nginx:$old`.
     goal:
       text: Three ready pods with nginx:$new, and no old one
@@ -31,7 +32,8 @@ stops:
       solution:
         - kubectl rollout resume deployment $app
       cause:
-        look: [Deployment/default/$app]
+        view: idea/rollout/Deployment/default/$app
+        look: [deployment]
         commands:
           - { run: kubectl get replicasets -o wide, mark: 'nginx:$old', text: There is no ReplicaSet for the new image. }
           - { run: 'kubectl describe deployment $app | grep -A4 Conditions', mark: DeploymentPaused, text: The rollout is paused. }

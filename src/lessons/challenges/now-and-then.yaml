@@ -21,7 +21,8 @@ stops:
       - wait: { requests: answered, count: 25.. }
       - kubectl run $pod --image=$image --labels=app=$app
       - wait: { requests: unanswered, count: 15.. }
-    show: [kubectl, apiserver, workers, services, users]
+    view: idea/cluster
+    show: [workers, users]
     intro: Visitors say that reloading helps. Every pod is healthy, and the new pod `$pod` has to keep running.
     goal:
       text: All answered for 10 s, $pod running
@@ -38,7 +39,7 @@ stops:
       solution:
         - kubectl label pod $pod app=$pod --overwrite
       cause:
-        view: apps
+        view: idea/labels/Service/default/$app
         look: [Pod/default/$pod]
         commands:
           - { run: kubectl get service $app -o wide, mark: app=$app, text: The Service selects every pod with this label. }

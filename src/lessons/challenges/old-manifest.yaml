@@ -31,7 +31,8 @@ stops:
       - test -f app.yaml
       - users: { to: Service/default/$app, perSecond: 5 }
       - wait: { requests: unanswered, count: 25.. }
-    show: [kubectl, apiserver, workers, services, users]
+    view: idea/cluster
+    show: [workers, users]
     intro: The app `$app` is moving here from a very old cluster. Its Service has arrived, but `kubectl apply -f app.yaml` fails. The file has to work from now on.
     goal:
       text: All answered for 10 s, and app.yaml applies
@@ -49,8 +50,8 @@ stops:
         - "echo '  selector: { matchLabels: { app: $app } }' >> app.yaml"
         - kubectl apply -f app.yaml
       cause:
-        view: apps
-        look: [Service/default/$app]
+        view: idea/request/Service/default/$app
+        look: [no-pods]
         commands:
           - { run: kubectl apply -f app.yaml, mark: no matches for kind, text: The server no longer has this version. }
           - { run: 'kubectl api-resources | grep deployments', mark: apps/v1, text: This is the version that it has. }

@@ -20,7 +20,8 @@ stops:
       - wait: { endpoints: $app, count: 3 }
       - users: { to: Service/default/$app, via: $node, perSecond: 5 }
       - wait: { requests: unanswered, count: 40.. }
-    show: [kubectl, apiserver, workers, services, kube-proxy, users]
+    view: idea/cluster
+    show: [workers, users]
     intro: Visitors who reach `$app` through `$node` are refused. On the other workers, the same node port $nodePort answers. All nodes are Ready.
     goal:
       text: All requests through $node answered for 10 s
@@ -32,7 +33,8 @@ stops:
       solution:
         - kubectl label node $node network=managed
       cause:
-        look: [node/$node]
+        view: idea/cluster
+        look: [kube-proxy@$node]
         commands:
           - { run: kubectl get daemonset kube-proxy -n kube-system, mark: network=managed, text: kube-proxy runs on three of the four nodes. }
           - { run: kubectl get nodes -L network, mark: '$node ', text: This node lacks the label. }

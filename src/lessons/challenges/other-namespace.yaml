@@ -34,7 +34,8 @@ stops:
       - apply: app.yaml
       - wait: [{ rules: $backend, namespace: $ns }, { logs: app=$app, contains: bad address, count: 2.. }]
       - sleep 3
-    view: apps
+    view: idea/cluster
+    show: [workers, users]
     intro: The app `$app` calls `$backend`, which another team runs. That team has just tidied up, and says that its Service works.
     goal:
       text: The log of $app shows an answer from $backend
@@ -48,7 +49,8 @@ stops:
       solution:
         - kubectl set env deployment/$app BACKEND_URL=http://$backend.$ns
       cause:
-        look: [Service/$ns/$backend, Deployment/default/$app]
+        view: idea/namespaces/Deployment/default/$app
+        look: [search, Service/$ns/$backend]
         commands:
           - { run: kubectl logs deployment/$app --tail=1, mark: bad address, text: The name is not found. }
           - { run: kubectl get services -A, mark: $backend, text: The Service is in another namespace. }

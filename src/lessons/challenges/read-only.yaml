@@ -30,7 +30,7 @@ stops:
       - apply: app.yaml
       - wait: { restarts: app=$app, count: 4.. }
       - sleep 3
-    view: apps
+    view: idea/replicas/Deployment/default/$app
     intro: The containers of `$app` were hardened yesterday, and have been crashing since. The hardening has to stay.
     goal:
       text: Both pods keep running, still hardened
@@ -45,7 +45,8 @@ stops:
       solution:
         - kubectl patch deployment $app -p '{"spec":{"template":{"spec":{"volumes":[{"name":"scratch","emptyDir":{}}],"containers":[{"name":"app","volumeMounts":[{"name":"scratch","mountPath":"$directory"}]}]}}}}'
       cause:
-        look: [Deployment/default/$app]
+        view: idea/pod/Deployment/default/$app
+        look: [failure/cause]
         commands:
           - { run: kubectl logs deployment/$app, mark: Read-only file system, text: The app cannot create a file. }
           - { run: 'kubectl get deployment $app -o yaml | grep -B1 " readOnly"', mark: readOnlyRootFilesystem, text: All files of the image are read-only. }

@@ -11,7 +11,8 @@ stops:
     prepare:
       - "ssh kind-control-plane sed -i s/authorization-mode/$typo/ /etc/kubernetes/manifests/kube-apiserver.yaml"
       - "sleep 8"
-    view: machines
+    view: idea/cluster
+    show: [kubectl, apiserver, workers]
     intro: "Somebody has edited the flags of the API server on `kind-control-plane`. Now kubectl gets no answer."
     goal:
       text: kubectl works again
@@ -24,6 +25,7 @@ stops:
       solution:
         - "ssh kind-control-plane sed -i s/$typo/authorization-mode/ /etc/kubernetes/manifests/kube-apiserver.yaml"
       cause:
+        view: idea/cluster
         look: [apiserver]
         commands:
           - run: "ssh kind-control-plane 'cat /var/log/pods/*kube-apiserver*/*/*.log'"

@@ -61,7 +61,7 @@ stops:
       - apply: app.yaml
       - wait: { pods: app=$app, namespace: $ns, are: unplaced }
       - sleep 3
-    view: apps
+    view: idea/replicas/Deployment/$ns/$app
     intro: Somebody deleted the claim of `$app` in `$ns`, and quickly applied `claim.yaml` again. The pod has been pending ever since. It needs its old file `/data/orders.txt`.
     goal:
       text: The pod is ready, with its old data
@@ -77,7 +77,8 @@ stops:
       solution:
         - kubectl patch pv $app-disk --type=json -p '[{"op":"remove","path":"/spec/claimRef/uid"}]'
       cause:
-        look: [PersistentVolumeClaim/$ns/$app-data]
+        view: idea/storage/PersistentVolumeClaim/$ns/$app-data
+        look: ['PersistentVolume/*']
         commands:
           - { run: kubectl get pv, mark: Released, text: The volume is not available. }
           - { run: 'kubectl get pv,pvc -o custom-columns=KIND:.kind,UID:.metadata.uid,RESERVED-FOR:.spec.claimRef.uid', mark: 'PersistentVolume ', text: It is reserved for a claim with another UID. }

@@ -31,7 +31,7 @@ stops:
       - apply: app.yaml
       - wait: [{ pods: app=other, are: ready, count: 2 }, { pods: app=$app, are: unplaced, count: 2 }]
       - sleep 3
-    show: [kubectl, apiserver, workers, services]
+    view: idea/replicas/Deployment/default/$app
     intro: One worker is reserved for `$app`, which must run nowhere else. Its pods are pending. Other apps have to stay off that node.
     goal:
       text: Both pods ready on the reserved node
@@ -49,7 +49,8 @@ stops:
       solution:
         - kubectl patch deployment $app -p '{"spec":{"template":{"spec":{"tolerations":[{"key":"reserved","value":"$team","effect":"NoSchedule"}]}}}}'
       cause:
-        look: [node/$node]
+        view: idea/placement/Deployment/default/$app
+        look: [taint/$node]
         commands:
           - { run: 'kubectl events --types=Warning | tail -1', mark: untolerated taint, text: 'Two nodes do not match the selector, and the others have a taint.' }
           - { run: 'kubectl describe node $node | grep -E "^Name|reserved"', mark: NoSchedule, text: The only node with the label repels the pods. }

@@ -29,7 +29,7 @@ stops:
       - apply: app.yaml
       - wait: { objects: Deployment/$app, namespace: $ns, where: { status.conditions.ReplicaFailure.status: true } }
       - sleep 3
-    view: apps
+    view: idea/replicas/Deployment/$ns/$app
     intro: The app `$app` runs well elsewhere, but has no pods in `$ns`. Its image needs no privileges. The rules of the namespace have to stay.
     goal:
       text: Both pods ready, under the same rules
@@ -47,6 +47,7 @@ stops:
       solution:
         - kubectl patch deployment $app -p '{"spec":{"template":{"spec":{"containers":[{"name":"web","securityContext":{"runAsNonRoot":true,"allowPrivilegeEscalation":false,"capabilities":{"drop":["ALL"]},"seccompProfile":{"type":"RuntimeDefault"}}}]}}}}'
       cause:
+        view: apps
         look: [Deployment/$ns/$app]
         commands:
           - { run: 'kubectl events --types=Warning | tail -1', mark: violates PodSecurity, text: 'The API server rejects each pod, and says what it lacks.' }

@@ -35,7 +35,7 @@ stops:
       - kubectl set image deployment/$app web=nginx:$tag
       - wait: { pods: app=$app, namespace: $ns, are: unplaced }
       - sleep 3
-    show: [kubectl, apiserver, workers, services]
+    view: idea/rollout/Deployment/$ns/$app
     intro: The update of `$app` in `$ns` is stuck. Two of its pods must never share a node, and this and later updates have to finish by themselves without taking the app down.
     goal:
       text: Three ready pods with nginx:$tag, one on each worker
@@ -56,8 +56,8 @@ stops:
       solution:
         - kubectl patch deployment $app -p '{"spec":{"strategy":{"rollingUpdate":{"maxUnavailable":1}}}}'
       cause:
-        view: apps
-        look: [Deployment/$ns/$app]
+        view: idea/placement/Deployment/$ns/$app
+        look: [rule]
         commands:
           - { run: 'kubectl events --types=Warning | tail -1', mark: anti-affinity, text: Every worker already has an old pod. }
           - { run: 'kubectl describe deployment $app | grep -E "^Replicas|Strategy"', mark: 25% max unavailable, text: 'Of three pods, that is none.' }

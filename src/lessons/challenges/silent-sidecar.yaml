@@ -38,7 +38,8 @@ stops:
       - apply: app.yaml
       - wait: { pods: app=$app, are: ready }
       - sleep 3
-    view: apps
+    view: idea/cluster
+    show: [workers]
     intro: The container `app` of `$app` writes its orders to a file, and the container `shipper` should print them. Its log stays empty.
     goal:
       text: The orders appear in the log of shipper
@@ -53,7 +54,8 @@ stops:
       solution:
         - kubectl patch deployment $app --type=json -p '[{"op":"replace","path":"/spec/template/spec/containers/1/volumeMounts/0/name","value":"logs"}]'
       cause:
-        look: [Deployment/default/$app]
+        view: idea/pod/Deployment/default/$app
+        look: [volume]
         commands:
           - { run: kubectl exec deployment/$app -c shipper -- wc -l /input/orders.log, mark: '0 ', text: The sidecar’s file is empty. }
           - { run: 'kubectl describe deployment $app | grep -A1 Mounts', mark: ' from ', text: The two containers mount different volumes. }

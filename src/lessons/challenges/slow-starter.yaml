@@ -34,7 +34,7 @@ stops:
       - apply: app.yaml
       - wait: { restarts: app=$app, namespace: $ns, count: 4.. }
       - sleep 3
-    view: apps
+    view: idea/replicas/Deployment/$ns/$app
     intro: The search index of `$app` has grown, and since then its pods in `$ns` restart all the time. Once it is running, a server that hangs must still be restarted within 15 seconds.
     goal:
       text: Both pods ready, with a quick liveness probe
@@ -53,7 +53,8 @@ stops:
       solution:
         - kubectl patch deployment $app -p '{"spec":{"template":{"spec":{"containers":[{"name":"web","startupProbe":{"httpGet":{"path":"/","port":80},"periodSeconds":2,"failureThreshold":30}}]}}}}'
       cause:
-        look: [Deployment/$ns/$app]
+        view: idea/probes/Deployment/$ns/$app
+        look: [verdict/alive]
         commands:
           - { run: 'kubectl events | grep Killing', mark: failed liveness probe, text: The kubelet itself ends the containers. }
           - { run: kubectl logs deployment/$app --previous, mark: loading, text: The app had not finished loading. }

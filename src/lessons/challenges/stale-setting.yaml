@@ -32,7 +32,8 @@ stops:
       - kubectl expose deployment $app --type=NodePort --port=80 --target-port=5678
       - wait: { rules: $app, count: 2 }
       - kubectl patch configmap prices -p '{"data":{"PRICE":"$new"}}'
-    view: apps
+    view: idea/cluster
+    show: [workers]
     intro: The price in the ConfigMap `prices` was raised to $new, and `$app` still answers with $old. The ConfigMap has to remain the only place where the price is set.
     goal:
       text: Every pod answers with the price $new
@@ -54,7 +55,8 @@ stops:
       solution:
         - kubectl rollout restart deployment $app
       cause:
-        look: [ConfigMap/default/prices, Deployment/default/$app]
+        view: idea/config/Deployment/default/$app
+        look: [copy/variable]
         commands:
           - { run: 'kubectl get configmap prices -o yaml | head -3', mark: PRICE, text: The ConfigMap has the new price. }
           - { run: 'kubectl describe deployment $app | grep -A1 "Variables from"', mark: prices, text: 'The containers read it into their environment, once, when they start.' }

@@ -32,7 +32,8 @@ stops:
       - apply: app.yaml
       - wait: [{ pods: app=$store, are: ready }, { logs: app=$app, container: wait, contains: waiting, count: 4.. }]
       - sleep 3
-    view: apps
+    view: idea/cluster
+    show: [workers]
     intro: The pods of `$app` must not start before their Redis is there. Redis has been running for a while, and they are still waiting.
     goal:
       text: Both pods ready, after waiting for Redis
@@ -47,7 +48,8 @@ stops:
       solution:
         - kubectl expose deployment $store --name=$store-$suffix --port=6379
       cause:
-        look: [Deployment/default/$app]
+        view: idea/pod/Deployment/default/$app
+        look: [container/wait]
         commands:
           - { run: kubectl logs deployment/$app -c wait --tail=2, mark: waiting for, text: The init container waits for a host name. }
           - { run: kubectl get services, mark: kubernetes, text: There is no Service of that name. }

@@ -42,7 +42,8 @@ stops:
       - wait: { rules: $app, count: 4 }
       - users: { to: Service/default/$app, perSecond: 5 }
       - wait: { requests: answered, count: 25.. }
-    view: apps
+    view: idea/cluster
+    show: [workers, users]
     intro: A blue-green release should have moved all visitors of `$app` to version 2.0. Version 1.0 has to keep running, so that you can switch back at once.
     goal:
       text: Only 2.0 answers, and 1.0 keeps running
@@ -62,6 +63,7 @@ stops:
       solution:
         - kubectl set selector service $app app=$app,$label=$new
       cause:
+        view: idea/labels/Service/default/$app
         look: [Service/default/$app]
         commands:
           - { run: kubectl get service $app -o wide, mark: app=$app, text: The selector has only the label that both versions share. }

@@ -41,7 +41,7 @@ stops:
       - apply: app.yaml
       - wait: { pods: app=$app, are: unplaced }
       - sleep 3
-    view: apps
+    view: idea/replicas/Deployment/default/$app
     intro: The app `$app` was copied from a cluster in a cloud, and its pod is pending. Its claim comes from `claim.yaml`. Its data has to outlive the pod.
     goal:
       text: The pod is ready, with a persistent volume
@@ -59,7 +59,8 @@ stops:
         - kubectl delete pvc $app-data
         - kubectl apply -f claim.yaml
       cause:
-        look: [PersistentVolumeClaim/default/$app-data]
+        view: idea/storage/PersistentVolumeClaim/default/$app-data
+        look: [volume]
         commands:
           - { run: kubectl events --for pvc/$app-data, mark: not found, text: The claim names a class that does not exist. }
           - { run: kubectl get storageclasses, mark: standard, text: This cluster has only one. }

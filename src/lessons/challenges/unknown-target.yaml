@@ -31,7 +31,8 @@ stops:
       - kubectl autoscale deployment $app --cpu=$percent% --min=1 --max=3
       - wait: { objects: HorizontalPodAutoscaler/$app, where: { status.conditions.ScalingActive.message: { contains: missing request } } }
       - sleep 3
-    view: apps
+    view: idea/cluster
+    show: [workers]
     intro: The autoscaler of `$app` should add pods above $percent % CPU. The only pod has been at full load since it started. An autoscaler needs about a minute to react.
     goal:
       text: The autoscaler has scaled up because of the load
@@ -47,7 +48,8 @@ stops:
       solution:
         - kubectl set resources deployment $app --requests=cpu=500m
       cause:
-        look: [Deployment/default/$app]
+        view: idea/autoscaling/Deployment/default/$app
+        look: [autoscaler]
         commands:
           - { run: kubectl get hpa, mark: unknown, text: The autoscaler cannot compute the current value. }
           - { run: 'kubectl describe hpa $app | grep ScalingActive', mark: missing request, text: The container has no CPU request. }

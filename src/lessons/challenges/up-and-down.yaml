@@ -24,7 +24,8 @@ stops:
       - kubectl patch deployment $app -p '{"spec":{"template":{"spec":{"containers":[{"name":"nginx","command":["sh","-c","if ! printenv $variable; then echo $variable is not set, try $sample; exit 1; fi; exec nginx -g \"daemon off;\""]}]}}}}'
       - wait: { requests: unanswered, count: 40.. }
       - wait: { restarts: app=$app, count: 6.. }
-    show: [kubectl, apiserver, workers, services, users]
+    view: idea/cluster
+    show: [workers, users]
     intro: The new version of `$app` keeps restarting. Kubernetes does not know why, but the app may have said something.
     goal:
       text: The new version answers all requests for 10 s
@@ -39,8 +40,8 @@ stops:
       solution:
         - kubectl set env deployment/$app $variable=$sample
       cause:
-        view: apps
-        look: [Deployment/default/$app]
+        view: idea/pod/Deployment/default/$app
+        look: [failure/cause]
         commands:
           - { run: kubectl get pods, mark: 0/1, text: The containers exit and are restarted. }
           - { run: kubectl logs deployment/$app, mark: $variable is not set, text: The app says what it lacks. }

@@ -29,7 +29,8 @@ stops:
       - wait: [{ requests: answered, count: 25.. }, { pods: stranger, are: ready }]
       - apply: policy.yaml
       - wait: { requests: unanswered, count: 40.. }
-    show: [kubectl, apiserver, workers, services, users]
+    view: idea/cluster
+    show: [workers, users]
     intro: Since the security review, calls from the pod `$caller` to `$app` time out. Other pods, such as `stranger`, have to stay locked out.
     goal:
       text: All answered for 10 s, other pods locked out
@@ -46,8 +47,8 @@ stops:
       solution:
         - kubectl label pod $caller $label=$app
       cause:
-        view: apps
-        look: [Pod/default/$caller]
+        view: idea/reach/Deployment/default/$app
+        look: ['NetworkPolicy/*']
         commands:
           - { run: 'kubectl describe networkpolicy $app | grep -A6 Spec', mark: $label=$app, text: The policy lets in only pods with this label. }
           - { run: kubectl get pod $caller --show-labels, mark: app=$caller, text: The caller does not have it. }

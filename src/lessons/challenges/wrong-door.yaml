@@ -23,7 +23,8 @@ stops:
       - wait: { requests: answered, count: 25.. }
       - kubectl patch service $app -p '{"spec":{"ports":[{"port":80,"targetPort":$wrong}]}}'
       - wait: { requests: unanswered, count: 40.. }
-    show: [kubectl, apiserver, workers, services, users]
+    view: idea/cluster
+    show: [workers, users]
     intro: The pods are ready, and the Service lists all three. Still every connection is refused.
     goal:
       text: All requests answered for 10 s
@@ -36,8 +37,8 @@ stops:
       solution:
         - kubectl patch service $app -p '{"spec":{"ports":[{"port":80,"targetPort":$port}]}}'
       cause:
-        view: apps
-        look: [Service/default/$app]
+        view: idea/request/Service/default/$app
+        look: [targetPort]
         commands:
           - { run: kubectl get endpointslices, mark: ' $wrong ', text: The Service sends requests to port $wrong of the pods. }
           - { run: 'kubectl describe deployment $app | grep Port', mark: $port/TCP, text: The container listens on port $port. }

@@ -32,7 +32,8 @@ stops:
       - kubectl create rolebinding on-call --role=on-call --user=$user
       - wait: { pods: app=$app, namespace: $ns, are: ready }
       - sleep 3
-    view: apps
+    view: idea/cluster
+    show: [workers]
     intro: The user `$user` is on call, and must be able to run `kubectl scale deployment $app --replicas=3` in `$ns`, but not to change anything else of the Deployment. The Role comes from `role.yaml`.
     goal:
       text: $user can scale $app, and cannot edit it
@@ -52,7 +53,8 @@ stops:
         - sed -i "s/''/apps/; s/update/update, patch/" role.yaml
         - kubectl apply -f role.yaml
       cause:
-        look: [Deployment/$ns/$app]
+        view: idea/access/RoleBinding/$ns/on-call
+        look: [role/0]
         commands:
           - { run: kubectl get deployment $app --as=$user, mark: API group "apps", text: The request is for the group `apps`. }
           - { run: 'grep -A2 apiGroups role.yaml', mark: apiGroups, text: 'The rules are for the core group, and lack `patch`.' }

@@ -11,7 +11,8 @@ stops:
     prepare:
       - "ssh $node 'sed -i s#/usr/bin/#/usr/local/bin/# /etc/systemd/system/kubelet.service.d/10-kubeadm.conf; systemctl daemon-reload; systemctl restart kubelet'"
       - "sleep 60"
-    view: machines
+    view: idea/cluster
+    show: [kubectl, apiserver, workers]
     intro: "`$node` has been NotReady since its maintenance."
     goal:
       text: $node is Ready
@@ -24,6 +25,7 @@ stops:
       solution:
         - "ssh $node 'sed -i s#/usr/local/bin/#/usr/bin/# /etc/systemd/system/kubelet.service.d/10-kubeadm.conf; systemctl daemon-reload; systemctl restart kubelet'"
       cause:
+        view: idea/cluster
         look: [kubelet@$node]
         commands:
           - run: "ssh $node journalctl -u kubelet -n 4"

@@ -50,7 +50,8 @@ stops:
       - apply: app.yaml
       - wait: { logs: app=$app, namespace: $ns, contains: authentication failed, count: 2.. }
       - sleep 3
-    view: apps
+    view: idea/cluster
+    show: [workers]
     intro: The app `$app` in `$ns` cannot log in to its database. A colleague is sure that its Secret has the same password as `db-admin`, “properly encoded”. Leave the database as it is.
     goal:
       text: The app logs “connected”, with its own Secret
@@ -70,7 +71,8 @@ stops:
         - kubectl patch secret $app-db -p '{"stringData":{"password":"$password"}}'
         - kubectl rollout restart deployment $app
       cause:
-        look: [Deployment/$ns/$app]
+        view: idea/config/Deployment/$ns/$app
+        look: [value]
         commands:
           - { run: kubectl logs deployment/$app --tail=1, mark: authentication failed, text: 'The database is reached, and rejects the password.' }
           - { run: kubectl exec deployment/$app -- printenv PGPASSWORD, mark: '=', text: What the app gets is still base64. }

@@ -11,7 +11,8 @@ stops:
     prepare:
       - "ssh $node 'sed -i s/:6443/:6553/ /etc/kubernetes/kubelet.conf; systemctl restart kubelet'"
       - "sleep 60"
-    view: machines
+    view: idea/cluster
+    show: [kubectl, apiserver, workers]
     intro: "`$node` is NotReady, although systemd says that its kubelet is running."
     goal:
       text: $node is Ready
@@ -24,6 +25,7 @@ stops:
       solution:
         - "ssh $node 'sed -i s/:6553/:6443/ /etc/kubernetes/kubelet.conf; systemctl restart kubelet'"
       cause:
+        view: idea/cluster
         look: [kubelet@$node]
         commands:
           - run: "ssh $node grep server: /etc/kubernetes/kubelet.conf"

@@ -6,7 +6,7 @@ import { MISCONCEPTIONS } from '../misconceptions.ts';
 import { CLUSTER, steps } from './actions.ts';
 import { conditions, counted, OUTCOME } from './conditions.ts';
 import { choice, fields, list, number, oneOf, type Schema, sentence, text, whole } from './forms.ts';
-import { PART, VIEW } from './picture.ts';
+import { VIEW } from './picture.ts';
 
 export const AIDS = {
   example: { ...text('YAML or a command that is shown as an example.'), maxLength: 1_500 },
@@ -79,7 +79,7 @@ const CAUSE = fields(
   'What is shown once the goal is met, from the cluster as it was while it was broken.',
   {
     view: { ...VIEW, description: 'The view that shows the cause.' },
-    look: list('The parts that are highlighted.', PART),
+    look: list('The boxes of that view that are outlined.', text('The id of a box. A final * stands for any ending.')),
     commands: list(
       'Commands that would have found the cause. Their output is shown.',
       fields(

@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react';
 import type { Cause as Explanation, Goal } from '../../../model/lessons/lesson.ts';
-import { FIRST_VIEW } from '../../../model/view-addresses.ts';
+import { FIRST_VIEW, isIdea } from '../../../model/view-addresses.ts';
 import { Icon } from '../../kit/icons.tsx';
 import { useSession } from '../../session/context.ts';
 import { direct } from '../../session/direction.ts';
@@ -60,8 +60,10 @@ function showBroken(session: Session, { view, look }: Explanation, at: number): 
   const { visits, index } = lessonStore(session).getState();
   session.source.pause();
   session.source.seek(at);
-  openView(session, view ?? stopOf(lessonStore(session).getState())?.view ?? FIRST_VIEW);
-  direct(session, { only: direction.only, outlined: look });
+  const own = stopOf(lessonStore(session).getState())?.view ?? FIRST_VIEW;
+  openView(session, view ?? own);
+  // The picture of a symptom leaves out the parts that would give the cause away.
+  direct(session, { only: isIdea(own) ? undefined : direction.only, outlined: look });
   return () => {
     // Another stop or attempt has set up its own picture by now.
     const now = lessonStore(session).getState();
