@@ -3,9 +3,9 @@ import { componentOf, hostOf, isNodeAgent } from '../../model/address.ts';
 import { splitKey } from '../../model/keys.ts';
 import type { Selection } from '../../model/selection.ts';
 import { LARGE } from '../../model/sizes.ts';
-import { isInside, isViewAddress, nodeOfView } from '../../model/view-addresses.ts';
+import { isIdea, isInside, isViewAddress, nodeOfView } from '../../model/view-addresses.ts';
 import type { Session } from './session.ts';
-import { openView } from './view.ts';
+import { openView, select } from './view.ts';
 
 const CONTROL_PLANE = ['apiserver', 'etcd', 'scheduler', 'controller-manager', 'cloud-controller-manager'];
 
@@ -13,6 +13,12 @@ const CONTROL_PLANE = ['apiserver', 'etcd', 'scheduler', 'controller-manager', '
 export function insideOf(selection: Selection | null): string | undefined {
   const address = candidateFor(selection);
   return address !== undefined && isViewAddress(address) ? address : undefined;
+}
+
+/** Goes into a box. A picture gets the room that the inspector would cover. */
+export function enterView(session: Session, address: string): void {
+  openView(session, address);
+  if (isIdea(address)) select(session, null);
 }
 
 function candidateFor(selection: Selection | null): string | undefined {

@@ -4,8 +4,8 @@ import { isViewAddress } from '../../model/view-addresses.ts';
 import type { Box, Scene } from '../../scene/scene.ts';
 import { Icon } from '../kit/icons.tsx';
 import { useSession } from '../session/context.ts';
+import { enterView } from '../session/inside.ts';
 import { useView } from '../session/selectors.ts';
-import { openView } from '../session/view.ts';
 import { freeCorner } from './free-corner.ts';
 import styles from './inside.module.css';
 import { isShownBy } from './keyboard.ts';
@@ -38,7 +38,7 @@ export function LookInside({ scene }: { readonly scene: Scene }): ReactNode {
       title={TEXT.lookInside}
       // The keyboard goes in with Enter.
       tabIndex={-1}
-      onClick={() => openView(session, opens)}
+      onClick={() => enterView(session, opens)}
     >
       <Icon name="search" size={14} />
       {hasWords && TEXT.lookInside}

@@ -17,7 +17,7 @@ export const hasOwnTabStop = ({ id, action, marks }: Box): boolean =>
 
 /** The boxes between which the arrow keys move. A slider or a text field needs those keys itself. */
 export const isWalkable = ({ label, action }: Box): boolean =>
-  label !== undefined && !/^(scale|drag|type)$/.test(action?.do ?? '');
+  label !== undefined && !/^(drag|type)$/.test(action?.do ?? '');
 
 /** Whether a box shows what is selected. A part's card stands for all its processes. */
 export function isShownBy({ id, selects }: Box, selection: Selection | null): boolean {

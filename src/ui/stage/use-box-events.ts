@@ -6,8 +6,9 @@ import type { Point } from '../../scene/geometry.ts';
 import type { Action, Box, Scene } from '../../scene/scene.ts';
 import { useSession } from '../session/context.ts';
 import { spokenSide } from '../session/fault-sides.ts';
+import { enterView } from '../session/inside.ts';
 import { pointingStore } from '../session/pointing.ts';
-import { type LineTo, openView, select } from '../session/view.ts';
+import { type LineTo, select } from '../session/view.ts';
 import { putOnSide } from './cutting/put-on-side.ts';
 import { wireAt } from './cutting/wires.ts';
 import { handleOf, isShownBy, isWalkable, neighbour, objectKeyOf, tabStopStore } from './keyboard.ts';
@@ -44,7 +45,7 @@ export function useBoxEvents(scene: Scene, camera: Camera, perform: (action: Act
   const open = (box: Box | undefined): boolean => {
     const isOpened =
       box?.opens !== undefined && box.opens !== session.view.getState().address && isViewAddress(box.opens);
-    if (isOpened) openView(session, box.opens);
+    if (isOpened) enterView(session, box.opens);
     return isOpened;
   };
   const openMenu = (box: Box, at: Point, onlyFaults?: boolean): void =>

@@ -8,7 +8,7 @@ import { Icon } from '../../kit/icons.tsx';
 import { useSession } from '../../session/context.ts';
 import { usePlayback } from '../../session/selectors.ts';
 import { selectObject } from '../../session/view.ts';
-import { Coach } from '../tasks/Coach.tsx';
+import { Coach } from '../coach/Coach.tsx';
 import styles from './Editor.module.css';
 import { editorStore, withoutDiff } from './editor-store.ts';
 import { TEXT } from './text.ts';

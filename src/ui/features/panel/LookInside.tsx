@@ -1,9 +1,8 @@
 import type { ReactNode } from 'react';
 import { Button } from '../../kit/Button.tsx';
 import { useSession } from '../../session/context.ts';
-import { insideOf } from '../../session/inside.ts';
+import { enterView, insideOf } from '../../session/inside.ts';
 import { useView } from '../../session/selectors.ts';
-import { openView } from '../../session/view.ts';
 import styles from './parts.module.css';
 import { TEXT } from './text.ts';
 
@@ -15,7 +14,7 @@ export function LookInside(): ReactNode {
   if (inside === undefined || address === inside || address.startsWith(`${inside}/`)) return null;
   return (
     <p className={styles.lookInside}>
-      <Button small icon="search" onClick={() => openView(session, inside)}>
+      <Button small icon="search" onClick={() => enterView(session, inside)}>
         {TEXT.lookInside}
       </Button>
     </p>

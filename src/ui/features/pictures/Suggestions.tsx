@@ -40,6 +40,7 @@ export default function Suggestions(): ReactNode {
 
 async function start(session: Session, { idea, example: name }: (typeof SUGGESTED)[number]): Promise<void> {
   const [{ examples }, { performInPicture }] = await Promise.all([loadPicture(idea), import('./perform.ts')]);
+  if (session.view.getState().choices.preparing !== undefined) return;
   const example = examples.find((one) => one.name === name);
   openPicture(session, `idea/${idea}`);
   if (example !== undefined) await performInPicture(session, { do: 'example', example });

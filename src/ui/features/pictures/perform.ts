@@ -44,7 +44,8 @@ function setPace(session: Session, speed: Speed | undefined): void {
   const watching = watchingOf(session);
   const before = watching.speed;
   watching.speed = speed;
-  if (!isFreePlay(session)) return;
+  // An example is set up without a story's pauses, and then takes the picture's speed.
+  if (!isFreePlay(session) || session.view.getState().choices.preparing !== undefined) return;
   const present = playback.getState().speed;
   if (speed !== undefined && (present === 'story' || present === watching.set)) watching.set = speed;
   else if (speed !== undefined || present !== before || watching.set === undefined) return;
@@ -90,8 +91,8 @@ async function startExample(session: Session, { cluster, steps, subject, choices
     else await Promise.all([attempt(session, step), source.play()]);
   }
   setChoice(session, 'preparing', undefined);
-  watching.set = watching.speed;
-  source.speed(watching.speed ?? 1);
+  watching.set = watching.speed ?? 1;
+  source.speed(watching.set);
   source.play();
   if (opening !== undefined) await attempt(session, opening);
 }

@@ -22,8 +22,8 @@ interface Terminals {
   /** Hosts that the reader has allowed, each after the number of the run that may contact it. */
   readonly allowed: readonly string[];
   readonly size?: TerminalSize;
-  /** Where the text of an edition ended when the reader last typed something. */
-  readonly typedAt?: { readonly edition: number; readonly end: number };
+  /** Where the text of a terminal ended when the reader last typed something. */
+  readonly typedAt?: { readonly terminal: string; readonly end: number };
 }
 
 export const terminalsStore = perSession(() =>
@@ -51,8 +51,8 @@ export async function act(session: Session, input: Input): Promise<void> {
 
 /** Types at the current terminal: lines end with a line feed, and Ctrl-C is `\x03`. */
 export function type(session: Session, text: string): void {
-  const { current: terminal, size, shown, edition } = terminalsStore(session).getState();
-  terminalsStore(session).setState({ typedAt: { edition, end: shown ? shown.from + shown.text.length : 0 } });
+  const { current: terminal, size, shown } = terminalsStore(session).getState();
+  terminalsStore(session).setState({ typedAt: { terminal, end: shown ? shown.from + shown.text.length : 0 } });
   void act(session, { act: 'type', terminal, text, ...(size && { size }) });
 }
 

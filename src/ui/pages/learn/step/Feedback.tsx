@@ -2,6 +2,7 @@ import { useStore } from 'zustand';
 import type { Task } from '../../../../model/lessons/lesson.ts';
 import { errorIn, type TaskMark } from '../../../../model/lessons/tasks.ts';
 import { say } from '../../../../words/index.ts';
+import { TEXT as COACH } from '../../../features/coach/text.ts';
 import { appsOf } from '../../../features/health/apps/apps.ts';
 import { Said } from '../../../features/lesson/Said.tsx';
 import { TEXT } from '../../../features/tasks/text.ts';
@@ -27,7 +28,7 @@ export function Feedback({ task, mark }: { readonly task: Task; readonly mark: T
     return trouble && `${say(trouble.brief)}. ${say(trouble.why)}`;
   });
   const error = errorIn(output);
-  const hint = task.hints?.[mark?.hint ?? -1]?.text ?? (mark?.mistake && TEXT.mistakes[mark.mistake]);
+  const hint = task.hints?.[mark?.hint ?? -1]?.text ?? (mark?.mistake && COACH.mistakes[mark.mistake]);
   const text = hint ?? (error ? TEXT.failed : isEarlier ? TEXT.past : line && isMap ? health : undefined);
   if (text === undefined) return null;
   return (

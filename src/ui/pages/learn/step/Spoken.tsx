@@ -1,4 +1,5 @@
 import { beatText } from '../../../../words/index.ts';
+import { TEXT as COACH } from '../../../features/coach/text.ts';
 import { verdictOf } from '../../../features/lesson/Asking.tsx';
 import { onwardLabel } from '../../../features/lesson/Onward.tsx';
 import { isAsking } from '../../../features/lesson/standing.ts';
@@ -43,7 +44,7 @@ function piecesOf(state: LessonState): readonly (string | undefined | false)[] {
     const count = TASKS.count(marks.filter(({ isDone }) => isDone).length, stop.tasks.length);
     const { hint = -1, mistake } = marks[open] ?? {};
     if (phase === 'reached') return [`${count}.`, ...(question ? verdictOf(question, answers[index]) : []), say];
-    return [`${count}.`, task?.hints?.[hint]?.text ?? (mistake && TASKS.mistakes[mistake]) ?? task?.text];
+    return [`${count}.`, task?.hints?.[hint]?.text ?? (mistake && COACH.mistakes[mistake]) ?? task?.text];
   }
   const label = isAsking(state) ? undefined : onwardLabel(state);
   const press = label && LESSON.spoken.press(label);
