@@ -35,30 +35,33 @@ export interface Shopfront {
 /** Undefined while nobody sends requests. */
 export function shopfrontOf(sheet: Sheet): Shopfront | undefined {
   const users = mainUsers(sheet.state.users);
-  const percent = users?.isAsking ? percentNow(users.seconds) : undefined;
-  if (users === undefined || percent === undefined) return undefined;
+  const counted = users?.isAsking ? percentNow(users.seconds) : undefined;
+  if (users === undefined || counted === undefined) return undefined;
   const past = sheet.ask('requests', { users: users.name, most: 30 }) ?? [];
+  const percent = past.length > 2 && past.slice(-3).every(foundNoPod) ? 0 : counted;
   const requests = past.slice(-12);
   const loadedAt = Math.floor((requests.at(-1)?.sentAt ?? 0) / RELOADS_MS) * RELOADS_MS;
   // While time is hurried, the browser would flash between red and white.
-  const failed = percent < 100 && sheet.choice('hurried') ? requests.findLast((one) => !isGood(one)) : undefined;
+  const failed =
+    percent === 0 || (percent < 100 && sheet.choice('hurried')) ? requests.findLast((one) => !isGood(one)) : undefined;
   const shown = failed ?? requests.findLast(({ sentAt }) => sentAt < loadedAt) ?? requests[0];
   return { percent: hasRecovered(sheet, past) ? 100 : percent, requests, shown, service: users.service };
 }
 
+/** Its Service had no pod to send it to. */
+const foundNoPod = (request: PastRequest): boolean =>
+  !isGood(request) && request.service !== undefined && request.pod === undefined;
+
 /** Whether the latest request was answered, and no earlier failure could happen again. */
 function hasRecovered({ state }: Sheet, past: readonly PastRequest[]): boolean {
-  const end = past.findLastIndex((one) => !isGood(one)) + 1;
-  const answers = past.slice(end);
-  const isOutOfService = ({ pod: key }: PastRequest): boolean => {
-    const pod = state.object<Pod>(key ?? '');
-    return pod ? pod.metadata.deletionTimestamp !== undefined || !hasCondition(pod, 'Ready') : key !== undefined;
+  const isOver = (request: PastRequest, i: number): boolean => {
+    if (request.pod === undefined) return foundNoPod(request);
+    const pod = state.object<Pod>(request.pod);
+    if (pod === undefined || pod.metadata.deletionTimestamp !== undefined || !hasCondition(pod, 'Ready')) return true;
+    // The pod was still starting, or has been repaired.
+    return i < past.findIndex((one) => one.pod === request.pod && isGood(one));
   };
-  const isPast = (one: PastRequest): boolean =>
-    one.pod === undefined || isOutOfService(one) || answers.some(({ pod }) => pod === one.pod);
-  // Four failures in a row were an outage, which the next answer ends. Fewer can be chance.
-  const wasOutage = past.slice(Math.max(0, end - 4), end).every((one) => !isGood(one) && isPast(one));
-  return answers.length > 0 && (wasOutage || past.every((one) => isGood(one) || isOutOfService(one)));
+  return past.slice(-1).some(isGood) && past.every((one, i) => isGood(one) || isOver(one, i));
 }
 
 /** `orrery/shop` ends its page with its version and its pod's name. */
