@@ -26,7 +26,7 @@ export const STATES: States = {
   'all parts': (reader) =>
     reader
       .start({ profile: 'cloud', workers: 3 })
-      .until(/starts pods.*runs containers.*routes requests.*asks the cloud/),
+      .until(/starts pods.*runs containers.*writes rules.*asks the cloud/),
   'in a cloud': (reader) =>
     reader
       .example('cloud')
