@@ -12,13 +12,14 @@ const MAX_WORK = {
  */
 export const COMMANDS = {
   check: {
-    synopsis: 'FILE... [--seeds <number>] [--tell]',
+    synopsis: 'FILE... [--seeds <number>] [--tell] [--homework]',
     about: `Checks lessons, and figures in Markdown, HTML or YAML files. It plays a lesson with several seeds, and prints
 FILE:LINE and what to change for every mistake. The exit code is 1 if there is one.`,
     files: [1, Infinity],
     flags: {
       seeds: { range: [1, 10_000], help: 'how many seeds to play, from that of the lesson on; without it 10' },
       tell: { isSwitch: true, help: 'print what each stop did with the first seed' },
+      homework: { isSwitch: true, help: 'also refuse what homework would leave out or could not mark' },
       'max-work': MAX_WORK,
     },
   },

@@ -106,6 +106,22 @@ export function giveawaysOf(lesson: Lesson): { readonly stop: number; readonly w
   });
 }
 
+/** What homework cannot carry: a hand-in has only what was typed and saved, and a question beside tasks is left out. */
+export function omissionsOf({ stops }: Lesson): { readonly stop: number; readonly field: 'touch' | 'question' }[] {
+  const hasNoCommand = (step: Step): boolean =>
+    typeof step === 'object' &&
+    ('act' in step ? !WITH_COMMANDS.includes(step.act.act) : 'break' in step || 'heal' in step || 'users' in step);
+  return stops.flatMap(({ touch, tasks, goal, question }, stop) => {
+    const solutions = [...(tasks ?? []), goal].flatMap((one) => one?.solution ?? []);
+    return [
+      ...(touch && solutions.some(hasNoCommand) ? [{ stop, field: 'touch' as const }] : []),
+      ...(tasks && question ? [{ stop, field: 'question' as const }] : []),
+    ];
+  });
+}
+
+const WITH_COMMANDS = ['delete', 'scale', 'patch', 'cordon', 'type', 'apply'];
+
 /** Empties the values that only solutions use. The seed chooses by position, so it still chooses the same of the others. */
 function varyOf(vary: NonNullable<Lesson['vary']>, isUsed: (name: string) => boolean): Lesson['vary'] {
   const entries = Object.entries(vary);

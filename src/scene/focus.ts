@@ -3,6 +3,7 @@ import { componentOf, hostOf } from '../model/address.ts';
 import type { KubernetesObject } from '../model/api/object.ts';
 import type { Selection } from '../model/selection.ts';
 import type { Beat } from '../model/story.ts';
+import type { Rect } from './geometry.ts';
 
 export interface Focus {
   /** The step of the story that is being told. */
@@ -43,6 +44,13 @@ export interface Guidance {
   readonly hasNote: boolean;
   /** A question is open, which the picture's sentence might answer. */
   readonly isSilent: boolean;
+  /** What the picture has needed of its sheet so far. */
+  readonly crop?: Crop;
+}
+
+/** A part of the wide or the narrow sheet. */
+export interface Crop extends Rect {
+  readonly isNarrow: boolean;
 }
 
 export type Step = Pick<Beat, 'actors' | 'parts' | 'controllers' | 'objects' | 'messages' | 'isOfRequests'> &

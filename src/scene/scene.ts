@@ -7,7 +7,7 @@ import type { PodLook } from '../model/pod-status.ts';
 import type { Query } from '../model/query.ts';
 import type { Link, Selection } from '../model/selection.ts';
 import type { IconName } from './drawing/icons.ts';
-import type { Focus } from './focus.ts';
+import type { Crop, Focus } from './focus.ts';
 import type { Point, Rect, Size } from './geometry.ts';
 
 /** A view is a pure function. `size` is the room that it has; a scene that needs more is larger, and the stage pans. */
@@ -31,6 +31,8 @@ export interface Live {
   readonly speed: Speed;
   readonly beads: readonly PipeBead[];
   readonly examples: readonly Example[];
+  /** Beside a lesson, the part of its sheet that is shown. It comes back in `Guidance.crop`. */
+  readonly crop?: Crop;
 }
 
 /** One real request. It is over within milliseconds, so its bead runs through the pipe afterwards, in real time. */

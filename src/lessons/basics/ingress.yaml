@@ -238,7 +238,7 @@ stops:
     view: idea/routes/HTTPRoute/default/shop
     edit: route.yaml
     mark: 'path:'
-    touch: [url, 'path/*']
+    touch: [url]
     prepare:
       - kubectl delete ingress shop --ignore-not-found
       - kubectl apply -f examples/install/gateway-api.yaml

@@ -6,16 +6,23 @@ import { loadFigures } from '../figures/build.ts';
 import { figuresIn, lessonsIn, reportsOfFigure, sourceOf } from '../figures/findings.ts';
 import { EXAMPLES } from './examples.ts';
 import { reportOf, textAt } from './files.ts';
-import { findingsOf } from './lesson-findings.ts';
+import { findingsInHomework, findingsInPictures, findingsOf } from './lesson-findings.ts';
 import { type LimitArguments, Progress } from './progress.ts';
 
 export interface CheckArguments extends LimitArguments {
   readonly files: readonly string[];
   readonly seeds?: number;
   readonly tell?: boolean;
+  readonly homework?: boolean;
 }
 
-export async function run({ files, seeds = CHECKED_SEEDS, tell = false, ...limits }: CheckArguments): Promise<number> {
+export async function run({
+  files,
+  seeds = CHECKED_SEEDS,
+  tell = false,
+  homework,
+  ...limits
+}: CheckArguments): Promise<number> {
   await loadFigures();
   const progress = new Progress(limits);
   let [mistakes, checked] = [0, 0];
@@ -50,6 +57,8 @@ export async function run({ files, seeds = CHECKED_SEEDS, tell = false, ...limit
         hear: tell ? hear : undefined,
         allowanceFor: (nth) => progress.allowanceFor(`Checking ${source.path}, seed ${nth} of ${seeds}`),
       });
+      if (findings.length === 0) findings.push(...(await findingsInPictures(source.text, EXAMPLES)));
+      if (homework) findings.push(...findingsInHomework(source.text, EXAMPLES));
       report(findings.map(({ line, what }) => reportOf(source.path, { line: line && source.line + line - 1, what })));
     }
     for (const [i, figure] of (figures ?? []).entries()) {

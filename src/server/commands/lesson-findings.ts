@@ -1,3 +1,5 @@
+import { flawsOfPictures } from '../../headless/lesson-pictures.ts';
+import { omissionsOf } from '../../lessons/homework.ts';
 import { lineIn, readLesson } from '../../lessons/read.ts';
 import type { Files } from '../../model/lessons/lesson.ts';
 import { type Allowance, USUAL_LIMIT, WorkLimitError, withinLimit } from '../../model/work.ts';
@@ -43,6 +45,26 @@ export function findingsOf(text: string, { seeds, skipped = 0, examples, hear, a
   return [...found]
     .map(([path, { what, failed }]) => ({ line: lineIn(text, path), what: what + seedsOf(failed, seeds) }))
     .sort((a, b) => a.line - b.line);
+}
+
+/** What is wrong with the pictures of a lesson in which `findingsOf` has found nothing. */
+export async function findingsInPictures(text: string, examples?: Files): Promise<Finding[]> {
+  const read = readLesson(text, examples);
+  const flaws = 'lesson' in read ? await flawsOfPictures(read.lesson) : [];
+  return flaws.map(([path, what]) => ({ line: lineIn(text, path), what }));
+}
+
+const OMITTED = {
+  touch:
+    'This stop is solved with a control that has no command, which is not handed in. Give it a solution that can be typed.',
+  question: 'Homework leaves out a question beside tasks. Give it a stop of its own, or remove it.',
+};
+
+/** What of a lesson would be lost if it were set as homework. */
+export function findingsInHomework(text: string, examples?: Files): Finding[] {
+  const read = readLesson(text, examples);
+  const omissions = 'lesson' in read ? omissionsOf(read.lesson) : [];
+  return omissions.map(({ stop, field }) => ({ line: lineIn(text, `stops[${stop}].${field}`), what: OMITTED[field] }));
 }
 
 function seedsOf(failed: readonly number[], all: number): string {

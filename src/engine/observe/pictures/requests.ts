@@ -48,7 +48,7 @@ function summaryOf(request: Request, users: string): PastRequest {
     pod: endpoint?.pod || undefined,
     end: end ?? 'lost',
     status: status ?? undefined,
-    body: (body ?? request.forDisplay)?.slice(0, BODY_LENGTH),
+    body: (body ?? (request.forDisplay || inner?.forDisplay))?.slice(0, BODY_LENGTH),
     failure: inner?.failure ?? request.failure,
   };
 }

@@ -15,6 +15,10 @@ import { SMALL, type TextOptions, text } from './type.ts';
 export const CONTROL_HEIGHT = 46;
 const LABEL = { size: SMALL, isBold: true };
 
+/** What only changes the picture always works, unless it could show the answer to an open question. */
+const works = (sheet: Sheet, id: string, action: Action): boolean =>
+  sheet.offers(id) || (action.do === 'choose' && !sheet.focus.guided?.isSilent);
+
 export interface ButtonOptions {
   readonly isPrimary?: boolean;
   /** Before the caption. With an empty caption the button is square, and needs a `label`. */
@@ -42,7 +46,7 @@ export function button(
     width,
     CONTROL_HEIGHT,
   );
-  if (!sheet.offers(id) && action.do !== 'choose') return area;
+  if (!works(sheet, id, action)) return area;
   const colour = isPrimary ? ON_BRAND : INK;
   sheet.add(
     id,
@@ -69,7 +73,7 @@ export function toggle(
   sheet.add(
     id,
     [
-      sheet.canAct || action.do === 'choose'
+      works(sheet, id, action)
         ? [
             box(rect(at.x, at.y - 17, 58, 34), { radius: 17, fill: isOn ? BRAND : OUTLINE, isSmooth: true }),
             disc(shifted(at, isOn ? 41 : 17), 13, { fill: SURFACE, isSmooth: true }),
@@ -88,21 +92,27 @@ export interface Segment {
   readonly action: Action;
 }
 
-/** One choice among a few, in a strip. */
+/** One choice among a few, in a strip. A lesson shows only the chosen one and those that it allows. */
 export function segments(sheet: Sheet, id: string, area: Rect, all: readonly Segment[]): void {
   const inner = inset(area, 4);
   const needs = all.map(({ caption }) => textWidth(caption, LABEL) + 12);
   const needed = needs.reduce((sum, one) => sum + one, 0);
-  sheet.add(id, box(area, { fill: TRAY }));
+  const isShut = (one: Segment): boolean =>
+    sheet.focus.guided !== undefined && !works(sheet, `${id}/${one.id}`, one.action);
+  const isSign = all.every(isShut);
+  sheet.add(id, !isSign && box(area, { fill: TRAY }), { area });
   let x = inner.x;
-  for (const [i, { id: own, caption, isChosen, action }] of all.entries()) {
+  for (const [i, segment] of all.entries()) {
+    const { id: own, caption, isChosen, action } = segment;
     const cell = rect(x, inner.y, (inner.width * (needs[i] as number)) / needed, inner.height);
     x += cell.width;
+    if (!isChosen && isShut(segment)) continue;
+    const colour = isSign ? INK : isChosen ? INVERSE : SOFT;
     sheet.add(
       `${id}/${own}`,
       [
-        isChosen && box(cell, { radius: 11, fill: INK }),
-        text(centre(cell), caption, { ...LABEL, width: cell.width - 4, colour: isChosen ? INVERSE : SOFT }),
+        isChosen && box(cell, { radius: 11, fill: isSign ? TRAY : INK }),
+        text(centre(cell), caption, { ...LABEL, width: cell.width - 4, colour }),
       ],
       { layer: 'control', area: cell, label: TEXT.chosen(caption, isChosen), action },
     );

@@ -2,11 +2,12 @@
 import type { ClusterState } from '../../../model/cluster-state.ts';
 import { keyOf } from '../../../model/keys.ts';
 import { ON_APP, SOFT } from '../../colours.ts';
-import type { Focus } from '../../focus.ts';
+import type { Crop, Focus } from '../../focus.ts';
 import { type Point, pathOf, point, pointAt, type Size } from '../../geometry.ts';
 import type { Action, Box, Scene, View } from '../../scene.ts';
 import { beadMs } from '../../travel.ts';
 import { button } from './controls.ts';
+import { cropOf } from './crop.ts';
 import { GLYPHS } from './glyphs.ts';
 import { around, boundsOf, box, disc, glyph, placed } from './marks.ts';
 import { NARROW, type Picture, Sheet, WIDE } from './sheet.ts';
@@ -30,13 +31,15 @@ export const pictureView =
     const top = focus.isLive && focus.hasControls ? BAR : 0;
     const room = { width: size.width, height: size.height - (top && top + CREDIT) };
     const [wide, narrow] = [scaleFor(WIDE, room), scaleFor(NARROW, room)];
-    const least = focus.guided ? 0 : LEAST_SCALE;
-    const prefersWide = focus.guided && wide > GUIDED_WIDE_SCALE;
-    const isNarrow = room.width < WIDE.width * least || (narrow > wide && !prefersWide);
+    const { guided } = focus;
+    const isNarrow = guided
+      ? room.width < NARROW.width || (narrow > wide && wide <= GUIDED_WIDE_SCALE)
+      : room.width < WIDE.width * LEAST_SCALE || narrow > wide;
     const sheet = drawn(picture, state, focus, isNarrow, keyIn(state, subject));
     if (!focus.isLive) drawBeads(sheet);
-    const scale = Math.max(least, isNarrow ? narrow : wide);
-    const scene = sceneOf(sheet, picture, room, top, scale);
+    const crop = guided && sheet.lack === undefined ? cropOf(sheet, guided.crop) : undefined;
+    const scale = Math.max(guided ? 0 : LEAST_SCALE, scaleFor(crop ?? sheet, room));
+    const scene = sceneOf(sheet, picture, room, top, scale, crop);
     const { speed = 1 } = focus;
     return top > 0 && speed > 1 ? { ...scene, boxes: [...scene.boxes, fastClock(speed, isNarrow)] } : scene;
   };
@@ -118,12 +121,20 @@ function drawBeads(sheet: Sheet): void {
   sheet.lines('beads', marks);
 }
 
-function sceneOf(sheet: Sheet, { speed, examples }: Picture, room: Size, top: number, scale: number): Scene {
-  const width = Math.max(room.width, Math.ceil(sheet.width * scale));
-  const height = Math.max(room.height, Math.ceil(sheet.height * scale));
+function sceneOf(
+  sheet: Sheet,
+  { speed, examples }: Picture,
+  room: Size,
+  top: number,
+  scale: number,
+  crop?: Crop,
+): Scene {
+  const shown = crop ?? { x: 0, y: 0, width: sheet.width, height: sheet.height };
+  const width = Math.max(room.width, Math.ceil(shown.width * scale));
+  const height = Math.max(room.height, Math.ceil(shown.height * scale));
   const origin = point(
-    Math.round((width - sheet.width * scale) / 2),
-    top + Math.round((height - sheet.height * scale) / 2),
+    Math.round((width - shown.width * scale) / 2 - shown.x * scale),
+    top + Math.round((height - shown.height * scale) / 2 - shown.y * scale),
   );
   const at = ({ x, y }: Point): Point => point(origin.x + x * scale, origin.y + y * scale);
   const actionOf = (action: Action): Action => {
@@ -146,6 +157,6 @@ function sceneOf(sheet: Sheet, { speed, examples }: Picture, room: Size, top: nu
     })),
     queries: sheet.questions.queries,
     situation: sheet.focus.guided?.isSilent ? undefined : sheet.situation,
-    ...(sheet.focus.isLive && { live: { speed, beads, examples: sheet.focus.hasControls ? examples : [] } }),
+    ...(sheet.focus.isLive && { live: { speed, beads, crop, examples: sheet.focus.hasControls ? examples : [] } }),
   };
 }

@@ -7,10 +7,10 @@ import { mainUsers } from '../../../model/requests.ts';
 import { shortHost } from '../../../model/short-host.ts';
 import { percentNow } from '../../../model/tallies.ts';
 import { catalogue } from '../../../words/catalogue.ts';
-import { BAD, GOOD, INK, SOFT } from '../../colours.ts';
+import { BAD, GOOD, INK, SOFT, SURFACE } from '../../colours.ts';
 import { bottom, centre, type Point, point, type Rect } from '../../geometry.ts';
 import { GLYPHS } from './glyphs.ts';
-import { type Drawing, glyph, shifted } from './marks.ts';
+import { box, type Drawing, glyph, shifted } from './marks.ts';
 import { browser, person } from './shapes.ts';
 import type { Sheet } from './sheet.ts';
 import { isGood, resultOf } from './traffic.ts';
@@ -45,7 +45,11 @@ export function shopfrontOf(sheet: Sheet): Shopfront | undefined {
   const failed =
     percent === 0 || (percent < 100 && sheet.choice('hurried')) ? requests.findLast((one) => !isGood(one)) : undefined;
   const shown = failed ?? requests.findLast(({ sentAt }) => sentAt < loadedAt) ?? requests[0];
-  return { percent: hasRecovered(sheet, past) ? 100 : percent, requests, shown, service: users.service };
+  // The tallies count a 404 as an answer, but nobody is served by it.
+  const served = requests.some((one) => one.end === 'answered' && !isGood(one))
+    ? Math.round((100 * requests.filter(isGood).length) / requests.length)
+    : percent;
+  return { percent: hasRecovered(sheet, past) ? 100 : served, requests, shown, service: users.service };
 }
 
 /** Its Service had no pod to send it to. */
@@ -67,6 +71,30 @@ function hasRecovered({ state }: Sheet, past: readonly PastRequest[]): boolean {
 /** `orrery/shop` ends its page with its version and its pod's name. */
 const SIGNATURE = / \(version (\S+), pod \S+\)$/;
 
+const bodyOf = (request: PastRequest | undefined): string => request?.body?.replace(/<[^>]*>?/g, ' ').trim() ?? '';
+
+function pageOf(request: PastRequest): string {
+  const body = bodyOf(request);
+  return !isGood(request) || body === '' ? resultOf(request) : body.replace(SIGNATURE, '').replace(/\s+/g, ' ');
+}
+
+/** The answer to a request in two lines, where there is no room for a browser. */
+export function addPage(sheet: Sheet, area: Rect, request: PastRequest | undefined): void {
+  const page = request ? pageOf(request) : '';
+  const colour = request && !isGood(request) ? BAD : INK;
+  const style = { width: area.width - 52, lines: 2, isBold: true, isName: true, colour, align: 'start' } as const;
+  const { y } = centre(area);
+  sheet.add(
+    'browser',
+    [
+      box(area, { radius: 10, fill: SURFACE, stroke: colour }),
+      glyph(point(area.x + 23, y), colour === BAD ? GLYPHS.ban : GLYPHS.globe, 26, colour),
+      text(point(area.x + 44, y), page, style),
+    ],
+    { label: TEXT.browser(page) },
+  );
+}
+
 /** A browser with the answer to a request, and below it who gave it. It needs at least 200 by 120. */
 export function addBrowser(
   sheet: Sheet,
@@ -75,10 +103,9 @@ export function addBrowser(
   footer: 'node' | 'version' = 'node',
 ): void {
   const isBad = request !== undefined && !isGood(request);
-  const body = request?.body?.replace(/<[^>]*>?/g, ' ').trim() ?? '';
-  const page = request && (isBad || body === '' ? resultOf(request) : body.replace(SIGNATURE, '').replace(/\s+/g, ' '));
+  const page = request && pageOf(request);
   const node = sheet.state.object<Pod>(request?.pod ?? '')?.spec.nodeName;
-  const version = SIGNATURE.exec(body)?.[1];
+  const version = SIGNATURE.exec(bodyOf(request))?.[1];
   const source = footer === 'version' ? version && TEXT.version(version) : node && TEXT.from(shortHost(node));
   const sign = isBad ? GLYPHS.ban : version === undefined ? GLYPHS.globe : GLYPHS.coffee;
   const middle = point(centre(area).x + 26, area.y + 30 + (area.height - 56) / 2);

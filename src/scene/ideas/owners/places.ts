@@ -117,7 +117,7 @@ function addOne(
   addPod(sheet, pod, at, SIZE, {
     id: tileId(kind, key, pod.metadata.uid),
     tile: { state: isStarting ? 'starting' : state },
-    ...(sheet.canAct && { action: doing(remove(key), kind), label: KIT.deletePod(pod.metadata.name) }),
+    ...(sheet.offers(key) && { action: doing(remove(key), kind), label: KIT.deletePod(pod.metadata.name) }),
   });
 }
 

@@ -79,7 +79,7 @@ function addDeletablePod(sheet: Sheet, loop: Loop, pod: Pod, at: Point, size: nu
   const own = isStarting || (isRestarted && state === 'unready') ? 'starting' : state;
   addPod(sheet, pod, at, size, {
     tile: { state: isRestarted && loop.hasJustCrashed ? 'failing' : own },
-    ...(sheet.canAct && { action: { do: 'acts', ...attempt, choices }, label: KIT.deletePod(pod.metadata.name) }),
+    ...(sheet.offers(key) && { action: { do: 'acts', ...attempt, choices }, label: KIT.deletePod(pod.metadata.name) }),
   });
 }
 

@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react';
 import { possibleOf } from '../../../lessons/gradebook.ts';
-import { giveawaysOf, homeworkOf, studentFilesOf } from '../../../lessons/homework.ts';
+import { giveawaysOf, homeworkOf, omissionsOf, studentFilesOf } from '../../../lessons/homework.ts';
 import { TEXT as HOMEWORK } from '../../../lessons/homework-text.ts';
 import { isWithheld, itemsOf } from '../../../model/lessons/homework.ts';
 import type { Lesson } from '../../../model/lessons/lesson.ts';
@@ -39,6 +39,11 @@ export function SetDialog() {
         {giveawaysOf(lesson).map(({ stop, what }) => (
           <p key={what} className={form.error}>
             {TEXT.set.giveaway(stop + 1, what)}
+          </p>
+        ))}
+        {omissionsOf(lesson).map(({ stop, field }) => (
+          <p key={`${stop} ${field}`} className={field === 'touch' ? form.error : undefined}>
+            {TEXT.set.omitted[field](stop + 1)}
           </p>
         ))}
         {items.length > 0 && <Link lesson={lesson} />}

@@ -4,12 +4,12 @@ import { createCluster } from '../../../engine/index.ts';
 import { sceneOf, watchCluster } from '../../../headless/scene.ts';
 import { filled, isNamed, type Names, objectsAt, shownAt, viewAt } from '../../../model/lessons/lesson.ts';
 import { filesAt, isHandsOn } from '../../../model/lessons/tasks.ts';
+import { withOnly } from '../../../model/only-objects.ts';
 import { lessonHostOf } from '../../../worker/lessons/performer.ts';
 import { enter, play } from '../../../worker/lessons/stops.ts';
 import { solveTasks } from '../../../worker/lessons/tasks.ts';
 import { attempt } from '../../../worker/lessons/trial.ts';
 import { Watch } from '../../../worker/lessons/watch.ts';
-import { withOnly } from '../tasks/only-objects.ts';
 
 /** The room that the picture of a chapter has on a laptop. */
 const SIZE = { width: 760, height: 500 };

@@ -1,14 +1,41 @@
+import { Button } from '../../kit/Button.tsx';
+import { commandsIn, hasPlaceholder } from './example-commands.ts';
 import styles from './TaskList.module.css';
 import { TEXT } from './text.ts';
 
-/** YAML or commands to copy from; nothing without a text. */
-export function Example({ text, label = TEXT.example }: { readonly text?: string; readonly label?: string }) {
+interface ExampleProps {
+  readonly text?: string;
+  readonly label?: string;
+  /** Runs a command in a terminal that the reader can see. */
+  onRun?(command: string): void;
+}
+
+/** YAML to copy from, or commands to type; nothing without a text. */
+export function Example({ text, label, onRun }: ExampleProps) {
   if (text === undefined) return null;
+  const commands = label === undefined ? commandsIn(text) : undefined;
+  if (commands !== undefined)
+    return commands.map((command, i) => (
+      // biome-ignore lint/suspicious/noArrayIndexKey: a command may come twice.
+      <div key={i} className={`${styles.example} ${styles.command}`}>
+        <pre>{unbroken(command)}</pre>
+        {onRun && !hasPlaceholder(command) && (
+          <Button small icon="play" aria-label={`${TEXT.run}: ${command}`} onClick={() => onRun(command)}>
+            {TEXT.run}
+          </Button>
+        )}
+      </div>
+    ));
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls.
-    <section className={styles.example} aria-label={label} tabIndex={0}>
-      <small>{label}</small>
+    <section className={styles.example} aria-label={label ?? TEXT.example} tabIndex={0}>
+      <small>{label ?? TEXT.example}</small>
       <pre>{text.trimEnd()}</pre>
     </section>
   );
 }
+
+/** A line breaks between words, and not after the hyphens of a flag. */
+const unbroken = (command: string) =>
+  // biome-ignore lint/suspicious/noArrayIndexKey: the words never change places.
+  command.split(/(\s+)/).map((word, i) => (i % 2 === 0 ? <span key={i}>{word}</span> : word));

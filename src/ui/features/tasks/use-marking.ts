@@ -20,10 +20,10 @@ const MARK_EVERY_MS = 400;
 const SHARE_OF_TIME = 0.2;
 
 /** While the present stop has tasks: lets the cluster run in real time, marks the tasks and reads the edited files. */
-export function useMarking(): void {
+export function useMarking(isHeld = false): void {
   const session = useSession();
   const visit = useLesson(({ lesson, visits, index, isBusy }) =>
-    !isBusy && lesson?.stops[index]?.tasks && visits[index] ? `${index} ${visits[index].at}` : undefined,
+    !(isBusy || isHeld) && lesson?.stops[index]?.tasks && visits[index] ? `${index} ${visits[index].at}` : undefined,
   );
   useEffect(() => {
     if (visit === undefined) return;

@@ -1,6 +1,7 @@
 /** The layout of everything that Learn plays: a slim header, a column to read and work in, and the picture. */
-import type { ReactNode } from 'react';
+import type { CSSProperties, ReactNode } from 'react';
 import { Icon } from '../../../kit/icons.tsx';
+import { useCrop } from './crop.ts';
 import styles from './frame.module.css';
 import { TEXT } from './text.ts';
 
@@ -13,8 +14,10 @@ interface FrameProps {
 }
 
 export function Frame({ header, picture, holds, children }: FrameProps) {
+  const crop = useCrop();
+  const style = crop?.isNarrow ? ({ '--drawn': crop.height } as CSSProperties) : undefined;
   return (
-    <div className={styles.frame} data-holds={holds}>
+    <div className={styles.frame} data-holds={holds} style={style}>
       <header className={styles.header}>{header}</header>
       <main className={styles.column}>{children}</main>
       <section className={styles.side} aria-label={TEXT.cluster}>

@@ -31,7 +31,7 @@ export function GoalCard({
       <div hidden={isMet}>
         <Goal goal={goal} />
       </div>
-      {!isMet && <Example text={stop.example} />}
+      {!isMet && <Example text={stop.example} onRun={tools.run} />}
       {!isMet && !homework && <Hints goal={goal} onMark={tools.setMark} />}
       {isMet && (
         <div className={styles.success} data-tone="good">

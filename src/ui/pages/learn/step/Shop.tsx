@@ -8,16 +8,19 @@ import { useNow } from '../../../session/selectors.ts';
 import { useAnswers } from '../../../stage/Diagram.tsx';
 import styles from './picture.module.css';
 
+const PHONE_WIDTH = 600;
+
 /** The users' browser and their mood, above the picture. */
 export function Shop() {
   const { mirror } = useSession();
   const now = useNow(500);
   const [answers, setAnswers] = useState<Answers>();
-  const { width, height, boxes, queries = [] } = shopWindow(mirror, answers);
+  const isSlim = innerWidth < PHONE_WIDTH;
+  const { width, height, boxes, queries = [] } = shopWindow(mirror, answers, isSlim);
   useAnswers(queries, now, setAnswers);
   if (boxes.length === 0) return null;
   return (
-    <svg className={styles.shop} viewBox={`0 0 ${width} ${height}`} role="none" data-shop="">
+    <svg className={styles.shop} viewBox={`0 0 ${width} ${height}`} role="none" data-shop={isSlim ? 'slim' : ''}>
       {boxes.map(({ id, label, marks }) => (
         <g key={id} {...{ role: 'img', 'aria-label': label }}>
           <Shapes shapes={marks.flatMap(markShapes)} />

@@ -49,7 +49,8 @@ export function Step({ lesson, header, onAfresh, ...leading }: StepProps) {
   const [wholeAt, setWholeAt] = useState<number>();
   const isWhole = wholeAt === index;
   const { onFinish } = leading;
-  useMarking();
+  // While a question is open the cluster stands still, or it would give the answer.
+  useMarking(isAsking(state));
   useEffect(() => listenToKeys(session, onFinish), [session, onFinish]);
   useStepFocus(isSet ? `${index} ${state.phase} ${isYourTurn(state)} ${openTaskOf(state)}` : '', isAtWork && index);
   const hasControl = isSet && stop.control !== undefined && !isWhole;

@@ -2,6 +2,7 @@ import { lazy, useEffect } from 'react';
 import { isWorkedOn } from '../../../../model/lessons/homework.ts';
 import { objectsAt, shownAt } from '../../../../model/lessons/lesson.ts';
 import { hasShopAt, isHandsOn } from '../../../../model/lessons/tasks.ts';
+import { withOnly } from '../../../../model/only-objects.ts';
 import { FIRST_VIEW } from '../../../../model/view-addresses.ts';
 import { ClusterDiagram } from '../../../features/diagram/ClusterDiagram.tsx';
 import { showOwnView, viewOf } from '../../../features/lesson/runner.ts';
@@ -10,7 +11,6 @@ import { lessonStore, stopOf } from '../../../features/lesson/store.ts';
 import { TEXT as LESSON } from '../../../features/lesson/text.ts';
 import { useLesson } from '../../../features/lesson/use-lesson.ts';
 import { fragmentOf, takeMoment } from '../../../features/runs/moment.ts';
-import { withOnly } from '../../../features/tasks/only-objects.ts';
 import { TEXT } from '../../../features/tasks/text.ts';
 import { Button } from '../../../kit/Button.tsx';
 import { Boundary } from '../../../kit/failures/Boundary.tsx';
@@ -19,6 +19,7 @@ import { useSession } from '../../../session/context.ts';
 import { useView } from '../../../session/selectors.ts';
 import type { Session } from '../../../session/session.ts';
 import { openView } from '../../../session/view.ts';
+import { KeepCrop, useCrop } from './crop.ts';
 import styles from './picture.module.css';
 import { ButtonInPicture, isYourTurn } from './YourTurn.tsx';
 
@@ -57,7 +58,12 @@ export function StepPicture({ isWhole, isEarlier = false, offersFreePlay }: Step
             isEmbedded
             hasWords={false}
             hasBreadcrumb={address !== own && !isEarlier && !address.startsWith('idea/')}
-            renderOver={(scene) => turn?.buttonAt && <ButtonInPicture stop={turn} scene={scene} />}
+            renderOver={(scene) => (
+              <>
+                <KeepCrop scene={scene} />
+                {turn?.buttonAt && <ButtonInPicture stop={turn} scene={scene} />}
+              </>
+            )}
           />
         </Boundary>
       </div>
@@ -72,16 +78,17 @@ function useGuidance(isAside: boolean): void {
   const isSilent = useLesson(isAsking);
   const objects = useLesson(({ lesson, index }) => lesson && objectsAt(lesson, index));
   const hasTasks = useLesson(({ lesson }) => lesson !== undefined && isHandsOn(lesson));
+  const crop = useCrop();
   useEffect(() => {
     const allowed = stop && isWorkedOn(stop) && !isSilent && !isAside && stop.touch;
     const touch = allowed === true ? ['*'] : allowed || [];
     const isNarrowed = !isAside && (objects !== undefined || (hasTasks && stop?.goal === undefined));
     view.setState({
-      guided: { touch, hasNote: stop?.nudge === true, isSilent },
+      guided: { touch, hasNote: stop?.nudge === true, isSilent, crop },
       narrow: isNarrowed ? (state) => withOnly(state, objects) : undefined,
     });
     return () => view.setState({ guided: undefined, narrow: undefined });
-  }, [view, stop, isSilent, isAside, objects, hasTasks]);
+  }, [view, stop, isSilent, isAside, objects, hasTasks, crop]);
 }
 
 /** Shows all parts of the cluster for as long as `isWhole` lasts, also when the lesson directs the stage anew. */

@@ -51,7 +51,9 @@ export function TaskCard({
           </div>
         )
       )}
-      {task && !hints.isSolution && <Example text={homework ? stop.example : (task.example ?? stop.example)} />}
+      {task && !hints.isSolution && (
+        <Example text={homework ? stop.example : (task.example ?? stop.example)} onRun={tools.run} />
+      )}
       {task && <Feedback task={task} mark={marks[index]} />}
       <div className={styles.hint} aria-live="polite">
         {hints.shown}

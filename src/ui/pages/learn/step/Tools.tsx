@@ -7,7 +7,6 @@ import { call } from '../../../features/lesson/store.ts';
 import { useLesson } from '../../../features/lesson/use-lesson.ts';
 import { TEXT as TASKS } from '../../../features/tasks/text.ts';
 import { latestStore, mark } from '../../../features/tasks/use-marking.ts';
-import { runInTerminal } from '../../../features/terminal/run.ts';
 import { Button } from '../../../kit/Button.tsx';
 import { Boundary } from '../../../kit/failures/Boundary.tsx';
 import { Tabs } from '../../../kit/Tabs.tsx';
@@ -38,7 +37,7 @@ interface ToolsProps {
 }
 
 /** The files and the terminal in which the reader works. They take all the room that the task leaves. */
-export function Tools({ stop, tools: { tab, setTab, mark: marked }, onAgain }: ToolsProps) {
+export function Tools({ stop, tools: { tab, setTab, run, element, mark: marked }, onAgain }: ToolsProps) {
   const session = useSession();
   const { goal } = stop;
   const files = editedIn(stop);
@@ -46,10 +45,6 @@ export function Tools({ stop, tools: { tab, setTab, mark: marked }, onAgain }: T
   const isMet = useLesson(({ phase }) => phase === 'reached');
   const isEarlier = usePlayback(isPast);
   const [isLarge, setIsLarge] = useState(false);
-  const run = (line: string): void => {
-    setTab('terminal');
-    void runInTerminal(session, line);
-  };
   // A click in the picture asks kubectl, which shows the command along with the details.
   useEffect(() =>
     session.view.subscribe(({ selection }, before) => {
@@ -67,7 +62,7 @@ export function Tools({ stop, tools: { tab, setTab, mark: marked }, onAgain }: T
     ...(isMet && (goal?.cause ?? goal?.wrongFixes) ? (['cause'] as const) : []),
   ];
   return (
-    <div className={styles.tools} data-large={isLarge} data-done={isMet}>
+    <div ref={element} className={styles.tools} data-large={isLarge} data-done={isMet}>
       <Tabs<Tab>
         label={TEXT.panels.label}
         tabs={[

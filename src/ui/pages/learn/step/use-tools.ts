@@ -1,9 +1,11 @@
 /** Which of the tools below the task is shown, and what it points at. */
-import { useState } from 'react';
+import { type RefObject, useRef, useState } from 'react';
 import type { Stop, Task } from '../../../../model/lessons/lesson.ts';
 import { editedIn } from '../../../../model/lessons/tasks.ts';
 import { openTaskOf } from '../../../features/lesson/task-steps.ts';
 import { useLesson } from '../../../features/lesson/use-lesson.ts';
+import { runInTerminal } from '../../../features/terminal/run.ts';
+import { useSession } from '../../../session/context.ts';
 
 export type Tab = 'terminal' | 'events' | 'yaml' | 'cause' | `file/${string}`;
 
@@ -12,8 +14,11 @@ export interface ToolChoice {
   /** The file that the open task is about, if the reader is looking elsewhere. */
   readonly wantedFile: string | undefined;
   readonly mark: string | undefined;
+  readonly element: RefObject<HTMLDivElement | null>;
   setTab(tab: Tab): void;
   setMark(mark: string): void;
+  /** Shows the terminal, and runs a command there. */
+  run(line: string): void;
 }
 
 export const fileOf = (tab: Tab | undefined): string | undefined =>
@@ -42,6 +47,8 @@ interface Chosen {
 
 /** Each task opens its tab, but never hides the terminal, where the reader may be reading what the last task printed. */
 export function useTools(stop: Stop, index: number): ToolChoice {
+  const session = useSession();
+  const element = useRef<HTMLDivElement>(null);
   const task = useLesson((state) => (state.preparing === undefined ? openTaskOf(state) : 0));
   const isMet = useLesson(({ phase }) => phase === 'reached');
   const open = stop.tasks?.[task];
@@ -55,10 +62,16 @@ export function useTools(stop: Stop, index: number): ToolChoice {
   // What the last task asked to look for stays marked until another task has a mark of its own.
   const marking = stop.tasks?.slice(0, task < 0 ? undefined : task + 1).findLast(({ mark }) => mark !== undefined);
   return {
+    element,
     tab: chosen.tab,
     wantedFile: wanted === chosen.tab ? undefined : fileOf(wanted),
     mark: chosen.mark ?? marking?.mark ?? stop.mark,
     setTab: (tab) => choose((before) => ({ ...before, tab })),
+    run(line) {
+      choose((before) => ({ ...before, tab: 'terminal' }));
+      element.current?.scrollIntoView({ block: 'nearest' });
+      void runInTerminal(session, line);
+    },
     setMark: (mark) => choose((before) => ({ ...before, mark })),
   };
 }

@@ -1,6 +1,6 @@
-import { controllerOf } from '../../../model/api/object.ts';
-import type { ClusterState } from '../../../model/cluster-state.ts';
-import { isSystemKey, keyOf, splitKey } from '../../../model/keys.ts';
+import { controllerOf } from './api/object.ts';
+import type { ClusterState } from './cluster-state.ts';
+import { isSystemKey, keyOf, splitKey } from './keys.ts';
 
 /** It describes images to the model, and is no part of any app. */
 const IMAGES = 'ConfigMap/orrery-images';

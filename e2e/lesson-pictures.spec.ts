@@ -1,0 +1,57 @@
+import { expect, type Locator, type Page, test } from '@playwright/test';
+
+const picture = (page: Page): Locator => page.getByRole('region', { name: 'The cluster' });
+const part = (page: Page, id: string): Locator => picture(page).locator(`[data-part="${id}"]`).last();
+const onward = (page: Page): Locator => page.getByRole('button', { name: 'Continue', exact: true });
+
+/** Drags a handle to the left, and lets go when it says that it is at that value. */
+async function dragLeftTo(page: Page, handle: Locator, value: RegExp): Promise<void> {
+  await handle.hover();
+  const { x = 0, y = 0, width = 0, height = 0 } = (await handle.boundingBox()) ?? {};
+  await page.mouse.down();
+  for (let at = x + width / 2; at > 0 && !value.test((await handle.getAttribute('aria-valuetext')) ?? ''); at -= 8)
+    await page.mouse.move(at, y + height / 2);
+  await page.mouse.up();
+}
+
+test('a task is done by dragging in the picture, after a try that falls short', async ({ page }) => {
+  await page.goto('learn/resources.html#1');
+  const handle = picture(page).getByRole('slider');
+  await dragLeftTo(page, handle, /^1(?![.\d])/);
+  await expect(page.getByRole('main')).toContainText('So close!');
+  await expect(onward(page)).toBeDisabled();
+  await dragLeftTo(page, handle, /^(0\.|\d+m)/);
+  await expect(onward(page)).toBeEnabled();
+  await expect(page.getByRole('log')).toContainText('kubectl set resources');
+});
+
+test.describe('on a phone', () => {
+  test.use({ viewport: { width: 390, height: 844 }, hasTouch: true });
+
+  test('a task is done by tapping a picture that can be read', async ({ page }) => {
+    await page.goto('learn/deployments.html#2');
+    await expect(page.getByRole('heading', { name: /lunchtime rush/ })).toBeInViewport();
+    const more = part(page, 'more-pods');
+    await expect(more).toBeInViewport({ ratio: 1 });
+    const sizes = (texts: Element[]): number[] => texts.map((one) => Number.parseFloat(getComputedStyle(one).fontSize));
+    const smallest = async () =>
+      Math.min(...(await picture(page).locator('.react-flow__node text').evaluateAll(sizes)));
+    await expect.poll(smallest).toBeGreaterThanOrEqual(14);
+    for (const replicas of [2, 3, 4, 5]) {
+      await more.tap();
+      await expect(page.getByRole('log')).toContainText(`--replicas=${replicas}`);
+      await expect(picture(page)).toContainText(String(replicas));
+    }
+    await expect(page.getByRole('heading', { name: /The rush is over/ })).toBeInViewport();
+    // The step does not allow deleting a pod, so a tap only asks about it.
+    await picture(page).locator('[data-part^="Pod/"]').first().tap();
+    await expect(page.getByRole('log')).toContainText('kubectl describe pod');
+    await expect(page.getByRole('log')).not.toContainText('kubectl delete');
+  });
+
+  test('a command runs with one tap', async ({ page }) => {
+    await page.goto('learn/first-pod.html#1');
+    await page.getByRole('button', { name: /^Run: kubectl run shop/ }).tap();
+    await expect(page.getByRole('log')).toContainText('pod/shop created');
+  });
+});

@@ -1,0 +1,19 @@
+import { expect, it } from 'vitest';
+import { commandsIn, hasPlaceholder } from './example-commands.ts';
+
+it.each([
+  ['kubectl get pods\ncurl shop\n', ['kubectl get pods', 'curl shop']],
+  ['kubectl create job a \\\n  --image=b', ['kubectl create job a --image=b']],
+  ['cat > a <<EOF\nkind: Pod\nEOF', ['cat > a <<EOF\nkind: Pod\nEOF']],
+  ['image: orrery/shop:1.1', undefined],
+  ['env:\n  - name: A', undefined],
+  ['--env="COLOUR=dark green"', undefined],
+])('finds the commands in %j', (example, commands) => expect(commandsIn(example)).toEqual(commands));
+
+it('tells a placeholder from the name of a variable', () => {
+  expect(['kubectl logs NAME', 'kubectl logs <pod>', 'printenv GREETING'].map(hasPlaceholder)).toEqual([
+    true,
+    true,
+    false,
+  ]);
+});

@@ -1,0 +1,29 @@
+/** Remembers how much of its sheet the picture of an idea has needed since it was opened. */
+import { useEffect } from 'react';
+import { useStore } from 'zustand';
+import type { Crop } from '../../../../scene/focus.ts';
+import type { Scene } from '../../../../scene/scene.ts';
+import { createImmerStore } from '../../../kit/immer-store.ts';
+import { useSession } from '../../../session/context.ts';
+import { perSession } from '../../../session/per-session.ts';
+import { useView } from '../../../session/selectors.ts';
+
+const cropStore = perSession(() => createImmerStore<{ readonly address?: string; readonly crop?: Crop }>({}));
+
+export function useCrop(): Crop | undefined {
+  const address = useView((state) => state.address);
+  return useStore(cropStore(useSession()), (known) => (known.address === address ? known.crop : undefined));
+}
+
+export function KeepCrop({ scene }: { readonly scene: Scene }): null {
+  const session = useSession();
+  const known = useCrop();
+  const address = useView((state) => state.address);
+  const crop = scene.live?.crop;
+  useEffect(() => {
+    // A picture that has just been opened is first drawn with the crop of the one before it.
+    const isOwn = session.view.getState().guided?.crop === known;
+    if (crop && isOwn && JSON.stringify(crop) !== JSON.stringify(known)) cropStore(session).setState({ address, crop });
+  }, [session, address, crop, known]);
+  return null;
+}
