@@ -19,7 +19,7 @@ import { answered, type WatchedCluster, watchCluster } from './scene.ts';
 const ROOMS = { 'a desk': { width: 760, height: 660 }, 'a phone': { width: 388, height: 460 } };
 
 /** A control may be meant for a reader who has done nothing for this long. */
-const DAWDLES_MS = 180_000;
+const DAWDLES_MS = 15 * 60_000;
 
 /** The boxes of a picture at the beginning of a stop, between its tasks, at its end, and after dawdling. */
 type Moments = (readonly Box[])[];
@@ -47,13 +47,14 @@ export async function flawsOfPictures(lesson: Lesson): Promise<Flaw[]> {
       const shown = { cluster, state: stop.goal ? state : withOnly(state, objectsAt(lesson, i)) };
       for (const { size, moments } of rooms) if (view) moments.push(answered(view, shown, focus, size).boxes);
     };
-    if (stop.touch) {
-      const idle = watchCluster(watched.cluster.fork());
-      idle.cluster.advanceTo(idle.cluster.now + DAWDLES_MS);
-      look(idle);
-    }
+    const idle = stop.touch && watched.cluster.fork();
     playLooking(host, { stop, files, names }, () => look(watched));
     const touch = stop.touch === true ? ['*'] : stop.touch || [];
+    if (idle && view && rooms.some(({ device, moments }) => ofMoments(moments, touch, device).length > 0)) {
+      const later = watchCluster(idle);
+      idle.advanceTo(idle.now + DAWDLES_MS);
+      look(later);
+    }
     const [found = []] = view
       ? rooms.map(({ device, moments }) => ofMoments(moments, touch, device)).filter((own) => own.length > 0)
       : [touch.length > 0 ? [NO_IDEA] : []];

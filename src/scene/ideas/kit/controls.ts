@@ -100,13 +100,14 @@ export function segments(sheet: Sheet, id: string, area: Rect, all: readonly Seg
   const isShut = (one: Segment): boolean =>
     sheet.focus.guided !== undefined && !works(sheet, `${id}/${one.id}`, one.action);
   const isSign = all.every(isShut);
-  sheet.add(id, !isSign && box(area, { fill: TRAY }), { area });
-  let x = inner.x;
-  for (const [i, segment] of all.entries()) {
-    const { id: own, caption, isChosen, action } = segment;
-    const cell = rect(x, inner.y, (inner.width * (needs[i] as number)) / needed, inner.height);
-    x += cell.width;
-    if (!isChosen && isShut(segment)) continue;
+  const isShown = all.map((one) => one.isChosen || !isShut(one));
+  const edge = (i: number): number => (inner.width * needs.slice(0, i).reduce((sum, one) => sum + one, 0)) / needed;
+  const [from, to] = [edge(isShown.indexOf(true)), edge(isShown.lastIndexOf(true) + 1)];
+  const tray = rect(area.x + from, area.y, area.width - inner.width + to - from, area.height);
+  sheet.add(id, !isSign && box(tray, { fill: TRAY }), { area });
+  for (const [i, { id: own, caption, isChosen, action }] of all.entries()) {
+    const cell = rect(inner.x + edge(i), inner.y, edge(i + 1) - edge(i), inner.height);
+    if (!isShown[i]) continue;
     const colour = isSign ? INK : isChosen ? INVERSE : SOFT;
     sheet.add(
       `${id}/${own}`,

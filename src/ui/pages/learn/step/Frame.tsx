@@ -5,11 +5,14 @@ import { useCrop } from './crop.ts';
 import styles from './frame.module.css';
 import { TEXT } from './text.ts';
 
+/** `tasks` are done in the picture, and the terminal only echoes them. */
+export type Held = 'words' | 'tasks' | 'file' | 'terminal';
+
 interface FrameProps {
   readonly header: ReactNode;
   readonly picture: ReactNode;
   /** The widest thing in the column. A terminal needs more room than a file, and a file more than sentences. */
-  readonly holds: 'words' | 'file' | 'terminal';
+  readonly holds: Held;
   readonly children: ReactNode;
 }
 

@@ -18,7 +18,7 @@ import { Boundary } from '../../../kit/failures/Boundary.tsx';
 import { Icon } from '../../../kit/icons.tsx';
 import { useSession } from '../../../session/context.ts';
 import { Card, type Leading } from './Card.tsx';
-import { Frame } from './Frame.tsx';
+import { Frame, type Held } from './Frame.tsx';
 import styles from './frame.module.css';
 import { listenToKeys, useStepFocus } from './keys.ts';
 import { Record } from './Record.tsx';
@@ -56,7 +56,7 @@ export function Step({ lesson, header, onAfresh, ...leading }: StepProps) {
   const hasControl = isSet && stop.control !== undefined && !isWhole;
   return (
     <Frame
-      holds={!isWorkedOn(stop) ? 'words' : stop.edit === undefined ? 'terminal' : 'file'}
+      holds={widestIn(stop)}
       header={
         <>
           {header}
@@ -109,6 +109,13 @@ export function Step({ lesson, header, onAfresh, ...leading }: StepProps) {
       )}
     </Frame>
   );
+}
+
+function widestIn(stop: Stop): Held {
+  if (!isWorkedOn(stop)) return 'words';
+  if (stop.edit !== undefined) return 'file';
+  const isTyped = stop.example ?? stop.tasks?.some(({ text, example }) => example ?? text.includes('kubectl'));
+  return stop.touch && stop.tasks && !isTyped ? 'tasks' : 'terminal';
 }
 
 const toTop = (words: HTMLElement | null): void => words?.parentElement?.scrollTo(0, 0);
