@@ -4,7 +4,7 @@ import { createElement, Fragment, type ReactNode } from 'react';
 const UNBROKEN = /(?<!\S)(- \S{1,28}|(?=\S{1,30}(?!\S))\S*[-/]\S*|--[\w-]{1,28})/;
 
 /** A command breaks between its words, and not at the dashes of a flag. Code of several lines is a block. */
-const code = (text: string): ReactNode =>
+export const code = (text: string): ReactNode =>
   createElement(
     'code',
     text.includes('\n') ? { className: 'lines' } : null,

@@ -1,4 +1,5 @@
 import { Button } from '../../kit/Button.tsx';
+import { code } from '../lesson/Prose.tsx';
 import { commandsIn, hasPlaceholder } from './example-commands.ts';
 import styles from './TaskList.module.css';
 import { TEXT } from './text.ts';
@@ -18,7 +19,7 @@ export function Example({ text, label, onRun }: ExampleProps) {
     return commands.map((command, i) => (
       // biome-ignore lint/suspicious/noArrayIndexKey: a command may come twice.
       <div key={i} className={`${styles.example} ${styles.command}`}>
-        <pre>{unbroken(command)}</pre>
+        <pre>{code(command)}</pre>
         {onRun && !hasPlaceholder(command) && (
           <Button small icon="play" aria-label={`${TEXT.run}: ${command}`} onClick={() => onRun(command)}>
             {TEXT.run}
@@ -34,8 +35,3 @@ export function Example({ text, label, onRun }: ExampleProps) {
     </section>
   );
 }
-
-/** A line breaks between words, and not after the hyphens of a flag. */
-const unbroken = (command: string) =>
-  // biome-ignore lint/suspicious/noArrayIndexKey: the words never change places.
-  command.split(/(\s+)/).map((word, i) => (i % 2 === 0 ? <span key={i}>{word}</span> : word));

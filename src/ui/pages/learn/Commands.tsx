@@ -1,5 +1,5 @@
 import type { Command } from '../../../model/lessons/lesson.ts';
-import { Prose } from '../../features/lesson/Prose.tsx';
+import { code, Prose } from '../../features/lesson/Prose.tsx';
 
 export function Commands({ title, commands }: { readonly title: string; readonly commands: readonly Command[] }) {
   return (
@@ -11,9 +11,7 @@ export function Commands({ title, commands }: { readonly title: string; readonly
             <dt>
               <Prose text={text} />
             </dt>
-            <dd>
-              <code>{run}</code>
-            </dd>
+            <dd>{code(run)}</dd>
           </div>
         ))}
       </dl>
