@@ -18,7 +18,7 @@ test('one click on a suggestion opens its picture with a running shop', async ({
   for (const [name, note] of [
     [/^Delete a pod/, 'Click a pod to delete it'],
     [/^Pull a plug/, 'Pull a plug'],
-    [/^Release an update/, 'Start an update'],
+    [/^Release an update/, 'Choose another version'],
     [/^Send a crowd/, 'Drag: more users'],
   ] as const) {
     await page.getByRole('region', { name: 'Things to try' }).getByRole('button', { name }).click();
