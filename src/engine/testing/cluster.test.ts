@@ -432,7 +432,7 @@ describe('a request straight to an address', () => {
   });
   const get = (cluster: SimulatedCluster, url: string): string => {
     const path = '/api/v1/namespaces/default/pods/client/exec';
-    const { body } = cluster.request({ method: 'POST', path, body: { command: ['wget', '-qO-', url] } });
+    const { body } = cluster.request({ method: 'POST', path, body: { command: ['wget', '-T', '10', '-qO-', url] } });
     return (body as { stdout: string }).stdout.split('\n').find((line) => /title|wget/.test(line)) ?? '';
   };
   const ipOf = (cluster: SimulatedCluster, name: string): string =>

@@ -24,9 +24,7 @@ export const STATES: States = {
       .until(/Wanted: 1,.deleted: 1.*It is running/),
   'kube-proxy writes rules': (reader) => applied(reader, 'rules-written').until(/Traffic to 3 pods/),
   'all parts': (reader) =>
-    reader
-      .start({ profile: 'cloud', workers: 3 })
-      .until(/starts pods.*runs containers.*writes rules.*asks the cloud/),
+    reader.start({ profile: 'cloud', workers: 3 }).until(/starts pods.*runs containers.*writes rules.*asks the cloud/),
   'in a cloud': (reader) =>
     reader
       .example('cloud')

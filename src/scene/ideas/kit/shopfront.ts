@@ -71,7 +71,8 @@ function hasRecovered({ state }: Sheet, past: readonly PastRequest[]): boolean {
 /** `orrery/shop` ends its page with its version and its pod's name. */
 const SIGNATURE = / \(version (\S+), pod \S+\)$/;
 
-const bodyOf = (request: PastRequest | undefined): string => request?.body?.replace(/<[^>]*>?/g, ' ').trim() ?? '';
+const bodyOf = (request: PastRequest | undefined): string =>
+  request?.body?.replace(/<(style|script)[\s\S]*?(<\/\1>|$)|<[^>]*>?/g, ' ').trim() ?? '';
 
 function pageOf(request: PastRequest): string {
   const body = bodyOf(request);

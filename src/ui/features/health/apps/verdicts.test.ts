@@ -194,17 +194,20 @@ const HEALTHY: readonly Case[] = [
 
 let booted: Snapshot | undefined;
 
-it.each([...BROKEN, ...HEALTHY])('the verdict on %s', (_, manifest, said, addOn) => {
-  booted ??= createCluster({ seed: 1 }).snapshot();
-  const cluster = restore(booted);
-  const mirror = new Mirror();
-  cluster.observe((frame) => mirror.apply(frame, 1));
-  for (const text of [...(addOn ? [addOn] : []), manifest]) {
-    expect(cluster.apply(text).map(({ verb }) => verb)).not.toContain('failed');
-    cluster.advance(60_000);
-  }
-  if (manifest.includes('exit 1')) cluster.advance(150_000);
-  const lines = appsOf(mirror).lines.map(({ brief, why }) => `${say(brief)}: ${say(why)}`);
-  if (said) expect(lines.join('\n')).toMatch(said);
-  else expect(lines).toEqual([]);
-});
+it.each([...BROKEN, ...HEALTHY].map((one) => [one[0], one] as const))(
+  'the verdict on %s',
+  (_, [, manifest, said, addOn]) => {
+    booted ??= createCluster({ seed: 1 }).snapshot();
+    const cluster = restore(booted);
+    const mirror = new Mirror();
+    cluster.observe((frame) => mirror.apply(frame, 1));
+    for (const text of [...(addOn ? [addOn] : []), manifest]) {
+      expect(cluster.apply(text).map(({ verb }) => verb)).not.toContain('failed');
+      cluster.advance(60_000);
+    }
+    if (manifest.includes('exit 1')) cluster.advance(150_000);
+    const lines = appsOf(mirror).lines.map(({ brief, why }) => `${say(brief)}: ${say(why)}`);
+    if (said) expect(lines.join('\n')).toMatch(said);
+    else expect(lines).toEqual([]);
+  },
+);
