@@ -52,8 +52,8 @@ for (const [width, height] of [
 }
 
 test('a word of the trade is explained by pointer, keyboard and tap', async ({ page }) => {
-  await open(page);
-  const word = page.getByRole('button', { name: 'API server', exact: true });
+  await page.goto('index.html?lesson=api-server');
+  const word = page.getByRole('complementary').getByRole('button', { name: 'API server', exact: true });
   const explanation = page.getByRole('tooltip');
   await word.hover();
   await expect(explanation).toContainText('The front end of the control plane.');
