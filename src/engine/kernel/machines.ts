@@ -153,7 +153,8 @@ export class Machines extends Traffic {
     this.cutWires?.processEnded(address, peers);
     this.connections.forget(address);
     this.agenda.dismiss(address);
-    this.agenda.dropUnsent(address, this.now);
+    // What a slow process has sent is late, but on its way.
+    this.agenda.dropUnsent(address, this.now + (this.disturbances?.slowness(address) ?? 0));
     const told = peers.filter((peer) => this.processes.has(peer));
     if (isSilent) this.connections.hang(address, told);
     else {

@@ -113,5 +113,9 @@ function middleOf(points: readonly Point[], watcher: Watcher): Point {
 function addReason(sheet: Sheet, at: Point, words: string, watcher: Watcher): void {
   const colour = colourOf(watcher);
   const style = { width: 190, colour, isBold: false, paint: { fill: SURFACE, stroke: colour, strokeWidth: 1.5 } };
-  sheet.add(`reason/${watcher}`, pill(at, words, style), { layer: 'control' });
+  sheet.add(
+    `reason/${watcher}`,
+    pill(point(clamp(at.x, style.width / 2 + 18, sheet.width - style.width / 2 - 18), at.y), words, style),
+    { layer: 'control' },
+  );
 }
