@@ -1,5 +1,6 @@
 import AxeBuilder from '@axe-core/playwright';
 import { expect, type Page } from '@playwright/test';
+import { asReturning } from './free-play.ts';
 import { test } from './own-server.ts';
 
 const lessonIn = (view: string) => `lesson: 1
@@ -29,6 +30,7 @@ for (const view of ['machines', 'idea/cluster'])
     context,
     own,
   }) => {
+    await asReturning(wall);
     await wall.goto(own.url);
     await button(wall, /^Present/).click();
     await button(wall, 'Lesson (L)').click();

@@ -1,7 +1,7 @@
 import { expect, type Page, test } from '@playwright/test';
 import { deploy } from './deploy.ts';
 import { findings } from './findings.ts';
-import { button, deployWeb, typeLine, webService } from './free-play.ts';
+import { asReturning, button, deployWeb, typeLine, webService } from './free-play.ts';
 import { someHost } from './some-host.ts';
 
 test.use({ reducedMotion: 'reduce' });
@@ -63,6 +63,7 @@ test('after a new deployment the page offers a reload, which brings the run back
   const folder = test.info().outputPath('site');
   deploy(folder, 'a');
   const host = await someHost('/', { folder });
+  await asReturning(page);
   await page.goto(host.url);
   await deployWeb(page);
   deploy(folder, 'b');

@@ -1,10 +1,10 @@
 /** Stories that lead to the kinds of steps that those of stories.ts do not have. */
 import type { Act } from '../../model/act.ts';
 import type { Fault } from '../../model/faults.ts';
+import metricsServer from '../../model/metrics-server.yaml?raw';
 import definition from '../../ui/features/examples/custom-definition.yaml?raw';
 import gateway from '../../ui/features/examples/gateway.yaml?raw';
 import balanced from '../../ui/features/examples/load-balancer.yaml?raw';
-import metricsServer from '../../ui/features/examples/metrics-server.yaml?raw';
 import statefulset from '../../ui/features/examples/statefulset.yaml?raw';
 import volume from '../../ui/features/examples/volume.yaml?raw';
 import web from '../../ui/features/examples/web.yaml?raw';
