@@ -1,8 +1,9 @@
 /** Which calls the NetworkPolicies forbid, by the workloads' templates. */
 import { cidrContains } from './api/cidr.ts';
-import type { Node, Pod, Service } from './api/generated/types.ts';
+import type { NetworkPolicy, Node, Pod, Service } from './api/generated/types.ts';
 import type { KubernetesObject } from './api/object.ts';
 import type { Template } from './api/pod-template.ts';
+import { selects } from './api/selectors.ts';
 import { portsOf } from './api/service-pods.ts';
 import { keyOf } from './keys.ts';
 import { type Connection, type Direction, policiesAgainst } from './network-policies.ts';
@@ -77,6 +78,15 @@ export function blockOf(
   if (verdicts?.[0] !== undefined && !verdicts.includes(undefined)) return { because: 'policy', policy: verdicts[0] };
   const policy = dns && usesClusterDns(from) && between(dns, 53, 'UDP');
   return policy ? { because: 'dns', policy } : undefined;
+}
+
+/** The policies let a workload call something, but not the name server. Its calls need not be known for that to be wrong. */
+export function blockOfLookups(store: ObjectStore, caller: KubernetesObject): Block | undefined {
+  const dns = store.get('Service', 'kube-system', 'kube-dns') as Service | undefined;
+  const policies = store.list('NetworkPolicy', caller.metadata.namespace) as readonly NetworkPolicy[];
+  const labels = podTemplateOf(caller)?.metadata?.labels;
+  const mayCall = policies.some(({ spec }) => spec?.egress?.length && selects(spec.podSelector, labels));
+  return mayCall && dns ? blockOf(store, caller, undefined, dns, 53) : undefined;
 }
 
 function covers(outer: string, inner: string): boolean {

@@ -2,8 +2,8 @@
 import type { EndpointSlice, Pod, Service, StatefulSet } from './api/generated/types.ts';
 import { controllerOf, type KubernetesObject } from './api/object.ts';
 import type { Template } from './api/pod-template.ts';
-import { type Block, blockFromOutside, blockTo, usesClusterDns } from './blocked-calls.ts';
-import { type InferredCall, inferCalls } from './calls.ts';
+import { type Block, blockFromOutside, blockOfLookups, blockTo, usesClusterDns } from './blocked-calls.ts';
+import { callsByHost, type InferredCall } from './calls.ts';
 import type { Listener } from './frame.ts';
 import { isSystemKey, keyOf, splitKey } from './keys.ts';
 import { WORKLOAD_KINDS } from './kinds.ts';
@@ -42,21 +42,28 @@ export interface Reason extends Partial<ClosedPort> {
 export function brokenCalls(store: ObjectStore, listeners: readonly Listener[]): BrokenCall[] {
   const own = (kinds: readonly string[]): KubernetesObject[] =>
     kinds.flatMap((kind) => store.list(kind)).filter((one) => !controllerOf(one) && !isSystemKey(keyIn(one)));
-  const calls = own([...WORKLOAD_KINDS, 'Pod'])
-    .filter(isMeantToRun)
-    .flatMap((caller) =>
-      inferCalls(store, caller).flatMap((given) => {
+  const callers = own([...WORKLOAD_KINDS, 'Pod']).filter(isMeantToRun);
+  const calls = callers.flatMap((caller) =>
+    oneForEachService(
+      callsByHost(store, caller).flatMap((given) => {
         const call = { ...given, service: aliasedBy(store, given.service) };
         const reason = whyBroken(store, listeners, caller, call);
         return reason ? { from: keyIn(caller), service: call.service, ...reason } : [];
       }),
-    );
+    ),
+  );
+  for (const caller of callers) {
+    const block = blockOfLookups(store, caller);
+    // A policy is named once.
+    if (block && !calls.some(({ policy }) => policy === block.policy))
+      calls.push({ from: keyIn(caller), service: keyOf('Service', 'kube-system', 'kube-dns'), ...block });
+  }
   const routes = own(['Ingress', 'HTTPRoute']).flatMap((route) => {
     const broken = backendsOf(route).flatMap((backend) => {
       const reason = whyUnrouted(store, listeners, route, backend);
       return reason ? { from: keyIn(route), service: backend.service, ...reason } : [];
     });
-    return [...new Map(broken.map((one) => [one.service, one])).values()];
+    return oneForEachService(broken);
   });
   const named = new Set([...routes, ...calls].map(({ service }) => service));
   const services = (own(['Service']) as Service[]).flatMap((service) => {
@@ -68,6 +75,10 @@ export function brokenCalls(store: ObjectStore, listeners: readonly Listener[]):
   calls.sort((a, b) => +(a.because === 'no-service') - +(b.because === 'no-service'));
   return [...routes, ...services, ...calls];
 }
+
+const oneForEachService = (calls: readonly BrokenCall[]): BrokenCall[] => [
+  ...new Map(calls.map((one) => [one.service, one])).values(),
+];
 
 export const namespaceWith = (store: ObjectStore, service: string): string | undefined =>
   store.list('Service').find(({ metadata }) => metadata.name === service)?.metadata.namespace;

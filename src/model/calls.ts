@@ -34,6 +34,13 @@ export interface CallSource {
 
 /** The calls of a workload or a pod, each Service once. Its own Services are left out: apps name those to say who they are. */
 export function inferCalls(store: ObjectStore, workload: KubernetesObject): InferredCall[] {
+  return callsByHost(store, workload).filter(
+    (one, i, all) => all.findIndex(({ service }) => service === one.service) === i,
+  );
+}
+
+/** The same with each host name once, such as two members of one headless Service. */
+export function callsByHost(store: ObjectStore, workload: KubernetesObject): InferredCall[] {
   const template = podTemplateOf(workload);
   if (template === undefined) return [];
   const namespace = workload.metadata.namespace ?? 'default';
@@ -45,12 +52,12 @@ export function inferCalls(store: ObjectStore, workload: KubernetesObject): Infe
       const found = store.get('Service', ...named) as Service | undefined;
       const isOwn = found && named[0] === namespace && selectsLabels(found, template.metadata?.labels);
       const service = keyOf('Service', ...named);
-      if (isOwn || calls.has(service) || (found === undefined && !isCertain)) continue;
+      if (isOwn || calls.has(host) || (found === undefined && !isCertain)) continue;
       const address = written === undefined ? host : `${host}:${written}`;
       // In a file, a URL without a port may name an upstream of nginx.
       const port = written ?? portBeside ?? (mentions ? undefined : USUAL_PORTS.get(scheme ?? ''));
       const text = source.in === 'env' ? `${name}=${address}` : `${name}: ${address}`;
-      calls.set(service, {
+      calls.set(host, {
         service,
         exists: found !== undefined,
         host,
@@ -106,13 +113,14 @@ interface Setting extends Omit<CallSource, 'text'> {
   readonly mentions?: readonly Mention[];
 }
 
+const COMMENT = /^[ \t]*(?:#|;|\/\/).*/gm;
 const knownFiles = new WeakMap<object, readonly Setting[]>();
 
 function filesIn(data: Readonly<Record<string, string>>, configMap: string): readonly Setting[] {
   const files =
     knownFiles.get(data) ??
     Object.entries(data).map(([name, value]) => {
-      return { name, value, in: 'file', mentions: [...mentionsIn(value, name, 'file')] } as const;
+      return { name, value, in: 'file', mentions: [...mentionsIn(value.replace(COMMENT, ''), name, 'file')] } as const;
     });
   knownFiles.set(data, files);
   return files.map((file) => ({ ...file, configMap }));
@@ -201,7 +209,7 @@ function* mentionsIn(value: string, name: string, where: CallSource['in']): Gene
     // A port that is not a number is filled in later.
     const isComplete = value[index + word.length] !== ':';
     if (before.endsWith('/') && !isInUrl) continue;
-    // A file has comments and examples, so a name in it is never certain.
+    // A file has examples, so a name in it is never certain.
     const isCertain = where !== 'file' && (isSpelledOut || isInUrl || (isWhole && NAMES_A_HOST.test(name)));
     const isLikely = isWhole ? MAY_NAME_A_HOST.test(name) : (isVariable ? AFTER_KEY : AFTER_CLIENT).test(before);
     if (isCertain || isSpelledOut || isInUrl || isLikely || port !== undefined)

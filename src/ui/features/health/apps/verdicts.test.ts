@@ -45,6 +45,8 @@ const route = (backend: string, parent = 'gate'): string =>
     'way',
     `parentRefs: [{ name: ${parent} }], rules: [{ backendRefs: [{ ${backend} }] }]`,
   );
+const egress = (rules: string): string =>
+  object('NetworkPolicy networking.k8s.io/v1', 'out', `podSelector: {}, policyTypes: [Egress], egress: [${rules}]`);
 const members = (serviceName: string): string =>
   object('StatefulSet apps/v1', 'db', `serviceName: ${serviceName}, ${pods('db', 'image: redis')}`) +
   service('db', 'port: 6379', 'clusterIP: None');
@@ -60,6 +62,12 @@ const GATEWAY = textOf(gatewayApi());
 type Case = readonly [title: string, manifest: string, said: RegExp | undefined, addOn?: string];
 
 const BROKEN: readonly Case[] = [
+  [
+    'a policy that allows HTTPS and forgets DNS',
+    app('api') + egress('{ ports: [{ port: 443 }] }'),
+    /api cannot reach .*kube-dns.*DNS/,
+  ],
+  ['the second of two members', caller({ A_HOST: 'db-0.db', B_HOST: 'db-1.db' }) + members('db'), /db-1/],
   ['a wrong targetPort', app('api') + service('api', 'port: 80, targetPort: 8080'), /port 8080.*listen on port 80\b/],
   ['a forgotten targetPort', app('api', ON_8080) + service('api'), /port 80\b.*listen on port 8080/],
   [
@@ -160,6 +168,20 @@ const BROKEN: readonly Case[] = [
 ];
 
 const HEALTHY: readonly Case[] = [
+  ['a pod that may call nothing, and names nothing', app('api') + egress(''), undefined],
+  [
+    'a policy that allows HTTPS and DNS',
+    app('api') + egress('{ ports: [{ port: 443 }, { port: 53, protocol: UDP }] }'),
+    undefined,
+  ],
+  [
+    'a call in a comment',
+    app('front', 'image: nginx', 'volumes: [{ name: v, configMap: { name: c } }]') +
+      API +
+      policy('') +
+      '{ apiVersion: v1, kind: ConfigMap, metadata: { name: c }, data: { a.conf: "  # proxy_pass http://api:80;" } }',
+    undefined,
+  ],
   ['a URL that means port 80', caller({ API_URL: 'http://api/v1', API_PORT: '8080' }) + API, undefined],
   ['an unknown image without ports', app('api', OWN_IMAGE) + service('api', 'port: 80, targetPort: 3000'), undefined],
   [
