@@ -20,6 +20,8 @@ const TEXT = catalogue('ideas/shopfront', english);
 
 /** The browser loads its page again after this virtual time, so that each answer can be read. */
 const RELOADS_MS = 1_500;
+/** So many requests are drawn. */
+const LATEST = 12;
 
 export interface Shopfront {
   /** How many of the latest requests were answered, from 0 to 100. */
@@ -38,18 +40,23 @@ export function shopfrontOf(sheet: Sheet): Shopfront | undefined {
   const counted = users?.isAsking ? percentNow(users.seconds) : undefined;
   if (users === undefined || counted === undefined) return undefined;
   const past = sheet.ask('requests', { users: users.name, most: 30 }) ?? [];
-  const percent = past.length > 2 && past.slice(-3).every(foundNoPod) ? 0 : counted;
-  const requests = past.slice(-12);
+  const percent = percentServed(sheet, past, counted);
+  const requests = past.slice(-LATEST);
   const loadedAt = Math.floor((requests.at(-1)?.sentAt ?? 0) / RELOADS_MS) * RELOADS_MS;
   // While time is hurried, the browser would flash between red and white.
   const failed =
     percent === 0 || (percent < 100 && sheet.choice('hurried')) ? requests.findLast((one) => !isGood(one)) : undefined;
   const shown = failed ?? requests.findLast(({ sentAt }) => sentAt < loadedAt) ?? requests[0];
-  // The tallies count a 404 as an answer, but nobody is served by it.
-  const served = requests.some((one) => one.end === 'answered' && !isGood(one))
-    ? Math.round((100 * requests.filter(isGood).length) / requests.length)
-    : percent;
-  return { percent: hasRecovered(sheet, past) ? 100 : served, requests, shown, service: users.service };
+  return { percent, requests, shown, service: users.service };
+}
+
+/** The tallies' share lags behind an outage and its end, and counts a 404 as an answer. The latest requests correct it. */
+function percentServed(sheet: Sheet, past: readonly PastRequest[], counted: number): number {
+  if (hasRecovered(sheet, past)) return 100;
+  if (past.length > 2 && past.slice(-3).every(foundNoPod)) return 0;
+  const latest = past.slice(-LATEST);
+  const hasErrorPage = latest.some((one) => one.end === 'answered' && !isGood(one));
+  return hasErrorPage ? Math.round((100 * latest.filter(isGood).length) / latest.length) : counted;
 }
 
 /** Its Service had no pod to send it to. */
