@@ -12,8 +12,10 @@ import { galleryPage } from './scripts/gallery-page.ts';
 import { learnPages } from './scripts/learn-pages.ts';
 import { lessonFiles } from './scripts/lesson-files.ts';
 import { collectLicences, writeLicences } from './scripts/licences.mjs';
+import { LongestFirst } from './scripts/longest-first.ts';
 import { patientImports } from './scripts/patient-imports.ts';
 import { CONTENT_SECURITY_POLICY } from './scripts/policy.ts';
+import { quickSpreads } from './scripts/quick-spreads.mjs';
 import { quickJS } from './scripts/quickjs.mjs';
 import { recordedStart } from './scripts/recorded-start.ts';
 import { writeSingleFile } from './scripts/single-file.ts';
@@ -44,7 +46,8 @@ function contentSecurityPolicy(): Plugin {
 }
 
 /** A test that replaces modules or globals, or changes the page's preferences, needs a process of its own. */
-const needsIsolation = (file: string): boolean => /\bvi\.\w|\bpreferences\.setState/.test(readFileSync(file, 'utf8'));
+const needsIsolation = (file: string): boolean =>
+  /\bvi\.(?!(fn|spyOn|restoreAllMocks|waitFor|waitUntil)\b)\w|\bpreferences\.setState/.test(readFileSync(file, 'utf8'));
 
 /** A third quicker; but Vitest counts coverage, and watches for changes, only in what it loads itself. */
 const LOADED_BY_NODE = process.argv.includes('run') &&
@@ -62,6 +65,7 @@ export default defineConfig(({ command }) => ({
     react(),
     compiledMessages(),
     quickJS(),
+    quickSpreads(),
     languageScripts(),
     contentSecurityPolicy(),
     lessonFiles(),
@@ -122,6 +126,7 @@ export default defineConfig(({ command }) => ({
     // Where Vitest loads the engine itself, QuickJS has to pass through its plugin.
     server: { deps: { inline: [/quickjs/] } },
     maxWorkers: '100%',
+    sequence: { sequencer: LongestFirst },
     outputFile: { json: resultsOf('unit') },
     // Loading the engine anew for each file would take longer than most tests.
     projects: [false, true].map((isolate) => ({
@@ -135,6 +140,7 @@ export default defineConfig(({ command }) => ({
     })),
     // Never a verdict on speed: a busy machine must not fail a test.
     testTimeout: 300_000,
+    hookTimeout: 300_000,
     coverage: { provider: 'v8', include: ['src/**/*.{ts,tsx}'], reportsDirectory: 'coverage' },
   },
 }));

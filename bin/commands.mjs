@@ -36,7 +36,10 @@ FILE:LINE and what to change for every mistake. The exit code is 1 if there is o
     flags: {
       seeds: { range: [1, 10_000], help: 'how many seeds to play, from that of the lesson on; by default 10' },
       tell: { isSwitch: true, help: 'print what each stop did with the first seed' },
-      homework: { isSwitch: true, help: 'also try skipping steps, and count what is unfair as a mistake' },
+      homework: {
+        isSwitch: true,
+        help: 'also try skipping steps and wrong work, and count what is unfair as a mistake',
+      },
       'max-work': MAX_WORK,
     },
   },
@@ -87,6 +90,8 @@ gives the same bytes.`,
       ...IMPORT_FLAGS,
       profile: { help: 'for manifests: which cluster: kind (the default), ha or cloud' },
       workers: { range: [0, 200], help: 'for manifests: how many worker nodes' },
+      cpu: { help: 'for manifests: the CPUs of each node; by default 4, or more if the app of a folder needs that' },
+      memory: { help: 'for manifests: the memory of each node; by default 8Gi, or more in the same way' },
       'ignore-errors': { isSwitch: true, help: 'for manifests: draw the other objects when the cluster refuses some' },
       'max-work': MAX_WORK,
     },
@@ -103,6 +108,10 @@ exceeded, and 2 if the input cannot be used.`,
       cpu: { help: 'the CPUs of each node; by default 4' },
       memory: { help: 'the memory of each node; by default 8Gi' },
       zones: { range: [1, 26], help: 'over how many zones the nodes are spread; by default, none' },
+      cloud: {
+        isSwitch: true,
+        help: 'use a cloud, whose disks can move between the nodes of a zone; by default, volumes are local',
+      },
       only: { help: 'which failures, separated by commas: node, drain, rollout, zone, api-server' },
       entrance: {
         isRepeated: true,
@@ -117,6 +126,7 @@ exceeded, and 2 if the input cannot be used.`,
       'no-remedies': { isSwitch: true, help: 'do not try changes, which takes about as long again' },
       'max-lost': { range: [0, 1_000_000], help: 'a threshold: how many requests one failure may lose' },
       'max-outage': { range: [0, 419], help: 'a threshold: for how many seconds one failure may lose requests' },
+      'max-down': { range: [0, 419], help: 'a threshold: for how many seconds one failure may take a workload down' },
       'fail-if-stuck': { isSwitch: true, help: 'a threshold: no drain or rollout may get stuck' },
       'fail-if-data-lost': { isSwitch: true, help: 'a threshold: no failure may lose data' },
       seed: { range: [0, 2 ** 32 - 1], help: 'another seed, with which pods get other nodes' },
@@ -156,7 +166,7 @@ const ofPage = (host) => ({
   },
 });
 
-/** The commands that keep running, which kube-orrery.mjs starts itself. */
+/** The commands that keep running, which main.mjs starts itself. */
 export const SERVERS = new Map([
   [
     undefined,

@@ -1,11 +1,13 @@
 // A plain static server, as most hosts are: it says what type a file has, and nothing that would help the page.
 
 import { createReadStream, readFileSync, statSync } from 'node:fs';
+import { readFile } from 'node:fs/promises';
 import { createServer } from 'node:http';
 import { networkInterfaces } from 'node:os';
 import { extname, join } from 'node:path';
 import { pipeline } from 'node:stream';
-import { createGzip } from 'node:zlib';
+import { promisify } from 'node:util';
+import { gzip } from 'node:zlib';
 
 const TYPES = {
   '.html': 'text/html; charset=utf-8',
@@ -24,9 +26,19 @@ const TYPES = {
 /** @type {readonly import('../src/server/extension.ts').Extension[]} */
 const NO_EXTENSIONS = [];
 
-/** Resolves to a server that answers with the files of a directory; rejects when it cannot listen. Port 0 is any free one. */
-export async function serve(directory, { host = '127.0.0.1', port = 0, extensions = NO_EXTENSIONS } = {}) {
-  const server = createServer(withOffers(directory, extensions));
+/**
+ * Resolves to a server that answers with the files of a directory; rejects when it cannot listen. Port 0 is any free one.
+ * A request for a missing file waits for `building`.
+ */
+export async function serve(
+  directory,
+  { host = '127.0.0.1', port = 0, extensions = NO_EXTENSIONS, building = Promise.resolve() } = {},
+) {
+  const answer = withOffers(directory, extensions);
+  const server = createServer(async (request, response) => {
+    if (fileAt(directory, request.url) === undefined) await building;
+    answer(request, response);
+  });
   server.on('upgrade', (request, wire, unread) => {
     const extension = extensions.find(({ name }) => request.url === `/${name}`);
     if (extension === undefined) wire.destroy();
@@ -67,6 +79,7 @@ function withOffers(directory, extensions) {
 
 /** Answers requests with the files of a directory. */
 export function filesOf(directory) {
+  const compressed = compressor();
   return (request, response) => {
     const file = fileAt(directory, request.url);
     // Without its slash, the relative addresses of a folder's page would lead to the folder above.
@@ -89,8 +102,28 @@ export function filesOf(directory) {
       ...(/\.worker-[\w-]+\.js$/.test(file) && { 'cache-control': 'max-age=600' }),
     });
     if (request.method === 'HEAD') response.end();
+    else if (zipped)
+      compressed(file).then(
+        (bytes) => response.end(bytes),
+        () => response.destroy(),
+      );
     // A visitor who leaves in the middle is no error of ours.
-    else pipeline([createReadStream(file), ...(zipped ? [createGzip()] : []), response], () => {});
+    else pipeline(createReadStream(file), response, () => {});
+  };
+}
+
+/** A whole class asks for the same files, so each is compressed only once, or again when it has changed. */
+function compressor() {
+  const known = new Map();
+  return async (file) => {
+    const { ctimeMs, size } = statSync(file);
+    const version = `${ctimeMs} ${size}`;
+    if (known.get(file)?.version !== version) {
+      const bytes = readFile(file).then(promisify(gzip));
+      known.set(file, { version, bytes });
+      bytes.catch(() => known.delete(file));
+    }
+    return known.get(file).bytes;
   };
 }
 

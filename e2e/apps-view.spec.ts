@@ -60,9 +60,10 @@ test('a call that the reader adds is an annotation, and Export draws it in the d
 
   const diagram = page.getByRole('application', { name: 'Diagram of the cluster' });
   await diagram.getByRole('button', { name: 'Edit calls' }).press('Enter');
-  await diagram.getByRole('button', { name: /^Deployment blog/ }).press('Enter');
-  await diagram.getByRole('button', { name: 'Add a call from blog to cache' }).press('Enter');
-  await expect(diagram.getByLabel(/^Calls of blog.*calls: cache/)).toBeVisible();
+  await page.getByLabel('Add a call from blog').selectOption('cache');
+  await expect(page.getByText('kube-orrery/calls: cache')).toBeVisible();
+  await page.getByRole('button', { name: 'Save', exact: true }).click();
+  await expect(diagram.locator('.react-flow__edge title', { hasText: 'kube-orrery/calls: cache' })).toBeAttached();
 
   await page.getByRole('button', { name: /^Orrery/ }).click();
   await page.getByRole('menuitem', { name: 'Export…' }).click();

@@ -1,12 +1,11 @@
 import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 
-/** A script's name with its hash. */
-const HASHED = /(-[\w-]{8}|\bs\.[\w-]{7})\.js\b/g;
-
 /** Replaces a folder's content by the built page, as if it were another build: every script has another name. */
 export function deploy(folder: string, version: string): void {
-  const renamed = (text: string): string => text.replace(HASHED, `$1-${version}.js`);
+  const hashed = new Set(readdirSync('dist/assets'));
+  const renamed = (text: string): string =>
+    text.replace(/(?<![\w.-])([\w.-]+)\.js\b/g, (name, stem) => (hashed.has(name) ? `${stem}-${version}.js` : name));
   rmSync(folder, { recursive: true, force: true });
   for (const file of readdirSync('dist', { recursive: true, encoding: 'utf8' })) {
     if (!/\.\w+$/.test(file)) continue;

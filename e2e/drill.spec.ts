@@ -9,19 +9,30 @@ test('a drill shows rows as they finish, can be cancelled, and opens the run of 
   await deployWeb(page);
 
   await open();
-  const rollout = drill.getByRole('row', { name: /^web is rolled out/ });
-  await expect(rollout).toContainText(/Estimate: /, { timeout: 30_000 });
+  const failures = drill.getByRole('row', { name: /^\d node failures/ });
+  await expect(failures).toContainText('until Kubernetes notices', { timeout: 90_000 });
   await drill.getByRole('button', { name: 'Cancel' }).click();
   await expect(
-    drill.getByRole('heading', { name: /^Cancelled after \d of 8 failures|^Your app loses|^Part of your app/ }),
+    drill.getByRole('heading', { name: /^Cancelled after \d of 8 failures|^Your app loses|can take web down/ }),
   ).toBeVisible();
   await expect(drill.getByText('because the cluster has no zones')).toBeVisible();
   expect(await findings(page, 'dialog')).toEqual([]);
 
-  await rollout.getByRole('button', { name: 'Watch' }).click();
-  await expect(page.getByText('This is the moment before the failure: web is rolled out')).toBeVisible();
+  await failures.getByRole('button', { name: 'Show them' }).click();
+  await drill.getByRole('button', { name: 'Watch: kind-worker loses power' }).click();
+  await expect(page.getByText('This is the moment before the failure: kind-worker loses power')).toBeVisible();
   await open();
-  await expect(rollout).toBeVisible();
+  await expect(failures).toBeVisible();
   await button(page, 'Return to your cluster').click();
   await expect(drill).toBeHidden();
+});
+
+test('a drill runs on three small nodes in one click', async ({ page }) => {
+  const drill = page.getByRole('dialog', { name: 'Drill' });
+  await page.goto('index.html');
+  await deployWeb(page);
+  await page.getByRole('button', { name: 'Drill', exact: true }).click();
+  await drill.getByRole('button', { name: 'Try 3 small nodes' }).click({ timeout: 60_000 });
+  await expect(drill.getByText('Played on 3 nodes of 2 CPUs and 4 GiB.')).toBeVisible({ timeout: 60_000 });
+  await expect(drill.getByRole('row', { name: /^web \d replica/ })).toBeVisible();
 });

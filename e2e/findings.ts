@@ -6,7 +6,9 @@ export async function findings(page: Page, within?: string): Promise<readonly st
   const axe = new AxeBuilder({ page });
   if (within !== undefined) axe.include(within);
   // Who speaks to the page says what they see: a name has to contain that.
-  axe.options({ rules: { 'label-content-name-mismatch': { enabled: true } } });
+  const rules = { 'label-content-name-mismatch': { enabled: true } };
+  // Every rule still runs, but axe does not describe the thousands of elements that pass.
+  axe.options({ rules, resultTypes: ['violations'] });
   const { violations } = await axe.analyze();
   return violations.map(({ id, nodes }) => `${id}: ${nodes.map(({ html }) => html.slice(0, 160)).join('\n')}`);
 }

@@ -6,7 +6,8 @@ import { hold } from './hold.ts';
 test.use({ storageState: { cookies: [], origins: [] } });
 
 const heading = (page: Page, name: string) => page.getByRole('heading', { name });
-const plug = (page: Page, node: string) => button(page, new RegExp(`${node}(?!\\d)`));
+const plug = (page: Page, node: string) =>
+  button(page, new RegExp(`^(Pull the plug of|Den Stecker von) ${node}(?!\\d)`));
 const QUESTION = 'What does Kubernetes do when a computer dies?';
 
 test('by keyboard: a plug, the repair, one part at a time, and the same run in the full page', async ({ page }) => {
@@ -21,15 +22,18 @@ test('by keyboard: a plug, the repair, one part at a time, and the same run in t
   await plug(page, 'kind-worker2').press('Enter');
   await expect(page.getByText('get no answer')).toBeVisible();
   await button(page, 'An hour').press('Enter');
-  for (const next of ['Wait and see', 'Who fixed that?']) {
-    await expect(button(page, next)).toBeFocused({ timeout: 60_000 });
+  for (const caption of ['Wait and see', 'Who fixed that?']) {
+    if (caption.startsWith('Who')) await expect(page.getByText(/^\d:\d\d to go$/)).toBeVisible();
+    await expect(button(page, caption)).toBeFocused({ timeout: 60_000 });
     await page.keyboard.press('Enter');
   }
   const part = (id: string) => page.locator(`[data-part="${id}"]`);
-  await button(page, 'Its last message').press('Enter');
-  await expect(page.getByText('no time to say goodbye')).toBeVisible();
-  await button(page, 'Its silence').press('Enter');
+  const next = () => button(page, 'Next').press('Enter');
+  await expect(part('report/kind-worker2')).toBeVisible();
+  await next();
   await expect(part('card/silent')).toBeVisible();
+  await expect(page.locator('[data-part^="lost/"]')).toHaveCount(1);
+  await next();
   // The pods stand in the order of their nodes.
   await button(page, /^Pod shop/)
     .first()
@@ -39,14 +43,19 @@ test('by keyboard: a plug, the repair, one part at a time, and the same run in t
     .nth(1)
     .press('Enter');
   await expect(part('kube-proxy@kind-worker')).toBeVisible();
+  await expect(page.locator('[data-part^="lost/"]')).toHaveCount(0);
+  await next();
   await button(page, 'Create a pod').press('Enter');
+  await next();
   await button(page, /^Node kind-worker2/).press('Enter');
   await expect(page.getByText('would never start there')).toBeVisible();
   await button(page, /^Node kind-worker3/).press('Enter');
   const [, chosen] = /picks (worker\d?)\./.exec(await page.getByText(/picks worker/).innerText()) ?? [];
+  await next();
   await button(page, new RegExp(`^kubelet, kind-${chosen},`)).press('Enter');
   await expect(part('card/running')).toBeVisible();
   await expect(part('etcd')).toHaveCount(0);
+  await next();
   await button(page, 'Nobody').press('Enter');
   await expect(page.locator('[data-part=etcd]')).toBeVisible();
   await expect(page.getByRole('link', { name: 'Start the course' })).toBeFocused();

@@ -67,13 +67,13 @@ test('a lesson with tasks is finished by keyboard alone, and adds to the cheat s
   await press(page, 'Send a request');
   await goOn(page);
 
-  await expect(picture(page).getByRole('img', { name: /Welcome to the shop|Everything is free/ })).toBeVisible();
+  await expect(picture(page)).toContainText(/Welcome to the shop|Everything is free/);
   await append(page, 7, '\ntrack: stable');
   await goOn(page);
   await answer(page, '2');
   await append(page, 7, 'po', 2);
   await expect(main).toContainText('You were right');
-  await expect(picture(page).getByRole('img', { name: /get no answer/ })).toBeVisible();
+  await expect(picture(page)).toContainText(/No answer|Connection refused/);
   await goOn(page);
 
   await expect(page.getByRole('region', { name: 'Example' })).toContainText('kind: Service');
@@ -144,11 +144,13 @@ test('work survives a reload and going back, and a step can be started again or 
   await expect(page.getByRole('button', { name: /Deployment shop/ }).first()).toBeVisible();
 });
 
-test('on a phone the picture, the task and Apply are in sight together', async ({ page }) => {
+test('on a phone the task and Apply are in sight together, and then the result', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await page.goto('learn/services.html#3');
-  for (const part of [page.locator('[data-id="result"]'), button(page, 'Send a request'), button(page, 'Apply')])
-    await expect(part).toBeInViewport({ ratio: 1 });
+  const controls = [button(page, 'Apply'), button(page, 'Send a request')];
+  for (const control of controls) await expect(control).toBeInViewport({ ratio: 1, timeout: 90_000 });
+  await button(page, 'Apply').click();
+  for (const part of [page.locator('[data-id="result"]'), ...controls]) await expect(part).toBeInViewport({ ratio: 1 });
 });
 
 test('a saved step beyond the end of a rewritten lesson opens its last one', async ({ page }) => {

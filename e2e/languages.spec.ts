@@ -8,7 +8,7 @@ test('the chosen language tells the story, and is remembered by Learn', async ({
   await expect(page.locator('[data-stage]')).toContainText('Du wendest web mit 3 Replicas an.');
   await expect(page.locator('html')).toHaveAttribute('lang', 'de');
 
-  await page.goto('learn/index.html');
+  await page.goto('learn/index.html#inside');
   await expect(page.getByText('maschinell übersetzt')).toBeVisible();
   await page.getByRole('link', { name: /Teil 1 starten/ }).click();
   await expect(page.getByRole('status').last()).toContainText('Schritt 1 von 5: Du und der API-Server');

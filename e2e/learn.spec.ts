@@ -4,7 +4,7 @@ import { findings } from './findings.ts';
 
 test('a chapter is finished by keys and the live region alone, and asked about a day later', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
-  await page.goto('learn/index.html');
+  await page.goto('learn/index.html#inside');
   expect(await findings(page)).toEqual([]);
   await page.getByRole('link', { name: /Start part 1/ }).press('Enter');
   const spoken = page.getByRole('status').last();
@@ -43,10 +43,10 @@ test('the scheduler answers the handle of the request', async ({ page }) => {
   await page.goto('learn/scheduler.html#2');
   const handle = page.getByRole('slider');
   await expect(handle).toBeVisible();
-  await expect(page.getByText('Unused, but')).toHaveCount(0);
+  await expect(page.getByText('Too little')).toHaveCount(0);
   for (let i = 0; i < 6; i++) await handle.press('ArrowRight');
   await handle.press('Enter');
-  await expect(page.getByText('Unused, but')).toHaveCount(2);
+  await expect(page.getByText('Too little')).toHaveCount(2);
   await expect(page.getByText('Now it fits on neither node.').first()).toBeVisible();
   expect(await findings(page)).toEqual([]);
 });

@@ -47,7 +47,9 @@ test('below a path, the menu copies a run for a report, and leads to the manual 
   await page.close();
   await manual.getByRole('button', { name: 'Dark theme' }).click();
   await manual.keyboard.press('/');
-  await manual.keyboard.type('fsyncMs');
+  await manual.keyboard.type('how do I grade assignments');
+  await expect(manual.getByRole('dialog').getByRole('link').first()).toContainText('marking homework');
+  await manual.getByRole('dialog').locator('input').fill('fsyncMs');
   await manual.getByRole('link', { name: /Options.*Faults.*fsyncMs/ }).click();
   await expect(manual).toHaveURL(`${host.url}manual/reference/faults.html#options`);
   await expect(manual.locator('html')).toHaveAttribute('data-theme', 'dark');

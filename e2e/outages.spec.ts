@@ -9,7 +9,7 @@ test('the reader causes an outage, and compares it with a fix that fails and one
     await page.getByRole('button', { name: 'Faster' }).click();
   };
   const slowly = { timeout: 45_000 };
-  await page.goto('learn/index.html');
+  await page.goto('learn/index.html#outages');
   await page
     .getByRole('link', { name: /Priorities evict production/ })
     .last()

@@ -36,16 +36,25 @@ async function make(page: Page, { id, nth, value, stop }: Move): Promise<void> {
   await page.waitForTimeout(1_000);
 }
 
-// A lecture has no page in Learn. The tests run one after another, because they share the script's bundle.
-for (const path of lessonPaths().filter((one) => WANTED.test(one) && !one.includes('/lectures/'))) {
+// A lecture has no page in Learn.
+const PATHS = lessonPaths().filter((one) => WANTED.test(one) && !one.includes('/lectures/'));
+
+/** A line for each lesson. The script runs only once, because starting it takes longer than most searches. */
+let printed: readonly string[] | undefined;
+
+function movesIn(path: string): StopMoves[] {
+  const script = ['scripts/run-ts.mjs', 'scripts/picture-moves.ts', ...PATHS];
+  printed ??= execFileSync(process.execPath, script, { encoding: 'utf8' }).split('\n');
+  return JSON.parse(printed[PATHS.indexOf(path)] as string);
+}
+
+for (const path of PATHS) {
   const [name, lesson] = [basename(path, '.yaml'), lessonAt(path)];
   const { stops } = filled(lesson, variablesOf(lesson, SEED));
   if (!stops.some(({ touch, tasks }) => touch && tasks)) continue;
   test(`the pictures of ${name} do its tasks`, async ({ page }) => {
     test.setTimeout(10 * 60_000);
-    const script = ['scripts/run-ts.mjs', 'scripts/picture-moves.ts', path];
-    const found: StopMoves[] = JSON.parse(execFileSync(process.execPath, script, { encoding: 'utf8' }));
-    for (const { stop: index, tasks } of found.filter(({ tasks }) => tasks.some(Array.isArray)))
+    for (const { stop: index, tasks } of movesIn(path).filter(({ tasks }) => tasks.some(Array.isArray)))
       await test.step(`step ${index + 1}`, async () => {
         const stop = stops[index];
         await page.goto(`learn/${name}.html?seed=${SEED}#${index + 1}`);

@@ -56,6 +56,7 @@ test('Learn works from a file, with its links and the Back button', async ({ pag
   await asReturning(page);
   await page.goto(alone());
   await page.getByRole('link', { name: 'Learn', exact: true }).click();
+  await page.locator('summary', { hasText: 'How it works inside' }).click();
   await page.locator('a[href*="page=learn/kubelet.html"]').first().click();
   await expect(page.getByRole('button', { name: /^API server, / })).toBeVisible();
   await expect(page).toHaveURL(/\.html\?page=learn\/kubelet\.html#1$/);

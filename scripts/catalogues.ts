@@ -60,8 +60,12 @@ export function messagesOf(group: Catalogue, above = ''): Map<string, string> {
 /** What would go wrong on the page with these catalogues. */
 export function problemsOf(catalogues: Catalogues, english: Catalogues): string[] {
   const known = messagesOf(english);
+  const names = new Set<string>();
   return [...messagesOf(catalogues)].flatMap(([path, message]) => {
     if (!known.has(path)) return `${path}: English has no such message`;
+    const name = path.replace(/\(.*/, '');
+    if (names.has(name)) return `${path}: it would replace an earlier message of the same name`;
+    names.add(name);
     const { values = [] } = signatureOf(path.split(' › ').at(-1) ?? '');
     try {
       return valuesIn(compile(message)).flatMap((value) =>

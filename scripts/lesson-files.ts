@@ -5,14 +5,22 @@ import type { Lesson } from '../src/model/lessons/lesson.ts';
 
 const EXAMPLES = 'src/ui/features/examples';
 
+/** Tests and the build ask for each lesson many times. */
+const known = new Map<string, { readonly source: string; readonly lesson: Lesson }>();
+
 /** Reads a lesson file; throws with its mistakes. */
 export function lessonAt(path: string): Lesson {
   const names = readdirSync(EXAMPLES).filter((name) => name.endsWith('.yaml'));
   const examples = Object.fromEntries(names.map((name) => [name, readFileSync(`${EXAMPLES}/${name}`, 'utf8')]));
   examples['metrics-server.yaml'] = readFileSync('src/model/metrics-server.yaml', 'utf8');
-  const read = readLesson(readFileSync(path, 'utf8'), examples);
+  const text = readFileSync(path, 'utf8');
+  const source = JSON.stringify([text, examples]);
+  const before = known.get(path);
+  if (before?.source === source) return structuredClone(before.lesson);
+  const read = readLesson(text, examples);
   if ('mistakes' in read) throw new Error(read.mistakes.map(({ message }) => `${path}: ${message}`).join('\n'));
-  return read.lesson;
+  known.set(path, { source, lesson: read.lesson });
+  return structuredClone(read.lesson);
 }
 
 /** Paths of all lessons that come with Orrery. */

@@ -32,7 +32,8 @@ function checkSeedBySeed(paths: readonly string[], from: number, seeds: number):
       const text = readFileSync(path, 'utf8');
       const findings = findingsOf(text, { seeds: 1, skipped: nth - 1, examples: EXAMPLES });
       // Our own lessons have no warnings either.
-      if (nth === 1 && findings.length === 0) findings.push(...findingsInFairness(text, EXAMPLES));
+      if (nth === 1 && findings.length === 0)
+        findings.push(...findingsInFairness(text, EXAMPLES, path.endsWith('-lab.yaml')));
       return findings.map((finding) => reportOf(path, finding));
     });
     for (const report of reports) console.error(report);

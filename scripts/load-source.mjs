@@ -10,7 +10,7 @@ import { meteredQuickJS, QUICKJS } from './quickjs.mjs';
 const SOURCE = new URL('../src/', import.meta.url).href;
 const CACHE = fileURLToPath(new URL('../node_modules/.cache/load-source/', import.meta.url));
 /** What a script depends on besides its source. `npm ci` empties the cache when the compiler changes. */
-const SETTINGS = ['load-source.mjs', '../tsconfig.base.json'].map((file) =>
+const SETTINGS = ['load-source.mjs', 'quick-spreads.mjs', '../tsconfig.base.json'].map((file) =>
   readFileSync(new URL(file, import.meta.url)),
 );
 
@@ -30,7 +30,7 @@ async function scriptOf(url) {
   if (url.endsWith('?raw')) return `export default ${JSON.stringify(text)};`;
   if (url.endsWith('.json')) return `export default JSON.parse(${JSON.stringify(text)});`;
   const hash = createHash('sha1');
-  for (const part of [...SETTINGS, path, text]) hash.update(part);
+  for (const part of [...SETTINGS, process.version, path, text]) hash.update(part);
   const cached = CACHE + hash.digest('hex');
   if (existsSync(cached)) return readFileSync(cached, 'utf8');
   const script = await compiled(text, path);
@@ -43,7 +43,8 @@ async function scriptOf(url) {
 
 async function compiled(text, path) {
   const { transformWithOxc } = await import('vite');
-  const { code, map } = await transformWithOxc(text, path, { sourcemap: true });
+  const { withQuickSpreads } = await import('./quick-spreads.mjs');
+  const { code, map } = await transformWithOxc(withQuickSpreads(text, path), path, { sourcemap: true });
   const json = JSON.stringify({ ...map, sourcesContent: undefined });
   return `${code}\n//# sourceMappingURL=data:application/json;base64,${Buffer.from(json).toString('base64')}`;
 }

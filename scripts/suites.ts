@@ -181,6 +181,20 @@ export const LONG: readonly string[] = [
   'e2e/workloads.spec.ts',
 ];
 
+/** These take a minute or more. They start first, so that no core waits for one of them at the end. */
+export const LONGEST: readonly string[] = [
+  'src/scene/ideas/states.test.ts',
+  'src/scene/ideas/layout.test.ts',
+  'src/headless/lesson-pictures.test.ts',
+  'src/worker/lessons/proof.test.ts',
+  'src/figures/copied.test.ts',
+  'src/figures/gallery.test.ts',
+  'src/engine/testing/simulation/',
+  'src/engine/observe/story/',
+  'src/ui/features/lesson/evidence.test.ts',
+  'src/worker/parts.test.ts',
+];
+
 export const isListed = (file: string, entry: string): boolean =>
   entry.endsWith('/') ? file.startsWith(entry) : file === entry;
 

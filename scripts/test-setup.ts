@@ -1,5 +1,15 @@
-/** Vitest runs this before each test file. Tests of the engine call its modules directly, so nobody would load a part. */
-import { expect } from 'vitest';
+/** Vitest runs this before each test file. */
+import { readFileSync } from 'node:fs';
+import { afterAll, expect, vi } from 'vitest';
+import { reuseBoots } from '../src/engine/testing/kept-boots.ts';
 
-if (/src[\\/](engine|worker)[\\/]/.test(expect.getState().testPath ?? ''))
-  (await import('../src/engine/parts.ts')).loadAllParts();
+const path = expect.getState().testPath as string;
+
+// Tests of the engine call its modules directly, so nobody would load a part.
+if (/src[\\/](engine|worker)[\\/]/.test(path)) (await import('../src/engine/parts.ts')).loadAllParts();
+
+// The next file may run in the same process.
+afterAll(() => void vi.restoreAllMocks());
+
+// A file that compares whole runs, changes the engine or counts its work boots each of its clusters.
+reuseBoots(!/\bdigest\b|\bforgetParts\b|\bspyOn\b|\bworkDone\b/.test(readFileSync(path, 'utf8')));

@@ -55,6 +55,8 @@ if (!isFixture) {
   const before = workToResume();
   if (before === undefined) void loadRunOfAddress(session);
   if (before === undefined && start.hasShop) void loadPictureActions().then(({ openShop }) => openShop(session, start));
+  if (before === undefined && new URLSearchParams(location.search).has('operator'))
+    void loadPictureActions().then(({ openTemplate }) => openTemplate(session));
   void keepForReload(session, before);
   keepForOffline();
   followLessonOfAddress(session, before === undefined);

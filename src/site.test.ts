@@ -1,6 +1,8 @@
 /** What scripts/site/ adds to the built site. e2e/manual.spec.ts uses the manual itself. */
-import { existsSync, readFileSync } from 'node:fs';
+import { once } from 'node:events';
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
+import { addressesOf, serve } from '../bin/serve.mjs';
 import { type ManualPage, manualPages, partsOf } from '../scripts/site/contents.ts';
 import { withSiteLinks } from '../scripts/site/markdown.ts';
 import { announcePages, siteAddress } from '../scripts/site/previews.ts';
@@ -69,4 +71,19 @@ it('a lesson gets its own picture, and with an address the site gets a sitemap',
 
 it('every idea has a preview picture: `npm run previews` takes them', () => {
   expect(IDEAS.filter((idea) => !existsSync(`public/previews/${idea}.png`))).toEqual([]);
+});
+
+it('a request for a page that is still being built waits for it', async () => {
+  const at = folderWith({ 'index.html': 'page' });
+  let finish = (): void => {};
+  const server = await serve(at(), { building: new Promise((resolve) => (finish = resolve)) });
+  const textAt = async (path: string) => (await fetch(`${addressesOf(server)[0]}${path}`)).text();
+  const arrived = once(server, 'request');
+  const late = textAt('late.html');
+  await arrived;
+  expect(await textAt('index.html')).toBe('page');
+  writeFileSync(at('late.html'), 'manual');
+  finish();
+  expect(await late).toBe('manual');
+  server.close();
 });

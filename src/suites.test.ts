@@ -1,6 +1,6 @@
 import { readdirSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { browserTests, isListed, LONG, unitTests } from '../scripts/suites.ts';
+import { browserTests, isListed, LONG, LONGEST, unitTests } from '../scripts/suites.ts';
 
 const ROOT = new URL('../', import.meta.url);
 
@@ -20,7 +20,7 @@ it('every test file belongs to exactly one of `npm test` and `npm run test:long`
 });
 
 it('the list of long suites names only tests that exist', () => {
-  expect(LONG.filter((entry) => !TESTS.some((file) => isListed(file, entry)))).toEqual([]);
+  expect([...LONG, ...LONGEST].filter((entry) => !TESTS.some((file) => isListed(file, entry)))).toEqual([]);
 });
 
 it('a misspelt suite is refused', () => {

@@ -70,7 +70,7 @@ export const addressesPage = (): string =>
     'Addresses and embeds',
     'The options that the full page and an embed take in their addresses. Both report an invalid option, and use its default.',
     '## The full page',
-    `An example is \`index.html?seed=7&profile=ha&etcd=5&paused\`. By itself, \`?${TOUR}\` shows the first visit again, and \`?teach\` opens the dialog for teachers.`,
+    `An example is \`index.html?seed=7&profile=ha&etcd=5&paused\`. By itself, \`?${TOUR}\` shows the first visit again, \`?teach\` opens the dialog for teachers, and \`?operator\` the template of an operator.`,
     optionTable(full.GRAMMAR, full.DEFAULTS, OF_FULL),
     '## Embeds',
     'An example is `embed.html?scenario=node-death&theme=auto`. Options may also follow `#`, and are then not sent to the server.',

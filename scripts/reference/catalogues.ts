@@ -22,7 +22,7 @@ type Command = readonly [name: string | undefined, { about: string; flags: Reado
 
 const flagRow = ([name, { help, short, isSwitch, range, choices }]: [string, Flag]): string[] => [
   codes([`--${name}`, ...(short ? [`-${short}`] : [])]),
-  isSwitch ? '' : (range?.map(numeral).join(' to ') ?? (choices ? codes(choices) : 'a value')),
+  isSwitch ? '' : (range?.map(numeral).join(' to ') ?? (choices ? codes(choices) : 'text')),
   prose(help),
 ];
 

@@ -89,6 +89,7 @@ const PARTS: Readonly<Record<string, string>> = {
   users: 'Those who send the requests, with the counter.',
   pods: 'The pods of all workloads, with an outline around each revision. `pods/web` draws those of one.',
   nodes: 'The workers with their pods, and the pods that have no node yet. `node/kind-worker` draws one.',
+  zones: 'The zones that `cluster.zones` names, each with its pods.',
   pod: '`$pod` with its status and restarts. `pod/db-0` names another.',
   probes: 'The last results of the probes of `$pod`.',
   containers: 'The containers of `$pod`.',

@@ -83,7 +83,18 @@ export function isIn(target: string, area: string): boolean {
   return target === area || target.startsWith(`${area}/`);
 }
 
-export function importsOf(file: string, source: string): Import[] {
+/** Several tests ask for the imports of all files. */
+const found = new Map<string, { readonly source: string; readonly imports: readonly Import[] }>();
+
+function importsOf(file: string, source: string): readonly Import[] {
+  const known = found.get(file);
+  if (known?.source === source) return known.imports;
+  const imports = parsedImports(file, source);
+  found.set(file, { source, imports });
+  return imports;
+}
+
+function parsedImports(file: string, source: string): Import[] {
   const imports: Import[] = [];
   for (const node of syntax(file, source)) {
     switch (node.type) {

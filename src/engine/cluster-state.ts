@@ -6,11 +6,11 @@ import type { Kernel } from './kernel/kernel.ts';
 import { continueMoment, type Moment } from './kernel/moment.ts';
 import { type PackedSnapshot, unpack } from './kernel/pack.ts';
 import { restoreSnapshot } from './kernel/snapshot.ts';
-import { bootstrap } from './setup/bootstrap.ts';
+import { booting } from './setup/bootstrap.ts';
 import { planMachines } from './setup/machines.ts';
 
 /** The state of a new cluster. */
-export function newState(options: ClusterOptions, choices?: SavedChoices, begin = bootstrap): KernelAndInputs {
+export function newState(options: ClusterOptions, choices?: SavedChoices, begin = booting.boot): KernelAndInputs {
   const layout = planMachines(options);
   const kernel = begin(definitions, layout, options, choices);
   return [kernel, layout, { options, nextCommand: 1, nextFault: 1, faults: [], planned: [], chaos: [] }];

@@ -131,6 +131,7 @@ async function* stopSteps(
   const view = address !== undefined && isViewAddress(address) ? address : undefined;
   const note = `${STAGE.step(index + 1, lesson.stops.length)} · ${stop.name}`;
   const began = replay.state.now;
+  const focus = { only, choices: stop.choices, ...((stop.prepare ?? stop.choices?.cards) && { commandsFrom: began }) };
   const doneAt = (share: number): number => (index + share) / lesson.stops.length;
   const still = (phase: LessonStep['phase'], ...sentences: (string | undefined)[]): LessonStep => {
     const lines = sentences.flatMap((text) => (text === undefined ? [] : { text: text.replaceAll('`', '') }));
@@ -142,7 +143,7 @@ async function* stopSteps(
       view,
       done,
       to: replay.state.now,
-      focus: { only, points: stop.look, choices: stop.choices, ...(stop.choices?.cards && { commandsFrom: began }) },
+      focus: { ...focus, points: stop.look },
       caption: { lines, note },
     };
   };
@@ -173,7 +174,7 @@ async function* stopSteps(
         stop,
         view,
         phase: 'playing',
-        focus: { ...step.focus, only },
+        focus: { ...step.focus, ...focus },
         done: doneAt((i + 1) / (beats.length + 1)),
       };
     }

@@ -135,3 +135,9 @@ it('nodes say in which zone they are', () => {
   const { scene } = endOf(`show: [nodes]\ncluster: { zones: [a, b, c] }\n${SHOP}`);
   expect(textOf(scene.boxes)).toMatch(/a ·\s+\S*worker.*b ·\s+\S*worker2.*c ·\s+\S*worker3/s);
 });
+
+it('zones hold their nodes’ pods, and say when they have no power', () => {
+  const text = `show: [zones]\ncluster: { workers: 4, zones: [a, b] }\nmanifest: ./shop.yaml\nrun:\n  - break: { kind: zone-outage, target: b }\n  - sleep 5\n`;
+  expect(textOf(endOf(text).scene.boxes)).toMatch(/\ba 2 nodes.*\bb no power/s);
+  expect(findingsOf(`show: [zones]\n${SHOP}`)).toMatch(/^1 mistake/);
+});

@@ -1,9 +1,21 @@
 import { describe, expect, it } from 'vitest';
-import { asMarkdown } from '../export/drill/formats.ts';
+import { largerSize } from '../export/drill/capacity.ts';
+import { findingsOf, headlineOf } from '../export/drill/findings.ts';
+import { asMarkdown, asText } from '../export/drill/formats.ts';
+import { fatesOf } from '../export/drill/outcomes.ts';
 import { patchOf } from '../export/drill/patch.ts';
 import { type DrillOrder, drill } from '../export/drill/run.ts';
 import { Sentences } from '../export/drill/sentences.ts';
-import { type DrillReport, type DrillRow, LEAD_SECONDS, lostIn, type Remedy, runOfRow } from '../model/drill.ts';
+import { type Topic, verdictOf } from '../export/drill/verdict.ts';
+import {
+  type DrillReport,
+  type DrillRow,
+  IN_CLOUD,
+  LEAD_SECONDS,
+  lostIn,
+  type Remedy,
+  runOfRow,
+} from '../model/drill.ts';
 import type { ClusterOptions } from '../model/options.ts';
 import { mainUsers } from '../model/requests.ts';
 import type { Run } from '../model/run.ts';
@@ -30,11 +42,38 @@ const drilled = (text: string, order: DrillOrder, options: ClusterOptions = {}):
     }
   });
 
+function answerOf(report: Drilled, wanted: Topic): string {
+  const { tone, lead, rest = [] } = verdictOf(report, report.say).find(({ topic }) => topic === wanted) ?? {};
+  return `${tone}: ${lead}. ${rest.join(' ')}`;
+}
+
 const SHOP = app('web', { replicas: 2, calls: 'cart', container: GRACEFUL }) + app('cart');
+
+const CLAIM = {
+  metadata: { name: 'data' },
+  spec: { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } },
+};
+const DB = app('db', {
+  kind: 'StatefulSet',
+  container: { volumeMounts: [{ name: 'data', mountPath: '/data' }] },
+  spec: { serviceName: 'db', volumeClaimTemplates: [CLAIM] },
+});
 
 describe('a drill', () => {
   it('blames the only replica behind a call for a lost node, and proves that a second one helps', async () => {
-    const { rows, worst, say, remedies } = await drilled(SHOP, { kinds: ['node'], perSecond: 2 });
+    const report = await drilled(SHOP, { kinds: ['node'], perSecond: 2 });
+    const { rows, worst, say, remedies } = report;
+    expect(headlineOf(report, say)).toBe('A dead node can take `cart` down for 6 min');
+    expect(findingsOf(report, say)).toMatchObject([
+      {
+        title: 'Run a second replica of `cart`',
+        result: expect.stringMatching(/`cart` stays up in every node failure\. Some requests still fail/),
+      },
+    ]);
+    expect(fatesOf(report, say).map(({ names, outcomes }) => [names, outcomes[0]?.text])).toEqual([
+      ['`cart`', 'Down for 6 min'],
+      ['`web`', 'Up, but drops requests'],
+    ]);
     expect(say.harm(worst)).toEqual({
       lead: '`cart` is down for 6 min',
       facts: ['It is called by `web`.'],
@@ -59,7 +98,7 @@ describe('a drill', () => {
     const report = await drilled(SHOP, order);
     const { rows, worst, say, remedies, base } = report;
     expect(rows.map((row) => say.why(row))).toEqual([
-      expect.stringContaining('New pods of `cart` get requests before they listen.'),
+      expect.stringContaining('`cart` has no readiness probe, so a new pod counts as ready before it listens.'),
       '',
     ]);
     expect(worst.lost).toBeGreaterThan(40);
@@ -85,17 +124,7 @@ describe('a drill', () => {
   });
 
   it('offers no second replica for a database whose volume ties it to a node', async () => {
-    const claim = {
-      metadata: { name: 'data' },
-      spec: { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } },
-    };
-    const container = { volumeMounts: [{ name: 'data', mountPath: '/data' }] };
-    const db = app('db', {
-      kind: 'StatefulSet',
-      container,
-      spec: { serviceName: 'db', volumeClaimTemplates: [claim] },
-    });
-    const text = app('web', { replicas: 2, calls: 'db', container: GRACEFUL }) + db;
+    const text = app('web', { replicas: 2, calls: 'db', container: GRACEFUL }) + DB;
     const { worst, say, remedies } = await drilled(text, { kinds: ['drain'], perSecond: 1 });
     expect(say.harm(worst).lead).toBe('`db` is still down after 7 min');
     expect(worst.dataLost).toEqual([]);
@@ -103,11 +132,68 @@ describe('a drill', () => {
     expect(remedies).toEqual([]);
   });
 
+  it('lets a disk follow its pod in a cloud', async () => {
+    const { worst } = await drilled(DB, { kinds: ['drain'], entrances: [] }, IN_CLOUD);
+    expect(worst.down).toMatchObject([{ workload: 'StatefulSet/default/db', isLasting: false }]);
+  });
+
+  it('puts a stand-in database first, although no call leads to it', async () => {
+    const standIn = DB.replaceAll(
+      '"metadata":{"name":"db"}',
+      '"metadata":{"name":"db","annotations":{"kube-orrery/assumed":"true"}}',
+    );
+    const order = { kinds: ['node'], perSecond: 1, entrances: ['Service/default/web'] } as const;
+    const report = await drilled(app('web', { replicas: 2, container: GRACEFUL }) + standIn, order);
+    expect(headlineOf(report, report.say)).toBe('A dead node can take `db` down until that node returns');
+    expect(answerOf(report, 'node')).toMatch(
+      /^bad: `db` is down for over 7 min.*No known call leads from users to `db`/,
+    );
+    expect(findingsOf(report, report.say).map(({ weakness, fix }) => [weakness, fix])).toEqual([
+      ['standIn', undefined],
+    ]);
+    expect(report.say.gaps).toEqual([expect.stringContaining('`db` is a stand-in')]);
+  });
+
+  it('says that a tested change is not enough while users still fail', async () => {
+    const report = await drilled(app('web', { calls: 'db' }) + DB, { kinds: ['drain'], perSecond: 1 });
+    const [database, web] = findingsOf(report, report.say);
+    expect([database?.title, database?.fix]).toEqual(['Replicate `db`', undefined]);
+    expect(web?.result).toMatch(/`web` stays up in every drain\. This alone is not enough: .* because `db` is down\.$/);
+  });
+
+  it('says what the API server refuses while a webhook is down', async () => {
+    const hook = (name: string, failurePolicy: string) => ({
+      ...{ name: `${name}.example.com`, failurePolicy, sideEffects: 'None', admissionReviewVersions: ['v1'] },
+      clientConfig: { service: { namespace: 'default', name: 'guard', port: 80 } },
+      rules: [{ apiGroups: ['example.com'], apiVersions: ['v1'], operations: ['CREATE'], resources: [name] }],
+    });
+    const webhooks = JSON.stringify({
+      ...{ apiVersion: 'admissionregistration.k8s.io/v1', kind: 'ValidatingWebhookConfiguration' },
+      ...{ metadata: { name: 'guard' }, webhooks: [hook('widgets', 'Fail'), hook('gadgets', 'Ignore')] },
+    });
+    const report = await drilled(app('guard') + webhooks, { kinds: ['drain'], entrances: [], skipsRemedies: true });
+    expect(findingsOf(report, report.say)[0]?.problem.at(-1)).toContain('refuses changes to `widgets` that');
+  });
+
+  it.each([
+    ['200m', 'fit, even if one node is lost'],
+    ['1', 'fit, but there may be no room'],
+    ['2', 'do not fit'],
+  ])('says whether three pods of %s CPUs fit on small nodes, and offers no size while they fit', async (cpu, said) => {
+    const container = { resources: { requests: { cpu, memory: '64Mi' } } };
+    const answer = answerOf(
+      await drilled(app('web', { replicas: 3, container }), { kinds: [] }, { workers: 3 }),
+      'fit',
+    );
+    expect(answer).toContain(`On 3 small nodes of 2 CPUs and 4 GiB, these requests ${said}`);
+    expect(answer).toMatch(/^good: (?!.*(would do|take ))/);
+  });
+
   it('offers no patch for a change that does not fit', async () => {
     const container = { resources: { requests: { cpu: '3', memory: '1Gi' } } };
     const text = app('web', { container, calls: 'cart' }) + app('cart', { container });
     const report = await drilled(text, { kinds: ['drain'], perSecond: 1 });
-    expect(report.say.fit).toContain('It no longer fits when `kind-worker` or `kind-worker2` is drained.');
+    expect(answerOf(report, 'fit')).toMatch(/^warn: .*no room when `kind-worker` or `kind-worker2` is gone/);
     expect(report.remedies.map(({ helps }) => helps)).toEqual([false]);
     expect(asMarkdown(report)).not.toContain('```');
   });
@@ -115,16 +201,53 @@ describe('a drill', () => {
   it('says what is broken beforehand, and does not count it against a failure', async () => {
     const huge = app('cart', { container: { resources: { requests: { cpu: '64', memory: '1Gi' } } } });
     const text = app('web', { calls: 'cart', container: GRACEFUL }) + huge;
-    const { say, rows } = await drilled(text, { kinds: ['api-server'], perSecond: 1 });
+    const report = await drilled(text, { kinds: ['api-server'], perSecond: 1 });
+    const { say, rows } = report;
     expect(say.warnings).toEqual([
       expect.stringMatching(/^Before any failure, `cart` has 0 of 1 pod ready \(Pending\): .*Insufficient cpu/),
       'This call fails before any failure, so the drill leaves it out: `web` → `cart`.',
     ]);
-    expect(say.fit[0]).toBe('The app does not fit on 2 nodes: there is no room for `cart`.');
-    expect(say.fit.at(-1)).toMatch(/^`web` lacks a request for CPU or memory/);
+    expect(headlineOf(report, say)).toBe('Your app does not fit on 2 nodes of 4 CPUs and 8 GiB');
+    expect(answerOf(report, 'fit')).toMatch(/^bad: .*request 64 CPUs.*no room for `cart`.*`web` lacks a request/);
+    expect(asText(report)).toMatch(/run again with --cpu 96 .*part of the app never\sstarted/s);
     expect(say.assumptions).toContain('No loss of a zone was played, because the cluster has no zones.');
     expect(rows.map(({ lost }) => lost)).toEqual([0]);
     expect(await drilled(huge, {})).toMatchObject({ survey: { obstacle: 'failing' }, rows: [] });
+  });
+
+  it('names a size of node on which the app does fit, and counts the replicas that were never created', async () => {
+    const container = { resources: { requests: { cpu: '5', memory: '1Gi' } } };
+    const text = app('web') + app('db', { kind: 'StatefulSet', replicas: 3, container, spec: { serviceName: 'db' } });
+    const { survey } = await drilled(text, { kinds: [] });
+    expect([survey.fit.requested.cpuMillis, largerSize(survey)]).toEqual([15_000, { cpus: 16, gibs: 32 }]);
+    const larger = await drilled(text, { kinds: [] }, { nodeResources: { cpu: '16', memory: '32Gi' } });
+    expect(larger.survey.unready).toEqual([]);
+  });
+
+  it('counts every gap of a rollout, however short and without requests, and says the same finding once', async () => {
+    const spec = { strategy: { type: 'Recreate' } };
+    const text = [
+      ...[app('a', { spec }), app('mail-worker', { spec }), app('unprobed'), app('fine', { container: GRACEFUL })],
+      app('single', { kind: 'StatefulSet', spec: { serviceName: 'single' } }),
+    ].join('');
+    const order = { kinds: ['rollout'], entrances: [], skipsRemedies: true } as const;
+    const gapsIn = ({ rows }: Drilled) =>
+      Object.fromEntries(rows.flatMap(({ down }) => down.map((one) => [one.workload.split('/')[2], one.seconds])));
+    const quick = await drilled(text, order);
+    expect(Object.keys(gapsIn(quick)).sort()).toEqual(['a', 'mail-worker', 'single']);
+    expect(answerOf(quick, 'rollout')).toMatch(
+      /^bad: .* are down for .* during their own rollout.*strategy Recreate.*`unprobed` has no readiness/,
+    );
+    expect(answerOf(quick, 'drain')).toMatch(/^unknown: Not played/);
+    expect(asText(quick)).toMatch(/^2 rollouts: mail-worker and a are down for/m);
+    expect(asText(quick)).not.toMatch(/no request is lost|mail-worker is a tool/);
+    const slow = gapsIn(await drilled(text, { ...order, startMs: 20_000 }));
+    expect(
+      Object.keys(slow)
+        .filter((name) => slow[name] >= 18)
+        .sort(),
+    ).toEqual(['a', 'mail-worker', 'single', 'unprobed']);
+    expect(slow.fine).toBeUndefined();
   });
 
   it('warns of a Service that nobody is known to call, until the reader adds the call', async () => {
@@ -159,10 +282,11 @@ describe('a drill', () => {
       app('queue', { container: { image: 'acme/rabbitmq:1' } }),
       app('db-api', mounted('/data', { emptyDir: {} })),
     ].join('');
-    const { rows, say } = await drilled(text, { kinds: ['drain'], entrances: [], skipsRemedies: true });
+    const report = await drilled(text, { kinds: ['drain'], entrances: [], skipsRemedies: true });
+    const { rows, say } = report;
     const lost = rows.flatMap(({ dataLost }) => dataLost).map(({ workload, place }) => [workload.split('/')[2], place]);
     expect(Object.fromEntries(lost)).toEqual({ uploads: 'hostPath', orders: 'emptyDir', queue: 'container' });
-    expect(say.headline).toMatch(/^Your app loses data in/);
+    expect(headlineOf(report, say)).toMatch(/^`queue`, `orders` and `uploads` lose their data/);
     expect(rows.flatMap((row) => say.harm(row).facts).join(' ')).toMatch(
       /hostPath `\/srv\/files`\. The data stays on `(kind-worker2?)`, and the new pod starts without it on `(?!\1`)/,
     );
@@ -211,7 +335,45 @@ describe('a drill', () => {
     expect(markdown).toContain('The NetworkPolicy `cart` blocks the call from `web` to `cart`.');
     expect(markdown).toContain('Any pod in the cluster can reach `other`, because');
     expect(markdown).toContain('The policies of `web` admit every pod on port 8080.');
-    expect(markdown).toMatch(/delete every resource in the namespace `default`.* It may read .* in the whole cluster/);
-    expect(markdown).not.toMatch(/Secrets in the whole cluster|may write/);
+    expect(markdown).toContain('Within the app, no other workload may connect to `cart`.');
+    expect(markdown).toContain('`default` may do everything in the namespace `default`.');
+    expect(markdown).toMatch(
+      /in the whole cluster: read .* in the namespace `default`: do anything with every resource/,
+    );
+    expect(markdown).not.toMatch(/Risk: .*in the whole cluster/);
+  });
+
+  it('flags the ways to more power, but none that a RoleBinding cannot grant', async () => {
+    const granted = (name: string, rules: object[]): string =>
+      [
+        { apiVersion: 'v1', kind: 'ServiceAccount' },
+        { apiVersion: 'rbac.authorization.k8s.io/v1', kind: 'Role', rules },
+        {
+          ...{ apiVersion: 'rbac.authorization.k8s.io/v1', kind: 'RoleBinding' },
+          roleRef: { apiGroup: 'rbac.authorization.k8s.io', kind: 'Role', name },
+          subjects: [{ kind: 'ServiceAccount', name }],
+        },
+      ]
+        .map((one) => `${JSON.stringify({ ...one, metadata: { name } })}\n---\n`)
+        .join('');
+    const rule = (resources: string[], verbs: string[], more = {}) => ({ apiGroups: [''], resources, verbs, ...more });
+    const text = [
+      granted('proxy', [rule(['pods', 'pods/exec'], ['create'])]),
+      granted('binder', [rule(['roles'], ['bind'], { apiGroups: ['*'] }), rule(['*/token'], ['create'])]),
+      granted('reader', [
+        rule(['pods', 'nodes/proxy'], ['get']),
+        rule(['secrets'], ['get'], { resourceNames: ['own'] }),
+      ]),
+      app('web', { pod: { serviceAccountName: 'proxy' } }),
+    ].join('');
+    const report = await drilled(text, { kinds: [] });
+    expect(report.exposure.serviceAccounts.map(({ account, powers }) => [account.split('/')[2], powers])).toEqual([
+      ['binder', ['roles', 'tokens'].map((power) => ({ power, namespace: 'default' }))],
+      ['proxy', ['pods', 'exec'].map((power) => ({ power, namespace: 'default' }))],
+      ['reader', [{ power: 'secrets', namespace: 'default', isByName: true }]],
+    ]);
+    expect(answerOf(report, 'permissions')).toMatch(/^bad: 2 of 3 service accounts/);
+    expect(answerOf(report, 'network')).toMatch(/^warn: Everything may talk to everything/);
+    expect(answerOf(report, 'data')).toMatch(/^unknown: No stored data was recognised/);
   });
 });

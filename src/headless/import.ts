@@ -1,13 +1,22 @@
 /** Imports a repository into a replay, for the commands. */
 import { addPart } from '../engine/kernel/parts.ts';
 import type { Replay } from '../export/replay.ts';
-import type { ImportChoice, ImportPlan, ImportResult, Omission, Repository } from '../model/import.ts';
+import {
+  enlarged,
+  type ImportChoice,
+  type ImportPlan,
+  type ImportResult,
+  type Omission,
+  type Repository,
+} from '../model/import.ts';
+import type { ClusterOptions } from '../model/options.ts';
 import {
   assumedOf,
   assumptionOf,
   nameOf,
   reasonOf,
   restOf,
+  shortageOf,
   someOf,
   TEXT,
   unreadyOf,
@@ -29,8 +38,19 @@ export interface Imported {
   readonly notes: readonly string[];
 }
 
-/** Throws a `PictureError` if there is nothing to deploy. With `isBrief` the app gets no time to start. */
-export async function importInto(replay: Replay, wanted: WantedImport, isBrief = false): Promise<Imported> {
+interface Importing {
+  /** The app gets no time to start. */
+  readonly isBrief?: boolean;
+  /** Those of the replay's cluster, which is made anew with larger nodes if the app does not fit. */
+  readonly enlargeable?: ClusterOptions;
+}
+
+/** Throws a `PictureError` if there is nothing to deploy. */
+export async function importInto(
+  replay: Replay,
+  wanted: WantedImport,
+  { isBrief = false, enlargeable }: Importing = {},
+): Promise<Imported> {
   addPart('import', importPart);
   const { repository, choice, shown } = wanted;
   const plan = await replay.call('planImport', { repository, choice });
@@ -49,10 +69,22 @@ export async function importInto(replay: Replay, wanted: WantedImport, isBrief =
   if (plan.steps.length === 0) {
     const lines = plan.omissions.map((one) => lineOf(one, shown));
     const last = plan.sources.length === 0 ? `${shown('.')}: ${TEXT.nothing}` : TEXT.nothingBuilt;
-    throw new PictureError([...lines, last].map((what) => ({ what })));
+    throw new PictureError([...lines, last, ...othersOf(plan)].map((what) => ({ what })));
   }
+  const { shortage } = plan;
+  if (shortage && enlargeable) await replay.create(enlarged(enlargeable, shortage));
   const result = await replay.call('runImport', { plan, isBrief });
-  return { plan, result, notes: notesOf(plan, result, shown) };
+  const size = `--cpu ${shortage?.enough.cpu} --memory ${shortage?.enough.memory}Gi`;
+  const remedy = enlargeable
+    ? `Assumed: larger nodes, as with ${size}.`
+    : `For nodes that are large enough, add ${size}.`;
+  const fit = shortage ? [`${shortageOf(shortage)} ${remedy}`] : [];
+  return { plan, result, notes: [...fit, ...notesOf(plan, result, shown)] };
+}
+
+function othersOf({ sources, chosen }: ImportPlan): string[] {
+  const others = sources.map(({ path }) => path).filter((path) => path !== '-' && !chosen.sources.includes(path));
+  return others.length > 0 ? [`--source chooses another: ${someOf(others)}.`] : [];
 }
 
 /** In the form that editors and CI systems link to the line. */
@@ -60,18 +92,20 @@ export const lineOf = (omission: Omission, shown: WantedImport['shown']): string
   `${omission.path ? `${shown(omission.path)}${omission.line ? `:${omission.line}` : ''}: ` : ''}${reasonOf(omission)}`;
 
 export function notesOf(plan: ImportPlan, result: ImportResult, shown = (path: string): string => path): string[] {
-  const { sources, chosen, needs, omissions, rest } = plan;
+  const { sources, chosen, needs, omissions, rest, declaredBy } = plan;
   const offered = sources.filter(({ path }) => path !== '-');
   const taken = offered.filter(({ path }) => chosen.sources.includes(path));
-  const others = offered.filter((source) => !taken.includes(source));
   const variants = omissions.filter(({ why }) => why === 'variant');
+  const hooks = omissions.filter(({ why }) => why === 'test-hook');
+  const grouped = [...variants, ...(hooks.length > 1 ? hooks : [])];
   const variables = Object.entries(chosen.variables).map((pair) => pair.join('='));
   return [
     ...(taken.length > 0
       ? [`Deployed ${someOf(taken.map(({ kind, path }) => TEXT.sourceOf[kind](shown(path))))}.`]
       : []),
+    ...(declaredBy ? [TEXT.declaredBy(shown(declaredBy))] : []),
     ...(chosen.values.length > 0 ? [`Values, which -f sets: ${someOf(chosen.values.map(shown))}.`] : []),
-    ...(others.length > 0 ? [`--source chooses another: ${someOf(others.map(({ path }) => path))}.`] : []),
+    ...othersOf(plan),
     ...(variables.length > 0 ? [`Variables, which --var sets: ${variables.join(', ')}.`] : []),
     ...(rest ? [restOf(rest)] : []),
     // Of scripts, only those are named that have failed.
@@ -85,7 +119,8 @@ export function notesOf(plan: ImportPlan, result: ImportResult, shown = (path: s
     ...(variants.length > 0
       ? [`Left out as variants of other files: ${someOf(variants.map(({ path }) => shown(path)))}.`]
       : []),
-    ...[...omissions, ...result.refused].filter((one) => !variants.includes(one)).map((one) => lineOf(one, shown)),
+    ...(hooks.length > 1 ? [`Left out as Helm's test hooks: ${someOf(hooks.map(({ detail = '' }) => detail))}.`] : []),
+    ...[...omissions, ...result.refused].filter((one) => !grouped.includes(one)).map((one) => lineOf(one, shown)),
     ...result.assumed.map((one) => `Assumed: ${nameOf(one)} is healthy. ${assumedOf(one)}`),
     ...result.unready.map((one) => `${nameOf(one)} is not ready. ${unreadyOf(one)}`),
   ];

@@ -1,4 +1,5 @@
 /** The picture of a new cluster into which manifests, a kustomization or a chart were imported. */
+import { isUnbuilt } from '../model/import.ts';
 import type { ClusterOptions } from '../model/options.ts';
 import { FIRST_VIEW } from '../model/view-addresses.ts';
 import { captionOfScene } from '../scene/caption.ts';
@@ -16,9 +17,14 @@ export interface Applying {
 export const pictureOfManifests = (given: WantedImport, applying: Applying, wanted: Wanted): Promise<Picture> =>
   inReplay(async (replay) => {
     await replay.create(applying.cluster);
-    const { plan, result, notes } = await importInto(replay, given, wanted.step !== undefined);
+    const mayEnlarge = given.choice.declined !== 'all' && applying.cluster.nodeResources === undefined;
+    const { plan, result, notes } = await importInto(replay, given, {
+      isBrief: wanted.step !== undefined,
+      enlargeable: mayEnlarge ? applying.cluster : undefined,
+    });
     const errors = [...plan.omissions, ...result.refused].filter(
-      ({ why, path }) => /^(invalid|template|refused)$/.test(why) && given.repository.named?.includes(path),
+      (one) =>
+        isUnbuilt(one) || (/^(invalid|template|refused)$/.test(one.why) && given.repository.named?.includes(one.path)),
     );
     if (errors.length > 0 && !applying.ignoresErrors) {
       const remedy = plan.needs.some(({ kind, isAssumed }) => !isAssumed && kind !== 'scripts')

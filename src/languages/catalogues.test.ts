@@ -33,6 +33,11 @@ describe('the catalogues', () => {
       expect.stringMatching(problem),
     ]);
   });
+
+  it('would not pass with two messages of one name', () => {
+    const file = { 'in(place)': 'in {place}', 'in(places)': 'only in {places}' };
+    expect(problemsOf({ file }, { file })).toEqual([expect.stringMatching(/in\(places\).*same name/)]);
+  });
 });
 
 describe('a catalogue', () => {

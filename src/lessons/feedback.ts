@@ -1,9 +1,12 @@
 /** The sheet that a student gets back: a page of HTML that needs nothing else. */
-import { choiceAt, type HandIn, type Item, itemsOf } from '../model/lessons/homework.ts';
-import { filled, type Lesson, type Stop } from '../model/lessons/lesson.ts';
+import type { Check } from '../model/lessons/calls.ts';
+import { choiceAt, type HandIn, type Item, isWithheld, itemsOf } from '../model/lessons/homework.ts';
+import type { Lesson, Stop } from '../model/lessons/lesson.ts';
 import { solutionLines } from '../model/lessons/tasks.ts';
+import { lineOf, reasonBeyond } from './check-lines.ts';
 import { fileNameOf } from './file-name.ts';
-import { answerOf, possibleOf, type Row, totalOf } from './gradebook.ts';
+import { answerOf, automaticOf, isChanged, possibleOf, type Row, stopAsSeen, totalOf, typedAt } from './gradebook.ts';
+import { homeworkOf } from './homework.ts';
 import { TEXT } from './homework-text.ts';
 import { MISCONCEPTIONS } from './misconceptions.ts';
 
@@ -11,9 +14,10 @@ const STYLE = `body { max-width: 46rem; margin: 2rem auto; padding: 0 1rem; font
 h2 { margin-top: 2rem; font-size: 1.15rem } p { margin: .35rem 0 }
 pre { margin: .35rem 0; padding: .5rem; background: #f2f4f7; white-space: pre-wrap; overflow-wrap: anywhere }
 section { margin: .75rem 0; padding-left: .75rem; border-left: 4px solid #b3260f; break-inside: avoid }
-section.earned { border-color: #1e6b37 }`;
-
-const MOST_TYPED = 40;
+section.earned { border-color: #1e6b37 } section.partly { border-color: #9a6700 } section p { white-space: pre-line }
+table { width: 100%; margin: .35rem 0; border-collapse: collapse; table-layout: fixed; font-size: .9rem } th:first-child { width: 45% }
+th, td { padding: .25rem .5rem .25rem 0; border-bottom: 1px solid #d0d5dd; text-align: start; vertical-align: top; overflow-wrap: anywhere }
+tr.unmet { color: #b3260f }`;
 
 const escaped = (text: string): string => text.replace(/[<>&"]/g, (one) => `&#${one.charCodeAt(0)};`);
 const prose = (text: string): string => escaped(text).replace(/`([^`]*)`/g, '<code>$1</code>');
@@ -37,28 +41,39 @@ export function feedbackFilesOf(lesson: Lesson, rows: readonly Row[], hasSolutio
 }
 
 /** It leaves out the row's notes, which are for the teacher and may name other students. */
-function feedbackOf(lesson: Lesson, { student, points = [], grade }: Row, work: HandIn, hasSolutions: boolean): string {
+function feedbackOf(lesson: Lesson, row: Row, work: HandIn, hasSolutions: boolean): string {
+  const { student, points = [], grade } = row;
+  const handedOut = homeworkOf(lesson).lesson;
   const items = itemsOf(lesson);
-  const stops = lesson.stops.flatMap((written, index) => {
-    const stop = filled(written, (grade?.visits[index] ?? grade?.visits.at(-1))?.names ?? {});
+  const stops = lesson.stops.flatMap((_, index) => {
+    const stop = stopAsSeen(lesson, row, index);
     const sections = items.flatMap((item, i) => {
       if (item.stop !== index) return [];
-      const isEarned = grade?.done[i] === true;
+      const earned = points[i] ?? 0;
+      const isOwn = isChanged(row, item, i);
+      const isEarned = isOwn ? earned === item.points : grade?.done[i] === true;
+      const [sign, look] = isEarned ? ['✓', 'earned'] : earned > 0 ? ['◐', 'partly'] : ['✗', 'missed'];
+      // Without solutions, a sheet shows no condition that the student's link has kept back.
+      const { tasks, goal } = handedOut.stops[index] ?? {};
+      const checks = hasSolutions || !isWithheld((goal ?? tasks?.[item.mark])?.until) ? grade?.checks[i] : undefined;
+      const why = index < work.stops.length ? ofChecks(checks, stop, item) : paragraph(TEXT.feedback.unseen);
       const { text = item.text } = (item.kind === 'task' ? stop.tasks?.[item.mark] : stop.goal) ?? {};
-      const head = `${isEarned ? '✓' : '✗'} ${TEXT.items[item.kind](item.label)}, ${TEXT.feedback.points(points[i] ?? 0, item.points)}`;
+      const head = `${sign} ${TEXT.items[item.kind](item.label)}, ${TEXT.feedback.points(earned, item.points)}`;
       const body =
         item.kind === 'question'
           ? paragraph(stop.question?.ask, head) + ofQuestion(lesson, stop, work, index, hasSolutions)
-          : paragraph(text, head) + (isEarned ? '' : ofMissed(stop, item, index < work.stops.length, hasSolutions));
-      return `<section${isEarned ? ' class="earned"' : ''}>${body}</section>`;
+          : paragraph(text, head) +
+            (grade?.done[i] ? '' : why) +
+            (isEarned || !hasSolutions ? '' : ofSolution(stop, item));
+      const changed = isOwn ? paragraph(TEXT.feedback.changed(automaticOf(row, item, i), earned)) : '';
+      const comment = paragraph(row.corrections?.[item.label]?.comment?.trim(), TEXT.feedback.comment);
+      return `<section class="${look}">${body}${changed}${comment}</section>`;
     });
     if (sections.length === 0) return [];
-    const typed =
-      work.stops[index]?.inputs?.flatMap((one) => ('type' in one ? String(one.type).trim() || [] : [])) ?? [];
     return [
       `<h2>${index + 1}. ${prose(stop.name)}</h2>`,
       ...sections,
-      listing(TEXT.feedback.typed, typed.slice(-MOST_TYPED)),
+      listing(TEXT.feedback.typed, typedAt(work, index)),
       hasSolutions ? paragraph(stop.say) : '',
     ];
   });
@@ -83,10 +98,19 @@ function ofQuestion(lesson: Lesson, { question }: Stop, work: HandIn, index: num
   );
 }
 
-function ofMissed({ tasks, goal }: Stop, { mark }: Item, isSeen: boolean, hasSolutions: boolean): string {
-  const steps = hasSolutions ? ((goal ?? tasks?.[mark])?.solution ?? []) : [];
-  return (
-    paragraph(isSeen ? TEXT.feedback.missed : TEXT.feedback.unseen) +
-    listing(TEXT.feedback.solution, solutionLines(steps))
-  );
+function ofChecks(checks: readonly Check[] | undefined, { tasks }: Stop, { mark }: Item): string {
+  if (!checks?.length) return paragraph(TEXT.feedback.missed);
+  const cells = (tag: string, texts: readonly string[]): string =>
+    texts.map((text) => `<${tag}>${escaped(text)}</${tag}>`).join('');
+  const rows = checks
+    .map(lineOf)
+    .map(
+      ({ isMet, subject, expected, found }) =>
+        `<tr${isMet ? '' : ' class="unmet"'}>${cells('td', [`${isMet ? '✓' : '✗'} ${subject}`, expected, found])}</tr>`,
+    );
+  const head = cells('th', [TEXT.checks.subject, TEXT.checks.expected, TEXT.checks.found]);
+  return `<table><tr>${head}</tr>${rows.join('')}</table>${paragraph(reasonBeyond(checks, tasks?.[mark]?.afterPrevious))}`;
 }
+
+const ofSolution = ({ tasks, goal }: Stop, { mark }: Item): string =>
+  listing(TEXT.feedback.solution, solutionLines((goal ?? tasks?.[mark])?.solution ?? []));

@@ -8,11 +8,14 @@ import {
   itemsOf,
   type LessonSignature,
 } from '../model/lessons/homework.ts';
-import { DONT_KNOW, type Lesson } from '../model/lessons/lesson.ts';
+import { DONT_KNOW, filled, type Lesson, type Stop } from '../model/lessons/lesson.ts';
 import { filesNamedIn } from '../model/lessons/named-files.ts';
 import { plainName, readHandIn } from './hand-in.ts';
 import { signatureOf, studentFilesOf } from './homework.ts';
 import { TEXT } from './homework-text.ts';
+
+/** What a teacher has changed or added, by the label of the item. */
+export type Corrections = Readonly<Record<string, { readonly points?: number; readonly comment?: string } | undefined>>;
 
 /** One file that was handed in. */
 export interface Row {
@@ -23,6 +26,8 @@ export interface Row {
   /** For each item, once the work is marked. */
   readonly points?: readonly number[];
   readonly grade?: Grade;
+  /** They are counted in `points`. */
+  readonly corrections?: Corrections;
   readonly notes: readonly string[];
 }
 
@@ -112,6 +117,34 @@ export function withGrade(row: Row, lesson: Lesson, grade: Grade): Row {
   };
 }
 
+/** The points that the replay gives for an item. */
+export const automaticOf = ({ grade }: Row, { points }: Item, index: number): number =>
+  grade?.done[index] ? points : 0;
+
+export const isChanged = (row: Row, item: Item, index: number): boolean =>
+  row.corrections?.[item.label]?.points !== undefined && row.points?.[index] !== automaticOf(row, item, index);
+
+/** An item may be worth less than it was when the teacher changed its mark. */
+export function withCorrections(row: Row, lesson: Lesson, corrections: Corrections): Row {
+  if (row.grade === undefined) return row;
+  const points = itemsOf(lesson).map((item, i) =>
+    Math.min(item.points, corrections[item.label]?.points ?? automaticOf(row, item, i)),
+  );
+  return { ...row, corrections, points };
+}
+
+/** A stop with the names that one student had. */
+export const stopAsSeen = ({ stops }: Lesson, { grade }: Row, index: number): Stop =>
+  filled(stops[index] as Stop, (grade?.visits[index] ?? grade?.visits.at(-1))?.names ?? {});
+
+const MOST_TYPED = 40;
+
+/** The last commands that a student has typed at a stop. */
+export const typedAt = (work: HandIn | undefined, stop: number): string[] =>
+  (work?.stops[stop]?.inputs ?? [])
+    .flatMap((one) => ('type' in one ? String(one.type).trim() || [] : []))
+    .slice(-MOST_TYPED);
+
 /** The first hand-ins have no hash of the lesson's files, so any task that they lose may be lost to a change of those. */
 function mayHaveOtherFiles({ work }: Row, lesson: Lesson, done: Grade['done']): boolean {
   if (work === undefined || work.of.given !== undefined || lesson.files === undefined) return false;
@@ -139,12 +172,33 @@ export function answerOf(lesson: Lesson, work: HandIn | undefined, stop: number)
   return typeof answerText === 'string' ? answerText : lesson.stops[stop]?.question?.answers[answer]?.text;
 }
 
-/** A file that could not be marked has empty cells, not zeros. New columns go to the end, because scripts read this. */
+/** The marks that the teacher has changed, and the comments, each after the name of its item. */
+function correctionCellsOf(row: Row, items: readonly Item[]): string[] {
+  const cellOf = (textOf: (item: Item, index: number) => string | false | undefined): string =>
+    items
+      .flatMap((item, i) => {
+        const text = textOf(item, i);
+        return text ? `${TEXT.items[item.kind](item.label)}: ${text}` : [];
+      })
+      .join(' | ');
+  return [
+    cellOf(
+      (item, i) => isChanged(row, item, i) && TEXT.columns.change(row.points?.[i] ?? 0, automaticOf(row, item, i)),
+    ),
+    cellOf(({ label }) => row.corrections?.[label]?.comment?.trim().replace(/\s+/g, ' ')),
+  ];
+}
+
+/**
+ * A file that could not be marked has empty cells, not zeros. New columns go to the end, because scripts read this.
+ * The two for corrections are there only if the teacher has made any.
+ */
 export function csvOf(lesson: Lesson, rows: readonly Row[]): string {
   const items = itemsOf(lesson);
   const possible = possibleOf(items);
   const questions = items.filter(({ kind }) => kind === 'question');
   const { student, points, outOf, percent, file, notes } = TEXT.columns;
+  const hasCorrections = rows.some((row) => correctionCellsOf(row, items).some(Boolean));
   const head = [
     student,
     points,
@@ -155,6 +209,7 @@ export function csvOf(lesson: Lesson, rows: readonly Row[]): string {
     notes,
     TEXT.columns.studentId,
     ...questions.map(({ label }) => TEXT.columns.answer(label)),
+    ...(hasCorrections ? [TEXT.columns.changed, TEXT.columns.comments] : []),
   ];
   const lines = rows.map((row) => {
     const total = row.points && totalOf(row.points);
@@ -168,6 +223,7 @@ export function csvOf(lesson: Lesson, rows: readonly Row[]): string {
       textCell(row.notes.join(' ')),
       idCell(row.work?.studentId ?? ''),
       ...questions.map(({ stop }) => textCell(answerOf(lesson, row.work, stop) ?? '')),
+      ...(hasCorrections ? correctionCellsOf(row, items).map(textCell) : []),
     ];
   });
   // Without the byte order mark, Excel reads the names in a legacy encoding.

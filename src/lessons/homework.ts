@@ -1,6 +1,7 @@
 /** Makes homework of a lesson. Every field is left out unless it is named here, so a new one cannot give anything away. */
 import { type Homework, isWorkedOn, type LessonSignature, WITHHELD } from '../model/lessons/homework.ts';
 import type { Conditions, Files, Goal, Lesson, Names, Question, Step, Stop, Task } from '../model/lessons/lesson.ts';
+import { wordsOf } from '../model/lessons/mentions.ts';
 import {
   filesHandedOutAt,
   filesOfSteps,
@@ -160,11 +161,12 @@ function goalOf(goal: Goal, { intro }: Stop, marking: Marking): Goal {
   return { ...pick(goal, ['text', 'seconds']), ...shown, hints: [], solution: [] };
 }
 
-const wordsOf = (text: string): string[] => text.toLowerCase().match(/[\p{L}\p{N}]+/gu) ?? [];
-const COMMON_WORDS = ['app', 'all', 'default', 'http', 'true', 'service', 'pod', 'deployment'];
+const COMMON_WORDS = ['app', 'all', 'default', 'http', 'true', 'service', 'pod', 'deployment', 'node'];
 
 /** The parts of a field's path that only lead to it. */
-const ON_THE_WAY = /^(spec|status|metadata|template|containers|data|\d+)$/;
+const ON_THE_WAY = /^(spec|status|metadata|template|containers|conditions|ports|data|\d+)$/;
+/** Fields that give nothing away once the text has named their value. */
+const PLAIN_FIELD = /^(image|replicas|readyreplicas|port|type|unschedulable)$/;
 
 /** Whether conditions have no command, and no name, field or value that is not in the text already. */
 function saysNoMore(conditions: Conditions, text: string): boolean {
@@ -173,7 +175,7 @@ function saysNoMore(conditions: Conditions, text: string): boolean {
     if (key === 'ran' || key === 'succeeds') return false;
     if (['are', 'count', 'requests'].includes(key)) return true;
     const fields = key === 'where' || key === 'has' ? Object.keys(value as object).flatMap(wordsOf) : [];
-    if (!fields.every((word) => ON_THE_WAY.test(word) || known.has(word))) return false;
+    if (!fields.every((word) => ON_THE_WAY.test(word) || PLAIN_FIELD.test(word) || known.has(word))) return false;
     if (typeof value !== 'object' || value === null) return wordsOf(String(value)).every((word) => known.has(word));
     return Object.entries(value).every(([inner, item]) => isKnown(item, inner));
   };

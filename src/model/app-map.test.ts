@@ -130,3 +130,32 @@ describe('users come in', () => {
       first(app('a', { port: { name: 'metrics', port: 80 } }), app('a-webhook'), app('a-operator'), app('redis')),
     ).toBeUndefined());
 });
+
+const rule = { match: 'Host(`a.test`) && PathPrefix(`/api`)', services: [{ name: 'api', port: 80 }] };
+const http = [{ match: [{ uri: { prefix: '/api' } }], route: [{ destination: { host: 'api.default.svc' } }] }];
+it.each([
+  ['traefik.io/v1alpha1', 'IngressRoute', { routes: [rule, { services: 'api' }] }, true],
+  ['networking.istio.io/v1', 'VirtualService', { hosts: ['a.test'], gateways: ['public'], http }, true],
+  ['networking.istio.io/v1', 'VirtualService', { hosts: ['api'], http }, false],
+  ['route.openshift.io/v1', 'Route', { host: 'a.test', path: '/api', to: { name: 'api' } }, true],
+  ['serving.knative.dev/v1', 'Route', { to: { name: 'api' } }, false],
+])('%s %s says where users come in, if it is a way from outside', (apiVersion, kind, spec, isWayIn) => {
+  const { entrances } = mapOf(app('api'), [{ apiVersion, kind, metadata: { name: 'in', namespace: 'default' }, spec }]);
+  const wanted = { key: `${kind}/default/in`, service: 'Service/default/api', host: 'a.test', path: '/api' };
+  expect(entrances).toMatchObject([isWayIn ? wanted : { how: 'guess' }]);
+});
+
+it('a proxy without known routes is guessed to lead to what nothing else calls', () => {
+  const guessed = (...apps: object[][]) => mapOf(...apps).guesses.map(({ service }) => service.split('/')[2]);
+  const orders = app('orders', { env: { STOCK_HOST: 'stock' } });
+  expect(guessed(app('gateway'), orders, app('stock'), app('users'), app('redis'))).toEqual(['orders', 'users']);
+  expect(guessed(app('gateway'), orders, app('frontend'))).toEqual(['frontend']);
+  expect(guessed(app('gateway', { env: { URL: 'http://users' } }), orders, app('users'))).toEqual([]);
+});
+
+it("calls are found in the ConfigMap that Spring reads by the app's name, and to a database that is missing", () => {
+  const data = { 'application.properties': 'spring.mongodb.host: db' };
+  const settings = { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'api', namespace: 'default' }, data };
+  expect(targetsOf({}, [settings])).toEqual(['db']);
+  expect(targetsOf({ env: { DB_SERVICE: 'shop-mariadb', OTEL_SERVICE: 'shop' } })).toEqual(['shop-mariadb']);
+});

@@ -28,7 +28,7 @@ export type AppCall = Known['calls'][number];
 export type OutsideCall = OutsideHost & { readonly from: string };
 
 export interface Entrance {
-  /** The Ingress, HTTPRoute or Service at which users arrive. */
+  /** The route or the Service at which users arrive. */
   readonly key: string;
   /** The Service that gets their requests. */
   readonly service: string;

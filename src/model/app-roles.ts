@@ -6,27 +6,40 @@ import { podTemplateOf } from './references.ts';
 export const anyWord = (words: string): RegExp =>
   new RegExp(`(?:^|[^a-z])(?:${words.replaceAll(' ', '|')})(?:[^a-z]|$)`);
 
+/** Those that keep their data on a disk. */
+const DATABASES = [
+  'db database postgres postgresql postgis pgvector timescaledb mysql mariadb percona mssql sqlserver mongo mongodb',
+  'redis valkey keydb cassandra scylla etcd elasticsearch opensearch solr clickhouse cockroach cockroachdb couchdb',
+  'couchbase documentdb dynamodb influxdb minio neo4j arangodb weaviate qdrant milvus chroma meilisearch typesense',
+].join(' ');
+const BROKERS = 'rabbitmq kafka activemq artemis pulsar redpanda zookeeper';
+export const KEEPS_DATA = anyWord(`${DATABASES} ${BROKERS}`);
+
 const ROLES = {
   tool: anyWord(
-    'mailhog maildev mailpit mailcatcher smtp4dev mailserver smtp logserver seq dozzle graylog adminer pgadmin pgadmin4 pgweb phpmyadmin mongo-express redis-commander redisinsight kafka-ui kafdrop akhq flower swagger kiali kubernetes-dashboard hystrix-dashboard eureka',
+    'mailhog maildev mailpit mailcatcher smtp4dev mailserver inbucket smtp logserver seq dozzle graylog adminer pgadmin pgadmin4 pgweb phpmyadmin mongo-express redis-commander redisinsight kafka-ui kafdrop akhq flower swagger kiali kubernetes-dashboard hystrix-dashboard eureka consul',
   ),
   telemetry: anyWord(
-    'otel otelcol opentelemetry collector jaeger zipkin tempo loki prometheus alertmanager grafana kibana statsd datadog wavefront fluentd fluent-bit alloy tracing telemetry metrics exporter',
+    'otel otelcol opentelemetry collector jaeger zipkin tempo loki prometheus alertmanager grafana kibana statsd datadog wavefront fluentd fluent-bit logstash promtail alloy tracing telemetry metrics exporter',
   ),
-  store: anyWord(
-    'db database postgres postgresql postgis mysql mariadb mssql sqlserver mongo mongodb redis valkey memcached cassandra etcd elasticsearch opensearch clickhouse cockroachdb couchdb documentdb influxdb minio neo4j weaviate qdrant milvus solr meilisearch scylla timescaledb',
-  ),
-  queue: anyWord('rabbitmq kafka nats activemq pulsar redpanda mosquitto zookeeper'),
+  store: anyWord(`${DATABASES} memcached`),
+  queue: anyWord(`${BROKERS} nats mosquitto`),
   load: anyWord('loadgenerator loadgen load-generator load-test loadtest locust k6 bot virtual-customer'),
   front: anyWord('frontend front-end front storefront web webapp webui www ui gateway proxy nginx portal'),
 };
 
+/** The namespaces of controllers that belong to the cluster, and not to an app. */
+export const ADD_ON = /^(ingress-nginx|(envoy-)?gateway-system|metallb-system|nginx-gateway)$/;
+
 export type Role = keyof typeof ROLES;
+
+/** Without its registry and its tag. */
+export const imageNameOf = (image = ''): string => image.replace(/^.*\/|[:@][^/]*$/g, '');
 
 /** The last word of a name says most: `redis-exporter` is no store, and `grafana-db` is one. */
 export function roleOf(object: KubernetesObject): Role | undefined {
   const { name } = object.metadata;
-  const image = podTemplateOf(object)?.spec?.containers[0]?.image?.replace(/^.*\/|[:@][^/]*$/g, '') ?? '';
+  const image = imageNameOf(podTemplateOf(object)?.spec?.containers[0]?.image);
   const roles = Object.keys(ROLES) as Role[];
   const roleIn = (text: string): Role | undefined => roles.find((role) => ROLES[role].test(text));
   const byEnd = roleIn(name.replace(/.*-/, ''));
@@ -34,11 +47,11 @@ export function roleOf(object: KubernetesObject): Role | undefined {
   // `cart-redis` is a store, but `db-migrate` and `kafka-consumer` only work with one.
   const isHelper = /-(?:migrat\w*|init|setup|backup|seed|consumer|producer|worker|client|operator|admin)$/.test(name);
   if (isHelper || object.kind.endsWith('Job')) return byName === 'load' ? byName : undefined;
-  return byName ?? (byImage === 'front' ? undefined : byImage);
+  return byName ?? (byImage === 'front' || /-(?:meta|api|rest|client)$/.test(image) ? undefined : byImage);
 }
 
 const NOT_FOR_USERS = /metrics|webhook|admission|health|probe|prometheus|telemetry|otlp|gossip|peer|raft|dns|ssh/;
-const SERVER_PORTS = [22, 53, 1433, 2379, 3306, 4222, 4317, 4318, 5432, 5672, 6379, 9042, 9092, 11_211, 27_017];
+export const SERVER_PORTS = [22, 53, 1433, 2379, 3306, 4222, 4317, 4318, 5432, 5672, 6379, 9042, 9092, 11_211, 27_017];
 
 /** The port of a Service that a browser or an API's client would call, if it has one. */
 export function usersPortOf({ metadata, spec }: Service): number | undefined {

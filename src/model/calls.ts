@@ -5,8 +5,10 @@
 import type { ConfigMap, Container, Service } from './api/generated/types.ts';
 import type { KubernetesObject } from './api/object.ts';
 import { containersOf, type Template } from './api/pod-template.ts';
+import { roleOf } from './app-roles.ts';
 import { decodeBase64 } from './base64.ts';
 import { keyOf } from './keys.ts';
+import { type Mention, mentionsIn, withoutComments } from './mentions.ts';
 import type { ObjectStore } from './object-store.ts';
 import { podTemplateOf, referencesOf } from './references.ts';
 import { labelsLeftToApp } from './selected-workloads.ts';
@@ -28,7 +30,7 @@ export interface InferredCall {
 export interface CallSource {
   /** `CART_SERVICE_ADDR=cartservice:7070`. It has only the address, because the rest of a URL may hold a password. */
   readonly text: string;
-  readonly in: 'env' | 'command' | 'file' | 'annotation';
+  readonly in: 'env' | 'command' | 'file' | 'annotation' | 'repository';
   /** The name of the ConfigMap or the Secret that has it. */
   readonly configMap?: string;
   readonly secret?: string;
@@ -37,6 +39,10 @@ export interface CallSource {
 /** Each holds a list of hosts, such as `db:5432, api.stripe.com`. */
 export const ADDED_CALLS = 'kube-orrery/calls';
 export const HIDDEN_CALLS = 'kube-orrery/hide-calls';
+/** What an import has found elsewhere in the repository, such as `db:5432=api/settings.py`. */
+export const FOUND_CALLS = 'kube-orrery/found-calls';
+/** After the path of a Compose file that only starts the callee first. */
+export const BY_ORDER = '#depends_on';
 
 export const listedIn = ({ metadata }: KubernetesObject, annotation: string): string[] =>
   metadata.annotations?.[annotation]?.match(/[^\s,]+/g) ?? [];
@@ -65,11 +71,20 @@ export function callsByHost(store: ObjectStore, workload: KubernetesObject, owne
     const found = store.get('Service', ...named) as Service | undefined;
     const isOwn = found && [workload, owner].some((one) => labelsLeftToApp(found, one));
     // Of a Secret, nothing is shown but the name of a Service that exists.
-    if (found ? !isOwn : isCertain && !call.source.secret)
+    if (found ? !isOwn : isCertain && !call.source.secret && !isOptional(store, named[1], call.source))
       calls.set(call.host, { service: keyOf('Service', ...named), exists: found !== undefined, ...call });
   }
   return [...calls.values()];
 }
+
+const FOR_TELEMETRY = /^[^=:]*(?:otel|otlp|trac(?:e|ing)|metrics|telemetry|statsd|jaeger|zipkin|sentry)/i;
+
+/** An app works without its telemetry. If another namespace has that Service, though, the address is a mistake. */
+const isOptional = (store: ObjectStore, name: string, source: CallSource): boolean =>
+  source.in !== 'annotation' &&
+  (roleOf({ apiVersion: 'v1', kind: 'Service', metadata: { name } }) === 'telemetry' ||
+    FOR_TELEMETRY.test(source.text)) &&
+  !store.list('Service').some(({ metadata }) => metadata.name === name);
 
 /** Whatever looks like a host in a workload's settings, inside the cluster or not. */
 export function* hostsNamedBy(
@@ -79,16 +94,16 @@ export function* hostsNamedBy(
 ): Generator<Mention & Pick<InferredCall, 'source'>> {
   const template = podTemplateOf(workload);
   if (template === undefined) return;
-  const added = listedIn(owner, ADDED_CALLS).map((one): Setting => {
-    const port = Number(/:(\d+)(?:\/|$)/.exec(one)?.[1]) || undefined;
-    return {
-      name: ADDED_CALLS,
-      value: one,
-      in: 'annotation',
-      mentions: [{ host: hostIn(one), port, isCertain: true }],
-    };
-  });
-  for (const { value, name, mentions, portBeside, ...source } of [...added, ...settingsOf(store, workload, template)])
+  const listed = (value: string, name: string, where: CallSource['in']): Setting => {
+    const port = Number(/:(\d+)(?:\/|$)/.exec(value)?.[1]) || undefined;
+    return { name, value, in: where, mentions: [{ host: hostIn(value), port, isCertain: true }] };
+  };
+  const settings = [
+    ...listedIn(owner, ADDED_CALLS).map((one) => listed(one, ADDED_CALLS, 'annotation')),
+    ...settingsOf(store, workload, template),
+    ...listedIn(owner, FOUND_CALLS).map((one) => listed(one.replace(/=.*/, ''), one.replace(/.*?=/, ''), 'repository')),
+  ];
+  for (const { value, name, mentions, portBeside, ...source } of settings)
     for (const { host, port: written, scheme, isCertain } of mentions ?? mentionsIn(value, name, source.in)) {
       const address = written === undefined ? host : `${host}:${written}`;
       // In a file, a URL without a port may name an upstream of nginx.
@@ -141,8 +156,6 @@ interface Setting extends Omit<CallSource, 'text'> {
   readonly mentions?: readonly Mention[];
 }
 
-const COMMENT = /^[ \t]*(?:#|;|\/\/).*/gm;
-
 type Data = Readonly<Record<string, string>>;
 type Holder = Pick<CallSource, 'configMap' | 'secret'>;
 
@@ -161,7 +174,7 @@ function filesIn(data: Data, holder: Holder): readonly Setting[] {
   const files =
     knownFiles.get(data) ??
     Object.entries(data).map(([name, value]) => {
-      return { name, value, in: 'file', mentions: [...mentionsIn(value.replace(COMMENT, ''), name, 'file')] } as const;
+      return { name, value, in: 'file', mentions: [...mentionsIn(withoutComments(value), name, 'file')] } as const;
     });
   knownFiles.set(data, files);
   return files.map((file) => ({ ...file, ...holder }));
@@ -174,6 +187,10 @@ function settingsOf(store: ObjectStore, workload: KubernetesObject, template: Te
     const holder = kind === 'Secret' ? { secret: name } : { configMap: name };
     return field === 'volumes' && kind !== 'PersistentVolumeClaim' ? filesIn(dataOf(holder), holder) : [];
   });
+  // Spring Cloud Kubernetes reads the ConfigMap that has the app's name through the API.
+  const namesake = { configMap: workload.metadata.labels?.app ?? workload.metadata.name };
+  const isUsed = referencesOf(workload).some(({ kind, name }) => kind === 'ConfigMap' && name === namesake.configMap);
+  if (!isUsed) files.push(...filesIn(dataOf(namesake), namesake).filter(({ name }) => /^application\b/.test(name)));
   // The app's own containers come first, so that an init container that only waits for a Service is not the source.
   const containers = containersOf(template).toReversed();
   return [...containers.flatMap((container) => settingsOfContainer(container, namespace, dataOf)), ...files];
@@ -211,64 +228,19 @@ function settingsOfContainer(
     const port = /HOST(NAME)?$/.test(one.name) && variables.get(one.name.replace(/HOST(NAME)?$/, 'PORT'));
     return port && /^\d+$/.test(port.value) && one.name !== 'HOST' ? { ...one, portBeside: Number(port.value) } : one;
   };
+  const off = [...variables.values()].flatMap(featureTurnedOffBy);
+  const isOn = ({ name }: Setting): boolean => !off.some((feature) => name.startsWith(`${feature}_`));
   return [
-    ...[...variables.values()].map(withPort),
+    ...[...variables.values()].filter(isOn).map(withPort),
     { name: 'command', value: expand([...command, ...args].join(' ')), in: 'command' },
   ];
 }
 
-export interface Mention {
-  readonly host: string;
-  readonly port?: number;
-  readonly scheme?: string;
-  /** It can be nothing but a host name. Otherwise it counts only if a Service has that name. */
-  readonly isCertain: boolean;
-}
-
-const WORD = /[\w.-]+(?::\d{2,5}(?![\w.]))?/g;
-const AFTER_SCHEME = /([a-z]{1,12}):\/\/(?:[^\s/@]*@)?$/i;
-const AFTER_CLIENT =
-  /(?:\b(?:curl|wget|nc|ping|nslookup|dig|telnet)\s(?:[^;|&\n]*\s)?|\s-h\s+|host(?:name)?["']?\s*[=: ]\s*["']?)$/i;
-/** In a connection string such as `Server=db;User=shop`. */
-const AFTER_KEY = /\b(?:host|server|data source|addr(?:ess)?) ?= ?['"]?(?:tcp:)?$/i;
-/** How much of the text before a word can say that it is a host. */
-const CONTEXT = 120;
-const NAMES_A_HOST = /(?:^|[_.-])(?:host|hosts|hostname|addr|address)$/i;
-const MAY_NAME_A_HOST = /host|addr|server|endpoint|url|uri|broker|backend|upstream|(?:service|svc)$/i;
-const NAMES_NO_PEER = /no_proxy|allowed|origin|listen|bind|image|password$/i;
-
-/** `--upstream=api`, `--brokers one,two` and `--redis shop-redis`, but not `--publish-service=proxy`. */
-function isFlagFor(host: string, before: string): boolean {
-  const [, flag = ''] = /(?:^|\s)--?([\w.-]+)[= ]["']?(?:[\w.:-]+,)*$/.exec(before) ?? [];
-  if (flag === '' || NAMES_NO_PEER.test(flag) || /name$|advertise|publish|user/i.test(flag)) return false;
-  return MAY_NAME_A_HOST.test(flag) || `-${host}-`.includes(`-${flag}-`);
-}
-
-function* mentionsIn(value: string, name: string, where: CallSource['in']): Generator<Mention> {
-  const isVariable = where === 'env';
-  if (isVariable && NAMES_NO_PEER.test(name)) return;
-  for (const { 0: word, index } of value.matchAll(WORD)) {
-    const before = value.slice(Math.max(0, index - CONTEXT), index);
-    const [host = '', digits] = word.split(':');
-    // What comes before an `@` is a user and a password.
-    if (/^[^\s/@,"']*@/.test(value.slice(index, index + CONTEXT))) continue;
-    // A name that goes on with a variable is not known.
-    if (value[index + word.length] === '$' || /[)}]$/.test(before)) continue;
-    const port = digits === undefined ? undefined : Number(digits);
-    const isWhole = isVariable && /^(?:[\w.:-]+,)*$/.test(before) && /^(?:,|$)/.test(value.slice(index + word.length));
-    const isSpelledOut = /\.svc(?:\.|$)/.test(host);
-    const scheme = AFTER_SCHEME.exec(before)?.[1];
-    const isInUrl = scheme !== undefined;
-    // A port that is not a number is filled in later.
-    const isComplete = value[index + word.length] !== ':';
-    if (before.endsWith('/') && !isInUrl) continue;
-    // A file has examples, so a name in it is never certain.
-    const isCertain = where !== 'file' && (isSpelledOut || isInUrl || (isWhole && NAMES_A_HOST.test(name)));
-    const isLikely = isWhole ? MAY_NAME_A_HOST.test(name) : (isVariable ? AFTER_KEY : AFTER_CLIENT).test(before);
-    const isArgument = where === 'command' && isFlagFor(host, before);
-    if (isCertain || isSpelledOut || isInUrl || isLikely || isArgument || port !== undefined)
-      yield { host, port, isCertain, ...(isComplete && { scheme }) };
-  }
+/** `SEARCH` for `SEARCH_ENABLED=false`, which makes `SEARCH_HOST` idle. */
+function featureTurnedOffBy({ name, value }: Setting): string[] {
+  const [, before, after] = /^(?:(?:EN|DIS)ABLE_(\w+)|(\w+)_(?:EN|DIS)ABLED?)$/.exec(name) ?? [];
+  const isOff = (name.includes('DISABLE') ? /^(true|1|yes)$/i : /^(false|0|no)$/i).test(value);
+  return isOff ? [before ?? after ?? []].flat() : [];
 }
 
 const LABEL = /^[a-z](?:[a-z0-9-]{0,61}[a-z0-9])?$/;

@@ -2,7 +2,7 @@
 import type { Act } from './act.ts';
 import type { ObjectRef } from './api/object.ts';
 import type { Block } from './blocked-calls.ts';
-import type { Verb } from './pictures/access.ts';
+import type { Rights, Verb } from './pictures/access.ts';
 import type { Requests } from './resource-requests.ts';
 import type { Run, RunInput } from './run.ts';
 
@@ -14,6 +14,11 @@ export const LONGEST_SECONDS = 420;
 /** Users send requests for so long before the failure. */
 export const LEAD_SECONDS = 2;
 export const USUAL_RATE = 20;
+/** A change has helped if it saves at least this share of the lost requests, or of the downtime. */
+export const LEAST_GAIN = 0.2;
+/** Within one zone, a disk can follow its pod to any node. */
+export const IN_CLOUD = { profile: 'cloud', zones: ['zone-a'] } as const;
+export const SMALL_NODES = { nodes: 3, cpus: 2, gibs: 4 };
 
 export interface DrillFailure {
   readonly kind: FailureKind;
@@ -73,6 +78,30 @@ export interface Fit {
   readonly available: Requests;
   /** The workloads with a container that requests no CPU or no memory. */
   readonly withoutRequests: readonly string[];
+  /** Of the smallest node. */
+  readonly nodeSize?: NodeSize;
+  /** The smallest usual size at which as many nodes have room for all pods, in whatever order they come. */
+  readonly enough?: NodeSize;
+  /** The same with one node fewer. */
+  readonly enoughWithoutOne?: NodeSize;
+  /** Whether the requests fit on `SMALL_NODES`. With `spare` they also do without one, and with `maybe` the order of the pods decides. */
+  readonly onSmallNodes: 'spare' | 'yes' | 'maybe' | 'no';
+}
+
+export interface NodeSize {
+  readonly cpus: number;
+  readonly gibs: number;
+}
+
+/** Where a workload keeps what it writes. */
+export interface Storage {
+  readonly workload: string;
+  /**
+   * A `localVolume` ties its pod to a node. `scratch` is an emptyDir of something that is not known to store data, and a
+   * `cache` is meant to forget.
+   */
+  readonly place: DataLoss['place'] | 'volume' | 'localVolume' | 'scratch' | 'cache';
+  readonly path?: string;
 }
 
 /** What a workload is to its app. */
@@ -81,10 +110,17 @@ export interface Standing {
   readonly isEntrance: boolean;
   /** It runs a database or a queue. */
   readonly isDatabase: boolean;
-  /** A dashboard, a job worker or the like, for which users do not wait. */
+  /** A dashboard, a scanner or the like, without which the app works. */
   readonly isSideTool: boolean;
+  /** It works off jobs. It is part of the app, but requests do not wait for it. */
+  readonly isWorker: boolean;
   /** The workloads whose configuration names it. */
   readonly callers: readonly string[];
+  readonly replicas: number;
+  /** An import has put it in the place of a chart that the repository does not contain. */
+  readonly isStandIn: boolean;
+  /** The resources that the API server refuses to write while it is down, because it serves their admission webhook. */
+  readonly admits: readonly string[];
 }
 
 /** Permissions that reach far: wildcards, Secrets, or anything in the whole cluster. */
@@ -112,7 +148,22 @@ export interface Exposure {
   /** Those whose policies admit every pod on some ports. */
   readonly admitting: readonly { readonly workload: string; readonly ports: readonly number[] }[];
   readonly blocked: readonly (Pick<DrillCall, 'from' | 'to'> & Block)[];
+  /** For each workload that a policy guards, those of the app that may connect to it. */
+  readonly allowed: readonly { readonly workload: string; readonly callers: readonly string[] }[];
+  /** The workloads to whose outgoing traffic no NetworkPolicy applies. */
+  readonly unconfined: readonly string[];
+  /** The kinds of the policies of network plugins and service meshes, which the model does not evaluate. */
+  readonly otherPolicies: readonly string[];
   readonly accounts: readonly WideAccount[];
+  /** Every account that a workload uses, and the others in its namespaces that have a role. The most powerful first. */
+  readonly serviceAccounts: readonly Account[];
+  /** The workloads that are privileged, or that share the processes or the container runtime of their node. */
+  readonly privileged: readonly string[];
+}
+
+export interface Account extends Rights {
+  readonly account: string;
+  readonly workloads: readonly string[];
 }
 
 /** The app before any failure. */
@@ -134,6 +185,15 @@ export interface Survey {
   readonly activeFaults: number;
   /** The workloads that are not ready, or whose pods `kubectl rollout restart` would not all replace. */
   readonly notRolledOut: readonly string[];
+  /** Those that have a Service and no readiness probe. */
+  readonly unprobed: readonly string[];
+  /** The Deployments whose rollout starts a second pod on a ReadWriteOnce volume. */
+  readonly sharingVolumes: readonly string[];
+  readonly storage: readonly Storage[];
+  /** Whether a claim has another class than the default one. Such a class would not get a cloud's disks. */
+  readonly hasOtherClasses: boolean;
+  /** Custom resources, as `Kind name`, that seem to stand for pods which no operator creates here. */
+  readonly operated: readonly string[];
   readonly zones: number;
   /** Why no failure can be played. */
   readonly obstacle?: 'no-workloads' | 'unknown-entrance' | 'failing';
@@ -153,6 +213,8 @@ export interface Cause {
     /** The rollout left it without a ready pod. */
     | 'recreate'
     | 'no-surge'
+    /** Its only ready pods had not begun to listen. */
+    | 'no-probe'
     /** It had no ready pod for another reason, such as preemption. */
     | 'no-pod'
     /** A pod got requests after it had stopped, or before it listened. */
@@ -168,15 +230,24 @@ export interface Cause {
     | 'other';
   readonly replicas: number;
   /** What becomes of the pods that were hit, or of a new one that is stuck. */
-  readonly fate?: 'evicted' | 'restarted' | 'not-replaced' | 'unready' | NonNullable<Unready['unschedulable']>;
+  readonly fate?:
+    | 'evicted'
+    | 'restarted'
+    | 'not-replaced'
+    | 'unready'
+    | 'attach'
+    | NonNullable<Unready['unschedulable']>;
   /** The name of the budget, or the engine's word for another cause. */
   readonly detail?: string;
 }
 
-/** A workload has had no ready pod on a running node. */
+/** A workload has had no pod that was ready and listening on a running node. */
 export interface Downtime {
   readonly workload: string;
+  /** At least 1. */
   readonly seconds: number;
+  /** So many seconds after the failure, it began. */
+  readonly after: number;
   /** It still had none at the end. */
   readonly isLasting: boolean;
   /** How much of the app depends on it; 0 for a side tool. */
@@ -296,6 +367,10 @@ export function actOf(change: Change): Act {
 /** The seconds for which the app's own workloads were down, each by its weight. */
 export const downtimeOf = ({ down }: DrillRow): number =>
   down.reduce((sum, { seconds, weight }) => sum + seconds * weight, 0);
+
+/** The workloads for which no node has room, before any failure. */
+export const crowdedOut = ({ unready }: Survey): string[] =>
+  unready.flatMap(({ workload, unschedulable }) => (unschedulable === 'room' ? workload : []));
 
 export const isHarmful = (row: DrillRow): boolean =>
   row.lost > 0 || row.unfinished !== undefined || row.dataLost.length > 0 || downtimeOf(row) > 0;

@@ -1,36 +1,95 @@
+/** The reader adds and hides calls. The result is two annotations on the caller. */
 import type { KubernetesObject } from './api/object.ts';
-import { ADDED_CALLS, HIDDEN_CALLS, hostIn, inferCalls, listedIn, serviceNamed } from './calls.ts';
+import { appMapOf, workloadsIn } from './app-map.ts';
+import { ADD_ON } from './app-roles.ts';
+import { ADDED_CALLS, callId, FOUND_CALLS, HIDDEN_CALLS, hostIn, inferCalls, listedIn, serviceNamed } from './calls.ts';
+import { doubtsOf } from './guessed-calls.ts';
 import { keyOf, splitKey } from './keys.ts';
 import type { ObjectStore } from './object-store.ts';
 import { outsideHostsOf } from './outside-calls.ts';
 
-/**
- * Both annotations, so that a workload makes a call or does not. They say no more than they must, and null removes one.
- * `target` is the key of a Service, or an outside host.
- */
+/** Both annotations of a workload. Null removes one. */
+export type CallAnnotations = Readonly<Record<string, string | null>>;
+
+export interface Caller {
+  readonly key: string;
+  /** With the edits. */
+  readonly workload: KubernetesObject;
+  readonly calls: readonly Callee[];
+  /** The keys of the Services that it could call, too. */
+  readonly others: readonly string[];
+}
+
+export interface Callee {
+  /** The key of a Service, or an outside host. */
+  readonly target: string;
+  /** The variable, file or annotation that has its address. */
+  readonly evidence?: string;
+  readonly isGuess?: boolean;
+}
+
+const keyIn = ({ kind, metadata }: KubernetesObject): string => keyOf(kind, metadata.namespace, metadata.name);
+
+/** Every workload with its calls, as they would be after the `edits`, which are by its key. */
+export function callersIn(store: ObjectStore, edits: Readonly<Record<string, CallAnnotations>>): Caller[] {
+  const edited = (one: KubernetesObject): KubernetesObject => {
+    const all = Object.entries({ ...one.metadata.annotations, ...edits[keyIn(one)] });
+    const annotations = Object.fromEntries(all.flatMap(([name, value]) => (value === null ? [] : [[name, value]])));
+    return edits[keyIn(one)] ? { ...one, metadata: { ...one.metadata, annotations } } : one;
+  };
+  const own = workloadsIn(store).filter(({ metadata }) => !ADD_ON.test(metadata.namespace ?? ''));
+  const map = appMapOf(store, own.map(edited));
+  const { doubtful } = doubtsOf(map);
+  return map.workloads.map((workload) => {
+    const key = keyIn(workload);
+    const isOwn = ({ from }: { readonly from: string }): boolean => from === key;
+    const calls: Callee[] = [
+      ...map.calls.filter(isOwn).map(({ service, source }) => {
+        return { target: service, evidence: source.text, isGuess: doubtful.has(callId(key, service)) };
+      }),
+      ...map.outside.filter(isOwn).map(({ host, source }) => ({ target: host, evidence: source.text })),
+      ...map.guesses.filter(isOwn).map(({ service }) => ({ target: service, isGuess: true })),
+    ];
+    const others = [...map.behind].flatMap(([service, behind]) =>
+      behind.includes(workload) ||
+      ADD_ON.test(splitKey(service).namespace) ||
+      calls.some(({ target }) => target === service)
+        ? []
+        : service,
+    );
+    return { key, workload, calls, others };
+  });
+}
+
+/** How a workload in the namespace `own` writes a target. */
+export function hostFor(target: string, own = 'default'): string {
+  const { namespace, name } = splitKey(target);
+  return !target.startsWith('Service/') ? target : namespace === own ? name : `${name}.${namespace}.svc`;
+}
+
+/** Lets a workload make a call, or not. Taking back an earlier edit leaves no entry. */
 export function annotationsFor(
   store: ObjectStore,
   workload: KubernetesObject,
   target: string,
   isMade: boolean,
-): Record<string, string | null> {
+): CallAnnotations {
   const { namespace: own = 'default' } = workload.metadata;
-  const targetOf = (entry: string): string => {
+  const isIt = (entry: string): boolean => {
     const named = serviceNamed(store, hostIn(entry), own);
-    return named && target.startsWith('Service/') ? keyOf('Service', ...named) : hostIn(entry);
+    return named && target.startsWith('Service/')
+      ? keyOf('Service', ...named) === target
+      : hostIn(entry) === hostIn(target);
   };
   const lists = new Map(
-    [ADDED_CALLS, HIDDEN_CALLS].map((name) => [
-      name,
-      listedIn(workload, name).filter((one) => targetOf(one) !== target),
-    ]),
+    [ADDED_CALLS, HIDDEN_CALLS].map((name) => [name, listedIn(workload, name).filter((one) => !isIt(one))]),
   );
-  const plain = { ...workload, metadata: { ...workload.metadata, annotations: {} } };
+  const annotations = { [FOUND_CALLS]: listedIn(workload, FOUND_CALLS).join() };
+  const plain = { ...workload, metadata: { ...workload.metadata, annotations } };
   const isFound =
     inferCalls(store, plain).some(({ service }) => service === target) ||
-    outsideHostsOf(store, plain).some(({ host }) => host === target);
-  const { namespace, name } = splitKey(target);
-  const entry = !target.startsWith('Service/') ? target : namespace === own ? name : `${name}.${namespace}.svc`;
-  if (isFound !== isMade) lists.get(isMade ? ADDED_CALLS : HIDDEN_CALLS)?.push(entry);
+    outsideHostsOf(store, plain).some(({ host }) => host === hostIn(target));
+  const isTakenBack = isFound === isMade && listedIn(workload, isMade ? HIDDEN_CALLS : ADDED_CALLS).some(isIt);
+  if (!isTakenBack) lists.get(isMade ? ADDED_CALLS : HIDDEN_CALLS)?.push(hostFor(target, own));
   return Object.fromEntries([...lists].map(([annotation, list]) => [annotation, list.join(',') || null]));
 }

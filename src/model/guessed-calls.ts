@@ -4,11 +4,12 @@ import type { KubernetesObject } from './api/object.ts';
 import { selects } from './api/selectors.ts';
 import { portsOf } from './api/service-pods.ts';
 import { roleOf } from './app-roles.ts';
-import { callId, HIDDEN_CALLS, hostIn, type InferredCall, listedIn } from './calls.ts';
+import { BY_ORDER, callId, HIDDEN_CALLS, hostIn, type InferredCall, listedIn } from './calls.ts';
 import { keyOf, splitKey } from './keys.ts';
 import { type PolicyRule, rulesOf } from './network-policies.ts';
 import type { ObjectStore } from './object-store.ts';
 import { podTemplateOf } from './references.ts';
+import { rulesOf as routeRulesOf, routesIn } from './route-rules.ts';
 
 /** What the manifests say for certain. */
 export interface Known {
@@ -38,14 +39,17 @@ export function guessesIn(store: ObjectStore, known: Known): Guess[] {
     (behind.get(service) ?? []).map((to) => callId(from, keyIn(to)));
   const joined = new Set(calls.flatMap(({ from, service }) => pairsOf(from, service)));
   const allowed = allowedIn(store, known);
-  return [...allowed, ...namedAlike(known, allowed)].flatMap(({ caller, ...guess }) => {
-    const from = keyIn(caller);
-    const pairs = pairsOf(from, guess.service);
-    const hidden = listedIn(caller, HIDDEN_CALLS).map((one) => hostIn(one).split('.')[0]);
-    if (pairs.some((pair) => joined.has(pair))) return [];
-    for (const pair of pairs) joined.add(pair);
-    return hidden.includes(splitKey(guess.service).name) ? [] : { from, ...guess };
-  });
+  const called = new Set([...calls, ...allowed].flatMap(({ service }) => behind.get(service) ?? []));
+  return [...allowed, ...namedAlike(known, called), ...behindProxy(store, known, allowed)].flatMap(
+    ({ caller, ...guess }) => {
+      const from = keyIn(caller);
+      const pairs = pairsOf(from, guess.service);
+      const hidden = listedIn(caller, HIDDEN_CALLS).map((one) => hostIn(one).split('.')[0]);
+      if (pairs.some((pair) => joined.has(pair))) return [];
+      for (const pair of pairs) joined.add(pair);
+      return hidden.includes(splitKey(guess.service).name) ? [] : { from, ...guess };
+    },
+  );
 }
 
 /** A selector that matches more workloads than this names a whole app, and says nothing about who calls whom. */
@@ -100,16 +104,46 @@ function serviceOf(
 }
 
 /** A store that nobody is known to call, and that is named after a workload. */
-function namedAlike({ workloads, behind, calls }: Known, allowed: readonly Found[]): Found[] {
-  const called = new Set([...calls, ...allowed].flatMap(({ service }) => behind.get(service) ?? []));
+function namedAlike({ workloads, behind }: Known, called: ReadonlySet<KubernetesObject>): Found[] {
   return [...behind].flatMap(([service, [store]]) => {
     if (store === undefined || called.has(store) || roleOf(store) !== 'store') return [];
-    const { name, namespace } = store.metadata;
-    const caller = workloads.find(
-      ({ metadata }) => metadata.namespace === namespace && metadata.name === name.replace(/-[a-z]+$/, ''),
-    );
-    return caller === undefined || roleOf(caller) === 'store' ? [] : { caller, service };
+    const caller = ownerOf(store, workloads);
+    return caller === undefined ? [] : { caller, service };
   });
+}
+
+/** `carts` or `carts-service`, for `carts-db` and for `mongodb-carts`. */
+function ownerOf(
+  { metadata: { name, namespace } }: KubernetesObject,
+  workloads: Known['workloads'],
+): KubernetesObject | undefined {
+  const stems = [name.replace(/-[a-z]+$/, ''), name.replace(/^[a-z]+-/, '')];
+  return workloads.find(
+    (one) =>
+      one.metadata.namespace === namespace &&
+      [one.metadata.name, one.metadata.name.replace(/-(service|svc|api)$/, '')].some((own) => stems.includes(own)) &&
+      roleOf(one) !== 'store',
+  );
+}
+
+/** A proxy whose routes are in its image most likely leads to the front end, or else to the servers that nothing else reaches. */
+function behindProxy(store: ObjectStore, { workloads, behind, calls }: Known, allowed: readonly Found[]): Found[] {
+  const isOfApp = (one: KubernetesObject): boolean => (roleOf(one) ?? 'front') === 'front';
+  const ofApp = calls.filter(({ service }) => behind.get(service)?.some(isOfApp));
+  const [proxy, another] = workloads.filter(
+    (one) => /(?:^|-)(?:gateway|proxy|nginx|envoy)$/.test(one.metadata.name) && roleOf(one) === 'front',
+  );
+  if (proxy === undefined || another !== undefined || ofApp.some(({ from }) => from === keyIn(proxy))) return [];
+  const routed = routesIn(store).flatMap(routeRulesOf);
+  const reached = new Set([...ofApp, ...allowed, ...routed].flatMap(({ service }) => behind.get(service) ?? []));
+  const left = [...behind].flatMap(([service, [server]]) => {
+    const { namespace, name } = splitKey(service);
+    const { spec } = store.get('Service', namespace, name) as Service;
+    const isInner = namespace === proxy.metadata.namespace && !/NodePort|LoadBalancer/.test(spec.type ?? '');
+    return isInner && server && server !== proxy && isOfApp(server) && !reached.has(server) ? { service, server } : [];
+  });
+  const fronts = left.filter(({ server }) => roleOf(server) === 'front');
+  return (fronts.length > 0 ? fronts : left).map(({ service }) => ({ caller: proxy, service }));
 }
 
 export interface Doubts {
@@ -121,22 +155,33 @@ export interface Doubts {
 
 const MOST_DOUBTFUL = 8;
 
-/** A ConfigMap that lists the addresses of the very workloads that use it says whom they could call, not whom they do. */
+/** A ConfigMap that lists the addresses of the very workloads that use it says whom they could call, not whom they do. Nor does the order in which Compose starts them. */
 export function doubtsOf({ workloads, behind, calls }: Known): Doubts {
-  const shared = calls.filter(({ source }) => source.configMap !== undefined && source.in === 'env');
+  const shared = calls.filter(({ source }) => source.configMap !== undefined);
   const roles = new Map(shared.length > 0 ? workloads.map((one) => [keyIn(one), roleOf(one)]) : []);
   const calleesOf = (service: string): string[] => behind.get(service)?.map(keyIn) ?? [];
   const listed = new Set(
     shared.flatMap(({ service, source }) => calleesOf(service).map((to) => source.configMap + to)),
   );
+  const readers = new Set(shared.map(({ from, source }) => source.configMap + from));
+  const isAnothers = ({ from, service, source }: Known['calls'][number]): boolean => {
+    const [store] = behind.get(service) ?? [];
+    const owner = store && roles.get(keyIn(store)) === 'store' && ownerOf(store, workloads);
+    return Boolean(owner && keyIn(owner) !== from && readers.has(source.configMap + keyIn(owner)));
+  };
+  const ofOthers = shared.filter(isAnothers);
+  // One store that is named after a workload may well be shared.
+  const areOwned = new Set(ofOthers.map(({ service }) => service)).size > 2;
   const doubtful = shared.filter(
-    ({ from, service, source }) =>
-      listed.has(source.configMap + from) &&
-      roles.get(from) !== 'front' &&
-      calleesOf(service).every((to) => (roles.get(to) ?? 'front') === 'front'),
+    (call) =>
+      (areOwned && ofOthers.includes(call)) ||
+      (listed.has(call.source.configMap + call.from) &&
+        roles.get(call.from) !== 'front' &&
+        calleesOf(call.service).every((to) => (roles.get(to) ?? 'front') === 'front')),
   );
+  const ordered = calls.filter(({ source }) => source.in === 'repository' && source.text.includes(BY_ORDER));
   return {
-    doubtful: new Set(doubtful.map(({ from, service }) => callId(from, service))),
+    doubtful: new Set([...doubtful, ...ordered].map(({ from, service }) => callId(from, service))),
     lists:
       doubtful.length > MOST_DOUBTFUL ? [...new Set(doubtful.flatMap(({ source }) => source.configMap ?? []))] : [],
   };

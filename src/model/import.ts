@@ -1,11 +1,14 @@
 /** The import of a repository: its files, what the user chooses, the plan that follows, and its result. */
 import type { Act } from './act.ts';
+import type { ClusterOptions } from './options.ts';
 
 export interface Repository {
   /** The name of its folder, which it also gets in the terminal's home directory. Without one, manifests are not copied there. */
   readonly name: string;
   /** By their paths from that folder, as the laptop's disk holds them (utf8.ts). */
   readonly files: Readonly<Record<string, string>>;
+  /** Source files, which are only searched for calls. They never become part of a run. */
+  readonly code?: Readonly<Record<string, string>>;
   /** The files that the user has given one by one, in that order. */
   readonly named?: readonly string[];
   /** Only what lies in these folders is offered. The other files are there because it refers to them. */
@@ -63,10 +66,14 @@ export interface Need {
     | 'labels'
     | 'images'
     | 'scripts'
+    | 'calls'
+    | 'versions'
     | 'file'
+    | 'siblings'
     | 'subcharts'
+    | 'helpers'
     | 'values';
-  /** The kinds, objects, labels, file, subcharts or values that it is about. */
+  /** The kinds, objects, labels, file, subcharts, values or calls that it is about. */
   readonly names: readonly string[];
   /** The kinds of the app's objects that would create them in a real cluster, such as ExternalSecret. */
   readonly makers?: readonly string[];
@@ -83,6 +90,9 @@ export interface Omission {
     | 'other'
     | 'missing'
     | 'not-built'
+    | 'needs-values'
+    | 'needs-charts'
+    | 'dependency'
     | 'remote'
     | 'outside'
     | 'field'
@@ -97,9 +107,36 @@ export interface Omission {
   readonly line?: number;
   /** A name, or the message of the parser, Kustomize, Helm or the API server. */
   readonly detail?: string;
+  /** The dependencies without which a chart cannot be built. */
+  readonly names?: readonly string[];
 }
 
-export interface Place {
+/** A source that was chosen has yielded nothing. */
+export const isUnbuilt = ({ why }: Omission): boolean => /^(not-built|needs-)/.test(why);
+
+/** The app's requests do not fit on the workers. */
+export interface Shortage {
+  readonly workers: number;
+  readonly requested: Resources;
+  readonly free: Resources;
+  /** A size for each worker with which it fits even after the loss of one. */
+  readonly enough: Resources;
+}
+
+/** In CPUs and GiB. */
+export interface Resources {
+  readonly cpu: number;
+  readonly memory: number;
+}
+
+/** The same cluster with larger machines. */
+export function enlarged(options: ClusterOptions, { enough }: Shortage): ClusterOptions {
+  const size = { cpu: String(enough.cpu), memory: `${enough.memory}Gi` };
+  const machines = options.machines?.map((one) => ({ ...one, ...size }));
+  return { ...options, nodeResources: { ...options.nodeResources, ...size }, ...(machines && { machines }) };
+}
+
+export interface SourceLine {
   readonly path: string;
   readonly line?: number;
   /** If the object's text was copied unchanged, the line at which it begins in the act. */
@@ -112,9 +149,11 @@ export interface ImportStep {
   /** What a user would type for it, in the repository's folder. */
   readonly commands: readonly string[];
   /** Where each object of its `apply` comes from, or its chart. Absent for a step that only prepares the cluster. */
-  readonly places?: readonly Place[];
+  readonly places?: readonly SourceLine[];
   /** Removes what is left if it fails, so that it can be tried again. */
   readonly undo?: Act;
+  /** It fails only after an earlier step has, which is reported. */
+  readonly isOptional?: boolean;
 }
 
 export interface ImportPlan {
@@ -130,8 +169,14 @@ export interface ImportPlan {
   readonly namespaces: readonly string[];
   /** The keys of the app's workloads. */
   readonly workloads: readonly string[];
-  /** If these are only a small part of the repository's workloads: about how many it has, and the sources with most others. */
-  readonly rest?: { readonly all: number; readonly sources: readonly string[] };
+  /** The file of the repository that names the chosen sources, such as its README or skaffold.yaml. */
+  readonly declaredBy?: string;
+  /** The sources with other workloads, whose names are not known for a chart, and whether they have most of the app. */
+  readonly rest?: {
+    readonly sources: readonly { readonly path: string; readonly workloads: readonly string[] }[];
+    readonly isMost: boolean;
+  };
+  readonly shortage?: Shortage;
   readonly needs: readonly Need[];
   readonly omissions: readonly Omission[];
   /** Empty if there is nothing to deploy. */

@@ -1,7 +1,9 @@
-/** Which hosts and paths an Ingress or an HTTPRoute sends to which Service. */
+/** Which hosts and paths an Ingress, an HTTPRoute or a proxy's own kind of route sends to which Service. */
 import type { HTTPRoute } from './api/gateway.ts';
 import type { Ingress } from './api/generated/types.ts';
 import type { KubernetesObject } from './api/object.ts';
+import { CUSTOM_ROUTE_KINDS, customRulesOf } from './custom-routes.ts';
+import { keyOf } from './keys.ts';
 import type { ObjectStore } from './object-store.ts';
 import { type Backend, backendsOf } from './routes.ts';
 
@@ -10,12 +12,20 @@ export interface RouteRule extends Backend {
   readonly path?: string;
 }
 
+export const isCustomRoute = (object: KubernetesObject): boolean => customRulesOf(object).length > 0;
+
 export const routesIn = (store: ObjectStore): KubernetesObject[] => [
   ...store.list('Ingress'),
   ...store.list('HTTPRoute'),
+  ...CUSTOM_ROUTE_KINDS.flatMap((kind) => store.list(kind).filter(isCustomRoute)),
 ];
 
 export function rulesOf(route: KubernetesObject): RouteRule[] {
+  if (CUSTOM_ROUTE_KINDS.includes(route.kind))
+    return customRulesOf(route).map(({ to, ...rule }) => {
+      const [name = '', namespace = route.metadata.namespace] = to.split('.');
+      return { ...rule, service: keyOf('Service', namespace, name) };
+    });
   const backendsWith = (spec: object): Backend[] => backendsOf({ ...route, spec } as KubernetesObject);
   if (route.kind === 'HTTPRoute') {
     const { hostnames, rules = [] } = (route as HTTPRoute).spec;

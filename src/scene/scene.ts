@@ -35,6 +35,8 @@ export interface Live {
   readonly examples: readonly Example[];
   /** Beside a lesson, the part of its sheet that is shown. It comes back in `Guidance.crop`. */
   readonly crop?: Crop;
+  /** The object that it shows, whose key comes back as the choice `lastShown`, and a title in place of the idea's. */
+  readonly shown?: { readonly key: string; readonly title: string } | undefined;
 }
 
 /** One real request. It is over within milliseconds, so its bead runs through the pipe afterwards, in real time. */
@@ -123,6 +125,7 @@ export const cellAt = ({ x, y, pitch, columns }: Omit<Tiles, 'label' | 'nodes' |
 /** What a control in the picture does. The page carries it out. */
 export type Action =
   | { readonly do: 'create' }
+  | { readonly do: 'edit-calls' }
   | { readonly do: 'terminal' }
   | { readonly do: 'power'; readonly machine: string; readonly isOn: boolean }
   | { readonly do: 'cut-zone'; readonly zone: string }

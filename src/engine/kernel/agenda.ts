@@ -78,13 +78,6 @@ export class Agenda {
     for (const message of this.queue.news.items) if (!hasType(message, 'timer') || this.isSet(message)) yield message;
   }
 
-  /** How many messages between components that are not periodic are on their way. */
-  newsInFlight(now: number): number {
-    let count = 0;
-    for (const { from, to, sentAt } of this.queue.news.items) if (from !== to && sentAt <= now) count++;
-    return count;
-  }
-
   /** Messages (not timers) that are on their way now. */
   inFlight(now: number): Message[] {
     return this.queue.all().filter((message) => message.from !== message.to && message.sentAt <= now);

@@ -12,15 +12,15 @@
  *   same.
  *
  * A shortcut ends when somebody looks (`api/shortcuts/readers.ts`). After any watch by a user or a program, or a
- * program's `observe`, the cluster is never busy again. Requests of the cluster's own components and the page's frames
- * do not count.
+ * program's `observe`, or a new admission webhook or policy, the cluster is never busy again. Requests of the cluster's
+ * own components and the page's frames do not count.
  *
  * No shortcut changes a chain of causes, because `why` can be asked afterwards. Every message on the way from a user's
  * act to a ready pod is therefore sent, and kept in the log. One call that starts a whole pod would save 3 % of the
  * time, and batches of writes and of scheduling cycles 8 %, but both would show in `why`. One status in place of a new
  * pod's four would save 15 to 25 %, but would show in a watch from an earlier `resourceVersion`.
  *
- * The price: a deferred Event passes no authorization or admission, and its messages take no time. It is missing from
+ * The price: a deferred Event passes no authorization or quota, and its messages take no time. It is missing from
  * the page's frames, from `etcdctl` and from etcd's snapshots until a request has asked for it.
  */
 import { LARGE } from '../../model/sizes.ts';

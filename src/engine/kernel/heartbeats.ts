@@ -9,8 +9,9 @@
  *   Raft follower, a standby scheduler and etcd's lease expiry do so. They therefore count from the last heartbeat that
  *   was due, and any node can fail by itself.
  * - Whoever reads a Lease gets the `renewTime` of its last skipped renewal. The read ends the quiet, so the next
- *   renewal is stored, and nobody sees a Lease change under one `resourceVersion`. A watch of Leases or Nodes, or a
- *   program's `observe`, turns the skipping off for good.
+ *   renewal is stored, and nobody sees a Lease change under one `resourceVersion`. A watch of Leases, or a
+ *   program's `observe`, turns the skipping off for good. A watch that would begin before a skipped renewal is told
+ *   that its `resourceVersion` is too old (`components/apiserver/shortcuts/skipped-renewals.ts`).
  * - Each heartbeat is still sent every five minutes, to find what changes without an event. None is skipped while a
  *   webhook is called for one, or while a certificate in a request expires within half an hour.
  *
@@ -89,8 +90,8 @@ export class Heartbeats implements HeartbeatSkipping {
     return { interruptedAt: this.interruptedAt, isWatched: this.isWatched, heartbeats, sleepers: [...this.sleepers] };
   }
 
-  interrupt(): void {
-    this.interruptedAt = this.kernel.now;
+  interrupt(forMs = QUIET_AFTER_MS): void {
+    this.interruptedAt = Math.max(this.quietSince, this.kernel.now + forMs) - QUIET_AFTER_MS;
     this.wake();
   }
 

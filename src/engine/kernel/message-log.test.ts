@@ -39,7 +39,7 @@ describe('the log of messages', () => {
     log.remember({ ...message(1, 0), dueAt: 1e9 });
     for (let id = 2; id <= 2 * MAX_HISTORY; id++) log.remember(message(id, 0));
     expect(log.get(1)?.body.type).toBe('news');
-    expect(log.get(2)?.body.type).toBe('small');
+    expect(log.get(2)).toEqual({ ...message(2, 0), body: { type: 'small' } });
   });
 
   it('keeps the heartbeats that led to news, back to a timer that repeats itself', () => {
@@ -54,6 +54,16 @@ describe('the log of messages', () => {
     expect(log.get(looked)?.body.type).toBe('timer');
     expect(log.get(looked - 1)?.body.type).toBe('timer');
     expect(log.get(looked - 2)).toBeUndefined();
+  });
+
+  it('goes on from a moment whose messages have become small', () => {
+    const log = new MessageLog();
+    for (let id = 1; id <= MAX_HISTORY + 5000; id++) log.remember(message(id, id - 1));
+    const copy = MessageLog.of(log.keep(1500));
+    copy.remember(message(1500, 7));
+    expect([...copy.from(1023)].map(({ id }) => id)).toEqual(Array.from({ length: 478 }, (_, i) => 1023 + i));
+    expect([...copy.backwards()]).toHaveLength(1500);
+    expect([copy.get(1500)?.cause, log.get(1500)?.cause, copy.get(1501)]).toEqual([7, 1499, undefined]);
   });
 
   it('goes on from a moment without what came after it', () => {

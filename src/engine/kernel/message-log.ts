@@ -1,13 +1,13 @@
 import { MAX_ACTS, MAX_CAUSES, MAX_HEARTBEATS, MAX_HISTORY } from './limits.ts';
+import { PackedMessages } from './packed-messages.ts';
 import type { Body, Message, MessageOf } from './types.ts';
 
 /**
- * Non-periodic messages in the order of their ids; `light` once their bodies have been shrunk. A log shares its chunks
+ * Non-periodic messages in the order of their ids; packed once their bodies have been shrunk. A log shares its chunks
  * with its copies.
  */
 interface Chunk {
-  readonly news: Message[];
-  light: boolean;
+  news: Message[] | PackedMessages;
 }
 
 const CHUNK = 1024;
@@ -47,7 +47,7 @@ export class MessageLog {
   /** A message of the past or on its way, while it is kept. */
   get(id: number): Message | undefined {
     const news = this.chunks[this.chunkOf(id)]?.news ?? [];
-    const found = news[lastAtOrBefore(news, id, (message) => message.id)];
+    const found = news.at(lastAtOrBefore(news, id, (message) => message.id));
     return found?.id === id ? found : this.heartbeat(id);
   }
 
@@ -60,14 +60,14 @@ export class MessageLog {
   /** Every message from this id on that was no heartbeat, oldest first. */
   *from(id: number): Generator<Message> {
     for (let at = Math.max(0, this.chunkOf(id)); at < this.chunks.length; at++) {
-      for (const message of (this.chunks[at] as Chunk).news) if (message.id >= id) yield message;
+      for (const message of unpacked(this.chunks[at] as Chunk)) if (message.id >= id) yield message;
     }
   }
 
   /** Non-periodic messages, newest first. */
   *backwards(): Generator<Message> {
     for (let at = this.chunks.length - 1; at >= 0; at--) {
-      const { news } = this.chunks[at] as Chunk;
+      const news = unpacked(this.chunks[at] as Chunk);
       for (let i = news.length - 1; i >= 0; i--) yield news[i] as Message;
     }
   }
@@ -81,17 +81,17 @@ export class MessageLog {
     }
     if (this.atHand?.id === cause && this.atHand.periodic) this.keepRoots(this.atHand);
     else this.keepRoots(this.heartbeats[cause % MAX_HEARTBEATS], cause);
-    const chunk = this.chunks[this.chunks.length - 1];
-    if (chunk === undefined || chunk.news.length === CHUNK) this.begin(message);
-    else chunk.news.push(message);
+    const news = this.chunks[this.chunks.length - 1]?.news;
+    if (Array.isArray(news) && news.length < CHUNK) news.push(message);
+    else this.begin(message);
   }
 
   /** Takes back the message that was remembered last. */
   forget(message: Message): void {
-    const last = this.chunks.at(-1);
-    if (last?.news.at(-1) !== message) return;
-    last.news.pop();
-    if (last.news.length === 0) this.chunks.pop();
+    const news = this.chunks.at(-1)?.news;
+    if (!Array.isArray(news) || news.at(-1) !== message) return;
+    news.pop();
+    if (news.length === 0) this.chunks.pop();
   }
 
   /** Takes note of what the user or a fault does. */
@@ -112,10 +112,10 @@ export class MessageLog {
     copy.isShort = log.isShort;
     copy.acts = log.acts.filter(isBefore);
     for (const chunk of log.chunks) {
-      const { news, light } = chunk;
-      if (!isBefore(news[0] as Message)) break;
-      const isWhole = news.length === CHUNK && isBefore(news[CHUNK - 1] as Message);
-      copy.chunks.push(isWhole ? chunk : { news: news.filter(isBefore), light });
+      const { news } = chunk;
+      if (!isBefore(news.at(0) as Message)) break;
+      const isWhole = news.length === CHUNK && isBefore(news.at(CHUNK - 1) as Message);
+      copy.chunks.push(isWhole ? chunk : { news: unpacked(chunk).filter(isBefore) });
     }
     for (const beat of log.heartbeats) {
       if (beat !== undefined && isBefore(beat)) copy.heartbeats[beat.id % MAX_HEARTBEATS] = beat;
@@ -127,33 +127,25 @@ export class MessageLog {
 
   /** Place of the chunk that an id would be in; -1 for one that is older than all. */
   private chunkOf(id: number): number {
-    return lastAtOrBefore(this.chunks, id, ({ news }) => (news[0] as Message).id);
+    return lastAtOrBefore(this.chunks, id, ({ news }) => (news.at(0) as Message).id);
   }
 
   /** A new chunk: the newest old one becomes small, and the oldest goes when there are too many. */
   private begin(first: Message): void {
-    this.chunks.push({ news: [first], light: false });
+    this.chunks.push({ news: [first] });
     const old = this.chunks[this.chunks.length - 1 - WHOLE_CHUNKS];
-    if (old !== undefined && !old.light) this.makeLight(old, first.sentAt);
+    // What is still on its way needs all of itself.
+    const bodyOf = ({ dueAt, body }: Message): Body => (dueAt >= first.sentAt ? body : this.lighten(body));
+    if (Array.isArray(old?.news)) old.news = new PackedMessages(old.news, bodyOf);
     if (this.chunks.length <= (this.isShort ? SHORT_CHUNKS : MAX_CHUNKS)) return;
     this.chunks.shift();
-    const oldest = this.chunks[0]?.news[0] as Message;
+    const oldest = this.chunks[0]?.news.at(0) as Message;
     for (const kept of [this.roots, this.also]) {
       for (const id of kept.keys()) {
         if (id > oldest.id) break;
         kept.delete(id);
       }
     }
-  }
-
-  private makeLight(chunk: Chunk, now: number): void {
-    chunk.light = true;
-    chunk.news.forEach((message, i) => {
-      // What is still on its way needs all of itself, and moments share the messages that were on their way then.
-      if (message.dueAt >= now) return;
-      const body = this.lighten(message.body);
-      if (body !== message.body) chunk.news[i] = { ...message, body };
-    });
   }
 
   /** Keeps the periodic messages that caused a non-periodic one, back to the repeating timer that began them. */
@@ -172,13 +164,20 @@ export class MessageLog {
   }
 }
 
+const unpacked = ({ news }: Chunk): readonly Message[] =>
+  Array.isArray(news) ? news : Array.from({ length: news.length }, (_, i) => news.at(i) as Message);
+
 /** Place of the last item, in the order of their ids, at or before this id; -1 when there is none. */
-export function lastAtOrBefore<T>(items: readonly T[], id: number, idOf: (item: T) => number): number {
+export function lastAtOrBefore<T>(
+  items: Pick<readonly T[], 'length' | 'at'>,
+  id: number,
+  idOf: (item: T) => number,
+): number {
   let low = 0;
   let high = items.length;
   while (low < high) {
     const middle = (low + high) >> 1;
-    if (idOf(items[middle] as T) <= id) low = middle + 1;
+    if (idOf(items.at(middle) as T) <= id) low = middle + 1;
     else high = middle;
   }
   return low - 1;

@@ -145,8 +145,8 @@ export interface HeartbeatSkipping {
   wake(): void;
   /** When the heartbeat was last skipped; minus infinity if never. */
   skippedAt(name: string): number;
-  /** Something may make a heartbeat fail, so all are sent again for a minute. */
-  interrupt(): void;
+  /** Something may make a heartbeat fail, so all are sent again, by default for a minute. */
+  interrupt(forMs?: number): void;
   /** The same for something that does no harm by itself, for which a large cluster does not end its quiet. */
   interruptIfSmall(): void;
   /** Somebody watches what heartbeats write, so none is skipped any more. */

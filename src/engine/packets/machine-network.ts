@@ -1,12 +1,8 @@
 import { cidrContains } from '../../model/api/cidr.ts';
 import type { Chain } from '../components/kube-proxy/rules.ts';
 import type { MachineState } from '../components/machine/state.ts';
-import {
-  type ContainerdDisk,
-  type ContainerdState,
-  createContainerd,
-  type Sandbox,
-} from '../components/runtime/state.ts';
+import { type ContainerdDisk, createContainerd } from '../components/runtime/saved-state.ts';
+import type { ContainerdState, Sandbox } from '../components/runtime/state.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import type { Machine } from '../kernel/types.ts';
 import { newConnectionTable } from '../os/network/conntrack.ts';

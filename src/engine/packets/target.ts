@@ -206,11 +206,23 @@ export function resolved(spec: UsersSpec, site: Site): Wanted | Failure {
   return { ...wanted, service: [namespace, name], port: listener.port, isTls: listener.protocol === 'HTTPS' };
 }
 
+type ServiceName = NonNullable<Wanted['service']>;
+
+const sliceOf = ({ list }: Site, [namespace, name]: ServiceName): EndpointSlice | undefined =>
+  (list('EndpointSlice', namespace) as EndpointSlice[]).find(
+    ({ metadata }) => metadata.labels?.['kubernetes.io/service-name'] === name,
+  );
+
 /** Under the policy Local, only a node with a pod of the Service takes requests at the node port. */
-function nodeWithPod({ list }: Site, [namespace, name]: NonNullable<Wanted['service']>): string | undefined {
-  const slices = list('EndpointSlice', namespace) as EndpointSlice[];
-  const own = slices.find(({ metadata }) => metadata.labels?.['kubernetes.io/service-name'] === name);
-  return own?.endpoints?.find(({ conditions }) => conditions?.ready)?.nodeName;
+const nodeWithPod = (site: Site, service: ServiceName): string | undefined =>
+  sliceOf(site, service)?.endpoints?.find(({ conditions }) => conditions?.ready)?.nodeName;
+
+/** The name of a headless Service stands for its ready pods, and users turn to the next one each second. Null if there is none. */
+function podOfHeadless(site: Site, service: ServiceName, line: ServicePort): { address: string; port?: number } | null {
+  const { endpoints, ports } = sliceOf(site, service) ?? {};
+  const ready = (endpoints ?? []).filter(({ conditions }) => conditions?.ready !== false);
+  const address = ready[Math.floor(site.kernel.now / 1000) % ready.length]?.addresses[0];
+  return address ? { address, port: ports?.find(({ name }) => (name ?? '') === (line.name ?? ''))?.port } : null;
 }
 
 function firstLegOf(spec: UsersSpec, wanted: Wanted, site: Site): Target | Failure {
@@ -240,10 +252,13 @@ function firstLegOf(spec: UsersSpec, wanted: Wanted, site: Site): Target | Failu
   const announcer = balancer && spec.via === undefined ? announcerOf(kernel, balancer) : undefined;
   const isBalanced =
     isOutside && (spec.via === undefined ? hasBalancer || announcer !== undefined : spec.via === CLOUD_HOST);
-  const own = isBalanced ? balancer : found?.spec?.clusterIP;
+  const direct =
+    !isOutside && line && found?.spec?.clusterIP === 'None' ? podOfHeadless(site, service, line) : undefined;
+  if (direct === null) return { because: 'no-name', name: service[1] };
+  const own = isBalanced ? balancer : (direct?.address ?? found?.spec?.clusterIP);
   const isByNodePort = isOutside && !isBalanced;
   const destination = isByNodePort ? addressOfMachine(kernel, entry) : (own ?? '');
-  const at = isByNodePort ? line?.nodePort : line?.port;
+  const at = isByNodePort ? line?.nodePort : (direct ?? line)?.port;
   if (!at || destination === '' || destination === 'None')
     return { because: 'no-address', name: `Service/${service.join('/')}` };
   return {

@@ -31,6 +31,9 @@ export function bootstrap(...given: Parameters<typeof switchOn>): Kernel {
   return kernel;
 }
 
+/** Tests put a function here that copies a cluster which has booted before: src/engine/testing/kept-boots.ts. */
+export const booting = { boot: bootstrap };
+
 /** The cluster at the moment at which the last of its machines get power. */
 export function switchOn(
   definitions: Definitions,

@@ -1,7 +1,7 @@
 /** Watches, reads and `why` give the same states and causes with and without shortcuts, for pods of all kinds. */
 
 import { describe, expect, it } from 'vitest';
-import type { Event, Lease, Pod } from '../../model/api/generated/types.ts';
+import type { ClusterRole, Event, Lease, Node, Pod } from '../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
 import { timeOf } from '../api/time.ts';
 import type { KubeletState } from '../components/kubelet/state.ts';
@@ -315,15 +315,115 @@ it.each<[string, (cluster: SimulatedCluster) => readonly KubernetesObject[]]>([
   expect(versions.size).toBeGreaterThan(6);
 });
 
-it('the nodes of a large cluster share their watches only if it takes shortcuts', () => {
-  const followers = [true, false].map((shortcuts) => {
+describe('a cluster that has been quiet', () => {
+  const quiet = [true, false].map((shortcuts) => {
+    const cluster = createCluster({ workers: 1, shortcuts });
+    cluster.advance(200_000);
+    return cluster;
+  });
+  const OF_WORKER = { kind: 'Lease', namespace: 'kube-node-lease', name: 'kind-worker' };
+  const list = (cluster: SimulatedCluster, query = {}) =>
+    cluster.request({ method: 'GET', path: LEASES, query }).body as {
+      metadata: { resourceVersion: string; continue: string };
+      items: Lease[];
+    };
+  const VERSIONS = {
+    list: (cluster: SimulatedCluster) => list(cluster).metadata.resourceVersion,
+    Lease: (cluster: SimulatedCluster) =>
+      cluster.get('Lease', OF_WORKER.namespace, OF_WORKER.name)?.metadata.resourceVersion as string,
+  };
+
+  it.each([
+    ['list', 0, []],
+    ['list', 70, Array(7).fill('MODIFIED')],
+    ['list', 150, [410]],
+    ['Lease', 0, []],
+    ['Lease', 60, Array(6).fill('MODIFIED')],
+    ['Lease', 150, [410]],
+  ] as const)('has every renewal or none for a watch from the version of a %s, %i s later', (of, seconds, expected) => {
+    for (const cluster of quiet.map((one) => one.fork())) {
+      const query = { resourceVersion: VERSIONS[of](cluster), fieldSelector: 'metadata.name=kind-worker' };
+      cluster.advance(seconds * 1000);
+      const seen: unknown[] = [];
+      cluster.watch({ method: 'GET', path: LEASES, query }, ({ type, object }) =>
+        seen.push(Object(object).code ?? type),
+      );
+      cluster.advance(100);
+      expect(seen).toEqual(expected);
+    }
+  });
+
+  it('has the same Leases on the pages of a list as in the whole', () => {
+    const cluster = (quiet[0] as SimulatedCluster).fork();
+    const { items } = list(cluster);
+    const first = list(cluster, { limit: '1' });
+    expect([...first.items, ...list(cluster, { continue: first.metadata.continue }).items]).toEqual(items);
+  });
+
+  it('has the same causes, effects and trace for a Lease', () => {
+    const [seen, expected] = quiet.map((cluster) => [
+      cluster.why(OF_WORKER).map(({ from, to, end }) => [from, to, end]),
+      cluster.effects(OF_WORKER).list.map(({ sentence }) => sentence),
+      cluster.trace(OF_WORKER)?.spans.map(({ kind, service, name }) => [kind, service, name]),
+    ]);
+    expect(expected?.[2]).not.toEqual([]);
+    expect(seen).toEqual(expected);
+  });
+});
+
+it('a policy that refuses Events also does so in a busy cluster', () => {
+  const cluster = starts[0].fork();
+  const head = { apiVersion: 'admissionregistration.k8s.io/v1', metadata: { name: 'no-events' } };
+  const resourceRules = [{ apiGroups: ['*'], apiVersions: ['*'], operations: ['CREATE'], resources: ['events'] }];
+  const spec = { matchConstraints: { resourceRules }, validations: [{ expression: 'false' }] };
+  cluster.apply([
+    { ...head, kind: 'ValidatingAdmissionPolicy', spec },
+    {
+      ...head,
+      kind: 'ValidatingAdmissionPolicyBinding',
+      spec: { policyName: 'no-events', validationActions: ['Deny'] },
+    },
+  ]);
+  cluster.advance(2_000);
+  create(cluster, 'silent', { containers: [NGINX] });
+  cluster.advance(3_000);
+  expect(podIn(cluster, 'silent').status?.phase).toBe('Running');
+  expect(cluster.eventsOf({ kind: 'Pod', namespace: 'default', name: 'silent' })).toEqual([]);
+});
+
+it('a scheduler that may not write Events writes none in a busy cluster either', () => {
+  const cluster = starts[0].fork();
+  const role = cluster.get('ClusterRole', null, 'system:kube-scheduler') as ClusterRole;
+  cluster.apply({ ...role, rules: role.rules?.filter(({ resources }) => !resources?.includes('events')) });
+  cluster.advance(2_000);
+  create(cluster, 'silent', { containers: [NGINX] });
+  cluster.advance(3_000);
+  const events = cluster.eventsOf({ kind: 'Pod', namespace: 'default', name: 'silent' });
+  expect(events).toContainEqual(expect.objectContaining({ reason: 'Started' }));
+  expect(events).not.toContainEqual(expect.objectContaining({ reason: 'Scheduled' }));
+});
+
+describe('the nodes of a large cluster', () => {
+  const large = [true, false].map((shortcuts) => {
     const cluster = createCluster({ workers: 66, shortcuts });
     cluster.apply(service('web'));
     cluster.advance(2_000);
-    const { kernel } = cluster;
-    return [...kernel.processes.values()].filter(({ state }) => (state as Partial<KubeletState>).client?.follows)
-      .length;
+    return cluster;
   });
-  expect(followers[0]).toBeGreaterThan(60);
-  expect(followers[1]).toBe(0);
+
+  it('share their watches only if it takes shortcuts', () => {
+    const followers = large.map(
+      ({ kernel }) =>
+        [...kernel.processes.values()].filter(({ state }) => (state as Partial<KubeletState>).client?.follows).length,
+    );
+    expect(followers[0]).toBeGreaterThan(60);
+    expect(followers[1]).toBe(0);
+  });
+
+  it('report their status every five minutes while it is quiet', () => {
+    const cluster = large[0] as SimulatedCluster;
+    cluster.advance(700_000);
+    const { status } = cluster.get('Node', null, 'kind-worker') as Node;
+    expect(cluster.now - (timeOf(status?.conditions?.[0]?.lastHeartbeatTime) ?? 0)).toBeLessThan(301_000);
+  });
 });

@@ -1,7 +1,8 @@
 /** The model of work beside queueing theory, and beside a real process under CPU limits. docs/engineers/fidelity.md has the errors. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { type Container, createContainerd } from '../components/runtime/state.ts';
+import { createContainerd } from '../components/runtime/saved-state.ts';
+import type { Container } from '../components/runtime/state.ts';
 import { cpuStatOf } from '../components/runtime/work/load.ts';
 import { ANSWER_MS, takeWork } from '../components/runtime/work/take.ts';
 import { draw } from '../kernel/random.ts';

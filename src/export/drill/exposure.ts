@@ -1,16 +1,21 @@
-/** The sections of a report about NetworkPolicies and permissions. */
-import type { DrillReport, WideGrant } from '../../model/drill.ts';
+/** What a report says about NetworkPolicies and permissions. */
+import type { Account, DrillReport } from '../../model/drill.ts';
 import { splitKey } from '../../model/keys.ts';
+import { isRisk, type Rights } from '../../model/pictures/access.ts';
 import { allOf } from '../../words/lists.ts';
 import { groupsOf } from './groups.ts';
-import { code, listOf, type Namer, TEXT } from './words.ts';
+import { type Answer, code, keysOf, listOf, type Namer, TEXT, when } from './words.ts';
 
 export interface Section {
   readonly title: string;
+  readonly answer: Answer;
   readonly items: readonly string[];
   /** The address of the picture that shows more. */
   readonly view: string;
 }
+
+const MOST_BRIEFS = 3;
+const MOST_RESOURCES = 12;
 
 const nameIn = (key: string): string => code(splitKey(key).name);
 
@@ -22,58 +27,207 @@ const homeOf = ({ survey }: DrillReport): string =>
   ).sort((a, b) => b.length - a.length)[0]?.[0] ?? 'default';
 
 export function networkOf(report: DrillReport, say: Namer): Section {
-  const { unprotected, admitting, blocked } = report.exposure;
+  const { unprotected, admitting, blocked, allowed, unconfined, otherPolicies } = report.exposure;
   const { workloads, standings } = report.survey;
-  const words = TEXT.network;
-  const about = (keys: readonly string[]) => ({ names: say.names(keys, Infinity), count: keys.length });
+  const [words, all] = [TEXT.network, workloads.length];
+  const about = (keys: readonly string[], most = Infinity) => ({ names: say.names(keys, most), count: keys.length });
+  const blocks = groupsOf(blocked, ({ because, policy }) => `${because} ${policy}`).map((group) => {
+    const [{ because, policy: key, from, to }, count] = [group[0], group.length];
+    const policy = nameIn(key);
+    if (count === 1) return words.blocked({ because, from: say.name(from), to: say.name(to), policy });
+    if (because === 'dns') return words.blockedDns({ policy, count, names: say.names(group.map(({ from }) => from)) });
+    const calls = group.map(({ from, to }) => `${say.name(from)} → ${say.name(to)}`);
+    return words.blockedCalls({ policy, count, calls: listOf(calls) });
+  });
+  const open = [...unprotected, ...keysOf(admitting)];
   const databases = unprotected.filter((key) => standings[key]?.isDatabase);
-  const closed = workloads.filter(
-    (key) => !unprotected.includes(key) && !admitting.some((one) => one.workload === key),
+  const exposed = when(databases.length, () => words.databases(about(databases, 3)));
+  const isForAll = ({ callers }: (typeof allowed)[number]): boolean => callers.length === all - 1 && all > 1;
+  const guarded = allowed.filter(({ workload }) => !open.includes(workload));
+  const callers = groupsOf(guarded, (one) => (isForAll(one) ? '*' : one.callers.join())).map((group) =>
+    words.allowed({
+      who: isForAll(group[0]) ? 'all' : group[0].callers.length === 0 ? 'none' : 'some',
+      callers: say.names(group[0].callers, Infinity),
+      names: say.names(keysOf(group), Infinity),
+    }),
   );
-  const open = [
-    (unprotected.length === workloads.length && workloads.length > 1 ? words.allOpen : words.open)(about(unprotected)),
-    ...(databases.length > 0 && databases.length < unprotected.length ? [words.databases(about(databases))] : []),
-  ];
+  const outgoing =
+    unconfined.length === all
+      ? words.noEgress
+      : unconfined.length > 0
+        ? words.someEgress(about(unconfined, 5))
+        : words.allEgress;
+  const unread = when(otherPolicies.length, () => words.unread(allOf(otherPolicies)));
+  const isAllOpen = unprotected.length === all;
+  const isFree = isAllOpen && unconfined.length === all;
+  const state = isFree
+    ? words.free(unread.length > 0)
+    : open.length > 0
+      ? words.openCount({ count: open.length, all })
+      : words.guarded(all);
   const items = [
-    ...blocked.map(({ from, to, because, policy }) =>
-      words.blocked({ because, from: say.name(from), to: say.name(to), policy: nameIn(policy) }),
+    ...blocks,
+    ...when(unprotected.length, () => (isAllOpen && all > 1 ? words.allOpen(all) : words.open(about(unprotected)))),
+    ...groupsOf(admitting, ({ ports }) => ports.join()).map(([first, ...more]) =>
+      words.admitting({
+        name: say.names(keysOf([first, ...more])),
+        count: first.ports.length,
+        ports: allOf(first.ports.map(String)),
+      }),
     ),
-    ...(unprotected.length > 0 ? [open.join(' ')] : []),
-    ...admitting.map(({ workload, ports }) =>
-      words.admitting({ name: say.name(workload), count: ports.length, ports: allOf(ports.map(String)) }),
-    ),
-    ...(closed.length > 0 ? [words.closed(about(closed))] : []),
-    ...(unprotected.length < workloads.length && blocked.length === 0 ? [words.noneBlocked] : []),
+    ...exposed,
+    ...callers,
+    outgoing,
+    ...when(!isFree && blocked.length === 0, () => words.noneBlocked(report.survey.calls.length)),
+    ...unread,
   ];
-  return {
-    title: words.title,
-    items: workloads.length > 0 ? items : [],
-    view: `idea/reach/Namespace/${homeOf(report)}`,
+  const answer: Answer = {
+    tone: blocked.length > 0 ? 'bad' : open.length > 0 ? 'warn' : unread.length > 0 ? 'unknown' : 'good',
+    lead: blocked.length > 0 ? words.blockedCount(blocked.length) : state,
+    rest: [
+      ...(blocked.length > 0 ? [...blocks.slice(0, 2), `${state}.`] : []),
+      ...when(isFree, () => words.noPolicy),
+      ...when(!isAllOpen && unprotected.length, () => words.reachable(say.names(unprotected, 3))),
+      ...when(admitting.length, () => words.partlyOpen(say.names(keysOf(admitting), 3))),
+      ...exposed,
+      ...when(guarded.length > 0 && guarded.every(isForAll), () => words.withinApp),
+      ...when(!isFree && blocked.length === 0, () => outgoing),
+      ...unread,
+    ],
   };
+  return { title: words.title, answer, items: all > 0 ? items : [], view: `idea/reach/Namespace/${homeOf(report)}` };
+}
+
+const whereOf = (namespace: string | undefined): string =>
+  namespace === undefined ? TEXT.permissions.inCluster : TEXT.permissions.inNamespace(code(namespace));
+
+/** Who may do everything has all other powers too. */
+const risksOf = ({ powers }: Rights): Rights['powers'] =>
+  powers
+    .filter(isRisk)
+    .filter(
+      ({ power, namespace }) =>
+        power === 'everything' ||
+        !powers.some(
+          (one) => one.power === 'everything' && !one.isByName && (one.namespace ?? namespace) === namespace,
+        ),
+    );
+
+function powerOf({ power, isByName }: Rights['powers'][number]): string {
+  const phrase = TEXT.permissions.power[power];
+  return isByName ? TEXT.permissions.byName(phrase) : phrase;
+}
+
+/** One sentence for each place in which the rules hold, with the resources that have the same verbs together. */
+function rulesOf({ rules }: Rights): string[] {
+  const words = TEXT.permissions;
+  const each = rules.flatMap(({ resources, ...rule }) => resources.map((resource) => ({ ...rule, resource })));
+  const resourceOf = ({ resource, names }: (typeof each)[number]): string => {
+    const [name = '', group = 'core'] = resource.startsWith('/') ? [resource] : resource.split(/\.(.*)/);
+    if (name === '*') return group === '*' ? words.everyResource : words.everyOf(code(group));
+    return names ? words.named({ resource: code(name), names: listOf(names.map(code), 3) }) : code(name);
+  };
+  const verbsOf = (same: typeof each): string => {
+    const verbs = [...new Set(same.flatMap(({ verbs }) => verbs))].sort();
+    if (verbs.includes('*')) return '*';
+    // To get these is to connect, and not to read.
+    const reads = /\/(exec|attach|proxy|portforward)/.test(same[0]?.resource ?? '') ? /^$/ : /^(get|list|watch)$/;
+    const others = verbs.filter((verb) => !reads.test(verb));
+    return [...(others.length < verbs.length ? [words.read] : []), ...others].join('/');
+  };
+  return groupsOf(each, ({ namespace }) => `${namespace}`).map((here) => {
+    const merged = groupsOf(here, resourceOf).map((same) => ({ name: resourceOf(same[0]), verbs: verbsOf(same) }));
+    const clauses = groupsOf(merged, ({ verbs }) => verbs).map((group) => {
+      const names = listOf(
+        group.map(({ name }) => name),
+        MOST_RESOURCES,
+      );
+      return group[0].verbs === '*'
+        ? words.anything(names)
+        : words.may({ verbs: allOf(group[0].verbs.split('/')), names });
+    });
+    return words.rules({ where: whereOf(here[0].namespace), clauses: clauses.join('; ') });
+  });
 }
 
 export function permissionsOf(report: DrillReport, say: Namer): Section {
-  const { accounts } = report.exposure;
-  const words = TEXT.permissions;
-  const grantOf = ({ what, names, verbs, namespace }: WideGrant): string => {
-    const where = namespace === undefined ? words.inCluster : words.inNamespace(code(namespace));
-    const may = verbs.some((verb) => !/get|list|watch/.test(verb)) ? 'write' : 'read';
-    return words.grant[what]({ where, may, verbs: allOf(verbs), names: listOf(names.map(code), 3) });
-  };
-  const items = accounts.map(({ account, workloads, grants }) => {
-    const roles = [...new Set(grants.flatMap(({ roles }) => roles))].map(
-      (role) => `${splitKey(role).kind} ${nameIn(role)}`,
-    );
+  const { serviceAccounts: accounts, privileged } = report.exposure;
+  const [words, home] = [TEXT.permissions, homeOf(report)];
+  const nameOf = ({ account }: Account): string => {
     const { namespace, name } = splitKey(account);
-    return [
-      words.account({ name: code(`${namespace}/${name}`), workloads: say.names(workloads) }),
-      ...grants.map(grantOf),
-      words.roles(allOf(roles)),
-    ].join(' ');
-  });
+    return code(namespace === home ? name : `${namespace}/${name}`);
+  };
+  const risky = accounts.filter((one) => risksOf(one).length > 0);
+  const [bound, bare] = [true, false].map((has) => accounts.filter(({ rules }) => rules.length > 0 === has)) as [
+    Account[],
+    Account[],
+  ];
+  const risks = groupsOf(
+    risky.flatMap((account) => risksOf(account).map((risk) => ({ account, risk }))),
+    ({ risk }) => JSON.stringify(risk),
+  ).map(([{ account, risk }, ...more]) =>
+    words.risk({
+      names: listOf([account, ...more.map((one) => one.account)].map(nameOf)),
+      count: more.length + 1,
+      ...{ power: powerOf(risk), where: whereOf(risk.namespace), gain: words.gain[risk.power] },
+    }),
+  );
+  const onNode = when(privileged.length, () =>
+    words.privileged({ names: say.names(privileged), count: privileged.length }),
+  );
+  const items = [
+    ...risks,
+    ...onNode,
+    ...bound.map((one) =>
+      [
+        one.workloads.length > 0
+          ? words.account({ name: nameOf(one), workloads: say.names(one.workloads) })
+          : words.unused(nameOf(one)),
+        ...rulesOf(one),
+        words.roles(listOf(one.roles.map((role) => `${splitKey(role).kind} ${nameIn(role)}`))),
+      ].join(' '),
+    ),
+    ...when(bare.length, () =>
+      words.bare({
+        ...{ names: listOf(bare.map(nameOf)), count: bare.length },
+        workloads: say.names(bare.flatMap(({ workloads }) => workloads)),
+      }),
+    ),
+    words.checked,
+  ];
+  // Accounts with the same risks share a sentence.
+  const briefs = groupsOf(risky, (one) => JSON.stringify(risksOf(one))).map((same) => ({
+    same,
+    text: groupsOf(risksOf(same[0]), ({ namespace }) => `${namespace}`)
+      .slice(0, 2)
+      .map((here) =>
+        words.brief({
+          ...{ names: listOf(same.map(nameOf), 3), count: same.length },
+          ...{ powers: allOf(here.map(powerOf)), where: whereOf(here[0].namespace) },
+        }),
+      )
+      .join(' '),
+  }));
+  const untold = briefs.slice(MOST_BRIEFS).flatMap(({ same }) => same);
+  const lead = (): string => {
+    if (risky.length > 0) return words.risky({ count: risky.length, all: accounts.length });
+    if (accounts.length === 0) return TEXT.verdict.unchecked;
+    return bound.length > 0 ? words.noRisk(bound.length) : words.noRoles;
+  };
+  const answer: Answer = {
+    tone: risky.length > 0 ? 'bad' : privileged.length > 0 ? 'warn' : accounts.length > 0 ? 'good' : 'unknown',
+    lead: lead(),
+    rest: [
+      ...briefs.slice(0, MOST_BRIEFS).map(({ text }) => text),
+      ...when(briefs.length === 1, () => words.gain[risksOf(risky[0] as Account)[0]?.power ?? 'everything']),
+      ...when(untold.length, () => words.moreRisky(listOf(untold.map(nameOf)))),
+      ...when(risky.length === 0 && bound.length > 0, () => words.checked),
+      ...when(bound.length === 0 && bare.length > 0, () => words.bareBrief(bare.length)),
+      ...onNode,
+    ],
+  };
   return {
-    title: words.title,
-    items: items.length > 0 || report.survey.workloads.length === 0 ? items : [words.none],
-    view: `idea/access/${accounts[0]?.account ?? `Namespace/${homeOf(report)}`}`,
+    ...{ title: words.title, answer, items: accounts.length > 0 ? items : onNode },
+    view: `idea/access/Namespace/${home}`,
   };
 }

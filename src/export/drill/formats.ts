@@ -1,34 +1,31 @@
 /** A drill's report as text, Markdown and JSON. */
-import { type DrillReport, type DrillRow, isQuiet, outageOf } from '../../model/drill.ts';
+import { type DrillReport, type DrillRow, outageOf, type Remedy } from '../../model/drill.ts';
 import { allOf } from '../../words/lists.ts';
+import { capacityOf, flagsFor, largerSize } from './capacity.ts';
+import { effectOf } from './effect.ts';
 import { networkOf, permissionsOf, type Section } from './exposure.ts';
+import { findingsOf, headlineOf } from './findings.ts';
+import { linesOf } from './lines.ts';
+import { fatesOf, kindsOf } from './outcomes.ts';
 import { commandsOf, patchOf } from './patch.ts';
-import { kindsIn, Sentences } from './sentences.ts';
-import { plain, TEXT } from './words.ts';
-
-interface Line {
-  readonly failure: string;
-  readonly cost: string;
-  readonly facts: readonly string[];
-  readonly why: string;
-  readonly estimate: string;
-}
+import { Sentences } from './sentences.ts';
+import { hasLocalVolumes, verdictOf } from './verdict.ts';
+import { type Answer, code, keysOf, MARKS, plain, TEXT } from './words.ts';
 
 /** `notes` say how the app was brought into the cluster. */
 type Format = (report: DrillReport, notes?: readonly string[]) => string;
 
-/** The failures that cost nothing and have nothing to explain share the last line. */
-function linesOf({ rows }: DrillReport, say: Sentences): Line[] {
-  const quiet = rows.filter(isQuiet);
-  const lines = rows.filter((row) => quiet.length === 1 || !isQuiet(row)).map((row) => lineOf(row, say));
-  if (quiet.length < 2) return lines;
-  const [failure, why] = lines.length > 0 ? [TEXT.harmless(quiet.length), `${kindsIn(quiet)}.`] : [kindsIn(quiet), ''];
-  return [...lines, { failure, cost: TEXT.cost.none, facts: [], why, estimate: '' }];
-}
+const answerOf = ({ lead, rest }: Answer): string[] => [`${lead}.`, ...rest];
 
-function lineOf(row: DrillRow, say: Sentences): Line {
-  const { lead: cost, facts, estimate } = say.harm(row);
-  return { failure: say.failure(row.failure), cost, facts, why: say.why(row), estimate };
+const cautionsOf = (say: Sentences): string[] => [...say.warnings, ...say.gaps, say.blindSpot].filter(Boolean);
+
+const outcomeOf = (remedy: Remedy, say: Sentences): string =>
+  effectOf(remedy, keysOf(remedy.changes), say)?.text ?? say.outcome(remedy);
+
+function rerunOf({ survey }: DrillReport): string {
+  const size = largerSize(survey);
+  if (size) return TEXT.fit.rerun(code(flagsFor(size)));
+  return hasLocalVolumes(survey) ? TEXT.rerunInCloud(code('--cloud')) : '';
 }
 
 /** Each ends with the command that draws its picture. */
@@ -38,6 +35,7 @@ const sectionsOf = (report: DrillReport, say: Sentences): Section[] =>
   );
 
 const WIDTH = 100;
+const EMOJI = { bad: '❌', warn: '⚠️', unknown: '❔', good: '✅' };
 
 function wrapped(text: string, first = '', rest = ' '.repeat(first.length)): string {
   const lines = [first];
@@ -54,30 +52,62 @@ function wrapped(text: string, first = '', rest = ' '.repeat(first.length)): str
 const paragraphs = (parts: readonly (string | readonly string[])[]): string =>
   `${parts.flat().filter(Boolean).join('\n\n')}\n`;
 
+const headsOf = ({ survey }: DrillReport): string[] => [
+  TEXT.outcomes.heading,
+  ...kindsOf(survey).map((kind) => TEXT.verdict.topics[kind]),
+];
+
+function fatesAsText(report: DrillReport, say: Sentences): string {
+  const rows = fatesOf(report, say).flatMap(({ workloads, outcomes }) =>
+    workloads.map((key) => [plain(say.name(key)), ...outcomes.map(({ tone, text }) => `${MARKS[tone]} ${text}`)]),
+  );
+  const all = rows.length > 0 ? [headsOf(report), ...rows] : [];
+  const widthOf = (column: number): number => Math.max(...all.map((row) => row[column]?.length ?? 0));
+  return all
+    .map((row) =>
+      row
+        .map((cell, column) => cell.padEnd(widthOf(column)))
+        .join('  ')
+        .trimEnd(),
+    )
+    .join('\n');
+}
+
 export const asText: Format = (report, notes = []) => {
   const say = new Sentences(report);
-  const lines = linesOf(report, say);
-  const table = lines.map(({ failure, cost, facts, why, estimate }) =>
+  const verdict = verdictOf(report, say);
+  const indent = Math.max(0, ...verdict.map(({ topic }) => TEXT.verdict.topics[topic].length)) + 2;
+  const answers = verdict.map(({ topic, tone, lead, rest }) => {
+    const first = `${MARKS[tone]} ${TEXT.verdict.topics[topic].padEnd(indent)}`;
+    const more = rest.map((one) => wrapped(one, `${' '.repeat(first.length)}- `));
+    return [wrapped(`${lead}.`, first), ...more].join('\n');
+  });
+  const findings = findingsOf(report, say).map(({ title, problem, result }, index) =>
+    [wrapped(title, `${index + 1}. `), wrapped(problem.join(' '), '   '), wrapped(result, '   ')].join('\n'),
+  );
+  const table = linesOf(report, say).map(({ failure, cost, reason, details }) =>
     [
       wrapped(`${failure}: ${cost}`),
-      ...[...facts, why, estimate].filter(Boolean).map((text) => wrapped(text, '    ')),
+      ...[reason, details.join(' ')].filter(Boolean).map((text) => wrapped(text, '    ')),
     ].join('\n'),
   );
   const section = (title: string, items: readonly string[]): string =>
     items.length === 0 ? '' : [title, ...items.map((item) => wrapped(item, '  - '))].join('\n');
   const remedies = report.remedies.flatMap((remedy) => [
     section(`${TEXT.remedy.for[remedy.kind]}:`, say.changes(remedy.changes)),
-    wrapped(say.outcome(remedy), '  '),
+    wrapped(outcomeOf(remedy, say), '  '),
     remedy.helps ? commandsOf(remedy.changes).replace(/^/gm, '  ') : '',
   ]);
   return paragraphs([
-    `${say.headline}\n${wrapped(say.method)}`,
-    [say.warnings, say.blindSpot || []]
-      .flat()
+    [wrapped(headlineOf(report, say)), ...(rerunOf(report) ? [wrapped(rerunOf(report))] : [])].join('\n'),
+    answers.join('\n'),
+    cautionsOf(say)
       .map((warning) => wrapped(warning, '! '))
       .join('\n'),
+    findings.length > 0 ? [TEXT.findings.heading, ...findings] : [],
+    fatesAsText(report, say),
+    `${TEXT.rows}\n${wrapped(say.method)}`,
     table,
-    section(TEXT.fit.title, say.fit),
     sectionsOf(report, say).map(({ title, items }) => section(title, items)),
     section(TEXT.assumptions.title, say.assumptions),
     section(TEXT.input, notes),
@@ -94,24 +124,42 @@ export const asMarkdown: Format = (report, notes = []) => {
   const list = (items: readonly string[]): string => items.map((item) => `- ${escaped(item)}`).join('\n');
   const folded = (title: string, body: string): string =>
     body && `<details><summary>${title}</summary>\n\n${body}\n\n</details>`;
-  const cells = linesOf(report, say).map(({ failure, cost, facts, why, estimate }) => [
-    escaped(failure),
-    `**${escaped(cost)}.** ${escaped(facts.join(' '))}`.trim(),
-    escaped(why),
-    escaped(estimate),
+  const tableOf = (titles: readonly string[], cells: readonly (readonly string[])[]): string =>
+    cells.length > 0
+      ? [titles, titles.map(() => '---'), ...cells].map((row) => `| ${row.join(' | ')} |`).join('\n')
+      : '';
+  const answers = verdictOf(report, say).map(({ topic, tone, lead, rest }) => [
+    `${EMOJI[tone]} ${TEXT.verdict.topics[topic]}`,
+    [`**${escaped(lead)}**`, ...rest.map(escaped)].join('<br>'),
   ]);
-  const titles = [TEXT.columns.failure, TEXT.columns.cost, TEXT.columns.why, TEXT.columns.requests];
-  const table = [titles, titles.map(() => '---'), ...cells];
+  const findings = findingsOf(report, say).map(
+    ({ title, problem, result }, index) =>
+      `${index + 1}. **${escaped(title)}.** ${escaped([...problem, result].join(' '))}`,
+  );
+  const fates = fatesOf(report, say).map(({ names, about, outcomes }) => [
+    `${escaped(names)}<br>${about}`,
+    ...outcomes.map(({ tone, text }) => `${EMOJI[tone]} ${text}`),
+  ]);
+  const cells = linesOf(report, say).map(({ failure, cost, reason, details }) => [
+    escaped(failure),
+    `**${escaped(cost)}**`,
+    escaped(reason) +
+      (details.length > 0 ? `<details><summary>${TEXT.details}</summary>${escaped(details.join(' '))}</details>` : ''),
+  ]);
   const remedies = report.remedies.flatMap((remedy) => [
-    `**${TEXT.remedy.for[remedy.kind]}:** ${allOf(say.changes(remedy.changes))}. ${escaped(say.outcome(remedy))}`,
+    `**${TEXT.remedy.for[remedy.kind]}:** ${allOf(say.changes(remedy.changes))}. ${escaped(outcomeOf(remedy, say))}`,
     remedy.helps ? folded(TEXT.patch, `\`\`\`yaml\n${patchOf(remedy.changes)}\`\`\``) : '',
   ]);
   return paragraphs([
-    `## ${say.headline}`,
+    `## ${headlineOf(report, say)}`,
+    rerunOf(report),
+    tableOf([TEXT.columns.question, TEXT.columns.answer], answers),
+    cautionsOf(say).map((warning) => `> ${escaped(warning)}`),
+    findings.length > 0 ? [`### ${TEXT.findings.heading}`, findings.join('\n')] : [],
+    tableOf(headsOf(report), fates),
+    `### ${TEXT.rows}`,
     escaped(say.method),
-    [say.warnings, say.blindSpot || []].flat().map((warning) => `> ${escaped(warning)}`),
-    cells.length > 0 ? table.map((row) => `| ${row.join(' | ')} |`).join('\n') : '',
-    say.fit.length > 0 ? [`### ${TEXT.fit.title}`, escaped(say.fit.join(' '))] : [],
+    tableOf([TEXT.columns.failure, TEXT.columns.cost, TEXT.columns.why], cells),
     sectionsOf(report, say).flatMap(({ title, items }) => [`### ${title}`, list(items)]),
     remedies.length > 0 ? [`### ${TEXT.remedy.title}`, ...remedies] : [],
     folded(TEXT.assumptions.title, list(say.assumptions)),
@@ -123,12 +171,16 @@ export const asMarkdown: Format = (report, notes = []) => {
 export const asJson: Format = (report, notes = []) => {
   const say = new Sentences(report);
   const { obstacle, perSecond, fit, unready, entrances, calls, uncalled, images, startMs } = report.survey;
+  const wordsOf = (row: DrillRow): object => {
+    const { lead: cost, facts, estimate } = say.harm(row);
+    return { failure: say.failure(row.failure), cost, facts, why: say.why(row), estimate, advice: say.advice(row) };
+  };
   const ofRow = (row: DrillRow): object => ({
     ...row.failure,
     dataLost: row.dataLost,
     down: row.down.map(({ workload, seconds, isLasting }) => {
-      const { callers, isSideTool } = report.survey.standings[workload] ?? {};
-      return { workload, seconds, recovered: !isLasting, callers, isSideTool };
+      const { callers, isSideTool, isWorker } = report.survey.standings[workload] ?? {};
+      return { workload, seconds, recovered: !isLasting, callers, isSideTool, isWorker };
     }),
     entrances: row.entrances.map((one) => ({ service: one.service, lostRequests: one.lost, ...outageOf(one) })),
     lostRequests: row.lost,
@@ -136,16 +188,29 @@ export const asJson: Format = (report, notes = []) => {
     recovered: !row.isLasting,
     finished: row.unfinished === undefined,
     workloads: [...new Set(row.causes.flatMap(({ workload }) => workload || []))],
-    ...lineOf(row, say),
+    ...wordsOf(row),
   });
-  const { accounts, ...network } = report.exposure;
+  const { accounts, serviceAccounts, privileged, ...network } = report.exposure;
   const summaryOf = ({ items, view }: Section): object => ({ summary: items, view });
   const value = {
-    ...{ format: 'orrery-drill', version: 1, headline: say.headline, obstacle, warnings: say.warnings, unready },
+    ...{
+      format: 'orrery-drill',
+      version: 1,
+      headline: plain(headlineOf(report, say)),
+      obstacle,
+      warnings: say.warnings,
+      unready,
+    },
+    verdict: verdictOf(report, say),
+    findings: findingsOf(report, say).map(({ weakness, workloads, title, problem, result, fix }) => ({
+      ...{ weakness, workloads, title, problem, result },
+      patch: fix && patchOf(fix.changes),
+    })),
+    storage: report.survey.storage,
     failures: report.rows.map(ofRow),
-    capacity: { ...fit, summary: say.fit },
+    capacity: { ...fit, summary: report.survey.workloads.length > 0 ? answerOf(capacityOf(report, say)) : [] },
     network: { ...network, ...summaryOf(networkOf(report, say)) },
-    permissions: { accounts, ...summaryOf(permissionsOf(report, say)) },
+    permissions: { accounts, serviceAccounts, privileged, ...summaryOf(permissionsOf(report, say)) },
     remedies: report.remedies.map((remedy) => ({
       ...{ kind: remedy.kind, helps: remedy.helps, changes: say.changes(remedy.changes, Infinity) },
       ...{ before: remedy.before.map(ofRow), after: remedy.after?.map(ofRow) },

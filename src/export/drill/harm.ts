@@ -9,7 +9,8 @@ import {
 } from '../../model/drill.ts';
 import { allOf } from '../../words/lists.ts';
 import { groupsOf } from './groups.ts';
-import { code, listOf, type Namer, rounded, TEXT, timeOf } from './words.ts';
+import { BRIEF_SECONDS, isUncounted } from './outcomes.ts';
+import { code, keysOf, listOf, type Namer, rounded, TEXT, timeOf, when } from './words.ts';
 
 /** From this share of lost requests on, an entrance counts as down. */
 const DOWN = 0.95;
@@ -26,17 +27,24 @@ export interface Harm {
   readonly estimate: string;
 }
 
+function downOf(group: readonly Downtime[], say: Namer, most?: number): string {
+  const [names, count] = [say.names(keysOf(group), most), group.length];
+  if (group.every(({ isLasting }) => isLasting))
+    return TEXT.cost.stillDown({ names, count, time: timeOf(LONGEST_SECONDS) });
+  const time = timeOf(Math.max(...group.map(({ seconds }) => seconds)));
+  const isEqual = group.every(({ seconds }) => timeOf(seconds) === time);
+  return (isEqual ? TEXT.cost.down : TEXT.cost.downAtMost)({ names, count, time });
+}
+
+/** Says no more than was measured. */
+export function quietCostOf({ entrances, unready }: Survey): string {
+  if (unready.some(({ ready }) => ready === 0)) return TEXT.cost.nothingMore;
+  return entrances.some(({ isUsed }) => isUsed) ? TEXT.cost.none : TEXT.cost.uncounted;
+}
+
 export function harmOf(row: DrillRow, survey: Survey, say: Namer): Harm {
   const { dataLost, down, unfinished, failure, lost } = row;
-  const keysOf = (all: readonly { readonly workload: string }[]): string[] => all.map(({ workload }) => workload);
   const longest = timeOf(LONGEST_SECONDS);
-  const downOf = (group: readonly Downtime[], most?: number): string => {
-    const [names, count] = [say.names(keysOf(group), most), group.length];
-    if (group.every(({ isLasting }) => isLasting)) return TEXT.cost.stillDown({ names, count, time: longest });
-    const time = timeOf(Math.max(...group.map(({ seconds }) => seconds)));
-    const isEqual = group.every(({ seconds }) => timeOf(seconds) === time);
-    return (isEqual ? TEXT.cost.down : TEXT.cost.downAtMost)({ names, count, time });
-  };
   const callersOf = (group: readonly Downtime[]): string[] => {
     const standings = keysOf(group).flatMap((key) => survey.standings[key] ?? []);
     const others = standings.flatMap(({ callers }) => callers).filter((key) => !keysOf(group).includes(key));
@@ -44,9 +52,14 @@ export function harmOf(row: DrillRow, survey: Survey, say: Namer): Harm {
       ...(standings.some(({ isEntrance }) => isEntrance) ? [TEXT.cost.users] : []),
       ...new Set(others.map((key) => say.name(key))),
     ];
-    return callers.length > 0 ? [TEXT.cost.callers({ count: group.length, names: listOf(callers) })] : [];
+    const uncounted = keysOf(group).filter((key) => isUncounted(survey, key));
+    return [
+      ...when(callers.length, () => TEXT.cost.callers({ count: group.length, names: listOf(callers) })),
+      ...when(uncounted.length, () => TEXT.cost.notCounted({ names: say.names(uncounted), count: uncounted.length })),
+    ];
   };
-  const byLength = (all: readonly Downtime[]) => groupsOf(all, (one) => `${one.isLasting} ${one.seconds < 100}`);
+  const byLength = (all: readonly Downtime[]) =>
+    groupsOf(all, (one) => `${one.isLasting} ${one.seconds < BRIEF_SECONDS}`);
   const lostData = groupsOf(dataLost, ({ place }) => place).map((group) => {
     const all = (field: 'path' | 'from' | 'to'): string =>
       listOf([...new Set(group.flatMap((one) => one[field] ?? []))].map(code));
@@ -59,11 +72,11 @@ export function harmOf(row: DrillRow, survey: Survey, say: Namer): Harm {
   const findings: (readonly [statement: string, ...more: string[]])[] = [];
   if (dataLost.length > 0) {
     const names = say.names(keysOf(dataLost), MOST_IN_LEAD);
-    findings.push([TEXT.data.lead({ names, count: dataLost.length }), ...lostData, TEXT.data.remedy]);
+    findings.push([TEXT.data.lead({ names, count: dataLost.length }), ...lostData]);
   }
   if (unfinished === 'blocked') findings.push([stuck]);
   for (const group of byLength(down.filter(({ weight }) => weight > 0)))
-    findings.push([downOf(group, findings.length === 0 ? MOST_IN_LEAD : undefined), ...callersOf(group)]);
+    findings.push([downOf(group, say, findings.length === 0 ? MOST_IN_LEAD : undefined), ...callersOf(group)]);
   if (unfinished === 'stuck' && !down.some(({ isLasting, weight }) => isLasting && weight > 0)) findings.push([stuck]);
   if (findings.length === 0 && lost > 0) {
     const failing = row.entrances.filter((one) => one.lost > 0).map(({ service }) => service);
@@ -71,8 +84,9 @@ export function harmOf(row: DrillRow, survey: Survey, say: Namer): Harm {
     findings.push([TEXT.cost.someFail({ names: say.names(failing), time })]);
   }
   for (const group of byLength(down.filter(({ weight }) => weight === 0)))
-    findings.push([TEXT.cost.side({ count: group.length, down: downOf(group) })]);
-  const [[lead, ...more] = [isUnmeasured(row, survey) ? TEXT.cost.unmeasured : TEXT.cost.none], ...others] = findings;
+    findings.push([downOf(group, say, MOST_IN_LEAD)]);
+  const [[lead, ...more] = [isUnmeasured(row, survey) ? TEXT.cost.unmeasured : quietCostOf(survey)], ...others] =
+    findings;
   const facts = [more, ...others.map(([statement, ...more]) => [`${statement}.`, ...more])];
   return { lead, facts: facts.map((one) => one.join(' ')).filter(Boolean), estimate: estimateOf(row, survey, say) };
 }
@@ -81,7 +95,8 @@ export function harmOf(row: DrillRow, survey: Survey, say: Namer): Harm {
 const isUnmeasured = ({ failure }: DrillRow, { unreached }: Survey): boolean =>
   failure.kind === 'rollout' && unreached.includes(failure.target);
 
-function estimateOf(row: DrillRow, { perSecond, calls, unreached, images, startMs }: Survey, say: Namer): string {
+function estimateOf(row: DrillRow, survey: Survey, say: Namer): string {
+  const { perSecond, calls, unreached, images, startMs } = survey;
   if (row.lost === 0) return '';
   const shareOf = (one: Losses & { readonly service: string }): string[] => {
     const { seconds, share } = outageOf(one);
@@ -95,6 +110,8 @@ function estimateOf(row: DrillRow, { perSecond, calls, unreached, images, startM
     return [TEXT.estimate.share({ ...about, percent: 10 * Math.round(10 * share) })];
   };
   const shares = row.entrances.flatMap(shareOf);
+  // A handful of requests would make light of an outage whose requests were not counted.
+  if (shares.length === 0 && row.down.some(({ workload }) => isUncounted(survey, workload))) return '';
   const failing = row.entrances.filter(({ lost }) => lost > 0).map(({ service }) => service);
   const isOfImage = row.down.length === 0 && row.causes.some(({ why }) => /stops-early|starts-late/.test(why));
   const conditions = allOf([

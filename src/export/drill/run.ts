@@ -12,6 +12,7 @@ import {
   FAILURE_KINDS,
   type FailureKind,
   isHarmful,
+  LEAST_GAIN,
   lostIn,
   type Remedy,
   type Survey,
@@ -29,8 +30,7 @@ export interface DrillProgress extends DrillReport {
   readonly next?: { readonly failure: DrillFailure; readonly isRetry: boolean };
 }
 
-/** A change has helped if it saves at least this share of the lost requests, or of the downtime. */
-const LEAST_GAIN = 0.2;
+const NOISE = 0.1;
 
 /** Yields what is known so far before each run, and returns the whole. The replay's run then ends where every row begins. */
 export async function* drill(replay: Replay, order: DrillOrder): AsyncGenerator<DrillProgress, DrillProgress> {
@@ -56,7 +56,7 @@ export async function* drill(replay: Replay, order: DrillOrder): AsyncGenerator<
       if (after === undefined) break;
     }
     const { kind } = (before[0] as DrillRow).failure;
-    remedies.push({ kind, changes, before, after, helps: after !== undefined && isBetter(after, before) });
+    remedies.push({ kind, changes, before, after, helps: after !== undefined && isBetter(after, before, changes) });
   }
   return known();
 }
@@ -83,11 +83,21 @@ function groupsOf(rows: readonly DrillRow[]): DrillRow[][] {
 
 const downtimeIn = (rows: readonly DrillRow[]): number => rows.reduce((sum, row) => sum + downtimeOf(row), 0);
 
-function isBetter(after: readonly DrillRow[], before: readonly DrillRow[]): boolean {
+function isBetter(after: readonly DrillRow[], before: readonly DrillRow[], changes: readonly Change[]): boolean {
   const unfinished = (rows: readonly DrillRow[]): number => rows.filter((row) => row.unfinished).length;
-  if (unfinished(after) > unfinished(before) || lostIn(after) > lostIn(before)) return false;
+  // An outage that the change does not touch loses a few more or fewer requests in each run.
+  if (unfinished(after) > unfinished(before) || lostIn(after) > (1 + NOISE) * lostIn(before)) return false;
+  // A database that stays down either way must not hide what the other workloads gain.
+  const ofChanged = (rows: readonly DrillRow[]): number =>
+    downtimeIn(
+      rows.map((row) => ({
+        ...row,
+        down: row.down.filter((one) => changes.some(({ workload }) => workload === one.workload)),
+      })),
+    );
   return (
     unfinished(after) < unfinished(before) ||
+    (downtimeIn(after) < downtimeIn(before) && ofChanged(after) < (1 - LEAST_GAIN) * ofChanged(before)) ||
     [lostIn, downtimeIn].some((costOf) => costOf(after) < (1 - LEAST_GAIN) * costOf(before))
   );
 }

@@ -3,21 +3,25 @@ import {
   type Cause,
   type Change,
   costliestFirst,
+  crowdedOut,
   type DrillCall,
   type DrillFailure,
   type DrillReport,
   type DrillRow,
-  downtimeOf,
   FAILURE_KINDS,
+  type FailureKind,
   lostIn,
   type Remedy,
   type Survey,
 } from '../../model/drill.ts';
 import { splitKey } from '../../model/keys.ts';
-import { allOf, anyOf } from '../../words/lists.ts';
+import { allOf } from '../../words/lists.ts';
+import { sizeOf } from './capacity.ts';
 import { groupsOf } from './groups.ts';
-import { type Harm, harmOf } from './harm.ts';
-import { code, listOf, rounded, TEXT } from './words.ts';
+import { type Harm, harmOf, quietCostOf } from './harm.ts';
+import { code, listOf, MOST_NAMES, rounded, TEXT, when } from './words.ts';
+
+const LONG_NAME = 20;
 
 export const kindsIn = (rows: readonly DrillRow[]): string =>
   allOf(
@@ -26,6 +30,16 @@ export const kindsIn = (rows: readonly DrillRow[]): string =>
       return length > 0 ? TEXT.kinds[kind](length) : [];
     }),
   );
+
+export const briefWhyOf = ({ why, replicas }: Cause): Cause['why'] | 'only-replica' =>
+  why === 'all-pods-hit' && replicas === 1 ? 'only-replica' : why;
+
+export function fateOf({ fate, workload, why }: Cause, kind: FailureKind): string | undefined {
+  if (fate === undefined || (fate === 'restarted' && why !== 'all-pods-hit')) return undefined;
+  if (fate !== 'not-replaced') return TEXT.fate[fate];
+  const isStateful = workload.startsWith('StatefulSet/') && kind !== 'drain';
+  return TEXT.fate[workload.startsWith('Pod/') ? 'bare' : isStateful ? 'stateful' : fate];
+}
 
 export class Sentences {
   readonly #report: DrillReport;
@@ -43,25 +57,35 @@ export class Sentences {
     return code(this.#survey.workloads.some(isTwin) ? `${namespace}/${name}` : name);
   }
 
-  names(keys: readonly string[], most?: number): string {
-    return listOf([...new Set(keys.map((key) => this.name(key)))], most);
+  /** Of long names, fewer are listed. */
+  names(keys: readonly string[], most = MOST_NAMES): string {
+    const names = [...new Set(keys.map((key) => this.name(key)))];
+    const length = names.join('').length / names.length;
+    return listOf(names, length > LONG_NAME ? Math.max(2, most - 1) : most);
   }
 
   call({ from, to }: DrillCall): string {
     return `${this.name(from)} → ${this.name(to)}`;
   }
 
-  get headline(): string {
+  /** The headline of a report whose findings have none. */
+  get summary(): string {
     const { rows, survey } = this.#report;
+    const { nodes, nodeSize } = survey.fit;
+    if (nodeSize && crowdedOut(survey).length > 0) return TEXT.headline.tooSmall({ nodes, size: sizeOf(nodeSize) });
     if (survey.obstacle) return TEXT.headline[survey.obstacle];
     const [all, harmful] = [rows.length, rows.filter(({ lost }) => lost > 0).length];
     const count = rows.filter(({ unfinished }) => unfinished).length;
     const data = rows.filter(({ dataLost }) => dataLost.length > 0).length;
-    const down = rows.filter((row) => downtimeOf(row) > 0).length;
+    const down = rows.filter((row) => row.down.length > 0).length;
     if (data > 0) return TEXT.headline.data({ data, down, all });
     if (down > 0) return TEXT.headline.down({ down, all });
     if (harmful > 0) return TEXT.headline.loses({ harmful, all });
-    return count > 0 ? TEXT.headline.unfinished({ all, count }) : TEXT.headline.none(all);
+    if (count > 0) return TEXT.headline.unfinished({ all, count });
+    const absent = survey.unready.length;
+    if (absent > 0) return TEXT.headline.unready({ count: absent, all: survey.workloads.length });
+    if (all === 0) return TEXT.headline.unplayed;
+    return survey.entrances.some(({ isUsed }) => isUsed) ? TEXT.headline.none(all) : TEXT.headline.noneDown(all);
   }
 
   get method(): string {
@@ -77,15 +101,18 @@ export class Sentences {
     const { unready, failing, calls, activeFaults } = this.#survey;
     const broken = calls.filter(({ off }) => off === 'failing').map((call) => this.call(call));
     return [
-      ...unready.map(({ workload, ready, wanted, status, message }) => {
-        const said = message ? `: ${message.trim().replace(/\.$/, '')}.` : '.';
-        return TEXT.warning.unready({
-          name: this.name(workload),
-          ready,
-          wanted,
-          why: `${status ? ` (${status})` : ''}${said}`,
-        });
-      }),
+      ...groupsOf(unready, (one) => (one.unschedulable === 'room' ? '' : `${one.status} ${one.message}`)).map(
+        (group) => {
+          const [{ workload, ready, wanted, status, message, unschedulable }, count] = [group[0], group.length];
+          const said = message ? `: ${message.trim().replace(/\.$/, '')}.` : '.';
+          const why = `${status ? ` (${status})` : ''}${said}`;
+          if (count === 1) return TEXT.warning.unready({ name: this.name(workload), ready, wanted, why });
+          const names = this.names(group.map((one) => one.workload));
+          return unschedulable === 'room'
+            ? TEXT.warning.crowded({ names, count })
+            : TEXT.warning.several({ names, count, why });
+        },
+      ),
       ...(failing.length > 0 ? [TEXT.warning.entrance(this.names(failing))] : []),
       ...(broken.length > 0 ? [TEXT.warning.calls({ names: listOf(broken), count: broken.length })] : []),
       ...(activeFaults > 0 ? [TEXT.warning.faults(activeFaults)] : []),
@@ -100,6 +127,16 @@ export class Sentences {
       : TEXT.uncalled({ names: this.names(uncalled), count: uncalled.length });
   }
 
+  /** Names the pods that a real cluster would have, and this one has not or has only stand-ins for. */
+  get gaps(): string[] {
+    const { operated, workloads, standings } = this.#survey;
+    const standIns = workloads.filter((key) => standings[key]?.isStandIn);
+    return [
+      ...when(standIns.length, () => TEXT.warning.standIns({ names: this.names(standIns), count: standIns.length })),
+      ...when(operated.length, () => TEXT.warning.operated(listOf(operated, 3))),
+    ];
+  }
+
   failure({ kind, target }: DrillFailure): string {
     return TEXT.failure[kind](kind === 'rollout' ? this.name(target) : code(target));
   }
@@ -108,73 +145,85 @@ export class Sentences {
     return harmOf(row, this.#survey, this);
   }
 
-  why({ failure, causes: all }: DrillRow): string {
+  why(row: DrillRow): string {
+    return this.reasons(row).join(' ');
+  }
+
+  /** The gravest first. A reason about just the workloads that `lead` names does not repeat them. */
+  reasons(row: DrillRow, lead = ''): string[] {
+    const { failure, causes: all } = row;
     const ofApp = all.filter(({ workload, why }) => why === 'budget' || !this.#survey.standings[workload]?.isSideTool);
     const causes = ofApp.length > 0 ? ofApp : all;
-    const fateOf = ({ fate, workload, why }: Cause): string | undefined => {
-      if (fate === undefined || (fate === 'restarted' && why !== 'all-pods-hit')) return undefined;
-      if (fate !== 'not-replaced') return TEXT.fate[fate];
-      const isStateful = workload.startsWith('StatefulSet/') && failure.kind !== 'drain';
-      return TEXT.fate[workload.startsWith('Pod/') ? 'bare' : isStateful ? 'stateful' : fate];
-    };
-    const whyOf = ({ why, replicas }: Cause) => (why === 'all-pods-hit' && replicas === 1 ? 'only-replica' : why);
     const isPassing = ({ fate = 'restarted' }: Cause): boolean => fate === 'restarted' || fate === 'evicted';
     // Beside a workload that is down, the losses of a few seconds are not worth a sentence.
     const isDown = causes.some(({ why }) => why === 'all-pods-hit');
     const main = causes.filter(({ why }) => !isDown || !['unnoticed', 'stops-early', 'starts-late'].includes(why));
-    const lastingFirst = main.toSorted((a, b) => +isPassing(a) - +isPassing(b));
-    const sentences = groupsOf(lastingFirst, (one) => `${fateOf(one)}`).flatMap((alike) => [
-      ...groupsOf(alike, (one) => `${whyOf(one)} ${one.detail}`).map((group) => {
-        const [names, [first]] = [this.names(group.map(({ workload }) => workload)), group];
-        return TEXT.why[whyOf(first)]({
+    const rankOf = (one: Cause): number => {
+      const place = row.down.findIndex(({ workload }) => workload === one.workload);
+      return one.why === 'budget' ? -1 : (place < 0 ? row.down.length : place) + (isPassing(one) ? 1000 : 0);
+    };
+    const lastingFirst = main.toSorted((a, b) => rankOf(a) - rankOf(b));
+    const sentences = groupsOf(lastingFirst, (one) => `${fateOf(one, failure.kind)}`).map((alike) => [
+      ...groupsOf(alike, (one) => `${briefWhyOf(one)} ${one.detail}`).map((group) => {
+        const [names, [first]] = [
+          this.names(
+            group.map(({ workload }) => workload),
+            3,
+          ),
+          group,
+        ];
+        const why = briefWhyOf(first);
+        if (why in TEXT.briefly && lead.includes(names) && lead.split('`').length === names.split('`').length)
+          return TEXT.briefly[why as keyof typeof TEXT.briefly](group.length);
+        return TEXT.why[why]({
           names,
           count: group.length,
           kind: failure.kind,
           detail: code(first.detail ?? ''),
         });
       }),
-      fateOf(alike[0]) ?? [],
+      fateOf(alike[0], failure.kind) ?? [],
     ]);
-    return sentences.flat().join(' ');
+    return [...sentences.map((one) => one.flat().join(' ')), ...this.doubts([row])];
   }
 
-  get fit(): string[] {
-    const { fit, unready, workloads } = this.#survey;
-    const { nodes, requested, available, withoutRequests: without } = fit;
-    const keysOf = (all: typeof unready): string => this.names(all.map(({ workload }) => workload));
-    const crowded = unready.filter(({ unschedulable }) => unschedulable === 'room');
-    const unplaced = unready.filter(({ unschedulable, status }) => unschedulable || status === undefined);
-    const tight = this.#report.rows
-      .filter(({ failure, causes }) => failure.kind === 'drain' && causes.some(({ fate }) => fate === 'room'))
-      .map(({ failure }) => failure.target);
-    const [cpus, gibs] = [
-      (millis: number) => Math.round(millis / 10) / 100,
-      (bytes: number) => +(bytes / 2 ** 30).toFixed(2),
-    ];
-    if (workloads.length === 0) return [];
-    const verdict = (): string => {
-      if (crowded.length > 0) return TEXT.fit.tooSmall({ nodes, names: keysOf(crowded) });
-      if (unplaced.length > 0) return TEXT.fit.undecided({ names: keysOf(unplaced) });
-      return without.length > workloads.length / 2 ? TEXT.fit.fitsUnknown(nodes) : TEXT.fit.fits(nodes);
+  /** Why runs that have cost nothing may cost something in a real cluster. */
+  doubts(rows: readonly DrillRow[]): string[] {
+    const { unprobed, sharingVolumes, unreached, entrances } = this.#survey;
+    const among = (keys: readonly string[], sentence: (about: { names: string; count: number }) => string) => {
+      const own = keys.filter((key) => rows.some((row) => row.failure.target === key && row.down.length === 0));
+      return when(own.length, () => sentence({ names: this.names(own, 3), count: own.length }));
     };
+    const isCounted = entrances.some(({ isUsed }) => isUsed);
     return [
-      verdict(),
-      TEXT.fit.requests({
-        ...{ cpu: cpus(requested.cpuMillis), allCpu: cpus(available.cpuMillis) },
-        ...{ memory: gibs(requested.memoryBytes), allMemory: gibs(available.memoryBytes) },
-      }),
-      ...(tight.length > 0 && crowded.length === 0 ? [TEXT.fit.tight(anyOf(tight.sort().map(code)))] : []),
-      ...(without.length > 0
-        ? [TEXT.fit.withoutRequests({ names: this.names(without, Infinity), count: without.length })]
-        : []),
+      ...among(sharingVolumes, TEXT.verdict.sharing),
+      ...among(unprobed, TEXT.verdict.unprobed),
+      ...among(isCounted && rows.length > 1 ? unreached : [], TEXT.assumptions.unreached),
     ];
+  }
+
+  get quietCost(): string {
+    return quietCostOf(this.#survey);
+  }
+
+  /** For what no patch can mend. It has not been tried. */
+  advice({ dataLost, causes }: DrillRow): string {
+    if (dataLost.length > 0) return TEXT.data.remedy;
+    if (causes.some(({ fate }) => fate === 'room')) return TEXT.advice.room;
+    if (causes.some(({ fate }) => fate === 'volume')) return TEXT.advice.volume;
+    const isStateful = ({ workload, replicas, why }: Cause): boolean =>
+      replicas === 1 &&
+      /all-pods-hit|recreate|no-surge|budget/.test(why) &&
+      (workload.startsWith('StatefulSet/') ||
+        this.#survey.storage.some((one) => one.workload === workload && /volume/i.test(one.place)));
+    return causes.some(isStateful) ? TEXT.advice.stateful : '';
   }
 
   get assumptions(): string[] {
     const { entrances, calls, unreached, images, startMs, notRolledOut, zones, obstacle } = this.#survey;
     const words = TEXT.assumptions;
-    const when = (isSo: unknown, sentence: () => string): string[] => (isSo ? [sentence()] : []);
     const sideTools = this.#survey.workloads.filter((key) => this.#survey.standings[key]?.isSideTool);
+    const workers = this.#survey.workloads.filter((key) => this.#survey.standings[key]?.isWorker);
     const offs = (['reader', 'telemetry', 'side', 'missing'] as const).flatMap((why) => {
       const names = calls.filter(({ off }) => off === why).map((call) => this.call(call));
       return when(names.length, () => words.off({ why, names: listOf(names) }));
@@ -184,7 +233,7 @@ export class Sentences {
       words.images({ count: images.length, seconds: startMs / 1000, names: allOf(shortImages) }),
     );
     if (obstacle) return ofImages;
-    const isFollowed = ({ from, off }: DrillCall): boolean => off === undefined && this.#isReached(from);
+    const isFollowed = ({ from, off }: DrillCall): boolean => off === undefined && this.isNeeded(from);
     return [
       ...entrances.flatMap(({ service, how, isUsed }) =>
         when(isUsed, () => words.entrance({ name: this.name(service), how })),
@@ -192,6 +241,7 @@ export class Sentences {
       ...when(sideTools.length, () =>
         words.sideTools({ names: this.names(sideTools, Infinity), count: sideTools.length }),
       ),
+      ...when(workers.length, () => words.workers({ names: this.names(workers, Infinity), count: workers.length })),
       words.order,
       words.data,
       words.users,
@@ -207,7 +257,8 @@ export class Sentences {
     ];
   }
 
-  #isReached(workload: string): boolean {
+  /** Whether the requests of users reach it. */
+  isNeeded(workload: string): boolean {
     return this.#survey.workloads.includes(workload) && !this.#survey.unreached.includes(workload);
   }
 
@@ -223,6 +274,11 @@ export class Sentences {
     );
   }
 
+  /** Without the workloads. */
+  kindsOfChange(changes: readonly Change[]): string {
+    return allOf([...new Set(changes.map(({ kind }) => TEXT.remedy.kind[kind]))]);
+  }
+
   outcome({ before, after, helps }: Remedy): string {
     if (after === undefined) return TEXT.remedy.unhealthy;
     const [was, is] = [before, after].map((rows) => rows.filter(({ unfinished }) => unfinished).length) as [
@@ -230,7 +286,7 @@ export class Sentences {
       number,
     ];
     const downIn = (rows: readonly DrillRow[]): number =>
-      new Set(rows.flatMap(({ down }) => down.flatMap(({ workload, weight }) => (weight > 0 ? workload : [])))).size;
+      new Set(rows.flatMap(({ down }) => down.map(({ workload }) => workload))).size;
     const [worst] = costliestFirst(after);
     return [
       downIn(before) > 0 ? TEXT.remedy.down({ before: downIn(before), after: downIn(after) }) : [],
@@ -243,7 +299,7 @@ export class Sentences {
         : [],
       was + is > 0 ? TEXT.remedy.unfinished({ before: was, after: is }) : [],
       helps ? [] : TEXT.remedy.useless,
-      worst?.causes.length ? TEXT.remedy.left(this.why(worst)) : [],
+      worst?.causes.length ? TEXT.remedy.left(this.reasons(worst)[0] ?? '') : [],
     ]
       .flat()
       .join(' ');

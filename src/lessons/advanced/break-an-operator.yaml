@@ -1,8 +1,9 @@
 lesson: 1
+revision: 2
 title: Break an operator, then build your own
 tagline: What goes wrong with operators?
 description: You meet a missing permission, two controllers that fight and a deletion that hangs. Then you build an operator of your own choice.
-minutes: 15
+minutes: 20
 explainedIn: [controller-manager, api-server]
 learned:
   - Find the permission that an operator lacks.
@@ -71,6 +72,22 @@ files:
           const found = children.Deployment[name];
           const ready = found?.status?.readyReplicas ?? 0;
           return { children: [deployment, service], status: { ready } };
+        }
+
+        // Here, sleep stands in for the real work.
+        function backup(name) {
+          const image = 'busybox:1.37';
+          const command = ['sleep', '10'];
+          const spec = {
+            restartPolicy: 'Never',
+            containers: [{ name, image, command }],
+          };
+          return {
+            apiVersion: 'batch/v1',
+            kind: 'Job',
+            metadata: { name },
+            spec: { template: { spec } },
+          };
         }
   cost-saver.yaml: |
     apiVersion: v1
@@ -303,18 +320,31 @@ stops:
         solution: [kubectl delete deployment cost-saver]
     say: Every field needs exactly one owner. An autoscaler and a fixed `replicas` in an operator fight in the same way.
 
-  - name: Clean up first
+  - name: A last backup
+    prepare:
+      - kubectl create clusterrole shop-operator-jobs --verb=list,watch,create,patch,delete --resource=jobs
+      - kubectl create clusterrolebinding shop-operator-jobs --clusterrole=shop-operator-jobs --serviceaccount=default:shop-operator
     edit: code.yaml
-    intro: Some things must happen before an object goes. While a Shop is being deleted, the operator calls `finalize` instead of `sync`, until it returns `finalized`.
+    intro: The garbage collector can delete children, but it cannot back up a Shop's orders. For such work, a deleted Shop gets `finalize` instead of `sync`, until that returns `finalized`. The code has `backup`, which makes a Job, and the role now allows Jobs.
     tasks:
-      - text: Add this function at the end of the code, indented like `sync`, and apply.
+      - text: Add `'Job'` to the children in `watches`, add this function at the end, and apply.
         example: |
-          function finalize({ children }) {
-            const left = Object.keys(children.Deployment);
-            const finalized = left.length === 0;
-            return { children: [], finalized };
+          function finalize({ parent, children }) {
+            const name = parent.metadata.name;
+            const { status } = children.Job[name] ?? {};
+            const finalized = status?.succeeded > 0;
+            // The Shop runs until its backup is done.
+            const own = sync({ parent, children });
+            own.children.push(backup(name));
+            return { ...own, finalized };
           }
-        until: { objects: Shop/berlin, where: { metadata.finalizers: { length: 1 } } }
+        until:
+          - { objects: Shop/berlin, where: { metadata.finalizers: { length: 1 } } }
+          - { logs: app=shop-operator, contains: [watching, Job] }
+        hints:
+          - when: { objects: Shop/berlin, where: { metadata.finalizers: { length: 1 } } }
+            text: The function is there. The operator also has to watch Jobs, so add `'Job'` after `'Service'` in `watches`.
+          - text: Indent the function like `sync`.
         solution:
           - write:
               code.yaml: |
@@ -325,7 +355,7 @@ stops:
                   controller.js: |
                     const watches = {
                       parent: 'Shop',
-                      children: ['Deployment', 'Service'],
+                      children: ['Deployment', 'Service', 'Job'],
                     };
 
                     function sync({ parent, children }) {
@@ -361,10 +391,30 @@ stops:
                       return { children: [deployment, service], status: { ready } };
                     }
 
-                    function finalize({ children }) {
-                      const left = Object.keys(children.Deployment);
-                      const finalized = left.length === 0;
-                      return { children: [], finalized };
+                    // Here, sleep stands in for the real work.
+                    function backup(name) {
+                      const image = 'busybox:1.37';
+                      const command = ['sleep', '10'];
+                      const spec = {
+                        restartPolicy: 'Never',
+                        containers: [{ name, image, command }],
+                      };
+                      return {
+                        apiVersion: 'batch/v1',
+                        kind: 'Job',
+                        metadata: { name },
+                        spec: { template: { spec } },
+                      };
+                    }
+
+                    function finalize({ parent, children }) {
+                      const name = parent.metadata.name;
+                      const { status } = children.Job[name] ?? {};
+                      const finalized = status?.succeeded > 0;
+                      // The Shop runs until its backup is done.
+                      const own = sync({ parent, children });
+                      own.children.push(backup(name));
+                      return { ...own, finalized };
                     }
           - kubectl apply -f code.yaml
     say: The operator has put its name into the Shop's `metadata.finalizers`. Such an entry is a finalizer.
@@ -394,17 +444,15 @@ stops:
     say: There is no timeout. This is the usual reason for an object or a namespace that stays Terminating.
 
   - name: Let it go
-    view: apps
-    objects: [Shop, Deployment/shop-operator]
     speed: 2
-    intro: You could remove the finalizer by hand, but then nobody would do the cleanup.
+    intro: You could remove the finalizer by hand, but then nobody would make the backup.
     tasks:
       - text: Let the deletion finish properly.
         until: [{ objects: Shop/berlin, count: 0 }, { pods: app=shop-operator, are: ready }]
         hints:
           - text: Scale the Deployment `shop-operator` to one replica. If the terminal is still waiting, press Ctrl-C first.
         solution: [kubectl scale deployment shop-operator --replicas=1]
-    say: Always delete the custom resources first, and their operator last.
+    say: The Shop stayed until the backup Job had finished. Always delete the custom resources first, and their operator last.
 
   - name: An operator of your own
     view: idea/replicas
@@ -483,45 +531,61 @@ stops:
                     apiVersion: 'v1',
                     kind: 'ConfigMap',
                     metadata: { name },
-                    data: { text: parent.spec.text },
+                    // These values have to be strings.
+                    data: { text: String(parent.spec.text) },
                   };
                   const stored = name in children.ConfigMap;
                   return { children: [page], status: { stored } };
                 }
-      - kubectl apply -f crd.yaml -f role.yaml -f code.yaml
-      - apply: |
-          apiVersion: v1
-          kind: ServiceAccount
-          metadata: { name: my-operator, namespace: default }
-          ---
-          apiVersion: rbac.authorization.k8s.io/v1
-          kind: ClusterRoleBinding
-          metadata: { name: my-operator }
-          roleRef: { apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: my-operator }
-          subjects: [{ kind: ServiceAccount, name: my-operator, namespace: default }]
-          ---
-          apiVersion: apps/v1
-          kind: Deployment
-          metadata: { name: my-operator }
-          spec:
-            selector: { matchLabels: { app: my-operator } }
-            template:
-              metadata: { labels: { app: my-operator } }
-              spec:
-                serviceAccountName: my-operator
-                containers:
-                  - name: controller
-                    image: orrery/controller:1.0
-                    args: [--reload-from=my-operator]
-                    volumeMounts: [{ name: code, mountPath: /code }]
-                volumes: [{ name: code, configMap: { name: my-operator } }]
-      - kubectl create role my-operator-code --verb=list,watch --resource=configmaps --resource-name=my-operator
-      - kubectl create rolebinding my-operator-code --role=my-operator-code --serviceaccount=default:my-operator
+          pod.yaml: |
+            # This runs any operator, and needs no change.
+            apiVersion: v1
+            kind: ServiceAccount
+            metadata: { name: my-operator, namespace: default }
+            ---
+            apiVersion: rbac.authorization.k8s.io/v1
+            kind: ClusterRoleBinding
+            metadata: { name: my-operator }
+            roleRef: { apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: my-operator }
+            subjects: [{ kind: ServiceAccount, name: my-operator, namespace: default }]
+            ---
+            apiVersion: apps/v1
+            kind: Deployment
+            metadata: { name: my-operator }
+            spec:
+              selector: { matchLabels: { app: my-operator } }
+              template:
+                metadata: { labels: { app: my-operator } }
+                spec:
+                  serviceAccountName: my-operator
+                  containers:
+                    - name: controller
+                      image: orrery/controller:1.0
+                      args: [--reload-from=my-operator]
+                      volumeMounts: [{ name: code, mountPath: /code }]
+                  volumes: [{ name: code, configMap: { name: my-operator } }]
+            ---
+            # With this, it starts new code at once.
+            apiVersion: rbac.authorization.k8s.io/v1
+            kind: Role
+            metadata: { name: my-operator-code }
+            rules:
+              - apiGroups: [""]
+                resources: [configmaps]
+                resourceNames: [my-operator]
+                verbs: [list, watch]
+            ---
+            apiVersion: rbac.authorization.k8s.io/v1
+            kind: RoleBinding
+            metadata: { name: my-operator-code }
+            roleRef: { apiGroup: rbac.authorization.k8s.io, kind: Role, name: my-operator-code }
+            subjects: [{ kind: ServiceAccount, name: my-operator, namespace: default }]
+      - kubectl apply -f crd.yaml -f role.yaml -f code.yaml -f pod.yaml
       - kubectl apply -f object.yaml
       - wait: { objects: ConfigMap/hello }
-    edit: [crd.yaml, object.yaml, role.yaml, code.yaml]
+    edit: [crd.yaml, object.yaml, role.yaml, code.yaml, pod.yaml]
     speed: 2
-    intro: These four files make `my-operator` turn a Note into a ConfigMap. Turn them into your own idea, such as a Database, a Team or a nightly Report.
+    intro: These files make `my-operator` turn a Note into a ConfigMap. Turn the first four into your own idea, such as a Database or a nightly Report.
     tasks:
       - text: In `crd.yaml`, name your kind and its fields, and apply. Common types are `string`, `integer` and `boolean`.
         until: { objects: CustomResourceDefinition, where: { spec.names.kind: { not: Note } }, count: 2.. }
@@ -608,9 +672,12 @@ stops:
           - kubectl apply -f role.yaml
       - text: In `code.yaml`, change `watches`, return your children, and apply. For a new kind of child, type `const child = ` and press Ctrl-Space.
         afterPrevious: true
-        until: { succeeds: "kubectl logs deployment/my-operator | grep ' INFO .*: created ' | grep -v ' INFO Note '" }
+        until:
+          succeeds: >-
+            kubectl logs deployment/my-operator | grep ' INFO .*: created ' | grep -v ' INFO Note '
+            && sleep 1 && kubectl logs deployment/my-operator --tail=1 | grep -v ' ERROR '
         hints:
-          - text: A child is an ordinary manifest, written as a JavaScript object. Errors appear in the code, below their line.
+          - text: A child is an ordinary manifest, written as a JavaScript object. Values in a ConfigMap or in `env` have to be strings. Errors appear in the code, below their line.
         solution:
           - write:
               code.yaml: |
@@ -633,4 +700,110 @@ stops:
                       return { children: [cronJob] };
                     }
           - kubectl apply -f code.yaml
-    say: Your operator has made its first child. Change your object or delete a child, and watch it react. In free play, Ideas → "An operator of your own" opens all the parts in one file. On a real cluster, Metacontroller runs such a function as a webhook; most operators are written in Go with Kubebuilder.
+    say: Your operator has made its first child. Change your object or delete a child, and watch it react.
+
+  - name: A decision of its own
+    prepare:
+      - kubectl delete crd notes.example.com --ignore-not-found
+    edit: [crd.yaml, object.yaml, role.yaml, code.yaml, pod.yaml]
+    speed: 2
+    intro: A template could fill in fields too. An operator can also decide which children should exist.
+    tasks:
+      - text: Give your kind a `boolean` field named `paused`. Set it to `true` in your object, and apply both files.
+        until:
+          succeeds: kubectl get crd -o name | cut -d/ -f2 | xargs -n1 kubectl get -o jsonpath='{.items[*].spec.paused}'
+          contains: 'true'
+        hints:
+          - when: { output: unknown field, latest: true }
+            text: Every field of the object has to be in the schema in `crd.yaml`.
+          - text: 'Add `paused: { type: boolean }` beside your other fields in `crd.yaml`, and apply that file first.'
+        solution:
+          - write:
+              crd.yaml: &crd |
+                # The name is the plural, a dot and the group.
+                apiVersion: apiextensions.k8s.io/v1
+                kind: CustomResourceDefinition
+                metadata:
+                  name: reports.example.com
+                spec:
+                  group: example.com
+                  # Cluster, if a child is a Namespace.
+                  scope: Namespaced
+                  names: { kind: Report, plural: reports }
+                  versions:
+                    - name: v1
+                      served: true
+                      storage: true
+                      subresources: { status: {} }
+                      schema:
+                        openAPIV3Schema:
+                          type: object
+                          properties:
+                            spec:
+                              type: object
+                              properties:
+                                schedule: { type: string }
+                                paused: { type: boolean }
+                            status:
+                              type: object
+                              x-kubernetes-preserve-unknown-fields: true
+              object.yaml: &object |
+                apiVersion: example.com/v1
+                kind: Report
+                metadata:
+                  name: sales
+                spec:
+                  schedule: '0 6 * * *'
+                  paused: true
+          - kubectl apply -f crd.yaml
+          - sleep 2; kubectl apply -f object.yaml
+      - text: In `code.yaml`, make `sync` leave out at least one child while the object is paused, and only then.
+        afterPrevious: true
+        # Whatever the kind is, a copy of the cluster tries both values and reads what the operator did last.
+        until:
+          succeeds: >-
+            pause() { for kind in $(kubectl get crd -o name | cut -d/ -f2); do
+            kubectl get "${kind}" -o name | xargs -r -n1 kubectl patch --type=merge -p "{\"spec\":{\"paused\":${1}}}"; done; sleep 2;
+            kubectl logs deployment/my-operator | grep -E ' INFO .*: (created|deleted) ' | tail -n 1 | grep ": ${2} "; };
+            pause false created && pause true deleted
+        hints:
+          - text: Every child that `sync` no longer returns is deleted. Read `parent.spec.paused`, and return a shorter list.
+          - text: The check also tries `false`, with which the child has to exist.
+        solution:
+          - write:
+              code.yaml: |
+                apiVersion: v1
+                kind: ConfigMap
+                metadata: { name: my-operator }
+                data:
+                  controller.js: |
+                    const watches = { parent: 'Report', children: ['CronJob'] };
+
+                    function sync({ parent }) {
+                      const containers = [{ name: 'report', image: 'busybox:1.37', command: ['date'] }];
+                      const template = { spec: { restartPolicy: 'Never', containers } };
+                      const cronJob = {
+                        apiVersion: 'batch/v1',
+                        kind: 'CronJob',
+                        metadata: { name: parent.metadata.name },
+                        spec: { schedule: parent.spec.schedule, jobTemplate: { spec: { template } } },
+                      };
+                      return { children: parent.spec.paused ? [] : [cronJob] };
+                    }
+              crd.yaml: *crd
+              object.yaml: *object
+              role.yaml: |
+                apiVersion: rbac.authorization.k8s.io/v1
+                kind: ClusterRole
+                metadata: { name: my-operator }
+                rules:
+                  # Your kind, by its plural.
+                  - apiGroups: [example.com]
+                    resources: [reports, reports/status]
+                    verbs: [list, watch, patch]
+                  # One rule for each group of children.
+                  - apiGroups: [batch]
+                    resources: [cronjobs]
+                    verbs: [list, watch, create, patch, delete]
+          - kubectl apply -f crd.yaml -f role.yaml -f code.yaml -f object.yaml || kubectl apply -f object.yaml
+    say: You wrote no code that deletes anything. Set `paused` to `false`, and the child comes back. On a real cluster, Metacontroller runs such a function as a webhook; most operators are written in Go with Kubebuilder.

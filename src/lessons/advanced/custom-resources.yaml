@@ -234,7 +234,7 @@ stops:
     say: The operator found the Shop that was waiting, and gave it a Deployment and a Service. These are its children.
 
   - name: Take a child away
-    touch: [Service/default/berlin]
+    touch: [remove/Service/default/berlin]
     intro: A colleague is tidying up, and does not know who made the Service `berlin`.
     question:
       ask: An operator has created a Service for a custom resource. Somebody deletes that Service. What happens?
@@ -250,7 +250,7 @@ stops:
           happens: [{ objects: Shop/berlin }, { objects: Service/berlin }]
       evidence: { text: 'The operator found one child too few, and created it.' }
     tasks:
-      - text: Click the Service in the picture to delete it.
+      - text: In the picture, click the bin on the Service to delete it.
         until: [{ writes: Service/berlin, count: 2.. }, { objects: Service/berlin }]
         solution: [kubectl delete service berlin]
     say: It is the same loop that replaces the pods of a Deployment.

@@ -39,7 +39,8 @@ files:
         spec:
           containers:
             - name: shop
-              lifecycle: { preStop: { sleep: { seconds: 2 } } }
+              lifecycle: # for smooth updates
+                preStop: { sleep: { seconds: 2 } }
               image: orrery/shop:1.1
 stops:
   - name: Settings of their own
@@ -92,7 +93,8 @@ stops:
                     spec:
                       containers:
                         - name: shop
-                          lifecycle: { preStop: { sleep: { seconds: 2 } } }
+                          lifecycle: # for smooth updates
+                            preStop: { sleep: { seconds: 2 } }
                           image: orrery/shop:1.1
                           envFrom:
                             - configMapRef:
@@ -185,7 +187,8 @@ stops:
               spec:
                 containers:
                   - name: shop
-                    lifecycle: { preStop: { sleep: { seconds: 2 } } }
+                    lifecycle: # for smooth updates
+                      preStop: { sleep: { seconds: 2 } }
                     image: orrery/shop:1.1
                     env:
                       - name: GREETING

@@ -32,7 +32,8 @@ files:
         spec:
           containers:
             - name: shop
-              lifecycle: { preStop: { sleep: { seconds: 2 } } }
+              lifecycle: # for smooth updates
+                preStop: { sleep: { seconds: 2 } }
               image: orrery/shop:2.0
 stops:
   - name: Help that hurts
@@ -96,7 +97,8 @@ stops:
                     spec:
                       containers:
                         - name: shop
-                          lifecycle: { preStop: { sleep: { seconds: 2 } } }
+                          lifecycle: # for smooth updates
+                            preStop: { sleep: { seconds: 2 } }
                           image: orrery/shop:2.0
                           readinessProbe:
                             httpGet:
@@ -127,7 +129,8 @@ stops:
                 spec:
                   containers:
                     - name: shop
-                      lifecycle: { preStop: { sleep: { seconds: 2 } } }
+                      lifecycle: # for smooth updates
+                        preStop: { sleep: { seconds: 2 } }
                       image: orrery/shop:2.0
                       readinessProbe:
                         httpGet:
@@ -180,7 +183,8 @@ stops:
                 spec:
                   containers:
                     - name: shop
-                      lifecycle: { preStop: { sleep: { seconds: 2 } } }
+                      lifecycle: # for smooth updates
+                        preStop: { sleep: { seconds: 2 } }
                       image: orrery/shop:2.1
                       readinessProbe:
                         httpGet:
@@ -232,7 +236,8 @@ stops:
                     spec:
                       containers:
                         - name: shop
-                          lifecycle: { preStop: { sleep: { seconds: 2 } } }
+                          lifecycle: # for smooth updates
+                            preStop: { sleep: { seconds: 2 } }
                           image: orrery/shop:2.1
                           readinessProbe:
                             httpGet:
@@ -271,7 +276,8 @@ stops:
                 spec:
                   containers:
                     - name: shop
-                      lifecycle: { preStop: { sleep: { seconds: 2 } } }
+                      lifecycle: # for smooth updates
+                        preStop: { sleep: { seconds: 2 } }
                       image: orrery/shop:2.0
                       readinessProbe:
                         httpGet:
@@ -319,7 +325,8 @@ stops:
                     spec:
                       containers:
                         - name: shop
-                          lifecycle: { preStop: { sleep: { seconds: 2 } } }
+                          lifecycle: # for smooth updates
+                            preStop: { sleep: { seconds: 2 } }
                           image: orrery/shop:2.0
                           readinessProbe:
                             httpGet:

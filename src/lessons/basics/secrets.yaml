@@ -32,7 +32,8 @@ files:
         spec:
           containers:
             - name: shop
-              lifecycle: { preStop: { sleep: { seconds: 2 } } }
+              lifecycle: # for smooth updates
+                preStop: { sleep: { seconds: 2 } }
               image: orrery/shop:1.1
               env:
                 - name: PAYMENT_KEY
@@ -133,7 +134,8 @@ stops:
                         secretName: payment
                   containers:
                     - name: shop
-                      lifecycle: { preStop: { sleep: { seconds: 2 } } }
+                      lifecycle: # for smooth updates
+                        preStop: { sleep: { seconds: 2 } }
                       image: orrery/shop:1.1
                       env:
                         - name: PAYMENT_KEY
@@ -181,7 +183,8 @@ stops:
                             secretName: payment
                       containers:
                         - name: shop
-                          lifecycle: { preStop: { sleep: { seconds: 2 } } }
+                          lifecycle: # for smooth updates
+                            preStop: { sleep: { seconds: 2 } }
                           image: orrery/shop:1.1
                           volumeMounts:
                             - name: payment

@@ -136,7 +136,6 @@ stops:
   - name: A Service finds pods by their labels
     view: idea/labels/Service/default/shop
     objects: [Deployment/shop, Service/shop, Pod/preview]
-    shop: true
     edit: service.yaml
     mark: 'app: shop'
     prepare:
@@ -160,7 +159,7 @@ stops:
     intro: >-
       A Service sends requests to the ready pods that have every label in its `selector`. A colleague's test pod also has `app: shop`, so some customers now read that everything is free.
     tasks:
-      - text: Only the two real pods have the label `track=stable`. Add it to the selector, and apply the file.
+      - text: 'Only the two real pods have the label `track: stable`. Add it to the selector, and apply the file.'
         until: [{ endpoints: shop, count: 2 }, { objects: Service/shop, where: { spec.selector.track: stable } }]
         hints:
           - when: { endpoints: shop, count: 0 }
@@ -224,7 +223,6 @@ stops:
   - name: Write your own
     view: idea/request
     objects: [Deployment/stock, Service/stock, Pod/client]
-    shop: false
     edit: stock.yaml
     request: kubectl exec client -- curl -sS -m 3 stock
     prepare:
@@ -252,7 +250,7 @@ stops:
           - when: { objects: Service/stock, where: { spec.ports.0.port: { not: 80 } } }
             text: The client calls port 80, so that has to be the Service's `port`.
           - when: { objects: Service/stock, where: { spec.ports.0.targetPort: { not: 8080 } } }
-            text: The stock pod listens on port 8080. Without `targetPort`, a Service uses the same number as its `port`.
+            text: The stock pod listens on port 8080, so that has to be the Service's `targetPort`.
           - text: Copy the example, and change its name and its label to `stock`.
         solution:
           - write:

@@ -252,8 +252,8 @@ stops:
     say: The order is safe at last. The disk, a PersistentVolume, stays until you delete its claim.
 
   - name: A disk for each pod
-    view: idea/storage/Pod/default/baskets-1
-    touch: [replace]
+    view: idea/owners/StatefulSet/default/baskets
+    touch: ['Pod/default/baskets-1*']
     speed: 5
     prepare:
       - apply: |
@@ -301,9 +301,9 @@ stops:
         - text: '`baskets-1`, with the same disk'
           right: true
           happens: [{ pods: baskets-1, are: new }, { file: /data/basket-42, in: baskets-1 }]
-      evidence: { text: The customer's basket is still there. }
+      evidence: { text: 'The new pod has the same name, and got the same disk.' }
     tasks:
-      - text: Press "Replace the pod".
+      - text: Click the pod `baskets-1` to delete it.
         until: { pods: baskets-1, are: new, where: { status.conditions.Ready.status: 'True' } }
         solution: [kubectl delete pod baskets-1]
     say: The name and the disk belong together. Copying data between the pods is still the database's own job.

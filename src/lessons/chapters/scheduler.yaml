@@ -40,7 +40,7 @@ files:
     metadata: { name: search }
     spec:
       nodeName: kind-worker2
-      containers: [{ name: app, image: 'nginx:1.27', resources: { requests: { cpu: 2400m } } }]
+      containers: [{ name: app, image: 'orrery/stock:1.0', resources: { requests: { cpu: 2400m } } }]
 stops:
   - name: A pod without a node
     view: idea/cluster
@@ -70,6 +70,7 @@ stops:
     speed: 2
     prepare:
       - apply: tenants.yaml
+      - kubectl delete pod -l app=shop
       - wait: { pods: all, are: ready, count: 3 }
     intro: Two other apps have moved in. Each pod reserves some CPU, which is called its request. A sale is coming, and the shop needs more.
     tasks:
@@ -116,7 +117,8 @@ stops:
       - kubectl taint node kind-worker gpu=true:NoSchedule
       - kubectl set resources deployment shop --requests=cpu=400m
       - wait: { pods: app=shop, are: ready, where: { spec.containers.0.resources.requests.cpu: 400m } }
-    intro: 'The shop is small again. Room is not the only filter: worker, the fuller node, now has a keep-out sign, called a taint. A toleration lets a pod past it.'
+      - sleep 15
+    intro: 'The shop is small again. Room is not the only filter: kind-worker, the fuller node, now has a keep-out sign, called a taint. A toleration lets a pod past it.'
     question:
       ask: A pod tolerates the taint of the fullest node. Where does it go?
       answers:

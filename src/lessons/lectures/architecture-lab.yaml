@@ -48,7 +48,7 @@ stops:
       - text: Create a Deployment named `$app` with 3 replicas of the image `orrery/shop:1.1`.
         points: 2
         until:
-          - { objects: Deployment/$app, where: { spec.template.spec.containers.*.image: 'orrery/shop:1.1' } }
+          - { objects: Deployment/$app, where: { spec.replicas: 3, spec.template.spec.containers.*.image: 'orrery/shop:1.1' } }
           - { pods: app=$app, are: ready, count: 3 }
         solution:
           - kubectl create deployment $app --image=orrery/shop:1.1 --replicas=3

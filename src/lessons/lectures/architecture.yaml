@@ -3,7 +3,7 @@ title: The architecture of Kubernetes
 tagline: Who does what, and what happens when it stops?
 description: A web shop runs on a small cluster. We meet each component at work, predict what happens without it, and then switch it off. Every stop sets up its own cluster, so any of them can be dropped or moved.
 minutes: 90
-cluster: { profile: cloud, etcdMembers: 3, workers: 3 }
+cluster: { profile: cloud, etcdMembers: 3, workers: 3, zones: [zone-a] }
 files:
   shop.yaml: |
     apiVersion: apps/v1
@@ -38,6 +38,13 @@ files:
     kubectl apply -f "$1"
     kubectl rollout status deployment shop
     sleep 3
+  batch.yaml: |
+    apiVersion: v1
+    kind: Pod
+    metadata: { name: batch, labels: { demo: batch } }
+    spec:
+      containers:
+        - { name: batch, image: 'nginx:1.27', resources: { requests: { cpu: '2' } } }
   report.yaml: |
     apiVersion: v1
     kind: Pod
@@ -104,8 +111,9 @@ stops:
     do:
       - kubectl create deployment shop --image=orrery/shop:1.1 --replicas=3
     until: { pods: app=shop, are: ready, count: 3 }
+    stepwise: true
     say: Nobody gave an order. Each part saw a card, did one job, and wrote the next card.
-    notes: 'Space pauses, and the right arrow goes on by one step. Pause once the pods have been created, and ask where they run. The answer is nowhere: they are only records. Point out that kubectl had finished long before the first container started.'
+    notes: 'Each press shows one step, so let the class say who acts next. Wait once the pods have been created, and ask where they run. The answer is nowhere: they are only records. Point out that kubectl had finished long before the first container started.'
 
   - name: Who tells the kubelet?
     minutes: 3
@@ -348,7 +356,9 @@ stops:
       - heal: all
       - users: stop
       - sh reset.sh shop.yaml
-    intro: The scheduler finds each new pod a node with enough room. This one requested half a CPU. The next requests 3.
+      - kubectl apply -f batch.yaml
+      - wait: { pods: batch, are: ready }
+    intro: The scheduler finds each new pod a node with enough room. This one requested 2 CPUs. The next requests 3.
     do:
       - kubectl apply -f report.yaml
     until: { pods: report, are: ready }
@@ -426,12 +436,15 @@ stops:
     do:
       - kubectl run cache --image=redis:7 --labels=demo=cache
     until: { pods: cache, are: ready }
+    stepwise: true
     say: The kubelet decides what has to run on its node. containerd pulls the image and starts the process.
     notes: 'Only here does anything really run. The kubelet calls the runtime through the Container Runtime Interface, so CRI-O can take containerd’s place. Docker uses containerd too, and the images are the same. A CNI plugin gives the pod its address.'
 
   - name: A container crashes
     minutes: 3
-    view: idea/replicas/Deployment/default/shop
+    view: idea/cluster
+    show: [controller-manager, scheduler, workers, kubelet, containerd]
+    choices: { cards: own }
     prepare:
       - heal: all
       - users: stop
@@ -573,6 +586,7 @@ stops:
   - name: 'Cloud controller manager: ordering from outside'
     minutes: 4
     view: idea/entrances/Service/default/shop
+    show: [cloud, users]
     prepare:
       - heal: all
       - users: stop

@@ -63,6 +63,7 @@ const STOP = fields(
     until: conditions(
       'The condition that ends the stop, once the commands have finished. Without it, the stop shows all consequences of the actions.',
     ),
+    stepwise: { type: 'boolean', description: 'In Present mode, each step of the story waits for a press.' },
     say: sentence('The text that is shown at the end of the stop.'),
     show: list(
       'The parts that are drawn from here on. Inside a node, the pods need kubelet, containerd or cni, the packet filter needs kube-proxy or services, and the routes need cni.',

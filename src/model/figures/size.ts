@@ -40,6 +40,7 @@ export function heightOfPart(part: string, isBeside: boolean, workers: number, i
   if (isStrip(part)) return part === 'terminal' ? 170 : 116;
   if (/^(users|counter|clock)$/.test(part)) return isBeside ? 132 : 48;
   if (part === 'nodes') return isBeside && isAlone ? 164 : Math.max(3, Math.min(workers, 5)) * 58;
+  if (part === 'zones') return 280;
   if (part === 'probes') return 80;
   if (/^pods\b/.test(part)) return isBeside && isAlone ? 150 : 168;
   if (/^[a-z]+s$/.test(part) && part !== 'ingress') return isBeside ? 132 : 112;

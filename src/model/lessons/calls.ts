@@ -9,7 +9,7 @@ import type { Beat, Telling, WholeStory } from '../story.ts';
 import type { SchedulingDecision } from '../views/scheduler.ts';
 import type { ExamMarks } from './exam.ts';
 import type { HandIn } from './homework.ts';
-import type { Files, Lesson, Names, Step, Stop } from './lesson.ts';
+import type { Condition, Files, Lesson, Names, Range, Step, Stop } from './lesson.ts';
 import type { OutageRun } from './outage.ts';
 import type { TaskMark } from './tasks.ts';
 
@@ -31,6 +31,10 @@ export interface Entry {
   readonly names: Names;
   /** When its preparation began, which is when the stop before it was left. */
   readonly from?: number;
+  /** A file of the stop's editor that was on the laptop, and to which the preparation has given another content. */
+  readonly replacedFile?: string;
+  /** The preparation has changed or deleted an object that was there. */
+  readonly changedCluster?: true;
 }
 
 /** A stop with tasks, with the time at which it was entered and the marks so far. */
@@ -55,6 +59,14 @@ export interface TaskReport {
   readonly marks: readonly TaskMark[];
   readonly files: readonly EditedFile[];
   readonly latest?: LatestCommand;
+  readonly damage?: Damage;
+}
+
+/** An object that the stop began with is gone or changed, although no task asks for that. */
+export interface Damage {
+  readonly kind: string;
+  readonly name: string;
+  readonly isGone: boolean;
 }
 
 /** The last command of this stop in the reader's terminal, and the beginning of its output. */
@@ -118,7 +130,11 @@ export interface DraftedStop extends Pick<Stop, 'let' | 'do'> {
   /** The command line, as it was typed. */
   readonly command?: string;
   /** The steps of its story, each with the time since the stop began. */
-  readonly steps: readonly { readonly fact: Beat['fact']; readonly ms: number }[];
+  readonly steps: readonly (Pick<Beat, 'fact' | 'objects'> & { readonly ms: number })[];
+  /** The keys of the objects of its first step that exist both before and after the stop. */
+  readonly subjects: readonly string[];
+  /** What the command has printed. */
+  readonly output: readonly string[];
 }
 
 export interface Draft {
@@ -135,9 +151,24 @@ export interface GradeQuestion {
   readonly withRun?: boolean;
 }
 
+/** One thing that a task asks for, as it was at the end of the student's work on it. */
+export interface Check {
+  readonly condition: Condition;
+  /** The one path in the condition's `where` that this is about. */
+  readonly field?: string;
+  readonly isMet: boolean;
+  readonly wanted: Range;
+  /** Negative if it could not be tried. */
+  readonly count: number;
+  /** The value of that field, or the objects that come near the condition. */
+  readonly instead?: string;
+}
+
 export interface Grade {
   /** For each item of the lesson. */
   readonly done: readonly boolean[];
+  /** For each task and goal that the student has come to and not done, at the place of its item. */
+  readonly checks: readonly (readonly Check[] | undefined)[];
   /** Inputs that the page does not offer at their stop. They were not replayed. */
   readonly ignored: number;
   /** Generated names in the student's commands that do not come up in the replay, which therefore differs from their run. */
@@ -150,9 +181,24 @@ export interface Grade {
   readonly run?: Run;
 }
 
+/** A solution with a `wrong` value for the `right` one, or a command that deletes a workload. */
+export interface WrongWork {
+  readonly what: 'image' | 'port' | 'count' | 'value' | 'deleted';
+  readonly right: string;
+  readonly wrong: string;
+}
+
 /** Something that is untrue or unfair in a lesson, although the lesson plays. */
 export interface Doubt {
-  readonly kind: 'never-true' | 'also-true' | 'passing' | 'idle' | 'partial' | 'out-of-order' | 'skipped';
+  readonly kind:
+    | 'never-true'
+    | 'also-true'
+    | 'passing'
+    | 'idle'
+    | 'partial'
+    | 'out-of-order'
+    | 'skipped'
+    | 'wrong-work';
   readonly stop: number;
   /** The field of the stop: `tasks[1].until`. */
   readonly path: string;
@@ -160,6 +206,9 @@ export interface Doubt {
   readonly about: string;
   /** The step of the solution that is not needed, or the part of the condition that holds too early. */
   readonly part?: string;
+  /** The wrong work that passes the task, and an `until` in YAML that none of it passes. */
+  readonly passedBy?: readonly WrongWork[];
+  readonly tighter?: string;
 }
 
 export interface Review {

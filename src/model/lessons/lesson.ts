@@ -73,6 +73,8 @@ export interface Stop extends Aids {
   readonly view?: string;
   /** What is chosen in the picture when the stop begins. */
   readonly choices?: Readonly<Record<string, string>>;
+  /** In Present mode, each step of its story waits for a press. */
+  readonly stepwise?: boolean;
   /** The controls of the picture that the reader can use: all, or those with these ids. */
   readonly touch?: boolean | readonly string[];
   /** Whether the picture's own note says what to try. */

@@ -40,5 +40,51 @@ export interface Holder {
   readonly permits: Permits;
 }
 
+/** The known ways from a permission to more power, the gravest first. Each needs one of its verbs on one of its resources. */
+export const POWERS = {
+  everything: { verbs: '*', resources: '*.*' },
+  roles: {
+    verbs: 'escalate bind',
+    resources: 'roles.rbac.authorization.k8s.io clusterroles.rbac.authorization.k8s.io',
+  },
+  impersonate: { verbs: 'impersonate', resources: 'users groups serviceaccounts' },
+  kubelet: { verbs: 'get create', resources: 'nodes/proxy' },
+  webhooks: {
+    verbs: 'create update patch delete',
+    resources:
+      'mutatingwebhookconfigurations.admissionregistration.k8s.io validatingwebhookconfigurations.admissionregistration.k8s.io',
+  },
+  certificates: { verbs: 'update patch', resources: 'certificatesigningrequests/approval.certificates.k8s.io' },
+  volumes: { verbs: 'create', resources: 'persistentvolumes' },
+  tokens: { verbs: 'create', resources: 'serviceaccounts/token' },
+  secrets: { verbs: 'get list watch', resources: 'secrets' },
+  pods: { verbs: 'create update patch', resources: 'pods' },
+  workloads: {
+    verbs: 'create update patch',
+    resources:
+      'deployments.apps statefulsets.apps daemonsets.apps replicasets.apps replicationcontrollers jobs.batch cronjobs.batch',
+  },
+  exec: { verbs: 'create', resources: 'pods/exec pods/attach' },
+  debug: { verbs: 'update patch', resources: 'pods/ephemeralcontainers' },
+} as const;
+export type Power = keyof typeof POWERS;
+
+/** All that the bindings of somebody grant, apart from what every user may do. Without `namespace`, it holds everywhere. */
+export interface Rights {
+  readonly roles: readonly string[];
+  readonly rules: readonly {
+    readonly namespace?: string;
+    /** As kubectl writes them: `deployments.apps`. A path begins with a slash. */
+    readonly resources: readonly string[];
+    readonly verbs: readonly string[];
+    /** It holds only for the objects with these names. */
+    readonly names?: readonly string[];
+  }[];
+  readonly powers: readonly { readonly power: Power; readonly namespace?: string; readonly isByName?: true }[];
+}
+
+/** To read a Secret that a role names is what the role was made for. */
+export const isRisk = ({ power, isByName }: Rights['powers'][number]): boolean => !(power === 'secrets' && isByName);
+
 export const userNameOf = ({ kind, name, namespace }: Identity): string =>
   kind === 'ServiceAccount' ? `system:serviceaccount:${namespace}:${name}` : name;

@@ -1,4 +1,5 @@
 /** The recent past of pods and requests, which frames do not carry. */
+import type { KubernetesObject } from '../api/object.ts';
 import type { PodLook } from '../pod-status.ts';
 import type { Failure, LookUp, RequestEnd } from '../views/users.ts';
 
@@ -27,6 +28,17 @@ export interface PodPhase {
   /** The STATUS of `kubectl get pods`. */
   readonly status: string;
   readonly restarts: number;
+}
+
+/** An object that exists or was removed lately. */
+export interface Deletions {
+  /** As it was last. */
+  readonly object: KubernetesObject;
+  readonly goneAt?: number | undefined;
+  /** The keys of its children that were written lately, without those that were gone before its own deletion began. */
+  readonly children: readonly string[];
+  /** A custom resource has been created since it went. */
+  readonly hasSuccessor: boolean;
 }
 
 /** All that is given must hold. */

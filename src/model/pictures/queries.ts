@@ -1,10 +1,10 @@
 /** What the pictures of ideas ask the engine, as functions from the question to the answer. Both are plain JSON. */
 
-import type { Access, Holder, Identity, Resource } from './access.ts';
+import type { Access, Holder, Identity, Resource, Rights } from './access.ts';
 import type { ContainerContents, ContainerName, ContainerRun, ContentsQuestion, WrittenFiles } from './containers.ts';
 import type { LoadHistory, LoadQuestion, PodLoad, Strain } from './load.ts';
 import type { ProxyQuestion, RouteRule } from './network.ts';
-import type { PastRequest, PodLife, RequestFilter } from './past.ts';
+import type { Deletions, PastRequest, PodLife, RequestFilter } from './past.ts';
 import type { Reach } from './reach.ts';
 import type { ContainerLoad, DrainProgress, NodeUse, ScalingHistory, UseStep } from './resources.ts';
 import type { ApiServerLoad, TableLoad } from './system-load.ts';
@@ -14,6 +14,8 @@ import type { Exclusion, JobRun, Rollout, Shutdown } from './workloads.ts';
 export interface PictureQueries {
   /** What RBAC lets somebody do in a namespace. Null while no API server runs. */
   access(about: { readonly who: Identity; readonly namespace: string }): Access | null;
+  /** Everything that RBAC lets somebody do, in all namespaces. Null while no API server runs. */
+  rights(about: { readonly who: Identity }): Rights | null;
   /** Everybody whom a binding names, with what they may do to one resource. Null while no API server runs. */
   whoMay(about: { readonly resource: Resource; readonly namespace: string }): readonly Holder[] | null;
   /** What NetworkPolicies make of the connections from some pods to some others, by their keys. */
@@ -32,6 +34,8 @@ export interface PictureQueries {
   /** Null while the node is off. */
   connectionTable(about: { readonly node: string }): TableLoad | null;
   apiServerLoad(about: object): readonly ApiServerLoad[];
+  /** Null if the object with this key neither exists nor was removed lately. */
+  deletions(about: { readonly key: string }): Deletions | null;
   drainProgress(about: { readonly node: string }): DrainProgress;
   /** What users have got in the last `seconds`, of at most 600, and what people have done in that time. */
   loadHistory(about: LoadQuestion): LoadHistory;
@@ -71,8 +75,11 @@ export interface PictureQueries {
   /** The ports on which a pod takes connections. Those of `also` are tried first, because some programs take any. */
   openPorts(about: { readonly pod: string; readonly also: readonly number[] }): readonly number[];
   proxyRules(about: ProxyQuestion): readonly RouteRule[];
-  /** What a person or a lost node has set off last. With `since`, it is the repair of the outage that began then. */
-  trail(about: { readonly since?: number }): readonly TrailEntry[];
+  /**
+   * What a person or a lost node has set off last, without anything that is older than `notBefore`. With `outageAt`, it
+   * is the repair of the outage that began then.
+   */
+  trail(about: { readonly notBefore?: number; readonly outageAt?: number }): readonly TrailEntry[];
   /** The newest requests whose end is known, oldest first. */
   requests(about: RequestFilter): readonly PastRequest[];
 }

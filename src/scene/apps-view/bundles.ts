@@ -1,11 +1,13 @@
 /** The one arrow that stands for all calls to a hub, and the card that lists the callers. */
 import { roleOf } from '../../model/app-roles.ts';
 import { BAD, FAINT, INK, SOFT, WIRE } from '../colours.ts';
+import { JUNCTION } from '../diagram/cards.ts';
 import { ground, INSET } from '../drawing/boxes.ts';
 import { wrap } from '../drawing/measure.ts';
 import { icon, row, SMALL, text, title } from '../drawing/row.ts';
 import { type Point, rect } from '../geometry.ts';
 import { type Bundle, bundlesOf } from '../layers/hubs.ts';
+import { junctionsOf } from '../layers/junctions.ts';
 import type { Wire } from '../scene.ts';
 import type { Call } from './calls.ts';
 import type { AppsContext } from './context.ts';
@@ -13,8 +15,13 @@ import type { Figure } from './figure.ts';
 import { WORDS } from './text.ts';
 import { namespaceOf, type Unit } from './units.ts';
 
-/** `list` is the unit that names the others. */
-export type Bundled = Bundle<Unit, Call> & { readonly list: Unit; readonly from: Unit; readonly to: Unit };
+/** `list` is the unit that names the others. A junction is a mere point, with one of these for each of its lines. */
+export type Bundled = Bundle<Unit, Call> & {
+  readonly list: Unit;
+  readonly from: Unit;
+  readonly to: Unit;
+  readonly isJunction?: boolean;
+};
 
 export function bundledOf(calls: readonly Call[]): Bundled[] {
   const ofApps = calls.filter(({ from }) => from.app);
@@ -27,7 +34,23 @@ export function bundledOf(calls: readonly Call[]): Bundled[] {
   });
 }
 
-const [WIDTH, MOST_LINES] = [230, 8];
+export function junctionLines(calls: readonly Call[]): Bundled[] {
+  const plain = calls.filter(({ from, inferred, isDoubtful }) => from.app && inferred && !isDoubtful);
+  return junctionsOf<Unit, Call>(plain).flatMap(({ callers, callees, calls: own }, i) => {
+    const first = callers[0] as Unit;
+    const list = { id: `junction/${i}/${first.id}`, object: first.object, ports: [], standsIn: namespaceOf(first) };
+    const line = (hub: Unit, way: Bundled['way']): Bundled => ({
+      ...{ hub, way, list, isJunction: true, others: way === 'in' ? callers : callees },
+      ...(way === 'in' ? { from: list, to: hub } : { from: hub, to: list }),
+      calls: own.filter(({ from, to }) => hub === (way === 'in' ? to : from)),
+    });
+    return [...callers.map((one) => line(one, 'out')), ...callees.map((one) => line(one, 'in'))];
+  });
+}
+
+const [NARROW, WIDE, MOST_LINES] = [230, 400, 8];
+/** In characters. A longer list would take the height of two rows of cards. */
+const LONG = 130;
 
 const namesOf = (units: readonly Unit[]): string =>
   [...new Set(units.map(({ object }) => object.metadata.name))].sort().join(', ');
@@ -36,13 +59,18 @@ function sentenceOf({ hub, way, others }: Bundled): string {
   return WORDS.bundle.all(way, hub.object.metadata.name, namesOf(others));
 }
 
-export function bundleCard(bundle: Bundled): Figure {
+export function bundleCard(bundle: Bundled, room: number): Figure {
   const { list, way, others } = bundle;
-  const lines = wrap(namesOf(others), { size: SMALL }, WIDTH - 20, MOST_LINES);
-  const area = rect(0, 0, WIDTH, 34 + 15 * lines.length);
+  if (bundle.isJunction) {
+    const dot = rect(0, 0, JUNCTION.width, JUNCTION.height);
+    return { ...dot, boxes: [{ id: list.id, layer: 'item', ...dot, marks: JUNCTION.marks }], wires: [] };
+  }
+  const width = namesOf(others).length > LONG && room >= 2 * WIDE ? WIDE : NARROW;
+  const lines = wrap(namesOf(others), { size: SMALL }, width - 20, MOST_LINES);
+  const area = rect(0, 0, width, 34 + 15 * lines.length);
   const marks = [
     ground(area, 10, INSET),
-    ...row(10, WIDTH - 10, 16, [icon('workload', SOFT), title(WORDS.bundle.title(way, others.length), 13)]),
+    ...row(10, width - 10, 16, [icon('workload', SOFT), title(WORDS.bundle.title(way, others.length), 13)]),
     ...lines.flatMap((line, i) => text(line, { size: SMALL, colour: FAINT }).draw(10, 34 + 15 * i)),
   ];
   const label = sentenceOf(bundle);
@@ -51,10 +79,12 @@ export function bundleCard(bundle: Bundled): Figure {
 
 /** `isBad` if one of its calls is blocked or fails. */
 export function bundleWire({ selected }: AppsContext, bundle: Bundled, points: readonly Point[], isBad: boolean): Wire {
-  const { from, to, list, hub, others } = bundle;
+  const { from, to, list, hub, others, isJunction } = bundle;
   const isSelected = [hub, ...others].some(({ id }) => id === selected);
   return {
     ...{ id: list.id, from: from.id, to: (to.ports[0] ?? to).id, points, width: 3.5, end: 'arrow' },
+    ...(isJunction && { id: `${list.id}/${hub.id}`, width: isBad || isSelected ? 2.5 : 1.6 }),
+    ...(isJunction && to === list && { end: undefined }),
     colour: isBad ? BAD : isSelected ? INK : WIRE,
     tooltip: isBad ? `${sentenceOf(bundle)} ${WORDS.bundle.fails}` : sentenceOf(bundle),
   };

@@ -8,6 +8,7 @@ import type { Guess } from '../../model/guessed-calls.ts';
 import { keyOf, splitKey } from '../../model/keys.ts';
 import { referencesOf } from '../../model/references.ts';
 import { endpointsOf } from '../../model/requests.ts';
+import { isCustomRoute, rulesOf } from '../../model/route-rules.ts';
 import { percentNow } from '../../model/tallies.ts';
 import type { CallTally } from '../../model/views/users.ts';
 import { BAD, INK, OUTLINE, SOFT, WIRE } from '../colours.ts';
@@ -15,7 +16,7 @@ import { customResourcesIn, isUnattended } from '../custom-resources.ts';
 import type { Point } from '../geometry.ts';
 import type { Wire } from '../scene.ts';
 import { type Attachment, attachmentsOf } from './attachments.ts';
-import { type Bundled, bundledOf } from './bundles.ts';
+import { type Bundled, bundledOf, junctionLines } from './bundles.ts';
 import type { AppsContext } from './context.ts';
 import { WORDS } from './text.ts';
 import type { Port, Unit } from './units.ts';
@@ -82,9 +83,12 @@ export function callGraph(context: AppsContext, own: readonly Unit[]): CallGraph
   const missing = new Map<Unit, InferredCall[]>();
   for (const from of own) {
     const inferred = callsOf(store, from.object);
+    // In a large app, one tile stands for all who name a Service.
+    const isShown = ({ service }: InferredCall): boolean =>
+      context.isLarge && [...missing.values()].some((some) => some.some((one) => one.service === service));
     missing.set(
       from,
-      inferred.filter(({ exists }) => !exists),
+      inferred.filter((call) => !call.exists && !isShown(call)),
     );
     const seen = senders.filter(
       ({ spec }) => spec.from?.startsWith('Pod/') && from.app && apps.of(spec.from) === from.app,
@@ -103,15 +107,26 @@ export function callGraph(context: AppsContext, own: readonly Unit[]): CallGraph
         const guess = latest ? undefined : guesses.find(({ service }) => service === key);
         const isRefused = (to.app !== undefined || !lacksOperator) && isSilent(context, port);
         const isDoubtful = doubts?.doubtful.has(callId(from.app?.key ?? '', key)) === true && latest === undefined;
-        if (isDoubtful && doubts.lists.length > 0 && context.focus.choices?.calls !== 'edit') continue;
+        if (isDoubtful && doubts.lists.length > 0) continue;
         calls.push({ from, to, port, inferred: call, followed, seen: latest, blockedBy, guess, isDoubtful, isRefused });
       }
   }
   const attachments = attachmentsOf(context, units);
-  const bundles = bundledOf(calls);
-  const bundled = new Set(bundles.flatMap((one) => one.calls));
-  const single = calls.filter((call) => !bundled.has(call));
-  return { units: [...units, ...bundles.map(({ list }) => list)], calls, single, bundles, attachments, missing };
+  const besides = (some: readonly Bundled[]): Call[] => {
+    const bundled = new Set(some.flatMap((one) => one.calls));
+    return calls.filter((call) => !bundled.has(call));
+  };
+  const ofHubs = bundledOf(calls);
+  const bundles = [...ofHubs, ...(context.isLarge ? junctionLines(besides(ofHubs)) : [])];
+  const single = besides(bundles);
+  return {
+    units: [...units, ...new Set(bundles.map(({ list }) => list))],
+    calls,
+    single,
+    bundles,
+    attachments,
+    missing,
+  };
 }
 
 /** The two ends of every line that is drawn. */
@@ -151,11 +166,13 @@ export const isSilent = ({ state, previewed }: AppsContext, { key, service, wait
 /** A controller gives an Ingress its address when it begins to serve it. */
 export const isServed = ({ status }: Ingress): boolean => Boolean(status?.loadBalancer?.ingress?.length);
 
-/** The keys of the Services to which an Ingress or an HTTPRoute routes. */
+/** The keys of the Services to which a route leads. */
 export const routesOf = ({ object }: Pick<Unit, 'object'>): string[] =>
-  referencesOf(object).flatMap(({ type, kind, namespace, name }) =>
-    type === 'routes' ? keyOf(kind, namespace, name) : [],
-  );
+  isCustomRoute(object)
+    ? rulesOf(object).map(({ service }) => service)
+    : referencesOf(object).flatMap(({ type, kind, namespace, name }) =>
+        type === 'routes' ? keyOf(kind, namespace, name) : [],
+      );
 
 export const isFailing = (users: UsersView | undefined): boolean =>
   users?.isAsking === true && (percentNow(users.seconds) ?? 100) < 100;

@@ -9,10 +9,11 @@ import { keepsData, volumesOf } from '../diagram/volumes.ts';
 import { acting, CARD, ground } from '../drawing/boxes.ts';
 import { code, either, group, type Item, optional, pod as podItem, row, SMALL, text } from '../drawing/row.ts';
 import { bottom, type Rect, rect, right } from '../geometry.ts';
-import { podBox, statusOf } from '../machines/pods.ts';
+import { podBox } from '../machines/pods.ts';
 import type { Box, Colour, Paint } from '../scene.ts';
 import type { Summary } from '../summaries.ts';
 import { TEXT } from '../text.ts';
+import { isDown, troubleOf } from '../trouble.ts';
 import { type CallGraph, callText, isServed } from './calls.ts';
 import { changeChip } from './changes.ts';
 import { type AppsContext, summaryIn } from './context.ts';
@@ -63,11 +64,6 @@ const needsName = ({ ports, object }: Unit): boolean =>
 export const portWidthOf = (unit: Unit, size: CardSize): number =>
   unit.ports.length === 0 ? 0 : needsName(unit) ? size.namedPort : size.port;
 
-/** The word for the first pod that is in trouble. */
-export function troubleOf(context: AppsContext, { sample }: App): string | undefined {
-  return sample.map((pod) => statusOf(context, pod)).find(({ colour }) => colour !== FAINT)?.said;
-}
-
 /** What the closed and the open card have in common. It is red while it has a pod in trouble and none that is ready. */
 export function workloadBox(
   context: AppsContext,
@@ -79,8 +75,9 @@ export function workloadBox(
 ): Box {
   const summary = summaryIn(context, app.object);
   const trouble = troubleOf(context, app);
-  const isDown = summary?.isBad || (trouble !== undefined && summary?.counts?.actual === 0);
-  const paint: Paint = isDown ? { ...acting(CARD, BAD), strokeWidth: 1.5 } : paintOf(context, app.key);
+  const paint: Paint = isDown(summary, trouble)
+    ? { ...acting(CARD, BAD), strokeWidth: 1.5 }
+    : paintOf(context, app.key);
   const calls = graph.calls.filter(({ from }) => from === unit).map(callText);
   const volumes = volumesOf(context.store, app.object).map(({ name, note }) => WORDS.card.volume(name, note));
   const box = objectBox(

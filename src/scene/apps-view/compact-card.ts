@@ -11,8 +11,9 @@ import { centred, code, group, optional, pod as podItem, row, SMALL, text } from
 import { bottom, clamp, rect } from '../geometry.ts';
 import { podBox } from '../machines/pods.ts';
 import type { Box, Colour, Mark } from '../scene.ts';
+import { troubleOf } from '../trouble.ts';
 import { type CallGraph, isSilent } from './calls.ts';
-import { changeOn, storageOf, troubleOf, withFlaws, withTiles, workloadBox } from './cards.ts';
+import { changeOn, storageOf, withFlaws, withTiles, workloadBox } from './cards.ts';
 import { type AppsContext, summaryIn } from './context.ts';
 import { type Figure, moved, nameAmong, note, toggle } from './figure.ts';
 import { guardsOf, missingOf, problemsOf } from './notes.ts';

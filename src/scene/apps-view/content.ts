@@ -85,10 +85,10 @@ function compactContent(drawing: Drawing, groups: readonly (readonly Unit[])[], 
 
 const WIDEST_CELL = 260;
 
-function figureOf({ context, graph, detail, taken }: Drawing, unit: Unit, leastWidth?: number): Figure {
+function figureOf({ context, graph, detail, taken, room }: Drawing, unit: Unit, leastWidth?: number): Figure {
   const { app } = unit;
   const bundle = graph.bundles.find(({ list }) => list === unit);
-  if (bundle !== undefined) return bundleCard(bundle);
+  if (bundle !== undefined) return bundleCard(bundle, room.width);
   if (app && detail.compact && !isOpen(context, unit, detail))
     return withOwnIds(compactCard(context, unit, app, graph, detail.compact, leastWidth), taken, unit.id);
   const figure =
@@ -101,9 +101,9 @@ function figureOf({ context, graph, detail, taken }: Drawing, unit: Unit, leastW
 }
 
 const isEntrance =
-  ({ entrance }: AppsContext) =>
+  ({ wayIn }: AppsContext) =>
   ({ id, ports }: Unit): boolean =>
-    id === entrance || ports.some((port) => port.id === entrance);
+    id === wayIn || ports.some((port) => port.id === wayIn);
 
 /** A card opens by itself to show a selected object that it holds. */
 function isOpen({ state, focus, selected = '', apps }: AppsContext, unit: Unit, { opensAll }: Detail): boolean {
@@ -160,7 +160,7 @@ export function layered(
     const end = 'port' in edge ? edge.port : (('list' in edge || edge.owns) && to.ports[0]) || to;
     const box = boxOf(to, end.id);
     const way = isDown
-      ? { entry: point(centre(box).x, box.y), play: Math.max(2, box.width / 2 - 16) }
+      ? { entry: point(centre(box).x, box.y), play: box.width < 16 ? 0 : Math.max(2, box.width / 2 - 16) }
       : { entry: point(box.x, box.y + ANCHOR) };
     return { from: indexes.get(from) ?? 0, to: indexes.get(to) ?? 0, ...way };
   });

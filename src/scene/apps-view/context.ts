@@ -5,6 +5,7 @@ import { type Entrance, entrancesIn, knownOf, workloadsIn } from '../../model/ap
 import { usersPortOf } from '../../model/app-roles.ts';
 import type { UsersView } from '../../model/cluster.ts';
 import { type ClusterState, objectsOf } from '../../model/cluster-state.ts';
+import { CUSTOM_ROUTE_KINDS } from '../../model/custom-routes.ts';
 import { isGateway } from '../../model/gateways.ts';
 import { type Doubts, doubtsOf, type Guess, guessesIn } from '../../model/guessed-calls.ts';
 import { splitKey } from '../../model/keys.ts';
@@ -27,6 +28,8 @@ export interface AppsContext extends Context {
   readonly selected: string | undefined;
   /** The key of the Gateway, Ingress or Service at which users come in, or would. */
   readonly entrance: string | undefined;
+  /** Where the users' line ends: at the entrance, or at a route in front of it whose proxy the model does not run. */
+  readonly wayIn: string | undefined;
   /** What controllers do in the current step, by the key of the object that shows it. */
   readonly changes: ReadonlyMap<string, Change>;
   /** There are so many workloads that they are drawn as in the diagram. */
@@ -36,6 +39,8 @@ export interface AppsContext extends Context {
 }
 
 const LEAST_LARGE = 6;
+
+const isCustom = ({ key }: Entrance): boolean => CUSTOM_ROUTE_KINDS.includes(splitKey(key).kind);
 
 export function appsContextOf(real: ClusterState, focus: Focus): AppsContext {
   const state = focus.preview === undefined ? real : withPreview(real, focus.preview);
@@ -58,6 +63,7 @@ export function appsContextOf(real: ClusterState, focus: Focus): AppsContext {
     guesses: isLarge ? guessesIn(store, known) : [],
     selected: focus.selection?.type === 'object' ? focus.selection.key : undefined,
     entrance,
+    wayIn: ways.find((way) => way.service === entrance && isCustom(way))?.key ?? entrance,
     previewed: new Set(focus.preview?.map(keyOfObject)),
     changes: changesOf(state, focus.step),
   };
@@ -81,7 +87,9 @@ function entranceOf({ state, users, apps }: Context, ways: readonly Entrance[]):
     const served = routes.map(keyOfObject);
     const mayGuess = apps.all.filter(({ isSystem }) => !isSystem).length >= LEAST_GUESSED;
     const way = ways.find(({ key, how }) => (how === 'route' ? served.includes(key) : how !== 'guess' || mayGuess));
-    return gateways.map(keyOfObject)[0] ?? way?.key ?? served[0];
+    // No proxy runs for such a route, so users call the Service behind it.
+    const behind = ways.find(isCustom)?.service;
+    return gateways.map(keyOfObject)[0] ?? way?.key ?? served[0] ?? behind;
   }
   const gateway = gateways.find((one) => isCalled(state, one, users));
   if (gateway !== undefined) return keyOfObject(gateway);

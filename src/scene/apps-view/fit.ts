@@ -3,6 +3,7 @@ import { type Point, point, type Rect, type Size } from '../geometry.ts';
 import { placed } from '../ideas/kit/marks.ts';
 import { connected } from '../layers/connected.ts';
 import { crossingsAt } from '../layers/crossings.ts';
+import { shortNamesOf } from '../prefix.ts';
 import type { Wire } from '../scene.ts';
 import { type CallGraph, callGraph, linksOf } from './calls.ts';
 import { CARD_SIZES, type CardSize, USUAL_CARD } from './cards.ts';
@@ -13,7 +14,6 @@ import { FRAME_HEAD, FRAME_PAD, framed } from './frame.ts';
 import type { OpenNamespace } from './namespaces.ts';
 import { type OpenSize, SIDE_TRAY } from './open-card.ts';
 import { pack } from './pack.ts';
-import { shortNamesOf } from './prefix.ts';
 import { namespaceOf } from './units.ts';
 
 export const PHONE = 600;
@@ -117,10 +117,12 @@ function compactFrames(context: AppsContext, linked: readonly Linked[], room: Si
   const tight = { ...roomy, closed: CARD_SIZES[2] as CardSize, spacing: TIGHT };
   const mayGrow = compact.size <= MOST_ENLARGED_COMPACT && linked.every(({ namespaces }) => namespaces.length === 1);
   const scales = [...(mayGrow ? COMPACT_SCALES : []), 1];
-  for (const scale of room.width < PHONE || compact.size > MOST_TRIED ? [] : scales) {
-    const frames = framesOf(context, linked, room, roomy, scale, 0.97);
-    if (frames.width <= room.width && frames.height <= room.height) return frames;
-  }
+  for (const scale of room.width < PHONE || compact.size > MOST_TRIED ? [] : scales)
+    for (const share of [0.97, 0.82]) {
+      const frames = framesOf(context, linked, room, roomy, scale, share);
+      if (frames.height > room.height) break;
+      if (frames.width <= room.width) return frames;
+    }
   const shares = compact.size > MOST_TRIED ? [0.85] : [1, 0.88, 0.76];
   return fitting(shares, room, (share) => framesOf(context, linked, room, tight, 1, share));
 }

@@ -6,6 +6,7 @@ import { button, ground } from '../drawing/boxes.ts';
 import { wrap } from '../drawing/measure.ts';
 import { centred, either, group, type Item, optional, row, SMALL, TEXT_SIZE, text, title } from '../drawing/row.ts';
 import { rect, type Size } from '../geometry.ts';
+import { prefixOf } from '../prefix.ts';
 import type { Box, Paint } from '../scene.ts';
 import { type CallGraph, wasSeen } from './calls.ts';
 import { callsSwitch } from './calls-switch.ts';
@@ -13,7 +14,6 @@ import type { AppsContext } from './context.ts';
 import { editButton } from './edit-calls.ts';
 import { type Figure, moved, nameOf, note, objectBox, toggle } from './figure.ts';
 import type { OpenNamespace } from './namespaces.ts';
-import { prefixOf } from './prefix.ts';
 import { WORDS } from './text.ts';
 import { namespaceOf, type Unit } from './units.ts';
 

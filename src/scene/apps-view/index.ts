@@ -7,7 +7,6 @@ import { bottom, clamp, rect, type Size } from '../geometry.ts';
 import type { View } from '../scene.ts';
 import { withFaults } from '../wires.ts';
 import { appsContextOf } from './context.ts';
-import { editBanner, editControls, isEditing } from './edit-calls.ts';
 import { moved } from './figure.ts';
 import { framesIn, PHONE } from './fit.ts';
 import { FRAME_HEAD } from './frame.ts';
@@ -15,6 +14,7 @@ import { namespacesOf } from './namespaces.ts';
 import { ANCHOR } from './ports.ts';
 import { markPreviewed, previewBanner } from './preview.ts';
 import { controlStrip, foldedNamespaces, nodeStrip, STRIP } from './strips.ts';
+import { WORDS } from './text.ts';
 import { LIST_ROOM, usersCard, usersWire } from './users.ts';
 
 const GAP = 8;
@@ -30,8 +30,7 @@ const LEAST_WITH_NODES = 420;
 export const appsView: View = (state, focus, size) => {
   const context = appsContextOf(state, focus);
   const { previewed } = context;
-  const isEdited = isEditing(context);
-  const banner = focus.preview === undefined && !isEdited ? 0 : STRIP + GAP;
+  const banner = focus.preview === undefined ? 0 : STRIP + GAP;
   const { open, folded } = namespacesOf(context);
   const margin = size.width < PHONE ? GAP : 16;
   const inner = size.width - 2 * margin;
@@ -52,7 +51,7 @@ export const appsView: View = (state, focus, size) => {
   const room = { width: size.width - margin - left, height: Math.max(USERS.height, size.height - top - below) };
   const frames = moved(framesIn(context, open, room), left, top);
   const end = top + Math.max(room.height, frames.height);
-  const entrance = frames.boxes.find(({ id }) => id === context.entrance);
+  const entrance = frames.boxes.find(({ id }) => id === context.wayIn);
   const level = context.isLarge ? top + FRAME_HEAD - 6 : undefined;
   const users = isBeside
     ? rect(
@@ -75,15 +74,8 @@ export const appsView: View = (state, focus, size) => {
           isBeside && bottom(users) + LIST_ROOM <= end,
         )
       : []),
-    ...(isEdited ? editBanner(context, bannerArea) : banner > 0 ? [previewBanner(previewed.size, bannerArea)] : []),
+    ...(banner > 0 ? [previewBanner(previewed.size, bannerArea)] : []),
     ...frames.boxes.map((box) => markPreviewed(box, previewed, state)),
-    ...(isEdited
-      ? editControls(
-          context,
-          open.flatMap(({ units }) => units),
-          frames.boxes,
-        )
-      : []),
     ...moved(others, margin, end + GAP).boxes,
     ...(hasNodes ? nodeStrip(context, rect(margin, end + below - STRIP - FOOT, inner, STRIP), drawn) : []),
   ];
@@ -92,5 +84,13 @@ export const appsView: View = (state, focus, size) => {
     ...(hasUsers && entrance ? [usersWire(context, users, entrance, isBeside, level)] : []),
   ];
   const width = Math.max(size.width, left + frames.width + margin);
-  return withFaults({ width, height: end + below, boxes, wires }, state, context.hasControls);
+  const situation = { lead: WORDS.large.lead(drawn.size), rest: WORDS.large.rest };
+  const scene = {
+    width,
+    height: end + below,
+    boxes,
+    wires,
+    ...(context.isLarge && context.hasControls && { situation }),
+  };
+  return withFaults(scene, state, context.hasControls);
 };

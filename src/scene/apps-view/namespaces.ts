@@ -1,10 +1,13 @@
 /** Which namespaces are frames and which are folded to their names, and what stands in a frame. */
+
 import type { Service } from '../../model/api/generated/types.ts';
 import { isControlledBy, type KubernetesObject } from '../../model/api/object.ts';
+import { ADD_ON } from '../../model/app-roles.ts';
 import { objectsOf } from '../../model/cluster-state.ts';
 import { isSystemNamespace, keyOf, splitKey } from '../../model/keys.ts';
 import { WORKLOAD_KINDS } from '../../model/kinds.ts';
 import { referencesOf } from '../../model/references.ts';
+import { isCustomRoute } from '../../model/route-rules.ts';
 import { type App, keyOfObject } from '../apps.ts';
 import { customResourcesIn, isUnattended } from '../custom-resources.ts';
 import { type AppsContext, INGRESS_CONTROLLER } from './context.ts';
@@ -31,14 +34,14 @@ const MOST_FRAMES = 12;
 const [FEW_LOOSE, MOST_LOOSE] = [3, 100];
 const [MOST_PARENTS, MOST_CHILDREN] = [12, 24];
 
-/** The namespaces of these controllers are folded as soon as there are apps to look at. */
-const ADD_ON = /^((envoy-)?gateway-system|metallb-system|nginx-gateway)$/;
+/** These are folded as soon as there are apps to look at. Requests are seen to pass the ingress controller. */
+const isFoldedAddOn = (namespace = ''): boolean => ADD_ON.test(namespace) && namespace !== INGRESS_CONTROLLER;
 
 export function namespacesOf(context: AppsContext): { open: OpenNamespace[]; folded: Namespace[] } {
   const { focus, entrance, selected, apps } = context;
   const wanted = [selected, entrance].map((key) => key && namespaceOf(key));
   const isBare = !apps.all.some(isOwn);
-  const hasApps = apps.all.some((app) => isOwn(app) && !ADD_ON.test(app.object.metadata.namespace ?? ''));
+  const hasApps = apps.all.some((app) => isOwn(app) && !isFoldedAddOn(app.object.metadata.namespace));
   const selectedApp = apps.of(selected);
   const unattended = customResourcesIn(context.state).filter((one) => isUnattended(context.state, one));
   const withCustom = new Set(unattended.map(({ metadata }) => metadata.namespace));
@@ -51,7 +54,7 @@ export function namespacesOf(context: AppsContext): { open: OpenNamespace[]; fol
     const hasRoutes = ROUTING_KINDS.some((kind) => context.store.list(kind, whole.name).length > 0);
     const isEmpty = own.apps.length + own.services.length === 0 && !hasRoutes && !withCustom.has(whole.name);
     const fits = workloads === 0 || (workloads + own.apps.length <= MOST_WORKLOADS && frames < MOST_FRAMES);
-    const isAddOn = ADD_ON.test(whole.name) || (context.isLarge && whole.name === INGRESS_CONTROLLER);
+    const isAddOn = context.isLarge ? ADD_ON.test(whole.name) : isFoldedAddOn(whole.name);
     const isAside = isAddOn || (focus.isNarrowed === true && isSystemNamespace(whole.name));
     const hasRoom = fits && !(hasApps && isAside);
     const opensUnasked = isEmpty ? isBare && whole.name === 'default' : hasRoom;
@@ -108,7 +111,12 @@ function opened(context: AppsContext, namespace: Namespace): OpenNamespace {
   const parents = all.filter((object) => isDrawnAsParent(context.state, object)).slice(0, MOST_PARENTS);
   const children = all.filter((object) => parents.some((parent) => isControlledBy(object, parent)));
   const unattended = all.filter((object) => isUnattended(context.state, object)).slice(0, MOST_PARENTS);
-  const family = new Set([...parents, ...children.slice(0, MOST_CHILDREN), ...unattended]);
+  const family = new Set([
+    ...all.filter(isCustomRoute),
+    ...parents,
+    ...children.slice(0, MOST_CHILDREN),
+    ...unattended,
+  ]);
   const loose = all.filter((object) => !family.has(object));
   const choice = focus.choices?.[`objects/${name}`];
   // A ServiceAccount's tile names its roles already.

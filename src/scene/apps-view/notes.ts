@@ -4,6 +4,7 @@ import { gatewayServedBy } from '../../model/api/gateway.ts';
 import type * as Api from '../../model/api/generated/types.ts';
 import { controllerOf, type KubernetesObject } from '../../model/api/object.ts';
 import { containersOf } from '../../model/api/pod-template.ts';
+import { callsOf } from '../../model/app-map.ts';
 import { namespaceWith } from '../../model/broken-calls.ts';
 import type { ClusterState } from '../../model/cluster-state.ts';
 import { keyOf, splitKey } from '../../model/keys.ts';
@@ -108,7 +109,7 @@ export function neededBy({ object, app }: Unit): Map<string, Reference> {
 }
 
 /** What it names and does not exist. */
-export function missingOf({ state, store }: AppsContext, unit: Unit, graph: CallGraph): Tile[] {
+export function missingOf({ state, store, isLarge }: AppsContext, unit: Unit, graph: CallGraph): Tile[] {
   const objects = [...neededBy(unit)]
     .filter(([key, { isOptional }]) => state.object(key) === undefined && !isOptional)
     .map(([key]): Tile => {
@@ -130,9 +131,14 @@ export function missingOf({ state, store }: AppsContext, unit: Unit, graph: Call
     const { namespace, name } = splitKey(call.service);
     const elsewhere = namespaceWith(store, name);
     const isPlain = elsewhere === undefined && namespace === unit.object.metadata.namespace;
+    const callers = isLarge
+      ? graph.units.filter(
+          ({ app, object }) => app && callsOf(store, object).some(({ service }) => service === call.service),
+        ).length
+      : 1;
     return {
       key: call.service,
-      says: isPlain ? WORDS.need.named : WORDS.need.notIn(namespace),
+      says: !isPlain ? WORDS.need.notIn(namespace) : callers > 1 ? WORDS.need.namedBy(callers) : WORDS.need.named,
       tooltip: elsewhere === undefined ? sourceText(call) : WORDS.need.namesake(sourceText(call), elsewhere),
       isMissing: true,
     };

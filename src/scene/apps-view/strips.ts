@@ -12,7 +12,7 @@ import { programBoxes } from '../outside-programs.ts';
 import type { Box } from '../scene.ts';
 import { foremost, nodeLabel, nodeStatus, replicasOf, statusItem } from '../status.ts';
 import { TEXT } from '../text.ts';
-import { troubleOf } from './cards.ts';
+import { troubleOf } from '../trouble.ts';
 import type { AppsContext } from './context.ts';
 import { type Figure, nameOf, note } from './figure.ts';
 import type { Namespace } from './namespaces.ts';

@@ -19,18 +19,25 @@ interface Plan {
   readonly longest: number;
   /** Each namespace begins where the one before it ends. */
   readonly isInSeries: boolean;
+  /** Databases and queues come after all of the app's own programs. */
+  readonly hasDataTier?: boolean;
 }
 
 /** Namespaces that call each other are laid out together, and the others beside them. */
-export function arranged({ parts, arrows }: Graph, width: number): Figure {
+export function arranged({ parts, arrows, prefixes }: Graph, width: number): Figure {
   const firsts = new Map(parts.toReversed().map((part) => [part.namespace, part]));
   const shared = parts.flatMap((part) => (part.namespace ? [[firsts.get(part.namespace) ?? part, part] as const] : []));
   const sets = connected(parts, [...shared, ...arrows.map(({ from, to }) => [from, to] as const)]);
   const figures = sets
     .sort((one, other) => other.length - one.length)
-    .map((own) => best({ parts: own, arrows: arrows.filter(({ from }) => own.includes(from)) }, width));
+    .map((own) => best({ parts: own, arrows: arrows.filter(({ from }) => own.includes(from)), prefixes }, width));
   return pack(figures, Math.max(width, ...figures.map((one) => one.width)), 20, 20);
 }
+
+const isData = ({ role }: Part): boolean => role === 'store' || role === 'queue';
+
+/** Readers expect the data at the far end, which is worth a few crossings. */
+const FOR_DATA_TIER = 1;
 
 /** Beyond so many parts, only one plan is tried. */
 const MOST_TRIED = 80;
@@ -42,9 +49,12 @@ function best(graph: Graph, width: number): Figure {
     ...[0.8, 0.92, 1.05, 1.2, 1.4, 1.7].map((share) => ({ isDown: true, longest: share * width, isInSeries })),
     ...[0.6, 0.9, 1.3].map((share) => ({ isDown: false, longest: share * width, isInSeries })),
   ]);
+  if (graph.parts.filter(isData).length > 1) plans.push(...plans.map((plan) => ({ ...plan, hasDataTier: true })));
   const square = { isDown: true, longest: 200 * Math.sqrt(graph.parts.length), isInSeries: true };
   const tried = (isLarge ? [square] : plans).map((plan) => drawn(graph, plan));
-  const costs = tried.map((figure) => (isLarge ? 0 : costOf(figure, width)));
+  const costs = tried.map((figure, i) =>
+    isLarge ? 0 : costOf(figure, width) - (plans[i]?.hasDataTier ? FOR_DATA_TIER : 0),
+  );
   return tried[costs.indexOf(Math.min(...costs))] as Figure;
 }
 
@@ -54,7 +64,7 @@ function costOf({ width, height, wires }: Figure, room: number): number {
   const length = wires.reduce((sum, { points }) => sum + pathOf(points).length, 0);
   const corners = new Set(wires.flatMap(({ points }) => points.slice(1, -1).map(({ x, y }) => `${x} ${y}`)));
   return (
-    18 * (shrunk - 1) ** 1.5 + (5 * height) / room + 0.3 * crossingsOf(wires) + 0.05 * corners.size + length / 1500
+    13 * (shrunk - 1) ** 1.5 + (5 * height) / room + 0.3 * crossingsOf(wires) + 0.05 * corners.size + length / 1500
   );
 }
 
@@ -68,12 +78,16 @@ function namespacesOf({ parts, arrows }: Graph): string[] {
   return [...left].map(() => left.sort((one, other) => callersOf(one) - callersOf(other)).shift() as string);
 }
 
-const [APP, REST, HUBS, STAGES] = [0, 1, 2, 3];
+const [APP, DATA, REST, STAGES] = [0, 1, 2, 3];
 /** So many parts without arrows fill gaps in the app. More get rows of their own, and so does a store. */
 const MOST_AMONG = 2;
 
-/** Users come first, then what is joined to them, the rest of the app, its hubs, and what is outside. */
-function stagesOf({ parts, arrows }: Graph, namespaces: readonly string[], { isInSeries }: Plan): number[] {
+/** Users come first, then what is joined to them, the rest of the app with its hubs, and what is outside. */
+function stagesOf(
+  { parts, arrows }: Graph,
+  namespaces: readonly string[],
+  { isInSeries, hasDataTier }: Plan,
+): number[] {
   const hubs = new Set(arrows.flatMap(({ type, from, to }) => (type === 'bundle' ? [from, to] : [])));
   for (const hub of hubs)
     for (const { from, to } of arrows)
@@ -85,19 +99,28 @@ function stagesOf({ parts, arrows }: Graph, namespaces: readonly string[], { isI
   );
   const main = sets.find((set) => set.some(({ type }) => type === 'users')) ?? parts;
   const rest = parts.filter((part) => !main.includes(part) && !hubs.has(part));
+  const isEnd = (part: Part): boolean =>
+    (part.type === 'absent' || part.role === 'tool') && !arrows.some(({ from }) => from === part);
   return parts.map((part) => {
     if (part.namespace === undefined) return part.type === 'users' ? -1 : STAGES * namespaces.length;
     const isApart = rest.includes(part) && (rest.length > MOST_AMONG || part.role === 'store');
-    const own = hubs.has(part) ? HUBS : isApart ? REST : APP;
+    const own = hubs.has(part) || isApart ? REST : hasDataTier && (isData(part) || isEnd(part)) ? DATA : APP;
     return own + (isInSeries ? STAGES * namespaces.indexOf(part.namespace) : 0);
   });
 }
 
-const frameTitle = (name: string): Item =>
+const frameTitle = (name: string, prefix?: string): Item =>
   group(
-    [text(WORDS.namespace, { size: NAME, colour: SOFT }), text(name, { size: NAME, colour: INK, isBold: true })],
+    [
+      text(WORDS.namespace, { size: NAME, colour: SOFT }),
+      text(name, { size: NAME, colour: INK, isBold: true }),
+      prefix !== undefined && text(`· ${prefix}*`, { size: NAME, colour: SOFT }),
+    ],
     5,
   );
+
+/** So many arrows to one part run together, and have one head. */
+const LEAST_GATHERED = 6;
 
 const [FRAME_PAD, FRAME_HEAD] = [16, 40];
 
@@ -118,16 +141,35 @@ function laidOut(graph: Graph, plan: Plan, widths: readonly number[] = []): Figu
   const stages = stagesOf(graph, namespaces, plan);
   const cards = parts.map((part, i) => cardOf(part, widths[i]));
   const across = ({ width, height }: Card): number => (isDown ? width : height);
+  const [door, another] = arrows.flatMap(({ from, to }) => (from.type === 'users' ? to : []));
+  // The only way in keeps its place in the first row.
+  const isDoor = (part?: Part): boolean =>
+    part === door && !another && arrows.filter(({ to }) => to === door).length === 1;
   const nodes = cards.map((card, i) => {
     const frame = namespaces.indexOf(parts[i]?.namespace ?? '');
-    return { ...card, exit: across(card) / 2, stage: stages[i], ...(frame >= 0 && { frame }) };
+    return {
+      ...card,
+      exit: across(card) / 2,
+      stage: stages[i],
+      isFirst: isDoor(parts[i]),
+      ...(frame >= 0 && { frame }),
+    };
   });
+  const isBusy = (part: Part): boolean => {
+    const own = arrows.filter(({ to }) => to === part);
+    return own.length >= LEAST_GATHERED && own.every(({ type }) => type === own[0]?.type);
+  };
   const edges = arrows.map(({ from, to }) => {
     const half = across(cards[parts.indexOf(to)] as Card) / 2;
     const entry = isDown ? point(half, 0) : point(0, half);
-    return { from: parts.indexOf(from), to: parts.indexOf(to), entry, play: Math.max(4, half - (isDown ? 24 : 14)) };
+    return {
+      from: parts.indexOf(from),
+      to: parts.indexOf(to),
+      entry,
+      play: to.type === 'junction' || isBusy(to) ? 0 : Math.max(4, half - (isDown ? 24 : 14)),
+    };
   });
-  const titles = namespaces.map(frameTitle);
+  const titles = namespaces.map((name) => frameTitle(name, graph.prefixes?.get(name)));
   const least = { width: Math.max(0, ...titles.map(({ width }) => width)) + 2 * FRAME_PAD, height: 0 };
   const frame = { ...least, left: FRAME_PAD, right: FRAME_PAD, top: FRAME_HEAD, bottom: FRAME_PAD };
   const options = { tallest: longest, align: isDown ? 0 : 0.5, track: 11, margin: 16, frame, runsBack: true };
@@ -148,7 +190,8 @@ function labelOf(part: Part, arrows: readonly Arrow[]): string {
 }
 
 const wireOf = ({ from, to, type }: Arrow, points: readonly Point[]): Wire => ({
-  ...{ id: `${type}/${from.id}>${to.id}`, from: from.id, to: to.id, points, end: 'arrow' },
+  ...{ id: `${type}/${from.id}>${to.id}`, from: from.id, to: to.id, points },
+  end: to.type === 'junction' ? undefined : 'arrow',
   colour: type === 'entrance' ? PINK : SOFT,
   width: type === 'bundle' ? 4 : type === 'entrance' ? 2.5 : 1.75,
   isDashed: type === 'guess',

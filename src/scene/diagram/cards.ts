@@ -25,6 +25,7 @@ const SIGNS: Readonly<Record<Sign, readonly [d: string, colour: Colour]>> = {
   service: [GLYPHS.plug, PINK],
   config: [GLYPHS.fileText, SOFT],
   secret: [GLYPHS.keyRound, SOFT],
+  outside: [GLYPHS.cloud, INK],
   volume: [GLYPHS.hardDrive, hueOf('etcd')],
 };
 
@@ -45,7 +46,9 @@ export const BY_ROLE: Readonly<Record<NonNullable<Part['role']> | 'app', readonl
 };
 
 const DASHED: Paint = { stroke: WIRE, strokeWidth: 1.5, isDashed: true };
-const LOOKS: Readonly<Record<Part['type'], Paint & { readonly d?: string; readonly ink?: Colour }>> = {
+const LOOKS: Readonly<
+  Record<Exclude<Part['type'], 'junction'>, Paint & { readonly d?: string; readonly ink?: Colour }>
+> = {
   users: { fill: INK, d: GLYPHS.users, ink: SURFACE },
   entrance: { fill: mix(PINK, 10), stroke: PINK, strokeWidth: 1.5, ink: PINK },
   workload: { fill: SURFACE, stroke: WIRE, strokeWidth: 1.5, ink: ON_APP },
@@ -55,19 +58,26 @@ const LOOKS: Readonly<Record<Part['type'], Paint & { readonly d?: string; readon
   bundle: { fill: SUNKEN, stroke: OUTLINE, d: GLYPHS.layers, ink: SOFT },
 };
 
+const DOT = { width: 12, height: 12 };
+export const JUNCTION: Card = { ...DOT, marks: [ground(DOT, 6, { fill: SOFT })] };
+
 /** `leastWidth` lets the cards of a column be equally wide. */
 export function cardOf(part: Part, leastWidth = 0): Card {
-  const { type, name, kind, ports, role = 'app' } = part;
+  const { type, kind, ports, role = 'app', signs = [] } = part;
+  const name = part.shortName ?? part.name;
+  if (type === 'junction') return JUNCTION;
   const [ofRole, band] = BY_ROLE[role];
   const { d = type === 'workload' ? ofRole : undefined, ink = INK, ...paint } = LOOKS[type];
   const style = { size: type === 'bundle' ? NOTE : NAME, isBold: true, colour: ink };
-  const head = linesOf(name, style, WIDEST_LINE).map((line, i) =>
+  const head = linesOf(name, style, WIDEST_LINE + 40).map((line, i) =>
     group([d !== undefined && (i === 0 ? glyph(d, ink, 17) : indent(17)), text(line, style)], 6),
   );
   const says = kind === undefined ? [] : linesOf(kind, { size: NOTE }, WIDEST_LINE);
   const body = [
-    ...says.map((line) => text(line, { size: NOTE, colour: SOFT })),
-    ...part.rows.flatMap((row) => rowLines(row, type === 'bundle' ? WIDEST_LIST : WIDEST_LINE)),
+    ...says.map((line, i) =>
+      group([text(line, { size: NOTE, colour: SOFT }), ...(i === 0 ? signs.map(signOf) : [])], 5),
+    ),
+    ...part.rows.flatMap((row) => rowLines(row, type === 'bundle' || type === 'entrance' ? WIDEST_LIST : WIDEST_LINE)),
   ];
   const port = ports === undefined ? undefined : portChip(ports);
   const isPill = type === 'users' || (type === 'entrance' && body.length === 0);
@@ -100,20 +110,20 @@ const bandOf = (width: number, height: number, fill: Colour): Mark => ({
   fill,
 });
 
-function rowLines({ sign, name, note }: Row, widest: number): Item[] {
+export function rowLines({ sign, name, note }: Row, widest: number): Item[] {
   const hasSign = sign !== 'text' && sign !== 'address';
   const style = { size: NOTE, colour: sign === 'service' ? PINK : INK, isMono: sign === 'address' };
   const lines = linesOf(name, style, widest).map((line, i) =>
     group([hasSign && (i === 0 ? signOf(sign) : indent(15)), text(line, style)], 5),
   );
   if (!note) return lines;
-  const [last, said] = [lines.pop() as Item, text(note, { ...style, colour: sign === 'service' ? PINK : SOFT })];
+  const [last, said] = [lines.pop() as Item, text(note, { size: NOTE, colour: sign === 'service' ? PINK : SOFT })];
   const fits = last.width + said.width <= widest + 25;
   return [...lines, ...(fits ? [group([last, said], 5)] : [last, group([indent(15), said], 5)])];
 }
 
 /** Breaks at spaces, and within a long word after its punctuation, or anywhere as a last resort. */
-function linesOf(words: string, type: Type, widest: number): string[] {
+export function linesOf(words: string, type: Type, widest: number): string[] {
   const fits = (piece: string): boolean => textWidth(piece.trimEnd(), type) <= widest;
   const pieces = words
     .split(/(?<= )/)

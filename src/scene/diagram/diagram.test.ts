@@ -107,3 +107,67 @@ it('workloads that share a list of all their addresses are not drawn as calling 
   expect(scene.wires.filter(({ from }) => from.startsWith('Deployment/'))).toEqual([]);
   expect(textOf(scene.boxes)).toContain('ConfigMap all gives several workloads');
 });
+
+it('workloads that all call the same stores meet in one point, and keep their other calls', () => {
+  const scene = draw(objectsAlone(callingApps([[3, 4, 5, 1], [3, 4, 5], [3, 4, 5], [], [], []])));
+  const calls = scene.wires.filter(({ id }) => id.startsWith('call/'));
+  const short = (id: string): string => (id.startsWith('junction') ? '*' : id.slice(-1));
+  expect(calls.map(({ from, to }) => short(from) + short(to)).sort()).toEqual([
+    '*3',
+    '*4',
+    '*5',
+    '0*',
+    '01',
+    '1*',
+    '2*',
+  ]);
+  expect(scene.boxes.find(({ id }) => id.endsWith('app-1'))?.label).toContain('app-3, app-4, app-5');
+});
+
+it('what three workloads share is listed once, and a Secret that is named after its workload is only a sign', () => {
+  const apps = callingApps([[1], [2], [3], []]).map((one) => {
+    const { name } = one.metadata;
+    const envFrom = [
+      { secretRef: { name: `${name}-secret` } },
+      ...(name === 'app-3' ? [] : [{ configMapRef: { name: 'common' } }]),
+    ];
+    return JSON.parse(JSON.stringify(one).replace('"env":', `"envFrom":${JSON.stringify(envFrom)},"env":`));
+  });
+  const scene = draw(objectsAlone(apps));
+  expect(flawsOf(scene)).toEqual([]);
+  expect(textOf(scene.boxes).match(/common/g)).toHaveLength(1);
+  expect(textOf(scene.boxes.filter(({ id }) => id === 'shared'))).toBe('common used by app-0, app-1, app-2');
+  expect(textOf(scene.boxes.filter(({ id }) => id === 'Deployment/team-0/app-1'))).toBe('app-1 Deployment :80');
+});
+
+it('three Ingresses are one card, which says where each path leads', () => {
+  const routes = [1, 2, 3].map((i) => {
+    const backend = { service: { name: `app-${i}`, port: { number: 80 } } };
+    const spec = { rules: [{ host: 'shop.test', http: { paths: [{ path: `/v${i}(/|$)(.*)`, backend }] } }] };
+    return {
+      apiVersion: 'networking.k8s.io/v1',
+      kind: 'Ingress',
+      metadata: { name: `r${i}`, namespace: 'team-0' },
+      spec,
+    };
+  });
+  const { boxes } = draw(objectsAlone([...callingApps([[], [], [], []]), ...routes]));
+  expect(textOf(boxes.filter(({ id }) => id.startsWith('Ingress/')))).toBe(
+    'Ingress ×3 shop.test /v1 → app-1 /v2 → app-2 /v3 → app-3',
+  );
+});
+
+it('a call to a Service that an operator would make leads to its custom resource', () => {
+  const calling = (host: string): string[] => {
+    const apps = JSON.stringify(callingApps([[]])).replace('"env":[]', `"env":[{"name":"DB_HOST","value":"${host}"}]`);
+    const database = {
+      apiVersion: 'db.example.com/v1',
+      kind: 'Cluster',
+      metadata: { name: 'shop', namespace: 'team-0' },
+    };
+    const { wires } = draw(objectsAlone([...JSON.parse(apps), database]));
+    return wires.flatMap(({ id, to }) => (id.startsWith('call/') ? to : []));
+  };
+  expect(calling('shop-rw')).toEqual(['Cluster/team-0/shop']);
+  expect(calling('shop-cache')).toEqual(['Service/team-0/shop-cache']);
+});

@@ -3,12 +3,14 @@ import { ADDED_CALLS } from '../../model/calls.ts';
 import { moved } from '../apps-view/figure.ts';
 import { SOFT } from '../colours.ts';
 import { group, type Item, text } from '../drawing/row.ts';
-import { rect } from '../geometry.ts';
+import { bottom, point, rect } from '../geometry.ts';
+import { placed } from '../ideas/kit/marks.ts';
 import type { Box, View } from '../scene.ts';
 import { arranged } from './arrange.ts';
-import { NOTE, portChip, signOf } from './cards.ts';
+import { JUNCTION, NOTE, portChip, signOf } from './cards.ts';
 import { graphOf } from './graph.ts';
 import type { Graph, Part } from './parts.ts';
+import { tableOf } from './table.ts';
 import { WORDS } from './text.ts';
 
 const [MARGIN, LINE, BETWEEN] = [20, 24, 22];
@@ -20,7 +22,8 @@ export const diagramView: View = (state, _focus, room) => {
   const figure = moved(arranged(graph, room.width - 2 * MARGIN), MARGIN, MARGIN);
   const items = graph.parts.length === 0 ? [note(WORDS.empty)] : legendOf(graph);
   const width = Math.max(figure.width, ...items.map((item) => item.width));
-  const top = MARGIN + figure.height + 8;
+  const table = tableOf(graph.shared ?? [], MARGIN, MARGIN + figure.height + 12, width);
+  const top = (table ? bottom(table) : MARGIN + figure.height) + 8;
   let [x, lines] = [Infinity, 0];
   const marks = items.flatMap((item) => {
     if (x + item.width > width) [x, lines] = [0, lines + 1];
@@ -32,7 +35,7 @@ export const diagramView: View = (state, _focus, room) => {
   return {
     width: width + 2 * MARGIN,
     height: top + lines * LINE + 12,
-    boxes: [...figure.boxes, ...legend],
+    boxes: [...figure.boxes, ...(table ? [table] : []), ...legend],
     wires: figure.wires,
     advice: adviceOf(graph),
   };
@@ -52,11 +55,13 @@ function adviceOf({ parts, arrows }: Graph): string | undefined {
 const note = (words: string): Item => text(words, { size: NOTE, colour: SOFT });
 
 /** Only the signs that are used. */
-function legendOf({ parts, arrows, notes = [], followsPolicies }: Graph): Item[] {
-  const signs = (['service', 'config', 'secret', 'volume'] as const).flatMap((sign) => {
+function legendOf({ parts, arrows, shared = [], notes = [], followsPolicies }: Graph): Item[] {
+  const used = new Set([...parts, ...shared].flatMap(({ rows }) => rows.map(({ sign }) => sign)));
+  for (const sign of parts.flatMap(({ signs = [] }) => signs)) used.add(sign);
+  const signs = (['service', 'config', 'secret', 'volume', 'outside'] as const).flatMap((sign) => {
     const looks = [
       ...(sign === 'service' && parts.some(({ ports }) => ports) ? [portChip(WORDS.port)] : []),
-      ...(parts.some(({ rows }) => rows.some((row) => row.sign === sign)) ? [signOf(sign)] : []),
+      ...(used.has(sign) ? [signOf(sign)] : []),
     ];
     return looks.length > 0 ? group([...looks, note(WORDS.signs[sign])], 6) : [];
   });
@@ -64,11 +69,17 @@ function legendOf({ parts, arrows, notes = [], followsPolicies }: Graph): Item[]
     width: 28,
     draw: (x, y) => [{ type: 'path', d: `M${x} ${y}h28`, stroke: SOFT, strokeWidth: 1.75, isDashed: true }],
   };
+  const dot: Item = {
+    width: JUNCTION.width,
+    draw: (x, y) => JUNCTION.marks.map((mark) => placed(mark, point(-x, JUNCTION.height / 2 - y), 1)),
+  };
   return [
     ...signs,
+    ...(parts.some((part) => part.signs?.length) ? [note(WORDS.namesake)] : []),
     ...(arrows.some(({ type }) => type === 'guess')
       ? [group([dashes, note(followsPolicies ? WORDS.allowed : WORDS.guess)], 6)]
       : []),
+    ...(parts.some(({ type }) => type === 'junction') ? [group([dot, note(WORDS.junction)], 6)] : []),
     ...notes.map(note),
   ];
 }

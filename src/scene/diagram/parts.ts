@@ -4,14 +4,18 @@ import type { Role } from '../../model/app-roles.ts';
 export interface Part {
   /** An object has its key. */
   readonly id: string;
-  readonly type: 'users' | 'entrance' | 'workload' | 'outside' | 'absent' | 'custom' | 'bundle';
+  readonly type: 'users' | 'entrance' | 'workload' | 'outside' | 'absent' | 'custom' | 'bundle' | 'junction';
   readonly name: string;
+  /** Without the beginning that the title of its frame has. */
+  readonly shortName?: string;
   /** The line below the name. */
   readonly kind?: string;
   readonly namespace?: string;
   readonly role?: Role | 'job';
   /** The ports of the Service that has the workload's name. */
   readonly ports?: string;
+  /** It uses a ConfigMap or a Secret that is named after it. */
+  readonly signs?: readonly Sign[];
   readonly rows: Row[];
 }
 
@@ -19,9 +23,17 @@ export interface Row {
   readonly sign: Sign | 'text' | 'address';
   readonly name: string;
   readonly note?: string;
+  /** It names an object, which other workloads may use too. */
+  readonly isObject?: boolean;
 }
 
-export type Sign = 'service' | 'config' | 'secret' | 'volume';
+export interface Shared {
+  readonly rows: readonly Row[];
+  /** Who uses them, in words. */
+  readonly users: string;
+}
+
+export type Sign = 'service' | 'config' | 'secret' | 'volume' | 'outside';
 
 export interface Arrow {
   readonly from: Part;
@@ -32,6 +44,9 @@ export interface Arrow {
 export interface Graph {
   readonly parts: readonly Part[];
   readonly arrows: readonly Arrow[];
+  readonly shared?: readonly Shared[];
+  /** By namespace, what the names of all its workloads begin with. */
+  readonly prefixes?: ReadonlyMap<string, string>;
   /** Sentences for the legend. */
   readonly notes?: readonly string[];
   /** Some guesses come from NetworkPolicies. */

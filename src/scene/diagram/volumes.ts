@@ -19,7 +19,8 @@ export function volumesOf(store: ObjectStore, object: KubernetesObject): Row[] {
     ...volumeClaimTemplates.map((claim) => row(claim.metadata?.name, sizeOf(claim))),
     ...volumes.flatMap(({ name, persistentVolumeClaim: { claimName } = {}, ephemeral, hostPath, nfs, csi }) => {
       const claim = claimName && store.get('PersistentVolumeClaim', object.metadata.namespace ?? '', claimName);
-      if (claimName) return row(claimName, claim ? sizeOf(claim as Api.PersistentVolumeClaim) : undefined);
+      const size = claim ? sizeOf(claim as Api.PersistentVolumeClaim) : undefined;
+      if (claimName) return { ...row(claimName, size), isObject: true };
       if (ephemeral) return row(name, sizeOf(ephemeral.volumeClaimTemplate));
       if (hostPath) return row(hostPath.path, 'hostPath');
       return nfs || csi ? row(name, nfs ? 'NFS' : 'CSI') : [];

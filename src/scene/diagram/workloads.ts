@@ -1,9 +1,9 @@
 /** What the diagram says about a workload: its kind, its Services, its configuration and its volumes. */
 import type * as Api from '../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
-import { roleOf } from '../../model/app-roles.ts';
+import { imageNameOf, KEEPS_DATA, roleOf } from '../../model/app-roles.ts';
 import type { ObjectStore } from '../../model/object-store.ts';
-import { referencesOf } from '../../model/references.ts';
+import { podTemplateOf, referencesOf } from '../../model/references.ts';
 import { keyOfObject } from '../apps.ts';
 import type { Part, Row } from './parts.ts';
 import { WORDS } from './text.ts';
@@ -16,41 +16,58 @@ export function portsOf({ spec: { ports = [] } }: Api.Service): string {
   return numbers.length > MOST_PORTS ? `${numbers[0]} +${numbers.length - 1}` : numbers.join(' ');
 }
 
+/** `web-deployment` and `web-svc` have the same name, as far as a reader cares. */
+const stemOf = (name: string): string => name.replace(/-(deploy(ment)?|wl|sts|svc|srv|service)$/, '');
+
 export function workloadPart(store: ObjectStore, object: KubernetesObject, services: readonly Api.Service[]): Part {
   const { name, namespace } = object.metadata;
-  const own = services.find(({ metadata, spec }) => metadata.name === name && spec.ports?.length);
-  // Charts give nearly every StatefulSet a headless twin of its Service, which says nothing new.
+  const own = [name, stemOf(name)].flatMap((wanted, i) =>
+    services.filter(
+      ({ metadata, spec }) => (i === 0 ? metadata.name : stemOf(metadata.name)) === wanted && spec.ports?.length,
+    ),
+  )[0];
+  // Charts give nearly every StatefulSet a headless twin of its Service, which says nothing new. Nor does one for metrics.
   const others = services
-    .filter((one) => one !== own && !(own && one.spec.clusterIP === 'None'))
+    .filter((one) => one !== own && !one.metadata.name.endsWith('-metrics') && !(own && one.spec.clusterIP === 'None'))
     .map((one): Row => ({ sign: 'service', name: one.metadata.name, note: portsOf(one) }));
   const named = (kind: string, sign: Row['sign']): Row[] =>
     referencesOf(object).flatMap((one) => {
       const isUnused = one.isOptional && !store.get(kind, one.namespace, one.name);
       const isRoutine = one.field === 'imagePullSecrets' || one.name === 'kube-root-ca.crt';
-      return one.kind === kind && !isUnused && !isRoutine ? { sign, name: one.name } : [];
+      return one.kind === kind && !isUnused && !isRoutine ? { sign, name: one.name, isObject: true } : [];
     });
   return {
     ...{ id: keyOfObject(object), type: 'workload', name, namespace, kind: kindOf(store, object) },
     role: roleOf(object) ?? (object.kind.endsWith('Job') ? 'job' : undefined),
     ports: own && portsOf(own),
     rows: [
+      ...productOf(object),
       ...(object.kind === 'CronJob' ? [{ sign: 'address', name: (object as Api.CronJob).spec.schedule } as const] : []),
-      ...[
-        numberedAsOne(others),
-        named('ConfigMap', 'config'),
-        named('Secret', 'secret'),
-        volumesOf(store, object),
-      ].flatMap((rows) => fewOf(rows, MOST_ROWS)),
+      ...fewOf(numberedAsOne(others), MOST_ROWS),
+      ...named('ConfigMap', 'config'),
+      ...named('Secret', 'secret'),
+      // The size of a stand-in's volume is made up.
+      ...(isStandIn(object) ? [] : fewOf(volumesOf(store, object), MOST_ROWS)),
     ],
   };
 }
 
+const isStandIn = ({ metadata }: Pick<KubernetesObject, 'metadata'>): boolean =>
+  metadata.annotations?.['kube-orrery/assumed'] !== undefined;
+
+/** The image says which database or queue it is, where a name such as `db` does not. */
+function productOf(object: KubernetesObject): Row[] {
+  const image = imageNameOf(podTemplateOf(object)?.spec?.containers[0]?.image);
+  const isNews = KEEPS_DATA.test(image) && !image.includes('-') && !object.metadata.name.includes(image.slice(0, 5));
+  return isNews && /store|queue/.test(roleOf(object) ?? '') ? [{ sign: 'text', name: image }] : [];
+}
+
 /** `redis-0`, `redis-1` and `redis-2` become `redis-{0,1,2}`. */
 function numberedAsOne(rows: readonly Row[]): Row[] {
-  const stemOf = ({ name }: Row): string => name.replace(/(?<=-)\d+$/, '');
+  const unnumbered = ({ name }: Row): string => name.replace(/(?<=-)\d+$/, '');
   return rows.flatMap((row) => {
-    const stem = stemOf(row);
-    const all = rows.filter((one) => stemOf(one) === stem);
+    const stem = unnumbered(row);
+    const all = rows.filter((one) => unnumbered(one) === stem);
     if (all.length === 1) return row;
     return row === all[0] ? { ...row, name: `${stem}{${all.map(({ name }) => name.slice(stem.length))}}` } : [];
   });
@@ -63,6 +80,7 @@ export const fewOf = (rows: Row[], most: number): Row[] =>
 
 /** The number is what the manifests ask for, and not what happens to run. */
 function kindOf(store: ObjectStore, { kind, metadata, ...object }: KubernetesObject): string {
+  if (isStandIn({ metadata })) return WORDS.standIn;
   const scaler = (store.list('HorizontalPodAutoscaler', metadata.namespace) as Api.HorizontalPodAutoscaler[]).find(
     ({ spec: { scaleTargetRef: target } }) => target.kind === kind && target.name === metadata.name,
   );

@@ -18,13 +18,13 @@ import type { FilmFrame, Span, Way } from './film.ts';
 import { layoutOf, type Route } from './layout.ts';
 import { absentCard, componentCard, isComponent, kindNamed, objectCard, objectsNamed } from './objects.ts';
 import { containerCards, lonePodCard, probeCards } from './one-pod.ts';
-import { nodeCards, podCards } from './pods.ts';
+import { nodeCards, podCards, zoneCards } from './pods.ts';
 import { stripCard } from './strips.ts';
 import { WORDS } from './text.ts';
 
 /** The words of `show` that are not kinds. */
 export const PART_WORDS = [
-  ...['users', 'pods', 'nodes', 'pod', 'probes', 'containers', 'output', 'logs', 'events', 'clock', 'counter'],
+  ...['users', 'pods', 'nodes', 'zones', 'pod', 'probes', 'containers', 'output', 'logs', 'events', 'clock', 'counter'],
   ...Object.keys(WORDS.components),
 ];
 
@@ -103,6 +103,10 @@ function partOf(context: FigureContext, part: string): FigureColumn {
       const cards = nodeCards(context, wanted);
       if (cards.length === 0) return one(absentCard(context, part, 'Node', wanted), 300);
       return { cards, weight: wanted ? 300 : 425, isRow: wanted === undefined };
+    }
+    case 'zones': {
+      const cards = zoneCards(context);
+      return cards.length > 0 ? { cards, weight: 520 } : one(absentCard(context, part, 'Zone'), 300);
     }
     case 'pod':
       return one(

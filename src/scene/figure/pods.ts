@@ -1,4 +1,4 @@
-/** Cards that hold pods: one for each revision of each app, or one for each node. */
+/** Cards that hold pods: one for each revision of each app, for each node, or for each zone. */
 import type { Pod } from '../../model/api/generated/types.ts';
 import { objectsOf } from '../../model/cluster-state.ts';
 import { requestedOn, requestsOf } from '../../model/resource-requests.ts';
@@ -7,7 +7,7 @@ import { BAD, FAINT, mix, SOFT } from '../colours.ts';
 import { bottom, centre, inset, point, type Rect, rect, right } from '../geometry.ts';
 import { TRAY } from '../ideas/kit/colours.ts';
 import { box } from '../ideas/kit/marks.ts';
-import { nodeBar } from '../ideas/kit/nodes.ts';
+import { nodeBar, workersOf, zoneOf } from '../ideas/kit/nodes.ts';
 import { nodeStatus } from '../status.ts';
 import { LINE, words } from './card.ts';
 import type { Card, FigureContext } from './context.ts';
@@ -51,17 +51,48 @@ function tagOf(pods: readonly Pod[]): string {
   return other === undefined ? (/:([\w.-]{1,12})$/.exec(image)?.[1] ?? '') : '';
 }
 
-export function nodeCards(context: FigureContext, wanted?: string): Card[] {
-  const { state } = context.sheet;
-  const own = appsNamed(context)
+const ownPods = (context: FigureContext): Pod[] =>
+  appsNamed(context)
     .flatMap(({ pods }) => pods)
     .sort(byAge);
+
+/** There are none in a cluster without zones. */
+export function zoneCards(context: FigureContext): Card[] {
+  const { sheet } = context;
+  const [own, workers] = [ownPods(context), workersOf(sheet)];
+  const zones = [...new Set(workers.flatMap((node) => zoneOf(sheet, node) ?? []))].sort();
+  const cards = zones.map((zone) => {
+    const nodes = workers.filter((node) => zoneOf(sheet, node) === zone);
+    const pods = own.filter(({ spec }) => nodes.includes(spec.nodeName ?? ''));
+    const isDark = nodes.every((node) => sheet.state.machine(node)?.powered === false);
+    const card = groupCard(context, `zone/${zone}`, pods, zone, isDark ? WORDS.noPower : WORDS.nodes(nodes.length));
+    return {
+      ...card,
+      objects: [
+        ...pods,
+        ...objectsOf(
+          sheet.state,
+          nodes.map((node) => `Node//${node}`),
+        ),
+      ],
+    };
+  });
+  const waiting = own.filter(({ spec }) => spec.nodeName === undefined);
+  return waiting.length === 0 || cards.length === 0
+    ? cards
+    : [...cards, groupCard(context, UNPLACED, waiting, WORDS.noNode)];
+}
+
+export function nodeCards(context: FigureContext, wanted?: string): Card[] {
+  const { state } = context.sheet;
+  const own = ownPods(context);
   const nodes = state.machineNames().filter((one) => {
     const role = state.machine(one)?.role;
     if (wanted !== undefined) return one === wanted;
     return role === 'worker' || own.some(({ spec }) => spec.nodeName === one);
   });
-  const hasRequests = own.some((pod) => requestsOf(pod).cpuMillis > 0);
+  // Where the users' requests are the subject, CPU is not.
+  const hasRequests = !context.parts.includes('users') && own.some((pod) => requestsOf(pod).cpuMillis > 0);
   const on = (node?: string): Pod[] => own.filter(({ spec }) => spec.nodeName === node);
   const cards = nodes.map((node) => nodeCard(context, node, on(node), hasRequests));
   if (on().length === 0 || wanted !== undefined) return cards;
@@ -97,9 +128,13 @@ function nodeCard(context: FigureContext, node: string, pods: readonly Pod[], ha
     const style = { colour: ink, isBold: colour !== FAINT };
     const isAbove = tray.height >= 66;
     const most = tray.height >= 90 ? 2 : 1;
+    // Beside the pods, a note has only the room that they leave, and is said whole or not at all.
+    const beside = Math.max(1, tray.width - 10 - Math.min(pods.length, 4) * 40);
     const note = isAbove
       ? words(point(centre(tray).x, tray.y + 11), notes, { ...style, width: tray.width, lines: most, grows: 'down' })
-      : words(point(right(tray), centre(tray).y), notes, { ...style, width: tray.width - 50, align: 'end' });
+      : words(point(right(tray), centre(tray).y), notes, { ...style, width: beside, align: 'end' }).filter(
+          ({ whole }) => whole === undefined,
+        );
     const ground = box(area, { radius: 18, fill: powered ? TRAY : mix(SOFT, 16, TRAY) });
     sheet.add(id, [ground, nodeBar(sheet, node, bar), note], { area, label: `${node}, ${word}: ${says[0]}` });
     const free = isAbove

@@ -30,7 +30,7 @@ export class Evictions {
   }
 
   /** The time until the next eviction from one of these nodes, as `4:50`. */
-  countdown(nodes: readonly FleetNode[]): string | undefined {
+  countdown(nodes: readonly Pick<FleetNode, 'name'>[]): string | undefined {
     if (this.#dueAt.size === 0) return undefined;
     const at = nodes.reduce((first, { name }) => Math.min(first, this.#dueAt.get(name) ?? first), Infinity);
     if (at === Infinity) return undefined;

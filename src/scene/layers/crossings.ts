@@ -33,8 +33,12 @@ const MOST_SEARCHED = 100;
 export function coloured(wires: readonly Wire[], plain: Colour): readonly Wire[] {
   if (wires.length <= MOST_SEARCHED && crossingsOf(wires) === 0) return wires;
   const counts = new Map<string, number>();
-  for (const { id, from } of wires) if (id.startsWith('call/')) counts.set(from, (counts.get(from) ?? 0) + 1);
+  // The lines of a junction belong to several callers.
+  const isOwn = ({ id }: Wire): boolean => id.startsWith('call/') && !id.includes('junction/');
+  for (const { from } of wires.filter(isOwn)) counts.set(from, (counts.get(from) ?? 0) + 1);
   const busiest = [...counts].filter(([, count]) => count > 1).sort((a, b) => b[1] - a[1]);
   const hues = new Map(busiest.map(([from], i) => [from, HUES[i]]));
-  return wires.map((wire) => (wire.colour === plain ? { ...wire, colour: hues.get(wire.from) ?? plain } : wire));
+  return wires.map((wire) =>
+    wire.colour === plain && !wire.id.includes('junction/') ? { ...wire, colour: hues.get(wire.from) ?? plain } : wire,
+  );
 }

@@ -14,7 +14,7 @@ export interface Bundle<One, Call> {
   readonly calls: readonly Call[];
 }
 
-const [LEAST_FOR_TELEMETRY, LEAST_FOR_ANY] = [3, 8];
+const LEAST: Readonly<Partial<Record<Role | 'app', number>>> = { telemetry: 3, tool: 4, app: 8 };
 
 /** The arrows to a database, a queue or a front end are the architecture, however many they are. */
 export function bundlesOf<One, Call extends Link<One>>(
@@ -22,14 +22,20 @@ export function bundlesOf<One, Call extends Link<One>>(
   roleOf: (one: One) => Role | undefined,
 ): Bundle<One, Call>[] {
   const ofApp = calls.filter(({ from }) => roleOf(from) !== 'telemetry');
-  return [...new Set(ofApp.map(({ to }) => to))].flatMap((hub): Bundle<One, Call>[] => {
+  const scrapes = calls.filter(({ from, to }) => roleOf(from) === 'telemetry' && roleOf(to) !== 'telemetry');
+  const hubs = new Set([...ofApp.map(({ to }) => to), ...scrapes.map(({ from }) => from)]);
+  return [...hubs].flatMap((hub): Bundle<One, Call>[] => {
     const role = roleOf(hub);
-    const inward = ofApp.filter(({ to }) => to === hub);
+    const [inward, outward] = [ofApp.filter(({ to }) => to === hub), scrapes.filter(({ from }) => from === hub)];
     const callers = [...new Set(inward.map(({ from }) => from))];
-    const least = role === 'telemetry' ? LEAST_FOR_TELEMETRY : role === undefined ? LEAST_FOR_ANY : Infinity;
-    if (callers.length < least) return [];
-    const outward = calls.filter(({ from, to }) => role === 'telemetry' && from === hub && roleOf(to) !== 'telemetry');
-    const back = { hub, way: 'out', others: [...new Set(outward.map(({ to }) => to))], calls: outward } as const;
-    return [{ hub, way: 'in', others: callers, calls: inward }, ...(outward.length > 0 ? [back] : [])];
+    const callees = [...new Set(outward.map(({ to }) => to))];
+    const least = LEAST[role ?? 'app'] ?? Infinity;
+    const isCalled = callers.length >= least;
+    return [
+      ...(isCalled ? [{ hub, way: 'in', others: callers, calls: inward } as const] : []),
+      ...(callees.length >= (isCalled ? 1 : least)
+        ? [{ hub, way: 'out', others: callees, calls: outward } as const]
+        : []),
+    ];
   });
 }

@@ -45,7 +45,7 @@ export function layOut(nodes: readonly LayerNode[], given: readonly LayerEdge[],
   const [firstTracks, lefts, rights]: [number[], number[], number[]] = [[], [], []];
   let x = 0;
   for (let gap = 0; gap <= columns.length; gap++) {
-    const tracks = Math.max(0, ...[...trunks.values()].map((one) => (one.gap === gap ? one.track + 1 : 0)));
+    const tracks = Math.max(0, ...trunks.flat().map((one) => (one.gap === gap ? one.track + 1 : 0)));
     if (spans.some(([, last]) => last === gap - 1)) x += room.right;
     firstTracks.push(x + margin);
     if (tracks > 0 || (gap > 0 && gap < columns.length)) x += 2 * margin + Math.max(1, tracks) * track;
@@ -63,8 +63,8 @@ export function layOut(nodes: readonly LayerNode[], given: readonly LayerEdge[],
   const routes = ways.map((way, i) => {
     const { from, to, entry, isReversed } = edges[i] as LaidEdge;
     const ys = [...way.slots.slice(0, -1).map(levelOf), arrivals[i] ?? 0];
-    const corners = way.slots.slice(0, -1).flatMap((start, n) => {
-      const { gap = 0, track: own = 0 } = trunks.get(start) ?? {};
+    const corners = way.slots.slice(0, -1).flatMap((_, n) => {
+      const { gap = 0, track: own = 0 } = trunks[i]?.[n] ?? {};
       const [at, here = 0, next = 0] = [(firstTracks[gap] ?? 0) + own * track, ys[n], ys[n + 1]];
       return here === next ? [] : [point(at, here), point(at, next)];
     });
@@ -130,22 +130,23 @@ function slotsOf(
       },
     }),
   );
-  const ways = edges.map(({ from, to, isReversed }) => {
+  const ways = edges.map(({ from, to, play, isReversed }) => {
     const [start, end] = [slots[from] as Slot, slots[to] as Slot];
     const isBack = end.column <= start.column;
+    const isGathered = play === 0 && !isBack && !isReversed;
     const count = isBack ? start.column - end.column + 1 : end.column - start.column - 1;
     const between = Array.from({ length: count }, (_, i) => {
       const column = isBack ? start.column - i : start.column + 1 + i;
       const covers = (frame: number): boolean =>
         column >= (spans[frame]?.[0] ?? 0) && column <= (spans[frame]?.[1] ?? -1);
       const frame = [start.frame, end.frame].find(covers) ?? UNFRAMED;
-      const id = `${from} ${column} ${frame} ${isReversed}`;
+      const id = `${isGathered ? `to ${to}` : from} ${column} ${frame} ${isReversed}`;
       if (!lanes.has(id)) lanes.set(id, slot(column, frame));
       return lanes.get(id) as Slot;
     });
     const way = [start, ...between, end];
     for (const [i, next] of way.slice(1).entries()) tie(way[i] as Slot, next);
-    return { slots: isReversed ? way.with(0, besides[from] as Slot) : way, isBack };
+    return { slots: isReversed ? way.with(0, besides[from] as Slot) : way, isBack, isGathered };
   });
   return { columns, slots, ways };
 }

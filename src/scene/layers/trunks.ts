@@ -11,26 +11,29 @@ export interface Trunk {
   track: number;
 }
 
-/** By the slot at which each begins. */
-export function trunksOf(ways: readonly Way[], arrivals: readonly number[]): Map<Slot, Trunk> {
-  const trunks = new Map<Slot, Trunk>();
-  for (const [i, { slots, isBack }] of ways.entries())
+/** For each way, the trunk of each of its steps. Lines that end in one point share theirs with each other instead. */
+export function trunksOf(ways: readonly Way[], arrivals: readonly number[]): Trunk[][] {
+  const [leaving, gathering] = [new Map<Slot, Trunk>(), new Map<Slot, Trunk>()];
+  const used = ways.map((): Trunk[] => []);
+  for (const [i, { slots, isBack, isGathered }] of ways.entries())
     for (const [n, start] of slots.slice(0, -1).entries()) {
       const next = slots[n + 1] as Slot;
       const gap = start.column + (isBack && start.isLane ? 0 : 1);
-      const trunk = trunks.get(start) ?? { gap, lefts: [], rights: [], track: -1 };
+      const [trunks, key] = isGathered ? [gathering, next] : [leaving, start];
+      const trunk = trunks.get(key) ?? { gap, lefts: [], rights: [], track: -1 };
       const join = ({ column }: Slot, y: number): void => {
         const side = column < gap ? trunk.lefts : trunk.rights;
         if (!side.includes(y)) side.push(y);
       };
       join(start, levelOf(start));
       join(next, next.isLane ? levelOf(next) : (arrivals[i] ?? 0));
-      trunks.set(start, trunk);
+      trunks.set(key, trunk);
+      used[i]?.push(trunk);
     }
-  const all = [...trunks.values()].map(spanned).filter(({ top, bottom }) => top < bottom);
+  const all = [...leaving.values(), ...gathering.values()].map(spanned).filter(({ top, bottom }) => top < bottom);
   for (const gap of new Set(all.map(({ trunk }) => trunk.gap)))
     giveTracks(all.filter(({ trunk }) => trunk.gap === gap));
-  return trunks;
+  return used;
 }
 
 interface Spanned {

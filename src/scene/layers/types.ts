@@ -72,6 +72,8 @@ export const UNFRAMED = Number.MAX_SAFE_INTEGER;
 export interface Way {
   readonly slots: readonly Slot[];
   readonly isBack: boolean;
+  /** It ends in one point with others, and joins them as early as it can. */
+  readonly isGathered: boolean;
 }
 
 /** The first and the last column of a frame. */

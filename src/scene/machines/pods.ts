@@ -154,7 +154,7 @@ export function podRow(context: Context, pod: Pod, area: Rect): Box {
 }
 
 /** A pod's status as `kubectl get pods` words it, and what the API cannot know. */
-export function statusOf({ state, apps }: Context, pod: Pod): { said: string; colour: Colour } {
+export function statusOf({ state, apps }: Pick<Context, 'state' | 'apps'>, pod: Pod): { said: string; colour: Colour } {
   const { text: status, look, ready, containers } = podState(pod);
   const shown = apps.styleOf(pod).look;
   const scheduled = pod.status?.conditions?.find(({ type }) => type === 'PodScheduled');

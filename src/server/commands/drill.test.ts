@@ -19,9 +19,29 @@ describe('kube-orrery drill', () => {
     expect(exceeded.out).toContain('| `web` is rolled out | **Some requests to `web` fail for');
   });
 
+  it('gives claims the disks of a cloud', async () => {
+    const claim = {
+      metadata: { name: 'data' },
+      spec: { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } },
+    };
+    const container = { volumeMounts: [{ name: 'data', mountPath: '/data' }] };
+    const db = app('db', {
+      kind: 'StatefulSet',
+      container,
+      spec: { serviceName: 'db', volumeClaimTemplates: [claim] },
+    });
+    const { code, out } = await drilled(db, { cloud: true, format: 'json', rate: 1 });
+    expect([code, JSON.parse(out).storage[0].place]).toEqual([0, 'volume']);
+  });
+
   it('can fail for lost data', async () => {
     const { code, err } = await drilled(app('db'), { 'fail-if-data-lost': true });
     expect([code, err]).toEqual([1, expect.stringContaining('db is rolled out: data is lost')]);
+  });
+
+  it('can fail for the shortest downtime', async () => {
+    const { code, err } = await drilled(app('web', { spec: { strategy: { type: 'Recreate' } } }), { 'max-down': 0 });
+    expect([code, err]).toEqual([1, expect.stringContaining('web is down for 1 s')]);
   });
 
   it.each([

@@ -5,10 +5,11 @@ import { type DrillOrder, drill } from '../../export/drill/run.ts';
 import { Sentences } from '../../export/drill/sentences.ts';
 import { plain } from '../../export/drill/words.ts';
 import type { Replay } from '../../export/replay.ts';
-import { importInto } from '../../headless/import.ts';
+import { importInto, notesOf } from '../../headless/import.ts';
 import { PictureError } from '../../headless/picture-error.ts';
 import { inReplay } from '../../headless/pictures.ts';
-import { type DrillReport, FAILURE_KINDS, type FailureKind, outageOf } from '../../model/drill.ts';
+import { type DrillReport, FAILURE_KINDS, type FailureKind, IN_CLOUD, outageOf } from '../../model/drill.ts';
+import { isUnbuilt } from '../../model/import.ts';
 import { isSystemKey, splitKey } from '../../model/keys.ts';
 import type { ClusterOptions } from '../../model/options.ts';
 import { zoneNames } from '../../model/sizes.ts';
@@ -23,6 +24,7 @@ export interface DrillArguments extends ImportArguments, LimitArguments {
   readonly cpu?: string;
   readonly memory?: string;
   readonly zones?: number;
+  readonly cloud?: boolean;
   readonly seed?: number;
   readonly only?: string;
   readonly entrance?: readonly string[];
@@ -31,6 +33,7 @@ export interface DrillArguments extends ImportArguments, LimitArguments {
   readonly 'no-remedies'?: boolean;
   readonly 'max-lost'?: number;
   readonly 'max-outage'?: number;
+  readonly 'max-down'?: number;
   readonly 'fail-if-stuck'?: boolean;
   readonly 'fail-if-data-lost'?: boolean;
 }
@@ -44,7 +47,7 @@ export async function run(given: DrillArguments): Promise<number> {
     const [options, kinds, wanted] = [clusterOf(given), kindsOf(given), importOf(given)];
     const progress = new Progress({ 'max-work': given['max-work'] ?? WORK_PER_RUN });
     return await inReplay(async (replay) => {
-      const { notes, result } = await progress.run('Deploying the app', async () => {
+      const { plan, result } = await progress.run('Deploying the app', async () => {
         await replay.create(options);
         return importInto(replay, wanted);
       });
@@ -54,8 +57,10 @@ export async function run(given: DrillArguments): Promise<number> {
         entrances: given.entrance?.map((name) => serviceNamed(replay, name)),
         startMs: seconds === undefined ? undefined : Math.round(seconds * 1000),
       });
+      // The report says itself what is not ready.
+      const notes = notesOf(plan, { ...result, unready: [] }, wanted.shown);
       process.stdout.write(FORMATS[given.format ?? 'text'](report, notes));
-      return exitCodeOf(report, result.refused.length > 0, given);
+      return exitCodeOf(report, result.refused.length > 0 || plan.omissions.some(isUnbuilt), given);
     });
   } catch (error) {
     const known = error instanceof WorkLimitError ? new PictureError(whyTooLarge(error)) : error;
@@ -68,9 +73,10 @@ export async function run(given: DrillArguments): Promise<number> {
   }
 }
 
-function clusterOf({ seed = 1, workers = 3, cpu, memory, zones }: DrillArguments): ClusterOptions {
+function clusterOf({ seed = 1, workers = 3, cpu, memory, zones, cloud }: DrillArguments): ClusterOptions {
   const options = {
     ...{ seed, workers, shortcuts: true },
+    ...(cloud && IN_CLOUD),
     ...((cpu ?? memory) !== undefined && { nodeResources: { ...(cpu && { cpu }), ...(memory && { memory }) } }),
     ...(zones !== undefined && { zones: zoneNames(zones) }),
   };
@@ -123,8 +129,8 @@ function exitCodeOf(report: DrillReport, hasRefusals: boolean, given: DrillArgum
   const { 'max-lost': mostLost, 'max-outage': mostSeconds, 'fail-if-stuck': mindsStuck } = given;
   const say = new Sentences(report);
   if (report.survey.obstacle) return 2;
-  const mindsData = given['fail-if-data-lost'];
-  if ((mostLost ?? mostSeconds ?? mindsStuck ?? mindsData) === undefined) return 0;
+  const { 'fail-if-data-lost': mindsData, 'max-down': mostDown } = given;
+  if ((mostLost ?? mostSeconds ?? mostDown ?? mindsStuck ?? mindsData) === undefined) return 0;
   if ((mostLost ?? mostSeconds) !== undefined && !report.survey.entrances.some(({ isUsed }) => isUsed)) {
     console.error('No requests were sent, so they cannot be held to a threshold. Name a Service with --entrance.');
     return 2;
@@ -136,6 +142,9 @@ function exitCodeOf(report: DrillReport, hasRefusals: boolean, given: DrillArgum
     if (row.lost > (mostLost ?? Infinity)) return `${name}: lost requests: ${row.lost}, and --max-lost is ${mostLost}.`;
     if (seconds > (mostSeconds ?? Infinity))
       return `${name}: the outage lasts ${seconds} s, and --max-outage is ${mostSeconds}.`;
+    const down = row.down.find((one) => one.seconds > (mostDown ?? Infinity));
+    if (down)
+      return `${name}: ${plain(say.name(down.workload))} is down for ${down.seconds} s, and --max-down is ${mostDown}.`;
     return mindsStuck && row.unfinished ? `${name}: it gets stuck, and --fail-if-stuck is set.` : [];
   });
   for (const complaint of complaints) console.error(complaint);

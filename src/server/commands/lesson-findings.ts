@@ -1,7 +1,7 @@
 import { loadAllParts } from '../../engine/parts.ts';
 import { flawsOfPictures } from '../../headless/lesson-pictures.ts';
 import { auditOf } from '../../headless/lesson-traffic.ts';
-import { TEXT } from '../../lessons/homework-text.ts';
+import { textOfDoubt } from '../../lessons/homework-text.ts';
 import { lineIn, readLesson } from '../../lessons/read.ts';
 import type { Files } from '../../model/lessons/lesson.ts';
 import { type Allowance, USUAL_LIMIT, WorkLimitError, withinLimit } from '../../model/work.ts';
@@ -73,7 +73,7 @@ export function findingsInFairness(text: string, examples?: Files, isHomework = 
   loadAllParts();
   return ('lesson' in read ? reviewOf({ lesson: read.lesson, isHomework }).doubts : []).map((doubt) => ({
     line: lineIn(text, `stops[${doubt.stop}].${doubt.path}`),
-    what: TEXT.doubts[doubt.kind](doubt),
+    what: textOfDoubt(doubt),
     ...(!isHomework && { level: 'warning' }),
   }));
 }

@@ -37,12 +37,19 @@ export interface RenderArguments extends LimitArguments, ImportArguments {
   readonly seed?: number;
   readonly profile?: ClusterOptions['profile'];
   readonly workers?: number;
+  readonly cpu?: string;
+  readonly memory?: string;
   readonly 'ignore-errors'?: boolean;
 }
 
+/** In millions of units. A real app with its CRDs takes several times the work of a figure. */
+const WORK_PER_REPOSITORY = 40;
+
 export async function run(given: RenderArguments): Promise<number> {
   const { files, out, theme } = given;
-  const progress = new Progress(given);
+  const progress = new Progress(
+    files.some(isFolder) ? { 'max-work': given['max-work'] ?? WORK_PER_REPOSITORY } : given,
+  );
   try {
     checkOut(given);
     const {
@@ -113,11 +120,13 @@ const ONLY_FOR: Readonly<Partial<Record<keyof RenderArguments, readonly Kind[]>>
   ),
   profile: ['manifest'],
   workers: ['manifest'],
+  cpu: ['manifest'],
+  memory: ['manifest'],
   'ignore-errors': ['manifest'],
 };
 
 async function pictureOf(given: RenderArguments): Promise<Picture & { readonly title: string }> {
-  const { files, seed, profile, workers } = given;
+  const { files, seed, profile, workers, cpu, memory } = given;
   const wanted = wantedOf(given);
   const input = files.includes('-') ? readFileSync(0) : undefined;
   const isWhole = (path: string): boolean => isFolder(path) || ARCHIVE_NAME.test(path);
@@ -142,11 +151,18 @@ async function pictureOf(given: RenderArguments): Promise<Picture & { readonly t
     case 'run':
       return ofRun(text, wanted);
     case 'manifest': {
-      const cluster = { seed: seed ?? 1, ...(profile && { profile }), ...(workers !== undefined && { workers }) };
+      const cluster = {
+        seed: seed ?? 1,
+        ...(profile && { profile }),
+        ...(workers !== undefined && { workers }),
+        ...((cpu ?? memory) !== undefined && { nodeResources: { ...(cpu && { cpu }), ...(memory && { memory }) } }),
+      };
       try {
         checkOptions(cluster);
       } catch (error) {
-        throw new PictureError(`This cluster cannot be made: ${(error as Error).message}.`);
+        throw new PictureError(
+          `This cluster cannot be made: ${(error as Error).message.replace('nodeResources.', '--')}.`,
+        );
       }
       // Files that are named one by one are applied as kubectl would apply them.
       const usual = files.some(isWhole) ? {} : ({ namespace: 'default', assume: 'none' } as const);

@@ -3,7 +3,8 @@ import { existsSync, readdirSync, readFileSync, realpathSync, statSync } from 'n
 import { basename, dirname, isAbsolute, join, relative, resolve, sep } from 'node:path';
 import type { WantedImport } from '../../headless/import.ts';
 import { PictureError } from '../../headless/picture-error.ts';
-import type { Omission } from '../../model/import.ts';
+import type { Omission, Repository } from '../../model/import.ts';
+import { codeToRead, MOST_CODE_BYTES } from '../../model/repository-code.ts';
 import {
   isLitter,
   KUSTOMIZATION_NAME,
@@ -34,7 +35,7 @@ export const isFolder = (path: string): boolean => existsSync(path) && (statSync
 /** Throws a `PictureError` for a file that was named and cannot be read. `input` is the standard input, if it has been read. */
 export function importOf(given: ImportArguments, input?: Uint8Array): WantedImport {
   const folders = given.files.filter(isFolder).map((path) => resolve(isIndex(path) ? dirname(path) : path));
-  const { root, files, unread } = readFolders(folders);
+  const { root, files, code, unread } = readFolders(folders);
   const names = new Map<string, string>();
   const add = (path: string): string => {
     const bytes = path === '-' ? (input ?? readFileSync(0)) : bytesAt(path, MOST_FILE_BYTES);
@@ -69,10 +70,16 @@ export function importOf(given: ImportArguments, input?: Uint8Array): WantedImpo
       namespace: given.namespace,
       declined: given.assume === 'none' ? 'all' : [],
     },
-    repository: { name: folders.length > 0 ? basename(root) : '', files, named, within, unread },
+    repository: { name: folders.length > 0 ? basename(root) : '', files, code, named, within, unread },
     shown: (path) =>
       names.get(path) ?? (isInside('.', root) ? relative('.', join(root, path)) || '.' : join(root, path)),
   };
+}
+
+/** An import can do without any source file. */
+function codeAt(path: string): string {
+  const bytes = bytesAt(path, MOST_CODE_BYTES);
+  return 'what' in bytes ? '' : new TextDecoder().decode(bytes);
 }
 
 const pathFrom = (root: string, path: string): string => relative(root, path).replaceAll(sep, '/') || '.';
@@ -81,7 +88,9 @@ const isInside = (folder: string, path: string): boolean =>
   !/^\.\.(\/|$)/.test(pathFrom(folder, path)) && !isAbsolute(relative(folder, path));
 
 /** With the bases and dependencies outside them that they name. `root` is the folder that has them all. */
-function readFolders(given: readonly string[]): { root: string; files: Record<string, string>; unread: Omission[] } {
+function readFolders(
+  given: readonly string[],
+): Pick<Repository, 'code' | 'unread'> & { root: string; files: Record<string, string> } {
   const places = new Set(given);
   const listed = new Set<string>();
   const texts = new Map<string, string>();
@@ -108,8 +117,11 @@ function readFolders(given: readonly string[]): { root: string; files: Record<st
     const files = Object.fromEntries([...texts].map(([path, text]) => [pathFrom(root, path), text]));
     const open = [...listed].filter((path) => !problems.has(path)).map((path) => pathFrom(root, path));
     const wanted = pathsToRead(open, files).map((path) => join(root, path));
-    if (wanted.length === 0)
-      return { root, files, unread: [...problems].map(([path, why]) => ({ ...why, path: pathFrom(root, path) })) };
+    if (wanted.length === 0) {
+      const unread = [...problems].map(([path, why]) => ({ ...why, path: pathFrom(root, path) }));
+      const code = Object.fromEntries(codeToRead(open).map((path) => [path, codeAt(join(root, path))]));
+      return { root, files, code, unread };
+    }
     for (const path of wanted) {
       const isTooLarge = statSync(path).size > Math.min(MOST_FILE_BYTES, room);
       const bytes = isTooLarge ? undefined : bytesAt(path, MOST_FILE_BYTES);
@@ -125,7 +137,15 @@ function readFolders(given: readonly string[]): { root: string; files: Record<st
             ?.replace(/#.*/g, '')
             .match(/(?<![\w./])(file:\/\/)?\.\.[\w./-]*/g)
         : [];
-      for (const place of (above ?? []).map((one) => resolve(dirname(path), one.replace('file://', ''))))
+      // A dependency that names a registry may be published from the folder beside the chart.
+      const beside =
+        (basename(path) === 'Chart.yaml' && texts.get(path)?.match(/(?<=[-\s] name: *["']?)\w[\w.-]*/g)) || [];
+      const charts = beside
+        .map((name) => `../${name}`)
+        .filter((one) => existsSync(resolve(dirname(path), one, 'Chart.yaml')));
+      for (const place of [...(above ?? []), ...charts].map((one) =>
+        resolve(dirname(path), one.replace('file://', '')),
+      ))
         if (existsSync(place) && ![...places].some((known) => isInside(known, place))) {
           places.add(place);
           list(place);

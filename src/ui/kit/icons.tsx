@@ -16,12 +16,6 @@ const SHAPES = {
       fill="currentColor"
     />
   ),
-  stepBack: (
-    <path
-      d="M12.5 3.2v9.6c0 .6-.6.9-1 .6L5.2 8.6a.8.8 0 0 1 0-1.2l6.3-4.8a.7.7 0 0 1 1 .6zM4.3 2.5H2.5v11h1.8z"
-      fill="currentColor"
-    />
-  ),
   branch: <path d="M4.5 2v12M4.5 10c0-3 6.5-1.5 6.5-5M9 6.5l2-2 2 2" />,
   history: <path d="M2.5 8a5.5 5.5 0 1 0 1.8-4.1L2.5 5.5m0-3v3h3M8 5v3.3l2.2 1.3" />,
   share: <path d="M6.5 9.5l3-3M7 4.5 8.5 3a2.8 2.8 0 0 1 4 4L11 8.5M9 11.5 7.5 13a2.8 2.8 0 0 1-4-4L5 7.5" />,
@@ -29,15 +23,13 @@ const SHAPES = {
   close: <path d="m4 4 8 8m0-8-8 8" />,
   chevronDown: <path d="m4 6 4 4 4-4" />,
   chevronUp: <path d="m4 10 4-4 4 4" />,
+  terminal: <path d="m3 4 4 4-4 4m6 0h4" />,
   chevronLeft: <path d="M10 4 6 8l4 4" />,
   chevronRight: <path d="m6 4 4 4-4 4" />,
   arrowLeft: <path d="M13 8H3m4-4L3 8l4 4" />,
   arrowRight: <path d="M3 8h10M9 4l4 4-4 4" />,
   bolt: <path d="M9 1.8 3.5 9h4L7 14.2 12.5 7h-4z" />,
   present: <path d="M2 3h12v8H2zm6 8v3m-3 0h6" />,
-  sun: (
-    <path d="M8 5a3 3 0 1 0 0 6 3 3 0 0 0 0-6zm0-3.5v1.2m0 10.6v1.2M1.5 8h1.2m10.6 0h1.2M3.4 3.4l.9.9m7.4 7.4.9.9m0-9.2-.9.9m-7.4 7.4-.9.9" />
-  ),
   menu: <path d="M2.5 4.5h11M2.5 8h11m-11 3.5h11" />,
   guide: <path d="M3 2.5h7.5A1.5 1.5 0 0 1 12 4v9.5H4.5A1.5 1.5 0 0 1 3 12zM3 12a1.5 1.5 0 0 1 1.5-1.5H12M6 5.5h3" />,
   panel: <path d="M2 3h12v10H2zm0 6h12" />,

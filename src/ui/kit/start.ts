@@ -118,10 +118,9 @@ function given<K extends keyof Asked>(name: K, value: Asked[K] | undefined): Par
 
 /** Reads the address of the page. */
 export function startOptions(search: string): StartOptions {
-  // These two are read by whoever opens a lesson.
+  // These are read by whoever opens a lesson, a dialog or the operator's template.
   const own = new URLSearchParams(search);
-  own.delete('lesson');
-  own.delete('teach');
+  for (const name of ['lesson', 'teach', 'operator']) own.delete(name);
   const nodes = wholeNumber(own.get('workers') ?? '', 0, MOST_WORKERS) ?? STANDARD_WORKERS;
   const grammar = { ...GRAMMAR, pods: podsOption(Math.min(MOST_PODS, nodes * MOST_PODS_PER_NODE)) };
   const defaults = { ...DEFAULTS, speed: speedFor({ workers: nodes }, DEFAULTS.speed) };

@@ -2,6 +2,7 @@ import { useCallback, useSyncExternalStore } from 'react';
 import { useStore } from 'zustand';
 import type { KubernetesObject } from '../../model/api/object.ts';
 import type { ActiveFault, Caption, ComponentView, HealthLine, MachineView } from '../../model/cluster.ts';
+import { isSystemKey } from '../../model/keys.ts';
 import { type Comparison, comparisonStore } from './comparison.ts';
 import { useSession } from './context.ts';
 import type { Past } from './past.ts';
@@ -91,3 +92,9 @@ export const usePast = <T>(read: (state: Past) => T): T => useStore(useSession()
 export const useIsPast = (): boolean => useStore(useSession().playback, isPast);
 export const useView = <T>(read: (state: View) => T): T => useStore(useSession().view, read);
 export const usePreferences = <T>(read: (state: Preferences) => T): T => useStore(preferences, read);
+
+/** Several workloads beside the cluster's own are most likely an app that the reader has brought. */
+export function useHasOwnApp(): boolean {
+  const keys = [...useKeysOfKind('Deployment'), ...useKeysOfKind('StatefulSet')];
+  return keys.filter((key) => !isSystemKey(key)).length > 3;
+}

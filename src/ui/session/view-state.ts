@@ -29,6 +29,7 @@ export type Dialog =
   | 'homework'
   | 'marking'
   | 'import'
+  | 'edit-calls'
   | 'figure'
   | 'embed';
 

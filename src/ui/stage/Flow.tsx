@@ -10,6 +10,7 @@ import { useIsDrawing } from '../session/partition-drawing.ts';
 import { useMirror, usePreferences, useView } from '../session/selectors.ts';
 import { select } from '../session/view.ts';
 import { BoxNode } from './BoxNode.tsx';
+import { useSituation } from './band/use-situation.ts';
 import styles from './Diagram.module.css';
 import { MotionLayer } from './motion/MotionLayer.tsx';
 import { Overview } from './Overview.tsx';
@@ -78,6 +79,7 @@ function Picture({ size, isEmbedded, perform, renderOver }: FlowProps): ReactNod
     ],
     [width, height],
   );
+  useSituation(scene);
   const hasTiles = scene.boxes.some(({ tiles }) => tiles);
   return (
     <div

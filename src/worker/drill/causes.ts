@@ -3,6 +3,7 @@ import type { SimulatedCluster } from '../../engine/cluster.ts';
 import type { Deployment, Pod, PodDisruptionBudget, Service } from '../../model/api/generated/types.ts';
 import { isBeingDeleted } from '../../model/api/object.ts';
 import { selects } from '../../model/api/selectors.ts';
+import { portsOf } from '../../model/api/service-pods.ts';
 import {
   type Cause,
   type DataLoss,
@@ -12,12 +13,14 @@ import {
   type Standing,
 } from '../../model/drill.ts';
 import { causeOfFailure } from '../../model/failure-cause.ts';
+import { selectsLabels } from '../../model/relations.ts';
 import { dataLostBy } from './data.ts';
 import type { Course } from './failures.ts';
 import { workloadsOfService } from './survey.ts';
 import type { Break } from './traffic.ts';
 import {
   isReady,
+  keyIn,
   objectAt,
   type PodsByWorkload,
   podsByWorkload,
@@ -31,10 +34,14 @@ type Why = Cause['why'];
 /** In a long outage, it is enough to look at a failed request now and then. */
 const CLOSE_LOOKS = 40;
 const LATER_APART_MS = 2_000;
+/** No object changes when a pod without a readiness probe begins to listen. */
+const STARTING_APART_MS = 250;
 
 /** The front door and the databases count most, and every caller adds to that. */
 const weightOf = ({ isSideTool, isEntrance, isDatabase, callers }: Standing): number =>
   isSideTool ? 0 : 1 + callers.length + (isEntrance || isDatabase ? 3 : 0);
+
+const awaitsDisk = (warning = ''): boolean => warning.includes('Multi-Attach');
 
 export class Evidence {
   readonly #cluster: SimulatedCluster;
@@ -44,6 +51,16 @@ export class Evidence {
   readonly #before: PodsByWorkload;
   /** For how many milliseconds each workload has been without a pod that could answer. */
   readonly #down = new Map<string, number>();
+  readonly #downSince = new Map<string, number>();
+  /** Those that have had no ready pod at all. The others had one that did not listen yet. */
+  readonly #unready = new Set<string>();
+  /** The ports on which the workloads without a readiness probe listened before the failure. */
+  readonly #ports = new Map<string, readonly number[]>();
+  /** The UIDs of their pods that have been seen to listen. */
+  readonly #listening = new Set<string | undefined>();
+  readonly #began: number;
+  #isAnyStarting = false;
+  #revision: number | undefined;
   #downNow: readonly string[] = [];
   #countedUntil = 0;
   readonly #seen = new Map<string, Map<Why, string | undefined>>();
@@ -52,13 +69,31 @@ export class Evidence {
   #lookedAt = 0;
 
   /** Make it before the failure. */
-  constructor(cluster: SimulatedCluster, failure: DrillFailure, course: Course, workloads: readonly string[]) {
+  constructor(
+    cluster: SimulatedCluster,
+    failure: DrillFailure,
+    course: Course,
+    workloads: readonly string[],
+    unprobed: readonly string[],
+  ) {
     this.#cluster = cluster;
     this.#failure = failure;
     this.#course = course;
     this.#workloads = workloads;
     this.#before = podsByWorkload(cluster);
+    this.#began = cluster.now;
+    for (const key of unprobed) {
+      const pod = this.#before.get(key)?.find(isReady);
+      const ports = pod ? openAmong(cluster, pod, servedPortsOf(cluster, pod)) : [];
+      if (ports.length > 0) this.#ports.set(key, ports);
+    }
   }
+
+  /** Call it after every message. A gap can be far shorter than a second, so it looks whenever an object has changed. */
+  readonly notice = (): void => {
+    const isDue = this.#isAnyStarting && this.#cluster.now >= this.#countedUntil + STARTING_APART_MS;
+    if (isDue || this.#cluster.store()?.revision !== this.#revision) this.look();
+  };
 
   get isAnyDown(): boolean {
     return this.#downNow.some((key) => this.#workloads.includes(key));
@@ -67,14 +102,27 @@ export class Evidence {
   look(): PodsByWorkload {
     const groups = podsByWorkload(this.#cluster);
     const { kernel, now } = this.#cluster;
-    const answers = (pod: Pod): boolean =>
-      isReady(pod) && kernel.machines.get(pod.spec.nodeName ?? '')?.powered === true;
+    const isUp = (pod: Pod): boolean => isReady(pod) && kernel.machines.get(pod.spec.nodeName ?? '')?.powered === true;
+    const listens = (pod: Pod, ports: readonly number[] | undefined): boolean => {
+      if (ports === undefined || this.#listening.has(pod.metadata.uid)) return true;
+      if (openAmong(this.#cluster, pod, ports).length > 0) this.#listening.add(pod.metadata.uid);
+      return this.#listening.has(pod.metadata.uid);
+    };
+    this.#revision = this.#cluster.store()?.revision;
+    this.#isAnyStarting = false;
     for (const key of this.#downNow) this.#down.set(key, (this.#down.get(key) ?? 0) + now - this.#countedUntil);
     this.#countedUntil = now;
-    this.#downNow = [...this.#before].flatMap(([key, pods]) =>
-      pods.some(isReady) && !groups.get(key)?.some(answers) ? key : [],
-    );
-    for (const key of this.#downNow) this.#down.set(key, this.#down.get(key) ?? 0);
+    this.#downNow = [...this.#before].flatMap(([key, pods]) => {
+      const up = groups.get(key)?.filter(isUp) ?? [];
+      if (!pods.some(isReady) || up.some((pod) => listens(pod, this.#ports.get(key)))) return [];
+      if (up.length > 0) this.#isAnyStarting = true;
+      else this.#unready.add(key);
+      if (!this.#down.has(key)) {
+        this.#down.set(key, 0);
+        this.#downSince.set(key, now);
+      }
+      return key;
+    });
     return groups;
   }
 
@@ -84,7 +132,8 @@ export class Evidence {
         const standing = standings[workload];
         const seconds = Math.min(Math.max(1, Math.round(ms / 1000)), LONGEST_SECONDS);
         const isLasting = this.#downNow.includes(workload);
-        return standing ? { workload, seconds, isLasting, weight: weightOf(standing) } : [];
+        const after = Math.floor(((this.#downSince.get(workload) as number) - this.#began) / 1000);
+        return standing ? { workload, seconds, after, isLasting, weight: weightOf(standing) } : [];
       })
       .sort((a, b) => +b.isLasting - +a.isLasting || b.weight * b.seconds - a.weight * a.seconds);
   }
@@ -159,8 +208,9 @@ export class Evidence {
     const about = (workload: string) => ({ workload, replicas: replicasOf(objectAt(cluster, workload)) });
     const isPowerLoss = this.#failure.kind === 'node' || this.#failure.kind === 'zone';
     const fateOf = (workload: string): Cause['fate'] => {
-      const { ready = 1, unschedulable, status } = waiting.get(workload) ?? {};
+      const { ready = 1, unschedulable, status, message } = waiting.get(workload) ?? {};
       if (unschedulable !== undefined) return unschedulable;
+      if (ready === 0 && awaitsDisk(message)) return 'attach';
       if (ready === 0 || workload.startsWith('Pod/'))
         return status === undefined || !this.#hasNewPod(workload) ? 'not-replaced' : 'unready';
       return isPowerLoss ? 'evicted' : 'restarted';
@@ -175,12 +225,14 @@ export class Evidence {
           causes.push({ ...about(workload), why, ...(why === 'other' && { detail }) });
     if (this.#wasUnderWay && causes.length === 0) causes.push({ workload: '', replicas: 0, why: 'on-the-way' });
     if (!isUnfinished) return causes;
-    for (const { workload, unschedulable } of waiting.values())
+    for (const { workload, unschedulable, message } of waiting.values())
       if (!downs.includes(workload))
         causes.push({
           ...about(workload),
           why: 'stuck',
-          fate: workload.startsWith('Pod/') ? 'not-replaced' : (unschedulable ?? 'unready'),
+          fate: workload.startsWith('Pod/')
+            ? 'not-replaced'
+            : (unschedulable ?? (awaitsDisk(message) ? 'attach' : 'unready')),
         });
     if (this.#failure.kind === 'drain')
       for (const pod of this.#course.leftOver()) {
@@ -199,6 +251,7 @@ export class Evidence {
 
   #whyDown(workload: string): Why {
     const { kind, target } = this.#failure;
+    if (!this.#unready.has(workload)) return 'no-probe';
     if (kind === 'rollout' && target === workload)
       return objectAt<Deployment>(this.#cluster, workload)?.spec.strategy?.type === 'Recreate'
         ? 'recreate'
@@ -207,6 +260,16 @@ export class Evidence {
     return pods.every(({ spec }) => this.#course.nodes.includes(spec.nodeName ?? '')) ? 'all-pods-hit' : 'no-pod';
   }
 }
+
+const servedPortsOf = (cluster: SimulatedCluster, pod: Pod): number[] =>
+  (cluster.list('Service', pod.metadata.namespace) as Service[])
+    .filter((service) => selectsLabels(service, pod.metadata.labels))
+    .flatMap((service) => portsOf(service, pod).flatMap(({ port }) => port ?? []));
+
+const openAmong = (cluster: SimulatedCluster, pod: Pod, also: readonly number[]): number[] =>
+  (cluster.forPicture({ name: 'openPorts', about: { pod: keyIn(pod), also } }) as number[]).filter((port) =>
+    also.includes(port),
+  );
 
 export const budgetOf = (cluster: SimulatedCluster, { metadata }: Pod): PodDisruptionBudget | undefined =>
   (cluster.list('PodDisruptionBudget', metadata.namespace) as PodDisruptionBudget[]).find(({ spec }) =>

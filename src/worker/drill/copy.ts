@@ -44,8 +44,13 @@ export class Copy implements Actor {
     return this.inputs.some(({ refusal }) => refusal !== undefined);
   }
 
-  advance(ms: number): void {
-    this.cluster.advance(ms);
+  /** `watch` is called after each message. */
+  advance(ms: number, watch?: () => void): void {
+    this.cluster.advanceTo(this.cluster.now + ms, ({ body }) => {
+      if (body.type !== 'requests') watch?.();
+      return false;
+    });
+    watch?.();
     this.#head.settle();
   }
 }

@@ -3,24 +3,33 @@ import type { SimulatedCluster } from '../../engine/cluster.ts';
 import type { Pod, Service } from '../../model/api/generated/types.ts';
 import { appMapOf } from '../../model/app-map.ts';
 import { blockTo } from '../../model/blocked-calls.ts';
-import type { Exposure, WideAccount, WideGrant } from '../../model/drill.ts';
-import { keyOf, splitKey } from '../../model/keys.ts';
+import type { Account, Exposure, WideAccount, WideGrant } from '../../model/drill.ts';
+import { isSystemNamespace, keyOf, splitKey } from '../../model/keys.ts';
 import { passes, policiesOf, rulesOf, rulingOn } from '../../model/network-policies.ts';
-import type { Access, Permit, Verb } from '../../model/pictures/access.ts';
+import { type Access, type Permit, POWERS, type Rights, type Verb } from '../../model/pictures/access.ts';
+import type { Reach } from '../../model/pictures/reach.ts';
 import { podTemplateOf } from '../../model/references.ts';
-import { appOf, keyIn, objectAt, podsByWorkload } from './workloads.ts';
+import { customObjects } from './blind-spots.ts';
+import { appOf, isAssumed, keyIn, objectAt, podsByWorkload } from './workloads.ts';
 
 /** A pod without labels in a namespace that no policy has in mind. */
 const STRANGER = { metadata: { namespace: 'kube-node-lease', labels: {} }, spec: { containers: [] } };
+
+const OTHER_POLICY = /NetworkPolicy$|^AuthorizationPolicy$|^ServerAuthorization$/;
 
 export function exposureOf(cluster: SimulatedCluster): Exposure {
   const [app, groups] = [appOf(cluster), podsByWorkload(cluster)];
   const pods = app.map((one) => {
     const { metadata, spec } = groups.get(keyIn(one))?.[0] ?? podTemplateOf(one) ?? {};
-    const pod = { metadata: { ...metadata, namespace: one.metadata.namespace }, spec } as Pod;
+    const pod = { kind: 'Pod', metadata: { ...metadata, namespace: one.metadata.namespace }, spec } as Pod;
     return { workload: keyIn(one), pod };
   });
   const isSelected = (pod: Pod): boolean => !pod.spec.hostNetwork && policiesOf(cluster, 'Ingress', pod).length > 0;
+  const running = pods.filter(({ pod }) => pod.metadata.uid !== undefined);
+  const guarded = running.filter(({ pod }) => isSelected(pod));
+  const keysOf = (all: typeof pods): string[] => all.map(({ pod }) => keyIn(pod));
+  const reach = cluster.forPicture({ name: 'reach', about: { from: keysOf(running), to: keysOf(guarded) } }) as Reach;
+  const users = usersOfAccounts(cluster);
   return {
     unprotected: pods.flatMap(({ workload, pod }) => (isSelected(pod) ? [] : workload)),
     admitting: pods.flatMap(({ workload, pod }) => {
@@ -32,9 +41,29 @@ export function exposureOf(cluster: SimulatedCluster): Exposure {
       const block = caller && service && blockTo(cluster, caller, service, port);
       return block ? { from, to, ...block } : [];
     }),
-    accounts: wideAccountsOf(cluster),
+    allowed: guarded.map(({ workload, pod: to }) => ({
+      workload,
+      callers: running.flatMap(({ workload: caller, pod }) =>
+        caller !== workload && reach[keyIn(pod)]?.[keyIn(to)]?.open.length ? caller : [],
+      ),
+    })),
+    unconfined: pods.flatMap(({ workload, pod }) =>
+      pod.spec.hostNetwork || policiesOf(cluster, 'Egress', pod).length === 0 ? workload : [],
+    ),
+    otherPolicies: [...new Set(customObjects(cluster).flatMap(({ kind }) => (OTHER_POLICY.test(kind) ? kind : [])))],
+    accounts: wideAccountsOf(cluster, users),
+    serviceAccounts: accountsOf(cluster, users),
+    privileged: pods.flatMap(({ workload, pod }) => (isPrivileged(pod) ? workload : [])),
   };
 }
+
+const isPrivileged = ({ spec }: Pod): boolean =>
+  spec.hostPID === true ||
+  [...spec.containers, ...(spec.initContainers ?? [])].some(
+    ({ securityContext: context }) =>
+      context?.privileged || context?.capabilities?.add?.some((one) => /SYS_ADMIN|ALL/.test(one)),
+  ) ||
+  (spec.volumes ?? []).some(({ hostPath }) => /^\/$|(docker|containerd|crio)\.sock$/.test(hostPath?.path ?? ''));
 
 function portsOpenToAll(cluster: SimulatedCluster, pod: Pod): number[] {
   const declared = pod.spec.containers.flatMap(({ ports = [] }) =>
@@ -54,15 +83,42 @@ function portsOpenToAll(cluster: SimulatedCluster, pod: Pod): number[] {
 
 const WIDTHS: readonly WideGrant['what'][] = ['everything', 'secrets', 'groups', 'resources'];
 
-/** Jobs count too, because their accounts stay. The widest come first. */
-function wideAccountsOf(cluster: SimulatedCluster): WideAccount[] {
+type Users = ReadonlyMap<string, readonly string[]>;
+
+/** Jobs count too, because their accounts stay. */
+function usersOfAccounts(cluster: SimulatedCluster): Users {
   const users = new Map<string, string[]>();
   for (const one of appMapOf(cluster).workloads) {
-    if (one.metadata.annotations?.['kube-orrery/assumed']) continue;
+    if (isAssumed(one)) continue;
     const { serviceAccountName, serviceAccount } = podTemplateOf(one)?.spec ?? {};
     const account = keyOf('ServiceAccount', one.metadata.namespace, serviceAccountName || serviceAccount || 'default');
     users.set(account, [...(users.get(account) ?? []), keyIn(one)]);
   }
+  return users;
+}
+
+function accountsOf(cluster: SimulatedCluster, users: Users): Account[] {
+  const namespaces = new Set([...users.keys()].map((key) => splitKey(key).namespace));
+  const unused = [...namespaces].flatMap((one) => (isSystemNamespace(one) ? [] : cluster.list('ServiceAccount', one)));
+  const powers = Object.keys(POWERS);
+  const rankOf = ({ powers: all, rules }: Account): number =>
+    Math.min(
+      1000 - Math.sign(rules.length),
+      ...all.map(({ power, namespace, isByName }) => powers.indexOf(power) + (isByName ? 200 : namespace ? 100 : 0)),
+    );
+  return [...new Set([...users.keys(), ...unused.map(keyIn)])]
+    .flatMap((account) => {
+      const { name, namespace } = splitKey(account);
+      const about = { who: { kind: 'ServiceAccount', name, namespace } } as const;
+      const rights = cluster.forPicture({ name: 'rights', about }) as Rights | null;
+      const workloads = users.get(account) ?? [];
+      return rights && workloads.length + rights.rules.length > 0 ? { account, workloads, ...rights } : [];
+    })
+    .sort((a, b) => rankOf(a) - rankOf(b));
+}
+
+/** The widest come first. */
+function wideAccountsOf(cluster: SimulatedCluster, users: Users): WideAccount[] {
   const rankOf = ({ grants: [first] }: WideAccount): number =>
     2 * WIDTHS.indexOf(first?.what ?? 'resources') + Number(first?.namespace !== undefined);
   return [...users]

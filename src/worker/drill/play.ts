@@ -34,7 +34,7 @@ export function play(copy: Copy, survey: Survey, failure: DrillFailure): DrillRo
   const failedAt = cluster.now;
   const course = courseOf(cluster, failure);
   const healthy = survey.workloads.filter((key) => !survey.unready.some(({ workload }) => workload === key));
-  const evidence = new Evidence(cluster, failure, course, healthy);
+  const evidence = new Evidence(cluster, failure, course, healthy, survey.unprobed);
   for (const act of course.acts) copy.act(act);
   const inputs = copy.inputs.map(({ at, after, input }) => ({ at, after, input }));
   const until = cluster.position;
@@ -58,7 +58,7 @@ export function play(copy: Copy, survey: Survey, failure: DrillFailure): DrillRo
   const end = failedAt + (LONGEST_SECONDS + PATIENCE_SECONDS) * 1000;
   let [lost, quietSince, hasRecovered] = [0, failedAt, false];
   while (!hasRecovered && cluster.now < end) {
-    copy.advance(STEP_MS);
+    copy.advance(STEP_MS, evidence.notice);
     const tally = total();
     const isWaiting = tally.sent - tally.answered - unansweredOf(tally) > users.size + survey.perSecond / 10;
     if (unansweredOf(tally) > lost) evidence.add(() => newestBreaks(cluster, users));
@@ -66,7 +66,6 @@ export function play(copy: Copy, survey: Survey, failure: DrillFailure): DrillRo
     lost = unansweredOf(tally);
     if (cluster.now % COLLECT_EVERY_MS === 0) collect();
     if (cluster.now % 1000 !== 0) continue;
-    evidence.look();
     if (!isBack()) quietSince = Math.max(quietSince, cluster.now - 1000);
     hasRecovered = cluster.now >= quietSince + QUIET_MS;
   }
@@ -86,10 +85,8 @@ export function play(copy: Copy, survey: Survey, failure: DrillFailure): DrillRo
 
   // Workloads that no request needs may still be down. It takes no users to see when they return.
   if (users.size > 0) copy.act({ act: 'stopAsking' });
-  while (evidence.isAnyDown && cluster.now < end) {
-    copy.advance(1000);
-    evidence.look();
-  }
+  while (evidence.isAnyDown && cluster.now < end) copy.advance(1000, evidence.notice);
+  evidence.look();
   const isWorst = (name = ''): boolean => users.get(name) === entrances[0]?.service;
   const shown = inputs.map(({ input, ...when }) => ({
     ...when,

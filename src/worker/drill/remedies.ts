@@ -21,8 +21,10 @@ const keepsData = (workload: Deployment): boolean =>
 
 /** Nobody waits for it, and it may not be made to run twice. It matters only when it blocks a drain. */
 function isAside({ standings, unreached, uncalled }: Survey, workload: string): boolean {
-  const { isSideTool, callers = [] } = standings[workload] ?? {};
-  return isSideTool || (unreached.includes(workload) && !uncalled.includes(workload) && callers.length === 0);
+  const { isSideTool, isWorker, callers = [] } = standings[workload] ?? {};
+  return (
+    isSideTool || isWorker || (unreached.includes(workload) && !uncalled.includes(workload) && callers.length === 0)
+  );
 }
 
 export function changesFor(cluster: SimulatedCluster, survey: Survey, rows: readonly DrillRow[]): Change[] {
@@ -33,6 +35,7 @@ export function changesFor(cluster: SimulatedCluster, survey: Survey, rows: read
       const [pod] = groups.get(cause.workload) ?? [];
       const workload = pod && objectAt<Deployment>(cluster, cause.workload);
       if (!workload?.spec?.template || pod === undefined || isSystemKey(cause.workload)) continue;
+      if (survey.standings[cause.workload]?.isStandIn) continue;
       if (isAside(survey, cause.workload) && cause.why !== 'budget') continue;
       // A pod that loses its data must not be replaced any sooner.
       if (fragileStorageOf(cluster, cause.workload, pod) !== undefined) continue;
@@ -56,6 +59,7 @@ function remediesOf({ why, replicas, fate }: Cause, failure: FailureKind, worklo
     case 'recreate':
     case 'no-surge':
       return canScale ? ['surge', ...graceful] : [];
+    case 'no-probe':
     case 'stops-early':
     case 'starts-late':
       return graceful;

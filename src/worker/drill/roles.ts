@@ -1,27 +1,13 @@
 /** What the workloads are to their app, as far as names and images say. A report lists what follows from this. */
 import type { Container } from '../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
-import { anyWord, roleOf } from '../../model/app-roles.ts';
+import { anyWord, KEEPS_DATA, roleOf } from '../../model/app-roles.ts';
 import { podTemplateOf } from '../../model/references.ts';
 
-const SIDE_TOOL = anyWord(
-  [
-    'mailhog maildev mailpit mailcatcher mailserver smtp4dev inbucket',
-    'seq logserver dozzle graylog logstash promtail kiali dashboard',
-    'admin adminer pgadmin phpmyadmin mongo-express redis-commander redisinsight kafka-ui kafdrop akhq flower swagger',
-    'trivy clair clamav scanner',
-    'workers? jobservice jobs sidekiq celery cron scheduler consumer',
-  ].join(' '),
-);
+/** Besides the tools that have a role of their own. */
+const SIDE_TOOL = anyWord('dashboard admin trivy clair clamav scanner');
+const WORKER = anyWord('workers? jobservice jobs sidekiq celery beat cron scheduler consumer');
 
-const DATABASE = anyWord(
-  [
-    'db database postgres postgresql postgis pgvector timescaledb mysql mariadb percona mssql sqlserver mongo mongodb',
-    'redis valkey keydb cassandra scylla etcd elasticsearch opensearch solr clickhouse cockroach cockroachdb couchdb',
-    'couchbase documentdb influxdb minio neo4j arangodb weaviate qdrant milvus chroma meilisearch typesense',
-    'rabbitmq kafka activemq artemis pulsar redpanda zookeeper',
-  ].join(' '),
-);
 /** These work with a database, and are often named after it. */
 const COMPANION = anyWord(
   'exporter metrics express commander ui admin proxy haproxy router operator controller client cli sentinel connect registry rest api backup migrat\\w*',
@@ -39,21 +25,25 @@ export function databaseIn(workload: KubernetesObject): Container | undefined {
     const image = imageNameOf(container);
     const command = [container.command ?? [], container.args ?? []].flat().join(' ');
     return (
-      DATABASE.test(image === 'server' ? repositoryOf(container) : image) &&
+      KEEPS_DATA.test(image === 'server' ? repositoryOf(container) : image) &&
       ![image, container.name.replace(/.*-/, '')].some((name) => COMPANION.test(name)) &&
       !/\bsleep inf|^sleep |tail -f \/dev\/null/.test(command)
     );
   });
 }
 
-/** A mail catcher, a log viewer, a dashboard, an admin UI, a scanner or a job worker: users do not wait for it. */
-export function looksLikeSideTool(workload: KubernetesObject): boolean {
-  if (databaseIn(workload) !== undefined) return false;
+function isNamedLike(workload: KubernetesObject, words: RegExp): boolean {
   const [first] = podTemplateOf(workload)?.spec?.containers ?? [];
   // The first words of a name are often those of the whole app.
   const ending = workload.metadata.name.split('-').slice(-2).join('-');
-  return (
-    /tool|telemetry|load/.test(roleOf(workload) ?? '') ||
-    [ending, first ? imageNameOf(first) : ''].some((name) => SIDE_TOOL.test(name))
-  );
+  return [ending, first ? imageNameOf(first) : ''].some((name) => words.test(name));
 }
+
+export const looksLikeWorker = (workload: KubernetesObject): boolean =>
+  databaseIn(workload) === undefined && isNamedLike(workload, WORKER);
+
+/** A mail catcher, a log viewer, a dashboard, an admin UI or a scanner. */
+export const looksLikeSideTool = (workload: KubernetesObject): boolean =>
+  databaseIn(workload) === undefined &&
+  !looksLikeWorker(workload) &&
+  (/tool|telemetry|load/.test(roleOf(workload) ?? '') || isNamedLike(workload, SIDE_TOOL));

@@ -2,7 +2,6 @@
 import type { SimulatedCluster } from '../../engine/cluster.ts';
 import type { Deployment, Node, Pod, Service, StatefulSet } from '../../model/api/generated/types.ts';
 import { controllerOf } from '../../model/api/object.ts';
-import { bytes, cpuMillis } from '../../model/api/quantity.ts';
 import { appMapOf } from '../../model/app-map.ts';
 import { ADDED_CALLS, callId, listedIn } from '../../model/calls.ts';
 import {
@@ -11,21 +10,30 @@ import {
   type DrillEntrance,
   type DrillFailure,
   type DrillSettings,
-  type Fit,
   type Standing,
   type Survey,
   USUAL_RATE,
 } from '../../model/drill.ts';
 import { splitKey } from '../../model/keys.ts';
-import { podTemplateOf } from '../../model/references.ts';
-import { type Requests, requestsOf } from '../../model/resource-requests.ts';
 import { workloadsBehind } from '../../model/service-workloads.ts';
+import { operatedIn, sharesVolume, strictWebhooksIn, unprobedAmong } from './blind-spots.ts';
 import { type Actor, Copy, settle } from './copy.ts';
+import { hasOtherClasses, storageIn } from './data.ts';
 import { zoneOf } from './failures.ts';
+import { fitOf } from './fit.ts';
 import { assumeStart, unknownImages } from './images.ts';
-import { databaseIn, looksLikeSideTool } from './roles.ts';
+import { databaseIn, looksLikeSideTool, looksLikeWorker } from './roles.ts';
 import { newestBreaks, startUsers, type Traffic } from './traffic.ts';
-import { appOf, keyIn, objectAt, podsByWorkload, unreadyAmong, workloadsOf } from './workloads.ts';
+import {
+  appOf,
+  isAssumed,
+  keyIn,
+  objectAt,
+  podsByWorkload,
+  replicasOf,
+  unreadyAmong,
+  workloadsOf,
+} from './workloads.ts';
 
 /** Each entrance takes a share of the requests, and too small a share would miss short outages. */
 const MOST_ENTRANCES = 4;
@@ -60,11 +68,11 @@ export function surveyOf(actor: Actor, settings: DrillSettings): Survey {
   );
   const served = new Set(traffic.entrances.flatMap(({ service }) => workloadsOfService(cluster, service)));
   const called = new Set(traffic.calls.flatMap(({ to }) => workloadsOfService(cluster, to)));
-  const isOfApp = (key: string): boolean => !standings[key]?.isSideTool;
+  const isOfApp = (key: string): boolean => !standings[key]?.isSideTool && !standings[key]?.isWorker;
   const failures: DrillFailure[] = [
-    ...rolled.map((target) => ({ kind: 'rollout', target }) as const),
-    ...nodes.map(({ metadata }) => ({ kind: 'drain', target: metadata.name }) as const),
     ...nodes.map(({ metadata }) => ({ kind: 'node', target: metadata.name }) as const),
+    ...nodes.map(({ metadata }) => ({ kind: 'drain', target: metadata.name }) as const),
+    ...rolled.map((target) => ({ kind: 'rollout', target }) as const),
     ...(zones.length > 1 ? zones : []).map((target) => ({ kind: 'zone', target }) as const),
     { kind: 'api-server', target: '' },
   ];
@@ -77,6 +85,11 @@ export function surveyOf(actor: Actor, settings: DrillSettings): Survey {
     unreached: workloads.filter((key) => !reached.has(key)),
     activeFaults: cluster.faults.length,
     notRolledOut: controlled.filter((key) => !rolled.includes(key)),
+    unprobed: unprobedAmong(cluster, workloads).filter((key) => !standings[key]?.isStandIn),
+    sharingVolumes: workloads.filter((key) => sharesVolume(cluster, key)),
+    storage: storageIn(cluster, workloads),
+    hasOtherClasses: hasOtherClasses(cluster),
+    operated: operatedIn(cluster),
     zones: zones.length,
     failures: obstacle ? [] : failures,
   };
@@ -129,7 +142,8 @@ function trafficOf(cluster: SimulatedCluster, settings: DrillSettings): Traffic 
   const distinct = own.filter(
     ({ service }, index) => own.findIndex((other) => behind(other.service) === behind(service)) === index,
   );
-  const isSide = (service: string): boolean => services.get(service)?.every(looksLikeSideTool) === true;
+  const isSide = (service: string): boolean =>
+    services.get(service)?.every((one) => looksLikeSideTool(one) || looksLikeWorker(one)) === true;
   const ofApp = distinct.filter(({ service }) => !isSide(service) && !services.get(service)?.some(databaseIn));
   // Beside a route or a load balancer, a NodePort is usually there for developers.
   const published = ofApp.filter(({ how }) => how === 'route' || how === 'LoadBalancer');
@@ -167,13 +181,19 @@ function standingsOf(cluster: SimulatedCluster, workloads: readonly string[], tr
   const links = traffic.calls.flatMap(({ from, to }) => workloadsOfService(cluster, to).map((to) => ({ from, to })));
   const reached = reachedBy(cluster, traffic);
   const isSide = (key: string): boolean => !reached.has(key) && looksLikeSideTool(objectAt(cluster, key) as Pod);
-  // An app that has nothing but workers consists of them.
+  // An app that has nothing but tools consists of them.
   const hasMore = !workloads.every(isSide);
+  const hooks = strictWebhooksIn(cluster);
+  const serves = (service: string, key: string): boolean => workloadsOfService(cluster, service).includes(key);
   const standingOf = (key: string): Standing => ({
     isEntrance: entered.includes(key),
     isDatabase: databaseIn(objectAt(cluster, key) as Pod) !== undefined,
     isSideTool: hasMore && isSide(key),
+    isWorker: !reached.has(key) && looksLikeWorker(objectAt(cluster, key) as Pod),
     callers: [...new Set(links.flatMap(({ from, to }) => (to === key && from !== key ? from : [])))],
+    replicas: replicasOf(objectAt(cluster, key)),
+    isStandIn: isAssumed(objectAt(cluster, key) as Pod),
+    admits: [...new Set(hooks.flatMap(({ service, resources }) => (serves(service, key) ? resources : [])))],
   });
   return Object.fromEntries(workloads.map((key) => [key, standingOf(key)]));
 }
@@ -226,33 +246,4 @@ function reachedBy(cluster: SimulatedCluster, { entrances, calls }: Traffic): Re
     for (const { from, to, off } of calls)
       if (from === workload && off === undefined) for (const next of workloadsOfService(cluster, to)) reached.add(next);
   return reached;
-}
-
-const sumOf = (all: readonly Requests[]): Requests => ({
-  cpuMillis: all.reduce((sum, one) => sum + one.cpuMillis, 0),
-  memoryBytes: all.reduce((sum, one) => sum + one.memoryBytes, 0),
-});
-
-function fitOf(cluster: SimulatedCluster, workloads: readonly string[], nodes: readonly Node[]): Fit {
-  const groups = podsByWorkload(cluster);
-  const names = new Set<string | undefined>(nodes.map(({ metadata }) => metadata.name));
-  const others = [...groups].flatMap(([key, pods]) => (workloads.includes(key) ? [] : pods));
-  const taken = sumOf(others.filter(({ spec }) => names.has(spec.nodeName)).map((pod) => requestsOf(pod)));
-  const size = sumOf(
-    nodes.map(({ status }) => ({
-      cpuMillis: cpuMillis(status?.allocatable?.cpu),
-      memoryBytes: bytes(status?.allocatable?.memory),
-    })),
-  );
-  // A pod also has the requests that follow from its limits or from a LimitRange.
-  const lacksRequests = (key: string): boolean => {
-    const { spec } = groups.get(key)?.[0] ?? podTemplateOf(objectAt(cluster, key) as Pod) ?? {};
-    return (spec?.containers ?? []).some(({ resources }) => !resources?.requests?.cpu || !resources.requests.memory);
-  };
-  return {
-    nodes: nodes.length,
-    requested: sumOf(workloads.flatMap((key) => groups.get(key) ?? []).map((pod) => requestsOf(pod))),
-    available: { cpuMillis: size.cpuMillis - taken.cpuMillis, memoryBytes: size.memoryBytes - taken.memoryBytes },
-    withoutRequests: workloads.filter(lacksRequests),
-  };
 }

@@ -18,10 +18,12 @@ export function objectAt<T extends KubernetesObject>(cluster: SimulatedCluster, 
 const keepsRunning = (workload: KubernetesObject): boolean =>
   workload.kind === 'Pod' ? (workload as Pod).spec.restartPolicy === 'Always' : !workload.kind.endsWith('Job');
 
-/** The workloads that should be running all the time, without those that an import has only assumed. */
+export const isAssumed = ({ metadata }: KubernetesObject): boolean => !!metadata.annotations?.['kube-orrery/assumed'];
+
+/** The workloads that should be running all the time. Of what an import has assumed, only the app's servers count. */
 export const appOf = (cluster: SimulatedCluster): KubernetesObject[] =>
   appMapOf(cluster).workloads.filter(
-    (one) => keepsRunning(one) && isMeantToRun(one) && !one.metadata.annotations?.['kube-orrery/assumed'],
+    (one) => keepsRunning(one) && isMeantToRun(one) && (one.kind === 'StatefulSet' || !isAssumed(one)),
   );
 
 export const workloadsOf = (cluster: SimulatedCluster): string[] => appOf(cluster).map(keyIn);

@@ -25,8 +25,8 @@ export interface Build {
   readonly omissions: Omission[];
   /** The files that the terminal needs, by their paths in the repository. */
   readonly used: Map<string, string>;
-  /** Dependencies that charts lack, and values that they require. */
-  readonly lacking: { readonly subcharts: string[]; readonly values: string[] };
+  /** What charts lack: dependencies from elsewhere in the repository or from outside, named templates, and values. Also removed API versions. */
+  readonly lacking: Readonly<Record<'siblings' | 'subcharts' | 'helpers' | 'values' | 'versions', string[]>>;
 }
 
 export const isDeclined = ({ declined = [] }: ImportChoice, kind: string): boolean =>

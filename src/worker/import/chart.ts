@@ -1,10 +1,12 @@
 /** Renders a chart with the engine's Helm, in a copy of the cluster. */
 import { outlineOf } from '../../engine/cluster.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
-import { listAt } from '../../model/dump/dumped.ts';
-import { ARCHIVE_NAME, isWithin, resolved } from '../../model/repository-files.ts';
+import { isUnbuilt, type Omission } from '../../model/import.ts';
+import { resolved } from '../../model/repository-files.ts';
 import { type Build, folderAtHome, isDeclined, quoted } from './build.ts';
-import { standInChart } from './stand-in-charts.ts';
+import { completed } from './dependencies.ts';
+import { complaintIn, settingsAskedFor } from './required-values.ts';
+import { MARK } from './stand-in-charts.ts';
 import { ASIDE, fieldsOf } from './survey.ts';
 
 export interface Release {
@@ -15,6 +17,8 @@ export interface Release {
   readonly set: readonly string[];
   /** The values that a kustomization has for it. */
   readonly inline?: unknown;
+  /** Those that a file of the repository declares for it, as for Helm's `--set-json`. */
+  readonly declared?: readonly string[];
 }
 
 const TERMINAL = 'import';
@@ -24,40 +28,72 @@ const RENDERED_WITHIN_MS = 10_000;
 
 /** `words` are what `helm install` needs for the same objects. There are none if the chart cannot be rendered. */
 export function renderChart(build: Build, release: Release): { objects: readonly KubernetesObject[]; words: string } {
-  const { repository, copy, used, choice, lacking } = build;
-  const { path, name, namespace, values, inline } = release;
+  const { repository, copy, used, choice, lacking, omissions } = build;
+  const { path, name, namespace, values, inline, declared = [] } = release;
   const home = folderAtHome(repository);
-  const own = new Map([
-    ...filesOfChart(build, path),
-    ...values.map((one) => [one, repository.files[one] ?? ''] as const),
-  ]);
+  const { files, absent } = completed(build, path);
+  const own = new Map([...files, ...values.map((one) => [one, repository.files[one] ?? ''] as const)]);
   for (const [file, text] of own) used.set(file, text);
   copy.submitFiles(TERMINAL, Object.fromEntries([...own].map(([file, text]) => [`${home}/${file}`, text])));
   const more = [
     ...(inline ? [`-f <(echo ${quoted(JSON.stringify(inline))})`] : []),
     `--include-crds --api-versions ${[...build.served.keys()].flatMap((one) => [one, one.replace(/\/\w+$/, '')])}`,
   ];
-  for (const assumed: string[] = []; ; ) {
-    const words = [
+  const wordsWith = (assumed: readonly string[]): string =>
+    [
       `${name} ${quoted(path === '.' ? path : `./${path}`)} -n ${quoted(namespace)}`,
       ...values.map((one) => `-f ${quoted(one)}`),
-      ...[...assumed.map((one) => `${one}=placeholder`), ...release.set].map((one) => `--set ${quoted(one)}`),
+      ...declared.map((one) => `--set-json ${quoted(one)}`),
+      ...[...assumed, ...release.set].map((one) => `--set ${quoted(one)}`),
     ].join(' ');
-    copy.submitTyped(TERMINAL, `cd ~/${home}; helm template ${words} ${more.join(' ')} >/tmp/out 2>/tmp/err\n`);
+  const errorWith = (assumed: readonly string[]): string | undefined => {
+    const line = `helm template ${wordsWith(assumed)} ${more.join(' ')}`;
+    copy.submitTyped(TERMINAL, `cd ~/${home}; ${line} >/tmp/out 2>/tmp/err\n`);
     copy.advance(1);
     copy.runUntil(() => terminalOf(build).waitsFor === 'command', RENDERED_WITHIN_MS);
-    if (terminalOf(build).status === 0) {
-      lacking.values.push(...assumed);
-      return { objects: outlineOf(copy.laptopFile('/tmp/out') ?? '').objects, words };
+    if (terminalOf(build).status === 0) return undefined;
+    return (copy.laptopFile('/tmp/err') ?? '').replace(/^.*?Error: |\s*Use --debug flag.*/gs, '').trim();
+  };
+  const [assumed, tried]: [string[], string[]] = [[], []];
+  const askedFor = (error: string): string[] =>
+    settingsAskedFor(error, own, fieldsOf(own.get(resolved(path, 'values.yaml')))).filter(
+      (one) => !tried.includes(one),
+    );
+  let error = errorWith(assumed);
+  while (error !== undefined && tried.length < MOST_REQUIRED_VALUES) {
+    const [wanted] = askedFor(error);
+    if (!wanted) break;
+    if (isDeclined(choice, 'values')) {
+      lacking.values.push(wanted);
+      break;
     }
-    const error = (copy.laptopFile('/tmp/err') ?? '').replace(/^.*?Error: |\s*Use --debug flag.*/gs, '').trim();
-    const wanted = requiredBy(error, [...own.values()]).find((one) => !assumed.includes(one));
-    const isAssumed = wanted !== undefined && !isDeclined(choice, 'values');
-    if (isAssumed && assumed.push(wanted) <= MOST_REQUIRED_VALUES) continue;
-    if (wanted !== undefined && !isAssumed) lacking.values.push(wanted);
-    build.omissions.push({ why: 'not-built', path, detail: error });
-    return { objects: [], words };
+    tried.push(wanted);
+    const next = errorWith([...assumed, wanted]);
+    // A value that makes no difference, or that breaks a template, was the wrong one.
+    if (next === error || (next !== undefined && !complaintIn(next) && askedFor(next).length === 0)) continue;
+    assumed.push(wanted);
+    error = next;
   }
+  if (error !== undefined) {
+    if (isDeclined(choice, 'subcharts')) lacking.subcharts.push(...absent);
+    omissions.push(failureOf(path, error, absent));
+    return { objects: [], words: '' };
+  }
+  const output = copy.laptopFile('/tmp/out') ?? '';
+  lacking.values.push(...assumed);
+  for (const [, what, detail = ''] of output.matchAll(MARK))
+    if (what === 'server') lacking.subcharts.push(detail);
+    else omissions.push({ why: 'dependency', path, detail });
+  return { objects: outlineOf(output).objects, words: wordsWith(assumed) };
+}
+
+/** Of the templates on the way to a mistake, the last one says most. */
+function failureOf(path: string, error: string, absent: readonly string[]): Omission {
+  const complaint = complaintIn(error);
+  if (complaint !== undefined) return { why: 'needs-values', path, detail: complaint };
+  const detail = error.replace(/^.*\s(?=\S+:\d+:\d+:?\s+executing)/s, '').replace(/\s+/g, ' ');
+  const blamed = absent.filter((name) => detail.includes(name));
+  return blamed.length > 0 ? { why: 'needs-charts', path, detail, names: blamed } : { why: 'not-built', path, detail };
 }
 
 /** Some charts refuse their own defaults. Such a one gets the first of the `spare` values files with which it renders. */
@@ -68,60 +104,20 @@ export function renderWithAny(
 ): ReturnType<typeof renderChart> & { added: readonly string[] } {
   const before = build.omissions.length;
   const plain = renderChart(build, release);
-  if (build.omissions.length > before)
-    for (const file of spare
-      .toSorted((a, b) => Number(ASIDE.test(a)) - Number(ASIDE.test(b)))
-      .slice(0, MOST_SPARE_VALUES)) {
-      const other = renderChart({ ...build, omissions: [] }, { ...release, values: [file] });
+  if (build.omissions.slice(before).some(isUnbuilt))
+    for (const file of spare.toSorted((a, b) => oddness(a) - oddness(b)).slice(0, MOST_SPARE_VALUES)) {
+      const omissions: Omission[] = [];
+      const other = renderChart({ ...build, omissions }, { ...release, values: [file] });
       if (other.objects.length === 0) continue;
-      build.omissions.length = before;
+      build.omissions.splice(before, Infinity, ...omissions);
       return { ...other, added: [file] };
     }
   return { ...plain, added: [] };
 }
 
+/** The fewer things a file's name announces, the closer it is to the chart's defaults. */
+const oddness = (path: string): number =>
+  (/minimal|simple|basic|standalone|default|quick/i.test(path) ? 0 : 100 + 50 * Number(ASIDE.test(path))) + path.length;
+
 const terminalOf = ({ copy }: Build): ReturnType<Build['copy']['terminal']> =>
   copy.terminal(TERMINAL, Number.MAX_SAFE_INTEGER);
-
-/** The values that the `required` at which Helm has stopped asks for. It is found by its message. */
-function requiredBy(error: string, files: readonly string[]): string[] {
-  const message = /execution error at \([^)]*\): (.*)/.exec(error)?.[1];
-  if (message === undefined) return [];
-  const quote = `"${message}"`;
-  return files
-    .flatMap((file) => (file.includes(quote) ? file.split('\n') : []))
-    .filter((line) => line.includes(quote) && /\brequired\b/.test(line.replace(quote, '')))
-    .flatMap((line) => [...line.replace(quote, '').matchAll(/\.Values\.([\w.]+)/g)].map(([, one]) => one as string));
-}
-
-/** With its dependencies in `charts/`, as after `helm dependency build`. */
-function filesOfChart(build: Build, folder: string, above: readonly string[] = []): [path: string, text: string][] {
-  const { files } = build.repository;
-  const own = Object.entries(files).filter(([path]) => isWithin(path, folder));
-  if (ARCHIVE_NAME.test(folder)) return own;
-  const dependencies = ['Chart.yaml', 'requirements.yaml'].flatMap((name) =>
-    listAt(fieldsOf(files[resolved(folder, name)]), 'dependencies'),
-  );
-  const added = dependencies.flatMap(({ name, version, repository }): [string, string][] => {
-    const place = resolved(folder, `charts/${name}`);
-    const isPacked = (path: string): boolean =>
-      path.startsWith(place) && /^-v?\d.*\.tgz$/.test(path.slice(place.length));
-    const isUnpacked = ([path, text]: [string, string]): boolean =>
-      /^charts\/[^/]*\/Chart\.yaml$/.test(folder === '.' ? path : path.slice(folder.length + 1)) &&
-      fieldsOf(text).name === name;
-    if (own.some((file) => isPacked(file[0]) || isUnpacked(file))) return [];
-    const local = resolved(folder, String(repository).replace('file://', ''));
-    if (Object.hasOwn(files, resolved(local, 'Chart.yaml')) && ![...above, folder].includes(local))
-      return filesOfChart(build, local, [...above, folder])
-        .filter(([path]) => !isWithin(path, folder))
-        .map(([path, text]) => [`${place}/${local === '.' ? path : path.slice(local.length + 1)}`, text]);
-    build.lacking.subcharts.push(String(name));
-    if (isDeclined(build.choice, 'subcharts')) return [];
-    const templates = own.flatMap(([path, text]) => (path.includes('templates/') ? text : [])).join('\n');
-    return Object.entries(standInChart(String(name), String(version), templates)).map(([path, text]) => [
-      `${place}/${path}`,
-      text,
-    ]);
-  });
-  return [...own, ...added];
-}

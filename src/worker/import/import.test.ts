@@ -44,6 +44,11 @@ const commandsOf = ({ steps }: ImportPlan): string[] => steps.flatMap(({ command
 const omitted = ({ omissions }: ImportPlan): string[] =>
   omissions.map(({ why, path, line }) => `${why} ${path}${line ? `:${line}` : ''}`);
 
+const chart = (folder: string, template: string, more = ''): Files => ({
+  [`${folder}/Chart.yaml`]: `apiVersion: v2\nname: ${folder.split('/').at(-1)}\nversion: 1.0.0\n${more}`,
+  [`${folder}/templates/all.yaml`]: template,
+});
+
 const OVERLAYS = {
   'k8s/base/kustomization.yaml': 'resources: [web.yaml]',
   'k8s/base/web.yaml': deployment('web'),
@@ -98,6 +103,49 @@ it.each<[string, Files, string[]]>([
     { 'a/app.yaml': deployment('a'), 'b/app.yaml': deployment('a'), 'README.md': 'cd b\nkubectl apply -f .' },
     ['b'],
   ],
+  [
+    'one edition',
+    { ...chart('charts/a-ce', deployment('a')), ...chart('charts/a-enterprise', deployment('a')) },
+    ['charts/a-ce'],
+  ],
+  [
+    'the charts of all services',
+    { ...chart('charts/a-api', deployment('a')), ...chart('charts/a-web', deployment('b')) },
+    ['charts/a-api', 'charts/a-web'],
+  ],
+  [
+    'the published chart that the README installs',
+    {
+      ...chart('charts/a', deployment('a')),
+      ...chart('charts/b', deployment('b')),
+      'README.md': 'helm install x acme/b',
+    },
+    ['charts/b'],
+  ],
+  [
+    'what Argo CD deploys',
+    {
+      ...OVERLAYS,
+      'argo/app.yaml': object('argoproj.io/v1alpha1', 'Application', 'a', 'spec: {source: {path: k8s/overlays/dev}}'),
+    },
+    ['k8s/overlays/dev'],
+  ],
+  [
+    'all that the README applies under several headings',
+    {
+      'k8s/a/a.yaml': deployment('a'),
+      'k8s/b/b.yaml': deployment('b'),
+      'README.md': '# A\nkubectl apply -f k8s/a\n# B\nkubectl apply -f k8s/b/b.yaml',
+    },
+    ['k8s'],
+  ],
+  [
+    'what Tilt deploys',
+    { 'a/app.yaml': deployment('a'), 'b/app.yaml': deployment('a'), Tiltfile: "k8s_yaml('b/app.yaml')" },
+    ['b'],
+  ],
+  // Backtracking over such a banner once took for ever.
+  ['nothing of a values file', { 'values.yaml': `${'#'.repeat(80)}\nweb: {kind: a}` }, []],
   ['nothing of a tool', { 'skaffold.yaml': object('skaffold/v3', 'Config', 'a') }, []],
 ])('chooses %s', (_what, files, sources) => {
   expect(planOf(files).chosen.sources).toEqual(sources);
@@ -249,7 +297,10 @@ it('takes a folder with variants of its files as one source, and warns when one 
   expect(commandsOf(plan)).toEqual([`kubectl apply ${[...'abcde'].map((name) => `-f k8s/${name}.yaml`).join(' ')}`]);
   expect(plan.omissions).toContainEqual({ why: 'variant', path: 'k8s/a-istio.yaml', detail: 'k8s/a.yaml' });
   expect(plan.rest).toBeUndefined();
-  expect(planOf(files, { sources: ['k8s/a.yaml'] }).rest).toMatchObject({ all: 5, sources: { 0: 'k8s' } });
+  expect(planOf(files, { sources: ['k8s/a.yaml'] }).rest).toEqual({
+    isMost: true,
+    sources: [{ path: 'k8s', workloads: [...'bcde'] }],
+  });
 });
 
 it('builds a kustomization that patches an object of a remote base', () => {
@@ -315,4 +366,79 @@ it('lets an app that does not run as root write to a provisioned volume', () => 
     ),
   });
   expect(done).toMatchObject({ ready: 1, assumed: [] });
+});
+
+it('deploys the files that skaffold.yaml lists, and names the workloads that it leaves out', () => {
+  const plan = planOf({
+    'skaffold.yaml': 'manifests: {rawYaml: [shared/db-*.yaml, web/k8s/*.yaml]}',
+    'shared/db-server.yaml': deployment('db'),
+    'shared/load.yaml': deployment('load'),
+    'web/k8s/web.yaml': deployment('web'),
+  });
+  expect(commandsOf(plan)).toEqual(['kubectl apply -f shared/db-server.yaml -f web/k8s/web.yaml']);
+  expect(plan).toMatchObject({
+    declaredBy: 'skaffold.yaml',
+    rest: { isMost: false, sources: [{ workloads: ['load'] }] },
+  });
+});
+
+it('installs each release of a helmfile with its values', () => {
+  const plan = planOf({
+    ...chart('service', deployment('{{ .Values.app.name }}')),
+    'b.yaml': 'app: {name: b}',
+    'helmfile.yaml': `releases:
+- {name: a, chart: ./service, namespace: front, values: [{app: {name: a}}]}
+- {name: b, chart: ./service, namespace: back, values: [b.yaml]}
+- {name: proxy, chart: traefik/traefik}`,
+  });
+  expect(plan.workloads).toEqual(['Deployment/front/a', 'Deployment/back/b']);
+  expect(plan.omissions).toEqual([{ why: 'remote', path: 'helmfile.yaml', detail: 'traefik' }]);
+});
+
+it('builds a chart with a dependency from the repository, and with stand-ins for the templates and values of others', () => {
+  const bitnami = 'version: 2.x.x, repository: oci://example.com/bitnamicharts';
+  const container = `resources: {{ include "common.resources.preset" (dict "type" "nano") | nindent 10 }}
+        args: [{{ include "postgresql.v1.primary.fullname" .Subcharts.postgresql }}, "{{ .Values.postgresql.primary.service.ports.postgresql }}"]`;
+  const affinity =
+    'affinity: {podAntiAffinity: { {{ include "common.affinities.pods" (dict "type" "soft" "context" $) }} } }';
+  const plan = planOf({
+    ...chart('charts/roles', '{{ define "roles.name" }}web{{ end }}'),
+    ...chart(
+      'charts/shop',
+      deployment('{{ include "roles.name" . }}', container, affinity),
+      `dependencies: [{name: roles, version: 3.0.0, repository: https://example.com}, {name: common, ${bitnami}}, {name: postgresql, ${bitnami}}, {name: keycloak, ${bitnami}}]`,
+    ),
+  });
+  expect(plan.workloads).toEqual(['Deployment/default/web', 'StatefulSet/default/shop-postgresql']);
+  expect(plan.needs.map(({ kind, names }) => `${kind} ${names}`)).toEqual([
+    'siblings charts/roles',
+    'subcharts postgresql',
+    'helpers common.affinities.pods,common.resources.preset,postgresql.v1.primary.fullname',
+  ]);
+  expect(plan.omissions).toEqual([{ why: 'dependency', path: 'charts/shop', detail: 'keycloak' }]);
+});
+
+it('sets what a chart asks for with `fail`, and otherwise says what it lacks and deploys nothing else', () => {
+  const asking = `{{ if not .Values.domain }}\n{{ fail "Where is it?" }}{{ end }}\n${deployment('web')}`;
+  expect(planOf(chart('shop', asking)).needs).toMatchObject([{ kind: 'values', names: ['domain=example.com'] }]);
+  const other = chart('other', deployment('other'));
+  const failing = (template: string): ImportPlan =>
+    planOf({ ...other, ...chart('shop', template, 'dependencies: [{name: lib, version: 1.0.0}]') });
+  expect(failing('{{ include "lib.all" . }}')).toMatchObject({
+    steps: [],
+    omissions: [{ why: 'needs-charts', names: ['lib'] }],
+  });
+  expect(failing('{{ fail "No" }}')).toMatchObject({ steps: [], omissions: [{ why: 'needs-values', detail: 'No' }] });
+});
+
+it('says when an app does not fit, and which nodes have room even after the loss of one', () => {
+  const asking = (cpu: number): Files => ({
+    'a.yaml': deployment('a', `resources: {requests: {cpu: ${cpu}}}`).replace('spec:', 'spec:\n  replicas: 3'),
+  });
+  expect(planOf(asking(3)).shortage).toBeUndefined();
+  expect(planOf(asking(5)).shortage).toMatchObject({
+    workers: 3,
+    requested: { cpu: 15 },
+    enough: { cpu: 16, memory: 8 },
+  });
 });

@@ -17,6 +17,8 @@ export interface App {
 export interface Assumption extends Omit<Need, 'isAssumed'> {
   readonly objects: readonly object[];
   readonly acts?: readonly Extract<Act, { act: 'patch' }>[];
+  /** These follow the app. They only concern Orrery, so the equivalent commands leave them out. */
+  readonly lastActs?: readonly Act[];
 }
 
 export const distinct = <T>(all: readonly T[]): T[] => [...new Set(all)];

@@ -5,17 +5,24 @@ import type { KubernetesObject } from '../../model/api/object.ts';
 import { listAt } from '../../model/dump/dumped.ts';
 import { keyOfObject } from '../../model/dump/objects.ts';
 import type { ImportChoice, ImportPlan, Need, Omission, Repository, Source } from '../../model/import.ts';
-import { isSystemNamespace } from '../../model/keys.ts';
 import { podTemplateOf } from '../../model/references.ts';
-import { baseNameOf, COMPOSE_NAME, folderOf, YAML_NAME } from '../../model/repository-files.ts';
+import { baseNameOf, COMPOSE_NAME, folderOf, resolved, YAML_NAME } from '../../model/repository-files.ts';
+import { servicesOfStandIns } from './app-calls.ts';
 import { type Build, type Entry, isDeclined, labelOf } from './build.ts';
 import { renderWithAny } from './chart.ts';
+import type { Target } from './declared.ts';
+import { shortageOf } from './fit.ts';
+import { foundCalls } from './found-calls.ts';
+import { type DeclaredCandidate, type Group, settingsOf } from './groups.ts';
 import { entriesOfKustomization } from './kustomization.ts';
 import { entriesOfFile, withoutDumps, withoutTestHooks } from './manifests.ts';
+import { namespaceThatLacks, usualNamespaceOf } from './namespace.ts';
 import * as needs from './needs.ts';
 import { gateways, ingressController, metrics } from './needs-add-ons.ts';
 import { claims, storageClasses, volumes } from './needs-storage.ts';
+import { inCurrentVersions } from './old-versions.ts';
 import { type Ranked, ranked, restOf } from './rank.ts';
+import { standInsFor } from './remote-charts.ts';
 import { scripts } from './scripts.ts';
 import { isWorkload } from './skim.ts';
 import { type Built, stepsOf } from './steps.ts';
@@ -24,38 +31,41 @@ import { Variables } from './variables.ts';
 
 const { distinct } = needs;
 
-/** So many of the likeliest sources are tried for one that can be built. */
-const MOST_TRIED = 4;
-
 export function planImport(cluster: SimulatedCluster, repository: Repository, choice: ImportChoice): ImportPlan {
   for (const name of ['kustomize', 'terminal'] as const) part(name);
   const survey = surveyOf(repository);
-  const all = ranked(repository, survey.candidates);
+  const all = ranked(repository, survey);
   const copy = cluster.fork();
-  const served = servedBy(copy);
-  const tries = choice.sources
-    ? [choice.sources.flatMap((path) => all.filter(({ candidate }) => candidate.path === path))]
-    : all.slice(0, MOST_TRIED).map((first) => defaultsOf(repository, all, first));
-  const plans: ImportPlan[] = [];
-  for (const chosen of tries.length > 0 ? tries : [[]]) {
-    const build: Build = {
-      ...{ repository, choice, copy, served, variables: new Variables(choice.variables ?? {}) },
-      ...{ omissions: unreadOf(repository, chosen), used: new Map(), lacking: { subcharts: [], values: [] } },
-    };
-    const own = planOf(cluster, build, survey, chosen);
-    const plan = { ...own, sources: all.map(sourceOf), rest: restOf(all, chosen, own.workloads.length) };
-    const failed = plans[0]?.omissions.filter(({ why }) => why === 'not-built') ?? [];
-    if (plan.steps.length > 0) return { ...plan, omissions: [...failed, ...plan.omissions] };
-    plans.push(plan);
-  }
-  return plans[0] as ImportPlan;
+  const group = chosenOf(repository, all, choice.sources);
+  const candidates = group.parts.map(({ candidate }) => candidate);
+  const by = group.declaration?.by ?? '';
+  const { remote = [] } = group;
+  const standIns = standInsFor(remote);
+  const parts = isDeclined(choice, 'subcharts') ? [] : standIns.parts;
+  const lacked = remote.filter((one) => !parts.some(({ targets }) => targets.includes(one)));
+  const subcharts = standIns.parts.flatMap(({ targets }) => targets[0]?.chart ?? []);
+  const build: Build = {
+    repository: { ...repository, files: { ...repository.files, ...standIns.files } },
+    ...{ choice, copy, served: servedBy(copy), variables: new Variables(choice.variables ?? {}) },
+    ...{ used: new Map(), lacking: { siblings: [], subcharts, helpers: [], values: [], versions: [] } },
+    omissions: [
+      ...unreadOf(repository, candidates),
+      ...lacked.map(({ chart }) => ({ why: 'remote' as const, path: by, detail: chart })),
+    ],
+  };
+  const { betterNamespace, ...own } = planOf(cluster, build, survey, group.parts, parts);
+  if (betterNamespace) return planImport(cluster, repository, { ...choice, namespace: betterNamespace });
+  return {
+    ...own,
+    ...(by && { declaredBy: by }),
+    sources: all.map(sourceOf),
+    rest: restOf(all, candidates, own.workloads),
+  };
 }
 
 /** Without the files of tests and examples, unless those are what is deployed. */
-const unreadOf = ({ unread = [] }: Repository, chosen: readonly Ranked[]): Omission[] =>
-  unread.filter(
-    ({ path }) => !ASIDE.test(folderOf(path)) || chosen.every(({ candidate }) => ASIDE.test(candidate.path)),
-  );
+const unreadOf = ({ unread = [] }: Repository, chosen: readonly Candidate[]): Omission[] =>
+  unread.filter(({ path }) => !ASIDE.test(folderOf(path)) || chosen.every((one) => ASIDE.test(one.path)));
 
 const sourceOf = ({ candidate: { kind, path, workloads, values, components }, isLikely }: Ranked): Source => ({
   ...{ kind, path, workloads, isLikely },
@@ -63,11 +73,17 @@ const sourceOf = ({ candidate: { kind, path, workloads, values, components }, is
   ...(components && { components }),
 });
 
-/** What was named is always deployed, together with the likeliest source of the folders beside it. */
-function defaultsOf({ named = [] }: Repository, all: readonly Ranked[], first: Ranked): Ranked[] {
+/** By default, what was named together with the likeliest source of the folders beside it. */
+function chosenOf({ named = [] }: Repository, all: readonly Ranked[], paths?: readonly string[]): Group {
   const isNamed = ({ candidate: { path } }: Ranked): boolean => path === NAMED || named.includes(path);
-  const { group = [] } = (isNamed(first) ? all.find((one) => !isNamed(one)) : first) ?? {};
-  return all.filter((one) => isNamed(one) || group.includes(one.candidate));
+  const firstOf = ({ group }: Ranked): DeclaredCandidate[] => group.parts.slice(0, 1);
+  const usual = all.find((one) => !isNamed(one))?.group ?? { parts: [] };
+  const turnOf = ({ targets }: DeclaredCandidate): number =>
+    usual.declaration?.targets.indexOf(targets[0] as Target) ?? 0;
+  const parts = [...all.filter(isNamed).flatMap(firstOf), ...usual.parts.toSorted((a, b) => turnOf(a) - turnOf(b))];
+  if (paths === undefined || String(paths) === String(parts.map(({ candidate }) => candidate.path)))
+    return { ...usual, parts };
+  return { parts: paths.flatMap((path) => all.filter(({ candidate }) => candidate.path === path)).flatMap(firstOf) };
 }
 
 function servedBy(copy: SimulatedCluster): Map<string, boolean> {
@@ -86,32 +102,52 @@ function planOf(
   cluster: SimulatedCluster,
   build: Build,
   survey: Survey,
-  chosen: readonly Ranked[],
-): Omit<ImportPlan, 'sources'> {
+  chosen: readonly DeclaredCandidate[],
+  standIns: readonly DeclaredCandidate[],
+): Omit<ImportPlan, 'sources'> & { readonly betterNamespace?: string } {
   const { repository, choice, served, omissions, lacking } = build;
   const candidates = chosen.map(({ candidate }) => candidate);
   const offered = candidates.flatMap((one) => one.values ?? []);
-  const values = [...(choice.values ?? distinct(offered.filter((path) => repository.named?.includes(path))))];
+  const named = offered.filter((path) => repository.named?.includes(path));
+  const targets = chosen.flatMap((one) => one.targets);
+  // A README's `-f values.yaml` means a file that the reader is to write.
+  const declaredIn = ({ valuesFiles = [] }: Target): string[] =>
+    valuesFiles.filter(
+      (path) =>
+        Object.hasOwn(repository.files, path) && !candidates.some((one) => path === resolved(one.path, 'values.yaml')),
+    );
+  const declared = targets.flatMap(declaredIn);
+  const values = [...(choice.values ?? distinct([...declared, ...named]))];
   const { set = [], components = [] } = choice;
   const read = candidates.filter(({ kind }) => kind !== 'chart').map((one) => builtOf(build, survey, one, components));
-  const namespace = choice.namespace || (chosen[0]?.namespace ?? usualNamespaceOf(read));
-  const rendered = candidates
-    .filter(({ kind }) => kind === 'chart')
-    .map((candidate): Built => {
-      const { path } = candidate;
-      const own = fieldsOf(repository.files[path === '.' ? 'Chart.yaml' : `${path}/Chart.yaml`]).name;
-      const name = labelOf(String(own ?? baseNameOf(path).replace(/(-v?\d.*)?\.t(ar\.)?gz$/i, '')));
-      const isFor = (file: string): boolean => candidate.values?.includes(file) || !offered.includes(file);
-      const release = { path, name, namespace, set, values: values.filter(isFor) };
-      const spare = choice.values === undefined && release.values.length === 0 ? candidate.values : [];
-      const { objects, words, added } = renderWithAny(build, release, spare);
-      values.push(...added);
-      const entries = withoutTestHooks(
-        build,
-        objects.map((object) => ({ object, path })),
-      );
-      return { candidate, entries, words };
-    });
+  const namespace = choice.namespace || (targets.find((one) => one.namespace)?.namespace ?? usualNamespaceOf(read));
+  const rendered = [...standIns, ...chosen]
+    .filter(({ candidate }) => candidate.kind === 'chart')
+    .flatMap(({ candidate, targets }) =>
+      (targets.length > 0 ? targets : [{}]).map((target: Target): Built => {
+        const { path } = candidate;
+        const own = target.release ?? fieldsOf(repository.files[resolved(path, 'Chart.yaml')]).name;
+        const name = labelOf(String(own ?? baseNameOf(path).replace(/(-v?\d.*)?\.t(ar\.)?gz$/i, '')));
+        const isFor = (file: string): boolean =>
+          declared.includes(file)
+            ? declaredIn(target).includes(file)
+            : candidate.values?.includes(file) || !offered.includes(file);
+        const place = choice.namespace || (target.namespace ?? namespace);
+        const release = {
+          path,
+          name,
+          set,
+          namespace: place,
+          values: values.filter(isFor),
+          declared: settingsOf(target.values),
+        };
+        const spare = choice.values === undefined && release.values.length === 0 ? candidate.values : [];
+        const { objects, words, added } = renderWithAny(build, release, spare);
+        values.push(...added);
+        const entries = placed(objects, served, place).map((object) => ({ object, path }));
+        return { candidate, entries: withoutTestHooks(build, entries), words };
+      }),
+    );
   const appOf = (some: readonly Built[]): needs.App => ({
     ...{ cluster, served },
     objects: placed(
@@ -120,7 +156,8 @@ function planOf(
       namespace,
     ),
   });
-  const elsewhere = filesWithMissing(appOf([...read, ...rendered]), survey, build);
+  const bare = appOf([...read, ...rendered]);
+  const elsewhere = filesWithMissing(bare, survey, build, namespace);
   const added = isDeclined(choice, 'file') ? [] : elsewhere;
   const extras = added.map((path) => {
     const candidate: Candidate = { kind: 'manifests', path, files: [path], workloads: 0, workloadNames: [] };
@@ -128,19 +165,22 @@ function planOf(
   });
   const built = [...extras, ...read, ...rendered].filter(({ entries }) => entries.length > 0);
   const app = appOf(built);
-  const assumptions = assumptionsOf(app);
+  const assumptions = assumptionsOf(app, repository);
   const found: Omit<Need, 'isAssumed'>[] = [
-    { kind: 'subcharts', names: distinct(lacking.subcharts) },
-    { kind: 'values', names: distinct(lacking.values) },
+    ...(['siblings', 'subcharts', 'helpers', 'values', 'versions'] as const).map((kind) => ({
+      kind,
+      names: distinct(lacking[kind]),
+    })),
     { kind: 'file', names: elsewhere },
     ...assumptions,
   ];
   if (candidates.length === 0)
     for (const path of Object.keys(repository.files))
       if (COMPOSE_NAME.test(path)) omissions.push({ why: 'compose', path });
-  const assumed = assumptions.filter(({ kind }) => !isDeclined(choice, kind));
+  const assumed = [...assumptions, servicesOfStandIns(app)].filter(({ kind }) => !isDeclined(choice, kind));
   const sources = candidates.map(({ path }) => path);
   return {
+    betterNamespace: choice.namespace || namespace !== 'default' ? undefined : namespaceThatLacks(bare),
     chosen: { sources, values, set, components, namespace, variables: build.variables.values },
     objects: app.objects.length,
     manifests: candidates.every(({ kind }) => kind === 'manifests') ? candidates.flatMap(({ files }) => files) : [],
@@ -149,6 +189,7 @@ function planOf(
     needs: found
       .filter(({ names }) => names.length > 0)
       .map(({ kind, names, makers }) => ({ kind, names, makers, isAssumed: !isDeclined(choice, kind) })),
+    shortage: shortageOf(app),
     steps: built.length === 0 ? [] : stepsOf(build, app, built, assumed, namespace),
     omissions: [...new Map(omissions.map((one) => [JSON.stringify(one), one])).values()],
   };
@@ -162,7 +203,8 @@ function builtOf(build: Build, { headings }: Survey, candidate: Candidate, compo
   const { kind, path, files } = candidate;
   if (kind === 'kustomization') {
     const own = components.filter((one) => candidate.components?.includes(one));
-    return { candidate, components: own, entries: withoutTestHooks(build, entriesOfKustomization(build, path, own)) };
+    const entries = inCurrentVersions(build, entriesOfKustomization(build, path, own));
+    return { candidate, components: own, entries: withoutTestHooks(build, entries) };
   }
   const folders = new Set(path === NAMED || files[0] === path ? [] : files.map(folderOf));
   for (const other of Object.keys(build.repository.files))
@@ -173,7 +215,7 @@ function builtOf(build: Build, { headings }: Survey, candidate: Candidate, compo
     build,
     files.flatMap((file) => entriesOfFile(build, file)),
   );
-  const kept = withoutTestHooks(build, entries);
+  const kept = withoutTestHooks(build, inCurrentVersions(build, entries));
   return { candidate, entries: path === NAMED ? kept : withoutDuplicates(build.omissions, kept) };
 }
 
@@ -189,17 +231,6 @@ function withoutDuplicates(omissions: Omission[], entries: readonly Entry[]): En
       omissions.push({ why: 'duplicate', path, line, detail: later.path });
     return false;
   });
-}
-
-/** The only one that the manifests create or name, as their README would tell to use with `-n`. */
-function usualNamespaceOf(built: readonly Built[]): string {
-  const objects = built.flatMap(({ entries }) => entries.map(({ object }) => object));
-  const named = objects.flatMap(
-    ({ kind, metadata }) => (kind === 'Namespace' ? metadata.name : metadata.namespace) ?? [],
-  );
-  const [only, ...more] = distinct(named).filter((name) => typeof name === 'string' && !isSystemNamespace(name));
-  const isCommon = named.length * 2 > objects.length || objects.some(({ kind }) => kind === 'Namespace');
-  return only && more.length === 0 && isCommon ? only : 'default';
 }
 
 /** Each with the namespace that it gets, or without one if its kind has none. */
@@ -219,7 +250,7 @@ function placed(objects: readonly KubernetesObject[], served: Build['served'], u
 }
 
 /** Files elsewhere in the repository that have what the app lacks, and no workloads. */
-function filesWithMissing(app: needs.App, { headings }: Survey, { used }: Build): string[] {
+function filesWithMissing(app: needs.App, { headings }: Survey, { used }: Build, usual: string): string[] {
   const spare = [...headings]
     .filter(([path, some]) => !used.has(path) && !some.some(isWorkload))
     .sort(([a], [b]) => a.split('/').length - b.split('/').length);
@@ -231,17 +262,18 @@ function filesWithMissing(app: needs.App, { headings }: Survey, { used }: Build)
       const isWanted =
         kind === 'CustomResourceDefinition'
           ? groups.includes(name.replace(/^[^.]*\./, ''))
-          : lacked.some((one) => one.kind === kind && one.name === name && [one.namespace, ''].includes(namespace));
+          : lacked.some((one) => one.kind === kind && one.name === name && one.namespace === (namespace || usual));
       if (isWanted && !firstWith.has(`${kind}/${name}`)) firstWith.set(`${kind}/${name}`, path);
     }
   return distinct([...firstWith.values()]);
 }
 
-const assumptionsOf = (app: needs.App): needs.Assumption[] =>
+const assumptionsOf = (app: needs.App, repository: Repository): needs.Assumption[] =>
   [
     needs.definitions(app),
     needs.configuration(app, 'Secret'),
     needs.configuration(app, 'ConfigMap'),
     ...[needs.accounts, needs.priorities, storageClasses, claims, volumes].map((find) => find(app)),
     ...[ingressController, gateways, metrics, needs.nodeLabels, needs.images, scripts].map((find) => find(app)),
+    foundCalls(app, repository),
   ].filter(({ names }) => names.length > 0);

@@ -3,7 +3,7 @@ import type { SimulatedCluster } from '../../engine/cluster.ts';
 import type { Act, Outcome } from '../../model/act.ts';
 import type { Pod } from '../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
-import type { ImportPlan, ImportResult, Omission, Place, Trouble } from '../../model/import.ts';
+import type { ImportPlan, ImportResult, Omission, SourceLine, Trouble } from '../../model/import.ts';
 import { splitKey } from '../../model/keys.ts';
 import { podState } from '../../model/pod-status.ts';
 import { type LessonHost, PATIENCE_MS, Performer } from '../lessons/performer.ts';
@@ -32,7 +32,7 @@ export function runImport(host: LessonHost, plan: ImportPlan, isBrief = false): 
     }
     for (const act of [...describingAsHealthy(host.cluster, doubtful), ...then]) perform(host, performer, act);
   };
-  for (const { acts, places, undo } of plan.steps)
+  for (const { acts, places, undo, isOptional } of plan.steps)
     for (const act of acts) {
       if (places) beginnings.push(host.cluster.now);
       let outcome = perform(host, performer, act);
@@ -42,7 +42,7 @@ export function runImport(host: LessonHost, plan: ImportPlan, isBrief = false): 
         assume(hooks, [undo]);
         outcome = perform(host, performer, act);
       }
-      refused.push(...refusalsOf(outcome, places));
+      if (!isOptional) refused.push(...refusalsOf(outcome, places));
     }
   if (isBrief) return { beginnings, refused, ready: 0, unready: [], assumed: [...assumed.values()] };
   for (let round = 0; ; round++) {
@@ -83,7 +83,7 @@ function perform(host: LessonHost, performer: Performer, act: Act): Outcome {
   return { error: { message: /^Error: (.*)\n/ms.exec(text)?.[1] ?? text } };
 }
 
-function refusalsOf({ error, results = [], lines = [] }: Outcome, places: readonly Place[] = []): Omission[] {
+function refusalsOf({ error, results = [], lines = [] }: Outcome, places: readonly SourceLine[] = []): Omission[] {
   if (error) return [{ why: 'refused', path: places[0]?.path ?? '', detail: error.message }];
   return results.flatMap(({ verb, status }, i): Omission[] => {
     const { path = '', line, start } = places[i] ?? {};

@@ -44,7 +44,7 @@ export function skim(file: string): Heading[] {
 
 /** For lists, JSON and other layouts in which the fields do not begin a line. */
 function parsed(document: string): Heading[] {
-  const beginning = /^\s*(#.*\s*)*(\{\s*)?["']?(apiVersion|kind|metadata|items|spec|data)["']?\s*:/;
+  const beginning = /^\s*(#.*\n\s*)*(\{\s*)?["']?(apiVersion|kind|metadata|items|spec|data)["']?\s*:/;
   if (!beginning.test(document) || !/\bkind["']?\s*:/.test(document) || !document.includes('apiVersion')) return [];
   const { objects } = outlineOf(document);
   if (objects.length === 0) return [{ apiVersion: '', kind: '', name: '', namespace: '' }];

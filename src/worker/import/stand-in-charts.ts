@@ -1,42 +1,92 @@
 /** What stands in for a chart's dependency that is not in the repository. Nothing is downloaded for an import. */
 import { goYaml } from '../../model/api/go-yaml.ts';
+import { type Fields, fieldsAt } from '../../model/dump/dumped.ts';
+import { BASIC_HELPERS, commonHelper, fullName, serverHelper } from './stand-in-helpers.ts';
+import { isLibrary, libraryHelper, libraryTemplates } from './stand-in-library.ts';
 
-/** The image, the port, and what the usual chart adds to the name of its Service. */
-const SERVERS: Readonly<Record<string, readonly [image: string, port: number, suffix?: string, env?: string]>> = {
-  postgresql: ['postgres:17', 5432, '', 'POSTGRES_PASSWORD'],
-  postgres: ['postgres:17', 5432, '', 'POSTGRES_PASSWORD'],
-  mysql: ['mysql:8.4', 3306, '', 'MYSQL_ROOT_PASSWORD'],
-  mariadb: ['mariadb:11', 3306, '', 'MARIADB_ROOT_PASSWORD'],
-  mongodb: ['mongo:8', 27017],
-  redis: ['redis:7', 6379, '-master'],
-  valkey: ['valkey/valkey:8', 6379, '-primary'],
+/** By the chart's name: the image, the port, the folder of its data, and the variable without which it does not start. */
+const SERVERS: Readonly<Record<string, readonly [image: string, port: number, data?: string, env?: string]>> = {
+  postgresql: ['postgres:17', 5432, '/var/lib/postgresql/data', 'POSTGRES_PASSWORD'],
+  postgres: ['postgres:17', 5432, '/var/lib/postgresql/data', 'POSTGRES_PASSWORD'],
+  mysql: ['mysql:8.4', 3306, '/var/lib/mysql', 'MYSQL_ROOT_PASSWORD'],
+  mariadb: ['mariadb:11', 3306, '/var/lib/mysql', 'MARIADB_ROOT_PASSWORD'],
+  mongodb: ['mongo:8', 27017, '/data/db'],
+  redis: ['redis:7', 6379, '/data'],
+  valkey: ['valkey/valkey:8', 6379, '/data'],
   memcached: ['memcached:1.6', 11211],
-  rabbitmq: ['rabbitmq:4', 5672],
-  kafka: ['apache/kafka:4.0.0', 9092],
-  nats: ['nats:2', 4222],
-  elasticsearch: ['elasticsearch:8.17.0', 9200],
-  opensearch: ['opensearchproject/opensearch:2', 9200],
-  clickhouse: ['clickhouse/clickhouse-server:25.3', 9000],
-  zookeeper: ['zookeeper:3.9', 2181],
-  minio: ['minio/minio', 9000],
+  rabbitmq: ['rabbitmq:4', 5672, '/var/lib/rabbitmq'],
+  kafka: ['apache/kafka:4.0.0', 9092, '/var/lib/kafka/data'],
+  nats: ['nats:2', 4222, '/data'],
+  elasticsearch: ['elasticsearch:8.17.0', 9200, '/usr/share/elasticsearch/data'],
+  opensearch: ['opensearchproject/opensearch:2', 9200, '/usr/share/opensearch/data'],
+  clickhouse: ['clickhouse/clickhouse-server:25.3', 9000, '/var/lib/clickhouse'],
+  zookeeper: ['zookeeper:3.9', 2181, '/data'],
+  cassandra: ['cassandra:5', 9042, '/var/lib/cassandra'],
+  minio: ['minio/minio', 9000, '/data'],
+  qdrant: ['qdrant/qdrant', 6333, '/qdrant/storage'],
+  weaviate: ['semitechnologies/weaviate', 8080, '/var/lib/weaviate'],
+  meilisearch: ['getmeili/meilisearch', 7700, '/meili_data'],
+  couchdb: ['couchdb:3', 5984, '/opt/couchdb/data', 'COUCHDB_PASSWORD'],
+  influxdb: ['influxdb:2', 8086, '/var/lib/influxdb2'],
+  neo4j: ['neo4j:5', 7687, '/data'],
+  solr: ['solr:9', 8983, '/var/solr'],
 };
 
+const kindOf = (chart: string): string => chart.replace(/^eck-|-(ha|cluster|galera|sharded)$/g, '');
+
+export const isServer = (chart: string): boolean => Object.hasOwn(SERVERS, kindOf(chart));
+
+/** What Bitnami's charts add to the name of their Service. */
+const SUFFIXES: Readonly<Record<string, string>> = { redis: '-master', valkey: '-primary' };
+
+/** Each stand-in that is enabled writes one of these into the output, with its name. */
+export const MARK = /^# Orrery's stand-in (server|without objects): (\S+)$/gm;
+
+/** The lowest version that a dependency's constraint allows. */
+export function versionFor(constraint: unknown): string {
+  const [major = '0', minor = '0', patch = '0'] = String(constraint).replace(/[x*]/gi, '0').match(/\d+/g) ?? [];
+  const isAbove = /^\s*>[^=]/.test(String(constraint));
+  return /^\s*=?v?\d+\.\d+\.\d+-\S+$/.test(String(constraint))
+    ? String(constraint).replace(/^\s*=/, '')
+    : `${major}.${minor}.${Number(patch) + Number(isAbove)}`;
+}
+
 /**
- * A database, cache or queue becomes one pod behind a Service of the usual name. Any other chart is empty.
- * If the parent's `templates` name one of the usual chart's other Services, the Service is called that.
+ * A database, cache or queue becomes one pod behind a Service of the usual name. Any other chart has no objects.
+ * It has the values and the named templates (`helpers`) that the parent's `templates` use, as far as their names tell.
  */
-export function standInChart(name: string, constraint: string, templates: string): Record<string, string> {
-  const [major = '0', minor = '0', patch = '0'] = constraint.replace(/[x*]/gi, '0').match(/\d+/g) ?? [];
+export function standInChart(
+  dependency: Fields,
+  templates: string,
+): { files: Record<string, string>; helpers: readonly string[] } {
+  const [name, alias] = [String(dependency.name), String(dependency.alias ?? dependency.name)];
+  const kind = kindOf(name);
+  const [repository, version] = [String(dependency.repository), versionFor(dependency.version)];
+  const hasLibrary = isLibrary(name, repository);
+  const [image, port = 80, data, variable] = (isServer(name) && SERVERS[kind]) || [];
+  const lines = templates.split('\n').filter((line) => line.includes(alias));
+  // A mirror hides whose chart it is, but no other chart of Redis has such high versions.
+  const isBitnami = /bitnami/.test(repository) || (name === 'redis' && /^\D*\d\d/.test(String(dependency.version)));
+  const suffix =
+    (isBitnami && Object.hasOwn(SUFFIXES, name) && SUFFIXES[name]) ||
+    (/-(master-hl|master|headless|primary|hl|pgpool|es-http)\b/.exec(lines.join())?.[0] ?? '');
+  const used = [...templates.matchAll(/\b(?:include|template) +"([\w.-]+)"/g)].map(([, one]) => one as string);
+  const bodies = [...new Set([...used, ...BASIC_HELPERS])].flatMap((one) => {
+    if (templates.includes(`define "${one}"`)) return [];
+    const ofLibrary = hasLibrary ? libraryHelper(one) : undefined;
+    if (ofLibrary !== undefined) return [[one, ofLibrary] as const];
+    // Bitnami's charts bring their library along, and some parents rely on that.
+    const isCommon = one.startsWith('common.') && (name === 'common' || isBitnami);
+    const body = isCommon
+      ? commonHelper(one)
+      : one.startsWith(`${name}.`)
+        ? serverHelper(one, suffix, port)
+        : undefined;
+    return body === undefined ? [] : [[one, body] as const];
+  });
   const description = "Orrery's stand-in for a dependency that the repository does not contain";
-  const chart = {
-    'Chart.yaml': goYaml({ apiVersion: 'v2', name, description, version: `${major}.${minor}.${patch}` }),
-  };
-  if (name === 'common') return { ...chart, 'templates/_helpers.tpl': COMMON };
-  if (!Object.hasOwn(SERVERS, name)) return chart;
-  const [image, port, usual = '', variable] = SERVERS[name] as (typeof SERVERS)[string];
-  const lines = templates.split('\n').filter((line) => line.includes(name));
-  const suffix = usual || (/-(master-hl|headless|primary|hl)\b/.exec(lines.join())?.[0] ?? '');
-  const server = `{{- $name := printf "%s${suffix}" (.Values.fullnameOverride | default (printf "%s-%s" .Release.Name (.Values.nameOverride | default .Chart.Name))) }}
+  const server = `{{- $name := tpl ${JSON.stringify(fullName(suffix))} . }}
+{{- $keeps := and ${data !== undefined} (ne (toString ((.Values.primary | default .Values.master | default .Values).persistence | default dict).enabled) "false") }}
 apiVersion: v1
 kind: Service
 metadata: {name: {{ $name }}, annotations: {kube-orrery/assumed: "true"}}
@@ -44,6 +94,7 @@ spec:
   selector: {app.kubernetes.io/name: {{ $name }}}
   ports: [{port: ${port}}]
 ---
+# Orrery's stand-in server: ${name}
 apiVersion: apps/v1
 kind: StatefulSet
 metadata: {name: {{ $name }}, annotations: {kube-orrery/assumed: "true"}}
@@ -51,43 +102,47 @@ spec:
   serviceName: {{ $name }}
   selector: {matchLabels: {app.kubernetes.io/name: {{ $name }}}}
   template:
-    metadata: {labels: {app.kubernetes.io/name: {{ $name }}}}
+    metadata: {labels: {app.kubernetes.io/name: {{ $name }}, app.kubernetes.io/instance: {{ .Release.Name | quote }}}}
     spec:
       containers:
-      - name: ${name}
+      - name: ${kind}
         image: ${image}
-        ports: [{containerPort: ${port}}]
-${variable ? `        env: [{name: ${variable}, value: placeholder}]\n` : ''}`;
-  return { ...chart, 'templates/server.yaml': server };
+        ports: [{containerPort: ${port}}]${variable ? `\n        env: [{name: ${variable}, value: placeholder}]` : ''}
+{{- if $keeps }}
+        volumeMounts: [{name: data, mountPath: ${data}}]
+  volumeClaimTemplates:
+  - metadata: {name: data}
+    spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 8Gi}}}
+{{- end }}
+`;
+  const other = hasLibrary ? '{{ include "orrery.all" . }}' : `# Orrery's stand-in without objects: ${name}\n`;
+  const files = {
+    'Chart.yaml': goYaml({ apiVersion: 'v2', name, description, version }),
+    'values.yaml': goYaml(defaultsFor(alias, port, templates)),
+    'templates/_helpers.tpl': bodies.map(([one, body]) => `{{- define "${one}" -}}${body}{{- end -}}\n`).join(''),
+    ...(hasLibrary && { 'templates/_library.tpl': libraryTemplates(version, repository) }),
+    ...(name !== 'common' && { 'templates/server.yaml': image ? server : other }),
+  };
+  const helpers = bodies.flatMap(([one]) => (used.includes(one) ? one : []));
+  return { files, helpers: hasLibrary && name !== 'common' ? [name] : helpers };
 }
 
-const definition = ([name, body]: readonly [string, string]): string =>
-  `{{- define "common.${name}" -}}${body}{{- end -}}\n`;
-
-const SELECTOR = `{{- $c := .context | default . -}}
-app.kubernetes.io/name: {{ include "common.names.name" $c }}
-app.kubernetes.io/instance: {{ $c.Release.Name }}`;
-
-/** The helpers that charts most often take from a library chart of this name. */
-const COMMON = Object.entries({
-  'names.name': '{{ .Values.nameOverride | default .Chart.Name }}',
-  'names.chart': '{{ .Chart.Name }}-{{ .Chart.Version }}',
-  'names.namespace': '{{ .Values.namespaceOverride | default .Release.Namespace }}',
-  'names.fullname':
-    '{{ $n := include "common.names.name" . }}{{ .Values.fullnameOverride | default (ternary .Release.Name (printf "%s-%s" .Release.Name $n) (contains $n .Release.Name)) }}',
-  'names.dependency.fullname':
-    '{{ .chartValues.fullnameOverride | default (printf "%s-%s" .context.Release.Name (.chartValues.nameOverride | default .chartName)) }}',
-  'labels.standard': SELECTOR,
-  'labels.matchLabels': SELECTOR,
-  'tplvalues.render': '{{ tpl (ternary .value (toYaml .value) (typeIs "string" .value)) .context }}',
-  'tplvalues.merge':
-    '{{ $all := dict }}{{ range .values }}{{ $all = merge $all (. | default dict) }}{{ end }}{{ toYaml $all }}',
-  'images.image':
-    '{{ with .imageRoot.registry }}{{ . }}/{{ end }}{{ .imageRoot.repository }}:{{ .imageRoot.tag | default "latest" }}',
-  'capabilities.kubeVersion': '{{ .Capabilities.KubeVersion.Version }}',
-  'capabilities.deployment.apiVersion': 'apps/v1',
-  'capabilities.statefulset.apiVersion': 'apps/v1',
-  'capabilities.ingress.apiVersion': 'networking.k8s.io/v1',
-})
-  .map(definition)
-  .join('');
+/** A parent reads values that only the dependency's own values.yaml has, such as `postgresql.primary.service.ports`. */
+function defaultsFor(alias: string, port: number, templates: string): Fields {
+  const values: Record<string, unknown> = {};
+  const paths = [...templates.matchAll(/\.Values\.(\w+)((?:\.\w+)+)/g)].filter(([, top]) => top === alias);
+  for (const path of paths.map((found) => found[2] as string).sort((a, b) => b.length - a.length)) {
+    // Such a value would tell the parent that the user brings a Secret or a claim.
+    if (/existing/i.test(path)) continue;
+    const keys = path.slice(1).split('.');
+    const last = keys.pop() as string;
+    let inner = values;
+    for (const key of keys) inner = inner[key] = { ...fieldsAt(inner[key]) };
+    const isPort = /(?<!node)ports?(\.\w+)?$/i.test(path) && last !== 'ports';
+    const isText = /(password|name|user|database|override)$/i.test(last);
+    if (isPort || isText) inner[last] ??= isPort ? port : '';
+    else if (/key$/i.test(last)) inner[last] ??= 'password';
+    else if (/^replica(s|Count)$/.test(last)) inner[last] ??= 1;
+  }
+  return values;
+}

@@ -4,7 +4,7 @@ import type { Act } from '../../model/act.ts';
 import { goYaml } from '../../model/api/go-yaml.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
 import { valueAt } from '../../model/dump/dumped.ts';
-import type { ImportStep, Place } from '../../model/import.ts';
+import type { ImportStep, SourceLine } from '../../model/import.ts';
 import { namespace as namespaceObject } from '../../model/install-files/builders.ts';
 import { baseNameOf, folderOf, MOST_FILE_BYTES, resolved, YAML_NAME } from '../../model/repository-files.ts';
 import { type Build, type Entry, folderAtHome, quoted } from './build.ts';
@@ -109,9 +109,10 @@ export function stepsOf(
       // A namespace that the chart defines may be there already, for the release and the assumptions.
       const adopts = entries.some(({ object }) => object.kind === 'Namespace');
       const line = `helm upgrade --install ${words}${adopts ? ' --take-ownership' : ''}`;
-      const undo = type(`helm uninstall ${words.split(' ')[0]} -n ${quoted(namespace)} --no-hooks`);
+      const undo = type(`helm uninstall ${words.split(' ')[0]}${/ -n \S+/.exec(words)?.[0]} --no-hooks`);
       return { acts: [type(line)], commands: [line], places: [{ path }], undo };
     }),
+    { acts: assumptions.flatMap(({ lastActs = [] }) => lastActs), commands: [], isOptional: true },
   ];
   return steps.filter(({ acts, commands }) => acts.length + commands.length > 0);
 }
@@ -151,7 +152,7 @@ const isLarge = ({ object }: Entry): boolean => JSON.stringify(object).length > 
 
 /** As few acts as the size of an apply allows. */
 function applies(entries: readonly Entry[], options: { namespace?: string; title?: string }): ImportStep[] {
-  const batches: { texts: string[]; places: Place[]; size: number; lines: number; isServerSide: boolean }[] = [];
+  const batches: { texts: string[]; places: SourceLine[]; size: number; lines: number; isServerSide: boolean }[] = [];
   for (const entry of entries) {
     const [text, isServerSide] = [textOf(entry), isLarge(entry)];
     let batch = batches.at(-1);

@@ -21,6 +21,8 @@ export interface Candidate extends Source {
   readonly workloadNames: readonly string[];
   /** Another one builds on it. */
   readonly isBase?: boolean;
+  /** It consists of the manifests that the file at its path names. */
+  readonly isDeclared?: boolean;
   /** For a chart without workloads of its own, the chart of this repository that provides them. */
   readonly wraps?: string;
   /** The files of its folder that it leaves out, each with the one that it has instead. */
@@ -31,6 +33,7 @@ export interface Survey {
   readonly candidates: readonly Candidate[];
   /** By path, for every manifest outside the charts. */
   readonly headings: ReadonlyMap<string, readonly Heading[]>;
+  readonly namesIn: NamesIn;
 }
 
 /** The path of the source that stands for the files which were named one by one. */
@@ -80,12 +83,12 @@ export function surveyOf({ files, named = [], within = ['.'] }: Repository): Sur
   const offered = [...built, ...folders].filter(
     ({ path }) => named.includes(path) || within.some((folder) => isWithin(path, folder)),
   );
-  return { candidates: [...(given.length > 0 ? [plain(NAMED, given, namesIn)] : []), ...offered], headings };
+  return { candidates: [...(given.length > 0 ? [plain(NAMED, given, namesIn)] : []), ...offered], headings, namesIn };
 }
 
 type NamesIn = (files: readonly string[]) => string[];
 
-function plain(path: string, files: readonly string[], namesIn: NamesIn): Candidate {
+export function plain(path: string, files: readonly string[], namesIn: NamesIn): Candidate {
   const workloadNames = namesIn(files);
   return { kind: 'manifests', path, files, workloadNames, workloads: new Set(workloadNames).size };
 }
@@ -185,9 +188,7 @@ function kustomizationsIn(
   return { kustomizations, used };
 }
 
-interface Context {
-  readonly headings: Survey['headings'];
-  readonly namesIn: NamesIn;
+interface Context extends Omit<Survey, 'candidates'> {
   /** The folders of charts and kustomizations. */
   readonly taken: readonly string[];
 }

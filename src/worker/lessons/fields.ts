@@ -15,7 +15,7 @@ export const containsAll = (text: string, wanted: FieldTest['contains'] = []): b
 export const fieldAt = (object: unknown, path: string): unknown => valuesAt(object, path.split('.'))[0];
 
 /** An item of a list is named by its place, its type, name or key, or by `*` for any. A name may contain dots. */
-function valuesAt(value: unknown, names: readonly string[]): unknown[] {
+export function valuesAt(value: unknown, names: readonly string[]): unknown[] {
   if (value === undefined || value === null) return [];
   if (names.length === 0) return [value];
   if (names[0] === '*') return Object.values(value).flatMap((item) => valuesAt(item, names.slice(1)));

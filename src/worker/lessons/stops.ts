@@ -5,6 +5,7 @@ import { editedIn } from '../../model/lessons/stop-files.ts';
 import { objectsOf, podsOf } from './counting.ts';
 import { fieldAt } from './fields.ts';
 import { nthName, withRenamed } from './generated-names.ts';
+import { inKeyOrder, ownObjectsOf, wantedBy } from './own-objects.ts';
 import { APART_MS, type LessonHost, lessonHostOf, PATIENCE_MS, Performer } from './performer.ts';
 import { provideFiles } from './tasks.ts';
 import type { Watch } from './watch.ts';
@@ -18,6 +19,7 @@ const LOOK_BEYOND_MS = 7_000;
 export function enter(lessonHost: LessonHost, { stop, files, names: known }: StopData): Entry {
   const from = lessonHost.cluster.now;
   const names = withRenamed(lessonHost.cluster, stop.prepare, known);
+  const replacements = stop.prepare && watchReplacements(lessonHost.cluster, stop);
   if (stop.prepare !== undefined) {
     const performer = new Performer(lessonHost, filled(files, names));
     performer.pass(APART_MS);
@@ -33,7 +35,31 @@ export function enter(lessonHost: LessonHost, { stop, files, names: known }: Sto
   }
   const found = namesOf(lessonHost.cluster, { stop, names });
   provideFiles(lessonHost, { stop, files, names: found });
-  return { at: lessonHost.cluster.now, names: found, from };
+  return { at: lessonHost.cluster.now, names: found, from, ...replacements?.() };
+}
+
+/** Remembers what the reader has left. The returned function says what has been replaced since. */
+function watchReplacements(
+  cluster: SimulatedCluster,
+  stop: Stop,
+): () => Pick<Entry, 'replacedFile' | 'changedCluster'> {
+  const contentOf = (name: string): string | undefined => {
+    const text = cluster.laptopFile(name);
+    const read = text?.trim() ? cluster.parse(text) : undefined;
+    return read && ('error' in read ? text : inKeyOrder(read.objects));
+  };
+  const files = editedIn(stop).map((name) => ({ name, content: contentOf(name) }));
+  const objects = [...ownObjectsOf(cluster)];
+  return () => {
+    const file = files.find(({ name, content }) => content !== undefined && content !== contentOf(name));
+    if (file !== undefined) return { replacedFile: file.name };
+    const present = ownObjectsOf(cluster);
+    const isKept = objects.every(([key, before]) => {
+      const now = present.get(key);
+      return now !== undefined && (now === before || wantedBy(now) === wantedBy(before));
+    });
+    return isKept ? {} : { changedCluster: true };
+  };
 }
 
 /** The names that were known, and those of a stop. */

@@ -5,6 +5,7 @@ import type { TaskQuestion, TaskReport } from '../../model/lessons/calls.ts';
 import { filled } from '../../model/lessons/lesson.ts';
 import { editedIn } from '../../model/lessons/stop-files.ts';
 import type { History } from '../history.ts';
+import { damageIn } from './damage.ts';
 import { lessonHostOf, Performer } from './performer.ts';
 import { markTasks, solveTasks } from './tasks.ts';
 import { commandsSince, terminalLengths } from './typed-commands.ts';
@@ -47,7 +48,9 @@ export function reportOn(history: History, question: TaskQuestion): TaskReport {
   const latest = typed?.line
     ? { line: typed.line, output: typed.output.replace(PROMPT, '').slice(0, MOST_OUTPUT).trim() }
     : undefined;
-  return { marks: markTasks(new Watch(cluster, start), tasks, marks), files, latest };
+  const originals = files.map(({ original }) => original);
+  const damage = damageIn(cluster, start, tasks, originals);
+  return { marks: markTasks(new Watch(cluster, start), tasks, marks), files, latest, damage };
 }
 
 /** Plays the solutions of the open tasks. They are tried in a copy first, so nothing happens if they fail. */

@@ -2,6 +2,7 @@ import type { StopData } from '../../model/lessons/calls.ts';
 import { type Conditions, filled, type Task } from '../../model/lessons/lesson.ts';
 import { filesHandedOutAt } from '../../model/lessons/named-files.ts';
 import { COMMON_MISTAKES, type CommonMistake, type TaskMark } from '../../model/lessons/tasks.ts';
+import { inKeyOrder } from './own-objects.ts';
 import { APART_MS, type LessonHost, lessonHostOf, PATIENCE_MS, Performer } from './performer.ts';
 import { Watch } from './watch.ts';
 
@@ -51,11 +52,6 @@ function isMissing({ cluster }: LessonHost, name: string, text: string): boolean
   if (present.trim() === text.trim() || 'error' in own || 'error' in wanted) return false;
   return wanted.objects.length > 0 && inKeyOrder(own.objects) === inKeyOrder(wanted.objects);
 }
-
-const inKeyOrder = (value: unknown): string =>
-  JSON.stringify(value, (_, item) =>
-    item?.constructor === Object ? Object.entries(item).sort(([one], [other]) => (one < other ? -1 : 1)) : item,
-  );
 
 /**
  * Plays the solution of each task that is not done yet, and waits until it is. Throws a `LessonError` if a solution is

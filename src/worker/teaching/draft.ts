@@ -1,6 +1,7 @@
 /** "Make a lesson of this run". A stop is kept only if it plays, with as many seeds as `kube-orrery check` tries. */
 import { type ClusterOptions, createCluster, Lookahead, type SimulatedCluster } from '../../engine/cluster.ts';
 import { readLesson } from '../../lessons/read.ts';
+import { splitKey } from '../../model/keys.ts';
 import { type Draft, type DraftedStop, LessonError, type PrintedLine } from '../../model/lessons/calls.ts';
 import { CHECKED_SEEDS, type Finding, MAX_LESSON_BYTES, type Names, type Step } from '../../model/lessons/lesson.ts';
 import type { Run } from '../../model/run.ts';
@@ -90,7 +91,7 @@ class Drafter {
     const isFull = this.stops.length >= MOST_STOPS || JSON.stringify([this.stops, stop]).length > MOST_CHARS;
     if (isFull || !isValid({ stops: [stop] })) return false;
     const played: Played[] = [];
-    let told: DraftedStop['steps'] = [];
+    let result: Pick<DraftedStop, 'steps' | 'subjects' | 'output'> = { steps: [], subjects: [], output: [] };
     try {
       for (const before of this.played) {
         const host = remembering(lessonHostOf(before.cluster.fork()));
@@ -98,7 +99,12 @@ class Drafter {
         const { printed, end } = play(host, { stop, files: {}, names });
         if (played.length === 0) {
           if (command !== undefined && isTypo(host.cluster, printed)) return false;
-          told = host.begun === undefined ? [] : storyOf(host.begun, end);
+          const told = host.begun === undefined ? [] : storyOf(host.begun, end);
+          result = {
+            steps: told,
+            subjects: told[0]?.objects.filter((key) => has(before.cluster, key) && has(host.cluster, key)) ?? [],
+            output: printed.flatMap(({ text, isCommand }) => (isCommand ? [] : text)),
+          };
         }
         played.push({ cluster: host.cluster, names });
       }
@@ -107,7 +113,7 @@ class Drafter {
       throw error;
     }
     Object.assign(this, { played, variables });
-    this.stops.push({ let: stop.let, do: stop.do, command, steps: told });
+    this.stops.push({ let: stop.let, do: stop.do, command, ...result });
     return true;
   }
 }
@@ -124,6 +130,13 @@ function remembering(ground: LessonHost): LessonHost & { begun?: SimulatedCluste
   return host;
 }
 
+function has(cluster: SimulatedCluster, key: string): boolean {
+  const { kind, namespace, name } = splitKey(key);
+  // Only these are ever the subject of a picture, and a cluster refuses to list a kind that it does not know.
+  const isKnown = /^(Deployment|StatefulSet|Node)$/.test(kind);
+  return isKnown && cluster.list(kind as 'Node', namespace || undefined).some(({ metadata }) => metadata.name === name);
+}
+
 function isTypo(cluster: SimulatedCluster, printed: readonly PrintedLine[]): boolean {
   const { status } = cluster.terminal(TERMINAL, Number.MAX_SAFE_INTEGER);
   const first = printed.find(({ isCommand }) => !isCommand)?.text ?? '';
@@ -134,5 +147,7 @@ function storyOf(begun: SimulatedCluster, end: number): DraftedStop['steps'] {
   const since = begun.now;
   const look = new Lookahead(begun, 'gist', end + 1);
   while (!look.goOn(() => false));
-  return look.beats.flatMap(({ fact, to }) => (fact.say === 'nothing-changed' ? [] : { fact, ms: to - since }));
+  return look.beats.flatMap(({ fact, objects, to }) =>
+    fact.say === 'nothing-changed' ? [] : { fact, objects, ms: to - since },
+  );
 }

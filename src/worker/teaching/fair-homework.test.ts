@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { feedbackFilesOf } from '../../lessons/feedback.ts';
-import { csvOf, type Row, rowsOf, withGrade } from '../../lessons/gradebook.ts';
+import { csvOf, type Row, rowsOf, withCorrections, withGrade } from '../../lessons/gradebook.ts';
 import { homeworkOf } from '../../lessons/homework.ts';
 import { lessonOf } from '../../lessons/test-example.ts';
 import { gradeOf } from './grade.ts';
@@ -90,4 +90,44 @@ it('each student gets a sheet, with the solutions only on request, and nothing i
     expect(sheet).toContain(part);
   expect(sheet).not.toMatch(/<b>Ada|<objects>|\.json/);
   expect([...feedbackFilesOf(lesson, rows, false).values()].join()).not.toMatch(/Nobody deletes|Unknown|kubectl run/);
+});
+
+it('a sheet says what a failed task expected and what was found', () => {
+  const shop = lessonOf(`lesson: 1
+title: Shop
+cluster: { workers: 1 }
+stops:
+  - name: Deploy
+    tasks:
+      - text: Run two replicas of nginx:1.27 as web.
+        until:
+          - { objects: Deployment/web, where: { spec.replicas: { atLeast: 2 }, spec.template.spec.containers.0.image: 'nginx:1.27' } }
+          - { pods: app=web, are: ready, count: 2.. }
+        solution: [kubectl create deployment web --image=nginx:1.27 --replicas=2]
+      - { text: Expose web., until: { objects: Service/web }, solution: [kubectl expose deployment web --port=80] }
+`);
+  const typed =
+    'kubectl create deployment web --image=httpd --replicas=2; kubectl expose deployment web --port=80 --name=wbe';
+  const text = JSON.stringify(new Student(shop).type(typed).handIn());
+  const rows = rowsOf(shop, [{ path: 'a.json', text }]).map((row) =>
+    withGrade(row, shop, gradeOf({ lesson: shop, work: JSON.parse(text) })),
+  );
+  const [sheet = ''] = feedbackFilesOf(shop, rows, false).values();
+  expect([...sheet.matchAll(/<td>(.*?)<\/td><\/tr>/g)].map(([, cells]) => cells?.split('</td><td>'))).toEqual([
+    ['✓ Deployment/web, spec.replicas', 'at least 2', '2'],
+    ['✗ Deployment/web, spec.template.spec.containers.0.image', 'nginx:1.27', 'httpd'],
+    ['✓ Ready pods (app=web)', 'at least 2', '2'],
+    ['✗ Service/web exists', 'yes', 'no. The cluster has Service/kubernetes, Service/wbe.'],
+  ]);
+});
+
+it('a teacher’s marks and comments count in the CSV and on the sheet', () => {
+  const corrections = { '1.1': { points: 0.5, comment: 'Wrong <node>,\nsorry.' }, '2.1': { points: 9 } };
+  const rows = marked(work).map((row) => withCorrections(row, lesson, corrections));
+  const [head, line] = csvOf(lesson, rows).split('\r\n');
+  expect(head).toMatch(/"Answer 3","Changed marks","Comments"$/);
+  expect(line).toMatch(/^"Ada",5.5,7,79,1,0.5,1,3,/);
+  expect(line).toContain('"Task 1.1: 0.5 instead of 2 | Task 2.1: 1 instead of 0","Task 1.1: Wrong <node>, sorry."');
+  const [sheet] = feedbackFilesOf(lesson, rows, true).values();
+  for (const part of ['5.5 of 7 points', 'from 2 to 0.5', 'Wrong &#60;node&#62;']) expect(sheet).toContain(part);
 });

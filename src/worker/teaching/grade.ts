@@ -4,7 +4,7 @@
  */
 import { type Act, createCluster, nearestTick, type SimulatedCluster } from '../../engine/cluster.ts';
 import { studentFilesOf, withoutSolutions } from '../../lessons/homework.ts';
-import type { Grade, GradeQuestion, StopData } from '../../model/lessons/calls.ts';
+import type { Check, Grade, GradeQuestion, StopData } from '../../model/lessons/calls.ts';
 import {
   choiceAt,
   type HandIn,
@@ -26,6 +26,7 @@ import { enter, play, unlessStuck } from '../lessons/stops.ts';
 import { markTasks } from '../lessons/tasks.ts';
 import { Watch } from '../lessons/watch.ts';
 import { runOf } from '../run-of.ts';
+import { checksOf } from './checks.ts';
 
 /** About three hours of an ordinary cluster. A file that asks for more is marked as far as that. */
 const MOST_MS = 3 * 3_600_000;
@@ -64,8 +65,9 @@ export function gradeOf(
       return lesson.stops[stop]?.question?.answers[choiceAt(work, stop).answer ?? -1]?.right === true;
     return replay.markers[stop]?.marks[mark]?.isDone === true;
   });
+  const checks = itemsOf(lesson).map(({ stop, mark }) => replay.markers[stop]?.checks[mark]);
   const unknown = end ? [] : namesNotMade(replay.host.cluster, work);
-  return { done, ignored, unknown, crashed, end, visits, run: history && runOf(history, options) };
+  return { done, checks, ignored, unknown, crashed, end, visits, run: history && runOf(history, options) };
 }
 
 /** The generated names in the student's commands that the replay has given to nothing. */
@@ -165,6 +167,7 @@ class Replay {
         marker.look(copy, copy.now >= lastInput + GRACE_MS);
       }
     }
+    marker.explain(host.cluster);
     this.hasOpenWork ||= !marker.isDone;
     return marker.marks;
   }
@@ -176,6 +179,8 @@ const COPY_EVERY_MS = 20_000;
 /** The marks of a stop's tasks, or one for its goal. What was done once stays done, as on the page. */
 class Marker {
   marks: readonly TaskMark[];
+  /** For each mark that is not done in the end. */
+  checks: Grade['checks'] = [];
   private readonly stopData: StopData;
   private readonly start: SimulatedCluster;
   private watch?: Watch;
@@ -206,6 +211,17 @@ class Marker {
         ),
         this.marks,
       );
+  }
+
+  /** Says what is missing in the cluster that was looked at last, or in this one. */
+  explain(cluster: SimulatedCluster): void {
+    if (this.isDone) return;
+    const { tasks, goal } = filled(this.stopData.stop, this.stopData.names);
+    const watch = this.watch ?? new Watch(cluster, this.start);
+    const asked = tasks?.map(({ until }) => until) ?? [[goal?.until ?? [], goal?.also ?? []].flat()];
+    this.checks = asked.map((conditions, i): Check[] | undefined =>
+      this.marks[i]?.isDone ? undefined : checksOf(watch, conditions),
+    );
   }
 
   /** A goal has to last for seconds, so it is not missed by looking less often. */

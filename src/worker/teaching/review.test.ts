@@ -45,7 +45,7 @@ it('a task that is easier without the one before it is found, also across the st
   expect(doubtsIn([{ name: 'Both', tasks: [deploy, { ...drain, afterPrevious: true }] }])).toEqual([]);
   const steps = [deploy, drain].map((task) => ({ name: task.text, tasks: [task] }));
   expect(doubtsIn(steps)).toEqual([]);
-  expect(doubtsIn(steps, true)).toEqual(['skipped 1 tasks[0].until']);
+  expect(doubtsIn(steps, true)).toEqual(['wrong-work 1 tasks[0].until', 'skipped 1 tasks[0].until']);
 });
 
 it('a task that is passed by a part of its solution, or by waiting, is found', () => {
@@ -57,4 +57,38 @@ it('a task that is passed by a part of its solution, or by waiting, is found', (
     'partial 0 tasks[1].until',
   ]);
   expect(doubtsIn([{ name: 'Wait', tasks: [started, waited] }])).toEqual(['idle 0 tasks[1].until']);
+});
+
+it('homework that wrong work passes gets conditions that catch it, whatever names a student has', () => {
+  const written = (until: readonly string[]): string => `lesson: 1
+title: Loose
+cluster: { workers: 2 }
+vary: { app: [web, shop] }
+files: { service.yaml: '{ apiVersion: v1, kind: Service, metadata: { name: door }, spec: { ports: [{ port: 80, targetPort: 8080 }] } }' }
+stops:
+  - name: Deploy
+    tasks:
+      - text: Run three replicas of nginx:1.27, named $app.
+        until: ${until[0]}
+        solution: [kubectl create deployment $app --image=nginx:1.27 --replicas=3]
+      - { text: Create the Service door on port 80., until: ${until[1]}, solution: [kubectl apply -f service.yaml] }
+  - name: Drain
+    prepare: [kubectl create deployment cart --image=nginx:1.27 --replicas=2]
+    tasks:
+      - { text: Move cart away., until: ${until[2]}, solution: [kubectl drain kind-worker --ignore-daemonsets] }
+`;
+  const doubtsOf = (until: readonly string[]) => reviewOf({ lesson: lessonOf(written(until)), isHomework: true });
+  const { doubts } = doubtsOf([
+    '{ pods: app=$app, are: ready }',
+    '{ objects: Service/door }',
+    '{ pods: app=cart, node: kind-worker, count: 0 }',
+  ]);
+  // The task does not name the target port, so any will do.
+  expect(doubts.map(({ passedBy }) => passedBy?.map(({ wrong }) => wrong))).toEqual([
+    ['httpd:2.4', '2'],
+    ['81'],
+    ['kubectl delete deployment/cart'],
+  ]);
+  expect(doubts[0]?.tighter).toContain('objects: Deployment/$app');
+  expect(doubtsOf(doubts.map(({ tighter = '' }) => tighter))).toEqual({ doubts: [] });
 });

@@ -1,7 +1,23 @@
-/** Plays a lesson as a doubtful and as a lazy student would, and finds what is untrue or unfair in it. */
+/** Plays a lesson as a doubtful, a lazy and a careless student would, and finds what is untrue or unfair in it. */
 import { createCluster, type SimulatedCluster } from '../../engine/cluster.ts';
-import { type Doubt, LessonError, type Review, type StopData, type TeachingCalls } from '../../model/lessons/calls.ts';
-import { type Condition, filled, type Step, type Stop, type Task } from '../../model/lessons/lesson.ts';
+import { studentFilesOf } from '../../lessons/homework.ts';
+import {
+  type Doubt,
+  LessonError,
+  type Review,
+  type StopData,
+  type TeachingCalls,
+  type WrongWork,
+} from '../../model/lessons/calls.ts';
+import {
+  type Condition,
+  type Files,
+  filled,
+  type Names,
+  type Step,
+  type Stop,
+  type Task,
+} from '../../model/lessons/lesson.ts';
 import { filesAt } from '../../model/lessons/stop-files.ts';
 import { variablesOf } from '../../model/lessons/variation.ts';
 import { type LessonHost, lessonHostOf, Performer, textOf } from '../lessons/performer.ts';
@@ -9,6 +25,7 @@ import { enter, play, stopRunOf, unlessStuck } from '../lessons/stops.ts';
 import { solveTasks } from '../lessons/tasks.ts';
 import { attempt } from '../lessons/trial.ts';
 import { Watch } from '../lessons/watch.ts';
+import { deletionsFor, slipsIn } from './wrong-work.ts';
 
 const MINUTE_MS = 60_000;
 
@@ -21,15 +38,20 @@ export const reviewOf: TeachingCalls['review'] = ({ lesson, isHomework }): Revie
   let names = variablesOf(lesson, seed);
   /** The cluster of a student who has done no task, from the first stop that has any. */
   let lazy: LessonHost | undefined;
+  const given = studentFilesOf(lesson);
+  const secrets = Object.fromEntries(
+    Object.entries(lesson.files ?? {}).filter(([name]) => !Object.hasOwn(given, name)),
+  );
   for (const [index, stop] of lesson.stops.entries()) {
     const known = { stop, files: filesAt(lesson, index), names };
     try {
       names = enter(host, known).names;
       const skipped = lazy && unlessStuck(() => ofSkipping(lazy as LessonHost, known, host.cluster, names));
       if (skipped === undefined) lazy = isHomework && stop.tasks ? lessonHostOf(host.cluster.fork()) : undefined;
-      const found = [...ofStop(host, { ...known, names }), ...(skipped ?? [])];
+      const found = [...ofStop(host, { ...known, names }, isHomework ? secrets : undefined), ...(skipped ?? [])];
       for (const one of found)
-        if (!doubts.some(({ stop, path }) => stop === index && path === one.path)) doubts.push({ ...one, stop: index });
+        if (!doubts.some(({ stop, path, tighter }) => stop === index && path === one.path && !tighter))
+          doubts.push({ ...one, stop: index });
     } catch (error) {
       if (error instanceof LessonError) return { doubts, end: { stop: index, setback: error.setback } };
       throw error;
@@ -38,7 +60,8 @@ export const reviewOf: TeachingCalls['review'] = ({ lesson, isHomework }): Revie
   return { doubts };
 };
 
-function ofStop(host: LessonHost, stopData: StopData): Found[] {
+/** Wrong work is tried only in homework, which has `secrets`: the files that its students do not get. */
+function ofStop(host: LessonHost, stopData: StopData, secrets?: Files): Found[] {
   const stop = filled(stopData.stop, stopData.names);
   const { tasks, goal, control, exam, name } = stop;
   if (goal) play(host, { ...stopData, stop: { name, do: goal.solution } });
@@ -48,7 +71,11 @@ function ofStop(host: LessonHost, stopData: StopData): Found[] {
   const start = host.cluster.fork();
   const watch = new Watch(host.cluster);
   const found: Found[] = [];
-  if (tasks) solveTasks(host, watch, tasks, [], (i) => found.push(...ofTask(tasks, i, host.cluster, start)));
+  if (tasks)
+    solveTasks(host, watch, tasks, [], (i) => {
+      const easy = ofTask(tasks, i, host.cluster, start);
+      found.push(...(easy.length > 0 || !secrets ? easy : ofWrongWork(stopData, i, secrets, host.cluster, start)));
+    });
   const wrong = ofKey(stop, (tasks ? stopRunOf(watch, stop) : play(host, stopData)).happened);
   return [...found, ...(wrong.length > 0 ? wrong : ofLasting(stop, host.cluster, start))];
 }
@@ -78,8 +105,13 @@ function ofLasting({ question }: Stop, cluster: SimulatedCluster, start: Simulat
     : [];
 }
 
-/** Whether a task is done within a minute of these steps, in a copy of the cluster. */
-function passes({ until }: Task, steps: readonly Step[], cluster: SimulatedCluster, start: SimulatedCluster): boolean {
+/** A copy of the cluster in which these steps have got a task done within a minute, if they do. */
+function passed(
+  { until }: Task,
+  steps: readonly Step[],
+  cluster: SimulatedCluster,
+  start: SimulatedCluster,
+): SimulatedCluster | undefined {
   const copy = cluster.fork();
   const performer = new Performer(lessonHostOf(copy), {}, new Watch(copy, start));
   let isDone = false;
@@ -93,7 +125,7 @@ function passes({ until }: Task, steps: readonly Step[], cluster: SimulatedClust
     );
     performer.pass(MINUTE_MS, () => isDone);
   });
-  return isDone;
+  return isDone ? copy : undefined;
 }
 
 const ONLY_LOOKS =
@@ -117,15 +149,92 @@ function ofTask(tasks: readonly Task[], index: number, cluster: SimulatedCluster
   // To wait is the solution of some tasks.
   const isWaiting = steps.every((step) => (typeof step === 'string' ? step.startsWith('sleep') : 'wait' in step));
   if (isWaiting) return [];
-  if (passes(task, [], cluster, start)) return [{ kind: 'idle', ...at }];
+  if (passed(task, [], cluster, start)) return [{ kind: 'idle', ...at }];
   const needless = steps.find((step, i) => {
     const weaker = typeof step === 'string' ? /^kubectl drain ([\w.-]+)/.exec(step)?.[1] : undefined;
     const rest = steps.toSpliced(i, 1, ...(weaker ? [`kubectl cordon ${weaker}`] : []));
-    return changesSomething(step, cluster) && rest.length > 0 && passes(task, rest, cluster, start);
+    return changesSomething(step, cluster) && rest.length > 0 && passed(task, rest, cluster, start);
   });
   if (needless !== undefined) return [{ kind: 'partial', ...at, part: nameOf(needless) }];
   const early = task.afterPrevious ? undefined : heldOnlyIn(task, new Watch(start), new Watch(cluster, start), task);
   return early ? [{ kind: 'out-of-order', ...at, part: textOf(early) }] : [];
+}
+
+/** Tries a task with other values than it names, and by deleting what it is about. */
+function ofWrongWork(
+  { stop, names }: StopData,
+  index: number,
+  secrets: Files,
+  cluster: SimulatedCluster,
+  start: SimulatedCluster,
+): Found[] {
+  const written = stop.tasks?.[index] as Task;
+  const task = filled(written, names);
+  let solved: SimulatedCluster | undefined;
+  const caught = new Map<string, { work: WrongWork; condition: Condition }>();
+  for (const { work, attempts, caughtBy } of [
+    ...slipsIn(task, cluster, filled(secrets, names)),
+    ...deletionsFor(task, cluster),
+  ]) {
+    for (const steps of attempts) {
+      const wrong = passed(task, steps, cluster, start);
+      if (wrong === undefined) continue;
+      solved ??= solvedCopy(task, cluster, start);
+      const condition = caughtBy(solved, wrong);
+      const key = JSON.stringify(condition);
+      if (condition === undefined || caught.has(key)) break;
+      // A solution may create again what was deleted before it.
+      if (!passed({ ...task, until: [task.until, condition].flat() }, steps, cluster, start))
+        caught.set(key, { work, condition });
+      break;
+    }
+  }
+  if (caught.size === 0) return [];
+  const added = [...caught.values()].map(({ condition }) => condition);
+  const until = withVariables(added, names, JSON.stringify(stop)).reduce(withCondition, [written.until].flat());
+  const tighter = inFlowStyle(until);
+  const passedBy = [...caught.values()].map(({ work }) => work);
+  return [{ kind: 'wrong-work', path: `tasks[${index}].until`, about: task.text, passedBy, tighter }];
+}
+
+/** YAML on one line. A text has quotes unless it is surely read as one. */
+function inFlowStyle(value: unknown): string {
+  if (Array.isArray(value)) return `[${value.map(inFlowStyle).join(', ')}]`;
+  if (typeof value === 'object' && value !== null) {
+    const pairs = Object.entries(value).map(([key, item]) => `${inFlowStyle(key)}: ${inFlowStyle(item)}`);
+    return `{ ${pairs.join(', ')} }`;
+  }
+  const isPlain = typeof value === 'string' && /^(?!(true|false|null)$)[a-z$][\w$./=*-]*$/i.test(value);
+  return isPlain ? value : JSON.stringify(value);
+}
+
+function solvedCopy(task: Task, cluster: SimulatedCluster, start: SimulatedCluster): SimulatedCluster {
+  const copy = cluster.fork();
+  solveTasks(lessonHostOf(copy), new Watch(copy, start), [task]);
+  copy.advanceTo(copy.now + MINUTE_MS);
+  return copy;
+}
+
+/** A condition on a field joins one that is about the same object. */
+function withCondition(conditions: readonly Condition[], { where, ...which }: Condition): Condition[] {
+  const index = conditions.findIndex(
+    ({ where: own = {}, ...other }) =>
+      JSON.stringify(other) === JSON.stringify(which) && Object.keys(where ?? {}).every((path) => !(path in own)),
+  );
+  if (where === undefined || index < 0) return [...conditions, { ...which, ...(where && { where }) }];
+  return conditions.with(index, { ...which, where: { ...conditions[index]?.where, ...where } });
+}
+
+/** Puts back the variables that a stop is written with, so that the conditions hold for every student. */
+function withVariables(conditions: readonly Condition[], names: Names, written: string): Condition[] {
+  const used = Object.entries(names).filter(([name]) => written.includes(`$${name}`));
+  const variableFor = (text: string): string | undefined => used.find(([, value]) => String(value) === text)?.[0];
+  const restored = (text: string): string => (variableFor(text) ? `$${variableFor(text)}` : text);
+  return JSON.parse(JSON.stringify(conditions), (_, value) => {
+    if (typeof value === 'object') return value;
+    if (variableFor(String(value))) return restored(String(value));
+    return typeof value === 'string' ? value.replace(/[^/=,:]+/g, restored) : value;
+  });
 }
 
 const nameOf = (step: Step): string =>

@@ -3,13 +3,16 @@ import type { Env } from '../../kernel/types.ts';
 
 type Shortcuts = Pick<Env, 'heartbeats' | 'backlog'>;
 
+/** Longer than an API server remembers the changes of Leases: for 75 seconds, or the last hundred of them. */
+const HISTORY_MS = 90_000;
+
 /** A read of Leases shows a skipped renewal once. The renewals after it are stored, each with a version of its own. */
 export function noteRead({ heartbeats }: Shortcuts, kind: string): void {
-  if (kind === 'Lease') heartbeats?.interrupt();
+  if (kind === 'Lease') heartbeats?.interrupt(HISTORY_MS);
 }
 
 /** A watch sees each write. Without a kind, it watches everything. */
 export function noteWatch({ heartbeats, backlog }: Shortcuts, kind?: string): void {
   backlog?.watch();
-  if (kind === undefined || kind === 'Lease' || kind === 'Node') heartbeats?.watch();
+  if (kind === undefined || kind === 'Lease') heartbeats?.watch();
 }

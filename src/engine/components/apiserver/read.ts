@@ -11,6 +11,7 @@ import { changesAfter, knownTo } from './history.ts';
 import { listOptionsProblem, readToken, versionProblem, wantsExact, writeToken } from './list-options.ts';
 import { type Form, negotiate } from './negotiation.ts';
 import { answer, current, type Handling, keyOfRequest, type Result, refuse } from './server.ts';
+import { allChangesAfter } from './shortcuts/skipped-renewals.ts';
 import type { ApiServerState } from './state.ts';
 import { type IncludeObject, tableOf } from './tables/table.ts';
 import { existing } from './watch.ts';
@@ -79,8 +80,9 @@ export function list(handling: Handling): Result {
     }
     revision = known;
     found = where((stored) => existing(state, info.resource, stored)) ?? [];
-    found = found.map((object) => withSkippedRenewal(object, env));
   }
+  if (info.resource.kind === 'Lease' && allChangesAfter(state, env, info.resource.storage, revision))
+    found = found.map((object) => withSkippedRenewal(object, env));
   const { start } = moment;
   if (start !== '') found = found.filter((object) => nameInCollection(object, filter) >= start);
   const form = negotiate(request.accept);

@@ -14,11 +14,12 @@ import { type Address, type Effect, type Env, send, timer } from '../../kernel/t
 import { asServed } from './conversion.ts';
 import { servedAt } from './extensions/served.ts';
 import { CONVERT_TIMER } from './full-api/entry-points.ts';
-import { changesAfter, knownTo } from './history.ts';
+import { knownTo } from './history.ts';
 import { listOptionsProblem, versionProblem } from './list-options.ts';
 import { negotiate } from './negotiation.ts';
 import { partialOf, wantsMetadata } from './partial-metadata.ts';
 import type { RequestInfo } from './request-info.ts';
+import { allChangesAfter } from './shortcuts/skipped-renewals.ts';
 import type { ApiServerState, Change, Watcher } from './state.ts';
 import { columnsOf, rowOf } from './tables/table.ts';
 import { filterOf, hasSelector, isWanted, nodeTopic, topicOf, type WatchFilter } from './watch-filter.ts';
@@ -102,7 +103,7 @@ export function openWatch(
     if (watcher.bookmarks && wanted !== 'table') events.push(initialBookmark(resource, known));
   } else if (Number(version) === 0) events = [];
   else {
-    const changes = changesAfter(state, prefix, Number(version));
+    const changes = allChangesAfter(state, env, prefix, Number(version));
     if (changes === undefined) return [send(from, tooOld(state, prefix, version, request.requestId))];
     // While a cluster boots, thousands of changes have come since each kubelet's list, and hardly any is for it.
     const { topic } = watcher;
@@ -301,7 +302,7 @@ function mark({ kind, apiVersion }: Resource, revision: number, more?: object): 
 
 /** Source: staging/src/k8s.io/apiserver/pkg/storage/cacher/watch_cache.go */
 function tooOld(state: ApiServerState, prefix: string, version: string, watchId: number): never {
-  const oldest = state.caches.get(prefix)?.oldest ?? 0;
+  const oldest = Math.max(state.caches.get(prefix)?.oldest ?? 0, Number(version) + 1);
   return errorEvent(expired(`too old resource version: ${version} (${oldest})`), watchId);
 }
 

@@ -12,7 +12,6 @@ import { matchesAll } from '../../../model/api/selectors.ts';
 import { type Kubelet, syncAtRelist } from './kubelet.ts';
 import { allocatableMemory } from './node-content.ts';
 import { containersOf, isCritical, podRequests, qosClass } from './resources.ts';
-import { onceForReplicas } from './shortcuts/replicas.ts';
 import { EVICTED, NO_SUM, type PodWorker, type Verdict } from './state.ts';
 
 const PRESSURE: Taint = { key: 'node.kubernetes.io/memory-pressure', effect: 'NoSchedule' };
@@ -123,9 +122,8 @@ function fulfils({ operator, values = [] }: NodeSelectorRequirement, value: stri
   }
 }
 
-const hostPorts = onceForReplicas((pod): ContainerPort[] =>
-  containersOf(pod).flatMap(({ ports = [] }) => ports.filter(({ hostPort }) => hostPort)),
-);
+const hostPorts = (pod: Pod): ContainerPort[] =>
+  containersOf(pod).flatMap(({ ports = [] }) => ports.filter(({ hostPort }) => hostPort));
 
 /** One port can be taken once for each address, or once for all. Source: kube-scheduler/framework (HostPortInfo) */
 function conflicts(a: ContainerPort, b: ContainerPort): boolean {

@@ -168,7 +168,7 @@ const NO_VARIABLES: readonly EnvVariable[] = [];
  * Variables for the services of the pod's namespace and for the API server. One list per namespace serves all pods,
  * until a service changes. Source: pkg/kubelet/envvars/envvars.go
  */
-export function serviceEnvironment({ state }: Kubelet, pod: Pod): readonly EnvVariable[] {
+function serviceEnvironment({ state }: Kubelet, pod: Pod): readonly EnvVariable[] {
   const links = pod.spec?.enableServiceLinks !== false;
   const namespace = pod.metadata.namespace ?? 'default';
   const key = links ? namespace : '';

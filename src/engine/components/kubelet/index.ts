@@ -1,5 +1,6 @@
 import type { Body, ComponentDefinition } from '../../kernel/types.ts';
-import { initialState, type KubeletConfig, type KubeletState } from './state.ts';
+import { initialState } from './initial-state.ts';
+import type { KubeletConfig, KubeletState } from './state.ts';
 import { step } from './step.ts';
 import { view } from './view.ts';
 

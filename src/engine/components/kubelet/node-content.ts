@@ -4,9 +4,10 @@ import { extended, lastResultOf, mapped, sharingEqual } from '../../api/share.ts
 import { toRFC3339 } from '../../api/time.ts';
 import { sha256Hex } from '../../kernel/sha256.ts';
 import { goDuration } from './backoff.ts';
+import { NOT_READY_YET } from './initial-state.ts';
 import type { Kubelet } from './kubelet.ts';
 import { MEMORY_THRESHOLD } from './resources.ts';
-import { type KubeletConfig, NOT_READY_YET } from './state.ts';
+import type { KubeletConfig } from './state.ts';
 
 const MAX_IMAGES = 50;
 /** How long the runtime may be silent. Source: pkg/kubelet/kubelet.go (maxWaitForContainerRuntime) */

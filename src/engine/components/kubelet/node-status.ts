@@ -2,7 +2,6 @@ import type { Node, NodeCondition, NodeStatus } from '../../../model/api/generat
 import type { KubernetesObject } from '../../../model/api/object.ts';
 import type { Answer } from '../../api/client/index.ts';
 import { deepEqual } from '../../api/share.ts';
-import { skipsHeartbeat } from '../../api/shortcuts/heartbeats.ts';
 import { disksInUse } from './disks.ts';
 import { after, ask, type Kubelet, nodeEvent, PATCH_TYPE } from './kubelet.ts';
 import { renewLease } from './lease.ts';
@@ -152,7 +151,7 @@ export function nodeStatusAnswered(k: Kubelet, answer: Answer): void {
 /** The periodic report, so that the controllers know that the kubelet means what it said. */
 export function reportNode(k: Kubelet): void {
   after(k, 'node-report', REPORT_MS, true);
-  if (!skipsHeartbeat(k.env, `status/${k.env.host}`, !k.state.node.statusUnderWay)) sendNodeStatus(k);
+  sendNodeStatus(k);
 }
 
 function keepNode(k: Kubelet, node: Node): void {

@@ -1,11 +1,46 @@
-import type { ConfigMap, RuntimeClass, Secret } from '../../../model/api/generated/types.ts';
+import type { ConfigMap, Pod, RuntimeClass, Secret } from '../../../model/api/generated/types.ts';
 import { decodeBase64 } from '../../api/base64.ts';
 import { newInformer, type StopWatch, startInformers } from '../../api/client/index.ts';
 import { send } from '../../kernel/types.ts';
+import { newObjects } from './initial-state.ts';
 import type { Kubelet } from './kubelet.ts';
-import { newObjects, type PodWorker } from './state.ts';
+import type { PodWorker } from './state.ts';
 
 export type Plural = 'configmaps' | 'secrets';
+
+const NO_NAMES: readonly string[] = [];
+
+/**
+ * Informer names of what a pod uses: ConfigMaps and Secrets (`configmaps/ns/name`) and its RuntimeClass. The service account's own volume
+ * is not among them: its content is the same everywhere.
+ */
+export function objectNames({ spec, metadata }: Pod): readonly string[] {
+  const found = new Set<string>();
+  const add = (plural: string, name: string | undefined): void => {
+    if (name) found.add(`${plural}/${metadata.namespace}/${name}`);
+  };
+  for (const volume of spec?.volumes ?? []) {
+    if (volume.name.startsWith('kube-api-access-')) continue;
+    add('configmaps', volume.configMap?.name);
+    add('secrets', volume.secret?.secretName);
+    for (const source of volume.projected?.sources ?? []) {
+      add('configmaps', source.configMap?.name);
+      add('secrets', source.secret?.name);
+    }
+  }
+  for (const container of spec.initContainers?.concat(spec.containers) ?? spec.containers) {
+    for (const { configMapRef, secretRef } of container.envFrom ?? []) {
+      add('configmaps', configMapRef?.name);
+      add('secrets', secretRef?.name);
+    }
+    for (const { valueFrom } of container.env ?? []) {
+      add('configmaps', valueFrom?.configMapKeyRef?.name);
+      add('secrets', valueFrom?.secretKeyRef?.name);
+    }
+  }
+  if (spec?.runtimeClassName) found.add(`runtimeclasses/${spec.runtimeClassName}`);
+  return found.size === 0 ? NO_NAMES : [...found];
+}
 
 /** A ConfigMap or Secret that this kubelet watches because one of its pods uses it. */
 export function storedObject({ state }: Kubelet, plural: Plural, key: string): ConfigMap | Secret | undefined {

@@ -3,7 +3,6 @@ import { bytes, compareQuantities, cpuMillis } from '../../../model/api/quantity
 import { isStartedAgain } from '../../api/kinds/pod/restarts.ts';
 import { lastResultOf } from '../../api/share.ts';
 import type { ContainerConfig } from '../../os/cri/messages.ts';
-import { onceForReplicas } from './shortcuts/replicas.ts';
 
 export type QosClass = 'Guaranteed' | 'Burstable' | 'BestEffort';
 
@@ -59,7 +58,7 @@ export interface Requests {
  * What a pod takes of its node: regular containers and sidecars together, or an init container with the sidecars before
  * it where that is more, plus overhead. Source: staging/src/k8s.io/component-helpers/resource/helpers.go
  */
-export const podRequests = onceForReplicas((pod): Requests => {
+export function podRequests(pod: Pod): Requests {
   const { overhead, resources } = pod.spec ?? {};
   const of = (name: 'cpu' | 'memory', amount: (text: string | undefined) => number): number => {
     const own = resources?.requests?.[name];
@@ -76,7 +75,7 @@ export const podRequests = onceForReplicas((pod): Requests => {
     return Math.max(running, starting) + amount(overhead?.[name]);
   };
   return { cpuMillis: of('cpu', cpuMillis), memoryBytes: of('memory', bytes) };
-});
+}
 
 /** Who is killed first when memory runs out. Source: pkg/kubelet/qos/policy.go */
 export function oomScoreAdj(pod: Pod, container: Container, capacityBytes: number): number {

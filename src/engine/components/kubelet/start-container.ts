@@ -18,7 +18,6 @@ import { after, callRuntime, type Kubelet, podEvent, podRef, update, type Writab
 import { networkTarget } from './probes.ts';
 import { cgroupOf } from './resize.ts';
 import { initContainersOf, isSidecar, isTask, oomScoreAdj, securityOf } from './resources.ts';
-import { configOfReplica } from './shortcuts/container-configs.ts';
 import type { PodWorker, Run, WaitingReason } from './state.ts';
 import { lowestStorageLimit } from './storage-limits.ts';
 import { killContainers } from './termination.ts';
@@ -52,7 +51,7 @@ function withoutReason(reasons: Readonly<Record<string, WaitingReason>>, name: s
 
 export function createContainer(k: Kubelet, worker: PodWorker, container: Container, image: RuntimeImage): void {
   const { name } = container;
-  const config = rootProblem(worker, container, image.user) ?? configOfReplica(k, worker, container, containerConfig);
+  const config = rootProblem(worker, container, image.user) ?? containerConfig(k, worker, container);
   if (typeof config === 'string') {
     podEvent(k, worker.pod, 'Warning', 'Failed', `Error: ${config}`, name);
     containerFailed(k, worker, container, 'CreateContainerConfigError', config);

@@ -1,21 +1,13 @@
 import type { PersistentVolume, PersistentVolumeClaim, Pod, PodStatus } from '../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../model/api/object.ts';
 import type { Termination } from '../../../model/node-details.ts';
-import {
-  type ClientState,
-  type Limiter,
-  newClient,
-  newLimiter,
-  newRecorder,
-  type Recorder,
-} from '../../api/client/index.ts';
+import type { ClientState, Limiter, Recorder } from '../../api/client/index.ts';
 import type { Credentials } from '../../api/client/messages.ts';
 import { defineTable, type Table } from '../../kernel/table.ts';
 import type { Address } from '../../kernel/types.ts';
 import type { ContainerStatus, EnvVariable, RuntimeImage } from '../../os/cri/messages.ts';
 import type { MachineConfig } from '../../os/node/config.ts';
 import type { ProbeRecord } from './probe-history.ts';
-import { onceForReplicas } from './shortcuts/replicas.ts';
 
 /** What the kubelet reads of its machine: its configuration file, flags and /etc/kubernetes/manifests. */
 export type KubeletConfig = Pick<
@@ -325,130 +317,3 @@ export interface KubeletState {
   /** Number of the last call to the runtime. */
   lastCall: number;
 }
-
-const byKey = (worker: PodWorker): string => worker.key;
-const podsTable = defineTable<PodWorker>('kubelet/pods', { key: byKey, object: (worker) => worker.objects });
-const objectsTable = defineTable<KubernetesObject>('kubelet/objects');
-const servicesTable = defineTable<KubernetesObject>('kubelet/services', {
-  namespace: (service) => service.metadata.namespace,
-});
-const newMirrors = defineTable<KubernetesObject>('kubelet/mirrors');
-const newFound = defineTable<Found>('kubelet/found');
-const newDue = defineTable<number>('kubelet/due');
-const newMarks = defineTable<true>('kubelet/marks');
-const podOf = (_backOff: BackOff, key: string): string => key.slice(0, key.indexOf('/'));
-const newBackOffs = defineTable<BackOff>('kubelet/backoffs', { pod: podOf });
-const newImageBackOffs = defineTable<BackOff & { readonly error: string }>('kubelet/image-backoffs', { pod: podOf });
-const newPulls = defineTable<Pull>('kubelet/pulls');
-const newProbes = defineTable<ProbeWorker>('kubelet/probes', { pod: (probe) => probe.uid });
-const newCalls = defineTable<CriCall>('kubelet/calls');
-const newCallers = defineTable<Caller>('kubelet/callers');
-const newSums = defineTable<Sum>('kubelet/sums');
-const newImages = defineTable<RuntimeImage>('kubelet/images');
-const newServiceEnv = defineTable<readonly EnvVariable[]>('kubelet/service-env');
-
-/** Table of a ConfigMap or Secret that is watched alone. */
-export const newObjects = objectsTable;
-
-const NO_NAMES: readonly string[] = [];
-
-/**
- * Informer names of what a pod uses: ConfigMaps and Secrets (`configmaps/ns/name`) and its RuntimeClass. The service account's own volume
- * is not among them: its content is the same everywhere.
- */
-export const objectNames = onceForReplicas(({ spec, metadata }): readonly string[] => {
-  const found = new Set<string>();
-  const add = (plural: string, name: string | undefined): void => {
-    if (name) found.add(`${plural}/${metadata.namespace}/${name}`);
-  };
-  for (const volume of spec?.volumes ?? []) {
-    if (volume.name.startsWith('kube-api-access-')) continue;
-    add('configmaps', volume.configMap?.name);
-    add('secrets', volume.secret?.secretName);
-    for (const source of volume.projected?.sources ?? []) {
-      add('configmaps', source.configMap?.name);
-      add('secrets', source.secret?.name);
-    }
-  }
-  for (const container of spec.initContainers?.concat(spec.containers) ?? spec.containers) {
-    for (const { configMapRef, secretRef } of container.envFrom ?? []) {
-      add('configmaps', configMapRef?.name);
-      add('secrets', secretRef?.name);
-    }
-    for (const { valueFrom } of container.env ?? []) {
-      add('configmaps', valueFrom?.configMapKeyRef?.name);
-      add('secrets', valueFrom?.secretKeyRef?.name);
-    }
-  }
-  if (spec?.runtimeClassName) found.add(`runtimeclasses/${spec.runtimeClassName}`);
-  return found.size === 0 ? NO_NAMES : [...found];
-});
-
-/** Memory of a fresh kubelet: it remembers nothing of the one before. */
-export function initialState(config: KubeletConfig): KubeletState {
-  const { name } = config;
-  const only = { fieldSelector: `metadata.name=${name}` };
-  const client = newClient(
-    config.apiServer,
-    `system:node:${name}`,
-    'kubelet',
-    {
-      pods: { path: '/api/v1/pods', query: { fieldSelector: `spec.nodeName=${name}` }, table: objectsTable },
-      node: { path: '/api/v1/nodes', query: only, table: objectsTable },
-      services: { path: '/api/v1/services', table: servicesTable },
-    },
-    config.credentials,
-  );
-  // kubeAPIQPS and eventRecordQPS are 50, their bursts 100.
-  return {
-    config,
-    startedAt: 0,
-    startedWallAt: 0,
-    client,
-    recorder: newRecorder('kubelet', name),
-    limiters: { api: newLimiter(50, 100), events: newLimiter(50, 100) },
-    pods: podsTable(),
-    mirrors: newMirrors(),
-    kept: newMirrors(),
-    found: newFound(),
-    due: newDue(),
-    waiting: newMarks(),
-    unpublished: newMarks(),
-    backOffs: newBackOffs(),
-    imageBackOffs: newImageBackOffs(),
-    pulls: newPulls(),
-    probes: newProbes(),
-    calls: newCalls(),
-    callers: newCallers(),
-    images: newImages(),
-    serviceEnv: newServiceEnv(),
-    ready: false,
-    cleaned: false,
-    node: {
-      registered: false,
-      registering: false,
-      registerDelayMs: 100,
-      leaseUnderWay: false,
-      leaseFailures: 0,
-      renewedAt: 0,
-      isAsleep: false,
-      reportedAt: 0,
-      statusUnderWay: false,
-      statusAgain: false,
-      everReady: false,
-      startingReported: false,
-      runtimeReady: false,
-      runtimeDownSince: 0,
-      networkReady: false,
-      networkMessage: NOT_READY_YET,
-      memoryPressure: false,
-      pressureAt: 0,
-    },
-    mirroring: newMarks(),
-    reserved: newMarks(),
-    sums: newSums(),
-    lastCall: 0,
-  };
-}
-
-export const NOT_READY_YET = 'container runtime status check may not have completed yet';

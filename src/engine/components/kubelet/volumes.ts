@@ -89,7 +89,7 @@ function filesOf(k: Kubelet, worker: PodWorker, volume: Volume): Files | string 
 }
 
 /** The volume that admission puts into each pod. */
-export const isAccountVolume = ({ name, projected }: Volume): boolean =>
+const isAccountVolume = ({ name, projected }: Volume): boolean =>
   projected !== undefined && name.startsWith('kube-api-access-');
 
 function keysOf(

@@ -1,15 +1,10 @@
 import type { ComponentDefinition } from '../../kernel/types.ts';
 import type { MachineConfig } from '../../os/node/config.ts';
 import { logComponentLine } from './logs.ts';
+import { type ContainerdDisk, createContainerd, saveContainerd } from './saved-state.ts';
 import { tellFollowers } from './sessions.ts';
 import { resume } from './shortcuts/steady-probes.ts';
-import {
-  type ContainerdBody,
-  type ContainerdDisk,
-  type ContainerdState,
-  createContainerd,
-  saveContainerd,
-} from './state.ts';
+import type { ContainerdBody, ContainerdState } from './state.ts';
 import { step, view } from './step.ts';
 
 export const definition: ComponentDefinition<ContainerdState, ContainerdBody, MachineConfig> = {

@@ -172,6 +172,8 @@ const CASES: Record<string, readonly [container: string, state: string, says?: s
     'Ready',
   ],
   'postgres-demands': ['image: postgres', 'Error 1', 'superuser password is not specified'],
+  'postgres-of-2017': ['image: "postgres:10.0-alpine"', 'Ready'],
+  'postgres-of-2022': ['image: "postgres:10"', 'Error 1', 'superuser password is not specified'],
   'mysql-demands': ['image: mysql', 'Error 1', 'MYSQL_ROOT_PASSWORD'],
   'waits-with-nc': [sh('until nc -z db 5432; do sleep 1; done; nc -z -w 1 db 1'), 'Error 1'],
   'waits-with-client': [

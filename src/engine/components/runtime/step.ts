@@ -50,10 +50,11 @@ import {
   sandboxStatus,
   stopPodSandbox,
 } from './sandboxes.ts';
+import { forgetProcesses } from './saved-state.ts';
 import { waitTimer } from './scripts.ts';
 import { endSessions, readLogs, takeInput, tellFollowers } from './sessions.ts';
 import { withSteadyProbes } from './shortcuts/steady-probes.ts';
-import { type ContainerdBody, type ContainerdState, forgetProcesses } from './state.ts';
+import type { ContainerdBody, ContainerdState } from './state.ts';
 import { listUsage } from './usage.ts';
 import { writeVolume } from './volumes.ts';
 import { watch, watchLater } from './work/watch.ts';
@@ -120,6 +121,8 @@ function act(state: ContainerdState, message: Message<ContainerdBody>, env: Env)
     case 'streamInput':
       return takeInput(state, body, env);
     case 'writeVolume': {
+      // A container brings the files with it when it mounts the volume, and a token is made when it is read.
+      if (!state.volumes.has(body.hostPath)) return [];
       const changedCode = watchCode(state, env);
       writeVolume(state, body.hostPath, body.files, env.wallNow);
       return [...reloadLater(state, env), ...changedCode()];

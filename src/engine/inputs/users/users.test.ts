@@ -1,5 +1,6 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import type { Pod } from '../../../model/api/generated/types.ts';
+import { ANY_NODE } from '../../../model/views/users.ts';
 import ingress from '../../../ui/features/examples/ingress.yaml?raw';
 import { continueFrom, createCluster, perform, restore, type SimulatedCluster, type UsersSpec } from '../../index.ts';
 
@@ -44,6 +45,17 @@ describe('users', () => {
     expect(endpoints.map(({ node }) => node)).toEqual(['kind-worker', 'kind-worker2', 'kind-worker3']);
     for (const { answered } of endpoints) expect(Math.abs(answered - 300)).toBeLessThan(60);
     expect(latency?.p50).toBeGreaterThan(1);
+  });
+
+  it('inside the cluster reach the ready pods of a headless Service, whose name is gone without them', () => {
+    cluster.run('kubectl expose deployment web --name=all --cluster-ip=None --port=80');
+    cluster.settle();
+    ask({ to: 'Service/default/all', from: ANY_NODE, perSecond: 5 });
+    cluster.advance(6_000);
+    expect([seen().total.failed, seen().total.refused, seen().endpoints.length]).toEqual([0, 0, 3]);
+    cluster.run('kubectl scale deployment web --replicas=0');
+    cluster.advance(6_000);
+    expect(cluster.follow({ isBad: true })?.failure).toMatchObject({ because: 'no-name' });
   });
 
   it('lose a third when a node dies, until the rules follow', () => {

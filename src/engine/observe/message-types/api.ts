@@ -1,7 +1,8 @@
 import type { OwnerReference } from '../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../model/api/object.ts';
 import type { Change, MessageFact, Speaker } from '../../../words/facts.ts';
-import type { ApiRequest, ApiResponse, WatchEvents } from '../../api/client/messages.ts';
+import type { ApiRequest, ApiResponse, WatchEvent, WatchEvents } from '../../api/client/messages.ts';
+import { lastResultOf, mapped } from '../../api/share.ts';
 import { componentOf, type Message } from '../../kernel/types.ts';
 import { actorOf, BALANCER, speakerOf } from '../narrate/speakers.ts';
 import { splitPath } from '../path.ts';
@@ -53,14 +54,18 @@ export const API: MessageTypes = {
     },
     means: ({ body }, who, whom) => heard(body, who, whom),
     light({ type, requestId, reply, watchId, events }) {
-      const few = events.slice(0, MOST_NAMED).map((event) => ({ type: event.type, object: nameOf(event.object) }));
-      return { type, requestId, reply, light: true, watchId, events: few };
+      return { type, requestId, reply, light: true, watchId, events: lightEvents(events) };
     },
     carries: always,
   },
   watchClosed: { means: (_, who, whom) => ({ say: 'watch-closed', who, whom }) },
   stopWatch: { means: (_, who, whom) => ({ say: 'watch-stopped', who, whom }) },
 };
+
+/** All watches that get a change share its list of events. */
+const lightEvents = lastResultOf<readonly WatchEvent[], void, readonly object[]>((events) =>
+  mapped(events.slice(0, MOST_NAMED), ({ type, object }) => ({ type, object: nameOf(object) })),
+);
 
 function requestLabel({ method, path, query }: ApiRequest): string {
   const parts = splitPath(path);

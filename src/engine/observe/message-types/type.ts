@@ -2,6 +2,7 @@ import type { KubernetesObject } from '../../../model/api/object.ts';
 import type { MessageView, Traffic } from '../../../model/cluster.ts';
 import type { MessageFact, Speaker } from '../../../words/facts.ts';
 import { distinctKindOf } from '../../api/kinds/index.ts';
+import { sharingEqual } from '../../api/share.ts';
 import type { Body, BodyOf, Message } from '../../kernel/types.ts';
 
 /** Looks up a message that is still remembered. */
@@ -37,8 +38,12 @@ export const MOST_NAMED = 20;
 export const keyOf = ({ apiVersion, kind, metadata }: KubernetesObject): string =>
   `${distinctKindOf({ apiVersion, kind })}/${metadata.namespace ?? ''}/${metadata.name}`;
 
-/** What is left of an object in a light body. */
+const shareName = sharingEqual<object>();
+
+/** What is left of an object in a light body. The dozens of messages about one object share it. */
 export function nameOf(object: unknown): object | undefined {
   const { kind, metadata } = (object ?? {}) as Partial<KubernetesObject>;
-  return metadata && { kind, metadata: { name: metadata.name, namespace: metadata.namespace } };
+  if (!metadata) return undefined;
+  const { name, namespace } = metadata;
+  return shareName(name, { kind, metadata: { name, namespace } });
 }

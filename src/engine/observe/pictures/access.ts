@@ -6,7 +6,10 @@ import {
   type Holder,
   type Identity,
   type Permits,
+  POWERS,
+  type Power,
   type Resource,
+  type Rights,
   userNameOf,
   VERBS,
 } from '../../../model/pictures/access.ts';
@@ -37,13 +40,63 @@ const grantsOf = ({ objects }: ApiServerState, who: Identity): Grant[] =>
     who.kind === 'Group' ? { name: '', groups: [who.name] } : impersonated(userNameOf(who), undefined),
   );
 
+const isOwn = ({ binding }: Grant): boolean =>
+  !/^system:(basic-user|discovery|public-info-viewer|service-account-issuer)/.test(binding);
+
+export function rights(cluster: Inspected, { who }: QuestionOf<'rights'>): Rights | null {
+  const server = serverOf(cluster);
+  if (server === undefined) return null;
+  const grants = grantsOf(server, who).filter(isOwn);
+  const rules = grants.flatMap(({ namespace, rules }) =>
+    rules.map(({ apiGroups, resources, nonResourceURLs, verbs, resourceNames }) => ({
+      ...(namespace !== '' && { namespace }),
+      resources: [
+        ...(resources ?? []).flatMap((name) => (apiGroups ?? []).map((group) => (group ? `${name}.${group}` : name))),
+        ...(nonResourceURLs ?? []),
+      ],
+      verbs,
+      ...(resourceNames?.length && { names: resourceNames }),
+    })),
+  );
+  const names = [...new Set(rules.flatMap(({ names = [] }) => names))];
+  const has = (power: Power, namespace: string, name: string): boolean =>
+    POWERS[power].resources.split(' ').some((written) => {
+      const [path = '', group = ''] = written.split(/\.(.*)/);
+      const [plural = '', subresource = ''] = path.split('/');
+      // A RoleBinding can let somebody bind a ClusterRole in its namespace, but users and groups are in none.
+      const scope = /^(users|groups)$/.test(plural)
+        ? ''
+        : power === 'roles'
+          ? namespace
+          : scopeOf(cluster, { group, name: path }, namespace);
+      const asked = { resource: { group, plural }, subresource, namespace: scope, name };
+      return POWERS[power].verbs
+        .split(' ')
+        .some(
+          (verb) => (name === '' || verb !== 'create' || subresource) && allowingBinding(grants, { ...asked, verb }),
+        );
+    });
+  const namespaces = [...new Set(grants.flatMap(({ namespace }) => namespace || []))];
+  const powers = (Object.keys(POWERS) as Power[]).flatMap((power): Rights['powers'] => {
+    if (has(power, '', '')) return [{ power }];
+    const isNamed = (namespace: string): boolean => names.some((name) => has(power, namespace, name));
+    const everywhere = isNamed('');
+    return [
+      ...namespaces.flatMap((namespace) => {
+        if (has(power, namespace, '')) return { power, namespace };
+        return !everywhere && isNamed(namespace) ? ({ power, namespace, isByName: true } as const) : [];
+      }),
+      ...(everywhere ? [{ power, isByName: true } as const] : []),
+    ];
+  });
+  return { roles: [...new Set(grants.map((grant) => boundRoleOf(grant).role))], rules, powers };
+}
+
 export function access(cluster: Inspected, { who, namespace }: QuestionOf<'access'>): Access | null {
   const server = serverOf(cluster);
   if (server === undefined) return null;
   const grants = grantsOf(server, who);
-  const own = grants.filter(
-    ({ binding }) => !/^system:(basic-user|discovery|public-info-viewer|service-account-issuer)/.test(binding),
-  );
+  const own = grants.filter(isOwn);
   const named = own
     .flatMap(({ rules }) => rules)
     .flatMap(({ apiGroups, resources }) =>

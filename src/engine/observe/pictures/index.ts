@@ -1,10 +1,11 @@
 /** Answers the queries of the pictures of ideas, which src/model/pictures/queries.ts describes. */
 
 import type { AnswerOf, PictureQuery, PictureQueryName, QuestionOf } from '../../../model/pictures/queries.ts';
-import { access, whoMay } from './access.ts';
+import { access, rights, whoMay } from './access.ts';
 import { containerUse, nodeLoad, nodeUse } from './container-use.ts';
 import { containerContents, containerRuns, filesOnNode, wasVolumeDeleted, writtenFiles } from './containers.ts';
 import { daemonExclusions } from './daemon-nodes.ts';
+import { deletionsOf } from './deletions.ts';
 import { drainProgress } from './drain-progress.ts';
 import type { Inspected } from './inspected.ts';
 import { jobRuns } from './job-runs.ts';
@@ -25,6 +26,7 @@ const ANSWERS: {
   readonly [Name in PictureQueryName]: (cluster: Inspected, about: QuestionOf<Name>) => AnswerOf<Name>;
 } = {
   access,
+  rights,
   whoMay,
   reach,
   containerContents,
@@ -35,6 +37,7 @@ const ANSWERS: {
   containerUse,
   connectionTable,
   apiServerLoad,
+  deletions: deletionsOf,
   drainProgress,
   loadHistory,
   nodeLoad,

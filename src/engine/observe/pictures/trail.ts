@@ -4,6 +4,7 @@ import type { EndpointSlice, Node, Pod } from '../../../model/api/generated/type
 import type { KubernetesObject } from '../../../model/api/object.ts';
 import { isSystemKey, keyOf } from '../../../model/keys.ts';
 import { traitsOf } from '../../../model/kinds.ts';
+import type { QuestionOf } from '../../../model/pictures/queries.ts';
 import type { TrailEntry } from '../../../model/pictures/trail.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
 import { splitPath } from '../path.ts';
@@ -23,12 +24,13 @@ const ONE_COMMAND_MS = 400;
 /** Nodes that fall silent within this time belong to one outage. */
 const ONE_OUTAGE_MS = 60_000;
 
-export function trailOf({ kernel, inputs }: Inspected, { since }: { readonly since?: number }): TrailEntry[] {
+export function trailOf({ kernel, inputs }: Inspected, { notBefore = 0, outageAt }: QuestionOf<'trail'>): TrailEntry[] {
   const requests = requestsOfPeople(kernel);
   const changes = recentWrites(kernel, '/registry/').flatMap((write) => changeOf(write, requests) ?? []);
-  if (since !== undefined) return merged(ofOutage(changes.filter(({ at }) => at >= since)));
+  if (outageAt !== undefined) return merged(ofOutage(changes.filter(({ at }) => at >= outageAt)));
   const cuts = inputs.faults.filter((one) => /power|partition/.test(one.fault.kind) && one.since <= kernel.now);
   const start = Math.max(
+    notBefore,
     startOfLast(changes, /wanted|deleted|applied/, ONE_COMMAND_MS),
     startOfLast(changes, /silent/, ONE_OUTAGE_MS),
     startOfLast(changes, /back/, ONE_OUTAGE_MS),

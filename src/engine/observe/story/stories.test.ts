@@ -22,13 +22,12 @@ const MOST: Readonly<Record<string, Partial<Record<Telling, number>>>> = {
 describe('what is told of', () => {
   it.each(Object.entries(STORIES))('%s', async (name, story: StoryToTell) => {
     const cluster = begin(story);
-    const text = (['gist', 'parts'] as const).map(
-      (telling) => `--- ${telling} ---\n${textOf(lookAhead(cluster, telling), cluster.now)}`,
-    );
+    const looks = { gist: lookAhead(cluster, 'gist'), parts: lookAhead(cluster, 'parts') };
+    const text = Object.entries(looks).map(([telling, look]) => `--- ${telling} ---\n${textOf(look, cluster.now)}`);
     await expect(`# ${story.title}\n\n${text.join('\n\n')}\n`).toMatchFileSnapshot(
       `../../testdata/stories/${name}.txt`,
     );
-    const { beats } = lookAhead(cluster, 'gist');
+    const { beats } = looks.gist;
     expect(beats.length).toBeLessThanOrEqual(MOST[name]?.gist ?? Number.POSITIVE_INFINITY);
     check(beats, cluster.now);
     expect(disagreements(cluster, beats)).toEqual([]);

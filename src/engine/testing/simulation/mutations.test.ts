@@ -8,9 +8,11 @@ const MINUTES = 4;
 const SEEDS_TO_FIND = 40;
 
 describe('a rule that is broken on purpose is found', { timeout: 600_000 }, () => {
-  it.each(MUTATIONS.map((mutation) => [mutation.what, mutation] as const))('%s', (_what, { found, break: make }) => {
+  it.each(MUTATIONS.map((mutation) => [mutation.what, mutation] as const))('%s', (_what, mutation) => {
+    const { found, firstSeed = 1, break: make } = mutation;
     const rules = new Set<string>();
-    for (let seed = 1; seed <= SEEDS_TO_FIND; seed++) {
+    for (let tried = 0; tried < SEEDS_TO_FIND; tried++) {
+      const seed = ((firstSeed - 1 + tried) % SEEDS_TO_FIND) + 1;
       const { failure } = runPlan(planOf(seed, 'kind', MINUTES), { definitions: make() });
       if (failure === undefined) continue;
       rules.add(failure.rule);

@@ -11,6 +11,8 @@ import type { Body, ComponentDefinition, Definitions, Effect, Message } from '..
 export interface Mutation {
   readonly what: string;
   readonly found: RegExp;
+  /** Where the search begins, if the first seeds are known not to show it. */
+  readonly firstSeed?: number;
   /** Fresh definitions for each run: some of them count. */
   readonly break: () => Definitions;
 }
@@ -71,6 +73,7 @@ export const MUTATIONS: readonly Mutation[] = [
   {
     what: 'pods are evicted without their toleration time',
     found: /a pod is evicted only when its time has passed/,
+    firstSeed: 7,
     break: () => withInput('controller-manager', (message) => seeing('Pod', message, withoutTolerationTime)),
   },
   {
@@ -90,6 +93,7 @@ export const MUTATIONS: readonly Mutation[] = [
   {
     what: 'the garbage collector does not run',
     found: /a healed cluster comes to what was asked for/,
+    firstSeed: 30,
     break: () =>
       changedDefinition('controller-manager', (manager) => ({
         ...manager,

@@ -48,7 +48,8 @@ function isKnownToBeGone({ kernel }: SimulatedCluster, uid: string): boolean {
   return [...kernel.processes.values()].some(({ component, state }) => {
     if (component !== 'controller-manager') return false;
     const { running, controllers } = (state as ControllerManagerState).manager;
-    const collector = controllers[garbageCollector.name]?.own as GarbageCollectorState;
-    return running && collector.gone.has(uid);
+    const collector = controllers[garbageCollector.name]?.own as GarbageCollectorState | undefined;
+    // Nobody tidies up after a collector that is switched off.
+    return running && (collector?.gone.has(uid) ?? true);
   });
 }

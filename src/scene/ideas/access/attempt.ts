@@ -78,8 +78,8 @@ export function addOutcome(sheet: Sheet, attempt: Attempt, permit: Permit | unde
     granter === undefined ? TEXT.forbidden : (permit?.isByName ? TEXT.grantedByName : TEXT.granted)(granter);
   const width = sheet.by(permit === undefined ? 480 : 620, 460);
   sheet.add('outcome', [
-    pill(sheet.by(point(330, 474), point(10, 539)), request, { width, isName: true, align: 'start' }),
-    text(sheet.by(point(330, 515), point(10, 579)), words, {
+    pill(point(sheet.by(330, 10), sheet.height - sheet.by(66, 121)), request, { width, isName: true, align: 'start' }),
+    text(point(sheet.by(330, 10), sheet.height - sheet.by(25, 81)), words, {
       width,
       size: BODY,
       align: 'start',
@@ -89,8 +89,15 @@ export function addOutcome(sheet: Sheet, attempt: Attempt, permit: Permit | unde
     }),
   ]);
   if (permit === undefined)
-    button(sheet, 'grant', sheet.by(point(952, 494), point(472, 631)), TEXT.grant, doing(granting(attempt)), {
-      align: 'end',
-      isPrimary: true,
-    });
+    button(
+      sheet,
+      'grant',
+      point(sheet.width - 8, sheet.height - sheet.by(46, 29)),
+      TEXT.grant,
+      doing(granting(attempt)),
+      {
+        align: 'end',
+        isPrimary: true,
+      },
+    );
 }

@@ -117,7 +117,7 @@ function chain(at: Point, pitch: number, isClosed: boolean): Drawing {
 }
 
 function addRole(sheet: Sheet, { permit, namespace, isChecked }: Check, link: Link, card: Rect, i: number): void {
-  const { kind, name } = splitKey(link.role);
+  const { kind, name, namespace: home } = splitKey(link.role);
   const role = sheet.state.object<Role>(link.role);
   const grants = isChecked && link.binding !== undefined && permit?.binding === link.binding;
   const holds = holdsIn(link, namespace);
@@ -145,11 +145,15 @@ function addRole(sheet: Sheet, { permit, namespace, isChecked }: Check, link: Li
       selects: role && { type: 'object', key: link.role },
     },
   );
-  if (!isChecked || (permit !== undefined && !grants)) return;
+  const foot = point(card.x + 62, bottom(card) - sheet.by(22, 18));
+  if (!isChecked || (permit !== undefined && !grants)) {
+    if (home) sheet.add(`home/${i}`, text(foot, TEXT.keptIn(home), { ...style, colour: SOFT }));
+    return;
+  }
   const finding = grants ? 'grants' : holds ? 'lacks' : link.binding === undefined ? 'unbound' : 'elsewhere';
   sheet.add(`finding/${i}`, [
-    (grants ? tick : cross)(point(card.x + 32, bottom(card) - sheet.by(22, 18)), 13),
-    text(point(card.x + 62, bottom(card) - sheet.by(22, 18)), TEXT.findings[finding], {
+    (grants ? tick : cross)(shifted(foot, -30), 13),
+    text(foot, TEXT.findings[finding], {
       width: card.width - 68,
       align: 'start',
       isBold: true,

@@ -1,7 +1,7 @@
 /** A table of permissions: a column for each verb. A grant is a tick, and a missing one is a lock. */
 import { type Permit, type Permits, VERBS, type Verb } from '../../../model/pictures/access.ts';
 import { BAD, BRAND, GOOD, INK, INVERSE, mix, OUTLINE, SOFT, SURFACE } from '../../colours.ts';
-import { bottom, centre, inset, point, type Rect, rect, right } from '../../geometry.ts';
+import { bottom, centre, clamp, inset, point, type Rect, rect, right } from '../../geometry.ts';
 import type { Action } from '../../scene.ts';
 import { GOOD_SURFACE } from '../kit/colours.ts';
 import { button, choosing, note } from '../kit/controls.ts';
@@ -10,7 +10,7 @@ import { box, glyph, shifted } from '../kit/marks.ts';
 import { fewOf } from '../kit/pods.ts';
 import { cross } from '../kit/shapes.ts';
 import type { BoxOptions, Sheet } from '../kit/sheet.ts';
-import { BODY, text } from '../kit/type.ts';
+import { BODY, text, widestOf } from '../kit/type.ts';
 import { TEXT } from './text.ts';
 
 export interface Row {
@@ -26,22 +26,33 @@ export interface Grid {
   readonly area: Rect;
   readonly title: string;
   readonly rows: readonly Row[];
-  readonly mostRows: number;
 }
+
+const [HEAD, LEAST_ROW, LEAST_COLUMN] = [100, 50, 84];
 
 const USUAL: readonly Verb[] = ['get', 'list', 'create', 'delete'];
 
 export const cellId = (row: string, verb: Verb): string => `cell/${row}/${verb}`;
 
-export function addGrid(sheet: Sheet, { area, title, rows: all, mostRows }: Grid): void {
+/** Enlarges the sheet for a table with these rows, and returns the place of the table. */
+export function areaFor(sheet: Sheet, names: readonly string[]): Rect {
+  const [margin, foot] = [sheet.by(8, 4), sheet.isStill ? 8 : sheet.by(96, 148)];
+  const columns = sheet.by(7 * LEAST_COLUMN, 4 * 72);
+  sheet.grow(2 * margin + widestOf(names) + 40 + columns, margin + HEAD + LEAST_ROW * names.length + 9 + foot);
+  return rect(margin, margin, sheet.width - 2 * margin, sheet.height - margin - foot);
+}
+
+export function addGrid(sheet: Sheet, { area, title, rows: all }: Grid): void {
+  const mostRows = Math.floor((area.height - HEAD - 8) / LEAST_ROW);
   const pages = Math.max(1, Math.ceil(all.length / mostRows));
   const page = Number(sheet.choice('page') ?? 0) % pages;
   const rows = all.slice(page * mostRows, (page + 1) * mostRows);
   const isGranted = (verb: Verb): boolean => all.some(({ permits }) => permits[verb] !== undefined);
   const wanted = VERBS.filter((verb) => USUAL.includes(verb) || isGranted(verb));
   const verbs = fewOf(wanted, sheet.by(7, 4), (verb) => USUAL.includes(verb));
-  const width = Math.min(sheet.by(170, 72), (area.width - 150) / verbs.length);
-  const [left, top] = [right(area) - 10 - width * verbs.length, area.y + 100];
+  const names = Math.max(150, widestOf(all.map(({ name }) => name)) + 40);
+  const width = clamp((area.width - names) / verbs.length, sheet.by(LEAST_COLUMN, 72), sheet.by(170, 72));
+  const [left, top] = [right(area) - 10 - width * verbs.length, area.y + HEAD];
   const height = Math.min(94, (bottom(area) - 8 - top) / Math.max(1, rows.length));
   sheet.backdrop('table', [
     box(area, { radius: 20, fill: mix(BRAND, 8), stroke: BRAND, strokeWidth: 2 }),

@@ -41,7 +41,8 @@ export function identityOf(sheet: Sheet): Identity | undefined {
     const { object } = appOf(sheet, key) ?? {};
     return object && accountOf(templateOf(object), namespace);
   };
-  const chosen = sheet.choice('who');
+  // The table of a namespace opens an account with the one choice `one KEY`.
+  const chosen = sheet.choice('mode')?.split(' ')[1] ?? sheet.choice('who');
   return (chosen && from(chosen)) || subjectOf(sheet, { from, all: () => all, lack: TEXT.lack });
 }
 

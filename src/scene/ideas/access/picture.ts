@@ -3,7 +3,7 @@ import type { Identity, Permits, Resource, Verb } from '../../../model/pictures/
 import { VERBS } from '../../../model/pictures/access.ts';
 import { SOFT } from '../../colours.ts';
 import { shorten, textWidth } from '../../drawing/measure.ts';
-import { bottom, centre, point, type Rect, rect, right } from '../../geometry.ts';
+import { bottom, centre, point, type Rect, right } from '../../geometry.ts';
 import { button, choosing } from '../kit/controls.ts';
 import { GLYPHS } from '../kit/glyphs.ts';
 import type { Picture, Sheet } from '../kit/sheet.ts';
@@ -12,8 +12,9 @@ import { addOutcome, trying } from './attempt.ts';
 import { holdsIn } from './bindings.ts';
 import { drawCheck } from './check.ts';
 import { EXAMPLES } from './examples.ts';
-import { addGrid, cellId, type Row } from './grid.ts';
+import { addGrid, areaFor, cellId, type Row } from './grid.ts';
 import { identityOf, isSystem, keyOfIdentity, namespacesFor } from './identities.ts';
+import { drawPowers } from './powers.ts';
 import { TEXT } from './text.ts';
 
 export const picture: Picture = { draw, speed: 1, examples: EXAMPLES };
@@ -26,6 +27,7 @@ interface Entry {
 }
 
 const MOST_ALONE = 2;
+const BACK = choosing('mode', 'powers');
 
 const idOf = ({ group, name }: Resource): string => (group === '' ? name : `${name}.${group}`);
 
@@ -34,32 +36,52 @@ function draw(sheet: Sheet): void {
   if (who === undefined) return;
   const namespaces = namespacesFor(sheet, who);
   const namespace = namespaces.find((one) => one === sheet.choice('namespace')) ?? (namespaces[0] as string);
-  const mode = sheet.choice('mode') ?? (sheet.subject?.startsWith('Namespace/') ? 'all' : 'check');
+  const isOfNamespace = sheet.subject?.startsWith('Namespace/');
+  const mode = sheet.choice('mode')?.replace(/ .*/, '') ?? (isOfNamespace ? 'powers' : 'check');
   const access = sheet.ask('access', { who, namespace });
   if (access === null) sheet.lacks(TEXT.noServer);
   if (mode === 'check') {
     drawCheck(sheet, who, access ?? undefined, namespaces);
     return;
   }
+  const y = (): number => sheet.height - 29;
+  if (mode === 'powers') {
+    drawPowers(sheet, namespace);
+    if (!sheet.isStill)
+      button(sheet, 'mode/all', point(8, y()), TEXT.modes.all, choosing('mode', 'all'), { align: 'start' });
+    return;
+  }
   const entries = (access?.rows ?? []).map((row) => ({ who, ...row }));
-  const table = sheet.by(rect(8, 8, 944, 436), rect(4, 4, 472, 508));
-  if (mode === 'all') drawHolders(sheet, entries, namespace, table);
-  else {
+  const table =
+    mode === 'all'
+      ? drawHolders(sheet, entries, namespace)
+      : areaFor(
+          sheet,
+          entries.map(({ resource }) => resource.name),
+        );
+  if (mode !== 'all') {
     const roles = access?.roles ?? [];
     addGrid(sheet, {
-      ...{ area: table, title: TEXT.may, mostRows: 6 },
+      ...{ area: table, title: TEXT.may },
       rows: entries.map((entry) => rowOf(sheet, entry, namespace, entry.resource.name, {})),
     });
     const rest = roles.every((role) => holdsIn(role, namespace)) ? TEXT.rest : TEXT.restElsewhere;
     sheet.say(TEXT.lead(TEXT.kinds[who.kind], who.name, namespace), rest);
   }
-  addNamespaces(sheet, namespaces, namespace, table);
-  const y = sheet.height - 29;
+  addNamespaces(sheet, sheet.isStill ? [namespace] : namespaces, namespace, table);
+  if (sheet.isStill) return;
   const other = mode === 'all' ? 'one' : 'all';
-  const back = button(sheet, 'mode/check', point(8, y), TEXT.modes.check, choosing('mode', 'check'), {
-    align: 'start',
-  });
-  button(sheet, `mode/${other}`, point(right(back) + 8, y), TEXT.modes[other], choosing('mode', other), {
+  const back = button(
+    sheet,
+    'mode/check',
+    point(8, y()),
+    TEXT.modes.check,
+    isOfNamespace ? BACK : choosing('mode', 'check'),
+    {
+      align: 'start',
+    },
+  );
+  button(sheet, `mode/${other}`, point(right(back) + 8, y()), TEXT.modes[other], choosing('mode', other), {
     align: 'start',
   });
 }
@@ -83,46 +105,54 @@ function rowOf(
 }
 
 /** Everybody who may do something to one resource: the one that was last tried, unless the reader has chosen another. */
-function drawHolders(sheet: Sheet, entries: readonly Entry[], namespace: string, table: Rect): void {
+function drawHolders(sheet: Sheet, entries: readonly Entry[], namespace: string): Rect {
   const resources = entries.map(({ resource }) => resource);
   const isTried = (one: Resource): boolean =>
     VERBS.some((verb) => sheet.choice('cell')?.endsWith(`/${idOf(one)}/${verb}`));
   const resource = resources.find((one) => idOf(one) === sheet.choice('resource')) ??
     resources.find(isTried) ?? { group: '', name: 'pods' };
   const holders = sheet.ask('whoMay', { resource, namespace });
-  const rows = (holders ?? [])
-    .toSorted((one, other) => Number(isSystem(one.who)) - Number(isSystem(other.who)))
-    .map(({ who, permits }) =>
-      rowOf(sheet, { who, resource, permits }, namespace, who.name, { label: `${TEXT.kinds[who.kind]} ${who.name}` }),
-    );
+  const all = (holders ?? []).toSorted((one, other) => Number(isSystem(one.who)) - Number(isSystem(other.who)));
   // A few accounts of the reader's would be lost among those that came with the cluster.
-  const own = holders?.filter(({ who }) => !isSystem(who)).length ?? 0;
-  const isFolded = own > 0 && own <= MOST_ALONE && own < rows.length && sheet.choice('built-in') === undefined;
+  const own = all.filter(({ who }) => !isSystem(who)).length;
+  const isFew = own <= MOST_ALONE && own > 0 && own < all.length;
+  const isFolded = isFew && !sheet.isStill && sheet.choice('built-in') === undefined;
+  const shown = isFolded ? all.slice(0, own) : all;
+  const nameOf = ({ name, namespace: home = namespace }: Identity): string =>
+    home === namespace ? name : `${home}/${name}`;
+  const table = areaFor(
+    sheet,
+    shown.map(({ who }) => nameOf(who)),
+  );
   if (isFolded)
     button(
       sheet,
       'built-in',
       point(table.x + 14, bottom(table) - 38),
-      TEXT.builtIn(rows.length - own),
+      TEXT.builtIn(all.length - own),
       choosing('built-in', 'shown'),
       { align: 'start', width: 420 },
     );
   addGrid(sheet, {
     area: table,
     title: TEXT.whoMay(resource.name),
-    rows: isFolded ? rows.slice(0, own) : rows,
-    mostRows: sheet.by(6, 8),
+    rows: shown.map(({ who, permits }) =>
+      rowOf(sheet, { who, resource, permits }, namespace, nameOf(who), {
+        label: `${TEXT.kinds[who.kind]} ${who.name}`,
+      }),
+    ),
   });
   if (holders?.length === 0)
     sheet.add('nobody', text(centre(table), TEXT.nobody, { width: 440, lines: 2, colour: SOFT }));
   const next = resources[(resources.indexOf(resource) + 1) % resources.length];
   const place = sheet.by(point(520, table.y + 32), point(table.x + 160, table.y + 76));
-  if (next !== undefined)
+  if (next !== undefined && !sheet.isStill)
     button(sheet, 'resource', place, sheet.by(TEXT.nextResource, ''), choosing('resource', idOf(next)), {
       label: TEXT.nextResource,
       glyph: GLYPHS.refreshCw,
     });
-  sheet.say(TEXT.leadAll(rows.length, resource.name, namespace), TEXT.restAll);
+  sheet.say(TEXT.leadAll(all.length, resource.name, namespace), TEXT.restAll);
+  return table;
 }
 
 function addNamespaces(sheet: Sheet, all: readonly string[], namespace: string, table: Rect): void {

@@ -7,19 +7,21 @@ import { CONTROLLER } from '../kit/colours.ts';
 import { box, line, shifted } from '../kit/marks.ts';
 import type { Sheet } from '../kit/sheet.ts';
 import { BODY, TITLE, text } from '../kit/type.ts';
-import { figureOf, type Scaler, type Stage } from './scaler.ts';
+import { driftOf, figureOf, type Scaler, type Stage } from './scaler.ts';
 import { TEXT } from './text.ts';
 
 /** The rule that has led to its result, in its own figures. */
 function reasonOf(scaler: Scaler, stage: Stage, isShort: boolean): string {
   const { proposal } = scaler;
   if (proposal === undefined) return TEXT.finding(stage);
+  if (stage === 'measuring') return TEXT.unaware(driftOf(scaler) ?? 'target');
   const { kept, pods, average, target, replicas } = proposal;
-  const near = (side: number): string => figureOf(scaler, target * (1 + side * proposal.tolerance));
-  if (kept !== null) return kept === 'doubt' || proposal.assumed > 0 ? TEXT.doubt : TEXT.tolerated(near(-1), near(1));
+  if (kept !== null) return kept === 'doubt' || proposal.assumed > 0 ? TEXT.doubt : TEXT.tolerated;
   const isExact = Math.ceil((pods * average) / target) === replicas;
   return isExact ? TEXT.formula(pods, figureOf(scaler, average), figureOf(scaler, target), isShort) : TEXT.doubt;
 }
+
+const USUAL_WINDOW_SECONDS = 300;
 
 const COLOURS: Readonly<Partial<Record<Stage, Colour>>> = { steady: GOOD, least: GOOD, most: BAD, measuring: SOFT };
 
@@ -34,12 +36,21 @@ export function addCalculation(
   const { history, object, trouble, proposal } = scaler;
   const { current = 0, desired = 0, recommended = 0 } = history.last ?? {};
   const left = Math.max(0, Math.ceil(((history.holdsUntil ?? 0) - sheet.state.now) / 1000));
-  const spare = current - Math.max(recommended, object.spec.minReplicas ?? 1);
+  const least = object.spec.minReplicas ?? 1;
+  const spare = current - Math.max(recommended, least);
   const count =
     stage === 'holding' ? spare : stage === 'up' || stage === 'down' ? Math.abs(desired - current) : desired;
   const measured = proposal ? TEXT.measured(figureOf(scaler, proposal.average)) : '';
-  const [reason, remark] = [reasonOf(scaler, stage, sheet.isNarrow), TEXT.remark(stage, count, left)];
-  const result = proposal ? TEXT.needs(recommended) : '';
+  const reason = reasonOf(scaler, stage, sheet.isNarrow);
+  const window = object.spec.behavior?.scaleDown?.stabilizationWindowSeconds ?? USUAL_WINDOW_SECONDS;
+  const isShortened = stage === 'holding' && window < USUAL_WINDOW_SECONDS;
+  const remark = isShortened ? TEXT.holdsShortly(count, left) : TEXT.remark(stage, count, left);
+  const result =
+    proposal === undefined || stage === 'measuring'
+      ? ''
+      : recommended < least
+        ? TEXT.minimum(least)
+        : TEXT.needs(recommended);
   const width = area.width - 24;
   const middle = (y: number) => point(centre(area).x, area.y + y);
   const side = { width: width / 2 - 20, isBold: true, size: BODY };

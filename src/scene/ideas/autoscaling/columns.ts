@@ -1,12 +1,12 @@
 /** A column for each pod that shows how busy it is, and across them the target with its tolerance. */
 import { cpuMillis } from '../../../model/api/quantity.ts';
 import { keyOfObject } from '../../apps.ts';
-import { BAD, INK, mix, OUTLINE, SOFT, SURFACE } from '../../colours.ts';
+import { BAD, INK, mix, OUTLINE, SOFT, SURFACE, WARN } from '../../colours.ts';
 import { bottom, point, type Rect, rect, right } from '../../geometry.ts';
 import { patch } from '../kit/acts.ts';
 import { bar, scaleOf } from '../kit/charts.ts';
 import { CONTROLLER } from '../kit/colours.ts';
-import { knob } from '../kit/controls.ts';
+import { knob, wasTried } from '../kit/controls.ts';
 import { GLYPHS } from '../kit/glyphs.ts';
 import { around, box, glyph, line, shifted } from '../kit/marks.ts';
 import { addPod } from '../kit/pods.ts';
@@ -35,7 +35,12 @@ export function addColumns(sheet: Sheet, scaler: Scaler, stage: Stage, area: Rec
   const yOf = levelOf(scaler, area);
   const { recommended = 0 } = history.last ?? {};
   const needed = Math.max(recommended, object.spec.minReplicas ?? 1);
-  const heading = pods.length > count ? TEXT.some(count, pods.length) : TEXT.heading(resource);
+  const heading =
+    pods.length > count
+      ? TEXT.some(count, pods.length)
+      : scaler.isPercent && resource === 'cpu'
+        ? TEXT.headingShare
+        : TEXT.heading(resource);
   sheet.add('heading', text(shifted(area, 0, -20), heading, { width: area.width, align: 'start', colour: SOFT }));
   for (let i = 0; i < count; i++) {
     const [pod, use, at] = [pods[i], uses[i], point(area.x + (i + 0.5) * width, bottom(area) + 10 + size / 2)];
@@ -51,7 +56,7 @@ export function addColumns(sheet: Sheet, scaler: Scaler, stage: Stage, area: Rec
     sheet.backdrop(
       `use/${i}`,
       [
-        bar(column, share, share > 0.93 ? BAD : mix(app?.colour ?? SOFT, 75, INK), 'up'),
+        bar(column, share, share > 0.93 ? WARN : mix(app?.colour ?? SOFT, 75, INK), 'up'),
         use === undefined && glyph(point(at.x, area.y + 30), GLYPHS.question, 28, SOFT),
       ],
       { label: use === undefined ? undefined : figureOf(scaler, use) },
@@ -91,7 +96,9 @@ function addTarget(sheet: Sheet, scaler: Scaler, area: Rect): void {
     ],
     { label: words },
   );
-  if (!isPercent || !TARGETS.includes(actual)) return;
+  // One handle at a time: the users' comes first.
+  const isEarly = sheet.choice('ratePerUser') !== undefined && sheet.offers('rate') && !wasTried(sheet, 'rate');
+  if (isEarly || !isPercent || !TARGETS.includes(actual)) return;
   const place = (object.spec.metrics ?? []).findIndex((one) => one.resource?.name === resource);
   const change = [{ op: 'replace', path: `/spec/metrics/${place}/resource/target/averageUtilization`, value: target }];
   const x = area.x - 22;

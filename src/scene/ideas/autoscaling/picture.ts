@@ -1,7 +1,7 @@
 /** An autoscaler keeps pods about as busy as its target. It adds pods at once, and removes them after a delay. */
 import { rect } from '../../geometry.ts';
 import { addCrowd, crowdOf } from '../kit/crowd.ts';
-import { addLoadChart, LANES } from '../kit/load-chart.ts';
+import { addLoadChart, type Lane } from '../kit/load-chart.ts';
 import { addQuestion } from '../kit/question.ts';
 import type { Picture, Sheet } from '../kit/sheet.ts';
 import { addCalculation } from './calculation.ts';
@@ -13,25 +13,20 @@ import { TEXT } from './text.ts';
 export const picture: Picture = { draw, speed: 5, examples: EXAMPLES };
 
 const SECONDS = 180;
+const LANES: readonly Lane[] = ['requests', 'pods'];
 
 function draw(sheet: Sheet): void {
   const scaler = scalerOf(sheet);
   if (scaler === undefined) return;
   const stage = stageOf(scaler);
   const crowd = crowdOf(sheet, scaler.app, SECONDS);
-  const columns = sheet.by(rect(240, 88, 424, 208), rect(48, 204, 420, 128));
+  const columns = sheet.by(rect(240, 92, 424, 224), rect(48, 204, 420, 128));
   const level = scaler.proposal && levelOf(scaler, columns)(scaler.proposal.average);
   addQuestion(sheet, TEXT.question);
-  addCrowd(sheet, crowd, sheet.by(rect(8, 52, 180, 300), rect(8, 40, 464, 128)));
+  addCrowd(sheet, crowd, sheet.by(rect(8, 52, 180, 324), rect(8, 40, 464, 128)));
   addColumns(sheet, scaler, stage, columns);
-  addCalculation(sheet, scaler, stage, sheet.by(rect(700, 56, 254, 300), rect(6, 402, 468, 128)), level);
+  addCalculation(sheet, scaler, stage, sheet.by(rect(700, 72, 254, 300), rect(6, 402, 468, 128)), level);
   if (!sheet.focus.guided?.hasChart)
-    addLoadChart(
-      sheet,
-      sheet.by(rect(8, 378, 944, 160), rect(4, 540, 472, 118)),
-      crowd.history,
-      SECONDS,
-      sheet.by(LANES, ['requests', 'pods']),
-    );
+    addLoadChart(sheet, sheet.by(rect(8, 402, 944, 136), rect(4, 540, 472, 118)), crowd.history, SECONDS, LANES);
   sheet.say(TEXT.lead(stage), TEXT.rest(stage));
 }

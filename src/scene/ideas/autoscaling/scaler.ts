@@ -91,10 +91,11 @@ export type Stage =
   | 'slowed'
   | 'steady';
 
-/** Measurements are some seconds old. Whether the pods have left the target far behind since. */
-function isOutdated({ uses, proposal }: Scaler): boolean {
-  const all = uses.reduce((sum: number, one) => sum + (one ?? 0), 0);
-  return proposal !== undefined && Math.abs(all / (uses.length || 1) - proposal.average) > 0.4 * proposal.target;
+/** Measurements are some seconds old. In which direction the pods have left the last one far behind, if they have. */
+export function driftOf({ uses, proposal }: Scaler): 'more' | 'less' | undefined {
+  if (proposal === undefined) return undefined;
+  const drift = uses.reduce((sum: number, one) => sum + (one ?? 0), 0) / (uses.length || 1) - proposal.average;
+  return Math.abs(drift) <= 0.4 * proposal.target ? undefined : drift > 0 ? 'more' : 'less';
 }
 
 /** What it has decided counts until it looks again. */
@@ -105,7 +106,7 @@ export function stageOf(scaler: Scaler): Stage {
   if (last.desired !== last.current) return last.desired > last.current ? 'up' : 'down';
   if (last.limit === 'TooManyReplicas' && last.recommended > last.desired) return 'most';
   if (holdsUntil !== undefined && last.limit !== 'TooFewReplicas') return 'holding';
-  if (isOutdated(scaler) || (scaler.isPercent && proposal?.target !== target)) return 'measuring';
+  if (driftOf(scaler) || (scaler.isPercent && proposal?.target !== target)) return 'measuring';
   if (last.limit === 'TooFewReplicas') return 'least';
   return last.recommended === last.current ? 'steady' : 'slowed';
 }

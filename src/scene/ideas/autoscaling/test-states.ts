@@ -6,13 +6,13 @@ const rush = (reader: Reader): Reader => reader.example().set('rate', '30');
 
 export const STATES: States = {
   'two pods are within the tolerance': (reader) =>
-    reader.example().until(/45% to 55% is close enough needs 2 pods.*none failed/i, { withinMs: 0 }),
-  'users suffer while the pods are too few': (reader) => rush(reader).until(/[1-9]\d% failed/),
+    reader.example().until(/close to the target needs 2 pods.*none fail now/i, { withinMs: 0 }),
+  'users suffer while the pods are too few': (reader) => rush(reader).until(/[1-9]\d% failing/),
   'it adds pods': (reader) => rush(reader).until(/2 pods × \d+% ÷ 50%, rounded up needs [34] pods Adds/, SLOWLY),
   'and the users are served again': (reader) =>
     rush(reader)
       .wait(100_000)
-      .until(/needs [67] pods.*none failed/, SLOWLY),
+      .until(/needs [67] pods.*none fail now/, SLOWLY),
   'a higher target needs fewer pods': (reader) =>
     rush(reader)
       .wait(150_000)
@@ -20,6 +20,6 @@ export const STATES: States = {
       .until(/÷ 80%, rounded up needs 4 pods Keeps \d spare/, SLOWLY),
   'it waits before scaling down': (reader) => reader.example('calm').until(/needs 1 pod Keeps \d spare pods for \d+/),
   'and then scales down': (reader) => reader.example('calm').until(/Removes \d pod/, SLOWLY),
-  'maxReplicas is reached': (reader) => reader.example('most').until(/needs 6.*more than 3.*% failed/),
+  'maxReplicas is reached': (reader) => reader.example('most').until(/needs 6.*more than 3.*% failing/),
   'without a request it knows nothing': (reader) => reader.example('unknown').until(/It cannot calculate.*reserve/),
 };

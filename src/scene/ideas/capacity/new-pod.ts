@@ -9,7 +9,7 @@ import { doing, patch, refOf, targetOf } from '../kit/acts.ts';
 import { amountText, parseAmount, quantityFor, roundAmounts } from '../kit/amounts.ts';
 import { washed } from '../kit/colours.ts';
 import { button, choosing, knob, note, segments } from '../kit/controls.ts';
-import { box } from '../kit/marks.ts';
+import { box, marksOf } from '../kit/marks.ts';
 import { isAdjustable } from '../kit/scheduling.ts';
 import type { Sheet } from '../kit/sheet.ts';
 import { ownObjects } from '../kit/subjects.ts';
@@ -32,20 +32,22 @@ export function addNewPod(sheet: Sheet, room: Room): void {
   const status = isPlaced
     ? [...rank, [TEXT.itsRequest], TEXT.itsRequest.split(' ')]
     : [...(isStuck ? [[TEXT.pending], ['Pending']] : []), [TEXT.newPodOf(name)], [TEXT.newPod], TEXT.newPod.split(' ')];
-  const inner = { ...area, width: area.width - 20 };
-  sheet.add(
-    'new-pod',
-    [
-      box(area, {
-        radius: 12,
-        fill: washed(app.colour),
-        stroke: isStuck ? BAD : isPlaced ? GOOD : INK,
-        isDashed: true,
-      }),
-      fitting(inner, ON_APP, ...status),
-    ],
-    { label: request, selects: { type: 'object', key: app.key } },
-  );
+  const words = fitting({ ...area, width: area.width - 20 }, ON_APP, ...status);
+  // Without words or a handle, the outline of a pod that has its node would say nothing.
+  if (!isPlaced || sheet.offers('request') || marksOf(words).length > 0)
+    sheet.add(
+      'new-pod',
+      [
+        box(area, {
+          radius: 12,
+          fill: washed(app.colour),
+          stroke: isStuck ? BAD : isPlaced ? GOOD : INK,
+          isDashed: true,
+        }),
+        words,
+      ],
+      { label: request, selects: { type: 'object', key: app.key } },
+    );
   if (room.hasOther)
     segments(
       sheet,

@@ -1,6 +1,7 @@
 /** The scheduler counts what pods reserve, not what they use. */
-import { shortHost } from '../../../model/short-host.ts';
+
 import { amountText } from '../kit/amounts.ts';
+import { nodeName } from '../kit/nodes.ts';
 import type { Picture, Sheet } from '../kit/sheet.ts';
 import { EXAMPLES } from './examples.ts';
 import { addNewPod } from './new-pod.ts';
@@ -17,15 +18,15 @@ function draw(sheet: Sheet): void {
   const each = Math.min(230, (sheet.height - 4 - top + gap) / room.nodes.length);
   for (const [i, node] of room.nodes.entries()) addRow(sheet, room, node, top + i * each, each - gap);
   addNewPod(sheet, room);
-  sheet.say(leadOf(room), restOf(room));
+  sheet.say(leadOf(sheet, room), restOf(room));
 }
 
-function leadOf(room: Room): string {
+function leadOf(sheet: Sheet, room: Room): string {
   const { pod, decision, resource, asked, isDragged, nodes } = room;
   const amount = amountText(resource, asked);
   if (isDragged) return TEXT.lead.dragged(amount);
   if (pod === undefined) return TEXT.lead.noPod(room.app.object.metadata.name);
-  if (pod.spec.nodeName) return TEXT.lead.placed(amount, shortHost(pod.spec.nodeName));
+  if (pod.spec.nodeName) return TEXT.lead.placed(amount, nodeName(sheet, pod.spec.nodeName));
   if (decision?.message === undefined) return TEXT.lead.waiting;
   return nodes.every(({ name }) => isShortOf(room, name, resource)) ? TEXT.lead.tooLarge(amount) : TEXT.lead.refused;
 }

@@ -117,7 +117,11 @@ function addBlock(sheet: Sheet, room: Room, { pod, app, reserved }: Tenant, area
   const colour = app?.colour ?? SYSTEM_COLOUR;
   const [key, amount] = [keyOfObject(pod), amountText(room.resource, reserved)];
   const name = isLeaving ? TEXT.leaving : isNew ? TEXT.newPod : TEXT.pod(app?.object.metadata.name ?? '');
-  const fill = isLeaving ? TRACK : isNew ? colour : mix(colour, app?.isSystem ? 100 : 45, '#ffffff');
+  const fill = isLeaving
+    ? TRACK
+    : isNew
+      ? colour
+      : mix(colour, app?.isSystem ? 100 : 45, 'light-dark(#ffffff, #8793a2)');
   const short = app?.object.metadata.name ?? '';
   const ranked =
     isRanked(room) && !isLeaving ? [[TEXT.ranked(short, pod.spec.priority ?? 0), TEXT.reserves(amount)]] : [];
@@ -149,7 +153,9 @@ function addTrial(sheet: Sheet, room: Room, node: NodeRoom, gap: Rect, wanted: n
   const width = Math.min(wanted, sheet.width - 4 - gap.x);
   const isTooLarge = room.asked > node.free;
   if (room.pod?.spec.nodeName && !room.isDragged) {
-    sheet.add(`gap/${node.name}`, fitting(gap, SOFT, [TEXT.free, free], [free]), { area: gap });
+    sheet.add(`gap/${node.name}`, fitting(gap, SOFT, [TEXT.free, free], [TEXT.freeAmount(free)], [free]), {
+      area: gap,
+    });
     return;
   }
   const outside = rect(right(gap), gap.y, Math.max(0, width - gap.width), gap.height);
@@ -161,7 +167,7 @@ function addTrial(sheet: Sheet, room: Room, node: NodeRoom, gap: Rect, wanted: n
       isTooLarge && box(outside, { radius: 12, fill: BAD_SURFACE }),
       width > 0 && box({ ...gap, width }, { radius: 12, stroke: isTooLarge ? BAD : GOOD, isDashed: true }),
       isTooLarge
-        ? fitting(inside, INK, [TEXT.free, free], [free], [TEXT.free])
+        ? fitting(inside, INK, [TEXT.free, free], [TEXT.freeAmount(free)], [free], [TEXT.free])
         : fitting(
             inside,
             ON_APP,
@@ -181,13 +187,14 @@ function addUse(sheet: Sheet, { resource }: Room, node: NodeRoom, lane: Rect, le
   let x = lane.x;
   for (const { used, app } of all) {
     const width = Math.min(length(used), right(lane) - x);
-    if (width > 0.5) parts.push(box(rect(x, lane.y + 5, width, 20), { radius: 3, fill: app?.colour ?? SYSTEM_COLOUR }));
+    if (width > 0.5) parts.push(box(rect(x, lane.y + 2, width, 26), { radius: 3, fill: app?.colour ?? SYSTEM_COLOUR }));
     x += width;
   }
   const total = all.reduce((sum, { used }) => sum + used, 0);
   const over = overuserOn({ ...node, tenants: all });
   const isStated = all.every(({ app, pod }) => app?.isSystem || hasStatedUse(sheet, pod));
-  const usual = (isStated ? TEXT.used : TEXT.assumedUse)(amountText(resource, total));
+  const isIdle = resource === 'cpu' && length(total) < 3;
+  const usual = (isStated ? TEXT.used : TEXT.assumedUse)(isIdle ? TEXT.nextToNothing : amountText(resource, total));
   const special =
     over &&
     (over.reserved === 0 ? TEXT.usesUnreserved : TEXT.usesMore)(
@@ -200,9 +207,9 @@ function addUse(sheet: Sheet, { resource }: Room, node: NodeRoom, lane: Rect, le
   const style = {
     width: (isAfter ? after : within).width - 10,
     align: 'start',
-    colour: isAfter ? INK : ON_APP,
+    colour: isIdle ? SOFT : isAfter ? INK : ON_APP,
     size: BODY,
-    isBold: true,
+    isBold: !isIdle,
   } as const;
   const marks = [special ?? usual, usual, amountText(resource, total)]
     .map((words) => text(point((isAfter ? x : lane.x) + 8, lane.y + 15), words, style))
@@ -231,7 +238,7 @@ function addVerdict(sheet: Sheet, room: Room, node: NodeRoom, at: Point): void {
   const isGreedy =
     node.own !== undefined && !sheet.isNarrow && overuserOn({ ...node, tenants: [node.own] }) !== undefined;
   if (isGreedy) words = TEXT.unguaranteed;
-  if (isGood && !node.own && isFuller(room, node)) words = TEXT.fuller;
+  if (isGood && !node.own && !sheet.isNarrow && isFuller(room, node)) words = TEXT.fuller;
   if (victim) words = node.own ? TEXT.preempted : TEXT.preempting;
   const colour = isGreedy ? WARN : isGood ? GOOD : BAD;
   const sign = (isGood ? tick : cross)(sheet.by(shifted(at, 18, 12), shifted(at, 54, -18)), sheet.by(18, 13));

@@ -12,7 +12,7 @@ export const STATES: States = {
       .example()
       .set('request', '1250')
       .wait(8_000)
-      .until(/Placed here.*1.25 CPUs on worker2/),
+      .until(/Placed here.*1.25 CPUs on kind-worker2/),
   memory: (reader) => reader.example('memory').until(/4 GiB.*no node has/),
   'use above the request': (reader) => reader.example('over').until(/report uses 2.4 CPUs.*not a limit/),
   'a pod without a request': (reader) => reader.example('unreserved').until(/reserves nothing/),
@@ -29,12 +29,12 @@ export const STATES: States = {
       .wait(8_000)
       .set('request', '500')
       .wait(8_000)
-      .until(/Fits, but is fuller.*more than reserved.*may run short.*0.5 CPUs on worker2/, { withinMs: 0 }),
+      .until(/Fits, but scored lower.*more than reserved.*may run short.*0.5 CPUs on kind-worker2/, { withinMs: 0 }),
   'a drag stays with the memory': (reader) => {
     reader.example('memory').focus = { hasControls: true };
     reader
       .set('request', String(2 ** 29))
       .wait(8_000)
-      .until(/512 MiB on worker/, { withinMs: 0 });
+      .until(/512 MiB on kind-worker/, { withinMs: 0 });
   },
 };

@@ -9,6 +9,7 @@ import type { Sheet } from '../kit/sheet.ts';
 import { colourOf, TITLE_END } from './board.ts';
 import type { Cast } from './cast.ts';
 import { type Plane, type Tray, wayDown } from './layout.ts';
+import { staysOnNode } from './message.ts';
 import { TEXT } from './text.ts';
 import { type Card, reasonOf, type Trail, type Watcher } from './trail.ts';
 import type { Way } from './wires.ts';
@@ -47,7 +48,14 @@ export function addArrows(places: Places, cast: Cast, trail: Trail): Way[] {
       i + 2 >= trail.cards.length &&
       trail.cards.at(-1)?.what !== 'running' &&
       (i + 1 === trail.cards.length || !isTakenOver);
-    const at = (isTold || cast.isGrowing) && !sheet.isNarrow && sights[0] && middleOf(sights[0].points, watcher);
+    const isQuoted = watcher === 'kubelet' && !cast.isGrowing && cast.shown && staysOnNode(cast.shown.message);
+    const at =
+      (isTold || cast.isGrowing) &&
+      !plain &&
+      !isQuoted &&
+      !sheet.isNarrow &&
+      sights[0] &&
+      middleOf(sights[0].points, watcher);
     if (at) addReason(sheet, at, isTold ? reasonOf(sheet, trail, watcher) : TEXT.sees.read, watcher);
     return [...writes, ...sights];
   });

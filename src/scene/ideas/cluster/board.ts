@@ -9,7 +9,7 @@ import type { Cast } from './cast.ts';
 import { lookOf, stacked } from './control-plane.ts';
 import type { Plane } from './layout.ts';
 import { TEXT } from './text.ts';
-import { type Card, type Trail, wordsOn } from './trail.ts';
+import { type Card, makesPods, type Trail, wordsOn } from './trail.ts';
 
 /** On a wide sheet, nothing may cross the board's lower edge to the left of this. */
 export const TITLE_END = 478;
@@ -39,14 +39,21 @@ export function addBoard(sheet: Sheet, { apiserver: area, cards: slots }: Plane,
   for (const [i, card] of trail.cards.entries()) addCard(sheet, slots[i] as Rect, card, i, trail);
 }
 
+function timeText(ms: number): string {
+  const seconds = Math.round(ms / 1000);
+  return `${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, '0')}`;
+}
+
 function addCard(sheet: Sheet, area: Rect, card: Card, place: number, { cards, waiting }: Trail): void {
   const colour = colourOf(card.by);
   const isNewest = place === cards.length - 1;
 
   const [size, y] = [area.width > 200 ? 46 : 36, centre(area).y];
   const at = point(right(area) - size / 2 - 8, y);
-  const [number, words] = [point(area.x + 22, y), wordsOn(card)];
-  const [unplaced] = card.what === 'created' ? waiting : [];
+  const isWhole = sheet.choice('cards') === 'own' || (!sheet.isNarrow && sheet.choice('names') === undefined);
+  const [number, words] = [point(area.x + 22, y), wordsOn(card, isWhole)];
+  const [unplaced] = card === cards.findLast(makesPods) ? waiting : [];
+  const time = card.afterMs === undefined || sheet.isNarrow ? undefined : TEXT.cards.after(timeText(card.afterMs));
 
   sheet.add(
     `card/${card.what}`,
@@ -54,9 +61,11 @@ function addCard(sheet: Sheet, area: Rect, card: Card, place: number, { cards, w
       box(area, { radius: 12, fill: mix(colour, isNewest ? 16 : 7), stroke: colour, strokeWidth: isNewest ? 4 : 2 }),
       disc(number, 15, { fill: colour }),
       text(number, String(place + 1), { width: 20, isBold: true, colour: INVERSE }),
-      text(shifted(number, 22), words, {
+      time !== undefined &&
+        text(shifted(number, 22, 23), time, { width: area.width - 48, align: 'start', colour: BAD, isBold: true }),
+      text(shifted(number, 22, time ? -12 : 0), words, {
         width: area.width - 48 - (unplaced ? size + 6 : 0),
-        ...{ lines: area.height > 70 ? 3 : 2, size: SMALL, isBold: true, align: 'start' },
+        ...{ lines: area.height > 70 && !time ? 3 : 2, size: SMALL, isBold: true, align: 'start' },
         isName: card.by === 'kubectl' || card.nodes.length > 0,
       }),
     ],

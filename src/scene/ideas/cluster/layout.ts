@@ -36,6 +36,26 @@ function widePlane({ slots, isOfOutage }: Trail, hasCloud: boolean): Plane {
   return { panels, apiserver: rect(10, 177, 940, 126), cards, spokes, nodesTop: 360 };
 }
 
+/** Leaves the left edge and the strip above the nodes to the customers' requests, which do not pass the API server. */
+function besideRequests({ panels, apiserver, cards, spokes, nodesTop }: Plane): Plane {
+  const moved = (area: Rect): Rect => {
+    const x = 34 + area.x * 0.965;
+    return area.y < 160
+      ? { ...area, x, width: area.width * 0.965 }
+      : rect(x, area.y - 28, area.width * 0.965, area.height);
+  };
+  const [upper, lower] = panels.map(moved) as [Rect, Rect];
+  return {
+    ...{
+      panels: [{ ...upper, height: upper.height - 28 }, lower],
+      apiserver: moved(apiserver),
+      cards: cards.map(moved),
+    },
+    spokes: Object.fromEntries(Object.entries(spokes).map(([name, area]) => [name, moved(area)])) as Plane['spokes'],
+    nodesTop,
+  };
+}
+
 function narrowPlane({ slots }: Trail, hasCloud: boolean): Plane {
   const height = (326 - 6 * (slots - 1)) / slots;
   const cards = Array.from({ length: slots }, (_, i) => rect(16, 68 + i * (height + 6), 226, height));
@@ -52,8 +72,13 @@ function narrowPlane({ slots }: Trail, hasCloud: boolean): Plane {
   return { panels, apiserver: rect(8, 8, 242, 396), cards, spokes, nodesTop: 450 };
 }
 
-export const planeOf = (sheet: Sheet, trail: Trail, hasCloud: boolean): Plane =>
-  sheet.by(widePlane, narrowPlane)(trail, hasCloud);
+/** With few arrows, a wide sheet has room for the ways of the requests. */
+export const hasPipes = (sheet: Sheet): boolean => !sheet.isNarrow && sheet.choice('arrows') !== undefined;
+
+export function planeOf(sheet: Sheet, trail: Trail, hasCloud: boolean): Plane {
+  const plane = sheet.by(widePlane, narrowPlane)(trail, hasCloud);
+  return hasPipes(sheet) ? besideRequests(plane) : plane;
+}
 
 /** From a part to the API server. */
 export function wayIn(sheet: Sheet, { apiserver, spokes }: Plane, name: Spoke | 'kubectl'): Point[] {
@@ -69,6 +94,8 @@ export interface Tray {
   readonly area: Rect;
   readonly agents: Readonly<Record<Agent, Rect>>;
   readonly pods: Rect;
+  /** The width of the trays that are not widened. */
+  readonly usualWidth: number;
 }
 
 /** With several agents, one tray is wider, so that they can say what they do. */
@@ -88,7 +115,7 @@ export function traysOf(sheet: Sheet, names: readonly string[], top: number, age
       rect(free.x, bottom(last) + 5, free.width, bottom(free) - bottom(last) - 2),
     );
     return {
-      ...{ name: names[i] as string, area, pods: agents.length > 0 ? beside : inOneRow(free) },
+      ...{ name: names[i] as string, area, usualWidth: cell.width, pods: agents.length > 0 ? beside : inOneRow(free) },
       agents: { kubelet: rowOf('kubelet'), containerd: rowOf('containerd'), 'kube-proxy': rowOf('kube-proxy') },
     };
   });

@@ -1,5 +1,5 @@
 /** The one message that is shown, and what it says. */
-import { componentOf, hostOf } from '../../../model/address.ts';
+import { componentOf, hostOf, isNodeAgent } from '../../../model/address.ts';
 import type { Pod } from '../../../model/api/generated/types.ts';
 import type { MessageView } from '../../../model/frame.ts';
 import { LAPTOP } from '../../../model/links.ts';
@@ -17,11 +17,12 @@ export interface Shown {
 /** At a fixed speed, a message is shown for so long after it has arrived. */
 const LINGERS_MS = 1_500;
 
-export function shownMessage({ state, focus: { step } }: Sheet): Shown | undefined {
+export function shownMessage({ state, focus: { step, commandsFrom = -1 } }: Sheet): Shown | undefined {
   const { now, messages = [] } = state;
   if (step === undefined) {
     const message = messages.slice(-200).findLast(isCommand);
-    return message && now - message.dueAt < LINGERS_MS ? { message, isTravelling: true } : undefined;
+    const isRecent = message !== undefined && message.sentAt > commandsFrom && now - message.dueAt < LINGERS_MS;
+    return isRecent ? { message, isTravelling: true } : undefined;
   }
   const main = mainMessages(step);
   const isTravelling = step.to !== undefined && now < step.to;
@@ -31,6 +32,9 @@ export function shownMessage({ state, focus: { step } }: Sheet): Shown | undefin
     : (main.findLast((one) => isCommand(one) && componentOf(one.from) === speaker) ?? main.at(-1));
   return message && { message, isTravelling };
 }
+
+export const staysOnNode = ({ from, to }: MessageView): boolean =>
+  isNodeAgent(from) && hostOf(from) === hostOf(to) && componentOf(to) !== 'apiserver';
 
 /** Whether the pod's kubelet has sent the report that this step is about. */
 export const reportsReady = ({ state, focus: { step } }: Sheet, pod: Pod): boolean =>

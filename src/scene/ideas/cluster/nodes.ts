@@ -9,7 +9,7 @@ import { SOFT } from '../../colours.ts';
 import { centre, type Point, point, type Rect } from '../../geometry.ts';
 import { doing, remove } from '../kit/acts.ts';
 import { around, faded, shifted } from '../kit/marks.ts';
-import { addNode, workersOf } from '../kit/nodes.ts';
+import { addNode, PLUG_WIDTH, workersOf } from '../kit/nodes.ts';
 import { addMore, addPod, fewOf, grid, type TileState, tileOf } from '../kit/pods.ts';
 import { pill } from '../kit/shapes.ts';
 import type { Sheet } from '../kit/sheet.ts';
@@ -20,6 +20,7 @@ import { labelled } from './labelled.ts';
 import { AGENTS, type Agent, type Tray } from './layout.ts';
 import { hostsOf, reportsReady } from './message.ts';
 import { TEXT } from './text.ts';
+import { justMade } from './trail.ts';
 
 const MOST_NODES = 3;
 
@@ -38,9 +39,12 @@ export function nodesToShow(sheet: Sheet): string[] {
 export function addTray(sheet: Sheet, tray: Tray, cast: Cast, hasJobs: boolean): Map<string, Rect> {
   const { state } = sheet;
   const { name, area, pods: room } = tray;
-  addNode(sheet, name, area, { hasPlug: !cast.isGrowing });
+  const hasPlugs = (sheet.canAct && !cast.isGrowing) || workersOf(sheet).some((one) => !state.machine(one)?.powered);
+  addNode(sheet, name, area, { hasPlug: !cast.isGrowing, namedFor: tray.usualWidth - (hasPlugs ? PLUG_WIDTH : 0) });
   for (const agent of AGENTS.filter((one) => cast.has(one))) addAgent(sheet, tray, agent, cast, hasJobs);
-  const pods = oldestFirst((podsBy(state, 'node').get(name) ?? []).filter((pod) => !isSystemKey(keyOfObject(pod))));
+  const untold = new Set(justMade(sheet));
+  const isDrawn = (key: string): boolean => !isSystemKey(key) && !untold.has(key);
+  const pods = oldestFirst((podsBy(state, 'node').get(name) ?? []).filter((pod) => isDrawn(keyOfObject(pod))));
   const tiles = grid(room, pods.length, { largest: cast.has('apiserver') ? 92 : 116, smallest: 36, gap: 8 });
   const shown = fewOf(pods, tiles.places.length, (pod) => sheet.focus.step?.objects.includes(keyOfObject(pod)));
   const places = new Map<string, Rect>();

@@ -15,6 +15,7 @@ import { EXAMPLES } from './examples.ts';
 import { AGENTS, type Plane, planeOf, SPOKES, traysOf, widestOf } from './layout.ts';
 import { addMoreNodes, addTray, nodesToShow } from './nodes.ts';
 import { addWaiting, namePods } from './pod-words.ts';
+import { addReports } from './reports.ts';
 import { TEXT } from './text.ts';
 import { type Trail, trailOf } from './trail.ts';
 import { addUsers, addUsersInBrief } from './users.ts';
@@ -59,16 +60,24 @@ function drawWithControlPlane(sheet: Sheet, cast: Cast, names: readonly string[]
     names[widestOf(sheet, names)];
   // A long trail has the words that the agents' jobs would take.
   const hasJobs = agents.length === 1 || trail.cards.length < 4 || !cast.has('kubectl');
-  const pods = trays.flatMap((tray) => [...addTray(sheet, tray, cast, hasJobs && tray.name === busy).values()]);
+  const pods = new Map(trays.flatMap((tray) => [...addTray(sheet, tray, cast, hasJobs && tray.name === busy)]));
   addControlPlane(sheet, plane, cast, trail);
   addBoard(sheet, plane, cast, trail);
+  if (
+    !cast.isGrowing &&
+    cast.has('kubelet') &&
+    !cast.has('controller-manager') &&
+    !cast.has('kubectl') &&
+    trail.cards.length === 0
+  )
+    addReports(sheet, plane, trays);
   const arrows = addArrows({ sheet, plane, trays }, cast, trail);
   const ways = waysOf(sheet, plane, trays, cast);
   addWires(sheet, ways, arrows);
-  addMessage(sheet, plane, [...arrows.toReversed(), ...ways], cast);
-  if (cast.has('users')) addUsersInBrief(sheet, plane, cast);
+  addMessage(sheet, plane, trays, [...arrows.toReversed(), ...ways], cast);
+  if (cast.has('users')) addUsersInBrief(sheet, plane, cast, pods);
   if (cast.shown === undefined) addMoreNodes(sheet, names.length, plane.nodesTop - 24);
-  if (cast.isGrowing) addHelp(sheet, plane, trail, pods.at(-1));
+  if (cast.isGrowing) addHelp(sheet, plane, trail, [...pods.values()].at(-1));
 }
 
 /** For somebody who sees Kubernetes for the first time: what a pod is, and what to try. */

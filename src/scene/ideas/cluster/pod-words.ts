@@ -4,6 +4,7 @@ import { isSystemKey } from '../../../model/keys.ts';
 import { podState } from '../../../model/pod-status.ts';
 import { BAD, GOOD, SOFT } from '../../colours.ts';
 import { textWidth } from '../../drawing/measure.ts';
+import { Evictions } from '../../fleet/evictions.ts';
 import { bottom, centre, point, type Rect } from '../../geometry.ts';
 import { shifted } from '../kit/marks.ts';
 import { tileOf } from '../kit/pods.ts';
@@ -33,6 +34,11 @@ export function namePods(sheet: Sheet, pods: ReadonlyMap<string, Rect>): void {
     const name = form < 0 ? undefined : namesOf(sheet, pod)[Math.max(...siblings.map((other) => other.form))];
     const isNew = lives.some((life) => life.key === key && (life.createdAt ?? 0) > since);
     const status = statusOf(sheet, pod);
+    const left = sheet.choice('names') && new Evictions(sheet.state).countdown([{ name: pod.spec.nodeName ?? '' }]);
+    if (left) {
+      sheet.add(`word/${key}`, text(at, TEXT.waitsFor(left), { width, colour: BAD, isBold: true }));
+      continue;
+    }
     sheet.add(
       `word/${key}`,
       sheet.choice('names') === undefined && name !== undefined

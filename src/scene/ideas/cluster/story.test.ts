@@ -29,7 +29,7 @@ it('brings in one part at a time, and keeps what each has written', () => {
   expect(cardsOf(scenes.at(-1)!)).toEqual([
     '1. You: Wanted: 1 pod',
     '2. Controller: New pod',
-    '3. Scheduler: Assigned to “worker”',
+    '3. Scheduler: Assigned to kind-worker',
     '4. kubelet: It is running',
   ]);
 });
@@ -53,4 +53,17 @@ it('begins a new trail with each change', () => {
   ]);
   reader.press('plug/kind-worker2').wait(1_000);
   expect(cardsOf(reader.scene())).toEqual([]);
+});
+
+it('keeps the cards of a lesson’s stop, and has none for its preparation', () => {
+  const reader = new Reader(picture).example('app').wait(20_000);
+  reader.focus = { choices: { cards: 'own' }, commandsFrom: reader.cluster.now };
+  expect(cardsOf(reader.scene())).toEqual([]);
+  expect(cardsOf(reader.act(scale('Deployment/default/shop', 4)).wait(30_000).scene())).toEqual([
+    '1. You: Wanted: 4 pods',
+    '2. Controller: New pod',
+    expect.stringMatching(/^3. Scheduler: Assigned to kind-worker/),
+    '4. kubelet: It is running',
+    '5. Controller: Traffic to 4 pods',
+  ]);
 });

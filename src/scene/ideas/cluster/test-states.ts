@@ -11,7 +11,7 @@ export const STATES: States = {
   'nothing yet': (reader) => reader.example('one').until(/a computer.*API server/),
   'you ask': (reader) => first(reader, 'copies-wanted').until(/Wanted: 1.pod/),
   'a controller creates a pod': (reader) => first(reader, 'pods-made').until(/counted 0 of 1/),
-  'the scheduler binds': (reader) => first(reader, 'pods-placed').until(/Assigned to .worker.*needs a node/),
+  'the scheduler binds': (reader) => first(reader, 'pods-placed').until(/Assigned to kind-worker.*needs a node/),
   'the kubelet starts': (reader) => first(reader, 'containers-started').until(/docker run.*sees its pod/),
   'the kubelet reports': (reader) => first(reader, 'pods-ready').until(/^(?!.*counted).*It is running.*Delete it/),
   'you delete the pod': (reader) =>
@@ -48,7 +48,7 @@ export const STATES: States = {
     reader
       .example('scheduler')
       .wait(3_000)
-      .until(/has stopped.*New pod/),
+      .until(/stopped.*New pod/),
   'a node is cut off': (reader) =>
     running(reader)
       .act({ act: 'inject', fault: { kind: 'partition', target: ['kind-worker2'] } })

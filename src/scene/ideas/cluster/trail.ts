@@ -20,6 +20,10 @@ export interface Card extends TrailEntry {
   readonly watcher: Watcher | undefined;
   /** How many pods the workload of a deleted pod still wants, which is why another one comes. */
   readonly wanted?: number;
+  /** How long after a lesson's own fault it was written. */
+  readonly afterMs?: number;
+  /** A pod runs again, and nobody but its kubelet had a part in that. */
+  readonly isRestart: boolean;
 }
 
 export interface Trail {
@@ -45,27 +49,45 @@ const ROLES: Readonly<Record<TrailEntry['what'], readonly [Writer, Watcher?]>> =
   endpoints: ['controller-manager', 'kube-proxy'],
 };
 
+/** A controller has created pods, or a person has created one by hand. */
+export const makesPods = ({ what, key }: TrailEntry): boolean =>
+  what === 'created' || (what === 'applied' && key.startsWith('Pod/'));
+
+const hasRestarted = (pod: Pod | undefined): boolean =>
+  pod?.status?.containerStatuses?.some(({ restartCount }) => restartCount > 0) === true;
+
+/** The scheduler places the first pod while the last is being created. A lesson shows that only in the next step. */
+export function justMade(sheet: Sheet): readonly string[] {
+  const { fact, objects = [], to = 0 } = sheet.focus.step ?? {};
+  const isTold = sheet.choice('cards') === 'own' && fact?.say === 'pods-made' && sheet.state.now <= to;
+  return isTold ? objects.filter((key) => key.startsWith('Pod/')) : [];
+}
+
 export function trailOf(sheet: Sheet): Trail {
   const { state } = sheet;
   // With `cards: own`, what has prepared a lesson's stop leaves no cards.
-  const since = sheet.choice('cards') === 'own' ? sheet.focus.commandsFrom : sheet.choice('since');
-  const written = sheet.ask('trail', since === undefined ? {} : { since: Number(since) }) ?? [];
+  const notBefore = sheet.choice('cards') === 'own' ? sheet.focus.commandsFrom : undefined;
+  const since = sheet.choice('since');
+  const written = sheet.ask('trail', since === undefined ? { notBefore } : { outageAt: Number(since) }) ?? [];
   const isUp = replicasOf(state, 'apiserver').some(({ running }) => running);
   const unbound = state.unboundPods().filter((key) => isUp && !isSystemKey(key));
-  const waiting = oldestFirst(objectsOf<Pod>(state, unbound));
-  const entries = isUp ? [...written] : [];
-  if (waiting[0] !== undefined && !entries.some(({ what }) => what === 'created'))
+  const waiting = oldestFirst(objectsOf<Pod>(state, [...new Set([...unbound, ...justMade(sheet)])]));
+  const isTold = ({ what }: TrailEntry): boolean => what !== 'placed' || justMade(sheet).length === 0;
+  const entries = isUp ? written.filter(isTold) : [];
+  if (waiting[0] !== undefined && !entries.some(makesPods))
     entries.push({ what: 'created', at: state.now, count: waiting.length, key: keyOfObject(waiting[0]), nodes: [] });
   const hasService = state.keysOfKind('Service').some((key) => !isSystemKey(key));
   const slots = hasService || replicasOf(state, 'cloud-controller-manager').length > 0 ? 5 : 4;
   const isAnyOff = (): boolean => workersOf(sheet).some((name) => state.machine(name)?.powered === false);
   const isOfOutage = entries.length === 0 ? isAnyOff() : entries[0]?.what === 'silent';
+  const cutAt = isOfOutage ? state.faults.find(({ since }) => since >= (notBefore ?? Infinity))?.since : undefined;
   const cards = mainOf(entries, isOfOutage).map((entry): Card => {
     const [by, watcher] = ROLES[entry.what];
-    const isBarePod = entry.what === 'applied' && entry.key.startsWith('Pod/');
     const app = entry.what === 'deleted' && entry.key.startsWith('Pod/') ? appOf(sheet, entry.key) : undefined;
     const wanted = (app?.object as { spec?: { replicas?: number } } | undefined)?.spec?.replicas;
-    return { ...entry, by, wanted, watcher: isBarePod ? 'scheduler' : watcher };
+    const afterMs = cutAt === undefined || entry.at < cutAt ? undefined : entry.at - cutAt;
+    const isRestart = entry === entries[0] && entry.what === 'running' && hasRestarted(state.object<Pod>(entry.key));
+    return { ...entry, by, wanted, afterMs, isRestart, watcher: makesPods(entry) ? 'scheduler' : watcher };
   });
   return { cards: cards.slice(0, slots), slots, isOfOutage, waiting };
 }
@@ -84,13 +106,15 @@ function mainOf(entries: readonly TrailEntry[], isOfOutage: boolean): TrailEntry
   return asked === undefined ? others : [asked, ...others];
 }
 
-export function wordsOn({ what, count, key, nodes, wanted }: Card): string {
+/** With `isWhole`, a node has the name that kubectl prints. */
+export function wordsOn({ what, count, key, nodes, wanted, isRestart }: Card, isWhole: boolean): string {
   const { cards } = TEXT;
   const { kind, name } = splitKey(key);
   if (wanted !== undefined) return cards.stillWanted(wanted, count);
   if (what === 'applied' || what === 'deleted') return cards[what](count, kind === 'Pod' ? 'pod' : kind, name);
-  const node = shortHost(nodes[0] ?? '');
-  if (what === 'placed') return cards.placed(nodes.length, node);
+  if (isRestart) return cards.restarted;
+  const node = isWhole ? (nodes[0] ?? '') : shortHost(nodes[0] ?? '');
+  if (what === 'placed') return cards.placed(nodes.length, isWhole ? node : TEXT.quote(node));
   return what === 'silent' || what === 'back' ? cards[what](count, node) : cards[what](count);
 }
 

@@ -7,14 +7,14 @@ import type { Sheet } from '../kit/sheet.ts';
 import { addBrowser, customers, shopfrontOf, verdict, verdictText } from '../kit/shopfront.ts';
 import { text } from '../kit/type.ts';
 import type { Cast } from './cast.ts';
-import type { Plane } from './layout.ts';
+import { hasPipes, type Plane } from './layout.ts';
 import { TEXT } from './text.ts';
 
 /** Above the nodes, with a pipe to each pod that gets their requests. */
 export function addUsers(sheet: Sheet, top: number, pods: ReadonlyMap<string, Rect>): void {
   const front = shopfrontOf(sheet);
   if (front === undefined) return;
-  const { percent, requests, shown, service } = front;
+  const { percent, shown } = front;
   const window = sheet.by(rect(345, 6, 270, 164), rect(110, 112, 260, 140));
   addBrowser(sheet, window, shown);
   sheet.add(
@@ -27,10 +27,19 @@ export function addUsers(sheet: Sheet, top: number, pods: ReadonlyMap<string, Re
     ],
     { label: verdictText(percent), area: sheet.by(rect(6, 40, 880, 110), rect(4, 8, 472, 84)) },
   );
-  const [{ x }, bus] = [centre(window), top - 56];
+  const { x } = centre(window);
+  addPipes(sheet, [point(x, bottom(window) - 10), point(x, top - 56)], top, pods);
+}
+
+/** `trunk` leads from the customers to the height at which the pipes branch. A lost request ends at `top`. */
+function addPipes(sheet: Sheet, trunk: readonly Point[], top: number, pods: ReadonlyMap<string, Rect>): void {
+  const front = shopfrontOf(sheet);
+  const fork = trunk.at(-1);
+  if (front === undefined || fork === undefined) return;
+  const { percent, requests, service } = front;
   const wayTo = (pod: Rect, y = centre(pod).y): Point[] => [
-    ...[point(x, bottom(window) - 10), point(x, bus)],
-    ...[point(centre(pod).x, bus), point(centre(pod).x, y)],
+    ...trunk,
+    ...[point(centre(pod).x, fork.y), point(centre(pod).x, y)],
   ];
   const colour = sheet.apps.of(service)?.colour ?? BRAND;
   const ends = destinationsOf(sheet.state, mainUsers(sheet.state.users));
@@ -41,21 +50,25 @@ export function addUsers(sheet: Sheet, top: number, pods: ReadonlyMap<string, Re
     if (isBad) sheet.add(`lost/${key}`, cross(point(centre(pod).x, top), 20), { layer: 'control' });
   }
   // Requests that reach no pod end on their way.
-  const deadEnd = [point(x, bottom(window) - 10), point(x, bus)];
   const isDeadEnd = percent === 0 && !ends.some(({ pod = '' }) => pods.has(pod));
   if (isDeadEnd) {
-    sheet.lines('pipe/nowhere', pipe(deadEnd, BAD));
-    sheet.add('lost/nowhere', cross(point(x, bus), 20), { layer: 'control' });
+    sheet.lines('pipe/nowhere', pipe(trunk, BAD));
+    sheet.add('lost/nowhere', cross(fork, 20), { layer: 'control' });
   }
   for (const request of requests) {
     const pod = pods.get(request.pod ?? '');
-    if (pod === undefined && isDeadEnd) sheet.bead(request, deadEnd, colour);
+    if (pod === undefined && isDeadEnd) sheet.bead(request, trunk, colour);
     if (pod !== undefined) sheet.bead(request, request.end === 'answered' ? wayTo(pod) : wayTo(pod, top), colour);
   }
 }
 
 /** Beside the control plane there is room only for how they fare. They stand in your place, if that is free. */
-export function addUsersInBrief(sheet: Sheet, { spokes }: Plane, cast: Cast): void {
+export function addUsersInBrief(
+  sheet: Sheet,
+  { spokes, nodesTop }: Plane,
+  cast: Cast,
+  pods: ReadonlyMap<string, Rect>,
+): void {
   const percent = shopfrontOf(sheet)?.percent;
   if (percent === undefined) return;
   const { x } = centre(spokes.kubectl);
@@ -67,4 +80,6 @@ export function addUsersInBrief(sheet: Sheet, { spokes }: Plane, cast: Cast): vo
         verdict(point(x, sheet.by(92, 84)), percent, { width: 184, size: 19 }),
       ];
   sheet.add('users', drawing, { label: verdictText(percent) });
+  if (hasPipes(sheet))
+    addPipes(sheet, [point(x - 74, 44), point(14, 44), point(14, nodesTop - 30)], nodesTop + 6, pods);
 }

@@ -3,15 +3,15 @@ import { componentOf, hostOf, programAt } from '../../../model/address.ts';
 import { isBetween, linkBetween } from '../../../model/links.ts';
 import { isCommand } from '../../../model/main-messages.ts';
 import { BAD, INVERSE, OUTLINE, SURFACE } from '../../colours.ts';
-import { bottom, type Point, pathOf, point, pointAt } from '../../geometry.ts';
+import { bottom, type Point, pathOf, point, pointAt, right } from '../../geometry.ts';
 import { GLYPHS } from '../kit/glyphs.ts';
 import { around, disc, glyph } from '../kit/marks.ts';
 import { cross, pill } from '../kit/shapes.ts';
 import type { Sheet } from '../kit/sheet.ts';
 import { colourOf } from './board.ts';
 import type { Cast } from './cast.ts';
-import { type Plane, SPOKES, type Tray, wayDown, wayIn } from './layout.ts';
-import { isOnCard, wordsOf } from './message.ts';
+import { hasPipes, type Plane, SPOKES, type Tray, wayDown, wayIn } from './layout.ts';
+import { isOnCard, staysOnNode, wordsOf } from './message.ts';
 import { TEXT } from './text.ts';
 
 /** Between two boxes. A node's agents are named by their addresses. */
@@ -51,14 +51,16 @@ export function addWires(sheet: Sheet, ways: readonly Way[], arrows: readonly Wa
     if (!isCut && hasArrow.has(from === 'apiserver' ? to : from)) continue;
     const own = (from === 'apiserver' && points.length > 3 ? points.slice(2, 4) : points.slice(0, 2)) as [Point, Point];
     sheet.wires.push({ id, from, to, points, link, own, width: 2.5, colour: isCut ? BAD : OUTLINE });
-    if (isCut) sheet.add(`cut/${id}`, cross(pointAt(pathOf(own), 0.5), 13), { layer: 'control' });
+    if (isCut)
+      sheet.add(`cut/${id}`, cross(pointAt(pathOf(own), hasPipes(sheet) ? 0.22 : 0.5), 13), { layer: 'control' });
   }
 }
 
 const TOKEN = 16;
 
 /** A message is seen while it travels. What it leaves behind is a card, and any other command is quoted. */
-export function addMessage(sheet: Sheet, plane: Plane, ways: readonly Way[], { shown, isGrowing }: Cast): void {
+export function addMessage(sheet: Sheet, plane: Plane, trays: readonly Tray[], ways: readonly Way[], cast: Cast): void {
+  const { shown, isGrowing } = cast;
   if (shown === undefined) return;
   const { message, isTravelling } = shown;
   const standsFor = (id: string, address: string): boolean =>
@@ -82,8 +84,16 @@ export function addMessage(sheet: Sheet, plane: Plane, ways: readonly Way[], { s
     );
   }
   if (isGrowing || !isCommand(message) || isOnCard(message)) return;
-  const at = point(sheet.width - sheet.by(20, 6), sheet.by(bottom(plane.apiserver) - 17, plane.nodesTop - 22));
+  if (componentOf(message.from) === 'kube-proxy' && !cast.has('kube-proxy')) return;
+  // What the programs of a node say to each other never reaches the API server, and so stands at their node.
+  const own = trays.find(({ name }) => name === hostOf(message.from))?.area;
+  if (staysOnNode(message) && own === undefined) return;
+  const near = staysOnNode(message) && !sheet.isNarrow ? own : undefined;
+  const align = near !== undefined && near.x < sheet.width / 2 ? 'start' : 'end';
+  const at = near
+    ? point(align === 'start' ? near.x + 4 : right(near) - 4, plane.nodesTop - 12)
+    : point(sheet.width - sheet.by(20, 6), sheet.by(bottom(plane.apiserver) - 17, plane.nodesTop - 22));
   const paint = { fill: colour, stroke: colour };
-  const style = { width: 450, align: 'end', isName: true, colour: INVERSE, paint } as const;
+  const style = { width: 450, align, isName: true, colour: INVERSE, paint } as const;
   sheet.add('message/words', pill(at, TEXT.quote(wordsOf(message)), style), { layer: 'control' });
 }

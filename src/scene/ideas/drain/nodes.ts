@@ -8,11 +8,9 @@ import type { Colour } from '../../scene.ts';
 import { attemptOf, doing, typed } from '../kit/acts.ts';
 import { NODE_BAR, ON_NODE_BAR, TRAY } from '../kit/colours.ts';
 import { button, note, wasTried } from '../kit/controls.ts';
-import { GLYPHS } from '../kit/glyphs.ts';
 import { around, arrow, box, shifted } from '../kit/marks.ts';
 import { addNode, BAR_HEIGHT, workersOf } from '../kit/nodes.ts';
 import { addPod, appTile, fewOf, shortPodName, tile } from '../kit/pods.ts';
-import { badge } from '../kit/shapes.ts';
 import type { Sheet } from '../kit/sheet.ts';
 import { BODY, text } from '../kit/type.ts';
 import { keptForComparison } from './budget.ts';
@@ -176,10 +174,6 @@ function addOld(sheet: Sheet, { budget }: Drain, row: Row, at: Point, size: numb
   // A StatefulSet's new pod has the old one's key.
   if (pod && fate !== 'deleted') addPod(sheet, pod, at, size, { id: `old/${uid}` });
   else sheet.add(`old/${uid}`, tile(at, size, appTile(app, 'gone')), { area: around(at, size), label: TEXT.deleted });
-  if (fate === 'waits')
-    sheet.add(`held/${uid}`, badge(shifted(at, size * 0.42, -size * 0.36), GLYPHS.pause, WARN, 14), {
-      layer: 'control',
-    });
   const style = { width, align: way > 0 ? 'end' : 'start', size: BODY, isBold: true, lines: 2 } as const;
   const place = shifted(at, -way * (size / 2 + 10));
   if (fate === 'runs') {

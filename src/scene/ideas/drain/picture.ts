@@ -1,5 +1,5 @@
 /** A drain deletes a node's pods, new ones start elsewhere, and a budget sets the pace. */
-import { shortHost } from '../../../model/short-host.ts';
+import { nodeName } from '../kit/nodes.ts';
 import { addQuestion } from '../kit/question.ts';
 import type { Picture, Sheet } from '../kit/sheet.ts';
 import { addReadiness } from './budget.ts';
@@ -17,7 +17,7 @@ function draw(sheet: Sheet): void {
   addReadiness(sheet, drain);
   addNodes(sheet, drain);
   const stage = isEmptied(drain) ? 'emptied' : drain.isCordoned ? 'cordoned' : 'open';
-  sheet.say(TEXT.lead(stage, shortHost(drain.node)), restOf(drain));
+  sheet.say(TEXT.lead(stage, nodeName(sheet, drain.node)), restOf(drain));
 }
 
 function restOf(drain: Drain): string {

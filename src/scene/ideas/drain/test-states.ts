@@ -4,13 +4,13 @@ import type { Reader, States } from '../testing/reader.ts';
 const draining = (reader: Reader, example?: string): Reader => reader.example(example).press('drain');
 
 export const STATES: States = {
-  'before the drain': (reader) => reader.example().until(/3 shop pods are ready.*at least 2/),
+  'before the drain': (reader) => reader.example().until(/3 shop pods are ready.*must leave 2/),
   'the budget sets the pace': (reader) =>
     draining(reader)
       .wait(30_000)
-      .until(/2 shop pods.*waits.*new pod, starting|2 shop pods.*new pod, starting.*waits/),
+      .until(/2 shop pods.*still needed.*new pod, starting|2 shop pods.*new pod, starting.*still needed/),
   'a pod may go, and the drain has yet to try again': (reader) =>
-    draining(reader).until(/^(?!.*too few).*3 shop pods.*waits for its turn.*tries again/),
+    draining(reader).until(/^(?!.*still needed).*3 shop pods.*runs until its turn.*tries again/),
   'the node is empty': (reader) =>
     draining(reader)
       .wait(75_000)
@@ -19,7 +19,7 @@ export const STATES: States = {
     draining(reader, 'noBudget')
       .wait(16_000)
       .until(/0 shop pods.*app is down.*all at once/),
-  'a budget blocks for ever': (reader) => reader.example('blocked').until(/Stuck for ever.*wait for ever/),
+  'a budget blocks for ever': (reader) => reader.example('blocked').until(/Stuck: the budget.*wait for ever/),
   'a lower budget lets it go on': (reader) =>
     reader
       .example('blocked')

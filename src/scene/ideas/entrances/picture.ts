@@ -10,7 +10,7 @@ import type { Picture, Sheet } from '../kit/sheet.ts';
 import { serviceSubject } from '../kit/subjects.ts';
 import { captioned, named, TITLE, text } from '../kit/type.ts';
 import { EXAMPLES } from './examples.ts';
-import { addGates } from './gates.ts';
+import { addCloudController, addGates } from './gates.ts';
 import { addNodes, nodesToShow } from './nodes.ts';
 import { TEXT } from './text.ts';
 import { hasCloud, isHeadless, tryingAll, usersOf, waysOf } from './ways.ts';
@@ -37,6 +37,7 @@ function drawGates(sheet: Sheet, service: Service): void {
   const [key, { name }, type] = [keyOfObject(service), service.metadata, service.spec?.type ?? 'ClusterIP'];
   const ways = waysOf(sheet, service);
   addGates(sheet, service, ways);
+  if (sheet.focus.only?.includes('cloud') && hasCloud(sheet) && !sheet.isNarrow) addCloudController(sheet, ways[2]);
   const strip = stripOf(sheet);
   const next = TYPES[TYPES.indexOf(type as 'NodePort') + 1];
   if (isHeadless(service))
@@ -64,7 +65,7 @@ function drawGates(sheet: Sheet, service: Service): void {
   else if (next !== undefined && !isHeadless(service) && !wasTried(sheet, next)) {
     const x = strip.x + strip.width * (next === 'NodePort' ? 0.45 : 0.8);
     note(sheet, next, point(x, strip.y + strip.height - 6), TEXT.tryType(next), { side: 'below', width: 280 });
-  } else if (ways[1]?.address !== undefined)
+  } else if (ways[1]?.address !== undefined && !sheet.focus.guided?.isPresented)
     button(sheet, 'nodes', corner, TEXT.showNodes, choosing('arrangement', 'nodes'), { align: 'end' });
   if (isHeadless(service)) sheet.say(TEXT.leadHeadless(name), TEXT.restHeadless);
   else if (ways[2]?.isPending)

@@ -145,7 +145,14 @@ function addCounts(sheet: Sheet, job: Job | undefined, run: JobRun): void {
   );
   const retry = (at: Point, radius: number): Drawing => badge(at, GLYPHS.refreshCw, WARN, radius);
   const counts = [
-    [TEXT.needs(completions), 'completions', done, completions, tick, GOOD],
+    [
+      (job?.spec?.completionMode === 'Indexed' ? TEXT.needsParts : TEXT.needs)(completions),
+      'completions',
+      done,
+      completions,
+      tick,
+      GOOD,
+    ],
     [TEXT.allows(backoffLimit), 'backoffLimit', Math.min(failed, backoffLimit), backoffLimit, retry, WARN],
   ] as const;
   for (const [i, [meaning, term, count, slots, sign, stroke]] of counts.entries()) {

@@ -1,7 +1,7 @@
 import type { States } from '../testing/reader.ts';
 
 export const STATES: States = {
-  'a Job that has not started': (reader) => reader.example().until(/not been started.*4 pods must/, { withinMs: 0 }),
+  'a Job that has not started': (reader) => reader.example().until(/not been started.*4 parts must/, { withinMs: 0 }),
   'a failed pod is replaced': (reader) =>
     reader
       .example()

@@ -166,13 +166,13 @@ export interface Field {
   readonly size?: number;
 }
 
-/** A line of text that the reader can change. Its note has the same name. */
+/** A line of text that the reader can change. Where they cannot, it is a sign. Its note has the same name. */
 export function field(sheet: Sheet, name: string, area: Rect, { label, value, acts, size = 21 }: Field): void {
   const isTypedInto = sheet.offers(name) && sheet.focus.isLive;
   sheet.add(
     name,
     [
-      box(area, { radius: 10, fill: SURFACE, stroke: sheet.offers(name) ? BRAND : OUTLINE }),
+      box(area, sheet.offers(name) ? { radius: 10, fill: SURFACE, stroke: BRAND } : { radius: 10, fill: TRAY }),
       !isTypedInto && text(centre(area), value, { width: area.width - 16, size, isMono: true, isName: true }),
     ],
     { layer: 'control', label, action: { do: 'type', name, value, size, ...attemptOf(acts, name) } },

@@ -92,7 +92,7 @@ export function addCrowd(sheet: Sheet, { service, groups, latest }: Crowd, area:
     },
   );
   sheet.add('users', [people, caption, retries > 0 && latest.sent > 0 && again], {
-    label: `${words}. ${CHART.failed(failingOf(latest))}`,
+    label: `${words}. ${CHART.failing(failingOf(latest))}`,
     area,
   });
   if (!hasSlider) return;

@@ -39,7 +39,8 @@ export const pictureView =
     const isNarrow = guided
       ? room.width < NARROW.width || (narrow > wide && wide <= GUIDED_WIDE_SCALE)
       : room.width < WIDE.width * LEAST_SCALE || narrow > wide;
-    const sheet = drawn(picture, state, focus, isNarrow, keyIn(state, subject));
+    const most = { width: (MARGIN * room.width) / LEAST_SCALE, height: (MARGIN * room.height) / LEAST_SCALE };
+    const sheet = drawn(picture, state, focus, isNarrow, keyIn(state, subject), guided ? undefined : most);
     if (!focus.isLive) drawBeads(sheet);
     const crop = guided && sheet.lack === undefined ? cropOf(sheet, guided.crop) : undefined;
     const scale = Math.max(
@@ -81,8 +82,16 @@ export function keyIn(state: ClusterState, subject: string): string | undefined 
   return state.keysOfKind(kind).find((key) => key.endsWith(`/${names[0]}`)) ?? keyOf(kind, '', names[0] ?? '');
 }
 
-export function drawn(picture: Picture, state: ClusterState, focus: Focus, isNarrow: boolean, subject?: string): Sheet {
+export function drawn(
+  picture: Picture,
+  state: ClusterState,
+  focus: Focus,
+  isNarrow: boolean,
+  subject?: string,
+  room?: Size,
+): Sheet {
   const sheet = new Sheet(state, focus, isNarrow, subject);
+  sheet.room = room;
   if (sheet.choice('preparing') !== undefined) {
     sheet.add(
       'preparing',
@@ -93,6 +102,7 @@ export function drawn(picture: Picture, state: ClusterState, focus: Focus, isNar
   }
   let id = 'lack';
   try {
+    if (picture.drawGone?.(sheet)) return sheet;
     if (subject !== undefined && !exists(sheet, subject)) sayMissing(sheet, subject);
     else
       withApps(
@@ -172,6 +182,8 @@ export function sceneOf(
     })),
     queries: sheet.questions.queries,
     situation: sheet.focus.guided?.isSilent ? undefined : sheet.situation,
-    ...(sheet.focus.isLive && { live: { speed, beads, crop, examples: sheet.focus.hasControls ? examples : [] } }),
+    ...(sheet.focus.isLive && {
+      live: { speed, beads, crop, shown: sheet.shown, examples: sheet.focus.hasControls ? examples : [] },
+    }),
   };
 }

@@ -144,9 +144,9 @@ export function addLoadChart(
   const plot = rect(area.x + names, area.y, area.width - names - values, area.height - AXIS);
   const [all, latest] = [sumOfPoints(points), latestOf(sheet, history)];
   const figures = {
-    requests: latest.answered + latest.unanswered > 0 ? CHART.failed(failingOf(latest)) : '',
+    requests: latest.answered + latest.unanswered > 0 ? CHART.failing(failingOf(latest)) : '',
     wait: latest.waits > 0 ? waitText(meanWaitOf(latest)) : '',
-    pods: String(points.at(-1)?.ready ?? ''),
+    pods: latest.sent > 0 ? String(points.at(-1)?.ready ?? '') : '',
   };
   const colours = {
     requests: latest.unanswered > 0 ? BAD : GOOD,

@@ -1,4 +1,5 @@
 /** A node is a grey tray on a dark bar. */
+import type { Node } from '../../../model/api/generated/types.ts';
 import { shortHost } from '../../../model/short-host.ts';
 import { BAD, mix, SOFT } from '../../colours.ts';
 import { textWidth } from '../../drawing/measure.ts';
@@ -12,9 +13,10 @@ import { box, type Drawing, disc, glyph } from './marks.ts';
 import { reworded } from './own-words.ts';
 import type { BoxOptions, Sheet } from './sheet.ts';
 import { TEXT } from './text.ts';
-import { named, typeSize } from './type.ts';
+import { named, SMALL, typeSize } from './type.ts';
 
 export const BAR_HEIGHT = 46;
+export const PLUG_WIDTH = 42;
 export const LAMP_ON = '#62e08a';
 const [LAMP_WRONG, ON_BAR_SOFT] = ['#ff8a75', '#c4cdd8'];
 
@@ -25,6 +27,8 @@ export interface NodeOptions extends BoxOptions {
   readonly outline?: Colour;
   /** So much of the bar's right end is kept free. */
   readonly spare?: number;
+  /** Where nodes differ in width, each is named as a bar of this width would be. */
+  readonly namedFor?: number;
 }
 
 /** The machines on which people's pods run: the workers, or else the nodes of the control plane. */
@@ -43,10 +47,10 @@ const widestName = (sheet: Sheet, name: string, size: number, form = (one: strin
   Math.max(...[name, ...workersOf(sheet).slice(0, 9)].map((one) => widthOf(form(one), size)));
 
 /** A node's name as kubectl prints it, if it fits the width. With the choice `names`, no terminal is near to compare. */
-export const nodeName = (sheet: Sheet, name: string, width: number, size: number): string =>
+export const nodeName = (sheet: Sheet, name: string, width = Infinity, size = SMALL): string =>
   sheet.choice('names') === undefined && widestName(sheet, name, size) <= width ? name : shortHost(name);
 
-const zoneOf = ({ state }: Sheet, name: string): string | undefined =>
+export const zoneOf = ({ state }: Sheet, name: string): string | undefined =>
   state.object(`Node//${name}`)?.metadata.labels?.['topology.kubernetes.io/zone'];
 
 /** What stands on a node's bar. Where nodes are in different zones, the zone matters more than the word "Node". */
@@ -54,7 +58,7 @@ function titleOf(sheet: Sheet, name: string, width: number): readonly [kind: str
   const zone = zoneOf(sheet, name);
   const hasZones = zone !== undefined && workersOf(sheet).some((other) => zoneOf(sheet, other) !== zone);
   const roomAfter = (kind: string): number => width - widthOf(`${kind} `, 20, false) - 2;
-  const kind = (hasZones ? [TEXT.zone(zone), `${zone} ·`] : []).find(
+  const kind = (hasZones ? [...(/zone/i.test(zone) ? [] : [TEXT.zone(zone)]), `${zone} ·`] : []).find(
     (one) => widestName(sheet, name, 20, shortHost) <= roomAfter(one),
   );
   return kind === undefined
@@ -73,7 +77,10 @@ export function nodeBar(sheet: Sheet, name: string, area: Rect, spare = 0): Draw
   const lamp = !isOn ? NODE_BAR : nodeStatus(state, name).isReady ? LAMP_ON : LAMP_WRONG;
   return [
     box(area, { fill: isOn ? NODE_BAR : mix(NODE_BAR, 55, '#8793a2') }),
-    hasLamp && disc(point(area.x + 21, y), 6.5, { fill: lamp }),
+    hasLamp &&
+      (isOn && state.object<Node>(`Node//${name}`)?.spec?.unschedulable
+        ? glyph(point(area.x + 21, y), GLYPHS.ban, 24, LAMP_WRONG)
+        : disc(point(area.x + 21, y), 6.5, { fill: lamp })),
     named(point(area.x + indent, y), ...titleOf(sheet, name, width), {
       ...{ width, size: 20, align: 'start' },
       ...{ colour: ON_NODE_BAR, kindColour: isOn ? ON_BAR_SOFT : ON_NODE_BAR },
@@ -86,7 +93,7 @@ export function addNode(
   sheet: Sheet,
   name: string,
   area: Rect,
-  { hasPlug, outline, spare = 0, ...options }: NodeOptions = {},
+  { hasPlug, outline, spare = 0, namedFor = area.width, ...options }: NodeOptions = {},
 ): Rect {
   const isOn = sheet.state.machine(name)?.powered !== false;
   const bar = rect(area.x, bottom(area) - BAR_HEIGHT, area.width, BAR_HEIGHT);
@@ -95,7 +102,7 @@ export function addNode(
     `node/${name}`,
     [
       box(area, { radius: 18, fill: isOn ? TRAY : mix(SOFT, 16, TRAY) }),
-      nodeBar(sheet, name, bar, showsPlug ? 42 : spare),
+      nodeBar(sheet, name, bar, Math.max(showsPlug ? PLUG_WIDTH : spare, area.width - namedFor)),
       outline !== undefined && box(area, { radius: 16, stroke: outline, strokeWidth: 3.5 }),
     ],
     { label: nodeLabel(sheet.state, name), selects: { type: 'object', key: `Node//${name}` }, ...options },

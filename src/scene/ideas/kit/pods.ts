@@ -62,7 +62,10 @@ export function appTile(app: App | undefined, state: TileState = 'ready'): Tile 
 /** A pod on a node that is only out of touch may well be running, and one on a node without power is not. */
 export function tileOf({ apps, state }: Sheet, pod: Pod): Tile {
   const isOff = state.machine(pod.spec.nodeName ?? '')?.powered === false;
-  return appTile(apps.ofPod(pod), isOff ? 'gone' : TILE_STATES[apps.styleOf(pod).look ?? 'running']);
+  const { look = 'running' } = apps.styleOf(pod);
+  // A deleted pod ends as Completed or Error for a moment, which is neither a success nor a failure of its own.
+  const hasEnded = pod.metadata.deletionTimestamp !== undefined && (look === 'succeeded' || look === 'failed');
+  return appTile(apps.ofPod(pod), isOff || hasEnded ? 'gone' : TILE_STATES[look]);
 }
 
 /** How much of a tile its app's colour fills. */

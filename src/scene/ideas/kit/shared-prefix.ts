@@ -1,7 +1,6 @@
 /** The workloads of a chart often begin alike. Where a name does not fit, that beginning goes first. */
 import type { Apps } from '../../apps.ts';
-
-const LEAST_SHARERS = 3;
+import { prefixOf } from '../../prefix.ts';
 
 let current: (() => Apps) | undefined;
 
@@ -17,10 +16,10 @@ export function withApps(apps: () => Apps, draw: () => void): void {
 
 /** `2 shop-cart` becomes `2 …cart`, if several apps begin with `shop-`. */
 export function withoutSharedPrefix(name: string): string {
-  const prefix = /^(?:\d+ )?([a-z\d]+-)[a-z]/.exec(name)?.[1];
-  if (prefix === undefined) return name;
-  const sharers = current?.().all.filter(
-    ({ isSystem, object }) => !isSystem && object.metadata.name.startsWith(prefix),
+  const firstWord = /^(?:\d+ )?([a-z\d]+-)[a-z]/.exec(name)?.[1];
+  if (firstWord === undefined || current === undefined) return name;
+  const prefix = prefixOf(
+    current().all.filter(({ isSystem, object }) => !isSystem && object.metadata.name.startsWith(firstWord)),
   );
-  return (sharers?.length ?? 0) < LEAST_SHARERS ? name : name.replace(prefix, '…');
+  return prefix === '' ? name : name.replace(prefix, '…');
 }

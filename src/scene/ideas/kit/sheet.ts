@@ -6,7 +6,7 @@ import { Apps } from '../../apps.ts';
 import type { Focus } from '../../focus.ts';
 import type { Point, Rect, Size } from '../../geometry.ts';
 import { Questions } from '../../questions.ts';
-import type { Action, Box, Colour, Example, PipeBead, Situation, Wire } from '../../scene.ts';
+import type { Action, Box, Colour, Example, Live, PipeBead, Situation, Wire } from '../../scene.ts';
 import { boundsOf, type Drawing, marksOf } from './marks.ts';
 
 export const WIDE: Size = { width: 960, height: 540 };
@@ -16,6 +16,8 @@ export const NARROW: Size = { width: 480, height: 660 };
 export interface Picture {
   /** Draws the cluster, and says one sentence about it with `sheet.say`. */
   draw(sheet: Sheet): void;
+  /** Comes first, and says whether it has drawn the end of a subject that no longer exists. */
+  drawGone?(sheet: Sheet): boolean;
   /** The speed at which its idea can be watched. */
   readonly speed: Speed;
   /** The first is offered where there is nothing to show. */
@@ -38,8 +40,10 @@ export class Sheet implements Size {
   readonly focus: Focus;
   readonly questions: Questions;
   readonly isNarrow: boolean;
-  readonly width: number;
-  readonly height: number;
+  width: number;
+  height: number;
+  /** How large it could be while its type stays legible. */
+  room: Size | undefined;
   /** The key of the object that the address names, which may not exist. Use the functions of subjects.ts. */
   readonly subject: string | undefined;
   /** With their marks in the sheet's coordinates. */
@@ -47,6 +51,7 @@ export class Sheet implements Size {
   readonly wires: Wire[] = [];
   readonly beads: PipeBead[] = [];
   situation: Situation | undefined;
+  shown: Live['shown'];
   /** Why there is nothing to draw. */
   lack: string | undefined;
   /** It is drawing a quick event step by step, which the clock above the picture then says. */
@@ -71,6 +76,19 @@ export class Sheet implements Size {
   /** Whether the reader may change the cluster. */
   get canAct(): boolean {
     return this.focus.hasControls === true || Boolean(this.focus.guided?.touch.length);
+  }
+
+  /** It is exported, so that nothing in it can be pressed. */
+  get isStill(): boolean {
+    const { isLive, hasControls, guided } = this.focus;
+    return hasControls === false && !isLive && guided === undefined;
+  }
+
+  /** Makes room for a large table, as far as the screen allows. An exported picture gets all that it asks for. */
+  grow(width: number, height: number): void {
+    const most = this.isStill ? { width, height } : (this.room ?? this);
+    this.width = Math.max(this.width, Math.min(width, most.width));
+    this.height = Math.max(this.height, Math.min(height, most.height));
   }
 
   /** Whether the control with this id works. A lesson may allow only some. */

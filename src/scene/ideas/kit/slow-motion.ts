@@ -10,6 +10,12 @@ const MOMENT_MS = 1_800;
 export const isJustNow = (sheet: Sheet, at: number | undefined, moments = 1): boolean =>
   momentsSince(sheet, at) < moments;
 
+/** Whether a picture still tells of what happened then. A slide tells all that its stop has done, and none of its preparation. */
+export function isNews({ focus: { guided, commandsFrom }, state }: Sheet, at: number | undefined, ms: number): boolean {
+  if (at === undefined) return false;
+  return guided?.isPresented && commandsFrom !== undefined ? at > commandsFrom : state.now - at < ms;
+}
+
 /** How many moments the reader has watched since that time. A picture shows one step of a quick event in each. */
 export const momentsSince = ({ focus: { speed }, state }: Sheet, at: number | undefined): number =>
   at === undefined || speed === undefined ? Number.POSITIVE_INFINITY : (state.now - at) / (MOMENT_MS * speed);

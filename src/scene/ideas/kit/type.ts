@@ -29,6 +29,10 @@ export function withType<T>(size: number, draw: () => T): T {
 /** The size that text of this size begins with. Measure with it whatever is as wide as its text. */
 export const typeSize = (size = SMALL): number => Math.max(size, wantedSize);
 
+/** The room that the longest of these names takes in bold. */
+export const widestOf = (names: readonly string[]): number =>
+  Math.ceil(Math.max(0, ...names.map((name) => textWidth(name, { size: SMALL, isBold: true }))));
+
 export interface TextStyle {
   readonly size?: number;
   readonly colour?: Colour;

@@ -177,7 +177,7 @@ function addLabelled(sheet: Sheet, selection: Selection, pod: Pod, cell: Rect, c
   const isNew = state === 'starting' || state === 'pending';
   const isWrong = isStranger(selection, pod);
   const app = sheet.apps.ofPod(pod)?.object.metadata.name ?? '';
-  const usual = app.length <= sheet.by(12, 8) && cell.width > 150 ? app : TEXT.pod;
+  const usual = app.length <= 12 && cell.width > 150 ? app : TEXT.pod;
   const remark = isUnserved
     ? TEXT.notReady
     : isOrphan(pod)

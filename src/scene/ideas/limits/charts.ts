@@ -113,10 +113,19 @@ export function addChart(sheet: Sheet, charted: Charted, area: Rect): void {
       text(point(plot.x, bottom(plot) + 16), TEXT.time, { width: 160, align: 'start', colour: SOFT }),
       text(point(right(plot), bottom(plot) + 16), TEXT.now, { width: 70, align: 'end', colour: SOFT }),
     ]);
-  if (condition === 'killed' && steps.filter(({ isOutOfMemory }) => isOutOfMemory).length > 1)
+  const restartsForLimit = charted.container.resizePolicy?.some(
+    (one) => one.resourceName === resource && one.restartPolicy === 'RestartContainer',
+  );
+  const isRepeated = steps.filter(({ isOutOfMemory }) => isOutOfMemory).length > 1;
+  if (condition === 'killed' && (restartsForLimit || isRepeated))
     sheet.add(
       'retries',
-      text(point(area.x + 130, area.y + 22), TEXT.retries, { width: 316, lines: 2, align: 'start', colour: BAD }),
+      text(point(area.x + 130, area.y + 22), restartsForLimit ? TEXT.resized : TEXT.retries, {
+        width: 316,
+        lines: 2,
+        align: 'start',
+        colour: BAD,
+      }),
     );
   else if (!sheet.isNarrow && condition === 'within')
     sheet.add(

@@ -5,9 +5,9 @@ import { apply, describedImages, UNTIL_READY, workload } from '../kit/examples.t
 import { TEXT } from './text.ts';
 
 const IMAGES = describedImages(
-  { image: 'report:1', cpuMillis: 850 },
+  { image: 'encoder:1', cpuMillis: 850 },
   { image: 'shop:1', memoryMiB: 30, leakMiBPerMinute: 180 },
-  { image: 'report:2', cpuMillis: 600 },
+  { image: 'encoder:2', cpuMillis: 600 },
   { image: 'shop:3', memoryMiB: 150 },
   { image: 'database:1', memoryMiB: 500 },
   { image: 'cache:1', memoryMiB: 450 },
@@ -41,7 +41,7 @@ const firstChange = (name: string): Act =>
     `kubectl patch pod ${name} --subresource resize -p '{"spec":{"containers":[{"name":"${name}","resources":{"requests":{"cpu":"50m"}}}]}}'`,
   );
 /** Each chart has a pod of its own, so that a kill for memory does not end the experiment with the CPU. */
-const BUSY = pod('report', 'report:2', { requests: { cpu: '100m' }, limits: { cpu: '900m' } });
+const BUSY = pod('encoder', 'encoder:2', { requests: { cpu: '100m' }, limits: { cpu: '900m' } });
 
 export const EXAMPLES: readonly Example[] = [
   {
@@ -50,7 +50,7 @@ export const EXAMPLES: readonly Example[] = [
     steps: [
       apply(IMAGES, BUSY, STEADY),
       UNTIL_READY,
-      firstChange('report'),
+      firstChange('encoder'),
       { waitMs: 1_000 },
       firstChange('shop'),
       { waitMs: 70_000 },
@@ -61,7 +61,7 @@ export const EXAMPLES: readonly Example[] = [
     steps: [
       apply(
         IMAGES,
-        app('report', { requests: { cpu: '100m' }, limits: { cpu: '400m' } }),
+        app('encoder', { requests: { cpu: '100m' }, limits: { cpu: '400m' } }),
         app('shop', { requests: { memory: '32Mi' }, limits: { memory: '176Mi' } }),
       ),
       { waitMs: 135_000 },
@@ -70,7 +70,7 @@ export const EXAMPLES: readonly Example[] = [
   {
     name: 'none',
     title: TEXT.examples.none,
-    steps: [apply(IMAGES, app('report', {}), app('shop', {})), { waitMs: 125_000 }],
+    steps: [apply(IMAGES, app('encoder', {}), app('shop', {})), { waitMs: 125_000 }],
   },
   {
     ...{ name: 'eviction', title: TEXT.examples.eviction, subject: 'Node/kind-worker' },

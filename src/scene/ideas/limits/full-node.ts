@@ -3,13 +3,12 @@ import type { Node, Pod } from '../../../model/api/generated/types.ts';
 import { objectsOf } from '../../../model/cluster-state.ts';
 import { isSystemKey } from '../../../model/keys.ts';
 import { requestsOf } from '../../../model/resource-requests.ts';
-import { shortHost } from '../../../model/short-host.ts';
 import { byAge, keyOfObject } from '../../apps.ts';
 import { BAD, INK, ON_APP, SOFT, SURFACE, SYSTEM_COLOUR } from '../../colours.ts';
 import { point, type Rect, rect, right } from '../../geometry.ts';
 import { amountText, parseAmount } from '../kit/amounts.ts';
 import { box, line, shifted } from '../kit/marks.ts';
-import { addNode } from '../kit/nodes.ts';
+import { addNode, nodeName } from '../kit/nodes.ts';
 import { addPod, fewOf } from '../kit/pods.ts';
 import { takesRoom } from '../kit/scheduling.ts';
 import { cross, part } from '../kit/shapes.ts';
@@ -92,7 +91,7 @@ export function addFullNode(sheet: Sheet, name: string): void {
     const options = { job: TEXT.kubelet, mode: evicted > 0 ? 'acting' : 'idle' } as const;
     sheet.add('kubelet', part(rect(gauge.x, 420, gauge.width, 58), 'kubelet', 'kubelet', options));
   }
-  sheet.say(TEXT.nodeLead(evicted, shortHost(name)), TEXT.nodeRest);
+  sheet.say(TEXT.nodeLead(evicted, nodeName(sheet, name)), TEXT.nodeRest);
 }
 
 function addRow(sheet: Sheet, pod: Pod, used: number, size: number, area: Rect): void {

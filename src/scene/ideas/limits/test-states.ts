@@ -59,7 +59,7 @@ export const STATES: States = {
       .wait(12_000)
       .set('memory', String(96 * MIB))
       .wait(45_000)
-      .until(/report Slowed down.*longer waits.*shop Killed/, { withinMs: 5_000 }),
+      .until(/encoder Slowed down.*Restarted with the new limit.*shop Killed/, { withinMs: 5_000 }),
   'one pod in both charts is killed': (reader) => {
     reader.example().set('memory', String(96 * MIB)).subject = 'Pod/default/shop';
     reader.until(/Stopped by memory/);

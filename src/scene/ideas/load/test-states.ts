@@ -3,9 +3,9 @@ import type { Reader, States } from '../testing/reader.ts';
 const rush = (reader: Reader, example: string): Reader => reader.example(example).set('rate', '42');
 
 export const STATES: States = {
-  'the pods keep up': (reader) => reader.example().until(/none failed.*keep up/, { withinMs: 0 }),
+  'the pods keep up': (reader) => reader.example().until(/none fail now.*keep up/, { withinMs: 0 }),
   'queues grow': (reader) => rush(reader, 'queue').until(/[2-9]\d requests wait/),
-  'requests fail': (reader) => rush(reader, 'queue').until(/[2-9]\d% failed/),
+  'requests fail': (reader) => rush(reader, 'queue').until(/[2-9]\d% failing/),
   'the queues drain again': (reader) =>
     rush(reader, 'queue')
       .wait(20_000)
@@ -28,7 +28,7 @@ export const STATES: States = {
       .wait(15_000)
       .set('rate', '12')
       .wait(30_000)
-      .until(/100% failed/, { withinMs: 0 }),
+      .until(/100% failing/, { withinMs: 0 }),
   'a queue takes memory': (reader) => rush(reader, 'memory').until(/out of memory/),
   'new pods get nothing': (reader) =>
     reader

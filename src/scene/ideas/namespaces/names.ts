@@ -45,8 +45,10 @@ const NARROW: typeof WIDE = {
 export function drawNames(sheet: Sheet, home: string, others: readonly string[], traffic: Traffic): void {
   const places = sheet.by(WIDE, NARROW);
   const last = traffic.requests.at(-1);
-  const services = ownObjects<Service>(sheet, 'Service');
   const target = last && serviceOf(sheet, last);
+  // One of the cluster's own Services is drawn while it is called.
+  const called = sheet.state.object<Service>(target ?? '');
+  const services = [...new Set([...ownObjects<Service>(sheet, 'Service'), ...(called ? [called] : [])])];
   const wanted = last?.host.split('.')[0];
   const namespacesOf = (all: readonly Service[]) => all.map(({ metadata }) => metadata.namespace ?? '');
   const likely = [

@@ -28,7 +28,7 @@ export function addSearch(sheet: Sheet, area: Rect, request: PastRequest, servic
     'search',
     [
       box(tries, { radius: 18, fill: TRAY }),
-      heading(tries, TEXT.search),
+      heading(tries, tried > MOST_ROWS ? TEXT.searchSome(tried) : TEXT.search),
       shown.map((name, row) => {
         const [at, place] = [point(area.x + 50, yOf(row)), names.indexOf(name)];
         return [
@@ -41,7 +41,7 @@ export function addSearch(sheet: Sheet, area: Rect, request: PastRequest, servic
   );
   if (sheet.isNarrow) return;
   const list = rect(right(area) - 372, area.y, 372, area.height);
-  const domain = /\.svc\..*/.exec(names.join('\n'))?.[0] ?? '.svc.cluster.local';
+  const domain = /\.svc\..*/.exec(names.map((name) => name.slice(host.length)).join('\n'))?.[0] ?? '.svc.cluster.local';
   const all = services.map(({ metadata }) => `${metadata.name}.${metadata.namespace}${domain}`);
   const known = fewOf(all, MOST_ROWS, (name) => name === names[found]);
   const hit = known.indexOf(names[found] ?? '');

@@ -7,13 +7,13 @@ import { CONTROLLER, washed } from '../kit/colours.ts';
 import { note } from '../kit/controls.ts';
 import { GLYPHS } from '../kit/glyphs.ts';
 import { around, arrow, box, glyph, line, shifted } from '../kit/marks.ts';
-import { addNode } from '../kit/nodes.ts';
+import { addNode, nodeName } from '../kit/nodes.ts';
 import { addMore, addPod, fewOf, shortPodName, tileOf } from '../kit/pods.ts';
 import { cylinder, pill } from '../kit/shapes.ts';
 import type { Sheet } from '../kit/sheet.ts';
 import { TEXT as KIT } from '../kit/text.ts';
 import { BODY, named, text } from '../kit/type.ts';
-import { type Place, type Row, tileId } from './rows.ts';
+import { type PodSlot, type Row, tileId } from './rows.ts';
 import { TEXT } from './text.ts';
 
 const SIZE = 76;
@@ -38,7 +38,8 @@ export function addPlaces(sheet: Sheet, row: Row, area: Rect): void {
     { label: `${kind} ${app.object.metadata.name}`, selects: { type: 'object', key: app.key } },
   );
   const most = sheet.by(5, 3);
-  const matters = ({ pod, exclusion }: Place) => exclusion || pod === undefined || pod.metadata.uid === successor?.uid;
+  const matters = ({ pod, exclusion }: PodSlot) =>
+    exclusion || pod === undefined || pod.metadata.uid === successor?.uid;
   const shown = fewOf(places, places.length > most ? most - 1 : most, matters);
   const pitch = area.width / Math.max(3, Math.min(most, places.length));
   const placeAt = (i: number): Point => point(area.x + (i + 0.5) * pitch, bottom(list) + 84);
@@ -67,14 +68,16 @@ export function addPlaces(sheet: Sheet, row: Row, area: Rect): void {
 function addEntry(
   sheet: Sheet,
   { successor }: Row,
-  { pod, name, node }: Place,
+  { pod, name, node }: PodSlot,
   at: Point,
   to: Point,
   pitch: number,
   i: number,
 ): void {
   const isNew = pod !== undefined && pod.metadata.uid === successor?.uid;
-  const words = name ?? (node === undefined ? TEXT.any : pitch > 160 ? TEXT.on(shortHost(node)) : shortHost(node));
+  const words =
+    name ??
+    (node === undefined ? TEXT.any : pitch > 160 ? TEXT.on(nodeName(sheet, node, pitch - 90, BODY)) : shortHost(node));
   const paint = { stroke: CONTROLLER, isDashed: pod === undefined, strokeWidth: isNew ? 4 : 2 };
   sheet.add(`entry/${i}`, pill(at, words, { width: pitch - 16, size: BODY, isName: true, paint }));
   const way = [shifted(at, 0, 20), shifted(to, 0, -SIZE / 2 - 4)];
@@ -89,7 +92,7 @@ function addEntry(
 function addOne(
   sheet: Sheet,
   { kind, successor, lives }: Row,
-  { pod, exclusion, name, node, isGap }: Place,
+  { pod, exclusion, name, node, isGap }: PodSlot,
   at: Point,
   pitch: number,
 ): void {
@@ -113,7 +116,7 @@ function addOne(
   if (kind === 'Deployment' && pod.spec.nodeName !== undefined && pitch > 200)
     sheet.add(
       `host/${key}`,
-      text(shifted(at, 0, SIZE / 2 + 43), TEXT.on(shortHost(pod.spec.nodeName)), {
+      text(shifted(at, 0, SIZE / 2 + 43), TEXT.on(nodeName(sheet, pod.spec.nodeName, pitch - 60)), {
         width: pitch - 16,
         colour: SOFT,
         isName: true,
@@ -129,7 +132,7 @@ function addOne(
   });
 }
 
-function addDisk(sheet: Sheet, { app, successor }: Row, { claim = '', name = '', pod }: Place, at: Point): void {
+function addDisk(sheet: Sheet, { app, successor }: Row, { claim = '', name = '', pod }: PodSlot, at: Point): void {
   const disk = around(shifted(at, 0, 100), 124, 54);
   const isTakenOver = pod !== undefined && pod.metadata.uid === successor?.uid;
   const way = [at, shifted(at, 72), shifted(at, 72, 100), shifted(at, 60, 100)];

@@ -13,7 +13,7 @@ export const KINDS = ['Deployment', 'StatefulSet', 'DaemonSet'] as const;
 export type Kind = (typeof KINDS)[number];
 
 /** A place for one pod: any, one with a name, or one on a node. */
-export interface Place {
+export interface PodSlot {
   readonly pod?: Pod;
   readonly name?: string;
   /** The key of the claim that belongs to this name. */
@@ -27,7 +27,7 @@ export interface Place {
 export interface Row {
   readonly kind: Kind;
   readonly app: App;
-  readonly places: readonly Place[];
+  readonly places: readonly PodSlot[];
   readonly lives: readonly PodLife[];
   /** The pod that was deleted last, and the one that was created after that. */
   readonly gone?: PodLife;
@@ -102,7 +102,7 @@ function namedPlaces({ state }: Sheet, { object, pods }: App): Pick<Row, 'places
   return { places, waiting: isOrdered && awaited && next ? [next.name, awaited.name] : undefined };
 }
 
-function nodePlaces(sheet: Sheet, { object, pods }: App): Place[] {
+function nodePlaces(sheet: Sheet, { object, pods }: App): PodSlot[] {
   const { namespace = '', name } = object.metadata;
   const exclusions = sheet.ask('daemonExclusions', { namespace, name }) ?? {};
   const byNode = new Map(pods.filter(isActive).map((pod) => [pod.spec.nodeName, pod]));

@@ -11,7 +11,7 @@ const deleting = (reader: Reader, kind: string): Reader =>
 export const STATES: States = {
   'a Deployment': (reader) => reader.example().until(/wants a number.*any pod/, { withinMs: 0 }),
   'its pod comes back with a new name': (reader) =>
-    deleting(reader, 'Deployment').until(/Try another kind.*created.*A new name, on whichever/),
+    deleting(reader, 'Deployment').until(/Try another kind.*created.*A new name, and its node/),
   'a StatefulSet keeps name and disk': (reader) => deleting(reader, 'StatefulSet').until(/db-0 db-0 The same name/),
   'a DaemonSet keeps the node': (reader) => deleting(reader, 'DaemonSet').until(/on the same node/),
   'a new node': (reader) =>

@@ -1,12 +1,12 @@
 import type { Act } from '../../../model/act.ts';
 import type { Deployment, Node, Taint } from '../../../model/api/generated/types.ts';
-import { shortHost } from '../../../model/short-host.ts';
 import { SOFT } from '../../colours.ts';
 import { centre, point, type Rect, rect } from '../../geometry.ts';
 import { doing, patch, scale } from '../kit/acts.ts';
 import { button, note, segments, toggle, wasTried } from '../kit/controls.ts';
 import { GLYPHS } from '../kit/glyphs.ts';
 import { shifted } from '../kit/marks.ts';
+import { nodeName } from '../kit/nodes.ts';
 import { fewOf } from '../kit/pods.ts';
 import { isAdjustable } from '../kit/scheduling.ts';
 import { pill } from '../kit/shapes.ts';
@@ -98,7 +98,7 @@ function addTainting(sheet: Sheet, nodes: readonly Node[], area: Rect): void {
   const [{ name }, taints = []] = [node.metadata, node.spec.taints];
   const current = taints.find(isOffered)?.effect;
   if (!sheet.offers('effect/NoSchedule')) return;
-  addHeading(sheet, area, TEXT.tainting(shortHost(name)));
+  addHeading(sheet, area, TEXT.tainting(nodeName(sheet, name, 220)));
   const setting = (effect: string | undefined): Act => {
     const all = [...taints.filter((one) => !isOffered(one)), ...(effect ? [{ key: OFFERED_TAINT, effect }] : [])];
     const changes = [effect && `${OFFERED_TAINT}:${effect}`, current && `${OFFERED_TAINT}:${current}-`];
@@ -142,17 +142,11 @@ function addScaling(sheet: Sheet, { app, rule, decision }: Placement, area: Rect
   const at = point(area.x, sheet.by(116, centre(area).y));
   const options = { isPrimary: true, glyph: GLYPHS.plus, align: 'start', width: sheet.by(area.width, 250) } as const;
   const add = button(sheet, 'add', at, TEXT.add, doing(scale(app.key, replicas + 1), 'add'), options);
-  if (replicas > 0)
-    button(
-      sheet,
-      'remove',
-      sheet.by(shifted(at, 27, -56), point(add.x + add.width + 36, at.y)),
-      '',
-      doing(scale(app.key, replicas - 1)),
-      {
-        ...{ glyph: GLYPHS.minus, label: TEXT.remove },
-      },
-    );
+  if (replicas > 1) {
+    const place = sheet.by(shifted(at, 0, -56), point(add.x + add.width + 10, at.y));
+    const own = { glyph: GLYPHS.minus, label: TEXT.remove, align: 'start', width: 204 } as const;
+    button(sheet, 'remove', place, TEXT.removeShort, doing(scale(app.key, replicas - 1)), own);
+  }
   const isSpreading = rule.is === 'apart' || rule.is === 'spread';
   if (!sheet.isNarrow && !isJustNow(sheet, decision?.attemptedAt, 4) && (isSpreading || wasTried(sheet, 'selector')))
     note(sheet, 'add', point(add.x + 100, at.y + 26), isSpreading ? TEXT.tryAdd : TEXT.tryNext, {

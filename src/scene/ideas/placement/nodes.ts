@@ -1,9 +1,12 @@
 import type { Node, Taint } from '../../../model/api/generated/types.ts';
+import { isSystemKey } from '../../../model/keys.ts';
+import { podsBy } from '../../../model/pod-groups.ts';
 import { shortHost } from '../../../model/short-host.ts';
-import { BAD, GOOD, INK, INVERSE, mix, ON_APP, OUTLINE, SOFT, WARN } from '../../colours.ts';
+import { keyOfObject } from '../../apps.ts';
+import { BAD, GOOD, INK, INVERSE, mix, OUTLINE, SOFT, SURFACE, WARN } from '../../colours.ts';
 import { bottom, centre, type Point, point, type Rect, rect, right } from '../../geometry.ts';
 import { amountText, parseAmount } from '../kit/amounts.ts';
-import { scaleOf, span } from '../kit/charts.ts';
+import { bar } from '../kit/charts.ts';
 import { ON_NODE_BAR, SCHEDULER, WARN_SURFACE } from '../kit/colours.ts';
 import { GLYPHS } from '../kit/glyphs.ts';
 import { box, curve, line, shifted } from '../kit/marks.ts';
@@ -15,15 +18,12 @@ import type { Sheet } from '../kit/sheet.ts';
 import { isJustNow } from '../kit/slow-motion.ts';
 import { livesOf } from '../kit/subjects.ts';
 import { BODY, text } from '../kit/type.ts';
-import { HOSTNAME, type Placement, pointsOf, taintOf, type Verdict, verdictOn } from './rules.ts';
+import { contestOf, HOSTNAME, type Placement, taintOf, type Verdict, verdictOn } from './rules.ts';
 import { TEXT } from './text.ts';
 
 const BARRIER = 62;
 /** For so long a pod that was evicted is still drawn. */
 const GONE_MS = 60_000;
-
-/** Of a node's points, in their order. */
-export const POINT_COLOURS = [mix(SCHEDULER, 45, '#ffffff'), mix(WARN, 40, '#ffffff'), OUTLINE] as const;
 
 export function addPlace(sheet: Sheet, placement: Placement, node: Node, area: Rect, from: Point): void {
   const { name } = node.metadata;
@@ -37,15 +37,15 @@ export function addPlace(sheet: Sheet, placement: Placement, node: Node, area: R
   const colour = verdict.is === 'refused' ? BAD : GOOD;
   const size = sheet.by(BODY + 2, BODY);
   const wordsHeight = sheet.by(72, 88);
-  const { points } = verdict;
-  const middle = point(centre(area).x, area.y + 6 + (wordsHeight - (points ? 30 : 0)) / 2);
-  const lines = sheet.by(2, 3) - (points ? 1 : 0);
+  const hasPoints = verdict.points !== undefined;
+  const middle = point(centre(area).x, area.y + 6 + (wordsHeight - (hasPoints ? 30 : 0)) / 2);
+  const lines = sheet.by(2, 3) - (hasPoints ? 1 : 0);
   sheet.add(
     `verdict/${name}`,
     text(middle, verdict.words, { width: area.width - 14, lines, size, colour, isBold: true }),
     { tooltip: verdict.reasons },
   );
-  if (points)
+  if (hasPoints)
     addPoints(sheet, placement, name, verdict, rect(area.x + 10, area.y + wordsHeight - 24, area.width - 20, 28));
   let [top, low] = [area.y + wordsHeight + 8, bottom(area) - BAR_HEIGHT - 6];
   if (taint) {
@@ -81,21 +81,21 @@ function addSize(sheet: Sheet, placement: Placement, node: Node, area: Rect): vo
 }
 
 /** The longest bar wins. */
-function addPoints(sheet: Sheet, placement: Placement, name: string, { points, reasons }: Verdict, area: Rect): void {
-  const sum = (all: readonly number[]): number => all.reduce((total, one) => total + one, 0);
-  const scored = placement.decision?.nodes.filter(({ total }) => total !== undefined) ?? [];
-  const xOf = scaleOf(0, Math.max(...scored.map((one) => sum(pointsOf(placement, one)))), area.x, right(area));
-  const parts = points?.map((count, i) => {
-    const from = sum(points.slice(0, i));
-    const paint = { fill: POINT_COLOURS[i], radius: 4 };
-    return (
-      count > 0 &&
-      span(xOf(from), xOf(from + count), centre(area).y, area.height, paint, i < 2 ? String(count) : '', {
-        colour: ON_APP,
-      })
-    );
-  });
-  sheet.add(`points/${name}`, parts, { label: reasons, tooltip: reasons });
+function addPoints(sheet: Sheet, placement: Placement, name: string, verdict: Verdict, area: Rect): void {
+  const { points = 0, reasons, is } = verdict;
+  const contest = contestOf(placement);
+  // A plugin gives up to 100 points, times its weight.
+  const most = 100 * Math.ceil(Math.max(1, ...(contest?.points.values() ?? [])) / 100);
+  const words = sheet.isNarrow
+    ? String(points)
+    : contest?.merit === 'room'
+      ? TEXT.roomScore(points, most)
+      : TEXT.score(points);
+  const drawing = [
+    bar(area, points / most, mix(SCHEDULER, is === 'chosen' ? 50 : 25, SURFACE)),
+    text(point(area.x + 10, centre(area).y), words, { width: area.width - 14, align: 'start', isBold: true }),
+  ];
+  sheet.add(`points/${name}`, drawing, { label: reasons, tooltip: reasons });
 }
 
 function addDoor(sheet: Sheet, name: string, { is }: Verdict, from: Point, to: Point): void {
@@ -160,7 +160,12 @@ function addPods(
       : TEXT.deleted
     : taint?.effect === 'NoSchedule' && pods.some((pod) => pod !== newest) && TEXT.stays;
   const below = caption && area.height >= 76 ? 28 : 0;
-  const cells = grid(area, former ? 1 : pods.length, { largest: 76, smallest: 40, gap: 8, below });
+  // The pods of other apps show why a node has less room.
+  const others = (podsBy(sheet.state, 'node').get(node) ?? []).filter(
+    (pod) => takesRoom(pod) && !isSystemKey(keyOfObject(pod)) && sheet.apps.ofPod(pod) !== app,
+  );
+  const all = [...pods, ...(caption ? [] : others)];
+  const cells = grid(area, former ? 1 : all.length, { largest: 76, smallest: 40, gap: 8, below });
   if (caption && below > 0) {
     const style = { width: area.width + 12, colour: former && isEvicting ? BAD : SOFT, isBold: true };
     const y = Math.max(...cells.places.map((one) => one.y), cells.more?.at.y ?? 0) + cells.size / 2 + 16;
@@ -175,12 +180,12 @@ function addPods(
     sheet.add(`former/${node}`, drawing, { label: caption || undefined });
     return;
   }
-  for (const [i, pod] of fewOf(pods, cells.places.length, (one) => one === newest).entries()) {
+  for (const [i, pod] of fewOf(all, cells.places.length, (one) => one === newest).entries()) {
     const at = cells.places[i] as Point;
     addPod(sheet, pod, at, cells.size);
     // The points above were given before this pod came.
     if (pod === newest && app.pods.length > 1 && cells.size > 60 && !caption && !sheet.isNarrow)
-      sheet.add('newest', pill(shifted(at, 0, cells.size / 2 - 8), TEXT.newest, { width: 90, tone: 'good' }), {
+      sheet.add('newest', pill(shifted(at, 0, cells.size / 2 + 2), TEXT.newest, { width: 90, tone: 'good' }), {
         layer: 'control',
       });
   }

@@ -1,8 +1,8 @@
-import { shortHost } from '../../../model/short-host.ts';
 import { BAD, INK, INVERSE, mix, SOFT } from '../../colours.ts';
 import { bottom, columns, point, type Rect, rect, right } from '../../geometry.ts';
 import { SCHEDULER } from '../kit/colours.ts';
-import { around, box, type Drawing, shifted } from '../kit/marks.ts';
+import { box, type Drawing, shifted } from '../kit/marks.ts';
+import { nodeName } from '../kit/nodes.ts';
 import { addPod } from '../kit/pods.ts';
 import { addQuestion } from '../kit/question.ts';
 import { isAdjustable } from '../kit/scheduling.ts';
@@ -10,8 +10,8 @@ import type { Picture, Sheet } from '../kit/sheet.ts';
 import { BODY, text } from '../kit/type.ts';
 import { addRules } from './controls.ts';
 import { EXAMPLES } from './examples.ts';
-import { addPlace, POINT_COLOURS } from './nodes.ts';
-import { type Placement, placementOf, taintOf, verdictOn } from './rules.ts';
+import { addPlace } from './nodes.ts';
+import { contestOf, type Placement, placementOf, taintOf, verdictOn } from './rules.ts';
 import { TEXT } from './text.ts';
 
 export const picture: Picture = { draw, speed: 1, examples: EXAMPLES };
@@ -34,11 +34,12 @@ function draw(sheet: Sheet): void {
   }
   const node = stage === 'done' ? pod?.spec.nodeName : undefined;
   const waiting = decision?.message === undefined || stage !== 'done' ? TEXT.lead.waiting : TEXT.lead.nowhere;
-  sheet.say(node ? TEXT.lead.placed(shortHost(node)) : pod ? waiting : TEXT.lead.noPod, restOf(placement));
+  sheet.say(node ? TEXT.lead.placed(nodeName(sheet, node)) : pod ? waiting : TEXT.lead.noPod, restOf(placement));
 }
 
 /** A new pod waits with the scheduler, whose two steps light up in turn. */
-function addScheduler(sheet: Sheet, { pod, decision, stage, nodes }: Placement, area: Rect): void {
+function addScheduler(sheet: Sheet, placement: Placement, area: Rect): void {
+  const { pod, decision, stage } = placement;
   const isHere = pod !== undefined && (!pod.spec.nodeName || stage !== 'done');
   const isStuck = isHere && stage === 'done' && decision?.message !== undefined;
   const seat = sheet.by(point(right(area) - 46, area.y + 46), point(area.x + 62, area.y + 66));
@@ -50,15 +51,9 @@ function addScheduler(sheet: Sheet, { pod, decision, stage, nodes }: Placement, 
       text(at, words, { width, align: 'start', isBold: true, colour: isOn ? INVERSE : INK }),
     ];
   };
-  const legend = [TEXT.merits.room, TEXT.merits.spread, TEXT.merits.others]
-    .slice(0, sheet.isNarrow || nodes.some(taintOf) ? 2 : 3)
-    .map((words, i) => {
-      const at = sheet.by(shifted(area, i === 2 ? 190 : 44, i === 1 ? 155 : 128), shifted(area, 146 + i * 120, 83));
-      return [
-        box(around(at, 18), { radius: 4, fill: POINT_COLOURS[i] }),
-        text(shifted(at, 15), words, { width: sheet.by(i === 1 ? 280 : 116, i === 0 ? 94 : 190), align: 'start' }),
-      ];
-    });
+  const merit = stage === 'score' || stage === 'done' ? contestOf(placement)?.merit : undefined;
+  const isOnly = stage === 'done' && decision?.nodes.filter(({ filter }) => filter?.ok).length === 1;
+  const outcome = isStuck ? TEXT.pending : merit ? TEXT.merits[merit] : isOnly ? TEXT.only : undefined;
   sheet.add(
     'scheduler',
     [
@@ -72,15 +67,11 @@ function addScheduler(sheet: Sheet, { pod, decision, stage, nodes }: Placement, 
       }),
       step(0, TEXT.steps.filter, stage === 'filter'),
       step(1, TEXT.steps.score, stage === 'score'),
-      isStuck
-        ? text(sheet.by(shifted(area, 16, 144), shifted(area, 136, 83)), TEXT.pending, {
-            width: 320,
-            size: BODY,
-            align: 'start',
-            isBold: true,
-            colour: BAD,
-          })
-        : decision?.nodes.some(({ total }) => total !== undefined) && legend,
+      outcome !== undefined &&
+        text(sheet.by(shifted(area, 16, 140), shifted(area, 136, 83)), outcome, {
+          ...{ width: 320, lines: sheet.by(2, 1), size: BODY, align: 'start', isBold: true },
+          colour: isStuck ? BAD : SCHEDULER,
+        }),
     ],
     { layer: 'card' },
   );

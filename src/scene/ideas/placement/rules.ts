@@ -4,7 +4,7 @@ import { type App, templateOf } from '../../apps.ts';
 import { filterOn, hasWaitingPod, nodesFor, type Scheduling, schedulingOf } from '../kit/scheduling.ts';
 import type { Sheet } from '../kit/sheet.ts';
 import { momentsSince } from '../kit/slow-motion.ts';
-import { appSubject } from '../kit/subjects.ts';
+import { appSubject, fittest } from '../kit/subjects.ts';
 import { TEXT } from './text.ts';
 
 export const HOSTNAME = 'kubernetes.io/hostname';
@@ -89,7 +89,7 @@ export interface Verdict {
   /** The scheduler's own words. */
   readonly reasons?: string;
   /** Where several nodes were left, and the scheduler has compared them. */
-  readonly points?: Points;
+  readonly points?: number;
 }
 
 export function verdictOn(placement: Placement, { metadata: { name, labels } }: Node): Verdict {
@@ -100,7 +100,10 @@ export function verdictOn(placement: Placement, { metadata: { name, labels } }: 
   const rating =
     scored?.total === undefined || stage === 'filter'
       ? undefined
-      : { points: pointsOf(placement, scored), reasons: `${TEXT.score(scored.total)} (${parts.join(', ')})` };
+      : {
+          points: contestOf(placement)?.points.get(name),
+          reasons: `${TEXT.score(scored.total)} (${parts.join(', ')})`,
+        };
   const isTied = rating !== undefined && decision?.nodes.some((one) => one !== scored && one.total === scored?.total);
   const lacksLabel = rule.is === 'selector' && rule.value !== undefined && labels?.[rule.key] !== rule.value;
   // Labels can change after the decision, which is never made again.
@@ -122,17 +125,40 @@ export function verdictOn(placement: Placement, { metadata: { name, labels } }: 
   return { is: 'refused', words, reasons };
 }
 
-/** Two of the scheduler's scores, and what a node has gained over the worst one from all the others. */
-export type Points = readonly [room: number, spread: number, others: number];
+const MERITS: Readonly<Record<string, Merit>> = {
+  NodeResourcesFit: 'room',
+  PodTopologySpread: 'spread',
+  ImageLocality: 'image',
+  NodeResourcesBalancedAllocation: 'balance',
+  NodeAffinity: 'wishes',
+  InterPodAffinity: 'wishes',
+};
 
-export function pointsOf({ decision }: Placement, own: NodeDecision): Points {
-  const split = ({ scores, total = 0 }: NodeDecision): Points => {
-    const [room, spread] = [scores?.NodeResourcesFit?.weighted ?? 0, scores?.PodTopologySpread?.weighted ?? 0];
-    return [room, spread, total - room - spread];
+type Merit = keyof typeof TEXT.merits;
+
+export interface Contest {
+  /** What has made the difference. */
+  readonly merit: Merit;
+  /** The points that each scored node has got for it. */
+  readonly points: ReadonlyMap<string, number>;
+}
+
+/** Of the plugins that rank the winner first, the one that gives it the widest lead. Without any, the totals count. */
+export function contestOf({ decision }: Scheduling): Contest | undefined {
+  const [best, ...others] = (decision?.nodes ?? [])
+    .filter(({ total }) => total !== undefined)
+    .sort((one, other) => (other.total ?? 0) - (one.total ?? 0));
+  if (best === undefined) return undefined;
+  const pointsOf = ({ scores, total = 0 }: NodeDecision, plugin?: string): number =>
+    plugin === undefined ? total : (scores?.[plugin]?.weighted ?? 0);
+  const leadIn = (plugin: string): number =>
+    pointsOf(best, plugin) - Math.max(0, ...others.map((one) => pointsOf(one, plugin)));
+  const isTied = others[0]?.total === best.total;
+  const plugin = isTied ? undefined : fittest(Object.keys(MERITS), (one) => Math.max(0, leadIn(one)));
+  return {
+    merit: MERITS[plugin ?? ''] ?? 'total',
+    points: new Map([best, ...others].map((one) => [one.node, pointsOf(one, plugin)])),
   };
-  const [room, spread, others] = split(own);
-  const least = Math.min(...(decision?.nodes ?? []).flatMap((one) => (one.total === undefined ? [] : split(one)[2])));
-  return [room, spread, others - least];
 }
 
 const isOnlyDemand = ({ spec }: Placement): boolean =>

@@ -56,6 +56,7 @@ export function addCard(
   // It then has the outline of the kubelet, which has restarted it.
   const isRestarted =
     look === 'runs' && restarts > 0 && wasCrashed(sheet, pod) && memoryOf(sheet, pod)?.container === name;
+  const hasLostFiles = isRestarted && own === 0 && memoryOf(sheet, pod)?.hadOwnFiles === true;
   const ownGlyph = role === 'sidecar' ? GLYPHS.repeat : role === 'init' ? GLYPHS.settings : glyphFor(name, image);
   sheet.add(
     `container/${name}`,
@@ -65,7 +66,7 @@ export function addCard(
         disc(shifted(area, 4, 4), 17, { fill: INK, stroke: SURFACE }),
         text(shifted(area, 4, 4), String(turn), { width: 30, colour: INVERSE, isBold: true, isName: true }),
       ],
-      own !== undefined && ownFiles(rect(right(area) - 122, area.y + 8, 114, sheet.by(58, 52)), own),
+      own !== undefined && ownFiles(rect(right(area) - 122, area.y + 8, 114, sheet.by(58, 52)), own, hasLostFiles),
       text(rowAt(0), name, { ...{ ...heading, size: isLarge ? HUGE : by(TITLE, BODY), isBold: true, isName: true } }),
       text(rowAt(1), TEXT.roles[role], { ...heading, colour: SOFT }),
       isLarge && text(shifted(rowAt(1), 0, 30), image, { ...style, colour: SOFT, isMono: true, isName: true }),
@@ -93,11 +94,12 @@ export function addCard(
 }
 
 /** What the container has written outside any volume. */
-function ownFiles(area: Rect, count: number): Drawing {
+function ownFiles(area: Rect, count: number, areLost: boolean): Drawing {
   const { x } = centre(area);
   const shown = Math.min(3, count);
   return [
-    box(area, { radius: 10, fill: TRAY }),
+    box(area, { radius: 10, fill: areLost ? BAD_SURFACE : TRAY }),
+    areLost && text(point(x, bottom(area) - 16), TEXT.lost, { width: area.width - 4, colour: BAD, isBold: true }),
     text(point(x, area.y + 15), TEXT.ownFiles, { width: area.width - 4, colour: SOFT }),
     Array.from({ length: shown }, (_, i) =>
       glyph(point(x + (i - (shown - 1) / 2) * 30, bottom(area) - 15), GLYPHS.fileText, 24, INK),

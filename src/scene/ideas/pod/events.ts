@@ -7,7 +7,7 @@ import { attemptOf, doing } from '../kit/acts.ts';
 import { button, note, wasTried } from '../kit/controls.ts';
 import { GLYPHS } from '../kit/glyphs.ts';
 import { box, shifted } from '../kit/marks.ts';
-import { crash, exec, replacement } from '../kit/opened-pod.ts';
+import { containerName, crash, exec, replacement } from '../kit/opened-pod.ts';
 import { pill } from '../kit/shapes.ts';
 import type { Sheet } from '../kit/sheet.ts';
 import { isJustCreated } from '../kit/slow-motion.ts';
@@ -28,6 +28,8 @@ interface Memory {
   readonly ip?: string;
   readonly files: number;
   readonly container?: string;
+  /** The crashed container had written files outside any volume. */
+  readonly hadOwnFiles?: boolean;
 }
 
 const choiceOf = ({ metadata }: Pod): string =>
@@ -59,7 +61,9 @@ export function addCardButtons(
     const { name, volumeMounts } = container;
     const y = bottom(area) - 32;
     const mount = volumeMounts?.find((one) => one.name === folder?.name && !one.readOnly && !one.subPath);
-    const crashing = remembering(pod, crash(pod, container), { act: 'crash', files: files.length, container: name });
+    const hadOwnFiles = mount && Boolean(sheet.ask('writtenFiles', containerName(pod, container))?.own?.length);
+    const memory = { act: 'crash', files: files.length, container: name, hadOwnFiles } as const;
+    const crashing = remembering(pod, crash(pod, container), memory);
     const options = { align: 'end', glyph: GLYPHS.zap, label: `${TEXT.crash}: ${name}` } as const;
     let target = button(sheet, `crash/${name}`, point(right(area) - 10, y), TEXT.crash, crashing, options);
     if (mount) {

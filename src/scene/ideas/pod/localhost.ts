@@ -49,10 +49,12 @@ export function addLocalhost(sheet: Sheet, pod: Pod, [first, second]: readonly [
   );
   const last = calls.findLast(({ sentAt }) => sheet.state.now - sentAt < ANSWER_MS);
   const colour = last && !isGood(last) ? BAD : BRAND;
-  sheet.lines('localhost/way', [arrow(way, colour, 5), !call && arrow(way.toReversed(), colour, 5)]);
-  for (const one of calls) sheet.bead(one, way, colour);
   const canCall = call !== undefined && sheet.offers('call');
-  if (!sheet.isNarrow || !canCall)
+  // The arrow would tell who answers before the reader has called.
+  if (!canCall || calls.length > 0)
+    sheet.lines('localhost/way', [arrow(way, colour, 5), !call && arrow(way.toReversed(), colour, 5)]);
+  for (const one of calls) sheet.bead(one, way, colour);
+  if (!canCall || (!sheet.isNarrow && calls.length > 0))
     sheet.add(
       'localhost',
       text(sheet.by(point(x, y - 30), point(x + 110, y)), address, {
@@ -63,7 +65,8 @@ export function addLocalhost(sheet: Sheet, pod: Pod, [first, second]: readonly [
       }),
     );
   if (call === undefined) return;
-  if (last !== undefined) {
+  const isStale = last !== undefined && isGood(last) && [first, second].some(({ look }) => look !== 'runs');
+  if (last !== undefined && !isStale) {
     const words = isGood(last) ? TEXT.answered(call.callee.name) : resultOf(last);
     const style = { width: 196, lines: 2, isBold: true, isName: true, colour: isGood(last) ? GOOD : BAD };
     sheet.add(

@@ -122,7 +122,8 @@ function addNetwork(sheet: Sheet, pod: Pod, placed: readonly Placed[]): void {
   const compared = comparedAddress(sheet, pod);
   // An init container has ended before the others start.
   const together = placed.filter(({ role }) => role !== 'init').length;
-  const isLinked = placed.length === 2 && together === 2 && ip !== undefined;
+  const areBothDown = placed.every(({ look }) => look === 'fails');
+  const isLinked = placed.length === 2 && together === 2 && ip !== undefined && !areBothDown;
   if (isLinked) addLocalhost(sheet, pod, placed as [Placed, Placed]);
   const remark = compared ?? (together > 1 && !isLinked ? TEXT.localhost : undefined);
   const style = { width: area.width - 70 };
@@ -168,7 +169,7 @@ function addVolume(
   const files = sheet
     .ask('writtenFiles', containerName(pod, (users[0] as Placed).container))
     ?.volumes[volume.name]?.map((path) => path.slice(1));
-  const title = users.length > 1 ? TEXT.shared : TEXT.folder;
+  const title = users.length === 1 ? TEXT.folder : volume.emptyDir ? TEXT.sharedScratch : TEXT.shared;
   const remark =
     files === undefined
       ? volume.name

@@ -17,6 +17,13 @@ export const STATES: States = {
       .wait(2_000)
       .press('crash/shop')
       .until(/unchanged.*still 1 file.*restarted once.*started a fresh/),
+  'its own files are lost in the crash': (reader) =>
+    reader
+      .example()
+      .press('write/shop')
+      .wait(2_000)
+      .press('crash/shop')
+      .until(/still 1 file.*lost.*restarted once/),
   'a new pod begins with nothing': (reader) =>
     reader
       .example()

@@ -45,7 +45,7 @@ function draw(sheet: Sheet): void {
   addLegend(sheet, past);
   addControl(sheet, pod, container, past);
   if (sheet.offers('break') && probesOf(container).length > 0) {
-    if (!sheet.isNarrow) addQuestion(sheet, TEXT.question, 420);
+    if (!sheet.isNarrow) addQuestion(sheet, TEXT.question, 350);
   } else {
     const style = { width: sheet.by(540, 464), size: 23, align: 'start', isBold: true } as const;
     sheet.add('title', text(point(10, sheet.by(30, 42)), TEXT.title(probesOf(container).length), style));
@@ -71,8 +71,8 @@ function addControl(sheet: Sheet, pod: Pod, container: Container, { details, str
   const fault = sheet.state.faults.find(
     (one) => one.fault.kind === 'probe-fail' && `${target}/`.startsWith(`${one.fault.target}/`),
   );
-  const at = sheet.by(point(440, 30), point(6, 42));
-  const second = sheet.by(point(690, 30), point(232, 42));
+  const first = sheet.by(point(sheet.offers('break') ? 490 : 690, 30), point(232, 42));
+  const at = sheet.by(point(730, 30), point(6, 42));
   const isWell =
     fault === undefined && details?.usage !== undefined && /^(works|restarted)$/.test(stretches.at(-1)?.is ?? '');
   const servesHomePage =
@@ -83,21 +83,36 @@ function addControl(sheet: Sheet, pod: Pod, container: Container, { details, str
     ? exec(pod, container, `rm ${HOME_PAGE}`)
     : ({ act: 'inject', fault: { kind: 'probe-fail', target } } as const);
   const caption = servesHomePage ? TEXT.breakApp : TEXT.failChecks;
-  const options = { align: 'start', width: sheet.by(240, 220) } as const;
+  const options = { align: 'start', width: sheet.by(226, 220) } as const;
+  // Failing only one of the two probes shows why there are two.
+  const hasBoth = container.readinessProbe !== undefined && container.livenessProbe !== undefined;
+  const isFirst = hasBoth && sheet.offers('unready') && !wasTried(sheet, 'unready');
   const area = button(sheet, 'break', at, caption, doing(act, 'break'), {
     ...options,
     glyph: GLYPHS.zap,
     isDisabled: !isWell,
+    isPrimary: isWell && wasTried(sheet, 'unready') && !wasTried(sheet, 'break'),
   });
-  if (isWell) note(sheet, 'break', point(right(area) + 2, at.y), TEXT.tryIt, { side: 'right', width: 200 });
   const healing = fault && doing({ act: 'heal', id: fault.id });
   if (healing && fault.fault.probe !== 'readiness')
-    button(sheet, 'heal', second, TEXT.heal, healing, { ...options, width: 244 });
-  // Failing only one of the two probes shows why there are two.
-  else if (healing || (wasTried(sheet, 'break') && container.readinessProbe && container.livenessProbe)) {
-    const unready = doing({ act: 'inject', fault: { kind: 'probe-fail', target, probe: 'readiness' } });
-    toggle(sheet, 'unready', second, healing !== undefined, TEXT.failReadiness, healing ?? unready, sheet.by(266, 244));
+    button(sheet, 'heal', first, TEXT.heal, healing, { ...options, width: 234 });
+  else if (healing || (hasBoth && sheet.offers('unready'))) {
+    const unready = doing({ act: 'inject', fault: { kind: 'probe-fail', target, probe: 'readiness' } }, 'unready');
+    toggle(sheet, 'unready', first, healing !== undefined, TEXT.failReadiness, healing ?? unready, 236);
   }
+  if (isWell && isFirst && !sheet.isNarrow)
+    note(sheet, 'unready', shifted(first, -2), TEXT.tryIt, { side: 'left', width: 130 });
+  if (
+    fault?.fault.probe === 'readiness' &&
+    !statusOf(pod, container)?.ready &&
+    !sheet.isNarrow &&
+    sheet.offers('break')
+  )
+    note(sheet, 'break', shifted(first, -2), TEXT.tryOff, { side: 'left', width: 130 });
+  if (isWell && !hasBoth)
+    note(sheet, 'break', sheet.by(point(area.x - 2, at.y), point(right(area) + 2, at.y)), TEXT.tryIt, {
+      ...{ side: sheet.by('left', 'right'), width: 200 },
+    });
 }
 
 function storyOf(pod: Pod, container: Container, { checks, stretches, details }: Past): keyof typeof TEXT.stories {

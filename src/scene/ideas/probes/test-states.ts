@@ -22,7 +22,6 @@ export const STATES: States = {
   'readiness alone never restarts it': (reader) =>
     reader
       .example()
-      .choose('tried/break', 'yes')
       .press('unready')
       .wait(45_000)
       .until(/^(?!.*(restart it|fails checks)).*other pods.*runs.*never restarts/, { withinMs: 0 }),

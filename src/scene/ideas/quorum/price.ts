@@ -91,7 +91,7 @@ export function addSaving(sheet: Sheet, { sides, members, needed }: Group, { cop
   const [words, colour] = step
     ? [step === 'sends' ? TEXT.sends : TEXT.confirms(count, needed), WARN]
     : newest >= asked
-      ? [TEXT.saved(newest, count), GOOD]
+      ? [count < needed ? TEXT.savedEarlier(newest) : TEXT.saved(newest, count), GOOD]
       : isStuck
         ? [TEXT.refused(asked), BAD]
         : sheet.state.now - Number(sheet.choice('askedAt')) > TRYING_MS

@@ -112,6 +112,8 @@ export function addMember(
     return;
   }
   const isOld = value !== price.newest;
+  // A value counts once a majority has it, and a member without a leader can no longer vouch for it.
+  const isConfirmed = !isOld && isLed && price.step !== 'sends' && sheet.choice('price') === String(value);
   const copy = around(shifted(at, 0, radius + sheet.by(58, 56)), Math.min(140, room - 14), 46);
   const words = room > 130 ? TEXT.price(String(value ?? '–')) : String(value ?? '–');
   sheet.add(
@@ -125,7 +127,7 @@ export function addMember(
         isName: true,
         colour: isOld ? WARN : INVERSE,
       }),
-      !isOld && sheet.choice('price') === String(value) && room > 130 && tick(shifted(copy, copy.width - 2, 2), 11),
+      isConfirmed && room > 130 && tick(shifted(copy, copy.width - 2, 2), 11),
     ],
     { label: TEXT.price(String(value ?? '–')) },
   );

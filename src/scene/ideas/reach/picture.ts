@@ -1,8 +1,6 @@
 /** Who may talk to whom: a NetworkPolicy is a wall around the pods that it selects, and each rule is a gate. */
-import { CANVAS } from '../../colours.ts';
 import { rect } from '../../geometry.ts';
 import { choosing, segments } from '../kit/controls.ts';
-import { box } from '../kit/marks.ts';
 import type { Picture, Sheet } from '../kit/sheet.ts';
 import { EXAMPLES } from './examples.ts';
 import { drawFlows, flowsOf } from './flows.ts';
@@ -23,9 +21,8 @@ function draw(sheet: Sheet): void {
     drawFlows(sheet, flows);
     return;
   }
-  // Beads that are still on their way must not show through the table.
-  if (mode === 'table') sheet.add('ground', box(rect(0, 0, sheet.width, sheet.height), { fill: CANVAS }));
   (mode === 'table' ? drawTable : drawWalls)(sheet, target, parties);
+  if (mode === 'table' && sheet.isStill) return;
   // The table has nothing to tell before there is a policy.
   if (mode === 'walls' && sheet.state.keysOfKind('NetworkPolicy').length === 0) return;
   const modes = (['walls', 'table'] as const).map((id) => ({

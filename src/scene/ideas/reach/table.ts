@@ -1,5 +1,5 @@
 import { DNS, INTERNET } from '../../../model/pictures/reach.ts';
-import { BAD, GOOD, INK, INVERSE, SOFT, WARN } from '../../colours.ts';
+import { BAD, CANVAS, GOOD, INK, INVERSE, SOFT, WARN } from '../../colours.ts';
 import { centre, inset, point, type Rect, rect } from '../../geometry.ts';
 import { doing } from '../kit/acts.ts';
 import { GOOD_SURFACE, TRAY, WARN_SURFACE } from '../kit/colours.ts';
@@ -8,7 +8,7 @@ import { GLYPHS } from '../kit/glyphs.ts';
 import { box, glyph, shifted } from '../kit/marks.ts';
 import { appTile, tile } from '../kit/pods.ts';
 import type { Sheet } from '../kit/sheet.ts';
-import { BODY, TITLE, text } from '../kit/type.ts';
+import { BODY, TITLE, text, widestOf } from '../kit/type.ts';
 import { connect, TRIAL } from './acts.ts';
 import { isBlocked, type Pair, type Party, pairOf, wallOf } from './parties.ts';
 import { TEXT } from './text.ts';
@@ -31,7 +31,17 @@ export function drawTable(sheet: Sheet, target: Party, parties: readonly Party[]
         ]
       : []),
   ];
-  const area = sheet.by(rect(280, 62, 672, 362), rect(186, 62, 290, 396));
+  const nameOf = ({ name, namespace = target.namespace }: Receiver): string =>
+    namespace === target.namespace ? name : `${name}.${namespace}`;
+  const [usual, foot] = [sheet.by(280, 186), sheet.isStill ? 8 : sheet.by(116, 202)];
+  const heads = Math.max(usual, widestOf(senders.map((one) => `${senders.length} ${nameOf(one)}`)) + 80);
+  const [before, cells] = [sheet.width, LEAST_CELL * receivers.length + 9];
+  sheet.grow(heads + cells, 63 + LEAST_CELL * senders.length + foot);
+  // Beads that are still on their way must not show through the table.
+  sheet.add('ground', box(rect(0, 0, sheet.width, sheet.height), { fill: CANVAS }));
+  // The names get only the room that the cells can spare.
+  const left = Math.max(usual, Math.min(heads, Math.max(sheet.width - cells, usual + (sheet.width - before) / 3)));
+  const area = rect(left, 62, sheet.width - left - sheet.by(8, 4), sheet.height - 62 - foot);
   const [mostRows, mostColumns] = [Math.floor(area.height / LEAST_CELL), Math.floor(area.width / LEAST_CELL)];
   const across = Math.ceil(receivers.length / mostColumns);
   const pages = Math.max(1, Math.ceil(senders.length / mostRows) * across);
@@ -47,8 +57,6 @@ export function drawTable(sheet: Sheet, target: Party, parties: readonly Party[]
     Math.min(88, area.height / Math.max(1, rows.length)),
   ];
   const numberOf = width < 96 ? (one: Receiver): number => receivers.indexOf(one) + 1 : undefined;
-  const nameOf = ({ name, namespace = target.namespace }: Receiver): string =>
-    namespace === target.namespace ? name : `${name}.${namespace}`;
   if (!sheet.isNarrow && !sheet.focus.guided)
     sheet.add(
       'question',
@@ -80,28 +88,30 @@ export function drawTable(sheet: Sheet, target: Party, parties: readonly Party[]
     });
   });
   const chosen = pairs.find(({ id }) => id === sheet.choice('cell'));
-  const footer = sheet.by(point(480, 454), point(240, 506));
   if (chosen === undefined)
     note(sheet, 'cell', point(area.x + width / 2, area.y + rows.length * height + 2), TEXT.tryCell, {
       side: 'below',
       width: 320,
     });
-  else addReason(sheet, chosen.from, chosen.to, chosen.pair, footer.y);
+  else addReason(sheet, chosen.from, chosen.to, chosen.pair, sheet.height - sheet.by(86, 154));
   if (pages > 1)
     button(
       sheet,
       'page',
-      sheet.by(point(290, 511), point(470, 631)),
+      point(sheet.by(290, sheet.width - 10), sheet.height - 29),
       TEXT.page(page + 1, pages),
       choosing('page', `${page + 1}`),
       { align: sheet.by('start', 'end') },
     );
   const allowed = pairs.filter(({ pair }) => pair.passage.open.length > 0);
   const partial = allowed.filter(({ pair }) => isBlocked(pair) || pair.verdict === 'partly').length;
-  sheet.say(
-    `${TEXT.leadTable(allowed.length, pairs.length)}${partial > 0 ? ` ${TEXT.partly(partial)}` : ''}`,
-    chosen?.pair.why ?? TEXT.bothSides,
-  );
+  const isFree = senders.every((party) => wallOf(sheet, party, 'Ingress').length === 0) && !hasEgress;
+  if (isFree) sheet.say(TEXT.leadFree, chosen?.pair.why ?? TEXT.restFree);
+  else
+    sheet.say(
+      `${TEXT.leadTable(allowed.length, pairs.length)}${partial > 0 ? ` ${TEXT.partly(partial)}` : ''}`,
+      chosen?.pair.why ?? TEXT.bothSides,
+    );
 }
 
 function addColumnHead(sheet: Sheet, to: Receiver, name: string, area: Rect, number: number | undefined): void {
@@ -138,7 +148,7 @@ function addReason(sheet: Sheet, from: Party, to: Receiver, pair: Pair, y: numbe
   const area = button(
     sheet,
     'try',
-    sheet.by(point(950, 511), point(470, 580)),
+    point(sheet.width - 10, sheet.height - sheet.by(29, 80)),
     TEXT.tryIt,
     doing(connect(sheet, from, to as Party, pair.passage)),
     { align: 'end', isPrimary: true },

@@ -54,5 +54,5 @@ export const STATES: States = {
       .wait(2_000)
       .press('remove/default-deny')
       .wait(3_000)
-      .until(/A NetworkPolicy guards.*are blocked/),
+      .until(/A NetworkPolicy guards.*blocks unlisted/),
 };

@@ -2,6 +2,7 @@
 import type { Pod, ReplicaSet } from '../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../model/api/object.ts';
 import { objectsOf } from '../../../model/cluster-state.ts';
+import { keyOf } from '../../../model/keys.ts';
 import { traitsOf } from '../../../model/kinds.ts';
 import { operatorsIn } from '../../../model/operators.ts';
 import type { PodLife } from '../../../model/pictures/past.ts';
@@ -9,7 +10,7 @@ import type { Comparison } from '../../../model/views/controller-loop.ts';
 import { type App, keyOfObject } from '../../apps.ts';
 import { foremost, replicasOf } from '../../status.ts';
 import type { Sheet } from '../kit/sheet.ts';
-import { isJustCreated, isJustNow } from '../kit/slow-motion.ts';
+import { isJustCreated, isJustNow, isNews } from '../kit/slow-motion.ts';
 import { appOf, livesOf, subjectOf } from '../kit/subjects.ts';
 import { inPlaces } from '../kit/workloads.ts';
 import { customObjects, isCustom, isWatched } from './operator-loop.ts';
@@ -59,9 +60,19 @@ const isCompared = ({ kind }: KubernetesObject): boolean =>
 export const isOperated = (sheet: Sheet, object: KubernetesObject): boolean =>
   isCustom(object) || (!isCompared(object) && object.kind !== 'Pod' && isWatched(sheet, object));
 
+/** Selecting a child or the operator's pod in an operator's picture does not lead away from that picture. */
+function shownParent(sheet: Sheet): KubernetesObject | undefined {
+  const { state, subject, focus } = sheet;
+  const parent = state.object(sheet.choice('lastShown') ?? '');
+  if (subject !== undefined || parent === undefined || focus.selection?.type !== 'object') return undefined;
+  const pods = operatorsIn(state).map(({ view }) => keyOf('Pod', view.namespace, view.pod));
+  return [...state.ownedBy(parent.metadata.uid ?? ''), ...pods].includes(focus.selection.key) ? parent : undefined;
+}
+
 export function findSubject(sheet: Sheet): KubernetesObject | undefined {
   return subjectOf<KubernetesObject>(sheet, {
-    from: (key) => (/^(Pod|ReplicaSet)\//.test(key) ? appOf(sheet, key)?.object : sheet.state.object(key)),
+    from: (key) =>
+      shownParent(sheet) ?? (/^(Pod|ReplicaSet)\//.test(key) ? appOf(sheet, key)?.object : sheet.state.object(key)),
     all: () => [...sheet.apps.all.flatMap(({ isSystem, object }) => (isSystem ? [] : object)), ...customObjects(sheet)],
     suits(object) {
       if (isOperated(sheet, object)) return operatorsIn(sheet.state).length > 0 ? 4 : 0.5;
@@ -104,7 +115,6 @@ const CONTROLLERS: Readonly<Record<string, string>> = {
 
 /** A Deployment's pods are counted by the controller of its ReplicaSets. */
 function replicaLoop(sheet: Sheet, app: App, lives: readonly PodLife[]): Omit<Loop, 'object' | 'isDown' | 'lives'> {
-  const { state } = sheet;
   const desired = (app.object as ReplicaSet).spec.replicas ?? 1;
   const things: Pod[] = inPlaces(app, lives);
   const isUpdating = app.revisions.length > 0;
@@ -120,15 +130,15 @@ function replicaLoop(sheet: Sheet, app: App, lives: readonly PodLife[]): Omit<Lo
         .flatMap(({ at }) => (deletedAt === undefined ? { key, at } : [])),
     )
     .sort((a, b) => b.at - a.at)[0];
-  const isNews = (at = Number.NEGATIVE_INFINITY): boolean => state.now - at < TOLD_MS;
-  const restarted = isNews(restart?.at) && (restart?.at ?? 0) > (last?.at ?? 0) ? restart?.key : undefined;
+  const restarted =
+    isNews(sheet, restart?.at, TOLD_MS) && (restart?.at ?? 0) > (last?.at ?? 0) ? restart?.key : undefined;
   const awaited = isUpdating ? [] : things.filter((pod) => isJustCreated(sheet, pod, lives)).map(keyOfObject);
   return {
     ...{ things, thingCount: things.length, isUpdating, restarted, awaited },
     hasJustCrashed: isJustNow(sheet, restart?.at),
     controller: CONTROLLERS[app.object.kind] ?? app.object.kind,
     comparison: { of: 'pods', desired, actual: things.length },
-    correction: restarted === undefined && last !== undefined && state.now - last.at < CORRECTING_MS ? last : undefined,
+    correction: restarted === undefined && isNews(sheet, last?.at, CORRECTING_MS) ? last : undefined,
   };
 }
 

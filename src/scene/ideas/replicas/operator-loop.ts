@@ -31,6 +31,7 @@ export interface OperatorLoop {
   readonly name: string;
   /** The key of its pod. */
   readonly pod: string;
+  readonly childKinds: readonly string[];
   readonly desired?: number | undefined;
   readonly missing: readonly string[];
   readonly problem?: OperatorProblem | undefined;
@@ -43,11 +44,11 @@ export function operatorLoops(sheet: Sheet, object: KubernetesObject): OperatorL
   const all = [...new Map(operatorsIn(sheet.state).map((one) => [one.view.name, one])).values()];
   const watching = all.filter(({ view }) => view.parentKind === object.kind);
   const shown = watching.length > 0 ? watching : all.filter(({ view }) => view.parentKind === undefined);
-  return shown.slice(0, MOST_OPERATORS).map(({ address, view: { name, namespace, pod, problems } }) => {
+  return shown.slice(0, MOST_OPERATORS).map(({ address, view: { name, namespace, pod, problems, childKinds } }) => {
     const loop = sheet.questions.ask({ ask: 'controller', address, name, about: [key] });
     const { comparison, operator } = (loop?.subject === key && loop) || {};
     return {
-      ...{ name, pod: `Pod/${namespace}/${pod}`, desired: comparison?.desired, missing: [], ...operator },
+      ...{ name, childKinds, pod: `Pod/${namespace}/${pod}`, desired: comparison?.desired, missing: [], ...operator },
       problem: operator?.problem ?? problems.find(({ parent }) => parent === undefined),
     };
   });

@@ -1,179 +1,62 @@
 /** The same loop for a kind of one's own: the object says what is wanted, and an operator makes its children match. */
-import type { Deployment } from '../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../model/api/object.ts';
 import { splitKey } from '../../../model/keys.ts';
-import { traitsOf } from '../../../model/kinds.ts';
 import { keyOfObject } from '../../apps.ts';
-import { BAD, GOOD, INK, mix, OUTLINE, SOFT, SURFACE, WARN } from '../../colours.ts';
-import { centre, columns, type Point, point, type Rect, rect } from '../../geometry.ts';
-import { doing, remove } from '../kit/acts.ts';
+import { GOOD, OUTLINE } from '../../colours.ts';
+import { columns, type Point, point, type Rect, rect } from '../../geometry.ts';
 import { CONTROLLER } from '../kit/colours.ts';
-import { note } from '../kit/controls.ts';
-import { GLYPHS } from '../kit/glyphs.ts';
-import { around, arrow, box, shifted } from '../kit/marks.ts';
-import { addMore, appTile, grid, tile } from '../kit/pods.ts';
-import { grouping, part, pill } from '../kit/shapes.ts';
+import { arrow } from '../kit/marks.ts';
+import { part, pill } from '../kit/shapes.ts';
 import type { Sheet } from '../kit/sheet.ts';
-import { BODY, named, text } from '../kit/type.ts';
+import { isJustNow } from '../kit/slow-motion.ts';
+import { BODY, text } from '../kit/type.ts';
+import { addChildren, type Child, childOf, missingChild } from './operator-children.ts';
 import { type OperatorLoop, operatorLoops } from './operator-loop.ts';
+import { addParent } from './operator-parent.ts';
 import { OPERATOR as TEXT } from './text.ts';
 
-/** An operator acts within milliseconds. The picture tells of it for this long. */
+/** An operator acts within milliseconds. The picture tells of it for this long, and longer while the clock runs fast. */
 const TOLD_MS = 8_000;
 
-const SIGNS: Readonly<Record<string, string>> = {
-  Service: GLYPHS.arrowLeftRight,
-  Secret: GLYPHS.keyRound,
-  PersistentVolumeClaim: GLYPHS.hardDrive,
-  Namespace: GLYPHS.folder,
-  CronJob: GLYPHS.clock,
-};
-
 export function drawOperator(sheet: Sheet, object: KubernetesObject): void {
-  const loops = operatorLoops(sheet, object);
-  const children = sheet.state.ownedBy(object.metadata.uid ?? '').toSorted();
-  const writes = loops.filter(({ lastWrite }) => lastWrite && sheet.state.now - lastWrite.at < TOLD_MS);
-  const acting = writes.sort((a, b) => (b.lastWrite?.at ?? 0) - (a.lastWrite?.at ?? 0))[0];
-  const missing = [...new Set(loops.flatMap((one) => one.missing))].filter((key) => !children.includes(key));
-  addParent(sheet, object);
-  addChildren(sheet, object, children, missing, acting);
-  addOperators(sheet, loops, acting, children.length, missing.length);
   const { kind, metadata } = object;
+  const key = keyOfObject(object);
+  sheet.shown = { key, title: TEXT.title };
+  // With this answer at hand, the picture can stay when the object goes.
+  sheet.ask('deletions', { key });
+  const loops = operatorLoops(sheet, object);
+  const writes = loops.filter(
+    ({ lastWrite }) => lastWrite && (sheet.state.now - lastWrite.at < TOLD_MS || isJustNow(sheet, lastWrite.at, 3)),
+  );
+  const acting = writes.sort((a, b) => (b.lastWrite?.at ?? 0) - (a.lastWrite?.at ?? 0))[0];
+  const created = acting?.lastWrite?.did === 'create' ? acting.lastWrite.keys : [];
+  // A child is back within milliseconds, so the gap is shown first.
+  const awaited = isJustNow(sheet, acting?.lastWrite?.at) ? created : [];
+  sheet.isSlowed = awaited.length > 0;
+  const present = sheet.state.ownedBy(metadata.uid ?? '').filter((child) => !awaited.includes(child));
+  const missing = [...new Set([...awaited, ...loops.flatMap((one) => one.missing)])].filter(
+    (child) => !present.includes(child),
+  );
+  const children = present.map((child): Child => {
+    const found = childOf(sheet, child);
+    return created.includes(child) && found.word === undefined
+      ? { ...found, word: TEXT.new, colour: CONTROLLER }
+      : found;
+  });
+  // A child of a kind that the code no longer watches is still there, but the operator does not find it.
+  const actual = present.filter((child) => loops.some((one) => one.childKinds.includes(splitKey(child).kind))).length;
+  addParent(sheet, object);
+  addChildren(sheet, metadata.name, [...children, ...missing.map(missingChild)], true);
+  addOperators(sheet, loops, sheet.isSlowed ? undefined : acting, actual, missing.length);
   const [first] = loops;
   const problem = loops.find((one) => one.problem)?.problem;
+  const troubled = children.find(({ isTroubled }) => isTroubled);
   if (first === undefined) sheet.say(TEXT.say.alone(kind, metadata.name), TEXT.say.aloneRest);
   else if (problem) sheet.say(`${wordsOf(problem)}.`, TEXT.say.problemRest);
-  else sheet.say(TEXT.say.compared(first.desired ?? 0, children.length), TEXT.say.loop);
-}
-
-/** `replicas: 2`, for the fields that fit on a line. */
-function fieldsOf(value: unknown, most: number): string[] {
-  const lines = Object.entries(value ?? {}).map(([name, field]) =>
-    `${name}: ${typeof field === 'object' ? JSON.stringify(field) : field}`.slice(0, 200),
-  );
-  return lines.length > most ? [...lines.slice(0, most - 1), `${lines[most - 1]}, …`] : lines;
-}
-
-function addParent(sheet: Sheet, object: KubernetesObject): void {
-  const { kind, metadata, spec, status } = object as KubernetesObject & { spec?: object; status?: object };
-  const area = sheet.by(rect(6, 14, 300, 316), rect(6, 6, 468, 166));
-  const [wanted, reported] = sheet.by([point(26, 86), point(26, 214)], [point(24, 72), point(250, 72)]);
-  const section = (at: Point, heading: string, lines: readonly string[], width: number) => [
-    text(at, heading, { width, align: 'start', colour: CONTROLLER, isBold: true }),
-    lines.map((line, i) => {
-      const most = Math.floor(width / 11.6);
-      const shown = line.length > most ? `${line.slice(0, most - 1)}…` : line;
-      return text(shifted(at, 0, 27 * (i + 1)), shown, { width, align: 'start', isMono: true, isName: true });
-    }),
-  ];
-  const key = keyOfObject(object);
-  const isEnding = metadata.deletionTimestamp !== undefined;
-  const statusLines = fieldsOf(status, 3);
-  sheet.add(
-    key,
-    [
-      box(area, {
-        radius: 24,
-        fill: mix(isEnding ? WARN : CONTROLLER, 6, SURFACE),
-        stroke: isEnding ? WARN : CONTROLLER,
-      }),
-      named(point(area.x + 20, area.y + 32), kind, metadata.name, { width: area.width - 40, align: 'start' }),
-      section(wanted as Point, TEXT.spec, fieldsOf(spec, isEnding ? sheet.by(3, 1) : 3), sheet.by(264, 214)),
-      !isEnding &&
-        section(reported as Point, TEXT.status, statusLines.length > 0 ? statusLines : ['–'], sheet.by(264, 214)),
-      isEnding &&
-        pill(sheet.by(point(156, 270), point(240, 142)), TEXT.held, {
-          ...{ tone: 'warn', width: sheet.by(276, 450), lines: sheet.by(3, 1) },
-        }),
-    ],
-    { label: `${kind} ${metadata.name}`, selects: { type: 'object', key } },
-  );
-}
-
-function addChildren(
-  sheet: Sheet,
-  { metadata }: KubernetesObject,
-  children: readonly string[],
-  missing: readonly string[],
-  acting: OperatorLoop | undefined,
-): void {
-  const area = sheet.by(rect(340, 14, 614, 316), rect(6, 420, 468, 236));
-  sheet.backdrop('children', grouping(area, TEXT.childrenOf, metadata.name));
-  const room = rect(area.x + 14, area.y + sheet.by(84, 58), area.width - 28, area.height - sheet.by(96, 64));
-  const all = [...children, ...missing].sort();
-  if (all.length === 0) {
-    sheet.add('none', text(centre(room), TEXT.none, { width: room.width, size: BODY, colour: SOFT }));
-    return;
-  }
-  const hasNames = all.length <= sheet.by(4, 3);
-  const pitch = room.width / Math.max(3, all.length);
-  const large = sheet.by(104, 84);
-  const places = hasNames
-    ? all.map((key, i) => ({
-        key,
-        size: large,
-        at: point(centre(room).x + (i - (all.length - 1) / 2) * pitch, room.y + large / 2 + 4),
-      }))
-    : rowsByKind(sheet, rect(room.x, area.y + 52, room.width, area.height - 62), all);
-  for (const { key, at, size } of places) {
-    const { kind, name } = splitKey(key);
-    const child = sheet.state.object<Deployment>(key);
-    if (child === undefined)
-      sheet.add(key, box(around(at, size), { radius: size * 0.26, stroke: BAD, isDashed: true }), {
-        label: `${kind} ${name}: ${TEXT.missing}`,
-      });
-    else {
-      const app = traitsOf(kind).pods || kind === 'Pod' ? sheet.apps.of(key) : undefined;
-      const look = app ? appTile(app) : { ...appTile(undefined), glyph: SIGNS[kind] ?? GLYPHS.fileText };
-      const state = child.metadata.deletionTimestamp === undefined ? 'ready' : 'gone';
-      sheet.add(key, tile(at, size, { ...look, state }), {
-        label: sheet.offers(key) ? TEXT.delete(kind, name) : `${kind} ${name}`,
-        selects: { type: 'object', key },
-        action: doing(remove(key), 'delete'),
-      });
-    }
-    if (!hasNames) continue;
-    const style = { width: pitch - 8, isName: true };
-    const { did, keys = [] } = acting?.lastWrite ?? {};
-    const [state, colour] =
-      child === undefined
-        ? [TEXT.missing, BAD]
-        : traitsOf(kind).pods === 'replicas'
-          ? [
-              TEXT.ready(child.status?.readyReplicas ?? 0, child.spec.replicas ?? 1),
-              (child.status?.readyReplicas ?? 0) < (child.spec.replicas ?? 1) ? WARN : INK,
-            ]
-          : [did === 'create' && keys.includes(key) ? TEXT.new : '', CONTROLLER];
-    sheet.add(`name/${key}`, [
-      text(shifted(at, 0, size / 2 + 20), kind, { ...style, isBold: true }),
-      text(shifted(at, 0, size / 2 + 45), name, { ...style, colour: SOFT, isMono: true }),
-      state !== '' && text(shifted(at, 0, size / 2 + 70), state, { ...style, colour, isBold: true }),
-    ]);
-  }
-  const last = places.at(-1)?.at;
-  if (last && all.length > 1 && hasNames && missing.length === 0 && !sheet.isNarrow && metadata.name.length < 8)
-    note(sheet, 'delete', point(last.x + large / 3, last.y - large / 2 - 2), TEXT.tryDelete, {
-      side: 'above',
-      width: 300,
-    });
-}
-
-/** Many children stand in one row for each kind, behind its name. More kinds than that share the last row. */
-function rowsByKind(sheet: Sheet, room: Rect, keys: readonly string[]): { key: string; at: Point; size: number }[] {
-  const kinds = [...new Set(keys.map((key) => splitKey(key).kind))];
-  const count = Math.min(kinds.length, Math.floor(room.height / 52));
-  const [height, indent] = [room.height / count, 170];
-  return kinds.slice(0, count).flatMap((kind, i) => {
-    const own = i < count - 1 ? [kind] : kinds.slice(i);
-    const members = keys.filter((key) => own.includes(splitKey(key).kind));
-    const y = room.y + i * height;
-    const style = { width: indent - 16, align: 'start', isBold: true, isName: true } as const;
-    sheet.add(`kind/${kind}`, text(point(room.x + 8, y + height / 2), own.length > 1 ? `${kind}, …` : kind, style));
-    const width = Math.min(room.width - indent, members.length * 72);
-    const cells = grid(rect(room.x + indent, y + 4, width, height - 8), members.length, { largest: 60 });
-    addMore(sheet, `more/${kind}`, cells);
-    return cells.places.map((at, n) => ({ key: members[n] as string, at, size: cells.size }));
-  });
+  else if (troubled) {
+    const child = splitKey(troubled.key);
+    sheet.say(`${child.kind} ${child.name}: ${troubled.word}.`, TEXT.say.troubledRest);
+  } else sheet.say(TEXT.say.compared(first.desired ?? 0, actual), TEXT.say.loop);
 }
 
 function wordsOf({ cause, denied }: NonNullable<OperatorLoop['problem']>): string {
@@ -225,7 +108,8 @@ function addOperators(
   );
   const style = { size: BODY, colour: CONTROLLER, isBold: true, align: 'start' } as const;
   const { desired } = acting ?? first;
-  const { did, keys = [] } = acting?.lastWrite ?? {};
+  // A write that has partly failed would be told as if it had been all that was needed.
+  const { did, keys = [] } = (problem?.cause === 'request' ? undefined : acting?.lastWrite) ?? {};
   // While the picture tells of a write, the count is the one that led to it.
   const counts =
     did === 'create' || did === 'delete'

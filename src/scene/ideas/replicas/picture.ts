@@ -17,10 +17,11 @@ import { addController, addDesired, addNoController } from './controller.ts';
 import { EXAMPLES } from './examples.ts';
 import { findSubject, isOperated, type Loop, loopOf, TOLD_MS } from './loop.ts';
 import { drawOperator } from './operator.ts';
+import { drawGoneParent } from './operator-gone.ts';
 import { TEXT } from './text.ts';
 import { addEmptyPlace, addGone, addThings, groupOf } from './things.ts';
 
-export const picture: Picture = { draw, speed: 1, examples: EXAMPLES };
+export const picture: Picture = { draw, drawGone: drawGoneParent, speed: 1, examples: EXAMPLES };
 
 function draw(sheet: Sheet): void {
   if (drawLostPod(sheet)) return;
@@ -57,7 +58,7 @@ function draw(sheet: Sheet): void {
     note(
       sheet,
       'delete',
-      sheet.by(target.x > clearOfTitle ? target : point(640, 60), point(300, 530)),
+      sheet.by(target.x > clearOfTitle ? target : point(640, 60), point(Math.max(240, target.x), 530)),
       TEXT.tryDelete,
       {
         ...{ side: sheet.by('above', 'below'), width: 330 },

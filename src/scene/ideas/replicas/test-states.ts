@@ -6,6 +6,9 @@ const changed = (text: string) => ({ act: 'apply', text }) as const;
 const RIVAL = operator.replaceAll('my-operator', 'rival').replace('parent.spec.replicas', '1');
 const MANY = "[deployment, ...[...'abcdefgh'].map((name) => ({ ...service, metadata: { name } }))]";
 const HOLDING = operator.replace('    function sync', '    const finalize = () => ({ finalized: false });\n$&');
+const FAILING = operator
+  .replace('parent.spec.image', "'nginx:nope'")
+  .replace('{ ready } }', "{ url: 'at http://blog.default.svc.cluster.local' } }");
 
 export const STATES: States = {
   'an operator at rest': (reader) =>
@@ -15,6 +18,28 @@ export const STATES: States = {
       .example('operator')
       .press(/^Delete Service/)
       .until(/1 was missing, so it created 1/),
+  'the gap of a deleted child stands for a moment': (reader) =>
+    reader
+      .example('operator')
+      .playing()
+      .press('remove/Service/default/blog')
+      .wait(500)
+      .until(/Service blog missing.*finds 1/, { withinMs: 0 }),
+  'a child fails, and a long status is whole': (reader) =>
+    reader
+      .example('operator')
+      .act(changed(FAILING))
+      .until(/at http:\/\/ ?blog\. ?default\. ?svc\. ?cluster\. ?local.*Deployment blog: (ErrImage|ImagePull)/),
+  'the picture stays with a deleted parent': (reader) =>
+    reader
+      .example('operator')
+      .act(changed('{ apiVersion: example.com/v1, kind: Website, metadata: { name: mine }, spec: {} }'))
+      .wait(3_000)
+      .choose('lastShown', 'Website/default/mine')
+      .playing()
+      .act(remove('Website/default/mine'))
+      .until(/mine was deleted/, { withinMs: 500 })
+      .until(/Deployment mine deleted.*Service mine deleted.*mine is gone.*Show another/, { withinMs: 3_000 }),
   'an operator has many children': (reader) =>
     reader
       .example('operator')

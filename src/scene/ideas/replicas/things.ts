@@ -6,12 +6,13 @@ import { keyOfObject } from '../../apps.ts';
 import { BAD, SOFT } from '../../colours.ts';
 import { centre, type Point, point, type Rect, rect } from '../../geometry.ts';
 import { attemptOf, remove } from '../kit/acts.ts';
-import { CONTROLLER } from '../kit/colours.ts';
+import { CONTROLLER, washed } from '../kit/colours.ts';
 import { GLYPHS } from '../kit/glyphs.ts';
 import { around, box, shifted } from '../kit/marks.ts';
 import { addMore, addPod, appTile, fewOf, glyphFor, grid, shortPodName, tile, tileOf } from '../kit/pods.ts';
 import { cross, pill } from '../kit/shapes.ts';
 import type { Sheet } from '../kit/sheet.ts';
+import { isNews } from '../kit/slow-motion.ts';
 import { TEXT as KIT } from '../kit/text.ts';
 import { BODY, text } from '../kit/type.ts';
 import { type Loop, TOLD_MS } from './loop.ts';
@@ -53,10 +54,16 @@ export function addThings(sheet: Sheet, loop: Loop): Point | undefined {
     const style = { width: size + 16, colour: SOFT, isMono: true, isName: true };
     sheet.add(`name/${key}`, text(shifted(at, 0, size / 2 + 22), shortPodName(key), style));
     const isRestarted = key === restarted;
-    if (!isRestarted && !isNew(key)) continue;
+    const isOld = loop.isUpdating ? sheet.apps.styleOf(thing as Pod).isOld : undefined;
+    if (!isRestarted && !isNew(key) && isOld === undefined) continue;
     const hasRestarted = isRestarted && !loop.hasJustCrashed && podState(thing as Pod).look !== 'crash-loop';
-    const words = !isRestarted ? TEXT.new : hasRestarted ? TEXT.restarted : TEXT.crashed;
-    const paint = isRestarted ? { tone: 'warn' as const } : { colour: CONTROLLER, paint: { stroke: CONTROLLER } };
+    const age = isOld ? TEXT.old : TEXT.new;
+    const words = !isRestarted ? age : hasRestarted ? TEXT.restarted : TEXT.crashed;
+    const paint = isRestarted
+      ? { tone: 'warn' as const }
+      : isOld
+        ? { colour: SOFT }
+        : { colour: CONTROLLER, paint: { stroke: CONTROLLER } };
     const tag = pill(shifted(at, 0, size / 2 - 12), words, { width: isRestarted ? 160 : size + 16, ...paint });
     sheet.add(`news/${key}`, tag, { layer: 'control' });
   }
@@ -76,9 +83,13 @@ function addDeletablePod(sheet: Sheet, loop: Loop, pod: Pod, at: Point, size: nu
   const phases = loop.lives.find(({ uid }) => uid === pod.metadata.uid);
   const isStarting = state === 'unready' && phases?.createdAt && phases.changes.every(({ look }) => look !== 'running');
   const isRestarted = key === loop.restarted;
+  const { isOld } = sheet.apps.styleOf(pod);
   const own = isStarting || (isRestarted && state === 'unready') ? 'starting' : state;
   addPod(sheet, pod, at, size, {
-    tile: { state: isRestarted && loop.hasJustCrashed ? 'failing' : own },
+    tile: {
+      state: isRestarted && loop.hasJustCrashed ? 'failing' : own,
+      ...(isOld && { colour: washed(tileOf(sheet, pod).colour) }),
+    },
     ...(sheet.offers(key) && { action: { do: 'acts', ...attempt, choices }, label: KIT.deletePod(pod.metadata.name) }),
   });
 }
@@ -90,7 +101,7 @@ export function addGone(
   isKept = false,
 ): void {
   const [gone] = lives
-    .filter(({ deletedAt }) => deletedAt !== undefined && (isKept || sheet.state.now - deletedAt < TOLD_MS))
+    .filter(({ deletedAt }) => deletedAt !== undefined && (isKept || isNews(sheet, deletedAt, TOLD_MS)))
     .sort((a, b) => (b.deletedAt ?? 0) - (a.deletedAt ?? 0)) as (PodLife | undefined)[];
   if (gone === undefined) return;
   const [at, size] = sheet.by([point(890, 236), 92] as const, [point(40, 574), 60] as const);

@@ -205,7 +205,7 @@ function addNote(sheet: Sheet, { stage, last, service, port }: Trip, doors: Read
 function say(sheet: Sheet, trip: Trip): void {
   const { last, stage } = trip;
   if (last === undefined) sheet.say(TEXT.idle, TEXT.idleRest);
-  else if (trip.isOutdated) sheet.say(TEXT.leadOutdated, TEXT.restOutdated);
+  else if (trip.isOutdated) sheet.say(trip.isRedirected ? TEXT.leadRedirected : TEXT.leadOutdated, TEXT.restOutdated);
   else if (stage === 'app' && podOf(last) !== undefined)
     sheet.say(
       TEXT.leadAnswer(shortPodName(podOf(last) ?? ''), String(last.status)),

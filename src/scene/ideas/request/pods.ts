@@ -35,8 +35,8 @@ export function addPods(sheet: Sheet, trip: Trip): Map<string, Door> {
   return new Map(pods.map((pod, i) => [keyOfObject(pod), addCard(sheet, trip, pod, podPlace(sheet, i, pods.length))]));
 }
 
-function askedPort({ port, last }: Trip, { spec }: Pod): number | string | undefined {
-  const target = port === undefined ? last?.lastPort : (port.targetPort ?? port.port);
+function askedPort({ port, last, stage }: Trip, { spec }: Pod): number | string | undefined {
+  const target = port === undefined ? (stage === 'name' ? undefined : last?.lastPort) : (port.targetPort ?? port.port);
   return (
     spec.containers.flatMap(({ ports = [] }) => ports).find(({ name }) => name !== undefined && name === target)
       ?.containerPort ?? target
@@ -56,7 +56,8 @@ function addCard(sheet: Sheet, trip: Trip, pod: Pod, place: PodPlace): Door {
   const front = sheet.by(shifted(door, -66), shifted(door, 0, -38));
   const isUsed = isReady && (stage === 'way' || stage === 'door' || stage === 'app');
   const way = wayOn(sheet, door);
-  sheet.lines(`to/${key}`, isUsed ? pipe(way, stage === 'door' && isShut ? BAD : REQUEST) : thinLine(way));
+  if (service !== undefined || stage !== 'name')
+    sheet.lines(`to/${key}`, isUsed ? pipe(way, stage === 'door' && isShut ? BAD : REQUEST) : thinLine(way));
   const beside = (at: Point, words: string, colour: string): Drawing =>
     text(sheet.by(shifted(at, 54), shifted(at, 0, 52)), words, {
       width: sheet.by(156, 110),

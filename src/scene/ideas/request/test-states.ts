@@ -1,4 +1,5 @@
 import { remove, typed } from '../kit/acts.ts';
+import { apply, workload } from '../kit/examples.ts';
 import type { Reader, States } from '../testing/reader.ts';
 
 const quiet = (reader: Reader): Reader => reader.example('success').act({ act: 'stopAsking' }).wait(1_000);
@@ -28,6 +29,14 @@ export const STATES: States = {
       .act(remove('Deployment/default/shop'))
       .until(/Earlier: 200 OK.*matches no pod/),
   'a name that DNS does not know': (reader) => reader.example('name').until(/shoq → \?/),
+  'an app that has no Service yet': (reader) =>
+    reader
+      .start()
+      .act(apply(workload('stock', { image: 'orrery/stock:1.0' })))
+      .act(typed('kubectl run client --image=curlimages/curl:8.17.0 -- sleep infinity'))
+      .wait(30_000)
+      .act(typed('kubectl exec client -- curl -sS -m 3 stock'))
+      .until(/^(?!.*\b53 the app)(?=.*8080 the app listens).*stock → \?/),
   'the name is corrected': (reader) =>
     reader
       .example('name')

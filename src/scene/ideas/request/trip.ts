@@ -20,8 +20,10 @@ export interface Trip extends Traffic {
   readonly port?: ServicePort;
   readonly pods: readonly Pod[];
   readonly more: number;
-  /** The last request was answered, but the Service has lost its ready pods since. */
+  /** The last request was answered, but the Service has since lost its ready pods, or is redirected. */
   readonly isOutdated: boolean;
+  /** The Service's `targetPort` has changed since the last request. */
+  readonly isRedirected: boolean;
 }
 
 const MOST_PODS = 2;
@@ -65,16 +67,22 @@ export function tripOf(sheet: Sheet): Trip | undefined {
   const meant = asked ?? (isUnplaced ? (named ?? serviceSubject(sheet, TEXT.lack)) : undefined);
   if (last === undefined && meant === undefined) return undefined;
   const key = meant && keyOfObject(meant);
-  const reached = last && podOf(last);
-  const alone = sheet.state.object<Pod>(reached ?? '');
+  // A request whose name was not found has only been to a pod of DNS.
+  const reached = stage === 'name' ? undefined : last && podOf(last);
+  const namesake = sheet.apps.all.find(({ isSystem, object }) => !isSystem && object.metadata.name === last?.host);
+  const alone = stage === 'name' ? namesake?.pods[0] : sheet.state.object<Pod>(reached ?? '');
   const service = meant?.spec?.clusterIP === 'None' || meant?.spec?.type === 'ExternalName' ? undefined : meant;
+  const port = service && ((last && portOf(service, last, true)) ?? service.spec?.ports?.[0]);
+  const isRedirected =
+    typeof port?.targetPort === 'number' && last?.endpoint?.endsWith(`:${port.targetPort}`) === false;
   return {
     ...{ ...traffic, last, stage, service, sender: last?.sender ?? callerFor(sheet, key ?? '') ?? 'outside' },
     isOutdated:
       stage === 'app' &&
       service?.spec?.selector !== undefined &&
-      !endpointsOf(sheet.state, keyOfObject(service)).some(({ isReady }) => isReady),
-    port: service && ((last && portOf(service, last, true)) ?? service.spec?.ports?.[0]),
+      (isRedirected || !endpointsOf(sheet.state, keyOfObject(service)).some(({ isReady }) => isReady)),
+    port,
+    isRedirected,
     ...(key === undefined ? { pods: alone ? [alone] : [], more: 0 } : podsBehind(sheet, key, MOST_PODS, reached)),
   };
 }

@@ -132,7 +132,9 @@ function describe(
     sheet.say(say.lost, say.noProbe);
     return [head.noProbe, BAD];
   }
-  sheet.say(say[phase](version), hasLost ? say.lost : say.rule);
+  // Without this pause some requests would fail, as the picture of a shutdown shows.
+  const pause = spec.template.spec?.containers[0]?.lifecycle?.preStop?.sleep?.seconds;
+  sheet.say(say[phase](version), hasLost ? say.lost : pause && phase === 'done' ? TEXT.pause(pause) : say.rule);
   const now = steps.at(-1) as RolloutStep;
   const { ready = 0, starting = 0 } = now.pods[wanted] ?? {};
   const isBlocked = starting > 0 && total(now) > ready + starting;

@@ -5,14 +5,13 @@ import { podState } from '../../../model/pod-status.ts';
 import { type App, keyOfObject } from '../../apps.ts';
 import { BAD, GOOD, INK, OUTLINE, SOFT, WARN } from '../../colours.ts';
 import { type Point, point } from '../../geometry.ts';
-import { wasTried } from '../kit/controls.ts';
 import { around, box, shifted } from '../kit/marks.ts';
 import { addMore, addPod, fewOf, type Tile, tile } from '../kit/pods.ts';
 import { cross, person, pipe } from '../kit/shapes.ts';
 import type { Sheet } from '../kit/sheet.ts';
 import { livesOf } from '../kit/subjects.ts';
 import { isGood, REQUEST } from '../kit/traffic.ts';
-import { BODY, text } from '../kit/type.ts';
+import { BODY, captioned, text } from '../kit/type.ts';
 import { isActive } from '../kit/workloads.ts';
 import { TEXT } from './text.ts';
 
@@ -67,14 +66,14 @@ export function addRows(sheet: Sheet, app: App, rollout: Rollout, tiles: readonl
   ];
   const most = sheet.by(6, 5);
   const columns = Math.max(4, Math.min(most, Math.max(replicas, ...rows.map(({ length }) => length))));
-  const [left, y, size] = [sheet.by(270, 70), pipeY(sheet), sheet.by(72, 58)];
+  const [left, y, size] = [sheet.by(286, 70), pipeY(sheet), sheet.by(80, 58)];
   const pitch = (sheet.width - 6 - left) / columns;
   const places = new Map<string, Point>();
   for (const [row, all] of rows.entries()) {
     // Versions take turns on the two sides, so running pods stay where they are when the next update begins.
     const isWantedAbove = (rollout.versions[wanted]?.revision ?? 1) % 2 === 1;
     const side = (row === (isIdle ? 0 : 1)) === isWantedAbove ? -1 : 1;
-    const placeAt = (i: number): Point => point(left + (i + 0.5) * pitch, y + side * sheet.by(62, 56));
+    const placeAt = (i: number): Point => point(left + (i + 0.5) * pitch, y + side * sheet.by(64, 56));
     const kept = all.length > most ? all.filter(({ pod }) => pod) : all;
     const shown = fewOf(kept, kept.length > most ? most - 1 : most, ({ state }) => state !== 'ready');
     for (const [i, { key, pod, state, version }] of shown.entries()) {
@@ -108,26 +107,29 @@ export function addRows(sheet: Sheet, app: App, rollout: Rollout, tiles: readonl
     else if (row === 1)
       for (let i = shown.length; i < Math.min(columns, replicas); i++)
         sheet.backdrop(`room/${i}`, box(around(placeAt(i), size), { radius: 18, stroke: OUTLINE, isDotted: true }));
-    const name = row === 1 ? TEXT.rows.new : isIdle ? TEXT.rows.running : TEXT.rows.old;
-    const style = {
-      width: sheet.by(110, 70),
-      lines: 2,
-      size: sheet.by(BODY, 19),
-      isBold: true,
-      colour: INK,
-      align: 'end',
-    } as const;
-    sheet.add(`row/${row}`, text(point(left + 4, placeAt(0).y), name, style));
-    // Without this pause some requests would fail, as the picture of a shutdown shows.
-    const pause = all.find(({ pod }) => pod)?.pod?.spec.containers[0]?.lifecycle?.preStop?.sleep?.seconds;
-    const isFirstUpdate = sheet.choice('limits') === 'later' && !wasTried(sheet, 'again') && !wasTried(sheet, 'break');
-    if (row === 0 && !isIdle && pause && isFirstUpdate && !sheet.isNarrow)
-      sheet.add(
-        'pause',
-        text(point(left + 4, placeAt(0).y + side * 38), TEXT.pause(pause), { width: 260, align: 'end', colour: SOFT }),
-      );
+    const versions = [...new Set(all.map(({ version }) => tiles[version]?.word ?? ''))];
+    const version = row === 1 && !isIdle ? tiles[wanted]?.word : versions.length === 1 ? versions[0] : undefined;
+    addRowName(sheet, row, point(left + 4, placeAt(0).y), version, isIdle);
   }
   addTraffic(sheet, rollout, places, left + (columns - 0.5) * pitch, users);
+}
+
+/** A row is named after its version, which stays when the new pods become the old ones. */
+function addRowName(sheet: Sheet, row: number, at: Point, version: string | undefined, isIdle: boolean): void {
+  const age = row === 1 ? TEXT.rows.new : TEXT.rows.old;
+  const style = { width: sheet.by(130, 70), align: 'end', isName: true } as const;
+  const name = version && !sheet.isNarrow ? TEXT.rows.version(version) : version;
+  const words = isIdle
+    ? text(at, name ?? sheet.by(TEXT.rows.next, age), {
+        ...style,
+        lines: 2,
+        isBold: row === 0,
+        colour: row ? SOFT : INK,
+      })
+    : name && !sheet.isNarrow
+      ? captioned(at, name, row === 1 ? TEXT.rows.wanted : TEXT.rows.previous, style)
+      : text(at, name ?? age, { ...style, isBold: true });
+  sheet.add(`row/${row}`, words);
 }
 
 function addTraffic(

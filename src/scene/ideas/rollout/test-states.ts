@@ -10,7 +10,7 @@ export const STATES: States = {
       .example()
       .press('version/1.1')
       .wait(5_000)
-      .until(/^(?!.*maxSurge).*deleted.*each time a new one is ready/),
+      .until(/^(?!.*maxSurge).*deleted.*for each new one that is ready/),
   done: (reader) =>
     reader
       .example()

@@ -193,7 +193,8 @@ function addBackend(sheet: Sheet, service: string, at: Point, exits: Map<string,
     label: `Service ${name}`,
     selects: exists ? { type: 'object', key: service } : undefined,
   });
-  const { pods, more } = podsBehind(sheet, service, 2);
+  const { pods, more } = podsBehind(sheet, service, countEndpoints(sheet.state, service).ready === 3 ? 3 : 2);
+  const size = pods.length > 2 ? 40 : 58;
   if (countEndpoints(sheet.state, service).ready === 0) {
     const words = pill(shifted(at, sheet.by(30, 0), sheet.by(48, 62)), exists ? TEXT.noPods : TEXT.noService, {
       width: 226,
@@ -203,12 +204,12 @@ function addBackend(sheet: Sheet, service: string, at: Point, exits: Map<string,
     return;
   }
   for (const [i, pod] of pods.entries()) {
-    const lane = (i - (pods.length - 1) / 2) * 68;
+    const lane = (i - (pods.length - 1) / 2) * (size + (pods.length > 2 ? 4 : 10));
     const place = sheet.by(point(922, at.y + lane), point(at.x + lane, 626));
     const last = curve(sheet.by(shifted(at, 70), at), place, sheet.by('across', 'down'));
     const isReady = sheet.apps.styleOf(pod).look === 'running';
     sheet.lines(`to/${service}/${i}`, way && isReady ? pipe(last, REQUEST, 12) : thinLine(last));
-    addPod(sheet, pod, place, 58, { id: `${service}/${keyOfObject(pod)}` });
+    addPod(sheet, pod, place, size, { id: `${service}/${keyOfObject(pod)}` });
     if (way) exits.set(keyOfObject(pod), [...way, ...last]);
   }
   if (more > 0)

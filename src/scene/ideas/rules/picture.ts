@@ -10,7 +10,7 @@ import { ON_NODE_BAR, SERVICE, SERVICE_SURFACE } from '../kit/colours.ts';
 import { button, note, toggle, wasTried } from '../kit/controls.ts';
 import { GLYPHS } from '../kit/glyphs.ts';
 import { arrow, box, shifted } from '../kit/marks.ts';
-import { addNode, BAR_HEIGHT } from '../kit/nodes.ts';
+import { addNode, BAR_HEIGHT, nodeName } from '../kit/nodes.ts';
 import { addQuestion } from '../kit/question.ts';
 import { part } from '../kit/shapes.ts';
 import type { Picture, Sheet } from '../kit/sheet.ts';
@@ -40,7 +40,7 @@ function draw(sheet: Sheet): void {
   addList(sheet, table);
   addRows(sheet, table);
   addControls(sheet, table);
-  const [name, host] = [service.metadata.name, shortHost(node)];
+  const [name, host] = [service.metadata.name, nodeName(sheet, node)];
   if (tree === undefined) sheet.say(TEXT.leadNone(name, host), TEXT.restNone);
   else if (kept !== undefined) sheet.say(TEXT.leadKept, TEXT.restKept);
   else if (total === 0) sheet.say(TEXT.leadEmpty(name), TEXT.restEmpty);
@@ -66,7 +66,7 @@ function addList(sheet: Sheet, { service, isFresh, isStopped, tree, total }: Rul
     ],
     { label: `Service ${name}`, tooltip: service.spec?.clusterIP, selects: { type: 'object', key } },
   );
-  const { x, y } = centre(proxy);
+  const { x } = centre(proxy);
   if (isStopped) {
     sheet.add('kube-proxy', part(proxy, 'kube-proxy', 'kube-proxy', { job: TEXT.stopped, mode: 'down' }));
     return;
@@ -74,10 +74,6 @@ function addList(sheet: Sheet, { service, isFresh, isStopped, tree, total }: Rul
   const job = isFresh && tree !== undefined ? TEXT.rewritten : TEXT.writes;
   sheet.add('kube-proxy', part(proxy, 'kube-proxy', 'kube-proxy', { job, mode: isFresh ? 'acting' : 'idle' }));
   sheet.lines('writes', arrow([point(x, proxy.y), point(x, bottom(panel) + 2)], SERVICE, isFresh ? 6 : 3.5));
-  const sight = [point(right(proxy), y), point(pod, y), point(pod, bottom(panel) + 6)];
-  sheet.lines('watches', arrow(sight, SERVICE, 2.5));
-  if (!sheet.isNarrow)
-    sheet.add('watching', text(point(pod + 16, 418), TEXT.watches, { width: 230, align: 'start', colour: SERVICE }));
   if (!sheet.isNarrow && isFresh && total > 0)
     sheet.add(
       'recount',

@@ -7,6 +7,7 @@ import { keyOfObject } from '../../apps.ts';
 import { workersOf } from '../kit/nodes.ts';
 import { fewOf } from '../kit/pods.ts';
 import type { Sheet } from '../kit/sheet.ts';
+import { isNews } from '../kit/slow-motion.ts';
 import { serviceSubject } from '../kit/subjects.ts';
 import { callerFor, trafficOf } from '../kit/traffic.ts';
 import { TEXT } from './text.ts';
@@ -85,6 +86,6 @@ export function tableOf(sheet: Sheet): RuleTable | undefined {
       ...(isUnlisted ? [rowOf(kept, rules.length)] : []),
     ],
     isStopped: state.component(`kube-proxy@${node}`)?.running === false,
-    isFresh: tree?.changedAt !== undefined && state.now - tree.changedAt < FRESH_MS,
+    isFresh: isNews(sheet, tree?.changedAt, FRESH_MS),
   };
 }

@@ -2,18 +2,18 @@ import { scale } from '../kit/acts.ts';
 import type { States } from '../testing/reader.ts';
 
 export const STATES: States = {
-  'three endpoints': (reader) => reader.example().until(/keeps this list.*(chance 1\/3.*){3}/),
+  'three endpoints': (reader) => reader.example().until(/rewrites it.*(share: 1\/3.*){3}/),
   'an endpoint goes': (reader) =>
     reader
       .example()
       .press('fewer')
       .wait(4_000)
-      .until(/rewrote(?!.*1\/3).*chance 1\/2.*rule erased/),
+      .until(/rewrote(?!.*1\/3).*share: 1\/2.*rule erased/),
   'an endpoint comes': (reader) =>
     reader
       .example()
       .press('add')
-      .until(/rewrote.*chance 1\/4/)
+      .until(/rewrote.*share: 1\/4/)
       .wait(3_000),
   'many endpoints': (reader) =>
     reader

@@ -39,7 +39,7 @@ export interface Timeline {
 export function timelineOf(sheet: Sheet, lengthMs: number): Timeline {
   const [left, end] = sheet.by([170, 950], [6, 474]) as [number, number];
   const xOf = scaleOf((-lengthMs * BEFORE) / (1 - BEFORE), lengthMs, left, end);
-  return { left, end, xOf, routingY: sheet.by(146, 168), appY: sheet.by(322, 312) };
+  return { left, end, xOf, routingY: sheet.by(146, 168), appY: sheet.by(336, 372) };
 }
 
 /** Without a shutdown it shows a pod that still runs, with its latest `requests`. */
@@ -71,8 +71,23 @@ export function addPanel(
   const { reroutedAt } = shutdown?.endpoint ?? {};
   const rerouted = shutdown ? xOf(reroutedAt) : zero;
   sheet.lines('routing', [
-    span(left, zero, routingY, LANE, { fill: SERVICE_SURFACE, stroke: SERVICE }, TEXT.routed),
-    rerouted > zero + 4 && span(zero, rerouted, routingY, LANE, { fill: WARN_SURFACE, stroke: WARN }, TEXT.stillRouted),
+    span(
+      left,
+      zero,
+      routingY,
+      LANE,
+      { fill: SERVICE_SURFACE, stroke: SERVICE },
+      sheet.by(TEXT.routed, TEXT.routedShort),
+    ),
+    rerouted > zero + 4 &&
+      span(
+        zero,
+        rerouted,
+        routingY,
+        LANE,
+        { fill: WARN_SURFACE, stroke: WARN },
+        sheet.by(TEXT.stillRouted, TEXT.stillRoutedShort),
+      ),
     reroutedAt !== undefined && wordsFrom(rerouted + 12, end, routingY, TEXT.lags(seconds(reroutedAt - began)), SOFT),
   ]);
   const visible = requests.filter(({ sentAt }) => xOf(sentAt) > left + 8 && xOf(sentAt) < end);

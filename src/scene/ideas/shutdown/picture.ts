@@ -95,7 +95,7 @@ function lengthOf(shown: Shutdown | undefined, now: number): number {
 }
 
 function addVerdict(sheet: Sheet, shown: Shutdown | undefined, earlier: Shutdown | undefined): void {
-  const at = sheet.by(point(950, 466), point(474, 506));
+  const at = sheet.by(point(950, 474), point(474, 544));
   const style = { width: sheet.by(460, 468), align: 'end' } as const;
   if (shown !== undefined) {
     const { exitedAt, deletedAt, endpoint, wasKilled, requests } = shown;

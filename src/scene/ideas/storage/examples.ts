@@ -42,7 +42,8 @@ const example = (name: keyof typeof TEXT.examples, steps: Example['steps'], work
 
 export const EXAMPLES: readonly Example[] = [
   example('files', written('deployment/shop', ...PLAIN)),
-  example('new', [apply(STATEFUL), { waitMs: 500 }]),
+  // The volume is made only once the pod has a node, so the reader decides when that happens.
+  example('new', [{ act: 'cordon', node: 'kind-worker', unschedulable: true }, apply(STATEFUL), { waitMs: 2_000 }]),
   example('inUse', [...WRITTEN, remove('PersistentVolumeClaim/default/data-shop-0'), { waitMs: 1_000 }]),
   example(
     'tied',

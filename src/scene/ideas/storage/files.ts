@@ -9,7 +9,7 @@ import { around, box, type Drawing, glyph, shifted } from '../kit/marks.ts';
 import { exec } from '../kit/opened-pod.ts';
 import type { Sheet } from '../kit/sheet.ts';
 import { BODY, text } from '../kit/type.ts';
-import { isFresh, type Place, type Places } from './places.ts';
+import { type Directory, isFresh, type Places } from './places.ts';
 import { TEXT } from './text.ts';
 
 const MOST_DRAWN = 5;
@@ -18,7 +18,7 @@ const MOST_DRAWN = 5;
 export function files(
   sheet: Sheet,
   at: Point,
-  place: Place,
+  place: Directory,
   width: number,
   isOld: boolean,
   whenNew = TEXT.startsEmpty,
@@ -44,13 +44,13 @@ export function files(
 }
 
 /** The container has been replaced, and the reader has written nothing to this place since. */
-export const hasOutlived = (sheet: Sheet, { own }: Places, { path }: Place): boolean =>
+export const hasOutlived = (sheet: Sheet, { own }: Places, { path }: Directory): boolean =>
   isFresh(own) && sheet.choice(`written/${path}`) !== own.id;
 
 export const isRunning = ({ own, pod }: Places): boolean =>
   own.files !== undefined && pod.metadata.deletionTimestamp === undefined;
 
-export function addWriting(sheet: Sheet, places: Places, id: string, at: Point, { path, files = [] }: Place): void {
+export function addWriting(sheet: Sheet, places: Places, id: string, at: Point, { path, files = [] }: Directory): void {
   if (!isRunning(places)) return;
   const act: Act = exec(places.pod, places.container, `touch ${path}/file-${files.length + 1}.txt`);
   button(

@@ -1,10 +1,12 @@
 /** Files last as long as the place that they are in: the container, the pod, or a PersistentVolume. */
 
+import type { Node } from '../../../model/api/generated/types.ts';
 import { BAD, BAD_SURFACE, INK, SOFT } from '../../colours.ts';
 import { bottom, centre, point, type Rect, rect, right } from '../../geometry.ts';
 import { doing, remove } from '../kit/acts.ts';
 import { button, note, wasTried } from '../kit/controls.ts';
 import { box, line, shifted } from '../kit/marks.ts';
+import { workersOf } from '../kit/nodes.ts';
 import { addOpenedPod, card, containerName, crash, replacement, statusOf } from '../kit/opened-pod.ts';
 import { addQuestion } from '../kit/question.ts';
 import { cross, pill } from '../kit/shapes.ts';
@@ -47,7 +49,8 @@ function draw(sheet: Sheet): void {
       text(centre(frame), TEXT.gone, { width: frame.width - 40, size: TITLE, isBold: true }),
     ]);
   else if (!isPlaced) {
-    const words = isTiedDown(places) ? TEXT.tiedDown : claimed?.volume || !claimed ? TEXT.noNode : TEXT.waitsForVolume;
+    const lacksNode = !claimed || claimed.volume !== undefined || closedNodeOf(sheet, places) !== undefined;
+    const words = isTiedDown(places) ? TEXT.tiedDown : lacksNode ? TEXT.noNode : TEXT.waitsForVolume;
     const colour = isTiedDown(places) ? BAD : SOFT;
     const style = { width: frame.width - 60, lines: 4, size: 25, isBold: true, colour };
     sheet.add('waiting', text(point(centre(frame).x, centre(frame).y + 10), words, style));
@@ -121,9 +124,16 @@ function addPlace(sheet: Sheet, places: Places, kind: 'own' | 'scratch', area: R
   addWriting(sheet, places, kind, at, place);
 }
 
+/** The cordoned node that keeps the pod waiting: that of its volume, or the first if all are cordoned. */
+function closedNodeOf(sheet: Sheet, places: Places): string | undefined {
+  const nodes = isTiedDown(places) ? [places.claimed?.node?.metadata.name] : workersOf(sheet);
+  const areClosed = nodes.every((name) => sheet.state.object<Node>(`Node//${name}`)?.spec.unschedulable);
+  return areClosed && places.pod.spec.nodeName === undefined ? nodes[0] : undefined;
+}
+
 function addControls(sheet: Sheet, places: Places): void {
   const { pod, container, claimed } = places;
-  const closed = isTiedDown(places) && claimed?.node?.spec?.unschedulable ? claimed.node.metadata.name : undefined;
+  const closed = closedNodeOf(sheet, places);
   const [first, second] = [sheet.by(point(836, 446), point(120, 634)), sheet.by(point(836, 504), point(360, 634))];
   if (closed !== undefined) {
     const action = doing({ act: 'cordon', node: closed, unschedulable: false });

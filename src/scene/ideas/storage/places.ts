@@ -14,7 +14,7 @@ import type { Sheet } from '../kit/sheet.ts';
 import { appOf, fittest, livesOf, subjectOf } from '../kit/subjects.ts';
 import { TEXT } from './text.ts';
 
-export interface Place {
+export interface Directory {
   /** Where the container has it. */
   readonly path: string;
   /** Absent while it does not exist, or cannot be looked into. */
@@ -24,12 +24,12 @@ export interface Place {
 }
 
 /** A place in the pod, with the ids of its own box and of the one that it has replaced. */
-export interface PodPlace extends Place {
+export interface PodPlace extends Directory {
   readonly id: string;
   readonly formerId: string | undefined;
 }
 
-export interface Claimed extends Place {
+export interface Claimed extends Directory {
   readonly name: string;
   readonly claim: PersistentVolumeClaim | undefined;
   readonly volume: PersistentVolume | undefined;
@@ -158,6 +158,6 @@ export const isTiedDown = ({ pod, claimed }: Places): boolean =>
   pod.status?.conditions?.some(({ message }) => /volume.*node affinity/i.test(message ?? '')) === true;
 
 /** It has replaced another, and nothing has been written to it since. */
-export const isFresh = ({ isSuccessor, files }: Place): boolean => isSuccessor && !files?.length;
+export const isFresh = ({ isSuccessor, files }: Directory): boolean => isSuccessor && !files?.length;
 
 export const claimKey = ({ claim }: Claimed): string | undefined => claim && keyOfObject(claim);

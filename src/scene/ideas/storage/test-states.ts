@@ -20,6 +20,12 @@ export const STATES: States = {
       .press('write/claim')
       .until(/3 files/),
   'a claim waits for its volume': (reader) => reader.example('new').until(/waits for a disk.*not made yet/),
+  'and gets it once its pod has a node': (reader) =>
+    reader
+      .example('new')
+      .press('open')
+      .until(/It waits for its disk/, { stepMs: 200 })
+      .until(/reserves a disk/),
   'a claim is still in use': (reader) => reader.example('inUse').until(/a pod still uses it.*will go with its claim/),
   'the volume is deleted with its claim': (reader) =>
     reader

@@ -12,6 +12,21 @@ const LEAST_TARGET = 24;
 interface Placed {
   readonly mark: Mark;
   readonly box: Box;
+  readonly line?: Line;
+}
+
+/** The straight pieces of a stroked path, and the rectangle around them. */
+interface Line extends Rect {
+  readonly points: readonly Point[];
+}
+
+function lineOf(mark: Mark): Line | undefined {
+  // A curve's control points do not lie on it.
+  if (mark.type !== 'path' || mark.stroke === undefined || mark.d.includes('C')) return undefined;
+  const points = pointsOfPath(mark.d);
+  const [xs, ys] = [points.map(({ x }) => x), points.map(({ y }) => y)];
+  const [x, y] = [Math.min(...xs), Math.min(...ys)];
+  return { x, y, width: Math.max(...xs) - x, height: Math.max(...ys) - y, points };
 }
 
 /** One sentence for each thing that is wrong with a picture. */
@@ -20,7 +35,8 @@ export function pictureFlaws(scene: Scene): string[] {
   const marks = scene.boxes
     .filter(({ id }) => id !== 'beads')
     .toSorted((one, other) => LAYERS.indexOf(one.layer) - LAYERS.indexOf(other.layer))
-    .flatMap((box) => box.marks.map((mark) => ({ box, mark: placed(mark, point(-box.x, -box.y), 1) })));
+    .flatMap((box) => box.marks.map((mark) => ({ box, mark: placed(mark, point(-box.x, -box.y), 1) })))
+    .map(({ box, mark }): Placed => ({ box, mark, line: lineOf(mark) }));
   return [
     ...boxFlaws(scene),
     ...(scene.situation?.lead ? [] : ['The picture has no sentence.']),
@@ -51,8 +67,8 @@ function* textFlaws(text: TextMark, marks: readonly Placed[], place: number): Ge
   if (text.whole !== undefined) yield `"${text.whole}" does not fit.`;
   // What lies below the text's own ground cannot disturb it.
   const ground = marks.slice(0, place).findLastIndex(hides);
-  for (const [i, { mark, box }] of marks.entries())
-    if (i > ground && i !== place && disturbs(mark, area, i > place))
+  for (const [i, { mark, box, line }] of marks.entries())
+    if (i > ground && i !== place && disturbs(mark, line, area, i > place))
       yield mark.type === 'text'
         ? `"${text.text}" overlaps "${mark.text}".`
         : `A ${mark.type} of ${box.id} crosses "${text.text}".`;
@@ -61,7 +77,7 @@ function* textFlaws(text: TextMark, marks: readonly Placed[], place: number): Ge
 const isOpaque = (mark: Mark): boolean =>
   'fill' in mark && mark.fill !== undefined && !mark.fill.includes('transparent');
 
-function disturbs(mark: Mark, area: Rect, isAbove: boolean): boolean {
+function disturbs(mark: Mark, line: Line | undefined, area: Rect, isAbove: boolean): boolean {
   switch (mark.type) {
     case 'text':
       return isAbove && overlap(areaOf(mark), area);
@@ -73,12 +89,12 @@ function disturbs(mark: Mark, area: Rect, isAbove: boolean): boolean {
       );
     case 'path': {
       const reach = (mark.strokeWidth ?? 0) / 2 + area.height / 2 - 1;
+      // Most lines are nowhere near the text.
+      if (line === undefined || !overlap(inset(line, -Math.abs(reach) - 2), inset(area, -area.height))) return false;
       const along = (share: number): Point =>
         point(area.x + area.height / 2 + Math.max(0, area.width - area.height) * share, area.y + area.height / 2);
-      const points = pointsOfPath(mark.d);
       const samples = Array.from({ length: 25 }, (_, i) => along(i / 24));
-      // A curve's control points do not lie on it.
-      return mark.stroke !== undefined && !mark.d.includes('C') && samples.some((at) => distanceTo(points, at) < reach);
+      return samples.some((at) => distanceTo(line.points, at) < reach);
     }
     default:
       return overlap(inset(rect(mark.x, mark.y, mark.size, mark.size), mark.size * 0.1), area);

@@ -7,7 +7,7 @@ import type { Session } from '../../session/session.ts';
 import { EMPTY_FRAME } from '../../testing/fixture.ts';
 import { createTestSession } from '../../testing/session.ts';
 import { ACTIONS, actionsFor, runAction } from './actions.ts';
-import { nameOf } from './shortcuts.ts';
+import { nameOf, watchTyping } from './shortcuts.ts';
 
 const inputs: Input[] = [];
 const speeds: Speed[] = [];
@@ -92,6 +92,19 @@ describe('shortcuts', () => {
     expect(nameOf({ ...press, key: '?', shiftKey: true })).toBe('?');
     expect(nameOf({ ...press, key: '>', shiftKey: true })).toBe('Shift+>');
     expect(nameOf({ ...press, key: 'k', metaKey: true })).toBe('Ctrl+k');
+  });
+
+  it.each([
+    ['kubectl get deploy', 400, ''],
+    ['deploy', 120, 'd'],
+    ['vvv', 120, 'vvv'],
+    ['p d', 600, 'p d'],
+    ['kd', 2_000, 'd'],
+  ])('of the keys "%s", %i ms apart, are only "%s"', (keys, apartMs, fired) => {
+    const isTyping = watchTyping();
+    const isShortcut = (key: string): boolean => ACTIONS.some((action) => action.keys?.includes(key));
+    const passed = [...keys].filter((key, i) => !isTyping(key, i * apartMs, isShortcut(key)) && isShortcut(key));
+    expect(passed.join('')).toBe(fired);
   });
 });
 

@@ -1,8 +1,10 @@
+import { focusPrompt } from '../../kit/prompt.ts';
 import type { Session } from '../../session/session.ts';
 import { ACTIONS } from './actions.ts';
 
 /** One listener for all actions with keys; never while the user writes. */
 export function listenToKeys(session: Session, target: Document): () => void {
+  const isTyping = watchTyping();
   const onKeyDown = (event: KeyboardEvent): void => {
     if (event.defaultPrevented || event.isComposing) return;
     // Where it was pressed: of the editor, which keeps its inside to itself, the event's target is only the outside.
@@ -15,12 +17,31 @@ export function listenToKeys(session: Session, target: Document): () => void {
     const action = ACTIONS.find(
       (candidate) => candidate.keys?.includes(pressed) && candidate.enabled(session, selection),
     );
-    if (action === undefined) return;
-    event.preventDefault();
-    action.run(session, selection);
+    if (isTyping(pressed, event.timeStamp, action !== undefined)) focusPrompt();
+    else if (action !== undefined) {
+      event.preventDefault();
+      action.run(session, selection);
+    }
   };
   target.addEventListener('keydown', onKeyDown);
   return () => target.removeEventListener('keydown', onKeyDown);
+}
+
+const NEXT_LETTER_MS = 250;
+const PAUSE_MS = 1_500;
+
+/**
+ * Tells words from shortcuts. Typing begins with a letter that is no shortcut, or with one that quickly follows
+ * another letter, and lasts until a pause or a key such as Enter.
+ */
+export function watchTyping(): (key: string, at: number, isShortcut: boolean) => boolean {
+  let last = { key: '', at: 0, isTyped: false };
+  return (key, at, isShortcut) => {
+    const isQuick = /^[a-z]{2}$/i.test(last.key + key) && key !== last.key && at - last.at < NEXT_LETTER_MS;
+    const goesOn = last.isTyped && key.length === 1 && at - last.at < PAUSE_MS;
+    last = { key, at, isTyped: goesOn || isQuick || (!isShortcut && /^[a-z]$/.test(key)) };
+    return last.isTyped;
+  };
 }
 
 /** `Ctrl+k`, `Shift+.`, `a`: as actions spell their keys. */

@@ -7,6 +7,13 @@ import { TEXT } from './text.ts';
 /** `composeFile` is certain, while kubectl's error for `compose` also fits a manifest that only lacks its `kind`. */
 export type Advice = CommonMistake | 'composeFile';
 
+/** A sentence about a command in free play. */
+export const CommandCoach = ({ text }: { readonly text: string }): ReactNode => (
+  <p role="status" className={styles.coach}>
+    <Prose text={text} />
+  </p>
+);
+
 /** In free play, what a lesson would say about a common mistake. */
 export function Coach({ advice }: { readonly advice: Advice | undefined }): ReactNode {
   if (advice === undefined) return null;

@@ -1,12 +1,12 @@
 import type { KubernetesObject } from '../../../model/api/object.ts';
 import type { RunningComponent } from '../../../model/cluster.ts';
 import type { KubeletPod } from '../../../model/views/kubelet.ts';
+import { virtualTime } from '../../../scene/api-time.ts';
 import { bytesText } from '../../kit/quantity.ts';
 import { Table } from '../../kit/Table.tsx';
 import { durationText } from '../../kit/time.ts';
 import { useObject } from '../../session/selectors.ts';
 import { useSecond } from '../../session/use-slow.ts';
-import { virtualTime } from '../panel/api-time.ts';
 import { cpuText } from '../panel/numbers.ts';
 import { Facts, Note, ObjectLink, Section, Sure } from '../panel/parts.tsx';
 import { TEXT } from '../panel/text.ts';

@@ -13,7 +13,8 @@ export function perform(session: Session, action: Action): void {
   const { view } = session;
   switch (action.do) {
     case 'create':
-      view.setState({ dialog: 'create' });
+    case 'edit-calls':
+      view.setState({ dialog: action.do });
       break;
     case 'terminal':
       showTab(session, 'terminal');

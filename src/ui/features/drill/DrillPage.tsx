@@ -1,10 +1,13 @@
 import { type ReactNode, useEffect, useRef } from 'react';
 import { useStore } from 'zustand';
 import { networkOf, permissionsOf } from '../../../export/drill/exposure.ts';
+import { findingsOf, headlineOf } from '../../../export/drill/findings.ts';
 import { asMarkdown } from '../../../export/drill/formats.ts';
 import { type DrillProgress, distinct } from '../../../export/drill/run.ts';
 import { Sentences } from '../../../export/drill/sentences.ts';
+import type { Topic } from '../../../export/drill/verdict.ts';
 import { TEXT } from '../../../export/drill/words.ts';
+import { crowdedOut } from '../../../model/drill.ts';
 import { allOf } from '../../../words/lists.ts';
 import { Button } from '../../kit/Button.tsx';
 import { Dialog } from '../../kit/Dialog.tsx';
@@ -12,12 +15,15 @@ import { useSession } from '../../session/context.ts';
 import { openPicture } from '../pictures/open.ts';
 import { CopyButton } from './CopyButton.tsx';
 import styles from './Drill.module.css';
+import { Fates } from './Fates.tsx';
+import { Findings } from './Findings.tsx';
+import { Nodes } from './Nodes.tsx';
 import { Prose } from './Prose.tsx';
-import { Remedies } from './Remedies.tsx';
 import { Rows } from './Rows.tsx';
 import { Settings } from './Settings.tsx';
 import { cancelDrill, type DrillState, drillStore, openDrill, restore, runDrill } from './store.ts';
 import { PAGE } from './text.ts';
+import { sectionOf, Verdict } from './Verdict.tsx';
 
 export default function DrillPage(): ReactNode {
   const session = useSession();
@@ -45,7 +51,7 @@ export default function DrillPage(): ReactNode {
         )}
         <div className={styles.head}>
           <h3 ref={top} tabIndex={-1} className={styles.headline} aria-live="polite">
-            {headlineOf(state)}
+            <Prose>{titleOf(state)}</Prose>
           </h3>
           {status === 'running' && <Button onClick={() => cancelDrill(session)}>{PAGE.cancel}</Button>}
           {(status === 'cancelled' || status === 'failed') && (
@@ -63,22 +69,25 @@ export default function DrillPage(): ReactNode {
   );
 }
 
-function headlineOf({ status, progress }: DrillState): string {
+function titleOf({ status, progress }: DrillState): string {
   if (status === 'failed') return PAGE.failed;
   if (progress === undefined) return status === 'running' ? PAGE.checking : PAGE.cancelledEarly;
   const [done, all] = [progress.rows.length, progress.survey.failures.length];
-  if (done === all) return new Sentences(progress).headline;
+  if (done === all || crowdedOut(progress.survey).length > 0) return headlineOf(progress, new Sentences(progress));
   return status === 'running' ? PAGE.playing({ done: done + 1, all }) : PAGE.cancelled({ done, all });
 }
 
 function Report({ state, progress }: { readonly state: DrillState; readonly progress: DrillProgress }): ReactNode {
   const session = useSession();
   const { status, order, base } = state;
-  const { survey, rows, remedies, next } = progress;
+  const { survey, rows, next } = progress;
   const say = new Sentences(progress);
   const assumptions = useRef<HTMLElement>(null);
-  const helping = remedies.filter(({ helps }) => helps);
-  const changes = distinct([...(order.changes ?? []), ...helping.flatMap((remedy) => remedy.changes)]);
+  const findings = findingsOf(progress, say);
+  const patches = findings.flatMap(({ fix }) => fix?.changes ?? []);
+  const changes = distinct([...(order.changes ?? []), ...patches]);
+  const warnings = [...say.warnings, ...say.gaps];
+  const options = base?.options ?? {};
   const list = (items: readonly string[]): ReactNode => (
     <ul>
       {items.map((item) => (
@@ -90,12 +99,7 @@ function Report({ state, progress }: { readonly state: DrillState; readonly prog
   );
   return (
     <>
-      <p className={styles.lead}>
-        <Prose>{say.method}</Prose>{' '}
-        <button type="button" className={styles.link} onClick={() => assumptions.current?.focus()}>
-          {PAGE.seeAssumptions}
-        </button>
-      </p>
+      <Nodes {...{ survey, order, options }} onRun={(changed) => void runDrill(session, changed)} />
       {order.changes && (
         <p className={styles.notice}>
           <Prose>{PAGE.withChanges(allOf(say.changes(order.changes, 2)))}</Prose>{' '}
@@ -105,19 +109,6 @@ function Report({ state, progress }: { readonly state: DrillState; readonly prog
             onClick={() => void runDrill(session, { ...order, changes: undefined })}
           >
             {PAGE.withoutChanges}
-          </button>
-        </p>
-      )}
-      {say.warnings.length > 0 && <div className={styles.warning}>{list(say.warnings)}</div>}
-      {say.blindSpot && (
-        <p className={styles.warning}>
-          <Prose>{say.blindSpot}</Prose>{' '}
-          <button
-            type="button"
-            className={styles.link}
-            onClick={() => assumptions.current?.querySelector('select')?.focus()}
-          >
-            {PAGE.addCalls}
           </button>
         </p>
       )}
@@ -133,45 +124,68 @@ function Report({ state, progress }: { readonly state: DrillState; readonly prog
           </span>
         </p>
       )}
-      {rows.length > 0 && (
-        <>
-          <Rows report={progress} say={say} />
-          <p className={styles.legend}>{PAGE.legend}</p>
-        </>
-      )}
-      {status === 'done' && (
-        <div className={styles.actions}>
-          {helping.length > 0 && (
-            <Button look="primary" onClick={() => void runDrill(session, { ...order, changes })}>
-              {PAGE.tryAll(helping.length)}
-            </Button>
+      <div className={styles.overview}>
+        <Verdict report={progress} say={say} />
+        <div>
+          <Findings {...{ findings, say }} isFinal={rows.length === survey.failures.length} />
+          {status === 'done' && (
+            <div className={styles.actions}>
+              {patches.length > 0 && (
+                <Button look="primary" onClick={() => void runDrill(session, { ...order, changes })}>
+                  {PAGE.tryAll}
+                </Button>
+              )}
+              <CopyButton label={PAGE.copyMarkdown} text={asMarkdown(progress)} file="drill.md" />
+              <code>npx kube-orrery drill ./k8s</code>
+            </div>
           )}
-          <CopyButton label={PAGE.copyMarkdown} text={asMarkdown(progress)} file="drill.md" />
-          <code>npx kube-orrery drill ./k8s</code>
         </div>
-      )}
+      </div>
+      {warnings.length > 0 && <div className={styles.warning}>{list(warnings)}</div>}
+      <Fates report={progress} say={say} />
       <section>
-        <h3>{TEXT.fit.title}</h3>
-        {list(say.fit)}
-      </section>
-      {[networkOf(progress, say), permissionsOf(progress, say)].map(({ title, items, view }) => (
-        <section key={title}>
-          <h3>{title}</h3>
-          {list(items)}
-          <button type="button" className={styles.link} onClick={() => openPicture(session, view)}>
-            {PAGE.seePicture(title)}
+        <h3>{TEXT.rows}</h3>
+        <p className={styles.lead}>
+          <Prose>{say.method}</Prose>{' '}
+          <button type="button" className={styles.link} onClick={() => assumptions.current?.focus()}>
+            {PAGE.seeAssumptions}
           </button>
-        </section>
-      ))}
-      {remedies.length > 0 && <Remedies {...{ remedies, say }} />}
+        </p>
+        {say.blindSpot && (
+          <p className={styles.warning}>
+            <Prose>{say.blindSpot}</Prose>{' '}
+            <button
+              type="button"
+              className={styles.link}
+              onClick={() => assumptions.current?.querySelector('select')?.focus()}
+            >
+              {PAGE.addCalls}
+            </button>
+          </p>
+        )}
+        {rows.length > 0 && (
+          <>
+            <Rows report={progress} say={say} />
+            <p className={styles.legend}>{PAGE.legend}</p>
+          </>
+        )}
+      </section>
+      {Object.entries({ network: networkOf, permissions: permissionsOf }).map(([topic, sayOf]) => {
+        const { title, items, view } = sayOf(progress, say);
+        return (
+          <section key={topic} id={sectionOf(topic as Topic)} tabIndex={-1}>
+            <h3>{title}</h3>
+            {list(items)}
+            <button type="button" className={styles.link} onClick={() => openPicture(session, view)}>
+              {PAGE.seePicture(title)}
+            </button>
+          </section>
+        );
+      })}
       <section ref={assumptions} tabIndex={-1}>
         <h3>{TEXT.assumptions.title}</h3>
         {list(say.assumptions)}
-        <Settings
-          {...{ survey, say, order }}
-          options={base?.options ?? {}}
-          onRun={(changed) => void runDrill(session, changed)}
-        />
+        <Settings {...{ survey, say, order, options }} onRun={(changed) => void runDrill(session, changed)} />
       </section>
     </>
   );

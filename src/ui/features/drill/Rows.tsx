@@ -1,129 +1,91 @@
-import { type ReactNode, useState } from 'react';
-import { kindsIn, type Sentences } from '../../../export/drill/sentences.ts';
-import { plain, TEXT } from '../../../export/drill/words.ts';
-import { type DrillReport, type DrillRow, isHarmful, isQuiet, type Remedy } from '../../../model/drill.ts';
-import { useSession } from '../../session/context.ts';
+import { Fragment, type ReactNode, useState } from 'react';
+import { type Line, lineOf, linesOf } from '../../../export/drill/lines.ts';
+import type { Sentences } from '../../../export/drill/sentences.ts';
+import { TEXT } from '../../../export/drill/words.ts';
+import { type DrillReport, isQuiet } from '../../../model/drill.ts';
 import styles from './Drill.module.css';
 import { Prose } from './Prose.tsx';
-import { idOf } from './Remedies.tsx';
 import { Axis, Strip } from './Strip.tsx';
-import { watch } from './store.ts';
 import { PAGE } from './text.ts';
+import { Watch } from './Watch.tsx';
 
 interface RowsProps {
   readonly report: DrillReport;
   readonly say: Sentences;
 }
 
-const isFor = ({ helps, before, changes }: Remedy, row: DrillRow): boolean =>
-  helps &&
-  before.includes(row) &&
-  row.causes.some((cause) => changes.some(({ workload }) => workload === cause.workload));
-
-/** The table of failures. Those that cost nothing share one row, which opens. */
-export function Rows({ report: { rows, remedies }, say }: RowsProps): ReactNode {
-  const [isOpen, setOpen] = useState(false);
-  const quiet = rows.filter(isQuiet);
-  const isFolded = quiet.length > 1 && quiet.length < rows.length;
-  const rowOf = (row: DrillRow): ReactNode => (
-    <Row
-      key={`${row.failure.kind} ${row.failure.target}`}
-      {...{ row, say }}
-      remedy={remedies.find((remedy) => isFor(remedy, row))}
-    />
-  );
+/** The table of failures. Those with the same finding share one row, which opens. */
+export function Rows({ report, say }: RowsProps): ReactNode {
   return (
     <table className={styles.table}>
       <thead>
         <tr>
           <th scope="col">{TEXT.columns.failure}</th>
-          <th scope="col">{TEXT.columns.cost}</th>
-          <th scope="col" colSpan={2}>
+          <th scope="col">
             <span className="visually-hidden">{TEXT.columns.requests}</span>
             <Axis />
+          </th>
+          <th scope="col" colSpan={2}>
+            {TEXT.columns.cost}
           </th>
         </tr>
       </thead>
       <tbody>
-        {rows.filter((row) => !isFolded || !isQuiet(row)).map(rowOf)}
-        {isFolded && (
-          <tr>
-            <th scope="row">{TEXT.harmless(quiet.length)}</th>
-            <td>
-              <b className={styles.good}>{TEXT.cost.none}</b>
-              <p>{kindsIn(quiet)}.</p>
-            </td>
-            <td>
-              <Strip row={quiet.reduce((a, b) => (a.seconds.length < b.seconds.length ? b : a))} />
-            </td>
-            <td>
-              <button type="button" className={styles.link} aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
-                {isOpen ? PAGE.hide : PAGE.show}
-              </button>
-            </td>
-          </tr>
-        )}
-        {isFolded && isOpen && quiet.map(rowOf)}
+        {linesOf(report, say).map((line) => (
+          <Row key={JSON.stringify(line.row.failure)} {...{ line, report, say }} />
+        ))}
       </tbody>
     </table>
   );
 }
 
-function Row({
-  row,
-  say,
-  remedy,
-}: {
-  readonly row: DrillRow;
-  readonly say: Sentences;
-  readonly remedy?: Remedy;
-}): ReactNode {
-  const session = useSession();
-  const failure = say.failure(row.failure);
-  const { lead, facts, estimate } = say.harm(row);
+function Row({ line, isInner, ...props }: RowsProps & { readonly line: Line; readonly isInner?: true }): ReactNode {
+  const [isOpen, setOpen] = useState(false);
+  const { report, say } = props;
+  const { rows, row, failure, cost, reason, details } = line;
+  const isClear = cost === TEXT.cost.none && say.doubts(rows).length === 0;
+  // The cost names the workloads that are down for longest.
+  const others = row.down.filter(({ workload }) => !cost.includes(say.name(workload))).length;
   return (
-    <tr>
-      <th scope="row">
-        <Prose>{failure}</Prose>
-      </th>
-      <td>
-        <b className={isHarmful(row) ? styles.bad : lead === TEXT.cost.none ? styles.good : undefined}>
-          <Prose>{lead}</Prose>
-        </b>
-        {facts.map((fact) => (
-          <p key={fact} className={styles.facts}>
-            <Prose>{fact}</Prose>
+    <Fragment>
+      <tr className={isInner && styles.inner}>
+        <th scope="row">
+          <Prose>{failure}</Prose>
+        </th>
+        <td>
+          <Strip row={row} survey={report.survey} />
+        </td>
+        <td>
+          <b className={isQuiet(row) ? (isClear ? styles.good : undefined) : styles.bad}>
+            <Prose>{cost}</Prose>
+          </b>
+          <p>
+            <Prose>{reason}</Prose>
           </p>
-        ))}
-        <p>
-          <Prose>{say.why(row)}</Prose>
-        </p>
-      </td>
-      <td>
-        <Strip row={row} />
-        <p className={styles.estimate}>
-          <Prose>{estimate}</Prose>
-        </p>
-      </td>
-      <td>
-        <button
-          type="button"
-          className={styles.link}
-          aria-label={PAGE.watchOf(plain(failure))}
-          onClick={() => void watch(session, row, plain(failure))}
-        >
-          {PAGE.watch}
-        </button>
-        {remedy && (
-          <button
-            type="button"
-            className={`${styles.link} ${styles.offer}`}
-            onClick={() => document.getElementById(idOf(remedy))?.focus()}
-          >
-            {PAGE.seeFix}
-          </button>
-        )}
-      </td>
-    </tr>
+          {rows.length === 1 && details.length > 0 && (
+            <details>
+              <summary>{others > 0 ? PAGE.moreDown(others) : TEXT.details}</summary>
+              {details.map((detail) => (
+                <p key={detail} className={styles.detail}>
+                  <Prose>{detail}</Prose>
+                </p>
+              ))}
+            </details>
+          )}
+        </td>
+        <td>
+          {rows.length > 1 ? (
+            <button type="button" className={styles.link} aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
+              {isOpen ? PAGE.hide : PAGE.show}
+            </button>
+          ) : (
+            <Watch {...{ row, say }} />
+          )}
+        </td>
+      </tr>
+      {isOpen &&
+        rows.length > 1 &&
+        rows.map((one) => <Row key={JSON.stringify(one.failure)} line={lineOf(one, say)} isInner {...props} />)}
+    </Fragment>
   );
 }

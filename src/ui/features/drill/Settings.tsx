@@ -12,6 +12,7 @@ import styles from './Drill.module.css';
 import { Prose } from './Prose.tsx';
 import type { Order } from './store.ts';
 import { PAGE } from './text.ts';
+import { sectionOf } from './Verdict.tsx';
 
 const MOST_WORKERS = 50;
 
@@ -73,6 +74,7 @@ export function Settings({ survey, say, order, options, onRun }: SettingsProps):
       ...(form.has('start') && startMs !== survey.startMs && { startMs }),
       ...(areNew && {
         nodes: {
+          ...order.nodes,
           workers: number('workers'),
           nodeResources: { ...size, cpu: `${number('cpu')}`, memory: `${Math.round(number('memory') * 1024)}Mi` },
           zones: zoneNames(number('zones')),
@@ -93,7 +95,7 @@ export function Settings({ survey, say, order, options, onRun }: SettingsProps):
     </label>
   );
   return (
-    <form className={styles.form} aria-label={PAGE.form.title} onSubmit={submit}>
+    <form id={sectionOf('fit')} tabIndex={-1} className={styles.form} aria-label={PAGE.form.title} onSubmit={submit}>
       <div className={styles.numbers}>
         {field('rate', survey.perSecond, 1, MOST_WITH_CALLS)}
         {survey.images.length > 0 && field('start', survey.startMs / 1000, 0, 300, 'any')}

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import { rounded, timeOf } from '../../../export/drill/words.ts';
-import { type DrillRow, LEAD_SECONDS, LONGEST_SECONDS } from '../../../model/drill.ts';
+import { type DrillRow, LEAD_SECONDS, LONGEST_SECONDS, type Survey } from '../../../model/drill.ts';
 import styles from './Drill.module.css';
 import { PAGE } from './text.ts';
 
@@ -17,11 +17,12 @@ const EDGES = Array.from({ length: LEAD_SECONDS + AFTER + 1 }, (_, bar) => {
 });
 const WIDTH = (EDGES.length - 1) * PITCH;
 
-/** The requests of a run over time, at the entrance that has lost most. */
-export function Strip({ row }: { readonly row: DrillRow }): ReactNode {
-  const [worst] = row.entrances;
-  if (worst === undefined) return null;
-  const label = PAGE.strip({ lost: rounded(worst.lost), time: timeOf(worst.seconds.length) });
+/** A run over time: when a workload was down, and the requests at the entrance that has lost most. */
+export function Strip({ row, survey }: { readonly row: DrillRow; readonly survey: Survey }): ReactNode {
+  const { seconds: all = [], lost: allLost = 0 } = row.entrances[0] ?? {};
+  const label = PAGE.strip({ lost: rounded(allLost), down: row.down.length });
+  // Green says that the app has answered, which one that has not started as a whole has not.
+  const isWhole = all.length > 0 && !survey.unready.some(({ ready }) => ready === 0);
   return (
     <svg
       className={styles.strip}
@@ -31,12 +32,17 @@ export function Strip({ row }: { readonly row: DrillRow }): ReactNode {
       aria-label={label}
     >
       {EDGES.slice(1).map((end, bar) => {
-        const seconds = worst.seconds.slice(EDGES[bar], end);
+        const start = EDGES[bar] as number;
+        const seconds = all.slice(start, end);
         const [sent, lost] = seconds.reduce((sum, one) => [sum[0] + one[0], sum[1] + one[1]], [0, 0]);
+        const isDown = row.down.some(
+          (one) => LEAD_SECONDS + one.after < end && LEAD_SECONDS + one.after + one.seconds > start,
+        );
+        const calm = !isWhole ? styles.uncounted : seconds.length > 0 ? styles.answered : styles.unplayed;
         const shape = { x: bar * PITCH, width: BAR, rx: 2 };
         return (
           <g key={end}>
-            <rect {...shape} height={HEIGHT} className={seconds.length > 0 ? styles.answered : styles.unplayed} />
+            <rect {...shape} height={HEIGHT} className={isDown ? styles.down : calm} />
             {lost > 0 && (
               <rect {...shape} height={Math.max(LEAST_RED, (HEIGHT * lost) / sent)} className={styles.lost} />
             )}

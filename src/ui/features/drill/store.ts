@@ -16,7 +16,7 @@ import { PAGE } from './text.ts';
 
 export interface Order extends DrillOrder {
   /** Other nodes than those of the reader's cluster. */
-  readonly nodes?: Pick<ClusterOptions, 'workers' | 'nodeResources' | 'zones'>;
+  readonly nodes?: Pick<ClusterOptions, 'workers' | 'nodeResources' | 'zones' | 'profile'>;
 }
 
 export interface DrillState {

@@ -49,17 +49,47 @@ export function Results({ goTo, onImport }: { goTo(line: number): void; onImport
               {TEXT.assume}
             </Button>
           )}
-          <ul className={styles.resultList}>
-            {outcome.results.map((result, i) => (
-              // biome-ignore lint/suspicious/noArrayIndexKey: results of one apply never change places.
-              <li key={i}>
-                <Result result={result} line={outcome.lines?.[i]} goTo={goTo} />
-              </li>
-            ))}
-          </ul>
+          <ResultLists results={outcome.results} lines={outcome.lines} goTo={goTo} />
         </>
       )}
     </section>
+  );
+}
+
+/** Refused objects come first, then those with warnings, then those that have changed. */
+const rankOf = ({ verb, warnings = [] }: ApplyResult): number =>
+  verb === 'failed' ? 0 : warnings.length > 0 ? 1 : verb === 'unchanged' ? UNCHANGED : 2;
+const UNCHANGED = 3;
+
+interface ResultListsProps {
+  readonly results: readonly ApplyResult[];
+  readonly lines: readonly (number | undefined)[] | undefined;
+  goTo(line: number): void;
+}
+
+/** The unchanged objects are folded, unless there is only one object. */
+function ResultLists({ results, lines, goTo }: ResultListsProps) {
+  const rows = results.map((result, i) => ({ result, i, rank: rankOf(result) })).sort((a, b) => a.rank - b.rank);
+  const folded = rows.length > 1 ? rows.filter(({ rank }) => rank === UNCHANGED) : [];
+  const list = (some: typeof rows) => (
+    <ul className={styles.resultList}>
+      {some.map(({ result, i }) => (
+        <li key={i}>
+          <Result result={result} line={lines?.[i]} goTo={goTo} />
+        </li>
+      ))}
+    </ul>
+  );
+  return (
+    <>
+      {list(rows.slice(0, rows.length - folded.length))}
+      {folded.length > 0 && (
+        <details className={styles.folded}>
+          <summary>{TEXT.unchanged(folded.length)}</summary>
+          {list(folded)}
+        </details>
+      )}
+    </>
   );
 }
 

@@ -32,6 +32,7 @@ interface Hooks {
   changed(): void;
   /** For a file of a lesson. There Tab indents, as a beginner expects, and long lines wrap. */
   readonly beginner?: { readonly label: string; readonly placeholder: string; readonly keys: string };
+  readonly more?: Extension;
 }
 
 /**
@@ -100,7 +101,7 @@ export function replaceText(session: Session, view: EditorView, text: string): v
 /** After Escape, Tab leaves the editor for this long, or until another key is pressed. */
 const TAB_LEAVES_MS = 60_000;
 
-function extensions(session: Session, { apply, changed, beginner }: Hooks): Extension {
+function extensions(session: Session, { apply, changed, beginner, more = [] }: Hooks): Extension {
   const applyKey = {
     key: 'Mod-Enter',
     run: () => {
@@ -113,6 +114,7 @@ function extensions(session: Session, { apply, changed, beginner }: Hooks): Exte
       ? [EditorView.lineWrapping, plainGutter, keymap.of([{ key: 'Tab', run: acceptCompletion }, indentWithTab])]
       : [],
     autocompletion({ override: [completeLesson, completeManifest(session), completeCode(session)], icons: false }),
+    more,
     lessonChecker(session),
     fieldPanel(session, beginner?.keys ?? TEXT.fields.keys),
     selectorCounts(session),

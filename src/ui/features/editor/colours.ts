@@ -136,6 +136,17 @@ export const theme = EditorView.theme({
     whiteSpace: 'pre-wrap',
     overflowWrap: 'anywhere',
   },
+  '.remark button': {
+    padding: '0.2em 0.75em',
+    border: 'none',
+    borderRadius: '0.375rem',
+    background: 'var(--ink)',
+    color: 'var(--surface)',
+    font: 'inherit',
+    fontWeight: '600',
+    cursor: 'pointer',
+  },
+  '.faulty': { textDecoration: 'underline wavy var(--bad)', textDecorationSkipInk: 'none' },
   '.error': { backgroundColor: 'var(--bad-surface)', color: 'var(--bad)' },
   '.warning': { backgroundColor: 'var(--warn-surface)', color: 'var(--warn)' },
 });

@@ -35,17 +35,17 @@ export interface FieldExplanation {
 }
 
 /** The part of a text between `---` lines in which a position lies, and that position in it. */
-function documentAt(text: string, at: number): { readonly own: string; readonly at: number } {
+export function documentAt(text: string, at: number): { readonly own: string; readonly at: number } {
   const bounds = [...text.matchAll(/^---.*\n?/gm)];
   const before = bounds.findLast((bound) => bound.index + bound[0].length <= at);
   const from = before ? before.index + before[0].length : 0;
   return { own: text.slice(from, bounds.find(({ index }) => index >= from)?.index), at: at - from };
 }
 
-const topValue = (own: string, key: string): string | undefined =>
+export const topValue = (own: string, key: string): string | undefined =>
   new RegExp(`^${key}: *["']?([\\w./-]+)`, 'm').exec(own)?.[1];
 
-const kindsOf = (definitions: Definitions) =>
+export const kindsOf = (definitions: Definitions) =>
   Object.values(definitions).flatMap((schema) =>
     (schema['x-kubernetes-group-version-kind'] ?? []).map(({ group, version, kind }) => ({
       ...{ kind, schema },
@@ -56,7 +56,7 @@ const kindsOf = (definitions: Definitions) =>
 const OBJECT_META = '#/definitions/io.k8s.apimachinery.pkg.apis.meta.v1.ObjectMeta';
 
 /** The schema of a document's kind. Without a known kind, it has the fields that every object has. */
-function rootOf(definitions: Definitions, own: string): FieldSchema {
+export function rootOf(definitions: Definitions, own: string): FieldSchema {
   const named = kindsOf(definitions).filter(({ kind }) => kind === topValue(own, 'kind'));
   const { schema } = named.find(({ apiVersion }) => apiVersion === topValue(own, 'apiVersion')) ?? named[0] ?? {};
   const { apiVersion = {}, kind = {}, metadata } = definitions['io.k8s.api.core.v1.Pod']?.properties ?? {};
@@ -78,10 +78,14 @@ function resolved(definitions: Definitions, { $ref, ...own }: FieldSchema): Fiel
 }
 
 /** Lists are looked through: an entry has the place of its list. */
-const entryOf = (definitions: Definitions, schema: FieldSchema): FieldSchema =>
+export const entryOf = (definitions: Definitions, schema: FieldSchema): FieldSchema =>
   schema.items ? entryOf(definitions, resolved(definitions, schema.items)) : schema;
 
-function schemaAt(definitions: Definitions, root: FieldSchema, keys: readonly string[]): FieldSchema | undefined {
+export function schemaAt(
+  definitions: Definitions,
+  root: FieldSchema,
+  keys: readonly string[],
+): FieldSchema | undefined {
   return keys.reduce<FieldSchema | undefined>((outer, key) => {
     const entry = outer && entryOf(definitions, outer);
     if (entry === undefined) return undefined;

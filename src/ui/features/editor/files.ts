@@ -4,7 +4,7 @@ import { readTextFile } from '../../kit/read-file.ts';
 import type { Session } from '../../session/session.ts';
 import { openEditorWith, showTab } from '../../session/view.ts';
 import { isComposeText } from '../coach/compose.ts';
-import { type FoundFile, openImport, repositoryOf } from '../import/open.ts';
+import { type FoundFile, openImport, repositoryOf, withProgress } from '../import/open.ts';
 import { isLessonText } from '../lesson/recognise.ts';
 import { isRunText, loadRunText } from '../runs/runs.ts';
 import { editorStore } from './editor-store.ts';
@@ -33,12 +33,16 @@ export async function openDropped(session: Session, dropped: readonly (File | Fi
 /** One file goes to the editor. A folder, several files or a packed chart are imported. */
 async function open(session: Session, find: () => Promise<readonly FoundFile[]>): Promise<void> {
   try {
-    const found = await find();
-    if (session.view.getState().dialog === 'marking') return await mark(session, found);
-    const [only, ...more] = found;
-    if (only && more.length === 0 && !only.path.includes('/') && !ARCHIVE_NAME.test(only.path))
-      return await openOne(session, only);
-    const repository = await repositoryOf(found);
+    const brought = await withProgress(session, async (report) => {
+      const found = await find();
+      const isOne = found.length === 1 && !found.some(({ path }) => path.includes('/') || ARCHIVE_NAME.test(path));
+      const isMarking = session.view.getState().dialog === 'marking';
+      return { found, isMarking, repository: isOne || isMarking ? undefined : await repositoryOf(found, report) };
+    });
+    if (brought === undefined) return;
+    const { found, isMarking, repository } = brought;
+    if (isMarking) return await mark(session, found);
+    if (repository === undefined) return await openOne(session, found[0] as FoundFile);
     const files = Object.entries(repository.files);
     if (files.some(([, text]) => isHandIn(text))) return await mark(session, found);
     // The editor says what to do with a Compose file.

@@ -5,6 +5,7 @@ import { type EditorState, type Extension, Prec, type Range } from '@codemirror/
 import { type Command, Decoration, type DecorationSet, EditorView, keymap } from '@codemirror/view';
 import { parser } from '@lezer/javascript';
 import type { CustomResourceDefinition } from '../../../model/api/generated/types.ts';
+import type { KubernetesObject } from '../../../model/api/object.ts';
 import type { Session } from '../../session/session.ts';
 import type { Definitions, FieldSchema } from './fields.ts';
 import { type Block, blocksIn, indentedFor } from './js-blocks.ts';
@@ -14,6 +15,7 @@ import { skeletons } from './js-skeletons.ts';
 import { TEXT } from './js-text.ts';
 import { definitionsOf, typeName } from './manifest-help.ts';
 import { outlineStore } from './outline.ts';
+import { rememberLast } from './remember-last.ts';
 
 export const javaScript = (session: Session): Extension => [
   EditorView.decorations.compute(['doc'], coloured),
@@ -117,14 +119,21 @@ const wholeChildren = (before: string): Completion[] =>
     apply: lines.join(`\n${/^ */.exec(before)?.[0]}`),
   }));
 
-const allDefinitions = async (session: Session): Promise<Definitions> => ({
-  ...definitionsInText(session),
-  ...(await definitionsOf(session)),
-});
+/** It is the same object for as long as the text and the cluster's kinds stay the same. */
+async function allDefinitions(session: Session): Promise<Definitions> {
+  const ofCluster = await definitionsOf(session);
+  return joined(outlineStore(session).getState().outline?.objects, ofCluster);
+}
+
+const joined = rememberLast(
+  (objects: readonly KubernetesObject[] | undefined, ofCluster: Definitions | undefined): Definitions => ({
+    ...definitionsAmong(objects ?? []),
+    ...ofCluster,
+  }),
+);
 
 /** The kinds that the text itself defines, which may not have been applied yet. */
-function definitionsInText(session: Session): Definitions {
-  const { objects = [] } = outlineStore(session).getState().outline ?? {};
+function definitionsAmong(objects: readonly KubernetesObject[]): Definitions {
   return Object.fromEntries(
     objects.flatMap((object) => {
       const { names, group, versions } = (object as Partial<CustomResourceDefinition>).spec ?? {};

@@ -1,15 +1,17 @@
 /** Shows below each line what the running controller has logged there or why it failed there, and which fields its schemas do not allow. */
-import { type EditorState, type Extension, StateEffect, StateField } from '@codemirror/state';
+import { type Extension, StateEffect, StateField, type Text } from '@codemirror/state';
 import { Decoration, type DecorationSet, EditorView, ViewPlugin } from '@codemirror/view';
 import { splitKey } from '../../../model/keys.ts';
 import { awaitedCode, codeId, operatorsIn } from '../../../model/operators.ts';
 import type { Session } from '../../session/session.ts';
 import type { Definitions } from './fields.ts';
-import { blocksIn } from './js-blocks.ts';
+import { type Block, blocksIn } from './js-blocks.ts';
 import { mistakesOfChildren } from './js-children.ts';
 import { unknownFieldsIn } from './js-fields.ts';
 import { TEXT } from './js-text.ts';
 import { RemarkWidget } from './remark-widget.ts';
+import { rememberLast } from './remember-last.ts';
+import { scrollToLineAt } from './scroll.ts';
 
 const LOOK_EVERY_MS = 400;
 
@@ -20,9 +22,9 @@ interface Said {
 }
 
 /** Only a process that runs exactly this code has something to say about its lines. */
-function saidOf({ mirror }: Session, text: string): Said[] {
+function saidOf({ mirror }: Session, blocks: readonly Block[]): Said[] {
   const operators = operatorsIn(mirror);
-  return (operators.length === 0 ? [] : blocksIn(text)).flatMap((block): Said | Said[] => {
+  return (operators.length === 0 ? [] : blocks).flatMap((block): Said | Said[] => {
     if (operators.some(({ view }) => awaitedCode(mirror, view) === codeId(block.code)))
       return { line: block.line, severity: 'log', message: TEXT.awaited };
     const { problems = [], printed = [] } = operators.find(({ view }) => view.code === codeId(block.code))?.view ?? {};
@@ -39,15 +41,12 @@ function saidOf({ mirror }: Session, text: string): Said[] {
   });
 }
 
-/** The line with the cursor may still be half written. */
-const warningsOf = (definitions: Definitions, { doc, selection }: EditorState, hasFocus: boolean): Said[] =>
-  blocksIn(doc.toString())
-    .flatMap((block) =>
-      [...unknownFieldsIn(definitions, block.code), ...mistakesOfChildren(definitions, block.code)].map(
-        ({ line, message }): Said => ({ line: block.line + line - 1, severity: 'warning', message }),
-      ),
-    )
-    .filter(({ line }) => !hasFocus || line !== doc.lineAt(selection.main.head).number);
+const warningsOf = (definitions: Definitions, blocks: readonly Block[]): Said[] =>
+  blocks.flatMap((block) =>
+    [...unknownFieldsIn(definitions, block.code), ...mistakesOfChildren(definitions, block.code)].map(
+      ({ line, message }): Said => ({ line: block.line + line - 1, severity: 'warning', message }),
+    ),
+  );
 
 const setSaid = StateEffect.define<readonly Said[]>();
 
@@ -67,21 +66,28 @@ export const remarks = (session: Session, known: () => Promise<Definitions>): Ex
   ViewPlugin.define((view) => {
     let before: readonly Said[] | undefined;
     let definitions: Definitions = {};
+    const blocksOf = rememberLast((doc: Text) => blocksIn(doc.toString()));
+    const warnings = rememberLast(warningsOf);
+    let unrevealed: number | undefined;
     const timer = setInterval(() => {
+      // While CodeMirror makes room for a remark, it holds the visible lines in place. So this comes one turn later.
+      if (unrevealed !== undefined) scrollToLineAt(view, unrevealed);
+      unrevealed = undefined;
       void known().then((now) => {
         definitions = now;
       });
-      const said = [
-        ...saidOf(session, view.state.doc.toString()),
-        ...warningsOf(definitions, view.state, view.hasFocus),
-      ];
+      const { doc, selection } = view.state;
+      const blocks = blocksOf(doc);
+      // The line with the cursor may still be half written.
+      const edited = view.hasFocus ? doc.lineAt(selection.main.head).number : undefined;
+      const said = [...saidOf(session, blocks), ...warnings(definitions, blocks).filter(({ line }) => line !== edited)];
       if (view.composing || JSON.stringify(said) === JSON.stringify(before)) return;
       const news = said.find(
         ({ severity, message }) => severity === 'error' && !before?.some((one) => one.message === message),
       );
-      const reveal = news && EditorView.scrollIntoView(view.state.doc.line(news.line).to, { y: 'center' });
       before = said;
-      view.dispatch({ effects: [setSaid.of(said), ...(reveal ? [reveal] : [])] });
+      view.dispatch({ effects: setSaid.of(said) });
+      unrevealed = news && doc.line(news.line).from;
     }, LOOK_EVERY_MS);
     return { destroy: () => clearInterval(timer) };
   }),

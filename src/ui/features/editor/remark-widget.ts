@@ -1,19 +1,32 @@
-import { WidgetType } from '@codemirror/view';
+import { type EditorView, WidgetType } from '@codemirror/view';
 
-/** What was said of a line, on a line of its own below it. `severity` is its class. */
+interface ShownRemark {
+  readonly message: string;
+  /** Its class. */
+  readonly severity: string;
+  readonly action?: { readonly label: string; run(view: EditorView): void };
+}
+
+/** What was said of a line, on a line of its own below it. */
 export class RemarkWidget extends WidgetType {
-  constructor(readonly remark: { readonly message: string; readonly severity: string }) {
+  constructor(readonly remark: ShownRemark) {
     super();
   }
 
-  override eq(other: RemarkWidget): boolean {
-    return other.remark.message === this.remark.message && other.remark.severity === this.remark.severity;
+  override eq({ remark: { message, severity, action } }: RemarkWidget): boolean {
+    return message === this.remark.message && severity === this.remark.severity && action === this.remark.action;
   }
 
-  toDOM(): HTMLElement {
+  toDOM(view: EditorView): HTMLElement {
+    const { message, severity, action } = this.remark;
     const element = document.createElement('div');
-    element.className = `remark ${this.remark.severity}`;
-    element.textContent = this.remark.message;
+    element.className = `remark ${severity}`;
+    element.textContent = message;
+    if (action === undefined) return element;
+    const button = document.createElement('button');
+    button.textContent = action.label;
+    button.addEventListener('click', () => action.run(view));
+    element.append(' ', button);
     return element;
   }
 }

@@ -10,7 +10,7 @@ import { Dialog } from '../../kit/Dialog.tsx';
 import form from '../../kit/Form.module.css';
 import { useSession } from '../../session/context.ts';
 import { preferences } from '../../session/preferences.ts';
-import { useMirror } from '../../session/selectors.ts';
+import { useHasOwnApp, useMirror } from '../../session/selectors.ts';
 import { useRoom } from '../../stage/Diagram.tsx';
 import { lessonStore } from '../lesson/store.ts';
 import styles from './export.module.css';
@@ -29,7 +29,7 @@ export default function ExportDialog(): ReactNode {
   const [onScreen] = useState(stageSize);
   const { room } = useRoom(onScreen);
   const [sizeName, setSizeName] = useState<keyof typeof TEXT.sizes>('screen');
-  const [subject, setSubject] = useState<keyof typeof TEXT.subjects>('view');
+  const [subject, setSubject] = useState<keyof typeof TEXT.subjects>(useHasOwnApp() ? 'diagram' : 'view');
   const [theme, setTheme] = useState(shownTheme);
   const [hasCaption, setHasCaption] = useState(true);
   const sizeBeside = (captionHeight: number): Size =>
@@ -65,7 +65,7 @@ export default function ExportDialog(): ReactNode {
   return (
     <Dialog title={TEXT.title} closeLabel={TEXT.close} onClose={() => session.view.setState({ dialog: null })}>
       <div className={form.form}>
-        <Preview svg={svg} />
+        <Preview svg={svg} isScrolled={isDiagram} />
         {picture?.scene.advice && <p className={form.note}>{picture.scene.advice}</p>}
         <div className={styles.options}>
           <Select label={TEXT.subject} names={TEXT.subjects} value={subject} onChange={setSubject} />
@@ -135,8 +135,8 @@ function shownTheme(): Theme {
 
 const svgBlob = (svg: string): Blob => new Blob([svg], { type: 'image/svg+xml' });
 
-/** It shows the very file that is saved. */
-function Preview({ svg }: { readonly svg: string | undefined }): ReactNode {
+/** It shows the very file that is saved. A diagram is too tall to be read as a whole, so it is scrolled. */
+function Preview({ svg, isScrolled }: { readonly svg: string | undefined; readonly isScrolled: boolean }): ReactNode {
   const [url, setUrl] = useState<string>();
   useEffect(() => {
     if (svg === undefined) return;
@@ -144,7 +144,11 @@ function Preview({ svg }: { readonly svg: string | undefined }): ReactNode {
     setUrl(made);
     return () => URL.revokeObjectURL(made);
   }, [svg]);
-  return <div className={styles.preview}>{url && <img src={url} alt={TEXT.preview} />}</div>;
+  return (
+    <div className={styles.preview} data-scrolled={isScrolled} tabIndex={isScrolled ? 0 : undefined}>
+      {url && <img src={url} alt={TEXT.preview} />}
+    </div>
+  );
 }
 
 interface SelectProps<Value extends string> {

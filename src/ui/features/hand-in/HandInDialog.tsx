@@ -2,6 +2,8 @@ import { type FormEvent, useEffect, useState } from 'react';
 import { useStore } from 'zustand';
 import { fileNameOf } from '../../../lessons/file-name.ts';
 import { plainName } from '../../../lessons/hand-in.ts';
+import { TEXT as HOMEWORK } from '../../../lessons/homework-text.ts';
+import type { HandIn } from '../../../model/lessons/homework.ts';
 import { Button } from '../../kit/Button.tsx';
 import { Dialog } from '../../kit/Dialog.tsx';
 import { Field } from '../../kit/Field.tsx';
@@ -10,11 +12,48 @@ import { saveFile } from '../../kit/files.ts';
 import { useSession } from '../../session/context.ts';
 import { TEXT } from '../homework/text.ts';
 import { useLesson } from '../lesson/use-lesson.ts';
+import styles from './hand-in.module.css';
+import { openItemsOf } from './open-items.ts';
 import { standingOf, workStore, workToHandIn } from './work.ts';
 
 function Unseen() {
   const unseen = useLesson(({ lesson, index }) => (lesson?.stops.length ?? 0) - index - 1);
   return unseen > 0 ? <p>{TEXT.work.unseen(unseen)}</p> : null;
+}
+
+/** Warns of what the file would lack. */
+function Missing() {
+  const session = useSession();
+  const { lesson, visits, index } = useLesson((state) => state);
+  const [work, setWork] = useState<HandIn>();
+  useEffect(() => void workToHandIn(session).then(setWork), [session]);
+  if (lesson === undefined || work === undefined) return null;
+  const open = openItemsOf(lesson, work, visits);
+  if (open.length === 0 && index + 1 === lesson.stops.length) return null;
+  const groups = (['unanswered', 'skipped', 'undone'] as const).map((why) => ({
+    why,
+    items: open.filter((item) => item.why === why),
+  }));
+  return (
+    <div role="alert" className={styles.missing}>
+      <b>{TEXT.work.incomplete}</b>
+      {groups.map(
+        ({ why, items }) =>
+          items.length > 0 && (
+            <p key={why}>
+              {TEXT.work.open[why](
+                items
+                  .map(({ kind, label, stop }) => `${HOMEWORK.items[kind](label)} (${lesson.stops[stop]?.name})`)
+                  .join(', '),
+              )}
+            </p>
+          ),
+      )}
+      <Unseen />
+      {open.some(({ stop }) => stop === index) && <p>{TEXT.work.stillOpen}</p>}
+      {open.some(({ stop }) => stop < index) && <p>{TEXT.work.earlierOpen}</p>}
+    </div>
+  );
 }
 
 export function HandInDialog({ onClose }: { onClose(): void }) {
@@ -41,7 +80,7 @@ export function HandInDialog({ onClose }: { onClose(): void }) {
     <Dialog title={TEXT.work.handIn} closeLabel={TEXT.close} onClose={onClose}>
       <form className={form.form} onSubmit={save}>
         <p>{TEXT.work.handInAbout}</p>
-        <Unseen />
+        <Missing />
         <Field
           name="student"
           label={TEXT.work.name}

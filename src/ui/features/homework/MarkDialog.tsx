@@ -3,7 +3,7 @@ import { useEffect, useState } from 'react';
 import { useStore } from 'zustand';
 import { feedbackFilesOf } from '../../../lessons/feedback.ts';
 import { fileNameOf } from '../../../lessons/file-name.ts';
-import { answerOf, csvOf, possibleOf, type Row, totalOf } from '../../../lessons/gradebook.ts';
+import { csvOf, possibleOf, type Row, totalOf } from '../../../lessons/gradebook.ts';
 import { TEXT as HOMEWORK } from '../../../lessons/homework-text.ts';
 import { itemsOf } from '../../../model/lessons/homework.ts';
 import type { Lesson } from '../../../model/lessons/lesson.ts';
@@ -18,7 +18,8 @@ import { Problems } from '../lesson/Problems.tsx';
 import { openLesson } from '../lesson/runner.ts';
 import { useLesson } from '../lesson/use-lesson.ts';
 import styles from './homework.module.css';
-import { addFiles, cancel, clear, isUpToDate, isWaiting, markAll, markingStore, openRow } from './marking.ts';
+import { MarksTable } from './MarksTable.tsx';
+import { addFiles, cancel, clear, isUpToDate, isWaiting, markAll, markingStore } from './marking.ts';
 import { TEXT } from './text.ts';
 
 function choose(session: Session, how: { accept?: string; multiple?: true; webkitdirectory?: true }): void {
@@ -98,6 +99,9 @@ export default function MarkDialog() {
               <p role="status">
                 {waiting > 0 ? TEXT.mark.progress(rows.length - waiting, rows.length) : summaryOf(lesson, rows)}
               </p>
+              {waiting === 0 && rows.some(({ points }) => points) && (
+                <p className={form.note}>{TEXT.mark.howToChange}</p>
+              )}
               {waiting > 0 && (
                 <>
                   <progress aria-label={TEXT.mark.progressLabel} value={rows.length - waiting} max={rows.length} />
@@ -107,7 +111,7 @@ export default function MarkDialog() {
                 </>
               )}
             </div>
-            <Marks lesson={lesson} rows={rows} />
+            <MarksTable lesson={lesson} rows={rows} />
             {waiting === 0 && rows.some(({ points }) => points) && <Feedback lesson={lesson} rows={rows} />}
           </>
         )}
@@ -140,69 +144,4 @@ function summaryOf(lesson: Lesson, rows: readonly Row[]): string {
   const totals = rows.flatMap(({ points }) => (points ? totalOf(points) : []));
   const mean = Math.round((10 * totalOf(totals)) / Math.max(1, totals.length)) / 10;
   return TEXT.mark.summary(totals.length, rows.length - totals.length, mean, possibleOf(itemsOf(lesson)));
-}
-
-function Marks({ lesson, rows }: { readonly lesson: Lesson; readonly rows: readonly Row[] }) {
-  const session = useSession();
-  const [opening, setOpening] = useState<Row['file']>();
-  const items = itemsOf(lesson);
-  const { columns } = HOMEWORK;
-  const open = (row: Row): void => {
-    if (opening !== undefined) return;
-    setOpening(row.file);
-    void openRow(session, row).finally(() => setOpening(undefined));
-  };
-  return (
-    // biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls sideways.
-    <section className={styles.marks} aria-label={TEXT.mark.table} tabIndex={0}>
-      <table>
-        <thead>
-          <tr>
-            <th scope="col">{columns.student}</th>
-            <th scope="col">
-              {columns.points} <small>{TEXT.mark.outOf(possibleOf(items))}</small>
-            </th>
-            {items.map(({ kind, label, text, points }) => (
-              <th key={label} scope="col" title={text.replaceAll('`', '')}>
-                {HOMEWORK.items[kind](label)} <small>{TEXT.mark.outOf(points)}</small>
-              </th>
-            ))}
-            <th scope="col">{columns.notes}</th>
-          </tr>
-        </thead>
-        <tbody>
-          {rows.map((row) => {
-            const name = row.student || TEXT.mark.noName;
-            return (
-              <tr key={row.file}>
-                <th scope="row" title={row.file}>
-                  {row.work === undefined ? (
-                    <bdi>{row.student}</bdi>
-                  ) : (
-                    <button type="button" aria-label={TEXT.mark.openRun(name)} onClick={() => open(row)}>
-                      <bdi>{name}</bdi>
-                    </button>
-                  )}
-                  <small>{opening === row.file ? TEXT.mark.opening : (row.work?.studentId ?? row.file)}</small>
-                </th>
-                <td>
-                  <b>{row.points ? totalOf(row.points) : '–'}</b>
-                </td>
-                {items.map(({ label, kind, stop }, i) => (
-                  <td
-                    key={label}
-                    title={kind === 'question' ? answerOf(lesson, row.work, stop) : undefined}
-                    data-done={row.points && (row.points[i] ?? 0) > 0}
-                  >
-                    {row.points?.[i]}
-                  </td>
-                ))}
-                <td data-problem={row.work === undefined}>{row.notes.join(' ')}</td>
-              </tr>
-            );
-          })}
-        </tbody>
-      </table>
-    </section>
-  );
 }

@@ -71,10 +71,11 @@ function Fairness({ lesson }: { readonly lesson: Lesson }) {
       {objections === undefined && <p>{TEXT.set.reviewing}</p>}
       {objections?.length === 0 && <p data-good="">{TEXT.set.fair}</p>}
       {objections?.map(({ stop, path, text }) => (
-        <p key={`${stop} ${path}`} className={form.error}>
+        <p key={`${stop} ${path} ${text}`} className={form.error}>
           {TEXT.set.inStep(stop + 1, text)}
         </p>
       ))}
+      {objections?.some(({ tighter }) => tighter) && <p>{TEXT.set.howToTighten}</p>}
     </div>
   );
 }

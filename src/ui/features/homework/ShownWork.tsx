@@ -4,6 +4,7 @@ import { useStore } from 'zustand';
 import { possibleOf, totalOf } from '../../../lessons/gradebook.ts';
 import { TEXT as HOMEWORK } from '../../../lessons/homework-text.ts';
 import { itemsOf } from '../../../model/lessons/homework.ts';
+import { Button } from '../../kit/Button.tsx';
 import { useSession } from '../../session/context.ts';
 import { useMirror } from '../../session/selectors.ts';
 import styles from './homework.module.css';
@@ -22,7 +23,10 @@ export function ShownWork(): ReactNode {
   return (
     <p role="status" className={styles.shownWork}>
       <b>{TEXT.mark.opened(student || file)}</b> {points && TEXT.mark.earned(totalOf(points), possibleOf(items))}{' '}
-      {missed.length > 0 && TEXT.mark.missed(missed.map(({ kind, label }) => HOMEWORK.items[kind](label)).join(', '))}
+      {missed.length > 0 && TEXT.mark.missed(missed.map(({ kind, label }) => HOMEWORK.items[kind](label)).join(', '))}{' '}
+      <Button small onClick={() => session.view.setState({ dialog: 'marking' })}>
+        {TEXT.mark.back}
+      </Button>
     </p>
   );
 }

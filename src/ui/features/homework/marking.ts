@@ -1,8 +1,16 @@
 /** Marks the files that a teacher has dropped, in engines of their own. */
-import { type Row, rowsOf, withFailure, withGrade } from '../../../lessons/gradebook.ts';
+import {
+  type Corrections,
+  type Row,
+  rowsOf,
+  withCorrections,
+  withFailure,
+  withGrade,
+} from '../../../lessons/gradebook.ts';
 import { MAX_HAND_IN_BYTES } from '../../../lessons/hand-in.ts';
 import { TEXT as HOMEWORK } from '../../../lessons/homework-text.ts';
-import { LessonError } from '../../../model/lessons/calls.ts';
+import { type Grade, LessonError } from '../../../model/lessons/calls.ts';
+import type { Item } from '../../../model/lessons/homework.ts';
 import type { Lesson } from '../../../model/lessons/lesson.ts';
 import { createImmerStore } from '../../kit/immer-store.ts';
 import { readTextFile } from '../../kit/read-file.ts';
@@ -14,6 +22,7 @@ import { type BackgroundEngine, openBackgroundEngine } from '../lesson/backgroun
 import { isLessonText } from '../lesson/recognise.ts';
 import { openLesson } from '../lesson/runner.ts';
 import { lessonStore } from '../lesson/store.ts';
+import { correctionsOf, keepCorrections } from './corrections.ts';
 import { showWork } from './show-work.ts';
 import { TEXT } from './text.ts';
 
@@ -85,7 +94,7 @@ export function markAll(session: Session): void {
     const known = isSame
       ? before.rows.find((old) => old.points && JSON.stringify(old.work) === JSON.stringify(row.work))
       : undefined;
-    return known?.grade ? withGrade(row, of.lesson, known.grade) : row;
+    return known?.grade ? marked(row, of.lesson, known.grade) : row;
   });
   const queue = [...rows.keys()].filter((i) => isWaiting(rows[i] as Row));
   const count = Math.min(queue.length, MOST_ENGINES, Math.max(1, navigator.hardwareConcurrency - 1));
@@ -93,9 +102,9 @@ export function markAll(session: Session): void {
   store.setState({ of, rows, engines, problem: undefined });
   const work = async (engine: BackgroundEngine): Promise<void> => {
     for (let i = queue.shift(); i !== undefined; i = queue.shift()) {
-      const marked = await markOne(engine, of.lesson, rows[i] as Row);
+      const row = await markOne(engine, of.lesson, rows[i] as Row);
       if (store.getState().engines !== engines) return;
-      store.setState({ rows: store.getState().rows.with(i, marked) });
+      store.setState({ rows: store.getState().rows.with(i, row) });
     }
   };
   void Promise.all(engines.map(work))
@@ -105,13 +114,34 @@ export function markAll(session: Session): void {
 
 async function markOne(engine: BackgroundEngine, lesson: Lesson, row: Row): Promise<Marking['rows'][number]> {
   try {
-    return row.work === undefined
-      ? row
-      : withGrade(row, lesson, await engine.call('grade', { lesson, work: row.work }));
+    return row.work === undefined ? row : marked(row, lesson, await engine.call('grade', { lesson, work: row.work }));
   } catch (error) {
     if (!(error instanceof LessonError)) throw error;
     return { ...withFailure(row, error.setback.what), hasFailed: true };
   }
+}
+
+const marked = (row: Row, lesson: Lesson, grade: Grade): Row =>
+  withCorrections(withGrade(row, lesson, grade), lesson, row.work ? correctionsOf(row.work) : {});
+
+/** Changes the mark or the comment of one item, also in any other copy of the same hand-in. */
+export function correct(
+  session: Session,
+  { work, corrections }: Row,
+  { label }: Item,
+  correction: Corrections[string],
+): void {
+  const store = markingStore(session);
+  const { of, rows } = store.getState();
+  if (of === undefined || work === undefined) return;
+  const all = { ...corrections, [label]: correction };
+  const isKept = keepCorrections(work, all);
+  store.setState({
+    rows: rows.map((row) =>
+      row.work?.student === work.student ? withCorrections(row, of.lesson, correctionsOf(row.work)) : row,
+    ),
+    problem: isKept ? undefined : TEXT.mark.notKept,
+  });
 }
 
 export function cancel(session: Session): void {

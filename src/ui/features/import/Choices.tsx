@@ -21,7 +21,7 @@ const NAMESPACE = /^([a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?)?$/;
 
 /** What to deploy, with which values or components, and where. */
 export function Choices({ plan, choice, onChoice }: ChoiceProps): ReactNode {
-  const [set, setSet] = useState('');
+  const [set, setSet] = useState(choice.set?.[0] ?? '');
   const { sources = plan.chosen.sources, values = plan.chosen.values, components = [] } = choice;
   const variables = { ...plan.chosen.variables, ...choice.variables };
   const chosen = plan.sources.filter(({ path }) => sources.includes(path));

@@ -1,12 +1,19 @@
 import { type FormEvent, type ReactNode, useEffect, useState } from 'react';
 import { useStore } from 'zustand';
 import { decodeFile } from '../../../model/decode-text.ts';
-import type { ImportChoice, ImportPlan, ImportResult, Repository } from '../../../model/import.ts';
+import {
+  enlarged,
+  type ImportChoice,
+  type ImportPlan,
+  type ImportResult,
+  type Repository,
+} from '../../../model/import.ts';
 import { LessonError } from '../../../model/lessons/calls.ts';
 import { MOST_FILE_BYTES } from '../../../model/repository-files.ts';
 import { Button } from '../../kit/Button.tsx';
 import { Dialog } from '../../kit/Dialog.tsx';
 import parts from '../../kit/Form.module.css';
+import { Icon } from '../../kit/icons.tsx';
 import { attempt } from '../../session/cluster.ts';
 import { useSession } from '../../session/context.ts';
 import { preferences } from '../../session/preferences.ts';
@@ -18,7 +25,7 @@ import styles from './Import.module.css';
 import { importStore } from './open.ts';
 import { Outcome, Plan } from './Plan.tsx';
 import { emptyCluster, type PresentCluster, presentCluster } from './present-cluster.ts';
-import { someOf, TEXT } from './text.ts';
+import { shortageOf, someOf, TEXT } from './text.ts';
 
 /** Typing goes on for a while, and a chart takes time to render. */
 const REPLAN_AFTER_MS = 250;
@@ -26,13 +33,27 @@ const REPLAN_AFTER_MS = 250;
 /** Offers the ways to deploy a repository, and what its app expects from the cluster. */
 export default function ImportDialog(): ReactNode {
   const session = useSession();
-  const { repository, seq } = useStore(importStore(session));
-  if (repository === undefined) return null;
+  const { repository, seq, reading } = useStore(importStore(session));
+  if (repository === undefined)
+    return (
+      <Dialog title={TEXT.import} closeLabel={TEXT.close} onClose={() => close(session)}>
+        <Busy text={reading ? TEXT.readingSome(reading) : TEXT.reading} done={reading && reading.done / reading.all} />
+      </Dialog>
+    );
   const name = isLoose(repository) ? someOf(repository.named ?? []) : repository.name;
   return (
     <Dialog title={TEXT.title(name)} closeLabel={TEXT.close} onClose={() => close(session)}>
       <ImportForm key={seq} repository={repository} />
     </Dialog>
+  );
+}
+
+function Busy({ text, done }: { readonly text: string; readonly done?: number }): ReactNode {
+  return (
+    <p role="status" className={styles.busy}>
+      {text}
+      <progress aria-hidden value={done} />
+    </p>
   );
 }
 
@@ -55,9 +76,14 @@ function ImportForm({ repository }: { readonly repository: Repository }): ReactN
   const [failure, setFailure] = useState<string>();
   const [present, setPresent] = useState<PresentCluster>();
   const [wantsEmpty, setWantsEmpty] = useState<boolean>();
+  const [wantsLarger, setWantsLarger] = useState<boolean>();
   // Files without workloads may be meant for the demo.
-  const replaces = ({ workloads }: ImportPlan): boolean =>
-    wantsEmpty ?? (present?.isOnlyDemo === true && workloads.length > 0);
+  const empties = ({ workloads }: ImportPlan): boolean =>
+    wantsEmpty ?? (present?.holds === 'demo' && workloads.length > 0);
+  // Larger nodes need a new cluster, so they are the default only where nothing is lost that was to be kept.
+  const enlarges = (plan: ImportPlan): boolean =>
+    plan.shortage !== undefined && (wantsLarger ?? (present?.holds === 'nothing' || empties(plan)));
+  const replaces = (plan: ImportPlan): boolean => empties(plan) || enlarges(plan);
   useEffect(() => {
     void presentCluster(session).then(setPresent);
   }, [session]);
@@ -82,7 +108,8 @@ function ImportForm({ repository }: { readonly repository: Repository }): ReactN
     try {
       let plan = planned?.choice === choice ? planned.plan : await call(session, 'planImport', { repository, choice });
       if (present && replaces(plan) && plan.steps.length > 0) {
-        await emptyCluster(session, present);
+        const { options } = present;
+        await emptyCluster(session, plan.shortage && enlarges(plan) ? enlarged(options, plan.shortage) : options);
         setPresent(undefined);
         // The cluster that is gone may have had something that the app expects.
         plan = await call(session, 'planImport', { repository, choice });
@@ -106,7 +133,7 @@ function ImportForm({ repository }: { readonly repository: Repository }): ReactN
       {TEXT.failed(failure)}
     </p>
   );
-  if (planned === undefined) return problem || <p role="status">{TEXT.reading}</p>;
+  if (planned === undefined) return problem || <Busy text={TEXT.planning(Object.keys(repository.files).length)} />;
   const { plan } = planned;
   if (typeof result === 'object')
     return (
@@ -119,32 +146,58 @@ function ImportForm({ repository }: { readonly repository: Repository }): ReactN
         </div>
       </div>
     );
+  if (result === 'running') return <Busy text={TEXT.starting} />;
   const isPlain = plan.manifests.length > 0;
   return (
     <form noValidate onSubmit={onSubmit} className={styles.form} aria-busy={planned.choice !== choice}>
       {plan.sources.length > 0 && <Choices plan={plan} choice={choice} onChoice={setChoice} />}
-      {plan.sources.length > 0 && present && (
+      {plan.steps.length > 0 && present && present.holds !== 'nothing' && (
         <div className={styles.needs}>
           <label>
             <input
               type="checkbox"
               checked={replaces(plan)}
-              onChange={({ target: { checked } }) => setWantsEmpty(checked)}
+              onChange={({ target: { checked } }) => {
+                setWantsEmpty(checked);
+                setWantsLarger(undefined);
+              }}
             />
             <strong>{TEXT.empty}</strong>
-            <span>{present.isOnlyDemo ? TEXT.replacesDemo : TEXT.replacesWork}</span>
+            <span>{present.holds === 'demo' ? TEXT.replacesDemo : TEXT.replacesWork}</span>
           </label>
         </div>
       )}
-      <Plan plan={plan} choice={choice} onChoice={setChoice} />
+      <Plan plan={plan} choice={choice} onChoice={setChoice}>
+        {plan.shortage && (
+          <div className={styles.needs}>
+            <p className={styles.verdict} data-tone="warn">
+              <Icon name="warning" size={16} />
+              {shortageOf(plan.shortage)}
+            </p>
+            {present && (
+              <label>
+                <input
+                  type="checkbox"
+                  checked={enlarges(plan)}
+                  onChange={({ target: { checked } }) => setWantsLarger(checked)}
+                />
+                <strong>{TEXT.larger(plan.shortage.enough)}</strong>
+                <span>
+                  {TEXT.newCluster} {present.holds === 'work' && TEXT.replacesWork}
+                </span>
+              </label>
+            )}
+          </div>
+        )}
+      </Plan>
       {problem}
       {plan.sources.length > 0 && (
         <div className={`${parts.buttons} ${parts.stays}`}>
           <Button onClick={() => (isPlain ? edit(session, repository, plan) : copy(session, repository, plan))}>
             {isPlain ? TEXT.edit : TEXT.onlyCopy}
           </Button>
-          <Button type="submit" look="primary" disabled={result === 'running' || plan.steps.length === 0}>
-            {result === 'running' ? TEXT.importing : TEXT.import}
+          <Button type="submit" look="primary" disabled={plan.steps.length === 0}>
+            {TEXT.import}
           </Button>
         </div>
       )}

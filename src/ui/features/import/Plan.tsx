@@ -1,4 +1,4 @@
-import type { ReactNode } from 'react';
+import type { PropsWithChildren, ReactNode } from 'react';
 import type { ImportPlan, ImportResult, Omission } from '../../../model/import.ts';
 import { Copyable } from '../../kit/Copyable.tsx';
 import { Icon } from '../../kit/icons.tsx';
@@ -10,13 +10,19 @@ import { assumedOf, assumptionOf, nameOf, reasonOf, restOf, someOf, TEXT, unread
 const HARMLESS: readonly Omission['why'][] = ['other', 'test-hook', 'dump', 'variant'];
 
 /** What the import would deploy, assume and leave out, and the commands that do the same. */
-export function Plan({ plan, choice, onChoice }: ChoiceProps): ReactNode {
-  const { objects, workloads, namespaces, needs, omissions, steps, sources, rest } = plan;
+export function Plan({ plan, choice, onChoice, children }: PropsWithChildren<ChoiceProps>): ReactNode {
+  const { objects, workloads, namespaces, needs, omissions, steps, sources, rest, declaredBy } = plan;
   const declined = choice.declined === 'all' ? needs.map(({ kind }) => kind) : (choice.declined ?? []);
   const lacksSome = omissions.some(({ why }) => !HARMLESS.includes(why));
-  const isPartial = workloads.length === 0 || lacksSome || rest !== undefined;
+  const isPartial = workloads.length === 0 || lacksSome || rest?.isMost;
   const tone = steps.length === 0 ? 'bad' : isPartial ? 'warn' : 'good';
   const counts = { workloads: workloads.length, objects: objects - workloads.length };
+  const leftOut = omissions.length > 0 && (
+    <details className={styles.more} open={lacksSome || workloads.length === 0}>
+      <summary>{TEXT.leftOut(omissions.length)}</summary>
+      <Reasons rows={omissions.map(rowOf)} />
+    </details>
+  );
   return (
     <>
       <p role="status" className={styles.verdict} data-tone={tone}>
@@ -26,8 +32,14 @@ export function Plan({ plan, choice, onChoice }: ChoiceProps): ReactNode {
           : sources.length > 0
             ? TEXT.nothingBuilt
             : TEXT.nothing}
-        {rest && `. ${restOf(rest)}`}
       </p>
+      {(declaredBy || rest) && (
+        <p className={styles.aside}>
+          {declaredBy && TEXT.declaredBy(declaredBy)} {rest && restOf(rest)}
+        </p>
+      )}
+      {children}
+      {steps.length === 0 && leftOut}
       {needs.length > 0 && (
         <fieldset className={styles.needs}>
           <legend>{TEXT.expects}</legend>
@@ -50,12 +62,7 @@ export function Plan({ plan, choice, onChoice }: ChoiceProps): ReactNode {
           ))}
         </fieldset>
       )}
-      {omissions.length > 0 && (
-        <details className={styles.more} open={lacksSome || workloads.length === 0}>
-          <summary>{TEXT.leftOut(omissions.length)}</summary>
-          <Reasons rows={omissions.map(rowOf)} />
-        </details>
-      )}
+      {steps.length > 0 && leftOut}
       {steps.length > 0 && (
         <section className={styles.commands} aria-label={TEXT.commands}>
           <h3>{TEXT.commands}</h3>

@@ -1,5 +1,6 @@
 /** Reads the files that the user has brought, and opens the dialog for them. */
 import type { Omission, Repository } from '../../../model/import.ts';
+import { codeToRead, MOST_CODE_BYTES } from '../../../model/repository-code.ts';
 import {
   baseNameOf,
   KUSTOMIZATION_NAME,
@@ -19,15 +20,51 @@ export interface FoundFile {
   file(): Promise<File>;
 }
 
-/** `seq` makes each one new. */
-export const importStore = perSession(() => createImmerStore<{ repository?: Repository; seq: number }>({ seq: 0 }));
+interface Reading {
+  readonly done: number;
+  readonly all: number;
+}
+
+/** `seq` makes each one new. Until there is a repository, the dialog shows how many of its files have been read. */
+export const importStore = perSession(() =>
+  createImmerStore<{ repository?: Repository; reading?: Reading; seq: number }>({ seq: 0 }),
+);
+
+const SHOWN_AFTER_MS = 300;
+const FILES_AT_ONCE = 200;
+
+/** Shows the dialog during `work` if that takes a while. The result is undefined if the user has closed it. */
+export async function withProgress<T>(
+  session: Session,
+  work: (report: (reading: Reading) => void) => Promise<T>,
+): Promise<T | undefined> {
+  const [store, { view }] = [importStore(session), session];
+  let isShown = false;
+  const timer = setTimeout(() => {
+    isShown = !view.getState().dialog;
+    if (!isShown) return;
+    store.setState({ repository: undefined });
+    view.setState({ dialog: 'import' });
+  }, SHOWN_AFTER_MS);
+  try {
+    const result = await work((reading) => store.setState({ reading }));
+    return isShown && view.getState().dialog !== 'import' ? undefined : result;
+  } finally {
+    clearTimeout(timer);
+    store.setState({ reading: undefined });
+    if (isShown && view.getState().dialog === 'import') view.setState({ dialog: null });
+  }
+}
 
 export function openImport(session: Session, repository: Repository): void {
   importStore(session).setState(({ seq }) => ({ repository, seq: seq + 1 }));
   session.view.setState({ dialog: 'import' });
 }
 
-export async function repositoryOf(found: readonly FoundFile[]): Promise<Repository> {
+export async function repositoryOf(
+  found: readonly FoundFile[],
+  report?: (reading: Reading) => void,
+): Promise<Repository> {
   const loose = found.filter(({ path }) => !path.includes('/')).map(({ path }) => path);
   const [name, ...others] = new Set(found.flatMap(({ path }) => /^[^/]*(?=\/)/.exec(path) ?? []));
   const top = name !== undefined && others.length === 0 ? `${name}/` : '';
@@ -52,9 +89,30 @@ export async function repositoryOf(found: readonly FoundFile[]): Promise<Reposit
   };
   let wanted = [...new Set([...named, ...pathsToRead([...byPath.keys()], files)])];
   while (wanted.length > 0) {
-    await Promise.all(wanted.map(read));
+    for (let done = 0; done < wanted.length; done += FILES_AT_ONCE) {
+      report?.({ done, all: wanted.length });
+      await Promise.all(wanted.slice(done, done + FILES_AT_ONCE).map(read));
+    }
     for (const { path } of unread) byPath.delete(path);
     wanted = pathsToRead([...byPath.keys()], files);
   }
-  return { name: (top && name) || 'app', files, named: named.filter((path) => byPath.has(path)), unread };
+  const code = await codeOf(
+    codeToRead([...byPath.keys()]).map((path) => ({ ...(byPath.get(path) as FoundFile), path })),
+  );
+  return { name: (top && name) || 'app', files, code, named: named.filter((path) => byPath.has(path)), unread };
+}
+
+/** An import can do without any of these files. */
+async function codeOf(wanted: readonly FoundFile[]): Promise<Record<string, string>> {
+  const code: [string, string][] = [];
+  for (let done = 0; done < wanted.length; done += FILES_AT_ONCE) {
+    const results = await Promise.allSettled(
+      wanted.slice(done, done + FILES_AT_ONCE).map(async (found): Promise<[string, string]> => {
+        const file = await found.file();
+        return [found.path, file.size > MOST_CODE_BYTES ? '' : await file.text()];
+      }),
+    );
+    code.push(...results.flatMap((one) => (one.status === 'fulfilled' ? [one.value] : [])));
+  }
+  return Object.fromEntries(code);
 }

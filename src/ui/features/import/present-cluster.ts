@@ -7,15 +7,16 @@ import { call, lessonStore } from '../lesson/store.ts';
 
 export interface PresentCluster {
   readonly options: ClusterOptions;
-  readonly isOnlyDemo: boolean;
+  readonly holds: 'nothing' | 'demo' | 'work';
 }
 
-/** Undefined if nothing has been done to it, or if it belongs to a lesson or a class. */
+/** Undefined if it belongs to a lesson or a class. */
 export async function presentCluster(session: Session): Promise<PresentCluster | undefined> {
   if (lessonStore(session).getState().lesson !== undefined || session.playback.getState().led) return undefined;
   const run = await session.source.query({ ask: 'run', isQuick: true });
-  if (!run || run.inputs.length === 0) return undefined;
-  return { options: run.options, isOnlyDemo: isOnlyDemo(run.inputs.map(({ input }) => input)) };
+  if (!run) return undefined;
+  const acts = run.inputs.map(({ input }) => input);
+  return { options: run.options, holds: acts.length === 0 ? 'nothing' : isOnlyDemo(acts) ? 'demo' : 'work' };
 }
 
 /** These only play with what is there. */
@@ -29,8 +30,7 @@ export const isOnlyDemo = ([first, ...later]: readonly Act[]): boolean =>
   /\bimage"?: *"?orrery\/shop:/.test(first.text) &&
   later.every((one) => (one.act === 'type' ? LOOKING.test(one.text) : PLAYING.test(one.act)));
 
-/** With the same machines. */
-export async function emptyCluster(session: Session, { options }: PresentCluster): Promise<void> {
+export async function emptyCluster(session: Session, options: ClusterOptions): Promise<void> {
   createCluster(session, options, { playing: true, speed: session.playback.getState().speed });
   // The engine answers in order, so the new cluster is there when this returns.
   await call(session, 'pass', 1);

@@ -1,6 +1,6 @@
 /** The sentences of an import, for the dialog and for the commands. */
 import english from '../../../languages/en/import.json';
-import type { ImportPlan, Need, Omission, Trouble } from '../../../model/import.ts';
+import type { ImportPlan, Need, Omission, Shortage, Trouble } from '../../../model/import.ts';
 import { splitKey } from '../../../model/keys.ts';
 import { catalogue } from '../../../words/catalogue.ts';
 import { allOf } from '../../../words/lists.ts';
@@ -18,10 +18,21 @@ export const someOf = (names: readonly string[]): string =>
 export const assumptionOf = ({ kind, names, makers = [] }: Need): string =>
   `${TEXT.assumed[kind](someOf(names))}${makers.length > 0 ? ` ${TEXT.makers(allOf(makers))}` : ''}`;
 
-export const reasonOf = ({ why, detail }: Omission): string => TEXT.omissions[why](detail);
+export const reasonOf = ({ why, detail, names = [] }: Omission): string =>
+  why === 'needs-charts'
+    ? TEXT.needsCharts({ names: allOf(names), detail: detail ?? '' })
+    : TEXT.omissions[why](detail);
 
-export const restOf = ({ all, sources }: NonNullable<ImportPlan['rest']>): string =>
-  TEXT.rest({ all, sources: allOf(sources.map((path) => (path === '.' ? TEXT.top : path))) });
+export function restOf({ sources, isMost }: NonNullable<ImportPlan['rest']>): string {
+  const named = sources.map(
+    ({ path, workloads }) =>
+      `${path === '.' ? TEXT.top : path}${workloads.length > 0 ? ` (${someOf(workloads)})` : ''}`,
+  );
+  return `${isMost ? `${TEXT.smallPart} ` : ''}${TEXT.rest(someOf(named))}`;
+}
+
+export const shortageOf = ({ workers, requested, free }: Shortage): string =>
+  TEXT.shortage({ ...requested, workers, freeCpu: free.cpu, freeMemory: free.memory });
 
 export const nameOf = ({ key }: Trouble): string => `${splitKey(key).kind} ${splitKey(key).name}`;
 

@@ -1,10 +1,10 @@
 import type { Event } from '../../../model/api/generated/types.ts';
 import type { ObjectRef } from '../../../model/cluster.ts';
+import { ageText, virtualTime } from '../../../scene/api-time.ts';
 import { Icon } from '../../kit/icons.tsx';
 import { useSession } from '../../session/context.ts';
 import { useAnswer } from '../../session/use-answer.ts';
 import { useSecond, useSlowMirror } from '../../session/use-slow.ts';
-import { ageText, virtualTime } from '../panel/api-time.ts';
 import styles from '../panel/object.module.css';
 import { Note, Section } from '../panel/parts.tsx';
 import { TEXT } from '../panel/text.ts';

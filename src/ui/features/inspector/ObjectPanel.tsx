@@ -1,11 +1,11 @@
 import type { KubernetesObject } from '../../../model/api/object.ts';
 import { splitKey } from '../../../model/keys.ts';
 import type { Selection } from '../../../model/selection.ts';
+import { ageText, virtualTime } from '../../../scene/api-time.ts';
 import { useMachine, useObject, useOwnedBy } from '../../session/selectors.ts';
 import { useSecond } from '../../session/use-slow.ts';
 import { BreakIt } from '../actions/BreakIt.tsx';
 import { kindPage } from '../kinds/index.ts';
-import { ageText, virtualTime } from '../panel/api-time.ts';
 import { Effects } from '../panel/Effects.tsx';
 import { Chips, Facts, Folded, Head, Lead, Note, ObjectLink, ObjectList, Section } from '../panel/parts.tsx';
 import { TEXT } from '../panel/text.ts';

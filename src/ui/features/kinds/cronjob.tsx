@@ -1,7 +1,7 @@
 import type { CronJob } from '../../../model/api/generated/types.ts';
+import { ageText, virtualTime } from '../../../scene/api-time.ts';
 import { useObject, useOwnedBy } from '../../session/selectors.ts';
 import { useSecond } from '../../session/use-slow.ts';
-import { ageText, virtualTime } from '../panel/api-time.ts';
 import { Facts, Section } from '../panel/parts.tsx';
 import type { KindPage } from './kind.ts';
 import { Made } from './workloads/Made.tsx';

@@ -17,7 +17,7 @@ import { goTo } from '../lesson/runner.ts';
 import styles from './lesson-editor.module.css';
 import { StopList } from './StopList.tsx';
 import { StopPreview } from './StopPreview.tsx';
-import { stopsIn, withStops } from './stops-in-text.ts';
+import { stopsIn, withStops, withUntil } from './stops-in-text.ts';
 import { TEXT } from './text.ts';
 import { usePreview } from './use-preview.ts';
 
@@ -62,6 +62,14 @@ export default function LessonEditor() {
     [result, objections, settled],
   );
   useEffect(() => editor && markLines(editor, remarks), [editor, remarks]);
+  const tightenings = useMemo(
+    () =>
+      ('lesson' in result && result.lesson === lesson ? (objections ?? []) : []).flatMap(
+        ({ stop, path, tighter }) =>
+          (tighter && withUntil(settled, lineIn(settled, `stops[${stop}].${path}`), tighter)) || [],
+      ),
+    [result, lesson, objections, settled],
+  );
 
   const stops = useMemo(() => stopsIn(text), [text]);
   const stopAt = (offset: number): number => stops.findLastIndex(({ from }) => from <= offset);
@@ -146,7 +154,15 @@ export default function LessonEditor() {
               {TEXT.remarks(remarks.length, remarks[0].line, remarks[0].message)}
             </button>
           )}
-          <span>{TEXT.keys}</span>
+          {tightenings.length > 0 && text === settled ? (
+            <span>
+              <Button small look="primary" onClick={() => editor?.dispatch({ changes: tightenings })}>
+                {TEXT.tighten(tightenings.length)}
+              </Button>
+            </span>
+          ) : (
+            <span>{TEXT.keys}</span>
+          )}
         </div>
       </div>
     </Dialog>

@@ -4,7 +4,7 @@ import { lessonOf } from '../../../lessons/test-example.ts';
 import { flawsOf } from '../../../worker/lessons/proof.ts';
 import { reviewOf } from '../../../worker/teaching/review.ts';
 import { yamlOf } from '../lesson/of-run.ts';
-import { stopsIn, withStops } from './stops-in-text.ts';
+import { stopsIn, withStops, withUntil } from './stops-in-text.ts';
 import { newLessonText, templateOf } from './templates.ts';
 
 function arranged(text: string, wanted: readonly (number | string)[]): string {
@@ -20,6 +20,17 @@ it.each(['', '  ', '    '])('a stop moves with its comment, and what follows the
   const moved = arranged(text, [1, '- name: New\n', 0]);
   expect(moved).toMatch(/^stops:\n *# About two\n/m);
   expect(lessonOf(moved)).toMatchObject({ title: 'After', stops: [{ name: 'Two' }, { name: 'New' }, { do: ['ls'] }] });
+});
+
+it.each([
+  ['  until: { pods: a }', 2],
+  ['  until:\n  - pods: a\n\n  # Why\n  - pods: b\n    count: 0', 2],
+  ['  until: [\n    { pods: a }\n  ]', 2],
+])('a condition is replaced with all of its lines: %j', (until, line) => {
+  const text = `- text: One\n${until}\n\n  # How\n  solution: []\n`;
+  const { from, to, insert } = withUntil(text, line, '[]') ?? {};
+  expect(text.slice(0, from) + insert + text.slice(to)).toBe('- text: One\n  until: []\n\n  # How\n  solution: []\n');
+  expect(withUntil('- { text: One, until: { pods: a } }', 1, '[]')).toBeUndefined();
 });
 
 it('a copy of the lecture is the lecture, also in reverse', () => {

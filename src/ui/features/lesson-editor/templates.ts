@@ -49,7 +49,13 @@ const STOPS = {
       {
         text: sample.deploy,
         points: 2,
-        until: { pods: 'app=web', are: 'ready', count: 3 },
+        until: [
+          {
+            objects: 'Deployment/web',
+            where: { 'spec.replicas': 3, 'spec.template.spec.containers.0.image': 'nginx:1.27' },
+          },
+          { pods: 'app=web', are: 'ready', count: 3 },
+        ],
         solution: ['kubectl create deployment web --image=nginx:1.27 --replicas=3'],
       },
     ],

@@ -49,11 +49,11 @@ it('typing during a story: each command has its own title, the typo is left out,
   press(player, '\x03');
   const text = textOf(player);
   const { stops } = lessonOf(text);
-  expect(stops.map(({ name }) => name.slice(0, 18))).toEqual([
-    'kubectl create dep',
-    'kubectl get pods',
-    'kubectl create pdb',
-    'sleep 20; kubectl ',
+  expect(stops.map(({ name }) => name)).toEqual([
+    'Deploy web',
+    'Look at pods',
+    'Create PodDisruptionBudget web',
+    'Drain kind-worker',
   ]);
   expect(stops[3]?.do).toEqual(["timeout 40 bash -c 'sleep 20; kubectl drain kind-worker --ignore-daemonsets'"]);
   expect(text).toMatch(/^# +kubectl gte pods$/m);
@@ -164,7 +164,7 @@ it.each(runs.map((moves, i) => [i + 1, moves] as const))(
       player.act((MOVES[move] as Move)(player, pod, terminal), ms);
     }
     const text = textOf(player);
-    expect(text).toContain('name: kubectl create deployment web');
+    expect(text).toContain('name: Deploy web');
     expect(findingsOf(text, { seeds }), text).toEqual([]);
   },
   300_000,
@@ -177,5 +177,24 @@ it('the conclusion of a lost node says how long its pod was missing', () => {
   player.type('kubectl get nodes');
   const { stops } = lessonOf(textOf(player));
   expect(stops[1]?.say).toMatch(/^After \d+.* After 5 min.*evicted.* Only then/);
-  expect(stops[2]?.say).toBeUndefined();
+  expect(stops[2]?.say).toBe('The column STATUS shows 3 × Ready, 1 × NotReady.');
+});
+
+it('each stop tells its own consequence in a fitting picture, also while older trouble goes on', () => {
+  const player = new Player({ seed: 1, workers: 2 });
+  for (const line of [
+    'create deployment web --image=nginx:1.27 --replicas=2',
+    'drain kind-worker --ignore-daemonsets',
+    'set image deployment/web nginx=nginx:nope',
+    'get pods',
+    'create deployment cache --image=redis:7',
+  ])
+    player.type(`kubectl ${line}`, 15_000);
+  const [, drain, update, look, other] = lessonOf(textOfDraft(draftOf(player.save(), 1))).stops;
+  expect(drain).toMatchObject({ view: 'idea/drain/Node/kind-worker', mark: 'node/kind-worker ' });
+  expect(drain?.say).toMatch(/^kind-worker is cordoned/);
+  expect(update).toMatchObject({ name: 'A new image for web', view: 'idea/rollout/Deployment/default/web' });
+  expect(update?.say).toMatch(/^The image \S*nginx:nope cannot be pulled/);
+  expect(look?.say).toMatch(/1 × (ImagePullBackOff|ErrImagePull)/);
+  expect(other?.say).toMatch(/cache is ready/);
 });

@@ -1,8 +1,7 @@
 import { dump } from 'js-yaml';
 import type { Draft, DraftedStop } from '../../../model/lessons/calls.ts';
 import type { Lesson, Stop } from '../../../model/lessons/lesson.ts';
-import { beatText } from '../../../words/index.ts';
-import { durationText } from '../../kit/time.ts';
+import { slideOf } from './recorded-slide.ts';
 import { TEXT } from './text.ts';
 
 const [NAME_LENGTH, SENTENCE_LENGTH] = [80, 380];
@@ -32,32 +31,24 @@ export function textOfDraft({ cluster, stops, leftOut }: Draft): string {
   return head + yamlOf({ lesson: 1, title: TEXT.made.title, cluster, stops: written });
 }
 
-function withSentences({ command, steps, ...actions }: DraftedStop, index: number): Stop {
-  const title = steps[0] && beatText(steps[0].fact).title;
+function withSentences(drafted: DraftedStop, index: number, all: readonly DraftedStop[]): Stop {
+  const {
+    name,
+    view = index === 0 ? 'idea/cluster' : undefined,
+    intro,
+    say,
+    mark,
+  } = slideOf(drafted, all.slice(0, index));
   return {
-    name: plain(command ?? title ?? TEXT.made.step(index + 1), NAME_LENGTH),
-    ...(index === 0 && { view: 'idea/cluster' }),
-    ...actions,
-    say: conclusionOf(steps),
+    name: plain(name ?? TEXT.made.step(index + 1), NAME_LENGTH),
+    view,
+    choices: view === 'idea/cluster' ? { cards: 'own' } : undefined,
+    let: drafted.let,
+    intro: intro && plain(intro, SENTENCE_LENGTH),
+    do: drafted.do,
+    mark,
+    say: say && plain(say, SENTENCE_LENGTH),
   };
-}
-
-/** A longer wait between two steps of a story belongs to its conclusion. */
-const LONG_WAIT_MS = 20_000;
-const MOST_WAITS = 3;
-
-/** The last step alone would hide what it took to get there: that a lost node's pods are missing for minutes. */
-function conclusionOf(steps: DraftedStop['steps']): string | undefined {
-  const last = steps.at(-1);
-  if (last === undefined) return undefined;
-  const awaited = steps.filter(({ ms }, i) => ms - (steps[i - 1]?.ms ?? 0) >= LONG_WAIT_MS).slice(-MOST_WAITS);
-  const { lead, rest } = beatText(last.fact);
-  if (awaited.length === 0) return plain(`${lead} ${rest}`, SENTENCE_LENGTH);
-  const sentences = awaited.map(({ fact, ms }) => TEXT.made.after(durationText(ms), beatText(fact).lead));
-  return plain(
-    [...sentences, ...(awaited.includes(last) ? [] : [TEXT.made.onlyThen(lead)])].join(' '),
-    SENTENCE_LENGTH,
-  );
 }
 
 /** One line that is short enough, without anything that looks like markup. */

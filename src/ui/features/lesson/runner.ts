@@ -80,7 +80,9 @@ function subscribe(session: Session): void {
       only: lesson && shownAt(lesson, index),
       points,
       commandsFrom:
-        (stop?.goal ?? stop?.tasks ?? stop?.choices?.cards) === undefined ? undefined : now.visits[index]?.at,
+        (stop?.goal ?? stop?.tasks ?? stop?.prepare ?? stop?.choices?.cards) === undefined
+          ? undefined
+          : now.visits[index]?.at,
       outlined: evidenceOf(now)?.look,
       says: lead === undefined ? undefined : { lead },
     });

@@ -3,7 +3,7 @@ import { prefersReducedMotion } from '../../../worker/client.ts';
 import type { Session } from '../../session/session.ts';
 import { goToBeat } from '../../session/story.ts';
 import { playsWithoutBeats } from './standing.ts';
-import { call, lessonStore } from './store.ts';
+import { call, lessonStore, stopOf } from './store.ts';
 
 /** Time without beats passes in so many steps, so that requests and changes are seen. */
 const GLIDE = { steps: 40, stepMs: 50 };
@@ -51,6 +51,11 @@ export class Telling {
     return this.request === 'all' || this.request === 'leave';
   }
 
+  private get goesOnByItself(): boolean {
+    const state = lessonStore(this.session).getState();
+    return state.auto !== 'nothing' && !(stopOf(state)?.stepwise && this.session.view.getState().presenting);
+  }
+
   private async tellBeats(): Promise<void> {
     for (;;) {
       await this.within(LOOK_AHEAD_MS, (isLate) => isLate || this.isOver || this.nextPlace() !== undefined);
@@ -71,10 +76,7 @@ export class Telling {
         );
       });
       const leftMs = Math.max(AFTER_MOTION_MS, this.session.story.getState().standsMs);
-      await this.within(
-        leftMs,
-        (isRead) => this.request !== undefined || (isRead && lessonStore(this.session).getState().auto !== 'nothing'),
-      );
+      await this.within(leftMs, (isRead) => this.request !== undefined || (isRead && this.goesOnByItself));
     }
   }
 

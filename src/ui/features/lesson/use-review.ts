@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react';
-import { TEXT as HOMEWORK } from '../../../lessons/homework-text.ts';
+import { textOfDoubt } from '../../../lessons/homework-text.ts';
 import type { Review } from '../../../model/lessons/calls.ts';
 import type { Lesson } from '../../../model/lessons/lesson.ts';
 import { openBackgroundEngine } from './background.ts';
@@ -10,18 +10,28 @@ export interface Objection {
   /** The field of the stop. */
   readonly path: string;
   readonly text: string;
+  /** A better value for that field, in YAML. */
+  readonly tighter?: string;
 }
+
+/** The editor and the dialog that sets homework ask about the same lesson, one after the other. */
+let latest: { readonly key: string; readonly objections: readonly Objection[] } | undefined;
 
 /** What is untrue or unfair in a lesson, or keeps it from playing; undefined while an engine of its own looks for that. */
 export function useReview(lesson: Lesson | undefined, isHomework: boolean): readonly Objection[] | undefined {
   const [done, setDone] = useState<{ readonly lesson: Lesson; readonly objections: readonly Objection[] }>();
   useEffect(() => {
     if (lesson === undefined) return;
+    const key = JSON.stringify([lesson, isHomework]);
+    if (latest?.key === key) return setDone({ lesson, objections: latest.objections });
     const engine = openBackgroundEngine();
     void engine
       .call('review', { lesson, isHomework })
       .then(
-        (review) => objectionsOf(lesson, review),
+        (review) => {
+          latest = { key, objections: objectionsOf(lesson, review) };
+          return latest.objections;
+        },
         (error: Error) => [{ stop: 0, path: 'name', text: error.message }],
       )
       .then((objections) => setDone({ lesson, objections }))
@@ -32,7 +42,7 @@ export function useReview(lesson: Lesson | undefined, isHomework: boolean): read
 }
 
 export function objectionsOf({ stops }: Lesson, { doubts, end }: Review): Objection[] {
-  const found = doubts.map((doubt) => ({ ...doubt, text: HOMEWORK.doubts[doubt.kind](doubt) }));
+  const found = doubts.map((doubt) => ({ ...doubt, text: textOfDoubt(doubt) }));
   if (end === undefined) return found;
   const text = TEXT.setback(stops[end.stop]?.name ?? '', undefined, end.setback);
   return [...found, { stop: end.stop, path: end.setback.path, text }];

@@ -1,6 +1,6 @@
+import { ageText, virtualTime } from '../../../scene/api-time.ts';
 import { Icon } from '../../kit/icons.tsx';
 import { useSecond } from '../../session/use-slow.ts';
-import { ageText, virtualTime } from './api-time.ts';
 import styles from './object.module.css';
 import { Section } from './parts.tsx';
 import { TEXT } from './text.ts';

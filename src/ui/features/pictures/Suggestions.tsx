@@ -1,9 +1,11 @@
 import type { ReactNode } from 'react';
 import english from '../../../languages/en/ideas/suggestions.json';
+import { ADD_ON } from '../../../model/app-roles.ts';
+import { isSystemKey, splitKey } from '../../../model/keys.ts';
 import { GLYPHS } from '../../../scene/ideas/kit/glyphs.ts';
 import { catalogue } from '../../../words/catalogue.ts';
 import { useSession } from '../../session/context.ts';
-import { useIsReady, useView } from '../../session/selectors.ts';
+import { useHasOwnApp, useIsReady, useView } from '../../session/selectors.ts';
 import { openPicture } from './open.ts';
 import styles from './pictures.module.css';
 import { LEVELS, SUGGESTED } from './suggested.ts';
@@ -15,6 +17,7 @@ export default function Suggestions(): ReactNode {
   const session = useSession();
   const isReady = useIsReady();
   const address = useView((state) => state.address);
+  if (useHasOwnApp()) return <OwnAppQuestions />;
   return (
     <section className={styles.suggestions} aria-label={TEXT.title}>
       <h3>{TEXT.title}</h3>
@@ -33,6 +36,41 @@ export default function Suggestions(): ReactNode {
         </button>
       ))}
       {address.startsWith('idea/') && <Levels />}
+    </section>
+  );
+}
+
+/** For an app that the reader has brought, which no suggestion should replace. */
+function OwnAppQuestions(): ReactNode {
+  const session = useSession();
+  const address = useView((state) => state.address);
+  const [first = ''] = ['Deployment', 'StatefulSet'].flatMap((kind) =>
+    session.mirror.keysOfKind(kind).filter((key) => !isSystemKey(key) && !ADD_ON.test(splitKey(key).namespace)),
+  );
+  const namespace = `Namespace/${splitKey(first).namespace || 'default'}`;
+  const questions = [
+    ['apps', GLYPHS.layers, 'apps'],
+    ['drill', GLYPHS.unplug],
+    ['reach', GLYPHS.shield, `idea/reach/${namespace}`],
+    ['access', GLYPHS.keyRound, `idea/access/${namespace}`],
+    ['export', GLYPHS.download],
+  ] as const;
+  return (
+    <section className={styles.suggestions} aria-label={TEXT.own.title}>
+      <h3>{TEXT.own.title}</h3>
+      {questions.map(([name, glyph, view]) => (
+        <button
+          key={name}
+          type="button"
+          aria-current={address === view || undefined}
+          onClick={() => (view === undefined ? session.view.setState({ dialog: name }) : openPicture(session, view))}
+        >
+          <svg viewBox="0 0 24 24" aria-hidden="true">
+            <path d={glyph} />
+          </svg>
+          <b>{TEXT.own.questions[name]}</b> {TEXT.own.answers[name]}
+        </button>
+      ))}
     </section>
   );
 }

@@ -3,19 +3,24 @@ import type { Session } from '../../session/session.ts';
 import { editorStore } from '../editor/editor-store.ts';
 import { openText } from '../editor/files.ts';
 import { EXAMPLES } from '../examples/index.ts';
+import { untilRunning } from '../runs/reload.ts';
 import { openPicture } from './open.ts';
 import { trySuggestion } from './perform.ts';
 
 /** Shows the reader's operator at work. Without one, it starts the example and puts its file into the editor. */
 export async function openOperator(session: Session): Promise<void> {
-  const { mirror } = session;
+  const { mirror, view } = session;
+  view.setState({ dialog: null });
+  // Only the engine knows whether there is an operator, or other work that the example would replace.
+  await untilRunning(session);
   const operators = operatorsIn(mirror);
-  const [parent] = operators.flatMap(({ view }) => (view.parentKind ? mirror.keysOfKind(view.parentKind) : []));
+  const [parent] = operators.flatMap(({ view: { parentKind } }) => (parentKind ? mirror.keysOfKind(parentKind) : []));
   if (operators.length > 0)
     return openPicture(session, ['idea/replicas', parent?.replace('//', '/') ?? []].flat().join('/'));
-  await trySuggestion(session, { idea: 'replicas', example: 'operator', glyph: 'repeat' });
+  await trySuggestion(session, { idea: 'replicas', example: 'operator', glyph: 'repeat' }, {});
   const { steps: [file] = [], title } = EXAMPLES.find(({ id }) => id === 'operator') ?? {};
-  if (file === undefined) return;
+  // The reader may have chosen to keep their cluster.
+  if (file === undefined || operatorsIn(mirror).length === 0) return;
   openText(session, file.text, title);
   editorStore(session).setState({ pane: 'result' });
 }

@@ -1,18 +1,22 @@
 /** Carries out what the reader does in the picture of an idea. */
+import { splitKey } from '../../../model/keys.ts';
 import type { Speed } from '../../../model/playback.ts';
 import { loadPicture } from '../../../scene/ideas/index.ts';
 import { attemptOf, commandOf, scale } from '../../../scene/ideas/kit/acts.ts';
 import type { Action, Attempt, Example, PictureAction } from '../../../scene/scene.ts';
 import { STAGE_TEXT } from '../../kit/picture-text.ts';
+import { focusPrompt } from '../../kit/prompt.ts';
 import type { StartOptions } from '../../kit/start.ts';
 import { attempt, createCluster } from '../../session/cluster.ts';
 import { perSession } from '../../session/per-session.ts';
+import { isPast } from '../../session/playback.ts';
 import type { Session } from '../../session/session.ts';
 import { openView, setChoice } from '../../session/view.ts';
 import { call, lessonStore } from '../lesson/store.ts';
 import { runInTerminal } from '../terminal/run.ts';
+import { terminalsStore } from '../terminal/terminals.ts';
 import { openPicture } from './open.ts';
-import { LEVELS, SHOP, type Suggested } from './suggested.ts';
+import { LEVELS, SHOP, SHOP_OBJECTS, type Suggested } from './suggested.ts';
 
 type Scaling = Extract<Action, { do: 'scale' }>;
 
@@ -20,11 +24,27 @@ interface Watching {
   /** The speed of the picture that is open, and the last one that a picture has set. */
   speed?: Speed;
   set?: Speed;
-  /** The run that an example began. It can be replaced without asking. */
-  exampleRun?: number;
+  /** The run as an example and the picture's controls have left it. It can be replaced without asking. */
+  example?: string;
 }
 
 const watchingOf = perSession((): Watching => ({}));
+
+/** Changes with every act and every line in the terminal. */
+const workOf = (session: Session): string =>
+  JSON.stringify([session.mirror.run, session.mirror.marks.length, terminalsStore(session).getState().typedAt]);
+
+function noteAsExample(session: Session): void {
+  watchingOf(session).example = workOf(session);
+}
+
+/** The mark of the last act arrives with a later frame. */
+const noteAsExampleSoon = (session: Session): void => void setTimeout(() => noteAsExample(session), REDRAWN_MS);
+
+function hasOwnWork(session: Session): boolean {
+  const isUsed = session.mirror.marks.length > 0 || terminalsStore(session).getState().typedAt !== undefined;
+  return isPast(session.playback.getState()) || (isUsed && workOf(session) !== watchingOf(session).example);
+}
 
 export async function performInPicture(session: Session, action: PictureAction | Scaling): Promise<void> {
   if (action.do === 'scale') return scaleBy(session, action);
@@ -68,10 +88,12 @@ async function carryOut(session: Session, { acts, choices, command }: Attempt): 
   const isTyped = view.getState().guided && command !== undefined && acts.every(commandOf);
   if (isTyped) return runInTerminal(session, command);
   if (view.getState().guided) source.play();
+  const isExample = !hasOwnWork(session);
   for (const act of acts) {
     await attempt(session, act);
     if (view.getState().refusal !== null) return;
   }
+  if (isExample) noteAsExampleSoon(session);
 }
 
 /** By then the command has run, and the picture shows its number. */
@@ -91,16 +113,22 @@ async function scaleBy(session: Session, { key, replicas, by }: Scaling): Promis
   setTimeout(() => asked.get(key) === own && asked.delete(key), SHOWN_AFTER_MS);
 }
 
-async function startExample(session: Session, { cluster, steps, subject, choices = {} }: Example): Promise<void> {
-  const { mirror, source, view } = session;
-  const watching = watchingOf(session);
-  if (mirror.marks.length > 0 && mirror.run !== watching.exampleRun && !confirm(STAGE_TEXT.replaces)) return;
+async function startExample(session: Session, example: Example): Promise<void> {
+  if (hasOwnWork(session) && !confirm(STAGE_TEXT.replaces)) return;
   setChoice(session, 'preparing', 'yes');
-  createCluster(session, { seed: 1, ...cluster }, { playing: false, speed: 1 });
+  createCluster(session, { seed: 1, ...example.cluster }, { playing: false, speed: 1 });
   // The engine answers in order, so the new cluster is there when this returns.
   await call(session, 'pass', 1);
+  await setUp(session, example);
+  noteAsExample(session);
+  noteAsExampleSoon(session);
+}
+
+/** Takes an example's steps in the present cluster. */
+async function setUp(session: Session, { steps, subject, choices = {} }: Example): Promise<void> {
+  const { mirror, source, view } = session;
+  const watching = watchingOf(session);
   const { run } = mirror;
-  watching.exampleRun = run;
   const [, idea = 'labels'] = view.getState().address.split('/');
   openView(session, ['idea', idea, subject ?? []].flat().join('/'));
   view.setState({ choices: { ...choices, preparing: 'yes' }, selection: null });
@@ -120,17 +148,31 @@ async function startExample(session: Session, { cluster, steps, subject, choices
   if (opening !== undefined) await attempt(session, opening);
 }
 
-/** Sets up a suggestion's example in a new cluster, and opens its picture. */
+const CUSTOMERS = { act: 'ask', users: { to: SHOP_OBJECTS[1], from: '*', perSecond: 4 } } as const;
+
+/**
+ * Opens a suggestion's picture. Unless a new `cluster` is asked for, one in which the reader has worked stays, and
+ * gets only what it lacks.
+ */
 export async function trySuggestion(
   session: Session,
-  { idea, example: name }: Suggested,
+  { idea, example: name, objects = SHOP_OBJECTS }: Suggested,
   cluster?: Example['cluster'],
 ): Promise<void> {
-  const { examples } = await loadPicture(idea);
-  if (session.view.getState().choices.preparing !== undefined) return;
-  const example = examples.find((one) => one.name === name);
-  openPicture(session, `idea/${idea}`);
-  if (example !== undefined) await startExample(session, { ...example, ...(cluster && { cluster }) });
+  const { mirror, view, source } = session;
+  const example = (await loadPicture(idea)).examples.find((one) => one.name === name);
+  if (example === undefined || view.getState().choices.preparing !== undefined) return;
+  const isKept = cluster === undefined && hasOwnWork(session);
+  const present = objects.filter((key) => mirror.keysOfKind(splitKey(key).kind).includes(key));
+  const isSetUp = present[0] === objects[0];
+  const names = present.map((key) => `${splitKey(key).kind} ${splitKey(key).name}`).join(', ');
+  if (isKept && !isSetUp && present.length > 0 && !confirm(STAGE_TEXT.changes(names))) return;
+  openPicture(session, `idea/${idea}`, undefined, isKept && view.getState().dockTab === 'terminal');
+  if (!isKept) return startExample(session, { ...example, ...(cluster && { cluster }) });
+  focusPrompt();
+  const lacksUsers = mirror.users.length === 0 && present.includes(CUSTOMERS.users.to);
+  source.speed(1);
+  await setUp(session, isSetUp ? { ...example, steps: lacksUsers ? [CUSTOMERS] : [] } : example);
 }
 
 /** The shop and its customers, on the cluster and in the view that the page's address asks for. */
@@ -142,5 +184,9 @@ export async function openShop(session: Session, { options, view }: StartOptions
 /** The same picture for the shop of the first visit, which a suggestion may then replace without asking. */
 export function playWithShop(session: Session): void {
   openPicture(session, LEVELS.shop.view, LEVELS.shop.parts);
-  watchingOf(session).exampleRun = session.mirror.run;
+  noteAsExample(session);
 }
+
+/** It brings the editor and its examples, which no other picture needs. */
+export const openTemplate = async (session: Session): Promise<void> =>
+  (await import('./own-operator.ts')).openOperator(session);

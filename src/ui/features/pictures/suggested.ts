@@ -4,7 +4,11 @@ export interface Suggested {
   readonly idea: IdeaName;
   readonly example: string;
   readonly glyph: string;
+  /** The keys of the objects that the example applies, if more than the shop's. A cluster with the first needs no setting up. */
+  readonly objects?: readonly string[];
 }
+
+export const SHOP_OBJECTS = ['Deployment/default/shop', 'Service/default/shop'] as const;
 
 /** The shop on its nodes, with its customers. */
 export const SHOP = { idea: 'cluster', example: 'nodes', glyph: 'unplug' } as const;
@@ -21,5 +25,10 @@ export const SUGGESTED = [
   SHOP,
   { idea: 'replicas', example: 'deployment', glyph: 'layers' },
   { idea: 'rollout', example: 'careful', glyph: 'refreshCw' },
-  { idea: 'autoscaling', example: 'rush', glyph: 'chartColumn' },
+  {
+    idea: 'autoscaling',
+    example: 'rush',
+    glyph: 'chartColumn',
+    objects: ['HorizontalPodAutoscaler/default/shop', 'ConfigMap/default/orrery-images', ...SHOP_OBJECTS],
+  },
 ] as const satisfies readonly Suggested[];

@@ -19,7 +19,8 @@ export async function keepForReload(session: Session, before: Kept | undefined):
   (await import('./keep.ts')).keepWork(session, addressNow);
 }
 
-function untilRunning({ mirror }: Session): Promise<void> {
+/** Resolves once the engine has loaded and sent its first frame. */
+export function untilRunning({ mirror }: Session): Promise<void> {
   return new Promise((resolve) => {
     const check = (): void => {
       if (mirror.run <= 0) return;

@@ -4,16 +4,19 @@ import { useStore } from 'zustand';
 import { Button } from '../../kit/Button.tsx';
 import { useSession } from '../../session/context.ts';
 import type { Session } from '../../session/session.ts';
-import { newEditorState, openEditor, replaceText, showRemarks } from '../editor/code-mirror.ts';
+import { goToLine, newEditorState, openEditor, replaceText, showRemarks } from '../editor/code-mirror.ts';
 import { remarksOf } from '../editor/editor-store.ts';
+import { markLines } from '../editor/marked-lines.ts';
 import { readSoon } from '../editor/outline.ts';
+import { offerRepair, repairHelp } from '../editor/repair-help.ts';
 import { runInTerminal } from '../terminal/run.ts';
+import { appliesFile, type Draft, draftsStore } from './drafts.ts';
 import { type FileState, fileStateOf } from './file-state.ts';
 import { filesStore, noteEdit, type OpenFile, saveFiles } from './files.ts';
 import styles from './ManifestEditor.module.css';
-import { markLines } from './marked-lines.ts';
 import { slipIn } from './slips.ts';
 import { TEXT } from './text.ts';
+import { latestStore } from './use-marking.ts';
 
 const COMPARE_EVERY_MS = 700;
 
@@ -45,7 +48,11 @@ export function ManifestEditor({ name: given, mark }: ManifestEditorProps) {
     ),
   );
   return (
-    <section className={styles.files} aria-label={TEXT.file.label}>
+    <section
+      className={styles.files}
+      aria-label={TEXT.file.label}
+      data-program={files.some(({ text }) => text.includes('controller.js'))}
+    >
       {given === undefined && <header>{tabs}</header>}
       {files.map((file) => (
         <File key={file.name} file={file} isShown={file === shown} isBrief={given !== undefined} mark={mark} />
@@ -74,16 +81,20 @@ function File({ file: { name, text, original, edition }, isShown, isBrief, mark 
     const changed = (): void => {
       if (written() !== given.current) noteEdit(session, name, written());
       given.current = written();
+      noteDraft(session, name, { editedAfter: latestStore(session).getState().line });
       readSoon(session, written);
     };
     const options = { label: TEXT.file.editor(name), placeholder: TEXT.file.empty, keys: TEXT.file.keys };
-    const hooks = { apply: () => void apply(session, name, opened, isBrief), changed, beginner: options };
+    const more = repairHelp(session, (mistake) => noteDraft(session, name, { mistake }));
+    const hooks = { apply: () => void apply(session, name, opened, isBrief), changed, beginner: options, more };
     const opened = openEditor(newEditorState(session, given.current, hooks), host.current);
     opened.contentDOM.addEventListener('blur', () => saveFiles(session));
+    noteApplied(session, name, opened);
     setView(opened);
     return () => {
       saveFiles(session);
       opened.destroy();
+      draftsStore(session).setState({ [name]: undefined });
     };
   }, [session, name, isBrief]);
   // biome-ignore lint/correctness/useExhaustiveDependencies: only a new edition replaces what is being typed.
@@ -93,7 +104,10 @@ function File({ file: { name, text, original, edition }, isShown, isBrief, mark 
     replaceText(session, view, text);
   }, [session, view, edition]);
   const isCompared = isShown && !KUSTOMIZATION.test(name);
-  useEffect(() => (view && isCompared ? compare(session, view, setState) : undefined), [session, view, isCompared]);
+  useEffect(
+    () => (view && isCompared ? compare(session, name, view, setState) : undefined),
+    [session, name, view, isCompared],
+  );
   useEffect(() => view && markLines(view, mark), [view, mark]);
   useEffect(() => view && keepCursorInSight(view), [view]);
   return (
@@ -128,12 +142,30 @@ function keepCursorInSight(view: EditorView): () => void {
   return () => observer.disconnect();
 }
 
+function noteDraft(session: Session, name: string, changes: Draft): void {
+  const drafts = draftsStore(session);
+  drafts.setState({ [name]: { ...drafts.getState()[name], ...changes } });
+}
+
+/** The text that an editor had when it was opened, last applied, or the same as the cluster. */
+const appliedTexts = new WeakMap<EditorView, string>();
+
+function noteApplied(session: Session, name: string, view: EditorView): void {
+  appliedTexts.set(view, view.state.doc.toString().trim());
+  noteDraft(session, name, { isUnapplied: false });
+}
+
 /** Runs the real command in the terminal, and repeats at their lines what the cluster objects to. */
 async function apply(session: Session, name: string, view: EditorView, isBrief: boolean): Promise<void> {
   saveFiles(session);
   const text = view.state.doc.toString();
   const outcome = KUSTOMIZATION.test(name) ? null : await session.source.query({ ask: 'tryApply', text });
-  if (outcome !== null && text === view.state.doc.toString()) {
+  const repair = await offerRepair(view);
+  noteApplied(session, name, view);
+  if (repair !== undefined) {
+    showRemarks(session, view, []);
+    goToLine(view, repair.line + 1);
+  } else if (outcome !== null && text === view.state.doc.toString()) {
     const remarks = remarksOf(outcome);
     const slips = outcome.error === undefined ? [] : remarks.map((remark) => slipIn(text, remark));
     showRemarks(session, view, slips.length > 0 ? slips : remarks, isBrief && slips.length === 0);
@@ -142,7 +174,12 @@ async function apply(session: Session, name: string, view: EditorView, isBrief: 
 }
 
 /** Compares the text with the cluster whenever either has changed, until the returned function is called. */
-function compare(session: Session, view: EditorView, onState: (state: FileState | undefined) => void): () => void {
+function compare(
+  session: Session,
+  name: string,
+  view: EditorView,
+  onState: (state: FileState | undefined) => void,
+): () => void {
   let compared = '';
   let isOver = false;
   const look = async (): Promise<void> => {
@@ -154,12 +191,21 @@ function compare(session: Session, view: EditorView, onState: (state: FileState 
     if (isOver || outcome === null) return;
     const state = fileStateOf(text, outcome, session.mirror);
     onState(state);
+    if (state === 'same') appliedTexts.set(view, text.trim());
+    noteDraft(session, name, {
+      isUnapplied: state !== 'empty' && view.state.doc.toString().trim() !== appliedTexts.get(view),
+    });
     if (state !== 'invalid') showRemarks(session, view, []);
   };
   readSoon(session, () => view.state.doc.toString());
   void look();
   const timer = setInterval(look, COMPARE_EVERY_MS);
+  // The reader may also apply the file in the terminal.
+  const unsubscribe = latestStore(session).subscribe(({ line = '', output }, before) => {
+    if ((line !== before.line || output !== before.output) && appliesFile(line, name)) noteApplied(session, name, view);
+  });
   return () => {
+    unsubscribe();
     isOver = true;
     clearInterval(timer);
   };

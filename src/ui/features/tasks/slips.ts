@@ -1,9 +1,9 @@
 /** Says in plain words why a text is not YAML, and in which line. The parser often notices a line too late. */
+
+import { COMMAND } from '../editor/command-line.ts';
 import type { Remark } from '../editor/editor-store.ts';
 import { blocksIn } from '../editor/js-blocks.ts';
 import { TEXT } from './text.ts';
-
-const COMMAND = /^\s*(\$ )?(kubectl|docker|helm|k) /;
 
 /** It is neither a key nor an entry of a list. */
 const isBare = (line: string): boolean => !/:( |$)|^\s*(-( |$)|#|---)/.test(line);

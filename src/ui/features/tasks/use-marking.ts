@@ -1,5 +1,5 @@
 import { useEffect } from 'react';
-import type { LatestCommand } from '../../../model/lessons/calls.ts';
+import type { LatestCommand, TaskReport } from '../../../model/lessons/calls.ts';
 import { createImmerStore } from '../../kit/immer-store.ts';
 import { useSession } from '../../session/context.ts';
 import { perSession } from '../../session/per-session.ts';
@@ -12,8 +12,8 @@ import { useLesson } from '../lesson/use-lesson.ts';
 import { terminalsStore } from '../terminal/terminals.ts';
 import { forgetFiles, takeFiles } from './files.ts';
 
-/** The reader's last command in the present stop. */
-export const latestStore = perSession(() => createImmerStore<Partial<LatestCommand>>({}));
+/** The reader's last command in the present stop, and what has been damaged in it. */
+export const latestStore = perSession(() => createImmerStore<Partial<LatestCommand> & Pick<TaskReport, 'damage'>>({}));
 
 const MARK_EVERY_MS = 400;
 /** Marking may take this share of the engine's time. */
@@ -55,13 +55,17 @@ export async function mark(session: Session, passMs?: number): Promise<void> {
   const asked = lessonStore(session).getState();
   try {
     const terminal = terminalsStore(session).getState().current;
-    const { marks, files, latest } = await call(session, 'mark', { ...taskQuestionOf(asked), passMs, terminal });
+    const { marks, files, latest, damage } = await call(session, 'mark', {
+      ...taskQuestionOf(asked),
+      passMs,
+      terminal,
+    });
     const { visits, index, isBusy, lesson } = lessonStore(session).getState();
     if (isBusy || lesson !== asked.lesson || index !== asked.index || visits[index]?.at !== asked.visits[index]?.at)
       return;
     keepMarks(session, marks);
     takeFiles(session, files);
-    latestStore(session).setState({ line: latest?.line, output: latest?.output });
+    latestStore(session).setState({ line: latest?.line, output: latest?.output, damage });
   } catch (error) {
     if (lessonStore(session).getState().lesson === asked.lesson) await report(session, error);
   }

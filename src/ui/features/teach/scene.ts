@@ -65,7 +65,8 @@ export function questionNow(session: Session): Asked | undefined {
 }
 
 /** Whether the stage tells something that the teacher did between the stops. */
-export const isUndirected = (session: Session): boolean => Object.keys(session.direction.getState()).length === 0;
+export const isUndirected = (session: Session): boolean =>
+  Object.keys(session.direction.getState()).every((key) => key === 'commandsFrom');
 
 /** The control of the present stop, unless the teacher works on the cluster itself. */
 export function experimentNow(session: Session): Scene['experiment'] {

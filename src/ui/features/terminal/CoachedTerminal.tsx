@@ -2,7 +2,8 @@ import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { errorIn, mistakeOf } from '../../../model/lessons/tasks.ts';
 import { useSession } from '../../session/context.ts';
-import { type Advice, Coach } from '../coach/Coach.tsx';
+import { Coach, CommandCoach } from '../coach/Coach.tsx';
+import { habitOf, slipOf } from '../coach/commands.ts';
 import { showsCompose } from '../coach/compose.ts';
 import { plain } from './paint.ts';
 import { Terminal } from './Terminal.tsx';
@@ -13,12 +14,14 @@ const MOST_READ = 20_000;
 
 /** The terminal of free play, where no lesson explains the errors. */
 export function CoachedTerminal(): ReactNode {
-  const advice = useStore(terminalsStore(useSession()), ({ shown, typedAt, isOwn }): Advice | undefined => {
-    if (!isOwn || shown === undefined || typedAt?.terminal !== shown.id) return undefined;
+  const printed = useStore(terminalsStore(useSession()), ({ shown, typedAt, isOwn }) => {
+    if (!isOwn || shown === undefined || typedAt?.terminal !== shown.id) return '';
     const start = Math.max(0, typedAt.end - shown.from);
-    const output = plain(shown.text.slice(start, start + MOST_READ));
-    if (showsCompose(output)) return 'composeFile';
-    return errorIn(output) === undefined ? undefined : mistakeOf(output);
+    return plain(shown.text.slice(start, start + MOST_READ));
   });
-  return <Terminal below={<Coach advice={advice} />} />;
+  const [line = ''] = printed.replace(/^\$ /, '').split('\n', 1);
+  const hasFailed = errorIn(printed) !== undefined;
+  const advice = showsCompose(printed) ? 'composeFile' : hasFailed ? mistakeOf(printed) : undefined;
+  const text = advice === 'composeFile' ? undefined : (habitOf(line, printed) ?? (hasFailed && slipOf(line, printed)));
+  return <Terminal below={text ? <CommandCoach text={text} /> : <Coach advice={advice} />} />;
 }

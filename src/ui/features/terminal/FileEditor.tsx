@@ -5,6 +5,8 @@ import { useSession } from '../../session/context.ts';
 import { perSession } from '../../session/per-session.ts';
 import type { Session } from '../../session/session.ts';
 import { newEditorState, openEditor } from '../editor/code-mirror.ts';
+import { markLines } from '../editor/marked-lines.ts';
+import { scrollToLineAt } from '../editor/scroll.ts';
 import styles from './Terminal.module.css';
 import { act } from './terminals.ts';
 import { TEXT } from './text.ts';
@@ -13,6 +15,8 @@ interface FileEditorProps {
   readonly terminal: string;
   readonly path: string;
   readonly text: string;
+  /** A regular expression for the line that matters. */
+  readonly marked?: string;
 }
 
 interface Unsaved {
@@ -24,13 +28,16 @@ const unsavedOf = perSession(
   (): Unsaved => ({ drafts: new Map<string, { readonly of: string; readonly text: string }>() }),
 );
 
+/** What `kubectl edit` opens, unless it has an error to report at the top. */
+const FRESH_OBJECT = /^# Please edit.*\n#.*\n#.*\n#\n(?!#)/;
+
 function leave(session: Session, terminal: string, text?: string): void {
   unsavedOf(session).drafts.delete(terminal);
   void act(session, { act: 'leaveEditor', terminal, ...(text !== undefined && { text }) });
 }
 
 /** The page's editor in the place of the terminal, for `vi`, `nano` and `kubectl edit`. */
-export function FileEditor({ terminal, path, text }: FileEditorProps) {
+export function FileEditor({ terminal, path, text, marked }: FileEditorProps) {
   const session = useSession();
   const host = useRef<HTMLDivElement>(null);
   const save = useRef(() => {});
@@ -46,9 +53,12 @@ export function FileEditor({ terminal, path, text }: FileEditorProps) {
       changed: () => void unsavedOf(session).drafts.set(terminal, { of, text: written() }),
     };
     const view = openEditor(newEditorState(session, draft?.of === of ? draft.text : text, hooks), host.current);
+    const line = marked && text.split('\n').find((one) => new RegExp(marked).test(one));
+    if (line) markLines(view, line);
+    else if (FRESH_OBJECT.test(text)) scrollToLineAt(view, Math.max(0, text.search(/^(spec|data|rules):/m)));
     view.focus();
     return () => view.destroy();
-  }, [session, terminal, path, text]);
+  }, [session, terminal, path, text, marked]);
   return (
     <section className={styles.editor} aria-label={TEXT.editing(path)}>
       <div className={styles.toolbar}>

@@ -40,7 +40,7 @@ export function Terminal({ marked, takesFocus = true, turn, below }: TerminalPro
       <div className={styles.main}>
         <Boundary>
           {editor ? (
-            <FileEditor terminal={current} {...editor} />
+            <FileEditor terminal={current} marked={marked} {...editor} />
           ) : (
             <Session
               key={current}
@@ -95,6 +95,7 @@ function Session({ id, marked, takesFocus, turn }: TerminalProps & { readonly id
       <input
         ref={input}
         className={styles.line}
+        data-prompt=""
         aria-label={`${TEXT.terminal(id)}: ${TEXT.input}`}
         title={TEXT.help}
         spellCheck={false}

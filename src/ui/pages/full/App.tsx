@@ -16,7 +16,7 @@ import { MEDIUM, PHONE, ROOMY, ROOMY_WITHOUT_GUIDE, useMedia, WIDE, WIDE_AND_LOW
 import { useSession } from '../../session/context.ts';
 import { useIsDrawing } from '../../session/partition-drawing.ts';
 import { preferences, showTheme } from '../../session/preferences.ts';
-import { useComparison, usePreferences, useView } from '../../session/selectors.ts';
+import { useComparison, useHasOwnApp, usePreferences, useView } from '../../session/selectors.ts';
 import type { Session } from '../../session/session.ts';
 import styles from './App.module.css';
 import { Dialogs } from './dialogs/Dialogs.tsx';
@@ -114,7 +114,9 @@ interface ArrangementProps {
 
 function OnDesk({ stage, showsGuide }: ArrangementProps & { readonly showsGuide: 'column' | 'over' | undefined }) {
   const isDockBeside = useIsDockBeside();
-  const hasRoom = useMedia(showsGuide === 'column' ? ROOMY : ROOMY_WITHOUT_GUIDE) && !isDockBeside;
+  // In a narrower room, the cards of a large app would change places.
+  const keepsLayout = [useHasOwnApp(), useView(({ address }) => address === 'apps')].every(Boolean);
+  const hasRoom = useMedia(showsGuide === 'column' ? ROOMY : ROOMY_WITHOUT_GUIDE) && !isDockBeside && !keepsLayout;
   return (
     <div className={styles.columns}>
       {showsGuide !== undefined && (

@@ -10,8 +10,9 @@ import { useLesson } from '../../features/lesson/use-lesson.ts';
 import { Icon } from '../../kit/icons.tsx';
 import { Shapes } from '../../kit/Shapes.tsx';
 import { Commands } from './Commands.tsx';
-import { addressOf, onShelf, type PageData, standingOf } from './catalogue.ts';
+import { addressOf, OPERATOR_LESSONS, onShelf, type PageData, standingOf } from './catalogue.ts';
 import { ExplainedIn } from './ExplainedIn.tsx';
+import { OwnOperator } from './OwnOperator.tsx';
 import { progress } from './progress.ts';
 import { Sheet } from './Sheet.tsx';
 import { Cheer } from './step/Cheer.tsx';
@@ -119,6 +120,7 @@ function Recap({ state }: { readonly state: LessonState }) {
 /** On to the next lesson of the course, or back. */
 export function NextLesson({ data }: { readonly data: PageData }) {
   const { after } = standingOf(data);
+  if (data.id === OPERATOR_LESSONS.last) return <OwnOperator />;
   return (
     <a className="press" href={after ? addressOf(after.id) : 'index.html'} data-focus="">
       {after ? TEXT.end.next(after.title) : TEXT.end.home}

@@ -5,10 +5,11 @@ import { chooseFile, saveFile } from '../../kit/files.ts';
 import { readTextFile } from '../../kit/read-file.ts';
 import { SINGLE_FILE_SITE } from '../../kit/single-file.ts';
 import { Bar } from './Bar.tsx';
-import { addressOf, type Catalogue, type Listing, onShelf } from './catalogue.ts';
+import { addressOf, type Catalogue, type Listing, OPERATOR_LESSONS, onShelf } from './catalogue.ts';
 import { Done, Parts } from './Parts.tsx';
 import { Practise } from './Practise.tsx';
 import { keepProgress, type Progress, progress, progressText, takeIn } from './progress.ts';
+import { hasBegun, Shelf } from './Shelf.tsx';
 import { TEXT } from './text.ts';
 import { Course, doneOf, WaysIn } from './WaysIn.tsx';
 
@@ -22,6 +23,7 @@ export function Home({ catalogue, onOpen }: HomeProps) {
   const lessons = useStore(progress, (state) => state.lessons);
   const [lit, setLit] = useState<Listing['parts']>();
   const chapters = onShelf(catalogue, 'chapters');
+  const paths = onShelf(catalogue, 'paths');
   const due = catalogue.find(({ id }) => (lessons[id]?.dueAt ?? Number.POSITIVE_INFINITY) <= Date.now());
   return (
     <>
@@ -44,19 +46,30 @@ export function Home({ catalogue, onOpen }: HomeProps) {
         </header>
         <Course name="basics" catalogue={catalogue} lessons={lessons} />
         <Course name="advanced" catalogue={catalogue} lessons={lessons} />
-        <section id="inside">
-          <h2>{TEXT.ways.chapters.title}</h2>
-          <p className="about">{TEXT.known(doneOf(chapters, lessons), chapters.length)}</p>
-          <Parts chapters={chapters} progress={lessons} lit={lit} />
-        </section>
-        <section className="paths">
-          <h3>{TEXT.paths}</h3>
-          {onShelf(catalogue, 'paths').map((path) => (
-            <Path key={path.id} path={path} lessons={lessons} onPoint={setLit} />
-          ))}
-        </section>
+        <Shelf
+          id="inside"
+          title={TEXT.ways.chapters.title}
+          about={TEXT.known(doneOf(chapters, lessons), chapters.length)}
+          isOpen={hasBegun([...chapters, ...paths], lessons)}
+        >
+          <div className="inside">
+            <Parts chapters={chapters} progress={lessons} lit={lit} />
+            <section className="paths">
+              <h3>{TEXT.paths}</h3>
+              {paths.map((path) => (
+                <Path key={path.id} path={path} lessons={lessons} onPoint={setLit} />
+              ))}
+            </section>
+          </div>
+        </Shelf>
         <Course name="outages" catalogue={catalogue} lessons={lessons} />
         <Practise catalogue={catalogue} lessons={lessons} />
+        <a
+          className="card"
+          href={lessons[OPERATOR_LESSONS.last]?.isDone ? '../index.html?operator' : addressOf(OPERATOR_LESSONS.first)}
+        >
+          <b>{TEXT.operator.title}</b> <span>{TEXT.operator.about}</span>
+        </a>
       </main>
       <Own onOpen={onOpen} />
     </>

@@ -5,6 +5,7 @@ import { addressOf, type Catalogue, type Listing, onShelf } from './catalogue.ts
 import { Done } from './Parts.tsx';
 import { PRACTICE } from './practice-text.ts';
 import type { Learnt, Progress } from './progress.ts';
+import { hasBegun, Shelf } from './Shelf.tsx';
 import { TEXT } from './text.ts';
 
 /** The third part of Learn's home: the exams, and the challenges by topic. */
@@ -14,10 +15,9 @@ export function Practise({ catalogue, lessons }: { readonly catalogue: Catalogue
   const shown = onShelf(catalogue, 'challenges').filter(
     (one) => ['', one.difficulty].includes(difficulty) && ['', ...(one.domains ?? [])].includes(domain),
   );
+  const isBegun = hasBegun([...onShelf(catalogue, 'challenges'), ...onShelf(catalogue, 'exams')], lessons);
   return (
-    <section id="fix-it" className="practise">
-      <h2>{TEXT.ways.challenges.title}</h2>
-      <p className="about">{PRACTICE.about}</p>
+    <Shelf id="fix-it" title={TEXT.ways.challenges.title} about={PRACTICE.about} isOpen={isBegun}>
       <div className="filters">
         <label>
           {PRACTICE.difficulty}
@@ -62,7 +62,7 @@ export function Practise({ catalogue, lessons }: { readonly catalogue: Catalogue
           </a>
         ))}
       </div>
-    </section>
+    </Shelf>
   );
 }
 

@@ -2,6 +2,7 @@ import { Icon } from '../../kit/icons.tsx';
 import { addressOf, type Catalogue, onShelf } from './catalogue.ts';
 import { Done } from './Parts.tsx';
 import type { Progress } from './progress.ts';
+import { hasBegun, Shelf } from './Shelf.tsx';
 import { TEXT } from './text.ts';
 
 /** Each way in is a shelf of the course, and a section further down the page. */
@@ -26,7 +27,7 @@ export function WaysIn({ catalogue, lessons }: { readonly catalogue: Catalogue; 
         const next = shelf.find(({ id }) => !lessons[id]?.isDone);
         const stop = next && lessons[next.id]?.stop;
         return (
-          <div key={name} data-way={name}>
+          <div key={name} data-way={name} data-leads={name === 'basics' || hasBegun(shelf, lessons)}>
             <a href={`#${section}`}>
               <b>{title}</b> <span>{about}</span>{' '}
               <small>
@@ -48,9 +49,9 @@ export function WaysIn({ catalogue, lessons }: { readonly catalogue: Catalogue; 
 }
 
 const COURSES = {
-  basics: { section: 'new', title: TEXT.ways.basics.title, about: TEXT.basicsAbout },
-  advanced: { section: 'further', ...TEXT.advanced },
-  outages: { section: 'outages', title: TEXT.ways.outages.title, about: TEXT.outagesAbout },
+  basics: { id: 'new', title: TEXT.ways.basics.title, about: TEXT.basicsAbout },
+  advanced: { id: 'further', ...TEXT.advanced },
+  outages: { id: 'outages', title: TEXT.ways.outages.title, about: TEXT.outagesAbout },
 };
 
 interface CourseProps {
@@ -65,10 +66,8 @@ export function Course({ name, catalogue, lessons }: CourseProps) {
   const next = shelf.find(({ id }) => !lessons[id]?.isDone);
   if (shelf.length === 0) return null;
   return (
-    <section id={COURSES[name].section} className="basics">
-      <h2>{COURSES[name].title}</h2>
-      <p className="about">{COURSES[name].about}</p>
-      <ol>
+    <Shelf {...COURSES[name]} isOpen={name === 'basics' || hasBegun(shelf, lessons)}>
+      <ol className="basics">
         {shelf.map(({ id, title, tagline, minutes = 0 }, i) => (
           <li key={id}>
             <a href={addressOf(id, lessons[id]?.stop)} data-next={id === next?.id}>
@@ -78,6 +77,6 @@ export function Course({ name, catalogue, lessons }: CourseProps) {
           </li>
         ))}
       </ol>
-    </section>
+    </Shelf>
   );
 }

@@ -25,6 +25,9 @@ export const titleOf = ({ lesson }: PageData): string =>
     ? TEXT.pageTitle([lesson.title, lesson.tagline].filter(Boolean).join(': '))
     : `${TEXT.heading} · ${TEXT.product}`;
 
+/** The lessons in which the reader writes an operator. They lead on to its template in free play. */
+export const OPERATOR_LESSONS = { first: 'custom-resources', last: 'break-an-operator' };
+
 export const onShelf = (catalogue: Catalogue, shelf: LessonGroup): Catalogue =>
   catalogue.filter((one) => one.shelf === shelf);
 

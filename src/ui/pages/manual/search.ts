@@ -18,6 +18,38 @@ const [LEAD, EXCERPT] = [40, 170];
 /** People ask in whole questions. */
 const FILLERS = new Set('a an and are can do does how i in is it my of the to what why with'.split(' '));
 
+/** Words that people search for, each after the manual's own word for the same thing. */
+const SYNONYMS = new Map(
+  [
+    'mark grade grading marking score',
+    'homework assignment coursework',
+    'question quiz',
+    'present presenting presentation slide slideshow projector',
+    'student pupil',
+    'rewind undo',
+    'share sharing send',
+    'embed embedding iframe',
+    'export exporting screenshot',
+    'install installing installation setup',
+    'publish publishing host hosting',
+    'repository repo',
+    'fault chaos',
+    'language translate translation',
+    'practise practice exercise',
+    'colour color',
+    'licence license',
+    'kubernete k8s',
+    'term glossary',
+  ].flatMap((line) => line.split(' ').map((word, _, [own = word]) => [word, own] as const)),
+);
+
+/** A word is indexed in the singular, and under the manual's own word for it. It is searched for by the latter. */
+function termsOf(word: string): string[] {
+  const lower = word.toLowerCase();
+  const term = lower.replace(/(?<=\w{3})s$/, '');
+  return FILLERS.has(lower) ? [] : [...new Set([term, SYNONYMS.get(term) ?? term])];
+}
+
 const element = (name: string, ...children: (Node | string)[]): HTMLElement => {
   const made = document.createElement(name);
   made.append(...children);
@@ -32,9 +64,9 @@ function loadIndex(home: URL): Promise<MiniSearch<SearchSection>> {
         fields: ['heading', 'place', 'text'],
         storeFields: ['address', 'heading', 'place', 'text'],
         tokenize: (text) => text.split(/[^\p{L}\p{N}]+/u),
-        processTerm: (term) =>
-          FILLERS.has(term.toLowerCase()) ? null : term.toLowerCase().replace(/(?<=\w{3})s$/, ''),
+        processTerm: termsOf,
         searchOptions: {
+          processTerm: (word) => termsOf(word).at(-1),
           boost: { heading: 4 },
           // Most who search want to use Orrery, and not to change it.
           boostDocument: (_id, _term, section) => (`${section?.place}`.startsWith('Contributors') ? 0.25 : 1),

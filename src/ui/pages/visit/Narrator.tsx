@@ -18,23 +18,26 @@ interface NarratorProps {
   /** What the reader has chosen last in this step without getting on. */
   readonly tried: Option | undefined;
   onChoose(option: Option): void;
+  onNext(): void;
+  onBack(): void;
   onPlay(): void;
 }
 
-export function Narrator({ tour, turn, tried, onChoose, onPlay }: NarratorProps): ReactNode {
+export function Narrator({ tour, turn, tried, onChoose, onNext, onBack, onPlay }: NarratorProps): ReactNode {
   const state = useStore(tour.store);
   const { mirror } = useSession();
   const { step, before } = state;
   // It is said once for each place, so that the words do not change while they are read.
   const told = useMemo(() => narrationOf(state, outageOf(mirror)), [state, mirror]);
-  const { lead, rest } = tried ? { lead: turn ? TEXT.notQuite : told.lead, rest: tried.reply } : told;
+  const [lead, rest] = [turn?.ask ?? told.lead, tried?.reply ?? turn?.hint ?? told.rest];
   const element = useRef<HTMLElement>(null);
   const place = placeOf(step);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: a question replaces the buttons too.
   useEffect(() => {
     // The button that was pressed may be gone. The keyboard then goes on from the next one.
     if (step !== 'start' && (document.activeElement === document.body || document.activeElement === element.current))
       (element.current?.querySelector<HTMLElement>('[data-next]') ?? element.current)?.focus({ preventScroll: true });
-  }, [step]);
+  }, [step, turn]);
   return (
     <section ref={element} className={styles.narrator} tabIndex={-1} aria-label={TEXT.step(place + 1, STEP_COUNT)}>
       <div className={styles.words} aria-live="polite">
@@ -42,31 +45,26 @@ export function Narrator({ tour, turn, tried, onChoose, onPlay }: NarratorProps)
           <b>{lead}</b> <span>{rest}</span>
         </p>
       </div>
-      {turn ? (
-        <div key={step} className={styles.turn}>
-          <p role="status">{turn.ask}</p>
-          <div className={styles.choices}>
-            {turn.options
-              .filter(({ caption }) => caption)
-              .map((option) => (
-                <button
-                  key={option.id}
-                  type="button"
-                  data-tried={option.id === tried?.id}
-                  onClick={() => onChoose(option)}
-                >
-                  {option.caption}
-                </button>
-              ))}
-          </div>
-        </div>
-      ) : (
-        <div className={styles.choices}>
-          <Choices tour={tour} onPlay={onPlay} />
-        </div>
-      )}
+      <div className={styles.choices}>
+        {turn ? (
+          turn.options
+            .filter(({ caption }) => caption)
+            .map((option) => (
+              <button
+                key={option.id}
+                type="button"
+                data-tried={option.id === tried?.id}
+                onClick={() => onChoose(option)}
+              >
+                {option.caption}
+              </button>
+            ))
+        ) : (
+          <Choices tour={tour} onNext={onNext} onPlay={onPlay} />
+        )}
+      </div>
       <div className={styles.progress}>
-        <button type="button" disabled={before.length === 0} onClick={() => tour.back()}>
+        <button type="button" disabled={before.length === 0} onClick={onBack}>
           <span aria-hidden="true">←</span> {TEXT.back}
         </button>
         <span aria-hidden="true">
@@ -82,7 +80,7 @@ export function Narrator({ tour, turn, tried, onChoose, onPlay }: NarratorProps)
   );
 }
 
-function Choices({ tour, onPlay }: Pick<NarratorProps, 'tour' | 'onPlay'>): ReactNode {
+function Choices({ tour, onNext, onPlay }: Pick<NarratorProps, 'tour' | 'onNext' | 'onPlay'>): ReactNode {
   const { step, trail } = useStore(tour.store);
   if (step === 'cut')
     return Object.values(TEXT.guesses).map((guess, i) => (
@@ -106,7 +104,7 @@ function Choices({ tour, onPlay }: Pick<NarratorProps, 'tour' | 'onPlay'>): Reac
   const caption = isReplay(step) ? TEXT.next : isWaiting ? TEXT.waitAndSee : canAskWho && TEXT.whoFixed;
   return (
     caption && (
-      <button type="button" data-next="" onClick={() => tour.next()}>
+      <button type="button" data-next="" onClick={onNext}>
         {caption} <span aria-hidden="true">→</span>
       </button>
     )

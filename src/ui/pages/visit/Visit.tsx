@@ -14,7 +14,7 @@ import { Narrator } from './Narrator.tsx';
 import { Picture } from './Picture.tsx';
 import { isReplay, partsAt, REPLAY, type Replayed } from './steps.ts';
 import { TEXT } from './text.ts';
-import type { Place, Tour } from './tour.ts';
+import type { Tour, TourPosition } from './tour.ts';
 import { type Option, partsToAsk, turnAt } from './turns.ts';
 import styles from './visit.module.css';
 
@@ -33,11 +33,16 @@ export function Visit({ tour, onLeave }: VisitProps): ReactNode {
   const problem = useStore(live.playback, ({ missing, stopped }) => missing ?? stopped);
   const [isLeaving, setLeaving] = useState(false);
   const focus = useMemo(() => focusAt({ step, since, trail }), [step, since, trail]);
-  const turn = useMemo(() => turnAt(state, live.mirror), [state, live]);
-  const [tried, setTried] = useState<{ readonly at: Place; readonly option: Option }>();
+  const coming = useMemo(() => turnAt(state, live.mirror), [state, live]);
+  // A step first tells what has happened. Its question comes when the reader goes on.
+  const [askedAt, setAskedAt] = useState<TourPosition>();
+  const turn = askedAt === state ? coming : undefined;
+  const goOn = (): void => (coming ? setAskedAt(state) : tour.next());
+  const goBack = (): void => (turn ? setAskedAt(undefined) : tour.back());
+  const [tried, setTried] = useState<{ readonly at: TourPosition; readonly option: Option }>();
   const choose = (option: Option): void =>
     option.reply === undefined ? tour.answer(step, option.id) : setTried({ at: state, option });
-  const latest = tried?.at === state ? tried.option : undefined;
+  const latest = tried?.at === state && (turn || !coming) ? tried.option : undefined;
   const leave = (isWhole: boolean): Promise<void> => {
     setLeaving(true);
     return onLeave(isWhole);
@@ -46,7 +51,7 @@ export function Visit({ tour, onLeave }: VisitProps): ReactNode {
     if (step === 'whole') rememberVisit();
   }, [step]);
   return (
-    <div className={styles.page} data-step={step} data-replay={isReplay(step)}>
+    <div className={styles.page} data-step={step} data-turn={turn !== undefined}>
       <header className={styles.bar}>
         <b>
           <Logo /> Orrery
@@ -70,11 +75,11 @@ export function Visit({ tour, onLeave }: VisitProps): ReactNode {
       </header>
       <SessionContext value={shown ?? live}>
         <main className={styles.main}>
-          <Heading place={state} />
+          <Heading place={state} title={turn?.title ?? TEXT.steps[step].title} />
           {shown ? (
             <Picture
               focus={focus}
-              options={step === 'whole' ? partsToAsk(live.mirror) : (turn?.options ?? [])}
+              options={turn?.options ?? partsToAsk(step, shown.mirror)}
               tried={latest}
               onPlug={(node) => tour.plug(node)}
               onChoose={choose}
@@ -90,7 +95,15 @@ export function Visit({ tour, onLeave }: VisitProps): ReactNode {
               </button>
             </p>
           )}
-          <Narrator tour={tour} turn={turn} tried={latest} onChoose={choose} onPlay={() => leave(false)} />
+          <Narrator
+            tour={tour}
+            turn={turn}
+            tried={latest}
+            onChoose={choose}
+            onNext={goOn}
+            onBack={goBack}
+            onPlay={() => leave(false)}
+          />
         </main>
       </SessionContext>
       {!isLeaving && <DropZone prepare={() => leave(true)} />}
@@ -99,7 +112,7 @@ export function Visit({ tour, onLeave }: VisitProps): ReactNode {
 }
 
 /** In the second half, the part that the step is about acts, and the trail reaches back to the first cut. */
-function focusAt({ step, since, trail }: Place): Focus {
+function focusAt({ step, since, trail }: TourPosition): Focus {
   const only = partsAt(step);
   if (!isReplay(step)) {
     const isAsked = step === 'start' || step === 'back';
@@ -134,14 +147,20 @@ function Language(): ReactNode {
   );
 }
 
-function Heading({ place: { step, since } }: { readonly place: Place }): ReactNode {
+function Heading({
+  place: { step, since },
+  title,
+}: {
+  readonly place: TourPosition;
+  readonly title: string;
+}): ReactNode {
   const { mirror, playback } = useSession();
   const time = useStore(mirror.store, () => since !== undefined && minuteText(mirror.now - since));
   const pace = useStore(playback, ({ playing, speed }) => (!playing ? 'paused' : speed === 1 ? 'real' : 'fast'));
   return (
     <div className={styles.heading}>
-      <h1 key={step}>{TEXT.steps[step].title}</h1>
-      {time && step !== 'back' && (
+      <h1 key={title}>{title}</h1>
+      {time && !/^(back|board|whole)$/.test(step) && (
         <p className={styles.clock} data-pace={pace}>
           <b>{time}</b> <span>{pace === 'fast' ? TEXT.fastForward : TEXT.sinceCut}</span>
         </p>

@@ -2,7 +2,7 @@
 import { shortHost } from '../../../model/short-host.ts';
 import type { Outage } from './outage.ts';
 import { TEXT } from './text.ts';
-import type { Place } from './tour.ts';
+import type { TourPosition } from './tour.ts';
 
 export interface Narration {
   readonly lead: string;
@@ -10,7 +10,7 @@ export interface Narration {
 }
 
 export function narrationOf(
-  { step, trail, since = 0, guess, picked }: Place,
+  { step, trail, since = 0, guess, picked }: TourPosition,
   { unnoticed, running }: Outage,
 ): Narration {
   const entry = (what: string) => trail.find((one) => one.what === what);

@@ -3,14 +3,14 @@ import type { TrailEntry } from '../../../model/pictures/trail.ts';
 
 /** Of the second half: the part that it brings in, the write that it stops at, and how long after that. */
 export const REPLAY = {
-  board: { adds: ['apiserver', 'kubelet'], afterMs: 8_000 },
+  board: { adds: ['apiserver', 'kubelet'], afterMs: 8_000, playsMs: 28_000 },
   missed: { adds: ['controller-manager'], of: 'silent', actor: 'controller-manager' },
   // Customers count as served once several requests in a row were answered.
-  routed: { adds: ['kube-proxy'], of: 'endpoints', actor: 'kube-proxy', afterMs: 8_000 },
+  routed: { adds: ['kube-proxy'], of: 'endpoints', actor: 'kube-proxy', afterMs: 8_000, playsMs: 200_000 },
   created: { adds: [], of: 'created', actor: 'controller-manager' },
   placed: { adds: ['scheduler'], of: 'placed', actor: 'scheduler' },
   started: { adds: [], of: 'running', actor: 'kubelet' },
-  whole: { adds: ['etcd', 'containerd'], of: 'running', afterMs: 1_000 },
+  whole: { adds: ['etcd', 'containerd'], of: 'running', afterMs: 1_000, playsMs: 200_000 },
 } as const satisfies Readonly<Record<string, Replayed>>;
 
 export interface Replayed {
@@ -18,6 +18,8 @@ export interface Replayed {
   readonly of?: TrailEntry['what'];
   readonly actor?: string;
   readonly afterMs?: number;
+  /** Time runs for so long, which ends before the next write. Otherwise it stands still. */
+  readonly playsMs?: number;
 }
 
 export type ReplayStep = keyof typeof REPLAY;

@@ -9,7 +9,7 @@ import { outageOf, stepFor } from './outage.ts';
 import { Prelude } from './prelude.ts';
 import { isReplay, REPLAY, REPLAY_STEPS, type Replayed, type ReplayStep, type Step } from './steps.ts';
 
-export interface Place {
+export interface TourPosition {
   readonly step: Step;
   /** When the first plug of this outage was pulled, and the latest. */
   readonly since?: number;
@@ -22,11 +22,11 @@ export interface Place {
   readonly trail: readonly TrailEntry[];
 }
 
-export interface TourState extends Place {
+export interface TourState extends TourPosition {
   /** The recording's session until the engine has caught up with it. Undefined while there is nothing to show. */
   readonly shown: Session | undefined;
   /** Where "Back" leads, last first, each with the time at which it was left. */
-  readonly before: readonly (Place & { readonly at: number })[];
+  readonly before: readonly (TourPosition & { readonly at: number })[];
 }
 
 const FAST: Readonly<Partial<Record<Step, number>>> = { noticing: 12, replacing: 50 };
@@ -98,6 +98,7 @@ export class Tour {
       const leftAt = this.#live.mirror.now;
       await this.#seek(this.#timeOf(next) as number);
       this.#enter({ step: next, picked }, leftAt);
+      if ('playsMs' in REPLAY[next]) this.#run();
     });
   }
 
@@ -165,7 +166,11 @@ export class Tour {
   }
 
   async #trailSince(since: number): Promise<readonly TrailEntry[]> {
-    return (await this.#live.source.query({ ask: 'picture', name: 'trail', about: { since } })) as TrailEntry[];
+    return (await this.#live.source.query({
+      ask: 'picture',
+      name: 'trail',
+      about: { outageAt: since },
+    })) as TrailEntry[];
   }
 
   async #seek(at: number): Promise<void> {
@@ -191,7 +196,10 @@ export class Tour {
   }
 
   /** "Back" skips the steps that only wait, and those that only answer a plug. */
-  #enter(next: Partial<Place> & Pick<Place, 'step'>, leftAt = this.store.getState().shown?.mirror.now ?? 0): void {
+  #enter(
+    next: Partial<TourPosition> & Pick<TourPosition, 'step'>,
+    leftAt = this.store.getState().shown?.mirror.now ?? 0,
+  ): void {
     const { shown: _shown, before, ...place } = this.store.getState();
     const isKept = place.step !== next.step && !/^(noticing|replacing|back|dark|harmless)$/.test(place.step);
     this.store.setState({ ...next, before: isKept ? [{ ...place, at: leftAt }, ...before] : before });
@@ -221,9 +229,14 @@ export class Tour {
   #watch(): void {
     const { mirror, source, playback } = this.#live;
     const { step, since = 0, shown } = this.store.getState();
-    if (this.#pending > 0 || shown !== this.#live || isReplay(step) || !playback.getState().playing) return;
-    const outage = outageOf(mirror);
+    if (this.#pending > 0 || shown !== this.#live || !playback.getState().playing) return;
     const waited = mirror.now - this.#enteredAt;
+    if (isReplay(step)) {
+      const { playsMs = 0 }: Replayed = REPLAY[step];
+      if (waited > playsMs) source.pause();
+      return;
+    }
+    const outage = outageOf(mirror);
     const isThere =
       step === 'noticing'
         ? outage.unnoticed.length === 0 && outage.areAllServed

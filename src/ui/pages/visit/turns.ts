@@ -2,8 +2,9 @@
 import type { ClusterState } from '../../../model/cluster-state.ts';
 import { isSystemKey } from '../../../model/keys.ts';
 import { shortHost } from '../../../model/short-host.ts';
+import type { Step } from './steps.ts';
 import { TEXT } from './text.ts';
-import type { Place } from './tour.ts';
+import type { TourPosition } from './tour.ts';
 
 export interface Option {
   /** The id of a box in the picture, unless it has a caption. */
@@ -14,7 +15,9 @@ export interface Option {
 }
 
 export interface Turn {
+  readonly title: string;
   readonly ask: string;
+  readonly hint: string;
   readonly options: readonly Option[];
 }
 
@@ -25,32 +28,30 @@ const buttons = (answers: Answers): Option[] => Object.entries(answers).map(([id
 const workersOf = (state: ClusterState): string[] =>
   state.machineNames().filter((name) => state.machine(name)?.role === 'worker');
 
+const podsOf = (state: ClusterState, replyOn: (node: string) => string | undefined): Option[] =>
+  workersOf(state).flatMap((node) =>
+    state.podsOnNode(node).flatMap((id) => (isSystemKey(id) ? [] : { id, reply: replyOn(node) })),
+  );
+
 /** Undefined where nothing is asked, and where other plugs have left no right answer. */
-export function turnAt(place: Place, state: ClusterState): Turn | undefined {
+export function turnAt(place: TourPosition, state: ClusterState): Turn | undefined {
   const turn = anyTurnAt(place, state);
   return turn?.options.some(({ reply }) => reply === undefined) ? turn : undefined;
 }
 
-function anyTurnAt({ step, trail }: Place, state: ClusterState): Turn | undefined {
+function anyTurnAt({ step, trail }: TourPosition, state: ClusterState): Turn | undefined {
   const { turns } = TEXT;
   const nodes = workersOf(state);
   const isOff = (node: string): boolean => state.machine(node)?.powered === false;
   switch (step) {
-    case 'board':
     case 'routed':
     case 'started':
-      return { ask: turns[step].ask, options: buttons(turns[step].answers) };
-    case 'missed': {
-      const podsOn = (node: string): Option[] =>
-        state
-          .podsOnNode(node)
-          .filter((key) => !isSystemKey(key))
-          .map((id) => ({ id, reply: isOff(node) ? undefined : turns.missed.works }));
-      return { ask: turns.missed.ask, options: nodes.flatMap(podsOn) };
-    }
+      return { ...turns[step], options: buttons(turns[step].answers) };
+    case 'missed':
+      return { ...turns.missed, options: podsOf(state, (node) => (isOff(node) ? undefined : turns.missed.works)) };
     case 'created': {
       const options = nodes.map((node) => ({ id: `node/${node}`, reply: isOff(node) ? turns.created.off : undefined }));
-      return { ask: turns.created.ask, options };
+      return { ...turns.created, options };
     }
     case 'placed': {
       const chosen = trail.find(({ what }) => what === 'placed')?.nodes ?? [];
@@ -63,15 +64,17 @@ function anyTurnAt({ step, trail }: Place, state: ClusterState): Turn | undefine
           { id: `kube-proxy@${node}`, reply: turns.placed.proxy },
         ]),
       ];
-      return { ask: turns.placed.ask, options };
+      return { ...turns.placed, options };
     }
     default:
       return undefined;
   }
 }
 
-/** At the end, each part says what it does when it is clicked. */
-export function partsToAsk(state: ClusterState): Option[] {
+/** At the start a pod says what it is when it is clicked, and at the end each part says what it does. */
+export function partsToAsk(step: Step, state: ClusterState): Option[] {
+  if (step === 'start') return podsOf(state, () => TEXT.aboutPod);
+  if (step !== 'whole') return [];
   const { kubelet, containerd, 'kube-proxy': proxy, ...ofControlPlane } = TEXT.jobs;
   const agents = Object.entries({ kubelet, containerd, 'kube-proxy': proxy });
   return [

@@ -35,13 +35,24 @@ export function PictureBar({ width, examples, details, perform }: PictureBarProp
       data-examples={isPreparing ? 'preparing' : 'ready'}
     >
       {command && (
-        <Button look="plain" aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
-          {STAGE_TEXT.showCommand}
+        <Button
+          look="plain"
+          icon="terminal"
+          label={STAGE_TEXT.showCommand}
+          aria-expanded={isOpen}
+          onClick={() => setOpen(!isOpen)}
+        >
+          {width > 700 && STAGE_TEXT.showCommand}
         </Button>
       )}
       {details && (
-        <Button look="plain" icon="search" onClick={() => perform({ do: 'open', view: details })}>
-          {STAGE_TEXT.details}
+        <Button
+          look="plain"
+          icon="search"
+          label={STAGE_TEXT.details}
+          onClick={() => perform({ do: 'open', view: details })}
+        >
+          {width > 700 && STAGE_TEXT.details}
         </Button>
       )}
       <Button

@@ -6,8 +6,8 @@ import { QUESTIONS } from '../../kit/picture-text.ts';
 import { BeadLayer } from '../../session/BeadLayer.tsx';
 import { useSession } from '../../session/context.ts';
 import { useView } from '../../session/selectors.ts';
+import { setChoice } from '../../session/view.ts';
 import { situationStore } from '../band/situation.ts';
-import { useSituation } from '../band/use-situation.ts';
 import { DragHandle } from './DragHandle.tsx';
 import { PictureBar } from './PictureBar.tsx';
 import { TextField } from './TextField.tsx';
@@ -19,7 +19,6 @@ interface PictureLayerProps {
 }
 
 export default function PictureLayer({ scene, live, perform }: PictureLayerProps): ReactNode {
-  useSituation(scene);
   const latest = useRef(perform);
   useEffect(() => {
     latest.current = perform;
@@ -37,12 +36,17 @@ export default function PictureLayer({ scene, live, perform }: PictureLayerProps
       if (canAct) latest.current({ do: 'pace' });
     };
   }, [session, live.speed, canAct]);
+  const { key: shown, title: own } = live.shown ?? {};
+  const kept = useView((state) => state.choices.lastShown);
+  useEffect(() => {
+    if (kept !== shown) setChoice(session, 'lastShown', shown);
+  }, [session, shown, kept]);
   useEffect(() => {
     const [idea, subject] = parseViewAddress(address)?.names ?? [];
-    const title = [QUESTIONS.titles[idea as IdeaName], subject?.split('/').at(-1)].filter(Boolean).join(': ');
+    const title = [own ?? QUESTIONS.titles[idea as IdeaName], subject?.split('/').at(-1)].filter(Boolean).join(': ');
     situationStore(session).setState({ title });
     return () => situationStore(session).setState({ title: undefined });
-  }, [session, address]);
+  }, [session, address, own]);
   const pod = address.startsWith('idea/pod') ? scene.boxes.find(({ id }) => id.startsWith('Pod/')) : undefined;
   const details = pod && `p${pod.id.slice(1)}`;
   return (

@@ -21,7 +21,6 @@ import { useSession } from '../../session/context.ts';
 import { pointingStore } from '../../session/pointing.ts';
 import { useView } from '../../session/selectors.ts';
 import { openView, select, selectedNode } from '../../session/view.ts';
-import { useSituation } from '../band/use-situation.ts';
 import { putOnSide } from '../cutting/put-on-side.ts';
 import { onSecondClick } from '../second-click.ts';
 import type { Camera } from '../use-camera.ts';
@@ -31,7 +30,6 @@ import styles from './TileLayer.module.css';
 
 export function TileLayer({ scene, camera }: { readonly scene: Scene; readonly camera: Camera }): ReactNode {
   const pointing = pointingStore(useSession());
-  useSituation(scene);
   const selected = useView(({ selection }) => selectedNode(selection));
   // The lens keeps the node that was pointed at last, until another one is selected.
   useEffect(() => {

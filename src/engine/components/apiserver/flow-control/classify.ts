@@ -15,7 +15,7 @@ import { isResourceRequest, type OtherPath, type RequestInfo, requestInfo } from
 import type { ApiServerState } from '../state.ts';
 import { bytesOf, STREAMED_BYTES } from './cost.ts';
 import { DEFAULT_LEVELS, DEFAULT_SCHEMAS } from './defaults.ts';
-import type { Place } from './state.ts';
+import type { Classification } from './state.ts';
 
 export interface Level {
   readonly name: string;
@@ -65,7 +65,11 @@ export function levelsOf(state: ApiServerState): Level[] {
 }
 
 /** Undefined for what takes no seat: a watch, a stream or a health check. */
-export function classify(state: ApiServerState, request: ApiRequest, levels: readonly Level[]): Place | undefined {
+export function classify(
+  state: ApiServerState,
+  request: ApiRequest,
+  levels: readonly Level[],
+): Classification | undefined {
   const info = requestInfo(state, request);
   if (isResourceRequest(info) ? info.verb === 'watch' || LONG_RUNNING.has(info.subresource) : isHealthPath(info.path))
     return undefined;

@@ -6,13 +6,13 @@ import { type ApiRequest, type ApiResponse, OVERLOADED } from '../../../api/clie
 import { tooManyRequests } from '../../../api/status.ts';
 import { type Address, type Effect, send } from '../../../kernel/types.ts';
 import type { Level } from './classify.ts';
-import type { Flow, InLine, Place, Rejections, Seated } from './state.ts';
+import type { Classification, Flow, InLine, Rejections, Seated } from './state.ts';
 
 const MAX_RETRY_AFTER = 32;
 
 export const keyOf = (from: Address, requestId: number): string => `${from} ${requestId}`;
 
-function use({ used }: Flow, { level, flow }: Place, seats: number): void {
+function use({ used }: Flow, { level, flow }: Classification, seats: number): void {
   for (const key of [level, flow]) {
     const sum = (used.get(key) ?? 0) + seats;
     if (sum > 0) used.set(key, sum);
@@ -36,12 +36,12 @@ export function unseat(flow: Flow, key: string): Seated | undefined {
 }
 
 /** A level in which nothing runs takes one request, however few seats it has. */
-export function fits({ used }: Flow, { name, seats }: Level, place: Place): boolean {
+export function fits({ used }: Flow, { name, seats }: Level, place: Classification): boolean {
   const taken = used.get(name) ?? 0;
   return taken === 0 || taken + place.seats <= seats;
 }
 
-export const mayWait = ({ inLine }: Flow, level: Level, { flow }: Place): boolean =>
+export const mayWait = ({ inLine }: Flow, level: Level, { flow }: Classification): boolean =>
   inLine.keysBy('flow', flow).size < level.perFlow && inLine.keysBy('level', level.name).size < level.mostWaiting;
 
 /** The request that gets the level's next seats. */

@@ -3,17 +3,17 @@ import type { Address, Body } from '../../../kernel/types.ts';
 import { EMPTY_QUEUE, type Queue } from '../../../os/work/queue.ts';
 import type { Queued } from '../queued.ts';
 
-export interface Place {
+export interface Classification {
   readonly level: string;
   /** The requests of one flow share their part of the level. */
   readonly flow: string;
   readonly seats: number;
 }
 
-export type InLine = Place & Queued;
+export type InLine = Classification & Queued;
 
 /** A request that has its seats. With `held`, its response is ready and waits for the CPU. */
-export interface Seated extends Place, Pick<Queued, 'from' | 'request'> {
+export interface Seated extends Classification, Pick<Queued, 'from' | 'request'> {
   readonly held?: { readonly to: Address; readonly body: Body; readonly bytes: number };
 }
 

@@ -31,7 +31,12 @@ const isOwnLease = ({ info: { namespace, resource } }: Handling): boolean =>
   resource.kind === 'Lease' && namespace !== '' && !namespace.startsWith('kube-');
 
 /** A script or a pod can delete a Lease or a role long after the act that started it. */
-function noteWrite({ env: { heartbeats }, info: { verb, resource, namespace, name } }: Handling): void {
+function noteWrite({ env: { heartbeats, backlog }, info: { verb, resource, namespace, name } }: Handling): void {
+  // Webhooks, policies and quotas can refuse an Event, and so can RBAC once the components' own roles are changed.
+  const isOwnRole =
+    resource.apiVersion.startsWith('rbac.') && (verb === 'deletecollection' || name.startsWith('system:'));
+  if (isOwnRole || resource.kind === 'ResourceQuota' || resource.apiVersion.startsWith('admissionregistration.'))
+    backlog?.watch();
   const isOfApp = APPS.test(resource.kind) && !namespace.startsWith('kube-') && name !== 'kubernetes';
   if (isOfApp && verb !== 'deletecollection') heartbeats?.interruptIfSmall();
   else if (resource.kind !== 'Lease') heartbeats?.interrupt();

@@ -12,7 +12,7 @@ import { StartError } from '../../../os/node/flags.ts';
 import { givenText, manifestPath } from '../../../os/node/given-files.ts';
 import type { FileSystem } from '../../../os/shell/file-system.ts';
 import type { Kubelet } from '../kubelet.ts';
-import { objectNames } from '../state.ts';
+import { objectNames } from '../pod-objects.ts';
 import { deleteMirror, ensureMirror, staticPods } from '../static-pods.ts';
 import { addPod, deletePod } from '../worker.ts';
 

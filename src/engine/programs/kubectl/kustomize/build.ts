@@ -44,7 +44,7 @@ Deployment StatefulSet CronJob PodDisruptionBudget * MutatingWebhookConfiguratio
 );
 
 /** The folder of a kustomization. */
-interface Place extends Invocation {
+interface KustomizationFolder extends Invocation {
   /** Its files have to be in or below the folder. */
   readonly isRestricted: boolean;
   /** The folders that have led here. */
@@ -67,7 +67,7 @@ export function* kustomize(
     );
   const configuration = { nameReference: [], varReference: [], namespace: [], commonLabels: [], commonAnnotations: [] };
   const err = (text: string): void => invocation.err(text);
-  const place: Place = { ...invocation, cwd, err, isRestricted, above: [], configuration, variables: [] };
+  const place: KustomizationFolder = { ...invocation, cwd, err, isRestricted, above: [], configuration, variables: [] };
   const hashed = (yield* build(place, yield* readKustomization(place), [])).map((item) => {
     const { object, isHashed } = item;
     if (!isHashed) return item;
@@ -85,7 +85,7 @@ export function* kustomize(
 }
 
 /** `given` is what a component works on. The order of the steps decides which names a patch sees. */
-function* build(place: Place, own: Kustomization, given: readonly Item[]): Run<readonly Item[]> {
+function* build(place: KustomizationFolder, own: Kustomization, given: readonly Item[]): Run<readonly Item[]> {
   let items = given;
   place.variables.push(...(own.vars ?? []));
   for (const entry of own.configurations ?? [])
@@ -117,7 +117,7 @@ function* build(place: Place, own: Kustomization, given: readonly Item[]): Run<r
 }
 
 /** The documents of a file, of a folder with a kustomization, or of the entry's own text. */
-function* settingsIn(place: Place, entry: string): Run<Fields[]> {
+function* settingsIn(place: KustomizationFolder, entry: string): Run<Fields[]> {
   const path = absolute(place, entry);
   if ((yield* listDirectory(path)) !== undefined)
     return (yield* buildBelow(place, entry)).map(({ object }) => ({ ...object }));
@@ -130,7 +130,7 @@ function* settingsIn(place: Place, entry: string): Run<Fields[]> {
 }
 
 /** Builds a base, or with `given` a component. */
-function* buildBelow(place: Place, entry: string, given?: readonly Item[]): Run<readonly Item[]> {
+function* buildBelow(place: KustomizationFolder, entry: string, given?: readonly Item[]): Run<readonly Item[]> {
   const below = { ...place, cwd: absolute(place, entry), above: [...place.above, place.cwd] };
   const { cwd } = below;
   const visited = below.above.findLast((one) => isInside(one, cwd));
@@ -158,14 +158,14 @@ const missing = (path: string): string => `evalsymlink failure on '${path}' : ls
 const isInside = (path: string, folder: string): boolean => `${path}/`.startsWith(folder.replace(/\/?$/, '/'));
 
 /** Why a kustomization may not read this file. */
-function trespass(place: Place, entry: string): string | undefined {
+function trespass(place: KustomizationFolder, entry: string): string | undefined {
   const path = absolute(place, entry);
   if (!place.isRestricted || isInside(path, place.cwd)) return undefined;
   return `security; file '${path}' is not in or below '${place.cwd}'`;
 }
 
 /** Kustomize tries an entry as a file and then as a folder, and its errors tell of both attempts. */
-function* withResource(place: Place, items: readonly Item[], entry: string): Run<readonly Item[]> {
+function* withResource(place: KustomizationFolder, items: readonly Item[], entry: string): Run<readonly Item[]> {
   const path = absolute(place, entry);
   const refusal = (asFile: string, asFolder = `must build at directory: '${path}': file is not directory`): Error =>
     wrong(`accumulating resources: accumulation err='${asFile}': ${asFolder}`);
@@ -206,7 +206,7 @@ function* withResource(place: Place, items: readonly Item[], entry: string): Run
   return all;
 }
 
-function* generated(place: Place, kind: string, from: Generator, own: Kustomization): Run<Item> {
+function* generated(place: KustomizationFolder, kind: string, from: Generator, own: Kustomization): Run<Item> {
   const { name, namespace, type = 'Opaque', files = [] } = from;
   const literals = (from.literals ?? []).map((pair) => pair.replace(/^([^=]*=)(["'])(.*)\2$/s, '$1$3'));
   const envs = [...(from.envs ?? []), ...(from.env ? [String(from.env)] : [])];
@@ -257,7 +257,7 @@ function joined(items: readonly Item[], made: Item, { behavior }: Generator): It
   return items.with(items.indexOf(old), { ...old, object, isHashed: Boolean(old.isHashed && made.isHashed) });
 }
 
-function* textOf(place: Place, entry: Patch): Run<string> {
+function* textOf(place: KustomizationFolder, entry: Patch): Run<string> {
   const { path, patch } = entry;
   if (path && patch) throw misconfigured(entry, "patch and path can't be set at the same time");
   if (!path && !patch) throw misconfigured(entry, 'must specify one of patch and path');

@@ -13,6 +13,7 @@ const LessonEditor = lazy(() => import('../../../features/lesson-editor/LessonEd
 const SearchDialog = lazy(() => import('./SearchDialog.tsx'));
 const IdeasDialog = lazy(() => import('../../../features/pictures/IdeasDialog.tsx'));
 const ImportDialog = lazy(() => import('../../../features/import/ImportDialog.tsx'));
+const CallsDialog = lazy(() => import('../../../features/calls/CallsDialog.tsx'));
 const KeysDialog = lazy(() => import('./KeysDialog.tsx'));
 const HistoryDialog = lazy(() => import('./HistoryDialog.tsx'));
 const ReportDialog = lazy(() => import('./ReportDialog.tsx'));
@@ -48,6 +49,7 @@ export function Dialogs() {
       {dialog === 'ideas' && <IdeasDialog />}
       {dialog === 'drill' && <DrillPage />}
       {dialog === 'import' && <ImportDialog />}
+      {dialog === 'edit-calls' && <CallsDialog />}
       {dialog === 'keys' && <KeysDialog />}
       {dialog === 'report' && <ReportDialog />}
     </Boundary>

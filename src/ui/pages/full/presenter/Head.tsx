@@ -22,6 +22,7 @@ import { Customers } from './Customers.tsx';
 import { Fitted } from './Fitted.tsx';
 import { changeIn, isBrief } from './output.ts';
 import { Rows } from './Pages.tsx';
+import { Stopwatch } from './Stopwatch.tsx';
 import styles from './slide.module.css';
 import type { Slide } from './slide.ts';
 import { TEXT } from './text.ts';
@@ -37,8 +38,17 @@ export function Head({ slide, isTyping }: { readonly slide: Slide; readonly isTy
   const right = answers.findIndex((answer) => answer.right);
   // While a stop plays, only its beginning has been printed.
   const isWhole = isBrief(rows) && state.phase !== 'playing';
+  // The command was seen while the stop played. Beside the answer it stays only if it is the evidence.
+  const isEvidence = isWhole && rows.some(({ isMarked }) => isMarked);
+  // Step by step, the command belongs to the first step only.
+  const isBehind = useStore(useSession().story, ({ told }) => stop?.stepwise === true && (told?.beat ?? 0) > 0);
+  const hasRoom = isEvidence || (right < 0 && !isBehind);
   const commands =
-    page !== 'picture' || isTyping ? [] : isWhole ? rows.filter(({ kind }) => kind !== 'later') : changeIn(rows);
+    page !== 'picture' || isTyping || !hasRoom
+      ? []
+      : isWhole
+        ? rows.filter(({ kind }) => kind !== 'later')
+        : changeIn(rows);
   const hasName =
     stop !== undefined && lead === stop.intro && !(task || stop.goal || isTyping) && commands.length === 0;
   const drawsUsers = useStore(
@@ -47,6 +57,7 @@ export function Head({ slide, isTyping }: { readonly slide: Slide; readonly isTy
   );
   return (
     <header className={styles.head} data-typing={isTyping}>
+      {stop && page === 'picture' && !isTyping && <Stopwatch />}
       <Fitted
         className={styles.words}
         most={1.9}
@@ -54,13 +65,13 @@ export function Head({ slide, isTyping }: { readonly slide: Slide; readonly isTy
       >
         {hasName && <h2 className={styles.name}>{stop.name}</h2>}
         <div className={styles.sentence} aria-live="polite">
-          {right >= 0 && (
+          {right >= 0 && !isTyping && (
             <b className={styles.right}>
               <Icon name="check" />
               <span className="visually-hidden">{POLL.right}: </span>
               {letterOf(right)}: <Prose text={answers[right]?.text ?? ''} />
             </b>
-          )}{' '}
+          )}
           {lead === undefined ? <Idle /> : <Prose text={lead} plain={coloured} />}{' '}
           {rest && !isTyping && <span className={styles.rest}>{coloured(rest)}</span>}
         </div>
@@ -95,7 +106,9 @@ function useWords({ stop, rows, page }: Slide): readonly (string | undefined)[] 
   if (told?.beat === undefined) return rows.length > 0 && !situation.lead ? [''] : [situation.lead, situation.rest];
   const [first, second] = (isMoving ? whileMoving(told, view) : told).lines;
   const later = !isMoving && told.beat.laterMs !== undefined && LESSON.later(durationText(told.beat.laterMs));
-  return [later ? `${later}: ${first?.text}` : first?.text, second?.text];
+  // How many of the new pods have a node already is left to the next step, as in the picture.
+  const isAhead = stop?.choices?.cards === 'own' && told.beat.fact.say === 'pods-made';
+  return [later ? `${later}: ${first?.text}` : first?.text, isAhead ? undefined : second?.text];
 }
 
 /** Nothing is told. At a fixed speed the captions say what happens. */

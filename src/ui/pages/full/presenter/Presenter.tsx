@@ -1,5 +1,6 @@
 import { type MouseEvent, type ReactNode, useEffect, useLayoutEffect, useRef } from 'react';
 import { useStore } from 'zustand';
+import { skip } from '../../../features/lesson/runner.ts';
 import { isAsking } from '../../../features/lesson/standing.ts';
 import { lessonStore } from '../../../features/lesson/store.ts';
 import { useMarking } from '../../../features/tasks/use-marking.ts';
@@ -40,7 +41,7 @@ export function Presenter({ comparison, below, details }: PresenterProps) {
   const { isBlank, tool, spot } = useStore(wallStore(session));
   const lesson = useStore(lessonStore(session));
   const slide = useSlide();
-  const { stop, page } = slide;
+  const { stop, page, hasNothingToTell } = slide;
   const isComparing = useComparison((state) => state.what !== null);
   const isDockOpen = usePreferences((state) => state.dockOpen);
   const dockTab = useView((state) => state.dockTab);
@@ -52,6 +53,7 @@ export function Presenter({ comparison, below, details }: PresenterProps) {
   useEffect(() => serveNotes(session), [session]);
   useEffect(() => tellAsides(session), [session]);
   useEffect(() => followEngine(session), [session]);
+  useEffect(() => void (hasNothingToTell && skip(session)), [session, hasNothingToTell]);
   // What is typed right after T must not be taken for more keys of the presenter.
   useEffect(() => void import('../../../features/terminal/CoachedTerminal.tsx'), []);
   const isAsked = page === 'question' || page === 'answer';

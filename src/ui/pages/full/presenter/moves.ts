@@ -5,7 +5,9 @@ import { isAsking } from '../../../features/lesson/standing.ts';
 import { isAtEnd, lessonStore, stopOf } from '../../../features/lesson/store.ts';
 import { openTaskOf } from '../../../features/lesson/task-steps.ts';
 import type { Move } from '../../../features/teach/notes-line.ts';
+import { isUndirected } from '../../../features/teach/scene.ts';
 import { wallStore } from '../../../features/teach/wall.ts';
+import { explainNothing } from '../../../kit/terms/explaining.ts';
 import { direct } from '../../../session/direction.ts';
 import { perSession } from '../../../session/per-session.ts';
 import { say } from '../../../session/said.ts';
@@ -54,7 +56,9 @@ function isAside(session: Session): boolean {
 /** Then the stage tells that, with all its parts, until the lesson goes on; what comes back ends this. */
 export const tellAsides = (session: Session): (() => void) =>
   session.story.subscribe(() => {
-    if (Object.keys(session.direction.getState()).length > 0 && isAside(session)) direct(session, {});
+    // What has prepared the stop stays out of sight.
+    const { commandsFrom } = session.direction.getState();
+    if (!isUndirected(session) && isAside(session)) direct(session, { commandsFrom });
   });
 
 /** One press of a clicker: through the pages of a slide, and then from stop to stop in a lesson, or else from beat to beat. The first only ends a blank. */
@@ -65,6 +69,7 @@ export function move(session: Session, to: Move): void {
     return;
   }
   wallStore(session).setState({ spot: undefined, tool: undefined });
+  explainNothing();
   const state = lessonStore(session).getState();
   const { lesson, phase, index } = state;
   const stop = stopOf(state);
@@ -77,7 +82,7 @@ export function move(session: Session, to: Move): void {
   else if (isAtEnd(state)) say(session, TEXT.over);
   else if (stop?.tasks && isAsking(state)) void answer(session, DONT_KNOW, true);
   else if (stop?.tasks && phase === 'before') void solveTask(session, openTaskOf(state));
-  else void (to === 'next' && phase === 'playing' ? skip(session) : next(session));
+  else void (to === 'next' && phase === 'playing' && !stop?.stepwise ? skip(session) : next(session));
 }
 
 /** Within a stop it is the lesson that lets the beats go on. */

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { isBrief, rowsOf, typedLines } from './output.ts';
+import { allRowsOf, inPages, isBrief, isLastIn, rowsOf, typedLines } from './output.ts';
 
 const printed = (command: string, ...lines: string[]) => [
   { text: command, isCommand: true },
@@ -30,9 +30,17 @@ it('long output keeps its command and its marked line, and says how much is left
   expect(rows.reduce((sum, { kind, text }) => sum + (kind === 'more' ? Number(text) : 1), 0)).toBe(81);
 });
 
+it('the pages of a typed command have all of its output', () => {
+  const lines = Array.from({ length: 40 }, (_, i) => `line ${i}.`);
+  const pages = inPages(allRowsOf(printed('kubectl describe pod a', ...lines)));
+  expect(pages.map((rows) => [rows[0]?.kind, rows.length])).toEqual([18, 18, 9].map((count) => ['command', count]));
+  expect(pages.flat().flatMap(({ kind, text }) => (kind === 'output' ? text : []))).toEqual(lines);
+});
+
 it('a command gets only its own output', () => {
   const terminal = '$ ls\na.yaml\n$ kubectl get ns\nNAME\ndefault\n$ ';
   expect(typedLines('kubectl get ns', terminal).map(({ text }) => text)).toEqual(['kubectl get ns', 'NAME', 'default']);
+  expect(['ls', 'kubectl get ns'].map((command) => isLastIn(command, terminal))).toEqual([false, true]);
   expect(typedLines('ls', terminal)).toHaveLength(1);
   expect(typedLines('kubectl scale', terminal)).toHaveLength(1);
 });

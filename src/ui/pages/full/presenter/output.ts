@@ -1,5 +1,6 @@
 /** Makes what commands have printed fit a slide, and finds the lines that matter. */
 import type { PrintedLine } from '../../../../model/lessons/calls.ts';
+import { ONLY_LOOKS, REFUSAL } from '../../../features/lesson/command-kinds.ts';
 
 export interface Row {
   /** `later` has the seconds of a `sleep` as its text, and `more` the number of lines that are left out. */
@@ -10,14 +11,15 @@ export interface Row {
 
 /** So many rows fit a slide in the smallest type, and so many fit below its sentence. */
 const [MOST_ROWS, MOST_BRIEF] = [18, 3];
-const BRIEF_WIDTH = 82;
+const [PAGE_WIDTH, BRIEF_WIDTH] = [100, 82];
 const GAP = / {3,}/;
-const REFUSAL = /^(error|Error|Unable|The connection)\b|" is invalid/;
 const TROUBLE =
-  /\b(Warning|Pending|Terminating|NotReady|SchedulingDisabled|Unknown|Error|Evicted|OOMKilled|\w+BackOff|ErrImagePull)\b|<pending>/;
+  /\b(Warning(?!: ignoring DaemonSet)|Pending|Terminating|NotReady|SchedulingDisabled|Unknown|Error|Evicted|OOMKilled|\w+BackOff|ErrImagePull)\b|<pending>/;
 
 /** Without `mark`, the lines that tell of trouble are marked. */
-export function rowsOf(lines: readonly PrintedLine[], mark?: string): Row[] {
+export const rowsOf = (lines: readonly PrintedLine[], mark?: string): Row[] => shortened(allRowsOf(lines, mark));
+
+export function allRowsOf(lines: readonly PrintedLine[], mark?: string): Row[] {
   const rows: Row[] = [];
   let output: string[] = [];
   const endOutput = (): void => {
@@ -37,8 +39,28 @@ export function rowsOf(lines: readonly PrintedLine[], mark?: string): Row[] {
     } else output.push(text);
   }
   endOutput();
-  return shortened(rows.slice(0, rows.findLastIndex(({ kind }) => kind !== 'later') + 1));
+  return rows.slice(0, rows.findLastIndex(({ kind }) => kind !== 'later') + 1);
 }
+
+/** One command's whole output, on as many pages as it takes. Each begins with the command, and says what is left. */
+export function inPages(rows: readonly Row[]): (readonly Row[])[] {
+  const [command, ...output] = rows;
+  const heightOf = (some: readonly Row[]): number => linesOf(some, PAGE_WIDTH);
+  if (command === undefined || heightOf(rows) <= MOST_ROWS) return [rows];
+  const pages: Row[][] = [];
+  for (const [i, row] of output.entries()) {
+    const page = pages.at(-1);
+    if (page !== undefined && heightOf([...page, row]) < MOST_ROWS) page.push(row);
+    else {
+      page?.push({ kind: 'more', text: String(output.length - i) });
+      pages.push([command, row]);
+    }
+  }
+  return pages.length > 0 ? pages : [rows];
+}
+
+const linesOf = (rows: readonly Row[], width: number): number =>
+  rows.reduce((sum, { text }) => sum + Math.ceil(text.length / width), 0);
 
 /** A table of kubectl loses its empty columns, and some of the space between the others. */
 function narrowed(lines: readonly string[]): readonly string[] {
@@ -78,11 +100,7 @@ function shortened(rows: readonly Row[]): Row[] {
 }
 
 /** Whether the rows can stand below the sentence. Otherwise they need the picture's place. */
-export const isBrief = (rows: readonly Row[]): boolean =>
-  rows.reduce((sum, { text }) => sum + Math.ceil(text.length / BRIEF_WIDTH), 0) <= MOST_BRIEF;
-
-const ONLY_LOOKS =
-  /^(k(ubectl)? (get|describe|logs|top|explain|auth|api-|events|version)|(cat|ls|curl|crictl|etcdctl)\b)/;
+export const isBrief = (rows: readonly Row[]): boolean => linesOf(rows, BRIEF_WIDTH) <= MOST_BRIEF;
 
 /** The first command that has changed something, with its first line. Empty if all have only looked, or were refused. */
 export function changeIn(rows: readonly Row[]): readonly Row[] {
@@ -92,6 +110,10 @@ export function changeIn(rows: readonly Row[]): readonly Row[] {
   const pair = first < 0 ? [] : rows.slice(first, first + (rows[first + 1]?.kind === 'output' ? 2 : 1));
   return isBrief(pair) ? pair : pair.slice(0, 1);
 }
+
+/** Whether this command is the last one that was typed in a terminal. */
+export const isLastIn = (command: string, terminal: string): boolean =>
+  [...terminal.matchAll(/(?:^|\n)(?:\$|root@\S+#) (.+)\n/g)].at(-1)?.[1]?.trim() === command.trim();
 
 /** A command, and what a terminal has printed since if it is the last one that was typed there. */
 export function typedLines(command: string, terminal: string): PrintedLine[] {

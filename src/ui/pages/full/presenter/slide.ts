@@ -10,8 +10,9 @@ import { countsOf, isUndirected, questionNow } from '../../../features/teach/sce
 import { wallStore } from '../../../features/teach/wall.ts';
 import { plain } from '../../../features/terminal/paint.ts';
 import { terminalsStore } from '../../../features/terminal/terminals.ts';
+import { preferences } from '../../../session/preferences.ts';
 import type { Session } from '../../../session/session.ts';
-import { changeIn, isBrief, type Row, rowsOf, typedLines } from './output.ts';
+import { allRowsOf, changeIn, inPages, isBrief, isLastIn, type Row, rowsOf, typedLines } from './output.ts';
 
 /** What takes the room below the sentence. A question has a page of its own, so nothing beside it gives its answer away. */
 export type Page = 'picture' | 'bullets' | 'example' | 'question' | 'output' | 'answer';
@@ -23,6 +24,8 @@ export interface Slide {
   readonly pages: readonly Page[];
   readonly place: number;
   readonly page: Page;
+  /** The stop is playing, and has nothing but its output to show. */
+  readonly hasNothingToTell: boolean;
   /** Of the commands. */
   readonly rows: readonly Row[];
   /** Of the stop's example, or of the file that it is about. */
@@ -35,19 +38,30 @@ export function slideNow(session: Session): Slide {
   const stop = visits[index] && !isUndirected(session) ? stopOf(state) : undefined;
   const task = stop?.tasks?.at(Math.max(-1, openTaskOf(state) - 1));
   const mark = (phase === 'reached' ? stop?.question?.evidence?.mark : undefined) ?? task?.mark ?? stop?.mark;
-  const own = ownCommandOf(session, stop && state);
+  const terminal = plain(terminalsStore(session).getState().shown?.text ?? '');
+  const own = ownCommandOf(session, stop && state, terminal);
   const printed = stop && phase !== 'before' ? visits[index]?.stopRun?.printed : undefined;
-  const typed = own && typedLines(own.command, plain(terminalsStore(session).getState().shown?.text ?? ''));
-  const rows = rowsOf(typed ?? printed ?? [], mark);
+  const typed = own && inPages(allRowsOf(typedLines(own.command, terminal), mark));
+  const rows = typed?.[0] ?? rowsOf(printed ?? [], mark);
   const id = [session.mirror.run, index, phase, isAsking(state), own?.at].join();
   const example = rowsOf(
     exampleOf(state, stop).map((text) => ({ text })),
     mark ?? '\n',
   );
-  const pages = pagesOf(session, { stop, rows, example }, own !== undefined);
+  const pages = pagesOf(session, { stop, rows, example }, typed?.length ?? 0);
   const { turned } = wallStore(session).getState();
   const place = Math.min(turned?.slide === id ? turned.pages : 0, pages.length - 1);
-  return { id, stop, pages, place, page: pages[place] ?? 'picture', rows, example };
+  const hasNothingToTell = phase === 'playing' && own === undefined && onlyPrints({ stop, rows });
+  return {
+    id,
+    stop,
+    hasNothingToTell,
+    pages,
+    place,
+    page: pages[place] ?? 'picture',
+    rows: typed?.[place] ?? rows,
+    example,
+  };
 }
 
 function exampleOf({ lesson, visits, index }: LessonState, stop: Stop | undefined): string[] {
@@ -65,36 +79,46 @@ function exampleOf({ lesson, visits, index }: LessonState, stop: Stop | undefine
 function ownCommandOf(
   { mirror }: Session,
   lesson: LessonState | undefined,
+  terminal: string,
 ): { command: string; at: number } | undefined {
   const { at = 0, fact } = mirror.marks.findLast((mark) => mark.at <= mirror.now) ?? {};
   const visit = lesson?.visits[lesson.index];
   if (fact?.say !== 'command' || fact.command.includes("<<'END_OF_FILE")) return undefined;
-  return visit && (at <= (visit.stopRun?.since ?? visit.at) || lesson?.phase === 'playing')
-    ? undefined
-    : { command: fact.command, at };
+  const isOfLesson = visit && (at <= (visit.stopRun?.since ?? visit.at) || lesson?.phase === 'playing');
+  // Time stands still in a stop, so only the terminal can tell what the teacher has typed at its very beginning.
+  const isJustTyped = preferences.getState().dockOpen && at >= (visit?.at ?? 0) && isLastIn(fact.command, terminal);
+  return isOfLesson && !isJustTyped ? undefined : { command: fact.command, at };
 }
 
-function pagesOf(session: Session, slide: Pick<Slide, 'stop' | 'rows' | 'example'>, isOwn: boolean): Page[] {
+/** `typedPages` is the number of pages that the teacher's own command needs, if there is one. */
+function pagesOf(session: Session, slide: Pick<Slide, 'stop' | 'rows' | 'example'>, typedPages: number): Page[] {
   const { stop, rows } = slide;
   const state = lessonStore(session).getState();
-  const isLong = !isBrief(rows);
+  const isOwn = typedPages > 0;
+  // The open terminal has room for a command, one line and the prompt.
+  const isLong = !isBrief(rows) || (isOwn && preferences.getState().dockOpen && rows.length > 2);
+  const output = Array<Page>(Math.max(1, typedPages)).fill('output');
   if (stop === undefined || (isOwn && !stop.tasks)) {
-    const own: Page[] = isLong ? ['output', 'picture'] : ['picture'];
+    const own: Page[] = isLong ? [...output, 'picture'] : ['picture'];
     return isAsking(state) && questionNow(session) ? [...own, 'question'] : own;
   }
-  if (state.phase === 'playing') return ['picture'];
+  if (state.phase === 'playing') return [onlyPrints(slide) ? 'output' : 'picture'];
   const example: Page[] = slide.example.length > 0 ? ['example'] : [];
   const opening: Page[] = stop.bullets ? ['bullets', ...example] : example.length > 0 ? example : ['picture'];
   if (isAsking(state)) return (stop.intro ?? stop.bullets) ? [...opening, 'question'] : ['question'];
   if (state.phase === 'before' && stop.tasks)
-    return isLong ? ['output'] : isOwn || openTaskOf(state) > 0 ? ['picture'] : ['picture', ...example];
+    return isLong ? output : isOwn || openTaskOf(state) > 0 ? ['picture'] : ['picture', ...example];
   const question = questionNow(session);
   if (state.phase === 'before' || !(question ?? stop.do ?? stop.until ?? stop.tasks)) return opening;
   if (question && !isPrediction(stop)) return ['answer'];
-  const isOnlyTyped = !stop.until && stop.do?.every((step) => typeof step === 'string');
-  const isStill = isOnlyTyped && changeIn(rows).length === 0 && rows.some(({ kind }) => kind === 'output');
-  const result: Page[] = isStill ? ['output'] : isLong ? ['picture', 'output'] : ['picture'];
+  const result: Page[] = onlyPrints(slide) ? ['output'] : isLong ? ['picture', 'output'] : ['picture'];
   return question && countsOf(session, question).some(Boolean) ? [...result, 'answer'] : result;
+}
+
+/** Whether a stop's commands change nothing, so that their output is all there is to see. */
+function onlyPrints({ stop, rows }: Pick<Slide, 'stop' | 'rows'>): boolean {
+  const isOnlyTyped = !stop?.until && stop?.do?.every((step) => typeof step === 'string') === true;
+  return isOnlyTyped && changeIn(rows).length === 0 && rows.some(({ kind }) => kind === 'output');
 }
 
 /** Says whether the slide had a page in that direction. */

@@ -1,6 +1,7 @@
 /** What the step asks, what came of it, and the way on. They stand together, and nothing else on the page narrates. */
-import { type ReactNode, useEffect, useRef } from 'react';
+import { type ReactNode, type RefObject, useEffect, useRef } from 'react';
 import { useStore } from 'zustand';
+import { isWorkedOn } from '../../../../model/lessons/homework.ts';
 import type { Stop } from '../../../../model/lessons/lesson.ts';
 import { Onward } from '../../../features/lesson/Onward.tsx';
 import { Question } from '../../../features/lesson/Question.tsx';
@@ -10,6 +11,7 @@ import { openTaskOf } from '../../../features/lesson/task-steps.ts';
 import { TEXT as LESSON } from '../../../features/lesson/text.ts';
 import { useLesson } from '../../../features/lesson/use-lesson.ts';
 import { Example } from '../../../features/tasks/Example.tsx';
+import { terminalsStore } from '../../../features/terminal/terminals.ts';
 import { useSession } from '../../../session/context.ts';
 import { Actions } from './Actions.tsx';
 import styles from './card.module.css';
@@ -46,6 +48,7 @@ export function Card({ isSet, ...props }: CardProps & { readonly isSet: boolean 
     if (task > 0 || (isOver && (stop.tasks ?? stop.goal ?? stop.question)))
       card.current?.scrollIntoView({ block: 'start' });
   }, [task, isOver, stop]);
+  useKeptInSight(card, isSet && isWorkedOn(stop) && !isOpen);
   return (
     <section ref={card} className={styles.card} aria-label={stop.name}>
       {!isSet ? (
@@ -59,6 +62,36 @@ export function Card({ isSet, ...props }: CardProps & { readonly isSet: boolean 
       )}
     </section>
   );
+}
+
+/** The introduction also makes room when the reader runs a command, and when their work brings feedback or a hint. */
+function useKeptInSight(card: RefObject<HTMLElement | null>, isAtWork: boolean): void {
+  const terminals = terminalsStore(useSession());
+  useEffect(() => {
+    const element = card.current;
+    if (element === null || !isAtWork) return;
+    let [height, hasActed] = [element.offsetHeight, false];
+    const show = (): void => element.scrollIntoView({ block: 'start' });
+    const act = (): void => {
+      hasActed = true;
+    };
+    const observer = new ResizeObserver(() => {
+      if (hasActed && element.offsetHeight > height) show();
+      height = element.offsetHeight;
+    });
+    observer.observe(element);
+    element.addEventListener('click', act);
+    const stop = terminals.subscribe(({ typedAt }, before) => {
+      if (typedAt === before.typedAt) return;
+      act();
+      show();
+    });
+    return () => {
+      observer.disconnect();
+      element.removeEventListener('click', act);
+      stop();
+    };
+  }, [card, terminals, isAtWork]);
 }
 
 /** A step that the lesson plays, after a prediction if it asks for one. */

@@ -1,16 +1,20 @@
 import { useStore } from 'zustand';
 import type { Task } from '../../../../model/lessons/lesson.ts';
-import { errorIn, type TaskMark } from '../../../../model/lessons/tasks.ts';
+import type { TaskMark } from '../../../../model/lessons/tasks.ts';
 import { say } from '../../../../words/index.ts';
 import { TEXT as COACH } from '../../../features/coach/text.ts';
 import { appsOf } from '../../../features/health/apps/apps.ts';
+import { restartStop } from '../../../features/lesson/runner.ts';
 import { Said } from '../../../features/lesson/Said.tsx';
+import { draftsStore } from '../../../features/tasks/drafts.ts';
 import { TEXT } from '../../../features/tasks/text.ts';
 import { latestStore } from '../../../features/tasks/use-marking.ts';
+import { Button } from '../../../kit/Button.tsx';
 import { useSession } from '../../../session/context.ts';
 import { isPast } from '../../../session/playback.ts';
 import { usePlayback, useView } from '../../../session/selectors.ts';
 import { useSlowMirror } from '../../../session/use-slow.ts';
+import { adviceOn } from './advice.ts';
 
 /**
  * What stands in the way of a task, in plain words and with the real error beneath: the lesson's hint, a common
@@ -18,7 +22,8 @@ import { useSlowMirror } from '../../../session/use-slow.ts';
  */
 export function Feedback({ task, mark }: { readonly task: Task; readonly mark: TaskMark | undefined }) {
   const session = useSession();
-  const { line, output = '' } = useStore(latestStore(session));
+  const latest = useStore(latestStore(session));
+  const drafts = useStore(draftsStore(session));
   const isEarlier = usePlayback(isPast);
   // The picture of an idea shows what is wrong by itself.
   const isMap = useView(({ address }) => !address.startsWith('idea/'));
@@ -28,14 +33,28 @@ export function Feedback({ task, mark }: { readonly task: Task; readonly mark: T
     const trouble = appsOf(session.mirror).lines.find(({ of }) => of !== 'refused' && !of.startsWith('users Pod/'));
     return trouble && `${say(trouble.brief)}. ${say(trouble.why)}`;
   });
-  const error = errorIn(output);
-  const hint = task.hints?.[mark?.hint ?? -1]?.text ?? (mark?.mistake && COACH.mistakes[mark.mistake]);
-  const text = hint ?? (error ? TEXT.failed : isEarlier ? TEXT.past : line && isMap ? health : undefined);
-  if (text === undefined) return null;
+  const { text: advice, error } = adviceOn(task, mark, latest, drafts);
+  const text = advice ?? (error ? TEXT.failed : isEarlier ? TEXT.past : latest.line && isMap ? health : undefined);
+  if (text === undefined || latest.damage?.isGone) return null;
   return (
     <div key={text} ref={error ? intoSight : undefined} data-tone={error ? 'bad' : 'plain'}>
       <Said text={text} />
       {error && <samp>{error}</samp>}
+    </div>
+  );
+}
+
+/** Says that something which the lesson has set up is gone or changed, and offers to undo that. */
+export function DamageNotice() {
+  const session = useSession();
+  const damage = useStore(latestStore(session), (latest) => latest.damage);
+  if (damage === undefined) return null;
+  return (
+    <div role="status" ref={intoSight} data-tone={damage.isGone ? 'bad' : 'plain'}>
+      <Said text={(damage.isGone ? COACH.gone : COACH.changed)(damage.kind, damage.name)} />
+      <Button small icon="history" onClick={() => void restartStop(session)}>
+        {TEXT.again}
+      </Button>
     </div>
   );
 }

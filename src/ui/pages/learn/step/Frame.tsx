@@ -8,31 +8,43 @@ import { TEXT } from './text.ts';
 /** `tasks` are done in the picture, and the terminal only echoes them. */
 export type Held = 'words' | 'tasks' | 'file' | 'terminal' | 'goal' | 'exam' | 'outage';
 
+/** What a step's commands print: only an echo, a few lines, or a page. */
+export type Output = 'echo' | 'lines' | 'page';
+
 interface FrameProps {
   readonly header: ReactNode;
   readonly picture: ReactNode;
   /** Stands below the picture. */
   readonly below?: ReactNode;
+  /** The column and the picture scroll together, above what is `below`. */
+  readonly isDocked?: boolean;
   /** What the reader works with, which decides how the room is shared. */
   readonly holds: Held;
+  /** Room for it is kept below the picture for the whole step, so that the picture keeps its size. */
+  readonly output?: Output;
   readonly children: ReactNode;
 }
 
-export function Frame({ header, picture, below, holds, children }: FrameProps) {
+export function Frame({ header, picture, below, isDocked = false, holds, output, children }: FrameProps) {
   const crop = useCrop();
   const style = crop?.isNarrow ? ({ '--drawn': crop.height } as CSSProperties) : undefined;
+  const tools = below && (
+    <section className={styles.below} aria-label={TEXT.panels.label}>
+      {below}
+    </section>
+  );
   return (
-    <div className={styles.frame} data-holds={holds} style={style}>
+    <div className={styles.frame} data-holds={holds} data-output={output} data-docked={isDocked} style={style}>
       <header className={styles.header}>{header}</header>
-      <main className={styles.column}>{children}</main>
-      {below && (
-        <section className={styles.below} aria-label={TEXT.panels.label}>
-          {below}
+      <div className={styles.page}>
+        <main className={styles.column}>{children}</main>
+        {!isDocked && tools}
+        {/* React Flow leaves a swipe inside `nopan` to the page. A cropped picture has nothing to pan to. */}
+        <section className={isDocked && crop ? `${styles.side} nopan` : styles.side} aria-label={TEXT.cluster}>
+          {picture}
         </section>
-      )}
-      <section className={styles.side} aria-label={TEXT.cluster}>
-        {picture}
-      </section>
+      </div>
+      {isDocked && tools}
     </div>
   );
 }

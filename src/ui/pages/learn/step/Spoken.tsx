@@ -1,5 +1,7 @@
+import { useStore } from 'zustand';
+import type { Task } from '../../../../model/lessons/lesson.ts';
+import type { TaskMark } from '../../../../model/lessons/tasks.ts';
 import { beatText } from '../../../../words/index.ts';
-import { TEXT as COACH } from '../../../features/coach/text.ts';
 import { verdictOf } from '../../../features/lesson/Asking.tsx';
 import { onwardLabel } from '../../../features/lesson/Onward.tsx';
 import { isAsking } from '../../../features/lesson/standing.ts';
@@ -7,8 +9,12 @@ import { evidenceOf, type LessonState, stopOf } from '../../../features/lesson/s
 import { marksOf } from '../../../features/lesson/task-steps.ts';
 import { TEXT as LESSON } from '../../../features/lesson/text.ts';
 import { useLesson } from '../../../features/lesson/use-lesson.ts';
+import { draftsStore } from '../../../features/tasks/drafts.ts';
 import { TEXT as TASKS } from '../../../features/tasks/text.ts';
+import { latestStore } from '../../../features/tasks/use-marking.ts';
 import { durationText } from '../../../kit/time.ts';
+import { useSession } from '../../../session/context.ts';
+import { adviceOn } from './advice.ts';
 import { TEXT } from './text.ts';
 import { isYourTurn, requestOf } from './YourTurn.tsx';
 
@@ -21,8 +27,12 @@ export function beatSentence({ beat }: LessonState): string {
 
 /** All that a lesson says and asks, with the keys that lead on: enough to finish it without the picture. */
 export function Spoken({ isOver }: { readonly isOver: boolean }) {
+  const session = useSession();
+  const latest = useStore(latestStore(session));
+  const drafts = useStore(draftsStore(session));
+  const advise: Advise = (task, mark) => adviceOn(task, mark, latest, drafts).text;
   const text = useLesson((state) =>
-    isOver ? TEXT.end.title(state.lesson?.title ?? '') : piecesOf(state).filter(Boolean).join(' '),
+    isOver ? TEXT.end.title(state.lesson?.title ?? '') : piecesOf(state, advise).filter(Boolean).join(' '),
   );
   return (
     <p className="visually-hidden" role="status">
@@ -31,7 +41,9 @@ export function Spoken({ isOver }: { readonly isOver: boolean }) {
   );
 }
 
-function piecesOf(state: LessonState): readonly (string | undefined | false)[] {
+type Advise = (task: Task, mark: TaskMark | undefined) => string | undefined;
+
+function piecesOf(state: LessonState, advise: Advise): readonly (string | undefined | false)[] {
   const { lesson, index, phase, visits, answers, moves = 0 } = state;
   const stop = stopOf(state);
   if (stop === undefined || visits[index] === undefined || state.preparing !== undefined) return [];
@@ -42,9 +54,8 @@ function piecesOf(state: LessonState): readonly (string | undefined | false)[] {
     const open = marks.findIndex(({ isDone }) => !isDone);
     const task = stop.tasks[open];
     const count = TASKS.count(marks.filter(({ isDone }) => isDone).length, stop.tasks.length);
-    const { hint = -1, mistake } = marks[open] ?? {};
     if (phase === 'reached') return [`${count}.`, ...(question ? verdictOf(question, answers[index]) : []), say];
-    return [`${count}.`, task?.hints?.[hint]?.text ?? (mistake && COACH.mistakes[mistake]) ?? task?.text];
+    return [`${count}.`, task && (advise(task, marks[open]) ?? task.text)];
   }
   const label = isAsking(state) ? undefined : onwardLabel(state);
   const press = label && LESSON.spoken.press(label);

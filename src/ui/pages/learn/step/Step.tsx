@@ -1,11 +1,12 @@
 import { lazy, type ReactNode, useEffect, useState } from 'react';
 import { isWorkedOn } from '../../../../model/lessons/homework.ts';
 import type { Lesson, Stop } from '../../../../model/lessons/lesson.ts';
+import { TEXT as COACH } from '../../../features/coach/text.ts';
 import { Control } from '../../../features/experiment/Control.tsx';
 import { Problems } from '../../../features/lesson/Problems.tsx';
 import { BulletList, Prose } from '../../../features/lesson/Prose.tsx';
 import { restartStop } from '../../../features/lesson/runner.ts';
-import { Paragraphs } from '../../../features/lesson/Said.tsx';
+import { Paragraphs, Said } from '../../../features/lesson/Said.tsx';
 import { isAsking } from '../../../features/lesson/standing.ts';
 import { stopOf } from '../../../features/lesson/store.ts';
 import { openTaskOf } from '../../../features/lesson/task-steps.ts';
@@ -18,7 +19,7 @@ import { Boundary } from '../../../kit/failures/Boundary.tsx';
 import { Icon } from '../../../kit/icons.tsx';
 import { useSession } from '../../../session/context.ts';
 import { Card, type Leading } from './Card.tsx';
-import { Frame, type Held } from './Frame.tsx';
+import { Frame } from './Frame.tsx';
 import styles from './frame.module.css';
 import { listenToKeys, useStepFocus } from './keys.ts';
 import { Learnt } from './Learnt.tsx';
@@ -26,7 +27,7 @@ import { Record } from './Record.tsx';
 import { StepPicture } from './StepPicture.tsx';
 import { Files, Tools } from './Tools.tsx';
 import { TEXT } from './text.ts';
-import { isTyped, useTools } from './use-tools.ts';
+import { outputIn, useTools, workIn } from './use-tools.ts';
 import { isYourTurn } from './YourTurn.tsx';
 
 const OutageCard = lazy(() => import('./OutageCard.tsx').then(({ OutageCard }) => ({ default: OutageCard })));
@@ -54,6 +55,8 @@ export function Step({ lesson, header, ...leading }: StepProps) {
   useMarking(isAsking(state));
   useEffect(() => listenToKeys(session, onFinish), [session, onFinish]);
   useStepFocus(isSet ? `${index} ${state.phase} ${isYourTurn(state)} ${openTaskOf(state)}` : '', isAtWork && index);
+  const { replacedFile, changedCluster } = (lesson.stops[index - 1]?.tasks && state.visits[index]) || {};
+  const replaced = replacedFile ? COACH.preparedFile(replacedFile) : changedCluster && COACH.preparedCluster;
   const outage = isSet ? stop.outage : undefined;
   const hasControl = isSet && stop.control !== undefined && !isWhole;
   const onAgain = leading.homework ? undefined : stop.goal ? onAfresh : () => void restartStop(session);
@@ -61,7 +64,9 @@ export function Step({ lesson, header, ...leading }: StepProps) {
   return (
     <Frame
       holds={workIn(stop)}
-      below={tools.isSplit && panels}
+      output={tools.isSplit ? outputIn(stop) : undefined}
+      isDocked={tools.isDocked}
+      below={(tools.isSplit || tools.isDocked) && panels}
       header={
         <>
           {header}
@@ -97,6 +102,7 @@ export function Step({ lesson, header, ...leading }: StepProps) {
             <b>Docker</b> <Prose text={stop.docker} />
           </p>
         )}
+        {isSet && replaced && <Said className={styles.docker} text={replaced} />}
         <Problems />
         {state.problems.length > 0 && onAfresh && <Button onClick={onAfresh}>{TASKS.fresh}</Button>}
       </div>
@@ -108,20 +114,15 @@ export function Step({ lesson, header, ...leading }: StepProps) {
       {(isSet || leading.homework) && !outage && (
         <Card key={`card ${index}`} stop={stop} isSet={isSet} tools={tools} {...leading} />
       )}
-      {isAtWork && (tools.isSplit ? <Files key={index} stop={stop} tools={tools} /> : panels)}
+      {isAtWork && (tools.isSplit ? <Files key={index} stop={stop} tools={tools} /> : !tools.isDocked && panels)}
       {isAtWork && tools.isSplit && tools.file === undefined && <Learnt lesson={lesson} index={index} />}
       {isSet && !isAtWork && !outage && <Record stop={stop} files={lesson.files} />}
     </Frame>
   );
 }
 
-function workIn(stop: Stop): Held {
-  if (stop.outage) return 'outage';
-  if (!isWorkedOn(stop)) return 'words';
-  if (stop.goal !== undefined) return 'goal';
-  if (stop.edit !== undefined) return 'file';
-  // Homework has no solutions to judge by.
-  return stop.tasks?.some((task) => task.solution.length === 0 || isTyped(stop, task)) ? 'terminal' : 'tasks';
+/** The column scrolls, or on a phone the page around it. */
+function toTop(words: HTMLElement | null): void {
+  words?.parentElement?.scrollTo(0, 0);
+  words?.parentElement?.parentElement?.scrollTo(0, 0);
 }
-
-const toTop = (words: HTMLElement | null): void => words?.parentElement?.scrollTo(0, 0);

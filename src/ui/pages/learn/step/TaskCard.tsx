@@ -17,7 +17,7 @@ import { useSession } from '../../../session/context.ts';
 import { Actions } from './Actions.tsx';
 import type { CardProps } from './Card.tsx';
 import styles from './card.module.css';
-import { Feedback } from './Feedback.tsx';
+import { DamageNotice, Feedback } from './Feedback.tsx';
 
 const NO_TASK: Task = { text: '', until: [], solution: [] };
 
@@ -54,6 +54,7 @@ export function TaskCard({
       {task && !hints.isSolution && (
         <Example text={homework ? stop.example : (task.example ?? stop.example)} onRun={tools.run} />
       )}
+      {!homework && <DamageNotice />}
       {task && <Feedback task={task} mark={marks[index]} />}
       <div className={styles.hint} aria-live="polite">
         {hints.shown}

@@ -1,4 +1,4 @@
-import { type CSSProperties, lazy, useEffect, useState } from 'react';
+import { type CSSProperties, lazy, type RefObject, useEffect, useState } from 'react';
 import { useStore } from 'zustand';
 import type { Stop } from '../../../../model/lessons/lesson.ts';
 import { editedIn } from '../../../../model/lessons/stop-files.ts';
@@ -32,7 +32,6 @@ const ManifestEditor = lazy(() =>
 const WAIT_SECONDS = 30;
 /** The other panels are as tall as this many lines of the terminal. */
 const PANEL_LINES = 11;
-const EDITOR_LINES = 30;
 
 interface ToolsProps {
   readonly stop: Stop;
@@ -60,10 +59,11 @@ export function Files({ stop, tools: { file, setTab, mark: marked } }: Omit<Tool
 /** The terminal and the other panels, and on a small screen the files too. */
 export function Tools({ stop, tools, onAgain }: ToolsProps) {
   const session = useSession();
-  const { tab, setTab, run, element, mark: marked, isSplit, turn } = tools;
+  const { tab, setTab, run, element, mark: marked, isSplit, isDocked, turn } = tools;
   const { goal } = stop;
   const files = isSplit ? [] : editedIn(stop);
-  const lines = useLastLines();
+  const lines = useLastLines(element);
+  const [isResting, wake] = useResting(tools.task);
   const file = fileOf(tab);
   const isMet = useLesson(({ phase }) => phase === 'reached');
   const isEarlier = usePlayback(isPast);
@@ -87,10 +87,11 @@ export function Tools({ stop, tools, onAgain }: ToolsProps) {
   return (
     <div
       ref={element}
-      className={isSplit ? `${styles.tools} ${styles.console}` : styles.tools}
+      className={`${styles.tools} ${isSplit ? styles.console : isDocked ? styles.docked : ''}`}
       style={{ '--lines': tab === 'terminal' ? lines : PANEL_LINES } as CSSProperties}
       data-large={isLarge}
-      data-done={isMet}
+      data-tab={tab}
+      data-resting={isResting}
       data-dark={isSplit || tab === 'terminal' ? '' : undefined}
     >
       <Tabs<Tab>
@@ -125,7 +126,12 @@ export function Tools({ stop, tools, onAgain }: ToolsProps) {
         {/* The editor keeps its history and the terminal its size while another tab is shown. */}
         <div className={styles.panels}>
           {files.length > 0 && (
-            <div className={styles.editing} data-shown={file !== undefined}>
+            <div
+              className={styles.editing}
+              data-shown={file !== undefined}
+              onClickCapture={wake}
+              onKeyDownCapture={wake}
+            >
               <Boundary>
                 <ManifestEditor name={file ?? files[0]} mark={marked} />
               </Boundary>
@@ -156,20 +162,34 @@ export function Tools({ stop, tools, onAgain }: ToolsProps) {
   );
 }
 
-/** How many lines the reader's last command in this step took, once it has ended. The terminal grows to show them. */
-function useLastLines(): number {
+/** How many lines the reader's last command in this step took, once it has ended. The terminal grows to show them until the reader turns to something else. */
+function useLastLines(tools: RefObject<HTMLElement | null>): number {
   const terminals = terminalsStore(useSession());
   const [lines, setLines] = useState(0);
   useEffect(() => {
     const earlier = terminals.getState().typedAt;
     return terminals.subscribe(({ shown, typedAt }) => {
-      if (shown?.editor !== undefined) return setLines(EDITOR_LINES);
       if (typedAt === earlier || typedAt?.terminal !== shown?.id || shown?.waitsFor !== 'command') return;
       const printed = shown.text.slice(Math.max(0, (typedAt?.end ?? 0) - shown.from));
       if (printed !== '') setLines(printed.split('\n').length);
     });
   }, [terminals]);
+  useEffect(() => {
+    const shrink = ({ target }: Event): void => void (tools.current?.contains(target as Node) || setLines(0));
+    addEventListener('click', shrink, true);
+    return () => removeEventListener('click', shrink, true);
+  }, [tools]);
   return lines;
+}
+
+/** Whether a command has succeeded in this task, or has ended the last one, since the reader was in the editor. */
+function useResting(task: number): readonly [isResting: boolean, wake: () => void] {
+  const terminals = terminalsStore(useSession());
+  const typedAt = useStore(terminals, (state) => state.typedAt);
+  const hasFailed = useStore(latestStore(useSession()), ({ output = '' }) => errorIn(output) !== undefined);
+  const [seen, setSeen] = useState({ task, typedAt });
+  if (task >= 0 && task !== seen.task) setSeen({ task, typedAt });
+  return [typedAt !== seen.typedAt && !hasFailed, () => setSeen({ task, typedAt })];
 }
 
 /** Below the editor, the answer to Apply or to a request. An error stands with the task instead. */

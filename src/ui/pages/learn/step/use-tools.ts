@@ -1,5 +1,6 @@
 /** Which of the reader's tools are shown, and what they point at. */
 import { type RefObject, useRef, useState } from 'react';
+import { isWorkedOn } from '../../../../model/lessons/homework.ts';
 import type { Stop, Task } from '../../../../model/lessons/lesson.ts';
 import { editedIn } from '../../../../model/lessons/stop-files.ts';
 import { isForPicture } from '../../../../model/lessons/tasks.ts';
@@ -8,12 +9,17 @@ import { useLesson } from '../../../features/lesson/use-lesson.ts';
 import { runInTerminal } from '../../../features/terminal/run.ts';
 import { useMedia } from '../../../kit/use-media.ts';
 import { useSession } from '../../../session/context.ts';
+import type { Held, Output } from './Frame.tsx';
 
 export type Tab = 'terminal' | 'events' | 'yaml' | 'cause' | `file/${string}`;
 
 export interface ToolChoice {
   /** The files stand below the task and the other tabs below the picture. Otherwise they are one row of tabs. */
   readonly isSplit: boolean;
+  /** On a phone they stay at the bottom of the screen in a step that needs them. */
+  readonly isDocked: boolean;
+  /** The number of the open task, or -1. */
+  readonly task: number;
   /** The selected tab of the row that has the terminal. */
   readonly tab: Tab;
   /** The file that is in sight. */
@@ -43,12 +49,36 @@ function tabFor(stop: Stop, { solution }: Task): Tab | undefined {
   const typed = lines.filter((line) => !line.startsWith('sleep ') && line !== stop.request);
   const changes = (name: string, line: string): boolean =>
     /^(sed -i|kubectl apply -f) /.test(line) && line.endsWith(name);
-  const file = files.find((name) => written.includes(name) || (typed[0] !== undefined && changes(name, typed[0])));
+  const file =
+    written.find((name) => files.includes(name)) ??
+    files.find((name) => typed[0] !== undefined && changes(name, typed[0]));
   return file !== undefined ? `file/${file}` : typed.length > 0 ? 'terminal' : undefined;
 }
 
-export const isTyped = (stop: Stop, task: Task): boolean =>
-  tabFor(stop, task) === 'terminal' && !isForPicture(stop, task);
+const isTyped = (stop: Stop, task: Task): boolean => tabFor(stop, task) === 'terminal' && !isForPicture(stop, task);
+
+export function workIn(stop: Stop): Held {
+  if (stop.outage) return 'outage';
+  if (!isWorkedOn(stop)) return 'words';
+  if (stop.goal !== undefined) return 'goal';
+  if (stop.edit !== undefined) return 'file';
+  // Homework has no solutions to judge by.
+  return stop.tasks?.some((task) => task.solution.length === 0 || isTyped(stop, task)) ? 'terminal' : 'tasks';
+}
+
+const PRINTS_A_PAGE = /kubectl (describe|explain|events)|-o ?yaml/;
+
+/** How much the terminal will have to show in a step, judging by its solutions. */
+export function outputIn(stop: Stop): Output | undefined {
+  const held = workIn(stop);
+  if (held === 'words' || held === 'outage') return undefined;
+  const typed = (stop.tasks ?? []).filter((task) => isTyped(stop, task)).flatMap(({ solution }) => solution);
+  if (held === 'goal' || typed.some((step) => typeof step === 'string' && PRINTS_A_PAGE.test(step))) return 'page';
+  return held === 'terminal' || typed.length > 0 ? 'lines' : 'echo';
+}
+
+/** Here the column and the picture stand one above the other, as in frame.module.css. */
+const STACKED = '(max-width: 899px) and (min-height: 480px), (max-width: 599px)';
 
 /** From this size on the terminal stands below the picture, where it is wide enough for kubectl's tables. */
 const SPLIT = '(min-width: 900px) and (min-height: 560px)';
@@ -71,6 +101,7 @@ export function useTools(stop: Stop, index: number): ToolChoice {
   const session = useSession();
   const element = useRef<HTMLDivElement>(null);
   const isSplit = useMedia(SPLIT);
+  const isDocked = useMedia(STACKED) && ['file', 'terminal', 'goal'].includes(workIn(stop));
   // On a touch screen the keyboard would cover the task.
   const hasKeys = !useMedia('(pointer: coarse)');
   const task = useLesson((state) => (state.preparing === undefined ? openTaskOf(state) : 0));
@@ -91,6 +122,8 @@ export function useTools(stop: Stop, index: number): ToolChoice {
   return {
     element,
     isSplit,
+    isDocked,
+    task,
     tab: isSplit ? chosen.panel : chosen.tab,
     file: shownFile,
     wantedFile: fileOf(wanted) === shownFile ? undefined : fileOf(wanted),

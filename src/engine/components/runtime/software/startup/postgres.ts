@@ -4,6 +4,8 @@ import { filesOfCatalog, newCatalog } from '../sql-catalog.ts';
 import { fail, isReadOnly, runInitScripts, StartFailure, type Startup, secret, serverUser } from './entrypoint.ts';
 
 const HOME = '/var/lib/postgresql';
+/** Earlier releases of each series start without a password. Source: docker-library/postgres, issue 681 */
+const FIRST_WITH_PASSWORD: Readonly<Record<string, number>> = { 9.4: 25, 9.5: 20, 9.6: 16, 10: 11, 11: 6, 12: 1 };
 const FATAL = '{time} UTC [1] FATAL:  ';
 
 /** Source: docker-library/postgres, and what initdb and postgres print. */
@@ -46,7 +48,9 @@ export const postgres: Startup = (launch, usual) => {
     fail(
       `postgres: could not access the server configuration file "${directory}/postgresql.conf": No such file or directory`,
     );
-  if (!password && launch.env('POSTGRES_HOST_AUTH_METHOD') !== 'trust')
+  const minor = Number.parseInt(image.version?.slice(major.length + 1) ?? '', 10);
+  const isLenient = minor < (FIRST_WITH_PASSWORD[major] ?? 0);
+  if (!password && !isLenient && launch.env('POSTGRES_HOST_AUTH_METHOD') !== 'trust')
     fail(
       'Error: Database is uninitialized and superuser password is not specified.',
       '       You must specify POSTGRES_PASSWORD to a non-empty value for the superuser.',

@@ -1,11 +1,13 @@
 /** Charts begin every name with that of the release. A frame says it once, and its cards leave it out. */
-import type { App } from '../apps.ts';
+import type { App } from './apps.ts';
 
 const LEAST_SHARING = 3;
 
+export const prefixOf = (apps: readonly App[]): string =>
+  sharedPrefixOf(apps.map(({ object }) => object.metadata.name));
+
 /** The longest beginning, up to a hyphen, that more than half of the names have. It may be empty. */
-export function prefixOf(apps: readonly App[]): string {
-  const names = apps.map(({ object }) => object.metadata.name);
+export function sharedPrefixOf(names: readonly string[]): string {
   const counts = new Map<string, number>();
   for (const name of names)
     for (const { index } of name.matchAll(/-(?=[a-z])/g)) {

@@ -1,5 +1,6 @@
 import { Compartment, StateEffect, type Text } from '@codemirror/state';
 import { Decoration, EditorView } from '@codemirror/view';
+import { scrollToLineAt } from './scroll.ts';
 
 const marking = new Compartment();
 const MARKED = Decoration.line({ class: 'marked' });
@@ -26,9 +27,5 @@ export function markLines(view: EditorView, text: string | undefined): undefined
   const [first] = startsOf(view.state.doc, text);
   if (first === undefined || view.hasFocus) return;
   view.dispatch({ selection: { anchor: view.state.doc.lineAt(first).to } });
-  // CodeMirror's own scrolling would move the page around the editor too.
-  view.requestMeasure({
-    read: () => view.lineBlockAt(Math.min(first, view.state.doc.length)).top - view.scrollDOM.clientHeight / 3,
-    write: (top) => view.scrollDOM.scrollTo({ top }),
-  });
+  scrollToLineAt(view, first);
 }

@@ -1,0 +1,73 @@
+/** What a report says about the size of the nodes. */
+import { crowdedOut, type DrillReport, type NodeSize, SMALL_NODES, type Survey } from '../../model/drill.ts';
+import { anyOf } from '../../words/lists.ts';
+import { type Answer, code, type Namer, TEXT, when } from './words.ts';
+
+export const sizeOf = (size: NodeSize): string => TEXT.fit.size(size);
+
+/** The size of node with which to run again, if the app does not fit. */
+export function largerSize(survey: Survey): NodeSize | undefined {
+  const { enough, nodeSize: now } = survey.fit;
+  const isLarger = enough && now && (enough.cpus > now.cpus || enough.gibs > now.gibs);
+  return isLarger && crowdedOut(survey).length > 0 ? enough : undefined;
+}
+
+export const isOnSmallNodes = ({ fit: { nodes, nodeSize } }: Survey): boolean =>
+  JSON.stringify({ nodes, ...nodeSize }) === JSON.stringify(SMALL_NODES);
+
+export const flagsFor = ({ cpus, gibs }: NodeSize): string => `--cpu ${cpus} --memory ${gibs}Gi`;
+
+export function capacityOf({ survey, rows }: DrillReport, say: Namer): Answer {
+  const { fit, unready, workloads } = survey;
+  const { nodes, requested, available, withoutRequests: without, enough, enoughWithoutOne } = fit;
+  const words = TEXT.fit;
+  const crowded = crowdedOut(survey);
+  const unplaced = unready.flatMap(({ workload, unschedulable, status }) =>
+    unschedulable || status === undefined ? workload : [],
+  );
+  const tight = rows
+    .filter(({ failure, causes }) => /drain|node/.test(failure.kind) && causes.some(({ fate }) => fate === 'room'))
+    .map(({ failure }) => failure.target);
+  const [cpus, gibs] = [
+    (millis: number) => Math.round(millis / 10) / 100,
+    (bytes: number) => +(bytes / 2 ** 30).toFixed(2),
+  ];
+  const size = fit.nodeSize ? sizeOf(fit.nodeSize) : '';
+  const hasRequests = requested.cpuMillis + requested.memoryBytes > 0;
+  const isVague = without.length > workloads.length / 2;
+  const [tone, lead] = ((): [Answer['tone'], string] => {
+    if (crowded.length > 0) return ['bad', words.tooSmall({ nodes, size })];
+    if (unplaced.length > 0) return ['unknown', words.undecided({ names: say.names(unplaced, 3) })];
+    if (tight.length > 0) return ['warn', words.barely({ nodes, size })];
+    if (!hasRequests) return ['unknown', words.anywhere];
+    if (isVague) return ['unknown', words.fitsVaguely({ nodes, size, count: without.length, all: workloads.length })];
+    return [without.length > 0 || survey.operated.length > 0 ? 'warn' : 'good', words.fits({ nodes, size })];
+  })();
+  const isShort = crowded.length + tight.length > 0;
+  const isLarger = (one?: NodeSize): one is NodeSize =>
+    one !== undefined && (one.cpus > (fit.nodeSize?.cpus ?? 0) || one.gibs > (fit.nodeSize?.gibs ?? 0));
+  const sizes = [
+    ...(crowded.length > 0 && isLarger(enough) ? [words.enough({ nodes, size: sizeOf(enough) })] : []),
+    ...(isShort && isLarger(enoughWithoutOne) ? [words.withoutOne(sizeOf(enoughWithoutOne))] : []),
+  ];
+  const rest = [
+    ...when(hasRequests, () =>
+      words.requests({
+        ...{ cpu: cpus(requested.cpuMillis), allCpu: cpus(available.cpuMillis) },
+        ...{ memory: gibs(requested.memoryBytes), allMemory: gibs(available.memoryBytes) },
+      }),
+    ),
+    ...when(crowded.length, () => words.crowded(say.names(crowded, 3))),
+    ...when(tight.length > 0 && crowded.length === 0, () => words.tight(anyOf([...new Set(tight)].sort().map(code)))),
+    ...sizes,
+    ...when(crowded.length > 0 && !enough, () => words.noSize),
+    ...when(hasRequests && !isOnSmallNodes(survey), () =>
+      words.small({ nodes: SMALL_NODES.nodes, size: sizeOf(SMALL_NODES), answer: fit.onSmallNodes }),
+    ),
+    ...when(!hasRequests, () => words.measure),
+    ...when(hasRequests && without.length, () =>
+      words.withoutRequests({ names: say.names(without, 3), count: without.length }),
+    ),
+  ];
+  return { tone, lead, rest };
+}

@@ -1,0 +1,255 @@
+/** What to fix, in order of harm. A finding is one weakness of the manifests, however many runs have shown it. */
+import type { Cause, Change, Downtime, DrillReport, DrillRow, Survey } from '../../model/drill.ts';
+import { allOf } from '../../words/lists.ts';
+import { effectOf } from './effect.ts';
+import { groupsOf } from './groups.ts';
+import { BRIEF_SECONDS, isUncounted, type PlayedKind } from './outcomes.ts';
+import { fateOf, kindsIn, type Sentences } from './sentences.ts';
+import { code, keysOf, lengthOf, listOf, TEXT, when, worstOf } from './words.ts';
+
+const WORDS = TEXT.findings;
+
+export type Weakness = keyof typeof WORDS.title;
+
+export interface Finding {
+  readonly weakness: Weakness;
+  /** The weightiest first. */
+  readonly workloads: readonly string[];
+  /** What to do, without a full stop. */
+  readonly title: string;
+  /** What it costs, as the headline of a report. Small losses have none. */
+  readonly headline?: string;
+  readonly problem: readonly string[];
+  /** The runs that show it, the costliest first. */
+  readonly rows: readonly DrillRow[];
+  /** What a second run has shown, or else advice. */
+  readonly result: string;
+  /** Only changes that have helped these very workloads. */
+  readonly fix?: { readonly changes: readonly Change[]; readonly row: DrillRow };
+}
+
+interface Sighting {
+  readonly workload: string;
+  readonly weakness: Weakness;
+  readonly row?: DrillRow;
+  readonly cause?: Cause;
+}
+
+const MOST_IN_TITLE = 3;
+const KINDS: readonly PlayedKind[] = ['node', 'zone', 'drain', 'rollout'];
+const FRAGILE = /^(hostPath|emptyDir|container)/;
+
+/** Why a workload that has one replica cannot simply be given a second one. */
+function singleOf({ standings, storage }: Survey, workload: string): Weakness | undefined {
+  const { isStandIn, isDatabase, isWorker } = standings[workload] ?? {};
+  const { place = '' } = storage.find((one) => one.workload === workload) ?? {};
+  if (isStandIn) return 'standIn';
+  if (isDatabase) return 'database';
+  if (FRAGILE.test(place)) return 'data';
+  if (workload.startsWith('Pod/')) return 'bare';
+  if (workload.startsWith('DaemonSet/')) return 'pinned';
+  if (/volume/i.test(place)) return 'volume';
+  return isWorker || workload.startsWith('StatefulSet/') ? 'singleton' : undefined;
+}
+
+function weaknessOf(survey: Survey, { workload, why, fate, replicas }: Cause): Weakness | undefined {
+  if (why === 'budget') return 'budget';
+  if (survey.standings[workload]?.isSideTool !== false) return undefined;
+  if (fate === 'room') return 'room';
+  if (fate === 'rules') return 'pinned';
+  const single = replicas === 1 ? singleOf(survey, workload) : undefined;
+  if (why === 'all-pods-hit') return single ?? (replicas === 1 ? 'single' : 'together');
+  if (why === 'recreate' || why === 'no-surge') return single ?? 'surge';
+  if (why === 'stuck') return fate === 'volume' ? 'tied' : fate === 'attach' ? 'sharing' : 'stuck';
+  return /no-probe|stops-early|starts-late/.test(why) && !/^(standIn|data|database)$/.test(single ?? '')
+    ? 'graceful'
+    : undefined;
+}
+
+function sightingsIn({ survey, rows }: DrillReport): Sighting[] {
+  const ofApp = (keys: readonly string[], weakness: Weakness): Sighting[] =>
+    keys.flatMap((workload) => (survey.standings[workload]?.isSideTool ? [] : { workload, weakness }));
+  const fragile = keysOf(survey.storage.filter(({ place }) => FRAGILE.test(place)));
+  const played = (keys: readonly string[]): string[] =>
+    keys.filter((key) => !fragile.includes(key) && rows.some(({ failure }) => failure.target === key));
+  return [
+    ...rows.flatMap((row) => [
+      ...row.dataLost.map(({ workload }): Sighting => ({ workload, weakness: 'data', row })),
+      ...row.causes.flatMap((cause) => {
+        const weakness = weaknessOf(survey, cause);
+        return weakness ? { workload: cause.workload, weakness, row, cause } : [];
+      }),
+    ]),
+    ...ofApp(fragile, 'data'),
+    ...ofApp(played(survey.sharingVolumes), 'sharing'),
+    ...ofApp(played(survey.unprobed), 'graceful'),
+  ].filter(({ workload, weakness }) => weakness !== 'data' || !survey.standings[workload]?.isSideTool);
+}
+
+const downIn = (seen: readonly Sighting[], kind?: PlayedKind): Downtime[] =>
+  worstOf(
+    seen.flatMap(({ workload, row }) =>
+      row && (kind ?? row.failure.kind) === row.failure.kind ? row.down.filter((one) => one.workload === workload) : [],
+    ),
+  );
+
+const workloadsIn = (seen: readonly Sighting[]): string[] => keysOf([...downIn(seen), ...seen]);
+
+/** Lost data comes first, then what users or databases do not recover from, a blocked drain, and the longest downtime. */
+function harmOf(survey: Survey, seen: readonly [Sighting, ...Sighting[]]): number[] {
+  const [{ weakness }, down] = [seen[0], downIn(seen)];
+  const isVital = ({ workload, isLasting }: Downtime): boolean => isLasting && !survey.standings[workload]?.isWorker;
+  return [
+    Number(weakness === 'data'),
+    Number(down.some(isVital)),
+    Number(weakness === 'budget'),
+    down.reduce((sum, { seconds, weight }) => sum + seconds * weight, 0),
+    Number(weakness !== 'graceful'),
+  ];
+}
+
+export function findingsOf(report: DrillReport, say: Sentences): Finding[] {
+  return groupsOf(sightingsIn(report), ({ weakness }) => weakness)
+    .map((seen) => ({ seen, harm: harmOf(report.survey, seen) }))
+    .sort((a, b) => b.harm.map((one, index) => one - (a.harm[index] as number)).find(Boolean) ?? 0)
+    .map(({ seen }) => findingOf(report, seen, say));
+}
+
+/** The worst that the drill has found, by name if it can. */
+export function headlineOf(report: DrillReport, say: Sentences): string {
+  const { survey, rows } = report;
+  const isPlayed = rows.length > 0 && !survey.unready.some(({ unschedulable }) => unschedulable === 'room');
+  return (isPlayed && findingsOf(report, say)[0]?.headline) || say.summary;
+}
+
+function findingOf(report: DrillReport, seen: readonly [Sighting, ...Sighting[]], say: Sentences): Finding {
+  const [{ weakness }] = seen;
+  const workloads = workloadsIn(seen);
+  const about = { names: say.names(workloads, MOST_IN_TITLE), count: workloads.length };
+  const rows = [...new Set(seen.flatMap(({ row }) => row ?? []))];
+  const remedies = KINDS.flatMap((kind) =>
+    report.remedies.filter((one) => one.kind === kind && one.before.some((row) => rows.includes(row))),
+  ).filter(({ changes }) => changes.some(({ workload }) => workloads.includes(workload)));
+  const [effect] = remedies.flatMap((remedy) => effectOf(remedy, workloads, say) ?? []);
+  const tried = remedies[0]?.changes.filter(({ workload }) => workloads.includes(workload));
+  const advice = [...when(tried, () => WORDS.useless(say.kindsOfChange(tried ?? []))), WORDS.advice[weakness]].join(
+    ' ',
+  );
+  const losing = rows.filter(({ dataLost }) => dataLost.length > 0);
+  const costs =
+    weakness === 'data'
+      ? when(losing.length, () => TEXT.verdict.data.lostIn(kindsIn(losing)))
+      : [...downtimesOf(seen, say), ...victimsOf(report.survey, seen)];
+  return {
+    ...{ weakness, workloads, rows },
+    title: WORDS.title[weakness](about),
+    headline: costOf(seen, say),
+    problem: [...causesOf(report.survey, seen, say), ...costs],
+    result: effect?.text ?? advice,
+    fix: effect,
+  };
+}
+
+function costOf(seen: readonly [Sighting, ...Sighting[]], say: Sentences): string | undefined {
+  const about = (keys: readonly string[]) => ({ names: say.names(keys, 2), count: keys.length });
+  const [{ weakness }, keys] = [seen[0], workloadsIn(seen)];
+  if (weakness === 'data') return TEXT.headline.dataOf(about(keys));
+  if (weakness === 'budget') return TEXT.headline.blockedBy(about(keys));
+  const kind = KINDS.find((one) => downIn(seen, one).length > 0);
+  if (kind === undefined) return undefined;
+  const down = downIn(seen, kind);
+  const worst = down.filter(({ isLasting }) => isLasting === down[0]?.isLasting);
+  const { names } = about(keysOf(worst));
+  const isStranded = ({ workload, isLasting }: Downtime): boolean =>
+    isLasting &&
+    seen.some(
+      ({ cause }) => cause?.workload === workload && /^(volume|room|rules|not-replaced)$/.test(cause.fate ?? ''),
+    );
+  return kind === 'node' && weakness !== 'bare' && worst.every(isStranded)
+    ? TEXT.headline.untilItReturns(names)
+    : TEXT.headline.takesDown({ kind, names, time: lengthOf(worst) });
+}
+
+/** What in the manifests is to blame. */
+function causesOf(survey: Survey, seen: readonly [Sighting, ...Sighting[]], say: Sentences): string[] {
+  const [{ weakness }, keys] = [seen[0], workloadsIn(seen)];
+  const about = (some: readonly string[]) => ({ names: say.names(some, MOST_IN_TITLE), count: some.length });
+  const causes = seen.flatMap(({ cause }) => cause ?? []);
+  switch (weakness) {
+    case 'data':
+      return groupsOf(
+        keys.flatMap((key) => survey.storage.find(({ workload }) => workload === key) ?? []),
+        ({ place }) => place,
+      ).map((group) => {
+        const { names, count } = about(keysOf(group));
+        const paths = listOf([...new Set(group.flatMap(({ path }) => path ?? []))].map(code));
+        return WORDS.fragile({ names, count, paths, place: group[0].place });
+      });
+    case 'budget':
+      return [
+        TEXT.why.budget({ ...about(keys), detail: allOf([...new Set(causes.map(({ detail = '' }) => code(detail)))]) }),
+      ];
+    case 'sharing':
+      return [TEXT.verdict.sharing(about(keys))];
+    case 'graceful': {
+      const unprobed = keys.filter((key) => survey.unprobed.includes(key));
+      const early = keysOf(causes.filter(({ why }) => why === 'stops-early'));
+      const late = keysOf(causes.filter(({ why, workload }) => why === 'starts-late' && !unprobed.includes(workload)));
+      return [
+        ...when(unprobed.length, () => TEXT.why['no-probe'](about(unprobed))),
+        ...when(late.length, () => TEXT.why['starts-late'](about(late))),
+        ...when(early.length, () => TEXT.why['stops-early'](about(early))),
+      ];
+    }
+    case 'together':
+      return [WORDS.together(keys.length)];
+    case 'surge':
+      return groupsOf(causes, ({ why }) => why).map((group) =>
+        TEXT.why[group[0].why as 'recreate'](about(keysOf(group))),
+      );
+    case 'standIn':
+      return [WORDS.standIn(keys.length)];
+    case 'room':
+    case 'pinned':
+    case 'tied':
+    case 'stuck':
+      return [...new Set(seen.flatMap(({ cause, row }) => (cause && row && fateOf(cause, row.failure.kind)) || []))];
+    default:
+      return [TEXT.briefly['only-replica'](keys.length)];
+  }
+}
+
+/** For how long each kind of failure takes them down. */
+function downtimesOf(seen: readonly Sighting[], say: Sentences): string[] {
+  const costs = KINDS.flatMap((kind) => {
+    const down = downIn(seen, kind);
+    return when(down.length, () => WORDS.during({ kind, time: lengthOf(down) }));
+  });
+  const [down, all] = [keysOf(downIn(seen)), keysOf(seen)];
+  const isAll = down.length === all.length;
+  const waits = seen.flatMap(({ cause, row, workload }) =>
+    cause && row?.down.some((one) => one.workload === workload && one.seconds >= BRIEF_SECONDS)
+      ? (fateOf(cause, row.failure.kind) ?? [])
+      : [],
+  );
+  const isExplained = /room|pinned/.test(seen[0]?.weakness ?? '');
+  return [
+    ...when(costs.length, () =>
+      isAll
+        ? WORDS.down({ count: down.length, costs: allOf(costs) })
+        : WORDS.someDown({ names: say.names(down, MOST_IN_TITLE), count: down.length, costs: allOf(costs) }),
+    ),
+    ...(isExplained ? [] : new Set(waits)),
+  ];
+}
+
+/** Who notices that they are down. */
+function victimsOf(survey: Survey, seen: readonly Sighting[]): string[] {
+  const down = keysOf(downIn(seen));
+  const isNeeded = (key: string): boolean => !survey.unreached.includes(key) || isUncounted(survey, key);
+  const admitted = [...new Set(down.flatMap((key) => survey.standings[key]?.admits ?? []))];
+  return [
+    ...when(down.some(isNeeded), () => WORDS.usersFail(down.length)),
+    ...when(admitted.length, () => WORDS.admits(listOf(admitted.map(code), MOST_IN_TITLE))),
+  ];
+}

@@ -1,0 +1,83 @@
+/** The lines of a report's table. Runs that have found the same share one. */
+import { type DrillReport, type DrillRow, isQuiet } from '../../model/drill.ts';
+import { allOf } from '../../words/lists.ts';
+import { groupsOf } from './groups.ts';
+import { kindsIn, type Sentences } from './sentences.ts';
+import { code, TEXT, worstOf } from './words.ts';
+
+export interface Line {
+  /** The costliest first. */
+  readonly rows: readonly [DrillRow, ...DrillRow[]];
+  /** Stands for all of them. */
+  readonly row: DrillRow;
+  readonly failure: string;
+  readonly cost: string;
+  /** The main one. */
+  readonly reason: string;
+  readonly details: readonly string[];
+}
+
+export function lineOf(row: DrillRow, say: Sentences): Line {
+  const { lead: cost, facts, estimate } = say.harm(row);
+  const reasons = say.reasons(row, row.dataLost.length > 0 ? '' : cost);
+  // Lost data leads its row, and the first fact says where that was kept.
+  const [reason = '', ...more] = row.dataLost.length > 0 ? [...facts, ...reasons] : reasons;
+  const details = [...(row.dataLost.length > 0 ? [] : facts), ...more, estimate].filter(Boolean);
+  return { rows: [row], row, failure: say.failure(row.failure), cost, reason, details };
+}
+
+function sharedLineOf(rows: Line['rows'], say: Sentences, isAlone: boolean): Line {
+  const [first] = rows;
+  const row = {
+    ...first,
+    // The cost names them all together, tools too.
+    down: worstOf(rows.flatMap(({ down }) => down)).map((one) => ({ ...one, weight: one.weight || 1 })),
+    dataLost: rows.flatMap(({ dataLost }) => dataLost),
+    causes: groupsOf(
+      rows.flatMap(({ causes }) => causes),
+      (one) => JSON.stringify(one),
+    ).map(([one]) => one),
+  };
+  if (isQuiet(row)) {
+    const [failure, kinds] = isAlone ? [kindsIn(rows), ''] : [TEXT.harmless(rows.length), `${kindsIn(rows)}. `];
+    const reason = `${kinds}${say.doubts(rows).join(' ')}`.trim();
+    return { rows, row, failure, cost: say.quietCost, reason, details: [] };
+  }
+  const { estimate } = say.harm(first);
+  const line = lineOf({ ...row, lost: row.down.length + row.dataLost.length > 0 ? 0 : row.lost }, say);
+  const targets = allOf(
+    rows.map(({ failure: { kind, target } }) => (kind === 'rollout' ? say.name(target) : code(target))),
+  );
+  const details = [
+    TEXT.oneByOne(targets),
+    ...(first.failure.kind === 'rollout' ? [] : line.details),
+    ...(estimate && !line.details.includes(estimate) ? [`${say.failure(first.failure)}. ${estimate}`] : []),
+  ];
+  return { ...line, rows, row, failure: kindsIn(rows), details };
+}
+
+export function linesOf({ rows }: DrillReport, say: Sentences): Line[] {
+  const findingOf = (row: DrillRow): string => {
+    const { failure, causes, dataLost, down, unfinished } = row;
+    if (isQuiet(row)) return 'quiet';
+    // Which pods share a node is chance, so nodes that cost the same kind of harm are told together.
+    if (failure.kind !== 'rollout') {
+      const ofApp = down.filter(({ weight }) => weight > 0);
+      const harms = [
+        dataLost.length > 0,
+        unfinished === 'blocked',
+        ofApp.some(({ isLasting }) => isLasting),
+        ofApp.length > 0,
+        down.length > 0,
+      ];
+      return `${failure.kind} ${harms.indexOf(true)}`;
+    }
+    if (unfinished || causes.some(({ workload }) => workload !== failure.target)) return JSON.stringify(failure);
+    const whys = causes.map(({ why, fate, detail }) => [why, fate, detail]).sort();
+    return JSON.stringify([whys, dataLost.map(({ place }) => place), down.map(({ isLasting }) => isLasting)]);
+  };
+  const groups = groupsOf(rows, findingOf);
+  return groups.map((group) =>
+    group.length === 1 ? lineOf(group[0], say) : sharedLineOf(group, say, groups.length === 1),
+  );
+}

@@ -1,0 +1,60 @@
+/** Finds what may be a host name in a variable, a command line or a file. */
+import { KEEPS_DATA } from './app-roles.ts';
+
+export const withoutComments = (text: string): string => text.replace(/^[ \t]*(?:#|;|\/\/|\/?\* ).*/gm, '');
+
+export interface Mention {
+  readonly host: string;
+  readonly port?: number;
+  readonly scheme?: string;
+  /** It can be nothing but a host name. Otherwise it counts only if a Service has that name. */
+  readonly isCertain: boolean;
+}
+
+const WORD = /[\w.-]+(?::\d{2,5}(?![\w.]))?/g;
+const AFTER_SCHEME = /([a-z]{1,12}):\/\/(?:[^\s/@]*@)?$/i;
+const AFTER_CLIENT =
+  /(?:\b(?:curl|wget|nc|ping|nslookup|dig|telnet)\s(?:[^;|&\n]*\s)?|\s-h\s+|host(?:name)?["']?\s*[=: ]\s*["']?)$/i;
+/** In a connection string such as `Server=db;User=shop`. */
+const AFTER_KEY = /\b(?:host|server|data source|addr(?:ess)?) ?= ?['"]?(?:tcp:)?$/i;
+/** How much of the text before a word can say that it is a host. */
+const CONTEXT = 120;
+const NAMES_A_HOST = /(?:^|[_.-])(?:host|hosts|hostname|addr|address)$/i;
+const NAMES_A_SERVER = /_(?:service|svc|server)$/i;
+const MAY_NAME_A_HOST = /host|addr|server|endpoint|url|uri|broker|backend|upstream|(?:service|svc)$/i;
+const NAMES_NO_PEER = /no_proxy|allowed|origin|listen|bind|image|password$/i;
+
+/** `--upstream=api`, `--brokers one,two` and `--redis shop-redis`, but not `--publish-service=proxy`. */
+function isFlagFor(host: string, before: string): boolean {
+  const [, flag = ''] = /(?:^|\s)--?([\w.-]+)[= ]["']?(?:[\w.:-]+,)*$/.exec(before) ?? [];
+  if (flag === '' || NAMES_NO_PEER.test(flag) || /name$|advertise|publish|user/i.test(flag)) return false;
+  return MAY_NAME_A_HOST.test(flag) || `-${host}-`.includes(`-${flag}-`);
+}
+
+export function* mentionsIn(value: string, name: string, where: string): Generator<Mention> {
+  const isVariable = where === 'env';
+  if (isVariable && NAMES_NO_PEER.test(name)) return;
+  for (const { 0: word, index } of value.matchAll(WORD)) {
+    const before = value.slice(Math.max(0, index - CONTEXT), index);
+    const [host = '', digits] = word.split(':');
+    // What comes before an `@` is a user and a password.
+    if (/^[^\s/@,"']*@/.test(value.slice(index, index + CONTEXT))) continue;
+    // A name that goes on with a variable is not known.
+    if (value[index + word.length] === '$' || /[)}]$/.test(before)) continue;
+    const port = digits === undefined ? undefined : Number(digits);
+    const isWhole = isVariable && /^(?:[\w.:-]+,)*$/.test(before) && /^(?:,|$)/.test(value.slice(index + word.length));
+    const isSpelledOut = /\.svc(?:\.|$)/.test(host);
+    const scheme = AFTER_SCHEME.exec(before)?.[1];
+    const isInUrl = scheme !== undefined;
+    // A port that is not a number is filled in later.
+    const isComplete = value[index + word.length] !== ':';
+    if (before.endsWith('/') && !isInUrl) continue;
+    // A file has examples, so a name in it is never certain.
+    const isNamedAsHost = NAMES_A_HOST.test(name) || (NAMES_A_SERVER.test(name) && KEEPS_DATA.test(host));
+    const isCertain = where !== 'file' && (isSpelledOut || isInUrl || (isWhole && isNamedAsHost));
+    const isLikely = isWhole ? MAY_NAME_A_HOST.test(name) : (isVariable ? AFTER_KEY : AFTER_CLIENT).test(before);
+    const isArgument = where === 'command' && isFlagFor(host, before);
+    if (isCertain || isSpelledOut || isInUrl || isLikely || isArgument || port !== undefined)
+      yield { host, port, isCertain, ...(isComplete && { scheme }) };
+  }
+}

@@ -1,0 +1,109 @@
+/** Collects the parts and the arrows of a diagram, each of them once. */
+import type { Service } from '../../model/api/generated/types.ts';
+import type { KubernetesObject } from '../../model/api/object.ts';
+import type { AppCall, AppMap } from '../../model/app-map.ts';
+import { roleOf } from '../../model/app-roles.ts';
+import { serviceNamed } from '../../model/calls.ts';
+import { isSystemKey, keyOf, splitKey } from '../../model/keys.ts';
+import type { ObjectStore } from '../../model/object-store.ts';
+import { keyOfObject } from '../apps.ts';
+import type { Arrow, Part } from './parts.ts';
+import { WORDS } from './text.ts';
+import { workloadPart } from './workloads.ts';
+
+/** The kinds of custom resource for which an operator runs a server. */
+const RUNS_SERVER =
+  /cluster$|^(postgres|redis|mongo|mysql|maria|kafka$|elasticsearch|rabbit|dragonfly|valkey|keycloak$|tenant)/i;
+
+const OF_OPERATOR = /^(rw|ro|pooler|primary|replicas?|master|headless|nodes|es|svc|service|hl)$/;
+
+/** An operator names the Services of a database after its custom resource, such as `shop-db-rw`. */
+function makerOf(service: string, customs: readonly KubernetesObject[]): KubernetesObject | undefined {
+  const { namespace, name } = splitKey(service);
+  return customs.find(({ kind, metadata }) => {
+    if (!RUNS_SERVER.test(kind) || metadata.namespace !== namespace || !`${name}-`.startsWith(`${metadata.name}-`))
+      return false;
+    const [word] = name.slice(metadata.name.length + 1).split('-');
+    return !word || OF_OPERATOR.test(word) || kind.toLowerCase().includes(word);
+  });
+}
+
+/** Of many ports only the first is named, which should be one that is called. */
+function calledFirst(service: Service, calls: readonly AppCall[]): Service {
+  const count = (port: number): number =>
+    calls.filter((one) => one.service === keyOfObject(service) && one.port === port).length;
+  return {
+    ...service,
+    spec: { ...service.spec, ports: service.spec.ports?.toSorted((a, b) => count(b.port) - count(a.port)) },
+  };
+}
+
+export class GraphBuilder {
+  readonly parts = new Map<string, Part>();
+  readonly arrows = new Map<string, Arrow>();
+  readonly store: ObjectStore;
+  readonly map: AppMap;
+  readonly customs: readonly KubernetesObject[];
+
+  constructor(store: ObjectStore, map: AppMap, customs: readonly KubernetesObject[]) {
+    [this.store, this.map, this.customs] = [store, map, customs];
+    const services = [...map.behind].map(([key, workloads]) => ({ service: this.service(key) as Service, workloads }));
+    // Where no arrows decide, the parts keep this order: apps, then queues and stores, then telemetry.
+    const rankOf = (one: KubernetesObject): number => ['queue', 'store', 'telemetry'].indexOf(roleOf(one) ?? '');
+    for (const one of map.workloads.toSorted((a, b) => rankOf(a) - rankOf(b))) {
+      const own = services.flatMap(({ service, workloads }) =>
+        workloads.includes(one) ? calledFirst(service, map.calls) : [],
+      );
+      this.add(workloadPart(store, one, own));
+    }
+  }
+
+  /** Returns the part that has this id already, if there is one. */
+  add(part: Part): Part {
+    if (!this.parts.has(part.id)) this.parts.set(part.id, part);
+    return this.part(part.id);
+  }
+
+  part(id: string): Part {
+    return this.parts.get(id) as Part;
+  }
+
+  join(from: Part, all: readonly Part[], type: Arrow['type']): void {
+    for (const to of all)
+      if (to !== from && !this.arrows.has(`${from.id}>${to.id}`))
+        this.arrows.set(`${from.id}>${to.id}`, { from, to, type });
+  }
+
+  service(key: string): Service | undefined {
+    const { namespace, name } = splitKey(key);
+    return this.store.get('Service', namespace, name) as Service | undefined;
+  }
+
+  outside(name: string, port?: number, secret?: string): Part {
+    const isWeb = port === undefined || port === 80 || port === 443;
+    const kind = secret ? WORDS.inSecret(secret) : isWeb ? WORDS.outside : `${WORDS.outside} :${port}`;
+    return this.add({ id: `outside/${secret ?? ''}/${name}`, type: 'outside', name, kind, rows: [] });
+  }
+
+  /** What answers at a Service. The cluster's own Services are left out. */
+  behind(key: string, isAliased = false): Part[] {
+    const { namespace, name } = splitKey(key);
+    const [service, workloads = []] = [this.service(key), this.map.behind.get(key)];
+    if (workloads.length > 0) return workloads.map((one) => this.part(keyOfObject(one)));
+    if (isSystemKey(key) && service !== undefined) return [];
+    const alias = service?.spec.externalName;
+    const inside = alias?.includes('.svc') ? serviceNamed(this.store, alias, namespace) : undefined;
+    if (inside && !isAliased) return this.behind(keyOf('Service', ...inside), true);
+    if (alias) return [this.outside(alias, service?.spec.ports?.[0]?.port)];
+    const maker = service === undefined ? makerOf(key, this.customs) : undefined;
+    if (maker) {
+      const { kind, metadata } = maker;
+      return [this.add({ id: keyOfObject(maker), type: 'custom', name: metadata.name, kind, namespace, rows: [] })];
+    }
+    const kind = service === undefined ? WORDS.missing : WORDS.noWorkload;
+    const role = roleOf({ apiVersion: 'v1', kind: 'Service', metadata: { name } });
+    const isInApp = this.map.workloads.some(({ metadata }) => metadata.namespace === namespace);
+    const where = isInApp ? { name, namespace } : { name: `${name}.${namespace}` };
+    return [this.add({ id: key, type: 'absent', ...where, kind, role, rows: [] })];
+  }
+}

@@ -1,0 +1,93 @@
+/** The ways into an app. */
+import type { Service } from '../../model/api/generated/types.ts';
+import type { KubernetesObject } from '../../model/api/object.ts';
+import { keyOf, splitKey } from '../../model/keys.ts';
+import { referencesOf } from '../../model/references.ts';
+import { type RouteRule, routesIn, rulesOf } from '../../model/route-rules.ts';
+import { keyOfObject } from '../apps.ts';
+import type { GraphBuilder } from './builder.ts';
+import type { Part, Row } from './parts.ts';
+import { WORDS } from './text.ts';
+import { fewOf, portsOf } from './workloads.ts';
+
+const MOST_ADDRESSES = 9;
+/** So many routes of one kind in a namespace are drawn as one. */
+const LEAST_MERGED = 3;
+
+/** Routes with their Gateways, and published Services. Without any, the likeliest one is a guess. */
+export function addEntrances(graph: GraphBuilder): void {
+  const { store, map } = graph;
+  const users = (): Part => graph.add({ id: 'users', type: 'users', name: WORDS.users, rows: [] });
+  const entrance = (id: string, name: string, rows: Row[] = [], kind?: string): Part =>
+    graph.add({ id, type: 'entrance', name, kind, namespace: splitKey(id).namespace, rows });
+  for (const routes of merged(routesIn(store))) {
+    const [first, another] = routes as [KubernetesObject, KubernetesObject?];
+    const rules = routes.flatMap(rulesOf);
+    const rows = fewOf(
+      addressesOf(rules, (key) => graph.behind(key)[0]?.name ?? splitKey(key).name),
+      MOST_ADDRESSES,
+    );
+    const part = another
+      ? entrance(keyOfObject(first), `${first.kind} ×${routes.length}`, rows)
+      : entrance(keyOfObject(first), first.kind, rows, first.metadata.name);
+    const gateways = gatewaysOf(first).map((key) => entrance(key, 'Gateway', [], splitKey(key).name));
+    graph.join(users(), gateways.length > 0 ? gateways : [part], 'entrance');
+    for (const gateway of gateways) graph.join(gateway, [part], 'entrance');
+    // Dashboards stand at the far edge. If the card names them, that saves the longest lines.
+    const all = rules.flatMap(({ service }) => graph.behind(service));
+    const main = all.filter(({ role }) => role !== 'tool' && role !== 'telemetry');
+    graph.join(part, another && main.length > 0 && rows.at(-1)?.note ? main : all, 'entrance');
+  }
+  for (const [key, workloads] of map.behind) {
+    const service = graph.service(key) as Service;
+    const { type = '' } = service.spec;
+    if (workloads.length === 0 || !['LoadBalancer', 'NodePort'].includes(type)) continue;
+    const name = type === 'NodePort' ? nodePortOf(service) : `${type} ${portsOf(service)}`;
+    // A database may be published too, but not for the app's users.
+    if (map.entrances.some((one) => one.key === key)) {
+      graph.join(users(), [entrance(key, name)], 'entrance');
+      graph.join(graph.part(key), graph.behind(key), 'entrance');
+    } else for (const { rows } of graph.behind(key)) rows.unshift({ sign: 'service', name });
+  }
+  const [best] = map.entrances;
+  if (best?.how === 'guess') graph.join(users(), graph.behind(best.service), 'guess');
+}
+
+const gatewaysOf = (route: KubernetesObject): string[] =>
+  referencesOf(route).flatMap(({ kind, namespace, name }) => (kind === 'Gateway' ? keyOf(kind, namespace, name) : []));
+
+function merged(routes: readonly KubernetesObject[]): KubernetesObject[][] {
+  const groups = new Map<string, KubernetesObject[]>();
+  for (const route of routes) {
+    const id = [route.kind, route.metadata.namespace, gatewaysOf(route)].join();
+    groups.set(id, [...(groups.get(id) ?? []), route]);
+  }
+  return [...groups.values()].flatMap((all) => (all.length >= LEAST_MERGED ? [all] : all.map((one) => [one])));
+}
+
+/** Without the pattern that only catches the rest of a path, as in `/api(/|$)(.*)`. */
+const plainPath = (path = '/'): string => path.replace(/\/?\??(\((\/\|\$|\/?\.[*+])\)\??)+$/, '') || '/';
+
+/** A host is named once. Where a route leads to several workloads, each address says to which. */
+function addressesOf(rules: readonly RouteRule[], nameOf: (service: string) => string): Row[] {
+  const distinct = (all: readonly string[]): string[] => [...new Set(all)];
+  const forks = distinct(rules.map(({ service }) => service)).length > 1;
+  return distinct(rules.map(({ host = '' }) => host)).flatMap((host) => {
+    const own = rules.filter((rule) => (rule.host ?? '') === host);
+    const rows = distinct(own.map(({ service }) => service)).map((service): Row => {
+      const paths = distinct(own.flatMap((rule) => (rule.service === service ? plainPath(rule.path) : []))).sort();
+      return { sign: 'address', name: paths.join(' '), note: forks ? `→ ${nameOf(service)}` : undefined };
+    });
+    const [only, another] = rows as [Row, Row?];
+    if (another || only.name.includes(' '))
+      return [...(host ? [{ sign: 'address', name: host } as const] : []), ...rows];
+    return { ...only, name: host && only.name === '/' ? host : host + only.name };
+  });
+}
+
+/** A number that the model has picked would be another in a real cluster. */
+function nodePortOf({ metadata, spec }: Service): string {
+  const applied = metadata.annotations?.['kubectl.kubernetes.io/last-applied-configuration'] ?? '';
+  const chosen = spec.ports?.find(({ nodePort }) => applied.includes(`"nodePort":${nodePort}`));
+  return chosen ? `NodePort :${chosen.nodePort}` : 'NodePort';
+}

@@ -1,0 +1,58 @@
+/** The tables about a whole namespace, with as many workloads as a real app has. */
+import { describe, expect, it } from 'vitest';
+import type { Scene } from '../scene.ts';
+import { manifestsOf } from '../testing/clusters.ts';
+import { binding, role } from './access/attempt.ts';
+import { apply } from './kit/examples.ts';
+import { pictureFlaws } from './testing/flaws.ts';
+import { Reader } from './testing/reader.ts';
+
+const NAMES = Array.from({ length: 20 }, (_, i) => `storefront-membership-${i}`);
+const STAGE = { width: 1336, height: 830 };
+const STILL = { hasControls: false, isLive: false };
+
+const textsOf = ({ boxes }: Scene): string =>
+  boxes.flatMap(({ marks }) => marks.flatMap((mark) => (mark.type === 'text' ? mark.text : []))).join('\n');
+
+async function readerOf(idea: 'reach' | 'access', objects: readonly object[]): Promise<Reader> {
+  const reader = (await Reader.of(idea)).start({ workers: 1 });
+  reader.subject = 'Namespace/default';
+  return reader.act(apply(...objects)).wait(10_000);
+}
+
+describe('a table of twenty', () => {
+  it('shows all pairs at once, on a desktop and when it is exported', async () => {
+    const reader = await readerOf(
+      'reach',
+      NAMES.flatMap((name) => manifestsOf({ name, replicas: 1 })),
+    );
+    const [live, still] = [reader.scene(STAGE), reader.scene({ width: 1200, height: 675 }, STILL)];
+    for (const scene of [live, still]) {
+      expect(scene.boxes.filter(({ id }) => id.startsWith('cell/'))).toHaveLength(400);
+      expect(pictureFlaws(scene)).toEqual([]);
+      expect(textsOf(scene)).not.toMatch(/…|Page/);
+      expect(scene.situation?.lead).toContain('everything may talk to everything');
+    }
+    expect([live.width, live.height]).toEqual([STAGE.width, STAGE.height]);
+    expect(still.boxes.filter(({ layer }) => layer === 'control')).toEqual([]);
+  });
+
+  it('shows the dangerous permissions of each account, and exports every row without buttons', async () => {
+    const accounts = NAMES.map((name) => ({ kind: 'ServiceAccount', name, namespace: 'default' }) as const);
+    const reader = await readerOf('access', [
+      role('exec', [{ apiGroups: [''], resources: ['pods', 'pods/exec'], verbs: ['create'] }], 'default'),
+      ...accounts.map(({ kind, name }) => ({ apiVersion: 'v1', kind, metadata: { name } })),
+      ...accounts.slice(3).map((who) => binding('Role', 'exec', who, 'default')),
+    ]);
+    expect(reader.words).toContain('Of the 21 ServiceAccounts in default, 17 have a known way to more power');
+    for (const mode of ['powers', 'all']) {
+      const still = reader.scene({ width: 1200, height: 675 }, { ...STILL, choices: { mode } });
+      expect(pictureFlaws(still)).toEqual([]);
+      expect(textsOf(still).split('\n')).toEqual(expect.arrayContaining(NAMES.slice(3)));
+      expect(still.boxes.filter(({ layer }) => layer === 'control')).toEqual([]);
+    }
+    expect(reader.press('row/ServiceAccount/default/storefront-membership-10').words).toContain(
+      'ServiceAccount storefront-membership-10 may do what is ticked',
+    );
+  });
+});

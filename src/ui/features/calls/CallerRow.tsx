@@ -1,0 +1,91 @@
+import { type FormEvent, type ReactNode, useState } from 'react';
+import { type Caller, hostFor } from '../../../model/edit-calls.ts';
+import { Button } from '../../kit/Button.tsx';
+import parts from '../../kit/Form.module.css';
+import styles from './Calls.module.css';
+import { TEXT } from './text.ts';
+
+interface CallerRowProps {
+  readonly caller: Caller;
+  readonly showsNamespace: boolean;
+  onChange(target: string, isMade: boolean): void;
+}
+
+const OUTSIDE = 'outside';
+
+export function CallerRow({
+  caller: { workload, calls, others },
+  showsNamespace,
+  onChange,
+}: CallerRowProps): ReactNode {
+  const { name, namespace } = workload.metadata;
+  const [isTyping, setTyping] = useState(false);
+  const addHost = (event: FormEvent<HTMLFormElement>): void => {
+    event.preventDefault();
+    const host = String(new FormData(event.currentTarget).get('host'));
+    if (host !== '') onChange(host, true);
+    setTyping(false);
+  };
+  return (
+    <li className={styles.caller}>
+      <strong>
+        {name} {showsNamespace && <span className={parts.note}>{namespace}</span>}
+      </strong>
+      <ul className={styles.calls}>
+        {calls.map(({ target, evidence = TEXT.guess, isGuess }) => {
+          const host = hostFor(target, namespace);
+          return (
+            <li key={target} title={evidence} data-guess={isGuess || undefined}>
+              {host}
+              {isGuess && (
+                <Button
+                  look="plain"
+                  small
+                  icon="check"
+                  label={TEXT.confirm(name, host)}
+                  onClick={() => onChange(target, true)}
+                />
+              )}
+              <Button
+                look="plain"
+                small
+                icon="close"
+                label={TEXT.hide(name, host)}
+                onClick={() => onChange(target, false)}
+              />
+            </li>
+          );
+        })}
+      </ul>
+      {isTyping ? (
+        <form onSubmit={addHost}>
+          <input
+            // biome-ignore lint/a11y/noAutofocus: it takes the place of the menu that had the focus.
+            autoFocus
+            name="host"
+            className={parts.input}
+            aria-label={TEXT.hostOf(name)}
+            placeholder="api.example.com"
+            pattern="[a-z0-9\-]+(\.[a-z0-9\-]+)+(:\d+)?"
+            onBlur={({ currentTarget }) => currentTarget.validity.valid && currentTarget.form?.requestSubmit()}
+          />
+        </form>
+      ) : (
+        <select
+          className={parts.input}
+          aria-label={TEXT.addTo(name)}
+          value=""
+          onChange={({ target: { value } }) => (value === OUTSIDE ? setTyping(true) : onChange(value, true))}
+        >
+          <option value="">{TEXT.add}</option>
+          {others.map((key) => (
+            <option key={key} value={key}>
+              {hostFor(key, namespace)}
+            </option>
+          ))}
+          <option value={OUTSIDE}>{TEXT.outside}</option>
+        </select>
+      )}
+    </li>
+  );
+}

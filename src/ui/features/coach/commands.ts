@@ -1,0 +1,69 @@
+/** What to tell somebody whose command has failed, most often because it would have been right for Docker. */
+import { TEXT } from './text.ts';
+
+type Habit = keyof typeof TEXT.habits;
+
+/** Docker's verbs, by the advice that they get. */
+const VERBS: Readonly<Record<Habit, RegExp>> = {
+  ps: /^(ps|ls|list|containers?|pods?|status)$/,
+  images: /^(images?|pull|rmi)$/,
+  build: /^(build|buildx|tag|push|login|commit)$/,
+  run: /^(run|create|start)$/,
+  rm: /^(rm|remove|prune|system)$/,
+  stop: /^(stop|kill|pause)$/,
+  restart: /^restart$/,
+  inspect: /^inspect$/,
+  logs: /^logs?$/,
+  exec: /^(exec|attach)$/,
+  stats: /^(stats|top)$/,
+  network: /^(network|port)$/,
+  volume: /^volume$/,
+  up: /^(up|down|compose)$/,
+  other: /^/,
+};
+
+const CALL = /^\s*(?:sudo +)?(docker|podman|kubectl|k)\b[ -]*(?:container +(?=\w))?(\S*)/;
+
+/** The kubectl equivalent of a Docker command, or of a Docker verb that was given to kubectl. */
+export function habitOf(line: string, output: string): string | undefined {
+  const [, program, verb = ''] = CALL.exec(line) ?? [];
+  if (program === undefined) return undefined;
+  const habit = (Object.keys(VERBS) as Habit[]).find((name) => VERBS[name].test(verb)) ?? 'other';
+  if (program.startsWith('k'))
+    return habit !== 'other' && output.includes(`unknown command "${verb}"`) ? TEXT.habits[habit] : undefined;
+  // `docker exec` does work on a node.
+  return /^(bash: )?(docker\S*|podman): |^ssh: Could not resolve/m.test(output) ? TEXT.habits[habit] : undefined;
+}
+
+/** By the command line and its output. The first that matches counts. */
+const SLIPS: readonly (readonly [keyof typeof TEXT.slips, RegExp, RegExp])[] = [
+  ['detach', / run .*(?<= )(-d\w*|--detach)\b/, /unknown (shorthand )?flag/],
+  ['publish', / run .*(?<= )(-p|--publish)\b/, /unknown (shorthand )?flag/],
+  ['variable', / run .*(?<= )-e\b/, /unknown (shorthand )?flag/],
+  ['mount', / run .*(?<= )(-v|--volume|--mount)\b/, /^error/im],
+  ['run', / run\b/, /"image" not set|unknown flag: --name|NAME is required/],
+  ['all', / get .*(?<= )(-a|--all)\b/, /unknown (shorthand )?flag/],
+  ['containers', / (containers?|images?)\b/, /resource type "(container|image)s?"/],
+  ['file', / apply\b/, /must specify one of -f|Unexpected args/],
+  ['force', / delete +-f\b/, /the path .* does not exist/],
+  ['path', /-f\b/, /the path .* does not exist/],
+  ['scale', / scale\b/, /replicas.* (not set|required)/],
+  ['scalePod', / scale +(po|pods?)\b/, /^error/im],
+  ['logs', / logs +pods? /, /pods "pods?" not found/],
+  ['label', / \w+=\w/, /"[^"]*=[^"]*" not found/],
+  ['podName', /^/, /pods "[^"]*" not found/],
+  ['name', /^/, /\(NotFound\): \S+ "[^"]*" not found/],
+  ['taken', / (run|create|expose) /, /already exists/],
+  ['capitals', /^/, /metadata\.name: Invalid value.*lowercase/],
+  ['localhost', /^\s*(curl|wget) .*(localhost|127\.0\.0\.1)/, /Failed to connect|refused/],
+  ['outside', /^\s*(curl|wget) /, /Could not resolve host|bad address/],
+  ['yaml', /^\s*(- )?\w+:( |$)/, /command not found/],
+  ['kubectl', /^\s*(get|describe|apply|delete|run|logs|scale|ku\w+|k\w+l) /, /command not found/],
+];
+
+/** Advice on an error that is neither a habit nor one of the mistakes that tasks are marked with. */
+export function slipOf(line: string, output: string): string | undefined {
+  const [name] = SLIPS.find(([, typed, printed]) => typed.test(line) && printed.test(output)) ?? [];
+  const meant = /Did you mean this\?\s+(\S+)/.exec(output)?.[1];
+  return name ? TEXT.slips[name] : meant && TEXT.meant(meant);
+}

@@ -1,0 +1,68 @@
+import type { ReactNode } from 'react';
+import { isOnSmallNodes, largerSize, sizeOf } from '../../../export/drill/capacity.ts';
+import { hasLocalVolumes } from '../../../export/drill/verdict.ts';
+import { IN_CLOUD, type NodeSize, SMALL_NODES, type Survey } from '../../../model/drill.ts';
+import type { ClusterOptions } from '../../../model/options.ts';
+import { Button } from '../../kit/Button.tsx';
+import styles from './Drill.module.css';
+import type { Order } from './store.ts';
+import { PAGE } from './text.ts';
+import { sectionOf } from './Verdict.tsx';
+
+interface NodesProps {
+  readonly survey: Survey;
+  readonly order: Order;
+  /** Of the cluster that was drilled. */
+  readonly options: ClusterOptions;
+  onRun(order: Order): void;
+}
+
+/** Says on which nodes the drill runs, and offers others. */
+export function Nodes({ survey, order, options, onRun }: NodesProps): ReactNode {
+  const { nodes, nodeSize } = survey.fit;
+  if (nodeSize === undefined) return null;
+  const larger = largerSize(survey);
+  const isInCloud = options.profile === IN_CLOUD.profile;
+  const runOn = (others: Order['nodes']): void => onRun({ ...order, nodes: { ...order.nodes, ...others } });
+  const sized = ({ cpus, gibs }: NodeSize): Order['nodes'] => ({
+    nodeResources: { ...options.nodeResources, cpu: `${cpus}`, memory: `${gibs}Gi` },
+  });
+  return (
+    <div className={styles.nodes}>
+      <p>
+        {PAGE.nodes({ nodes, size: sizeOf(nodeSize), isInCloud })} {order.nodes && PAGE.unchanged}
+      </p>
+      {options.machines === undefined && (
+        <>
+          {larger && (
+            <Button look="primary" onClick={() => runOn(sized(larger))}>
+              {PAGE.resize({ nodes, size: sizeOf(larger) })}
+            </Button>
+          )}
+          {!larger && !isOnSmallNodes(survey) && (
+            <Button look="outlined" onClick={() => runOn({ workers: SMALL_NODES.nodes, ...sized(SMALL_NODES) })}>
+              {PAGE.small(SMALL_NODES.nodes)}
+            </Button>
+          )}
+          {hasLocalVolumes(survey) && !survey.hasOtherClasses && (options.profile ?? 'kind') === 'kind' && (
+            <Button look="outlined" onClick={() => runOn(IN_CLOUD)}>
+              {PAGE.cloud}
+            </Button>
+          )}
+          <button
+            type="button"
+            className={styles.link}
+            onClick={() => document.getElementById(sectionOf('fit'))?.focus()}
+          >
+            {PAGE.chooseNodes}
+          </button>
+        </>
+      )}
+      {order.nodes && (
+        <button type="button" className={styles.link} onClick={() => onRun({ ...order, nodes: undefined })}>
+          {PAGE.ownNodes}
+        </button>
+      )}
+    </div>
+  );
+}

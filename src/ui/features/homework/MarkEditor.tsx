@@ -1,0 +1,142 @@
+import { useEffect, useRef, useState } from 'react';
+import { lineOf, reasonBeyond } from '../../../lessons/check-lines.ts';
+import { answerOf, automaticOf, isChanged, type Row, stopAsSeen, typedAt } from '../../../lessons/gradebook.ts';
+import { TEXT as HOMEWORK } from '../../../lessons/homework-text.ts';
+import { type Item, itemsOf } from '../../../model/lessons/homework.ts';
+import type { Lesson } from '../../../model/lessons/lesson.ts';
+import { Button } from '../../kit/Button.tsx';
+import form from '../../kit/Form.module.css';
+import { useSession } from '../../session/context.ts';
+import { correct } from './marking.ts';
+import styles from './marks.module.css';
+import { TEXT } from './text.ts';
+
+interface MarkProps {
+  readonly lesson: Lesson;
+  readonly row: Row;
+  /** Of the item. */
+  readonly index: number;
+}
+
+/** Shows how one mark came about, and lets the teacher change it. Every keystroke is saved. */
+export function MarkEditor({ lesson, row, index, onClose }: MarkProps & { onClose(): void }) {
+  const session = useSession();
+  const item = itemsOf(lesson)[index] as Item;
+  const automatic = automaticOf(row, item, index);
+  const own = row.corrections?.[item.label];
+  const [typed, setTyped] = useState(String(row.points?.[index] ?? 0));
+  const element = useRef<HTMLDivElement>(null);
+  useEffect(() => {
+    element.current?.querySelector('input')?.focus({ preventScroll: true });
+    element.current?.querySelector('input')?.select();
+    element.current?.scrollIntoView({ block: 'nearest' });
+  }, []);
+  const pointsIn = (text: string): number | undefined => {
+    const points = /^(\d+[.,]?\d*|[.,]\d+)$/.test(text.trim()) ? Number(text.replace(',', '.')) : Number.NaN;
+    return points <= item.points ? Math.round(100 * points) / 100 : undefined;
+  };
+  const setPoints = (text: string): void => {
+    setTyped(text);
+    const points = pointsIn(text);
+    if (points !== undefined)
+      correct(session, row, item, { ...own, points: points === automatic ? undefined : points });
+  };
+  const isInvalid = pointsIn(typed) === undefined;
+  const close = (): void => {
+    element.current?.closest('tbody')?.querySelector<HTMLElement>('[aria-expanded="true"]')?.focus();
+    onClose();
+  };
+  return (
+    <div ref={element} className={styles.editor}>
+      <Evidence {...{ lesson, row, index }} />
+      <form
+        onSubmit={(event) => {
+          event.preventDefault();
+          if (!isInvalid) close();
+        }}
+      >
+        <label>
+          {TEXT.mark.points(item.points)}
+          <input
+            className={form.input}
+            inputMode="decimal"
+            value={typed}
+            aria-invalid={isInvalid}
+            onChange={({ target }) => setPoints(target.value)}
+          />
+        </label>
+        {isInvalid && (
+          <p role="alert" className={form.error}>
+            {TEXT.mark.badPoints(item.points, row.points?.[index] ?? 0)}
+          </p>
+        )}
+        <label>
+          {TEXT.mark.comment}
+          <textarea
+            className={form.input}
+            rows={3}
+            value={own?.comment ?? ''}
+            onChange={({ target }) => correct(session, row, item, { ...own, comment: target.value })}
+          />
+        </label>
+        <small>{TEXT.mark.kept}</small>
+        <div className={form.buttons}>
+          {isChanged(row, item, index) && (
+            <Button onClick={() => setPoints(String(automatic))}>{TEXT.mark.reset(automatic)}</Button>
+          )}
+          <Button type="submit" look="primary">
+            {TEXT.mark.done}
+          </Button>
+        </div>
+      </form>
+    </div>
+  );
+}
+
+function Evidence({ lesson, row, index }: MarkProps) {
+  const item = itemsOf(lesson)[index] as Item;
+  const { tasks, goal, question } = stopAsSeen(lesson, row, item.stop);
+  const { feedback, checks: words } = HOMEWORK;
+  const task = tasks?.[item.mark];
+  const checks = row.grade?.checks[index];
+  const typed = typedAt(row.work, item.stop);
+  const isSeen = item.stop < (row.work?.stops.length ?? 0);
+  const text = item.kind === 'question' ? question?.ask : (goal ?? task)?.text;
+  const reason = checks && reasonBeyond(checks, task?.afterPrevious);
+  return (
+    <div>
+      <p>
+        <b>{HOMEWORK.items[item.kind](item.label)}:</b> {text?.replaceAll('`', '')}
+      </p>
+      {!isSeen && <p>{TEXT.mark.unseen}</p>}
+      {item.kind === 'question' ? (
+        <p>
+          {TEXT.mark.answer(answerOf(lesson, row.work, item.stop) ?? '–')}
+          <br />
+          {feedback.right}: {question?.answers.find(({ right }) => right)?.text}
+        </p>
+      ) : (
+        <>
+          <ul>
+            {checks?.map(lineOf).map(({ isMet, subject, expected, found }, i) => (
+              // biome-ignore lint/suspicious/noArrayIndexKey: the list never changes.
+              <li key={i} data-problem={!isMet}>
+                {isMet ? '✓' : '✗'} {subject}
+                <small>
+                  {words.expected}: {expected} · {words.found}: {found}
+                </small>
+              </li>
+            ))}
+          </ul>
+          {reason && <p>{reason}</p>}
+          {isSeen &&
+            (typed.length > 0 ? (
+              <pre>{typed.map((line) => `$ ${line}`).join('\n')}</pre>
+            ) : (
+              <p>{TEXT.mark.nothingTyped}</p>
+            ))}
+        </>
+      )}
+    </div>
+  );
+}

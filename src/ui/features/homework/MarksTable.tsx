@@ -1,0 +1,127 @@
+import { type ReactNode, useState } from 'react';
+import { answerOf, isChanged, possibleOf, type Row, totalOf } from '../../../lessons/gradebook.ts';
+import { TEXT as HOMEWORK } from '../../../lessons/homework-text.ts';
+import { type Item, itemsOf } from '../../../model/lessons/homework.ts';
+import type { Lesson } from '../../../model/lessons/lesson.ts';
+import { useSession } from '../../session/context.ts';
+import { MarkEditor } from './MarkEditor.tsx';
+import { openRow } from './marking.ts';
+import styles from './marks.module.css';
+import { TEXT } from './text.ts';
+
+/** A row for each file. Its notes, and the mark that is being changed, stand below it at full width. */
+export function MarksTable({ lesson, rows }: { readonly lesson: Lesson; readonly rows: readonly Row[] }) {
+  const session = useSession();
+  const [opening, setOpening] = useState<Row['file']>();
+  const [chosen, setChosen] = useState<{ readonly file: string; readonly index: number }>();
+  const items = itemsOf(lesson);
+  const { columns } = HOMEWORK;
+  const open = (row: Row): void => {
+    if (opening !== undefined) return;
+    setOpening(row.file);
+    void openRow(session, row).finally(() => setOpening(undefined));
+  };
+  const below = (content: ReactNode): ReactNode => (
+    <tr>
+      <td colSpan={items.length + 2} className={styles.below}>
+        {content}
+      </td>
+    </tr>
+  );
+  return (
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls.
+    <section className={styles.marks} aria-label={TEXT.mark.table} tabIndex={0}>
+      <table>
+        <thead>
+          <tr>
+            <th scope="col">{columns.student}</th>
+            <th scope="col">
+              {columns.points} <small>{TEXT.mark.outOf(possibleOf(items))}</small>
+            </th>
+            {items.map(({ kind, label, text, points }) => (
+              <th key={label} scope="col" title={text.replaceAll('`', '')}>
+                {HOMEWORK.items[kind](label)} <small>{TEXT.mark.outOf(points)}</small>
+              </th>
+            ))}
+          </tr>
+        </thead>
+        {rows.map((row) => {
+          const { file, work, points } = row;
+          const name = row.student || TEXT.mark.noName;
+          const index = chosen?.file === file && points ? chosen.index : undefined;
+          const notes = <p data-problem={work === undefined}>{row.notes.join(' ')}</p>;
+          return (
+            <tbody key={file}>
+              <tr>
+                <th scope="row" title={file}>
+                  {work === undefined ? (
+                    <bdi>{row.student}</bdi>
+                  ) : (
+                    <button type="button" aria-label={TEXT.mark.openRun(name)} onClick={() => open(row)}>
+                      <bdi>{name}</bdi>
+                    </button>
+                  )}
+                  <small>{opening === file ? TEXT.mark.opening : (work?.studentId ?? file)}</small>
+                </th>
+                {points === undefined ? (
+                  <td colSpan={items.length + 1} className={styles.unmarked}>
+                    {notes}
+                  </td>
+                ) : (
+                  <>
+                    <td data-label={columns.points}>
+                      <b>{totalOf(points)}</b>
+                    </td>
+                    {items.map((item, i) => (
+                      <Mark
+                        key={item.label}
+                        {...{ lesson, row, item, name }}
+                        index={i}
+                        isOpen={i === index}
+                        onClick={() => setChosen(i === index ? undefined : { file, index: i })}
+                      />
+                    ))}
+                  </>
+                )}
+              </tr>
+              {points && row.notes.length > 0 && below(notes)}
+              {index !== undefined &&
+                below(<MarkEditor key={index} {...{ lesson, row, index }} onClose={() => setChosen(undefined)} />)}
+            </tbody>
+          );
+        })}
+      </table>
+    </section>
+  );
+}
+
+interface MarkProps {
+  readonly lesson: Lesson;
+  readonly row: Row;
+  readonly name: string;
+  readonly item: Item;
+  readonly index: number;
+  readonly isOpen: boolean;
+  onClick(): void;
+}
+
+function Mark({ lesson, row, name, item, index, isOpen, onClick }: MarkProps) {
+  const points = row.points?.[index] ?? 0;
+  const what = HOMEWORK.items[item.kind](item.label);
+  const comment = row.corrections?.[item.label]?.comment?.trim();
+  const isOwn = isChanged(row, item, index) || Boolean(comment);
+  return (
+    <td data-label={what} data-done={points > 0}>
+      <button
+        type="button"
+        aria-label={TEXT.mark.cell(name, what, points, isOwn)}
+        aria-expanded={isOpen}
+        title={comment || (item.kind === 'question' ? answerOf(lesson, row.work, item.stop) : undefined)}
+        onClick={onClick}
+      >
+        {points}
+        {isOwn && ' ✎'}
+      </button>
+    </td>
+  );
+}

@@ -1,0 +1,150 @@
+/** Chooses the title, the picture and the sentences for something that was done in a run. */
+
+import english from '../../../languages/en/recorded-slide.json';
+import { splitKey } from '../../../model/keys.ts';
+import type { DraftedStop } from '../../../model/lessons/calls.ts';
+import type { Stop } from '../../../model/lessons/lesson.ts';
+import type { BeatFact } from '../../../words/beat-facts.ts';
+import { catalogue } from '../../../words/catalogue.ts';
+import { beatText } from '../../../words/index.ts';
+import { durationText } from '../../kit/time.ts';
+import { ONLY_LOOKS, REFUSAL } from './command-kinds.ts';
+
+type Steps = DraftedStop['steps'];
+
+const TEXT = catalogue('recorded-slide', english);
+
+/** What has gone wrong, with causes before their symptoms. */
+const TROUBLES: readonly BeatFact['say'][] = [
+  'objects-refused',
+  'refused',
+  'image-missing',
+  'pods-unplaced',
+  'container-crashed',
+  'starts-delayed',
+  'probe-failed',
+  'drain-blocked',
+  'app-stuck',
+  'rollout-stuck',
+];
+/** These may follow any command, and say nothing about it. */
+const ASIDES: readonly BeatFact['say'][] = ['only-retries', 'again', 'rules-written', 'requests-counted', 'pods-gone'];
+
+/** A longer wait between two steps of a story belongs to its conclusion. */
+const LONG_WAIT_MS = 20_000;
+const MOST_WAITS = 3;
+
+/** Without a view, the stop keeps that of the one before. */
+export function slideOf(
+  stop: DraftedStop,
+  earlier: readonly DraftedStop[],
+): Partial<Pick<Stop, 'name' | 'view' | 'intro' | 'say' | 'mark'>> {
+  const { command, output, subjects } = stop;
+  const isLook = command !== undefined && ONLY_LOOKS.test(command) && !/;|&&|xargs/.test(command);
+  const isRefused = REFUSAL.test(output[0] ?? '');
+  const steps = isLook || isRefused ? [] : ownSteps(stop.steps, earlier);
+  const [first, ...later] = steps;
+  if (first === undefined)
+    return { name: command && titleOfCommand(command), say: isRefused ? TEXT.refused : statusesIn(output) };
+  const { fact } = first;
+  const { lead, rest } = beatText(fact);
+  const trouble = TROUBLES.flatMap((say) => steps.filter((step) => step.fact.say === say))[0]?.fact;
+  const view = viewOf(fact, trouble, subjects);
+  if (fact.say === 'node-closed' && /\bdrain\b/.test(command ?? '')) {
+    const isDrained = output.some((line) => line.endsWith(' drained'));
+    const outcome = trouble ? sentencesOf(trouble) : isDrained ? conclusionOf(later) : TEXT.refused;
+    const say = [isDrained && TEXT.drained(fact.node), outcome].filter(Boolean).join(' ');
+    return { name: TEXT.drain(fact.node), view, intro: lead, say, mark: isDrained ? `node/${fact.node} ` : undefined };
+  }
+  const say = trouble ? sentencesOf(trouble) : conclusionOf(later);
+  return { name: titleOf(fact), view, ...(say === undefined ? { say: `${lead} ${rest}` } : { intro: lead, say }) };
+}
+
+function sentencesOf(fact: BeatFact): string {
+  const { lead, rest } = beatText(fact);
+  return `${lead} ${rest}`;
+}
+
+/** Without the steps of trouble that an earlier stop has caused, which goes on whatever is done next. */
+function ownSteps(steps: Steps, earlier: readonly DraftedStop[]): Steps {
+  const troubled = earlier.flatMap((stop) => stop.steps).filter(({ fact }) => TROUBLES.includes(fact.say));
+  const own = new Set(steps[0]?.objects.filter((key) => !key.startsWith('Node/')));
+  return steps.filter(({ fact, objects }) => {
+    if (fact.say === 'images-fetched') return fact.why !== 'again';
+    if (!TROUBLES.includes(fact.say) || objects.some((key) => own.has(key))) return true;
+    return !troubled.some((old) => old.objects.some((key) => !key.startsWith('Node/') && objects.includes(key)));
+  });
+}
+
+/** The last step alone would hide what it took to get there: that a lost node's pods are missing for minutes. */
+function conclusionOf(steps: Steps): string | undefined {
+  const main = steps.filter(({ fact }) => !ASIDES.includes(fact.say));
+  const last = main.at(-1);
+  if (last === undefined) return undefined;
+  const isAwaited = (step: Steps[number]): boolean =>
+    step.ms - (steps[steps.indexOf(step) - 1]?.ms ?? 0) >= LONG_WAIT_MS;
+  const awaited = main.filter(isAwaited).slice(-MOST_WAITS);
+  if (awaited.length === 0) return sentencesOf(last.fact);
+  const sentences = awaited.map(({ fact, ms }) => TEXT.after(durationText(ms), beatText(fact).lead));
+  return [...sentences, ...(awaited.includes(last) ? [] : [TEXT.onlyThen(beatText(last.fact).lead)])].join(' ');
+}
+
+function titleOf(fact: BeatFact): string {
+  switch (fact.say) {
+    case 'copies-wanted':
+    case 'everywhere-wanted':
+      return TEXT.deploy(fact.app);
+    case 'pods-wanted':
+      return TEXT.deploy(fact.pods.join(', '));
+    case 'apps-wanted':
+    case 'manifest-applied':
+      return TEXT.apply;
+    case 'objects-kept':
+      return TEXT.write(fact.verb, `${fact.kinds.join(', ')} ${fact.names.join(', ')}`);
+    case 'copies-changed':
+      return TEXT.scale(fact.app, fact.now);
+    case 'version-changed':
+      return TEXT.update(fact.app);
+    default:
+      return beatText(fact).title;
+  }
+}
+
+/** For a command that has no story. */
+function titleOfCommand(command: string): string {
+  const words = command.replace(/ (-[nol]|--namespace) \S+/g, '').split(/\s+/);
+  const [program = '', verb = '', ...operands] = words.filter((word) => !word.startsWith('-'));
+  if (!/^k(ubectl)?$/.test(program)) return TEXT.run(program);
+  if (verb === 'logs') return TEXT.logs;
+  // A pod's generated name is another one each time that the lesson is played.
+  const what = operands[0]?.split('/')[0];
+  return /^(get|describe|top)$/.test(verb) && what ? TEXT.look(what) : TEXT.run(`kubectl ${verb}`);
+}
+
+function viewOf(fact: BeatFact, trouble: BeatFact | undefined, subjects: readonly string[]): string {
+  const of = (idea: string, ...kinds: string[]): string | undefined => {
+    const key = subjects.find((one) => kinds.includes(splitKey(one).kind));
+    return key && `idea/${idea}/${key.replace('//', '/')}`;
+  };
+  const fitting: Partial<Record<BeatFact['say'], string>> = {
+    'version-changed': of('rollout', 'Deployment'),
+    'copies-changed': of('replicas', 'Deployment', 'StatefulSet'),
+    'pods-deleted': of('replicas', 'Deployment', 'StatefulSet'),
+    'node-closed': fact.say === 'node-closed' && fact.pods > 0 ? of('drain', 'Node') : undefined,
+  };
+  const lacksRoom = trouble?.say === 'pods-unplaced' && trouble.short !== undefined && fact.say !== 'node-closed';
+  return lacksRoom ? 'idea/capacity' : (fitting[fact.say] ?? 'idea/cluster');
+}
+
+/** Counts the rows of one table by their status. */
+function statusesIn([head = '', ...rows]: readonly string[]): string | undefined {
+  const start = head.search(/\bSTATUS\b/);
+  const isTable =
+    head.startsWith('NAME') && start > 0 && rows.length > 0 && !rows.some((row) => row.startsWith('NAME'));
+  if (!isTable) return undefined;
+  const statuses = rows.map((row) => row.slice(start).split(' ')[0]);
+  const counts = [...new Set(statuses)].map(
+    (status) => `${statuses.filter((one) => one === status).length} × ${status}`,
+  );
+  return TEXT.statuses(counts.join(', '));
+}

@@ -1,0 +1,64 @@
+import { expect, it } from 'vitest';
+import { createCluster } from '../../../../engine/cluster.ts';
+import { loadAllParts } from '../../../../engine/parts.ts';
+import type { Task } from '../../../../model/lessons/lesson.ts';
+import { lessonHostOf, Performer } from '../../../../worker/lessons/performer.ts';
+import { outputSince } from '../../../../worker/lessons/typed-commands.ts';
+import { TEXT } from '../../../features/coach/text.ts';
+import { adviceOn } from './advice.ts';
+
+const TASK: Task = {
+  text: 'Change the port.',
+  until: [],
+  hints: [{ when: { objects: 'Service/shop' }, text: 'The port is wrong.' }],
+  solution: ['kubectl apply -f shop.yaml'],
+};
+const MARK = { isDone: false, hint: 0 };
+
+loadAllParts();
+const host = lessonHostOf(createCluster({ workers: 0 }));
+const { habits, slips } = TEXT;
+
+it.each([
+  ['kubectl ps', habits.ps],
+  ['kubectl images', habits.images],
+  ['kubectl rm shop', habits.rm],
+  ['kubectl stop shop', habits.stop],
+  ['kubectl inspect shop', habits.inspect],
+  ['docker container ls', habits.ps],
+  ['docker exec -it shop sh', habits.exec],
+  ['docker-compose up', habits.up],
+  ['kubectl run -d shop --image=nginx', slips.detach],
+  ['kubectl run shop -p 80:80 --image=nginx', slips.publish],
+  ['kubectl run shop -e A=b --image=nginx', slips.variable],
+  ['kubectl run shop nginx', slips.run],
+  ['kubectl get pods -a', slips.all],
+  ['kubectl get containers', slips.containers],
+  ['kubectl logs shop', slips.podName],
+  ['kubectl delete pods app=shop', slips.label],
+  ['kubectl apply shop.yaml', slips.file],
+  ['kubectl scale shop=3', slips.scale],
+  ['curl localhost:8080', slips.localhost],
+  ['curl shop', slips.outside],
+  ['get pods', slips.kubectl],
+  ['kubectl delte pods', TEXT.meant('delete')],
+  ['kubectl get pods', 'The port is wrong.'],
+])('answers what the terminal really prints for `%s`', (line, text) => {
+  new Performer(host, {}).inTurn([line], 'test');
+  const output = outputSince(host.cluster, {}, true).join('\n');
+  expect(adviceOn(TASK, MARK, { line, output }, { 'shop.yaml': {} }).text).toBe(text);
+});
+
+it('puts a file that is not applied before a hint about the cluster, if the task needs that file', () => {
+  const textFor = (name: string) => adviceOn(TASK, MARK, {}, { [name]: { isUnapplied: true } }).text;
+  expect(textFor('shop.yaml')).toBe(TEXT.unapplied('shop.yaml'));
+  expect(textFor('other.yaml')).toBe('The port is wrong.');
+});
+
+it('answers the later of an edit and a failed command', () => {
+  const latest = { line: 'kubectl ps', output: 'error: unknown command "ps" for "kubectl"' };
+  const textAfter = (editedAfter: string) =>
+    adviceOn(TASK, MARK, latest, { 'shop.yaml': { isUnapplied: true, editedAfter } }).text;
+  expect(textAfter('ls')).toBe(habits.ps);
+  expect(textAfter('kubectl ps')).toBe(TEXT.unapplied('shop.yaml'));
+});

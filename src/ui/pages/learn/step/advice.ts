@@ -1,0 +1,37 @@
+import type { LatestCommand } from '../../../../model/lessons/calls.ts';
+import type { Task } from '../../../../model/lessons/lesson.ts';
+import { errorIn, type TaskMark } from '../../../../model/lessons/tasks.ts';
+import { habitOf, slipOf } from '../../../features/coach/commands.ts';
+import { TEXT } from '../../../features/coach/text.ts';
+import { appliesFile, type Draft, needsApply } from '../../../features/tasks/drafts.ts';
+
+export interface Advice {
+  readonly text?: string;
+  /** The real error that it is about. */
+  readonly error?: string;
+}
+
+/** Chooses what to say about an open task. What is about the reader's latest act comes before a hint about the cluster. */
+export function adviceOn(
+  task: Task,
+  mark: TaskMark | undefined,
+  { line = '', output = '' }: Partial<LatestCommand>,
+  drafts: Readonly<Record<string, Draft | undefined>>,
+): Advice {
+  const error = errorIn(output);
+  const hint = task.hints?.[mark?.hint ?? -1];
+  const isAboutCommand = [hint?.when ?? []]
+    .flat()
+    .some((one) => one.latest || (one.output && output.includes(one.output)));
+  const answer = isAboutCommand ? hint?.text : undefined;
+  const mistake = mark?.mistake && TEXT.mistakes[mark.mistake];
+  const applied = Object.keys(drafts).find((name) => appliesFile(line, name));
+  const edited = Object.keys(drafts).find((name) => drafts[name]?.isUnapplied && needsApply(task, name));
+  if (applied === undefined && (edited === undefined || drafts[edited]?.editedAfter !== line)) {
+    const own = habitOf(line, output) ?? (error && (slipOf(line, output) ?? mistake));
+    if (own) return { text: answer ?? own, error };
+  }
+  if (edited !== undefined) return { text: drafts[edited]?.mistake ? TEXT.marked(edited) : TEXT.unapplied(edited) };
+  const ofFile = error && applied && (answer ?? drafts[applied]?.mistake ?? slipOf(line, output));
+  return { text: ofFile || (hint?.text ?? mistake), error };
+}

@@ -1,0 +1,57 @@
+/** What can pass a drill and still fail in a real cluster. A report names these beside its results. */
+import type { SimulatedCluster } from '../../engine/cluster.ts';
+import type { Deployment, PersistentVolumeClaim } from '../../model/api/generated/types.ts';
+import type { KubernetesObject } from '../../model/api/object.ts';
+import { appMapOf } from '../../model/app-map.ts';
+import { fieldsAt, listAt, valueAt } from '../../model/dump/dumped.ts';
+import { keyOf } from '../../model/keys.ts';
+import { podTemplateOf } from '../../model/references.ts';
+import { keyIn, objectAt } from './workloads.ts';
+
+export function unprobedAmong(cluster: SimulatedCluster, workloads: readonly string[]): string[] {
+  const served = new Set([...appMapOf(cluster).behind.values()].flat().map(keyIn));
+  return workloads.filter((key) => {
+    const { containers = [] } = podTemplateOf(objectAt(cluster, key) as KubernetesObject)?.spec ?? {};
+    const servers = containers.some(({ ports }) => ports?.length)
+      ? containers.filter(({ ports }) => ports?.length)
+      : containers;
+    return served.has(key) && !servers.some(({ readinessProbe, startupProbe }) => readinessProbe ?? startupProbe);
+  });
+}
+
+/** Whether a rollout starts the new pod while the old one still has a volume that only one node can attach. */
+export function sharesVolume(cluster: SimulatedCluster, key: string): boolean {
+  const { kind, metadata, spec } = objectAt(cluster, key) as Deployment;
+  if (kind !== 'Deployment' || spec.strategy?.type === 'Recreate') return false;
+  if (Number.parseInt(`${spec.strategy?.rollingUpdate?.maxSurge}`, 10) === 0) return false;
+  return (spec.template.spec?.volumes ?? []).some(({ persistentVolumeClaim: source }) => {
+    const claim = source && cluster.get('PersistentVolumeClaim', metadata.namespace ?? '', source.claimName);
+    return (claim as PersistentVolumeClaim | undefined)?.spec?.accessModes?.every((mode) => /Once/.test(mode));
+  });
+}
+
+/** The admission webhooks without whose answer the API server refuses a request. */
+export const strictWebhooksIn = (cluster: SimulatedCluster): { service: string; resources: string[] }[] =>
+  ['ValidatingWebhookConfiguration', 'MutatingWebhookConfiguration']
+    .flatMap((kind) => cluster.list(kind))
+    .flatMap((one) => listAt(one, 'webhooks'))
+    .filter((hook) => valueAt(hook, 'failurePolicy') !== 'Ignore')
+    .map((hook) => {
+      const { namespace, name } = fieldsAt(hook, 'clientConfig', 'service');
+      const resources = listAt(hook, 'rules').flatMap((rule) => (rule.resources ?? []) as string[]);
+      return { service: keyOf('Service', `${namespace}`, `${name}`), resources };
+    });
+
+export const customObjects = (cluster: SimulatedCluster): KubernetesObject[] =>
+  cluster
+    .list('CustomResourceDefinition')
+    .flatMap((one) => cluster.list((one as { spec?: { names?: { kind?: string } } }).spec?.names?.kind ?? ''));
+
+export const operatedIn = (cluster: SimulatedCluster): string[] =>
+  customObjects(cluster).flatMap((one) =>
+    /"(replicas|instances|numberOfInstances|members|nodeSets|containers|imageName|chart|chartRef)":/.test(
+      JSON.stringify((one as { spec?: object }).spec ?? {}),
+    )
+      ? `${one.kind} ${one.metadata.name}`
+      : [],
+  );

@@ -1,0 +1,57 @@
+/** The calls of an app that is not in a cluster yet. */
+import type { KubernetesObject } from '../../model/api/object.ts';
+import { knownOf } from '../../model/app-map.ts';
+import { keyOfObject } from '../../model/dump/objects.ts';
+import type { Known } from '../../model/guessed-calls.ts';
+import { keyOf, splitKey } from '../../model/keys.ts';
+import { WORKLOAD_KINDS } from '../../model/kinds.ts';
+import type { ObjectStore } from '../../model/object-store.ts';
+import { podTemplateOf } from '../../model/references.ts';
+import type { App, Assumption } from './needs.ts';
+
+export type KnownApp = Known & { readonly store: ObjectStore };
+
+/** Templates leave many fields null, which the API server drops. */
+const asStored = (object: KubernetesObject): KubernetesObject =>
+  object.kind === 'CustomResourceDefinition'
+    ? object
+    : JSON.parse(JSON.stringify(object, (_, value) => value ?? undefined));
+
+/** Nothing is found where an object's fields have the wrong types. The API server says which when it is applied. */
+export function foundIn<One>({ objects }: App, find: (app: KnownApp) => One[]): One[] {
+  const byKey = new Map(objects.map((one) => [keyOfObject(one), asStored(one)]));
+  const store: ObjectStore = {
+    get: (kind, namespace, name) => byKey.get(keyOf(kind, namespace, name)),
+    list: (kind) => [...byKey.values()].filter((one) => one.kind === kind),
+  };
+  const workloads = WORKLOAD_KINDS.flatMap((kind) => store.list(kind)).filter(
+    ({ metadata }) => metadata.name && !metadata.annotations?.['helm.sh/hook'],
+  );
+  try {
+    return find({ ...knownOf(store, workloads), store });
+  } catch (error) {
+    if (error instanceof TypeError) return [];
+    throw error;
+  }
+}
+
+/** A real chart has more Services than its stand-in, such as `shop-postgresql-primary`. Those that the app calls are added. */
+export function servicesOfStandIns(app: App): Assumption {
+  const objects = foundIn(app, ({ calls, workloads }) => {
+    const missing = new Map(calls.flatMap((call) => (call.exists ? [] : [[call.service, call] as const])));
+    return [...missing].flatMap(([key, call]) => {
+      const { namespace, name } = splitKey(key);
+      const isIt = (one: KubernetesObject): boolean =>
+        one.metadata.annotations?.['kube-orrery/assumed'] !== undefined &&
+        one.metadata.namespace === namespace &&
+        name.includes(podTemplateOf(one)?.spec?.containers[0]?.name ?? '');
+      const [standIn, another] = workloads.filter(isIt);
+      const template = standIn && !another ? podTemplateOf(standIn) : undefined;
+      if (template === undefined) return [];
+      const targetPort = template.spec?.containers[0]?.ports?.[0]?.containerPort;
+      const spec = { selector: template.metadata?.labels, ports: [{ port: call.port ?? targetPort, targetPort }] };
+      return { apiVersion: 'v1', kind: 'Service', metadata: { name, namespace }, spec };
+    });
+  });
+  return { kind: 'subcharts', names: [], objects };
+}

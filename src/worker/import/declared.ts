@@ -1,0 +1,153 @@
+/** What a repository itself says is to be deployed: in its README, and to Skaffold, Tilt, Helmfile, Argo CD or Flux. */
+import { parseYaml } from '../../engine/cluster.ts';
+import { type Fields, fieldsAt, listAt, valueAt } from '../../model/dump/dumped.ts';
+import type { Repository } from '../../model/import.ts';
+import { baseNameOf, folderOf, README_NAME, resolved } from '../../model/repository-files.ts';
+import { textOf } from './skim.ts';
+
+/** A file, a folder, a kustomization or a chart. */
+export interface Target {
+  /** It may have stars, or not exist. For a chart from a registry it is undefined. */
+  readonly path?: string;
+  /** The name of a chart from a registry, which may be published from this repository. */
+  readonly chart?: string;
+  readonly release?: string;
+  readonly namespace?: string;
+  readonly valuesFiles?: readonly string[];
+  readonly values?: Fields;
+}
+
+/** Things that are deployed together. */
+export interface Declaration {
+  readonly by: string;
+  readonly tool: 'readme' | 'gitops' | 'helmfile' | 'development';
+  readonly targets: readonly Target[];
+}
+
+type Files = Repository['files'];
+
+export function declarationsIn(files: Files): Declaration[] {
+  const gitOps = new Map<string, Declaration>();
+  const others = Object.entries(files).flatMap(([by, file]): Declaration[] => {
+    const name = baseNameOf(by);
+    if (README_NAME.test(by)) return ofReadme(textOf(file)).map((targets) => ({ by, tool: 'readme', targets }));
+    if (/^skaffold\.ya?ml$/.test(name)) return [{ by, tool: 'development', targets: ofSkaffold(files, by) }];
+    if (name === 'Tiltfile') return [{ by, tool: 'development', targets: ofTiltfile(folderOf(by), file) }];
+    if (/^helmfile\.ya?ml(\.gotmpl)?$/.test(name))
+      return [{ by, tool: 'helmfile', targets: releasesIn(documentsIn(file), folderOf(by)) }];
+    if (!/^apiVersion: *["']?(argoproj\.io|\w+\.toolkit\.fluxcd\.io)/m.test(file) || file.length > 100_000) return [];
+    // The files of one folder describe one cluster.
+    const { targets = [], ...first } = gitOps.get(folderOf(by)) ?? { by, tool: 'gitops' as const };
+    const own = documentsIn(file).flatMap(ofGitOps);
+    if (own.length > 0) gitOps.set(folderOf(by), { ...first, targets: [...targets, ...own] });
+    return [];
+  });
+  return [...others, ...gitOps.values()];
+}
+
+/** Without the lines that a template would fill in. */
+const documentsIn = (file = ''): Fields[] =>
+  parseYaml(textOf(file).replace(/^.*\{\{.*$/gm, '')).documents.map(({ value }) => fieldsAt(value));
+
+const textsIn = (value: unknown): string[] => [value].flat().filter((one) => typeof one === 'string');
+
+function ofSkaffold(files: Files, path: string, above: readonly string[] = []): Target[] {
+  const folder = folderOf(path);
+  const places = [
+    'manifests.rawYaml',
+    'manifests.kustomize.paths',
+    'deploy.kubectl.manifests',
+    'deploy.kustomize.paths',
+  ];
+  return documentsIn(files[path]).flatMap((config) => [
+    ...places
+      .flatMap((at) => textsIn(valueAt(config, ...at.split('.'))))
+      .map((one) => ({ path: resolved(folder, one) })),
+    ...releasesIn([fieldsAt(config, 'manifests', 'helm'), fieldsAt(config, 'deploy', 'helm')], folder),
+    ...listAt(config, 'requires')
+      .flatMap((one) => textsIn(one.path))
+      .map((one) => resolved(folder, /\.ya?ml$/.test(one) ? one : `${one}/skaffold.yaml`))
+      .flatMap((other) => ([...above, path].includes(other) ? [] : ofSkaffold(files, other, [...above, path]))),
+  ]);
+}
+
+/** Skaffold and Helmfile list their releases in much the same way. */
+const releasesIn = (lists: readonly Fields[], folder: string): Target[] =>
+  lists
+    .flatMap((one) => listAt(one, 'releases'))
+    .filter(({ installed }) => installed !== false)
+    .map(({ name, namespace, chart, chartPath, remoteChart, values, valuesFiles, overrides }) => ({
+      ...chartAt(folder, String(chart ?? chartPath ?? remoteChart)),
+      ...{ release: textsIn(name)[0], namespace: textsIn(namespace)[0] },
+      valuesFiles: textsIn(values ?? valuesFiles).map((one) => resolved(folder, one)),
+      values: Object.assign({}, overrides, ...[values].flat().map((one) => fieldsAt(one))),
+    }));
+
+/** `bitnami/redis` may be a folder as well as a chart in a registry. */
+const chartAt = (folder: string, word: string): Target => ({
+  path: resolved(folder, word),
+  ...(!word.startsWith('.') && { chart: baseNameOf(word) }),
+});
+
+const ofTiltfile = (folder: string, file: string): Target[] =>
+  (file.replace(/#.*/g, '').match(/\b(k8s_yaml|kustomize|helm)\([^()]*/g) ?? []).flatMap((call): Target[] => {
+    const paths = [...call.matchAll(/["']([^"']+)["']/g)].map(([, one]) => resolved(folder, one as string));
+    return call.startsWith('helm')
+      ? [{ path: paths[0], valuesFiles: paths.slice(1) }]
+      : paths.map((path) => ({ path }));
+  });
+
+function ofGitOps(object: Fields): Target[] {
+  const spec = fieldsAt(object, 'spec');
+  const [release] = textsIn(spec.releaseName ?? valueAt(object, 'metadata', 'name'));
+  const [namespace] = textsIn(valueAt(spec, 'destination', 'namespace') ?? spec.targetNamespace);
+  if (object.kind === 'Kustomization')
+    return textsIn(spec.path).map((one) => ({ path: resolved('.', one), namespace }));
+  if (object.kind === 'HelmRelease')
+    return textsIn(valueAt(spec, 'chart', 'spec', 'chart')).map((one) => ({
+      ...chartAt('.', one),
+      ...{ release, namespace: namespace ?? textsIn(valueAt(object, 'metadata', 'namespace'))[0] },
+      values: fieldsAt(spec, 'values'),
+    }));
+  if (object.kind !== 'Application') return [];
+  return [fieldsAt(spec, 'source'), ...listAt(spec, 'sources')].flatMap(({ path, chart, helm }) =>
+    textsIn(path ?? chart).map((one) => ({
+      ...{ ...(path ? { path: resolved('.', one) } : { chart: one }), release, namespace },
+      valuesFiles: textsIn(valueAt(helm, 'valueFiles')).map((file) => resolved(one, file)),
+      values: fieldsAt(valueAt(helm, 'valuesObject') ?? documentsIn(textsIn(valueAt(helm, 'values'))[0])[0]),
+    })),
+  );
+}
+
+const COMMAND =
+  /\b(kubectl .*\b(apply|create|kustomize)\b|kustomize build|helm (install|upgrade)|cd (?=[\w.]))[^\n`]*/g;
+/** What stands before the path in the address of a file or a kustomization on GitHub. */
+const ON_GITHUB =
+  /^https:\/\/raw\.([^/]*\/){3}(refs\/\w+\/)?[^/]*\/|^.*[^:]\/\/|^(https:\/\/)?github\.com(\/[^/]*){2}\//;
+const BEFORE_PATH = /^(-[fkR]+|--filename|--values|build|kustomize)$/;
+/** Any other flag has a value. */
+const BEFORE_CHART = /^[^-]|^--(install|create-namespace|wait|atomic|devel)$/;
+
+/** The commands under one heading belong together. A path may be meant from the top, or from the last `cd`. */
+function ofReadme(readme: string): Target[][] {
+  let folder = '.';
+  const pathsOf = (word: string): string[] => [
+    ...new Set(['.', folder].map((from) => resolved(from, word.replace(ON_GITHUB, '').replace(/\?ref$/, '')))),
+  ];
+  const targetsOf = (line: string): Target[] => {
+    folder = /^cd (\S+)/.exec(line)?.[1] ?? folder;
+    const namespace = /\s(?:-n|--namespace)[ =]([a-z0-9][a-z0-9-]*)(\s|$)/.exec(line)?.[1];
+    const words = line.replace(/^cd [^&;]*/, '').split(/[\s=]+/);
+    const after = (before: RegExp): string[] => words.filter((_, i) => before.test(words[i - 1] ?? ''));
+    const given = after(BEFORE_PATH).flatMap(pathsOf);
+    if (!/\bhelm /.test(line)) return given.map((path) => ({ path, namespace }));
+    return after(BEFORE_CHART)
+      .filter((word) => /^\.|\//.test(word) || line.includes('--repo '))
+      .flatMap((word) => pathsOf(word).map((path) => ({ ...chartAt('.', word), path, namespace, valuesFiles: given })));
+  };
+  return readme
+    .replaceAll('\\\n', ' ')
+    .replace(/```.*?```/gs, (block) => block.replace(/^#/gm, ' #'))
+    .split(/^#+ /m)
+    .map((section) => (section.match(COMMAND) ?? []).flatMap(targetsOf));
+}

@@ -1,0 +1,203 @@
+/** The calls that the manifests do not name, but the repository does: in a program's code and settings, or in a Compose file. */
+import type { Service } from '../../model/api/generated/types.ts';
+import type { KubernetesObject } from '../../model/api/object.ts';
+import { roleOf, SERVER_PORTS } from '../../model/app-roles.ts';
+import { BY_ORDER, FOUND_CALLS, serviceNamed } from '../../model/calls.ts';
+import { type Fields, fieldsAt } from '../../model/dump/dumped.ts';
+import { keyOfObject } from '../../model/dump/objects.ts';
+import type { Repository } from '../../model/import.ts';
+import { splitKey } from '../../model/keys.ts';
+import { mentionsIn, withoutComments } from '../../model/mentions.ts';
+import { BUILD_FILE, MOST_CODE_BYTES, NOT_RUN, projectsOf } from '../../model/repository-code.ts';
+import { baseNameOf, COMPOSE_NAME, folderOf, isWithin, resolved, YAML_NAME } from '../../model/repository-files.ts';
+import { foundIn, type KnownApp } from './app-calls.ts';
+import { quoted } from './build.ts';
+import { namesakesOf, stemOf } from './namesakes.ts';
+import { type App, type Assumption, distinct } from './needs.ts';
+import { ASIDE, fieldsOf, textsAt } from './survey.ts';
+
+interface Found {
+  readonly caller: KubernetesObject;
+  /** The key of a Service. */
+  readonly service: string;
+  readonly port?: number;
+  readonly path: string;
+  /** Compose starts the callee first, which mostly means a call. */
+  readonly isOrder?: boolean;
+}
+
+type Search = KnownApp & { readonly repository: Repository };
+
+/** Each caller gets an annotation, once the app is there. */
+export function foundCalls(app: App, repository: Repository): Assumption {
+  const found = foundIn(app, (known) => {
+    const search = { ...known, repository };
+    const composed = composedIn(search);
+    return newAmong([...inCode(search, composed), ...inCompose(search, composed)], search).map((one) =>
+      withPort(one, search),
+    );
+  });
+  const annotating = distinct(found.map(({ caller }) => caller)).map((caller) => {
+    const { kind, metadata } = caller;
+    const { name, namespace = 'default' } = metadata;
+    const entries = found.flatMap(({ service, port, path, ...call }) => {
+      const to = splitKey(service);
+      const host = to.namespace === namespace ? to.name : `${to.name}.${to.namespace}.svc`;
+      return call.caller === caller ? `${host}${port ? `:${port}` : ''}=${path.replace(/[\s,]/g, '_')}` : [];
+    });
+    const line = `kubectl annotate ${kind.toLowerCase()} ${name} -n ${namespace} --overwrite ${quoted(`${FOUND_CALLS}=${entries}`)}`;
+    const patch = { metadata: { annotations: { [FOUND_CALLS]: entries.join() } } };
+    return { act: 'patch', ref: { kind, name, namespace }, type: 'merge', patch, line } as const;
+  });
+  const names = found.map(({ caller, service }) => `${caller.metadata.name} → ${splitKey(service).name}`);
+  return { kind: 'calls', names, objects: [], lastActs: annotating };
+}
+
+/**
+ * The order of starting counts only where nothing better is known about the caller or about the callee. It stays a
+ * guess, unless the callee is a shared tool, or the database or the queue of a caller without known calls.
+ */
+function newAmong(found: readonly Found[], { calls, behind }: Search): Found[] {
+  const firm = calls.flatMap(({ from, service }) => (behind.get(service) ?? []).map((to) => ({ from, to })));
+  const taken = [...firm];
+  return found
+    .toSorted((a, b) => Number(a.isOrder ?? 0) - Number(b.isOrder ?? 0))
+    .flatMap((call): Found[] => {
+      const [key, callees = []] = [keyOfObject(call.caller), behind.get(call.service)];
+      if (callees.length === 0 || callees.includes(call.caller)) return [];
+      if (taken.some(({ from, to }) => from === key && callees.includes(to))) return [];
+      const pairs = callees.map((to) => ({ from: key, to }));
+      taken.push(...pairs);
+      if (!call.isOrder) {
+        firm.push(...pairs);
+        return [call];
+      }
+      const role = roleOf(callees[0] as KubernetesObject) ?? 'front';
+      const isBack = firm.some(
+        ({ from, to }) => to === call.caller && callees.some((one) => keyOfObject(one) === from),
+      );
+      const isKnown = firm.some(({ from, to }) => from === key && roleOf(to) !== 'telemetry');
+      const isOnlyOrder = role === 'front' && roleOf(call.caller) !== 'front';
+      if (isBack || (isKnown && (isOnlyOrder || firm.some(({ to }) => callees.includes(to))))) return [];
+      const isSure = role === 'tool' || role === 'telemetry' || (role !== 'front' && !isKnown);
+      return [isSure ? call : { ...call, path: call.path + BY_ORDER }];
+    });
+}
+
+/** The first port of a broker's Service may be that of its dashboard. */
+function withPort(call: Found, { store }: Search): Found {
+  const { namespace, name } = splitKey(call.service);
+  const { ports = [] } = (store.get('Service', namespace, name) as Service).spec;
+  const usual = ports.length > 1 ? ports.find(({ port }) => SERVER_PORTS.includes(port)) : undefined;
+  return { ...call, port: call.port ?? usual?.port };
+}
+
+interface Composed {
+  readonly path: string;
+  readonly name: string;
+  readonly fields: Fields;
+  readonly workloads: readonly KubernetesObject[];
+}
+
+/** The services of the one Compose file that has most of the app. */
+function composedIn({ repository: { files }, workloads }: Search): Composed[] {
+  const countOf = (all: readonly Composed[]): number => all.filter((one) => one.workloads.length > 0).length;
+  const [best = []] = Object.keys(files)
+    .filter((path) => COMPOSE_NAME.test(path))
+    .sort((a, b) => +ASIDE.test(a) - +ASIDE.test(b) || a.length - b.length)
+    .map((path) =>
+      Object.entries(fieldsAt(fieldsOf(files[path]), 'services')).map(([name, given]): Composed => {
+        const fields = fieldsAt(given);
+        return { path, name, fields, workloads: namesakesOf(workloads, name, textsAt(fields, 'image')[0]) };
+      }),
+    )
+    .sort((a, b) => countOf(b) - countOf(a));
+  // Two databases of one kind cannot both be the app's only one.
+  const isSure = ({ name, workloads: [own] }: Composed): boolean =>
+    stemOf(name) === stemOf(own?.metadata.name ?? '') || best.filter((one) => one.workloads[0] === own).length === 1;
+  return best.filter(isSure);
+}
+
+function inCompose({ behind }: Search, composed: readonly Composed[]): Found[] {
+  const serviceOf = (name: string): string | undefined => {
+    const { workloads = [] } = composed.find((one) => [one.name, one.fields.container_name].includes(name)) ?? {};
+    return [...behind]
+      .flatMap(([key, selected]) => (selected.some((one) => workloads.includes(one)) ? key : []))
+      .sort((a, b) => a.length - b.length)[0];
+  };
+  const entriesOf = (value: unknown): string[] =>
+    Array.isArray(value) ? value.map(String) : Object.entries(fieldsAt(value)).map((pair) => pair.join('='));
+  return composed.flatMap(({ path, fields, workloads }) => {
+    const named = [
+      ...entriesOf(fields.environment).flatMap((entry) => {
+        const [name = '', value = ''] = entry.replace(/\$\{\w+:?-([^}]*)\}/g, '$1').split(/=(.*)/s);
+        return [...mentionsIn(value, name, 'env')];
+      }),
+      ...mentionsIn(textsAt(fields, 'command').join(' '), 'command', 'command'),
+    ].map(({ host }) => ({ host, isOrder: false }));
+    const earlier = [fields.depends_on, fields.links]
+      .flatMap(entriesOf)
+      .map((entry) => ({ host: entry.replace(/[=:].*/, ''), isOrder: true }));
+    return [...named, ...earlier].flatMap(({ host, isOrder }) => {
+      const service = serviceOf(host);
+      return service === undefined ? [] : workloads.map((caller) => ({ caller, service, path, isOrder }));
+    });
+  });
+}
+
+const IN_CODE = [
+  /:\/\/(?:[^\s/@"']*@)?(?<host>[a-z][a-z\d.-]*)(?::(?<port>\d+))?/g,
+  /(?<![\w./-])(?<host>[a-z][a-z\d.-]*):(?<port>\d{2,5})\b/g,
+  /["'](?<host>[a-z][a-z\d.-]*)["'], ?(?<port>\d{2,5})\b/g,
+  // `host: 'db'`, `getenv("DB_HOST", "db")`, `env.DB_HOST || 'db'`, `${DB_HOST:-db}` and `Server=db;`
+  /(?:host(?:name)?|addr(?:ess)?|(?<![a-z])server|brokers?|endpoint)["'\])]{0,2} ?(?:(?:,|\|\||\?\?|\?:|or|=>|:=|[=:]) ?["'`]|:-|[=:] ?(?=[\w.-]+(?:[;}]|\r?$)))(?<host>[\w.-]+)(?=["'`;}]|\r?$)/gim,
+];
+/** A client that finds its server in a registry, as in `@FeignClient(name = "cart")`. */
+const CLIENT = /(?:Client|Dial|[cC]onnect(?:ion)?)\w*\((?:(?:name|value) ?= ?)?["']([\w-]+)["']/g;
+
+function inCode({ repository, workloads, behind, store }: Search, composed: readonly Composed[]): Found[] {
+  const { name, files, code = {} } = repository;
+  const charts = Object.keys(files).flatMap((path) => (/.\/Chart\.yaml$/.test(path) ? folderOf(path) : []));
+  const settings = Object.entries(files).filter(
+    ([path, text]) =>
+      YAML_NAME.test(path) &&
+      text.length <= MOST_CODE_BYTES &&
+      /^(app|bootstrap|conf|default|envoy|ocelot|prod|settings)/i.test(baseNameOf(path)) &&
+      !(NOT_RUN.test(path) || /^apiVersion:/m.test(text) || charts.some((chart) => isWithin(path, chart))),
+  );
+  const projectOf = projectsOf(Object.keys(code));
+  const contextOf = ({ path, fields }: Composed): string | undefined =>
+    [...textsAt(fields, 'build'), ...textsAt(fieldsAt(fields, 'build'), 'context')].map((one) =>
+      resolved(folderOf(path), one),
+    )[0];
+  const callersIn = (project: string): readonly KubernetesObject[] => {
+    const [built, another] = composed.filter((one) => contextOf(one) === project);
+    const isOnly = project !== '.' || !Object.keys(code).some((path) => projectOf(path) !== '.');
+    if (built && !another && isOnly) return built.workloads;
+    return isOnly ? namesakesOf(workloads, project === '.' ? name : baseNameOf(project)) : [];
+  };
+  const callers = new Map<string, readonly KubernetesObject[]>();
+  return [...settings, ...Object.entries(code)].flatMap(([path, whole]) => {
+    const project = projectOf(path);
+    if (project === undefined || BUILD_FILE.test(path)) return [];
+    if (!callers.has(project)) callers.set(project, callersIn(project));
+    return (callers.get(project) ?? []).flatMap((caller): Found[] => {
+      const { namespace = 'default' } = caller.metadata;
+      const text = withoutComments(whole).replace(/^.*(?:cors|origin|allowed|redirect).*/gim, '');
+      const addressed = IN_CODE.flatMap((pattern) => [...text.matchAll(pattern)]).flatMap(({ 0: said, groups }) => {
+        const named = serviceNamed(store, groups?.host ?? '', namespace);
+        const service = named && (store.get('Service', ...named) as Service | undefined);
+        const port = service?.spec.ports?.find((one) => one.port === Number(groups?.port))?.port;
+        // `redis:72` may be an image.
+        const isOtherPort = groups?.port !== undefined && port === undefined && !said.startsWith('://');
+        return service && !isOtherPort ? { caller, service: keyOfObject(service), port, path } : [];
+      });
+      const discovered = [...text.matchAll(CLIENT)].flatMap(([, wanted = '']) =>
+        [...behind.keys()]
+          .filter((key) => splitKey(key).namespace === namespace && stemOf(splitKey(key).name) === stemOf(wanted))
+          .map((service) => ({ caller, service, path })),
+      );
+      return [...addressed, ...discovered];
+    });
+  });
+}

@@ -1,0 +1,38 @@
+/** The namespace for the objects that name none. */
+import type { KubernetesObject } from '../../model/api/object.ts';
+import { listAt } from '../../model/dump/dumped.ts';
+import { isSystemNamespace } from '../../model/keys.ts';
+import { type App, distinct, missing } from './needs.ts';
+import type { Built } from './steps.ts';
+
+/** The only one that the manifests create or name, as their README would tell to use with `-n`. */
+export function usualNamespaceOf(built: readonly Built[]): string {
+  const objects = built.flatMap(({ entries }) => entries.map(({ object }) => object));
+  const named = objects.flatMap(
+    ({ kind, metadata }) => (kind === 'Namespace' ? metadata.name : metadata.namespace) ?? [],
+  );
+  const [only, ...more] = distinct(named).filter((name) => typeof name === 'string' && !isSystemNamespace(name));
+  const isCommon = named.length * 2 > objects.length || objects.some(({ kind }) => kind === 'Namespace');
+  return only && more.length === 0 && isCommon ? only : (boundNamespaceOf(objects) ?? 'default');
+}
+
+/** A binding has to name the namespace of a service account, even where the account itself does not. */
+function boundNamespaceOf(objects: readonly KubernetesObject[]): string | undefined {
+  const isOwn = (name: unknown): boolean =>
+    objects.some(({ kind, metadata }) => kind === 'ServiceAccount' && metadata.name === name && !metadata.namespace);
+  const named = objects
+    .flatMap((one) => listAt(one, 'subjects'))
+    .flatMap(({ name, namespace }) => (typeof namespace === 'string' && isOwn(name) ? namespace : []));
+  const [only, another] = distinct(named);
+  return another === undefined && /^[a-z\d][a-z\d-]*$/.test(only ?? '') ? only : undefined;
+}
+
+/** A workload that names its namespace may use a ConfigMap or a Secret that does not, and would not find it in `default`. */
+export function namespaceThatLacks(app: App): string | undefined {
+  const lacked = ['ConfigMap', 'Secret'].flatMap((kind) => missing(app, kind));
+  const misplaced = lacked.filter(({ kind, name }) =>
+    app.objects.some((one) => one.kind === kind && one.metadata.name === name && one.metadata.namespace === 'default'),
+  );
+  const [only, another] = distinct(misplaced.map(({ namespace }) => namespace));
+  return another === undefined && only && !isSystemNamespace(only) ? only : undefined;
+}

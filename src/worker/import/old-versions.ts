@@ -1,0 +1,47 @@
+/** Kubernetes has removed the API versions in which many published apps are written. They are converted as `kubectl convert` does. */
+import type { KubernetesObject } from '../../model/api/object.ts';
+import { type Fields, fieldsAt, listAt } from '../../model/dump/dumped.ts';
+import { type Build, type Entry, isDeclined } from './build.ts';
+
+/** By kind, the removed versions and today's. */
+const VERSIONS: readonly (readonly [kinds: RegExp, removed: RegExp, current: string])[] = [
+  [/^(Deployment|(Daemon|Stateful|Replica)Set)$/, /^(extensions|apps)\/v1beta/, 'apps/v1'],
+  [/^(Ingress|NetworkPolicy)$/, /^(extensions|networking\.k8s\.io)\/v1beta1/, 'networking.k8s.io/v1'],
+  [/^CronJob$/, /^batch\/v1beta1/, 'batch/v1'],
+  [/^PodDisruptionBudget$/, /^policy\/v1beta1/, 'policy/v1'],
+  [/^HorizontalPodAutoscaler$/, /^autoscaling\/v2beta2/, 'autoscaling/v2'],
+  [/Role/, /^rbac\.authorization\.k8s\.io\/v1beta1/, 'rbac.authorization.k8s.io/v1'],
+  [/^StorageClass$/, /^storage\.k8s\.io\/v1beta1/, 'storage.k8s.io/v1'],
+];
+
+export const inCurrentVersions = ({ choice, lacking }: Build, entries: readonly Entry[]): Entry[] =>
+  entries.map((entry) => {
+    const { kind, apiVersion: old } = entry.object;
+    const [, , apiVersion] = VERSIONS.find(([kinds, removed]) => kinds.test(kind) && removed.test(old)) ?? [];
+    if (apiVersion === undefined) return entry;
+    lacking.versions.push(`${kind} ${old}`);
+    if (isDeclined(choice, 'versions')) return entry;
+    const convert = kind === 'Ingress' ? ingressSpec : apiVersion === 'apps/v1' ? workloadSpec : undefined;
+    const object = { ...entry.object, apiVersion, ...(convert && { spec: convert(fieldsAt(entry.object, 'spec')) }) };
+    return { path: entry.path, line: entry.line, object: object as KubernetesObject };
+  });
+
+/** The selector used to follow from the template. */
+const workloadSpec = ({ rollbackTo: _to, templateGeneration: _generation, ...spec }: Fields): Fields => ({
+  ...spec,
+  selector: spec.selector ?? { matchLabels: fieldsAt(spec, 'template', 'metadata', 'labels') },
+});
+
+function ingressSpec({ backend, ...spec }: Fields): Fields {
+  const converted = (given: unknown): Fields => {
+    const { serviceName: name, servicePort: port, ...rest } = fieldsAt(given);
+    return name ? { service: { name, port: typeof port === 'string' ? { name: port } : { number: port } } } : rest;
+  };
+  const rules = listAt(spec, 'rules').map((rule) => {
+    const paths = listAt(fieldsAt(rule, 'http'), 'paths').map((path) => {
+      return { pathType: 'ImplementationSpecific', ...path, backend: converted(path.backend) };
+    });
+    return paths.length > 0 ? { ...rule, http: { paths } } : rule;
+  });
+  return { ...spec, ...(rules.length > 0 && { rules }), ...(backend ? { defaultBackend: converted(backend) } : {}) };
+}

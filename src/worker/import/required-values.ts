@@ -1,0 +1,71 @@
+/** Which values a chart asks for when it refuses to render, and what can stand in for them. */
+import { type Fields, valueAt } from '../../model/dump/dumped.ts';
+
+/** The chart's own words, from `required`, `fail` or its schema. */
+export const complaintIn = (error: string): string | undefined =>
+  /execution error at \([^)]*\): (.*)|^(values don't meet.*)/s.exec(error)?.slice(1).find(Boolean)?.trim();
+
+/** As for `--set`, the likeliest first: placeholders for values that have no default, and switches that the chart names. */
+export function settingsAskedFor(error: string, files: ReadonlyMap<string, string>, defaults: Fields): string[] {
+  const isEmpty = (path: string): boolean =>
+    (valueAt(defaults, ...path.split('.')) ?? '') === '' && !/\.enabled?$/.test(path);
+  const complaint = complaintIn(error);
+  if (complaint === undefined) {
+    // A template that takes a value for granted stumbles over nil.
+    const [, name = '', number] =
+      /.*(templates\/\S+):(\d+):\d+.*(nil pointer deref|got nil|untyped nil|invalid value)/s.exec(error) ?? [];
+    const line = [...files].find(([path]) => name && path.endsWith(name))?.[1].split('\n')[Number(number) - 1] ?? '';
+    const isList = /\b(first|last|join)\b/.test(line);
+    return valuesIn(line)
+      .filter(isEmpty)
+      .map((path) => (isList ? `${path}={placeholder}` : settingOf(path)));
+  }
+  const ofSchema = [...complaint.matchAll(/at '([^']*)': (missing propert.*|minLength|got null|'' )/g)].flatMap(
+    ([, at = '', what = '']) =>
+      (what.startsWith('missing') ? (what.match(/(?<=')[\w-]+(?=')/g) ?? []) : ['']).map((key) =>
+        [...at.split('/'), key].filter(Boolean).join('.'),
+      ),
+  );
+  if (ofSchema.length > 0) return ofSchema.map(settingOf);
+  // A `required` has its value on the same line, and a `fail` in the conditions above it.
+  const start = complaint.replace(/^[^a-z]*/i, '').slice(0, 40);
+  const nearby = [...files.values()]
+    .filter((file) => file.includes(start))
+    .flatMap((file) => {
+      const lines = file.split('\n');
+      return lines.flatMap((line, i) => {
+        if (!line.includes(start)) return [];
+        if (/\brequired\s+["`]/.test(line)) return valuesIn(line);
+        return lines
+          .slice(Math.max(0, i - 3), i + 1)
+          .reverse()
+          .flatMap(valuesIn)
+          .filter(isFreeText);
+      });
+    });
+  const mentioned = (complaint.match(/\w+(\.\w+)+/g) ?? [])
+    .map((path) => path.replace(/^Values\./, ''))
+    .filter((path) => isFreeText(path) && Object.hasOwn(defaults, path.split('.')[0] as string));
+  const isSecondChoice = (path: string): number => Number(/existing|secret(Name|Ref|KeyRef)/i.test(path));
+  const empty = [...new Set([...nearby, ...mentioned])]
+    .filter(isEmpty)
+    .sort((a, b) => isSecondChoice(a) - isSecondChoice(b));
+  return [...empty.map(settingOf), ...(complaint.match(/\b\w+(\.\w+)*=(true|false)\b/g) ?? [])];
+}
+
+/** A placeholder cannot choose among a chart's options. */
+const isFreeText = (path: string): boolean => !/(type|mode|provider|store|driver|backend|kind|engine)$/i.test(path);
+
+const valuesIn = (line: string): string[] => line.replace(/"[^"]*"/g, '').match(/(?<=\.Values\.)[\w.]+/g) ?? [];
+
+/** By the end of the value's name. Charts often check the length of a key. */
+const PLACEHOLDERS: readonly (readonly [name: RegExp, value: string])[] = [
+  [/(ur[li]|endpoint)$/i, 'https://example.com'],
+  [/(host(name)?|domain|fqdn)$/i, 'example.com'],
+  [/(mail|administrator)$/i, 'admin@example.com'],
+  [/port$/i, '8080'],
+  [/(encryption|secret|master)_?key$/i, 'placeholder-with-32-characters--'],
+];
+
+const settingOf = (path: string): string =>
+  `${path}=${PLACEHOLDERS.find(([name]) => name.test(path))?.[1] ?? 'placeholder'}`;
