@@ -32,7 +32,7 @@ test('a drill runs on three small nodes in one click', async ({ page }) => {
   await page.goto('index.html');
   await deployWeb(page);
   await page.getByRole('button', { name: 'Drill', exact: true }).click();
-  await drill.getByRole('button', { name: 'Try 3 small nodes' }).click({ timeout: 60_000 });
+  await drill.getByRole('button', { name: 'Drill on 3 nodes of 2 CPUs and 4 GiB' }).click({ timeout: 60_000 });
   await expect(drill.getByText('Played on 3 nodes of 2 CPUs and 4 GiB.')).toBeVisible({ timeout: 60_000 });
   await expect(drill.getByRole('row', { name: /^web \d replica/ })).toBeVisible();
 });

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { largerSize } from '../export/drill/capacity.ts';
-import { findingsOf, headlineOf } from '../export/drill/findings.ts';
+import { type Finding, findingsOf, headlineOf } from '../export/drill/findings.ts';
 import { asMarkdown, asText } from '../export/drill/formats.ts';
 import { fatesOf } from '../export/drill/outcomes.ts';
 import { patchOf } from '../export/drill/patch.ts';
@@ -68,6 +68,8 @@ describe('a drill', () => {
       {
         title: 'Run a second replica of `cart`',
         result: expect.stringMatching(/`cart` stays up in every node failure\. Some requests still fail/),
+        cost: 'It is down for 6 min after a node failure.',
+        measure: expect.stringMatching(/^Requests lost in 2 node failures: \d{3} before, \d+ after\.$/),
       },
     ]);
     expect(fatesOf(report, say).map(({ names, outcomes }) => [names, outcomes[0]?.text])).toEqual([
@@ -144,21 +146,45 @@ describe('a drill', () => {
     );
     const order = { kinds: ['node'], perSecond: 1, entrances: ['Service/default/web'] } as const;
     const report = await drilled(app('web', { replicas: 2, container: GRACEFUL }) + standIn, order);
-    expect(headlineOf(report, report.say)).toBe('A dead node can take `db` down until that node returns');
+    expect(headlineOf(report, report.say)).toBe('A dead node can take `db` down until that node returns (assumed)');
     expect(answerOf(report, 'node')).toMatch(
       /^bad: `db` is down for over 7 min.*No known call leads from users to `db`/,
     );
     expect(findingsOf(report, report.say).map(({ weakness, fix }) => [weakness, fix])).toEqual([
       ['standIn', undefined],
     ]);
+    expect(answerOf(report, 'data')).toMatch(/^unknown: The storage of `db` depends on a chart/);
+    expect(answerOf(report, 'fit')).toContain('leaves out what the real chart of `db` requests');
     expect(report.say.gaps).toEqual([expect.stringContaining('`db` is a stand-in')]);
   });
 
-  it('says that a tested change is not enough while users still fail', async () => {
+  it('offers no patch that keeps a workload up while users lose as much as before', async () => {
     const report = await drilled(app('web', { calls: 'db' }) + DB, { kinds: ['drain'], perSecond: 1 });
     const [database, web] = findingsOf(report, report.say);
     expect([database?.title, database?.fix]).toEqual(['Replicate `db`', undefined]);
-    expect(web?.result).toMatch(/`web` stays up in every drain\. This alone is not enough: .* because `db` is down\.$/);
+    expect(web?.result).toMatch(/`web` stays up in every drain, but users gain little while `db` goes down/);
+    expect(web).toMatchObject({ fix: undefined, measure: expect.stringMatching(/: 4\d0 before, 4\d0 after/) });
+    expect(asText(report)).not.toMatch(/kubectl patch|Tested/);
+    expect(asText(report).match(/no other node can use/g)).toHaveLength(1);
+  });
+
+  it('blames the initial delay of a probe, and not the new pod, when a run ends within it', async () => {
+    const readinessProbe = { tcpSocket: { port: 8080 }, initialDelaySeconds: 180 };
+    const text = app('slow', { container: { readinessProbe } }) + app('quick');
+    const report = await drilled(text, { kinds: ['node'], entrances: [], skipsRemedies: true });
+    const [{ cost, why }] = findingsOf(report, report.say) as [Finding];
+    expect(cost).toBe('Each is down for 6 min to over 7 min after a node failure.');
+    expect(why.join(' ')).toMatch(
+      /^Each has only one replica\. Pods on a dead node [^.]*\. The probes of `slow` .* 3 min/,
+    );
+  });
+
+  it('tells a database from what is named after one', async () => {
+    const kafka = { kind: 'StatefulSet', container: { name: 'kafka', image: 'acme/kafka:4' } };
+    const text =
+      app('kafka-controller', kafka) + ['redis-exporter', 'db-api', 'db-migrate'].map((one) => app(one)).join('');
+    const { workloads, standings } = (await drilled(text, { kinds: [] })).survey;
+    expect(workloads.filter((key) => standings[key]?.isDatabase)).toEqual(['StatefulSet/default/kafka-controller']);
   });
 
   it('says what the API server refuses while a webhook is down', async () => {
@@ -172,7 +198,7 @@ describe('a drill', () => {
       ...{ metadata: { name: 'guard' }, webhooks: [hook('widgets', 'Fail'), hook('gadgets', 'Ignore')] },
     });
     const report = await drilled(app('guard') + webhooks, { kinds: ['drain'], entrances: [], skipsRemedies: true });
-    expect(findingsOf(report, report.say)[0]?.problem.at(-1)).toContain('refuses changes to `widgets` that');
+    expect(findingsOf(report, report.say)[0]?.victims.at(-1)).toContain('refuses changes to `widgets` that');
   });
 
   it.each([
@@ -194,6 +220,7 @@ describe('a drill', () => {
     const text = app('web', { container, calls: 'cart' }) + app('cart', { container });
     const report = await drilled(text, { kinds: ['drain'], perSecond: 1 });
     expect(answerOf(report, 'fit')).toMatch(/^warn: .*no room when `kind-worker` or `kind-worker2` is gone/);
+    expect(answerOf(report, 'fit')).not.toMatch(/would do|take /);
     expect(report.remedies.map(({ helps }) => helps)).toEqual([false]);
     expect(asMarkdown(report)).not.toContain('```');
   });
@@ -209,7 +236,7 @@ describe('a drill', () => {
     ]);
     expect(headlineOf(report, say)).toBe('Your app does not fit on 2 nodes of 4 CPUs and 8 GiB');
     expect(answerOf(report, 'fit')).toMatch(/^bad: .*request 64 CPUs.*no room for `cart`.*`web` lacks a request/);
-    expect(asText(report)).toMatch(/run again with --cpu 96 .*part of the app never\sstarted/s);
+    expect(asText(report)).toMatch(/run again with --cpu 96 .*part of the app\s+never\s+started/s);
     expect(say.assumptions).toContain('No loss of a zone was played, because the cluster has no zones.');
     expect(rows.map(({ lost }) => lost)).toEqual([0]);
     expect(await drilled(huge, {})).toMatchObject({ survey: { obstacle: 'failing' }, rows: [] });
@@ -236,10 +263,10 @@ describe('a drill', () => {
     const quick = await drilled(text, order);
     expect(Object.keys(gapsIn(quick)).sort()).toEqual(['a', 'mail-worker', 'single']);
     expect(answerOf(quick, 'rollout')).toMatch(
-      /^bad: .* are down for .* during their own rollout.*strategy Recreate.*`unprobed` has no readiness/,
+      /^bad: .* are down for .* during their own rollout.*`unprobed` has no readiness/,
     );
     expect(answerOf(quick, 'drain')).toMatch(/^unknown: Not played/);
-    expect(asText(quick)).toMatch(/^2 rollouts: mail-worker and a are down for/m);
+    expect(asText(quick)).toMatch(/^ {2}- 2 rollouts, one at a time: mail-worker and a are down for/m);
     expect(asText(quick)).not.toMatch(/no request is lost|mail-worker is a tool/);
     const slow = gapsIn(await drilled(text, { ...order, startMs: 20_000 }));
     expect(

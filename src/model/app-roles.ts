@@ -15,6 +15,11 @@ const DATABASES = [
 const BROKERS = 'rabbitmq kafka activemq artemis pulsar redpanda zookeeper';
 export const KEEPS_DATA = anyWord(`${DATABASES} ${BROKERS}`);
 
+/** A workload whose name ends so only works with what the rest of the name says. */
+export const HELPER = anyWord('migrat\\w* init setup backup seed consumer producer worker client operator admin');
+/** An image whose name ends so stands in front of a server. */
+export const FACADE = /-(?:meta|api|rest|client)$/;
+
 const ROLES = {
   tool: anyWord(
     'mailhog maildev mailpit mailcatcher smtp4dev mailserver inbucket smtp logserver seq dozzle graylog adminer pgadmin pgadmin4 pgweb phpmyadmin mongo-express redis-commander redisinsight kafka-ui kafdrop akhq flower swagger kiali kubernetes-dashboard hystrix-dashboard eureka consul',
@@ -45,9 +50,9 @@ export function roleOf(object: KubernetesObject): Role | undefined {
   const byEnd = roleIn(name.replace(/.*-/, ''));
   const [byName, byImage] = [byEnd === undefined || byEnd === 'front' ? roleIn(name) : byEnd, roleIn(image)];
   // `cart-redis` is a store, but `db-migrate` and `kafka-consumer` only work with one.
-  const isHelper = /-(?:migrat\w*|init|setup|backup|seed|consumer|producer|worker|client|operator|admin)$/.test(name);
+  const isHelper = HELPER.test(/-[a-z]+$/.exec(name)?.[0] ?? '');
   if (isHelper || object.kind.endsWith('Job')) return byName === 'load' ? byName : undefined;
-  return byName ?? (byImage === 'front' || /-(?:meta|api|rest|client)$/.test(image) ? undefined : byImage);
+  return byName ?? (byImage === 'front' || FACADE.test(image) ? undefined : byImage);
 }
 
 const NOT_FOR_USERS = /metrics|webhook|admission|health|probe|prometheus|telemetry|otlp|gossip|peer|raft|dns|ssh/;

@@ -117,6 +117,8 @@ export interface Standing {
   /** The workloads whose configuration names it. */
   readonly callers: readonly string[];
   readonly replicas: number;
+  /** The longest `initialDelaySeconds` that a new pod waits before it can be ready. */
+  readonly probeDelay: number;
   /** An import has put it in the place of a chart that the repository does not contain. */
   readonly isStandIn: boolean;
   /** The resources that the API server refuses to write while it is down, because it serves their admission webhook. */

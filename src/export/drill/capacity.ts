@@ -19,7 +19,10 @@ export const flagsFor = ({ cpus, gibs }: NodeSize): string => `--cpu ${cpus} --m
 
 export function capacityOf({ survey, rows }: DrillReport, say: Namer): Answer {
   const { fit, unready, workloads } = survey;
-  const { nodes, requested, available, withoutRequests: without, enough, enoughWithoutOne } = fit;
+  const { nodes, requested, available, enough, enoughWithoutOne } = fit;
+  const standIns = workloads.filter((key) => survey.standings[key]?.isStandIn);
+  const without = fit.withoutRequests.filter((key) => !standIns.includes(key));
+  const own = workloads.length - standIns.length;
   const words = TEXT.fit;
   const crowded = crowdedOut(survey);
   const unplaced = unready.flatMap(({ workload, unschedulable, status }) =>
@@ -34,23 +37,28 @@ export function capacityOf({ survey, rows }: DrillReport, say: Namer): Answer {
   ];
   const size = fit.nodeSize ? sizeOf(fit.nodeSize) : '';
   const hasRequests = requested.cpuMillis + requested.memoryBytes > 0;
-  const isVague = without.length > workloads.length / 2;
+  const isVague = without.length > own / 2;
   const [tone, lead] = ((): [Answer['tone'], string] => {
     if (crowded.length > 0) return ['bad', words.tooSmall({ nodes, size })];
     if (unplaced.length > 0) return ['unknown', words.undecided({ names: say.names(unplaced, 3) })];
     if (tight.length > 0) return ['warn', words.barely({ nodes, size })];
     if (!hasRequests) return ['unknown', words.anywhere];
-    if (isVague) return ['unknown', words.fitsVaguely({ nodes, size, count: without.length, all: workloads.length })];
-    return [without.length > 0 || survey.operated.length > 0 ? 'warn' : 'good', words.fits({ nodes, size })];
+    if (isVague) return ['unknown', words.fitsVaguely({ nodes, size, count: without.length, all: own })];
+    return [
+      without.length + standIns.length + survey.operated.length > 0 ? 'warn' : 'good',
+      words.fits({ nodes, size }),
+    ];
   })();
-  const isShort = crowded.length + tight.length > 0;
   const isLarger = (one?: NodeSize): one is NodeSize =>
     one !== undefined && (one.cpus > (fit.nodeSize?.cpus ?? 0) || one.gibs > (fit.nodeSize?.gibs ?? 0));
   const sizes = [
     ...(crowded.length > 0 && isLarger(enough) ? [words.enough({ nodes, size: sizeOf(enough) })] : []),
-    ...(isShort && isLarger(enoughWithoutOne) ? [words.withoutOne(sizeOf(enoughWithoutOne))] : []),
+    ...(crowded.length > 0 && isLarger(enoughWithoutOne) ? [words.withoutOne(sizeOf(enoughWithoutOne))] : []),
   ];
   const rest = [
+    ...when(hasRequests && !isOnSmallNodes(survey), () =>
+      words.small({ nodes: SMALL_NODES.nodes, size: sizeOf(SMALL_NODES), answer: fit.onSmallNodes }),
+    ),
     ...when(hasRequests, () =>
       words.requests({
         ...{ cpu: cpus(requested.cpuMillis), allCpu: cpus(available.cpuMillis) },
@@ -61,13 +69,11 @@ export function capacityOf({ survey, rows }: DrillReport, say: Namer): Answer {
     ...when(tight.length > 0 && crowded.length === 0, () => words.tight(anyOf([...new Set(tight)].sort().map(code)))),
     ...sizes,
     ...when(crowded.length > 0 && !enough, () => words.noSize),
-    ...when(hasRequests && !isOnSmallNodes(survey), () =>
-      words.small({ nodes: SMALL_NODES.nodes, size: sizeOf(SMALL_NODES), answer: fit.onSmallNodes }),
-    ),
     ...when(!hasRequests, () => words.measure),
     ...when(hasRequests && without.length, () =>
       words.withoutRequests({ names: say.names(without, 3), count: without.length }),
     ),
+    ...when(standIns.length, () => words.standIns({ names: say.names(standIns, 3), count: standIns.length })),
   ];
   return { tone, lead, rest };
 }

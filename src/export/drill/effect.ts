@@ -8,58 +8,84 @@ import {
   lostIn,
   outageOf,
   type Remedy,
+  type Survey,
 } from '../../model/drill.ts';
-import { BRIEF_SECONDS } from './outcomes.ts';
-import type { Sentences } from './sentences.ts';
+import { gainOf, type Trial, unfinishedIn } from './gain.ts';
+import { BRIEF_SECONDS, isUncounted } from './outcomes.ts';
+import { kindsIn, type Sentences } from './sentences.ts';
 import { keysOf, lengthOf, rounded, TEXT, timeOf, when, worstOf } from './words.ts';
 
 export interface Effect {
   readonly text: string;
-  readonly changes: readonly Change[];
-  /** The costliest run with the changes. */
-  readonly row: DrillRow;
+  /** The loss before and after the changes. */
+  readonly measure: string;
+  /** Only if that loss has fallen. `row` is the costliest run with the changes. */
+  readonly fix?: { readonly changes: readonly Change[]; readonly row: DrillRow };
 }
 
 const WORDS = TEXT.effect;
 
-/** Undefined unless the runs show a gain for these workloads. */
-export function effectOf(remedy: Remedy, workloads: readonly string[], say: Sentences): Effect | undefined {
+/** Undefined if the remedy changes none of these workloads. */
+export function effectOf(
+  remedy: Remedy,
+  workloads: readonly string[],
+  survey: Survey,
+  say: Sentences,
+): Effect | undefined {
   const changes = remedy.changes.filter(({ workload }) => workloads.includes(workload));
   const changed = keysOf(changes);
+  if (changes.length === 0) return undefined;
+  const about = { changes: say.kindsOfChange(changes), names: say.names(changed, 3) };
+  if (remedy.after === undefined) return { text: WORDS.unhealthy(about.changes), measure: '' };
   // The rollouts of other workloads were tried on their own.
-  const own = (rows: readonly DrillRow[] = []): DrillRow[] =>
+  const own = (rows: readonly DrillRow[]): DrillRow[] =>
     rows.filter(({ failure }) => failure.kind !== 'rollout' || changed.includes(failure.target));
-  const [before, after] = [own(remedy.before), own(remedy.after)];
-  const [row] = costliestFirst(after);
-  const gain = remedy.helps && row && gainOf(before, after, changed, say);
-  if (!gain) return undefined;
-  const about = { changes: say.kindsOfChange(changes), names: say.names(changed, 3), gain };
-  const isNamed = changed.length === workloads.length || gain.includes('`');
-  const text = [(isNamed ? WORDS.tested : WORDS.testedOn)(about), ...restOf(after, say)].join(' ');
-  return { text, changes, row };
+  const trial = { before: own(remedy.before), after: own(remedy.after), changed };
+  const [row] = costliestFirst(trial.after);
+  if (row === undefined) return undefined;
+  const gain = remedy.helps ? gainOf(trial, survey) : undefined;
+  const uptime = uptimeOf(trial, say);
+  const measure = measureOf(trial, gain);
+  if (gain === undefined) {
+    const culprits = culpritsIn(trial.after, say).filter((key) => !changed.includes(key));
+    const hidden = { ...about, gain: uptime ?? '', names: say.names(culprits, 3), count: culprits.length };
+    return { measure, text: uptime && culprits.length > 0 ? WORDS.hidden(hidden) : WORDS.useless(about.changes) };
+  }
+  const lead = uptime
+    ? WORDS.tested({ ...about, gain: uptime })
+    : (changed.length === workloads.length ? WORDS.tried : WORDS.triedOn)(about);
+  const uncounted = keysOf(trial.after.flatMap(({ down }) => down)).filter((key) => isUncounted(survey, key));
+  const rest = restOf(trial.after, say);
+  const doubt = when(uncounted.length > 0 && culpritsIn(trial.after, say).length === 0, () =>
+    WORDS.uncounted({ names: say.names(uncounted, 2), count: uncounted.length }),
+  );
+  return { measure, text: [lead, ...rest, ...doubt].join(' '), fix: { changes, row } };
 }
 
-function gainOf(
-  before: readonly DrillRow[],
-  after: readonly DrillRow[],
-  changed: readonly string[],
-  say: Sentences,
-): string | undefined {
-  const downIn = (rows: readonly DrillRow[]) =>
-    worstOf(rows.flatMap(({ down }) => down.filter(({ workload }) => changed.includes(workload))));
-  const blockedIn = (rows: readonly DrillRow[]): number =>
-    rows.filter(({ unfinished }) => unfinished === 'blocked').length;
-  const [was, is] = [downIn(before), downIn(after)];
+const downIn = (rows: readonly DrillRow[], keys: readonly string[]) =>
+  worstOf(rows.flatMap(({ down }) => down.filter(({ workload }) => keys.includes(workload))));
+
+const culpritsIn = (rows: readonly DrillRow[], say: Sentences): string[] =>
+  keysOf(worstOf(rows.flatMap(({ down }) => down))).filter((key) => say.isNeeded(key));
+
+function measureOf({ before, after, changed }: Trial, gain: ReturnType<typeof gainOf>): string {
+  const [was, is] = [downIn(before, changed), downIn(after, changed)];
+  if (gain === 'stuck') return TEXT.remedy.unfinished({ before: unfinishedIn(before), after: unfinishedIn(after) });
+  if (gain !== 'downtime' && lostIn(before) + lostIn(after) > 0)
+    return WORDS.lost({ failures: kindsIn(before), before: rounded(lostIn(before)), after: rounded(lostIn(after)) });
+  const lengthIn = (down: typeof was): string => (down.length > 0 ? lengthOf(down) : timeOf(0));
+  return was.length > 0 ? WORDS.downtime({ before: lengthIn(was), after: lengthIn(is) }) : '';
+}
+
+/** What the changed workloads have gained themselves. */
+function uptimeOf({ before, after, changed }: Trial, say: Sentences): string | undefined {
+  const [was, is] = [downIn(before, changed), downIn(after, changed)];
   const about = (keys: readonly string[]) => ({ names: say.names(keys, 3), count: keys.length });
   const saved = keysOf(was).filter((key) => !keysOf(is).includes(key));
   const longest = (all: typeof was): number => Math.max(0, ...all.map(({ seconds }) => seconds));
-  if (blockedIn(after) < blockedIn(before))
-    return WORDS.unblocked({ before: blockedIn(before), after: blockedIn(after) });
   if (saved.length > 0) return WORDS.stayUp({ ...about(saved), kind: before[0]?.failure.kind ?? '' });
-  if (longest(is) < (1 - LEAST_GAIN) * longest(was))
-    return WORDS.shorter({ ...about(keysOf(is)), before: lengthOf(was), after: lengthOf(is) });
-  return lostIn(after) < (1 - LEAST_GAIN) * lostIn(before)
-    ? WORDS.fewer({ before: rounded(lostIn(before)), after: rounded(lostIn(after)) })
+  return longest(is) < (1 - LEAST_GAIN) * longest(was)
+    ? WORDS.shorter({ ...about(keysOf(is)), before: lengthOf(was), after: lengthOf(is) })
     : undefined;
 }
 
@@ -69,7 +95,7 @@ function restOf(after: readonly DrillRow[], say: Sentences): string[] {
   if (worst === undefined || worst.lost === 0) return [];
   const { seconds } = outageOf(worst);
   const time = worst.isLasting ? TEXT.over(timeOf(LONGEST_SECONDS)) : timeOf(seconds);
-  const culprits = keysOf(worst.down.filter((one) => say.isNeeded(one.workload)));
+  const culprits = culpritsIn(after, say);
   if (culprits.length > 0) return [WORDS.stillFailing({ time, names: say.names(culprits, 3), count: culprits.length })];
   const isUnnoticed = seconds < BRIEF_SECONDS && /node|zone/.test(worst.failure.kind);
   return when(seconds > 1, () => (isUnnoticed ? WORDS.untilNoticed(time) : WORDS.someFailing(time)));

@@ -1,11 +1,19 @@
 /** What to fix, in order of harm. A finding is one weakness of the manifests, however many runs have shown it. */
-import type { Cause, Change, Downtime, DrillReport, DrillRow, Survey } from '../../model/drill.ts';
-import { allOf } from '../../words/lists.ts';
-import { effectOf } from './effect.ts';
+import {
+  type Cause,
+  type Downtime,
+  type DrillReport,
+  type DrillRow,
+  LONGEST_SECONDS,
+  outageOf,
+  type Survey,
+} from '../../model/drill.ts';
+import { allOf, anyOf } from '../../words/lists.ts';
+import { type Effect, effectOf } from './effect.ts';
 import { groupsOf } from './groups.ts';
 import { BRIEF_SECONDS, isUncounted, type PlayedKind } from './outcomes.ts';
 import { fateOf, kindsIn, type Sentences } from './sentences.ts';
-import { code, keysOf, lengthOf, listOf, TEXT, when, worstOf } from './words.ts';
+import { code, keysOf, lengthOf, listOf, TEXT, timeOf, when, worstOf } from './words.ts';
 
 const WORDS = TEXT.findings;
 
@@ -19,13 +27,18 @@ export interface Finding {
   readonly title: string;
   /** What it costs, as the headline of a report. Small losses have none. */
   readonly headline?: string;
-  readonly problem: readonly string[];
+  /** What the runs have cost, in one sentence. */
+  readonly cost: string;
+  /** Who notices that. */
+  readonly victims: readonly string[];
+  readonly why: readonly string[];
   /** The runs that show it, the costliest first. */
   readonly rows: readonly DrillRow[];
-  /** What a second run has shown, or else advice. */
+  /** What a second run has shown, and advice unless that has helped. */
   readonly result: string;
-  /** Only changes that have helped these very workloads. */
-  readonly fix?: { readonly changes: readonly Change[]; readonly row: DrillRow };
+  /** The loss before and after the change that was tried, if there was one. */
+  readonly measure: string;
+  readonly fix?: Effect['fix'];
 }
 
 interface Sighting {
@@ -36,6 +49,7 @@ interface Sighting {
 }
 
 const MOST_IN_TITLE = 3;
+const LONG_DELAY_SECONDS = 60;
 const KINDS: readonly PlayedKind[] = ['node', 'zone', 'drain', 'rollout'];
 const FRAGILE = /^(hostPath|emptyDir|container)/;
 
@@ -61,9 +75,7 @@ function weaknessOf(survey: Survey, { workload, why, fate, replicas }: Cause): W
   if (why === 'all-pods-hit') return single ?? (replicas === 1 ? 'single' : 'together');
   if (why === 'recreate' || why === 'no-surge') return single ?? 'surge';
   if (why === 'stuck') return fate === 'volume' ? 'tied' : fate === 'attach' ? 'sharing' : 'stuck';
-  return /no-probe|stops-early|starts-late/.test(why) && !/^(standIn|data|database)$/.test(single ?? '')
-    ? 'graceful'
-    : undefined;
+  return isDrop({ why }) && !/^(standIn|data|database)$/.test(single ?? '') ? 'graceful' : undefined;
 }
 
 function sightingsIn({ survey, rows }: DrillReport): Sighting[] {
@@ -72,18 +84,23 @@ function sightingsIn({ survey, rows }: DrillReport): Sighting[] {
   const fragile = keysOf(survey.storage.filter(({ place }) => FRAGILE.test(place)));
   const played = (keys: readonly string[]): string[] =>
     keys.filter((key) => !fragile.includes(key) && rows.some(({ failure }) => failure.target === key));
-  return [
-    ...rows.flatMap((row) => [
-      ...row.dataLost.map(({ workload }): Sighting => ({ workload, weakness: 'data', row })),
-      ...row.causes.flatMap((cause) => {
-        const weakness = weaknessOf(survey, cause);
-        return weakness ? { workload: cause.workload, weakness, row, cause } : [];
-      }),
-    ]),
-    ...ofApp(fragile, 'data'),
-    ...ofApp(played(survey.sharingVolumes), 'sharing'),
-    ...ofApp(played(survey.unprobed), 'graceful'),
-  ].filter(({ workload, weakness }) => weakness !== 'data' || !survey.standings[workload]?.isSideTool);
+  return (
+    [
+      ...rows.flatMap((row) => [
+        ...row.dataLost.map(({ workload }): Sighting => ({ workload, weakness: 'data', row })),
+        ...row.causes.flatMap((cause) => {
+          const weakness = weaknessOf(survey, cause);
+          return weakness ? { workload: cause.workload, weakness, row, cause } : [];
+        }),
+      ]),
+      ...ofApp(fragile, 'data'),
+      ...ofApp(played(survey.sharingVolumes), 'sharing'),
+      ...ofApp(played(survey.unprobed), 'graceful'),
+    ]
+      .filter(({ workload, weakness }) => weakness !== 'data' || !survey.standings[workload]?.isSideTool)
+      // No probe or sleep makes a rollout safe that can hang on its volume.
+      .filter(({ workload, weakness }) => weakness !== 'graceful' || !survey.sharingVolumes.includes(workload))
+  );
 }
 
 const downIn = (seen: readonly Sighting[], kind?: PlayedKind): Downtime[] =>
@@ -109,10 +126,11 @@ function harmOf(survey: Survey, seen: readonly [Sighting, ...Sighting[]]): numbe
 }
 
 export function findingsOf(report: DrillReport, say: Sentences): Finding[] {
+  const told = new Set<string>();
   return groupsOf(sightingsIn(report), ({ weakness }) => weakness)
     .map((seen) => ({ seen, harm: harmOf(report.survey, seen) }))
     .sort((a, b) => b.harm.map((one, index) => one - (a.harm[index] as number)).find(Boolean) ?? 0)
-    .map(({ seen }) => findingOf(report, seen, say));
+    .map(({ seen }) => findingOf(report, seen, say, told));
 }
 
 /** The worst that the drill has found, by name if it can. */
@@ -122,38 +140,47 @@ export function headlineOf(report: DrillReport, say: Sentences): string {
   return (isPlayed && findingsOf(report, say)[0]?.headline) || say.summary;
 }
 
-function findingOf(report: DrillReport, seen: readonly [Sighting, ...Sighting[]], say: Sentences): Finding {
+/** `told` has the explanations of Kubernetes' behaviour that earlier findings have given. */
+function findingOf(
+  { survey, remedies }: DrillReport,
+  seen: readonly [Sighting, ...Sighting[]],
+  say: Sentences,
+  told: Set<string>,
+): Finding {
   const [{ weakness }] = seen;
   const workloads = workloadsIn(seen);
-  const about = { names: say.names(workloads, MOST_IN_TITLE), count: workloads.length };
   const rows = [...new Set(seen.flatMap(({ row }) => row ?? []))];
-  const remedies = KINDS.flatMap((kind) =>
-    report.remedies.filter((one) => one.kind === kind && one.before.some((row) => rows.includes(row))),
-  ).filter(({ changes }) => changes.some(({ workload }) => workloads.includes(workload)));
-  const [effect] = remedies.flatMap((remedy) => effectOf(remedy, workloads, say) ?? []);
-  const tried = remedies[0]?.changes.filter(({ workload }) => workloads.includes(workload));
-  const advice = [...when(tried, () => WORDS.useless(say.kindsOfChange(tried ?? []))), WORDS.advice[weakness]].join(
-    ' ',
-  );
-  const losing = rows.filter(({ dataLost }) => dataLost.length > 0);
-  const costs =
-    weakness === 'data'
-      ? when(losing.length, () => TEXT.verdict.data.lostIn(kindsIn(losing)))
-      : [...downtimesOf(seen, say), ...victimsOf(report.survey, seen)];
+  // The failures that cost them most decide, and a gain in a cheaper kind of failure must not stand in for that.
+  const kinds = KINDS.filter((kind) => rows.some(({ failure }) => failure.kind === kind));
+  const effects = (weakness === 'graceful' ? kinds.toReversed() : kinds)
+    .map((kind) =>
+      remedies
+        .filter((one) => one.kind === kind && one.before.some((row) => rows.includes(row)))
+        .flatMap((remedy) => effectOf(remedy, workloads, survey, say) ?? []),
+    )
+    .find(({ length }) => length > 0);
+  const effect = effects?.find(({ fix }) => fix) ?? effects?.[0];
+  const isFixed = keysOf(effect?.fix?.changes ?? []).length === workloads.length;
+  const causes = causesOf(survey, seen, say);
+  const waits = waitsOf(seen).filter((one) => !told.has(one) && !causes.includes(one));
+  for (const one of waits) told.add(one);
   return {
     ...{ weakness, workloads, rows },
-    title: WORDS.title[weakness](about),
-    headline: costOf(seen, say),
-    problem: [...causesOf(report.survey, seen, say), ...costs],
-    result: effect?.text ?? advice,
-    fix: effect,
+    title: WORDS.title[weakness]({ names: say.names(workloads, MOST_IN_TITLE), count: workloads.length }),
+    headline: headlineFor(seen, say),
+    cost: costOf(seen, rows, say),
+    victims: weakness === 'data' ? [] : victimsOf(survey, seen),
+    why: [...causes, ...waits, ...delaysOf(survey, seen, say)],
+    result: [isFixed ? [] : WORDS.advice[weakness], effect?.text ?? []].flat().join(' '),
+    measure: effect?.measure ?? '',
+    fix: effect?.fix,
   };
 }
 
-function costOf(seen: readonly [Sighting, ...Sighting[]], say: Sentences): string | undefined {
+function headlineFor(seen: readonly [Sighting, ...Sighting[]], say: Sentences): string | undefined {
   const about = (keys: readonly string[]) => ({ names: say.names(keys, 2), count: keys.length });
   const [{ weakness }, keys] = [seen[0], workloadsIn(seen)];
-  if (weakness === 'data') return TEXT.headline.dataOf(about(keys));
+  if (weakness === 'data') return say.assumed(TEXT.headline.dataOf(about(keys)), keys);
   if (weakness === 'budget') return TEXT.headline.blockedBy(about(keys));
   const kind = KINDS.find((one) => downIn(seen, one).length > 0);
   if (kind === undefined) return undefined;
@@ -165,9 +192,11 @@ function costOf(seen: readonly [Sighting, ...Sighting[]], say: Sentences): strin
     seen.some(
       ({ cause }) => cause?.workload === workload && /^(volume|room|rules|not-replaced)$/.test(cause.fate ?? ''),
     );
-  return kind === 'node' && weakness !== 'bare' && worst.every(isStranded)
-    ? TEXT.headline.untilItReturns(names)
-    : TEXT.headline.takesDown({ kind, names, time: lengthOf(worst) });
+  const headline =
+    kind === 'node' && weakness !== 'bare' && worst.every(isStranded)
+      ? TEXT.headline.untilItReturns(names)
+      : TEXT.headline.takesDown({ kind, names, time: lengthOf(worst) });
+  return say.assumed(headline, keysOf(worst));
 }
 
 /** What in the manifests is to blame. */
@@ -219,37 +248,69 @@ function causesOf(survey: Survey, seen: readonly [Sighting, ...Sighting[]], say:
   }
 }
 
-/** For how long each kind of failure takes them down. */
-function downtimesOf(seen: readonly Sighting[], say: Sentences): string[] {
-  const costs = KINDS.flatMap((kind) => {
-    const down = downIn(seen, kind);
-    return when(down.length, () => WORDS.during({ kind, time: lengthOf(down) }));
-  });
-  const [down, all] = [keysOf(downIn(seen)), keysOf(seen)];
-  const isAll = down.length === all.length;
+function costOf(seen: readonly [Sighting, ...Sighting[]], rows: readonly DrillRow[], say: Sentences): string {
+  const [{ weakness }, down, time] = [seen[0], keysOf(downIn(seen)), timeOf(LONGEST_SECONDS)];
+  if (weakness === 'data') {
+    const losing = [...new Set(seen.flatMap(({ row, cause }) => (row && !cause ? row : [])))];
+    return losing.length > 0 ? TEXT.verdict.data.lostIn(kindsIn(losing)) : TEXT.verdict.data.notYet;
+  }
+  if (weakness === 'budget') return `${TEXT.cost.blocked({ kind: 'drain', time })}.`;
+  if (weakness === 'graceful') {
+    // In the other runs, a workload that is down has lost the requests.
+    const seconds = Math.max(0, ...rows.flatMap((row) => (row.causes.every(isDrop) ? outageOf(row).seconds : [])));
+    return seconds > 0 ? WORDS.drops(TEXT.upTo(timeOf(seconds))) : WORDS.mayDrop;
+  }
+  if (down.length === 0) return rows.length > 0 ? `${TEXT.cost.stuck(time)}.` : WORDS.mayHang;
+  const costIn = (kind: PlayedKind): string => {
+    const all = downIn(seen, kind);
+    const back = all.filter(({ isLasting }) => !isLasting);
+    if (back.length === 0 || back.length === all.length) return lengthOf(all);
+    return WORDS.range({ least: timeOf(Math.min(...back.map(({ seconds }) => seconds))), most: lengthOf(all) });
+  };
+  const whoIn = (kind: PlayedKind): string => {
+    const keys = keysOf(downIn(seen, kind));
+    return keys.length < down.length ? ` (${say.names(keys, 2)})` : '';
+  };
+  const kinds = KINDS.filter((kind) => downIn(seen, kind).length > 0);
+  const parts = groupsOf(kinds, (kind) => costIn(kind) + whoIn(kind)).map(
+    (alike) => `${costIn(alike[0])} ${anyOf(alike.map(WORDS.during))}${whoIn(alike[0])}`,
+  );
+  const last = parts.pop() as string;
+  const costs = parts.length > 0 ? WORDS.andFor({ first: parts.join(', '), last }) : last;
+  return down.length === keysOf(seen).length
+    ? WORDS.down({ count: down.length, costs })
+    : WORDS.someDown({ names: say.names(down, MOST_IN_TITLE), count: down.length, costs });
+}
+
+const isDrop = ({ why }: Pick<Cause, 'why'>): boolean => /no-probe|stops-early|starts-late/.test(why);
+
+/** Why they take so long to return. */
+function waitsOf(seen: readonly Sighting[]): string[] {
   const waits = seen.flatMap(({ cause, row, workload }) =>
     cause && row?.down.some((one) => one.workload === workload && one.seconds >= BRIEF_SECONDS)
       ? (fateOf(cause, row.failure.kind) ?? [])
       : [],
   );
-  const isExplained = /room|pinned/.test(seen[0]?.weakness ?? '');
-  return [
-    ...when(costs.length, () =>
-      isAll
-        ? WORDS.down({ count: down.length, costs: allOf(costs) })
-        : WORDS.someDown({ names: say.names(down, MOST_IN_TITLE), count: down.length, costs: allOf(costs) }),
-    ),
-    ...(isExplained ? [] : new Set(waits)),
-  ];
+  return [...new Set(waits)];
+}
+
+function delaysOf({ standings }: Survey, seen: readonly Sighting[], say: Sentences): string[] {
+  const delayOf = (key: string): number => standings[key]?.probeDelay ?? 0;
+  const slow =
+    seen[0]?.weakness === 'data' ? [] : keysOf(downIn(seen)).filter((key) => delayOf(key) >= LONG_DELAY_SECONDS);
+  const seconds = Math.max(...slow.map(delayOf));
+  const time = slow.every((key) => delayOf(key) === seconds) ? timeOf(seconds) : TEXT.upTo(timeOf(seconds));
+  return when(slow.length, () => WORDS.delayed({ names: say.names(slow, MOST_IN_TITLE), time }));
 }
 
 /** Who notices that they are down. */
 function victimsOf(survey: Survey, seen: readonly Sighting[]): string[] {
   const down = keysOf(downIn(seen));
-  const isNeeded = (key: string): boolean => !survey.unreached.includes(key) || isUncounted(survey, key);
+  const isNeeded = down.some((key) => !survey.unreached.includes(key));
   const admitted = [...new Set(down.flatMap((key) => survey.standings[key]?.admits ?? []))];
   return [
-    ...when(down.some(isNeeded), () => WORDS.usersFail(down.length)),
+    ...when(isNeeded, () => WORDS.usersNotice),
+    ...when(!isNeeded && down.some((key) => isUncounted(survey, key)), () => WORDS.usersFail(down.length)),
     ...when(admitted.length, () => WORDS.admits(listOf(admitted.map(code), MOST_IN_TITLE))),
   ];
 }

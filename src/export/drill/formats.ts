@@ -1,31 +1,46 @@
 /** A drill's report as text, Markdown and JSON. */
-import { type DrillReport, type DrillRow, outageOf, type Remedy } from '../../model/drill.ts';
+import { type DrillReport, type DrillRow, outageOf, type Remedy, SMALL_NODES } from '../../model/drill.ts';
 import { allOf } from '../../words/lists.ts';
-import { capacityOf, flagsFor, largerSize } from './capacity.ts';
+import { capacityOf, flagsFor, isOnSmallNodes, largerSize, sizeOf } from './capacity.ts';
 import { effectOf } from './effect.ts';
 import { networkOf, permissionsOf, type Section } from './exposure.ts';
-import { findingsOf, headlineOf } from './findings.ts';
+import { type Finding, findingsOf, headlineOf } from './findings.ts';
 import { linesOf } from './lines.ts';
 import { fatesOf, kindsOf } from './outcomes.ts';
 import { commandsOf, patchOf } from './patch.ts';
 import { Sentences } from './sentences.ts';
 import { hasLocalVolumes, verdictOf } from './verdict.ts';
-import { type Answer, code, keysOf, MARKS, plain, TEXT } from './words.ts';
+import { type Answer, code, keysOf, MARKS, plain, rounded, TEXT, when } from './words.ts';
 
 /** `notes` say how the app was brought into the cluster. */
 type Format = (report: DrillReport, notes?: readonly string[]) => string;
 
 const answerOf = ({ lead, rest }: Answer): string[] => [`${lead}.`, ...rest];
 
-const cautionsOf = (say: Sentences): string[] => [...say.warnings, ...say.gaps, say.blindSpot].filter(Boolean);
+const doubtsOf = (say: Sentences): string[] => [...say.gaps, say.blindSpot].filter(Boolean);
 
-const outcomeOf = (remedy: Remedy, say: Sentences): string =>
-  effectOf(remedy, keysOf(remedy.changes), say)?.text ?? say.outcome(remedy);
+function outcomeOf(remedy: Remedy, { survey }: DrillReport, say: Sentences): string {
+  const { text, measure } = effectOf(remedy, keysOf(remedy.changes), survey, say) ?? {};
+  return [text, measure].filter(Boolean).join(' ');
+}
 
+/** The labelled parts of a finding. */
+const partsOf = ({ cost, victims, why, result, measure }: Finding): (readonly [label: string, text: string])[] =>
+  Object.entries({ cost: [cost, ...victims].join(' '), why: why.join(' '), change: result, measure })
+    .filter(([, text]) => text)
+    .map(([part, text]) => [TEXT.findings.parts[part as keyof typeof TEXT.findings.parts], text]);
+
+/** On which nodes the drill has run, and how to ask for others. */
 function rerunOf({ survey }: DrillReport): string {
-  const size = largerSize(survey);
+  const [size, { nodes, nodeSize }] = [largerSize(survey), survey.fit];
   if (size) return TEXT.fit.rerun(code(flagsFor(size)));
-  return hasLocalVolumes(survey) ? TEXT.rerunInCloud(code('--cloud')) : '';
+  if (nodeSize === undefined || survey.obstacle) return '';
+  const small = code(`--workers ${SMALL_NODES.nodes} ${flagsFor(SMALL_NODES)}`);
+  return [
+    TEXT.playedOn({ nodes, size: sizeOf(nodeSize) }),
+    ...when(!isOnSmallNodes(survey), () => TEXT.rerunOnSmall(small)),
+    ...when(hasLocalVolumes(survey), () => TEXT.rerunInCloud(code('--cloud'))),
+  ].join(' ');
 }
 
 /** Each ends with the command that draws its picture. */
@@ -52,25 +67,22 @@ function wrapped(text: string, first = '', rest = ' '.repeat(first.length)): str
 const paragraphs = (parts: readonly (string | readonly string[])[]): string =>
   `${parts.flat().filter(Boolean).join('\n\n')}\n`;
 
+const cautioned = (warnings: readonly string[]): string => warnings.map((one) => wrapped(one, '! ')).join('\n');
+
 const headsOf = ({ survey }: DrillReport): string[] => [
   TEXT.outcomes.heading,
   ...kindsOf(survey).map((kind) => TEXT.verdict.topics[kind]),
 ];
 
+/** The names of workloads that fare alike stand above their outcomes. */
 function fatesAsText(report: DrillReport, say: Sentences): string {
-  const rows = fatesOf(report, say).flatMap(({ workloads, outcomes }) =>
-    workloads.map((key) => [plain(say.name(key)), ...outcomes.map(({ tone, text }) => `${MARKS[tone]} ${text}`)]),
-  );
-  const all = rows.length > 0 ? [headsOf(report), ...rows] : [];
-  const widthOf = (column: number): number => Math.max(...all.map((row) => row[column]?.length ?? 0));
-  return all
-    .map((row) =>
-      row
-        .map((cell, column) => cell.padEnd(widthOf(column)))
-        .join('  ')
-        .trimEnd(),
-    )
-    .join('\n');
+  const [[heading, ...heads], fates] = [headsOf(report), fatesOf(report, say)];
+  const cells = fates.map(({ outcomes }) => outcomes.map(({ tone, text }) => `${MARKS[tone]} ${text}`));
+  const widthOf = (column: number): number => Math.max(...[heads, ...cells].map((row) => row[column]?.length ?? 0));
+  const lineOf = (row: readonly string[] = []): string =>
+    `    ${row.map((cell, column) => cell.padEnd(widthOf(column))).join('   ')}`.trimEnd();
+  const rows = fates.flatMap(({ names, about }, index) => [wrapped(`${names} (${about})`), lineOf(cells[index])]);
+  return fates.length > 0 ? [heading, lineOf(heads), ...rows].join('\n') : '';
 }
 
 export const asText: Format = (report, notes = []) => {
@@ -82,32 +94,36 @@ export const asText: Format = (report, notes = []) => {
     const more = rest.map((one) => wrapped(one, `${' '.repeat(first.length)}- `));
     return [wrapped(`${lead}.`, first), ...more].join('\n');
   });
-  const findings = findingsOf(report, say).map(({ title, problem, result }, index) =>
-    [wrapped(title, `${index + 1}. `), wrapped(problem.join(' '), '   '), wrapped(result, '   ')].join('\n'),
-  );
-  const table = linesOf(report, say).map(({ failure, cost, reason, details }) =>
+  const all = findingsOf(report, say);
+  const isExplained = ({ failure }: DrillRow): boolean =>
+    all.some(({ rows }) => rows.some((row) => row.failure === failure));
+  const labelled = Math.max(...Object.values(TEXT.findings.parts).map(({ length }) => length)) + 2;
+  const findings = all.map((finding, index) =>
     [
-      wrapped(`${failure}: ${cost}`),
-      ...[reason, details.join(' ')].filter(Boolean).map((text) => wrapped(text, '    ')),
+      wrapped(finding.title, `${index + 1}. `),
+      ...partsOf(finding).map(([label, text]) => wrapped(text, `   ${label.padEnd(labelled)}`)),
     ].join('\n'),
   );
+  const table = linesOf(report, say).map(({ failure, cost, reason, lost, row, rows }) => {
+    const count = when(lost, () => TEXT.estimate.brief({ count: rounded(lost), runs: rows.length }));
+    // The findings have given the reasons for what they name.
+    return wrapped([`${failure}: ${cost}.`, ...count, isExplained(row) ? '' : reason].join(' ').trim(), '  - ');
+  });
   const section = (title: string, items: readonly string[]): string =>
     items.length === 0 ? '' : [title, ...items.map((item) => wrapped(item, '  - '))].join('\n');
   const remedies = report.remedies.flatMap((remedy) => [
     section(`${TEXT.remedy.for[remedy.kind]}:`, say.changes(remedy.changes)),
-    wrapped(outcomeOf(remedy, say), '  '),
+    wrapped(outcomeOf(remedy, report, say), '  '),
     remedy.helps ? commandsOf(remedy.changes).replace(/^/gm, '  ') : '',
   ]);
   return paragraphs([
     [wrapped(headlineOf(report, say)), ...(rerunOf(report) ? [wrapped(rerunOf(report))] : [])].join('\n'),
-    answers.join('\n'),
-    cautionsOf(say)
-      .map((warning) => wrapped(warning, '! '))
-      .join('\n'),
+    cautioned(say.warnings),
     findings.length > 0 ? [TEXT.findings.heading, ...findings] : [],
+    answers.join('\n'),
+    cautioned(doubtsOf(say)),
     fatesAsText(report, say),
-    `${TEXT.rows}\n${wrapped(say.method)}`,
-    table,
+    [TEXT.rows, wrapped(say.method), ...table].join('\n'),
     sectionsOf(report, say).map(({ title, items }) => section(title, items)),
     section(TEXT.assumptions.title, say.assumptions),
     section(TEXT.input, notes),
@@ -132,10 +148,13 @@ export const asMarkdown: Format = (report, notes = []) => {
     `${EMOJI[tone]} ${TEXT.verdict.topics[topic]}`,
     [`**${escaped(lead)}**`, ...rest.map(escaped)].join('<br>'),
   ]);
-  const findings = findingsOf(report, say).map(
-    ({ title, problem, result }, index) =>
-      `${index + 1}. **${escaped(title)}.** ${escaped([...problem, result].join(' '))}`,
+  const findings = findingsOf(report, say).map((finding, index) =>
+    [
+      `${index + 1}. **${escaped(finding.title)}**`,
+      ...partsOf(finding).map(([label, text]) => `    - ${label}: ${escaped(text)}`),
+    ].join('\n'),
   );
+  const quoted = (warning: string): string => `> ${escaped(warning)}`;
   const fates = fatesOf(report, say).map(({ names, about, outcomes }) => [
     `${escaped(names)}<br>${about}`,
     ...outcomes.map(({ tone, text }) => `${EMOJI[tone]} ${text}`),
@@ -147,15 +166,16 @@ export const asMarkdown: Format = (report, notes = []) => {
       (details.length > 0 ? `<details><summary>${TEXT.details}</summary>${escaped(details.join(' '))}</details>` : ''),
   ]);
   const remedies = report.remedies.flatMap((remedy) => [
-    `**${TEXT.remedy.for[remedy.kind]}:** ${allOf(say.changes(remedy.changes))}. ${escaped(outcomeOf(remedy, say))}`,
+    `**${TEXT.remedy.for[remedy.kind]}:** ${allOf(say.changes(remedy.changes))}. ${escaped(outcomeOf(remedy, report, say))}`,
     remedy.helps ? folded(TEXT.patch, `\`\`\`yaml\n${patchOf(remedy.changes)}\`\`\``) : '',
   ]);
   return paragraphs([
     `## ${headlineOf(report, say)}`,
     rerunOf(report),
-    tableOf([TEXT.columns.question, TEXT.columns.answer], answers),
-    cautionsOf(say).map((warning) => `> ${escaped(warning)}`),
+    say.warnings.map(quoted),
     findings.length > 0 ? [`### ${TEXT.findings.heading}`, findings.join('\n')] : [],
+    tableOf([TEXT.columns.question, TEXT.columns.answer], answers),
+    doubtsOf(say).map(quoted),
     tableOf(headsOf(report), fates),
     `### ${TEXT.rows}`,
     escaped(say.method),
@@ -202,10 +222,13 @@ export const asJson: Format = (report, notes = []) => {
       unready,
     },
     verdict: verdictOf(report, say),
-    findings: findingsOf(report, say).map(({ weakness, workloads, title, problem, result, fix }) => ({
-      ...{ weakness, workloads, title, problem, result },
-      patch: fix && patchOf(fix.changes),
-    })),
+    findings: findingsOf(report, say).map(
+      ({ weakness, workloads, title, cost, victims, why, result, measure, fix }) => ({
+        ...{ weakness, workloads, title, problem: [...why, cost, ...victims], cost, result, measure },
+        isAssumed: workloads.every((key) => report.survey.standings[key]?.isStandIn),
+        patch: fix && patchOf(fix.changes),
+      }),
+    ),
     storage: report.survey.storage,
     failures: report.rows.map(ofRow),
     capacity: { ...fit, summary: report.survey.workloads.length > 0 ? answerOf(capacityOf(report, say)) : [] },

@@ -15,6 +15,8 @@ export interface Line {
   /** The main one. */
   readonly reason: string;
   readonly details: readonly string[];
+  /** The most requests that one of the runs has lost, or 0 if that count would mislead. */
+  readonly lost: number;
 }
 
 export function lineOf(row: DrillRow, say: Sentences): Line {
@@ -23,7 +25,7 @@ export function lineOf(row: DrillRow, say: Sentences): Line {
   // Lost data leads its row, and the first fact says where that was kept.
   const [reason = '', ...more] = row.dataLost.length > 0 ? [...facts, ...reasons] : reasons;
   const details = [...(row.dataLost.length > 0 ? [] : facts), ...more, estimate].filter(Boolean);
-  return { rows: [row], row, failure: say.failure(row.failure), cost, reason, details };
+  return { rows: [row], row, failure: say.failure(row.failure), cost, reason, details, lost: estimate ? row.lost : 0 };
 }
 
 function sharedLineOf(rows: Line['rows'], say: Sentences, isAlone: boolean): Line {
@@ -32,6 +34,7 @@ function sharedLineOf(rows: Line['rows'], say: Sentences, isAlone: boolean): Lin
     ...first,
     // The cost names them all together, tools too.
     down: worstOf(rows.flatMap(({ down }) => down)).map((one) => ({ ...one, weight: one.weight || 1 })),
+    entrances: rows.flatMap(({ entrances }) => entrances),
     dataLost: rows.flatMap(({ dataLost }) => dataLost),
     causes: groupsOf(
       rows.flatMap(({ causes }) => causes),
@@ -41,19 +44,23 @@ function sharedLineOf(rows: Line['rows'], say: Sentences, isAlone: boolean): Lin
   if (isQuiet(row)) {
     const [failure, kinds] = isAlone ? [kindsIn(rows), ''] : [TEXT.harmless(rows.length), `${kindsIn(rows)}. `];
     const reason = `${kinds}${say.doubts(rows).join(' ')}`.trim();
-    return { rows, row, failure, cost: say.quietCost, reason, details: [] };
+    return { rows, row, failure, cost: say.quietCost, reason, details: [], lost: 0 };
   }
-  const { estimate } = say.harm(first);
+  const worst = say.harm(first).estimate;
+  const estimate = worst && `${say.failure(first.failure)}. ${worst}`;
   const line = lineOf({ ...row, lost: row.down.length + row.dataLost.length > 0 ? 0 : row.lost }, say);
   const targets = allOf(
     rows.map(({ failure: { kind, target } }) => (kind === 'rollout' ? say.name(target) : code(target))),
   );
-  const details = [
-    TEXT.oneByOne(targets),
-    ...(first.failure.kind === 'rollout' ? [] : line.details),
-    ...(estimate && !line.details.includes(estimate) ? [`${say.failure(first.failure)}. ${estimate}`] : []),
-  ];
-  return { ...line, rows, row, failure: kindsIn(rows), details };
+  const details = [TEXT.oneByOne(targets), estimate].filter(Boolean);
+  return {
+    ...line,
+    rows,
+    row,
+    failure: TEXT.eachOf(kindsIn(rows)),
+    details,
+    lost: estimate ? Math.max(...rows.map(({ lost }) => lost)) : 0,
+  };
 }
 
 export function linesOf({ rows }: DrillReport, say: Sentences): Line[] {
@@ -73,8 +80,9 @@ export function linesOf({ rows }: DrillReport, say: Sentences): Line[] {
       return `${failure.kind} ${harms.indexOf(true)}`;
     }
     if (unfinished || causes.some(({ workload }) => workload !== failure.target)) return JSON.stringify(failure);
+    if (dataLost.length > 0) return 'rollout data';
     const whys = causes.map(({ why, fate, detail }) => [why, fate, detail]).sort();
-    return JSON.stringify([whys, dataLost.map(({ place }) => place), down.map(({ isLasting }) => isLasting)]);
+    return JSON.stringify([whys, down.map(({ isLasting }) => isLasting)]);
   };
   const groups = groupsOf(rows, findingOf);
   return groups.map((group) =>

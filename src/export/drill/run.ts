@@ -12,12 +12,12 @@ import {
   FAILURE_KINDS,
   type FailureKind,
   isHarmful,
-  LEAST_GAIN,
   lostIn,
   type Remedy,
   type Survey,
 } from '../../model/drill.ts';
 import type { Replay } from '../replay.ts';
+import { gainOf } from './gain.ts';
 
 export interface DrillOrder extends DrillSettings {
   /** Without it, all. */
@@ -29,8 +29,6 @@ export interface DrillProgress extends DrillReport {
   /** What the engine does next; absent at the end. */
   readonly next?: { readonly failure: DrillFailure; readonly isRetry: boolean };
 }
-
-const NOISE = 0.1;
 
 /** Yields what is known so far before each run, and returns the whole. The replay's run then ends where every row begins. */
 export async function* drill(replay: Replay, order: DrillOrder): AsyncGenerator<DrillProgress, DrillProgress> {
@@ -56,7 +54,9 @@ export async function* drill(replay: Replay, order: DrillOrder): AsyncGenerator<
       if (after === undefined) break;
     }
     const { kind } = (before[0] as DrillRow).failure;
-    remedies.push({ kind, changes, before, after, helps: after !== undefined && isBetter(after, before, changes) });
+    const changed = changes.map(({ workload }) => workload);
+    const helps = after !== undefined && gainOf({ before, after, changed }, survey) !== undefined;
+    remedies.push({ kind, changes, before, after, helps });
   }
   return known();
 }
@@ -82,25 +82,6 @@ function groupsOf(rows: readonly DrillRow[]): DrillRow[][] {
 }
 
 const downtimeIn = (rows: readonly DrillRow[]): number => rows.reduce((sum, row) => sum + downtimeOf(row), 0);
-
-function isBetter(after: readonly DrillRow[], before: readonly DrillRow[], changes: readonly Change[]): boolean {
-  const unfinished = (rows: readonly DrillRow[]): number => rows.filter((row) => row.unfinished).length;
-  // An outage that the change does not touch loses a few more or fewer requests in each run.
-  if (unfinished(after) > unfinished(before) || lostIn(after) > (1 + NOISE) * lostIn(before)) return false;
-  // A database that stays down either way must not hide what the other workloads gain.
-  const ofChanged = (rows: readonly DrillRow[]): number =>
-    downtimeIn(
-      rows.map((row) => ({
-        ...row,
-        down: row.down.filter((one) => changes.some(({ workload }) => workload === one.workload)),
-      })),
-    );
-  return (
-    unfinished(after) < unfinished(before) ||
-    (downtimeIn(after) < downtimeIn(before) && ofChanged(after) < (1 - LEAST_GAIN) * ofChanged(before)) ||
-    [lostIn, downtimeIn].some((costOf) => costOf(after) < (1 - LEAST_GAIN) * costOf(before))
-  );
-}
 
 /** The rollouts that a change has helped are told as one remedy, and so are those that it has not. */
 function merged(remedies: readonly Remedy[]): Remedy[] {

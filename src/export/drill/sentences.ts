@@ -2,7 +2,6 @@
 import {
   type Cause,
   type Change,
-  costliestFirst,
   crowdedOut,
   type DrillCall,
   type DrillFailure,
@@ -10,8 +9,6 @@ import {
   type DrillRow,
   FAILURE_KINDS,
   type FailureKind,
-  lostIn,
-  type Remedy,
   type Survey,
 } from '../../model/drill.ts';
 import { splitKey } from '../../model/keys.ts';
@@ -19,7 +16,7 @@ import { allOf } from '../../words/lists.ts';
 import { sizeOf } from './capacity.ts';
 import { groupsOf } from './groups.ts';
 import { type Harm, harmOf, quietCostOf } from './harm.ts';
-import { code, listOf, MOST_NAMES, rounded, TEXT, when } from './words.ts';
+import { code, listOf, MOST_NAMES, TEXT, when } from './words.ts';
 
 const LONG_NAME = 20;
 
@@ -62,6 +59,13 @@ export class Sentences {
     const names = [...new Set(keys.map((key) => this.name(key)))];
     const length = names.join('').length / names.length;
     return listOf(names, length > LONG_NAME ? Math.max(2, most - 1) : most);
+  }
+
+  /** Marks a statement about workloads among which there are stand-ins. */
+  assumed(text: string, keys: readonly string[]): string {
+    const standIns = keys.filter((key) => this.#survey.standings[key]?.isStandIn);
+    if (standIns.length === 0) return text;
+    return standIns.length === keys.length ? TEXT.assumed(text) : TEXT.partlyAssumed(text);
   }
 
   call({ from, to }: DrillCall): string {
@@ -277,31 +281,5 @@ export class Sentences {
   /** Without the workloads. */
   kindsOfChange(changes: readonly Change[]): string {
     return allOf([...new Set(changes.map(({ kind }) => TEXT.remedy.kind[kind]))]);
-  }
-
-  outcome({ before, after, helps }: Remedy): string {
-    if (after === undefined) return TEXT.remedy.unhealthy;
-    const [was, is] = [before, after].map((rows) => rows.filter(({ unfinished }) => unfinished).length) as [
-      number,
-      number,
-    ];
-    const downIn = (rows: readonly DrillRow[]): number =>
-      new Set(rows.flatMap(({ down }) => down.map(({ workload }) => workload))).size;
-    const [worst] = costliestFirst(after);
-    return [
-      downIn(before) > 0 ? TEXT.remedy.down({ before: downIn(before), after: downIn(after) }) : [],
-      lostIn(before) + lostIn(after) > 0
-        ? TEXT.remedy.lost({
-            failures: kindsIn(before),
-            before: rounded(lostIn(before)),
-            after: rounded(lostIn(after)),
-          })
-        : [],
-      was + is > 0 ? TEXT.remedy.unfinished({ before: was, after: is }) : [],
-      helps ? [] : TEXT.remedy.useless,
-      worst?.causes.length ? TEXT.remedy.left(this.reasons(worst)[0] ?? '') : [],
-    ]
-      .flat()
-      .join(' ');
   }
 }

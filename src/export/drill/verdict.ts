@@ -1,7 +1,6 @@
 /** The answers with which a report begins. What was not played or not recognised is never called fine. */
 import { KEEPS_DATA } from '../../model/app-roles.ts';
 import {
-  type Cause,
   type Downtime,
   type DrillReport,
   type FailureKind,
@@ -15,7 +14,7 @@ import { capacityOf } from './capacity.ts';
 import { networkOf, permissionsOf } from './exposure.ts';
 import { groupsOf } from './groups.ts';
 import { BRIEF_SECONDS, isUncounted } from './outcomes.ts';
-import { briefWhyOf, fateOf, kindsIn, type Sentences } from './sentences.ts';
+import { kindsIn, type Sentences } from './sentences.ts';
 import { type Answer, keysOf, lengthOf, listOf, TEXT, timeOf, when, worstOf } from './words.ts';
 
 export type Topic = keyof typeof TEXT.verdict.topics;
@@ -48,17 +47,7 @@ export const hasLocalVolumes = ({ storage }: Survey): boolean => storage.some(({
 const undeployedIn = ({ calls }: Survey): string[] =>
   calls.flatMap(({ to, off }) => (off === 'missing' && KEEPS_DATA.test(splitKey(to).name) ? to : []));
 
-/** Why the workloads that an answer leads with are down. A reason that all of them share does not name them again. */
-function reasonsOf(causes: readonly Cause[], kind: FailureKind, say: Sentences): string[] {
-  const groups = groupsOf(causes, briefWhyOf);
-  const whys = groups.flatMap((group) => {
-    const [why, keys] = [briefWhyOf(group[0]), keysOf(group)];
-    if (groups.length === 1 && why in TEXT.briefly) return TEXT.briefly[why as keyof typeof TEXT.briefly](keys.length);
-    return TEXT.why[why]({ names: say.names(keys, MOST_NAMES), count: keys.length, kind, detail: '' });
-  });
-  return [[...whys, ...new Set(causes.flatMap((cause) => fateOf(cause, kind) ?? []))].join(' ')].filter(Boolean);
-}
-
+/** It says what happens. The findings say why. */
 function outagesOf({ survey, rows: all }: DrillReport, kind: FailureKind, say: Sentences): Answer {
   const rows = all.filter(({ failure }) => failure.kind === kind);
   const planned = survey.failures.filter((failure) => failure.kind === kind).length;
@@ -72,20 +61,21 @@ function outagesOf({ survey, rows: all }: DrillReport, kind: FailureKind, say: S
   if (rows.length === 0)
     return { tone: 'unknown', lead: planned > 0 ? WORDS.notYet : WORDS.notPlayed, rest: survey.obstacle ? gaps : [] };
 
-  const down = worstOf(rows.flatMap(({ down }) => down));
+  const everything = worstOf(rows.flatMap(({ down }) => down));
+  // Tools are named only where nothing else goes down.
+  const down = everything.some(({ weight }) => weight > 0) ? everything.filter(({ weight }) => weight > 0) : everything;
   const causes = rows.flatMap(({ causes }) => causes);
-  // Tools lead only where nothing else goes down.
   const lengths = groupsOf(
-    down.toSorted((a, b) => +!a.weight - +!b.weight || +b.isLasting - +a.isLasting || +isBrief(a) - +isBrief(b)),
+    down.toSorted((a, b) => +b.isLasting - +a.isLasting || +isBrief(a) - +isBrief(b)),
     (one) => `${one.isLasting} ${isBrief(one)}`,
   );
-  const goesDown = (group: readonly Downtime[]): string =>
-    WORDS.goesDown({ ...about(keysOf(group)), time: lengthOf(group), kind });
-  const uncounted = keysOf(down.filter((one) => !isBrief(one))).filter((key) => isUncounted(survey, key));
-  const undeployed = kind === 'node' ? undeployedIn(survey) : [];
-  const ofWorst = causes.filter(
-    ({ workload, why }) => keysOf(lengths[0] ?? []).includes(workload) && /hit|recreate|no-/.test(why),
+  const forgetful = keysOf(rows.flatMap(({ dataLost }) => dataLost)).filter(
+    (key) => !survey.standings[key]?.isSideTool,
   );
+  const goesDown = (group: readonly Downtime[]): string =>
+    say.assumed(WORDS.goesDown({ ...about(keysOf(group)), time: lengthOf(group), kind }), keysOf(group));
+  const uncounted = kind === 'node' ? keysOf(down).filter((key) => isUncounted(survey, key)) : [];
+  const undeployed = kind === 'node' ? undeployedIn(survey) : [];
   const blocked = rows.filter(({ unfinished }) => unfinished === 'blocked').length;
   const budgeted = keysOf(causes.filter(({ why }) => why === 'budget'));
   const stuck = keysOf(causes.filter(({ why }) => why === 'stuck'));
@@ -95,6 +85,7 @@ function outagesOf({ survey, rows: all }: DrillReport, kind: FailureKind, say: S
   const findings = [
     ...when(blocked, () => WORDS.blocked({ count: blocked, all: rows.length, kind })),
     ...lengths.map(goesDown),
+    ...when(forgetful.length, () => TEXT.data.lead(about(forgetful))),
     ...when(stuck.length, () => WORDS.stuck(about(stuck))),
     ...when(losing.length, () =>
       (down.length > 0 ? WORDS.losing : WORDS.someLosing)(
@@ -112,19 +103,27 @@ function outagesOf({ survey, rows: all }: DrillReport, kind: FailureKind, say: S
     ...when(sharing.length, () => WORDS.sharing(about(sharing))),
   ];
   const [lead = WORDS.noneDown(kindsIn(rows)), ...others] = findings;
-  const isGrave = down.length + blocked + stuck.length > 0;
+  const isGrave = down.length + blocked + stuck.length + forgetful.length > 0;
   return {
     tone: isGrave ? 'bad' : findings.length > 0 ? 'warn' : doubts.length > 0 || !isCounted ? 'unknown' : 'good',
     lead,
     rest: [
       ...when(budgeted.length, () => WORDS.budgeted(say.names(budgeted, MOST_NAMES))),
-      ...(blocked > 0 ? [] : reasonsOf(ofWorst, kind, say)),
+      ...when(
+        kind === 'drain' && causes.some(({ fate }) => fate === 'volume') && hasLocalVolumes(survey),
+        () => WORDS.localVolumes,
+      ),
       ...others.map((finding) => `${finding}.`),
       ...when(uncounted.length, () => TEXT.cost.notCounted(about(uncounted))),
-      ...when(down.some(isBrief) && survey.images.length > 0 && survey.startMs < 1000, () => WORDS.realStart),
-      ...when(causes.some(({ fate }) => fate === 'volume') && hasLocalVolumes(survey), () => WORDS.localVolumes),
+      ...when(
+        kind === 'rollout' && down.some(isBrief) && survey.images.length > 0 && survey.startMs < 1000,
+        () => WORDS.realStart,
+      ),
       ...when(findings.length === 0, () => (isCounted ? WORDS.noneLost : WORDS.notCounted)),
-      ...when(findings.length > 0 && down.length + unprobed.length === 0, () => `${WORDS.noneDown(kindsIn(rows))}.`),
+      ...when(
+        findings.length > 0 && down.length + unprobed.length + forgetful.length === 0,
+        () => `${WORDS.noneDown(kindsIn(rows))}.`,
+      ),
       ...doubts,
     ],
   };
@@ -133,19 +132,24 @@ function outagesOf({ survey, rows: all }: DrillReport, kind: FailureKind, say: S
 function dataOf({ survey, rows }: DrillReport, say: Sentences): Answer {
   const words = WORDS.data;
   const about = (all: readonly Storage[]) => ({ names: say.names(keysOf(all), MOST_NAMES), count: all.length });
-  const at = (places: RegExp): Storage[] => survey.storage.filter(({ place }) => places.test(place));
-  const fragile = at(/^(hostPath|emptyDir|container)/);
+  // A stand-in lacks a volume only if the values turn persistence off. That it has one is a guess.
+  const fragile = survey.storage.filter(({ place }) => /^(hostPath|emptyDir|container)/.test(place));
+  const guessed = survey.storage.filter((one) => survey.standings[one.workload]?.isStandIn && !fragile.includes(one));
+  const at = (places: RegExp): Storage[] =>
+    survey.storage.filter((one) => places.test(one.place) && !guessed.includes(one));
   const losing = rows.filter(({ dataLost }) => dataLost.length > 0);
   const [kept, local, scratch, caches] = [at(/^volume|localVolume/), at(/localVolume/), at(/scratch/), at(/cache/)];
   const missing = undeployedIn(survey);
   const unseen = [
+    ...when(guessed.length > 0 && fragile.length + kept.length > 0, () => `${words.guessed(about(guessed))}.`),
     ...when(missing.length, () => words.missing(say.names(missing, MOST_NAMES))),
     ...when(scratch.length, () => words.scratch(about(scratch))),
   ];
   const isSure = unseen.length + survey.operated.length === 0 && kept.length > 0;
   const lead = (): string => {
-    if (fragile.length > 0) return words.atRisk(about(fragile));
-    return kept.length > 0 ? words.keptBy(about(kept)) : words.noneFound;
+    if (fragile.length > 0) return say.assumed(words.atRisk(about(fragile)), keysOf(fragile));
+    if (kept.length > 0) return words.keptBy(about(kept));
+    return guessed.length > 0 ? words.guessed(about(guessed)) : words.noneFound;
   };
   return {
     tone: fragile.length > 0 ? 'bad' : local.length > 0 ? 'warn' : isSure ? 'good' : 'unknown',
@@ -158,7 +162,7 @@ function dataOf({ survey, rows }: DrillReport, say: Sentences): Answer {
       ...when(caches.length, () => words.caches(about(caches))),
       ...unseen,
       ...when(survey.operated.length, () => words.operated(listOf(survey.operated, 2))),
-      ...when(fragile.length + kept.length === 0, () => words.checked),
+      ...when(fragile.length + kept.length + guessed.length === 0, () => words.checked),
     ],
   };
 }

@@ -24,6 +24,7 @@ import {
   objectAt,
   type PodsByWorkload,
   podsByWorkload,
+  probeDelayOf,
   replicasOf,
   unreadyAmong,
   workloadOf,
@@ -36,6 +37,8 @@ const CLOSE_LOOKS = 40;
 const LATER_APART_MS = 2_000;
 /** No object changes when a pod without a readiness probe begins to listen. */
 const STARTING_APART_MS = 250;
+/** Besides its initial delay, a first probe waits for the image and for its period. */
+const FIRST_PROBE_MS = 20_000;
 
 /** The front door and the databases count most, and every caller adds to that. */
 const weightOf = ({ isSideTool, isEntrance, isDatabase, callers }: Standing): number =>
@@ -58,6 +61,8 @@ export class Evidence {
   readonly #ports = new Map<string, readonly number[]>();
   /** The UIDs of their pods that have been seen to listen. */
   readonly #listening = new Set<string | undefined>();
+  /** When each pod was first seen, by its UID. */
+  readonly #createdAt = new Map<string | undefined, number>();
   readonly #began: number;
   #isAnyStarting = false;
   #revision: number | undefined;
@@ -110,6 +115,8 @@ export class Evidence {
     };
     this.#revision = this.#cluster.store()?.revision;
     this.#isAnyStarting = false;
+    for (const pods of groups.values())
+      for (const { metadata } of pods) if (!this.#createdAt.has(metadata.uid)) this.#createdAt.set(metadata.uid, now);
     for (const key of this.#downNow) this.#down.set(key, (this.#down.get(key) ?? 0) + now - this.#countedUntil);
     this.#countedUntil = now;
     this.#downNow = [...this.#before].flatMap(([key, pods]) => {
@@ -211,6 +218,7 @@ export class Evidence {
       const { ready = 1, unschedulable, status, message } = waiting.get(workload) ?? {};
       if (unschedulable !== undefined) return unschedulable;
       if (ready === 0 && awaitsDisk(message)) return 'attach';
+      if (ready === 0 && isPowerLoss && status === 'Running' && this.#awaitsProbe(workload)) return 'evicted';
       if (ready === 0 || workload.startsWith('Pod/'))
         return status === undefined || !this.#hasNewPod(workload) ? 'not-replaced' : 'unready';
       return isPowerLoss ? 'evicted' : 'restarted';
@@ -247,6 +255,16 @@ export class Evidence {
   #hasNewPod(workload: string): boolean {
     const old = new Set(this.#before.get(workload)?.map(({ metadata }) => metadata.uid));
     return (podsByWorkload(this.#cluster).get(workload) ?? []).some(({ metadata }) => !old.has(metadata.uid));
+  }
+
+  /** Whether its new pod has not been probed yet, because the run has ended within the probe's initial delay. */
+  #awaitsProbe(workload: string): boolean {
+    const pod = podsByWorkload(this.#cluster)
+      .get(workload)
+      ?.find((one) => !isBeingDeleted(one));
+    const isNew = !this.#before.get(workload)?.some(({ metadata }) => metadata.uid === pod?.metadata.uid);
+    const since = this.#createdAt.get(pod?.metadata.uid) ?? 0;
+    return pod !== undefined && isNew && this.#cluster.now < since + probeDelayOf(pod) * 1000 + FIRST_PROBE_MS;
   }
 
   #whyDown(workload: string): Why {

@@ -30,6 +30,7 @@ import {
   keyIn,
   objectAt,
   podsByWorkload,
+  probeDelayOf,
   replicasOf,
   unreadyAmong,
   workloadsOf,
@@ -192,6 +193,7 @@ function standingsOf(cluster: SimulatedCluster, workloads: readonly string[], tr
     isWorker: !reached.has(key) && looksLikeWorker(objectAt(cluster, key) as Pod),
     callers: [...new Set(links.flatMap(({ from, to }) => (to === key && from !== key ? from : [])))],
     replicas: replicasOf(objectAt(cluster, key)),
+    probeDelay: probeDelayOf(objectAt(cluster, key) as Pod),
     isStandIn: isAssumed(objectAt(cluster, key) as Pod),
     admits: [...new Set(hooks.flatMap(({ service, resources }) => (serves(service, key) ? resources : [])))],
   });

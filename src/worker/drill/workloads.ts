@@ -6,6 +6,7 @@ import { appMapOf } from '../../model/app-map.ts';
 import type { Unready } from '../../model/drill.ts';
 import { keyOf, splitKey } from '../../model/keys.ts';
 import { podState } from '../../model/pod-status.ts';
+import { podTemplateOf } from '../../model/references.ts';
 import { isMeantToRun } from '../../model/service-workloads.ts';
 
 export const keyIn = ({ kind, metadata }: KubernetesObject): string => keyOf(kind, metadata.namespace, metadata.name);
@@ -61,6 +62,14 @@ export function replicasOf(workload: KubernetesObject | undefined): number {
   if (workload?.kind === 'DaemonSet') return (workload as DaemonSet).status?.desiredNumberScheduled ?? 0;
   return (workload as Deployment | undefined)?.spec?.replicas ?? 1;
 }
+
+export const probeDelayOf = (workload: KubernetesObject): number =>
+  Math.max(
+    0,
+    ...(podTemplateOf(workload)?.spec?.containers ?? [])
+      .flatMap(({ readinessProbe, startupProbe }) => [readinessProbe, startupProbe])
+      .map((probe) => probe?.initialDelaySeconds ?? 0),
+  );
 
 /** Those that lack a ready pod or have one that waits, each with what Kubernetes says about it. */
 export function unreadyAmong(cluster: SimulatedCluster, workloads: readonly string[]): Unready[] {

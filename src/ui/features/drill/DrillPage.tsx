@@ -86,7 +86,6 @@ function Report({ state, progress }: { readonly state: DrillState; readonly prog
   const findings = findingsOf(progress, say);
   const patches = findings.flatMap(({ fix }) => fix?.changes ?? []);
   const changes = distinct([...(order.changes ?? []), ...patches]);
-  const warnings = [...say.warnings, ...say.gaps];
   const options = base?.options ?? {};
   const list = (items: readonly string[]): ReactNode => (
     <ul>
@@ -124,10 +123,10 @@ function Report({ state, progress }: { readonly state: DrillState; readonly prog
           </span>
         </p>
       )}
+      {say.warnings.length > 0 && <div className={styles.warning}>{list(say.warnings)}</div>}
       <div className={styles.overview}>
-        <Verdict report={progress} say={say} />
         <div>
-          <Findings {...{ findings, say }} isFinal={rows.length === survey.failures.length} />
+          <Findings {...{ findings, survey, say }} isFinal={rows.length === survey.failures.length} />
           {status === 'done' && (
             <div className={styles.actions}>
               {patches.length > 0 && (
@@ -140,8 +139,9 @@ function Report({ state, progress }: { readonly state: DrillState; readonly prog
             </div>
           )}
         </div>
+        <Verdict report={progress} say={say} />
       </div>
-      {warnings.length > 0 && <div className={styles.warning}>{list(warnings)}</div>}
+      {say.gaps.length > 0 && <div className={styles.warning}>{list(say.gaps)}</div>}
       <Fates report={progress} say={say} />
       <section>
         <h3>{TEXT.rows}</h3>

@@ -41,7 +41,7 @@ export function Nodes({ survey, order, options, onRun }: NodesProps): ReactNode 
           )}
           {!larger && !isOnSmallNodes(survey) && (
             <Button look="outlined" onClick={() => runOn({ workers: SMALL_NODES.nodes, ...sized(SMALL_NODES) })}>
-              {PAGE.small(SMALL_NODES.nodes)}
+              {PAGE.resize({ nodes: SMALL_NODES.nodes, size: sizeOf(SMALL_NODES) })}
             </Button>
           )}
           {hasLocalVolumes(survey) && !survey.hasOtherClasses && (options.profile ?? 'kind') === 'kind' && (

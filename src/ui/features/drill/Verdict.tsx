@@ -42,15 +42,21 @@ export function Verdict({ report, say }: { readonly report: DrillReport; readonl
             </button>
           </dt>
           <dd>
-            <b>
+            {rest.length === 0 && !pictures[topic] ? (
               <Prose>{lead}</Prose>
-            </b>
-            {rest.map((one) => (
-              <p key={one}>
-                <Prose>{one}</Prose>
-              </p>
-            ))}
-            {pictures[topic] && <p>{linkTo(pictures[topic])}</p>}
+            ) : (
+              <details open={topic === 'fit'}>
+                <summary>
+                  <Prose>{lead}</Prose>
+                </summary>
+                {rest.map((one) => (
+                  <p key={one}>
+                    <Prose>{one}</Prose>
+                  </p>
+                ))}
+                {pictures[topic] && <p>{linkTo(pictures[topic])}</p>}
+              </details>
+            )}
           </dd>
         </div>
       ))}

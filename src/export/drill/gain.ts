@@ -1,0 +1,29 @@
+/** Whether a change has helped, by the same failures before and after it. */
+import { type DrillRow, LEAST_GAIN, lostIn, type Survey } from '../../model/drill.ts';
+
+/** An outage that a change does not touch loses a few more or fewer requests in each run. */
+const NOISE = { share: 0.1, requests: 5 };
+
+export interface Trial {
+  readonly before: readonly DrillRow[];
+  readonly after: readonly DrillRow[];
+  /** The workloads that were changed. */
+  readonly changed: readonly string[];
+}
+
+export const unfinishedIn = (rows: readonly DrillRow[]): number => rows.filter((row) => row.unfinished).length;
+
+/** What has fallen. Downtime counts only where no request could show a gain. */
+export function gainOf(
+  { before, after, changed }: Trial,
+  { unreached }: Pick<Survey, 'unreached'>,
+): 'stuck' | 'requests' | 'downtime' | undefined {
+  const [was, is] = [lostIn(before), lostIn(after)];
+  if (unfinishedIn(after) > unfinishedIn(before) || is > (1 + NOISE.share) * was) return undefined;
+  if (unfinishedIn(after) < unfinishedIn(before)) return 'stuck';
+  if (is < (1 - LEAST_GAIN) * was && (is === 0 || was - is >= NOISE.requests)) return 'requests';
+  if (was > 0 && changed.some((key) => !unreached.includes(key))) return undefined;
+  const downIn = (rows: readonly DrillRow[]): number =>
+    rows.flatMap(({ down }) => down).reduce((sum, one) => sum + (changed.includes(one.workload) ? one.seconds : 0), 0);
+  return downIn(after) < (1 - LEAST_GAIN) * downIn(before) ? 'downtime' : undefined;
+}
