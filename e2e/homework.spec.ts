@@ -49,7 +49,9 @@ test('homework is set, done across a reload, handed in and marked', async ({ pag
   const student = await (await browser.newContext({ baseURL })).newPage();
   await student.goto(link.replace('learn/', ''));
   await press(student, 'Next step');
-  await press(student, 'Keep working');
+  await press(student, 'Hand in');
+  await press(student, 'Go to step 1');
+  await expect(student.getByRole('heading', { name: 'Deploy the shop' })).toBeVisible(SLOW);
   await type(student, `${DEPLOY}; ${EXPOSE}`);
   await expect(student.getByRole('img', { name: 'done' })).toHaveCount(1, SLOW);
   expect(await findings(student)).toEqual([]);
@@ -58,7 +60,6 @@ test('homework is set, done across a reload, handed in and marked', async ({ pag
   await student.keyboard.press('Escape');
   await expect(student.getByRole('img', { name: 'done' })).toHaveCount(1);
   await press(student, 'Next step');
-  await press(student, 'Go on');
   await press(student, 'All eight');
   await expect(student.getByRole('main')).toContainText('You said: All eight.');
   await press(student, 'Start from the beginning');
@@ -67,13 +68,15 @@ test('homework is set, done across a reload, handed in and marked', async ({ pag
   await type(student, `${DEPLOY}; ${EXPOSE}`);
   await expect(student.getByRole('img', { name: 'done' })).toHaveCount(1, SLOW);
   await press(student, 'Next step');
-  await press(student, 'Go on');
   await expect(student.getByRole('main')).toContainText('You said: All eight.');
   await expect(student.locator('body')).not.toContainText('Six of them');
   await press(student, 'Next step');
   await expect(student.getByRole('progressbar')).toBeVisible(SLOW);
   await type(student, 'kubectl set selector service shop app=shop');
   await expect(student.getByText('The goal is met.')).toBeVisible(SLOW);
+  await press(student, 'Previous step');
+  await expect(student.getByRole('main')).toContainText('You said: All eight.', SLOW);
+  await expect(student.getByRole('button', { name: 'Change my answer' })).toHaveCount(0);
   await student.reload();
   await expect(student.getByText('The goal is met.')).toBeVisible(SLOW);
   await expect(student.getByRole('log')).toContainText('selector updated');

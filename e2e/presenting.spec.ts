@@ -151,11 +151,11 @@ test('a copy of the lecture is rearranged in the editor, kept across a reload, a
   await page.getByRole('dialog').getByRole('button', { name: 'Delete', exact: true }).click();
   await button('Add a stop').click();
   await page.getByRole('menuitem', { name: 'A slide with bullet points' }).click();
-  await expect(page.getByText('28 stops, 91 minutes')).toBeVisible();
+  await expect(page.getByText('30 stops, 91 minutes')).toBeVisible();
   await page.reload();
   await button('Go on with my draft').click();
   await button(/My heading/).click();
   await button('Present from this stop').click();
   await expect(page.getByRole('heading', { name: 'My heading' })).toBeVisible({ timeout: 30_000 });
-  await expect(page.getByText('3 / 28')).toBeVisible();
+  await expect(page.getByText('3 / 30')).toBeVisible();
 });

@@ -45,6 +45,24 @@ export function handInOf(
   return { format: 'orrery-hand-in', version: 1, student, ...more, of, seed: run.options.seed ?? 1, stops, names };
 }
 
+/** The work of a student who may have gone back: `shown` ends at the present stop, and the later ones stay as they are in `whole`. */
+export function withLaterStops(shown: HandIn, whole: HandIn | undefined): HandIn {
+  if (whole === undefined) return shown;
+  const stops = [...shown.stops, ...whole.stops.slice(shown.stops.length)];
+  const names = Object.fromEntries(
+    Object.keys({ ...whole.names, ...shown.names }).map((key) => [key, { ...whole.names[key], ...shown.names[key] }]),
+  );
+  return { ...shown, stops, names, versions: whole.versions };
+}
+
+/** The work as it is when the student goes to a stop. It gets another version, unless the last one has all that was typed later. */
+export function beforeGoingTo(work: HandIn, index: number): HandIn {
+  const { stops, versions = [] } = work;
+  const laterIn = (some: readonly StopWork[] = []): string =>
+    JSON.stringify(some.slice(index + 1).flatMap(({ inputs = [] }) => inputs));
+  return ['[]', laterIn(versions.at(-1))].includes(laterIn(stops)) ? work : { ...work, versions: [...versions, stops] };
+}
+
 const isSaving = ({ input }: RunInput): boolean => input.act === 'type' && input.terminal === 'lesson-files';
 
 function inputOf({ input, refused }: RunInput, ms: number): StudentInput | undefined {
@@ -98,19 +116,25 @@ export function readHandIn(text: string): HandIn | { readonly problem: string; r
   if (file.version !== 1) return { problem: TEXT.file.otherVersion, student };
   const damaged = damagedField(file);
   if (damaged !== undefined) return { problem: TEXT.file.damaged(damaged), student };
-  const { format, version, studentId, of, seed, stops, earlier } = file;
+  const { format, version, studentId, of, seed, stops, earlier, versions } = file;
   const id = typeof studentId === 'string' && { studentId: plainName(studentId) };
-  return { format, version, student, ...id, of, seed, stops, ...(earlier && { earlier }), names: namesIn(file.names) };
+  const more = { ...(earlier && { earlier }), ...(versions && { versions }) };
+  return { format, version, student, ...id, of, seed, stops, ...more, names: namesIn(file.names) };
 }
 
 const isTime = (ms: unknown): boolean => typeof ms === 'number' && ms >= 0 && Number.isFinite(ms);
 
-function damagedField({ of, seed, stops, earlier }: HandIn): string | undefined {
+function damagedField({ of, seed, stops, earlier, versions = [] }: HandIn): string | undefined {
   if (![of?.title, of?.stops, of?.setup].every((one) => typeof one === 'string')) return 'of';
   if (!Number.isSafeInteger(seed)) return 'seed';
-  if (!Array.isArray(stops)) return 'stops';
   if (!Object.values(earlier ?? {}).every((choice) => Number.isInteger(choice?.answer))) return 'earlier';
-  for (const [i, stop] of stops.entries()) {
+  if (!Array.isArray(versions) || versions.some(damagedStop)) return 'versions';
+  return damagedStop(stops);
+}
+
+function damagedStop(stops: readonly StopWork[]): string | undefined {
+  if (!Array.isArray(stops)) return 'stops';
+  for (const [i, stop] of (stops as readonly StopWork[]).entries()) {
     if (typeof stop !== 'object' || stop === null) return `stops[${i}]`;
     const { answer = 0, ms = 0, inputs = [] } = stop;
     if (!Number.isInteger(answer)) return `stops[${i}].answer`;

@@ -59,6 +59,29 @@ files:
     spec:
       containers:
         - { name: video, image: 'nginx:1.27', resources: { requests: { cpu: '5' } } }
+  price-11.yaml: |
+    apiVersion: v1
+    kind: ConfigMap
+    metadata: { name: orrery-price }
+    data: { price: '11' }
+  price-12.yaml: |
+    apiVersion: v1
+    kind: ConfigMap
+    metadata: { name: orrery-price }
+    data: { price: '12' }
+  price-13.yaml: |
+    apiVersion: v1
+    kind: ConfigMap
+    metadata: { name: orrery-price }
+    data: { price: '13' }
+  load-balancer.yaml: |
+    apiVersion: v1
+    kind: Service
+    metadata: { name: shop }
+    spec:
+      type: LoadBalancer
+      selector: { app: shop }
+      ports: [{ port: 80, targetPort: 8080 }]
 stops:
   - name: The architecture of Kubernetes
     minutes: 2
@@ -134,37 +157,39 @@ stops:
     view: idea/cluster
     show: [kubectl, etcd, controller-manager, scheduler, workers, kubelet]
     choices: { cards: own }
-    look: [apiserver]
     prepare:
       - heal: all
       - users: stop
       - sh reset.sh shop.yaml
-    intro: The API server is the one door to the cluster. It is a web server, and every object has an address.
+    intro: The API server is a web server, and the only door to the cluster. We ask for a fourth pod. Watch where each arrow ends.
     do:
-      - kubectl get deployment shop -v=6 2>&1 | grep -o 'verb=.*OK"'
-    mark: /apis/apps/v1
-    say: kubectl only sends HTTP requests. The scheduler and the kubelet use the same API.
-    notes: 'Read the marked address aloud: API group, version, namespace, kind and name. GET reads, POST creates, PATCH changes and DELETE deletes. Stress that the API server starts nothing and decides nothing about placement.'
+      - kubectl scale deployment shop --replicas=4
+    until: { pods: app=shop, are: ready, count: 4 }
+    say: You, the controllers, the scheduler and the kubelet all sent HTTP requests to the same door.
+    notes: 'Every object has an address, such as /apis/apps/v1/namespaces/default/deployments/shop. GET reads, POST creates, PATCH changes and DELETE deletes. To show a request, press T and type `kubectl get deployment shop -v=6`. Stress that the API server starts nothing and decides nothing about placement.'
 
   - name: 'API server: checks at the door'
     minutes: 3
     view: idea/cluster
     show: [kubectl, etcd, workers]
     choices: { cards: own }
-    look: [apiserver]
     prepare:
       - heal: all
       - users: stop
       - sh reset.sh shop.yaml
-    intro: Before it stores anything, the API server asks who you are, whether you may, and whether the object makes sense.
+    intro: Every change has to pass three checks before it is stored.
+    bullets:
+      - 'Authentication: who are you?'
+      - 'Authorization: may you do this?'
+      - 'Admission and validation: does the object make sense?'
     do:
       - kubectl delete deployment shop --as=intern
       - "kubectl patch deployment shop -p '{\"spec\":{\"replicas\":-1}}'"
-    say: The intern may not delete, and nobody can have −1 pods. Neither change reached etcd.
-    notes: 'Name the stages in their order: authentication, authorization, then admission and validation. Ask which stage refused each command. One door means that these checks exist once, for people and components alike.'
+    say: An intern deletes the shop, and we ask for −1 pods. Which check refused each?
+    notes: 'Authorization refused the first command, and validation the second. Neither change reached etcd. One door means that these checks exist once, for people and components alike.'
 
   - name: Without the API server
-    minutes: 4
+    minutes: 3
     view: idea/cluster
     show: [kubectl, etcd, controller-manager, scheduler, workers, kubelet]
     choices: { cards: own }
@@ -195,6 +220,22 @@ stops:
     say: Nothing can be read or changed, but what runs keeps running.
     notes: 'This is the most important distinction of the day: the control plane changes the cluster, and is not on the customers’ path. Ask what would hurt now. If a node died, nobody would replace its pods.'
 
+  - name: The customers’ path
+    minutes: 1
+    view: idea/cluster
+    show: [workers, users]
+    prepare:
+      - heal: all
+      - users: stop
+      - sh reset.sh shop.yaml
+      - wait: { rules: shop, count: 3 }
+      - break: { kind: component-crash, target: apiserver, stay: true }
+      - users: { to: Service/default/shop, via: kind-control-plane, perSecond: 2 }
+      - wait: { requests: answered, count: 6.. }
+    intro: The API server is down, yet every customer is served. Their requests go straight to the pods.
+    until: { requests: answered, count: 12.. }
+    notes: Follow one request with your finger, and ask the class to find the control plane on its way. It is not there.
+
   - name: 'etcd: the memory'
     minutes: 3
     view: idea/quorum
@@ -204,7 +245,7 @@ stops:
       - sh reset.sh shop.yaml
     intro: The API server keeps every object in etcd, a database with three members. We store a new price.
     do:
-      - "kubectl patch configmap orrery-price -p '{\"data\":{\"price\":\"11\"}}'"
+      - kubectl apply -f price-11.yaml
     say: The leader copies each change to the others. It counts as saved once a majority has it.
     notes: 'The member with the crown is the leader, and the protocol is Raft. Only the API server talks to etcd. It holds the cluster’s objects, never images or an app’s own data, and it is the part of the control plane that needs a backup.'
 
@@ -220,7 +261,7 @@ stops:
       answers:
         - text: No, all three have to agree
           reply: Then three members would fail more often than one.
-          happens: { output: patched, count: 0 }
+          happens: { output: configured, count: 0 }
         - text: Yes, two are a majority
           right: true
           happens: { objects: ConfigMap/orrery-price, where: { data.price: '12' } }
@@ -229,7 +270,7 @@ stops:
           happens: { objects: ConfigMap/orrery-price, where: { data.price: '10' } }
     do:
       - break: { kind: component-crash, target: etcd@kind-etcd2, stay: true }
-      - "sleep 10; kubectl patch configmap orrery-price -p '{\"data\":{\"price\":\"12\"}}'"
+      - sleep 10; kubectl apply -f price-12.yaml
     say: The third member catches up when it returns.
     notes: 'Ask why it has to be a majority. Any two majorities share a member, so two halves of a split cluster can never both accept changes.'
 
@@ -247,10 +288,10 @@ stops:
     do:
       - break: { kind: component-crash, target: etcd@kind-etcd2, stay: true }
       - break: { kind: component-crash, target: etcd@kind-etcd, stay: true }
-      - "sleep 10; kubectl patch configmap orrery-price -p '{\"data\":{\"price\":\"13\"}}'"
+      - sleep 10; kubectl apply -f price-13.yaml
     until: { requests: answered, count: 4.. }
-    say: etcd refuses rather than risk two versions of the truth. The customers are still served.
-    notes: 'Ask why the survivor does not carry on alone. It cannot tell whether the others are dead, or only cut off and still accepting changes. If your class knows the CAP theorem, this is consistency chosen over availability.'
+    say: Without a majority, the price stays at 10.
+    notes: 'etcd refuses rather than risk two versions of the truth, and the customers are still served. Ask why the survivor does not carry on alone. It cannot tell whether the others are dead, or only cut off and still accepting changes. If your class knows the CAP theorem, this is consistency chosen over availability.'
 
   - name: Would four members help?
     minutes: 2
@@ -347,7 +388,7 @@ stops:
       - Which parts have we met, and what does each one write?
       - Which of them has started a container so far?
       - Which of them is on the path of a customer’s request?
-    notes: 'This is half-time. Give them two minutes in pairs, and then collect answers. The answer to the last two questions is none. If you are late, drop “Without the kubelet” and “Without kube-proxy”.'
+    notes: 'This is half-time. Give them two minutes in pairs, and then collect answers. The answer to the last two questions is none. If you are late, drop “Without the kubelet”, “Without kube-proxy” and the stop after it.'
 
   - name: 'Scheduler: where does it fit?'
     minutes: 3
@@ -538,7 +579,7 @@ stops:
     notes: 'Pause with Space at each step, and let the class say who acts next. Watch the customers: some fail until the node is NotReady, and then the other pods serve them all. Replicas keep a shop open, and the replacement only restores the reserve.'
 
   - name: 'kube-proxy: one address for many pods'
-    minutes: 4
+    minutes: 3
     view: idea/rules/Service/default/shop
     prepare:
       - heal: all
@@ -555,7 +596,7 @@ stops:
     notes: 'A Service is not a process, and nothing listens at its address. The kernel picks a pod for each new connection and rewrites the destination. A controller keeps the list of ready pods, the EndpointSlice, and kube-proxy watches it.'
 
   - name: Without kube-proxy
-    minutes: 3
+    minutes: 2
     view: idea/rules/Service/default/shop
     prepare:
       - heal: all
@@ -580,8 +621,26 @@ stops:
     do:
       - break: { kind: kube-proxy-stop, target: kind-control-plane }
     until: { requests: ended, count: 40.. }
-    say: The rules stay in the kernel. They just no longer follow the pods.
-    notes: 'Ask when it would begin to hurt. To show it, press T and type `kubectl delete pods -l app=shop`: the rules then lead to pods that are gone.'
+    say: The rules stay in the kernel, and still share out the requests.
+    notes: Despite its name, kube-proxy only writes rules. Ask when its absence would begin to hurt.
+
+  - name: Rules that nobody updates
+    minutes: 2
+    view: idea/rules/Service/default/shop
+    prepare:
+      - heal: all
+      - users: stop
+      - sh reset.sh shop.yaml
+      - wait: { rules: shop, count: 3 }
+      - break: { kind: kube-proxy-stop, target: kind-control-plane }
+      - users: { to: Service/default/shop, via: kind-control-plane, perSecond: 2 }
+      - wait: { requests: answered, count: 6.. }
+    intro: kube-proxy is down, and now we remove one of the three pods.
+    do:
+      - kubectl scale deployment shop --replicas=2
+    until: [{ pods: app=shop, count: 2 }, { requests: unanswered, count: 6.. }]
+    say: One rule still leads to the pod that is gone.
+    notes: Let the class work out how many requests fail. It is one in three, until kube-proxy is back and rewrites the rules.
 
   - name: 'Cloud controller manager: ordering from outside'
     minutes: 4
@@ -595,10 +654,10 @@ stops:
       - wait: { requests: unanswered, count: 2.. }
     intro: The shop needs a public address, and Kubernetes has none to give. The cloud controller manager orders one from the provider.
     do:
-      - "kubectl patch service shop -p '{\"spec\":{\"type\":\"LoadBalancer\"}}'"
+      - kubectl apply -f load-balancer.yaml
     until: [{ objects: Service/shop, where: { status.loadBalancer.ingress: '*' } }, { requests: answered, count: 30.. }]
-    say: The cloud has built a load balancer, and the controller has written its address into the Service.
-    notes: 'It is the same loop again, but the actual state is outside the cluster. It is a program of its own so that Kubernetes needs no code for any provider. It also deletes the Node of a machine that no longer exists. On a laptop there is none, and the address stays pending.'
+    say: The controller has ordered a load balancer.
+    notes: 'The file changes only the Service’s type, and the controller writes the new address into the Service. It is the same loop again, but the actual state is outside the cluster. It is a program of its own so that Kubernetes needs no code for any provider. It also deletes the Node of a machine that no longer exists. On a laptop there is none, and the address stays pending.'
 
   - name: Whose turn is it?
     minutes: 2

@@ -144,6 +144,13 @@ export interface Draft {
   readonly leftOut: readonly string[];
 }
 
+export interface DraftProgress {
+  readonly tried: number;
+  readonly all: number;
+  /** Of the action that is tried next. */
+  readonly title: string;
+}
+
 export interface GradeQuestion {
   readonly lesson: Lesson;
   readonly work: HandIn;
@@ -227,7 +234,8 @@ export interface ActionsOfRun {
 
 export interface TeachingCalls {
   actions(run: Run): ActionsOfRun;
-  draft(run: Run): Draft;
+  /** A run begins a draft. Each call with null then tries one of its actions, until the draft is whole. */
+  draft(run: Run | null): Draft | DraftProgress;
   grade(question: GradeQuestion): Grade;
   /** In homework, a student can leave a stop without doing its tasks. */
   review(what: { readonly lesson: Lesson; readonly isHomework?: boolean }): Review;

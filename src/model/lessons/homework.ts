@@ -36,6 +36,11 @@ export interface HandIn {
   readonly stops: readonly StopWork[];
   /** By stop: predictions that were made before the student started from the beginning. They still count. */
   readonly earlier?: Readonly<Record<number, Choice>>;
+  /**
+   * `stops` as they were before the student went back to an earlier one, oldest first. Later commands may fail in the
+   * cluster that has come of that, so a task that is done in one of these counts too.
+   */
+  readonly versions?: readonly (readonly StopWork[])[];
   /** The generated names that the commands refer to, for an engine that would choose others. */
   readonly names: SavedChoices;
 }

@@ -26,6 +26,7 @@ export function Dialog({ title, closeLabel, className = '', onClose, children }:
       aria-label={title}
       onCancel={(event) => {
         event.preventDefault();
+        event.stopPropagation();
         onClose();
       }}
     >

@@ -2,7 +2,13 @@
 import { type ClusterOptions, createCluster, Lookahead, type SimulatedCluster } from '../../engine/cluster.ts';
 import { readLesson } from '../../lessons/read.ts';
 import { splitKey } from '../../model/keys.ts';
-import { type Draft, type DraftedStop, LessonError, type PrintedLine } from '../../model/lessons/calls.ts';
+import {
+  type Draft,
+  type DraftedStop,
+  type DraftProgress,
+  LessonError,
+  type PrintedLine,
+} from '../../model/lessons/calls.ts';
 import { CHECKED_SEEDS, type Finding, MAX_LESSON_BYTES, type Names, type Step } from '../../model/lessons/lesson.ts';
 import type { Run } from '../../model/run.ts';
 import { titleOf } from '../act-title.ts';
@@ -27,7 +33,24 @@ interface Played {
   readonly names: Names;
 }
 
+/** The draft that is being made. Its page has an engine for nothing else. */
+let drafting: Generator<DraftProgress, Draft> | undefined;
+
+export function goOnDrafting(run: Run | null): Draft | DraftProgress {
+  if (run !== null) drafting = stepsOfDraft(run, CHECKED_SEEDS);
+  if (drafting === undefined) throw new Error('No draft has been begun.');
+  return drafting.next().value;
+}
+
 export function draftOf(run: Run, seeds = CHECKED_SEEDS): Draft {
+  const steps = stepsOfDraft(run, seeds);
+  for (;;) {
+    const step = steps.next();
+    if (step.done) return step.value;
+  }
+}
+
+function* stepsOfDraft(run: Run, seeds: number): Generator<DraftProgress, Draft> {
   const done = doneIn(run);
   const isAllowed = ([key, value]: [string, unknown]): boolean => isValid({ cluster: { [key]: value } });
   const cluster: ClusterOptions = Object.fromEntries(Object.entries(run.options).filter(isAllowed));
@@ -39,9 +62,11 @@ export function draftOf(run: Run, seeds = CHECKED_SEEDS): Draft {
     [...generated.keys()].some((name) => text.includes(name));
   const drafter = new Drafter(cluster, dependsOnSeed ? seeds : 1, generated);
   const leftOut = Object.keys(run.options).filter((key) => !(key in cluster));
-  for (const group of groupsOf(done)) {
+  const groups = groupsOf(done);
+  for (const [tried, group] of groups.entries()) {
     const [first] = group;
     const title = 'line' in first ? first.line : titleOf(first.act);
+    yield { tried, all: groups.length, title };
     const ways = 'line' in first ? waysOf(first) : [(group as OtherAct[]).map(stepOf)];
     const change = 'line' in first ? drafter.changeOfHost(first.host) : [];
     const isAdded = ways.some((steps) => drafter.add([...change, ...steps], 'line' in first ? title : undefined));

@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import { feedbackFilesOf } from '../../lessons/feedback.ts';
 import { csvOf, type Row, rowsOf, withCorrections, withGrade } from '../../lessons/gradebook.ts';
+import { beforeGoingTo, withLaterStops } from '../../lessons/hand-in.ts';
 import { homeworkOf } from '../../lessons/homework.ts';
 import { lessonOf } from '../../lessons/test-example.ts';
 import { gradeOf } from './grade.ts';
@@ -64,6 +65,29 @@ it('a prediction from before a restart counts, and the CSV has it with the stude
   const [head, line] = csvOf(lesson, rows).split('\r\n');
   expect(head).toMatch(/"Notes","Student ID","Answer 1","Answer 3"$/);
   expect(line).toMatch(/,4711,"Deleted","etcd"$/);
+});
+
+it('a student who goes back earns the skipped task, and keeps a later one that no longer works', () => {
+  const pods = lessonOf(`lesson: 1
+title: Pods
+cluster: { workers: 1 }
+stops:
+  - name: First
+    tasks: [{ text: Run a., until: { pods: a }, solution: [kubectl run a --image=nginx] }]
+  - name: Second
+    tasks: [{ text: Run b., until: { pods: b, are: new }, solution: [kubectl run b --image=nginx] }]
+`);
+  const whole = beforeGoingTo(new Student(pods).next().type('kubectl run b --image=nginx').handIn(), 0);
+  expect(beforeGoingTo(whole, 0).versions).toHaveLength(1);
+  const shown = new Student(pods).type('kubectl run a --image=nginx; kubectl run b --image=nginx').handIn();
+  const doneIn = (file: object) =>
+    rowsOf(pods, [{ path: 'a.json', text: JSON.stringify(file) }]).map(({ work, notes }) =>
+      work ? gradeOf({ lesson: pods, work }).done : notes,
+    )[0];
+  const merged = withLaterStops(shown, whole);
+  expect(doneIn(merged)).toEqual([true, true]);
+  expect(doneIn({ ...merged, versions: undefined })).toEqual([true, false]);
+  expect(doneIn({ ...merged, versions: [[null]] })).toEqual(['The file is damaged at versions.']);
 });
 
 it('namesakes with different IDs are two students, and one ID under two names is noted', () => {

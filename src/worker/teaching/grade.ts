@@ -32,16 +32,31 @@ import { checksOf } from './checks.ts';
 const MOST_MS = 3 * 3_600_000;
 const MOST_MESSAGES = 600_000;
 const MOST_INPUTS = 5_000;
+const MOST_VERSIONS = 20;
 /** A student may move on while the last command is still taking effect. */
 const GRACE_MS = 60_000;
 /** Right after an input things change quickly, and a condition may hold only for a moment. */
 const lookEveryMs = (sinceInput: number): number => (sinceInput < 10_000 ? 400 : sinceInput < 60_000 ? 2_000 : 10_000);
 
 /** Only marking has a limit on its work. A run that is shown is whole, because a student goes on from its end. */
-export function gradeOf(
-  { lesson, work, withRun }: GradeQuestion,
-  allowance: Allowance = { limit: USUAL_LIMIT },
-): Grade {
+export function gradeOf(question: GradeQuestion, allowance: Allowance = { limit: USUAL_LIMIT }): Grade {
+  const { lesson, work, withRun } = question;
+  const items = itemsOf(lesson);
+  let grade = replayOf(question, allowance);
+  for (const stops of withRun ? [] : (work.versions ?? []).slice(-MOST_VERSIONS).toReversed()) {
+    const last = items.findLast(
+      ({ kind, stop }, i) => kind !== 'question' && !grade.done[i] && stops[stop]?.inputs?.length,
+    );
+    if (last === undefined) continue;
+    const before = replayOf({ lesson, work: { ...work, stops: stops.slice(0, last.stop + 1) } }, allowance);
+    const done = items.map(({ kind }, i) => grade.done[i] === true || (kind !== 'question' && before.done[i] === true));
+    grade = { ...grade, done, checks: grade.checks.map((checks, i) => (done[i] ? undefined : checks)) };
+    if (before.end?.why === 'too-much') break;
+  }
+  return grade;
+}
+
+function replayOf({ lesson, work, withRun }: GradeQuestion, allowance: Allowance): Grade {
   const seed = lesson.cluster?.seed ?? (lesson.vary === undefined ? 1 : work.seed);
   const options = { ...lesson.cluster, seed };
   const cluster = createCluster(options, work.names);

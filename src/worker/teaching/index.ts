@@ -1,8 +1,13 @@
 /** What teachers need of the engine. The page loads it on first use, as a part. */
 import type { Parts } from '../../engine/kernel/parts.ts';
 import { actionsOf } from './actions-of-run.ts';
-import { draftOf } from './draft.ts';
+import { goOnDrafting } from './draft.ts';
 import { gradeOf } from './grade.ts';
 import { reviewOf } from './review.ts';
 
-export default { actions: actionsOf, draft: draftOf, grade: gradeOf, review: reviewOf } satisfies Parts['teaching'];
+export default {
+  actions: actionsOf,
+  draft: goOnDrafting,
+  grade: gradeOf,
+  review: reviewOf,
+} satisfies Parts['teaching'];

@@ -9,9 +9,8 @@ import { startOptions } from '../../kit/start.ts';
 import { preferences } from '../../session/preferences.ts';
 import { say } from '../../session/said.ts';
 import type { Session } from '../../session/session.ts';
-import { openBackgroundEngine } from '../lesson/background.ts';
-import { openLessonEditor } from '../lesson/draft.ts';
-import { textOfDraft, yamlOf } from '../lesson/of-run.ts';
+import { draftingStore, openLessonEditor } from '../lesson/draft.ts';
+import { yamlOf } from '../lesson/of-run.ts';
 import { closeLesson, openLesson } from '../lesson/runner.ts';
 import { lessonOfAddress } from '../lesson/source.ts';
 import { lessonStore } from '../lesson/store.ts';
@@ -53,19 +52,9 @@ export const chooseLesson = (session: Session): void =>
   chooseFile('.yaml,.yml', (file) => void openFiles(session, [file]));
 
 /** Writes what was done so far into the editor, as a lesson. */
-export async function makeLesson(session: Session): Promise<void> {
-  const run = await session.source.query({ ask: 'run' });
-  const engine = openBackgroundEngine();
-  // The notice has no end of its own: a long run takes a while.
-  session.said.setState({ text: TEXT.made.working });
-  try {
-    openLessonEditor(session, textOfDraft(await engine.call('draft', run)));
-    session.said.setState({ text: undefined });
-  } catch (error) {
-    say(session, TEXT.made.failed((error as Error).message));
-  } finally {
-    engine.close();
-  }
+export function makeLesson(session: Session): void {
+  draftingStore(session).setState({ isDrafting: true });
+  session.view.setState({ dialog: 'lesson-editor', presenting: false });
 }
 
 export const editLesson = (session: Session): void => openLessonEditor(session, openedText(session));

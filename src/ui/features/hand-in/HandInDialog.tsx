@@ -14,22 +14,25 @@ import { TEXT } from '../homework/text.ts';
 import { useLesson } from '../lesson/use-lesson.ts';
 import styles from './hand-in.module.css';
 import { openItemsOf } from './open-items.ts';
-import { standingOf, workStore, workToHandIn } from './work.ts';
+import { revisit, standingOf, workStore, workToHandIn } from './work.ts';
 
 function Unseen() {
-  const unseen = useLesson(({ lesson, index }) => (lesson?.stops.length ?? 0) - index - 1);
+  const seen = useStore(workStore(useSession()), ({ whole }) => whole?.stops.length ?? 0);
+  const unseen = useLesson(({ lesson, index }) => (lesson?.stops.length ?? 0) - Math.max(seen, index + 1));
   return unseen > 0 ? <p>{TEXT.work.unseen(unseen)}</p> : null;
 }
 
 /** Warns of what the file would lack. */
 function Missing() {
   const session = useSession();
-  const { lesson, visits, index } = useLesson((state) => state);
+  const state = useLesson((all) => all);
+  const { lesson, index } = state;
   const [work, setWork] = useState<HandIn>();
   useEffect(() => void workToHandIn(session).then(setWork), [session]);
   if (lesson === undefined || work === undefined) return null;
-  const open = openItemsOf(lesson, work, visits);
-  if (open.length === 0 && index + 1 === lesson.stops.length) return null;
+  const open = openItemsOf(lesson, work, standingOf(state, workStore(session).getState()).done);
+  const elsewhere = [...new Set(open.map(({ stop }) => stop))].filter((stop) => stop !== index);
+  if (open.length === 0 && work.stops.length === lesson.stops.length) return null;
   const groups = (['unanswered', 'skipped', 'undone'] as const).map((why) => ({
     why,
     items: open.filter((item) => item.why === why),
@@ -51,7 +54,15 @@ function Missing() {
       )}
       <Unseen />
       {open.some(({ stop }) => stop === index) && <p>{TEXT.work.stillOpen}</p>}
-      {open.some(({ stop }) => stop < index) && <p>{TEXT.work.earlierOpen}</p>}
+      {elsewhere.length > 0 && (
+        <div className={styles.steps}>
+          {elsewhere.map((stop) => (
+            <Button key={stop} small onClick={() => void revisit(session, stop)}>
+              {TEXT.work.goTo(stop + 1)}
+            </Button>
+          ))}
+        </div>
+      )}
     </div>
   );
 }

@@ -7,7 +7,7 @@ import { openItemsOf } from './open-items.ts';
 const { lesson } = homeworkOf(lessonOf(COMPLETE_EXAMPLE));
 const typed = { inputs: [{ ms: 1, terminal: '1', type: 'ls\n' }] };
 const openIn = (work: Partial<HandIn>, isDone = false): string[] =>
-  openItemsOf(lesson, work as HandIn, [{ marks: [{ isDone }] }]).map(({ label, why }) => `${label} ${why}`);
+  openItemsOf(lesson, work as HandIn, isDone ? ['1.1'] : []).map(({ label, why }) => `${label} ${why}`);
 
 it('finds what is missing in the steps that a student has seen', () => {
   expect(openIn({ stops: [{}, {}] })).toEqual(['1.1 skipped', '1.2 skipped', '2 unanswered']);

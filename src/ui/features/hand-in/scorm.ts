@@ -124,7 +124,7 @@ async function payloadOf(work: HandIn, done: readonly string[]): Promise<string>
     inputs: inputs?.filter((input, i) => !('save' in input && (inputs[i + 1] as typeof input)?.save === input.save)),
   }));
   const fitting = async (count: number): Promise<string | undefined> => {
-    const text = JSON.stringify({ ...work, stops: firstOf(stops, count), done });
+    const text = JSON.stringify({ ...work, stops: firstOf(stops, count), versions: undefined, done });
     const payload = await toPayload(text, 'work').catch(() => undefined);
     return payload !== undefined && payload.length <= MOST_CHARACTERS ? payload : undefined;
   };

@@ -1,6 +1,6 @@
 /** A student's homework on the page: it is opened, kept after every change, and handed in. */
 import { totalOf } from '../../../lessons/gradebook.ts';
-import { handInOf } from '../../../lessons/hand-in.ts';
+import { beforeGoingTo, handInOf, withLaterStops } from '../../../lessons/hand-in.ts';
 import { readHomework } from '../../../lessons/read-homework.ts';
 import { type HandIn, type Homework, isWorkedOn, itemsOf } from '../../../model/lessons/homework.ts';
 import { isPrediction } from '../../../model/lessons/stop-kinds.ts';
@@ -11,7 +11,7 @@ import { perSession } from '../../session/per-session.ts';
 import type { Session } from '../../session/session.ts';
 import { showWork } from '../homework/show-work.ts';
 import { TEXT } from '../homework/text.ts';
-import { openLesson } from '../lesson/runner.ts';
+import { openLesson, restartStop } from '../lesson/runner.ts';
 import { type LessonState, lessonStore, stopOf } from '../lesson/store.ts';
 import { keepMarks, marksOf } from '../lesson/task-steps.ts';
 import { saveFiles } from '../tasks/files.ts';
@@ -26,7 +26,9 @@ interface Work {
   readonly studentId?: string;
   readonly earlier?: HandIn['earlier'];
   readonly isFinished: boolean;
-  /** The labels of the items that a learning platform remembers as done, even if it had no room for their commands. */
+  /** All of the work when the student last changed steps. The cluster on the page has it only up to the present one. */
+  readonly whole?: HandIn;
+  /** The labels of the items that were done before the student changed steps, or that a learning platform remembers as done. */
   readonly doneBefore?: readonly string[];
   readonly state: 'opening' | 'restoring' | 'open';
   readonly keeping: Keeper['place'] | 'failed' | 'other-tab';
@@ -40,7 +42,7 @@ export const workStore = perSession(() =>
 const KEEP_EVERY_MS = 500;
 /** Longer than any wait in a cluster. A tab that is left open for hours would take minutes to mark. */
 const AWAY_MS = 360_000;
-const OPENING = { saysOnStage: false } as const;
+const OPENING = { saysOnStage: false, isHomework: true } as const;
 
 /** Opens the homework that the address names, and keeps it until the signal says that the page shows something else. */
 export async function openHomework(session: Session, signal: AbortSignal): Promise<void> {
@@ -68,6 +70,7 @@ export async function openHomework(session: Session, signal: AbortSignal): Promi
     studentId: saved?.studentId,
     earlier: saved?.earlier,
     doneBefore: saved?.done,
+    whole: saved,
     state: saved ? 'restoring' : 'opening',
   });
   try {
@@ -91,10 +94,35 @@ export async function startAnew(session: Session): Promise<void> {
   });
   workStore(session).setState({
     doneBefore: undefined,
+    whole: undefined,
     earlier: made.length > 0 ? { ...Object.fromEntries(made), ...earlier } : earlier,
   });
   await openLesson(session, homework.lesson, OPENING);
   markForeign(session);
+}
+
+/** Shows a step that the student has seen, as they left it. The work on all others is kept. */
+export async function revisit(session: Session, index: number): Promise<void> {
+  const store = workStore(session);
+  keepGoal(session);
+  const whole = beforeGoingTo(await workToHandIn(session), index);
+  const { homework, state } = store.getState();
+  if (homework === undefined || state !== 'open') return;
+  const { done } = standingOf(lessonStore(session).getState(), store.getState());
+  store.setState({ whole, doneBefore: done, state: 'restoring' });
+  try {
+    await showWork(session, homework.lesson, whole, { ...OPENING, upTo: index });
+    store.setState({ state: 'open' });
+  } catch (error) {
+    store.setState({ problem: TEXT.work.notRestored((error as Error).message) });
+  }
+}
+
+export function startStepAnew(session: Session): Promise<void> {
+  const step = lessonStore(session).getState().index + 1;
+  const { doneBefore } = workStore(session).getState();
+  workStore(session).setState({ doneBefore: doneBefore?.filter((label) => Number.parseInt(label, 10) !== step) });
+  return restartStop(session);
 }
 
 async function keepUntil(session: Session, keeper: Keeper, signal: AbortSignal): Promise<void> {
@@ -112,7 +140,7 @@ async function keepUntil(session: Session, keeper: Keeper, signal: AbortSignal):
       last = isKept ? now : '';
       if (store.getState().keeping !== 'other-tab') store.setState({ keeping: isKept ? keeper.place : 'failed' });
     }
-    const { ms = 0, inputs = [] } = work?.stops.at(-1) ?? {};
+    const { ms = 0, inputs = [] } = work?.stops[lessonStore(session).getState().index] ?? {};
     if (ms < stoppedAt) stoppedAt = 0;
     if (ms - Math.max(stoppedAt, inputs.at(-1)?.ms ?? 0) > AWAY_MS) {
       stoppedAt = ms;
@@ -133,7 +161,7 @@ export function keepGoal(session: Session): void {
     lessonStore(session).setState({ visits: visits.with(index, { ...visit, marks: [{ isDone: true }] }) });
 }
 
-/** Ticks off the tasks of the present stop that were done on another computer. */
+/** Ticks off the tasks of the present stop that were done on another computer, or before the student changed steps. */
 function keepDoneBefore(session: Session): void {
   const { doneBefore = [] } = workStore(session).getState();
   const state = lessonStore(session).getState();
@@ -146,12 +174,14 @@ function keepDoneBefore(session: Session): void {
 /** Undefined while a step is being prepared, because the run and the lesson do not fit together then. */
 async function workNow(session: Session): Promise<HandIn | undefined> {
   const before = lessonStore(session).getState();
+  if (workStore(session).getState().state !== 'open') return undefined;
   const run = await session.source.query({ ask: 'run', isQuick: true });
   const now = lessonStore(session).getState();
-  const { homework, student, studentId, earlier } = workStore(session).getState();
+  const { homework, student, studentId, earlier, whole, state } = workStore(session).getState();
+  if (state !== 'open') return undefined;
   if (!run || !homework || before.isBusy || now.isBusy || now.index !== before.index || now.visits.length === 0)
     return undefined;
-  return handInOf(homework, run, now, student, { studentId, earlier });
+  return withLaterStops(handInOf(homework, run, now, student, { studentId, earlier }), whole);
 }
 
 /** The file to hand in, with what is in the editor just now. */

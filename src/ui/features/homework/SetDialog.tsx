@@ -155,7 +155,11 @@ function Link({ lesson }: { readonly lesson: Lesson }) {
           {isCopied ? TEXT.set.copied : TEXT.set.copy}
         </Button>
       </div>
-      {link !== '' && isLocalAddress(link) && <p className={form.error}>{TEXT.set.localLink}</p>}
+      {link !== '' && isLocalAddress(link) && (
+        <p role="alert" className={styles.warning}>
+          {TEXT.set.localLink}
+        </p>
+      )}
       <div>
         <Button icon="save" disabled={link === ''} onClick={() => void saveOneFile()}>
           {TEXT.set.oneFile}

@@ -8,16 +8,18 @@ import { areAllDone } from '../lesson/task-steps.ts';
 
 /**
  * Replays a student's work against a lesson, and shows its end. A student's reload and a teacher's look at the work are
- * the same replay as the one that marks it. `source` is the lesson's text, if it has one.
+ * the same replay as the one that marks it. `source` is the lesson's text, if it has one. `upTo` is the stop
+ * to end at instead of the last.
  */
 export async function showWork(
   session: Session,
   lesson: Lesson,
   work: HandIn,
-  { source, ...opening }: Opening & { readonly source?: string },
+  { source, upTo = work.stops.length, ...opening }: Opening & { readonly source?: string; readonly upTo?: number },
 ): Promise<void> {
   const engine = openBackgroundEngine();
-  const { run, visits } = await engine.call('grade', { lesson, work, withRun: true }).finally(engine.close);
+  const shown = { ...work, stops: work.stops.slice(0, upTo + 1) };
+  const { run, visits } = await engine.call('grade', { lesson, work: shown, withRun: true }).finally(engine.close);
   const index = visits.length - 1;
   const [stop, visit] = [lesson.stops[index], visits[index]];
   if (run === undefined || stop === undefined || visit === undefined) {

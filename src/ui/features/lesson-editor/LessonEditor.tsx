@@ -1,6 +1,7 @@
 import { undo } from '@codemirror/commands';
 import { EditorView } from '@codemirror/view';
 import { useEffect, useMemo, useRef, useState } from 'react';
+import { useStore } from 'zustand';
 import { fileNameOf } from '../../../lessons/file-name.ts';
 import { itemsOf } from '../../../model/lessons/homework.ts';
 import { Button } from '../../kit/Button.tsx';
@@ -11,9 +12,10 @@ import type { View } from '../../session/view.ts';
 import { goToLine, markLines, newLessonState, openEditor, replaceText } from '../editor/code-mirror.ts';
 import { playLesson } from '../editor/lessons.ts';
 import { openHandout } from '../export/lesson-files.ts';
-import { draftText, hasEarlierDraft, keepDraft, swapDrafts } from '../lesson/draft.ts';
+import { draftingStore, draftText, hasEarlierDraft, keepDraft, swapDrafts } from '../lesson/draft.ts';
 import { lineIn, read } from '../lesson/reading.ts';
 import { goTo } from '../lesson/runner.ts';
+import { Drafting } from './Drafting.tsx';
 import styles from './lesson-editor.module.css';
 import { StopList } from './StopList.tsx';
 import { StopPreview } from './StopPreview.tsx';
@@ -23,8 +25,12 @@ import { usePreview } from './use-preview.ts';
 
 const READ_AFTER_MS = 600;
 
-/** A lesson's stops, its text, and what the stop at the cursor looks like. */
 export default function LessonEditor() {
+  return useStore(draftingStore(useSession())).isDrafting ? <Drafting /> : <Editor />;
+}
+
+/** A lesson's stops, its text, and what the stop at the cursor looks like. */
+function Editor() {
   const session = useSession();
   const host = useRef<HTMLDivElement>(null);
   const [editor, setEditor] = useState<EditorView>();

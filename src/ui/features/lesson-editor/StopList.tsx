@@ -2,9 +2,11 @@ import { useEffect, useRef, useState } from 'react';
 import type { Lesson } from '../../../model/lessons/lesson.ts';
 import { Button } from '../../kit/Button.tsx';
 import { MenuButton } from '../../kit/Menu.tsx';
+import { FORMS, type FormKind } from './forms.ts';
 import styles from './lesson-editor.module.css';
+import { StopForm } from './StopForm.tsx';
 import type { WrittenStop } from './stops-in-text.ts';
-import { templateOf } from './templates.ts';
+import { STOPS, textOfStop } from './templates.ts';
 import { TEXT } from './text.ts';
 
 interface StopListProps {
@@ -20,13 +22,14 @@ interface StopListProps {
 
 export function StopList({ stops, lesson, chosen, flawed, onChoose, onArrange }: StopListProps) {
   const [dragged, setDragged] = useState<number>();
+  const [asked, setAsked] = useState<FormKind>();
   const list = useRef<HTMLOListElement>(null);
   useEffect(() => void list.current?.children[chosen]?.scrollIntoView({ block: 'nearest' }), [chosen]);
   const places: (number | string)[] = [...stops.keys()];
   const move = (from: number, to: number): void => onArrange(places.toSpliced(from, 1).toSpliced(to, 0, from), to);
-  const add = (stop: number | string): void => onArrange(places.toSpliced(chosen + 1, 0, stop), chosen + 1);
+  const next = chosen < 0 ? stops.length : chosen + 1;
+  const add = (stop: number | string): void => onArrange(places.toSpliced(next, 0, stop), next);
   const minutes = lesson?.stops.reduce((sum, stop) => sum + (stop.minutes ?? 0), 0) ?? 0;
-  const kinds = Object.keys(TEXT.kinds) as (keyof typeof TEXT.kinds)[];
   return (
     <nav className={styles.stops} aria-label={TEXT.stops}>
       <div className={styles.row}>
@@ -34,7 +37,16 @@ export function StopList({ stops, lesson, chosen, flawed, onChoose, onArrange }:
           label={TEXT.add}
           className={styles.add}
           items={() => [
-            ...kinds.map((id) => ({ id, label: TEXT.kinds[id], run: () => add(templateOf(id, lesson)) })),
+            ...(Object.keys(STOPS) as (keyof typeof STOPS)[]).map((id) => ({
+              id,
+              label: TEXT.kinds[id],
+              run: () => add(textOfStop(STOPS[id], lesson)),
+            })),
+            ...(Object.keys(FORMS) as FormKind[]).map((id) => ({
+              id,
+              label: `${TEXT.kinds[id]}…`,
+              run: () => setAsked(id),
+            })),
             { id: 'copy', label: TEXT.duplicate, disabled: chosen < 0, run: () => add(chosen) },
           ]}
         >
@@ -83,6 +95,9 @@ export function StopList({ stops, lesson, chosen, flawed, onChoose, onArrange }:
         ))}
       </ol>
       <p>{TEXT.total(stops.length, minutes)}</p>
+      {asked && (
+        <StopForm kind={asked} onAdd={(stop) => add(textOfStop(stop, lesson))} onClose={() => setAsked(undefined)} />
+      )}
     </nav>
   );
 }

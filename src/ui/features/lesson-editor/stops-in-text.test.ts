@@ -4,8 +4,9 @@ import { lessonOf } from '../../../lessons/test-example.ts';
 import { flawsOf } from '../../../worker/lessons/proof.ts';
 import { reviewOf } from '../../../worker/teaching/review.ts';
 import { yamlOf } from '../lesson/of-run.ts';
+import { FORMS, problemOf } from './forms.ts';
 import { stopsIn, withStops, withUntil } from './stops-in-text.ts';
-import { newLessonText, templateOf } from './templates.ts';
+import { newLessonText, STOPS, textOfStop } from './templates.ts';
 
 function arranged(text: string, wanted: readonly (number | string)[]): string {
   const { from, to, insert } = withStops(text, wanted, 0);
@@ -38,12 +39,27 @@ it('a copy of the lecture is the lecture, also in reverse', () => {
   const text = yamlOf(lecture);
   expect(lessonOf(arranged(text, [...lecture.stops.keys()].reverse())).stops).toEqual(lecture.stops.toReversed());
   expect(lecture.stops.reduce((sum, { minutes = 0 }) => sum + minutes, 0)).toBe(lecture.minutes);
-  expect(templateOf('command', lecture)).toContain('- users: stop\n    - sh reset.sh shop.yaml\n  view');
+  expect(textOfStop(STOPS.command, lecture)).toContain('- users: stop\n    - sh reset.sh shop.yaml\n  view');
 });
 
 it('every kind of new stop plays, and is fair', () => {
-  const kinds = ['slide', 'command', 'choice', 'prediction', 'task'] as const;
-  const lesson = lessonOf(arranged(newLessonText(), [0, ...kinds.map((kind) => templateOf(kind))]));
+  const stops = [...Object.values(STOPS), ...Object.values(FORMS).map(({ fields, stopOf }) => stopOf(fields))];
+  const lesson = lessonOf(arranged(newLessonText(), [0, ...stops.map((stop) => textOfStop(stop))]));
   expect(flawsOf(lesson)).toEqual([]);
   expect(reviewOf({ lesson, isHomework: true })).toEqual({ doubts: [] });
+});
+
+it('a form refuses what would not be a name, a number or another answer', () => {
+  const values = {
+    app: 'My app',
+    image: 'a; b',
+    replicas: '0',
+    points: '2',
+    right: 'x',
+    wrong1: 'x',
+    wrong2: '',
+    ask: '',
+  };
+  const names = Object.keys(values) as (keyof typeof values)[];
+  expect(names.filter((name) => problemOf(name, values))).toEqual(['app', 'image', 'replicas', 'wrong1', 'ask']);
 });

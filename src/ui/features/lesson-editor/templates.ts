@@ -1,13 +1,13 @@
 /** What "Add a stop" writes. Each plays as it is. */
 import type { Lesson, Step, Stop } from '../../../model/lessons/lesson.ts';
 import { compactYaml } from '../lesson/of-run.ts';
+import { CLUSTER } from './forms.ts';
 import { TEXT } from './text.ts';
 
 const { sample } = TEXT;
-const CLUSTER = { view: 'idea/cluster', show: ['kubectl', 'controller-manager', 'scheduler', 'workers', 'kubelet'] };
 const SPOKEN = { minutes: 3, notes: sample.notes };
 
-const STOPS = {
+export const STOPS = {
   slide: { name: sample.heading, bullets: [sample.first, sample.second], ...SPOKEN },
   command: {
     name: sample.command,
@@ -15,15 +15,6 @@ const STOPS = {
     intro: sample.intro,
     do: ['kubectl get nodes'],
     mark: 'control-plane',
-    say: sample.say,
-    ...SPOKEN,
-  },
-  choice: {
-    name: sample.question,
-    question: {
-      ask: sample.ask,
-      answers: [{ text: 'etcd', right: true }, { text: 'kubelet' }, { text: 'kube-proxy' }],
-    },
     say: sample.say,
     ...SPOKEN,
   },
@@ -42,30 +33,10 @@ const STOPS = {
     say: sample.say,
     ...SPOKEN,
   },
-  task: {
-    name: sample.task,
-    ...CLUSTER,
-    tasks: [
-      {
-        text: sample.deploy,
-        points: 2,
-        until: [
-          {
-            objects: 'Deployment/web',
-            where: { 'spec.replicas': 3, 'spec.template.spec.containers.0.image': 'nginx:1.27' },
-          },
-          { pods: 'app=web', are: 'ready', count: 3 },
-        ],
-        solution: ['kubectl create deployment web --image=nginx:1.27 --replicas=3'],
-      },
-    ],
-    say: sample.say,
-  },
-} satisfies Record<keyof typeof TEXT.kinds, Stop>;
+} satisfies Record<string, Stop>;
 
 /** In a lesson whose stops all begin by resetting the cluster, a new one does so too. */
-export function templateOf(kind: keyof typeof STOPS, lesson?: Lesson): string {
-  const { name, prepare = [], ...rest }: Stop = STOPS[kind];
+export function textOfStop({ name, prepare = [], ...rest }: Stop, lesson?: Lesson): string {
   const steps = [...(rest.view && lesson ? resetIn(lesson) : []), ...prepare];
   return compactYaml([{ name, prepare: steps.length > 0 ? steps : undefined, ...rest }]);
 }
@@ -78,4 +49,4 @@ function resetIn({ stops }: Lesson): readonly Step[] {
 }
 
 export const newLessonText = (): string =>
-  `${compactYaml({ lesson: 1, title: sample.title, cluster: { workers: 3 } })}stops:\n${templateOf('command').replace(/^(?=.)/gm, '  ')}`;
+  `${compactYaml({ lesson: 1, title: sample.title, cluster: { workers: 3 } })}stops:\n${textOfStop(STOPS.command).replace(/^(?=.)/gm, '  ')}`;

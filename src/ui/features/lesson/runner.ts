@@ -42,6 +42,7 @@ export interface Opening {
   readonly auto?: LessonState['auto'];
   /** False: whoever shows the lesson says its sentences, not the diagram. */
   readonly saysOnStage?: boolean;
+  readonly isHomework?: boolean;
   /** Go on from there, in the run that the engine has already. */
   readonly place?: LessonPlace;
 }
@@ -107,7 +108,15 @@ export function viewOf(now: LessonState): string | undefined {
 export async function openLesson(
   session: Session,
   source: Lesson | string,
-  { id, seed, speed = 'story', auto = 'beats', saysOnStage = !session.view.getState().presenting, place }: Opening = {},
+  {
+    id,
+    seed,
+    speed = 'story',
+    auto = 'beats',
+    saysOnStage = !session.view.getState().presenting,
+    place,
+    isHomework,
+  }: Opening = {},
 ): Promise<boolean> {
   const read = typeof source === 'string' ? (await import('./reading.ts')).read(source) : { lesson: source };
   if ('mistakes' in read) {
@@ -131,6 +140,7 @@ export async function openLesson(
       id,
       auto,
       saysOnStage,
+      isHomework,
       text: typeof source === 'string' ? source : undefined,
       ...place,
       visits,

@@ -57,6 +57,8 @@ export interface LessonState extends LessonPlace {
   /** What goes on by itself, at the reader's pace: nothing, the beats within a stop, or all but questions. */
   readonly auto: 'nothing' | 'beats' | 'stops';
   readonly saysOnStage?: boolean;
+  /** The work is marked, so the page does none of it for the reader. */
+  readonly isHomework?: boolean;
   /** The question of this stop has just been answered. */
   readonly isAnswered?: boolean;
   /** The beat that it tells just now. */

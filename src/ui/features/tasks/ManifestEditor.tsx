@@ -9,6 +9,7 @@ import { remarksOf } from '../editor/editor-store.ts';
 import { markLines } from '../editor/marked-lines.ts';
 import { readSoon } from '../editor/outline.ts';
 import { offerRepair, repairHelp } from '../editor/repair-help.ts';
+import { lessonStore } from '../lesson/store.ts';
 import { runInTerminal } from '../terminal/run.ts';
 import { appliesFile, type Draft, draftsStore } from './drafts.ts';
 import { type FileState, fileStateOf } from './file-state.ts';
@@ -85,7 +86,8 @@ function File({ file: { name, text, original, edition }, isShown, isBrief, mark 
       readSoon(session, written);
     };
     const options = { label: TEXT.file.editor(name), placeholder: TEXT.file.empty, keys: TEXT.file.keys };
-    const more = repairHelp(session, (mistake) => noteDraft(session, name, { mistake }));
+    const { isHomework } = lessonStore(session).getState();
+    const more = isHomework ? [] : repairHelp(session, (mistake) => noteDraft(session, name, { mistake }));
     const hooks = { apply: () => void apply(session, name, opened, isBrief), changed, beginner: options, more };
     const opened = openEditor(newEditorState(session, given.current, hooks), host.current);
     opened.contentDOM.addEventListener('blur', () => saveFiles(session));

@@ -20,7 +20,7 @@ import { TEXT } from './text.ts';
 
 const pageSession = createSession(createWorkerSource());
 
-/** The homework of a student's link or of a SCORM package. It leads one way, from step to step. */
+/** The homework of a student's link or of a SCORM package. */
 export function Homework() {
   return (
     <SessionContext value={pageSession}>

@@ -4,10 +4,10 @@ import { isWithheld, isWorkedOn } from '../../../model/lessons/homework.ts';
 import type { Lesson } from '../../../model/lessons/lesson.ts';
 import { isPrediction } from '../../../model/lessons/stop-kinds.ts';
 import { HandInDialog, ScoreDialog } from '../../features/hand-in/HandInDialog.tsx';
-import { isAtWork, keepGoal, startAnew, workStore } from '../../features/hand-in/work.ts';
+import { isAtWork, keepGoal, revisit, startAnew, startStepAnew, workStore } from '../../features/hand-in/work.ts';
 import { TEXT } from '../../features/homework/text.ts';
 import { Onward } from '../../features/lesson/Onward.tsx';
-import { answer, leaveStop, restartStop } from '../../features/lesson/runner.ts';
+import { answer, leaveStop } from '../../features/lesson/runner.ts';
 import { isAsking } from '../../features/lesson/standing.ts';
 import { call, type LessonState, lessonStore, stopDataOf, stopOf } from '../../features/lesson/store.ts';
 import { marksOf } from '../../features/lesson/task-steps.ts';
@@ -24,7 +24,8 @@ import { isYourTurn, waitsForReader } from './step/YourTurn.tsx';
 
 export function HomeworkHeader({ lesson }: { readonly lesson: Lesson }) {
   const session = useSession();
-  const { isPackage, keeping } = useStore(workStore(session));
+  const { isPackage, keeping, whole } = useStore(workStore(session));
+  const count = useLesson(({ index }) => Math.max(index + 1, whole?.stops.length ?? 0));
   const [asking, setAsking] = useState<'step' | 'all'>();
   const stop = useLesson(stopOf);
   const { kept, keptInLms, notKept, notReported, otherTab } = TEXT.work;
@@ -32,7 +33,7 @@ export function HomeworkHeader({ lesson }: { readonly lesson: Lesson }) {
   return (
     <>
       <b>{isPackage ? lesson.title : `${TEXT.work.label}: ${lesson.title}`}</b>
-      <Progress lesson={lesson} isFixed />
+      <Progress lesson={lesson} seen={{ count, onChoose: (index) => void revisit(session, index) }} />
       {warning ? <p role="alert">{warning}</p> : <small>{keeping === 'lms' ? keptInLms : kept}</small>}
       {stop && isWorkedOn(stop) && (
         <button type="button" className={styles.link} onClick={() => setAsking('step')}>
@@ -48,7 +49,7 @@ export function HomeworkHeader({ lesson }: { readonly lesson: Lesson }) {
         <Confirmation
           title={TEXT.work.stepAgainTitle}
           yes={TEXT.work.again}
-          onYes={() => void restartStop(session)}
+          onYes={() => void startStepAnew(session)}
           onClose={() => setAsking(undefined)}
         >
           {TEXT.work.stepAgainAbout}
@@ -75,7 +76,7 @@ function openCount(state: LessonState): number {
     .length;
 }
 
-/** A prediction is made once, and is given again after a restart. Any other answer can be changed until the step is left. */
+/** A prediction is made once, and is given again after a restart. Any other answer can be changed. */
 function AboutAnswer() {
   const session = useSession();
   const stop = useLesson(stopOf);
@@ -101,7 +102,7 @@ export function HomeworkButtons() {
   const isStopped =
     usePlayback(({ playing }) => !playing) && isSet && !state.isBusy && isAtWork(state) && !isAsking(state);
   const isPackage = useStore(workStore(session), (work) => work.isPackage);
-  const [dialog, setDialog] = useState<'leave' | 'blocked' | 'end'>();
+  const [dialog, setDialog] = useState<'blocked' | 'end'>();
   const close = (): void => setDialog(undefined);
   const isLast = state.index + 1 === state.lesson?.stops.length;
   const mayLeave =
@@ -115,8 +116,9 @@ export function HomeworkButtons() {
     keepGoal(session);
     const now = lessonStore(session).getState();
     const isPossible = await call(session, 'tryEnter', stopDataOf(now, now.index + 1)).then(Boolean, () => false);
-    if (isPossible) await leaveStop(session, now.index);
-    else setDialog('blocked');
+    const isSeen = now.index + 1 < (workStore(session).getState().whole?.stops.length ?? 0);
+    if (!isPossible) setDialog('blocked');
+    else await (isSeen ? revisit(session, now.index + 1) : leaveStop(session, now.index));
   };
   return (
     <>
@@ -129,6 +131,11 @@ export function HomeworkButtons() {
           </Button>
         </>
       )}
+      {isSet && state.index > 0 && state.phase !== 'playing' && (
+        <Button look="plain" onClick={() => void revisit(session, state.index - 1)}>
+          {TEXT.work.previous}
+        </Button>
+      )}
       <Button
         look={isLast && mayLeave ? 'primary' : 'outlined'}
         data-focus={isLast && mayLeave ? '' : undefined}
@@ -138,18 +145,9 @@ export function HomeworkButtons() {
       </Button>
       {isSet && !mayLeave && !isYourTurn(state) && !isAsking(state) && <Onward onFinish={close} />}
       {mayLeave && !isLast && (
-        <Button
-          look={isAtWork(state) && open > 0 ? 'outlined' : 'primary'}
-          data-focus=""
-          onClick={() => (isAtWork(state) ? setDialog('leave') : void goOn())}
-        >
+        <Button look={isAtWork(state) && open > 0 ? 'outlined' : 'primary'} data-focus="" onClick={() => void goOn()}>
           {TEXT.work.next}
         </Button>
-      )}
-      {dialog === 'leave' && (
-        <Confirmation title={TEXT.work.leaveTitle} yes={TEXT.work.leave} onYes={() => void goOn()} onClose={close}>
-          {open > 0 && TEXT.work.leaveOpen(open)} {TEXT.work.leaveAbout}
-        </Confirmation>
       )}
       {dialog === 'blocked' && (
         <Confirmation title={TEXT.work.blockedTitle} onClose={close}>

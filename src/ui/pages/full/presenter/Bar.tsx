@@ -21,6 +21,7 @@ export function Bar() {
   return (
     <div className={styles.bar}>
       <Place />
+      <Waiting />
       <nav className={styles.tools} aria-label={TEXT.tools} data-awake={useIsAwake()}>
         <Status />
         {TOOLS.map(({ id, key, icon, run }) => (
@@ -55,6 +56,21 @@ function Place() {
   const { told, story } = useStore(session.story);
   const [place, count] = lesson ? [index, lesson.stops.length] : [told?.beat, story?.isWhole && story.beats.length];
   return <p className={styles.place}>{place !== undefined && [place + 1, count].filter(Boolean).join(' / ')}</p>;
+}
+
+/** Shows that a press has arrived, while the cluster is not ready for its result. */
+function Waiting() {
+  const session = useSession();
+  const isBusy = useStore(lessonStore(session), (state) => state.isBusy);
+  const { isSkipping, presses = 0 } = useStore(wallStore(session));
+  if (!(isBusy || isSkipping)) return null;
+  return (
+    <p className={styles.waiting}>
+      <progress aria-hidden="true" />
+      {isSkipping ? TEXT.skipping : TEXT.preparing}
+      {presses !== 0 && <b>{presses > 0 ? TEXT.thenForward(presses) : TEXT.thenBack(-presses)}</b>}
+    </p>
+  );
 }
 
 function Status() {

@@ -83,7 +83,9 @@ export function Head({ slide, isTyping }: { readonly slide: Slide; readonly isTy
         {stop?.goal && <Goal goal={stop.goal} />}
         {commands.length > 0 && <Rows rows={commands} />}
       </Fitted>
-      {page === 'picture' && !isTyping && !(drawsUsers && view === 'idea/cluster') && <Customers />}
+      {page === 'picture' && !isTyping && !(drawsUsers && view === 'idea/cluster') && view !== 'idea/quorum' && (
+        <Customers />
+      )}
     </header>
   );
 }

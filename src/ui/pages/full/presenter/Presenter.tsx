@@ -17,7 +17,7 @@ import { Dock } from '../parts/Dock.tsx';
 import { Notices } from '../parts/Notices.tsx';
 import { Bar } from './Bar.tsx';
 import { Head } from './Head.tsx';
-import { setBlank, tellAsides } from './moves.ts';
+import { setBlank, takeWaitingPresses, tellAsides } from './moves.ts';
 import { serveNotes } from './notes.ts';
 import { Bullets, Listing, ShowOfHands } from './Pages.tsx';
 import { Pen } from './Pen.tsx';
@@ -52,6 +52,7 @@ export function Presenter({ comparison, below, details }: PresenterProps) {
   useEffect(() => listenToPresenterKeys(session), [session]);
   useEffect(() => serveNotes(session), [session]);
   useEffect(() => tellAsides(session), [session]);
+  useEffect(() => takeWaitingPresses(session), [session]);
   useEffect(() => followEngine(session), [session]);
   useEffect(() => void (hasNothingToTell && skip(session)), [session, hasNothingToTell]);
   // What is typed right after T must not be taken for more keys of the presenter.

@@ -63,7 +63,7 @@ export const tellAsides = (session: Session): (() => void) =>
 
 /** One press of a clicker: through the pages of a slide, and then from stop to stop in a lesson, or else from beat to beat. The first only ends a blank. */
 export function move(session: Session, to: Move): void {
-  const { isBlank } = wallStore(session).getState();
+  const { isBlank, presses = 0 } = wallStore(session).getState();
   if (isBlank || to === 'blank') {
     setBlank(session, !isBlank);
     return;
@@ -73,7 +73,13 @@ export function move(session: Session, to: Move): void {
   const state = lessonStore(session).getState();
   const { lesson, phase, index } = state;
   const stop = stopOf(state);
-  if (!state.isBusy && turnPage(session, to === 'previous' ? -1 : 1)) return;
+  if (isWaiting(session)) {
+    // A single step of a story that has to wait would come too late.
+    if (to !== 'beat' || phase !== 'playing')
+      wallStore(session).setState({ presses: presses + (to === 'previous' ? -1 : 1) });
+    return;
+  }
+  if (turnPage(session, to === 'previous' ? -1 : 1)) return;
   if (to === 'next') setAuto(session, 'beats');
   if (lesson === undefined) runAction(session, to === 'previous' ? 'step-back' : 'step');
   else if (to === 'previous')
@@ -82,7 +88,39 @@ export function move(session: Session, to: Move): void {
   else if (isAtEnd(state)) say(session, TEXT.over);
   else if (stop?.tasks && isAsking(state)) void answer(session, DONT_KNOW, true);
   else if (stop?.tasks && phase === 'before') void solveTask(session, openTaskOf(state));
-  else void (to === 'next' && phase === 'playing' && !stop?.stepwise ? skip(session) : next(session));
+  else if (to === 'next' && phase === 'playing' && !stop?.stepwise) {
+    wallStore(session).setState({ isSkipping: true });
+    void skip(session);
+  } else void next(session);
+}
+
+const isWaiting = (session: Session): boolean =>
+  lessonStore(session).getState().isBusy || wallStore(session).getState().isSkipping === true;
+
+/** Takes the presses that have waited, each on the slide that the one before has brought. What comes back ends this. */
+export function takeWaitingPresses(session: Session): () => void {
+  const wall = wallStore(session);
+  let timer: ReturnType<typeof setTimeout> | undefined;
+  const takeSoon = (): void => {
+    clearTimeout(timer);
+    timer = setTimeout(() => {
+      const { presses = 0, isBlank } = wall.getState();
+      if (presses === 0 || isBlank || isWaiting(session)) return;
+      wall.setState({ presses: presses - Math.sign(presses) });
+      move(session, presses > 0 ? 'next' : 'previous');
+      takeSoon();
+    });
+  };
+  const unsubscribe = lessonStore(session).subscribe(({ lesson, phase, problems }, before) => {
+    if (lesson !== before.lesson || problems.length > 0) wall.setState({ isSkipping: false, presses: 0 });
+    else if (phase !== 'playing') wall.setState({ isSkipping: false });
+    takeSoon();
+  });
+  return () => {
+    unsubscribe();
+    clearTimeout(timer);
+    wall.setState({ isSkipping: false, presses: 0 });
+  };
 }
 
 /** Within a stop it is the lesson that lets the beats go on. */

@@ -28,7 +28,7 @@ export interface Leading {
   onAfresh?(): void;
   /** The links that follow a challenge. */
   readonly afterGoal?: ReactNode;
-  /** Homework leads one way with buttons of its own, lists all tasks at once, and keeps its conclusions for later. */
+  /** Homework has buttons of its own, lists all tasks at once, and keeps its conclusions for later. */
   readonly homework?: { readonly buttons: ReactNode; readonly ending: string | undefined };
 }
 

@@ -6,13 +6,19 @@ import { useSession } from '../../../session/context.ts';
 import styles from './frame.module.css';
 import { TEXT } from './text.ts';
 
-/** A segment for each step, filled as far as the step is done. `isFixed`: the reader cannot jump between steps. */
-export function Progress({ lesson: { stops }, isFixed }: { readonly lesson: Lesson; readonly isFixed?: boolean }) {
+interface ProgressProps {
+  readonly lesson: Lesson;
+  /** In homework, only the first `count` steps can be chosen, and the page has its own way to them. */
+  readonly seen?: { readonly count: number; onChoose(index: number): void };
+}
+
+/** A segment for each step, filled as far as the step is done. */
+export function Progress({ lesson: { stops }, seen }: ProgressProps) {
   const session = useSession();
   const { visits, index, preparing, phase } = useLesson((state) => state);
   const present = preparing ?? index;
   const shareOf = (i: number): number => {
-    if (i !== present) return Number(i < present);
+    if (i !== present) return Number(i < (seen?.count ?? present));
     const marks = visits[i]?.marks ?? [];
     if (preparing === undefined && phase === 'reached') return 1;
     return marks.filter(({ isDone }) => isDone).length / Math.max(1, marks.length);
@@ -29,8 +35,8 @@ export function Progress({ lesson: { stops }, isFixed }: { readonly lesson: Less
             title={label}
             aria-label={label}
             aria-current={i === present ? 'step' : undefined}
-            disabled={isFixed}
-            onClick={() => void goTo(session, i)}
+            disabled={seen && (i >= seen.count || i === present)}
+            onClick={() => (seen ? seen.onChoose(i) : void goTo(session, i))}
           >
             <i style={{ backgroundSize: `${100 * shareOf(i)}% 100%` }} />
           </button>

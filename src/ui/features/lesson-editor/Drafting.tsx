@@ -1,0 +1,52 @@
+import { useEffect, useState } from 'react';
+import type { DraftProgress } from '../../../model/lessons/calls.ts';
+import { Button } from '../../kit/Button.tsx';
+import { Dialog } from '../../kit/Dialog.tsx';
+import form from '../../kit/Form.module.css';
+import { useSession } from '../../session/context.ts';
+import { openBackgroundEngine } from '../lesson/background.ts';
+import { openLessonEditor } from '../lesson/draft.ts';
+import { textOfDraft } from '../lesson/of-run.ts';
+import { TEXT as LESSON } from '../lesson/text.ts';
+import styles from './lesson-editor.module.css';
+import { TEXT } from './text.ts';
+
+/** Makes a lesson of the run for as long as it is shown, and then gives way to the editor. */
+export function Drafting() {
+  const session = useSession();
+  const [progress, setProgress] = useState<DraftProgress>();
+  const [problem, setProblem] = useState<string>();
+  useEffect(() => {
+    const engine = openBackgroundEngine();
+    let isCancelled = false;
+    const make = async (): Promise<void> => {
+      let made = await engine.call('draft', await session.source.query({ ask: 'run' }));
+      for (; 'tried' in made; made = await engine.call('draft', null)) setProgress(made);
+      if (!isCancelled) openLessonEditor(session, textOfDraft(made));
+    };
+    make().catch((error: Error) => isCancelled || setProblem(LESSON.made.failed(error.message)));
+    return () => {
+      isCancelled = true;
+      engine.close();
+    };
+  }, [session]);
+  const cancel = (): void => session.view.setState({ dialog: null });
+  return (
+    <Dialog title={TEXT.drafting.title} closeLabel={TEXT.drafting.close} onClose={cancel}>
+      <div className={`${form.form} ${styles.drafting}`}>
+        {problem === undefined ? (
+          <>
+            <p>{progress ? TEXT.drafting.trying(progress.tried + 1, progress.all) : TEXT.drafting.reading}</p>
+            <code>{progress?.title}</code>
+            <progress aria-label={TEXT.drafting.title} value={progress?.tried} max={progress?.all} />
+          </>
+        ) : (
+          <p role="alert">{problem}</p>
+        )}
+        <div className={form.buttons}>
+          <Button onClick={cancel}>{TEXT.cancel}</Button>
+        </div>
+      </div>
+    </Dialog>
+  );
+}
