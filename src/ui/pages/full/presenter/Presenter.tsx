@@ -57,9 +57,16 @@ export function Presenter({ comparison, below, details }: PresenterProps) {
   useEffect(() => void (hasNothingToTell && skip(session)), [session, hasNothingToTell]);
   // What is typed right after T must not be taken for more keys of the presenter.
   useEffect(() => void import('../../../features/terminal/CoachedTerminal.tsx'), []);
+  const isSkipping = useStore(wallStore(session), (wall) => wall.isSkipping === true);
   const isAsked = page === 'question' || page === 'answer';
   return (
-    <main ref={element} tabIndex={-1} className={styles.presenter} aria-busy={lesson.isBusy} data-phase={lesson.phase}>
+    <main
+      ref={element}
+      tabIndex={-1}
+      className={styles.presenter}
+      aria-busy={lesson.isBusy || isSkipping}
+      data-phase={lesson.phase}
+    >
       <h1 className="visually-hidden">{TEXT.title}</h1>
       {!(isComparing || isAsked || page === 'bullets') && <Head slide={slide} isTyping={isDockOpen} />}
       <div className={styles.columns}>
