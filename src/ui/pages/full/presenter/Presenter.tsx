@@ -38,7 +38,7 @@ interface PresenterProps {
 export function Presenter({ comparison, below, details }: PresenterProps) {
   const session = useSession();
   const element = useRef<HTMLElement>(null);
-  const { isBlank, tool, spot } = useStore(wallStore(session));
+  const { isBlank, isSkipping = false, tool, spot } = useStore(wallStore(session));
   const lesson = useStore(lessonStore(session));
   const slide = useSlide();
   const { stop, page, hasNothingToTell } = slide;
@@ -57,7 +57,6 @@ export function Presenter({ comparison, below, details }: PresenterProps) {
   useEffect(() => void (hasNothingToTell && skip(session)), [session, hasNothingToTell]);
   // What is typed right after T must not be taken for more keys of the presenter.
   useEffect(() => void import('../../../features/terminal/CoachedTerminal.tsx'), []);
-  const isSkipping = useStore(wallStore(session), (wall) => wall.isSkipping === true);
   const isAsked = page === 'question' || page === 'answer';
   return (
     <main
