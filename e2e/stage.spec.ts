@@ -61,7 +61,11 @@ test('a pulled plug costs one request in three, and a lost one is followed to th
   await button(page, 'It gets a new destination').click();
   await expect(request).toContainText('that is Service web');
   expect(await findings(page)).toEqual([]);
-  await page.keyboard.press('ArrowRight');
+  // How many steps a request has depends on the node at which it enters.
+  await button(page, 'It gets no answer').click();
+  await expect(request).toContainText('Why did this request fail?');
+  await page.keyboard.press('ArrowLeft');
+  await expect(request).not.toContainText('Why did this request fail?');
   await page.keyboard.press('ArrowRight');
   await expect(request).toContainText(/Why did this request fail\?.*kind-worker has no power/);
   await page.keyboard.press('Escape');
