@@ -13,20 +13,19 @@ export async function bundle<Module>(entry: string): Promise<() => Promise<Modul
   return () => import(addressOf(`${code}\n// ${copies++}`));
 }
 
-/** Calls a function of such a module in another thread, so that the build goes on meanwhile. */
-export async function inThread<Call extends (...values: never[]) => unknown>(
-  entry: string,
-  name: string,
-  ...values: Parameters<Call>
-): Promise<Awaited<ReturnType<Call>>> {
+type Calls = Record<string, (...values: never[]) => unknown>;
+type Caller<Module extends Calls> = <Name extends keyof Module>(
+  name: Name,
+  ...values: Parameters<Module[Name]>
+) => Promise<Awaited<ReturnType<Module[Name]>>>;
+
+/** Calls the functions of such a module, each time in a new thread, so that the build goes on meanwhile. */
+export async function inThreads<Module extends Calls>(entry: string): Promise<Caller<Module>> {
+  const address = addressOf(await codeOf(entry));
   const call = `const { parentPort, workerData: { address, name, values } } = require('node:worker_threads');
     import(address).then(async (module) => parentPort.postMessage(await module[name](...values)));`;
-  const worker = new Worker(call, {
-    eval: true,
-    workerData: { address: addressOf(await codeOf(entry)), name, values },
-  });
-  const [result] = await once(worker, 'message');
-  return result;
+  return (name, ...values) =>
+    once(new Worker(call, { eval: true, workerData: { address, name, values } }), 'message').then(([result]) => result);
 }
 
 const addressOf = (code: string): string =>
@@ -39,6 +38,7 @@ async function codeOf(entry: string): Promise<string> {
     plugins: [quickJS()],
     // Whatever NODE_ENV is: development builds of packages call `require`, which a data: address cannot.
     ssr: { noExternal: true, resolve: { conditions: ['module', 'node', 'production'] } },
+    define: { 'process.env.NODE_ENV': '"production"' },
     build: { ssr: entry, write: false, rolldownOptions: { output: { codeSplitting: false } } },
   })) as Rolldown.RolldownOutput;
   return output[0].code;

@@ -1,6 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
+import { availableParallelism } from 'node:os';
 import { join, resolve } from 'node:path';
-import { inThread } from './bundled.ts';
+import { inThreads } from './bundled.ts';
 import { CONTENT_SECURITY_POLICY } from './policy.ts';
 
 const SOURCES = resolve(import.meta.dirname, '../src');
@@ -12,12 +13,17 @@ export const galleryFiles = (): Record<string, string> =>
     readdirSync(join(SOURCES, 'figures/gallery')).map((name) => [name, read(`figures/gallery/${name}`)]),
   );
 
-type Draw = typeof import('../src/server/figures/gallery.ts').galleryPage;
+type Gallery = typeof import('../src/server/figures/gallery.ts');
+
+/** Each thread holds an engine of its own. */
+const THREADS = Math.min(availableParallelism(), 4);
 
 /** The files of the gallery's page, by their paths in the site. The engine draws and records each figure. */
 export async function galleryPage(): Promise<Record<string, string>> {
-  const entry = join(SOURCES, 'server/figures/gallery.ts');
-  const { html, css, scripts } = await inThread<Draw>(entry, 'galleryPage', galleryFiles(), CONTENT_SECURITY_POLICY);
+  const call = await inThreads<Gallery>(join(SOURCES, 'server/figures/gallery.ts'));
+  const files = galleryFiles();
+  const shares = await Promise.all(Array.from({ length: THREADS }, (_, i) => call('drawShare', files, i, THREADS)));
+  const { html, css, scripts } = await call('galleryPage', files, shares.flat(), CONTENT_SECURITY_POLICY);
   const styles = read('ui/kit/styles/tokens.css') + read('ui/pages/gallery/gallery.css') + css;
   return { ...scripts, 'figures/gallery.css': styles.replace(/\/\*.*?\*\/|^ +/gms, ''), 'figures/index.html': html };
 }

@@ -49,6 +49,17 @@ it('a call may pass a tier, and one that closes a circle is reported', () => {
   expect(warnings).toEqual([expect.stringContaining('closes a circle')]);
 });
 
+it('pods without an owner show their fields too, with each value once', () => {
+  const { last } = built(
+    'web',
+    `show: [pods]
+fields: { pods: tier }
+prepare: [kubectl run a --image=nginx -l tier=gold, kubectl run b --image=nginx -l tier=gold]
+run: kubectl run c --image=nginx -l tier=tin`,
+  );
+  expect(textOf(last.boxes).match(/tier: \w+/g)).toEqual(['tier: gold', 'tier: tin']);
+});
+
 it('cards show notes and live fields inside their namespace, and a name is tinted like its card', () => {
   const { wide, last, warnings } = built(
     'web',

@@ -23,6 +23,7 @@ export const UNPLACED = 'unplaced';
 /** Its height among nodes. */
 export const WAITING = 54;
 const GAUGE_HEIGHT = 18;
+const MOST_DETAILS = 6;
 
 /** The apps that the author made, which a Gateway's proxy is not. With a name, only that one. */
 const appsNamed = ({ sheet, namespace }: FigureContext, wanted?: string): App[] =>
@@ -65,7 +66,7 @@ export function podCards(context: FigureContext, wanted?: string): Card[] {
         const options = {
           tag: weight ? [weight] : version,
           colour: app.colour,
-          details: members[0] && context.fieldsOf(members[0]),
+          details: detailsOf(context, members),
         };
         return { ...groupCard(context, `pods/${key}/${hash}`, members, title, options), app };
       });
@@ -80,9 +81,13 @@ export function podCards(context: FigureContext, wanted?: string): Card[] {
   const title = wanted ?? (pods.length === 1 && !isOnly ? pods[0]?.metadata.name : undefined) ?? WORDS.pods;
   return [
     ...cards,
-    { ...groupCard(context, `pods/${wanted ?? ''}`, pods, title), app: bare.length === 1 ? bare[0] : undefined },
+    { ...groupCard(context, `pods/${wanted ?? ''}`, pods, title, { details: detailsOf(context, pods) }), app: bare.length === 1 ? bare[0] : undefined },
   ];
 }
+
+/** The chosen fields, once for each value that these pods have. */
+const detailsOf = ({ fieldsOf }: FigureContext, pods: readonly Pod[]): string[][] =>
+  [...new Map(pods.flatMap(fieldsOf).map((texts) => [texts[0], texts])).values()].slice(0, MOST_DETAILS);
 
 /** Such as `nginx:1.27` and `1.27`, if all the pods have one container with the same image. */
 function imageOf(pods: readonly Pod[]): string[] {

@@ -60,6 +60,14 @@ function drawn(entry: GalleryEntry, fit: Fit | undefined): Drawn {
   return { ...entry, still, recordings: recordFigure(read.figure, still) };
 }
 
+/** Draws and records one of several equal shares of the figures. */
+export async function drawShare(all: Files, share: number, shares: number): Promise<Drawn[]> {
+  await loadFigures();
+  return galleryEntries(all)
+    .filter((_, i) => i % shares === share)
+    .map((entry) => drawn(entry, fitsIn(all)[entry.id]));
+}
+
 function sectionOf({ id, title, about, text, files, still, recordings }: Drawn): string {
   const { attributes, words } = elementOf({ text, files, still, recorded: recordings.id });
   const manifests = Object.entries(files).map(
@@ -71,12 +79,12 @@ function sectionOf({ id, title, about, text, files, still, recordings }: Drawn):
 }
 
 /** The page, its recordings, and the rules that reserve the room of its figures. Orrery's pages allow no inline styles. */
-export async function galleryPage(
+export function galleryPage(
   all: Files,
+  figures: readonly Drawn[],
   policy: string,
-): Promise<{ readonly html: string; readonly css: string; readonly scripts: Files }> {
-  await loadFigures();
-  const entries = galleryEntries(all).map((entry) => drawn(entry, fitsIn(all)[entry.id]));
+): { readonly html: string; readonly css: string; readonly scripts: Files } {
+  const entries = galleryEntries(all).flatMap(({ id }) => figures.filter((one) => one.id === id));
   const byTopic = (write: (topic: string, own: Drawn[]) => string): string =>
     [...new Set(entries.map(({ topic }) => topic))]
       .map((topic) =>
