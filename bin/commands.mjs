@@ -68,7 +68,10 @@ A FILE may be the folder of a repository, a kustomization or a chart. The file -
 gives the same bytes.`,
     files: [1, Infinity],
     flags: {
-      out: { short: 'o', help: 'the SVG file to write; by default, the standard output' },
+      out: {
+        short: 'o',
+        help: 'the SVG file to write, or a .mmd file for the diagram as Mermaid; by default, the standard output',
+      },
       view: {
         help: "diagram, diagram/plain, apps, machines, idea/NAME, pod/NAMESPACE/NAME or another; the start of a pod's name is enough",
       },

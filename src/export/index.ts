@@ -8,5 +8,5 @@ export { type SvgFileOptions, svgOf } from './svg.ts';
 /** A file's name from a title and from what is in it: `rolling-update.mp4`. */
 export function fileNameOf(title: string, { type }: Blob): string {
   const words = title.toLowerCase().match(/[\p{L}\p{N}]+/gu) ?? ['orrery'];
-  return `${words.join('-').slice(0, 80)}.${/\/(\w+)/.exec(type)?.[1]}`;
+  return `${words.join('-').slice(0, 80)}.${type.endsWith('mermaid') ? 'mmd' : /\/(\w+)/.exec(type)?.[1]}`;
 }

@@ -54,8 +54,7 @@ it('pods without an owner show their fields too, with each value once', () => {
     'web',
     `show: [pods]
 fields: { pods: tier }
-prepare: [kubectl run a --image=nginx -l tier=gold, kubectl run b --image=nginx -l tier=gold]
-run: kubectl run c --image=nginx -l tier=tin`,
+run: for p in a b; do kubectl run $p --image=nginx -l tier=gold; done; kubectl run c --image=nginx -l tier=tin`,
   );
   expect(textOf(last.boxes).match(/tier: \w+/g)).toEqual(['tier: gold', 'tier: tin']);
 });

@@ -29,7 +29,7 @@ const ROLES = {
   telemetry: anyWord(
     'otel otelcol opentelemetry collector jaeger zipkin tempo loki prometheus alertmanager grafana kibana statsd datadog wavefront fluentd fluent-bit logstash promtail alloy tracing telemetry metrics exporter',
   ),
-  store: anyWord(`${DATABASES} memcached dragonfly seaweedfs blobstore`),
+  store: anyWord(`${DATABASES} memcached dragonfly seaweedfs rustfs blobstore`),
   queue: anyWord(`${BROKERS} nats mosquitto emqx`),
   load: anyWord('loadgenerator loadgen load-generator load-test loadtest locust k6 bot virtual-customer'),
   front: anyWord('frontend front-end front storefront web webapp webui www ui gateway proxy nginx portal'),

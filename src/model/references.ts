@@ -129,9 +129,11 @@ function namedBy(object: KubernetesObject): Named[] {
 
 function namedByPod(template: Template, podName: string | undefined): Named[] {
   const { volumes = [], imagePullSecrets = [], serviceAccountName, priorityClassName } = template.spec;
-  const sourcesOf = ({ configMap, secret }: Api.VolumeProjection): Named[] => [
-    ['ConfigMap', configMap?.name, 'volumes', configMap?.optional],
-    ['Secret', secret?.name, 'volumes', secret?.optional],
+  const mounted = containersOf(template).flatMap(({ volumeMounts = [] }) => volumeMounts.map(({ name }) => name));
+  // The kubelet does not prepare a volume that no container mounts.
+  const sourcesOf = (volume: string, { configMap, secret }: Api.VolumeProjection): Named[] => [
+    ['ConfigMap', configMap?.name, 'volumes', configMap?.optional || !mounted.includes(volume)],
+    ['Secret', secret?.name, 'volumes', secret?.optional || !mounted.includes(volume)],
   ];
   return [
     ...containersOf(template).flatMap(({ env = [], envFrom = [] }) => [
@@ -145,8 +147,8 @@ function namedByPod(template: Template, podName: string | undefined): Named[] {
       ]),
     ]),
     ...volumes.flatMap(({ name, configMap, secret, projected, persistentVolumeClaim, ephemeral }): Named[] => [
-      ...sourcesOf({ configMap, secret: secret && { name: secret.secretName, optional: secret.optional } }),
-      ...(projected?.sources ?? []).flatMap(sourcesOf),
+      ...sourcesOf(name, { configMap, secret: secret && { name: secret.secretName, optional: secret.optional } }),
+      ...(projected?.sources ?? []).flatMap((source) => sourcesOf(name, source)),
       ['PersistentVolumeClaim', persistentVolumeClaim?.claimName, 'volumes'],
       ['PersistentVolumeClaim', ephemeral && podName && `${podName}-${name}`, 'volumes'],
     ]),

@@ -86,3 +86,12 @@ it.each([
   const store = storeOf(objectsAlone(custom(kind, 'main', { clusterName: 'ring' })));
   expect(operatedAt(store, `Service/team-0/${name}`)?.kind).toBe(kind);
 });
+
+it('a card names its requests where there is room, and not on a phone', () => {
+  const state = objectsAlone([
+    ...appsWith('"resources":{"requests":{"cpu":"250m","memory":"2Gi"}}'),
+    ...callingApps([[], [], [], [], [1], [1]]).slice(8),
+  ]);
+  expect(textOf(appsView(state, {}, SIZE).boxes)).toContain('requests 250m CPU, 2Gi');
+  expect(textOf(appsView(state, {}, { width: 390, height: 700 }).boxes)).not.toContain('250m CPU');
+});

@@ -13,10 +13,18 @@ import { selectsLabels } from '../model/relations.ts';
 const productOf = ({ kind, apiVersion }: KubernetesObject): string =>
   kind === 'Cluster' ? `${apiVersion.split('.')[0]} ${kind}` : kind;
 
-/** The Prometheus operator puts the kind before a name such as `main`, which alone says nothing. */
-export function nameOfServer({ apiVersion, kind, metadata: { name } }: KubernetesObject): string {
-  const product = kind.toLowerCase();
-  return apiVersion.startsWith('monitoring.coreos.com/') && !name.includes(product) ? `${product}-${name}` : name;
+/** Such as `clickhouse`. */
+const productWordOf = (server: KubernetesObject): string =>
+  productOf(server)
+    .replace(/ ?(Cluster|Installation|Datacenter|Community|Failover|Replication)$/, '')
+    .toLowerCase();
+
+/** A name such as `main`, or that of the release, alone says nothing. The Prometheus operator puts the kind before it. */
+export function nameOfServer(server: KubernetesObject): string {
+  const [{ name, annotations }, product] = [server.metadata, productWordOf(server)];
+  if (name.includes(product)) return name;
+  if (server.apiVersion.startsWith('monitoring.coreos.com/')) return `${product}-${name}`;
+  return name === annotations?.['meta.helm.sh/release-name'] ? `${name}-${product}` : name;
 }
 
 export function kindOfServer(server: KubernetesObject): string {
@@ -27,7 +35,7 @@ export function kindOfServer(server: KubernetesObject): string {
 
 export function roleOfServer(server: KubernetesObject): Role | undefined {
   const name = productOf(server).replace(/(?<=[a-z])(?=[A-Z])/g, ' ');
-  return roleOf({ ...server, metadata: { name: name.toLowerCase() } });
+  return roleOf({ ...server, metadata: { name: `${name.toLowerCase()} ${productWordOf(server)}` } });
 }
 
 /** The keys of the Services that its spec points to: the Alertmanagers of a Prometheus, or the database of a Kibana or a pooler. */
@@ -40,6 +48,9 @@ export function calledByServer(server: KubernetesObject): string[] {
   return [
     ...listAt(spec, 'alerting', 'alertmanagers').flatMap((one) => named(one)),
     ...named(spec.elasticsearchRef, '-es-http'),
+    ...Object.entries(spec).flatMap(([field, reference]) =>
+      field.endsWith('ClusterRef') ? named(reference, `-${field.replace('ClusterRef', '').toLowerCase()}`) : [],
+    ),
     ...(server.kind === 'Pooler' ? named(spec.cluster, '-rw') : []),
   ];
 }

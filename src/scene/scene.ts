@@ -25,6 +25,8 @@ export interface Scene extends Size {
   readonly zoom?: number;
   /** For whoever exports it: what would make the picture better. It is not drawn. */
   readonly advice?: string;
+  /** A diagram of the apps, as a Mermaid flowchart. */
+  readonly mermaid?: string;
   /** Only in the picture of an idea, and only on the stage. */
   readonly live?: Live;
 }

@@ -16,13 +16,14 @@ import { troubleOf } from '../trouble.ts';
 import { type CallGraph, isSilent } from './calls.ts';
 import { changeOn, standsForChart, storageOf, withFlaws, withTiles, workloadBox } from './cards.ts';
 import { type AppsContext, summaryIn } from './context.ts';
+import { factsOf } from './facts.ts';
 import { type Figure, moved, nameAmong, note, toggle } from './figure.ts';
 import { guardsOf, missingOf, problemsOf } from './notes.ts';
 import { isOpenToOutside, portBox, typeOf } from './ports.ts';
 import { WORDS } from './text.ts';
 import type { Port, Unit } from './units.ts';
 
-const [LID, BAND, HEIGHT, PAD] = [4, 22, 46, 7];
+const [LID, BAND, HEIGHT, PAD, FACT] = [4, 22, 46, 7, 16];
 const [GLYPH, GLYPH_PITCH, MOST_GLYPHS] = [16, 18, 4];
 const [LEAST_WIDTH, WIDEST, WITH_TILES, WITH_SENTENCES] = [124, 340, 200, 270];
 const [COUNT_ROOM, TOGGLE] = [26, 24];
@@ -37,7 +38,7 @@ export function compactCard(
   app: App,
   graph: CallGraph,
   names: ReadonlyMap<App, string>,
-  leastWidth = 0,
+  { leastWidth = 0, hasFacts = false } = {},
 ): Figure {
   const { kind, metadata } = app.object;
   const summary = summaryIn(context, app.object);
@@ -47,7 +48,7 @@ export function compactCard(
   const storage = storageOf(context, app);
   // Most workloads are Deployments, so only the other kinds are named.
   const kindNote = kind === 'Deployment' ? undefined : note(standsForChart(app) ? WORDS.card.standIn : kind);
-  const shortKind = kind === 'StatefulSet' && storage ? note('sts') : kindNote;
+  const shortKind = kind === 'StatefulSet' && storage && !hasFacts ? note('sts') : kindNote;
   const [main] = unit.ports.toSorted((a, b) => rankOf(a, unit) - rankOf(b, unit));
   const called = graph.calls.find(
     ({ port, inferred }) => port === main && port.service.spec.ports?.some((one) => one.port === inferred?.port),
@@ -60,14 +61,16 @@ export function compactCard(
   const places =
     kind === 'DaemonSet' ? MOST_GLYPHS - 1 : clamp((app.object as Deployment).spec.replicas ?? 1, 1, MOST_GLYPHS);
   const notesWidth = [storage, shortKind].reduce((sum, one) => sum + (one ? one.width + 6 : 0), COUNT_ROOM);
+  const facts = hasFacts ? factsOf(app) : [];
   const wanted = Math.max(
+    ...facts.map((one) => one.width + 2 * PAD + 2),
     leastWidth,
     widthOfTiles(context, unit, graph),
     PAD + group(head).width + TOGGLE + 2,
     PAD + places * GLYPH_PITCH + notesWidth + chipWidth + 12,
   );
   const width = clamp(2 * Math.ceil(wanted / 2), LEAST_WIDTH, WIDEST);
-  const area = rect(0, LID, width, HEIGHT);
+  const area = rect(0, LID, width, HEIGHT + (facts.length > 0 ? FACT * facts.length + 4 : 0));
   const hasChip = main !== undefined && trouble === undefined;
   const end = width - 4 - (hasChip ? chipWidth + 2 : 0);
   const shown = app.pods
@@ -86,6 +89,7 @@ export function compactCard(
     ...band(width, trouble ? mix(BAD, 18) : mix(hue, 45)),
     ...row(PAD, width - TOGGLE, BAND / 2 + 1, head, [], 4),
     ...row(PAD + shown.length * GLYPH_PITCH + 2, end, (BAND + HEIGHT) / 2, says),
+    ...facts.flatMap((one, i) => row(PAD, width - PAD, HEIGHT + FACT * (i + 0.5) - 1, [one])),
   ]);
   const pods = shown.map((pod, i) =>
     podBox(

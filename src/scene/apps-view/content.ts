@@ -43,6 +43,8 @@ export interface Detail {
   readonly opensAll: boolean;
   /** Calls run from top to bottom, between compact cards. These have the given names. */
   readonly compact?: ReadonlyMap<App, string>;
+  /** Compact cards also name their image and their requests. */
+  readonly hasFacts?: boolean;
   /** Of the lines between compact cards. */
   readonly spacing?: Pick<LayerOptions, 'track' | 'margin'>;
 }
@@ -127,7 +129,11 @@ function cardOf({ context, graph, detail, taken, room }: Drawing, unit: Unit, le
   if (unit.remote) return remoteCard(unit, unit.remote);
   if (isOperated(unit.object) && isUnattended(context.state, unit.object)) return operatedCard(context, unit);
   if (app && detail.compact && !isOpen(context, unit, detail))
-    return withOwnIds(compactCard(context, unit, app, graph, detail.compact, leastWidth), taken, unit.id);
+    return withOwnIds(
+      compactCard(context, unit, app, graph, detail.compact, { leastWidth, hasFacts: detail.hasFacts }),
+      taken,
+      unit.id,
+    );
   const figure =
     app === undefined
       ? (routingCard(context, unit, graph, detail.closed) ?? plainCard(context, unit, graph, detail.closed))

@@ -3,6 +3,7 @@ import type { Ingress, IngressRule, Service } from '../../model/api/generated/ty
 import type { KubernetesObject } from '../../model/api/object.ts';
 import { type Entrance, entrancesIn, knownOf, workloadsIn } from '../../model/app-map.ts';
 import { roleOf, usersPortOf } from '../../model/app-roles.ts';
+import { isAssumed } from '../../model/assumed.ts';
 import type { UsersView } from '../../model/cluster.ts';
 import { type ClusterState, objectsOf } from '../../model/cluster-state.ts';
 import { CUSTOM_ROUTE_KINDS } from '../../model/custom-routes.ts';
@@ -54,7 +55,10 @@ function isCrowded({ apps, services }: Context, { calls }: Known): boolean {
   const own = apps.all.filter(({ isSystem }) => !isSystem);
   const served = services.filter((key) => !isSystemKey(key)).length;
   const isChart = own.some(({ object }) => object.metadata.labels?.['app.kubernetes.io/managed-by'] === 'Helm');
-  if (own.length > 1 && calls.some(({ isOperated }) => isOperated)) return true;
+  const isRelease = own.every(
+    ({ object }) => isAssumed(object) || object.metadata.annotations?.['meta.helm.sh/release-name'],
+  );
+  if (own.length > 1 && (isRelease || calls.some(({ isOperated }) => isOperated))) return true;
   const hasTiers =
     own.length > LEAST_LARGE / 2 &&
     (calls.length >= own.length || own.some(({ object }) => roleOf(object) === 'store'));

@@ -126,9 +126,11 @@ function opened(context: AppsContext, namespace: Namespace): OpenNamespace {
   ]);
   const loose = all.filter((object) => !family.has(object));
   const choice = focus.choices?.[`objects/${name}`];
-  // A ServiceAccount's tile names its roles already.
-  const areNamed = !focus.isNarrowed && loose.some(({ kind }) => kind.startsWith('Role'));
-  const isFew = Math.max(loose.length, apps.length) <= FEW_LOOSE && !areNamed && !context.isLarge;
+  // A ServiceAccount's tile names its roles already, and Helm's record of a release is no part of the app.
+  const areRoutine =
+    !focus.isNarrowed &&
+    loose.some(({ kind, metadata }) => kind.startsWith('Role') || metadata.labels?.owner === 'helm');
+  const isFew = Math.max(loose.length, apps.length) <= FEW_LOOSE && !areRoutine && !context.isLarge;
   const showsLoose = choice === undefined ? isFew : choice === 'yes';
   const shown = loose.filter((object, i) => (showsLoose && i < MOST_LOOSE) || keyOfObject(object) === selected);
   return {

@@ -127,11 +127,20 @@ function stagesOf(
   const isEnd = (part: Part): boolean =>
     (part.type === 'absent' || part.type === 'custom' || part.role === 'tool') &&
     !arrows.some(({ from }) => from === part);
+  const servesData = (part: Part): boolean => {
+    const own = arrows.filter(({ from, to }) => from === part || to === part);
+    return own.length > 0 && own.every(({ from }) => isData(from));
+  };
   return parts.map((part) => {
-    if (part.namespace === undefined) return part.type === 'users' ? -1 : STAGES * namespaces.length;
+    if (part.namespace === undefined)
+      return part.type === 'users' || part.type === 'entrance' ? -1 : STAGES * namespaces.length;
     const isApart = rest.includes(part) && (rest.length > MOST_AMONG || part.role === 'store');
     const own =
-      hubs.has(part) || isApart || part.members ? REST : hasDataTier && (isData(part) || isEnd(part)) ? DATA : APP;
+      hubs.has(part) || isApart || part.members
+        ? REST
+        : hasDataTier && (isData(part) || isEnd(part) || servesData(part))
+          ? DATA
+          : APP;
     return own + (isInSeries ? STAGES * namespaces.indexOf(part.namespace) : 0);
   });
 }

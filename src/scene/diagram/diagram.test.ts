@@ -208,3 +208,15 @@ it('a busy app’s Job names its calls instead of drawing them, and what has no 
   for (const words of ['Jobs that run once', 'calls app-3, app-4', 'No known callers'])
     expect(textOf(scene.boxes)).toContain(words);
 });
+
+it('admission requests enter at a webhook, and users do not', () => {
+  const webhook = {
+    ...{ apiVersion: 'admissionregistration.k8s.io/v1', kind: 'MutatingWebhookConfiguration', metadata: { name: 'x' } },
+    webhooks: [{ clientConfig: { service: { namespace: 'team-0', name: 'app-0' } } }],
+  };
+  expect(draw(objectsAlone([...callingApps([[1], []]), webhook])).mermaid?.match(/\w+ \S+> \w+/g)).toEqual([
+    'workload_app_0 --> workload_app_1',
+    'users_Users -.-> workload_app_1',
+    'entrance_Admission_requests ==> workload_app_0',
+  ]);
+});

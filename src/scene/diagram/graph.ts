@@ -14,12 +14,14 @@ import { isOperated } from '../../model/operated.ts';
 import { hasArrows, keepsData } from '../../model/outside-calls.ts';
 import { isCustomRoute } from '../../model/route-rules.ts';
 import { callsBackOf, setupJobsOf, startOrderOf } from '../../model/side-calls.ts';
+import { webhookServicesIn } from '../../model/webhooks.ts';
 import { keyOfObject } from '../apps.ts';
 import { customResourcesIn, EXTRA } from '../custom-resources.ts';
 import { calledByServer } from '../operated.ts';
 import { GraphBuilder } from './builder.ts';
 import { addEntrances } from './entrances.ts';
 import { bundled, joined, merged, nested } from './fewer-arrows.ts';
+import { mermaidOf } from './mermaid.ts';
 import type { Graph, Part, Row } from './parts.ts';
 import { isSetting, withoutRepeats } from './shared.ts';
 import { WORDS } from './text.ts';
@@ -52,6 +54,7 @@ export function graphOf(state: ClusterState, hasSettings = true): Graph {
     );
   addUnsetServers(graph);
   addEntrances(graph);
+  addWebhooks(graph);
   if (!hasSettings)
     for (const { rows } of graph.parts.values()) rows.splice(0, rows.length, ...rows.filter((row) => !isSetting(row)));
   const left = customs.filter((one) => !graph.parts.has(keyOfObject(one)));
@@ -66,6 +69,7 @@ export function graphOf(state: ClusterState, hasSettings = true): Graph {
     ...plain,
     ...joined(bundled(nested(plain))),
     notes,
+    mermaid: mermaidOf(whole),
     followsPolicies: map.guesses.some(({ policy }) => policy),
   };
 }
@@ -102,6 +106,13 @@ function addCalls(graph: GraphBuilder): string[] {
       graph.join(graph.part(from), graph.behind(service), isDoubtful || isListed ? 'guess' : 'call');
   }
   return lists.map((name) => WORDS.listed(name));
+}
+
+function addWebhooks(graph: GraphBuilder): void {
+  for (const key of webhookServicesIn(graph.store).filter((one) => graph.map.behind.get(one)?.length)) {
+    const caller = graph.add({ id: 'admission', type: 'entrance', name: WORDS.admission, rows: [] });
+    graph.join(caller, graph.behind(key), 'entrance');
+  }
 }
 
 function addUnsetServers(graph: GraphBuilder): void {

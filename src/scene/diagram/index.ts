@@ -47,6 +47,7 @@ function sceneOf(graph: Graph, room: Size): Scene {
     height: top + lines * LINE + 12,
     boxes: [...figure.boxes, ...(table ? [table] : []), ...legend],
     wires: figure.wires,
+    mermaid: graph.mermaid,
     advice: adviceOf(graph),
   };
 }

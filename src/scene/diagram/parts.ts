@@ -61,4 +61,6 @@ export interface Graph {
   readonly notes?: readonly string[];
   /** Some guesses come from NetworkPolicies. */
   readonly followsPolicies?: boolean;
+  /** Every part and every arrow, before any were merged. */
+  readonly mermaid?: string;
 }

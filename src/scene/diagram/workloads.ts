@@ -42,10 +42,16 @@ export function workloadPart(store: ObjectStore, object: KubernetesObject, servi
     .map((one): Row => ({ sign: 'service', name: one.metadata.name, note: portsOf(one) }));
   const named = (kind: string, sign: Row['sign']): Row[] =>
     referencesOf(object).flatMap((one) => {
-      const isUnused = one.isOptional && !store.get(kind, one.namespace, one.name);
+      const found = store.get(kind, one.namespace, one.name);
+      const isUnused = one.isOptional && !found;
       const isRoutine = one.field === 'imagePullSecrets' || one.name === 'kube-root-ca.crt';
       return one.kind === kind && !isUnused && !isRoutine
-        ? { sign, name: one.name.replace(CONTENT_HASH, ''), isObject: true }
+        ? {
+            sign,
+            name: one.name.replace(CONTENT_HASH, ''),
+            isObject: true,
+            note: found && isAssumed(found) ? WORDS.expected : undefined,
+          }
         : [];
     });
   return {
@@ -56,6 +62,7 @@ export function workloadPart(store: ObjectStore, object: KubernetesObject, servi
       ...productOf(object),
       ...(object.kind === 'CronJob' ? [{ sign: 'address', name: (object as Api.CronJob).spec.schedule } as const] : []),
       ...fewOf(numberedAsOne(others), MOST_ROWS),
+      ...hostPortsOf(object),
       ...named('ConfigMap', 'config'),
       ...named('Secret', 'secret'),
       // The size of a stand-in's volume is made up.
@@ -69,6 +76,12 @@ function productOf(object: KubernetesObject): Row[] {
   const image = imageNameOf(podTemplateOf(object)?.spec?.containers[0]?.image);
   const isNews = KEEPS_DATA.test(image) && !image.includes('-') && !object.metadata.name.includes(image.slice(0, 5));
   return isNews && /store|queue/.test(roleOf(object) ?? '') ? [{ sign: 'text', name: image }] : [];
+}
+
+function hostPortsOf(object: KubernetesObject): Row[] {
+  const ports = podTemplateOf(object)?.spec?.containers.flatMap((one) => one.ports ?? []) ?? [];
+  const numbers = new Set(ports.flatMap(({ hostPort }) => (hostPort ? `:${hostPort}` : [])));
+  return numbers.size > 0 ? [{ sign: 'text', name: ['hostPort', ...numbers].join(' ') }] : [];
 }
 
 /** `redis-0`, `redis-1` and `redis-2` become `redis-{0,1,2}`. */

@@ -81,7 +81,10 @@ export function podCards(context: FigureContext, wanted?: string): Card[] {
   const title = wanted ?? (pods.length === 1 && !isOnly ? pods[0]?.metadata.name : undefined) ?? WORDS.pods;
   return [
     ...cards,
-    { ...groupCard(context, `pods/${wanted ?? ''}`, pods, title, { details: detailsOf(context, pods) }), app: bare.length === 1 ? bare[0] : undefined },
+    {
+      ...groupCard(context, `pods/${wanted ?? ''}`, pods, title, { details: detailsOf(context, pods) }),
+      app: bare.length === 1 ? bare[0] : undefined,
+    },
   ];
 }
 

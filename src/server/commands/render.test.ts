@@ -45,6 +45,15 @@ it('a manifest is drawn when its pods are ready, with the same bytes each time',
   expect(await render(WEB, { check: true, theme: 'dark' })).toContain('out.svg: This picture is out of date.');
 });
 
+it('the diagram, and no other view, can be written as Mermaid', async () => {
+  const flags = { out: join(folder, 'web.mmd') };
+  expect(await render(WEB, flags)).toContain('Only --view diagram');
+  expect(await run({ files: [WEB], view: 'diagram', ...flags })).toBe(0);
+  expect(readFileSync(flags.out, 'utf8')).toContain(
+    '["Namespace shop"]\n    workload_web["web<br>Deployment ×2"]\n  end',
+  );
+});
+
 it('the view, the step and the size can be chosen', async () => {
   expect(await render(WEB, { view: 'pod/shop/web' })).toMatch(/readiness/i);
   expect(await render(WEB, { step: '3', size: '1280x700' })).toContain('The scheduler assigns');

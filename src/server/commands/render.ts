@@ -61,15 +61,17 @@ export async function run(given: RenderArguments): Promise<number> {
     } = await progress.run(`Drawing ${files.join(', ')}`, () => pictureOf(given));
     for (const warning of warnings) console.error(`Warning: ${warning}`);
     for (const note of [...notes, ...(scene.advice ? [scene.advice] : [])]) console.error(note);
-    const svg = svgOf(scene, {
-      theme,
-      title: given.title ?? title,
-      caption: (given.caption ?? caption) || undefined,
-      fontFaces: given['no-fonts'] ? undefined : FONT_FACES,
-    });
-    if (out === undefined) process.stdout.write(svg);
-    else if (given.check) compare(out, svg);
-    else write(out, svg);
+    const text = isMermaid(out)
+      ? (scene.mermaid ?? '')
+      : svgOf(scene, {
+          theme,
+          title: given.title ?? title,
+          caption: (given.caption ?? caption) || undefined,
+          fontFaces: given['no-fonts'] ? undefined : FONT_FACES,
+        });
+    if (out === undefined) process.stdout.write(text);
+    else if (given.check) compare(out, text);
+    else write(out, text);
     return 0;
   } catch (error) {
     const known = error instanceof WorkLimitError ? new PictureError([{ file: 0, what: whyTooLarge(error) }]) : error;
@@ -80,10 +82,14 @@ export async function run(given: RenderArguments): Promise<number> {
   }
 }
 
-function checkOut({ out, check }: RenderArguments): void {
+const isMermaid = (out = ''): boolean => extname(out).toLowerCase() === '.mmd';
+
+function checkOut({ out, check, view }: RenderArguments): void {
+  if (isMermaid(out) && !view?.startsWith('diagram'))
+    throw new PictureError('Only --view diagram can be written as Mermaid.');
   if (out === undefined && check) throw new PictureError('--check needs --out, the file to compare with.');
   if (out === undefined && process.stdout.isTTY) throw new PictureError('Name the file to write: --out figure.svg');
-  if (out !== undefined && extname(out).toLowerCase() !== '.svg')
+  if (out !== undefined && !isMermaid(out) && extname(out).toLowerCase() !== '.svg')
     throw new PictureError(
       `--out has to end in .svg, and "${out}" does not. For a PNG, convert the SVG with rsvg-convert or Inkscape, or export one from the page.`,
     );
@@ -208,19 +214,19 @@ async function ofRun(text: string, wanted: Wanted): ReturnType<typeof pictureOf>
   return { ...(await pictureOfRun(saved, sight, wanted)), title: 'Kubernetes cluster' };
 }
 
-function write(out: string, svg: string): void {
+function write(out: string, text: string): void {
   try {
     mkdirSync(dirname(out), { recursive: true });
-    writeFileSync(out, svg);
+    writeFileSync(out, text);
   } catch (error) {
     throw new PictureError(`${out} cannot be written: ${(error as Error).message}`);
   }
 }
 
-function compare(out: string, svg: string): void {
+function compare(out: string, text: string): void {
   const old = textAt(out, MAX_FILE_CHARS);
   // Git may have changed the ends of its lines.
-  if (typeof old === 'string' && old.replaceAll('\r\n', '\n') === svg) return;
+  if (typeof old === 'string' && old.replaceAll('\r\n', '\n') === text) return;
   const what = typeof old === 'string' ? 'This picture is out of date.' : old.what;
   throw new PictureError(reportOf(out, { what: `${what} Run the same command without --check.` }));
 }

@@ -93,8 +93,9 @@ export const useIsPast = (): boolean => useStore(useSession().playback, isPast);
 export const useView = <T>(read: (state: View) => T): T => useStore(useSession().view, read);
 export const usePreferences = <T>(read: (state: Preferences) => T): T => useStore(preferences, read);
 
-/** Several workloads beside the cluster's own are most likely an app that the reader has brought. */
+/** Even without an import, several workloads beside the cluster's own are most likely an app that the reader has brought. */
 export function useHasOwnApp(): boolean {
   const keys = [...useKeysOfKind('Deployment'), ...useKeysOfKind('StatefulSet')];
-  return keys.filter((key) => !isSystemKey(key)).length > 3;
+  const imported = useView((state) => state.imported);
+  return keys.some((key) => imported?.includes(key)) || keys.filter((key) => !isSystemKey(key)).length > 3;
 }

@@ -31,8 +31,15 @@ export function foundIn<One>({ objects }: App, find: (app: KnownApp) => One[]): 
   }
 }
 
-/** A real chart has more Services than its stand-in, such as `shop-postgresql-primary`. Those that the app calls are added. */
-export function servicesOfStandIns(app: App): Omit<Assumption, 'objects'> & Pick<App, 'objects'> {
+/**
+ * A real chart has more Services than its stand-in, such as `shop-postgresql-primary`. Those that the app calls are added.
+ * Of the `absent` dependencies, each that the app calls gets a pod, and is among the `names`.
+ */
+export function servicesOfStandIns(
+  app: App,
+  absent: readonly string[],
+): Omit<Assumption, 'objects'> & Pick<App, 'objects'> {
+  const names: string[] = [];
   const objects = foundIn(app, ({ store, workloads }) => {
     const missing = new Map<string, Mention>();
     for (const caller of workloads)
@@ -42,19 +49,32 @@ export function servicesOfStandIns(app: App): Omit<Assumption, 'objects'> & Pick
         const isMeant = mention.isCertain || (mention.port !== undefined && mention.host.includes('-'));
         if (named && isMeant && !store.get('Service', ...named)) missing.set(keyOf('Service', ...named), mention);
       }
-    return [...missing].flatMap(([key, call]) => {
+    return [...missing].flatMap(([key, call]): KubernetesObject[] => {
       const { namespace, name } = splitKey(key);
       const isIt = (one: KubernetesObject): boolean =>
         one.metadata.annotations?.['kube-orrery/assumed'] !== undefined &&
         one.metadata.namespace === namespace &&
         name.includes(podTemplateOf(one)?.spec?.containers[0]?.name ?? '');
       const [standIn, another] = workloads.filter(isIt);
-      const template = standIn && !another ? podTemplateOf(standIn) : undefined;
+      const chart = standIn ? undefined : absent.find((one) => `-${name}-`.includes(`-${one}-`));
+      const added = chart === undefined ? undefined : anyServer(name, namespace, call.port ?? 80);
+      const server = another ? undefined : (standIn ?? added);
+      const template = server && podTemplateOf(server);
       if (template === undefined) return [];
+      if (chart) names.push(chart);
       const targetPort = template.spec?.containers[0]?.ports?.[0]?.containerPort;
       const spec = { selector: template.metadata?.labels, ports: [{ port: call.port ?? targetPort, targetPort }] };
-      return { apiVersion: 'v1', kind: 'Service', metadata: { name, namespace }, spec };
+      const service = { apiVersion: 'v1', kind: 'Service', metadata: { name, namespace }, spec };
+      return added ? [service, added] : [service];
     });
   });
-  return { kind: 'subcharts', names: [], objects };
+  return { kind: 'subcharts', names, objects };
+}
+
+function anyServer(name: string, namespace: string, containerPort: number): KubernetesObject {
+  const labels = { 'app.kubernetes.io/name': name };
+  const containers = [{ name: 'server', image: 'example.com/stand-in', ports: [{ containerPort }] }];
+  const spec = { selector: { matchLabels: labels }, template: { metadata: { labels }, spec: { containers } } };
+  const server = { apiVersion: 'apps/v1', kind: 'StatefulSet', metadata: { name, namespace }, spec };
+  return server;
 }

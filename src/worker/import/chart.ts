@@ -110,7 +110,7 @@ export function renderWithAny(
 ): ReturnType<typeof renderChart> & { added: readonly string[] } {
   const before = build.omissions.length;
   const plain = renderChart(build, release);
-  if (build.omissions.slice(before).some(isUnbuilt))
+  if (build.omissions.slice(before).some(isUnbuilt) && !isRefusedForSettings(build, release))
     for (const file of spare.toSorted((a, b) => oddness(a) - oddness(b)).slice(0, MOST_SPARE_VALUES)) {
       const omissions: Omission[] = [];
       const other = renderChart({ ...build, omissions }, { ...release, values: [file] });
@@ -120,6 +120,12 @@ export function renderWithAny(
     }
   return { ...plain, added: [] };
 }
+
+/** A values file must not hide a mistake in what the user has set. */
+const isRefusedForSettings = (build: Build, release: Release): boolean =>
+  release.set.length > 0 &&
+  renderChart({ ...build, omissions: [], lacking: structuredClone(build.lacking) }, { ...release, set: [] }).objects
+    .length > 0;
 
 /** The fewer things a file's name announces, the closer it is to the chart's defaults. */
 const oddness = (path: string): number =>

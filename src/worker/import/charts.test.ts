@@ -109,3 +109,22 @@ ${object('v1', 'ConfigMap', 'settings', '  labels: {{ include "lib.labels" . | n
     { kind: 'values', names: ['bucket=placeholder', 'region=placeholder'] },
   ]);
 });
+
+it("a values file does not hide a chart's refusal of what the user has set", () => {
+  const guard = '{{ if gt (int .Values.pods) (add1 (int .Values.peers)) }}{{ fail "One is enough" }}{{ end }}';
+  const files = { ...chart('shop', `${guard}\n${deployment('web')}`), 'shop/values-mesh.yaml': 'peers: 5' };
+  expect(planOf(files, { set: ['pods=3'] })).toMatchObject({ steps: [], omissions: [{ detail: 'One is enough' }] });
+});
+
+it('any dependency that the app calls gets a stand-in, and a volume that nothing mounts gets nothing', () => {
+  const web = deployment(
+    'web',
+    'env: [{name: PDF_URL, value: "http://shop-pdf:3000"}]',
+    'volumes: [{name: spare, configMap: {name: spare}}]',
+  );
+  const done = imported(
+    chart('shop', web, 'dependencies: [{name: printer, alias: pdf, version: 1.0.0, repository: oci://example.com}]'),
+  );
+  expect(done).toMatchObject({ ready: 2, omissions: [], needs: [{ kind: 'subcharts', names: ['pdf'] }] });
+  expect(done.cluster.get('Service', 'default', 'shop-pdf')).toMatchObject({ spec: { ports: [{ port: 3000 }] } });
+});

@@ -3,14 +3,18 @@ import { listAt, valueAt } from '../../model/dump/dumped.ts';
 import type { ImportPlan, Repository } from '../../model/import.ts';
 import { splitKey } from '../../model/keys.ts';
 import { isMissingStore, unsetServersOf } from '../../model/missing-servers.ts';
+import { isOperated, operatedAt } from '../../model/operated.ts';
 import { resolved } from '../../model/repository-files.ts';
 import { foundIn } from './app-calls.ts';
 import type { App } from './needs.ts';
 import { fieldsOf } from './survey.ts';
 
 export function expectedServers(app: App, { files }: Repository, sources: readonly string[]): ImportPlan['expected'] {
+  const operated = app.objects.filter(isOperated);
   const all = foundIn(app, ({ store, workloads, calls }): ImportPlan['expected'][number][] => [
-    ...calls.filter((call) => isMissingStore(store, call)).map(({ service }) => ({ name: splitKey(service).name })),
+    ...calls
+      .filter((call) => isMissingStore(store, call) && !operatedAt(store, call.service, operated))
+      .map(({ service }) => ({ name: splitKey(service).name })),
     ...workloads
       .flatMap((one) => unsetServersOf(store, one))
       .map(({ name, source }) => ({ name, variable: source.text })),

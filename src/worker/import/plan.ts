@@ -174,6 +174,14 @@ function planOf(
   const built = [...extras, ...read, ...rendered].filter(({ entries }) => entries.length > 0);
   const app = appOf(built);
   const assumptions = assumptionsOf(app, build);
+  const absent = omissions.filter(({ why }) => why === 'dependency');
+  const standInServices = servicesOfStandIns(
+    app,
+    absent.flatMap(({ detail }) => detail ?? []),
+  );
+  lacking.subcharts.push(...standInServices.names);
+  for (const one of absent)
+    if (standInServices.names.includes(one.detail ?? '')) omissions.splice(omissions.indexOf(one), 1);
   const found: Omit<Need, 'isAssumed'>[] = [
     ...(['siblings', 'subcharts', 'helpers', 'values', 'versions'] as const).map((kind) => ({
       kind,
@@ -185,7 +193,6 @@ function planOf(
   if (candidates.length === 0)
     for (const path of Object.keys(repository.files))
       if (COMPOSE_NAME.test(path)) omissions.push({ why: 'compose', path });
-  const standInServices = servicesOfStandIns(app);
   const assumed = [...assumptions, standInServices].filter(({ kind }) => !isDeclined(choice, kind));
   const sources = candidates.map(({ path }) => path);
   return {
@@ -194,7 +201,7 @@ function planOf(
     objects: app.objects.length,
     manifests: candidates.every(({ kind }) => kind === 'manifests') ? candidates.flatMap(({ files }) => files) : [],
     namespaces: distinct(app.objects.flatMap(({ metadata }) => metadata.namespace ?? [])),
-    workloads: distinct(app.objects.filter(isLasting).map(keyOfObject)),
+    workloads: distinct([...app.objects, ...standInServices.objects].filter(isLasting).map(keyOfObject)),
     operated: distinct(app.objects.filter(isOperated).map(({ kind, metadata }) => `${kind} ${metadata.name}`)),
     expected: expectedServers({ ...app, objects: [...app.objects, ...standInServices.objects] }, repository, sources),
     needs: found

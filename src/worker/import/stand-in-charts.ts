@@ -124,7 +124,9 @@ spec:
     spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 8Gi}}}
 {{- end }}
 `;
-  const other = hasLibrary ? '{{ include "orrery.all" . }}' : `# Orrery's stand-in without objects: ${name}\n`;
+  const other = hasLibrary
+    ? '{{ include "orrery.all" . }}'
+    : `# Orrery's stand-in without objects: {{ .Chart.Name }}\n`;
   const files = {
     'Chart.yaml': goYaml({ apiVersion: 'v2', name, description, version }),
     'values.yaml': goYaml(defaultsFor(alias, port, templates)),

@@ -41,6 +41,7 @@ export default function ExportDialog(): ReactNode {
   const diagram = hasSettings ? 'diagram' : 'diagram/plain';
   const picture = usePicture(alone, sizeBeside(captionHeight), isDiagram ? diagram : undefined);
   const caption = hasCaption ? picture?.caption : undefined;
+  const mermaid = picture?.scene.mermaid;
   const title = TEXT.pictureOf(picture?.view ?? '');
   const svg = useMemo(
     () => picture && svgOf(picture.scene, { title, theme, caption, captionHeight, fontFaces: FONT_FACES }),
@@ -96,6 +97,11 @@ export default function ExportDialog(): ReactNode {
           >
             {TEXT.png}
           </Button>
+          {mermaid && (
+            <Button {...busy} onClick={() => save(name, () => new Blob([mermaid], { type: 'text/vnd.mermaid' }))}>
+              {TEXT.mermaid}
+            </Button>
+          )}
         </Section>
         <Section title={TEXT.story} hint={scope ? TEXT.storyHint : TEXT.noStory}>
           {scope && scopes.length > 1 && (

@@ -119,7 +119,7 @@ function ImportForm({ repository }: { readonly repository: Repository }): ReactN
       const done = await call(session, 'runImport', { plan });
       // An app needs the room of the panels.
       preferences.setState({ dockOpen: false });
-      session.view.setState({ sheet: null });
+      session.view.setState({ sheet: null, imported: plan.workloads });
       openView(session, 'apps');
       if (done.refused.length + done.unready.length + done.assumed.length === 0) close(session);
       else setResult(done);

@@ -1,0 +1,29 @@
+/** What a compact card adds where there is room: the image, and what each pod requests. */
+import type { Pod } from '../../model/api/generated/types.ts';
+import { isAssumed } from '../../model/assumed.ts';
+import { podTemplateOf } from '../../model/references.ts';
+import { requestsOf } from '../../model/resource-requests.ts';
+import type { App } from '../apps.ts';
+import type { Item } from '../drawing/row.ts';
+import { cpuText, memoryText } from '../node/text.ts';
+import { note } from './figure.ts';
+import { WORDS } from './text.ts';
+
+/** A longer tag is most likely a hash. */
+const LONG_TAG = /:.{15,}$/;
+
+export function factsOf({ object, sample }: App): Item[] {
+  // A pod also has the requests that follow from its limits or from a LimitRange.
+  const pod = (sample[0] ?? podTemplateOf(object)) as Pod | undefined;
+  const [first, ...others] = pod?.spec.containers ?? [];
+  if (pod === undefined || first?.image === undefined || isAssumed(object)) return [];
+  const image = first.image.replace(/^.*\/|@.*$/g, '').replace(LONG_TAG, '');
+  const { cpuMillis, memoryBytes } = requestsOf(pod);
+  const amounts = [cpuMillis > 0 && `${cpuText(cpuMillis)} CPU`, memoryBytes > 0 && memoryText(memoryBytes)].filter(
+    Boolean,
+  );
+  return [
+    note(others.length > 0 ? `${image} +${others.length}` : image),
+    note(amounts.length > 0 ? WORDS.large.requests(amounts.join(', ')) : WORDS.large.noRequests),
+  ];
+}

@@ -1,0 +1,31 @@
+/** The diagram as a Mermaid flowchart, for those who want to edit it. */
+import type { Arrow, Graph, Part } from './parts.ts';
+import { isSetting } from './shared.ts';
+import { WORDS } from './text.ts';
+
+const LINES: Readonly<Record<Arrow['type'], string>> = { entrance: '==>', call: '-->', guess: '-.->', bundle: '-->' };
+
+const escaped = (text: string): string => text.replace(/["#&<>`*%\\$]/g, (sign) => `#${sign.charCodeAt(0)};`);
+
+function shapeOf({ type, name, kind, ports, role, rows }: Part): string {
+  const details = rows.flatMap((row) => (isSetting(row) ? [] : `${row.name} ${row.note ?? ''}`));
+  const lines = [name, `${kind ?? ''} ${ports ?? ''}`, ...details].flatMap((line) => escaped(line.trim()) || []);
+  const label = `"${lines.join('<br>')}"`;
+  if (role === 'store') return `[(${label})]`;
+  return type === 'users' || type === 'outside' ? `([${label}])` : type === 'entrance' ? `(${label})` : `[${label}]`;
+}
+
+export function mermaidOf({ parts, arrows }: Graph): string {
+  // A bare name could be one of Mermaid's keywords, such as `end`, or occur twice.
+  const stems = parts.map(({ type, name }) => `${type}_${name.replace(/\W+/g, '_')}`);
+  const ids = new Map(
+    parts.map(({ id }, i) => [id, stems.indexOf(stems[i] ?? '') < i ? `${stems[i]}__${i}` : stems[i]]),
+  );
+  const frames = [...new Set(parts.map(({ namespace }) => namespace))].flatMap((namespace, i) => {
+    const own = parts.flatMap((part) => (part.namespace === namespace ? ids.get(part.id) + shapeOf(part) : []));
+    const heading = `subgraph namespace${i}["${WORDS.namespace} ${namespace}"]`;
+    return namespace ? [heading, ...own.map((line) => `  ${line}`), 'end'] : own;
+  });
+  const lines = arrows.map(({ from, to, type }) => `${ids.get(from.id)} ${LINES[type]} ${ids.get(to.id)}`);
+  return `${['flowchart LR', ...frames, ...lines].join('\n  ')}\n`;
+}
