@@ -12,7 +12,7 @@ import { podTemplateOf } from './references.ts';
 import { remembered } from './remembered.ts';
 import { routesIn, rulesOf } from './route-rules.ts';
 import { workloadsMeantBy } from './selected-workloads.ts';
-import { webhookServicesIn } from './webhooks.ts';
+import { aggregatedServicesIn, webhookServicesIn } from './webhooks.ts';
 
 export interface AppMap extends Known {
   /** Calls that only a NetworkPolicy or the names suggest, such as from `carts` to `carts-db`. Requests do not follow them. */
@@ -104,11 +104,11 @@ export function entrancesIn(store: ObjectStore, known: Known = knownOf(store, wo
       return { key: keyIn(route), ...rule, port: number, how: 'route' };
     }),
   );
-  const webhooks = webhookServicesIn(store);
+  const ofApiServer = [...webhookServicesIn(store), ...aggregatedServicesIn(store)];
   const serving = services.flatMap((service) => {
     const [key, port, { type }] = [keyIn(service), usersPortOf(service), service.spec];
     const [workload] = known.behind.get(key) ?? [];
-    if (port === undefined || workload === undefined || isSystemKey(key) || webhooks.includes(key)) return [];
+    if (port === undefined || workload === undefined || isSystemKey(key) || ofApiServer.includes(key)) return [];
     // Users of a proxy come in by its routes.
     if (routed.length > 0 && /ingress|gateway-system|nginx-gateway/.test(key)) return [];
     const how = type === 'LoadBalancer' || type === 'NodePort' ? type : 'guess';

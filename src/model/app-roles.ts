@@ -78,7 +78,8 @@ export function roleOf(object: KubernetesObject): Role | undefined {
   // `cart-redis` is a store, but `db-migrate` and `kafka-consumer` only work with one.
   const isHelper = HELPER.test(/-consumer-|-[a-z]+$/.exec(name)?.[0] ?? '');
   // An exporter of metrics has its subject in the name of its image.
-  if (isHelper || image === 'exporter' || object.kind.endsWith('Job')) return byName === 'load' ? byName : undefined;
+  if (isHelper || name.endsWith('-apiserver') || image === 'exporter' || object.kind.endsWith('Job'))
+    return byName === 'load' ? byName : undefined;
   return byName ?? (byImage === 'front' || FACADE.test(image) ? undefined : byImage);
 }
 

@@ -39,13 +39,17 @@ export function callersIn(store: ObjectStore, edits: Readonly<Record<string, Cal
   };
   const own = workloadsIn(store).filter(({ metadata }) => !ADD_ON.test(metadata.namespace ?? ''));
   const map = appMapOf(store, own.map(edited));
-  const { doubtful } = doubtsOf(map);
+  const { doubtful, likely } = doubtsOf(map);
   return map.workloads.map((workload) => {
     const key = keyIn(workload);
     const isOwn = ({ from }: { readonly from: string }): boolean => from === key;
     const calls: Callee[] = [
       ...map.calls.filter(isOwn).map(({ service, source }) => {
-        return { target: service, evidence: source.text, isGuess: doubtful.has(callId(key, service)) };
+        return {
+          target: service,
+          evidence: source.text,
+          isGuess: [doubtful, likely].some((some) => some.has(callId(key, service))),
+        };
       }),
       ...map.outside.filter(isOwn).map(({ host, source }) => ({ target: host, evidence: source.text })),
       ...map.guesses.filter(isOwn).map(({ service }) => ({ target: service, isGuess: true })),

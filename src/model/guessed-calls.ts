@@ -12,7 +12,7 @@ import { type PolicyRule, rulesOf } from './network-policies.ts';
 import type { ObjectStore } from './object-store.ts';
 import { podTemplateOf } from './references.ts';
 import { rulesOf as routeRulesOf, routesIn } from './route-rules.ts';
-import { byVariables, ofOnlyBackEnd, toBackEnds } from './usual-calls.ts';
+import { byVariables, ofOnlyBackEnd, throughRegistry, toBackEnds } from './usual-calls.ts';
 
 export type { Guess, Known };
 
@@ -33,6 +33,7 @@ export function guessesIn(store: ObjectStore, known: Known): Guess[] {
     ...byVariables(store, known, called),
     ...behindProxy(store, known, allowed),
     ...toBackEnds(store, known),
+    ...throughRegistry(known, called),
     ...ofOnlyBackEnd(known, called),
   ].flatMap(({ caller, ...guess }) => {
     const from = keyIn(caller);

@@ -98,3 +98,22 @@ export function ofOnlyBackEnd(known: Known, called: ReadonlySet<KubernetesObject
     );
   });
 }
+
+const REGISTRY = /[-/](eureka|consul|nacos|registry|discovery)(-(server|service|svc))?$/;
+const LEAST_REGISTERED = 3;
+
+/** Programs that register somewhere have no addresses in the manifests. The only front end among them looks the others up. */
+export function throughRegistry(known: Known, called: ReadonlySet<KubernetesObject>): Found[] {
+  return [...known.behind.keys()]
+    .filter((key) => REGISTRY.test(key))
+    .flatMap((registry) => {
+      const members = known.workloads.filter(
+        (one) => isProgram(one) && callsBy(one, known).some(({ service }) => service === registry),
+      );
+      const [caller, another] = members.filter((one) => roleOf(one) === 'front');
+      if (caller === undefined || another !== undefined || members.length < LEAST_REGISTERED) return [];
+      return [...known.behind].flatMap(([service, [server]]) =>
+        server && server !== caller && members.includes(server) && !called.has(server) ? { caller, service } : [],
+      );
+    });
+}

@@ -1,6 +1,9 @@
-import { fieldsAt, listAt } from './dump/dumped.ts';
+import { type Fields, fieldsAt, listAt } from './dump/dumped.ts';
 import { keyOf } from './keys.ts';
 import type { ObjectStore } from './object-store.ts';
+
+const keyNamedBy = ({ namespace, name }: Fields): string[] =>
+  name ? [keyOf('Service', `${namespace}`, `${name}`)] : [];
 
 /** The keys of the Services that the API server calls for admission. */
 export const webhookServicesIn = (store: Pick<ObjectStore, 'list'>): string[] =>
@@ -8,4 +11,11 @@ export const webhookServicesIn = (store: Pick<ObjectStore, 'list'>): string[] =>
     .flatMap((kind) => store.list(kind))
     .flatMap((one) => listAt(one, 'webhooks'))
     .map((hook) => fieldsAt(hook, 'clientConfig', 'service'))
-    .map(({ namespace, name }) => keyOf('Service', `${namespace}`, `${name}`));
+    .flatMap(keyNamedBy);
+
+/** Those to which it passes the requests for an API group. */
+export const aggregatedServicesIn = (store: Pick<ObjectStore, 'list'>): string[] =>
+  store
+    .list('APIService')
+    .map((one) => fieldsAt(one, 'spec', 'service'))
+    .flatMap(keyNamedBy);

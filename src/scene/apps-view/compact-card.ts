@@ -1,7 +1,7 @@
 /** A workload of a larger app: a low card that is as wide as its name. Its Services lie along its top, where calls arrive. */
 
 import type { Deployment } from '../../model/api/generated/types.ts';
-import { roleOf } from '../../model/app-roles.ts';
+import { roleOf, usersPortOf } from '../../model/app-roles.ts';
 import { splitKey } from '../../model/keys.ts';
 import type { App } from '../apps.ts';
 import { BAD, FAINT, INK, mix, WARN } from '../colours.ts';
@@ -141,7 +141,7 @@ const rankOf = ({ service }: Port, { object }: Unit): number =>
 
 function portsText({ service }: Port, others: number, called?: number): string {
   const { ports = [], type } = service.spec;
-  const { port, nodePort } = ports.find((one) => one.port === called) ?? ports[0] ?? {};
+  const { port, nodePort } = ports.find((one) => one.port === (called ?? usersPortOf(service))) ?? ports[0] ?? {};
   const words =
     type === 'NodePort'
       ? [nodePortText(chosenNodePortOf(service) ?? nodePort)]

@@ -220,3 +220,13 @@ it('admission requests enter at a webhook, and users do not', () => {
     'entrance_Admission_requests ==> workload_app_0',
   ]);
 });
+
+it('a front end is guessed to call what registers where it does', () => {
+  const named = JSON.stringify(callingApps([[3], [3], [3], []]))
+    .replaceAll('app-0', 'webui')
+    .replaceAll('app-3', 'registry');
+  expect(draw(objectsAlone(JSON.parse(named))).mermaid?.match(/(?<=webui -\.-> workload_)\w+/g)).toEqual([
+    'app_1',
+    'app_2',
+  ]);
+});

@@ -16,6 +16,7 @@ import { fewOf, portsOf } from './workloads.ts';
 const [MOST_ADDRESSES, MOST_PATHS] = [9, 3];
 /** So many routes of one kind in a namespace are drawn as one. */
 const LEAST_MERGED = 3;
+const MOST_WITH_ALL_LINES = 12;
 
 /** Routes with their Gateways, and published Services. Without any, the likeliest one is a guess. */
 export function addEntrances(graph: GraphBuilder): void {
@@ -42,7 +43,11 @@ export function addEntrances(graph: GraphBuilder): void {
     // Dashboards stand at the far edge. If the card names them, that saves the longest lines.
     const all = rules.flatMap(({ service }) => graph.behind(service));
     const main = all.filter(({ role }) => role !== 'tool' && role !== 'telemetry');
-    graph.join(part, another && main.length > 0 && rows.at(-1)?.note ? main : all, 'entrance');
+    graph.join(
+      part,
+      another && map.workloads.length > MOST_WITH_ALL_LINES && main.length > 0 && rows.at(-1)?.note ? main : all,
+      'entrance',
+    );
   }
   for (const [key, workloads] of map.behind) {
     const service = graph.service(key) as Service;
@@ -52,7 +57,8 @@ export function addEntrances(graph: GraphBuilder): void {
     // A database may be published too, but not for the app's users.
     const isForClients =
       type === 'LoadBalancer' && usersPortOf(service) === undefined && graph.behind(key).every(({ role }) => !role);
-    if (isForClients || map.entrances.some((one) => one.key === key)) {
+    const servesRoute = type === 'NodePort' && map.entrances.some((one) => one.how === 'route' && one.service === key);
+    if (isForClients || (!servesRoute && map.entrances.some((one) => one.key === key))) {
       graph.join(users(), [entrance(key, name)], 'entrance');
       graph.join(graph.part(key), graph.behind(key), 'entrance');
     } else for (const { rows } of graph.behind(key)) rows.unshift({ sign: 'service', name });

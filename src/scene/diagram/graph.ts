@@ -14,7 +14,7 @@ import { isOperated } from '../../model/operated.ts';
 import { hasArrows, keepsData } from '../../model/outside-calls.ts';
 import { isCustomRoute } from '../../model/route-rules.ts';
 import { callsBackOf, setupJobsOf, startOrderOf } from '../../model/side-calls.ts';
-import { webhookServicesIn } from '../../model/webhooks.ts';
+import { aggregatedServicesIn, webhookServicesIn } from '../../model/webhooks.ts';
 import { keyOfObject } from '../apps.ts';
 import { customResourcesIn, EXTRA } from '../custom-resources.ts';
 import { calledByServer } from '../operated.ts';
@@ -54,7 +54,8 @@ export function graphOf(state: ClusterState, hasSettings = true): Graph {
     );
   addUnsetServers(graph);
   addEntrances(graph);
-  addWebhooks(graph);
+  addCallsOfApiServer(graph, 'admission', webhookServicesIn(store));
+  addCallsOfApiServer(graph, 'aggregated', aggregatedServicesIn(store));
   if (!hasSettings)
     for (const { rows } of graph.parts.values()) rows.splice(0, rows.length, ...rows.filter((row) => !isSetting(row)));
   const left = customs.filter((one) => !graph.parts.has(keyOfObject(one)));
@@ -108,11 +109,9 @@ function addCalls(graph: GraphBuilder): string[] {
   return lists.map((name) => WORDS.listed(name));
 }
 
-function addWebhooks(graph: GraphBuilder): void {
-  for (const key of webhookServicesIn(graph.store).filter((one) => graph.map.behind.get(one)?.length)) {
-    const caller = graph.add({ id: 'admission', type: 'entrance', name: WORDS.admission, rows: [] });
-    graph.join(caller, graph.behind(key), 'entrance');
-  }
+function addCallsOfApiServer(graph: GraphBuilder, id: 'admission' | 'aggregated', services: readonly string[]): void {
+  for (const key of services.filter((one) => graph.map.behind.get(one)?.length))
+    graph.join(graph.add({ id, type: 'entrance', name: WORDS[id], rows: [] }), graph.behind(key), 'entrance');
 }
 
 function addUnsetServers(graph: GraphBuilder): void {

@@ -55,8 +55,9 @@ export function renderChart(build: Build, release: Release): { objects: readonly
     return (copy.laptopFile('/tmp/err') ?? '').replace(/^.*?Error: |\s*Use --debug flag.*/gs, '').trim();
   };
   const [assumed, tried]: [string[], string[]] = [[], []];
+  const readme = [path, '.'].map((folder) => repository.files[resolved(folder, 'README.md')]).join('\n');
   const askedFor = (error: string): string[] =>
-    settingsAskedFor(error, own, fieldsOf(own.get(resolved(path, 'values.yaml')))).filter(
+    settingsAskedFor(error, own, fieldsOf(own.get(resolved(path, 'values.yaml'))), readme).filter(
       (one) => !tried.includes(one),
     );
   let error = errorWith(assumed);
@@ -115,6 +116,8 @@ export function renderWithAny(
       const omissions: Omission[] = [];
       const other = renderChart({ ...build, omissions }, { ...release, values: [file] });
       if (other.objects.length === 0) continue;
+      build.lacking.values.push(`--values ${file}`);
+      if (isDeclined(build.choice, 'values')) break;
       build.omissions.splice(before, Infinity, ...omissions);
       return { ...other, added: [file] };
     }

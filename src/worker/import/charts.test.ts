@@ -128,3 +128,14 @@ it('any dependency that the app calls gets a stand-in, and a volume that nothing
   expect(done).toMatchObject({ ready: 2, omissions: [], needs: [{ kind: 'subcharts', names: ['pdf'] }] });
   expect(done.cluster.get('Service', 'default', 'shop-pdf')).toMatchObject({ spec: { ports: [{ port: 3000 }] } });
 });
+
+it("a required value is the README's example, and one at the top is found by its name in the complaint", () => {
+  const checks =
+    '# {{ required "Choose one" .Values.db.type }}\n{{ if not (get .Values "domain") }}{{ fail "Set the domain" }}{{ end }}';
+  const { needs } = planOf({
+    ...chart('shop', `${checks}\n${deployment('web')}`),
+    'shop/values.yaml': 'domain: ""\ndb: {}',
+    'README.md': 'Use `--set db.type=<yours>`, such as `--set db.type=sqlite`.',
+  });
+  expect(needs).toMatchObject([{ kind: 'values', names: ['db.type=sqlite', 'domain=example.com'] }]);
+});

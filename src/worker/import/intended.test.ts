@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { chart, deployment, planOf } from './test-repositories.ts';
+import { chart, deployment, object, planOf } from './test-repositories.ts';
 
 const MANIFESTS = Object.fromEntries(
   ['api', 'web', 'db', 'canary'].map((name) => [`k8s/${name}.yaml`, deployment(name)]),
@@ -49,4 +49,14 @@ it('the plan names the servers that are expected, and the value that deploys one
     { name: 'redis', variable: 'CACHE', enabledBy: 'cache.own' },
     { name: 'db', variable: 'DB_HOST' },
   ]);
+});
+
+it("leaves out another platform's folder and a pipeline, and is not misled by a stray namespace", () => {
+  const { manifests, chosen } = planOf({
+    'k8s/web.yaml': deployment('web'),
+    'k8s/home.yaml': `${object('v1', 'Namespace', 'shop')}---\n${object('v1', 'ConfigMap', 'old', '  namespace: other')}`,
+    'k8s/openshift/route.yaml': object('route.openshift.io/v1', 'Route', 'web'),
+    'k8s/build/task.yaml': object('tekton.dev/v1', 'Task', 'test'),
+  });
+  expect([manifests, chosen.namespace]).toEqual([['k8s/home.yaml', 'k8s/web.yaml'], 'shop']);
 });

@@ -2,6 +2,7 @@
 import type { KubernetesObject } from '../../model/api/object.ts';
 import { listAt } from '../../model/dump/dumped.ts';
 import { isSystemNamespace } from '../../model/keys.ts';
+import { WORKLOAD_KINDS } from '../../model/kinds.ts';
 import { type App, distinct, missing } from './needs.ts';
 import type { Built } from './steps.ts';
 
@@ -11,7 +12,15 @@ export function usualNamespaceOf(built: readonly Built[]): string {
   const named = objects.flatMap(
     ({ kind, metadata }) => (kind === 'Namespace' ? metadata.name : metadata.namespace) ?? [],
   );
-  const [only, ...more] = distinct(named).filter((name) => typeof name === 'string' && !isSystemNamespace(name));
+  const decisive = objects.flatMap(
+    (one) =>
+      (one.kind === 'Namespace' ? one.metadata.name : WORKLOAD_KINDS.includes(one.kind) && one.metadata.namespace) ||
+      [],
+  );
+  // A stray route or role in another namespace does not say where the app lives.
+  const [only, ...more] = distinct(decisive.length > 0 ? decisive : named).filter(
+    (name) => typeof name === 'string' && !isSystemNamespace(name),
+  );
   const isCommon = named.length * 2 > objects.length || objects.some(({ kind }) => kind === 'Namespace');
   return only && more.length === 0 && isCommon ? only : (boundNamespaceOf(objects) ?? 'default');
 }

@@ -5,8 +5,17 @@ import { type Fields, valueAt } from '../../model/dump/dumped.ts';
 export const complaintIn = (error: string): string | undefined =>
   /execution error at \([^)]*\): (.*)|^(values don't meet.*)/s.exec(error)?.slice(1).find(Boolean)?.trim();
 
-/** As for `--set`, the likeliest first: placeholders for values that have no default, and switches that the chart names. */
-export function settingsAskedFor(error: string, files: ReadonlyMap<string, string>, defaults: Fields): string[] {
+/** As for `--set`, the likeliest first: for values that have no default, the README's example or a placeholder, and switches that the chart names. */
+export function settingsAskedFor(
+  error: string,
+  files: ReadonlyMap<string, string>,
+  defaults: Fields,
+  readme = '',
+): string[] {
+  const documented = [...readme.matchAll(/--set[ =]["']?([\w.]+=\w[\w.:/@-]*)["'`\s]/g)].map(([, one = '']) => one);
+  const inReadme = (path: string): string | undefined => documented.find((one) => one.startsWith(`${path}=`));
+  const settingOf = (path: string): string => inReadme(path) ?? `${path}=${placeholderFor(path)}`;
+  const mayBeSet = (path: string): boolean => isFreeText(path) || inReadme(path) !== undefined;
   const isEmpty = (path: string): boolean =>
     (valueAt(defaults, ...path.split('.')) ?? '') === '' && !/\.enabled?$/.test(path);
   const complaint = complaintIn(error);
@@ -40,17 +49,23 @@ export function settingsAskedFor(error: string, files: ReadonlyMap<string, strin
           .slice(Math.max(0, i - 3), i + 1)
           .reverse()
           .flatMap(valuesIn)
-          .filter(isFreeText);
+          .filter(mayBeSet);
       });
     });
   const mentioned = (complaint.match(/\w+(\.\w+)+/g) ?? [])
     .map((path) => path.replace(/^Values\./, ''))
-    .filter((path) => isFreeText(path) && Object.hasOwn(defaults, path.split('.')[0] as string));
+    .filter((path) => mayBeSet(path) && Object.hasOwn(defaults, path.split('.')[0] as string));
   const isSecondChoice = (path: string): number => Number(/existing|secret(Name|Ref|KeyRef)/i.test(path));
   const empty = [...new Set([...nearby, ...mentioned])]
     .filter(isEmpty)
     .sort((a, b) => isSecondChoice(a) - isSecondChoice(b));
-  return [...empty.map(settingOf), ...(complaint.match(/\b\w+(\.\w+)*=(true|false)\b/g) ?? [])];
+  // A value at the top has no dot in its name, so only its empty default tells it from any other word.
+  const atTop = (complaint.match(/\w+/g) ?? []).filter(mayBeSet).flatMap((word) => {
+    const value = defaults[word];
+    if (Array.isArray(value) && value.length === 0) return `${word}={${placeholderFor(word.replace(/s$/, ''))}}`;
+    return value === '' ? settingOf(word) : [];
+  });
+  return [...empty.map(settingOf), ...atTop, ...(complaint.match(/\b\w+(\.\w+)*=(true|false)\b/g) ?? [])];
 }
 
 /** A placeholder cannot choose among a chart's options. */
@@ -67,5 +82,4 @@ const PLACEHOLDERS: readonly (readonly [name: RegExp, value: string])[] = [
   [/(encryption|secret|master)_?key$/i, 'placeholder-with-32-characters--'],
 ];
 
-const settingOf = (path: string): string =>
-  `${path}=${PLACEHOLDERS.find(([name]) => name.test(path))?.[1] ?? 'placeholder'}`;
+const placeholderFor = (path: string): string => PLACEHOLDERS.find(([name]) => name.test(path))?.[1] ?? 'placeholder';

@@ -49,6 +49,9 @@ export const DEVELOPMENT = /(^|[/_.-])(dev|development|local|kind|minikube)([/_.
 /** Variants for other platforms, and the bundle that Operator SDK makes for its catalogue. */
 export const SPECIAL = /(^|[/_-])(openshift|olm|windows)([/_.-]|$)|^config\/manifests$/;
 
+/** Tekton's kinds, which build an app. */
+const OF_PIPELINE = /^(Pipeline|Task)(Run)?$/;
+
 export const fieldsOf = (file = ''): Fields => fieldsAt(parseYaml(file).documents[0]?.value);
 export const textsAt = (fields: Fields, ...names: readonly string[]): string[] =>
   names.flatMap((name) => [fields[name]].flat()).filter((one) => typeof one === 'string');
@@ -217,7 +220,10 @@ function manifestsIn(
   if (taken.includes(folder)) return { found: [...single, ...found] };
   if (new Set(keys).size < (keys.length * 2) / 3)
     return { found: [...withoutVariants(folder, own, context), ...single, ...found] };
-  const parts = [own, ...inners.filter(({ inner }) => !ASIDE.test(baseNameOf(inner))).map(({ whole }) => whole)];
+  const isOfApp = (inner: string): boolean =>
+    ![ASIDE, SPECIAL].some((one) => one.test(baseNameOf(inner))) &&
+    !below.get(inner)?.every((path) => headings.get(path)?.some(({ kind }) => OF_PIPELINE.test(kind)));
+  const parts = [own, ...inners.filter(({ inner }) => isOfApp(inner)).map(({ whole }) => whole)];
   const names = parts.flatMap((part) => [...new Set(namesIn(part ?? []))]);
   const isWhole =
     !parts.includes(undefined) && new Set(names).size === names.length && !taken.some((one) => isWithin(one, folder));

@@ -17,7 +17,7 @@ import { DumpPane } from './DumpPane.tsx';
 import { readDraft, saveDraft } from './draft.ts';
 import styles from './Editor.module.css';
 import { applyText, editorStore } from './editor-store.ts';
-import { openFiles } from './files.ts';
+import { FileInput } from './FileInput.tsx';
 import { Gallery } from './Gallery.tsx';
 import { outlineStore, readSoon } from './outline.ts';
 import { PreviewButton } from './PreviewButton.tsx';
@@ -142,25 +142,13 @@ function Toolbar() {
 }
 
 function OpenButton({ children, ...input }: ComponentProps<'input'>): ReactNode {
-  const session = useSession();
   const file = useRef<HTMLInputElement>(null);
   return (
     <>
       <Button small look="plain" onClick={() => file.current?.click()}>
         {children}
       </Button>
-      <input
-        {...input}
-        ref={file}
-        type="file"
-        className="visually-hidden"
-        tabIndex={-1}
-        aria-hidden="true"
-        onChange={(event) => {
-          void openFiles(session, [...(event.target.files ?? [])]);
-          event.target.value = '';
-        }}
-      />
+      <FileInput {...input} ref={file} />
     </>
   );
 }

@@ -1,16 +1,18 @@
-import type { ReactNode } from 'react';
+import { type ReactNode, useRef } from 'react';
 import { TOUR } from '../../kit/first-visit.ts';
 import { useSession } from '../../session/context.ts';
 import { useMirror } from '../../session/selectors.ts';
 import type { Session } from '../../session/session.ts';
 import { selectObject, showTab } from '../../session/view.ts';
 import { runAction } from '../actions/actions.ts';
+import { FileInput } from '../editor/FileInput.tsx';
 import styles from './Guide.module.css';
 import { TEXT } from './text.ts';
 
 /** Where to go on from free play. */
 export default function Ways(): ReactNode {
   const session = useSession();
+  const folder = useRef<HTMLInputElement>(null);
   const node = useMirror('any-machine', () =>
     session.mirror.machineNames().find((name) => !session.mirror.machine(name)?.powered),
   );
@@ -24,6 +26,10 @@ export default function Ways(): ReactNode {
       <button type="button" className={styles.way} onClick={() => runAction(session, 'break')}>
         <b>{TEXT.breakMore}</b> {TEXT.breakMoreWhy}
       </button>
+      <button type="button" className={styles.way} onClick={() => folder.current?.click()}>
+        <b>{TEXT.repository}</b> {TEXT.repositoryWhy}
+      </button>
+      <FileInput ref={folder} {...{ webkitdirectory: '' }} />
       <button type="button" className={styles.way} onClick={() => showTab(session, 'yaml')}>
         <b>{TEXT.ownApp}</b> {TEXT.ownAppWhy}
       </button>
