@@ -110,8 +110,9 @@ test('a repository is imported with the overlay that is chosen, and says why it 
     writeFileSync(`${folder}/${path}`, text);
   }
   await page.goto('index.html?seed=1');
-  await page.getByRole('button', { name: 'YAML' }).click();
-  await page.locator('input[webkitdirectory]').setInputFiles(folder);
+  const choosing = page.waitForEvent('filechooser');
+  await page.getByRole('button', { name: /^Import a repository/ }).click();
+  await (await choosing).setFiles(folder);
   const dialog = page.getByRole('dialog', { name: 'Import repository' });
   await expect(dialog).toContainText('kubectl apply -k prod');
   await dialog.getByLabel('Deploy', { exact: true }).selectOption('dev');

@@ -32,7 +32,7 @@ test('the suggestions act on one and the same shop, also beside the terminal', a
 });
 
 test('the editor explains a Compose file, its variables, and a pod that cannot change', async ({ page }) => {
-  await button(page, /^Bring your own YAML/).click();
+  await button(page, /^Bring your own manifests/).click();
   await write(page, POD);
   await button(page, /^Apply(?! with)/).click();
   await button(page, 'Skip to the result').last().click();
@@ -75,7 +75,7 @@ test('the terminal coaches, until the next command', async ({ page }) => {
 });
 
 test('a Compose file among other files is opened and recognised', async ({ page }) => {
-  await button(page, /^Bring your own YAML/).click();
+  await button(page, /^Bring your own manifests/).click();
   const file = (name: string, text: string) => ({ name, mimeType: 'text/yaml', buffer: Buffer.from(text) });
   await page
     .locator('input[type=file][multiple]')
