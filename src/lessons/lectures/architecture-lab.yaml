@@ -48,8 +48,7 @@ stops:
       - text: Create a Deployment named `$app` with 3 replicas of the image `orrery/shop:1.1`.
         points: 2
         until:
-          - { objects: Deployment/$app, where: { spec.replicas: 3, spec.template.spec.containers.*.image: 'orrery/shop:1.1' } }
-          - { pods: app=$app, are: ready, count: 3 }
+          - { objects: Deployment/$app, where: { spec.replicas: 3, status.readyReplicas: 3, spec.template.spec.containers.*.image: 'orrery/shop:1.1' } }
         solution:
           - kubectl create deployment $app --image=orrery/shop:1.1 --replicas=3
       - text: Give it a Service named `$app` of type NodePort, with port 80. The pods listen on port 8080, and outside users have to reach them. Its selector must match only those pods.
@@ -101,7 +100,7 @@ stops:
         until:
           - { objects: Node/$node, where: { spec.unschedulable: true } }
           - { pods: all, are: evictable, namespace: '*', node: $node, count: 0 }
-          - { pods: app=$app, are: ready, count: 3 }
+          - { objects: Deployment/$app, where: { status.readyReplicas: 3 } }
           - { stoppedApps: all, count: 0 }
           - { ran: kubectl drain, contains: $node drained }
         solution:

@@ -227,6 +227,8 @@ export interface WrongWork {
     | 'emptied'
     | 'unanswered'
     | 'bypassed'
+    | 'imitated'
+    | 'misplaced'
     | 'granted';
   readonly right: string;
   readonly wrong: string;
@@ -245,6 +247,8 @@ export interface Doubt {
     | 'out-of-order'
     | 'skipped'
     | 'dependent'
+    | 'builds-on'
+    | 'imitated'
     | 'misnamed'
     | 'wrong-work';
   readonly stop: number;

@@ -3,6 +3,7 @@ import { flawsOfPictures } from '../../headless/lesson-pictures.ts';
 import { auditOf } from '../../headless/lesson-traffic.ts';
 import { textOfDoubt } from '../../lessons/homework-text.ts';
 import { lineIn, readLesson } from '../../lessons/read.ts';
+import type { Doubt } from '../../model/lessons/calls.ts';
 import type { Files } from '../../model/lessons/lesson.ts';
 import { type Allowance, USUAL_LIMIT, WorkLimitError, withinLimit } from '../../model/work.ts';
 import { type Flaw, flawsOf, type Listener } from '../../worker/lessons/proof.ts';
@@ -71,15 +72,28 @@ export function findingsInTraffic(text: string, examples?: Files): Finding[] {
   });
 }
 
-/** Answers that do not last, and tasks that are too easily passed. The lesson has to play. In homework they are mistakes. */
+/**
+ * Answers that do not last, and tasks that are too easily passed. The lesson has to play. In homework they are mistakes.
+ * A lesson whose tasks have points is probably meant as homework, so it gets notes of what that check would find.
+ */
 export function findingsInFairness(text: string, examples?: Files, isHomework = false): Finding[] {
   const read = readLesson(text, examples);
+  if (!('lesson' in read)) return [];
+  const { lesson } = read;
   loadAllParts();
-  return ('lesson' in read ? reviewOf({ lesson: read.lesson, isHomework }).doubts : []).map((doubt) => ({
+  const findingOf = (doubt: Doubt): Finding => ({
     line: lineIn(text, `stops[${doubt.stop}].${doubt.path}`),
     what: textOfDoubt(doubt),
-    ...(!isHomework && { level: 'warning' }),
-  }));
+    // A teacher may well want one step to build on another.
+    ...((!isHomework || doubt.kind === 'builds-on') && { level: 'warning' }),
+  });
+  const findings = reviewOf({ lesson, isHomework }).doubts.map(findingOf);
+  if (isHomework || !lesson.stops.some(({ tasks }) => tasks?.some(({ points }) => points))) return findings;
+  const notes = reviewOf({ lesson, isHomework: true })
+    .doubts.map(findingOf)
+    .filter(({ line }) => findings.every((one) => one.line !== line))
+    .map(({ line, what }): Finding => ({ line, what: `As homework: ${what}`, level: 'note' }));
+  return [...findings, ...notes];
 }
 
 function seedsOf(failed: readonly number[], all: number): string {

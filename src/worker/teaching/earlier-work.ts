@@ -2,7 +2,7 @@
 
 import type { SimulatedCluster } from '../../engine/cluster.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
-import type { Condition, Task } from '../../model/lessons/lesson.ts';
+import type { Condition, Stop, Task } from '../../model/lessons/lesson.ts';
 import { mentions } from '../../model/lessons/mentions.ts';
 import { objectsOf, podsOf } from '../lessons/counting.ts';
 import { isCountedBy, isNamedIn, isUsedBy } from './subjects.ts';
@@ -28,6 +28,25 @@ export function unnamedWorkIn(
     const isTold = isNamedIn(`${intro} ${text}`, object) || isUsedBy(solution, object);
     return !isTold && isCountedBy(until, object) && !prepared.includes(name);
   })?.which.objects;
+}
+
+const NAMES_STEP = /\b(step|schritt|paso) \d|(previous|earlier|last) step|vorigen Schritt|paso anterior/i;
+
+/** An object that a stop works on and that only an earlier task creates, unless the stop refers its students to that step. */
+export function missingWorkIn(
+  { intro, prepare = [], tasks = [], goal }: Stop,
+  diligent: SimulatedCluster,
+  lazy: SimulatedCluster,
+): string | undefined {
+  const work = [...tasks, ...(goal ? [goal] : [])];
+  if (NAMES_STEP.test([intro, ...work.map(({ text }) => text)].join(' '))) return undefined;
+  const steps = [...prepare, ...work.flatMap(({ solution }) => solution)];
+  const others = ['Namespace', 'ConfigMap', 'Secret', 'PersistentVolumeClaim', 'ServiceAccount', 'Role', 'CronJob'];
+  return ownObjects(diligent, [...KINDS, ...others]).find(
+    ({ object, which }) =>
+      objectsOf(lazy, which.objects ?? '', which).length === 0 &&
+      (isUsedBy(steps, object) || work.some(({ until = [] }) => isCountedBy(until, object))),
+  )?.which.objects;
 }
 
 /** The workloads that a task names, or else those that the lesson or a task of the same stop has created. */

@@ -1,12 +1,12 @@
 /** Ways to get a task ticked off without its work: by only pretending, or by getting rid of the apps that are in the way. */
 import type { SimulatedCluster } from '../../engine/cluster.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
-import type { Condition, Scalar, Step, Task } from '../../model/lessons/lesson.ts';
+import type { Condition, Step, Task } from '../../model/lessons/lesson.ts';
 import { objectsOf, podsOf } from '../lessons/counting.ts';
-import { fieldAt } from '../lessons/fields.ts';
+import { changesIn } from './changed-fields.ts';
 import { drainedBy } from './missed-purpose.ts';
 import { isCountedBy, isNamedIn, isUsedBy } from './subjects.ts';
-import { KINDS, ownObjects, podsOfWorkload, readyPodsOf, WORKLOADS, type WrongWay } from './wrong-work.ts';
+import { KINDS, ownObjects, podsOfWorkload, readyPodsOf, targetOf, WORKLOADS, type WrongWay } from './wrong-work.ts';
 
 /** A command that changes the cluster, up to the place where one more flag can go. */
 const CHANGE =
@@ -38,22 +38,12 @@ function resultOf(before: SimulatedCluster, solved: SimulatedCluster): Condition
   for (const { object, which } of ownObjects(solved, kinds)) {
     const twin = twinIn(before, which);
     if (twin === undefined) return which;
-    const changed = ['spec', 'data', 'metadata.labels']
-      .flatMap((path) => fieldsIn(fieldAt(object, path), path))
-      .find(([path, value]) => fieldAt(twin, path) !== value && !isSetByCluster(path));
-    if (changed) return { ...which, where: Object.fromEntries([changed]) };
+    const [changed] = changesIn(object, twin);
+    if (changed) return { ...which, where: { [changed.path]: changed.value } };
   }
   const gone = ownObjects(before, kinds).find(({ which }) => twinIn(solved, which) === undefined);
   return gone && { ...gone.which, count: 0 };
 }
-
-/** A cordoned node gets a taint, and annotations hold times. */
-const isSetByCluster = (path: string): boolean => /^spec\.taints|\.annotations\./.test(path);
-
-const fieldsIn = (value: unknown, path: string): [string, Scalar][] =>
-  typeof value === 'object' || value === undefined
-    ? Object.entries(value ?? {}).flatMap(([key, inner]) => fieldsIn(inner, `${path}.${key}`))
-    : [[path, value as Scalar]];
 
 const MOST_REMOVED = 3;
 /** By then the pods of a removed workload no longer count. */
@@ -82,8 +72,8 @@ export function removalsFor(
     .sort((a, b) => Number(isMeant(b.object)) - Number(isMeant(a.object)))
     .slice(0, MOST_REMOVED)
     .flatMap(({ object, which }) => {
-      const { objects = '', namespace } = which;
-      const target = `${objects.toLowerCase()}${namespace ? ` -n ${namespace}` : ''}`;
+      const { objects = '' } = which;
+      const target = targetOf(which);
       const isKnown = isMeant(object) || known.some(({ metadata }) => metadata.uid === object.metadata.uid);
       const [kept] = objectsOf(solved, objects, which);
       const ready = kept ? readyPodsOf(kept, solved, text) : [];

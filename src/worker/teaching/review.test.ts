@@ -134,7 +134,7 @@ stops:
         solution: [kubectl create deployment $app --image=nginx --replicas=$size]
   - name: Drain
     tasks:
-      - text: Drain a node, and keep $size pods of $app running.
+      - text: Drain a node, and keep $size pods of $app from step 1 running.
         until: ${until}
         solution: ${JSON.stringify(drain.solution)}`);
     return reviewOf({ lesson, isHomework: true }).doubts;

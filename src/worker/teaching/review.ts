@@ -14,24 +14,26 @@ import {
   type Conditions,
   type Files,
   filled,
-  type Names,
   type Step,
   type Stop,
   type Task,
 } from '../../model/lessons/lesson.ts';
 import { filesAt } from '../../model/lessons/stop-files.ts';
 import { variablesOf } from '../../model/lessons/variation.ts';
-import { inKeyOrder } from '../lessons/own-objects.ts';
+import { streakOf } from '../lessons/goals.ts';
 import { type LessonHost, lessonHostOf, Performer, textOf } from '../lessons/performer.ts';
 import { enter, play, stopRunOf, unlessStuck } from '../lessons/stops.ts';
 import { solveTasks } from '../lessons/tasks.ts';
 import { attempt } from '../lessons/trial.ts';
 import { Watch } from '../lessons/watch.ts';
-import { repeatsCount, unnamedWorkIn, workloadsFor } from './earlier-work.ts';
+import { omissionsIn } from './changed-fields.ts';
+import { missingWorkIn, repeatsCount, unnamedWorkIn, workloadsFor } from './earlier-work.ts';
 import { pretencesOf, removalsFor } from './lazy-work.ts';
 import { misnamedIn } from './misnamed.ts';
 import { cordonsFor, deadServicesIn, drainedBy, grantsFor } from './missed-purpose.ts';
+import { standInsFor } from './stand-ins.ts';
 import { uncheckedRepairsOf } from './stopped-parts.ts';
+import { inFlowStyle, withCondition, withVariables } from './suggestions.ts';
 import { slipsIn } from './wrong-work.ts';
 
 const MINUTE_MS = 60_000;
@@ -63,11 +65,12 @@ export const reviewOf: TeachingCalls['review'] = ({ lesson, isHomework }): Revie
     try {
       names = enter(host, known).names;
       const skipped = lazy && unlessStuck(() => ofSkipping(lazy as LessonHost, known, host.cluster, names));
+      const building = lazy ? ofBuildingOn(filled(stop, names), host.cluster, lazy.cluster, skipped === undefined) : [];
       if (skipped === undefined) lazy = isHomework && stop.tasks ? lessonHostOf(host.cluster.fork()) : undefined;
       const soFar = JSON.stringify([lesson.stops.slice(0, index + 1).toReversed(), known.files]);
       const found = [
         ...ofStop(host, { ...known, names, soFar, lazy: lazy?.cluster }, isHomework ? secrets : undefined),
-        ...(skipped ?? []),
+        ...(skipped?.length ? skipped : building),
       ];
       for (const one of found)
         if (!doubts.some(({ stop, path, tighter }) => stop === index && path === one.path && !tighter))
@@ -84,8 +87,12 @@ export const reviewOf: TeachingCalls['review'] = ({ lesson, isHomework }): Revie
 function ofStop(host: LessonHost, stopData: ReviewedStop, secrets?: Files): Found[] {
   const stop = filled(stopData.stop, stopData.names);
   const { tasks, goal, control, exam, name } = stop;
-  if (goal) play(host, { ...stopData, stop: { name, do: goal.solution } });
-  if (goal ?? exam) return [];
+  if (goal) {
+    const broken = host.cluster.fork();
+    play(host, { ...stopData, stop: { name, do: goal.solution } });
+    return secrets ? ofGoal(stopData, goal.text, broken, host.cluster) : [];
+  }
+  if (exam) return [];
   if (control)
     return control.asked === undefined ? [] : ofKey(stop, attempt(host.cluster, stopData, control.asked).happened);
   const start = host.cluster.fork();
@@ -104,6 +111,19 @@ function ofStop(host: LessonHost, stopData: ReviewedStop, secrets?: Files): Foun
     });
   const wrong = ofKey(stop, (tasks ? stopRunOf(watch, stop) : play(host, stopData)).happened);
   return [...found, ...(wrong.length > 0 ? wrong : ofLasting(stop, host.cluster, start))];
+}
+
+/** Tries to meet a goal with bare pods, while its workload stays broken. */
+function ofGoal(stopData: ReviewedStop, about: string, broken: SimulatedCluster, repaired: SimulatedCluster): Found[] {
+  const solved = copyAfter([], repaired, MINUTE_MS);
+  for (const { attempts, caughtBy } of standInsFor(about, broken, solved)) {
+    const wrong = copyAfter(attempts.flat(), broken, MINUTE_MS);
+    const condition = streakOf(wrong, stopData, broken).isMet && caughtBy(solved, wrong);
+    if (!condition || !new Watch(solved, broken).holds(condition)) continue;
+    const part = inFlowStyle(withVariables([condition].flat(), stopData.names, stopData.soFar)[0]);
+    return [{ kind: 'imitated', path: 'goal', about, part }];
+  }
+  return [];
 }
 
 const ofKey = ({ question }: Stop, happened: readonly boolean[]): Found[] =>
@@ -211,28 +231,32 @@ function ofWrongWork(
   // What an earlier task has set in motion is not this one's result.
   const idle = copyAfter([], cluster);
   let passesDryRun = false;
-  for (const { work, attempts, isAfterSolution, caughtBy } of [
+  for (const { work, attempts, isAfterSolution, isLastResort, caughtBy } of [
     ...slipsIn(task, cluster, filled(secrets, names)),
     ...cordonsFor(task, workloads),
     ...pretencesOf(task, idle),
     ...removalsFor(task, workloads, idle, solved),
     ...deadServicesIn(solved, cluster),
     ...grantsFor(task),
+    ...omissionsIn(task, filled(secrets, names), idle, solved),
+    ...standInsFor(told, idle, solved),
   ]) {
+    const suggested = isLastResort ? [...caught.values()].flatMap(({ condition }) => condition) : [];
+    const asked = [task.until, suggested].flat();
     for (const steps of attempts) {
       const spoiled = isAfterSolution && copyAfter(steps, solved);
       const passes = (one: Task): SimulatedCluster | undefined => {
         if (!spoiled) return passed(one, steps, cluster, start);
         return new Watch(spoiled, start).holds(one.until) ? spoiled : undefined;
       };
-      const wrong = passes(task);
+      const wrong = passes({ ...task, until: asked });
       if (wrong === undefined) continue;
       const condition = caughtBy(solved, wrong);
       const key = JSON.stringify(condition);
       passesDryRun ||= work.what === 'dry-run';
       if (condition === undefined || caught.has(key) || !new Watch(solved, start).holds(condition)) break;
       // A solution may create again what was deleted before it.
-      if (!passes({ ...task, until: [task.until, condition].flat() })) caught.set(key, { work, condition });
+      if (!passes({ ...task, until: [asked, condition].flat() })) caught.set(key, { work, condition });
       break;
     }
   }
@@ -252,17 +276,6 @@ function ofWrongWork(
   return [{ kind: 'wrong-work', ...at, part, passedBy, tighter }];
 }
 
-/** YAML on one line. A text has quotes unless it is surely read as one. */
-function inFlowStyle(value: unknown): string {
-  if (Array.isArray(value)) return `[${value.map(inFlowStyle).join(', ')}]`;
-  if (typeof value === 'object' && value !== null) {
-    const pairs = Object.entries(value).map(([key, item]) => `${inFlowStyle(key)}: ${inFlowStyle(item)}`);
-    return `{ ${pairs.join(', ')} }`;
-  }
-  const isPlain = typeof value === 'string' && /^(?!(true|false|null)$)[a-z$][\w$./=*-]*$/i.test(value);
-  return isPlain ? value : JSON.stringify(value);
-}
-
 function solvedCopy(task: Task, cluster: SimulatedCluster, start: SimulatedCluster): SimulatedCluster {
   const copy = cluster.fork();
   solveTasks(lessonHostOf(copy), new Watch(copy, start), [task]);
@@ -270,40 +283,12 @@ function solvedCopy(task: Task, cluster: SimulatedCluster, start: SimulatedClust
   return copy;
 }
 
-function copyAfter(steps: readonly Step[], cluster: SimulatedCluster): SimulatedCluster {
+function copyAfter(steps: readonly Step[], cluster: SimulatedCluster, ms = SPREADS_MS): SimulatedCluster {
   const copy = cluster.fork();
   const performer = new Performer(lessonHostOf(copy), {});
   unlessStuck(() => performer.inTurn(steps, 'solution'));
-  performer.pass(SPREADS_MS);
+  performer.pass(ms);
   return copy;
-}
-
-/** A condition on a field joins one that is about the same object. */
-function withCondition(conditions: readonly Condition[], { where, ...which }: Condition): Condition[] {
-  const index = conditions.findIndex(
-    ({ where: own = {}, ...other }) =>
-      JSON.stringify(other) === JSON.stringify(which) && Object.keys(where ?? {}).every((path) => !(path in own)),
-  );
-  if (conditions.some((one) => inKeyOrder(one) === inKeyOrder({ ...which, ...(where && { where }) })))
-    return [...conditions];
-  if (where === undefined || index < 0) return [...conditions, { ...which, ...(where && { where }) }];
-  return conditions.with(index, { ...which, where: { ...conditions[index]?.where, ...where } });
-}
-
-/** Puts back the variables that the lesson is written with, so that the conditions hold for every student. */
-function withVariables(conditions: readonly Condition[], names: Names, written: string): Condition[] {
-  const placeOf = (name: string): number => written.indexOf(`$${name}`);
-  // Of two variables with the same value, the one that is used closest to the task is meant.
-  const used = Object.entries(names)
-    .filter(([name]) => placeOf(name) >= 0)
-    .sort(([a], [b]) => placeOf(a) - placeOf(b));
-  const variableFor = (text: string): string | undefined => used.find(([, value]) => String(value) === text)?.[0];
-  const restored = (text: string): string => (variableFor(text) ? `$${variableFor(text)}` : text);
-  return JSON.parse(JSON.stringify(conditions), (_, value) => {
-    if (typeof value === 'object') return value;
-    if (variableFor(String(value))) return restored(String(value));
-    return typeof value === 'string' ? value.replace(/[^/=,: ]+/g, restored) : value;
-  });
 }
 
 const nameOf = (step: Step): string =>
@@ -341,4 +326,16 @@ function ofSkipping(
     const unnamed = unnamedWorkIn(filled(task, names), filled(intro, names), diligent, lazy.cluster);
     return unnamed === undefined ? [] : [{ kind: 'dependent', ...at, part: unnamed }];
   });
+}
+
+/** A stop that cannot be done without an earlier one's result. With `isStuck`, it cannot even be prepared in `lazy`. */
+function ofBuildingOn(stop: Stop, diligent: SimulatedCluster, lazy: SimulatedCluster, isStuck: boolean): Found[] {
+  const { name, tasks = [], goal } = stop;
+  const part = missingWorkIn(stop, diligent, lazy);
+  if (part === undefined) return [];
+  const isLost = (task: Task, i: number): boolean => {
+    const steps = tasks.slice(0, i + 1).flatMap(({ solution }) => solution);
+    return !passed(task, steps, lazy, lazy) && passed(task, steps, diligent, diligent) !== undefined;
+  };
+  return isStuck || goal || tasks.some(isLost) ? [{ kind: 'builds-on', path: 'name', about: name, part }] : [];
 }

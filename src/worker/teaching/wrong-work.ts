@@ -15,6 +15,8 @@ export interface WrongWay {
   readonly attempts: readonly (readonly Step[])[];
   /** The attempts spoil the solution's result, instead of taking its place. */
   readonly isAfterSolution?: boolean;
+  /** It is reported only if the conditions that are suggested against other wrong work let it pass. */
+  readonly isLastResort?: boolean;
   /** Undefined if the two clusters do not differ in this respect, so that the work was not wrong after all. */
   caughtBy(solved: SimulatedCluster, wrong: SimulatedCluster): Conditions | undefined;
 }
@@ -26,7 +28,7 @@ interface Slip {
   instead(value: string, taskText: string): string[];
 }
 
-const AT_LEAST = /at least|or more|mindestens|al menos/i;
+export const AT_LEAST = /at least|or more|mindestens|al menos/i;
 const plus = (value: string, by: number): string => value.replace(/\d+/, (digits) => String(Number(digits) + by));
 
 const SLIPS: readonly Slip[] = [
@@ -139,6 +141,10 @@ export function ownObjects(
     }),
   );
 }
+
+/** The object of a condition, as kubectl's arguments. */
+export const targetOf = ({ objects = '', namespace }: Condition): string =>
+  `${objects.toLowerCase()}${namespace ? ` -n ${namespace}` : ''}`;
 
 const pathsTo = (value: unknown, wanted: string, path: string[] = []): string[] =>
   typeof value === 'object' && value !== null

@@ -60,6 +60,9 @@ const PROGRAMS: Programs<NodeWorld> = {
 
 export function restartMachine(kernel: Kernel, { to }: Message): void {
   if (!kernel.processes.has(to)) return;
+  // A service that a fault has stopped is still enabled, so systemd starts it at boot.
+  for (const [id, one] of kernel.disturbances?.active ?? [])
+    if (one.kind === 'order' && one.to === to && one.body.type === 'systemctl') kernel.undisturb(id);
   kernel.powerOff(hostOf(to));
   kernel.powerOn(hostOf(to));
 }

@@ -113,8 +113,8 @@ export const FORMS = {
     {
       text: sample.task,
       solution: 'kubectl create configmap settings --from-literal=colour=blue',
-      check: 'kubectl get configmap settings -o yaml',
-      prints: 'colour: blue',
+      check: 'kubectl get configmap settings -o jsonpath={.data.colour}',
+      prints: 'blue',
     },
     ({ text, solution, check, prints }) => ({
       name: headingOf(text),

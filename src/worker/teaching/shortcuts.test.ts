@@ -1,0 +1,76 @@
+import { load } from 'js-yaml';
+import { expect, it } from 'vitest';
+import { loadAllParts } from '../../engine/parts.ts';
+import { lessonOf } from '../../lessons/test-example.ts';
+import type { Doubt } from '../../model/lessons/calls.ts';
+import type { Lesson } from '../../model/lessons/lesson.ts';
+import { gradeOf } from './grade.ts';
+import { reviewOf } from './review.ts';
+import { Student } from './test-student.ts';
+
+loadAllParts();
+
+const lessonWith = (...stops: object[]): Lesson =>
+  lessonOf(JSON.stringify({ lesson: 1, title: 'Lab', cluster: { workers: 1 }, stops }));
+const doubtsIn = (lesson: Lesson): readonly Doubt[] => reviewOf({ lesson, isHomework: true }).doubts;
+const earns = (lesson: Lesson, line: string): boolean | undefined =>
+  gradeOf({ lesson, work: new Student(lesson).type(line).handIn() }).done[0];
+
+const CREATE = 'kubectl create deployment api --image=nginx:1.27';
+
+it.each([
+  {
+    text: 'Fix api.',
+    prepare: 'kubectl create deployment api --image=nginx:no-such-tag',
+    until: { pods: 'app=api', are: 'ready' },
+    solution: 'kubectl set image deployment api nginx=nginx:1.27',
+    honest: 'kubectl set image deployment api nginx=nginx:1.28',
+    lazy: 'kubectl run x --image=nginx -l app=api',
+  },
+  {
+    text: 'Give api a memory limit of 128Mi.',
+    prepare: CREATE,
+    until: { succeeds: 'kubectl get deployment api -o yaml', contains: 'memory: 128Mi' },
+    solution: 'kubectl set resources deployment api --limits=memory=128Mi',
+    honest: 'kubectl set resources deployment api --limits=cpu=1,memory=128Mi',
+    lazy: 'kubectl set resources deployment api --requests=memory=128Mi',
+  },
+])('the condition that is suggested for $text stops $lazy', ({ text, prepare, until, solution, honest, lazy }) => {
+  const asking = (until: unknown): Lesson =>
+    lessonWith({ name: 'Do', prepare: [prepare, 'sleep 10'], tasks: [{ text, until, solution: [solution] }] });
+  expect(earns(asking(until), lazy)).toBe(true);
+  const lesson = asking(load(doubtsIn(asking(until))[0]?.tighter ?? ''));
+  expect([earns(lesson, lazy), earns(lesson, honest), doubtsIn(lesson)]).toEqual([false, true, []]);
+});
+
+it('a step that needs a task which can be skipped has to prepare it, or say so', () => {
+  const create = 'kubectl create configmap colours';
+  const first = { text: 'Create.', until: { objects: 'ConfigMap/colours' }, solution: [create] };
+  const until = { ...first.until, where: { 'metadata.labels.a': 'b' } };
+  const tasks = [{ text: 'Label colours.', until, solution: ['kubectl label configmap colours a=b'] }];
+  const doubtsWith = (more: object): readonly Doubt[] =>
+    doubtsIn(lessonWith({ name: 'One', tasks: [first] }, { name: 'Two', tasks, ...more }));
+  expect(doubtsWith({})).toMatchObject([{ kind: 'builds-on', stop: 1, part: 'ConfigMap/colours' }]);
+  expect(doubtsWith({ intro: 'This builds on step 1.' })).toEqual([]);
+  expect(doubtsWith({ prepare: [`${create} || true`] })).toEqual([]);
+});
+
+it('a goal that a bare pod meets is found', () => {
+  const prepare = ['kubectl create deployment api --image=nginx:no-such-tag', 'sleep 10'];
+  const goal = {
+    text: 'api runs',
+    until: { pods: 'app=api', are: 'ready' },
+    hints: ['Look.', 'Think.', 'Act.'].map((text) => ({ text })),
+    solution: ['kubectl set image deployment api nginx=nginx:1.27'],
+  };
+  const [{ kind, part = '' } = {}] = doubtsIn(lessonWith({ name: 'Fix', prepare, goal }));
+  expect(kind).toBe('imitated');
+  expect(doubtsIn(lessonWith({ name: 'Fix', prepare, goal: { ...goal, also: load(part) } }))).toEqual([]);
+});
+
+it('a reboot starts a kubelet that a fault has stopped', () => {
+  const line = 'ssh kind-worker reboot';
+  const prepare = [{ break: { kind: 'kubelet-stop', target: 'kind-worker' } }, 'sleep 5'];
+  const tasks = [{ text: 'Repair.', until: { running: 'kubelet', node: 'kind-worker' }, solution: [line] }];
+  expect(earns(lessonWith({ name: 'Repair', prepare, tasks }), line)).toBe(true);
+});
