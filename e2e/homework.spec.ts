@@ -117,7 +117,7 @@ test('homework is set, done across a reload, handed in and marked', async ({ pag
   expect(csv).toContain(`"'=Zoë",4,5,80,2,1,0,1,"class/Zoë_4711_Open-a-shop.json","",4711,"All eight"`);
   const sheets = unzipSync((await download(page, 'Save a feedback sheet for each student')).bytes);
   expect(Buffer.from(sheets['Zoë_4711.html'] ?? []).toString()).toContain('Six of them');
-  await expect(page.getByRole('columnheader', { name: 'Deploy the shop Task 1.1 2 points' })).toBeVisible();
+  await expect(page.getByRole('columnheader', { name: 'Run three replicas of shop. Task 1.1 2 points' })).toBeVisible();
   await press(page, '=Zoë, Question 2: 0');
   await page.getByLabel('Points (0 to 1)').fill('0.5');
   await page.getByLabel('Comment for the student').fill('Nearly.');

@@ -13,10 +13,26 @@ export interface CheckLine {
 const WORDS = TEXT.checks;
 const COUNTED = ['restarts', 'endpoints', 'reaches', 'connects', 'logs', 'output', 'running', 'stoppedApps'] as const;
 const YES_OR_NO = ['ran', 'succeeds', 'can', 'file'] as const;
-/** The way to a field that is known by its own name, such as `image`. */
-const USUAL_PATH = /^spec\.(template\.spec\.)?((containers|ports)\.[0*]\.)?(?=(?!name$)\w+$)/;
+const ON_THE_WAY = /^(spec|status|metadata|template|containers|ports|resources|data|\d+|\*)$/;
 
-const withoutConditionPath = (path: string): string => path.replace(/^status\.conditions\.([A-Z]\w*)\.status$/, '$1');
+/** A field in the words that a task would use: `spec.containers.0.resources.limits.memory` is "memory limit". */
+function fieldInWords(path: string): string {
+  const [, state] = /^status\.conditions\.(\w+)\.status$/.exec(path) ?? [];
+  const [, group, name = ''] =
+    /(?:^|\.)(limits|requests|labels|selector|env|data)\.(.+?)(?:\.value)?$/.exec(path) ?? [];
+  if (group) return WORDS.named[group as keyof typeof WORDS.named](name);
+  const words = path
+    .split('.')
+    .filter((part) => !ON_THE_WAY.test(part))
+    .join(' ');
+  return (
+    state ?? (Object.hasOwn(WORDS.fields, words) ? WORDS.fields[words as keyof typeof WORDS.fields] : words || path)
+  );
+}
+
+/** `Deployment/web` and `Service/default/web` without their slashes. */
+const inWords = (object = ''): string => object.replace(/^([A-Z]\w*)\/(default\/)?/, '$1 ');
+const yesOrNo = (isYes: boolean): string => (isYes ? WORDS.yes : WORDS.no);
 
 const asWritten = (value: unknown): string =>
   typeof value === 'object'
@@ -27,39 +43,48 @@ const asWritten = (value: unknown): string =>
 
 export function lineOf({ condition, field, wanted, isMet, count, instead }: Check): CheckLine {
   if (field !== undefined) {
-    const subject = `${condition.objects}, ${withoutConditionPath(field.replace(USUAL_PATH, ''))}`;
-    return { isMet, subject, expected: testOf(condition.where?.[field] ?? ''), found: instead ?? WORDS.notSet };
+    const subject = `${inWords(condition.objects)}: ${fieldInWords(field)}`;
+    const test = condition.where?.[field] ?? '';
+    if (test === true) return { isMet, subject, expected: WORDS.yes, found: yesOrNo(isMet) };
+    return { isMet, subject, expected: testOf(test), found: instead ?? (/Replicas$/.test(field) ? '0' : WORDS.notSet) };
   }
   const isYesOrNo =
     (wanted === '1..' || wanted === 0) &&
     (condition.objects?.includes('/') || condition.any || condition.not || YES_OR_NO.some((name) => name in condition));
-  const yesOrNo = (isYes: boolean): string => (isYes ? WORDS.yes : WORDS.no);
   const found = count < 0 ? WORDS.untried : isYesOrNo ? yesOrNo(count > 0) : String(count);
   return {
     isMet,
-    subject: [subjectOf(condition), ...limitsOf(condition)].join(', '),
+    subject: [subjectOf(condition), ...limitsOf(condition)].join(' '),
     expected: isYesOrNo ? yesOrNo(wanted !== 0) : rangeOf(wanted),
-    found: instead === undefined ? found : WORDS.instead(found, instead),
+    found:
+      instead === undefined
+        ? found
+        : wanted === 0 && condition.pods
+          ? `${found} (${instead})`
+          : WORDS.instead(found, instead),
   };
 }
 
 function subjectOf(condition: Condition): string {
   const { pods, objects, are = 'any' } = condition;
   if (pods !== undefined) return `${WORDS.pods[are]}${pods === 'all' ? '' : ` (${pods})`}`;
-  if (objects !== undefined && condition.are === 'old') return WORDS.kept(objects);
-  if (objects !== undefined) return objects.includes('/') ? WORDS.exists(objects) : WORDS.objects(objects);
+  if (objects !== undefined && condition.are === 'old') return WORDS.kept(inWords(objects));
+  if (objects !== undefined) return objects.includes('/') ? WORDS.exists(inWords(objects)) : WORDS.objects(objects);
+  if (condition.stoppedApps === 'all') return WORDS.anyStopped;
   const measure = [...COUNTED, ...YES_OR_NO].find((name) => condition[name] !== undefined);
-  return measure ? WORDS.measures[measure](condition[measure] ?? '') : WORDS.other(asWritten(condition));
+  return measure ? WORDS.measures[measure](inWords(condition[measure])) : WORDS.other(asWritten(condition));
 }
 
-function limitsOf({ node, namespace, from, as, ran, contains, where = {} }: Condition): string[] {
+function limitsOf({ node, namespace, from, as, ran, succeeds, contains, where = {} }: Condition): string[] {
   return [
     node && WORDS.node(node),
     namespace && namespace !== '*' && WORDS.namespace(namespace),
     from && WORDS.from(from),
     as && WORDS.as(as),
-    contains !== undefined && (ran ? WORDS.printing : WORDS.tests.contains)([contains].flat().join(', ')),
-    ...Object.entries(where).map(([path, test]) => `${withoutConditionPath(path)}: ${testOf(test)}`),
+    contains !== undefined && ((ran ?? succeeds) ? WORDS.printing : WORDS.tests.contains)([contains].flat().join(', ')),
+    ...Object.entries(where).map(
+      ([path, test]) => `(${fieldInWords(path)}${test === true ? '' : `: ${testOf(test)}`})`,
+    ),
   ].filter((text) => typeof text === 'string');
 }
 

@@ -140,8 +140,11 @@ function repeatedMistakesIn({ work }: Row, lesson: Lesson, { checks }: Grade): s
   const isSame = (one: Check, other: Check): boolean =>
     (one.count > 0 || one.field !== undefined) &&
     (['subject', 'expected'] as const).every((part) => lineOf(one)[part] === lineOf(other)[part]);
-  return items.flatMap(({ label, stop }, i) => {
+  return items.flatMap(({ label, stop, mark }, i) => {
     const own = unmet[i] ?? [];
+    const isHeldUp = own.length === 0 && checks[i] && lesson.stops[stop]?.tasks?.[mark]?.afterPrevious;
+    // A student who has typed nothing may meet a condition that asks for something to be gone.
+    if (isHeldUp && work?.stops[stop]?.inputs?.length) return TEXT.notes.sameMistake(label, items[i - 1]?.label ?? '');
     if (own.length === 0 || own.length === checks[i]?.length || !work?.stops[stop]?.inputs?.length) return [];
     const earlier = items.slice(0, i).find((_, k) => own.every((one) => unmet[k]?.some((other) => isSame(one, other))));
     return earlier ? TEXT.notes.sameMistake(label, earlier.label) : [];

@@ -45,7 +45,8 @@ export function checksOf(watch: Watch, conditions: Conditions): Check[] {
         wanted,
         isMet,
         count: watch.count(condition),
-        instead: isMet ? undefined : insteadOf(cluster, condition),
+        instead:
+          isMet || condition.are === 'old' || condition.are === 'new' ? undefined : insteadOf(cluster, condition),
         cause: isMet ? undefined : causeOf(cluster, watch.start, condition),
       },
     ];
@@ -55,10 +56,13 @@ export function checksOf(watch: Watch, conditions: Conditions): Check[] {
 /** The pods or objects that come near a condition, in kubectl's words. */
 function insteadOf(
   cluster: SimulatedCluster,
-  { pods, objects, namespace, where = {}, node }: Condition,
+  { pods, objects, namespace, where = {}, node, are, count }: Condition,
 ): string | undefined {
   const withFields = (object: unknown): string[] => Object.keys(where).map((path) => textAt(object, path) ?? '<none>');
   if (pods !== undefined) {
+    // Where there should be none, only those that are in the way matter.
+    if (count === 0)
+      return listOf(podsOf(cluster, pods, { namespace, where, node, are }).map(({ metadata }) => metadata.name));
     const near = podsOf(cluster, pods, { namespace });
     const lines = near.map((pod) => {
       const details = [statusOf(pod), ...(node ? [pod.spec?.nodeName ?? []].flat() : []), ...withFields(pod)];

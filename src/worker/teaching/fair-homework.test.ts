@@ -138,10 +138,10 @@ stops:
   );
   const [sheet = ''] = feedbackFilesOf(shop, rows, false).values();
   expect([...sheet.matchAll(/<td>(.*?)<\/td><\/tr>/g)].map(([, cells]) => cells?.split('</td><td>'))).toEqual([
-    ['✓ Deployment/web, replicas', 'at least 2', '2'],
-    ['✗ Deployment/web, image', 'nginx:1.27', 'httpd'],
+    ['✓ Deployment web: replicas', 'at least 2', '2'],
+    ['✗ Deployment web: image', 'nginx:1.27', 'httpd'],
     ['✓ Ready pods (app=web)', 'at least 2', '2'],
-    ['✗ Service/web exists', 'yes', 'no. The cluster has Service/kubernetes, Service/wbe.'],
+    ['✗ Service web exists', 'yes', 'no. The cluster has Service/kubernetes, Service/wbe.'],
   ]);
 });
 

@@ -47,7 +47,11 @@ export function MarksTable({ lesson, rows, doubted }: MarksTableProps) {
             </th>
             {items.map(({ kind, label, text, points, stop }) => (
               <th key={label} scope="col" title={text.replaceAll('`', '')}>
-                <span className={styles.title}>{lesson.stops[stop]?.name}</span>{' '}
+                <span className={styles.title}>
+                  {items.filter((item) => item.stop === stop).length > 1
+                    ? text.replaceAll('`', '')
+                    : lesson.stops[stop]?.name}
+                </span>{' '}
                 <small>
                   {doubted.includes(label) && '⚠ '}
                   {HOMEWORK.items[kind](label)}
