@@ -186,4 +186,6 @@ test('a copy of the lecture is rearranged in the editor, kept across a reload, a
   await expect(page.getByRole('img', { name: 'Press for next step' })).toBeVisible();
   await page.keyboard.press('End');
   await expect(page.getByText('NotReady', { exact: true })).toBeVisible({ timeout: 30_000 });
+  await page.keyboard.press('Escape');
+  await expect(page.getByRole('textbox', { name: 'Heading' })).toHaveValue('A node dies', { timeout: 30_000 });
 });

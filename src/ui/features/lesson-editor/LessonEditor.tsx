@@ -9,13 +9,15 @@ import { Dialog } from '../../kit/Dialog.tsx';
 import { saveFile } from '../../kit/files.ts';
 import { Tabs } from '../../kit/Tabs.tsx';
 import { useSession } from '../../session/context.ts';
+import type { Session } from '../../session/session.ts';
 import type { View } from '../../session/view.ts';
 import { goToLine, markLines, newLessonState, openEditor, replaceText } from '../editor/code-mirror.ts';
 import { playLesson } from '../editor/lessons.ts';
 import { openHandout } from '../export/lesson-files.ts';
-import { draftingStore, draftText, hasEarlierDraft, keepDraft, swapDrafts } from '../lesson/draft.ts';
+import { draftingStore, draftText, hasEarlierDraft, keepDraft, openLessonEditor, swapDrafts } from '../lesson/draft.ts';
 import { lineIn, read } from '../lesson/reading.ts';
 import { goTo } from '../lesson/runner.ts';
+import { lessonStore } from '../lesson/store.ts';
 import { TEXT as LESSON } from '../lesson/text.ts';
 import { tightened } from '../lesson/tightened.ts';
 import { Drafting } from './Drafting.tsx';
@@ -50,9 +52,12 @@ function Editor() {
       setWritten({ text: written, cursor: selection.main.head });
     });
     const opened = openEditor(state, host.current);
+    const played = lessonStore(session).getState();
+    const anchor = played.text === draftText() && stopsIn(played.text ?? '')[played.index]?.from;
+    if (anchor) opened.dispatch({ selection: { anchor } });
     setEditor(opened);
     return () => opened.destroy();
-  }, []);
+  }, [session]);
   useEffect(() => {
     const timer = setTimeout(() => setSettled(text), READ_AFTER_MS);
     return () => clearTimeout(timer);
@@ -101,6 +106,7 @@ function Editor() {
     session.view.setState({ dialog: null, presenting: then.presenting ?? false });
     await playLesson(session, text);
     session.view.setState(then);
+    if (then.presenting) reopenAfterPresenting(session, text);
     if (place > 0) await goTo(session, place);
   };
   return (
@@ -195,4 +201,13 @@ function Editor() {
       </div>
     </Dialog>
   );
+}
+
+/** Leaving the presentation leads back to the editor, unless the teacher has opened something else meanwhile. */
+function reopenAfterPresenting(session: Session, text: string): void {
+  const unsubscribe = session.view.subscribe(({ presenting, dialog }) => {
+    if (presenting) return;
+    unsubscribe();
+    if (dialog === null && lessonStore(session).getState().text === text) openLessonEditor(session);
+  });
 }

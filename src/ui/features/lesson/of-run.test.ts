@@ -191,9 +191,7 @@ it('the conclusion of a lost node says how long its pod was missing', () => {
   player.act({ act: 'inject', fault: { kind: 'node-power-off', target: 'kind-worker' } }, 400_000);
   player.type('kubectl get nodes');
   const { stops } = lessonOf(textOf(player));
-  expect(stops[1]?.say).toMatch(
-    /^After 5 min[^.]*evicted\. A controller creates a replacement\. Now web has 3 ready pods\.$/,
-  );
+  expect(stops[1]?.say).toMatch(/^Only after 5 min[^.]*evicted, and replaced by new ones\.$/);
   expect(stops[2]?.say).toBe('One of the 4 has the status NotReady.');
 });
 

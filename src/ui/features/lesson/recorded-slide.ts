@@ -8,7 +8,6 @@ import type { Stop } from '../../../model/lessons/lesson.ts';
 import type { BeatFact } from '../../../words/beat-facts.ts';
 import { catalogue } from '../../../words/catalogue.ts';
 import { beatText } from '../../../words/index.ts';
-import { allOf } from '../../../words/lists.ts';
 import { durationText } from '../../kit/time.ts';
 import { ONLY_LOOKS, REFUSAL } from './command-kinds.ts';
 
@@ -54,8 +53,9 @@ export function slideOf(
   const view = standstill ? 'idea/cluster' : viewOf(fact, trouble, subjects);
   if (fact.say === 'node-closed' && /\bdrain\b/.test(command ?? '')) {
     const isDrained = output.some((line) => line.endsWith(' drained'));
-    const outcome = trouble ? sentencesOf(trouble) : isDrained ? (standstill ?? conclusionOf(later)) : TEXT.refused;
     const isReplaced = later.some(({ fact }) => /^(apps-|rollout-)?pods-made$/.test(fact.say));
+    const ending = standstill ?? (isReplaced ? undefined : conclusionOf(later));
+    const outcome = trouble ? sentencesOf(trouble) : isDrained ? ending : TEXT.refused;
     const say = [isDrained && TEXT.drained(fact.node), isDrained && isReplaced && TEXT.replaced, outcome]
       .filter(Boolean)
       .join(' ');
@@ -131,10 +131,9 @@ function conclusionOf(steps: Steps, isUndo = false): string | undefined {
   const isAwaited = (step: Steps[number]): boolean =>
     step.ms - (steps[steps.indexOf(step) - 1]?.ms ?? 0) >= LONG_WAIT_MS;
   const awaited = main.findLast(isAwaited);
-  const result =
-    awaited?.fact.say === 'pods-given-up' && last.fact.say === 'containers-started'
-      ? TEXT.started(last.fact.pods, allOf(last.fact.nodes))
-      : resultOf(last.fact, isUndo);
+  if (awaited?.fact.say === 'pods-given-up' && /^(containers-started|pods-ready)$/.test(last.fact.say))
+    return TEXT.evicted(durationText(awaited.ms));
+  const result = resultOf(last.fact, isUndo);
   if (awaited === undefined) return result;
   // Without its replacement, an evicted pod would seem to move.
   const cause = awaited.fact.say === 'pods-given-up' ? sentencesOf(awaited.fact).trim() : beatText(awaited.fact).lead;

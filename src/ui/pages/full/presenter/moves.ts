@@ -121,6 +121,10 @@ export function move(session: Session, to: Move, press: Press = { timeStamp: per
   const state = lessonStore(session).getState();
   const { lesson, phase, index } = state;
   const stop = stopOf(state);
+  // The head of a stop that is being prepared is on the wall already, so End is meant for that stop.
+  const { preparing = -1 } = state;
+  const coming = lesson?.stops[preparing];
+  if (to === 'result' && coming?.do && !coming.question && !press.repeat) void goTo(session, preparing, 'reached');
   // A press is meant for the slide that is seen. Kept for later, it would run past a question or a result.
   if (state.isBusy || wallStore(session).getState().isSkipping) return;
   const wouldAnswer = to !== 'previous' && slideNow(session).page === 'question';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { allRowsOf, inPages, isBrief, isLastIn, rowsOf, typedLines } from './output.ts';
+import { allRowsOf, inPages, isBrief, isLastIn, onlyConfirms, rowsOf, typedLines } from './output.ts';
 
 const printed = (command: string, ...lines: string[]) => [
   { text: command, isCommand: true },
@@ -43,4 +43,12 @@ it('a command gets only its own output', () => {
   expect(['ls', 'kubectl get ns'].map((command) => isLastIn(command, terminal))).toEqual([false, true]);
   expect(typedLines('ls', terminal)).toHaveLength(1);
   expect(typedLines('kubectl scale', terminal)).toHaveLength(1);
+});
+
+it.each([
+  ['kubectl drain a', ['node/a cordoned', 'evicting pod default/web', 'pod/web evicted', 'node/a drained'], true],
+  ['kubectl drain a', ['node/a cordoned', 'error: unable to drain node "a"'], false],
+  ['kubectl get pods', ['NAME   READY', 'web    1/1'], false],
+])('whether the picture stays after "%s" has printed %j is %s', (command, output, stays) => {
+  expect(onlyConfirms(rowsOf([{ text: command, isCommand: true }, ...output.map((text) => ({ text }))]))).toBe(stays);
 });

@@ -13,6 +13,8 @@ export interface Row {
 const [MOST_ROWS, MOST_BRIEF] = [18, 3];
 const [PAGE_WIDTH, BRIEF_WIDTH, LARGE_WIDTH] = [100, 82, 66];
 const GAP = / {3,}/;
+const CONFIRMATION =
+  /^(evicting pod |Warning: ignoring DaemonSet|\S+ "\S+" deleted|\S+\/\S+ (already |image )?[a-z]+ed$)/;
 const TROUBLE =
   /\b(Warning(?!: ignoring DaemonSet)|Pending|Terminating|NotReady|SchedulingDisabled|Unknown|Error|Evicted|OOMKilled|\w+BackOff|ErrImagePull)\b|<pending>/;
 
@@ -118,6 +120,10 @@ export function changeIn(rows: readonly Row[]): readonly Row[] {
   const pair = first < 0 ? [] : rows.slice(first, first + (rows[first + 1]?.kind === 'output' ? 2 : 1));
   return isBrief(pair) ? pair : pair.slice(0, 1);
 }
+
+/** Whether the output only lists what a command has changed, which the picture shows better. */
+export const onlyConfirms = (rows: readonly Row[]): boolean =>
+  changeIn(rows).length > 0 && rows.every(({ kind, text }) => kind !== 'output' || CONFIRMATION.test(text));
 
 /** Whether this command is the last one that was typed in a terminal. */
 export const isLastIn = (command: string, terminal: string): boolean =>

@@ -12,7 +12,17 @@ import { plain } from '../../../features/terminal/paint.ts';
 import { terminalsStore } from '../../../features/terminal/terminals.ts';
 import { preferences } from '../../../session/preferences.ts';
 import type { Session } from '../../../session/session.ts';
-import { allRowsOf, changeIn, inPages, isBrief, isLastIn, type Row, rowsOf, typedLines } from './output.ts';
+import {
+  allRowsOf,
+  changeIn,
+  inPages,
+  isBrief,
+  isLastIn,
+  onlyConfirms,
+  type Row,
+  rowsOf,
+  typedLines,
+} from './output.ts';
 
 /** What takes the room below the sentence. A question has a page of its own, so nothing beside it gives its answer away. */
 export type Page = 'picture' | 'bullets' | 'example' | 'question' | 'output' | 'answer';
@@ -101,7 +111,7 @@ function pagesOf(session: Session, slide: Pick<Slide, 'stop' | 'rows' | 'example
   const isLong = !isBrief(rows) || (isOwn && preferences.getState().dockOpen && rows.length > 2);
   const output = Array<Page>(Math.max(1, typedPages)).fill('output');
   if (stop === undefined || (isOwn && !stop.tasks)) {
-    const own: Page[] = isLong ? [...output, 'picture'] : ['picture'];
+    const own: Page[] = isLong && !onlyConfirms(rows) ? [...output, 'picture'] : ['picture'];
     return isAsking(state) && questionNow(session) ? [...own, 'question'] : own;
   }
   if (state.phase === 'playing') return [onlyPrints(slide) ? 'output' : 'picture'];

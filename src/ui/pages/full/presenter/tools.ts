@@ -12,6 +12,7 @@ import type { Session } from '../../../session/session.ts';
 import { openView, showTab } from '../../../session/view.ts';
 import { move, playOrPause, setBlank } from './moves.ts';
 import { hasNotesWindow, openNotes } from './notes.ts';
+import { slideNow } from './slide.ts';
 import type { TEXT } from './text.ts';
 
 interface Tool {
@@ -25,7 +26,15 @@ interface Tool {
 const leave = (session: Session): void => session.view.setState({ presenting: false });
 const take = (session: Session, tool: Wall['tool']): void =>
   wallStore(session).setState((now) => ({ tool: now.tool === tool ? undefined : tool, spot: undefined }));
-const closeDock = (): void => preferences.setState({ dockOpen: false });
+
+/** The output of the last command goes with the terminal, so that the picture is back. */
+function closeDock(session: Session): void {
+  preferences.setState({ dockOpen: false });
+  const { pages, place, page, id } = slideNow(session);
+  const picture = pages.indexOf('picture', place);
+  if (page === 'output' && picture >= 0) wallStore(session).setState({ turned: { slide: id, pages: picture } });
+}
+
 // Without a click before it, or in a frame that may not, the browser refuses: then it is as large as the window.
 const fillScreen = (): void => void document.documentElement.requestFullscreen?.().catch(() => undefined);
 
@@ -47,7 +56,7 @@ export const TOOLS: readonly Tool[] = [
   {
     id: 'terminal',
     key: 'T',
-    run: (session) => (preferences.getState().dockOpen ? closeDock() : showTab(session, 'terminal')),
+    run: (session) => (preferences.getState().dockOpen ? closeDock(session) : showTab(session, 'terminal')),
   },
   { id: 'break', key: 'K', run: (session) => runAction(session, 'break') },
   { id: 'blank', key: 'B', run: (session) => move(session, 'blank') },
@@ -68,7 +77,7 @@ function topmost(session: Session): (() => void) | undefined {
     return () => runAction(session, 'clear-selection');
   const { address } = session.view.getState();
   if (isInside(address) && !isIdea(address)) return () => leaveView(session);
-  return preferences.getState().dockOpen ? closeDock : undefined;
+  return preferences.getState().dockOpen ? () => closeDock(session) : undefined;
 }
 
 /** Full screen as long as it is shown. The browser keeps Escape there for itself, and also leaves it for a new window. */
