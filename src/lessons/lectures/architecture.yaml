@@ -48,14 +48,21 @@ files:
     metadata: { name: batch, labels: { demo: batch } }
     spec:
       containers:
-        - { name: batch, image: 'orrery/shop:1.1', resources: { requests: { cpu: '2' } } }
+        - { name: batch, image: 'orrery/shop:1.1', resources: { requests: { cpu: '3' } } }
+    ---
+    apiVersion: v1
+    kind: Pod
+    metadata: { name: backup, labels: { demo: batch } }
+    spec:
+      containers:
+        - { name: backup, image: 'orrery/shop:1.1', resources: { requests: { cpu: '2' } } }
   report.yaml: |
     apiVersion: v1
     kind: Pod
     metadata: { name: report, labels: { demo: report } }
     spec:
       containers:
-        - { name: report, image: 'orrery/shop:1.1', resources: { requests: { cpu: '3' } } }
+        - { name: report, image: 'orrery/shop:1.1', resources: { requests: { cpu: '1' } } }
   video.yaml: |
     apiVersion: v1
     kind: Pod
@@ -241,7 +248,7 @@ stops:
     do:
       - kubectl scale deployment shop --replicas=6
     until: [{ pods: app=shop, are: ready, count: 4 }, { objects: Event, where: { reason: FailedCreate } }]
-    say: Asking for six works. Creating pods 5 and 6 is refused.
+    say: The API server stores “six replicas”, but refuses pods 5 and 6.
     notes: 'The number six was stored, because the quota counts only pods. It is a controller that is refused when it creates them: components pass the same checks as people.'
 
   - name: Without the API server
@@ -333,13 +340,13 @@ stops:
       - wait: { rules: shop, count: 3 }
       - users: { to: Service/default/shop, via: kind-control-plane, perSecond: 2 }
       - wait: [{ requests: answered, count: 6.. }, { requests: pods, count: 3.. }]
-    intro: All three members have 12. Now we stop two of them, and try to save 13.
+    intro: All three etcd members store the value 12. We stop two, and try to save 13.
     do:
       - break: { kind: component-crash, target: etcd@kind-etcd2, stay: true }
       - break: { kind: component-crash, target: etcd@kind-etcd, stay: true }
       - sleep 10; kubectl apply -f price-13.yaml
     until: { requests: answered, count: 4.. }
-    say: Without a majority, the API server fails too, and the value stays at 12.
+    say: etcd has no majority, so the API server fails. The value stays at 12.
     notes: 'etcd refuses rather than risk two versions of the truth, and the customers are still served. Ask why the survivor does not carry on alone. It cannot tell whether the others are dead, or only cut off and still accepting changes. If your class knows the CAP theorem, this is consistency chosen over availability.'
 
   - name: Would four members help?
@@ -467,12 +474,12 @@ stops:
       - users: stop
       - sh reset.sh shop.yaml
       - kubectl apply -f batch.yaml
-      - wait: { pods: batch, are: ready }
+      - wait: { pods: demo=batch, are: ready, count: 2 }
       # The scheduler is held up, so that the room sees the pod before it has a node.
       - break: { kind: link-latency, target: scheduler, to: apiserver, ms: 1000 }
       - kubectl apply -f report.yaml
       - wait: { pods: report, are: unplaced }
-    intro: A new pod requests 3 CPUs, and two nodes have room. Which will the scheduler pick?
+    intro: A new pod requests 1 CPU, and two nodes have room. Which will the scheduler pick?
     do:
       - heal: all
     until: { pods: report, are: ready }
@@ -794,10 +801,12 @@ stops:
       - sh reset.sh shop.yaml
     intro: The API server and the scheduler run in pods too. Who starts those, before there is an API server to ask?
     do:
+      - ssh kind-control-plane ls -1 /etc/kubernetes/manifests
       - ssh kind-control-plane mv /etc/kubernetes/manifests/kube-scheduler.yaml /root
+    mark: kube-scheduler.yaml
     until: { running: scheduler, count: 0 }
     say: A kubelet runs them from files. Without its file, the scheduler stops.
-    notes: 'These are static pods. To list their files, press T and type `ssh kind-control-plane ls /etc/kubernetes/manifests`. The kubelet itself is no pod, and is started by systemd.'
+    notes: 'These are static pods, and the next press shows their files. The kubelet itself is not a pod, and is started by systemd.'
 
   - name: Whose turn is it?
     minutes: 2

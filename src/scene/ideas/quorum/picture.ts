@@ -10,7 +10,7 @@ import { addPod } from '../kit/pods.ts';
 import { addQuestion } from '../kit/question.ts';
 import { cross, person, pipe, tick } from '../kit/shapes.ts';
 import type { Picture, Sheet } from '../kit/sheet.ts';
-import { BODY, text } from '../kit/type.ts';
+import { BODY, TITLE, text } from '../kit/type.ts';
 import { EXAMPLES } from './examples.ts';
 import { type Group, groupOf, type Member, type Side } from './members.ts';
 import { addSaving, priceOf } from './price.ts';
@@ -35,8 +35,14 @@ function draw(sheet: Sheet): void {
     return;
   }
   const { members, sides, voters, needed } = group;
-  const { left, room } = rowOf(sheet, group);
+  const { left, room, top } = rowOf(sheet, group);
   addQuestion(sheet, TEXT.question);
+  // A slide has no question that would say what these are.
+  if (sheet.focus.guided?.isPresented && room > 200)
+    sheet.add(
+      'name',
+      text(point(left + 16, top + 26), 'etcd', { width: 76, size: TITLE, align: 'start', colour: ETCD, isBold: true }),
+    );
   const price = priceOf(sheet, group);
   const xOf = (one: Member): number => left + (members.indexOf(one) + 0.5) * room;
   for (const [i, side] of sides.entries()) {
