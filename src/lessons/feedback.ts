@@ -17,7 +17,7 @@ import {
   typedAt,
 } from './gradebook.ts';
 import { homeworkOf } from './homework.ts';
-import { TEXT } from './homework-text.ts';
+import { numberedHeadingAt, TEXT } from './homework-text.ts';
 import { MISCONCEPTIONS } from './misconceptions.ts';
 
 const STYLE = `body { max-width: 46rem; margin: 2rem auto; padding: 0 1rem; font: 1rem/1.45 system-ui, sans-serif }
@@ -93,7 +93,7 @@ function feedbackOf(lesson: Lesson, row: Row, work: HandIn, hasSolutions: boolea
     // The closing sentence of tasks tells what the student has achieved.
     const isAchieved = items.every((item, i) => item.stop !== index || item.kind === 'question' || grade?.done[i]);
     return [
-      `<h2>${index + 1}. ${prose(stop.name)}</h2>`,
+      `<h2>${numberedHeadingAt(lesson, index) ?? `${index + 1}. ${prose(stop.name)}`}</h2>`,
       ...sections,
       listing(TEXT.feedback.typed, typedAt(work, index)),
       hasSolutions && isAchieved ? paragraph(stop.say) : '',

@@ -144,27 +144,21 @@ function varyOf(vary: NonNullable<Lesson['vary']>, isUsed: (name: string) => boo
 
 export const LECTURE_PARTS = ['kubectl', 'etcd', 'controller-manager', 'scheduler', 'workers', 'kubelet', 'containerd'];
 
-/** Whether a stop's preparation may stop a component. */
-const breaksPart = ({ prepare = [] }: Stop): boolean =>
-  prepare.some((step) =>
-    typeof step === 'string' ? /\/etc\/kubernetes|\b(systemctl|crictl|kubelet|p?kill)\b/.test(step) : 'break' in step,
-  );
+/** The nodes with their pods' names, and the Services. It has no components, whose state would give a repair away. */
+export const TASK_PICTURE = { view: 'idea/cluster', show: ['workers', 'services'] };
 
-/**
- * Homework that chooses no view gets the lecture's picture. Beside a question, the parts' jobs would be answers, and
- * beside a repair, their state would be the diagnosis.
- */
+/** For homework that chooses no view. Beside a question, the jobs of the lecture's parts would be answers. */
 function withPicture(stops: readonly Stop[]): readonly Stop[] {
   const choosesView = ({ view, show, look, touch, control, goal, question }: Stop): boolean =>
     Boolean(view ?? show ?? look ?? touch ?? control ?? goal ?? question?.evidence);
   if (stops.some(choosesView)) return stops;
-  return stops.map((stop) => ({
-    ...stop,
-    view: 'idea/cluster',
-    choices: { cards: 'own', ...stop.choices },
-    show:
-      stop.question || stop.writtenAnswer || (stop.tasks && breaksPart(stop)) ? ['kubectl', 'workers'] : LECTURE_PARTS,
-  }));
+  return stops.map((stop) => {
+    const show = stop.question || stop.writtenAnswer ? ['kubectl', 'workers'] : LECTURE_PARTS;
+    return {
+      ...stop,
+      ...(stop.tasks ? TASK_PICTURE : { view: 'idea/cluster', show, choices: { cards: 'own', ...stop.choices } }),
+    };
+  });
 }
 
 function stopOf(stop: Stop, marking: Marking, soFar: readonly Stop[]): Stop {

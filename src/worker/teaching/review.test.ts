@@ -262,5 +262,5 @@ it('a repair has to require the stopped component, which its picture does not gi
   expect(tighter).toContain('{ running: scheduler }');
   const lesson = lessonWith(load(tighter));
   expect(reviewOf({ lesson, isHomework: true }).doubts).toEqual([]);
-  expect(homeworkOf(lesson).lesson.stops[0]?.show).toEqual(['kubectl', 'workers']);
+  expect(homeworkOf(lesson).lesson.stops[0]?.show).toEqual(['workers', 'services']);
 });

@@ -20,6 +20,7 @@ import { addMoreNodes, addTrays, nodesToShow } from './nodes.ts';
 import { addOwners } from './owners.ts';
 import { addWaiting, namePods, statusOf } from './pod-words.ts';
 import { addReports, hasReports } from './reports.ts';
+import { addServices } from './services.ts';
 import { addStaticPods, controlPlaneNode } from './static-pods.ts';
 import { isCompact, streetLayoutOf } from './street-layout.ts';
 import { TEXT } from './text.ts';
@@ -51,6 +52,7 @@ function drawNodes(sheet: Sheet, cast: Cast, names: readonly string[]): void {
   const trays = traysOf(sheet, names, top, [], { hasNames: true });
   const pods = addTrays(sheet, trays, cast);
   if (cast.has('users')) addUsers(sheet, layout, pods);
+  else if (hasService) addServices(sheet, pods, top);
   if (pods.size <= 6 || !sheet.focus.figure) namePods(sheet, pods);
   if (isCompact(sheet) && hasService) addWaiting(sheet, point(176, top - 24), 298);
   else addWaiting(sheet, point(6, top - 24), sheet.by(300, 200));

@@ -23,6 +23,10 @@ export const STATES: States = {
       .wait(5_000)
       .until(/Pod deleted,.1.still wanted.*It is running/),
   'kube-proxy writes rules': (reader) => applied(reader, 'rules-written').until(/Traffic to 3 pods/),
+  'a Service without customers': (reader) => {
+    running(reader).focus = { only: ['workers', 'services'] };
+    return reader.until(/Service.*shop/);
+  },
   'all parts': (reader) =>
     reader.start({ profile: 'cloud', workers: 3 }).until(/starts pods.*runs containers.*writes rules.*asks the cloud/),
   'in a cloud': (reader) =>

@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { numberedHeadingAt } from '../../../lessons/homework-text.ts';
 import { type Fields, fieldsIn } from './fields-in-text.ts';
 import { type FilledForm, filledFormOf, refilled } from './filled-form.ts';
 import { FORMS, type FormKind, type Values } from './forms.ts';
@@ -41,4 +42,10 @@ it.each([
   ['Why does an app keep answering while the API server is down?', 'Why does an app keep answering while the API…'],
 ])('the heading of “%s” is its beginning', (ask, heading) => {
   expect(written('written', { ask, points: '1' }).name).toBe(heading);
+});
+
+it('a student is not shown a question twice', () => {
+  const stops = [FORMS.choice, FORMS.written, FORMS.own, FORMS.scale].map(({ fields, stopOf }) => stopOf(fields));
+  const headings = stops.map((_, i) => numberedHeadingAt({ lesson: 1, title: 'Quiz', stops }, i));
+  expect(headings).toEqual(['Question 1', 'Question 2', 'Task 3', undefined]);
 });

@@ -55,6 +55,7 @@ export function refilled(stop: Fields, { kind, values: before }: FilledForm, val
   const oldSteps = old.prepare?.map((step) => JSON.stringify(step)) ?? [];
   return {
     name: worded(stop.name, old.name, now.name),
+    ...(stop.view === old.view && { view: now.view }),
     prepare: [stop.prepare ?? now.prepare]
       .flat()
       .map((step) => now.prepare?.[oldSteps.indexOf(JSON.stringify(step))] ?? step),

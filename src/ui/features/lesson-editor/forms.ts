@@ -1,5 +1,5 @@
 /** The stops that a teacher adds by filling in a few fields. Each task sets up what it needs. */
-import { LECTURE_PARTS } from '../../../lessons/homework.ts';
+import { LECTURE_PARTS, TASK_PICTURE } from '../../../lessons/homework.ts';
 import type { Condition, Step, Stop, Task } from '../../../model/lessons/lesson.ts';
 import { TEXT } from './text.ts';
 
@@ -65,15 +65,15 @@ function headingOf(text = ''): string {
   return first.length > HEADING_LENGTH ? `${first.slice(0, HEADING_LENGTH).replace(/\s+\S*$/, '')}…` : first;
 }
 
-type TaskOfForm = Pick<Stop, 'name' | 'prepare' | 'show'> & Pick<Task, 'text' | 'until' | 'solution'>;
+type TaskOfForm = Pick<Stop, 'name' | 'prepare' | 'view'> & Pick<Task, 'text' | 'until' | 'solution'>;
 
 /** A stop with one task. Its conditions look only at the cluster, so that any way to the result counts. */
 const taskForm = (fields: Values, taskOf: (values: Required<Values>) => TaskOfForm): StopForm => ({
   fields: { ...fields, points: '2' },
   stopOf(values) {
-    const { name, prepare = [], show = CLUSTER.show, text, until, solution } = taskOf(values as Required<Values>);
+    const { name, prepare = [], view, text, until, solution } = taskOf(values as Required<Values>);
     const tasks = [{ text, points: Number(values.points), until, solution }];
-    return { name, ...CLUSTER, show, prepare: [...HEALTHY, ...prepare], tasks };
+    return { name, ...(view ? { view } : TASK_PICTURE), prepare: [...HEALTHY, ...prepare], tasks };
   },
 });
 
@@ -132,6 +132,7 @@ export const FORMS = {
   })),
   scale: taskForm({ app: 'shop', image: IMAGE, replicas: '5' }, ({ app, image, replicas }) => ({
     name: form.scale(app),
+    view: `idea/replicas/Deployment/default/${app}`,
     prepare: running(app, image, replicas === '2' ? 1 : 2),
     text: form.scaleText(app, Number(replicas), image),
     until: [runs(app, image, Number(replicas)), { pods: `app=${app}`, are: 'old' }],
@@ -139,6 +140,7 @@ export const FORMS = {
   })),
   rollout: taskForm({ app: 'shop', image: IMAGE, newImage: 'nginx:1.28' }, ({ app, image, newImage }) => ({
     name: form.update(app),
+    view: `idea/rollout/Deployment/default/${app}`,
     prepare: running(app, image),
     text: `${form.updateText(app, REPLICAS, newImage)} ${form.keepDeployment}`,
     until: [
@@ -186,7 +188,7 @@ export const FORMS = {
       ...onlyOn(node, { 'spec.unschedulable': true }),
       { pods: 'all', are: 'evictable', namespace: '*', node, count: 0 },
       ...[app, `${app}-admin`].flatMap((name): Condition[] => [
-        { pods: `app=${name}`, are: 'ready', count: REPLICAS },
+        { objects: `Deployment/${name}`, where: { 'status.readyReplicas': REPLICAS } },
         { pods: `app=${name}`, are: 'old' },
       ]),
       { stoppedApps: 'all', count: 0 },
@@ -209,8 +211,6 @@ export const FORMS = {
   })),
   kubelet: taskForm({ node: 'kind-worker' }, ({ node }) => ({
     name: form.repair(node),
-    // A red kubelet in the picture would be the answer.
-    show: ['kubectl', 'workers'],
     prepare: [
       { break: { kind: 'kubelet-stop', target: node } },
       { wait: { objects: `Node/${node}`, where: { 'status.conditions.Ready.status': 'Unknown' } } },

@@ -1,5 +1,6 @@
 import { useEffect } from 'react';
 import { useStore } from 'zustand';
+import { numberedHeadingAt } from '../../../lessons/homework-text.ts';
 import type { Lesson } from '../../../model/lessons/lesson.ts';
 import { createWorkerSource } from '../../../worker/client.ts';
 import { WhatIsMissing } from '../../features/hand-in/WhatIsMissing.tsx';
@@ -68,11 +69,13 @@ function Opened() {
 
 function HomeworkStep({ lesson }: { readonly lesson: Lesson }) {
   const stop = useLesson(stopOf);
+  const index = useLesson((state) => state.preparing ?? state.index);
   const { goalMet, tasksDone, answered } = HOMEWORK.work;
   const ending = stop?.goal ? goalMet : stop?.tasks ? tasksDone : stop?.question && answered;
   return (
     <Step
       lesson={lesson}
+      heading={numberedHeadingAt(lesson, index)}
       header={<HomeworkHeader lesson={lesson} />}
       homework={{ buttons: <HomeworkButtons />, ending, answer: stop?.writtenAnswer && <WrittenAnswer /> }}
     />

@@ -38,12 +38,14 @@ interface StepProps extends Leading {
   readonly lesson: Lesson;
   /** All of the header but the switch to the whole cluster. */
   readonly header: ReactNode;
+  /** In place of the stop's name. */
+  readonly heading?: string;
   /** A link below the introduction of a challenge that is still open. */
   readonly beforeGoal?: ReactNode;
 }
 
 /** The present step of a lesson, a chapter, a path, a challenge or homework. */
-export function Step({ lesson, header, beforeGoal, ...leading }: StepProps) {
+export function Step({ lesson, header, heading, beforeGoal, ...leading }: StepProps) {
   const session = useSession();
   const state = useLesson((all) => all);
   const index = state.preparing ?? state.index;
@@ -75,7 +77,7 @@ export function Step({ lesson, header, beforeGoal, ...leading }: StepProps) {
   const panels = isAtWork && <Tools key={index} stop={stop} tools={tools} onAgain={onAgain} />;
   const words = (
     <div key={`words ${index}`} className={styles.words} ref={toTop}>
-      <h1 tabIndex={-1}>{stop.name}</h1>
+      <h1 tabIndex={-1}>{heading ?? stop.name}</h1>
       {isReadable && <Paragraphs text={stop.intro} />}
       {isSet && <BulletList lines={stop.bullets} />}
       {isSet && stop.docker && (
