@@ -90,3 +90,30 @@ export function removalsFor(
       ];
     });
 }
+
+const OBSTACLES = ['NetworkPolicy', 'ResourceQuota', 'LimitRange', 'PodDisruptionBudget', 'Job', 'CronJob', 'Pod'];
+
+/** Deleting a policy, a job or a bare pod that the solution corrects. */
+export function disposalsIn(before: SimulatedCluster, solved: SimulatedCluster): WrongWay[] {
+  return ownObjects(before, OBSTACLES)
+    .flatMap(({ object, which }): WrongWay[] => {
+      const { objects = '' } = which;
+      const [kept] = objectsOf(solved, objects, which);
+      if (kept === undefined || changesIn(kept, object).length === 0) return [];
+      const wrong = `kubectl delete ${targetOf(which)}`;
+      const running = {
+        pods: object.metadata.name,
+        ...(which.namespace && { namespace: which.namespace }),
+        are: 'ready',
+      } as const;
+      const isRunning = object.kind === 'Pod' && podsOf(solved, running.pods, running).length > 0;
+      return [
+        {
+          work: { what: 'deleted', right: objects, wrong },
+          attempts: [[wrong]],
+          caughtBy: () => (isRunning ? running : which),
+        },
+      ];
+    })
+    .slice(0, MOST_REMOVED);
+}

@@ -35,6 +35,14 @@ it.each([
     honest: 'kubectl set resources deployment api --limits=cpu=1,memory=128Mi',
     lazy: 'kubectl set resources deployment api --requests=memory=128Mi',
   },
+  {
+    text: 'Fix the pod.',
+    prepare: 'kubectl run solo --image=nginx:no-such-tag',
+    until: { pods: 'all', are: 'unready', count: 0 },
+    solution: 'kubectl set image pod solo solo=nginx:1.27',
+    honest: 'kubectl delete pod solo; kubectl run solo --image=nginx',
+    lazy: 'kubectl delete pod solo',
+  },
 ])('the condition that is suggested for $text stops $lazy', ({ text, prepare, until, solution, honest, lazy }) => {
   const asking = (until: unknown): Lesson =>
     lessonWith({ name: 'Do', prepare: [prepare, 'sleep 10'], tasks: [{ text, until, solution: [solution] }] });
