@@ -128,15 +128,22 @@ function Evidence({ lesson, row, index }: MarkProps) {
       ) : (
         <>
           <ul>
-            {checks?.map(lineOf).map(({ isMet, subject, expected, found }, i) => (
-              // biome-ignore lint/suspicious/noArrayIndexKey: the list never changes.
-              <li key={i} data-problem={!isMet}>
-                {isMet ? '✓' : '✗'} {subject}
-                <small>
-                  {words.expected}: {expected} · {words.found}: {found}
-                </small>
-              </li>
-            ))}
+            {checks
+              ?.map(lineOf)
+              .sort((a, b) => Number(a.isMet) - Number(b.isMet))
+              .map(({ isMet, subject, expected, found }, i) => (
+                // biome-ignore lint/suspicious/noArrayIndexKey: the list never changes.
+                <li key={i} data-problem={!isMet}>
+                  {isMet ? '✓' : '✗'} {subject}
+                  {isMet ? (
+                    ` (${found})`
+                  ) : (
+                    <small>
+                      {words.expected}: {expected} · {words.found}: {found}
+                    </small>
+                  )}
+                </li>
+              ))}
           </ul>
           {reason && <p>{reason}</p>}
           {isSeen &&

@@ -36,6 +36,7 @@ const without = (object: string): Step => `kubectl delete ${object} --ignore-not
 /** Replaces a Deployment of that name, so that a mistake in an earlier task costs nothing here. */
 const running = (app: string, image: string, replicas = REPLICAS): Step[] => [
   without(`deployment ${app}`),
+  without(`pods -l app=${app}`),
   `kubectl create deployment ${app} --image ${image} --replicas ${replicas}`,
   `kubectl rollout status deployment ${app} --timeout=60s`,
 ];
@@ -132,7 +133,6 @@ export const FORMS = {
   })),
   scale: taskForm({ app: 'shop', image: IMAGE, replicas: '5' }, ({ app, image, replicas }) => ({
     name: form.scale(app),
-    view: `idea/replicas/Deployment/default/${app}`,
     prepare: running(app, image, replicas === '2' ? 1 : 2),
     text: form.scaleText(app, Number(replicas), image),
     until: [runs(app, image, Number(replicas)), { pods: `app=${app}`, are: 'old' }],
