@@ -26,8 +26,9 @@ export function addNewPod(sheet: Sheet, room: Room): void {
   const area = rect(LEFT, sheet.by(52, 88), Math.min(sheet.width - 44, Math.max(8, length(asked))), 58);
   const isPlaced = Boolean(pod?.spec.nodeName) && !room.isDragged;
   const isStuck = !room.isDragged && !isPlaced && decision?.message !== undefined;
-  const request = asked === 0 ? TEXT.asksNothing : TEXT.asks(amountText(resource, asked));
   const { name } = app.object.metadata;
+  const amount = amountText(resource, asked);
+  const request = asked === 0 ? TEXT.asksNothing : isPlaced ? TEXT.has(name, amount) : TEXT.asks(amount);
   const style = { width: sheet.by(730, 456), size: sheet.by(28, BODY + 2), isBold: true, align: 'start' } as const;
   sheet.add('request-text', text(point(LEFT, sheet.by(26, 66)), request, style));
   const status = isPlaced

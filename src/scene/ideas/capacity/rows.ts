@@ -34,6 +34,7 @@ import { isReplacement, nomineesIn, victimsOn } from './preemption.ts';
 import { hasStatedUse, isShortOf, type NodeRoom, overuserOn, type Room, type Tenant } from './room.ts';
 import { addStanding } from './standing.ts';
 import { TEXT } from './text.ts';
+import { startsOfUse } from './use-bars.ts';
 
 export const LEFT = 12;
 const MOST_BLOCKS = 40;
@@ -297,15 +298,32 @@ function addTrial(sheet: Sheet, room: Room, node: NodeRoom, gap: Rect, wanted: n
   );
 }
 
+interface Stretch {
+  readonly from: number;
+  readonly to: number;
+  readonly isBar?: boolean;
+}
+
 function addUse(sheet: Sheet, { resource }: Room, node: NodeRoom, lane: Rect, length: (amount: number) => number) {
   const all = [...node.tenants, ...(node.own ? [node.own] : [])];
   const parts: Drawing[] = [];
-  let x = lane.x;
-  for (const { used, app } of all) {
-    const width = Math.min(length(used), right(lane) - x);
-    if (width > 0.5) parts.push(box(rect(x, lane.y + 2, width, 26), { radius: 3, fill: app?.colour ?? SYSTEM_COLOUR }));
-    x += width;
+  // A figure compares the node's total use with its total reservations.
+  const starts = startsOfUse(all, sheet.focus.figure ? 0 : node.size);
+  // The words go into the longest stretch that is all bar or all empty. A bar below its own pod is preferred.
+  const stretches: Stretch[] = [];
+  let [from, x] = [lane.x, lane.x];
+  for (const [i, { used, app }] of all.entries()) {
+    const start = lane.x + length(starts[i] ?? 0);
+    const width = Math.min(length(used), right(lane) - start);
+    if (width <= (sheet.focus.figure ? 0.5 : 3)) continue;
+    parts.push(box(rect(start, lane.y + 2, width, 26), { radius: 3, fill: app?.colour ?? SYSTEM_COLOUR }));
+    if (start - x > 3) {
+      stretches.push({ from, to: x, isBar: true }, { from: x, to: start });
+      from = start;
+    }
+    x = start + width;
   }
+  stretches.push({ from, to: x, isBar: true }, { from: x, to: right(lane) });
   const total = all.reduce((sum, { used }) => sum + used, 0);
   const over = overuserOn({ ...node, tenants: all });
   const isStated = all.every(({ app, pod }) => app?.isSystem || hasStatedUse(sheet, pod));
@@ -317,18 +335,18 @@ function addUse(sheet: Sheet, { resource }: Room, node: NodeRoom, lane: Rect, le
       over.app?.object.metadata.name ?? '',
       amountText(resource, over.used),
     );
-
-  const [after, within] = [rect(x, lane.y, right(lane) - x, 30), rect(lane.x, lane.y, x - lane.x, 30)];
-  const isAfter = after.width > within.width;
+  const brief = over && TEXT.uses(over.app?.object.metadata.name ?? '', amountText(resource, over.used));
+  const roomIn = ({ from, to, isBar }: Stretch): number => (to - from) * (isBar && from > lane.x ? 2 : 1);
+  const place = stretches.reduce((best, one) => (roomIn(one) > roomIn(best) ? one : best));
   const style = {
-    width: (isAfter ? after : within).width - 10,
+    width: place.to - place.from - 10,
     align: 'start',
-    colour: isIdle ? SOFT : isAfter ? INK : ON_APP,
+    colour: isIdle ? SOFT : place.isBar ? ON_APP : INK,
     size: BODY,
     isBold: !isIdle,
   } as const;
-  const marks = [special ?? usual, usual, amountText(resource, total)]
-    .map((words) => text(point((isAfter ? x : lane.x) + 8, lane.y + 15), words, style))
+  const marks = [special ?? usual, brief ?? usual, usual, amountText(resource, total)]
+    .map((words) => text(point(place.from + 8, lane.y + 15), words, style))
     .find((one) => one.every(({ whole }) => whole === undefined));
   sheet.add(`use/${node.name}`, [parts, marks], { area: lane, label: special ?? usual });
 }

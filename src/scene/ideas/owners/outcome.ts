@@ -15,6 +15,13 @@ export function remarkOf({ waiting, places, gone }: Row): string | undefined {
   return waiting ? TEXT.waits(...waiting) : exclusion && !gone ? TEXT.excluded[exclusion] : undefined;
 }
 
+/** The successor's claim is no older than the successor, so the pod before it had another. */
+function hasNewDisk({ state }: Sheet, { places, successor }: Row): boolean {
+  const { pod, claim = '' } = places.find((one) => one.pod?.metadata.uid === successor?.uid) ?? {};
+  const [podAt = '', claimAt = ''] = [pod, state.object(claim)].map((one) => one?.metadata.creationTimestamp);
+  return Date.parse(podAt) - Date.parse(claimAt) <= 1_000;
+}
+
 export function addOutcome(sheet: Sheet, row: Row, area: Rect): void {
   const { kind, app, gone, successor, places } = row;
   const style = { size: TITLE, isBold: true, colour: CONTROLLER, lines: 2 };
@@ -48,7 +55,9 @@ export function addOutcome(sheet: Sheet, row: Row, area: Rect): void {
     ? TEXT.notReplaced
     : kind === 'StatefulSet' && !hasDisk
       ? TEXT.sameName
-      : TEXT.verdicts[kind];
+      : hasNewDisk(sheet, row)
+        ? TEXT.newDisk
+        : TEXT.verdicts[kind];
   const left = to.x + sheet.by(90, 56);
   sheet.add('outcome', [
     text(shifted(from, 0, size / 2 + 17), shortPodName(gone.key), { ...name, colour: SOFT }),

@@ -19,7 +19,7 @@ import { TEXT } from './text.ts';
 const SIZE = 76;
 
 export function addPlaces(sheet: Sheet, row: Row, area: Rect): void {
-  const { kind, app, places, successor } = row;
+  const { kind, app, successor } = row;
   const list = { ...area, height: sheet.by(106, 134) };
   const title = shifted(list, 18, 28);
   sheet.backdrop(
@@ -38,6 +38,7 @@ export function addPlaces(sheet: Sheet, row: Row, area: Rect): void {
     { label: `${kind} ${app.object.metadata.name}`, selects: { type: 'object', key: app.key } },
   );
   const most = sheet.by(5, 3);
+  const places = row.places.filter(({ isSpare }, i) => !isSpare || i < most);
   const matters = ({ pod, exclusion }: PodSlot) =>
     exclusion || pod === undefined || pod.metadata.uid === successor?.uid;
   const shown = fewOf(places, places.length > most ? most - 1 : most, matters);
@@ -48,6 +49,14 @@ export function addPlaces(sheet: Sheet, row: Row, area: Rect): void {
     if (place.node !== undefined)
       addNode(sheet, place.node, rect(at.x - pitch / 2 + 5, at.y - 52, pitch - 10, bottom(area) - at.y + 52));
     if (place.claim !== undefined) addDisk(sheet, row, place, at);
+    if (place.isSpare && place.pod === undefined) {
+      if (place.claim)
+        sheet.add(
+          `place/${place.name}`,
+          text(shifted(at, 0, 36), TEXT.diskStays, { width: pitch - 20, lines: 2, colour: SOFT }),
+        );
+      continue;
+    }
     addEntry(sheet, row, place, point(at.x, bottom(list) - 30), at, pitch, i);
     addOne(sheet, row, place, at, pitch);
   }

@@ -22,6 +22,8 @@ export interface PodSlot {
   readonly exclusion?: Exclusion;
   /** Its pod has just been deleted. */
   readonly isGap?: boolean;
+  /** The StatefulSet has been scaled down, and no longer wants a pod here. */
+  readonly isSpare?: boolean;
 }
 
 export interface Row {
@@ -86,20 +88,27 @@ function presentRow(sheet: Sheet, app: App): Row {
 const LATER_MS = 10_000;
 const PASSING = /^node\.(kubernetes\.io\/not-ready|cloudprovider\.kubernetes\.io\/uninitialized)$/;
 const MOST_PLACES = 1_000;
+const MOST_SPARE = 3;
 
 function namedPlaces({ state }: Sheet, { object, pods }: App): Pick<Row, 'places' | 'waiting'> {
   const { metadata, spec } = object as StatefulSet;
   const byName = new Map(pods.map((pod) => [pod.metadata.name, pod]));
   const template = spec.volumeClaimTemplates?.[0]?.metadata?.name;
-  const places = Array.from({ length: Math.min(spec.replicas ?? 1, MOST_PLACES) }, (_, i) => {
+  const wanted = Math.min(spec.replicas ?? 1, MOST_PLACES);
+  const all = Array.from({ length: wanted + MOST_SPARE }, (_, i) => {
     const name = `${metadata.name}-${(spec.ordinals?.start ?? 0) + i}`;
     const claim = `PersistentVolumeClaim/${metadata.namespace}/${template}-${name}`;
-    return { name, pod: byName.get(name), claim: state.object(claim) && claim };
+    return { name, pod: byName.get(name), claim: state.object(claim) && claim, isSpare: i >= wanted };
   });
+  const places = all.slice(0, wanted);
+  const spare = all.slice(wanted, all.findLastIndex(({ claim }) => claim) + 1);
   const first = places.findIndex(({ pod }) => pod === undefined || podState(pod).look !== 'running');
   const [awaited, next] = [places[first], places.find(({ pod }, i) => i > first && pod === undefined)];
   const isOrdered = spec.podManagementPolicy !== 'Parallel';
-  return { places, waiting: isOrdered && awaited && next ? [next.name, awaited.name] : undefined };
+  return {
+    places: [...places, ...spare],
+    waiting: isOrdered && awaited && next ? [next.name, awaited.name] : undefined,
+  };
 }
 
 function nodePlaces(sheet: Sheet, { object, pods }: App): PodSlot[] {

@@ -19,6 +19,18 @@ export const STATES: States = {
   'its pod comes back with a new name': (reader) =>
     deleting(reader, 'Deployment').until(/Try another kind.*created.*A new name, and its node/),
   'a StatefulSet keeps name and disk': (reader) => deleting(reader, 'StatefulSet').until(/db-0 db-0 The same name/),
+  'a disk stays after scaling down': (reader) =>
+    reader
+      .example()
+      .press('kind/StatefulSet')
+      .press('fewer')
+      .until(/the disk stays/),
+  'a deleted claim is made anew': (reader) =>
+    reader
+      .example()
+      .press('kind/StatefulSet')
+      .act({ act: 'type', terminal: '1', text: 'kubectl delete pvc --all --wait=false; kubectl delete pod db-0\n' })
+      .until(/empty disk/),
   'a DaemonSet keeps the node': (reader) => deleting(reader, 'DaemonSet').until(/on the same node/),
   'a new node': (reader) =>
     reader
