@@ -82,3 +82,11 @@ test('a Compose file among other files is opened and recognised', async ({ page 
     .setInputFiles([file('ci.yml', 'on: push'), file('compose.yml', COMPOSE)]);
   await expect(lessonLink(page)).toBeVisible();
 });
+
+test('a newcomer comes back to the shop and its few controls', async ({ page }) => {
+  await page.goto('index.html?shop');
+  await page.waitForFunction(() => sessionStorage.getItem('orrery.moment')?.includes('orrery/shop'));
+  await page.reload();
+  await expect(button(page, 'Pods and customers')).toHaveAttribute('aria-pressed', 'true', { timeout: 60_000 });
+  await expect(button(page, 'Show all controls')).toBeVisible();
+});

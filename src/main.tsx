@@ -1,6 +1,7 @@
 import { isIdea } from './model/view-addresses.ts';
 import { followLessonOfAddress } from './ui/features/actions/lesson-actions.ts';
 import { loadPictureActions } from './ui/features/diagram/perform.ts';
+import { NEWCOMER } from './ui/features/pictures/newcomer.ts';
 import { workToResume } from './ui/features/runs/kept.ts';
 import { keepForReload } from './ui/features/runs/reload.ts';
 import { loadRunOfAddress } from './ui/features/runs/runs.ts';
@@ -10,6 +11,7 @@ import { takeFontsAfter } from './ui/kit/fonts.ts';
 import { offerOf } from './ui/kit/offer.ts';
 import { keepForOffline } from './ui/kit/offline.ts';
 import { startOptions } from './ui/kit/start.ts';
+import { stored } from './ui/kit/stored.ts';
 import { App } from './ui/pages/full/App.tsx';
 import { SessionContext } from './ui/session/context.ts';
 import { createSession } from './ui/session/create-session.ts';
@@ -30,7 +32,8 @@ if (import.meta.env.DEV && (await import('./ui/kit/first-visit.ts')).isFirstVisi
   await new Promise(() => {});
 }
 
-const start = startOptions(location.search);
+const isNewcomer = stored('localStorage', NEWCOMER);
+const start = startOptions(location.search || (isNewcomer && !location.hash ? 'shop' : ''));
 keepPreferences(() => localStorage);
 // The development server can show a made-up cluster: index.html#fixture.
 const isFixture = import.meta.env.DEV && location.hash.startsWith('#fixture');
@@ -57,7 +60,8 @@ if (!isFixture) {
   if (before === undefined && start.hasShop) void loadPictureActions().then(({ openShop }) => openShop(session, start));
   if (before === undefined && new URLSearchParams(location.search).has('operator'))
     void loadPictureActions().then(({ openTemplate }) => openTemplate(session));
-  void keepForReload(session, before);
+  const restored = keepForReload(session, before);
+  if (before && isNewcomer) void loadPictureActions().then(({ returnToShop }) => returnToShop(session, restored));
   keepForOffline();
   followLessonOfAddress(session, before === undefined);
   // Also when another run's link is put into the address of this page.

@@ -10,11 +10,13 @@ import { attempt, createCluster } from '../../session/cluster.ts';
 import { perSession } from '../../session/per-session.ts';
 import { isPast } from '../../session/playback.ts';
 import type { Session } from '../../session/session.ts';
+import { tellSince } from '../../session/story.ts';
 import { openView, setChoice } from '../../session/view.ts';
 import { call, lessonStore } from '../lesson/store.ts';
+import { addressNow } from '../runs/kept.ts';
 import { runInTerminal } from '../terminal/run.ts';
 import { terminalsStore } from '../terminal/terminals.ts';
-import { beginWithFewControls } from './few-controls.ts';
+import { beginWithFewControls, hasFewControls } from './few-controls.ts';
 import { openPicture } from './open.ts';
 import { LEVELS, SHOP, SHOP_OBJECTS, type Suggested } from './suggested.ts';
 
@@ -199,6 +201,21 @@ export async function openShop(session: Session, { options, view }: StartOptions
   if (view === LEVELS.shop.view) beginWithFewControls(session);
   await trySuggestion(session, SHOP, options);
   if (view !== LEVELS.shop.view) openView(session, view);
+}
+
+/** A newcomer's kept cluster comes back running, and as simple as it began. A link to a run or a lesson is left alone. */
+export async function returnToShop(session: Session, restored: Promise<void>): Promise<void> {
+  if (/[?#]/.test(addressNow())) return;
+  beginWithFewControls(session);
+  await restored;
+  const { address } = session.view.getState();
+  if (!hasFewControls.getState()) return;
+  if (address === LEVELS.shop.view) openPicture(session, address, LEVELS.shop.parts, true);
+  tellSince(session, session.mirror.now);
+  const watching = watchingOf(session);
+  watching.set = watching.speed ?? 1;
+  session.source.speed(watching.set);
+  session.source.play();
 }
 
 /** The same picture for the shop of the first visit, which an example may then replace without asking. */
