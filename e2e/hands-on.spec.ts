@@ -94,6 +94,7 @@ test('a lesson with tasks is finished by keyboard alone, and adds to the cheat s
   await expect(main).toContainText('safe in the cellar', { timeout: 60_000 });
   await goOn(page, 'Finish');
   await expect(main).toContainText('You can now');
+  await expect(main.locator('.press')).toBeInViewport({ ratio: 1 });
   await expect(page.getByRole('navigation', { name: 'What happened underneath' })).toContainText('kube-proxy');
   await page.getByRole('link', { name: 'Your cheat sheet' }).press('Enter');
   await expect(page.getByRole('heading', { level: 2 })).toHaveText(['Services and labels']);

@@ -3,6 +3,10 @@ import { expect, type Locator, type Page, test } from '@playwright/test';
 const picture = (page: Page): Locator => page.getByRole('region', { name: 'The cluster' });
 const part = (page: Page, id: string): Locator => picture(page).locator(`[data-part="${id}"]`).last();
 const onward = (page: Page): Locator => page.getByRole('button', { name: 'Continue', exact: true });
+const smallestType = (page: Page): Promise<number> =>
+  picture(page)
+    .locator('.react-flow__node text')
+    .evaluateAll((texts) => Math.min(...texts.map((one) => Number.parseFloat(getComputedStyle(one).fontSize))));
 
 /** Drags a handle to the left, and lets go when it says that it is at that value. */
 async function dragLeftTo(page: Page, handle: Locator, value: RegExp): Promise<void> {
@@ -34,10 +38,7 @@ test.describe('on a phone', () => {
     await expect(page.getByRole('heading', { name: /until you have five/ })).toBeInViewport();
     const more = part(page, 'more-pods');
     await expect(more).toBeInViewport({ ratio: 1 });
-    const sizes = (texts: Element[]): number[] => texts.map((one) => Number.parseFloat(getComputedStyle(one).fontSize));
-    const smallest = async () =>
-      Math.min(...(await picture(page).locator('.react-flow__node text').evaluateAll(sizes)));
-    await expect.poll(smallest).toBeGreaterThanOrEqual(14);
+    await expect.poll(() => smallestType(page)).toBeGreaterThanOrEqual(14);
     for (const replicas of [2, 3, 4, 5]) {
       await more.tap();
       await expect(page.getByRole('log')).toContainText(`--replicas=${replicas}`);
@@ -57,6 +58,19 @@ test.describe('on a phone', () => {
     for (const name of ['kubectl', 'get', 'nodes', 'Remove the last word', 'pods', 'shop', 'Enter'])
       await page.getByRole('group', { name: 'Next word' }).getByRole('button', { name, exact: true }).tap();
     await expect(page.getByRole('log')).toContainText(/kubectl get pods shop\s*NAME +READY/);
+  });
+
+  test('a tall picture stays readable and takes turns with the editor, and the way on stays in sight', async ({
+    page,
+  }) => {
+    await page.goto('learn/network-policy.html#2');
+    const edit = page.getByRole('button', { name: 'Edit policy.yaml' });
+    await expect(edit).toBeVisible({ timeout: 90_000 });
+    await expect.poll(() => smallestType(page)).toBeGreaterThanOrEqual(11);
+    await edit.tap();
+    await expect(page.locator('.cm-line.marked')).toBeInViewport();
+    await page.setViewportSize({ width: 390, height: 500 });
+    await expect(onward(page)).toBeInViewport({ ratio: 1 });
   });
 
   test('an example is inserted at its place, and the whole picture stays in sight', async ({ page }) => {

@@ -149,6 +149,7 @@ export const TASK = fields(
     until: conditions('The task is done once this holds, however the reader got there.'),
     ...AIDS,
     afterPrevious: { type: 'boolean', description: 'It counts only once the task before it is done.' },
+    showsAnswer: { type: 'boolean', description: 'Learn answers the stop’s question right after this task.' },
     hints: list(
       'A hint with "when" describes a mistake, and the first that fits appears by itself. The others are shown one by one on request, followed by the solution.',
       fields(

@@ -131,6 +131,8 @@ export interface Task extends Aids {
   readonly until: Conditions;
   /** It counts only once the task before it is done. Other tasks can be done in any order. */
   readonly afterPrevious?: boolean;
+  /** The stop's question is answered once this task is done, and not only after the last. */
+  readonly showsAnswer?: boolean;
   readonly hints?: readonly Hint[];
   readonly solution: readonly Step[];
   /** Its weight in a score; 1 if it is left out. */

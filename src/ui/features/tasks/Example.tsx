@@ -1,10 +1,11 @@
 import { useState } from 'react';
 import { useStore } from 'zustand';
+import type { Step } from '../../../model/lessons/lesson.ts';
 import { Button } from '../../kit/Button.tsx';
 import { useSession } from '../../session/context.ts';
 import { code } from '../lesson/Prose.tsx';
 import { draftsStore } from './drafts.ts';
-import { commandsIn, hasPlaceholder } from './example-commands.ts';
+import { commandsIn, hasPlaceholder, needsAdapting } from './example-commands.ts';
 import { filesStore } from './files.ts';
 import styles from './TaskList.module.css';
 import { TEXT } from './text.ts';
@@ -14,12 +15,15 @@ interface ExampleProps {
   readonly label?: string;
   /** Runs a command in a terminal that the reader can see. */
   onRun?(command: string): void;
+  /** Puts a command at its prompt that the reader has to change first. */
+  onEdit?(command: string): void;
   /** The file that is in sight, into which YAML can be inserted. */
   readonly file?: string;
+  readonly solution?: readonly Step[];
 }
 
 /** YAML to copy from, or commands to type; nothing without a text. */
-export function Example({ text, label, onRun, file }: ExampleProps) {
+export function Example({ text, label, onRun, onEdit, file, solution = [] }: ExampleProps) {
   const { insert, isInserted } = useInsertion(file, text);
   if (text === undefined || isInserted) return null;
   const commands = label === undefined ? commandsIn(text) : undefined;
@@ -28,11 +32,18 @@ export function Example({ text, label, onRun, file }: ExampleProps) {
       // biome-ignore lint/suspicious/noArrayIndexKey: a command may come twice.
       <div key={i} className={`${styles.example} ${styles.command}`}>
         <pre>{code(command)}</pre>
-        {onRun && !hasPlaceholder(command) && (
-          <Button small icon="play" aria-label={`${TEXT.run}: ${command}`} onClick={() => onRun(command)}>
-            {TEXT.run}
-          </Button>
-        )}
+        {hasPlaceholder(command) || needsAdapting(command, solution)
+          ? onEdit &&
+            !command.includes('\n') && (
+              <Button small aria-label={`${TEXT.adapt}: ${command}`} onClick={() => onEdit(command)}>
+                {TEXT.adapt}
+              </Button>
+            )
+          : onRun && (
+              <Button small icon="play" aria-label={`${TEXT.run}: ${command}`} onClick={() => onRun(command)}>
+                {TEXT.run}
+              </Button>
+            )}
       </div>
     ));
   return (

@@ -17,6 +17,7 @@ import { remarksOf } from '../editor/editor-store.ts';
 import { markLines, pasteBelow } from '../editor/marked-lines.ts';
 import { readSoon } from '../editor/outline.ts';
 import { offerRepair, repairHelp } from '../editor/repair-help.ts';
+import { scrollToLineAt } from '../editor/scroll.ts';
 import { lessonStore } from '../lesson/store.ts';
 import { runInTerminal } from '../terminal/run.ts';
 import { appliesFile, type Draft, draftsStore } from './drafts.ts';
@@ -142,15 +143,14 @@ function File({ file: { name, text, original, edition }, isShown, isBrief, mark 
   );
 }
 
-/** The feedback on an error takes room from the editor, whose cursor has just gone to the faulty line. */
+/** Feedback on an error changes the editor's size just after the cursor has gone to the faulty line. */
 function keepCursorInSight(view: EditorView): () => void {
   const { scrollDOM } = view;
-  let height = scrollDOM.clientHeight;
   const observer = new ResizeObserver(() => {
-    const hasShrunk = scrollDOM.clientHeight < height;
-    height = scrollDOM.clientHeight;
-    const { bottom } = view.lineBlockAt(view.state.selection.main.head);
-    if (hasShrunk && bottom > scrollDOM.scrollTop + height) scrollDOM.scrollTo({ top: bottom - 0.75 * height });
+    const { head } = view.state.selection.main;
+    const { top, bottom } = view.lineBlockAt(head);
+    const { scrollTop, clientHeight } = scrollDOM;
+    if (top <= scrollTop + view.defaultLineHeight || bottom > scrollTop + clientHeight) scrollToLineAt(view, head);
   });
   observer.observe(scrollDOM);
   return () => observer.disconnect();

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { commandsIn, hasPlaceholder } from './example-commands.ts';
+import { commandsIn, hasPlaceholder, needsAdapting } from './example-commands.ts';
 
 it.each([
   ['kubectl get pods\ncurl shop\n', ['kubectl get pods', 'curl shop']],
@@ -18,3 +18,12 @@ it('tells a placeholder from the name of a variable', () => {
     false,
   ]);
 });
+
+it.each([
+  ['kubectl get pods -l app=shop', 'kubectl delete pods -l app=shop', true],
+  ['kubectl create rolebinding a --role=b', 'kubectl create rolebinding a --role=b -n depot', true],
+  ['kubectl get pods -l app=shop', 'sleep 1; kubectl get pods -l app=shop', false],
+  ['kubectl get pods', 'kubectl delete pods shop', false],
+])('whether %j has to be adapted when the solution is %j', (example, solution, expected) =>
+  expect(needsAdapting(example, [solution])).toBe(expected),
+);

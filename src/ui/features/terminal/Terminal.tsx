@@ -92,6 +92,12 @@ function Session({ id, marked, takesFocus, turn, old }: TerminalProps & { readon
       screen.close();
     };
   }, [session, marked, since, isTouch]);
+  const offered = useStore(terminalsStore(session), (state) => state.offered);
+  useEffect(() => {
+    if (offered === undefined) return;
+    commandLine.current?.offer(offered);
+    terminalsStore(session).setState({ offered: undefined });
+  }, [session, offered]);
   const isNew = useRef(true);
   useEffect(() => {
     // The terminal may arrive late, when the reader has already gone to a button.

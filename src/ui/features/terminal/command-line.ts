@@ -84,6 +84,13 @@ export class CommandLine {
     this.replaceWord(/[/=]$/.test(word) ? word : `${word} `);
   }
 
+  /** Puts a command at the prompt without running it. The cursor takes the place of its dots, if it has any. */
+  offer(command: string): void {
+    const [before = '', ...after] = command.includes('…') ? command.split('…') : [`${command} `];
+    this.input.focus();
+    this.set(before, after.join('…'));
+  }
+
   eraseWord(): void {
     this.set(this.before.replace(/\S*\s*$/, ''), this.after);
   }

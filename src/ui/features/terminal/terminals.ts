@@ -22,6 +22,8 @@ interface Terminals {
   /** Hosts that the reader has allowed, each after the number of the run that may contact it. */
   readonly allowed: readonly string[];
   readonly size?: TerminalSize;
+  /** A command that waits to be put at the prompt, for the reader to change. */
+  readonly offered?: string;
   /** Where the text of a terminal ended when the reader last typed something. */
   readonly typedAt?: { readonly terminal: string; readonly end: number };
 }

@@ -7,22 +7,51 @@ import { customers } from '../../../../scene/ideas/kit/customers.ts';
 import { marksOf } from '../../../../scene/ideas/kit/marks.ts';
 import { Shapes } from '../../../kit/Shapes.tsx';
 import { progress } from '../progress/progress.ts';
-import { BARE_SHOP, FURNISHINGS, type Piece } from './furnishings.ts';
+import { BARE_SHOP, FURNISHINGS, type Furnishing, type Piece, type Spot } from './furnishings.ts';
 import styles from './stars.module.css';
 import { TEXT } from './text.ts';
 
 const drawn = (piece: Piece): ReactNode => piece.map(([fill, path]) => <path key={path} d={path} fill={fill} />);
 
+const PEN = { stroke: ON_APP, strokeWidth: 1.8, strokeLinejoin: 'round', strokeLinecap: 'round' } as const;
+
+const useStars = (): number =>
+  useStore(progress, ({ lessons }) => Object.values(lessons).flatMap(({ earned = [] }) => earned).length);
+
+export function useFurnishings(): Furnishing[] {
+  const total = useStars();
+  return FURNISHINGS.filter(({ stars }) => stars <= total);
+}
+
+/** One piece in another drawing. */
+export function Placed({
+  one: { piece, own },
+  at: [x, y, size],
+}: {
+  readonly one: Furnishing;
+  readonly at: Spot;
+}): ReactNode {
+  return (
+    <g
+      {...PEN}
+      className={styles.placed}
+      transform={`translate(${x} ${y}) scale(${size / own[2]}) translate(${-own[0]} ${-own[1]})`}
+    >
+      <g data-owned="true">{drawn(piece)}</g>
+    </g>
+  );
+}
+
 /** The shop as the stars of all lessons have furnished it, with the outline of the next piece. */
 export function OwnShop(): ReactNode {
-  const total = useStore(progress, ({ lessons }) => Object.values(lessons).flatMap(({ earned = [] }) => earned).length);
-  const [next = total] = FURNISHINGS.find(([stars]) => stars > total) ?? [];
+  const total = useStars();
+  const next = FURNISHINGS.find(({ stars }) => stars > total)?.stars ?? total;
   return (
     <figure className={styles.store}>
       <svg viewBox="0 0 560 200" aria-hidden="true">
-        <g stroke={ON_APP} strokeWidth={1.8} strokeLinejoin="round" strokeLinecap="round">
+        <g {...PEN}>
           {drawn(BARE_SHOP)}
-          {FURNISHINGS.filter(([stars]) => stars <= next).map(([stars, piece], i) => (
+          {FURNISHINGS.filter(({ stars }) => stars <= next).map(({ stars, piece }, i) => (
             <g key={stars} data-owned={stars <= total} style={{ '--turn': i + 2 } as CSSProperties}>
               {drawn(piece)}
             </g>

@@ -71,17 +71,30 @@ const TEAPOT_BALLOON: Piece = [
   [AQUA, `M88 46q-8-30 18-30q16 0 19 16l8-12h7l-16 26z${ring(106, 12, 3)}`],
 ];
 
-/** Each with the number of stars that it takes. The first course has enough for all. */
-export const FURNISHINGS: readonly (readonly [stars: number, piece: Piece])[] = [
-  [2, SIGN],
-  [5, TERRACE],
-  [10, TREE],
-  [16, CAT],
-  [23, BUNTING],
-  [31, MENU],
-  [40, LAMP],
-  [50, FLOWERS],
-  [65, BICYCLE],
-  [80, BALLOONS],
-  [100, TEAPOT_BALLOON],
+export interface Furnishing {
+  /** How many it takes. The first course has enough for all. */
+  readonly stars: number;
+  readonly piece: Piece;
+  /** The middle of its lower edge in this drawing, and its longer side. */
+  readonly own: Spot;
+  /** The same in the street above a lesson's picture, from the upper left corner of the shop. */
+  readonly inStreet: Spot;
+  /** And in the taller street of the picture of the cluster. */
+  readonly inPicture: Spot;
+}
+
+export type Spot = readonly [x: number, y: number, size: number];
+
+export const FURNISHINGS: readonly Furnishing[] = [
+  { stars: 2, piece: SIGN, own: [280, 50, 72], inStreet: [160, 0, 58], inPicture: [160, 14, 62] },
+  { stars: 5, piece: TERRACE, own: [458, 184, 100], inStreet: [416, 117, 124], inPicture: [-150, 188, 128] },
+  { stars: 10, piece: TREE, own: [48, 184, 126], inStreet: [-234, 117, 68], inPicture: [-274, 188, 142] },
+  { stars: 16, piece: CAT, own: [360, 50, 50], inStreet: [262, 0, 44], inPicture: [296, 0, 52] },
+  { stars: 23, piece: BUNTING, own: [478, 67, 168], inStreet: [-66, 16, 136], inPicture: [-84, 16, 168] },
+  { stars: 31, piece: MENU, own: [148, 184, 46], inStreet: [-20, 117, 38], inPicture: [-30, 188, 54] },
+  { stars: 40, piece: LAMP, own: [530, 184, 113], inStreet: [331, 117, 100], inPicture: [-228, 188, 140] },
+  { stars: 50, piece: FLOWERS, own: [202, 50, 52], inStreet: [42, 0, 46], inPicture: [30, 0, 52] },
+  { stars: 65, piece: BICYCLE, own: [92, 184, 64], inStreet: [-82, 117, 56], inPicture: [-84, 188, 64] },
+  { stars: 80, piece: BALLOONS, own: [128, 138, 76], inStreet: [298, 20, 54], inPicture: [336, 30, 70] },
+  { stars: 100, piece: TEAPOT_BALLOON, own: [107, 46, 66], inStreet: [100, 0, 46], inPicture: [36, 158, 40] },
 ];

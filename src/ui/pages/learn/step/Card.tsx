@@ -85,9 +85,9 @@ function useKeptInSight(card: RefObject<HTMLElement | null>, isAtWork: boolean):
       height = element.offsetHeight;
     });
     observer.observe(element);
-    // On a phone the tool and the picture take room from the column.
-    const ofColumn = new ResizeObserver(() => column?.closest(AT_WORK_ON_PHONE) && show());
-    if (column) ofColumn.observe(column);
+    // On a phone the tool takes room from the page around the column.
+    const ofPage = new ResizeObserver(() => column?.closest(AT_WORK_ON_PHONE) && show());
+    if (column?.parentElement) ofPage.observe(column.parentElement);
     element.addEventListener('click', act);
     const stop = terminals.subscribe(({ typedAt }, before) => {
       if (typedAt === before.typedAt) return;
@@ -96,7 +96,7 @@ function useKeptInSight(card: RefObject<HTMLElement | null>, isAtWork: boolean):
     });
     return () => {
       observer.disconnect();
-      ofColumn.disconnect();
+      ofPage.disconnect();
       column?.style.removeProperty('--card');
       element.removeEventListener('click', act);
       stop();

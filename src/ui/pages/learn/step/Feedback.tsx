@@ -54,7 +54,7 @@ export function Feedback({ task, mark, isHomework }: FeedbackProps) {
     advice ?? (error ? failure : isEarlier ? TEXT.past : latest.line && isMap && !isHomework ? health : undefined);
   if (text === undefined || isOutdated || latest.damage?.isGone) return null;
   return (
-    <div key={text} ref={error ? intoSight : undefined} data-tone={error ? 'bad' : 'plain'}>
+    <div key={text} ref={error ? intoSight : uncover} data-tone={error ? 'bad' : 'plain'}>
       <Said text={text} />
       {error && <samp>{error}</samp>}
     </div>
@@ -81,4 +81,9 @@ export function DamageNotice({ task, mark }: Partial<Pick<FeedbackProps, 'task' 
 }
 
 /** On a phone the card has often scrolled away by the time that a command fails. */
-const intoSight = (element: HTMLElement | null): void => element?.parentElement?.scrollIntoView({ block: 'start' });
+function intoSight(element: HTMLElement | null): void {
+  element?.parentElement?.scrollIntoView({ block: 'start' });
+  uncover(element);
+}
+
+const uncover = (element: HTMLElement | null): void => void element?.scrollIntoView({ block: 'nearest' });

@@ -21,6 +21,7 @@ import { useView } from '../../../session/selectors.ts';
 import type { Session } from '../../../session/session.ts';
 import { openView } from '../../../session/view.ts';
 import { KeepCrop, useCrop } from './crop.ts';
+import { Furniture } from './Furniture.tsx';
 import { Pointers } from './Pointers.tsx';
 import styles from './picture.module.css';
 import { ButtonInPicture, isYourTurn } from './YourTurn.tsx';
@@ -70,6 +71,7 @@ export function StepPicture({ isWhole, isEarlier = false, offersFreePlay }: Step
             renderOver={(scene) => (
               <>
                 <KeepCrop scene={scene} />
+                <Furniture scene={scene} />
                 {scene.live?.slowMotion && <SlowMotion notice={scene.live.slowMotion} />}
                 {!isWhole && <Pointers scene={scene} />}
                 {turn?.buttonAt && <ButtonInPicture stop={turn} scene={scene} />}

@@ -1,5 +1,6 @@
 import { useEffect } from 'react';
 import type { Stop, Task } from '../../../../model/lessons/lesson.ts';
+import { verdictOf } from '../../../features/lesson/Asking.tsx';
 import { Onward } from '../../../features/lesson/Onward.tsx';
 import { Prose } from '../../../features/lesson/Prose.tsx';
 import { Question } from '../../../features/lesson/Question.tsx';
@@ -52,6 +53,7 @@ export function TaskCard({
   const { wantedFile } = tools;
   const isSkipped = useLesson((state) => !homework && unsolvedIn(state).includes(state.index)) && !task;
   const isSolved = !task && !isSkipped;
+  const hasVerdict = question && (homework || !tasks.slice(0, -1).some(({ showsAnswer }) => showsAnswer));
   const showResult = (): Promise<boolean> => {
     session.source.speed(stop.speed ?? 1);
     session.source.play();
@@ -76,6 +78,8 @@ export function TaskCard({
         <Example
           text={homework ? stop.example : (task.example ?? stop.example)}
           onRun={tools.run}
+          onEdit={tools.offer}
+          solution={task.solution}
           file={homework || replaces(task, tools.mark) ? undefined : tools.file}
         />
       )}
@@ -85,14 +89,14 @@ export function TaskCard({
         {hints.shown}
       </div>
       {isSkipped && <Said text={TEXT.skipped} />}
-      {isSolved && question && (
+      {isSolved && hasVerdict && (
         <>
           <Said className={styles.asked} text={question.ask} />
           <Question isHeld />
           <Said className={styles.say} text={stop.say} />
         </>
       )}
-      {isSolved && !question && (
+      {isSolved && !hasVerdict && (
         <div className={styles.success} data-tone="good">
           <Icon name="check" /> <Said text={stop.say ?? homework?.ending ?? TEXT.wellDone} />
         </div>
@@ -147,6 +151,14 @@ export function TaskCard({
 function Earlier({ stop, done }: { readonly stop: Stop; readonly done: Task | undefined }) {
   const choice = useLesson(({ answers, index }) => answers[index]);
   const guess = stop.question?.answers[choice ?? -1];
+  if (done?.showsAnswer && stop.question) {
+    const [wrong, right, why] = verdictOf(stop.question, choice);
+    return (
+      <div role="status" data-tone={guess?.right ? 'good' : 'plain'}>
+        <Said text={(wrong ? [wrong, why, right] : [right, why]).join(' ')} />
+      </div>
+    );
+  }
   if (done !== undefined)
     return (
       <p className={styles.earlier}>

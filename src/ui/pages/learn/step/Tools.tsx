@@ -18,6 +18,7 @@ import { useSession } from '../../../session/context.ts';
 import { isPast } from '../../../session/playback.ts';
 import { usePlayback } from '../../../session/selectors.ts';
 import { describeCommand } from './commands.ts';
+import { useCrop } from './crop.ts';
 import { TEXT } from './text.ts';
 import styles from './tools.module.css';
 import { fileOf, type Tab, type ToolChoice, workIn } from './use-tools.ts';
@@ -34,6 +35,8 @@ const ManifestEditor = lazy(() =>
 const WAIT_SECONDS = 30;
 /** The other panels are as tall as this many lines of the terminal. */
 const PANEL_LINES = 11;
+/** A phone has no room for both an editor and a picture that needs more of its sheet than this. */
+const TALL_PICTURE = 380;
 
 interface ToolsProps {
   readonly stop: Stop;
@@ -66,7 +69,7 @@ export function Tools({ stop, tools, onAgain }: ToolsProps) {
   const files = isSplit ? [] : editedIn(stop);
   const lines = useLastLines(element);
   useInSightWhileGrowing(element);
-  const { hasBegun, hasFailed, isWriting, wake } = useWork();
+  const { hasBegun, hasFailed, isWriting, wake, rest } = useWork();
   const file = fileOf(tab);
   const isMet = useLesson(({ phase }) => phase === 'reached');
   const old = useLesson(({ visits, index }) => visits[index]?.printed);
@@ -75,6 +78,9 @@ export function Tools({ stop, tools, onAgain }: ToolsProps) {
   /** Whether the step was over when the reader last asked for a tool. */
   const [chosenWhenMet, setChosenWhenMet] = useState<boolean>();
   const isIdle = isDocked && (file === undefined ? workIn(stop) === 'tasks' && !stop.request && !hasFailed : isMet);
+  const takesTurns = (useCrop()?.height ?? 0) > TALL_PICTURE && isDocked && file !== undefined && !isLarge;
+  const isResting = takesTurns && !isWriting;
+  const isOpen = takesTurns ? isWriting : isLarge;
   const unfold = (): void => setChosenWhenMet(isMet);
   // A click in the picture asks kubectl, which shows the command along with the details.
   useEffect(() =>
@@ -108,6 +114,7 @@ export function Tools({ stop, tools, onAgain }: ToolsProps) {
       data-large={isLarge}
       data-tab={tab}
       data-folded={isIdle && !isLarge && chosenWhenMet !== isMet}
+      data-resting={isResting}
       data-met={isMet}
       data-begun={hasBegun}
       // Without a marked line, the reader has to look through the file.
@@ -121,6 +128,7 @@ export function Tools({ stop, tools, onAgain }: ToolsProps) {
         onSelect={(id) => {
           setTab(id);
           unfold();
+          if (isDocked && fileOf(id)) wake();
         }}
         extra={
           <>
@@ -141,9 +149,13 @@ export function Tools({ stop, tools, onAgain }: ToolsProps) {
             <Button
               small
               look="plain"
-              icon={isLarge ? 'chevronDown' : 'chevronUp'}
-              label={isLarge ? TASKS.smaller : TASKS.larger}
-              onClick={() => setIsLarge(!isLarge)}
+              icon={isOpen ? 'chevronDown' : 'chevronUp'}
+              label={isOpen ? TASKS.smaller : TASKS.larger}
+              onClick={() => {
+                if (!takesTurns) return setIsLarge(!isLarge);
+                unfold();
+                (isOpen ? rest : wake)();
+              }}
             />
           </>
         }
@@ -154,7 +166,7 @@ export function Tools({ stop, tools, onAgain }: ToolsProps) {
             <div
               className={styles.editing}
               data-shown={file !== undefined}
-              onClickCapture={wake}
+              onClickCapture={isResting ? undefined : wake}
               onKeyDownCapture={wake}
               // A tap has to place the cursor before the editor grows.
               onFocusCapture={({ target }) => target.shadowRoot && setTimeout(wake)}
@@ -162,7 +174,12 @@ export function Tools({ stop, tools, onAgain }: ToolsProps) {
               <Boundary>
                 <ManifestEditor name={file ?? files[0]} mark={marked} />
               </Boundary>
-              <LastOutput onOpen={() => setTab('terminal')} />
+              {isResting && (
+                <Button className={styles.open} onClick={wake}>
+                  {TASKS.file.edit(file)}
+                </Button>
+              )}
+              {!isResting && <LastOutput onOpen={() => setTab('terminal')} />}
             </div>
           )}
           <div
@@ -244,6 +261,7 @@ function useWork(): {
   readonly hasFailed: boolean;
   readonly isWriting: boolean;
   wake(): void;
+  rest(): void;
 } {
   const typedAt = useStore(terminalsStore(useSession()), (state) => state.typedAt);
   const hasFailed = useStore(latestStore(useSession()), ({ output = '' }) => errorIn(output) !== undefined);
@@ -251,8 +269,9 @@ function useWork(): {
   return {
     hasFailed,
     hasBegun: seen.isTouched || typedAt !== seen.typedAt,
-    isWriting: seen.isTouched && (typedAt === seen.typedAt || hasFailed),
+    isWriting: typedAt === seen.typedAt ? seen.isTouched : hasFailed,
     wake: () => setSeen({ isTouched: true, typedAt }),
+    rest: () => setSeen({ isTouched: false, typedAt }),
   };
 }
 

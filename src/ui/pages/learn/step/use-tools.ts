@@ -9,6 +9,7 @@ import type { LessonState } from '../../../features/lesson/store.ts';
 import { openTaskOf } from '../../../features/lesson/task-steps.ts';
 import { useLesson } from '../../../features/lesson/use-lesson.ts';
 import { runInTerminal } from '../../../features/terminal/run.ts';
+import { terminalsStore } from '../../../features/terminal/terminals.ts';
 import { useMedia } from '../../../kit/use-media.ts';
 import { useSession } from '../../../session/context.ts';
 import type { Held } from './Frame.tsx';
@@ -36,6 +37,8 @@ export interface ToolChoice {
   setMark(mark: string): void;
   /** Shows the terminal, and runs a command there. */
   run(line: string): void;
+  /** The same, but the command waits at the prompt. */
+  offer(line: string): void;
 }
 
 export const fileOf = (tab: Tab | undefined): string | undefined =>
@@ -139,6 +142,10 @@ export function useTools(stop: Stop, index: number, isHomework: boolean): ToolCh
       choose((before) => withTab(before, 'terminal'));
       element.current?.scrollIntoView({ block: 'nearest' });
       void runInTerminal(session, line);
+    },
+    offer(offered) {
+      choose((before) => withTab(before, 'terminal'));
+      terminalsStore(session).setState({ offered });
     },
     setMark: (mark) => choose((before) => ({ ...before, mark })),
   };
