@@ -158,6 +158,7 @@ stops:
       - text: Ask the container what it has.
         example: kubectl exec deployment/shop -- printenv GREETING
         afterPrevious: true
+        showsAnswer: true
         until: { any: [{ ran: kubectl exec }, { pods: app=shop, are: old, count: 0 }] }
         solution: [kubectl exec deployment/shop -- printenv GREETING]
       - text: Only a new container gets the new value. End the sale with this command, which starts a new pod before it stops the old one.

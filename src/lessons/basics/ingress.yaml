@@ -3,7 +3,7 @@ revision: 3
 title: Ingress and Gateway
 tagline: How do users get in?
 description: Customers on the internet cannot reach your shop. You open one front door, and send each URL to the right app.
-minutes: 7
+minutes: 9
 parts: [services, cloud]
 explainedIn: [request, cloud-controller]
 cluster: { workers: 2 }
@@ -155,7 +155,10 @@ stops:
           - { objects: Ingress/shop, where: { spec.rules.*.http.paths: { has: { path: /api, pathType: Prefix, backend.service.name: stock } } } }
           - { reaches: 'http://kind-control-plane/api', host: shop.test, contains: teapots }
           - { reaches: 'http://kind-control-plane/', host: shop.test, contains: Welcome }
+          - not: &targetPort { objects: Ingress/shop, where: { spec.rules.*.http.paths.*.backend.service.port.number: 8080 } }
         hints:
+          - when: *targetPort
+            text: Port 8080 works only because ingress-nginx also accepts a Service's `targetPort`. An Ingress should name the port of the Service, which is 80.
           - when: { not: { objects: Ingress/shop, where: { spec.rules.*.http.paths: { has: { path: /, backend.service.name: shop } } } } }
             text: Now the front page is lost. Keep the path `/` for the shop, and add `/api` below it.
           - text: Copy the last seven lines, and change `path` and `name` in the copy. The two dashes have to line up.
@@ -251,7 +254,6 @@ stops:
     view: idea/routes/HTTPRoute/default/shop
     shop: true
     edit: route.yaml
-    mark: 'name: door'
     touch: [url]
     prepare:
       - kubectl delete ingress shop --ignore-not-found
@@ -329,3 +331,78 @@ stops:
                           port: 80
           - kubectl apply -f route.yaml
     say: The soup is going cold. You will meet Ingress in many clusters, but prefer the Gateway API for a new project.
+
+  - name: A share for the cook
+    edit: route.yaml
+    mark: weight
+    touch: ['weights/*']
+    speed: 2
+    prepare:
+      - kubectl delete service shop soup --ignore-not-found
+      - kubectl get pod soup || kubectl run soup --image=orrery/shop:1.1 --env='GREETING=Soup! Pay the cook'
+      - kubectl expose pod soup --port=80 --target-port=8080
+      - kubectl expose deployment shop --port=80 --target-port=8080
+      - wait: [{ rules: shop }, { rules: soup }]
+      - write:
+          route.yaml: |
+            apiVersion: gateway.networking.k8s.io/v1
+            kind: HTTPRoute
+            metadata:
+              name: shop
+            spec:
+              parentRefs:
+                - name: public
+              hostnames: [shop.test]
+              rules:
+                - backendRefs:
+                    - name: shop
+                      port: 80
+                      weight: 90
+                    - name: soup
+                      port: 80
+                      weight: 10
+      - kubectl apply -f route.yaml
+      - sleep 6
+    intro: The cook begs for one customer in ten. An HTTPRoute can grant that, because it divides requests by weight.
+    wrongPage: Pay the cook
+    tasks:
+      - text: Be generous. Give him half of your customers with the switch in the picture.
+        until: { objects: HTTPRoute/shop, where: { spec.rules.0.backendRefs.soup.weight: 50 } }
+        solution:
+          - |-
+            kubectl patch httproute shop --type=json -p '[{"op":"add","path":"/spec/rules/0/backendRefs/0/weight","value":50},{"op":"add","path":"/spec/rules/0/backendRefs/1/weight","value":50}]'
+      - text: Nobody wants soup. Delete his pod, and see whether his half comes back to you.
+        example: kubectl delete pod soup
+        afterPrevious: true
+        until: { pods: soup, count: 0 }
+        solution: [kubectl delete pod soup]
+      - text: His customers now get an error. Get every one of them back to the shop.
+        afterPrevious: true
+        until:
+          - any:
+              - { objects: HTTPRoute/shop, where: { spec.rules.0.backendRefs.soup.weight: 0 } }
+              - { objects: HTTPRoute/shop, where: { spec.rules.0.backendRefs.*.name: soup }, count: 0 }
+          - { reaches: Gateway/default/public, host: shop.test, contains: Welcome }
+        hints:
+          - text: A backend gets requests as long as its `weight` is above 0.
+        solution:
+          - write:
+              route.yaml: |
+                apiVersion: gateway.networking.k8s.io/v1
+                kind: HTTPRoute
+                metadata:
+                  name: shop
+                spec:
+                  parentRefs:
+                    - name: public
+                  hostnames: [shop.test]
+                  rules:
+                    - backendRefs:
+                        - name: shop
+                          port: 80
+                          weight: 100
+                        - name: soup
+                          port: 80
+                          weight: 0
+          - kubectl apply -f route.yaml
+    say: A Gateway follows the weights even to a Service without pods. Move the customers first, and remove the app afterwards.

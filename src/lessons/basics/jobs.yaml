@@ -1,5 +1,5 @@
 lesson: 1
-revision: 3
+revision: 4
 title: Jobs and CronJobs
 tagline: How do I run something once, or every night?
 description: Your customers are waiting for their invoices. You send them with a Job, crash it, speed it up and put it on a schedule.
@@ -96,6 +96,7 @@ stops:
             name: invoices
           spec:
             completions: 4
+            backoffLimit: 2
             template:
               spec:
                 restartPolicy: Never
@@ -112,20 +113,31 @@ stops:
       answers:
         - text: The Job fails at once
           reply: '`Never` applies only to the container in that pod. The Job still wants its successes.'
-          happens: { objects: Job/invoices, where: { status.conditions.Failed.status: 'True' } }
+          happens: { objects: Job/invoices, where: { status.conditions.Failed.status: 'True', status.failed: 1 } }
         - text: The same pod starts again
           reply: 'That is what `restartPolicy: OnFailure` does. With `Never`, a failed pod stays failed.'
           happens: { restarts: job-name=invoices }
         - text: A new pod tries again
           right: true
-          happens: { pods: job-name=invoices, are: new }
+          happens: { objects: Job/invoices, where: { status.failed: { atLeast: 2 } } }
       evidence: { text: 'The Job waited a moment, and started another pod.' }
     tasks:
       - text: Press "Crash a pod", and wait a few seconds.
         until: [{ objects: Job/invoices, where: { status.failed: { atLeast: 1 }, status.ready: 1 } }]
         solution:
           - break: { kind: container-crash, target: default/$pod/send }
-    say: The pause doubles with each failure. After six retries, or as many as `backoffLimit` says, the Job gives up.
+        showsAnswer: true
+      - text: How stubborn is it? Crash every new pod until the Job gives up, and watch the pauses.
+        afterPrevious: true
+        until: { objects: Job/invoices, where: { status.conditions.Failed.status: 'True' } }
+        hints:
+          - when: { objects: Job/invoices, where: { status.conditions.Complete.status: 'True' } }
+            text: The Job has won, and all four invoices are out. Run it again for a rematch.
+        solution:
+          - kubectl delete pods --field-selector=status.phase=Running --now
+          - sleep 30
+          - kubectl delete pods --field-selector=status.phase=Running --now
+    say: You win, and the invoices stay unsent. The pause doubles with each failure in a row. This Job has a `backoffLimit` of two retries, and the default is six.
 
   - name: The next morning
     edit: job.yaml
@@ -243,7 +255,7 @@ stops:
       - kubectl delete cronjobs,jobs --all
       - kubectl create cronjob invoices --image=busybox:1.37 --schedule='* * * * *' -- sh -c 'trap "exit 1" TERM; sleep 130 & wait; echo Invoice sent'
       - wait: { objects: CronJob/invoices, where: { status.active: { length: 3 } } }
-    intro: An angry customer has two invoices for one teapot. Business is so good that a run takes over two minutes, and runs that overlap bill the same orders.
+    intro: An angry customer has two invoices for one teapot. Nobody has touched the CronJob, but business has been very good lately.
     cook:
       taunt: This one was not even me, but I am enjoying it.
       defeat: And they were just about to come over for soup.

@@ -132,7 +132,10 @@ stops:
         until:
           - { reaches: 'http://stock', from: app=shop }
           - { reaches: 'http://stock', from: blog, count: 0 }
+          - not: &hash { objects: NetworkPolicy, where: { spec.ingress.*.from.*.podSelector.matchLabels.pod-template-hash: { exists: true } } }
         hints:
+          - when: *hash
+            text: A gate for `pod-template-hash` lasts only until your next release, whose pods get another hash. Choose a label that stays.
           - when: { objects: NetworkPolicy/protect-stock, where: { spec.podSelector.matchLabels.app: { not: stock } } }
             text: 'You have moved the wall. Keep `app: stock` in the upper `podSelector`, and name the caller below `from`.'
           - when: { reaches: 'http://stock', from: blog }
@@ -236,7 +239,7 @@ stops:
                           by: cook
       - kubectl apply -f policy.yaml
       - sleep 14
-    intro: The cook has rebuilt your gate, so that he gets in and your shop does not. He has also kept the disguise that you showed him.
+    intro: The cook is counting your teapots again, and your own shop is locked out. He has learned a thing or two from you.
     cook:
       taunt: I am on the guest list, and you are not.
       defeat: It is cold out here.
@@ -247,7 +250,10 @@ stops:
           - { reaches: 'http://stock', from: track=stable }
           - { reaches: 'http://stock', from: blog, count: 0 }
           - { requests: answered, count: 2.. }
+          - not: *hash
         hints:
+          - when: *hash
+            text: A gate for `pod-template-hash` lasts only until your next release, whose pods get another hash. Choose a label that stays.
           - when: { pods: blog, count: 0 }
             text: Your readers miss the blog, and the cook's gate is still open for his next pod. Turn back time.
           - when: { not: *unchanged }

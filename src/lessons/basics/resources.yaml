@@ -155,7 +155,6 @@ stops:
     tasks:
       - text: Request `600m` of CPU and `64Mi` of memory for the shop, and apply the file.
         example: |
-          image: orrery/shop:1.1
           resources:
             requests:
               cpu: 250m
@@ -201,6 +200,8 @@ stops:
     say: Memory is reserved in the same way. A node needs enough of both.
 
   - name: A hungry neighbour
+    view: idea/capacity
+    choices: { resource: cpu }
     edit: photos.yaml
     mark: 'cpu:'
     speed: 2
@@ -227,6 +228,8 @@ stops:
     say: A request is not a limit. It only guarantees a pod its share when the node gets busy.
 
   - name: More shop pods
+    view: idea/capacity/Deployment/default/shop
+    choices: { resource: cpu }
     speed: 2
     prepare:
       - kubectl delete deployment photos --ignore-not-found
@@ -371,7 +374,7 @@ stops:
                     image: orrery/shop:1.1
                     resources: { requests: { cpu: 2 } }
       - sleep 5
-    intro: The shop needs 2 CPUs today. More than that is free, but not in one place. Click a pod to delete it, and its replacement looks for a seat.
+    intro: The shop needs 2 CPUs today, and is left standing. You have only one kind of move, which is to click a pod to delete it.
     cook:
       taunt: No seat for your shop? What a pity.
       defeat: I never liked this game.

@@ -274,7 +274,7 @@ stops:
       - sleep 5
       - kubectl set image deployment/shop shop=orrery/shop:2.0
       - sleep 12
-    intro: You are still giving teapots away! New pods would show the right price, but their rollout does not move. Your nodes have room for only four pods.
+    intro: You are still giving teapots away! New pods would show the right price, but their rollout does not move.
     cook:
       taunt: Free teapots! I have taken six already.
       defeat: What, I have to pay for them now?

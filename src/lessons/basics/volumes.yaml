@@ -1,5 +1,5 @@
 lesson: 1
-revision: 3
+revision: 4
 title: Volumes and StatefulSets
 tagline: How does data outlive a pod?
 description: The shop loses its orders whenever it crashes. You move them to safer and safer places.
@@ -222,7 +222,7 @@ stops:
 
   - name: A disk for each pod
     view: idea/owners/StatefulSet/default/baskets
-    touch: ['Pod/default/baskets-1*']
+    touch: ['Pod/default/baskets-1*', more, fewer]
     speed: 5
     prepare:
       - apply: |
@@ -257,6 +257,7 @@ stops:
                       storage: 1Gi
       - wait: { pods: app=baskets, are: ready, count: 2 }
       - kubectl exec baskets-1 -- touch /data/basket-42
+      - kubectl exec baskets-0 -- touch /data/soup
     intro: All pods of a Deployment share its claim, but each database pod needs its own. A StatefulSet numbers its pods, and makes a claim for each.
     question:
       ask: A StatefulSet runs `baskets-0` and `baskets-1`. You delete `baskets-1`. What takes its place?
@@ -274,13 +275,30 @@ stops:
     tasks:
       - text: Click the pod `baskets-1` to delete it.
         until: { pods: baskets-1, are: new, where: { status.conditions.Ready.status: 'True' } }
+        showsAnswer: true
         solution: [kubectl delete pod baskets-1]
+      - text: Close for the night. Press − until no pod runs, and see what is left.
+        afterPrevious: true
+        until: [{ pods: app=baskets, count: 0 }, { objects: StatefulSet/baskets, where: { spec.replicas: 0 } }]
+        solution: [kubectl scale statefulset baskets --replicas=0]
+      - text: The cook has spilled soup on the left disk. Get rid of it with kubectl, keep the other, and reopen with two pods.
+        afterPrevious: true
+        until:
+          - { pods: app=baskets, are: ready, count: 2 }
+          - { file: /data/soup, in: baskets-0, count: 0 }
+          - { file: /data/basket-42, in: baskets-1 }
+        hints:
+          - when: [{ pods: baskets-1, are: ready }, { file: /data/basket-42, in: baskets-1, count: 0 }]
+            text: Disk 1 went with its claim, and so did a customer's basket. Start this step again.
+          - when: { file: /data/soup, in: baskets-0 }
+            text: The pod has its old disk back, soup and all. A disk goes only with its claim, and only once no pod uses it.
+          - text: List the claims with `kubectl get pvc`. A StatefulSet creates any that are missing.
+        solution: [kubectl delete pvc data-baskets-0, kubectl scale statefulset baskets --replicas=2]
     say: The name and the disk belong together. Copying data between the pods is still the database's own job.
 
   - name: 'Puzzle: the hidden orders'
     view: idea/storage/Deployment/default/shop
     edit: shop.yaml
-    mark: claimName
     speed: 5
     prepare:
       - kubectl delete deployment shop --ignore-not-found --cascade=foreground
@@ -361,7 +379,7 @@ stops:
                         claimName: shed
       - kubectl apply -f shop.yaml
       - wait: { pods: app=shop, where: { status.phase: Running } }
-    intro: The cook has moved your orders to another disk, and the shop will not open without them. His pod is long gone, but he has left something in `/data`.
+    intro: Your orders have vanished, and the shop will not open without them. The cook is long gone, but he never could resist boasting.
     cook:
       taunt: Your orders are safe. They are safe from you, anyway.
       defeat: I should have burned that note.
