@@ -335,19 +335,34 @@ function addUse(sheet: Sheet, { resource }: Room, node: NodeRoom, lane: Rect, le
       over.app?.object.metadata.name ?? '',
       amountText(resource, over.used),
     );
-  const brief = over && TEXT.uses(over.app?.object.metadata.name ?? '', amountText(resource, over.used));
+  const brief =
+    over && !sheet.focus.figure && TEXT.uses(over.app?.object.metadata.name ?? '', amountText(resource, over.used));
   const roomIn = ({ from, to, isBar }: Stretch): number => (to - from) * (isBar && from > lane.x ? 2 : 1);
-  const place = stretches.reduce((best, one) => (roomIn(one) > roomIn(best) ? one : best));
-  const style = {
-    width: place.to - place.from - 10,
-    align: 'start',
-    colour: isIdle ? SOFT : place.isBar ? ON_APP : INK,
-    size: BODY,
-    isBold: !isIdle,
-  } as const;
-  const marks = [special ?? usual, brief ?? usual, usual, amountText(resource, total)]
-    .map((words) => text(point(place.from + 8, lane.y + 15), words, style))
-    .find((one) => one.every(({ whole }) => whole === undefined));
+  const places = stretches.filter(({ from, to }) => to - from > 40).sort((one, other) => roomIn(other) - roomIn(one));
+  const written = (words: string, { from, to, isBar }: Stretch, align: 'start' | 'end' = 'start'): TextMark[] =>
+    text(point(align === 'start' ? from + 8 : to - 8, lane.y + 15), words, {
+      width: to - from - 10,
+      align,
+      colour: isIdle ? SOFT : isBar ? ON_APP : INK,
+      size: BODY,
+      isBold: !isIdle,
+    });
+  const anywhere = (words: string): TextMark[][] => places.map((place) => written(words, place));
+  const [bar, before] = [stretches.at(-2), stretches.at(-3)];
+  const isLast = over !== undefined && all.findLast(({ used }) => length(used) > 3) === over;
+  // What is too long for one stretch stands before the pod's bar and on it.
+  const divided =
+    isLast && brief && bar && before && [bar, before].every((one) => places.includes(one))
+      ? [
+          [...written(TEXT.beyond, before, 'end'), ...written(brief, bar)],
+          [...written(TEXT.beyond, before, 'end'), ...written(amountText(resource, over.used), bar)],
+        ]
+      : [];
+  const marks = [
+    ...anywhere(special ?? usual),
+    ...divided,
+    ...[brief || usual, usual, amountText(resource, total)].flatMap(anywhere),
+  ].find((one) => one.every(({ whole }) => whole === undefined));
   sheet.add(`use/${node.name}`, [parts, marks], { area: lane, label: special ?? usual });
 }
 
