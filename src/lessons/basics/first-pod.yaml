@@ -162,7 +162,7 @@ stops:
       - wait: { pods: baker, are: ready }
       - wait: { pods: cook, are: ready }
       - wait: { pods: waiter, are: ready }
-    intro: Three helpers have moved in, and one of them is robbing your till. They all look innocent, but programs tend to print what they do.
+    intro: Three helpers have moved in, and one of them is robbing your till. From the outside, they all look innocent.
     cook:
       defeat: I will be back!
     tasks:

@@ -237,7 +237,7 @@ stops:
                 command: [sh, -c, 'while true; do kubectl delete pods -l app=shop --wait=false; sleep 10; done']
       - users: { to: Service/default/shop, via: kind-control-plane, perSecond: 4 }
       - wait: { requests: unanswered, count: 8.. }
-    intro: Your pods vanish before they can serve anybody. The cook has an account of his own, and he is not even hiding. "I have permission," he says.
+    intro: Your pods vanish before they can serve anybody. The cook is not even hiding. "I have permission," he says.
     cook:
       taunt: Another pod? Thank you very much!
       defeat: Forbidden? Do they know who I am?

@@ -2,7 +2,7 @@ import { type CSSProperties, lazy, type RefObject, useEffect, useState } from 'r
 import { useStore } from 'zustand';
 import type { Stop } from '../../../../model/lessons/lesson.ts';
 import { editedIn } from '../../../../model/lessons/stop-files.ts';
-import { errorIn } from '../../../../model/lessons/tasks.ts';
+import { errorIn, isForPicture } from '../../../../model/lessons/tasks.ts';
 import { Cause } from '../../../features/lesson/Cause.tsx';
 import { call } from '../../../features/lesson/store.ts';
 import { useLesson } from '../../../features/lesson/use-lesson.ts';
@@ -77,7 +77,10 @@ export function Tools({ stop, tools, onAgain }: ToolsProps) {
   const [isLarge, setIsLarge] = useState(false);
   /** Whether the step was over when the reader last asked for a tool. */
   const [chosenWhenMet, setChosenWhenMet] = useState<boolean>();
-  const isIdle = isDocked && (file === undefined ? workIn(stop) === 'tasks' && !stop.request && !hasFailed : isMet);
+  const [first] = stop.tasks ?? [];
+  const isInPicture =
+    workIn(stop) === 'tasks' || (tools.task === 0 && first !== undefined && isForPicture(stop, first));
+  const isIdle = isDocked && (file === undefined ? isInPicture && !stop.request && !hasFailed : isMet);
   const takesTurns = (useCrop()?.height ?? 0) > TALL_PICTURE && isDocked && file !== undefined && !isLarge;
   const isResting = takesTurns && !isWriting;
   const isOpen = takesTurns ? isWriting : isLarge;
