@@ -34,6 +34,8 @@ export interface StopMoves {
 
 const ROOM = { width: 780, height: 440 };
 const BETWEEN_MOVES_MS = 3_000;
+/** A reader waits this long for a button that went away when they pressed it. */
+const COMES_BACK_MS = 30_000;
 /** All tries get the short time before any gets the long one. */
 const PATIENCES_MS = [30_000, 420_000];
 const MOST_PRESSES = 4;
@@ -111,8 +113,15 @@ function make(
   let choices: Readonly<Record<string, string>> = {};
   for (const [i, { id, nth, value }] of moves.entries()) {
     if (i > 0) performer.pass(BETWEEN_MOVES_MS);
-    const boxes = draw(value === undefined ? choices : { ...choices, [id]: value });
-    const found = boxes.filter((box) => box.action !== undefined && idOf(box) === id)[nth]?.action;
+    const find = (): Box['action'] =>
+      draw(value === undefined ? choices : { ...choices, [id]: value }).filter(
+        (box) => box.action !== undefined && idOf(box) === id,
+      )[nth]?.action;
+    let found = find();
+    if (found === undefined && moves[i - 1]?.id === id) {
+      performer.pass(COMES_BACK_MS);
+      found = find();
+    }
     const action = found?.do === 'scale' ? doing(scale(found.key, found.replicas + found.by)) : found;
     if (action?.do === 'choose') choices = { ...choices, [action.name]: action.value };
     else if (action === undefined || !('acts' in action)) return false;
