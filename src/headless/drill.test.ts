@@ -557,3 +557,83 @@ describe('a drill', () => {
     expect(answerOf(report, 'data')).toMatch(/^unknown: No stored data was recognised/);
   });
 });
+
+describe('the field that decides', () => {
+  const members = (name: string, replicas: number, more: Parameters<typeof app>[1] = {}): string =>
+    app(name, { kind: 'StatefulSet', replicas, spec: { serviceName: name }, ...more });
+  const VOTING = { ...GRACEFUL, args: ['-bootstrap-expect=2'] };
+  const apart = (name: string) => ({
+    affinity: {
+      podAntiAffinity: {
+        requiredDuringSchedulingIgnoredDuringExecution: [
+          { topologyKey: 'kubernetes.io/hostname', labelSelector: { matchLabels: { app: name } } },
+        ],
+      },
+    },
+  });
+  const findingOf = (report: Drilled, wanted: Finding['weakness']): string => {
+    const { why = [], result } = findingsOf(report, report.say).find(({ weakness }) => weakness === wanted) ?? {};
+    return [...why, result].join(' ');
+  };
+
+  it('leads with requests that go to a dead pod for good, and names a lost quorum and an endless toleration', async () => {
+    const text =
+      members('safe', 2, { container: VOTING, pod: apart('safe'), service: { publishNotReadyAddresses: true } }) +
+      members('shards', 2, { pod: apart('shards') }) +
+      app('stays', { pod: { tolerations: [{ operator: 'Exists', effect: 'NoExecute' }] } });
+    const report = await drilled(text, {
+      kinds: ['node'],
+      perSecond: 2,
+      entrances: ['Service/default/safe'],
+      skipsRemedies: true,
+    });
+    const answer = answerOf(report, 'node');
+    expect(answer).toMatch(
+      /^bad: About \d+% of requests fail for over 7 min .*`publishNotReadyAddresses: true`\. `safe` loses its quorum/,
+    );
+    expect(answer).toMatch(/`stays` is down .*without `tolerationSeconds`.*`shards` is left with 1 of 2 pods/);
+    expect(findingOf(report, 'majority')).toMatch(/`bootstrap-expect`.*Run three members/);
+    expect(report.say.result(report.worst)).toContain('the model does not run the protocol');
+    expect(asMarkdown(report)).not.toMatch(/until Kubernetes notices|Up, but drops/);
+  });
+
+  it('loosens no budget that guards something or is not to blame', async () => {
+    const slow = {
+      container: { lifecycle: { preStop: { sleep: { seconds: 800 } } } },
+      pod: { terminationGracePeriodSeconds: 900 },
+    };
+    const text = [
+      members('safe', 2, { container: VOTING }) + budget('safe', 2),
+      members('shards', 2) + budget('shards', 2),
+      DB + budget('db', 1),
+      app('twice', { replicas: 2 }) + budget('twice', 1) + budget('twice', 1).replace('twice', 'again'),
+      app('spent', { replicas: 2 }) + budget('spent', 1),
+      app('slow', slow) + budget('slow', 0),
+    ].join('');
+    const report = await drilled(text, { kinds: ['drain'], entrances: [] }, { workers: 1 });
+    expect(report.remedies.flatMap(({ changes }) => changes.map(({ kind }) => kind))).not.toContain('loosen');
+    expect(findingOf(report, 'majority')).toContain('do not let a budget allow an eviction');
+    for (const advice of ['`shards`: This budget may guard', '`db`: A looser', '`twice`: Narrow', '`spent`: Keep'])
+      expect(findingOf(report, 'budget')).toContain(advice);
+    expect(answerOf(report, 'drain')).toContain(
+      '`slow` is still shutting down, as `terminationGracePeriodSeconds: 900`',
+    );
+  });
+
+  it('says why a rollout hangs or is left out, and gives no verdict on missing requests', async () => {
+    const container = { ...GRACEFUL, resources: { requests: { cpu: '100m' } } };
+    const text =
+      app('web', { replicas: 2, container, pod: apart('web') }) +
+      members('manual', 1, { spec: { serviceName: 'manual', updateStrategy: { type: 'OnDelete' } } }) +
+      app('bridge', { container: { ...container, ports: [{ containerPort: 8080, hostPort: 8080 }] } });
+    const report = await drilled(text, { kinds: ['rollout'], entrances: [] });
+    expect(answerOf(report, 'rollout')).toMatch(
+      /required `podAntiAffinity`.*`manual`: with `updateStrategy: OnDelete`/,
+    );
+    expect(findingOf(report, 'pinned')).toContain('a rollout needs maxUnavailable 1');
+    expect(report.survey.standings['Deployment/default/bridge']?.singletonSigns).toEqual(['hostPort: 8080']);
+    expect(answerOf(report, 'fit')).toMatch(
+      /^unknown: Not known, because `manual` (?!.*small nodes).*request for memory/,
+    );
+  });
+});

@@ -80,6 +80,8 @@ export interface Fit {
   readonly operated: Requests;
   /** The workloads with a container that requests no CPU or no memory. */
   readonly withoutRequests: readonly string[];
+  /** What each of them lacks. With `part`, other containers of its pod do have requests. */
+  readonly lacking: Readonly<Record<string, 'cpu' | 'memory' | 'both' | 'part'>>;
   /** The pod that takes the greatest share of a small node. */
   readonly largest?: Requests & { readonly workload: string };
   /** Of the smallest node. */
@@ -136,6 +138,16 @@ export interface Standing {
   readonly replicas: number;
   /** The settings which suggest that it must not run twice, such as `strategy: Recreate`. */
   readonly singletonSigns: readonly string[];
+  /** The message with which its chart refuses a second replica. */
+  readonly chartLimit?: string;
+  /** Its members may need a majority. `sign` is the image or the setting which shows that they do. */
+  readonly quorum?: { readonly sign?: string };
+  readonly isAutoscaled: boolean;
+  readonly electsLeader: boolean;
+  /** One of its Services has `sessionAffinity: ClientIP`. */
+  readonly isSticky: boolean;
+  /** The setting because of which `kubectl rollout restart` would not replace all of its pods. */
+  readonly rolloutHold?: string;
   /** By its name or image, each pod has state of its own, or a second one would repeat the work of the first. */
   readonly nature?: 'stateful' | 'singleton';
   /** The longest `initialDelaySeconds` that a new pod waits before it can be ready. */
@@ -144,6 +156,8 @@ export interface Standing {
   readonly isStandIn: boolean;
   /** The resources that the API server refuses to write while it is down, because it serves their admission webhook. */
   readonly admits: readonly string[];
+  /** Those that are then written without its webhook, whose failurePolicy is Ignore. */
+  readonly bypassed: readonly string[];
 }
 
 /** Permissions that reach far: wildcards, Secrets, or anything in the whole cluster. */
@@ -181,6 +195,10 @@ export interface Exposure {
   readonly unconfined: readonly string[];
   /** The others whose policies still let them reach the internet on port 443. */
   readonly reachingInternet: readonly string[];
+  /** Those that may reach the internet only on some ports. */
+  readonly internetPorts: readonly { readonly workload: string; readonly ports: readonly number[] }[];
+  /** The callers from outside the app that a policy names, and the guarded workloads that each may connect to. */
+  readonly outsiders: readonly { readonly name: string; readonly workloads: readonly string[] }[];
   /** NetworkPolicies do not apply to these workloads. */
   readonly onHostNetwork: readonly string[];
   /** The NetworkPolicies that select no pod. They may be meant for pods that the app or an operator creates. */
@@ -253,10 +271,32 @@ export interface Cause {
   readonly workload: string;
   /** The setting of the budget that refuses an eviction, such as `minAvailable: 1`. */
   readonly rule?: string;
+  /** That budget would allow an eviction if all of its pods were ready. */
+  readonly isSpent?: boolean;
+  /** The name of another budget that selects the same pod. */
+  readonly secondBudget?: string;
+  /** What keeps a new pod from being created or scheduled. */
+  readonly field?:
+    | 'podAntiAffinity'
+    | 'podAffinity'
+    | 'nodeAffinity'
+    | 'nodeSelector'
+    | 'hostPort'
+    | 'topologySpreadConstraints'
+    | 'tolerations'
+    | 'failurePolicy';
+  /** How long its pods stay on a dead node, unless that is the default. */
+  readonly tolerationSeconds?: number;
   readonly why: /** All of its pods were on the nodes that failed. */
     | 'all-pods-hit'
     /** Requests went to a dead node until Kubernetes noticed. */
     | 'unnoticed'
+    /** They went on failing after that. */
+    | 'lingers'
+    /** Its Service has `publishNotReadyAddresses`. */
+    | 'published'
+    /** An old pod is still within its grace period. */
+    | 'slow-stop'
     /** They were passing through that node. This is about no workload. */
     | 'on-the-way'
     /** The rollout left it without a ready pod. */
@@ -288,7 +328,7 @@ export interface Cause {
     /** Another running pod holds its ReadWriteOnce claim. */
     | 'shared'
     | NonNullable<Unready['unschedulable']>;
-  /** The name of the budget, or the engine's word for another cause. */
+  /** The name of the budget or the Service, the setting that is to blame, or the engine's word for another cause. */
   readonly detail?: string;
 }
 
@@ -303,6 +343,15 @@ export interface Downtime {
   readonly isLasting: boolean;
   /** How much of the app depends on it; 0 for a side tool. */
   readonly weight: number;
+}
+
+/** At some moment, no more than half of a StatefulSet's members were up. */
+export interface Minority {
+  readonly workload: string;
+  readonly left: number;
+  readonly replicas: number;
+  /** Its members are known to need a majority. */
+  readonly isVoting: boolean;
 }
 
 /** A pod was replaced by one that does not have its data. */
@@ -331,6 +380,7 @@ export interface DrillRow extends Losses {
   readonly dataLost: readonly DataLoss[];
   /** The costliest first. */
   readonly down: readonly Downtime[];
+  readonly minorities: readonly Minority[];
   /** The requests to each entrance. The one that has lost most comes first. */
   readonly entrances: readonly (Losses & { readonly service: string })[];
   /** The drain or the rollout has not finished, or has left pods that cannot start. */
@@ -427,8 +477,10 @@ export const downtimeOf = ({ down }: DrillRow): number =>
 export const crowdedOut = ({ unready }: Survey): string[] =>
   unready.flatMap(({ workload, unschedulable }) => (unschedulable === 'room' ? workload : []));
 
+export const losesQuorum = ({ minorities }: DrillRow): boolean => minorities.some(({ isVoting }) => isVoting);
+
 export const isHarmful = (row: DrillRow): boolean =>
-  row.lost > 0 || row.unfinished !== undefined || row.dataLost.length > 0 || downtimeOf(row) > 0;
+  row.lost > 0 || row.unfinished !== undefined || row.dataLost.length > 0 || downtimeOf(row) > 0 || losesQuorum(row);
 
 /** It costs nothing, and there is nothing else to say about it. */
 export const isQuiet = (row: DrillRow): boolean => !isHarmful(row) && row.down.length === 0;
@@ -446,6 +498,7 @@ export function outageOf({ seconds, lost }: Losses): { readonly seconds: number;
 const COSTS: readonly ((row: DrillRow) => number | boolean)[] = [
   ({ dataLost }) => dataLost.length > 0,
   ({ down, isLasting }) => isLasting || down.some((one) => one.isLasting && one.weight > 0),
+  losesQuorum,
   ({ unfinished }) => unfinished === 'blocked',
   downtimeOf,
   ({ lost }) => lost,

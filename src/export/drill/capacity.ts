@@ -1,7 +1,9 @@
 /** What a report says about the size of the nodes. */
+
 import { crowdedOut, type DrillReport, type NodeSize, SMALL_NODES, type Survey } from '../../model/drill.ts';
 import type { Requests } from '../../model/resource-requests.ts';
 import { anyOf } from '../../words/lists.ts';
+import { groupsOf } from './groups.ts';
 import { type Answer, code, listOf, type Namer, TEXT, when } from './words.ts';
 
 export const sizeOf = (size: NodeSize): string => TEXT.fit.size(size);
@@ -43,6 +45,10 @@ export function capacityOf({ survey, rows }: DrillReport, say: Namer): Answer {
   const hasRequests = requested.cpuMillis + requested.memoryBytes > 0;
   const declaresMore = operated.cpuMillis + operated.memoryBytes > 0;
   const isVague = without.length > own / 2;
+  // While part of the app requests nothing, the requests can prove only that it does not fit.
+  const unsized = without.filter((key) => fit.lacking[key] === 'both' && !survey.standings[key]?.isSideTool);
+  const hasVerdict = fit.onSmallNodes === 'no' || (unsized.length === 0 && !isVague);
+  const noVerdict = words.unsized({ names: say.names(unsized, 3), count: unsized.length });
   const onSmall = words.small({ nodes: SMALL_NODES.nodes, size: sizeOf(SMALL_NODES), answer: fit.onSmallNodes });
   const isSmallEnough = fit.onSmallNodes === 'spare' || fit.onSmallNodes === 'yes';
   const isShortOf = (of: keyof Requests): boolean => operated[of] > 0 && requested[of] + operated[of] > available[of];
@@ -51,6 +57,7 @@ export function capacityOf({ survey, rows }: DrillReport, say: Namer): Answer {
     if (isShortOf('cpuMillis') || isShortOf('memoryBytes')) return ['bad', words.tooSmall({ nodes, size })];
     if (unplaced.length > 0) return ['unknown', words.undecided({ names: say.names(unplaced, 3) })];
     if (tight.length > 0) return ['warn', words.barely({ nodes, size })];
+    if (unsized.length > 0 && (hasRequests || survey.operated.length > 0)) return ['unknown', noVerdict];
     if (survey.operated.length > 0) return ['unknown', words.playedFit({ nodes, size })];
     if (!hasRequests) return ['unknown', words.anywhere];
     if (isVague) return ['unknown', words.fitsVaguely({ nodes, size, count: without.length, all: own })];
@@ -69,11 +76,11 @@ export function capacityOf({ survey, rows }: DrillReport, say: Namer): Answer {
       const size = sizeOf({ cpus: cpus(operated.cpuMillis), gibs: gibs(operated.memoryBytes) });
       return declaresMore ? words.operated({ names, size }) : TEXT.warning.operated(names);
     }),
-    ...when(declaresMore, () => {
+    ...when(declaresMore && hasRequests, () => {
       const [millis, bytes] = [requested.cpuMillis + operated.cpuMillis, requested.memoryBytes + operated.memoryBytes];
       return words.total(sizeOf({ cpus: cpus(millis), gibs: gibs(bytes) }));
     }),
-    ...when(declaresMore || (hasRequests && !isOnSmallNodes(survey)), () => `${onSmall}.`),
+    ...when(hasVerdict && (declaresMore || (hasRequests && !isOnSmallNodes(survey))), () => `${onSmall}.`),
     ...when(crowded.length, () => words.crowded(say.names(crowded, 3))),
     ...(largest && (crowded.length > 0 || !isSmallEnough)
       ? [
@@ -83,8 +90,11 @@ export function capacityOf({ survey, rows }: DrillReport, say: Namer): Answer {
           }),
         ]
       : []),
-    ...when(hasRequests && without.length, () =>
-      words.withoutRequests({ names: say.names(without, 3), count: without.length }),
+    ...groupsOf(
+      without.filter((key) => hasRequests && !(lead === noVerdict && unsized.includes(key))),
+      (key) => `${fit.lacking[key]}`,
+    ).map((keys) =>
+      words.withoutRequests({ names: say.names(keys, 3), count: keys.length, what: `${fit.lacking[keys[0]]}` }),
     ),
   ];
   const rest = [
@@ -98,7 +108,7 @@ export function capacityOf({ survey, rows }: DrillReport, say: Namer): Answer {
     ...when(tight.length > 0 && crowded.length === 0, () => words.tight(anyOf([...new Set(tight)].sort().map(code)))),
     ...sizes,
     ...when(crowded.length > 0 && !enough, () => words.noSize),
-    ...when(!hasRequests, () => words.measure),
+    ...when(!hasRequests || lead === noVerdict, () => words.measure),
     ...when(hasRequests && standIns.length, () =>
       words.standIns({ names: say.names(standIns, 3), count: standIns.length }),
     ),

@@ -35,7 +35,8 @@ export function blockedLeadOf(blocked: Exposure['blocked'], say: Namer): string 
 
 export function networkOf(report: DrillReport, say: Namer): Section {
   const { unprotected, admitting, blocked, allowed, unconfined, otherPolicies, published } = report.exposure;
-  const { reachingInternet, onHostNetwork, idlePolicies, publishedWorkloads } = report.exposure;
+  const { reachingInternet, internetPorts, outsiders, onHostNetwork, idlePolicies, publishedWorkloads } =
+    report.exposure;
   const { workloads, standings, calls } = report.survey;
   const [words, all] = [TEXT.network, workloads.length];
   const about = (keys: readonly string[], most = Infinity) => ({ names: say.names(keys, most), count: keys.length });
@@ -63,14 +64,22 @@ export function networkOf(report: DrillReport, say: Namer): Section {
       names: say.names(keysOf(group), Infinity),
     }),
   );
-  const outward = [...unconfined, ...reachingInternet];
-  const outgoing =
-    unconfined.length === all
-      ? words.noEgress
-      : words.internet({
-          who: outward.length === all ? 'all' : outward.length === 0 ? 'none' : 'some',
-          names: say.names(outward),
-        });
+  const outward = [...unconfined, ...reachingInternet.filter((key) => !keysOf(internetPorts).includes(key))];
+  const toInternet = (keys: readonly string[], ports: readonly number[] = []): string =>
+    words.internet({
+      isAll: keys.length === all,
+      names: say.names(keys),
+      count: ports.length,
+      ports: allOf(ports.map(String)),
+    });
+  const exits = [
+    ...when(outward.length, () => toInternet(outward)),
+    ...groupsOf(internetPorts, ({ ports }) => ports.join()).map((group) => toInternet(keysOf(group), group[0].ports)),
+  ];
+  const outgoing = unconfined.length === all ? words.noEgress : exits.join(' ') || words.noInternet;
+  const admitted = outsiders.flatMap(({ name, workloads }) =>
+    when(workloads.length, () => words.outsider({ name: code(name), names: say.names(workloads) })),
+  );
   const unguarded = unprotected.filter((key) => !onHostNetwork.includes(key));
   const beyondPolicies = [
     ...when(onHostNetwork.length, () => words.hostNetwork(about(onHostNetwork, 3))),
@@ -111,6 +120,7 @@ export function networkOf(report: DrillReport, say: Namer): Section {
     ),
     ...exposed,
     ...callers,
+    ...admitted,
     outgoing,
     ...when(!isFree && blocked.length === 0, () => words.noneBlocked(calls.length)),
     ...beyondPolicies,

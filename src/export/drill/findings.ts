@@ -1,4 +1,5 @@
 /** What to fix, in order of harm. A finding is one weakness of the manifests, however many runs have shown it. */
+
 import {
   type Cause,
   type Downtime,
@@ -8,13 +9,15 @@ import {
   outageOf,
   type Survey,
 } from '../../model/drill.ts';
-import { isAside, obstacleTo } from '../../model/second-replica.ts';
+import { budgetCaseOf, isAside, obstacleTo } from '../../model/second-replica.ts';
 import { isFragile } from '../../model/workload-data.ts';
 import { anyOf } from '../../words/lists.ts';
+import { adviceOf } from './advice.ts';
 import { findingsBeforehand } from './beforehand.ts';
+import { longLossIn, lossOf, lossTimeOf, minoritiesIn, minorityOf } from './degraded.ts';
 import { type Effect, effectOf } from './effect.ts';
 import { groupsOf } from './groups.ts';
-import { BRIEF_SECONDS, isStranded, isUncounted, type PlayedKind } from './outcomes.ts';
+import { BRIEF_SECONDS, isStranded, isUncounted, isWebhook, type PlayedKind } from './outcomes.ts';
 import { fateOf, kindsIn, type Sentences } from './sentences.ts';
 import { doubtfulFilesIn, hasLocalVolumes, mayBeCache, placesOf, sharingOf } from './storage.ts';
 import { code, keysOf, lengthOf, listOf, TEXT, timeOf, when, worstOf } from './words.ts';
@@ -45,7 +48,7 @@ export interface Finding {
   readonly fix?: Effect['fix'];
 }
 
-interface Sighting {
+export interface Sighting {
   readonly workload: string;
   readonly weakness: Weakness;
   readonly row?: DrillRow;
@@ -61,10 +64,17 @@ const KINDS: readonly PlayedKind[] = ['node', 'zone', 'drain', 'rollout'];
 const singleOf = (survey: Survey, workload: string): Weakness | undefined =>
   obstacleTo(survey, workload) ?? (isAside(survey, workload) ? 'singleton' : undefined);
 
-function weaknessOf(survey: Survey, { workload, why, fate, replicas }: Cause): Weakness | undefined {
-  if (why === 'budget') return 'budget';
+function weaknessOf(survey: Survey, cause: Cause): Weakness | undefined {
+  const { workload, why, fate, field, replicas } = cause;
+  const isVoting = survey.standings[workload]?.quorum?.sign !== undefined;
+  if (why === 'budget') return isVoting && budgetCaseOf(survey, cause) === 'majority' ? 'majority' : 'budget';
   if (fate === 'shared') return 'sharedClaim';
   if (survey.standings[workload]?.isSideTool !== false) return undefined;
+  if (why === 'published' || why === 'overload') return why;
+  if (why === 'local-policy') return 'localPolicy';
+  if (field === 'tolerations') return 'tolerant';
+  if (field === 'failurePolicy') return 'webhook';
+  if (isVoting && why === 'all-pods-hit') return 'majority';
   if (fate === 'room') return 'room';
   if (fate === 'rules') return 'pinned';
   const single = replicas === 1 ? singleOf(survey, workload) : undefined;
@@ -84,11 +94,16 @@ function sightingsIn({ survey, rows }: DrillReport): Sighting[] {
   const played = (keys: readonly string[]): string[] =>
     keys.filter((key) => !fragile.includes(key) && rows.some(({ failure }) => failure.target === key));
   const isInterrupted = (key: string): boolean =>
-    rows.some(({ causes }) => causes.some(({ workload, why }) => workload === key && /recreate|no-surge/.test(why)));
+    rows.some(({ causes }) =>
+      causes.some(({ workload, why }) => workload === key && /recreate|no-surge|published/.test(why)),
+    );
   return (
     [
       ...rows.flatMap((row) => [
         ...row.dataLost.map(({ workload }): Sighting => ({ workload, weakness: 'data', row })),
+        ...row.minorities.flatMap(({ workload, isVoting }): Sighting[] =>
+          isVoting ? [{ workload, weakness: 'majority', row }] : [],
+        ),
         ...row.causes.flatMap((cause) => {
           const weakness = weaknessOf(survey, cause);
           return weakness ? { workload: cause.workload, weakness, row, cause } : [];
@@ -109,7 +124,7 @@ function sightingsIn({ survey, rows }: DrillReport): Sighting[] {
       .filter(({ workload, weakness }) => weakness !== 'data' || !survey.standings[workload]?.isSideTool)
       // No probe or sleep makes a rollout safe that can hang on its volume.
       .filter(({ workload, weakness }) => weakness !== 'graceful' || !survey.sharingVolumes.includes(workload))
-      // Nor one that stops the last pod first.
+      // Nor one that stops the last pod first, or whose Service ignores readiness.
       .filter(({ workload, weakness }) => weakness !== 'graceful' || !isInterrupted(workload))
       .map((one) => (one.weakness === 'data' && mayBeCache(survey, one.workload) ? { ...one, weakness: 'cache' } : one))
   );
@@ -120,6 +135,15 @@ const downIn = (seen: readonly Sighting[], kind?: PlayedKind): Downtime[] =>
     seen.flatMap(({ workload, row }) =>
       row && (kind ?? row.failure.kind) === row.failure.kind ? row.down.filter((one) => one.workload === workload) : [],
     ),
+  );
+
+/** These cost requests while the workload has ready pods. */
+const isOfRouting = (weakness: Weakness): boolean => /^(published|localPolicy|overload)$/.test(weakness);
+
+const longLossOf = (survey: Survey, seen: readonly Sighting[]): DrillRow | undefined =>
+  longLossIn(
+    seen.flatMap(({ weakness, row }) => (row && isOfRouting(weakness) ? row : [])),
+    survey,
   );
 
 const workloadsIn = (seen: readonly Sighting[]): string[] => keysOf([...downIn(seen), ...seen]);
@@ -135,7 +159,8 @@ function harmOf(survey: Survey, seen: readonly [Sighting, ...Sighting[]]): numbe
     Number(weakness !== 'standIn' && weakness !== 'cache'),
     Number(weakness === 'data'),
     Number(weakness === 'sharedPath' || weakness === 'sharedClaim'),
-    Number(down.some(isVital)),
+    Number(weakness === 'majority'),
+    Number(down.some(isVital) || longLossOf(survey, seen) !== undefined),
     Number(weakness === 'budget'),
     // A second replica would split these files.
     Number(weakness === 'files'),
@@ -166,7 +191,8 @@ function evidenceIn(seen: readonly Sighting[]): DrillRow[] {
     if (row === undefined) return 0;
     if (weakness === 'data' || weakness === 'cache') return Number(cause === undefined);
     if (weakness === 'graceful') return row.causes.every(isDrop) ? 1 + outageOf(row).seconds : 0;
-    const isDown = row.down.some(({ workload }) => workload === cause?.workload);
+    if (isOfRouting(weakness)) return row.lost / (1 + row.down.length);
+    const isDown = cause === undefined || row.down.some(({ workload }) => workload === cause.workload);
     return isDown ? KINDS.length - KINDS.indexOf(row.failure.kind as PlayedKind) : 0;
   };
   const secondsOf = (one: Sighting): number => downIn([one])[0]?.seconds ?? 0;
@@ -193,7 +219,8 @@ function findingOf(
         .flatMap((remedy) => effectOf(remedy, workloads, survey, say) ?? []),
     )
     .find(({ length }) => length > 0);
-  const effect = effects?.find(({ fix }) => fix) ?? effects?.[0];
+  // No patch is meant for these, so one that was tried belongs to another finding.
+  const effect = isOfRouting(weakness) ? undefined : (effects?.find(({ fix }) => fix) ?? effects?.[0]);
   // A shorter toleration only shortens the outage.
   const isFixed =
     keysOf(effect?.fix?.changes.filter(({ kind }) => kind !== 'toleration') ?? []).length === workloads.length;
@@ -204,9 +231,11 @@ function findingOf(
     (one) => !told.has(one) && !causes.includes(one),
   );
   const inMemory = keysOf(survey.storage.filter((one) => one.memoryFlag && workloads.includes(one.workload)));
+  const sticky = workloads.filter((key) => survey.standings[key]?.isSticky);
   const advice = [
     // Once a second replica has been tried, the result takes the place of the advice.
-    ...when(!isFixed && !(weakness === 'single' && effect), () => WORDS.advice[weakness]),
+    ...(isFixed || (weakness === 'single' && effect) ? [] : adviceOf(survey, seen, say)),
+    ...when(weakness === 'single' && sticky.length, () => WORDS.sticky(say.names(sticky))),
     ...when(isOfData && inMemory.length, () => WORDS.toDisk(say.names(inMemory))),
   ];
   for (const one of waits) told.add(one);
@@ -214,7 +243,7 @@ function findingOf(
     ...{ weakness, workloads, rows },
     title: WORDS.title[weakness]({ names: say.names(workloads, MOST_IN_TITLE), count: workloads.length }),
     headline: headlineFor(survey, seen, say),
-    cost: costOf(seen, rows, say),
+    cost: costOf(survey, seen, rows, say),
     victims: isOfData ? [] : victimsOf(survey, seen),
     why: [...causes, ...waits, ...delaysOf(survey, seen, say)],
     result: [advice, effect?.text ?? [], isDoubled ? WORDS.mayRunTwice : []].flat().join(' '),
@@ -230,7 +259,19 @@ function headlineFor(survey: Survey, seen: readonly [Sighting, ...Sighting[]], s
     const isOnNode = survey.storage.some(({ workload, place }) => keys.includes(workload) && /hostPath/.test(place));
     return say.assumed(TEXT.headline[isOnNode ? 'dataOnNode' : 'dataOf'](about(keys)), keys);
   }
-  if (weakness === 'budget') return TEXT.headline.blockedBy(about(keys));
+  const outvoting = KINDS.find((one) => seen.some(({ row, cause }) => !cause && row?.failure.kind === one));
+  if (weakness === 'majority' && outvoting) {
+    const hit = keysOf(seen.filter(({ row }) => row?.failure.kind === outvoting));
+    return TEXT.headline.noQuorum({ ...about(hit), kind: outvoting });
+  }
+  const failing = longLossOf(survey, seen);
+  if (failing)
+    return TEXT.headline.keepsFailing({
+      ...about(keys),
+      time: lossTimeOf(failing),
+      during: WORDS.during(failing.failure.kind),
+    });
+  if (weakness === 'budget' || weakness === 'majority') return TEXT.headline.blockedBy(about(keys));
   if (weakness === 'standIn') return TEXT.headline.standIns(about(keys));
   if (weakness === 'cache') return undefined;
   const kind = KINDS.find((one) => downIn(seen, one).length > 0);
@@ -267,13 +308,20 @@ function causesOf(survey: Survey, seen: readonly [Sighting, ...Sighting[]], say:
         say,
       ).map((place) => `${place}.`);
     case 'budget':
-      return groupsOf(causes, ({ workload }) => workload)
-        .slice(0, MOST_IN_TITLE + 1)
-        .map(([{ workload, replicas, detail = '', rule }]) =>
-          rule
-            ? WORDS.budgetRule({ name: code(detail), rule: code(rule), workload: say.name(workload), count: replicas })
-            : TEXT.why.budget({ ...about([workload]), detail: code(detail) }),
-        );
+      return budgetsIn(causes, say);
+    case 'majority':
+      return [
+        ...keys.map((key) =>
+          WORDS.votes({ name: say.name(key), sign: code(survey.standings[key]?.quorum?.sign ?? '') }),
+        ),
+        ...budgetsIn(causes, say),
+      ];
+    case 'published':
+    case 'localPolicy':
+    case 'overload':
+      return groupsOf(causes, ({ detail }) => `${detail}`).map((group) =>
+        TEXT.why[group[0].why as 'published']({ ...about(keysOf(group)), detail: code(group[0].detail ?? '') }),
+      );
     case 'sharedClaim':
     case 'sharedPath':
       return sharingOf(
@@ -282,11 +330,14 @@ function causesOf(survey: Survey, seen: readonly [Sighting, ...Sighting[]], say:
       ).map((one) => `${one}.`);
     case 'deliberate': {
       const signsOf = (key: string): string => listOf(survey.standings[key]?.singletonSigns.map(code) ?? []);
-      return [
-        groupsOf(keys, signsOf)
-          .map((group) => WORDS.signs({ ...about(group), signs: signsOf(group[0]) }))
-          .join(' '),
-      ];
+      const signs = groupsOf(keys.filter(signsOf), signsOf).map((group) =>
+        WORDS.signs({ ...about(group), signs: signsOf(group[0]) }),
+      );
+      const limits = keys.flatMap((key) => {
+        const message = survey.standings[key]?.chartLimit?.replace(/\.?$/, '.');
+        return message ? WORDS.chartLimit({ name: say.name(key), message }) : [];
+      });
+      return [[...limits, ...signs].join(' ')];
     }
     case 'sharing':
       return [TEXT.verdict.sharing(about(keys))];
@@ -311,6 +362,8 @@ function causesOf(survey: Survey, seen: readonly [Sighting, ...Sighting[]], say:
       return [WORDS.standIn(keys.length)];
     case 'room':
     case 'pinned':
+    case 'tolerant':
+    case 'webhook':
     case 'tied':
     case 'stuck':
       return [...new Set(seen.flatMap(({ cause, row }) => (cause && row && fateOf(cause, row.failure.kind)) || []))];
@@ -319,7 +372,27 @@ function causesOf(survey: Survey, seen: readonly [Sighting, ...Sighting[]], say:
   }
 }
 
-function costOf(seen: readonly [Sighting, ...Sighting[]], rows: readonly DrillRow[], say: Sentences): string {
+const budgetsIn = (causes: readonly Cause[], say: Sentences): string[] =>
+  groupsOf(
+    causes.filter(({ why }) => why === 'budget'),
+    ({ workload }) => workload,
+  )
+    .slice(0, MOST_IN_TITLE + 1)
+    .map(([{ workload: key, replicas: count, detail = '', rule, secondBudget, isSpent }]) => {
+      const [name, workload] = [code(detail), say.name(key)];
+      if (secondBudget) return WORDS.twoBudgets({ name, other: code(secondBudget), workload });
+      if (rule === undefined) return TEXT.why.budget({ names: workload, detail: name });
+      return isSpent
+        ? WORDS.spentBudget({ name, rule: code(rule) })
+        : WORDS.budgetRule({ name, rule: code(rule), workload, count });
+    });
+
+function costOf(
+  survey: Survey,
+  seen: readonly [Sighting, ...Sighting[]],
+  rows: readonly DrillRow[],
+  say: Sentences,
+): string {
   const [{ weakness }, down, time] = [seen[0], keysOf(downIn(seen)), timeOf(LONGEST_SECONDS)];
   if (weakness === 'standIn') return WORDS.ifSingle;
   if (weakness === 'sharedPath') return WORDS.filesSplit;
@@ -329,7 +402,14 @@ function costOf(seen: readonly [Sighting, ...Sighting[]], rows: readonly DrillRo
     const losing = [...new Set(seen.flatMap(({ row, cause }) => (row && !cause ? row : [])))];
     return losing.length > 0 ? TEXT.verdict.data.lostIn(kindsIn(losing)) : TEXT.verdict.data.notYet;
   }
-  if (weakness === 'budget') return `${TEXT.cost.blocked({ kind: 'drain', time })}.`;
+  const minorities = minoritiesIn(rows).filter(({ isVoting }) => isVoting);
+  if (weakness === 'majority' && minorities.length > 0)
+    return [...minorities.map((one) => minorityOf(one, say)), TEXT.verdict.noProtocol].join('. ');
+  if (weakness === 'budget' || weakness === 'majority') return `${TEXT.cost.blocked({ kind: 'drain', time })}.`;
+  if (isOfRouting(weakness)) {
+    const failing = longLossOf(survey, seen);
+    return failing ? `${lossOf(failing)}.` : WORDS.mayDrop;
+  }
   if (weakness === 'graceful') {
     // In the other runs, a workload that is down has lost the requests.
     const seconds = Math.max(0, ...rows.flatMap((row) => (row.causes.every(isDrop) ? outageOf(row).seconds : [])));
@@ -386,11 +466,14 @@ function victimsOf(survey: Survey, seen: readonly Sighting[]): string[] {
   // That every request needs any other workload is only the drill's assumption.
   const isVital = needed.some((key) => survey.standings[key]?.isEntrance);
   const admitted = [...new Set(down.flatMap((key) => survey.standings[key]?.admits ?? []))];
+  const bypassed = [...new Set(down.flatMap((key) => survey.standings[key]?.bypassed ?? []))];
   return [
     ...when(isVital, () => WORDS.usersNotice),
-    ...when(!isVital && (needed.length > 0 || down.some((key) => isUncounted(survey, key))), () =>
-      WORDS.usersFail(down.length),
+    ...when(
+      !isVital && (needed.length > 0 || down.some((key) => isUncounted(survey, key) && !isWebhook(survey, key))),
+      () => WORDS.usersFail(down.length),
     ),
     ...when(admitted.length, () => WORDS.admits(listOf(admitted.map(code), MOST_IN_TITLE))),
+    ...when(bypassed.length, () => WORDS.bypassed(listOf(bypassed.map(code), MOST_IN_TITLE))),
   ];
 }

@@ -207,6 +207,7 @@ export const asJson: Format = (report, notes = []) => {
   const ofRow = (row: DrillRow): object => ({
     ...row.failure,
     dataLost: row.dataLost,
+    minorities: row.minorities,
     down: row.down.map(({ workload, seconds, isLasting }) => {
       const { callers, isSideTool, isWorker } = report.survey.standings[workload] ?? {};
       return { workload, seconds, recovered: !isLasting, callers, isSideTool, isWorker };

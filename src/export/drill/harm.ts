@@ -1,4 +1,5 @@
 /** What a failure has cost: first what the run has shown, and then the estimate of lost requests. */
+
 import {
   type Downtime,
   type DrillRow,
@@ -9,6 +10,7 @@ import {
 } from '../../model/drill.ts';
 import { isSystemKey } from '../../model/keys.ts';
 import { allOf } from '../../words/lists.ts';
+import { longLossIn, lossOf, lossTimeOf, minorityOf } from './degraded.ts';
 import { groupsOf } from './groups.ts';
 import { BRIEF_SECONDS, isUncounted } from './outcomes.ts';
 import { code, keysOf, listOf, type Namer, rounded, TEXT, timeOf, when } from './words.ts';
@@ -75,14 +77,16 @@ export function harmOf(row: DrillRow, survey: Survey, say: Namer): Harm {
     const names = say.names(keysOf(dataLost), MOST_IN_LEAD);
     findings.push([TEXT.data.lead({ names, count: dataLost.length }), ...lostData]);
   }
+  for (const one of row.minorities)
+    if (one.isVoting && one.left > 0) findings.push([minorityOf(one, say), TEXT.verdict.noProtocol]);
+  if (longLossIn([row], survey)) findings.push([lossOf(row)]);
   if (unfinished === 'blocked') findings.push([stuck]);
   for (const group of byLength(down.filter(({ weight }) => weight > 0)))
     findings.push([downOf(group, say, findings.length === 0 ? MOST_IN_LEAD : undefined), ...callersOf(group)]);
   if (unfinished === 'stuck' && !down.some(({ isLasting, weight }) => isLasting && weight > 0)) findings.push([stuck]);
   if (findings.length === 0 && lost > 0) {
     const failing = row.entrances.filter((one) => one.lost > 0).map(({ service }) => service);
-    const time = row.isLasting ? TEXT.over(longest) : timeOf(outageOf(row).seconds);
-    findings.push([TEXT.cost.someFail({ names: say.names(failing), time })]);
+    findings.push([TEXT.cost.someFail({ names: say.names(failing), time: lossTimeOf(row) })]);
   }
   for (const group of byLength(down.filter(({ weight }) => weight === 0)))
     findings.push([downOf(group, say, MOST_IN_LEAD)]);

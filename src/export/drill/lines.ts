@@ -1,6 +1,8 @@
 /** The lines of a report's table. Runs that have found the same share one. */
-import { type DrillReport, type DrillRow, isQuiet } from '../../model/drill.ts';
+
+import { type DrillReport, type DrillRow, isQuiet, losesQuorum } from '../../model/drill.ts';
 import { allOf } from '../../words/lists.ts';
+import { minoritiesIn } from './degraded.ts';
 import { groupsOf } from './groups.ts';
 import { kindsIn, type Sentences } from './sentences.ts';
 import { code, TEXT, worstOf } from './words.ts';
@@ -34,6 +36,7 @@ function sharedLineOf(rows: Line['rows'], say: Sentences, isAlone: boolean): Lin
     ...first,
     // The cost names them all together, tools too.
     down: worstOf(rows.flatMap(({ down }) => down)).map((one) => ({ ...one, weight: one.weight || 1 })),
+    minorities: minoritiesIn(rows),
     entrances: rows.flatMap(({ entrances }) => entrances),
     dataLost: rows.flatMap(({ dataLost }) => dataLost),
     causes: groupsOf(
@@ -74,6 +77,8 @@ export function linesOf({ rows }: DrillReport, say: Sentences): Line[] {
         dataLost.length > 0,
         unfinished === 'blocked',
         ofApp.some(({ isLasting }) => isLasting),
+        losesQuorum(row),
+        row.isLasting,
         ofApp.length > 0,
         down.length > 0,
       ];

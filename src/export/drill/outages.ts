@@ -1,4 +1,5 @@
 /** What one kind of failure breaks, for how long, and what in the manifests is to blame. */
+
 import {
   type Cause,
   type Downtime,
@@ -9,6 +10,7 @@ import {
   outageOf,
 } from '../../model/drill.ts';
 import { allOf } from '../../words/lists.ts';
+import { longLossIn, lossOf, minoritiesIn, minorityOf } from './degraded.ts';
 import { groupsOf } from './groups.ts';
 import { BRIEF_SECONDS, isStranded } from './outcomes.ts';
 import { kindsIn, type Sentences } from './sentences.ts';
@@ -31,6 +33,12 @@ function culpritOf({ workload, why, fate, replicas }: Cause, kind: FailureKind):
   return isStateful && fate === 'not-replaced' && kind !== 'drain' ? 'stateful' : 'single';
 }
 
+function blamed(what: string, cause: Cause | undefined, kind: FailureKind, count: number): string {
+  const usual = cause && culpritOf(cause, kind);
+  const culprit = cause?.field ? TEXT.field[cause.field] : usual && WORDS.culprit[usual](count);
+  return culprit ? WORDS.because({ what, culprit }) : what;
+}
+
 /** Workloads that are down for the same reason share a sentence. The longest outages come first. */
 function downtimesOf(
   down: readonly Downtime[],
@@ -42,21 +50,21 @@ function downtimesOf(
     const row = rows.find((played) => played.down.includes(one)) as DrillRow;
     const cause = row.causes.find(({ workload }) => workload === one.workload);
     const isBrief = one.seconds < BRIEF_SECONDS;
-    return { ...one, isBrief, culprit: cause && culpritOf(cause, kind), waits: isStranded(row, one.workload) };
+    return { ...one, isBrief, cause, waits: isStranded(row, one.workload) };
   });
   return groupsOf(
     each.sort((a, b) => +b.isLasting - +a.isLasting || +a.isBrief - +b.isBrief),
-    ({ culprit, isLasting, isBrief }) => `${culprit} ${isLasting} ${isBrief}`,
+    ({ cause, isLasting, isBrief }) => `${blamed('', cause, kind, 1)} ${isLasting} ${isBrief}`,
   ).map((group) => {
-    const [{ culprit, waits, isBrief }, count] = [group[0], group.length];
+    const [{ cause, waits, isBrief }, count] = [group[0], group.length];
     const about = { names: say.names(keysOf(group), MOST_NAMES), count, kind, time: lengthOf(group) };
     const what = (waits ? WORDS.stranded : isBrief ? WORDS.restarts : WORDS.goesDown)(about);
-    return culprit ? WORDS.because({ what, culprit: WORDS.culprit[culprit](count) }) : what;
+    return blamed(what, cause, kind, count);
   });
 }
 
 /** For how long the worst of these runs loses requests. */
-const lossTimeOf = (rows: readonly DrillRow[]): string =>
+const longestLossOf = (rows: readonly DrillRow[]): string =>
   rows.some((row) => row.isLasting)
     ? TEXT.over(timeOf(LONGEST_SECONDS))
     : TEXT.upTo(timeOf(Math.max(...rows.map((row) => outageOf(row).seconds))));
@@ -69,12 +77,22 @@ export function outagesOf({ survey, rows: all }: DrillReport, kind: FailureKind,
   const about = (keys: readonly string[]) => ({ names: say.names(keys, MOST_NAMES), count: keys.length });
   const absent = survey.unready.flatMap(({ workload, ready }) => (ready === 0 ? workload : []));
   const skipped = kind === 'rollout' ? survey.notRolledOut : absent;
+  const holdOf = (key: string): string | undefined => (kind === 'rollout' ? standings[key]?.rolloutHold : undefined);
   const gaps = [
     ...when(rows.length > 0 && rows.length < planned, () => WORDS.partly({ done: rows.length, all: planned })),
-    ...when(skipped.length, () => WORDS.skipped({ ...about(skipped), names: say.names(skipped, 2), kind })),
+    ...groupsOf(skipped, (key) => `${holdOf(key)}`).map((keys) => {
+      const [hold, which] = [holdOf(keys[0]), { names: say.names(keys, 2), count: keys.length }];
+      return hold
+        ? WORDS.held({ ...which, setting: code(hold), field: hold.replace(/:.*/, '') })
+        : WORDS.skipped({ ...which, kind });
+    }),
   ];
   if (rows.length === 0)
-    return { tone: 'unknown', lead: planned > 0 ? WORDS.notYet : WORDS.notPlayed, rest: survey.obstacle ? gaps : [] };
+    return {
+      tone: 'unknown',
+      lead: planned > 0 ? WORDS.notYet : WORDS.notPlayed,
+      rest: survey.obstacle || skipped.length === survey.workloads.length ? gaps : [],
+    };
 
   const isOwn = ({ workload }: { readonly workload: string }): boolean => !standings[workload]?.isStandIn;
   const everything = worstOf(rows.flatMap(({ down }) => down));
@@ -90,11 +108,21 @@ export function outagesOf({ survey, rows: all }: DrillReport, kind: FailureKind,
   const budgets = [...new Set(budgeted.map(({ detail = '' }) => code(detail)))];
   const stuck = groupsOf(
     causes.filter(({ why }) => why === 'stuck'),
-    ({ fate }) => `${fate}`,
-  ).map((group) => {
-    const [what, culprit] = [WORDS.stuck(about(keysOf(group))), culpritOf(group[0], kind)];
-    return culprit ? WORDS.because({ what, culprit: WORDS.culprit[culprit](keysOf(group).length) }) : what;
-  });
+    ({ fate, field }) => `${fate} ${field}`,
+  ).map((group) => blamed(WORDS.stuck(about(keysOf(group))), group[0], kind, keysOf(group).length));
+  const minorities = minoritiesIn(rows).filter((one) => isOwn(one) && one.left > 0);
+  const outvoted = (isVoting: boolean): string[] =>
+    minorities.flatMap((one) => (one.isVoting === isVoting ? minorityOf(one, say) : []));
+  const failing = longLossIn(rows, survey);
+  const { detail: service } = failing?.causes.find(({ why }) => why === 'published') ?? {};
+  const losses = (failing ? [lossOf(failing)] : []).map((what) =>
+    service ? WORDS.because({ what, culprit: WORDS.publishes(code(service)) }) : what,
+  );
+  const isCostliest = rows.every(({ lost }) => lost <= (failing?.lost ?? 0));
+  const slow = groupsOf(
+    causes.filter(({ why }) => why === 'slow-stop'),
+    ({ detail }) => `${detail}`,
+  );
   const grave = [
     ...when(blocked, () =>
       budgets.length > 0
@@ -102,17 +130,27 @@ export function outagesOf({ survey, rows: all }: DrillReport, kind: FailureKind,
         : WORDS.blocked({ count: blocked, all: rows.length, kind }),
     ),
     ...when(stores.length, () => say.assumed(TEXT.data.lead(about(stores)), stores)),
+    ...(isCostliest ? losses : []),
+    ...outvoted(true),
     ...downtimesOf(down, rows, kind, say),
+    ...(isCostliest ? [] : losses),
     ...stuck,
   ];
   const dropping =
-    down.length > 0 && kind !== 'rollout' ? [] : rows.filter((row) => row.lost > 0 && row.down.length === 0);
+    (down.length > 0 || failing) && kind !== 'rollout'
+      ? []
+      : rows.filter((row) => row.lost > 0 && row.down.length === 0);
   const drops = when(dropping.length, () =>
     kind === 'rollout'
-      ? WORDS.upButLosing({ ...about(dropping.map(({ failure }) => failure.target)), time: lossTimeOf(dropping) })
-      : WORDS.someLosing(lossTimeOf(dropping)),
+      ? WORDS.upButLosing({ ...about(dropping.map(({ failure }) => failure.target)), time: longestLossOf(dropping) })
+      : WORDS.someLosing(longestLossOf(dropping)),
   );
-  const findings = [...grave, ...when(caches.length, () => WORDS.startsEmpty(about(caches))), ...drops];
+  const findings = [
+    ...grave,
+    ...when(caches.length, () => WORDS.startsEmpty(about(caches))),
+    ...drops,
+    ...outvoted(false),
+  ];
 
   const passed = (keys: readonly string[]): string[] =>
     kind === 'rollout' ? keys.filter((key) => !keysOf(down).includes(key) && !skipped.includes(key)) : [];
@@ -130,6 +168,10 @@ export function outagesOf({ survey, rows: all }: DrillReport, kind: FailureKind,
   const isLocal = kind === 'drain' && causes.some(({ fate }) => fate === 'volume') && hasLocalVolumes(survey);
   const main = [
     ...others.map((finding) => `${finding}.`),
+    ...slow.map((group) => TEXT.why['slow-stop']({ ...about(keysOf(group)), detail: code(group[0].detail ?? '') })),
+    ...(failing && !service
+      ? say.reasons({ ...failing, causes: failing.causes.filter(({ fate }) => !fate) }).slice(0, 1)
+      : []),
     ...when(isLocal, () => WORDS.localVolumes),
     ...(grave.length > 0 ? [] : dropping)
       .slice(0, 1)

@@ -1,5 +1,7 @@
 /** What each kind of failure does to each workload. This needs no knowledge of calls. */
+
 import { type Cause, type DrillReport, type DrillRow, LONGEST_SECONDS, type Survey } from '../../model/drill.ts';
+import { longLossIn, lossTimeOf } from './degraded.ts';
 import { groupsOf } from './groups.ts';
 import { type Answer, type Namer, TEXT, timeOf } from './words.ts';
 
@@ -25,10 +27,24 @@ export interface Fate {
 const WORDS = TEXT.outcomes;
 /** A shorter gap is mostly the start of the new pod. */
 export const BRIEF_SECONDS = 100;
-const DROPS: readonly Cause['why'][] = ['stops-early', 'starts-late', 'local-policy', 'overload', 'other'];
+const DROPS: readonly Cause['why'][] = [
+  'stops-early',
+  'starts-late',
+  'local-policy',
+  'overload',
+  'published',
+  'lingers',
+  'other',
+];
 
 export const kindsOf = ({ failures }: Survey): PlayedKind[] =>
   (['node', 'zone', 'drain', 'rollout'] as const).filter((kind) => failures.some((one) => one.kind === kind));
+
+/** Whether only the API server is known to call it. */
+export function isWebhook({ standings, uncalled }: Survey, workload: string): boolean {
+  const { admits = [], bypassed = [] } = standings[workload] ?? {};
+  return uncalled.includes(workload) && admits.length + bypassed.length > 0;
+}
 
 /** Whether the app probably needs it, although no request of the drill does. */
 export function isUncounted({ unreached, uncalled, standings, entrances }: Survey, workload: string): boolean {
@@ -74,9 +90,20 @@ function outcomeOf(report: DrillReport, workload: string, kind: PlayedKind): Out
     DROPS,
     ['unnoticed'] as const,
   ].map(withCause);
+  const outvoted = rows.find(({ minorities }) => minorities.some(isIt));
+  const minority = outvoted?.minorities.find(isIt);
+  if (minority?.isVoting) return { tone: 'bad', text: WORDS.noQuorum, row: outvoted };
+  const failing = longLossIn(
+    rows.filter(({ causes }) => causes.some((one) => isIt(one) && DROPS.includes(one.why))),
+    survey,
+  );
+  if (failing) return { tone: 'bad', text: WORDS.failing(lossTimeOf(failing)), row: failing };
   if (blocked) return { tone: 'bad', text: WORDS.blocks, row: blocked };
   if (stuck) return { tone: 'bad', text: WORDS.stuck, row: stuck };
   if (rows.length < planned) return { tone: 'unknown', text: TEXT.verdict.notYet };
+  const slow = withCause(['slow-stop']);
+  if (slow) return { tone: 'warn', text: WORDS.slowStop, row: slow };
+  if (minority) return { tone: 'warn', text: WORDS.minority(minority), row: outvoted };
   const own = kind === 'rollout' ? rows[0] : undefined;
   if (own && survey.sharingVolumes.includes(workload)) return { tone: 'warn', text: WORDS.sharing, row: own };
   if (own && survey.unprobed.includes(workload)) return { tone: 'warn', text: WORDS.unprobed, row: own };

@@ -1,4 +1,5 @@
 /** What a drill has found, in sentences. Names stand between backticks. */
+
 import {
   type Cause,
   type Change,
@@ -9,6 +10,7 @@ import {
   type DrillRow,
   FAILURE_KINDS,
   type FailureKind,
+  losesQuorum,
   type Survey,
 } from '../../model/drill.ts';
 import { splitKey } from '../../model/keys.ts';
@@ -17,7 +19,8 @@ import { allOf } from '../../words/lists.ts';
 import { sizeOf } from './capacity.ts';
 import { groupsOf } from './groups.ts';
 import { type Harm, harmOf, quietCostOf } from './harm.ts';
-import { code, listOf, MOST_NAMES, TEXT, when } from './words.ts';
+import { isUncounted, isWebhook } from './outcomes.ts';
+import { code, keysOf, listOf, MOST_NAMES, TEXT, when } from './words.ts';
 
 const LONG_NAME = 20;
 /** So many characters are hardly more than a list that ends in “and 2 more”. */
@@ -34,7 +37,12 @@ export const kindsIn = (rows: readonly DrillRow[]): string =>
 export const briefWhyOf = ({ why, replicas }: Cause): Cause['why'] | 'only-replica' =>
   why === 'all-pods-hit' && replicas === 1 ? 'only-replica' : why;
 
-export function fateOf({ fate, workload, why }: Cause, kind: FailureKind): string | undefined {
+export function fateOf(
+  { fate, workload, why, field, tolerationSeconds }: Cause,
+  kind: FailureKind,
+): string | undefined {
+  if (field) return TEXT.noNewPod(TEXT.field[field]);
+  if (tolerationSeconds !== undefined) return TEXT.tolerated(code(`tolerationSeconds: ${tolerationSeconds}`));
   if (fate === undefined || (fate === 'restarted' && why !== 'all-pods-hit')) return undefined;
   if (fate !== 'not-replaced') return TEXT.fate[fate];
   const isStateful = workload.startsWith('StatefulSet/') && kind !== 'drain';
@@ -153,7 +161,8 @@ export class Sentences {
 
   /** Says that the drill may be too hopeful; empty if there is no sign of that. */
   get blindSpot(): string {
-    const { uncalled, obstacle, entrances } = this.#survey;
+    const { obstacle, entrances } = this.#survey;
+    const uncalled = this.#survey.uncalled.filter((key) => !isWebhook(this.#survey, key));
     return obstacle || !entrances.some(({ isUsed }) => isUsed) || uncalled.length === 0
       ? ''
       : TEXT.uncalled({ names: this.names(uncalled), count: uncalled.length });
@@ -182,6 +191,18 @@ export class Sentences {
 
   harm(row: DrillRow): Harm {
     return harmOf(row, this.#survey, this);
+  }
+
+  /** What is said after a watched run, whose requests may not have shown its harm. */
+  result(row: DrillRow): string {
+    const uncounted = keysOf(row.down).filter((key) => isUncounted(this.#survey, key));
+    return [
+      `${this.harm(row).lead}.`,
+      ...when(losesQuorum(row), () => TEXT.verdict.noProtocol),
+      ...when(uncounted.length, () =>
+        TEXT.cost.notCounted({ names: this.names(uncounted, 2), count: uncounted.length }),
+      ),
+    ].join(' ');
   }
 
   why(row: DrillRow): string {
@@ -234,7 +255,11 @@ export class Sentences {
       return when(own.length, () => sentence({ names: this.names(own, 3), count: own.length }));
     };
     const isCounted = entrances.some(({ isUsed }) => isUsed);
+    const leaders = this.#survey.workloads.filter((key) => this.#survey.standings[key]?.electsLeader);
     return [
+      ...when(leaders.length > 0 && rows.some(({ failure }) => failure.kind === 'api-server'), () =>
+        TEXT.verdict.leaders(this.names(leaders, 3)),
+      ),
       ...among(sharingVolumes, TEXT.verdict.sharing),
       ...among(unprobed, TEXT.verdict.unprobed),
       ...among(isCounted && rows.length > 1 ? unreached : [], TEXT.assumptions.unreached),
@@ -259,7 +284,7 @@ export class Sentences {
   }
 
   get assumptions(): string[] {
-    const { entrances, calls, unreached, images, startMs, notRolledOut, zones, obstacle } = this.#survey;
+    const { entrances, calls, unreached, images, startMs, zones, obstacle } = this.#survey;
     const words = TEXT.assumptions;
     const sideTools = this.#survey.workloads.filter((key) => this.#survey.standings[key]?.isSideTool);
     const workers = this.#survey.workloads.filter((key) => this.#survey.standings[key]?.isWorker);
@@ -292,7 +317,6 @@ export class Sentences {
       ),
       ...ofImages,
       words.rollouts,
-      ...when(notRolledOut.length, () => words.notRolledOut(this.names(notRolledOut))),
       ...when(zones < 2, () => words.zones(zones)),
     ];
   }

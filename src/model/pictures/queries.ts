@@ -5,7 +5,7 @@ import type { ContainerContents, ContainerName, ContainerRun, ContentsQuestion, 
 import type { LoadHistory, LoadQuestion, PodLoad, Strain } from './load.ts';
 import type { ProxyQuestion, RouteRule } from './network.ts';
 import type { Deletions, PastRequest, PodLife, RequestFilter } from './past.ts';
-import type { Reach } from './reach.ts';
+import type { Outsider, Reach } from './reach.ts';
 import type { ContainerLoad, DrainProgress, NodeUse, ScalingHistory, UseStep } from './resources.ts';
 import type { ApiServerLoad, TableLoad } from './system-load.ts';
 import type { TrailEntry } from './trail.ts';
@@ -19,7 +19,11 @@ export interface PictureQueries {
   /** Everybody whom a binding names, with what they may do to one resource. Null while no API server runs. */
   whoMay(about: { readonly resource: Resource; readonly namespace: string }): readonly Holder[] | null;
   /** What NetworkPolicies make of the connections from some pods to some others, by their keys. */
-  reach(about: { readonly from: readonly string[]; readonly to: readonly string[] }): Reach;
+  reach(about: {
+    readonly from: readonly string[];
+    readonly to: readonly string[];
+    readonly outsiders?: readonly Outsider[];
+  }): Reach;
   /** Null while the container does not run. */
   containerContents(about: ContentsQuestion): ContainerContents | null;
   /** Its recent runs, oldest first. */

@@ -1,3 +1,4 @@
+import type { Labels } from '../api/selectors.ts';
 import type { Ruling } from '../network-policies.ts';
 
 /** Stand for the cluster's name server and for an address outside the cluster, in place of a pod's key. */
@@ -15,3 +16,11 @@ export interface Passage {
 
 /** By the sender, and then by the receiver. A pod that does not exist is left out. */
 export type Reach = Readonly<Record<string, Readonly<Record<string, Passage | undefined>> | undefined>>;
+
+/** A caller that need not exist: a pod in another namespace, an address, or else somebody on the internet. */
+export interface Outsider {
+  readonly key: string;
+  readonly name: string;
+  readonly pod?: { readonly labels: Labels; readonly namespaceLabels: Labels };
+  readonly address?: string;
+}

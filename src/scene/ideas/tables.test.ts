@@ -58,3 +58,22 @@ describe('a table of twenty', () => {
     );
   });
 });
+
+it('has rows for callers from outside the app, and names the only port that leads to the internet', async () => {
+  const spec = {
+    podSelector: {},
+    ingress: [{ from: [{ namespaceSelector: { matchLabels: { 'kubernetes.io/metadata.name': 'edge' } } }] }],
+    egress: [{ to: [{ namespaceSelector: {} }] }, { ports: [{ port: 587 }] }],
+  };
+  const policy = { apiVersion: 'networking.k8s.io/v1', kind: 'NetworkPolicy', metadata: { name: 'all' }, spec };
+  const scene = (await readerOf('reach', [...manifestsOf({ name: 'web', replicas: 1 }), policy])).scene(STAGE);
+  expect(pictureFlaws(scene)).toEqual([]);
+  expect(scene.boxes.map(({ label }) => label)).toEqual(
+    expect.arrayContaining([
+      'web reaches Internet only on port 587, by rule 2 of all.',
+      'namespace edge reaches web by rule 1 of all.',
+      'Blocked: no rule lets other namespace into web (checked: all).',
+      'Blocked: no rule lets Internet into web (checked: all).',
+    ]),
+  );
+});

@@ -52,7 +52,11 @@ export function usersBoxes(context: Context, area: Rect, offered = entrance(cont
       title(percent === undefined ? '–' : `${percent}%`, isStrip ? 17 : 24, isBad ? BAD : INK),
       optional(1, text(TEXT.users.answered)),
     ];
-    const failed = unansweredOf(users.total);
+    // A drill has users at every entrance, and its report and captions count them all.
+    const failed = (users.spec.isShown ? state.users : [users]).reduce(
+      (sum, { total }) => sum + unansweredOf(total),
+      0,
+    );
     const lost = optional(
       3,
       text(failed > 0 && !isBad ? TEXT.users.failedEarlier(failed) : TEXT.users.failed(failed), { size: SMALL }),

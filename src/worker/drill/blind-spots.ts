@@ -35,16 +35,19 @@ export function sharesVolume(cluster: SimulatedCluster, key: string): boolean {
   return exclusiveClaimsOf(cluster, workload).length > 0;
 }
 
-/** The admission webhooks without whose answer the API server refuses a request. */
-export const strictWebhooksIn = (cluster: SimulatedCluster): { service: string; resources: string[] }[] =>
+/** Without the answer of a strict admission webhook, the API server refuses a request. */
+export const webhooksIn = (cluster: SimulatedCluster): { service: string; resources: string[]; isStrict: boolean }[] =>
   ['ValidatingWebhookConfiguration', 'MutatingWebhookConfiguration']
     .flatMap((kind) => cluster.list(kind))
     .flatMap((one) => listAt(one, 'webhooks'))
-    .filter((hook) => valueAt(hook, 'failurePolicy') !== 'Ignore')
     .map((hook) => {
       const { namespace, name } = fieldsAt(hook, 'clientConfig', 'service');
       const resources = listAt(hook, 'rules').flatMap((rule) => (rule.resources ?? []) as string[]);
-      return { service: keyOf('Service', `${namespace}`, `${name}`), resources };
+      return {
+        service: keyOf('Service', `${namespace}`, `${name}`),
+        resources,
+        isStrict: valueAt(hook, 'failurePolicy') !== 'Ignore',
+      };
     });
 
 export const customObjects = (cluster: SimulatedCluster): KubernetesObject[] =>

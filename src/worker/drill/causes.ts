@@ -1,8 +1,8 @@
 /** Why a failure loses requests: where they broke, and what the pods of that workload were doing then. */
+
 import type { SimulatedCluster } from '../../engine/cluster.ts';
-import type { Deployment, Pod, PodDisruptionBudget, Service } from '../../model/api/generated/types.ts';
+import type { Deployment, Pod, Service } from '../../model/api/generated/types.ts';
 import { isBeingDeleted } from '../../model/api/object.ts';
-import { selects } from '../../model/api/selectors.ts';
 import { portsOf } from '../../model/api/service-pods.ts';
 import {
   type Cause,
@@ -10,12 +10,15 @@ import {
   type Downtime,
   type DrillFailure,
   LONGEST_SECONDS,
+  type Minority,
   type Standing,
 } from '../../model/drill.ts';
 import { causeOfFailure } from '../../model/failure-cause.ts';
+import { splitKey } from '../../model/keys.ts';
 import { selectsLabels } from '../../model/relations.ts';
 import { dataLostBy } from './data.ts';
 import type { Course } from './failures.ts';
+import { fieldIn, holdOn, tolerationOf } from './obstacles.ts';
 import { sharedVolumesIn } from './shared-volumes.ts';
 import { workloadsOfService } from './survey.ts';
 import type { Break } from './traffic.ts';
@@ -40,6 +43,8 @@ const LATER_APART_MS = 2_000;
 const STARTING_APART_MS = 250;
 /** Besides its initial delay, a first probe waits for the image and for its period. */
 const FIRST_PROBE_MS = 20_000;
+/** So long after a node is marked NotReady, every cached address has expired and every request to it has timed out. */
+const FORGOTTEN_MS = 45_000;
 
 /** The front door and the databases count most, and every caller adds to that. */
 const weightOf = ({ isSideTool, isEntrance, isDatabase, callers }: Standing): number =>
@@ -64,6 +69,9 @@ export class Evidence {
   readonly #listening = new Set<string | undefined>();
   /** When each pod was first seen, by its UID. */
   readonly #createdAt = new Map<string | undefined, number>();
+  /** The fewest pods of each workload that were up at once. */
+  readonly #fewest = new Map<string, number>();
+  #noticedAt = Infinity;
   readonly #began: number;
   #isAnyStarting = false;
   #revision: number | undefined;
@@ -122,6 +130,7 @@ export class Evidence {
     this.#countedUntil = now;
     this.#downNow = [...this.#before].flatMap(([key, pods]) => {
       const up = groups.get(key)?.filter(isUp) ?? [];
+      this.#fewest.set(key, Math.min(up.length, this.#fewest.get(key) ?? Infinity));
       if (!pods.some(isReady) || up.some((pod) => listens(pod, this.#ports.get(key)))) return [];
       if (up.length > 0) this.#isAnyStarting = true;
       else this.#unready.add(key);
@@ -146,6 +155,15 @@ export class Evidence {
       .sort((a, b) => +b.isLasting - +a.isLasting || b.weight * b.seconds - a.weight * a.seconds);
   }
 
+  minorities(standings: Readonly<Record<string, Standing>>): Minority[] {
+    return [...this.#fewest].flatMap(([workload, left]) => {
+      const { quorum, replicas = 0 } = standings[workload] ?? {};
+      const before = this.#before.get(workload)?.filter(isReady).length ?? 0;
+      const isLost = before > replicas / 2 && left <= replicas / 2;
+      return quorum && isLost ? { workload, left, replicas, isVoting: quorum.sign !== undefined } : [];
+    });
+  }
+
   dataLost(): DataLoss[] {
     const after = podsByWorkload(this.#cluster);
     // The members of a StatefulSet are assumed to copy their data to each other, as long as one is up.
@@ -161,6 +179,7 @@ export class Evidence {
     if (this.#looks >= CLOSE_LOOKS && cluster.now < this.#lookedAt + LATER_APART_MS) return;
     this.#looks++;
     this.#lookedAt = cluster.now;
+    if (this.#course.isOver()) this.#noticedAt = Math.min(this.#noticedAt, cluster.now);
     const pods = [...this.look().values()].flat();
     const earlier = [...this.#before.values()].flat();
     for (const one of breaks()) {
@@ -178,9 +197,20 @@ export class Evidence {
       }
       for (const workload of own ? [own] : behind.length > 0 ? behind : [one.service]) {
         const seen = this.#seen.get(workload) ?? new Map();
-        this.#seen.set(workload, seen.set(why, one.request.failure?.because ?? `status ${one.request.status}`));
+        this.#seen.set(workload, seen.set(...this.#explained(why, one)));
       }
     }
+  }
+
+  /** A field of the Service, or the time that has passed, can overrule what the request itself suggests. */
+  #explained(why: Why, { service, request }: Break): [Why, detail: string | undefined] {
+    const spec = objectAt<Service>(this.#cluster, service)?.spec;
+    if (spec?.publishNotReadyAddresses && /unnoticed|stops-early|starts-late/.test(why))
+      return ['published', splitKey(service).name];
+    if (why === 'unnoticed' && this.#cluster.now > this.#noticedAt + FORGOTTEN_MS) return ['lingers', undefined];
+    if (why === 'local-policy')
+      return [why, `${spec?.externalTrafficPolicy === 'Local' ? 'external' : 'internal'}TrafficPolicy: Local`];
+    return [why, why === 'other' ? (request.failure?.because ?? `status ${request.status}`) : undefined];
   }
 
   /** `pod` has the address to which the request went, and `old` had it before the failure. */
@@ -227,14 +257,33 @@ export class Evidence {
         return status === undefined || !this.#hasNewPod(workload) ? 'not-replaced' : 'unready';
       return isPowerLoss ? 'evicted' : 'restarted';
     };
+    const withField = (workload: string, fate: Cause['fate']): Pick<Cause, 'fate' | 'field' | 'tolerationSeconds'> => {
+      const [pod] = this.#before.get(workload) ?? [];
+      const field = fieldIn(waiting.get(workload)?.message ?? '', pod);
+      if (fate === 'rules' || field === 'failurePolicy') return { fate, field };
+      const awaitsEviction =
+        isPowerLoss && workload.startsWith('Deployment/') && /evicted|not-replaced/.test(`${fate}`);
+      if (!awaitsEviction) return { fate };
+      const toleration = tolerationOf(pod);
+      // A toleration may outlast the run.
+      return { fate: toleration.tolerationSeconds === undefined ? fate : 'evicted', ...toleration };
+    };
     const downs = [...this.#down.keys()].filter((key) => this.#seen.has(key) || this.#workloads.includes(key));
     const causes = downs.map(
-      (workload): Cause => ({ ...about(workload), why: this.#whyDown(workload), fate: fateOf(workload) }),
+      (workload): Cause => ({
+        ...about(workload),
+        why: this.#whyDown(workload),
+        ...withField(workload, fateOf(workload)),
+      }),
     );
     for (const [workload, seen] of this.#seen)
       for (const [why, detail] of seen)
-        if (!this.#down.has(workload) && (why !== 'other' || seen.size === 1))
-          causes.push({ ...about(workload), why, ...(why === 'other' && { detail }) });
+        if (
+          !this.#down.has(workload) &&
+          (why !== 'other' || seen.size === 1) &&
+          !(why === 'unnoticed' && seen.has('lingers'))
+        )
+          causes.push({ ...about(workload), why, ...(detail && { detail }) });
     if (this.#wasUnderWay && causes.length === 0) causes.push({ workload: '', replicas: 0, why: 'on-the-way' });
     if (!isUnfinished) return causes;
     for (const { workload, unschedulable, message } of waiting.values())
@@ -242,17 +291,19 @@ export class Evidence {
         causes.push({
           ...about(workload),
           why: 'stuck',
-          fate: workload.startsWith('Pod/')
-            ? 'not-replaced'
-            : (unschedulable ?? (awaitsDisk(message) ? diskFateOf(workload) : 'unready')),
+          ...withField(
+            workload,
+            workload.startsWith('Pod/')
+              ? 'not-replaced'
+              : (unschedulable ?? (awaitsDisk(message) ? diskFateOf(workload) : 'unready')),
+          ),
         });
-    if (this.#failure.kind === 'drain')
-      for (const pod of this.#course.leftOver()) {
-        const workload = workloadOf(cluster, pod);
-        const budget = budgetOf(cluster, pod);
-        if (budget !== undefined && !causes.some((one) => one.workload === workload && one.why === 'budget'))
-          causes.push({ ...about(workload), why: 'budget', detail: budget.metadata.name, rule: ruleOf(budget) });
-      }
+    for (const pod of this.#course.leftOver()) {
+      const [workload, hold] = [workloadOf(cluster, pod), holdOn(cluster, objectAt<Pod>(cluster, keyIn(pod)) ?? pod)];
+      if (hold === undefined || (hold.why === 'budget' && this.#failure.kind !== 'drain')) continue;
+      if (!causes.some((one) => one.workload === workload && one.why === hold.why))
+        causes.push({ ...about(workload), ...hold });
+    }
     return causes;
   }
 
@@ -291,14 +342,4 @@ export const servedPortsOf = (cluster: SimulatedCluster, pod: Pod): number[] =>
 const openAmong = (cluster: SimulatedCluster, pod: Pod, also: readonly number[]): number[] =>
   (cluster.forPicture({ name: 'openPorts', about: { pod: keyIn(pod), also } }) as number[]).filter((port) =>
     also.includes(port),
-  );
-
-function ruleOf({ spec }: PodDisruptionBudget): string | undefined {
-  const field = (['minAvailable', 'maxUnavailable'] as const).find((one) => spec?.[one] !== undefined);
-  return field && `${field}: ${spec?.[field]}`;
-}
-
-export const budgetOf = (cluster: SimulatedCluster, { metadata }: Pod): PodDisruptionBudget | undefined =>
-  (cluster.list('PodDisruptionBudget', metadata.namespace) as PodDisruptionBudget[]).find(({ spec }) =>
-    selects(spec?.selector, metadata.labels),
   );

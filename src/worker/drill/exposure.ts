@@ -1,4 +1,5 @@
 /** Who may talk to an app's workloads, and what their service accounts may do. The pictures ask the same functions. */
+
 import type { SimulatedCluster } from '../../engine/cluster.ts';
 import type { Pod, Service } from '../../model/api/generated/types.ts';
 import { appMapOf } from '../../model/app-map.ts';
@@ -8,6 +9,7 @@ import { boundAccounts } from '../../model/bound-accounts.ts';
 import type { Account, Exposure, WideAccount, WideGrant } from '../../model/drill.ts';
 import { isSystemNamespace, keyOf, splitKey } from '../../model/keys.ts';
 import { idlePoliciesIn, passes, policiesOf, rulesOf, rulingOn } from '../../model/network-policies.ts';
+import { outsidersOf } from '../../model/outsiders.ts';
 import { type Access, type Permit, POWERS, type Rights, type Verb } from '../../model/pictures/access.ts';
 import { INTERNET, type Reach } from '../../model/pictures/reach.ts';
 import { podTemplateOf } from '../../model/references.ts';
@@ -30,8 +32,16 @@ export function exposureOf(cluster: SimulatedCluster): Exposure {
   const running = pods.filter(({ pod }) => pod.metadata.uid !== undefined);
   const guarded = running.filter(({ pod }) => isSelected(pod));
   const keysOf = (all: typeof pods): string[] => all.map(({ pod }) => keyIn(pod));
-  const about = { from: keysOf(running), to: [...keysOf(guarded), INTERNET] };
+  const outsiders = outsidersOf(
+    cluster,
+    running.map(({ pod }) => pod),
+  );
+  const about = { outsiders, from: keysOf(running), to: [...keysOf(guarded), INTERNET] };
   const reach = cluster.forPicture({ name: 'reach', about }) as Reach;
+  const outward = running.flatMap(({ workload, pod }) => {
+    const passage = reach[keyIn(pod)]?.[INTERNET];
+    return passage?.egress.allowedBy ? { workload, ...passage } : [];
+  });
   const users = usersOfAccounts(cluster);
   const privileges = Object.fromEntries(
     pods.map(({ workload, pod }) => [workload, privilegesOf(pod)] as const).filter(([, all]) => all.length > 0),
@@ -64,9 +74,14 @@ export function exposureOf(cluster: SimulatedCluster): Exposure {
     unconfined: pods.flatMap(({ workload, pod }) =>
       pod.spec.hostNetwork || policiesOf(cluster, 'Egress', pod).length === 0 ? workload : [],
     ),
-    reachingInternet: running.flatMap(({ workload, pod }) =>
-      reach[keyIn(pod)]?.[INTERNET]?.egress.allowedBy ? workload : [],
+    reachingInternet: outward.flatMap(({ workload, open }) => (open.includes(443) ? workload : [])),
+    internetPorts: outward.flatMap(({ workload, open, closed }) =>
+      closed.length > 0 ? { workload, ports: open } : [],
     ),
+    outsiders: outsiders.map(({ key, name }) => ({
+      name,
+      workloads: guarded.flatMap(({ workload, pod }) => (reach[key]?.[keyIn(pod)]?.open.length ? workload : [])),
+    })),
     onHostNetwork: pods.flatMap(({ workload, pod }) => (pod.spec.hostNetwork ? workload : [])),
     idlePolicies: [...new Set(app.map(({ metadata }) => metadata.namespace ?? ''))].flatMap((namespace) =>
       idlePoliciesIn(cluster, namespace).map(keyIn),
@@ -81,11 +96,11 @@ export function exposureOf(cluster: SimulatedCluster): Exposure {
 
 const privilegesOf = ({ spec }: Pod): string[] => [
   ...(spec.hostPID ? ['hostPID: true'] : []),
-  ...[...spec.containers, ...(spec.initContainers ?? [])].flatMap(({ name, securityContext: context }) => {
+  ...[...spec.containers, ...(spec.initContainers ?? [])].flatMap(({ name, securityContext: context }, index) => {
     const power = context?.privileged
       ? 'privileged'
       : context?.capabilities?.add?.find((one) => /SYS_ADMIN|ALL/.test(one));
-    return power ? `${name}: ${power}` : [];
+    return power ? `${index < spec.containers.length ? '' : 'initContainer '}${name}: ${power}` : [];
   }),
   ...(spec.volumes ?? []).flatMap(({ hostPath: { path = '' } = {} }) =>
     /^\/$|(docker|containerd|crio)\.sock$/.test(path) ? `hostPath: ${path}` : [],

@@ -50,6 +50,13 @@ function fitOnSmallNodes(pods: readonly Requests[], room: Requests): Fit['onSmal
   return surelyFit(pods, nodes, room) ? 'yes' : 'maybe';
 }
 
+function lackOf({ spec }: Pod): Fit['lacking'][string] {
+  const [first, second] = (['cpu', 'memory'] as const).filter(
+    (of) => !spec.containers.some(({ resources }) => resources?.requests?.[of]),
+  );
+  return second ? 'both' : (first ?? 'part');
+}
+
 export function fitOf(cluster: SimulatedCluster, workloads: readonly string[], nodes: readonly Node[]): Fit {
   const groups = podsByWorkload(cluster);
   const names = new Set<string | undefined>(nodes.map(({ metadata }) => metadata.name));
@@ -83,14 +90,16 @@ export function fitOf(cluster: SimulatedCluster, workloads: readonly string[], n
   });
   const enoughFor = (count: number): NodeSize | undefined =>
     count > 0 ? SIZES.find((one) => surelyFit(movable, count, roomOn(one))) : undefined;
+  const withoutRequests = workloads.filter((key) =>
+    sampleOf(key).spec.containers.some(({ resources }) => !resources?.requests?.cpu || !resources.requests.memory),
+  );
   return {
     nodes: nodes.length,
     requested: sumOf(workloads.flatMap(wantedBy)),
     available: { cpuMillis: size.cpuMillis - taken.cpuMillis, memoryBytes: size.memoryBytes - taken.memoryBytes },
     operated: sumOf(operated),
-    withoutRequests: workloads.filter((key) =>
-      sampleOf(key).spec.containers.some(({ resources }) => !resources?.requests?.cpu || !resources.requests.memory),
-    ),
+    withoutRequests,
+    lacking: Object.fromEntries(withoutRequests.map((key) => [key, lackOf(sampleOf(key))])),
     largest: workloads
       .map((workload) => ({ workload, ...requestsOf(sampleOf(workload)) }))
       .sort((a, b) => shareOfSmallNode(b) - shareOfSmallNode(a))

@@ -1,6 +1,6 @@
 /** What the settings of a workload say about how it is meant to run. */
 import type { SimulatedCluster } from '../../engine/cluster.ts';
-import type { Deployment, StatefulSet } from '../../model/api/generated/types.ts';
+import type { Deployment, HorizontalPodAutoscaler, StatefulSet } from '../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
 import { podTemplateOf } from '../../model/references.ts';
 import { settingsOf } from '../../model/workload-settings.ts';
@@ -31,10 +31,31 @@ export function singletonSignsOf(cluster: SimulatedCluster, workload: Kubernetes
   const { volumeClaimTemplates = [] } = (workload as StatefulSet).spec;
   const [claim] = [...exclusiveClaimsOf(cluster, workload), ...volumeClaimTemplates.filter(isExclusive)];
   const setting = localSettingOf(cluster, workload);
+  const { containers = [], hostNetwork } = podTemplateOf(workload)?.spec ?? {};
+  const { hostPort } = containers.flatMap(({ ports = [] }) => ports).find((one) => one.hostPort) ?? {};
+  const flags = containers.flatMap(({ command = [], args = [] }) => [...command, ...args]);
   return [
+    hostNetwork ? 'hostNetwork: true' : hostPort ? `hostPort: ${hostPort}` : [],
+    autoscalerOf(cluster, workload)?.spec.maxReplicas === 1 ? 'maxReplicas: 1' : [],
+    flags.filter((one) => /^--(enable-)?leader-elect(ion)?=false$/.test(one)),
     strategy?.type === 'Recreate' ? 'strategy: Recreate' : [],
     Number.parseInt(`${strategy?.rollingUpdate?.maxSurge}`, 10) === 0 ? 'maxSurge: 0' : [],
     claim ? `accessModes: ${claim.spec?.accessModes?.[0]}` : [],
     setting?.includes('=sqlite') ? setting : [],
   ].flat();
+}
+
+export const autoscalerOf = (
+  cluster: SimulatedCluster,
+  { kind, metadata }: KubernetesObject,
+): HorizontalPodAutoscaler | undefined =>
+  (cluster.list('HorizontalPodAutoscaler', metadata.namespace) as HorizontalPodAutoscaler[]).find(
+    ({ spec: { scaleTargetRef: target } }) => target.kind === kind && target.name === metadata.name,
+  );
+
+export function rolloutHoldOf(workload: KubernetesObject): string | undefined {
+  const { type, rollingUpdate } = (workload as StatefulSet).spec.updateStrategy ?? {};
+  if ((workload as Deployment).spec.paused) return 'paused: true';
+  if (type === 'OnDelete') return 'updateStrategy: OnDelete';
+  return rollingUpdate?.partition ? `partition: ${rollingUpdate.partition}` : undefined;
 }

@@ -98,6 +98,7 @@ export function play(copy: Copy, survey: Survey, failure: DrillFailure): DrillRo
     ...(isUnfinished && { unfinished: course.isOver() ? 'stuck' : 'blocked' }),
     dataLost: evidence.dataLost(),
     down: evidence.downtimes(survey.standings),
+    minorities: evidence.minorities(survey.standings),
     causes: evidence.causes(isUnfinished),
     script: { inputs: shown, until, acts: course.acts },
   };

@@ -1,15 +1,19 @@
 /** The known changes that might remove a cause. Whether they do is found out by playing the failure again. */
+
 import type { SimulatedCluster } from '../../engine/cluster.ts';
-import type { Container, Deployment, HorizontalPodAutoscaler, Pod } from '../../model/api/generated/types.ts';
+import type { Container, Deployment, Pod } from '../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
 import type { Cause, Change, DrillRow, FailureKind, RemedyKind, Survey } from '../../model/drill.ts';
 import { isSystemKey } from '../../model/keys.ts';
-import { isAside, obstacleTo } from '../../model/second-replica.ts';
+import { budgetCaseOf, isAside, obstacleTo } from '../../model/second-replica.ts';
 import { isFragile } from '../../model/workload-data.ts';
-import { budgetOf, servedPortsOf } from './causes.ts';
+import { servedPortsOf } from './causes.ts';
+import { autoscalerOf } from './intent.ts';
+import { budgetsOf } from './obstacles.ts';
 import { objectAt, podsByWorkload, replicasOf } from './workloads.ts';
 
 const PRE_STOP_SECONDS = 5;
+const DEFAULT_GRACE_SECONDS = 30;
 const TOLERATION_SECONDS = 30;
 
 export function changesFor(cluster: SimulatedCluster, survey: Survey, rows: readonly DrillRow[]): Change[] {
@@ -22,13 +26,17 @@ export function changesFor(cluster: SimulatedCluster, survey: Survey, rows: read
       if (!workload?.spec?.template || pod === undefined || isSystemKey(cause.workload)) continue;
       if (survey.standings[cause.workload]?.isStandIn) continue;
       if (isAside(survey, cause.workload) && cause.why !== 'budget') continue;
+      if (cause.why === 'budget' && !/single|strict/.test(budgetCaseOf(survey, cause))) continue;
+      // One of two voting members would keep answering only in the model.
+      if (cause.replicas === 2 && survey.standings[cause.workload]?.quorum?.sign) continue;
       // A pod that loses its data must not be replaced any sooner.
       const storage = survey.storage.find((one) => one.workload === cause.workload);
       if (isFragile(storage)) continue;
       for (const kind of remediesOf(cause, failure.kind, obstacleTo(survey, cause.workload) === undefined)) {
         // A node that is only cut off still runs its pod. An earlier replacement would run beside it, and without its files.
-        const { singletonSigns = [], nature } = survey.standings[cause.workload] ?? {};
-        if (kind === 'toleration' && (storage?.setting || singletonSigns.length > 0 || nature === 'singleton'))
+        const { singletonSigns = [], nature, chartLimit } = survey.standings[cause.workload] ?? {};
+        const hasFiles = storage?.setting || storage?.path || storage?.place === 'volume';
+        if (kind === 'toleration' && (hasFiles || chartLimit || singletonSigns.length > 0 || nature === 'singleton'))
           continue;
         const change = changeOf(kind, { cluster, workload, pod, failure: failure.kind });
         if (change) changes.set(`${cause.workload} ${kind}`, { kind, workload: cause.workload, ...change });
@@ -79,6 +87,7 @@ function changeOf(
   const { selector, template } = workload.spec;
   const { containers = [], tolerations = [], topologySpreadConstraints = [] } = template.spec ?? {};
   const ofPods = (spec: object) => ({ ref, spec: { template: { spec } } });
+  const grace = template.spec?.terminationGracePeriodSeconds ?? DEFAULT_GRACE_SECONDS;
   const served = servedPortsOf(cluster, pod);
   const declaresNone = containers.every(({ ports }) => !ports?.length);
   // A container need not declare its ports. The Service says which one gets the requests.
@@ -90,17 +99,14 @@ function changeOf(
     return own.find((port) => served.includes(port)) ?? own[0];
   };
   const servers = containers.some(portOf) ? containers.filter(portOf) : containers;
-  const ofServers = (more: (container: Container) => object | false) => {
+  const ofServers = (more: (container: Container) => object | false, ofPod: object = {}) => {
     const changed = servers.flatMap((one) => (more(one) ? [{ name: one.name, ...more(one) }] : []));
-    return changed.length === 0 ? undefined : ofPods({ containers: changed });
+    return changed.length === 0 ? undefined : ofPods({ containers: changed, ...ofPod });
   };
   switch (kind) {
     case 'replicas': {
-      const scaler = (cluster.list('HorizontalPodAutoscaler', ref.namespace) as HorizontalPodAutoscaler[]).find(
-        ({ spec: { scaleTargetRef: target } }) => target.kind === ref.kind && target.name === ref.name,
-      );
-      if (scaler === undefined) return { ref, spec: { replicas: 2 } };
-      return { ref: refOf(scaler), spec: { minReplicas: 2, ...(scaler.spec.maxReplicas < 2 && { maxReplicas: 2 }) } };
+      const scaler = autoscalerOf(cluster, workload);
+      return scaler ? { ref: refOf(scaler), spec: { minReplicas: 2 } } : { ref, spec: { replicas: 2 } };
     }
     case 'spread': {
       const topologyKey = failure === 'zone' ? 'topology.kubernetes.io/zone' : 'kubernetes.io/hostname';
@@ -123,6 +129,8 @@ function changeOf(
     case 'pre-stop':
       return ofServers(
         ({ lifecycle }) => !lifecycle?.preStop && { lifecycle: { preStop: { sleep: { seconds: PRE_STOP_SECONDS } } } },
+        // The sleep counts against the grace period, and must not use up a short one.
+        grace < DEFAULT_GRACE_SECONDS ? { terminationGracePeriodSeconds: grace + PRE_STOP_SECONDS } : {},
       );
     case 'toleration': {
       const keys = ['node.kubernetes.io/not-ready', 'node.kubernetes.io/unreachable'];
@@ -133,21 +141,21 @@ function changeOf(
         tolerationSeconds: TOLERATION_SECONDS,
       }));
       // A patch replaces the whole list.
-      return tolerations.some(({ key = '' }) => keys.includes(key))
+      return tolerations.some(({ key, effect }) => (key ? keys.includes(key) : !effect || effect === 'NoExecute'))
         ? undefined
         : ofPods({ tolerations: [...tolerations, ...short] });
     }
     case 'surge':
       return { ref, spec: { strategy: { type: 'RollingUpdate', rollingUpdate: { maxSurge: 1, maxUnavailable: 0 } } } };
     case 'budget':
-      if (budgetOf(cluster, pod) !== undefined) return undefined;
+      if (budgetsOf(cluster, pod).length > 0) return undefined;
       return {
         ref: { ...ref, apiVersion: 'policy/v1', kind: 'PodDisruptionBudget' },
         spec: { maxUnavailable: 1, selector },
         isNew: true,
       };
     case 'loosen': {
-      const budget = budgetOf(cluster, pod);
+      const [budget] = budgetsOf(cluster, pod);
       // With a second replica, these allow an eviction as they are.
       const isEnough =
         budget?.spec?.maxUnavailable === 1 || (budget?.spec?.minAvailable === 1 && replicasOf(workload) === 1);

@@ -32,14 +32,20 @@ const COORDINATOR = anyWord('scheduler beat celerybeat cron crond clock clockwor
 const SCHEDULES = /\bcelery\b.* (beat|--beat|-B)\b|\b(rqscheduler|schedule:work|supercronic|crond)\b/;
 const ELECTS = /leader[-_]?elect(ion)?([-_]enabled?)?(=true)?( |$)|--election-id/i;
 
+export function electsLeader(workload: KubernetesObject): boolean {
+  const [{ command = [], args = [], env = [] } = {}] = podTemplateOf(workload)?.spec?.containers ?? [];
+  return [...command, ...args, ...env.map(({ name, value }) => `${name}=${value}`)].some((one) => ELECTS.test(one));
+}
+
 export function natureOf(workload: KubernetesObject): Standing['nature'] {
-  const [{ image = '', command = [], args = [], env = [] } = {}] = podTemplateOf(workload)?.spec?.containers ?? [];
+  const [{ image = '', command = [], args = [] } = {}] = podTemplateOf(workload)?.spec?.containers ?? [];
   // Only the last word counts, because `queue-worker` is no queue.
   const ends = [workload.metadata.name, imageNameOf(image)].map((name) =>
     name.replace(/-(server|service)$/, '').replace(/.*-/, ''),
   );
   if (/store|queue/.test(roleOf(workload) ?? '') || ends.some((end) => STATEFUL.test(end))) return 'stateful';
   const line = [...command, ...args].join(' ');
-  const elects = [line, ...env.map(({ name, value }) => `${name}=${value}`)].some((one) => ELECTS.test(one));
-  return !elects && (isNamedLike(workload, COORDINATOR) || SCHEDULES.test(line)) ? 'singleton' : undefined;
+  return !electsLeader(workload) && (isNamedLike(workload, COORDINATOR) || SCHEDULES.test(line))
+    ? 'singleton'
+    : undefined;
 }

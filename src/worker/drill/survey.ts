@@ -1,8 +1,8 @@
 /** Prepares a cluster for a drill, and finds out how its app fares before any failure. */
 
 import type { SimulatedCluster } from '../../engine/cluster.ts';
-import type { Deployment, Node, Pod, Service, StatefulSet } from '../../model/api/generated/types.ts';
-import { controllerOf } from '../../model/api/object.ts';
+import type { Node, Pod, Service } from '../../model/api/generated/types.ts';
+import { controllerOf, type KubernetesObject } from '../../model/api/object.ts';
 import { appMapOf } from '../../model/app-map.ts';
 import { roleOf } from '../../model/app-roles.ts';
 import { isAssumed } from '../../model/assumed.ts';
@@ -22,15 +22,17 @@ import { splitKey } from '../../model/keys.ts';
 import { workloadsBehind } from '../../model/service-workloads.ts';
 import { startOrderOf } from '../../model/side-calls.ts';
 import { databaseIn } from '../../model/workload-data.ts';
-import { absentServersIn, sharesVolume, strictWebhooksIn, unprobedAmong } from './blind-spots.ts';
+import { absentServersIn, sharesVolume, unprobedAmong, webhooksIn } from './blind-spots.ts';
+import { chartLimitsIn } from './chart-limits.ts';
 import { type Actor, Copy, settle } from './copy.ts';
 import { hasOtherClasses, storageIn } from './data.ts';
 import { zoneOf } from './failures.ts';
 import { fitOf } from './fit.ts';
 import { assumeStart, unknownImages } from './images.ts';
-import { singletonSignsOf } from './intent.ts';
+import { autoscalerOf, rolloutHoldOf, singletonSignsOf } from './intent.ts';
 import { operatedIn } from './operated.ts';
-import { looksLikeSideTool, looksLikeWorker, natureOf } from './roles.ts';
+import { quorumOf } from './quorum.ts';
+import { electsLeader, looksLikeSideTool, looksLikeWorker, natureOf } from './roles.ts';
 import { sharedVolumesIn } from './shared-volumes.ts';
 import { CLUSTER_DNS, newestBreaks, startUsers, type Traffic } from './traffic.ts';
 import {
@@ -74,7 +76,7 @@ export function surveyOf(actor: Actor, settings: DrillSettings): Survey {
   const zones = [...new Set(nodes.flatMap((node) => zoneOf(cluster, node) ?? []))].sort();
   const controlled = workloads.filter((key) => /^(Deployment|StatefulSet|DaemonSet)\//.test(key));
   const rolled = controlled.filter(
-    (key) => restartsAll(objectAt(cluster, key)) && !unready.some(({ workload }) => workload === key),
+    (key) => !standings[key]?.rolloutHold && !unready.some(({ workload }) => workload === key),
   );
   const served = new Set(traffic.entrances.flatMap(({ service }) => workloadsOfService(cluster, service)));
   const called = new Set(traffic.calls.flatMap(({ to }) => workloadsOfService(cluster, to)));
@@ -136,15 +138,6 @@ function addCalls(actor: Actor, calls: NonNullable<DrillSettings['addedCalls']>)
       line,
     });
   }
-}
-
-function restartsAll(workload: Deployment | StatefulSet | undefined): boolean {
-  const { updateStrategy } = (workload as StatefulSet).spec;
-  return (
-    !(workload as Deployment).spec.paused &&
-    updateStrategy?.type !== 'OnDelete' &&
-    !updateStrategy?.rollingUpdate?.partition
-  );
 }
 
 /** The workers, and any node of the control plane that the app runs on. */
@@ -237,23 +230,35 @@ function standingsOf(cluster: SimulatedCluster, workloads: readonly string[], tr
   const routed = traffic.entrances.flatMap(({ service, how }) =>
     how === 'route' ? workloadsOfService(cluster, service) : [],
   );
-  const hooks = strictWebhooksIn(cluster);
+  const hooks = webhooksIn(cluster);
   const serves = (service: string, key: string): boolean => workloadsOfService(cluster, service).includes(key);
-  const standingOf = (key: string): Standing => ({
+  const hookedBy = (key: string, isStrict: boolean): string[] => [
+    ...new Set(hooks.flatMap((one) => (one.isStrict === isStrict && serves(one.service, key) ? one.resources : []))),
+  ];
+  const sticky = (cluster.list('Service') as Service[]).filter(({ spec }) => spec.sessionAffinity === 'ClientIP');
+  const limits = chartLimitsIn(cluster);
+  const standingOf = (key: string, workload: KubernetesObject): Standing => ({
     isEntrance: entered.includes(key),
-    isDatabase: databaseIn(objectAt(cluster, key) as Pod) !== undefined,
-    isInMemory: /redis|valkey|keydb/.test(databaseIn(objectAt(cluster, key) as Pod)?.image ?? ''),
+    isDatabase: databaseIn(workload) !== undefined,
+    isInMemory: /redis|valkey|keydb/.test(databaseIn(workload)?.image ?? ''),
     isSideTool: hasMore && isSide(key),
-    isWorker: !reached.has(key) && !routed.includes(key) && looksLikeWorker(objectAt(cluster, key) as Pod),
+    isWorker: !reached.has(key) && !routed.includes(key) && looksLikeWorker(workload),
     callers: [...new Set(links.flatMap(({ from, to }) => (to === key && from !== key ? from : [])))],
-    replicas: replicasOf(objectAt(cluster, key)),
-    singletonSigns: singletonSignsOf(cluster, objectAt(cluster, key) as Pod),
-    nature: natureOf(objectAt(cluster, key) as Pod),
-    probeDelay: probeDelayOf(objectAt(cluster, key) as Pod),
-    isStandIn: isAssumed(objectAt(cluster, key) as Pod),
-    admits: [...new Set(hooks.flatMap(({ service, resources }) => (serves(service, key) ? resources : [])))],
+    replicas: replicasOf(workload),
+    singletonSigns: singletonSignsOf(cluster, workload),
+    nature: natureOf(workload),
+    probeDelay: probeDelayOf(workload),
+    isStandIn: isAssumed(workload),
+    admits: hookedBy(key, true),
+    bypassed: hookedBy(key, false),
+    chartLimit: limits.get(key),
+    quorum: quorumOf(cluster, workload),
+    isAutoscaled: autoscalerOf(cluster, workload) !== undefined,
+    electsLeader: electsLeader(workload),
+    isSticky: sticky.some((service) => serves(keyIn(service), key)),
+    rolloutHold: rolloutHoldOf(workload),
   });
-  return Object.fromEntries(workloads.map((key) => [key, standingOf(key)]));
+  return Object.fromEntries(workloads.map((key) => [key, standingOf(key, objectAt(cluster, key) as Pod)]));
 }
 
 /** Sends requests in a copy, and leaves out each call and entrance that fails, until none does. */

@@ -3,7 +3,7 @@ import { splitKey } from '../../../model/keys.ts';
 import { type Direction, passes, policiesOf, type Ruling, rulesOf, rulingOn } from '../../../model/network-policies.ts';
 import type { ObjectStore } from '../../../model/object-store.ts';
 import type { QuestionOf } from '../../../model/pictures/queries.ts';
-import { DNS, INTERNET, type Passage, type Reach } from '../../../model/pictures/reach.ts';
+import { DNS, INTERNET, type Outsider, type Passage, type Reach } from '../../../model/pictures/reach.ts';
 import { selectsLabels } from '../../../model/relations.ts';
 import { WORLD_ADDRESS } from '../../os/network/outside-names.ts';
 import { isInBlock } from '../../packets/policies.ts';
@@ -15,16 +15,45 @@ interface Receiver {
 }
 
 /** Asks the same function that decides on real packets. */
-export function reach(cluster: ObjectStore, { from, to }: QuestionOf<'reach'>): Reach {
+export function reach(cluster: ObjectStore, { from, to, outsiders = [] }: QuestionOf<'reach'>): Reach {
   const store = withListsKept(cluster);
   const receivers = to.flatMap((key) =>
     [[key, receiverOf(store, key)] as const].filter(([, one]) => one !== undefined),
   );
-  const rowOf = (sender: Pod): Reach[string] =>
-    Object.fromEntries(receivers.map(([key, receiver]) => [key, passageOf(store, sender, receiver as Receiver)]));
-  return Object.fromEntries(
-    from.flatMap((key) => [podAt(store, key)].flatMap((pod) => (pod ? [[key, rowOf(pod)]] : []))),
-  );
+  const rowOf = (passageTo: (receiver: Receiver) => Passage): Reach[string] =>
+    Object.fromEntries(receivers.map(([key, receiver]) => [key, passageTo(receiver as Receiver)]));
+  const rowOfPod = (sender: Pod): Reach[string] =>
+    rowOf((one) => (one.pod ? passageOf : toInternet)(store, sender, one));
+  return Object.fromEntries([
+    ...from.flatMap((key) => [podAt(store, key)].flatMap((pod) => (pod ? [[key, rowOfPod(pod)]] : []))),
+    ...outsiders.map((outsider) => [outsider.key, rowOf((one) => fromOutside(store, outsider, one))]),
+  ]);
+}
+
+/** It stands for every port that no rule names. */
+const UNNAMED_PORT = { port: 9, protocol: 'tcp' };
+
+/** The internet listens on every port, so the sender's rules say which ones are worth trying. */
+function toInternet(store: ObjectStore, sender: Pod, internet: Receiver): Passage {
+  const on = (ports: Receiver['ports']): Passage => passageOf(store, sender, { ...internet, ports });
+  if (on([UNNAMED_PORT]).open.length > 0) return on(internet.ports);
+  return on(numbered([...internet.ports, ...portsInRules(store, 'Egress', sender), UNNAMED_PORT]));
+}
+
+/** No namespace or node can have this name. */
+const ELSEWHERE = '?';
+
+function fromOutside(store: ObjectStore, { pod, address = WORLD_ADDRESS }: Outsider, receiver: Receiver): Passage {
+  const home = { apiVersion: 'v1', kind: 'Namespace', metadata: { name: ELSEWHERE, labels: pod?.namespaceLabels } };
+  const sender: Pod = {
+    ...{ apiVersion: 'v1', kind: 'Pod', metadata: { name: '', namespace: ELSEWHERE, labels: pod?.labels } },
+    // No selector finds a bare address, and a pod's address is in the same range as the receiver's.
+    spec: { containers: [], nodeName: ELSEWHERE, hostNetwork: pod === undefined },
+    status: { podIP: pod ? receiver.address : address },
+  };
+  const get: ObjectStore['get'] = (kind, namespace, name) =>
+    name === ELSEWHERE ? home : store.get(kind, namespace, name);
+  return passageOf({ ...store, get }, sender, receiver);
 }
 
 /** A table of all pairs asks for the same lists hundreds of times. */
@@ -70,14 +99,20 @@ function portsOf(store: ObjectStore, pod: Pod): Receiver['ports'] {
       (spec.ports ?? []).map(({ targetPort, protocol }) => ({ port: targetPort, protocol })),
     ),
   ];
-  const allowed = policiesOf(store, 'Ingress', pod).flatMap((policy) =>
-    rulesOf(policy, 'Ingress').flatMap(({ ports }) => ports),
-  );
-  const ports = (named.length > 0 ? named : allowed).flatMap(({ port, protocol }) =>
+  const ports = numbered(named.length > 0 ? named : portsInRules(store, 'Ingress', pod));
+  return ports.length > 0 ? ports : [{ port: 80, protocol: 'tcp' }];
+}
+
+type NamedPorts = readonly { readonly port?: number | string; readonly protocol?: string }[];
+
+const portsInRules = (store: ObjectStore, direction: Direction, pod: Pod): NamedPorts =>
+  policiesOf(store, direction, pod).flatMap((policy) => rulesOf(policy, direction).flatMap(({ ports }) => ports));
+
+function numbered(all: NamedPorts): Receiver['ports'] {
+  const ports = all.flatMap(({ port, protocol }) =>
     typeof port === 'number' ? { port, protocol: (protocol ?? 'TCP').toLowerCase() } : [],
   );
-  const distinct = [...new Map(ports.map((one) => [`${one.port}/${one.protocol}`, one])).values()];
-  return distinct.length > 0 ? distinct : [{ port: 80, protocol: 'tcp' }];
+  return [...new Map(ports.map((one) => [`${one.port}/${one.protocol}`, one])).values()];
 }
 
 const NO_POLICY: Ruling = { policies: [] };
@@ -100,7 +135,8 @@ function passageOf(store: ObjectStore, sender: Pod, { pod, address, ports }: Rec
     return { port: port.port, egress, ingress, isOpen: passes(egress) && passes(ingress) };
   });
   const { egress, ingress } = tries.find(({ isOpen }) => isOpen) ?? (tries[0] as (typeof tries)[number]);
-  const portsThat = (areOpen: boolean): number[] =>
-    tries.filter(({ isOpen }) => isOpen === areOpen).map(({ port }) => port);
+  const portsThat = (areOpen: boolean): number[] => [
+    ...new Set(tries.filter(({ isOpen }) => isOpen === areOpen).map(({ port }) => port)),
+  ];
   return { egress, ingress, open: portsThat(true), closed: portsThat(false) };
 }

@@ -20,6 +20,9 @@ export interface Party {
   readonly hasTwin?: boolean;
 }
 
+/** A sender or a receiver that is no app has only a key and a name. */
+export type End = Pick<Party, 'key' | 'name'> & Partial<Party>;
+
 function partyOf(app: App | undefined): Party | undefined {
   const pod = fittest(app?.sample ?? [], ({ metadata, status }) =>
     status?.podIP && !metadata.deletionTimestamp ? 2 : 1,
@@ -70,15 +73,11 @@ export interface Pair {
   readonly why: string;
 }
 
-export function pairOf(
-  reach: Reach | undefined,
-  from: Party,
-  to: Pick<Party, 'key' | 'name'> & Partial<Party>,
-): Pair | undefined {
+export function pairOf(reach: Reach | undefined, from: End, to: End): Pair | undefined {
   const [passage, names] = [reach?.[from.key]?.[to.key], reach?.[from.key]?.[DNS]];
   if (passage === undefined) return undefined;
   const { egress, ingress, open, closed } = passage;
-  const isAway = to.namespace !== undefined && to.namespace !== from.namespace;
+  const isAway = to.namespace && from.namespace && to.namespace !== from.namespace;
   const ends = [isAway || from.hasTwin ? `${from.name}.${from.namespace}` : from.name, to.name] as const;
   const pair = (verdict: Verdict, why: string): Pair => ({ verdict, passage, why });
   if (!passes(egress)) return pair('out', TEXT.why.out(...ends, listed(egress.policies)));

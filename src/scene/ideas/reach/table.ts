@@ -15,11 +15,9 @@ import { appTile, tile } from '../kit/pods.ts';
 import type { Sheet } from '../kit/sheet.ts';
 import { BODY, TITLE, text, widestOf } from '../kit/type.ts';
 import { connect, TRIAL } from './acts.ts';
-import { isBlocked, listed, type Pair, type Party, pairOf, wallOf } from './parties.ts';
+import { fromInternet, outsidersFor } from './outside.ts';
+import { type End, isBlocked, listed, type Pair, type Party, pairOf, wallOf } from './parties.ts';
 import { TEXT } from './text.ts';
-
-/** A receiver that is no app has only a key and a name. */
-type Receiver = Pick<Party, 'key' | 'name'> & Partial<Party>;
 
 const LEAST_CELL = 36;
 
@@ -27,7 +25,7 @@ export function drawTable(sheet: Sheet, target: Party, parties: readonly Party[]
   const isNear = ({ namespace }: Party): number => Number(namespace === target.namespace);
   const senders = parties.toSorted((one, other) => isNear(other) - isNear(one));
   const hasEgress = senders.some((party) => wallOf(sheet, party, 'Egress').length > 0);
-  const receivers: Receiver[] = [
+  const receivers: End[] = [
     ...senders,
     ...(hasEgress
       ? [
@@ -36,12 +34,14 @@ export function drawTable(sheet: Sheet, target: Party, parties: readonly Party[]
         ]
       : []),
   ];
-  const nameOf = ({ name, namespace = target.namespace }: Receiver): string =>
+  const outsiders = outsidersFor(sheet, senders);
+  const callers: End[] = [...senders, ...outsiders.map(({ key, name }) => ({ key, name }))];
+  const nameOf = ({ name, namespace = target.namespace }: End): string =>
     namespace === target.namespace ? name : `${name}.${namespace}`;
   const [usual, foot] = [sheet.by(280, 186), sheet.isStill ? 8 : sheet.by(116, 202)];
-  const heads = Math.max(usual, widestOf(senders.map((one) => `${senders.length} ${nameOf(one)}`)) + 80);
+  const heads = Math.max(usual, widestOf(callers.map((one) => `${senders.length} ${nameOf(one)}`)) + 80);
   const [before, cells] = [sheet.width, LEAST_CELL * receivers.length + 9];
-  sheet.grow(heads + cells, 63 + LEAST_CELL * senders.length + foot);
+  sheet.grow(heads + cells, 63 + LEAST_CELL * callers.length + foot);
   // Beads that are still on their way must not show through the table.
   sheet.add('ground', box(rect(0, 0, sheet.width, sheet.height), { fill: CANVAS }));
   // The names get only the room that the cells can spare.
@@ -49,19 +49,20 @@ export function drawTable(sheet: Sheet, target: Party, parties: readonly Party[]
   const area = rect(left, 62, sheet.width - left - sheet.by(8, 4), sheet.height - 62 - foot);
   const [mostRows, mostColumns] = [Math.floor(area.height / LEAST_CELL), Math.floor(area.width / LEAST_CELL)];
   const across = Math.ceil(receivers.length / mostColumns);
-  const pages = Math.max(1, Math.ceil(senders.length / mostRows) * across);
+  const pages = Math.max(1, Math.ceil(callers.length / mostRows) * across);
   const page = Number(sheet.choice('page') ?? 0) % pages;
-  const rows = senders.slice(Math.floor(page / across) * mostRows).slice(0, mostRows);
+  const rows = callers.slice(Math.floor(page / across) * mostRows).slice(0, mostRows);
   const columns = receivers.slice((page % across) * mostColumns).slice(0, mostColumns);
   const reach = sheet.ask('reach', {
-    from: rows.map(({ key }) => key),
+    from: rows.flatMap(({ key, app }) => (app ? key : [])),
+    outsiders,
     to: [...new Set([...columns.map(({ key }) => key), DNS])],
   });
   const [width, height] = [
     Math.min(150, area.width / columns.length),
     Math.min(88, area.height / Math.max(1, rows.length)),
   ];
-  const numberOf = width < 96 ? (one: Receiver): number => receivers.indexOf(one) + 1 : undefined;
+  const numberOf = width < 96 ? (one: End): number => receivers.indexOf(one) + 1 : undefined;
   if (!sheet.isNarrow && !sheet.focus.guided)
     sheet.add(
       'question',
@@ -74,22 +75,27 @@ export function drawTable(sheet: Sheet, target: Party, parties: readonly Party[]
   const pairs = rows.flatMap((from, i) => {
     const y = area.y + (i + 0.5) * height;
     const size = Math.min(52, height - 6);
-    const words = numberOf === undefined ? nameOf(from) : `${numberOf(from)} ${nameOf(from)}`;
+    const words = numberOf === undefined || !from.app ? nameOf(from) : `${numberOf(from)} ${nameOf(from)}`;
+    const key = from.app?.key ?? from.key;
     const head = [
-      tile(point(8 + size / 2, y), size, appTile(from.app)),
+      from.app
+        ? tile(point(8 + size / 2, y), size, appTile(from.app))
+        : glyph(point(8 + size / 2, y), from.key === INTERNET ? GLYPHS.globe : GLYPHS.plug, 24, INK),
       text(point(size + 18, y), words, { width: area.x - size - 22, align: 'start', isBold: true, isName: true }),
     ];
-    sheet.add(`from/${from.app.key}`, head, {
+    sheet.add(`from/${key}`, head, {
       label: nameOf(from),
       tooltip: nameOf(from),
-      selects: { type: 'object', key: from.app.key },
+      ...(from.app && { selects: { type: 'object', key } }),
     });
     return columns.flatMap((to, j) => {
+      if (!from.app && !to.app) return [];
       const cell = inset(rect(area.x + j * width, area.y + i * height, width, height), 1.5);
-      const id = `cell/${from.app.key}>${to.app?.key ?? to.key}`;
+      const id = `cell/${key}>${to.app?.key ?? to.key}`;
       // A pod always reaches itself, so the pair says something only where an app has several.
-      const pair = from === to && from.app.pods.length < 2 ? undefined : pairOf(reach, from, to);
-      const isCalled = needed?.has(callId(from.app.key, to.app?.key ?? ''));
+      const ruled = from === to && (from.app?.pods.length ?? 0) < 2 ? undefined : pairOf(reach, from, to);
+      const pair = ruled && to.pod && key === INTERNET ? fromInternet(sheet, ruled, to.pod, to.name) : ruled;
+      const isCalled = from.app !== undefined && needed?.has(callId(key, to.app?.key ?? ''));
       addCell(sheet, id, cell, pair, to.key === DNS ? undefined : isCalled);
       return pair === undefined ? [] : { id, from, to, pair, isCalled };
     });
@@ -138,7 +144,7 @@ function neededIn({ state, focus }: Sheet): ReadonlySet<string> | undefined {
   );
 }
 
-function addColumnHead(sheet: Sheet, to: Receiver, name: string, area: Rect, number: number | undefined): void {
+function addColumnHead(sheet: Sheet, to: End, name: string, area: Rect, number: number | undefined): void {
   const sign = to.app === undefined && glyph(centre(area), to.key === DNS ? GLYPHS.search : GLYPHS.globe, 24, INK);
   const words = text(centre(area), `${number ?? name}`, { width: area.width - 4, isBold: true, isName: true });
   sheet.add(`to/${to.app?.key ?? to.key}`, number !== undefined && sign ? sign : words, { label: name, tooltip: name });
@@ -174,16 +180,16 @@ function addCell(sheet: Sheet, id: string, area: Rect, pair: Pair | undefined, i
   sheet.add(id, drawing, { area, ...(pair && { label: pair.why, tooltip: pair.why, action: choosing('cell', id) }) });
 }
 
-function addReason(sheet: Sheet, from: Party, to: Receiver, pair: Pair, y: number): void {
+function addReason(sheet: Sheet, from: End, to: End, pair: Pair, y: number): void {
   const style = { width: sheet.width - 20, size: BODY, lines: sheet.by(2, 4), isBold: true, isName: true };
   sheet.add('why', text(point(sheet.width / 2, y), pair.why, { ...style, colour: isBlocked(pair) ? BAD : GOOD }));
-  if (to.pod?.status?.podIP === undefined || from.pod.status?.podIP === undefined) return;
+  if (to.pod?.status?.podIP === undefined || from.pod?.status?.podIP === undefined) return;
   const area = button(
     sheet,
     'try',
     point(sheet.width - 10, sheet.height - sheet.by(29, 80)),
     TEXT.tryIt,
-    doing(connect(sheet, from, to as Party, pair.passage)),
+    doing(connect(sheet, from as Party, to as Party, pair.passage)),
     { align: 'end', isPrimary: true },
   );
   const [last] = sheet.ask('requests', { users: TRIAL, most: 1 }) ?? [];

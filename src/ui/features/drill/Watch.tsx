@@ -23,7 +23,7 @@ export function Watch({ row, say, label }: WatchProps): ReactNode {
       className={styles.link}
       title={PAGE.watchOf(failure)}
       aria-label={label ? undefined : PAGE.watchOf(failure)}
-      onClick={() => void watch(session, row, failure, plain(say.harm(row).lead))}
+      onClick={() => void watch(session, row, failure, plain(say.result(row)))}
     >
       {label ?? PAGE.watch}
     </button>

@@ -1,0 +1,35 @@
+/** The table's rows for callers that are not part of the app. */
+import type { Pod, Service } from '../../../model/api/generated/types.ts';
+import { storeOf } from '../../../model/object-store.ts';
+import { outsidersOf } from '../../../model/outsiders.ts';
+import { INTERNET, type Outsider } from '../../../model/pictures/reach.ts';
+import { selectsLabels } from '../../../model/relations.ts';
+import type { Sheet } from '../kit/sheet.ts';
+import { isBlocked, type Pair, type Party, wallOf } from './parties.ts';
+import { TEXT } from './text.ts';
+
+export function outsidersFor(sheet: Sheet, parties: readonly Party[]): Outsider[] {
+  if (sheet.focus.guided || parties.every((party) => wallOf(sheet, party, 'Ingress').length === 0)) return [];
+  const pods = parties.map(({ pod }) => pod);
+  return [
+    ...outsidersOf(storeOf(sheet.state), pods).map((one) =>
+      /^[^*]+\/\*$/.test(one.name) ? { ...one, name: TEXT.namespace(one.name.slice(0, -2)) } : one,
+    ),
+    { key: 'stranger', name: TEXT.stranger, pod: { labels: {}, namespaceLabels: {} } },
+    { key: INTERNET, name: TEXT.internet },
+  ];
+}
+
+/** Whatever the policies allow, the internet has no direct way to a pod that nothing publishes. */
+export function fromInternet({ state }: Sheet, pair: Pair, { metadata, spec }: Pod, name: string): Pair {
+  const isPublished =
+    spec.hostNetwork ||
+    spec.containers.some(({ ports }) => ports?.some(({ hostPort }) => hostPort)) ||
+    (storeOf(state).list('Service', metadata.namespace) as Service[]).some(
+      (one) =>
+        (/NodePort|LoadBalancer/.test(one.spec.type ?? '') || one.spec.externalIPs?.length) &&
+        selectsLabels(one, metadata.labels),
+    );
+  if (isPublished || isBlocked(pair)) return pair;
+  return { verdict: 'in', passage: { ...pair.passage, open: [] }, why: TEXT.why.unpublished(name) };
+}
