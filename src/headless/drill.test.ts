@@ -285,7 +285,9 @@ describe('a drill', () => {
       ...{ metadata: { name: 'guard' }, webhooks: [hook('widgets', 'Fail'), hook('gadgets', 'Ignore')] },
     });
     const report = await drilled(app('guard') + webhooks, { kinds: ['drain'], entrances: [], skipsRemedies: true });
-    expect(findingsOf(report, report.say)[0]?.victims.at(-1)).toContain('refuses changes to `widgets` that');
+    expect(findingsOf(report, report.say)[0]?.victims.join(' ')).toMatch(
+      /refuses changes to `widgets` that.*`gadgets` are admitted without/,
+    );
   });
 
   it.each([

@@ -113,6 +113,14 @@ export class Evidence {
     return this.#downNow.some((key) => this.#workloads.includes(key));
   }
 
+  /** Whether a Service keeps a dead pod among its endpoints. A few seconds without a loss are then only luck. */
+  get keepsDeadPod(): boolean {
+    return (
+      /node|zone/.test(this.#failure.kind) &&
+      [...this.#seen].some(([key, seen]) => seen.has('published') && !this.#down.has(key))
+    );
+  }
+
   look(): PodsByWorkload {
     const groups = podsByWorkload(this.#cluster);
     const { kernel, now } = this.#cluster;

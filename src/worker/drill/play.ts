@@ -66,7 +66,7 @@ export function play(copy: Copy, survey: Survey, failure: DrillFailure): DrillRo
     lost = unansweredOf(tally);
     if (cluster.now % COLLECT_EVERY_MS === 0) collect();
     if (cluster.now % 1000 !== 0) continue;
-    if (!isBack()) quietSince = Math.max(quietSince, cluster.now - 1000);
+    if (!isBack() || evidence.keepsDeadPod) quietSince = Math.max(quietSince, cluster.now - 1000);
     hasRecovered = cluster.now >= quietSince + QUIET_MS;
   }
   collect();
