@@ -555,6 +555,9 @@ describe('a drill', () => {
       ['reader', [{ power: 'secrets', namespace: 'default', isByName: true }]],
     ]);
     expect(answerOf(report, 'permissions')).toMatch(/^bad: The service accounts `binder` and `proxy` have dangerous/);
+    expect(answerOf(report, 'permissions')).toMatch(
+      /may bind roles and .*may create pods, exec into pods and delete pods in/,
+    );
     expect(answerOf(report, 'network')).toMatch(/^warn: Everything may talk to everything/);
     expect(answerOf(report, 'data')).toMatch(/^unknown: No stored data was recognised/);
   });

@@ -138,7 +138,7 @@ export interface Standing {
   readonly replicas: number;
   /** The settings which suggest that it must not run twice, such as `strategy: Recreate`. */
   readonly singletonSigns: readonly string[];
-  /** The message with which its chart refuses a second replica. */
+  /** The message with which its chart refuses a second replica, or the line that fixes their number. */
   readonly chartLimit?: string;
   /** Its members may need a majority. `sign` is the image or the setting which shows that they do. */
   readonly quorum?: { readonly sign?: string };
@@ -180,8 +180,8 @@ export interface WideAccount {
 
 /** Who may talk to whom, and who may do what. */
 export interface Exposure {
-  /** The Services that can be reached from outside the cluster. */
-  readonly published: readonly Pick<DrillEntrance, 'service' | 'how'>[];
+  /** The Services that can be reached from outside the cluster. `kind` is that of a route, such as Ingress. */
+  readonly published: readonly (Pick<DrillEntrance, 'service' | 'how'> & { readonly kind?: string })[];
   /** The workloads behind a NodePort or a LoadBalancer. */
   readonly publishedWorkloads: readonly string[];
   /** The workloads to whose incoming traffic no NetworkPolicy applies. */

@@ -12,6 +12,8 @@ function adviceFor(survey: Survey, { weakness, workload, cause, row }: Sighting)
   if (weakness === 'budget') return WORDS.budgetAdvice[budgetCaseOf(survey, cause as Cause)];
   if (weakness === 'majority' && replicas === 2) return WORDS.thirdMember;
   if (weakness === 'majority' && row?.failure.kind === 'rollout') return WORDS.oneMemberAtATime;
+  const isLocal = survey.storage.some((one) => one.workload === workload && one.place === 'localVolume');
+  if (weakness === 'deliberate' && isLocal) return WORDS.movableVolume;
   if (weakness === 'single' && isAutoscaled) return WORDS.minReplicas;
   if (weakness === 'pinned' && /podAntiAffinity|hostPort|topologySpread/.test(cause?.field ?? ''))
     return row?.failure.kind === 'rollout' && replicas > 1 ? WORDS.stopOneFirst : WORDS.spareNode;

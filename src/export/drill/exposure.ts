@@ -1,9 +1,11 @@
 /** What a report says about NetworkPolicies and permissions. */
+
 import type { Account, DrillReport, Exposure } from '../../model/drill.ts';
 import { splitKey } from '../../model/keys.ts';
 import { isRisk, type Rights } from '../../model/pictures/access.ts';
 import { allOf } from '../../words/lists.ts';
 import { groupsOf } from './groups.ts';
+import { powerOf } from './powers.ts';
 import { type Answer, code, keysOf, listOf, type Namer, TEXT, when } from './words.ts';
 
 export interface Section {
@@ -95,7 +97,7 @@ export function networkOf(report: DrillReport, say: Namer): Section {
     : open.length > 0
       ? words.openCount({ count: open.length, all })
       : words.guarded(all);
-  const ways = published.map(({ service, how }) => words.way({ name: say.name(service), how }));
+  const ways = published.map(({ service, how, kind }) => `${say.name(service)} (${kind ?? how})`);
   const outside = when(ways.length, () => words.published(listOf([...new Set(ways)])));
   const configured = groupsOf(calls, ({ from }) => from).map((own) =>
     words.calls({
@@ -164,11 +166,6 @@ const risksOf = ({ powers }: Rights): Rights['powers'] =>
         ),
     );
 
-function powerOf({ power, isByName }: Rights['powers'][number]): string {
-  const phrase = TEXT.permissions.power[power];
-  return isByName ? TEXT.permissions.byName(phrase) : phrase;
-}
-
 /** One sentence for each place in which the rules hold, with the resources that have the same verbs together. */
 function rulesOf({ rules }: Rights): string[] {
   const words = TEXT.permissions;
@@ -218,12 +215,12 @@ export function permissionsOf(report: DrillReport, say: Namer): Section {
   ];
   const risks = groupsOf(
     risky.flatMap((account) => risksOf(account).map((risk) => ({ account, risk }))),
-    ({ risk }) => JSON.stringify(risk),
+    ({ account, risk }) => `${powerOf(account, risk)} ${risk.namespace}`,
   ).map(([{ account, risk }, ...more]) =>
     words.risk({
       names: listOf([account, ...more.map((one) => one.account)].map(nameOf)),
       count: more.length + 1,
-      ...{ power: powerOf(risk), where: whereOf(risk.namespace), gain: words.gain[risk.power] },
+      ...{ power: powerOf(account, risk), where: whereOf(risk.namespace), gain: words.gain[risk.power] },
     }),
   );
   const onNode = when(privileged.length, () =>
@@ -254,14 +251,18 @@ export function permissionsOf(report: DrillReport, say: Namer): Section {
     words.checked,
   ];
   // Accounts with the same risks share a sentence.
-  const briefs = groupsOf(risky, (one) => JSON.stringify(risksOf(one))).map((same) => ({
+  const briefs = groupsOf(risky, (one) =>
+    risksOf(one)
+      .map((risk) => `${powerOf(one, risk)} ${risk.namespace}`)
+      .join(),
+  ).map((same) => ({
     same,
     text: groupsOf(risksOf(same[0]), ({ namespace }) => `${namespace}`)
       .slice(0, 2)
       .map((here) =>
         words.brief({
           ...{ names: listOf(same.map(nameOf), 3), count: same.length },
-          ...{ powers: allOf(here.map(powerOf)), where: whereOf(here[0].namespace) },
+          ...{ powers: allOf(here.map((risk) => powerOf(same[0], risk))), where: whereOf(here[0].namespace) },
         }),
       )
       .join(' '),

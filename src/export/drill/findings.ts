@@ -334,7 +334,7 @@ function causesOf(survey: Survey, seen: readonly [Sighting, ...Sighting[]], say:
         WORDS.signs({ ...about(group), signs: signsOf(group[0]) }),
       );
       const limits = keys.flatMap((key) => {
-        const message = survey.standings[key]?.chartLimit?.replace(/\.?$/, '.');
+        const message = survey.standings[key]?.chartLimit?.replace(/\.$/, '');
         return message ? WORDS.chartLimit({ name: say.name(key), message }) : [];
       });
       return [[...limits, ...signs].join(' ')];

@@ -7,9 +7,10 @@ import { keyOf } from '../../model/keys.ts';
 import type { ObjectStore } from '../../model/object-store.ts';
 
 const REFUSAL = /\bfail\s+(?:\(printf\s+)?"([^"\n]*replica[^"\n]*)"/gi;
+const FROM_VALUES = /replicas: *\{\{/;
 const OF_SECOND = /(must be( set to)?|(more|greater) than|only|exactly|at most|>) ?(1|one)\b|single|multiple/i;
 
-/** The chart's own message, by the key of the workload. */
+/** The chart's own message or line, by the key of the workload. */
 export function chartLimitsIn(store: ObjectStore): ReadonlyMap<string, string> {
   const secrets = (store.list('Secret') as Secret[]).filter(
     ({ metadata: { labels } }) => labels?.owner === 'helm' && labels.status === 'deployed',
@@ -26,8 +27,13 @@ function limitsOf({ chart, manifest = '', namespace }: Release): (readonly [stri
     ].map((pattern) => pattern.exec(text)?.[1]);
     return kind && name ? { key: keyOf(kind, namespace, name), word: name.match(/[a-z]+/g)?.at(-1), source } : [];
   });
-  return listAt(chart, 'templates').flatMap(({ name, data }) =>
-    [...(decodeBase64(`${data}`) ?? '').matchAll(REFUSAL)].flatMap(([, message = '']) => {
+  const templates = listAt(chart, 'templates').map(({ name, data }) => ({ name, text: decodeBase64(`${data}`) ?? '' }));
+  // Where other workloads take their replicas from the values, a fixed number is no oversight.
+  const fixed = templates.some(({ text }) => FROM_VALUES.test(text))
+    ? templates.filter(({ text }) => /^ {2}replicas: 1\b/m.test(text) && !FROM_VALUES.test(text))
+    : [];
+  const refused = templates.flatMap(({ name, text }) =>
+    [...text.matchAll(REFUSAL)].flatMap(([, message = '']) => {
       if (!OF_SECOND.test(message)) return [];
       const beside = workloads.filter(({ source }) => source === name || workloads.length === 1);
       const words = message.toLowerCase().split(/[^a-z]+/);
@@ -35,4 +41,6 @@ function limitsOf({ chart, manifest = '', namespace }: Release): (readonly [stri
       return (named.length > 0 ? named : beside).map(({ key }) => [key, message] as const);
     }),
   );
+  const single = workloads.filter(({ source }) => fixed.some(({ name }) => name === source));
+  return [...single.map(({ key }) => [key, 'replicas: 1'] as const), ...refused];
 }

@@ -53,7 +53,12 @@ export function exposureOf(cluster: SimulatedCluster): Exposure {
     return workloads.length > 0 && (how === 'NodePort' || how === 'LoadBalancer') ? [{ service, how }] : [];
   });
   return {
-    published: [...entrances.flatMap(({ service, how }) => (how === 'route' ? { service, how } : [])), ...byType],
+    published: [
+      ...entrances.flatMap(({ service, how, key }) =>
+        how === 'route' ? { service, how, kind: splitKey(key).kind } : [],
+      ),
+      ...byType,
+    ],
     publishedWorkloads: [...new Set(byType.flatMap(({ service }) => behind.get(service)?.map(keyIn) ?? []))],
     unprotected: pods.flatMap(({ workload, pod }) => (isSelected(pod) ? [] : workload)),
     admitting: pods.flatMap(({ workload, pod }) => {
