@@ -14,6 +14,8 @@ function adviceFor(survey: Survey, { weakness, workload, cause, row }: Sighting)
   if (weakness === 'majority' && row?.failure.kind === 'rollout') return WORDS.oneMemberAtATime;
   const isLocal = survey.storage.some((one) => one.workload === workload && one.place === 'localVolume');
   if (weakness === 'deliberate' && isLocal) return WORDS.movableVolume;
+  if (weakness === 'graceful' && !survey.unprobed.includes(workload))
+    return cause?.why === 'starts-late' ? WORDS.probePort : WORDS.sleepFirst;
   if (weakness === 'single' && isAutoscaled) return WORDS.minReplicas;
   if (weakness === 'pinned' && /podAntiAffinity|hostPort|topologySpread/.test(cause?.field ?? ''))
     return row?.failure.kind === 'rollout' && replicas > 1 ? WORDS.stopOneFirst : WORDS.spareNode;

@@ -219,8 +219,9 @@ function findingOf(
         .flatMap((remedy) => effectOf(remedy, workloads, survey, say) ?? []),
     )
     .find(({ length }) => length > 0);
-  // No patch is meant for these, so one that was tried belongs to another finding.
-  const effect = isOfRouting(weakness) ? undefined : (effects?.find(({ fix }) => fix) ?? effects?.[0]);
+  // No patch is meant for routing, and no count of requests shows that a quorum is safe.
+  const effect =
+    isOfRouting(weakness) || weakness === 'majority' ? undefined : (effects?.find(({ fix }) => fix) ?? effects?.[0]);
   // A shorter toleration only shortens the outage.
   const isFixed =
     keysOf(effect?.fix?.changes.filter(({ kind }) => kind !== 'toleration') ?? []).length === workloads.length;

@@ -9,10 +9,13 @@ it('finds the workloads whose chart refuses a second replica', () => {
     'templates/bridge.yaml': refusing('replicaCount must be 1') + deployment('bridge'),
     'templates/web.yaml': refusing('replicas must be >= 1') + deployment('web'),
     'templates/timer.yaml': deployment('timer'),
+    'templates/api.yaml': deployment('api').replace('spec:', 'spec:\n  replicas: {{ 1 }}'),
+    'templates/focus.yaml': deployment('focus').replace('spec:', 'spec:\n  replicas: 1'),
     'templates/checks.yaml': refusing('The timer supports only one replica'),
   });
   expect(Object.fromEntries(chartLimitsIn(cluster))).toEqual({
     'Deployment/default/bridge': 'replicaCount must be 1',
+    'Deployment/default/focus': 'replicas: 1',
     'Deployment/default/timer': 'The timer supports only one replica',
   });
 });

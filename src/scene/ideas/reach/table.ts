@@ -6,6 +6,7 @@ import { DNS, INTERNET } from '../../../model/pictures/reach.ts';
 import { keyOfObject } from '../../apps.ts';
 import { BAD, CANVAS, GOOD, INK, INVERSE, SOFT, WARN } from '../../colours.ts';
 import { centre, inset, point, type Rect, rect } from '../../geometry.ts';
+import { sharedPrefixOf } from '../../prefix.ts';
 import { doing } from '../kit/acts.ts';
 import { GOOD_SURFACE, TRAY, WARN_SURFACE } from '../kit/colours.ts';
 import { button, choosing, note } from '../kit/controls.ts';
@@ -69,8 +70,10 @@ export function drawTable(sheet: Sheet, target: Party, parties: readonly Party[]
       text(point(8, 16), TEXT.tableQuestion, { width: 268, size: TITLE, isBold: true, align: 'start' }),
     );
   sheet.add('corner', text(point(area.x - 14, 46), TEXT.from, { width: 170, align: 'end', colour: SOFT }));
+  // The rows have the whole names.
+  const prefix = sharedPrefixOf(senders.map(nameOf));
   for (const [j, to] of columns.entries())
-    addColumnHead(sheet, to, nameOf(to), rect(area.x + j * width, 8, width, 50), numberOf?.(to));
+    addColumnHead(sheet, to, nameOf(to), prefix, rect(area.x + j * width, 8, width, 50), numberOf?.(to));
   const needed = neededIn(sheet);
   const pairs = rows.flatMap((from, i) => {
     const y = area.y + (i + 0.5) * height;
@@ -144,9 +147,17 @@ function neededIn({ state, focus }: Sheet): ReadonlySet<string> | undefined {
   );
 }
 
-function addColumnHead(sheet: Sheet, to: End, name: string, area: Rect, number: number | undefined): void {
+function addColumnHead(
+  sheet: Sheet,
+  to: End,
+  name: string,
+  prefix: string,
+  area: Rect,
+  number: number | undefined,
+): void {
   const sign = to.app === undefined && glyph(centre(area), to.key === DNS ? GLYPHS.search : GLYPHS.globe, 24, INK);
-  const words = text(centre(area), `${number ?? name}`, { width: area.width - 4, isBold: true, isName: true });
+  const short = name.startsWith(prefix) ? name.slice(prefix.length) : name;
+  const words = text(centre(area), `${number ?? short}`, { width: area.width - 4, isBold: true, isName: true });
   sheet.add(`to/${to.app?.key ?? to.key}`, number !== undefined && sign ? sign : words, { label: name, tooltip: name });
 }
 

@@ -45,6 +45,8 @@ function Card({
 }: Pick<FindingsProps, 'survey' | 'say'> & { readonly finding: Finding }): ReactNode {
   const { title, workloads, cost, victims, why, result, measure, rows, fix } = finding;
   const before = fix?.before ?? rows[0];
+  // The requests of a run do not show a lost quorum.
+  const isMeasured = finding.weakness !== 'majority';
   const shownOf = (row: DrillRow): DrillRow =>
     fix?.only ? { ...row, entrances: [], down: row.down.filter(({ workload }) => fix.only?.includes(workload)) } : row;
   const more = [...why.slice(SHOWN_REASONS), ...victims].join(' ');
@@ -62,7 +64,7 @@ function Card({
         </b>{' '}
         <Prose>{why.slice(0, SHOWN_REASONS).join(' ')}</Prose>
       </p>
-      {before && (
+      {before && isMeasured && (
         <div className={styles.runs}>
           <span>{fix?.only ? PAGE.ownDowntime(fix.only.length) : PAGE.worst(before.failure.kind)}</span>
           <Axis />
@@ -80,6 +82,7 @@ function Card({
         <Prose>{result}</Prose> {measure && <b className={fix && styles.gain}>{measure}</b>}
       </p>
       <div className={styles.links}>
+        {before && !isMeasured && <Watch row={before} say={say} label={PAGE.watchFailure} />}
         {more && (
           <details>
             <summary>{TEXT.details}</summary>
