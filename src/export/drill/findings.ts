@@ -334,10 +334,10 @@ function causesOf(survey: Survey, seen: readonly [Sighting, ...Sighting[]], say:
       const signs = groupsOf(keys.filter(signsOf), signsOf).map((group) =>
         WORDS.signs({ ...about(group), signs: signsOf(group[0]) }),
       );
-      const limits = keys.flatMap((key) => {
-        const message = survey.standings[key]?.chartLimit?.replace(/\.$/, '');
-        return message ? WORDS.chartLimit({ name: say.name(key), message }) : [];
-      });
+      const limitOf = (key: string): string => survey.standings[key]?.chartLimit?.replace(/\.$/, '') ?? '';
+      const limits = groupsOf(keys.filter(limitOf), limitOf).map((group) =>
+        WORDS.chartLimit({ name: say.names(group), message: limitOf(group[0]) }),
+      );
       return [[...limits, ...signs].join(' ')];
     }
     case 'sharing':

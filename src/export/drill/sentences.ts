@@ -195,10 +195,11 @@ export class Sentences {
 
   /** What is said after a watched run, whose requests may not have shown its harm. */
   result(row: DrillRow): string {
+    const { lead, facts } = this.harm(row);
+    if (losesQuorum(row)) return [`${lead}.`, ...facts.slice(0, 2)].join(' ');
     const uncounted = keysOf(row.down).filter((key) => isUncounted(this.#survey, key));
     return [
-      `${this.harm(row).lead}.`,
-      ...when(losesQuorum(row), () => TEXT.verdict.noProtocol),
+      `${lead}.`,
       ...when(uncounted.length, () =>
         TEXT.cost.notCounted({ names: this.names(uncounted, 2), count: uncounted.length }),
       ),

@@ -39,7 +39,7 @@ export function drawTable(sheet: Sheet, target: Party, parties: readonly Party[]
   const callers: End[] = [...senders, ...outsiders.map(({ key, name }) => ({ key, name }))];
   const nameOf = ({ name, namespace = target.namespace }: End): string =>
     namespace === target.namespace ? name : `${name}.${namespace}`;
-  const [usual, foot] = [sheet.by(280, 186), sheet.isStill ? 8 : sheet.by(116, 202)];
+  const [usual, foot] = [sheet.by(280, 186), sheet.isStill && !sheet.choice('cell') ? 8 : sheet.by(116, 202)];
   const heads = Math.max(usual, widestOf(callers.map((one) => `${senders.length} ${nameOf(one)}`)) + 80);
   const [before, cells] = [sheet.width, LEAST_CELL * receivers.length + 9];
   sheet.grow(heads + cells, 63 + LEAST_CELL * callers.length + foot);
