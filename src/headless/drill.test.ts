@@ -642,3 +642,12 @@ describe('the field that decides', () => {
     );
   });
 });
+
+it('a dashboard that the app calls is a part of it, and no tool', async () => {
+  const { survey } = await drilled(app('web', { calls: 'dashboard' }) + app('dashboard') + app('admin'), {
+    kinds: ['zone'],
+  });
+  expect(Object.keys(survey.standings).filter((key) => survey.standings[key]?.isSideTool)).toEqual([
+    'Deployment/default/admin',
+  ]);
+});

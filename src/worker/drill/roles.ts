@@ -6,7 +6,8 @@ import { podTemplateOf } from '../../model/references.ts';
 import { databaseIn } from '../../model/workload-data.ts';
 
 /** Besides the tools that have a role of their own. */
-const SIDE_TOOL = anyWord('dashboard admin trivy clair clamav scanner');
+const SCANNER = anyWord('trivy clair clamav scanner');
+const CONSOLE = anyWord('dashboard admin');
 const WORKER = anyWord('[a-z]*workers? jobservice jobs sidekiq celery beat cron scheduler consumer');
 
 function isNamedLike(workload: KubernetesObject, words: RegExp): boolean {
@@ -19,11 +20,13 @@ function isNamedLike(workload: KubernetesObject, words: RegExp): boolean {
 export const looksLikeWorker = (workload: KubernetesObject): boolean =>
   databaseIn(workload) === undefined && isNamedLike(workload, WORKER);
 
-/** A mail catcher, a log viewer, a dashboard, an admin UI or a scanner. */
-export const looksLikeSideTool = (workload: KubernetesObject): boolean =>
+/** A mail catcher, a log viewer, a scanner, or a dashboard or admin UI that no other workload calls. */
+export const looksLikeSideTool = (workload: KubernetesObject, isCalled: boolean): boolean =>
   databaseIn(workload) === undefined &&
   !looksLikeWorker(workload) &&
-  (/tool|telemetry|load/.test(roleOf(workload) ?? '') || isNamedLike(workload, SIDE_TOOL));
+  (/tool|telemetry|load/.test(roleOf(workload) ?? '') ||
+    isNamedLike(workload, SCANNER) ||
+    (!isCalled && isNamedLike(workload, CONSOLE)));
 
 const STATEFUL = anyWord(
   'cache memcache varnish hazelcast infinispan queue broker mq mqtt registry chartmuseum nexus eureka consul nacos vault openbao',

@@ -176,7 +176,13 @@ function trafficOf(cluster: SimulatedCluster, settings: DrillSettings): Traffic 
     );
   const isSide = (service: string): boolean =>
     !isRouted(service) &&
-    services.get(service)?.every((one) => looksLikeSideTool(one) || looksLikeWorker(one)) === true;
+    services.get(service)?.every(
+      (one) =>
+        looksLikeSideTool(
+          one,
+          calls.some((call) => call.service === service),
+        ) || looksLikeWorker(one),
+    ) === true;
   const ofApp = distinct.filter(({ service }) => !isSide(service) && !services.get(service)?.some(databaseIn));
   // Beside a route or a load balancer, a NodePort is usually there for developers.
   const published = ofApp.filter(({ how }) => how === 'route' || how === 'LoadBalancer');
@@ -224,7 +230,12 @@ function standingsOf(cluster: SimulatedCluster, workloads: readonly string[], tr
   );
   const links = traffic.calls.flatMap(({ from, to }) => workloadsOfService(cluster, to).map((to) => ({ from, to })));
   const reached = reachedBy(cluster, traffic);
-  const isSide = (key: string): boolean => !reached.has(key) && looksLikeSideTool(objectAt(cluster, key) as Pod);
+  const isSide = (key: string): boolean =>
+    !reached.has(key) &&
+    looksLikeSideTool(
+      objectAt(cluster, key) as Pod,
+      links.some(({ to }) => to === key),
+    );
   // An app that has nothing but tools consists of them.
   const hasMore = !workloads.every(isSide);
   const routed = traffic.entrances.flatMap(({ service, how }) =>

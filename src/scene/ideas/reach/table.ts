@@ -1,5 +1,6 @@
 import { knownOf, workloadsIn } from '../../../model/app-map.ts';
 import { callId } from '../../../model/calls.ts';
+import { doubtsOf } from '../../../model/guessed-calls.ts';
 import { idlePoliciesIn } from '../../../model/network-policies.ts';
 import { storeOf } from '../../../model/object-store.ts';
 import { DNS, INTERNET } from '../../../model/pictures/reach.ts';
@@ -140,10 +141,14 @@ export function drawTable(sheet: Sheet, target: Party, parties: readonly Party[]
 /** The pairs of workloads between which the reader's own app is configured to call. Undefined if no call is known. */
 function neededIn({ state, focus }: Sheet): ReadonlySet<string> | undefined {
   const store = storeOf(state);
-  const { calls, behind } = knownOf(store, focus.guided ? [] : workloadsIn(store));
+  const known = knownOf(store, focus.guided ? [] : workloadsIn(store));
+  const { doubtful, likely } = doubtsOf(known);
+  const calls = known.calls.filter(
+    ({ from, service }) => ![doubtful, likely].some((some) => some.has(callId(from, service))),
+  );
   if (calls.length === 0) return undefined;
   return new Set(
-    calls.flatMap(({ from, service }) => behind.get(service)?.map((to) => callId(from, keyOfObject(to))) ?? []),
+    calls.flatMap(({ from, service }) => known.behind.get(service)?.map((to) => callId(from, keyOfObject(to))) ?? []),
   );
 }
 

@@ -1,4 +1,6 @@
 import { type ReactNode, useRef } from 'react';
+import english from '../../../languages/en/ways.json';
+import { catalogue } from '../../../words/catalogue.ts';
 import { TOUR } from '../../kit/first-visit.ts';
 import { useSession } from '../../session/context.ts';
 import { useMirror } from '../../session/selectors.ts';
@@ -7,7 +9,8 @@ import { selectObject, showTab } from '../../session/view.ts';
 import { runAction } from '../actions/actions.ts';
 import { FileInput } from '../editor/FileInput.tsx';
 import styles from './Guide.module.css';
-import { TEXT } from './text.ts';
+
+const TEXT = catalogue('ways', english);
 
 /** Where to go on from free play. */
 export default function Ways(): ReactNode {
