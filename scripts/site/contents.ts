@@ -39,9 +39,10 @@ export const targetOf = ({ source }: ManualPage, link: string): string => posix.
 const linksIn = (page: ManualPage | undefined): string[] =>
   page ? [...page.text.matchAll(/\]\(([^)#\s]+)/g)].map(([, link = '']) => targetOf(page, link)) : [];
 
-/** Pages that `index` does not link to come last. */
+/** A list of guides counts before the links in the text above it. Pages that `index` does not link to come last. */
 function inOrderOf(index: ManualPage | undefined, pages: readonly ManualPage[]): ManualPage[] {
-  const order = [...linksIn(index), ...pages.map(({ source }) => source)];
+  const guides = index && { ...index, text: index.text.split('\n## Guides')[1] ?? '' };
+  const order = [...linksIn(guides), ...linksIn(index), ...pages.map(({ source }) => source)];
   return pages.toSorted((one, other) => order.indexOf(one.source) - order.indexOf(other.source));
 }
 

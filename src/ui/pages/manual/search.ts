@@ -40,6 +40,9 @@ const SYNONYMS = new Map(
     'licence license',
     'kubernete k8s',
     'term glossary',
+    'autoscaler autoscaling hpa horizontalpodautoscaler',
+    'disruption pdb poddisruptionbudget',
+    'volume pv pvc persistentvolume persistentvolumeclaim',
   ].flatMap((line) => line.split(' ').map((word, _, [own = word]) => [word, own] as const)),
 );
 
