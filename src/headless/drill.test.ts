@@ -234,6 +234,23 @@ describe('a drill', () => {
     expect([rows[0]?.failure.kind, other?.rows[0]?.failure.kind]).toEqual(['drain', 'drain']);
   });
 
+  it('takes no ephemeral volume for persistent, and says when a role is granted to everyone', async () => {
+    const web = app('web', {
+      container: { volumeMounts: [{ name: 'work', mountPath: '/work' }] },
+      pod: { volumes: [{ name: 'work', ephemeral: { volumeClaimTemplate: { spec: CLAIM.spec } } }] },
+    });
+    const binding = JSON.stringify({
+      ...{ apiVersion: 'rbac.authorization.k8s.io/v1', kind: 'ClusterRoleBinding', metadata: { name: 'open' } },
+      roleRef: { apiGroup: 'rbac.authorization.k8s.io', kind: 'ClusterRole', name: 'view' },
+      subjects: [{ kind: 'Group', name: 'system:authenticated' }],
+    });
+    const report = await drilled(web + binding, { kinds: [], entrances: [] }, { workers: 1 });
+    expect(report.survey.storage).toEqual([]);
+    expect(answerOf(report, 'permissions')).toContain(
+      'ClusterRole `view` is bound to the group `system:authenticated`',
+    );
+  });
+
   it('finds local storage without a volume and volumes that are shared, and states a prefix once', async () => {
     const mounting = (volume: object) => ({
       container: { volumeMounts: [{ name: 'files', mountPath: '/files' }] },

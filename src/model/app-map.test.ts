@@ -174,6 +174,33 @@ it("calls are found in the ConfigMap that Spring reads by the app's name, and to
   expect(targetsOf({ env: { DB_SERVICE: 'shop-mariadb', OTEL_SERVICE: 'shop' } })).toEqual(['shop-mariadb']);
 });
 
+it('a Dapr sidecar calls the Components in its scope', () => {
+  const [workload, service] = app('api');
+  Object(workload).spec.template.metadata.annotations = { 'dapr.io/enabled': 'true', 'dapr.io/app-id': 'api' };
+  const definition = { kind: 'CustomResourceDefinition', metadata: { name: 'components.dapr.io', namespace: '' } };
+  const components = Object.entries({ bus: undefined, state: ['api'], mail: ['other'] }).flatMap(([name, scopes]) => [
+    {
+      kind: 'Component',
+      metadata: { name, namespace: 'default' },
+      scopes,
+      spec: { metadata: [{ name: 'host', value: name }] },
+    },
+    ...app(name),
+  ]);
+  expect(mapOf([workload, service, definition] as object[], components).calls.map(({ host }) => host)).toEqual([
+    'bus',
+    'state',
+  ]);
+});
+
+it('a store that only a Job names is likely called by the workloads with its image', () => {
+  const container = { image: 'shop:1' };
+  const job = { ...app('configure', { container, env: { QUEUE_HOST: 'redis' } })[0], kind: 'Job' };
+  const others = [app('mailer', { container }), app('search', { container: { image: 'search:1' } })];
+  const { guesses } = mapOf([job], app('redis', { container: { image: 'redis' } }), ...others);
+  expect(guesses).toEqual([{ from: 'Deployment/default/mailer', service: 'Service/default/redis' }]);
+});
+
 describe('where a name misleads', () => {
   const serving = (image: string, port: number) => ({
     container: { image, ports: [{ containerPort: port }] },
@@ -183,6 +210,16 @@ describe('where a name misleads', () => {
   it('a variable that is named after its Service is a call, and the own host name is none', () => {
     const env = { SHOP_RENDERER: 'pdf-renderer', THEME: 'dark-mode', AGENT_HOSTNAME: 'ap' };
     expect(targetsOf({ env }, app('pdf-renderer'), app('dark-mode'))).toEqual(['pdf-renderer']);
+  });
+
+  it('a name for service discovery is a call, and the type of discovery is none', () => {
+    const env = { CART_DISCOVERY_APPLICATION: 'basket', CART_DISCOVERY_TYPE: 'static', GRPC_TARGET: 'stock' };
+    expect(targetsOf({ env }, app('basket'), app('static'), app('stock'))).toEqual(['basket', 'stock']);
+  });
+
+  it('a flag for the name of a Service is a call if it says which Service', () => {
+    const container = { args: ['--scraper-service-name=shop-scraper', '--own-service-name=db'] };
+    expect(targetsOf({ container }, app('shop-scraper'))).toEqual(['shop-scraper']);
   });
 
   it('the ports tell a database from an app that is built for one, and a web proxy from another gateway', () => {

@@ -208,6 +208,8 @@ export interface Exposure {
   readonly accounts: readonly WideAccount[];
   /** Every account that a workload uses, and the others to which the app grants a role. The most powerful first. */
   readonly serviceAccounts: readonly Account[];
+  /** The roles that the group `system:authenticated` has beyond Kubernetes' defaults. */
+  readonly rolesOfEveryone: readonly string[];
   /** The workloads that are privileged, or that share the processes or the container runtime of their node. */
   readonly privileged: readonly string[];
   /** The settings that make them so, such as `hostPID: true`. */

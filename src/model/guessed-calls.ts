@@ -30,6 +30,7 @@ export function guessesIn(store: ObjectStore, known: Known): Guess[] {
     ...namedAlike(known, called),
     ...toPrimaries(known),
     ...byPassword(known),
+    ...setUpByJob(known),
     ...byVariables(store, known, called),
     ...behindProxy(store, known, allowed),
     ...toBackEnds(store, known),
@@ -136,6 +137,20 @@ function byPassword({ workloads, behind, calls }: Known): Found[] {
       return isClear && !settled.has(keyIn(caller)) ? { caller, service: first.service } : [];
     }),
   );
+}
+
+/** A store that only a Job names is meant for the programs with that Job's image, which it sets up. */
+function setUpByJob({ workloads, behind, calls }: Known): Found[] {
+  const imageOf = (one: KubernetesObject): string | undefined => podTemplateOf(one)?.spec?.containers[0]?.image;
+  const jobs = new Map(workloads.flatMap((one) => (one.kind === 'Job' ? [[keyIn(one), imageOf(one)] as const] : [])));
+  const used = new Set(calls.flatMap(({ from, service }) => (jobs.has(from) ? [] : (behind.get(service) ?? []))));
+  return calls.flatMap(({ from, service }) => {
+    const [image, [store] = []] = [jobs.get(from), behind.get(service)];
+    if (!image || !store || used.has(store) || !/store|queue/.test(roleOf(store) ?? '')) return [];
+    return workloads.flatMap((caller) =>
+      caller.kind !== 'Job' && imageOf(caller) === image && !roleOf(caller) ? { caller, service } : [],
+    );
+  });
 }
 
 /** `carts` or `carts-service`, for `carts-db` and for `mongodb-carts`. */

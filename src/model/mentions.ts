@@ -27,12 +27,12 @@ const CONTEXT = 120;
 const NAMES_A_HOST = /(?:^|[_.-])(?:host|hosts|hostname|addr|address)$/i;
 const NAMES_A_SERVER = /_(?:service|svc|server)$/i;
 const MAY_NAME_A_HOST =
-  /host|addr|server|endpoint|url|uri|broker|backend|upstream|(?:service|svc|nodes|seeds|peers|quorum|points)$/i;
-const NAMES_NO_PEER = /no_proxy|allowed|origin|listen|bind|image|password$/i;
+  /host|addr|server|endpoint|url|uri|broker|backend|upstream|discovery|(?:service|svc|nodes|seeds|peers|quorum|points|target|remote|gateway|fqdn|connect)$/i;
+const NAMES_NO_PEER = /no_proxy|allowed|origin|listen|bind|image|(?:password|[_.-]type|port.?name)$/i;
 
 /** `--upstream=api`, `--brokers one,two` and `--redis shop-redis`, but not `--publish-service=proxy`. */
 function isFlagFor(host: string, before: string): boolean {
-  const [, flag = ''] = /(?:^|\s)--?([\w.-]+)[= ]["']?(?:[\w.:-]+,)*$/.exec(before) ?? [];
+  const [, flag = ''] = /(?:^|\s)--?([\w.-]+?)(?:-service-name)?[= ]["']?(?:[\w.:-]+,)*$/.exec(before) ?? [];
   if (flag === '' || NAMES_NO_PEER.test(flag) || /name$|advertise|publish|user/i.test(flag)) return false;
   return MAY_NAME_A_HOST.test(flag) || `-${host}-`.includes(`-${flag}-`);
 }

@@ -15,7 +15,7 @@ const OF_NODE =
 const NOT_DATA = /(^|[^a-z])(tmp|temp|cache|logs?|run|shm|etc|conf|config|certs?|tls|plugins|scripts|initdb)([^a-z]|$)/;
 const LIKE_DATA = anyWord('data storage uploads? media attachments persistence');
 const IN_MEMORY = /--?(store[ =](type=)?mem(ory)?|(storageEngine[ =])?inMemory)\b/i;
-const OF_SETTINGS = ['configMap', 'secret', 'projected', 'downwardAPI'];
+const OF_SETTINGS = ['configMap', 'secret', 'projected', 'downwardAPI', 'image'];
 
 /** Parts of a database's installation that keep none of its data. */
 const DATALESS = anyWord(
@@ -69,8 +69,10 @@ function placesOf(store: ObjectStore, workload: KubernetesObject, container: Con
       return placeOfClaim(store, namespace, `${name}-${own}-${ordinals?.start ?? 0}`);
     const volume = podTemplateOf(workload)?.spec?.volumes?.find((one) => one.name === name);
     if (volume === undefined || OF_SETTINGS.some((kind) => kind in volume)) return [];
-    const { persistentVolumeClaim: claim, hostPath, emptyDir } = volume;
+    const { persistentVolumeClaim: claim, hostPath, emptyDir, ephemeral } = volume;
     if (claim) return placeOfClaim(store, namespace, claim.claimName);
+    // Its claim is deleted with the pod.
+    if (ephemeral) return [];
     if (!hostPath && !emptyDir) return { place: 'volume' };
     if (NOT_DATA.test(mountPath) && !/data/.test(mountPath)) return [];
     if (!hostPath) return { place: 'emptyDir', path: mountPath };

@@ -198,11 +198,13 @@ function rulesOf({ rules }: Rights): string[] {
   });
 }
 
-const rolesOf = ({ roles }: Account): string =>
-  TEXT.permissions.roles(listOf(roles.map((role) => `${splitKey(role).kind} ${nameIn(role)}`)));
+const namesOfRoles = (roles: readonly string[]): string =>
+  listOf(roles.map((role) => `${splitKey(role).kind} ${nameIn(role)}`));
+
+const rolesOf = ({ roles }: Account): string => TEXT.permissions.roles(namesOfRoles(roles));
 
 export function permissionsOf(report: DrillReport, say: Namer): Section {
-  const { serviceAccounts: accounts, privileged, privileges } = report.exposure;
+  const { serviceAccounts: accounts, privileged, privileges, rolesOfEveryone } = report.exposure;
   const [words, home] = [TEXT.permissions, homeOf(report)];
   const nameOf = ({ account }: Account): string => {
     const { namespace, name } = splitKey(account);
@@ -230,8 +232,12 @@ export function permissionsOf(report: DrillReport, say: Namer): Section {
       settings: listOf([...new Set(Object.values(privileges).flat())].map(code)),
     }),
   );
+  const ofEveryone = when(rolesOfEveryone.length, () =>
+    words.ofEveryone({ roles: namesOfRoles(rolesOfEveryone), count: rolesOfEveryone.length }),
+  );
   const items = [
     ...risks,
+    ...ofEveryone,
     ...onNode,
     ...bound.map((one) =>
       [
@@ -282,6 +288,7 @@ export function permissionsOf(report: DrillReport, say: Namer): Section {
       ...(risky.length > 0 ? onNode : when(onNode.length, () => `${ofRoles}.`)),
       ...briefs.slice(0, MOST_BRIEFS).map(({ text }) => text),
       ...when(risky.length === 1, () => rolesOf(risky[0] as Account)),
+      ...ofEveryone,
       ...when(untold.length, () => words.moreRisky(listOf(untold.map(nameOf)))),
       ...when(risky.length === 0 && bound.length > 0, () => words.checked),
       ...when(bound.length === 0 && bare.length > 0, () => words.bareBrief(bare.length)),

@@ -81,7 +81,7 @@ ${workload('Deployment', 'search', '')}
     'users main',
   ]);
   expect(textOf(scene.boxes)).not.toMatch(/etcd|kind-|coredns|check/);
-  expect(scene.advice).toMatch(/do not say what calls search\./);
+  expect(scene.advice).toMatch(/No call to search was found\./);
   cluster.advance(20_000);
   expect(draw(state)).toEqual(scene);
 });

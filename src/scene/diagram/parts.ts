@@ -14,7 +14,7 @@ export interface Part {
   readonly role?: Role | 'job';
   /** The ports of the Service that has the workload's name. */
   readonly ports?: string;
-  /** It uses a ConfigMap or a Secret, which the table names. */
+  /** It uses a ConfigMap, a Secret or a shared volume, which the table names. */
   readonly signs?: readonly Sign[];
   readonly rows: Row[];
   /** A ServiceMonitor or a PodMonitor selects it. */

@@ -9,7 +9,7 @@ const LEAST_SHARING = 3;
 const FEW = 3;
 const LEAST_ALIKE = 5;
 const [MOST_NAMED, MOST_USERS] = [4, 7];
-const SETTINGS = ['config', 'secret'] as const;
+const IN_TABLE = ['config', 'secret', 'volume'] as const;
 
 export const isSetting = ({ sign }: Row): boolean => sign === 'config' || sign === 'secret';
 
@@ -47,7 +47,7 @@ export function withoutRepeats(graph: Graph): Graph {
         rows: rest.map((row) =>
           usersOf(row, own).length > 1 ? row : withoutOwnName(row, part, prefixes.get(namespace)),
         ),
-        signs: SETTINGS.filter((sign) => part.rows.some((row) => row.sign === sign)),
+        signs: IN_TABLE.filter((sign) => part.rows.some((row) => row.sign === sign && !rest.includes(row))),
       });
     }
     const shortened = (row: Row): Row => ({

@@ -26,7 +26,7 @@ export class Progress {
     };
   }
 
-  /** For one of many small jobs. It is named once, and the limit is mentioned only when it is near. */
+  /** For a job that usually stays far below its limit. It is named once, and the limit is mentioned only when it is near. */
   quietAllowanceFor(job: string): Allowance {
     const allowance = this.allowanceFor(job);
     let isNamed = false;

@@ -52,13 +52,14 @@ export async function run(given: RenderArguments): Promise<number> {
   );
   try {
     checkOut(given);
+    const job = `Drawing ${files.join(', ')}`;
     const {
       scene,
       caption,
       title,
       warnings = [],
       notes = [],
-    } = await progress.run(`Drawing ${files.join(', ')}`, () => pictureOf(given));
+    } = await progress.run(job, () => pictureOf(given), progress.quietAllowanceFor(job));
     for (const warning of warnings) console.error(`Warning: ${warning}`);
     for (const note of [...notes, ...(scene.advice ? [scene.advice] : [])]) console.error(note);
     const text = isMermaid(out)
@@ -218,6 +219,7 @@ function write(out: string, text: string): void {
   try {
     mkdirSync(dirname(out), { recursive: true });
     writeFileSync(out, text);
+    if (process.stderr.isTTY) console.error(`Wrote ${out}.`);
   } catch (error) {
     throw new PictureError(`${out} cannot be written: ${(error as Error).message}`);
   }

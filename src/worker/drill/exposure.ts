@@ -19,6 +19,8 @@ import { appOf, keyIn, objectAt, podsByWorkload } from './workloads.ts';
 /** A pod without labels in a namespace that no policy has in mind. */
 const STRANGER = { metadata: { namespace: 'kube-node-lease', labels: {} }, spec: { containers: [] } };
 
+const EVERYONE = { kind: 'Group', name: 'system:authenticated' } as const;
+
 const OTHER_POLICY = /NetworkPolicy$|^AuthorizationPolicy$|^ServerAuthorization$/;
 
 export function exposureOf(cluster: SimulatedCluster): Exposure {
@@ -94,6 +96,7 @@ export function exposureOf(cluster: SimulatedCluster): Exposure {
     otherPolicies: [...new Set(customObjects(cluster).flatMap(({ kind }) => (OTHER_POLICY.test(kind) ? kind : [])))],
     accounts: wideAccountsOf(cluster, users),
     serviceAccounts: accountsOf(cluster, users),
+    rolesOfEveryone: (cluster.forPicture({ name: 'rights', about: { who: EVERYONE } }) as Rights | null)?.roles ?? [],
     privileged: Object.keys(privileges),
     privileges,
   };

@@ -246,7 +246,7 @@ function withoutDuplicates(omissions: Omission[], entries: readonly Entry[]): En
     const later = last.get(keyOf(entry)) as Entry;
     if (later === entry || !object.metadata.name) return true;
     if (JSON.stringify(later.object) !== JSON.stringify(object))
-      omissions.push({ why: 'duplicate', path, line, detail: later.path });
+      omissions.push({ why: 'duplicate', path, line, detail: later.line ? `${later.path}:${later.line}` : later.path });
     return false;
   });
 }
