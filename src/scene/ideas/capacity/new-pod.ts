@@ -28,8 +28,10 @@ export function addNewPod(sheet: Sheet, room: Room): void {
   const isStuck = !room.isDragged && !isPlaced && decision?.message !== undefined;
   const { name } = app.object.metadata;
   const amount = amountText(resource, asked);
-  const request = asked === 0 ? TEXT.asksNothing : isPlaced ? TEXT.has(name, amount) : TEXT.asks(amount);
   const style = { width: sheet.by(730, 456), size: sheet.by(28, BODY + 2), isBold: true, align: 'start' } as const;
+  const named = TEXT.has(name, amount);
+  const isNamed = isPlaced && text(point(0, 0), named, style).every(({ whole }) => whole === undefined);
+  const request = asked === 0 ? TEXT.asksNothing : isNamed ? named : TEXT.asks(amount);
   sheet.add('request-text', text(point(LEFT, sheet.by(26, 66)), request, style));
   const status = isPlaced
     ? [[TEXT.itsRequest], TEXT.itsRequest.split(' ')]
