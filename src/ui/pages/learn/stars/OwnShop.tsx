@@ -7,7 +7,7 @@ import { customers } from '../../../../scene/ideas/kit/customers.ts';
 import { marksOf } from '../../../../scene/ideas/kit/marks.ts';
 import { Shapes } from '../../../kit/Shapes.tsx';
 import { progress } from '../progress/progress.ts';
-import { BARE_SHOP, FURNISHINGS, type Furnishing, type Piece, type Spot } from './furnishings.ts';
+import { BARE_SHOP, FURNISHINGS, type Piece } from './furnishings.ts';
 import styles from './stars.module.css';
 import { TEXT } from './text.ts';
 
@@ -18,28 +18,25 @@ const PEN = { stroke: ON_APP, strokeWidth: 1.8, strokeLinejoin: 'round', strokeL
 const useStars = (): number =>
   useStore(progress, ({ lessons }) => Object.values(lessons).flatMap(({ earned = [] }) => earned).length);
 
-export function useFurnishings(): Furnishing[] {
+/** The reader's pieces in a lesson's picture, whose origin is the upper left corner of the shop. */
+export function OwnPieces({ hasPavement = false }: { readonly hasPavement?: boolean }): ReactNode {
   const total = useStars();
-  return FURNISHINGS.filter(({ stars }) => stars <= total);
-}
-
-/** One piece in another drawing. */
-export function Placed({
-  one: { piece, own },
-  at: [x, y, size],
-}: {
-  readonly one: Furnishing;
-  readonly at: Spot;
-}): ReactNode {
-  return (
-    <g
-      {...PEN}
-      className={styles.placed}
-      transform={`translate(${x} ${y}) scale(${size / own[2]}) translate(${-own[0]} ${-own[1]})`}
-    >
-      <g data-owned="true">{drawn(piece)}</g>
-    </g>
-  );
+  return FURNISHINGS.map(({ stars, piece, own, onRoof, beside }) => {
+    const spot = onRoof ?? (hasPavement ? beside : undefined);
+    if (spot === undefined || stars > total) return null;
+    const [x, y, size] = spot;
+    const scale = size / own[2];
+    return (
+      <g
+        key={stars}
+        {...PEN}
+        className={styles.placed}
+        transform={`translate(${x} ${y}) scale(${scale} ${Math.abs(scale)}) translate(${-own[0]} ${-own[1]})`}
+      >
+        <g data-owned="true">{drawn(piece)}</g>
+      </g>
+    );
+  });
 }
 
 /** The shop as the stars of all lessons have furnished it, with the outline of the next piece. */

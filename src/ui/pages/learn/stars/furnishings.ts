@@ -46,7 +46,16 @@ const MENU: Piece = [
   [WOOD, 'M130 184l6-46h24l6 46h-5l-1-8h-24l-1 8z'],
   [WHITE, 'M140 144h16l3 26h-22zM144 151h8M143 157h10M143 163h7'],
 ];
-const BUNTING: Piece = row(8, [CORAL, GOLD, GREEN, LILAC], (i) => `M${394 + 21 * i} ${52 - 3 * i}l21-3l-8 18z`);
+/** A point of the string that sags between the roof and the lamp. */
+const onString = (i: number, below = 0): string => `${394 + 17 * i} ${54 + 3.7 * i - 0.2 * i * i + below}`;
+const BUNTING: Piece = [
+  ['none', `M${Array.from({ length: 9 }, (_, i) => onString(i)).join('L')}`],
+  ...row(
+    6,
+    [CORAL, GOLD, GREEN, LILAC],
+    (i) => `M${onString(i + 0.8)}L${onString(i + 1.6)}L${onString(i + 1.15, 13)}z`,
+  ),
+];
 const LAMP: Piece = [
   [SLATE, `${box(528, 100, 4, 84)}M518 80l12-9l12 9z`],
   [GOLD, 'M520 80h20l-4 20h-12z'],
@@ -77,24 +86,26 @@ export interface Furnishing {
   readonly piece: Piece;
   /** The middle of its lower edge in this drawing, and its longer side. */
   readonly own: Spot;
-  /** The same in the street above a lesson's picture, from the upper left corner of the shop. */
-  readonly inStreet: Spot;
-  /** And in the taller street of the picture of the cluster. */
-  readonly inPicture: Spot;
+  /** The same on the roof of a lesson's shop, from its upper left corner. */
+  readonly onRoof?: Spot;
+  /** Or beside that shop, where a picture has a free pavement. The street has trees of its own. */
+  readonly beside?: Spot;
 }
 
+/** A negative size mirrors the piece. */
 export type Spot = readonly [x: number, y: number, size: number];
 
+/** A piece comes after the one that it is tied to. */
 export const FURNISHINGS: readonly Furnishing[] = [
-  { stars: 2, piece: SIGN, own: [280, 50, 72], inStreet: [160, 0, 58], inPicture: [160, 14, 62] },
-  { stars: 5, piece: TERRACE, own: [458, 184, 100], inStreet: [416, 117, 124], inPicture: [-150, 188, 128] },
-  { stars: 10, piece: TREE, own: [48, 184, 126], inStreet: [-234, 117, 68], inPicture: [-274, 188, 142] },
-  { stars: 16, piece: CAT, own: [360, 50, 50], inStreet: [262, 0, 44], inPicture: [262, 0, 44] },
-  { stars: 23, piece: BUNTING, own: [478, 67, 168], inStreet: [-66, 16, 136], inPicture: [-84, 16, 168] },
-  { stars: 31, piece: MENU, own: [148, 184, 46], inStreet: [-20, 117, 38], inPicture: [-30, 188, 54] },
-  { stars: 40, piece: LAMP, own: [530, 184, 113], inStreet: [331, 117, 100], inPicture: [-228, 188, 140] },
-  { stars: 50, piece: FLOWERS, own: [202, 50, 52], inStreet: [42, 0, 46], inPicture: [30, 0, 52] },
-  { stars: 65, piece: BICYCLE, own: [92, 184, 64], inStreet: [-82, 117, 56], inPicture: [-84, 188, 64] },
-  { stars: 80, piece: BALLOONS, own: [128, 138, 76], inStreet: [298, 20, 54], inPicture: [308, 26, 70] },
-  { stars: 100, piece: TEAPOT_BALLOON, own: [107, 46, 66], inStreet: [100, 0, 46], inPicture: [36, 158, 40] },
+  { stars: 2, piece: SIGN, own: [280, 50, 72], onRoof: [160, 0, 48] },
+  { stars: 5, piece: TERRACE, own: [458, 184, 100], beside: [-106, 188, 116] },
+  { stars: 10, piece: TREE, own: [48, 184, 126] },
+  { stars: 16, piece: CAT, own: [360, 50, 50], onRoof: [280, 0, 40] },
+  { stars: 23, piece: LAMP, own: [530, 184, 113], beside: [-172, 188, 147] },
+  { stars: 31, piece: MENU, own: [148, 184, 46], beside: [-26, 188, 52] },
+  { stars: 40, piece: BUNTING, own: [462, 84, 136], beside: [-84, 58, -177] },
+  { stars: 50, piece: FLOWERS, own: [202, 50, 52], onRoof: [38, 0, 44] },
+  { stars: 65, piece: BICYCLE, own: [92, 184, 64], beside: [-214, 188, 64] },
+  { stars: 80, piece: BALLOONS, own: [128, 138, 76] },
+  { stars: 100, piece: TEAPOT_BALLOON, own: [107, 46, 66], onRoof: [98, 0, 40] },
 ];

@@ -1,15 +1,14 @@
 import type { ReactNode } from 'react';
 import type { Scene } from '../../../../scene/scene.ts';
 import { useLesson } from '../../../features/lesson/use-lesson.ts';
-import { Placed, useFurnishings } from '../stars/OwnShop.tsx';
+import { OwnPieces } from '../stars/OwnShop.tsx';
 import styles from './picture.module.css';
 
-/** The width of the shop in the units of `Furnishing.inPicture`, and the room that the pieces need around it. */
+/** The width of the shop in the units of `Furnishing.beside`, and the room that the pieces need around it. */
 const [SHOP_WIDTH, ROOM_LEFT, ROOM_ABOVE] = [320, 300, 100];
 
 /** What the reader's stars have bought, around the shop of a picture that has a street with room for it. */
 export function Furniture({ scene }: { readonly scene: Scene }): ReactNode {
-  const owned = useFurnishings();
   const isHomework = useLesson((state) => state.isHomework);
   const [shop, street] = ['browser', 'street'].map((name) => scene.boxes.find(({ id }) => id === name));
   if (shop === undefined || street === undefined || isHomework) return null;
@@ -18,9 +17,7 @@ export function Furniture({ scene }: { readonly scene: Scene }): ReactNode {
   return (
     <svg className={styles.furniture} style={{ left: shop.x, top: shop.y }} width={1} height={1} aria-hidden="true">
       <g transform={`scale(${scale})`}>
-        {owned.map((one) => (
-          <Placed key={one.stars} one={one} at={one.inPicture} />
-        ))}
+        <OwnPieces hasPavement />
       </g>
     </svg>
   );

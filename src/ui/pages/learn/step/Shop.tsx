@@ -6,12 +6,10 @@ import { Shapes } from '../../../kit/Shapes.tsx';
 import { useSession } from '../../../session/context.ts';
 import { useNow, useView } from '../../../session/selectors.ts';
 import { useAnswers } from '../../../stage/Diagram.tsx';
-import { Placed, useFurnishings } from '../stars/OwnShop.tsx';
+import { OwnPieces } from '../stars/OwnShop.tsx';
 import styles from './picture.module.css';
 
 const PHONE_WIDTH = 600;
-/** A phone has room only for the newest piece of furniture. */
-const PIECE_SIZE = 46;
 
 /** The users' browser and their mood, above the picture. */
 export function Shop() {
@@ -23,31 +21,20 @@ export function Shop() {
   const isSlim = innerWidth < PHONE_WIDTH;
   const { width, height, boxes, queries = [] } = shopWindow(mirror, answers, isSlim, address, wrongPage);
   useAnswers(queries, now, setAnswers);
-  const owned = useFurnishings();
   const shop = boxes.find(({ id }) => id === 'browser');
   if (shop === undefined) return null;
-  const newest = isSlim ? owned.at(-1) : undefined;
-  const left = newest ? PIECE_SIZE : 0;
   return (
-    <svg
-      className={styles.shop}
-      viewBox={`${-left} 0 ${width + left} ${height}`}
-      role="none"
-      data-shop={isSlim ? 'slim' : ''}
-    >
+    <svg className={styles.shop} viewBox={`0 0 ${width} ${height}`} role="none" data-shop={isSlim ? 'slim' : ''}>
       {boxes.map(({ id, label, marks }) => (
         <g key={id} {...(label && { role: 'img', 'aria-label': label })}>
           {id === shop.id && !isSlim && (
             <g transform={`translate(${shop.x} ${shop.y})`}>
-              {owned.map((one) => (
-                <Placed key={one.stars} one={one} at={one.inStreet} />
-              ))}
+              <OwnPieces />
             </g>
           )}
           <Shapes shapes={marks.flatMap(markShapes)} />
         </g>
       ))}
-      {newest && <Placed key={newest.stars} one={newest} at={[-left / 2 - 2, height - 6, PIECE_SIZE]} />}
     </svg>
   );
 }
