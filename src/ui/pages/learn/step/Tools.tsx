@@ -287,7 +287,13 @@ function LastOutput({ onOpen }: { onOpen(): void }) {
   const isRunning = useIsRunning();
   if (output === '' || isOutdated || isRunning || errorIn(output) !== undefined) return null;
   return (
-    <button type="button" className={styles.last} title={line} onClick={onOpen}>
+    <button
+      type="button"
+      className={styles.last}
+      title={line}
+      data-warns={output.includes('Warning:')}
+      onClick={onOpen}
+    >
       <samp>{output}</samp>
     </button>
   );

@@ -1,7 +1,7 @@
 /** The reader starts a stop's actions by hand: with a button in the picture, or by typing its command. */
 import { type FormEvent, useState } from 'react';
 import type { Stop } from '../../../../model/lessons/lesson.ts';
-import { centre, type Point, pathOf, pointAt } from '../../../../scene/geometry.ts';
+import { type Point, pathOf, pointAt } from '../../../../scene/geometry.ts';
 import type { Scene } from '../../../../scene/scene.ts';
 import { longestPiece } from '../../../../scene/wires.ts';
 import { Prose } from '../../../features/lesson/Prose.tsx';
@@ -11,6 +11,7 @@ import { TEXT } from '../../../features/lesson/text.ts';
 import { Button } from '../../../kit/Button.tsx';
 import { Icon, type IconName } from '../../../kit/icons.tsx';
 import { useSession } from '../../../session/context.ts';
+import { placeBeside } from './button-place.ts';
 import styles from './your-turn.module.css';
 
 const isByHand = (stop: Stop | undefined): boolean => stop?.typed === true || stop?.buttonAt !== undefined;
@@ -92,7 +93,7 @@ function iconOf({ do: [step] = [] }: Stop): IconName {
       : 'bolt';
 }
 
-/** Scissors lie on a machine's cable. Any other button hangs on the lower edge of its part. */
+/** Scissors lie on a machine's cable. Any other button hangs on an edge of its part. */
 function placeOf(stop: Stop, { boxes, wires, width }: Scene): Point {
   const cable = stop.buttonAt?.startsWith('node/') && wires.find(({ from, link }) => link && from === stop.buttonAt);
   if (cable && iconOf(stop) === 'scissors') {
@@ -100,7 +101,7 @@ function placeOf(stop: Stop, { boxes, wires, width }: Scene): Point {
     return { x, y: y - 20 };
   }
   const box = boxes.find(({ id }) => id === stop.buttonAt);
-  return box === undefined ? { x: width / 2, y: 24 } : { x: centre(box).x, y: box.y + box.height + 16 };
+  return box === undefined ? { x: width / 2, y: 24 } : placeBeside(box, stop.button ?? '', { boxes, width });
 }
 
 const takeFocus = (button: HTMLElement | null): void => button?.focus({ preventScroll: true });
