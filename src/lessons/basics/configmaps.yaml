@@ -129,13 +129,13 @@ stops:
       - kubectl rollout status deployment shop
     intro: Summer has ended, and every hour of sale now costs you money. The picture shows the ConfigMap, and what your container has.
     question:
-      ask: You change a value in a ConfigMap that a pod uses as a variable. What does the app see?
+      ask: You change a value in a ConfigMap that a pod uses as a variable, and do nothing else. What does the app see?
       answers:
         - text: The new value, right away
           misconception: config-updates-env
           reply: As in Docker, a process gets its variables once, when it starts.
           happens: { ran: kubectl exec, contains: Summer sale, count: 0 }
-        - text: The new value, in a new pod
+        - text: The new value, after an automatic restart
           reply: A Deployment replaces its pods when you change their description in it. You changed only the ConfigMap.
           happens: [{ pods: app=shop, are: new }, { ran: kubectl exec, contains: Summer sale, count: 0 }]
         - text: Still the old value
@@ -232,7 +232,7 @@ stops:
     view: idea/cluster
     show: [workers, users]
     shop: false
-    edit: config.yaml
+    edit: [config.yaml, shop.yaml]
     prepare:
       - kubectl delete deployment shop --ignore-not-found --cascade=foreground
       - write:
@@ -277,32 +277,29 @@ stops:
       taunt: Read your ConfigMap as often as you like.
       defeat: But it was such a good soup.
     tasks:
-      - text: Get "Hot tea for cold days" onto your sign.
-        until: [{ endpoints: shop }, { reaches: Service/default/shop, contains: Hot tea }]
+      - text: Get "Hot tea for cold days" from your ConfigMap onto your sign.
+        until:
+          - { endpoints: shop }
+          - { reaches: Service/default/shop, contains: Hot tea }
+          - any:
+              - { objects: Deployment/shop, where: { spec.template.spec.containers.0.envFrom.*.configMapRef.name: shop-config } }
+              - { objects: Deployment/shop, where: { spec.template.spec.containers.0.env.*.valueFrom.configMapKeyRef.name: shop-config } }
         hints:
           - when: { objects: Deployment/shop, count: 0 }
             text: The soup is gone, and so is your shop. Bring it back from `shop.yaml`, but read that file first.
           - when: { pods: app=shop, where: { status.containerStatuses.0.state.waiting.reason: CreateContainerConfigError } }
-            text: The new pod waits for a ConfigMap that does not exist. Create one with that name, or make the Deployment ask for yours.
+            text: The new pod waits for a ConfigMap that does not exist. Make the Deployment ask for yours.
           - when: [{ objects: ConfigMap/soup-config, count: 0 }, &cooks { objects: Deployment/shop, where: { spec.template.spec.containers.0.envFrom.0.configMapRef.name: soup-config } }]
             text: His ConfigMap is gone, but the running container keeps its copy. And what will the next pod ask for?
           - when: [{ objects: ConfigMap/soup-config, where: { data.GREETING: { contains: Hot tea } } }, *cooks]
-            text: You have put tea in his soup! The sign changes as soon as a new container has started.
+            text: You have put tea in his soup! But that ConfigMap is his, and he can change it back. Make the shop read yours.
           - when: [{ pods: app=shop, are: new }, *cooks, { objects: ConfigMap/soup-config, where: { data.GREETING: { contains: Pay the cook } } }]
             text: '"A fresh pod, and fresh soup!" laughs the cook. Where does a new pod get its greeting from?'
           - when: [{ ran: kubectl apply, latest: true }, *cooks, { objects: ConfigMap/soup-config, where: { data.GREETING: { contains: Pay the cook } } }]
             text: '`shop-config` was right all along. But does the shop read it?'
           - text: '`kubectl describe pods` says where a container gets its variables from.'
-          - text: The shop reads `soup-config`. Put your greeting into a ConfigMap of that name, and restart the Deployment.
+          - text: The shop reads `soup-config`. Change that name to `shop-config` in `shop.yaml`, and apply the file.
         solution:
-          - write:
-              config.yaml: |
-                apiVersion: v1
-                kind: ConfigMap
-                metadata:
-                  name: soup-config
-                data:
-                  GREETING: Hot tea for cold days
-          - kubectl apply -f config.yaml
-          - kubectl rollout restart deployment shop
+          - write: *uses
+          - kubectl apply -f shop.yaml
     say: Tea is served. The cook had pointed your Deployment at a ConfigMap of his own. When a setting does not arrive, check which ConfigMap the pod reads, and when the pod started.

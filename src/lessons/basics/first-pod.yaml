@@ -9,7 +9,7 @@ explainedIn: [kubectl, kubelet, containerd]
 learned:
   - Run a container in a cluster, read its logs and run commands in it.
   - Tell a pod from the container inside it.
-  - Predict what comes back by itself. A crashed container does, and a deleted pod does not.
+  - Tell what comes back by itself. A crashed container does, and a deleted pod does not.
 commands:
   - { run: 'kubectl run shop --image=orrery/shop:1.0', text: 'Start a pod, like docker run' }
   - { run: kubectl get pods, text: 'List the pods, like docker ps' }

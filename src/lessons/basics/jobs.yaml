@@ -173,7 +173,7 @@ stops:
     speed: 5
     intro: '`completions` is how many pods have to succeed, and `parallelism` is how many may run at a time.'
     tasks:
-      - text: The post van waits for only 20 seconds, and each invoice takes ten. Get four new ones out in a run that is short enough.
+      - text: The post van waits for only 20 seconds. Each invoice takes ten, plus a moment for its pod to start. Get four new ones out in time.
         until:
           - { pods: job-name=invoices, are: new, count: 4.. }
           - { objects: Job/invoices, where: { spec.parallelism: { atLeast: 4 }, status.succeeded: { atLeast: 4 } } }
@@ -210,6 +210,9 @@ stops:
     edit: cron.yaml
     mark: schedule
     speed: 10
+    prepare:
+      - kubectl delete job invoices --ignore-not-found
+      - kubectl apply -f cron.yaml
     intro: You do not want to do this by hand every day. A CronJob creates a new Job on a schedule. This one would run at 3:00 every night.
     tasks:
       - text: Your customers will not wait that long. Send invoices every minute, and watch two runs finish.
@@ -223,7 +226,7 @@ stops:
             text: Put the schedule in quotes, because a star has a meaning of its own in YAML.
           - when: { objects: CronJob, where: { spec.schedule: { is: '1 * * * *' } } }
             text: That means once an hour, at one minute past. For every minute, the first field is a star too.
-          - when: { objects: CronJob, where: { spec.schedule: { is: '0 3 * * *' } } }
+          - when: [{ ran: kubectl apply }, { objects: CronJob, where: { spec.schedule: { is: '0 3 * * *' } } }]
             text: The CronJob exists, but it is waiting for 3:00. Change its `schedule`.
           - text: Every minute of every hour of every day is five stars.
         solution:
