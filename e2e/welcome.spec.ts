@@ -1,5 +1,5 @@
 import { expect, type Page, test } from '@playwright/test';
-import { button, typeLine } from './free-play.ts';
+import { button, kept, typeLine } from './free-play.ts';
 
 const COMPOSE = 'services:\n  web:\n    image: nginx\n';
 const POD =
@@ -89,4 +89,18 @@ test('a newcomer comes back to the shop and its few controls', async ({ page }) 
   await page.reload();
   await expect(button(page, 'Pods and customers')).toHaveAttribute('aria-pressed', 'true', { timeout: 60_000 });
   await expect(button(page, 'Show all controls')).toBeVisible();
+});
+
+test('after Learn the home page has the shop, and a suggestion waits until that is restored', async ({ page }) => {
+  await page.goto('learn/index.html');
+  await page.waitForFunction(() => localStorage.getItem('orrery.progress'));
+  await page.goto('./');
+  await kept(page, '"act":"ask"');
+  const opening = (): Promise<unknown> =>
+    page.evaluate(() => JSON.parse(sessionStorage['orrery.moment'].split('\n')[1]).inputs.slice(0, 2));
+  const before = await opening();
+  await page.reload();
+  await button(page, /^Pull a plug/).click();
+  await kept(page, 'node-power-off');
+  expect(await opening()).toEqual(before);
 });

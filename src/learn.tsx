@@ -1,6 +1,9 @@
 import { translated } from './lessons/overlay.ts';
+import { NEWCOMER } from './ui/features/pictures/newcomer.ts';
+import { FREE_PLAY } from './ui/features/runs/kept.ts';
 import { renderPage } from './ui/kit/failures/render-page.tsx';
 import { keepForOffline } from './ui/kit/offline.ts';
+import { store, stored } from './ui/kit/stored.ts';
 import { type PageData, titleOf } from './ui/pages/learn/catalogue.ts';
 import { Learn } from './ui/pages/learn/Learn.tsx';
 import { keepProgress } from './ui/pages/learn/progress/progress.ts';
@@ -22,8 +25,12 @@ const { id, catalogue, lesson }: PageData = JSON.parse(written);
 const data = { id, catalogue: translated(catalogue), lesson: translated(lesson) };
 document.title = titleOf(data);
 
+const chosen = readPreferences(() => localStorage);
+const knowsFreePlay = Object.keys(chosen).length > 0 || stored('sessionStorage', FREE_PLAY);
+if (!knowsFreePlay) store('localStorage', NEWCOMER, 'yes');
+
 // Lessons are written for the main steps, whatever was chosen for free play.
-preferences.setState({ ...readPreferences(() => localStorage), telling: 'gist' });
+preferences.setState({ ...chosen, telling: 'gist' });
 showTheme(document.documentElement, preferences.getState().theme);
 keepForOffline();
 keepProgress();

@@ -1,2 +1,2 @@
-/** This key is stored from a reader's first free play with the shop until they ask for all controls. */
+/** This key is stored for a reader who begins with Learn or with the shop, until they ask for all controls. */
 export const NEWCOMER = 'orrery.newcomer';

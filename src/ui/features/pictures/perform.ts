@@ -12,6 +12,7 @@ import { isPast } from '../../session/playback.ts';
 import type { Session } from '../../session/session.ts';
 import { tellSince } from '../../session/story.ts';
 import { openView, setChoice } from '../../session/view.ts';
+import { when } from '../../session/when.ts';
 import { call, lessonStore } from '../lesson/store.ts';
 import { addressNow } from '../runs/kept.ts';
 import { runInTerminal } from '../terminal/run.ts';
@@ -115,7 +116,16 @@ async function scaleBy(session: Session, { key, replicas, by }: Scaling): Promis
   setTimeout(() => asked.get(key) === own && asked.delete(key), SHOWN_AFTER_MS);
 }
 
+/** While a run is being opened, the cluster that is shown looks unused, and an example would replace the reader's work. */
+async function untilOpened({ past }: Session): Promise<void> {
+  if (past.getState().loading === undefined) return;
+  await when(past, ({ loaded }) => loaded !== undefined);
+  // The run's own view and speed are restored first.
+  await new Promise((resolve) => setTimeout(resolve));
+}
+
 async function startExample(session: Session, example: Example): Promise<void> {
+  await untilOpened(session);
   if (hasOwnWork(session) && !confirm(STAGE_TEXT.replaces)) return;
   setChoice(session, 'preparing', 'yes');
   createCluster(session, { seed: 1, ...example.cluster }, { playing: false, speed: 1 });
@@ -170,6 +180,7 @@ export async function trySuggestion(
     loadPicture(idea),
     import('./own-shop.ts'),
     loadPicture(SHOP.idea),
+    untilOpened(session),
   ]);
   const example = examples.find((one) => one.name === name);
   const opening = shop.examples.find((one) => one.name === SHOP.example);
