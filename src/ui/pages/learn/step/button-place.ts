@@ -1,22 +1,26 @@
-import { bottom, centre, type Point, type Rect, right } from '../../../../scene/geometry.ts';
+import { bottom, centre, type Point, type Rect, rect, right } from '../../../../scene/geometry.ts';
 import type { Scene } from '../../../../scene/scene.ts';
 
 /** About the size of the button, in pixels. */
 const [HEIGHT, PADDING, LETTER] = [36, 52, 8];
 
-/** The middle of a button at the edge of a part: below it, unless it would hide fewer words on another side. */
+/** The middle of a button at the edge of a part: below it, unless it would hide fewer words and pods elsewhere. */
 export function placeBeside(part: Rect, label: string, scene: Pick<Scene, 'boxes' | 'width'>): Point {
   const half = (PADDING + LETTER * label.length) / 2;
   const { x, y } = centre(part);
   const inside = Math.max(half, Math.min(x, scene.width - half));
+  const worthSeeing = scene.boxes.flatMap((box): Rect[] =>
+    box.id.startsWith('Pod/') && box !== part
+      ? [box]
+      : box.marks.flatMap((mark) =>
+          mark.type === 'text' ? rect(box.x + mark.x, box.y + mark.y - mark.size / 2, mark.width, mark.size) : [],
+        ),
+  );
   const hiddenAt = (at: Point): number =>
-    scene.boxes.flatMap((box) =>
-      box.marks.filter(
-        (mark) =>
-          mark.type === 'text' &&
-          Math.abs(box.x + mark.x + mark.width / 2 - at.x) < half + mark.width / 2 &&
-          Math.abs(box.y + mark.y - at.y) < (HEIGHT + mark.size) / 2,
-      ),
+    worthSeeing.filter(
+      (one) =>
+        Math.abs(centre(one).x - at.x) < half + one.width / 2 &&
+        Math.abs(centre(one).y - at.y) < (HEIGHT + one.height) / 2,
     ).length;
   return [
     { x: inside, y: part.y - 16 },
