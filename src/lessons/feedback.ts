@@ -81,7 +81,7 @@ function feedbackOf(lesson: Lesson, row: Row, work: HandIn, hasSolutions: boolea
       const body =
         item.kind === 'question'
           ? paragraph(stop.question?.ask ?? stop.intro ?? text, head) +
-            ofQuestion(lesson, stop, work, index, hasSolutions)
+            ofQuestion(answerOf(lesson, row, index), stop, work, index, hasSolutions)
           : paragraph(text, head) +
             (grade?.done[i] ? '' : why) +
             (isEarned || !hasSolutions ? '' : ofSolution(stop, item));
@@ -111,13 +111,12 @@ ${stops.filter(Boolean).join('\n')}
 }
 
 function ofQuestion(
-  lesson: Lesson,
+  text: string | undefined,
   { question, writtenAnswer }: Stop,
   work: HandIn,
   index: number,
   hasSolutions: boolean,
 ): string {
-  const text = answerOf(lesson, work, index);
   const own = text === undefined ? paragraph(TEXT.feedback.unanswered) : paragraph(text, TEXT.feedback.yours);
   const { right, reply, misconception = '' } = question?.answers[choiceAt(work, index).answer ?? -1] ?? {};
   if (right || !hasSolutions) return own;

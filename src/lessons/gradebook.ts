@@ -9,8 +9,9 @@ import {
   type LessonSignature,
   writtenAt,
 } from '../model/lessons/homework.ts';
-import { DONT_KNOW, filled, type Lesson, type Stop } from '../model/lessons/lesson.ts';
+import { DONT_KNOW, filled, type Lesson, type Names, type Stop } from '../model/lessons/lesson.ts';
 import { filesNamedIn } from '../model/lessons/named-files.ts';
+import { variablesOf } from '../model/lessons/variation.ts';
 import { lineOf } from './check-lines.ts';
 import { likenessOf, tracesOf } from './copies.ts';
 import { plainName, readHandIn } from './hand-in.ts';
@@ -169,9 +170,21 @@ export function withCorrections(row: Row, lesson: Lesson, corrections: Correctio
   return { ...row, corrections, points };
 }
 
+/** Stands in for the names that differ between students: `$app` reads as ‹app›. */
+export function placeholdersOf(lesson: Lesson): Names {
+  const names = [variablesOf(lesson), ...lesson.stops.map((stop) => stop.let ?? {})].flatMap(Object.keys);
+  return Object.fromEntries(names.map((name) => [name, `‹${name}›`]));
+}
+
+/** A name from a stop that the student has not come to remains a placeholder. */
+const namesAsSeen = (lesson: Lesson, { grade }: Row, index: number): Names => ({
+  ...placeholdersOf(lesson),
+  ...(grade?.visits[index] ?? grade?.visits.at(-1))?.names,
+});
+
 /** A stop with the names that one student had. */
-export const stopAsSeen = ({ stops }: Lesson, { grade }: Row, index: number): Stop =>
-  filled(stops[index] as Stop, (grade?.visits[index] ?? grade?.visits.at(-1))?.names ?? {});
+export const stopAsSeen = (lesson: Lesson, row: Row, index: number): Stop =>
+  filled(lesson.stops[index] as Stop, namesAsSeen(lesson, row, index));
 
 const MOST_TYPED = 40;
 
@@ -201,12 +214,14 @@ export const totalOf = (points: readonly number[]): number =>
 export const possibleOf = (items: readonly Item[]): number => totalOf(items.map(({ points }) => points));
 
 /** The text of the answer that a student has chosen or written at a stop. */
-export function answerOf(lesson: Lesson, work: HandIn | undefined, stop: number): string | undefined {
+export function answerOf(lesson: Lesson, row: Row, stop: number): string | undefined {
+  const { work } = row;
   if (lesson.stops[stop]?.writtenAnswer) return writtenAt(work, stop);
   const { answer, answerText } = work ? choiceAt(work, stop) : {};
   if (answer === undefined) return undefined;
   if (answer === DONT_KNOW) return TEXT.dontKnow;
-  return typeof answerText === 'string' ? answerText : lesson.stops[stop]?.question?.answers[answer]?.text;
+  const text = typeof answerText === 'string' ? answerText : lesson.stops[stop]?.question?.answers[answer]?.text;
+  return text && String(filled(text, namesAsSeen(lesson, row, stop)));
 }
 
 /** The marks that the teacher has changed, and the comments, each after the name of its item. */
@@ -259,7 +274,7 @@ export function csvOf(lesson: Lesson, rows: readonly Row[]): string {
       textCell(row.file),
       textCell(notesOf(row, items)),
       idCell(row.work?.studentId ?? ''),
-      ...questions.map(({ stop }) => textCell(answerOf(lesson, row.work, stop)?.replace(/[\s\p{Cc}]+/gu, ' ') ?? '')),
+      ...questions.map(({ stop }) => textCell(answerOf(lesson, row, stop)?.replace(/[\s\p{Cc}]+/gu, ' ') ?? '')),
       ...(hasCorrections ? correctionCellsOf(row, items).map(textCell) : []),
     ];
   });

@@ -222,6 +222,7 @@ export interface WrongWork {
     | 'dry-run'
     | 'failed'
     | 'deleted'
+    | 'recreated'
     | 'scaled'
     | 'cordoned'
     | 'emptied'

@@ -178,3 +178,24 @@ it('a teacher’s marks and comments count in the CSV and on the sheet', () => {
   const [sheet] = feedbackFilesOf(lesson, rows, true).values();
   for (const part of ['5.5 of 7 points', 'from 2 to 0.5', 'Wrong &#60;node&#62;']) expect(sheet).toContain(part);
 });
+
+it('neither the CSV nor a feedback sheet shows a variable', () => {
+  const varied = lessonOf(`lesson: 1
+title: Names
+vary: { app: [books, games] }
+stops:
+  - name: About $app
+    question: { ask: Which app?, answers: [{ text: It is $app, right: true }, { text: None }] }
+  - name: Not reached
+    let: { node: { objects: Node, take: metadata.name } }
+    question: { ask: Is $app on $node?, answers: [{ text: It is, right: true }, { text: It is not }] }
+`);
+  const work = new Student(varied).answer(0).handIn();
+  const rows = rowsOf(varied, [{ path: 'a.json', text: JSON.stringify(work) }]).map((row) =>
+    withGrade(row, varied, gradeOf({ lesson: varied, work })),
+  );
+  const [sheet] = feedbackFilesOf(varied, rows, true).values();
+  expect(csvOf(varied, rows)).toMatch(/It is (books|games)/);
+  expect(sheet).toMatch(/Is (books|games) on ‹node›/);
+  expect(sheet).not.toContain('$');
+});

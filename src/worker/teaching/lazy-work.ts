@@ -2,6 +2,7 @@
 import type { SimulatedCluster } from '../../engine/cluster.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
 import type { Condition, Step, Task } from '../../model/lessons/lesson.ts';
+import { mentions } from '../../model/lessons/mentions.ts';
 import { objectsOf, podsOf } from '../lessons/counting.ts';
 import { changesIn } from './changed-fields.ts';
 import { drainedBy } from './missed-purpose.ts';
@@ -89,6 +90,28 @@ export function removalsFor(
         ...(canScale ? [wayOf('scaled', `kubectl scale ${target} --replicas=0`)] : []),
       ];
     });
+}
+
+/** As in "without deleting it" or "do not recreate", also in German and Spanish. */
+const FORBIDS_DELETING =
+  /(\b(without|not|never|ohne|nicht|sin|no)|n['’]t) ([^\s.,;]+ ){0,4}(delet|re-?creat|(ge)?lösch|borr[ae]|elimin|recre)|\blösche ([^\s.,;]+ ){1,3}nicht/i;
+
+/** Deleting an object and creating it again, which is wrong only if the student is `told` not to. */
+export function recreationsFor({ until, solution }: Task, told: string, cluster: SimulatedCluster): WrongWay[] {
+  if (!FORBIDS_DELETING.test(told)) return [];
+  const objects = ownObjects(cluster, [...WORKLOADS, 'Service', 'ConfigMap', 'Pod']).filter(
+    ({ object }) => isCountedBy(until, object) || isUsedBy(solution, object),
+  );
+  const named = objects.filter(({ object }) => mentions(told, object.kind));
+  return (named.length > 0 ? named : objects).slice(0, MOST_REMOVED).map(({ which }) => {
+    const target = targetOf(which);
+    const wrong = `kubectl get ${target} -o yaml | kubectl replace --force -f -`;
+    return {
+      work: { what: 'recreated', right: which.objects ?? '', wrong },
+      attempts: [[wrong, PAUSE, ...solution]],
+      caughtBy: () => ({ ...which, are: 'old' }),
+    };
+  });
 }
 
 const OBSTACLES = ['NetworkPolicy', 'ResourceQuota', 'LimitRange', 'PodDisruptionBudget', 'Job', 'CronJob', 'Pod'];

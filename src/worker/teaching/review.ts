@@ -28,7 +28,7 @@ import { attempt } from '../lessons/trial.ts';
 import { Watch } from '../lessons/watch.ts';
 import { omissionsIn } from './changed-fields.ts';
 import { missingWorkIn, repeatsCount, unnamedWorkIn, workloadsFor } from './earlier-work.ts';
-import { disposalsIn, pretencesOf, removalsFor } from './lazy-work.ts';
+import { disposalsIn, pretencesOf, recreationsFor, removalsFor } from './lazy-work.ts';
 import { misnamedIn } from './misnamed.ts';
 import { cordonsFor, deadServicesIn, drainedBy, grantsFor } from './missed-purpose.ts';
 import { standInsFor } from './stand-ins.ts';
@@ -236,6 +236,7 @@ function ofWrongWork(
     ...cordonsFor(task, workloads),
     ...pretencesOf(task, idle),
     ...removalsFor(task, workloads, idle, solved),
+    ...recreationsFor(task, told, idle),
     ...disposalsIn(idle, solved),
     ...deadServicesIn(solved, cluster),
     ...grantsFor(task),

@@ -36,6 +36,14 @@ it.each([
     lazy: 'kubectl set resources deployment api --requests=memory=128Mi',
   },
   {
+    text: 'Repair api without deleting the Deployment.',
+    prepare: 'kubectl create deployment api --image=nginx:no-such-tag',
+    until: { objects: 'Deployment/api', where: { 'status.readyReplicas': 1 } },
+    solution: 'kubectl set image deployment api nginx=nginx:1.27',
+    honest: 'kubectl set image deployment api nginx=nginx:1.28',
+    lazy: `kubectl delete deployment api; ${CREATE}`,
+  },
+  {
     text: 'Fix the pod.',
     prepare: 'kubectl run solo --image=nginx:no-such-tag',
     until: { pods: 'all', are: 'unready', count: 0 },

@@ -120,7 +120,7 @@ function Evidence({ lesson, row, index }: MarkProps) {
       {!isSeen && <p>{TEXT.mark.unseen}</p>}
       {item.kind === 'question' ? (
         <p>
-          {TEXT.mark.answer(answerOf(lesson, row.work, item.stop) ?? '–')}
+          {TEXT.mark.answer(answerOf(lesson, row, item.stop) ?? '–')}
           <br />
           {right && `${writtenAnswer ? feedback.model : feedback.right}: ${right}`}
           {writtenAnswer && !right && <small>{TEXT.mark.noModel}</small>}

@@ -1,8 +1,16 @@
 import { type ReactNode, useState } from 'react';
-import { answerOf, isChanged, isUnread, possibleOf, type Row, totalOf } from '../../../lessons/gradebook.ts';
+import {
+  answerOf,
+  isChanged,
+  isUnread,
+  placeholdersOf,
+  possibleOf,
+  type Row,
+  totalOf,
+} from '../../../lessons/gradebook.ts';
 import { TEXT as HOMEWORK } from '../../../lessons/homework-text.ts';
 import { type Item, itemsOf } from '../../../model/lessons/homework.ts';
-import type { Lesson } from '../../../model/lessons/lesson.ts';
+import { filled, type Lesson } from '../../../model/lessons/lesson.ts';
 import { useSession } from '../../session/context.ts';
 import { MarkEditor } from './MarkEditor.tsx';
 import { openRow } from './marking.ts';
@@ -21,7 +29,8 @@ export function MarksTable({ lesson, rows, doubted }: MarksTableProps) {
   const session = useSession();
   const [opening, setOpening] = useState<Row['file']>();
   const [chosen, setChosen] = useState<{ readonly file: string; readonly index: number }>();
-  const items = itemsOf(lesson);
+  const placeholders = placeholdersOf(lesson);
+  const items = filled(itemsOf(lesson), placeholders);
   const { columns } = HOMEWORK;
   const open = (row: Row): void => {
     if (opening !== undefined) return;
@@ -50,7 +59,7 @@ export function MarksTable({ lesson, rows, doubted }: MarksTableProps) {
                 <span className={styles.title}>
                   {items.filter((item) => item.stop === stop).length > 1
                     ? text.replaceAll('`', '')
-                    : lesson.stops[stop]?.name}
+                    : filled(lesson.stops[stop]?.name, placeholders)}
                 </span>{' '}
                 <small>
                   {doubted.includes(label) && '⚠ '}
@@ -138,7 +147,7 @@ function Mark({ lesson, row, name, item, index, isOpen, onClick }: MarkProps) {
           isUnread(row, item) ? `${name}, ${what}: ${TEXT.mark.read}` : TEXT.mark.cell(name, what, points, isOwn)
         }
         aria-expanded={isOpen}
-        title={comment || (item.kind === 'question' ? answerOf(lesson, row.work, item.stop) : undefined)}
+        title={comment || (item.kind === 'question' ? answerOf(lesson, row, item.stop) : undefined)}
         onClick={onClick}
       >
         {isUnread(row, item) ? TEXT.mark.read : points}

@@ -1,10 +1,10 @@
 import { useEffect, useState } from 'react';
 import { fileNameOf } from '../../../lessons/file-name.ts';
-import { possibleOf } from '../../../lessons/gradebook.ts';
+import { placeholdersOf, possibleOf } from '../../../lessons/gradebook.ts';
 import { giveawaysOf, homeworkOf, studentFilesOf, tasksSharedWith } from '../../../lessons/homework.ts';
 import { TEXT as HOMEWORK } from '../../../lessons/homework-text.ts';
 import { isWithheld, itemsOf } from '../../../model/lessons/homework.ts';
-import type { Lesson } from '../../../model/lessons/lesson.ts';
+import { filled, type Lesson } from '../../../model/lessons/lesson.ts';
 import { SINGLE_FILE, withAdditions } from '../../../single-file/contents.ts';
 import { allOf } from '../../../words/lists.ts';
 import { toPayload } from '../../../worker/payload.ts';
@@ -130,9 +130,10 @@ function Link({ lesson, isChecked }: OfferProps) {
   const [needsId, setNeedsId] = useState(true);
   const [hasAllTicks, setHasAllTicks] = useState(false);
   const [made, setMade] = useState<{ readonly link?: string; readonly problem?: string; readonly isCopied?: true }>({});
-  const withheld = homeworkOf(lesson)
-    .lesson.stops.flatMap(({ tasks = [], goal }) => [...tasks, goal])
-    .filter((one) => isWithheld(one?.until)).length;
+  const { stops } = homeworkOf(lesson).lesson;
+  const withheld = filled(itemsOf(lesson), placeholdersOf(lesson)).filter(({ stop, mark }) =>
+    isWithheld((stops[stop]?.goal ?? stops[stop]?.tasks?.[mark])?.until),
+  );
   useEffect(() => {
     let isCurrent = true;
     setMade({});
@@ -171,11 +172,17 @@ function Link({ lesson, isChecked }: OfferProps) {
         <input type="checkbox" checked={needsId} onChange={({ target }) => setNeedsId(target.checked)} />
         {TEXT.set.needsId}
       </label>
-      {withheld > 0 && (
+      {withheld.length > 0 && (
         <label className={form.check}>
           <input type="checkbox" checked={hasAllTicks} onChange={({ target }) => setHasAllTicks(target.checked)} />
           <span>
-            {TEXT.set.ticks(withheld)} <small>{TEXT.set.ticksAbout}</small>
+            {TEXT.set.ticks(withheld.length)}{' '}
+            {withheld.map(({ kind, label, text }) => (
+              <small key={label} className={styles.withheld}>
+                <b>{HOMEWORK.items[kind](label)}:</b> {text.replaceAll('`', '')}{' '}
+              </small>
+            ))}
+            <small>{TEXT.set.ticksAbout}</small>
           </span>
         </label>
       )}
