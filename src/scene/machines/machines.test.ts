@@ -95,6 +95,16 @@ it('a pod waits with the scheduler, and then comes to its node through the API s
   expect(via[0]).toEqual(waiting.box(pod)?.arrival?.via[0]);
 });
 
+it('a stopped scheduler has no queue', () => {
+  const watched = watch(createCluster({ seed: 1 }));
+  watched.cluster.inject({ kind: 'component-crash', target: 'scheduler', stay: true });
+  watched.cluster.advance(1_000);
+  expect(look(watched).text('scheduler')).not.toContain('queue');
+  watched.cluster.apply(manifestsOf({ name: 'web', replicas: 2, service: 'none' }));
+  watched.cluster.advance(1_000);
+  expect(look(watched).text('scheduler')).toContain('down, 2 Pending');
+});
+
 it('each packet filter shows the rules of its own node, also when they are out of date', () => {
   const watched = running();
   watched.cluster.inject({ kind: 'partition', target: ['kind-worker3'], to: ['kind-control-plane'] });

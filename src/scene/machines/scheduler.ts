@@ -4,8 +4,8 @@ import { isSystemKey } from '../../model/keys.ts';
 import { podsBy } from '../../model/pod-groups.ts';
 import { viewOf } from '../../model/views/components.ts';
 import { oldestFirst } from '../apps.ts';
-import { FAINT, INK } from '../colours.ts';
-import { code, icon, optional, row, SMALL, text } from '../drawing/row.ts';
+import { BAD, FAINT, INK } from '../colours.ts';
+import { code, type Items, icon, optional, row, SMALL, text } from '../drawing/row.ts';
 import { inset, type Rect, right } from '../geometry.ts';
 import type { Box, Mark } from '../scene.ts';
 import { foremost, replicasOf } from '../status.ts';
@@ -18,13 +18,22 @@ export function schedulerBoxes(context: Context, area: Rect): Box[] {
   const { state } = context;
   const waiting = oldestFirst(podsBy(state, 'node').get('') ?? []);
   const says = waiting.length === 0 ? TEXT.scheduler.empty : TEXT.scheduler.queue(waiting.length);
+  const note = foremost(replicasOf(state, 'scheduler'))?.running
+    ? [optional(3, text(says), ...(waiting.length > 0 ? [text(TEXT.pods(waiting.length))] : []))]
+    : stoppedNote(waiting.length);
   return partBoxes(context, area, {
     ...{ component: 'scheduler', name: TEXT.scheduler.title, icon: 'scheduler', term: 'scheduler', says },
-    note: [optional(3, text(says), ...(waiting.length > 0 ? [text(TEXT.pods(waiting.length))] : []))],
+    note,
     content: (room) => lastDecision(context, room),
     boxes: (room) => podCells(context, waiting, inset(room, -4, 0), waiting.length, 'scheduler').boxes,
   });
 }
+
+/** A stopped scheduler has no queue. Pods that wait for it take the place where its card says that it is down. */
+const stoppedNote = (waiting: number): Items =>
+  waiting === 0
+    ? []
+    : [optional(3, text(TEXT.scheduler.awaited(waiting), { colour: BAD }), text(TEXT.down, { colour: BAD }))];
 
 function lastDecision({ state }: Context, room: Rect): Mark[] {
   const { pod, node, nodes = [] } = viewOf(foremost(replicasOf(state, 'scheduler')), 'scheduler')?.lastDecision ?? {};
