@@ -1,7 +1,7 @@
 lesson: 1
 title: The architecture of Kubernetes
 tagline: Who does what, and what happens when it stops?
-description: A web shop runs on a small cluster. We meet each component at work, predict what happens without it, and then switch it off. Every stop sets up its own cluster, so any of them can be dropped or moved.
+description: A web shop runs on a small cluster. We meet each component at work, predict what happens without it, and then switch it off. Every stop first restores the healthy shop, so any of them can be dropped or moved.
 minutes: 90
 revision: 2
 independentStops: true
@@ -42,6 +42,15 @@ files:
     kubectl apply -f "$1"
     kubectl rollout status deployment shop
     sleep 3
+    # No pod moves back to a node that was dead or drained.
+    for TRY in 1 2 3; do
+      [ "$(kubectl get pods -l app=shop -o wide | grep Running | grep -o 'kind-worker[23]*' | sort -u | wc -l)" -eq 3 ] && break
+      kubectl scale deployment shop --replicas=0
+      kubectl wait --for=delete pods -l app=shop --timeout=1m
+      kubectl apply -f "$1"
+      kubectl rollout status deployment shop
+      sleep 3
+    done
   batch.yaml: |
     apiVersion: v1
     kind: Pod
@@ -129,9 +138,7 @@ stops:
       - heal: all
       - users: stop
       - sh reset.sh shop.yaml
-      # After a jump back from a dead or drained node, one machine would be empty.
-      - kubectl delete pods -l app=shop
-      - wait: [{ pods: app=shop, are: ready, count: 3 }, { rules: shop, count: 3 }]
+      - wait: { rules: shop, count: 3 }
       - users: { to: Service/default/shop, via: kind-control-plane, perSecond: 2 }
       - wait: [{ requests: answered, count: 6.. }, { requests: pods, count: 3.. }]
     intro: Three copies of our shop are running. Each copy is a pod, and each machine is a node.
@@ -557,12 +564,13 @@ stops:
       - kubectl delete deployment shop --cascade=foreground
       - kubectl cordon kind-worker2 kind-worker3
       - sleep 5
+      - ssh kind-worker crictl rmi redis:7 2> /dev/null || true
     intro: Each node has a kubelet, which watches for pods with its node’s name, and a container runtime, here containerd.
     do:
       - kubectl run cache --image=redis:7 --labels=demo=cache
     until: { pods: cache, are: ready }
     stepwise: true
-    say: A CNI plugin gave the pod its address. containerd pulled the image and started the process.
+    say: The kubelet told containerd to set up the network, pull the image and start the process.
     notes: 'Only here does anything really run. The kubelet calls the runtime through the Container Runtime Interface, so CRI-O can take containerd’s place. Docker uses containerd too, and the images are the same. A CNI plugin gives the pod its address.'
 
   - name: A container crashes
@@ -604,7 +612,7 @@ stops:
 
   - name: Without the kubelet
     minutes: 3
-    view: idea/pod/Node/$node
+    view: idea/pod/Node/kind-worker
     show: [workers, kubelet, containerd]
     choices: { detail: node }
     prepare:
@@ -613,24 +621,22 @@ stops:
       - sh reset.sh shop.yaml
       - kubectl delete pods -l app=shop
       - wait: { pods: app=shop, are: ready, count: 3 }
-    let:
-      node: { pods: app=shop, take: spec.nodeName }
     intro: The kubelet also reports every ten seconds that its node is alive. We stop it on one node.
     question:
       ask: A node’s kubelet stops. What is true a minute later?
       answers:
         - text: Its containers have stopped too
           reply: They belong to the runtime, not to the kubelet’s process.
-          happens: { containers: app=shop, node: $node, count: 0 }
+          happens: { containers: app=shop, node: kind-worker, count: 0 }
         - text: The node is NotReady, but its containers run
           right: true
-          happens: [{ containers: app=shop, node: $node }, { objects: Node/$node, where: { status.conditions.Ready.status: Unknown } }]
+          happens: [{ containers: app=shop, node: kind-worker }, { objects: Node/kind-worker, where: { status.conditions.Ready.status: Unknown } }]
         - text: Its pods have been replaced on other nodes
           reply: That takes five more minutes.
           happens: { pods: app=shop, are: new }
     do:
-      - break: { kind: kubelet-stop, target: $node }
-    until: { objects: Node/$node, where: { status.conditions.Ready.status: Unknown } }
+      - break: { kind: kubelet-stop, target: kind-worker }
+    until: { objects: Node/kind-worker, where: { status.conditions.Ready.status: Unknown } }
     say: The control plane knows only what it is told.
     notes: 'Ask how the control plane could tell a dead machine from a dead kubelet or a cut cable. It cannot, because all three are silence. That explains why it is slow to replace a silent node’s pods.'
 
@@ -648,8 +654,6 @@ stops:
       - wait: { rules: shop, count: 3 }
       - users: { to: Service/default/shop, via: kind-control-plane, perSecond: 2 }
       - wait: [{ requests: answered, count: 6.. }, { requests: pods, count: 3.. }]
-    let:
-      node: { pods: app=shop, take: spec.nodeName }
     intro: Now a whole machine loses power, and every part has a job to do.
     question:
       ask: A node loses power. With the default settings, when does its pod have a replacement?
@@ -664,26 +668,22 @@ stops:
           right: true
           happens: { seconds: 300..420 }
     do:
-      - break: { kind: node-power-off, target: $node }
+      - break: { kind: node-power-off, target: kind-worker }
     until: [{ pods: app=shop, are: new }, { pods: app=shop, are: ready, count: 3 }, { requests: pods, count: 3.. }]
     say: Under a minute to notice, and five more in case the node comes back.
     notes: 'Before each step, let the class say who acts next. Watch the customers: some fail until the node is NotReady, and then the other pods serve them all. Replicas keep a shop open, and the replacement only restores the reserve.'
 
   - name: A node is drained
     minutes: 2
-    view: idea/drain/Node/$node
+    view: idea/drain/Node/kind-worker
     prepare:
       - heal: all
       - users: stop
       - sh reset.sh shop.yaml
-      - kubectl delete pods -l app=shop
-      - wait: { pods: app=shop, are: ready, count: 3 }
       - sleep 60
-    let:
-      node: { pods: app=shop, take: spec.nodeName }
     intro: For planned work, nobody has to wait. We drain the node first.
     do:
-      - kubectl drain $node --ignore-daemonsets
+      - kubectl drain kind-worker --ignore-daemonsets
     until: [{ pods: app=shop, are: new }, { pods: app=shop, are: ready, count: 3 }]
     mark: pod/shop
     say: The pod was evicted, and replaced on another node within seconds.

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { lessonAt } from '../../../scripts/lesson-files.ts';
 import { createCluster } from '../../engine/cluster.ts';
 import type { Stop } from '../../model/lessons/lesson.ts';
-import { ask, hostsOf } from '../lessons/counting.ts';
+import { ask, hostsOf, podsOf } from '../lessons/counting.ts';
 import { lessonHostOf } from '../lessons/performer.ts';
 import { enter, play } from '../lessons/stops.ts';
 
@@ -14,4 +14,14 @@ it('the lecture stops at the moment at which only a majority of etcd has the val
   const members = hostsOf(cluster, 'etcd').map((host) => `etcd@${host}`);
   const values = ask(cluster, 'storedValues', { namespace: 'default', name: 'orrery-price', key: 'price', members });
   expect(Object.values(values).sort()).toEqual(['10', '11', '11']);
+});
+
+it('a stop begins with one pod on each node, also after a node was emptied', () => {
+  const { cluster: options, stops, files = {} } = lessonAt('src/lessons/lectures/architecture.yaml');
+  const host = lessonHostOf(createCluster({ ...options, seed: 1 }));
+  const dataOf = (wanted: string) => ({ stop: stops.find(({ name }) => name === wanted) as Stop, files, names: {} });
+  for (const step of [enter, play]) step(host, dataOf('A node is drained'));
+  enter(host, dataOf('A node dies'));
+  const nodes = podsOf(host.cluster, 'app=shop', {}).map(({ spec }) => spec.nodeName);
+  expect(nodes.sort()).toEqual(['kind-worker', 'kind-worker2', 'kind-worker3']);
 });
