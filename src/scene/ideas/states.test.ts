@@ -51,6 +51,8 @@ describe.each(ideas)('%s', (idea, picture, states) => {
       ),
     );
     expect(flaws).toEqual([]);
+    const slide = { guided: { touch: [], hasNote: false, isSilent: false, isPresented: true } };
+    expect(pictureFlaws(reader.scene(DESK, slide))).toEqual([]);
     expect(wordCount(reader.scene())).toBeLessThanOrEqual(MOST_WORDS);
     const still = reader.scene(DESK, { hasControls: false });
     expect(pictureFlaws(still)).toEqual([]);

@@ -5,7 +5,7 @@ import type { Colour } from '../../scene.ts';
 import { around, box, disc, faded, shifted } from '../kit/marks.ts';
 import { addPod } from '../kit/pods.ts';
 import type { Sheet } from '../kit/sheet.ts';
-import { SMALL, TITLE, text } from '../kit/type.ts';
+import { SMALL, TITLE, text, typeSize, withType } from '../kit/type.ts';
 import type { Cast } from './cast.ts';
 import { lookOf, stacked } from './control-plane.ts';
 import type { Plane } from './layout.ts';
@@ -47,7 +47,36 @@ export function addBoard(sheet: Sheet, { apiserver: area, cards: slots }: Plane,
     words,
   ];
   sheet.backdrop('apiserver', faded(drawing, !isDown && cast.stepsBack('apiserver')), { ...options, area });
-  for (const [i, card] of trail.cards.entries()) addCard(sheet, slots[i] as Rect, card, i, trail);
+  const isStuck = trail.waiting.length > 0 && lookOf(sheet, cast, 'scheduler', '').mode === 'down';
+  const gap = isStuck && sheet.focus.guided?.isPresented && !sheet.isNarrow ? slots[trail.cards.length] : undefined;
+  for (const [i, card] of trail.cards.entries())
+    addCard(sheet, slots[i] as Rect, card, i, gap ? { ...trail, waiting: [] } : trail);
+  if (gap) addMissingCard(sheet, gap, trail);
+}
+
+/** The place of the card that a stopped scheduler does not write, with the first pods that wait for it. */
+function addMissingCard(sheet: Sheet, area: Rect, { waiting }: Trail): void {
+  const [size, y, shown] = [area.width > 200 ? 46 : 36, centre(area).y, waiting.slice(0, 2)];
+  const width = area.width - 20 - shown.length * (size + 8);
+  sheet.add(
+    'missing-card',
+    [
+      box(area, { radius: 12, fill: BAD_SURFACE, stroke: BAD, isDashed: true }),
+      text(point(area.x + 14, y), TEXT.cards.noNode, {
+        width,
+        lines: 2,
+        size: TITLE,
+        isBold: true,
+        align: 'start',
+        colour: BAD,
+      }),
+    ],
+    { area, label: TEXT.waiting(waiting.length) },
+  );
+  for (const [i, pod] of shown.entries()) {
+    const at = point(right(area) + size / 2 - (i + 1) * (size + 8), y);
+    addPod(sheet, pod, at, size, { layer: 'control', area: around(at, size) });
+  }
 }
 
 function timeText(ms: number): string {
@@ -64,15 +93,27 @@ function addCard(sheet: Sheet, area: Rect, card: Card, place: number, { cards, w
   const isWhole = sheet.choice('cards') === 'own' || (!sheet.isNarrow && sheet.choice('names') === undefined);
   // Beside its time, a node's name has only one line.
   const gap = card.afterMs === undefined || area.width > 200 ? 22 : 18;
-  const [number, words] = [point(area.x + gap, y), wordsOn(card, isWhole)];
+  const isPresented = sheet.focus.guided?.isPresented === true && area.height > 70;
+  const isBrief = isPresented && card.what === 'silent' && card.nodes.length === 1;
+  const [number, words] = [point(area.x + gap, y), isBrief ? TEXT.cards.nodeSilent : wordsOn(card, isWhole)];
   const [unplaced] = card === cards.findLast(makesPods) ? waiting : [];
   const time = card.afterMs === undefined || sheet.isNarrow ? undefined : TEXT.cards.after(timeText(card.afterMs));
   const width = area.width - 2 * gap - 4 - (unplaced ? size + 6 : 0);
-  const isLarge =
-    sheet.focus.guided?.isPresented &&
-    area.height > 70 &&
-    !time &&
-    wrap(words, { size: SMALL, isBold: true }, width, 3).length < 3;
+  const fewLines = time ? 1 : 2;
+  const isLarge = isPresented && wrap(words, { size: SMALL, isBold: true }, width, 3).length <= fewLines;
+  const style = { size: isLarge ? TITLE : SMALL, isBold: true, align: 'start' } as const;
+  const lines = isLarge ? fewLines : area.height > 70 && !time ? 3 : 2;
+  // Three lines of a slide's type are higher than a card.
+  const writing = withType(isPresented ? SMALL : typeSize(), () => [
+    time !== undefined &&
+      text(shifted(number, gap, isLarge ? 17 : 23), time, { ...style, width: area.width - 48, colour: BAD }),
+    text(shifted(number, gap, !time ? 0 : isLarge ? -15 : -12), words, {
+      ...style,
+      width,
+      lines,
+      isName: card.by === 'kubectl' || card.nodes.length > 0,
+    }),
+  ]);
 
   sheet.add(
     `card/${card.what}`,
@@ -80,18 +121,7 @@ function addCard(sheet: Sheet, area: Rect, card: Card, place: number, { cards, w
       box(area, { radius: 12, fill: mix(colour, isNewest ? 16 : 7), stroke: colour, strokeWidth: isNewest ? 4 : 2 }),
       disc(number, 15, { fill: colour }),
       text(number, String(place + 1), { width: 20, isBold: true, colour: INVERSE }),
-      time !== undefined &&
-        text(shifted(number, gap, 23), time, { width: area.width - 48, align: 'start', colour: BAD, isBold: true }),
-      text(shifted(number, gap, time ? -12 : 0), words, {
-        width,
-        ...{
-          lines: area.height > 70 && !time && !isLarge ? 3 : 2,
-          size: isLarge ? TITLE : SMALL,
-          isBold: true,
-          align: 'start',
-        },
-        isName: card.by === 'kubectl' || card.nodes.length > 0,
-      }),
+      writing,
     ],
     {
       area,

@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import { mainMessages } from '../../../model/main-messages.ts';
+import { BAD } from '../../colours.ts';
 import type { Scene } from '../../scene.ts';
 import { textOf } from '../../testing/flaws.ts';
 import { scale } from '../kit/acts.ts';
@@ -113,4 +114,18 @@ it('keeps the clock running in free play while it shows only pods and customers'
   expect(speed()).toBe(5);
   reader.choose('parts', 'workers users scheduler');
   expect(speed()).toBe('story');
+});
+
+it('a slide shows the card that a stopped scheduler does not write', () => {
+  const guided = { touch: [], hasNote: false, isSilent: false, isPresented: true };
+  const { boxes } = new Reader(picture).example('scheduler').wait(3_000).scene(DESK, { guided });
+  expect(textOf(boxes)).toMatch(/New pod.*No node/);
+});
+
+it('marks the static pod whose file is gone', () => {
+  const reader = Object.assign(new Reader(picture).start({ workers: 1 }), { subject: 'Node/kind-control-plane' });
+  const text = 'ssh kind-control-plane mv /etc/kubernetes/manifests/kube-scheduler.yaml /root\n';
+  const { boxes } = reader.act({ act: 'type', terminal: '1', text }).wait(25_000).scene();
+  const red = boxes.filter(({ id, marks }) => id.startsWith('file/') && JSON.stringify(marks).includes(BAD));
+  expect(red.map(({ id }) => id)).toEqual(['file/scheduler']);
 });

@@ -14,7 +14,7 @@ import { withApps } from './shared-prefix.ts';
 import { NARROW, type Picture, Sheet, WIDE } from './sheet.ts';
 import { exists, sayMissing } from './subjects.ts';
 import { TEXT } from './text.ts';
-import { SMALL, TITLE, text } from './type.ts';
+import { SMALL, TITLE, text, typeSize, withType } from './type.ts';
 
 /** At this scale the smallest type has 14 px. A room that is smaller still is panned. */
 const LEAST_SCALE = 14.01 / SMALL;
@@ -22,6 +22,8 @@ const LEAST_SCALE = 14.01 / SMALL;
 const LOW_ROOM_SCALE = 0.5;
 /** Present mode enlarges a scene so that type of 12 px can be read. */
 const PRESENTED_SCALE = 12 / SMALL;
+/** A slide has type of this size wherever that fits. */
+const PRESENTED_TYPE = 22;
 /** Beside a lesson the room is about square. The arrangement for phones is taken only below this scale. */
 const GUIDED_WIDE_SCALE = 0.6;
 /** Beside a task it is taken as soon as the wide one's type would be too small, even when cropped. */
@@ -48,13 +50,15 @@ export const pictureView =
       : room.width < WIDE.width * LEAST_SCALE || (narrow > wide && !focus.hasDock);
     const most = { width: (MARGIN * room.width) / LEAST_SCALE, height: (MARGIN * room.height) / LEAST_SCALE };
     const isSquare = guided?.isBesideTask && room.width >= NARROW.width && room.height > SQUARE * room.width;
-    const sheet = drawn(
-      picture,
-      state,
-      isSquare ? { ...focus, guided: { ...guided, isSquare } } : focus,
-      isNarrow,
-      keyIn(state, subject),
-      guided ? undefined : most,
+    const sheet = withType(guided?.isPresented && !isNarrow ? PRESENTED_TYPE : typeSize(), () =>
+      drawn(
+        picture,
+        state,
+        isSquare ? { ...focus, guided: { ...guided, isSquare } } : focus,
+        isNarrow,
+        keyIn(state, subject),
+        guided ? undefined : most,
+      ),
     );
     addRelief(sheet);
     if (!focus.isLive) drawBeads(sheet);

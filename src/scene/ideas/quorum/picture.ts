@@ -97,7 +97,7 @@ function addSide(sheet: Sheet, group: Group, { votes, is }: Side, place: number)
   const pitch = Math.min(40, (width - 16) / voters);
   const placeOf = (i: number) => point(x + (i - (voters - 1) / 2) * pitch, y + 25);
   const majority = rect(placeOf(-0.5).x, y + 7, needed * pitch, 36);
-  const count = TEXT.count(votes, voters);
+  const count = TEXT[group.sides.length > 1 ? 'count' : 'running'](votes, voters);
   const verdict = TEXT.verdict(is, needed);
   sheet.backdrop(
     `side/${place}`,

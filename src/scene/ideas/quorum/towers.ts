@@ -127,7 +127,7 @@ export function addMember(
         isName: true,
         colour: isOld ? WARN : INVERSE,
       }),
-      isConfirmed && room > 130 && tick(shifted(copy, copy.width - 2, 2), 11),
+      isConfirmed && room > 130 && tick(shifted(copy, copy.width - 2, 5), 11),
     ],
     { label: TEXT.price(String(value ?? '–')) },
   );

@@ -98,7 +98,11 @@ function dnsEnd(sheet: Sheet): Point {
 }
 
 function addDns(sheet: Sheet, { host, lookUp, failure }: PastRequest, isUnknown: boolean): void {
-  const { dns, sender } = layoutOf(sheet);
+  const { dns: usual, sender } = layoutOf(sheet);
+  // Without ports, the Service's address stands inside it, which leaves room above.
+  const isLarge = hidesPorts(sheet) && !sheet.isNarrow;
+  const dns = isLarge ? { ...usual, width: 460, height: 86 } : usual;
+  const [size, offset] = isLarge ? [30, 19] : [BODY, 16];
   const [at, width] = [centre(dns), dns.width - 16];
   const heading = !isUnknown
     ? TEXT[sheet.focus.guided?.isPresented ? 'coreDns' : 'dns']
@@ -108,13 +112,13 @@ function addDns(sheet: Sheet, { host, lookUp, failure }: PastRequest, isUnknown:
   const address = lookUp?.records[0];
   // The command already shows a name that is too long to stand beside its address.
   const answers = [`${host} → ${address ?? '?'}`, address ?? host].map((words) =>
-    text(shifted(at, 0, 16), words, { width, size: BODY, isMono: true, isName: true }),
+    text(shifted(at, 0, offset), words, { width, size, isMono: true, isName: true }),
   );
   const way = [sender, dnsEnd(sheet)];
   sheet.lines('to-dns', isUnknown ? pipe(way, BAD) : line(way, { stroke: SOFT, isDotted: true, strokeWidth: 4 }));
   sheet.add('dns', [
     box(dns, { radius: 18, fill: isUnknown ? BAD_SURFACE : SURFACE, stroke: isUnknown ? BAD : OUTLINE }),
-    text(shifted(at, 0, -16), heading, { width, isBold: true, size: BODY, colour: isUnknown ? BAD : INK }),
+    text(shifted(at, 0, -offset), heading, { width, isBold: true, size, colour: isUnknown ? BAD : INK }),
     answers.find(([mark]) => mark?.wholeName === undefined) ?? answers[0],
     isUnknown && cross(shifted(dnsEnd(sheet), sheet.by(0, -18), sheet.by(18, 0))),
   ]);

@@ -7,7 +7,7 @@ import { SERVICE, SERVICE_SURFACE } from '../kit/colours.ts';
 import { field } from '../kit/controls.ts';
 import { around, arrow, box, shifted } from '../kit/marks.ts';
 import type { Sheet } from '../kit/sheet.ts';
-import { captioned, named, TITLE, text } from '../kit/type.ts';
+import { captioned, HUGE, named, TITLE, text } from '../kit/type.ts';
 import { layoutOf } from './layout.ts';
 import { TEXT } from './text.ts';
 
@@ -32,15 +32,15 @@ export function addService(sheet: Sheet, service: Service, port: ServicePort | u
     key,
     [
       box(area, { radius: 34, fill: SERVICE_SURFACE, stroke: SERVICE }),
-      named(point(centre(area).x, area.y + 28), 'Service', service.metadata.name, {
+      named(point(centre(area).x, area.y + (hidesPorts(sheet) ? 48 : 28)), 'Service', service.metadata.name, {
         width: area.width - 40,
-        size: TITLE,
+        size: hidesPorts(sheet) ? HUGE : TITLE,
         kindColour: SERVICE,
       }),
       hidesPorts(sheet)
         ? text(point(centre(area).x, centre(area).y + 16), service.spec?.clusterIP ?? '', {
             width: area.width - 40,
-            size: TITLE,
+            size: HUGE,
             isMono: true,
             isName: true,
           })
