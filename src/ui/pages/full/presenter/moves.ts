@@ -56,7 +56,10 @@ export function setBlank(session: Session, isBlank: boolean): void {
 
 /** Whether what is told follows from something that the teacher did between the lesson's stops. */
 function isAside(session: Session): boolean {
-  const { visits, index, phase, isBusy } = lessonStore(session).getState();
+  const state = lessonStore(session).getState();
+  // Acting is what a stop with tasks asks for, and the story of a solution may arrive after the task is ticked off.
+  if (stopOf(state)?.tasks) return false;
+  const { visits, index, phase, isBusy } = state;
   const visit = visits[index];
   const since = session.story.getState().story?.since ?? -1;
   if (visit === undefined || phase === 'playing' || isBusy || since === visit.stopRun?.since) return false;
