@@ -179,7 +179,7 @@ function Link({ lesson, isChecked }: OfferProps) {
             {TEXT.set.ticks(withheld.length)}{' '}
             {withheld.map(({ kind, label, text }) => (
               <small key={label} className={styles.withheld}>
-                <b>{HOMEWORK.items[kind](label)}:</b> {text.replaceAll('`', '')}{' '}
+                {HOMEWORK.items[kind](label)}: {text.replaceAll('`', '')}{' '}
               </small>
             ))}
             <small>{TEXT.set.ticksAbout}</small>
