@@ -65,7 +65,7 @@ it('one arrow leads from Prometheus to what its monitors select', () => {
   const state = objectsAlone([...callingApps([[1], [], [], []]), ...custom('Prometheus', 'main'), ...monitor]);
   const { wires, advice } = diagramView(state, {}, SIZE);
   expect(wires.filter(({ from }) => from === 'Prometheus/team-0/main')).toHaveLength(1);
-  expect(advice).toContain('what calls app-3.');
+  expect(advice).toContain('No call to app-3 was found.');
 });
 
 it('the plain diagram names no Secrets', () => {
