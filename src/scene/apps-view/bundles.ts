@@ -38,9 +38,12 @@ export function bundledOf(calls: readonly Call[]): Bundled[] {
 
 const JUNCTION_HUES = ['etcd', 'scheduler'].map(hueOf);
 
+export const isGuess = ({ guess, inferred }: Call): boolean => guess !== undefined && !inferred;
+
 export function junctionLines(calls: readonly Call[]): Bundled[] {
   const plain = calls.filter(({ from, inferred, isDoubtful }) => from.app && inferred && !isDoubtful);
-  return junctionsOf<Unit, Call>(plain).flatMap(({ callers, callees, calls: own }, i) => {
+  const junctions = [plain, calls.filter(isGuess)].flatMap((some) => junctionsOf<Unit, Call>(some));
+  return junctions.flatMap(({ callers, callees, calls: own }, i) => {
     const first = callers[0] as Unit;
     const list = { id: `junction/${i}/${first.id}`, object: first.object, ports: [], standsIn: namespaceOf(first) };
     const line = (hub: Unit, way: Bundled['way']): Bundled => ({
@@ -60,7 +63,8 @@ const namesOf = (units: readonly Unit[]): string =>
   [...new Set(units.map(({ object }) => object.metadata.name))].sort().join(', ');
 
 function sentenceOf({ hub, way, others, isJunction, calls }: Bundled): string {
-  if (isJunction) return WORDS.bundle.given(namesOf(calls.map(({ from }) => from)), namesOf(calls.map(({ to }) => to)));
+  const say = calls.every(isGuess) ? WORDS.bundle.guessed : WORDS.bundle.given;
+  if (isJunction) return say(namesOf(calls.map(({ from }) => from)), namesOf(calls.map(({ to }) => to)));
   return WORDS.bundle.all(way, hub.object.metadata.name, namesOf(others));
 }
 
@@ -95,6 +99,7 @@ export function bundleWire(
   return {
     ...{ id: list.id, from: from.id, to: (to.ports[0] ?? to).id, points, width: 3.5, end: 'arrow' },
     ...(isJunction && { id: `${list.id}/${hub.id}`, width: isBad || isSelected ? 2.5 : 1.6 }),
+    ...(isJunction && bundle.calls.every(isGuess) && { isDashed: true }),
     ...(isJunction && to === list && { end: undefined }),
     colour: isBad ? BAD : isSelected ? INK : app ? OUTLINE : (bundle.hue ?? WIRE),
     tooltip: isBad ? `${sentenceOf(bundle)} ${WORDS.bundle.fails}` : sentenceOf(bundle),

@@ -12,6 +12,7 @@ import { rect, type Size } from '../geometry.ts';
 import { isScraped } from '../operated.ts';
 import { prefixOf } from '../prefix.ts';
 import type { Box, Paint } from '../scene.ts';
+import { isGuess } from './bundles.ts';
 import { type CallGraph, wasSeen } from './calls.ts';
 import { callsSwitch } from './calls-switch.ts';
 import type { AppsContext } from './context.ts';
@@ -54,8 +55,9 @@ export function framed(
   const { isNarrowed } = context.focus;
   const holds = isNarrowed ? WORDS.namespace.narrowed : WORDS.namespace.holds(apps.length, services.length);
   const legend = [
-    graph.bundles.some(({ isJunction, list }) => isJunction && namespaceOf(list) === name) &&
-      optional(1, group([junctionSign, note(WORDS.call.junction)])),
+    graph.bundles.some(
+      ({ isJunction, list, calls }) => isJunction && !calls.every(isGuess) && namespaceOf(list) === name,
+    ) && optional(1, group([junctionSign, note(WORDS.call.junction)])),
     calls.some((call) => call.inferred && !wasSeen(call)) &&
       optional(1, sample(WORDS.call.inferred, { isDashed: !isLarge })),
     calls.some(({ guess, isDoubtful }) => guess || isDoubtful) &&

@@ -8,6 +8,7 @@ import type { Scene } from '../scene.ts';
 import { callingApps, objectsAlone, serverWithWorkers } from '../testing/calling-apps.ts';
 import { watch } from '../testing/clusters.ts';
 import { flawsOf, textOf } from '../testing/flaws.ts';
+import { joined } from './fewer-arrows.ts';
 import { diagramView } from './index.ts';
 
 const draw = (state: ClusterState): Scene => diagramView(state, {}, { width: README_WIDTH, height: 600 });
@@ -229,4 +230,12 @@ it('a front end is guessed to call what registers where it does', () => {
     'app_1',
     'app_2',
   ]);
+});
+
+it('guesses meet in a point of their own, and stay guesses', () => {
+  const parts = [...'abcxy'].map((id) => ({ id, name: id, type: 'workload' as const, rows: [] }));
+  const arrows = parts
+    .slice(0, 3)
+    .flatMap((from) => parts.slice(3).map((to) => ({ from, to, type: 'guess' as const })));
+  expect(joined({ parts, arrows }).arrows.map(({ type }) => type)).toEqual(Array(5).fill('guess'));
 });

@@ -36,13 +36,15 @@ export function bundled({ parts, arrows }: Graph): Graph {
 
 /** A junction is named after its callees, which is what the description of a caller lists. */
 export function joined({ parts, arrows }: Graph): Graph {
-  const junctions = junctionsOf<Part, Arrow>(arrows.filter(({ type }) => type === 'call'));
+  const junctions = (['call', 'guess'] as const).flatMap((type) =>
+    junctionsOf<Part, Arrow>(arrows.filter((one) => one.type === type)).map((one) => ({ ...one, type })),
+  );
   const replaced = new Set(junctions.flatMap(({ calls }) => calls));
-  const added = junctions.map(({ callers, callees }, i) => {
+  const added = junctions.map(({ callers, callees, type }, i) => {
     const name = callees.map((one) => one.name).join(', ');
     const point: Part = { id: `junction/${i}`, type: 'junction', name, namespace: callers[0]?.namespace, rows: [] };
     const ends = [...callers.map((from) => ({ from, to: point })), ...callees.map((to) => ({ from: point, to }))];
-    return { point, arrows: ends.map((one): Arrow => ({ ...one, type: 'call' })) };
+    return { point, arrows: ends.map((one): Arrow => ({ ...one, type })) };
   });
   return {
     parts: [...parts, ...added.map(({ point }) => point)],

@@ -90,7 +90,9 @@ function legendOf({ parts, arrows, shared = [], notes = [], followsPolicies }: G
     ...([...arrows, ...stores].some(({ type }) => type === 'guess')
       ? [group([line(SOFT, true), note(followsPolicies ? WORDS.allowed : WORDS.guess)], 6)]
       : []),
-    ...(parts.some(({ type }) => type === 'junction') ? [group([junctionSign, note(WORDS.junction)], 6)] : []),
+    ...(arrows.some(({ to, type }) => to.type === 'junction' && type === 'call')
+      ? [group([junctionSign, note(WORDS.junction)], 6)]
+      : []),
     ...notes.map(note),
   ];
 }
