@@ -10,7 +10,7 @@ export const bundled = async <Module>(entry: string): Promise<Module> => (await 
 export async function bundle<Module>(entry: string): Promise<() => Promise<Module>> {
   const code = await codeOf(entry);
   let copies = 0;
-  return () => import(addressOf(`${code}\n// ${copies++}`));
+  return () => import(/* @vite-ignore */ addressOf(`${code}\n// ${copies++}`));
 }
 
 type Calls = Record<string, (...values: never[]) => unknown>;
