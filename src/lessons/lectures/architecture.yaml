@@ -461,7 +461,7 @@ stops:
     do:
       - heal: all
     until: [{ pods: app=shop, are: ready, count: 3 }, { requests: answered, count: 24.. }]
-    say: A controller needs no history. It counts what is there now.
+    say: The ReplicaSet controller needs no history. It counts what is there now.
     notes: 'The term is level-triggered, as opposed to edge-triggered. Contrast it with a queue of orders, in which one lost message means a wrong state for ever. This is why every component may simply be restarted.'
 
   - name: Talk to your neighbour
@@ -490,7 +490,7 @@ stops:
     do:
       - heal: all
     until: { pods: report, are: ready }
-    say: Of the nodes with enough room, the scheduler picks the emptiest.
+    say: Of the nodes with room for its requests, the scheduler picks the emptiest.
     notes: 'The two phases are called filtering and scoring, and the write is the binding. Stress that the bars show what pods have requested, not what they use. An idle node can be full.'
 
   - name: A pod that is too large

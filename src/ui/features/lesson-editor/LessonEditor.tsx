@@ -14,13 +14,14 @@ import type { View } from '../../session/view.ts';
 import { goToLine, markLines, newLessonState, openEditor, replaceText } from '../editor/code-mirror.ts';
 import { playLesson } from '../editor/lessons.ts';
 import { openHandout } from '../export/lesson-files.ts';
-import { draftingStore, draftText, hasEarlierDraft, keepDraft, openLessonEditor, swapDrafts } from '../lesson/draft.ts';
+import { draftingStore, draftText, keepDraft, openLessonEditor } from '../lesson/draft.ts';
 import { lineIn, read } from '../lesson/reading.ts';
 import { goTo } from '../lesson/runner.ts';
 import { lessonStore } from '../lesson/store.ts';
 import { TEXT as LESSON } from '../lesson/text.ts';
 import { tightened } from '../lesson/tightened.ts';
 import { Drafting } from './Drafting.tsx';
+import { EarlierDrafts } from './EarlierDrafts.tsx';
 import { FieldsPane } from './FieldsPane.tsx';
 import styles from './lesson-editor.module.css';
 import { StopList } from './StopList.tsx';
@@ -141,11 +142,7 @@ function Editor() {
           <Button look="plain" onClick={() => editor && undo(editor)}>
             {TEXT.undo}
           </Button>
-          {hasEarlierDraft() && (
-            <Button look="plain" onClick={() => editor && replaceText(session, editor, swapDrafts())}>
-              {TEXT.earlier}
-            </Button>
-          )}
+          <EarlierDrafts onOpen={(draft) => editor && replaceText(session, editor, draft)} />
         </div>
         <StopList
           {...{ stops, lesson, chosen, flawed }}

@@ -1,14 +1,18 @@
-/** The lesson that is being written. The browser keeps it, and also the one that it has replaced. */
+/** The lesson that is being written. The browser keeps it, and also those that it has replaced. */
 import { createImmerStore } from '../../kit/immer-store.ts';
 import { store, stored } from '../../kit/stored.ts';
 import { perSession } from '../../session/per-session.ts';
 import type { Session } from '../../session/session.ts';
 
-const KEYS = { present: 'orrery.lesson-draft', earlier: 'orrery.lesson-draft (earlier)' };
+export const MOST_DRAFTS = 20;
+const KEYS = {
+  present: 'orrery.lesson-draft',
+  earlier: Array.from({ length: MOST_DRAFTS }, (_, i) => `orrery.lesson-draft (earlier${i ? ` ${i + 1}` : ''})`),
+};
 
 /** Where the browser keeps nothing, the text still lasts as long as the page. */
 let text = stored('localStorage', KEYS.present);
-let earlier = stored('localStorage', KEYS.earlier);
+let earlier = KEYS.earlier.flatMap((key) => stored('localStorage', key) ?? []);
 /** As it was opened. A draft that differs from this has work in it. */
 let given: string | undefined;
 
@@ -16,7 +20,8 @@ let given: string | undefined;
 export const draftingStore = perSession(() => createImmerStore({ isDrafting: false }));
 
 export const draftText = (): string | undefined => text;
-export const hasEarlierDraft = (): boolean => earlier !== undefined;
+/** The newest comes first. */
+export const earlierDrafts = (): readonly string[] => earlier;
 
 export function keepDraft(written: string): void {
   text = written;
@@ -24,24 +29,22 @@ export function keepDraft(written: string): void {
 }
 
 function replaceDraft(next: string): void {
-  if (text !== undefined && text !== next && text !== given) {
-    earlier = text;
-    store('localStorage', KEYS.earlier, earlier);
-  }
+  const worked = text && text !== given ? [text] : [];
+  earlier = [...new Set([...worked, ...earlier])].filter((one) => one !== next).slice(0, MOST_DRAFTS);
+  for (const [i, key] of KEYS.earlier.entries()) store('localStorage', key, earlier[i]);
   keepDraft(next);
 }
 
-/** Exchanges the two drafts, and returns the one that is now being written. */
-export function swapDrafts(): string {
+export function reopenDraft(draft: string): void {
   given = undefined;
-  replaceDraft(earlier ?? '');
-  return text ?? '';
+  replaceDraft(draft);
 }
 
 export function openLessonEditor(session: Session, next = text ?? ''): void {
   if (next !== text) {
+    const isOwn = earlier.includes(next);
     replaceDraft(next);
-    given = next;
+    given = isOwn ? undefined : next;
   }
   draftingStore(session).setState({ isDrafting: false });
   session.view.setState({ dialog: 'lesson-editor', presenting: false });
