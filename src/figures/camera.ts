@@ -120,8 +120,9 @@ export class Camera {
       const boxes = boxesNamed(plain, name);
       if (boxes.length > 0) this.found.add(name);
       const own = boxes.map(({ marks }) => tintOf(marks));
-      if (own[0]) tints = { ...tints, [name]: own.find((one) => one.includes('--app-')) ?? own[0] };
-      return boxes;
+      const tint = own.find((one) => one.includes('--app-')) ?? own[0];
+      if (tint) tints = { ...tints, [name]: tint };
+      return boxes.map((box) => ({ ...box, tint }));
     });
     return { ...plain, tints, boxes: [...plain.boxes, ...outlinesOf(outlined)] };
   }

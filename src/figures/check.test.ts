@@ -154,7 +154,7 @@ users: 10/s
 look: canary
 until: request answered`;
   const { scene, ways = {} } = endOf(text);
-  expect(textOf(scene.boxes)).toMatch(/payments- gateway.*stable.* 7\d% of requests.*canary.* 2\d% of requests/);
+  expect(textOf(scene.boxes)).toMatch(/payments- gateway.*stable.* 75% of requests.*canary.* 25% of requests/);
   expect(Object.keys(ways).filter((id) => id.startsWith('pods/'))).toHaveLength(2);
   expect(outlined(scene)).toEqual([expect.stringMatching(/^pods.*canary/)]);
   expect(flawsOf(scene)).toEqual([]);

@@ -182,5 +182,10 @@ it('a highlight does not cover a dashed outline', () => {
   const [ring] = outlinesOf([
     { id: 'Pod/default/a', layer: 'item', ...area, marks: [{ type: 'rect', ...area, isDashed: true }] },
   ]);
-  expect(ring?.marks).toMatchObject([{ x: -3.5, strokeWidth: 4 }]);
+  expect(ring?.marks).toMatchObject([{ x: -2.5, strokeWidth: 2 }]);
+});
+
+it('fields of pods that have no card are reported', () => {
+  const { warnings } = built('web', 'show: [nodes]\nfields: { pods: priority }\nrun: none');
+  expect(warnings).toEqual([expect.stringContaining('No card of "pods"')]);
 });

@@ -143,3 +143,41 @@ until: 30 requests lost`,
   );
   expect(frames.flatMap(({ scene }) => scene.boxes).filter(({ id }) => /^users>.*fails$/.test(id))).toEqual([]);
 });
+
+it('a victim is marked on its node, and is gone before another pod has its room', () => {
+  const frames = framesOf(
+    'show: [nodes]\ncluster: { workers: 1 }\nrun: kubectl scale deploy/pay --replicas=1',
+    { apiVersion: 'scheduling.k8s.io/v1', kind: 'PriorityClass', metadata: { name: 'high' }, value: 9 },
+    app('batch', 2),
+    app('pay', 0, { priorityClassName: 'high' }),
+  );
+  expect(textOf(frames.flat())).toContain('1 evicted');
+  for (const boxes of frames) {
+    const node = boxes.find(({ id }) => id.startsWith('node/')) as Box;
+    expect(boxes.filter(({ id, y }) => id.startsWith('Pod/') && y > node.y).length).toBeLessThan(3);
+  }
+});
+
+it('shares follow the weights, and a backend without pods keeps its share and fails', () => {
+  const apiVersion = 'gateway.networking.k8s.io/v1';
+  const listeners = [{ name: 'http', port: 80, protocol: 'HTTP' }];
+  const backendRefs = Object.entries({ one: 90, two: 10 }).map(([name, weight]) => ({ name, port: 80, weight }));
+  const frames = framesOf(
+    `show: [users, httproute/shop, pods]
+prepare: kubectl expose deploy one two --port=80
+users: shop.example/
+run: kubectl scale deploy/two --replicas=0
+until: request lost`,
+    app('one', 1),
+    app('two', 1),
+    { apiVersion, kind: 'Gateway', metadata: { name: 'edge' }, spec: { gatewayClassName: 'orrery', listeners } },
+    {
+      apiVersion,
+      kind: 'HTTPRoute',
+      metadata: { name: 'shop' },
+      spec: { parentRefs: [{ name: 'edge' }], hostnames: ['shop.example'], rules: [{ backendRefs }] },
+    },
+  );
+  for (const boxes of frames) expect(textOf(boxes).match(/\S+%/g)).toEqual(['90%', '10%']);
+  expect(frames.at(-1)?.filter(({ id }) => /two.*fails$/.test(id))).toHaveLength(1);
+});

@@ -8,8 +8,8 @@ import { around, boundsOf, box, type Drawing, marksOf, shifted } from '../ideas/
 import { reworded } from '../ideas/kit/own-words.ts';
 import { named, SMALL, type TextOptions, text } from '../ideas/kit/type.ts';
 import type { Colour, Paint, TextMark } from '../scene.ts';
-import type { Card, FigureContext } from './context.ts';
-import { type Gauge, gaugeBar } from './gauges.ts';
+import type { Card, FigureContext, Gauge } from './context.ts';
+import { gaugeBar } from './gauges.ts';
 
 /** Text is measured in Inter, but is shown in the font of somebody's site, which may be wider. */
 export const SLACK = 1.05;

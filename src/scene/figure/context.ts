@@ -37,6 +37,15 @@ export interface FigureContext extends FigureSight {
   readonly hasWaiting?: boolean;
 }
 
+export interface Gauge {
+  /** From long to short. */
+  readonly notes: readonly string[];
+  /** These two are shares of the bar's length. */
+  readonly filled: number;
+  readonly threshold?: number;
+  readonly isAtLimit?: boolean;
+}
+
 /** One thing in a figure. Pipes and arrows join the cards whose objects are related. */
 export interface Card {
   readonly id: string;
@@ -53,8 +62,8 @@ export interface Card {
   readonly note?: { readonly name: string; readonly says: string };
   /** What pipes and arrows touch, if that is not its whole area. */
   core?(area: Rect): Rect;
-  /** `isBranch`: requests are divided between it and other cards. */
-  draw(area: Rect, isBranch: boolean): void;
+  /** It has a `share` where requests are divided between it and other cards. */
+  draw(area: Rect, share?: Gauge): void;
 }
 
 export interface FigurePart {

@@ -1,4 +1,4 @@
-/** Amounts as lengths: how much of a quota, a budget or a target is used, and who gets how many of the requests. */
+/** Amounts as lengths: how much of a quota, a budget or a target is used. */
 import type {
   HorizontalPodAutoscaler,
   Pod,
@@ -9,25 +9,14 @@ import type { KubernetesObject } from '../../model/api/object.ts';
 import { cpuMillis } from '../../model/api/quantity.ts';
 import { usesOf } from '../../model/api/workload-status.ts';
 import { requestedOn, requestsOf } from '../../model/resource-requests.ts';
-import type { UsersView } from '../../model/views/users.ts';
-import { keyOfObject } from '../apps.ts';
 import { INK, OUTLINE, SOFT, SURFACE, SYSTEM_COLOUR, TRACK, WARN } from '../colours.ts';
 import { type Point, type Rect, rect } from '../geometry.ts';
 import { box, type Drawing } from '../ideas/kit/marks.ts';
 import { tightestUse } from '../ideas/namespaces/quota-use.ts';
 import type { Colour } from '../scene.ts';
 import type { Summary } from '../summaries.ts';
-import type { FigureContext } from './context.ts';
+import type { FigureContext, Gauge } from './context.ts';
 import { WORDS } from './text.ts';
-
-export interface Gauge {
-  /** From long to short. */
-  readonly notes: readonly string[];
-  /** These two are shares of the bar's length. */
-  readonly filled: number;
-  readonly threshold?: number;
-  readonly isAtLimit?: boolean;
-}
 
 export function gaugeBar({ x, y }: Point, width: number, gauge: Gauge, colour: Colour = SOFT): Drawing {
   const { filled, threshold, isAtLimit } = gauge;
@@ -59,26 +48,6 @@ export function cpuBar(
     return width > 0 && box({ ...area, x: x - width, width: width > 8 ? width - 2 : width }, { radius: 2, fill });
   });
   return [box(area, { radius: 3, fill: SURFACE }), pieces, box(area, { radius: 3, stroke: OUTLINE, strokeWidth: 1.5 })];
-}
-
-/** The share of the recent requests that went to these pods, among all that their senders have sent. */
-export function shareOf({ received, sheet: { state } }: FigureContext, pods: readonly Pod[]): Gauge | undefined {
-  const keys = pods.map(keyOfObject);
-  const senderOf = ({ spec: { from } }: UsersView): string => (from?.startsWith('Pod/') ? from : '');
-  const senders = state.users
-    .filter(({ endpoints }) => endpoints.some(({ pod = '' }) => keys.includes(pod)))
-    .map(senderOf);
-  const rivals = state.users.flatMap((one) =>
-    senders.includes(senderOf(one)) ? one.endpoints.map(({ pod }) => pod) : [],
-  );
-  const all = [...received].reduce(
-    (sum, [pod, count]) => sum + (rivals.length === 0 || rivals.includes(pod) ? count : 0),
-    0,
-  );
-  if (all === 0) return undefined;
-  const own = keys.reduce((sum, pod) => sum + (received.get(pod) ?? 0), 0);
-  const percent = Math.round((100 * own) / all);
-  return { notes: [WORDS.share(percent), `${percent}%`], filled: own / all };
 }
 
 export function gaugeOf(object: KubernetesObject, summary: Summary | undefined): Gauge | undefined {

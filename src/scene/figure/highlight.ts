@@ -129,24 +129,24 @@ export function tintOf(marks: readonly Mark[]): Colour {
   );
 }
 
-/** The colours of apps are pale, so their rings lean towards the ink. A pod's own edge is dark, and a paler ring would weaken it. */
-const edgeOf = (tint: Colour, id: string): Colour =>
-  /app-|#/.test(tint) ? mix(tint, id.startsWith('Pod/') ? 12 : 62, INK) : tint;
+/** The colours of apps are pale, so their rings lean towards the ink. */
+const edgeOf = (tint: Colour): Colour => (/app-|#/.test(tint) ? mix(tint, 62, INK) : tint);
+
+/** A box with the colour of the name that points it out. */
+type Named = Box & { readonly tint?: Colour };
+
+/** A ring that leaves a box's own edge uncovered. */
+const halo = (area: Rect, radius: number, tint: Colour): Mark =>
+  box(inset(area, -2.5), { radius: radius + 2.5, stroke: edgeOf(tint), strokeWidth: 2 });
 
 /** A pod's ring hugs its tile, and passes below its badge. */
-function tileRing({ id, marks, x, y, width, height, isFixed }: Box): Box | undefined {
+function tileRing({ id, marks, x, y, width, height, isFixed, tint = tintOf(marks) }: Named): Box | undefined {
   const [ground] = marks;
   if (!id.startsWith('Pod/') || ground?.type !== 'rect' || ground.width !== ground.height) return undefined;
-  const ring = box(inset(boundsOf(ground), -1.5), {
-    radius: (ground.radius ?? 0) + 1.5,
-    stroke: edgeOf(tintOf(marks), id),
-    strokeWidth: 3.5,
-  });
   const badge = marks.filter((mark) => {
     const at = centre(boundsOf(mark));
     return mark.type !== 'text' && Math.hypot(at.x - right(ground), at.y - ground.y) < ground.width / 5;
   });
-  const isDashed = marks.some((mark) => mark.type === 'rect' && mark.isDashed);
   return {
     id: `outline/${id}`,
     layer: 'item',
@@ -155,21 +155,22 @@ function tileRing({ id, marks, x, y, width, height, isFixed }: Box): Box | undef
     width,
     height,
     isFixed,
-    marks: [{ ...ring, ...(isDashed && { isDashed }) }, ...badge],
+    marks: [halo(boundsOf(ground), ground.radius ?? 0, tint), ...badge],
   };
 }
 
 /** One ring around each box, and one around all those whose rings would cross. Bare words are tinted, as a ring would cut their neighbours. */
-export function outlinesOf(boxes: readonly Box[]): Box[] {
+export function outlinesOf(boxes: readonly Named[]): Box[] {
   const rings: (Rect &
     Pick<Box, 'id' | 'isFixed'> & {
       radius?: number;
       isText: boolean;
-      isDashed?: boolean;
+      keepsEdge?: boolean;
       stroke: string;
-      strokeWidth: number;
     })[] = [];
-  for (const { id, marks, x, y, isFixed } of boxes.filter((one) => tileRing(one) === undefined)) {
+  for (const { id, marks, x, y, isFixed, tint: stroke = tintOf(marks) } of boxes.filter(
+    (one) => tileRing(one) === undefined,
+  )) {
     // A card's ring lies on its own edge, where it needs no room.
     const [ground] = marks;
     const isCard =
@@ -189,26 +190,24 @@ export function outlinesOf(boxes: readonly Box[]): Box[] {
       isText &&= rings[i]?.isText ?? true;
       if (i >= 0) area = boundsOf([area, ...rings.splice(i, 1)].map((one) => box(one, {})));
     }
-    // On the edge of a pod's own colour, a thin ring would be lost.
-    const strokeWidth = isCard && id.startsWith('Pod/') ? 5 : 3.5;
-    const stroke = tintOf(marks);
-    const edge = isCard && { radius: ground.radius, isDashed: ground.isDashed };
-    rings.push({ ...area, id, isFixed, isText, stroke, strokeWidth, ...edge });
+    // An edge that is dashed or has another colour says something of its own.
+    const edge = isCard && {
+      radius: ground.radius,
+      keepsEdge: ground.isDashed || id.startsWith('Pod/') || stroke !== tintOf(marks),
+    };
+    rings.push({ ...area, id, isFixed, isText, stroke, ...edge });
   }
-  const outlines = rings.map(({ id, isFixed, isText, isDashed, stroke, strokeWidth, radius = 12, ...area }): Box => {
+  const outlines = rings.map(({ id, isFixed, isText, keepsEdge, stroke, radius = 12, ...area }): Box => {
     // A tint would fade a pod's words, cover all that a namespace holds, and make a failure look worse.
     const fill = /^(Pod|Namespace)\//.test(id) || stroke === BAD ? undefined : mix(stroke, 12, 'transparent');
-    // A dashed edge says that something is pending or absent, so it gets a glow around it and stays uncovered.
-    const edge = isDashed
-      ? box(inset(area, -3.5), {
-          radius: radius + 3.5,
-          fill,
-          stroke: id.startsWith('Pod/') ? stroke : mix(stroke, 50, 'transparent'),
-          strokeWidth: 4,
-        })
-      : box(area, { radius, fill, stroke: edgeOf(stroke, id), strokeWidth });
+    const edge = keepsEdge
+      ? halo(area, radius, stroke)
+      : box(area, { radius, fill, stroke: edgeOf(stroke), strokeWidth: 2.5 });
     const ring = [isText ? box(inset(area, 0, 2), { radius: 6, fill: mix(BRAND, 24, 'transparent') }) : edge];
     return { id: `outline/${id}`, layer: 'item', ...area, marks: ring.map((mark) => placed(mark, area, 1)), isFixed };
   });
-  return [...outlines, ...[...new Set(boxes)].flatMap((one) => tileRing(one) ?? [])];
+  return [
+    ...outlines,
+    ...[...new Map(boxes.map((one) => [one.id, one])).values()].flatMap((one) => tileRing(one) ?? []),
+  ];
 }

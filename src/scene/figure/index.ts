@@ -19,8 +19,8 @@ import { addNote } from './notes.ts';
 import { partNames, partsOf } from './parts.ts';
 import { addRoutes, waysOf } from './pipes.ts';
 import { grown, type Plan } from './plan.ts';
-import { UNPLACED } from './pods.ts';
 import { refusalOf } from './refusals.ts';
+import { gaugesOf } from './shares.ts';
 import { WORDS } from './text.ts';
 
 /** The words of `show` that are not kinds. */
@@ -78,12 +78,16 @@ export function figureScene(
   const paper = { ...size, height: size.height && size.height - foot };
   const { places, routes, height, noteSides } = layoutOf(context, all, plan, paper, scale);
   addLegend(context, legend, point(size.width / scale / 2, height / scale));
-  const fed = routes.filter(
-    ({ to, share }) => share !== undefined && to.id !== UNPLACED && to.objects[0]?.kind === 'Pod',
+  const branches = new Map(
+    routes.flatMap(({ to, share, isSampled = false }) =>
+      share !== undefined && (to.objects[0]?.kind === 'Pod' || to.id.startsWith('pods/'))
+        ? [[to, { share, isSampled }]]
+        : [],
+    ),
   );
-  const branches = new Set(fed.map(({ to }) => to));
+  const gauges = branches.size > 1 ? gaugesOf([...branches.values()]) : [];
   for (const [card, area] of places) {
-    card.draw(area, branches.size > 1 && branches.has(card));
+    card.draw(area, gauges[[...branches.keys()].indexOf(card)]);
     addNote(context, card, area, noteSides.get(card));
   }
   addRoutes(

@@ -12,11 +12,12 @@ import { SYSTEM_COLOUR } from '../colours.ts';
 import type { Colour } from '../scene.ts';
 import { callBetween, usersAmong } from './calls.ts';
 import type { Card, FigureContext } from './context.ts';
-import { shareOf } from './gauges.ts';
 import { isComponent } from './objects.ts';
+import { UNPLACED } from './pods.ts';
 import { refusalOf } from './refusals.ts';
+import { shareOf } from './shares.ts';
 import type { WORDS } from './text.ts';
-import { weightsOf } from './weights.ts';
+import { servicesOf, weightNote, weightsOf } from './weights.ts';
 
 export interface Link {
   readonly from: Card;
@@ -39,8 +40,9 @@ export interface Link {
   readonly relation?: keyof typeof WORDS.relations;
   /** Its place among the weighted backends of a route. */
   readonly turn?: number;
-  /** Of the recent requests, where they are divided between several cards. */
+  /** Of the requests, where they are divided between several cards. */
   readonly share?: number;
+  readonly isSampled?: boolean;
 }
 
 export const linksBetween = (context: FigureContext, sources: readonly Card[], targets: readonly Card[]): Link[] =>
@@ -56,9 +58,30 @@ export function idleLink([from, ...sources]: readonly Card[], [to, ...targets]: 
 export function withShares(context: FigureContext, links: Link[]): Link[] {
   if (links.filter(({ carries }) => carries).length < 2 || links.some(({ isCall }) => isCall)) return links;
   return links.map((link) => {
-    const pods = podsBehind(context, link.to);
-    return pods.length > 0 ? { ...link, share: shareOf(context, pods)?.filled } : link;
+    const { from, to } = link;
+    // The share of an empty backend ends at its Service, so the shares of the pods would not add up.
+    if (
+      weightNote(context, (key) => key === from.id) &&
+      !endpointsOf(context.sheet.state, from.id).some(({ isReady }) => isReady)
+    )
+      return link;
+    const pods = podsBehind(context, to).map(keyOfObject);
+    const service = to.objects[0]?.kind === 'Service' ? to.id : emptyBackend(context, from, to);
+    return pods.length > 0 || service ? { ...link, ...shareOf(context, pods, service) } : link;
   });
+}
+
+/** The key of the Service that `to` stands for, if it has no endpoints and a route still gives it a share. */
+function emptyBackend({ sheet: { state, apps } }: FigureContext, from: Card, to: Card): string | undefined {
+  if (!state.users.some(({ isAsking, route }) => isAsking && route === from.id)) return undefined;
+  return from.objects
+    .flatMap(weightsOf)
+    .find(
+      ([key, weight]) =>
+        weight > 0 &&
+        (key === to.id || (to.app && apps.of(key) === to.app)) &&
+        !endpointsOf(state, key).some(({ isReady }) => isReady),
+    )?.[0];
 }
 
 function podsBehind({ sheet: { state } }: FigureContext, card: Card): Pod[] {
@@ -70,9 +93,6 @@ const podsIn = ({ objects }: Card): Pod[] => objects.filter((object): object is 
 
 const passesOn = (object?: KubernetesObject): boolean =>
   /^(Service|Ingress|Gateway|HTTPRoute)$/.test(object?.kind ?? '');
-
-const servicesOf = (route: KubernetesObject): string[] =>
-  referencesOf(route).flatMap(({ kind, namespace, name }) => (kind === 'Service' ? keyOf(kind, namespace, name) : []));
 
 /** Whether the requests of these users pass a card, or end there. */
 function reaches(context: FigureContext, users: UsersView, card: Card): boolean {
@@ -98,9 +118,16 @@ function reaches(context: FigureContext, users: UsersView, card: Card): boolean 
 function linkOf(context: FigureContext, from: Card, to: Card): Link | undefined {
   const { sheet, failing } = context;
   const { state, apps } = sheet;
+  if (to.id === UNPLACED && (from.id === 'users' || passesOn(from.objects[0]))) return undefined;
   const call = callBetween(context, from, to);
   const colour = from.app?.colour ?? SYSTEM_COLOUR;
   if (call) return { ...call, from, to, colour, shape: 'pipe', carries: true, isCall: true };
+  const turn = from.objects
+    .slice(0, 1)
+    .flatMap(weightsOf)
+    .findIndex(([key]) => key === to.id || (to.app && apps.of(key) === to.app));
+  if (emptyBackend(context, from, to))
+    return { from, to, colour, turn, shape: 'pipe', carries: true, isFailing: true, isDead: true };
   // The pods that an app lacks stay joined to its workload and its Service.
   const lacksNone =
     from.objects[0]?.kind === 'ReplicaSet' && !(from.objects[0] as ReplicaSet).status?.conditions?.length;
@@ -155,7 +182,7 @@ function linkOf(context: FigureContext, from: Card, to: Card): Link | undefined 
     carries,
     isBackward,
     relation: isBackward ? relationOf(context, to, from) : relationOf(context, from, to),
-    turn: source && weightsOf(source).findIndex(([key]) => key === to.id || (to.app && apps.of(key) === to.app)),
+    turn: source && turn,
     isDead: isFailing && !pods.some(answers),
   };
 }

@@ -183,7 +183,9 @@ export function objectCard(context: FigureContext, object: KubernetesObject): Ca
   const isSaid = context.parts.some((one) => /^pods\b/.test(one));
   const rules = kind === 'Ingress' ? rulesOf(object as Ingress) : [];
   const notes =
-    rules.length > 0 ? [] : [...(isSaid ? [] : (refusal?.says ?? [])).map((one) => `${usual[0]}, ${one}`), ...usual];
+    rules.length > 0 || (usual[0] && context.sheet.focus.figure?.hides(usual[0]))
+      ? []
+      : [...(isSaid ? [] : (refusal?.says ?? [])).map((one) => `${usual[0]}, ${one}`), ...usual];
   const details = [...rules, ...detailsOf(context, object)];
   const label = [`${kind} ${metadata.name}`, ...notes.slice(0, 1), ...details.map(([long]) => long)].join(', ');
   const card = plainCard(context, id, [object], {
@@ -202,8 +204,16 @@ function serviceCard(context: FigureContext, service: KubernetesObject, id: stri
   const { sheet, failing } = context;
   const { name } = service.metadata;
   const { length } = endpointsOf(sheet.state, id).filter(({ isReady }) => isReady);
-  const note = (length > 0 && weightNote(context, (key) => key === id)) || WORDS.endpoints(length);
-  const colour = length === 0 && failing[''] !== undefined ? BAD : SOFT;
+  const [weight, count] = [weightNote(context, (key) => key === id), WORDS.endpoints(length)];
+  const notes = weight === undefined ? [count] : length > 0 ? [weight] : [`${weight}, ${count}`, count];
+  const isRouted = sheet.state.users.some(
+    ({ isAsking, route = '' }) =>
+      isAsking &&
+      objectsOf(sheet.state, [route])
+        .flatMap(weightsOf)
+        .some(([key, own]) => key === id && own > 0),
+  );
+  const colour = length === 0 && (isRouted || failing[''] !== undefined) ? BAD : SOFT;
   const details = detailsOf(context, service);
   /** Where it is wide or low, kind and name share a line. */
   const faceIn = ({ width, height }: Pick<Rect, 'width' | 'height'>, { x, y }: Point) => {
@@ -215,7 +225,7 @@ function serviceCard(context: FigureContext, service: KubernetesObject, id: stri
       isFlat
         ? named(row(0), 'Service', name, { width: room - 12, size: SMALL, kindColour: SERVICE })
         : [words(row(0), 'Service', { width: room, colour: SERVICE }), own],
-      height >= 55 && words(row(rows), note, { width: room, colour }),
+      height >= 55 && words(row(rows), notes, { width: room, colour }),
       detailLines(
         row(rows + 1),
         details.filter((_, i) => height >= LINE * (rows + i + 2) + 7),
@@ -229,7 +239,7 @@ function serviceCard(context: FigureContext, service: KubernetesObject, id: stri
   const draw = (given: Rect): void => {
     const area = core(given);
     const { drawing } = faceIn(given, point(centre(area).x, area.y));
-    const label = [`Service ${name}`, note, ...details.map(([long]) => long)].join(', ');
+    const label = [`Service ${name}`, notes[0], ...details.map(([long]) => long)].join(', ');
     sheet.add(id, [box(area, { radius: 27, fill: SERVICE_SURFACE, stroke: SERVICE }), drawing], { area, label });
   };
   const width = Math.max(152, widthFor(piecesOf(name)), widthOfDetails(details));

@@ -12,7 +12,8 @@ import { stripCard } from './strips.ts';
 
 /** Apps that call each other become parts of their own, and so do their Services. The clock stands with the users. */
 export function partNames(context: FigureContext): string[] {
-  const apps = podCards(context);
+  // These cards are not drawn, so their fields must not count as shown.
+  const apps = podCards({ ...context, fieldsOf: () => [] });
   const hasCalls =
     apps.every(({ app }) => app) && apps.some((from) => apps.some((to) => callBetween(context, from, to)));
   const names = context.parts.flatMap((name) => {

@@ -65,6 +65,8 @@ export function waysOf(routes: readonly Route[], scale: number): Partial<Record<
     if (isCall && isFailing) ways[FAILED_CALL] = way;
     if (isCall && isDead && pipes.some((other) => other.to === to && !other.isDead)) continue;
     ways[to.id] ??= way;
+    // Requests that reach no pod end at the backend that has none.
+    if (isDead && from.id.startsWith('HTTPRoute/') && to.objects[0]?.kind !== 'Pod') ways[''] = way;
     if (from.id === 'users' || (isCall && isDead)) ways[''] ??= way;
   }
   return ways;

@@ -7,6 +7,7 @@ import { BAD, BAD_SURFACE, INK, mix, OUTLINE, SOFT, SURFACE, SYSTEM_COLOUR, TRAC
 import { bottom, centre, inset, type Point, point, type Rect, rect, right } from '../geometry.ts';
 import { around, boundsOf, box, marksOf, shifted } from '../ideas/kit/marks.ts';
 import { addMore, fewOf, grid, shortPodName, type Tile, tile, tileOf } from '../ideas/kit/pods.ts';
+import { isPreempted } from '../ideas/kit/scheduling.ts';
 import type { Colour, Mark } from '../scene.ts';
 import { podLabel } from '../status.ts';
 import {
@@ -23,8 +24,8 @@ import {
   widthOfDetails,
   words,
 } from './card.ts';
-import type { Card, FigureContext } from './context.ts';
-import { gaugeBar, shareOf } from './gauges.ts';
+import type { Card, FigureContext, Gauge } from './context.ts';
+import { gaugeBar } from './gauges.ts';
 import { addRefused, type Refusal } from './refusals.ts';
 import { WORDS } from './text.ts';
 
@@ -37,10 +38,13 @@ const areNumbered = (pods: readonly Pod[]): boolean =>
 /** A deleted pod whose containers have exited is Succeeded or Failed for a moment. That is not what a figure is about. */
 const isLeaving = ({ metadata }: Pod): boolean => metadata.deletionTimestamp !== undefined;
 
+const isUnschedulable = ({ status }: Pod): boolean =>
+  status?.conditions?.some(({ reason }) => reason === 'Unschedulable') === true;
+
 export const podTile = (context: FigureContext, pod: Pod): Tile => ({
   ...tileOf(context.sheet, pod),
   colour: context.sheet.apps.ofPod(pod)?.colour ?? SYSTEM_COLOUR,
-  ...(isLeaving(pod) && { state: 'gone' }),
+  ...(isLeaving(pod) && { state: isPreempted(pod) ? 'failing' : 'gone' }),
 });
 
 /** A pod that waits or is gone keeps a trace of its app's colour. */
@@ -82,12 +86,13 @@ export function groupCard(
   // Where requests are the subject, the pods need no names.
   const mayName = !isQueue && !parts.includes('users') && sheet.state.users.length === 0;
   const count = refusal?.count ?? pods.length;
-  const draw = (area: Rect, isBranch: boolean): void => {
+  const draw = (area: Rect, given?: Gauge): void => {
+    const isBranch = given !== undefined;
     const inner = inset(area, INSET, 0);
     const isLow = area.height < 80;
     const shown = area.height >= 90 + LINE * details.length ? details : [];
     const head = 41 + LINE * shown.length;
-    const share = isBranch && !isLow ? shareOf(context, pods) : undefined;
+    const share = isLow ? undefined : given;
     const foot = isBranch && area.height >= 116 ? 28 : 0;
     const isHigh = area.height - head - foot >= (area.width < 300 ? 84 : 129);
     const start = point(inner.x, isLow ? centre(area).y : area.y + 21);
@@ -110,7 +115,7 @@ export function groupCard(
     const wanted = Math.max(1, count) * (mayName && !refusal && body.height >= 40 + LINE ? NAME_WIDTH + 10 : 58);
     // A crowd of pods leaves room for the words that count it.
     const aside = isLow
-      ? Math.max(body.width - pods.length * 48, isQueue ? Math.min(body.width, LEAST_ASIDE) : 0)
+      ? Math.max(body.width - pods.length * (isQueue ? 58 : 48), isQueue ? Math.min(body.width, LEAST_ASIDE) : 0)
       : Math.max(LEAST_ASIDE, isBad ? 0.42 * inner.width : 0, inner.width - wanted);
     // That all are ready can be seen, if the words leave the pods their room.
     const isPlain = !isBad && pods.length > 0 && pods.every((pod) => podTile(context, pod).state === 'ready');
@@ -145,7 +150,8 @@ export function groupCard(
     if (refusal) addRefused(context, id, refusal.count, free);
     if (share === undefined) return;
     const y = foot > 0 ? bottom(area) - 19 : start.y;
-    const width = foot > 0 && inner.width >= 270 ? 184 : 64;
+    const extra = share.notes[0]?.startsWith('~') ? 14 : 0;
+    const width = foot > 0 && inner.width >= 270 ? 184 + extra : 64 + extra;
     const drawing = [
       foot > 0 &&
         gaugeBar(
@@ -193,9 +199,11 @@ export function addPods(
   const each = areNumbered(pods) ? 76 : NAME_WIDTH;
   const isNamed = mayName && pods.length * each <= area.width && area.height >= 40 + LINE;
   const largest = Math.min(side, area.height - (isNamed ? LINE : 0));
+  // Where there is room, rings around neighbours stay well apart.
+  const gap = pods.length * (largest * 0.85 + 15) - 15 <= area.width && largest >= 40 ? 15 : 10;
   const cells = isNamed
     ? grid(area, pods.length, { largest, smallest: largest, below: LINE, gap: each - largest })
-    : grid(area, pods.length, { largest, smallest: Math.min(30, largest), gap: 10 });
+    : grid(area, pods.length, { largest, smallest: Math.min(30, largest), gap });
   const shown = fewOf(pods, cells.places.length, (pod) => podTile(context, pod).state !== 'ready');
   for (const [i, at] of cells.places.entries()) {
     const pod = shown[i] as Pod;
@@ -206,6 +214,7 @@ export function addPods(
       area: isNamed ? rect(at.x - each / 2, at.y - size / 2, each, size + LINE + 2) : around(at, size),
       label: isNamed ? podLabel(sheet.state, pod) : undefined,
       glides: true,
+      ...((isPreempted(pod) || (isUnschedulable(pod) && !context.parts.includes('users'))) && { isActive: true }),
     });
   }
   addMore(sheet, `${id}/more`, cells);
@@ -227,13 +236,16 @@ export function verdictOf({ sheet, failing }: FigureContext, pods: readonly Pod[
     };
   const counts = new Map([[WORDS.looks.running, 0]]);
   let wrong: string | undefined;
-  for (const pod of pods) {
-    const look = isLeaving(pod) ? 'terminating' : (sheet.apps.styleOf(pod).look ?? 'running');
+  for (const pod of pods.filter((one) => !isPreempted(one))) {
+    const isOff = sheet.state.machine(pod.spec.nodeName ?? '')?.powered === false;
+    const look = isLeaving(pod) ? (isOff ? 'unknown' : 'terminating') : (sheet.apps.styleOf(pod).look ?? 'running');
     const what = look === 'crash-loop' || look === 'failed' ? podState(pod).text : WORDS.looks[look];
     if (look === 'crash-loop' || look === 'failed') wrong = what;
     counts.set(what, (counts.get(what) ?? 0) + 1);
   }
   const said = [...counts].flatMap(([what, count]) => (count > 0 ? WORDS.count(count, what) : []));
+  const victims = pods.filter(isPreempted).length;
+  if (victims > 0) said.unshift(WORDS.evicted(victims));
   if (wrong !== undefined)
     return {
       says: [said.join(', '), WORDS.count(counts.get(wrong) ?? 0, wrong), wrong, WORDS.looks['crash-loop']],

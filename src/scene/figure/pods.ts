@@ -9,10 +9,11 @@ import { bottom, centre, inset, point, type Rect, rect, right } from '../geometr
 import { TRAY } from '../ideas/kit/colours.ts';
 import { box } from '../ideas/kit/marks.ts';
 import { nodeBar, workersOf, zoneOf } from '../ideas/kit/nodes.ts';
+import { isPreempted } from '../ideas/kit/scheduling.ts';
 import { nodeStatus } from '../status.ts';
 import { LINE, listed, roomFor, words } from './card.ts';
-import type { Card, FigureContext } from './context.ts';
-import { cpuBar, shareOf } from './gauges.ts';
+import type { Card, FigureContext, Gauge } from './context.ts';
+import { cpuBar } from './gauges.ts';
 import { addPods, groupCard, verdictOf } from './pod-group.ts';
 import { refusalOf } from './refusals.ts';
 import { WORDS } from './text.ts';
@@ -98,9 +99,11 @@ function imageOf(pods: readonly Pod[]): string[] {
   return other === undefined ? [...(/[^/]+:([\w.-]{1,12})$/.exec(image) ?? [])] : [];
 }
 
+/** A victim whose containers have exited holds no room any more, and another pod may already have it. */
 const ownPods = (context: FigureContext): Pod[] =>
   appsNamed(context)
     .flatMap(({ pods }) => pods)
+    .filter((pod) => !(isPreempted(pod) && /^(Succeeded|Failed)$/.test(pod.status?.phase ?? '')))
     .sort(byAge);
 
 /** A pod that is placed at once needs no card, which would push the others and their pipes aside for a moment. */
@@ -133,9 +136,10 @@ export function zoneCards(context: FigureContext): Card[] {
     };
   });
   const waiting = own.filter((pod) => isKeptWaiting(context, pod));
-  return (waiting.length === 0 && !context.hasWaiting) || cards.length === 0
-    ? cards
-    : [...cards, groupCard(context, UNPLACED, waiting, WORDS.noNode, { isQueue: true })];
+  if ((waiting.length === 0 && !context.hasWaiting) || cards.length === 0) return cards;
+  const queue = groupCard(context, UNPLACED, waiting, WORDS.noNode, { isQueue: true });
+  // While it is empty it only keeps its place, as it would look like one more zone.
+  return [...cards, waiting.length > 0 ? queue : { ...queue, draw: () => {} }];
 }
 
 export function nodeCards(context: FigureContext, wanted?: string): Card[] {
@@ -175,13 +179,16 @@ function nodeCard(context: FigureContext, node: string, pods: readonly Pod[], ha
   const { says, isBad } = verdictOf(context, pods);
   const cores = (millis: number): number => Math.round(millis / 100) / 10;
   const cpu = [cores(requestedOn(node, state).cpuMillis), cores(cpuMillis)] as const;
+  const victims = pods.filter(isPreempted).length;
   const [notes, ink] =
     colour !== FAINT
       ? [powered || isReady ? [word] : [`${word}, NotReady`, word], colour]
       : isBad
         ? [says, BAD]
-        : [hasRequests ? [WORDS.cpu(...cpu), WORDS.cpuShort(...cpu)] : [], SOFT];
-  const draw = (area: Rect, isBranch: boolean): void => {
+        : victims > 0
+          ? [[WORDS.evicted(victims)], BAD]
+          : [hasRequests ? [WORDS.cpu(...cpu), WORDS.cpuShort(...cpu)] : [], SOFT];
+  const draw = (area: Rect, given?: Gauge): void => {
     const { x, y, width, height } = area;
     const isLow = height < 66;
     const thickness = height < 72 ? 28 : height < 110 ? 32 : 42;
@@ -191,14 +198,14 @@ function nodeCard(context: FigureContext, node: string, pods: readonly Pod[], ha
     const tray = isLow
       ? rect(right(bar) + 6, y + 4, width - bar.width - 14, height - 8)
       : inset(rect(x, y, width, height - thickness), 6, height < 110 ? 4 : 9);
-    const style = { colour: ink, isBold: colour !== FAINT };
+    const style = { colour: ink, isBold: colour !== FAINT || victims > 0 };
     const isAbove = tray.height >= (hasRequests ? 84 : 66);
     const gauge = hasRequests && tray.height >= 44 ? (isAbove ? GAUGE_HEIGHT : 12) : 0;
     const most = tray.height - gauge >= 90 || pods.length === 0 ? 2 : 1;
     const side = Math.min(tray.height - gauge, isAbove ? 56 : 40);
     // Beside the pods, a note has only the room that they leave, and is said whole or not at all.
     const beside = Math.max(1, tray.width - 10 - Math.min(pods.length * (side + 10), 160));
-    const share = isBranch && notes.length === 0 ? shareOf(context, pods)?.notes : undefined;
+    const share = notes.length === 0 ? given?.notes : undefined;
     const note = isAbove
       ? listed(point(centre(tray).x, tray.y + 11), share ?? notes, {
           ...style,
@@ -213,7 +220,7 @@ function nodeCard(context: FigureContext, node: string, pods: readonly Pod[], ha
         }).filter(({ whole }) => whole === undefined);
     const ground = box(area, { radius: 18, fill: powered ? TRAY : mix(SOFT, 16, TRAY) });
     // A share changes all the time, and the pods stay where they are.
-    const above = (isBranch || isBad ? most : note.length) * LINE + 4;
+    const above = (given || isBad ? most : note.length) * LINE + 4;
     const level = isAbove ? tray.y + above - 2 : bottom(tray) - gauge + 5;
     const load = gauge > 0 && cpuBar(context, rect(tray.x + 6, level, tray.width - 12, gauge - 5), node, pods);
     sheet.add(id, [ground, nodeBar(sheet, node, bar), load, !share && note], {

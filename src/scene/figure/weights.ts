@@ -1,19 +1,32 @@
-/** The weights by which an HTTPRoute divides requests. They are the cause of the shares that a figure measures. */
+/** The weights by which an HTTPRoute divides requests. */
 import type { KubernetesObject } from '../../model/api/object.ts';
 import { objectsOf } from '../../model/cluster-state.ts';
 import { isHttpRoute } from '../../model/gateways.ts';
 import { keyOf } from '../../model/keys.ts';
+import { referencesOf } from '../../model/references.ts';
 import type { FigureContext } from './context.ts';
 import { WORDS } from './text.ts';
 
-/** By the key of each Service. A route with several rules that divide has no single answer. */
-export function weightsOf(route: KubernetesObject): (readonly [service: string, weight: number])[] {
-  const rules = isHttpRoute(route) ? (route.spec.rules ?? []) : [];
-  const [rule, other] = rules.filter(({ backendRefs = [] }) => backendRefs.length > 1);
-  return (other ? [] : (rule?.backendRefs ?? [])).map(({ namespace = route.metadata.namespace, name, weight = 1 }) => [
-    keyOf('Service', namespace, name),
-    weight,
-  ]);
+type Backend = readonly [service: string, weight: number];
+
+export const servicesOf = (route: KubernetesObject): string[] =>
+  referencesOf(route).flatMap(({ kind, namespace, name }) => (kind === 'Service' ? keyOf(kind, namespace, name) : []));
+
+/** Of each rule of an HTTPRoute or an Ingress, by the key of each Service. */
+export function backendsOf(route: KubernetesObject): Backend[][] {
+  if (!isHttpRoute(route)) return servicesOf(route).map((service) => [[service, 1]]);
+  return (route.spec.rules ?? []).map(({ backendRefs = [] }) =>
+    backendRefs.map(({ namespace = route.metadata.namespace, name, weight = 1 }) => [
+      keyOf('Service', namespace, name),
+      weight,
+    ]),
+  );
+}
+
+/** A route with several rules that divide has no single answer. */
+export function weightsOf(route: KubernetesObject): Backend[] {
+  const [rule = [], other] = backendsOf(route).filter(({ length }) => length > 1);
+  return other ? [] : rule;
 }
 
 /** Such as "weight 90", if exactly one backend is meant. */

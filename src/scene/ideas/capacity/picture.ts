@@ -17,7 +17,8 @@ export const picture: Picture = { draw, speed: 2, examples: EXAMPLES };
 function draw(sheet: Sheet): void {
   const room = roomOf(sheet);
   if (room === undefined) return;
-  const [top, gap] = sheet.by(room.nodes.length > 2 ? [132, 8] : [140, 20], [166, 14]) as [number, number];
+  const isTight = room.nodes.length > (sheet.focus.figure && room.isRanked && !room.showsUse ? 3 : 2);
+  const [top, gap] = sheet.by(isTight ? [132, 8] : [140, 20], [166, 14]) as [number, number];
   const each = Math.min(room.showsUse ? 230 : sheet.by(166, 190), (sheet.height - 4 - top + gap) / room.nodes.length);
   for (const [i, node] of room.nodes.entries()) addRow(sheet, room, node, top + i * each, each - gap);
   if (sheet.focus.figure) {

@@ -25,7 +25,7 @@ import { GLYPHS } from '../kit/glyphs.ts';
 import { around, box, type Drawing, glyph, shifted } from '../kit/marks.ts';
 import { addNode, BAR_HEIGHT } from '../kit/nodes.ts';
 import { appTile } from '../kit/pods.ts';
-import { filterOn } from '../kit/scheduling.ts';
+import { filterOn, isPreempted } from '../kit/scheduling.ts';
 import { badge, cross, tick } from '../kit/shapes.ts';
 import type { Sheet } from '../kit/sheet.ts';
 import { appOf } from '../kit/subjects.ts';
@@ -169,8 +169,7 @@ export function addBlock(sheet: Sheet, room: Room, { pod, app, reserved }: Tenan
   const colour = app?.colour ?? SYSTEM_COLOUR;
   const [key, amount] = [keyOfObject(pod), amountText(room.resource, reserved)];
   const name = isLeaving ? TEXT.leaving : isNew ? TEXT.newPod : TEXT.pod(app?.object.metadata.name ?? '');
-  const isPushedOut =
-    figure && isLeaving && pod.status?.conditions?.some(({ reason }) => reason === 'PreemptionByScheduler');
+  const isPushedOut = figure && isPreempted(pod);
   const isQueued = figure !== undefined && !pod.spec.nodeName;
   const claim = (isQueued ? TEXT.needs : TEXT.reserves)(amount);
   const fill = isPushedOut
@@ -184,6 +183,8 @@ export function addBlock(sheet: Sheet, room: Room, { pod, app, reserved }: Tenan
   const short = app?.object.metadata.name ?? '';
   const { priority = 0 } = pod.spec;
   const ranked = [
+    // In a figure about priority, a block's length says enough about what it reserves.
+    ...(figure && !isQueued ? stacked(short, priority) : []),
     [TEXT.ranked(short, priority), claim],
     ...stacked(short, priority).map((lines) => [...lines, amount]),
     ...stacked(short, priority),
@@ -201,6 +202,7 @@ export function addBlock(sheet: Sheet, room: Room, { pod, app, reserved }: Tenan
           [`${short}, ${TEXT.replacement}`, claim],
           [short, TEXT.replacement, amount],
           [short, TEXT.replacement],
+          [short, TEXT.newPod, amount],
         ]
       : []),
     ...(room.isRanked && !isLeaving && !app?.isSystem ? ranked : []),
@@ -220,14 +222,14 @@ export function addBlock(sheet: Sheet, room: Room, { pod, app, reserved }: Tenan
     [amount],
   ];
   const words = fitting(
-    inset(area, figure && area.width > 200 ? 5 : 0, 0),
+    inset(area, figure && area.width > (room.isRanked ? 120 : 200) ? sheet.by(room.isRanked ? 10 : 5, 5) : 0, 0),
     isPushedOut ? BAD : isLeaving ? SOFT : ON_APP,
     ...choices,
   );
   sheet.add(
     key,
     [
-      box(inset(area, figure && area.width > 20 ? (area.width > 100 ? sheet.by(5, 4) : 2) : 0, 0), {
+      box(inset(area, figure && area.width > 20 ? (area.width > 100 ? sheet.by(6, 5) : 2) : 0, 0), {
         radius: 12,
         fill,
         stroke,

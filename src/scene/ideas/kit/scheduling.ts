@@ -52,3 +52,8 @@ export function nodesFor(sheet: Sheet, { pod, decision }: Scheduling, most: numb
 
 /** Only these workloads replace their pods when their template changes, and leave the choice of a node open. */
 export const isAdjustable = ({ object }: App): boolean => object.kind === 'Deployment' || object.kind === 'StatefulSet';
+
+/** The scheduler has told it to stop, to make room for another pod. */
+export const isPreempted = ({ metadata, status }: Pod): boolean =>
+  metadata.deletionTimestamp !== undefined &&
+  status?.conditions?.some(({ reason }) => reason === 'PreemptionByScheduler') === true;

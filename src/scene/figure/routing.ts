@@ -1,0 +1,67 @@
+/** How weights, endpoints and the nodes' rules divide a flow of requests. */
+import type { Service } from '../../model/api/generated/types.ts';
+import { objectsOf } from '../../model/cluster-state.ts';
+import { endpointsOf, entryOf } from '../../model/requests.ts';
+import type { UsersView } from '../../model/views/users.ts';
+import { workersOf } from '../ideas/kit/nodes.ts';
+import type { Sheet } from '../ideas/kit/sheet.ts';
+import { backendsOf } from './weights.ts';
+
+/** A part of a flow, with the keys of its Service and its pod. A Service without endpoints gets its part too. */
+export interface Portion {
+  readonly service?: string;
+  readonly pod?: string;
+  readonly amount: number;
+}
+
+/** The amounts add up to 1. Undefined where more than the routing decides, as with connections that are kept open. */
+export const portionsOf = (sheet: Sheet, flow: UsersView): Portion[] | undefined =>
+  flow.route ? byRoute(sheet, flow, flow.route) : flow.service ? byRules(sheet, flow, flow.service) : undefined;
+
+const evenly = (service: string, pods: readonly (string | undefined)[], amount: number): Portion[] =>
+  pods.length === 0 ? [{ service, amount }] : pods.map((pod) => ({ service, pod, amount: amount / pods.length }));
+
+function byRules(sheet: Sheet, flow: UsersView, service: string): Portion[] | undefined {
+  const { state, questions } = sheet;
+  const { spec, metadata } = state.object<Service>(service) ?? {};
+  const entry = entryOf(state, flow);
+  const isLocal = [spec?.externalTrafficPolicy, spec?.internalTrafficPolicy].includes('Local');
+  const isZonal = spec?.trafficDistribution || /topology/.test(Object.keys(metadata?.annotations ?? {}).join());
+  if (flow.spec.keepAlive || (entry === 'cloud' && (isLocal || isZonal))) return undefined;
+  const node = entry === 'cloud' ? workersOf(sheet).find((one) => state.machine(one)?.powered) : entry;
+  if (node === undefined || !state.machine(node)?.powered) return undefined;
+  const [tree] = questions.ask({ ask: 'serviceRules', node, service: service.slice('Service/'.length) }) ?? [];
+  if (tree === undefined || tree.stickySeconds > 0) return undefined;
+  const policy =
+    (flow.spec.from ?? 'outside') === 'outside' ? spec?.externalTrafficPolicy : spec?.internalTrafficPolicy;
+  const rules = tree.pickers.find((one) => one.isLocal === (policy === 'Local'))?.endpoints ?? [];
+  const podAt = (address: string): string | undefined =>
+    endpointsOf(state, service).find(({ ip }) => address.startsWith(`${ip}:`))?.pod ??
+    flow.endpoints.find((one) => one.address === address)?.pod;
+  return evenly(
+    service,
+    rules.map(({ address }) => podAt(address)),
+    1,
+  );
+}
+
+function byRoute({ state }: Sheet, flow: UsersView, key: string): Portion[] | undefined {
+  const route = state.object(key);
+  const isTuned = objectsOf(state, state.keysOfKind('Ingress')).some(({ metadata }) =>
+    /canary|affinity|upstream|load-balance/.test(Object.keys(metadata.annotations ?? {}).join()),
+  );
+  if (route === undefined || (route.kind === 'Ingress' && isTuned)) return undefined;
+  // Of several rules, the flow follows the only one that leads to all the pods that it has reached.
+  const reached = flow.endpoints.flatMap(({ pod, lately }) => (lately.sent > 0 && pod) || []);
+  const [rule = [], other] = backendsOf(route).filter(
+    (backends, _, { length }) =>
+      length === 1 ||
+      reached.every((pod) => backends.some(([service]) => endpointsOf(state, service).some((one) => one.pod === pod))),
+  );
+  const all = rule.reduce((sum, [, weight]) => sum + weight, 0);
+  if (other || all === 0) return undefined;
+  return rule.flatMap(([service, weight]) => {
+    const pods = endpointsOf(state, service).flatMap(({ pod, isReady }) => (isReady ? [pod] : []));
+    return evenly(service, pods, weight / all);
+  });
+}
