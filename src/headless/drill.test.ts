@@ -251,6 +251,17 @@ describe('a drill', () => {
     );
   });
 
+  it('does not report a shared list of addresses as calls', async () => {
+    const data = { CART_URL: 'http://cart', STOCK_URL: 'http://stock' };
+    const list = JSON.stringify({ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'all' }, data });
+    const apps = ['cart', 'stock'].map((name) =>
+      app(name, { container: { envFrom: [{ configMapRef: { name: 'all' } }] } }),
+    );
+    const markdown = asMarkdown(await drilled([list, apps.join('')], { kinds: [], entrances: [] }, { workers: 1 }));
+    expect(markdown).toContain('2 more calls are only suggested');
+    expect(markdown).not.toContain('Calls were found');
+  });
+
   it('finds local storage without a volume and volumes that are shared, and states a prefix once', async () => {
     const mounting = (volume: object) => ({
       container: { volumeMounts: [{ name: 'files', mountPath: '/files' }] },

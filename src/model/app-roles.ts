@@ -32,7 +32,9 @@ const ROLES = {
   store: anyWord(`${DATABASES} memcached dragonfly seaweedfs rustfs blobstore`),
   queue: anyWord(`${BROKERS} nats mosquitto emqx`),
   load: anyWord('loadgenerator loadgen load-generator load-test loadtest locust k6 bot virtual-customer'),
-  front: anyWord('frontend front-end front storefront web webapp webui www ui gateway proxy nginx portal'),
+  front: anyWord(
+    'frontend front-end front storefront web webapp webui www ui gateway proxy nginx portal public-api bff',
+  ),
 };
 
 /** The namespaces of controllers that belong to the cluster, and not to an app. */
@@ -61,7 +63,7 @@ function withoutProduct(
 ): [name: string, image: string] {
   const release = labels['app.kubernetes.io/instance'] ?? labels.release ?? '';
   const part = name.slice(release.length + 1);
-  const isProduct = KEEPS_DATA.test(release) || ROLES.telemetry.test(release);
+  const isProduct = [KEEPS_DATA, ROLES.store, ROLES.telemetry].some((words) => words.test(release));
   const isPart = (labels['app.kubernetes.io/component'] ?? labels.component) && name.startsWith(`${release}-`);
   if (!isProduct || !isPart || MAIN_PART.test(part)) return [name, image];
   return [part, (kind === 'Deployment' || !KEEPS_DATA.test(release)) && release.startsWith(image) ? '' : image];

@@ -54,6 +54,8 @@ export interface DrillCall {
   readonly to: string;
   /** The setting from which it is inferred. */
   readonly source: string;
+  /** Only a shared list of addresses, or the order of a Compose file, suggests it. */
+  readonly isDoubtful?: true;
   /** Why requests do without it. With `failing`, it has failed before any failure was played. */
   readonly off?: 'reader' | 'telemetry' | 'side' | 'queue' | 'start' | 'missing' | 'failing';
 }

@@ -99,7 +99,8 @@ export function networkOf(report: DrillReport, say: Namer): Section {
       : words.guarded(all);
   const ways = published.map(({ service, how, kind }) => `${say.name(service)} (${kind ?? how})`);
   const outside = when(ways.length, () => words.published(listOf([...new Set(ways)])));
-  const configured = groupsOf(calls, ({ from }) => from).map((own) =>
+  const found = calls.filter(({ isDoubtful }) => !isDoubtful);
+  const configured = groupsOf(found, ({ from }) => from).map((own) =>
     words.calls({
       name: say.name(own[0].from),
       names: say.names(
@@ -128,6 +129,7 @@ export function networkOf(report: DrillReport, say: Namer): Section {
     ...beyondPolicies,
     ...unread,
     ...configured,
+    ...when(calls.length > found.length, () => words.doubtful(calls.length - found.length)),
   ];
   const answer: Answer = {
     tone:

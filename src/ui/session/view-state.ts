@@ -64,7 +64,7 @@ export interface View {
   readonly isGivenRun: boolean;
   /** Objects of the editor's text that are drawn although they are not applied. */
   readonly preview?: readonly KubernetesObject[];
-  /** The keys of the workloads of the latest import. */
+  /** The keys of the imported workloads. */
   readonly imported?: readonly string[];
   readonly dockTab: DockTab;
   readonly sheet: Sheet | null;

@@ -18,6 +18,7 @@ import {
   USUAL_RATE,
 } from '../../model/drill.ts';
 import { causeOfFailure } from '../../model/failure-cause.ts';
+import { doubtsOf } from '../../model/guessed-calls.ts';
 import { splitKey } from '../../model/keys.ts';
 import { workloadsBehind } from '../../model/service-workloads.ts';
 import { startOrderOf } from '../../model/side-calls.ts';
@@ -189,6 +190,7 @@ function trafficOf(cluster: SimulatedCluster, settings: DrillSettings): Traffic 
   const usual = ([published, ofApp].find(({ length }) => length > 0) ?? distinct).filter(
     ({ how }, index) => index < MOST_ENTRANCES && (how !== 'guess' || index === 0),
   );
+  const { doubtful } = doubtsOf(map);
   const chosen = settings.entrances ?? usual.map(({ service }) => service);
   const others = [...services.keys()].filter(
     (key) => behind(key) !== '' && !distinct.some(({ service }) => service === key),
@@ -218,6 +220,7 @@ function trafficOf(cluster: SimulatedCluster, settings: DrillSettings): Traffic 
         from,
         to,
         source: source.text,
+        ...(doubtful.has(callId(from, to)) && { isDoubtful: true }),
         off: exists ? (usually ?? (isOn === false ? 'reader' : undefined)) : 'missing',
       };
     }),

@@ -8,6 +8,7 @@ import {
   type ImportResult,
   type Repository,
 } from '../../../model/import.ts';
+import { splitKey } from '../../../model/keys.ts';
 import { LessonError } from '../../../model/lessons/calls.ts';
 import { MOST_FILE_BYTES } from '../../../model/repository-files.ts';
 import { Button } from '../../kit/Button.tsx';
@@ -119,8 +120,12 @@ function ImportForm({ repository }: { readonly repository: Repository }): ReactN
       const done = await call(session, 'runImport', { plan });
       // An app needs the room of the panels.
       preferences.setState({ dockOpen: false });
-      session.view.setState({ sheet: null, imported: plan.workloads });
+      const { imported = [] } = session.view.getState();
+      // Earlier imports would push this one out of sight.
+      const earlier = imported.map((key) => splitKey(key).namespace).filter((one) => !plan.namespaces.includes(one));
+      const choices = Object.fromEntries(earlier.map((one) => [`namespace/${one}`, 'folded']));
       openView(session, 'apps');
+      session.view.setState({ sheet: null, imported: [...imported, ...plan.workloads], choices });
       if (done.refused.length + done.unready.length + done.assumed.length === 0) close(session);
       else setResult(done);
     } catch (error) {
