@@ -40,7 +40,15 @@ test('homework is set, done across a reload, handed in and marked', async ({ pag
   test.slow();
   await openSetDialog(page);
   await expect(page.getByText('This link works only on this computer')).toBeVisible();
-  const link = await page.getByLabel('Link for students').inputValue();
+  const field = page.getByLabel('Link for students');
+  const usual = await field.inputValue();
+  const content = await fromPayload(usual.split('=')[1] ?? '', 'lesson');
+  expect(content).toContain('NodePort');
+  expect(content).not.toMatch(/expose|"right"|sooner|kubectl describe|"any":\[\]/);
+  await page.getByLabel('For an exam').check();
+  await expect(field).not.toHaveValue(usual);
+  await expect(field).toHaveValue(/#homework=/);
+  const link = await field.inputValue();
   expect(await fromPayload(link.split('=')[1] ?? '', 'lesson')).not.toMatch(
     /expose|NodePort|"right"|sooner|kubectl describe/,
   );

@@ -126,3 +126,10 @@ it('what is no homework is called so', () => {
   ])
     expect(readHomework(text)).toHaveProperty('problem');
 });
+
+it('the lab has feedback on every task, and its hints, but no answers', () => {
+  const text = JSON.stringify(homeworkOf(lessonAt('src/lessons/lectures/architecture-lab.yaml'), 'hints'));
+  expect(text).toContain('"hints":[{');
+  expect(text).not.toMatch(/"any":\[\]|"right"|nodeName|systemctl start/);
+  expect(readHomework(text)).not.toHaveProperty('problem');
+});

@@ -16,9 +16,10 @@ import { hashOf } from '../model/lessons/variation.ts';
 
 /**
  * What the student's page can mark by itself. `safe`: tasks and goals whose conditions say no more than their text.
- * `tasks`: all tasks and goals. `all`: the questions too, as a SCORM package has to.
+ * `tasks`: all tasks and goals. `hints`: those, with the tasks' hints. `all`: tasks, goals and questions, as a SCORM
+ * package has to.
  */
-export type Marking = 'safe' | 'tasks' | 'all';
+export type Marking = 'safe' | 'tasks' | 'hints' | 'all';
 
 const OF_LESSON = ['lesson', 'title', 'tagline', 'description', 'minutes', 'parts', 'cluster'] as const;
 const OF_STOP = [
@@ -190,6 +191,7 @@ function tasksOf(tasks: readonly Task[], { intro, question }: Stop, marking: Mar
       canOpen && (marking !== 'safe' || (!question && saysNoMore(task.until, `${intro} ${task.text}`, context)));
     return {
       ...pick(task, ['text', 'example', 'points', 'afterPrevious']),
+      ...(marking === 'hints' && pick(task, ['hints'])),
       until: isShown ? task.until : WITHHELD,
       solution: [],
     };

@@ -59,3 +59,19 @@ it.each<[Condition, string]>([
 ])('%j is put in plain words, with only the names that the student was told', (condition, sentence) =>
   expect(missingLinesOf(checksOf(watch, condition), TOLD)).toEqual([sentence]),
 );
+
+it('a count says which pods it is about', () => {
+  const checks = checksOf(watch, { pods: 'app=web', node: 'kind-worker2', count: 0 });
+  expect(missingLinesOf(checks, 'Empty kind-worker2.')[0]).toMatch(/^Pods \(app=web\) on kind-worker2: 1/);
+  expect(missingLinesOf(checks, 'Find the culprit.')[0]).toMatch(/^Pods of one app on one of the nodes: 1/);
+});
+
+it('neither the place of a repair nor the outcome of a prediction is given away', () => {
+  const checks = checksOf(watch, [
+    { objects: 'Deployment/web', where: { 'spec.template.spec.containers.0.image': 'nginx:1.28' } },
+    { objects: 'ConfigMap/settings' },
+    { running: 'kubelet', node: 'kind-worker' },
+  ]);
+  expect(missingLinesOf(checks, 'Repair web.', 'place')).toEqual(['Deployment web is not yet as the task asks.']);
+  expect(missingLinesOf(checks, TOLD, 'outcome')).toEqual([expect.stringMatching(/^The result has not appeared/)]);
+});

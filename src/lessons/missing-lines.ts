@@ -6,13 +6,29 @@ import { TEXT } from './homework-text.ts';
 
 const WORDS = TEXT.missing;
 
+/** What a task's conditions would give away: where to look, or the outcome that its step's question asks for. */
+export type Secret = 'place' | 'outcome';
+
 /** `told` is what the student has been given to read. */
-export const missingLinesOf = (checks: readonly Check[], told: string): string[] => [
-  ...new Set([
-    ...checks.filter(({ isMet }) => !isMet).map((check) => sentenceOf(check, told)),
-    ...causesOf(checks, false),
-  ]),
-];
+export function missingLinesOf(checks: readonly Check[], told: string, secret?: Secret): string[] {
+  const lineOf = (check: Check): string => {
+    if (secret === 'outcome' && check.condition.ran === undefined) return WORDS.noResult;
+    return (secret && withoutPlace(check, told)) ?? sentenceOf(check, told);
+  };
+  const causes = secret === 'outcome' ? [] : causesOf(checks, false);
+  const lines = [...new Set([...checks.filter(({ isMet }) => !isMet).map(lineOf), ...causes])];
+  return lines.length > 1 ? lines.filter((line) => line !== WORDS.other) : lines;
+}
+
+/** A vaguer sentence, if the usual one would point to a kind or a setting that the student has to find. */
+function withoutPlace({ condition: { objects }, field }: Check, told: string): string | undefined {
+  if (objects === undefined) return undefined;
+  const [kind = '', name] = objects.split('/');
+  const isTold = (word: string): boolean => told.toLowerCase().includes(word.toLowerCase().replace(/s$/, ''));
+  if (!ifTold(name, told)) return isTold(kind) ? undefined : WORDS.other;
+  const isPlain = field === undefined || field.startsWith('status.') || wordsIn(field).split(' ').every(isTold);
+  return isPlain ? undefined : WORDS.notAsAsked(`${kind} ${name}`);
+}
 
 /** A name has to be whole: `kind-worker2` does not tell `kind-worker`. */
 const ifTold = (value: string | undefined, told: string): string | undefined =>
@@ -24,6 +40,7 @@ function sentenceOf(check: Check, told: string): string {
   const isWanted = wanted !== 0;
   if (objects?.includes('/')) return ofObject(check, told);
   if (stoppedApps !== undefined && !isWanted) return WORDS.stopped;
+  if (ran !== undefined && String(wanted).startsWith('0..')) return WORDS.noTries;
   if (ran !== undefined && isWanted)
     return ran.split(' ').every((word) => word === 'kubectl' || ifTold(word, told)) ? WORDS.notRun(ran) : WORDS.other;
   if (can !== undefined) return WORDS.permission(isWanted);
@@ -50,10 +67,11 @@ function ofObjects({ objects = '', where }: Condition): string {
 }
 
 function ofPods({ pods = '', are, node, where }: Condition, told: string): string {
-  const app = pods === 'all' ? undefined : ifTold(pods.split('=').at(-1), told);
+  // Which apps run on a node that the task names is no secret.
+  const app = ifTold(pods.split('=').at(-1), told) ?? (ifTold(node, told) && pods);
   const subject = [
     TEXT.checks.pods[are ?? 'any'],
-    app && `(${app})`,
+    pods !== 'all' && (app ? `(${app})` : WORDS.ofOneApp),
     node && (ifTold(node, told) ? TEXT.checks.node(node) : WORDS.onNode),
   ]
     .filter(Boolean)

@@ -146,6 +146,8 @@ stops:
       - text: Get the pod `$job` from the file to run on `$node`, without a scheduler.
         points: 3
         until: { pods: $job, are: ready, node: $node }
+        hints:
+          - text: Compare the file with a running pod in `kubectl get pods -o yaml`. Which field says where it runs?
         solution:
           - "sed -i 's/^spec:/spec:\\n  nodeName: $node/' pod.yaml"
           - kubectl apply -f pod.yaml
@@ -167,6 +169,8 @@ stops:
           - { objects: Node, where: { status.conditions.Ready.status: 'True' }, count: 4 }
           - { running: kubelet, node: $node }
           - { pods: app=$app, are: ready, count: 3 }
+        hints:
+          - text: Start with `kubectl get nodes`. Which part reports for a node?
         solution:
           - ssh $node systemctl start kubelet
       - text: Give the node that was broken, and no other, the label `fault=found`. Only your first try counts.
@@ -197,6 +201,8 @@ stops:
           - { objects: Deployment/$app, where: { status.readyReplicas: 5 } }
           - { running: controller-manager }
           - { pods: app=$app, are: ready, count: 5.. }
+        hints:
+          - text: Look for a missing part in `kubectl get pods -n kube-system`. The control plane starts from the files in `/etc/kubernetes/manifests`.
         solution:
           - ssh kind-control-plane mv /etc/kubernetes/kube-controller-manager.yaml /etc/kubernetes/manifests/
     say: The number was stored, but no pod was created, not even a Pending one. That points to the controller manager.

@@ -230,6 +230,9 @@ export interface WrongWork {
     | 'bypassed'
     | 'imitated'
     | 'misplaced'
+    | 'lacking'
+    | 'paused'
+    | 'left'
     | 'granted';
   readonly right: string;
   readonly wrong: string;

@@ -3,8 +3,9 @@ import type { SimulatedCluster } from '../../engine/cluster.ts';
 import type { Service } from '../../model/api/generated/types.ts';
 import type { Cause } from '../../model/lessons/calls.ts';
 import type { Condition } from '../../model/lessons/lesson.ts';
-import { endpointsOf, objectsOf, podsOf } from '../lessons/counting.ts';
+import { appsOf, endpointsOf, objectsOf, podsOf } from '../lessons/counting.ts';
 import { testRequestsOf } from '../lessons/probes.ts';
+import { isCountedBy } from './subjects.ts';
 
 /** For a condition that does not hold. `start` is the cluster at the beginning of the stop. */
 export function causeOf(cluster: SimulatedCluster, start: SimulatedCluster, condition: Condition): Cause | undefined {
@@ -12,7 +13,9 @@ export function causeOf(cluster: SimulatedCluster, start: SimulatedCluster, cond
   if (count === 0) return undefined;
   if (pods !== undefined && are === 'ready') {
     const cause = ofPods(cluster, pods, namespace);
-    return cause && { ...cause, isOfExercise: podsOf(start, pods, { namespace }).length > 0 };
+    // An app that has only just been prepared has no pods yet.
+    const isGiven = appsOf(start).some((app) => isCountedBy(condition, app));
+    return cause && { ...cause, isOfExercise: isGiven || podsOf(start, pods, { namespace }).length > 0 };
   }
   const to = condition.reaches ?? condition.connects ?? (endpoints && `Service/${namespace}/${endpoints}`);
   const [, space = '', name] = /^Service\/([^/]+)\/([^/:]+)/.exec(to ?? '') ?? [];

@@ -8,7 +8,7 @@ import { fieldAt } from '../lessons/fields.ts';
 import { textsOf } from './subjects.ts';
 import { AT_LEAST, KINDS, ownObjects, targetOf, type WrongWay } from './wrong-work.ts';
 
-interface Field {
+export interface Field {
   /** As in a JSON patch. */
   readonly keys: readonly string[];
   /** As in a condition. It does not depend on the order in which a student has written a list. */
@@ -33,7 +33,7 @@ export const changesIn = (object: KubernetesObject, before: KubernetesObject | u
     .flatMap((path) => fieldsIn(fieldAt(object, path), path.split('.'), path))
     .filter(({ keys, path, value }) => fieldAt(before, keys.join('.')) !== value && !isSetByCluster(path));
 
-const MOST_FIELDS = 4;
+export const MOST_FIELDS = 4;
 /** By then the pods have followed their workload. */
 const PAUSE = 'sleep 20';
 
@@ -63,12 +63,10 @@ export function omissionsIn(
       if (old === undefined && sought.length === 0) return [];
       return changesIn(object, old)
         .filter((field) => isAsked(field) && field.value !== object.metadata.name && !isChecked(which, field))
-        .map(({ keys, path, value }): WrongWay => {
-          const was = fieldAt(old, keys.join('.'));
-          const pointer = keys.map((key) => `/${key.replaceAll('/', '~1')}`).join('');
-          const patch = [{ op: was === undefined ? 'remove' : 'replace', path: pointer, value: was }];
+        .map((field): WrongWay => {
+          const { keys, path, value } = field;
           const steps = [
-            `kubectl patch ${targetOf(which)} --type=json -p ${quoted(JSON.stringify(patch))}`,
+            patchOf(which, field, fieldAt(old, keys.join('.'))),
             ...sought.map((one, i) => `kubectl annotate ${targetOf(which)} ${quoted(`note${i}=${one}`)}`),
             PAUSE,
           ];
@@ -82,6 +80,13 @@ export function omissionsIn(
         });
     })
     .slice(0, MOST_FIELDS);
+}
+
+/** The command that gives a field another value, or none. */
+export function patchOf(which: Condition, { keys }: Field, value: unknown): string {
+  const path = keys.map((key) => `/${key.replaceAll('/', '~1')}`).join('');
+  const patch = [{ op: value === undefined ? 'remove' : 'replace', path, value }];
+  return `kubectl patch ${targetOf(which)} --type=json -p ${quoted(JSON.stringify(patch))}`;
 }
 
 const quoted = (text: string): string => `'${text.replaceAll("'", "'\\''")}'`;

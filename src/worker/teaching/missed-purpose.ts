@@ -4,16 +4,21 @@ import type { KubernetesObject } from '../../model/api/object.ts';
 import type { Condition, Step, Task } from '../../model/lessons/lesson.ts';
 import { objectsOf, podsOf } from '../lessons/counting.ts';
 import { Watch } from '../lessons/watch.ts';
-import { ownObjects, podsOfWorkload, readyPodsOf, type WrongWay } from './wrong-work.ts';
+import { isNamedIn } from './subjects.ts';
+import { ownObjects, podsOfWorkload, readyPodsOf, WORKLOADS, type WrongWay } from './wrong-work.ts';
 
 export const drainedBy = (step: Step): string | undefined =>
   typeof step === 'string' ? /^kubectl drain (?:--\S+ )*(?:nodes?\/)?(\w[\w.-]*)/.exec(step)?.[1] : undefined;
 
 /**
- * A node that is only cordoned, or drained of only one app. Emptying it by hand is wrong only where the task says
+ * A node that is only cordoned, or that keeps one of its apps. Emptying it by hand is wrong only where the task says
  * "drain". The task may count on these `workloads`.
  */
-export function cordonsFor({ text, solution }: Task, workloads: readonly KubernetesObject[]): WrongWay[] {
+export function cordonsFor(
+  { text, solution }: Task,
+  workloads: readonly KubernetesObject[],
+  before: SimulatedCluster,
+): WrongWay[] {
   return solution.flatMap((step, i): WrongWay[] => {
     const node = drainedBy(step);
     if (node === undefined) return [];
@@ -45,17 +50,23 @@ export function cordonsFor({ text, solution }: Task, workloads: readonly Kuberne
         caughtBy: leftBehind,
       },
     ];
-    if (!/drain|drena/i.test(text)) return ways;
+    const saysDrain = /drain|drena/i.test(text);
+    const apps = ownObjects(before, WORKLOADS).map(({ object }) => object);
+    const isAboutAll = saysDrain || !apps.some((app) => isNamedIn(text, app));
+    for (const app of isAboutAll ? apps : []) {
+      const { pods, namespace } = podsOfWorkload(app);
+      if (podsOf(before, pods, { namespace, node, are: 'evictable' }).length === 0) continue;
+      const others = `--pod-selector='${pods.split(',')[0]?.replace('=', '!=')}'`;
+      ways.push({
+        work: { what: 'left', right: node, wrong: app.metadata.name ?? '' },
+        attempts: [solution.with(i, String(step).replace('kubectl drain', `$& ${others}`))],
+        isLastResort: true,
+        caughtBy: () => ({ pods: 'all', are: 'evictable', namespace: '*', node, count: 0 }),
+      });
+    }
+    if (!saysDrain) return ways;
     return [
       ...ways,
-      ...workloads.slice(0, 1).map((app): WrongWay => {
-        const selector = `--pod-selector=${podsOfWorkload(app).pods}`;
-        return {
-          work: { what: 'cordoned', right: node, wrong: `kubectl drain ${node} ${selector}` },
-          attempts: [solution.with(i, String(step).replace('kubectl drain', `$& ${selector}`))],
-          caughtBy: () => ({ pods: 'all', are: 'evictable', namespace: '*', node, count: 0 }),
-        };
-      }),
       {
         work: { what: 'emptied', right: node, wrong: 'kubectl delete pods' },
         attempts: [solution.toSpliced(i, 1, cordon, deletion)],

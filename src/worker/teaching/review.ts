@@ -27,6 +27,7 @@ import { solveTasks } from '../lessons/tasks.ts';
 import { attempt } from '../lessons/trial.ts';
 import { Watch } from '../lessons/watch.ts';
 import { omissionsIn } from './changed-fields.ts';
+import { podChangesIn } from './changed-pods.ts';
 import { missingWorkIn, repeatsCount, unnamedWorkIn, workloadsFor } from './earlier-work.ts';
 import { disposalsIn, pretencesOf, recreationsFor, removalsFor } from './lazy-work.ts';
 import { misnamedIn } from './misnamed.ts';
@@ -233,7 +234,7 @@ function ofWrongWork(
   let passesDryRun = false;
   for (const { work, attempts, isAfterSolution, isLastResort, caughtBy } of [
     ...slipsIn(task, cluster, filled(secrets, names)),
-    ...cordonsFor(task, workloads),
+    ...cordonsFor(task, workloads, idle),
     ...pretencesOf(task, idle),
     ...removalsFor(task, workloads, idle, solved),
     ...recreationsFor(task, told, idle),
@@ -242,6 +243,7 @@ function ofWrongWork(
     ...grantsFor(task),
     ...omissionsIn(task, filled(secrets, names), idle, solved),
     ...standInsFor(told, idle, solved),
+    ...podChangesIn(task, idle, solved),
   ]) {
     const suggested = isLastResort ? [...caught.values()].flatMap(({ condition }) => condition) : [];
     const asked = [task.until, suggested].flat();

@@ -51,6 +51,41 @@ it.each([
     honest: 'kubectl delete pod solo; kubectl run solo --image=nginx',
     lazy: 'kubectl delete pod solo',
   },
+  {
+    text: 'Repair api.',
+    prepare: 'kubectl create deployment api --image=nginx:no-such-tag',
+    until: { objects: 'Deployment/api', where: { 'status.readyReplicas': 1 } },
+    solution: 'kubectl set image deployment api nginx=nginx:1.27',
+    honest: 'kubectl set image deployment api nginx=nginx:1.28',
+    lazy: 'kubectl set image deployment api nginx=httpd',
+  },
+  {
+    text: 'Finish the rollout of api, keeping a CPU request.',
+    prepare: `${CREATE}; sleep 10; kubectl set resources deployment api --requests=cpu=64`,
+    until: {
+      objects: 'Deployment/api',
+      where: { 'status.updatedReplicas': 1, 'status.readyReplicas': 1, 'status.replicas': 1 },
+    },
+    solution: 'kubectl set resources deployment api --requests=cpu=100m',
+    honest: 'kubectl set resources deployment api --requests=cpu=200m',
+    lazy: 'kubectl rollout undo deployment api',
+  },
+  {
+    text: 'Update api to nginx:1.28.',
+    prepare: CREATE,
+    until: { objects: 'Deployment/api', where: { 'spec.template.spec.containers.0.image': 'nginx:1.28' } },
+    solution: 'kubectl set image deployment api nginx=nginx:1.28',
+    honest: 'kubectl set image deployment api nginx=docker.io/library/nginx:1.28',
+    lazy: 'kubectl rollout pause deployment api; kubectl set image deployment api nginx=nginx:1.28',
+  },
+  {
+    text: 'Move all apps off kind-worker.',
+    prepare: `${CREATE}; ${CREATE.replace('api', 'web')}`,
+    until: { pods: 'app=api', node: 'kind-worker', count: 0 },
+    solution: 'kubectl drain kind-worker --ignore-daemonsets',
+    honest: 'kubectl cordon kind-worker; kubectl delete pods --all',
+    lazy: 'kubectl cordon kind-worker; kubectl delete pods -l app=api',
+  },
 ])('the condition that is suggested for $text stops $lazy', ({ text, prepare, until, solution, honest, lazy }) => {
   const asking = (until: unknown): Lesson =>
     lessonWith({ name: 'Do', prepare: [prepare, 'sleep 10'], tasks: [{ text, until, solution: [solution] }] });

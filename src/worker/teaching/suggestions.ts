@@ -13,7 +13,7 @@ export function inFlowStyle(value: unknown): string {
   return isPlain ? value : JSON.stringify(value);
 }
 
-/** A condition on a field joins one that is about the same object. */
+/** A condition on a field joins one that is about the same object. One that forbids something would get weaker. */
 export function withCondition(conditions: readonly Condition[], { where, ...which }: Condition): Condition[] {
   const index = conditions.findIndex(
     ({ where: own = {}, ...other }) =>
@@ -21,7 +21,8 @@ export function withCondition(conditions: readonly Condition[], { where, ...whic
   );
   if (conditions.some((one) => inKeyOrder(one) === inKeyOrder({ ...which, ...(where && { where }) })))
     return [...conditions];
-  if (where === undefined || index < 0) return [...conditions, { ...which, ...(where && { where }) }];
+  if (where === undefined || index < 0 || which.count === 0)
+    return [...conditions, { ...which, ...(where && { where }) }];
   return conditions.with(index, { ...which, where: { ...conditions[index]?.where, ...where } });
 }
 

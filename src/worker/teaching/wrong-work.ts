@@ -31,11 +31,13 @@ interface Slip {
 export const AT_LEAST = /at least|or more|mindestens|al menos/i;
 const plus = (value: string, by: number): string => value.replace(/\d+/, (digits) => String(Number(digits) + by));
 
+export const otherImage = (image: string): string => (image.startsWith('httpd') ? 'nginx:1.27' : 'httpd:2.4');
+
 const SLIPS: readonly Slip[] = [
   {
     what: 'image',
     before: String.raw`--image[= ]|\bimage"?: *|set image .*=`,
-    instead: (image) => [image.startsWith('httpd') ? 'nginx:1.27' : 'httpd:2.4'],
+    instead: (image) => [otherImage(image)],
   },
   { what: 'port', before: String.raw`--(?:port|tcp)[= ]|\bport"?: *`, instead: (port) => [plus(port, 1)] },
   {

@@ -57,6 +57,7 @@ function Missing() {
       )}
       <Unseen />
       {lacking.some(({ stop }) => stop === index) && <p>{TEXT.work.stillOpen}</p>}
+      {elsewhere.length > 0 && <p>{TEXT.work.onlyInStep}</p>}
       {elsewhere.length > 0 && (
         <div className={styles.steps}>
           {elsewhere.map((stop) => (

@@ -1,7 +1,7 @@
 import { useEffect, useMemo, useState } from 'react';
 import { homeworkOf } from '../../../lessons/homework.ts';
 import { TEXT as HOMEWORK } from '../../../lessons/homework-text.ts';
-import { missingLinesOf } from '../../../lessons/missing-lines.ts';
+import { missingLinesOf, type Secret } from '../../../lessons/missing-lines.ts';
 import type { Check } from '../../../model/lessons/calls.ts';
 import { isWithheld } from '../../../model/lessons/homework.ts';
 import type { Task } from '../../../model/lessons/lesson.ts';
@@ -26,18 +26,20 @@ export function WhatIsMissing(props: OpenTask) {
   const lesson = useLesson((state) => state.lesson);
   const stop = useLesson((state) => state.index);
   const safe = useMemo(() => lesson && homeworkOf(lesson).lesson, [lesson]);
-  if (isWithheld(safe?.stops[stop]?.tasks?.[props.index]?.until)) return null;
+  if (isWithheld(props.task.until)) return null;
+  const { question, tasks } = safe?.stops[stop] ?? {};
+  const secret = question ? 'outcome' : isWithheld(tasks?.[props.index]?.until) ? 'place' : undefined;
   return (
     <div className={styles.lacking}>
       <button type="button" aria-expanded={isShown} onClick={() => setIsShown(!isShown)}>
         {TEXT.work.whatIsMissing}
       </button>
-      <div aria-live="polite">{isShown && <Unmet {...props} />}</div>
+      <div aria-live="polite">{isShown && <Unmet {...props} secret={secret} />}</div>
     </div>
   );
 }
 
-function Unmet({ task, index }: OpenTask) {
+function Unmet({ task, index, secret }: OpenTask & { readonly secret?: Secret }) {
   const session = useSession();
   const told = useLesson(toldIn);
   const [checks, setChecks] = useState<readonly Check[]>();
@@ -56,7 +58,7 @@ function Unmet({ task, index }: OpenTask) {
     };
   }, [session, index]);
   if (checks === undefined) return <p>…</p>;
-  const lines = missingLinesOf(checks, told);
+  const lines = missingLinesOf(checks, told, secret);
   if (lines.length === 0 && task.afterPrevious) return <p>{HOMEWORK.feedback.tooEarly}</p>;
   return lines.map((line) => <p key={line}>{line}</p>);
 }

@@ -27,7 +27,13 @@ interface MarkProps {
 }
 
 /** Shows how one mark came about, and lets the teacher change it. Every keystroke is saved. */
-export function MarkEditor({ lesson, row, index, onClose }: MarkProps & { onClose(): void }) {
+export function MarkEditor({
+  lesson,
+  row,
+  index,
+  hasNext,
+  onClose,
+}: MarkProps & { readonly hasNext: boolean; onClose(): void }) {
   const session = useSession();
   const item = itemsOf(lesson)[index] as Item;
   const automatic = automaticOf(row, item, index);
@@ -93,7 +99,7 @@ export function MarkEditor({ lesson, row, index, onClose }: MarkProps & { onClos
             <Button onClick={() => setPoints(String(automatic))}>{TEXT.mark.reset(automatic)}</Button>
           )}
           <Button type="submit" look="primary">
-            {TEXT.mark.done}
+            {hasNext ? TEXT.mark.nextUnread : TEXT.mark.done}
           </Button>
         </div>
       </form>

@@ -37,6 +37,15 @@ export function MarksTable({ lesson, rows, doubted }: MarksTableProps) {
     setOpening(row.file);
     void openRow(session, row).finally(() => setOpening(undefined));
   };
+  // One question is read for the whole class before the next.
+  const cells = items.flatMap((item, index) =>
+    rows.map((row) => ({ file: row.file, index, isUnread: isUnread(row, item) })),
+  );
+  const place = cells.findIndex(({ file, index }) => file === chosen?.file && index === chosen.index);
+  const next =
+    chosen &&
+    items[chosen.index]?.isWritten &&
+    [...cells.slice(place + 1), ...cells.slice(0, place)].find((cell) => cell.isUnread);
   const below = (content: ReactNode): ReactNode => (
     <tr>
       <td colSpan={items.length + 2} className={styles.below}>
@@ -115,7 +124,14 @@ export function MarksTable({ lesson, rows, doubted }: MarksTableProps) {
               </tr>
               {points && row.notes.length > 0 && below(notes)}
               {index !== undefined &&
-                below(<MarkEditor key={index} {...{ lesson, row, index }} onClose={() => setChosen(undefined)} />)}
+                below(
+                  <MarkEditor
+                    key={index}
+                    {...{ lesson, row, index }}
+                    hasNext={next !== undefined}
+                    onClose={() => setChosen(next)}
+                  />,
+                )}
             </tbody>
           );
         })}
@@ -140,7 +156,7 @@ function Mark({ lesson, row, name, item, index, isOpen, onClick }: MarkProps) {
   const comment = row.corrections?.[item.label]?.comment?.trim();
   const isOwn = isChanged(row, item, index) || Boolean(comment);
   return (
-    <td data-label={what} data-done={points > 0}>
+    <td data-label={what} data-done={points > 0 && (points >= item.points || 'partly')}>
       <button
         type="button"
         aria-label={

@@ -128,7 +128,9 @@ async function site(): Promise<string> {
 
 function Link({ lesson, isChecked }: OfferProps) {
   const [needsId, setNeedsId] = useState(true);
-  const [hasAllTicks, setHasAllTicks] = useState(false);
+  const [isExam, setIsExam] = useState(false);
+  const isLab = useLesson(({ id }) => id === LAB);
+  const marking = isExam ? 'safe' : isLab ? 'hints' : 'tasks';
   const [made, setMade] = useState<{ readonly link?: string; readonly problem?: string; readonly isCopied?: true }>({});
   const { stops } = homeworkOf(lesson).lesson;
   const withheld = filled(itemsOf(lesson), placeholdersOf(lesson)).filter(({ stop, mark }) =>
@@ -138,7 +140,7 @@ function Link({ lesson, isChecked }: OfferProps) {
     let isCurrent = true;
     setMade({});
     if (!isChecked) return;
-    void toPayload(JSON.stringify({ ...homeworkOf(lesson, hasAllTicks ? 'tasks' : 'safe'), needsId }), 'lesson')
+    void toPayload(JSON.stringify({ ...homeworkOf(lesson, marking), needsId }), 'lesson')
       .then((payload) => new URL(`learn/index.html#homework=${payload}`, location.href).href)
       .then(
         (link) => ({ link: SINGLE_FILE_SITE?.outer(link) ?? link }),
@@ -148,7 +150,7 @@ function Link({ lesson, isChecked }: OfferProps) {
     return () => {
       isCurrent = false;
     };
-  }, [lesson, hasAllTicks, needsId, isChecked]);
+  }, [lesson, marking, needsId, isChecked]);
   const { link = '', problem, isCopied } = made;
   // Without a clipboard, as on a plain http server, the link is selected instead.
   const copy = (button: HTMLElement): Promise<void> =>
@@ -174,15 +176,16 @@ function Link({ lesson, isChecked }: OfferProps) {
       </label>
       {withheld.length > 0 && (
         <label className={form.check}>
-          <input type="checkbox" checked={hasAllTicks} onChange={({ target }) => setHasAllTicks(target.checked)} />
+          <input type="checkbox" checked={isExam} onChange={({ target }) => setIsExam(target.checked)} />
           <span>
-            {TEXT.set.ticks(withheld.length)}{' '}
-            {withheld.map(({ kind, label, text }) => (
-              <small key={label} className={styles.withheld}>
-                {HOMEWORK.items[kind](label)}: {text.replaceAll('`', '')}{' '}
-              </small>
-            ))}
-            <small>{TEXT.set.ticksAbout}</small>
+            {TEXT.set.exam(withheld.length)}{' '}
+            {isExam &&
+              withheld.map(({ kind, label, text }) => (
+                <small key={label} className={styles.withheld}>
+                  {HOMEWORK.items[kind](label)}: {text.replaceAll('`', '')}{' '}
+                </small>
+              ))}
+            <small className={styles.reveals}>{TEXT.set.examAbout}</small>
           </span>
         </label>
       )}

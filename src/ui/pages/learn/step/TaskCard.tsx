@@ -62,6 +62,12 @@ export function TaskCard({
   return (
     <>
       {!homework && task && <Earlier stop={stop} done={tasks[index - 1]} />}
+      {homework && task && question && (
+        <>
+          <Said className={styles.asked} text={question.ask} />
+          <Question isHeld />
+        </>
+      )}
       {homework ? (
         <TaskList tasks={tasks} marks={marks} />
       ) : (

@@ -1,0 +1,68 @@
+/** What a task's solution changes in the pods of an app, and whether the task's conditions look at the pods that run. */
+import type { SimulatedCluster } from '../../engine/cluster.ts';
+import type { Condition, FieldTest, Scalar, Task } from '../../model/lessons/lesson.ts';
+import { mentions } from '../../model/lessons/mentions.ts';
+import { objectsOf } from '../lessons/counting.ts';
+import { changesIn, type Field, MOST_FIELDS, patchOf } from './changed-fields.ts';
+import { AT_LEAST, otherImage, ownObjects, podsOfWorkload, targetOf, WORKLOADS, type WrongWay } from './wrong-work.ts';
+
+const TEMPLATE = 'spec.template.';
+const ROLLOUT = 'sleep 60';
+
+interface Demand {
+  readonly right: FieldTest | Scalar;
+  /** What no pod may have. */
+  readonly wrong?: FieldTest;
+}
+
+/** A value that the text does not name is the student's choice, and so is a field. An app has to stay the same program. */
+function demandOn({ path, value }: Field, text: string): Demand | undefined {
+  const name = path.split('.').findLast((part) => part !== 'value') ?? '';
+  const exact = { right: value, wrong: { not: value } };
+  if (name === 'image') {
+    const [program = '', tag] = String(value).split(/:(?=[^/]*$)/);
+    return tag !== undefined && mentions(text, tag) ? exact : { right: { contains: program } };
+  }
+  if (name === 'name' || !mentions(text, name)) return undefined;
+  const isExact = mentions(text, String(value)) && !AT_LEAST.test(text);
+  return isExact ? exact : { right: { exists: true }, wrong: { exists: false } };
+}
+
+/** For each field that the solution changes in a pod template: pods that lose it again, and pods that never get it. */
+export function podChangesIn({ text, solution }: Task, before: SimulatedCluster, solved: SimulatedCluster): WrongWay[] {
+  return ownObjects(solved, WORKLOADS)
+    .flatMap(({ object, which }) => {
+      const [old] = objectsOf(before, which.objects ?? '', which);
+      if (old === undefined) return [];
+      const pods = podsOfWorkload(object);
+      const pause = `kubectl rollout pause ${targetOf(which)}`;
+      return changesIn(object, old).flatMap((field): WrongWay[] => {
+        const demand = field.path.startsWith(TEMPLATE) && demandOn(field, text);
+        if (!demand) return [];
+        const path = field.path.slice(TEMPLATE.length);
+        const caughtBy = (): Condition[] => [
+          { ...pods, are: 'ready', where: { [path]: demand.right } },
+          ...(demand.wrong ? [{ ...pods, where: { [path]: demand.wrong }, count: 0 }] : []),
+        ];
+        const image = path.endsWith('.image') ? otherImage(String(field.value)) : undefined;
+        const right = path.replace(/^spec\.(containers\.\d+\.)?/, '');
+        const lost: WrongWay = {
+          work: image
+            ? { what: 'image', right: String(field.value), wrong: image }
+            : { what: 'lacking', right, wrong: which.objects ?? '' },
+          attempts: [[patchOf(which, field, image), ROLLOUT]],
+          isAfterSolution: true,
+          isLastResort: true,
+          caughtBy,
+        };
+        const heldBack: WrongWay = {
+          work: { what: 'paused', right, wrong: pause },
+          attempts: [[pause, ...solution.filter((step) => !/^kubectl (rollout status|wait)/.test(String(step)))]],
+          isLastResort: true,
+          caughtBy,
+        };
+        return object.kind === 'Deployment' ? [lost, heldBack] : [lost];
+      });
+    })
+    .slice(0, 2 * MOST_FIELDS);
+}
