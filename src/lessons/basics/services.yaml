@@ -168,7 +168,7 @@ stops:
     intro: >-
       A Service sends requests to the ready pods that have every label in its `selector`. A colleague's test pod also has `app: shop`, so some customers now read that everything is free.
     tasks:
-      - text: Keep customers away from the test pod, but let it run. You can drag labels in the picture, or edit the file.
+      - text: Keep customers away from the test pod, without touching that pod. Drag a label onto the Service, or edit its file.
         until: [{ endpoints: shop, count: 2 }, { objects: Service/shop, where: { spec.selector.track: stable } }]
         hints:
           - when: { pods: preview, count: 0 }

@@ -281,7 +281,7 @@ stops:
         afterPrevious: true
         until: [{ pods: app=baskets, count: 0 }, { objects: StatefulSet/baskets, where: { spec.replicas: 0 } }]
         solution: [kubectl scale statefulset baskets --replicas=0]
-      - text: The cook has spilled soup on the left disk. Get rid of it with kubectl, keep the other, and reopen with two pods.
+      - text: The cook has spilled soup on disk 0. Find its claim with `kubectl get pvc`, delete only that one, and reopen with two pods.
         afterPrevious: true
         until:
           - { pods: app=baskets, are: ready, count: 2 }
@@ -292,7 +292,7 @@ stops:
             text: Disk 1 went with its claim, and so did a customer's basket. Start this step again.
           - when: { file: /data/soup, in: baskets-0 }
             text: The pod has its old disk back, soup and all. A disk goes only with its claim, and only once no pod uses it.
-          - text: List the claims with `kubectl get pvc`. A StatefulSet creates any that are missing.
+          - text: Put the name of the claim after `kubectl delete pvc`. A StatefulSet creates any that are missing.
         solution: [kubectl delete pvc data-baskets-0, kubectl scale statefulset baskets --replicas=2]
     say: The name and the disk belong together. Copying data between the pods is still the database's own job.
 

@@ -172,10 +172,17 @@ async function setUp(session: Session, { steps, subject, choices = {} }: Example
  */
 export async function trySuggestion(
   session: Session,
-  { idea, example: name, choices: own }: Suggested,
+  suggested: Suggested,
   cluster?: Example['cluster'],
 ): Promise<void> {
   const { mirror, view, source } = session;
+  // A reader who has asked who does the work sees those parts replace a deleted pod.
+  const showsParts = view.getState().choices.parts === LEVELS.parts.parts;
+  const {
+    idea,
+    example: name,
+    choices: own,
+  }: Suggested = showsParts && suggested.idea === 'replicas' ? SHOP : suggested;
   const [{ examples }, { NEW_SHOP, stepsOnOwnShop }, shop] = await Promise.all([
     loadPicture(idea),
     import('./own-shop.ts'),
@@ -200,7 +207,7 @@ export async function trySuggestion(
   focusPrompt();
   const isExample = !hasOwnWork(session);
   const subject = idea === SHOP.idea ? undefined : SHOP_OBJECTS[0];
-  await setUp(session, { ...example, choices, subject, steps: stepsOnOwnShop(mirror, idea) }, LOOK_FIRST_MS);
+  await setUp(session, { ...example, choices, subject, steps: stepsOnOwnShop(mirror, suggested.idea) }, LOOK_FIRST_MS);
   if (isExample) noteAsExampleSoon(session);
 }
 

@@ -49,13 +49,16 @@ export function YourTurn({ stop }: { readonly stop: Stop }) {
 /** Quotes and the spaces between words make no difference to these commands. */
 const wordsOf = (line: string): string[] => line.replace(/['"]/g, '').trim().split(/\s+/);
 
+/** kubectl takes a kind in the singular too. */
+const kindIn = (word?: string): string | undefined => word?.replace(/^(node|pod|deployment|service)s$/, '$1');
+
 function Prompt({ command, onRun }: { readonly command: string; onRun(): void }) {
   const [line, setLine] = useState('');
   const [problem, setProblem] = useState<string>();
   const submit = (event: FormEvent): void => {
     event.preventDefault();
     const [typed, wanted] = [wordsOf(line), wordsOf(command)];
-    const wrong = [...wanted, undefined].findIndex((word, i) => word !== typed[i]);
+    const wrong = [...wanted, undefined].findIndex((word, i) => kindIn(word) !== kindIn(typed[i]));
     if (wrong < 0) onRun();
     else setProblem(TEXT.yourTurn.mistyped(wanted.slice(0, wrong).join(' ') || 'none'));
   };
