@@ -4,6 +4,7 @@ import { appMapOf } from './app-map.ts';
 import { roleOf } from './app-roles.ts';
 import type { ObjectStore } from './object-store.ts';
 import { callsBackOf, startOrderOf } from './side-calls.ts';
+import { databaseIn } from './workload-data.ts';
 
 const mapOf = (...given: object[][]) => {
   const all = given.flat() as KubernetesObject[];
@@ -47,6 +48,9 @@ describe('calls', () => {
     ['DSN', 'me:pass.io@tcp(db:3306)/d', ['db']],
     ['DB', 'jdbc:postgresql://pg.eu.rds.amazonaws.com/d', ['outside pg.eu.rds.amazonaws.com:5432']],
     ['PAY_URL', 'https://key@api.stripe.com/v1', ['outside api.stripe.com:443']],
+    ['DB_HOST', '"db"', ['db']],
+    ['AMQP_VIRTUAL_HOST', 'orders', []],
+    ['CI_HOST', 'https://xxxxxxx', []],
     ['SMTP_HOST', '192.0.2.7', ['outside 192.0.2.7:']],
     ['STORE', 'dnssrv+_grpc._tcp.db', ['db']],
     ['STORE', 'dns:///db', ['db']],
@@ -203,7 +207,7 @@ it('a store that only a Job names is likely called by the workloads with its ima
 
 describe('where a name misleads', () => {
   const serving = (image: string, port: number) => ({
-    container: { image, ports: [{ containerPort: port }] },
+    container: { name: 'main', image, ports: [{ containerPort: port }] },
     port: { port },
   });
 
@@ -220,6 +224,18 @@ describe('where a name misleads', () => {
   it('a flag for the name of a Service is a call if it says which Service', () => {
     const container = { args: ['--scraper-service-name=shop-scraper', '--own-service-name=db'] };
     expect(targetsOf({ container }, app('shop-scraper'))).toEqual(['shop-scraper']);
+  });
+
+  it('users do not enter at a worker that calls its coordinator', () => {
+    const { entrances } = mapOf(app('sql-worker', { env: { DISCOVERY_URL: 'http://sql-main' } }), app('sql-main'));
+    expect(entrances.map(({ service }) => service)).toEqual(['Service/default/sql-main']);
+  });
+
+  it('an arbiter keeps no data', () => {
+    const [member, arbiter] = ['mongo', 'mongo-arbiter'].map(
+      (name) => mapOf(app(name, serving('mongo', 27_017))).workloads.map(databaseIn)[0],
+    );
+    expect([member?.image, arbiter]).toEqual(['mongo', undefined]);
   });
 
   it('the ports tell a database from an app that is built for one, and a web proxy from another gateway', () => {

@@ -171,7 +171,7 @@ function scorerOf({ behind, calls, workloads }: Known): (entrance: Entrance) => 
       // A load generator shows where users are expected.
       (roles.includes('load') ? 40 : 0) -
       (isBehind ? 40 : 0) -
-      (/admin[^/]*$/.test(key) ? 60 : 0) -
+      (/admin[^/]*$|-(workers?|agent)$/.test(key) ? 60 : 0) -
       (path === '/' ? 0 : 10)
     );
   };

@@ -24,7 +24,7 @@ export const FACADE = /-(?:meta|api|rest|client)$/;
 
 const ROLES = {
   tool: anyWord(
-    'mailhog maildev mailpit mailcatcher smtp4dev mailserver inbucket smtp logserver seq dozzle graylog adminer pgadmin pgadmin4 pgweb phpmyadmin mongo-express redis-commander redisinsight kafka-ui kafdrop akhq flower swagger kiali kubernetes-dashboard hystrix-dashboard eureka consul',
+    'mailhog maildev mailpit mailcatcher smtp4dev mailserver inbucket smtp logserver seq dozzle graylog adminer pgadmin pgadmin4 pgweb phpmyadmin mongo-express redis-commander redisinsight nats-box toolbox kafka-ui kafdrop akhq flower swagger kiali kubernetes-dashboard hystrix-dashboard eureka consul',
   ),
   telemetry: anyWord(
     'otel otelcol opentelemetry collector jaeger zipkin tempo loki prometheus alertmanager grafana kibana statsd datadog wavefront fluentd fluent-bit logstash promtail alloy tracing telemetry metrics exporter',
@@ -33,7 +33,7 @@ const ROLES = {
   queue: anyWord(`${BROKERS} nats mosquitto emqx`),
   load: anyWord('loadgenerator loadgen load-generator load-test loadtest locust k6 bot virtual-customer'),
   front: anyWord(
-    'frontend front-end front storefront web webapp webui www ui gateway proxy nginx portal public-api bff',
+    'frontend front-end front(?!\\d) storefront web webapp webui www ui gateway proxy nginx portal public-api bff',
   ),
 };
 

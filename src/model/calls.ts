@@ -6,6 +6,7 @@
 import type { Service } from './api/generated/types.ts';
 import type { KubernetesObject } from './api/object.ts';
 import { HIGHEST_WEB_PORT, roleOf } from './app-roles.ts';
+import { isAssumed } from './assumed.ts';
 import { keyOf } from './keys.ts';
 import { type Mention, mentionsIn } from './mentions.ts';
 import type { ObjectStore } from './object-store.ts';
@@ -72,6 +73,8 @@ export function callsByHost(store: ObjectStore, workload: KubernetesObject, owne
     // The client of a server with a port of its own usually adds that port to a URL that has none.
     const lacksPort = call.scheme?.startsWith('http') && call.source.text.endsWith(call.host);
     if (lacksPort && found?.spec.ports?.every(({ port }) => port > HIGHEST_WEB_PORT)) call.port = undefined;
+    // A stand-in has only the main port of the real server.
+    if (found && isAssumed(found) && !found.spec.ports?.some(({ port }) => port === call.port)) call.port = undefined;
     const service = keyOf('Service', ...named);
     const server = operatedAt(store, service, servers);
     if (server && (found || isCertain || call.port || call.host !== server.metadata.name))
@@ -167,7 +170,7 @@ export function portOfCall({ port }: Pick<InferredCall, 'port'>, service: Servic
 }
 
 const LABEL = /^[a-z](?:[a-z0-9-]{0,61}[a-z0-9])?$/;
-const NO_SERVICES = ['localhost', 'true', 'false', 'none'];
+const NO_SERVICE = /^(?:localhost|true|false|none|x{3,}|change-?me)$/;
 
 /** The Service that a pod's resolver would find: `db`, `db.shop`, `db-0.db` or `db-0.db.shop.svc.cluster.local`. */
 export function serviceNamed(
@@ -178,7 +181,7 @@ export function serviceNamed(
   const short = host.replace(/\.svc(?:\.cluster(?:\.local\.?)?)?$/, '');
   const labels = short.split('.');
   const [last = '', beforeLast = ''] = labels.toReversed();
-  if (labels.length === 1) return LABEL.test(host) && !NO_SERVICES.includes(host) ? [own, host] : undefined;
+  if (labels.length === 1) return LABEL.test(host) && !NO_SERVICE.test(host) ? [own, host] : undefined;
   if (labels.length > 3 || labels.includes('') || !LABEL.test(beforeLast)) return undefined;
   if (short !== host || store.get('Namespace', '', last) !== undefined) return [last, beforeLast];
   const headless = labels.length === 2 ? (store.get('Service', own, last) as Service | undefined) : undefined;

@@ -28,7 +28,8 @@ const NAMES_A_HOST = /(?:^|[_.-])(?:host|hosts|hostname|addr|address)$/i;
 const NAMES_A_SERVER = /_(?:service|svc|server)$/i;
 const MAY_NAME_A_HOST =
   /host|addr|server|endpoint|url|uri|broker|backend|upstream|discovery|(?:service|svc|nodes|seeds|peers|quorum|points|target|remote|gateway|fqdn|connect)$/i;
-const NAMES_NO_PEER = /no_proxy|allowed|origin|listen|bind|image|(?:password|[_.-]type|port.?name)$/i;
+const NAMES_NO_PEER =
+  /no_proxy|allowed|origin|listen|bind|image|(?:password|[_.-]type|port.?name|virtual.?host|[_.-]vhost)$/i;
 
 /** `--upstream=api`, `--brokers one,two` and `--redis shop-redis`, but not `--publish-service=proxy`. */
 function isFlagFor(host: string, before: string): boolean {
@@ -48,7 +49,7 @@ const withDefaults = (text: string): string =>
     .replace(/\$\((?!KUBERNETES)(\w+)_SERVICE_HOST\)/g, (_, name: string) => name.toLowerCase().replaceAll('_', '-'));
 
 export function* mentionsIn(text: string, name: string, where: string): Generator<Mention> {
-  const value = withDefaults(text);
+  const value = withDefaults(text).replace(/^(["'])([\w.:-]+)\1$/, '$2');
   const isVariable = where === 'env';
   if (isVariable && NAMES_NO_PEER.test(name)) return;
   for (const { 0: word, index } of value.matchAll(WORD)) {

@@ -19,7 +19,7 @@ const OF_SETTINGS = ['configMap', 'secret', 'projected', 'downwardAPI', 'image']
 
 /** Parts of a database's installation that keep none of its data. */
 const DATALESS = anyWord(
-  'exporter metrics express commander ui proxy haproxy router controller cli sentinel connect registry',
+  'exporter metrics express commander ui proxy haproxy router controller cli box sentinel arbiter connect registry',
 );
 
 const isCompanion = (name: string): boolean => HELPER.test(name) || DATALESS.test(name) || FACADE.test(name);

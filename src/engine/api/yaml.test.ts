@@ -45,6 +45,11 @@ describe('what only kubectl reads', () => {
     expect(documents).toMatchObject([{ value: { a: 3, b: 2 }, remark }]);
   });
 
+  test('over a thousand descriptions may be indented too little', () => {
+    const text = "- description: x\n  of:\n    description: 'It''s one\n    line.'\n".repeat(1100);
+    expect(valuesOf(text)).toEqual([Array(1100).fill({ description: 'x', of: { description: "It's one line." } })]);
+  });
+
   test('lines inside brackets and quotes may begin anywhere', () => {
     expect(valuesOf('a:\n  b: [\n    1,\n  ]\n  c: {\n"d": [\n1\n]\n  }\n  e: "x\ny"\n')).toEqual([
       { a: { b: [1], c: { d: [1] }, e: 'x y' } },

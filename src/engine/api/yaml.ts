@@ -169,7 +169,7 @@ function readDocument(source: string, line: number, schema: Schema): YamlDocumen
       if (reason === 'duplicated mapping key' && remark === undefined) {
         remark = `${at.message}: the last value counts`;
       } else if (reason === 'deficient indentation' && !moved.has(row) && repair < repairs) {
-        text = indented(text, row);
+        text = indented(repair === Math.floor(repairs / 2) ? withDescriptionsIndented(text) : text, row);
         moved.add(row);
       } else return explained(text, line, at);
     }
@@ -182,6 +182,10 @@ function indented(text: string, line: number): string {
   for (let i = 0; i < line; i++) start = text.indexOf('\n', start) + 1;
   return `${text.slice(0, start)}${' '.repeat(INDENT)}${text.slice(start)}`;
 }
+
+/** A large CRD can have thousands of such lines, all in its descriptions. */
+const withDescriptionsIndented = (text: string): string =>
+  text.replace(/^ *description: (?:(?:'[^']*')+|"(?:[^"\\]|\\.)*")/gms, (one) => one.replaceAll('\n', '\n '));
 
 /** An error, and the character that nobody sees and that may be its reason. */
 function explained(text: string, line: number, error: YamlError): YamlError {

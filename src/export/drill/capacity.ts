@@ -81,6 +81,9 @@ export function capacityOf({ survey, rows }: DrillReport, say: Namer): Answer {
       return words.total(sizeOf({ cpus: cpus(millis), gibs: gibs(bytes) }));
     }),
     ...when(hasVerdict && (declaresMore || (hasRequests && !isOnSmallNodes(survey))), () => `${onSmall}.`),
+    ...when(hasRequests && standIns.length, () =>
+      words.standIns({ names: say.names(standIns, 3), count: standIns.length }),
+    ),
     ...when(crowded.length, () => words.crowded(say.names(crowded, 3))),
     ...(largest && (crowded.length > 0 || !isSmallEnough)
       ? [
@@ -109,9 +112,6 @@ export function capacityOf({ survey, rows }: DrillReport, say: Namer): Answer {
     ...sizes,
     ...when(crowded.length > 0 && !enough, () => words.noSize),
     ...when(!hasRequests || lead === noVerdict, () => words.measure),
-    ...when(hasRequests && standIns.length, () =>
-      words.standIns({ names: say.names(standIns, 3), count: standIns.length }),
-    ),
   ];
   return { tone, lead, rest, essential: main.length };
 }

@@ -108,6 +108,7 @@ function outcomeOf(report: DrillReport, workload: string, kind: PlayedKind): Out
   if (own && survey.sharingVolumes.includes(workload)) return { tone: 'warn', text: WORDS.sharing, row: own };
   if (own && survey.unprobed.includes(workload)) return { tone: 'warn', text: WORDS.unprobed, row: own };
   const row = dropping ?? unnoticed;
+  if (!row && isUncounted(survey, workload)) return { tone: 'unknown', text: WORDS.uncounted, row: own };
   return row ? { tone: 'warn', text: WORDS.drops, row } : { tone: 'good', text: WORDS.up, row: own };
 }
 

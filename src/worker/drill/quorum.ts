@@ -12,7 +12,7 @@ const VOTING_IMAGE = anyWord('etcd zookeeper keeper cockroach cockroachdb redpan
 const VOTING_SETTING =
   /storage "raft"|bootstrap[-_]expect|initial_(master|cluster_manager)_nodes|quorum[._](voters|bootstrap)|pause_minority|--replSet|REPLICA_SET_NAME/i;
 /** These share the settings of the members that vote. */
-const FOLLOWER = /-(workers?|data|ingest|coordinating|client|broker|replicas?|read|slave)$/;
+const FOLLOWER = /-(workers?|agent|runner|data|ingest|coordinating|client|broker|replicas?|read|slave)$/;
 
 export function quorumOf(store: ObjectStore, workload: KubernetesObject): Standing['quorum'] {
   const template = podTemplateOf(workload);

@@ -45,3 +45,14 @@ it('a stand-in database starts on a cloud’s disk', () => {
     status: { containerStatuses: [{ ready: true, restartCount: 0 }] },
   });
 });
+
+it('a chart is chosen over the fragments in its files, and a stand-in is not blamed for lacking a port', () => {
+  const needs = 'dependencies: [{name: rabbitmq, version: 1.0.0, repository: "https://charts.example.com"}]';
+  const env = 'env: [{name: ADMIN_URL, value: "http://{{ .Release.Name }}-rabbitmq:15672"}]';
+  const result = imported({
+    ...chart('shop', '{{ tpl (.Files.Get "files/web.yaml") . }}', needs),
+    'shop/files/web.yaml': deployment('web', env),
+  });
+  expect(result.workloads.join()).toContain('/web');
+  expect(brokenIn(result)).toEqual([]);
+});

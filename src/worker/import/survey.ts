@@ -60,7 +60,10 @@ export function surveyOf({ files, named = [], within = ['.'] }: Repository): Sur
   const paths = Object.keys(files).sort((a, b) => a.localeCompare(b, 'en', { numeric: true }));
   const chartFolders = paths.filter((path) => baseNameOf(path) === 'Chart.yaml').map(folderOf);
   const inners = chartFolders.flatMap((chart) => ['templates', 'charts', 'crds'].map((name) => resolved(chart, name)));
-  const outside = paths.filter((path) => !inners.some((inner) => isWithin(path, inner)));
+  const outside = paths.filter(
+    (path) =>
+      !inners.some((inner) => isWithin(path, inner)) && !chartFolders.some((chart) => isFragment(files, path, chart)),
+  );
   const headings = new Map<string, Heading[]>();
   const others: string[] = [];
   for (const path of outside) {
@@ -88,6 +91,10 @@ export function surveyOf({ files, named = [], within = ['.'] }: Repository): Sur
   );
   return { candidates: [...(given.length > 0 ? [plain(NAMED, given, namesIn)] : []), ...offered], headings, namesIn };
 }
+
+/** Some charts keep the texts of their objects in `files/`, and render them with `tpl`. */
+const isFragment = (files: Repository['files'], path: string, chart: string): boolean =>
+  path.includes('files/') && isWithin(path, resolved(chart, 'files')) && files[path]?.includes('{{') === true;
 
 type NamesIn = (files: readonly string[]) => string[];
 
@@ -123,7 +130,9 @@ function chartsIn(
   return all
     .filter(({ metadata }) => metadata.type !== 'library')
     .map(({ folder, metadata }) => {
-      const templates = Object.keys(files).filter((path) => isWithin(path, folder) && /(^|\/)templates\//.test(path));
+      const templates = Object.keys(files).filter(
+        (path) => isWithin(path, folder) && (/(^|\/)templates\//.test(path) || isFragment(files, path, folder)),
+      );
       const count = templates.filter((path) => /^kind: *"?(Deployment|\w+Set|CronJob)/m.test(files[path] as string));
       const isValues = (path: string): boolean =>
         path !== resolved(folder, 'values.yaml') &&
