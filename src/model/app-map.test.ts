@@ -51,6 +51,7 @@ describe('calls', () => {
     ['DB_HOST', '"db"', ['db']],
     ['AMQP_VIRTUAL_HOST', 'orders', []],
     ['CI_HOST', 'https://xxxxxxx', []],
+    ['UPSTREAM', 'http://db:80$request_uri', ['db']],
     ['SMTP_HOST', '192.0.2.7', ['outside 192.0.2.7:']],
     ['STORE', 'dnssrv+_grpc._tcp.db', ['db']],
     ['STORE', 'dns:///db', ['db']],
@@ -229,6 +230,11 @@ describe('where a name misleads', () => {
   it('users do not enter at a worker that calls its coordinator', () => {
     const { entrances } = mapOf(app('sql-worker', { env: { DISCOVERY_URL: 'http://sql-main' } }), app('sql-main'));
     expect(entrances.map(({ service }) => service)).toEqual(['Service/default/sql-main']);
+  });
+
+  it('users enter at port 80 of a proxy, even if that also serves metrics', () => {
+    const { entrances } = mapOf(app('ingester'), app('nginx', { port: { port: 80, name: 'http-metrics' } }));
+    expect(entrances.map(({ service }) => service)).toEqual(['Service/default/nginx']);
   });
 
   it('an arbiter keeps no data', () => {

@@ -99,7 +99,9 @@ export function usersPortOf({ metadata, spec }: Service): number | undefined {
     return undefined;
   const ports = (spec.ports ?? []).filter(
     ({ name = '', port, protocol = 'TCP' }) =>
-      protocol === 'TCP' && !NOT_FOR_USERS.test(name) && !SERVER_PORTS.includes(port),
+      protocol === 'TCP' &&
+      (!NOT_FOR_USERS.test(name) || (port === 80 && PROXY.test(metadata.name))) &&
+      !SERVER_PORTS.includes(port),
   );
   return (ports.find(({ name, port }) => port === 80 || name === 'http') ?? ports[0])?.port;
 }

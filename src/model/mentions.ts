@@ -58,7 +58,7 @@ export function* mentionsIn(text: string, name: string, where: string): Generato
     // What comes before an `@` is a user and a password.
     if (/^[^\s/@,"']*@/.test(value.slice(index, index + CONTEXT))) continue;
     // A name that goes on with a variable is not known.
-    if (value[index + word.length] === '$' || /[)}]$/.test(before)) continue;
+    if ((value[index + word.length] === '$' && !digits) || /[)}]$/.test(before)) continue;
     const port = digits === undefined ? undefined : Number(digits);
     const isWhole = isVariable && /^(?:[\w.:-]+,)*$/.test(before) && /^(?:,|$)/.test(value.slice(index + word.length));
     const isSpelledOut = /\.svc(?:\.|$)/.test(host);

@@ -22,7 +22,12 @@ export function quorumOf(store: ObjectStore, workload: KubernetesObject): Standi
   const image = images.find((one) => VOTING_IMAGE.test(one));
   if (image) return { sign: image };
   // An arbiter votes too, so the replicas alone do not say what a majority is.
-  if (FOLLOWER.test(name) || store.get('StatefulSet', namespace ?? '', `${name}-arbiter`)) return undefined;
+  if (
+    FOLLOWER.test(name) ||
+    images.includes('memcached') ||
+    store.get('StatefulSet', namespace ?? '', `${name}-arbiter`)
+  )
+    return undefined;
   const [sign] = settingsOf(store, workload, template).flatMap(
     (one) => VOTING_SETTING.exec(`${one.name} ${withoutComments(one.value)}`)?.[0] ?? [],
   );

@@ -8,7 +8,7 @@ import { databaseIn } from '../../model/workload-data.ts';
 /** Besides the tools that have a role of their own. */
 const SCANNER = anyWord('trivy clair clamav scanner');
 const CONSOLE = anyWord('dashboard admin');
-const WORKER = anyWord('[a-z]*workers? jobservice jobs sidekiq celery beat cron scheduler consumer');
+const WORKER = anyWord('[a-z]*workers? jobservice jobs sidekiq celery beat cron scheduler consumer(?!-service|-api)');
 
 function isNamedLike(workload: KubernetesObject, words: RegExp): boolean {
   const [first] = podTemplateOf(workload)?.spec?.containers ?? [];
