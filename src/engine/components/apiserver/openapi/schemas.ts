@@ -41,15 +41,19 @@ const REAL_NAMES: Readonly<Record<string, string>> = {
 };
 
 const packages = new Map<string, string>();
+/** A part that is not loaded yet can interrupt the work on `packages`. */
+let areAllClaimed = false;
 
 /** A struct belongs to the first package that uses it: the shared one, the core group, then the others. */
 function longNameOf(struct: string): string {
-  if (packages.size === 0) {
+  if (!areAllClaimed) {
+    packages.clear();
     for (const shared of ['ObjectMeta', 'LabelSelector', 'Condition']) claim({ kind: 'struct', struct: shared }, META);
     for (const { kind, struct = kind, group, version } of SERVED_KINDS) {
       const name = group.split('.')[0] || 'core';
       claim({ kind: 'struct', struct }, `${PACKAGES[name] ?? `io.k8s.api.${name}`}.${version}`);
     }
+    areAllClaimed = true;
   }
   return `${packages.get(struct)}.${REAL_NAMES[struct] ?? struct}`;
 }
