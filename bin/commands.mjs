@@ -14,6 +14,15 @@ const IMPORT_FLAGS = {
   set: { isRepeated: true, help: 'for a chart: KEY=VALUE, as for Helm' },
   var: { isRepeated: true, help: 'NAME=VALUE, for a variable that envsubst would fill in' },
   namespace: { short: 'n', help: 'for manifests: the namespace of objects that name none' },
+  entrance: {
+    isRepeated: true,
+    help: 'a Service that users call, as NAME or NAMESPACE/NAME; by default, those that are published',
+  },
+  call: {
+    isRepeated: true,
+    help: 'FROM=TO: adds a call from a workload to a Service or a host; commas separate several',
+  },
+  'hide-call': { isRepeated: true, help: 'FROM=TO: hides a call that was found' },
   assume: {
     choices: ['all', 'none'],
     help: 'all or none: whether missing CRDs, Secrets and add-ons are assumed; by default all, but none if render gets no folder',
@@ -116,10 +125,6 @@ exceeded, and 2 if the input cannot be used.`,
         help: 'use a cloud, whose disks can move between the nodes of a zone; by default, volumes are local',
       },
       only: { help: 'which failures, separated by commas: node, drain, rollout, zone, api-server' },
-      entrance: {
-        isRepeated: true,
-        help: 'a Service that users call, as NAME or NAMESPACE/NAME; by default, those that are published',
-      },
       rate: {
         range: [1, 100],
         help: 'how many requests users send in a second; by default 20, or fewer for an app with over 16 calls unless lost requests have a threshold',

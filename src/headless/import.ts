@@ -1,4 +1,5 @@
 /** Imports a repository into a replay, for the commands. */
+
 import { addPart } from '../engine/kernel/parts.ts';
 import type { Replay } from '../export/replay.ts';
 import {
@@ -24,11 +25,13 @@ import {
   unreadyOf,
 } from '../ui/features/import/text.ts';
 import importPart from '../worker/import/index.ts';
+import { type Corrections, correct } from './corrections.ts';
 import { PictureError } from './picture-error.ts';
 
 export interface WantedImport {
   readonly repository: Repository;
   readonly choice: ImportChoice;
+  readonly corrections?: Corrections;
   /** A path of the repository, as the user would write it. */
   shown(path: string): string;
 }
@@ -76,6 +79,7 @@ export async function importInto(
   const { shortage } = plan;
   if (shortage && enlargeable) await replay.create(enlarged(enlargeable, shortage));
   const result = await replay.call('runImport', { plan, isBrief });
+  await correct(replay, wanted.corrections ?? {});
   const size = `--cpu ${shortage?.enough.cpu} --memory ${shortage?.enough.memory}Gi`;
   const remedy = enlargeable
     ? `Assumed: larger nodes, as with ${size}.`

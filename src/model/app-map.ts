@@ -36,9 +36,16 @@ export interface Entrance {
   readonly port?: number;
   readonly host?: string;
   readonly path?: string;
-  /** With `guess`, nothing is published, and the Service is at the front of the calls. */
-  readonly how: 'route' | 'LoadBalancer' | 'NodePort' | 'guess';
+  /** A Service that is not published was `chosen` by the reader, is `declared` by the repository, or is a `guess` from the calls. */
+  readonly how: 'route' | 'LoadBalancer' | 'NodePort' | 'chosen' | 'declared' | 'guess';
 }
+
+/** On a Service, `true` or `false` says whether users enter there. */
+export const ENTRANCE = 'kube-orrery/entrance';
+/** What an import has found, such as `8080=README.md`. */
+export const FOUND_ENTRANCE = 'kube-orrery/found-entrance';
+
+export const isPublished = ({ how }: Pick<Entrance, 'how'>): boolean => !/chosen|declared|guess/.test(how);
 
 /** Among so many workloads, a reader expects calls, and is told if none was found. */
 export const LEAST_CALLING = 3;
@@ -97,6 +104,8 @@ function workloadsBySelector(services: readonly Service[], workloads: readonly K
 /** Dashboards, mail catchers and databases count only where the app has no other entrance, however they are published. */
 export function entrancesIn(store: ObjectStore, known: Known = knownOf(store, workloadsIn(store))): Entrance[] {
   const services = servicesIn(store);
+  const choices = new Map(services.map((one) => [keyIn(one), one.metadata.annotations?.[ENTRANCE]]));
+  const isSaid = (key: string, answer: 'true' | 'false'): boolean => choices.get(key) === answer;
   const routed = routesIn(store).flatMap((route) =>
     rulesOf(route).map(({ port, ...rule }): Entrance => {
       const { ports } = services.find((one) => keyIn(one) === rule.service)?.spec ?? {};
@@ -106,28 +115,36 @@ export function entrancesIn(store: ObjectStore, known: Known = knownOf(store, wo
   );
   const ofApiServer = [...webhookServicesIn(store), ...aggregatedServicesIn(store)];
   const serving = services.flatMap((service) => {
-    const [key, port, { type }] = [keyIn(service), usersPortOf(service), service.spec];
+    const [key, { type, ports }] = [keyIn(service), service.spec];
+    const found = service.metadata.annotations?.[FOUND_ENTRANCE];
+    const said = isSaid(key, 'true') ? 'chosen' : found === undefined ? undefined : 'declared';
+    const port = Number.parseInt(found ?? '', 10) || (usersPortOf(service) ?? (said && ports?.[0]?.port));
     const [workload] = known.behind.get(key) ?? [];
     if (port === undefined || workload === undefined || isSystemKey(key) || ofApiServer.includes(key)) return [];
     // Users of a proxy come in by its routes.
     if (routed.length > 0 && /ingress|gateway-system|nginx-gateway/.test(key)) return [];
-    const how = type === 'LoadBalancer' || type === 'NodePort' ? type : 'guess';
+    const how = type === 'LoadBalancer' || type === 'NodePort' ? type : (said ?? 'guess');
+    if (how === said && routed.some((one) => one.service === key)) return [];
     return { key, service: key, port, how } as const;
   });
   const scoreOf = scorerOf(known);
   const scores = new Map([...routed, ...serving].map((one) => [one, scoreOf(one)]));
-  const scored = (one: Entrance): number => scores.get(one) ?? 0;
+  const scored = (one: Entrance): number => (scores.get(one) ?? 0) + (isSaid(one.service, 'true') ? CHOSEN : 0);
   const all = [...scores.keys()].sort((one, other) => scored(other) - scored(one));
-  const ways = all.filter((one, i) => one.how !== 'guess' || (i === 0 && scored(one) > ASIDE / 2));
+  const ways = all
+    .filter((one, i) => one.how !== 'guess' || (i === 0 && scored(one) > ASIDE / 2))
+    .filter(({ service }) => !isSaid(service, 'false'));
   const roles = ways.map(({ service }) => known.behind.get(service)?.map(roleOf)[0]);
   // Behind a front end, the NodePort of an API is there for its developers.
-  const isForUsers = ({ how }: Entrance, i: number): boolean =>
-    roles[i] === 'front' || (roles[i] === undefined && (how !== 'NodePort' || roles[0] !== 'front'));
+  const isForUsers = ({ how, service }: Entrance, i: number): boolean =>
+    isSaid(service, 'true') ||
+    roles[i] === 'front' ||
+    (roles[i] === undefined && (how !== 'NodePort' || roles[0] !== 'front'));
   return ways.some(isForUsers) ? ways.filter(isForUsers) : ways;
 }
 
-const ASIDE = -1000;
-const BY_WAY = { route: 600, LoadBalancer: 400, NodePort: 200, guess: 0 };
+const [ASIDE, CHOSEN] = [-1000, 2000];
+const BY_WAY = { route: 600, LoadBalancer: 400, NodePort: 200, declared: 200, chosen: 0, guess: 0 };
 
 /** The size of an app is counted up to this many workloads. */
 const MOST_REACHED = 30;
@@ -150,7 +167,7 @@ function scorerOf({ behind, calls, workloads }: Known): (entrance: Entrance) => 
     const [key] = behind.get(service)?.map(keyIn) ?? [];
     if (key === undefined) return BY_WAY[how] + ASIDE / 2;
     const { role, callers = [] } = links.get(key) ?? {};
-    if (role !== undefined && role !== 'front') return BY_WAY[how] + ASIDE;
+    if (role !== undefined && role !== 'front' && how !== 'declared') return BY_WAY[how] + ASIDE;
     const roles = callers.map((one) => links.get(one)?.role);
     // `shop` is the app itself, beside `shop-importer` and `shop-db`.
     const stem = `${splitKey(key).name}-`;

@@ -1,7 +1,10 @@
 /** What a drill is asked, and what it finds. Workloads and Services are named by their keys. */
+
 import type { Act } from './act.ts';
 import type { ObjectRef } from './api/object.ts';
+import type { Entrance } from './app-map.ts';
 import type { Block } from './blocked-calls.ts';
+import type { ChartValues } from './chart-values.ts';
 import type { Rights, Verb } from './pictures/access.ts';
 import type { Requests } from './resource-requests.ts';
 import type { Run, RunInput } from './run.ts';
@@ -45,7 +48,7 @@ export interface DrillSettings {
 export interface DrillEntrance {
   readonly service: string;
   readonly port?: number;
-  readonly how: 'route' | 'LoadBalancer' | 'NodePort' | 'guess' | 'chosen';
+  readonly how: Entrance['how'];
   readonly isUsed: boolean;
 }
 
@@ -78,6 +81,8 @@ export interface Fit {
   /** What the app's pods request, and what the nodes have left beside all other pods. */
   readonly requested: Requests;
   readonly available: Requests;
+  /** The sum of the memory limits that its pods have, in bytes. */
+  readonly memoryLimit: number;
   /** What custom resources request for pods that were not played. The sizes below allow for it. */
   readonly operated: Requests;
   /** The workloads with a container that requests no CPU or no memory. */
@@ -142,6 +147,7 @@ export interface Standing {
   readonly singletonSigns: readonly string[];
   /** The message with which its chart refuses a second replica, or the line that fixes their number. */
   readonly chartLimit?: string;
+  readonly chartValues: ChartValues;
   /** Its members may need a majority. `sign` is the image or the setting which shows that they do. */
   readonly quorum?: { readonly sign?: string };
   readonly isAutoscaled: boolean;

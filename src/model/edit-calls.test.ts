@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
+import type { Annotations } from './annotating.ts';
 import type { KubernetesObject } from './api/object.ts';
-import { annotationsFor, type CallAnnotations, type Caller, callersIn } from './edit-calls.ts';
+import { annotationsFor, type Caller, callersIn } from './edit-calls.ts';
 import type { ObjectStore } from './object-store.ts';
 
 function storeWith(apps: Record<string, Record<string, string>>): ObjectStore {
@@ -29,7 +30,7 @@ it('calls are added, confirmed and hidden, and an edit that is taken back leaves
     cache: {},
     'api-redis': {},
   });
-  let edits: CallAnnotations = {};
+  let edits: Annotations = {};
   const api = (): Caller => callersIn(store, { 'Deployment/default/api': edits })[0] as Caller;
   const change = (target: string, isMade: boolean): void => {
     edits = annotationsFor(store, api().workload, target.includes('.') ? target : `Service/default/${target}`, isMade);

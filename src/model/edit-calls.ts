@@ -1,6 +1,7 @@
-/** The reader adds and hides calls. The result is two annotations on the caller. */
+/** The reader adds and hides calls. The result is two annotations on the caller, or one on a Service that users call. */
+import type { Annotations } from './annotating.ts';
 import type { KubernetesObject } from './api/object.ts';
-import { appMapOf, workloadsIn } from './app-map.ts';
+import { type AppMap, appMapOf, ENTRANCE, FOUND_ENTRANCE, workloadsIn } from './app-map.ts';
 import { ADD_ON } from './app-roles.ts';
 import { ADDED_CALLS, callId, FOUND_CALLS, HIDDEN_CALLS, hostIn, inferCalls, listedIn, serviceNamed } from './calls.ts';
 import { doubtsOf } from './guessed-calls.ts';
@@ -8,8 +9,8 @@ import { keyOf, splitKey } from './keys.ts';
 import type { ObjectStore } from './object-store.ts';
 import { outsideHostsOf } from './outside-calls.ts';
 
-/** Both annotations of a workload. Null removes one. */
-export type CallAnnotations = Readonly<Record<string, string | null>>;
+/** By the key of a workload or a Service. */
+export type CallEdits = Readonly<Record<string, Annotations>>;
 
 export interface Caller {
   readonly key: string;
@@ -30,15 +31,45 @@ export interface Callee {
 
 const keyIn = ({ kind, metadata }: KubernetesObject): string => keyOf(kind, metadata.namespace, metadata.name);
 
-/** Every workload with its calls, as they would be after the `edits`, which are by its key. */
-export function callersIn(store: ObjectStore, edits: Readonly<Record<string, CallAnnotations>>): Caller[] {
+function mapAfter(store: ObjectStore, edits: CallEdits): AppMap {
   const edited = (one: KubernetesObject): KubernetesObject => {
     const all = Object.entries({ ...one.metadata.annotations, ...edits[keyIn(one)] });
     const annotations = Object.fromEntries(all.flatMap(([name, value]) => (value === null ? [] : [[name, value]])));
     return edits[keyIn(one)] ? { ...one, metadata: { ...one.metadata, annotations } } : one;
   };
-  const own = workloadsIn(store).filter(({ metadata }) => !ADD_ON.test(metadata.namespace ?? ''));
-  const map = appMapOf(store, own.map(edited));
+  const after: ObjectStore = { get: (...ref) => store.get(...ref), list: (...kind) => store.list(...kind).map(edited) };
+  return appMapOf(
+    after,
+    workloadsIn(after).filter(({ metadata }) => !ADD_ON.test(metadata.namespace ?? '')),
+  );
+}
+
+/** The Services that users call, as they would be after the `edits`. */
+export function usersIn(store: ObjectStore, edits: CallEdits): Pick<Caller, 'calls' | 'others'> {
+  const { entrances, behind } = mapAfter(store, edits);
+  const ways = entrances.filter(({ service }, i) => entrances.findIndex((one) => one.service === service) === i);
+  const evidence = {
+    chosen: ENTRANCE,
+    declared: FOUND_ENTRANCE,
+    guess: undefined,
+    LoadBalancer: 'type: LoadBalancer',
+    NodePort: 'type: NodePort',
+  };
+  return {
+    calls: ways.map(({ key, service, how }) => ({
+      target: service,
+      isGuess: how === 'guess',
+      evidence: how === 'route' ? key : evidence[how],
+    })),
+    others: [...behind].flatMap(([key, { length }]) =>
+      length === 0 || ways.some(({ service }) => service === key) ? [] : key,
+    ),
+  };
+}
+
+/** Every workload with its calls, as they would be after the `edits`. */
+export function callersIn(store: ObjectStore, edits: CallEdits): Caller[] {
+  const map = mapAfter(store, edits);
   const { doubtful, likely } = doubtsOf(map);
   return map.workloads.map((workload) => {
     const key = keyIn(workload);
@@ -77,7 +108,7 @@ export function annotationsFor(
   workload: KubernetesObject,
   target: string,
   isMade: boolean,
-): CallAnnotations {
+): Annotations {
   const { namespace: own = 'default' } = workload.metadata;
   const isIt = (entry: string): boolean => {
     const named = serviceNamed(store, hostIn(entry), own);

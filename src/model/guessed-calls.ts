@@ -243,8 +243,25 @@ export function doubtsOf({ workloads, behind, calls }: Known): Doubts {
   const idsOf = (some: Known['calls']): Set<string> => new Set(some.map(({ from, service }) => callId(from, service)));
   const ordered = calls.filter(({ source }) => source.in === 'repository' && source.text.includes(BY_ORDER));
   return {
-    doubtful: idsOf([...doubtful, ...ordered]),
+    doubtful: idsOf([...doubtful, ...ordered, ...bySharedFiles({ workloads, behind, calls })]),
     likely: idsOf(toApps.filter(({ source }) => lists.includes(source.configMap ?? ''))),
     lists,
   };
+}
+
+const LEAST_SHARING = 3;
+
+/** A file that several programs read has the settings of them all, so it does not say which of them calls another. */
+function bySharedFiles({ workloads, behind, calls }: Known): Known['calls'] {
+  const inFiles = calls.filter(({ source }) => source.in === 'file');
+  const placeOf = ({ service, source }: Known['calls'][number]): string =>
+    [source.configMap, source.secret, source.text, service].join();
+  const readers = new Map<string, number>();
+  for (const call of inFiles) readers.set(placeOf(call), (readers.get(placeOf(call)) ?? 0) + 1);
+  return inFiles.filter(
+    (call) =>
+      (readers.get(placeOf(call)) ?? 0) >= LEAST_SHARING &&
+      behind.get(call.service)?.some((one) => (roleOf(one) ?? 'front') === 'front') &&
+      !workloads.some((one) => keyIn(one) === call.from && roleOf(one) === 'front'),
+  );
 }

@@ -3,6 +3,7 @@
 import { crowdedOut, type DrillReport, type NodeSize, SMALL_NODES, type Survey } from '../../model/drill.ts';
 import type { Requests } from '../../model/resource-requests.ts';
 import { anyOf } from '../../words/lists.ts';
+import { chartAdviceOf } from './chart-advice.ts';
 import { groupsOf } from './groups.ts';
 import { type Answer, code, listOf, type Namer, TEXT, when } from './words.ts';
 
@@ -84,6 +85,9 @@ export function capacityOf({ survey, rows }: DrillReport, say: Namer): Answer {
     ...when(hasRequests && standIns.length, () =>
       words.standIns({ names: say.names(standIns, 3), count: standIns.length }),
     ),
+    ...when(fit.onSmallNodes !== 'no' && gibs(fit.memoryLimit) > SMALL_NODES.nodes * SMALL_NODES.gibs, () =>
+      words.limits({ memory: gibs(fit.memoryLimit), nodes: SMALL_NODES.nodes }),
+    ),
     ...when(crowded.length, () => words.crowded(say.names(crowded, 3))),
     ...(largest && (crowded.length > 0 || !isSmallEnough)
       ? [
@@ -112,6 +116,7 @@ export function capacityOf({ survey, rows }: DrillReport, say: Namer): Answer {
     ...sizes,
     ...when(crowded.length > 0 && !enough, () => words.noSize),
     ...when(!hasRequests || lead === noVerdict, () => words.measure),
+    ...chartAdviceOf(survey, without, ['requests']),
   ];
   return { tone, lead, rest, essential: main.length };
 }

@@ -65,7 +65,11 @@ export function effectOf(
   const doubt = when(uncounted.length > 0 && culpritsIn(trial.after, say).length === 0, () =>
     WORDS.uncounted({ names: say.names(uncounted, 2), count: uncounted.length }),
   );
-  const text = [lead, ...when(isJoint, () => WORDS.joint), ...rest, ...doubt].join(' ');
+  const leaders = keysOf(
+    changes.filter(({ kind, workload }) => kind === 'replicas' && survey.standings[workload]?.electsLeader),
+  );
+  const standby = when(leaders.length, () => WORDS.standby(say.names(leaders, 3)));
+  const text = [lead, ...standby, ...when(isJoint, () => WORDS.joint), ...rest, ...doubt].join(' ');
   const fix = { changes, row, before: worstFor(trial.before, changed) as DrillRow };
   const isMasked = uptime && gain !== 'stuck' && culpritsIn([row], say).some((key) => !changed.includes(key));
   // The count of requests would depend on where those other workloads happen to run.

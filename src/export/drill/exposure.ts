@@ -4,6 +4,7 @@ import type { Account, DrillReport, Exposure } from '../../model/drill.ts';
 import { splitKey } from '../../model/keys.ts';
 import { isRisk, type Rights } from '../../model/pictures/access.ts';
 import { allOf } from '../../words/lists.ts';
+import { chartAdviceOf } from './chart-advice.ts';
 import { groupsOf } from './groups.ts';
 import { powerOf } from './powers.ts';
 import { type Answer, code, keysOf, listOf, type Namer, TEXT, when } from './words.ts';
@@ -100,7 +101,10 @@ export function networkOf(report: DrillReport, say: Namer): Section {
   const ways = published.map(({ service, how, kind }) => `${say.name(service)} (${kind ?? how})`);
   const outside = when(ways.length, () => words.published(listOf([...new Set(ways)])));
   const found = calls.filter(({ isDoubtful }) => !isDoubtful);
-  const configured = groupsOf(found, ({ from }) => from).map((own) =>
+  const configured = groupsOf(
+    found.filter(({ off }) => off !== 'missing'),
+    ({ from }) => from,
+  ).map((own) =>
     words.calls({
       name: say.name(own[0].from),
       names: say.names(
@@ -141,6 +145,7 @@ export function networkOf(report: DrillReport, say: Namer): Section {
       ...(blocked.length > 0 ? [...blocks.slice(0, 2), `${state}.`] : []),
       ...when(isFree, () => words.noPolicy),
       ...when(!isAllOpen && unguarded.length, () => words.reachable(say.names(unguarded, 3))),
+      ...chartAdviceOf(report.survey, unguarded, ['policy']),
       ...beyondPolicies,
       ...when(admitting.length, () => words.partlyOpen(say.names(keysOf(admitting), 3))),
       ...exposed,

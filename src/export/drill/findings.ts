@@ -1,5 +1,6 @@
 /** What to fix, in order of harm. A finding is one weakness of the manifests, however many runs have shown it. */
 
+import type { ChartField } from '../../model/chart-values.ts';
 import {
   type Cause,
   type Downtime,
@@ -14,6 +15,7 @@ import { isFragile } from '../../model/workload-data.ts';
 import { anyOf } from '../../words/lists.ts';
 import { adviceOf } from './advice.ts';
 import { findingsBeforehand } from './beforehand.ts';
+import { chartAdviceOf } from './chart-advice.ts';
 import { longLossIn, lossOf, lossTimeOf, minoritiesIn, minorityOf } from './degraded.ts';
 import { type Effect, effectOf } from './effect.ts';
 import { groupsOf } from './groups.ts';
@@ -58,6 +60,15 @@ export interface Sighting {
 const MOST_IN_TITLE = 3;
 const LONG_DELAY_SECONDS = 60;
 const SHARED = { claim: 'sharedClaim', hostPath: 'sharedPath' } as const;
+const IN_CHART: Readonly<Partial<Record<Weakness, readonly ChartField[]>>> = {
+  data: ['storage'],
+  files: ['storage'],
+  cache: ['storage'],
+  single: ['replicas', 'spread'],
+  together: ['spread', 'budget'],
+  majority: ['spread', 'budget'],
+  graceful: ['pre-stop'],
+};
 const KINDS: readonly PlayedKind[] = ['node', 'zone', 'drain', 'rollout'];
 
 /** Why a workload that has one replica cannot simply be given a second one. */
@@ -239,6 +250,8 @@ function findingOf(
     ...when(weakness === 'single' && sticky.length, () => WORDS.sticky(say.names(sticky))),
     ...when(isOfData && inMemory.length, () => WORDS.toDisk(say.names(inMemory))),
   ];
+  // A change that was tried in vain is not offered as a value either.
+  const inChart = effect && !effect.fix ? [] : chartAdviceOf(survey, workloads, IN_CHART[weakness] ?? []);
   for (const one of waits) told.add(one);
   return {
     ...{ weakness, workloads, rows },
@@ -247,7 +260,7 @@ function findingOf(
     cost: costOf(survey, seen, rows, say),
     victims: isOfData ? [] : victimsOf(survey, seen),
     why: [...causes, ...waits, ...delaysOf(survey, seen, say)],
-    result: [advice, effect?.text ?? [], isDoubled ? WORDS.mayRunTwice : []].flat().join(' '),
+    result: [advice, inChart, effect?.text ?? [], isDoubled ? WORDS.mayRunTwice : []].flat().join(' '),
     measure: effect?.measure ?? '',
     fix: effect?.fix,
   };

@@ -2,6 +2,7 @@
 
 import type { Service } from '../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
+import { isPublished } from '../../model/app-map.ts';
 import { usersPortOf } from '../../model/app-roles.ts';
 import { keyOf, splitKey } from '../../model/keys.ts';
 import { referencesOf } from '../../model/references.ts';
@@ -63,8 +64,8 @@ export function addEntrances(graph: GraphBuilder): void {
       graph.join(graph.part(key), graph.behind(key), 'entrance');
     } else for (const { rows } of graph.behind(key)) rows.unshift({ sign: 'service', name });
   }
-  const [best] = map.entrances;
-  if (best?.how === 'guess') graph.join(users(), graph.behind(best.service), 'guess');
+  for (const way of map.entrances)
+    if (!isPublished(way)) graph.join(users(), graph.behind(way.service), way.how === 'guess' ? 'guess' : 'entrance');
 }
 
 const gatewaysOf = (route: KubernetesObject): string[] =>

@@ -5,6 +5,7 @@ import { type DrillOrder, drill } from '../../export/drill/run.ts';
 import { Sentences } from '../../export/drill/sentences.ts';
 import { plain } from '../../export/drill/words.ts';
 import type { Replay } from '../../export/replay.ts';
+import { entranceNamed } from '../../headless/corrections.ts';
 import { importInto, lineOf, notesOf } from '../../headless/import.ts';
 import { PictureError } from '../../headless/picture-error.ts';
 import { inReplay } from '../../headless/pictures.ts';
@@ -17,7 +18,6 @@ import {
   USUAL_RATE,
 } from '../../model/drill.ts';
 import { isUnbuilt, type Omission } from '../../model/import.ts';
-import { isSystemKey, splitKey } from '../../model/keys.ts';
 import type { ClusterOptions } from '../../model/options.ts';
 import { zoneNames } from '../../model/sizes.ts';
 import { WorkLimitError } from '../../model/work.ts';
@@ -34,7 +34,6 @@ export interface DrillArguments extends ImportArguments, LimitArguments {
   readonly cloud?: boolean;
   readonly seed?: number;
   readonly only?: string;
-  readonly entrance?: readonly string[];
   readonly rate?: number;
   readonly 'start-seconds'?: number;
   readonly 'no-remedies'?: boolean;
@@ -54,7 +53,7 @@ const ABSENT: readonly Omission['why'][] = ['dependency', 'remote', 'outside'];
 
 export async function run(given: DrillArguments): Promise<number> {
   try {
-    const [options, kinds, wanted] = [clusterOf(given), kindsOf(given), importOf(given)];
+    const [options, kinds, wanted] = [clusterOf(given), kindsOf(given), importOf({ ...given, entrance: undefined })];
     const progress = new Progress({ 'max-work': given['max-work'] ?? WORK_PER_RUN });
     return await inReplay(async (replay) => {
       const { plan, result } = await progress.run('Deploying the app', async () => {
@@ -67,7 +66,7 @@ export async function run(given: DrillArguments): Promise<number> {
         given.rate ?? ((given['max-lost'] ?? given['max-outage']) === undefined ? undefined : USUAL_RATE);
       const report = await reportOfDrill(replay, progress, {
         ...{ kinds, perSecond, skipsRemedies: given['no-remedies'] },
-        entrances: given.entrance?.map((name) => serviceNamed(replay, name)),
+        entrances: given.entrance?.map((name) => entranceNamed(replay, name)),
         startMs: seconds === undefined ? undefined : Math.round(seconds * 1000),
       });
       // The report says itself what is not ready.
@@ -115,19 +114,6 @@ function kindsOf({ only, zones = 0 }: DrillArguments): FailureKind[] | undefined
   if (wrong !== undefined) throw new PictureError(`--only takes ${FAILURE_KINDS.join(', ')}, and not "${wrong}".`);
   if (kinds?.includes('zone') && zones < 2) throw new PictureError('--only zone needs --zones with 2 or more.');
   return kinds;
-}
-
-/** `web`, or `shop/web`. */
-function serviceNamed({ state }: Replay, written: string): string {
-  const services = state.keysOfKind('Service').filter((key) => !isSystemKey(key));
-  const found = services.filter((key) => key.endsWith(`/${written}`));
-  if (found.length === 1) return found[0] as string;
-  const names = (found.length > 0 ? found : services)
-    .map(splitKey)
-    .map(({ namespace, name }) => `${namespace}/${name}`);
-  throw new PictureError(
-    `--entrance ${written} does not name one Service. Choose from: ${names.join(', ') || 'none'}.`,
-  );
 }
 
 /** Each run is a job of its own, with the whole work limit. */

@@ -45,7 +45,8 @@ export interface RenderArguments extends LimitArguments, ImportArguments {
 /** In millions of units. A real app with its CRDs takes several times the work of a figure. */
 const WORK_PER_REPOSITORY = 40;
 
-export async function run(given: RenderArguments): Promise<number> {
+export async function run(typed: RenderArguments): Promise<number> {
+  const given = isMermaid(typed.out) ? { view: 'diagram', ...typed } : typed;
   const { files, out, theme } = given;
   const progress = new Progress(
     files.some(isFolder) ? { 'max-work': given['max-work'] ?? WORK_PER_REPOSITORY } : given,
@@ -123,7 +124,9 @@ const ONLY_FOR: Readonly<Partial<Record<keyof RenderArguments, readonly Kind[]>>
   value: ['figure'],
   seed: ['manifest', 'lesson'],
   ...Object.fromEntries(
-    ['source', 'component', 'values', 'set', 'var', 'namespace', 'assume'].map((flag) => [flag, ['manifest']]),
+    ['source', 'component', 'values', 'set', 'var', 'namespace', 'assume', 'entrance', 'call', 'hide-call'].map(
+      (flag) => [flag, ['manifest']],
+    ),
   ),
   profile: ['manifest'],
   workers: ['manifest'],

@@ -1,6 +1,8 @@
 /** Reads the folders and files that a command is to import. */
+
 import { existsSync, readdirSync, readFileSync, realpathSync, statSync } from 'node:fs';
 import { basename, dirname, isAbsolute, join, relative, resolve, sep } from 'node:path';
+import type { Corrections } from '../../headless/corrections.ts';
 import type { WantedImport } from '../../headless/import.ts';
 import { PictureError } from '../../headless/picture-error.ts';
 import type { Omission, Repository } from '../../model/import.ts';
@@ -15,7 +17,7 @@ import {
 import { fromUtf8 } from '../../model/utf8.ts';
 import { bytesAt, reportOf } from './files.ts';
 
-export interface ImportArguments {
+export interface ImportArguments extends Corrections {
   /** Folders, files, packed charts, or `-` for the standard input. */
   readonly files: readonly string[];
   readonly source?: readonly string[];
@@ -61,6 +63,7 @@ export function importOf(given: ImportArguments, input?: Uint8Array): WantedImpo
     return pair.split(/=(.*)/s, 2);
   });
   return {
+    corrections: given,
     choice: {
       sources: given.source?.map(own),
       components: given.component?.map(own),

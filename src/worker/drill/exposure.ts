@@ -13,6 +13,7 @@ import { outsidersOf } from '../../model/outsiders.ts';
 import { type Access, type Permit, POWERS, type Rights, type Verb } from '../../model/pictures/access.ts';
 import { INTERNET, type Reach } from '../../model/pictures/reach.ts';
 import { podTemplateOf } from '../../model/references.ts';
+import { rulesOf as routeRulesOf, routesIn } from '../../model/route-rules.ts';
 import { customObjects } from './blind-spots.ts';
 import { appOf, keyIn, objectAt, podsByWorkload } from './workloads.ts';
 
@@ -48,16 +49,15 @@ export function exposureOf(cluster: SimulatedCluster): Exposure {
   const privileges = Object.fromEntries(
     pods.map(({ workload, pod }) => [workload, privilegesOf(pod)] as const).filter(([, all]) => all.length > 0),
   );
-  const { calls, entrances, behind } = appMapOf(cluster, app);
-  // The entrances lack the Services that no browser would call, such as a database with a NodePort.
+  const { calls, behind } = appMapOf(cluster, app);
   const byType = [...behind].flatMap(([service, workloads]): Exposure['published'] => {
     const how = objectAt<Service>(cluster, service)?.spec.type;
     return workloads.length > 0 && (how === 'NodePort' || how === 'LoadBalancer') ? [{ service, how }] : [];
   });
   return {
     published: [
-      ...entrances.flatMap(({ service, how, key }) =>
-        how === 'route' ? { service, how, kind: splitKey(key).kind } : [],
+      ...routesIn(cluster).flatMap((route) =>
+        routeRulesOf(route).map(({ service }) => ({ service, how: 'route', kind: route.kind }) as const),
       ),
       ...byType,
     ],

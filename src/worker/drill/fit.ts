@@ -97,6 +97,11 @@ export function fitOf(cluster: SimulatedCluster, workloads: readonly string[], n
     nodes: nodes.length,
     requested: sumOf(workloads.flatMap(wantedBy)),
     available: { cpuMillis: size.cpuMillis - taken.cpuMillis, memoryBytes: size.memoryBytes - taken.memoryBytes },
+    memoryLimit: sumOf(
+      workloads.flatMap((key) =>
+        wantedBy(key).flatMap(() => sampleOf(key).spec.containers.map(({ resources }) => amountOf(resources?.limits))),
+      ),
+    ).memoryBytes,
     operated: sumOf(operated),
     withoutRequests,
     lacking: Object.fromEntries(withoutRequests.map((key) => [key, lackOf(sampleOf(key))])),

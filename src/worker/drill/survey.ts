@@ -1,12 +1,14 @@
 /** Prepares a cluster for a drill, and finds out how its app fares before any failure. */
 
 import type { SimulatedCluster } from '../../engine/cluster.ts';
+import { annotating } from '../../model/annotating.ts';
 import type { Node, Pod, Service } from '../../model/api/generated/types.ts';
 import { controllerOf, type KubernetesObject } from '../../model/api/object.ts';
-import { appMapOf } from '../../model/app-map.ts';
+import { appMapOf, ENTRANCE } from '../../model/app-map.ts';
 import { roleOf } from '../../model/app-roles.ts';
 import { isAssumed } from '../../model/assumed.ts';
 import { ADDED_CALLS, callId, listedIn } from '../../model/calls.ts';
+import { chartValuesOf } from '../../model/chart-values.ts';
 import {
   actOf,
   type DrillCall,
@@ -129,15 +131,7 @@ function addCalls(actor: Actor, calls: NonNullable<DrillSettings['addedCalls']>)
       .flatMap((call) => (call.from === from ? splitKey(call.to) : []))
       .map(({ name, namespace }) => `${name}.${namespace}`);
     const value = [...(workload ? listedIn(workload, ADDED_CALLS) : []), ...hosts].join();
-    const ref = splitKey(from);
-    const line = `kubectl annotate ${ref.kind.toLowerCase()}/${ref.name} -n ${ref.namespace} --overwrite ${ADDED_CALLS}=${value}`;
-    actor.act({
-      act: 'patch',
-      ref,
-      type: 'merge',
-      patch: { metadata: { annotations: { [ADDED_CALLS]: value } } },
-      line,
-    });
+    actor.act(annotating(from, { [ADDED_CALLS]: value }));
   }
 }
 
@@ -172,7 +166,7 @@ function trafficOf(cluster: SimulatedCluster, settings: DrillSettings): Traffic 
     distinct.some(
       (way, i) =>
         way.service === service &&
-        way.how === 'route' &&
+        /route|declared/.test(way.how) &&
         services.get(service)?.every((one) => looksLikeWorker(one) || (i === 0 && roleOf(one) === undefined)),
     );
   const isSide = (service: string): boolean =>
@@ -191,7 +185,10 @@ function trafficOf(cluster: SimulatedCluster, settings: DrillSettings): Traffic 
     ({ how }, index) => index < MOST_ENTRANCES && (how !== 'guess' || index === 0),
   );
   const { doubtful } = doubtsOf(map);
-  const chosen = settings.entrances ?? usual.map(({ service }) => service);
+  const confirmed = distinct.filter(
+    ({ service }) => objectAt(cluster, service)?.metadata.annotations?.[ENTRANCE] === 'true',
+  );
+  const chosen = settings.entrances ?? [...confirmed, ...usual].map(({ service }) => service);
   const others = [...services.keys()].filter(
     (key) => behind(key) !== '' && !distinct.some(({ service }) => service === key),
   );
@@ -231,7 +228,7 @@ function standingsOf(cluster: SimulatedCluster, workloads: readonly string[], tr
   const entered = traffic.entrances.flatMap(({ service, isUsed }) =>
     isUsed ? workloadsOfService(cluster, service) : [],
   );
-  const links = traffic.calls.flatMap(({ from, to }) => workloadsOfService(cluster, to).map((to) => ({ from, to })));
+  const links = traffic.calls.flatMap((call) => workloadsOfService(cluster, call.to).map((to) => ({ ...call, to })));
   const reached = reachedBy(cluster, traffic);
   const isSide = (key: string): boolean =>
     !reached.has(key) &&
@@ -257,7 +254,9 @@ function standingsOf(cluster: SimulatedCluster, workloads: readonly string[], tr
     isInMemory: /redis|valkey|keydb/.test(databaseIn(workload)?.image ?? ''),
     isSideTool: hasMore && isSide(key),
     isWorker: !reached.has(key) && !routed.includes(key) && looksLikeWorker(workload),
-    callers: [...new Set(links.flatMap(({ from, to }) => (to === key && from !== key ? from : [])))],
+    callers: [
+      ...new Set(links.flatMap(({ from, to, isDoubtful }) => (to === key && from !== key && !isDoubtful ? from : []))),
+    ],
     replicas: replicasOf(workload),
     singletonSigns: singletonSignsOf(cluster, workload),
     nature: natureOf(workload),
@@ -266,6 +265,7 @@ function standingsOf(cluster: SimulatedCluster, workloads: readonly string[], tr
     admits: hookedBy(key, true),
     bypassed: hookedBy(key, false),
     chartLimit: limits.get(key),
+    chartValues: chartValuesOf(workload),
     quorum: quorumOf(cluster, workload),
     isAutoscaled: autoscalerOf(cluster, workload) !== undefined,
     electsLeader: electsLeader(workload),

@@ -25,15 +25,14 @@ export interface Build {
   readonly omissions: Omission[];
   /** The files that the terminal needs, by their paths in the repository. */
   readonly used: Map<string, string>;
-  /** What charts lack: dependencies from elsewhere in the repository or from outside, named templates, and values. Also removed API versions. */
-  readonly lacking: Readonly<Record<'siblings' | 'subcharts' | 'helpers' | 'values' | 'versions', string[]>>;
+  /** What charts lack: dependencies from elsewhere in the repository or from outside, named templates, and values. Also removed API versions, and the Kubernetes that a chart asks for. */
+  readonly lacking: Readonly<
+    Record<'siblings' | 'subcharts' | 'helpers' | 'values' | 'versions' | 'kubeVersion', string[]>
+  >;
 }
 
 export const isDeclined = ({ declined = [] }: ImportChoice, kind: string): boolean =>
   declined === 'all' || declined.some((one) => one === kind);
-
-export const quoted = (word: string): string =>
-  /^[\w@%+=:,./-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`;
 
 /** A name for a folder, a release or a namespace. */
 export const labelOf = (name: string): string =>

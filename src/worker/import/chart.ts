@@ -1,10 +1,16 @@
 /** Renders a chart with the engine's Helm, in a copy of the cluster. */
+
 import { outlineOf } from '../../engine/cluster.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
+import { type Fields, fieldsAt } from '../../model/dump/dumped.ts';
 import { isUnbuilt, type Omission } from '../../model/import.ts';
 import { resolved } from '../../model/repository-files.ts';
-import { type Build, folderAtHome, isDeclined, quoted } from './build.ts';
+import { quoted } from '../../model/shell-word.ts';
+import { workDone } from '../../model/work.ts';
+import { type Build, folderAtHome, isDeclined } from './build.ts';
+import { type ChartOptions, NO_OPTIONS, optionsOf } from './chart-options.ts';
 import { completed } from './dependencies.ts';
+import { asStored } from './needs.ts';
 import { complaintIn, settingsAskedFor } from './required-values.ts';
 import { MARK } from './stand-in-charts.ts';
 import { ASIDE, fieldsOf } from './survey.ts';
@@ -26,18 +32,29 @@ const MOST_REQUIRED_VALUES = 24;
 const MOST_SPARE_VALUES = 8;
 const RENDERED_WITHIN_MS = 10_000;
 
-/** `words` are what `helm install` needs for the same objects. There are none if the chart cannot be rendered. */
-export function renderChart(build: Build, release: Release): { objects: readonly KubernetesObject[]; words: string } {
+interface Rendered {
+  /** There are none if the chart cannot be rendered. */
+  readonly objects: readonly KubernetesObject[];
+  /** What `helm install` needs for the same objects. */
+  readonly words: string;
+  /** Renders it several more times. */
+  options(until: number): ChartOptions;
+}
+
+export function renderChart(build: Build, release: Release): Rendered {
   const { repository, copy, used, choice, lacking, omissions } = build;
   const { path, name, namespace, values, inline, declared = [] } = release;
   const home = folderAtHome(repository);
   const { files, absent } = completed(build, path);
   const own = new Map([...files, ...values.map((one) => [one, repository.files[one] ?? ''] as const)]);
-  for (const [file, text] of own) used.set(file, text);
-  copy.submitFiles(TERMINAL, Object.fromEntries([...own].map(([file, text]) => [`${home}/${file}`, text])));
+  const write = (): void => {
+    for (const [file, text] of own) used.set(file, text);
+    copy.submitFiles(TERMINAL, Object.fromEntries([...own].map(([file, text]) => [`${home}/${file}`, text])));
+  };
+  write();
   const more = [
     ...(inline ? [`-f <(echo ${quoted(JSON.stringify(inline))})`] : []),
-    `--include-crds --api-versions ${[...build.served.keys()].flatMap((one) => [one, one.replace(/\/\w+$/, '')])}`,
+    `--api-versions ${[...build.served.keys()].flatMap((one) => [one, one.replace(/\/\w+$/, '')])}`,
   ];
   const wordsWith = (assumed: readonly string[]): string =>
     [
@@ -46,11 +63,13 @@ export function renderChart(build: Build, release: Release): { objects: readonly
       ...declared.map((one) => `--set-json ${quoted(one)}`),
       ...[...assumed, ...release.set].map((one) => `--set ${quoted(one)}`),
     ].join(' ');
-  const errorWith = (assumed: readonly string[]): string | undefined => {
-    const line = `helm template ${wordsWith(assumed)} ${more.join(' ')}`;
+  let cost = 0;
+  const errorWith = (assumed: readonly string[], flags = '--include-crds'): string | undefined => {
+    const [line, before] = [`helm template ${wordsWith(assumed)} ${more.join(' ')} ${flags}`, workDone()];
     copy.submitTyped(TERMINAL, `cd ~/${home}; ${line} >/tmp/out 2>/tmp/err\n`);
     copy.advance(1);
     copy.runUntil(() => terminalOf(build).waitsFor === 'command', RENDERED_WITHIN_MS);
+    cost = workDone() - before;
     if (terminalOf(build).status === 0) return undefined;
     return (copy.laptopFile('/tmp/err') ?? '').replace(/^.*?Error: |\s*Use --debug flag.*/gs, '').trim();
   };
@@ -61,6 +80,18 @@ export function renderChart(build: Build, release: Release): { objects: readonly
       (one) => !tried.includes(one),
     );
   let error = errorWith(assumed);
+  const [index, range] = [
+    resolved(path, 'Chart.yaml'),
+    /^chart requires kubeVersion: (.*) which/.exec(error ?? '')?.[1],
+  ];
+  if (range !== undefined && own.has(index)) {
+    lacking.kubeVersion.push(range);
+    if (!isDeclined(choice, 'kubeVersion')) {
+      own.set(index, (own.get(index) as string).replace(/^kubeVersion:/m, '# $&'));
+      write();
+      error = errorWith(assumed);
+    }
+  }
   let ineffective: string[] = [];
   while (error !== undefined && tried.length < MOST_REQUIRED_VALUES) {
     const [wanted] = askedFor(error);
@@ -84,14 +115,32 @@ export function renderChart(build: Build, release: Release): { objects: readonly
   if (error !== undefined) {
     if (isDeclined(choice, 'subcharts')) lacking.subcharts.push(...absent);
     omissions.push(failureOf(path, error, absent));
-    return { objects: [], words: '' };
+    return { objects: [], words: '', options: () => NO_OPTIONS };
   }
   const output = copy.laptopFile('/tmp/out') ?? '';
   lacking.values.push(...assumed);
   for (const [, what, detail = ''] of output.matchAll(MARK))
     if (what === 'server') lacking.subcharts.push(detail);
     else omissions.push({ why: 'dependency', path, detail });
-  return { objects: outlineOf(output).objects, words: wordsWith(assumed) };
+  const { objects } = outlineOf(output);
+  const renderWith = (settings: readonly string[]): KubernetesObject[] | undefined =>
+    errorWith(assumed, `--skip-schema-validation --set ${quoted(settings.join())}`) === undefined
+      ? outlineOf(copy.laptopFile('/tmp/out') ?? '').objects.map(asStored)
+      : undefined;
+  const options = (until: number): ChartOptions =>
+    optionsOf({ defaults: defaultsOf(own, path), objects: objects.map(asStored), cost, renderWith }, until);
+  return { objects, words: wordsWith(assumed), options };
+}
+
+/** With those of the subcharts that are unpacked. */
+function defaultsOf(files: ReadonlyMap<string, string>, folder: string): Fields {
+  const own = fieldsOf(files.get(resolved(folder, 'values.yaml')));
+  const below = `${resolved(folder, 'charts')}/`;
+  const inner = [...files].flatMap(([path, text]) => {
+    const [name = '', file] = path.startsWith(below) ? path.slice(below.length).split('/') : [];
+    return file === 'values.yaml' ? [[name, { ...fieldsOf(text), ...fieldsAt(own, name) }]] : [];
+  });
+  return { ...own, ...Object.fromEntries(inner) };
 }
 
 /** Of the templates on the way to a mistake, the last one says most. */
@@ -108,7 +157,7 @@ export function renderWithAny(
   build: Build,
   release: Release,
   spare: readonly string[] = [],
-): ReturnType<typeof renderChart> & { added: readonly string[] } {
+): Rendered & { added: readonly string[] } {
   const before = build.omissions.length;
   const plain = renderChart(build, release);
   if (build.omissions.slice(before).some(isUnbuilt) && !isRefusedForSettings(build, release))

@@ -8,6 +8,10 @@ import { fieldsOf } from './survey.ts';
 
 type File = [path: string, text: string];
 
+/** `tpl` makes a template of any file. */
+const isTemplate = (path: string, text: string): boolean =>
+  /templates\/|values\.yaml$/.test(path) || (!path.endsWith('.md') && text.includes('.Values.'));
+
 /** The chart's files, and the names of the dependencies that the repository does not contain. */
 export function completed(
   build: Build,
@@ -45,7 +49,7 @@ export function completed(
     }
     absent.push(String(name));
     if (isDeclined(build.choice, 'subcharts')) return [];
-    const templates = own.flatMap(([path, text]) => (/templates\/|values\.yaml$/.test(path) ? text : [])).join('\n');
+    const templates = own.flatMap(([path, text]) => (isTemplate(path, text) ? text : [])).join('\n');
     const standIn = standInChart(dependency, templates);
     build.lacking.helpers.push(...standIn.helpers);
     if (isDeclined(build.choice, 'helpers'))

@@ -1,4 +1,6 @@
 /** The calls that the manifests do not name, but the repository does: in a program's code and settings, or in a Compose file. */
+
+import { annotating } from '../../model/annotating.ts';
 import type { Service } from '../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
 import { roleOf, SERVER_PORTS } from '../../model/app-roles.ts';
@@ -11,7 +13,6 @@ import { mentionsIn, withoutComments } from '../../model/mentions.ts';
 import { BUILD_FILE, MOST_CODE_BYTES, NOT_RUN, projectsOf } from '../../model/repository-code.ts';
 import { baseNameOf, COMPOSE_NAME, folderOf, isWithin, resolved, YAML_NAME } from '../../model/repository-files.ts';
 import { foundIn, type KnownApp } from './app-calls.ts';
-import { quoted } from './build.ts';
 import { namesakesOf, stemOf } from './namesakes.ts';
 import { type App, type Assumption, distinct } from './needs.ts';
 import { ASIDE, fieldsOf, textsAt } from './survey.ts';
@@ -37,20 +38,17 @@ export function foundCalls(app: App, repository: Repository): Assumption {
       withPort(one, search),
     );
   });
-  const annotating = distinct(found.map(({ caller }) => caller)).map((caller) => {
-    const { kind, metadata } = caller;
-    const { name, namespace = 'default' } = metadata;
+  const lastActs = distinct(found.map(({ caller }) => caller)).map((caller) => {
+    const { namespace = 'default' } = caller.metadata;
     const entries = found.flatMap(({ service, port, path, ...call }) => {
       const to = splitKey(service);
       const host = to.namespace === namespace ? to.name : `${to.name}.${to.namespace}.svc`;
       return call.caller === caller ? `${host}${port ? `:${port}` : ''}=${path.replace(/[\s,]/g, '_')}` : [];
     });
-    const line = `kubectl annotate ${kind.toLowerCase()} ${name} -n ${namespace} --overwrite ${quoted(`${FOUND_CALLS}=${entries}`)}`;
-    const patch = { metadata: { annotations: { [FOUND_CALLS]: entries.join() } } };
-    return { act: 'patch', ref: { kind, name, namespace }, type: 'merge', patch, line } as const;
+    return annotating(keyOfObject(caller), { [FOUND_CALLS]: entries.join() });
   });
   const names = found.map(({ caller, service }) => `${caller.metadata.name} → ${splitKey(service).name}`);
-  return { kind: 'calls', names, objects: [], lastActs: annotating };
+  return { kind: 'calls', names, objects: [], lastActs };
 }
 
 /**

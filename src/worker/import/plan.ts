@@ -2,20 +2,28 @@
 
 import type { SimulatedCluster } from '../../engine/cluster.ts';
 import { part } from '../../engine/kernel/parts.ts';
+import type { Act } from '../../model/act.ts';
+import { annotating } from '../../model/annotating.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
+import { isAssumed } from '../../model/assumed.ts';
+import { CHART_VALUES } from '../../model/chart-values.ts';
 import { listAt } from '../../model/dump/dumped.ts';
 import { keyOfObject } from '../../model/dump/objects.ts';
 import type { ImportChoice, ImportPlan, Need, Omission, Repository, Source } from '../../model/import.ts';
+import { keyOf } from '../../model/keys.ts';
 import { isOperated } from '../../model/operated.ts';
 import { podTemplateOf } from '../../model/references.ts';
 import { baseNameOf, COMPOSE_NAME, folderOf, resolved, YAML_NAME } from '../../model/repository-files.ts';
+import { workDone } from '../../model/work.ts';
 import { servicesOfStandIns } from './app-calls.ts';
 import { type Build, type Entry, isDeclined, labelOf } from './build.ts';
 import { renderWithAny } from './chart.ts';
+import type { ChartOptions } from './chart-options.ts';
 import { namespaceInReadme, type Target } from './declared.ts';
 import { expectedServers } from './expected-servers.ts';
 import { shortageOf } from './fit.ts';
 import { foundCalls } from './found-calls.ts';
+import { foundEntrances } from './found-entrances.ts';
 import { type DeclaredCandidate, type Group, settingsOf } from './groups.ts';
 import { entriesOfKustomization } from './kustomization.ts';
 import { entriesOfFile, withoutDumps, withoutTestHooks } from './manifests.ts';
@@ -35,6 +43,9 @@ import { Variables } from './variables.ts';
 
 const { distinct } = needs;
 
+/** Once its charts have taken so much work, an import no longer tries their values out. */
+const MOST_WORK_FOR_OPTIONS = 3_000_000;
+
 export function planImport(cluster: SimulatedCluster, repository: Repository, choice: ImportChoice): ImportPlan {
   for (const name of ['kustomize', 'terminal'] as const) part(name);
   const survey = surveyOf(repository);
@@ -51,7 +62,10 @@ export function planImport(cluster: SimulatedCluster, repository: Repository, ch
   const build: Build = {
     repository: { ...repository, files: { ...repository.files, ...standIns.files } },
     ...{ choice, copy, served: servedBy(copy), variables: new Variables(choice.variables ?? {}) },
-    ...{ used: new Map(), lacking: { siblings: [], subcharts, helpers: [], values: [], versions: [] } },
+    ...{
+      used: new Map(),
+      lacking: { siblings: [], subcharts, helpers: [], values: [], versions: [], kubeVersion: [] },
+    },
     omissions: [
       ...unreadOf(repository, candidates),
       ...lacked.map(({ chart }) => ({ why: 'remote' as const, path: by, detail: chart })),
@@ -129,6 +143,8 @@ function planOf(
   );
   const namespace =
     choice.namespace || (targets.find((one) => one.namespace)?.namespace ?? documented ?? usualNamespaceOf(read));
+  const optionalRoutes: KubernetesObject[] = [];
+  const until = workDone() + MOST_WORK_FOR_OPTIONS;
   const rendered = [...standIns, ...chosen]
     .filter(({ candidate }) => candidate.kind === 'chart')
     .flatMap(({ candidate, targets }) =>
@@ -150,10 +166,12 @@ function planOf(
           declared: settingsOf(target.values),
         };
         const spare = choice.values === undefined && release.values.length === 0 ? candidate.values : [];
-        const { objects, words, added } = renderWithAny(build, release, spare);
+        const { objects, words, added, options } = renderWithAny(build, release, spare);
         values.push(...added);
         const entries = placed(objects, served, place).map((object) => ({ object, path }));
-        return { candidate, entries: withoutTestHooks(build, entries), words };
+        const { routes, workloads } = options(until);
+        optionalRoutes.push(...placed(routes, served, place));
+        return { candidate, entries: withoutTestHooks(build, entries), words, lastActs: noting(workloads, place) };
       }),
     );
   const appOf = (some: readonly Built[]): needs.App => ({
@@ -173,7 +191,8 @@ function planOf(
   });
   const built = [...extras, ...read, ...rendered].filter(({ entries }) => entries.length > 0);
   const app = appOf(built);
-  const assumptions = assumptionsOf(app, build);
+  const sources = candidates.map(({ path }) => path);
+  const assumptions = [...assumptionsOf(app, build), foundEntrances(app, repository, sources, optionalRoutes)];
   const absent = omissions.filter(({ why }) => why === 'dependency');
   const standInServices = servicesOfStandIns(
     app,
@@ -183,7 +202,7 @@ function planOf(
   for (const one of absent)
     if (standInServices.names.includes(one.detail ?? '')) omissions.splice(omissions.indexOf(one), 1);
   const found: Omit<Need, 'isAssumed'>[] = [
-    ...(['siblings', 'subcharts', 'helpers', 'values', 'versions'] as const).map((kind) => ({
+    ...(['siblings', 'subcharts', 'helpers', 'values', 'versions', 'kubeVersion'] as const).map((kind) => ({
       kind,
       names: distinct(lacking[kind]),
     })),
@@ -194,7 +213,6 @@ function planOf(
     for (const path of Object.keys(repository.files))
       if (COMPOSE_NAME.test(path)) omissions.push({ why: 'compose', path });
   const assumed = [...assumptions, standInServices].filter(({ kind }) => !isDeclined(choice, kind));
-  const sources = candidates.map(({ path }) => path);
   return {
     betterNamespace: choice.namespace || namespace !== 'default' ? undefined : namespaceThatLacks(bare),
     chosen: { sources, values, set, components, namespace, variables: build.variables.values },
@@ -212,6 +230,18 @@ function planOf(
     omissions: [...new Map(omissions.map((one) => [JSON.stringify(one), one])).values()],
   };
 }
+
+/** The values of a stand-in say nothing about those of the real chart. */
+const noting = (workloads: ChartOptions['workloads'], usual: string): Act[] =>
+  workloads
+    .filter(({ workload }) => !isAssumed(workload))
+    .map(({ workload: { kind, metadata }, values }) =>
+      annotating(keyOf(kind, metadata.namespace || usual, metadata.name), {
+        [CHART_VALUES]: Object.entries(values)
+          .map((pair) => pair.join('='))
+          .join(),
+      }),
+    );
 
 /** Helm may delete a hook as soon as it has run. */
 const isLasting = (object: KubernetesObject): boolean =>
@@ -239,11 +269,11 @@ function builtOf(build: Build, { headings }: Survey, candidate: Candidate, compo
 
 /** Of two objects with one name the later counts, as it does after `kubectl apply`. */
 function withoutDuplicates(omissions: Omission[], entries: readonly Entry[]): Entry[] {
-  const keyOf = ({ object }: Entry): string => `${object.apiVersion} ${keyOfObject(object)}`;
-  const last = new Map(entries.map((entry) => [keyOf(entry), entry]));
+  const idOf = ({ object }: Entry): string => `${object.apiVersion} ${keyOfObject(object)}`;
+  const last = new Map(entries.map((entry) => [idOf(entry), entry]));
   return entries.filter((entry) => {
     const { object, path, line } = entry;
-    const later = last.get(keyOf(entry)) as Entry;
+    const later = last.get(idOf(entry)) as Entry;
     if (later === entry || !object.metadata.name) return true;
     if (JSON.stringify(later.object) !== JSON.stringify(object))
       omissions.push({ why: 'duplicate', path, line, detail: later.line ? `${later.path}:${later.line}` : later.path });

@@ -59,7 +59,7 @@ export function ranked(repository: Repository, survey: Survey): Ranked[] {
         : [(isBase && declaration?.tool !== 'readme') || /(^|\/)(bases?|components)\//.test(path), -3],
       [parts.length > 1, -1],
       [kind !== 'manifests', 1],
-      [kind === 'chart' && isNamesake(workloadNames[0]), 3],
+      [kind === 'chart' && isNamesake(workloadNames[0]), 4.5],
       [kind === 'chart' && /^deprecated: *true/m.test(files[`${path}/Chart.yaml`] ?? ''), -8],
       [/(^|[/_-])(prod|production)$/.test(path), 1.5],
       // Less than a base loses, because that may not work without an overlay.

@@ -142,7 +142,8 @@ spec:
 /** A parent reads values that only the dependency's own values.yaml has, such as `postgresql.primary.service.ports`. */
 function defaultsFor(alias: string, port: number, templates: string): Fields {
   const values: Record<string, unknown> = {};
-  const paths = [...templates.matchAll(/\.Values\.(\w+)((?:\.\w+)+)/g)].filter(([, top]) => top === alias);
+  const dotted = templates.replace(/\bindex \$?(\.Values[\w.]*(?: "[\w-]+")+)/g, (_, all: string) => all.replace(/ "(.*?)"/g, '.$1'));
+  const paths = [...dotted.matchAll(/\.Values\.([\w-]+)((?:\.\w+)+)/g)].filter(([, top]) => top === alias);
   for (const path of paths.map((found) => found[2] as string).sort((a, b) => b.length - a.length)) {
     // Such a value would tell the parent that the user brings a Secret or a claim.
     if (/existing/i.test(path)) continue;

@@ -1,4 +1,5 @@
 /** Puts an app into an order that works: the files, namespaces, definitions, assumptions, and then the rest. */
+
 import type { SimulatedCluster } from '../../engine/cluster.ts';
 import type { Act } from '../../model/act.ts';
 import { goYaml } from '../../model/api/go-yaml.ts';
@@ -7,11 +8,12 @@ import { valueAt } from '../../model/dump/dumped.ts';
 import type { ImportStep, SourceLine } from '../../model/import.ts';
 import { namespace as namespaceObject } from '../../model/install-files/builders.ts';
 import { baseNameOf, folderOf, MOST_FILE_BYTES, resolved, YAML_NAME } from '../../model/repository-files.ts';
-import { type Build, type Entry, folderAtHome, quoted } from './build.ts';
+import { quoted } from '../../model/shell-word.ts';
+import { type Build, type Entry, folderAtHome } from './build.ts';
 import { type App, type Assumption, distinct } from './needs.ts';
 import { type Candidate, fieldsOf, NAMED } from './survey.ts';
 
-export interface Built {
+export interface Built extends Pick<Assumption, 'lastActs'> {
   readonly candidate: Candidate;
   readonly entries: readonly Entry[];
   /** For a chart, the arguments of `helm install`. */
@@ -112,7 +114,7 @@ export function stepsOf(
       const undo = type(`helm uninstall ${words.split(' ')[0]}${/ -n \S+/.exec(words)?.[0]} --no-hooks`);
       return { acts: [type(line)], commands: [line], places: [{ path }], undo };
     }),
-    { acts: assumptions.flatMap(({ lastActs = [] }) => lastActs), commands: [], isOptional: true },
+    { acts: [...built, ...assumptions].flatMap(({ lastActs = [] }) => lastActs), commands: [], isOptional: true },
   ];
   return steps.filter(({ acts, commands }) => acts.length + commands.length > 0);
 }

@@ -6,7 +6,10 @@ import styles from './Calls.module.css';
 import { TEXT } from './text.ts';
 
 interface CallerRowProps {
-  readonly caller: Caller;
+  /** Without a workload, these are the users. */
+  readonly caller: Pick<Caller, 'calls' | 'others'> & Partial<Caller>;
+  /** The namespace that users need not name. */
+  readonly home?: string;
   readonly showsNamespace: boolean;
   onChange(target: string, isMade: boolean): void;
 }
@@ -15,10 +18,11 @@ const OUTSIDE = 'outside';
 
 export function CallerRow({
   caller: { workload, calls, others },
+  home,
   showsNamespace,
   onChange,
 }: CallerRowProps): ReactNode {
-  const { name, namespace } = workload.metadata;
+  const { name, namespace } = workload?.metadata ?? { name: TEXT.users, namespace: home };
   const [isTyping, setTyping] = useState(false);
   const addHost = (event: FormEvent<HTMLFormElement>): void => {
     event.preventDefault();
@@ -83,7 +87,7 @@ export function CallerRow({
               {hostFor(key, namespace)}
             </option>
           ))}
-          <option value={OUTSIDE}>{TEXT.outside}</option>
+          {workload && <option value={OUTSIDE}>{TEXT.outside}</option>}
         </select>
       )}
     </li>

@@ -1,0 +1,73 @@
+/** The flags with which a command is told who calls whom, where the manifests cannot be annotated. */
+import type { Replay } from '../export/replay.ts';
+import { annotating } from '../model/annotating.ts';
+import { ENTRANCE } from '../model/app-map.ts';
+import { annotationsFor, type CallEdits, type Caller, callersIn, usersIn } from '../model/edit-calls.ts';
+import { isSystemKey, splitKey } from '../model/keys.ts';
+import { storeOf } from '../model/object-store.ts';
+import { PictureError } from './picture-error.ts';
+
+export interface Corrections {
+  readonly entrance?: readonly string[];
+  /** Each as `FROM=TO`, with commas between several of either. */
+  readonly call?: readonly string[];
+  readonly 'hide-call'?: readonly string[];
+}
+
+/** `web`, `shop/web`, or the end of a name, as the pictures shorten it. */
+function oneOf(keys: readonly string[], written: string, flag: string, what: string): string {
+  const found = ['/', '-']
+    .map((before) => keys.filter((key) => key.endsWith(before + written)))
+    .find(({ length }) => length > 0);
+  if (found?.length === 1) return found[0] as string;
+  const names = (found ?? keys).map(splitKey).map(({ namespace, name }) => `${namespace}/${name}`);
+  throw new PictureError(`--${flag} ${written} does not name one ${what}. Choose from: ${names.join(', ') || 'none'}.`);
+}
+
+const servicesIn = ({ state }: Replay): string[] => state.keysOfKind('Service').filter((key) => !isSystemKey(key));
+
+export const entranceNamed = (replay: Replay, written: string): string =>
+  oneOf(servicesIn(replay), written, 'entrance', 'Service');
+
+const STEP_MS = 1_000;
+
+export async function correct(replay: Replay, given: Corrections): Promise<void> {
+  const store = storeOf(replay.state);
+  const entrances = given.entrance?.map((name) => entranceNamed(replay, name));
+  const former = entrances ? usersIn(store, {}).calls.map(({ target }) => target) : [];
+  let edits: CallEdits = Object.fromEntries(
+    [...former, ...(entrances ?? [])].map((key) => [key, { [ENTRANCE]: String(entrances?.includes(key)) }]),
+  );
+  for (const flag of ['call', 'hide-call'] as const)
+    for (const [from, to] of (given[flag] ?? []).flatMap((one) => pairsIn(one, flag))) {
+      const callers = callersIn(store, edits);
+      const key = oneOf(
+        callers.map((one) => one.key),
+        from,
+        flag,
+        'workload',
+      );
+      const { workload, calls } = callers.find((one) => one.key === key) as Caller;
+      // A call may lead to a Service that does not exist.
+      const known = new Set([
+        ...servicesIn(replay),
+        ...calls.flatMap(({ target }) => (target.includes('/') ? target : [])),
+      ]);
+      const target = /^[\w-]+(\.[\w-]+)+(:\d+)?$/.test(to) ? to : oneOf([...known], to, flag, 'Service');
+      edits = { ...edits, [key]: annotationsFor(store, workload, target, flag === 'call') };
+    }
+  const outcomes = Object.entries(edits).map(([key, annotations]) => replay.input(annotating(key, annotations)));
+  let isDone = outcomes.length === 0;
+  const all = Promise.all(outcomes).finally(() => {
+    isDone = true;
+  });
+  while (!isDone) await replay.pass(replay.state.now + STEP_MS);
+  const { error } = (await all).find((one) => one.error) ?? {};
+  if (error) throw new PictureError(`The calls cannot be changed: ${error.message}`);
+}
+
+function pairsIn(written: string, flag: string): (readonly [from: string, to: string])[] {
+  const [, callers, callees] = /^([^=]+)=([^=]+)$/.exec(written) ?? [];
+  if (!callers || !callees) throw new PictureError(`--${flag} has to be FROM=TO, such as web=api, not ${written}.`);
+  return callers.split(',').flatMap((from) => callees.split(',').map((to) => [from, to] as const));
+}

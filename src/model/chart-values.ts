@@ -1,0 +1,13 @@
+/** Which values of its chart change a workload. An import finds them, and a drill names them in its advice. */
+import type { KubernetesObject } from './api/object.ts';
+import { listedIn } from './calls.ts';
+
+/** It holds a list such as `replicas=web.replicaCount,storage=db.persistence.enabled`. */
+export const CHART_VALUES = 'kube-orrery/chart-values';
+
+export type ChartField = 'replicas' | 'requests' | 'spread' | 'pre-stop' | 'storage' | 'budget' | 'policy';
+
+export type ChartValues = Readonly<Partial<Record<ChartField, string>>>;
+
+export const chartValuesOf = (workload: KubernetesObject): ChartValues =>
+  Object.fromEntries(listedIn(workload, CHART_VALUES).map((entry) => entry.split('=')));

@@ -1,0 +1,169 @@
+/** Finds out what a chart's values do, by rendering it again with some of them changed. */
+import type { LabelSelector } from '../../model/api/generated/types.ts';
+import type { KubernetesObject } from '../../model/api/object.ts';
+import { selects } from '../../model/api/selectors.ts';
+import type { ChartField, ChartValues } from '../../model/chart-values.ts';
+import { type Fields, fieldsAt, listAt, valueAt } from '../../model/dump/dumped.ts';
+import { podTemplateOf } from '../../model/references.ts';
+import { workDone } from '../../model/work.ts';
+
+export interface ChartOptions {
+  readonly workloads: readonly { readonly workload: KubernetesObject; readonly values: ChartValues }[];
+  /** The Ingresses that are turned off. */
+  readonly routes: readonly KubernetesObject[];
+}
+
+export const NO_OPTIONS: ChartOptions = { workloads: [], routes: [] };
+
+type Objects = readonly KubernetesObject[];
+
+export interface RenderedChart {
+  readonly defaults: Fields;
+  readonly objects: Objects;
+  /** The work of one rendering. */
+  readonly cost: number;
+  /** The settings are as for `--set`. Undefined if the chart refuses them. */
+  renderWith(settings: readonly string[]): Objects | undefined;
+}
+
+/** What is not found with so many is left unsaid. */
+const MOST_RENDERINGS = 14;
+
+interface Marker {
+  readonly field: ChartField;
+  readonly key: RegExp;
+  /** What follows the value's path in a setting that carries a number. */
+  mark(number: number): string;
+  read(workload: KubernetesObject): unknown;
+}
+
+const podSpecOf = (workload: KubernetesObject): Fields => fieldsAt(workload, 'spec', 'template', 'spec');
+const inContainer = (workload: KubernetesObject, ...path: string[]): unknown =>
+  valueAt(listAt(podSpecOf(workload), 'containers')[0], ...path);
+
+/** Each such value gets a number of its own, so one rendering shows which workload it reaches. */
+const MARKERS: readonly Marker[] = [
+  {
+    field: 'replicas',
+    key: /(^|\.)(replicas?|replicas?_?Count)$/i,
+    mark: (number) => `=${number}`,
+    read: (one) => valueAt(one, 'spec', 'replicas'),
+  },
+  {
+    field: 'requests',
+    key: /(^|\.)resources$/,
+    mark: (number) => `.requests.cpu=${number}m`,
+    read: (one) => inContainer(one, 'resources', 'requests', 'cpu'),
+  },
+  {
+    field: 'spread',
+    key: /(^|\.)topologySpreadConstraints$/,
+    mark: (number) => `[0].maxSkew=${number}`,
+    read: (one) => listAt(podSpecOf(one), 'topologySpreadConstraints')[0]?.maxSkew,
+  },
+  {
+    field: 'pre-stop',
+    key: /lifecycle(Hooks)?$/i,
+    mark: (number) => `.preStop.sleep.seconds=${number}`,
+    read: (one) => inContainer(one, 'lifecycle', 'preStop', 'sleep', 'seconds'),
+  },
+];
+
+interface Switch {
+  readonly field: ChartField;
+  readonly key: RegExp;
+  /** How many of the things that it turns on a workload has. */
+  count(workload: KubernetesObject, all: Objects): number;
+}
+
+const selecting =
+  (kind: string, selector: string): Switch['count'] =>
+  (workload, all) =>
+    all.filter(
+      (one) =>
+        one.kind === kind &&
+        selects(fieldsAt(one, 'spec', selector) as LabelSelector, podTemplateOf(workload)?.metadata?.labels),
+    ).length;
+
+const SWITCHES: readonly Switch[] = [
+  {
+    field: 'storage',
+    key: /(persist\w*|pvc|storage)(\.data)?\.enabled?$/i,
+    count: (one) =>
+      listAt(one, 'spec', 'volumeClaimTemplates').length +
+      listAt(podSpecOf(one), 'volumes').filter((volume) => volume.persistentVolumeClaim).length,
+  },
+  {
+    field: 'policy',
+    key: /networkPolic(y|ies)\.(enabled?|create)$/i,
+    count: selecting('NetworkPolicy', 'podSelector'),
+  },
+  {
+    field: 'budget',
+    key: /(pdb|disruptionBudget)\.(enabled?|create)$/i,
+    count: selecting('PodDisruptionBudget', 'selector'),
+  },
+];
+
+const INGRESS = /ingress(\.\w+)?\.(enabled?|create)$/i;
+
+/** Deeper values belong to the configuration of the app itself. */
+const DEEPEST = 5;
+
+const entriesOf = (values: Fields, above: readonly string[] = []): (readonly [path: string, value: unknown])[] =>
+  Object.entries(above.length < DEEPEST ? values : {})
+    .filter(([key]) => /^[\w-]+$/.test(key))
+    .flatMap(([key, value]) => [
+      [[...above, key].join('.'), value] as const,
+      ...entriesOf(fieldsAt(value), [...above, key]),
+    ]);
+
+const twinIn = (all: Objects, { kind, metadata }: KubernetesObject): KubernetesObject | undefined =>
+  all.find((one) => one.kind === kind && one.metadata.name === metadata.name);
+
+const halvesOf = <T>(all: readonly T[]): T[][] =>
+  all.length > 1 ? [all.slice(0, all.length >> 1), all.slice(all.length >> 1)] : [];
+
+/** It stops before the count of work reaches `until`. */
+export function optionsOf({ defaults, objects, cost, renderWith }: RenderedChart, until: number): ChartOptions {
+  const entries = entriesOf(defaults);
+  const turnedOff = (key: RegExp): string[] =>
+    entries.flatMap(([path, value]) => (value === false && key.test(path) ? path : []));
+  let left = MOST_RENDERINGS;
+  const render = (settings: readonly string[]): Objects | undefined =>
+    settings.length > 0 && left-- > 0 && workDone() + cost <= until ? renderWith(settings) : undefined;
+  /** One setting that the chart refuses must not hide the others. */
+  const renderSome = (settings: readonly string[], splits = 2): Objects[] => {
+    const all = render(settings);
+    return all ? [all] : halvesOf(splits > 0 ? settings : []).flatMap((half) => renderSome(half, splits - 1));
+  };
+  const on = (path: string): string => `${path}=true`;
+  const isIngress = ({ kind }: KubernetesObject): boolean => kind === 'Ingress';
+  const routes = objects.some(isIngress) ? [] : renderSome(turnedOff(INGRESS).map(on), 1).flat().filter(isIngress);
+
+  const workloads = objects
+    .filter(({ kind }) => /^(Deployment|StatefulSet|DaemonSet)$/.test(kind))
+    .map((workload) => ({ workload, values: {} as Partial<Record<ChartField, string>> }));
+  // The numbers are odd, because some charts refuse an even number of members.
+  const marks = MARKERS.flatMap((marker) =>
+    entries.filter(([path]) => marker.key.test(path)).map(([path], i) => ({ marker, path, number: 11 + 2 * i })),
+  );
+  for (const marked of renderSome(marks.map(({ marker, path, number }) => path + marker.mark(number))))
+    for (const { workload, values } of workloads)
+      for (const { marker, path, number } of marks) {
+        const has = (one = workload): boolean => Number.parseInt(String(marker.read(one)), 10) === number;
+        if (has(twinIn(marked, workload)) && !has(workload)) values[marker.field] = path;
+      }
+
+  /** Halves the switches until it is known which one has the effect. */
+  const trace = (kind: Switch, paths: readonly string[]): void => {
+    const all = render(paths.map(on));
+    const changed = workloads.filter(
+      ({ workload }) => all && kind.count(twinIn(all, workload) ?? workload, all) > kind.count(workload, objects),
+    );
+    if (paths.length === 1) for (const { values } of changed) values[kind.field] ??= paths[0];
+    else if (!all || changed.length > 0) for (const half of halvesOf(paths)) trace(kind, half);
+  };
+  for (const kind of SWITCHES) trace(kind, turnedOff(kind.key));
+  return { routes, workloads: workloads.filter(({ values }) => Object.keys(values).length > 0) };
+}

@@ -1,0 +1,65 @@
+/** Where a repository sends its users although nothing is published: to a chart's optional Ingress, or as its README says. */
+import { annotating } from '../../model/annotating.ts';
+import type { Service } from '../../model/api/generated/types.ts';
+import type { KubernetesObject } from '../../model/api/object.ts';
+import { entrancesIn, FOUND_ENTRANCE } from '../../model/app-map.ts';
+import { roleOf } from '../../model/app-roles.ts';
+import { keyOfObject } from '../../model/dump/objects.ts';
+import type { Repository } from '../../model/import.ts';
+import { splitKey } from '../../model/keys.ts';
+import { resolved } from '../../model/repository-files.ts';
+import { rulesOf } from '../../model/route-rules.ts';
+import { foundIn, type KnownApp } from './app-calls.ts';
+import { type App, type Assumption, asStored, distinct } from './needs.ts';
+
+interface Found {
+  readonly service: string;
+  /** A number or a name. */
+  readonly port?: number | string;
+  /** The file or the kind of object that says so. */
+  readonly by: string;
+}
+
+const FORWARD = /\bport-forward\b.*?\b(?:svc|services?)\/([a-z\d-]+)(?:.*?\s(?:\d*:)?(\d+)\b)?/g;
+
+function inReadmes({ store }: KnownApp, { files }: Repository, sources: readonly string[]): Found[] {
+  return distinct([...sources, '.'].map((folder) => resolved(folder, 'README.md'))).flatMap((by) =>
+    [...(files[by] ?? '').matchAll(FORWARD)].flatMap(([, name, port]) =>
+      store
+        .list('Service')
+        .flatMap((one) => (one.metadata.name === name ? { service: keyOfObject(one), port: Number(port), by } : [])),
+    ),
+  );
+}
+
+export function foundEntrances(
+  app: App,
+  repository: Repository,
+  sources: readonly string[],
+  optional: readonly KubernetesObject[],
+): Assumption {
+  const found = foundIn(app, (known) => {
+    const { store, behind } = known;
+    const isOfApp = ({ service }: Pick<Found, 'service'>): boolean =>
+      behind.get(service)?.some((one) => (roleOf(one) ?? 'front') === 'front') === true;
+    if (entrancesIn(store, known).some((one) => one.how !== 'guess' && isOfApp(one))) return [];
+    const routed = optional
+      .flatMap((route) => rulesOf(asStored(route)).map((rule): Found => ({ ...rule, by: route.kind })))
+      .filter(({ service }) => behind.get(service)?.length);
+    // A README also shows how to reach the dashboards and the database.
+    const all = routed.length > 0 ? routed : inReadmes(known, repository, sources).filter(isOfApp);
+    return (all.some(isOfApp) ? all.filter(isOfApp) : all)
+      .filter(({ service }, i, some) => some.findIndex((one) => one.service === service) === i)
+      .map((one) => {
+        const { namespace, name } = splitKey(one.service);
+        const { ports = [] } = (store.get('Service', namespace, name) as Service).spec;
+        return { ...one, port: ports.find(({ name, port }) => one.port && [name, port].includes(one.port))?.port };
+      });
+  });
+  return {
+    kind: 'entrances',
+    names: found.map(({ service, by }) => `${splitKey(service).name} (${by})`),
+    objects: [],
+    lastActs: found.map(({ service, port = '', by }) => annotating(service, { [FOUND_ENTRANCE]: `${port}=${by}` })),
+  };
+}
