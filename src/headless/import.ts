@@ -58,7 +58,7 @@ export async function importInto(
 ): Promise<Imported> {
   addPart('import', importPart);
   const { repository, choice, shown } = wanted;
-  const plan = await replay.call('planImport', { repository, choice });
+  let plan = await replay.call('planImport', { repository, choice });
   const unknown = choice.sources?.find((path) => !plan.chosen.sources.includes(path));
   if (unknown !== undefined)
     throw new PictureError(
@@ -77,13 +77,17 @@ export async function importInto(
     throw new PictureError([...lines, last, ...othersOf(plan)].map((what) => ({ what })));
   }
   const { shortage } = plan;
-  if (shortage && enlargeable) await replay.create(enlarged(enlargeable, shortage));
+  const enlarges = shortage && enlargeable && !(shortage.apart && enlargeable.workers !== undefined);
+  if (enlarges) await replay.create(enlarged(enlargeable, shortage));
+  // The added workers need the assumed labels too.
+  if (enlarges && shortage.apart) plan = await replay.call('planImport', { repository, choice });
   const result = await replay.call('runImport', { plan, isBrief });
   await correct(replay, wanted.corrections ?? {});
-  const size = `--cpu ${shortage?.enough.cpu} --memory ${shortage?.enough.memory}Gi`;
-  const remedy = enlargeable
-    ? `Assumed: larger nodes, as with ${size}.`
-    : `For nodes that are large enough, add ${size}.`;
+  const workers = shortage?.apart ? `--workers ${shortage.apart.workers} ` : '';
+  const size = `${workers}--cpu ${shortage?.enough.cpu} --memory ${shortage?.enough.memory}Gi`;
+  const remedy = enlarges
+    ? `Assumed: ${workers ? 'more' : 'larger'} nodes, as with ${size}.`
+    : `For ${workers ? 'enough nodes' : 'nodes that are large enough'}, add ${size}.`;
   const fit = shortage ? [`${shortageOf(shortage)} ${remedy}`] : [];
   return { plan, result, notes: [...fit, ...notesOf(plan, result, shown)] };
 }

@@ -117,13 +117,15 @@ export interface Omission {
 /** A source that was chosen has yielded nothing. */
 export const isUnbuilt = ({ why }: Omission): boolean => /^(not-built|needs-)/.test(why);
 
-/** The app's requests do not fit on the workers. */
+/** The app's requests do not fit on the workers, or its pods need more of them. */
 export interface Shortage {
   readonly workers: number;
   readonly requested: Resources;
   readonly free: Resources;
   /** A size for each worker with which it fits even after the loss of one. */
   readonly enough: Resources;
+  /** The pods of this workload refuse to share a node, and need so many workers. */
+  readonly apart?: { readonly name: string; readonly workers: number };
 }
 
 /** In CPUs and GiB. */
@@ -132,11 +134,15 @@ export interface Resources {
   readonly memory: number;
 }
 
-/** The same cluster with larger machines. */
-export function enlarged(options: ClusterOptions, { enough }: Shortage): ClusterOptions {
+/** The same cluster with larger or more machines. */
+export function enlarged(options: ClusterOptions, { enough, apart }: Shortage): ClusterOptions {
   const size = { cpu: String(enough.cpu), memory: `${enough.memory}Gi` };
   const machines = options.machines?.map((one) => ({ ...one, ...size }));
-  return { ...options, nodeResources: { ...options.nodeResources, ...size }, ...(machines && { machines }) };
+  return {
+    ...options,
+    nodeResources: { ...options.nodeResources, ...size },
+    ...(machines ? { machines } : apart && { workers: apart.workers }),
+  };
 }
 
 export interface SourceLine {

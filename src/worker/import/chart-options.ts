@@ -1,11 +1,9 @@
 /** Finds out what a chart's values do, by rendering it again with some of them changed. */
-import type { LabelSelector } from '../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
-import { selects } from '../../model/api/selectors.ts';
 import type { ChartField, ChartValues } from '../../model/chart-values.ts';
 import { type Fields, fieldsAt, listAt, valueAt } from '../../model/dump/dumped.ts';
-import { podTemplateOf } from '../../model/references.ts';
 import { workDone } from '../../model/work.ts';
+import { podSpecOf, selectsPodsOf } from './needs.ts';
 
 export interface ChartOptions {
   readonly workloads: readonly { readonly workload: KubernetesObject; readonly values: ChartValues }[];
@@ -37,7 +35,6 @@ interface Marker {
   read(workload: KubernetesObject): unknown;
 }
 
-const podSpecOf = (workload: KubernetesObject): Fields => fieldsAt(workload, 'spec', 'template', 'spec');
 const inContainer = (workload: KubernetesObject, ...path: string[]): unknown =>
   valueAt(listAt(podSpecOf(workload), 'containers')[0], ...path);
 
@@ -79,11 +76,7 @@ interface Switch {
 const selecting =
   (kind: string, selector: string): Switch['count'] =>
   (workload, all) =>
-    all.filter(
-      (one) =>
-        one.kind === kind &&
-        selects(fieldsAt(one, 'spec', selector) as LabelSelector, podTemplateOf(workload)?.metadata?.labels),
-    ).length;
+    all.filter((one) => one.kind === kind && selectsPodsOf(valueAt(one, 'spec', selector), workload)).length;
 
 const SWITCHES: readonly Switch[] = [
   {

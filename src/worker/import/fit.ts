@@ -5,13 +5,14 @@ import { bytes, cpuMillis } from '../../model/api/quantity.ts';
 import { fieldsAt, listAt, valueAt } from '../../model/dump/dumped.ts';
 import type { Shortage } from '../../model/import.ts';
 import { requestsOf } from '../../model/resource-requests.ts';
-import { type App, podSpecOf } from './needs.ts';
+import { type App, podSpecOf, selectsPodsOf } from './needs.ts';
 
 /** CPUs and GiB. */
 type Size = readonly [cpu: number, memory: number];
 
 const GIB = 2 ** 30;
 const MOST_REPLICAS = 500;
+const MOST_WORKERS = 12;
 /** Nothing is offered beyond the largest machines that clouds rent out. */
 const LARGEST: Size = [256, 4096];
 
@@ -27,6 +28,20 @@ function sizeOf(object: KubernetesObject): Size {
     return [0, 0];
   }
 }
+
+const avoidsItself = (workload: KubernetesObject): boolean =>
+  listAt(podSpecOf(workload), 'affinity', 'podAntiAffinity', 'requiredDuringSchedulingIgnoredDuringExecution').some(
+    (term) => term.topologyKey === 'kubernetes.io/hostname' && selectsPodsOf(term.labelSelector, workload),
+  );
+
+/** The values of an assumed node label are shared out among the workers, so each pool gets only a part of them. */
+const poolsAround = (workload: KubernetesObject, all: readonly KubernetesObject[]): number =>
+  Math.max(
+    1,
+    ...Object.keys(fieldsAt(podSpecOf(workload), 'nodeSelector')).map(
+      (key) => new Set(all.flatMap((one) => valueAt(podSpecOf(one), 'nodeSelector', key) ?? [])).size,
+    ),
+  );
 
 /** Undefined if it fits. What the cluster has under the same name already is not counted twice. */
 export function shortageOf({ objects, cluster }: App): Shortage | undefined {
@@ -66,11 +81,17 @@ export function shortageOf({ objects, cluster }: App): Shortage | undefined {
     return rooms.every((room) => room > -1e-6);
   };
   const free = nodes.map((one) => one.free);
-  if (fitsIn(free, 0) && fitsIn(free, 1)) return undefined;
+  const [apart] = added
+    .filter((one) => /Deployment|StatefulSet/.test(one.kind) && avoidsItself(one))
+    .map((one) => ({ name: one.metadata.name, workers: replicasOf(one) * poolsAround(one, added) }))
+    .filter((one) => one.workers > nodes.length && one.workers <= MOST_WORKERS)
+    .sort((a, b) => b.workers - a.workers);
+  if (!apart && fitsIn(free, 0) && fitsIn(free, 1)) return undefined;
   // With room for the loss of one node, so that a drill shows more than a full cluster.
   const enough = (which: 0 | 1): number => {
     let size = 2 ** Math.ceil(Math.log2(Math.max(first.size[which], 1)));
-    const others = nodes.slice(nodes.length > 1 ? 1 : 0);
+    const all = Array.from({ length: apart?.workers ?? nodes.length }, (_, i) => nodes[i] ?? first);
+    const others = all.slice(all.length > 1 ? 1 : 0);
     const freeAt = (one: (typeof nodes)[number]): Size => minus([size, size], minus(one.size, one.free));
     while (size < LARGEST[which] && !fitsIn(others.map(freeAt), which)) size *= 2;
     return size;
@@ -84,5 +105,6 @@ export function shortageOf({ objects, cluster }: App): Shortage | undefined {
     requested: rounded(sumOf([...pods, ...nodes.map(() => onEach)])),
     free: rounded(sumOf(free)),
     enough: { cpu: enough(0), memory: enough(1) },
+    ...(apart && { apart }),
   };
 }

@@ -1,7 +1,10 @@
 /** What an app expects from its cluster, and the objects that stand in for it. */
+
 import { parseImageReference, pullError, type SimulatedCluster } from '../../engine/cluster.ts';
 import type { Act } from '../../model/act.ts';
+import type { LabelSelector } from '../../model/api/generated/types.ts';
 import { groupOf, type KubernetesObject } from '../../model/api/object.ts';
+import { selects } from '../../model/api/selectors.ts';
 import { type Fields, fieldsAt, listAt, valueAt } from '../../model/dump/dumped.ts';
 import type { Need } from '../../model/import.ts';
 import { definition, OPEN } from '../../model/install-files/builders.ts';
@@ -42,6 +45,16 @@ export function missing(app: App, kind: string): (Reference & { by: KubernetesOb
     }
   return [...found.values()];
 }
+
+/** For a selector that nothing has validated yet. */
+export const selectsPodsOf = (selector: unknown, workload: KubernetesObject): boolean =>
+  selects(
+    {
+      matchLabels: fieldsAt(selector, 'matchLabels'),
+      matchExpressions: listAt(selector, 'matchExpressions').map((one) => ({ ...one, values: [one.values].flat() })),
+    } as LabelSelector,
+    fieldsAt(workload, 'spec', 'template', 'metadata', 'labels') as Record<string, string>,
+  );
 
 /** Templates leave many fields null, which the API server drops. */
 export const asStored = (object: KubernetesObject): KubernetesObject =>
@@ -122,7 +135,7 @@ export function configuration(app: App, kind: 'Secret' | 'ConfigMap'): Assumptio
     custom.filter((one) => JSON.stringify([one.metadata.name, valueAt(one, 'spec')]).includes(JSON.stringify(name)));
   const objects = wanted.map(({ name, namespace, field, by }) => {
     const keys = [
-      ...(field === 'tls' ? ['tls.crt', 'tls.key'] : []),
+      ...(field === 'tls' || by.some((one) => mountsAsCertificate(podSpecOf(one), name)) ? ['tls.crt', 'tls.key'] : []),
       ...by.flatMap((object) => keysIn(podSpecOf(object), name)),
       ...makersOf(name).flatMap((maker) => [
         ...listAt(maker, 'spec', 'data').flatMap(({ secretKey }) => (secretKey ? String(secretKey) : [])),
@@ -134,6 +147,13 @@ export function configuration(app: App, kind: 'Secret' | 'ConfigMap'): Assumptio
   });
   const makers = distinct(wanted.flatMap(({ name }) => makersOf(name).map((maker) => maker.kind)));
   return { kind, names: distinct(wanted.map(({ name }) => name)), makers, objects };
+}
+
+function mountsAsCertificate(spec: Fields, secret: string): boolean {
+  const volume = listAt(spec, 'volumes').find((one) => valueAt(one, 'secret', 'secretName') === secret);
+  return listAt(spec, 'containers')
+    .flatMap((one) => listAt(one, 'volumeMounts'))
+    .some(({ name, mountPath }) => name === volume?.name && /cert|tls|ssl/.test(String(mountPath)));
 }
 
 function keysIn(value: unknown, name: string): string[] {

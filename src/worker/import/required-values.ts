@@ -75,6 +75,9 @@ const valuesIn = (line: string): string[] => line.replace(/"[^"]*"/g, '').match(
 
 /** By the end of the value's name. Charts often check the length of a key. */
 const PLACEHOLDERS: readonly (readonly [name: RegExp, value: string])[] = [
+  [/(postgres|database|\bdb)[\w.]*ur[li]$/i, 'postgres://db.example.com/app'],
+  [/redis[\w.]*ur[li]$/i, 'redis://redis.example.com'],
+  [/(sql|database|\bdb)[\w.]*(endpoint|host(name)?)$/i, 'db.example.com'],
   [/(ur[li]|endpoint)$/i, 'https://example.com'],
   [/(host(name)?|domain|fqdn)$/i, 'example.com'],
   [/(mail|administrator)$/i, 'admin@example.com'],

@@ -71,7 +71,9 @@ export function standInChart(
   const suffix =
     (isBitnami && Object.hasOwn(SUFFIXES, name) && SUFFIXES[name]) ||
     (/-(master-hl|master|headless|primary|hl|pgpool|es-http)\b/.exec(lines.join())?.[0] ?? '');
-  const used = [...templates.matchAll(/\b(?:include|template) +"([\w.-]+)"/g)].map(([, one]) => one as string);
+  // A parent may also pass a template's name to a helper of its own.
+  const used: string[] =
+    templates.match(/(?<=\b(?:include|template) +")[\w.-]+(?=")|(?<=")[\w.-]+\.(?:full)?name(?="\))/g) ?? [];
   const bodies = [...new Set([...used, ...BASIC_HELPERS])].flatMap((one) => {
     if (templates.includes(`define "${one}"`)) return [];
     const ofLibrary = hasLibrary ? libraryHelper(one) : undefined;
@@ -142,7 +144,9 @@ spec:
 /** A parent reads values that only the dependency's own values.yaml has, such as `postgresql.primary.service.ports`. */
 function defaultsFor(alias: string, port: number, templates: string): Fields {
   const values: Record<string, unknown> = {};
-  const dotted = templates.replace(/\bindex \$?(\.Values[\w.]*(?: "[\w-]+")+)/g, (_, all: string) => all.replace(/ "(.*?)"/g, '.$1'));
+  const dotted = templates.replace(/\bindex \$?(\.Values[\w.]*(?: "[\w-]+")+)/g, (_, all: string) =>
+    all.replace(/ "(.*?)"/g, '.$1'),
+  );
   const paths = [...dotted.matchAll(/\.Values\.([\w-]+)((?:\.\w+)+)/g)].filter(([, top]) => top === alias);
   for (const path of paths.map((found) => found[2] as string).sort((a, b) => b.length - a.length)) {
     // Such a value would tell the parent that the user brings a Secret or a claim.

@@ -186,7 +186,11 @@ function ImportForm({ repository }: { readonly repository: Repository }): ReactN
                   checked={enlarges(plan)}
                   onChange={({ target: { checked } }) => setWantsLarger(checked)}
                 />
-                <strong>{TEXT.larger(plan.shortage.enough)}</strong>
+                <strong>
+                  {plan.shortage.apart
+                    ? TEXT.moreNodes({ ...plan.shortage.enough, ...plan.shortage.apart })
+                    : TEXT.larger(plan.shortage.enough)}
+                </strong>
                 <span>
                   {TEXT.newCluster} {present.holds === 'work' && TEXT.replacesWork}
                 </span>

@@ -41,8 +41,10 @@ export function restOf({ sources, isMost }: NonNullable<ImportPlan['rest']>): st
   return `${isMost ? `${TEXT.smallPart} ` : ''}${TEXT.rest(someOf(named))}`;
 }
 
-export const shortageOf = ({ workers, requested, free }: Shortage): string =>
-  TEXT.shortage({ ...requested, workers, freeCpu: free.cpu, freeMemory: free.memory });
+export const shortageOf = ({ workers, requested, free, apart }: Shortage): string =>
+  apart
+    ? TEXT.tooFew({ name: apart.name, needed: apart.workers, workers })
+    : TEXT.shortage({ ...requested, workers, freeCpu: free.cpu, freeMemory: free.memory });
 
 export const nameOf = ({ key }: Trouble): string => `${splitKey(key).kind} ${splitKey(key).name}`;
 
