@@ -4,49 +4,13 @@ import { type Finding, findingsOf, headlineOf } from '../export/drill/findings.t
 import { asJson, asMarkdown, asText } from '../export/drill/formats.ts';
 import { fatesOf } from '../export/drill/outcomes.ts';
 import { patchOf } from '../export/drill/patch.ts';
-import { type DrillOrder, drill } from '../export/drill/run.ts';
-import { Sentences } from '../export/drill/sentences.ts';
-import { type Topic, verdictOf } from '../export/drill/verdict.ts';
-import {
-  type DrillReport,
-  type DrillRow,
-  IN_CLOUD,
-  LEAD_SECONDS,
-  lostIn,
-  type Remedy,
-  runOfRow,
-} from '../model/drill.ts';
-import type { ClusterOptions } from '../model/options.ts';
+import { verdictOf } from '../export/drill/verdict.ts';
+import { type DrillRow, IN_CLOUD, LEAD_SECONDS, lostIn, type Remedy, runOfRow } from '../model/drill.ts';
 import { mainUsers } from '../model/requests.ts';
-import type { Run } from '../model/run.ts';
 import { unansweredOf } from '../model/tallies.ts';
 import { app, budget, GRACEFUL } from '../worker/drill/test-apps.ts';
 import { inReplay } from './pictures.ts';
-
-interface Drilled extends DrillReport {
-  readonly base: Run;
-  readonly say: Sentences;
-  readonly worst: DrillRow;
-}
-
-const drilled = (texts: string | string[], order: DrillOrder, options: ClusterOptions = {}): Promise<Drilled> =>
-  inReplay(async (replay) => {
-    await replay.create({ seed: 1, workers: 2, shortcuts: true, ...options });
-    for (const [index, text] of [texts].flat().entries())
-      await Promise.all([replay.input({ act: 'apply', text }), replay.pass(5000 * (index + 1))]);
-    const steps = drill(replay, { perSecond: 4, ...order });
-    for (;;) {
-      const { value, done } = await steps.next();
-      if (!done) continue;
-      const base = await replay.query({ ask: 'run', isQuick: true });
-      return { ...value, base, say: new Sentences(value), worst: value.rows[0] as DrillRow };
-    }
-  });
-
-function answerOf(report: Drilled, wanted: Topic): string {
-  const { tone, lead, rest = [] } = verdictOf(report, report.say).find(({ topic }) => topic === wanted) ?? {};
-  return `${tone}: ${lead}. ${rest.join(' ')}`;
-}
+import { answerOf, type Drilled, drilled } from './test-drills.ts';
 
 const SHOP = app('web', { replicas: 2, calls: 'cart', container: GRACEFUL }) + app('cart');
 

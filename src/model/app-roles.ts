@@ -15,6 +15,10 @@ const DATABASES = [
 const BROKERS = 'rabbitmq kafka activemq artemis pulsar redpanda zookeeper nats-streaming nsqd beanstalkd';
 export const KEEPS_DATA = anyWord(`${DATABASES} ${BROKERS}`);
 
+/** The image of a well-known server that runs as one program. */
+export const STOCK_SERVER =
+  /(?:^|\/)(?:postgres(?:ql)?|postgis|mysql|mariadb|mssql|mongo(?:db)?|redis|valkey|memcached|rabbitmq|minio)(?:[:@/]|$)/;
+
 /** A workload whose name ends so only works with what the rest of the name says. */
 export const HELPER = anyWord(
   'migrat\\w* init setup backup seed consumer producer worker client operator admin manager',
@@ -24,7 +28,7 @@ export const FACADE = /-(?:meta|api|rest|client)$/;
 
 const ROLES = {
   tool: anyWord(
-    'mailhog maildev mailpit mailcatcher smtp4dev mailserver inbucket smtp logserver seq dozzle graylog adminer pgadmin pgadmin4 pgweb phpmyadmin mongo-express redis-commander redisinsight nats-box toolbox kafka-ui kafdrop akhq flower swagger kiali kubernetes-dashboard hystrix-dashboard eureka consul',
+    'mailhog maildev mailpit mailcatcher smtp4dev mailserver inbucket smtp logserver seq dozzle graylog adminer pgadmin pgadmin4 pgweb phpmyadmin mongo-express redis-commander redisinsight nats-box toolbox toolset admintools kafka-ui kafdrop akhq flower swagger kiali kubernetes-dashboard hystrix-dashboard eureka consul',
   ),
   telemetry: anyWord(
     'otel otelcol opentelemetry collector jaeger zipkin tempo loki prometheus alertmanager grafana kibana statsd datadog wavefront fluentd fluent-bit logstash promtail alloy tracing telemetry metrics exporter',

@@ -60,7 +60,7 @@ export interface DrillCall {
   /** Only a shared list of addresses, or the order of a Compose file, suggests it. */
   readonly isDoubtful?: true;
   /** Why requests do without it. With `failing`, it has failed before any failure was played. */
-  readonly off?: 'reader' | 'telemetry' | 'side' | 'queue' | 'start' | 'missing' | 'failing';
+  readonly off?: 'reader' | 'telemetry' | 'side' | 'queue' | 'members' | 'start' | 'missing' | 'failing';
 }
 
 /** A workload with fewer ready pods than it should have. */

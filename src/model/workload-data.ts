@@ -1,7 +1,7 @@
 /** Where a workload keeps its data, and whether that outlives a pod. The Apps view, the diagram and the drill all ask here. */
 import type { Container, PersistentVolume, PersistentVolumeClaim, StatefulSet } from './api/generated/types.ts';
 import type { KubernetesObject } from './api/object.ts';
-import { anyWord, FACADE, HELPER, imageNameOf, isBuiltForDatabase, KEEPS_DATA } from './app-roles.ts';
+import { anyWord, FACADE, HELPER, imageNameOf, isBuiltForDatabase, KEEPS_DATA, STOCK_SERVER } from './app-roles.ts';
 import type { DataLoss, Storage } from './drill.ts';
 import type { ObjectStore } from './object-store.ts';
 import { podTemplateOf } from './references.ts';
@@ -25,6 +25,21 @@ const DATALESS = anyWord(
 const isCompanion = (name: string): boolean => HELPER.test(name) || DATALESS.test(name) || FACADE.test(name);
 const endOf = (name: string): string => name.replace(/.*(?=-)/, '');
 
+const KEEPER = anyWord('master primary replicas? secondary slave standalone server cache queue store sessions?');
+
+/** One image runs all parts of a distributed database. A part that mounts nothing for data leaves that to the others. */
+function isDatalessPart(workload: KubernetesObject, { image, command, args, volumeMounts = [] }: Container): boolean {
+  const { labels = {} } = podTemplateOf(workload)?.metadata ?? {};
+  const part = labels['app.kubernetes.io/component'] ?? labels.component;
+  if (!part || !(command ?? args) || KEEPS_DATA.test(part) || KEEPER.test(part) || STOCK_SERVER.test(image ?? ''))
+    return false;
+  return !(
+    (workload as StatefulSet).spec.volumeClaimTemplates?.length ||
+    podTemplateOf(workload)?.spec?.volumes?.some((one) => one.persistentVolumeClaim ?? one.hostPath) ||
+    volumeMounts.some(({ name, mountPath }) => LIKE_DATA.test(`${name} ${mountPath}`))
+  );
+}
+
 /** The container that runs a database or a queue. The image decides, because `db-api` is none. */
 export function databaseIn(workload: KubernetesObject): Container | undefined {
   // The StatefulSets `kafka-controller` and `cassandra-seed` do keep data.
@@ -39,6 +54,7 @@ export function databaseIn(workload: KubernetesObject): Container | undefined {
     return (
       KEEPS_DATA.test(short === 'server' ? image.replace(/^[^/]*[.:][^/]*\//, '') : short) &&
       !isBuiltForDatabase(container) &&
+      !isDatalessPart(workload, container) &&
       ![short, endOf(name)].some(isCompanion) &&
       !/\bsleep inf|^sleep |tail -f \/dev\/null|-store[ =]sql/i.test(line)
     );

@@ -2,7 +2,7 @@
 import type { ConfigMap, Container } from './api/generated/types.ts';
 import type { KubernetesObject } from './api/object.ts';
 import { containersOf, type Template } from './api/pod-template.ts';
-import { KEEPS_DATA, roleOf } from './app-roles.ts';
+import { KEEPS_DATA, roleOf, STOCK_SERVER } from './app-roles.ts';
 import { decodeBase64 } from './base64.ts';
 import { type Mention, mentionsIn, withoutComments } from './mentions.ts';
 import { mountsKey } from './mounted-keys.ts';
@@ -104,9 +104,6 @@ function ofDaprSidecar(store: ObjectStore, namespace: string, { metadata }: Temp
     return { name: `Component ${metadata.name}`, value: lines.join('\n'), in: 'file' } as const;
   });
 }
-
-const STOCK_SERVER =
-  /(?:^|\/)(?:postgres(?:ql)?|postgis|mysql|mariadb|mssql|mongo(?:db)?|redis|valkey|memcached|rabbitmq|minio)(?:[:@/]|$)/;
 
 /** A database is often given all of the app's variables for the sake of its password. These are the ones that it may read. */
 function readBy(workload: KubernetesObject, { image = '' }: Container): RegExp {

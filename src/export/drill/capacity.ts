@@ -35,6 +35,9 @@ export function capacityOf({ survey, rows }: DrillReport, say: Namer): Answer {
   const unplaced = unready.flatMap(({ workload, unschedulable, status }) =>
     unschedulable || status === undefined ? workload : [],
   );
+  const ruledOut = unready.flatMap(({ workload, message = '' }) =>
+    /anti-affinity|free ports/.test(message) ? workload : [],
+  );
   const tight = rows
     .filter(({ failure, causes }) => /drain|node/.test(failure.kind) && causes.some(({ fate }) => fate === 'room'))
     .map(({ failure }) => failure.target);
@@ -48,7 +51,7 @@ export function capacityOf({ survey, rows }: DrillReport, say: Namer): Answer {
   const isVague = without.length > own / 2;
   // While part of the app requests nothing, the requests can prove only that it does not fit.
   const unsized = without.filter((key) => fit.lacking[key] === 'both' && !survey.standings[key]?.isSideTool);
-  const hasVerdict = fit.onSmallNodes === 'no' || (unsized.length === 0 && !isVague);
+  const hasVerdict = fit.onSmallNodes === 'no' || (unsized.length + ruledOut.length === 0 && !isVague);
   const noVerdict = words.unsized({ names: say.names(unsized, 3), count: unsized.length });
   const onSmall = words.small({ nodes: SMALL_NODES.nodes, size: sizeOf(SMALL_NODES), answer: fit.onSmallNodes });
   const isSmallEnough = fit.onSmallNodes === 'spare' || fit.onSmallNodes === 'yes';
@@ -56,6 +59,7 @@ export function capacityOf({ survey, rows }: DrillReport, say: Namer): Answer {
   const [tone, lead] = ((): [Answer['tone'], string] => {
     if (crowded.length > 0) return ['bad', words.tooSmall({ nodes, size })];
     if (isShortOf('cpuMillis') || isShortOf('memoryBytes')) return ['bad', words.tooSmall({ nodes, size })];
+    if (ruledOut.length > 0) return ['bad', words.ruledOut({ nodes, names: say.names(ruledOut, 3) })];
     if (unplaced.length > 0) return ['unknown', words.undecided({ names: say.names(unplaced, 3) })];
     if (tight.length > 0) return ['warn', words.barely({ nodes, size })];
     if (unsized.length > 0 && (hasRequests || survey.operated.length > 0)) return ['unknown', noVerdict];

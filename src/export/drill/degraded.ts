@@ -14,6 +14,18 @@ export const longLossIn = (rows: readonly DrillRow[], { unreached }: Survey): Dr
     .filter(({ down }) => down.every(({ workload, seconds }) => unreached.includes(workload) || seconds < LONG_SECONDS))
     .sort((a, b) => b.lost - a.lost)[0];
 
+/** Each pod that is replaced loses a few requests, and the calm seconds between two pods are no outage. */
+export const longestBurstOf = ({ seconds }: DrillRow): number =>
+  Math.max(
+    0,
+    ...(
+      seconds
+        .map(([, lost]) => (lost > 0 ? 'x' : ' '))
+        .join('')
+        .match(/x( {0,2}x)*/g) ?? []
+    ).map(({ length }) => length),
+  );
+
 export const lossTimeOf = (row: DrillRow): string =>
   row.isLasting ? TEXT.over(timeOf(LONGEST_SECONDS)) : timeOf(outageOf(row).seconds);
 

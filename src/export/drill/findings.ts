@@ -16,7 +16,7 @@ import { anyOf } from '../../words/lists.ts';
 import { adviceOf } from './advice.ts';
 import { findingsBeforehand } from './beforehand.ts';
 import { chartAdviceOf } from './chart-advice.ts';
-import { longLossIn, lossOf, lossTimeOf, minoritiesIn, minorityOf } from './degraded.ts';
+import { longestBurstOf, longLossIn, lossOf, lossTimeOf, minoritiesIn, minorityOf } from './degraded.ts';
 import { type Effect, effectOf } from './effect.ts';
 import { groupsOf } from './groups.ts';
 import { BRIEF_SECONDS, isStranded, isUncounted, isWebhook, type PlayedKind } from './outcomes.ts';
@@ -94,7 +94,8 @@ function weaknessOf(survey: Survey, cause: Cause): Weakness | undefined {
   // A DaemonSet replaces all of its pods at once only if it is told to.
   const isAgent = workload.startsWith('DaemonSet/') && survey.unreached.includes(workload);
   if (why === 'no-surge') return isAgent ? undefined : (single ?? 'surge');
-  if (why === 'stuck') return fate === 'volume' ? 'tied' : fate === 'attach' ? 'sharing' : 'stuck';
+  if (why === 'stuck')
+    return fate === 'volume' ? (replicas > 1 ? 'tied' : 'sharing') : fate === 'attach' ? 'sharing' : 'stuck';
   return isDrop({ why }) && !/^(standIn|data|database)$/.test(single ?? '') ? 'graceful' : undefined;
 }
 
@@ -230,9 +231,11 @@ function findingOf(
         .flatMap((remedy) => effectOf(remedy, workloads, survey, say) ?? []),
     )
     .find(({ length }) => length > 0);
-  // No patch is meant for routing, and no count of requests shows that a quorum is safe.
+  // No patch is meant for routing or for a pod that finds no node, and no count of requests shows that a quorum is safe.
   const effect =
-    isOfRouting(weakness) || weakness === 'majority' ? undefined : (effects?.find(({ fix }) => fix) ?? effects?.[0]);
+    isOfRouting(weakness) || /^(majority|pinned|tied|room)$/.test(weakness)
+      ? undefined
+      : (effects?.find(({ fix }) => fix) ?? effects?.[0]);
   // A shorter toleration only shortens the outage.
   const isFixed =
     keysOf(effect?.fix?.changes.filter(({ kind }) => kind !== 'toleration') ?? []).length === workloads.length;
@@ -426,7 +429,7 @@ function costOf(
   }
   if (weakness === 'graceful') {
     // In the other runs, a workload that is down has lost the requests.
-    const seconds = Math.max(0, ...rows.flatMap((row) => (row.causes.every(isDrop) ? outageOf(row).seconds : [])));
+    const seconds = Math.max(0, ...rows.flatMap((row) => (row.causes.every(isDrop) ? longestBurstOf(row) : [])));
     return seconds > 0 ? WORDS.drops(TEXT.upTo(timeOf(seconds))) : WORDS.mayDrop;
   }
   if (down.length === 0) return rows.length > 0 ? `${TEXT.cost.stuck(time)}.` : WORDS.mayHang;

@@ -10,7 +10,7 @@ import {
   outageOf,
 } from '../../model/drill.ts';
 import { allOf } from '../../words/lists.ts';
-import { longLossIn, lossOf, minoritiesIn, minorityOf } from './degraded.ts';
+import { longestBurstOf, longLossIn, lossOf, minoritiesIn, minorityOf } from './degraded.ts';
 import { groupsOf } from './groups.ts';
 import { BRIEF_SECONDS, isStranded } from './outcomes.ts';
 import { kindsIn, type Sentences } from './sentences.ts';
@@ -67,7 +67,15 @@ function downtimesOf(
 const longestLossOf = (rows: readonly DrillRow[]): string =>
   rows.some((row) => row.isLasting)
     ? TEXT.over(timeOf(LONGEST_SECONDS))
-    : TEXT.upTo(timeOf(Math.max(...rows.map((row) => outageOf(row).seconds))));
+    : TEXT.upTo(
+        timeOf(
+          Math.max(
+            ...rows.map((row) =>
+              /rollout|drain/.test(row.failure.kind) ? longestBurstOf(row) : outageOf(row).seconds,
+            ),
+          ),
+        ),
+      );
 
 /** How a stand-in fares says nothing about the real chart, so it is named as unknown. */
 export function outagesOf({ survey, rows: all }: DrillReport, kind: FailureKind, say: Sentences): Answer {

@@ -289,7 +289,7 @@ export class Sentences {
     const words = TEXT.assumptions;
     const sideTools = this.#survey.workloads.filter((key) => this.#survey.standings[key]?.isSideTool);
     const workers = this.#survey.workloads.filter((key) => this.#survey.standings[key]?.isWorker);
-    const offs = (['reader', 'telemetry', 'side', 'queue', 'start', 'missing'] as const).flatMap((why) => {
+    const offs = (['reader', 'telemetry', 'side', 'queue', 'members', 'start', 'missing'] as const).flatMap((why) => {
       const names = calls.filter(({ off }) => off === why).map((call) => this.call(call));
       return when(names.length, () => words.off({ why, names: listOf(names) }));
     });

@@ -1,6 +1,6 @@
 /** What can pass a drill and still fail in a real cluster. A report names these beside its results. */
 import type { SimulatedCluster } from '../../engine/cluster.ts';
-import type { Deployment } from '../../model/api/generated/types.ts';
+import type { Deployment, Service } from '../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
 import { appMapOf } from '../../model/app-map.ts';
 import type { AbsentServer } from '../../model/drill.ts';
@@ -13,7 +13,12 @@ import { exclusiveClaimsOf } from './shared-volumes.ts';
 import { appOf, keyIn, objectAt } from './workloads.ts';
 
 export function unprobedAmong(cluster: SimulatedCluster, workloads: readonly string[]): string[] {
-  const served = new Set([...appMapOf(cluster).behind.values()].flat().map(keyIn));
+  const isForMetrics = (key: string): boolean =>
+    key.endsWith('-metrics') ||
+    objectAt<Service>(cluster, key)?.spec.ports?.every(({ name }) => name?.includes('metrics')) === true;
+  const { behind, calls } = appMapOf(cluster);
+  const isServing = (key: string): boolean => !isForMetrics(key) || calls.some(({ service }) => service === key);
+  const served = new Set([...behind].flatMap(([key, some]) => (isServing(key) ? some.map(keyIn) : [])));
   return workloads.filter((key) => {
     const { containers = [] } = podTemplateOf(objectAt(cluster, key) as KubernetesObject)?.spec ?? {};
     const servers = containers.some(({ ports }) => ports?.length)

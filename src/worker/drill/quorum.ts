@@ -1,6 +1,6 @@
 /** Which workloads work only while most of their members do. The model does not run their protocols. */
 import type { KubernetesObject } from '../../model/api/object.ts';
-import { anyWord, imageNameOf } from '../../model/app-roles.ts';
+import { anyWord, imageNameOf, roleOf } from '../../model/app-roles.ts';
 import type { Standing } from '../../model/drill.ts';
 import { withoutComments } from '../../model/mentions.ts';
 import type { ObjectStore } from '../../model/object-store.ts';
@@ -31,5 +31,5 @@ export function quorumOf(store: ObjectStore, workload: KubernetesObject): Standi
   const [sign] = settingsOf(store, workload, template).flatMap(
     (one) => VOTING_SETTING.exec(`${one.name} ${withoutComments(one.value)}`)?.[0] ?? [],
   );
-  return { sign };
+  return sign || roleOf(workload) !== 'front' ? { sign } : undefined;
 }

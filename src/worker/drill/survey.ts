@@ -7,7 +7,7 @@ import { controllerOf, type KubernetesObject } from '../../model/api/object.ts';
 import { appMapOf, ENTRANCE } from '../../model/app-map.ts';
 import { roleOf } from '../../model/app-roles.ts';
 import { isAssumed } from '../../model/assumed.ts';
-import { ADDED_CALLS, callId, listedIn } from '../../model/calls.ts';
+import { ADDED_CALLS, callId, callsByHost, listedIn } from '../../model/calls.ts';
 import { chartValuesOf } from '../../model/chart-values.ts';
 import {
   actOf,
@@ -152,6 +152,14 @@ const MANY_CALLS = 16;
 
 const rateFor = (calls: number): number => USUAL_RATE / (calls > 2 * MANY_CALLS ? 4 : calls > MANY_CALLS ? 2 : 1);
 
+/** A client that is given `db-0.db` and `db-1.db` turns to another member when one fails, which requests here cannot do. */
+function namesSeveralMembers(cluster: SimulatedCluster, from: string, to: string): boolean {
+  const calls = callsByHost(cluster, objectAt(cluster, from) as KubernetesObject).filter(
+    ({ service }) => service === to,
+  );
+  return new Set(calls.flatMap(({ host }) => /^[^.]+-\d+\./.exec(host)?.[0] ?? [])).size > 1;
+}
+
 function trafficOf(cluster: SimulatedCluster, settings: DrillSettings): Traffic {
   const map = appMapOf(cluster, appOf(cluster));
   const { entrances: found, calls, hubs, behind: services } = map;
@@ -202,17 +210,14 @@ function trafficOf(cluster: SimulatedCluster, settings: DrillSettings): Traffic 
     calls: calls.map(({ from, service: to, exists, source }): DrillCall => {
       const isOn = settings.calls?.[callId(from, to)];
       const isAside = services.get(to)?.length && isSide(to) && !chosen.some(isSide);
-      const atStart = waits.has(callId(from, to)) ? 'start' : undefined;
-      const isQueue = services.get(to)?.some((one) => roleOf(one) === 'queue');
-      const usually = isOn
-        ? undefined
-        : hubs.includes(to)
-          ? 'telemetry'
-          : isAside
-            ? 'side'
-            : isQueue
-              ? 'queue'
-              : atStart;
+      const reasons = {
+        telemetry: hubs.includes(to),
+        side: isAside,
+        queue: services.get(to)?.some((one) => roleOf(one) === 'queue'),
+        start: waits.has(callId(from, to)),
+        members: namesSeveralMembers(cluster, from, to),
+      };
+      const usually = (Object.keys(reasons) as (keyof typeof reasons)[]).find((why) => reasons[why] && !isOn);
       return {
         from,
         to,

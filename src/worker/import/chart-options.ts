@@ -111,8 +111,11 @@ const entriesOf = (values: Fields, above: readonly string[] = []): (readonly [pa
       ...entriesOf(fieldsAt(value), [...above, key]),
     ]);
 
-const twinIn = (all: Objects, { kind, metadata }: KubernetesObject): KubernetesObject | undefined =>
-  all.find((one) => one.kind === kind && one.metadata.name === metadata.name);
+const isWorkload = ({ kind }: KubernetesObject): boolean => /^(Deployment|StatefulSet|DaemonSet)$/.test(kind);
+
+/** With persistence, a Deployment may become a StatefulSet. */
+const twinIn = (all: Objects, { metadata }: KubernetesObject): KubernetesObject | undefined =>
+  all.find((one) => isWorkload(one) && one.metadata.name === metadata.name);
 
 const halvesOf = <T>(all: readonly T[]): T[][] =>
   all.length > 1 ? [all.slice(0, all.length >> 1), all.slice(all.length >> 1)] : [];
@@ -135,7 +138,7 @@ export function optionsOf({ defaults, objects, cost, renderWith }: RenderedChart
   const routes = objects.some(isIngress) ? [] : renderSome(turnedOff(INGRESS).map(on), 1).flat().filter(isIngress);
 
   const workloads = objects
-    .filter(({ kind }) => /^(Deployment|StatefulSet|DaemonSet)$/.test(kind))
+    .filter(isWorkload)
     .map((workload) => ({ workload, values: {} as Partial<Record<ChartField, string>> }));
   // The numbers are odd, because some charts refuse an even number of members.
   const marks = MARKERS.flatMap((marker) =>

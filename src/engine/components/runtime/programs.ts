@@ -178,7 +178,8 @@ export function softwareOf(state: ContainerdState, container: Container, launch:
   if (isMain && launch.argv.some((word) => /^--(version|help)$/.test(word)))
     return unknown({ ...launch, taskMs: 0 }, launch.argv.join(' '));
   const program = from(workers) ?? (isMain ? started(launch, from(servers) ?? server(launch)) : from(smallServers));
-  if (program === undefined) return isTool(name) || isUtility(name) || isClient(name) ? undefined : unknown(launch);
+  if (program === undefined)
+    return isTool(name) || isUtility(name) || isClient(name, launch.argv) ? undefined : unknown(launch);
   if (program.component !== undefined || program.isProxy || program.ports.length === 0) return program;
   // nginx keeps its ports when it reads its configuration again.
   const others = neighboursOf(state, container).flatMap((one) =>

@@ -124,7 +124,7 @@ export function worldOf(
       const listens = Object.hasOwn(smallServers, name) && smallServers[name]?.({ ...launch, argv }) !== undefined;
       if ((isTool(path) && !listens && !isNamesake(launch.image, path)) || !hasProgram(files, launch, path))
         return undefined;
-      if (isClient(name)) return clientNamed(name);
+      if (isClient(name, argv)) return clientNamed(name);
       if (PACKAGE_MANAGER.test(argv.join(' '))) return install;
       const isSoftware = softwareOf(state, container, afterEntrypoint({ ...launch, argv })) !== undefined;
       return isSoftware || afterEntrypoint({ ...launch, argv }).isPrepared

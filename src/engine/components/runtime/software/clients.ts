@@ -71,7 +71,9 @@ const CLIENTS: Readonly<Record<string, Client>> = {
   etcdctl: { port: 2379, up: '@ is healthy' },
 };
 
-export const isClient = (name: string): boolean => Object.hasOwn(CLIENTS, name);
+/** Many images have a `healthcheck.sh`. MariaDB's is the one that is told what to check. */
+export const isClient = (name: string, argv: readonly string[]): boolean =>
+  Object.hasOwn(CLIENTS, name) && (name !== 'healthcheck.sh' || argv.length > 1);
 
 /** Without a `network` it runs in a container. */
 export const clientNamed = (name: string, network?: Network): Program =>

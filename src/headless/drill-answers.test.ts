@@ -1,0 +1,48 @@
+import { expect, it } from 'vitest';
+import { longestBurstOf } from '../export/drill/degraded.ts';
+import { findingsOf } from '../export/drill/findings.ts';
+import type { DrillRow } from '../model/drill.ts';
+import { app } from '../worker/drill/test-apps.ts';
+import { answerOf, drilled } from './test-drills.ts';
+
+it('names the value of the chart that gives a database its volume, and blames no part that keeps no data', async () => {
+  const part = (name: string, volumeMounts: object[]) =>
+    app(name, {
+      container: { image: 'milvusdb/milvus:v2.5', args: ['milvus', 'run', name], volumeMounts },
+      pod: { volumes: [{ name: 'v', emptyDir: {} }] },
+    })
+      .replace('"labels":{', `$&"component":"${name}",`)
+      .replace(
+        '"metadata":{"name"',
+        `"metadata":{"annotations":{"kube-orrery/chart-values":"storage=${name}.pvc.enabled"},"name"`,
+      );
+  const report = await drilled(
+    part('querynode', [{ name: 'v', mountPath: '/tools' }]) + part('keeper', [{ name: 'v', mountPath: '/data' }]),
+    { kinds: [] },
+  );
+  expect(findingsOf(report, report.say)).toMatchObject([
+    { workloads: ['Deployment/default/keeper'], result: expect.stringContaining('`keeper.pvc.enabled=true`') },
+  ]);
+});
+
+it('says that pods which avoid each other need more nodes, and does not tie a client to one of them', async () => {
+  const term = { topologyKey: 'kubernetes.io/hostname', labelSelector: { matchLabels: { app: 'kv' } } };
+  const pod = { affinity: { podAntiAffinity: { requiredDuringSchedulingIgnoredDuringExecution: [term] } } };
+  const store = app('kv', {
+    kind: 'StatefulSet',
+    replicas: 3,
+    pod,
+    spec: { serviceName: 'kv' },
+    service: { clusterIP: 'None' },
+  });
+  const resources = { requests: { cpu: '10m', memory: '10Mi' }, limits: { memory: '16Gi' } };
+  const web = app('web', { container: { resources, env: [{ name: 'KV_HOSTS', value: 'kv-0.kv:8080,kv-1.kv:8080' }] } });
+  const report = await drilled(web + store, { kinds: [] });
+  expect(answerOf(report, 'fit')).toMatch(/^bad: It needs more than 2 nodes.*limits add up to 16 GiB/);
+  expect(report.survey.calls).toMatchObject([{ to: 'Service/default/kv', off: 'members' }]);
+});
+
+it('does not count the calm between two replaced pods as an outage', () => {
+  const seconds = [0, 2, 0, 1, 0, 0, 0, 0, 3, 0].map((lost) => [20, lost]);
+  expect(longestBurstOf({ seconds } as unknown as DrillRow)).toBe(3);
+});

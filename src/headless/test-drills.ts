@@ -1,0 +1,32 @@
+import { type DrillOrder, drill } from '../export/drill/run.ts';
+import { Sentences } from '../export/drill/sentences.ts';
+import { type Topic, verdictOf } from '../export/drill/verdict.ts';
+import type { DrillReport, DrillRow } from '../model/drill.ts';
+import type { ClusterOptions } from '../model/options.ts';
+import type { Run } from '../model/run.ts';
+import { inReplay } from './pictures.ts';
+
+export interface Drilled extends DrillReport {
+  readonly base: Run;
+  readonly say: Sentences;
+  readonly worst: DrillRow;
+}
+
+export const drilled = (texts: string | string[], order: DrillOrder, options: ClusterOptions = {}): Promise<Drilled> =>
+  inReplay(async (replay) => {
+    await replay.create({ seed: 1, workers: 2, shortcuts: true, ...options });
+    for (const [index, text] of [texts].flat().entries())
+      await Promise.all([replay.input({ act: 'apply', text }), replay.pass(5000 * (index + 1))]);
+    const steps = drill(replay, { perSecond: 4, ...order });
+    for (;;) {
+      const { value, done } = await steps.next();
+      if (!done) continue;
+      const base = await replay.query({ ask: 'run', isQuick: true });
+      return { ...value, base, say: new Sentences(value), worst: value.rows[0] as DrillRow };
+    }
+  });
+
+export function answerOf(report: Drilled, wanted: Topic): string {
+  const { tone, lead, rest = [] } = verdictOf(report, report.say).find(({ topic }) => topic === wanted) ?? {};
+  return `${tone}: ${lead}. ${rest.join(' ')}`;
+}
