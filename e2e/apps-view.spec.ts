@@ -62,6 +62,10 @@ test('a call that the reader adds is an annotation, and Export draws it in the d
   await diagram.getByRole('button', { name: 'Edit calls' }).press('Enter');
   await page.getByLabel('Add a call from blog').selectOption('cache');
   await expect(page.getByText('kube-orrery/calls: cache')).toBeVisible();
+  await page.getByLabel('Add a call from Users').selectOption('cache');
+  await expect(page.getByText('kube-orrery/entrance: "true"')).toBeVisible();
+  await button(page, 'Hide the call from Users to cache').click();
+  await expect(page.getByText('kube-orrery/entrance: "false"')).toBeVisible();
   await page.getByRole('button', { name: 'Save', exact: true }).click();
   await expect(diagram.locator('.react-flow__edge title', { hasText: 'kube-orrery/calls: cache' })).toBeAttached();
 

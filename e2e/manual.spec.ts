@@ -62,6 +62,8 @@ test('below a path, the menu copies a run for a report, and leads to the manual 
   await manual.locator('#contents a[href$="authors/index.html"]').click();
   await expect(manual.locator('kube-orrery').getByRole('img').first()).toBeVisible();
   expect((await new AxeBuilder({ page: manual }).analyze()).violations).toEqual([]);
+  await manual.goto(`${host.url}figures/index.html`);
+  await expect(manual.locator('html')).toHaveAttribute('data-theme', 'dark');
   expect(host.missing).toEqual([]);
   host.close();
 });

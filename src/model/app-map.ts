@@ -135,14 +135,17 @@ export function entrancesIn(store: ObjectStore, known: Known = knownOf(store, wo
     .filter((one, i) => one.how !== 'guess' || (i === 0 && scored(one) > ASIDE / 2))
     .filter(({ service }) => !isSaid(service, 'false'));
   const roles = ways.map(({ service }) => known.behind.get(service)?.map(roleOf)[0]);
-  // Behind a front end, the NodePort of an API is there for its developers.
+  // Behind a front end, the NodePort of an API is there for its developers. So are load balancers for everything.
+  const forDevelopers =
+    ways.filter(({ how }) => how === 'LoadBalancer').length > MOST_BALANCERS ? /NodePort|LoadBalancer/ : /NodePort/;
   const isForUsers = ({ how, service }: Entrance, i: number): boolean =>
     isSaid(service, 'true') ||
     roles[i] === 'front' ||
-    (roles[i] === undefined && (how !== 'NodePort' || roles[0] !== 'front'));
+    (roles[i] === undefined && (!forDevelopers.test(how) || roles[0] !== 'front'));
   return ways.some(isForUsers) ? ways.filter(isForUsers) : ways;
 }
 
+const MOST_BALANCERS = 3;
 const [ASIDE, CHOSEN] = [-1000, 2000];
 const BY_WAY = { route: 600, LoadBalancer: 400, NodePort: 200, declared: 200, chosen: 0, guess: 0 };
 

@@ -28,7 +28,7 @@ export const FACADE = /-(?:meta|api|rest|client)$/;
 
 const ROLES = {
   tool: anyWord(
-    'mailhog maildev mailpit mailcatcher smtp4dev mailserver inbucket smtp logserver seq dozzle graylog adminer pgadmin pgadmin4 pgweb phpmyadmin mongo-express redis-commander redisinsight nats-box toolbox toolset admintools kafka-ui kafdrop akhq flower swagger kiali kubernetes-dashboard hystrix-dashboard eureka consul',
+    'mailhog maildev mailpit mailcatcher smtp4dev mailserver inbucket smtp logserver seq dozzle graylog adminer pgadmin pgadmin4 pgweb phpmyadmin mongo-express redis-commander redisinsight nats-box toolbox toolset admintools kafka-ui kafdrop akhq flower swagger kiali boot-admin kubernetes-dashboard hystrix-dashboard eureka consul',
   ),
   telemetry: anyWord(
     'otel otelcol opentelemetry collector jaeger zipkin tempo loki prometheus alertmanager grafana kibana statsd datadog wavefront fluentd fluent-bit logstash promtail alloy tracing telemetry metrics exporter',
@@ -85,7 +85,7 @@ export function roleOf(object: KubernetesObject): Role | undefined {
   const isHelper = HELPER.test(/-consumer-|-[a-z]+$/.exec(name)?.[0] ?? '');
   // An exporter of metrics has its subject in the name of its image.
   if (isHelper || name.endsWith('-apiserver') || image === 'exporter' || object.kind.endsWith('Job'))
-    return byName === 'load' ? byName : undefined;
+    return byName === 'load' || name.endsWith('boot-admin') ? byName : undefined;
   return byName ?? (byImage === 'front' || FACADE.test(image) ? undefined : byImage);
 }
 

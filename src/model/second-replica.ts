@@ -25,6 +25,7 @@ export function obstacleTo({ standings, storage, shared }: Survey, workload: str
   if (workload.startsWith('DaemonSet/')) return 'pinned';
   if (chartLimit || singletonSigns.length > 0) return 'deliberate';
   if (nature) return nature;
+  if (workload.startsWith('StatefulSet/') && /volume/i.test(place)) return 'stateful';
   if (/configured|localVolume/.test(place) || shared.some(({ workloads }) => workloads.includes(workload)))
     return 'volume';
   if (!workload.startsWith('Deployment/')) return 'singleton';

@@ -14,6 +14,7 @@ function adviceFor(survey: Survey, { weakness, workload, cause, row }: Sighting)
   if (weakness === 'majority' && row?.failure.kind === 'rollout') return WORDS.oneMemberAtATime;
   const isLocal = survey.storage.some((one) => one.workload === workload && one.place === 'localVolume');
   if (weakness === 'deliberate' && isLocal) return WORDS.movableVolume;
+  if (weakness === 'stateful' && isLocal) return `${WORDS.advice.stateful} ${WORDS.movableVolume}`;
   if (weakness === 'graceful' && !survey.unprobed.includes(workload))
     return cause?.why === 'starts-late' ? WORDS.probePort : WORDS.sleepFirst;
   if (weakness === 'single' && isAutoscaled) return WORDS.minReplicas;

@@ -47,8 +47,8 @@ it('a manifest is drawn when its pods are ready, with the same bytes each time',
 
 it('the diagram, and no other view, can be written as Mermaid', async () => {
   const flags = { out: join(folder, 'web.mmd') };
-  expect(await render(WEB, flags)).toContain('Only --view diagram');
-  expect(await run({ files: [WEB], view: 'diagram', ...flags })).toBe(0);
+  expect(await render(WEB, { view: 'apps', ...flags })).toContain('Only --view diagram');
+  expect(await run({ files: [WEB], ...flags })).toBe(0);
   expect(readFileSync(flags.out, 'utf8')).toContain(
     '["Namespace shop"]\n    workload_web["web<br>Deployment ×2"]\n  end',
   );

@@ -4,7 +4,7 @@ import type { Deployment, HorizontalPodAutoscaler, StatefulSet } from '../../mod
 import type { KubernetesObject } from '../../model/api/object.ts';
 import { podTemplateOf } from '../../model/references.ts';
 import { settingsOf } from '../../model/workload-settings.ts';
-import { exclusiveClaimsOf, isExclusive } from './shared-volumes.ts';
+import { exclusiveClaimsOf } from './shared-volumes.ts';
 import { replicasOf } from './workloads.ts';
 
 const OF_FILES = /storage|store|upload|file_?system|media|attachment|blob|files?_(driver|provider|backend)/i;
@@ -28,8 +28,7 @@ export function localSettingOf(cluster: SimulatedCluster, workload: KubernetesOb
 export function singletonSignsOf(cluster: SimulatedCluster, workload: KubernetesObject): string[] {
   if (replicasOf(workload) !== 1 || !/Deployment|StatefulSet/.test(workload.kind)) return [];
   const { strategy } = (workload as Deployment).spec;
-  const { volumeClaimTemplates = [] } = (workload as StatefulSet).spec;
-  const [claim] = [...exclusiveClaimsOf(cluster, workload), ...volumeClaimTemplates.filter(isExclusive)];
+  const [claim] = exclusiveClaimsOf(cluster, workload);
   const setting = localSettingOf(cluster, workload);
   const { containers = [], hostNetwork } = podTemplateOf(workload)?.spec ?? {};
   const { hostPort } = containers.flatMap(({ ports = [] }) => ports).find((one) => one.hostPort) ?? {};

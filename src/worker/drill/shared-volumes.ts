@@ -8,7 +8,7 @@ import { dataPlaceOf } from '../../model/workload-data.ts';
 import { keyIn, objectAt, replicasOf } from './workloads.ts';
 
 /** Only one node can mount it at a time. */
-export const isExclusive = ({ spec }: Partial<Pick<PersistentVolumeClaim, 'spec'>>): boolean =>
+const isExclusive = ({ spec }: Partial<Pick<PersistentVolumeClaim, 'spec'>>): boolean =>
   spec?.accessModes?.every((mode) => /Once/.test(mode)) === true;
 
 export const exclusiveClaimsOf = (cluster: SimulatedCluster, workload: KubernetesObject): PersistentVolumeClaim[] =>

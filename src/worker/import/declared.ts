@@ -162,7 +162,7 @@ function ofReadme(readme: string): Target[][] {
   const targetsOf = (line: string): Target[] => {
     folder = /^cd (\S+)/.exec(line)?.[1] ?? folder;
     const namespace = NAMESPACE.exec(line)?.[1];
-    const words = line.replace(/^cd [^&;]*/, '').split(/[\s=]+/);
+    const words = line.replace(/^cd [^&;]*|["']/g, '').split(/[\s=]+/);
     const after = (before: RegExp): string[] => words.filter((_, i) => before.test(words[i - 1] ?? ''));
     const given = after(BEFORE_PATH).flatMap(pathsOf);
     if (!/\bhelm /.test(line)) return given.map((path) => ({ path, namespace }));

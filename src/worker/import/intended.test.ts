@@ -60,3 +60,17 @@ it("leaves out another platform's folder and a pipeline, and is not misled by a 
   });
   expect([manifests, chosen.namespace]).toEqual([['k8s/home.yaml', 'k8s/web.yaml'], 'shop']);
 });
+
+it('keeps a folder whole that a kustomization uses in part, and reads a quoted address in the README', () => {
+  const files = {
+    'k8s/web.yaml': deployment('web'),
+    'k8s/api.yaml': deployment('api'),
+    'small/kustomization.yaml': 'resources: [../k8s/web.yaml]',
+  };
+  expect(planOf(files, { sources: ['k8s'] }).workloads).toHaveLength(2);
+  const readme = 'kubectl apply -k "github.com/acme/shop.git/small?ref=v1"';
+  expect(planOf({ ...files, 'README.md': readme })).toMatchObject({
+    declaredBy: 'README.md',
+    chosen: { sources: ['small'] },
+  });
+});

@@ -81,8 +81,15 @@ export function surveyOf({ files, named = [], within = ['.'] }: Repository): Sur
   ];
   const { kustomizations, used } = kustomizationsIn(files, outside, namesIn);
   const built = [...charts, ...kustomizations];
-  const loose = [...headings.keys()].filter((path) => !used.has(path) && !named.includes(path));
   const taken = outside.filter((path) => KUSTOMIZATION_NAME.test(path)).map(folderOf);
+  // A folder stays whole when a kustomization from elsewhere takes only some of its workloads.
+  const resources = new Set(kustomizations.flatMap((one) => one.files));
+  const partly = new Set(
+    [...headings.keys()].filter((path) => !used.has(path) && namesIn([path]).length > 0).map(folderOf),
+  );
+  const isShared = (path: string): boolean =>
+    resources.has(path) && partly.has(folderOf(path)) && !taken.includes(folderOf(path));
+  const loose = [...headings.keys()].filter((path) => (!used.has(path) || isShared(path)) && !named.includes(path));
   const folders = manifestsIn('.', loose, { headings, namesIn, taken: [...taken, ...chartFolders] }).found;
   // Beside a chart, a file that is no manifest has values. Otherwise the parser is to say what is wrong with it.
   const given = named.filter((path) => headings.has(path) || charts.length === 0);

@@ -1,8 +1,11 @@
 /** `figures/playground.js`: draws the figure in the gallery's editor again as its text changes. */
+
 import english from '../../../languages/en/gallery.json';
 import type { FigureMistake } from '../../../model/figures/figure.ts';
 import { catalogue } from '../../../words/catalogue.ts';
 import { copyText } from '../../kit/files.ts';
+import { keptTheme } from '../../session/manual-theme.ts';
+import { showTheme } from '../../session/preferences.ts';
 import type { FigureData } from '../figure/api.ts';
 import { h } from '../figure/dom.ts';
 
@@ -11,6 +14,8 @@ const TEXT = catalogue('gallery', english);
 const PAUSE_MS = 350;
 /** A draft outlives a reload of its tab. */
 const DRAFT = 'orrery.playground';
+
+showTheme(document.documentElement, keptTheme());
 
 const byId = <T extends HTMLElement>(id: string): T => document.getElementById(id) as T;
 const [editor, drawn, verdict] = [byId<HTMLTextAreaElement>('text'), byId('drawn'), byId('verdict')];

@@ -1,14 +1,14 @@
 /** The script of the manual's pages, which scripts/site/ builds. It runs in the head, so that the theme is set at once. */
+
 import '../../kit/styles/tokens.css';
 import '../../kit/styles/fonts.css';
 import './manual.css';
 import './text.css';
-import { readPreferences, showTheme, type Theme } from '../../session/preferences.ts';
+import { keptTheme, THEME_KEY } from '../../session/manual-theme.ts';
+import { showTheme } from '../../session/preferences.ts';
 import { offerSearch } from './search.ts';
 
 const HOME = new URL('./', (document.currentScript as HTMLScriptElement).src);
-/** It is not one of Orrery's preferences, because whoever has those does not get the first visit. */
-const THEME_KEY = 'orrery-manual.theme';
 const SYSTEM_IS_DARK = matchMedia('(prefers-color-scheme: dark)');
 const COPIED_MS = 2_000;
 
@@ -23,15 +23,6 @@ addEventListener('DOMContentLoaded', () => {
   // A page on plain http has no clipboard.
   if (navigator.clipboard) for (const code of document.querySelectorAll('.example pre')) offerCopy(code);
 });
-
-function keptTheme(): Theme {
-  try {
-    const own = localStorage.getItem(THEME_KEY);
-    return own === 'light' || own === 'dark' ? own : (readPreferences(() => localStorage).theme ?? 'system');
-  } catch {
-    return 'system';
-  }
-}
 
 function offerThemes(button: HTMLElement): void {
   const isDark = (): boolean => theme === 'dark' || (theme === 'system' && SYSTEM_IS_DARK.matches);
