@@ -3,6 +3,7 @@
 import type { EndpointSlice, Pod, Service, StatefulSet } from './api/generated/types.ts';
 import { controllerOf, type KubernetesObject } from './api/object.ts';
 import type { Template } from './api/pod-template.ts';
+import { KEEPS_DATA } from './app-roles.ts';
 import { backendPortOf } from './backend-port.ts';
 import { type Block, blockFromOutside, blockOfLookups, blockTo, usesClusterDns } from './blocked-calls.ts';
 import { callsByHost, type InferredCall } from './calls.ts';
@@ -86,6 +87,27 @@ const oneForEachService = (calls: readonly BrokenCall[]): BrokenCall[] => [
 export const namespaceWith = (store: ObjectStore, service: string): string | undefined =>
   store.list('Service').find(({ metadata }) => metadata.name === service)?.metadata.namespace;
 
+/**
+ * Charts pass the address of an optional part even while it is turned off. Then the release has neither its Service nor
+ * a workload that is named or labelled like it. A database is never taken to be optional.
+ */
+export function isLeftOut(store: ObjectStore, { metadata }: KubernetesObject, service: string): boolean {
+  const { namespace, name } = splitKey(service);
+  const release =
+    metadata.annotations?.['meta.helm.sh/release-name'] ?? metadata.labels?.['app.kubernetes.io/instance'];
+  const part = name.replace(/-(svc|service|headless)$/, '').replace(/.*-/, '');
+  return (
+    name.startsWith(`${release}-`) &&
+    !KEEPS_DATA.test(name) &&
+    !namespaceWith(store, name) &&
+    !WORKLOAD_KINDS.some((kind) =>
+      store
+        .list(kind, namespace)
+        .some(({ metadata }) => JSON.stringify([metadata.name, metadata.labels]).includes(part)),
+    )
+  );
+}
+
 function missing(store: ObjectStore, service: string): Reason {
   return { because: 'no-service', elsewhere: namespaceWith(store, splitKey(service).name) };
 }
@@ -110,7 +132,7 @@ function whyBroken(
   call: InferredCall,
 ): Reason | undefined {
   const called = serviceAt(store, call.service);
-  if (called === undefined) return missing(store, call.service);
+  if (called === undefined) return isLeftOut(store, caller, call.service) ? undefined : missing(store, call.service);
   const { namespace = '', name } = called.metadata;
   const { clusterIP, ports = [], selector, internalTrafficPolicy } = called.spec;
   const template = podTemplateOf(caller);

@@ -26,13 +26,24 @@ export function sharedPrefixOf(names: readonly string[]): string {
   return [...counts].findLast(([, count]) => count === most)?.[0] ?? '';
 }
 
+/** The names of subcharts often have it twice. */
+export const withoutPrefix = (name: string, prefix: string): string =>
+  prefix && name.startsWith(prefix) ? withoutPrefix(name.slice(prefix.length), prefix) : name;
+
+/** Takes the prefix off a name, unless that makes it the same as another of `names`. */
+export function shortNameOf(name: string, prefix: string, names: readonly string[]): string {
+  const short = withoutPrefix(name, prefix);
+  return names.some((other) => other !== name && withoutPrefix(other, prefix) === short) ? name : short;
+}
+
 /** Where some names lack the prefix, an ellipsis marks those that have it. */
 export function shortNamesOf(apps: readonly App[]): [App, string][] {
   const prefix = prefixOf(apps);
-  const has = ({ object }: App): boolean => object.metadata.name.startsWith(prefix);
+  const names = apps.map(({ object }) => object.metadata.name);
   const mark = apps.every((app) => hasPrefix(app, prefix)) ? '' : '…';
   return apps.map((app) => {
     const { name } = app.object.metadata;
-    return [app, has(app) ? mark + name.slice(prefix.length) : name];
+    const short = shortNameOf(name, prefix, names);
+    return [app, short === name ? name : mark + short];
   });
 }

@@ -155,7 +155,7 @@ export function callGraph(context: AppsContext, own: readonly Unit[]): CallGraph
     units.push(...remotes.units);
     calls.push(...remotes.calls);
   }
-  const twins = context.isLarge ? twinsOf(own, calls, attachments) : [];
+  const twins = context.isLarge ? twinsOf(own, calls, attachments, context.entrance) : [];
   const onTrays = new Set(twins.flatMap((group) => group.slice(1)));
   const drawn = calls.filter(({ from }) => !onTrays.has(from));
   const besides = (some: readonly Bundled[]): Call[] => {
@@ -242,6 +242,7 @@ export const blockText = ({ because, policy, also }: Block, callers: string): st
 export function callText(call: Call): string {
   const { from, port, inferred, seen, followed, blockedBy, guess, isRefused } = call;
   const { name } = port.service.metadata;
+  if (call.to.remote?.is === 'api' && inferred) return WORDS.call.api(inferred.source.text);
   if (call.to.remote?.is === 'unset' && inferred) return WORDS.call.unset(name, inferred.source.text);
   if (call.to.remote && inferred?.exists) return WORDS.call.outside(sourceText(inferred));
   return [

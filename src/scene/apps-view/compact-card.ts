@@ -1,12 +1,13 @@
 /** A workload of a larger app: a low card that is as wide as its name. Its Services lie along its top, where calls arrive. */
 
-import type { Deployment } from '../../model/api/generated/types.ts';
+import type { CronJob, Deployment } from '../../model/api/generated/types.ts';
 import { roleOf, usersPortOf } from '../../model/app-roles.ts';
 import { splitKey } from '../../model/keys.ts';
 import type { App } from '../apps.ts';
 import { BAD, FAINT, INK, mix, WARN } from '../colours.ts';
 import { BY_ROLE, glyph, PINK } from '../diagram/cards.ts';
 import { chosenNodePortOf, nodePortText } from '../diagram/node-port.ts';
+import { scheduleText } from '../diagram/schedule.ts';
 import { ground } from '../drawing/boxes.ts';
 import { centred, code, group, optional, pod as podItem, row, SMALL, text } from '../drawing/row.ts';
 import { bottom, clamp, rect } from '../geometry.ts';
@@ -53,14 +54,16 @@ export function compactCard(
   const called = graph.calls.find(
     ({ port, inferred }) => port === main && port.service.spec.ports?.some((one) => one.port === inferred?.port),
   );
-  const ports =
-    main &&
-    text(portsText(main, unit.ports.length - 1, called?.inferred?.port), { size: SMALL, colour: PINK, isBold: true });
+  const ports = main && text(portsText(main, called?.inferred?.port), { size: SMALL, colour: PINK, isBold: true });
   const chipWidth = ports ? ports.width + 8 : 0;
   // The width follows the manifests, so that the picture stays still while pods come and go.
   const places =
     kind === 'DaemonSet' ? MOST_GLYPHS - 1 : clamp((app.object as Deployment).spec.replicas ?? 1, 1, MOST_GLYPHS);
-  const notesWidth = [storage, shortKind].reduce((sum, one) => sum + (one ? one.width + 6 : 0), COUNT_ROOM);
+  const schedule = kind === 'CronJob' ? scheduleText((app.object as CronJob).spec) : undefined;
+  const notesWidth = [storage, shortKind].reduce(
+    (sum, one) => sum + (one ? one.width + 6 : 0),
+    schedule ? note(schedule).width : COUNT_ROOM,
+  );
   const facts = hasFacts ? factsOf(app) : [];
   const wanted = Math.max(
     ...facts.map((one) => one.width + 2 * PAD + 2),
@@ -77,7 +80,7 @@ export function compactCard(
     .slice(0, places + (trouble ? 0 : 1))
     .filter((_, i) => PAD + (i + 1) * GLYPH_PITCH + COUNT_ROOM <= end);
   const { actual = 0, desired } = summary?.counts ?? {};
-  const count = desired === undefined ? (summary?.short ?? '') : `${actual}/${desired}`;
+  const count = desired === undefined ? (schedule ?? summary?.short ?? '') : `${actual}/${desired}`;
   const says = trouble
     ? [note(trouble, BAD)]
     : [
@@ -139,14 +142,14 @@ function widthOfTiles(context: AppsContext, unit: Unit, graph: CallGraph): numbe
 const rankOf = ({ service }: Port, { object }: Unit): number =>
   isOpenToOutside(service) ? 0 : service.metadata.name === object.metadata.name ? 1 : 2;
 
-function portsText({ service }: Port, others: number, called?: number): string {
+function portsText({ service }: Port, called?: number): string {
   const { ports = [], type } = service.spec;
   const { port, nodePort } = ports.find((one) => one.port === (called ?? usersPortOf(service))) ?? ports[0] ?? {};
   const words =
     type === 'NodePort'
       ? [nodePortText(chosenNodePortOf(service) ?? nodePort)]
       : [port ? `:${port}` : 'Service', isOpenToOutside(service) && typeOf(service)];
-  return [...words, others > 0 && `+${others}`].filter(Boolean).join(' ');
+  return words.filter(Boolean).join(' ');
 }
 
 /** Round at the top and square below. */

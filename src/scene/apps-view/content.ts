@@ -114,9 +114,14 @@ const WIDEST_CELL = 220;
 /** Of the frame's width. Lines pass beside it. */
 const TRAY_SHARE = 0.9;
 
+const isJob = ({ object }: Unit): boolean => object.kind.endsWith('Job');
+
 function figureOf(drawing: Drawing, unit: Unit, leastWidth?: number): Figure {
   const twins = drawing.graph.twins.find(([first]) => first === unit);
-  const cards = twins?.map((one) => cardOf(drawing, one));
+  // All but the widest few are equally wide, so that they line up.
+  const widths = (twins ?? []).map((one) => cardOf({ ...drawing, taken: new Set() }, one).width).sort((a, b) => a - b);
+  const cell = Math.min(WIDEST_CELL, widths[Math.floor(0.7 * widths.length)] ?? 0);
+  const cards = twins?.toSorted((a, b) => +isJob(a) - +isJob(b)).map((one) => cardOf(drawing, one, cell));
   return cards
     ? trayOf(trayIdOf(unit), WORDS.large.twins(cards.length), cards, TRAY_SHARE * drawing.room.width)
     : cardOf(drawing, unit, leastWidth);

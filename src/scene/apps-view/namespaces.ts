@@ -45,7 +45,8 @@ export function namespacesOf(context: AppsContext): { open: OpenNamespace[]; fol
   const hasApps = apps.all.some((app) => isOwn(app) && !isFoldedAddOn(app.object.metadata.namespace));
   const selectedApp = apps.of(selected);
   const unattended = customResourcesIn(context.state).filter((one) => isUnattended(context.state, one));
-  const withCustom = new Set(unattended.map(({ metadata }) => metadata.namespace));
+  const parts = unattended.filter(({ kind }) => !context.isLarge || !EXTRA.test(kind));
+  const withCustom = new Set(parts.map(({ metadata }) => metadata.namespace));
   const open: OpenNamespace[] = [];
   const folded: Namespace[] = [];
   let [workloads, frames] = [0, 0];

@@ -4,7 +4,7 @@ import { gatewayServedBy } from '../../model/api/gateway.ts';
 import type * as Api from '../../model/api/generated/types.ts';
 import { controllerOf, type KubernetesObject } from '../../model/api/object.ts';
 import { containersOf } from '../../model/api/pod-template.ts';
-import { namespaceWith } from '../../model/broken-calls.ts';
+import { isLeftOut, namespaceWith } from '../../model/broken-calls.ts';
 import type { ClusterState } from '../../model/cluster-state.ts';
 import { keyOf, splitKey } from '../../model/keys.ts';
 import { WORKLOAD_KINDS } from '../../model/kinds.ts';
@@ -135,7 +135,13 @@ export function missingOf({ state, store, isLarge }: AppsContext, unit: Unit, gr
     const callers = isLarge ? (graph.namedBy.get(call.service) ?? 1) : 1;
     return {
       key: call.service,
-      says: !isPlain ? WORDS.need.notIn(namespace) : callers > 1 ? WORDS.need.namedBy(callers) : WORDS.need.named,
+      says: isLeftOut(store, unit.object, call.service)
+        ? WORDS.need.leftOut
+        : !isPlain
+          ? WORDS.need.notIn(namespace)
+          : callers > 1
+            ? WORDS.need.namedBy(callers)
+            : WORDS.need.named,
       tooltip: elsewhere === undefined ? sourceText(call) : WORDS.need.namesake(sourceText(call), elsewhere),
       isMissing: true,
     };
@@ -210,6 +216,8 @@ function portProblem({ key, service: { metadata, spec }, differsIn, waitsFor }: 
   const targets = (spec.ports ?? []).map(({ port, targetPort }) => targetPort ?? port);
   const isDeclared = (target: string | number): boolean =>
     declared.some(({ name, containerPort }) => target === name || target === containerPort);
+  // Callers of a headless Service connect straight to its pods, so a spare port harms nobody.
+  if (spec.clusterIP === 'None' && targets.some(isDeclared)) return undefined;
   const unknown = targets.find((target) => typeof target === 'string' && !isDeclared(target));
   if (unknown !== undefined) return { key, says: WORDS.service.unknownPort(metadata.name, unknown), isCertain: true };
   // A container may listen on a port that it does not declare, so this is only a suspicion.

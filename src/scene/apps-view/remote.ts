@@ -1,11 +1,13 @@
-/** In a larger app, an outside host or a database that is not deployed has one card, however many call it. */
+/** In a larger app, an outside host, the Kubernetes API or a database that is not deployed has one card, however many call it. */
 
 import type { Service } from '../../model/api/generated/types.ts';
 import { callsOf } from '../../model/app-map.ts';
 import { splitKey } from '../../model/keys.ts';
 import { isMissingStore, unsetServersOf } from '../../model/missing-servers.ts';
 import { hasArrows, outsideHostsOf } from '../../model/outside-calls.ts';
+import { apiClientsAmong } from '../api-clients.ts';
 import { SOFT, WIRE } from '../colours.ts';
+import { WORDS as DIAGRAM } from '../diagram/text.ts';
 import { ABSENT, CARD, ground } from '../drawing/boxes.ts';
 import { group, icon, row } from '../drawing/row.ts';
 import { rect } from '../geometry.ts';
@@ -42,6 +44,17 @@ export function remotesOf({ store, setupJobs }: AppsContext, own: readonly Unit[
         is: 'outside' as const,
       })),
     ),
+    ...apiClientsAmong(
+      store,
+      own.flatMap(({ app }) => (app && !app.isSystem ? app.object : [])),
+    ).map(({ workload, account }) => ({
+      from: own.find(({ app }) => app?.object === workload) as Unit,
+      service: '',
+      exists: true,
+      host: DIAGRAM.api.name,
+      source: { text: account, in: 'env' as const },
+      is: 'api' as const,
+    })),
   ];
   const idOf = ({ from, host }: (typeof all)[number]): string => `remote/${namespaceOf(from)}/${host}`;
   const calls: Call[] = [];
@@ -51,11 +64,11 @@ export function remotesOf({ store, setupJobs }: AppsContext, own: readonly Unit[
     const service: Service = { apiVersion: 'v1', kind: 'Service', metadata, spec: {} };
     const port: Port = { id, key: id, service };
     const callers = named.map(({ from }) => from.object.metadata.name);
-    const isJoined = i < MOST_REMOTE && (!first.exists || hasArrows(first, callers.length, inside.length));
+    const isJoined = i < MOST_REMOTE && (first.is !== 'outside' || hasArrows(first, callers.length, inside.length));
     const to = { id, object: service, ports: [port], remote: { is: first.is, isJoined, callers } };
     for (const { from, ...inferred } of isJoined ? named : [])
       if (inferred.exists || !setupJobs?.has(from.id))
-        calls.push({ from, to, port, inferred, isDoubtful: false, isRefused: false });
+        calls.push({ from, to, port, inferred, isDoubtful: first.is === 'api', isRefused: false });
     return to;
   });
   return { units, calls };
@@ -65,8 +78,8 @@ const [PAD, HEIGHT, WIDEST] = [12, 44, 280];
 
 export function remoteCard({ id, object }: Unit, { is, isJoined, callers }: NonNullable<Unit['remote']>): Figure {
   const { name } = object.metadata;
-  const [what, isMissing] = [WORDS.large[is], is !== 'outside'];
-  const head = [icon(isMissing ? 'warning' : 'cloud', SOFT), nameOf(name, 13)];
+  const [what, isMissing] = [WORDS.large[is], is === 'missing' || is === 'unset'];
+  const head = [icon(isMissing ? 'warning' : is === 'api' ? 'apiserver' : 'cloud', SOFT), nameOf(name, 13)];
   const says = note(isJoined ? what : WORDS.large.calledBy(callers.length, callers[0] ?? ''));
   const area = rect(
     0,

@@ -1,4 +1,4 @@
-/** Workers that make the same calls stand on one tray. The first of them stands for all in the layout, and has the lines. */
+/** Workloads that nothing calls and that make the same calls stand on one tray. The first of them stands for all in the layout, and has the lines. */
 import { ground, INSET } from '../drawing/boxes.ts';
 import { row } from '../drawing/row.ts';
 import { rect } from '../geometry.ts';
@@ -7,20 +7,38 @@ import type { Attachment } from './attachments.ts';
 import type { Call } from './calls.ts';
 import { type Figure, moved, note } from './figure.ts';
 import { pack } from './pack.ts';
-import { namespaceOf, type Unit } from './units.ts';
+import { isOpenToOutside } from './ports.ts';
+import { namespaceOf, type Port, type Unit } from './units.ts';
 
+const LEAST_TWINS = 4;
 const [PAD, HEAD] = [10, 24];
 
-export function twinsOf(units: readonly Unit[], calls: readonly Call[], attachments: readonly Attachment[]): Unit[][] {
+export function twinsOf(
+  units: readonly Unit[],
+  calls: readonly Call[],
+  attachments: readonly Attachment[],
+  entrance?: string,
+): Unit[][] {
   const attached = new Set(attachments.flatMap(({ from, to }) => [from, to]));
-  const workers = units.filter((unit) => unit.app && unit.ports.length === 0 && !attached.has(unit));
-  return twinsAmong(workers, (unit) => {
-    const own = calls.filter(({ from }) => from === unit);
-    // A call that was seen has a fate of its own.
-    if (own.length === 0 || own.some(({ seen }) => seen)) return undefined;
-    const lines = own.map(({ port, blockedBy, guess, isDoubtful }) => [port.id, !blockedBy, !guess, isDoubtful].join());
-    return [namespaceOf(unit), ...lines.sort()].join();
-  });
+  const called = new Set(calls.map(({ to }) => to));
+  const isWayIn = ({ key, service }: Port): boolean => key === entrance || isOpenToOutside(service);
+  const workers = units.filter(
+    (unit) => unit.app && !called.has(unit) && !unit.ports.some(isWayIn) && !attached.has(unit),
+  );
+  return twinsAmong(
+    workers,
+    (unit) => {
+      const own = calls.filter(({ from }) => from === unit);
+      // A call that was seen has a fate of its own.
+      if (own.length === 0 || own.some(({ seen, followed }) => seen ?? (unit.ports.length > 0 && followed?.tally)))
+        return undefined;
+      const lines = own.map(({ port, blockedBy, guess, isDoubtful }) =>
+        [port.id, !blockedBy, !guess, isDoubtful].join(),
+      );
+      return [namespaceOf(unit), ...lines.sort()].join();
+    },
+    LEAST_TWINS,
+  );
 }
 
 export const trayIdOf = ({ id }: Unit): string => `twins/${id}`;

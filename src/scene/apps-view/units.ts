@@ -30,7 +30,7 @@ export interface Unit {
   readonly standsIn?: string;
   /** It is not in the cluster, and its object only holds its name. */
   readonly remote?: {
-    readonly is: 'outside' | 'missing' | 'unset';
+    readonly is: 'outside' | 'missing' | 'unset' | 'api';
     readonly isJoined: boolean;
     readonly callers: readonly string[];
   };

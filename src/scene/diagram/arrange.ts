@@ -10,10 +10,10 @@ import { connected } from '../layers/connected.ts';
 import { coloured, crossingsAt, crossingsOf, withDashesInStep } from '../layers/crossings.ts';
 import { layOut, layOutDown } from '../layers/index.ts';
 import { LEAST_GATHERED } from '../layers/types.ts';
-import type { Box, Mark, Wire } from '../scene.ts';
+import type { Box, Wire } from '../scene.ts';
 import { type Card, cardOf, NAME, PINK } from './cards.ts';
-import type { Arrow, Graph, Part } from './parts.ts';
-import { shelfMarks, shelfOf } from './shelf.ts';
+import { type Arrow, type Graph, membersOf, type Part } from './parts.ts';
+import { shelfOf } from './shelf.ts';
 import { WORDS } from './text.ts';
 
 interface Plan {
@@ -27,7 +27,7 @@ interface Plan {
 }
 
 /** Namespaces that call each other are laid out together, and the others beside them. */
-export function arranged({ parts, arrows, prefixes, shared: table }: Graph, width: number): Figure {
+export function arranged({ parts, arrows, shared: table }: Graph, width: number): Figure {
   const firsts = new Map(parts.toReversed().map((part) => [part.namespace, part]));
   const shared = parts.flatMap((part) => (part.namespace ? [[firsts.get(part.namespace) ?? part, part] as const] : []));
   const sets = connected(parts, [...shared, ...arrows.map(({ from, to }) => [from, to] as const)]);
@@ -38,7 +38,6 @@ export function arranged({ parts, arrows, prefixes, shared: table }: Graph, widt
         {
           parts: own,
           arrows: arrows.filter(({ from }) => own.includes(from)),
-          prefixes,
           shared: sets.length === 1 ? table : [],
         },
         width,
@@ -122,7 +121,9 @@ function stagesOf(
     arrows.map(({ from, to }) => [from, to] as const),
   );
   const main =
-    sets.find((set) => ['users', 'workload'].every((wanted) => set.some(({ type }) => type === wanted))) ?? parts;
+    sets.find((set) =>
+      ['users', 'workload'].every((wanted) => set.flatMap(membersOf).some(({ type }) => type === wanted)),
+    ) ?? parts;
   const rest = parts.filter((part) => !main.includes(part) && !hubs.has(part));
   const isEnd = (part: Part): boolean =>
     (part.type === 'absent' || part.type === 'custom' || part.role === 'tool') &&
@@ -135,23 +136,24 @@ function stagesOf(
     if (part.namespace === undefined)
       return part.type === 'users' || part.type === 'entrance' ? -1 : STAGES * namespaces.length;
     const isApart = rest.includes(part) && (rest.length > MOST_AMONG || part.role === 'store');
+    // A shelf for one workload is not worth a row of its own.
     const own =
-      hubs.has(part) || isApart || part.members
-        ? REST
-        : hasDataTier && (isData(part) || isEnd(part) || servesData(part))
+      part.members?.length === 1
+        ? hasDataTier
           ? DATA
-          : APP;
+          : APP
+        : hubs.has(part) || isApart || (part.members && part.type !== 'group')
+          ? REST
+          : hasDataTier && (isData(part) || isEnd(part) || servesData(part))
+            ? DATA
+            : APP;
     return own + (isInSeries ? STAGES * namespaces.indexOf(part.namespace) : 0);
   });
 }
 
-const frameTitle = (name: string, prefix?: string): Item =>
+const frameTitle = (name: string): Item =>
   group(
-    [
-      text(WORDS.namespace, { size: NAME, colour: SOFT }),
-      text(name, { size: NAME, colour: INK, isBold: true }),
-      prefix !== undefined && text(`· ${prefix}*`, { size: NAME, colour: SOFT }),
-    ],
+    [text(WORDS.namespace, { size: NAME, colour: SOFT }), text(name, { size: NAME, colour: INK, isBold: true })],
     5,
   );
 
@@ -193,6 +195,7 @@ function laidOut(graph: Graph, plan: Plan, widths?: ReadonlyMap<string, number>)
       ...card,
       exit: across(card) / 2,
       stage: stages[i],
+      isLast: parts[i]?.members?.length === 1,
       isFirst: isDoor(parts[i]),
       ...(frame >= 0 && { frame }),
     };
@@ -212,7 +215,7 @@ function laidOut(graph: Graph, plan: Plan, widths?: ReadonlyMap<string, number>)
       play: to.type === 'junction' || isBusy(to) ? 0 : Math.max(4, half - (isDown ? 24 : 14)),
     };
   });
-  const titles = namespaces.map((name) => frameTitle(name, graph.prefixes?.get(name)));
+  const titles = namespaces.map(frameTitle);
   const hasTable = isDown && namespaces.length === 1 && (graph.shared?.length ?? 0) > 2;
   const least = {
     width: Math.max(hasTable ? Math.min(longest, ABOVE_TABLE) : 0, ...titles.map(({ width }) => width)) + 2 * FRAME_PAD,
@@ -236,22 +239,18 @@ function laidOut(graph: Graph, plan: Plan, widths?: ReadonlyMap<string, number>)
       }),
     );
   });
-  const around = frames.flatMap((area, i) => {
-    const marks = parts.flatMap((part, n) => {
-      const [shelf, { x, y }] = [shelves[n], places[n] as Point];
-      return shelf && part.namespace === namespaces[i]
-        ? shelfMarks(part, rect(x - area.x, y - area.y, shelf.width, shelf.height))
-        : [];
-    });
-    return frameBoxes(namespaces[i] ?? '', area, titles[i] as Item, wires, marks);
+  const around = frames.flatMap((area, i) => frameBoxes(namespaces[i] ?? '', area, titles[i] as Item, wires));
+  const below = shelves.flatMap((shelf, i): Box[] => {
+    const [{ id }, { x, y }] = [parts[i] as Part, places[i] as Point];
+    return shelf ? [{ id, layer: 'frame', ...rect(x, y, shelf.width, shelf.height), marks: shelf.marks }] : [];
   });
-  return { ...size, boxes: [...around, ...boxes], wires };
+  return { ...size, boxes: [...around, ...below, ...boxes], wires };
 }
 
 function labelOf(part: Part, arrows: readonly Arrow[]): string {
   const callees = [...arrows, ...(part.stores ?? [])]
-    .filter(({ from, type }) => from.id === part.id && type !== 'guess')
-    .map(({ to }) => to.name);
+    .filter(({ from, type }) => membersOf(from).some(({ id }) => id === part.id) && type !== 'guess')
+    .flatMap(({ to }) => membersOf(to).map(({ name }) => name));
   const words = [part.name, part.kind, ...part.rows.map(({ name }) => name)].filter(Boolean).join(', ');
   return callees.length === 0 ? words : WORDS.leadsTo(words, callees.join(', '));
 }
@@ -260,12 +259,12 @@ const wireOf = ({ from, to, type }: Arrow, points: readonly Point[]): Wire => ({
   ...{ id: `${type}/${from.id}>${to.id}`, from: from.id, to: to.id, points },
   end: to.type === 'junction' ? undefined : 'arrow',
   colour: type === 'entrance' ? PINK : SOFT,
-  width: type === 'bundle' ? 4 : type === 'entrance' ? 2.5 : 1.75,
+  width: type === 'bundle' ? 4 : type === 'entrance' || from.members || to.members ? 2.5 : 1.75,
   isDashed: type === 'guess',
 });
 
 /** The title takes the first place along the top that no line crosses, and otherwise covers the lines. */
-function frameBoxes(name: string, area: Rect, title: Item, wires: readonly Wire[], marks: readonly Mark[]): Box[] {
+function frameBoxes(name: string, area: Rect, title: Item, wires: readonly Wire[]): Box[] {
   const fill = mix(INK, 3);
   const y = area.y + 9;
   const crossed = crossingsAt(wires, y, y + 22);
@@ -276,7 +275,7 @@ function frameBoxes(name: string, area: Rect, title: Item, wires: readonly Wire[
   const room = rect(x, y, title.width, 22);
   const outline = ground(area, 16, { fill, stroke: OUTLINE, strokeWidth: 1.5 });
   return [
-    { id: `Namespace//${name}`, layer: 'frame', ...area, marks: [outline, ...marks] },
+    { id: `Namespace//${name}`, layer: 'frame', ...area, marks: [outline] },
     { id: `title/${name}`, layer: 'item', ...room, marks: [ground(room, 4, { fill }), ...title.draw(0, 11)] },
   ];
 }

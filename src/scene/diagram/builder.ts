@@ -2,7 +2,7 @@
 
 import type { Service } from '../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
-import type { AppCall, AppMap } from '../../model/app-map.ts';
+import type { AppMap } from '../../model/app-map.ts';
 import { roleOf } from '../../model/app-roles.ts';
 import { serviceNamed } from '../../model/calls.ts';
 import { isSystemKey, keyOf, splitKey } from '../../model/keys.ts';
@@ -13,16 +13,6 @@ import { isScraped, kindOfServer, nameOfServer, roleOfServer } from '../operated
 import type { Arrow, Part } from './parts.ts';
 import { WORDS } from './text.ts';
 import { portsOf, workloadPart } from './workloads.ts';
-
-/** Of many ports only the first is named, which should be one that is called. */
-function calledFirst(service: Service, calls: readonly AppCall[]): Service {
-  const count = (port: number): number =>
-    calls.filter((one) => one.service === keyOfObject(service) && one.port === port).length;
-  return {
-    ...service,
-    spec: { ...service.spec, ports: service.spec.ports?.toSorted((a, b) => count(b.port) - count(a.port)) },
-  };
-}
 
 export class GraphBuilder {
   readonly parts = new Map<string, Part>();
@@ -37,10 +27,8 @@ export class GraphBuilder {
     // Where no arrows decide, the parts keep this order: apps, then queues and stores, then telemetry.
     const rankOf = (one: KubernetesObject): number => ['queue', 'store', 'telemetry'].indexOf(roleOf(one) ?? '');
     for (const one of map.workloads.toSorted((a, b) => rankOf(a) - rankOf(b))) {
-      const own = services.flatMap(({ service, workloads }) =>
-        workloads.includes(one) ? calledFirst(service, map.calls) : [],
-      );
-      this.add({ ...workloadPart(store, one, own), isScraped: isScraped(store, one) });
+      const own = services.flatMap(({ service, workloads }) => (workloads.includes(one) ? service : []));
+      this.add({ ...workloadPart(store, one, own, map), isScraped: isScraped(store, one) });
     }
   }
 

@@ -1,5 +1,5 @@
 /** How each part of the diagram looks. A card is as large as its text, so no name is ever shortened. */
-import { hueOf, INK, mix, ON_APP, OUTLINE, SOFT, SUNKEN, SURFACE, SYSTEM_COLOUR, WIRE } from '../colours.ts';
+import { BRAND, hueOf, INK, mix, ON_APP, OUTLINE, SOFT, SUNKEN, SURFACE, SYSTEM_COLOUR, WIRE } from '../colours.ts';
 import { ground } from '../drawing/boxes.ts';
 import { type Type, textWidth } from '../drawing/measure.ts';
 import { chip, group, type Item, text } from '../drawing/row.ts';
@@ -14,6 +14,7 @@ export interface Card extends Size {
 
 export const [NAME, NOTE] = [16, 14];
 const [PAD, LEAST_WIDTH, WIDEST_LINE, WIDEST_LIST] = [10, 132, 200, 360];
+const IMAGE = { size: 13, colour: SOFT };
 export const PINK = hueOf('kube-proxy');
 
 export const glyph = (d: string, colour: Colour, size: number): Item => ({
@@ -26,6 +27,7 @@ const SIGNS: Readonly<Record<Sign, readonly [d: string, colour: Colour]>> = {
   config: [GLYPHS.fileText, SOFT],
   secret: [GLYPHS.keyRound, SOFT],
   outside: [GLYPHS.cloud, INK],
+  calls: [GLYPHS.arrowRight, SOFT],
   volume: [GLYPHS.hardDrive, hueOf('etcd')],
 };
 
@@ -47,12 +49,13 @@ export const BY_ROLE: Readonly<Record<NonNullable<Part['role']> | 'app', readonl
 
 const DASHED: Paint = { stroke: WIRE, strokeWidth: 1.5, isDashed: true };
 const LOOKS: Readonly<
-  Record<Exclude<Part['type'], 'junction'>, Paint & { readonly d?: string; readonly ink?: Colour }>
+  Record<Exclude<Part['type'], 'junction' | 'group'>, Paint & { readonly d?: string; readonly ink?: Colour }>
 > = {
   users: { fill: INK, d: GLYPHS.users, ink: SURFACE },
   entrance: { fill: mix(PINK, 10), stroke: PINK, strokeWidth: 1.5, ink: PINK },
   workload: { fill: SURFACE, stroke: WIRE, strokeWidth: 1.5, ink: ON_APP },
   outside: { fill: SURFACE, stroke: SOFT, strokeWidth: 1.5, d: GLYPHS.cloud },
+  api: { fill: mix(BRAND, 8), stroke: BRAND, strokeWidth: 1.5, d: GLYPHS.settings },
   absent: { ...DASHED, ink: SOFT },
   custom: { ...DASHED, fill: SURFACE, d: GLYPHS.settings },
   bundle: { fill: SUNKEN, stroke: OUTLINE, d: GLYPHS.layers, ink: SOFT },
@@ -69,7 +72,8 @@ export const junctionSign: Item = {
 export function cardOf(part: Part, leastWidth = 0): Card {
   const { type, kind, ports, role = 'app', signs = [] } = part;
   const name = part.shortName ?? part.name;
-  if (type === 'junction') return JUNCTION;
+  // A group is drawn as a shelf.
+  if (type === 'junction' || type === 'group') return JUNCTION;
   const [ofRole, band] = BY_ROLE[role];
   const { d = type === 'workload' ? ofRole : undefined, ink = INK, ...paint } = LOOKS[type];
   const style = { size: type === 'bundle' ? NOTE : NAME, isBold: true, colour: ink };
@@ -81,6 +85,9 @@ export function cardOf(part: Part, leastWidth = 0): Card {
     ...says.map((line, i) =>
       group([text(line, { size: NOTE, colour: SOFT }), ...(i === 0 ? signs.map(signOf) : [])], 5),
     ),
+    ...(part.images ?? [])
+      .flatMap((image, i) => linesOf(i === 0 ? image : `+ ${image}`, IMAGE, WIDEST_LINE))
+      .map((line) => text(line, IMAGE)),
     ...(type === 'entrance'
       ? routeLines(part.rows)
       : part.rows.flatMap((row) => rowLines(row, row.isList ? WIDEST_LIST : WIDEST_LINE))),

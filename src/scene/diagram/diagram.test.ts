@@ -3,6 +3,7 @@ import { expect, it } from 'vitest';
 import { createCluster } from '../../engine/index.ts';
 import type { ClusterState } from '../../model/cluster-state.ts';
 import { README_WIDTH } from '../../model/sizes.ts';
+import { appsView } from '../apps-view/index.ts';
 import { inset, type Rect } from '../geometry.ts';
 import type { Scene } from '../scene.ts';
 import { callingApps, objectsAlone, serverWithWorkers } from '../testing/calling-apps.ts';
@@ -10,6 +11,8 @@ import { watch } from '../testing/clusters.ts';
 import { flawsOf, textOf } from '../testing/flaws.ts';
 import { joined } from './fewer-arrows.ts';
 import { diagramView } from './index.ts';
+import { scheduleText } from './schedule.ts';
+import { portsOf } from './workloads.ts';
 
 const draw = (state: ClusterState): Scene => diagramView(state, {}, { width: README_WIDTH, height: 600 });
 
@@ -24,7 +27,7 @@ it('any graph of calls has every workload in its own frame, whole names, and no 
     const scene = draw(objectsAlone(objects));
     // Where lines leave a frame's title no room, it lies on top of them.
     expect(flawsOf(scene).filter((flaw) => !/through "(Namespace|team-\d)"/.test(flaw))).toEqual([]);
-    const frames = scene.boxes.filter(({ layer }) => layer === 'frame');
+    const frames = scene.boxes.filter(({ id }) => id.startsWith('Namespace/'));
     const pieces = scene.wires.flatMap(({ points }) =>
       points.slice(1).map((b, i) => {
         const a = points[i] ?? b;
@@ -72,8 +75,8 @@ ${workload('Deployment', 'search', '')}
   const scene = draw(state);
   const said = (id: string): string => textOf(scene.boxes.filter((box) => box.id === id));
   expect(flawsOf(scene)).toEqual([]);
-  expect(said('Deployment/default/shop')).toBe('shop Deployment ×3 settings keys :80');
-  expect(said('StatefulSet/default/db')).toBe('db StatefulSet data 5Gi :80');
+  expect(said('Deployment/default/shop')).toBe('shop Deployment ×3 nginx settings keys :80');
+  expect(said('StatefulSet/default/db')).toBe('db StatefulSet nginx data 5Gi :80');
   expect(said('Ingress/default/main')).toBe('Ingress main shop.example.com');
   expect(scene.wires.map(({ from, to }) => `${from} ${to}`.replace(/\S*\//g, '')).sort()).toEqual([
     'main shop',
@@ -110,7 +113,8 @@ it('workloads that share a list of all their addresses are not drawn as calling 
 });
 
 it('workloads that all call the same stores meet in one point, and keep their other calls', () => {
-  const scene = draw(objectsAlone(callingApps([[3, 4, 5, 1], [3, 4, 5], [3, 4, 5], [], [], []])));
+  const apps = JSON.stringify(callingApps([[3, 4, 5, 1], [3, 4, 5], [3, 4, 5], [], [], []]));
+  const scene = draw(objectsAlone(JSON.parse(apps.replace(/app-([3-5])/g, 'db-$1'))));
   const calls = scene.wires.filter(({ id }) => id.startsWith('call/'));
   const short = (id: string): string => (id.startsWith('junction') ? '*' : id.slice(-1));
   expect(calls.map(({ from, to }) => short(from) + short(to)).sort()).toEqual([
@@ -122,7 +126,7 @@ it('workloads that all call the same stores meet in one point, and keep their ot
     '1*',
     '2*',
   ]);
-  expect(scene.boxes.find(({ id }) => id.endsWith('app-1'))?.label).toContain('app-3, app-4, app-5');
+  expect(scene.boxes.find(({ id }) => id.endsWith('app-1'))?.label).toContain('db-3, db-4, db-5');
 });
 
 it('what three workloads share is listed once, and the names of Secrets are in the table and not on the cards', () => {
@@ -140,7 +144,7 @@ it('what three workloads share is listed once, and the names of Secrets are in t
   expect(textOf(scene.boxes.filter(({ id }) => id === 'shared'))).toBe(
     `common used by app-0, app-1, app-2 ${[0, 1, 2, 3].map((i) => `app-${i} app-${i}-secret`).join(' ')}`,
   );
-  expect(textOf(scene.boxes.filter(({ id }) => id === 'Deployment/team-0/app-1'))).toBe('app-1 Deployment :80');
+  expect(textOf(scene.boxes.filter(({ id }) => id === 'Deployment/team-0/app-1'))).toBe('app-1 Deployment nginx :80');
 });
 
 it('in a larger app, a database with one caller is on that caller’s card, and a shared one has its own', () => {
@@ -152,9 +156,9 @@ it('in a larger app, a database with one caller is on that caller’s card, and 
 });
 
 it('workers that make the same calls are one card, which names them all', () => {
-  const scene = draw(objectsAlone(serverWithWorkers(5)));
+  const scene = draw(objectsAlone(serverWithWorkers(9)));
   expect(flawsOf(scene)).toEqual([]);
-  expect(textOf(scene.boxes)).toContain('app-1 and 4 more Deployment app-2, app-3, app-4, app-5');
+  expect(textOf(scene.boxes)).toContain('app-1 and 8 more Deployment nginx app-2, app-3, app-4, app-5');
   expect(scene.wires.filter(({ id }) => id.startsWith('call/'))).toHaveLength(1);
 });
 
@@ -206,7 +210,7 @@ it('a busy app’s Job names its calls instead of drawing them, and what has no 
   const scene = draw(objectsAlone(apps));
   expect(flawsOf(scene)).toEqual([]);
   expect(scene.wires.filter(({ from }) => from.startsWith('Job/'))).toEqual([]);
-  for (const words of ['Jobs that run once', 'calls app-3, app-4', 'No known callers'])
+  for (const words of ['Jobs that run once', 'app-3, app-4', 'Other workloads'])
     expect(textOf(scene.boxes)).toContain(words);
 });
 
@@ -238,4 +242,70 @@ it('guesses meet in a point of their own, and stay guesses', () => {
     .slice(0, 3)
     .flatMap((from) => parts.slice(3).map((to) => ({ from, to, type: 'guess' as const })));
   expect(joined({ parts, arrows }).arrows.map(({ type }) => type)).toEqual(Array(5).fill('guess'));
+});
+
+it('the many callers of a queue keep their cards and share one arrow, in both views', () => {
+  const apps = JSON.stringify(callingApps([[1], [], ...Array(8).fill([1])])).replaceAll('app-1', 'nats');
+  const state = objectsAlone(JSON.parse(apps));
+  for (const scene of [draw(state), appsView(state, {}, { width: 1440, height: 728 })]) {
+    expect(flawsOf(scene)).toEqual([]);
+    expect(scene.boxes.filter(({ id }) => id.startsWith('Deployment/team-0/'))).toHaveLength(10);
+    // The one that users call stands apart.
+    expect(scene.wires.filter(({ id }) => id.startsWith('call/'))).toHaveLength(2);
+  }
+  expect(draw(state).boxes.find(({ id }) => id.endsWith('app-5'))?.label).toContain('arrows to nats');
+});
+
+it('a controller leads to the Kubernetes API, and an app that only elects a leader does not', () => {
+  const granted = (group: string, resource: string): string => {
+    const rbac = { apiVersion: 'rbac.authorization.k8s.io/v1', metadata: { name: 'own', namespace: 'team-0' } };
+    const objects = [
+      { ...rbac, kind: 'Role', rules: [{ apiGroups: [group], resources: [resource], verbs: ['update'] }] },
+      {
+        ...rbac,
+        kind: 'RoleBinding',
+        roleRef: { kind: 'Role', name: 'own' },
+        subjects: [{ kind: 'ServiceAccount', name: 'default' }],
+      },
+    ];
+    return textOf(draw(objectsAlone([...callingApps([[]]), ...objects])).boxes);
+  };
+  expect(granted('example.com', 'backups')).toContain('Kubernetes API RBAC grants access to backups');
+  expect(granted('coordination.k8s.io', 'leases')).not.toContain('Kubernetes API');
+});
+
+it('a prefix is dropped however often it occurs, unless two names would become the same', () => {
+  const names = ['shop-shop-web', 'shop-api', 'shop-shop-api'];
+  const apps = JSON.stringify(callingApps([[1], [2], []])).replace(/app-(\d)/g, (_, i) => names[i] ?? '');
+  const { boxes } = draw(objectsAlone(JSON.parse(apps)));
+  const heads = names.map((name) => textOf(boxes.filter(({ id }) => id === `Deployment/team-0/${name}`)).split(' ')[0]);
+  expect(heads).toEqual(['web', 'shop-api', 'shop-shop-api']);
+});
+
+it('one missing Service among many that exist is named in the advice instead of the picture', () => {
+  const apps = callingApps([[1, 2, 3, 4], [], [], [], []]).filter(({ metadata }) => metadata.name !== 'app-4');
+  const { boxes, advice } = draw(objectsAlone(apps));
+  expect(textOf(boxes)).not.toContain('app-4');
+  expect(advice).toContain('do not install: app-4');
+});
+
+it('a port for metrics is named only if something calls it', () => {
+  const ports = [
+    { name: 'metrics', port: 9090 },
+    { name: 'grpc', port: 7233 },
+  ];
+  const service = { apiVersion: 'v1', kind: 'Service', metadata: { name: 'api' }, spec: { ports } } as const;
+  expect([portsOf(service), portsOf(service, [9090])]).toEqual([':7233', ':9090 :7233']);
+});
+
+it.each([
+  ['* * * * *', 'every minute'],
+  ['*/15 * * * *', 'every 15 minutes'],
+  ['*/45 * * * *', '*/45 * * * *'],
+  ['5 */6 * * *', 'every 6 hours'],
+  ['0 1 * * *', 'daily at 01:00'],
+  ['0 1 * * 0', '0 1 * * 0'],
+])('the schedule %s reads "%s"', (schedule, words) => {
+  expect(scheduleText({ schedule })).toBe(words);
+  expect(scheduleText({ schedule, suspend: true })).toBe('suspended');
 });

@@ -2,14 +2,15 @@
 
 import { gatewayServedBy } from '../../model/api/gateway.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
-import { appMapOf, isPeoples, LEAST_CALLING, workloadsIn } from '../../model/app-map.ts';
-import { ADD_ON } from '../../model/app-roles.ts';
+import { type AppCall, type AppMap, appMapOf, isPeoples, workloadsIn } from '../../model/app-map.ts';
+import { ADD_ON, KEEPS_DATA } from '../../model/app-roles.ts';
+import { isLeftOut, namespaceWith } from '../../model/broken-calls.ts';
 import { callId } from '../../model/calls.ts';
 import type { ClusterState } from '../../model/cluster-state.ts';
 import { doubtsOf } from '../../model/guessed-calls.ts';
 import { isSystemKey, keyOf, splitKey } from '../../model/keys.ts';
 import { unsetServersOf } from '../../model/missing-servers.ts';
-import { storeOf } from '../../model/object-store.ts';
+import { type ObjectStore, storeOf } from '../../model/object-store.ts';
 import { isOperated } from '../../model/operated.ts';
 import { hasArrows, keepsData } from '../../model/outside-calls.ts';
 import { isCustomRoute } from '../../model/route-rules.ts';
@@ -20,11 +21,13 @@ import { customResourcesIn, EXTRA } from '../custom-resources.ts';
 import { calledByServer } from '../operated.ts';
 import { GraphBuilder } from './builder.ts';
 import { addEntrances } from './entrances.ts';
-import { bundled, joined, merged, nested } from './fewer-arrows.ts';
+import { merged, withFewerArrows } from './fewer-arrows.ts';
+import { addKubernetesApi } from './kubernetes-api.ts';
 import { mermaidOf } from './mermaid.ts';
 import type { Graph, Part, Row } from './parts.ts';
 import { isSetting, withoutRepeats } from './shared.ts';
 import { WORDS } from './text.ts';
+import { titleOf } from './title.ts';
 import { fewOf } from './workloads.ts';
 
 const MOST_LISTED = 5;
@@ -37,7 +40,8 @@ export function graphOf(state: ClusterState, hasSettings = true): Graph {
   const all = workloadsIn(store).filter(({ metadata }) => !metadata.annotations?.['helm.sh/hook']?.includes('test'));
   const map = appMapOf(store, all.every(isAddOn) ? all : all.filter((one) => !isAddOn(one)));
   const customs = customResourcesIn(state).filter((one) => isPeoples(one) && !isCustomRoute(one));
-  const graph = new GraphBuilder(store, map, customs);
+  const unused = map.calls.filter((call) => isOptional(store, map, call));
+  const graph = new GraphBuilder(store, { ...map, calls: map.calls.filter((one) => !unused.includes(one)) }, customs);
   const notes = addCalls(graph);
   for (const { from, service } of map.guesses) graph.join(graph.part(from), graph.behind(service), 'guess');
   for (const call of map.outside) {
@@ -53,6 +57,7 @@ export function graphOf(state: ClusterState, hasSettings = true): Graph {
       'call',
     );
   addUnsetServers(graph);
+  addKubernetesApi(graph);
   addEntrances(graph);
   addCallsOfApiServer(graph, 'admission', webhookServicesIn(store));
   addCallsOfApiServer(graph, 'aggregated', aggregatedServicesIn(store));
@@ -68,17 +73,32 @@ export function graphOf(state: ClusterState, hasSettings = true): Graph {
   const plain = withoutRepeats(merged(whole));
   return {
     ...plain,
-    ...joined(bundled(nested(plain))),
+    ...withFewerArrows(plain),
+    title: titleOf(map.workloads),
+    leftOut: [...new Set(unused.map(({ service }) => splitKey(service).name))],
     notes,
     mermaid: mermaidOf(whole),
     followsPolicies: map.guesses.some(({ policy }) => policy),
   };
 }
 
+/** Beside so many calls that lead somewhere, one that does not is taken to belong to a feature that is turned off. */
+const LEAST_WORKING = 3;
+
+function isOptional(store: ObjectStore, { calls, workloads }: AppMap, call: AppCall): boolean {
+  if (call.exists || call.isOperated || call.source.in === 'annotation') return false;
+  const caller = workloads.find((one) => keyOfObject(one) === call.from) as KubernetesObject;
+  const { namespace, name } = splitKey(call.service);
+  const own = calls.filter(({ from }) => from === call.from);
+  const isOddOne = own.length > LEAST_WORKING && own.every((one) => one.exists || one === call);
+  const isPlain = namespace === caller.metadata.namespace && !KEEPS_DATA.test(name) && !namespaceWith(store, name);
+  const hasOneCaller = calls.every((one) => one.service !== call.service || one === call);
+  return (isOddOne && isPlain && hasOneCaller) || isLeftOut(store, caller, call.service);
+}
+
 /** Returns the sentences that say which calls are not drawn. */
 function addCalls(graph: GraphBuilder): string[] {
-  const { calls, guesses, workloads } = graph.map;
-  if (calls.length + guesses.length === 0 && workloads.length >= LEAST_CALLING) return [WORDS.noCalls];
+  const { calls, workloads } = graph.map;
   const { doubtful, likely, lists } = doubtsOf(graph.map);
   const waits = startOrderOf(graph.map);
   for (const from of workloads.map(keyOfObject)) {
@@ -90,15 +110,15 @@ function addCalls(graph: GraphBuilder): string[] {
   for (const job of jobs) {
     const names = calls.flatMap(({ from, service }) =>
       from === job && !waits.has(callId(from, service)) && !doubtful.has(callId(from, service))
-        ? (graph.map.behind.get(service)?.[0]?.metadata ?? splitKey(service)).name
+        ? (graph.map.behind.get(service)?.[0]?.metadata.name ?? graph.service(service)?.metadata.name ?? [])
         : [],
     );
     if (names.length > 0)
-      graph.part(job).rows.push({ sign: 'text', name: WORDS.callsBack([...new Set(names)].join(', ')), isList: true });
+      graph.part(job).rows.push({ sign: 'calls', name: [...new Set(names)].join(', '), isList: true });
   }
   const back = callsBackOf(graph.map).filter(({ from }) => !jobs.has(from));
   for (const { from, service } of back)
-    graph.part(from).rows.push({ sign: 'text', name: WORDS.callsBack(graph.behind(service)[0]?.name ?? '') });
+    graph.part(from).rows.push({ sign: 'calls', name: graph.behind(service)[0]?.name ?? '' });
   for (const { from, service } of calls.filter((one) => !back.includes(one))) {
     if (waits.has(callId(from, service)) || jobs.has(from)) continue;
     const isDoubtful = doubtful.has(callId(from, service));

@@ -4,15 +4,16 @@ import { ADDED_CALLS } from '../../model/calls.ts';
 import { moved } from '../apps-view/figure.ts';
 import { SOFT } from '../colours.ts';
 import { group, type Item, text } from '../drawing/row.ts';
-import { bottom, rect, type Size } from '../geometry.ts';
-import type { Box, Colour, Scene, View } from '../scene.ts';
+import { bottom, type Point, rect, type Size } from '../geometry.ts';
+import type { Box, Colour, Scene, View, Wire } from '../scene.ts';
 import { arranged } from './arrange.ts';
 import { junctionSign, NOTE, PINK, portChip, signOf, storeSign } from './cards.ts';
 import { graphOf } from './graph.ts';
-import type { Graph, Part } from './parts.ts';
+import { type Graph, membersOf, type Part } from './parts.ts';
 import { shelved } from './shelf.ts';
 import { tableOf } from './table.ts';
 import { WORDS } from './text.ts';
+import { titleBox } from './title.ts';
 
 const [MARGIN, LINE, BETWEEN] = [20, 24, 22];
 const MOST_NAMED = 8;
@@ -25,15 +26,17 @@ export const plainDiagramView: View = (state, _focus, room) => sceneOf(graphOf(s
 
 function sceneOf(graph: Graph, room: Size): Scene {
   const tidy = shelved(graph);
-  const figure = moved(arranged(tidy, room.width - 2 * MARGIN), MARGIN, MARGIN);
-  const items = graph.parts.length === 0 ? [note(WORDS.empty)] : legendOf({ ...graph, notes: tidy.notes });
-  for (const [colour, from] of new Map(figure.wires.map((wire) => [wire.colour, wire.from]))) {
-    const caller = colour !== SOFT && colour !== PINK && graph.parts.find(({ id }) => id === from);
-    if (caller) items.push(group([line(colour), note(WORDS.callsOf(caller.shortName ?? caller.name))], 6));
-  }
-  const width = Math.max(figure.width, ...items.map((item) => item.width));
-  const table = tableOf(graph.shared ?? [], MARGIN, MARGIN + figure.height + 12, width);
-  const top = (table ? bottom(table) : MARGIN + figure.height) + 8;
+  const whole = arranged(tidy, room.width - 2 * MARGIN);
+  const title = graph.title && titleBox(graph.title, MARGIN, MARGIN - 4);
+  // The corner beside the users is often free.
+  const isInWay = ({ x, y }: Point): boolean => title !== undefined && x < title.width + MARGIN && y < title.height;
+  const isCovered = whole.boxes.some(isInWay) || whole.wires.some(({ points }) => points.some(isInWay));
+  const start = title && isCovered ? bottom(title) + 12 : MARGIN;
+  const figure = moved(whole, MARGIN, start);
+  const items = graph.parts.length === 0 ? [note(WORDS.empty)] : legendOf(tidy, figure.wires);
+  const width = Math.max(figure.width, title?.width ?? 0, ...items.map((item) => item.width));
+  const table = tableOf(graph.shared ?? [], MARGIN, start + figure.height + 12, width);
+  const top = (table ? bottom(table) : start + figure.height) + 8;
   let [x, lines] = [Infinity, 0];
   const marks = items.flatMap((item) => {
     if (x + item.width > width) [x, lines] = [0, lines + 1];
@@ -45,21 +48,23 @@ function sceneOf(graph: Graph, room: Size): Scene {
   return {
     width: width + 2 * MARGIN,
     height: top + lines * LINE + 12,
-    boxes: [...figure.boxes, ...(table ? [table] : []), ...legend],
+    boxes: [...(title ? [title] : []), ...figure.boxes, ...(table ? [table] : []), ...legend],
     wires: figure.wires,
     mermaid: graph.mermaid,
-    advice: adviceOf(graph),
+    advice:
+      [adviceOf(graph), graph.leftOut?.length && WORDS.leftOut(graph.leftOut.join(', '))].filter(Boolean).join(' ') ||
+      undefined,
   };
 }
 
 /** Addresses that are in an app's code cannot be found. A workload with a Service that nothing leads to is a sign of that. */
 function adviceOf({ parts, arrows }: Graph): string | undefined {
-  const reached = new Set(arrows.map(({ to }) => to));
+  const reached = new Set(arrows.flatMap(({ to }) => membersOf(to)));
   const isServer = ({ ports, rows }: Part): boolean =>
     ports !== undefined || rows.some(({ sign }) => sign === 'service');
-  const uncalled = parts.filter(
-    (part) => isServer(part) && !reached.has(part) && !part.isScraped && part.role !== 'telemetry',
-  );
+  const uncalled = parts
+    .flatMap(membersOf)
+    .filter((part) => isServer(part) && !reached.has(part) && !part.isScraped && part.role !== 'telemetry');
   const names = uncalled.slice(0, MOST_NAMED).map(({ name }) => name);
   if (names.length === 0 || parts.length < 2) return undefined;
   return WORDS.uncalled(names.join(', ') + (uncalled.length > MOST_NAMED ? ', …' : ''), ADDED_CALLS, names[0] ?? '');
@@ -67,16 +72,30 @@ function adviceOf({ parts, arrows }: Graph): string | undefined {
 
 const note = (words: string): Item => text(words, { size: NOTE, colour: SOFT });
 
-const line = (stroke: Colour, isDashed = false): Item => ({
-  width: 28,
-  draw: (x, y) => [{ type: 'path', d: `M${x} ${y}h28`, stroke, strokeWidth: 1.75, isDashed }],
+const line = (stroke: Colour, isDashed = false, width = 28): Item => ({
+  width,
+  draw: (x, y) => [{ type: 'path', d: `M${x} ${y}h${width}`, stroke, strokeWidth: 1.75, isDashed }],
 });
 
 /** Only the signs that are used. */
-function legendOf({ parts, arrows, shared = [], notes = [], followsPolicies }: Graph): Item[] {
+function legendOf(graph: Graph, wires: readonly Wire[]): Item[] {
+  const { arrows, shared = [], notes = [], prefixes = [], followsPolicies } = graph;
+  const parts = graph.parts.flatMap(membersOf);
+  const hues = [...new Set(wires.map(({ colour }) => colour))].filter((one) => one !== SOFT && one !== PINK);
+  const calls =
+    hues.length > 0
+      ? [
+          group(
+            hues.map((hue) => line(hue, false, 28 / hues.length)),
+            0,
+          ),
+          note(WORDS.coloured),
+        ]
+      : [line(SOFT), note(WORDS.call)];
+  const hasFrames = new Set(parts.flatMap(({ namespace }) => namespace ?? [])).size > 1;
   const used = new Set([...parts, ...shared].flatMap(({ rows }) => rows.map(({ sign }) => sign)));
   for (const sign of parts.flatMap(({ signs = [] }) => signs)) used.add(sign);
-  const signs = (['service', 'config', 'secret', 'volume', 'outside'] as const).flatMap((sign) => {
+  const signs = (['service', 'config', 'secret', 'volume', 'outside', 'calls'] as const).flatMap((sign) => {
     const looks = [
       ...(sign === 'service' && parts.some(({ ports }) => ports) ? [portChip(WORDS.port)] : []),
       ...(used.has(sign) ? [signOf(sign)] : []),
@@ -87,12 +106,16 @@ function legendOf({ parts, arrows, shared = [], notes = [], followsPolicies }: G
   return [
     ...signs,
     ...(stores.length > 0 ? [group([storeSign, note(WORDS.ownStore)], 6)] : []),
+    ...(arrows.some(({ type }) => type === 'call') ? [group(calls, 6)] : []),
     ...([...arrows, ...stores].some(({ type }) => type === 'guess')
       ? [group([line(SOFT, true), note(followsPolicies ? WORDS.allowed : WORDS.guess)], 6)]
       : []),
     ...(arrows.some(({ to, type }) => to.type === 'junction' && type === 'call')
       ? [group([junctionSign, note(WORDS.junction)], 6)]
       : []),
+    ...[...prefixes].map(([namespace, prefix]) =>
+      note(hasFrames ? WORDS.shared.in(WORDS.prefix(prefix), namespace) : WORDS.prefix(prefix)),
+    ),
     ...notes.map(note),
   ];
 }

@@ -7,9 +7,13 @@ const LINES: Readonly<Record<Arrow['type'], string>> = { entrance: '==>', call: 
 
 const escaped = (text: string): string => text.replace(/["#&<>`*%\\$]/g, (sign) => `#${sign.charCodeAt(0)};`);
 
-function shapeOf({ type, name, kind, ports, role, rows }: Part): string {
-  const details = rows.flatMap((row) => (isSetting(row) ? [] : `${row.name} ${row.note ?? ''}`));
-  const lines = [name, `${kind ?? ''} ${ports ?? ''}`, ...details].flatMap((line) => escaped(line.trim()) || []);
+function shapeOf({ type, name, kind, ports, role, rows, images = [] }: Part): string {
+  const details = rows.flatMap((row) =>
+    isSetting(row) ? [] : `${row.sign === 'calls' ? '→ ' : ''}${row.name} ${row.note ?? ''}`,
+  );
+  const lines = [name, `${kind ?? ''} ${ports ?? ''}`, ...images, ...details].flatMap(
+    (line) => escaped(line.trim()) || [],
+  );
   const label = `"${lines.join('<br>')}"`;
   if (role === 'store') return `[(${label})]`;
   return type === 'users' || type === 'outside' ? `([${label}])` : type === 'entrance' ? `(${label})` : `[${label}]`;

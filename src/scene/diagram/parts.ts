@@ -4,14 +4,26 @@ import type { Role } from '../../model/app-roles.ts';
 export interface Part {
   /** An object has its key. */
   readonly id: string;
-  readonly type: 'users' | 'entrance' | 'workload' | 'outside' | 'absent' | 'custom' | 'bundle' | 'junction';
+  readonly type:
+    | 'users'
+    | 'entrance'
+    | 'workload'
+    | 'outside'
+    | 'api'
+    | 'absent'
+    | 'custom'
+    | 'bundle'
+    | 'group'
+    | 'junction';
   readonly name: string;
-  /** Without the beginning that the title of its frame has. */
+  /** Without the beginning that all workloads of its namespace have. */
   readonly shortName?: string;
   /** The line below the name. */
   readonly kind?: string;
   readonly namespace?: string;
   readonly role?: Role | 'job';
+  /** Of its containers, the main one first. */
+  readonly images?: readonly string[];
   /** The ports of the Service that has the workload's name. */
   readonly ports?: string;
   /** It uses a ConfigMap, a Secret or a shared volume, which the table names. */
@@ -24,6 +36,8 @@ export interface Part {
   /** It is a shelf, and these stand on it. */
   readonly members?: readonly Part[];
 }
+
+export const membersOf = (part: Part): readonly Part[] => part.members ?? [part];
 
 export interface Row {
   readonly sign: Sign | 'text' | 'address';
@@ -43,7 +57,7 @@ export interface Shared {
   readonly isOwn?: boolean;
 }
 
-export type Sign = 'service' | 'config' | 'secret' | 'volume' | 'outside';
+export type Sign = 'service' | 'config' | 'secret' | 'volume' | 'outside' | 'calls';
 
 export interface Arrow {
   readonly from: Part;
@@ -51,7 +65,15 @@ export interface Arrow {
   readonly type: 'entrance' | 'call' | 'guess' | 'bundle';
 }
 
+export interface Title {
+  readonly name: string;
+  readonly workloads: number;
+}
+
 export interface Graph {
+  readonly title?: Title;
+  /** The names of the Services that belong to optional parts, and are not installed. */
+  readonly leftOut?: readonly string[];
   readonly parts: readonly Part[];
   readonly arrows: readonly Arrow[];
   readonly shared?: readonly Shared[];

@@ -1,8 +1,7 @@
 /** Keeps the cards small. The names of ConfigMaps and Secrets go into a table, and what workloads have in common is said once. */
-import { sharedPrefixOf } from '../prefix.ts';
+import { sharedPrefixOf, shortNameOf } from '../prefix.ts';
 import type { Graph, Part, Row, Shared } from './parts.ts';
 import { WORDS } from './text.ts';
-import { fewOf } from './workloads.ts';
 
 const LEAST_SHARING = 3;
 /** So few workloads have room for their configuration on their cards. */
@@ -21,10 +20,13 @@ export function withoutRepeats(graph: Graph): Graph {
   const changed = new Map<string, Part>();
   for (const namespace of namespaces) {
     const own = withPatterns(workloads.filter((one) => one.namespace === namespace));
-    const prefix = sharedPrefixOf(own.map(({ name }) => name));
+    const names = own.map(({ name }) => name);
+    const prefix = sharedPrefixOf(names);
     // A chart's main workload often has just the name of the release.
     if (prefix !== '' && own.every(({ name }) => `${name}-`.startsWith(prefix))) prefixes.set(namespace, prefix);
-    const nameOf = ({ name }: Part): string => name.slice(prefixes.get(namespace)?.length) || name;
+    const short = (name: string): string => shortNameOf(name, prefixes.get(namespace) ?? '', names);
+    const nameOf = ({ name }: Part): string => short(name);
+    const withShortNames = (words: string): string => words.replace(/[^\s,]+/g, short);
     const placed = (users: string): string => (namespaces.length > 1 ? WORDS.shared.in(users, namespace) : users);
     const isShared = (row: Row): boolean => usersOf(row, own).length >= LEAST_SHARING;
     const groups = new Map<string, Row[]>();
@@ -34,9 +36,9 @@ export function withoutRepeats(graph: Graph): Graph {
         groups.set(users, [...(groups.get(users) ?? []), row]);
       }
       const rows = part.rows.filter((row) => !isShared(row));
-      const [settings, rest] = [fewOf(rows.filter(isSetting), MOST_NAMED), rows.filter((row) => !isSetting(row))];
+      const [settings, rest] = [rows.filter(isSetting), rows.filter((row) => !isSetting(row))];
       const shortName = nameOf(part);
-      if (workloads.length <= FEW) {
+      if (workloads.length <= FEW && settings.length <= MOST_NAMED) {
         changed.set(part.id, { ...part, shortName, rows: [...rest, ...settings] });
         continue;
       }
@@ -44,15 +46,13 @@ export function withoutRepeats(graph: Graph): Graph {
       if (settings.length > 0) addOwn(shared, settings, isUnique ? shortName : placed(shortName));
       changed.set(part.id, {
         ...{ ...part, shortName },
-        rows: rest.map((row) =>
-          usersOf(row, own).length > 1 ? row : withoutOwnName(row, part, prefixes.get(namespace)),
-        ),
+        rows: rest.map((row) => (usersOf(row, own).length > 1 ? row : withoutOwnName(row, part, withShortNames))),
         signs: IN_TABLE.filter((sign) => part.rows.some((row) => row.sign === sign && !rest.includes(row))),
       });
     }
     const shortened = (row: Row): Row => ({
       ...row,
-      note: row.note?.replace(`→ ${prefixes.get(namespace) ?? ''}`, '→ '),
+      note: row.note && withShortNames(row.note),
     });
     for (const part of graph.parts.filter((one) => one.type === 'entrance' && one.namespace === namespace))
       changed.set(part.id, { ...part, rows: part.rows.map(shortened) });
@@ -96,8 +96,7 @@ function withPatterns(all: readonly Part[]): Part[] {
 function whoOf(users: readonly Part[], all: readonly Part[], nameOf: (part: Part) => string): string {
   const others = all.filter((one) => !users.includes(one));
   if (others.length === 0) return WORDS.shared.all;
-  if (Math.min(others.length, users.length) > MOST_USERS)
-    return `${users.slice(0, MOST_NAMED).map(nameOf).join(', ')} ${WORDS.more(users.length - MOST_NAMED)}`;
+  if (Math.min(others.length, users.length) > MOST_USERS) return WORDS.workloads(users.length);
   return others.length + 2 < users.length
     ? WORDS.shared.allBut(others.map(nameOf).join(', '))
     : users.map(nameOf).join(', ');
@@ -106,8 +105,8 @@ function whoOf(users: readonly Part[], all: readonly Part[], nameOf: (part: Part
 const FOR_ANY_VOLUME = /^(pvc?|claim\d?|vol|volume|data|storage|persistent)$/;
 
 /** Of `pvc-shop-db-data` on `shop-db`, only the size is news. Other workloads are named as on their cards. */
-function withoutOwnName(row: Row, { name }: Part, prefix = ''): Row {
-  if (row.sign === 'text') return { ...row, name: ` ${row.name}`.replaceAll(` ${prefix}`, ' ').trim() };
+function withoutOwnName(row: Row, { name }: Part, withShortNames: (words: string) => string): Row {
+  if (row.sign === 'text' || row.sign === 'calls') return { ...row, name: withShortNames(row.name) };
   if (row.sign !== 'volume' || row.note === undefined) return row;
   const isPlain = row.name.split('-').every((word) => FOR_ANY_VOLUME.test(word) || name.split('-').includes(word));
   return isPlain ? { sign: 'volume', name: row.note } : row;

@@ -6,10 +6,14 @@ import { rect } from '../geometry.ts';
 import type { Box, Mark } from '../scene.ts';
 import { linesOf, signOf } from './cards.ts';
 import type { Row, Shared, Sign } from './parts.ts';
+import { isSetting } from './shared.ts';
 import { WORDS } from './text.ts';
+import { fewNames } from './workloads.ts';
 
 const [PAD, LINE, BETWEEN] = [16, 20, 12];
-const MOST_ROWS = { shared: 8, own: 24 };
+/** A longer table would outweigh the picture, so it only lists the names. */
+const MOST_ROWS = 9;
+const MOST_LISTED = 30;
 const WIDEST_NAME = 200;
 const STYLE = { size: 13, colour: SOFT };
 /** A narrower table has one column of workloads. */
@@ -21,8 +25,11 @@ type Cells = readonly [readonly Item[], readonly Item[]];
 export function tableOf(all: readonly Shared[], x: number, y: number, width: number): Box | undefined {
   if (all.length === 0) return undefined;
   const inner = width - 2 * PAD;
-  const shared = all.filter(({ isOwn }) => !isOwn).slice(0, MOST_ROWS.shared);
-  const own = all.filter(({ isOwn }) => isOwn).slice(0, MOST_ROWS.own);
+  const isLong = all.length > MOST_ROWS;
+  const shared = all
+    .map((one) => ({ ...one, rows: one.rows.filter((row) => !isLong || !isSetting(row)) }))
+    .filter(({ isOwn, rows }) => !isOwn && rows.length > 0);
+  const own = isLong ? [] : all.filter(({ isOwn }) => isOwn);
   const marks: Mark[] = [];
   /** Returns where the rows end. */
   const draw = (rows: readonly Cells[], left: number, first: number): number => {
@@ -34,7 +41,7 @@ export function tableOf(all: readonly Shared[], x: number, y: number, width: num
     }, first);
   };
   let end = draw(sharedRows(shared, inner), PAD, 8);
-  if (shared.length > 0 && own.length > 0) {
+  if (shared.length > 0 && (isLong || own.length > 0)) {
     marks.push({ type: 'path', d: `M${PAD} ${end + 3}h${inner}`, stroke: OUTLINE, strokeWidth: 0.5 });
     end += 9;
   }
@@ -44,8 +51,15 @@ export function tableOf(all: readonly Shared[], x: number, y: number, width: num
   const halves = [own.slice(0, half), own.slice(half)].map((some) => ownRows(some, each - BETWEEN));
   const isSplit = width >= LEAST_FOR_TWO && Math.max(...halves.map(heightOf)) < 0.8 * heightOf(whole);
   end = Math.max(...(isSplit ? halves : [whole]).map((rows, i) => draw(rows, PAD + i * each, end)));
-  const rest = all.flatMap((one) => (shared.includes(one) || own.includes(one) ? [] : one.rows)).length;
-  if (rest > 0) end = draw([[[text(WORDS.more(rest), STYLE)], []]], PAD, end);
+  if (isLong)
+    end = draw(
+      listsOf(
+        all.flatMap(({ rows }) => rows),
+        inner,
+      ),
+      PAD,
+      end,
+    );
   const area = rect(x, y, width, end + 5);
   const label = all.map((one) => `${one.rows.map(({ name }) => name).join(', ')}: ${WORDS.shared.by(one.users)}`);
   const outline = ground(area, 12, { stroke: OUTLINE });
@@ -61,9 +75,19 @@ const wrapped = (words: string, widest: number, isBold = false): Item[] =>
   linesOf(words, { ...STYLE, isBold }, widest).map((line) => text(line, { ...STYLE, isBold }));
 
 function sharedRows(all: readonly Shared[], width: number): Cells[] {
-  const lefts = all.map(({ rows }) => flowed(rows, 0.5 * width));
+  const spare = width - columnAfter(all.map(({ users }) => text(WORDS.shared.by(users), STYLE))) - 1;
+  const lefts = all.map(({ rows }) => flowed(rows, Math.max(spare, 0.5 * width)));
   const room = width - columnAfter(lefts.flat());
   return all.map(({ users }, i) => [lefts[i] ?? [], wrapped(WORDS.shared.by(users), room)]);
+}
+
+function listsOf(rows: readonly Row[], width: number): Cells[] {
+  const signs = (['config', 'secret'] as const).filter((sign) => rows.some((row) => row.sign === sign));
+  const heads = signs.map((sign) => group([signOf(sign), ...wrapped(WORDS.signs[sign], width, true)], 4));
+  return signs.map((sign, i) => {
+    const names = rows.flatMap((row) => (row.sign === sign ? `${row.name} ${row.note ?? ''}`.trim() : []));
+    return [heads.slice(i, i + 1), wrapped(fewNames(names.sort(), MOST_LISTED), width - columnAfter(heads))];
+  });
 }
 
 function ownRows(all: readonly Shared[], width: number): Cells[] {

@@ -2,12 +2,14 @@
 
 import type * as Api from '../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
+import type { AppMap } from '../../model/app-map.ts';
 import { imageNameOf, KEEPS_DATA, roleOf } from '../../model/app-roles.ts';
 import { isAssumed } from '../../model/assumed.ts';
 import type { ObjectStore } from '../../model/object-store.ts';
 import { podTemplateOf, referencesOf } from '../../model/references.ts';
 import { keyOfObject } from '../apps.ts';
 import type { Part, Row } from './parts.ts';
+import { scheduleText } from './schedule.ts';
 import { WORDS } from './text.ts';
 import { volumesOf } from './volumes.ts';
 
@@ -16,17 +18,35 @@ const [MOST_PORTS, MOST_ROWS] = [2, 3];
 /** Kustomize appends it to a generated name. It would outdate the diagram with every change of a setting. */
 const CONTENT_HASH = /-[24-9bcdfghkmt]{10}$/;
 
-export function portsOf({ spec: { ports = [] } }: Api.Service): string {
-  const numbers = [
-    ...new Set(ports.toSorted((a, b) => +(b.port === 80) - +(a.port === 80)).map(({ port }) => `:${port}`)),
-  ];
-  return numbers.length > MOST_PORTS ? `${numbers[0]} +${numbers.length - 1}` : numbers.join(' ');
+/** Grafana's servers call their main port `http-metrics`. */
+const SIDE_PORT = /(?<!^http-)metric|prom|monitor|health|probe|debug|pprof|jmx|gossip|member|epmd|^dist$|raft|peer/;
+
+/** The main ports, beginning with those that are called. Those for metrics and the like are named only if there is no other. */
+export function portsOf({ spec: { ports = [] } }: Api.Service, called: readonly (number | undefined)[] = []): string {
+  const main = ports.filter(({ name = '', port }) => called.includes(port) || !SIDE_PORT.test(name));
+  const rankOf = (port: number): number => (called.includes(port) ? 0 : port === 80 || port === 443 ? 1 : 2);
+  const numbers = [...new Set((main.length > 0 ? main : ports).map(({ port }) => port))];
+  return numbers
+    .sort((a, b) => rankOf(a) - rankOf(b))
+    .slice(0, MOST_PORTS)
+    .map((port) => `:${port}`)
+    .join(' ');
 }
 
 /** `web-deployment` and `web-svc` have the same name, as far as a reader cares. */
 const stemOf = (name: string): string => name.replace(/-(deploy(ment)?|wl|sts|svc|srv|service|headless)$/, '');
 
-export function workloadPart(store: ObjectStore, object: KubernetesObject, services: readonly Api.Service[]): Part {
+export function workloadPart(
+  store: ObjectStore,
+  object: KubernetesObject,
+  services: readonly Api.Service[],
+  map: AppMap,
+): Part {
+  const portsAt = (service: Api.Service): string =>
+    portsOf(
+      service,
+      map.calls.flatMap((call) => (call.service === keyOfObject(service) ? call.port : [])),
+    );
   const { name, namespace } = object.metadata;
   const namesake = [name, stemOf(name)].flatMap((wanted, i) =>
     services.filter(
@@ -36,10 +56,12 @@ export function workloadPart(store: ObjectStore, object: KubernetesObject, servi
   // The card may lack the release's name, and so may the Service.
   const own =
     namesake ?? services.find(({ metadata, spec }) => name.endsWith(`-${metadata.name}`) && spec.ports?.length);
-  // Charts give nearly every StatefulSet a headless twin of its Service, which says nothing new. Nor does one for metrics.
+  // Charts give nearly every StatefulSet a headless twin of its Service, which says nothing new. Nor does one for metrics,
+  // or another name for the same ports.
   const others = services
     .filter((one) => one !== own && !one.metadata.name.endsWith('-metrics') && !(own && one.spec.clusterIP === 'None'))
-    .map((one): Row => ({ sign: 'service', name: one.metadata.name, note: portsOf(one) }));
+    .filter((one) => !own || portsAt(one) !== portsAt(own))
+    .map((one): Row => ({ sign: 'service', name: one.metadata.name, note: portsAt(one) }));
   const named = (kind: string, sign: Row['sign']): Row[] =>
     referencesOf(object).flatMap((one) => {
       const found = store.get(kind, one.namespace, one.name);
@@ -57,10 +79,12 @@ export function workloadPart(store: ObjectStore, object: KubernetesObject, servi
   return {
     ...{ id: keyOfObject(object), type: 'workload', name, namespace, kind: kindOf(store, object) },
     role: roleOf(object) ?? (object.kind.endsWith('Job') ? 'job' : undefined),
-    ports: own && portsOf(own),
+    ports: own && portsAt(own),
+    images: isAssumed(object) ? [] : map.workloads.length > MOST_WITH_IMAGES ? productOf(object) : imagesOf(object),
     rows: [
-      ...productOf(object),
-      ...(object.kind === 'CronJob' ? [{ sign: 'address', name: (object as Api.CronJob).spec.schedule } as const] : []),
+      ...(object.kind === 'CronJob'
+        ? [{ sign: 'text', name: scheduleText((object as Api.CronJob).spec) } as const]
+        : []),
       ...fewOf(numberedAsOne(others), MOST_ROWS),
       ...hostPortsOf(object),
       ...named('ConfigMap', 'config'),
@@ -71,17 +95,34 @@ export function workloadPart(store: ObjectStore, object: KubernetesObject, servi
   };
 }
 
+const MOST_WITH_IMAGES = 16;
+/** In characters. A longer name goes without its publisher. */
+const LONGEST_IMAGE = 22;
+
+/** Only a database or a queue has its version. The app's own tags would outdate the diagram with every release. */
+function imagesOf(object: KubernetesObject): string[] {
+  const names = (podTemplateOf(object)?.spec?.containers ?? []).map(({ image = '' }) => {
+    const name = imageNameOf(image);
+    const version =
+      (KEEPS_DATA.test(name) && !name.includes('-') && /:v?\d+(\.\d+)?(?=$|[-.@])/.exec(image)?.[0]) || '';
+    const publisher = /(?:^|\/)(?!library\/)([\w-]+\/)[^/]+$/.exec(image)?.[1] ?? '';
+    return ((publisher + name + version).length > LONGEST_IMAGE ? name : publisher + name) + version;
+  });
+  const isNews = names.some((name) => !`-${object.metadata.name}`.endsWith(`-${name.replace(/.*\//, '')}`));
+  return isNews ? [...new Set(names)].filter(Boolean) : [];
+}
+
 /** The image says which database or queue it is, where a name such as `db` does not. */
-function productOf(object: KubernetesObject): Row[] {
+function productOf(object: KubernetesObject): string[] {
   const image = imageNameOf(podTemplateOf(object)?.spec?.containers[0]?.image);
   const isNews = KEEPS_DATA.test(image) && !image.includes('-') && !object.metadata.name.includes(image.slice(0, 5));
-  return isNews && /store|queue/.test(roleOf(object) ?? '') ? [{ sign: 'text', name: image }] : [];
+  return isNews && /store|queue/.test(roleOf(object) ?? '') ? [image] : [];
 }
 
 function hostPortsOf(object: KubernetesObject): Row[] {
   const ports = podTemplateOf(object)?.spec?.containers.flatMap((one) => one.ports ?? []) ?? [];
   const numbers = new Set(ports.flatMap(({ hostPort }) => (hostPort ? `:${hostPort}` : [])));
-  return numbers.size > 0 ? [{ sign: 'text', name: ['hostPort', ...numbers].join(' ') }] : [];
+  return numbers.size > 0 ? [{ sign: 'text', name: `hostPort ${fewNames([...numbers], MOST_PORTS)}` }] : [];
 }
 
 /** `redis-0`, `redis-1` and `redis-2` become `redis-{0,1,2}`. */
@@ -93,6 +134,13 @@ function numberedAsOne(rows: readonly Row[]): Row[] {
     if (all.length === 1) return row;
     return row === all[0] ? { ...row, name: `${stem}{${all.map(({ name }) => name.slice(stem.length))}}` } : [];
   });
+}
+
+export function fewNames(all: readonly string[], most: number): string {
+  const names = [...new Set(all)];
+  return names.length > most + 2
+    ? `${names.slice(0, most).join(', ')} ${WORDS.more(names.length - most)}`
+    : names.join(', ');
 }
 
 export const fewOf = (rows: Row[], most: number): Row[] =>

@@ -59,6 +59,15 @@ describe('a table of twenty', () => {
   });
 });
 
+it('the grants of an account come before the rows of locks, where they need several pages', async () => {
+  const reader = await readerOf('access', [
+    role('many', [{ apiGroups: ['example.com'], resources: NAMES, verbs: ['get'] }], 'default'),
+    binding('Role', 'many', { kind: 'ServiceAccount', name: 'default', namespace: 'default' }, 'default'),
+  ]);
+  const { boxes } = reader.press('row/ServiceAccount/default/default').scene(STAGE);
+  expect(boxes.find(({ id }) => id.startsWith('row/'))?.id).toContain(NAMES[0]);
+});
+
 it('has rows for callers from outside the app, and names the only port that leads to the internet', async () => {
   const spec = {
     podSelector: {},

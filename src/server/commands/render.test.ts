@@ -50,7 +50,7 @@ it('the diagram, and no other view, can be written as Mermaid', async () => {
   expect(await render(WEB, { view: 'apps', ...flags })).toContain('Only --view diagram');
   expect(await run({ files: [WEB], ...flags })).toBe(0);
   expect(readFileSync(flags.out, 'utf8')).toContain(
-    '["Namespace shop"]\n    workload_web["web<br>Deployment ×2"]\n  end',
+    '["Namespace shop"]\n    workload_web["web<br>Deployment ×2<br>nginx"]\n  end',
   );
 });
 

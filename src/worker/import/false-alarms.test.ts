@@ -37,6 +37,12 @@ it('the plan names what an operator would run, and calls to it are not broken', 
   expect(brokenIn(result)).toEqual([]);
 });
 
+it('a part that a chart does not install is no alarm, but a workload without its Service is', () => {
+  const env = 'env: [{name: A_URL, value: "http://shop-chrome:4444"}, {name: B_URL, value: "http://shop-api:80"}]';
+  const all = [deployment('shop-web', env), deployment('shop-api')];
+  expect(brokenIn(imported(chart('shop', all.join('---\n'))))).toEqual(['shop-api']);
+});
+
 it('a stand-in database starts on a cloud’s disk', () => {
   const files = chart('blog', deployment('web'), 'dependencies: [{name: postgresql, version: 16.0.0}]');
   const { cluster } = imported(files, { declined: ['scripts'] }, createCluster({ seed: 1, ...IN_CLOUD }));

@@ -46,7 +46,9 @@ export function addGrid(sheet: Sheet, { area, title, rows: all }: Grid): void {
   const mostRows = Math.floor((area.height - HEAD - 8) / LEAST_ROW);
   const pages = Math.max(1, Math.ceil(all.length / mostRows));
   const page = Number(sheet.choice('page') ?? 0) % pages;
-  const rows = all.slice(page * mostRows, (page + 1) * mostRows);
+  // Rows of locks must not push a grant to a later page.
+  const isLocked = ({ permits }: Row): number => Number(pages > 1 && Object.keys(permits).length === 0);
+  const rows = all.toSorted((a, b) => isLocked(a) - isLocked(b)).slice(page * mostRows, (page + 1) * mostRows);
   const isGranted = (verb: Verb): boolean => all.some(({ permits }) => permits[verb] !== undefined);
   const wanted = VERBS.filter((verb) => USUAL.includes(verb) || isGranted(verb));
   const verbs = fewOf(wanted, sheet.by(7, 4), (verb) => USUAL.includes(verb));

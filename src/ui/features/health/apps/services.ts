@@ -15,6 +15,8 @@ export function whyAlone(service: Service, mirror: Mirror): AppFact | undefined 
   if (selector === undefined || Object.keys(selector).length === 0 || spec?.type === 'ExternalName') return undefined;
   const slices = mirror.slicesOfService(namespace, name).flatMap((key) => mirror.object<EndpointSlice>(key) ?? []);
   const endpoints = slices.flatMap((slice) => slice.endpoints ?? []);
+  // Callers of a headless Service connect straight to its pods, so a spare port harms nobody.
+  if (endpoints.length > 0 && spec?.clusterIP === 'None' && slices.some(({ ports }) => ports?.length)) return undefined;
   if (endpoints.length > 0) return closedPort(slices, spec?.ports ?? []);
   const pods = mirror.keysOfKind('Pod').map((key) => mirror.object<Pod>(key) as Pod);
   const isMeant = ({ metadata: { labels = {} } }: Pod): boolean =>

@@ -1,0 +1,59 @@
+/** Operators and controllers name no address. Their roles show that they work through the Kubernetes API, and on what. */
+import type { Role, RoleBinding } from '../model/api/generated/types.ts';
+import type { KubernetesObject } from '../model/api/object.ts';
+import { roleOf } from '../model/app-roles.ts';
+import { HIDDEN_CALLS, listedIn } from '../model/calls.ts';
+import type { ObjectStore } from '../model/object-store.ts';
+import { podTemplateOf } from '../model/references.ts';
+
+export interface ApiClient {
+  readonly workload: KubernetesObject;
+  readonly account: string;
+  /** The custom resources that it may watch or change, and the built-in ones that it may change. */
+  readonly resources: readonly { readonly group: string; readonly name: string }[];
+}
+
+/** Ordinary apps write these too, to elect a leader or to check a token. */
+const ROUTINE = /^(events|leases|endpoints|configmaps|\w+reviews)$|\//;
+const WRITES = ['create', 'update', 'patch', 'delete', '*'];
+const CONTROLLER = /operator|controller|manager|scheduler/;
+/** An account that more workloads share does not say which of them needs its roles. */
+const MOST_SHARING = 2;
+
+const isCustomGroup = (group: string): boolean => group.includes('.') && !group.endsWith('.k8s.io');
+
+const accountOf = (workload: KubernetesObject): string =>
+  podTemplateOf(workload)?.spec?.serviceAccountName || 'default';
+
+export function apiClientsAmong(store: ObjectStore, workloads: readonly KubernetesObject[]): ApiClient[] {
+  const users = new Map<string, KubernetesObject[]>();
+  for (const one of workloads.filter(({ kind }) => kind !== 'Job')) {
+    const id = `${one.metadata.namespace}/${accountOf(one)}`;
+    if (users.get(id)?.push(one) === undefined) users.set(id, [one]);
+  }
+  const granted = new Map<string, ApiClient['resources']>();
+  const bindings = [...store.list('ClusterRoleBinding'), ...store.list('RoleBinding')] as RoleBinding[];
+  for (const binding of bindings)
+    for (const { kind, name, namespace } of binding.subjects ?? []) {
+      const id = `${namespace || binding.metadata.namespace}/${name}`;
+      if (kind === 'ServiceAccount' && users.has(id))
+        granted.set(id, [...(granted.get(id) ?? []), ...grantedBy(store, binding)]);
+    }
+  return [...users].flatMap(([id, all]) => {
+    const resources = granted.get(id) ?? [];
+    if (resources.length === 0) return [];
+    return all
+      .filter((one) => all.length <= MOST_SHARING || CONTROLLER.test(one.metadata.name))
+      .filter((one) => !/store|queue/.test(roleOf(one) ?? '') && !listedIn(one, HIDDEN_CALLS).includes('kubernetes'))
+      .map((workload) => ({ workload, account: accountOf(workload), resources }));
+  });
+}
+
+function grantedBy(store: ObjectStore, { metadata, roleRef: { kind, name } }: RoleBinding): ApiClient['resources'] {
+  const role = store.get(kind, kind === 'Role' ? (metadata.namespace ?? '') : '', name) as Role | undefined;
+  return (role?.rules ?? []).flatMap(({ apiGroups, resources, verbs }) =>
+    (apiGroups ?? [])
+      .filter((group) => verbs.some((verb) => WRITES.includes(verb) || (verb === 'watch' && isCustomGroup(group))))
+      .flatMap((group) => (resources ?? []).flatMap((name) => (ROUTINE.test(name) ? [] : { group, name }))),
+  );
+}

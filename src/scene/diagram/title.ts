@@ -1,0 +1,31 @@
+/** The name of the app, above its diagram. */
+import type { KubernetesObject } from '../../model/api/object.ts';
+import { isAssumed } from '../../model/assumed.ts';
+import { INK, SOFT } from '../colours.ts';
+import { text } from '../drawing/row.ts';
+import { rect } from '../geometry.ts';
+import { sharedPrefixOf } from '../prefix.ts';
+import type { Box } from '../scene.ts';
+import { NOTE } from './cards.ts';
+import type { Title } from './parts.ts';
+import { WORDS } from './text.ts';
+
+/** Workloads that have no name in common get no title. */
+export function titleOf(workloads: readonly KubernetesObject[]): Title | undefined {
+  const own = workloads.flatMap((one) => (isAssumed(one) || one.kind === 'Job' ? [] : one.metadata));
+  const common = (names: readonly (string | undefined)[]): string | undefined =>
+    new Set(names).size === 1 && names[0] !== 'default' ? names[0] : undefined;
+  const name =
+    common(own.map(({ annotations }) => annotations?.['meta.helm.sh/release-name'])) ??
+    common(own.map(({ labels }) => labels?.['app.kubernetes.io/part-of'])) ??
+    common(own.map(({ namespace }) => namespace)) ??
+    sharedPrefixOf(own.map((one) => one.name)).slice(0, -1);
+  return name ? { name, workloads: workloads.length } : undefined;
+}
+
+export function titleBox({ name, workloads }: Title, x: number, y: number): Box {
+  const head = text(name, { size: 24, isBold: true, colour: INK });
+  const rest = text(WORDS.subtitle(workloads), { size: NOTE, colour: SOFT });
+  const area = rect(x, y, Math.ceil(Math.max(head.width, rest.width)), 50);
+  return { id: 'title', layer: 'item', ...area, marks: [...head.draw(0, 14), ...rest.draw(0, 40)] };
+}
