@@ -14,7 +14,7 @@ import {
   type Survey,
 } from '../../model/drill.ts';
 import { splitKey } from '../../model/keys.ts';
-import { sharedPrefixOf } from '../../scene/prefix.ts';
+import { sharedPrefixOf, withoutPrefix } from '../../scene/prefix.ts';
 import { allOf } from '../../words/lists.ts';
 import { sizeOf } from './capacity.ts';
 import { groupsOf } from './groups.ts';
@@ -48,10 +48,6 @@ export function fateOf(
   const isStateful = workload.startsWith('StatefulSet/') && kind !== 'drain';
   return TEXT.fate[workload.startsWith('Pod/') ? 'bare' : isStateful ? 'stateful' : fate];
 }
-
-/** The names of subcharts often have it twice. */
-const withoutPrefix = (name: string, prefix: string): string =>
-  prefix && name.startsWith(prefix) ? withoutPrefix(name.slice(prefix.length), prefix) : name;
 
 /** The name of a release, if nearly all workloads begin with it and stay distinct without it. */
 function releasePrefixOf({ workloads }: Survey): string {

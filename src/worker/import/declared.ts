@@ -42,7 +42,9 @@ const FOR_SURROUNDINGS = /(dependenc|deps|prereq|infra|monitor|logging|addon|ist
 
 export function declarationsIn(files: Files): Declaration[] {
   const gitOps = new Map<string, Declaration>();
-  const others = Object.entries(files).flatMap(([by, file]): Declaration[] => {
+  // A browser and a disk list the same files in different orders.
+  const sorted = Object.entries(files).sort(([a], [b]) => (a < b ? -1 : 1));
+  const others = sorted.flatMap(([by, file]): Declaration[] => {
     const name = baseNameOf(by);
     if (README_NAME.test(by)) return ofReadme(textOf(file)).map((targets) => ({ by, tool: 'readme', targets }));
     if (DEPLOY_SCRIPT_NAME.test(by)) {
