@@ -21,7 +21,7 @@ it('names the value of the chart that gives a database its volume, and blames no
     { kinds: [] },
   );
   expect(findingsOf(report, report.say)).toMatchObject([
-    { workloads: ['Deployment/default/keeper'], result: expect.stringContaining('`keeper.pvc.enabled=true`') },
+    { workloads: ['Deployment/default/keeper'], inChart: expect.stringContaining('`keeper.pvc.enabled=true`') },
   ]);
 });
 

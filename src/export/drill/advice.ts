@@ -1,8 +1,8 @@
 /** What to change. Where the usual advice would do harm or have no effect, the field that decides chooses another. */
 import type { Cause, Survey } from '../../model/drill.ts';
 import { budgetCaseOf } from '../../model/second-replica.ts';
-import type { Sighting } from './findings.ts';
 import { groupsOf } from './groups.ts';
+import type { Sighting } from './sightings.ts';
 import { keysOf, type Namer, TEXT } from './words.ts';
 
 const WORDS = TEXT.findings;

@@ -10,8 +10,6 @@ import {
   outageOf,
   type Survey,
 } from '../../model/drill.ts';
-import { budgetCaseOf, isAside, obstacleTo } from '../../model/second-replica.ts';
-import { isFragile } from '../../model/workload-data.ts';
 import { anyOf } from '../../words/lists.ts';
 import { adviceOf } from './advice.ts';
 import { findingsBeforehand } from './beforehand.ts';
@@ -21,12 +19,11 @@ import { type Effect, effectOf } from './effect.ts';
 import { groupsOf } from './groups.ts';
 import { BRIEF_SECONDS, isStranded, isUncounted, isWebhook, type PlayedKind } from './outcomes.ts';
 import { fateOf, kindsIn, type Sentences } from './sentences.ts';
-import { doubtfulFilesIn, hasLocalVolumes, mayBeCache, placesOf, sharingOf } from './storage.ts';
+import { isDrop, type Sighting, sightingsIn, type Weakness } from './sightings.ts';
+import { hasLocalVolumes, placesOf, sharingOf } from './storage.ts';
 import { code, keysOf, lengthOf, listOf, TEXT, timeOf, when, worstOf } from './words.ts';
 
 const WORDS = TEXT.findings;
-
-export type Weakness = keyof typeof WORDS.title;
 
 export interface Finding {
   readonly weakness: Weakness | 'size' | 'policy' | 'absent';
@@ -45,21 +42,15 @@ export interface Finding {
   readonly rows: readonly DrillRow[];
   /** What a second run has shown, and advice unless that has helped. */
   readonly result: string;
+  /** The values with which a chart makes that change. */
+  readonly inChart?: string;
   /** The loss before and after the change that was tried, if there was one. */
   readonly measure: string;
   readonly fix?: Effect['fix'];
 }
 
-export interface Sighting {
-  readonly workload: string;
-  readonly weakness: Weakness;
-  readonly row?: DrillRow;
-  readonly cause?: Cause;
-}
-
 const MOST_IN_TITLE = 3;
 const LONG_DELAY_SECONDS = 60;
-const SHARED = { claim: 'sharedClaim', hostPath: 'sharedPath' } as const;
 const IN_CHART: Readonly<Partial<Record<Weakness, readonly ChartField[]>>> = {
   data: ['storage'],
   files: ['storage'],
@@ -70,77 +61,6 @@ const IN_CHART: Readonly<Partial<Record<Weakness, readonly ChartField[]>>> = {
   graceful: ['pre-stop'],
 };
 const KINDS: readonly PlayedKind[] = ['node', 'zone', 'drain', 'rollout'];
-
-/** Why a workload that has one replica cannot simply be given a second one. */
-const singleOf = (survey: Survey, workload: string): Weakness | undefined =>
-  obstacleTo(survey, workload) ?? (isAside(survey, workload) ? 'singleton' : undefined);
-
-function weaknessOf(survey: Survey, cause: Cause): Weakness | undefined {
-  const { workload, why, fate, field, replicas } = cause;
-  const isVoting = survey.standings[workload]?.quorum?.sign !== undefined;
-  if (why === 'budget') return isVoting && budgetCaseOf(survey, cause) === 'majority' ? 'majority' : 'budget';
-  if (fate === 'shared') return 'sharedClaim';
-  if (survey.standings[workload]?.isSideTool !== false) return undefined;
-  if (why === 'published' || why === 'overload') return why;
-  if (why === 'local-policy') return 'localPolicy';
-  if (field === 'tolerations') return 'tolerant';
-  if (field === 'failurePolicy') return 'webhook';
-  if (isVoting && why === 'all-pods-hit') return 'majority';
-  if (fate === 'room') return 'room';
-  if (fate === 'rules') return 'pinned';
-  const single = replicas === 1 ? singleOf(survey, workload) : undefined;
-  if (why === 'all-pods-hit') return single ?? (replicas === 1 ? 'single' : 'together');
-  if (why === 'recreate') return single ?? 'recreate';
-  // A DaemonSet replaces all of its pods at once only if it is told to.
-  const isAgent = workload.startsWith('DaemonSet/') && survey.unreached.includes(workload);
-  if (why === 'no-surge') return isAgent ? undefined : (single ?? 'surge');
-  if (why === 'stuck')
-    return fate === 'volume' ? (replicas > 1 ? 'tied' : 'sharing') : fate === 'attach' ? 'sharing' : 'stuck';
-  return isDrop({ why }) && !/^(standIn|data|database)$/.test(single ?? '') ? 'graceful' : undefined;
-}
-
-function sightingsIn({ survey, rows }: DrillReport): Sighting[] {
-  const ofApp = (keys: readonly string[], weakness: Weakness): Sighting[] =>
-    keys.flatMap((workload) => (survey.standings[workload]?.isSideTool ? [] : { workload, weakness }));
-  const fragile = keysOf(survey.storage.filter(isFragile));
-  const played = (keys: readonly string[]): string[] =>
-    keys.filter((key) => !fragile.includes(key) && rows.some(({ failure }) => failure.target === key));
-  const isInterrupted = (key: string): boolean =>
-    rows.some(({ causes }) =>
-      causes.some(({ workload, why }) => workload === key && /recreate|no-surge|published/.test(why)),
-    );
-  return (
-    [
-      ...rows.flatMap((row) => [
-        ...row.dataLost.map(({ workload }): Sighting => ({ workload, weakness: 'data', row })),
-        ...row.minorities.flatMap(({ workload, isVoting }): Sighting[] =>
-          isVoting ? [{ workload, weakness: 'majority', row }] : [],
-        ),
-        ...row.causes.flatMap((cause) => {
-          const weakness = weaknessOf(survey, cause);
-          return weakness ? { workload: cause.workload, weakness, row, cause } : [];
-        }),
-      ]),
-      ...ofApp(fragile, 'data'),
-      ...ofApp(keysOf(doubtfulFilesIn(survey)), 'files'),
-      ...survey.shared.flatMap(({ kind, workloads }) =>
-        workloads.map((workload): Sighting => ({ workload, weakness: SHARED[kind] })),
-      ),
-      // The strategy Recreate would not free a claim that another pod holds.
-      ...ofApp(
-        played(survey.sharingVolumes).filter((key) => !survey.shared.some(({ workloads }) => workloads.includes(key))),
-        'sharing',
-      ),
-      ...ofApp(played(survey.unprobed), 'graceful'),
-    ]
-      .filter(({ workload, weakness }) => weakness !== 'data' || !survey.standings[workload]?.isSideTool)
-      // No probe or sleep makes a rollout safe that can hang on its volume.
-      .filter(({ workload, weakness }) => weakness !== 'graceful' || !survey.sharingVolumes.includes(workload))
-      // Nor one that stops the last pod first, or whose Service ignores readiness.
-      .filter(({ workload, weakness }) => weakness !== 'graceful' || !isInterrupted(workload))
-      .map((one) => (one.weakness === 'data' && mayBeCache(survey, one.workload) ? { ...one, weakness: 'cache' } : one))
-  );
-}
 
 const downIn = (seen: readonly Sighting[], kind?: PlayedKind): Downtime[] =>
   worstOf(
@@ -214,12 +134,12 @@ function evidenceIn(seen: readonly Sighting[]): DrillRow[] {
 
 /** `told` has the explanations of Kubernetes' behaviour that earlier findings have given. */
 function findingOf(
-  { survey, remedies }: DrillReport,
+  report: DrillReport,
   seen: readonly [Sighting, ...Sighting[]],
   say: Sentences,
   told: Set<string>,
 ): Finding {
-  const [{ weakness }] = seen;
+  const [{ survey, remedies }, [{ weakness }]] = [report, seen];
   const workloads = workloadsIn(seen);
   const rows = evidenceIn(seen);
   // The failures that cost them most decide, and a gain in a cheaper kind of failure must not stand in for that.
@@ -259,17 +179,22 @@ function findingOf(
   return {
     ...{ weakness, workloads, rows },
     title: WORDS.title[weakness]({ names: say.names(workloads, MOST_IN_TITLE), count: workloads.length }),
-    headline: headlineFor(survey, seen, say),
+    headline: headlineFor(report, seen, say),
     cost: costOf(survey, seen, rows, say),
     victims: isOfData ? [] : victimsOf(survey, seen),
     why: [...causes, ...waits, ...delaysOf(survey, seen, say)],
-    result: [advice, inChart, effect?.text ?? [], isDoubled ? WORDS.mayRunTwice : []].flat().join(' '),
+    result: [advice, effect?.text ?? [], isDoubled ? WORDS.mayRunTwice : []].flat().join(' '),
+    inChart: inChart[0],
     measure: effect?.measure ?? '',
     fix: effect?.fix,
   };
 }
 
-function headlineFor(survey: Survey, seen: readonly [Sighting, ...Sighting[]], say: Sentences): string | undefined {
+function headlineFor(
+  { survey, rows }: DrillReport,
+  seen: readonly [Sighting, ...Sighting[]],
+  say: Sentences,
+): string | undefined {
   const about = (keys: readonly string[]) => ({ names: say.names(keys, 2), count: keys.length });
   const [{ weakness }, keys] = [seen[0], workloadsIn(seen)];
   if (weakness === 'data') {
@@ -299,7 +224,13 @@ function headlineFor(survey: Survey, seen: readonly [Sighting, ...Sighting[]], s
     seen.some(({ workload, row, cause }) => workload === key && row?.failure.kind === kind && cause?.fate === 'volume');
   // What holds with any kind of storage makes the better headline.
   const anywhere = keysOf(worst).filter((key) => !hasLocalVolumes(survey) || !isTied(key));
-  const { names } = about(anywhere.length > 0 ? anywhere : keysOf(worst));
+  // Users notice their entrance first, even if another change would help it.
+  const entrances = rows
+    .flatMap((row) => (row.failure.kind === kind ? row.down : []))
+    .filter(
+      (one) => survey.standings[one.workload]?.isEntrance && !one.isLasting && lengthOf([one]) === lengthOf(worst),
+    );
+  const { names } = about([...new Set([...keysOf(entrances), ...(anywhere.length > 0 ? anywhere : keysOf(worst))])]);
   // A brief gap is mostly the start of an image, which the model does not run.
   const time = worst.every(({ seconds }) => seconds < BRIEF_SECONDS) ? TEXT.inModel(lengthOf(worst)) : lengthOf(worst);
   const headline = awaitTheirNodes(seen, keysOf(worst))
@@ -454,8 +385,6 @@ function costOf(
     ? WORDS.down({ count: down.length, costs })
     : WORDS.someDown({ names: say.names(down, MOST_IN_TITLE), count: down.length, costs });
 }
-
-const isDrop = ({ why }: Pick<Cause, 'why'>): boolean => /no-probe|stops-early|starts-late/.test(why);
 
 /** Why they take so long to return. */
 function waitsOf(seen: readonly Sighting[]): string[] {

@@ -23,8 +23,15 @@ const helpfulIn = ({ remedies }: DrillReport): Change[] =>
   distinct(remedies.flatMap(({ helps, changes }) => (helps ? changes : [])));
 
 /** The labelled parts of a finding. */
-const partsOf = ({ cost, victims, why, result, measure }: Finding): (readonly [label: string, text: string])[] =>
-  Object.entries({ cost: [cost, ...victims].join(' '), why: why.join(' '), change: result, measure })
+const partsOf = ({
+  cost,
+  victims,
+  why,
+  result,
+  inChart = '',
+  measure,
+}: Finding): (readonly [label: string, text: string])[] =>
+  Object.entries({ cost: [cost, ...victims].join(' '), why: why.join(' '), change: result, inChart, measure })
     .filter(([, text]) => text)
     .map(([part, text]) => [TEXT.findings.parts[part as keyof typeof TEXT.findings.parts], text]);
 
@@ -233,8 +240,8 @@ export const asJson: Format = (report, notes = []) => {
     },
     verdict: verdictOf(report, say),
     findings: findingsOf(report, say).map(
-      ({ weakness, workloads, title, cost, victims, why, result, measure, fix }) => ({
-        ...{ weakness, workloads, title, problem: [...why, cost, ...victims], cost, result, measure },
+      ({ weakness, workloads, title, cost, victims, why, result, inChart, measure, fix }) => ({
+        ...{ weakness, workloads, title, problem: [...why, cost, ...victims], cost, result, inChart, measure },
         isAssumed: workloads.every((key) => report.survey.standings[key]?.isStandIn),
         patch: fix && patchOf(fix.changes),
       }),

@@ -15,11 +15,12 @@ export function titleOf(workloads: readonly KubernetesObject[]): Title | undefin
   const own = workloads.flatMap((one) => (isAssumed(one) || one.kind === 'Job' ? [] : one.metadata));
   const common = (names: readonly (string | undefined)[]): string | undefined =>
     new Set(names).size === 1 && names[0] !== 'default' ? names[0] : undefined;
+  const prefix = sharedPrefixOf(own.map((one) => one.name));
   const name =
     common(own.map(({ annotations }) => annotations?.['meta.helm.sh/release-name'])) ??
     common(own.map(({ labels }) => labels?.['app.kubernetes.io/part-of'])) ??
     common(own.map(({ namespace }) => namespace)) ??
-    sharedPrefixOf(own.map((one) => one.name)).slice(0, -1);
+    (own.every((one) => `${one.name}-`.startsWith(prefix)) && prefix.slice(0, -1));
   return name ? { name, workloads: workloads.length } : undefined;
 }
 

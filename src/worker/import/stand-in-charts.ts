@@ -98,7 +98,7 @@ apiVersion: v1
 kind: Service
 metadata: {name: {{ $name }}, annotations: {kube-orrery/assumed: "true"}}
 spec:
-  selector: {app.kubernetes.io/name: {{ $name }}}
+  selector: {kube-orrery/stand-in: {{ $name }}}
   ports: [{port: ${port}}]
 ---
 # Orrery's stand-in server: ${name}
@@ -107,9 +107,9 @@ kind: StatefulSet
 metadata: {name: {{ $name | trimSuffix "-headless" | trimSuffix "-hl" }}, annotations: {kube-orrery/assumed: "true"}}
 spec:
   serviceName: {{ $name }}
-  selector: {matchLabels: {app.kubernetes.io/name: {{ $name }}}}
+  selector: {matchLabels: {kube-orrery/stand-in: {{ $name }}}}
   template:
-    metadata: {labels: {app.kubernetes.io/name: {{ $name }}, app.kubernetes.io/instance: {{ .Release.Name | quote }}}}
+    metadata: {labels: {kube-orrery/stand-in: {{ $name }}, app.kubernetes.io/name: {{ .Values.nameOverride | default .Chart.Name }}, app.kubernetes.io/instance: {{ .Release.Name | quote }}}}
     spec:
       containers:
       - name: ${kind}

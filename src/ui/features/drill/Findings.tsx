@@ -81,6 +81,11 @@ function Card({
       <p className={styles.result}>
         <Prose>{result}</Prose> {measure && <b className={fix && styles.gain}>{measure}</b>}
       </p>
+      {finding.inChart && (
+        <p className={styles.values}>
+          <Prose>{finding.inChart}</Prose>
+        </p>
+      )}
       <div className={styles.links}>
         {before && !isMeasured && <Watch row={before} say={say} label={PAGE.watchFailure} />}
         {more && (
