@@ -19,7 +19,7 @@ import { type Effect, effectOf } from './effect.ts';
 import { groupsOf } from './groups.ts';
 import { BRIEF_SECONDS, isStranded, isUncounted, isWebhook, type PlayedKind } from './outcomes.ts';
 import { fateOf, kindsIn, type Sentences } from './sentences.ts';
-import { isDrop, type Sighting, sightingsIn, type Weakness } from './sightings.ts';
+import { isDrop, SHARED, type Sighting, sightingsIn, type Weakness } from './sightings.ts';
 import { hasLocalVolumes, placesOf, sharingOf } from './storage.ts';
 import { code, keysOf, lengthOf, listOf, TEXT, timeOf, when, worstOf } from './words.ts';
 

@@ -14,7 +14,7 @@ export interface Sighting {
   readonly cause?: Cause;
 }
 
-const SHARED = { claim: 'sharedClaim', hostPath: 'sharedPath' } as const;
+export const SHARED = { claim: 'sharedClaim', hostPath: 'sharedPath' } as const;
 
 export const isDrop = ({ why }: Pick<Cause, 'why'>): boolean => /no-probe|stops-early|starts-late/.test(why);
 
