@@ -1,6 +1,7 @@
 /** What to tell somebody whose command has failed, most often because it would have been right for Docker. */
 import { fullNameFor } from './full-name.ts';
 import { TEXT } from './text.ts';
+import { typeFor } from './types.ts';
 
 type Habit = keyof typeof TEXT.habits;
 
@@ -70,6 +71,29 @@ const SLIPS: readonly (readonly [keyof typeof TEXT.slips, RegExp, RegExp])[] = [
   ['scale', / scale\b/, /replicas.* (not set|required)/],
   ['scalePod', / scale +(po|pods?)\b/, /^error/im],
   ['logs', / logs +pods? /, /pods "pods?" not found/],
+  [
+    'equals',
+    / (label|annotate|env|-l|--selector)\b.*\w(:| \w+$)/,
+    /(label|annotation) update is required|environment variable must be|unable to parse requirement/,
+  ],
+  ['equals', / -l +\S+: /, /when a selector is specified/],
+  ['overwrite', /^/, /--overwrite is false/],
+  ['image', / set +image /, /image update is required/],
+  ['container', / set +image /, /unable to find container/],
+  ['rollout', / rollout /, /required resource not specified|pods "[^"]*" \w+ is not supported/],
+  ['expose', / expose /, /couldn't find port|shorthand flag: 'p'/],
+  ['slash', / (logs|exec|port-forward) /, /pods "(deploy|deployment|job|service|svc|statefulset)s?" not found/],
+  ['bash', / exec /, /exec: "(\/bin\/)?bash"/],
+  ['quotes', / exec /, /exec: "[^" ]+ [^"]*"/],
+  ['generic', / create +secret +(?!generic|tls|docker-registry)/, /^error/im],
+  ['literal', / create +(configmap|cm|secret) /, /exactly one NAME is required, got [2-9]/],
+  ['run', / create +pods? /, /^error/im],
+  ['replicas', / run /, /unknown flag: --(replicas|scale)/],
+  ['scale', / scale /, /unknown flag: --(rep|scale)|flag: 'r'/],
+  ['fileFlag', / (create|delete|replace) +\S+\.ya?ml\b/, /resource type|Unexpected args/],
+  ['placeholder', /^/, /"(NAME|POD|TYPE|FILE)"/],
+  ['nameless', / logs\b/, /POD or TYPE\/NAME is a required/],
+  ['podChange', / (set|edit|patch) /, /pod updates may not change/],
   ['nameless', /^/, /no name was specified/],
   ['label', / \w+=\w/, /"[^"]*=[^"]*" not found/],
   ['podName', /^/, /pods "[^"]*" not found/],
@@ -118,9 +142,8 @@ export function slipOf(line: string, output: string, pods: readonly string[] = [
   if (name) return TEXT.slips[name];
   const [, kind, field] = /The (\w+) "[^"]*" is invalid:[\s\S]*?(\S+): Required value/.exec(output) ?? [];
   if (kind && field) return TEXT.required(kind, field.replace(/\[\d+\]/g, ''));
-  const [, command, object] = /^\s*(kubectl \w+) (\S+)\s*$/.exec(line) ?? [];
-  if (output.includes(`resource type "${object}"`) && pods.includes(`Pod/default/${object}`))
-    return TEXT.needsType(`${command} pod ${object}`);
+  const withType = typeFor(line, output, pods);
+  if (withType) return withType;
   const verb = /unknown command "([^"\s]+)/.exec(output)?.[1];
   const [, guessed] = GUESSES.find(([words]) => words.test(verb ?? '')) ?? [];
   const right = guessed ?? meant;

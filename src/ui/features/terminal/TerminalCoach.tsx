@@ -6,11 +6,14 @@ import { Coach, CommandCoach } from '../coach/Coach.tsx';
 import { habitOf, slipOf } from '../coach/commands.ts';
 import { showsCompose } from '../coach/compose.ts';
 import { TEXT } from '../coach/text.ts';
+import { useLesson } from '../lesson/use-lesson.ts';
 import { plain } from './paint.ts';
 import { terminalsStore } from './terminals.ts';
 
 /** So much of an answer is searched for a mistake. */
 const MOST_READ = 20_000;
+/** What kubectl prints when a Deployment's pods are replaced, which is most people's first try in a challenge. */
+const REPLACED = /^(pod "\S+-\w{6,10}-\w{5}" deleted|deployment\S+ restarted)/m;
 
 /**
  * Explains the latest command's error where no task does. In a lesson it skips the command that was typed before it
@@ -25,6 +28,10 @@ export function TerminalCoach({ isInLesson = false }: { readonly isInLesson?: bo
     const start = Math.max(0, typedAt.end - shown.from);
     return plain(shown.text.slice(start, start + MOST_READ));
   });
+  const isRepairing = useLesson(
+    ({ lesson, index, phase }) => lesson?.stops[index]?.goal !== undefined && phase !== 'reached',
+  );
+  if (isRepairing && REPLACED.test(printed)) return <CommandCoach text={TEXT.sameTemplate} />;
   if (!isInLesson && showsCompose(printed)) return <Coach advice="composeFile" />;
   const [line = ''] = printed.replace(/^\$ /, '').split('\n', 1);
   const hasFailed = errorIn(printed) !== undefined;
