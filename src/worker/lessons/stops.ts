@@ -20,7 +20,9 @@ const LOOK_BEYOND_MS = 7_000;
 export function enter(lessonHost: LessonHost, { stop, files, names: known }: StopData): Entry {
   const from = lessonHost.cluster.now;
   const names = withRenamed(lessonHost.cluster, stop.prepare, known);
-  const replacements = stop.prepare && watchReplacements(lessonHost.cluster, stop);
+  // What the cook has changed is the puzzle, and its introduction tells of it. A pause replaces nothing.
+  const mayReplace = !stop.cook && stop.prepare?.some((step) => !/^sleep \d+$/.test(String(step)));
+  const replacements = mayReplace ? watchReplacements(lessonHost.cluster, stop) : undefined;
   if (stop.prepare !== undefined) {
     const performer = new Performer(lessonHost, filled(files, names));
     performer.pass(APART_MS);

@@ -23,6 +23,8 @@ export function startAt(history: History, since: number): SimulatedCluster {
   return start;
 }
 
+/** A shorter wait is over before a sentence about it can be read. */
+const READING_MS = 2_500;
 const MOST_OUTPUT = 2_000;
 const PROMPT = /(\$|root@\S+#) \n$/;
 
@@ -57,7 +59,8 @@ export function reportOn(history: History, question: TaskQuestion): TaskReport {
   const task = tasks[open];
   // A hint or the answer to an error takes the place of the forecast, and should not have to wait for it.
   const wantsForecast = looksAhead && marks[open]?.hint === undefined && errorIn(latest?.output ?? '') === undefined;
-  const underWay = wantsForecast && task && isUnderWay(cluster, start, task) ? open : undefined;
+  const soonMs = READING_MS * (stopData.stop.speed ?? 1);
+  const underWay = wantsForecast && task && isUnderWay(cluster, start, task, soonMs) ? open : undefined;
   return { marks, files, latest, damage, underWay };
 }
 

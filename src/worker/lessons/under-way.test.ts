@@ -18,6 +18,7 @@ it('knows before the pod is ready whether the commands so far are enough', () =>
   };
   expect(isEnough('kubectl run shop --image=orrery/shop:11')).toBe(false);
   expect(isEnough('kubectl set image pod/shop shop=orrery/shop:1.1')).toBe(true);
+  expect(isUnderWay(cluster.fork(), start, TASK, 34_000)).toBe(false);
   expect(performer.watch.holds(TASK.until)).toBe(false);
   expect(isEnough('kubectl delete pod shop')).toBe(false);
 });

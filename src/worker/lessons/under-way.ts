@@ -19,8 +19,8 @@ interface Forecast {
 /** Looking ahead is too slow to repeat several times a second, so it happens once for each command. */
 const forecasts = new WeakMap<SimulatedCluster, Forecast>();
 
-/** Whether an open task gets done in a copy of the cluster in which nobody does any more. */
-export function isUnderWay(cluster: SimulatedCluster, start: SimulatedCluster, { until }: Task): boolean {
+/** Whether an open task gets done in a copy of the cluster in which nobody does any more, but not within `soonMs`. */
+export function isUnderWay(cluster: SimulatedCluster, start: SimulatedCluster, { until }: Task, soonMs = 0): boolean {
   const lines = commandsSince(cluster, terminalLengths(start)).flatMap(({ line }) =>
     line === '' || READS.test(line) ? [] : line,
   );
@@ -32,7 +32,7 @@ export function isUnderWay(cluster: SimulatedCluster, start: SimulatedCluster, {
     const copy = cluster.fork();
     const watch = new Watch(copy, start);
     const isDone = new Performer(lessonHostOf(copy), {}, watch).pass(LOOKS_AHEAD_MS, () => watch.holds(until));
-    forecast = { about, doneBy: isDone ? cluster.now + LOOKS_AHEAD_MS : undefined };
+    forecast = { about, doneBy: isDone && copy.now - cluster.now >= soonMs ? cluster.now + LOOKS_AHEAD_MS : undefined };
     forecasts.set(cluster, forecast);
   }
   return forecast.doneBy !== undefined && cluster.now < forecast.doneBy;

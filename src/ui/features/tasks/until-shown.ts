@@ -29,7 +29,7 @@ export function holdTicks(session: Session): () => void {
  * Waits until the picture has caught up, and after a step's last task until the customers have had time to recover.
  * False if the reader has left or restarted the step.
  */
-export async function untilShown(session: Session, isLast: boolean, onLongWait?: () => void): Promise<boolean> {
+export async function untilShown(session: Session, isLast: boolean): Promise<boolean> {
   const picture = pictureOf(session);
   if (!picture.isBehind && !(isLast && mainUsers(session.mirror.users)?.isAsking)) return true;
   const store = lessonStore(session);
@@ -43,7 +43,6 @@ export async function untilShown(session: Session, isLast: boolean, onLongWait?:
     // What a prediction is about may be over in a few seconds.
     const isRecovering = isLast && !stopOf(begun)?.question && areCustomersFailing(session.mirror);
     if (!isSameStep || !(picture.isBehind || isRecovering)) break;
-    onLongWait?.();
   }
   stop();
   return isSameStep;

@@ -78,16 +78,22 @@ export async function mark(session: Session, passMs?: number, looksAhead = false
     if (isBusy || lesson !== asked.lesson || index !== asked.index || visits[index]?.at !== asked.visits[index]?.at)
       return;
     takeFiles(session, files);
-    latestStore(session).setState({ line: latest?.line, output: latest?.output, typedAt, damage, underWay });
     const open = openTaskOf(asked);
+    latestStore(session).setState({
+      line: latest?.line,
+      output: latest?.output,
+      typedAt,
+      damage,
+      // What was said about the task stays until its tick is shown.
+      ...(!marks[open]?.isDone && { underWay }),
+    });
     if (looksAhead && marks[open]?.isDone) {
       // The hints are out of date while the tick waits for the picture.
       keepMarks(
         session,
         marksOf(asked).map(({ isDone }) => ({ isDone })),
       );
-      const onLongWait = (): void => latestStore(session).setState({ underWay: open });
-      if (!(await untilShown(session, areAllDone(marks), onLongWait))) return;
+      if (!(await untilShown(session, areAllDone(marks)))) return;
     }
     keepMarks(session, marks);
   } catch (error) {
