@@ -130,6 +130,7 @@ export const LONG: readonly string[] = [
   'src/worker/import/import.test.ts',
   'src/worker/large-cluster.test.ts',
   'src/worker/lessons/conditions.test.ts',
+  'src/worker/lessons/puzzles.test.ts',
   'src/worker/lessons/tasks.test.ts',
   'src/worker/storyteller.test.ts',
   'src/worker/teaching/fair-homework.test.ts',

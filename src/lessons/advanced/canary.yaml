@@ -161,6 +161,8 @@ stops:
           - { objects: HTTPRoute/shop, where: { spec.rules.0.backendRefs.canary.weight: { above: 0 } } }
           - not: { objects: HTTPRoute/shop, where: { spec.rules.0.backendRefs.shop.weight: { above: 0 } } }
         hints:
+          - when: { pods: track=stable, count: 0 }
+            text: A route follows its weights even to a Service without pods, and you have no way back. Bring the old pods back first.
           - when: { objects: HTTPRoute/shop, where: { spec.rules.0.backendRefs.canary.weight: { atLeast: 100 }, spec.rules.0.backendRefs.shop.weight: { above: 0 } } }
             text: Weights are shares of their sum, not percentages. The old version still has a share.
           - text: Give `shop` the weight 0.

@@ -198,6 +198,8 @@ stops:
           - &base { file: base/shop.yaml, contains: 'shop:1.0' }
           - { file: kustomization.yaml, contains: orrery/shop }
         hints:
+          - when: { any: [{ ran: kubectl set image, latest: true }, { ran: kubectl scale, latest: true }] }
+            text: That lasts only until the next `kubectl apply -k`. Put the change into the overlay.
           - when: { not: *base }
             text: The base has changed. Put `orrery/shop:1.0` back.
           - text: "The image's name is what stands before the colon in the base: `orrery/shop`."

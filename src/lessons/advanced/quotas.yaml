@@ -120,11 +120,13 @@ stops:
     intro: A LimitRange fills in the requests that a new container leaves out. This one is too generous, because the lab has only one CPU left.
     example: kubectl create deployment ideas -n lab --image=nginx --replicas=4
     tasks:
-      - text: Apply a default with which the four pods of this command fit, and run it.
-        until: [{ objects: LimitRange, namespace: lab }, { pods: app=ideas, namespace: lab, are: ready, count: 4 }]
+      - text: Apply the largest default with which the four pods of this command fit, and run it.
+        until: [{ objects: LimitRange, namespace: lab }, { pods: app=ideas, namespace: lab, are: ready, count: 4, where: { spec.containers.0.resources.requests.cpu: { atLeast: 250m } } }]
         hints:
           - when: { pods: app=ideas, namespace: lab, where: { spec.containers.0.resources.requests.cpu: { above: 250m } } }
             text: These pods are too large, and keep their requests. Apply a smaller default, and run `kubectl delete pods -n lab -l app=ideas`.
+          - when: { pods: app=ideas, namespace: lab, where: { spec.containers.0.resources.requests.cpu: { below: 250m } } }
+            text: They fit, but part of the quota goes unused. Apply a larger default, and run `kubectl delete pods -n lab -l app=ideas`.
           - text: One CPU is `1000m`. Divide it by four.
         solution:
           - write:

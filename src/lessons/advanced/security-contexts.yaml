@@ -172,18 +172,17 @@ stops:
     edit: shop.yaml
     mark: readOnlyRoot
     speed: 2
-    intro: Three things are missing. The shop must not gain rights, must drop root's special powers (capabilities), and must filter its calls to the kernel (seccomp).
-    example: |
-      allowPrivilegeEscalation: false
-      capabilities: { drop: [ALL] }
-      seccompProfile: { type: RuntimeDefault }
+    intro: The rule refuses your new pods, and says why in `kubectl events`. Three settings are missing.
     tasks:
       - text: Get three shop pods running, and keep the rule.
         until: [*enforced, { pods: app=shop, are: ready, count: 3, where: { spec.containers.0.securityContext.allowPrivilegeEscalation: false } }]
         hints:
+          - when: { not: *enforced }
+            text: Without the rule, an intruder's pod would get in too. Start this step again.
           - when: { output: would violate, latest: true }
             text: The warning in the terminal lists what is still missing.
           - text: All three lines belong in `securityContext`, aligned with `runAsUser`.
+          - text: 'Add `allowPrivilegeEscalation: false`, `capabilities: { drop: [ALL] }` and `seccompProfile: { type: RuntimeDefault }`.'
         solution:
           - write:
               shop.yaml: |
@@ -207,4 +206,4 @@ stops:
                             capabilities: { drop: [ALL] }
                             seccompProfile: { type: RuntimeDefault }
           - kubectl apply -f shop.yaml
-    say: The shop serves its customers with hardly any rights, and no new pod in this namespace can run as root.
+    say: The shop cannot gain rights, has none of root's special powers (capabilities), and its calls to the kernel are filtered (seccomp).

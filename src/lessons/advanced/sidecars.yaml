@@ -274,7 +274,6 @@ stops:
 
   - name: Both run, and nothing arrives
     edit: shop.yaml
-    mark: 'name: prices'
     speed: 2
     prepare:
       - write:
@@ -317,6 +316,8 @@ stops:
       - text: Bring the prices back.
         until: { reaches: Service/default/shop, contains: Prices }
         hints:
+          - when: { objects: Deployment/shop, where: { spec.template.spec.initContainers.0.volumeMounts.0.mountPath: { contains: nginx }, spec.template.spec.initContainers.0.args.0: { contains: /page/ } } }
+            text: Both have the folder now, but it stays empty. At which path does the sidecar write?
           - text: Look at the picture. Which container is connected to the folder?
           - text: "Give `prices` its own `volumeMounts`, like the shop's, with `mountPath: /page`."
         solution:

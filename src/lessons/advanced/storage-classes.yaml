@@ -165,7 +165,7 @@ stops:
             volumes: [{ name: data, persistentVolumeClaim: { claimName: invoices } }]
             containers:
               - { name: invoices, image: 'orrery/stock:1.0', volumeMounts: [{ name: data, mountPath: /data }] }
-    intro: Nobody will remember that switch for every disk. A class can set the policy for all the disks that it makes. The invoices wait for a class named `safe`.
+    intro: A class can set the policy for all the disks that it makes. The pod `invoices` waits for a class that does not exist yet.
     example: |
       provisioner: rancher.io/local-path
       reclaimPolicy: Delete
@@ -177,6 +177,8 @@ stops:
             text: This class deletes its disks, and its policy cannot be changed. Start this step again, and use `Retain`.
           - when: { output: reclaimPolicy, latest: true }
             text: The policy of an existing class cannot be changed. Name the new class `safe`.
+          - when: [{ ran: kubectl apply }, { objects: StorageClass/safe, count: 0 }]
+            text: The claim is still waiting. `kubectl get pvc` shows which class it asks for.
           - text: 'Change the name in the file, and add `reclaimPolicy: Retain` without indentation.'
         solution:
           - write:

@@ -1,5 +1,5 @@
 lesson: 1
-revision: 3
+revision: 4
 title: Autoscaling
 tagline: How does the shop keep up with a rush?
 description: A rush overwhelms the shop. You let an autoscaler choose the number of pods, and play the crowd yourself.
@@ -93,7 +93,7 @@ stops:
       - wait: { rules: shop, count: 2 }
       - users: { to: Service/default/shop, from: kind-worker, perSecond: 12 }
       - sleep 60
-    intro: Your teapots were on television, and two pods cannot keep up. You could add pods by hand, but the next rush may come at night.
+    intro: A half-price sale has drawn a crowd, and two pods cannot keep up.
     docker: An autoscaler chooses the number in `--scale` for you.
     tasks:
       - text: Each pod may use `200m` of CPU. See how busy they are with `kubectl top pods`.
@@ -160,25 +160,6 @@ stops:
   - name: Two opinions
     speed: 5
     prepare:
-      - apply: |
-          apiVersion: autoscaling/v2
-          kind: HorizontalPodAutoscaler
-          metadata:
-            name: shop
-          spec:
-            scaleTargetRef:
-              apiVersion: apps/v1
-              kind: Deployment
-              name: shop
-            minReplicas: 2
-            maxReplicas: 10
-            metrics:
-              - type: Resource
-                resource:
-                  name: cpu
-                  target:
-                    type: Utilization
-                    averageUtilization: 50
       - users: { to: Service/default/shop, from: kind-worker, perSecond: 16 }
       - sleep 30
     intro: The autoscaler sets the Deployment's `replicas`, and so can you.
@@ -206,7 +187,7 @@ stops:
     speed: 10
     prepare:
       - sleep 45
-    intro: The programme has ended, and your customers are going to bed.
+    intro: It is late, and your customers are going to bed.
     question:
       ask: An autoscaler measures that the load has almost gone. What does it do with the spare pods?
       answers:
@@ -247,7 +228,7 @@ stops:
                 kind: Deployment
                 name: shop
               minReplicas: 2
-              maxReplicas: 6
+              maxReplicas: 10
               metrics:
                 - type: Resource
                   resource:
@@ -255,28 +236,40 @@ stops:
                     target:
                       type: Utilization
                       averageUtilization: 100
+              behavior:
+                scaleDown:
+                  stabilizationWindowSeconds: 30
       - kubectl apply -f autoscaler.yaml
       - sleep 60
-    intro: You are on television again, and customers are giving up. Yet the autoscaler thinks that all is well, and its file smells of soup.
+    intro: Customers are giving up, yet no pods arrive. The cook has been at your file.
     cook:
       taunt: Hush! Your autoscaler is asleep.
       defeat: Now look what you have done. You woke it up.
     tasks:
-      - text: Get everybody served. On a quiet night, you still want to pay for only two pods.
+      - text: Serve this crowd with at most four pods. Keep the autoscaler's range of 2 to 10.
         until:
-          - { objects: HorizontalPodAutoscaler/shop, where: { spec.minReplicas: { atMost: 2 }, spec.metrics.0.resource.target.averageUtilization: { below: 100 } } }
-          - { pods: app=shop, are: ready, count: 3.. }
+          - { objects: HorizontalPodAutoscaler/shop, where: { spec.minReplicas: { atMost: 2 }, spec.maxReplicas: { atLeast: 10 } } }
+          # With a lower target, the shop only passes through four pods on its way up.
+          - { objects: HorizontalPodAutoscaler/shop, where: { spec.metrics.0.resource.target.averageUtilization: { atLeast: 60, atMost: 90 } } }
+          - { objects: HorizontalPodAutoscaler/shop, where: { status.desiredReplicas: { atMost: 4 }, status.currentMetrics.0.resource.current.averageUtilization: { below: 95 } } }
+          - { pods: app=shop, are: ready, count: 3..4 }
           - { load: failing, count: 0 }
         hints:
           - when: { objects: HorizontalPodAutoscaler/shop, where: { spec.minReplicas: { above: 2 } } }
             text: That helps today, but you would pay for those pods all night, every night.
+          - when: { objects: HorizontalPodAutoscaler/shop, where: { spec.maxReplicas: { below: 10 } } }
+            text: A bigger crowd will need all ten. Make the autoscaler want fewer pods for this one.
+          - when: [{ objects: HorizontalPodAutoscaler/shop, where: { spec.metrics.0.resource.target.averageUtilization: { below: 35 } } }, { pods: app=shop, count: 5.. }]
+            text: '"Look at all those idle pods that you pay for!" laughs the cook. The lower the target, the more pods.'
+          - when: [{ objects: HorizontalPodAutoscaler/shop, where: { spec.metrics.0.resource.target.averageUtilization: { below: 68 } } }, { pods: app=shop, count: 5.. }]
+            text: It is awake, but that is more than four pods. How busy would four be with the same work?
           - when: { objects: HorizontalPodAutoscaler/shop, where: { spec.metrics.0.resource.target.averageUtilization: { atMost: 90 } } }
             text: The autoscaler is at work. It adds pods in steps, and measures again after each.
           - when: { objects: HorizontalPodAutoscaler/shop, where: { spec.metrics.0.resource.target.averageUtilization: { below: 100 } } }
             text: You are getting warm, but the autoscaler ignores a difference of less than a tenth.
           - when: { ran: kubectl scale, latest: true }
             text: Now you are the autoscaler. Will you be awake for the next rush too?
-          - when: { objects: HorizontalPodAutoscaler/shop, where: { spec.maxReplicas: { above: 6 } } }
+          - when: { objects: HorizontalPodAutoscaler/shop, where: { spec.maxReplicas: { above: 10 } } }
             text: It may have more pods now, but it does not want any. How busy does it think a pod should be?
           - text: These pods cannot work harder than 100%. Compare that with the target in the picture.
         solution:
@@ -292,13 +285,16 @@ stops:
                     kind: Deployment
                     name: shop
                   minReplicas: 2
-                  maxReplicas: 6
+                  maxReplicas: 10
                   metrics:
                     - type: Resource
                       resource:
                         name: cpu
                         target:
                           type: Utilization
-                          averageUtilization: 50
+                          averageUtilization: 75
+                  behavior:
+                    scaleDown:
+                      stabilizationWindowSeconds: 30
           - kubectl apply -f autoscaler.yaml
-    say: It is awake! These pods could never exceed a target of 100%. The target is a share of the CPU request, so pods without a request leave an autoscaler blind too.
+    say: These pods could never exceed a target of 100%. A low target buys idle pods, and a high one leaves no reserve for a rush.

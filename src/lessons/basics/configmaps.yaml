@@ -1,8 +1,8 @@
 lesson: 1
-revision: 3
+revision: 4
 title: ConfigMaps
 tagline: Where do my settings go?
-description: You move the shop's greeting into a ConfigMap, and find out when a change reaches your customers.
+description: You give the shop a new greeting with a ConfigMap, and find out when a change reaches your customers.
 minutes: 7
 parts: [kubelet, apiserver]
 explainedIn: [kubelet]
@@ -45,30 +45,31 @@ files:
                   sleep:
                     seconds: 2
               image: orrery/shop:1.1
+              envFrom:
+                - configMapRef:
+                    name: old-config
 stops:
   - name: Settings of their own
-    view: idea/cluster
-    show: [workers, users]
+    view: idea/config/Deployment/default/shop
+    shop: true
+    choices: { rules: later }
     edit: [config.yaml, shop.yaml]
     prepare:
       - kubectl create service nodeport shop --tcp=80:8080
+      - kubectl create configmap old-config --from-literal='GREETING=Happy New Year'
       - apply: shop.yaml
       - wait: { endpoints: shop }
       - sleep 3
       - users: { to: Service/default/shop, via: kind-control-plane, perSecond: 4 }
       - wait: { requests: answered, count: 8.. }
-    intro: The summer sale has begun, but your page does not say so. Settings that change often go into a ConfigMap, which is a list of keys and their values.
+    intro: It is July, and look at your page! Its greeting comes from the ConfigMap in the picture, a list of keys and values.
     docker: A ConfigMap is the cluster's `--env-file`.
     tasks:
-      - text: Apply `config.yaml`, to store the greeting in the cluster.
+      - text: Apply `config.yaml`, to store a ConfigMap of your own.
         until: { objects: ConfigMap/shop-config }
         solution: [kubectl apply -f config.yaml]
-      - text: Nothing uses it yet. Get the sale onto your sign. In `shop.yaml`, add `envFrom` below `image`, with the name of your ConfigMap.
-        example: |
-          envFrom:
-            - configMapRef:
-                name: mail-settings
-        mark: 'image:'
+      - text: The shop still reads the old one. Change `shop.yaml` to get your sale onto the page.
+        mark: configMapRef
         until:
           - { pods: app=shop, are: ready, where: { spec.containers.0.envFrom.*.configMapRef.name: shop-config } }
           - { pods: app=shop, are: old, count: 0 }
@@ -105,11 +106,9 @@ stops:
                             - configMapRef:
                                 name: shop-config
           - kubectl apply -f shop.yaml
-    say: The sale is on. Each key of the ConfigMap has become a variable in the container.
+    say: The sale is on. `envFrom` turns each key of the ConfigMap into a variable in the container.
 
   - name: The sale is over
-    view: idea/config/Deployment/default/shop
-    shop: true
     choices: { rules: later }
     edit: config.yaml
     mark: GREETING
@@ -127,7 +126,7 @@ stops:
       # The reader's own pod stays, unless it has another greeting.
       - kubectl exec deployment/shop -- printenv GREETING | grep -qx 'Summer sale' || kubectl rollout restart deployment shop
       - kubectl rollout status deployment shop
-    intro: Summer has ended, and every hour of sale now costs you money. The picture shows the ConfigMap, and what your container has.
+    intro: Summer has ended, but your page still offers the sale.
     question:
       ask: You change a value in a ConfigMap that a pod uses as a variable, and do nothing else. What does the app see?
       answers:
@@ -161,7 +160,7 @@ stops:
         showsAnswer: true
         until: { any: [{ ran: kubectl exec }, { pods: app=shop, are: old, count: 0 }] }
         solution: [kubectl exec deployment/shop -- printenv GREETING]
-      - text: Only a new container gets the new value. End the sale with this command, which starts a new pod before it stops the old one.
+      - text: Only a new container gets the new value. Replace the pod, and watch your page.
         afterPrevious: true
         example: kubectl rollout restart deployment shop
         until: [{ pods: app=shop, are: old, count: 0 }, { endpoints: shop }, { reaches: Service/default/shop, contains: Summer sale (, count: 0 }]
@@ -171,35 +170,6 @@ stops:
   - name: Tidied away
     touch: [replace]
     prepare:
-      # With the key named in the template, the picture can still show the variable once the ConfigMap is gone.
-      - apply: |
-          apiVersion: apps/v1
-          kind: Deployment
-          metadata:
-            name: shop
-          spec:
-            replicas: 1
-            selector:
-              matchLabels:
-                app: shop
-            template:
-              metadata:
-                labels:
-                  app: shop
-              spec:
-                containers:
-                  - name: shop
-                    lifecycle: # for smooth updates
-                      preStop:
-                        sleep:
-                          seconds: 2
-                    image: orrery/shop:1.1
-                    env:
-                      - name: GREETING
-                        valueFrom:
-                          configMapKeyRef: { name: shop-config, key: GREETING }
-      - kubectl patch deployment shop -p '{"spec":{"template":{"spec":{"containers":[{"name":"shop","envFrom":null}]}}}}'
-      - kubectl rollout status deployment shop
       - wait: { pods: app=shop, are: leaving, count: 0 }
     intro: A colleague is tidying up the cluster, and thinks that nobody needs this ConfigMap.
     question:
@@ -267,20 +237,38 @@ stops:
                       image: orrery/shop:1.1
                       envFrom:
                         - configMapRef:
-                            name: soup-config
-      - kubectl delete configmap soup-config --ignore-not-found; kubectl create configmap soup-config --save-config --from-literal='GREETING=Soup! Pay the cook'
+                            name: shop-config
+                        - configMapRef:
+                            name: network
+                        - configMapRef:
+                            name: theme
+      - apply: |
+          apiVersion: v1
+          kind: ConfigMap
+          metadata: { name: network }
+          data: { GREETING: Soup! Pay the cook, PORT: '9090' }
+          ---
+          apiVersion: v1
+          kind: ConfigMap
+          metadata: { name: theme }
+          data: { COLOUR: green }
+      - kubectl patch service shop -p '{"spec":{"ports":[{"port":80,"targetPort":9090}]}}'
       - kubectl apply -f config.yaml -f shop.yaml; kubectl rollout status deployment shop
       - sleep 8
-    intro: Winter has come, and your ConfigMap is back with a new greeting. But look at your sign! "I never touched your ConfigMap," says the cook, and for once it is true.
+    intro: Your ConfigMap is back, it says tea, and the shop reads it. So why does your page say soup?
     wrongPage: Pay the cook
     cook:
-      taunt: Read your ConfigMap as often as you like.
+      taunt: I always have the last word.
       defeat: But it was such a good soup.
     tasks:
-      - text: Get "Hot tea for cold days" from your ConfigMap onto your sign.
+      - text: Get the greeting from `shop-config` onto your page.
         until:
           - { endpoints: shop }
           - { reaches: Service/default/shop, contains: Hot tea }
+          - not: &copied
+              any:
+                - { objects: ConfigMap, where: { metadata.name: { not: shop-config }, data.GREETING: { contains: Hot tea } } }
+                - { objects: Deployment/shop, where: { spec.template.spec.containers.0.env.GREETING.value: { exists: true } } }
           - any:
               - { objects: Deployment/shop, where: { spec.template.spec.containers.0.envFrom.*.configMapRef.name: shop-config } }
               - { objects: Deployment/shop, where: { spec.template.spec.containers.0.env.*.valueFrom.configMapKeyRef.name: shop-config } }
@@ -289,17 +277,52 @@ stops:
             text: The soup is gone, and so is your shop. Bring it back from `shop.yaml`, but read that file first.
           - when: { pods: app=shop, where: { status.containerStatuses.0.state.waiting.reason: CreateContainerConfigError } }
             text: The new pod waits for a ConfigMap that does not exist. Make the Deployment ask for yours.
-          - when: [{ objects: ConfigMap/soup-config, count: 0 }, &cooks { objects: Deployment/shop, where: { spec.template.spec.containers.0.envFrom.0.configMapRef.name: soup-config } }]
-            text: His ConfigMap is gone, but the running container keeps its copy. And what will the next pod ask for?
-          - when: [{ objects: ConfigMap/soup-config, where: { data.GREETING: { contains: Hot tea } } }, *cooks]
-            text: You have put tea in his soup! But that ConfigMap is his, and he can change it back. Make the shop read yours.
-          - when: [{ pods: app=shop, are: new }, *cooks, { objects: ConfigMap/soup-config, where: { data.GREETING: { contains: Pay the cook } } }]
+          - when: { objects: ConfigMap/network, count: 0 }
+            text: The running container keeps its soup, and the next one needs something else from `network`. Turn back time.
+          - when: *copied
+            text: That is a copy, so your next change to `shop-config` would not arrive either. Remove it.
+          - when: [{ logs: app=shop, contains: port 8080 }, { load: failing }]
+            text: No soup, but no page either! The shop needed one of those settings. Read them with `kubectl describe configmap network`.
+          - when: [{ objects: ConfigMap/network, where: { data.GREETING: { exists: false } } }, { pods: app=shop, are: new, count: 0 }]
+            text: His greeting is gone, but the page still shows it. When does a container read its variables?
+          - when: { output: Pay the cook, latest: true }
+            text: There is the soup! If two ConfigMaps have the same key, which one wins?
+          - when: [{ pods: app=shop, are: old, count: 0 }, { pods: app=shop, count: 1 }, { reaches: Service/default/shop, contains: Pay the cook }]
             text: '"A fresh pod, and fresh soup!" laughs the cook. Where does a new pod get its greeting from?'
-          - when: [{ ran: kubectl apply, latest: true }, *cooks, { objects: ConfigMap/soup-config, where: { data.GREETING: { contains: Pay the cook } } }]
-            text: '`shop-config` was right all along. But does the shop read it?'
-          - text: '`kubectl describe pods` says where a container gets its variables from.'
-          - text: The shop reads `soup-config`. Change that name to `shop-config` in `shop.yaml`, and apply the file.
+          - when: { output: shop-config unchanged, latest: true }
+            text: '`shop-config` was right all along. What else does the shop read?'
+          - text: '`shop.yaml` names three ConfigMaps. Look into each with `kubectl describe configmap NAME`.'
+          - text: The shop needs `PORT` from `network`. Keep all three, and change their order.
         solution:
-          - write: *uses
+          - write:
+              shop.yaml: |
+                apiVersion: apps/v1
+                kind: Deployment
+                metadata:
+                  name: shop
+                spec:
+                  replicas: 1
+                  selector:
+                    matchLabels:
+                      app: shop
+                  template:
+                    metadata:
+                      labels:
+                        app: shop
+                    spec:
+                      containers:
+                        - name: shop
+                          lifecycle: # for smooth updates
+                            preStop:
+                              sleep:
+                                seconds: 2
+                          image: orrery/shop:1.1
+                          envFrom:
+                            - configMapRef:
+                                name: network
+                            - configMapRef:
+                                name: theme
+                            - configMapRef:
+                                name: shop-config
           - kubectl apply -f shop.yaml
-    say: Tea is served. The cook had pointed your Deployment at a ConfigMap of his own. When a setting does not arrive, check which ConfigMap the pod reads, and when the pod started.
+    say: Tea is served. The cook had hidden a second `GREETING` in `network`, and the last ConfigMap in `envFrom` wins.

@@ -241,10 +241,9 @@ stops:
 
   - name: The app that will not leave
     prepare:
-      - kubectl delete deployment baker --ignore-not-found
       - kubectl create deployment experiment --image=nginx:1.27 --replicas=4
       - wait: { pods: app=experiment, are: ready, count: 4 }
-    intro: The baker has moved her site to her own cluster. Now a colleague's Deployment, `experiment`, is crowding your nodes, and deleting its pods will not help.
+    intro: A colleague's Deployment, `experiment`, is crowding your shop and the baker's site.
     question:
       ask: You delete a Deployment. What happens to its pods?
       answers:
@@ -270,6 +269,7 @@ stops:
 
   - name: 'Puzzle: who sells the soup?'
     prepare:
+      - kubectl delete deployment baker --ignore-not-found
       - kubectl get deployment shop || kubectl create deployment shop --image=orrery/shop:1.1
       - kubectl create deployment stock --image=orrery/stock:1.0
       - apply: |

@@ -35,7 +35,7 @@ stops:
       - kubectl create service nodeport shop --tcp=80:8080
       - users: { to: Service/default/shop, via: kind-control-plane, perSecond: 4 }
       - wait: { requests: unanswered, count: 8.. }
-    intro: The shop is down, and nobody remembers the command that started it. Luckily, it is written down in a file, called a manifest.
+    intro: The shop is down. Luckily, its pod is written down in a file, called a manifest.
     docker: A manifest is the cluster's Compose file, in a different format.
     tasks:
       - text: '`kind` says what it is, `metadata` names it, and `spec` says what you want. Press Apply.'

@@ -151,7 +151,7 @@ stops:
             text: Your customers are looking for `shop`. Run the command again, with that name after `run`.
           - text: The Up arrow brings back your first command. Add `--env="GREETING=Hello"` at its end.
         solution: ['kubectl run shop --image=orrery/shop:1.0 --env="GREETING=We are back!"']
-    say: Those are your words on the page, and business is good. But why is the till empty?
+    say: Those are your words on the page, and your customers are back.
 
   - name: 'Puzzle: catch the thief'
     prepare:
@@ -162,7 +162,7 @@ stops:
       - wait: { pods: baker, are: ready }
       - wait: { pods: cook, are: ready }
       - wait: { pods: waiter, are: ready }
-    intro: Three helpers have moved in, and one of them is robbing your till. From the outside, they all look innocent.
+    intro: Three new pods have moved in beside your shop. They all look innocent, but one has stolen coins hidden inside.
     cook:
       defeat: I will be back!
     tasks:

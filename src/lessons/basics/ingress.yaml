@@ -279,7 +279,7 @@ stops:
       - sleep 20
       - users: { to: Gateway/default/public, host: shop.test, perSecond: 1.5 }
       - sleep 6
-    intro: You have moved to the successor of Ingress, where the proxy is a Gateway and the rules are an HTTPRoute. The removal man looked a lot like the cook, and he has renamed your Services.
+    intro: A Gateway and its HTTPRoute have replaced your Ingress. During the move, the cook renamed your Services.
     wrongPage: Pay the cook
     cook:
       taunt: Three doors, and no names on them. Pick one!

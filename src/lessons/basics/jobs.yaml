@@ -1,9 +1,9 @@
 lesson: 1
-revision: 4
+revision: 5
 title: Jobs and CronJobs
 tagline: How do I run something once, or every night?
 description: Your customers are waiting for their invoices. You send them with a Job, crash it, speed it up and put it on a schedule.
-minutes: 6
+minutes: 8
 parts: [controller-manager]
 explainedIn: [controller-manager]
 cluster: { workers: 2 }
@@ -70,7 +70,7 @@ stops:
                   - name: send
                     image: busybox:1.37
                     command: [sh, -c, 'sleep 10; echo Invoice sent']
-    intro: Four customers are waiting for their invoices. A program sends one and exits, so a Deployment would restart it for ever. A Job runs pods only until enough have succeeded.
+    intro: A program sends one invoice and exits, so a Deployment would restart it for ever. A Job runs pods only until enough have succeeded. This one has four parts, one for each invoice.
     docker: Each pod is like one `docker run` that ends with exit code 0.
     tasks:
       - text: Press "Start the Job" in the picture, and watch it count to four.
@@ -173,7 +173,7 @@ stops:
     speed: 5
     intro: '`completions` is how many pods have to succeed, and `parallelism` is how many may run at a time.'
     tasks:
-      - text: The post van waits for only 20 seconds. Each invoice takes ten, plus a moment for its pod to start. Get four new ones out in time.
+      - text: Beat the clock. Run all four parts again, in under 20 seconds.
         until:
           - { pods: job-name=invoices, are: new, count: 4.. }
           - { objects: Job/invoices, where: { spec.parallelism: { atLeast: 4 }, status.succeeded: { atLeast: 4 } } }
@@ -183,7 +183,7 @@ stops:
           - when: [{ objects: Job/invoices, where: { spec.parallelism: { atLeast: 2 } } }, { pods: job-name=invoices, are: new, count: 0 }]
             text: You have changed yesterday's Job, which is still complete. Only a new Job runs again.
           - when: [{ objects: Job/invoices, where: { spec.parallelism: { below: 4 } } }, { pods: job-name=invoices, are: new }]
-            text: Some invoices have to wait for their turn, so they miss the van. Try another run.
+            text: Each part takes over ten seconds, and some still wait for their turn. Try another run.
           - text: Raise `parallelism`, delete the Job, and apply the file.
         solution:
           - write:
@@ -252,18 +252,38 @@ stops:
 
   - name: 'Puzzle: billed twice'
     view: idea/jobs/CronJob/default/invoices
-    touch: ['policy/*']
+    edit: cron.yaml
     speed: 10
     prepare:
       - kubectl delete cronjobs,jobs --all
-      - kubectl create cronjob invoices --image=busybox:1.37 --schedule='* * * * *' -- sh -c 'trap "exit 1" TERM; sleep 130 & wait; echo Invoice sent'
+      - write:
+          cron.yaml: |
+            apiVersion: batch/v1
+            kind: CronJob
+            metadata:
+              name: invoices
+            spec:
+              schedule: '* * * * *'
+              concurrencyPolicy: Allow # or Replace, Forbid
+              jobTemplate:
+                spec:
+                  completions: 6
+                  template:
+                    spec:
+                      restartPolicy: Never
+                      terminationGracePeriodSeconds: 1
+                      containers:
+                        - name: send
+                          image: busybox:1.37
+                          command: [sh, -c, 'sleep 20; echo Invoice sent']
+      - kubectl apply -f cron.yaml
       - wait: { objects: CronJob/invoices, where: { status.active: { length: 3 } } }
-    intro: An angry customer has two invoices for one teapot. Nobody has touched the CronJob, but business has been very good lately.
+    intro: Each row is one run of six invoices. Where two runs overlap, customers are billed twice.
     cook:
-      taunt: This one was not even me, but I am enjoying it.
-      defeat: And they were just about to come over for soup.
+      taunt: This time it was not even me!
+      defeat: On time? How dull.
     tasks:
-      - text: See to it that every customer gets one invoice, no more and no less.
+      - text: Rule out overlaps, and let every run finish.
         until: { objects: CronJob/invoices, where: { spec.concurrencyPolicy: Forbid, spec.suspend: { not: true }, status.active: { length: 1 } } }
         hints:
           - when: { objects: CronJob/invoices, count: 0 }
@@ -274,10 +294,73 @@ stops:
             text: The runs that have begun may finish. Watch what happens when the next one is due.
           - when: { objects: CronJob/invoices, where: { spec.schedule: { contains: / } } }
             text: A longer pause helps until business grows again. Can you rule out an overlap altogether?
+          - when: { objects: CronJob/invoices, where: { spec.jobTemplate.spec.parallelism: { above: 1 } } }
+            text: Faster runs help, but on a slow day they would overlap again. Rule that out first.
           - when: { ran: kubectl delete, latest: true }
             text: That run is gone, but the CronJob starts another every minute.
           - text: When two runs meet, one has to give way. Which of them is closer to its end?
         solution:
-          - |-
-            kubectl patch cronjob invoices -p '{"spec":{"concurrencyPolicy":"Forbid"}}'
-    say: 'One teapot, one invoice. With `concurrencyPolicy: Forbid`, no run starts while another is at work.'
+          - write:
+              cron.yaml: |
+                apiVersion: batch/v1
+                kind: CronJob
+                metadata:
+                  name: invoices
+                spec:
+                  schedule: '* * * * *'
+                  concurrencyPolicy: Forbid
+                  jobTemplate:
+                    spec:
+                      completions: 6
+                      template:
+                        spec:
+                          restartPolicy: Never
+                          terminationGracePeriodSeconds: 1
+                          containers:
+                            - name: send
+                              image: busybox:1.37
+                              command: [sh, -c, 'sleep 20; echo Invoice sent']
+          - kubectl apply -f cron.yaml
+      - text: Now the runs are late. Finish one every minute, with as few pods at a time as you can.
+        afterPrevious: true
+        until:
+          - &minutely { objects: CronJob/invoices, where: { spec.schedule: { oneOf: ['* * * * *', '*/1 * * * *'] }, spec.concurrencyPolicy: Forbid } }
+          - &work { objects: CronJob/invoices, where: { spec.jobTemplate.spec.completions: 6, spec.jobTemplate.spec.template.spec.containers.0.command.2: { contains: 'sleep 20;' } } }
+          - { objects: Job, where: { spec.parallelism: 3, status.succeeded: 6 } }
+        hints:
+          - when: { not: *minutely }
+            text: You still need a run every minute, and `Forbid` for slow days.
+          - when: { not: *work }
+            text: Nice try! There are six invoices, and each takes 20 seconds. Put those numbers back.
+          - when: [{ objects: CronJob/invoices, where: { spec.jobTemplate.spec.parallelism: 2 } }, { objects: Job, where: { spec.parallelism: 2, status.succeeded: 6 } }]
+            text: So close! Three rounds fill the whole minute, and pods need time to start too.
+          - when: [{ objects: CronJob/invoices, where: { spec.jobTemplate.spec.parallelism: { above: 3 } } }, { objects: Job, where: { spec.parallelism: { above: 3 }, status.succeeded: 6 } }]
+            text: That run was fast enough, but fewer pods can do it too. How many rounds fit into a minute?
+          - when: { objects: CronJob/invoices, where: { spec.jobTemplate.spec.parallelism: { above: 1 } } }
+            text: Only new runs get your change. Will the next one fit into a minute?
+          - text: Each invoice takes 20 seconds. How did you speed up a Job before?
+          - text: Add `parallelism` below `completions`. There is time for two rounds.
+        solution:
+          - write:
+              cron.yaml: |
+                apiVersion: batch/v1
+                kind: CronJob
+                metadata:
+                  name: invoices
+                spec:
+                  schedule: '* * * * *'
+                  concurrencyPolicy: Forbid
+                  jobTemplate:
+                    spec:
+                      completions: 6
+                      parallelism: 3
+                      template:
+                        spec:
+                          restartPolicy: Never
+                          terminationGracePeriodSeconds: 1
+                          containers:
+                            - name: send
+                              image: busybox:1.37
+                              command: [sh, -c, 'sleep 20; echo Invoice sent']
+          - kubectl apply -f cron.yaml
+    say: Two rounds of three fit into a minute. `Forbid` keeps the runs apart, and `parallelism` keeps them on time.

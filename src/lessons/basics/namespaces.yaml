@@ -130,7 +130,7 @@ stops:
       - users: { to: Service/default/shop/stock, from: kind-worker, perSecond: 1 }
       - users: { name: client, to: 'http://stock', from: Pod/default/client, perSecond: 1.5 }
       - wait: { requests: unanswered, count: 8.. }
-    intro: The shop's stock page is broken. The depot team has moved the Service `stock` into a namespace, which is like a folder in the cluster. Theirs is named `depot`, and yours is `default`.
+    intro: Your stock page is broken. The Service `stock` has moved from `default` to the depot team's namespace, a kind of folder.
     docker: Compose projects keep their names apart in a similar way.
     tasks:
       - text: '`kubectl get services` shows only your namespace. Add `-n depot` to look into theirs, or `-A` to see all of them.'
@@ -224,7 +224,7 @@ stops:
       - kubectl delete pod client --now --ignore-not-found
       - users: { to: Service/default/shop/stock, from: kind-worker, perSecond: 2 }
       - sleep 6
-    intro: The shop calls the name in its variable `STOCK_HOST`. You were about to change it to `stock.depot`, but the cook was faster. He has carried off the stock, and the depot is gone.
+    intro: The shop calls the name in `STOCK_HOST`. But the cook has carried off the stock, and the depot is gone.
     cook:
       taunt: Stock? What stock? I see none in here.
       defeat: Nobody is allowed in my kitchen!

@@ -120,7 +120,7 @@ stops:
     edit: policy.yaml
     mark: policyTypes
     speed: 2
-    intro: This file is the wall, and `podSelector` says who is behind it. Gates go into a list named `ingress`. Here that word means incoming connections, and not the Ingress of the last lesson.
+    intro: '`podSelector` says who is behind the wall. Gates go into `ingress`, which here means incoming connections.'
     tasks:
       - text: 'Add a gate for the pods with the label `app: shop`, and apply the file.'
         example: |
@@ -239,7 +239,7 @@ stops:
                           by: cook
       - kubectl apply -f policy.yaml
       - sleep 14
-    intro: The cook is counting your teapots again, and your own shop is locked out. He has learned a thing or two from you.
+    intro: The cook has rebuilt your gate. His blog gets in, and your shop does not.
     cook:
       taunt: I am on the guest list, and you are not.
       defeat: It is cold out here.

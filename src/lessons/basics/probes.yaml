@@ -1,5 +1,5 @@
 lesson: 1
-revision: 3
+revision: 4
 title: Probes
 tagline: How does Kubernetes know that my app works?
 description: You keep customers away from pods that are still starting, and have containers restarted when they hang.
@@ -65,10 +65,10 @@ stops:
     prepare:
       - kubectl apply -f shop.yaml
       - sleep 40
-    intro: The node can keep asking a container whether it is ready. That check is a readiness probe.
+    intro: A readiness probe keeps asking a container whether it is ready.
     docker: It takes the place of an image's `HEALTHCHECK`, which Kubernetes ignores.
     tasks:
-      - text: Keep customers away until the shop answers at `/healthz` on port 8080. The probe goes below `image`.
+      - text: Below `image`, add a probe that asks `/healthz` on port 8080.
         example: |
           readinessProbe:
             httpGet:
@@ -117,36 +117,9 @@ stops:
 
   - name: The shop hangs
     speed: 10
+    edit: shop.yaml
+    mark: 'image:'
     prepare:
-      - write:
-          shop.yaml: |
-            apiVersion: apps/v1
-            kind: Deployment
-            metadata:
-              name: shop
-            spec:
-              replicas: 1
-              selector:
-                matchLabels:
-                  app: shop
-              template:
-                metadata:
-                  labels:
-                    app: shop
-                spec:
-                  containers:
-                    - name: shop
-                      lifecycle: # for smooth updates
-                        preStop:
-                          sleep:
-                            seconds: 2
-                      image: orrery/shop:2.0
-                      readinessProbe:
-                        httpGet:
-                          path: /healthz
-                          port: 8080
-                        periodSeconds: 5
-      - kubectl apply -f shop.yaml
       - kubectl rollout status deployment shop
     intro: Version 2.1 has a bug. After a minute it answers everything with an error, although its process keeps running.
     question:
@@ -164,44 +137,45 @@ stops:
           happens: [{ endpoints: shop, count: 0 }, { restarts: app=shop, count: 0 }]
       evidence: { text: 'The checks fail and the requests have stopped, but the container is left as it is.' }
     tasks:
-      - text: Release it, and watch the hearts. Time runs ten times as fast here.
-        example: kubectl set image deployment/shop shop=orrery/shop:2.1
+      - text: Apply the file with version 2.1, and watch the hearts.
         until: [{ pods: app=shop, are: old, count: 0 }, { endpoints: shop, count: 0 }, { requests: unanswered, count: 100.. }]
-        solution: ['kubectl set image deployment/shop shop=orrery/shop:2.1']
+        solution:
+          - write:
+              shop.yaml: |
+                apiVersion: apps/v1
+                kind: Deployment
+                metadata:
+                  name: shop
+                spec:
+                  replicas: 1
+                  selector:
+                    matchLabels:
+                      app: shop
+                  template:
+                    metadata:
+                      labels:
+                        app: shop
+                    spec:
+                      containers:
+                        - name: shop
+                          lifecycle: # for smooth updates
+                            preStop:
+                              sleep:
+                                seconds: 2
+                          image: orrery/shop:2.1
+                          readinessProbe:
+                            httpGet:
+                              path: /healthz
+                              port: 8080
+                            periodSeconds: 5
+          - kubectl apply -f shop.yaml
     say: Your shop would stay like this for ever. It needs a second kind of check.
 
   - name: Still alive?
     edit: shop.yaml
     speed: 10
     prepare:
-      - write:
-          shop.yaml: |
-            apiVersion: apps/v1
-            kind: Deployment
-            metadata:
-              name: shop
-            spec:
-              replicas: 1
-              selector:
-                matchLabels:
-                  app: shop
-              template:
-                metadata:
-                  labels:
-                    app: shop
-                spec:
-                  containers:
-                    - name: shop
-                      lifecycle: # for smooth updates
-                        preStop:
-                          sleep:
-                            seconds: 2
-                      image: orrery/shop:2.1
-                      readinessProbe:
-                        httpGet:
-                          path: /healthz
-                          port: 8080
-                        periodSeconds: 5
+      - sed -i 's/shop:2.0/shop:2.1/' shop.yaml
     intro: A liveness probe checks whether the container is stuck. After three failures in a row, the node steps in.
     question:
       ask: A container's liveness probe fails three times in a row. What happens?
@@ -301,9 +275,9 @@ stops:
                         periodSeconds: 2
       - kubectl apply -f shop.yaml
       - wait: { restarts: app=shop, count: 2.. }
-    intro: You are back on version 2.0, which never hangs, and yet the shop does not open. An inspector in a cook's hat has been at your file. "I have only made it safer," he says.
+    intro: The cook has made your file "safer".
     cook:
-      taunt: You can never check too often, I always say.
+      taunt: You can never be too careful!
       defeat: I was only trying to help.
     tasks:
       - text: Open the shop on version 2.0. It must still be restarted if it ever hangs.
@@ -378,7 +352,7 @@ stops:
                               port: 8080
                             periodSeconds: 10
           - kubectl apply -f shop.yaml
-      - text: 'The cook has a point, because slow checks notice a hang late. A startup probe holds back the other probes until it has passed once. Add one that waits long enough, and check liveness every 2 seconds again.'
+      - text: Now check liveness every 2 seconds. Add a startup probe, which holds those checks back until it passes.
         afterPrevious: true
         mark: livenessProbe
         example: |

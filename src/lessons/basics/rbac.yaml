@@ -72,7 +72,7 @@ stops:
                 containers:
                   - name: stock
                     image: orrery/stock:1.0
-    intro: A customer's order is stuck, and your support tool cannot even list the pods. A program signs in to the cluster with a ServiceAccount, and a new one has no permissions.
+    intro: Your support tool cannot list the pods. It signs in with a ServiceAccount, and a new one has no permissions.
     docker: Whoever can use Docker's socket may do everything. Kubernetes checks each request.
     tasks:
       - text: Press "Send a request" to list the pods in the tool's name.
@@ -167,7 +167,7 @@ stops:
             - apiGroups: [""]
               resources: [secrets]
               verbs: [list]
-    intro: A colleague wants support to check which Secrets exist, and has written the Role `audit`. It allows `list`, which fetches all of them, but not `get`, which fetches one by its name.
+    intro: The Role `audit` should only show which Secrets exist. It allows `list` for all of them, but not `get` for a single one.
     question:
       ask: An account may `list` Secrets, but not `get` them. What can it see?
       answers:

@@ -1,5 +1,5 @@
 lesson: 1
-revision: 3
+revision: 4
 title: Resource requests
 tagline: Why is there no room for my pod?
 description: The shop cannot start, although the nodes are almost idle. You find out who has reserved them, and make room.
@@ -317,17 +317,17 @@ stops:
       - apply: |
           apiVersion: apps/v1
           kind: Deployment
-          metadata: { name: stock }
+          metadata: { name: search }
           spec:
             replicas: 1
-            selector: { matchLabels: { app: stock } }
+            selector: { matchLabels: { app: search } }
             template:
-              metadata: { labels: { app: stock } }
+              metadata: { labels: { app: search } }
               spec:
                 containers:
-                  - name: stock
-                    image: orrery/stock:1.0
-                    resources: { requests: { cpu: 1750m } }
+                  - name: search
+                    image: redis:7
+                    resources: { requests: { cpu: 2500m } }
           ---
           apiVersion: apps/v1
           kind: Deployment
@@ -341,24 +341,38 @@ stops:
                 containers:
                   - name: mail
                     image: nginx:1.27
-                    resources: { requests: { cpu: 1250m } }
-      - wait: [{ pods: app=stock, are: ready }, { pods: app=mail, are: ready }]
+                    resources: { requests: { cpu: 750m } }
+      - wait: [{ pods: app=search, are: ready }, { pods: app=mail, are: ready }]
       - kubectl uncordon kind-worker2
       - apply: |
           apiVersion: apps/v1
           kind: Deployment
-          metadata: { name: search }
+          metadata: { name: stock }
           spec:
             replicas: 1
-            selector: { matchLabels: { app: search } }
+            selector: { matchLabels: { app: stock } }
             template:
-              metadata: { labels: { app: search } }
+              metadata: { labels: { app: stock } }
               spec:
                 containers:
-                  - name: search
-                    image: redis:7
-                    resources: { requests: { cpu: 2500m } }
-      - wait: { pods: app=search, are: ready }
+                  - name: stock
+                    image: orrery/stock:1.0
+                    resources: { requests: { cpu: 1250m } }
+          ---
+          apiVersion: apps/v1
+          kind: Deployment
+          metadata: { name: blog }
+          spec:
+            replicas: 1
+            selector: { matchLabels: { app: blog } }
+            template:
+              metadata: { labels: { app: blog } }
+              spec:
+                containers:
+                  - name: blog
+                    image: nginx:1.27
+                    resources: { requests: { cpu: 1 } }
+      - wait: [{ pods: app=stock, are: ready }, { pods: app=blog, are: ready }]
       - apply: |
           apiVersion: apps/v1
           kind: Deployment
@@ -374,25 +388,31 @@ stops:
                     image: orrery/shop:1.1
                     resources: { requests: { cpu: 2 } }
       - sleep 5
-    intro: The shop needs 2 CPUs today, and is left standing. You have only one kind of move, which is to click a pod to delete it.
+    intro: The shop needs 2 CPUs, and neither node has that much left. Click a pod to delete it, and its replacement looks for a seat.
     cook:
       taunt: No seat for your shop? What a pity.
       defeat: I never liked this game.
     tasks:
-      - text: Seat all four apps, without changing a request. Can you do it in one move?
+      - text: Seat all five apps, without changing a request. Can you do it in two moves?
         until:
           - { pods: app=shop, are: ready, where: { spec.containers.0.resources.requests.cpu: 2 } }
-          - { pods: app=stock, are: ready, where: { spec.containers.0.resources.requests.cpu: 1750m } }
-          - { pods: app=mail, are: ready, where: { spec.containers.0.resources.requests.cpu: 1250m } }
+          - { pods: app=stock, are: ready, where: { spec.containers.0.resources.requests.cpu: 1250m } }
+          - { pods: app=mail, are: ready, where: { spec.containers.0.resources.requests.cpu: 750m } }
+          - { pods: app=blog, are: ready, where: { spec.containers.0.resources.requests.cpu: 1 } }
           - { pods: app=search, are: ready, where: { spec.containers.0.resources.requests.cpu: 2500m } }
           - { requests: answered, count: 4.. }
         hints:
           - when: { objects: Deployment, where: { metadata.generation: { above: 1 } } }
             text: Today every app needs just what it had asked for. Start this step again, and only delete pods.
           - when: [{ pods: app=shop, are: placed }, { pods: app=search, are: unplaced }]
-            text: The shop has grabbed the seat, and now `search` is left standing with its 2.5 CPUs. Who could make way for it?
-          - when: [{ pods: app=shop, are: placed }, { pods: app=stock, are: unplaced }]
-            text: The shop has grabbed the seat, and now `stock` is left standing with its 1.75 CPUs. Who could make way for it?
+            text: The shop has grabbed the seat, and now `search` is left standing. Delete the shop's pod to take that move back.
+          - when: [&standing { pods: app=shop, are: unplaced }, { pods: app=blog, node: kind-worker }]
+            text: So close! That gap is 1.9 CPUs. Start this step again, and find a better neighbour for `search`.
+          - when: [*standing, { pods: app=mail, node: kind-worker2 }, { pods: app=stock, node: kind-worker2 }]
+            text: '`mail` has moved over. Who makes the best use of the gap that it has left?'
+          - when: [*standing, { pods: app=mail, node: kind-worker }, { pods: all, are: new, node: kind-worker2 }]
+            text: That pod sat down on the same node again, because the other has no room for it yet.
           - text: Which pod is small enough for the gap on the other node?
-        solution: [kubectl delete pods -l app=mail]
+          - text: '`search` and `stock` together just fit on one node.'
+        solution: [kubectl delete pods -l app=mail, kubectl delete pods -l app=stock]
     say: Everybody has a seat. The scheduler places each pod once, and never rearranges them to close the gaps.

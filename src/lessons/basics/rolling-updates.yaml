@@ -1,9 +1,9 @@
 lesson: 1
-revision: 3
+revision: 4
 title: Rolling updates and rollback
 tagline: How do I release without an outage?
 description: You release a new version of the shop while it stays open, get stuck with a broken one, and go back.
-minutes: 8
+minutes: 10
 parts: [controller-manager, services]
 explainedIn: [rollout, controller-manager]
 learned:
@@ -72,16 +72,17 @@ stops:
   - name: A few at a time
     edit: shop.yaml
     touch: [version/1.1]
-    prepare:
-      - kubectl delete deployment shop --ignore-not-found --cascade=foreground
-      - kubectl apply -f shop.yaml
-      - wait: { endpoints: shop, count: 4 }
-      - sleep 10
-    intro: You are back on 1.0. A rolling update swaps a few pods, waits until the new ones are ready, and then swaps the next.
+    speed: 2
+    intro: A rolling update swaps a few pods, and waits until they are ready. Your file still says 1.0, so try it on the way back.
     tasks:
       - text: Change `Recreate` to `RollingUpdate`, and apply the file.
         mark: 'type:'
-        until: { objects: Deployment/shop, where: { spec.strategy.type: RollingUpdate } }
+        until:
+          - &rolling { objects: Deployment/shop, where: { spec.strategy.type: RollingUpdate } }
+          - { pods: app=shop, are: ready, count: 4, where: { spec.containers.0.image: 'orrery/shop:1.0' } }
+        hints:
+          - when: [*rolling, { objects: Deployment/shop, where: { spec.template.spec.containers.0.image: { not: 'orrery/shop:1.0' } } }]
+            text: First take all four pods back. Apply the file with version 1.0.
         solution:
           - write:
               shop.yaml: |
@@ -241,7 +242,7 @@ stops:
           metadata:
             name: shop
           spec:
-            replicas: 4
+            replicas: 0
             strategy:
               rollingUpdate: { maxSurge: 1, maxUnavailable: 0 }
             selector:
@@ -254,11 +255,9 @@ stops:
               spec:
                 containers:
                   - name: shop
-                    image: orrery/shop:1.1
+                    image: orrery/shop:1.0
                     resources: { requests: { cpu: 1500m } }
-                    envFrom:
-                      - configMapRef:
-                          name: shop-config
+                    env: [{ name: GREETING, value: Opening soon }]
                     readinessProbe:
                       httpGet:
                         path: /healthz
@@ -269,22 +268,26 @@ stops:
                       preStop:
                         sleep:
                           seconds: 2
+      - sleep 1; kubectl set env deployment shop GREETING='Teapots, 20 coins'; sleep 1
+      - kubectl patch deployment shop -p '{"spec":{"template":{"spec":{"containers":[{"name":"shop","image":"orrery/shop:1.1","env":[{"name":"GREETING","value":"Everything is free!"}]}]}}}}'
+      - sleep 1; kubectl scale deployment shop --replicas=4
       - wait: { endpoints: shop, count: 4 }
-      - kubectl patch configmap shop-config -p '{"data":{"GREETING":"Teapots, 20 coins"}}'
       - sleep 5
-      - kubectl set image deployment/shop shop=orrery/shop:2.0
+      - kubectl patch deployment shop -p '{"spec":{"template":{"spec":{"containers":[{"name":"shop","image":"orrery/shop:2.0","env":[{"name":"GREETING","value":"Soup! Pay the cook"}]}]}}}}'
       - sleep 12
-    intro: You are still giving teapots away! New pods would show the right price, but their rollout does not move.
+    intro: The cook has kindly released a new page for you. But your nodes are full, so rollouts have no room for an extra pod.
+    wrongPage: Pay the cook
     cook:
-      taunt: Free teapots! I have taken six already.
-      defeat: What, I have to pay for them now?
+      taunt: You will love my release. Trust me.
+      defeat: Twenty coins? For a teapot?
     tasks:
-      - text: Get all four pods replaced, without ever closing the shop. The rollout's two rules are in the picture.
+      - text: Get all four pods replaced, without ever closing the shop.
         until:
           - { pods: app=shop, are: ready, count: 4, where: { spec.containers.0.image: 'orrery/shop:2.0' } }
           - { requests: unanswered, count: ..8 }
         hints:
-          - when: { requests: unanswered, count: 9.. }
+          - &closed
+            when: { requests: unanswered, count: 9.. }
             text: All the old pods left before a new one was ready, and customers found the door locked. Start this step again, and keep somebody at the counter.
           - when: { objects: Deployment/shop, where: { spec.template.spec.containers.0.image: { not: 'orrery/shop:2.0' } } }
             text: Going back keeps the old pods, and they give everything away. Start this step again.
@@ -296,4 +299,21 @@ stops:
         solution:
           - |-
             kubectl patch deployment shop -p '{"spec":{"strategy":{"rollingUpdate":{"maxUnavailable":2}}}}'
-    say: The till rings again. A rollout needs either room for extra pods, `maxSurge`, or permission to be a few short, `maxUnavailable`.
+      - text: It was a trick! One of your earlier releases showed the price of a teapot. Bring that one back with kubectl.
+        afterPrevious: true
+        until:
+          - { pods: app=shop, are: ready, count: 4, where: { spec.containers.0.env.GREETING.value: 'Teapots, 20 coins' } }
+          - { requests: unanswered, count: ..8 }
+        hints:
+          - *closed
+          - when: { ran: kubectl rollout history, latest: true }
+            text: Add `--revision=1` to look inside a revision. `undo` can jump to one with `--to-revision`.
+          - when: { objects: Deployment/shop, where: { spec.template.spec.containers.0.env.GREETING.value: { contains: free } } }
+            text: In this release, everything is free again. The price is further back.
+          - when: { objects: Deployment/shop, where: { spec.template.spec.containers.0.env.GREETING.value: { contains: Opening } } }
+            text: Too far! That release is from before you opened.
+          - when: [{ ran: kubectl rollout undo }, { objects: Deployment/shop, where: { spec.template.spec.containers.0.env.GREETING.value: { contains: Soup } } }]
+            text: Soup again! A second undo only undoes the first. Try `kubectl rollout history deployment shop`.
+          - text: '`kubectl rollout history deployment shop` lists the revisions.'
+        solution: [kubectl rollout undo deployment shop --to-revision=2]
+    say: The price is back on your page. On full nodes a rollout needs `maxUnavailable`, and `--to-revision` reaches further back than a plain undo.

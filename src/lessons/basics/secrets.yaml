@@ -147,7 +147,7 @@ stops:
                             secretKeyRef:
                               name: payment
                               key: key
-    intro: Before you replace the leaked key, give the shop a second way to read it. A volume is a folder that a container can mount, and `shop.yaml` now makes one from the Secret.
+    intro: A volume is a folder that a container can mount. `shop.yaml` now makes one from the Secret.
     docker: Compose also mounts its `secrets` as files.
     tasks:
       - text: Make the volume `payment` appear at `/etc/payment`. `volumeMounts` goes below `image`.

@@ -165,8 +165,7 @@ stops:
       - wait: { endpoints: shop, count: 3 }
       - users: { to: Service/default/shop, from: Pod/default/client, perSecond: 2 }
       - wait: { requests: answered, count: 6.. }
-    intro: >-
-      A Service sends requests to the ready pods that have every label in its `selector`. A colleague's test pod also has `app: shop`, so some customers now read that everything is free.
+    intro: A Service uses the ready pods that have every label in its `selector`. That now includes a test pod, where everything is free.
     tasks:
       - text: Keep customers away from the test pod, without touching that pod. Drag a label onto the Service, or edit its file.
         until: [{ endpoints: shop, count: 2 }, { objects: Service/shop, where: { spec.selector.track: stable } }]
@@ -198,8 +197,6 @@ stops:
   - name: A typo in the selector
     edit: service.yaml
     mark: 'app: '
-    prepare:
-      - kubectl delete pod preview --ignore-not-found
     intro: The cluster checks field names and types when you apply a file.
     question:
       ask: You change a Service's selector to a label that no pod has. What happens?
@@ -213,7 +210,7 @@ stops:
         - text: It is accepted, and the old pods keep answering
           reply: A Service does not remember pods. It uses those that match right now.
           happens: { endpoints: shop }
-      evidence: { text: 'Both pods are healthy, but neither matches.' }
+      evidence: { text: None of the healthy pods matches. }
     tasks:
       - text: 'Try it: change `app: shop` to `app: shpo`, and apply the file.'
         until: [{ endpoints: shop, count: 0 }, { requests: unanswered }]
@@ -239,6 +236,7 @@ stops:
     shop: true
     edit: stock.yaml
     prepare:
+      - kubectl delete pod preview --ignore-not-found
       - users: stop
       - kubectl set selector service shop app=shop
       - kubectl run attic --image=orrery/shop:1.1 --labels=app=stock --env='GREETING=Fooled you! The cook'

@@ -1,5 +1,5 @@
 lesson: 1
-revision: 4
+revision: 5
 title: Volumes and StatefulSets
 tagline: How does data outlive a pod?
 description: The shop loses its orders whenever it crashes. You move them to safer and safer places.
@@ -101,7 +101,7 @@ stops:
       - wait: { requests: answered, count: 3.. }
     let:
       pod: { pods: app=shop, take: metadata.name }
-    intro: A customer has paid for a teapot that never came. The shop saves each order as a file in its container. Find out what went wrong.
+    intro: Orders keep getting lost. The shop saves each one as a file in its container, so try that yourself.
     tasks:
       - text: Press + in the picture to save an order.
         until: { ran: kubectl exec touch tmp }
@@ -257,7 +257,7 @@ stops:
                       storage: 1Gi
       - wait: { pods: app=baskets, are: ready, count: 2 }
       - kubectl exec baskets-1 -- touch /data/basket-42
-      - kubectl exec baskets-0 -- touch /data/soup
+      - kubectl exec baskets-0 -- touch /data/basket-7
     intro: All pods of a Deployment share its claim, but each database pod needs its own. A StatefulSet numbers its pods, and makes a claim for each.
     question:
       ask: A StatefulSet runs `baskets-0` and `baskets-1`. You delete `baskets-1`. What takes its place?
@@ -281,17 +281,17 @@ stops:
         afterPrevious: true
         until: [{ pods: app=baskets, count: 0 }, { objects: StatefulSet/baskets, where: { spec.replicas: 0 } }]
         solution: [kubectl scale statefulset baskets --replicas=0]
-      - text: The cook has spilled soup on disk 0. Find its claim with `kubectl get pvc`, delete only that one, and reopen with two pods.
+      - text: Reopen with two pods. Give `baskets-0` a fresh disk, and let `baskets-1` keep its own. Begin with `kubectl get pvc`.
         afterPrevious: true
         until:
           - { pods: app=baskets, are: ready, count: 2 }
-          - { file: /data/soup, in: baskets-0, count: 0 }
+          - { file: /data/basket-7, in: baskets-0, count: 0 }
           - { file: /data/basket-42, in: baskets-1 }
         hints:
           - when: [{ pods: baskets-1, are: ready }, { file: /data/basket-42, in: baskets-1, count: 0 }]
             text: Disk 1 went with its claim, and so did a customer's basket. Start this step again.
-          - when: { file: /data/soup, in: baskets-0 }
-            text: The pod has its old disk back, soup and all. A disk goes only with its claim, and only once no pod uses it.
+          - when: { file: /data/basket-7, in: baskets-0 }
+            text: The pod has its old disk back. A disk goes only with its claim, and only once no pod uses it.
           - text: Put the name of the claim after `kubectl delete pvc`. A StatefulSet creates any that are missing.
         solution: [kubectl delete pvc data-baskets-0, kubectl scale statefulset baskets --replicas=2]
     say: The name and the disk belong together. Copying data between the pods is still the database's own job.
@@ -343,7 +343,8 @@ stops:
               - { name: cellar, persistentVolumeClaim: { claimName: cellar } }
               - { name: pantry, persistentVolumeClaim: { claimName: pantry } }
       - wait: { pods: cook, are: ready }
-      - kubectl exec cook -- sh -c 'echo "Your orders are on the second largest disk. The cook" > /shed/read-me.txt; echo "1 teapot" > /pantry/orders.txt; touch /attic/cobwebs.txt /cellar/soup.txt'
+      - kubectl exec cook -- sh -c 'echo "Your orders are on the second largest disk. The cook" > /shed/read-me.txt; echo "No orders. Read my note!" > /shed/orders.txt'
+      - kubectl exec cook -- sh -c 'echo "3 teapots ordered" > /pantry/orders.txt; echo "No orders, only cobwebs" > /attic/orders.txt; echo "No orders, only soup" > /cellar/orders.txt'
       - kubectl delete pod cook
       - write:
           shop.yaml: |
@@ -366,10 +367,7 @@ stops:
                   containers:
                     - name: shop
                       image: orrery/shop:1.1
-                      readinessProbe:
-                        exec:
-                          command: [grep, teapot, /data/orders.txt]
-                        periodSeconds: 2
+                      command: [sh, -c, 'export GREETING="$(cat /data/orders.txt)"; exec shop']
                       volumeMounts:
                         - name: data
                           mountPath: /data
@@ -378,14 +376,16 @@ stops:
                       persistentVolumeClaim:
                         claimName: shed
       - kubectl apply -f shop.yaml
-      - wait: { pods: app=shop, where: { status.phase: Running } }
-    intro: Your orders have vanished, and the shop will not open without them. The cook is long gone, but he never could resist boasting.
+      - wait: { rules: shop }
+      - sleep 8
+    intro: Your page now shows the orders on the shop's disk. But the cook has swapped that disk.
+    wrongPage: No orders
     cook:
-      taunt: Your orders are safe. They are safe from you, anyway.
+      taunt: I have left you a note in `/data`.
       defeat: I should have burned that note.
     tasks:
-      - text: Find the orders, and reopen the shop with them.
-        until: [{ pods: app=shop, are: ready, where: { spec.volumes.*.persistentVolumeClaim.claimName: pantry } }, { requests: answered, count: 4.. }]
+      - text: Get the real orders back onto your page.
+        until: [{ pods: app=shop, are: ready, where: { spec.volumes.*.persistentVolumeClaim.claimName: pantry } }, { reaches: Service/default/shop, from: kind-worker, contains: teapots ordered }]
         hints:
           - when: { objects: PersistentVolumeClaim/pantry, count: 0 }
             text: The orders were on that disk, and it went with its claim. In a real cluster, you could not turn back time now.
@@ -395,7 +395,7 @@ stops:
             text: You have found the cook's soup recipe, but no orders.
           - when: { pods: app=shop, are: unplaced }
             text: The pod is waiting for its claim. `kubectl get pvc` lists those that exist.
-          - when: { pods: app=shop, are: ready, where: { spec.volumes.0.persistentVolumeClaim.claimName: { not: pantry } } }
+          - when: [{ ran: kubectl exec, latest: true, count: 0 }, { pods: app=shop, are: new, where: { spec.volumes.0.persistentVolumeClaim.claimName: shed } }]
             text: The shop is open, but the real orders are still missing.
           - when: { output: second largest, latest: true }
             text: A clue! `kubectl get pvc` lists the claims with their sizes.
@@ -423,10 +423,7 @@ stops:
                       containers:
                         - name: shop
                           image: orrery/shop:1.1
-                          readinessProbe:
-                            exec:
-                              command: [grep, teapot, /data/orders.txt]
-                            periodSeconds: 2
+                          command: [sh, -c, 'export GREETING="$(cat /data/orders.txt)"; exec shop']
                           volumeMounts:
                             - name: data
                               mountPath: /data

@@ -1,0 +1,131 @@
+/** The check of a lesson proves its own solution. These are the other answers that readers give to its last step. */
+import { beforeAll, describe, expect, it } from 'vitest';
+import { lessonAt } from '../../../scripts/lesson-files.ts';
+import { createCluster, type SimulatedCluster } from '../../engine/cluster.ts';
+import { loadAllParts } from '../../engine/parts.ts';
+import { filled, type Names, type Task } from '../../model/lessons/lesson.ts';
+import { filesAt } from '../../model/lessons/stop-files.ts';
+import type { TaskMark } from '../../model/lessons/tasks.ts';
+import { lessonHostOf, Performer } from './performer.ts';
+import { enter } from './stops.ts';
+import { markTasks, solveTasks, tickTasks } from './tasks.ts';
+import { Watch } from './watch.ts';
+
+const SOLVED = 'The puzzle is solved.';
+
+const edit = (file: string, script: string): string => `sed -i '${script}' ${file}; kubectl apply -f ${file}`;
+const target = (percent: number): string => edit('autoscaler.yaml', `s/Utilization: .*/Utilization: ${percent}/`);
+const atATime = (pods: number): string =>
+  `kubectl patch cronjob invoices -p '{"spec":{"jobTemplate":{"spec":{"parallelism":${pods}}}}}'`;
+const move = (app: string): string => `kubectl delete pods -l app=${app}`;
+const FORBID = edit('cron.yaml', 's/Allow/Forbid/');
+const GIVE_WAY = `kubectl patch deployment shop -p '{"spec":{"strategy":{"rollingUpdate":{"maxUnavailable":2}}}}'`;
+const UNDO = 'kubectl rollout undo deployment shop';
+const RESTART = 'kubectl rollout restart deployment shop';
+const NO_SOUP = `kubectl patch configmap network -p '{"data":{"GREETING":null}}'`;
+
+type Attempt = readonly [feedback: string, ...commands: string[]];
+
+/** The seconds are those that pass after each command. */
+const PUZZLES: readonly (readonly [lesson: string, seconds: number, attempts: readonly Attempt[]])[] = [
+  [
+    'basics/configmaps',
+    15,
+    [
+      ['fresh soup', RESTART],
+      ['no page either', edit('shop.yaml', 's/name: network/name: theme/')],
+      ['That is a copy', 'kubectl set env deployment shop GREETING="Hot tea for cold days"'],
+      ['There is the soup', 'kubectl describe configmap network'],
+      ['still shows it', NO_SOUP],
+      [SOLVED, NO_SOUP, RESTART],
+    ],
+  ],
+  [
+    'basics/rolling-updates',
+    60,
+    [
+      ['free again', GIVE_WAY, UNDO],
+      ['Soup again', GIVE_WAY, UNDO, UNDO],
+      ['Too far', GIVE_WAY, `${UNDO} --to-revision=1`],
+      [SOLVED, GIVE_WAY, UNDO, UNDO, `${UNDO} --to-revision=2`],
+    ],
+  ],
+  [
+    'basics/resources',
+    20,
+    [
+      ['left standing', move('search')],
+      ['same node', move('stock')],
+      ['same node', move('blog')],
+      ['has moved over', move('mail')],
+      ['1.9 CPUs', move('mail'), move('blog')],
+      [SOLVED, ...['search', 'shop', 'mail', 'stock'].map(move)],
+    ],
+  ],
+  [
+    'basics/volumes',
+    15,
+    [
+      ['A clue', 'kubectl exec deployment/shop -- cat /data/read-me.txt'],
+      ['cobwebs', edit('shop.yaml', 's/shed/attic/')],
+      [SOLVED, edit('shop.yaml', 's/shed/pantry/')],
+    ],
+  ],
+  [
+    'basics/jobs',
+    240,
+    [
+      ['none ever finishes', edit('cron.yaml', 's/Allow/Replace/')],
+      ['Nice try', FORBID, edit('cron.yaml', 's/sleep 20/sleep 2/')],
+      ['So close', FORBID, atATime(2)],
+      ['fewer pods', FORBID, atATime(6)],
+      [SOLVED, FORBID, atATime(3)],
+    ],
+  ],
+  [
+    'basics/autoscaling',
+    150,
+    [
+      ['idle pods', target(1)],
+      ['more than four', target(50)],
+      ['less than a tenth', target(95)],
+      ['all ten', edit('autoscaler.yaml', 's/maxReplicas: 10/maxReplicas: 4/'), target(1)],
+      [SOLVED, target(90)],
+      [SOLVED, target(1), target(70)],
+    ],
+  ],
+];
+
+describe.each(PUZZLES)('the puzzle of %s', (name, seconds, attempts) => {
+  let start: SimulatedCluster;
+  let tasks: readonly Task[] = [];
+
+  beforeAll(() => {
+    loadAllParts();
+    const lesson = lessonAt(`src/lessons/${name}.yaml`);
+    const host = lessonHostOf(createCluster({ ...lesson.cluster, seed: 1 }));
+    let names: Names = {};
+    for (const [i, stop] of lesson.stops.entries()) {
+      solveTasks(host, new Watch(host.cluster), tasks);
+      names = enter(host, { stop, files: filesAt(lesson, i), names }).names;
+      tasks = filled(stop.tasks ?? [], names);
+    }
+    start = host.cluster;
+  }, 120_000);
+
+  it.each(attempts)('answers attempt %# with "%s"', (feedback, ...commands) => {
+    const copy = start.fork();
+    const performer = new Performer(lessonHostOf(copy), {}, new Watch(copy, start));
+    let marks: TaskMark[] = [];
+    performer.onLook = () => {
+      marks = tickTasks(performer.watch, tasks, marks);
+    };
+    for (const command of commands) {
+      performer.inTurn([command], 'test');
+      performer.pass(seconds * 1000);
+    }
+    marks = markTasks(new Watch(copy, start), tasks, marks);
+    const open = marks.findIndex(({ isDone }) => !isDone);
+    expect(open < 0 ? SOLVED : (tasks[open]?.hints?.[marks[open]?.hint ?? -1]?.text ?? '')).toContain(feedback);
+  });
+});
