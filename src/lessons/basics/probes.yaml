@@ -120,7 +120,7 @@ stops:
     edit: shop.yaml
     mark: 'image:'
     prepare:
-      - kubectl rollout status deployment shop
+      - kubectl rollout status deployment shop --timeout=60s || true
     intro: Version 2.1 has a bug. After a minute it answers everything with an error, although its process keeps running.
     question:
       ask: A container's readiness probe starts to fail, and keeps failing. What does Kubernetes do?

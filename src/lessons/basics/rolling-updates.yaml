@@ -275,15 +275,15 @@ stops:
       - sleep 5
       - kubectl patch deployment shop -p '{"spec":{"template":{"spec":{"containers":[{"name":"shop","image":"orrery/shop:2.0","env":[{"name":"GREETING","value":"Soup! Pay the cook"}]}]}}}}'
       - sleep 12
-    intro: The cook has kindly released a new page for you. But your nodes are full, so rollouts have no room for an extra pod.
+    intro: The greeting is now part of the pod template, and the cook has kindly released a new one. But your nodes are full.
     wrongPage: Pay the cook
     cook:
       taunt: You will love my release. Trust me.
       defeat: Twenty coins? For a teapot?
     tasks:
-      - text: Get all four pods replaced, without ever closing the shop.
+      - text: Get his rollout moving, without ever closing the shop.
         until:
-          - { pods: app=shop, are: ready, count: 4, where: { spec.containers.0.image: 'orrery/shop:2.0' } }
+          - { pods: app=shop, are: ready, where: { spec.containers.0.image: 'orrery/shop:2.0' } }
           - { requests: unanswered, count: ..8 }
         hints:
           - &closed
@@ -299,7 +299,7 @@ stops:
         solution:
           - |-
             kubectl patch deployment shop -p '{"spec":{"strategy":{"rollingUpdate":{"maxUnavailable":2}}}}'
-      - text: It was a trick! One of your earlier releases showed the price of a teapot. Bring that one back with kubectl.
+      - text: His pods sell soup! An earlier release showed the price of a teapot. Bring that one back with kubectl.
         afterPrevious: true
         until:
           - { pods: app=shop, are: ready, count: 4, where: { spec.containers.0.env.GREETING.value: 'Teapots, 20 coins' } }

@@ -46,6 +46,8 @@ const PUZZLES: readonly (readonly [lesson: string, seconds: number, attempts: re
     [
       ['free again', GIVE_WAY, UNDO],
       ['Soup again', GIVE_WAY, UNDO, UNDO],
+      ['door locked', GIVE_WAY.replace('2', '4')],
+      [SOLVED, `${GIVE_WAY.replace('2', '1')}; sleep 35; ${UNDO}; sleep 9; ${UNDO} --to-revision=2`],
       ['Too far', GIVE_WAY, `${UNDO} --to-revision=1`],
       [SOLVED, GIVE_WAY, UNDO, UNDO, `${UNDO} --to-revision=2`],
     ],
