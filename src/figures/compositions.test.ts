@@ -92,6 +92,12 @@ captions: { node not ready: Noticed. }`,
   expect(textOf(wide.find(({ caption }) => caption !== '')?.scene.boxes ?? [])).toContain('no endpoints');
 });
 
+it('an ExternalName Service shows the name that it stands for', () => {
+  const { last } = built('a', 'run: [kubectl create service externalname db --external-name=db.io]');
+  expect(textOf(last.boxes)).toContain('db.io');
+  expect(textOf(last.boxes)).not.toContain('no endpoints');
+});
+
 it('an object of any kind that is created anew is not old', () => {
   const { last } = built(
     'a b',

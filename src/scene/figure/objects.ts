@@ -1,5 +1,5 @@
 /** The cards of objects and of components. */
-import type { ConfigMap, Ingress } from '../../model/api/generated/types.ts';
+import type { ConfigMap, Ingress, Service } from '../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
 import { type ClusterState, objectsOf } from '../../model/cluster-state.ts';
 import { isSystemKey, splitKey } from '../../model/keys.ts';
@@ -204,8 +204,12 @@ function serviceCard(context: FigureContext, service: KubernetesObject, id: stri
   const { sheet, failing } = context;
   const { name } = service.metadata;
   const { length } = endpointsOf(sheet.state, id).filter(({ isReady }) => isReady);
+  // An ExternalName is only an alias in DNS, and never has endpoints.
+  const { type, externalName = '' } = (service as Service).spec ?? {};
+  const isEmpty = length === 0 && type !== 'ExternalName';
   const [weight, count] = [weightNote(context, (key) => key === id), WORDS.endpoints(length)];
-  const notes = weight === undefined ? [count] : length > 0 ? [weight] : [`${weight}, ${count}`, count];
+  const usual = type === 'ExternalName' ? [externalName, type] : [count];
+  const notes = weight === undefined ? usual : !isEmpty ? [weight] : [`${weight}, ${count}`, count];
   const isRouted = sheet.state.users.some(
     ({ isAsking, route = '' }) =>
       isAsking &&
@@ -213,7 +217,7 @@ function serviceCard(context: FigureContext, service: KubernetesObject, id: stri
         .flatMap(weightsOf)
         .some(([key, own]) => key === id && own > 0),
   );
-  const colour = length === 0 && (isRouted || failing[''] !== undefined) ? BAD : SOFT;
+  const colour = isEmpty && (isRouted || failing[''] !== undefined) ? BAD : SOFT;
   const details = detailsOf(context, service);
   /** Where it is wide or low, kind and name share a line. */
   const faceIn = ({ width, height }: Pick<Rect, 'width' | 'height'>, { x, y }: Point) => {
