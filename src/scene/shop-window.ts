@@ -33,7 +33,7 @@ export function shopWindow(
     });
   } else if (shop !== undefined) {
     const { pleased, shown } = shop;
-    sheet.backdrop('street', street(rect(0, 0, 800, 144), pleased));
+    sheet.backdrop('street', street(rect(0, 0, 800, 144), pleased, true));
     addBrowser(sheet, rect(hasFaces ? 254 : 330, 19, 320, 120), shown, 'version');
     const words = verdict(point(hasFaces ? 238 : 310, 68), shop, { width: 216, size: 23, align: 'end' });
     sheet.add('customers', [hasFaces && customers(point(670, 105), pleased), words], { label: verdictText(shop) });

@@ -94,3 +94,15 @@ it('fits one container into half a phone, and blames a changed image that does n
   type('kubectl set image pod/shop shop=orrery/shop:11').until(/CrashLoopBackOff/, { stepMs: 2_000 });
   expect(wordsOf(reader, HALF_A_PHONE)).toContain('its image cannot be downloaded');
 });
+
+it('does not offer the room of a cordoned node', async () => {
+  const reader = (await Reader.of('cluster')).start({ workers: 1 });
+  expect(wordsOf(reader, DESK, ['workers'])).toContain('room for pods');
+  reader.act({ act: 'type', terminal: '1', text: 'kubectl cordon kind-worker\n' }).wait(2_000);
+  expect(wordsOf(reader, DESK, ['workers'])).not.toContain('room for pods');
+});
+
+it('has somebody wait for each completion of a Job', async () => {
+  const reader = (await Reader.of('jobs')).example('tasks');
+  expect(wordsOf(reader, { width: 740, height: 660 }).match(/"waiting\/\d"/g)).toHaveLength(4);
+});

@@ -9,6 +9,8 @@ import { useSession } from './context.ts';
 const MOST_RUNNING = 24;
 /** A scene brings several new requests at once. They set off as far apart as they were sent, but within this real time. */
 const SPREAD_MS = 400;
+/** Beads leave one place at least so many radii apart, so that they do not lie on each other. */
+const APART = 3.5;
 /** A request that is older than this in virtual time was not sent while the reader watched. */
 const OLDEST_MS = 6_000;
 
@@ -17,6 +19,7 @@ export function BeadLayer({ beads }: { readonly beads: readonly PipeBead[] }): R
   const { mirror, playback } = useSession();
   const layer = useRef<HTMLDivElement>(null);
   const seen = useRef(new Set<string>());
+  const nextStarts = useRef(new Map<string, number>());
   useEffect(() => {
     const rate = Math.max(1, playback.getState().rate);
     const fresh = beads.filter(({ id, sentAt }) => !seen.current.has(id) && mirror.now - sentAt < OLDEST_MS * rate);
@@ -25,9 +28,19 @@ export function BeadLayer({ beads }: { readonly beads: readonly PipeBead[] }): R
     if (holder === null || prefersReducedMotion()) return;
     removeStrays(holder, beads);
     const room = Math.min(MOST_RUNNING - holder.childElementCount, MOST_RUNNING / 4);
-    const starting = room > 0 ? fresh.slice(-room) : [];
+    const starting = room > 0 ? fresh.sort((one, other) => one.sentAt - other.sentAt).slice(-room) : [];
     const first = Math.min(...starting.map(({ sentAt }) => sentAt));
-    for (const bead of starting) run(holder, bead, Math.min(SPREAD_MS, (bead.sentAt - first) / rate));
+    const [now, starts] = [performance.now(), nextStarts.current];
+    for (const [place, at] of starts) if (at < now) starts.delete(place);
+    for (const bead of starting) {
+      const place = JSON.stringify(bead.points[0]);
+      const wait = (starts.get(place) ?? now) - now;
+      if (wait > SPREAD_MS) continue;
+      const delay = Math.max(wait, Math.min(SPREAD_MS, (bead.sentAt - first) / rate));
+      const radii = Math.max(APART, pathOf(bead.points).length / bead.radius);
+      starts.set(place, now + delay + (APART * beadMs(radii)) / radii);
+      run(holder, bead, delay);
+    }
   }, [beads, mirror, playback]);
   return <div ref={layer} className={styles.beads} data-beads="" />;
 }

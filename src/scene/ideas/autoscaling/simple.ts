@@ -51,7 +51,8 @@ function addPods(sheet: Sheet, scaler: Scaler, area: Rect): void {
     for (const request of requests) if (request.pod === key) sheet.bead(request, way, colour);
     addPod(sheet, pod, at, size);
     const meter = around(point(at.x, area.y + 177), size, 16);
-    sheet.backdrop(`use/${i}`, bar(meter, use / (2 * target), use > BUSY * target ? HOT : CALM), {
+    const mark = box(around(centre(meter), 4, 24), { fill: CONTROLLER });
+    sheet.backdrop(`use/${i}`, [bar(meter, use / (2 * target), use > BUSY * target ? HOT : CALM), mark], {
       label: figureOf(scaler, use),
     });
   }

@@ -29,7 +29,7 @@ export const STATES: States = {
   'a newcomer sees it add pods, without the arithmetic': (reader) =>
     rush(reader)
       .choose('detail', 'simple')
-      .until(/Too busy! I am adding \d pod/, SLOWLY),
+      .until(/past my mark, so I am adding \d pod/, SLOWLY),
   'a newcomer sees it wait': (reader) =>
     reader
       .example('calm')

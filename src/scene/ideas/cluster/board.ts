@@ -1,8 +1,8 @@
 import { BAD, BAD_SURFACE, hueOf, INK, INVERSE, mix, SOFT, SURFACE } from '../../colours.ts';
 import { wrap } from '../../drawing/measure.ts';
-import { bottom, centre, point, type Rect, right } from '../../geometry.ts';
+import { bottom, centre, type Point, point, type Rect, right } from '../../geometry.ts';
 import type { Colour } from '../../scene.ts';
-import { around, box, disc, faded, shifted } from '../kit/marks.ts';
+import { around, box, type Drawing, disc, faded, shifted } from '../kit/marks.ts';
 import { addPod } from '../kit/pods.ts';
 import type { Sheet } from '../kit/sheet.ts';
 import { SMALL, TITLE, text, typeSize, withType } from '../kit/type.ts';
@@ -31,27 +31,50 @@ export function addBoard(sheet: Sheet, { apiserver: area, cards: slots }: Plane,
     colour,
   });
   const next = sheet.by(shifted(at, (name[0]?.width ?? 0) + 12, 1), shifted(at, 0, 24));
+  const areSmall = sheet.choice('cards') === 'small';
   // An empty board with a name in its corner looks like a blank box.
-  const isBare = trail.cards.length === 0 && !hasReports(sheet, cast, trail);
+  const isBare = areSmall || (trail.cards.length === 0 && !hasReports(sheet, cast, trail));
+  const middle = areSmall ? shifted(centre(area), sheet.by(-230, 0), sheet.by(6, -76)) : centre(area);
   const soft = isDown ? BAD : SOFT;
   const width = area.width - 16;
   const words = isBare
     ? [
-        text(shifted(centre(area), 0, -24), TEXT.names.apiserver, { width, size: 36, isBold: true, colour }),
-        text(shifted(centre(area), 0, 14), job, { width, size: sheet.by(TITLE, SMALL), colour: soft }),
+        text(shifted(middle, 0, -24), TEXT.names.apiserver, { width, size: 36, isBold: true, colour }),
+        text(shifted(middle, 0, 14), job, { width, size: sheet.by(TITLE, SMALL), colour: soft }),
       ]
     : [name, text(next, job, { width: sheet.by(TITLE_END - 10 - next.x, 224), align: 'start', colour: soft })];
   const drawing = [
     stacked(area, 'apiserver', copies),
     box(area, { radius: 16, fill: isDown ? BAD_SURFACE : SURFACE, stroke: colour, strokeWidth: 3 }),
     words,
+    areSmall &&
+      trail.cards.map((card, i) =>
+        smallCard(
+          sheet.by(
+            shifted(middle, 260 + 84 * i, -4),
+            shifted(middle, 68 * (i < 3 ? i - 1 : i - 3.5), i < 3 ? 90 : 170),
+          ),
+          card,
+        ),
+      ),
   ];
   sheet.backdrop('apiserver', faded(drawing, !isDown && cast.stepsBack('apiserver')), { ...options, area });
+  if (areSmall) return;
   const isStuck = trail.waiting.length > 0 && lookOf(sheet, cast, 'scheduler', '').mode === 'down';
   const gap = isStuck && sheet.focus.guided?.isPresented && !sheet.isNarrow ? slots[trail.cards.length] : undefined;
   for (const [i, card] of trail.cards.entries())
     addCard(sheet, slots[i] as Rect, card, i, gap ? { ...trail, waiting: [] } : trail);
   if (gap) addMissingCard(sheet, gap, trail);
+}
+
+/** A pinned note in the colour of the part that wrote it, with lines for its words. */
+function smallCard(at: Point, { by }: Card): Drawing {
+  const colour = colourOf(by);
+  return [
+    box(around(at, 56, 60), { radius: 8, fill: mix(colour, 10), stroke: colour, strokeWidth: 2 }),
+    [-10, 2, 14].map((down) => box(around(shifted(at, 0, down), 32, 4), { fill: mix(colour, 40) })),
+    disc(shifted(at, 0, -30), 6, { fill: colour }),
+  ];
 }
 
 /** The place of the card that a stopped scheduler does not write, with the first pods that wait for it. */

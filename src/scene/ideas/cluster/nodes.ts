@@ -1,6 +1,6 @@
 /** The lower half: the nodes, with their agents and pods. */
 
-import type { Pod } from '../../../model/api/generated/types.ts';
+import type { Node, Pod } from '../../../model/api/generated/types.ts';
 import { isSystemKey } from '../../../model/keys.ts';
 import { podsBy } from '../../../model/pod-groups.ts';
 import { viewOf } from '../../../model/views/components.ts';
@@ -106,15 +106,24 @@ function addTray(
   else if (pods.length === 0 && !cast.has('apiserver') && sheet.focus.guided?.isBesideTask)
     sheet.add(`word/${name}`, [
       glyph(shifted(centre(room), 0, -4), GLYPHS.cpu, Math.min(72, room.height - 12), OUTLINE, 1.4),
-      text(shifted(centre(room), 0, Math.min(58, room.height / 2 + 16)), TEXT.noPodHere, {
+      text(shifted(centre(room), 0, Math.min(58, room.height / 2 + 16)), vacancyOf(sheet, name), {
         width: room.width,
         lines: 2,
         colour: SOFT,
       }),
     ]);
   else if (pods.length === 0 && sheet.focus.guided?.isBesideTask && !AGENTS.some((one) => cast.has(one)))
-    sheet.add(`word/${name}`, text(centre(room), TEXT.noPodHere, { width: room.width, lines: 2, colour: SOFT }));
+    sheet.add(
+      `word/${name}`,
+      text(centre(room), vacancyOf(sheet, name), { width: room.width, lines: 2, colour: SOFT }),
+    );
   return places;
+}
+
+/** Only a node that would take any pod is said to have room. Why it would not may be the secret of a challenge. */
+function vacancyOf({ state }: Sheet, name: string): string {
+  const { unschedulable, taints = [] } = state.object<Node>(`Node//${name}`)?.spec ?? {};
+  return unschedulable || taints.length > 0 || !state.machine(name)?.powered ? TEXT.emptyNode : TEXT.noPodHere;
 }
 
 function addAgent(sheet: Sheet, { name, agents }: Tray, agent: Agent, cast: Cast, hasJobs: boolean): void {

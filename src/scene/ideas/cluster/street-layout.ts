@@ -17,6 +17,8 @@ export interface StreetLayout {
   /** How far above the nodes the pipes branch, and the Service's sign hangs. */
   readonly fork: number;
   readonly sign?: number;
+  /** Whether a narrow sheet has room for the street. A wide one always has. */
+  readonly hasScenery?: boolean;
 }
 
 const WIDE: StreetLayout = {
@@ -32,8 +34,9 @@ const NARROW: StreetLayout = {
   ...{ words: point(8, 48), style: { width: 286, size: 30, align: 'start' }, top: 372, fork: 56 },
 };
 const UPRIGHT: StreetLayout = {
-  ...{ window: rect(40, 122, 250, 140), area: rect(120, 24, 354, 238), people: point(382, 231), scale: 0.92 },
+  ...{ window: rect(32, 122, 262, 140), area: rect(120, 24, 354, 238), people: point(382, 231), scale: 0.92 },
   ...{ words: point(240, 62), style: { width: 250, size: 28 }, top: 384, height: 214, fork: 56 },
+  hasScenery: true,
 };
 const COMPACT: StreetLayout = {
   ...{ window: rect(8, 6, 260, 140), area: rect(274, 8, 202, 134), people: point(375, 46), scale: 1 },
@@ -58,5 +61,9 @@ export function streetLayoutOf(sheet: Sheet, hasUsers: boolean, hasSign: boolean
     return { ...COMPACT, top: hasSign ? 254 : 232, height: 250, fork: 56, ...signed };
   if (isCompact(sheet)) return signed ? { ...COMPACT, ...signed, top: 254 } : hasEditor ? LOW : COMPACT;
   if (!sheet.isNarrow && isSquare && hasUsers) return signed ? { ...TALL, top: 486, fork: 48, sign: 108 } : TALL;
-  return { ...sheet.by(WIDE, isSquare ? UPRIGHT : NARROW), ...signed };
+  if (!sheet.isNarrow || isSquare) return { ...sheet.by(WIDE, UPRIGHT), ...signed };
+  if (sheet.focus.figure) return { ...NARROW, ...signed };
+  // On a low phone the plugs would be out of sight.
+  const isLow = sheet.room !== undefined && sheet.room.height < sheet.height && !hasSign;
+  return isLow ? { ...COMPACT, top: 232, height: 266, fork: 56 } : { ...UPRIGHT, height: undefined, ...signed };
 }

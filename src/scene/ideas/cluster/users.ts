@@ -29,9 +29,10 @@ export function addUsers(sheet: Sheet, layout: StreetLayout, pods: ReadonlyMap<s
   if (front === undefined) return;
   const { pleased, shown, service = '' } = front;
   const { window, area, people, scale, words, style, top, fork, sign } = layout;
+  const isEndless = sheet.choice('street') === 'endless' || sheet.focus.guided?.isBesideTask;
   const scenery = rect(6, 0, sheet.width - 12, bottom(window) + 6);
-  if (sheet.isNarrow ? sheet.focus.guided?.isSquare : !sheet.focus.figure)
-    sheet.backdrop('street', street(scenery, pleased), { area: scenery });
+  if (sheet.isNarrow ? layout.hasScenery : !sheet.focus.figure)
+    sheet.backdrop('street', street(scenery, pleased, isEndless), { area: scenery });
   (window.height < 120 ? addPage : addBrowser)(sheet, window, shown);
   sheet.add('users', [customers(people, pleased, scale), verdict(words, front, style)], {
     label: verdictText(front),

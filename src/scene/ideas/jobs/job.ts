@@ -7,7 +7,7 @@ import type { Colour } from '../../scene.ts';
 import { scaleOf } from '../kit/charts.ts';
 import { CONTROLLER, TRAY } from '../kit/colours.ts';
 import { GLYPHS } from '../kit/glyphs.ts';
-import { arrow, boundsOf, box, type Drawing, disc, line, shifted } from '../kit/marks.ts';
+import { around, arrow, boundsOf, box, type Drawing, disc, line, shifted } from '../kit/marks.ts';
 import { glyphFor, tile } from '../kit/pods.ts';
 import { badge, tick } from '../kit/shapes.ts';
 import type { Sheet } from '../kit/sheet.ts';
@@ -96,14 +96,26 @@ export function addJob(sheet: Sheet, job: Job | undefined, run: JobRun, colour: 
   sheet.lines('time', arrow([point(area.x, bottom(area)), point(right(area) + 12, bottom(area))], OUTLINE, 2.5));
   addCounts(sheet, job, run);
   const tracks = Array.from({ length: lanes }, (_, i) => rect(area.x, yOf(i) - height / 2, area.width, height));
-  if (attempts.length > 0 && !sheet.focus.figure)
+  const isExpecting = hasTiles && (state === 'active' || attempts.length === 0);
+  // A place is kept for each pod that the Job still has to start.
+  const due = isExpecting ? completions - attempts.filter((one) => !/failed|stopped/.test(one.state)).length : 0;
+  for (let i = shown.length; i < Math.min(lanes, shown.length + due); i++)
+    sheet.add(`due/${i}`, box(around(point(50, yOf(i)), height), { radius: 12, stroke: OUTLINE, isDashed: true }));
+  if ((attempts.length > 0 || hasTiles) && !sheet.focus.figure)
     sheet.backdrop(
       'tracks',
       tracks.map((track) => box(track, { radius: 10, fill: TRAY })),
     );
   if (attempts.length === 0) {
     if (!hasParts)
-      sheet.add('no-pod', text(centre(area), TEXT.noPod, { width: area.width, size: TITLE, colour: SOFT }));
+      sheet.add(
+        'no-pod',
+        text(hasTiles ? point(centre(area).x, yOf(0)) : centre(area), TEXT.noPod, {
+          width: area.width,
+          size: TITLE,
+          colour: SOFT,
+        }),
+      );
   } else if (state === 'active') addNow(sheet, timeline);
   else {
     const [x, earlier] = [timeline.xOf(now), sheet.choice(`took/${run.key}`)];

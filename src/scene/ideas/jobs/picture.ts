@@ -12,6 +12,7 @@ import { EXAMPLES } from './examples.ts';
 import { addJob } from './job.ts';
 import { addPolicy, addSchedule } from './schedule.ts';
 import { TEXT } from './text.ts';
+import { addWaitingPeople } from './waiting.ts';
 
 export const picture: Picture = { draw, speed: 5, examples: EXAMPLES };
 
@@ -39,6 +40,7 @@ function draw(sheet: Sheet): void {
   } else if (latest !== undefined) addJob(sheet, sheet.state.object<Job>(latest.key ?? ''), latest, app.colour);
   if (app.object.kind === 'Job') addJobControls(sheet, app.object as Job, latest);
   addCrash(sheet, app, isJob);
+  if (app.object.kind === 'Job') addWaitingPeople(sheet, app.object as Job);
 }
 
 function scheduleOf({ object }: App): string {

@@ -2,7 +2,7 @@ import type { ClusterState } from '../../../model/cluster-state.ts';
 import { keyOf } from '../../../model/keys.ts';
 import { CANVAS, ON_APP, SOFT } from '../../colours.ts';
 import type { Crop, Focus } from '../../focus.ts';
-import { type Point, pathOf, point, pointAt, type Size } from '../../geometry.ts';
+import { clamp, type Point, pathOf, point, pointAt, type Size } from '../../geometry.ts';
 import type { Action, Box, Scene, View } from '../../scene.ts';
 import { beadMs } from '../../travel.ts';
 import { button } from './controls.ts';
@@ -63,9 +63,10 @@ export const pictureView =
     addRelief(sheet);
     if (!focus.isLive) drawBeads(sheet);
     const crop = guided && sheet.lack === undefined ? cropOf(sheet, guided.crop) : undefined;
+    const inner = guided?.isBesideTask && !isNarrow ? { ...room, width: room.width - 2 * gutterIn(room) } : room;
     const scale = Math.max(
       guided ? (guided.isPresented ? PRESENTED_SCALE : 0) : focus.hasDock && !isNarrow ? LOW_ROOM_SCALE : LEAST_SCALE,
-      Math.min(scaleFor(crop ?? sheet, room), isNarrow && guided?.isBesideTask ? MOST_UPRIGHT_SCALE : Infinity),
+      Math.min(scaleFor(crop ?? sheet, inner), isNarrow && guided?.isBesideTask ? MOST_UPRIGHT_SCALE : Infinity),
     );
     const scene = sceneOf(sheet, picture, room, top, scale, crop);
     const { speed = 1 } = focus;
@@ -88,6 +89,9 @@ function clock(words: string, label: string, hasGround = false): Box {
   if (hasGround) marks.unshift(box({ ...area, x: 0, y: 0 }, { radius: 6, fill: CANVAS }));
   return { id: 'fast-clock', layer: 'control', ...area, marks, isFixed: true, label };
 }
+
+/** Beside a task, only scenery comes closer than this to the room's sides. */
+const gutterIn = ({ width }: Size): number => clamp((width - 680) / 9, 0, 24);
 
 const scaleFor = (sheet: Size, room: Size): number =>
   MARGIN * Math.min(room.width / sheet.width, room.height / sheet.height);

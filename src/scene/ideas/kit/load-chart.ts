@@ -159,13 +159,16 @@ export function addLoadChart(
       ...{ width: values - 10, align: 'start', isBold: true, colour: colours[lane] },
     }),
   ]);
-  const places = acts.filter((at) => at > span.from).map(scaleOf(span.from, to, plot.x, right(plot)));
+  // What has prepared a lesson's step was not the reader's doing.
+  const places = acts
+    .filter((at) => at > Math.max(span.from, sheet.focus.commandsFrom ?? 0))
+    .map(scaleOf(span.from, to, plot.x, right(plot)));
   const y = bottom(plot);
   const marks = places.map((x) => [
     line([point(x, plot.y), point(x, y)], { stroke: INK, strokeWidth: 1.5 }),
     line([point(x, y), point(x + 6, y + 8), point(x - 6, y + 8)], { fill: INK, radius: 0 }),
   ]);
-  const you = places.slice(-1).flatMap((x) => text(point(x, y + 20), CHART.you, { width: 60, isBold: true }));
+  const you = places.slice(-1).flatMap((x) => text(point(x, y + 20), CHART.you, { width: 150, isBold: true }));
   const start = text(point(plot.x, y + 20), CHART.ago(seconds), { width: 140, colour: SOFT, align: 'start' });
   const isCovered = you.length > 0 && boundsOf(you).x < right(boundsOf(start)) + 8;
   sheet.add('chart', [loadLanes(plot, lanes, points, span, peaksOf(points)), marks, words, you, !isCovered && start], {

@@ -90,7 +90,14 @@ const colourOf = ({ apps, focus }: Sheet, request: PastRequest | undefined): Col
 export function addPage(sheet: Sheet, area: Rect, request: PastRequest | undefined): void {
   const page = request ? pageOf(request) : '';
   const colour = request && !isGood(request) ? BAD : INK;
-  const style = { width: area.width - 52, lines: 2, isBold: true, isName: true, colour, align: 'start' } as const;
+  const style = {
+    width: area.width - 52,
+    lines: area.height < 50 ? 1 : 2,
+    isBold: true,
+    isName: true,
+    colour,
+    align: 'start',
+  } as const;
   const y = centre(area).y + 3;
   sheet.add(
     'browser',

@@ -17,7 +17,7 @@ import { TEXT } from './text.ts';
 
 const BEAD = 9;
 /** In a full pipe the beads move so close together. */
-const TIGHTEST = 6;
+const TIGHTEST = 15;
 /** Fewer requests than this are no queue yet. */
 export const QUEUE = 6;
 const BAD_TROUBLES: readonly Trouble[] = ['killed', 'outOfMemory', 'evicted', 'crashed', 'down', 'missing', 'pending'];

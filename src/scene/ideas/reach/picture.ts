@@ -25,6 +25,7 @@ function draw(sheet: Sheet): void {
   if (mode === 'table' && sheet.isStill) return;
   // The table has nothing to tell before there is a policy.
   if (mode === 'walls' && sheet.state.keysOfKind('NetworkPolicy').length === 0) return;
+  if (sheet.focus.guided?.isBesideTask && !sheet.offers('mode/table')) return;
   const modes = (['walls', 'table'] as const).map((id) => ({
     id,
     caption: TEXT.modes[id],

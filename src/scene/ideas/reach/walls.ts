@@ -1,5 +1,5 @@
 import { DNS } from '../../../model/pictures/reach.ts';
-import { BAD, CANVAS, GOOD, INK, SOFT } from '../../colours.ts';
+import { BAD, CANVAS, GOOD, INK, mix, OUTLINE, SOFT } from '../../colours.ts';
 import { bottom, centre, type Point, point, type Rect, rect } from '../../geometry.ts';
 import { doing } from '../kit/acts.ts';
 import { button, choosing, note } from '../kit/controls.ts';
@@ -88,7 +88,9 @@ function addTarget(
     'target',
     named(shifted(at, 0, sheet.by(74, 68)), 'Pod', target.name, { width: sheet.by(240, 156), lines: sheet.by(1, 2) }),
   );
+  const ground = mix(target.app.colour, 12, CANVAS);
   if (only === undefined) {
+    sheet.backdrop('yard', box(wall, { radius: 34, fill: ground, stroke: OUTLINE, strokeWidth: 3, isDashed: true }));
     const place = sheet.by(point(800, 400), point(350, 631));
     sheet.add(
       'open',
@@ -100,7 +102,7 @@ function addTarget(
     if (isAllOpen) note(sheet, 'wall', point(centre(area).x, area.y - 2), TEXT.tryWall, { side: 'above', width: 280 });
     return false;
   }
-  sheet.backdrop('wall/target', box(wall, { radius: 34, ...WALL }));
+  sheet.backdrop('wall/target', box(wall, { radius: 34, fill: ground, ...WALL }));
   sheet.add('policy', text(title, TEXT.policies(policies.length), { width, size: BODY, isBold: true }));
   addRuleList(sheet, rules, policies, hasStrangers);
   // Where namespaces are the point, the cards need all the attention.
@@ -130,7 +132,7 @@ function addCaller(sheet: Sheet, call: Call): void {
     sheet,
     caller.pod,
     at,
-    64,
+    sheet.by(74, 64),
     canTry ? { action: doing(connect(sheet, caller, target, pair.passage)), label, tooltip: label } : {},
   );
   if (wallOf(sheet, caller, 'Egress').length > 0)
@@ -202,9 +204,10 @@ function addWay(sheet: Sheet, { caller, target, at, places, hasWall, hasNote }: 
     sheet.add(`gate/${caller.key}`, (stop === undefined ? tick : cross)(gate, 21), { layer: 'control' });
   const x = stop === exit ? 164 : 572;
   const align = sheet.by(stop === exit ? 'start' : 'end', 'middle') as 'start' | 'end' | 'middle';
-  const tone = stop !== undefined ? 'bad' : verdict === 'partly' ? 'warn' : 'good';
+  const tone = stop !== undefined ? 'bad' : verdict === 'allowed' ? 'good' : 'warn';
   const opener = verdict === 'allowed' && !sheet.isNarrow ? pair.passage.ingress.allowedBy?.policy : undefined;
-  const finding = opener !== undefined && opener.length < 14 ? TEXT.openedBy(opener) : TEXT.verdicts[verdict];
+  const usual = verdict === 'open' ? TEXT.unchecked : TEXT.verdicts[verdict];
+  const finding = opener !== undefined && opener.length < 14 ? TEXT.openedBy(opener) : usual;
   const words = pill(sheet.by(point(x, at.y - 34), point(at.x, 200)), finding, {
     width: sheet.by(272, 154),
     lines: sheet.by(1, 3),
