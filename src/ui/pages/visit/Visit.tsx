@@ -49,9 +49,9 @@ export function Visit({ tour, onLeave }: VisitProps): ReactNode {
     return onLeave(isWhole);
   };
   useEffect(() => {
-    if (step === 'whole') rememberVisit();
-    if (shown) keepTourInHistory(tour.bookmark);
-  }, [step, shown, tour]);
+    if (state.step === 'whole') rememberVisit();
+    if (state.shown && !isLeaving) keepTourInHistory(tour.bookmark);
+  }, [state, isLeaving, tour]);
   return (
     <div className={styles.page} data-step={step} data-turn={turn !== undefined}>
       <header className={styles.bar}>
@@ -123,6 +123,7 @@ function focusAt({ step, since, trail }: TourPosition, isTurn: boolean): Focus {
     const choices = {
       names: 'plain',
       nodes: 'named',
+      street: 'endless',
       ...(!isAsked && { 'tried/plug': 'yes' }),
       ...(step === 'noticing' && { hurried: 'yes' }),
       ...(step === 'replaced' && { newSince: `${since}` }),
@@ -140,6 +141,7 @@ function focusAt({ step, since, trail }: TourPosition, isTurn: boolean): Focus {
     choices: {
       names: 'plain',
       nodes: 'named',
+      ...(step === 'whole' && { cards: 'small' }),
       since: `${since}`,
       pipes: isAboutRequests ? 'all' : 'none',
       arrows: step === 'whole' || isTurn ? 'none' : 'latest',

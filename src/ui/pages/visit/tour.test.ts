@@ -132,3 +132,14 @@ it('resumes at a bookmark, from where the reader can go back and on', async () =
   await comesTo('placed');
   expect(live.mirror.unboundPods()).toHaveLength(0);
 });
+
+it.each([
+  ['cut', 'noticed'],
+  ['noticed', 'replaced'],
+] as const)('resumes before the repair at %s, and goes on to %s', async (step, next) => {
+  const { tour, comesTo } = visit(recording, { step, off: [TWO] });
+  expect(await comesTo(step)).not.toContain('undefined');
+  expect(tour.bookmark).toEqual({ step, off: [TWO] });
+  tour.next();
+  await comesTo(next);
+});

@@ -7,7 +7,16 @@ import { createCluster } from '../../session/cluster.ts';
 import type { Session } from '../../session/session.ts';
 import { outageOf, stepFor } from './outage.ts';
 import { Prelude } from './prelude.ts';
-import { isReplay, REPLAY, REPLAY_STEPS, type Replayed, type ReplayStep, type Step, stepsUpTo } from './steps.ts';
+import {
+  isReplay,
+  placeOf,
+  REPLAY,
+  REPLAY_STEPS,
+  type Replayed,
+  type ReplayStep,
+  type Step,
+  stepsUpTo,
+} from './steps.ts';
 
 export interface TourPosition {
   readonly step: Step;
@@ -29,8 +38,8 @@ export interface TourState extends TourPosition {
   readonly before: readonly (TourPosition & { readonly at: number })[];
 }
 
-/** A reader's place after the repair, with the nodes whose plugs they have pulled. */
-export interface Bookmark extends Pick<TourPosition, 'step' | 'picked'> {
+/** A reader's place, with the nodes whose plugs they have pulled. */
+export interface Bookmark extends Pick<TourPosition, 'step' | 'guess' | 'picked'> {
   readonly off: readonly string[];
 }
 
@@ -39,6 +48,7 @@ const FAST: Readonly<Partial<Record<Step, number>>> = { noticing: 12, replacing:
 const HOLDS_AFTER_MS = 25_000;
 /** A frame can show a write before its watch event, from which the trail is made, has been sent. */
 const WATCH_MS = 100;
+const NOTICED_MS = 70_000;
 const REPAIRED_MS = 370_000;
 /** A repair that has not come by then will not come. */
 const GIVES_UP_MS = 12 * 60_000;
@@ -63,10 +73,11 @@ export class Tour {
     else this.#then(() => this.#resume(bookmark));
   }
 
-  /** Undefined until the repair, which is quickly reached again. */
+  /** Undefined while all plugs are in. */
   get bookmark(): Bookmark | undefined {
-    const { step, picked } = this.store.getState();
-    return step === 'replaced' || isReplay(step) ? { step, picked, off: outageOf(this.#live.mirror).off } : undefined;
+    const { step, guess, picked, shown = this.#live } = this.store.getState();
+    const { off } = outageOf(shown.mirror);
+    return step === 'start' || off.length === 0 ? undefined : { step, guess, picked, off };
   }
 
   restart(): void {
@@ -157,11 +168,20 @@ export class Tour {
   }
 
   /** Plays an outage of the same nodes unseen, and goes to the bookmark's step. */
-  async #resume({ step, picked, off }: Bookmark): Promise<void> {
+  async #resume({ step, guess, picked, off }: Bookmark): Promise<void> {
     const { source, mirror } = this.#live;
     await this.#create();
     const since = mirror.now;
     for (const node of off) void source.input(pullingPlug(node));
+    if (step !== 'replaced' && !isReplay(step)) {
+      const isNoticed = placeOf(step) === placeOf('noticed');
+      await this.#pass(since + (isNoticed ? NOTICED_MS : 1));
+      const trail = await this.#trailSince(since);
+      this.#off = off.join();
+      this.#enter({ step: isNoticed ? 'noticed' : stepFor(outageOf(mirror)), guess, since, cutAt: since, trail });
+      this.store.setState({ shown: this.#live });
+      return this.#run();
+    }
     await this.#pass(since + REPAIRED_MS);
     const trail = await this.#trailSince(since);
     if (!hasRepair(trail)) return this.restart();
