@@ -150,7 +150,8 @@ function keepCursorInSight(view: EditorView): () => void {
     const { head } = view.state.selection.main;
     const { top, bottom } = view.lineBlockAt(head);
     const { scrollTop, clientHeight } = scrollDOM;
-    if (top <= scrollTop + view.defaultLineHeight || bottom > scrollTop + clientHeight) scrollToLineAt(view, head);
+    const margin = view.defaultLineHeight;
+    if (top - margin <= scrollTop || bottom + margin > scrollTop + clientHeight) scrollToLineAt(view, head);
   });
   observer.observe(scrollDOM);
   return () => observer.disconnect();

@@ -1,4 +1,5 @@
 import { createStore } from 'zustand/vanilla';
+import { stored } from '../../../kit/stored.ts';
 
 /** What is kept of one lesson. Fields may be added, and none may change its meaning; unknown ones are kept as they are. */
 export interface Learnt {
@@ -77,6 +78,9 @@ function isLearnt(value: unknown): value is Learnt {
     [missed, solved, earned].every(Array.isArray) && [at, stop, moves, score, reviews, dueAt].every(Number.isFinite)
   );
 }
+
+/** For a page that only shows progress, and saves none. */
+export const readProgress = (): void => void takeIn(stored('localStorage', KEY) ?? '');
 
 /** Brings the store and what the browser keeps together: another tab may have learnt something meanwhile. */
 export function keepProgress(): void {

@@ -81,10 +81,12 @@ function useKeptInSight(card: RefObject<HTMLElement | null>, isAtWork: boolean):
     const observer = new ResizeObserver(() => {
       // The tool below grows only as far as the card stays in sight.
       column?.style.setProperty('--card', `${element.offsetHeight}px`);
+      column?.style.setProperty('--above', `${element.offsetTop}px`);
       if (hasActed && element.offsetHeight > height) show();
       height = element.offsetHeight;
     });
     observer.observe(element);
+    if (column?.firstElementChild) observer.observe(column.firstElementChild);
     // On a phone the tool takes room from the page around the column.
     const ofPage = new ResizeObserver(() => column?.closest(AT_WORK_ON_PHONE) && show());
     if (column?.parentElement) ofPage.observe(column.parentElement);

@@ -21,7 +21,7 @@ import { useView } from '../../../session/selectors.ts';
 import type { Session } from '../../../session/session.ts';
 import { openView } from '../../../session/view.ts';
 import { KeepCrop, useCrop } from './crop.ts';
-import { Furniture } from './Furniture.tsx';
+import Furniture from './Furniture.tsx';
 import { Pointers } from './Pointers.tsx';
 import styles from './picture.module.css';
 import { ButtonInPicture, isYourTurn } from './YourTurn.tsx';
