@@ -46,6 +46,7 @@ export default function Suggestions({ isTelling, isBrief }: SuggestionsProps): R
         <button
           key={one.idea}
           type="button"
+          aria-current={address === `idea/${one.idea}/${SHOP_OBJECTS[0]}` || undefined}
           disabled={!isReady || isPreparing}
           onClick={() => void import('./perform.ts').then(({ trySuggestion }) => trySuggestion(session, one))}
         >

@@ -225,7 +225,9 @@ export async function openShop(session: Session, { options, view }: StartOptions
 export async function returnToShop(session: Session, restored: Promise<void>): Promise<void> {
   if (/[?#]/.test(addressNow())) return;
   beginWithFewControls(session);
-  await restored;
+  // While the run is replayed, the cluster that is shown is an empty one.
+  setChoice(session, 'preparing', 'yes');
+  await restored.finally(() => setChoice(session, 'preparing', undefined));
   const { address } = session.view.getState();
   if (!hasFewControls.getState()) return;
   if (address === LEVELS.shop.view) openPicture(session, address, LEVELS.shop.parts, true);

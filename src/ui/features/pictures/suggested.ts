@@ -26,7 +26,7 @@ export const LEVELS = {
 /** What free play suggests: a picture, and the name of the example whose choices it takes. */
 export const SUGGESTED = [
   SHOP,
-  { idea: 'replicas', example: 'deployment', glyph: 'layers' },
-  { idea: 'rollout', example: 'careful', glyph: 'refreshCw' },
+  { idea: 'replicas', example: 'deployment', glyph: 'layers', choices: { shop: 'small' } },
+  { idea: 'rollout', example: 'careful', glyph: 'refreshCw', choices: { shop: 'small' } },
   { idea: 'autoscaling', example: 'rush', glyph: 'chartColumn', choices: { detail: 'simple' } },
 ] as const satisfies readonly Suggested[];
