@@ -43,6 +43,7 @@ const DrawingBar = lazy(() =>
   import('../../features/faults/DrawingBar.tsx').then(({ DrawingBar }) => ({ default: DrawingBar })),
 );
 const ContextMenu = lazy(() => import('./ContextMenu.tsx').then(({ ContextMenu }) => ({ default: ContextMenu })));
+const Furniture = lazy(() => import('../learn/step/Furniture.tsx'));
 const Compare = lazy(() => import('../../features/compare/Compare.tsx').then(({ Compare }) => ({ default: Compare })));
 
 /** The whole page; the embed and the presenter are other arrangements of the same parts. */
@@ -235,7 +236,16 @@ function Stage() {
   const isComparing = useComparison((state) => state.what !== null);
   const hasBreadcrumb = !useMedia(WITH_BREADCRUMB);
   return (
-    <Late resetKey={isComparing}>{isComparing ? <Compare /> : <ClusterDiagram hasBreadcrumb={hasBreadcrumb} />}</Late>
+    <Late resetKey={isComparing}>
+      {isComparing ? (
+        <Compare />
+      ) : (
+        <ClusterDiagram
+          hasBreadcrumb={hasBreadcrumb}
+          renderOver={(scene) => <Late>{scene.live && <Furniture scene={scene} />}</Late>}
+        />
+      )}
+    </Late>
   );
 }
 
