@@ -93,7 +93,10 @@ captions: { node not ready: Noticed. }`,
 });
 
 it('an ExternalName Service shows the name that it stands for', () => {
-  const { last } = built('a', 'run: [kubectl create service externalname db --external-name=db.io]');
+  const { last } = built(
+    'a',
+    'show: [Service/db]\nrun: [kubectl create service externalname db --external-name=db.io]',
+  );
   expect(textOf(last.boxes)).toContain('db.io');
   expect(textOf(last.boxes)).not.toContain('no endpoints');
 });
