@@ -38,6 +38,7 @@ files:
 stops:
   - name: A rush
     view: idea/load/Deployment/default/shop
+    shop: true
     choices: { ratePerUser: '2' }
     edit: autoscaler.yaml
     mark: Replicas

@@ -168,6 +168,7 @@ stops:
   - name: A second policy
     edit: strict.yaml
     speed: 2
+    prepare: [sleep 20]
     intro: A worried colleague has written another policy for the stock pods, in `strict.yaml`. It has no gate at all.
     question:
       ask: One policy lets the shop in. You add a second for the same pods, which allows nothing. Does the shop still get in?

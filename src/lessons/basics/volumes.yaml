@@ -138,6 +138,7 @@ stops:
   - name: Time for an update
     touch: [replace]
     speed: 5
+    prepare: [sleep 10]
     intro: Crashes are not the only danger. Every update of the shop replaces its pod.
     question:
       ask: A pod has a file in an `emptyDir` volume. Its Deployment replaces the pod. Where is the file?

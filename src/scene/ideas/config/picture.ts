@@ -197,7 +197,7 @@ function addCopy(sheet: Sheet, setting: Setting, copy: Copy, area: Rect): void {
         size: sheet.by(23, BODY),
         isBold: true,
       }),
-      text(point(x, area.y + by(52, 84, 43)), setting.key === '' ? `${name}*` : name, {
+      text(point(x, area.y + by(52, 84, 43)), setting.key === '' ? (name ? `${name}*` : 'envFrom') : name, {
         width,
         isMono: true,
         isName: true,
