@@ -12,7 +12,7 @@ import { type PolicyRule, rulesOf } from './network-policies.ts';
 import type { ObjectStore } from './object-store.ts';
 import { podTemplateOf } from './references.ts';
 import { rulesOf as routeRulesOf, routesIn } from './route-rules.ts';
-import { byVariables, ofOnlyBackEnd, throughRegistry, toBackEnds } from './usual-calls.ts';
+import { byPartsOfAddresses, byVariables, ofOnlyBackEnd, throughRegistry, toBackEnds } from './usual-calls.ts';
 
 export type { Guess, Known };
 
@@ -32,6 +32,7 @@ export function guessesIn(store: ObjectStore, known: Known): Guess[] {
     ...byPassword(known),
     ...setUpByJob(known),
     ...byVariables(store, known, called),
+    ...byPartsOfAddresses(known),
     ...behindProxy(store, known, allowed),
     ...toBackEnds(store, known),
     ...throughRegistry(known, called),

@@ -72,6 +72,24 @@ export function byVariables(store: ObjectStore, known: Known, called: ReadonlySe
   });
 }
 
+/** A variable has a part of an address: `SHOP_CART_PORT=8080`, or `CART_SERVICE_NAME=shop-cart`. */
+export function byPartsOfAddresses({ workloads, behind }: Known): Found[] {
+  return workloads.filter(isProgram).flatMap((caller) =>
+    (podTemplateOf(caller)?.spec?.containers ?? [])
+      .flatMap(({ env = [] }) => env)
+      .flatMap(({ name, value = '' }) => {
+        const [, stem = '', part] = /^(?!OTEL|DD_)(\w+?)_(?:(?:SERVICE_)?(PORT)|SERVICE_NAME)$/.exec(name) ?? [];
+        const service = keyOf(
+          'Service',
+          caller.metadata.namespace,
+          part ? stem.toLowerCase().replaceAll('_', '-') : value,
+        );
+        const servers = (stem && behind.get(service)) || [];
+        return servers.some(isProgram) && !servers.includes(caller) ? { caller, service } : [];
+      }),
+  );
+}
+
 const isBackEnd = (one: KubernetesObject): boolean =>
   /(^|-)(api|back-?end|(app|api)-?server)(-deploy(ment)?)?$/.test(one.metadata.name) && roleOf(one) === undefined;
 

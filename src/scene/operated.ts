@@ -47,6 +47,9 @@ export function calledByServer(server: KubernetesObject): string[] {
   const spec = fieldsAt(server, 'spec');
   return [
     ...listAt(spec, 'alerting', 'alertmanagers').flatMap((one) => named(one)),
+    ...listAt(spec, 'configuration', 'zookeeper', 'nodes').flatMap(({ host }) =>
+      named({ name: String(host).replace(/^[^.]*-\d+\.|\..*/g, '') }),
+    ),
     ...named(spec.elasticsearchRef, '-es-http'),
     ...Object.entries(spec).flatMap(([field, reference]) =>
       field.endsWith('ClusterRef') ? named(reference, `-${field.replace('ClusterRef', '').toLowerCase()}`) : [],

@@ -55,7 +55,7 @@ export function networkOf(report: DrillReport, say: Namer): Section {
   });
   const open = [...unprotected, ...keysOf(admitting)];
   const databases = unprotected.filter((key) => standings[key]?.isDatabase && !standings[key].isStandIn);
-  const exposed = when(databases.length, () => words.databases(about(databases, 3)));
+  const exposed = when(databases.length > 0 && otherPolicies.length === 0, () => words.databases(about(databases, 3)));
   const publicStores = databases.filter((key) => publishedWorkloads.includes(key));
   const leaking = when(publicStores.length, () => words.publicStores(about(publicStores, 3)));
   const isForAll = ({ callers }: (typeof allowed)[number]): boolean => callers.length === all - 1 && all > 1;
@@ -139,8 +139,9 @@ export function networkOf(report: DrillReport, say: Namer): Section {
     tone:
       blocked.length + leaking.length > 0 ? 'bad' : open.length > 0 ? 'warn' : unread.length > 0 ? 'unknown' : 'good',
     lead: blocked.length > 0 ? blockedLeadOf(blocked, say) : state,
-    essential: leaking.length + (blocked.length > 0 || isFree ? 1 : 0),
+    essential: unread.length + leaking.length + (blocked.length > 0 || isFree ? 1 : 0),
     rest: [
+      ...unread,
       ...leaking,
       ...(blocked.length > 0 ? [...blocks.slice(0, 2), `${state}.`] : []),
       ...when(isFree, () => words.noPolicy),
@@ -152,7 +153,6 @@ export function networkOf(report: DrillReport, say: Namer): Section {
       ...outside,
       ...when(guarded.length > 0 && guarded.every(isForAll), () => words.withinApp),
       ...when(!isFree && blocked.length === 0, () => outgoing),
-      ...unread,
     ],
   };
   return { title: words.title, answer, items: all > 0 ? items : [], view: `idea/reach/Namespace/${homeOf(report)}` };

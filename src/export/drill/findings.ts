@@ -10,6 +10,7 @@ import {
   outageOf,
   type Survey,
 } from '../../model/drill.ts';
+import { isAside } from '../../model/second-replica.ts';
 import { anyOf } from '../../words/lists.ts';
 import { adviceOf } from './advice.ts';
 import { findingsBeforehand } from './beforehand.ts';
@@ -86,7 +87,8 @@ const workloadsIn = (seen: readonly Sighting[]): string[] => keysOf([...downIn(s
  */
 function harmOf(survey: Survey, seen: readonly [Sighting, ...Sighting[]]): number[] {
   const [{ weakness }, down] = [seen[0], downIn(seen)];
-  const isVital = ({ workload, isLasting }: Downtime): boolean => isLasting && !survey.standings[workload]?.isWorker;
+  const isVital = ({ workload, isLasting }: Downtime): boolean =>
+    isLasting && (!isAside(survey, workload) || survey.standings[workload]?.isDatabase === true);
   return [
     Number(weakness !== 'standIn' && weakness !== 'cache'),
     Number(weakness === 'data'),

@@ -1,8 +1,9 @@
 /** A workload of a larger app: a low card that is as wide as its name. Its Services lie along its top, where calls arrive. */
 
-import type { CronJob, Deployment } from '../../model/api/generated/types.ts';
+import type { CronJob, Deployment, ServicePort } from '../../model/api/generated/types.ts';
 import { roleOf, usersPortOf } from '../../model/app-roles.ts';
 import { splitKey } from '../../model/keys.ts';
+import { webhookServicesIn } from '../../model/webhooks.ts';
 import type { App } from '../apps.ts';
 import { BAD, FAINT, INK, mix, WARN } from '../colours.ts';
 import { BY_ROLE, glyph, PINK } from '../diagram/cards.ts';
@@ -54,7 +55,13 @@ export function compactCard(
   const called = graph.calls.find(
     ({ port, inferred }) => port === main && port.service.spec.ports?.some((one) => one.port === inferred?.port),
   );
-  const ports = main && text(portsText(main, called?.inferred?.port), { size: SMALL, colour: PINK, isBold: true });
+  const ports =
+    main &&
+    text(portsText(main, called?.inferred?.port ?? main.service.spec.ports?.find(isTelling)?.port), {
+      size: SMALL,
+      colour: PINK,
+      isBold: true,
+    });
   const chipWidth = ports ? ports.width + 8 : 0;
   // The width follows the manifests, so that the picture stays still while pods come and go.
   const places =
@@ -64,7 +71,9 @@ export function compactCard(
     (sum, one) => sum + (one ? one.width + 6 : 0),
     schedule ? note(schedule).width : COUNT_ROOM,
   );
-  const facts = hasFacts ? factsOf(app) : [];
+  const isWebhook = (): boolean =>
+    webhookServicesIn(context.store).some((key) => unit.ports.some((port) => port.key === key));
+  const facts = hasFacts ? [...factsOf(app), ...(isWebhook() ? [note(WORDS.large.webhook)] : [])] : [];
   const wanted = Math.max(
     ...facts.map((one) => one.width + 2 * PAD + 2),
     leastWidth,
@@ -141,6 +150,10 @@ function widthOfTiles(context: AppsContext, unit: Unit, graph: CallGraph): numbe
 /** The Service that is published comes first, then the one with the workload's name. */
 const rankOf = ({ service }: Port, { object }: Unit): number =>
   isOpenToOutside(service) ? 0 : service.metadata.name === object.metadata.name ? 1 : 2;
+
+/** No browser calls these, but they are what a webhook or a name server is there for. */
+const isTelling = ({ name = '', port }: ServicePort): boolean =>
+  port === 53 || (port === 443 && name.includes('webhook'));
 
 function portsText({ service }: Port, called?: number): string {
   const { ports = [], type } = service.spec;

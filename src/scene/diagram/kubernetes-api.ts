@@ -6,7 +6,7 @@ import type { GraphBuilder } from './builder.ts';
 import { WORDS } from './text.ts';
 import { fewNames } from './workloads.ts';
 
-const MOST_NAMED = 12;
+const [MOST_NAMED, MOST_CROSSING] = [12, 3];
 
 export function addKubernetesApi(graph: GraphBuilder): void {
   const clients = apiClientsAmong(graph.store, graph.map.workloads);
@@ -22,5 +22,12 @@ export function addKubernetesApi(graph: GraphBuilder): void {
     kind: kinds.length > 0 ? WORDS.api.custom : WORDS.api.granted,
     rows: [{ sign: 'text', name: fewNames(kinds.length > 0 ? kinds : others, MOST_NAMED), isList: true }],
   });
-  for (const { workload } of clients) graph.join(graph.part(keyOfObject(workload)), [api], 'guess');
+  const parts = clients.map(({ workload }) => graph.part(keyOfObject(workload)));
+  const arrows = [...graph.arrows.values()];
+  const joined = parts.filter((part) => arrows.some(({ from }) => from === part));
+  // So many more lines would wind through the whole picture.
+  const told = joined.length > MOST_CROSSING ? joined : [];
+  for (const part of parts)
+    if (told.includes(part)) part.rows.push({ sign: 'text', name: WORDS.api.used });
+    else graph.join(part, [api], 'guess');
 }

@@ -9,20 +9,18 @@ import { boundAccounts } from '../../model/bound-accounts.ts';
 import type { Account, Exposure, WideAccount, WideGrant } from '../../model/drill.ts';
 import { isSystemNamespace, keyOf, splitKey } from '../../model/keys.ts';
 import { idlePoliciesIn, passes, policiesOf, rulesOf, rulingOn } from '../../model/network-policies.ts';
+import { otherPoliciesIn } from '../../model/other-policies.ts';
 import { outsidersOf } from '../../model/outsiders.ts';
 import { type Access, type Permit, POWERS, type Rights, type Verb } from '../../model/pictures/access.ts';
 import { INTERNET, type Reach } from '../../model/pictures/reach.ts';
 import { podTemplateOf } from '../../model/references.ts';
 import { rulesOf as routeRulesOf, routesIn } from '../../model/route-rules.ts';
-import { customObjects } from './blind-spots.ts';
 import { appOf, keyIn, objectAt, podsByWorkload } from './workloads.ts';
 
 /** A pod without labels in a namespace that no policy has in mind. */
 const STRANGER = { metadata: { namespace: 'kube-node-lease', labels: {} }, spec: { containers: [] } };
 
 const EVERYONE = { kind: 'Group', name: 'system:authenticated' } as const;
-
-const OTHER_POLICY = /NetworkPolicy$|^AuthorizationPolicy$|^ServerAuthorization$/;
 
 export function exposureOf(cluster: SimulatedCluster): Exposure {
   const [app, groups] = [appOf(cluster), podsByWorkload(cluster)];
@@ -93,7 +91,7 @@ export function exposureOf(cluster: SimulatedCluster): Exposure {
     idlePolicies: [...new Set(app.map(({ metadata }) => metadata.namespace ?? ''))].flatMap((namespace) =>
       idlePoliciesIn(cluster, namespace).map(keyIn),
     ),
-    otherPolicies: [...new Set(customObjects(cluster).flatMap(({ kind }) => (OTHER_POLICY.test(kind) ? kind : [])))],
+    otherPolicies: otherPoliciesIn(cluster),
     accounts: wideAccountsOf(cluster, users),
     serviceAccounts: accountsOf(cluster, users),
     rolesOfEveryone: (cluster.forPicture({ name: 'rights', about: { who: EVERYONE } }) as Rights | null)?.roles ?? [],

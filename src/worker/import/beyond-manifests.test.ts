@@ -66,6 +66,16 @@ it('finds calls in code and in a Compose file, and keeps the code out of the run
   expect(JSON.stringify(steps)).not.toContain('secret-word');
 });
 
+it('gives the code in an inner folder to the program around it, and reads the kubelet’s variables there', () => {
+  const files = { 'k8s/all.yaml': app('frontend') + app('cache-server') + app('order-api') };
+  const code = {
+    'frontend/Dockerfile': '',
+    'frontend/server/package.json': '',
+    'frontend/server/main.js': 'env.ORDER_API_SERVICE_HOST',
+  };
+  expect(imported(files, code).needs).toMatchObject([{ kind: 'calls', names: ['frontend → order-api'] }]);
+});
+
 it('finds the quoted name of a service in a file that Compose mounts', () => {
   const files = {
     'k8s/all.yaml': app('edge') + app('cart-service') + app('user-service'),

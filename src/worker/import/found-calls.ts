@@ -155,6 +155,9 @@ const CLIENT = /(?:Client|Dial|[cC]onnect(?:ion)?)\w*\((?:(?:name|value) ?= ?)?[
 /** A whole string that can hardly be anything but the name of a service, as in `lookUp("cart-service")`. */
 const SERVICE_NAME = /["']((?:srv|svc)-[a-z-]+|[a-z][a-z\d-]*-(?:service|svc))["']/g;
 
+/** The kubelet sets such a variable for each Service. */
+const SERVICE_VARIABLE = /\b([A-Z][A-Z\d_]+)_SERVICE_HOST\b/g;
+
 function inCode({ repository, workloads, behind, store }: Search, composed: readonly Composed[]): Found[] {
   const { name, files, code = {} } = repository;
   const charts = Object.keys(files).flatMap((path) => (/.\/Chart\.yaml$/.test(path) ? folderOf(path) : []));
@@ -174,6 +177,9 @@ function inCode({ repository, workloads, behind, store }: Search, composed: read
     const [built, another] = composed.filter((one) => contextOf(one) === project);
     const isOnly = project !== '.' || !Object.keys(code).some((path) => projectOf(path) !== '.');
     if (built && !another && isOnly) return built.workloads;
+    // `frontend/server` is a part of the front end, and not the workload `cache-server`.
+    const outer = projectOf(project) ?? '.';
+    if (outer !== '.' && /\/(server|client|app|src)$/.test(project)) return callersIn(outer);
     return isOnly ? namesakesOf(workloads, project === '.' ? name : baseNameOf(project)) : [];
   };
   const mounts = composed.flatMap((one) =>
@@ -205,6 +211,7 @@ function inCode({ repository, workloads, behind, store }: Search, composed: read
       });
       const discovered = [
         ...text.matchAll(CLIENT),
+        ...text.matchAll(SERVICE_VARIABLE),
         ...text.replace(/^.*\b(?:import|require)\b.*/gm, '').matchAll(SERVICE_NAME),
       ].flatMap(([, wanted = '']) =>
         [...behind.keys()]

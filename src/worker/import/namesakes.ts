@@ -29,6 +29,7 @@ export function namesakesOf(workloads: readonly KubernetesObject[], name: string
     (one) => imageOf(one) === stem,
     // A release or a project puts its name in front.
     (_, own) => dashed(own).endsWith(dashed(name)) || dashed(name).endsWith(dashed(own)),
+    (one) => dashed(imageNameOf(podTemplateOf(one)?.spec?.containers[0]?.image)).endsWith(dashed(name)),
     (one) => wanted !== '' && imageOf(one).replace(/ql$/, '') === wanted.replace(/ql$/, ''),
   ];
   for (const test of stem === '' ? [] : tests) {

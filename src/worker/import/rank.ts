@@ -114,7 +114,8 @@ export function restOf(
     const { kind, path, workloads, workloadNames, isBase, isDeclared } = candidate;
     if (workloads === 0 || isDeclared || ASIDE.test(path) || (kind === 'chart' && isBase)) return [];
     // A release or an overlay puts something in front of the names.
-    const isNew = (key: string): boolean => !known.has(key) && !built.some((name) => name.endsWith(nameIn(key)));
+    const isNew = (key: string): boolean =>
+      !known.has(key) && !key.includes('{{') && !built.some((name) => name.endsWith(nameIn(key)));
     const lacked = [...new Set(workloadNames)].filter(isNew);
     for (const key of lacked) known.add(key);
     return lacked.length > 0 ? { path, workloads: kind === 'chart' ? [] : lacked.map(nameIn) } : [];

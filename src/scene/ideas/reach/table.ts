@@ -3,6 +3,7 @@ import { callId } from '../../../model/calls.ts';
 import { doubtsOf } from '../../../model/guessed-calls.ts';
 import { idlePoliciesIn } from '../../../model/network-policies.ts';
 import { storeOf } from '../../../model/object-store.ts';
+import { otherPoliciesIn } from '../../../model/other-policies.ts';
 import { DNS, INTERNET } from '../../../model/pictures/reach.ts';
 import { keyOfObject } from '../../apps.ts';
 import { BAD, CANVAS, GOOD, INK, INVERSE, SOFT, WARN } from '../../colours.ts';
@@ -125,7 +126,9 @@ export function drawTable(sheet: Sheet, target: Party, parties: readonly Party[]
   const isFree = senders.every((party) => wallOf(sheet, party, 'Ingress').length === 0) && !hasEgress;
   const idle = idlePoliciesIn(storeOf(sheet.state), target.namespace).map(({ metadata }) => metadata.name);
   const called = allowed.filter(({ isCalled, pair }) => isCalled && pair.verdict !== 'partly' && !isBlocked(pair));
+  const unread = otherPoliciesIn(storeOf(sheet.state));
   const remarks = [
+    ...(unread.length > 0 ? [TEXT.restUnread(listed(unread))] : []),
     ...(called.length > 0 ? [TEXT.restCalled(called.length)] : []),
     ...(idle.length > 0 ? [TEXT.restIdle(listed(idle), idle.length)] : []),
   ];

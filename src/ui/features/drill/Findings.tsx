@@ -47,8 +47,12 @@ function Card({
   const before = fix?.before ?? rows[0];
   // The requests of a run do not show a lost quorum.
   const isMeasured = finding.weakness !== 'majority';
+  // Where no request reaches them, the lost ones are the cost of other workloads.
+  const isUnreached =
+    !workloads.some((key) => say.isNeeded(key)) && before?.down.some(({ workload }) => workloads.includes(workload));
+  const only = fix?.only ?? (isUnreached ? workloads : undefined);
   const shownOf = (row: DrillRow): DrillRow =>
-    fix?.only ? { ...row, entrances: [], down: row.down.filter(({ workload }) => fix.only?.includes(workload)) } : row;
+    only ? { ...row, entrances: [], down: row.down.filter(({ workload }) => only.includes(workload)) } : row;
   const more = [...why.slice(SHOWN_REASONS), ...victims].join(' ');
   return (
     <div className={styles.finding}>
@@ -66,7 +70,7 @@ function Card({
       </p>
       {before && isMeasured && (
         <div className={styles.runs}>
-          <span>{fix?.only ? PAGE.ownDowntime(fix.only.length) : PAGE.worst(before.failure.kind)}</span>
+          <span>{only ? PAGE.ownDowntime(only.length) : PAGE.worst(before.failure.kind)}</span>
           <Axis />
           <Watch row={before} say={say} label={PAGE.watchFailure} />
           <Strip row={shownOf(before)} survey={survey} />

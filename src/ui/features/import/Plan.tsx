@@ -27,6 +27,7 @@ export function Plan({ plan, choice, onChoice, children }: PropsWithChildren<Cho
   const lacksSome = omissions.some(({ why }) => !HARMLESS.includes(why));
   const isPartial = workloads.length === 0 || lacksSome || rest?.isMost || plan.expected.length > 0;
   const tone = steps.length === 0 ? 'bad' : isPartial ? 'warn' : 'good';
+  const isLackFirst = lacksSome || steps.length === 0;
   const counts = { workloads: workloads.length, objects: objects - workloads.length };
   const leftOut = omissions.length > 0 && (
     <details className={styles.more} open={lacksSome || workloads.length === 0}>
@@ -52,7 +53,7 @@ export function Plan({ plan, choice, onChoice, children }: PropsWithChildren<Cho
       {plan.expected.length > 0 && <p className={styles.aside}>{expectedOf(plan.expected)}</p>}
       {plan.operated.length > 0 && <p className={styles.aside}>{TEXT.operated(someOf(plan.operated))}</p>}
       {children}
-      {steps.length === 0 && leftOut}
+      {isLackFirst && leftOut}
       {needs.length > 0 && (
         <fieldset className={styles.needs}>
           <legend>{TEXT.expects}</legend>
@@ -75,7 +76,7 @@ export function Plan({ plan, choice, onChoice, children }: PropsWithChildren<Cho
           ))}
         </fieldset>
       )}
-      {steps.length > 0 && leftOut}
+      {!isLackFirst && leftOut}
       {steps.length > 0 && (
         <section className={styles.commands} aria-label={TEXT.commands}>
           <h3>{TEXT.commands}</h3>
