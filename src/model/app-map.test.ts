@@ -310,3 +310,15 @@ it('a Job with the labels of a server is not what its Service leads to', () => {
   expect(kindsBehind(server, job, service)).toEqual(['Deployment']);
   expect(kindsBehind(job, service)).toEqual(['Job']);
 });
+
+it('guesses a call from a part of an address, but not from the name under which a program reports', () => {
+  const env = { SHOP_CART_SERVICE_PORT: '80', DNS_SERVICE_NAME: 'names', OTEL_SERVICE_NAME: 'orders' };
+  const { guesses } = mapOf(app('main', { env }), app('shop-cart'), app('names'), app('orders'));
+  expect(guesses.map(({ service }) => service)).toEqual(['Service/default/shop-cart', 'Service/default/names']);
+});
+
+it('lets users enter at the front end where everything has a load balancer, and never guesses a controller', () => {
+  const all = ['web', 'cart', 'orders', 'stock'].map((name) => app(name, { type: 'LoadBalancer' }));
+  expect(mapOf(...all).entrances).toMatchObject([{ service: 'Service/default/web' }]);
+  expect(mapOf(app('source-controller')).entrances).toEqual([]);
+});

@@ -5,7 +5,7 @@ import { isBuiltIn } from '../model/references.ts';
 
 /** Custom resources of these kinds adjust how an app is served or watched, and are no part of its structure. */
 export const EXTRA =
-  /^((Service|AuthorizationPolicy|PeerAuthentication|Pod)Monitor|PrometheusRule|Middleware(TCP)?|Certificate|(Cluster)?Issuer|DestinationRule|(External|Sealed)Secret|(Cluster)?SecretStore|(Back|Front)endConfig|ManagedCertificate|VerticalPodAutoscaler)$/;
+  /^((Service|Pod)Monitor|PrometheusRule|Middleware(TCP)?|Certificate|(Cluster)?Issuer|DestinationRule|AuthorizationPolicy|PeerAuthentication|(External|Sealed)Secret|(Cluster)?SecretStore|(Back|Front)endConfig|ManagedCertificate|VerticalPodAutoscaler)$/;
 
 export const customResourcesIn = (state: ClusterState): KubernetesObject[] =>
   state.kinds().flatMap((kind) => {
