@@ -95,6 +95,10 @@ describe('what cannot be read', () => {
     });
   });
 
+  test('a replacement character in a comment does no harm', () => {
+    expect(parseYaml('# caf\ufffd\na: 1').documents[0]?.value).toEqual({ a: 1 });
+  });
+
   test('another encoding is named', () => {
     const latin = new TextDecoder().decode(Uint8Array.from([97, 58, 10, 32, 98, 58, 32, 0xe9, 10]));
     expect(parseYaml(latin).error?.message).toContain('line 2, column 5: a character could not be read here');

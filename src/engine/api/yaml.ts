@@ -98,7 +98,8 @@ function refusalOf(text: string): YamlError | undefined {
     return { message, line: 1, column: 1 };
   }
   // What a reader puts in the place of bytes that are no UTF-8. kubectl refuses such a file as well.
-  const lost = text.indexOf('\ufffd');
+  // Some charts have that very character in a line of comment, where nothing is lost by it.
+  const lost = text.search(/\ufffd(?<!^ *#.{0,999})/m);
   if (lost < 0) return undefined;
   const why =
     'a character could not be read here: the text was saved in another encoding than UTF-8. Save it as UTF-8.';

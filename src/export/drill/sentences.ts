@@ -252,10 +252,16 @@ export class Sentences {
       return when(own.length, () => sentence({ names: this.names(own, 3), count: own.length }));
     };
     const isCounted = entrances.some(({ isUsed }) => isUsed);
+    const clients = this.#report.exposure.serviceAccounts.flatMap(({ rules, workloads }) =>
+      rules.length > 0 ? workloads : [],
+    );
     const leaders = this.#survey.workloads.filter((key) => this.#survey.standings[key]?.electsLeader);
     return [
       ...when(leaders.length > 0 && rows.some(({ failure }) => failure.kind === 'api-server'), () =>
         TEXT.verdict.leaders(this.names(leaders, 3)),
+      ),
+      ...when(clients.length > 0 && rows.some(({ failure }) => failure.kind === 'api-server'), () =>
+        TEXT.verdict.apiClients(this.names(clients, 3)),
       ),
       ...among(sharingVolumes, TEXT.verdict.sharing),
       ...among(unprobed, TEXT.verdict.unprobed),

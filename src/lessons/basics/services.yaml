@@ -58,9 +58,9 @@ stops:
                     image: orrery/shop:1.1
       - kubectl run client --image=curlimages/curl:8.17.0 -- sleep infinity
       - wait: { pods: all, are: ready, count: 3 }
-      - kubectl exec client -- curl -sS $(kubectl get pods -l app=shop -o jsonpath='{.items[0].status.podIP}'):8080
+      - kubectl exec client -- curl -sS $(kubectl get pods -l app=shop --field-selector spec.nodeName=kind-worker -o jsonpath='{.items[0].status.podIP}'):8080
     let:
-      ip: { pods: app=shop, take: status.podIP }
+      ip: { pods: app=shop, where: { spec.nodeName: kind-worker }, take: status.podIP }
     request: kubectl exec client -- curl -sS -m 3 $ip:8080
     intro: Every pod has its own IP address. Here a pod named `client` has just called a pod of the shop at its address.
     tasks:

@@ -4,6 +4,7 @@ import { gatewayServedBy } from '../../model/api/gateway.ts';
 import { roleOf } from '../../model/app-roles.ts';
 import { splitKey } from '../../model/keys.ts';
 import { isOperated } from '../../model/operated.ts';
+import { webhookServicesIn } from '../../model/webhooks.ts';
 import type { App } from '../apps.ts';
 import { WIRE } from '../colours.ts';
 import { isUnattended } from '../custom-resources.ts';
@@ -89,7 +90,10 @@ const isData = ({ app }: Unit): boolean => app !== undefined && /store|queue/.te
 /** Workloads without lines stand on a tray, beside the others or below them, and are equally wide so that they line up. */
 function compactContent(drawing: Drawing, groups: readonly (readonly Unit[])[], alone: readonly Unit[]): Figure {
   const { context, room } = drawing;
-  const loose = alone.filter((unit) => unit.app && !isEntrance(context)(unit)).sort((a, b) => +isData(a) - +isData(b));
+  const hooks = webhookServicesIn(context.store);
+  const loose = alone
+    .filter((unit) => unit.app && !isEntrance(context)(unit) && !unit.ports.some(({ key }) => hooks.includes(key)))
+    .sort((a, b) => +isData(a) - +isData(b));
   const blocks = groups
     .filter(([first]) => !loose.includes(first as Unit))
     .map((units) => (units.length === 1 ? figureOf(drawing, units[0] as Unit) : layered(drawing, units)));

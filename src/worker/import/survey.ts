@@ -143,7 +143,7 @@ function chartsIn(
       const count = templates.filter((path) => /^kind: *"?(Deployment|\w+Set|CronJob)/m.test(files[path] as string));
       const isValues = (path: string): boolean =>
         path !== resolved(folder, 'values.yaml') &&
-        !/\.json$|(^|\/)\./.test(path) &&
+        !/\.json$|_test\.ya?ml$|(^|\/)\./.test(path) &&
         !COMPOSE_NAME.test(path) &&
         (/values/i.test(path) || (folder !== '.' && isWithin(path, folder)) || /(^|\/)(env\w*|ci)\//.test(path)) &&
         !isOfAnother(path, folder);
