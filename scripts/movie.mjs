@@ -12,7 +12,7 @@ const FRAME_MS = 160;
 const READING_MS = 2_200;
 
 async function play(page) {
-  for (const name of [/kind-worker2(?!\d)/, /^About a minute/, /^Wait and see/]) {
+  for (const name of [/^Pull the plug of kind-worker2(?!\d)/, /^About a minute/, /^Wait and see/]) {
     const button = page.getByRole('button', { name });
     await button.waitFor();
     await page.waitForTimeout(READING_MS);

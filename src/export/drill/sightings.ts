@@ -52,6 +52,8 @@ export function sightingsIn({ survey, rows }: DrillReport): Sighting[] {
   const fragile = keysOf(survey.storage.filter(isFragile));
   const played = (keys: readonly string[]): string[] =>
     keys.filter((key) => !fragile.includes(key) && rows.some(({ failure }) => failure.target === key));
+  const hasFinished = (key: string): boolean =>
+    !rows.some(({ failure, unfinished }) => failure.target === key && unfinished);
   const isInterrupted = (key: string): boolean =>
     rows.some(({ causes }) =>
       causes.some(({ workload, why }) => workload === key && /recreate|no-surge|published/.test(why)),
@@ -75,7 +77,9 @@ export function sightingsIn({ survey, rows }: DrillReport): Sighting[] {
       ),
       // The strategy Recreate would not free a claim that another pod holds.
       ...ofApp(
-        played(survey.sharingVolumes).filter((key) => !survey.shared.some(({ workloads }) => workloads.includes(key))),
+        played(survey.sharingVolumes)
+          .filter(hasFinished)
+          .filter((key) => !survey.shared.some(({ workloads }) => workloads.includes(key))),
         'sharing',
       ),
       ...ofApp(played(survey.unprobed), 'graceful'),
