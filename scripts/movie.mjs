@@ -55,7 +55,7 @@ const browser = await chromium.launch(launchOptions());
 try {
   const page = await browser.newPage({ serviceWorkers: 'block', viewport: WINDOW });
   await page.goto(`http://127.0.0.1:${server.address().port}/index.html`);
-  await page.getByRole('button', { name: /kind-worker2(?!\d)/ }).waitFor();
+  await page.getByRole('button', { name: /^Pull the plug of kind-worker2(?!\d)/ }).waitFor();
   const frames = await framesOf(page);
   await page.goto('about:blank');
   let pixels;
