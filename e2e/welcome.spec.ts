@@ -23,7 +23,7 @@ test('the suggestions act on one and the same shop, also beside the terminal', a
   await suggestions.getByRole('button', { name: /^Delete a pod/ }).click();
   await expect(page.locator('.react-flow')).toContainText('Keeps comparing the two');
   await expect(button(page, /^1 fault/)).toBeVisible();
-  await suggestions.getByRole('button', { name: /^Release an update Plugs your nodes back in/ }).click();
+  await suggestions.getByRole('button', { name: /^Release an update Your nodes get their power back/ }).click();
   await expect(page.locator('.react-flow')).toContainText(/(Pods of|now run) 1\.1/, { timeout: 60_000 });
   await suggestions.getByRole('button', { name: /^Send a crowd/ }).click();
   await expect(page.locator('.react-flow')).toContainText('30 requests a second', { timeout: 60_000 });
