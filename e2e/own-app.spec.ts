@@ -123,3 +123,21 @@ test('a repository is imported with the overlay that is chosen, and says why it 
   await dialog.getByRole('button', { name: 'Show the app' }).click();
   await expect(page).toHaveURL(/view=apps/);
 });
+
+test('a second repository takes the place of the first', async ({ page }, info) => {
+  await page.goto('index.html?speed=10');
+  const dialog = page.getByRole('dialog');
+  for (const name of ['first', 'second']) {
+    const folder = info.outputPath(name);
+    mkdirSync(folder, { recursive: true });
+    writeFileSync(`${folder}/all.json`, list(dumped(name, [])));
+    const chooser = page.waitForEvent('filechooser');
+    await page.getByRole('button', { name: /^Import a repository/ }).click();
+    await (await chooser).setFiles(folder);
+    if (name === 'second') await expect(dialog.getByRole('checkbox', { name: /imported before/ })).toBeChecked();
+    await dialog.getByRole('button', { name: 'Import', exact: true }).click();
+    await expect(page.locator(`[data-part="Deployment/default/${name}"]`)).toBeVisible();
+    await expect(dialog).toBeHidden();
+  }
+  await expect(page.locator('[data-part="Deployment/default/first"]')).toHaveCount(0);
+});

@@ -28,6 +28,7 @@ try {
     await page.screenshot({ path: `public/previews/${idea}.png` });
     await card.evaluate((element) => element.remove());
   }
+  if (done.size === 0) throw new Error('dist/ has no gallery. Run "npm run build" first.');
   console.log(`${done.size} pictures are in public/previews.`);
 } finally {
   await browser.close();

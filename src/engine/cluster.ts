@@ -46,6 +46,7 @@ export type { Act, Outcome } from '../model/act.ts';
 export type { RestRequest, RestResponse } from '../model/api/rest.ts';
 export type * from '../model/cluster.ts';
 export type { SchedulingDecision } from '../model/views/scheduler.ts';
+export { encodeBase64 } from './api/base64.ts';
 export type { WatchEvent } from './api/client/messages.ts';
 export { outlineOf, readManifests } from './api/manifests.ts';
 export { lineOfField, parseYaml } from './api/yaml.ts';

@@ -47,10 +47,12 @@ export async function correct(replay: Replay, given: Corrections): Promise<void>
         flag,
         'workload',
       );
-      const { workload, calls } = callers.find((one) => one.key === key) as Caller;
+      const { workload, calls, others } = callers.find((one) => one.key === key) as Caller;
       // A call may lead to a Service that does not exist.
       const known = new Set([
         ...servicesIn(replay),
+        // A workload may have the name of a Service that does not select it.
+        ...others.filter((one) => !replay.state.object(one.replace(/^\w+/, 'Service'))),
         ...calls.flatMap(({ target }) => (target.includes('/') ? target : [])),
       ]);
       const target = /^[\w-]+(\.[\w-]+)+(:\d+)?$/.test(to) ? to : oneOf([...known], to, flag, 'Service');

@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { KubernetesObject } from './api/object.ts';
 import { appMapOf } from './app-map.ts';
 import { roleOf } from './app-roles.ts';
+import { doubtsOf } from './guessed-calls.ts';
 import type { ObjectStore } from './object-store.ts';
 import { callsBackOf, startOrderOf } from './side-calls.ts';
 import { databaseIn } from './workload-data.ts';
@@ -49,6 +50,9 @@ describe('calls', () => {
     ['DB', 'jdbc:postgresql://pg.eu.rds.amazonaws.com/d', ['outside pg.eu.rds.amazonaws.com:5432']],
     ['PAY_URL', 'https://key@api.stripe.com/v1', ['outside api.stripe.com:443']],
     ['DB_HOST', '"db"', ['db']],
+    ['SEARCH', "[{'host': 'db'}]", ['db']],
+    ['SETTINGS_SITEURL', 'https://chat.acme.com', []],
+    ['GATEWAY_URL', 'https://api.example.com', ['outside api.example.com:443']],
     ['AMQP_VIRTUAL_HOST', 'orders', []],
     ['CI_HOST', 'https://xxxxxxx', []],
     ['UPSTREAM', 'http://db:80$request_uri', ['db']],
@@ -321,4 +325,34 @@ it('lets users enter at the front end where everything has a load balancer, and 
   const all = ['web', 'cart', 'orders', 'stock'].map((name) => app(name, { type: 'LoadBalancer' }));
   expect(mapOf(...all).entrances).toMatchObject([{ service: 'Service/default/web' }]);
   expect(mapOf(app('source-controller')).entrances).toEqual([]);
+});
+
+it('doubts a call whose only address is in a variable that the callee has too', () => {
+  const env = { FILER_ADDR: 'filer:80' };
+  const map = mapOf(
+    app('filer', { env }),
+    app('volume', { env }),
+    app('sync', { env, container: { args: ['--from=$(FILER_ADDR)'] } }),
+  );
+  expect([...doubtsOf(map).likely]).toEqual(['Deployment/default/volume>Service/default/filer']);
+});
+
+it.each([
+  ['echo "See https://docs.acme.com"', []],
+  ["sed -i '\\=https://old.acme.com/=d' api.yml", []],
+  ['echo "https://pay.acme.com" > /etc/upstream', ['outside pay.acme.com:443']],
+])('knows whether the script %s leads to a call', (line, targets) => {
+  expect(targetsOf({ container: { command: ['sh', '-c', line] } })).toEqual(targets);
+});
+
+it('does not take the placeholder for the app’s own domain for an outside host', () => {
+  const env = { GATEWAY_URL: 'https://shop.example.com', SMTP_HOST: 'mail.example.com' };
+  expect(mapOf(app('shop-worker', { env })).outside.map(({ host }) => host)).toEqual(['mail.example.com']);
+});
+
+it('guesses a call to a queue from a shared password, also for a workload that is known to call a database', () => {
+  const password = { name: 'MQ_PASS', valueFrom: { secretKeyRef: { name: 'mq', key: 'password' } } };
+  const api = app('api', { container: { env: [password, { name: 'DB_HOST', value: 'db' }] } });
+  const { guesses } = mapOf(api, app('db'), app('message-broker', { container: { env: [password] } }));
+  expect(guesses).toEqual([{ from: 'Deployment/default/api', service: 'Service/default/message-broker' }]);
 });

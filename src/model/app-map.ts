@@ -125,7 +125,8 @@ export function entrancesIn(store: ObjectStore, known: Known = knownOf(store, wo
     if (routed.length > 0 && /ingress|gateway-system|nginx-gateway/.test(key)) return [];
     const how = type === 'LoadBalancer' || type === 'NodePort' ? type : (said ?? 'guess');
     // People reach a controller through the Kubernetes API.
-    if (how === 'guess' && /(controller(-manager)?|operator)$/.test(workload.metadata.name)) return [];
+    if (how === 'guess' && /(controller(-manager)?|operator|watcher|autoscaler|injector)$/.test(workload.metadata.name))
+      return [];
     if (how === said && routed.some((one) => one.service === key)) return [];
     return { key, service: key, port, how } as const;
   });

@@ -34,7 +34,7 @@ const ROLES = {
     'otel otelcol opentelemetry collector jaeger zipkin tempo loki prometheus alertmanager grafana kibana statsd datadog wavefront fluentd fluent-bit logstash promtail alloy tracing telemetry metrics exporter',
   ),
   store: anyWord(`${DATABASES} memcached dragonfly seaweedfs rustfs blobstore`),
-  queue: anyWord(`${BROKERS} nats mosquitto emqx`),
+  queue: anyWord(`${BROKERS} nats mosquitto emqx message-broker`),
   load: anyWord('loadgenerator loadgen load-generator load-test loadtest locust k6 bot virtual-customer'),
   front: anyWord(
     'frontend front-end front(?!\\d) storefront web webapp webui www ui gateway proxy nginx portal public-api bff',
@@ -89,7 +89,8 @@ export function roleOf(object: KubernetesObject): Role | undefined {
   return byName ?? (byImage === 'front' || FACADE.test(image) ? undefined : byImage);
 }
 
-const NOT_FOR_USERS = /metrics|webhook|admission|health|probe|prometheus|telemetry|otlp|gossip|peer|raft|dns|ssh/;
+const NOT_FOR_USERS =
+  /metrics|webhook|admission|health|probe|prometheus|telemetry|otlp|gossip|peer|raft|dns|ssh|prof|debug|jmx/;
 /** Envoy's usual port. Above it, servers mostly speak a protocol of their own. */
 export const HIGHEST_WEB_PORT = 10_000;
 export const SERVER_PORTS = [22, 53, 1433, 2379, 3306, 4222, 4317, 4318, 5432, 5672, 6379, 9042, 9092, 11_211, 27_017];

@@ -12,7 +12,7 @@ function storeWith(apps: Record<string, Record<string, string>>): ObjectStore {
     return [
       { apiVersion: 'apps/v1', kind: 'Deployment', metadata, spec: { template } },
       { apiVersion: 'v1', kind: 'Service', metadata, spec: { selector: labels, ports: [{ port: 80 }] } },
-    ];
+    ].slice(0, name === 'worker' ? 1 : 2);
   });
   return {
     get: (kind, _, name) => objects.find((one) => one.kind === kind && one.metadata.name === name),
@@ -50,4 +50,16 @@ it('a feature that is turned off, and telemetry that is not deployed, make no ca
   const api = { SEARCH_ENABLED: 'false', SEARCH_HOST: 'search', TRACES_URL: 'http://tempo:4317', DB_HOST: 'db' };
   expect(shown(callersIn(storeWith({ api, search: {} }), {})[0] as Caller)).toEqual(['db']);
   expect(shown(callersIn(storeWith({ api, tempo: {} }), {})[0] as Caller)).toEqual(['tempo', 'db']);
+});
+
+it('a call to a workload without a Service is added, survives another edit, and is taken back', () => {
+  const store = storeWith({ api: {}, worker: {}, cache: {} });
+  let edits: Annotations = {};
+  const api = (): Caller => callersIn(store, { 'Deployment/default/api': edits })[0] as Caller;
+  expect(api().others).toEqual(['Service/default/cache', 'Deployment/default/worker']);
+  for (const target of api().others.toReversed()) edits = annotationsFor(store, api().workload, target, true);
+  expect(edits).toMatchObject({ 'kube-orrery/pod-calls': 'worker', 'kube-orrery/calls': 'cache' });
+  expect(shown(api())).toEqual(['cache', 'worker']);
+  edits = annotationsFor(store, api().workload, 'Deployment/default/worker', false);
+  expect(shown(api())).toEqual(['cache']);
 });

@@ -1,4 +1,5 @@
-/** The reader adds and hides calls. The result is two annotations on the caller, or one on a Service that users call. */
+/** The reader adds and hides calls. The result is annotations on the caller, or one on a Service that users call. */
+
 import type { Annotations } from './annotating.ts';
 import type { KubernetesObject } from './api/object.ts';
 import { type AppMap, appMapOf, ENTRANCE, FOUND_ENTRANCE, workloadsIn } from './app-map.ts';
@@ -8,6 +9,7 @@ import { doubtsOf } from './guessed-calls.ts';
 import { keyOf, splitKey } from './keys.ts';
 import type { ObjectStore } from './object-store.ts';
 import { outsideHostsOf } from './outside-calls.ts';
+import { namesWorkload, POD_CALLS, podCallsOf } from './pod-calls.ts';
 
 /** By the key of a workload or a Service. */
 export type CallEdits = Readonly<Record<string, Annotations>>;
@@ -17,12 +19,12 @@ export interface Caller {
   /** With the edits. */
   readonly workload: KubernetesObject;
   readonly calls: readonly Callee[];
-  /** The keys of the Services that it could call, too. */
+  /** The keys of the Services that it could call too, and of the workloads that have none. */
   readonly others: readonly string[];
 }
 
 export interface Callee {
-  /** The key of a Service, or an outside host. */
+  /** The key of a Service or a workload, or an outside host. */
   readonly target: string;
   /** The variable, file or annotation that has its address. */
   readonly evidence?: string;
@@ -71,6 +73,8 @@ export function usersIn(store: ObjectStore, edits: CallEdits): Pick<Caller, 'cal
 export function callersIn(store: ObjectStore, edits: CallEdits): Caller[] {
   const map = mapAfter(store, edits);
   const { doubtful, likely } = doubtsOf(map);
+  const served = new Set([...map.behind.values()].flat());
+  const unserved = map.workloads.filter((one) => !served.has(one) && !one.kind.endsWith('Job')).map(keyIn);
   return map.workloads.map((workload) => {
     const key = keyIn(workload);
     const isOwn = ({ from }: { readonly from: string }): boolean => from === key;
@@ -84,6 +88,7 @@ export function callersIn(store: ObjectStore, edits: CallEdits): Caller[] {
       }),
       ...map.outside.filter(isOwn).map(({ host, source }) => ({ target: host, evidence: source.text })),
       ...map.guesses.filter(isOwn).map(({ service }) => ({ target: service, isGuess: true })),
+      ...podCallsOf(workload, map.workloads).map((one) => ({ target: keyIn(one), evidence: POD_CALLS })),
     ];
     const others = [...map.behind].flatMap(([service, behind]) =>
       behind.includes(workload) ||
@@ -92,14 +97,16 @@ export function callersIn(store: ObjectStore, edits: CallEdits): Caller[] {
         ? []
         : service,
     );
-    return { key, workload, calls, others };
+    const direct = unserved.filter((one) => one !== key && !calls.some(({ target }) => target === one));
+    return { key, workload, calls, others: [...others, ...direct] };
   });
 }
 
 /** How a workload in the namespace `own` writes a target. */
 export function hostFor(target: string, own = 'default'): string {
-  const { namespace, name } = splitKey(target);
-  return !target.startsWith('Service/') ? target : namespace === own ? name : `${name}.${namespace}.svc`;
+  if (!/^[A-Z]\w+\//.test(target)) return target;
+  const { kind, namespace, name } = splitKey(target);
+  return namespace === own ? name : `${name}.${namespace}${kind === 'Service' ? '.svc' : ''}`;
 }
 
 /** Lets a workload make a call, or not. Taking back an earlier edit leaves no entry. */
@@ -116,6 +123,9 @@ export function annotationsFor(
       ? keyOf('Service', ...named) === target
       : hostIn(entry) === hostIn(target);
   };
+  const callee = workloadsIn(store).find((one) => keyIn(one) === target);
+  const direct = listedIn(workload, POD_CALLS).filter((one) => !callee || !namesWorkload(one, callee, own));
+  if (callee && isMade) direct.push(hostFor(target, own));
   const lists = new Map(
     [ADDED_CALLS, HIDDEN_CALLS].map((name) => [name, listedIn(workload, name).filter((one) => !isIt(one))]),
   );
@@ -125,6 +135,9 @@ export function annotationsFor(
     inferCalls(store, plain).some(({ service }) => service === target) ||
     outsideHostsOf(store, plain).some(({ host }) => host === hostIn(target));
   const isTakenBack = isFound === isMade && listedIn(workload, isMade ? HIDDEN_CALLS : ADDED_CALLS).some(isIt);
-  if (!isTakenBack) lists.get(isMade ? ADDED_CALLS : HIDDEN_CALLS)?.push(hostFor(target, own));
+  if (!isTakenBack && !callee) lists.get(isMade ? ADDED_CALLS : HIDDEN_CALLS)?.push(hostFor(target, own));
+  // An edit replaces the one before it, which may have emptied the saved list.
+  const saved = store.get(workload.kind, own, workload.metadata.name) ?? workload;
+  if (direct.length + listedIn(saved, POD_CALLS).length > 0) lists.set(POD_CALLS, direct);
   return Object.fromEntries([...lists].map(([annotation, list]) => [annotation, list.join(',') || null]));
 }

@@ -1,6 +1,6 @@
 /** Calls that no address confirms: those that a NetworkPolicy allows by name, and those that names or a shared password suggest. */
 
-import type { NetworkPolicy, Pod, Service } from './api/generated/types.ts';
+import type { Container, EnvVar, NetworkPolicy, Pod, Service } from './api/generated/types.ts';
 import type { KubernetesObject } from './api/object.ts';
 import { selects } from './api/selectors.ts';
 import { portsOf } from './api/service-pods.ts';
@@ -124,18 +124,20 @@ const passwordsOf = (workload: KubernetesObject): string[] =>
       ref && /pass/i.test(name) ? `${workload.metadata.namespace}/${ref.name}/${ref.key}` : [],
     );
 
-/** Whoever is given the password of one store, and is not known to call any, most likely logs in there. */
+/** Whoever is given the password of one store or queue, and is not known to call any other, most likely logs in there. */
 function byPassword({ workloads, behind, calls }: Known): Found[] {
   const stores = [...behind].flatMap(([service, [store]]) =>
-    store && roleOf(store) === 'store' ? { service, store, passwords: passwordsOf(store) } : [],
+    store && /store|queue/.test(roleOf(store) ?? '') ? { service, store, passwords: passwordsOf(store) } : [],
   );
-  const services = new Set(stores.map(({ service }) => service));
-  const settled = new Set(calls.flatMap(({ from, service }) => (services.has(service) ? from : [])));
+  const roles = new Map(stores.map(({ service, store }) => [service, roleOf(store)]));
+  const settled = new Set(calls.map(({ from, service }) => [from, roles.get(service)].join()));
   return workloads.flatMap((caller) =>
     passwordsOf(caller).flatMap((password) => {
       const [first, ...others] = stores.filter(({ passwords }) => passwords.includes(password));
       const isClear = first && first.store !== caller && others.every(({ store }) => store === first.store);
-      return isClear && !settled.has(keyIn(caller)) ? { caller, service: first.service } : [];
+      return isClear && !settled.has([keyIn(caller), roleOf(first.store)].join())
+        ? { caller, service: first.service }
+        : [];
     }),
   );
 }
@@ -196,7 +198,7 @@ function behindProxy(store: ObjectStore, { workloads, behind, calls }: Known, al
 export interface Doubts {
   /** Each as its `callId`. */
   readonly doubtful: ReadonlySet<string>;
-  /** A front end that gets the addresses of all the other programs calls some of them, but need not call each. */
+  /** These are drawn in any case. A front end that gets the addresses of all the other programs need not call each. */
   readonly likely: ReadonlySet<string>;
   /** The names of their ConfigMaps, if the calls are so many that they would bury the others in a picture. */
   readonly lists: readonly string[];
@@ -232,11 +234,12 @@ export function doubtsOf({ workloads, behind, calls }: Known): Doubts {
     ({ service }) =>
       calleesOf(service).every(isOfApp) && !(KEEPS_DATA.test(splitKey(service).name) && !behind.has(service)),
   );
+  const fronts = workloads.filter((one) => roles.get(keyIn(one)) === 'front' && mayServeWeb(one)).map(keyIn);
   const doubtful = [
     ...(areOwned ? ofOthers : []),
     ...toApps.filter(
       ({ from, source: { configMap } }) =>
-        (listed.has(configMap + from) || directories.includes(configMap)) && roles.get(from) !== 'front',
+        (listed.has(configMap + from) || directories.includes(configMap)) && !fronts.includes(from),
     ),
   ];
   const lists =
@@ -245,7 +248,10 @@ export function doubtsOf({ workloads, behind, calls }: Known): Doubts {
   const ordered = calls.filter(({ source }) => source.in === 'repository' && source.text.includes(BY_ORDER));
   return {
     doubtful: idsOf([...doubtful, ...ordered, ...bySharedFiles({ workloads, behind, calls })]),
-    likely: idsOf(toApps.filter(({ source }) => lists.includes(source.configMap ?? ''))),
+    likely: idsOf([
+      ...toApps.filter(({ source }) => lists.includes(source.configMap ?? '')),
+      ...bySharedVariables({ workloads, behind, calls }),
+    ]),
     lists,
   };
 }
@@ -265,4 +271,26 @@ function bySharedFiles({ workloads, behind, calls }: Known): Known['calls'] {
       behind.get(call.service)?.some((one) => (roleOf(one) ?? 'front') === 'front') &&
       !workloads.some((one) => keyIn(one) === call.from && roleOf(one) === 'front'),
   );
+}
+
+/** A variable that even the callee has is one that a chart gives to all. Any other mention of the address confirms the call. */
+function bySharedVariables({ workloads, behind, calls }: Known): Known['calls'] {
+  const containersIn = (one?: KubernetesObject): readonly Container[] =>
+    (one && podTemplateOf(one)?.spec?.containers) ?? [];
+  const isIn = (workload: KubernetesObject, { name, value }: EnvVar): boolean =>
+    containersIn(workload).some(({ env }) => env?.some((one) => one.name === name && one.value === value));
+  const byKey = new Map(workloads.map((one) => [keyIn(one), one]));
+  return calls.filter(({ from, service, host, source }) => {
+    const [caller, [callee] = []] = [byKey.get(from), behind.get(service)];
+    if (source.in !== 'env' || !caller || !callee) return false;
+    const own = containersIn(caller);
+    const naming = own.flatMap(({ env = [] }) => env.filter(({ value }) => value?.includes(host)));
+    if (naming.length === 0 || !naming.every((one) => isIn(callee, one))) return false;
+    const lines = own.flatMap(({ command = [], args = [] }) => [...command, ...args]).join(' ');
+    return (
+      (roleOf(callee) ?? 'front') === 'front' &&
+      roleOf(caller) !== 'front' &&
+      ![splitKey(service).name, ...naming.map(({ name }) => name)].some((word) => lines.includes(word))
+    );
+  });
 }

@@ -71,6 +71,7 @@ export interface Need {
     | 'entrances'
     | 'versions'
     | 'kubeVersion'
+    | 'tooling'
     | 'file'
     | 'siblings'
     | 'subcharts'

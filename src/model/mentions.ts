@@ -16,7 +16,7 @@ const AFTER_SCHEME = /([a-z]{1,12}):\/\/(?:[^\s/@]*@)?$/i;
 const AFTER_CLIENT =
   /(?:\b(?:curl|wget|nc|ping|nslookup|dig|telnet)\s(?:[^;|&\n]*\s)?|\s-h\s+|host(?:name)?["']?\s*[=:,> ]\s*["']?)$/i;
 /** In a connection string such as `Server=db;User=shop`. */
-const AFTER_KEY = /\b(?:host|server|data source|addr(?:ess)?) ?= ?['"]?(?:tcp:)?$/i;
+const AFTER_KEY = /\b(?:host|server|data source|addr(?:ess)?)['"]? ?[=:] ?['"]?(?:tcp:)?$/i;
 /** `address: db`, `"brokers": ["one", "two"]`, a list below `hosts:`, and nginx's `server api;`. */
 const AFTER_SETTING =
   /(?:(?:addr(?:ess(?:es)?)?|hosts|(?:server|endpoint|broker|upstream|seed|ur[li])s?)["']? ?(?:=>?|:)[\s["']*(?:- +[\w.:"'-]+\s+|[\w.:-]+["']?, ?["']?)*(?:- +["']?)?|(?:[\n{]\s*server|_pass|reverse_proxy) +)$/i;
@@ -68,9 +68,10 @@ export function* mentionsIn(text: string, name: string, where: string): Generato
     const isComplete = value[index + word.length] !== ':';
     const isLookedUp = OF_RECORD.test(word) || /dns(?:\+|:\/{3})$/.test(before);
     if (before.endsWith('/') && !isInUrl && !isLookedUp) continue;
-    // A file has examples, so a name in it is never certain.
+    // A file has examples, so only the full name of a database is certain there.
     const isNamedAsHost = NAMES_A_HOST.test(name) || (NAMES_A_SERVER.test(name) && KEEPS_DATA.test(host));
-    const isCertain = where !== 'file' && (isSpelledOut || isInUrl || (isWhole && isNamedAsHost));
+    const isCertain =
+      where === 'file' ? isSpelledOut && KEEPS_DATA.test(host) : isSpelledOut || isInUrl || (isWhole && isNamedAsHost);
     const isLikely = isWhole
       ? MAY_NAME_A_HOST.test(name) || isVariableFor(host, name)
       : (isVariable ? AFTER_KEY : AFTER_CLIENT).test(before);

@@ -1,7 +1,10 @@
 /** The hosts outside the cluster that a workload's settings name. They are drawn, and never called. */
+import type { KubernetesObject } from './api/object.ts';
+import { containersOf, type Template } from './api/pod-template.ts';
 import { KEEPS_DATA } from './app-roles.ts';
 import { type CallSource, HIDDEN_CALLS, hostIn, hostsNamedBy, listedIn, serviceNamed } from './calls.ts';
 import type { ObjectStore } from './object-store.ts';
+import { podTemplateOf } from './references.ts';
 import { remembered } from './remembered.ts';
 import { routesIn, rulesOf } from './route-rules.ts';
 
@@ -19,7 +22,7 @@ const ADDRESS = /^(?!0\.|127\.|255\.)(?:\d{1,3}\.){3}\d{1,3}$/;
 const INSIDE = /(?:\.svc|(?:^|\.)cluster\.local|\.localhost)$/;
 /** These say where the app itself is found, or are links for its users' browsers. */
 const NAMES_NO_CALL =
-  /public|external|advertis|redirect|callback|cors|domain|audience|logo|docs|homepage|website|(?:^|_)(?:root|site|app|web|ui|front|frontend|nextauth)_(?:base_)?(?:url|host)|^(?:base_url|url|host|hostname|server_name)=/i;
+  /public|external|advertis|redirect|callback|cors|domain|audience|logo|docs|homepage|website|trusted|(?:^|_)site_?(?:[a-z]+_)?(?:url|host)|(?:^|_)(?:root|app|web|ui|front|frontend|nextauth)_(?:base_)?(?:url|host)|^(?:base_url|url|host|hostname|server_name)=/i;
 
 /** What charts have in the place of the app's own domain. */
 const PLACEHOLDER = /^(?:example\.(?:com|org)|[^.]+\.local)$/;
@@ -36,22 +39,44 @@ export const hasArrows = (host: OutsideHost, callers: number, calls: number): bo
 export const outsideHostsOf = remembered((store, workload): OutsideHost[] => {
   const hidden = listedIn(workload, HIDDEN_CALLS).map(hostIn);
   const found = new Map<string, OutsideHost>();
-  for (const { host, port, scheme, source } of hostsNamedBy(store, workload)) {
+  const named = [...hostsNamedBy(store, workload)];
+  const isOwn = (host: string): boolean =>
+    named.some((one) => one.host === host && saysOwnAddress(one)) || isNamedAfter(workload, host);
+  for (const { host, port, scheme, source } of named) {
     if (INSIDE.test(host) || serviceNamed(store, host, workload.metadata.namespace ?? 'default')) continue;
     const [setting = ''] = source.text.split(/[=:]/);
     const isHost = DOMAIN.test(host) || ADDRESS.test(host);
     // A file is full of links to documentation.
     const isLink = source.in === 'file' && port === undefined && (scheme === undefined || scheme.startsWith('http'));
-    const isOwn =
-      source.in === 'env' &&
-      (NAMES_NO_CALL.test(`${setting}=`) || (PLACEHOLDER.test(host) && !keepsData({ host, source })));
-    if (source.in !== 'annotation' && (!isHost || isLink || isOwn)) continue;
+    const isCalled = (): boolean =>
+      !saysOwnAddress({ host, source }) &&
+      (keepsData({ host, source }) || !host.includes('example') || !isOwn(host)) &&
+      (source.in !== 'command' || !isOnlyText(workload, host));
+    if (source.in !== 'annotation' && (!isHost || isLink || !isCalled())) continue;
     const one = source.secret ? { host: setting, source: { ...source, text: setting } } : { host, port, source };
     if (hidden.includes(host) || hidden.includes(one.host) || found.has(one.host)) continue;
     if (source.in === 'annotation' || !routedHosts(store).includes(host)) found.set(one.host, one);
   }
   return [...found.values()];
 });
+
+const saysOwnAddress = ({ host, source }: OutsideHost): boolean =>
+  source.in === 'env' &&
+  (NAMES_NO_CALL.test(source.text.replace(/=.*/, '=')) || (PLACEHOLDER.test(host) && !keepsData({ host, source })));
+
+/** As `shop.example.com` is for `shop-worker`. */
+const isNamedAfter = ({ metadata }: KubernetesObject, host: string): boolean =>
+  metadata.name.startsWith(`${host.split('.')[0]}-`);
+
+/** A comment, a message for people, or what `sed` deletes. */
+const TEXT_LINE = /^\s*(?:#|(?:echo|printf) [^>|;&(`]*$|sed .*\Wd["'])/;
+
+function isOnlyText(workload: KubernetesObject, host: string): boolean {
+  const lines = containersOf(podTemplateOf(workload) as Template)
+    .flatMap(({ command = [], args = [] }) => [...command, ...args].join('\n').split('\n'))
+    .filter((line) => line.includes(host));
+  return lines.length > 0 && lines.every((line) => TEXT_LINE.test(line));
+}
 
 const routedHosts = (store: ObjectStore): string[] =>
   routesIn(store).flatMap((route) => rulesOf(route).flatMap(({ host }) => host ?? []));

@@ -17,7 +17,7 @@ export const isLitter = (name: string): boolean =>
   /^(\.git|\.DS_Store|\._.*|__MACOSX|Thumbs\.db|desktop\.ini|node_modules|\.terraform|\.venv|__pycache__)$/.test(name);
 
 /** Hidden folders hold the settings of tools, except for those that are named for deployment. */
-const NOT_DEPLOYED =
+export const NOT_DEPLOYED =
   /(^|\/)(\.(?!k8s|kube|helm|deploy|infra|ops)[^/]*|vendor\/.*|[^/]*[-.]lock\.\w+|(package|tsconfig|composer)\.json)(\/|$)/;
 
 export const folderOf = (path: string): string => (path.includes('/') ? path.slice(0, path.lastIndexOf('/')) : '.');
@@ -48,7 +48,7 @@ const stemOfExample = (path: string): string | undefined =>
 export const exampleOf = (wanted: string, paths: readonly string[]): string | undefined =>
   paths.find((path) => folderOf(path) === folderOf(wanted) && stemOfExample(path) === stemOf(wanted));
 
-/** Those that are still to be read. Ask again after reading them, because a kustomization names further files. */
+/** Those that are still to be read. Ask again after reading them, because a kustomization or a template names further files. */
 export function pathsToRead(paths: readonly string[], read: Readonly<Record<string, string>>): string[] {
   const charts = paths.filter((path) => baseNameOf(path) === 'Chart.yaml' && !NOT_DEPLOYED.test(path)).map(folderOf);
   const words = new Set(
@@ -57,10 +57,12 @@ export function pathsToRead(paths: readonly string[], read: Readonly<Record<stri
       .flatMap((path) => read[path]?.match(/[\w.-]+/g) ?? []),
   );
   const stems = new Set<string | undefined>([...words].map(stemOf));
+  const including = charts.length > 0 ? Object.values(read).filter((text) => text.includes('.Files.')) : [];
   const isWanted = (path: string): boolean => {
     if (words.has(baseNameOf(path)) || stems.has(stemOfExample(path))) return true;
     const isOfChart = (chart: string): boolean => (chart === '.' ? OF_CHART.test(path) : isWithin(path, chart));
-    if (charts.some(isOfChart)) return !PICTURE_NAME.test(path);
+    if (charts.some(isOfChart))
+      return !PICTURE_NAME.test(path) || including.some((text) => text.includes(baseNameOf(path)));
     if (NOT_DEPLOYED.test(path)) return false;
     return [
       YAML_NAME,

@@ -1,21 +1,27 @@
 /** The calls of an app that is not in a cluster yet. */
+
+import { encodeBase64 } from '../../engine/cluster.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
 import { knownOf } from '../../model/app-map.ts';
-import { hostsNamedBy, serviceNamed } from '../../model/calls.ts';
+import { hostsNamedBy, type InferredCall, serviceNamed } from '../../model/calls.ts';
+import { fieldsAt } from '../../model/dump/dumped.ts';
 import { keyOfObject } from '../../model/dump/objects.ts';
 import type { Known } from '../../model/guessed-calls.ts';
 import { keyOf, splitKey } from '../../model/keys.ts';
 import { WORKLOAD_KINDS } from '../../model/kinds.ts';
-import type { Mention } from '../../model/mentions.ts';
 import type { ObjectStore } from '../../model/object-store.ts';
 import { podTemplateOf } from '../../model/references.ts';
-import { type App, type Assumption, asStored } from './needs.ts';
+import { type App, type Assumption, asStored, distinct } from './needs.ts';
 
 export type KnownApp = Known & { readonly store: ObjectStore };
 
 /** Nothing is found where an object's fields have the wrong types. The API server says which when it is applied. */
 export function foundIn<One>({ objects }: App, find: (app: KnownApp) => One[]): One[] {
-  const byKey = new Map(objects.map((one) => [keyOfObject(one), asStored(one)]));
+  // Without them, `db.shop` would not be taken for a Service.
+  const namespaces = distinct(objects.flatMap(({ metadata }) => metadata.namespace ?? [])).map(
+    (name): KubernetesObject => ({ apiVersion: 'v1', kind: 'Namespace', metadata: { name } }),
+  );
+  const byKey = new Map([...namespaces, ...objects].map((one) => [keyOfObject(one), withData(asStored(one))]));
   const store: ObjectStore = {
     get: (kind, namespace, name) => byKey.get(keyOf(kind, namespace, name)),
     list: (kind) => [...byKey.values()].filter((one) => one.kind === kind),
@@ -31,6 +37,13 @@ export function foundIn<One>({ objects }: App, find: (app: KnownApp) => One[]): 
   }
 }
 
+/** The API server moves a Secret's `stringData` into its `data`. */
+function withData(object: KubernetesObject): KubernetesObject {
+  const added = Object.entries(fieldsAt(object, 'stringData')).map(([key, text]) => [key, encodeBase64(String(text))]);
+  const data = { ...fieldsAt(object, 'data'), ...Object.fromEntries(added) };
+  return { ...object, ...(added.length > 0 && { data }) };
+}
+
 /**
  * A real chart has more Services than its stand-in, such as `shop-postgresql-primary`. Those that the app calls are added.
  * Of the `absent` dependencies, each that the app calls gets a pod, and is among the `names`.
@@ -41,7 +54,7 @@ export function servicesOfStandIns(
 ): Omit<Assumption, 'objects'> & Pick<App, 'objects'> {
   const names: string[] = [];
   const objects = foundIn(app, ({ store, workloads }) => {
-    const missing = new Map<string, Mention>();
+    const missing = new Map<string, Pick<InferredCall, 'port' | 'source'>>();
     for (const caller of workloads)
       for (const mention of hostsNamedBy(store, caller)) {
         const named = serviceNamed(store, mention.host, caller.metadata.namespace ?? 'default');
@@ -63,7 +76,9 @@ export function servicesOfStandIns(
       if (template === undefined) return [];
       if (chart) names.push(chart);
       const targetPort = template.spec?.containers[0]?.ports?.[0]?.containerPort;
-      const spec = { selector: template.metadata?.labels, ports: [{ port: call.port ?? targetPort, targetPort }] };
+      const isGuessed = added !== undefined && !/:\d+$/.test(call.source.text) && (call.port ?? 80) === 80;
+      const port = { ...(isGuessed && { name: 'guessed' }), port: call.port ?? targetPort, targetPort };
+      const spec = { selector: template.metadata?.labels, ports: [port] };
       const service = { apiVersion: 'v1', kind: 'Service', metadata: { name, namespace }, spec };
       return added ? [service, added] : [service];
     });

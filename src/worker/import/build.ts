@@ -25,9 +25,9 @@ export interface Build {
   readonly omissions: Omission[];
   /** The files that the terminal needs, by their paths in the repository. */
   readonly used: Map<string, string>;
-  /** What charts lack: dependencies from elsewhere in the repository or from outside, named templates, and values. Also removed API versions, and the Kubernetes that a chart asks for. */
+  /** What charts lack: dependencies from elsewhere in the repository or from outside, named templates, and values. Also removed API versions, the Kubernetes that a chart asks for, and what needs another tool. */
   readonly lacking: Readonly<
-    Record<'siblings' | 'subcharts' | 'helpers' | 'values' | 'versions' | 'kubeVersion', string[]>
+    Record<'siblings' | 'subcharts' | 'helpers' | 'values' | 'versions' | 'kubeVersion' | 'tooling', string[]>
   >;
 }
 

@@ -98,7 +98,7 @@ const SWITCHES: readonly Switch[] = [
   },
 ];
 
-const INGRESS = /ingress(\.\w+)?\.(enabled?|create)$/i;
+const INGRESS = /ingress(es)?(\.\w+)?\.(enabled?|create)$/i;
 
 /** Deeper values belong to the configuration of the app itself. */
 const DEEPEST = 5;

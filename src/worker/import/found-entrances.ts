@@ -1,4 +1,4 @@
-/** Where a repository sends its users although nothing is published: to a chart's optional Ingress, or as its README says. */
+/** Where a repository sends its users although nothing is published: to a chart's optional Ingress, or as its README or its notes say. */
 import { annotating } from '../../model/annotating.ts';
 import type { Service } from '../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
@@ -32,6 +32,20 @@ function inReadmes({ store }: KnownApp, { files }: Repository, sources: readonly
   );
 }
 
+/** The notes of a chart have templates for names, so the port has to tell which Service they mean. */
+function inNotes({ store, behind }: KnownApp, { files }: Repository, sources: readonly string[]): Found[] {
+  return sources.flatMap((folder) => {
+    const wanted = Number(
+      /port-forward\b.*\s\d+:(\d+)/.exec(files[resolved(folder, 'templates/NOTES.txt')] ?? '')?.[1],
+    );
+    const all = (store.list('Service') as readonly Service[]).flatMap((one) => {
+      const { port } = one.spec.ports?.find(({ port, targetPort }) => [port, targetPort].includes(wanted)) ?? {};
+      return port && behind.get(keyOfObject(one))?.length ? { service: keyOfObject(one), port, by: 'NOTES.txt' } : [];
+    });
+    return all.length === 1 ? all : [];
+  });
+}
+
 export function foundEntrances(
   app: App,
   repository: Repository,
@@ -42,13 +56,19 @@ export function foundEntrances(
     const { store, behind } = known;
     const isOfApp = ({ service }: Pick<Found, 'service'>): boolean =>
       behind.get(service)?.some((one) => (roleOf(one) ?? 'front') === 'front') === true;
-    if (entrancesIn(store, known).some((one) => one.how !== 'guess' && isOfApp(one))) return [];
+    const published = entrancesIn(store, known).filter((one) => one.how !== 'guess' && isOfApp(one));
+    // Beside a published entrance, another counts only for a workload that nothing else leads to.
+    const reached = published.length > 0 ? [...published, ...known.calls] : [];
+    const isNew = (one: Found): boolean =>
+      !reached.some(({ service }) => behind.get(service)?.[0] === behind.get(one.service)?.[0]);
     const routed = optional
       .flatMap((route) => rulesOf(asStored(route)).map((rule): Found => ({ ...rule, by: route.kind })))
       .filter(({ service }) => behind.get(service)?.length);
     // A README also shows how to reach the dashboards and the database.
-    const all = routed.length > 0 ? routed : inReadmes(known, repository, sources).filter(isOfApp);
-    return (all.some(isOfApp) ? all.filter(isOfApp) : all)
+    const told = [inReadmes(known, repository, sources).filter(isOfApp), inNotes(known, repository, sources)];
+    const all = [routed, ...(published.length > 0 ? [] : told)].find(({ length }) => length > 0) ?? [];
+    return (all.some(isOfApp) || published.length > 0 ? all.filter(isOfApp) : all)
+      .filter(isNew)
       .filter(({ service }, i, some) => some.findIndex((one) => one.service === service) === i)
       .map((one) => {
         const { namespace, name } = splitKey(one.service);

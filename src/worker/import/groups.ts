@@ -104,10 +104,17 @@ export function groupsOf(declaration: Declaration, { candidates, headings, names
       found.set(isInside ? around : own(target.path as string, files), [target]);
     }
   }
-  const parts = [...found].map(([candidate, all]) => ({
-    candidate,
-    targets: tool === 'readme' ? all.slice(0, 1) : all,
-  }));
+  // A README may also show how to install one subchart alone.
+  const isSubchart = (one: Candidate): boolean =>
+    tool === 'readme' &&
+    one.workloads > 0 &&
+    [...found.keys()].some((other) => other !== one && other.dependencies?.includes(one.workloadNames[0] ?? ''));
+  const parts = [...found]
+    .filter(([one]) => !isSubchart(one))
+    .map(([candidate, all]) => ({
+      candidate,
+      targets: tool === 'readme' ? all.slice(0, 1) : all,
+    }));
   // A README that shows both a chart and manifests offers two ways to do the same.
   const excludes = ({ candidate: a }: DeclaredCandidate, { candidate: b }: DeclaredCandidate): boolean =>
     areAlternatives(a, b) ||

@@ -1,10 +1,13 @@
 /** The namespace for the objects that name none. */
+
 import type { KubernetesObject } from '../../model/api/object.ts';
 import { listAt } from '../../model/dump/dumped.ts';
-import { isSystemNamespace } from '../../model/keys.ts';
+import { isSystemNamespace, splitKey } from '../../model/keys.ts';
 import { WORKLOAD_KINDS } from '../../model/kinds.ts';
+import { foundIn } from './app-calls.ts';
 import { type App, distinct, missing } from './needs.ts';
 import type { Built } from './steps.ts';
+import { NAMED } from './survey.ts';
 
 /** The only one that the manifests create or name, as their README would tell to use with `-n`. */
 export function usualNamespaceOf(built: readonly Built[]): string {
@@ -44,4 +47,18 @@ export function namespaceThatLacks(app: App): string | undefined {
   );
   const [only, another] = distinct(misplaced.map(({ namespace }) => namespace));
   return another === undefined && only && !isSystemNamespace(only) ? only : undefined;
+}
+
+/** The app calls `api.shop.svc`, where nothing is, and its Service `api` leaves the namespace open. */
+export function namespaceThatIsCalled(app: App, built: readonly Built[]): string | undefined {
+  const open = built
+    .filter(({ candidate }) => candidate.path !== NAMED)
+    .flatMap(({ entries }) => entries)
+    .flatMap(({ object: { kind, metadata } }) => (kind === 'Service' && !metadata.namespace ? metadata.name : []));
+  const called = foundIn(app, ({ calls }) =>
+    calls.flatMap(({ host, service }) => (host.includes('.svc') ? splitKey(service) : [])),
+  );
+  const [only, another] = distinct(called.flatMap(({ namespace, name }) => (open.includes(name) ? namespace : [])));
+  const isUnused = !app.objects.some(({ metadata }) => metadata.namespace === only);
+  return another === undefined && only && isUnused && !isSystemNamespace(only) ? only : undefined;
 }

@@ -1,7 +1,7 @@
 /** From a repository and the user's choice to the acts that deploy it. */
 
 import type { SimulatedCluster } from '../../engine/cluster.ts';
-import { part } from '../../engine/kernel/parts.ts';
+import { requirePartsOfApps } from '../../engine/kernel/parts-of-apps.ts';
 import type { Act } from '../../model/act.ts';
 import { annotating } from '../../model/annotating.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
@@ -13,7 +13,7 @@ import type { ImportChoice, ImportPlan, Need, Omission, Repository, Source } fro
 import { keyOf } from '../../model/keys.ts';
 import { isOperated } from '../../model/operated.ts';
 import { podTemplateOf } from '../../model/references.ts';
-import { baseNameOf, COMPOSE_NAME, folderOf, resolved, YAML_NAME } from '../../model/repository-files.ts';
+import { baseNameOf, COMPOSE_NAME, folderOf, NOT_DEPLOYED, resolved, YAML_NAME } from '../../model/repository-files.ts';
 import { workDone } from '../../model/work.ts';
 import { servicesOfStandIns } from './app-calls.ts';
 import { type Build, type Entry, isDeclined, labelOf } from './build.ts';
@@ -27,7 +27,7 @@ import { foundEntrances } from './found-entrances.ts';
 import { type DeclaredCandidate, type Group, settingsOf } from './groups.ts';
 import { entriesOfKustomization } from './kustomization.ts';
 import { entriesOfFile, withoutDumps, withoutTestHooks } from './manifests.ts';
-import { namespaceThatLacks, usualNamespaceOf } from './namespace.ts';
+import { namespaceThatIsCalled, namespaceThatLacks, usualNamespaceOf } from './namespace.ts';
 import * as needs from './needs.ts';
 import { gateways, ingressController, metrics } from './needs-add-ons.ts';
 import { undeclaredPorts } from './needs-ports.ts';
@@ -39,6 +39,7 @@ import { scripts } from './scripts.ts';
 import { isWorkload } from './skim.ts';
 import { type Built, stepsOf } from './steps.ts';
 import { ASIDE, type Candidate, fieldsOf, NAMED, type Survey, surveyOf } from './survey.ts';
+import { afterTooling } from './tooling.ts';
 import { Variables } from './variables.ts';
 
 const { distinct } = needs;
@@ -47,7 +48,7 @@ const { distinct } = needs;
 const MOST_WORK_FOR_OPTIONS = 3_000_000;
 
 export function planImport(cluster: SimulatedCluster, repository: Repository, choice: ImportChoice): ImportPlan {
-  for (const name of ['kustomize', 'terminal'] as const) part(name);
+  requirePartsOfApps();
   const survey = surveyOf(repository);
   const all = ranked(repository, survey);
   const copy = cluster.fork();
@@ -64,7 +65,7 @@ export function planImport(cluster: SimulatedCluster, repository: Repository, ch
     ...{ choice, copy, served: servedBy(copy), variables: new Variables(choice.variables ?? {}) },
     ...{
       used: new Map(),
-      lacking: { siblings: [], subcharts, helpers: [], values: [], versions: [], kubeVersion: [] },
+      lacking: { siblings: [], subcharts, helpers: [], values: [], versions: [], kubeVersion: [], tooling: [] },
     },
     omissions: [
       ...unreadOf(repository, candidates),
@@ -81,9 +82,11 @@ export function planImport(cluster: SimulatedCluster, repository: Repository, ch
   };
 }
 
-/** Without the files of tests and examples, unless those are what is deployed. */
+/** Without the files of tools, and without those of tests and examples unless these are what is deployed. */
 const unreadOf = ({ unread = [] }: Repository, chosen: readonly Candidate[]): Omission[] =>
-  unread.filter(({ path }) => !ASIDE.test(folderOf(path)) || chosen.every((one) => ASIDE.test(one.path)));
+  unread
+    .filter(({ path }) => !path.includes('/') || !NOT_DEPLOYED.test(folderOf(path)))
+    .filter(({ path }) => !ASIDE.test(folderOf(path)) || chosen.every((one) => ASIDE.test(one.path)));
 
 const sourceOf = ({ candidate: { kind, path, workloads, values, components }, isLikely }: Ranked): Source => ({
   ...{ kind, path, workloads, isLikely },
@@ -202,7 +205,7 @@ function planOf(
   for (const one of absent)
     if (standInServices.names.includes(one.detail ?? '')) omissions.splice(omissions.indexOf(one), 1);
   const found: Omit<Need, 'isAssumed'>[] = [
-    ...(['siblings', 'subcharts', 'helpers', 'values', 'versions', 'kubeVersion'] as const).map((kind) => ({
+    ...(['siblings', 'subcharts', 'helpers', 'values', 'versions', 'kubeVersion', 'tooling'] as const).map((kind) => ({
       kind,
       names: distinct(lacking[kind]),
     })),
@@ -213,8 +216,11 @@ function planOf(
     for (const path of Object.keys(repository.files))
       if (COMPOSE_NAME.test(path)) omissions.push({ why: 'compose', path });
   const assumed = [...assumptions, standInServices].filter(({ kind }) => !isDeclined(choice, kind));
+  const isOpen = !choice.namespace && (namespace === 'default' || !targets.some((one) => one.namespace));
   return {
-    betterNamespace: choice.namespace || namespace !== 'default' ? undefined : namespaceThatLacks(bare),
+    betterNamespace: isOpen
+      ? ((namespace === 'default' ? namespaceThatLacks(bare) : undefined) ?? namespaceThatIsCalled(bare, read))
+      : undefined,
     chosen: { sources, values, set, components, namespace, variables: build.variables.values },
     objects: app.objects.length,
     manifests: candidates.every(({ kind }) => kind === 'manifests') ? candidates.flatMap(({ files }) => files) : [],
@@ -252,7 +258,7 @@ function builtOf(build: Build, { headings }: Survey, candidate: Candidate, compo
   if (kind === 'kustomization') {
     const own = components.filter((one) => candidate.components?.includes(one));
     const entries = inCurrentVersions(build, entriesOfKustomization(build, path, own));
-    return { candidate, components: own, entries: withoutTestHooks(build, entries) };
+    return { candidate, components: own, entries: afterTooling(build, withoutTestHooks(build, entries)) };
   }
   const folders = new Set(path === NAMED || files[0] === path ? [] : files.map(folderOf));
   for (const other of Object.keys(build.repository.files))
@@ -264,7 +270,7 @@ function builtOf(build: Build, { headings }: Survey, candidate: Candidate, compo
     files.flatMap((file) => entriesOfFile(build, file)),
   );
   const kept = withoutTestHooks(build, inCurrentVersions(build, entries));
-  return { candidate, entries: path === NAMED ? kept : withoutDuplicates(build.omissions, kept) };
+  return { candidate, entries: path === NAMED ? kept : withoutDuplicates(build.omissions, afterTooling(build, kept)) };
 }
 
 /** Of two objects with one name the later counts, as it does after `kubectl apply`. */

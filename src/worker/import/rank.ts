@@ -57,9 +57,11 @@ export function ranked(repository: Repository, survey: Survey): Ranked[] {
       path === 'config/default'
         ? [true, 6]
         : [(isBase && declaration?.tool !== 'readme') || /(^|\/)(bases?|components)\//.test(path), -3],
+      [kind === 'chart' && declared.some((one) => hasSubchart(one, candidate)), -4],
       [parts.length > 1, -1],
       [kind !== 'manifests', 1],
       [kind === 'chart' && isNamesake(workloadNames[0]), 4.5],
+      [kind === 'chart' && !isNamesake(workloadNames[0]) && isNamesake(workloadNames[0]?.split('-')[0]), 1.5],
       [kind === 'chart' && /^deprecated: *true/m.test(files[`${path}/Chart.yaml`] ?? ''), -8],
       [/(^|[/_-])(prod|production)$/.test(path), 1.5],
       // Less than a base loses, because that may not work without an overlay.
@@ -92,6 +94,11 @@ export function ranked(repository: Repository, survey: Survey): Ranked[] {
 }
 
 const isCustom = ({ apiVersion }: Heading): boolean => /\..*(?<!k8s\.io)\//.test(apiVersion);
+
+const hasSubchart = ({ parts }: Group, { workloadNames: [name = ''] }: Candidate): boolean =>
+  parts.some(
+    ({ candidate: { workloadNames, dependencies } }) => workloadNames[0] !== name && dependencies?.includes(name),
+  );
 
 const isMuchMore = (one: Candidate, other: Candidate): boolean =>
   other.isDeclared === true &&

@@ -1,5 +1,7 @@
 /** Which values a chart asks for when it refuses to render, and what can stand in for them. */
+
 import { type Fields, valueAt } from '../../model/dump/dumped.ts';
+import { labelOf } from './build.ts';
 
 /** The chart's own words, from `required`, `fail` or its schema. */
 export const complaintIn = (error: string): string | undefined =>
@@ -78,11 +80,17 @@ const PLACEHOLDERS: readonly (readonly [name: RegExp, value: string])[] = [
   [/(postgres|database|\bdb)[\w.]*ur[li]$/i, 'postgres://db.example.com/app'],
   [/redis[\w.]*ur[li]$/i, 'redis://redis.example.com'],
   [/(sql|database|\bdb)[\w.]*(endpoint|host(name)?)$/i, 'db.example.com'],
+  [/s3[\w.]*(ur[li]|endpoint)$/i, 'https://s3.example.com'],
   [/(ur[li]|endpoint)$/i, 'https://example.com'],
-  [/(host(name)?|domain|fqdn)$/i, 'example.com'],
+  [/(host(name)?|domain|fqdn|serverName)$/i, 'example.com'],
   [/(mail|administrator)$/i, 'admin@example.com'],
   [/port$/i, '8080'],
   [/(encryption|secret|master)_?key$/i, 'placeholder-with-32-characters--'],
 ];
 
-const placeholderFor = (path: string): string => PLACEHOLDERS.find(([name]) => name.test(path))?.[1] ?? 'placeholder';
+function placeholderFor(path: string): string {
+  // Ingresses that shared one host would take each other's requests.
+  const [, part = 'global'] = /(\w+)\.ingress\.host(?:name)?$/i.exec(path) ?? [];
+  if (part !== 'global') return `${labelOf(part.replace(/(?<=[a-z])(?=[A-Z])/g, '-'))}.example.com`;
+  return PLACEHOLDERS.find(([name]) => name.test(path))?.[1] ?? 'placeholder';
+}

@@ -126,7 +126,7 @@ export function serverHelper(name: string, suffix: string, port: number): string
   const bodies: readonly (readonly [RegExp, string])[] = [
     [/port(s\.\w+)?$/i, String(port)],
     [/key$/i, 'password'],
-    [/(primary|master)\.fullname$|(host|svc|service)(name)?$/i, fullName(suffix)],
+    [/(primary|master)\.fullname$|(host|svc|service)(\.?name)?$/i, fullName(suffix)],
     [/(fullname|secret(name)?|serviceAccountName)$/i, fullName()],
     [/\.(username|database)$/, `{{ get (.Values.auth | default dict) "${name.split('.').at(-1)}" }}`],
     // A library of the author's own mostly has those that `helm create` writes.

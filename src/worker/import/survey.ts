@@ -25,6 +25,8 @@ export interface Candidate extends Source {
   readonly isDeclared?: boolean;
   /** For a chart without workloads of its own, the chart of this repository that provides them. */
   readonly wraps?: string;
+  /** The names of the charts that a chart depends on. */
+  readonly dependencies?: readonly string[];
   /** The files of its folder that it leaves out, each with the one that it has instead. */
   readonly variants?: readonly (readonly [path: string, instead: string])[];
 }
@@ -41,7 +43,7 @@ export const NAMED = '-';
 
 /** Folders whose content is seldom the app itself. */
 export const ASIDE =
-  /(^|[/_.-])(tests?|testdata\d*|testing|e2e|fixtures?|examples?|samples?|docs?|hack|extras?|contrib|ci|archived?|old|deprecated|legacy|experimental|tilt|debug|devcontainer|benchmarks?|tutorials?)([/_.-]|$)|^\.git(hub|lab)\//i;
+  /(^|[/_.-])(tests?|testdata\d*|testing|e2e|fixtures?|examples?|samples?|docs?|hack|extras?|contrib|third[_-]party|devbox|ci|archived?|old|deprecated|legacy|experimental|tilt|debug|devcontainer|benchmarks?|tutorials?)([/_.-]|$)|^\.git(hub|lab)\//i;
 
 /** For work on the app, and not what its users run. */
 export const DEVELOPMENT = /(^|[/_.-])(dev|development|local|kind|minikube)([/_.-]|$)/i;
@@ -156,6 +158,7 @@ function chartsIn(
         },
         workloads: Math.max(count.length, listAt(metadata, 'dependencies').length > 0 ? 1 : 0),
         workloadNames: [String(metadata.name)],
+        dependencies: listAt(metadata, 'dependencies').map(({ name }) => String(name)),
         wraps: count.length === 0 ? basesOf({ folder, metadata })[0] : undefined,
         values: others.filter((path) => named.includes(path) || isValues(path)),
       };

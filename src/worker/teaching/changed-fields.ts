@@ -1,8 +1,10 @@
 /** What a task's solution has written into objects, and whether the task's conditions look at it. */
+
 import type { SimulatedCluster } from '../../engine/cluster.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
 import type { Condition, Files, Scalar, Task } from '../../model/lessons/lesson.ts';
 import { mentions } from '../../model/lessons/mentions.ts';
+import { quoted } from '../../model/shell-word.ts';
 import { objectsOf } from '../lessons/counting.ts';
 import { fieldAt } from '../lessons/fields.ts';
 import { textsOf } from './subjects.ts';
@@ -88,5 +90,3 @@ export function patchOf(which: Condition, { keys }: Field, value: unknown): stri
   const patch = [{ op: value === undefined ? 'remove' : 'replace', path, value }];
   return `kubectl patch ${targetOf(which)} --type=json -p ${quoted(JSON.stringify(patch))}`;
 }
-
-const quoted = (text: string): string => `'${text.replaceAll("'", "'\\''")}'`;

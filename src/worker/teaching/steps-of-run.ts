@@ -1,14 +1,14 @@
 /** Writes what somebody did at the keyboard as actions that need nobody there. */
+
 import { load } from 'js-yaml';
 import type { Step } from '../../model/lessons/lesson.ts';
+import { quoted } from '../../model/shell-word.ts';
 import type { Command, OtherAct } from './commands-of-run.ts';
 
 /** An interrupted command gets as long as it had, within these limits. */
 const [LEAST_SECONDS, MOST_SECONDS] = [5, 120];
 /** They only concern the terminal's window. */
 const POINTLESS = /^(clear|reset|history|help)$/;
-
-const quoted = (text: string): string => `'${text.replaceAll("'", "'\\''")}'`;
 
 function writing(path: string, text: string): string {
   let end = 'EOF';

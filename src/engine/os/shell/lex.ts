@@ -198,7 +198,9 @@ class Lexer {
 
   private dollar(q: boolean): LexPart {
     const quoted = q ? { q: true } : {};
-    if (this.takes('$((')) return { a: new Lexer(this.until('))')).quotedText() };
+    // In `$((ls) | wc)`, the second bracket opens a subshell.
+    const isSubshell = /^\$\(\([^()]*\)[^)]/.test(this.source.slice(this.at));
+    if (!isSubshell && this.takes('$((')) return { a: new Lexer(this.until('))')).quotedText() };
     if (this.takes('$[')) return { a: new Lexer(this.until(']')).quotedText() };
     if (this.takes('$(')) return { s: this.until(')').replace(/^ *<(?![<(])/, 'cat '), ...quoted };
     if (this.takes('${')) return { ...this.braced(), ...quoted };

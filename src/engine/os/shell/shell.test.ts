@@ -177,6 +177,7 @@ describe('the language', () => {
     // biome-ignore lint/suspicious/noTemplateCurlyInString: it is the shell's.
     ['x=5; echo $x ${x} ${y:-none} ${#x}', ['5 5 none 1']],
     ['echo $((1 + 2 * 3)) $(( (1+2)*3 % 4 ))', ['7 1']],
+    ['echo $((echo a; echo b) | wc -l)', ['2']],
     ['false || echo no; true && echo yes', ['no', 'yes']],
     ['false && echo a || echo b', ['b']],
     ['! false && echo not', ['not']],

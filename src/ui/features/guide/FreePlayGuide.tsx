@@ -21,7 +21,9 @@ export function FreePlayGuide(): ReactNode {
   const session = useSession();
   const { mirror, source, story } = session;
   const isReady = useIsReady();
-  const isEmpty = useMirror('frame', () => mirror.keysOfKind('Deployment').every(isSystemKey));
+  const isEmpty = useMirror('frame', () =>
+    ['Deployment', 'StatefulSet'].every((kind) => mirror.keysOfKind(kind).every(isSystemKey)),
+  );
   const list = useStore(story, (state) => state.list);
   const isTelling = useStore(story, (state) => hasNextBeat(state) || state.told?.isShown === false);
   const deploy = (): void => void import('./web-app.ts').then(({ deployWebApp }) => deployWebApp(session));

@@ -25,7 +25,7 @@ import { Choices } from './Choices.tsx';
 import styles from './Import.module.css';
 import { importStore } from './open.ts';
 import { Outcome, Plan } from './Plan.tsx';
-import { emptyCluster, type PresentCluster, presentCluster } from './present-cluster.ts';
+import { emptyCluster, type PresentCluster, presentCluster, rememberImport } from './present-cluster.ts';
 import { shortageOf, someOf, TEXT } from './text.ts';
 
 /** Typing goes on for a while, and a chart takes time to render. */
@@ -78,16 +78,16 @@ function ImportForm({ repository }: { readonly repository: Repository }): ReactN
   const [present, setPresent] = useState<PresentCluster>();
   const [wantsEmpty, setWantsEmpty] = useState<boolean>();
   const [wantsLarger, setWantsLarger] = useState<boolean>();
-  // Files without workloads may be meant for the demo.
-  const empties = ({ workloads }: ImportPlan): boolean =>
-    wantsEmpty ?? (present?.holds === 'demo' && workloads.length > 0);
+  // Files without workloads may be meant for the demo, and loose files for the app that was imported before.
+  const isSpare = present?.holds === 'demo' || (present?.holds === 'import' && !isLoose(repository));
+  const empties = ({ workloads }: ImportPlan): boolean => wantsEmpty ?? (isSpare && workloads.length > 0);
   // Larger nodes need a new cluster, so they are the default only where nothing is lost that was to be kept.
   const enlarges = (plan: ImportPlan): boolean =>
     plan.shortage !== undefined && (wantsLarger ?? (present?.holds === 'nothing' || empties(plan)));
   const replaces = (plan: ImportPlan): boolean => empties(plan) || enlarges(plan);
   useEffect(() => {
-    void presentCluster(session).then(setPresent);
-  }, [session]);
+    void presentCluster(session, repository.name).then(setPresent);
+  }, [session, repository]);
   useEffect(() => {
     let isWanted = true;
     const replan = async (): Promise<void> => {
@@ -108,6 +108,7 @@ function ImportForm({ repository }: { readonly repository: Repository }): ReactN
     setResult('running');
     try {
       let plan = planned?.choice === choice ? planned.plan : await call(session, 'planImport', { repository, choice });
+      const isAlone = present !== undefined && (present.holds === 'nothing' || replaces(plan));
       if (present && replaces(plan) && plan.steps.length > 0) {
         const { options } = present;
         await emptyCluster(session, plan.shortage && enlarges(plan) ? enlarged(options, plan.shortage) : options);
@@ -118,6 +119,7 @@ function ImportForm({ repository }: { readonly repository: Repository }): ReactN
       setPlanned({ plan, choice });
       if (plan.steps.length === 0) return setResult(undefined);
       const done = await call(session, 'runImport', { plan });
+      if (isAlone && plan.workloads.length > 0 && !isLoose(repository)) void rememberImport(session, repository.name);
       // An app needs the room of the panels.
       preferences.setState({ dockOpen: false });
       const { imported = [] } = session.view.getState();
@@ -168,7 +170,9 @@ function ImportForm({ repository }: { readonly repository: Repository }): ReactN
               }}
             />
             <strong>{TEXT.empty}</strong>
-            <span>{present.holds === 'demo' ? TEXT.replacesDemo : TEXT.replacesWork}</span>
+            <span>
+              {{ demo: TEXT.replacesDemo, import: TEXT.replacesImport, work: TEXT.replacesWork }[present.holds]}
+            </span>
           </label>
         </div>
       )}

@@ -1,21 +1,39 @@
 /** What an import would replace if it started with an empty cluster. */
+
 import type { Act } from '../../../model/act.ts';
 import type { ClusterOptions } from '../../../model/cluster.ts';
 import { createCluster } from '../../session/cluster.ts';
+import { perSession } from '../../session/per-session.ts';
 import type { Session } from '../../session/session.ts';
 import { call, lessonStore } from '../lesson/store.ts';
 
 export interface PresentCluster {
   readonly options: ClusterOptions;
-  readonly holds: 'nothing' | 'demo' | 'work';
+  readonly holds: 'nothing' | 'demo' | 'import' | 'work';
 }
 
-/** Undefined if it belongs to a lesson or a class. */
-export async function presentCluster(session: Session): Promise<PresentCluster | undefined> {
+/** The acts with which the last import has filled an empty cluster. */
+const lastImport = perSession((): { name?: string; count?: number; acts?: string } => ({}));
+
+export async function rememberImport(session: Session, name: string): Promise<void> {
+  const run = await session.source.query({ ask: 'run', isQuick: true });
+  const acts = run?.inputs.map(({ input }) => input);
+  Object.assign(lastImport(session), { name, count: acts?.length, acts: JSON.stringify(acts) });
+}
+
+/** Undefined if it belongs to a lesson or a class. An earlier import of the repository `name` counts as work to build on. */
+export async function presentCluster(session: Session, name: string): Promise<PresentCluster | undefined> {
   if (lessonStore(session).getState().lesson !== undefined || session.playback.getState().led) return undefined;
   const run = await session.source.query({ ask: 'run', isQuick: true });
   if (!run) return undefined;
   const acts = run.inputs.map(({ input }) => input);
+  const last = lastImport(session);
+  const isOnlyImport =
+    last.name !== undefined &&
+    last.name !== name &&
+    JSON.stringify(acts.slice(0, last.count)) === last.acts &&
+    acts.slice(last.count).every(addsNothing);
+  if (isOnlyImport) return { options: run.options, holds: 'import' };
   return { options: run.options, holds: acts.length === 0 ? 'nothing' : isOnlyDemo(acts) ? 'demo' : 'work' };
 }
 
@@ -23,12 +41,14 @@ export async function presentCluster(session: Session): Promise<PresentCluster |
 const PLAYING = /^(ask|stopAsking|inject|heal|scale|delete|evict|cordon|drain)$/;
 const LOOKING = /^\s*((k|kubectl) (get|describe|logs|top|explain)\b[^\n>|;&]*)?\s*$/;
 
+const addsNothing = (one: Act): boolean => (one.act === 'type' ? LOOKING.test(one.text) : PLAYING.test(one.act));
+
 /** Whether the first act has deployed Orrery's own shop, and the reader has added nothing. */
 export const isOnlyDemo = ([first, ...later]: readonly Act[]): boolean =>
   first?.act === 'apply' &&
   first.title === undefined &&
   /\bimage"?: *"?orrery\/shop:/.test(first.text) &&
-  later.every((one) => (one.act === 'type' ? LOOKING.test(one.text) : PLAYING.test(one.act)));
+  later.every(addsNothing);
 
 export async function emptyCluster(session: Session, options: ClusterOptions): Promise<void> {
   createCluster(session, options, { playing: true, speed: session.playback.getState().speed });

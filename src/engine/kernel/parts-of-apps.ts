@@ -1,0 +1,25 @@
+import { type PartName, part } from './parts.ts';
+
+const PARTS_OF_APPS: readonly PartName[] = [
+  'kustomize',
+  'terminal',
+  'helm',
+  'archives',
+  'custom-resources',
+  'rare-kinds',
+  'rare-requests',
+  'optional-components',
+  'routing',
+  'shell-tools',
+  'server-startup',
+  'database-clients',
+  'controllers',
+  'full-api',
+  'node-files',
+  'workshop-images',
+];
+
+/** Work that misses a part starts again, so an import asks at its very beginning for those that real apps tend to need. */
+export function requirePartsOfApps(): void {
+  for (const name of PARTS_OF_APPS) part(name);
+}

@@ -1,0 +1,69 @@
+import { expect, it } from 'vitest';
+import { pathsToRead } from '../../model/repository-files.ts';
+import { settingsAskedFor } from './required-values.ts';
+import { chart, deployment, type Files, imported, object, planOf } from './test-repositories.ts';
+
+const service = (name: string, port = 80): string =>
+  object('v1', 'Service', name, `spec: {selector: {app: ${name}}, ports: [{port: ${port}}]}`);
+const together = (...documents: string[]): string => documents.join('---\n');
+const assumed = (files: Files, kind: string) => planOf(files).needs.find((one) => one.kind === kind)?.names;
+
+it('deploys manifests that are meant for ko, for loaded images or for kubectl create, unless that is declined', () => {
+  const job =
+    'apiVersion: batch/v1\nkind: Job\nmetadata: {generateName: seed-}\nspec: {template: {spec: {restartPolicy: Never, containers: [{name: c, image: busybox}]}}}\n';
+  const files = {
+    'k8s/all.yaml': together(
+      deployment('api', '', '', 'ko://example.com/Shop/cmd/api'),
+      deployment('web', 'imagePullPolicy: Never'),
+      job,
+    ),
+  };
+  expect(imported(files)).toMatchObject({ refused: [], unready: [], ready: 3 });
+  expect(assumed(files, 'tooling')).toEqual(['ko://', 'imagePullPolicy: Never', 'generateName']);
+  expect(JSON.stringify(planOf(files, { declined: ['tooling'] }).steps.at(-1))).toContain('ko://');
+});
+
+it('takes the namespace in which the app looks for its own Services', () => {
+  const web = deployment('web', 'env: [{name: API_URL, value: "http://api.store.svc"}]');
+  expect(planOf({ 'k8s/all.yaml': together(web, deployment('api'), service('api')) }).chosen.namespace).toBe('store');
+  expect(planOf({ 'k8s/all.yaml': web }).chosen.namespace).toBe('default');
+});
+
+it('does not install a subchart beside its parent, although the README shows both', () => {
+  const files = {
+    ...chart('charts/api', deployment('api')),
+    ...chart('charts/all', '', 'dependencies: [{name: api, version: 1.0.0, repository: "file://../api"}]'),
+    'README.md': 'helm install api ./charts/api\nhelm install all ./charts/all\n',
+  };
+  expect(planOf(files).chosen.sources).toEqual(['charts/all']);
+});
+
+it('finds the entrance by the port that the notes of a chart forward', () => {
+  const files = {
+    ...chart('shop', together(deployment('one'), service('one'), deployment('two'), service('two', 9000))),
+    'shop/templates/NOTES.txt': 'kubectl port-forward $POD 8080:9000',
+  };
+  expect(assumed(files, 'entrances')).toEqual(['two (NOTES.txt)']);
+});
+
+it('gives a stand-in the Service that the stringData of a Secret names', () => {
+  const app = together(
+    deployment('web', 'envFrom: [{secretRef: {name: env}}]'),
+    object('v1', 'Secret', 'env', 'stringData: {KAFKA_HOST: shop-kafka-brokers}'),
+  );
+  const files = chart('shop', app, 'dependencies: [{name: kafka, version: 1.0.0, repository: "oci://example.com"}]');
+  const applied = planOf(files).steps.flatMap(({ acts }) =>
+    acts.flatMap((act) => (act.act === 'apply' ? act.text : [])),
+  );
+  expect(applied.join()).toContain('name: shop-kafka-brokers');
+});
+
+it('gives the Ingress of each part a host of its own', () => {
+  const error = 'execution error at (a): adminUi.ingress.host is required';
+  expect(settingsAskedFor(error, new Map(), { adminUi: {} })).toEqual(['adminUi.ingress.host=admin-ui.example.com']);
+});
+
+it('reads only those pictures of a chart that a template includes', () => {
+  const read = chart('shop', '{{ .Files.Get "logo.svg" }}');
+  expect(pathsToRead([...Object.keys(read), 'shop/logo.svg', 'shop/screen.png'], read)).toEqual(['shop/logo.svg']);
+});
