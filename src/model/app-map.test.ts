@@ -356,3 +356,24 @@ it('guesses a call to a queue from a shared password, also for a workload that i
   const { guesses } = mapOf(api, app('db'), app('message-broker', { container: { env: [password] } }));
   expect(guesses).toEqual([{ from: 'Deployment/default/api', service: 'Service/default/message-broker' }]);
 });
+
+it('trusts the keys that each workload picks from a shared ConfigMap, but not the whole of it', () => {
+  const data = { A_HOST: 'a', B_HOST: 'b', C_HOST: 'c' };
+  const shared = [{ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'all', namespace: 'default' }, data }];
+  const picking = (key: string) => ({ env: [{ name: key, valueFrom: { configMapKeyRef: { name: 'all', key } } }] });
+  const doubted = (take: (key: string) => object): number => {
+    const apps = ['b', 'c', 'a'].map((name, i) => app(name, { container: take(Object.keys(data)[i] as string) }));
+    return doubtsOf(mapOf(shared, ...apps)).doubtful.size;
+  };
+  expect([doubted(picking), doubted(() => ({ envFrom: [{ configMapRef: { name: 'all' } }] }))]).toEqual([0, 6]);
+});
+
+it('guesses a call to a store that is only named inside a variable', () => {
+  const { guesses } = mapOf(app('files', { env: { STORAGE: 's3|minio?tls=false' } }), app('other'), app('minio'));
+  expect(guesses).toEqual([{ from: 'Deployment/default/files', service: 'Service/default/minio' }]);
+});
+
+it('takes Spring Boot Admin for a tool, but not every admin', () => {
+  const roles = ['boot-admin', 'shop-admin'].map((name) => roleOf(app(name)[0] as KubernetesObject));
+  expect(roles).toEqual(['tool', undefined]);
+});

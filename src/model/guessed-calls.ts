@@ -12,7 +12,14 @@ import { type PolicyRule, rulesOf } from './network-policies.ts';
 import type { ObjectStore } from './object-store.ts';
 import { podTemplateOf } from './references.ts';
 import { rulesOf as routeRulesOf, routesIn } from './route-rules.ts';
-import { byPartsOfAddresses, byVariables, ofOnlyBackEnd, throughRegistry, toBackEnds } from './usual-calls.ts';
+import {
+  byBareNames,
+  byPartsOfAddresses,
+  byVariables,
+  ofOnlyBackEnd,
+  throughRegistry,
+  toBackEnds,
+} from './usual-calls.ts';
 
 export type { Guess, Known };
 
@@ -32,6 +39,7 @@ export function guessesIn(store: ObjectStore, known: Known): Guess[] {
     ...byPassword(known),
     ...setUpByJob(known),
     ...byVariables(store, known, called),
+    ...byBareNames(store, known, called),
     ...byPartsOfAddresses(known),
     ...behindProxy(store, known, allowed),
     ...toBackEnds(store, known),
@@ -210,7 +218,8 @@ const LEAST_IN_DIRECTORY = 2;
 
 /** A ConfigMap that lists the addresses of the very workloads that use it says whom they could call, not whom they do. Nor does the order in which Compose starts them. */
 export function doubtsOf({ workloads, behind, calls }: Known): Doubts {
-  const shared = calls.filter(({ source }) => source.configMap !== undefined);
+  const picked = pickedOneByOne({ workloads, behind, calls });
+  const shared = calls.filter((call) => call.source.configMap !== undefined && !picked.has(call));
   const roles = new Map(shared.length > 0 ? workloads.map((one) => [keyIn(one), roleOf(one)]) : []);
   const calleesOf = (service: string): string[] => behind.get(service)?.map(keyIn) ?? [];
   const listed = new Set(
@@ -256,6 +265,28 @@ export function doubtsOf({ workloads, behind, calls }: Known): Doubts {
   };
 }
 
+/** Where each workload takes its own selection of a ConfigMap's keys, it takes those that it needs. */
+function pickedOneByOne({ workloads, calls }: Known): Set<Known['calls'][number]> {
+  const names = new Set(calls.flatMap(({ source }) => source.configMap ?? []));
+  const all = [...names].flatMap((name) => {
+    const own = calls.filter(({ source }) => source.configMap === name);
+    const readers = new Set(own.map(({ from }) => from));
+    const picks = new Map(
+      workloads.flatMap((one) => (readers.has(keyIn(one)) ? [[keyIn(one), picksOf(one, name)]] : [])),
+    );
+    if (new Set([...picks.values()].map(String)).size * 2 <= picks.size) return [];
+    return own.filter(({ from, source }) => picks.get(from)?.some((one) => source.text.startsWith(`${one}=`)));
+  });
+  return new Set(all);
+}
+
+const containersIn = (one: KubernetesObject): readonly Container[] => podTemplateOf(one)?.spec?.containers ?? [];
+
+const picksOf = (workload: KubernetesObject, configMap: string): string[] =>
+  containersIn(workload)
+    .flatMap(({ env = [] }) => env)
+    .flatMap(({ name, valueFrom }) => (valueFrom?.configMapKeyRef?.name === configMap ? name : []));
+
 const LEAST_SHARING = 3;
 
 /** A file that several programs read has the settings of them all, so it does not say which of them calls another. */
@@ -275,8 +306,6 @@ function bySharedFiles({ workloads, behind, calls }: Known): Known['calls'] {
 
 /** A variable that even the callee has is one that a chart gives to all. Any other mention of the address confirms the call. */
 function bySharedVariables({ workloads, behind, calls }: Known): Known['calls'] {
-  const containersIn = (one?: KubernetesObject): readonly Container[] =>
-    (one && podTemplateOf(one)?.spec?.containers) ?? [];
   const isIn = (workload: KubernetesObject, { name, value }: EnvVar): boolean =>
     containersIn(workload).some(({ env }) => env?.some((one) => one.name === name && one.value === value));
   const byKey = new Map(workloads.map((one) => [keyIn(one), one]));

@@ -1,12 +1,15 @@
 /** Guesses at the calls that most apps make, and whose addresses are often not in the manifests. */
+
 import type { KubernetesObject } from './api/object.ts';
 import { imageNameOf, PROXY, roleOf } from './app-roles.ts';
-import { keyOf } from './keys.ts';
+import { keyOf, splitKey } from './keys.ts';
 import type { Found, Known } from './known-calls.ts';
 import type { ObjectStore } from './object-store.ts';
-import { outsideHostsOf } from './outside-calls.ts';
+import { keepsData, outsideHostsOf } from './outside-calls.ts';
 import { podTemplateOf } from './references.ts';
+import { remembered } from './remembered.ts';
 import { routesIn, rulesOf } from './route-rules.ts';
+import { settingsOf as allSettingsOf } from './workload-settings.ts';
 
 /** Kinds of server, and the names of the settings that their clients have. */
 const SERVERS: readonly (readonly [server: RegExp, setting: RegExp])[] = [
@@ -69,6 +72,25 @@ export function byVariables(store: ObjectStore, known: Known, called: ReadonlySe
     const backEnds = callers.filter((one) => roleOf(one) !== 'front');
     const meant = backEnds.some(isBackEnd) ? backEnds : callers;
     return only ? meant.map((caller) => ({ caller, service: only.service })) : [];
+  });
+}
+
+const wordsInVariables = remembered((store, workload): ReadonlySet<string> => {
+  const template = podTemplateOf(workload);
+  const all = template ? allSettingsOf(store, workload, template) : [];
+  const telling = all.filter((one) => one.in === 'env' && !/user|pass|name$|image|proxy/i.test(one.name));
+  return new Set(telling.flatMap(({ value }) => value.match(/[\w.-]+/g) ?? []));
+});
+
+/** A store without a known caller is named in an address of the app's own making, such as `STORAGE=s3|minio?tls=false`. */
+export function byBareNames(store: ObjectStore, known: Known, called: ReadonlySet<KubernetesObject>): Found[] {
+  return [...known.behind].flatMap(([service, [server]]) => {
+    if (!server || called.has(server) || !/store|queue/.test(roleOf(server) ?? '')) return [];
+    const { namespace, name } = splitKey(service);
+    return known.workloads
+      .filter((one) => one.metadata.namespace === namespace && wordsInVariables(store, one).has(name) && isProgram(one))
+      .filter((one) => !outsideHostsOf(store, one).some(keepsData))
+      .map((caller) => ({ caller, service }));
   });
 }
 

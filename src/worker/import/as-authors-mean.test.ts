@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { pathsToRead } from '../../model/repository-files.ts';
 import { settingsAskedFor } from './required-values.ts';
-import { chart, deployment, type Files, imported, object, planOf } from './test-repositories.ts';
+import { chart, deployment, FAILING, type Files, imported, object, planOf } from './test-repositories.ts';
 
 const service = (name: string, port = 80): string =>
   object('v1', 'Service', name, `spec: {selector: {app: ${name}}, ports: [{port: ${port}}]}`);
@@ -66,4 +66,15 @@ it('gives the Ingress of each part a host of its own', () => {
 it('reads only those pictures of a chart that a template includes', () => {
   const read = chart('shop', '{{ .Files.Get "logo.svg" }}');
   expect(pathsToRead([...Object.keys(read), 'shop/logo.svg', 'shop/screen.png'], read)).toEqual(['shop/logo.svg']);
+});
+
+it('finds a required value by the end of its path', () => {
+  const error = 'execution error at (a): A valid bootToken is required!';
+  expect(settingsAskedFor(error, new Map(), { core: { bootToken: '' } })).toEqual(['core.bootToken=placeholder']);
+});
+
+it('counts a Job as done that has failed once, and has succeeded after it was assumed to be healthy', () => {
+  const pod = `{restartPolicy: Never, containers: [{name: c, image: "nginx:1.27", ${FAILING}}]}`;
+  const job = object('batch/v1', 'Job', 'seed', `spec: {backoffLimit: 0, template: {spec: ${pod}}}`);
+  expect(imported({ 'job.yaml': job })).toMatchObject({ unready: [], assumed: [{ containers: ['c'] }] });
 });

@@ -103,7 +103,7 @@ const INGRESS = /ingress(es)?(\.\w+)?\.(enabled?|create)$/i;
 /** Deeper values belong to the configuration of the app itself. */
 const DEEPEST = 5;
 
-const entriesOf = (values: Fields, above: readonly string[] = []): (readonly [path: string, value: unknown])[] =>
+export const entriesOf = (values: Fields, above: readonly string[] = []): (readonly [path: string, value: unknown])[] =>
   Object.entries(above.length < DEEPEST ? values : {})
     .filter(([key]) => /^[\w-]+$/.test(key))
     .flatMap(([key, value]) => [

@@ -85,7 +85,7 @@ export function planImport(cluster: SimulatedCluster, repository: Repository, ch
 /** Without the files of tools, and without those of tests and examples unless these are what is deployed. */
 const unreadOf = ({ unread = [] }: Repository, chosen: readonly Candidate[]): Omission[] =>
   unread
-    .filter(({ path }) => !path.includes('/') || !NOT_DEPLOYED.test(folderOf(path)))
+    .filter(({ path, why }) => why !== 'unreadable' || YAML_NAME.test(path) || !NOT_DEPLOYED.test(path))
     .filter(({ path }) => !ASIDE.test(folderOf(path)) || chosen.every((one) => ASIDE.test(one.path)));
 
 const sourceOf = ({ candidate: { kind, path, workloads, values, components }, isLikely }: Ranked): Source => ({

@@ -2,6 +2,7 @@
 
 import { type Fields, valueAt } from '../../model/dump/dumped.ts';
 import { labelOf } from './build.ts';
+import { entriesOf } from './chart-options.ts';
 
 /** The chart's own words, from `required`, `fail` or its schema. */
 export const complaintIn = (error: string): string | undefined =>
@@ -67,7 +68,19 @@ export function settingsAskedFor(
     if (Array.isArray(value) && value.length === 0) return `${word}={${placeholderFor(word.replace(/s$/, ''))}}`;
     return value === '' ? settingOf(word) : [];
   });
-  return [...empty.map(settingOf), ...atTop, ...(complaint.match(/\b\w+(\.\w+)*=(true|false)\b/g) ?? [])];
+  // Inside a `with`, a template knows only the end of a value's path.
+  const words: readonly string[] = complaint.match(/\w+/g) ?? [];
+  const byEnd = entriesOf(defaults).flatMap(([path, value]) =>
+    (value ?? '') === '' && mayBeSet(path) && words.some((word) => /[a-z][A-Z]/.test(word) && path.endsWith(`.${word}`))
+      ? settingOf(path)
+      : [],
+  );
+  return [
+    ...empty.map(settingOf),
+    ...atTop,
+    ...(complaint.match(/\b\w+(\.\w+)*=(true|false)\b/g) ?? []),
+    ...(byEnd.length === 1 ? byEnd : []),
+  ];
 }
 
 /** A placeholder cannot choose among a chart's options. */

@@ -1,4 +1,5 @@
 /** Carries out the plan of an import, and says what has come of it. */
+
 import type { SimulatedCluster } from '../../engine/cluster.ts';
 import type { Act, Outcome } from '../../model/act.ts';
 import type { Pod } from '../../model/api/generated/types.ts';
@@ -7,6 +8,7 @@ import type { ImportPlan, ImportResult, Omission, SourceLine, Trouble } from '..
 import { splitKey } from '../../model/keys.ts';
 import { podState } from '../../model/pod-status.ts';
 import { type LessonHost, PATIENCE_MS, Performer } from '../lessons/performer.ts';
+import { distinct } from './needs.ts';
 import { describingAsHealthy, firstToAssume, replacing } from './scripts.ts';
 import { type Stuck, stuckOf } from './stuck.ts';
 
@@ -28,7 +30,11 @@ export function runImport(host: LessonHost, plan: ImportPlan, isBrief = false): 
   const assume = (doubtful: readonly Stuck[], then: readonly Act[]): void => {
     for (const { trouble } of doubtful) {
       const { why, containers = [] } = assumed.get(trouble.key) ?? { why: trouble.why };
-      assumed.set(trouble.key, { ...trouble, why, containers: [...containers, ...(trouble.containers ?? [])] });
+      assumed.set(trouble.key, {
+        ...trouble,
+        why,
+        containers: distinct([...containers, ...(trouble.containers ?? [])]),
+      });
     }
     for (const act of [...describingAsHealthy(host.cluster, doubtful), ...then]) perform(host, performer, act);
   };

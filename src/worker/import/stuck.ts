@@ -30,7 +30,7 @@ export function stuckOf(cluster: SimulatedCluster, workloads: readonly Kubernete
     const [pod] = pods;
     const failure = listAt(workload, 'status', 'conditions').find(({ type }) => type === 'ReplicaFailure');
     const hasNone =
-      kind !== 'Pod' && !valueAt(workload, 'status', 'readyReplicas') && !valueAt(workload, 'status', 'numberReady');
+      kind !== 'Pod' && !['readyReplicas', 'numberReady', 'succeeded'].some((one) => valueAt(workload, 'status', one));
     const why = pod
       ? whyNotReady(cluster, pod)
       : (failure?.message ?? (hasNone && warningsOf(cluster, workload).at(-1)));
