@@ -194,6 +194,8 @@ export interface TextMark extends Point {
   readonly isMono?: boolean;
   /** It keeps its end or its middle also in a font that is narrower than it was measured. */
   readonly align?: 'end' | 'middle';
+  /** It rises from its start by so many degrees. */
+  readonly slant?: number;
   /** The whole text, if that had to be cut. */
   readonly whole?: string;
   /** The same for a name, which a picture is allowed to cut. */

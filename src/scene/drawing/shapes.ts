@@ -21,7 +21,16 @@ export function markShapes(mark: Mark): Shape[] {
       const { x, y, text, size, colour, isBold, isMono } = mark;
       const mono = isMono ? { className: 'mono', letterSpacing: size * MONO_SPACING } : {};
       const anchor = mark.align && { x: x + mark.width / (mark.align === 'end' ? 1 : 2), textAnchor: mark.align };
-      const attributes = { x, y: Math.round(y + size * 0.35), fill: colour, fontSize: size, ...mono, ...anchor };
+      const turn = mark.slant && { transform: `translate(${x} ${y}) rotate(${-mark.slant}) translate(${-x} ${-y})` };
+      const attributes = {
+        x,
+        y: Math.round(y + size * 0.35),
+        fill: colour,
+        fontSize: size,
+        ...mono,
+        ...anchor,
+        ...turn,
+      };
       return [{ tag: 'text', attributes: { ...attributes, fontWeight: isBold ? 600 : undefined }, text }];
     }
     case 'icon': {

@@ -28,7 +28,7 @@ describe('a table of twenty', () => {
     );
     const [live, still] = [reader.scene(STAGE), reader.scene({ width: 1200, height: 675 }, STILL)];
     for (const scene of [live, still]) {
-      expect(scene.boxes.filter(({ id }) => id.startsWith('cell/'))).toHaveLength(400);
+      expect(scene.boxes.filter(({ id }) => id.startsWith('cell/'))).toHaveLength(20 * 21 + 2 * 20);
       expect(pictureFlaws(scene)).toEqual([]);
       expect(textsOf(scene)).not.toMatch(/…|Page/);
       expect(scene.situation?.lead).toContain('everything may talk to everything');
@@ -40,13 +40,16 @@ describe('a table of twenty', () => {
   it('shows the dangerous permissions of each account, and exports every row without buttons', async () => {
     const accounts = NAMES.map((name) => ({ kind: 'ServiceAccount', name, namespace: 'default' }) as const);
     const reader = await readerOf('access', [
+      ...manifestsOf({ name: 'web', replicas: 0 }),
       role('exec', [{ apiGroups: [''], resources: ['pods', 'pods/exec'], verbs: ['create'] }], 'default'),
       ...accounts.map(({ kind, name }) => ({ apiVersion: 'v1', kind, metadata: { name } })),
       binding('Role', 'exec', { kind: 'ServiceAccount', name: 'admin', namespace: 'kube-system' }, 'default'),
       ...accounts.slice(3).map((who) => binding('Role', 'exec', who, 'default')),
     ]);
     expect(reader.words).toContain('18 of 22 ServiceAccounts have dangerous permissions');
-    expect(textsOf(reader.scene(STAGE))).toContain('kube-system/admin');
+    expect(textsOf(reader.scene(STAGE, STILL))).toMatch(
+      /kube-system\/admin\nused by no workload\nin default\n.*default\nused by web/s,
+    );
     for (const mode of ['powers', 'all']) {
       const still = reader.scene({ width: 1200, height: 675 }, { ...STILL, choices: { mode } });
       expect(pictureFlaws(still)).toEqual([]);
@@ -68,18 +71,26 @@ it('the grants of an account come before the rows of locks, where they need seve
   expect(boxes.find(({ id }) => id.startsWith('row/'))?.id).toContain(NAMES[0]);
 });
 
-it('has rows for callers from outside the app, and names the only port that leads to the internet', async () => {
+it('has rows for a CronJob and for callers from outside the app, and names the only port that leads to the internet', async () => {
   const spec = {
     podSelector: {},
     ingress: [{ from: [{ namespaceSelector: { matchLabels: { 'kubernetes.io/metadata.name': 'edge' } } }] }],
     egress: [{ to: [{ namespaceSelector: {} }] }, { ports: [{ port: 587 }] }],
   };
   const policy = { apiVersion: 'networking.k8s.io/v1', kind: 'NetworkPolicy', metadata: { name: 'all' }, spec };
-  const scene = (await readerOf('reach', [...manifestsOf({ name: 'web', replicas: 1 }), policy])).scene(STAGE);
+  const template = { spec: { restartPolicy: 'Never', containers: [{ name: 'main', image: 'busybox' }] } };
+  const backup = {
+    apiVersion: 'batch/v1',
+    kind: 'CronJob',
+    metadata: { name: 'backup' },
+    spec: { schedule: '@yearly', jobTemplate: { spec: { template } } },
+  };
+  const scene = (await readerOf('reach', [...manifestsOf({ name: 'web', replicas: 1 }), policy, backup])).scene(STAGE);
   expect(pictureFlaws(scene)).toEqual([]);
   expect(scene.boxes.map(({ label }) => label)).toEqual(
     expect.arrayContaining([
       'web reaches Internet only on port 587, by rule 2 of all.',
+      'Blocked: no rule lets backup into web (checked: all).',
       'namespace edge reaches web by rule 1 of all.',
       'Blocked: no rule lets other namespace into web (checked: all).',
       'Blocked: no rule lets Internet into web (checked: all).',

@@ -13,6 +13,7 @@ import { otherPoliciesIn } from '../../model/other-policies.ts';
 import { outsidersOf } from '../../model/outsiders.ts';
 import { type Access, type Permit, POWERS, type Rights, type Verb } from '../../model/pictures/access.ts';
 import { INTERNET, type Reach } from '../../model/pictures/reach.ts';
+import { accountKeyOf, privilegesOf } from '../../model/privileges.ts';
 import { podTemplateOf } from '../../model/references.ts';
 import { rulesOf as routeRulesOf, routesIn } from '../../model/route-rules.ts';
 import { appOf, keyIn, objectAt, podsByWorkload } from './workloads.ts';
@@ -100,19 +101,6 @@ export function exposureOf(cluster: SimulatedCluster): Exposure {
   };
 }
 
-const privilegesOf = ({ spec }: Pod): string[] => [
-  ...(spec.hostPID ? ['hostPID: true'] : []),
-  ...[...spec.containers, ...(spec.initContainers ?? [])].flatMap(({ name, securityContext: context }, index) => {
-    const power = context?.privileged
-      ? 'privileged'
-      : context?.capabilities?.add?.find((one) => /SYS_ADMIN|ALL/.test(one));
-    return power ? `${index < spec.containers.length ? '' : 'initContainer '}${name}: ${power}` : [];
-  }),
-  ...(spec.volumes ?? []).flatMap(({ hostPath: { path = '' } = {} }) =>
-    /^\/$|(docker|containerd|crio)\.sock$/.test(path) ? `hostPath: ${path}` : [],
-  ),
-];
-
 function portsOpenToAll(cluster: SimulatedCluster, pod: Pod): number[] {
   const declared = pod.spec.containers.flatMap(({ ports = [] }) =>
     ports.map(({ containerPort: port, protocol }) => ({ port, protocol })),
@@ -138,8 +126,7 @@ function usersOfAccounts(cluster: SimulatedCluster): Users {
   const users = new Map<string, string[]>();
   for (const one of appMapOf(cluster).workloads) {
     if (isAssumed(one)) continue;
-    const { serviceAccountName, serviceAccount } = podTemplateOf(one)?.spec ?? {};
-    const account = keyOf('ServiceAccount', one.metadata.namespace, serviceAccountName || serviceAccount || 'default');
+    const account = accountKeyOf(one);
     users.set(account, [...(users.get(account) ?? []), keyIn(one)]);
   }
   return users;

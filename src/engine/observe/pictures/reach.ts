@@ -4,6 +4,7 @@ import { type Direction, passes, policiesOf, type Ruling, rulesOf, rulingOn } fr
 import type { ObjectStore } from '../../../model/object-store.ts';
 import type { QuestionOf } from '../../../model/pictures/queries.ts';
 import { DNS, INTERNET, type Outsider, type Passage, type Reach } from '../../../model/pictures/reach.ts';
+import { podTemplateOf } from '../../../model/references.ts';
 import { selectsLabels } from '../../../model/relations.ts';
 import { WORLD_ADDRESS } from '../../os/network/outside-names.ts';
 import { isInBlock } from '../../packets/policies.ts';
@@ -69,9 +70,12 @@ function withListsKept(store: ObjectStore): ObjectStore {
   };
 }
 
+/** A workload stands for a pod that it would create. */
 function podAt(store: ObjectStore, key: string): Pod | undefined {
-  const { namespace, name } = splitKey(key);
-  return store.get('Pod', namespace, name) as Pod | undefined;
+  const { kind, namespace, name } = splitKey(key);
+  const object = store.get(kind, namespace, name);
+  const pod = object && podTemplateOf(object);
+  return pod && ({ ...pod, metadata: { ...pod.metadata, namespace } } as Pod);
 }
 
 function receiverOf(store: ObjectStore, key: string): Receiver | undefined {
@@ -131,7 +135,7 @@ function passageOf(store: ObjectStore, sender: Pod, { pod, address, ports }: Rec
             isIn: at === undefined ? () => false : isInBlock(at),
           });
     const egress = ask('Egress', own(sender), own(pod), address);
-    const ingress = ask('Ingress', isFromOwnNode ? undefined : own(pod), own(sender), sender.status?.podIP);
+    const ingress = ask('Ingress', isFromOwnNode ? undefined : own(pod), own(sender), sender.status?.podIP ?? address);
     return { port: port.port, egress, ingress, isOpen: passes(egress) && passes(ingress) };
   });
   const { egress, ingress } = tries.find(({ isOpen }) => isOpen) ?? (tries[0] as (typeof tries)[number]);

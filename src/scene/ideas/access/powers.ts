@@ -1,84 +1,94 @@
-/** The ServiceAccounts of a namespace and those with a role there, and which of the known ways to more power each has. */
-import { boundAccounts } from '../../../model/bound-accounts.ts';
-import { splitKey } from '../../../model/keys.ts';
-import { storeOf } from '../../../model/object-store.ts';
-import { type Identity, isRisk, POWERS, type Power, type Rights } from '../../../model/pictures/access.ts';
+/** A row for each ServiceAccount, with its workloads and its dangerous permissions. */
 import { BAD, INK, INVERSE, OUTLINE, SOFT, WARN } from '../../colours.ts';
-import { centre, inset, point, rect } from '../../geometry.ts';
+import { bottom, point, rect } from '../../geometry.ts';
 import { TRAY, WARN_SURFACE } from '../kit/colours.ts';
 import { button, choosing } from '../kit/controls.ts';
-import { GLYPHS } from '../kit/glyphs.ts';
-import { box, glyph } from '../kit/marks.ts';
+import { boundsOf, box, type Drawing } from '../kit/marks.ts';
 import type { Sheet } from '../kit/sheet.ts';
 import { TITLE, text, widestOf } from '../kit/type.ts';
-import { keyOfIdentity } from './identities.ts';
+import { type Account, accountsIn, someOf } from './accounts.ts';
 import { TEXT } from './text.ts';
 
-/** These have a column also where nobody has them. */
-const USUAL: readonly Power[] = ['secrets', 'pods', 'workloads', 'exec', 'tokens', 'roles'];
-const [TOP, ROW, COLUMN, FOOT] = [130, 44, 124, 64];
+const [TOP, FOOT, SENTENCE] = [80, 64, 560];
+const PAINTS = { wide: [BAD, INVERSE], local: [WARN_SURFACE, WARN], none: [TRAY, SOFT] } as const;
+const FLOWING = { align: 'start', grows: 'down', isName: true } as const;
+
+/** The widths of the first two columns. On a narrow sheet, the columns stand below each other. */
+interface Columns {
+  readonly names: number;
+  readonly places: number;
+}
+
+const usersOf = ({ workloads }: Account): string =>
+  workloads.length > 0 ? TEXT.usedBy(someOf(workloads, 4)) : TEXT.unused;
+
+function rowOf(sheet: Sheet, account: Account, { names, places }: Columns, top: number): Drawing {
+  const width = sheet.by(names, sheet.width) - 24;
+  const head = [
+    text(point(12, top + 19), account.name, { ...FLOWING, width, isBold: true }),
+    text(point(12, top + 43), usersOf(account), { ...FLOWING, width, lines: 6, colour: SOFT }),
+  ];
+  let y = sheet.by(top + 14, bottom(boundsOf(head)) + 6);
+  const grants = account.grants.map(({ danger, where, what }) => {
+    const [[fill, colour], x] = [PAINTS[danger], sheet.by(names, 12)];
+    const at = sheet.by(point(x + places + 16, y + 16), point(x, y + 48));
+    const drawing = [
+      box(rect(x, y, places, 32), { radius: 9, fill }),
+      text(point(x + places / 2, y + 16), where, { width: places - 16, colour, isBold: true, isName: true }),
+      text(at, what, { ...FLOWING, width: sheet.width - at.x - 12, lines: 9, colour: danger === 'none' ? SOFT : INK }),
+    ];
+    y = bottom(boundsOf(drawing)) + 6;
+    return drawing;
+  });
+  return [box(rect(8, top, sheet.width - 16, 1), { fill: OUTLINE }), head, grants];
+}
 
 export function drawPowers(sheet: Sheet, namespace: string): void {
-  const own = sheet.state.keysOfKind('ServiceAccount').filter((key) => splitKey(key).namespace === namespace);
-  const nameOf = (who: Identity): string => (who.namespace === namespace ? who.name : `${who.namespace}/${who.name}`);
-  const accounts = [...new Set([...own, ...boundAccounts(storeOf(sheet.state), namespace)])]
-    .map((key) => {
-      const who: Identity = { ...splitKey(key), kind: 'ServiceAccount' };
-      const rights = sheet.ask('rights', { who });
-      return { who, powers: rights?.powers ?? [], roles: rights?.roles ?? [], isKnown: Boolean(rights) };
-    })
-    .sort((a, b) => b.powers.length - a.powers.length || b.roles.length - a.roles.length);
-  const isHeld = (power: Power): boolean => accounts.some(({ powers }) => powers.some((one) => one.power === power));
-  const all = Object.keys(POWERS) as Power[];
-  const wanted = [...all.filter(isHeld), ...USUAL.filter((power) => !isHeld(power))];
-  const names = widestOf(accounts.map(({ who }) => nameOf(who))) + 28;
-  sheet.grow(names + COLUMN * (wanted.length + 1) + 8, TOP + ROW * accounts.length + FOOT);
-  const left = Math.min(Math.max(names, 160), sheet.width * 0.4);
-  const mostColumns = Math.floor((sheet.width - left - 8) / COLUMN + 0.001);
-  const hasRoles = mostColumns > wanted.length;
-  const mostRows = Math.floor((sheet.height - TOP - FOOT) / ROW);
-  const across = Math.ceil(wanted.length / mostColumns);
-  const pages = Math.max(1, Math.ceil(accounts.length / mostRows)) * across;
+  const accounts = accountsIn(sheet, namespace);
+  const names =
+    Math.max(widestOf(accounts.map(({ name }) => name)), Math.min(380, widestOf(accounts.map(usersOf))), 180) + 28;
+  const places =
+    widestOf([TEXT.places.cluster, ...accounts.flatMap(({ grants }) => grants.map(({ where }) => where))]) + 24;
+  sheet.grow(sheet.by(Math.max(names + places + SENTENCE, Math.min(1400, 130 * accounts.length)), 0), 0);
+  const columns = {
+    names: Math.min(names, sheet.width * 0.4),
+    places: Math.min(places, sheet.width * sheet.by(0.27, 0.9)),
+  };
+  const rows = accounts.map((account) => ({
+    account,
+    height: Math.ceil(boundsOf(rowOf(sheet, account, columns, 0)).height) + 7,
+  }));
+  sheet.grow(
+    0,
+    rows.reduce((sum, { height }) => sum + height, TOP + FOOT),
+  );
+  let [pages, y] = [1, TOP];
+  const placed = rows.map(({ account, height }) => {
+    if (y > TOP && y + height > sheet.height - FOOT) [pages, y] = [pages + 1, TOP];
+    y += height;
+    return { account, page: pages - 1, area: rect(4, y - height, sheet.width - 8, height) };
+  });
   const page = Number(sheet.choice('page') ?? 0) % pages;
-  const rows = accounts.slice(Math.floor(page / across) * mostRows).slice(0, mostRows);
-  const columns = wanted.slice((page % across) * mostColumns).slice(0, mostColumns);
-  const width = (sheet.width - left - 8) / (columns.length + Number(hasRoles));
-  const height = Math.min(64, (sheet.height - TOP - FOOT) / Math.max(1, rows.length));
-  const title = { width: sheet.width - 16, size: TITLE, isBold: true, align: 'start', isName: true } as const;
-  sheet.add('question', text(point(8, 20), TEXT.powersQuestion(namespace), title));
-  const heads = [...(hasRoles ? [TEXT.roles] : []), ...columns.map((power) => TEXT.powers[power])];
-  for (const [j, head] of heads.entries())
-    sheet.add(
-      `head/${j}`,
-      text(point(left + (j + 0.5) * width, TOP - 18), head, { width: width - 4, lines: 3, grows: 'up', colour: SOFT }),
-    );
-  for (const [i, { who, powers, roles, isKnown }] of rows.entries()) {
-    const [y, key] = [TOP + i * height, keyOfIdentity(who)];
-    const cellAt = (j: number) => inset(rect(left + j * width, y, width, height), 3);
-    sheet.add(
-      `row/${key}`,
-      text(point(8, y + height / 2), nameOf(who), { width: left - 16, align: 'start', isBold: true, isName: true }),
-      { area: rect(4, y + 3, left - 8, height - 6), label: nameOf(who), action: choosing('mode', `one ${key}`) },
-    );
-    if (!isKnown) continue;
-    if (hasRoles) sheet.add(`roles/${key}`, text(centre(cellAt(0)), `${roles.length}`, { width: 60, colour: INK }));
-    for (const [j, power] of columns.entries()) {
-      const area = cellAt(j + Number(hasRoles));
-      const held = powers.filter((one) => one.power === power);
-      const extent = extentOf(held, namespace);
-      const places = [...new Set(held.flatMap((one) => one.namespace ?? []))].join(', ');
-      const answer = extent === 'other' ? TEXT.elsewhereIn(places) : TEXT.extents[extent ?? 'none'];
-      const label = TEXT.powerCell(nameOf(who), TEXT.powers[power], answer);
-      const [fill, colour] = extent === 'named' ? [WARN_SURFACE, WARN] : [BAD, INVERSE];
-      const drawing = extent
-        ? [
-            box(area, { radius: 10, fill }),
-            text(centre(area), TEXT.extents[extent], { width: area.width - 4, isBold: true, colour }),
-          ]
-        : [box(area, { radius: 10, fill: TRAY }), glyph(centre(area), GLYPHS.lock, 20, OUTLINE)];
-      sheet.add(`power/${key}/${power}`, drawing, { area, label, tooltip: label });
-    }
-  }
+  sheet.add(
+    'question',
+    text(point(12, 20), TEXT.powersQuestion(namespace), {
+      ...FLOWING,
+      width: sheet.width - 24,
+      size: TITLE,
+      isBold: true,
+    }),
+  );
+  const head = (x: number, words: string): Drawing =>
+    text(point(x, TOP - 18), words, { ...FLOWING, width: 440, colour: SOFT });
+  sheet.add('heads', [head(12, TEXT.kinds.ServiceAccount), !sheet.isNarrow && head(columns.names, TEXT.dangers)]);
+  for (const { account, area } of placed.filter((one) => one.page === page))
+    sheet.add(`row/${account.key}`, rowOf(sheet, account, columns, area.y), {
+      area,
+      label: [account.name, usersOf(account), ...account.grants.map(({ where, what }) => `${where}: ${what}`)].join(
+        '; ',
+      ),
+      action: choosing('mode', `one ${account.key}`),
+    });
   if (pages > 1)
     button(
       sheet,
@@ -86,19 +96,9 @@ export function drawPowers(sheet: Sheet, namespace: string): void {
       point(sheet.width - 8, sheet.height - 29),
       TEXT.page(page + 1, pages),
       choosing('page', `${page + 1}`),
-      {
-        align: 'end',
-        label: TEXT.nextPage,
-      },
+      { align: 'end', label: TEXT.nextPage },
     );
-  const risky = accounts.filter(({ powers }) => powers.some(isRisk)).length;
-  if (accounts.some(({ isKnown }) => !isKnown)) sheet.say(TEXT.leadIdle);
-  else sheet.say(TEXT.leadPowers(risky, accounts.length), TEXT.restPowers);
-}
-
-function extentOf(powers: Rights['powers'], home: string): 'cluster' | 'namespace' | 'other' | 'named' | undefined {
-  const whole = powers.filter(({ isByName }) => !isByName);
-  if (whole.some(({ namespace }) => namespace === undefined)) return 'cluster';
-  if (whole.length > 0) return whole.some(({ namespace }) => namespace === home) ? 'namespace' : 'other';
-  return powers.length > 0 ? 'named' : undefined;
+  const risky = accounts.filter(({ isRisky }) => isRisky).length;
+  if (accounts.some(({ grants }) => grants.length === 0)) sheet.say(TEXT.leadIdle);
+  else sheet.say(TEXT.leadPowers(risky, accounts.length), sheet.isStill ? TEXT.restPowers : TEXT.tryAccount);
 }

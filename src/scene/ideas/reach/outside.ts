@@ -5,11 +5,11 @@ import { outsidersOf } from '../../../model/outsiders.ts';
 import { INTERNET, type Outsider } from '../../../model/pictures/reach.ts';
 import { selectsLabels } from '../../../model/relations.ts';
 import type { Sheet } from '../kit/sheet.ts';
-import { isBlocked, type Pair, type Party, wallOf } from './parties.ts';
+import { isBlocked, type Pair, type Party } from './parties.ts';
 import { TEXT } from './text.ts';
 
 export function outsidersFor(sheet: Sheet, parties: readonly Party[]): Outsider[] {
-  if (sheet.focus.guided || parties.every((party) => wallOf(sheet, party, 'Ingress').length === 0)) return [];
+  if (sheet.focus.guided) return [];
   const pods = parties.map(({ pod }) => pod);
   return [
     ...outsidersOf(storeOf(sheet.state), pods).map((one) =>

@@ -39,6 +39,14 @@ export function partiesOf({ apps }: Sheet): Party[] {
   return all.map((one) => ({ ...one, hasTwin: twins.has(one.name) }));
 }
 
+/** The Jobs and CronJobs that have no pod at the moment. The policies will apply to their next one. */
+export const idleJobsOf = ({ apps }: Sheet): End[] =>
+  apps.all.flatMap((app) => {
+    const { name, namespace } = app.object.metadata;
+    const isIdle = app.object.kind.endsWith('Job') && app.pods.length === 0 && !app.isSystem;
+    return isIdle ? { app, key: app.key, name, namespace } : [];
+  });
+
 export const wallOf = (
   { state }: Sheet,
   { pod }: Pick<Party, 'pod'>,

@@ -6,50 +6,69 @@ import { storeOf } from '../../../model/object-store.ts';
 import { otherPoliciesIn } from '../../../model/other-policies.ts';
 import { DNS, INTERNET } from '../../../model/pictures/reach.ts';
 import { keyOfObject } from '../../apps.ts';
-import { BAD, CANVAS, GOOD, INK, INVERSE, SOFT, WARN } from '../../colours.ts';
-import { centre, inset, point, type Rect, rect } from '../../geometry.ts';
-import { sharedPrefixOf } from '../../prefix.ts';
+import { BAD, CANVAS, GOOD, INK, SOFT } from '../../colours.ts';
+import { centre, inset, point, rect } from '../../geometry.ts';
+import { sharedPrefixOf, shortNameOf } from '../../prefix.ts';
 import { doing } from '../kit/acts.ts';
-import { GOOD_SURFACE, TRAY, WARN_SURFACE } from '../kit/colours.ts';
-import { button, choosing, note } from '../kit/controls.ts';
+import { button, choosing } from '../kit/controls.ts';
 import { GLYPHS } from '../kit/glyphs.ts';
 import { box, glyph, shifted } from '../kit/marks.ts';
 import { appTile, tile } from '../kit/pods.ts';
 import type { Sheet } from '../kit/sheet.ts';
 import { BODY, TITLE, text, widestOf } from '../kit/type.ts';
 import { connect, TRIAL } from './acts.ts';
+import { addBlankCell, addCell, addKey, type Look, lookOf } from './cells.ts';
+import { addHeads, LEVEL_HEADS, roomForSlanted } from './heads.ts';
 import { fromInternet, outsidersFor } from './outside.ts';
-import { type End, isBlocked, listed, type Pair, type Party, pairOf, wallOf } from './parties.ts';
+import { type End, idleJobsOf, isBlocked, listed, type Pair, type Party, pairOf, wallOf } from './parties.ts';
 import { TEXT } from './text.ts';
 
-const LEAST_CELL = 36;
+const [LEAST_CELL, WIDEST_CELL] = [36, 150];
 
 export function drawTable(sheet: Sheet, target: Party, parties: readonly Party[]): void {
   const isNear = ({ namespace }: Party): number => Number(namespace === target.namespace);
   const senders = parties.toSorted((one, other) => isNear(other) - isNear(one));
   const hasEgress = senders.some((party) => wallOf(sheet, party, 'Egress').length > 0);
-  const receivers: End[] = [
-    ...senders,
-    ...(hasEgress
-      ? [
-          { key: DNS, name: 'DNS' },
-          { key: INTERNET, name: TEXT.internet },
-        ]
-      : []),
-  ];
   const outsiders = outsidersFor(sheet, senders);
-  const callers: End[] = [...senders, ...outsiders.map(({ key, name }) => ({ key, name }))];
-  const nameOf = ({ name, namespace = target.namespace }: End): string =>
-    namespace === target.namespace ? name : `${name}.${namespace}`;
-  const [usual, foot] = [sheet.by(280, 186), sheet.isStill && !sheet.choice('cell') ? 8 : sheet.by(116, 202)];
-  const heads = Math.max(usual, widestOf(callers.map((one) => `${senders.length} ${nameOf(one)}`)) + 80);
-  const [before, cells] = [sheet.width, LEAST_CELL * receivers.length + 9];
-  sheet.grow(heads + cells, 63 + LEAST_CELL * callers.length + foot);
+  // Nobody connects to a Job that has finished.
+  const servers = senders.filter(({ pod }) => pod.status?.phase !== 'Succeeded' || pod === target.pod);
+  const receivers: End[] = [
+    ...servers,
+    ...(hasEgress ? [{ key: DNS, name: 'DNS' }] : []),
+    ...(hasEgress || outsiders.length > 0 ? [{ key: INTERNET, name: TEXT.internet }] : []),
+  ];
+  const callers: End[] = [
+    ...new Set([...servers, ...senders]),
+    ...idleJobsOf(sheet),
+    ...outsiders.map(({ key, name }) => ({ key, name })),
+  ];
+  const nameOf = ({ name, namespace = target.namespace, hasTwin }: End): string =>
+    namespace === target.namespace || (name.startsWith(namespace) && !hasTwin) ? name : `${name}.${namespace}`;
+  // The rows have the whole names.
+  const names = senders.map(nameOf);
+  const prefix = sharedPrefixOf(names);
+  const headOf = (to: End): string => shortNameOf(nameOf(to), prefix, names);
+  const [usual, foot] = [
+    sheet.by(280, 186),
+    sheet.isStill && !sheet.choice('cell') ? sheet.by(62, 116) : sheet.by(116, 202),
+  ];
+  const wanted = Math.max(usual, widestOf(callers.map(nameOf)) + 76);
+  const level = widestOf(receivers.map(headOf)) + 10;
+  const isSlanted = level > Math.min(WIDEST_CELL, (sheet.width - wanted - 8) / receivers.length);
+  const { top, overhang } = isSlanted ? roomForSlanted(sheet, receivers.map(headOf), LEAST_CELL) : LEVEL_HEADS;
+  const cells = LEAST_CELL * receivers.length + overhang + 1;
+  const [before, tall] = [sheet.width, top + 1 + LEAST_CELL * callers.length + foot];
+  sheet.grow(Math.max(wanted + cells, sheet.by(1.5 * tall, 0)), tall);
   // Beads that are still on their way must not show through the table.
   sheet.add('ground', box(rect(0, 0, sheet.width, sheet.height), { fill: CANVAS }));
   // The names get only the room that the cells can spare.
-  const left = Math.max(usual, Math.min(heads, Math.max(sheet.width - cells, usual + (sheet.width - before) / 3)));
-  const area = rect(left, 62, sheet.width - left - sheet.by(8, 4), sheet.height - 62 - foot);
+  const left = Math.max(usual, Math.min(wanted, Math.max(sheet.width - cells, usual + (sheet.width - before) / 3)));
+  // On a page, any column can be the last.
+  const margin =
+    left + cells > sheet.width + 1
+      ? roomForSlanted(sheet, receivers.map(headOf), 0).overhang - LEAST_CELL / 2
+      : overhang;
+  const area = rect(left, top, sheet.width - left - margin, sheet.height - top - foot);
   const [mostRows, mostColumns] = [Math.floor(area.height / LEAST_CELL), Math.floor(area.width / LEAST_CELL)];
   const across = Math.ceil(receivers.length / mostColumns);
   const pages = Math.max(1, Math.ceil(callers.length / mostRows) * across);
@@ -62,31 +81,31 @@ export function drawTable(sheet: Sheet, target: Party, parties: readonly Party[]
     to: [...new Set([...columns.map(({ key }) => key), DNS])],
   });
   const [width, height] = [
-    Math.min(150, area.width / columns.length),
+    Math.min(WIDEST_CELL, area.width / columns.length),
     Math.min(88, area.height / Math.max(1, rows.length)),
   ];
-  const numberOf = width < 96 ? (one: End): number => receivers.indexOf(one) + 1 : undefined;
   if (!sheet.isNarrow && !sheet.focus.guided)
     sheet.add(
       'question',
       text(point(8, 16), TEXT.tableQuestion, { width: 268, size: TITLE, isBold: true, align: 'start' }),
     );
-  sheet.add('corner', text(point(area.x - 14, 46), TEXT.from, { width: 170, align: 'end', colour: SOFT }));
-  // The rows have the whole names.
-  const prefix = sharedPrefixOf(senders.map(nameOf));
-  for (const [j, to] of columns.entries())
-    addColumnHead(sheet, to, nameOf(to), prefix, rect(area.x + j * width, 8, width, 50), numberOf?.(to));
+  sheet.add('corner', text(point(area.x - 14, top - 16), TEXT.from, { width: 170, align: 'end', colour: SOFT }));
+  addHeads(sheet, columns.map(headOf), area, width, isSlanted);
   const needed = neededIn(sheet);
   const pairs = rows.flatMap((from, i) => {
     const y = area.y + (i + 0.5) * height;
     const size = Math.min(52, height - 6);
-    const words = numberOf === undefined || !from.app ? nameOf(from) : `${numberOf(from)} ${nameOf(from)}`;
     const key = from.app?.key ?? from.key;
     const head = [
       from.app
         ? tile(point(8 + size / 2, y), size, appTile(from.app))
         : glyph(point(8 + size / 2, y), from.key === INTERNET ? GLYPHS.globe : GLYPHS.plug, 24, INK),
-      text(point(size + 18, y), words, { width: area.x - size - 22, align: 'start', isBold: true, isName: true }),
+      text(point(size + 18, y), nameOf(from), {
+        width: area.x - size - 22,
+        align: 'start',
+        isBold: true,
+        isName: true,
+      }),
     ];
     sheet.add(`from/${key}`, head, {
       label: nameOf(from),
@@ -100,17 +119,20 @@ export function drawTable(sheet: Sheet, target: Party, parties: readonly Party[]
       // A pod always reaches itself, so the pair says something only where an app has several.
       const ruled = from === to && (from.app?.pods.length ?? 0) < 2 ? undefined : pairOf(reach, from, to);
       const pair = ruled && to.pod && key === INTERNET ? fromInternet(sheet, ruled, to.pod, to.name) : ruled;
-      const isCalled = from.app !== undefined && needed?.has(callId(key, to.app?.key ?? ''));
-      addCell(sheet, id, cell, pair, to.key === DNS ? undefined : isCalled);
-      return pair === undefined ? [] : { id, from, to, pair, isCalled };
+      if (pair === undefined) {
+        addBlankCell(sheet, id, cell);
+        return [];
+      }
+      const isCalled = needed.has(callId(key, to.app?.key ?? ''));
+      const look = lookOf(pair, isCalled || to.key === DNS);
+      const hasArrow = isCalled && (look === 'open' || look === 'allowed');
+      addCell(sheet, id, cell, pair, look, hasArrow);
+      return { id, from, to, pair, look, hasArrow };
     });
   });
   const chosen = pairs.find(({ id }) => id === sheet.choice('cell'));
-  if (chosen === undefined)
-    note(sheet, 'cell', point(area.x + width / 2, area.y + rows.length * height + 2), TEXT.tryCell, {
-      side: 'below',
-      width: 320,
-    });
+  const looks = pairs.flatMap(({ look, hasArrow }): Look[] => (hasArrow ? [look, 'called'] : [look]));
+  if (chosen === undefined) addKey(sheet, looks, area.y + rows.length * height + 3);
   else addReason(sheet, chosen.from, chosen.to, chosen.pair, sheet.height - sheet.by(86, 154));
   if (pages > 1)
     button(
@@ -121,87 +143,48 @@ export function drawTable(sheet: Sheet, target: Party, parties: readonly Party[]
       choosing('page', `${page + 1}`),
       { align: sheet.by('start', 'end') },
     );
-  const allowed = pairs.filter(({ pair }) => pair.passage.open.length > 0);
-  const partial = allowed.filter(({ pair }) => isBlocked(pair) || pair.verdict === 'partly').length;
-  const isFree = senders.every((party) => wallOf(sheet, party, 'Ingress').length === 0) && !hasEgress;
+  const unguarded = servers.filter((party) => wallOf(sheet, party, 'Ingress').length === 0);
+  const isFree =
+    unguarded.length === servers.length &&
+    !hasEgress &&
+    !pairs.some(({ pair }) => pair.passage.egress.policies.length > 0);
+  const broken = pairs.filter(({ look }) => look === 'broken').length;
   const idle = idlePoliciesIn(storeOf(sheet.state), target.namespace).map(({ metadata }) => metadata.name);
-  const called = allowed.filter(({ isCalled, pair }) => isCalled && pair.verdict !== 'partly' && !isBlocked(pair));
   const unread = otherPoliciesIn(storeOf(sheet.state));
   const remarks = [
+    ...(broken > 0 ? [TEXT.restBroken(broken)] : []),
     ...(unread.length > 0 ? [TEXT.restUnread(listed(unread))] : []),
-    ...(called.length > 0 ? [TEXT.restCalled(called.length)] : []),
     ...(idle.length > 0 ? [TEXT.restIdle(listed(idle), idle.length)] : []),
   ];
-  const rest = chosen?.pair.why ?? (remarks.join(' ') || undefined);
-  if (isFree) sheet.say(TEXT.leadFree, rest ?? TEXT.restFree);
-  else
-    sheet.say(
-      `${TEXT.leadTable(allowed.length, pairs.length)}${partial > 0 ? ` ${TEXT.partly(partial)}` : ''}`,
-      rest ?? TEXT.bothSides,
-    );
+  const hint = sheet.isStill ? (isFree ? TEXT.restFree : TEXT.bothSides) : TEXT.tryCell;
+  sheet.say(
+    isFree ? TEXT.leadFree : TEXT.leadTable(unguarded.length, servers.length),
+    chosen?.pair.why ?? (remarks.join(' ') || hint),
+  );
 }
 
-/** The pairs of workloads between which the reader's own app is configured to call. Undefined if no call is known. */
-function neededIn({ state, focus }: Sheet): ReadonlySet<string> | undefined {
+/** The pairs of workloads between which the reader's own app is configured to call. */
+function neededIn({ state, focus }: Sheet): ReadonlySet<string> {
   const store = storeOf(state);
   const known = knownOf(store, focus.guided ? [] : workloadsIn(store));
   const { doubtful, likely } = doubtsOf(known);
   const calls = known.calls.filter(
     ({ from, service }) => ![doubtful, likely].some((some) => some.has(callId(from, service))),
   );
-  if (calls.length === 0) return undefined;
   return new Set(
     calls.flatMap(({ from, service }) => known.behind.get(service)?.map((to) => callId(from, keyOfObject(to))) ?? []),
   );
 }
 
-function addColumnHead(
-  sheet: Sheet,
-  to: End,
-  name: string,
-  prefix: string,
-  area: Rect,
-  number: number | undefined,
-): void {
-  const sign = to.app === undefined && glyph(centre(area), to.key === DNS ? GLYPHS.search : GLYPHS.globe, 24, INK);
-  const short = name.startsWith(prefix) ? name.slice(prefix.length) : name;
-  const words = text(centre(area), `${number ?? short}`, { width: area.width - 4, isBold: true, isName: true });
-  sheet.add(`to/${to.app?.key ?? to.key}`, number !== undefined && sign ? sign : words, { label: name, tooltip: name });
-}
-
-/** A denial is red only where the connection may be needed, and a call that the app is known to make stands out. */
-function addCell(sheet: Sheet, id: string, area: Rect, pair: Pair | undefined, isCalled: boolean | undefined): void {
-  const mayBeNeeded = isCalled ?? true;
-  const size = Math.min(34, area.height - 10, area.width - 10);
-  const isClosed = pair?.passage.open.length === 0;
-  const isPartial = pair !== undefined && (isBlocked(pair) || pair.verdict === 'partly');
-  const [fill, ink, sign] = isClosed
-    ? [mayBeNeeded ? BAD : TRAY, mayBeNeeded ? INVERSE : SOFT, GLYPHS.x]
-    : isPartial
-      ? [WARN_SURFACE, WARN, GLYPHS.minus]
-      : isCalled
-        ? [GOOD, INVERSE, GLYPHS.arrowRight]
-        : [GOOD_SURFACE, GOOD, GLYPHS.check];
-  const [port, ...others] = pair?.verdict === 'partly' ? pair.passage.open : [];
-  const ports = `:${port}${others.length > 0 ? '+' : ''}`;
-  const showsPorts = port !== undefined && widestOf([ports]) + 16 <= area.width;
-  const isChosen = sheet.choice('cell') === id;
-  const drawing = [
-    box(inset(area, 1.5), {
-      radius: 9,
-      fill: pair === undefined ? TRAY : fill,
-      ...(isChosen && { stroke: INK, strokeWidth: 4 }),
-    }),
-    showsPorts
-      ? text(centre(area), ports, { width: area.width, colour: ink, isBold: true })
-      : pair !== undefined && glyph(centre(area), sign, size, ink, 3),
-  ];
-  sheet.add(id, drawing, { area, ...(pair && { label: pair.why, tooltip: pair.why, action: choosing('cell', id) }) });
-}
-
 function addReason(sheet: Sheet, from: End, to: End, pair: Pair, y: number): void {
   const style = { width: sheet.width - 20, size: BODY, lines: sheet.by(2, 4), isBold: true, isName: true };
-  sheet.add('why', text(point(sheet.width / 2, y), pair.why, { ...style, colour: isBlocked(pair) ? BAD : GOOD }));
+  sheet.add(
+    'why',
+    text(point(sheet.width / 2, y), pair.why, {
+      ...style,
+      colour: isBlocked(pair) ? BAD : pair.verdict === 'open' ? INK : GOOD,
+    }),
+  );
   if (to.pod?.status?.podIP === undefined || from.pod?.status?.podIP === undefined) return;
   const area = button(
     sheet,

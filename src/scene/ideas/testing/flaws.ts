@@ -56,7 +56,21 @@ export const wordCount = ({ boxes }: Scene): number =>
     .flatMap(({ marks }) => marks.flatMap((mark) => (mark.type === 'text' ? mark.text.split(/\s+/) : [])))
     .filter((word) => /[\p{L}\d]/u.test(word)).length;
 
-const areaOf = ({ x, y, width, size }: TextMark): Rect => rect(x + 1, y - size * 0.42, width - 2, size * 0.84);
+function areaOf({ x, y, width, size, slant }: TextMark): Rect {
+  const end = turned(point(width, 0), -(slant ?? 0));
+  return rect(x + 1, y + end.y - size * 0.42, end.x - 2, size * 0.84 - end.y);
+}
+
+function turned({ x, y }: Point, degrees: number): Point {
+  const [cos, sin] = [Math.cos((degrees * Math.PI) / 180), Math.sin((degrees * Math.PI) / 180)];
+  return point(x * cos - y * sin, x * sin + y * cos);
+}
+
+/** Texts with the same slant are compared as if the sheet were turned to read them. */
+function runsBeside(text: TextMark, other: Mark): boolean {
+  const level = (one: TextMark): Rect => areaOf({ ...one, ...turned(one, one.slant ?? 0), slant: 0 });
+  return other.type === 'text' && other.slant === text.slant && !overlap(level(text), level(other));
+}
 
 function* textFlaws(text: TextMark, marks: readonly Placed[], place: number): Generator<string> {
   const area = areaOf(text);
@@ -68,7 +82,7 @@ function* textFlaws(text: TextMark, marks: readonly Placed[], place: number): Ge
   // What lies below the text's own ground cannot disturb it.
   const ground = marks.slice(0, place).findLastIndex(hides);
   for (const [i, { mark, box, line }] of marks.entries())
-    if (i > ground && i !== place && disturbs(mark, line, area, i > place))
+    if (i > ground && i !== place && disturbs(mark, line, area, i > place) && !runsBeside(text, mark))
       yield mark.type === 'text'
         ? `"${text.text}" overlaps "${mark.text}".`
         : `A ${mark.type} of ${box.id} crosses "${text.text}".`;
