@@ -47,6 +47,8 @@ export const LONG: readonly string[] = [
   'src/manual-examples.test.ts',
   'src/headless/causes.test.ts',
   'src/headless/drill.test.ts',
+  'src/headless/drill-causes.test.ts',
+  'src/headless/drill-exposure.test.ts',
   'src/headless/lesson-pictures.test.ts',
   'src/figures/film.test.ts',
   'src/figures/gallery.test.ts',

@@ -2,6 +2,7 @@ import { expect, it } from 'vitest';
 import { longestBurstOf } from '../export/drill/degraded.ts';
 import { findingsOf } from '../export/drill/findings.ts';
 import type { DrillRow } from '../model/drill.ts';
+import { binding, role } from '../scene/ideas/access/attempt.ts';
 import { app } from '../worker/drill/test-apps.ts';
 import { answerOf, drilled } from './test-drills.ts';
 
@@ -45,4 +46,17 @@ it('says that pods which avoid each other need more nodes, and does not tie a cl
 it('does not count the calm between two replaced pods as an outage', () => {
   const seconds = [0, 2, 0, 1, 0, 0, 0, 0, 3, 0].map((lost) => [20, lost]);
   expect(longestBurstOf({ seconds } as unknown as DrillRow)).toBe(3);
+});
+
+it('gives bounds where requests are missing, and puts a privileged pod before Secrets', async () => {
+  const container = { env: [{ name: 'JAVA_OPTS', value: '-Xms1g -Xmx8g' }], securityContext: { privileged: true } };
+  const reading = [
+    role('reader', [{ apiGroups: [''], resources: ['secrets'], verbs: ['get'] }], 'default'),
+    binding('Role', 'reader', { kind: 'ServiceAccount', name: 'default', namespace: 'default' }, 'default'),
+  ];
+  const agent = app('agent', { replicas: 2, container, service: { clusterIP: 'None', ports: [] } });
+  const report = await drilled(agent + reading.map((one) => JSON.stringify(one)).join('\n---\n'), { kinds: [] });
+  expect(answerOf(report, 'fit')).toMatch(/^unknown: .*left for the 2 pods.*at least 2 GiB that no request covers/);
+  expect(answerOf(report, 'permissions')).toMatch(/^bad: `agent` can take over its node.*may read Secrets/);
+  expect(report.survey.unprobed).toEqual([]);
 });

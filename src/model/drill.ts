@@ -3,9 +3,9 @@
 import type { Act } from './act.ts';
 import type { ObjectRef } from './api/object.ts';
 import type { Entrance } from './app-map.ts';
-import type { Block } from './blocked-calls.ts';
 import type { ChartValues } from './chart-values.ts';
-import type { Rights, Verb } from './pictures/access.ts';
+import type { Exposure } from './exposure.ts';
+import type { NodeSize } from './node-sizes.ts';
 import type { Requests } from './resource-requests.ts';
 import type { Run, RunInput } from './run.ts';
 
@@ -60,7 +60,16 @@ export interface DrillCall {
   /** Only a shared list of addresses, or the order of a Compose file, suggests it. */
   readonly isDoubtful?: true;
   /** Why requests do without it. With `failing`, it has failed before any failure was played. */
-  readonly off?: 'reader' | 'telemetry' | 'side' | 'queue' | 'members' | 'start' | 'missing' | 'failing';
+  readonly off?:
+    | 'reader'
+    | 'telemetry'
+    | 'side'
+    | 'queue'
+    | 'coordination'
+    | 'members'
+    | 'start'
+    | 'missing'
+    | 'failing';
 }
 
 /** A workload with fewer ready pods than it should have. */
@@ -97,13 +106,24 @@ export interface Fit {
   readonly enough?: NodeSize;
   /** The same with one node fewer. */
   readonly enoughWithoutOne?: NodeSize;
+  /** The size to offer if the app does not fit. An import offers the same. */
+  readonly suggested?: NodeSize;
+  /** What one of `SMALL_NODES` has for pods beside its DaemonSets, and what all of them have left after every request. */
+  readonly small: { readonly room: Requests; readonly left: Requests };
+  readonly heaps: readonly Heap[];
+  /** The requests and these heaps together do not fit on `SMALL_NODES`. */
+  readonly areHeapsTooLarge: boolean;
   /** Whether the requests fit on `SMALL_NODES`. With `spare` they also do without one, and with `maybe` the order of the pods decides. */
   readonly onSmallNodes: 'spare' | 'yes' | 'maybe' | 'no';
 }
 
-export interface NodeSize {
-  readonly cpus: number;
-  readonly gibs: number;
+/** The initial heap of a Java program, where that is more than its container requests. */
+export interface Heap {
+  readonly workload: string;
+  /** Such as `-Xms2g`. */
+  readonly flag: string;
+  /** What each of its pods takes beyond its request. */
+  readonly extraBytes: number;
 }
 
 /** Where a workload keeps what it writes. */
@@ -136,6 +156,8 @@ export interface Standing {
   readonly isDatabase: boolean;
   /** That database is Redis or the like, which is often only a cache. */
   readonly isInMemory: boolean;
+  /** By its name, its image or its volumes, it keeps only what can be fetched again. */
+  readonly isCache: boolean;
   /** A dashboard, a scanner or the like, without which the app works. */
   readonly isSideTool: boolean;
   /** It works off jobs. It is part of the app, but requests do not wait for it. */
@@ -166,67 +188,6 @@ export interface Standing {
   readonly admits: readonly string[];
   /** Those that are then written without its webhook, whose failurePolicy is Ignore. */
   readonly bypassed: readonly string[];
-}
-
-/** Permissions that reach far: wildcards, Secrets, or anything in the whole cluster. */
-export interface WideGrant {
-  readonly what: 'everything' | 'secrets' | 'groups' | 'resources';
-  /** Of the API groups or the resources. */
-  readonly names: readonly string[];
-  /** Each holds for at least one of the names. */
-  readonly verbs: readonly Verb[];
-  /** Without it, in the whole cluster. */
-  readonly namespace?: string;
-  readonly roles: readonly string[];
-}
-
-export interface WideAccount {
-  readonly account: string;
-  readonly workloads: readonly string[];
-  readonly grants: readonly WideGrant[];
-}
-
-/** Who may talk to whom, and who may do what. */
-export interface Exposure {
-  /** The Services that can be reached from outside the cluster. `kind` is that of a route, such as Ingress. */
-  readonly published: readonly (Pick<DrillEntrance, 'service' | 'how'> & { readonly kind?: string })[];
-  /** The workloads behind a NodePort or a LoadBalancer. */
-  readonly publishedWorkloads: readonly string[];
-  /** The workloads to whose incoming traffic no NetworkPolicy applies. */
-  readonly unprotected: readonly string[];
-  /** Those whose policies admit every pod on some ports. */
-  readonly admitting: readonly { readonly workload: string; readonly ports: readonly number[] }[];
-  readonly blocked: readonly (Pick<DrillCall, 'from' | 'to'> & Block)[];
-  /** For each workload that a policy guards, those of the app that may connect to it. */
-  readonly allowed: readonly { readonly workload: string; readonly callers: readonly string[] }[];
-  /** The workloads to whose outgoing traffic no NetworkPolicy applies. */
-  readonly unconfined: readonly string[];
-  /** The others whose policies still let them reach the internet on port 443. */
-  readonly reachingInternet: readonly string[];
-  /** Those that may reach the internet only on some ports. */
-  readonly internetPorts: readonly { readonly workload: string; readonly ports: readonly number[] }[];
-  /** The callers from outside the app that a policy names, and the guarded workloads that each may connect to. */
-  readonly outsiders: readonly { readonly name: string; readonly workloads: readonly string[] }[];
-  /** NetworkPolicies do not apply to these workloads. */
-  readonly onHostNetwork: readonly string[];
-  /** The NetworkPolicies that select no pod. They may be meant for pods that the app or an operator creates. */
-  readonly idlePolicies: readonly string[];
-  /** The kinds of the policies of network plugins and service meshes, which the model does not evaluate. */
-  readonly otherPolicies: readonly string[];
-  readonly accounts: readonly WideAccount[];
-  /** Every account that a workload uses, and the others to which the app grants a role. The most powerful first. */
-  readonly serviceAccounts: readonly Account[];
-  /** The roles that the group `system:authenticated` has beyond Kubernetes' defaults. */
-  readonly rolesOfEveryone: readonly string[];
-  /** The workloads that are privileged, or that share the processes or the container runtime of their node. */
-  readonly privileged: readonly string[];
-  /** The settings that make them so, such as `hostPID: true`. */
-  readonly privileges: Readonly<Record<string, readonly string[]>>;
-}
-
-export interface Account extends Rights {
-  readonly account: string;
-  readonly workloads: readonly string[];
 }
 
 /** A database or a queue that a workload is set up to call, and that the app does not deploy. */
@@ -295,6 +256,8 @@ export interface Cause {
     | 'topologySpreadConstraints'
     | 'tolerations'
     | 'failurePolicy';
+  /** The status of a new pod that does not become ready, and the last warning about it. */
+  readonly report?: string;
   /** How long its pods stay on a dead node, unless that is the default. */
   readonly tolerationSeconds?: number;
   readonly why: /** All of its pods were on the nodes that failed. */
@@ -307,6 +270,8 @@ export interface Cause {
     | 'published'
     /** An old pod is still within its grace period. */
     | 'slow-stop'
+    /** The run has ended while a new pod was still within its usual time to start. */
+    | 'slow-start'
     /** They were passing through that node. This is about no workload. */
     | 'on-the-way'
     /** The rollout left it without a ready pod. */

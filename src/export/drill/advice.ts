@@ -1,25 +1,32 @@
 /** What to change. Where the usual advice would do harm or have no effect, the field that decides chooses another. */
+
+import type { ChartField } from '../../model/chart-values.ts';
 import type { Cause, Survey } from '../../model/drill.ts';
 import { budgetCaseOf } from '../../model/second-replica.ts';
+import { chartAdviceOf } from './chart-advice.ts';
 import { groupsOf } from './groups.ts';
-import type { Sighting } from './sightings.ts';
+import type { Sighting, Weakness } from './sightings.ts';
+import { mayBeCache } from './storage.ts';
 import { keysOf, type Namer, TEXT } from './words.ts';
 
 const WORDS = TEXT.findings;
 
 function adviceFor(survey: Survey, { weakness, workload, cause, row }: Sighting): string {
-  const { replicas = 1, isAutoscaled } = survey.standings[workload] ?? {};
+  const { replicas = 1, isAutoscaled, isCache } = survey.standings[workload] ?? {};
   if (weakness === 'budget') return WORDS.budgetAdvice[budgetCaseOf(survey, cause as Cause)];
   if (weakness === 'majority' && replicas === 2) return WORDS.thirdMember;
   if (weakness === 'majority' && row?.failure.kind === 'rollout') return WORDS.oneMemberAtATime;
+  if (isCache && /^(deliberate|stateful|volume)$/.test(weakness)) return WORDS.withoutCache;
   const isLocal = survey.storage.some((one) => one.workload === workload && one.place === 'localVolume');
   if (weakness === 'deliberate' && isLocal) return WORDS.movableVolume;
   if (weakness === 'stateful' && isLocal) return `${WORDS.advice.stateful} ${WORDS.movableVolume}`;
   if (weakness === 'graceful' && !survey.unprobed.includes(workload))
     return cause?.why === 'starts-late' ? WORDS.probePort : WORDS.sleepFirst;
+  if (weakness === 'room' && row?.failure.kind === 'rollout' && cause?.why === 'stuck') return WORDS.noSurge(replicas);
+  if (weakness === 'database' && mayBeCache(survey, workload)) return WORDS.cacheOrStore;
   if (weakness === 'single' && isAutoscaled) return WORDS.minReplicas;
   if (weakness === 'pinned' && /podAntiAffinity|hostPort|topologySpread/.test(cause?.field ?? ''))
-    return row?.failure.kind === 'rollout' && replicas > 1 ? WORDS.stopOneFirst : WORDS.spareNode;
+    return row?.failure.kind === 'rollout' ? WORDS.noSurge(replicas) : WORDS.spareNode;
   return WORDS.advice[weakness];
 }
 
@@ -28,3 +35,34 @@ export const adviceOf = (survey: Survey, seen: readonly Sighting[], say: Namer):
     const [advice, keys] = [adviceFor(survey, group[0]), keysOf(group)];
     return keys.length < keysOf(seen).length ? WORDS.adviceFor({ names: say.names(keys, 3), advice }) : advice;
   });
+
+/** The title of a finding about budgets must ask for what its advice does. */
+export function titleOf(survey: Survey, seen: readonly [Sighting, ...Sighting[]]): typeof WORDS.title.budget {
+  const [{ weakness }] = seen;
+  if (weakness !== 'budget') return WORDS.title[weakness];
+  const are = (cases: RegExp): boolean => seen.every(({ cause }) => cases.test(budgetCaseOf(survey, cause as Cause)));
+  if (are(/overlap/)) return WORDS.oneBudget;
+  return are(/strict|single|overlap/) ? WORDS.title.budget : WORDS.planDrains;
+}
+
+const IN_CHART: Readonly<Partial<Record<Weakness, readonly ChartField[]>>> = {
+  data: ['storage'],
+  files: ['storage'],
+  cache: ['storage'],
+  single: ['replicas', 'spread'],
+  together: ['spread', 'budget'],
+  majority: ['spread', 'budget'],
+  graceful: ['pre-stop'],
+};
+
+/** The values with which a chart follows the advice. */
+export function valuesOf(
+  survey: Survey,
+  seen: readonly [Sighting, ...Sighting[]],
+  workloads: readonly string[],
+): string[] {
+  const [{ weakness }] = seen;
+  if (weakness !== 'budget') return chartAdviceOf(survey, workloads, IN_CHART[weakness] ?? []);
+  const single = seen.filter(({ cause }) => budgetCaseOf(survey, cause as Cause) === 'single');
+  return chartAdviceOf(survey, keysOf(single), ['replicas']);
+}

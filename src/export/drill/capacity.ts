@@ -1,6 +1,7 @@
 /** What a report says about the size of the nodes. */
 
-import { crowdedOut, type DrillReport, type NodeSize, SMALL_NODES, type Survey } from '../../model/drill.ts';
+import { crowdedOut, type DrillReport, SMALL_NODES, type Survey } from '../../model/drill.ts';
+import type { NodeSize } from '../../model/node-sizes.ts';
 import type { Requests } from '../../model/resource-requests.ts';
 import { anyOf } from '../../words/lists.ts';
 import { chartAdviceOf } from './chart-advice.ts';
@@ -11,7 +12,7 @@ export const sizeOf = (size: NodeSize): string => TEXT.fit.size(size);
 
 /** The size of node with which to run again, if the app does not fit. */
 export function largerSize(survey: Survey): NodeSize | undefined {
-  const { enough, nodeSize: now } = survey.fit;
+  const { suggested: enough, nodeSize: now } = survey.fit;
   const isLarger = enough && now && (enough.cpus > now.cpus || enough.gibs > now.gibs);
   return isLarger && crowdedOut(survey).length > 0 ? enough : undefined;
 }
@@ -24,9 +25,44 @@ export const isAboveSmallNodes = ({ fit: { nodes, nodeSize = SMALL_NODES } }: Su
 
 export const flagsFor = ({ cpus, gibs }: NodeSize): string => `--cpu ${cpus} --memory ${gibs}Gi`;
 
+const cpus = (millis: number): number => Math.round(millis / 10) / 100;
+const gibs = (bytes: number): number => +(bytes / 2 ** 30).toFixed(2);
+
+/** What small nodes would leave for the pods that request no memory. It is a bound, and no estimate of their need. */
+function headroomOf({ fit, standings }: Survey, say: Namer): string[] {
+  const { heaps, small, lacking, withoutRequests } = fit;
+  const replicasOf = (key: string): number => standings[key]?.replicas ?? 1;
+  const pods = withoutRequests.reduce(
+    (sum, key) => sum + (/both|memory/.test(`${lacking[key]}`) ? replicasOf(key) : 0),
+    0,
+  );
+  const roughly = (bytes: number): number => Math.max(0, +gibs(bytes).toPrecision(2));
+  const left = small.left.memoryBytes;
+  return [
+    ...when(pods > 0 && fit.onSmallNodes !== 'no' && !fit.areHeapsTooLarge, () =>
+      TEXT.fit.headroom({
+        ...{ pods, nodes: SMALL_NODES.nodes, size: sizeOf(SMALL_NODES) },
+        left: sizeOf({ cpus: +cpus(small.left.cpuMillis).toFixed(1), gibs: +gibs(left).toFixed(1) }),
+        // A pod cannot use more than one node.
+        each: roughly(Math.min(small.room.memoryBytes, left / pods)),
+        spare: roughly(Math.min(small.room.memoryBytes, (left - small.room.memoryBytes) / pods)),
+      }),
+    ),
+    ...when(heaps.length, () =>
+      TEXT.fit.heaps({
+        memory: gibs(heaps.reduce((sum, one) => sum + one.extraBytes * replicasOf(one.workload), 0)),
+        names: listOf(
+          heaps.map(({ workload, flag }) => `${say.name(workload)} (${code(flag)})`),
+          3,
+        ),
+      }),
+    ),
+  ];
+}
+
 export function capacityOf({ survey, rows }: DrillReport, say: Namer): Answer {
   const { fit, unready, workloads } = survey;
-  const { nodes, requested, operated, available, enough, enoughWithoutOne } = fit;
+  const { nodes, requested, operated, available, suggested } = fit;
   const standIns = workloads.filter((key) => survey.standings[key]?.isStandIn);
   const without = fit.withoutRequests.filter((key) => !standIns.includes(key));
   const own = workloads.length - standIns.length;
@@ -41,10 +77,6 @@ export function capacityOf({ survey, rows }: DrillReport, say: Namer): Answer {
   const tight = rows
     .filter(({ failure, causes }) => /drain|node/.test(failure.kind) && causes.some(({ fate }) => fate === 'room'))
     .map(({ failure }) => failure.target);
-  const [cpus, gibs] = [
-    (millis: number) => Math.round(millis / 10) / 100,
-    (bytes: number) => +(bytes / 2 ** 30).toFixed(2),
-  ];
   const size = fit.nodeSize ? sizeOf(fit.nodeSize) : '';
   const hasRequests = requested.cpuMillis + requested.memoryBytes > 0;
   const declaresMore = operated.cpuMillis + operated.memoryBytes > 0;
@@ -52,7 +84,11 @@ export function capacityOf({ survey, rows }: DrillReport, say: Namer): Answer {
   // While part of the app requests nothing, the requests can prove only that it does not fit.
   const unsized = without.filter((key) => fit.lacking[key] === 'both' && !survey.standings[key]?.isSideTool);
   const hasVerdict = fit.onSmallNodes === 'no' || (unsized.length + ruledOut.length === 0 && !isVague);
-  const noVerdict = words.unsized({ names: say.names(unsized, 3), count: unsized.length });
+  const noVerdict = words.unsized({
+    names: say.names(unsized, 3),
+    count: unsized.length,
+    size: sizeOf({ cpus: cpus(requested.cpuMillis), gibs: gibs(requested.memoryBytes) }),
+  });
   const onSmall = words.small({ nodes: SMALL_NODES.nodes, size: sizeOf(SMALL_NODES), answer: fit.onSmallNodes });
   const isSmallEnough = fit.onSmallNodes === 'spare' || fit.onSmallNodes === 'yes';
   const isShortOf = (of: keyof Requests): boolean => operated[of] > 0 && requested[of] + operated[of] > available[of];
@@ -62,20 +98,25 @@ export function capacityOf({ survey, rows }: DrillReport, say: Namer): Answer {
     if (ruledOut.length > 0) return ['bad', words.ruledOut({ nodes, names: say.names(ruledOut, 3) })];
     if (unplaced.length > 0) return ['unknown', words.undecided({ names: say.names(unplaced, 3) })];
     if (tight.length > 0) return ['warn', words.barely({ nodes, size })];
-    if (unsized.length > 0 && (hasRequests || survey.operated.length > 0)) return ['unknown', noVerdict];
-    if (survey.operated.length > 0) return ['unknown', words.playedFit({ nodes, size })];
+    if (fit.onSmallNodes === 'no' && (unsized.length > 0 || isVague)) return ['warn', onSmall];
+    if (fit.areHeapsTooLarge && fit.onSmallNodes !== 'no')
+      return ['warn', words.largeHeaps({ nodes: SMALL_NODES.nodes, size: sizeOf(SMALL_NODES) })];
+    if (unsized.length > 0 && hasRequests) return ['unknown', noVerdict];
+    if (survey.operated.length > 0 && (hasRequests || declaresMore))
+      return ['unknown', words.playedFit({ nodes, size })];
     if (!hasRequests) return ['unknown', words.anywhere];
     if (isVague) return ['unknown', words.fitsVaguely({ nodes, size, count: without.length, all: own })];
     return [without.length + standIns.length > 0 ? 'warn' : 'good', words.fits({ nodes, size })];
   })();
   const isLarger = (one?: NodeSize): one is NodeSize =>
     one !== undefined && (one.cpus > (fit.nodeSize?.cpus ?? 0) || one.gibs > (fit.nodeSize?.gibs ?? 0));
-  const sizes = [
-    ...(tone === 'bad' && isLarger(enough) ? [words.enough({ nodes, size: sizeOf(enough) })] : []),
-    ...(tone === 'bad' && isLarger(enoughWithoutOne) ? [words.withoutOne(sizeOf(enoughWithoutOne))] : []),
-  ];
+  const sizes =
+    (tone === 'bad' || tight.length > 0) && isLarger(suggested)
+      ? [words.enough({ nodes, size: sizeOf(suggested) })]
+      : [];
   const { largest } = fit;
   const main = [
+    ...(tone === 'bad' ? [] : headroomOf(survey, say)),
     ...when(survey.operated.length, () => {
       const names = listOf(survey.operated, 2);
       const size = sizeOf({ cpus: cpus(operated.cpuMillis), gibs: gibs(operated.memoryBytes) });
@@ -85,7 +126,10 @@ export function capacityOf({ survey, rows }: DrillReport, say: Namer): Answer {
       const [millis, bytes] = [requested.cpuMillis + operated.cpuMillis, requested.memoryBytes + operated.memoryBytes];
       return words.total(sizeOf({ cpus: cpus(millis), gibs: gibs(bytes) }));
     }),
-    ...when(hasVerdict && (declaresMore || (hasRequests && !isOnSmallNodes(survey))), () => `${onSmall}.`),
+    ...when(
+      hasVerdict && lead !== onSmall && (declaresMore || (hasRequests && !isOnSmallNodes(survey))),
+      () => `${onSmall}.`,
+    ),
     ...when(hasRequests && standIns.length, () =>
       words.standIns({ names: say.names(standIns, 3), count: standIns.length }),
     ),
@@ -110,7 +154,7 @@ export function capacityOf({ survey, rows }: DrillReport, say: Namer): Answer {
   ];
   const rest = [
     ...main,
-    ...when(hasRequests && !declaresMore, () =>
+    ...when(hasRequests && !declaresMore && lead !== noVerdict, () =>
       words.requests({
         ...{ cpu: cpus(requested.cpuMillis), allCpu: cpus(available.cpuMillis) },
         ...{ memory: gibs(requested.memoryBytes), allMemory: gibs(available.memoryBytes) },
@@ -118,9 +162,23 @@ export function capacityOf({ survey, rows }: DrillReport, say: Namer): Answer {
     ),
     ...when(tight.length > 0 && crowded.length === 0, () => words.tight(anyOf([...new Set(tight)].sort().map(code)))),
     ...sizes,
-    ...when(crowded.length > 0 && !enough, () => words.noSize),
+    ...when(crowded.length > 0 && !suggested, () => words.noSize),
     ...when(!hasRequests || lead === noVerdict, () => words.measure),
     ...chartAdviceOf(survey, without, ['requests']),
   ];
-  return { tone, lead, rest, essential: main.length };
+  const gistOf = (): keyof typeof TEXT.gist.fit | undefined => {
+    if (fit.onSmallNodes === 'no' || fit.areHeapsTooLarge) return 'no';
+    if (tone === 'bad' || unplaced.length > 0) return undefined;
+    if (!hasRequests) return 'open';
+    if (fit.onSmallNodes === 'maybe' || tight.length > 0) return 'barely';
+    return tone === 'good' ? 'yes' : 'partly';
+  };
+  const gist = gistOf();
+  return {
+    tone: tone === 'good' && gist !== 'yes' ? 'warn' : tone,
+    gist: gist && TEXT.gist.fit[gist](SMALL_NODES.nodes),
+    lead,
+    rest,
+    essential: main.length,
+  };
 }

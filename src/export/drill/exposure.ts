@@ -1,12 +1,14 @@
 /** What a report says about NetworkPolicies and permissions. */
 
-import type { Account, DrillReport, Exposure } from '../../model/drill.ts';
+import type { DrillReport } from '../../model/drill.ts';
+import type { Account, Exposure } from '../../model/exposure.ts';
 import { splitKey } from '../../model/keys.ts';
 import { isRisk, type Rights } from '../../model/pictures/access.ts';
 import { allOf } from '../../words/lists.ts';
 import { chartAdviceOf } from './chart-advice.ts';
 import { groupsOf } from './groups.ts';
 import { powerOf } from './powers.ts';
+import type { Sentences } from './sentences.ts';
 import { type Answer, code, keysOf, listOf, type Namer, TEXT, when } from './words.ts';
 
 export interface Section {
@@ -36,7 +38,7 @@ export function blockedLeadOf(blocked: Exposure['blocked'], say: Namer): string 
     : TEXT.network.blockedCount(blocked.length);
 }
 
-export function networkOf(report: DrillReport, say: Namer): Section {
+export function networkOf(report: DrillReport, say: Sentences): Section {
   const { unprotected, admitting, blocked, allowed, unconfined, otherPolicies, published } = report.exposure;
   const { reachingInternet, internetPorts, outsiders, onHostNetwork, idlePolicies, publishedWorkloads } =
     report.exposure;
@@ -145,7 +147,7 @@ export function networkOf(report: DrillReport, say: Namer): Section {
       ...leaking,
       ...(blocked.length > 0 ? [...blocks.slice(0, 2), `${state}.`] : []),
       ...when(isFree, () => words.noPolicy),
-      ...when(!isAllOpen && unguarded.length, () => words.reachable(say.names(unguarded, 3))),
+      ...when(!isAllOpen && unguarded.length, () => words.reachable(say.assumed(say.names(unguarded, 3), unguarded))),
       ...chartAdviceOf(report.survey, unguarded, ['policy']),
       ...beyondPolicies,
       ...when(admitting.length, () => words.partlyOpen(say.names(keysOf(admitting), 3))),
@@ -282,17 +284,37 @@ export function permissionsOf(report: DrillReport, say: Namer): Section {
   }));
   const untold = briefs.slice(MOST_BRIEFS).flatMap(({ same }) => same);
   const ofRoles = bound.length > 0 ? words.noRisk(bound.length) : words.noRoles;
+  // Power over a node reaches further than any permission within a namespace.
+  const isWide = risky.some((one) => risksOf(one).some(({ namespace }) => namespace === undefined));
+  const leadsWithNode = onNode.length > 0 && !isWide;
+  const isMild = !isWide && risky.every((one) => risksOf(one).every(({ power }) => power === 'secrets'));
+  const isAlwaysPrivileged = Object.values(privileges)
+    .flat()
+    .some((one) => !one.startsWith('initContainer '));
   const lead = (): string => {
-    if (risky.length > 0) return words.risky({ count: risky.length, names: listOf(risky.map(nameOf), 2) });
+    if (risky.length > 0 && !leadsWithNode)
+      return words.risky({ count: risky.length, names: listOf(risky.map(nameOf), 2) });
     if (onNode[0]) return onNode[0].slice(0, -1);
     return accounts.length === 0 ? TEXT.verdict.unchecked : ofRoles;
   };
   const answer: Answer = {
-    tone: risky.length > 0 ? 'bad' : privileged.length > 0 ? 'warn' : accounts.length > 0 ? 'good' : 'unknown',
+    gist: leadsWithNode
+      ? TEXT.gist.privileged(privileged.length)
+      : risky.length > 0
+        ? TEXT.gist.risky({ count: risky.length, isWide })
+        : undefined,
+    tone:
+      !isMild || isAlwaysPrivileged
+        ? 'bad'
+        : privileged.length + risky.length > 0
+          ? 'warn'
+          : accounts.length > 0
+            ? 'good'
+            : 'unknown',
     lead: lead(),
-    essential: onNode.length + Math.min(1, briefs.length),
+    essential: leadsWithNode ? 1 : onNode.length + Math.min(1, briefs.length),
     rest: [
-      ...(risky.length > 0 ? onNode : when(onNode.length, () => `${ofRoles}.`)),
+      ...(leadsWithNode ? when(risky.length === 0, () => `${ofRoles}.`) : onNode),
       ...briefs.slice(0, MOST_BRIEFS).map(({ text }) => text),
       ...when(risky.length === 1, () => rolesOf(risky[0] as Account)),
       ...ofEveryone,

@@ -1,6 +1,5 @@
 /** What to fix, in order of harm. A finding is one weakness of the manifests, however many runs have shown it. */
 
-import type { ChartField } from '../../model/chart-values.ts';
 import {
   type Cause,
   type Downtime,
@@ -12,13 +11,12 @@ import {
 } from '../../model/drill.ts';
 import { isAside } from '../../model/second-replica.ts';
 import { anyOf } from '../../words/lists.ts';
-import { adviceOf } from './advice.ts';
+import { adviceOf, titleOf, valuesOf } from './advice.ts';
 import { findingsBeforehand } from './beforehand.ts';
-import { chartAdviceOf } from './chart-advice.ts';
 import { longestBurstOf, longLossIn, lossOf, lossTimeOf, minoritiesIn, minorityOf } from './degraded.ts';
 import { type Effect, effectOf } from './effect.ts';
 import { groupsOf } from './groups.ts';
-import { BRIEF_SECONDS, isStranded, isUncounted, isWebhook, type PlayedKind } from './outcomes.ts';
+import { BRIEF_SECONDS, hangingIn, isStranded, isUncounted, isWebhook, type PlayedKind } from './outcomes.ts';
 import { fateOf, kindsIn, type Sentences } from './sentences.ts';
 import { isDrop, SHARED, type Sighting, sightingsIn, type Weakness } from './sightings.ts';
 import { hasLocalVolumes, placesOf, sharingOf } from './storage.ts';
@@ -52,15 +50,6 @@ export interface Finding {
 
 const MOST_IN_TITLE = 3;
 const LONG_DELAY_SECONDS = 60;
-const IN_CHART: Readonly<Partial<Record<Weakness, readonly ChartField[]>>> = {
-  data: ['storage'],
-  files: ['storage'],
-  cache: ['storage'],
-  single: ['replicas', 'spread'],
-  together: ['spread', 'budget'],
-  majority: ['spread', 'budget'],
-  graceful: ['pre-stop'],
-};
 const KINDS: readonly PlayedKind[] = ['node', 'zone', 'drain', 'rollout'];
 
 const downIn = (seen: readonly Sighting[], kind?: PlayedKind): Downtime[] =>
@@ -79,23 +68,33 @@ const longLossOf = (survey: Survey, seen: readonly Sighting[]): DrillRow | undef
     survey,
   );
 
+const hangingOf = (seen: readonly Sighting[]): string[] =>
+  hangingIn(
+    seen.flatMap(({ row, cause }) =>
+      row && cause?.workload === row.failure.target && cause.why === 'stuck' ? row : [],
+    ),
+  );
+
 const workloadsIn = (seen: readonly Sighting[]): string[] => keysOf([...downIn(seen), ...seen]);
 
 /**
- * Lost data comes first, then what users or databases do not recover from, a blocked drain, and the longest downtime.
- * What rests on a guess comes last.
+ * Lost data comes first, then what users or databases do not recover from, what hangs, and the longest downtime.
+ * Caches, tools and what rests on a guess come last.
  */
 function harmOf(survey: Survey, seen: readonly [Sighting, ...Sighting[]]): number[] {
   const [{ weakness }, down] = [seen[0], downIn(seen)];
+  const isMinor = (key: string): boolean =>
+    Boolean(survey.standings[key]?.isCache || survey.standings[key]?.isSideTool);
   const isVital = ({ workload, isLasting }: Downtime): boolean =>
-    isLasting && (!isAside(survey, workload) || survey.standings[workload]?.isDatabase === true);
+    isLasting && !isMinor(workload) && (!isAside(survey, workload) || survey.standings[workload]?.isDatabase === true);
   return [
     Number(weakness !== 'standIn' && weakness !== 'cache'),
+    Number(weakness === 'budget' || !keysOf(seen).every(isMinor)),
     Number(weakness === 'data'),
     Number(weakness === 'sharedPath' || weakness === 'sharedClaim'),
     Number(weakness === 'majority'),
     Number(down.some(isVital) || longLossOf(survey, seen) !== undefined),
-    Number(weakness === 'budget'),
+    Number(weakness === 'budget' || hangingOf(seen).length > 0),
     // A second replica would split these files.
     Number(weakness === 'files'),
     down.reduce((sum, { seconds, weight }) => sum + seconds * weight, 0),
@@ -116,7 +115,12 @@ export function findingsOf(report: DrillReport, say: Sentences): Finding[] {
 export function headlineOf(report: DrillReport, say: Sentences): string {
   const { survey, rows } = report;
   const isPlayed = rows.length > 0 && !survey.unready.some(({ unschedulable }) => unschedulable === 'room');
-  return (isPlayed && findingsOf(report, say).find(({ headline }) => headline)?.headline) || say.summary;
+  if (!isPlayed) return say.summary;
+  const worst = findingsOf(report, say).find(({ headline }) => headline)?.headline;
+  const hanging = hangingIn(rows);
+  if (hanging.length === 0) return worst ?? say.summary;
+  const hangs = TEXT.verdict.hangs({ names: say.names(hanging, 2), count: hanging.length });
+  return worst ? `${worst}. ${hangs}` : hangs;
 }
 
 /** A run may be costly for the sake of other workloads, so the runs are ranked by what they show of this weakness. */
@@ -176,14 +180,14 @@ function findingOf(
     ...when(isOfData && inMemory.length, () => WORDS.toDisk(say.names(inMemory))),
   ];
   // A change that was tried in vain is not offered as a value either.
-  const inChart = effect && !effect.fix ? [] : chartAdviceOf(survey, workloads, IN_CHART[weakness] ?? []);
+  const inChart = effect && !effect.fix ? [] : valuesOf(survey, seen, workloads);
   for (const one of waits) told.add(one);
   return {
     ...{ weakness, workloads, rows },
-    title: WORDS.title[weakness]({ names: say.names(workloads, MOST_IN_TITLE), count: workloads.length }),
+    title: titleOf(survey, seen)({ names: say.names(workloads, MOST_IN_TITLE), count: workloads.length }),
     headline: headlineFor(report, seen, say),
     cost: costOf(survey, seen, rows, say),
-    victims: isOfData ? [] : victimsOf(survey, seen),
+    victims: isOfData || weakness === 'graceful' ? [] : victimsOf(survey, seen),
     why: [...causes, ...waits, ...delaysOf(survey, seen, say)],
     result: [advice, effect?.text ?? [], isDoubled ? WORDS.mayRunTwice : []].flat().join(' '),
     inChart: inChart[0],
@@ -220,7 +224,9 @@ function headlineFor(
   if (weakness === 'cache') return undefined;
   const kind = KINDS.find((one) => downIn(seen, one).length > 0);
   if (kind === undefined) return undefined;
-  const down = downIn(seen, kind);
+  const all = downIn(seen, kind);
+  const needed = all.filter(({ workload }) => !survey.standings[workload]?.isCache);
+  const down = needed.length > 0 ? needed : all;
   const worst = down.filter(({ isLasting }) => isLasting === down[0]?.isLasting);
   const isTied = (key: string): boolean =>
     seen.some(({ workload, row, cause }) => workload === key && row?.failure.kind === kind && cause?.fate === 'volume');
@@ -325,11 +331,13 @@ function causesOf(survey: Survey, seen: readonly [Sighting, ...Sighting[]], say:
 const budgetsIn = (causes: readonly Cause[], say: Sentences): string[] =>
   groupsOf(
     causes.filter(({ why }) => why === 'budget'),
-    ({ workload }) => workload,
+    ({ workload, secondBudget }) => secondBudget ?? workload,
   )
     .slice(0, MOST_IN_TITLE + 1)
-    .map(([{ workload: key, replicas: count, detail = '', rule, secondBudget, isSpent }]) => {
+    .map(([{ workload: key, replicas: count, detail = '', rule, secondBudget, isSpent }, ...more]) => {
       const [name, workload] = [code(detail), say.name(key)];
+      if (secondBudget && more.some((one) => one.workload !== key))
+        return WORDS.wideBudget({ name: code(secondBudget), names: say.names([key, ...keysOf(more)]) });
       if (secondBudget) return WORDS.twoBudgets({ name, other: code(secondBudget), workload });
       if (rule === undefined) return TEXT.why.budget({ names: workload, detail: name });
       return isSpent
@@ -365,6 +373,7 @@ function costOf(
     const seconds = Math.max(0, ...rows.flatMap((row) => (row.causes.every(isDrop) ? longestBurstOf(row) : [])));
     return seconds > 0 ? WORDS.drops(TEXT.upTo(timeOf(seconds))) : WORDS.mayDrop;
   }
+  if (down.length === 0 && hangingOf(seen).length > 0) return `${TEXT.cost.blocked({ kind: 'rollout', time })}.`;
   if (down.length === 0) return rows.length > 0 ? `${TEXT.cost.stuck(time)}.` : WORDS.mayHang;
   if (awaitTheirNodes(seen, keysOf(seen))) return WORDS.stranded(down.length);
   const costIn = (kind: PlayedKind): string => {

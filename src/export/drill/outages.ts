@@ -12,7 +12,7 @@ import {
 import { allOf } from '../../words/lists.ts';
 import { longestBurstOf, longLossIn, lossOf, minoritiesIn, minorityOf } from './degraded.ts';
 import { groupsOf } from './groups.ts';
-import { BRIEF_SECONDS, isStranded } from './outcomes.ts';
+import { BRIEF_SECONDS, hangingIn, isStranded, isUncounted } from './outcomes.ts';
 import { kindsIn, type Sentences } from './sentences.ts';
 import { hasLocalVolumes, mayBeCache } from './storage.ts';
 import { type Answer, code, keysOf, lengthOf, TEXT, timeOf, when, worstOf } from './words.ts';
@@ -39,7 +39,7 @@ function blamed(what: string, cause: Cause | undefined, kind: FailureKind, count
   return culprit ? WORDS.because({ what, culprit }) : what;
 }
 
-/** Workloads that are down for the same reason share a sentence. The longest outages come first. */
+/** Workloads that are down for the same reason share a sentence. The longest outages come first, and those of caches last. */
 function downtimesOf(
   down: readonly Downtime[],
   rows: readonly DrillRow[],
@@ -53,7 +53,7 @@ function downtimesOf(
     return { ...one, isBrief, cause, waits: isStranded(row, one.workload) };
   });
   return groupsOf(
-    each.sort((a, b) => +b.isLasting - +a.isLasting || +a.isBrief - +b.isBrief),
+    each.sort((a, b) => +(a.weight < 1) - +(b.weight < 1) || +b.isLasting - +a.isLasting || +a.isBrief - +b.isBrief),
     ({ cause, isLasting, isBrief }) => `${blamed('', cause, kind, 1)} ${isLasting} ${isBrief}`,
   ).map((group) => {
     const [{ cause, waits, isBrief }, count] = [group[0], group.length];
@@ -117,7 +117,14 @@ export function outagesOf({ survey, rows: all }: DrillReport, kind: FailureKind,
   const stuck = groupsOf(
     causes.filter(({ why }) => why === 'stuck'),
     ({ fate, field }) => `${fate} ${field}`,
-  ).map((group) => blamed(WORDS.stuck(about(keysOf(group))), group[0], kind, keysOf(group).length));
+  ).map((group) =>
+    blamed(
+      (kind === 'rollout' ? WORDS.hangs : WORDS.stuck)(about(keysOf(group))),
+      group[0],
+      kind,
+      keysOf(group).length,
+    ),
+  );
   const minorities = minoritiesIn(rows).filter((one) => isOwn(one) && one.left > 0);
   const outvoted = (isVoting: boolean): string[] =>
     minorities.flatMap((one) => (one.isVoting === isVoting ? minorityOf(one, say) : []));
@@ -131,8 +138,11 @@ export function outagesOf({ survey, rows: all }: DrillReport, kind: FailureKind,
     causes.filter(({ why }) => why === 'slow-stop'),
     ({ detail }) => `${detail}`,
   );
+  const hanging = hangingIn(rows);
+  const starting = keysOf(causes.filter(({ why }) => why === 'slow-start'));
   const grave = [
-    ...when(blocked, () =>
+    ...(kind === 'rollout' ? stuck : []),
+    ...when(blocked > hanging.length, () =>
       budgets.length > 0
         ? WORDS.budgeted({ ...about(keysOf(budgeted)), budgets: allOf(budgets), count: budgets.length })
         : WORDS.blocked({ count: blocked, all: rows.length, kind }),
@@ -142,12 +152,13 @@ export function outagesOf({ survey, rows: all }: DrillReport, kind: FailureKind,
     ...outvoted(true),
     ...downtimesOf(down, rows, kind, say),
     ...(isCostliest ? [] : losses),
-    ...stuck,
+    ...(kind === 'rollout' ? [] : stuck),
   ];
+  const isTold = (key: string): boolean => forgetful.includes(key) || hanging.includes(key);
   const dropping =
     (down.length > 0 || failing) && kind !== 'rollout'
       ? []
-      : rows.filter((row) => row.lost > 0 && row.down.length === 0);
+      : rows.filter((row) => row.lost > 0 && row.down.length === 0 && !isTold(row.failure.target));
   const drops = when(dropping.length, () =>
     kind === 'rollout'
       ? WORDS.upButLosing({ ...about(dropping.map(({ failure }) => failure.target)), time: longestLossOf(dropping) })
@@ -161,10 +172,14 @@ export function outagesOf({ survey, rows: all }: DrillReport, kind: FailureKind,
   ];
 
   const passed = (keys: readonly string[]): string[] =>
-    kind === 'rollout' ? keys.filter((key) => !keysOf(down).includes(key) && !skipped.includes(key)) : [];
+    kind === 'rollout'
+      ? keys.filter((key) => !keysOf(down).includes(key) && !skipped.includes(key) && !isTold(key))
+      : [];
   const [unprobed, sharing] = [passed(survey.unprobed), passed(survey.sharingVolumes)];
+  const uncounted = survey.workloads.filter((key) => isUncounted(survey, key) && !skipped.includes(key));
   const doubts = [
     ...gaps,
+    ...when(findings.length === 0 && uncounted.length, () => TEXT.assumptions.unreached(about(uncounted))),
     ...when(standIns.length > 0 && grave.length === 0, () => WORDS.standIns(about(standIns))),
     ...(kind === 'node' && grave.length === 0 ? say.absent : []),
     ...when(unprobed.length, () => WORDS.unprobed(about(unprobed))),
@@ -177,6 +192,7 @@ export function outagesOf({ survey, rows: all }: DrillReport, kind: FailureKind,
   const main = [
     ...others.map((finding) => `${finding}.`),
     ...slow.map((group) => TEXT.why['slow-stop']({ ...about(keysOf(group)), detail: code(group[0].detail ?? '') })),
+    ...when(starting.length, () => TEXT.why['slow-start'](about(starting))),
     ...(failing && !service
       ? say.reasons({ ...failing, causes: failing.causes.filter(({ fate }) => !fate) }).slice(0, 1)
       : []),
@@ -190,7 +206,17 @@ export function outagesOf({ survey, rows: all }: DrillReport, kind: FailureKind,
     standings[key]?.callers.filter((one) => !keysOf(own).includes(one)) ?? [];
   const callers = [...new Set(keysOf(down).flatMap(callersOf))];
   const needed = keysOf(down).filter((key) => callersOf(key).length > 0);
+  const gists = [
+    ...when(blocked, () => (hanging.length + budgets.length > 0 ? TEXT.gist.hangs : TEXT.gist.unfinished)),
+    ...when(stores.length, () => say.assumed(TEXT.gist.dataLost, stores)),
+    ...when(outvoted(true).length, () => TEXT.gist.noQuorum),
+    ...when(own.length, () =>
+      TEXT.gist.down({ count: own.length, all: survey.workloads.filter((workload) => isOwn({ workload })).length }),
+    ),
+    ...when(own.length === 0 && (failing || drops.length), () => TEXT.gist.drops),
+  ];
   return {
+    gist: gists.slice(0, 2).join(' · ') || undefined,
     tone: grave.length > 0 ? 'bad' : findings.length > 0 ? 'warn' : isSure ? 'good' : 'unknown',
     lead,
     // Where nothing grave was found, what could not be checked is part of the answer.

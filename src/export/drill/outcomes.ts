@@ -60,6 +60,12 @@ export const isStranded = ({ failure, down, causes }: DrillRow, key: string): bo
   down.some(({ workload, isLasting }) => workload === key && isLasting) &&
   causes.some(({ workload, fate = '' }) => workload === key && /^(volume|room|rules|not-replaced)$/.test(fate));
 
+/** The workloads whose own rollout waits for a pod that cannot start. */
+export const hangingIn = (rows: readonly DrillRow[]): string[] =>
+  rows.flatMap(({ failure: { target }, causes }) =>
+    causes.some(({ workload, why }) => workload === target && why === 'stuck') ? target : [],
+  );
+
 /** `seconds` are those of a brief gap, which the caller words. */
 function outcomeOf(report: DrillReport, workload: string, kind: PlayedKind): Outcome & { readonly seconds?: number } {
   const { survey } = report;
@@ -103,6 +109,8 @@ function outcomeOf(report: DrillReport, workload: string, kind: PlayedKind): Out
   if (rows.length < planned) return { tone: 'unknown', text: TEXT.verdict.notYet };
   const slow = withCause(['slow-stop']);
   if (slow) return { tone: 'warn', text: WORDS.slowStop, row: slow };
+  const slowStart = withCause(['slow-start']);
+  if (slowStart) return { tone: 'warn', text: WORDS.slowStart, row: slowStart };
   if (minority) return { tone: 'warn', text: WORDS.minority(minority), row: outvoted };
   const own = kind === 'rollout' ? rows[0] : undefined;
   if (own && survey.sharingVolumes.includes(workload)) return { tone: 'warn', text: WORDS.sharing, row: own };

@@ -38,10 +38,11 @@ export const briefWhyOf = ({ why, replicas }: Cause): Cause['why'] | 'only-repli
   why === 'all-pods-hit' && replicas === 1 ? 'only-replica' : why;
 
 export function fateOf(
-  { fate, workload, why, field, tolerationSeconds }: Cause,
+  { fate, workload, why, field, tolerationSeconds, report }: Cause,
   kind: FailureKind,
 ): string | undefined {
   if (field) return TEXT.noNewPod(TEXT.field[field]);
+  if (report) return TEXT.reported(report);
   if (tolerationSeconds !== undefined) return TEXT.tolerated(code(`tolerationSeconds: ${tolerationSeconds}`));
   if (fate === undefined || (fate === 'restarted' && why !== 'all-pods-hit')) return undefined;
   if (fate !== 'not-replaced') return TEXT.fate[fate];
@@ -291,7 +292,9 @@ export class Sentences {
     const words = TEXT.assumptions;
     const sideTools = this.#survey.workloads.filter((key) => this.#survey.standings[key]?.isSideTool);
     const workers = this.#survey.workloads.filter((key) => this.#survey.standings[key]?.isWorker);
-    const offs = (['reader', 'telemetry', 'side', 'queue', 'members', 'start', 'missing'] as const).flatMap((why) => {
+    const offs = (
+      ['reader', 'telemetry', 'side', 'queue', 'coordination', 'members', 'start', 'missing'] as const
+    ).flatMap((why) => {
       const names = calls.filter(({ off }) => off === why).map((call) => this.call(call));
       return when(names.length, () => words.off({ why, names: listOf(names) }));
     });

@@ -78,6 +78,12 @@ export function dataOf({ survey, rows }: DrillReport, say: Sentences): Answer {
   const ofNodes = when(local.length, () => words.local(local.length));
   return {
     tone: precious.length > 0 ? 'bad' : risks.length + local.length > 0 ? 'warn' : isSure ? 'good' : 'unknown',
+    gist:
+      precious.length > 0
+        ? say.assumed(TEXT.gist.fragile, keysOf(precious))
+        : isClear
+          ? when(local.length, () => TEXT.gist.local)[0]
+          : TEXT.gist.doubtful,
     lead: risks[0] ?? lead(),
     essential: isClear ? ofNodes.length + limits.length : risks.length - 1,
     rest: [

@@ -11,11 +11,11 @@ export type Topic = keyof typeof TEXT.verdict.topics;
 
 /** An answer that finds nothing wrong says that it leaves out the pods of custom resources. */
 function qualified(answer: Answer, { survey: { operated } }: DrillReport): Answer {
-  const { tone, lead, rest, essential = 0 } = answer;
+  const { tone, rest, essential = 0 } = answer;
   if (operated.length === 0 || tone !== 'good') return answer;
   return {
+    ...answer,
     tone: 'unknown',
-    lead,
     rest: [TEXT.warning.operated(listOf(operated, 2)), ...rest],
     essential: essential + 1,
   };

@@ -16,8 +16,11 @@ export function unprobedAmong(cluster: SimulatedCluster, workloads: readonly str
   const isForMetrics = (key: string): boolean =>
     key.endsWith('-metrics') ||
     objectAt<Service>(cluster, key)?.spec.ports?.every(({ name }) => name?.includes('metrics')) === true;
+  // A Service without ports only gives its pods names in DNS.
+  const hasPorts = (key: string): boolean => Boolean(objectAt<Service>(cluster, key)?.spec.ports?.length);
   const { behind, calls } = appMapOf(cluster);
-  const isServing = (key: string): boolean => !isForMetrics(key) || calls.some(({ service }) => service === key);
+  const isServing = (key: string): boolean =>
+    (hasPorts(key) && !isForMetrics(key)) || calls.some(({ service }) => service === key);
   const served = new Set([...behind].flatMap(([key, some]) => (isServing(key) ? some.map(keyIn) : [])));
   return workloads.filter((key) => {
     const { containers = [] } = podTemplateOf(objectAt(cluster, key) as KubernetesObject)?.spec ?? {};

@@ -46,9 +46,9 @@ const FIRST_PROBE_MS = 20_000;
 /** So long after a node is marked NotReady, every cached address has expired and every request to it has timed out. */
 const FORGOTTEN_MS = 45_000;
 
-/** The front door and the databases count most, and every caller adds to that. */
-const weightOf = ({ isSideTool, isEntrance, isDatabase, callers }: Standing): number =>
-  isSideTool ? 0 : 1 + callers.length + (isEntrance || isDatabase ? 3 : 0);
+/** The front door and the databases count most, and every caller adds to that. Callers may do without a cache. */
+const weightOf = ({ isSideTool, isCache, isEntrance, isDatabase, callers }: Standing): number =>
+  isSideTool ? 0 : isCache ? 0.5 : 1 + callers.length + (isEntrance || isDatabase ? 3 : 0);
 
 const awaitsDisk = (warning = ''): boolean => warning.includes('Multi-Attach');
 
@@ -265,10 +265,16 @@ export class Evidence {
         return status === undefined || !this.#hasNewPod(workload) ? 'not-replaced' : 'unready';
       return isPowerLoss ? 'evicted' : 'restarted';
     };
-    const withField = (workload: string, fate: Cause['fate']): Pick<Cause, 'fate' | 'field' | 'tolerationSeconds'> => {
+    const withField = (
+      workload: string,
+      fate: Cause['fate'],
+    ): Pick<Cause, 'fate' | 'field' | 'tolerationSeconds' | 'report'> => {
       const [pod] = this.#before.get(workload) ?? [];
       const field = fieldIn(waiting.get(workload)?.message ?? '', pod);
       if (fate === 'rules' || field === 'failurePolicy') return { fate, field };
+      const { status, message } = waiting.get(workload) ?? {};
+      if (fate === 'unready')
+        return { fate, report: [status, message?.trim().replace(/\.$/, '')].filter(Boolean).join(': ') };
       const awaitsEviction =
         isPowerLoss && workload.startsWith('Deployment/') && /evicted|not-replaced/.test(`${fate}`);
       if (!awaitsEviction) return { fate };
@@ -294,8 +300,13 @@ export class Evidence {
           causes.push({ ...about(workload), why, ...(detail && { detail }) });
     if (this.#wasUnderWay && causes.length === 0) causes.push({ workload: '', replicas: 0, why: 'on-the-way' });
     if (!isUnfinished) return causes;
-    for (const { workload, unschedulable, message } of waiting.values())
-      if (!downs.includes(workload))
+    for (const { workload, unschedulable, status, message } of waiting.values()) {
+      const pods = podsByWorkload(cluster).get(workload) ?? [];
+      // A StatefulSet creates the new pod only when the old one has gone.
+      if (downs.includes(workload) || (!status && !message && pods.some(isBeingDeleted))) continue;
+      if (!unschedulable && !awaitsDisk(message) && this.#awaitsProbe(workload))
+        causes.push({ ...about(workload), why: 'slow-start' });
+      else
         causes.push({
           ...about(workload),
           why: 'stuck',
@@ -306,6 +317,7 @@ export class Evidence {
               : (unschedulable ?? (awaitsDisk(message) ? diskFateOf(workload) : 'unready')),
           ),
         });
+    }
     for (const pod of this.#course.leftOver()) {
       const [workload, hold] = [workloadOf(cluster, pod), holdOn(cluster, objectAt<Pod>(cluster, keyIn(pod)) ?? pod)];
       if (hold === undefined || (hold.why === 'budget' && this.#failure.kind !== 'drain')) continue;
@@ -324,7 +336,7 @@ export class Evidence {
   #awaitsProbe(workload: string): boolean {
     const pod = podsByWorkload(this.#cluster)
       .get(workload)
-      ?.find((one) => !isBeingDeleted(one));
+      ?.find((one) => !isBeingDeleted(one) && !isReady(one));
     const isNew = !this.#before.get(workload)?.some(({ metadata }) => metadata.uid === pod?.metadata.uid);
     const since = this.#createdAt.get(pod?.metadata.uid) ?? 0;
     return pod !== undefined && isNew && this.#cluster.now < since + probeDelayOf(pod) * 1000 + FIRST_PROBE_MS;

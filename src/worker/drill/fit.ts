@@ -1,40 +1,25 @@
 /** Whether an app fits on its nodes, and which size of node would do. */
+
 import type { SimulatedCluster } from '../../engine/cluster.ts';
 import type { Node, Pod } from '../../model/api/generated/types.ts';
-import { bytes, cpuMillis } from '../../model/api/quantity.ts';
-import { type Fit, type NodeSize, SMALL_NODES } from '../../model/drill.ts';
+import { cpuMillis } from '../../model/api/quantity.ts';
+import { type Fit, SMALL_NODES } from '../../model/drill.ts';
+import {
+  amountOf,
+  asSize,
+  GIB,
+  minus,
+  roomOn,
+  sizeFor,
+  suggestedSize,
+  sumOf,
+  surelyFit,
+} from '../../model/node-sizes.ts';
 import { podTemplateOf } from '../../model/references.ts';
 import { type Requests, requestsOf } from '../../model/resource-requests.ts';
+import { heapsIn } from './heaps.ts';
 import { operatedRequestsIn } from './operated.ts';
 import { isReady, objectAt, podsByWorkload, replicasOf } from './workloads.ts';
-
-const GIB = 2 ** 30;
-
-/** What clouds offer: 2, 4 or 8 GiB for each CPU. The cheapest first, where a CPU costs as much as 8 GiB. */
-const SIZES: readonly NodeSize[] = [2, 4, 8, 16, 32, 48, 64, 96, 128, 192]
-  .flatMap((cpus) => [2, 4, 8].map((each) => ({ cpus, gibs: cpus * each })))
-  .sort((a, b) => 8 * (a.cpus - b.cpus) + a.gibs - b.gibs);
-
-const sumOf = (all: readonly Requests[]): Requests => ({
-  cpuMillis: all.reduce((sum, one) => sum + one.cpuMillis, 0),
-  memoryBytes: all.reduce((sum, one) => sum + one.memoryBytes, 0),
-});
-
-const amountOf = (resources: Readonly<Record<string, string>> | undefined): Requests => ({
-  cpuMillis: cpuMillis(resources?.cpu),
-  memoryBytes: bytes(resources?.memory),
-});
-
-/**
- * The scheduler does not pack pods tightly, so their sum is not enough. A pod is refused only if every node has less
- * left than it requests, and this asks whether the other pods could fill that many nodes so far.
- */
-function surelyFit(pods: readonly Requests[], nodes: number, room: Requests): boolean {
-  const total = sumOf(pods);
-  const fullFor = (pod: Requests, of: keyof Requests): number =>
-    pod[of] > room[of] ? nodes : pod[of] && Math.floor((total[of] - pod[of]) / (room[of] - pod[of] + 1));
-  return pods.every((pod) => fullFor(pod, 'cpuMillis') + fullFor(pod, 'memoryBytes') < nodes);
-}
 
 const shareOfSmallNode = (pod: Requests): number =>
   Math.max(pod.cpuMillis / 1000 / SMALL_NODES.cpus, pod.memoryBytes / GIB / SMALL_NODES.gibs);
@@ -84,19 +69,20 @@ export function fitOf(cluster: SimulatedCluster, workloads: readonly string[], n
     ...workloads.flatMap((key) => (isDaemon(key) ? [] : wantedBy(key))),
     ...others.flatMap(({ key, pod }) => (isDaemon(key) ? [] : requestsOf(pod))),
   ];
-  const roomOn = ({ cpus, gibs }: NodeSize): Requests => ({
-    cpuMillis: cpus * 1000 - (capacity.cpuMillis - allocatable.cpuMillis) - onEach.cpuMillis,
-    memoryBytes: gibs * GIB - (capacity.memoryBytes - allocatable.memoryBytes) - onEach.memoryBytes,
+  const load = { pods: movable, onEach: sumOf([onEach, minus(capacity, allocatable)]) };
+  const room = roomOn(SMALL_NODES, load);
+  const heaps = heapsIn(cluster, new Map(workloads.map((key) => [key, sampleOf(key)])));
+  const withHeaps = workloads.flatMap((key) => {
+    const memoryBytes = heaps.find(({ workload }) => workload === key)?.extraBytes ?? 0;
+    return isDaemon(key) ? [] : wantedBy(key).map((pod) => sumOf([pod, { cpuMillis: 0, memoryBytes }]));
   });
-  const enoughFor = (count: number): NodeSize | undefined =>
-    count > 0 ? SIZES.find((one) => surelyFit(movable, count, roomOn(one))) : undefined;
   const withoutRequests = workloads.filter((key) =>
     sampleOf(key).spec.containers.some(({ resources }) => !resources?.requests?.cpu || !resources.requests.memory),
   );
   return {
     nodes: nodes.length,
     requested: sumOf(workloads.flatMap(wantedBy)),
-    available: { cpuMillis: size.cpuMillis - taken.cpuMillis, memoryBytes: size.memoryBytes - taken.memoryBytes },
+    available: minus(size, taken),
     memoryLimit: sumOf(
       workloads.flatMap((key) =>
         wantedBy(key).flatMap(() => sampleOf(key).spec.containers.map(({ resources }) => amountOf(resources?.limits))),
@@ -109,9 +95,13 @@ export function fitOf(cluster: SimulatedCluster, workloads: readonly string[], n
       .map((workload) => ({ workload, ...requestsOf(sampleOf(workload)) }))
       .sort((a, b) => shareOfSmallNode(b) - shareOfSmallNode(a))
       .find((pod) => shareOfSmallNode(pod) > 0),
-    nodeSize: smallest && { cpus: capacity.cpuMillis / 1000, gibs: +(capacity.memoryBytes / GIB).toFixed(1) },
-    enough: enoughFor(nodes.length),
-    enoughWithoutOne: enoughFor(nodes.length - 1),
-    onSmallNodes: fitOnSmallNodes(movable, roomOn(SMALL_NODES)),
+    nodeSize: smallest && asSize(capacity),
+    enough: sizeFor(load, nodes.length),
+    enoughWithoutOne: sizeFor(load, nodes.length - 1),
+    suggested: suggestedSize(load, nodes.length, capacity),
+    small: { room, left: minus(sumOf(Array(SMALL_NODES.nodes).fill(room)), sumOf(movable)) },
+    heaps,
+    areHeapsTooLarge: heaps.length > 0 && fitOnSmallNodes([...withHeaps, ...operated], room) === 'no',
+    onSmallNodes: fitOnSmallNodes(movable, room),
   };
 }

@@ -28,6 +28,21 @@ export const looksLikeSideTool = (workload: KubernetesObject, isCalled: boolean)
     isNamedLike(workload, SCANNER) ||
     (!isCalled && isNamedLike(workload, CONSOLE)));
 
+const CACHE = /(cache|memcached?|varnish)$/;
+
+/** A Redis may hold sessions or jobs whatever it is called, so it does not count. */
+export function looksLikeCache(workload: KubernetesObject): boolean {
+  const { containers = [], volumes = [] } = podTemplateOf(workload)?.spec ?? {};
+  const kept = containers
+    .flatMap(({ volumeMounts = [] }) => volumeMounts)
+    .filter(({ name }) => volumes.some((one) => one.name === name && one.persistentVolumeClaim));
+  const isCachingProxy =
+    isNamedLike(workload, /proxy$/) && kept.length > 0 && kept.every(({ mountPath }) => CACHE.test(mountPath));
+  return databaseIn(workload) === undefined && (isNamedLike(workload, CACHE) || isCachingProxy);
+}
+
+export const isZooKeeper = (workload: KubernetesObject): boolean => isNamedLike(workload, /zookeeper/);
+
 const STATEFUL = anyWord(
   'cache memcache varnish hazelcast infinispan queue broker mq mqtt registry chartmuseum nexus eureka consul nacos vault openbao',
 );

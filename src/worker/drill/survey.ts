@@ -35,7 +35,7 @@ import { assumeStart, unknownImages } from './images.ts';
 import { autoscalerOf, rolloutHoldOf, singletonSignsOf } from './intent.ts';
 import { operatedIn } from './operated.ts';
 import { quorumOf } from './quorum.ts';
-import { electsLeader, looksLikeSideTool, looksLikeWorker, natureOf } from './roles.ts';
+import { electsLeader, isZooKeeper, looksLikeCache, looksLikeSideTool, looksLikeWorker, natureOf } from './roles.ts';
 import { sharedVolumesIn } from './shared-volumes.ts';
 import { CLUSTER_DNS, newestBreaks, startUsers, type Traffic } from './traffic.ts';
 import {
@@ -81,7 +81,11 @@ export function surveyOf(actor: Actor, settings: DrillSettings): Survey {
   const rolled = controlled.filter(
     (key) => !standings[key]?.rolloutHold && !unready.some(({ workload }) => workload === key),
   );
-  const served = new Set(traffic.entrances.flatMap(({ service }) => workloadsOfService(cluster, service)));
+  const served = new Set(
+    traffic.entrances.flatMap(({ service }) =>
+      objectAt<Service>(cluster, service)?.spec.ports?.length ? workloadsOfService(cluster, service) : [],
+    ),
+  );
   const called = new Set(traffic.calls.flatMap(({ to }) => workloadsOfService(cluster, to)));
   const isOfApp = (key: string): boolean => !standings[key]?.isSideTool && !standings[key]?.isWorker;
   const failures: DrillFailure[] = [
@@ -213,6 +217,7 @@ function trafficOf(cluster: SimulatedCluster, settings: DrillSettings): Traffic 
       const reasons = {
         telemetry: hubs.includes(to),
         side: isAside,
+        coordination: services.get(to)?.some(isZooKeeper),
         queue: services.get(to)?.some((one) => roleOf(one) === 'queue'),
         start: waits.has(callId(from, to)),
         members: namesSeveralMembers(cluster, from, to),
@@ -257,6 +262,7 @@ function standingsOf(cluster: SimulatedCluster, workloads: readonly string[], tr
     isEntrance: entered.includes(key),
     isDatabase: databaseIn(workload) !== undefined,
     isInMemory: /redis|valkey|keydb/.test(databaseIn(workload)?.image ?? ''),
+    isCache: !entered.includes(key) && looksLikeCache(workload),
     isSideTool: hasMore && isSide(key),
     isWorker: !reached.has(key) && !routed.includes(key) && looksLikeWorker(workload),
     callers: [

@@ -42,3 +42,15 @@ export const budget = (name: string, minAvailable: number): string =>
     ...{ apiVersion: 'policy/v1', kind: 'PodDisruptionBudget', metadata: { name } },
     spec: { minAvailable, selector: { matchLabels: { app: name } } },
   })}\n---\n`;
+
+export const SHOP = app('web', { replicas: 2, calls: 'cart', container: GRACEFUL }) + app('cart');
+
+export const CLAIM = {
+  metadata: { name: 'data' },
+  spec: { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } },
+};
+export const DB = app('db', {
+  kind: 'StatefulSet',
+  container: { volumeMounts: [{ name: 'data', mountPath: '/data' }] },
+  spec: { serviceName: 'db', volumeClaimTemplates: [CLAIM] },
+});

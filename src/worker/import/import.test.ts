@@ -314,7 +314,7 @@ it('says when an app does not fit, and which nodes have room even after the loss
   expect(planOf(asking(5)).shortage).toMatchObject({
     workers: 3,
     requested: { cpu: 15 },
-    enough: { cpu: 16, memory: 8 },
+    enough: { cpu: 16, memory: 32 },
   });
 });
 

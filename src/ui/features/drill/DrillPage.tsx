@@ -126,23 +126,19 @@ function Report({ state, progress }: { readonly state: DrillState; readonly prog
         </p>
       )}
       {warnings.length > 0 && <div className={styles.warning}>{list(warnings)}</div>}
-      <div className={styles.overview}>
-        <Verdict report={progress} say={say} />
-        <div>
-          <Findings {...{ findings, survey, say }} isFinal={rows.length === survey.failures.length} />
-          {status === 'done' && (
-            <div className={styles.actions}>
-              {patches.length > 0 && (
-                <Button look="primary" onClick={() => void runDrill(session, { ...order, changes })}>
-                  {PAGE.tryAll}
-                </Button>
-              )}
-              <CopyButton label={PAGE.copyMarkdown} text={asMarkdown(progress)} file="drill.md" />
-              <code>npx kube-orrery drill ./k8s</code>
-            </div>
+      <Verdict report={progress} say={say} />
+      <Findings {...{ findings, survey, say }} isFinal={rows.length === survey.failures.length} />
+      {status === 'done' && (
+        <div className={styles.actions}>
+          {patches.length > 0 && (
+            <Button look="primary" onClick={() => void runDrill(session, { ...order, changes })}>
+              {PAGE.tryAll}
+            </Button>
           )}
+          <CopyButton label={PAGE.copyMarkdown} text={asMarkdown(progress)} file="drill.md" />
+          <code>npx kube-orrery drill ./k8s</code>
         </div>
-      </div>
+      )}
       <Fates report={progress} say={say} />
       <section>
         <h3>{TEXT.rows}</h3>

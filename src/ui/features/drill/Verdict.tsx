@@ -2,75 +2,117 @@ import type { ReactNode } from 'react';
 import { networkOf, permissionsOf, type Section } from '../../../export/drill/exposure.ts';
 import type { Sentences } from '../../../export/drill/sentences.ts';
 import { type Topic, verdictOf } from '../../../export/drill/verdict.ts';
-import { MARKS, TEXT } from '../../../export/drill/words.ts';
-import type { DrillReport } from '../../../model/drill.ts';
+import { type Answer, keysOf, MARKS, TEXT } from '../../../export/drill/words.ts';
+import type { DrillReport, DrillRow } from '../../../model/drill.ts';
 import { useSession } from '../../session/context.ts';
 import { openPicture } from '../pictures/open.ts';
-import styles from './Drill.module.css';
-import { FitBars } from './FitBars.tsx';
+import page from './Drill.module.css';
 import { Prose } from './Prose.tsx';
+import { Shares } from './Shares.tsx';
+import { Axis, Strip, StripKey } from './Strip.tsx';
 import { PAGE } from './text.ts';
+import styles from './Verdict.module.css';
+import { Watch } from './Watch.tsx';
 
 /** The id of the part of the page that says more. */
 export const sectionOf = (topic: Topic): string =>
   `drill-${/network|permissions/.test(topic) ? topic : topic === 'fit' ? 'settings' : 'workloads'}`;
 
-const gistOf = (lead: string, others: readonly string[]): ReactNode => (
-  <>
-    <Prose>{`${lead}.`}</Prose>
-    {others.map((one) => (
-      <span key={one} className={styles.essential}>
-        <Prose>{one}</Prose>
-      </span>
-    ))}
-  </>
-);
+/** Says what was not checked in so many lines at most, before the rest is folded away. */
+const MOST_CAVEATS = 1;
 
+function Words({ answer }: { readonly answer: Answer }): ReactNode {
+  const { tone, gist, lead, rest, essential = 0 } = answer;
+  const lines = gist ? [`${lead}.`, ...rest] : rest;
+  const shown = 1 + (tone === 'unknown' ? Math.min(MOST_CAVEATS, Math.max(0, essential - (gist ? 0 : 1))) : 0);
+  const folded = lines.slice(shown);
+  const head = (
+    <>
+      <b className={styles.gist}>
+        <Prose>{gist ?? lead}</Prose>
+      </b>
+      <Prose>{lines.slice(0, shown).join(' ')}</Prose>
+    </>
+  );
+  if (folded.length === 0) return head;
+  return (
+    <details>
+      <summary>
+        {head} <span className={styles.more}>{TEXT.more(folded.length)}</span>
+      </summary>
+      <ul>
+        {folded.map((one) => (
+          <li key={one}>
+            <Prose>{one}</Prose>
+          </li>
+        ))}
+      </ul>
+    </details>
+  );
+}
+
+/** One row for each question: a small chart, the answer in a few words, and its main reason. */
 export function Verdict({ report, say }: { readonly report: DrillReport; readonly say: Sentences }): ReactNode {
   const session = useSession();
+  const { survey, rows } = report;
   const pictures: Partial<Record<Topic, Section>> = {
     network: networkOf(report, say),
     permissions: permissionsOf(report, say),
   };
-  const linkTo = ({ title, view }: Section): ReactNode => (
-    <button type="button" className={styles.link} title={title} onClick={() => openPicture(session, view)}>
-      {PAGE.picture}
-    </button>
-  );
   return (
-    <dl className={styles.verdict}>
-      {verdictOf(report, say).map(({ topic, tone, lead, rest, essential = 0 }) => (
-        <div key={topic} data-tone={tone}>
-          <dt>
-            <span className={styles.mark} role="img" aria-label={PAGE.tones[tone]} title={PAGE.tones[tone]}>
-              {MARKS[tone]}
-            </span>
-            <button
-              type="button"
-              className={styles.topic}
-              onClick={() => document.getElementById(sectionOf(topic))?.focus()}
-            >
-              {TEXT.verdict.topics[topic]}
-            </button>
-          </dt>
-          <dd>
-            {rest.length === essential && !pictures[topic] ? (
-              gistOf(lead, rest)
-            ) : (
-              <details open={topic === 'fit' && tone === 'bad'}>
-                <summary>{gistOf(lead, rest.slice(0, essential))}</summary>
-                {rest.slice(essential).map((one) => (
-                  <p key={one}>
-                    <Prose>{one}</Prose>
-                  </p>
-                ))}
-                {pictures[topic] && <p>{linkTo(pictures[topic])}</p>}
-              </details>
-            )}
-            {topic === 'fit' && <FitBars fit={report.survey.fit} />}
-          </dd>
-        </div>
-      ))}
-    </dl>
+    <div className={styles.verdict}>
+      <StripKey />
+      <dl>
+        {verdictOf(report, say).map(({ topic, ...answer }) => {
+          const [{ tone }, picture] = [answer, pictures[topic]];
+          const worst = runBehind(
+            answer,
+            rows.filter(({ failure }) => failure.kind === topic),
+            say,
+          );
+          return (
+            <div key={topic} data-tone={tone}>
+              <dt>
+                <span className={styles.mark} role="img" aria-label={PAGE.tones[tone]} title={PAGE.tones[tone]}>
+                  {MARKS[tone]}
+                </span>
+                <button type="button" onClick={() => document.getElementById(sectionOf(topic))?.focus()}>
+                  {TEXT.verdict.topics[topic]}
+                </button>
+              </dt>
+              <dd className={styles.chart}>
+                {worst && <Strip row={worst} survey={survey} />}
+                {worst && <Axis />}
+                <Shares {...{ topic, report }} />
+              </dd>
+              <dd>
+                <Words answer={answer} />
+              </dd>
+              <dd className={styles.action}>
+                {worst && <Watch row={worst} say={say} label={PAGE.watch} />}
+                {picture && (
+                  <button
+                    type="button"
+                    className={page.link}
+                    title={picture.title}
+                    onClick={() => openPicture(session, picture.view)}
+                  >
+                    {PAGE.picture}
+                  </button>
+                )}
+              </dd>
+            </div>
+          );
+        })}
+      </dl>
+    </div>
   );
 }
+
+/** The costliest run that concerns a workload which the answer names. */
+const runBehind = ({ lead }: Answer, rows: readonly DrillRow[], say: Sentences): DrillRow | undefined =>
+  rows.find(({ causes, down, dataLost }) =>
+    keysOf([...down, ...dataLost, ...causes.filter(({ why }) => why === 'budget' || why === 'stuck')]).some((key) =>
+      lead.includes(say.name(key)),
+    ),
+  ) ?? rows[0];

@@ -1,0 +1,48 @@
+import type { ReactNode } from 'react';
+import type { Topic } from '../../../export/drill/verdict.ts';
+import type { DrillReport } from '../../../model/drill.ts';
+import { isRisk } from '../../../model/pictures/access.ts';
+import { PAGE } from './text.ts';
+import styles from './Verdict.module.css';
+
+const UNITS = { cpuMillis: 1000, memoryBytes: 2 ** 30 };
+
+type Share = readonly [of: keyof typeof PAGE.shares, part: number, all: number];
+
+function sharesOf(topic: Topic, { survey, exposure }: DrillReport): Share[] {
+  const { fit, workloads, storage } = survey;
+  switch (topic) {
+    case 'fit':
+      return (['cpuMillis', 'memoryBytes'] as const).flatMap((of): Share[] => {
+        const wanted = fit.requested[of] + fit.operated[of];
+        const shown = (amount: number): number => +(amount / UNITS[of]).toPrecision(3);
+        return wanted > 0 ? [[of, shown(wanted), shown(wanted + fit.small.left[of])]] : [];
+      });
+    case 'data': {
+      const stores = storage.filter(({ place, path }) => place !== 'cache' && (place !== 'scratch' || path));
+      return [['data', stores.filter(({ place }) => place !== 'volume').length, stores.length]];
+    }
+    case 'network':
+      return [['network', exposure.unprotected.length + exposure.admitting.length, workloads.length]];
+    case 'permissions': {
+      const risky = exposure.serviceAccounts.filter(({ powers }) => powers.some(isRisk));
+      return [['permissions', risky.length, exposure.serviceAccounts.length]];
+    }
+    default:
+      return [];
+  }
+}
+
+/** How much of the app an answer concerns, or how much of the small nodes it requests. */
+export function Shares({ topic, report }: { readonly topic: Topic; readonly report: DrillReport }): ReactNode {
+  return sharesOf(topic, report)
+    .filter(([, , all]) => all > 0)
+    .map(([of, part, all]) => (
+      <p key={of}>
+        <span className={styles.bar}>
+          <span style={{ width: `${Math.min(100, (100 * part) / all)}%` }} />
+        </span>
+        {PAGE.shares[of](part, all)}
+      </p>
+    ));
+}
