@@ -102,7 +102,7 @@ describe('what the manifests say', () => {
     const store = `{apiVersion: acme.io/v1, kind: Store, metadata: {name: main},
       spec: {replicas: 2, resources: {requests: {cpu: 1, memory: 5Gi}}}}`;
     const report = await drilled([app('web', { container: GRACEFUL }) + definition, store], { kinds: ['rollout'] });
-    expect(answerOf(report, 'fit')).toMatch(/Store main would request at least another 2 CPUs and 10 GiB.*do not fit/);
+    expect(answerOf(report, 'fit')).toMatch(/do not fit.*Store main would request at least another 2 CPUs and 10 GiB/);
     expect(verdictOf(report, report.say).map(({ tone }) => tone)).not.toContain('good');
   });
 

@@ -119,7 +119,7 @@ describe('a drill', () => {
       ['standIn', undefined],
     ]);
     expect(answerOf(report, 'data')).toMatch(/^unknown: The storage of `db` depends on a chart/);
-    expect(answerOf(report, 'fit')).toMatch(/^unknown: Not known, because the app requests no CPU/);
+    expect(answerOf(report, 'fit')).toMatch(/^unknown: The app requests no CPU/);
     expect(report.say.gaps).toEqual([expect.stringContaining('`db` is a stand-in')]);
   });
 
@@ -173,7 +173,7 @@ describe('a drill', () => {
     );
     expect(answer).toContain(`On 3 small nodes of 2 CPUs and 4 GiB, its requests ${said}`);
     expect(answer.includes('The largest pod is that of `web`')).toBe(said === 'do not fit');
-    expect(answer).toMatch(/^good: (?!.*(would do|take ))/);
+    expect(answer).toMatch(/^good: (?!.*room to spare)/);
   });
 
   it('offers no patch for a change that does not fit', async () => {

@@ -6,13 +6,12 @@ import { budgetCaseOf } from '../../model/second-replica.ts';
 import { chartAdviceOf } from './chart-advice.ts';
 import { groupsOf } from './groups.ts';
 import type { Sighting, Weakness } from './sightings.ts';
-import { mayBeCache } from './storage.ts';
 import { keysOf, type Namer, TEXT } from './words.ts';
 
 const WORDS = TEXT.findings;
 
 function adviceFor(survey: Survey, { weakness, workload, cause, row }: Sighting): string {
-  const { replicas = 1, isAutoscaled, isCache } = survey.standings[workload] ?? {};
+  const { replicas = 1, isAutoscaled, isCache, isInMemory } = survey.standings[workload] ?? {};
   if (weakness === 'budget') return WORDS.budgetAdvice[budgetCaseOf(survey, cause as Cause)];
   if (weakness === 'majority' && replicas === 2) return WORDS.thirdMember;
   if (weakness === 'majority' && row?.failure.kind === 'rollout') return WORDS.oneMemberAtATime;
@@ -23,7 +22,7 @@ function adviceFor(survey: Survey, { weakness, workload, cause, row }: Sighting)
   if (weakness === 'graceful' && !survey.unprobed.includes(workload))
     return cause?.why === 'starts-late' ? WORDS.probePort : WORDS.sleepFirst;
   if (weakness === 'room' && row?.failure.kind === 'rollout' && cause?.why === 'stuck') return WORDS.noSurge(replicas);
-  if (weakness === 'database' && mayBeCache(survey, workload)) return WORDS.cacheOrStore;
+  if (weakness === 'database' && isInMemory && !isLocal) return WORDS.cacheOrStore;
   if (weakness === 'single' && isAutoscaled) return WORDS.minReplicas;
   if (weakness === 'pinned' && /podAntiAffinity|hostPort|topologySpread/.test(cause?.field ?? ''))
     return row?.failure.kind === 'rollout' ? WORDS.noSurge(replicas) : WORDS.spareNode;

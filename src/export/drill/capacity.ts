@@ -167,15 +167,16 @@ export function capacityOf({ survey, rows }: DrillReport, say: Namer): Answer {
     ...chartAdviceOf(survey, without, ['requests']),
   ];
   const gistOf = (): keyof typeof TEXT.gist.fit | undefined => {
+    if (tone === 'good' && fit.onSmallNodes === 'no') return 'onlyHere';
     if (fit.onSmallNodes === 'no' || fit.areHeapsTooLarge) return 'no';
-    if (tone === 'bad' || unplaced.length > 0) return undefined;
+    if (tone === 'bad' || unplaced.length + tight.length > 0) return undefined;
     if (!hasRequests) return 'open';
-    if (fit.onSmallNodes === 'maybe' || tight.length > 0) return 'barely';
+    if (fit.onSmallNodes === 'maybe') return 'barely';
     return tone === 'good' ? 'yes' : 'partly';
   };
   const gist = gistOf();
   return {
-    tone: tone === 'good' && gist !== 'yes' ? 'warn' : tone,
+    tone,
     gist: gist && TEXT.gist.fit[gist](SMALL_NODES.nodes),
     lead,
     rest,

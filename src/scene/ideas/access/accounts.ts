@@ -22,7 +22,9 @@ export interface Account {
   readonly workloads: readonly string[];
   /** Empty until the engine has answered. */
   readonly grants: readonly Grant[];
+  readonly roles: readonly string[];
   readonly isRisky: boolean;
+  readonly isPrivileged: boolean;
 }
 
 const WEIGHTS = { wide: 100, local: 1, none: 0 };
@@ -89,6 +91,8 @@ export function accountsIn(sheet: Sheet, namespace: string): Account[] {
         grants: rights
           ? [...onNode, ...grantsOf(rights).filter(({ danger }) => danger !== 'none' || onNode.length === 0)]
           : [],
+        roles: (rights?.roles ?? []).map(splitKey).map(({ kind, name }) => `${kind} ${name}`),
+        isPrivileged: privileged.length > 0,
         isRisky: rights?.powers.some(isRisk) === true,
       };
     })

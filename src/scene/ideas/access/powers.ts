@@ -20,13 +20,13 @@ interface Columns {
 }
 
 const usersOf = ({ workloads }: Account): string =>
-  workloads.length > 0 ? TEXT.usedBy(someOf(workloads, 4)) : TEXT.unused;
+  workloads.length > 0 ? TEXT.usedBy(someOf(workloads, 7)) : TEXT.unused;
 
 function rowOf(sheet: Sheet, account: Account, { names, places }: Columns, top: number): Drawing {
   const width = sheet.by(names, sheet.width) - 24;
   const head = [
     text(point(12, top + 19), account.name, { ...FLOWING, width, isBold: true }),
-    text(point(12, top + 43), usersOf(account), { ...FLOWING, width, lines: 6, colour: SOFT }),
+    text(point(12, top + 43), usersOf(account), { ...FLOWING, width, lines: 9, colour: SOFT }),
   ];
   let y = sheet.by(top + 14, bottom(boundsOf(head)) + 6);
   const grants = account.grants.map(({ danger, where, what }) => {
@@ -40,7 +40,16 @@ function rowOf(sheet: Sheet, account: Account, { names, places }: Columns, top: 
     y = bottom(boundsOf(drawing)) + 6;
     return drawing;
   });
-  return [box(rect(8, top, sheet.width - 16, 1), { fill: OUTLINE }), head, grants];
+  const x = sheet.by(names + places + 16, 12);
+  const roles =
+    account.isRisky &&
+    text(point(x, y + 7), TEXT.through(someOf([...new Set(account.roles)], 2)), {
+      ...FLOWING,
+      width: sheet.width - x - 12,
+      lines: 4,
+      colour: SOFT,
+    });
+  return [box(rect(8, top, sheet.width - 16, 1), { fill: OUTLINE }), head, grants, roles];
 }
 
 export function drawPowers(sheet: Sheet, namespace: string): void {
@@ -98,7 +107,12 @@ export function drawPowers(sheet: Sheet, namespace: string): void {
       choosing('page', `${page + 1}`),
       { align: 'end', label: TEXT.nextPage },
     );
+  const hint = sheet.isStill ? TEXT.restPowers : TEXT.tryAccount;
   const risky = accounts.filter(({ isRisky }) => isRisky).length;
   if (accounts.some(({ grants }) => grants.length === 0)) sheet.say(TEXT.leadIdle);
-  else sheet.say(TEXT.leadPowers(risky, accounts.length), sheet.isStill ? TEXT.restPowers : TEXT.tryAccount);
+  else
+    sheet.say(
+      TEXT.leadPowers(risky, accounts.length),
+      accounts.some(({ isPrivileged }) => isPrivileged) ? TEXT.restPrivileged : hint,
+    );
 }

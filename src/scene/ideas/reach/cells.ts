@@ -1,4 +1,4 @@
-/** The table's cells, and the key to them. Green is kept for what a rule allows. */
+/** The table's cells, and the key to them. Green is kept for what a rule allows to some callers only. */
 import { BAD, GOOD, INK, INVERSE, SOFT, WARN } from '../../colours.ts';
 import { centre, inset, point, type Rect } from '../../geometry.ts';
 import { GOOD_SURFACE, TRAY, WARN_SURFACE } from '../kit/colours.ts';
@@ -12,6 +12,7 @@ import { TEXT } from './text.ts';
 
 const LOOKS = {
   open: [WARN_SURFACE, WARN, GLYPHS.check],
+  ajar: [WARN_SURFACE, WARN, GLYPHS.minus],
   allowed: [GOOD_SURFACE, GOOD, GLYPHS.shield],
   partly: [GOOD_SURFACE, GOOD, GLYPHS.minus],
   dns: [TRAY, BAD, GLYPHS.search],
@@ -23,8 +24,9 @@ const LOOKS = {
 export type Look = keyof typeof LOOKS;
 
 /** A denial is red only where the connection is known to be needed. */
-export function lookOf({ verdict }: Pair, isNeeded: boolean): Look {
+export function lookOf({ verdict }: Pair, isNeeded: boolean, isOpenToAll: boolean): Look {
   if (verdict === 'in' || verdict === 'out') return isNeeded ? 'broken' : 'closed';
+  if (isOpenToAll && verdict !== 'dns') return verdict === 'partly' ? 'ajar' : 'open';
   return verdict;
 }
 
@@ -34,7 +36,7 @@ export const addBlankCell = (sheet: Sheet, id: string, area: Rect): void =>
 /** A call that the app is known to make has an arrow, on the full colour of its cell. */
 export function addCell(sheet: Sheet, id: string, area: Rect, pair: Pair, look: Look, hasArrow: boolean): void {
   const [fill, ink, sign] = hasArrow ? [LOOKS[look][1], INVERSE, GLYPHS.arrowRight] : LOOKS[look];
-  const [port, ...others] = look === 'partly' ? pair.passage.open : [];
+  const [port, ...others] = pair.verdict === 'partly' ? pair.passage.open : [];
   const ports = `:${port}${others.length > 0 ? '+' : ''}`;
   const drawing = [
     box(inset(area, 1.5), { radius: 9, fill, ...(sheet.choice('cell') === id && { stroke: INK, strokeWidth: 4 }) }),

@@ -8,6 +8,14 @@ import type { Sheet } from '../kit/sheet.ts';
 import { isBlocked, type Pair, type Party } from './parties.ts';
 import { TEXT } from './text.ts';
 
+const STRANGER: Outsider = { key: 'stranger', name: '', pod: { labels: {}, namespaceLabels: {} } };
+
+/** The ports of each party to which any pod may connect, for lack of a policy or by one that admits everybody. */
+export function openPortsOf(sheet: Sheet, parties: readonly Party[]): Map<string, readonly number[]> {
+  const reach = sheet.ask('reach', { from: [], outsiders: [STRANGER], to: parties.map(({ key }) => key) });
+  return new Map(parties.map(({ key }) => [key, reach?.[STRANGER.key]?.[key]?.open ?? []]));
+}
+
 export function outsidersFor(sheet: Sheet, parties: readonly Party[]): Outsider[] {
   if (sheet.focus.guided) return [];
   const pods = parties.map(({ pod }) => pod);
@@ -15,7 +23,7 @@ export function outsidersFor(sheet: Sheet, parties: readonly Party[]): Outsider[
     ...outsidersOf(storeOf(sheet.state), pods).map((one) =>
       /^[^*]+\/\*$/.test(one.name) ? { ...one, name: TEXT.namespace(one.name.slice(0, -2)) } : one,
     ),
-    { key: 'stranger', name: TEXT.stranger, pod: { labels: {}, namespaceLabels: {} } },
+    { ...STRANGER, name: TEXT.stranger },
     { key: INTERNET, name: TEXT.internet },
   ];
 }

@@ -1,4 +1,5 @@
 import { knownOf, workloadsIn } from '../../../model/app-map.ts';
+import { ADD_ON } from '../../../model/app-roles.ts';
 import { callId } from '../../../model/calls.ts';
 import { doubtsOf } from '../../../model/guessed-calls.ts';
 import { idlePoliciesIn } from '../../../model/network-policies.ts';
@@ -19,7 +20,7 @@ import { BODY, TITLE, text, widestOf } from '../kit/type.ts';
 import { connect, TRIAL } from './acts.ts';
 import { addBlankCell, addCell, addKey, type Look, lookOf } from './cells.ts';
 import { addHeads, LEVEL_HEADS, roomForSlanted } from './heads.ts';
-import { fromInternet, outsidersFor } from './outside.ts';
+import { fromInternet, openPortsOf, outsidersFor } from './outside.ts';
 import { type End, idleJobsOf, isBlocked, listed, type Pair, type Party, pairOf, wallOf } from './parties.ts';
 import { TEXT } from './text.ts';
 
@@ -91,6 +92,7 @@ export function drawTable(sheet: Sheet, target: Party, parties: readonly Party[]
     );
   sheet.add('corner', text(point(area.x - 14, top - 16), TEXT.from, { width: 170, align: 'end', colour: SOFT }));
   addHeads(sheet, columns.map(headOf), area, width, isSlanted);
+  const openPorts = openPortsOf(sheet, servers);
   const needed = neededIn(sheet);
   const pairs = rows.flatMap((from, i) => {
     const y = area.y + (i + 0.5) * height;
@@ -124,7 +126,11 @@ export function drawTable(sheet: Sheet, target: Party, parties: readonly Party[]
         return [];
       }
       const isCalled = needed.has(callId(key, to.app?.key ?? ''));
-      const look = lookOf(pair, isCalled || to.key === DNS);
+      const look = lookOf(
+        pair,
+        isCalled || to.key === DNS,
+        pair.passage.open.every((port) => openPorts.get(to.key)?.includes(port)),
+      );
       const hasArrow = isCalled && (look === 'open' || look === 'allowed');
       addCell(sheet, id, cell, pair, look, hasArrow);
       return { id, from, to, pair, look, hasArrow };
@@ -148,6 +154,8 @@ export function drawTable(sheet: Sheet, target: Party, parties: readonly Party[]
     unguarded.length === servers.length &&
     !hasEgress &&
     !pairs.some(({ pair }) => pair.passage.egress.policies.length > 0);
+  const own = servers.filter(({ namespace }) => namespace === target.namespace || !ADD_ON.test(namespace));
+  const open = own.filter((one) => unguarded.includes(one) || openPorts.get(one.key)?.length);
   const broken = pairs.filter(({ look }) => look === 'broken').length;
   const idle = idlePoliciesIn(storeOf(sheet.state), target.namespace).map(({ metadata }) => metadata.name);
   const unread = otherPoliciesIn(storeOf(sheet.state));
@@ -158,7 +166,7 @@ export function drawTable(sheet: Sheet, target: Party, parties: readonly Party[]
   ];
   const hint = sheet.isStill ? (isFree ? TEXT.restFree : TEXT.bothSides) : TEXT.tryCell;
   sheet.say(
-    isFree ? TEXT.leadFree : TEXT.leadTable(unguarded.length, servers.length),
+    isFree ? TEXT.leadFree : TEXT.leadTable(open.length, own.length),
     chosen?.pair.why ?? (remarks.join(' ') || hint),
   );
 }

@@ -13,13 +13,18 @@ function sharesOf(topic: Topic, { survey, exposure }: DrillReport): Share[] {
   const { fit, workloads, storage } = survey;
   switch (topic) {
     case 'fit':
+      if ([fit.requested, fit.operated].every((one) => one.cpuMillis + one.memoryBytes === 0))
+        return [['requests', 0, workloads.length]];
       return (['cpuMillis', 'memoryBytes'] as const).flatMap((of): Share[] => {
         const wanted = fit.requested[of] + fit.operated[of];
         const shown = (amount: number): number => +(amount / UNITS[of]).toPrecision(3);
         return wanted > 0 ? [[of, shown(wanted), shown(wanted + fit.small.left[of])]] : [];
       });
     case 'data': {
-      const stores = storage.filter(({ place, path }) => place !== 'cache' && (place !== 'scratch' || path));
+      const stores = storage.filter(
+        ({ workload, place, path }) =>
+          !survey.standings[workload]?.isStandIn && place !== 'cache' && (place !== 'scratch' || path),
+      );
       return [['data', stores.filter(({ place }) => place !== 'volume').length, stores.length]];
     }
     case 'network':

@@ -18,13 +18,15 @@ import { Watch } from './Watch.tsx';
 export const sectionOf = (topic: Topic): string =>
   `drill-${/network|permissions/.test(topic) ? topic : topic === 'fit' ? 'settings' : 'workloads'}`;
 
-/** Says what was not checked in so many lines at most, before the rest is folded away. */
-const MOST_CAVEATS = 1;
+/** A second sentence is shown if both fit in about two lines, or if it says what was not checked. */
+const MOST_CHARACTERS = 190;
 
 function Words({ answer }: { readonly answer: Answer }): ReactNode {
   const { tone, gist, lead, rest, essential = 0 } = answer;
   const lines = gist ? [`${lead}.`, ...rest] : rest;
-  const shown = 1 + (tone === 'unknown' ? Math.min(MOST_CAVEATS, Math.max(0, essential - (gist ? 0 : 1))) : 0);
+  const isSecondEssential = essential > (gist ? 0 : 1);
+  const shown =
+    isSecondEssential && (tone === 'unknown' || lines.slice(0, 2).join(' ').length <= MOST_CHARACTERS) ? 2 : 1;
   const folded = lines.slice(shown);
   const head = (
     <>
@@ -38,7 +40,7 @@ function Words({ answer }: { readonly answer: Answer }): ReactNode {
   return (
     <details>
       <summary>
-        {head} <span className={styles.more}>{TEXT.more(folded.length)}</span>
+        {head} <span className={styles.more}>{TEXT.details}</span>
       </summary>
       <ul>
         {folded.map((one) => (
