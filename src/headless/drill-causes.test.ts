@@ -208,3 +208,13 @@ it('a dashboard that the app calls is a part of it, and no tool', async () => {
     'Deployment/default/admin',
   ]);
 });
+
+it('quotes the quota that holds a rollout, and advises one without an extra pod', async () => {
+  const quota = '{apiVersion: v1, kind: ResourceQuota, metadata: {name: few}, spec: {hard: {pods: "1"}}}';
+  const report = await drilled(app('web') + quota, { kinds: ['rollout'], entrances: [], skipsRemedies: true });
+  expect(findingsOf(report, report.say)[0]).toMatchObject({
+    title: 'Let the rollout of `web` finish',
+    why: [expect.stringContaining('exceeded quota: few')],
+    result: expect.stringContaining('`maxSurge: 0`'),
+  });
+});

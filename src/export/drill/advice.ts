@@ -11,17 +11,17 @@ import { keysOf, type Namer, TEXT } from './words.ts';
 const WORDS = TEXT.findings;
 
 function adviceFor(survey: Survey, { weakness, workload, cause, row }: Sighting): string {
-  const { replicas = 1, isAutoscaled, isCache, isInMemory } = survey.standings[workload] ?? {};
+  const { replicas = 1, isAutoscaled, isInMemory } = survey.standings[workload] ?? {};
   if (weakness === 'budget') return WORDS.budgetAdvice[budgetCaseOf(survey, cause as Cause)];
   if (weakness === 'majority' && replicas === 2) return WORDS.thirdMember;
   if (weakness === 'majority' && row?.failure.kind === 'rollout') return WORDS.oneMemberAtATime;
-  if (isCache && /^(deliberate|stateful|volume)$/.test(weakness)) return WORDS.withoutCache;
   const isLocal = survey.storage.some((one) => one.workload === workload && one.place === 'localVolume');
   if (weakness === 'deliberate' && isLocal) return WORDS.movableVolume;
   if (weakness === 'stateful' && isLocal) return `${WORDS.advice.stateful} ${WORDS.movableVolume}`;
   if (weakness === 'graceful' && !survey.unprobed.includes(workload))
     return cause?.why === 'starts-late' ? WORDS.probePort : WORDS.sleepFirst;
-  if (weakness === 'room' && row?.failure.kind === 'rollout' && cause?.why === 'stuck') return WORDS.noSurge(replicas);
+  const lacksRoom = weakness === 'room' || cause?.report?.includes('exceeded quota');
+  if (lacksRoom && row?.failure.kind === 'rollout' && cause?.why === 'stuck') return WORDS.noSurge(replicas);
   if (weakness === 'database' && isInMemory && !isLocal) return WORDS.cacheOrStore;
   if (weakness === 'single' && isAutoscaled) return WORDS.minReplicas;
   if (weakness === 'pinned' && /podAntiAffinity|hostPort|topologySpread/.test(cause?.field ?? ''))
@@ -35,9 +35,11 @@ export const adviceOf = (survey: Survey, seen: readonly Sighting[], say: Namer):
     return keys.length < keysOf(seen).length ? WORDS.adviceFor({ names: say.names(keys, 3), advice }) : advice;
   });
 
-/** The title of a finding about budgets must ask for what its advice does. */
+/** The title of a finding must ask for what its advice does. */
 export function titleOf(survey: Survey, seen: readonly [Sighting, ...Sighting[]]): typeof WORDS.title.budget {
   const [{ weakness }] = seen;
+  const isHanging = seen.every(({ row, cause }) => row?.failure.kind === 'rollout' && cause?.why === 'stuck');
+  if (isHanging && /^(room|pinned|stuck)$/.test(weakness)) return WORDS.finishRollout;
   if (weakness !== 'budget') return WORDS.title[weakness];
   const are = (cases: RegExp): boolean => seen.every(({ cause }) => cases.test(budgetCaseOf(survey, cause as Cause)));
   if (are(/overlap/)) return WORDS.oneBudget;

@@ -187,7 +187,7 @@ function findingOf(
     title: titleOf(survey, seen)({ names: say.names(workloads, MOST_IN_TITLE), count: workloads.length }),
     headline: headlineFor(report, seen, say),
     cost: costOf(survey, seen, rows, say),
-    victims: isOfData || weakness === 'graceful' ? [] : victimsOf(survey, seen),
+    victims: isOfData || weakness === 'graceful' || weakness === 'dispensable' ? [] : victimsOf(survey, seen),
     why: [...causes, ...waits, ...delaysOf(survey, seen, say)],
     result: [advice, effect?.text ?? [], isDoubled ? WORDS.mayRunTwice : []].flat().join(' '),
     inChart: inChart[0],
@@ -224,9 +224,7 @@ function headlineFor(
   if (weakness === 'cache') return undefined;
   const kind = KINDS.find((one) => downIn(seen, one).length > 0);
   if (kind === undefined) return undefined;
-  const all = downIn(seen, kind);
-  const needed = all.filter(({ workload }) => !survey.standings[workload]?.isCache);
-  const down = needed.length > 0 ? needed : all;
+  const down = downIn(seen, kind);
   const worst = down.filter(({ isLasting }) => isLasting === down[0]?.isLasting);
   const isTied = (key: string): boolean =>
     seen.some(({ workload, row, cause }) => workload === key && row?.failure.kind === kind && cause?.fate === 'volume');
@@ -380,7 +378,7 @@ function costOf(
     const all = downIn(seen, kind);
     const back = all.filter(({ isLasting }) => !isLasting);
     if (back.length === 0 || back.length === all.length) return lengthOf(all);
-    return WORDS.range({ least: timeOf(Math.min(...back.map(({ seconds }) => seconds))), most: lengthOf(all) });
+    return WORDS.orMore(timeOf(Math.min(...back.map(({ seconds }) => seconds))));
   };
   const whoIn = (kind: PlayedKind): string => {
     const keys = keysOf(downIn(seen, kind));

@@ -166,7 +166,7 @@ export function outagesOf({ survey, rows: all }: DrillReport, kind: FailureKind,
   );
   const findings = [
     ...grave,
-    ...when(caches.length, () => WORDS.startsEmpty(about(caches))),
+    ...when(caches.length, () => say.assumed(WORDS.startsEmpty(about(caches)), caches)),
     ...drops,
     ...outvoted(false),
   ];
@@ -192,6 +192,7 @@ export function outagesOf({ survey, rows: all }: DrillReport, kind: FailureKind,
   const main = [
     ...others.map((finding) => `${finding}.`),
     ...slow.map((group) => TEXT.why['slow-stop']({ ...about(keysOf(group)), detail: code(group[0].detail ?? '') })),
+    ...causes.flatMap(({ report }) => (report ? TEXT.reported(report) : [])).slice(0, 1),
     ...when(starting.length, () => TEXT.why['slow-start'](about(starting))),
     ...(failing && !service
       ? say.reasons({ ...failing, causes: failing.causes.filter(({ fate }) => !fate) }).slice(0, 1)

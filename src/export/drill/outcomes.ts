@@ -113,6 +113,7 @@ function outcomeOf(report: DrillReport, workload: string, kind: PlayedKind): Out
   if (slowStart) return { tone: 'warn', text: WORDS.slowStart, row: slowStart };
   if (minority) return { tone: 'warn', text: WORDS.minority(minority), row: outvoted };
   const own = kind === 'rollout' ? rows[0] : undefined;
+  if (own?.unfinished) return { tone: 'warn', text: WORDS.slowStart, row: own };
   if (own && survey.sharingVolumes.includes(workload)) return { tone: 'warn', text: WORDS.sharing, row: own };
   if (own && survey.unprobed.includes(workload)) return { tone: 'warn', text: WORDS.unprobed, row: own };
   const row = dropping ?? unnoticed;

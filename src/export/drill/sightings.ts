@@ -19,8 +19,11 @@ export const SHARED = { claim: 'sharedClaim', hostPath: 'sharedPath' } as const;
 export const isDrop = ({ why }: Pick<Cause, 'why'>): boolean => /no-probe|stops-early|starts-late/.test(why);
 
 /** Why a workload that has one replica cannot simply be given a second one. */
-const singleOf = (survey: Survey, workload: string): Weakness | undefined =>
-  obstacleTo(survey, workload) ?? (isAside(survey, workload) ? 'singleton' : undefined);
+function singleOf(survey: Survey, workload: string): Weakness | undefined {
+  const obstacle = obstacleTo(survey, workload);
+  if (survey.standings[workload]?.isCache && /^(deliberate|stateful|volume)$/.test(`${obstacle}`)) return 'dispensable';
+  return obstacle ?? (isAside(survey, workload) ? 'singleton' : undefined);
+}
 
 function weaknessOf(survey: Survey, cause: Cause): Weakness | undefined {
   const { workload, why, fate, field, replicas } = cause;

@@ -29,6 +29,7 @@ import {
   type PodsByWorkload,
   podsByWorkload,
   probeDelayOf,
+  refusalOf,
   replicasOf,
   unreadyAmong,
   workloadOf,
@@ -318,6 +319,10 @@ export class Evidence {
           ),
         });
     }
+    // A rollout that may not create its extra pod still has all of the old ones.
+    const { kind, target } = this.#failure;
+    const report = kind === 'rollout' && !waiting.has(target) && refusalOf(objectAt(cluster, target));
+    if (report) causes.push({ ...about(target), why: 'stuck', fate: 'not-replaced', report });
     for (const pod of this.#course.leftOver()) {
       const [workload, hold] = [workloadOf(cluster, pod), holdOn(cluster, objectAt<Pod>(cluster, keyIn(pod)) ?? pod)];
       if (hold === undefined || (hold.why === 'budget' && this.#failure.kind !== 'drain')) continue;

@@ -7,7 +7,7 @@ import { databaseIn } from '../../model/workload-data.ts';
 
 /** Besides the tools that have a role of their own. */
 const SCANNER = anyWord('trivy clair clamav scanner');
-const CONSOLE = anyWord('dashboard admin');
+const CONSOLE = anyWord('dashboard admin swaggerui redoc');
 const WORKER = anyWord('[a-z]*workers? jobservice jobs sidekiq celery beat cron scheduler consumer(?!-service|-api)');
 
 function isNamedLike(workload: KubernetesObject, words: RegExp): boolean {

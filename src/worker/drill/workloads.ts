@@ -70,6 +70,10 @@ export const probeDelayOf = (workload: KubernetesObject): number =>
       .map((probe) => probe?.initialDelaySeconds ?? 0),
   );
 
+/** Why the API server refuses its new pods, such as a quota. */
+export const refusalOf = (workload: Deployment | undefined): string | undefined =>
+  workload?.status?.conditions?.find(({ type }) => type === 'ReplicaFailure')?.message;
+
 /** Those that lack a ready pod or have one that waits, each with what Kubernetes says about it. */
 export function unreadyAmong(cluster: SimulatedCluster, workloads: readonly string[]): Unready[] {
   const groups = podsByWorkload(cluster);
@@ -80,8 +84,7 @@ export function unreadyAmong(cluster: SimulatedCluster, workloads: readonly stri
     const waiting = pods.find((pod) => !isReady(pod) && !isBeingDeleted(pod));
     if (ready >= wanted && waiting === undefined) return [];
     if (waiting !== undefined) return [{ workload, ready, wanted, ...whyWaiting(cluster, waiting) }];
-    const refusal = object?.status?.conditions?.find(({ type }) => type === 'ReplicaFailure')?.message;
-    return [{ workload, ready, wanted, message: refusal ?? lastWarning(cluster, workload) }];
+    return [{ workload, ready, wanted, message: refusalOf(object) ?? lastWarning(cluster, workload) }];
   });
 }
 
