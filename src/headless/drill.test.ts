@@ -139,7 +139,7 @@ describe('a drill', () => {
     const text = app('slow', { container: { readinessProbe } }) + app('quick');
     const report = await drilled(text, { kinds: ['node'], entrances: [], skipsRemedies: true });
     const [{ cost, why }] = findingsOf(report, report.say) as [Finding];
-    expect(cost).toBe('Each is down for 6 min to over 7 min after a node failure.');
+    expect(cost).toBe('Each is down for 6 min or more after a node failure.');
     expect(why.join(' ')).toMatch(
       /^Each has only one replica\. Pods on a dead node [^.]*\. The probes of `slow` .* 3 min/,
     );
@@ -302,7 +302,8 @@ describe('a drill', () => {
       absent: ['web'],
       data: ['nats'],
       single: ['elected-controller', 'web'],
-      stateful: ['memcached', 'registry'],
+      stateful: ['registry'],
+      dispensable: ['memcached'],
       singleton: ['beat', 'sync-controller'],
     });
     expect(report.survey.calls).toMatchObject([{ off: 'queue' }]);

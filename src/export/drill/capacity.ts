@@ -37,15 +37,16 @@ function headroomOf({ fit, standings }: Survey, say: Namer): string[] {
     0,
   );
   const roughly = (bytes: number): number => Math.max(0, +gibs(bytes).toPrecision(2));
-  const left = small.left.memoryBytes;
+  const [left, node] = [small.left.memoryBytes, small.room.memoryBytes];
+  // A pod cannot use more than one node.
+  const [each, spare] = [roughly(Math.min(node, left / pods)), roughly((left - node) / pods)];
   return [
     ...when(pods > 0 && fit.onSmallNodes !== 'no' && !fit.areHeapsTooLarge, () =>
       TEXT.fit.headroom({
         ...{ pods, nodes: SMALL_NODES.nodes, size: sizeOf(SMALL_NODES) },
         left: sizeOf({ cpus: +cpus(small.left.cpuMillis).toFixed(1), gibs: +gibs(left).toFixed(1) }),
-        // A pod cannot use more than one node.
-        each: roughly(Math.min(small.room.memoryBytes, left / pods)),
-        spare: roughly(Math.min(small.room.memoryBytes, (left - small.room.memoryBytes) / pods)),
+        each,
+        spare: fit.onSmallNodes === 'spare' && spare < each ? spare : 0,
       }),
     ),
     ...when(heaps.length, () =>
