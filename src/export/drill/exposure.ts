@@ -4,10 +4,10 @@ import type { DrillReport } from '../../model/drill.ts';
 import type { Account, Exposure } from '../../model/exposure.ts';
 import { splitKey } from '../../model/keys.ts';
 import { isRisk, type Rights } from '../../model/pictures/access.ts';
+import { halfOf } from '../../model/power-halves.ts';
 import { allOf } from '../../words/lists.ts';
 import { chartAdviceOf } from './chart-advice.ts';
 import { groupsOf } from './groups.ts';
-import { powerOf } from './powers.ts';
 import type { Sentences } from './sentences.ts';
 import { type Answer, code, keysOf, listOf, type Namer, TEXT, when } from './words.ts';
 
@@ -158,6 +158,12 @@ export function networkOf(report: DrillReport, say: Sentences): Section {
     ],
   };
   return { title: words.title, answer, items: all > 0 ? items : [], view: `idea/reach/Namespace/${homeOf(report)}` };
+}
+
+function powerOf(rights: Rights, held: Rights['powers'][number]): string {
+  const half = halfOf(rights, held);
+  const phrase = half ? TEXT.permissions.half[half] : TEXT.permissions.power[held.power];
+  return held.isByName ? TEXT.permissions.byName(phrase) : phrase;
 }
 
 const whereOf = (namespace: string | undefined): string =>

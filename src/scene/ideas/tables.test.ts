@@ -48,7 +48,7 @@ describe('a table of twenty', () => {
     ]);
     expect(reader.words).toContain('18 of 22 ServiceAccounts have dangerous permissions');
     expect(textsOf(reader.scene(STAGE, STILL))).toMatch(
-      /kube-system\/admin\nused by no workload\nin default\n.*default\nused by web/s,
+      /kube-system\/admin\nused by no workload\nin default\nCreate pods · Exec into pods.*default\nused by web/s,
     );
     for (const mode of ['powers', 'all']) {
       const still = reader.scene({ width: 1200, height: 675 }, { ...STILL, choices: { mode } });

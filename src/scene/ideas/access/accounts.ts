@@ -1,9 +1,11 @@
 /** The ServiceAccounts of a namespace and those with a role there: what runs as each, and what it may do where. */
+
 import type { Pod } from '../../../model/api/generated/types.ts';
 import { boundAccounts } from '../../../model/bound-accounts.ts';
 import { splitKey } from '../../../model/keys.ts';
 import { storeOf } from '../../../model/object-store.ts';
 import { isRisk, type Rights } from '../../../model/pictures/access.ts';
+import { halfOf } from '../../../model/power-halves.ts';
 import { accountKeyOf, privilegesOf } from '../../../model/privileges.ts';
 import { podTemplateOf } from '../../../model/references.ts';
 import type { Sheet } from '../kit/sheet.ts';
@@ -32,7 +34,14 @@ const WEIGHTS = { wide: 100, local: 1, none: 0 };
 export const someOf = (names: readonly string[], most: number): string =>
   names.length > most + 1 ? TEXT.andMore(names.slice(0, most).join(', '), names.length - most) : names.join(', ');
 
-function grantsOf({ powers, rules }: Rights): Grant[] {
+function phraseOf(rights: Rights, held: Rights['powers'][number]): string {
+  const half = halfOf(rights, held);
+  const phrase = half ? TEXT.halves[half] : TEXT.powers[held.power];
+  return held.isByName ? TEXT.byName(phrase) : phrase;
+}
+
+function grantsOf(rights: Rights): Grant[] {
+  const { powers, rules } = rights;
   const risks = powers.filter(isRisk);
   if (risks.length === 0) {
     const resources = rules.flatMap(({ resources, names }) =>
@@ -44,9 +53,7 @@ function grantsOf({ powers, rules }: Rights): Grant[] {
   const whatIn = (place: string | undefined): string => {
     const here = risks.filter(({ namespace }) => namespace === place);
     if (here.some(({ power, isByName }) => power === 'everything' && !isByName)) return TEXT.powers.everything;
-    return here
-      .map(({ power, isByName }) => (isByName ? TEXT.byName(TEXT.powers[power]) : TEXT.powers[power]))
-      .join(' · ');
+    return here.map((held) => phraseOf(rights, held)).join(' · ');
   };
   const places = [...new Set(risks.flatMap(({ namespace }) => namespace ?? []))];
   const local = [...new Set(places.map(whatIn))].map(

@@ -1,8 +1,8 @@
-/** A power such as “create or change pods” has two halves. A report names the one that an account has. */
-import { POWERS, type Power, type Rights } from '../../model/pictures/access.ts';
-import { TEXT } from './words.ts';
+/** A power such as “create or change pods” has two halves. Reports and pictures name the one that an account has. */
+import { POWERS, type Power, type Rights } from './pictures/access.ts';
 
-type Half = readonly [name: keyof typeof TEXT.permissions.half, ofVerbAndResource: RegExp];
+type HalfName = 'escalate' | 'bind' | 'exec' | 'attach' | `${'create' | 'change' | 'delete'}${'Pods' | 'Workloads'}`;
+type Half = readonly [name: HalfName, ofVerbAndResource: RegExp];
 
 const HALVES: Partial<Record<Power, readonly [Half, Half]>> = {
   roles: [
@@ -33,7 +33,11 @@ function covers(written: string, resource: string): boolean {
   return (group === '*' || group === home) && ['*', wanted, wanted.replace(/.*\//, '*/')].includes(name ?? '');
 }
 
-export function powerOf({ rules }: Rights, { power, namespace, isByName }: Rights['powers'][number]): string {
+/** Undefined if the account has the whole power. */
+export function halfOf(
+  { rules }: Rights,
+  { power, namespace, isByName }: Rights['powers'][number],
+): HalfName | undefined {
   const here = rules.filter((rule) => (rule.namespace ?? namespace) === namespace && (isByName || !rule.names));
   const may = (verb: string, resource: string): boolean =>
     here.some(
@@ -45,6 +49,5 @@ export function powerOf({ rules }: Rights, { power, namespace, isByName }: Right
     .split(' ')
     .flatMap((verb) => resources.split(' ').flatMap((one) => (may(verb, one) ? `${verb} ${one}` : [])));
   const [half, other] = HALVES[power]?.filter(([, pattern]) => granted.some((one) => pattern.test(one))) ?? [];
-  const phrase = half && !other ? TEXT.permissions.half[half[0]] : TEXT.permissions.power[power];
-  return isByName ? TEXT.permissions.byName(phrase) : phrase;
+  return other ? undefined : half?.[0];
 }
