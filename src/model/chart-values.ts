@@ -5,7 +5,15 @@ import { listedIn } from './calls.ts';
 /** It holds a list such as `replicas=web.replicaCount,storage=db.persistence.enabled`. */
 export const CHART_VALUES = 'kube-orrery/chart-values';
 
-export type ChartField = 'replicas' | 'requests' | 'spread' | 'pre-stop' | 'storage' | 'budget' | 'policy';
+export type ChartField =
+  | 'replicas'
+  | 'requests'
+  | 'spread'
+  | 'pre-stop'
+  | 'storage'
+  | 'budget'
+  | 'budget-rule'
+  | 'policy';
 
 export type ChartValues = Readonly<Partial<Record<ChartField, string>>>;
 

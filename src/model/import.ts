@@ -118,6 +118,10 @@ export interface Omission {
 /** A source that was chosen has yielded nothing. */
 export const isUnbuilt = ({ why }: Omission): boolean => /^(not-built|needs-)/.test(why);
 
+/** A part of the app was not deployed, so a drill says nothing about it. */
+export const leavesGap = (omission: Omission): boolean =>
+  isUnbuilt(omission) || ['dependency', 'remote', 'outside'].includes(omission.why);
+
 /** The app's requests do not fit on the workers, or its pods need more of them. */
 export interface Shortage {
   readonly workers: number;

@@ -6,7 +6,7 @@ import { budgetCaseOf } from '../../model/second-replica.ts';
 import { chartAdviceOf } from './chart-advice.ts';
 import { groupsOf } from './groups.ts';
 import type { Sighting, Weakness } from './sightings.ts';
-import { keysOf, type Namer, TEXT } from './words.ts';
+import { code, keysOf, listOf, type Namer, TEXT, when } from './words.ts';
 
 const WORDS = TEXT.findings;
 
@@ -65,5 +65,9 @@ export function valuesOf(
   const [{ weakness }] = seen;
   if (weakness !== 'budget') return chartAdviceOf(survey, workloads, IN_CHART[weakness] ?? []);
   const single = seen.filter(({ cause }) => budgetCaseOf(survey, cause as Cause) === 'single');
-  return chartAdviceOf(survey, keysOf(single), ['replicas']);
+  const rules = new Set(workloads.flatMap((key) => survey.standings[key]?.chartValues['budget-rule'] ?? []));
+  return [
+    ...chartAdviceOf(survey, keysOf(single), ['replicas']),
+    ...when(rules.size, () => WORDS.ruleInChart(listOf([...rules].map(code)))),
+  ];
 }

@@ -190,7 +190,7 @@ function findingOf(
     victims: isOfData || weakness === 'graceful' || weakness === 'dispensable' ? [] : victimsOf(survey, seen),
     why: [...causes, ...waits, ...delaysOf(survey, seen, say)],
     result: [advice, effect?.text ?? [], isDoubled ? WORDS.mayRunTwice : []].flat().join(' '),
-    inChart: inChart[0],
+    inChart: inChart.join(' ') || undefined,
     measure: effect?.measure ?? '',
     fix: effect?.fix,
   };

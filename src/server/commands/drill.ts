@@ -17,7 +17,7 @@ import {
   outageOf,
   USUAL_RATE,
 } from '../../model/drill.ts';
-import { isUnbuilt, type Omission } from '../../model/import.ts';
+import { isUnbuilt, leavesGap } from '../../model/import.ts';
 import type { ClusterOptions } from '../../model/options.ts';
 import { zoneNames } from '../../model/sizes.ts';
 import { WorkLimitError } from '../../model/work.ts';
@@ -49,7 +49,6 @@ const FORMATS = { text: asText, markdown: asMarkdown, json: asJson };
 const WORK_PER_RUN = 150;
 /** A report begins with the first few parts of the app that could not be deployed. Its notes name them all. */
 const MOST_MISSING = 3;
-const ABSENT: readonly Omission['why'][] = ['dependency', 'remote', 'outside'];
 
 export async function run(given: DrillArguments): Promise<number> {
   try {
@@ -71,10 +70,7 @@ export async function run(given: DrillArguments): Promise<number> {
       });
       // The report says itself what is not ready.
       const notes = notesOf(plan, { ...result, unready: [] }, wanted.shown);
-      const missing = [
-        ...plan.omissions.filter((one) => isUnbuilt(one) || ABSENT.includes(one.why)),
-        ...result.refused,
-      ];
+      const missing = [...plan.omissions.filter(leavesGap), ...result.refused];
       const lines = missing.slice(0, MOST_MISSING).map((one) => lineOf(one, wanted.shown));
       process.stdout.write(FORMATS[given.format ?? 'text'](report, notes, lines));
       return exitCodeOf(report, result.refused.length > 0 || plan.omissions.some(isUnbuilt), given);

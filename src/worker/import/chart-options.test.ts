@@ -42,6 +42,13 @@ it('finds the values of each workload, and the entrance of an Ingress that is tu
   expect(entrancesIn(cluster)).toMatchObject([{ service: 'Service/default/web', how: 'guess' }]);
 });
 
+it('finds the value that sets the rule of a budget', () => {
+  const spec = 'spec: {selector: {matchLabels: {app: web}}, minAvailable: {{ .Values.pdb.minAvailable }} }';
+  const files = chart('shop', `${deployment('web')}---\n${object('policy/v1', 'PodDisruptionBudget', 'web', spec)}`);
+  const done = imported({ ...files, 'shop/values.yaml': 'pdb: {minAvailable: 1, maxUnavailable: ""}' });
+  expect(valuesIn(done)).toEqual([['web', { 'budget-rule': 'pdb.minAvailable' }]]);
+});
+
 it('names no value that the chart refuses, and still finds the others', () => {
   const check = '{{ if gt (int .Values.one.replicaCount) 1 }}{{ fail "no" }}{{ end }}';
   const { web, core } = Object.fromEntries(valuesIn(imported(filesWith(check))));

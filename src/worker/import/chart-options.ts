@@ -30,9 +30,11 @@ const MOST_RENDERINGS = 14;
 interface Marker {
   readonly field: ChartField;
   readonly key: RegExp;
+  /** Of two values that exclude each other, only the one in use is marked. */
+  isUsed?(value: unknown): boolean;
   /** What follows the value's path in a setting that carries a number. */
   mark(number: number): string;
-  read(workload: KubernetesObject): unknown;
+  read(workload: KubernetesObject, all: Objects): unknown;
 }
 
 const inContainer = (workload: KubernetesObject, ...path: string[]): unknown =>
@@ -63,6 +65,18 @@ const MARKERS: readonly Marker[] = [
     key: /lifecycle(Hooks)?$/i,
     mark: (number) => `.preStop.sleep.seconds=${number}`,
     read: (one) => inContainer(one, 'lifecycle', 'preStop', 'sleep', 'seconds'),
+  },
+  {
+    field: 'budget-rule',
+    key: /(pdb|budget)\w*\.(minAvailable|maxUnavailable)$/i,
+    isUsed: (value) => value !== '' && value !== null,
+    mark: (number) => `=${number}`,
+    read(workload, all) {
+      const budget = all.find(
+        (one) => one.kind === 'PodDisruptionBudget' && selectsPodsOf(valueAt(one, 'spec', 'selector'), workload),
+      );
+      return valueAt(budget, 'spec', 'minAvailable') ?? valueAt(budget, 'spec', 'maxUnavailable');
+    },
   },
 ];
 
@@ -142,13 +156,16 @@ export function optionsOf({ defaults, objects, cost, renderWith }: RenderedChart
     .map((workload) => ({ workload, values: {} as Partial<Record<ChartField, string>> }));
   // The numbers are odd, because some charts refuse an even number of members.
   const marks = MARKERS.flatMap((marker) =>
-    entries.filter(([path]) => marker.key.test(path)).map(([path], i) => ({ marker, path, number: 11 + 2 * i })),
+    entries
+      .filter(([path, value]) => marker.key.test(path) && marker.isUsed?.(value) !== false)
+      .map(([path], i) => ({ marker, path, number: 11 + 2 * i })),
   );
   for (const marked of renderSome(marks.map(({ marker, path, number }) => path + marker.mark(number))))
     for (const { workload, values } of workloads)
       for (const { marker, path, number } of marks) {
-        const has = (one = workload): boolean => Number.parseInt(String(marker.read(one)), 10) === number;
-        if (has(twinIn(marked, workload)) && !has(workload)) values[marker.field] = path;
+        const has = (all: Objects): boolean =>
+          Number.parseInt(String(marker.read(twinIn(all, workload) ?? workload, all)), 10) === number;
+        if (has(marked) && !has(objects)) values[marker.field] = path;
       }
 
   /** Halves the switches until it is known which one has the effect. */

@@ -12,6 +12,7 @@ import { allOf } from '../../../words/lists.ts';
 import { Button } from '../../kit/Button.tsx';
 import { Dialog } from '../../kit/Dialog.tsx';
 import { useSession } from '../../session/context.ts';
+import { gapsAround } from '../import/gaps.ts';
 import { openPicture } from '../pictures/open.ts';
 import { CopyButton } from './CopyButton.tsx';
 import styles from './Drill.module.css';
@@ -87,7 +88,8 @@ function Report({ state, progress }: { readonly state: DrillState; readonly prog
   const findings = findingsOf(progress, say);
   const patches = findings.flatMap(({ fix }) => fix?.changes ?? []);
   const changes = distinct([...(order.changes ?? []), ...patches]);
-  const warnings = [...say.warnings, ...say.gaps];
+  const missing = gapsAround(session, survey.workloads);
+  const warnings = [...say.warnings, ...missing, ...say.gaps];
   const options = base?.options ?? {};
   const list = (items: readonly string[]): ReactNode => (
     <ul>
@@ -135,7 +137,7 @@ function Report({ state, progress }: { readonly state: DrillState; readonly prog
               {PAGE.tryAll}
             </Button>
           )}
-          <CopyButton label={PAGE.copyMarkdown} text={asMarkdown(progress)} file="drill.md" />
+          <CopyButton label={PAGE.copyMarkdown} text={asMarkdown(progress, [], missing)} file="drill.md" />
           <code>npx kube-orrery drill ./k8s</code>
         </div>
       )}

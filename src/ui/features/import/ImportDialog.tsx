@@ -22,6 +22,7 @@ import type { Session } from '../../session/session.ts';
 import { openEditorWith, openView, showTab } from '../../session/view.ts';
 import { call } from '../lesson/store.ts';
 import { Choices } from './Choices.tsx';
+import { noteGaps } from './gaps.ts';
 import styles from './Import.module.css';
 import { importStore } from './open.ts';
 import { Outcome, Plan } from './Plan.tsx';
@@ -120,6 +121,7 @@ function ImportForm({ repository }: { readonly repository: Repository }): ReactN
       if (plan.steps.length === 0) return setResult(undefined);
       const done = await call(session, 'runImport', { plan });
       if (isAlone && plan.workloads.length > 0 && !isLoose(repository)) void rememberImport(session, repository.name);
+      noteGaps(session, plan);
       // An app needs the room of the panels.
       preferences.setState({ dockOpen: false });
       const { imported = [] } = session.view.getState();
