@@ -1,10 +1,13 @@
 /** Operators and controllers name no address. Their roles show that they work through the Kubernetes API, and on what. */
-import type { Role, RoleBinding } from '../model/api/generated/types.ts';
+import type { Role, RoleBinding, Service } from '../model/api/generated/types.ts';
 import type { KubernetesObject } from '../model/api/object.ts';
 import { roleOf } from '../model/app-roles.ts';
 import { HIDDEN_CALLS, listedIn } from '../model/calls.ts';
+import type { Known } from '../model/guessed-calls.ts';
+import { splitKey } from '../model/keys.ts';
 import type { ObjectStore } from '../model/object-store.ts';
 import { podTemplateOf } from '../model/references.ts';
+import { aggregatedServicesIn, webhookServicesIn } from '../model/webhooks.ts';
 
 export interface ApiClient {
   readonly workload: KubernetesObject;
@@ -12,6 +15,9 @@ export interface ApiClient {
   /** The custom resources that it may watch or change, and the built-in ones that it may change. */
   readonly resources: readonly { readonly group: string; readonly name: string }[];
 }
+
+/** The name under which a call to the Kubernetes API is hidden. */
+export const API_HOST = 'kubernetes';
 
 /** Ordinary apps write these too, to elect a leader or to check a token. */
 const ROUTINE = /^(events|leases|endpoints|configmaps|\w+reviews)$|\//;
@@ -44,8 +50,36 @@ export function apiClientsAmong(store: ObjectStore, workloads: readonly Kubernet
     if (resources.length === 0) return [];
     return all
       .filter((one) => all.length <= MOST_SHARING || CONTROLLER.test(one.metadata.name))
-      .filter((one) => !/store|queue/.test(roleOf(one) ?? '') && !listedIn(one, HIDDEN_CALLS).includes('kubernetes'))
+      .filter((one) => !/store|queue/.test(roleOf(one) ?? '') && !listedIn(one, HIDDEN_CALLS).includes(API_HOST))
       .map((workload) => ({ workload, account: accountOf(workload), resources }));
+  });
+}
+
+export interface ApiServerCall {
+  readonly service: string;
+  readonly purpose: 'admission' | 'aggregated';
+  /** No webhook configuration names it, but its workload may write one and serves HTTPS. */
+  readonly isLikely?: boolean;
+}
+
+/** The Services of these workloads that the API server calls. */
+export function apiServerCallsTo(store: ObjectStore, { workloads, behind }: Known): ApiServerCall[] {
+  const hooks = webhookServicesIn(store);
+  const aggregated = aggregatedServicesIn(store);
+  const registrars = apiClientsAmong(store, workloads).flatMap(({ workload, resources }) =>
+    resources.some(({ name }) => name.endsWith('webhookconfigurations')) ? workload : [],
+  );
+  return [...behind].flatMap(([service, [workload]]): ApiServerCall | [] => {
+    if (workload === undefined) return [];
+    if (hooks.includes(service)) return { service, purpose: 'admission' };
+    if (aggregated.includes(service)) return { service, purpose: 'aggregated' };
+    const { namespace, name } = splitKey(service);
+    if (!registrars.includes(workload) || hooks.some((key) => splitKey(key).namespace === namespace)) return [];
+    const { type, ports = [] } = (store.get('Service', namespace, name) as Service).spec;
+    const numbers = ports.map(({ port }) => port);
+    const isLikely =
+      type !== 'LoadBalancer' && numbers.includes(443) && !numbers.includes(80) && !name.includes('metrics');
+    return isLikely ? { service, purpose: 'admission', isLikely } : [];
   });
 }
 

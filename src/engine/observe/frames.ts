@@ -39,13 +39,14 @@ export function objectOf(kv: KeyValue): KubernetesObject {
 
 const withoutManagers = new WeakMap<KeyValue, KubernetesObject>();
 
-/** The same without `managedFields`, which are half of a pod and which the page never shows. They are not even read. */
+/** The same without `managedFields`, which are half of a pod. Only a Service keeps them, to tell who chose its nodePorts. */
 function briefObjectOf(kv: KeyValue): KubernetesObject {
   let object = withoutManagers.get(kv);
   if (object === undefined) {
     const metadata: Record<string, unknown> = {};
     for (const name in kv.value.metadata)
-      if (name !== 'managedFields') metadata[name] = kv.value.metadata[name as keyof ObjectMeta];
+      if (name !== 'managedFields' || kv.value.kind === 'Service')
+        metadata[name] = kv.value.metadata[name as keyof ObjectMeta];
     metadata.resourceVersion = String(kv.modRevision);
     object = { ...kv.value, metadata: metadata as unknown as ObjectMeta };
     withoutManagers.set(kv, object);

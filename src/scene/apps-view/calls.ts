@@ -14,7 +14,8 @@ import { endpointsOf } from '../../model/requests.ts';
 import { isCustomRoute, rulesOf } from '../../model/route-rules.ts';
 import { percentNow } from '../../model/tallies.ts';
 import type { CallTally } from '../../model/views/users.ts';
-import { BAD, INK, mix, OUTLINE, SOFT, WIRE } from '../colours.ts';
+import type { ApiServerCall } from '../api-clients.ts';
+import { BAD, hueOf, INK, mix, OUTLINE, SOFT, WIRE } from '../colours.ts';
 import { customResourcesIn, isUnattended } from '../custom-resources.ts';
 import { PINK } from '../diagram/cards.ts';
 import type { Point } from '../geometry.ts';
@@ -37,6 +38,7 @@ export interface Call {
   readonly seen?: UsersView;
   /** Present while the users' requests continue along calls, if they can follow this one. */
   readonly followed?: Followed;
+  readonly ofApiServer?: ApiServerCall;
   readonly blockedBy?: Block;
   /** Only a NetworkPolicy or the names suggest it. */
   readonly guess?: Guess;
@@ -155,7 +157,9 @@ export function callGraph(context: AppsContext, own: readonly Unit[]): CallGraph
     units.push(...remotes.units);
     calls.push(...remotes.calls);
   }
-  const twins = context.isLarge ? twinsOf(own, calls, attachments, context.entrance) : [];
+  const twins = context.isLarge
+    ? twinsOf(own, calls, attachments, [context.entrance, ...context.ways.map(({ key }) => key)])
+    : [];
   const onTrays = new Set(twins.flatMap((group) => group.slice(1)));
   const drawn = calls.filter(({ from }) => !onTrays.has(from));
   const besides = (some: readonly Bundled[]): Call[] => {
@@ -242,6 +246,7 @@ export const blockText = ({ because, policy, also }: Block, callers: string): st
 export function callText(call: Call): string {
   const { from, port, inferred, seen, followed, blockedBy, guess, isRefused } = call;
   const { name } = port.service.metadata;
+  if (call.ofApiServer) return WORDS.call.byApiServer(call.isDoubtful ? 'likely' : call.ofApiServer.purpose, name);
   if (call.to.remote?.is === 'api' && inferred) return WORDS.call.api(inferred.source.text);
   if (call.to.remote?.is === 'unset' && inferred) return WORDS.call.unset(name, inferred.source.text);
   if (call.to.remote && inferred?.exists) return WORDS.call.outside(sourceText(inferred));
@@ -265,6 +270,7 @@ export function callText(call: Call): string {
 
 /** Paler than in the diagram, so that it is not taken for the red of a failure. */
 export const ROUTE = mix(PINK, 55);
+export const FROM_API_SERVER = hueOf('apiserver');
 
 /** Many dashed lines are hard to follow, so in a compact drawing only guesses are dashed, as in the diagram. */
 export function callWire(context: AppsContext, call: Call, points: readonly Point[], isCompact: boolean): Wire {
@@ -278,7 +284,7 @@ export function callWire(context: AppsContext, call: Call, points: readonly Poin
   const isSelected = [from.id, to.id, port.key].includes(selectedApp?.key ?? context.selected ?? '');
   const isInBackground = isCompact && context.apps.of(context.selected) !== undefined;
   const usual = isCompact ? (from.app || isOperated(from.object) ? WIRE : ROUTE) : wasSeen(call) ? SOFT : WIRE;
-  const quiet = isOff || isInBackground ? OUTLINE : usual;
+  const quiet = isOff || isInBackground ? OUTLINE : call.ofApiServer ? FROM_API_SERVER : usual;
   const control = context.hasControls ? followed : undefined;
   const hint = control && (isOff ? WORDS.call.turnOn : WORDS.call.turnOff);
   return {

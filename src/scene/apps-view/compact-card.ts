@@ -1,13 +1,12 @@
 /** A workload of a larger app: a low card that is as wide as its name. Its Services lie along its top, where calls arrive. */
 
-import type { CronJob, Deployment, ServicePort } from '../../model/api/generated/types.ts';
-import { roleOf, usersPortOf } from '../../model/app-roles.ts';
+import type { CronJob, Deployment } from '../../model/api/generated/types.ts';
+import { roleOf } from '../../model/app-roles.ts';
 import { splitKey } from '../../model/keys.ts';
-import { webhookServicesIn } from '../../model/webhooks.ts';
 import type { App } from '../apps.ts';
 import { BAD, FAINT, INK, mix, WARN } from '../colours.ts';
 import { BY_ROLE, glyph, PINK } from '../diagram/cards.ts';
-import { chosenNodePortOf, nodePortText } from '../diagram/node-port.ts';
+import { nodePortText, portsOf } from '../diagram/ports.ts';
 import { scheduleText } from '../diagram/schedule.ts';
 import { ground } from '../drawing/boxes.ts';
 import { centred, code, group, optional, pod as podItem, row, SMALL, text } from '../drawing/row.ts';
@@ -25,7 +24,7 @@ import { isOpenToOutside, portBox, typeOf } from './ports.ts';
 import { WORDS } from './text.ts';
 import type { Port, Unit } from './units.ts';
 
-const [LID, BAND, HEIGHT, PAD, FACT] = [4, 22, 46, 7, 16];
+const [LID, BAND, HEIGHT, PAD, FACT] = [4, 22, 46, 7, 14];
 const [GLYPH, GLYPH_PITCH, MOST_GLYPHS] = [16, 18, 4];
 const [LEAST_WIDTH, WIDEST, WITH_TILES, WITH_SENTENCES] = [124, 340, 200, 270];
 const [COUNT_ROOM, TOGGLE] = [26, 24];
@@ -40,7 +39,7 @@ export function compactCard(
   app: App,
   graph: CallGraph,
   names: ReadonlyMap<App, string>,
-  { leastWidth = 0, hasFacts = false } = {},
+  { leastWidth = 0, factSize = 0 } = {},
 ): Figure {
   const { kind, metadata } = app.object;
   const summary = summaryIn(context, app.object);
@@ -50,18 +49,10 @@ export function compactCard(
   const storage = storageOf(context, app);
   // Most workloads are Deployments, so only the other kinds are named.
   const kindNote = kind === 'Deployment' ? undefined : note(standsForChart(app) ? WORDS.card.standIn : kind);
-  const shortKind = kind === 'StatefulSet' && storage && !hasFacts ? note('sts') : kindNote;
-  const [main] = unit.ports.toSorted((a, b) => rankOf(a, unit) - rankOf(b, unit));
-  const called = graph.calls.find(
-    ({ port, inferred }) => port === main && port.service.spec.ports?.some((one) => one.port === inferred?.port),
-  );
-  const ports =
-    main &&
-    text(portsText(main, called?.inferred?.port ?? main.service.spec.ports?.find(isTelling)?.port), {
-      size: SMALL,
-      colour: PINK,
-      isBold: true,
-    });
+  const shortKind = kind === 'StatefulSet' && storage && !factSize ? note('sts') : kindNote;
+  const [main] = unit.ports.toSorted((a, b) => rankOf(a, unit, graph) - rankOf(b, unit, graph));
+  const numbers = main && portsText(context, main, graph);
+  const ports = numbers ? text(numbers, { size: SMALL, colour: PINK, isBold: true }) : undefined;
   const chipWidth = ports ? ports.width + 8 : 0;
   // The width follows the manifests, so that the picture stays still while pods come and go.
   const places =
@@ -71,9 +62,7 @@ export function compactCard(
     (sum, one) => sum + (one ? one.width + 6 : 0),
     schedule ? note(schedule).width : COUNT_ROOM,
   );
-  const isWebhook = (): boolean =>
-    webhookServicesIn(context.store).some((key) => unit.ports.some((port) => port.key === key));
-  const facts = hasFacts ? [...factsOf(app), ...(isWebhook() ? [note(WORDS.large.webhook)] : [])] : [];
+  const facts = factSize ? factsOf(app).map((fact) => text(fact, { size: factSize, colour: FAINT })) : [];
   const wanted = Math.max(
     ...facts.map((one) => one.width + 2 * PAD + 2),
     leastWidth,
@@ -83,7 +72,7 @@ export function compactCard(
   );
   const width = clamp(2 * Math.ceil(wanted / 2), LEAST_WIDTH, WIDEST);
   const area = rect(0, LID, width, HEIGHT + (facts.length > 0 ? FACT * facts.length + 4 : 0));
-  const hasChip = main !== undefined && trouble === undefined;
+  const hasChip = main !== undefined && ports !== undefined && trouble === undefined;
   const end = width - 4 - (hasChip ? chipWidth + 2 : 0);
   const shown = app.pods
     .slice(0, places + (trouble ? 0 : 1))
@@ -147,22 +136,19 @@ function widthOfTiles(context: AppsContext, unit: Unit, graph: CallGraph): numbe
   return Math.max(problemsOf(unit, graph).length > 0 ? WITH_SENTENCES : 0, ...widths);
 }
 
-/** The Service that is published comes first, then the one with the workload's name. */
-const rankOf = ({ service }: Port, { object }: Unit): number =>
-  isOpenToOutside(service) ? 0 : service.metadata.name === object.metadata.name ? 1 : 2;
+/** The Service that is published comes first, then one that is called, then the one with the workload's name. */
+const rankOf = ({ service }: Port, { object }: Unit, { calls }: CallGraph): number =>
+  (isOpenToOutside(service) ? 0 : 4) +
+  (calls.some(({ port }) => port.service === service) ? 0 : 2) +
+  (service.metadata.name === object.metadata.name ? 0 : 1);
 
-/** No browser calls these, but they are what a webhook or a name server is there for. */
-const isTelling = ({ name = '', port }: ServicePort): boolean =>
-  port === 53 || (port === 443 && name.includes('webhook'));
-
-function portsText({ service }: Port, called?: number): string {
-  const { ports = [], type } = service.spec;
-  const { port, nodePort } = ports.find((one) => one.port === (called ?? usersPortOf(service))) ?? ports[0] ?? {};
-  const words =
-    type === 'NodePort'
-      ? [nodePortText(chosenNodePortOf(service) ?? nodePort)]
-      : [port ? `:${port}` : 'Service', isOpenToOutside(service) && typeOf(service)];
-  return words.filter(Boolean).join(' ');
+function portsText({ ways }: AppsContext, { key, service }: Port, { calls }: CallGraph): string {
+  if (service.spec.type === 'NodePort') return nodePortText(service, 1);
+  const called = [
+    ...calls.map(({ port, inferred }) => (port.key === key ? inferred?.port : undefined)),
+    ...ways.map((way) => (way.service === key && way.how === 'route' ? way.port : undefined)),
+  ];
+  return [portsOf(service, called, 1), isOpenToOutside(service) && typeOf(service)].filter(Boolean).join(' ');
 }
 
 /** Round at the top and square below. */

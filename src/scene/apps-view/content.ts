@@ -4,7 +4,6 @@ import { gatewayServedBy } from '../../model/api/gateway.ts';
 import { roleOf } from '../../model/app-roles.ts';
 import { splitKey } from '../../model/keys.ts';
 import { isOperated } from '../../model/operated.ts';
-import { webhookServicesIn } from '../../model/webhooks.ts';
 import type { App } from '../apps.ts';
 import { WIRE } from '../colours.ts';
 import { isUnattended } from '../custom-resources.ts';
@@ -12,29 +11,30 @@ import { bottom, centre, point, type Rect, type Size } from '../geometry.ts';
 import { connected } from '../layers/connected.ts';
 import { coloured, withDashesInStep } from '../layers/crossings.ts';
 import { layOut, layOutDown } from '../layers/index.ts';
-import { type LayerOptions, LEAST_GATHERED } from '../layers/types.ts';
+import { type LayerEdge, type LayerNode, type LayerOptions, LEAST_GATHERED } from '../layers/types.ts';
 import { isScraped } from '../operated.ts';
 import type { Box, Wire } from '../scene.ts';
 import { attachmentWire } from './attachments.ts';
 import { bundleCard, bundleWire } from './bundles.ts';
-import { type CallGraph, callWire, isBroken, linksOf } from './calls.ts';
+import { type CallGraph, callWire, FROM_API_SERVER, isBroken, linksOf } from './calls.ts';
 import { type CardSize, closedCard, plainCard, portWidthOf, routingCard } from './cards.ts';
 import { compactCard, PASSAGE } from './compact-card.ts';
 import type { AppsContext } from './context.ts';
 import { docked } from './docked.ts';
 import { type Figure, moved, withOwnIds } from './figure.ts';
-import { FRAME_HEAD, FRAME_PAD, HEADROOM, LEAST_FRAME } from './frame.ts';
+import { BELOW_FRAME, FRAME_HEAD, FRAME_PAD, HEADROOM, LEAST_FRAME } from './frame.ts';
 import { neededBy } from './notes.ts';
 import { type OpenSize, openCard } from './open-card.ts';
 import { operatedCard } from './operated-card.ts';
 import { withOutsideHosts } from './outside.ts';
 import { pack } from './pack.ts';
 import { ANCHOR } from './ports.ts';
-import { remoteCard } from './remote.ts';
+import { isUnframed, remoteCard } from './remote.ts';
 import { WEIGHT_ROOM, weightBoxes, weightOf, withFlow } from './split.ts';
 import { WORDS } from './text.ts';
 import { trayIdOf, trayOf } from './twins.ts';
 import { namespaceOf, type Unit } from './units.ts';
+import { usersWire, waysAmong } from './users.ts';
 
 /** How much the cards say. */
 export interface Detail {
@@ -44,8 +44,8 @@ export interface Detail {
   readonly opensAll: boolean;
   /** Calls run from top to bottom, between compact cards. These have the given names. */
   readonly compact?: ReadonlyMap<App, string>;
-  /** Compact cards also name their image and their requests. */
-  readonly hasFacts?: boolean;
+  /** Compact cards also name their image and their requests, in type of this size. */
+  readonly factSize?: number;
   /** Of the lines between compact cards. */
   readonly spacing?: Pick<LayerOptions, 'track' | 'margin'>;
 }
@@ -90,27 +90,44 @@ const isData = ({ app }: Unit): boolean => app !== undefined && /store|queue/.te
 /** Workloads without lines stand on a tray, beside the others or below them, and are equally wide so that they line up. */
 function compactContent(drawing: Drawing, groups: readonly (readonly Unit[])[], alone: readonly Unit[]): Figure {
   const { context, room } = drawing;
-  const hooks = webhookServicesIn(context.store);
+  const all = groups.flat();
+  const entered = waysAmong(context, all).map(({ unit }) => unit);
   const loose = alone
-    .filter((unit) => unit.app && !isEntrance(context)(unit) && !unit.ports.some(({ key }) => hooks.includes(key)))
+    .filter((unit) => unit.app && !isEntrance(context)(unit) && !entered.includes(unit))
     .sort((a, b) => +isData(a) - +isData(b));
+  const trays = traysOf(drawing, loose);
+  // Lines that cross the frame need lanes past everything in it.
+  if (entered.length > 0 || all.some(isUnframed))
+    return layered(
+      drawing,
+      all.filter((unit) => !loose.includes(unit)),
+      [],
+      trays.map((tray) => tray(TRAY_SHARE * drawing.longest)),
+    );
   const blocks = groups
     .filter(([first]) => !loose.includes(first as Unit))
     .map((units) => (units.length === 1 ? figureOf(drawing, units[0] as Unit) : layered(drawing, units)));
   const packed = (...more: Figure[]): Figure => pack([...blocks, ...more], room.width, BETWEEN, BETWEEN);
-  const titleOf = ({ object }: Unit): string =>
-    object.kind === 'Job' ? 'once' : isScraped(context.store, object) ? 'scraped' : 'noCallers';
-  for (const title of ['scraped', 'noCallers', 'once'] as const) {
-    const own = loose.filter((unit) => titleOf(unit) === title);
-    if (own[0] === undefined) continue;
-    const widths = own.map((unit) => figureOf({ ...drawing, taken: new Set() }, unit).width);
-    const cards = own.map((unit) => figureOf(drawing, unit, Math.min(WIDEST_CELL, Math.max(...widths))));
-    const id = `${title}/${namespaceOf(own[0])}`;
-    const below = trayOf(id, WORDS.large[title], cards, room.width);
-    const beside = trayOf(id, WORDS.large[title], cards, room.width - (blocks[0]?.width ?? 0) - BETWEEN);
+  for (const tray of trays) {
+    const [below, beside] = [tray(room.width), tray(room.width - (blocks[0]?.width ?? 0) - BETWEEN)];
     blocks.push(packed(beside).height < packed(below).height ? beside : below);
   }
   return packed();
+}
+
+/** Each tray can be drawn for any width. */
+function traysOf(drawing: Drawing, loose: readonly Unit[]): ((width: number) => Figure)[] {
+  const titleOf = ({ object }: Unit): string =>
+    ({ Job: 'once', CronJob: 'scheduled' })[object.kind] ??
+    (isScraped(drawing.context.store, object) ? 'scraped' : 'noCallers');
+  return (['scraped', 'noCallers', 'scheduled', 'once'] as const).flatMap((title) => {
+    const own = loose.filter((unit) => titleOf(unit) === title);
+    if (own[0] === undefined) return [];
+    const widths = own.map((unit) => figureOf({ ...drawing, taken: new Set() }, unit).width);
+    const cards = own.map((unit) => figureOf(drawing, unit, Math.min(WIDEST_CELL, Math.max(...widths))));
+    const id = `${title}/${namespaceOf(own[0])}`;
+    return (width: number) => trayOf(id, WORDS.large[title], cards, width);
+  });
 }
 
 const BETWEEN = 20;
@@ -139,7 +156,7 @@ function cardOf({ context, graph, detail, taken, room }: Drawing, unit: Unit, le
   if (isOperated(unit.object) && isUnattended(context.state, unit.object)) return operatedCard(context, unit);
   if (app && detail.compact && !isOpen(context, unit, detail))
     return withOwnIds(
-      compactCard(context, unit, app, graph, detail.compact, { leastWidth, hasFacts: detail.hasFacts }),
+      compactCard(context, unit, app, graph, detail.compact, { leastWidth, factSize: detail.factSize }),
       taken,
       unit.id,
     );
@@ -178,6 +195,9 @@ const exitBelow = (card: Rect, { height }: Size): number => (height > bottom(car
 /** So many databases and queues stand together in the last row. More stay near their callers. */
 const MOST_IN_TIER = 4;
 
+/** The point above all cards at which the lines from the users part. */
+const FORK: LayerNode = { width: 2, height: 0, exit: 1, stage: -1 };
+
 const COMPACT_FRAME = { ...FRAME, top: FRAME_HEAD + HEADROOM };
 
 /** Units in columns, or compact ones in rows. With `namespaces`, each of those gets room for a frame around its units. */
@@ -185,6 +205,7 @@ export function layered(
   drawing: Drawing,
   units: readonly Unit[],
   namespaces: readonly string[] = [],
+  trays: readonly Figure[] = [],
 ): Figure & { readonly frames: readonly Rect[] } {
   const { graph, longest } = drawing;
   const [twin] = graph.twins.find((all) => all.some(({ id }) => id === drawing.context.selected)) ?? [];
@@ -200,6 +221,8 @@ export function layered(
   const weights = calls.map((call) => (isDown ? undefined : weightOf(call, calls)));
   const figures = units.map((unit) => {
     const figure = figureOf(drawing, unit);
+    if (isUnframed(unit) && namespaces.length === 0)
+      return { ...moved(figure, 0, BELOW_FRAME), height: figure.height + BELOW_FRAME };
     const isWeighted = calls.some(({ to }, i) => to === unit && weights[i] !== undefined);
     return isWeighted ? { ...moved(figure, WEIGHT_ROOM, 0), width: figure.width + WEIGHT_ROOM } : figure;
   });
@@ -207,25 +230,30 @@ export function layered(
     figures[indexes.get(unit) ?? 0]?.boxes.find((box) => box.id === id) as Box;
   const lines = [...calls, ...attachments, ...bundles];
   const doors = units.filter(
-    (unit) => !unit.app && calls.some(({ from }) => from === unit) && !lines.some(({ to }) => to === unit),
+    (unit) =>
+      !unit.app && !unit.remote && calls.some(({ from }) => from === unit) && !lines.some(({ to }) => to === unit),
   );
-  const stores = units.filter((unit) => isDown && (unit.remote || isData(unit)));
+  const stores = units.filter((unit) => isDown && !isUnframed(unit) && (unit.remote || isData(unit)));
   const isBusy = (id: string): boolean =>
     [true, false].some(
       (isGuess) => calls.filter(({ port, guess }) => port.id === id && !guess !== isGuess).length >= LEAST_GATHERED,
     );
-  const nodes = units.map((unit, i) => ({
-    ...(figures[i] as Figure),
-    exit: isDown
-      ? exitBelow(boxOf(unit, trayIdOf(unit)) ?? boxOf(unit, unit.id), figures[i] as Figure)
-      : boxOf(unit, unit.id).y + ANCHOR + 6,
-    isFirst:
-      isEntrance(context)(unit) ||
-      (isDown && doors.length * drawing.detail.closed.card < longest && doors.includes(unit)),
-    isLast: stores.length <= MOST_IN_TIER && stores.includes(unit),
-    ...(namespaces.length > 0 && { frame: namespaces.indexOf(namespaceOf(unit)) }),
-  }));
-  const edges = lines.map((edge) => {
+  const ways = waysAmong(context, units);
+  const nodes = units.map(
+    (unit, i): LayerNode => ({
+      ...(figures[i] as Figure),
+      exit: isDown
+        ? exitBelow(boxOf(unit, trayIdOf(unit)) ?? boxOf(unit, unit.id), figures[i] as Figure)
+        : boxOf(unit, unit.id).y + ANCHOR + 6,
+      isFirst:
+        (ways.length === 0 && isEntrance(context)(unit)) ||
+        (isDown && doors.length * drawing.detail.closed.card < longest && doors.includes(unit)),
+      isLast: stores.length <= MOST_IN_TIER && stores.includes(unit),
+      ...(isUnframed(unit) ? { stage: 1 } : namespaces.length > 0 && { frame: namespaces.indexOf(namespaceOf(unit)) }),
+    }),
+  );
+  nodes.push(...trays.map((tray) => ({ ...tray, exit: tray.width / 2, isLast: true })));
+  const edges = lines.map((edge): LayerEdge => {
     const { from, to } = edge;
     // The line of an owner or a bundle ends at the first port, because the ports stand in front of the card.
     const end = 'port' in edge ? edge.port : (('list' in edge || edge.owns) && to.ports[0]) || to;
@@ -238,6 +266,12 @@ export function layered(
       : { entry: point(box.x, box.y + ANCHOR) };
     return { from: indexes.get(from) ?? 0, to: indexes.get(to) ?? 0, ...way };
   });
+  for (const { unit, id } of ways) {
+    const box = boxOf(unit, id);
+    const play = Math.max(2, box.width / 2 - 16);
+    edges.push({ from: nodes.length, to: indexes.get(unit) ?? 0, entry: point(centre(box).x, box.y), play });
+  }
+  if (ways.length > 0) nodes.push(FORK);
   const { places, routes, ...whole } = isDown
     ? layOutDown(nodes, edges, {
         tallest: longest,
@@ -247,7 +281,7 @@ export function layered(
         runsBack: true,
       })
     : layOut(nodes, edges, { tallest: longest, align: 1, track: 8, margin: 14, frame: FRAME });
-  const placed = figures.map((figure, i) => moved(figure, places[i]?.x ?? 0, places[i]?.y ?? 0));
+  const placed = [...figures, ...trays].map((figure, i) => moved(figure, places[i]?.x ?? 0, places[i]?.y ?? 0));
   const routeAt = (i: number) => routes[i] ?? [];
   const ofCalls = calls.map((call, i) => withFlow(context, call, callWire(context, call, routeAt(i), isDown)));
   const labels = calls.flatMap((call, i) => {
@@ -257,11 +291,10 @@ export function layered(
   const wires = [
     ...(context.focus.guided
       ? ofCalls
-      : coloured(
-          ofCalls,
-          WIRE,
-          bundles.flatMap(({ hue }) => hue ?? []),
-        )),
+      : coloured(ofCalls, WIRE, [
+          ...bundles.flatMap(({ hue }) => hue ?? []),
+          ...calls.flatMap(({ ofApiServer }) => (ofApiServer ? FROM_API_SERVER : [])),
+        ])),
     ...attachments.map((one, i) => attachmentWire(context, one, routeAt(calls.length + i))),
     ...bundles.map((one, i) =>
       bundleWire(context, one, routeAt(calls.length + attachments.length + i), one.calls.some(isBroken)),
@@ -278,6 +311,7 @@ export function layered(
     wires: [
       ...joined.map(withDashesInStep).sort((one, other) => one.width - other.width),
       ...placed.flatMap((one) => one.wires),
+      ...ways.map(({ id }, i) => usersWire(context, id, routeAt(lines.length + i))),
     ],
   };
 }

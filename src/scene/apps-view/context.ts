@@ -14,7 +14,9 @@ import { type ObjectStore, storeOf } from '../../model/object-store.ts';
 import { operatedAt } from '../../model/operated.ts';
 import { mainUsers } from '../../model/requests.ts';
 import { callsBackOf, setupJobsOf, startOrderOf } from '../../model/side-calls.ts';
+import { type ApiServerCall, apiServerCallsTo } from '../api-clients.ts';
 import { keyOfObject } from '../apps.ts';
+import { withoutBackends } from '../diagram/ways-in.ts';
 import type { Focus } from '../focus.ts';
 import { type Context, contextOf } from '../machines/context.ts';
 import { summaryOf } from '../summaries.ts';
@@ -35,6 +37,9 @@ export interface AppsContext extends Context {
   readonly entrance: string | undefined;
   /** Where the users' line ends: at the entrance, or at a route in front of it whose proxy the model does not run. */
   readonly wayIn: string | undefined;
+  /** All entrances of a larger app. */
+  readonly ways: readonly Entrance[];
+  readonly apiServerCalls: readonly ApiServerCall[];
   /** What controllers do in the current step, by the key of the object that shows it. */
   readonly changes: ReadonlyMap<string, Change>;
   /** There are so many workloads that they are drawn as in the diagram. */
@@ -79,11 +84,13 @@ export function appsContextOf(real: ClusterState, focus: Focus): AppsContext {
   // In a larger app, a pod that sends requests is a part of the app, and not its users.
   const context = isLarge ? { ...usual, users: mainUsers(state.users.filter(({ isScript }) => !isScript)) } : usual;
   const ways = entrancesIn(store, known);
+  const apiServerCalls = apiServerCallsTo(store, known);
   const entrance = entranceOf(context, ways, isLarge);
   const route = entrance?.startsWith('Service/') ? undefined : state.object(context.users?.route || (entrance ?? ''));
   return {
     ...context,
-    service: route === undefined ? (entrance ?? frontOf(context, ways)) : routesOf({ object: route })[0],
+    service:
+      route === undefined ? (entrance ?? frontOf(context, ways, apiServerCalls)) : routesOf({ object: route })[0],
     store,
     real,
     isLarge,
@@ -94,6 +101,8 @@ export function appsContextOf(real: ClusterState, focus: Focus): AppsContext {
     guesses: isLarge ? guessesIn(store, known) : [],
     selected: focus.selection?.type === 'object' ? focus.selection.key : undefined,
     entrance,
+    ways: isLarge ? withoutBackends(ways) : [],
+    apiServerCalls,
     wayIn:
       ways.find((way) => way.service === entrance && isCustom(way))?.key ??
       entrance ??
@@ -104,10 +113,17 @@ export function appsContextOf(real: ClusterState, focus: Focus): AppsContext {
 }
 
 /** Where nothing is open to the outside, users are offered the front of the app, and never a port for metrics or a webhook. */
-function frontOf({ state, services }: Context, [best]: readonly Entrance[]): string | undefined {
+function frontOf(
+  { state, services }: Context,
+  [best]: readonly Entrance[],
+  hooks: readonly ApiServerCall[],
+): string | undefined {
   if (best !== undefined && services.includes(best.service)) return best.service;
   return services.find(
-    (key) => usersPortOf(state.object(key) as Service) !== undefined && !operatedAt(storeOf(state), key),
+    (key) =>
+      !hooks.some(({ service }) => service === key) &&
+      usersPortOf(state.object(key) as Service) !== undefined &&
+      !operatedAt(storeOf(state), key),
   );
 }
 

@@ -4,15 +4,13 @@ import { isAssumed } from '../../model/assumed.ts';
 import { podTemplateOf } from '../../model/references.ts';
 import { requestsOf } from '../../model/resource-requests.ts';
 import type { App } from '../apps.ts';
-import type { Item } from '../drawing/row.ts';
 import { cpuText, memoryText } from '../node/text.ts';
-import { note } from './figure.ts';
 import { WORDS } from './text.ts';
 
 /** A longer tag is most likely a hash. */
 const LONG_TAG = /:.{15,}$/;
 
-export function factsOf({ object, sample }: App): Item[] {
+export function factsOf({ object, sample }: App): string[] {
   // A pod also has the requests that follow from its limits or from a LimitRange.
   const pod = (sample[0] ?? podTemplateOf(object)) as Pod | undefined;
   const [first, ...others] = pod?.spec.containers ?? [];
@@ -23,7 +21,7 @@ export function factsOf({ object, sample }: App): Item[] {
     Boolean,
   );
   return [
-    note(others.length > 0 ? `${image} +${others.length}` : image),
-    note(amounts.length > 0 ? WORDS.large.requests(amounts.join(', ')) : WORDS.large.noRequests),
+    others.length > 0 ? `${image} +${others.length}` : image,
+    amounts.length > 0 ? WORDS.large.requests(amounts.join(', ')) : WORDS.large.noRequests,
   ];
 }

@@ -1,4 +1,6 @@
 /** Chooses the size of the cards that suits the room, and puts the frames side by side. */
+
+import { SMALL } from '../drawing/row.ts';
 import { type Point, point, type Rect, type Size } from '../geometry.ts';
 import { placed } from '../ideas/kit/marks.ts';
 import { connected } from '../layers/connected.ts';
@@ -36,6 +38,7 @@ const MOST_TRIED = 40;
 const SCALES = [1.6, 1.3];
 const MOST_ENLARGED = 10;
 const COMPACT_SCALES = [1.3, 1.13];
+const AIRY = { track: 10, margin: 24 };
 const ROOMY = { track: 8, margin: 13 };
 const MOST_ENLARGED_COMPACT = 20;
 
@@ -116,14 +119,22 @@ function compactFrames(context: AppsContext, linked: readonly Linked[], room: Si
   const roomy = { closed: CARD_SIZES[0] as CardSize, open, opensAll: false, compact, spacing: ROOMY };
   const tight = { ...roomy, closed: CARD_SIZES[2] as CardSize, spacing: TIGHT };
   const mayGrow = compact.size <= MOST_ENLARGED_COMPACT && linked.every(({ namespaces }) => namespaces.length === 1);
-  const scales = [...new Set(mayGrow ? [...(compact.size <= MOST_ENLARGED ? SCALES : []), ...COMPACT_SCALES] : []), 1];
+  const scales = [...(mayGrow ? COMPACT_SCALES : []), 1];
   const [widest = 1, ...shares] = compact.size > MOST_TRIED ? [0.85] : [1, 0.88, 0.76];
   const lowest = framesOf(context, linked, room, tight, 1, widest);
   const isHopeless = room.width < PHONE || compact.size > MOST_TRIED || lowest.height > room.height;
-  for (const scale of isHopeless || compact.size > MOST_ENLARGED ? [] : scales.slice(0, -1)) {
-    const frames = framesOf(context, linked, room, { ...roomy, hasFacts: true }, scale, 0.97);
-    if (frames.width <= room.width && frames.height <= room.height) return frames;
-  }
+  for (const scale of isHopeless || compact.size > MOST_ENLARGED ? [] : scales.slice(0, -1))
+    for (const spacing of [AIRY, ROOMY]) {
+      const frames = framesOf(
+        context,
+        linked,
+        room,
+        { ...roomy, spacing, factSize: Math.ceil((2 * SMALL) / scale) / 2 },
+        scale,
+        0.97,
+      );
+      if (frames.width <= room.width && frames.height <= room.height) return frames;
+    }
   for (const scale of isHopeless ? [] : scales)
     for (const share of [0.97, 0.82]) {
       const frames = framesOf(context, linked, room, roomy, scale, share);

@@ -5,6 +5,7 @@ import { ADDED_CALLS } from '../../model/calls.ts';
 import { splitKey } from '../../model/keys.ts';
 import { INK, LINE, SOFT, WIRE } from '../colours.ts';
 import { junctionSign } from '../diagram/cards.ts';
+import { doubtAbout } from '../diagram/ways-in.ts';
 import { button, ground } from '../drawing/boxes.ts';
 import { wrap } from '../drawing/measure.ts';
 import { centred, either, group, type Item, optional, row, SMALL, TEXT_SIZE, text, title } from '../drawing/row.ts';
@@ -13,12 +14,13 @@ import { isScraped } from '../operated.ts';
 import { prefixOf } from '../prefix.ts';
 import type { Box, Paint } from '../scene.ts';
 import { isGuess } from './bundles.ts';
-import { type CallGraph, wasSeen } from './calls.ts';
+import { type CallGraph, FROM_API_SERVER, ROUTE, wasSeen } from './calls.ts';
 import { callsSwitch } from './calls-switch.ts';
 import type { AppsContext } from './context.ts';
 import { editButton } from './edit-calls.ts';
 import { type Figure, moved, nameOf, note, objectBox, toggle } from './figure.ts';
 import type { OpenNamespace } from './namespaces.ts';
+import { isUnframed } from './remote.ts';
 import { WORDS } from './text.ts';
 import { namespaceOf, type Unit } from './units.ts';
 
@@ -26,6 +28,10 @@ export const FRAME_PAD = 14;
 export const FRAME_HEAD = 44;
 /** Above the first row of a larger app runs the line from its users. */
 export const HEADROOM = 12;
+/** Between a frame and the cards of what is outside it. */
+export const BELOW_FRAME = 14;
+/** A low app moves towards the middle in such steps, so that a warning below a card seldom moves it. */
+const STEP = 36;
 export const LEAST_FRAME = 260;
 
 /** The content stands in the middle of a frame that is wider than it. The heading keeps within `clear`. */
@@ -43,9 +49,15 @@ export function framed(
   const { isLarge } = context;
   const says = isLarge && !clear && unknownCalls(context, namespace, graph);
   const hint = says ? wrap(says, { size: TEXT_SIZE }, width - 2 * FRAME_PAD, 4) : [];
-  const top = FRAME_HEAD + (isLarge && !clear ? HEADROOM : 0);
+  const outside = content.boxes.filter(({ id }) => graph.units.some((unit) => unit.id === id && isUnframed(unit)));
+  const spare = least.height - FRAME_HEAD - HEADROOM - content.height - 18 * hint.length - 2 * FRAME_PAD;
+  const lowered = outside.length > 0 ? 0 : STEP * Math.max(0, Math.floor(spare / 2 / STEP));
+  // The fork of the users' lines takes the place of the headroom.
+  const headroom = content.wires.some((wire) => wire.from === 'users') ? -4 : HEADROOM;
+  const top = FRAME_HEAD + (isLarge && !clear ? headroom + lowered : 0);
   const foot = top + Math.max(content.height, 20) + (says ? 12 : 0);
-  const height = Math.max(least.height, foot + 18 * hint.length + FRAME_PAD);
+  const height = Math.max(least.height, foot + 18 * hint.length + (outside.length > 0 ? 0 : FRAME_PAD));
+  const edge = Math.min(height, ...outside.map(({ y }) => top + y - BELOW_FRAME - 4));
   const area = rect(0, 0, width, height);
   const [from, to] = clear ?? [0, width];
   const caption = WORDS.namespace.objects(loose);
@@ -54,11 +66,19 @@ export function framed(
   const choose = { do: 'choose', name: `objects/${name}`, value: showsLoose ? 'no' : 'yes' } as const;
   const { isNarrowed } = context.focus;
   const holds = isNarrowed ? WORDS.namespace.narrowed : WORDS.namespace.holds(apps.length, services.length);
+  const doubts = context.users?.isAsking
+    ? []
+    : context.ways.flatMap((way) => (splitKey(way.key).namespace === name && doubtAbout(context.store, way)) || []);
   const legend = [
+    ...[...new Set(doubts)].map((doubt) =>
+      optional(2.5, sample(doubt, { stroke: ROUTE, strokeWidth: 2, isDashed: true })),
+    ),
+    calls.some(({ ofApiServer }) => ofApiServer) &&
+      optional(1, sample(WORDS.large.webhook, { stroke: FROM_API_SERVER, strokeWidth: 2 })),
     graph.bundles.some(
       ({ isJunction, list, calls }) => isJunction && !calls.every(isGuess) && namespaceOf(list) === name,
     ) && optional(1, group([junctionSign, note(WORDS.call.junction)])),
-    calls.some((call) => call.inferred && !wasSeen(call)) &&
+    calls.some((call) => call.inferred && !call.isDoubtful && !wasSeen(call)) &&
       optional(1, sample(WORDS.call.inferred, { isDashed: !isLarge })),
     calls.some(({ guess, isDoubtful }) => guess || isDoubtful) &&
       optional(1, sample(WORDS.call.likely, { isDashed: true })),
@@ -83,7 +103,7 @@ export function framed(
     optional(3, note(holds)),
   ];
   const marks = [
-    ground(area, 14, { stroke: LINE, strokeWidth: 1.5 }),
+    ground({ width, height: edge }, 14, { stroke: LINE, strokeWidth: 1.5 }),
     ...row(from + FRAME_PAD, (switches[0]?.x ?? end) - 10, 17, heading, legend, 8),
     ...hint.flatMap((line, i) => centred(0, width, foot + 9 + 18 * i, [text(line, { colour: SOFT })])),
     ...(units.length === 0 && name === 'default'
@@ -118,10 +138,13 @@ function unknownCalls(
   if (list !== undefined) return WORDS.call.shared(list);
   const back = splitKey(context.callsBack[0]?.service ?? '//');
   if (back.namespace === name) return WORDS.call.back(context.callsBack.length, back.name);
-  const isEntered = ({ ports }: Unit): boolean => ports.some(({ key }) => key === context.entrance);
+  const isEntered = ({ ports }: Unit): boolean =>
+    ports.some(({ key }) => key === context.entrance || context.ways.some((way) => way.key === key));
   const servers = units.filter((unit) => unit.app && unit.ports.length > 0 && !isEntered(unit));
   const uncalled = servers.filter(
-    (unit) => !calls.some(({ to }) => to === unit) && !isScraped(context.store, unit.object),
+    (unit) =>
+      !calls.some(({ from, to }) => to === unit || (from === unit && to.remote?.is === 'api')) &&
+      !isScraped(context.store, unit.object),
   ).length;
   if (apps.length >= LEAST_CALLING && uncalled > 0 && !calls.some(({ from }) => from.app))
     return WORDS.call.none(ADDED_CALLS);

@@ -15,7 +15,7 @@ import { ANCHOR } from './ports.ts';
 import { markPreviewed, previewBanner } from './preview.ts';
 import { controlStrip, foldedNamespaces, nodeStrip, STRIP } from './strips.ts';
 import { WORDS } from './text.ts';
-import { cardOpenToLeft, LIST_ROOM, usersCard, usersWire } from './users.ts';
+import { arriving, cardOpenToLeft, LIST_ROOM, leaving, usersCard, usersWire } from './users.ts';
 
 const GAP = 8;
 /** The stage has its credit in the lower right corner. */
@@ -86,10 +86,12 @@ function sceneOf(context: AppsContext, size: Size): Scene {
   const card = context.isLarge ? way && cardOpenToLeft(way, frames) : way;
   const entrance = card ?? way;
   const level = context.isLarge && !card ? top + FRAME_HEAD - 4 : undefined;
+  const forked = frames.wires.filter(({ from }) => from === 'users');
+  const fork = forked[0]?.points[0];
   const users = isBeside
     ? rect(
         margin,
-        clamp((level ?? (entrance?.y ?? top) + ANCHOR) - USERS.height / 2, top, end - USERS.height),
+        clamp((fork?.y ?? level ?? (entrance?.y ?? top) + ANCHOR) - USERS.height / 2, top, end - USERS.height),
         USERS.width,
         USERS.height,
       )
@@ -112,9 +114,16 @@ function sceneOf(context: AppsContext, size: Size): Scene {
     ...moved(others, margin, isInColumn ? end - others.height : end + GAP).boxes,
     ...(hasNodes ? nodeStrip(context, rect(margin, end + below - STRIP - FOOT, inner, STRIP), drawn) : []),
   ];
+  const ofUsers =
+    fork || !entrance
+      ? forked.toReversed()
+      : [{ ...usersWire(context, context.wayIn ?? '', arriving(entrance, level)), to: entrance.id }];
   const wires = [
-    ...frames.wires,
-    ...(hasUsers && entrance ? [usersWire(context, users, entrance, isBeside, level)] : []),
+    ...frames.wires.filter((wire) => !forked.includes(wire)),
+    ...(hasUsers ? ofUsers : []).map((wire) => ({
+      ...wire,
+      points: [...leaving(users, wire.points[0]?.y ?? 0, isBeside), ...wire.points],
+    })),
   ];
   const width = Math.max(size.width, left + frames.width + margin);
   const situation = { lead: WORDS.large.lead(drawn.size), rest: WORDS.large.rest };

@@ -3,6 +3,7 @@ import type { Pod, Service } from '../../model/api/generated/types.ts';
 import { isBeingDeleted } from '../../model/api/object.ts';
 import { destinationsOf, endpointsOf } from '../../model/requests.ts';
 import { BAD, BAD_SURFACE, FAINT, hueOf, INK, mix, OUTLINE, SURFACE, WIRE } from '../colours.ts';
+import { portsOf } from '../diagram/ports.ts';
 import { CARD, DOWN, ground } from '../drawing/boxes.ts';
 import { centred, chip, code, either, type Item, icon, optional, row, SMALL } from '../drawing/row.ts';
 import { centre, point, type Rect, rect, right } from '../geometry.ts';
@@ -23,9 +24,7 @@ export const ANCHOR = PORT_HEIGHT / 2;
 export const typeOf = ({ spec }: Service): string =>
   spec.clusterIP === 'None' ? TEXT.lists.headless : (spec.type ?? '');
 
-export function portText({ spec: { ports = [] } }: Service): string {
-  return ports.length === 0 ? '' : `:${ports[0]?.port}${ports.length > 1 ? ` +${ports.length - 1}` : ''}`;
-}
+export const portText = (service: Service): string => portsOf(service, [], 1);
 
 export const isOpenToOutside = ({ spec }: Service): boolean => spec.type === 'LoadBalancer' || spec.type === 'NodePort';
 

@@ -19,7 +19,10 @@ import { namespaceOf, type Port, type Unit } from './units.ts';
 
 const MOST_REMOTE = 12;
 
-export function remotesOf({ store, setupJobs }: AppsContext, own: readonly Unit[]): { units: Unit[]; calls: Call[] } {
+export function remotesOf(
+  { store, setupJobs, apiServerCalls }: AppsContext,
+  own: readonly Unit[],
+): { units: Unit[]; calls: Call[] } {
   const inside = own.flatMap((from) => callsOf(store, from.object).map((call) => ({ from, ...call })));
   const all = [
     ...inside
@@ -60,25 +63,43 @@ export function remotesOf({ store, setupJobs }: AppsContext, own: readonly Unit[
   const calls: Call[] = [];
   const units = [...new Map(all.map((one) => [idOf(one), one]))].map(([id, first], i): Unit => {
     const named = all.filter((one) => idOf(one) === id);
-    const metadata = { name: first.host, namespace: namespaceOf(first.from) };
-    const service: Service = { apiVersion: 'v1', kind: 'Service', metadata, spec: {} };
-    const port: Port = { id, key: id, service };
     const callers = named.map(({ from }) => from.object.metadata.name);
     const isJoined = i < MOST_REMOTE && (first.is !== 'outside' || hasArrows(first, callers.length, inside.length));
-    const to = { id, object: service, ports: [port], remote: { is: first.is, isJoined, callers } };
+    const to = remoteUnit(namespaceOf(first.from), first.host, { is: first.is, isJoined, callers });
+    const port = to.ports[0] as Port;
     for (const { from, ...inferred } of isJoined ? named : [])
       if (inferred.exists || !setupJobs?.has(from.id))
         calls.push({ from, to, port, inferred, isDoubtful: first.is === 'api', isRefused: false });
     return to;
   });
+  for (const ofApiServer of apiServerCalls)
+    for (const to of own)
+      for (const port of to.ports.filter(({ key }) => key === ofApiServer.service)) {
+        const api = remoteUnit(namespaceOf(to), DIAGRAM.api.name, { is: 'api', isJoined: true, callers: [] });
+        const from = units.find(({ id }) => id === api.id) ?? api;
+        if (from === api) units.push(api);
+        calls.push({ from, to, port, ofApiServer, isDoubtful: ofApiServer.isLikely === true, isRefused: false });
+      }
   return { units, calls };
 }
+
+function remoteUnit(namespace: string, name: string, remote: Unit['remote']): Unit {
+  const id = `remote/${namespace}/${name}`;
+  const service: Service = { apiVersion: 'v1', kind: 'Service', metadata: { name, namespace }, spec: {} };
+  return { id, object: service, ports: [{ id, key: id, service }], remote };
+}
+
+/** It stands below the namespace's frame. */
+export const isUnframed = ({ remote }: Unit): boolean => remote?.is === 'outside' || remote?.is === 'api';
 
 const [PAD, HEIGHT, WIDEST] = [12, 44, 280];
 
 export function remoteCard({ id, object }: Unit, { is, isJoined, callers }: NonNullable<Unit['remote']>): Figure {
   const { name } = object.metadata;
-  const [what, isMissing] = [WORDS.large[is], is === 'missing' || is === 'unset'];
+  const [what, isMissing] = [
+    callers.length > 0 ? WORDS.large[is] : DIAGRAM.api.server,
+    is === 'missing' || is === 'unset',
+  ];
   const head = [icon(isMissing ? 'warning' : is === 'api' ? 'apiserver' : 'cloud', SOFT), nameOf(name, 13)];
   const says = note(isJoined ? what : WORDS.large.calledBy(callers.length, callers[0] ?? ''));
   const area = rect(
@@ -92,6 +113,6 @@ export function remoteCard({ id, object }: Unit, { is, isJoined, callers }: NonN
     ...row(PAD, area.width - PAD, 14, head, [], 5),
     ...row(PAD, area.width - PAD, 31, [says]),
   ];
-  const label = `${name}, ${what}. ${WORDS.bundle.all('in', name, callers.join(', '))}`;
+  const label = callers.length === 0 ? name : `${name}, ${what}. ${WORDS.bundle.all('in', name, callers.join(', '))}`;
   return { ...area, boxes: [{ id, layer: 'card', ...area, marks, label, tooltip: label }], wires: [] };
 }

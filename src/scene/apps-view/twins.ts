@@ -17,11 +17,11 @@ export function twinsOf(
   units: readonly Unit[],
   calls: readonly Call[],
   attachments: readonly Attachment[],
-  entrance?: string,
+  entrances: readonly (string | undefined)[],
 ): Unit[][] {
   const attached = new Set(attachments.flatMap(({ from, to }) => [from, to]));
   const called = new Set(calls.map(({ to }) => to));
-  const isWayIn = ({ key, service }: Port): boolean => key === entrance || isOpenToOutside(service);
+  const isWayIn = ({ key, service }: Port): boolean => entrances.includes(key) || isOpenToOutside(service);
   const workers = units.filter(
     (unit) => unit.app && !called.has(unit) && !unit.ports.some(isWayIn) && !attached.has(unit),
   );

@@ -4,16 +4,18 @@ import type { UsersView } from '../../model/cluster.ts';
 import { splitKey } from '../../model/keys.ts';
 import { percentNow } from '../../model/tallies.ts';
 import { BAD, INK, SOFT, WIRE } from '../colours.ts';
+import { doubtAbout } from '../diagram/ways-in.ts';
 import { row, SMALL, text, title } from '../drawing/row.ts';
-import { bottom, centre, point, type Rect, rect, right } from '../geometry.ts';
+import { bottom, centre, type Point, point, type Rect, rect, right } from '../geometry.ts';
 import { crossingsAt } from '../layers/crossings.ts';
 import { usersBoxes } from '../machines/users.ts';
 import type { Box, Wire } from '../scene.ts';
-import { isFailing } from './calls.ts';
+import { isFailing, ROUTE } from './calls.ts';
 import type { AppsContext } from './context.ts';
 import type { Figure } from './figure.ts';
 import { ANCHOR } from './ports.ts';
 import { WORDS } from './text.ts';
+import type { Unit } from './units.ts';
 
 const [MOST_LISTED, LINE] = [5, 18];
 
@@ -59,23 +61,43 @@ export function cardOpenToLeft(way: Box, { boxes, wires }: Figure): Box | undefi
   return boxes.some(isInWay) || crossingsAt(wires, from, to).some((x) => x < entrance.x) ? undefined : entrance;
 }
 
-/** Dashed until users really come. With `level`, it runs above the first row and comes down to the entrance. */
-export function usersWire(context: AppsContext, from: Rect, entrance: Box, isBeside: boolean, level?: number): Wire {
-  const { users, apps, service } = context;
-  const y = level ?? entrance.y + ANCHOR;
-  const start = isBeside ? [point(right(from), y)] : [point(from.x + 7, bottom(from)), point(from.x + 7, y)];
+/** The entrances among these units, if there are several. One alone needs no lanes in the layout. */
+export function waysAmong({ ways, wayIn }: AppsContext, units: readonly Unit[]): { unit: Unit; id: string }[] {
+  // Users reach an HTTPRoute through its Gateway.
+  const ids = new Set([wayIn ?? '', ...ways.map(({ key }) => key).filter((key) => !key.startsWith('HTTPRoute/'))]);
+  const found = [...ids].flatMap((id) => {
+    const unit = units.find((one) => one.id === id || one.ports.some((port) => port.id === id));
+    return unit ? { unit, id } : [];
+  });
+  return found.length > 1 && found[0]?.id === wayIn ? found : [];
+}
+
+/** Where a line at the height `y` leaves the Users card. */
+export const leaving = (card: Rect, y: number, isBeside: boolean): Point[] =>
+  isBeside ? [point(right(card), y)] : [point(card.x + 7, bottom(card)), point(card.x + 7, y)];
+
+/** With `level`, a line runs above the first row and comes down to the entrance. */
+export function arriving(entrance: Box, level?: number): Point[] {
   const x = Math.min(entrance.x + 10, centre(entrance).x);
-  const end = level === undefined ? [point(entrance.x, y)] : [point(x, y), point(x, entrance.y)];
-  const isAsking = users?.isAsking === true && !users.spec.from?.startsWith('Pod/');
-  const colour = isFailing(users)
-    ? BAD
-    : entrance.id.startsWith('Gateway/')
-      ? SOFT
-      : (apps.of(service)?.colour ?? WIRE);
+  return level === undefined ? [point(entrance.x, entrance.y + ANCHOR)] : [point(x, level), point(x, entrance.y)];
+}
+
+/** Dashed until users really come. In a larger app it is dashed only if the entrance is in doubt, as in the diagram. */
+export function usersWire(context: AppsContext, to: string, points: readonly Point[]): Wire {
+  const { users, apps, service, store, ways, wayIn } = context;
+  const line = { id: to === wayIn ? 'users' : `users/to/${to}`, from: 'users', to, points, end: 'arrow' } as const;
+  if (to === wayIn && users?.isAsking && !users.spec.from?.startsWith('Pod/')) {
+    const colour = isFailing(users) ? BAD : to.startsWith('Gateway/') ? SOFT : (apps.of(service)?.colour ?? WIRE);
+    return { ...line, carries: 'requests', colour, width: 3 };
+  }
+  const way = ways.find(({ key }) => key === to);
+  const doubt = way && doubtAbout(store, way);
+  const tooltip = doubt ? `${WORDS.call.entrance} (${doubt})` : WORDS.call.entrance;
   return {
-    ...{ id: 'users', from: 'users', to: entrance.id, points: [...start, ...end], end: 'arrow' },
-    ...(isAsking
-      ? { carries: 'requests', colour, width: 3 }
-      : { colour: WIRE, width: 1.3, isDashed: true, tooltip: WORDS.call.entrance }),
+    ...line,
+    tooltip,
+    ...(way
+      ? { colour: ROUTE, width: 2, isDashed: doubt !== undefined }
+      : { colour: WIRE, width: 1.3, isDashed: true }),
   };
 }

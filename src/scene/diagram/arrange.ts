@@ -5,7 +5,7 @@ import { pack } from '../apps-view/pack.ts';
 import { INK, mix, OUTLINE, SOFT } from '../colours.ts';
 import { ground } from '../drawing/boxes.ts';
 import { group, type Item, text } from '../drawing/row.ts';
-import { centre, type Point, pathOf, point, type Rect, rect } from '../geometry.ts';
+import { centre, type Point, pathOf, point, type Rect, rect, type Size } from '../geometry.ts';
 import { connected } from '../layers/connected.ts';
 import { coloured, crossingsAt, crossingsOf, withDashesInStep } from '../layers/crossings.ts';
 import { layOut, layOutDown } from '../layers/index.ts';
@@ -55,7 +55,6 @@ const FOR_DATA_TIER = 1;
 const MOST_TRIED = 80;
 
 function best(graph: Graph, width: number): Figure {
-  const isLarge = graph.parts.length > MOST_TRIED;
   const series = namespacesOf(graph).length > 1 ? [true, false] : [false];
   const plans: Plan[] = series.flatMap((isInSeries) => [
     ...[0.8, 0.92, 1.05, 1.2, 1.4, 1.7].map((share) => ({ isDown: true, longest: share * width, isInSeries })),
@@ -63,19 +62,22 @@ function best(graph: Graph, width: number): Figure {
   ]);
   if (graph.parts.filter(isData).length > 1) plans.push(...plans.map((plan) => ({ ...plan, hasDataTier: true })));
   const square = { isDown: true, longest: 200 * Math.sqrt(graph.parts.length), isInSeries: true };
-  const tried = (isLarge ? [square] : plans).map((plan) => drawn(graph, plan));
+  if (graph.parts.length > MOST_TRIED) return laidOut(graph, square);
+  const tried = plans.map((plan) => laidOut(graph, plan));
   // The short side of a card has room for few arrowheads, and a shelf would be one long column.
-  const forSideways =
+  const crowded =
     graph.parts.filter(
       (part) =>
         part.type !== 'junction' && graph.arrows.filter(({ to }) => to === part).length > (part.members ? 0 : 3),
     ).length * 2;
-  const costs = tried.map((figure, i) =>
-    isLarge
-      ? 0
-      : costOf(figure, width) + (plans[i]?.isDown ? 0 : forSideways) - (plans[i]?.hasDataTier ? FOR_DATA_TIER : 0),
+  // Cards differ in height, so side by side they line up only along a chain.
+  const forSideways = crowded + (graph.arrows.length >= graph.parts.length ? 2 : 0);
+  const costs = tried.map(
+    (figure, i) =>
+      costOf(figure, width) + (plans[i]?.isDown ? 0 : forSideways) - (plans[i]?.hasDataTier ? FOR_DATA_TIER : 0),
   );
-  return tried[costs.indexOf(Math.min(...costs))] as Figure;
+  const cheapest = costs.indexOf(Math.min(...costs));
+  return evenedOut(graph, plans[cheapest] as Plan, tried[cheapest] as Figure);
 }
 
 /** Smaller type costs most, then height, crossings, corners and long lines. */
@@ -163,37 +165,55 @@ const ABOVE_TABLE = 680;
 /** What each arrowhead needs of a card's edge. */
 const HEAD_ROOM = 18;
 
+/** Up to so many cards have this much more room on both sides, where lines pass. */
+const [MOST_AIRY, AIR] = [9, 6];
+
 const MOST_DOORS = 3;
 
 const [FRAME_PAD, FRAME_HEAD] = [16, 40];
 
-/** Side by side, the cards of a column are made equally wide, which takes a second pass. */
-function drawn(graph: Graph, plan: Plan): Figure {
-  const first = laidOut(graph, plan);
-  if (plan.isDown) return first;
-  const cards = first.boxes.filter(({ layer }) => layer === 'card');
-  const widthAt = (box: Box): number =>
-    Math.max(...cards.map((one) => (Math.abs(centre(one).x - centre(box).x) < 2 ? one.width : 0)));
-  return laidOut(graph, plan, new Map(cards.map((box) => [box.id, widthAt(box)])));
+/** A card grows at most this much to be as high as the others of its row. */
+const MOST_GROWN = 44;
+
+/** The cards of a row are made equally high, and those of a column equally wide, which takes a second pass. */
+function evenedOut(graph: Graph, plan: Plan, first: Figure): Figure {
+  const cards = first.boxes.filter(({ id }) => graph.parts.some((part) => part.id === id && !part.members));
+  const framed = cards.filter(({ id }) => graph.parts.some((part) => part.id === id && part.type === 'workload'));
+  const isChain = new Set(cards.map(({ y }) => y)).size === cards.length;
+  const sizeOf = (box: Box): Size => {
+    const inLine = (side: 'x' | 'y'): Box[] =>
+      cards.filter((one) => Math.abs(centre(one)[side] - centre(box)[side]) < 2);
+    const row = plan.isDown ? cards.filter(({ y }) => y === box.y) : inLine('x').length === 1 ? inLine('y') : [];
+    const column = plan.isDown ? (isChain && framed.includes(box) ? framed : []) : inLine('x');
+    return {
+      width: Math.max(0, ...column.map(({ width }) => width)),
+      height: Math.max(0, ...row.map(({ height }) => (height <= box.height + MOST_GROWN ? height : 0))),
+    };
+  };
+  return laidOut(graph, plan, new Map(cards.map((box) => [box.id, sizeOf(box)])));
 }
 
-function laidOut(graph: Graph, plan: Plan, widths?: ReadonlyMap<string, number>): Figure {
+function laidOut(graph: Graph, plan: Plan, sizes?: ReadonlyMap<string, Size>): Figure {
   const { parts, arrows } = graph;
   const { isDown, longest } = plan;
   const namespaces = namespacesOf(graph);
   const stages = stagesOf(graph, namespaces, plan);
   const shelves = parts.map((part) => part.members && shelfOf(part, isDown ? longest : 0));
-  const cards = parts.map((part, i) => shelves[i] ?? cardOf(part, widths?.get(part.id)));
+  const cards = parts.map((part, i) => shelves[i] ?? cardOf(part, sizes?.get(part.id)));
   const across = ({ width, height }: Card): number => (isDown ? width : height);
-  const doors = arrows.flatMap(({ from, to }) => (from.type === 'users' ? to : []));
+  const doors = arrows.flatMap(({ from, to, type }) => (type === 'entrance' && from.namespace === undefined ? to : []));
   // A few ways in keep their places in the first row.
   const isDoor = (part?: Part): boolean =>
     doors.length <= MOST_DOORS && doors.includes(part as Part) && arrows.filter(({ to }) => to === part).length === 1;
+  const isSmall = parts.flatMap(membersOf).length <= MOST_AIRY;
+  const air = isSmall ? AIR : 0;
+  const inset = isDown ? point(air, 0) : point(0, air);
   const nodes = cards.map((card, i) => {
     const frame = namespaces.indexOf(parts[i]?.namespace ?? '');
     return {
-      ...card,
-      exit: across(card) / 2,
+      width: card.width + 2 * inset.x,
+      height: card.height + 2 * inset.y,
+      exit: across(card) / 2 + air,
       stage: stages[i],
       isLast: parts[i]?.members?.length === 1,
       isFirst: isDoor(parts[i]),
@@ -207,7 +227,7 @@ function laidOut(graph: Graph, plan: Plan, widths?: ReadonlyMap<string, number>)
   };
   const edges = arrows.map(({ from, to }) => {
     const half = across(cards[parts.indexOf(to)] as Card) / 2;
-    const entry = isDown ? point(half, 0) : point(0, half);
+    const entry = isDown ? point(half + air, 0) : point(0, half + air);
     return {
       from: parts.indexOf(from),
       to: parts.indexOf(to),
@@ -222,8 +242,16 @@ function laidOut(graph: Graph, plan: Plan, widths?: ReadonlyMap<string, number>)
     height: 0,
   };
   const frame = { ...least, left: FRAME_PAD, right: FRAME_PAD, top: FRAME_HEAD, bottom: FRAME_PAD };
-  const options = { tallest: longest, align: isDown ? 0 : 0.5, track: 16, margin: 16, frame, runsBack: true };
-  const { places, routes, frames, ...size } = (isDown ? layOutDown : layOut)(nodes, edges, options);
+  const options = {
+    tallest: longest,
+    align: isDown ? 0 : 0.5,
+    track: 16,
+    margin: isSmall ? 22 : 16,
+    frame,
+    runsBack: true,
+  };
+  const { places: cells, routes, frames, ...size } = (isDown ? layOutDown : layOut)(nodes, edges, options);
+  const places = cells.map(({ x, y }) => point(x + inset.x, y + inset.y));
   const plain = arrows.map((arrow, i) => wireOf(arrow, routes[i] ?? [])).map(withDashesInStep);
   const wires = coloured(plain, SOFT);
   const boxes = parts.flatMap((whole, i) => {
@@ -255,12 +283,12 @@ function labelOf(part: Part, arrows: readonly Arrow[]): string {
   return callees.length === 0 ? words : WORDS.leadsTo(words, callees.join(', '));
 }
 
-const wireOf = ({ from, to, type }: Arrow, points: readonly Point[]): Wire => ({
+const wireOf = ({ from, to, type, doubt }: Arrow, points: readonly Point[]): Wire => ({
   ...{ id: `${type}/${from.id}>${to.id}`, from: from.id, to: to.id, points },
   end: to.type === 'junction' ? undefined : 'arrow',
   colour: type === 'entrance' ? PINK : SOFT,
   width: type === 'bundle' ? 4 : type === 'entrance' || from.members || to.members ? 2.5 : 1.75,
-  isDashed: type === 'guess',
+  isDashed: type === 'guess' || doubt !== undefined,
 });
 
 /** The title takes the first place along the top that no line crosses, and otherwise covers the lines. */

@@ -11,8 +11,9 @@ import { isOperated, operatedAt } from '../../model/operated.ts';
 import { keyOfObject } from '../apps.ts';
 import { isScraped, kindOfServer, nameOfServer, roleOfServer } from '../operated.ts';
 import type { Arrow, Part } from './parts.ts';
+import { portsOf } from './ports.ts';
 import { WORDS } from './text.ts';
-import { portsOf, workloadPart } from './workloads.ts';
+import { workloadPart } from './workloads.ts';
 
 export class GraphBuilder {
   readonly parts = new Map<string, Part>();
@@ -42,10 +43,10 @@ export class GraphBuilder {
     return this.parts.get(id) as Part;
   }
 
-  join(from: Part, all: readonly Part[], type: Arrow['type']): void {
+  join(from: Part, all: readonly Part[], type: Arrow['type'], doubt?: string): void {
     for (const to of all)
       if (to !== from && !this.arrows.has(`${from.id}>${to.id}`))
-        this.arrows.set(`${from.id}>${to.id}`, { from, to, type });
+        this.arrows.set(`${from.id}>${to.id}`, { from, to, type, doubt });
   }
 
   service(key: string): Service | undefined {

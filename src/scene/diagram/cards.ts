@@ -13,7 +13,7 @@ export interface Card extends Size {
 }
 
 export const [NAME, NOTE] = [16, 14];
-const [PAD, LEAST_WIDTH, WIDEST_LINE, WIDEST_LIST] = [10, 132, 200, 360];
+const [PAD, LEAST_WIDTH, WIDEST_LINE, WIDEST_PATH, WIDEST_LIST] = [10, 132, 200, 290, 360];
 const IMAGE = { size: 13, colour: SOFT };
 export const PINK = hueOf('kube-proxy');
 
@@ -68,8 +68,8 @@ export const junctionSign: Item = {
   draw: (x, y) => [{ type: 'rect', x, y: y - DOT.height / 2, ...DOT, radius: 6, fill: SOFT }],
 };
 
-/** `leastWidth` lets the cards of a column be equally wide. */
-export function cardOf(part: Part, leastWidth = 0): Card {
+/** `least` lets neighbouring cards be equally large. */
+export function cardOf(part: Part, least: Size = { width: 0, height: 0 }): Card {
   const { type, kind, ports, role = 'app', signs = [] } = part;
   const name = part.shortName ?? part.name;
   // A group is drawn as a shelf.
@@ -90,7 +90,9 @@ export function cardOf(part: Part, leastWidth = 0): Card {
       .map((line) => text(line, IMAGE)),
     ...(type === 'entrance'
       ? routeLines(part.rows)
-      : part.rows.flatMap((row) => rowLines(row, row.isList ? WIDEST_LIST : WIDEST_LINE))),
+      : part.rows.flatMap((row) =>
+          rowLines(row, row.isList ? WIDEST_LIST : row.name.startsWith('/') ? WIDEST_PATH : WIDEST_LINE),
+        )),
   ];
   const stores = part.stores ?? [];
   const port = ports === undefined ? undefined : portChip(ports);
@@ -100,10 +102,11 @@ export function cardOf(part: Part, leastWidth = 0): Card {
     ...[...head, ...body, ...stores.map(storeLine)].map(({ width }) => width),
     (body[0]?.width ?? 0) + (port ? port.width + 6 : 0),
   );
-  const width = 2 * Math.ceil(Math.max(widest + 2 * pad, ...(isPill ? [] : [LEAST_WIDTH, leastWidth])) / 2);
+  const width = 2 * Math.ceil(Math.max(widest + 2 * pad, ...(isPill ? [] : [LEAST_WIDTH, least.width])) / 2);
   const headHeight = 20 * head.length + (isPill ? 16 : 12);
   const top = type === 'workload' ? headHeight + 5 : headHeight - 6;
-  const end = isPill || body.length === 0 ? headHeight : 2 * Math.ceil((top + 20 * body.length + 6) / 2);
+  const needed = isPill || body.length === 0 ? headHeight : 2 * Math.ceil((top + 20 * body.length + 6) / 2);
+  const end = type === 'workload' ? Math.max(needed, least.height - STORE_PITCH * stores.length) : needed;
   const height = end + STORE_PITCH * stores.length;
   const isCentred = type === 'users' || type === 'entrance';
   const left = (line: Item): number => (isCentred ? Math.round((width - line.width) / 2) : PAD);

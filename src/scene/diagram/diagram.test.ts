@@ -11,8 +11,8 @@ import { watch } from '../testing/clusters.ts';
 import { flawsOf, textOf } from '../testing/flaws.ts';
 import { joined } from './fewer-arrows.ts';
 import { diagramView } from './index.ts';
+import { portsOf } from './ports.ts';
 import { scheduleText } from './schedule.ts';
-import { portsOf } from './workloads.ts';
 
 const draw = (state: ClusterState): Scene => diagramView(state, {}, { width: README_WIDTH, height: 600 });
 

@@ -2,17 +2,18 @@
 
 import type { Service } from '../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
-import { isPublished } from '../../model/app-map.ts';
+import { ENTRANCE, isPublished } from '../../model/app-map.ts';
 import { usersPortOf } from '../../model/app-roles.ts';
 import { keyOf, splitKey } from '../../model/keys.ts';
 import { referencesOf } from '../../model/references.ts';
 import { type RouteRule, routesIn, rulesOf } from '../../model/route-rules.ts';
 import { keyOfObject } from '../apps.ts';
 import type { GraphBuilder } from './builder.ts';
-import { chosenNodePortOf, nodePortText } from './node-port.ts';
 import type { Part, Row } from './parts.ts';
+import { nodePortText, portsOf } from './ports.ts';
 import { WORDS } from './text.ts';
-import { fewOf, portsOf } from './workloads.ts';
+import { doubtAbout, withoutBackends } from './ways-in.ts';
+import { fewOf } from './workloads.ts';
 
 const [MOST_ADDRESSES, MOST_PATHS] = [9, 3];
 /** So many routes of one kind in a namespace are drawn as one. */
@@ -25,11 +26,16 @@ export function addEntrances(graph: GraphBuilder): void {
   const users = (): Part => graph.add({ id: 'users', type: 'users', name: WORDS.users, rows: [] });
   const entrance = (id: string, name: string, rows: Row[] = [], kind?: string): Part =>
     graph.add({ id, type: 'entrance', name, kind, namespace: splitKey(id).namespace, rows });
-  for (const routes of merged(routesIn(store))) {
+  const isHidden = (key: string): boolean => graph.service(key)?.metadata.annotations?.[ENTRANCE] === 'false';
+  const shownRules = (route: KubernetesObject): RouteRule[] =>
+    rulesOf(route).filter(({ service }) => !isHidden(service));
+  for (const routes of merged(
+    routesIn(store).filter((one) => shownRules(one).length > 0 || rulesOf(one).length === 0),
+  )) {
     const [first, another] = routes as [KubernetesObject, KubernetesObject?];
     // A route for TCP knows no paths, so its port stands in their place.
     const rules = routes
-      .flatMap(rulesOf)
+      .flatMap(shownRules)
       .map((rule) => (first.kind.endsWith('TCP') ? { ...rule, path: `:${rule.port}` } : rule));
     const rows = fewOf(
       addressesOf(rules, (key) => graph.behind(key)[0]?.name ?? splitKey(key).name),
@@ -54,18 +60,17 @@ export function addEntrances(graph: GraphBuilder): void {
     const service = graph.service(key) as Service;
     const { type = '' } = service.spec;
     if (workloads.length === 0 || !['LoadBalancer', 'NodePort'].includes(type)) continue;
-    const name = type === 'NodePort' ? nodePortText(chosenNodePortOf(service)) : `${type} ${portsOf(service)}`;
+    const name = type === 'NodePort' ? nodePortText(service) : `${type} ${portsOf(service)}`;
     // A database may be published too, but not for the app's users.
     const isForClients =
       type === 'LoadBalancer' && usersPortOf(service) === undefined && graph.behind(key).every(({ role }) => !role);
-    const servesRoute = type === 'NodePort' && map.entrances.some((one) => one.how === 'route' && one.service === key);
-    if (isForClients || (!servesRoute && map.entrances.some((one) => one.key === key))) {
+    if ((isForClients && !isHidden(key)) || withoutBackends(map.entrances).some((one) => one.key === key)) {
       graph.join(users(), [entrance(key, name)], 'entrance');
       graph.join(graph.part(key), graph.behind(key), 'entrance');
     } else for (const { rows } of graph.behind(key)) rows.unshift({ sign: 'service', name });
   }
   for (const way of map.entrances)
-    if (!isPublished(way)) graph.join(users(), graph.behind(way.service), way.how === 'guess' ? 'guess' : 'entrance');
+    if (!isPublished(way)) graph.join(users(), graph.behind(way.service), 'entrance', doubtAbout(store, way));
 }
 
 const gatewaysOf = (route: KubernetesObject): string[] =>

@@ -27,7 +27,7 @@ function grouped({ parts, arrows }: Graph): Graph {
       part.namespace,
       part.role === 'job',
       ...linesOf(part)
-        .map(({ from, to, type }) => (from === part ? `${type}>${to.id}` : `${type}<${from.id}`))
+        .map(({ from, to, type, doubt }) => (from === part ? `${type}>${to.id}` : `${type}<${from.id} ${doubt}`))
         .sort(),
     ].join();
   const shelves = new Map<Part, Part>();
@@ -44,8 +44,8 @@ function grouped({ parts, arrows }: Graph): Graph {
   const isFirst = (part: Part): boolean => membersOf(now(part))[0] === part;
   return {
     parts: parts.filter(isFirst).map(now),
-    arrows: arrows.flatMap(({ from, to, type }) =>
-      isFirst(from) && isFirst(to) ? { from: now(from), to: now(to), type } : [],
+    arrows: arrows.flatMap(({ from, to, ...rest }) =>
+      isFirst(from) && isFirst(to) ? { from: now(from), to: now(to), ...rest } : [],
     ),
   };
 }

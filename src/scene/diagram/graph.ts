@@ -15,9 +15,10 @@ import { isOperated } from '../../model/operated.ts';
 import { hasArrows, keepsData } from '../../model/outside-calls.ts';
 import { isCustomRoute } from '../../model/route-rules.ts';
 import { callsBackOf, setupJobsOf, startOrderOf } from '../../model/side-calls.ts';
-import { aggregatedServicesIn, webhookServicesIn } from '../../model/webhooks.ts';
+import { apiServerCallsTo } from '../api-clients.ts';
 import { keyOfObject } from '../apps.ts';
 import { customResourcesIn, EXTRA } from '../custom-resources.ts';
+import { connected } from '../layers/connected.ts';
 import { calledByServer } from '../operated.ts';
 import { GraphBuilder } from './builder.ts';
 import { addEntrances } from './entrances.ts';
@@ -59,8 +60,7 @@ export function graphOf(state: ClusterState, hasSettings = true): Graph {
   addUnsetServers(graph);
   addKubernetesApi(graph);
   addEntrances(graph);
-  addCallsOfApiServer(graph, 'admission', webhookServicesIn(store));
-  addCallsOfApiServer(graph, 'aggregated', aggregatedServicesIn(store));
+  addCallsOfApiServer(graph);
   if (!hasSettings)
     for (const { rows } of graph.parts.values()) rows.splice(0, rows.length, ...rows.filter((row) => !isSetting(row)));
   const left = customs.filter((one) => !graph.parts.has(keyOfObject(one)));
@@ -70,6 +70,13 @@ export function graphOf(state: ClusterState, hasSettings = true): Graph {
     parts: [...graph.parts.values(), ...customParts(left.filter(({ kind }) => !extras.has(kind)))],
     arrows: [...graph.arrows.values()],
   };
+  const uncalled = uncalledIn(whole);
+  const islands = connected(
+    whole.parts,
+    whole.arrows.map(({ from, to }) => [from, to] as const),
+  ).filter((set) => set.some(({ type, role = 'front' }) => type === 'workload' && role === 'front'));
+  if (uncalled.length > 0 || islands.length > 1) notes.push(WORDS.incomplete);
+  else if (map.calls.some(({ source }) => source.in !== 'annotation')) notes.push(WORDS.inferred);
   const plain = withoutRepeats(merged(whole));
   return {
     ...plain,
@@ -77,7 +84,8 @@ export function graphOf(state: ClusterState, hasSettings = true): Graph {
     title: titleOf(map.workloads),
     leftOut: [...new Set(unused.map(({ service }) => splitKey(service).name))],
     notes,
-    mermaid: mermaidOf(whole),
+    uncalled,
+    mermaid: mermaidOf({ ...whole, notes }),
     followsPolicies: map.guesses.some(({ policy }) => policy),
   };
 }
@@ -129,9 +137,27 @@ function addCalls(graph: GraphBuilder): string[] {
   return lists.map((name) => WORDS.listed(name));
 }
 
-function addCallsOfApiServer(graph: GraphBuilder, id: 'admission' | 'aggregated', services: readonly string[]): void {
-  for (const key of services.filter((one) => graph.map.behind.get(one)?.length))
-    graph.join(graph.add({ id, type: 'entrance', name: WORDS[id], rows: [] }), graph.behind(key), 'entrance');
+function addCallsOfApiServer(graph: GraphBuilder): void {
+  for (const { service, purpose: id, isLikely } of apiServerCallsTo(graph.store, graph.map)) {
+    const server = graph.add({ id, type: 'entrance', name: WORDS[id], kind: WORDS.api.from, rows: [] });
+    graph.join(server, graph.behind(service), 'entrance', isLikely ? WORDS.way.registered : undefined);
+  }
+}
+
+/** Addresses that are in an app's code cannot be found. A workload with a Service that nothing leads to is a sign of that. */
+function uncalledIn({ parts, arrows }: Graph): string[] {
+  const isServer = ({ ports, rows }: Part): boolean =>
+    ports !== undefined || rows.some(({ sign }) => sign === 'service');
+  // A controller's Service is there for its metrics.
+  const isReached = (part: Part): boolean =>
+    arrows.some(
+      ({ from, to }) => to === part || (from === part && to.type === 'api' && /controller|operator/.test(part.name)),
+    );
+  return parts
+    .filter(
+      (part) => parts.length > 1 && isServer(part) && !isReached(part) && !part.isScraped && part.role !== 'telemetry',
+    )
+    .map(({ name }) => name);
 }
 
 function addUnsetServers(graph: GraphBuilder): void {

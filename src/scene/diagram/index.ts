@@ -1,21 +1,22 @@
 /** The diagram for a README: the apps alone, without the control plane, the nodes, status or controls. */
 
 import { ADDED_CALLS } from '../../model/calls.ts';
-import { moved } from '../apps-view/figure.ts';
+import { type Figure, moved } from '../apps-view/figure.ts';
 import { SOFT } from '../colours.ts';
 import { group, type Item, text } from '../drawing/row.ts';
 import { bottom, type Point, rect, type Size } from '../geometry.ts';
-import type { Box, Colour, Scene, View, Wire } from '../scene.ts';
+import type { Box, Colour, Scene, View } from '../scene.ts';
 import { arranged } from './arrange.ts';
-import { junctionSign, NOTE, PINK, portChip, signOf, storeSign } from './cards.ts';
+import { junctionSign, linesOf, NOTE, PINK, portChip, signOf, storeSign } from './cards.ts';
 import { graphOf } from './graph.ts';
-import { type Graph, membersOf, type Part } from './parts.ts';
+import { type Graph, membersOf } from './parts.ts';
 import { shelved } from './shelf.ts';
 import { tableOf } from './table.ts';
 import { WORDS } from './text.ts';
 import { titleBox } from './title.ts';
 
 const [MARGIN, LINE, BETWEEN] = [20, 24, 22];
+const LEAST_LINE = 400;
 const MOST_NAMED = 8;
 
 /** The scene is as large as the diagram. The room's width is that at which it should be readable. */
@@ -33,7 +34,7 @@ function sceneOf(graph: Graph, room: Size): Scene {
   const isCovered = whole.boxes.some(isInWay) || whole.wires.some(({ points }) => points.some(isInWay));
   const start = title && isCovered ? bottom(title) + 12 : MARGIN;
   const figure = moved(whole, MARGIN, start);
-  const items = graph.parts.length === 0 ? [note(WORDS.empty)] : legendOf(tidy, figure.wires);
+  const items = graph.parts.length === 0 ? [note(WORDS.empty)] : legendOf(tidy, figure);
   const width = Math.max(figure.width, title?.width ?? 0, ...items.map((item) => item.width));
   const table = tableOf(graph.shared ?? [], MARGIN, start + figure.height + 12, width);
   const top = (table ? bottom(table) : start + figure.height) + 8;
@@ -57,16 +58,9 @@ function sceneOf(graph: Graph, room: Size): Scene {
   };
 }
 
-/** Addresses that are in an app's code cannot be found. A workload with a Service that nothing leads to is a sign of that. */
-function adviceOf({ parts, arrows }: Graph): string | undefined {
-  const reached = new Set(arrows.flatMap(({ to }) => membersOf(to)));
-  const isServer = ({ ports, rows }: Part): boolean =>
-    ports !== undefined || rows.some(({ sign }) => sign === 'service');
-  const uncalled = parts
-    .flatMap(membersOf)
-    .filter((part) => isServer(part) && !reached.has(part) && !part.isScraped && part.role !== 'telemetry');
-  const names = uncalled.slice(0, MOST_NAMED).map(({ name }) => name);
-  if (names.length === 0 || parts.length < 2) return undefined;
+function adviceOf({ uncalled = [] }: Graph): string | undefined {
+  const names = uncalled.slice(0, MOST_NAMED);
+  if (names.length === 0) return undefined;
   return WORDS.uncalled(names.join(', ') + (uncalled.length > MOST_NAMED ? ', …' : ''), ADDED_CALLS, names[0] ?? '');
 }
 
@@ -78,7 +72,7 @@ const line = (stroke: Colour, isDashed = false, width = 28): Item => ({
 });
 
 /** Only the signs that are used. */
-function legendOf(graph: Graph, wires: readonly Wire[]): Item[] {
+function legendOf(graph: Graph, { wires, width }: Figure): Item[] {
   const { arrows, shared = [], notes = [], prefixes = [], followsPolicies } = graph;
   const parts = graph.parts.flatMap(membersOf);
   const hues = [...new Set(wires.map(({ colour }) => colour))].filter((one) => one !== SOFT && one !== PINK);
@@ -110,12 +104,15 @@ function legendOf(graph: Graph, wires: readonly Wire[]): Item[] {
     ...([...arrows, ...stores].some(({ type }) => type === 'guess')
       ? [group([line(SOFT, true), note(followsPolicies ? WORDS.allowed : WORDS.guess)], 6)]
       : []),
+    ...[...new Set(arrows.flatMap(({ doubt }) => doubt ?? []))].map((doubt) =>
+      group([line(PINK, true), note(doubt)], 6),
+    ),
     ...(arrows.some(({ to, type }) => to.type === 'junction' && type === 'call')
       ? [group([junctionSign, note(WORDS.junction)], 6)]
       : []),
     ...[...prefixes].map(([namespace, prefix]) =>
       note(hasFrames ? WORDS.shared.in(WORDS.prefix(prefix), namespace) : WORDS.prefix(prefix)),
     ),
-    ...notes.map(note),
+    ...notes.flatMap((one) => linesOf(one, { size: NOTE }, Math.max(width, LEAST_LINE))).map(note),
   ];
 }

@@ -19,7 +19,7 @@ function shapeOf({ type, name, kind, ports, role, rows, images = [] }: Part): st
   return type === 'users' || type === 'outside' ? `([${label}])` : type === 'entrance' ? `(${label})` : `[${label}]`;
 }
 
-export function mermaidOf({ parts, arrows }: Graph): string {
+export function mermaidOf({ parts, arrows, notes = [] }: Graph): string {
   // A bare name could be one of Mermaid's keywords, such as `end`, or occur twice.
   const stems = parts.map(({ type, name }) => `${type}_${name.replace(/\W+/g, '_')}`);
   const ids = new Map(
@@ -30,6 +30,16 @@ export function mermaidOf({ parts, arrows }: Graph): string {
     const heading = `subgraph namespace${i}["${WORDS.namespace} ${namespace}"]`;
     return namespace ? [heading, ...own.map((line) => `  ${line}`), 'end'] : own;
   });
-  const lines = arrows.map(({ from, to, type }) => `${ids.get(from.id)} ${LINES[type]} ${ids.get(to.id)}`);
-  return `${['flowchart LR', ...frames, ...lines].join('\n  ')}\n`;
+  const lines = arrows.map(
+    ({ from, to, type, doubt }) =>
+      `${ids.get(from.id)} ${doubt ? `-.->|"${escaped(doubt)}"|` : LINES[type]} ${ids.get(to.id)}`,
+  );
+  const absent = parts.flatMap(({ id, type }) =>
+    type === 'absent' || type === 'custom' ? `style ${ids.get(id)} stroke-dasharray:4` : [],
+  );
+  const has = (wanted: Arrow['type']): boolean => arrows.some(({ type }) => type === wanted);
+  const said = [...(has('call') ? [`→ ${WORDS.call}`] : []), ...(has('guess') ? [`⇢ ${WORDS.guess}`] : []), ...notes];
+  const legend =
+    said.length > 0 ? [`legend["${said.map(escaped).join('<br>')}"]`, 'style legend fill:none,stroke:none'] : [];
+  return `${['flowchart LR', ...frames, ...lines, ...absent, ...legend].join('\n  ')}\n`;
 }

@@ -63,6 +63,8 @@ export interface Arrow {
   readonly from: Part;
   readonly to: Part;
   readonly type: 'entrance' | 'call' | 'guess' | 'bundle';
+  /** Why an entrance is only likely. */
+  readonly doubt?: string;
 }
 
 export interface Title {
@@ -79,6 +81,8 @@ export interface Graph {
   readonly shared?: readonly Shared[];
   /** By namespace, what the names of all its workloads begin with. */
   readonly prefixes?: ReadonlyMap<string, string>;
+  /** The names of the servers to which no call was found. */
+  readonly uncalled?: readonly string[];
   /** Sentences for the legend. */
   readonly notes?: readonly string[];
   /** Some guesses come from NetworkPolicies. */

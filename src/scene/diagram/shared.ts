@@ -15,6 +15,8 @@ export const isSetting = ({ sign }: Row): boolean => sign === 'config' || sign =
 export function withoutRepeats(graph: Graph): Graph {
   const workloads = graph.parts.filter(({ type }) => type === 'workload');
   const namespaces = [...new Set(workloads.map(({ namespace = '' }) => namespace))];
+  const hasRoom =
+    workloads.length <= FEW || workloads.flatMap(({ rows }) => rows.filter(isSetting)).length <= MOST_NAMED;
   const prefixes = new Map<string, string>();
   const shared: Shared[] = [];
   const changed = new Map<string, Part>();
@@ -37,16 +39,25 @@ export function withoutRepeats(graph: Graph): Graph {
       }
       const rows = part.rows.filter((row) => !isShared(row));
       const [settings, rest] = [rows.filter(isSetting), rows.filter((row) => !isSetting(row))];
+      const said =
+        workloads.length <= FEW
+          ? rest
+          : rest.map((row) => (usersOf(row, own).length > 1 ? row : withoutOwnName(row, part, withShortNames)));
       const shortName = nameOf(part);
-      if (workloads.length <= FEW && settings.length <= MOST_NAMED) {
-        changed.set(part.id, { ...part, shortName, rows: [...rest, ...settings] });
+      if (hasRoom && settings.length <= MOST_NAMED) {
+        changed.set(part.id, {
+          ...part,
+          shortName,
+          signs: IN_TABLE.filter((sign) => part.rows.some((row) => row.sign === sign && isShared(row))),
+          rows: [...said, ...settings],
+        });
         continue;
       }
       const isUnique = workloads.filter(({ name }) => name === part.name).length === 1;
       if (settings.length > 0) addOwn(shared, settings, isUnique ? shortName : placed(shortName));
       changed.set(part.id, {
         ...{ ...part, shortName },
-        rows: rest.map((row) => (usersOf(row, own).length > 1 ? row : withoutOwnName(row, part, withShortNames))),
+        rows: said,
         signs: IN_TABLE.filter((sign) => part.rows.some((row) => row.sign === sign && !rest.includes(row))),
       });
     }

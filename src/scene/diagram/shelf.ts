@@ -62,7 +62,8 @@ export function shelfOf({ name, type, members: all = [] }: Part, widest: number)
   let [top, end] = [HEAD, HEAD];
   const cards = members.map((part, i) => {
     const column = i % widths.length;
-    const card = cardOf(part, widths[column]);
+    const last = members.slice(0, i - column + widths.length).at(-1) as Part;
+    const card = cardOf(part, { width: widths[column] ?? 0, height: cardOf(last).height });
     if (column === 0) top = end;
     end = Math.max(end, top + card.height + GAP);
     return { part, card, at: point(PAD + total(widths.slice(0, column)), top) };

@@ -8,12 +8,12 @@ import { linesOf, signOf } from './cards.ts';
 import type { Row, Shared, Sign } from './parts.ts';
 import { isSetting } from './shared.ts';
 import { WORDS } from './text.ts';
-import { fewNames } from './workloads.ts';
+import { fewNames, fewOf } from './workloads.ts';
 
 const [PAD, LINE, BETWEEN] = [16, 20, 12];
 /** A longer table would outweigh the picture, so it only lists the names. */
 const MOST_ROWS = 9;
-const MOST_LISTED = 30;
+const [MOST_LISTED, MOST_IN_ROW] = [8, 4];
 const WIDEST_NAME = 200;
 const STYLE = { size: 13, colour: SOFT };
 /** A narrower table has one column of workloads. */
@@ -54,7 +54,7 @@ export function tableOf(all: readonly Shared[], x: number, y: number, width: num
   if (isLong)
     end = draw(
       listsOf(
-        all.flatMap(({ rows }) => rows),
+        all.toSorted((a, b) => +!b.isOwn - +!a.isOwn).flatMap(({ rows }) => rows),
         inner,
       ),
       PAD,
@@ -86,7 +86,7 @@ function listsOf(rows: readonly Row[], width: number): Cells[] {
   const heads = signs.map((sign) => group([signOf(sign), ...wrapped(WORDS.signs[sign], width, true)], 4));
   return signs.map((sign, i) => {
     const names = rows.flatMap((row) => (row.sign === sign ? `${row.name} ${row.note ?? ''}`.trim() : []));
-    return [heads.slice(i, i + 1), wrapped(fewNames(names.sort(), MOST_LISTED), width - columnAfter(heads))];
+    return [heads.slice(i, i + 1), wrapped(fewNames(names, MOST_LISTED), width - columnAfter(heads))];
   });
 }
 
@@ -97,7 +97,13 @@ function ownRows(all: readonly Shared[], width: number): Cells[] {
 }
 
 function flowed(rows: readonly Row[], widest: number): Item[] {
-  const items = rows.flatMap(({ sign, name, note }) =>
+  const few = [...new Set(rows.map(({ sign }) => sign))].flatMap((sign) =>
+    fewOf(
+      rows.filter((row) => row.sign === sign),
+      MOST_IN_ROW,
+    ),
+  );
+  const items = few.flatMap(({ sign, name, note }) =>
     wrapped(note ? `${name} ${note}` : name, widest - 20).map((line, i) =>
       group([i === 0 && signOf(sign as Sign), line], 4),
     ),

@@ -9,29 +9,15 @@ import type { ObjectStore } from '../../model/object-store.ts';
 import { podTemplateOf, referencesOf } from '../../model/references.ts';
 import { keyOfObject } from '../apps.ts';
 import type { Part, Row } from './parts.ts';
+import { MOST_PORTS, portsOf } from './ports.ts';
 import { scheduleText } from './schedule.ts';
 import { WORDS } from './text.ts';
 import { volumesOf } from './volumes.ts';
 
-const [MOST_PORTS, MOST_ROWS] = [2, 3];
+const MOST_ROWS = 3;
 
 /** Kustomize appends it to a generated name. It would outdate the diagram with every change of a setting. */
 const CONTENT_HASH = /-[24-9bcdfghkmt]{10}$/;
-
-/** Grafana's servers call their main port `http-metrics`. */
-const SIDE_PORT = /(?<!^http-)metric|prom|monitor|health|probe|debug|pprof|jmx|gossip|member|epmd|^dist$|raft|peer/;
-
-/** The main ports, beginning with those that are called. Those for metrics and the like are named only if there is no other. */
-export function portsOf({ spec: { ports = [] } }: Api.Service, called: readonly (number | undefined)[] = []): string {
-  const main = ports.filter(({ name = '', port }) => called.includes(port) || !SIDE_PORT.test(name));
-  const rankOf = (port: number): number => (called.includes(port) ? 0 : port === 80 || port === 443 ? 1 : 2);
-  const numbers = [...new Set((main.length > 0 ? main : ports).map(({ port }) => port))];
-  return numbers
-    .sort((a, b) => rankOf(a) - rankOf(b))
-    .slice(0, MOST_PORTS)
-    .map((port) => `:${port}`)
-    .join(' ');
-}
 
 /** `web-deployment` and `web-svc` have the same name, as far as a reader cares. */
 const stemOf = (name: string): string => name.replace(/-(deploy(ment)?|wl|sts|svc|srv|service|headless)$/, '');
@@ -45,7 +31,9 @@ export function workloadPart(
   const portsAt = (service: Api.Service): string =>
     portsOf(
       service,
-      map.calls.flatMap((call) => (call.service === keyOfObject(service) ? call.port : [])),
+      [...map.calls, ...map.entrances.filter(({ how }) => how === 'route')].flatMap((call) =>
+        call.service === keyOfObject(service) ? call.port : [],
+      ),
     );
   const { name, namespace } = object.metadata;
   const namesake = [name, stemOf(name)].flatMap((wanted, i) =>
@@ -79,7 +67,7 @@ export function workloadPart(
   return {
     ...{ id: keyOfObject(object), type: 'workload', name, namespace, kind: kindOf(store, object) },
     role: roleOf(object) ?? (object.kind.endsWith('Job') ? 'job' : undefined),
-    ports: own && portsAt(own),
+    ports: (own && portsAt(own)) || undefined,
     images: isAssumed(object) ? [] : map.workloads.length > MOST_WITH_IMAGES ? productOf(object) : imagesOf(object),
     rows: [
       ...(object.kind === 'CronJob'

@@ -1,4 +1,4 @@
-import { type FormEvent, type ReactNode, useState } from 'react';
+import { type FormEvent, type ReactNode, useEffect, useRef, useState } from 'react';
 import { type Caller, hostFor } from '../../../model/edit-calls.ts';
 import { Button } from '../../kit/Button.tsx';
 import parts from '../../kit/Form.module.css';
@@ -11,6 +11,9 @@ interface CallerRowProps {
   /** The namespace that users need not name. */
   readonly home?: string;
   readonly showsNamespace: boolean;
+  /** It shows where each call was found. */
+  readonly isOpen: boolean;
+  onToggle(): void;
   onChange(target: string, isMade: boolean): void;
 }
 
@@ -20,10 +23,16 @@ export function CallerRow({
   caller: { workload, calls, others },
   home,
   showsNamespace,
+  isOpen,
+  onToggle,
   onChange,
 }: CallerRowProps): ReactNode {
   const { name, namespace } = workload?.metadata ?? { name: TEXT.users, namespace: home };
   const [isTyping, setTyping] = useState(false);
+  const row = useRef<HTMLLIElement>(null);
+  useEffect(() => {
+    if (isOpen) row.current?.scrollIntoView({ block: 'nearest' });
+  }, [isOpen]);
   const addHost = (event: FormEvent<HTMLFormElement>): void => {
     event.preventDefault();
     const host = String(new FormData(event.currentTarget).get('host'));
@@ -31,16 +40,19 @@ export function CallerRow({
     setTyping(false);
   };
   return (
-    <li className={styles.caller}>
-      <strong>
+    <li ref={row} className={styles.caller} data-open={isOpen}>
+      <button type="button" aria-expanded={isOpen} onClick={onToggle}>
         {name} {showsNamespace && <span className={parts.note}>{namespace}</span>}
-      </strong>
+      </button>
       <ul className={styles.calls}>
         {calls.map(({ target, evidence = TEXT.guess, isGuess }) => {
           const host = hostFor(target, namespace);
           return (
             <li key={target} title={evidence} data-guess={isGuess || undefined}>
-              {host}
+              <span>
+                {host}
+                {isOpen && <small>{evidence}</small>}
+              </span>
               {isGuess && (
                 <Button
                   look="plain"

@@ -1,77 +1,84 @@
-import { type ReactNode, useMemo, useState } from 'react';
+import { type ReactNode, useDeferredValue, useMemo, useState } from 'react';
+import { FONT_FACES } from '../../../export/fonts.ts';
+import { pngOf, svgOf } from '../../../export/index.ts';
 import { annotating } from '../../../model/annotating.ts';
-import { ENTRANCE } from '../../../model/app-map.ts';
-import { ADDED_CALLS, HIDDEN_CALLS, listedIn } from '../../../model/calls.ts';
-import { annotationsFor, type CallEdits, type Caller, callersIn, usersIn } from '../../../model/edit-calls.ts';
-import { splitKey } from '../../../model/keys.ts';
-import { storeOf } from '../../../model/object-store.ts';
+import { README_WIDTH } from '../../../model/sizes.ts';
+import { diagramView, plainDiagramView } from '../../../scene/diagram/index.ts';
 import { Button } from '../../kit/Button.tsx';
-import { Copyable } from '../../kit/Copyable.tsx';
 import { Dialog } from '../../kit/Dialog.tsx';
 import parts from '../../kit/Form.module.css';
 import { attempt } from '../../session/cluster.ts';
 import { useSession } from '../../session/context.ts';
-import { CallerRow } from './CallerRow.tsx';
+import { shownTheme, svgBlob } from '../export/preview.ts';
+import { Select } from '../export/Select.tsx';
+import { TEXT as EXPORT } from '../export/text.ts';
+import { useSaving } from '../export/use-saving.ts';
+import { CallList } from './CallList.tsx';
 import styles from './Calls.module.css';
+import { DiagramPreview } from './DiagramPreview.tsx';
 import { TEXT } from './text.ts';
+import { useEdits } from './use-edits.ts';
 
-/** The calls of every workload. Nothing changes in the cluster until they are saved. */
+const WIDTHS = { readme: README_WIDTH, slide: 1280 } as const;
+const FILE_NAME = 'orrery diagram';
+
+/** The diagram for a README beside the calls that it draws. It follows each edit, and the cluster does when the dialog closes. */
 export default function CallsDialog(): ReactNode {
   const session = useSession();
-  const [edits, setEdits] = useState<CallEdits>({});
-  const callers = useMemo(() => callersIn(storeOf(session.mirror), edits), [session, edits]);
-  const users = useMemo(() => usersIn(storeOf(session.mirror), edits), [session, edits]);
-  const close = (): void => session.view.setState({ dialog: null });
-  const change = ({ key, workload }: Caller, target: string, isMade: boolean): void =>
-    setEdits({ ...edits, [key]: annotationsFor(storeOf(session.mirror), workload, target, isMade) });
-  const save = (): void => {
+  const { edits, state, annotate, undo } = useEdits(session.mirror);
+  const [selected, setSelected] = useState<readonly string[]>([]);
+  const [size, setSize] = useState<keyof typeof WIDTHS>('readme');
+  const [theme, setTheme] = useState(shownTheme);
+  const [hasSettings, setHasSettings] = useState(true);
+  const [isFullSize, setFullSize] = useState(false);
+  const drawn = useDeferredValue(state);
+  const scene = useMemo(
+    () => (hasSettings ? diagramView : plainDiagramView)(drawn, {}, { width: WIDTHS[size], height: 0 }),
+    [drawn, hasSettings, size],
+  );
+  const svg = useMemo(
+    () => svgOf(scene, { title: EXPORT.pictureOf('diagram'), theme, fontFaces: FONT_FACES }),
+    [scene, theme],
+  );
+  const { saving, save } = useSaving();
+  const close = (): void => {
     for (const [key, annotations] of Object.entries(edits)) void attempt(session, annotating(key, annotations));
-    close();
+    session.view.setState({ dialog: null });
   };
-  const ofUsers = session.mirror.keysOfKind('Service').flatMap((key) => {
-    const answer = (edits[key] ?? session.mirror.object(key)?.metadata.annotations)?.[ENTRANCE];
-    return answer ? [`# Service ${splitKey(key).name}`, `${ENTRANCE}: "${answer}"`] : [];
-  });
-  const ofCallers = callers.flatMap(({ workload }) => {
-    const lines = [ADDED_CALLS, HIDDEN_CALLS].flatMap((name) =>
-      listedIn(workload, name).length > 0 ? `${name}: ${listedIn(workload, name)}` : [],
-    );
-    return lines.length > 0 ? [`# ${workload.kind} ${workload.metadata.name}`, ...lines] : [];
-  });
-  const kept = [...ofUsers, ...ofCallers];
-  const hasNamespaces = new Set(callers.map(({ workload }) => workload.metadata.namespace)).size > 1;
   return (
-    <Dialog title={TEXT.title} closeLabel={TEXT.cancel} className={styles.dialog} onClose={close}>
-      <div className={parts.form}>
-        <p className={parts.note}>{TEXT.about}</p>
-        <ul className={parts.list}>
-          <CallerRow
-            caller={users}
-            home={hasNamespaces ? undefined : callers[0]?.workload.metadata.namespace}
-            showsNamespace={false}
-            onChange={(target, isMade) => setEdits({ ...edits, [target]: { [ENTRANCE]: String(isMade) } })}
-          />
-          {callers.map((caller) => (
-            <CallerRow
-              key={caller.key}
-              caller={caller}
-              showsNamespace={hasNamespaces}
-              onChange={(target, isMade) => change(caller, target, isMade)}
-            />
-          ))}
-        </ul>
-        {kept.length > 0 && (
-          <>
-            <p>{TEXT.keep}</p>
-            <Copyable text={kept.join('\n')} label={TEXT.copy} />
-          </>
-        )}
-        <div className={`${parts.buttons} ${parts.stays}`}>
-          <Button onClick={close}>{TEXT.cancel}</Button>
-          <Button look="primary" disabled={Object.keys(edits).length === 0} onClick={save}>
-            {TEXT.save}
-          </Button>
+    <Dialog title={TEXT.diagram} closeLabel={EXPORT.close} className={styles.dialog} onClose={close}>
+      <div className={styles.picture}>
+        <div className={styles.options}>
+          <Select label={EXPORT.size} names={TEXT.widths} value={size} onChange={setSize} />
+          <Select label={EXPORT.theme} names={EXPORT.themes} value={theme} onChange={setTheme} />
+          <label className={parts.check}>
+            <input type="checkbox" checked={hasSettings} onChange={({ target }) => setHasSettings(target.checked)} />
+            {EXPORT.withSettings}
+          </label>
+          <label className={parts.check}>
+            <input type="checkbox" checked={isFullSize} onChange={({ target }) => setFullSize(target.checked)} />
+            {TEXT.fullSize}
+          </label>
         </div>
+        <DiagramPreview scene={scene} svg={svg} isFullSize={isFullSize} selected={selected} onSelect={setSelected} />
+        {scene.advice && <p className={parts.note}>{scene.advice}</p>}
+      </div>
+      <CallList state={state} selected={selected} onSelect={setSelected} onAnnotate={annotate} />
+      <div className={styles.foot}>
+        <Button look="primary" onClick={() => save(FILE_NAME, () => svgBlob(svg))}>
+          {EXPORT.svg}
+        </Button>
+        <Button onClick={() => save(FILE_NAME, () => pngOf(scene, { theme }))}>{EXPORT.png}</Button>
+        <Button onClick={() => save(FILE_NAME, () => new Blob([scene.mermaid ?? ''], { type: 'text/vnd.mermaid' }))}>
+          {EXPORT.mermaid}
+        </Button>
+        <p role="status" className={saving.isError ? parts.error : parts.note}>
+          {saving.message}
+        </p>
+        <Button aria-disabled={Object.keys(edits).length === 0} onClick={undo}>
+          {TEXT.undo}
+        </Button>
+        <Button onClick={close}>{TEXT.done}</Button>
       </div>
     </Dialog>
   );

@@ -1,21 +1,20 @@
-import { type ReactNode, useEffect, useId, useMemo, useRef, useState } from 'react';
+import { type ReactNode, useEffect, useMemo, useRef, useState } from 'react';
 import { useStore } from 'zustand';
 import { FONT_FACES } from '../../../export/fonts.ts';
 import { type MovieFormat, pngOf, svgOf } from '../../../export/index.ts';
-import { THEMES, type Theme } from '../../../export/palette.ts';
-import { README_WIDTH } from '../../../model/sizes.ts';
 import type { Size } from '../../../scene/geometry.ts';
 import { Button } from '../../kit/Button.tsx';
 import { Dialog } from '../../kit/Dialog.tsx';
 import form from '../../kit/Form.module.css';
 import { useSession } from '../../session/context.ts';
-import { preferences } from '../../session/preferences.ts';
-import { useHasOwnApp, useMirror } from '../../session/selectors.ts';
+import { useMirror } from '../../session/selectors.ts';
 import { useRoom } from '../../stage/Diagram.tsx';
 import { lessonStore } from '../lesson/store.ts';
 import styles from './export.module.css';
 import { openHandout, singleFileOf } from './lesson-files.ts';
+import { shownTheme, svgBlob, useSvgUrl } from './preview.ts';
 import { record, type Scope } from './record.ts';
+import { Select } from './Select.tsx';
 import { TEXT } from './text.ts';
 import { usePicture } from './use-picture.ts';
 import { type Saving, useSaving } from './use-saving.ts';
@@ -29,24 +28,19 @@ export default function ExportDialog(): ReactNode {
   const [onScreen] = useState(stageSize);
   const { room } = useRoom(onScreen);
   const [sizeName, setSizeName] = useState<keyof typeof TEXT.sizes>('screen');
-  const [subject, setSubject] = useState<keyof typeof TEXT.subjects>(useHasOwnApp() ? 'diagram' : 'view');
   const [theme, setTheme] = useState(shownTheme);
   const [hasCaption, setHasCaption] = useState(true);
-  const [hasSettings, setHasSettings] = useState(true);
   const sizeBeside = (captionHeight: number): Size =>
     sizeName === 'screen' ? room : { ...SIZES[sizeName], height: SIZES[sizeName].height - captionHeight };
   const captionHeight = hasCaption ? CAPTION_HEIGHT : 0;
-  const isDiagram = subject === 'diagram';
-  const alone = isDiagram && sizeName === 'screen' ? { ...room, width: README_WIDTH } : sizeBeside(0);
-  const diagram = hasSettings ? 'diagram' : 'diagram/plain';
-  const picture = usePicture(alone, sizeBeside(captionHeight), isDiagram ? diagram : undefined);
+  const picture = usePicture(sizeBeside(0), sizeBeside(captionHeight));
   const caption = hasCaption ? picture?.caption : undefined;
-  const mermaid = picture?.scene.mermaid;
   const title = TEXT.pictureOf(picture?.view ?? '');
   const svg = useMemo(
     () => picture && svgOf(picture.scene, { title, theme, caption, captionHeight, fontFaces: FONT_FACES }),
     [picture, title, theme, caption, captionHeight],
   );
+  const url = useSvgUrl(svg);
 
   const lesson = useStore(lessonStore(session), (state) => state.lesson);
   const hasStory = useStore(session.story, ({ story }) => story !== undefined);
@@ -68,19 +62,11 @@ export default function ExportDialog(): ReactNode {
   return (
     <Dialog title={TEXT.title} closeLabel={TEXT.close} onClose={() => session.view.setState({ dialog: null })}>
       <div className={form.form}>
-        <Preview svg={svg} isTall={isDiagram} />
-        {picture?.scene.advice && <p className={form.note}>{picture.scene.advice}</p>}
+        <div className={styles.preview}>{url && <img src={url} alt={TEXT.preview} />}</div>
         <div className={styles.options}>
-          <Select label={TEXT.subject} names={TEXT.subjects} value={subject} onChange={setSubject} />
           <Select label={TEXT.size} names={TEXT.sizes} value={sizeName} onChange={setSizeName} />
           <Select label={TEXT.theme} names={TEXT.themes} value={theme} onChange={setTheme} />
-          {isDiagram && (
-            <label className={form.check}>
-              <input type="checkbox" checked={hasSettings} onChange={({ target }) => setHasSettings(target.checked)} />
-              {TEXT.withSettings}
-            </label>
-          )}
-          {!isDiagram && (picture?.caption ?? scope) && (
+          {(picture?.caption ?? scope) && (
             <label className={form.check}>
               <input type="checkbox" checked={hasCaption} onChange={({ target }) => setHasCaption(target.checked)} />
               {TEXT.withCaption}
@@ -97,11 +83,9 @@ export default function ExportDialog(): ReactNode {
           >
             {TEXT.png}
           </Button>
-          {mermaid && (
-            <Button {...busy} onClick={() => save(name, () => new Blob([mermaid], { type: 'text/vnd.mermaid' }))}>
-              {TEXT.mermaid}
-            </Button>
-          )}
+        </Section>
+        <Section title={TEXT.diagram} hint={TEXT.diagramHint}>
+          <Button onClick={() => session.view.setState({ dialog: 'edit-calls' })}>{TEXT.openDiagram}</Button>
         </Section>
         <Section title={TEXT.story} hint={scope ? TEXT.storyHint : TEXT.noStory}>
           {scope && scopes.length > 1 && (
@@ -140,63 +124,6 @@ export default function ExportDialog(): ReactNode {
 function stageSize(): Size {
   const stage = document.querySelector('[data-stage] [role=application]');
   return stage?.clientHeight ? { width: stage.clientWidth, height: stage.clientHeight } : SIZES.slide;
-}
-
-function shownTheme(): Theme {
-  const chosen = THEMES.find((theme) => theme === preferences.getState().theme);
-  return chosen ?? (matchMedia('(prefers-color-scheme: dark)').matches ? 'dark' : 'light');
-}
-
-const svgBlob = (svg: string): Blob => new Blob([svg], { type: 'image/svg+xml' });
-
-/** It shows the very file that is saved. */
-function Preview({ svg, isTall }: { readonly svg: string | undefined; readonly isTall: boolean }): ReactNode {
-  const [url, setUrl] = useState<string>();
-  useEffect(() => {
-    if (svg === undefined) return;
-    const made = URL.createObjectURL(svgBlob(svg));
-    setUrl(made);
-    return () => URL.revokeObjectURL(made);
-  }, [svg]);
-  return (
-    <div className={styles.preview} data-tall={isTall}>
-      {url && <img src={url} alt={TEXT.preview} />}
-    </div>
-  );
-}
-
-interface SelectProps<Value extends string> {
-  readonly label: string;
-  readonly isLabelHidden?: boolean;
-  readonly names: Readonly<Record<Value, string>>;
-  readonly only?: readonly Value[];
-  readonly value: Value;
-  onChange(value: NoInfer<Value>): void;
-}
-
-function Select<Value extends string>({
-  label,
-  isLabelHidden,
-  names,
-  only,
-  value,
-  onChange,
-}: SelectProps<Value>): ReactNode {
-  const id = useId();
-  return (
-    <span className={styles.select}>
-      <label htmlFor={id} className={isLabelHidden ? 'visually-hidden' : undefined}>
-        {label}
-      </label>
-      <select id={id} className={form.input} value={value} onChange={({ target }) => onChange(target.value as Value)}>
-        {(only ?? (Object.keys(names) as Value[])).map((one) => (
-          <option key={one} value={one}>
-            {names[one]}
-          </option>
-        ))}
-      </select>
-    </span>
-  );
 }
 
 function Section({ title, hint, children }: { title: string; hint: string; children: ReactNode }): ReactNode {

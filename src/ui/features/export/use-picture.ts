@@ -15,8 +15,8 @@ export interface Picture {
   readonly caption?: Caption;
 }
 
-/** What the stage shows, without its controls, or else the diagram of the apps. It is taken anew for each size, and otherwise stays while the cluster goes on. */
-export function usePicture(alone: Size, withCaption: Size, diagram?: string): Picture | undefined {
+/** What the stage shows, without its controls. It is taken anew for each size, and otherwise stays while the cluster goes on. */
+export function usePicture(alone: Size, withCaption: Size): Picture | undefined {
   const { source, mirror, view: viewStore } = useSession();
   const focus = useFocus(false);
   const sentence = useSentence();
@@ -24,10 +24,8 @@ export function usePicture(alone: Size, withCaption: Size, diagram?: string): Pi
   // biome-ignore lint/correctness/useExhaustiveDependencies: the preview must be what is saved, so it does not follow the story.
   useEffect(() => {
     let isWanted = true;
-    const view = diagram ?? viewStore.getState().address;
-    const caption = diagram
-      ? undefined
-      : sentence && { lines: sentence.lines.map((line, i) => ({ ...line, isBold: i === 0 })) };
+    const view = viewStore.getState().address;
+    const caption = sentence && { lines: sentence.lines.map((line, i) => ({ ...line, isBold: i === 0 })) };
     const size = caption || isIdea(view) ? withCaption : alone;
     const take = async (): Promise<void> => {
       const scene = await askedScene(
@@ -43,6 +41,6 @@ export function usePicture(alone: Size, withCaption: Size, diagram?: string): Pi
     return () => {
       isWanted = false;
     };
-  }, [alone.width, alone.height, withCaption.height, diagram]);
+  }, [alone.width, alone.height, withCaption.height]);
   return picture;
 }

@@ -100,7 +100,7 @@ function OwnAppQuestions(): ReactNode {
     ['drill', GLYPHS.unplug],
     ['reach', GLYPHS.shield, `idea/reach/${namespace}`],
     ['access', GLYPHS.keyRound, `idea/access/${namespace}`],
-    ['export', GLYPHS.download],
+    ['edit-calls', GLYPHS.download],
   ] as const;
   return (
     <section className={styles.suggestions} aria-label={TEXT.own.title}>
