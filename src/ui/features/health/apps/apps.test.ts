@@ -48,6 +48,17 @@ function seenIn(seconds: number, text: string): readonly (readonly string[])[] {
 }
 
 describe('the apps', () => {
+  it('do not fail because of a chart’s Service without pods, until one of them calls it', () => {
+    const spare = service('spare', 'app: none').replace(
+      'name: spare',
+      '$&, annotations: { meta.helm.sh/release-name: shop }',
+    );
+    expect(seenIn(1, spare).map(([state]) => state)).toEqual(['waits']);
+    expect(seenIn(20, app('web', 'image: nginx, env: [{ name: API_URL, value: "http://spare" }]'))[0]?.[0]).toBe(
+      'fails',
+    );
+  });
+
   it('are nobody’s as long as only the cluster’s own pods run', () => {
     expect(appsOf(mirror)).toEqual({ count: 0, lines: [] });
   });

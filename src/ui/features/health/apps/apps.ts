@@ -89,7 +89,10 @@ export function appsOf(mirror: Mirror, past?: readonly PastRequest[]): Apps {
       say: why.say === 'port-meets-none' ? 'service-closed' : 'service-alone',
       service: nameOf(key),
     };
-    lines.push({ of: key, to: key, state: why.say === 'scaled-to-zero' ? 'waits' : 'fails', brief, why });
+    // Charts often keep the Service of a part that is turned off. A call to it fails in a line of its own.
+    const isOfChart =
+      why.say === 'selector-meets-none' && mirror.object(key)?.metadata.annotations?.['meta.helm.sh/release-name'];
+    lines.push({ of: key, to: key, state: why.say === 'scaled-to-zero' || isOfChart ? 'waits' : 'fails', brief, why });
   }
   for (const { from, service, policy, ...reason } of brokenCalls(storeOf(mirror), mirror.listeners ?? [])) {
     const brief: AppFact = {
