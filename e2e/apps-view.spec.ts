@@ -66,12 +66,21 @@ test('a call that the reader adds is an annotation, and Export draws it in the d
   await expect(page.getByText('kube-orrery/entrance: "true"')).toBeVisible();
   await button(page, 'Hide the call from Users to cache').click();
   await expect(page.getByText('kube-orrery/entrance: "false"')).toBeVisible();
-  await page.getByRole('button', { name: 'Save', exact: true }).click();
+  const arrows = page.locator('polyline[data-part="Deployment/default/blog"]');
+  await expect(arrows).toHaveCount(2);
+  await button(page, 'Hide the call from blog to cache').click();
+  await expect(arrows).toHaveCount(1);
+  await page.getByRole('dialog').getByRole('button', { name: 'Undo' }).click();
+  await expect(arrows).toHaveCount(2);
+  await page.locator('rect[data-part="Deployment/default/blog"]').click();
+  await expect(page.getByRole('dialog').getByRole('button', { expanded: true })).toHaveText('blog');
+  await button(page, 'Done').click();
   await expect(diagram.locator('.react-flow__edge title', { hasText: 'kube-orrery/calls: cache' })).toBeAttached();
 
   await page.getByRole('button', { name: /^Orrery/ }).click();
   await page.getByRole('menuitem', { name: 'Export…' }).click();
-  await page.getByLabel('Show', { exact: true }).selectOption('A diagram of the apps');
+  await button(page, 'Open the diagram').click();
+  await expect(arrows).toHaveCount(2);
   const preview = page.getByRole('img', { name: 'Preview of the picture' });
   await expect(preview).toBeVisible();
   await expect(async () => {

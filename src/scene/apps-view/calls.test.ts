@@ -15,7 +15,7 @@ it('a collector of 29 workloads gets one arrow, and what it scrapes does not mak
   const scene = appsView(objectsAlone(objects), {}, STAGE);
   expect(flawsOf(scene)).toEqual([]);
   expect(scene.wires.filter(({ to }) => to.endsWith('/collector') && to.startsWith('Service'))).toHaveLength(1);
-  expect(textOf(scene.boxes)).toMatch(/29 callers app-0, app-1,.*It also calls app-0/);
+  expect(textOf(scene.boxes)).toMatch(/29 callers app-0, app-1,.*\d more targets? app-0/);
   expect(callsIn(scene)).toHaveLength(27);
   expect(scene.width).toBe(STAGE.width);
 });

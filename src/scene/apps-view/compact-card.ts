@@ -148,7 +148,7 @@ function portsText({ ways }: AppsContext, { key, service }: Port, { calls }: Cal
     ...calls.map(({ port, inferred }) => (port.key === key ? inferred?.port : undefined)),
     ...ways.map((way) => (way.service === key && way.how === 'route' ? way.port : undefined)),
   ];
-  return [portsOf(service, called, 1), isOpenToOutside(service) && typeOf(service)].filter(Boolean).join(' ');
+  return [isOpenToOutside(service) && typeOf(service), portsOf(service, called, 1)].filter(Boolean).join(' ');
 }
 
 /** Round at the top and square below. */

@@ -51,7 +51,7 @@ export function framed(
   const hint = says ? wrap(says, { size: TEXT_SIZE }, width - 2 * FRAME_PAD, 4) : [];
   const outside = content.boxes.filter(({ id }) => graph.units.some((unit) => unit.id === id && isUnframed(unit)));
   const spare = least.height - FRAME_HEAD - HEADROOM - content.height - 18 * hint.length - 2 * FRAME_PAD;
-  const lowered = outside.length > 0 ? 0 : STEP * Math.max(0, Math.floor(spare / 2 / STEP));
+  const lowered = STEP * Math.max(0, Math.floor(spare / 2 / STEP));
   // The fork of the users' lines takes the place of the headroom.
   const headroom = content.wires.some((wire) => wire.from === 'users') ? -4 : HEADROOM;
   const top = FRAME_HEAD + (isLarge && !clear ? headroom + lowered : 0);

@@ -126,7 +126,10 @@ function stagesOf(
     sets.find((set) =>
       ['users', 'workload'].every((wanted) => set.flatMap(membersOf).some(({ type }) => type === wanted)),
     ) ?? parts;
-  const rest = parts.filter((part) => !main.includes(part) && !hubs.has(part));
+  const rest = parts.filter(
+    (part) =>
+      !main.includes(part) && !hubs.has(part) && !arrows.some(({ to, type }) => to === part && type === 'entrance'),
+  );
   const isEnd = (part: Part): boolean =>
     (part.type === 'absent' || part.type === 'custom' || part.role === 'tool') &&
     !arrows.some(({ from }) => from === part);
@@ -173,7 +176,7 @@ const MOST_DOORS = 3;
 const [FRAME_PAD, FRAME_HEAD] = [16, 40];
 
 /** A card grows at most this much to be as high as the others of its row. */
-const MOST_GROWN = 44;
+const MOST_GROWN = 24;
 
 /** The cards of a row are made equally high, and those of a column equally wide, which takes a second pass. */
 function evenedOut(graph: Graph, plan: Plan, first: Figure): Figure {

@@ -219,9 +219,9 @@ it('admission requests enter at a webhook, and users do not', () => {
     ...{ apiVersion: 'admissionregistration.k8s.io/v1', kind: 'MutatingWebhookConfiguration', metadata: { name: 'x' } },
     webhooks: [{ clientConfig: { service: { namespace: 'team-0', name: 'app-0' } } }],
   };
-  expect(draw(objectsAlone([...callingApps([[1], []]), webhook])).mermaid?.match(/\w+ \S+> \w+/g)).toEqual([
+  expect(draw(objectsAlone([...callingApps([[1], []]), webhook])).mermaid?.match(/\w+ \S+>(\|.*\|)? \w+/g)).toEqual([
     'workload_app_0 --> workload_app_1',
-    'users_Users -.-> workload_app_1',
+    'users_Users -.->|"likely entrance, not exposed"| workload_app_1',
     'entrance_Admission_requests ==> workload_app_0',
   ]);
 });
@@ -295,7 +295,7 @@ it('a port for metrics is named only if something calls it', () => {
     { name: 'grpc', port: 7233 },
   ];
   const service = { apiVersion: 'v1', kind: 'Service', metadata: { name: 'api' }, spec: { ports } } as const;
-  expect([portsOf(service), portsOf(service, [9090])]).toEqual([':7233', ':9090 :7233']);
+  expect([portsOf(service), portsOf(service, [9090])]).toEqual([':7233 +1', ':9090 :7233']);
 });
 
 it.each([

@@ -100,6 +100,10 @@ function addressesOf(rules: readonly RouteRule[], nameOf: (service: string) => s
         paths.length > MOST_PATHS + 1 ? [...paths.slice(0, MOST_PATHS), `+${paths.length - MOST_PATHS}`] : paths;
       return { sign: 'address', name: few.join(' '), note: forks ? `→ ${nameOf(service)}` : undefined };
     });
+    // A default backend often repeats the rule for `/`.
+    const isRepeated = (rule: RouteRule): boolean =>
+      rules.some((one) => one.host && one.service === rule.service && plainPath(one.path) === plainPath(rule.path));
+    if (!host && own.every(isRepeated)) return [];
     const [only, another] = rows as [Row, Row?];
     if (another || only.name.includes(' '))
       return [...(host ? [{ sign: 'address', name: host } as const] : []), ...rows];

@@ -21,11 +21,12 @@ export function withoutRepeats(graph: Graph): Graph {
   const shared: Shared[] = [];
   const changed = new Map<string, Part>();
   for (const namespace of namespaces) {
-    const own = withPatterns(workloads.filter((one) => one.namespace === namespace));
-    const names = own.map(({ name }) => name);
+    const whole = workloads.filter((one) => one.namespace === namespace);
+    const names = whole.map(({ name }) => name);
     const prefix = sharedPrefixOf(names);
     // A chart's main workload often has just the name of the release.
-    if (prefix !== '' && own.every(({ name }) => `${name}-`.startsWith(prefix))) prefixes.set(namespace, prefix);
+    if (prefix !== '' && whole.every(({ name }) => `${name}-`.startsWith(prefix))) prefixes.set(namespace, prefix);
+    const own = withShortSettings(withPatterns(whole), prefixes.get(namespace) ?? '');
     const short = (name: string): string => shortNameOf(name, prefixes.get(namespace) ?? '', names);
     const nameOf = ({ name }: Part): string => short(name);
     const withShortNames = (words: string): string => words.replace(/[^\s,]+/g, short);
@@ -72,6 +73,13 @@ export function withoutRepeats(graph: Graph): Graph {
   const now = (part: Part): Part => changed.get(part.id) ?? part;
   const arrows = graph.arrows.map((one) => ({ ...one, from: now(one.from), to: now(one.to) }));
   return { ...graph, parts: graph.parts.map(now), arrows, shared, prefixes };
+}
+
+/** ConfigMaps and Secrets lose the prefix only if all of them have it, or a reader could not tell which had. */
+function withShortSettings(all: readonly Part[], prefix: string): readonly Part[] {
+  if (all.some(({ rows }) => rows.some((row) => isSetting(row) && !row.name.startsWith(prefix)))) return all;
+  const short = (row: Row): Row => (isSetting(row) ? { ...row, name: row.name.slice(prefix.length) } : row);
+  return all.map((part) => ({ ...part, rows: part.rows.map(short) }));
 }
 
 /** A server and its worker often have the same configuration, and then share a row. */

@@ -30,7 +30,13 @@ export function layOut(nodes: readonly LayerNode[], given: readonly LayerEdge[],
     const { from, to } = edge;
     if (!options.runsBack || (ranks[to] ?? 0) >= (ranks[from] ?? 0)) return edge;
     const entry = point(0, nodes[from]?.exit ?? 0);
-    return { play: 2 * BESIDE, entry, ...given.find((one) => one.to === from), from: to, to: from, isReversed: true };
+    const arriving = given.find((one) => one.to === from);
+    // It keeps out of the arrowhead that gathered lines share.
+    const beside = arriving?.play === 0 &&
+      (nodes[from]?.height ?? 0) > arriving.entry.y + 2 * BESIDE && {
+        entry: point(arriving.entry.x, arriving.entry.y + BESIDE),
+      };
+    return { play: 2 * BESIDE, entry, ...arriving, ...beside, from: to, to: from, isReversed: true };
   });
   const spans = Array.from({ length: Math.max(...nodes.map(({ frame = -1 }) => frame)) + 1 }, (_, frame): Span => {
     const own = ranks.filter((_, i) => nodes[i]?.frame === frame);

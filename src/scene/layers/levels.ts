@@ -35,11 +35,21 @@ export function level(columns: readonly (readonly Slot[])[], spans: readonly Spa
       settle(run, (slot) => meanLevel([slot[side], slot.before, slot.after, slot.beside, [slot]]));
   for (const run of runs.flat()) straighten(run, ({ before }) => before);
   for (const run of runs.toReversed().flat()) straighten(run, ({ after }) => after, true);
+  if (frames.length === 1) alignChain(runs.flat());
   if (frames.length > 0) return { height, frames };
   const all = columns.flat();
   const top = Math.min(...all.map(({ y }) => y));
   for (const slot of all) slot.y -= top;
   return { height: Math.max(...all.map((slot) => slot.y + slot.height)), frames };
+}
+
+/** Nodes that each have a column to themselves stand on one line, if the lanes beside them leave room for that. */
+function alignChain(runs: readonly Run[]): void {
+  const nodesOf = ({ slots }: Run): Slot[] => slots.filter(({ isLane }) => !isLane);
+  if (runs.some((run) => nodesOf(run).length !== 1)) return;
+  const [lead] = runs.toSorted((one, other) => stacked(other.slots) - stacked(one.slots)).flatMap(nodesOf);
+  for (const run of runs)
+    straighten(run, ({ isLane, before }) => (isLane || !lead ? before.filter((one) => one.isLane) : [lead]));
 }
 
 const inFrame = (column: readonly Slot[], frame: number): Slot[] => column.filter((slot) => slot.frame === frame);

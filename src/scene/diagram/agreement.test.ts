@@ -1,0 +1,81 @@
+/** The Apps view, the diagram and Mermaid say the same. */
+import { expect, it } from 'vitest';
+import { createCluster } from '../../engine/index.ts';
+import type { Service, ServicePort } from '../../model/api/generated/types.ts';
+import type { KubernetesObject } from '../../model/api/object.ts';
+import { ENTRANCE, FOUND_ENTRANCE } from '../../model/app-map.ts';
+import { appsView } from '../apps-view/index.ts';
+import type { Rect } from '../geometry.ts';
+import type { Scene } from '../scene.ts';
+import { callingApps, objectsAlone } from '../testing/calling-apps.ts';
+import { watch } from '../testing/clusters.ts';
+import { flawsOf, textOf } from '../testing/flaws.ts';
+import { callersAt } from './callers-at.ts';
+import { diagramView } from './index.ts';
+import { nodePortText, portsOf } from './ports.ts';
+
+const APPS = callingApps([[1, 2], [3], [3], [4], [], []]);
+const WIDTHS = [1440, 900, 390];
+
+function both(objects: readonly KubernetesObject[], width: number): [apps: Scene, diagram: Scene] {
+  const state = objectsAlone(objects);
+  return [appsView(state, {}, { width, height: 728 }), diagramView(state, {}, { width: 900, height: 600 })];
+}
+
+it.each(WIDTHS)('every entrance has a line, which is dashed until it is confirmed, at %i px', (width) => {
+  const found = { [FOUND_ENTRANCE]: '80=Ingress' };
+  const said: Record<string, Record<string, string>> = { 'app-1': found, 'app-2': { ...found, [ENTRANCE]: 'true' } };
+  const scenes = both(
+    APPS.map((one) => ({ ...one, metadata: { ...one.metadata, annotations: said[one.metadata.name] } })),
+    width,
+  );
+  for (const scene of scenes) {
+    expect(flawsOf(scene)).toEqual([]);
+    const lines = scene.wires.filter(({ from }) => from === 'users');
+    expect(Object.fromEntries(lines.map(({ to, isDashed }) => [to.slice(-5), isDashed]))).toEqual({
+      'app-0': false,
+      'app-1': true,
+      'app-2': false,
+    });
+  }
+  const [, diagram] = scenes;
+  for (const words of [textOf(diagram.boxes), diagram.mermaid])
+    expect(words).toMatch(/if the optional Ingress is enabled.*some may be\smissing/s);
+  expect(callersAt(diagram, 'Service/team-0/app-0')).toEqual(['users']);
+});
+
+it.each(WIDTHS)('the API server calls a webhook from outside the namespace, at %i px', (width) => {
+  const webhook = {
+    ...{ apiVersion: 'admissionregistration.k8s.io/v1', kind: 'MutatingWebhookConfiguration', metadata: { name: 'a' } },
+    webhooks: [{ clientConfig: { service: { namespace: 'team-0', name: 'app-4' } } }],
+  };
+  const [apps] = both([...APPS, webhook], width);
+  expect(flawsOf(apps)).toEqual([]);
+  const wire = apps.wires.find(({ tooltip }) => tooltip?.includes('app-4 as an admission webhook'));
+  const [api, frame] = [wire?.from, 'Namespace//team-0'].map((id) => apps.boxes.find((box) => box.id === id));
+  const outline = frame?.marks[0] as Rect;
+  expect(api?.y).toBeGreaterThan((frame?.y ?? 0) + outline.height);
+});
+
+it('a card names the port that is called, or else a well-known one, and never a guessed one', () => {
+  const service = (...ports: ServicePort[]): Service => ({
+    apiVersion: 'v1',
+    kind: 'Service',
+    metadata: { name: 'a' },
+    spec: { ports },
+  });
+  const broker = service({ name: 'http', port: 15672 }, { name: 'amqp', port: 5672 });
+  expect([portsOf(broker, [], 1), portsOf(broker, [15672], 1)]).toEqual([':5672 +1', ':15672 +1']);
+  expect(portsOf(service({ name: 'guessed', port: 80 }))).toBe('');
+});
+
+it('a nodePort is named if it was asked for, also without kubectl apply', () => {
+  const { cluster, state } = watch(createCluster({ seed: 1, workers: 1 }));
+  cluster.run('kubectl create service nodeport fixed --tcp=80 --node-port=31234');
+  cluster.run('kubectl create service nodeport any --tcp=80');
+  cluster.advance(1000);
+  expect(['fixed', 'any'].map((name) => nodePortText(state.object(`Service/default/${name}`) as Service))).toEqual([
+    'NodePort :31234',
+    'NodePort',
+  ]);
+});
