@@ -2,7 +2,7 @@
 import type { Replay } from '../export/replay.ts';
 import { annotating } from '../model/annotating.ts';
 import { ENTRANCE } from '../model/app-map.ts';
-import { annotationsFor, type CallEdits, type Caller, callersIn, usersIn } from '../model/edit-calls.ts';
+import { annotationsFor, type CallEdits, type Caller, callersIn, usersIn, withEdit } from '../model/edit-calls.ts';
 import { isSystemKey, splitKey } from '../model/keys.ts';
 import { storeOf } from '../model/object-store.ts';
 import { PictureError } from './picture-error.ts';
@@ -51,12 +51,12 @@ export async function correct(replay: Replay, given: Corrections): Promise<void>
       // A call may lead to a Service that does not exist.
       const known = new Set([
         ...servicesIn(replay),
-        // A workload may have the name of a Service that does not select it.
-        ...others.filter((one) => !replay.state.object(one.replace(/^\w+/, 'Service'))),
+        // A workload is meant only if no Service is.
+        ...(servicesIn(replay).some((one) => one.endsWith(to)) ? [] : others),
         ...calls.flatMap(({ target }) => (target.includes('/') ? target : [])),
       ]);
       const target = /^[\w-]+(\.[\w-]+)+(:\d+)?$/.test(to) ? to : oneOf([...known], to, flag, 'Service');
-      edits = { ...edits, [key]: annotationsFor(store, workload, target, flag === 'call') };
+      edits = withEdit(edits, key, annotationsFor(store, workload, target, flag === 'call'));
     }
   const outcomes = Object.entries(edits).map(([key, annotations]) => replay.input(annotating(key, annotations)));
   let isDone = outcomes.length === 0;

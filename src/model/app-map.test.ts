@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { KubernetesObject } from './api/object.ts';
 import { appMapOf } from './app-map.ts';
 import { roleOf } from './app-roles.ts';
-import { doubtsOf } from './guessed-calls.ts';
+import { doubtsOf } from './doubts.ts';
 import type { ObjectStore } from './object-store.ts';
 import { callsBackOf, startOrderOf } from './side-calls.ts';
 import { databaseIn } from './workload-data.ts';

@@ -57,9 +57,10 @@ it('a call to a workload without a Service is added, survives another edit, and 
   let edits: Annotations = {};
   const api = (): Caller => callersIn(store, { 'Deployment/default/api': edits })[0] as Caller;
   expect(api().others).toEqual(['Service/default/cache', 'Deployment/default/worker']);
-  for (const target of api().others.toReversed()) edits = annotationsFor(store, api().workload, target, true);
+  for (const target of api().others.toReversed())
+    edits = { ...edits, ...annotationsFor(store, api().workload, target, true) };
   expect(edits).toMatchObject({ 'kube-orrery/pod-calls': 'worker', 'kube-orrery/calls': 'cache' });
   expect(shown(api())).toEqual(['cache', 'worker']);
-  edits = annotationsFor(store, api().workload, 'Deployment/default/worker', false);
+  edits = { ...edits, ...annotationsFor(store, api().workload, 'Deployment/default/worker', false) };
   expect(shown(api())).toEqual(['cache']);
 });

@@ -5,7 +5,7 @@ import type { KubernetesObject } from './api/object.ts';
 import { type AppMap, appMapOf, ENTRANCE, FOUND_ENTRANCE, workloadsIn } from './app-map.ts';
 import { ADD_ON } from './app-roles.ts';
 import { ADDED_CALLS, callId, FOUND_CALLS, HIDDEN_CALLS, hostIn, inferCalls, listedIn, serviceNamed } from './calls.ts';
-import { doubtsOf } from './guessed-calls.ts';
+import { doubtsOf } from './doubts.ts';
 import { keyOf, splitKey } from './keys.ts';
 import type { ObjectStore } from './object-store.ts';
 import { outsideHostsOf } from './outside-calls.ts';
@@ -33,12 +33,20 @@ export interface Callee {
 
 const keyIn = ({ kind, metadata }: KubernetesObject): string => keyOf(kind, metadata.namespace, metadata.name);
 
+export const withEdit = (edits: CallEdits, key: string, annotations: Annotations): CallEdits => ({
+  ...edits,
+  [key]: { ...edits[key], ...annotations },
+});
+
+export function annotated(object: KubernetesObject, changes: Annotations | undefined): KubernetesObject {
+  if (changes === undefined) return object;
+  const all = Object.entries({ ...object.metadata.annotations, ...changes });
+  const annotations = Object.fromEntries(all.flatMap(([name, value]) => (value === null ? [] : [[name, value]])));
+  return { ...object, metadata: { ...object.metadata, annotations } };
+}
+
 function mapAfter(store: ObjectStore, edits: CallEdits): AppMap {
-  const edited = (one: KubernetesObject): KubernetesObject => {
-    const all = Object.entries({ ...one.metadata.annotations, ...edits[keyIn(one)] });
-    const annotations = Object.fromEntries(all.flatMap(([name, value]) => (value === null ? [] : [[name, value]])));
-    return edits[keyIn(one)] ? { ...one, metadata: { ...one.metadata, annotations } } : one;
-  };
+  const edited = (one: KubernetesObject): KubernetesObject => annotated(one, edits[keyIn(one)]);
   const after: ObjectStore = { get: (...ref) => store.get(...ref), list: (...kind) => store.list(...kind).map(edited) };
   return appMapOf(
     after,
@@ -117,15 +125,17 @@ export function annotationsFor(
   isMade: boolean,
 ): Annotations {
   const { namespace: own = 'default' } = workload.metadata;
+  const callee = workloadsIn(store).find((one) => keyIn(one) === target);
+  if (callee) {
+    const others = listedIn(workload, POD_CALLS).filter((one) => !namesWorkload(one, callee, own));
+    return { [POD_CALLS]: [...others, ...(isMade ? [hostFor(target, own)] : [])].join() || null };
+  }
   const isIt = (entry: string): boolean => {
     const named = serviceNamed(store, hostIn(entry), own);
     return named && target.startsWith('Service/')
       ? keyOf('Service', ...named) === target
       : hostIn(entry) === hostIn(target);
   };
-  const callee = workloadsIn(store).find((one) => keyIn(one) === target);
-  const direct = listedIn(workload, POD_CALLS).filter((one) => !callee || !namesWorkload(one, callee, own));
-  if (callee && isMade) direct.push(hostFor(target, own));
   const lists = new Map(
     [ADDED_CALLS, HIDDEN_CALLS].map((name) => [name, listedIn(workload, name).filter((one) => !isIt(one))]),
   );
@@ -135,9 +145,6 @@ export function annotationsFor(
     inferCalls(store, plain).some(({ service }) => service === target) ||
     outsideHostsOf(store, plain).some(({ host }) => host === hostIn(target));
   const isTakenBack = isFound === isMade && listedIn(workload, isMade ? HIDDEN_CALLS : ADDED_CALLS).some(isIt);
-  if (!isTakenBack && !callee) lists.get(isMade ? ADDED_CALLS : HIDDEN_CALLS)?.push(hostFor(target, own));
-  // An edit replaces the one before it, which may have emptied the saved list.
-  const saved = store.get(workload.kind, own, workload.metadata.name) ?? workload;
-  if (direct.length + listedIn(saved, POD_CALLS).length > 0) lists.set(POD_CALLS, direct);
+  if (!isTakenBack) lists.get(isMade ? ADDED_CALLS : HIDDEN_CALLS)?.push(hostFor(target, own));
   return Object.fromEntries([...lists].map(([annotation, list]) => [annotation, list.join(',') || null]));
 }

@@ -22,7 +22,7 @@ export function recordOf(cluster: SimulatedCluster): Recorder {
       messages = [...messages, ...frame.happened].slice(-KEPT_MESSAGES);
       captions = [...captions, ...frame.captions].slice(-KEPT_CAPTIONS);
       for (const users of frame.users ?? [])
-        for (const second of users.isScript ? [] : users.seconds) seconds.set(`${users.name} ${second.at}`, second);
+        for (const second of users.seconds) seconds.set(`${users.name} ${second.at}`, second);
       marks = [...marks, ...frame.marks].slice(-KEPT_MARKS);
     },
     () => [],

@@ -9,6 +9,7 @@ import type { Guess } from '../../model/guessed-calls.ts';
 import { keyOf, splitKey } from '../../model/keys.ts';
 import { isMissingStore } from '../../model/missing-servers.ts';
 import { isOperated, operatedAt } from '../../model/operated.ts';
+import { POD_CALLS } from '../../model/pod-calls.ts';
 import { referencesOf } from '../../model/references.ts';
 import { endpointsOf } from '../../model/requests.ts';
 import { isCustomRoute, rulesOf } from '../../model/route-rules.ts';
@@ -24,6 +25,7 @@ import type { Wire } from '../scene.ts';
 import { type Attachment, attachmentsOf } from './attachments.ts';
 import { type Bundled, bundledOf, junctionLines } from './bundles.ts';
 import type { AppsContext } from './context.ts';
+import { podCallsAmong } from './pod-calls.ts';
 import { remotesOf } from './remote.ts';
 import { WORDS } from './text.ts';
 import { twinsOf } from './twins.ts';
@@ -151,6 +153,7 @@ export function callGraph(context: AppsContext, own: readonly Unit[]): CallGraph
         calls.push({ from, to, port, inferred: call, followed, seen: latest, blockedBy, guess, isDoubtful, isRefused });
       }
   }
+  calls.push(...podCallsAmong(own));
   const attachments = attachmentsOf(context, units);
   if (context.isLarge) {
     const remotes = remotesOf(context, own);
@@ -246,6 +249,7 @@ export const blockText = ({ because, policy, also }: Block, callers: string): st
 export function callText(call: Call): string {
   const { from, port, inferred, seen, followed, blockedBy, guess, isRefused } = call;
   const { name } = port.service.metadata;
+  if (inferred?.source.text === POD_CALLS) return WORDS.call.toPods(name, POD_CALLS);
   if (call.ofApiServer) return WORDS.call.byApiServer(call.isDoubtful ? 'likely' : call.ofApiServer.purpose, name);
   if (call.to.remote?.is === 'api' && inferred) return WORDS.call.api(inferred.source.text);
   if (call.to.remote?.is === 'unset' && inferred) return WORDS.call.unset(name, inferred.source.text);

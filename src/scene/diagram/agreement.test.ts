@@ -1,9 +1,12 @@
 /** The Apps view, the diagram and Mermaid say the same. */
+
 import { expect, it } from 'vitest';
 import { createCluster } from '../../engine/index.ts';
 import type { Service, ServicePort } from '../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
 import { ENTRANCE, FOUND_ENTRANCE } from '../../model/app-map.ts';
+import { annotated } from '../../model/edit-calls.ts';
+import { POD_CALLS } from '../../model/pod-calls.ts';
 import { appsView } from '../apps-view/index.ts';
 import type { Rect } from '../geometry.ts';
 import type { Scene } from '../scene.ts';
@@ -78,4 +81,16 @@ it('a nodePort is named if it was asked for, also without kubectl apply', () => 
     'NodePort :31234',
     'NodePort',
   ]);
+});
+
+it.each([2, 6])('a call to a workload without a Service is drawn among %i workloads', (count) => {
+  const objects = callingApps(Array.from({ length: count }, () => []))
+    .filter(({ kind, metadata }) => kind !== 'Service' || metadata.name !== 'app-1')
+    .map((one) => (one.metadata.name === 'app-0' ? annotated(one, { [POD_CALLS]: 'app-1' }) : one));
+  for (const scene of both(objects, 1440)) {
+    expect(flawsOf(scene)).toEqual([]);
+    expect(scene.wires).toContainEqual(
+      expect.objectContaining({ from: 'Deployment/team-0/app-0', to: 'Deployment/team-0/app-1' }),
+    );
+  }
 });

@@ -7,12 +7,13 @@ import { ADD_ON, KEEPS_DATA } from '../../model/app-roles.ts';
 import { isLeftOut, namespaceWith } from '../../model/broken-calls.ts';
 import { callId } from '../../model/calls.ts';
 import type { ClusterState } from '../../model/cluster-state.ts';
-import { doubtsOf } from '../../model/guessed-calls.ts';
+import { doubtsOf } from '../../model/doubts.ts';
 import { isSystemKey, keyOf, splitKey } from '../../model/keys.ts';
 import { unsetServersOf } from '../../model/missing-servers.ts';
 import { type ObjectStore, storeOf } from '../../model/object-store.ts';
 import { isOperated } from '../../model/operated.ts';
 import { hasArrows, keepsData } from '../../model/outside-calls.ts';
+import { podCallsOf } from '../../model/pod-calls.ts';
 import { isCustomRoute } from '../../model/route-rules.ts';
 import { callsBackOf, setupJobsOf, startOrderOf } from '../../model/side-calls.ts';
 import { apiServerCallsTo } from '../api-clients.ts';
@@ -45,6 +46,8 @@ export function graphOf(state: ClusterState, hasSettings = true): Graph {
   const graph = new GraphBuilder(store, { ...map, calls: map.calls.filter((one) => !unused.includes(one)) }, customs);
   const notes = addCalls(graph);
   for (const { from, service } of map.guesses) graph.join(graph.part(from), graph.behind(service), 'guess');
+  const partOf = (one: KubernetesObject): Part => graph.part(keyOfObject(one));
+  for (const one of map.workloads) graph.join(partOf(one), podCallsOf(one, map.workloads).map(partOf), 'call');
   for (const call of map.outside) {
     const { from, host, port, source } = call;
     if (hasArrows(call, map.outside.filter((one) => one.host === host).length, map.calls.length))

@@ -10,11 +10,16 @@ import { NOTE } from './cards.ts';
 import type { Title } from './parts.ts';
 import { WORDS } from './text.ts';
 
+const SAYS_NOTHING = /^(default|core|self-host(ed)?|app|chart|helm|server|stack)$/;
+const MOST = 0.8;
+
 /** Workloads that have no name in common get no title. */
 export function titleOf(workloads: readonly KubernetesObject[]): Title | undefined {
   const own = workloads.flatMap((one) => (isAssumed(one) || one.kind === 'Job' ? [] : one.metadata));
   const common = (names: readonly (string | undefined)[]): string | undefined =>
-    new Set(names).size === 1 && names[0] !== 'default' ? names[0] : undefined;
+    [...new Set(names)].find(
+      (name) => !SAYS_NOTHING.test(name ?? '') && names.filter((one) => one === name).length >= MOST * names.length,
+    );
   const prefix = sharedPrefixOf(own.map((one) => one.name));
   const name =
     common(own.map(({ annotations }) => annotations?.['meta.helm.sh/release-name'])) ??

@@ -77,8 +77,7 @@ function extended(old: BranchRecord, { happened, captions, marks, users, now }: 
       ? old.requests
       : withRequests(
           old.requests ?? [],
-          // A script that waits for a server fails at first, and no user notices.
-          users.flatMap(({ seconds, isScript }) => (isScript ? [] : seconds)),
+          users.flatMap(({ seconds }) => seconds),
           now,
         );
   if (happened.length === 0 && captions.length === 0 && marks.length === 0 && requests === old.requests) return old;

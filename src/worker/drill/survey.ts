@@ -9,6 +9,7 @@ import { roleOf } from '../../model/app-roles.ts';
 import { isAssumed } from '../../model/assumed.ts';
 import { ADDED_CALLS, callId, callsByHost, listedIn } from '../../model/calls.ts';
 import { chartValuesOf } from '../../model/chart-values.ts';
+import { doubtsOf } from '../../model/doubts.ts';
 import {
   actOf,
   type DrillCall,
@@ -20,7 +21,6 @@ import {
   USUAL_RATE,
 } from '../../model/drill.ts';
 import { causeOfFailure } from '../../model/failure-cause.ts';
-import { doubtsOf } from '../../model/guessed-calls.ts';
 import { splitKey } from '../../model/keys.ts';
 import { workloadsBehind } from '../../model/service-workloads.ts';
 import { startOrderOf } from '../../model/side-calls.ts';

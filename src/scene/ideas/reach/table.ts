@@ -1,7 +1,7 @@
 import { knownOf, workloadsIn } from '../../../model/app-map.ts';
 import { ADD_ON } from '../../../model/app-roles.ts';
 import { callId } from '../../../model/calls.ts';
-import { doubtsOf } from '../../../model/guessed-calls.ts';
+import { doubtsOf } from '../../../model/doubts.ts';
 import { idlePoliciesIn } from '../../../model/network-policies.ts';
 import { storeOf } from '../../../model/object-store.ts';
 import { otherPoliciesIn } from '../../../model/other-policies.ts';

@@ -5,6 +5,7 @@ import { ADDED_CALLS, HIDDEN_CALLS, listedIn } from '../../../model/calls.ts';
 import type { ClusterState } from '../../../model/cluster-state.ts';
 import { annotationsFor, type Caller, callersIn, usersIn } from '../../../model/edit-calls.ts';
 import { type ObjectStore, storeOf } from '../../../model/object-store.ts';
+import { POD_CALLS } from '../../../model/pod-calls.ts';
 import { API_HOST, apiClientsAmong } from '../../../scene/api-clients.ts';
 import { doubtAbout } from '../../../scene/diagram/ways-in.ts';
 import { Copyable } from '../../kit/Copyable.tsx';
@@ -96,7 +97,7 @@ function annotationLines(store: ObjectStore, callers: readonly Caller[]): string
     return answer ? [`# Service ${metadata.name}`, `${ENTRANCE}: "${answer}"`] : [];
   });
   const ofCallers = callers.flatMap(({ workload }) => {
-    const lines = [ADDED_CALLS, HIDDEN_CALLS].flatMap((name) =>
+    const lines = [ADDED_CALLS, POD_CALLS, HIDDEN_CALLS].flatMap((name) =>
       listedIn(workload, name).length > 0 ? `${name}: ${listedIn(workload, name)}` : [],
     );
     return lines.length > 0 ? [`# ${workload.kind} ${workload.metadata.name}`, ...lines] : [];

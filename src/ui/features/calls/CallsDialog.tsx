@@ -1,5 +1,6 @@
 import { lazy, type ReactNode, Suspense, useMemo, useState } from 'react';
 import { type Annotations, annotating } from '../../../model/annotating.ts';
+import { type CallEdits, withEdit } from '../../../model/edit-calls.ts';
 import { Dialog } from '../../kit/Dialog.tsx';
 import { attempt } from '../../session/cluster.ts';
 import { useSession } from '../../session/context.ts';
@@ -12,7 +13,7 @@ const DiagramEditor = lazy(() => import('./DiagramEditor.tsx'));
 export default function CallsDialog(): ReactNode {
   const session = useSession();
   const [steps, setSteps] = useState<readonly (readonly [key: string, Annotations])[]>([]);
-  const edits = useMemo(() => Object.fromEntries(steps), [steps]);
+  const edits = useMemo(() => steps.reduce<CallEdits>((all, step) => withEdit(all, ...step), {}), [steps]);
   const close = (): void => {
     for (const [key, annotations] of Object.entries(edits)) void attempt(session, annotating(key, annotations));
     session.view.setState({ dialog: null });
