@@ -86,7 +86,7 @@ export function firstLoadChunks(): Rolldown.CodeSplittingOptions {
  * what others share gets the shortest one.
  */
 export const chunkFileName = ({ name, isDynamicEntry }: Rolldown.PreRenderedChunk): string =>
-  isDynamicEntry || NAMES.includes(name) ? 'assets/[name]-[hash:7].js' : 'assets/s.[hash:7].js';
+  isDynamicEntry || NAMES.includes(name) ? 'assets/[name]-[hash:6].js' : 'assets/s.[hash:6].js';
 
 /**
  * V8's hint to compile a whole script in the background while it arrives. Otherwise each function is compiled when it is

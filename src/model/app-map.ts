@@ -1,7 +1,8 @@
 /** The shape of the apps in a cluster: which workload calls what, how that is known, and where users come in. */
+
 import type { Service } from './api/generated/types.ts';
 import { controllerOf, type KubernetesObject } from './api/object.ts';
-import { HIGHEST_WEB_PORT, roleOf, usersPortOf } from './app-roles.ts';
+import { HIGHEST_WEB_PORT, roleOf } from './app-roles.ts';
 import { callId, inferCalls } from './calls.ts';
 import { doubtsOf } from './doubts.ts';
 import { type Guess, guessesIn, type Known } from './guessed-calls.ts';
@@ -13,6 +14,7 @@ import { podTemplateOf } from './references.ts';
 import { remembered } from './remembered.ts';
 import { routesIn, rulesOf } from './route-rules.ts';
 import { workloadsMeantBy } from './selected-workloads.ts';
+import { usersPortOf } from './users-port.ts';
 import { aggregatedServicesIn, webhookServicesIn } from './webhooks.ts';
 
 export interface AppMap extends Known {

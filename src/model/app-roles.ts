@@ -1,5 +1,5 @@
 /** What a workload or a Service is for, as far as its name and its image say. It only affects what is drawn and offered. */
-import type { Container, Service } from './api/generated/types.ts';
+import type { Container } from './api/generated/types.ts';
 import type { KubernetesObject } from './api/object.ts';
 import { podTemplateOf } from './references.ts';
 
@@ -89,24 +89,6 @@ export function roleOf(object: KubernetesObject): Role | undefined {
   return byName ?? (byImage === 'front' || FACADE.test(image) ? undefined : byImage);
 }
 
-const NOT_FOR_USERS =
-  /metrics|webhook|admission|health|probe|prometheus|telemetry|otlp|gossip|peer|raft|dns|ssh|prof|debug|jmx/;
 /** Envoy's usual port. Above it, servers mostly speak a protocol of their own. */
 export const HIGHEST_WEB_PORT = 10_000;
 export const SERVER_PORTS = [22, 53, 1433, 2379, 3306, 4222, 4317, 4318, 5432, 5672, 6379, 9042, 9092, 11_211, 27_017];
-
-/** The port of a Service that a browser or an API's client would call, if it has one. */
-export function usersPortOf({ metadata, spec }: Service): number | undefined {
-  if (
-    spec.type === 'ExternalName' ||
-    /(?:^|-)(?:metrics|webhook|admission|operator|exporter)(?:-service|-svc)?$/.test(metadata.name)
-  )
-    return undefined;
-  const ports = (spec.ports ?? []).filter(
-    ({ name = '', port, protocol = 'TCP' }) =>
-      protocol === 'TCP' &&
-      (!NOT_FOR_USERS.test(name) || (port === 80 && PROXY.test(metadata.name))) &&
-      !SERVER_PORTS.includes(port),
-  );
-  return (ports.find(({ name, port }) => port === 80 || name === 'http') ?? ports[0])?.port;
-}

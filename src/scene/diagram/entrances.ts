@@ -3,10 +3,10 @@
 import type { Service } from '../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
 import { ENTRANCE, isPublished } from '../../model/app-map.ts';
-import { usersPortOf } from '../../model/app-roles.ts';
 import { keyOf, splitKey } from '../../model/keys.ts';
 import { referencesOf } from '../../model/references.ts';
 import { type RouteRule, routesIn, rulesOf } from '../../model/route-rules.ts';
+import { usersPortOf } from '../../model/users-port.ts';
 import { keyOfObject } from '../apps.ts';
 import type { GraphBuilder } from './builder.ts';
 import type { Part, Row } from './parts.ts';
