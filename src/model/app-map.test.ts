@@ -59,6 +59,9 @@ describe('calls', () => {
     ['SMTP_HOST', '192.0.2.7', ['outside 192.0.2.7:']],
     ['STORE', 'dnssrv+_grpc._tcp.db', ['db']],
     ['STORE', 'dns:///db', ['db']],
+    ['STORE', 'kubernetes:///db:80', ['db']],
+    ['STORE', 'db.$NAMESPACE.svc.cluster.local:80', ['db']],
+    ['MAP_ATTRIBUTION', 'https://openstreetmap.org', []],
     ['STORE', 'http://$(DB_SERVICE_HOST)/v1', ['db']],
     ['CONFIG', 'store:\n  address: db', ['db']],
     ['CONFIG', 'hosts:\n- other\n- db', ['db']],
@@ -338,6 +341,8 @@ it('doubts a call whose only address is in a variable that the callee has too', 
 });
 
 it.each([
+  ['nc -z "db" 80', ['db']],
+  ['./make-certificate.sh --service db', []],
   ['echo "See https://docs.acme.com"', []],
   ["sed -i '\\=https://old.acme.com/=d' api.yml", []],
   ['echo "https://pay.acme.com" > /etc/upstream', ['outside pay.acme.com:443']],

@@ -37,7 +37,7 @@ const ROLES = {
   queue: anyWord(`${BROKERS} nats mosquitto emqx message-broker`),
   load: anyWord('loadgenerator loadgen load-generator load-test loadtest locust k6 bot virtual-customer'),
   front: anyWord(
-    'frontend front-end front(?!\\d) storefront web webapp webui www ui gateway proxy nginx portal public-api bff',
+    'frontend front-end front(?!\\d) storefront web webapp webui www ui gateway proxy nginx portal public-api bff router',
   ),
 };
 

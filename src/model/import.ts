@@ -185,8 +185,13 @@ export interface ImportPlan {
   readonly workloads: readonly string[];
   /** The kinds and names of the custom resources for which a real operator would run pods. */
   readonly operated: readonly string[];
-  /** Databases and queues that are not deployed. `variable` lacks the host, and the value `enabledBy` turns on a subchart. */
-  readonly expected: readonly { readonly name: string; readonly variable?: string; readonly enabledBy?: string }[];
+  /** Databases and queues that are not deployed. `variable` lacks the host, and the value `enabledBy` turns on a subchart. With `isOff`, only that subchart hints at it. */
+  readonly expected: readonly {
+    readonly name: string;
+    readonly variable?: string;
+    readonly isOff?: boolean;
+    readonly enabledBy?: string;
+  }[];
   /** The file of the repository that names the chosen sources, such as its README or skaffold.yaml. */
   readonly declaredBy?: string;
   /** The sources with other workloads, whose names are not known for a chart, and whether they have most of the app. */

@@ -14,7 +14,7 @@ export interface Mention {
 const WORD = /[\w.-]+(?::\d{2,5}(?![\w.]))?/g;
 const AFTER_SCHEME = /([a-z]{1,12}):\/\/(?:[^\s/@]*@)?$/i;
 const AFTER_CLIENT =
-  /(?:\b(?:curl|wget|nc|ping|nslookup|dig|telnet)\s(?:[^;|&\n]*\s)?|\s-h\s+|host(?:name)?["']?\s*[=:,> ]\s*["']?)$/i;
+  /(?:\b(?:curl|wget|nc|ping|nslookup|dig|telnet)\s(?:[^;|&\n]*\s)?["']?|\s-h\s+["']?|host(?:name)?["']?\s*[=:,> ]\s*["']?)$/i;
 /** In a connection string such as `Server=db;User=shop`. */
 const AFTER_KEY = /\b(?:host|server|data source|addr(?:ess)?)['"]? ?[=:] ?['"]?(?:tcp:)?$/i;
 /** `address: db`, `"brokers": ["one", "two"]`, a list below `hosts:`, and nginx's `server api;`. */
@@ -34,7 +34,7 @@ const NAMES_NO_PEER =
 /** `--upstream=api`, `--brokers one,two` and `--redis shop-redis`, but not `--publish-service=proxy`. */
 function isFlagFor(host: string, before: string): boolean {
   const [, flag = ''] = /(?:^|\s)--?([\w.-]+?)(?:-service-name)?[= ]["']?(?:[\w.:-]+,)*$/.exec(before) ?? [];
-  if (flag === '' || NAMES_NO_PEER.test(flag) || /name$|advertise|publish|user/i.test(flag)) return false;
+  if (flag === '' || NAMES_NO_PEER.test(flag) || /^service$|name$|advertise|publish|user/i.test(flag)) return false;
   return MAY_NAME_A_HOST.test(flag) || `-${host}-`.includes(`-${flag}-`);
 }
 
@@ -42,9 +42,10 @@ function isFlagFor(host: string, before: string): boolean {
 const isVariableFor = (host: string, name: string): boolean =>
   name.toLowerCase().endsWith(/-([a-z]{4,})$/.exec(host)?.[1] ?? ' ');
 
-/** Fills in the default of `${DB_HOST:-db}`, and the Service for which the kubelet sets `$(DB_SERVICE_HOST)`. */
+/** Drops the pod's own namespace from `db.${NAMESPACE}.svc`. Fills in the default of `${DB_HOST:-db}`, and the Service for which the kubelet sets `$(DB_SERVICE_HOST)`. */
 const withDefaults = (text: string): string =>
   text
+    .replace(/\.\$(?:[({]?(?:POD_|MY_)*|\(cat \S+)namespace[)}]?\.svc[.a-z]*/gi, '')
     .replace(/\$\{\w+:-?([a-z][^${}\s]*)\}/g, '$1')
     .replace(/\$\((?!KUBERNETES)(\w+)_SERVICE_HOST\)/g, (_, name: string) => name.toLowerCase().replaceAll('_', '-'));
 
@@ -66,7 +67,7 @@ export function* mentionsIn(text: string, name: string, where: string): Generato
     const isInUrl = scheme !== undefined;
     // A port that is not a number is filled in later.
     const isComplete = value[index + word.length] !== ':';
-    const isLookedUp = OF_RECORD.test(word) || /dns(?:\+|:\/{3})$/.test(before);
+    const isLookedUp = OF_RECORD.test(word) || /(?:dns\+|(?:dns|xds|kubernetes):\/{3})$/.test(before);
     if (before.endsWith('/') && !isInUrl && !isLookedUp) continue;
     // A file has examples, so only the full name of a database is certain there.
     const isNamedAsHost = NAMES_A_HOST.test(name) || (NAMES_A_SERVER.test(name) && KEEPS_DATA.test(host));

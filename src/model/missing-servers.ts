@@ -25,6 +25,8 @@ export interface UnsetServer {
   readonly source: CallSource;
 }
 
+const LOCAL_DATABASE = /(POSTGRES(QL)?|MYSQL|DB|DATABASE)_HOST=localhost$/;
+
 /** A chart that leaves its database to the user renders `postgresql://:5432/shop`, or an empty `DB_HOST` beside a `DB_PORT`. */
 export const unsetServersOf = remembered((store, workload): UnsetServer[] => {
   const template = podTemplateOf(workload);
@@ -32,7 +34,13 @@ export const unsetServersOf = remembered((store, workload): UnsetServer[] => {
   const variables = settingsOf(store, workload, template).filter((one) => one.in === 'env');
   const found = new Map<string, UnsetServer>();
   for (const variable of variables) {
-    const name = serverWithoutHost(variable, variables);
+    // Without a sidecar, nothing in the pod is a database.
+    const isDefault =
+      template.spec?.containers.length === 1 && LOCAL_DATABASE.test(`${variable.name}=${variable.value}`);
+    const name = serverWithoutHost(
+      isDefault ? { ...variable, value: '' } : variable,
+      variables.filter((one) => one !== variable),
+    );
     if (name && KEEPS_DATA.test(name) && !listedIn(workload, HIDDEN_CALLS).includes(name))
       found.set(name, { name, source: { text: variable.name, in: 'env' } });
   }

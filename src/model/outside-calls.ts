@@ -22,7 +22,7 @@ const ADDRESS = /^(?!0\.|127\.|255\.)(?:\d{1,3}\.){3}\d{1,3}$/;
 const INSIDE = /(?:\.svc|(?:^|\.)cluster\.local|\.localhost)$/;
 /** These say where the app itself is found, or are links for its users' browsers. */
 const NAMES_NO_CALL =
-  /public|external|advertis|redirect|callback|cors|domain|audience|logo|docs|homepage|website|trusted|(?:^|_)site_?(?:[a-z]+_)?(?:url|host)|(?:^|_)(?:root|app|web|ui|front|frontend|nextauth)_(?:base_)?(?:url|host)|^(?:base_url|url|host|hostname|server_name)=/i;
+  /public|external|advertis|redirect|callback|cors|domain|audience|logo|docs|homepage|website|trusted|attribution|tiles|terms|privacy|imprint|(?:help|support|about)_(?:url|link)|(?:^|_)site_?(?:[a-z]+_)?(?:url|host)|(?:^|_)(?:root|app|web|ui|front|frontend|nextauth)_(?:base_)?(?:url|host)|^(?:base_url|url|host|hostname|server_name)=/i;
 
 /** What charts have in the place of the app's own domain. */
 const PLACEHOLDER = /^(?:example\.(?:com|org)|[^.]+\.local)$/;

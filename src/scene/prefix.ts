@@ -9,7 +9,8 @@ const LEAST_ELIDED = 10;
 const hasPrefix = ({ object }: App, prefix: string): boolean => `${object.metadata.name}-`.startsWith(prefix);
 
 export function prefixOf(apps: readonly App[]): string {
-  const prefix = sharedPrefixOf(apps.map(({ object }) => object.metadata.name));
+  const shared = sharedPrefixOf(apps.map(({ object }) => object.metadata.name));
+  const prefix = apps.some((app) => app.object.kind !== 'Job' && hasPrefix(app, shared)) ? shared : '';
   return prefix.length >= LEAST_ELIDED || apps.every((app) => hasPrefix(app, prefix)) ? prefix : '';
 }
 

@@ -110,6 +110,8 @@ export function neededBy({ object, app }: Unit): Map<string, Reference> {
 
 /** What it names and does not exist. */
 export function missingOf({ state, store, isLarge }: AppsContext, unit: Unit, graph: CallGraph): Tile[] {
+  // Helm deletes what a hook has needed once that has succeeded.
+  if (unit.object.metadata.annotations?.['helm.sh/hook'] && (unit.object as Api.Job).status?.succeeded) return [];
   const objects = [...neededBy(unit)]
     .filter(([key, { isOptional }]) => state.object(key) === undefined && !isOptional)
     .filter(([key]) => !key.startsWith('Service/') || !operatedAt(store, key))

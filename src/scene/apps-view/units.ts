@@ -87,7 +87,7 @@ export const plainUnit = (object: KubernetesObject): Unit => ({ id: keyOfObject(
 
 /** The label of a selector that an app fails, if the Service is likely to be meant for that app. */
 function nearMiss({ metadata, spec }: Service, app: App): string | undefined {
-  if (spec.type === 'ExternalName') return undefined;
+  if (spec.type === 'ExternalName' || app.object.kind.endsWith('Job')) return undefined;
   const labels = labelsOf(app);
   const wanted = Object.entries(spec.selector ?? {});
   const [failed, ...more] = wanted.filter(([name, value]) => labels[name] !== value);

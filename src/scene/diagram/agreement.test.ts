@@ -94,3 +94,27 @@ it.each([2, 6])('a call to a workload without a Service is drawn among %i worklo
     );
   }
 });
+
+it('a part that a chart installs with no replicas calls nothing in the diagram', () => {
+  const callsWith = (replicas: number): boolean => {
+    const objects = APPS.map((one) =>
+      one.kind === 'Deployment' && one.metadata.name === 'app-1'
+        ? { ...annotated(one, { 'meta.helm.sh/release-name': 'shop' }), spec: { ...Object(one).spec, replicas } }
+        : one,
+    );
+    return both(objects, 1440)[1].wires.some(({ from }) => from.endsWith('app-1'));
+  };
+  expect([1, 0].map(callsWith)).toEqual([true, false]);
+});
+
+it('many Jobs share one card, which names them all', () => {
+  const jobs = [...'abcdefghij'].map((letter) => ({
+    ...{ apiVersion: 'batch/v1', kind: 'Job', metadata: { name: `install-${letter}`, namespace: 'team-0' } },
+    spec: { template: { spec: { containers: [{ name: 'c', image: `plugin-${letter}` }] } } },
+  }));
+  const { boxes } = diagramView(objectsAlone([...APPS, ...jobs]), {}, { width: 900, height: 600 });
+  const cards = boxes.filter(({ id }) => id.startsWith('Job/'));
+  expect(cards).toHaveLength(1);
+  expect(textOf(cards)).toMatch(/and 9 more.*…b.*…j/s);
+  expect(textOf(cards)).not.toContain('plugin');
+});

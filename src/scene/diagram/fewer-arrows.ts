@@ -1,7 +1,9 @@
 /** Ways to say the same with fewer arrows. */
+
 import { bundlesOf } from '../layers/hubs.ts';
 import { junctionsOf } from '../layers/junctions.ts';
 import { twinsAmong } from '../layers/twins.ts';
+import { sharedPrefixOf } from '../prefix.ts';
 import { type Arrow, type Graph, membersOf, type Part, type Row } from './parts.ts';
 import { WORDS } from './text.ts';
 
@@ -135,7 +137,7 @@ function nested({ parts, arrows }: Graph): Graph {
 /** Fewer have room for a card each. */
 const LEAST_MERGED = 9;
 
-/** Workers that differ only in their names are one card, which lists them. */
+/** Workers that differ only in their names, and Jobs with the same arrows, are one card, which lists them. */
 export function merged({ parts, arrows }: Graph): Graph {
   const workers = parts.filter(
     (part) => part.type === 'workload' && !part.ports && !arrows.some(({ to }) => to === part),
@@ -144,6 +146,7 @@ export function merged({ parts, arrows }: Graph): Graph {
     workers,
     (part) => {
       const calls = arrows.flatMap(({ from, to, type }) => (from === part ? `${type} ${to.id}` : []));
+      if (part.id.startsWith('Job/')) return JSON.stringify([part.namespace, calls.sort()]);
       return calls.length > 0
         ? JSON.stringify([part.namespace, part.kind, part.images, part.rows, calls.sort()])
         : undefined;
@@ -154,8 +157,22 @@ export function merged({ parts, arrows }: Graph): Graph {
   for (const twins of groups) {
     const first = twins.reduce((one, other) => (other.name.length < one.name.length ? other : one));
     const others = twins.flatMap((one) => (one === first ? [] : one.name));
-    const rows: Row[] = [{ sign: 'text', name: others.join(', '), isList: true }, ...first.rows];
-    cards.set(first, [{ ...first, name: `${first.name} ${WORDS.more(others.length)}`, rows }]);
+    const allHave = (field: 'rows' | 'images'): boolean =>
+      twins.every((one) => JSON.stringify(one[field]) === JSON.stringify(first[field]));
+    const prefix = first.role === 'job' ? sharedPrefixOf(twins.map(({ name }) => name)) : '';
+    const names = others.map((name) => (prefix && first.name.startsWith(prefix) ? name.replace(prefix, '…') : name));
+    const rows: Row[] = [
+      { sign: 'text', name: names.join(', '), isList: true },
+      ...(allHave('rows') ? first.rows : []),
+    ];
+    cards.set(first, [
+      {
+        ...first,
+        images: allHave('images') ? first.images : undefined,
+        name: `${first.name} ${WORDS.more(others.length)}`,
+        rows,
+      },
+    ]);
   }
   const now = (part: Part): Part[] => cards.get(part) ?? [part];
   return {

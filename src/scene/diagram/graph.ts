@@ -1,6 +1,7 @@
 /** The parts of the apps in a cluster and the arrows between them. It depends on the objects' specs, never on what runs. */
 
 import { gatewayServedBy } from '../../model/api/gateway.ts';
+import type { Deployment } from '../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
 import { type AppCall, type AppMap, appMapOf, isPeoples, workloadsIn } from '../../model/app-map.ts';
 import { ADD_ON, KEEPS_DATA } from '../../model/app-roles.ts';
@@ -69,9 +70,10 @@ export function graphOf(state: ClusterState, hasSettings = true): Graph {
   const left = customs.filter((one) => !graph.parts.has(keyOfObject(one)));
   const extras = new Set(left.flatMap(({ kind }) => (EXTRA.test(kind) && all.length > 0 ? kind : [])));
   if (extras.size > 0) notes.push(WORDS.also([...extras].join(', ')));
+  const off = map.workloads.filter((one) => isTurnedOff(one, customs)).map(partOf);
   const whole = {
     parts: [...graph.parts.values(), ...customParts(left.filter(({ kind }) => !extras.has(kind)))],
-    arrows: [...graph.arrows.values()],
+    arrows: [...graph.arrows.values()].filter(({ from }) => !off.includes(from)),
   };
   const uncalled = uncalledIn(whole);
   const islands = connected(
@@ -92,6 +94,12 @@ export function graphOf(state: ClusterState, hasSettings = true): Graph {
     followsPolicies: map.guesses.some(({ policy }) => policy),
   };
 }
+
+/** A chart may install an optional part with no replicas. It calls nothing, unless KEDA starts it. */
+const isTurnedOff = (one: KubernetesObject, customs: readonly KubernetesObject[]): boolean =>
+  (one as Deployment).spec?.replicas === 0 &&
+  one.metadata.annotations?.['meta.helm.sh/release-name'] !== undefined &&
+  !customs.some(({ kind }) => kind === 'ScaledObject');
 
 /** Beside so many calls that lead somewhere, one that does not is taken to belong to a feature that is turned off. */
 const LEAST_WORKING = 3;

@@ -78,3 +78,16 @@ it('counts a Job as done that has failed once, and has succeeded after it was as
   const job = object('batch/v1', 'Job', 'seed', `spec: {backoffLimit: 0, template: {spec: ${pod}}}`);
   expect(imported({ 'job.yaml': job })).toMatchObject({ unready: [], assumed: [{ containers: ['c'] }] });
 });
+
+it('names the databases that a chart has turned off, and does not take localhost for one', () => {
+  const off = (name: string) => `{name: ${name}, version: 1.0.0, condition: ${name}.enabled}`;
+  const web = deployment('web', 'env: [{name: DB_HOST, value: localhost}, {name: DB_PORT, value: "5432"}]');
+  const files = {
+    ...chart('shop', web, `dependencies: [${['postgresql', 'redis'].map(off)}]`),
+    'shop/values.yaml': 'postgresql: {enabled: false}\nredis: {enabled: false}',
+  };
+  expect(planOf(files).expected).toEqual([
+    { name: 'db', variable: 'DB_HOST', enabledBy: 'postgresql.enabled' },
+    { name: 'redis', isOff: true, enabledBy: 'redis.enabled' },
+  ]);
+});

@@ -26,6 +26,8 @@ export interface RenderedChart {
 
 /** What is not found with so many is left unsaid. */
 const MOST_RENDERINGS = 14;
+/** The entrances matter most, so the search for them may take this much more work. */
+const EXTRA_FOR_ROUTES = 3_000_000;
 
 interface Marker {
   readonly field: ChartField;
@@ -139,9 +141,9 @@ export function optionsOf({ defaults, objects, cost, renderWith }: RenderedChart
   const entries = entriesOf(defaults);
   const turnedOff = (key: RegExp): string[] =>
     entries.flatMap(([path, value]) => (value === false && key.test(path) ? path : []));
-  let left = MOST_RENDERINGS;
+  let [left, limit] = [MOST_RENDERINGS, until + EXTRA_FOR_ROUTES];
   const render = (settings: readonly string[]): Objects | undefined =>
-    settings.length > 0 && left-- > 0 && workDone() + cost <= until ? renderWith(settings) : undefined;
+    settings.length > 0 && left-- > 0 && workDone() + cost <= limit ? renderWith(settings) : undefined;
   /** One setting that the chart refuses must not hide the others. */
   const renderSome = (settings: readonly string[], splits = 2): Objects[] => {
     const all = render(settings);
@@ -150,6 +152,7 @@ export function optionsOf({ defaults, objects, cost, renderWith }: RenderedChart
   const on = (path: string): string => `${path}=true`;
   const isIngress = ({ kind }: KubernetesObject): boolean => kind === 'Ingress';
   const routes = objects.some(isIngress) ? [] : renderSome(turnedOff(INGRESS).map(on), 1).flat().filter(isIngress);
+  limit = until;
 
   const workloads = objects
     .filter(isWorkload)

@@ -1,4 +1,5 @@
 /** The databases and queues that an app expects and does not deploy. */
+import { roleOf } from '../../model/app-roles.ts';
 import { listAt, valueAt } from '../../model/dump/dumped.ts';
 import type { ImportPlan, Repository } from '../../model/import.ts';
 import { splitKey } from '../../model/keys.ts';
@@ -7,6 +8,7 @@ import { isOperated, operatedAt } from '../../model/operated.ts';
 import { resolved } from '../../model/repository-files.ts';
 import { foundIn } from './app-calls.ts';
 import type { App } from './needs.ts';
+import { isServer } from './stand-in-charts.ts';
 import { fieldsOf } from './survey.ts';
 
 export function expectedServers(app: App, { files }: Repository, sources: readonly string[]): ImportPlan['expected'] {
@@ -19,11 +21,33 @@ export function expectedServers(app: App, { files }: Repository, sources: readon
       .flatMap((one) => unsetServersOf(store, one))
       .map(({ name, source }) => ({ name, variable: source.text })),
   ]);
-  const switches = all.length === 0 ? [] : sources.flatMap((path) => switchesOf(files, path));
-  return [...new Map(all.map((one) => [one.name, one])).values()].map((one) => ({
+  const switches = sources.flatMap((path) => switchesOf(files, path));
+  const named = [...new Map(all.map((one) => [one.name, one])).values()].map((one) => ({
     ...one,
     enabledBy: switches.find(({ chart }) => provides(chart, one.name))?.value,
   }));
+  // An app without a database by default most likely needs those that its chart brings.
+  const isSwitched = (name: string): boolean => switches.some(({ chart }) => name.includes(chart));
+  const hasStore =
+    operated.length +
+      foundIn(app, ({ workloads }) =>
+        workloads.filter((one) => roleOf(one) === 'store' && !isSwitched(one.metadata.name)),
+      ).length >
+    0;
+  const off = switches.filter(
+    ({ chart, value }) =>
+      isServer(chart) &&
+      !app.objects.some(({ kind, metadata }) => kind === 'Service' && provides(chart, String(metadata.name))) &&
+      !named.some(({ enabledBy }) => enabledBy === value),
+  );
+  return [
+    ...named,
+    ...(hasStore || app.objects.length === 0 ? [] : off).map(({ chart, value }) => ({
+      name: chart,
+      enabledBy: value,
+      isOff: true,
+    })),
+  ];
 }
 
 /** The dependencies that a chart turns off by default, each with the value that turns it on. */

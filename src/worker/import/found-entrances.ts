@@ -32,15 +32,16 @@ function inReadmes({ store }: KnownApp, { files }: Repository, sources: readonly
   );
 }
 
-/** The notes of a chart have templates for names, so the port has to tell which Service they mean. */
+/** The notes of a chart have templates for names, so the port and the end of a name have to tell which Service they mean. */
 function inNotes({ store, behind }: KnownApp, { files }: Repository, sources: readonly string[]): Found[] {
-  return sources.flatMap((folder) => {
-    const wanted = Number(
-      /port-forward\b.*\s\d+:(\d+)/.exec(files[resolved(folder, 'templates/NOTES.txt')] ?? '')?.[1],
-    );
+  const notes = sources.map((folder) => files[resolved(folder, 'templates/NOTES.txt')] ?? '').join('\n');
+  return [...notes.matchAll(/port-forward\b.*\s\d+:(\d+)/g)].flatMap(([line, wanted]) => {
+    const [, end = ''] = /\}\}(-[a-z-]+)/.exec(line) ?? [];
     const all = (store.list('Service') as readonly Service[]).flatMap((one) => {
-      const { port } = one.spec.ports?.find(({ port, targetPort }) => [port, targetPort].includes(wanted)) ?? {};
-      return port && behind.get(keyOfObject(one))?.length ? { service: keyOfObject(one), port, by: 'NOTES.txt' } : [];
+      const { port } =
+        one.spec.ports?.find(({ port, targetPort }) => [port, targetPort].includes(Number(wanted))) ?? {};
+      const service = keyOfObject(one);
+      return port && service.endsWith(end) && behind.get(service)?.length ? { service, port, by: 'NOTES.txt' } : [];
     });
     return all.length === 1 ? all : [];
   });

@@ -31,7 +31,10 @@ export function ranked(repository: Repository, survey: Survey): Ranked[] {
   const stems = new Set(candidates.filter(({ workloads }) => workloads > 0).map(({ path }) => stemOf(path)));
   const declarations = declarationsIn(files).filter(({ by }) => within.some((folder) => isWithin(by, folder)));
   const declared = [...declarations.flatMap((one) => groupsOf(one, survey)), ...wholesOf(declarations, survey)];
-  const isNamesake = (word = ''): boolean => `-${labelOf(name)}-`.includes(`-${word.toLowerCase()}-`);
+  // A folder is often just called `helm-charts`.
+  const [, title = name] = /^# (.*)/.exec(files['README.md'] ?? '') ?? [];
+  const isNamesake = (word = ''): boolean =>
+    [name, title].some((one) => `-${labelOf(one)}-`.includes(`-${word.toLowerCase()}-`));
   const scored = [...declared, ...candidates.map((one) => groupOf(one, candidates, repository))].map((group, place) => {
     const { parts, declaration } = group;
     const [{ candidate }] = parts as [Group['parts'][number]];

@@ -70,6 +70,8 @@ export function runImport(host: LessonHost, plan: ImportPlan, isBrief = false): 
     const doubtful = mayAssume && round < MOST_ROUNDS ? firstToAssume(stuck) : [];
     if (doubtful.length === 0) {
       const unready = stuck.map(({ trouble }) => trouble);
+      // For these, the assumption has not been enough.
+      for (const { key } of unready) assumed.delete(key);
       return { beginnings, refused, ready: present.length - unready.length, unready, assumed: [...assumed.values()] };
     }
     assume(doubtful, doubtful.flatMap(replacing));

@@ -29,6 +29,11 @@ export function Choices({ plan, choice, onChoice }: ChoiceProps): ReactNode {
   // The default source may depend on what can be built, and must not change with the other choices.
   const change = (changes: ImportChoice): void => onChoice({ ...choice, sources, ...changes });
   const choose = (paths: string[]): void => change({ sources: paths, values: undefined, components: undefined });
+  const changeSet = (text: string): void => {
+    setSet(text);
+    change({ set: text.trim() === '' ? [] : [text.trim()] });
+  };
+  const off = plan.expected.filter(({ enabledBy }) => enabledBy && !set.includes(enabledBy));
   const isLong = plan.sources.length > MOST_LISTED;
   const listed = plan.sources.filter((one) => !isLong || one.isLikely || chosen.includes(one));
   return (
@@ -66,11 +71,21 @@ export function Choices({ plan, choice, onChoice }: ChoiceProps): ReactNode {
           label={TEXT.set}
           placeholder="replicaCount=2,ingress.enabled=true"
           value={set}
-          onValue={(text) => {
-            setSet(text);
-            change({ set: text.trim() === '' ? [] : [text.trim()] });
-          }}
+          onValue={changeSet}
         />
+      )}
+      {off.length > 0 && (
+        <div className={styles.offers}>
+          {off.map(({ name, enabledBy }) => (
+            <Button
+              key={name}
+              small
+              onClick={() => changeSet([set.trim(), `${enabledBy}=true`].filter(Boolean).join())}
+            >
+              {TEXT.expected.add(name)}
+            </Button>
+          ))}
+        </div>
       )}
       <Field
         name="namespace"

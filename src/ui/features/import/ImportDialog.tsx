@@ -115,12 +115,16 @@ function ImportForm({ repository }: { readonly repository: Repository }): ReactN
         await emptyCluster(session, plan.shortage && enlarges(plan) ? enlarged(options, plan.shortage) : options);
         setPresent(undefined);
         // The cluster that is gone may have had something that the app expects.
+        const didFit = plan.shortage === undefined;
         plan = await call(session, 'planImport', { repository, choice });
+        // The earlier app had larger nodes, and this one needs some too.
+        if (didFit && plan.shortage) await emptyCluster(session, enlarged(options, plan.shortage));
       }
       setPlanned({ plan, choice });
       if (plan.steps.length === 0) return setResult(undefined);
       const done = await call(session, 'runImport', { plan });
-      if (isAlone && plan.workloads.length > 0 && !isLoose(repository)) void rememberImport(session, repository.name);
+      if (isAlone && plan.workloads.length > 0 && !isLoose(repository))
+        void rememberImport(session, repository.name, present.options);
       noteGaps(session, plan);
       // An app needs the room of the panels.
       preferences.setState({ dockOpen: false });

@@ -12,13 +12,13 @@ export interface PresentCluster {
   readonly holds: 'nothing' | 'demo' | 'import' | 'work';
 }
 
-/** The acts with which the last import has filled an empty cluster. */
-const lastImport = perSession((): { name?: string; count?: number; acts?: string } => ({}));
+/** The acts with which the last import has filled an empty cluster, and that cluster's options before any enlargement. */
+const lastImport = perSession((): { name?: string; count?: number; acts?: string; options?: ClusterOptions } => ({}));
 
-export async function rememberImport(session: Session, name: string): Promise<void> {
+export async function rememberImport(session: Session, name: string, options: ClusterOptions): Promise<void> {
   const run = await session.source.query({ ask: 'run', isQuick: true });
   const acts = run?.inputs.map(({ input }) => input);
-  Object.assign(lastImport(session), { name, count: acts?.length, acts: JSON.stringify(acts) });
+  Object.assign(lastImport(session), { name, options, count: acts?.length, acts: JSON.stringify(acts) });
 }
 
 /** Undefined if it belongs to a lesson or a class. An earlier import of the repository `name` counts as work to build on. */
@@ -33,7 +33,7 @@ export async function presentCluster(session: Session, name: string): Promise<Pr
     last.name !== name &&
     JSON.stringify(acts.slice(0, last.count)) === last.acts &&
     acts.slice(last.count).every(addsNothing);
-  if (isOnlyImport) return { options: run.options, holds: 'import' };
+  if (isOnlyImport) return { options: last.options ?? run.options, holds: 'import' };
   return { options: run.options, holds: acts.length === 0 ? 'nothing' : isOnlyDemo(acts) ? 'demo' : 'work' };
 }
 

@@ -1,5 +1,6 @@
 import type { Pod, Service } from '../../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../../model/api/object.ts';
+import { KEEPS_DATA } from '../../../../model/app-roles.ts';
 import { brokenCalls } from '../../../../model/broken-calls.ts';
 import { callId } from '../../../../model/calls.ts';
 import { objectsOf } from '../../../../model/cluster-state.ts';
@@ -82,6 +83,8 @@ export function appsOf(mirror: Mirror, past?: readonly PastRequest[]): Apps {
     if (!isOver && !isReady(pod)) lines.push(lineOf(key, [1, 0], [[key, pod]], around));
     else if (!isOver) lines.push(...restartsOf(key, [[key, pod]], mirror.now));
   }
+  const isOfRelease = (key: string): boolean =>
+    mirror.object(key)?.metadata.annotations?.['meta.helm.sh/release-name'] !== undefined;
   for (const key of mirror.keysOfKind('Service')) {
     const why = isSystemKey(key) ? undefined : whyAlone(mirror.object<Service>(key) as Service, mirror);
     if (why === undefined || operatedAt(storeOf(mirror), key)) continue;
@@ -90,8 +93,7 @@ export function appsOf(mirror: Mirror, past?: readonly PastRequest[]): Apps {
       service: nameOf(key),
     };
     // Charts often keep the Service of a part that is turned off. A call to it fails in a line of its own.
-    const isOfChart =
-      why.say === 'selector-meets-none' && mirror.object(key)?.metadata.annotations?.['meta.helm.sh/release-name'];
+    const isOfChart = why.say === 'selector-meets-none' && isOfRelease(key);
     lines.push({ of: key, to: key, state: why.say === 'scaled-to-zero' || isOfChart ? 'waits' : 'fails', brief, why });
   }
   for (const { from, service, policy, ...reason } of brokenCalls(storeOf(mirror), mirror.listeners ?? [])) {
@@ -104,7 +106,12 @@ export function appsOf(mirror: Mirror, past?: readonly PastRequest[]): Apps {
     // An app may name a Service for a feature that it can do without.
     const isMissing = reason.because === 'no-service';
     const to = isMissing ? from : (policy ?? service);
-    const state = isMissing || reason.listens === 'assumed' ? 'waits' : 'fails';
+    // A chart may install such a feature with no replicas.
+    const isOff =
+      !KEEPS_DATA.test(service) &&
+      isOfRelease(service) &&
+      lines.some((one) => one.of === service && one.why?.say === 'scaled-to-zero');
+    const state = isMissing || isOff || reason.listens === 'assumed' ? 'waits' : 'fails';
     lines.push({ of: from === service ? service : callId(from, service), to, state, brief, why });
   }
   for (const { of, ...flaw } of routeFlaws(storeOf(mirror))) {
