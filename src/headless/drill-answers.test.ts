@@ -2,8 +2,10 @@ import { expect, it } from 'vitest';
 import { longestBurstOf } from '../export/drill/degraded.ts';
 import { findingsOf } from '../export/drill/findings.ts';
 import type { DrillRow } from '../model/drill.ts';
+import { GIB, sizeFor, sumOf } from '../model/node-sizes.ts';
+import { isLeftAlone, obstacleTo } from '../model/second-replica.ts';
 import { binding, role } from '../scene/ideas/access/attempt.ts';
-import { app } from '../worker/drill/test-apps.ts';
+import { app, CLAIM } from '../worker/drill/test-apps.ts';
 import { answerOf, drilled } from './test-drills.ts';
 
 it('names the value of the chart that gives a database its volume, and blames no part that keeps no data', async () => {
@@ -59,4 +61,67 @@ it('gives bounds where requests are missing, and puts a privileged pod before Se
   expect(answerOf(report, 'fit')).toMatch(/^unknown: .*left for the 2 pods.*at least 2 GiB that no request covers/);
   expect(answerOf(report, 'permissions')).toMatch(/^bad: `agent` can take over its node.*may read Secrets/);
   expect(report.survey.unprobed).toEqual([]);
+});
+
+const object = (apiVersion: string, kind: string, name: string, rest: object): string =>
+  `${JSON.stringify({ apiVersion, kind, metadata: { name }, ...rest })}\n---\n`;
+
+it('lets what the manifests say overrule what names suggest', async () => {
+  const env = [
+    { name: 'LOCAL_MODE', value: 'false' },
+    { name: 'LOCAL_MODE_STORAGE', value: 'disk' },
+    { name: 'NATS_EVENT_STORAGE', value: 'file' },
+  ];
+  const scaleTargetRef = { apiVersion: 'apps/v1', kind: 'Deployment', name: 'worker' };
+  const versions = [{ name: 'v1', served: true, storage: true, schema: { openAPIV3Schema: { type: 'object' } } }];
+  const manifests = [
+    app('web', { container: { env } }),
+    app('worker', { spec: { strategy: { type: 'Recreate' } } }),
+    object('autoscaling/v2', 'HorizontalPodAutoscaler', 'worker', { spec: { scaleTargetRef, maxReplicas: 3 } }),
+    object('v1', 'ConfigMap', 'config', { data: { 'config.yaml': 'leaderElection:\n  leaderElect: true' } }),
+    app('controller', {
+      container: { volumeMounts: [{ name: 'v', mountPath: '/etc/app' }] },
+      pod: { volumes: [{ name: 'v', configMap: { name: 'config' } }] },
+    }),
+    app('scheduler', { container: { args: ['--leader-elect=false'] } }),
+    object('batch/v1', 'Job', 'init', {
+      spec: { template: { spec: { restartPolicy: 'Never', containers: [{ name: 'init', image: 'busybox' }] } } },
+    }),
+    object('apiextensions.k8s.io/v1', 'CustomResourceDefinition', 'jobs.acme.io', {
+      spec: { group: 'acme.io', scope: 'Namespaced', names: { kind: 'Job', plural: 'jobs' }, versions },
+    }),
+  ];
+  const { survey } = await drilled(manifests.join(''), { kinds: [] });
+  const obstacles = ['web', 'worker', 'controller', 'scheduler'].map((name) =>
+    obstacleTo(survey, `Deployment/default/${name}`),
+  );
+  expect(obstacles).toEqual([undefined, undefined, undefined, 'election']);
+  expect(isLeftAlone(survey, 'Deployment/default/worker')).toBe(false);
+  expect(survey.operated).toEqual([]);
+});
+
+it('does not blame the volumes of members that fill every node, and says that their majority survives', async () => {
+  const term = { topologyKey: 'kubernetes.io/hostname', labelSelector: { matchLabels: { app: 'etcd' } } };
+  const members = app('etcd', {
+    kind: 'StatefulSet',
+    replicas: 3,
+    container: {
+      volumeMounts: [{ name: 'data', mountPath: '/data' }],
+      lifecycle: { preStop: { sleep: { seconds: 250 } } },
+    },
+    pod: {
+      terminationGracePeriodSeconds: 300,
+      affinity: { podAntiAffinity: { requiredDuringSchedulingIgnoredDuringExecution: [term] } },
+    },
+    spec: { serviceName: 'etcd', volumeClaimTemplates: [CLAIM] },
+  });
+  const report = await drilled(members, { kinds: ['node', 'drain', 'rollout'], perSecond: 1 }, { workers: 3 });
+  expect(answerOf(report, 'node')).toContain('keeps a majority');
+  expect(answerOf(report, 'drain')).toContain('podAntiAffinity');
+  expect(answerOf(report, 'rollout')).toMatch(/^warn: .*takes longer than/);
+});
+
+it('does not double the memory of nodes that are short of CPU', () => {
+  const pods = Array(11).fill({ cpuMillis: 1000, memoryBytes: 1.5 * GIB });
+  expect(sizeFor({ pods, onEach: sumOf([]) }, 2)).toEqual({ cpus: 8, gibs: 16 });
 });

@@ -172,6 +172,7 @@ export interface Standing {
   readonly chartValues: ChartValues;
   /** Its members may need a majority. `sign` is the image or the setting which shows that they do. */
   readonly quorum?: { readonly sign?: string };
+  /** An autoscaler may give it more than one pod. */
   readonly isAutoscaled: boolean;
   readonly electsLeader: boolean;
   /** One of its Services has `sessionAffinity: ClientIP`. */

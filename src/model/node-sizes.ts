@@ -39,7 +39,16 @@ export function surelyFit(pods: readonly Requests[], nodes: number, room: Reques
   const total = sumOf(pods);
   const fullFor = (pod: Requests, of: keyof Requests): number =>
     pod[of] > room[of] ? nodes : pod[of] && Math.floor((total[of] - pod[of]) / (room[of] - pod[of] + 1));
-  return pods.every((pod) => fullFor(pod, 'cpuMillis') + fullFor(pod, 'memoryBytes') < nodes);
+  // That counts each pod twice, although it cannot fill one node with its CPU and another with its memory.
+  const fullForEither = (pod: Requests): number => {
+    if (pod.cpuMillis > room.cpuMillis || pod.memoryBytes > room.memoryBytes) return nodes;
+    const partOf = (other: Requests, of: keyof Requests): number => pod[of] && other[of] / (room[of] - pod[of] + 0.5);
+    const shareOf = (other: Requests): number => Math.max(partOf(other, 'cpuMillis'), partOf(other, 'memoryBytes'));
+    return pods.reduce((sum, other) => sum + shareOf(other), -shareOf(pod));
+  };
+  return pods.every(
+    (pod) => fullFor(pod, 'cpuMillis') + fullFor(pod, 'memoryBytes') < nodes || fullForEither(pod) < nodes,
+  );
 }
 
 export const minus = (a: Requests, b: Requests): Requests => ({

@@ -1,5 +1,5 @@
 /** Which workloads may get a second replica or a looser budget. The drill's advice and its patches both ask here. */
-import type { Cause, Survey } from './drill.ts';
+import type { Cause, Standing, Survey } from './drill.ts';
 import { isFragile } from './workload-data.ts';
 
 type Obstacle =
@@ -9,9 +9,16 @@ type Obstacle =
   | 'bare'
   | 'pinned'
   | 'deliberate'
+  | 'election'
   | 'volume'
   | 'stateful'
   | 'singleton';
+
+export const ELECTION_OFF = /^--(enable-)?leader-elect(ion)?=false$/;
+
+/** The manifests themselves expect several pods, which counts for more than a guess from its name. */
+export const expectsReplicas = (standing: Standing | undefined): boolean =>
+  Boolean(standing?.isAutoscaled || standing?.electsLeader);
 
 /** No run would show the harm of a second pod that has data of its own, or that the app does not expect. */
 export function obstacleTo({ standings, storage, shared }: Survey, workload: string): Obstacle | undefined {
@@ -23,23 +30,30 @@ export function obstacleTo({ standings, storage, shared }: Survey, workload: str
   if (isFragile(kept)) return 'data';
   if (workload.startsWith('Pod/')) return 'bare';
   if (workload.startsWith('DaemonSet/')) return 'pinned';
+  if (!chartLimit && singletonSigns.length > 0 && singletonSigns.every((one) => ELECTION_OFF.test(one)))
+    return 'election';
   if (chartLimit || singletonSigns.length > 0) return 'deliberate';
-  if (nature) return nature;
+  const isExpected = expectsReplicas(standings[workload]);
+  if (nature === 'stateful' || (nature && !isExpected)) return nature;
   if (workload.startsWith('StatefulSet/') && /volume/i.test(place)) return 'stateful';
   if (/configured|localVolume/.test(place) || shared.some(({ workloads }) => workloads.includes(workload)))
     return 'volume';
-  if (!workload.startsWith('Deployment/')) return 'singleton';
+  if (!workload.startsWith('Deployment/') && !isExpected) return 'singleton';
   // Each pod would have its own copy of an emptyDir that is named like data.
-  return place === 'scratch' && kept?.path ? 'volume' : undefined;
+  return place === 'scratch' && kept?.path && !isExpected ? 'volume' : undefined;
 }
 
-/** Nobody waits for it, and it may not be made to run twice. It is changed only when it blocks a drain. */
+/** Nobody waits for it. */
 export function isAside({ standings, unreached, uncalled }: Survey, workload: string): boolean {
   const { isSideTool, isWorker, callers = [] } = standings[workload] ?? {};
   return (
     isSideTool || isWorker || (unreached.includes(workload) && !uncalled.includes(workload) && callers.length === 0)
   );
 }
+
+/** It may not be made to run twice, or is only a tool. It is changed only when it blocks a drain. */
+export const isLeftAlone = (survey: Survey, workload: string): boolean =>
+  isAside(survey, workload) && (survey.standings[workload]?.isSideTool || !expectsReplicas(survey.standings[workload]));
 
 type BudgetCase = 'overlap' | 'spent' | 'majority' | 'onlyPod' | 'single' | 'strict';
 

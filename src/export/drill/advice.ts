@@ -6,6 +6,7 @@ import { budgetCaseOf } from '../../model/second-replica.ts';
 import { chartAdviceOf } from './chart-advice.ts';
 import { groupsOf } from './groups.ts';
 import type { Sighting, Weakness } from './sightings.ts';
+import { leansOnDatabase } from './storage.ts';
 import { code, keysOf, listOf, type Namer, TEXT, when } from './words.ts';
 
 const WORDS = TEXT.findings;
@@ -23,9 +24,14 @@ function adviceFor(survey: Survey, { weakness, workload, cause, row }: Sighting)
   const lacksRoom = weakness === 'room' || cause?.report?.includes('exceeded quota');
   if (lacksRoom && row?.failure.kind === 'rollout' && cause?.why === 'stuck') return WORDS.noSurge(replicas);
   if (weakness === 'database' && isInMemory && !isLocal) return WORDS.cacheOrStore;
+  if (weakness === 'files' && leansOnDatabase(survey, workload)) return `${WORDS.inDatabase} ${WORDS.advice.files}`;
   if (weakness === 'single' && isAutoscaled) return WORDS.minReplicas;
   if (weakness === 'pinned' && /podAntiAffinity|hostPort|topologySpread/.test(cause?.field ?? ''))
-    return row?.failure.kind === 'rollout' ? WORDS.noSurge(replicas) : WORDS.spareNode;
+    return row?.failure.kind === 'rollout'
+      ? WORDS.noSurge(replicas)
+      : isLocal
+        ? WORDS.spareNodeAndDisk
+        : WORDS.spareNode;
   return WORDS.advice[weakness];
 }
 

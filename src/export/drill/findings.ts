@@ -9,7 +9,7 @@ import {
   outageOf,
   type Survey,
 } from '../../model/drill.ts';
-import { isAside } from '../../model/second-replica.ts';
+import { expectsReplicas, isAside } from '../../model/second-replica.ts';
 import { anyOf } from '../../words/lists.ts';
 import { adviceOf, titleOf, valuesOf } from './advice.ts';
 import { findingsBeforehand } from './beforehand.ts';
@@ -19,7 +19,7 @@ import { groupsOf } from './groups.ts';
 import { BRIEF_SECONDS, hangingIn, isStranded, isUncounted, isWebhook, type PlayedKind } from './outcomes.ts';
 import { fateOf, kindsIn, type Sentences } from './sentences.ts';
 import { isDrop, SHARED, type Sighting, sightingsIn, type Weakness } from './sightings.ts';
-import { hasLocalVolumes, placesOf, sharingOf } from './storage.ts';
+import { hasLocalVolumes, leansOnDatabase, placesOf, sharingOf } from './storage.ts';
 import { code, keysOf, lengthOf, listOf, TEXT, timeOf, when, worstOf } from './words.ts';
 
 const WORDS = TEXT.findings;
@@ -87,8 +87,9 @@ function harmOf(survey: Survey, seen: readonly [Sighting, ...Sighting[]]): numbe
     Boolean(survey.standings[key]?.isCache || survey.standings[key]?.isSideTool);
   const isVital = ({ workload, isLasting }: Downtime): boolean =>
     isLasting && !isMinor(workload) && (!isAside(survey, workload) || survey.standings[workload]?.isDatabase === true);
+  const isUnlikely = weakness === 'files' && keysOf(seen).every((key) => leansOnDatabase(survey, key));
   return [
-    Number(weakness !== 'standIn' && weakness !== 'cache'),
+    Number(weakness !== 'standIn' && weakness !== 'cache' && !isUnlikely),
     Number(weakness === 'budget' || !keysOf(seen).every(isMinor)),
     Number(weakness === 'data'),
     Number(weakness === 'sharedPath' || weakness === 'sharedClaim'),
@@ -167,7 +168,9 @@ function findingOf(
     keysOf(effect?.fix?.changes.filter(({ kind }) => kind !== 'toleration') ?? []).length === workloads.length;
   const causes = causesOf(survey, seen, say);
   const isOfData = weakness === 'data' || weakness === 'cache';
-  const isDoubled = effect?.fix?.changes.some(({ kind }) => kind === 'replicas' || kind === 'surge');
+  const isDoubled = effect?.fix?.changes.some(
+    ({ kind, workload }) => (kind === 'replicas' || kind === 'surge') && !expectsReplicas(survey.standings[workload]),
+  );
   const waits = (isOfData || weakness === 'standIn' ? [] : waitsOf(seen)).filter(
     (one) => !told.has(one) && !causes.includes(one),
   );
@@ -282,6 +285,7 @@ function causesOf(survey: Survey, seen: readonly [Sighting, ...Sighting[]], say:
         survey.shared.filter(({ kind }) => SHARED[kind] === weakness),
         say,
       ).map((one) => `${one}.`);
+    case 'election':
     case 'deliberate': {
       const signsOf = (key: string): string => listOf(survey.standings[key]?.singletonSigns.map(code) ?? []);
       const signs = groupsOf(keys.filter(signsOf), signsOf).map((group) =>

@@ -12,7 +12,7 @@ import {
 import { allOf } from '../../words/lists.ts';
 import { longestBurstOf, longLossIn, lossOf, minoritiesIn, minorityOf } from './degraded.ts';
 import { groupsOf } from './groups.ts';
-import { BRIEF_SECONDS, hangingIn, isStranded, isUncounted } from './outcomes.ts';
+import { BRIEF_SECONDS, hangingIn, isOnlySlow, isStranded, isUncounted } from './outcomes.ts';
 import { kindsIn, type Sentences } from './sentences.ts';
 import { hasLocalVolumes, mayBeCache } from './storage.ts';
 import { type Answer, code, keysOf, lengthOf, TEXT, timeOf, when, worstOf } from './words.ts';
@@ -111,7 +111,8 @@ export function outagesOf({ survey, rows: all }: DrillReport, kind: FailureKind,
   const forgetful = keysOf(rows.flatMap(({ dataLost }) => dataLost)).filter((key) => !standings[key]?.isSideTool);
   const caches = forgetful.filter((key) => mayBeCache(survey, key));
   const stores = forgetful.filter((key) => !caches.includes(key));
-  const blocked = rows.filter(({ unfinished }) => unfinished === 'blocked').length;
+  const lengthy = rows.filter(isOnlySlow).length;
+  const blocked = rows.filter(({ unfinished }) => unfinished === 'blocked').length - lengthy;
   const budgeted = causes.filter(({ why }) => why === 'budget');
   const budgets = [...new Set(budgeted.map(({ detail = '' }) => code(detail)))];
   const stuck = groupsOf(
@@ -167,6 +168,7 @@ export function outagesOf({ survey, rows: all }: DrillReport, kind: FailureKind,
   const findings = [
     ...grave,
     ...when(caches.length, () => say.assumed(WORDS.startsEmpty(about(caches)), caches)),
+    ...when(lengthy, () => WORDS.lengthy({ count: lengthy, all: rows.length, kind, time: timeOf(LONGEST_SECONDS) })),
     ...drops,
     ...outvoted(false),
   ];
@@ -189,8 +191,15 @@ export function outagesOf({ survey, rows: all }: DrillReport, kind: FailureKind,
   const isSure = doubts.length === 0 && isCounted;
   const [lead = (standIns.length > 0 ? WORDS.noOwnDown : WORDS.noneDown)(kindsIn(rows)), ...others] = findings;
   const isLocal = kind === 'drain' && causes.some(({ fate }) => fate === 'volume') && hasLocalVolumes(survey);
+  const weakened = keysOf([...minoritiesIn(rows), ...everything, ...survey.unready]);
+  const quorate = survey.workloads.filter(
+    (workload) => standings[workload]?.quorum && isOwn({ workload }) && !weakened.includes(workload),
+  );
   const main = [
     ...others.map((finding) => `${finding}.`),
+    ...when(/node|zone/.test(kind) && rows.length === planned && quorate.length, () =>
+      WORDS.keepsMajority(about(quorate)),
+    ),
     ...slow.map((group) => TEXT.why['slow-stop']({ ...about(keysOf(group)), detail: code(group[0].detail ?? '') })),
     ...causes.flatMap(({ report }) => (report ? TEXT.reported(report) : [])).slice(0, 1),
     ...when(starting.length, () => TEXT.why['slow-start'](about(starting))),

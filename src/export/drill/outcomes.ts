@@ -66,6 +66,12 @@ export const hangingIn = (rows: readonly DrillRow[]): string[] =>
     causes.some(({ workload, why }) => workload === target && why === 'stuck') ? target : [],
   );
 
+/** Whether the run has ended while pods were still taking their time to stop or start, and nothing held them up. */
+export const isOnlySlow = ({ unfinished, causes }: DrillRow): boolean =>
+  unfinished === 'blocked' &&
+  causes.some(({ why }) => why === 'slow-stop' || why === 'slow-start') &&
+  !causes.some(({ why }) => why === 'stuck' || why === 'budget');
+
 /** `seconds` are those of a brief gap, which the caller words. */
 function outcomeOf(report: DrillReport, workload: string, kind: PlayedKind): Outcome & { readonly seconds?: number } {
   const { survey } = report;

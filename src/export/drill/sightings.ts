@@ -1,6 +1,6 @@
 /** Which weakness of which workload the survey and each run show. */
 import type { Cause, DrillReport, DrillRow, Survey } from '../../model/drill.ts';
-import { budgetCaseOf, isAside, obstacleTo } from '../../model/second-replica.ts';
+import { budgetCaseOf, isLeftAlone, obstacleTo } from '../../model/second-replica.ts';
 import { isFragile } from '../../model/workload-data.ts';
 import { doubtfulFilesIn, mayBeCache } from './storage.ts';
 import { keysOf, type TEXT } from './words.ts';
@@ -22,7 +22,8 @@ export const isDrop = ({ why }: Pick<Cause, 'why'>): boolean => /no-probe|stops-
 function singleOf(survey: Survey, workload: string): Weakness | undefined {
   const obstacle = obstacleTo(survey, workload);
   if (survey.standings[workload]?.isCache && /^(deliberate|stateful|volume)$/.test(`${obstacle}`)) return 'dispensable';
-  return obstacle ?? (isAside(survey, workload) ? 'singleton' : undefined);
+  if (obstacle === 'volume' && keysOf(doubtfulFilesIn(survey)).includes(workload)) return 'maybeFiles';
+  return obstacle ?? (isLeftAlone(survey, workload) ? 'singleton' : undefined);
 }
 
 function weaknessOf(survey: Survey, cause: Cause): Weakness | undefined {

@@ -21,6 +21,16 @@ export const doubtfulFilesIn = ({ storage, standings }: Survey): Storage[] =>
       (setting || (place === 'scratch' && path)) && !standings[workload]?.isSideTool,
   );
 
+/** Its emptyDir is not named like users' files, and it calls a database, which probably has what matters. */
+export const leansOnDatabase = ({ storage, standings }: Survey, key: string): boolean =>
+  storage.some(
+    ({ workload, place, path = '' }) =>
+      workload === key && place === 'scratch' && !/upload|media|attachment|files|content|storage/i.test(path),
+  ) &&
+  Object.values(standings).some(
+    ({ isDatabase, isInMemory, callers }) => isDatabase && !isInMemory && callers.includes(key),
+  );
+
 /** One sentence for each set of workloads, without a full stop. */
 export const sharingOf = (shared: readonly SharedVolume[], say: Sentences): string[] =>
   groupsOf(shared, ({ kind, workloads }) => `${kind} ${workloads}`).map((group) =>

@@ -66,6 +66,7 @@ export const POWERS = {
   },
   exec: { verbs: 'create', resources: 'pods/exec pods/attach' },
   debug: { verbs: 'update patch', resources: 'pods/ephemeralcontainers' },
+  policies: { verbs: 'create update patch delete deletecollection', resources: 'networkpolicies.networking.k8s.io' },
   delete: { verbs: 'delete deletecollection', resources: 'pods deployments.apps statefulsets.apps daemonsets.apps' },
 } as const;
 export type Power = keyof typeof POWERS;

@@ -97,3 +97,18 @@ it('has rows for a CronJob and for callers from outside the app, and names the o
     ]),
   );
 });
+
+it('gives one row to the Jobs that no policy tells apart', async () => {
+  const spec = { podSelector: { matchLabels: { app: NAMES[5] } }, policyTypes: ['Egress'] };
+  const policy = { apiVersion: 'networking.k8s.io/v1', kind: 'NetworkPolicy', metadata: { name: 'one' }, spec };
+  const pod = { restartPolicy: 'Never', containers: [{ name: 'main', image: 'busybox' }] };
+  const jobs = NAMES.slice(0, 6).map((name) => ({
+    apiVersion: 'batch/v1',
+    kind: 'Job',
+    metadata: { name },
+    spec: { suspend: true, template: { metadata: { labels: { app: name } }, spec: pod } },
+  }));
+  const reader = await readerOf('reach', [...manifestsOf({ name: 'web', replicas: 1 }), policy, ...jobs]);
+  const rows = reader.scene(STAGE).boxes.filter(({ id }) => id.startsWith('from/Job'));
+  expect(rows.map(({ label }) => label)).toEqual([`5 Jobs like ${NAMES[0]}`, NAMES[5]]);
+});

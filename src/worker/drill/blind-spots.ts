@@ -58,10 +58,15 @@ export const webhooksIn = (cluster: SimulatedCluster): { service: string; resour
       };
     });
 
+/** A custom kind may have the name of a built-in one, such as Job. */
 export const customObjects = (cluster: SimulatedCluster): KubernetesObject[] =>
   cluster
     .list('CustomResourceDefinition')
-    .flatMap((one) => cluster.list((one as { spec?: { names?: { kind?: string } } }).spec?.names?.kind ?? ''));
+    .flatMap((one) =>
+      cluster
+        .list(`${valueAt(one, 'spec', 'names', 'kind')}`)
+        .filter(({ apiVersion }) => apiVersion.startsWith(`${valueAt(one, 'spec', 'group')}/`)),
+    );
 
 export function absentServersIn(cluster: SimulatedCluster): AbsentServer[] {
   const { workloads, calls, outside } = appMapOf(cluster, appOf(cluster));

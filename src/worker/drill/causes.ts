@@ -18,9 +18,9 @@ import { splitKey } from '../../model/keys.ts';
 import { selectsLabels } from '../../model/relations.ts';
 import { dataLostBy } from './data.ts';
 import type { Course } from './failures.ts';
-import { fieldIn, holdOn, tolerationOf } from './obstacles.ts';
+import { areTakenBy, fieldIn, holdOn, tolerationOf } from './obstacles.ts';
 import { sharedVolumesIn } from './shared-volumes.ts';
-import { workloadsOfService } from './survey.ts';
+import { nodesFor, workloadsOfService } from './survey.ts';
 import type { Break } from './traffic.ts';
 import {
   isReady,
@@ -266,11 +266,17 @@ export class Evidence {
         return status === undefined || !this.#hasNewPod(workload) ? 'not-replaced' : 'unready';
       return isPowerLoss ? 'evicted' : 'restarted';
     };
+    const remaining = nodesFor(cluster, this.#workloads).filter(
+      ({ metadata }) => !this.#course.nodes.includes(metadata.name),
+    );
     const withField = (
       workload: string,
       fate: Cause['fate'],
     ): Pick<Cause, 'fate' | 'field' | 'tolerationSeconds' | 'report'> => {
       const [pod] = this.#before.get(workload) ?? [];
+      // The scheduler names only its first objection to a node, but a volume that could move would not help here.
+      if (fate === 'volume' && areTakenBy(this.#before.get(workload) ?? [], remaining))
+        return { fate: 'rules', field: 'podAntiAffinity' };
       const field = fieldIn(waiting.get(workload)?.message ?? '', pod);
       if (fate === 'rules' || field === 'failurePolicy') return { fate, field };
       const { status, message } = waiting.get(workload) ?? {};

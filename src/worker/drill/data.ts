@@ -5,7 +5,7 @@ import { isBeingDeleted } from '../../model/api/object.ts';
 import type { DataLoss, Storage } from '../../model/drill.ts';
 import { podTemplateOf } from '../../model/references.ts';
 import { dataPlaceOf, isFragile } from '../../model/workload-data.ts';
-import { localSettingOf } from './intent.ts';
+import { hasBucket, localSettingOf } from './intent.ts';
 import { objectAt, type PodsByWorkload } from './workloads.ts';
 
 const DEFAULT_CLASS = 'storageclass.kubernetes.io/is-default-class';
@@ -16,14 +16,16 @@ export function storageIn(cluster: SimulatedCluster, workloads: readonly string[
     const object = objectAt(cluster, workload);
     if (object === undefined) return [];
     const [place, image] = [dataPlaceOf(cluster, object), podTemplateOf(object)?.spec?.containers[0]?.image];
-    return { workload, place, image, setting: localSettingOf(cluster, object) };
+    return { workload, place, image, object, setting: localSettingOf(cluster, object) };
   });
-  return all.flatMap(({ workload, place, image, setting }): Storage | [] => {
+  return all.flatMap(({ workload, place, image, object, setting }): Storage | [] => {
     // Charts give the same variables to every workload. If one has a volume for them, other programs probably ignore them.
     const keepers = all.filter((one) => one.setting === setting && /volume|hostPath/i.test(one.place?.place ?? ''));
     const isRead = keepers.length === 0 || keepers.some((one) => one.image === image);
     const hasNoPlace = place === undefined || (place.place === 'scratch' && !place.path);
     if (setting && isRead && hasNoPlace) return { workload, place: 'configured', setting };
+    // Beside object storage, the name of an emptyDir is no longer a sign of lasting files.
+    if (place?.place === 'scratch' && !setting && hasBucket(cluster, object)) return { workload, place: 'scratch' };
     return place ? { workload, ...place } : [];
   });
 }

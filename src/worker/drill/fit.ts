@@ -93,7 +93,10 @@ export function fitOf(cluster: SimulatedCluster, workloads: readonly string[], n
     lacking: Object.fromEntries(withoutRequests.map((key) => [key, lackOf(sampleOf(key))])),
     largest: workloads
       .map((workload) => ({ workload, ...requestsOf(sampleOf(workload)) }))
-      .sort((a, b) => shareOfSmallNode(b) - shareOfSmallNode(a))
+      .sort(
+        (a, b) =>
+          shareOfSmallNode(b) - shareOfSmallNode(a) || b.memoryBytes - a.memoryBytes || b.cpuMillis - a.cpuMillis,
+      )
       .find((pod) => shareOfSmallNode(pod) > 0),
     nodeSize: smallest && asSize(capacity),
     enough: sizeFor(load, nodes.length),

@@ -2,32 +2,69 @@
 import type { SimulatedCluster } from '../../engine/cluster.ts';
 import type { Deployment, HorizontalPodAutoscaler, StatefulSet } from '../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
+import { withoutComments } from '../../model/mentions.ts';
 import { podTemplateOf } from '../../model/references.ts';
-import { settingsOf } from '../../model/workload-settings.ts';
+import { ELECTION_OFF } from '../../model/second-replica.ts';
+import { type Setting, settingsOf } from '../../model/workload-settings.ts';
 import { exclusiveClaimsOf } from './shared-volumes.ts';
 import { replicasOf } from './workloads.ts';
 
 const OF_FILES = /storage|store|upload|file_?system|media|attachment|blob|files?_(driver|provider|backend)/i;
 const DISPOSABLE = /cache|session|(^|_)logs?(_|$)|te?mp|class|(key|trust)_?store/i;
+/** These tell a broker how to store messages on its own disk. */
+const OF_BROKER = /(^|_)(nats|jetstream|kafka|rabbitmq)_/i;
 const ON_DISK = /^(local([-_]?(fs|disk|files?|storage))?|file([-_]?system)?|fs|disk)$/i;
 const SQLITE = /^(jdbc:|better-)?sqlite3?($|[:+])|\.sqlite3?$/i;
+const BUCKET = /^(?!.*(backup|export)).*(s3|gcs|minio|storage)_.*bucket(_?name)?$/i;
+const ELECTS = /leader[-_]?elect(ion)?([-_]enabled?)?(=true)?( |$)|--election-id/i;
+const ELECTS_IN_FILE = /(?<!disable[-_]?)leader[-_]?elect(ion)?(([-_.]|:\s+)enabled?)?"?\s*[:=] *"?true/i;
+
+function settingsIn(cluster: SimulatedCluster, workload: KubernetesObject): Setting[] {
+  const template = podTemplateOf(workload);
+  return template ? settingsOf(cluster, workload, template) : [];
+}
+
+/** `LOCAL_MODE=false` makes `LOCAL_MODE_STORAGE` idle. */
+function storageVariablesOf(cluster: SimulatedCluster, workload: KubernetesObject): Setting[] {
+  const all = settingsIn(cluster, workload).filter((one) => one.in === 'env' && !DISPOSABLE.test(one.name));
+  const off = all.filter(({ value }) => /^(false|no|off)$/i.test(value));
+  return all.filter(({ name }) => !off.some((mode) => name.startsWith(`${mode.name}_`)));
+}
+
+export const hasBucket = (cluster: SimulatedCluster, workload: KubernetesObject): boolean =>
+  storageVariablesOf(cluster, workload).some(({ name, value }) => BUCKET.test(name) && !/^(true|false|)$/i.test(value));
+
+/** A flag overrules a file. */
+export function electsLeader(cluster: SimulatedCluster, workload: KubernetesObject): boolean {
+  const [{ command = [], args = [], env = [] } = {}] = podTemplateOf(workload)?.spec?.containers ?? [];
+  const words = [...command, ...args, ...env.map(({ name, value }) => `${name}=${value}`)];
+  if (words.some((one) => ELECTION_OFF.test(one))) return false;
+  return (
+    words.some((one) => ELECTS.test(one)) ||
+    settingsIn(cluster, workload).some((one) => one.in === 'file' && ELECTS_IN_FILE.test(withoutComments(one.value)))
+  );
+}
+
+export const isAutoscaled = (cluster: SimulatedCluster, workload: KubernetesObject): boolean =>
+  (autoscalerOf(cluster, workload)?.spec.maxReplicas ?? 0) > 1;
 
 /** A variable that makes it keep data on its own disk, such as `STORAGE=local`. Of a URL, which may be secret, only `sqlite` is shown. */
 export function localSettingOf(cluster: SimulatedCluster, workload: KubernetesObject): string | undefined {
-  const template = podTemplateOf(workload);
-  const variables = (template ? settingsOf(cluster, workload, template) : []).filter(
-    (one) => one.in === 'env' && !DISPOSABLE.test(one.name),
-  );
+  const variables = storageVariablesOf(cluster, workload);
   const database = variables.find(({ value }) => SQLITE.test(value) && !value.includes(':memory:'));
   if (database) return `${database.name}=sqlite${database.value === 'sqlite' ? '' : '…'}`;
-  const files = variables.find(({ name, value }) => OF_FILES.test(name) && ON_DISK.test(value));
+  const files = variables.find(
+    ({ name, value }) => OF_FILES.test(name) && !OF_BROKER.test(name) && ON_DISK.test(value),
+  );
   return files && `${files.name}=${files.value}`;
 }
 
 /** The settings which suggest that its only pod must not have a second one beside it. */
 export function singletonSignsOf(cluster: SimulatedCluster, workload: KubernetesObject): string[] {
   if (replicasOf(workload) !== 1 || !/Deployment|StatefulSet/.test(workload.kind)) return [];
-  const { strategy } = (workload as Deployment).spec;
+  // A strategy is only a hint, which an autoscaler or an election disproves.
+  const isScalable = isAutoscaled(cluster, workload) || electsLeader(cluster, workload);
+  const strategy = isScalable ? undefined : (workload as Deployment).spec.strategy;
   const [claim] = exclusiveClaimsOf(cluster, workload);
   const setting = localSettingOf(cluster, workload);
   const { containers = [], hostNetwork } = podTemplateOf(workload)?.spec ?? {};
@@ -36,7 +73,7 @@ export function singletonSignsOf(cluster: SimulatedCluster, workload: Kubernetes
   return [
     hostNetwork ? 'hostNetwork: true' : hostPort ? `hostPort: ${hostPort}` : [],
     autoscalerOf(cluster, workload)?.spec.maxReplicas === 1 ? 'maxReplicas: 1' : [],
-    flags.filter((one) => /^--(enable-)?leader-elect(ion)?=false$/.test(one)),
+    flags.filter((one) => ELECTION_OFF.test(one)),
     strategy?.type === 'Recreate' ? 'strategy: Recreate' : [],
     Number.parseInt(`${strategy?.rollingUpdate?.maxSurge}`, 10) === 0 ? 'maxSurge: 0' : [],
     claim ? `accessModes: ${claim.spec?.accessModes?.[0]}` : [],

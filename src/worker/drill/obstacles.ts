@@ -1,6 +1,6 @@
 /** Which field of the manifests keeps a pod from leaving, or its replacement from starting. */
 import type { SimulatedCluster } from '../../engine/cluster.ts';
-import type { Pod, PodDisruptionBudget } from '../../model/api/generated/types.ts';
+import type { Node, Pod, PodDisruptionBudget } from '../../model/api/generated/types.ts';
 import { isBeingDeleted } from '../../model/api/object.ts';
 import { selects } from '../../model/api/selectors.ts';
 import type { Cause } from '../../model/drill.ts';
@@ -46,6 +46,20 @@ export function fieldIn(message: string, pod: Pod | undefined): Cause['field'] {
     ? 'nodeSelector'
     : field;
 }
+
+/** Whether each of these nodes has a replica that tolerates no other beside it. */
+export const areTakenBy = (replicas: readonly Pod[], nodes: readonly Node[]): boolean =>
+  nodes.length > 0 &&
+  nodes.every((node) =>
+    replicas.some(
+      ({ metadata, spec }) =>
+        spec.nodeName === node.metadata.name &&
+        spec.affinity?.podAntiAffinity?.requiredDuringSchedulingIgnoredDuringExecution?.some(
+          ({ topologyKey, labelSelector }) =>
+            topologyKey in (node.metadata.labels ?? {}) && selects(labelSelector, metadata.labels),
+        ),
+    ),
+  );
 
 /** How long a pod stays on a dead node, unless that is the default. */
 export function tolerationOf(pod: Pod | undefined): Pick<Cause, 'field' | 'tolerationSeconds'> {

@@ -5,7 +5,7 @@ import type { Container, Deployment, Pod } from '../../model/api/generated/types
 import type { KubernetesObject } from '../../model/api/object.ts';
 import type { Cause, Change, DrillRow, FailureKind, RemedyKind, Survey } from '../../model/drill.ts';
 import { isSystemKey } from '../../model/keys.ts';
-import { budgetCaseOf, isAside, obstacleTo } from '../../model/second-replica.ts';
+import { budgetCaseOf, isLeftAlone, obstacleTo } from '../../model/second-replica.ts';
 import { isFragile } from '../../model/workload-data.ts';
 import { servedPortsOf } from './causes.ts';
 import { autoscalerOf } from './intent.ts';
@@ -25,7 +25,7 @@ export function changesFor(cluster: SimulatedCluster, survey: Survey, rows: read
       const workload = pod && objectAt<Deployment>(cluster, cause.workload);
       if (!workload?.spec?.template || pod === undefined || isSystemKey(cause.workload)) continue;
       if (survey.standings[cause.workload]?.isStandIn) continue;
-      if (isAside(survey, cause.workload) && cause.why !== 'budget') continue;
+      if (isLeftAlone(survey, cause.workload) && cause.why !== 'budget') continue;
       if (cause.why === 'budget' && !/single|strict/.test(budgetCaseOf(survey, cause))) continue;
       // One of two voting members would keep answering only in the model.
       if (cause.replicas === 2 && survey.standings[cause.workload]?.quorum?.sign) continue;

@@ -48,12 +48,6 @@ const STATEFUL = anyWord(
 );
 const COORDINATOR = anyWord('scheduler beat celerybeat cron crond clock clockwork controller operator autoscaler');
 const SCHEDULES = /\bcelery\b.* (beat|--beat|-B)\b|\b(rqscheduler|schedule:work|supercronic|crond)\b/;
-const ELECTS = /leader[-_]?elect(ion)?([-_]enabled?)?(=true)?( |$)|--election-id/i;
-
-export function electsLeader(workload: KubernetesObject): boolean {
-  const [{ command = [], args = [], env = [] } = {}] = podTemplateOf(workload)?.spec?.containers ?? [];
-  return [...command, ...args, ...env.map(({ name, value }) => `${name}=${value}`)].some((one) => ELECTS.test(one));
-}
 
 export function natureOf(workload: KubernetesObject): Standing['nature'] {
   const [{ image = '', command = [], args = [] } = {}] = podTemplateOf(workload)?.spec?.containers ?? [];
@@ -63,7 +57,5 @@ export function natureOf(workload: KubernetesObject): Standing['nature'] {
   );
   if (/store|queue/.test(roleOf(workload) ?? '') || ends.some((end) => STATEFUL.test(end))) return 'stateful';
   const line = [...command, ...args].join(' ');
-  return !electsLeader(workload) && (isNamedLike(workload, COORDINATOR) || SCHEDULES.test(line))
-    ? 'singleton'
-    : undefined;
+  return isNamedLike(workload, COORDINATOR) || SCHEDULES.test(line) ? 'singleton' : undefined;
 }

@@ -32,10 +32,10 @@ import { hasOtherClasses, storageIn } from './data.ts';
 import { zoneOf } from './failures.ts';
 import { fitOf } from './fit.ts';
 import { assumeStart, unknownImages } from './images.ts';
-import { autoscalerOf, rolloutHoldOf, singletonSignsOf } from './intent.ts';
+import { electsLeader, isAutoscaled, rolloutHoldOf, singletonSignsOf } from './intent.ts';
 import { operatedIn } from './operated.ts';
 import { quorumOf } from './quorum.ts';
-import { electsLeader, isZooKeeper, looksLikeCache, looksLikeSideTool, looksLikeWorker, natureOf } from './roles.ts';
+import { isZooKeeper, looksLikeCache, looksLikeSideTool, looksLikeWorker, natureOf } from './roles.ts';
 import { sharedVolumesIn } from './shared-volumes.ts';
 import { CLUSTER_DNS, newestBreaks, startUsers, type Traffic } from './traffic.ts';
 import {
@@ -140,7 +140,7 @@ function addCalls(actor: Actor, calls: NonNullable<DrillSettings['addedCalls']>)
 }
 
 /** The workers, and any node of the control plane that the app runs on. */
-function nodesFor(cluster: SimulatedCluster, workloads: readonly string[]): Node[] {
+export function nodesFor(cluster: SimulatedCluster, workloads: readonly string[]): Node[] {
   const groups = podsByWorkload(cluster);
   const pods = workloads.flatMap((key) => (key.startsWith('DaemonSet/') ? [] : (groups.get(key) ?? [])));
   const used = new Set(pods.map(({ spec }) => spec.nodeName));
@@ -275,11 +275,11 @@ function standingsOf(cluster: SimulatedCluster, workloads: readonly string[], tr
     isStandIn: isAssumed(workload),
     admits: hookedBy(key, true),
     bypassed: hookedBy(key, false),
-    chartLimit: limits.get(key),
+    chartLimit: isAutoscaled(cluster, workload) ? undefined : limits.get(key),
     chartValues: chartValuesOf(workload),
     quorum: quorumOf(cluster, workload),
-    isAutoscaled: autoscalerOf(cluster, workload) !== undefined,
-    electsLeader: electsLeader(workload),
+    isAutoscaled: isAutoscaled(cluster, workload),
+    electsLeader: electsLeader(cluster, workload),
     isSticky: sticky.some((service) => serves(keyIn(service), key)),
     rolloutHold: rolloutHoldOf(workload),
   });

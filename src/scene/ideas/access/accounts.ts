@@ -87,9 +87,16 @@ export function accountsIn(sheet: Sheet, namespace: string): Account[] {
       const privileged = users.flatMap((one) =>
         privilegesOf(podTemplateOf(one) as Pod).length > 0 ? one.metadata.name : [],
       );
+      const causes = [...new Set(users.flatMap((one) => privilegesOf(podTemplateOf(one) as Pod)))];
       const onNode: Grant[] =
         privileged.length > 0
-          ? [{ danger: 'wide', where: TEXT.places.node, what: TEXT.privileged(someOf(privileged, 2)) }]
+          ? [
+              {
+                danger: 'wide',
+                where: TEXT.places.node,
+                what: TEXT.privileged(someOf(privileged, 2), someOf(causes, 1)),
+              },
+            ]
           : [];
       return {
         key,

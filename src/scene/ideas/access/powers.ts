@@ -108,7 +108,7 @@ export function drawPowers(sheet: Sheet, namespace: string): void {
       { align: 'end', label: TEXT.nextPage },
     );
   const hint = sheet.isStill ? TEXT.restPowers : TEXT.tryAccount;
-  const risky = accounts.filter(({ isRisky }) => isRisky).length;
+  const risky = accounts.filter(({ isRisky, isPrivileged }) => isRisky || isPrivileged).length;
   if (accounts.some(({ grants }) => grants.length === 0)) sheet.say(TEXT.leadIdle);
   else
     sheet.say(

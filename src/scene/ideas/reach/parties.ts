@@ -3,6 +3,7 @@ import type { NetworkPolicy, Pod } from '../../../model/api/generated/types.ts';
 import { passes, policiesOf } from '../../../model/network-policies.ts';
 import { storeOf } from '../../../model/object-store.ts';
 import { DNS, type Passage, type Reach } from '../../../model/pictures/reach.ts';
+import { podTemplateOf } from '../../../model/references.ts';
 import { selectsLabels } from '../../../model/relations.ts';
 import { type App, keyOfObject } from '../../apps.ts';
 import type { Sheet } from '../kit/sheet.ts';
@@ -46,6 +47,22 @@ export const idleJobsOf = ({ apps }: Sheet): End[] =>
     const isIdle = app.object.kind.endsWith('Job') && app.pods.length === 0 && !app.isSystem;
     return isIdle ? { app, key: app.key, name, namespace } : [];
   });
+
+/** The Jobs that no policy can tell apart, and that make the same calls. */
+export function alikeAmong({ state }: Sheet, jobs: readonly End[], callsOf: (job: End) => unknown): End[][] {
+  const rules = JSON.stringify((storeOf(state).list('NetworkPolicy') as NetworkPolicy[]).map(({ spec }) => spec));
+  const groups = new Map<string, End[]>();
+  for (const job of jobs) {
+    const { metadata, spec } = job.pod ?? (job.app && podTemplateOf(job.app.object)) ?? {};
+    // A value that no policy names is as good as any other.
+    const labels = Object.entries(metadata?.labels ?? {}).flatMap(([key, value]) =>
+      rules.includes(`"${key}"`) ? `${key}=${rules.includes(`"${value}"`) ? value : '*'}` : [],
+    );
+    const id = JSON.stringify([job.namespace, spec?.hostNetwork, labels.sort(), callsOf(job)]);
+    groups.set(id, [...(groups.get(id) ?? []), job]);
+  }
+  return [...groups.values()];
+}
 
 export const wallOf = (
   { state }: Sheet,

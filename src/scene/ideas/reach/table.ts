@@ -21,10 +21,22 @@ import { connect, TRIAL } from './acts.ts';
 import { addBlankCell, addCell, addKey, type Look, lookOf } from './cells.ts';
 import { addHeads, LEVEL_HEADS, roomForSlanted } from './heads.ts';
 import { fromInternet, openPortsOf, outsidersFor } from './outside.ts';
-import { type End, idleJobsOf, isBlocked, listed, type Pair, type Party, pairOf, wallOf } from './parties.ts';
+import {
+  alikeAmong,
+  type End,
+  idleJobsOf,
+  isBlocked,
+  listed,
+  type Pair,
+  type Party,
+  pairOf,
+  wallOf,
+} from './parties.ts';
 import { TEXT } from './text.ts';
 
 const [LEAST_CELL, WIDEST_CELL] = [36, 150];
+/** If more Jobs have the same row, they share one. */
+const MOST_ALIKE = 3;
 
 export function drawTable(sheet: Sheet, target: Party, parties: readonly Party[]): void {
   const isNear = ({ namespace }: Party): number => Number(namespace === target.namespace);
@@ -38,13 +50,20 @@ export function drawTable(sheet: Sheet, target: Party, parties: readonly Party[]
     ...(hasEgress ? [{ key: DNS, name: 'DNS' }] : []),
     ...(hasEgress || outsiders.length > 0 ? [{ key: INTERNET, name: TEXT.internet }] : []),
   ];
+  const needed = neededIn(sheet);
+  const jobs = alikeAmong(sheet, [...senders.filter((one) => !servers.includes(one)), ...idleJobsOf(sheet)], (job) =>
+    servers.map(({ app }) => needed.has(callId(job.app?.key ?? '', app.key))),
+  );
+  const folded = new Map(jobs.filter(({ length }) => length > MOST_ALIKE).map((group) => [group[0], group.length]));
   const callers: End[] = [
-    ...new Set([...servers, ...senders]),
-    ...idleJobsOf(sheet),
+    ...servers,
+    ...jobs.flatMap((group) => (folded.has(group[0]) ? group.slice(0, 1) : group)),
     ...outsiders.map(({ key, name }) => ({ key, name })),
   ];
   const nameOf = ({ name, namespace = target.namespace, hasTwin }: End): string =>
     namespace === target.namespace || (name.startsWith(namespace) && !hasTwin) ? name : `${name}.${namespace}`;
+  const labelOf = (from: End): string =>
+    folded.has(from) ? TEXT.jobsLike(folded.get(from) as number, nameOf(from)) : nameOf(from);
   // The rows have the whole names.
   const names = senders.map(nameOf);
   const prefix = sharedPrefixOf(names);
@@ -53,7 +72,7 @@ export function drawTable(sheet: Sheet, target: Party, parties: readonly Party[]
     sheet.by(280, 186),
     sheet.isStill && !sheet.choice('cell') ? sheet.by(62, 116) : sheet.by(116, 202),
   ];
-  const wanted = Math.max(usual, widestOf(callers.map(nameOf)) + 76);
+  const wanted = Math.max(usual, widestOf(callers.map(labelOf)) + 76);
   const level = widestOf(receivers.map(headOf)) + 10;
   const isSlanted = level > Math.min(WIDEST_CELL, (sheet.width - wanted - 8) / receivers.length);
   const { top, overhang } = isSlanted ? roomForSlanted(sheet, receivers.map(headOf), LEAST_CELL) : LEVEL_HEADS;
@@ -93,7 +112,6 @@ export function drawTable(sheet: Sheet, target: Party, parties: readonly Party[]
   sheet.add('corner', text(point(area.x - 14, top - 16), TEXT.from, { width: 170, align: 'end', colour: SOFT }));
   addHeads(sheet, columns.map(headOf), area, width, isSlanted);
   const openPorts = openPortsOf(sheet, servers);
-  const needed = neededIn(sheet);
   const pairs = rows.flatMap((from, i) => {
     const y = area.y + (i + 0.5) * height;
     const size = Math.min(52, height - 6);
@@ -102,7 +120,7 @@ export function drawTable(sheet: Sheet, target: Party, parties: readonly Party[]
       from.app
         ? tile(point(8 + size / 2, y), size, appTile(from.app))
         : glyph(point(8 + size / 2, y), from.key === INTERNET ? GLYPHS.globe : GLYPHS.plug, 24, INK),
-      text(point(size + 18, y), nameOf(from), {
+      text(point(size + 18, y), labelOf(from), {
         width: area.x - size - 22,
         align: 'start',
         isBold: true,
@@ -110,8 +128,8 @@ export function drawTable(sheet: Sheet, target: Party, parties: readonly Party[]
       }),
     ];
     sheet.add(`from/${key}`, head, {
-      label: nameOf(from),
-      tooltip: nameOf(from),
+      label: labelOf(from),
+      tooltip: labelOf(from),
       ...(from.app && { selects: { type: 'object', key } }),
     });
     return columns.flatMap((to, j) => {
@@ -129,7 +147,7 @@ export function drawTable(sheet: Sheet, target: Party, parties: readonly Party[]
       const look = lookOf(
         pair,
         isCalled || to.key === DNS,
-        pair.passage.open.every((port) => openPorts.get(to.key)?.includes(port)),
+        to.key === INTERNET || pair.passage.open.every((port) => openPorts.get(to.key)?.includes(port)),
       );
       const hasArrow = isCalled && (look === 'open' || look === 'allowed');
       addCell(sheet, id, cell, pair, look, hasArrow);

@@ -138,7 +138,7 @@ function Report({ state, progress }: { readonly state: DrillState; readonly prog
             </Button>
           )}
           <CopyButton label={PAGE.copyMarkdown} text={asMarkdown(progress, [], missing)} file="drill.md" />
-          <code>npx kube-orrery drill ./k8s</code>
+          <code>npx kube-orrery drill PATH</code>
         </div>
       )}
       <Fates report={progress} say={say} />

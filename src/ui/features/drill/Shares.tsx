@@ -1,5 +1,6 @@
 import type { ReactNode } from 'react';
 import type { Topic } from '../../../export/drill/verdict.ts';
+import type { Answer } from '../../../export/drill/words.ts';
 import type { DrillReport } from '../../../model/drill.ts';
 import { isRisk } from '../../../model/pictures/access.ts';
 import { PAGE } from './text.ts';
@@ -9,7 +10,13 @@ const UNITS = { cpuMillis: 1000, memoryBytes: 2 ** 30 };
 
 type Share = readonly [of: keyof typeof PAGE.shares, part: number, all: number];
 
-function sharesOf(topic: Topic, { survey, exposure }: DrillReport): Share[] {
+interface SharesProps {
+  readonly topic: Topic;
+  readonly tone: Answer['tone'];
+  readonly report: DrillReport;
+}
+
+function sharesOf({ topic, tone, report: { survey, exposure } }: SharesProps): Share[] {
   const { fit, workloads, storage } = survey;
   switch (topic) {
     case 'fit':
@@ -18,7 +25,11 @@ function sharesOf(topic: Topic, { survey, exposure }: DrillReport): Share[] {
       return (['cpuMillis', 'memoryBytes'] as const).flatMap((of): Share[] => {
         const wanted = fit.requested[of] + fit.operated[of];
         const shown = (amount: number): number => +(amount / UNITS[of]).toPrecision(3);
-        return wanted > 0 ? [[of, shown(wanted), shown(wanted + fit.small.left[of])]] : [];
+        if (wanted === 0) return [];
+        // The tick is then for the drilled nodes, so the bars must be too.
+        if (tone === 'good' && fit.onSmallNodes === 'no')
+          return [[`${of}Here`, shown(wanted), shown(fit.available[of])]];
+        return [[of, shown(wanted), shown(wanted + fit.small.left[of])]];
       });
     case 'data': {
       const stores = storage.filter(
@@ -38,9 +49,9 @@ function sharesOf(topic: Topic, { survey, exposure }: DrillReport): Share[] {
   }
 }
 
-/** How much of the app an answer concerns, or how much of the small nodes it requests. */
-export function Shares({ topic, report }: { readonly topic: Topic; readonly report: DrillReport }): ReactNode {
-  return sharesOf(topic, report)
+/** How much of the app an answer concerns, or how much of the nodes it requests. */
+export function Shares(props: SharesProps): ReactNode {
+  return sharesOf(props)
     .filter(([, , all]) => all > 0)
     .map(([of, part, all]) => (
       <p key={of}>

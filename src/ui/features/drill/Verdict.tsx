@@ -85,7 +85,7 @@ export function Verdict({ report, say }: { readonly report: DrillReport; readonl
               <dd className={styles.chart}>
                 {worst && <Strip row={worst} survey={survey} />}
                 {worst && <Axis />}
-                <Shares {...{ topic, report }} />
+                <Shares {...{ topic, tone, report }} />
               </dd>
               <dd>
                 <Words answer={answer} />
