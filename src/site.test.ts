@@ -3,8 +3,8 @@ import { once } from 'node:events';
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { addressesOf, serve } from '../bin/serve.mjs';
-import { type ManualPage, manualPages, partsOf } from '../scripts/site/contents.ts';
-import { withSiteLinks } from '../scripts/site/markdown.ts';
+import { homeHeadings, type ManualPage, manualPages, partsOf } from '../scripts/site/contents.ts';
+import { repositoryPage, withSiteLinks } from '../scripts/site/markdown.ts';
 import { announcePages, siteAddress } from '../scripts/site/previews.ts';
 import { IDEAS } from './model/view-addresses.ts';
 import { folderWith } from './server/commands/test-command.ts';
@@ -37,12 +37,27 @@ it('the contents have every page but the home page and the decisions', () => {
 
 it.each([
   ['<a href="../../SECURITY.md#a">b</a>', '<a href="../SECURITY.html#a">b</a>'],
-  ['<a href="site:learn/index.html?a#b">b</a>', '<a href="../../learn/index.html?a#b">b</a>'],
+  ['<a href="site:learn/index.html?a#b">b</a>', '<a href="../../learn/index.html?a#b" target="_blank">b</a>'],
   ['<a href="../../src/main.tsx"><code>b</code></a>', '<code>b</code>'],
   ['<a href="https://example.org/a.md">b</a>', '<a href="https://example.org/a.md">b</a>'],
   ['<img alt="" src="../images/a.png">', '<img alt="" src="../images/a.png">'],
 ])('%s becomes %s', (written, shown) => {
   expect(withSiteLinks(written, page('docs/a/x.md'), [page('SECURITY.md')])).toBe(shown);
+});
+
+it.each([
+  [undefined, 'b'],
+  [{ url: 'git+https://example.org/a/b.git' }, '<a href="https://example.org/a/b">b</a>'],
+  ['https://example.org/a/b', '<a href="https://example.org/a/b">b</a>'],
+  ['git@example.org:a/b.git', 'b'],
+])('with the repository %j, a link to the root folder becomes %s', (repository, shown) => {
+  expect(withSiteLinks('<a href="../">b</a>', page('docs/index.md'), [], repositoryPage(repository))).toBe(shown);
+});
+
+it('the contents have the sections of the home page', () => {
+  expect(homeHeadings(manualPages())).toEqual(
+    expect.arrayContaining(['Installing Orrery', 'Troubleshooting', 'Glossary', 'Licence']),
+  );
 });
 
 it('a lesson gets its own picture, and with an address the site gets a sitemap', () => {

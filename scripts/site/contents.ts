@@ -46,6 +46,10 @@ function inOrderOf(index: ManualPage | undefined, pages: readonly ManualPage[]):
   return pages.toSorted((one, other) => order.indexOf(one.source) - order.indexOf(other.source));
 }
 
+/** The sections of the home page concern every reader, so the contents list them too. */
+export const homeHeadings = (pages: readonly ManualPage[]): string[] =>
+  pages.find(({ source }) => source === HOME)?.text.match(/(?<=^## ).+/gm) ?? [];
+
 const folderOf = ({ source }: ManualPage): string =>
   BESIDE_DOCS.includes(source) ? 'docs/contributors' : posix.dirname(source);
 

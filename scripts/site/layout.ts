@@ -2,7 +2,7 @@
 import { escaped } from '../../src/server/figures/element.ts';
 import { CONTENT_SECURITY_POLICY } from '../policy.ts';
 import { HOME, type ManualPage, type ManualPart } from './contents.ts';
-import { wayFrom } from './markdown.ts';
+import { anchorOf, wayFrom } from './markdown.ts';
 import type { PageSection } from './sections.ts';
 
 export interface Rendered {
@@ -20,7 +20,11 @@ const icon = (path: string): string => `<svg viewBox="0 0 24 24" aria-hidden="tr
 export const partOf = (page: ManualPage, parts: readonly ManualPart[]): ManualPart | undefined =>
   parts.find(({ folder, pages }) => pages.includes(page) || page.source.startsWith(`${folder}/`));
 
-export function layoutOf({ page, html, description, sections }: Rendered, parts: readonly ManualPart[]): string {
+export function layoutOf(
+  { page, html, description, sections }: Rendered,
+  parts: readonly ManualPart[],
+  topics: readonly string[],
+): string {
   const to = (address: string): string => wayFrom(page, address);
   const own = partOf(page, parts);
   const linkTo = (other: ManualPage, { name }: ManualPart): string =>
@@ -28,6 +32,9 @@ export function layoutOf({ page, html, description, sections }: Rendered, parts:
   const contents = parts.map(
     (part) =>
       `<details${part === own ? ' open' : ''}><summary>${part.name}</summary><ul>${part.pages.map((one) => linkTo(one, part)).join('')}</ul></details>`,
+  );
+  const general = topics.map(
+    (topic) => `<li><a href="${to('index.html')}#${anchorOf(topic)}">${escaped(topic)}</a></li>`,
   );
   const headings = sections
     .filter(({ level }) => level > 1)
@@ -55,6 +62,7 @@ export function layoutOf({ page, html, description, sections }: Rendered, parts:
 <button type="button" id="open-search" aria-label="Search">${icon('M11 4a7 7 0 1 0 0 14a7 7 0 0 0 0-14M16 16l5 5')}<span>Search</span><kbd>/</kbd></button>
 <button type="button" id="theme" aria-label="Dark theme">${icon('M12 3a6.4 6.4 0 0 0 9 9a9 9 0 1 1-9-9')}</button></header>
 <div class="columns"><nav id="contents" popover aria-label="Contents">${contents.join('\n')}
+<details open><summary>For everyone</summary><ul>${general.join('')}</ul></details>
 <p><a href="${to('../learn/index.html')}">Learn</a><a href="${to('../figures/index.html')}">Figures</a></p></nav>
 <main id="text">${own && place !== 0 ? `<p class="part">${own.name}</p>` : ''}
 ${html}${neighbours && `<nav class="neighbours" aria-label="More in this part">${neighbours}</nav>`}</main>

@@ -1,20 +1,22 @@
 /** Builds the manual from docs/ with Eleventy. */
-import { rmSync, writeFileSync } from 'node:fs';
+import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { posix, resolve } from 'node:path';
 import Eleventy, { type Configuration } from '@11ty/eleventy';
 import type { PluginSimple } from 'markdown-it';
 import { build } from 'vite';
 import type { SearchSection } from '../../src/ui/pages/manual/search.ts';
 import { collectLicences, writeLicences } from '../licences.mjs';
-import { type ManualPage, manualPages, partsOf } from './contents.ts';
+import { homeHeadings, type ManualPage, manualPages, partsOf } from './contents.ts';
 import { layoutOf, partOf, type Rendered } from './layout.ts';
-import { manualRules, withSiteLinks } from './markdown.ts';
+import { manualRules, repositoryPage, withSiteLinks } from './markdown.ts';
 import { readPage } from './sections.ts';
 
 /** `figures` is `kube-orrery/markdown-it`. */
 export async function writeManual(outDir: string, figures: PluginSimple): Promise<void> {
   const pages = manualPages();
   const parts = partsOf(pages);
+  const repository = repositoryPage(JSON.parse(readFileSync('package.json', 'utf8')).repository);
+  const topics = homeHeadings(pages);
   const rendered = new Map<ManualPage, Rendered>();
   const config = (eleventy: Configuration): void => {
     // The pages have no front matter and some are outside docs/, so each is handed over with its address.
@@ -27,10 +29,10 @@ export async function writeManual(outDir: string, figures: PluginSimple): Promis
     eleventy.addTransform('layout', function (content) {
       const page = pages.find(({ address }) => posix.join(outDir, address) === posix.normalize(this.page.outputPath));
       if (page === undefined) return content;
-      const html = withSiteLinks(content, page, pages);
+      const html = withSiteLinks(content, page, pages, repository);
       const whole = { page, html, ...readPage(html) };
       rendered.set(page, whole);
-      return layoutOf(whole, parts);
+      return layoutOf(whole, parts, topics);
     });
   };
   rmSync(outDir, { recursive: true, force: true });

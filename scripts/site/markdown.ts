@@ -64,13 +64,28 @@ export function manualRules(md: MarkdownIt): void {
 export const wayFrom = ({ address }: ManualPage, to: string): string =>
   posix.relative(posix.dirname(`/manual/${address}`), posix.join('/manual', to));
 
-/** Makes the links of a page relative to its place on the site. A link to a file that the site lacks becomes text. */
-export function withSiteLinks(html: string, page: ManualPage, pages: readonly ManualPage[]): string {
+/** The web page of package.json's `repository`, once an owner has filled it in. */
+export function repositoryPage(repository?: string | { readonly url?: string }): string | undefined {
+  const url = typeof repository === 'string' ? repository : repository?.url;
+  return /^(?:git\+)?(https:\/\/[^\s"@]+?)(?:\.git)?$/.exec(url ?? '')?.[1];
+}
+
+/**
+ * Makes the links of a page relative to its place on the site. A link to a file that the site lacks becomes text, and
+ * one to the root folder leads to `repository`. A `site:` link opens a new tab, so that the instructions stay open.
+ */
+export function withSiteLinks(
+  html: string,
+  page: ManualPage,
+  pages: readonly ManualPage[],
+  repository?: string,
+): string {
   const addressOf = (link: string): string | undefined => {
     if (link.startsWith('site:')) return wayFrom(page, '..').concat('/', link.slice('site:'.length));
     if (/^([a-z]+:|#)/.test(link)) return link;
     const [path = '', anchor] = link.split('#');
     const target = targetOf(page, path);
+    if (target === './') return repository;
     if (target === 'README.md') return wayFrom(page, 'index.html');
     const address = pages.find(({ source }) => source === target)?.address ?? /^docs\/(.*\.\w+)$/.exec(target)?.[1];
     return address && `${wayFrom(page, address)}${anchor ? `#${anchor}` : ''}`;
@@ -78,7 +93,8 @@ export function withSiteLinks(html: string, page: ManualPage, pages: readonly Ma
   return html
     .replace(/<a href="([^"]*)"(.*?)<\/a>/gs, (_, link: string, rest: string) => {
       const address = addressOf(link);
-      return address ? `<a href="${address}"${rest}</a>` : rest.slice(rest.indexOf('>') + 1);
+      const tab = link.startsWith('site:') ? ' target="_blank"' : '';
+      return address ? `<a href="${address}"${tab}${rest}</a>` : rest.slice(rest.indexOf('>') + 1);
     })
     .replace(/(<(?:img|source) [^>]*?\bsrc(?:set)?=")([^"]*)/g, (_, start, link) => start + (addressOf(link) ?? link));
 }
