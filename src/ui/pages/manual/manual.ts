@@ -18,6 +18,9 @@ showTheme(document.documentElement, theme);
 addEventListener('DOMContentLoaded', () => {
   offerThemes(document.getElementById('theme') as HTMLElement);
   offerSearch(document.getElementById('search') as HTMLDialogElement, HOME);
+  // On a phone, the contents would go on covering a section of the same page.
+  for (const link of document.querySelectorAll('#contents a'))
+    link.addEventListener('click', () => link.closest<HTMLElement>(':popover-open')?.hidePopover());
   for (const heading of document.querySelectorAll('main :is(h2, h3)[id]'))
     heading.append(Object.assign(document.createElement('a'), { href: `#${heading.id}`, ariaLabel: 'Link to here' }));
   // A page on plain http has no clipboard.
