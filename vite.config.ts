@@ -8,7 +8,7 @@ import { CLASSIC, offlineFiles, withoutCors } from './scripts/classic-scripts.ts
 import { compiledMessages, languageScripts } from './scripts/compiled-messages.ts';
 import { embedStills } from './scripts/embed-stills.ts';
 import { ENGINE_SCRIPTS } from './scripts/engine-parts.ts';
-import { chunkFileName, compileHints, firstLoadChunks } from './scripts/first-load-chunks.ts';
+import { assetFileName, chunkFileName, compileHints, firstLoadChunks } from './scripts/first-load-chunks.ts';
 import { learnPages } from './scripts/learn-pages.ts';
 import { lessonFiles } from './scripts/lesson-files.ts';
 import { collectLicences, writeLicences } from './scripts/licences.mjs';
@@ -115,7 +115,7 @@ export default defineConfig(({ command }) => ({
               page('learn/index.html'),
               page('src/ui/pages/visit/start.tsx'),
             ],
-            output: { codeSplitting: firstLoadChunks(), chunkFileNames: chunkFileName },
+            output: { codeSplitting: firstLoadChunks(), chunkFileNames: chunkFileName, assetFileNames: assetFileName },
           },
         },
       },

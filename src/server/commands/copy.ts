@@ -23,7 +23,7 @@ export function copySite(folder: string, from: string = builtSite()): string | u
       return `${folder} has other files, which would be overwritten. Name a new folder, such as ${join(folder, 'orrery')}.`;
     // The scripts of an earlier version have other names, and would pile up.
     const assets = isEarlierCopy && existsSync(join(folder, 'assets')) ? readdirSync(join(folder, 'assets')) : [];
-    for (const file of assets.filter((name) => /(-[\w-]{6,8}|^s\.[\w-]{6,7})\.(js|css|woff2)$/.test(name)))
+    for (const file of assets.filter((name) => /(-[\w-]{7,8}|^s\.[\w-]{7})\.(js|css|woff2)$/.test(name)))
       rmSync(join(folder, 'assets', file));
     // What another version has recorded may no longer be what the engine does.
     if (isEarlierCopy && engineIn(folder) !== engineIn(from))
