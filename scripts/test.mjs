@@ -7,8 +7,7 @@ import { once } from 'node:events';
 const suite = process.argv[2] === 'long' ? 'long' : 'short';
 
 const SHORT = [
-  { name: 'check:types' },
-  { name: 'check:style' },
+  { name: 'check:types', beside: 'check:style' },
   { name: 'test:unit', beside: 'build' },
   { name: 'size', needs: 'build' },
   { name: 'test:e2e', needs: 'build' },

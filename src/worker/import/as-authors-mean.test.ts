@@ -91,3 +91,9 @@ it('names the databases that a chart has turned off, and does not take localhost
     { name: 'redis', isOff: true, enabledBy: 'redis.enabled' },
   ]);
 });
+
+it('lends a parent chart the image of a dependency that is not there', () => {
+  const client = deployment('client', '', '', '{{ .Values.redis.image.repository }}:{{ .Values.redis.image.tag }}');
+  const { cluster } = imported(chart('shop', client, 'dependencies: [{name: redis, version: 1.0.0}]'));
+  expect(JSON.stringify(cluster.get('Deployment', 'default', 'client'))).toContain('"image":"redis:latest"');
+});

@@ -1,7 +1,6 @@
 /** From a repository and the user's choice to the acts that deploy it. */
 
-import type { SimulatedCluster } from '../../engine/cluster.ts';
-import { requirePartsOfApps } from '../../engine/kernel/parts-of-apps.ts';
+import { requirePartsOfApps, type SimulatedCluster } from '../../engine/cluster.ts';
 import type { Act } from '../../model/act.ts';
 import { annotating } from '../../model/annotating.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';

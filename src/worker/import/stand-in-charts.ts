@@ -129,9 +129,20 @@ spec:
   const other = hasLibrary
     ? '{{ include "orrery.all" . }}'
     : `# Orrery's stand-in without objects: {{ .Chart.Name }}\n`;
+  const defaults = defaultsFor(alias, port, templates);
+  // A parent may run the server's image for its client programs.
+  const isBorrowed = image !== undefined && templates.includes(`.Values.${alias}.image`);
+  const ownImage = {
+    registry: 'docker.io',
+    repository: isBitnami ? `bitnami/${kind}` : image?.split(':')[0],
+    tag: 'latest',
+  };
   const files = {
     'Chart.yaml': goYaml({ apiVersion: 'v2', name, description, version }),
-    'values.yaml': goYaml(defaultsFor(alias, port, templates)),
+    'values.yaml': goYaml({
+      ...defaults,
+      ...(isBorrowed && { image: { ...fieldsAt(defaults, 'image'), ...ownImage } }),
+    }),
     'templates/_helpers.tpl': bodies.map(([one, body]) => `{{- define "${one}" -}}${body}{{- end -}}\n`).join(''),
     ...(hasLibrary && { 'templates/_library.tpl': libraryTemplates(version, repository) }),
     ...(name !== 'common' && { 'templates/server.yaml': image ? server : other }),
