@@ -84,7 +84,7 @@ export function drawFlows(sheet: Sheet, all: readonly Flow[]): void {
         colour: SOFT,
       }),
     );
-  sheet.say(TEXT.leadTable(flows.length - blocked, flows.length));
+  sheet.say(TEXT.leadFlows(flows.length - blocked, flows.length));
 }
 
 function addEnd(sheet: Sheet, end: End, area: Rect, hasNamespace: boolean): void {
