@@ -65,7 +65,6 @@ export { randomFault } from './inputs/faults/chaos.ts';
 export { type Choice, choicesUpTo } from './kernel/choices.ts';
 export type { Moment } from './kernel/moment.ts';
 export type { PackedSnapshot as Snapshot } from './kernel/pack.ts';
-export { requirePartsOfApps } from './kernel/parts-of-apps.ts';
 export { hash32, mix } from './kernel/random.ts';
 export { nearestTick } from './kernel/time.ts';
 export { failedCommands } from './observe/refused-objects.ts';

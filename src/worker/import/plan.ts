@@ -1,6 +1,6 @@
 /** From a repository and the user's choice to the acts that deploy it. */
 
-import { requirePartsOfApps, type SimulatedCluster } from '../../engine/cluster.ts';
+import type { SimulatedCluster } from '../../engine/cluster.ts';
 import type { Act } from '../../model/act.ts';
 import { annotating } from '../../model/annotating.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
@@ -32,6 +32,7 @@ import { gateways, ingressController, metrics } from './needs-add-ons.ts';
 import { undeclaredPorts } from './needs-ports.ts';
 import { claims, storageClasses, volumes } from './needs-storage.ts';
 import { inCurrentVersions } from './old-versions.ts';
+import { requirePartsOfApps } from './parts-of-apps.ts';
 import { type Ranked, ranked, restOf } from './rank.ts';
 import { standInsFor } from './remote-charts.ts';
 import { scripts } from './scripts.ts';

@@ -1,6 +1,7 @@
-import { type PartName, part } from './parts.ts';
+import { type PartName, part } from '../../engine/kernel/parts.ts';
 
-const PARTS_OF_APPS: readonly PartName[] = [
+/** Most of these are declared deep in the engine, where the worker's types do not reach. */
+const PARTS_OF_APPS = [
   'kustomize',
   'terminal',
   'helm',
@@ -17,7 +18,7 @@ const PARTS_OF_APPS: readonly PartName[] = [
   'full-api',
   'node-files',
   'workshop-images',
-];
+] as readonly PartName[];
 
 /** Work that misses a part starts again, so an import asks at its very beginning for those that real apps tend to need. */
 export function requirePartsOfApps(): void {
