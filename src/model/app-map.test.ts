@@ -382,3 +382,13 @@ it('takes Spring Boot Admin for a tool, but not every admin', () => {
   const roles = ['boot-admin', 'shop-admin'].map((name) => roleOf(app(name)[0] as KubernetesObject));
   expect(roles).toEqual(['tool', undefined]);
 });
+
+it('finds no outside host in an XML comment or in SQL', () => {
+  const data = {
+    'a.xml': '<!-- as\n old.acme.com:81\n--> <a>pay.acme.com:82</a>',
+    'b.sql': "comment 'as 10.9.0.9:90'",
+  };
+  const files = { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'f', namespace: 'default' }, data };
+  const mounting = { volumes: [{ name: 'f', configMap: { name: 'f' } }], container: { volumeMounts: [{ name: 'f' }] } };
+  expect(targetsOf(mounting, [files])).toEqual(['outside pay.acme.com:82']);
+});

@@ -46,8 +46,9 @@ export const outsideHostsOf = remembered((store, workload): OutsideHost[] => {
     if (INSIDE.test(host) || serviceNamed(store, host, workload.metadata.namespace ?? 'default')) continue;
     const [setting = ''] = source.text.split(/[=:]/);
     const isHost = DOMAIN.test(host) || ADDRESS.test(host);
-    // A file is full of links to documentation.
-    const isLink = source.in === 'file' && port === undefined && (scheme === undefined || scheme.startsWith('http'));
+    // A file is full of links to documentation, and some hold no settings at all.
+    const isWeb = port === undefined && (scheme === undefined || scheme.startsWith('http'));
+    const isLink = source.in === 'file' && (isWeb || /\.(sql|md|html)$/.test(setting));
     const isCalled = (): boolean =>
       !saysOwnAddress({ host, source }) &&
       (keepsData({ host, source }) || !host.includes('example') || !isOwn(host)) &&

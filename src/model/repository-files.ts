@@ -35,7 +35,7 @@ export function resolved(folder: string, path: string): string {
   return names.join('/') || '.';
 }
 
-/** A chart at the top of a repository may share it with source code. */
+/** A chart at the top of a repository may share it with source code. Its other folders are read if a template names them. */
 const OF_CHART = /^(templates|charts|crds|files|conf[a-z]*|scripts|dashboards)\/|^[^/]*$/;
 const PICTURE_NAME = /\.(png|jpe?g|gif|ico|svg|pdf|mp4)$/i;
 
@@ -58,9 +58,11 @@ export function pathsToRead(paths: readonly string[], read: Readonly<Record<stri
   );
   const stems = new Set<string | undefined>([...words].map(stemOf));
   const including = charts.length > 0 ? Object.values(read).filter((text) => text.includes('.Files.')) : [];
+  const included = new Set<string | undefined>(including.flatMap((text) => text.match(/(?<=")[\w.-]+(?=\/)/g) ?? []));
   const isWanted = (path: string): boolean => {
     if (words.has(baseNameOf(path)) || stems.has(stemOfExample(path))) return true;
-    const isOfChart = (chart: string): boolean => (chart === '.' ? OF_CHART.test(path) : isWithin(path, chart));
+    const isOfChart = (chart: string): boolean =>
+      chart === '.' ? OF_CHART.test(path) || included.has(path.split('/')[0]) : isWithin(path, chart);
     if (charts.some(isOfChart))
       return !PICTURE_NAME.test(path) || including.some((text) => text.includes(baseNameOf(path)));
     if (NOT_DEPLOYED.test(path)) return false;

@@ -97,3 +97,8 @@ it('lends a parent chart the image of a dependency that is not there', () => {
   const { cluster } = imported(chart('shop', client, 'dependencies: [{name: redis, version: 1.0.0}]'));
   expect(JSON.stringify(cluster.get('Deployment', 'default', 'client'))).toContain('"image":"redis:latest"');
 });
+
+it('reads any folder that a chart at the top includes, but not the source code beside it', () => {
+  const read = { 'Chart.yaml': 'name: shop', 'templates/a.yaml': '{{ .Files.Get "agent/conf/a.toml" }}' };
+  expect(pathsToRead([...Object.keys(read), 'agent/conf/a.toml', 'cmd/main.go'], read)).toEqual(['agent/conf/a.toml']);
+});

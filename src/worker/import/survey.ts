@@ -43,7 +43,7 @@ export const NAMED = '-';
 
 /** Folders whose content is seldom the app itself. */
 export const ASIDE =
-  /(^|[/_.-])(tests?|testdata\d*|testing|e2e|fixtures?|examples?|samples?|docs?|hack|extras?|contrib|third[_-]party|devbox|ci|archived?|old|deprecated|legacy|experimental|tilt|debug|devcontainer|benchmarks?|tutorials?)([/_.-]|$)|^\.git(hub|lab)\//i;
+  /(^|[/_.-])(tests?|testdata\d*|testing|e2e|fixtures?|fakes?(?=\/)|examples?|samples?|docs?|hack|extras?|contrib|third[_-]party|devbox|ci|archived?|old|deprecated|legacy|experimental|tilt|debug|devcontainer|benchmarks?|tutorials?)([/_.-]|$)|^\.git(hub|lab)\//i;
 
 /** For work on the app, and not what its users run. */
 export const DEVELOPMENT = /(^|[/_.-])(dev|development|local|kind|minikube)([/_.-]|$)/i;
