@@ -50,6 +50,8 @@ export const LONG: readonly string[] = [
   'src/headless/drill-causes.test.ts',
   'src/headless/drill-exposure.test.ts',
   'src/headless/lesson-pictures.test.ts',
+  'src/figures/compositions.test.ts',
+  'src/worker/teaching/shortcuts.test.ts',
   'src/figures/film.test.ts',
   'src/figures/gallery.test.ts',
   'src/figures/copied.test.ts',
