@@ -1,6 +1,7 @@
 import { Compartment, StateEffect, type Text } from '@codemirror/state';
 import { Decoration, EditorView } from '@codemirror/view';
 import { scrollToLineAt } from './scroll.ts';
+import { shifted } from './yaml-tree.ts';
 
 const marking = new Compartment();
 const MARKED = Decoration.line({ class: 'marked' });
@@ -38,8 +39,10 @@ export function pasteBelow(view: EditorView, text: string, lines: string): void 
   const depth = Math.max(0, marked.text.search(/[^ -]/));
   let last = marked.number;
   while (last < doc.lines && doc.line(last + 1).text.search(/[^ -]/) > depth) last++;
-  const [{ to }, insert] = [doc.line(last), `\n${' '.repeat(depth)}`];
-  view.dispatch({ changes: { from: to, insert }, selection: { anchor: to + insert.length } });
-  view.dispatch(view.state.replaceSelection(lines.trimEnd()), { userEvent: 'input.paste', scrollIntoView: true });
+  const { to } = doc.line(last);
+  view.dispatch({ changes: { from: to, insert: '\n' }, selection: { anchor: to + 1 } });
+  // The editor fits a paste to the schema only once that has loaded, and never in homework.
+  const indented = shifted(lines.trimEnd().split('\n'), depth).join('\n');
+  view.dispatch(view.state.replaceSelection(indented), { userEvent: 'input.paste', scrollIntoView: true });
   view.focus();
 }
