@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { longestBurstOf } from '../export/drill/degraded.ts';
 import { findingsOf } from '../export/drill/findings.ts';
-import type { DrillRow } from '../model/drill.ts';
+import type { DrillRow } from '../model/drill-rows.ts';
 import { GIB, sizeFor, sumOf } from '../model/node-sizes.ts';
 import { isLeftAlone, obstacleTo } from '../model/second-replica.ts';
 import { binding, role } from '../scene/ideas/access/attempt.ts';

@@ -4,7 +4,8 @@ import { type Finding, findingsOf, headlineOf } from '../export/drill/findings.t
 import { asMarkdown, asText } from '../export/drill/formats.ts';
 import { fatesOf } from '../export/drill/outcomes.ts';
 import { patchOf } from '../export/drill/patch.ts';
-import { type DrillRow, IN_CLOUD, LEAD_SECONDS, lostIn, type Remedy, runOfRow } from '../model/drill.ts';
+import { IN_CLOUD, type Remedy } from '../model/drill.ts';
+import { type DrillRow, LEAD_SECONDS, lostIn, runOfRow } from '../model/drill-rows.ts';
 import { mainUsers } from '../model/requests.ts';
 import { unansweredOf } from '../model/tallies.ts';
 import { app, budget, DB, GRACEFUL, SHOP } from '../worker/drill/test-apps.ts';

@@ -1,7 +1,8 @@
 import { type DrillOrder, drill } from '../export/drill/run.ts';
 import { Sentences } from '../export/drill/sentences.ts';
 import { type Topic, verdictOf } from '../export/drill/verdict.ts';
-import type { DrillReport, DrillRow } from '../model/drill.ts';
+import type { DrillReport } from '../model/drill.ts';
+import type { DrillRow } from '../model/drill-rows.ts';
 import type { ClusterOptions } from '../model/options.ts';
 import type { Run } from '../model/run.ts';
 import { inReplay } from './pictures.ts';

@@ -1,5 +1,6 @@
 /** Which workloads may get a second replica or a looser budget. The drill's advice and its patches both ask here. */
-import type { Cause, Standing, Survey } from './drill.ts';
+import type { Cause } from './drill-rows.ts';
+import type { Standing, Survey } from './drill-survey.ts';
 import { isFragile } from './workload-data.ts';
 
 type Obstacle =

@@ -2,7 +2,8 @@
 import type { Container, PersistentVolume, PersistentVolumeClaim, StatefulSet } from './api/generated/types.ts';
 import type { KubernetesObject } from './api/object.ts';
 import { anyWord, FACADE, HELPER, imageNameOf, isBuiltForDatabase, KEEPS_DATA, STOCK_SERVER } from './app-roles.ts';
-import type { DataLoss, Storage } from './drill.ts';
+import type { DataLoss } from './drill-rows.ts';
+import type { Storage } from './drill-survey.ts';
 import type { ObjectStore } from './object-store.ts';
 import { podTemplateOf } from './references.ts';
 

@@ -1,7 +1,8 @@
 /** What to change. Where the usual advice would do harm or have no effect, the field that decides chooses another. */
 
 import type { ChartField } from '../../model/chart-values.ts';
-import type { Cause, Survey } from '../../model/drill.ts';
+import type { Cause } from '../../model/drill-rows.ts';
+import type { Survey } from '../../model/drill-survey.ts';
 import { budgetCaseOf } from '../../model/second-replica.ts';
 import { chartAdviceOf } from './chart-advice.ts';
 import { groupsOf } from './groups.ts';

@@ -1,5 +1,7 @@
 /** What is broken without any failure, and so has to be fixed first. */
-import { crowdedOut, type DrillReport } from '../../model/drill.ts';
+
+import type { DrillReport } from '../../model/drill.ts';
+import { crowdedOut } from '../../model/drill-survey.ts';
 import { splitKey } from '../../model/keys.ts';
 import { largerSize, sizeOf } from './capacity.ts';
 import { blockedLeadOf } from './exposure.ts';

@@ -1,6 +1,7 @@
 /** What a report says about the size of the nodes. */
 
-import { crowdedOut, type DrillReport, SMALL_NODES, type Survey } from '../../model/drill.ts';
+import type { DrillReport } from '../../model/drill.ts';
+import { crowdedOut, SMALL_NODES, type Survey } from '../../model/drill-survey.ts';
 import type { NodeSize } from '../../model/node-sizes.ts';
 import type { Requests } from '../../model/resource-requests.ts';
 import { anyOf } from '../../words/lists.ts';

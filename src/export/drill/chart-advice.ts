@@ -1,6 +1,6 @@
 /** A change to a Helm release belongs in its values, because the next upgrade would undo a patch. */
 import type { ChartField } from '../../model/chart-values.ts';
-import type { Survey } from '../../model/drill.ts';
+import type { Survey } from '../../model/drill-survey.ts';
 import { code, listOf, TEXT, when } from './words.ts';
 
 const ENDINGS: Readonly<Partial<Record<ChartField, string>>> = {

@@ -1,5 +1,6 @@
 /** The harm of runs in which a workload keeps a ready pod: requests that fail for minutes, and lost majorities. */
-import { type DrillRow, LONGEST_SECONDS, type Minority, outageOf, type Survey } from '../../model/drill.ts';
+import { type DrillRow, LONGEST_SECONDS, type Minority, outageOf } from '../../model/drill-rows.ts';
+import type { Survey } from '../../model/drill-survey.ts';
 import { groupsOf } from './groups.ts';
 import { type Namer, rounded, TEXT, timeOf } from './words.ts';
 

@@ -1,14 +1,9 @@
 /** What a tried change has done for some workloads, and what it has left as it was. */
-import {
-  type Change,
-  type DrillRow,
-  LEAST_GAIN,
-  LONGEST_SECONDS,
-  lostIn,
-  outageOf,
-  type Remedy,
-  type Survey,
-} from '../../model/drill.ts';
+
+import { LEAST_GAIN, type Remedy } from '../../model/drill.ts';
+import type { Change } from '../../model/drill-changes.ts';
+import { type DrillRow, LONGEST_SECONDS, lostIn, outageOf } from '../../model/drill-rows.ts';
+import type { Survey } from '../../model/drill-survey.ts';
 import { gainOf, type Trial, unfinishedIn } from './gain.ts';
 import { BRIEF_SECONDS, isUncounted } from './outcomes.ts';
 import { kindsIn, type Sentences } from './sentences.ts';

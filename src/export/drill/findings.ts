@@ -1,14 +1,8 @@
 /** What to fix, in order of harm. A finding is one weakness of the manifests, however many runs have shown it. */
 
-import {
-  type Cause,
-  type Downtime,
-  type DrillReport,
-  type DrillRow,
-  LONGEST_SECONDS,
-  outageOf,
-  type Survey,
-} from '../../model/drill.ts';
+import type { DrillReport } from '../../model/drill.ts';
+import { type Cause, type Downtime, type DrillRow, LONGEST_SECONDS, outageOf } from '../../model/drill-rows.ts';
+import type { Survey } from '../../model/drill-survey.ts';
 import { expectsReplicas, isAside } from '../../model/second-replica.ts';
 import { anyOf } from '../../words/lists.ts';
 import { adviceOf, titleOf, valuesOf } from './advice.ts';

@@ -1,5 +1,9 @@
 /** A drill's report as text, Markdown and JSON. */
-import { type Change, type DrillReport, type DrillRow, outageOf, SMALL_NODES } from '../../model/drill.ts';
+
+import type { DrillReport } from '../../model/drill.ts';
+import type { Change } from '../../model/drill-changes.ts';
+import { type DrillRow, outageOf } from '../../model/drill-rows.ts';
+import { SMALL_NODES } from '../../model/drill-survey.ts';
 import { capacityOf, flagsFor, isAboveSmallNodes, largerSize, sizeOf } from './capacity.ts';
 import { networkOf, permissionsOf, type Section } from './exposure.ts';
 import { type Finding, findingsOf, headlineOf } from './findings.ts';

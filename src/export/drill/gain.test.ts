@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
-import type { DrillRow, Standing } from '../../model/drill.ts';
+import type { DrillRow } from '../../model/drill-rows.ts';
+import type { Standing } from '../../model/drill-survey.ts';
 import { gainOf } from './gain.ts';
 
 const row = (lost: number, seconds: number): DrillRow =>

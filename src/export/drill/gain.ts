@@ -1,5 +1,8 @@
 /** Whether a change has helped, by the same failures before and after it. */
-import { type DrillRow, LEAST_GAIN, lostIn, type Survey } from '../../model/drill.ts';
+
+import { LEAST_GAIN } from '../../model/drill.ts';
+import { type DrillRow, lostIn } from '../../model/drill-rows.ts';
+import type { Survey } from '../../model/drill-survey.ts';
 
 /** An outage that a change does not touch loses a few more or fewer requests in each run. */
 const NOISE = { share: 0.1, requests: 5 };

@@ -1,13 +1,7 @@
 /** What a failure has cost: first what the run has shown, and then the estimate of lost requests. */
 
-import {
-  type Downtime,
-  type DrillRow,
-  LONGEST_SECONDS,
-  type Losses,
-  outageOf,
-  type Survey,
-} from '../../model/drill.ts';
+import { type Downtime, type DrillRow, LONGEST_SECONDS, type Losses, outageOf } from '../../model/drill-rows.ts';
+import type { Survey } from '../../model/drill-survey.ts';
 import { isSystemKey } from '../../model/keys.ts';
 import { allOf } from '../../words/lists.ts';
 import { longLossIn, lossOf, lossTimeOf, minorityOf } from './degraded.ts';

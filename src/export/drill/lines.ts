@@ -1,6 +1,7 @@
 /** The lines of a report's table. Runs that have found the same share one. */
 
-import { type DrillReport, type DrillRow, isQuiet, losesQuorum } from '../../model/drill.ts';
+import type { DrillReport } from '../../model/drill.ts';
+import { type DrillRow, isQuiet, losesQuorum } from '../../model/drill-rows.ts';
 import { allOf } from '../../words/lists.ts';
 import { minoritiesIn } from './degraded.ts';
 import { groupsOf } from './groups.ts';

@@ -1,14 +1,8 @@
 /** What one kind of failure breaks, for how long, and what in the manifests is to blame. */
 
-import {
-  type Cause,
-  type Downtime,
-  type DrillReport,
-  type DrillRow,
-  type FailureKind,
-  LONGEST_SECONDS,
-  outageOf,
-} from '../../model/drill.ts';
+import type { DrillReport } from '../../model/drill.ts';
+import { type Cause, type Downtime, type DrillRow, LONGEST_SECONDS, outageOf } from '../../model/drill-rows.ts';
+import type { FailureKind } from '../../model/drill-survey.ts';
 import { allOf } from '../../words/lists.ts';
 import { longestBurstOf, longLossIn, lossOf, minoritiesIn, minorityOf } from './degraded.ts';
 import { groupsOf } from './groups.ts';

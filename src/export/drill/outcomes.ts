@@ -1,6 +1,8 @@
 /** What each kind of failure does to each workload. This needs no knowledge of calls. */
 
-import { type Cause, type DrillReport, type DrillRow, LONGEST_SECONDS, type Survey } from '../../model/drill.ts';
+import type { DrillReport } from '../../model/drill.ts';
+import { type Cause, type DrillRow, LONGEST_SECONDS } from '../../model/drill-rows.ts';
+import type { Survey } from '../../model/drill-survey.ts';
 import { longLossIn, lossTimeOf } from './degraded.ts';
 import { groupsOf } from './groups.ts';
 import { type Answer, type Namer, TEXT, timeOf } from './words.ts';

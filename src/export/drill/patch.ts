@@ -1,5 +1,5 @@
 import { goYaml } from '../../model/api/go-yaml.ts';
-import { type Change, commandOf, manifestOf } from '../../model/drill.ts';
+import { type Change, commandOf, manifestOf } from '../../model/drill-changes.ts';
 import { groupsOf } from './groups.ts';
 
 type Tree = Readonly<Record<string, unknown>>;

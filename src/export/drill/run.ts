@@ -1,21 +1,9 @@
 /** Runs a drill in an engine of its own, one failure at a time. */
-import {
-  type Change,
-  costliestFirst,
-  type DrillCallOf,
-  type DrillCalls,
-  type DrillFailure,
-  type DrillReport,
-  type DrillRow,
-  type DrillSettings,
-  downtimeOf,
-  FAILURE_KINDS,
-  type FailureKind,
-  isHarmful,
-  lostIn,
-  type Remedy,
-  type Survey,
-} from '../../model/drill.ts';
+
+import type { DrillCallOf, DrillCalls, DrillReport, DrillSettings, Remedy } from '../../model/drill.ts';
+import type { Change } from '../../model/drill-changes.ts';
+import { costliestFirst, type DrillRow, downtimeOf, isHarmful, lostIn } from '../../model/drill-rows.ts';
+import { type DrillFailure, FAILURE_KINDS, type FailureKind, type Survey } from '../../model/drill-survey.ts';
 import type { Replay } from '../replay.ts';
 import { gainOf } from './gain.ts';
 

@@ -1,18 +1,16 @@
 /** What a drill has found, in sentences. Names stand between backticks. */
 
+import type { DrillReport } from '../../model/drill.ts';
+import type { Change } from '../../model/drill-changes.ts';
+import { type Cause, type DrillRow, losesQuorum } from '../../model/drill-rows.ts';
 import {
-  type Cause,
-  type Change,
   crowdedOut,
   type DrillCall,
   type DrillFailure,
-  type DrillReport,
-  type DrillRow,
   FAILURE_KINDS,
   type FailureKind,
-  losesQuorum,
   type Survey,
-} from '../../model/drill.ts';
+} from '../../model/drill-survey.ts';
 import { splitKey } from '../../model/keys.ts';
 import { sharedPrefixOf, withoutPrefix } from '../../scene/prefix.ts';
 import { allOf } from '../../words/lists.ts';

@@ -1,5 +1,8 @@
 /** Which weakness of which workload the survey and each run show. */
-import type { Cause, DrillReport, DrillRow, Survey } from '../../model/drill.ts';
+
+import type { DrillReport } from '../../model/drill.ts';
+import type { Cause, DrillRow } from '../../model/drill-rows.ts';
+import type { Survey } from '../../model/drill-survey.ts';
 import { budgetCaseOf, isLeftAlone, obstacleTo } from '../../model/second-replica.ts';
 import { isFragile } from '../../model/workload-data.ts';
 import { doubtfulFilesIn, mayBeCache } from './storage.ts';

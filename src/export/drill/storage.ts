@@ -1,5 +1,6 @@
 /** What a report says about the app's data. */
-import type { DrillReport, SharedVolume, Storage, Survey } from '../../model/drill.ts';
+import type { DrillReport } from '../../model/drill.ts';
+import type { SharedVolume, Storage, Survey } from '../../model/drill-survey.ts';
 import { isFragile } from '../../model/workload-data.ts';
 import { groupsOf } from './groups.ts';
 import { kindsIn, type Sentences } from './sentences.ts';

@@ -1,6 +1,6 @@
 /** The small parts of a drill's sentences. Names stand between backticks. */
 import english from '../../languages/en/drill.json' with { type: 'json' };
-import { type Downtime, LONGEST_SECONDS } from '../../model/drill.ts';
+import { type Downtime, LONGEST_SECONDS } from '../../model/drill-rows.ts';
 import { catalogue } from '../../words/catalogue.ts';
 import { allOf } from '../../words/lists.ts';
 import { groupsOf } from './groups.ts';

@@ -9,14 +9,9 @@ import { entranceNamed } from '../../headless/corrections.ts';
 import { importInto, lineOf, notesOf } from '../../headless/import.ts';
 import { PictureError } from '../../headless/picture-error.ts';
 import { inReplay } from '../../headless/pictures.ts';
-import {
-  type DrillReport,
-  FAILURE_KINDS,
-  type FailureKind,
-  IN_CLOUD,
-  outageOf,
-  USUAL_RATE,
-} from '../../model/drill.ts';
+import { type DrillReport, IN_CLOUD, USUAL_RATE } from '../../model/drill.ts';
+import { outageOf } from '../../model/drill-rows.ts';
+import { FAILURE_KINDS, type FailureKind } from '../../model/drill-survey.ts';
 import { isUnbuilt, leavesGap } from '../../model/import.ts';
 import type { ClusterOptions } from '../../model/options.ts';
 import { zoneNames } from '../../model/sizes.ts';

@@ -3,7 +3,7 @@ import type { SimulatedCluster } from '../../engine/cluster.ts';
 import type { Deployment, Service } from '../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
 import { appMapOf } from '../../model/app-map.ts';
-import type { AbsentServer } from '../../model/drill.ts';
+import type { AbsentServer } from '../../model/drill-survey.ts';
 import { fieldsAt, listAt, valueAt } from '../../model/dump/dumped.ts';
 import { keyOf, splitKey } from '../../model/keys.ts';
 import { isMissingStore, unsetServersOf } from '../../model/missing-servers.ts';

@@ -4,15 +4,8 @@ import type { SimulatedCluster } from '../../engine/cluster.ts';
 import type { Deployment, Pod, Service } from '../../model/api/generated/types.ts';
 import { isBeingDeleted } from '../../model/api/object.ts';
 import { portsOf } from '../../model/api/service-pods.ts';
-import {
-  type Cause,
-  type DataLoss,
-  type Downtime,
-  type DrillFailure,
-  LONGEST_SECONDS,
-  type Minority,
-  type Standing,
-} from '../../model/drill.ts';
+import { type Cause, type DataLoss, type Downtime, LONGEST_SECONDS, type Minority } from '../../model/drill-rows.ts';
+import type { DrillFailure, Standing } from '../../model/drill-survey.ts';
 import { causeOfFailure } from '../../model/failure-cause.ts';
 import { splitKey } from '../../model/keys.ts';
 import { selectsLabels } from '../../model/relations.ts';

@@ -2,7 +2,8 @@
 import type { SimulatedCluster } from '../../engine/cluster.ts';
 import type { PersistentVolumeClaim } from '../../model/api/generated/types.ts';
 import { isBeingDeleted } from '../../model/api/object.ts';
-import type { DataLoss, Storage } from '../../model/drill.ts';
+import type { DataLoss } from '../../model/drill-rows.ts';
+import type { Storage } from '../../model/drill-survey.ts';
 import { podTemplateOf } from '../../model/references.ts';
 import { dataPlaceOf, isFragile } from '../../model/workload-data.ts';
 import { hasBucket, localSettingOf } from './intent.ts';

@@ -3,7 +3,7 @@ import type { SimulatedCluster } from '../../engine/cluster.ts';
 import type { Act } from '../../model/act.ts';
 import type { Node, Pod } from '../../model/api/generated/types.ts';
 import { controllerOf } from '../../model/api/object.ts';
-import type { DrillFailure, FailureKind } from '../../model/drill.ts';
+import type { DrillFailure, FailureKind } from '../../model/drill-survey.ts';
 import { splitKey } from '../../model/keys.ts';
 import { podsByWorkload } from './workloads.ts';
 

@@ -3,7 +3,7 @@
 import type { SimulatedCluster } from '../../engine/cluster.ts';
 import type { Node, Pod } from '../../model/api/generated/types.ts';
 import { cpuMillis } from '../../model/api/quantity.ts';
-import { type Fit, SMALL_NODES } from '../../model/drill.ts';
+import { type Fit, SMALL_NODES } from '../../model/drill-survey.ts';
 import {
   amountOf,
   asSize,

@@ -1,7 +1,7 @@
 /** The memory that Java programs are told to take at their start, whatever their pods request. */
 import type { ConfigMap, Container, Pod } from '../../model/api/generated/types.ts';
 import { bytes } from '../../model/api/quantity.ts';
-import type { Heap } from '../../model/drill.ts';
+import type { Heap } from '../../model/drill-survey.ts';
 import { splitKey } from '../../model/keys.ts';
 import type { ObjectStore } from '../../model/object-store.ts';
 

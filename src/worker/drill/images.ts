@@ -1,7 +1,7 @@
 /** The images of which the model knows nothing, and what a drill assumes about them. */
 import { imageNamed, parseYaml, type SimulatedCluster } from '../../engine/cluster.ts';
 import type { ConfigMap } from '../../model/api/generated/types.ts';
-import type { Survey } from '../../model/drill.ts';
+import type { Survey } from '../../model/drill-survey.ts';
 import { fieldsAt } from '../../model/dump/dumped.ts';
 import { splitKey } from '../../model/keys.ts';
 import type { Actor } from './copy.ts';

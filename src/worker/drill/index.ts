@@ -1,5 +1,7 @@
 /** The engine's side of a drill. The page loads it on first use, as a part. */
-import { actOf, type DrillCallOf, type DrillCalls } from '../../model/drill.ts';
+
+import type { DrillCallOf, DrillCalls } from '../../model/drill.ts';
+import { actOf } from '../../model/drill-changes.ts';
 import type { History } from '../history.ts';
 import { actorOf, Copy, settle } from './copy.ts';
 import { exposureOf } from './exposure.ts';

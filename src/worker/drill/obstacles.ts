@@ -3,7 +3,7 @@ import type { SimulatedCluster } from '../../engine/cluster.ts';
 import type { Node, Pod, PodDisruptionBudget } from '../../model/api/generated/types.ts';
 import { isBeingDeleted } from '../../model/api/object.ts';
 import { selects } from '../../model/api/selectors.ts';
-import type { Cause } from '../../model/drill.ts';
+import type { Cause } from '../../model/drill-rows.ts';
 
 const DEFAULT_TOLERATION_SECONDS = 300;
 

@@ -1,13 +1,7 @@
 /** Plays one failure under traffic. */
-import {
-  type DrillFailure,
-  type DrillRow,
-  LEAD_SECONDS,
-  LONGEST_SECONDS,
-  type Losses,
-  type Survey,
-  type Unready,
-} from '../../model/drill.ts';
+
+import { type DrillRow, LEAD_SECONDS, LONGEST_SECONDS, type Losses } from '../../model/drill-rows.ts';
+import type { DrillFailure, Survey, Unready } from '../../model/drill-survey.ts';
 import { unansweredOf } from '../../model/tallies.ts';
 import { Evidence } from './causes.ts';
 import type { Copy } from './copy.ts';

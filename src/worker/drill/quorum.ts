@@ -1,7 +1,7 @@
 /** Which workloads work only while most of their members do. The model does not run their protocols. */
 import type { KubernetesObject } from '../../model/api/object.ts';
 import { anyWord, imageNameOf, roleOf } from '../../model/app-roles.ts';
-import type { Standing } from '../../model/drill.ts';
+import type { Standing } from '../../model/drill-survey.ts';
 import { withoutComments } from '../../model/mentions.ts';
 import type { ObjectStore } from '../../model/object-store.ts';
 import { podTemplateOf } from '../../model/references.ts';

@@ -3,7 +3,9 @@
 import type { SimulatedCluster } from '../../engine/cluster.ts';
 import type { Container, Deployment, Pod } from '../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
-import type { Cause, Change, DrillRow, FailureKind, RemedyKind, Survey } from '../../model/drill.ts';
+import type { Change, RemedyKind } from '../../model/drill-changes.ts';
+import type { Cause, DrillRow } from '../../model/drill-rows.ts';
+import type { FailureKind, Survey } from '../../model/drill-survey.ts';
 import { isSystemKey } from '../../model/keys.ts';
 import { budgetCaseOf, isLeftAlone, obstacleTo } from '../../model/second-replica.ts';
 import { isFragile } from '../../model/workload-data.ts';

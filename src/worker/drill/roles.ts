@@ -1,7 +1,7 @@
 /** What the workloads are to their app, as far as names and images say. A report lists what follows from this. */
 import type { KubernetesObject } from '../../model/api/object.ts';
 import { anyWord, imageNameOf, roleOf } from '../../model/app-roles.ts';
-import type { Standing } from '../../model/drill.ts';
+import type { Standing } from '../../model/drill-survey.ts';
 import { podTemplateOf } from '../../model/references.ts';
 import { databaseIn } from '../../model/workload-data.ts';
 

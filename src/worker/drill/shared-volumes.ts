@@ -2,7 +2,7 @@
 import type { SimulatedCluster } from '../../engine/cluster.ts';
 import type { PersistentVolumeClaim, Pod } from '../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
-import type { SharedVolume } from '../../model/drill.ts';
+import type { SharedVolume } from '../../model/drill-survey.ts';
 import { podTemplateOf } from '../../model/references.ts';
 import { dataPlaceOf } from '../../model/workload-data.ts';
 import { keyIn, objectAt, replicasOf } from './workloads.ts';

@@ -10,16 +10,9 @@ import { isAssumed } from '../../model/assumed.ts';
 import { ADDED_CALLS, callId, callsByHost, listedIn } from '../../model/calls.ts';
 import { chartValuesOf } from '../../model/chart-values.ts';
 import { doubtsOf } from '../../model/doubts.ts';
-import {
-  actOf,
-  type DrillCall,
-  type DrillEntrance,
-  type DrillFailure,
-  type DrillSettings,
-  type Standing,
-  type Survey,
-  USUAL_RATE,
-} from '../../model/drill.ts';
+import { type DrillSettings, USUAL_RATE } from '../../model/drill.ts';
+import { actOf } from '../../model/drill-changes.ts';
+import type { DrillCall, DrillEntrance, DrillFailure, Standing, Survey } from '../../model/drill-survey.ts';
 import { causeOfFailure } from '../../model/failure-cause.ts';
 import { splitKey } from '../../model/keys.ts';
 import { workloadsBehind } from '../../model/service-workloads.ts';

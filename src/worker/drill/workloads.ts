@@ -4,7 +4,7 @@ import type { DaemonSet, Deployment, Pod } from '../../model/api/generated/types
 import { controllerOf, isBeingDeleted, type KubernetesObject } from '../../model/api/object.ts';
 import { appMapOf } from '../../model/app-map.ts';
 import { isAssumed } from '../../model/assumed.ts';
-import type { Unready } from '../../model/drill.ts';
+import type { Unready } from '../../model/drill-survey.ts';
 import { keyOf, splitKey } from '../../model/keys.ts';
 import { podState } from '../../model/pod-status.ts';
 import { podTemplateOf } from '../../model/references.ts';

@@ -7,7 +7,7 @@ import { type DrillProgress, distinct } from '../../../export/drill/run.ts';
 import { Sentences } from '../../../export/drill/sentences.ts';
 import type { Topic } from '../../../export/drill/verdict.ts';
 import { TEXT } from '../../../export/drill/words.ts';
-import { crowdedOut } from '../../../model/drill.ts';
+import { crowdedOut } from '../../../model/drill-survey.ts';
 import { allOf } from '../../../words/lists.ts';
 import { Button } from '../../kit/Button.tsx';
 import { Dialog } from '../../kit/Dialog.tsx';

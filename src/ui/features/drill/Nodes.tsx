@@ -1,7 +1,8 @@
 import type { ReactNode } from 'react';
 import { isOnSmallNodes, largerSize, sizeOf } from '../../../export/drill/capacity.ts';
 import { hasLocalVolumes } from '../../../export/drill/storage.ts';
-import { IN_CLOUD, SMALL_NODES, type Survey } from '../../../model/drill.ts';
+import { IN_CLOUD } from '../../../model/drill.ts';
+import { SMALL_NODES, type Survey } from '../../../model/drill-survey.ts';
 import type { NodeSize } from '../../../model/node-sizes.ts';
 import type { ClusterOptions } from '../../../model/options.ts';
 import { Button } from '../../kit/Button.tsx';

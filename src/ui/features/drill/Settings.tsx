@@ -3,7 +3,7 @@ import type { Sentences } from '../../../export/drill/sentences.ts';
 import { plain } from '../../../export/drill/words.ts';
 import { bytes, cpuMillis } from '../../../model/api/quantity.ts';
 import { callId, MOST_WITH_CALLS } from '../../../model/calls.ts';
-import type { DrillCall, Survey } from '../../../model/drill.ts';
+import type { DrillCall, Survey } from '../../../model/drill-survey.ts';
 import type { ClusterOptions } from '../../../model/options.ts';
 import { MOST_ZONES, zoneNames } from '../../../model/sizes.ts';
 import { Button } from '../../kit/Button.tsx';

@@ -1,6 +1,7 @@
 import type { ReactNode } from 'react';
 import { rounded, timeOf } from '../../../export/drill/words.ts';
-import { type DrillRow, LEAD_SECONDS, LONGEST_SECONDS, type Survey } from '../../../model/drill.ts';
+import { type DrillRow, LEAD_SECONDS, LONGEST_SECONDS } from '../../../model/drill-rows.ts';
+import type { Survey } from '../../../model/drill-survey.ts';
 import styles from './Strip.module.css';
 import { PAGE } from './text.ts';
 

@@ -3,7 +3,8 @@ import { networkOf, permissionsOf, type Section } from '../../../export/drill/ex
 import type { Sentences } from '../../../export/drill/sentences.ts';
 import { type Topic, verdictOf } from '../../../export/drill/verdict.ts';
 import { type Answer, keysOf, MARKS, TEXT } from '../../../export/drill/words.ts';
-import type { DrillReport, DrillRow } from '../../../model/drill.ts';
+import type { DrillReport } from '../../../model/drill.ts';
+import type { DrillRow } from '../../../model/drill-rows.ts';
 import { useSession } from '../../session/context.ts';
 import { openPicture } from '../pictures/open.ts';
 import page from './Drill.module.css';

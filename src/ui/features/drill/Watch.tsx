@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
 import type { Sentences } from '../../../export/drill/sentences.ts';
 import { plain } from '../../../export/drill/words.ts';
-import type { DrillRow } from '../../../model/drill.ts';
+import type { DrillRow } from '../../../model/drill-rows.ts';
 import { useSession } from '../../session/context.ts';
 import styles from './Drill.module.css';
 import { watch } from './store.ts';

@@ -2,7 +2,7 @@
 import { createStore } from 'zustand';
 import { type DrillOrder, type DrillProgress, drill } from '../../../export/drill/run.ts';
 import { Replay } from '../../../export/replay.ts';
-import { type DrillRow, runOfRow } from '../../../model/drill.ts';
+import { type DrillRow, runOfRow } from '../../../model/drill-rows.ts';
 import type { ClusterOptions } from '../../../model/options.ts';
 import type { Run } from '../../../model/run.ts';
 import { openLine } from '../../../worker/client.ts';

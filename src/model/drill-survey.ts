@@ -1,0 +1,217 @@
+/** What a drill knows about an app before any failure. Workloads and Services are named by their keys. */
+import type { Entrance } from './app-map.ts';
+import type { ChartValues } from './chart-values.ts';
+import type { NodeSize } from './node-sizes.ts';
+import type { Requests } from './resource-requests.ts';
+
+export const FAILURE_KINDS = ['node', 'drain', 'rollout', 'zone', 'api-server'] as const;
+export type FailureKind = (typeof FAILURE_KINDS)[number];
+
+export const SMALL_NODES = { nodes: 3, cpus: 2, gibs: 4 };
+
+export interface DrillFailure {
+  readonly kind: FailureKind;
+  /** The name of a node or a zone, or the key of a workload. */
+  readonly target: string;
+}
+
+export interface DrillEntrance {
+  readonly service: string;
+  readonly port?: number;
+  readonly how: Entrance['how'];
+  readonly isUsed: boolean;
+}
+
+export interface DrillCall {
+  readonly from: string;
+  readonly to: string;
+  /** The setting from which it is inferred. */
+  readonly source: string;
+  /** Only a shared list of addresses, or the order of a Compose file, suggests it. */
+  readonly isDoubtful?: true;
+  /** Why requests do without it. With `failing`, it has failed before any failure was played. */
+  readonly off?:
+    | 'reader'
+    | 'telemetry'
+    | 'side'
+    | 'queue'
+    | 'coordination'
+    | 'members'
+    | 'start'
+    | 'missing'
+    | 'failing';
+}
+
+/** A workload with fewer ready pods than it should have. */
+export interface Unready {
+  readonly workload: string;
+  readonly ready: number;
+  readonly wanted: number;
+  /** The status of one of its pods, as kubectl prints it. */
+  readonly status?: string;
+  /** What the scheduler, the kubelet or its controller says. */
+  readonly message?: string;
+  /** Why the scheduler finds no node. */
+  readonly unschedulable?: 'room' | 'volume' | 'rules';
+}
+
+export interface Fit {
+  readonly nodes: number;
+  /** What the app's pods request, and what the nodes have left beside all other pods. */
+  readonly requested: Requests;
+  readonly available: Requests;
+  /** The sum of the memory limits that its pods have, in bytes. */
+  readonly memoryLimit: number;
+  /** What custom resources request for pods that were not played. The sizes below allow for it. */
+  readonly operated: Requests;
+  /** The workloads with a container that requests no CPU or no memory. */
+  readonly withoutRequests: readonly string[];
+  /** What each of them lacks. With `part`, other containers of its pod do have requests. */
+  readonly lacking: Readonly<Record<string, 'cpu' | 'memory' | 'both' | 'part'>>;
+  /** The pod that takes the greatest share of a small node. */
+  readonly largest?: Requests & { readonly workload: string };
+  /** Of the smallest node. */
+  readonly nodeSize?: NodeSize;
+  /** The smallest usual size at which as many nodes have room for all pods, in whatever order they come. */
+  readonly enough?: NodeSize;
+  /** The same with one node fewer. */
+  readonly enoughWithoutOne?: NodeSize;
+  /** The size to offer if the app does not fit. An import offers the same. */
+  readonly suggested?: NodeSize;
+  /** What one of `SMALL_NODES` has for pods beside its DaemonSets, and what all of them have left after every request. */
+  readonly small: { readonly room: Requests; readonly left: Requests };
+  readonly heaps: readonly Heap[];
+  /** The requests and these heaps together do not fit on `SMALL_NODES`. */
+  readonly areHeapsTooLarge: boolean;
+  /** Whether the requests fit on `SMALL_NODES`. With `spare` they also do without one, and with `maybe` the order of the pods decides. */
+  readonly onSmallNodes: 'spare' | 'yes' | 'maybe' | 'no';
+}
+
+/** The initial heap of a Java program, where that is more than its container requests. */
+export interface Heap {
+  readonly workload: string;
+  /** Such as `-Xms2g`. */
+  readonly flag: string;
+  /** What each of its pods takes beyond its request. */
+  readonly extraBytes: number;
+}
+
+/** Data in these does not follow its pod. A `hostPathVolume` is a PersistentVolume with a hostPath and no node affinity. */
+export type FragilePlace = 'hostPath' | 'hostPathVolume' | 'emptyDir' | 'container';
+
+/** Where a workload keeps what it writes. */
+export interface Storage {
+  readonly workload: string;
+  /**
+   * A `localVolume` ties its pod to a node. `scratch` is an emptyDir of something that is not known to store data, and a
+   * `cache` is meant to forget. Scratch space has a `path` only if it is named like data.
+   */
+  readonly place: FragilePlace | 'volume' | 'localVolume' | 'scratch' | 'cache' | 'configured';
+  readonly path?: string;
+  /** With `configured`: the variable that tells it to store data locally, although it has no lasting volume. */
+  readonly setting?: string;
+  /** With `container`: the flag that keeps its data in memory, whatever volumes it has. */
+  readonly memoryFlag?: string;
+}
+
+/** A ReadWriteOnce claim or a hostPath that several pods use, and nothing keeps them on one node. */
+export interface SharedVolume {
+  readonly kind: 'claim' | 'hostPath';
+  readonly name: string;
+  readonly workloads: readonly string[];
+}
+
+/** What a workload is to its app. */
+export interface Standing {
+  /** Users call it. */
+  readonly isEntrance: boolean;
+  /** It runs a database or a queue. */
+  readonly isDatabase: boolean;
+  /** That database is Redis or the like, which is often only a cache. */
+  readonly isInMemory: boolean;
+  /** By its name, its image or its volumes, it keeps only what can be fetched again. */
+  readonly isCache: boolean;
+  /** A dashboard, a scanner or the like, without which the app works. */
+  readonly isSideTool: boolean;
+  /** It works off jobs. It is part of the app, but requests do not wait for it. */
+  readonly isWorker: boolean;
+  /** The workloads whose configuration names it. */
+  readonly callers: readonly string[];
+  readonly replicas: number;
+  /** The settings which suggest that it must not run twice, such as `strategy: Recreate`. */
+  readonly singletonSigns: readonly string[];
+  /** The message with which its chart refuses a second replica, or the line that fixes their number. */
+  readonly chartLimit?: string;
+  readonly chartValues: ChartValues;
+  /** Its members may need a majority. `sign` is the image or the setting which shows that they do. */
+  readonly quorum?: { readonly sign?: string };
+  /** An autoscaler may give it more than one pod. */
+  readonly isAutoscaled: boolean;
+  readonly electsLeader: boolean;
+  /** One of its Services has `sessionAffinity: ClientIP`. */
+  readonly isSticky: boolean;
+  /** The setting because of which `kubectl rollout restart` would not replace all of its pods. */
+  readonly rolloutHold?: string;
+  /** By its name or image, each pod has state of its own, or a second one would repeat the work of the first. */
+  readonly nature?: 'stateful' | 'singleton';
+  /** The longest `initialDelaySeconds` that a new pod waits before it can be ready. */
+  readonly probeDelay: number;
+  /** An import has put it in the place of a chart that the repository does not contain. */
+  readonly isStandIn: boolean;
+  /** The resources that the API server refuses to write while it is down, because it serves their admission webhook. */
+  readonly admits: readonly string[];
+  /** Those that are then written without its webhook, whose failurePolicy is Ignore. */
+  readonly bypassed: readonly string[];
+}
+
+/** A database or a queue that a workload is set up to call, and that the app does not deploy. */
+export interface AbsentServer {
+  readonly name: string;
+  readonly from: string;
+  /** Its address has no host, names a Service that does not exist, or lies outside the cluster. */
+  readonly why: 'unset' | 'missing' | 'outside';
+}
+
+/** The app before any failure. */
+export interface Survey {
+  readonly workloads: readonly string[];
+  readonly standings: Readonly<Record<string, Standing>>;
+  readonly unready: readonly Unready[];
+  readonly fit: Fit;
+  readonly perSecond: number;
+  readonly entrances: readonly DrillEntrance[];
+  readonly calls: readonly DrillCall[];
+  readonly absent: readonly AbsentServer[];
+  /** The workloads that no request reaches. */
+  readonly unreached: readonly string[];
+  /** Those of them that have a Service, and are probably called although no call to them is known. */
+  readonly uncalled: readonly string[];
+  /** The images that the model does not know, and how long they take to listen. */
+  readonly images: readonly string[];
+  readonly startMs: number;
+  readonly activeFaults: number;
+  /** The workloads that are not ready, or whose pods `kubectl rollout restart` would not all replace. */
+  readonly notRolledOut: readonly string[];
+  /** Those that have a Service and no readiness probe. */
+  readonly unprobed: readonly string[];
+  /** The Deployments whose rollout starts a second pod on a ReadWriteOnce volume. */
+  readonly sharingVolumes: readonly string[];
+  readonly storage: readonly Storage[];
+  readonly shared: readonly SharedVolume[];
+  /** Whether a claim has another class than the default one. Such a class would not get a cloud's disks. */
+  readonly hasOtherClasses: boolean;
+  /** Custom resources, as `Kind name`, that seem to stand for pods which no operator creates here. */
+  readonly operated: readonly string[];
+  readonly zones: number;
+  /** Why no failure can be played. */
+  readonly obstacle?: 'no-workloads' | 'unknown-entrance' | 'failing';
+  /** The entrances whose requests fail already. They are not used. */
+  readonly failing: readonly string[];
+  /** The entrances whose NetworkPolicies drop the drill's requests. Each run adds a policy that admits them. */
+  readonly denied: readonly string[];
+  readonly failures: readonly DrillFailure[];
+}
+
+/** The workloads for which no node has room, before any failure. */
+export const crowdedOut = ({ unready }: Survey): string[] =>
+  unready.flatMap(({ workload, unschedulable }) => (unschedulable === 'room' ? workload : []));
