@@ -7,7 +7,7 @@ export { type Film, type FilmFrame, frameAt, sceneAt } from '../scene/figure/fil
 export { checkFigure, mistakeOf, mistakesOf } from './check.ts';
 export { filesOf } from './files.ts';
 export { readFigure } from './read.ts';
-export { type Fit, type RecordOptions, record, stillOf } from './record.ts';
+export { type Films, type Fit, filmsOf, type RecordOptions, record, stillOf } from './record.ts';
 
 let loading: Promise<unknown> | undefined;
 

@@ -81,8 +81,17 @@ function begin(written: Figure, value: number | undefined) {
   return { figure, host, performer, script, recorderFor, filledIn, controls: controlsOf(variant, hasUsers) };
 }
 
+export type Films = (layout: FigureLayout, value?: number, moves?: RecordOptions['moves']) => Film;
+
+/** Records each film of a figure once, when it is first asked for. */
+export function filmsOf(figure: Figure, { spans, plan }: Fit = {}): Films {
+  const known: Record<string, Film> = {};
+  return (layout, value = firstValueOf(figure), moves = []) =>
+    (known[JSON.stringify([layout, value, moves])] ??= record(figure, { layout, spans, plan, value, moves }).film);
+}
+
 /** What a page shows of a figure before Play. Throws as `record` does. */
-export function stillOf(figure: Figure, fit: Fit = {}): Still {
+export function stillOf(figure: Figure, fit: Fit = {}, filmIn: Films = filmsOf(figure, fit)): Still {
   const { recorderFor, controls } = begin(figure, firstValueOf(figure));
   const firstIn = (layout: FigureLayout): Shot => recorderFor({ layout, ...fit }).shots[0] as Shot;
   // A picture whose subject is created after Play has little to show at first.
@@ -91,7 +100,7 @@ export function stillOf(figure: Figure, fit: Fit = {}): Still {
   const still = figure.still ?? defaultsOf(figure).still ?? (isEmpty || (isBlank && !figure.task) ? 'end' : 'start');
   const isAtEnd = controls.canPlay && !controls.button && still === 'end';
   const [wide, narrow] = (['wide', 'narrow'] as const).map((layout) =>
-    isAtEnd || isEmpty ? record(figure, { layout, ...fit }).film.frames.at(isAtEnd ? -1 : 0) : firstIn(layout),
+    isAtEnd || isEmpty ? filmIn(layout).frames.at(isAtEnd ? -1 : 0) : firstIn(layout),
   ) as [FilmFrame, FilmFrame];
   const drawings = { wide: stillDrawingOf(wide.scene), narrow: { ...stillDrawingOf(narrow.scene), label: '' } };
   return { ...fit, controls: { ...controls, ...(isAtEnd && { isAtEnd }) }, caption: wide.caption, ...drawings };

@@ -2,7 +2,7 @@
 
 import { createHash } from 'node:crypto';
 import { dirname, relative, resolve } from 'node:path';
-import { checkFigure, stillOf } from '../../figures/index.ts';
+import { checkFigure, filmsOf, stillOf } from '../../figures/index.ts';
 import type { Figure, FigureMistake } from '../../model/figures/figure.ts';
 import type { Files } from '../../model/lessons/lesson.ts';
 import { type Allowance, USUAL_LIMIT, WorkLimitError, withinLimit } from '../../model/work.ts';
@@ -57,7 +57,9 @@ export function buildFigure(
             built: { text, files, still: checked.still },
             remarks: checked.remarks,
             recordings: () =>
-              (recorded ??= cached(cache, `${key}-films`, () => recordFigure(read.figure, checked.still))),
+              (recorded ??= cached(cache, `${key}-films`, () =>
+                recordFigure(filmsOf(read.figure, checked.still), checked.still.controls),
+              )),
           },
     );
   }

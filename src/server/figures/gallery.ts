@@ -1,5 +1,5 @@
 /** Writes the gallery's page, from the Markdown in src/figures/gallery. scripts/gallery-page.ts calls it. */
-import { type Fit, filesOf, loadFigures, readFigure, type Still, stillOf } from '../../figures/index.ts';
+import { type Fit, filesOf, filmsOf, loadFigures, readFigure, type Still, stillOf } from '../../figures/index.ts';
 import english from '../../languages/en/gallery.json' with { type: 'json' };
 import { heightRule, sizesOf } from '../../model/figures/size.ts';
 import type { Files } from '../../model/lessons/lesson.ts';
@@ -56,8 +56,9 @@ function drawn(entry: GalleryEntry, fit: Fit | undefined): Drawn {
   const { title, text, files } = entry;
   const read = readFigure(text, files);
   if ('mistakes' in read) throw new Error(`The figure "${title}": ${read.mistakes[0]?.what}`);
-  const still = stillOf(read.figure, fit);
-  return { ...entry, still, recordings: recordFigure(read.figure, still) };
+  const films = filmsOf(read.figure, fit);
+  const still = stillOf(read.figure, fit, films);
+  return { ...entry, still, recordings: recordFigure(films, still.controls) };
 }
 
 /** Draws and records one of several equal shares of the figures. */

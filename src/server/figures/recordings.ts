@@ -3,8 +3,8 @@ import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { gzipSync } from 'node:zlib';
-import { record, type Still } from '../../figures/index.ts';
-import type { Figure, FigureControls } from '../../model/figures/figure.ts';
+import type { Films } from '../../figures/index.ts';
+import type { FigureControls } from '../../model/figures/figure.ts';
 import { packed, recordingKey, recordingsName } from '../../model/figures/recordings.ts';
 import { LessonError } from '../../model/lessons/calls.ts';
 import type { Files } from '../../model/lessons/lesson.ts';
@@ -28,14 +28,14 @@ function positionsOf({ switch: toggle, slider, value }: FigureControls): (number
     : [...new Set([value, ...Array.from({ length }, (_, i) => from + i * step)])];
 }
 
-export function recordFigure(figure: Figure, { controls, spans, plan }: Still): RecordedFigure {
+export function recordFigure(filmIn: Films, controls: FigureControls): RecordedFigure {
   const ways = positionsOf(controls).flatMap((value) =>
     (controls.button ? [[], [true as const]] : [[]]).map((moves) => ({ value, moves })),
   );
   const tables = LAYOUTS.map((layout) => {
     const films = ways.flatMap(({ value, moves }) => {
       try {
-        return [[recordingKey(value, moves), record(figure, { layout, spans, plan, value, moves }).film]];
+        return [[recordingKey(value, moves), filmIn(layout, value, moves)]];
       } catch (error) {
         // The check tries only a slider's ends. The reader's engine reports what goes wrong between them.
         if (error instanceof LessonError) return [];
