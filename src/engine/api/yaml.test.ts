@@ -56,6 +56,24 @@ describe('what only kubectl reads', () => {
     ]);
   });
 
+  // The values are those that Helm 4.2 reads.
+  test.each<[string, unknown]>([
+    ["a: 'x'#c", 'x'],
+    ['a: [#c\n 1,#d\n 2]', [1, 2]],
+    ['a: >-#c\n x\n', 'x'],
+    ['a: !!string 1', '1'],
+    ['a: !foo [1]', [1]],
+    ['a: !foo {b: 1}', { b: 1 }],
+    ['a: !!binary aGk=', 'hi'],
+    [`a: "\\'"`, "'"],
+    ['a: [sh, -, b]', ['sh', '-', 'b']],
+    ['a:\n  b:\n  |\n    x\n', { b: 'x\n' }],
+  ])('%j', (text, a) => expect(valuesOf(text)).toEqual([{ a }]));
+
+  test.each(['a: "\\#"', "a: 'x' z", 'a: -', 'a: x\n| y', 'a:\n  b:\n|\n    x\n'])('but not %j', (text) =>
+    expect(parseYaml(text).error).toBeDefined(),
+  );
+
   test('JSON objects that follow each other', () => {
     const { documents } = parseYaml('{"a": "}{"}\n{"b": 1,\n"c": 2}{"d": []}');
     expect(documents.map(({ value, line }) => ({ value, line }))).toEqual([

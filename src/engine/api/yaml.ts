@@ -6,12 +6,16 @@ import {
   type Event,
   getScalarValue,
   load,
+  mapTag,
   mergeTag,
   NOT_RESOLVED,
   parseEvents,
   type Schema,
+  seqTag,
+  strTag,
   YAMLException,
 } from 'js-yaml';
+import { decodeBase64 } from '../../model/base64.ts';
 import { decodeFile, type Unreadable } from '../../model/decode-text.ts';
 import { spendOnParsing } from '../../model/work.ts';
 import { utf8Length } from './base64.ts';
@@ -142,7 +146,7 @@ export function linesOfItems({ text, line }: YamlDocument): number[] {
   return lines;
 }
 
-/** How often a document may be read anew, each time with one line moved to the right. */
+/** How often a document may be read anew, each time with one place repaired. */
 const MAX_REPAIRS = 1_000;
 /** And how many characters may be read in doing so. */
 const REPAIR_BUDGET = 20_000_000;
@@ -172,9 +176,34 @@ function readDocument(source: string, line: number, schema: Schema): YamlDocumen
       } else if (reason === 'deficient indentation' && !moved.has(row) && repair < repairs) {
         text = indented(repair === Math.floor(repairs / 2) ? withDescriptionsIndented(text) : text, row);
         moved.add(row);
-      } else return explained(text, line, at);
+      } else {
+        const next = mark && repair < repairs ? repaired(text, mark.position) : text;
+        if (next === text) return explained(text, line, at);
+        text = next;
+      }
     }
   }
+}
+
+/** What go-yaml, the reader of kubectl and Helm, accepts beyond the standard, and how the standard writes it. */
+const LENIENCIES: readonly (readonly [found: RegExp, instead: string])[] = [
+  // A comment without a space before it.
+  [/(["'[\]{},|>+\d-])#/y, '$1 #'],
+  [/\\'/y, "'"],
+  // A dash by itself in brackets, as in `[tar, -f, -]`.
+  [/([\s[,])-(?=[,\]}])/y, '$1"-"'],
+  // A block text that begins directly below its key.
+  [/\s(?=[|>])(?<=^\1\S.*:\s*\n( *))/my, '$& '],
+];
+
+/** Each pattern begins one character before the `position` at which the parser has stopped. */
+function repaired(text: string, position: number): string {
+  for (const [found, instead] of LENIENCIES) {
+    found.lastIndex = position - 1;
+    const next = text.replace(found, instead);
+    if (next !== text) return next;
+  }
+  return text;
 }
 
 /** The reader of kubectl does not look how far a line inside brackets or quotes is indented; this one does. */
@@ -256,8 +285,15 @@ const manifestIntTag = defineScalarTag<number>('tag:yaml.org,2002:int', {
   identify: () => false,
 });
 
-/** YAML as kubectl reads it: `yes` and `on` are true, dates are text. */
-const manifestSchema = (): Schema => CORE_SCHEMA.withTags(mergeTag, boolYaml11Tag, manifestIntTag);
+/** YAML as kubectl reads it: `yes` and `on` are true, dates are text, and an unknown tag is ignored. */
+const manifestSchema = (): Schema =>
+  CORE_SCHEMA.withTags(
+    mergeTag,
+    boolYaml11Tag,
+    manifestIntTag,
+    { ...strTag, tagName: 'tag:yaml.org,2002:binary', resolve: decodeBase64 },
+    [strTag, seqTag, mapTag].map((tag) => ({ ...tag, tagName: '', matchByTagPrefix: true })),
+  );
 
 /** Follows a path through the events of one document, as far as it goes. */
 function offsetOf(text: string, path: readonly string[]): number {
