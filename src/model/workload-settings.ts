@@ -148,9 +148,19 @@ function settingsOfContainer(
   const isOn = ({ name }: Setting): boolean => !off.some((feature) => name.startsWith(`${feature}_`));
   return [
     ...[...variables.values()].filter(isOn).map(withPort),
-    { name: 'command', value: expand([...command, ...args].join(' ')), in: 'command' },
+    { name: 'command', value: withPortFlags(expand([...command, ...args].join(' '))), in: 'command' },
   ];
 }
+
+/** Adds the port of `--db-port=5432` to the address in `--db-host=db` or `--db-url=http://db`. */
+const withPortFlags = (line: string): string =>
+  line.replace(
+    /(?<!\S)(--?\w[\w.-]*)(?:host|url|addr(?:ess)?)[= ](?:\w+:\/\/)?[\w.-]+(?![^\s/])/g,
+    (address, flag: string) => {
+      const port = /^[= ](\d+)/.exec(line.split(`${flag}port`)[1] ?? '')?.[1];
+      return port ? `${address}:${port}` : address;
+    },
+  );
 
 /** `SEARCH` for `SEARCH_ENABLED=false`, which makes `SEARCH_HOST` idle. */
 function featureTurnedOffBy({ name, value }: Setting): string[] {

@@ -2,19 +2,14 @@ import { expect, it } from 'vitest';
 import { createCluster } from '../../engine/cluster.ts';
 import { brokenCalls } from '../../model/broken-calls.ts';
 import { IN_CLOUD } from '../../model/drill.ts';
-import type { Listener } from '../../model/frame.ts';
+import { listenersIn } from './silent.ts';
 import { chart, deployment, imported, object } from './test-repositories.ts';
 
 const service = (name: string): string =>
   object('v1', 'Service', name, `spec: {selector: {app: ${name}}, ports: [{port: 5001}]}`);
 
 function brokenIn({ cluster }: ReturnType<typeof imported>): string[] {
-  let listeners: readonly Listener[] = [];
-  cluster.observe((frame) => {
-    listeners = frame.listeners ?? listeners;
-  });
-  cluster.advance(1);
-  return brokenCalls(cluster, listeners).map(({ service }) => service.replace(/.*\//, ''));
+  return brokenCalls(cluster, listenersIn(cluster)).map(({ service }) => service.replace(/.*\//, ''));
 }
 
 it('an unknown image listens where its Service leads, and a known one does not', () => {
@@ -61,4 +56,31 @@ it('a chart is chosen over the fragments in its files, and a stand-in is not bla
   });
   expect(result.workloads.join()).toContain('/web');
   expect(brokenIn(result)).toEqual([]);
+});
+
+it('a start script whose server the model misses is taken to listen, but real mistakes stay', () => {
+  const scripted = (name: string, image: string, script: string): string[] => [
+    deployment(name, `command: [sh, -c, "${script}"]`, '', image),
+    service(name),
+  ];
+  const all = [
+    ...scripted('daemon', 'acme/daemon:1', 'launch; sleep infinity'),
+    ...scripted('db', 'mongo:7', 'docker-entrypoint.sh mongod --dbpath /own & sleep infinity'),
+    ...scripted('idle', 'busybox', 'sleep infinity'),
+    ...scripted('web', 'nginx', 'nginx & sleep infinity'),
+  ];
+  const result = imported({ 'app.yaml': all.join('---\n') });
+  expect(brokenIn(result)).toEqual(['idle', 'web']);
+  expect(result.assumed.map(({ key }) => key)).toEqual(['Deployment/default/daemon', 'Deployment/default/db']);
+});
+
+it('an unprivileged nginx may write to its cache, and a port may have a flag of its own', () => {
+  const script = 'command: [sh, -ec, "mkdir /var/cache/nginx/own; sleep infinity"]';
+  const all = [
+    deployment('proxy', script, '', 'nginxinc/nginx-unprivileged'),
+    deployment('web', 'args: ["--api-url=http://api", --api-port, "5001"]', '', 'acme/web:1'),
+    ...[deployment('api', '', '', 'acme/api:1'), service('api')],
+  ];
+  const result = imported({ 'app.yaml': all.join('---\n') });
+  expect([result.ready, result.assumed, brokenIn(result)]).toEqual([3, [], []]);
 });

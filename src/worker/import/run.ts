@@ -10,6 +10,7 @@ import { podState } from '../../model/pod-status.ts';
 import { type LessonHost, PATIENCE_MS, Performer } from '../lessons/performer.ts';
 import { distinct } from './needs.ts';
 import { describingAsHealthy, firstToAssume, replacing } from './scripts.ts';
+import { silentOf } from './silent.ts';
 import { type Stuck, stuckOf } from './stuck.ts';
 
 /** Time for a definition to be established, and for a new namespace to get its service account. */
@@ -67,12 +68,14 @@ export function runImport(host: LessonHost, plan: ImportPlan, isBrief = false): 
       .map(splitKey)
       .flatMap(({ kind, namespace, name }) => host.cluster.get(kind, namespace, name) ?? []);
     const stuck = stuckOf(host.cluster, present);
-    const doubtful = mayAssume && round < MOST_ROUNDS ? firstToAssume(stuck) : [];
+    const ready = present.filter((one) => !stuck.some(({ workload }) => workload === one));
+    const doubtful =
+      mayAssume && round < MOST_ROUNDS ? firstToAssume([...stuck, ...silentOf(host.cluster, ready)]) : [];
     if (doubtful.length === 0) {
       const unready = stuck.map(({ trouble }) => trouble);
       // For these, the assumption has not been enough.
       for (const { key } of unready) assumed.delete(key);
-      return { beginnings, refused, ready: present.length - unready.length, unready, assumed: [...assumed.values()] };
+      return { beginnings, refused, ready: ready.length, unready, assumed: [...assumed.values()] };
     }
     assume(doubtful, doubtful.flatMap(replacing));
   }

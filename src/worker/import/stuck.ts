@@ -11,7 +11,7 @@ import { fieldsOf } from './survey.ts';
 export interface Stuck {
   readonly workload: KubernetesObject;
   readonly trouble: Trouble;
-  /** Those that are not ready. */
+  /** Those that are not ready, or do not listen. */
   readonly pods: readonly Pod[];
   /** The containers that the trouble names. */
   readonly doubtful: readonly Container[];
@@ -24,9 +24,7 @@ export function stuckOf(cluster: SimulatedCluster, workloads: readonly Kubernete
   return workloads.flatMap((workload) => {
     const { kind } = workload;
     if (kind === 'CronJob') return [];
-    const pods = all.filter((one) =>
-      lineageOf(cluster, one).some(({ metadata }) => metadata.uid === workload.metadata.uid),
-    );
+    const pods = all.filter((one) => isOwnedBy(cluster, one, workload));
     const [pod] = pods;
     const failure = listAt(workload, 'status', 'conditions').find(({ type }) => type === 'ReplicaFailure');
     const hasNone =
@@ -40,6 +38,9 @@ export function stuckOf(cluster: SimulatedCluster, workloads: readonly Kubernete
     return { workload, pods, doubtful, trouble: { key: keyOfObject(workload), why: String(why), ...containers } };
   });
 }
+
+export const isOwnedBy = (cluster: SimulatedCluster, pod: Pod, workload: KubernetesObject): boolean =>
+  lineageOf(cluster, pod).some(({ metadata }) => metadata.uid === workload.metadata.uid);
 
 function lineageOf(cluster: SimulatedCluster, object: KubernetesObject): KubernetesObject[] {
   const { kind, name = '' } = controllerOf(object) ?? {};
@@ -79,16 +80,22 @@ function whyNotReady(cluster: SimulatedCluster, pod: Pod): string {
 
 /** Whether it runs a script of the app's own, in which the model can only imitate the image's programs. */
 export function hasScript(container: Container): boolean {
-  const { command, args, lifecycle, livenessProbe, readinessProbe, startupProbe } = container;
+  const { lifecycle, livenessProbe, readinessProbe, startupProbe } = container;
   return (
     [lifecycle?.postStart, livenessProbe, readinessProbe, startupProbe].some((one) => one?.exec) ||
-    [command, args].flat().some((word) => /(^|[/.])(ba|a|da)?sh$|\.(py|[cm]?js|rb|pl|php)$/.test(String(word)))
+    startsWithScript(container)
   );
 }
 
+export const startsWithScript = ({ command, args }: Container): boolean =>
+  [command, args].flat().some((word) => /(^|[/.])(ba|a|da)?sh$|\.(py|[cm]?js|rb|pl|php)$/.test(String(word)));
+
+export const hasAssumptions = (cluster: SimulatedCluster, { metadata }: Pod, { name }: Container): boolean =>
+  /^orrery: /m.test(cluster.logs(metadata.namespace ?? '', metadata.name, name));
+
 /** Those that have been started and fail, in a script or after the model has had to assume something about them. */
-function doubtfulOf(cluster: SimulatedCluster, pod: Pod): Container[] {
-  const { name, namespace = '', annotations } = pod.metadata;
+export function doubtfulOf(cluster: SimulatedCluster, pod: Pod): Container[] {
+  const { annotations } = pod.metadata;
   const started = stuckIn(pod).filter(({ state, lastState }) => {
     const ended = state?.terminated ?? lastState?.terminated;
     return (state?.running || ended) && ended?.reason !== 'OOMKilled';
@@ -98,6 +105,6 @@ function doubtfulOf(cluster: SimulatedCluster, pod: Pod): Container[] {
     const description = annotations?.[`image.orrery/${container.name}`];
     const { inherit, assumeHealthy } = description === undefined ? { inherit: true } : fieldsOf(description);
     if (!inherit || assumeHealthy || !started.some((one) => one.name === container.name)) return false;
-    return hasScript(container) || /^orrery: /m.test(cluster.logs(namespace, name, container.name));
+    return hasScript(container) || hasAssumptions(cluster, pod, container);
   });
 }

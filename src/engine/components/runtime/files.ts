@@ -121,8 +121,10 @@ function placeInImage(state: ContainerdState, container: Container, path: string
   const { security, terminationMessagePath } = container.config;
   const image = imageFor(container.config);
   const isDevice = /^\/dev(\/|$)/.test(path) || path === terminationMessagePath;
+  // An image of nginx that does not run as root gives its user these directories.
+  const isHandedOver = Boolean(image.user) && /^\/(etc|var\/cache)\/nginx\b/.test(path);
   // Nobody knows the owners in an image that is not described, so nothing is refused there.
-  const isUsers = isDevice || image.system === undefined || WRITABLE.test(path);
+  const isUsers = isDevice || isHandedOver || image.system === undefined || WRITABLE.test(path);
   const isProgram = (): boolean => image.known && /^[/a-z]*bin\//.test(path) && canHave(image, path);
   return {
     key: layerOf(container.id) + path.replace(/^\/$/, ''),

@@ -1,3 +1,4 @@
+import { part } from '../../../kernel/parts.ts';
 import { NO_ANSWER, NOT_HTTP_ANSWER } from '../../../os/shell/network.ts';
 import { absolute } from '../../../os/shell/streams.ts';
 import {
@@ -46,13 +47,18 @@ export function server(launch: Launch, address?: string, bind?: string): Behavio
 export const setting = (text: string | undefined, name: string): string | undefined =>
   [...(text ?? '').matchAll(new RegExp(`^[ \\t]*${name}[ \\t=:]+['"]?([^'"#\\n]*)`, 'gm'))].at(-1)?.[1]?.trim();
 
-const fileOf = ({ read, cwd }: Launch, path: string | undefined): string | undefined =>
+export const fileOf = ({ read, cwd }: Launch, path: string | undefined): string | undefined =>
   path && read(absolute(cwd, path));
+
+const DATABASES = ['postgres', 'mysqld', 'mariadbd', 'mongod', 'redis-server', 'redis-sentinel'] as const;
+export type Databases = Readonly<Record<(typeof DATABASES)[number], (launch: Launch) => Behaviour>>;
 
 /** Servers that have settings of their own. Source: the documentation of each image. */
 export const servers: Behaviours = {
-  ...{ nginx, 'nginx-debug': nginx, postgres, mysqld: mysql, mariadbd: mysql, coredns },
-  ...{ 'redis-server': redis, 'redis-sentinel': redis, 'httpd-foreground': apache, httpd: apache },
+  ...{ nginx, 'nginx-debug': nginx, coredns, 'httpd-foreground': apache, httpd: apache },
+  ...Object.fromEntries(
+    DATABASES.map((name) => [name, (launch: Launch) => part('server-startup').databases[name](launch)]),
+  ),
   'http-echo': (launch) => {
     const text = option(launch.argv, 'text') ?? launch.env('ECHO_TEXT') ?? 'hello-world';
     return { ...server(launch), routes: [{ path: '/health', body: '{"status":"ok"}\n' }, { body: `${text}\n` }] };
@@ -62,47 +68,7 @@ export const servers: Behaviours = {
     launch.argv.includes('server') ? undefined : launch.taskMs ? unknown(launch) : serves(launch),
   gateway: (launch) => (launch.image.component && launch.taskMs ? unknown(launch) : undefined),
   memcached: (launch) => server(launch, option(launch.argv, 'p'), option(launch.argv, 'l')),
-  mongod: (launch) => {
-    const file = fileOf(launch, option(launch.argv, 'config', 'f'));
-    const isOpen = launch.isPrepared || launch.argv.includes('--bind_ip_all') || setting(file, 'bindIpAll') === 'true';
-    return server(
-      launch,
-      setting(file, 'port'),
-      option(launch.argv, 'bind_ip') ?? setting(file, 'bindIp') ?? (isOpen ? '*' : 'localhost'),
-    );
-  },
 };
-
-function redis(launch: Launch): Behaviour {
-  const { argv } = launch;
-  const path = argv[1]?.startsWith('-') ? undefined : argv[1];
-  const file = fileOf(launch, path);
-  if (path && file === undefined)
-    return exits(launch, 1, [`1:C {time} # Fatal error, can't open config file '${path}': No such file or directory`]);
-  const usual = argv.some((word) => word.endsWith('-sentinel')) ? '26379' : undefined;
-  const isDaemon = (option(argv, 'daemonize') ?? setting(file, 'daemonize')) === 'yes';
-  return {
-    ...server(launch, setting(file, 'port') ?? usual, option(argv, 'bind') ?? setting(file, 'bind')),
-    isDaemon,
-    ...(file && { knows: file }),
-  };
-}
-
-function postgres(launch: Launch): Behaviour {
-  const words = launch.argv.join('\n');
-  const all = `${fileOf(launch, setting(words, 'config_file')) ?? ''}\n${words}`;
-  return server(launch, option(launch.argv, 'p') ?? setting(all, 'port'), setting(all, 'listen_addresses'));
-}
-
-function mysql(launch: Launch): Behaviour {
-  const paths = [
-    '/etc/my.cnf',
-    '/etc/mysql/my.cnf',
-    ...launch.list('/etc/mysql/conf.d').map((name) => `/etc/mysql/conf.d/${name}`),
-  ];
-  const all = paths.map((path) => launch.read(path)).join('\n');
-  return server(launch, setting(all, 'port'), option(launch.argv, 'bind-address') ?? setting(all, 'bind-address'));
-}
 
 function apache(launch: Launch): Behaviour {
   const file = fileOf(launch, option(launch.argv, 'f') ?? '/usr/local/apache2/conf/httpd.conf');

@@ -4,11 +4,13 @@ import type { Io, Run } from '../../../os/shell/world.ts';
 import type { Running } from '../state.ts';
 import type { Behaviour, Launch } from './behaviour.ts';
 import type { Directive } from './nginx-config.ts';
+import type { Databases } from './servers.ts';
 
 declare module '../../../kernel/parts.ts' {
   interface Parts {
     /** What servers check and prepare before they listen (`startup/`). */
     'server-startup': {
+      readonly databases: Databases;
       start(launch: Launch, usual: Behaviour): Behaviour;
       /** Throws what nginx objects to, or returns what it learns beside its sites. */
       checkNginx(launch: Launch, config: readonly Directive[]): Pick<Behaviour, 'upstreams' | 'certificates'>;
