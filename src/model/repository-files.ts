@@ -4,7 +4,7 @@ export const YAML_NAME = /\.(ya?ml|json)$/i;
 export const KUSTOMIZATION_NAME = /(^|\/)(kustomization\.ya?ml|Kustomization)$/;
 export const README_NAME = /^readme(\.\w+)?$/i;
 export const DEPLOY_SCRIPT_NAME =
-  /(^|\/)(Makefile|([\w-]*[-_])?(deploy|install|apply|start|setup|up|run)([-_][\w-]*)?\.sh)$/;
+  /(^|\/)(Makefile|([\w-]*[-_])?(deploy|install|apply|(quick)?start(up)?|setup|up|run)([-_][\w-]*)?\.sh)$/;
 export const ARCHIVE_NAME = /\.(tgz|tar\.gz)$/i;
 export const COMPOSE_NAME = /(^|\/)(docker-)?compose[^/]*\.ya?ml$/i;
 

@@ -155,11 +155,16 @@ const BEFORE_PATH = /^(-[fkR]+|--filename|--values|build|kustomize)$/;
 /** Any other flag has a value. */
 const BEFORE_CHART = /^[^-]|^-i$|^--(install|create-namespace|wait|atomic|devel|debug)$/;
 
-/** The commands under one heading belong together. A path may be meant from the top, or from the last `cd`. */
+/** The commands under one heading belong together. A path may be meant from the top, from above the clone, or from the last `cd`. */
 function ofReadme(readme: string): Target[][] {
   let folder = '.';
+  const [, clone] = /git clone .*\/([\w.-]+?)(?:\.git)?\s/.exec(readme) ?? [];
+  const inClone = (path: string): string[] =>
+    path.startsWith(`${clone}/`) ? [path, path.replace(`${clone}/`, '')] : [path];
   const pathsOf = (word: string): string[] => [
-    ...new Set(['.', folder].map((from) => resolved(from, word.replace(ON_GITHUB, '').replace(/\?ref$/, '')))),
+    ...new Set(
+      ['.', folder].map((from) => resolved(from, word.replace(ON_GITHUB, '').replace(/\?ref$/, ''))).flatMap(inClone),
+    ),
   ];
   const targetsOf = (line: string): Target[] => {
     folder = /^cd (\S+)/.exec(line)?.[1] ?? folder;

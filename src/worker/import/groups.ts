@@ -37,11 +37,26 @@ function areAlternatives(a: Candidate, b: Candidate): boolean {
 export function groupOf(first: Candidate, all: readonly Candidate[], { name, files }: Repository): Group {
   const { kind, path } = first;
   const of = (some: readonly Candidate[]): Group => ({ parts: some.map((candidate) => ({ candidate, targets: [] })) });
-  if (path === NAMED || first.isBase || first.isDeclared || ASIDE.test(path)) return of([first]);
+  if (
+    path === NAMED ||
+    first.isBase ||
+    first.isDeclared ||
+    (kind === 'chart' && first.workloads === 0) ||
+    ASIDE.test(path)
+  )
+    return of([first]);
+  const isMain = (one: Candidate): boolean =>
+    one.kind === 'chart' && one.workloadNames[0] === name && one.workloads >= WHOLE_APP;
   // Charts that are published are installed one by one.
   const readme = (): string => files[Object.keys(files).find((one) => README_NAME.test(one)) ?? ''] ?? '';
   if (kind === 'chart' && !first.wraps)
-    if (first.workloads >= WHOLE_APP || /chart/i.test(name) || /helm repo add|oci:\/\/|artifacthub/.test(readme()))
+    if (
+      first.workloads >= WHOLE_APP ||
+      first.isAddOn ||
+      all.some(isMain) ||
+      /chart/i.test(name) ||
+      /helm repo add|oci:\/\/|artifacthub/.test(readme())
+    )
       return of([first]);
   const isBeside = (other: string): boolean =>
     kind !== 'manifests' && !/^(\.|config)$/.test(folderOf(path)) && folderOf(other) === folderOf(path);
@@ -51,7 +66,8 @@ export function groupOf(first: Candidate, all: readonly Candidate[], { name, fil
   const group = [first];
   for (const other of all) {
     if (other === first || other.kind !== kind || other.isBase || other.isDeclared || other.workloads === 0) continue;
-    if (!(isLike(other.path) || isBeside(other.path)) || ASIDE.test(other.path)) continue;
+    if (!(isLike(other.path) || isBeside(other.path)) || ASIDE.test(other.path) || (other.isAddOn && !first.wraps))
+      continue;
     if (group.some((one) => areAlternatives(one, other))) continue;
     if (group.push(other) > (first.wraps ? MOST_WRAPPERS : MOST_TOGETHER[kind])) return of([first]);
   }

@@ -1,4 +1,5 @@
 /** Which of a repository's ways to deploy its author most likely means. */
+import { KEEPS_DATA } from '../../model/app-roles.ts';
 import type { ImportPlan, Repository } from '../../model/import.ts';
 import { splitKey } from '../../model/keys.ts';
 import { isWithin, YAML_NAME } from '../../model/repository-files.ts';
@@ -39,7 +40,13 @@ export function ranked(repository: Repository, survey: Survey): Ranked[] {
     const { parts, declaration } = group;
     const [{ candidate }] = parts as [Group['parts'][number]];
     const { kind, path, isBase, isDeclared, workloadNames } = candidate;
-    const workloads = parts.reduce((sum, one) => sum + one.candidate.workloads, 0);
+    const workloads = parts.reduce((sum, one) => sum + one.candidate.workloads, underUmbrella(candidate, candidates));
+    const isPrerequisite =
+      declaration?.tool === 'readme' &&
+      workloads > 0 &&
+      parts
+        .flatMap((one) => one.candidate.workloadNames.map(nameIn))
+        .every((one) => (KEEPS_DATA.test(one) || one.endsWith('provisioner')) && !one.split('-').some(isNamesake));
     const isAside = (isDeclared ? candidate.files : [path]).every((one) => ASIDE.test(one));
     // An operator creates the workloads of such an app.
     const isOperated =
@@ -52,6 +59,13 @@ export function ranked(repository: Repository, survey: Survey): Ranked[] {
       [workloads === 0 && !isOperated, -20],
       // One in a folder of its own is more likely to be about one service, or an example.
       [declaration && !ASIDE.test(declaration.by), declaration ? DECLARED_POINTS[declaration.tool] : 0],
+      [isPrerequisite, -DECLARED_POINTS.readme],
+      [
+        declaration?.tool === 'script' &&
+          declaration.by.endsWith('.sh') &&
+          files['README.md']?.includes(declaration.by),
+        3,
+      ],
       [declaration?.tool === 'development' && declaration.by.includes('/'), -3],
       // It serves for the work on one service of many.
       [declaration?.tool === 'development' && candidates.some((one) => isMuchMore(one, candidate)), -4],
@@ -61,6 +75,7 @@ export function ranked(repository: Repository, survey: Survey): Ranked[] {
         ? [true, 6]
         : [(isBase && declaration?.tool !== 'readme') || /(^|\/)(bases?|components)\//.test(path), -3],
       [kind === 'chart' && declared.some((one) => hasSubchart(one, candidate)), -4],
+      [candidate.isAddOn && !isNamesake(workloadNames[0]), -3],
       [parts.length > 1, -1],
       [kind !== 'manifests', 1],
       [kind === 'chart' && isNamesake(workloadNames[0]), 4.5],
@@ -94,6 +109,14 @@ export function ranked(repository: Repository, survey: Survey): Ranked[] {
     if (isLikely) likely.push(one);
     return { ...one, isLikely };
   });
+}
+
+/** The workloads of the repository's other charts, for a chart that puts several of them together. */
+function underUmbrella({ dependencies = [], workloadNames: [own] }: Candidate, all: readonly Candidate[]): number {
+  const counts = [...new Set(dependencies)]
+    .filter((name) => name !== own)
+    .flatMap((name) => all.find((one) => one.kind === 'chart' && one.workloadNames[0] === name)?.workloads || []);
+  return counts.length > 1 ? counts.reduce((sum, count) => sum + count) : 0;
 }
 
 const isCustom = ({ apiVersion }: Heading): boolean => /\..*(?<!k8s\.io)\//.test(apiVersion);

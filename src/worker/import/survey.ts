@@ -25,6 +25,8 @@ export interface Candidate extends Source {
   readonly isDeclared?: boolean;
   /** For a chart without workloads of its own, the chart of this repository that provides them. */
   readonly wraps?: string;
+  /** A chart that describes itself as an addition to something else. */
+  readonly isAddOn?: boolean;
   /** The names of the charts that a chart depends on. */
   readonly dependencies?: readonly string[];
   /** The files of its folder that it leaves out, each with the one that it has instead. */
@@ -50,6 +52,8 @@ export const DEVELOPMENT = /(^|[/_.-])(dev|development|local|kind|minikube)([/_.
 
 /** Variants for other platforms, and the bundle that Operator SDK makes for its catalogue. */
 export const SPECIAL = /(^|[/_-])(openshift|olm|windows)([/_.-]|$)|^config\/manifests$/;
+
+const ADD_ON = /\b(extension|add-?on|plug-?in)\b/i;
 
 /** Tekton's kinds, which build an app. */
 const OF_PIPELINE = /^(Pipeline|Task)(Run)?$/;
@@ -142,7 +146,10 @@ function chartsIn(
       const templates = Object.keys(files).filter(
         (path) => isWithin(path, folder) && (/(^|\/)templates\//.test(path) || isFragment(files, path, folder)),
       );
-      const count = templates.filter((path) => /^kind: *"?(Deployment|\w+Set|CronJob)/m.test(files[path] as string));
+      const count = templates
+        .flatMap((path) => (files[path] as string).split(/^---/m))
+        .filter((text) => /^kind: *"?(Deployment|\w+Set|CronJob)/m.test(text));
+      const mayBorrow = listAt(metadata, 'dependencies').length > 0 && !/(^|-)crds?$/.test(String(metadata.name));
       const isValues = (path: string): boolean =>
         path !== resolved(folder, 'values.yaml') &&
         !/\.json$|_test\.ya?ml$|(^|\/)\./.test(path) &&
@@ -156,9 +163,10 @@ function chartsIn(
           files: templates,
           isBase: bases.includes(folder) || needed.includes(metadata.name),
         },
-        workloads: Math.max(count.length, listAt(metadata, 'dependencies').length > 0 ? 1 : 0),
+        workloads: Math.max(count.length, mayBorrow ? 1 : 0),
         workloadNames: [String(metadata.name)],
         dependencies: listAt(metadata, 'dependencies').map(({ name }) => String(name)),
+        isAddOn: ADD_ON.test(String(metadata.description)),
         wraps: count.length === 0 ? basesOf({ folder, metadata })[0] : undefined,
         values: others.filter((path) => named.includes(path) || isValues(path)),
       };

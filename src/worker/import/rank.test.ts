@@ -1,0 +1,56 @@
+import { expect, it } from 'vitest';
+import { ranked } from './rank.ts';
+import { surveyOf } from './survey.ts';
+import { chart, deployment, type Files } from './test-repositories.ts';
+
+const several = (count: number): string => Array.from({ length: count }, (_, i) => deployment(`w${i}`)).join('---\n');
+const VARIANTS = {
+  'db/mysql.yaml': deployment('mysql'),
+  'a/web.yaml': deployment('web'),
+  'b/web.yaml': deployment('web'),
+};
+
+it.each<[string, Files, string]>([
+  [
+    'an umbrella chart',
+    {
+      ...chart('c/all', '', 'dependencies: [{name: a}, {name: b}]'),
+      ...chart('c/a', several(3)),
+      ...chart('c/b', several(3)),
+      ...chart('c/other', several(4)),
+    },
+    'c/all',
+  ],
+  [
+    'the main chart without its neighbours',
+    { ...chart('c/shop', several(4)), ...chart('c/site', several(1)), ...chart('c/agent', several(1)) },
+    'c/shop',
+  ],
+  [
+    'a chart before its extension',
+    { ...chart('c/core', several(4)), ...chart('c/graphs', several(5), 'description: An extension with graphs') },
+    'c/core',
+  ],
+  [
+    'the app before its database',
+    {
+      ...VARIANTS,
+      'README.md':
+        'git clone https://example.com/shop.git\n## First\nkubectl apply -f db/mysql.yaml\n## Then\nkubectl apply -f shop/b/web.yaml',
+    },
+    'b',
+  ],
+  [
+    'the script that the README runs',
+    {
+      ...VARIANTS,
+      'README.md': 'Run ./quickstart.sh',
+      'deploy.sh': 'kubectl apply -f a/web.yaml',
+      'quickstart.sh': 'kubectl apply -f b/web.yaml',
+    },
+    'b',
+  ],
+])('the default is %s', (_what, files, path) => {
+  const repository = { name: 'shop', files };
+  expect(ranked(repository, surveyOf(repository))[0]?.group.parts.map((one) => one.candidate.path)).toEqual([path]);
+});
