@@ -16,6 +16,7 @@ import {
   assumptionOf,
   condensed,
   expectedOf,
+  lookalikeOf,
   nameOf,
   reasonOf,
   restOf,
@@ -122,6 +123,7 @@ export function notesOf(plan: ImportPlan, result: ImportResult, shown = (path: s
     ...(rest ? [restOf(rest)] : []),
     ...(plan.expected.length > 0 ? [expectedOf(plan.expected)] : []),
     ...(plan.operated.length > 0 ? [TEXT.operated(someOf(plan.operated))] : []),
+    ...plan.lookalikes.map(lookalikeOf),
     // Of scripts, only those are named that have failed.
     ...needs
       .filter(({ kind }) => kind !== 'scripts')

@@ -55,6 +55,7 @@ export interface Need {
     | 'definitions'
     | 'Secret'
     | 'ConfigMap'
+    | 'keys'
     | 'ServiceAccount'
     | 'PriorityClass'
     | 'StorageClass'
@@ -82,6 +83,15 @@ export interface Need {
   /** The kinds of the app's objects that would create them in a real cluster, such as ExternalSecret. */
   readonly makers?: readonly string[];
   readonly isAssumed: boolean;
+}
+
+/** A name that the app uses and lacks, and a similar one that it defines. */
+export interface Lookalike {
+  readonly kind: string;
+  /** If the names are keys, the name of their Secret or ConfigMap. */
+  readonly holder?: string;
+  readonly missing: string;
+  readonly defined: string;
 }
 
 /** Something of the repository that does not get into the cluster. */
@@ -168,6 +178,8 @@ export interface ImportStep {
   readonly undo?: Act;
   /** It fails only after an earlier step has, which is reported. */
   readonly isOptional?: boolean;
+  /** Its patches are also made while Helm waits for a hook, which may need them. */
+  readonly isEager?: boolean;
 }
 
 export interface ImportPlan {
@@ -200,6 +212,7 @@ export interface ImportPlan {
     readonly isMost: boolean;
   };
   readonly shortage?: Shortage;
+  readonly lookalikes: readonly Lookalike[];
   readonly needs: readonly Need[];
   readonly omissions: readonly Omission[];
   /** Empty if there is nothing to deploy. */

@@ -6,7 +6,7 @@ import type { LabelSelector } from '../../model/api/generated/types.ts';
 import { groupOf, type KubernetesObject } from '../../model/api/object.ts';
 import { selects } from '../../model/api/selectors.ts';
 import { type Fields, fieldsAt, listAt, valueAt } from '../../model/dump/dumped.ts';
-import type { Need } from '../../model/import.ts';
+import type { Lookalike, Need } from '../../model/import.ts';
 import { definition, OPEN } from '../../model/install-files/builders.ts';
 import { podTemplateOf, type Reference, referencesOf } from '../../model/references.ts';
 
@@ -20,6 +20,9 @@ export interface App {
 export interface Assumption extends Omit<Need, 'isAssumed'> {
   readonly objects: readonly object[];
   readonly acts?: readonly Extract<Act, { act: 'patch' }>[];
+  /** These change objects of the app, as soon as they exist. */
+  readonly patches?: readonly Extract<Act, { act: 'patch' }>[];
+  readonly lookalikes?: readonly Lookalike[];
   /** These follow the app. They only concern Orrery, so the equivalent commands leave them out. */
   readonly lastActs?: readonly Act[];
 }
@@ -130,22 +133,21 @@ const PASSWORDS: readonly (readonly [image: RegExp, key: string])[] = [
 /** With a placeholder for every key that a pod or the object's maker names. */
 export function configuration(app: App, kind: 'Secret' | 'ConfigMap'): Assumption {
   const wanted = missing(app, kind).filter(({ name }) => name !== 'kube-root-ca.crt');
-  const custom = app.objects.filter((one) => /Secret|Certificate|Bundle|Item$/.test(one.kind) && one.kind !== 'Secret');
-  const makersOf = (name: string): KubernetesObject[] =>
-    custom.filter((one) => JSON.stringify([one.metadata.name, valueAt(one, 'spec')]).includes(JSON.stringify(name)));
   const objects = wanted.map(({ name, namespace, field, by }) => {
     const keys = [
       ...(field === 'tls' || by.some((one) => mountsAsCertificate(podSpecOf(one), name)) ? ['tls.crt', 'tls.key'] : []),
-      ...by.flatMap((object) => keysIn(podSpecOf(object), name)),
-      ...makersOf(name).flatMap((maker) => [
+      ...by
+        .flatMap((object) => keysNamedIn(podSpecOf(object)))
+        .flatMap((one) => (one.kind === kind && one.name === name ? one.key : [])),
+      ...by.flatMap((object) => passwordsFrom(podSpecOf(object), name)),
+      ...makersOf(app, name).flatMap((maker) => [
         ...listAt(maker, 'spec', 'data').flatMap(({ secretKey }) => (secretKey ? String(secretKey) : [])),
         ...Object.keys(fieldsAt(maker, 'spec', 'encryptedData')),
       ]),
     ];
-    const data = Object.fromEntries(keys.map((key) => [key, 'placeholder']));
-    return { apiVersion: 'v1', kind, metadata: { name, namespace }, [kind === 'Secret' ? 'stringData' : 'data']: data };
+    return { apiVersion: 'v1', kind, metadata: { name, namespace }, ...placeholders(kind, keys) };
   });
-  const makers = distinct(wanted.flatMap(({ name }) => makersOf(name).map((maker) => maker.kind)));
+  const makers = distinct(wanted.flatMap(({ name }) => makersOf(app, name).map((maker) => maker.kind)));
   return { kind, names: distinct(wanted.map(({ name }) => name)), makers, objects };
 }
 
@@ -156,17 +158,36 @@ function mountsAsCertificate(spec: Fields, secret: string): boolean {
     .some(({ name, mountPath }) => name === volume?.name && /cert|tls|ssl/.test(String(mountPath)));
 }
 
-function keysIn(value: unknown, name: string): string[] {
+export const placeholders = (kind: string, keys: readonly string[]): Record<string, Record<string, string>> => ({
+  [kind === 'Secret' ? 'stringData' : 'data']: Object.fromEntries(keys.map((key) => [key, 'placeholder'])),
+});
+
+/** The custom resources from which an operator would make the Secret or ConfigMap of this name. */
+export const makersOf = ({ objects }: App, name: string): KubernetesObject[] =>
+  objects
+    .filter((one) => /Secret|Certificate|Bundle|Item$/.test(one.kind) && one.kind !== 'Secret')
+    .filter((one) => JSON.stringify([one.metadata.name, valueAt(one, 'spec')]).includes(JSON.stringify(name)));
+
+/** The keys of Secrets and ConfigMaps that a pod's variables and volumes require. */
+export function keysNamedIn(value: unknown, field = ''): { kind: string; name: string; key: string }[] {
   if (typeof value !== 'object' || value === null) return [];
+  if (!/^(secret|configMap)(KeyRef)?$/.test(field))
+    return Object.entries(value).flatMap(([name, inner]) => keysNamedIn(inner, name));
   const fields = value as Fields;
-  const isNamed = (fields.name === name || fields.secretName === name) && !fields.optional;
-  const takesAll = listAt(fields, 'envFrom').some((one) => JSON.stringify(one).includes(JSON.stringify(name)));
-  return [
-    ...(isNamed ? [fields, ...listAt(fields, 'items')].flatMap(({ key }) => (key ? String(key) : [])) : []),
-    ...(takesAll ? PASSWORDS.flatMap(([image, key]) => (image.test(String(fields.image)) ? key : [])) : []),
-    ...Object.values(fields).flatMap((inner) => keysIn(inner, name)),
-  ];
+  const holder = {
+    kind: field.startsWith('secret') ? 'Secret' : 'ConfigMap',
+    name: String(fields.secretName ?? fields.name),
+  };
+  return fields.optional
+    ? []
+    : [fields, ...listAt(fields, 'items')].flatMap(({ key }) => (key ? { ...holder, key: String(key) } : []));
 }
+
+const passwordsFrom = (spec: Fields, name: string): string[] =>
+  ['initContainers', 'containers']
+    .flatMap((list) => listAt(spec, list))
+    .filter((one) => JSON.stringify(listAt(one, 'envFrom')).includes(JSON.stringify(name)))
+    .flatMap((one) => PASSWORDS.flatMap(([image, key]) => (image.test(String(one.image)) ? key : [])));
 
 export function accounts(app: App): Assumption {
   const wanted = missing(app, 'ServiceAccount').filter(({ name }) => name !== 'default');

@@ -25,10 +25,12 @@ import { foundCalls } from './found-calls.ts';
 import { foundEntrances } from './found-entrances.ts';
 import { type DeclaredCandidate, type Group, settingsOf } from './groups.ts';
 import { entriesOfKustomization } from './kustomization.ts';
+import { lookalikesOf } from './lookalikes.ts';
 import { entriesOfFile, withoutDumps, withoutTestHooks } from './manifests.ts';
 import { namespaceThatIsCalled, namespaceThatLacks, usualNamespaceOf } from './namespace.ts';
 import * as needs from './needs.ts';
 import { gateways, ingressController, metrics } from './needs-add-ons.ts';
+import { missingKeys } from './needs-keys.ts';
 import { undeclaredPorts } from './needs-ports.ts';
 import { claims, storageClasses, volumes } from './needs-storage.ts';
 import { inCurrentVersions } from './old-versions.ts';
@@ -231,6 +233,7 @@ function planOf(
     needs: found
       .filter(({ names }) => names.length > 0)
       .map(({ kind, names, makers }) => ({ kind, names, makers, isAssumed: !isDeclined(choice, kind) })),
+    lookalikes: lookalikesOf(app, [...assumptions, standInServices]),
     shortage: shortageOf(app),
     steps: built.length === 0 ? [] : stepsOf(build, app, built, assumed, namespace),
     omissions: [...new Map(omissions.map((one) => [JSON.stringify(one), one])).values()],
@@ -327,7 +330,7 @@ const assumptionsOf = (app: needs.App, { repository, choice }: Build): needs.Ass
     needs.definitions(app),
     needs.configuration(app, 'Secret'),
     needs.configuration(app, 'ConfigMap'),
-    ...[needs.accounts, needs.priorities, storageClasses, claims, volumes].map((find) => find(app)),
+    ...[missingKeys, needs.accounts, needs.priorities, storageClasses, claims, volumes].map((find) => find(app)),
     ...[ingressController, gateways, metrics, needs.nodeLabels, needs.images, scripts].map((find) => find(app)),
     undeclaredPorts(app, isDeclined(choice, 'images') ? [] : needs.images(app).objects),
     foundCalls(app, repository),

@@ -18,6 +18,7 @@ const BETWEEN_ACTS_MS = 250;
 /** A cluster in which something fails again and again never settles, so it gets this long without progress. */
 const LONGEST_MS = 120_000;
 const LONGEST_DELAY_SECONDS = 600;
+const HOOK_STUCK_MS = 30_000;
 const LOOK_EVERY_MS = 5_000;
 /** Each container that is assumed to be healthy may let the next one start, and fail. */
 const MOST_ROUNDS = 6;
@@ -39,6 +40,7 @@ export function runImport(host: LessonHost, plan: ImportPlan, isBrief = false): 
     }
     for (const act of [...describingAsHealthy(host.cluster, doubtful), ...then]) perform(host, performer, act);
   };
+  const eager = plan.steps.flatMap(({ acts, isEager }) => (isEager ? acts : []));
   for (const { acts, places, undo, isOptional } of plan.steps)
     for (const act of acts) {
       if (places) beginnings.push(host.cluster.now);
@@ -50,14 +52,14 @@ export function runImport(host: LessonHost, plan: ImportPlan, isBrief = false): 
         const failing = firstToAssume(stuckOf(host.cluster, hooks));
         if (failing.length > 0) deleted = failing;
       };
-      let outcome = perform(host, performer, act, look);
+      let outcome = perform(host, performer, act, look, undo && eager);
       for (let round = 0; outcome.error && undo && mayAssume && round < MOST_ROUNDS; round++) {
         const left = firstToAssume(stuckOf(host.cluster, hooksIn(host.cluster), true));
         const hooks = left.length > 0 ? left : deleted;
         if (hooks.length === 0) break;
         assume(hooks, [undo]);
         deleted = [];
-        outcome = perform(host, performer, act, look);
+        outcome = perform(host, performer, act, look, eager);
       }
       if (!isOptional) refused.push(...refusalsOf(outcome, places));
     }
@@ -88,7 +90,13 @@ const hooksIn = (cluster: SimulatedCluster): KubernetesObject[] =>
 const isDeletedOnFailure = ({ metadata }: KubernetesObject): boolean =>
   /hook-failed/.test(metadata.annotations?.['helm.sh/hook-delete-policy'] ?? '');
 
-function perform(host: LessonHost, performer: Performer, act: Act, look?: () => void): Outcome {
+function perform(
+  host: LessonHost,
+  performer: Performer,
+  act: Act,
+  look?: () => void,
+  eager: readonly Act[] = [],
+): Outcome {
   const terminal = (since = Number.MAX_SAFE_INTEGER): ReturnType<SimulatedCluster['terminal']> =>
     host.cluster.terminal('terminal' in act ? act.terminal : '', since);
   const before = terminal();
@@ -97,11 +105,15 @@ function perform(host: LessonHost, performer: Performer, act: Act, look?: () => 
     outcome = answer;
   });
   performer.pass(BETWEEN_ACTS_MS);
-  const isOver = performer.pass(PATIENCE_MS, () => {
+  const isOver = (): boolean => {
     look?.();
     return outcome !== undefined && (act.act !== 'type' || terminal().waitsFor === 'command');
-  });
-  if (!isOver) return { error: { message: 'timed out waiting for the condition' } };
+  };
+  for (let round = 0; round < MOST_ROUNDS && eager.length > 0 && !performer.pass(HOOK_STUCK_MS, isOver); round++)
+    for (const one of eager)
+      if (one.act === 'patch' && host.cluster.get(one.ref.kind, one.ref.namespace ?? null, one.ref.name))
+        perform(host, performer, one);
+  if (!performer.pass(PATIENCE_MS, isOver)) return { error: { message: 'timed out waiting for the condition' } };
   if (act.act !== 'type' || terminal().status === 0) return outcome as Outcome;
   const { text } = terminal(before.from + before.text.length);
   return { error: { message: /^Error: (.*)\n/ms.exec(text)?.[1] ?? text } };

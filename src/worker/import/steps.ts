@@ -70,6 +70,7 @@ export function stepsOf(
         (assumed.some((one) => one.object.metadata.namespace === object.metadata.name) || (line && i > 0)),
     )
     .map(({ object }) => String(object.metadata.name));
+  const patches = assumptions.flatMap((one) => one.patches ?? []);
   const files = filesFor(build, assumed);
   const steps: ImportStep[] = [
     {
@@ -114,6 +115,7 @@ export function stepsOf(
       const undo = type(`helm uninstall ${words.split(' ')[0]}${/ -n \S+/.exec(words)?.[0]} --no-hooks`);
       return { acts: [type(line)], commands: [line], places: [{ path }], undo };
     }),
+    { acts: patches, commands: patches.map(({ line }) => line), isOptional: true, isEager: true },
     { acts: [...built, ...assumptions].flatMap(({ lastActs = [] }) => lastActs), commands: [], isOptional: true },
   ];
   return steps.filter(({ acts, commands }) => acts.length + commands.length > 0);

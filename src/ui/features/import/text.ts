@@ -1,6 +1,6 @@
 /** The sentences of an import, for the dialog and for the commands. */
 import english from '../../../languages/en/import.json';
-import type { ImportPlan, Need, Omission, Shortage, Trouble } from '../../../model/import.ts';
+import type { ImportPlan, Lookalike, Need, Omission, Shortage, Trouble } from '../../../model/import.ts';
 import { splitKey } from '../../../model/keys.ts';
 import { catalogue } from '../../../words/catalogue.ts';
 import { allOf } from '../../../words/lists.ts';
@@ -17,6 +17,9 @@ export const someOf = (names: readonly string[]): string =>
 
 export const assumptionOf = ({ kind, names, makers = [] }: Need): string =>
   `${TEXT.assumed[kind](someOf(names))}${makers.length > 0 ? ` ${TEXT.makers(allOf(makers))}` : ''}`;
+
+export const lookalikeOf = ({ holder, ...names }: Lookalike): string =>
+  holder ? TEXT.similarKey({ holder, ...names }) : TEXT.similarName(names);
 
 export function reasonOf({ why, detail, names = [] }: Omission): string {
   if (why === 'needs-charts') return TEXT.needsCharts({ names: allOf(names), detail: detail ?? '' });
