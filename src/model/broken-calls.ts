@@ -8,6 +8,7 @@ import { backendPortOf } from './backend-port.ts';
 import { type Block, blockFromOutside, blockOfLookups, blockTo, usesClusterDns } from './blocked-calls.ts';
 import { callsByHost, type InferredCall } from './calls.ts';
 import type { Listener } from './frame.ts';
+import { releaseOf } from './helm-release.ts';
 import { isSystemKey, keyOf, splitKey } from './keys.ts';
 import { WORKLOAD_KINDS } from './kinds.ts';
 import { type ClosedPort, closedAmong, closedPortOf, targetsOf } from './listeners.ts';
@@ -93,8 +94,7 @@ export const namespaceWith = (store: ObjectStore, service: string): string | und
  */
 export function isLeftOut(store: ObjectStore, { metadata }: KubernetesObject, service: string): boolean {
   const { namespace, name } = splitKey(service);
-  const release =
-    metadata.annotations?.['meta.helm.sh/release-name'] ?? metadata.labels?.['app.kubernetes.io/instance'];
+  const release = releaseOf(metadata) ?? metadata.labels?.['app.kubernetes.io/instance'];
   const part = name.replace(/-(svc|service|headless)$/, '').replace(/.*-/, '');
   return (
     name.startsWith(`${release}-`) &&

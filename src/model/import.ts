@@ -239,9 +239,16 @@ export interface Trouble {
   readonly containers?: readonly string[];
 }
 
+export interface PlanRequest {
+  readonly repository: Repository;
+  readonly choice: ImportChoice;
+  /** The options of the empty cluster that is to replace the present one. The plan is then made for that. */
+  readonly emptied?: ClusterOptions;
+}
+
 export interface ImportCalls {
   /** Changes nothing. */
-  planImport(what: { readonly repository: Repository; readonly choice: ImportChoice }): ImportPlan;
+  planImport(what: PlanRequest): ImportPlan;
   /** Does the plan's acts, and unless `isBrief` lets time pass until the app is ready or stuck. */
   runImport(what: { readonly plan: ImportPlan; readonly isBrief?: boolean }): ImportResult;
 }

@@ -4,6 +4,7 @@ import type { KubernetesObject } from '../model/api/object.ts';
 import { selects } from '../model/api/selectors.ts';
 import { type Role, roleOf } from '../model/app-roles.ts';
 import { fieldsAt, listAt } from '../model/dump/dumped.ts';
+import { releaseOf } from '../model/helm-release.ts';
 import { keyOf } from '../model/keys.ts';
 import type { ObjectStore } from '../model/object-store.ts';
 import { podTemplateOf } from '../model/references.ts';
@@ -21,10 +22,10 @@ const productWordOf = (server: KubernetesObject): string =>
 
 /** A name such as `main`, or that of the release, alone says nothing. The Prometheus operator puts the kind before it. */
 export function nameOfServer(server: KubernetesObject): string {
-  const [{ name, annotations }, product] = [server.metadata, productWordOf(server)];
+  const [{ name }, product] = [server.metadata, productWordOf(server)];
   if (name.includes(product)) return name;
   if (server.apiVersion.startsWith('monitoring.coreos.com/')) return `${product}-${name}`;
-  return name === annotations?.['meta.helm.sh/release-name'] ? `${name}-${product}` : name;
+  return name === releaseOf(server.metadata) ? `${name}-${product}` : name;
 }
 
 export function kindOfServer(server: KubernetesObject): string {

@@ -10,6 +10,7 @@ import { CUSTOM_ROUTE_KINDS } from '../../model/custom-routes.ts';
 import { type Doubts, doubtsOf } from '../../model/doubts.ts';
 import { isGateway } from '../../model/gateways.ts';
 import { type Guess, guessesIn, type Known } from '../../model/guessed-calls.ts';
+import { releaseOf } from '../../model/helm-release.ts';
 import { isSystemKey, splitKey } from '../../model/keys.ts';
 import { type ObjectStore, storeOf } from '../../model/object-store.ts';
 import { operatedAt } from '../../model/operated.ts';
@@ -62,9 +63,7 @@ function isCrowded({ apps, services }: Context, { calls }: Known): boolean {
   const own = apps.all.filter(({ isSystem }) => !isSystem);
   const served = services.filter((key) => !isSystemKey(key)).length;
   const isChart = own.some(({ object }) => object.metadata.labels?.['app.kubernetes.io/managed-by'] === 'Helm');
-  const isRelease = own.every(
-    ({ object }) => isAssumed(object) || object.metadata.annotations?.['meta.helm.sh/release-name'],
-  );
+  const isRelease = own.every(({ object }) => isAssumed(object) || releaseOf(object.metadata));
   if (own.length > 1 && (isRelease || calls.some(({ isOperated }) => isOperated))) return true;
   const hasTiers =
     own.length > LEAST_LARGE / 2 &&

@@ -9,6 +9,7 @@ import { isLeftOut, namespaceWith } from '../../model/broken-calls.ts';
 import { callId } from '../../model/calls.ts';
 import type { ClusterState } from '../../model/cluster-state.ts';
 import { doubtsOf } from '../../model/doubts.ts';
+import { releaseOf } from '../../model/helm-release.ts';
 import { isSystemKey, keyOf, splitKey } from '../../model/keys.ts';
 import { unsetServersOf } from '../../model/missing-servers.ts';
 import { type ObjectStore, storeOf } from '../../model/object-store.ts';
@@ -98,7 +99,7 @@ export function graphOf(state: ClusterState, hasSettings = true): Graph {
 /** A chart may install an optional part with no replicas. It calls nothing, unless KEDA starts it. */
 const isTurnedOff = (one: KubernetesObject, customs: readonly KubernetesObject[]): boolean =>
   (one as Deployment).spec?.replicas === 0 &&
-  one.metadata.annotations?.['meta.helm.sh/release-name'] !== undefined &&
+  releaseOf(one.metadata) !== undefined &&
   !customs.some(({ kind }) => kind === 'ScaledObject');
 
 /** Beside so many calls that lead somewhere, one that does not is taken to belong to a feature that is turned off. */

@@ -1,6 +1,7 @@
 /** The name of the app, above its diagram. */
 import type { KubernetesObject } from '../../model/api/object.ts';
 import { isAssumed } from '../../model/assumed.ts';
+import { releaseOf } from '../../model/helm-release.ts';
 import { INK, SOFT } from '../colours.ts';
 import { text } from '../drawing/row.ts';
 import { rect } from '../geometry.ts';
@@ -22,7 +23,7 @@ export function titleOf(workloads: readonly KubernetesObject[]): Title | undefin
     );
   const prefix = sharedPrefixOf(own.map((one) => one.name));
   const name =
-    common(own.map(({ annotations }) => annotations?.['meta.helm.sh/release-name'])) ??
+    common(own.map(releaseOf)) ??
     common(own.map(({ labels }) => labels?.['app.kubernetes.io/part-of'])) ??
     common(own.map(({ namespace }) => namespace)) ??
     (own.every((one) => `${one.name}-`.startsWith(prefix)) && prefix.slice(0, -1));

@@ -1,6 +1,6 @@
 /** From a repository and the user's choice to the acts that deploy it. */
 
-import type { SimulatedCluster } from '../../engine/cluster.ts';
+import { createCluster, type SimulatedCluster } from '../../engine/cluster.ts';
 import type { Act } from '../../model/act.ts';
 import { annotating } from '../../model/annotating.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
@@ -8,7 +8,7 @@ import { isAssumed } from '../../model/assumed.ts';
 import { CHART_VALUES } from '../../model/chart-values.ts';
 import { listAt } from '../../model/dump/dumped.ts';
 import { keyOfObject } from '../../model/dump/objects.ts';
-import type { ImportChoice, ImportPlan, Need, Omission, Repository, Source } from '../../model/import.ts';
+import type { ImportChoice, ImportPlan, Need, Omission, PlanRequest, Repository, Source } from '../../model/import.ts';
 import { keyOf } from '../../model/keys.ts';
 import { isOperated } from '../../model/operated.ts';
 import { podTemplateOf } from '../../model/references.ts';
@@ -49,8 +49,12 @@ const { distinct } = needs;
 /** Once its charts have taken so much work, an import no longer tries their values out. */
 const MOST_WORK_FOR_OPTIONS = 3_000_000;
 
-export function planImport(cluster: SimulatedCluster, repository: Repository, choice: ImportChoice): ImportPlan {
+export function planRequested(present: SimulatedCluster, { repository, choice, emptied }: PlanRequest): ImportPlan {
   requirePartsOfApps();
+  return planImport(emptied ? createCluster(emptied) : present, repository, choice);
+}
+
+export function planImport(cluster: SimulatedCluster, repository: Repository, choice: ImportChoice): ImportPlan {
   const survey = surveyOf(repository);
   const all = ranked(repository, survey);
   const copy = cluster.fork();

@@ -9,7 +9,7 @@ import {
   type TeachingCalls,
 } from '../../model/lessons/calls.ts';
 import type { History } from '../history.ts';
-import type { planImport } from '../import/plan.ts';
+import type { planRequested } from '../import/plan.ts';
 import type { runImport } from '../import/run.ts';
 import type { Player } from '../player.ts';
 import type { checksOf } from '../teaching/checks.ts';
@@ -42,7 +42,7 @@ export function serveLesson(asked: LessonCall, history: History, player: Player)
 function callsOf(history: History, player: Player): OwnCalls {
   return {
     drill: (asked) => part('drill')(asked, history),
-    planImport: ({ repository, choice }) => part('import').planImport(history.cluster, repository, choice),
+    planImport: (request) => part('import').planRequested(history.cluster, request),
     runImport({ plan, isBrief }) {
       player.story.end(history);
       const result = part('import').runImport(history, plan, isBrief);
@@ -69,6 +69,6 @@ declare module '../../engine/kernel/parts.ts' {
     lessons: { callsOf(history: History, player: Player): PlayingCalls; tryApply: typeof tryApply };
     teaching: TeachingCalls & { checksOf: typeof checksOf };
     drill: (asked: DrillCallOf, history: History) => unknown;
-    import: { planImport: typeof planImport; runImport: typeof runImport };
+    import: { planRequested: typeof planRequested; runImport: typeof runImport };
   }
 }

@@ -12,7 +12,7 @@ import { allOf } from '../../../words/lists.ts';
 import { Button } from '../../kit/Button.tsx';
 import { Dialog } from '../../kit/Dialog.tsx';
 import { useSession } from '../../session/context.ts';
-import { gapsAround } from '../import/gaps.ts';
+import { gapsAround } from '../import/last-import.ts';
 import { openPicture } from '../pictures/open.ts';
 import { CopyButton } from './CopyButton.tsx';
 import styles from './Drill.module.css';

@@ -1,4 +1,4 @@
-import { type FormEvent, type ReactNode, useEffect, useState } from 'react';
+import { type FormEvent, type ReactNode, useEffect, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
 import { decodeFile } from '../../../model/decode-text.ts';
 import {
@@ -6,6 +6,7 @@ import {
   type ImportChoice,
   type ImportPlan,
   type ImportResult,
+  type PlanRequest,
   type Repository,
 } from '../../../model/import.ts';
 import { splitKey } from '../../../model/keys.ts';
@@ -22,11 +23,11 @@ import type { Session } from '../../session/session.ts';
 import { openEditorWith, openView, showTab } from '../../session/view.ts';
 import { call } from '../lesson/store.ts';
 import { Choices } from './Choices.tsx';
-import { noteGaps } from './gaps.ts';
 import styles from './Import.module.css';
+import { rememberImport } from './last-import.ts';
 import { importStore } from './open.ts';
 import { Outcome, Plan } from './Plan.tsx';
-import { emptyCluster, type PresentCluster, presentCluster, rememberImport } from './present-cluster.ts';
+import { emptyCluster, type PresentCluster, presentCluster } from './present-cluster.ts';
 import { shortageOf, someOf, TEXT } from './text.ts';
 
 /** Typing goes on for a while, and a chart takes time to render. */
@@ -73,59 +74,63 @@ const reasonOf = (error: Error): string => (error instanceof LessonError ? error
 function ImportForm({ repository }: { readonly repository: Repository }): ReactNode {
   const session = useSession();
   const [choice, setChoice] = useState<ImportChoice>({});
-  const [planned, setPlanned] = useState<{ readonly plan: ImportPlan; readonly choice: ImportChoice }>();
+  const [planned, setPlanned] = useState<{ readonly plan: ImportPlan; readonly request: PlanRequest }>();
   const [result, setResult] = useState<ImportResult | 'running'>();
   const [failure, setFailure] = useState<string>();
-  const [present, setPresent] = useState<PresentCluster>();
+  const [found, setFound] = useState<{ readonly present?: PresentCluster }>();
+  const [isReplaced, setReplaced] = useState(false);
+  const present = isReplaced ? undefined : found?.present;
   const [wantsEmpty, setWantsEmpty] = useState<boolean>();
   const [wantsLarger, setWantsLarger] = useState<boolean>();
   // Files without workloads may be meant for the demo, and loose files for the app that was imported before.
-  const isSpare = present?.holds === 'demo' || (present?.holds === 'import' && !isLoose(repository));
+  const isSpare = found?.present?.holds === 'demo' || (found?.present?.holds === 'import' && !isLoose(repository));
+  const emptied = (wantsEmpty ?? isSpare) ? found?.present?.options : undefined;
+  const request = useMemo(() => ({ repository, choice, emptied }), [repository, choice, emptied]);
   const empties = ({ workloads }: ImportPlan): boolean => wantsEmpty ?? (isSpare && workloads.length > 0);
   // Larger nodes need a new cluster, so they are the default only where nothing is lost that was to be kept.
   const enlarges = (plan: ImportPlan): boolean =>
     plan.shortage !== undefined && (wantsLarger ?? (present?.holds === 'nothing' || empties(plan)));
   const replaces = (plan: ImportPlan): boolean => empties(plan) || enlarges(plan);
   useEffect(() => {
-    void presentCluster(session, repository.name).then(setPresent);
+    void presentCluster(session, repository.name).then((one) => setFound({ present: one }));
   }, [session, repository]);
   useEffect(() => {
+    if (found === undefined) return;
     let isWanted = true;
     const replan = async (): Promise<void> => {
-      const plan = await call(session, 'planImport', { repository, choice });
+      const plan = await call(session, 'planImport', request);
       if (!isWanted) return;
-      setPlanned({ plan, choice });
+      setPlanned({ plan, request });
       setFailure(undefined);
     };
-    const wait = Object.keys(choice).length === 0 ? 0 : REPLAN_AFTER_MS;
+    const wait = Object.keys(request.choice).length === 0 ? 0 : REPLAN_AFTER_MS;
     const timer = setTimeout(() => replan().catch((error) => setFailure(reasonOf(error))), wait);
     return () => {
       isWanted = false;
       clearTimeout(timer);
     };
-  }, [session, repository, choice]);
+  }, [session, request, found]);
   const onSubmit = async (event: FormEvent): Promise<void> => {
     event.preventDefault();
     setResult('running');
     try {
-      let plan = planned?.choice === choice ? planned.plan : await call(session, 'planImport', { repository, choice });
+      let plan = planned?.request === request ? planned.plan : await call(session, 'planImport', request);
+      // The plan holds if it was made for the cluster that gets the app. Added workers need the assumed labels too.
+      const isOutdated =
+        (present?.holds !== 'nothing' && replaces(plan) !== (emptied !== undefined)) ||
+        (enlarges(plan) && plan.shortage?.apart);
       const isAlone = present !== undefined && (present.holds === 'nothing' || replaces(plan));
       if (present && replaces(plan) && plan.steps.length > 0) {
         const { options } = present;
         await emptyCluster(session, plan.shortage && enlarges(plan) ? enlarged(options, plan.shortage) : options);
-        setPresent(undefined);
-        // The cluster that is gone may have had something that the app expects.
-        const didFit = plan.shortage === undefined;
-        plan = await call(session, 'planImport', { repository, choice });
-        // The earlier app had larger nodes, and this one needs some too.
-        if (didFit && plan.shortage) await emptyCluster(session, enlarged(options, plan.shortage));
+        setReplaced(true);
       }
-      setPlanned({ plan, choice });
+      if (isOutdated || isReplaced) plan = await call(session, 'planImport', { repository, choice });
+      setPlanned({ plan, request });
       if (plan.steps.length === 0) return setResult(undefined);
       const done = await call(session, 'runImport', { plan });
-      if (isAlone && plan.workloads.length > 0 && !isLoose(repository))
-        void rememberImport(session, repository.name, present.options);
-      noteGaps(session, plan);
+      const fills = isAlone && plan.workloads.length > 0 && !isLoose(repository);
+      void rememberImport(session, plan, fills ? { name: repository.name, options: present.options } : undefined);
       // An app needs the room of the panels.
       preferences.setState({ dockOpen: false });
       const { imported = [] } = session.view.getState();
@@ -162,7 +167,7 @@ function ImportForm({ repository }: { readonly repository: Repository }): ReactN
   if (result === 'running') return <Busy text={TEXT.starting} />;
   const isPlain = plan.manifests.length > 0;
   return (
-    <form noValidate onSubmit={onSubmit} className={styles.form} aria-busy={planned.choice !== choice}>
+    <form noValidate onSubmit={onSubmit} className={styles.form} aria-busy={planned.request !== request}>
       {plan.sources.length > 0 && <Choices plan={plan} choice={choice} onChoice={setChoice} />}
       {plan.steps.length > 0 && present && present.holds !== 'nothing' && (
         <div className={styles.needs}>

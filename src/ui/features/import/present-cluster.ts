@@ -3,22 +3,13 @@
 import type { Act } from '../../../model/act.ts';
 import type { ClusterOptions } from '../../../model/cluster.ts';
 import { createCluster } from '../../session/cluster.ts';
-import { perSession } from '../../session/per-session.ts';
 import type { Session } from '../../session/session.ts';
 import { call, lessonStore } from '../lesson/store.ts';
+import { lastImport } from './last-import.ts';
 
 export interface PresentCluster {
   readonly options: ClusterOptions;
   readonly holds: 'nothing' | 'demo' | 'import' | 'work';
-}
-
-/** The acts with which the last import has filled an empty cluster, and that cluster's options before any enlargement. */
-const lastImport = perSession((): { name?: string; count?: number; acts?: string; options?: ClusterOptions } => ({}));
-
-export async function rememberImport(session: Session, name: string, options: ClusterOptions): Promise<void> {
-  const run = await session.source.query({ ask: 'run', isQuick: true });
-  const acts = run?.inputs.map(({ input }) => input);
-  Object.assign(lastImport(session), { name, options, count: acts?.length, acts: JSON.stringify(acts) });
 }
 
 /** Undefined if it belongs to a lesson or a class. An earlier import of the repository `name` counts as work to build on. */
@@ -27,13 +18,13 @@ export async function presentCluster(session: Session, name: string): Promise<Pr
   const run = await session.source.query({ ask: 'run', isQuick: true });
   if (!run) return undefined;
   const acts = run.inputs.map(({ input }) => input);
-  const last = lastImport(session);
+  const last = lastImport(session).alone;
   const isOnlyImport =
-    last.name !== undefined &&
+    last !== undefined &&
     last.name !== name &&
-    JSON.stringify(acts.slice(0, last.count)) === last.acts &&
-    acts.slice(last.count).every(addsNothing);
-  if (isOnlyImport) return { options: last.options ?? run.options, holds: 'import' };
+    last.acts.every((one, i) => one === JSON.stringify(acts[i])) &&
+    acts.slice(last.acts.length).every(addsNothing);
+  if (isOnlyImport) return { options: last.options, holds: 'import' };
   return { options: run.options, holds: acts.length === 0 ? 'nothing' : isOnlyDemo(acts) ? 'demo' : 'work' };
 }
 

@@ -4,6 +4,7 @@ import { KEEPS_DATA } from '../../../../model/app-roles.ts';
 import { brokenCalls } from '../../../../model/broken-calls.ts';
 import { callId } from '../../../../model/calls.ts';
 import { objectsOf } from '../../../../model/cluster-state.ts';
+import { releaseOf } from '../../../../model/helm-release.ts';
 import { isSystemKey, keyOf, splitKey } from '../../../../model/keys.ts';
 import { kindsWhere, traitsOf } from '../../../../model/kinds.ts';
 import { storeOf } from '../../../../model/object-store.ts';
@@ -83,8 +84,7 @@ export function appsOf(mirror: Mirror, past?: readonly PastRequest[]): Apps {
     if (!isOver && !isReady(pod)) lines.push(lineOf(key, [1, 0], [[key, pod]], around));
     else if (!isOver) lines.push(...restartsOf(key, [[key, pod]], mirror.now));
   }
-  const isOfRelease = (key: string): boolean =>
-    mirror.object(key)?.metadata.annotations?.['meta.helm.sh/release-name'] !== undefined;
+  const isOfRelease = (key: string): boolean => releaseOf(mirror.object(key)?.metadata) !== undefined;
   for (const key of mirror.keysOfKind('Service')) {
     const why = isSystemKey(key) ? undefined : whyAlone(mirror.object<Service>(key) as Service, mirror);
     if (why === undefined || operatedAt(storeOf(mirror), key)) continue;
