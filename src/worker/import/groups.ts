@@ -33,6 +33,17 @@ function areAlternatives(a: Candidate, b: Candidate): boolean {
   return one === other || Math.min(a.workloads, b.workloads) >= WHOLE_APP;
 }
 
+/** The workloads of the repository's other charts, for a chart that puts several of them together. */
+export function underUmbrella(
+  { dependencies = [], workloadNames: [own] }: Candidate,
+  all: readonly Candidate[],
+): number {
+  const counts = [...new Set(dependencies)]
+    .filter((name) => name !== own)
+    .flatMap((name) => all.find((one) => one.kind === 'chart' && one.workloadNames[0] === name)?.workloads || []);
+  return counts.length > 1 ? counts.reduce((sum, count) => sum + count) : 0;
+}
+
 /** A candidate, and those that deploy the other services of the same app in the same way. */
 export function groupOf(first: Candidate, all: readonly Candidate[], { name, files }: Repository): Group {
   const { kind, path } = first;
@@ -51,7 +62,7 @@ export function groupOf(first: Candidate, all: readonly Candidate[], { name, fil
   const readme = (): string => files[Object.keys(files).find((one) => README_NAME.test(one)) ?? ''] ?? '';
   if (kind === 'chart' && !first.wraps)
     if (
-      first.workloads >= WHOLE_APP ||
+      first.workloads + underUmbrella(first, all) >= WHOLE_APP ||
       first.isAddOn ||
       all.some(isMain) ||
       /chart/i.test(name) ||

@@ -5,7 +5,7 @@ import { splitKey } from '../../model/keys.ts';
 import { isWithin, YAML_NAME } from '../../model/repository-files.ts';
 import { labelOf } from './build.ts';
 import { declarationsIn } from './declared.ts';
-import { type Group, groupOf, groupsOf, wholesOf } from './groups.ts';
+import { type Group, groupOf, groupsOf, underUmbrella, wholesOf } from './groups.ts';
 import type { Heading } from './skim.ts';
 import { ASIDE, type Candidate, DEVELOPMENT, NAMED, SPECIAL, type Survey } from './survey.ts';
 
@@ -109,14 +109,6 @@ export function ranked(repository: Repository, survey: Survey): Ranked[] {
     if (isLikely) likely.push(one);
     return { ...one, isLikely };
   });
-}
-
-/** The workloads of the repository's other charts, for a chart that puts several of them together. */
-function underUmbrella({ dependencies = [], workloadNames: [own] }: Candidate, all: readonly Candidate[]): number {
-  const counts = [...new Set(dependencies)]
-    .filter((name) => name !== own)
-    .flatMap((name) => all.find((one) => one.kind === 'chart' && one.workloadNames[0] === name)?.workloads || []);
-  return counts.length > 1 ? counts.reduce((sum, count) => sum + count) : 0;
 }
 
 const isCustom = ({ apiVersion }: Heading): boolean => /\..*(?<!k8s\.io)\//.test(apiVersion);
