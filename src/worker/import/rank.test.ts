@@ -50,6 +50,11 @@ it.each<[string, Files, string]>([
     },
     'b',
   ],
+  [
+    'the install file before the monitoring',
+    { 'monitoring/all.yaml': several(5), 'k8s/agents.yaml': several(4), 'k8s/shop-install.yaml': several(3) },
+    'k8s/shop-install.yaml',
+  ],
 ])('the default is %s', (_what, files, path) => {
   const repository = { name: 'shop', files };
   expect(ranked(repository, surveyOf(repository))[0]?.group.parts.map((one) => one.candidate.path)).toEqual([path]);

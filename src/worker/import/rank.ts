@@ -23,6 +23,8 @@ const NAMED_POINTS = 100;
 /** Skaffold and Tilt deploy the app for work on it, which may differ from what its users run. A script may deploy only a part. */
 const DECLARED_POINTS = { readme: 7, gitops: 6, helmfile: 5, development: 5, script: 2 };
 
+const SURROUNDINGS = /^(monitoring|observability|logging|utils|tools)$/;
+const INSTALL_FILE = /(^|[/_-])(install|installation|quick-?start|getting-started)\.ya?ml$/;
 const REMOVED_API = /^apiVersion: *["']?(extensions|apps)\/v1beta/m;
 
 /** The likeliest first. */
@@ -87,6 +89,8 @@ export function ranked(repository: Repository, survey: Survey): Ranked[] {
       // As `install-with-tracing` is of `install`.
       [[...stemOf(path).matchAll(/[-_.](?=[^/]*$)/g)].some(({ index }) => stems.has(path.slice(0, index))), -2],
       [SPECIAL.test(path), -4],
+      [path.split('/').some((folder) => SURROUNDINGS.test(folder) && !isNamesake(folder)), -4],
+      [INSTALL_FILE.test(path) && candidates.every((one) => one.kind === 'manifests' || ASIDE.test(one.path)), 2],
       [/(^|[/_-])(ee|enterprise|pro|ha)([/_.-]|$)/.test(path), -5],
       [/(^|[/_-])(aws|eks|gcp|gke|azure|aks)([/_.-]|$)/.test(path), -1],
       [candidate.files.some((file) => REMOVED_API.test(files[file] as string)), -4],
