@@ -23,6 +23,10 @@ const IMPORT_FLAGS = {
     help: 'FROM=TO: adds a call from a workload to a Service or a host; commas separate several',
   },
   'hide-call': { isRepeated: true, help: 'FROM=TO: hides a call that was found' },
+  role: {
+    isRepeated: true,
+    help: 'WORKLOAD=ROLE: says what a workload is: stateless, stateful, singleton, worker or tool',
+  },
   assume: {
     choices: ['all', 'none'],
     help: 'all or none: whether missing CRDs, Secrets and add-ons are assumed; by default all, but none if render gets no folder',

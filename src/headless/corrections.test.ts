@@ -1,4 +1,6 @@
 import { expect, it } from 'vitest';
+import { annotating } from '../model/annotating.ts';
+import { declaredRoleOf, ROLE } from '../model/app-roles.ts';
 import { callersIn, usersIn } from '../model/edit-calls.ts';
 import { storeOf } from '../model/object-store.ts';
 import { app } from '../worker/drill/test-apps.ts';
@@ -15,6 +17,7 @@ it('moves the entrance, and adds and hides calls by the names that a picture sho
       entrance: ['admin'],
       call: ['web,admin=api', 'api=api.stripe.com'],
       'hide-call': ['web=gone'],
+      role: ['web,api=singleton'],
     });
     const store = storeOf(replay.state);
     expect(
@@ -22,4 +25,14 @@ it('moves the entrance, and adds and hides calls by the names that a picture sho
     ).toEqual(['Service/default/shop-admin', 'Service/default/shop-api', 'Service/default/shop-api', 'api.stripe.com']);
     await expect(correct(replay, { call: ['web'] })).rejects.toThrow('--call has to be FROM=TO');
     await expect(correct(replay, { call: ['wbe=api'] })).rejects.toThrow(/wbe does not name one workload.*shop-web/);
+    expect(store.list('Deployment', 'default').flatMap((one) => declaredRoleOf(one) ?? [])).toEqual([
+      'singleton',
+      'singleton',
+    ]);
+    await expect(correct(replay, { role: ['web'] })).rejects.toThrow('--role has to be WORKLOAD=ROLE');
+    await expect(correct(replay, { role: ['web=db'] })).rejects.toThrow('Choose from: stateless, stateful');
+    const mistyped = annotating('Deployment/default/shop-api', { [ROLE]: 'db' });
+    await Promise.all([replay.input(mistyped), replay.pass(replay.state.now + 1000)]);
+    await expect(correct(replay, {})).rejects.toThrow('shop-api is "db", which is not a role');
+    await correct(replay, { role: ['api=stateful'] });
   }));

@@ -1,10 +1,11 @@
-/** The flags with which a command is told who calls whom, where the manifests cannot be annotated. */
+/** The flags with which a command is told who calls whom and what a workload is, where the manifests cannot be annotated. */
 import type { Replay } from '../export/replay.ts';
 import { annotating } from '../model/annotating.ts';
-import { ENTRANCE } from '../model/app-map.ts';
+import { ENTRANCE, workloadsIn } from '../model/app-map.ts';
+import { DECLARED_ROLES, ROLE, unknownRoleOf } from '../model/app-roles.ts';
 import { annotationsFor, type CallEdits, type Caller, callersIn, usersIn, withEdit } from '../model/edit-calls.ts';
-import { isSystemKey, splitKey } from '../model/keys.ts';
-import { storeOf } from '../model/object-store.ts';
+import { isSystemKey, keyOf, splitKey } from '../model/keys.ts';
+import { type ObjectStore, storeOf } from '../model/object-store.ts';
 import { PictureError } from './picture-error.ts';
 
 export interface Corrections {
@@ -12,6 +13,8 @@ export interface Corrections {
   /** Each as `FROM=TO`, with commas between several of either. */
   readonly call?: readonly string[];
   readonly 'hide-call'?: readonly string[];
+  /** Each as `WORKLOAD=ROLE`, with commas between several workloads. */
+  readonly role?: readonly string[];
 }
 
 /** `web`, `shop/web`, or the end of a name, as the pictures shorten it. */
@@ -38,6 +41,7 @@ export async function correct(replay: Replay, given: Corrections): Promise<void>
   let edits: CallEdits = Object.fromEntries(
     [...former, ...(entrances ?? [])].map((key) => [key, { [ENTRANCE]: String(entrances?.includes(key)) }]),
   );
+  for (const [key, role] of rolesIn(store, given.role ?? [])) edits = withEdit(edits, key, { [ROLE]: role });
   for (const flag of ['call', 'hide-call'] as const)
     for (const [from, to] of (given[flag] ?? []).flatMap((one) => pairsIn(one, flag))) {
       const callers = callersIn(store, edits);
@@ -65,7 +69,30 @@ export async function correct(replay: Replay, given: Corrections): Promise<void>
   });
   while (!isDone) await replay.pass(replay.state.now + STEP_MS);
   const { error } = (await all).find((one) => one.error) ?? {};
-  if (error) throw new PictureError(`The calls cannot be changed: ${error.message}`);
+  if (error) throw new PictureError(`The annotations cannot be changed: ${error.message}`);
+}
+
+/** By the keys of their workloads. Throws for an unknown role, also in an annotation that no flag replaces. */
+function rolesIn(store: ObjectStore, flags: readonly string[]): Map<string, string> {
+  const workloads = new Map(
+    workloadsIn(store).map((one) => [keyOf(one.kind, one.metadata.namespace, one.metadata.name), one]),
+  );
+  const choices = `Choose from: ${DECLARED_ROLES.join(', ')}.`;
+  const roles = new Map<string, string>();
+  for (const written of flags) {
+    const [, names, role] = /^([^=]+)=([^=]+)$/.exec(written) ?? [];
+    if (!names || !role)
+      throw new PictureError(`--role has to be WORKLOAD=ROLE, such as api=stateless, not ${written}.`);
+    if (!DECLARED_ROLES.some((one) => one === role))
+      throw new PictureError(`--role ${written} does not name a role. ${choices}`);
+    for (const name of names.split(',')) roles.set(oneOf([...workloads.keys()], name, 'role', 'workload'), role);
+  }
+  for (const [key, workload] of workloads) {
+    const value = unknownRoleOf(workload);
+    if (value !== undefined && !roles.has(key))
+      throw new PictureError(`The annotation ${ROLE} of ${key} is "${value}", which is not a role. ${choices}`);
+  }
+  return roles;
 }
 
 function pairsIn(written: string, flag: string): (readonly [from: string, to: string])[] {

@@ -157,6 +157,7 @@ describe('a drill', () => {
       ...{ metadata: { name: 'guard' }, webhooks: [hook('widgets', 'Fail'), hook('gadgets', 'Ignore')] },
     });
     const report = await drilled(app('guard') + webhooks, { kinds: ['drain'], entrances: [], skipsRemedies: true });
+    expect(answerOf(report, 'drain')).toMatch(/While `guard` is down.*failurePolicy: Fail.*failurePolicy: Ignore/);
     expect(findingsOf(report, report.say)[0]?.victims.join(' ')).toMatch(
       /refuses changes to `widgets` that.*`gadgets` are admitted without/,
     );
@@ -166,16 +167,19 @@ describe('a drill', () => {
     ['200m', 'fit, even if one node is lost'],
     ['1', 'fit, but there may be no room'],
     ['2', 'do not fit'],
-  ])('says whether three pods of %s CPUs fit on small nodes, and offers no size while they fit', async (cpu, said) => {
-    const container = { resources: { requests: { cpu, memory: '64Mi' } } };
-    const answer = answerOf(
-      await drilled(app('web', { replicas: 3, container }), { kinds: [] }, { workers: 3 }),
-      'fit',
-    );
-    expect(answer).toContain(`On 3 small nodes of 2 CPUs and 4 GiB, its requests ${said}`);
-    expect(answer.includes('The largest pod is that of `web`')).toBe(said === 'do not fit');
-    expect(answer).toMatch(/^good: (?!.*room to spare)/);
-  });
+  ])(
+    'says whether three pods of %s CPUs fit on small nodes, and offers no size while a node can be spared',
+    async (cpu, said) => {
+      const container = { resources: { requests: { cpu, memory: '64Mi' } } };
+      const answer = answerOf(
+        await drilled(app('web', { replicas: 3, container }), { kinds: [] }, { workers: 3 }),
+        'fit',
+      );
+      expect(answer).toContain(`On 3 small nodes of 2 CPUs and 4 GiB, its requests ${said}`);
+      expect(answer.includes('The largest pod is that of `web`')).toBe(said === 'do not fit');
+      expect(answer).toMatch(cpu === '2' ? /^warn: .*but not without one of them/ : /^good: (?!.*room to spare)/);
+    },
+  );
 
   it('offers no patch for a change that does not fit', async () => {
     const container = { resources: { requests: { cpu: '3', memory: '1Gi' } } };
@@ -198,6 +202,7 @@ describe('a drill', () => {
     ]);
     expect(headlineOf(report, say)).toBe('Your app does not fit on 2 nodes of 4 CPUs and 8 GiB');
     expect(answerOf(report, 'fit')).toMatch(/^bad: .*no room for `cart`.*`web` lacks a request.*request 64 CPUs/);
+    expect(answerOf(report, 'fit')).toContain('`cart` (a pod requests 64 CPUs and 1 GiB; `Insufficient cpu`)');
     expect(asText(report)).toMatch(/run again with --cpu 96 .*part of the app\s+never\s+started/s);
     expect(say.assumptions).toContain('No loss of a zone was played, because the cluster has no zones.');
     expect(rows.map(({ lost }) => lost)).toEqual([0]);

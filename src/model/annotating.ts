@@ -5,10 +5,14 @@ import { quoted } from './shell-word.ts';
 /** Null removes one. */
 export type Annotations = Readonly<Record<string, string | null>>;
 
-/** What `kubectl annotate --overwrite` does to the object with that key. */
-export function annotating(key: string, annotations: Annotations): Act {
+export function annotateCommand(key: string, annotations: Annotations): string {
   const ref = splitKey(key);
   const words = Object.entries(annotations).map(([name, value]) => quoted(value ? `${name}=${value}` : `${name}-`));
-  const line = `kubectl annotate ${ref.kind.toLowerCase()}/${ref.name} -n ${ref.namespace} --overwrite ${words.join(' ')}`;
-  return { act: 'patch', ref, type: 'merge', patch: { metadata: { annotations } }, line };
+  return `kubectl annotate ${ref.kind.toLowerCase()}/${ref.name} -n ${ref.namespace} --overwrite ${words.join(' ')}`;
+}
+
+/** What `kubectl annotate --overwrite` does to the object with that key. */
+export function annotating(key: string, annotations: Annotations): Act {
+  const line = annotateCommand(key, annotations);
+  return { act: 'patch', ref: splitKey(key), type: 'merge', patch: { metadata: { annotations } }, line };
 }

@@ -2,7 +2,7 @@
 
 import type { Service } from './api/generated/types.ts';
 import { controllerOf, type KubernetesObject } from './api/object.ts';
-import { HIGHEST_WEB_PORT, roleOf } from './app-roles.ts';
+import { declaredRoleOf, guessedRoleOf, HIGHEST_WEB_PORT, type Role, roleOf } from './app-roles.ts';
 import { callId, inferCalls } from './calls.ts';
 import { doubtsOf } from './doubts.ts';
 import { type Guess, guessesIn, type Known } from './guessed-calls.ts';
@@ -64,8 +64,10 @@ export function appMapOf(store: ObjectStore, workloads: readonly KubernetesObjec
   const known = knownOf(store, workloads);
   const { behind, calls } = known;
   const outside = workloads.flatMap((one) => outsideHostsOf(store, one).map((call) => ({ ...call, from: keyIn(one) })));
-  const isTelemetry = (service: Service): boolean =>
-    [service, ...(behind.get(keyIn(service)) ?? [])].some((one) => roleOf(one) === 'telemetry');
+  const isTelemetry = (service: Service): boolean => {
+    const servers = behind.get(keyIn(service)) ?? [];
+    return (servers.some(declaredRoleOf) ? servers : [service, ...servers]).some((one) => roleOf(one) === 'telemetry');
+  };
   const hubs = servicesIn(store)
     .filter((one) => isTelemetry(one) && calls.filter(({ service }) => service === keyIn(one)).length > 1)
     .map(keyIn);
@@ -140,7 +142,7 @@ export function entrancesIn(store: ObjectStore, known: Known = knownOf(store, wo
   const ways = all
     .filter((one, i) => one.how !== 'guess' || (i === 0 && scored(one) > ASIDE / 2))
     .filter(({ service }) => !isSaid(service, 'false'));
-  const roles = ways.map(({ service }) => known.behind.get(service)?.map(roleOf)[0]);
+  const roles = ways.map(({ service }) => known.behind.get(service)?.map(roleForUsers)[0]);
   // Behind a front end, the NodePort of an API is there for its developers. So are load balancers for everything.
   const forDevelopers =
     ways.filter(({ how }) => how === 'LoadBalancer').length > MOST_BALANCERS ? /NodePort|LoadBalancer/ : /NodePort/;
@@ -149,6 +151,12 @@ export function entrancesIn(store: ObjectStore, known: Known = knownOf(store, wo
     roles[i] === 'front' ||
     (roles[i] === undefined && (!forDevelopers.test(how) || roles[0] !== 'front'));
   return ways.some(isForUsers) ? ways.filter(isForUsers) : ways;
+}
+
+/** Users do not call a database, but they do call an app that has data of its own. */
+function roleForUsers(workload: KubernetesObject): Role | undefined {
+  const role = roleOf(workload);
+  return role === 'store' && guessedRoleOf(workload) !== role ? undefined : role;
 }
 
 const MOST_BALANCERS = 3;
@@ -160,7 +168,7 @@ const MOST_REACHED = 30;
 
 function scorerOf({ behind, calls, workloads }: Known): (entrance: Entrance) => number {
   const links = new Map(
-    workloads.map((one) => [keyIn(one), { role: roleOf(one), callees: [] as string[], callers: [] as string[] }]),
+    workloads.map((one) => [keyIn(one), { role: roleForUsers(one), callees: [] as string[], callers: [] as string[] }]),
   );
   const { doubtful, lists } = doubtsOf({ behind, calls, workloads });
   const servers = new Set([...behind.values()].flat().map(keyIn));

@@ -1,4 +1,4 @@
-/** What a workload or a Service is for, as far as its name and its image say. It only affects what is drawn and offered. */
+/** What a workload or a Service is for, by its annotation, or else its name and image. It only affects what is drawn and offered. */
 import type { Container } from './api/generated/types.ts';
 import type { KubernetesObject } from './api/object.ts';
 import { podTemplateOf } from './references.ts';
@@ -52,11 +52,21 @@ export const PROXY = /(?:^|[-/])(?:gateway|proxy|nginx|envoy|kong)$/;
 /** Without its registry and its tag. */
 export const imageNameOf = (image = ''): string => image.replace(/^.*\/|[:@][^/]*$/g, '');
 
-/** An image such as `wiki-mysql` that serves no database's port is the edition of an app for that database. */
-export const isBuiltForDatabase = ({ image, ports = [] }: Partial<Container> = {}): boolean =>
-  /-(mysql|mariadb|postgres(ql)?|mongo(db)?|redis)$/.test(imageNameOf(image)) &&
-  ports.length > 0 &&
-  !ports.some(({ containerPort }) => SERVER_PORTS.includes(containerPort));
+/**
+ * It is named after a database, but serves no database's port. It is either an app's edition for that database, such as
+ * `wiki-mysql`, or is given the database's address.
+ */
+export function isDatabaseClient({ name, image, ports = [], env = [] }: Partial<Container> = {}): boolean {
+  const words = `${imageNameOf(image)} ${name}`;
+  const [, database] = /(mysql|mariadb|postgres|mongo|redis|etcd|cassandra)/.exec(words) ?? [];
+  if (!database || ports.length === 0 || ports.some(({ containerPort }) => SERVER_PORTS.includes(containerPort)))
+    return false;
+  const address = new RegExp(`${database}(db|ql)?(_(host|ur[il]|addr|endpoint|connection_?string)|://)`, 'i');
+  return (
+    /-(mysql|mariadb|postgres(ql)?|mongo(db)?|redis) /.test(words) ||
+    (!STOCK_SERVER.test(image ?? '') && env.some((one) => address.test(`${one.name} ${one.value}`)))
+  );
+}
 
 const MAIN_PART = anyWord('master primary replicas? secondary standalone server');
 
@@ -73,11 +83,33 @@ function withoutProduct(
   return [part, (kind === 'Deployment' || !KEEPS_DATA.test(release)) && release.startsWith(image) ? '' : image];
 }
 
-/** The last word of a name says most: `redis-exporter` is no store, and `grafana-db` is one. */
+/** With this annotation, a workload says what it is, which overrules every guess. */
+export const ROLE = 'kube-orrery/role';
+export const DECLARED_ROLES = ['stateless', 'stateful', 'singleton', 'worker', 'tool'] as const;
+export type DeclaredRole = (typeof DECLARED_ROLES)[number];
+
+export const declaredRoleOf = ({ metadata }: KubernetesObject): DeclaredRole | undefined =>
+  DECLARED_ROLES.find((role) => role === metadata.annotations?.[ROLE]);
+
+/** The value of the annotation, if that is none of the roles. */
+export const unknownRoleOf = (object: KubernetesObject): string | undefined =>
+  declaredRoleOf(object) ? undefined : object.metadata.annotations?.[ROLE];
+
+/** A guess stands where it only refines the declared role, as `queue` does for `stateful`. */
 export function roleOf(object: KubernetesObject): Role | undefined {
+  const [declared, guess] = [declaredRoleOf(object), guessedRoleOf(object)];
+  const among = (roles: RegExp): Role | undefined => (roles.test(`${guess}`) ? guess : undefined);
+  if (declared === undefined) return guess;
+  if (declared === 'tool') return among(/telemetry|load/) ?? declared;
+  if (declared === 'stateful') return among(/queue|front/) ?? 'store';
+  return declared === 'worker' ? undefined : among(declared === 'singleton' ? /store|queue|front/ : /front/);
+}
+
+/** The last word of a name says most: `redis-exporter` is no store, and `grafana-db` is one. */
+export function guessedRoleOf(object: KubernetesObject): Role | undefined {
   const container = podTemplateOf(object)?.spec?.containers[0];
   const [name, image] = withoutProduct(object, imageNameOf(container?.image));
-  const roles = (Object.keys(ROLES) as Role[]).filter((role) => role !== 'store' || !isBuiltForDatabase(container));
+  const roles = (Object.keys(ROLES) as Role[]).filter((role) => role !== 'store' || !isDatabaseClient(container));
   const roleIn = (text: string): Role | undefined => roles.find((role) => ROLES[role].test(text));
   const byEnd = roleIn(name.replace(/.*-/, ''));
   const [byName, byImage] = [byEnd === undefined || byEnd === 'front' ? roleIn(name) : byEnd, roleIn(image)];

@@ -1,5 +1,6 @@
 /** What a drill knows about an app before any failure. Workloads and Services are named by their keys. */
 import type { Entrance } from './app-map.ts';
+import type { DeclaredRole } from './app-roles.ts';
 import type { ChartValues } from './chart-values.ts';
 import type { NodeSize } from './node-sizes.ts';
 import type { Requests } from './resource-requests.ts';
@@ -68,6 +69,10 @@ export interface Fit {
   readonly withoutRequests: readonly string[];
   /** What each of them lacks. With `part`, other containers of its pod do have requests. */
   readonly lacking: Readonly<Record<string, 'cpu' | 'memory' | 'both' | 'part'>>;
+  /** What one pod of each workload requests. */
+  readonly perPod: Readonly<Record<string, Requests>>;
+  /** The requests cannot fit on the other nodes if one is lost, however the pods are placed. */
+  readonly needsEveryNode: boolean;
   /** The pod that takes the greatest share of a small node. */
   readonly largest?: Requests & { readonly workload: string };
   /** Of the smallest node. */
@@ -106,11 +111,11 @@ export interface Storage {
    * A `localVolume` ties its pod to a node. `scratch` is an emptyDir of something that is not known to store data, and a
    * `cache` is meant to forget. Scratch space has a `path` only if it is named like data.
    */
-  readonly place: FragilePlace | 'volume' | 'localVolume' | 'scratch' | 'cache' | 'configured';
+  readonly place: FragilePlace | 'volume' | 'localVolume' | 'scratch' | 'cache' | 'configured' | 'memory';
   readonly path?: string;
-  /** With `configured`: the variable that tells it to store data locally, although it has no lasting volume. */
+  /** With `configured`: the setting that tells it to store data locally, although it has no lasting volume. */
   readonly setting?: string;
-  /** With `container`: the flag that keeps its data in memory, whatever volumes it has. */
+  /** The setting that keeps its data in memory. With `container` that is known, and with `memory` it is likely. */
   readonly memoryFlag?: string;
 }
 
@@ -123,6 +128,10 @@ export interface SharedVolume {
 
 /** What a workload is to its app. */
 export interface Standing {
+  /** What its annotation says that it is. */
+  readonly declaredRole?: DeclaredRole;
+  /** A value of that annotation which is no role. */
+  readonly unknownRole?: string;
   /** Users call it. */
   readonly isEntrance: boolean;
   /** It runs a database or a queue. */
@@ -152,7 +161,7 @@ export interface Standing {
   readonly isSticky: boolean;
   /** The setting because of which `kubectl rollout restart` would not replace all of its pods. */
   readonly rolloutHold?: string;
-  /** By its name or image, each pod has state of its own, or a second one would repeat the work of the first. */
+  /** By its annotation, name or image, each pod has state of its own, or a second one would repeat the work of the first. */
   readonly nature?: 'stateful' | 'singleton';
   /** The longest `initialDelaySeconds` that a new pod waits before it can be ready. */
   readonly probeDelay: number;

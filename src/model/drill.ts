@@ -1,4 +1,6 @@
 /** What a drill is asked, and what it finds. Workloads and Services are named by their keys. */
+
+import type { DeclaredRole } from './app-roles.ts';
 import type { Change } from './drill-changes.ts';
 import type { DrillRow } from './drill-rows.ts';
 import type { DrillCall, DrillFailure, FailureKind, Survey } from './drill-survey.ts';
@@ -20,6 +22,8 @@ export interface DrillSettings {
   readonly calls?: Readonly<Record<string, boolean>>;
   /** Calls that the configuration does not show. */
   readonly addedCalls?: readonly Pick<DrillCall, 'from' | 'to'>[];
+  /** What workloads are, in place of their annotations. With null, that is guessed. */
+  readonly roles?: Readonly<Record<string, DeclaredRole | null>>;
   /** How long the images that the model does not know take until they listen. */
   readonly startMs?: number;
   /** These are made before the drill. */

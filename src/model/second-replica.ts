@@ -1,4 +1,6 @@
 /** Which workloads may get a second replica or a looser budget. The drill's advice and its patches both ask here. */
+
+import type { DeclaredRole } from './app-roles.ts';
 import type { Cause } from './drill-rows.ts';
 import type { Standing, Survey } from './drill-survey.ts';
 import { isFragile } from './workload-data.ts';
@@ -7,6 +9,7 @@ type Obstacle =
   | 'standIn'
   | 'database'
   | 'data'
+  | 'memory'
   | 'bare'
   | 'pinned'
   | 'deliberate'
@@ -19,16 +22,26 @@ export const ELECTION_OFF = /^--(enable-)?leader-elect(ion)?=false$/;
 
 /** The manifests themselves expect several pods, which counts for more than a guess from its name. */
 export const expectsReplicas = (standing: Standing | undefined): boolean =>
-  Boolean(standing?.isAutoscaled || standing?.electsLeader);
+  Boolean(standing?.declaredRole === 'stateless' || standing?.isAutoscaled || standing?.electsLeader);
 
 /** No run would show the harm of a second pod that has data of its own, or that the app does not expect. */
 export function obstacleTo({ standings, storage, shared }: Survey, workload: string): Obstacle | undefined {
-  const { isStandIn, isDatabase, nature, chartLimit, singletonSigns = [] } = standings[workload] ?? {};
+  const {
+    isStandIn,
+    isDatabase,
+    nature,
+    chartLimit,
+    declaredRole,
+    electsLeader,
+    isWorker,
+    singletonSigns = [],
+  } = standings[workload] ?? {};
   const kept = storage.find((one) => one.workload === workload);
   const place = kept?.place ?? '';
   if (isStandIn) return 'standIn';
   if (isDatabase) return 'database';
   if (isFragile(kept)) return 'data';
+  if (place === 'memory') return 'memory';
   if (workload.startsWith('Pod/')) return 'bare';
   if (workload.startsWith('DaemonSet/')) return 'pinned';
   if (!chartLimit && singletonSigns.length > 0 && singletonSigns.every((one) => ELECTION_OFF.test(one)))
@@ -36,12 +49,29 @@ export function obstacleTo({ standings, storage, shared }: Survey, workload: str
   if (chartLimit || singletonSigns.length > 0) return 'deliberate';
   const isExpected = expectsReplicas(standings[workload]);
   if (nature === 'stateful' || (nature && !isExpected)) return nature;
-  if (workload.startsWith('StatefulSet/') && /volume/i.test(place)) return 'stateful';
+  if (workload.startsWith('StatefulSet/')) {
+    if (declaredRole === 'stateless') return undefined;
+    // Without a volume, its pods may still each hold a shard in memory, even if an autoscaler adds more of them.
+    if (/volume/i.test(place) || !(electsLeader || isWorker)) return 'stateful';
+  }
   if (/configured|localVolume/.test(place) || shared.some(({ workloads }) => workloads.includes(workload)))
     return 'volume';
   if (!workload.startsWith('Deployment/') && !isExpected) return 'singleton';
   // Each pod would have its own copy of an emptyDir that is named like data.
   return place === 'scratch' && kept?.path && !isExpected ? 'volume' : undefined;
+}
+
+/** What the drill takes it for, in the words of the annotation that corrects that. */
+export function presumedRoleOf(survey: Survey, workload: string): DeclaredRole {
+  const { declaredRole, isSideTool, isWorker, nature, replicas } = survey.standings[workload] ?? {};
+  if (declaredRole) return declaredRole;
+  if (isSideTool) return 'tool';
+  const obstacle = obstacleTo(survey, workload) ?? '';
+  const hasFiles = survey.storage.some((one) => one.workload === workload && /volume|configured/i.test(one.place));
+  if (nature === 'stateful' || /standIn|data|memory|volume|stateful/.test(obstacle) || (obstacle && hasFiles))
+    return 'stateful';
+  if (replicas === 1 && /deliberate|election|singleton/.test(obstacle)) return 'singleton';
+  return isWorker ? 'worker' : 'stateless';
 }
 
 /** Nobody waits for it. */

@@ -1,7 +1,16 @@
 /** Where a workload keeps its data, and whether that outlives a pod. The Apps view, the diagram and the drill all ask here. */
 import type { Container, PersistentVolume, PersistentVolumeClaim, StatefulSet } from './api/generated/types.ts';
 import type { KubernetesObject } from './api/object.ts';
-import { anyWord, FACADE, HELPER, imageNameOf, isBuiltForDatabase, KEEPS_DATA, STOCK_SERVER } from './app-roles.ts';
+import {
+  anyWord,
+  declaredRoleOf,
+  FACADE,
+  HELPER,
+  imageNameOf,
+  isDatabaseClient,
+  KEEPS_DATA,
+  STOCK_SERVER,
+} from './app-roles.ts';
 import type { DataLoss } from './drill-rows.ts';
 import type { Storage } from './drill-survey.ts';
 import type { ObjectStore } from './object-store.ts';
@@ -43,6 +52,7 @@ function isDatalessPart(workload: KubernetesObject, { image, command, args, volu
 
 /** The container that runs a database or a queue. The image decides, because `db-api` is none. */
 export function databaseIn(workload: KubernetesObject): Container | undefined {
+  if (/stateless|worker|tool/.test(declaredRoleOf(workload) ?? '')) return undefined;
   // The StatefulSets `kafka-controller` and `cassandra-seed` do keep data.
   const name = workload.metadata.name.replace(workload.kind === 'StatefulSet' ? /-(controller|seed|worker)$/ : /$/, '');
   if (isCompanion(endOf(name))) return undefined;
@@ -54,7 +64,7 @@ export function databaseIn(workload: KubernetesObject): Container | undefined {
     if (short === 'nats') return /-(js|jetstream)\b/.test(line);
     return (
       KEEPS_DATA.test(short === 'server' ? image.replace(/^[^/]*[.:][^/]*\//, '') : short) &&
-      !isBuiltForDatabase(container) &&
+      !isDatabaseClient(container) &&
       !isDatalessPart(workload, container) &&
       ![short, endOf(name)].some(isCompanion) &&
       !/\bsleep inf|^sleep |tail -f \/dev\/null|-store[ =]sql/i.test(line)
@@ -111,7 +121,7 @@ function scratchOf(containers: readonly Container[], places: readonly Place[]): 
   return { place: 'scratch', ...(mount && { path: mount.mountPath }) };
 }
 
-/** Only a database or a queue is known to keep data in an emptyDir or in its container. */
+/** Only a database, a queue or what is declared stateful is known to keep data in an emptyDir or in its container. */
 export function dataPlaceOf(store: ObjectStore, workload: KubernetesObject): Place | undefined {
   if (/DaemonSet|Job/.test(workload.kind)) return undefined;
   const database = databaseIn(workload);
@@ -119,8 +129,12 @@ export function dataPlaceOf(store: ObjectStore, workload: KubernetesObject): Pla
   const all = containers.flatMap((one) => placesOf(store, workload, one));
   const onNode = all.find(({ place }) => place.startsWith('hostPath'));
   const durable = all.find(({ place }) => place === 'localVolume') ?? all.find(({ place }) => place === 'volume');
+  const role = declaredRoleOf(workload);
+  const kept = durable ?? onNode ?? all[0] ?? { place: 'container' };
+  if (role === 'stateless') return durable;
+  if (database === undefined && role === 'stateful') return kept;
   if (database === undefined) return onNode ?? durable ?? (all.length > 0 ? scratchOf(containers, all) : undefined);
   const [memoryFlag] = IN_MEMORY.exec([database.command, database.args].flat().join(' ')) ?? [];
-  if (memoryFlag && !isCache(workload, database)) return { place: 'container', memoryFlag };
-  return durable ?? (isCache(workload, database) ? { place: 'cache' } : (onNode ?? all[0] ?? { place: 'container' }));
+  if (role !== 'stateful' && isCache(workload, database)) return durable ?? { place: 'cache' };
+  return memoryFlag ? { place: 'container', memoryFlag } : kept;
 }

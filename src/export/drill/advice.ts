@@ -26,6 +26,7 @@ function adviceFor(survey: Survey, { weakness, workload, cause, row }: Sighting)
   if (lacksRoom && row?.failure.kind === 'rollout' && cause?.why === 'stuck') return WORDS.noSurge(replicas);
   if (weakness === 'database' && isInMemory && !isLocal) return WORDS.cacheOrStore;
   if (weakness === 'files' && leansOnDatabase(survey, workload)) return `${WORDS.inDatabase} ${WORDS.advice.files}`;
+  if (weakness === 'data' && replicas > 1 && workload.startsWith('StatefulSet/')) return WORDS.ownVolumes;
   if (weakness === 'single' && isAutoscaled) return WORDS.minReplicas;
   if (weakness === 'pinned' && /podAntiAffinity|hostPort|topologySpread/.test(cause?.field ?? ''))
     return row?.failure.kind === 'rollout'

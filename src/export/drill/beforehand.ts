@@ -3,7 +3,7 @@
 import type { DrillReport } from '../../model/drill.ts';
 import { crowdedOut } from '../../model/drill-survey.ts';
 import { splitKey } from '../../model/keys.ts';
-import { largerSize, sizeOf } from './capacity.ts';
+import { blockersOf, largerSize, sizeOf } from './capacity.ts';
 import { blockedLeadOf } from './exposure.ts';
 import type { Finding } from './findings.ts';
 import type { Sentences } from './sentences.ts';
@@ -25,7 +25,7 @@ function ofSize({ survey }: DrillReport, say: Sentences): Finding | undefined {
     workloads,
     title: WORDS.makeRoom(say.names(workloads, MOST_NAMED)),
     cost: WORDS.pending,
-    why: [],
+    why: blockersOf(survey, workloads, say),
     result: size ? TEXT.fit.enough({ nodes: survey.fit.nodes, size: sizeOf(size) }) : TEXT.findings.advice.room,
   };
 }

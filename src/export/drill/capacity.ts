@@ -7,7 +7,7 @@ import type { Requests } from '../../model/resource-requests.ts';
 import { anyOf } from '../../words/lists.ts';
 import { chartAdviceOf } from './chart-advice.ts';
 import { groupsOf } from './groups.ts';
-import { type Answer, code, listOf, type Namer, TEXT, when } from './words.ts';
+import { type Answer, code, keysOf, listOf, type Namer, TEXT, when } from './words.ts';
 
 export const sizeOf = (size: NodeSize): string => TEXT.fit.size(size);
 
@@ -28,6 +28,27 @@ export const flagsFor = ({ cpus, gibs }: NodeSize): string => `--cpu ${cpus} --m
 
 const cpus = (millis: number): number => Math.round(millis / 10) / 100;
 const gibs = (bytes: number): number => +(bytes / 2 ** 30).toFixed(2);
+
+/** Names the pods that find no room, the largest first, with what they request and what the scheduler misses. */
+export function blockersOf({ fit, unready }: Survey, keys: readonly string[], say: Namer): string[] {
+  const { nodeSize = SMALL_NODES, perPod } = fit;
+  const pods = keys.flatMap((key) => {
+    const pod = perPod[key];
+    return pod ? { key, cpus: cpus(pod.cpuMillis), gibs: gibs(pod.memoryBytes) } : [];
+  });
+  const shareOf = (pod: NodeSize): number => Math.max(pod.cpus / nodeSize.cpus, pod.gibs / nodeSize.gibs);
+  const names = pods
+    .sort((a, b) => shareOf(b) - shareOf(a))
+    .map((pod) => {
+      const { message = '' } = unready.find(({ workload }) => workload === pod.key) ?? {};
+      const details = [
+        ...when(shareOf(pod), () => TEXT.fit.perPod(sizeOf(pod))),
+        ...(message.match(/Insufficient \S*\w|Too many pods/g) ?? []).map(code),
+      ];
+      return [say.name(pod.key), ...when(details.length, () => `(${details.join('; ')})`)].join(' ');
+    });
+  return when(names.length, () => TEXT.fit.crowded(listOf(names, 2)));
+}
 
 /** What small nodes would leave for the pods that request no memory. It is a bound, and no estimate of their need. */
 function headroomOf({ fit, standings }: Survey, say: Namer): string[] {
@@ -79,6 +100,9 @@ export function capacityOf({ survey, rows }: DrillReport, say: Namer): Answer {
   const tight = rows
     .filter(({ failure, causes }) => /drain|node/.test(failure.kind) && causes.some(({ fate }) => fate === 'room'))
     .map(({ failure }) => failure.target);
+  const isTight = tight.length > 0 || fit.needsEveryNode;
+  const pending = keysOf(rows.flatMap(({ causes }) => causes.filter(({ fate }) => fate === 'room')));
+  const blockers = crowded.length > 0 ? crowded : pending;
   const size = fit.nodeSize ? sizeOf(fit.nodeSize) : '';
   const hasRequests = requested.cpuMillis + requested.memoryBytes > 0;
   const declaresMore = operated.cpuMillis + operated.memoryBytes > 0;
@@ -99,7 +123,8 @@ export function capacityOf({ survey, rows }: DrillReport, say: Namer): Answer {
     if (isShortOf('cpuMillis') || isShortOf('memoryBytes')) return ['bad', words.tooSmall({ nodes, size })];
     if (ruledOut.length > 0) return ['bad', words.ruledOut({ nodes, names: say.names(ruledOut, 3) })];
     if (unplaced.length > 0) return ['unknown', words.undecided({ names: say.names(unplaced, 3) })];
-    if (tight.length > 0) return ['warn', words.barely({ nodes, size })];
+    if (isTight) return ['warn', words.barely({ nodes, size })];
+    if (pending.length > 0) return ['warn', words.noSpareRoom({ nodes, size })];
     if (fit.onSmallNodes === 'no' && (unsized.length > 0 || isVague)) return ['warn', onSmall];
     if (fit.areHeapsTooLarge && fit.onSmallNodes !== 'no')
       return ['warn', words.largeHeaps({ nodes: SMALL_NODES.nodes, size: sizeOf(SMALL_NODES) })];
@@ -108,16 +133,15 @@ export function capacityOf({ survey, rows }: DrillReport, say: Namer): Answer {
       return ['unknown', words.playedFit({ nodes, size })];
     if (!hasRequests) return ['unknown', words.anywhere];
     if (isVague) return ['unknown', words.fitsVaguely({ nodes, size, count: without.length, all: own })];
-    return [without.length + standIns.length > 0 ? 'warn' : 'good', words.fits({ nodes, size })];
+    return [without.length + standIns.length + fit.heaps.length > 0 ? 'warn' : 'good', words.fits({ nodes, size })];
   })();
   const isLarger = (one?: NodeSize): one is NodeSize =>
     one !== undefined && (one.cpus > (fit.nodeSize?.cpus ?? 0) || one.gibs > (fit.nodeSize?.gibs ?? 0));
   const sizes =
-    (tone === 'bad' || tight.length > 0) && isLarger(suggested)
-      ? [words.enough({ nodes, size: sizeOf(suggested) })]
-      : [];
+    (tone === 'bad' || isTight) && isLarger(suggested) ? [words.enough({ nodes, size: sizeOf(suggested) })] : [];
   const { largest } = fit;
   const main = [
+    ...blockersOf(survey, blockers, say),
     ...(tone === 'bad' ? [] : headroomOf(survey, say)),
     ...when(survey.operated.length, () => {
       const names = listOf(survey.operated, 2);
@@ -138,8 +162,7 @@ export function capacityOf({ survey, rows }: DrillReport, say: Namer): Answer {
     ...when(fit.onSmallNodes !== 'no' && gibs(fit.memoryLimit) > SMALL_NODES.nodes * SMALL_NODES.gibs, () =>
       words.limits({ memory: gibs(fit.memoryLimit), nodes: SMALL_NODES.nodes }),
     ),
-    ...when(crowded.length, () => words.crowded(say.names(crowded, 3))),
-    ...(largest && (crowded.length > 0 || !isSmallEnough)
+    ...(largest && !blockers.includes(largest.workload) && (crowded.length > 0 || isTight || !isSmallEnough)
       ? [
           words.largest({
             name: say.name(largest.workload),
@@ -169,10 +192,12 @@ export function capacityOf({ survey, rows }: DrillReport, say: Namer): Answer {
     ...chartAdviceOf(survey, without, ['requests']),
   ];
   const gistOf = (): keyof typeof TEXT.gist.fit | undefined => {
+    // A problem on the drilled nodes matters more than how small ones would do.
+    if (tone === 'bad' || isTight || pending.length > 0) return undefined;
     if (tone === 'good' && fit.onSmallNodes === 'no') return 'onlyHere';
     if (fit.onSmallNodes === 'no' || fit.areHeapsTooLarge) return 'no';
-    if (tone === 'bad' || unplaced.length + tight.length > 0) return undefined;
-    if (!hasRequests) return 'open';
+    if (unplaced.length > 0) return undefined;
+    if (!hasRequests || isVague) return 'open';
     if (fit.onSmallNodes === 'maybe') return 'barely';
     return tone === 'good' ? 'yes' : 'partly';
   };

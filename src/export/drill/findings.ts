@@ -3,7 +3,7 @@
 import type { DrillReport } from '../../model/drill.ts';
 import { type Cause, type Downtime, type DrillRow, LONGEST_SECONDS, outageOf } from '../../model/drill-rows.ts';
 import type { Survey } from '../../model/drill-survey.ts';
-import { expectsReplicas, isAside } from '../../model/second-replica.ts';
+import { budgetCaseOf, expectsReplicas, isAside } from '../../model/second-replica.ts';
 import { anyOf } from '../../words/lists.ts';
 import { adviceOf, titleOf, valuesOf } from './advice.ts';
 import { findingsBeforehand } from './beforehand.ts';
@@ -14,6 +14,7 @@ import { BRIEF_SECONDS, hangingIn, isStranded, isUncounted, isWebhook, type Play
 import { fateOf, kindsIn, type Sentences } from './sentences.ts';
 import { isDrop, SHARED, type Sighting, sightingsIn, type Weakness } from './sightings.ts';
 import { hasLocalVolumes, leansOnDatabase, placesOf, sharingOf } from './storage.ts';
+import { admissionWithout } from './webhooks.ts';
 import { code, keysOf, lengthOf, listOf, TEXT, timeOf, when, worstOf } from './words.ts';
 
 const WORDS = TEXT.findings;
@@ -90,8 +91,8 @@ function harmOf(survey: Survey, seen: readonly [Sighting, ...Sighting[]]): numbe
     Number(weakness === 'majority'),
     Number(down.some(isVital) || longLossOf(survey, seen) !== undefined),
     Number(weakness === 'budget' || hangingOf(seen).length > 0),
-    // A second replica would split these files.
-    Number(weakness === 'files'),
+    // A second replica would split this data.
+    Number(weakness === 'files' || weakness === 'memory'),
     down.reduce((sum, { seconds, weight }) => sum + seconds * weight, 0),
     Number(weakness !== 'graceful'),
   ];
@@ -162,9 +163,13 @@ function findingOf(
     keysOf(effect?.fix?.changes.filter(({ kind }) => kind !== 'toleration') ?? []).length === workloads.length;
   const causes = causesOf(survey, seen, say);
   const isOfData = weakness === 'data' || weakness === 'cache';
-  const isDoubled = effect?.fix?.changes.some(
-    ({ kind, workload }) => (kind === 'replicas' || kind === 'surge') && !expectsReplicas(survey.standings[workload]),
-  );
+  const doubled = keysOf([
+    ...(effect?.fix?.changes.filter(({ kind }) => kind === 'replicas' || kind === 'surge') ?? []),
+    ...seen.filter(
+      ({ cause }) => weakness === 'single' || (cause?.why === 'budget' && budgetCaseOf(survey, cause) === 'single'),
+    ),
+  ]);
+  const isGuessed = doubled.some((key) => !expectsReplicas(survey.standings[key]));
   const waits = (isOfData || weakness === 'standIn' ? [] : waitsOf(seen)).filter(
     (one) => !told.has(one) && !causes.includes(one),
   );
@@ -184,9 +189,9 @@ function findingOf(
     title: titleOf(survey, seen)({ names: say.names(workloads, MOST_IN_TITLE), count: workloads.length }),
     headline: headlineFor(report, seen, say),
     cost: costOf(survey, seen, rows, say),
-    victims: isOfData || weakness === 'graceful' || weakness === 'dispensable' ? [] : victimsOf(survey, seen),
+    victims: isOfData || weakness === 'graceful' || weakness === 'dispensable' ? [] : victimsOf(survey, seen, say),
     why: [...causes, ...waits, ...delaysOf(survey, seen, say)],
-    result: [advice, effect?.text ?? [], isDoubled ? WORDS.mayRunTwice : []].flat().join(' '),
+    result: [advice, effect?.text ?? [], isGuessed ? WORDS.mayRunTwice : []].flat().join(' '),
     inChart: inChart.join(' ') || undefined,
     measure: effect?.measure ?? '',
     fix: effect?.fix,
@@ -253,6 +258,7 @@ function causesOf(survey: Survey, seen: readonly [Sighting, ...Sighting[]], say:
   switch (weakness) {
     case 'data':
     case 'cache':
+    case 'memory':
     case 'files':
       return placesOf(
         keys.flatMap((key) => survey.storage.find(({ workload }) => workload === key) ?? []),
@@ -351,6 +357,7 @@ function costOf(
   if (weakness === 'standIn') return WORDS.ifSingle;
   if (weakness === 'sharedPath') return WORDS.filesSplit;
   if (weakness === 'sharedClaim' && rows.length === 0) return WORDS.oneNodeOnly;
+  if (weakness === 'memory' && down.length === 0) return WORDS.memoryLost;
   if (weakness === 'files') return WORDS.filesLost;
   if (weakness === 'data' || weakness === 'cache') {
     const losing = [...new Set(seen.flatMap(({ row, cause }) => (row && !cause ? row : [])))];
@@ -413,20 +420,17 @@ function delaysOf({ standings }: Survey, seen: readonly Sighting[], say: Sentenc
 }
 
 /** Who notices that they are down. */
-function victimsOf(survey: Survey, seen: readonly Sighting[]): string[] {
+function victimsOf(survey: Survey, seen: readonly Sighting[], say: Sentences): string[] {
   const down = keysOf(downIn(seen));
   const needed = down.filter((key) => !survey.unreached.includes(key));
   // That every request needs any other workload is only the drill's assumption.
   const isVital = needed.some((key) => survey.standings[key]?.isEntrance);
-  const admitted = [...new Set(down.flatMap((key) => survey.standings[key]?.admits ?? []))];
-  const bypassed = [...new Set(down.flatMap((key) => survey.standings[key]?.bypassed ?? []))];
   return [
     ...when(isVital, () => WORDS.usersNotice),
     ...when(
       !isVital && (needed.length > 0 || down.some((key) => isUncounted(survey, key) && !isWebhook(survey, key))),
       () => WORDS.usersFail(down.length),
     ),
-    ...when(admitted.length, () => WORDS.admits(listOf(admitted.map(code), MOST_IN_TITLE))),
-    ...when(bypassed.length, () => WORDS.bypassed(listOf(bypassed.map(code), MOST_IN_TITLE))),
+    ...admissionWithout(survey, down, say),
   ];
 }

@@ -4,6 +4,7 @@ import type { DrillReport } from '../../model/drill.ts';
 import type { Change } from '../../model/drill-changes.ts';
 import { type DrillRow, outageOf } from '../../model/drill-rows.ts';
 import { SMALL_NODES } from '../../model/drill-survey.ts';
+import { presumedRoleOf } from '../../model/second-replica.ts';
 import { capacityOf, flagsFor, isAboveSmallNodes, largerSize, sizeOf } from './capacity.ts';
 import { networkOf, permissionsOf, type Section } from './exposure.ts';
 import { type Finding, findingsOf, headlineOf } from './findings.ts';
@@ -250,6 +251,11 @@ export const asJson: Format = (report, notes = []) => {
         patch: fix && patchOf(fix.changes),
       }),
     ),
+    roles: report.survey.workloads.map((workload) => ({
+      workload,
+      role: presumedRoleOf(report.survey, workload),
+      isGuessed: !report.survey.standings[workload]?.declaredRole,
+    })),
     storage: report.survey.storage,
     sharedVolumes: report.survey.shared,
     failures: report.rows.map(ofRow),

@@ -7,6 +7,7 @@ import { allOf } from '../../words/lists.ts';
 import { longLossIn, lossOf, lossTimeOf, minorityOf } from './degraded.ts';
 import { groupsOf } from './groups.ts';
 import { BRIEF_SECONDS, isUncounted } from './outcomes.ts';
+import { admissionWithout } from './webhooks.ts';
 import { code, keysOf, listOf, type Namer, rounded, TEXT, timeOf, when } from './words.ts';
 
 /** From this share of lost requests on, an entrance counts as down. */
@@ -86,7 +87,11 @@ export function harmOf(row: DrillRow, survey: Survey, say: Namer): Harm {
     findings.push([downOf(group, say, MOST_IN_LEAD)]);
   const [[lead, ...more] = [isUnmeasured(row, survey) ? TEXT.cost.unmeasured : quietCostOf(survey)], ...others] =
     findings;
-  const facts = [more, ...others.map(([statement, ...more]) => [`${statement}.`, ...more])];
+  const facts = [
+    more,
+    admissionWithout(survey, keysOf(down), say),
+    ...others.map(([statement, ...more]) => [`${statement}.`, ...more]),
+  ];
   return { lead, facts: facts.map((one) => one.join(' ')).filter(Boolean), estimate: estimateOf(row, survey, say) };
 }
 

@@ -9,6 +9,7 @@ import { groupsOf } from './groups.ts';
 import { BRIEF_SECONDS, hangingIn, isOnlySlow, isStranded, isUncounted } from './outcomes.ts';
 import { kindsIn, type Sentences } from './sentences.ts';
 import { hasLocalVolumes, mayBeCache } from './storage.ts';
+import { admissionWithout } from './webhooks.ts';
 import { type Answer, code, keysOf, lengthOf, TEXT, timeOf, when, worstOf } from './words.ts';
 
 const MOST_NAMES = 3;
@@ -190,6 +191,7 @@ export function outagesOf({ survey, rows: all }: DrillReport, kind: FailureKind,
     (workload) => standings[workload]?.quorum && isOwn({ workload }) && !weakened.includes(workload),
   );
   const main = [
+    ...admissionWithout(survey, keysOf(own), say),
     ...others.map((finding) => `${finding}.`),
     ...when(/node|zone/.test(kind) && rows.length === planned && quorate.length, () =>
       WORDS.keepsMajority(about(quorate)),

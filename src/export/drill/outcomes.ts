@@ -130,8 +130,22 @@ function outcomeOf(report: DrillReport, workload: string, kind: PlayedKind): Out
 }
 
 function aboutOf({ standings }: Survey, workload: string): string {
-  const { replicas = 1, isStandIn, isDatabase, isEntrance, isWorker, isSideTool } = standings[workload] ?? {};
-  const roles = { standIn: isStandIn, database: isDatabase, entrance: isEntrance, worker: isWorker, tool: isSideTool };
+  const {
+    replicas = 1,
+    isStandIn,
+    isDatabase,
+    isEntrance,
+    isWorker,
+    isSideTool,
+    declaredRole,
+  } = standings[workload] ?? {};
+  const roles = {
+    standIn: isStandIn,
+    database: isDatabase || declaredRole === 'stateful',
+    entrance: isEntrance,
+    worker: isWorker,
+    tool: isSideTool,
+  };
   const role = (Object.keys(roles) as (keyof typeof roles)[]).find((one) => roles[one]);
   return [WORDS.replicas(replicas), ...(role ? [WORDS.roles[role]] : [])].join(', ');
 }

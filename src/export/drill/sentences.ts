@@ -1,5 +1,6 @@
 /** What a drill has found, in sentences. Names stand between backticks. */
 
+import { DECLARED_ROLES } from '../../model/app-roles.ts';
 import type { DrillReport } from '../../model/drill.ts';
 import type { Change } from '../../model/drill-changes.ts';
 import { type Cause, type DrillRow, losesQuorum } from '../../model/drill-rows.ts';
@@ -13,7 +14,7 @@ import {
 } from '../../model/drill-survey.ts';
 import { splitKey } from '../../model/keys.ts';
 import { sharedPrefixOf, withoutPrefix } from '../../scene/prefix.ts';
-import { allOf } from '../../words/lists.ts';
+import { allOf, anyOf } from '../../words/lists.ts';
 import { sizeOf } from './capacity.ts';
 import { groupsOf } from './groups.ts';
 import { type Harm, harmOf, quietCostOf } from './harm.ts';
@@ -150,6 +151,11 @@ export class Sentences {
       ...(denied.length > 0 ? [TEXT.warning.denied(this.names(denied))] : []),
       ...(failing.length > 0 ? [TEXT.warning.entrance(this.names(failing))] : []),
       ...(broken.length > 0 ? [TEXT.warning.calls({ names: listOf(broken), count: broken.length })] : []),
+      ...Object.entries(this.#survey.standings).flatMap(([key, { unknownRole: value }]) =>
+        value === undefined
+          ? []
+          : TEXT.warning.role({ name: this.name(key), value, roles: anyOf(DECLARED_ROLES.map(code)) }),
+      ),
       ...(activeFaults > 0 ? [TEXT.warning.faults(activeFaults)] : []),
     ];
   }
@@ -288,8 +294,12 @@ export class Sentences {
   get assumptions(): string[] {
     const { entrances, calls, unreached, images, startMs, zones, obstacle } = this.#survey;
     const words = TEXT.assumptions;
-    const sideTools = this.#survey.workloads.filter((key) => this.#survey.standings[key]?.isSideTool);
-    const workers = this.#survey.workloads.filter((key) => this.#survey.standings[key]?.isWorker);
+    const guessed = this.#survey.workloads.filter((key) => !this.#survey.standings[key]?.declaredRole);
+    const declared = Object.entries(this.#survey.standings).flatMap(([key, { declaredRole }]) =>
+      declaredRole ? `${this.name(key)} (${code(declaredRole)})` : [],
+    );
+    const sideTools = guessed.filter((key) => this.#survey.standings[key]?.isSideTool);
+    const workers = guessed.filter((key) => this.#survey.standings[key]?.isWorker);
     const offs = (
       ['reader', 'telemetry', 'side', 'queue', 'coordination', 'members', 'start', 'missing'] as const
     ).flatMap((why) => {
@@ -311,6 +321,8 @@ export class Sentences {
         words.sideTools({ names: this.names(sideTools, Infinity), count: sideTools.length }),
       ),
       ...when(workers.length, () => words.workers({ names: this.names(workers, Infinity), count: workers.length })),
+      ...when(declared.length, () => words.declared(allOf(declared))),
+      ...when(guessed.length, () => words.roles(anyOf(DECLARED_ROLES.map(code)))),
       words.order,
       words.data,
       words.users,

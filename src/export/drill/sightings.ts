@@ -5,7 +5,7 @@ import type { Cause, DrillRow } from '../../model/drill-rows.ts';
 import type { Survey } from '../../model/drill-survey.ts';
 import { budgetCaseOf, isLeftAlone, obstacleTo } from '../../model/second-replica.ts';
 import { isFragile } from '../../model/workload-data.ts';
-import { doubtfulFilesIn, mayBeCache } from './storage.ts';
+import { doubtfulFilesIn, mayBeCache, memoryStoresIn } from './storage.ts';
 import { keysOf, type TEXT } from './words.ts';
 
 export type Weakness = keyof typeof TEXT.findings.title;
@@ -50,7 +50,7 @@ function weaknessOf(survey: Survey, cause: Cause): Weakness | undefined {
   if (why === 'no-surge') return isAgent ? undefined : (single ?? 'surge');
   if (why === 'stuck')
     return fate === 'volume' ? (replicas > 1 ? 'tied' : 'sharing') : fate === 'attach' ? 'sharing' : 'stuck';
-  return isDrop({ why }) && !/^(standIn|data|database)$/.test(single ?? '') ? 'graceful' : undefined;
+  return isDrop({ why }) && !/^(standIn|data|database|memory)$/.test(single ?? '') ? 'graceful' : undefined;
 }
 
 export function sightingsIn({ survey, rows }: DrillReport): Sighting[] {
@@ -78,6 +78,7 @@ export function sightingsIn({ survey, rows }: DrillReport): Sighting[] {
         }),
       ]),
       ...ofApp(fragile, 'data'),
+      ...ofApp(keysOf(memoryStoresIn(survey)), 'memory'),
       ...ofApp(keysOf(doubtfulFilesIn(survey)), 'files'),
       ...survey.shared.flatMap(({ kind, workloads }) =>
         workloads.map((workload): Sighting => ({ workload, weakness: SHARED[kind] })),

@@ -22,6 +22,10 @@ export const doubtfulFilesIn = ({ storage, standings }: Survey): Storage[] =>
       (setting || (place === 'scratch' && path)) && !standings[workload]?.isSideTool,
   );
 
+/** The parts of the app whose settings suggest that their data is in memory. */
+export const memoryStoresIn = ({ storage, standings }: Survey): Storage[] =>
+  storage.filter(({ workload, place }) => place === 'memory' && !standings[workload]?.isSideTool);
+
 /** Its emptyDir is not named like users' files, and it calls a database, which probably has what matters. */
 export const leansOnDatabase = ({ storage, standings }: Survey, key: string): boolean =>
   storage.some(
@@ -47,11 +51,15 @@ export const sharingOf = (shared: readonly SharedVolume[], say: Sentences): stri
 
 /** One sentence for each kind of place that does not outlive a pod, without a full stop. */
 export const placesOf = (all: readonly Storage[], say: Sentences): string[] =>
-  groupsOf(all, ({ place, memoryFlag }) => memoryFlag ?? place).map((group) => {
+  groupsOf(all, ({ place, memoryFlag }) => `${place} ${memoryFlag}`).map((group) => {
     const [{ place, memoryFlag }, keys] = [group[0], keysOf(group)];
     const paths = listOf([...new Set(group.flatMap(({ path, setting }) => path ?? setting ?? []))].map(code), 1);
     const about = { names: say.names(keys, MOST_NAMES), count: keys.length, paths, place };
-    if (memoryFlag) return TEXT.verdict.data.inMemory({ ...about, flag: code(memoryFlag) });
+    if (memoryFlag)
+      return TEXT.verdict.data[place === 'memory' ? 'likelyInMemory' : 'inMemory']({
+        ...about,
+        flag: code(memoryFlag),
+      });
     if (place === 'configured') return TEXT.verdict.data.configured({ ...about, settings: paths });
     return say.assumed(TEXT.verdict.data[place === 'scratch' ? 'files' : 'fragile'](about), keys);
   });
@@ -65,7 +73,10 @@ export function dataOf({ survey, rows }: DrillReport, say: Sentences): Answer {
   const files = doubtfulFilesIn(survey);
   const volatile = fragile.filter(({ workload }) => mayBeCache(survey, workload));
   const precious = fragile.filter((one) => !volatile.includes(one));
-  const risks = [...placesOf([...precious, ...files, ...volatile], say), ...sharingOf(survey.shared, say)];
+  const risks = [
+    ...placesOf([...precious, ...memoryStoresIn(survey), ...files, ...volatile], say),
+    ...sharingOf(survey.shared, say),
+  ];
   const at = (places: RegExp): Storage[] =>
     survey.storage.filter((one) => places.test(one.place) && !guessed.includes(one) && !files.includes(one));
   const losing = rows.filter(({ dataLost }) => dataLost.length > 0);

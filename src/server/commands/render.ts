@@ -124,7 +124,7 @@ const ONLY_FOR: Readonly<Partial<Record<keyof RenderArguments, readonly Kind[]>>
   value: ['figure'],
   seed: ['manifest', 'lesson'],
   ...Object.fromEntries(
-    ['source', 'component', 'values', 'set', 'var', 'namespace', 'assume', 'entrance', 'call', 'hide-call'].map(
+    ['source', 'component', 'values', 'set', 'var', 'namespace', 'assume', 'entrance', 'call', 'hide-call', 'role'].map(
       (flag) => [flag, ['manifest']],
     ),
   ),

@@ -1,15 +1,18 @@
 /** Data that does not follow its pod, and whether a run has lost it. */
 import type { SimulatedCluster } from '../../engine/cluster.ts';
 import type { PersistentVolumeClaim } from '../../model/api/generated/types.ts';
-import { isBeingDeleted } from '../../model/api/object.ts';
+import { isBeingDeleted, type KubernetesObject } from '../../model/api/object.ts';
 import type { DataLoss } from '../../model/drill-rows.ts';
 import type { Storage } from '../../model/drill-survey.ts';
 import { podTemplateOf } from '../../model/references.ts';
 import { dataPlaceOf, isFragile } from '../../model/workload-data.ts';
-import { hasBucket, localSettingOf } from './intent.ts';
+import { hasBucket, localFilesSettingOf, stateSettingsOf } from './intent.ts';
 import { objectAt, type PodsByWorkload } from './workloads.ts';
 
 const DEFAULT_CLASS = 'storageclass.kubernetes.io/is-default-class';
+
+const hasPorts = (workload: KubernetesObject): boolean =>
+  podTemplateOf(workload)?.spec?.containers.some(({ ports }) => ports?.length) === true;
 
 /** It needs no run, so it also covers the workloads that have not started. */
 export function storageIn(cluster: SimulatedCluster, workloads: readonly string[]): Storage[] {
@@ -17,9 +20,15 @@ export function storageIn(cluster: SimulatedCluster, workloads: readonly string[
     const object = objectAt(cluster, workload);
     if (object === undefined) return [];
     const [place, image] = [dataPlaceOf(cluster, object), podTemplateOf(object)?.spec?.containers[0]?.image];
-    return { workload, place, image, object, setting: localSettingOf(cluster, object) };
+    const { memory, sqlite } = stateSettingsOf(cluster, object);
+    return { workload, place, image, object, memory, setting: sqlite ?? localFilesSettingOf(cluster, object) };
   });
-  return all.flatMap(({ workload, place, image, object, setting }): Storage | [] => {
+  return all.flatMap(({ workload, place, image, object, memory, setting }): Storage | [] => {
+    if (memory && place?.place === 'container') return { workload, memoryFlag: memory, ...place };
+    // Of the workloads that share a configuration, those without a port are only clients.
+    const isClient = !hasPorts(object) && all.some((one) => one.memory === memory && hasPorts(one.object));
+    if (memory && !isClient && object.kind !== 'DaemonSet' && (place === undefined || place.place === 'scratch'))
+      return { workload, place: 'memory', memoryFlag: memory };
     // Charts give the same variables to every workload. If one has a volume for them, other programs probably ignore them.
     const keepers = all.filter((one) => one.setting === setting && /volume|hostPath/i.test(one.place?.place ?? ''));
     const isRead = keepers.length === 0 || keepers.some((one) => one.image === image);
@@ -44,11 +53,11 @@ export function dataLostBy(
   [before, after]: readonly [PodsByWorkload, PodsByWorkload],
 ): DataLoss | undefined {
   const old = before.get(workload) ?? [];
-  const [storage] = storageIn(cluster, [workload]);
-  if (!isFragile(storage)) return undefined;
   const now = (after.get(workload) ?? []).filter((pod) => !isBeingDeleted(pod));
   const gone = old.find(({ metadata }) => !now.some((pod) => pod.metadata.uid === metadata.uid));
   if (gone === undefined) return undefined;
+  const [storage] = storageIn(cluster, [workload]);
+  if (!isFragile(storage)) return undefined;
   if (storage.place === 'emptyDir' || storage.place === 'container') return storage;
   const to = now.find(({ spec }) => spec.nodeName && !old.some((pod) => pod.spec.nodeName === spec.nodeName));
   return to && { ...storage, from: gone.spec.nodeName, to: to.spec.nodeName };

@@ -8,6 +8,7 @@ import {
   amountOf,
   asSize,
   GIB,
+  largestOf,
   minus,
   roomOn,
   sizeFor,
@@ -24,13 +25,17 @@ import { isReady, objectAt, podsByWorkload, replicasOf } from './workloads.ts';
 const shareOfSmallNode = (pod: Requests): number =>
   Math.max(pod.cpuMillis / 1000 / SMALL_NODES.cpus, pod.memoryBytes / GIB / SMALL_NODES.gibs);
 
-function fitOnSmallNodes(pods: readonly Requests[], room: Requests): Fit['onSmallNodes'] {
-  const { nodes } = SMALL_NODES;
+function cannotFit(pods: readonly Requests[], nodes: number, room: Requests): boolean {
   const isShortOf = (of: keyof Requests): boolean =>
     sumOf(pods)[of] > nodes * room[of] ||
     pods.filter((pod) => pod[of] > room[of] / 2).length > nodes ||
     pods.some((pod) => pod[of] > room[of]);
-  if (isShortOf('cpuMillis') || isShortOf('memoryBytes')) return 'no';
+  return isShortOf('cpuMillis') || isShortOf('memoryBytes');
+}
+
+function fitOnSmallNodes(pods: readonly Requests[], room: Requests): Fit['onSmallNodes'] {
+  const { nodes } = SMALL_NODES;
+  if (cannotFit(pods, nodes, room)) return 'no';
   if (surelyFit(pods, nodes - 1, room)) return 'spare';
   return surelyFit(pods, nodes, room) ? 'yes' : 'maybe';
 }
@@ -71,6 +76,7 @@ export function fitOf(cluster: SimulatedCluster, workloads: readonly string[], n
   ];
   const load = { pods: movable, onEach: sumOf([onEach, minus(capacity, allocatable)]) };
   const room = roomOn(SMALL_NODES, load);
+  const mostRoom = minus(largestOf(nodes.map(({ status }) => amountOf(status?.allocatable))), onEach);
   const heaps = heapsIn(cluster, new Map(workloads.map((key) => [key, sampleOf(key)])));
   const withHeaps = workloads.flatMap((key) => {
     const memoryBytes = heaps.find(({ workload }) => workload === key)?.extraBytes ?? 0;
@@ -91,6 +97,8 @@ export function fitOf(cluster: SimulatedCluster, workloads: readonly string[], n
     operated: sumOf(operated),
     withoutRequests,
     lacking: Object.fromEntries(withoutRequests.map((key) => [key, lackOf(sampleOf(key))])),
+    perPod: Object.fromEntries(workloads.map((key) => [key, requestsOf(sampleOf(key))])),
+    needsEveryNode: nodes.length > 1 && cannotFit(movable, nodes.length - 1, mostRoom),
     largest: workloads
       .map((workload) => ({ workload, ...requestsOf(sampleOf(workload)) }))
       .sort(

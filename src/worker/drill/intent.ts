@@ -2,11 +2,13 @@
 import type { SimulatedCluster } from '../../engine/cluster.ts';
 import type { Deployment, HorizontalPodAutoscaler, StatefulSet } from '../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
+import { declaredRoleOf, ROLE } from '../../model/app-roles.ts';
 import { withoutComments } from '../../model/mentions.ts';
 import { podTemplateOf } from '../../model/references.ts';
 import { ELECTION_OFF } from '../../model/second-replica.ts';
 import { type Setting, settingsOf } from '../../model/workload-settings.ts';
 import { exclusiveClaimsOf } from './shared-volumes.ts';
+import { stateSettingsIn } from './state-settings.ts';
 import { replicasOf } from './workloads.ts';
 
 const OF_FILES = /storage|store|upload|file_?system|media|attachment|blob|files?_(driver|provider|backend)/i;
@@ -14,7 +16,6 @@ const DISPOSABLE = /cache|session|(^|_)logs?(_|$)|te?mp|class|(key|trust)_?store
 /** These tell a broker how to store messages on its own disk. */
 const OF_BROKER = /(^|_)(nats|jetstream|kafka|rabbitmq)_/i;
 const ON_DISK = /^(local([-_]?(fs|disk|files?|storage))?|file([-_]?system)?|fs|disk)$/i;
-const SQLITE = /^(jdbc:|better-)?sqlite3?($|[:+])|\.sqlite3?$/i;
 const BUCKET = /^(?!.*(backup|export)).*(s3|gcs|minio|storage)_.*bucket(_?name)?$/i;
 const ELECTS = /leader[-_]?elect(ion)?([-_]enabled?)?(=true)?( |$)|--election-id/i;
 const ELECTS_IN_FILE = /(?<!disable[-_]?)leader[-_]?elect(ion)?(([-_.]|:\s+)enabled?)?"?\s*[:=] *"?true/i;
@@ -48,12 +49,17 @@ export function electsLeader(cluster: SimulatedCluster, workload: KubernetesObje
 export const isAutoscaled = (cluster: SimulatedCluster, workload: KubernetesObject): boolean =>
   (autoscalerOf(cluster, workload)?.spec.maxReplicas ?? 0) > 1;
 
-/** A variable that makes it keep data on its own disk, such as `STORAGE=local`. Of a URL, which may be secret, only `sqlite` is shown. */
-export function localSettingOf(cluster: SimulatedCluster, workload: KubernetesObject): string | undefined {
-  const variables = storageVariablesOf(cluster, workload);
-  const database = variables.find(({ value }) => SQLITE.test(value) && !value.includes(':memory:'));
-  if (database) return `${database.name}=sqlite${database.value === 'sqlite' ? '' : '…'}`;
-  const files = variables.find(
+/** A workload that is declared stateless has none. */
+export const stateSettingsOf = (
+  cluster: SimulatedCluster,
+  workload: KubernetesObject,
+): ReturnType<typeof stateSettingsIn> =>
+  declaredRoleOf(workload) === 'stateless' ? {} : stateSettingsIn(settingsIn(cluster, workload));
+
+/** A variable that makes it keep files on its own disk, such as `STORAGE=local`. */
+export function localFilesSettingOf(cluster: SimulatedCluster, workload: KubernetesObject): string | undefined {
+  if (declaredRoleOf(workload) === 'stateless') return undefined;
+  const files = storageVariablesOf(cluster, workload).find(
     ({ name, value }) => OF_FILES.test(name) && !OF_BROKER.test(name) && ON_DISK.test(value),
   );
   return files && `${files.name}=${files.value}`;
@@ -62,22 +68,23 @@ export function localSettingOf(cluster: SimulatedCluster, workload: KubernetesOb
 /** The settings which suggest that its only pod must not have a second one beside it. */
 export function singletonSignsOf(cluster: SimulatedCluster, workload: KubernetesObject): string[] {
   if (replicasOf(workload) !== 1 || !/Deployment|StatefulSet/.test(workload.kind)) return [];
-  // A strategy is only a hint, which an autoscaler or an election disproves.
-  const isScalable = isAutoscaled(cluster, workload) || electsLeader(cluster, workload);
+  const role = declaredRoleOf(workload);
+  // A strategy is only a hint, which the annotation, an autoscaler or an election disproves.
+  const isScalable = role === 'stateless' || isAutoscaled(cluster, workload) || electsLeader(cluster, workload);
   const strategy = isScalable ? undefined : (workload as Deployment).spec.strategy;
   const [claim] = exclusiveClaimsOf(cluster, workload);
-  const setting = localSettingOf(cluster, workload);
   const { containers = [], hostNetwork } = podTemplateOf(workload)?.spec ?? {};
   const { hostPort } = containers.flatMap(({ ports = [] }) => ports).find((one) => one.hostPort) ?? {};
   const flags = containers.flatMap(({ command = [], args = [] }) => [...command, ...args]);
   return [
+    role === 'singleton' ? `${ROLE}: ${role}` : [],
     hostNetwork ? 'hostNetwork: true' : hostPort ? `hostPort: ${hostPort}` : [],
     autoscalerOf(cluster, workload)?.spec.maxReplicas === 1 ? 'maxReplicas: 1' : [],
     flags.filter((one) => ELECTION_OFF.test(one)),
     strategy?.type === 'Recreate' ? 'strategy: Recreate' : [],
     Number.parseInt(`${strategy?.rollingUpdate?.maxSurge}`, 10) === 0 ? 'maxSurge: 0' : [],
     claim ? `accessModes: ${claim.spec?.accessModes?.[0]}` : [],
-    setting?.includes('=sqlite') ? setting : [],
+    stateSettingsOf(cluster, workload).sqlite ?? [],
   ].flat();
 }
 

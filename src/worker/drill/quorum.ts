@@ -1,6 +1,6 @@
 /** Which workloads work only while most of their members do. The model does not run their protocols. */
 import type { KubernetesObject } from '../../model/api/object.ts';
-import { anyWord, imageNameOf, roleOf } from '../../model/app-roles.ts';
+import { anyWord, declaredRoleOf, imageNameOf, roleOf } from '../../model/app-roles.ts';
 import type { Standing } from '../../model/drill-survey.ts';
 import { withoutComments } from '../../model/mentions.ts';
 import type { ObjectStore } from '../../model/object-store.ts';
@@ -17,6 +17,7 @@ const FOLLOWER = /-(workers?|agent|runner|data|ingest|coordinating|client|broker
 export function quorumOf(store: ObjectStore, workload: KubernetesObject): Standing['quorum'] {
   const template = podTemplateOf(workload);
   if (!template || workload.kind !== 'StatefulSet' || replicasOf(workload) < 2) return undefined;
+  if (/stateless|worker/.test(declaredRoleOf(workload) ?? '')) return undefined;
   const { name, namespace } = workload.metadata;
   const images = template.spec?.containers.map(({ image }) => imageNameOf(image)) ?? [];
   const image = images.find((one) => VOTING_IMAGE.test(one));

@@ -33,7 +33,7 @@ export function changesFor(cluster: SimulatedCluster, survey: Survey, rows: read
       if (cause.replicas === 2 && survey.standings[cause.workload]?.quorum?.sign) continue;
       // A pod that loses its data must not be replaced any sooner.
       const storage = survey.storage.find((one) => one.workload === cause.workload);
-      if (isFragile(storage)) continue;
+      if (isFragile(storage) || storage?.place === 'memory') continue;
       for (const kind of remediesOf(cause, failure.kind, obstacleTo(survey, cause.workload) === undefined)) {
         // A node that is only cut off still runs its pod. An earlier replacement would run beside it, and without its files.
         const { singletonSigns = [], nature, chartLimit } = survey.standings[cause.workload] ?? {};

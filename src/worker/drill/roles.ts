@@ -1,6 +1,6 @@
-/** What the workloads are to their app, as far as names and images say. A report lists what follows from this. */
+/** What the workloads are to their app, by their annotations, or else their names and images. A report lists what follows from this. */
 import type { KubernetesObject } from '../../model/api/object.ts';
-import { anyWord, imageNameOf, roleOf } from '../../model/app-roles.ts';
+import { anyWord, declaredRoleOf, imageNameOf, roleOf } from '../../model/app-roles.ts';
 import type { Standing } from '../../model/drill-survey.ts';
 import { podTemplateOf } from '../../model/references.ts';
 import { databaseIn } from '../../model/workload-data.ts';
@@ -18,20 +18,25 @@ function isNamedLike(workload: KubernetesObject, words: RegExp): boolean {
 }
 
 export const looksLikeWorker = (workload: KubernetesObject): boolean =>
-  databaseIn(workload) === undefined && isNamedLike(workload, WORKER);
+  declaredRoleOf(workload)
+    ? declaredRoleOf(workload) === 'worker'
+    : databaseIn(workload) === undefined && isNamedLike(workload, WORKER);
 
 /** A mail catcher, a log viewer, a scanner, or a dashboard or admin UI that no other workload calls. */
 export const looksLikeSideTool = (workload: KubernetesObject, isCalled: boolean): boolean =>
-  databaseIn(workload) === undefined &&
-  !looksLikeWorker(workload) &&
-  (/tool|telemetry|load/.test(roleOf(workload) ?? '') ||
-    isNamedLike(workload, SCANNER) ||
-    (!isCalled && isNamedLike(workload, CONSOLE)));
+  declaredRoleOf(workload)
+    ? declaredRoleOf(workload) === 'tool'
+    : databaseIn(workload) === undefined &&
+      !looksLikeWorker(workload) &&
+      (/tool|telemetry|load/.test(roleOf(workload) ?? '') ||
+        isNamedLike(workload, SCANNER) ||
+        (!isCalled && isNamedLike(workload, CONSOLE)));
 
 const CACHE = /(cache|memcached?|varnish)$/;
 
 /** A Redis may hold sessions or jobs whatever it is called, so it does not count. */
 export function looksLikeCache(workload: KubernetesObject): boolean {
+  if (declaredRoleOf(workload)) return false;
   const { containers = [], volumes = [] } = podTemplateOf(workload)?.spec ?? {};
   const kept = containers
     .flatMap(({ volumeMounts = [] }) => volumeMounts)
@@ -44,18 +49,22 @@ export function looksLikeCache(workload: KubernetesObject): boolean {
 export const isZooKeeper = (workload: KubernetesObject): boolean => isNamedLike(workload, /zookeeper/);
 
 const STATEFUL = anyWord(
-  'cache memcache varnish hazelcast infinispan queue broker mq mqtt registry chartmuseum nexus eureka consul nacos vault openbao',
+  'cache memcache varnish hazelcast infinispan queue broker mq mqtt registry chartmuseum nexus eureka consul nacos vault openbao [a-z]*ldap',
 );
+const LDAP_PORTS = [389, 636, 1389, 1636];
 const COORDINATOR = anyWord('scheduler beat celerybeat cron crond clock clockwork controller operator autoscaler');
 const SCHEDULES = /\bcelery\b.* (beat|--beat|-B)\b|\b(rqscheduler|schedule:work|supercronic|crond)\b/;
 
 export function natureOf(workload: KubernetesObject): Standing['nature'] {
-  const [{ image = '', command = [], args = [] } = {}] = podTemplateOf(workload)?.spec?.containers ?? [];
+  const declared = declaredRoleOf(workload);
+  if (declared) return declared === 'stateful' || declared === 'singleton' ? declared : undefined;
+  const [{ image = '', command = [], args = [], ports = [] } = {}] = podTemplateOf(workload)?.spec?.containers ?? [];
   // Only the last word counts, because `queue-worker` is no queue.
   const ends = [workload.metadata.name, imageNameOf(image)].map((name) =>
     name.replace(/-(server|service)$/, '').replace(/.*-/, ''),
   );
   if (/store|queue/.test(roleOf(workload) ?? '') || ends.some((end) => STATEFUL.test(end))) return 'stateful';
+  if (ports.some(({ containerPort }) => LDAP_PORTS.includes(containerPort))) return 'stateful';
   const line = [...command, ...args].join(' ');
   return isNamedLike(workload, COORDINATOR) || SCHEDULES.test(line) ? 'singleton' : undefined;
 }

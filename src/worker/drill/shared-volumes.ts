@@ -2,9 +2,10 @@
 import type { SimulatedCluster } from '../../engine/cluster.ts';
 import type { PersistentVolumeClaim, Pod } from '../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
+import { declaredRoleOf } from '../../model/app-roles.ts';
 import type { SharedVolume } from '../../model/drill-survey.ts';
 import { podTemplateOf } from '../../model/references.ts';
-import { dataPlaceOf } from '../../model/workload-data.ts';
+import { databaseIn, dataPlaceOf } from '../../model/workload-data.ts';
 import { keyIn, objectAt, replicasOf } from './workloads.ts';
 
 /** Only one node can mount it at a time. */
@@ -42,6 +43,11 @@ function hostPathsOf(workload: KubernetesObject, written: ReadonlySet<string | u
     });
 }
 
+/** Its pods are meant to have files of their own, which shared storage would corrupt. */
+const hasMembers = (workload: KubernetesObject): boolean =>
+  replicasOf(workload) > 1 &&
+  (workload.kind === 'StatefulSet' || declaredRoleOf(workload) === 'stateful' || databaseIn(workload) !== undefined);
+
 export function sharedVolumesIn(cluster: SimulatedCluster, workloads: readonly string[]): SharedVolume[] {
   const objects = workloads.flatMap((key) => (key.startsWith('DaemonSet/') ? [] : (objectAt(cluster, key) ?? [])));
   const places = objects.map((one) => dataPlaceOf(cluster, one));
@@ -50,12 +56,12 @@ export function sharedVolumesIn(cluster: SimulatedCluster, workloads: readonly s
     ...exclusiveClaimsOf(cluster, user).map(
       (claim) => ({ user, id: keyIn(claim), kind: 'claim', name: claim.metadata.name }) as const,
     ),
-    ...hostPathsOf(user, written).map((name) => ({ user, id: name, kind: 'hostPath', name }) as const),
+    ...(hasMembers(user) ? [] : hostPathsOf(user, written)).map(
+      (name) => ({ user, id: name, kind: 'hostPath', name }) as const,
+    ),
   ]);
   return [...new Map(uses.map((use) => [use.id, use])).values()].flatMap(({ id, kind, name }) => {
     const users = [...new Set(uses.flatMap((use) => (use.id === id ? use.user : [])))];
-    // The members of a StatefulSet are meant to have files of their own.
-    const isOwn = kind === 'hostPath' && users.length === 1 && users[0]?.kind === 'StatefulSet';
-    return isOwn || areKeptTogether(users) ? [] : { kind, name, workloads: users.map(keyIn) };
+    return areKeptTogether(users) ? [] : { kind, name, workloads: users.map(keyIn) };
   });
 }

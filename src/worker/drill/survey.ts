@@ -5,7 +5,7 @@ import { annotating } from '../../model/annotating.ts';
 import type { Node, Pod, Service } from '../../model/api/generated/types.ts';
 import { controllerOf, type KubernetesObject } from '../../model/api/object.ts';
 import { appMapOf, ENTRANCE } from '../../model/app-map.ts';
-import { roleOf } from '../../model/app-roles.ts';
+import { declaredRoleOf, ROLE, roleOf, unknownRoleOf } from '../../model/app-roles.ts';
 import { isAssumed } from '../../model/assumed.ts';
 import { ADDED_CALLS, callId, callsByHost, listedIn } from '../../model/calls.ts';
 import { chartValuesOf } from '../../model/chart-values.ts';
@@ -50,6 +50,7 @@ const CHECK_SECONDS = 7;
 export function surveyOf(actor: Actor, settings: DrillSettings): Survey {
   if (actor.cluster.isAsked) actor.act({ act: 'stopAsking' });
   for (const change of settings.changes ?? []) actor.act(actOf(change));
+  for (const [key, role] of Object.entries(settings.roles ?? {})) actor.act(annotating(key, { [ROLE]: role }));
   addCalls(actor, settings.addedCalls ?? []);
   settle(actor, () => workloadsOf(actor.cluster));
   const workloads = workloadsOf(actor.cluster);
@@ -168,6 +169,7 @@ function trafficOf(cluster: SimulatedCluster, settings: DrillSettings): Traffic 
   );
   // A route to a worker says more than its name. So does the main route to a dashboard that is no known tool.
   const isRouted = (service: string): boolean =>
+    !services.get(service)?.some(declaredRoleOf) &&
     distinct.some(
       (way, i) =>
         way.service === service &&
@@ -252,12 +254,16 @@ function standingsOf(cluster: SimulatedCluster, workloads: readonly string[], tr
   const sticky = (cluster.list('Service') as Service[]).filter(({ spec }) => spec.sessionAffinity === 'ClientIP');
   const limits = chartLimitsIn(cluster);
   const standingOf = (key: string, workload: KubernetesObject): Standing => ({
+    declaredRole: declaredRoleOf(workload),
+    unknownRole: unknownRoleOf(workload),
     isEntrance: entered.includes(key),
     isDatabase: databaseIn(workload) !== undefined,
-    isInMemory: /redis|valkey|keydb/.test(databaseIn(workload)?.image ?? ''),
+    isInMemory: declaredRoleOf(workload) !== 'stateful' && /redis|valkey|keydb/.test(databaseIn(workload)?.image ?? ''),
     isCache: !entered.includes(key) && looksLikeCache(workload),
-    isSideTool: hasMore && isSide(key),
-    isWorker: !reached.has(key) && !routed.includes(key) && looksLikeWorker(workload),
+    isSideTool: declaredRoleOf(workload) === 'tool' || (hasMore && isSide(key)),
+    isWorker:
+      declaredRoleOf(workload) === 'worker' ||
+      (!reached.has(key) && !routed.includes(key) && looksLikeWorker(workload)),
     callers: [
       ...new Set(links.flatMap(({ from, to, isDoubtful }) => (to === key && from !== key && !isDoubtful ? from : []))),
     ],
@@ -268,7 +274,8 @@ function standingsOf(cluster: SimulatedCluster, workloads: readonly string[], tr
     isStandIn: isAssumed(workload),
     admits: hookedBy(key, true),
     bypassed: hookedBy(key, false),
-    chartLimit: isAutoscaled(cluster, workload) ? undefined : limits.get(key),
+    chartLimit:
+      declaredRoleOf(workload) === 'stateless' || isAutoscaled(cluster, workload) ? undefined : limits.get(key),
     chartValues: chartValuesOf(workload),
     quorum: quorumOf(cluster, workload),
     isAutoscaled: isAutoscaled(cluster, workload),

@@ -20,6 +20,7 @@ import { Fates } from './Fates.tsx';
 import { Findings } from './Findings.tsx';
 import { Nodes } from './Nodes.tsx';
 import { Prose } from './Prose.tsx';
+import { Roles, RolesToKeep } from './Roles.tsx';
 import { Rows } from './Rows.tsx';
 import { Settings } from './Settings.tsx';
 import { cancelDrill, type DrillState, drillStore, openDrill, restore, runDrill } from './store.ts';
@@ -115,6 +116,7 @@ function Report({ state, progress }: { readonly state: DrillState; readonly prog
           </button>
         </p>
       )}
+      <RolesToKeep {...{ say, order }} />
       {status === 'running' && next && (
         <p className={styles.progress}>
           <progress aria-label={PAGE.title} max={next.all} value={next.done} />
@@ -142,6 +144,7 @@ function Report({ state, progress }: { readonly state: DrillState; readonly prog
         </div>
       )}
       <Fates report={progress} say={say} />
+      <Roles {...{ survey, say, order }} onRun={(changed) => void runDrill(session, changed)} />
       <section>
         <h3>{TEXT.rows}</h3>
         <p className={styles.lead}>

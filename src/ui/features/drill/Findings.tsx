@@ -6,13 +6,32 @@ import { TEXT } from '../../../export/drill/words.ts';
 import type { DrillRow } from '../../../model/drill-rows.ts';
 import type { Survey } from '../../../model/drill-survey.ts';
 import { CopyButton } from './CopyButton.tsx';
+import page from './Drill.module.css';
 import styles from './Findings.module.css';
 import { Prose } from './Prose.tsx';
+import { focusRoleOf } from './Roles.tsx';
 import { Axis, Strip, StripKey } from './Strip.tsx';
 import { PAGE } from './text.ts';
 import { Watch } from './Watch.tsx';
 
 const SHOWN_REASONS = 2;
+/** The advice for these depends on what a workload is taken for. */
+const BY_ROLE: readonly Finding['weakness'][] = [
+  'data',
+  'database',
+  'memory',
+  'volume',
+  'files',
+  'maybeFiles',
+  'cache',
+  'dispensable',
+  'single',
+  'singleton',
+  'deliberate',
+  'stateful',
+  'surge',
+  'budget',
+];
 
 interface FindingsProps {
   readonly findings: readonly Finding[];
@@ -98,6 +117,11 @@ function Card({
             <summary>{TEXT.details}</summary>
             <Prose>{more}</Prose>
           </details>
+        )}
+        {BY_ROLE.includes(finding.weakness) && (
+          <button type="button" className={page.link} onClick={() => focusRoleOf(workloads[0] ?? '')}>
+            {PAGE.roles.correct(workloads.length)}
+          </button>
         )}
         {fix && <CopyButton label={PAGE.copyPatch} text={patchOf(fix.changes)} file="patch.yaml" />}
         {fix && (

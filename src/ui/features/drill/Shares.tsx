@@ -13,10 +13,11 @@ type Share = readonly [of: keyof typeof PAGE.shares, part: number, all: number];
 interface SharesProps {
   readonly topic: Topic;
   readonly tone: Answer['tone'];
+  readonly gist?: string;
   readonly report: DrillReport;
 }
 
-function sharesOf({ topic, tone, report: { survey, exposure } }: SharesProps): Share[] {
+export function sharesOf({ topic, tone, gist, report: { survey, exposure } }: SharesProps): Share[] {
   const { fit, workloads, storage } = survey;
   switch (topic) {
     case 'fit':
@@ -26,8 +27,8 @@ function sharesOf({ topic, tone, report: { survey, exposure } }: SharesProps): S
         const wanted = fit.requested[of] + fit.operated[of];
         const shown = (amount: number): number => +(amount / UNITS[of]).toPrecision(3);
         if (wanted === 0) return [];
-        // The tick is then for the drilled nodes, so the bars must be too.
-        if (tone === 'good' && fit.onSmallNodes === 'no')
+        // The answer is then about the drilled nodes, so the bars must be too.
+        if (gist === undefined || (tone === 'good' && fit.onSmallNodes === 'no'))
           return [[`${of}Here`, shown(wanted), shown(fit.available[of])]];
         return [[of, shown(wanted), shown(wanted + fit.small.left[of])]];
       });

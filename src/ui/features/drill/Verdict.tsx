@@ -86,7 +86,7 @@ export function Verdict({ report, say }: { readonly report: DrillReport; readonl
               <dd className={styles.chart}>
                 {worst && <Strip row={worst} survey={survey} />}
                 {worst && <Axis />}
-                <Shares {...{ topic, tone, report }} />
+                <Shares {...{ topic, tone, report }} gist={answer.gist} />
               </dd>
               <dd>
                 <Words answer={answer} />

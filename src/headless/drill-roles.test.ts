@@ -1,0 +1,73 @@
+import { expect, it } from 'vitest';
+import { findingsOf } from '../export/drill/findings.ts';
+import type { DrillRow } from '../model/drill-rows.ts';
+import { obstacleTo, presumedRoleOf } from '../model/second-replica.ts';
+import { app } from '../worker/drill/test-apps.ts';
+import { answerOf, drilled } from './test-drills.ts';
+
+const key = (name: string): string => `Deployment/default/${name}`;
+const declared = (role: string, text: string): string =>
+  text.replace('"metadata":{"name"', `"metadata":{"annotations":{"kube-orrery/role":"${role}"},"name"`);
+const mounting = (source: object) => ({
+  container: { volumeMounts: [{ name: 'v', mountPath: '/data' }] },
+  pod: { volumes: [{ name: 'v', ...source }] },
+});
+
+it('guesses roles from settings, and lets annotations and the reader overrule them', async () => {
+  const container = { env: [{ name: 'DSN', value: 'memory' }] };
+  const text = [
+    app('login', { container }),
+    app('people', { container: { ports: [{ containerPort: 389 }] } }),
+    declared('stateless', app('scheduler', { container, spec: { strategy: { type: 'Recreate' } } })),
+    declared('stateful', app('wiki', { service: { type: 'NodePort' } })),
+    declared('tool', app('billing')),
+    declared('statefull', app('cart')),
+    app('index', { kind: 'StatefulSet' }),
+  ];
+  const report = await drilled(text.join(''), { kinds: [], roles: { [key('billing')]: 'singleton' } });
+  const { survey, say } = report;
+  expect(
+    survey.workloads.map((one) => `${say.name(one)} ${presumedRoleOf(survey, one)} ${obstacleTo(survey, one)}`).sort(),
+  ).toEqual([
+    '`billing` singleton deliberate',
+    '`cart` stateless undefined',
+    '`index` stateful stateful',
+    '`login` stateful memory',
+    '`people` stateful stateful',
+    '`scheduler` stateless undefined',
+    '`wiki` stateful data',
+  ]);
+  expect(survey.standings[key('wiki')]?.isEntrance).toBe(true);
+  expect(say.warnings).toEqual([expect.stringContaining('“statefull” is not a role')]);
+  expect(answerOf(report, 'data')).toContain('`login` seems to keep data only in memory (`DSN=memory`)');
+
+  const adviceFor = (name: string): string | undefined => {
+    const causes = [{ workload: key(name), why: 'all-pods-hit', replicas: 1 }];
+    const row = { failure: { kind: 'node' }, causes, down: [], dataLost: [], minorities: [] } as unknown as DrillRow;
+    return findingsOf({ ...report, rows: [row] }, say).find(({ weakness }) => weakness === 'single')?.result;
+  };
+  expect(adviceFor('cart')).toContain('assumes that the app keeps no state');
+  expect(adviceFor('scheduler')).toMatch(/set replicas to 2(?!.*assumes)/);
+});
+
+it('shares no storage among members, and ranks an emptyDir lower beside a database', async () => {
+  const onNode = mounting({ hostPath: { path: '/srv/ring' } });
+  const text = [
+    app('ring', { kind: 'StatefulSet', replicas: 2, ...onNode }),
+    app('shell', onNode),
+    app('web', { calls: 'db', ...mounting({ emptyDir: {} }) }),
+    app('db'),
+  ];
+  const report = await drilled(text.join(''), { kinds: [] });
+  const { survey, say } = report;
+  expect(survey.shared).toEqual([]);
+  expect(findingsOf(report, say)[0]?.result).toContain('`ring`: Give each member a volume of its own');
+
+  const failure = { kind: 'rollout', target: key('web') };
+  const rows = [{ failure, causes: [], down: [], dataLost: [], minorities: [] } as unknown as DrillRow];
+  const orderWith = (standings: typeof survey.standings): string[] =>
+    findingsOf({ ...report, rows, survey: { ...survey, standings } }, say).map(({ weakness }) => weakness);
+  const { [key('db')]: _, ...withoutDatabase } = survey.standings;
+  expect(orderWith(survey.standings)).toEqual(['data', 'graceful', 'files']);
+  expect(orderWith(withoutDatabase)).toEqual(['data', 'files', 'graceful']);
+});
