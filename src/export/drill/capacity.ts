@@ -100,7 +100,6 @@ export function capacityOf({ survey, rows }: DrillReport, say: Namer): Answer {
   const tight = rows
     .filter(({ failure, causes }) => /drain|node/.test(failure.kind) && causes.some(({ fate }) => fate === 'room'))
     .map(({ failure }) => failure.target);
-  const isTight = tight.length > 0 || fit.needsEveryNode;
   const pending = keysOf(rows.flatMap(({ causes }) => causes.filter(({ fate }) => fate === 'room')));
   const blockers = crowded.length > 0 ? crowded : pending;
   const size = fit.nodeSize ? sizeOf(fit.nodeSize) : '';
@@ -109,6 +108,7 @@ export function capacityOf({ survey, rows }: DrillReport, say: Namer): Answer {
   const isVague = without.length > own / 2;
   // While part of the app requests nothing, the requests can prove only that it does not fit.
   const unsized = without.filter((key) => fit.lacking[key] === 'both' && !survey.standings[key]?.isSideTool);
+  const isTight = tight.length > 0 || (fit.needsEveryNode && unsized.length === 0 && !isVague);
   const hasVerdict = fit.onSmallNodes === 'no' || (unsized.length + ruledOut.length === 0 && !isVague);
   const noVerdict = words.unsized({
     names: say.names(unsized, 3),
