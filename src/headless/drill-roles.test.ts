@@ -65,6 +65,8 @@ it('shares no storage among members, and ranks an emptyDir lower beside a databa
 
   const failure = { kind: 'rollout', target: key('web') };
   const rows = [{ failure, causes: [], down: [], dataLost: [], minorities: [] } as unknown as DrillRow];
+  const dataLost = Array(2).fill({ workload: key('db'), place: 'container' });
+  expect(say.harm({ ...(rows[0] as DrillRow), dataLost, lost: 0, seconds: [] }).lead).toBe('`db` loses its data');
   const orderWith = (standings: typeof survey.standings): string[] =>
     findingsOf({ ...report, rows, survey: { ...survey, standings } }, say).map(({ weakness }) => weakness);
   const { [key('db')]: _, ...withoutDatabase } = survey.standings;

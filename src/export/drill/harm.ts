@@ -61,7 +61,7 @@ export function harmOf(row: DrillRow, survey: Survey, say: Namer): Harm {
   const lostData = groupsOf(dataLost, ({ place }) => place).map((group) => {
     const all = (field: 'path' | 'from' | 'to'): string =>
       listOf([...new Set(group.flatMap((one) => one[field] ?? []))].map(code));
-    const about = { names: say.names(keysOf(group)), count: group.length };
+    const about = { names: say.names(keysOf(group)), count: keysOf(group).length };
     return TEXT.data[group[0].place]({ ...about, paths: all('path'), from: all('from'), to: all('to') });
   });
   const stuck = unfinished === 'stuck' ? TEXT.cost.stuck(longest) : TEXT.cost.blocked({ ...failure, time: longest });
@@ -70,7 +70,7 @@ export function harmOf(row: DrillRow, survey: Survey, say: Namer): Harm {
   const findings: (readonly [statement: string, ...more: string[]])[] = [];
   if (dataLost.length > 0) {
     const names = say.names(keysOf(dataLost), MOST_IN_LEAD);
-    findings.push([TEXT.data.lead({ names, count: dataLost.length }), ...lostData]);
+    findings.push([TEXT.data.lead({ names, count: keysOf(dataLost).length }), ...lostData]);
   }
   for (const one of row.minorities)
     if (one.isVoting && one.left > 0) findings.push([minorityOf(one, say), TEXT.verdict.noProtocol]);
