@@ -5,13 +5,13 @@
 
 import type { Service } from './api/generated/types.ts';
 import type { KubernetesObject } from './api/object.ts';
-import { HIGHEST_WEB_PORT, roleOf } from './app-roles.ts';
 import { isAssumed } from './assumed.ts';
 import { keyOf } from './keys.ts';
 import { type Mention, mentionsIn } from './mentions.ts';
 import type { ObjectStore } from './object-store.ts';
 import { operatedAt, operatedIn } from './operated.ts';
 import { podTemplateOf, referencesOf } from './references.ts';
+import { HIGHEST_WEB_PORT, roleByNames } from './role-names.ts';
 import { labelsLeftToApp } from './selected-workloads.ts';
 import type { UsersSpec } from './views/users.ts';
 import { type CallSource, type Setting, settingsOf } from './workload-settings.ts';
@@ -105,8 +105,7 @@ const FOR_TELEMETRY = /^[^=:]*(?:otel|otlp|trac(?:e|ing)|metrics|telemetry|stats
 /** An app works without its telemetry. If another namespace has that Service, though, the address is a mistake. */
 const isOptional = (store: ObjectStore, name: string, source: CallSource): boolean =>
   source.in !== 'annotation' &&
-  (roleOf({ apiVersion: 'v1', kind: 'Service', metadata: { name } }) === 'telemetry' ||
-    FOR_TELEMETRY.test(source.text)) &&
+  (roleByNames('Service', name) === 'telemetry' || FOR_TELEMETRY.test(source.text)) &&
   !store.list('Service').some(({ metadata }) => metadata.name === name);
 
 /** Whatever looks like a host in a workload's settings, inside the cluster or not. */

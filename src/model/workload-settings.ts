@@ -2,12 +2,12 @@
 import type { ConfigMap, Container } from './api/generated/types.ts';
 import type { KubernetesObject } from './api/object.ts';
 import { containersOf, type Template } from './api/pod-template.ts';
-import { KEEPS_DATA, roleOf, STOCK_SERVER } from './app-roles.ts';
 import { decodeBase64 } from './base64.ts';
 import { type Mention, mentionsIn, withoutComments } from './mentions.ts';
 import { mountsKey } from './mounted-keys.ts';
 import type { ObjectStore } from './object-store.ts';
-import { referencesOf } from './references.ts';
+import { podTemplateOf, referencesOf } from './references.ts';
+import { imageNameOf, KEEPS_DATA, roleByNames, STOCK_SERVER } from './role-names.ts';
 
 export interface CallSource {
   /** `CART_SERVICE_ADDR=cartservice:7070`. It has only the address, because the rest of a URL may hold a password. */
@@ -108,7 +108,10 @@ function ofDaprSidecar(store: ObjectStore, namespace: string, { metadata }: Temp
 /** A database is often given all of the app's variables for the sake of its password. These are the ones that it may read. */
 function readBy(workload: KubernetesObject, { image = '' }: Container): RegExp {
   if (/pgbouncer|pgpool|proxysql/.test(image)) return /^(?:db|database|pg|postgres|mysql)/i;
-  return STOCK_SERVER.test(image) && /store|queue/.test(roleOf(workload) ?? '') ? /master|primary|replica/i : /./;
+  const main = imageNameOf(podTemplateOf(workload)?.spec?.containers[0]?.image);
+  return STOCK_SERVER.test(image) && /store|queue/.test(roleByNames(workload.kind, workload.metadata.name, main) ?? '')
+    ? /master|primary|replica/i
+    : /./;
 }
 
 function settingsOfContainer(
