@@ -62,6 +62,21 @@ describe('a drill of policies and permissions', () => {
     expect(answerOf(report, 'network')).toMatch(/^bad: .*`mysql` stores data, and is published/);
   });
 
+  it('gives no tick where every workload has a policy, but a database or an entrance has a problem', async () => {
+    const policy = (name: string, spec: string): string =>
+      `{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: ${name}}, spec: {podSelector: {}, ${spec}}}\n---\n`;
+    const text =
+      app('web') +
+      app('api') +
+      app('mysql', { service: { type: 'NodePort' } }) +
+      policy('inside', 'ingress: [{from: [{podSelector: {}}]}]');
+    expect(answerOf(await drilled(text, { kinds: [] }), 'network')).toMatch(
+      /^warn: .*`mysql` stores data, and is published.*`inside` blocks requests from outside.*Every workload of the app may connect to `mysql`/,
+    );
+    const withoutDns = app('web') + policy('out', 'egress: [{ports: [{port: 443}]}]');
+    expect(answerOf(await drilled(withoutDns, { kinds: [] }), 'network')).toMatch(/^bad: .*from `web` to .*kube-dns/);
+  });
+
   it('flags the ways to more power, but none that a RoleBinding cannot grant', async () => {
     const granted = (name: string, rules: object[]): string =>
       [

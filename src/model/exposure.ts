@@ -27,6 +27,10 @@ export interface Exposure {
   readonly published: readonly (Pick<Entrance, 'service' | 'how'> & { readonly kind?: string })[];
   /** The workloads behind a NodePort or a LoadBalancer. */
   readonly publishedWorkloads: readonly string[];
+  /** Those behind a route. */
+  readonly routedWorkloads: readonly string[];
+  /** The published Services from which a policy keeps the model's ingress controller, or all outside addresses. */
+  readonly closedEntrances: readonly { readonly service: string; readonly policy: string }[];
   /** The workloads to whose incoming traffic no NetworkPolicy applies. */
   readonly unprotected: readonly string[];
   /** Those whose policies admit every pod on some ports. */

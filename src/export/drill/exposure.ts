@@ -1,10 +1,11 @@
 /** What a report says about NetworkPolicies and permissions. */
 
+import { SERVER_PORTS } from '../../model/app-roles.ts';
 import type { DrillReport } from '../../model/drill.ts';
 import type { Account, Exposure } from '../../model/exposure.ts';
 import { splitKey } from '../../model/keys.ts';
-import { isRisk, type Rights } from '../../model/pictures/access.ts';
-import { halfOf } from '../../model/power-halves.ts';
+import type { Rights } from '../../model/pictures/access.ts';
+import { halfOf, type Risk, risksOf, rolesGranting } from '../../model/risks.ts';
 import { allOf } from '../../words/lists.ts';
 import { chartAdviceOf } from './chart-advice.ts';
 import { groupsOf } from './groups.ts';
@@ -56,12 +57,37 @@ export function networkOf(report: DrillReport, say: Sentences): Section {
     return words.blockedCalls({ policy, count, calls: listOf(pairs) });
   });
   const open = [...unprotected, ...keysOf(admitting)];
-  const databases = unprotected.filter((key) => standings[key]?.isDatabase && !standings[key].isStandIn);
+  const stores = workloads.filter((key) => standings[key]?.isDatabase && !standings[key].isStandIn);
+  // An open port of a database may be that of its metrics.
+  const isOpen = (key: string): boolean =>
+    unprotected.includes(key) ||
+    admitting.some(({ workload, ports }) => workload === key && ports.some((port) => SERVER_PORTS.includes(port)));
+  const databases = stores.filter(isOpen);
   const exposed = when(databases.length > 0 && otherPolicies.length === 0, () => words.databases(about(databases, 3)));
-  const publicStores = databases.filter((key) => publishedWorkloads.includes(key));
+  const publicStores = stores.filter((key) =>
+    [...publishedWorkloads, ...report.exposure.routedWorkloads].includes(key),
+  );
   const leaking = when(publicStores.length, () => words.publicStores(about(publicStores, 3)));
+  const isBad = blocked.length > 0 || databases.some((key) => publishedWorkloads.includes(key));
   const isForAll = ({ callers }: (typeof allowed)[number]): boolean => callers.length === all - 1 && all > 1;
   const guarded = allowed.filter(({ workload }) => !open.includes(workload));
+  const guardedStores = guarded.filter(({ workload }) => stores.includes(workload) && all > stores.length);
+  const shared = keysOf(
+    guardedStores.filter(
+      (one) => isForAll(one) && one.callers.length > Math.max(1, standings[one.workload]?.callers.length ?? 0),
+    ),
+  );
+  const cutOff = keysOf(guardedStores.filter(({ callers }) => callers.length + blocked.length === 0));
+  const warnings = [
+    ...leaking,
+    ...new Set(
+      report.exposure.closedEntrances.map(({ service, policy }) =>
+        words.closedEntrance({ name: say.name(service), policy: nameIn(policy) }),
+      ),
+    ),
+    ...when(shared.length, () => words.sharedStores(about(shared, 3))),
+    ...when(cutOff.length, () => words.cutOffStores(about(cutOff, 3))),
+  ];
   const callers = groupsOf(guarded, (one) => (isForAll(one) ? '*' : one.callers.join())).map((group) =>
     words.allowed({
       who: isForAll(group[0]) ? 'all' : group[0].callers.length === 0 ? 'none' : 'some',
@@ -117,7 +143,7 @@ export function networkOf(report: DrillReport, say: Sentences): Section {
   );
   const items = [
     ...blocks,
-    ...leaking,
+    ...warnings,
     ...outside,
     ...when(unprotected.length, () => (isAllOpen && all > 1 ? words.allOpen(all) : words.open(about(unprotected)))),
     ...groupsOf(admitting, ({ ports }) => ports.join()).map(([first, ...more]) =>
@@ -137,14 +163,17 @@ export function networkOf(report: DrillReport, say: Sentences): Section {
     ...configured,
     ...when(calls.length > found.length, () => words.doubtful(calls.length - found.length)),
   ];
+  const unchecked = [
+    ...unread,
+    ...when(all > 1 && calls.length + open.length + blocked.length === 0, () => words.noneBlocked(0)),
+  ];
   const answer: Answer = {
-    tone:
-      blocked.length + leaking.length > 0 ? 'bad' : open.length > 0 ? 'warn' : unread.length > 0 ? 'unknown' : 'good',
+    tone: isBad ? 'bad' : open.length + warnings.length > 0 ? 'warn' : unchecked.length > 0 ? 'unknown' : 'good',
     lead: blocked.length > 0 ? blockedLeadOf(blocked, say) : state,
-    essential: unread.length + leaking.length + (blocked.length > 0 || isFree ? 1 : 0),
+    essential: unchecked.length + warnings.length + (blocked.length > 0 || isFree ? 1 : 0),
     rest: [
-      ...unread,
-      ...leaking,
+      ...unchecked,
+      ...warnings,
       ...(blocked.length > 0 ? [...blocks.slice(0, 2), `${state}.`] : []),
       ...when(isFree, () => words.noPolicy),
       ...when(!isAllOpen && unguarded.length, () => words.reachable(say.assumed(say.names(unguarded, 3), unguarded))),
@@ -153,14 +182,14 @@ export function networkOf(report: DrillReport, say: Sentences): Section {
       ...when(admitting.length, () => words.partlyOpen(say.names(keysOf(admitting), 3))),
       ...exposed,
       ...outside,
-      ...when(guarded.length > 0 && guarded.every(isForAll), () => words.withinApp),
+      ...when(guarded.length > shared.length && guarded.every(isForAll), () => words.withinApp),
       ...when(!isFree && blocked.length === 0, () => outgoing),
     ],
   };
   return { title: words.title, answer, items: all > 0 ? items : [], view: `idea/reach/Namespace/${homeOf(report)}` };
 }
 
-function powerOf(rights: Rights, held: Rights['powers'][number]): string {
+function powerOf(rights: Rights, held: Risk): string {
   const half = halfOf(rights, held);
   const phrase = half ? TEXT.permissions.half[half] : TEXT.permissions.power[held.power];
   return held.isByName ? TEXT.permissions.byName(phrase) : phrase;
@@ -168,18 +197,6 @@ function powerOf(rights: Rights, held: Rights['powers'][number]): string {
 
 const whereOf = (namespace: string | undefined): string =>
   namespace === undefined ? TEXT.permissions.inCluster : TEXT.permissions.inNamespace(code(namespace));
-
-/** Who may do everything has all other powers too. */
-const risksOf = ({ powers }: Rights): Rights['powers'] =>
-  powers
-    .filter(isRisk)
-    .filter(
-      ({ power, namespace }) =>
-        power === 'everything' ||
-        !powers.some(
-          (one) => one.power === 'everything' && !one.isByName && (one.namespace ?? namespace) === namespace,
-        ),
-    );
 
 /** One sentence for each place in which the rules hold, with the resources that have the same verbs together. */
 function rulesOf({ rules }: Rights): string[] {
@@ -216,7 +233,7 @@ function rulesOf({ rules }: Rights): string[] {
 const namesOfRoles = (roles: readonly string[]): string =>
   listOf(roles.map((role) => `${splitKey(role).kind} ${nameIn(role)}`));
 
-const rolesOf = ({ roles }: Account): string => TEXT.permissions.roles(namesOfRoles(roles));
+const rolesOf = (roles: readonly string[]): string => TEXT.permissions.roles(namesOfRoles([...new Set(roles)]));
 
 export function permissionsOf(report: DrillReport, say: Namer): Section {
   const { serviceAccounts: accounts, privileged, privileges, rolesOfEveryone } = report.exposure;
@@ -260,7 +277,7 @@ export function permissionsOf(report: DrillReport, say: Namer): Section {
           ? words.account({ name: nameOf(one), workloads: say.names(one.workloads) })
           : words.unused(nameOf(one)),
         ...rulesOf(one),
-        rolesOf(one),
+        rolesOf(one.roles),
       ].join(' '),
     ),
     ...when(bare.length, () =>
@@ -318,7 +335,9 @@ export function permissionsOf(report: DrillReport, say: Namer): Section {
     rest: [
       ...(leadsWithNode ? when(risky.length === 0, () => `${ofRoles}.`) : onNode),
       ...briefs.slice(0, MOST_BRIEFS).map(({ text }) => text),
-      ...when(risky.length === 1, () => rolesOf(risky[0] as Account)),
+      ...when(risky.length === 1, () =>
+        rolesOf(risky.flatMap((one) => risksOf(one).flatMap((risk) => rolesGranting(one, risk)))),
+      ),
       ...ofEveryone,
       ...when(untold.length, () => words.moreRisky(listOf(untold.map(nameOf)))),
       ...when(risky.length === 0 && bound.length > 0, () => words.checked),

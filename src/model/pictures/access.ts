@@ -75,6 +75,7 @@ export type Power = keyof typeof POWERS;
 export interface Rights {
   readonly roles: readonly string[];
   readonly rules: readonly {
+    readonly role: string;
     readonly namespace?: string;
     /** As kubectl writes them: `deployments.apps`. A path begins with a slash. */
     readonly resources: readonly string[];
@@ -84,9 +85,6 @@ export interface Rights {
   }[];
   readonly powers: readonly { readonly power: Power; readonly namespace?: string; readonly isByName?: true }[];
 }
-
-/** To read a Secret that a role names is what the role was made for. */
-export const isRisk = ({ power, isByName }: Rights['powers'][number]): boolean => !(power === 'secrets' && isByName);
 
 export const userNameOf = ({ kind, name, namespace }: Identity): string =>
   kind === 'ServiceAccount' ? `system:serviceaccount:${namespace}:${name}` : name;

@@ -112,3 +112,18 @@ it('gives one row to the Jobs that no policy tells apart', async () => {
   const rows = reader.scene(STAGE).boxes.filter(({ id }) => id.startsWith('from/Job'));
   expect(rows.map(({ label }) => label)).toEqual([`5 Jobs like ${NAMES[0]}`, NAMES[5]]);
 });
+
+it('names only the roles that grant a permission, also in other namespaces', async () => {
+  const who = { kind: 'ServiceAccount', name: 'default', namespace: 'billing' } as const;
+  const reader = await readerOf('access', [
+    { apiVersion: 'v1', kind: 'Namespace', metadata: { name: 'billing' } },
+    ...Object.entries({ configmaps: 'get', secrets: 'get', pods: 'create' }).flatMap(([name, verb]) => [
+      role(name, [{ apiGroups: [''], resources: [name], verbs: [verb] }], 'billing'),
+      binding('Role', name, who, 'billing'),
+    ]),
+  ]);
+  const scene = reader.scene(STAGE, STILL);
+  expect(pictureFlaws(scene)).toEqual([]);
+  expect(textsOf(scene)).toContain('Read Secrets\nthrough Role secrets\nin billing\nCreate pods\nthrough Role pods\n');
+  expect(reader.press('row/ServiceAccount/billing/default').words).toContain('In the namespace billing');
+});

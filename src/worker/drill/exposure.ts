@@ -2,19 +2,21 @@
 
 import type { SimulatedCluster } from '../../engine/cluster.ts';
 import type { Pod, Service } from '../../model/api/generated/types.ts';
+import { portsOf } from '../../model/api/service-pods.ts';
+import { accountsOf, ownWorkloadsIn } from '../../model/app-accounts.ts';
 import { appMapOf } from '../../model/app-map.ts';
-import { isAssumed } from '../../model/assumed.ts';
-import { blockTo } from '../../model/blocked-calls.ts';
-import { boundAccounts } from '../../model/bound-accounts.ts';
+import { blockOfLookups, blockTo } from '../../model/blocked-calls.ts';
+import { brokenCalls } from '../../model/broken-calls.ts';
 import type { Account, Exposure, WideAccount, WideGrant } from '../../model/exposure.ts';
-import { isSystemNamespace, splitKey } from '../../model/keys.ts';
+import { splitKey } from '../../model/keys.ts';
 import { idlePoliciesIn, passes, policiesOf, rulesOf, rulingOn } from '../../model/network-policies.ts';
 import { otherPoliciesIn } from '../../model/other-policies.ts';
 import { outsidersOf } from '../../model/outsiders.ts';
-import { type Access, type Permit, POWERS, type Rights, type Verb } from '../../model/pictures/access.ts';
+import type { Access, Identity, Permit, Rights, Verb } from '../../model/pictures/access.ts';
 import { INTERNET, type Reach } from '../../model/pictures/reach.ts';
-import { accountKeyOf, privilegesOf } from '../../model/privileges.ts';
+import { privilegesOf } from '../../model/privileges.ts';
 import { podTemplateOf } from '../../model/references.ts';
+import { selectsLabels } from '../../model/relations.ts';
 import { rulesOf as routeRulesOf, routesIn } from '../../model/route-rules.ts';
 import { appOf, keyIn, objectAt, podsByWorkload } from './workloads.ts';
 
@@ -25,11 +27,12 @@ const EVERYONE = { kind: 'Group', name: 'system:authenticated' } as const;
 
 export function exposureOf(cluster: SimulatedCluster): Exposure {
   const [app, groups] = [appOf(cluster), podsByWorkload(cluster)];
-  const pods = app.map((one) => {
+  const withPod = (one: (typeof app)[number]): { workload: string; pod: Pod } => {
     const { metadata, spec } = groups.get(keyIn(one))?.[0] ?? podTemplateOf(one) ?? {};
     const pod = { kind: 'Pod', metadata: { ...metadata, namespace: one.metadata.namespace }, spec } as Pod;
     return { workload: keyIn(one), pod };
-  });
+  };
+  const pods = app.map(withPod);
   const isSelected = (pod: Pod): boolean => !pod.spec.hostNetwork && policiesOf(cluster, 'Ingress', pod).length > 0;
   const running = pods.filter(({ pod }) => pod.metadata.uid !== undefined);
   const guarded = running.filter(({ pod }) => isSelected(pod));
@@ -44,33 +47,51 @@ export function exposureOf(cluster: SimulatedCluster): Exposure {
     const passage = reach[keyIn(pod)]?.[INTERNET];
     return passage?.egress.allowedBy ? { workload, ...passage } : [];
   });
-  const users = usersOfAccounts(cluster);
+  const own = ownWorkloadsIn(cluster);
+  const jobs = own.filter((one) => one.kind.endsWith('Job'));
+  // Such a hook has run before the chart's policies exist.
+  const later = jobs.filter(({ metadata }) => !metadata.annotations?.['helm.sh/hook']?.includes('pre-install'));
+  const rightsOf = (who: Identity) => cluster.forPicture({ name: 'rights', about: { who } }) as Rights | null;
+  const serviceAccounts = accountsOf(cluster, own, rightsOf) ?? [];
   const privileges = Object.fromEntries(
-    pods.map(({ workload, pod }) => [workload, privilegesOf(pod)] as const).filter(([, all]) => all.length > 0),
+    [...pods, ...jobs.map(withPod)]
+      .map(({ workload, pod }) => [workload, privilegesOf(pod)] as const)
+      .filter(([, all]) => all.length > 0),
   );
-  const { calls, behind } = appMapOf(cluster, app);
+  const { calls, behind } = appMapOf(cluster, [...app, ...later]);
   const byType = [...behind].flatMap(([service, workloads]): Exposure['published'] => {
     const how = objectAt<Service>(cluster, service)?.spec.type;
     return workloads.length > 0 && (how === 'NodePort' || how === 'LoadBalancer') ? [{ service, how }] : [];
   });
+  const blocked = calls.flatMap(({ from, service: to, port }) => {
+    const [caller, service] = [objectAt(cluster, from), objectAt<Service>(cluster, to)];
+    const block = caller && service && blockTo(cluster, caller, service, port);
+    return block ? { from, to, ...block } : [];
+  });
+  const withoutDns = app.flatMap((one): Exposure['blocked'] => {
+    const policy = blockOfLookups(cluster, one)?.policy;
+    const isNew = policy !== undefined && !blocked.some(({ from }) => from === keyIn(one));
+    return isNew ? [{ from: keyIn(one), to: 'Service/kube-system/kube-dns', because: 'policy', policy }] : [];
+  });
+  const routed = routesIn(cluster).flatMap((route) =>
+    routeRulesOf(route).map(({ service }) => ({ service, how: 'route', kind: route.kind }) as const),
+  );
+  const workloadsAt = (ways: Exposure['published']): string[] => [
+    ...new Set(ways.flatMap(({ service }) => behind.get(service)?.map(keyIn) ?? [])),
+  ];
   return {
-    published: [
-      ...routesIn(cluster).flatMap((route) =>
-        routeRulesOf(route).map(({ service }) => ({ service, how: 'route', kind: route.kind }) as const),
-      ),
-      ...byType,
-    ],
-    publishedWorkloads: [...new Set(byType.flatMap(({ service }) => behind.get(service)?.map(keyIn) ?? []))],
+    published: [...routed, ...byType],
+    publishedWorkloads: workloadsAt(byType),
+    routedWorkloads: workloadsAt(routed),
     unprotected: pods.flatMap(({ workload, pod }) => (isSelected(pod) ? [] : workload)),
     admitting: pods.flatMap(({ workload, pod }) => {
       const ports = isSelected(pod) ? portsOpenToAll(cluster, pod) : [];
       return ports.length > 0 ? { workload, ports } : [];
     }),
-    blocked: calls.flatMap(({ from, service: to, port }) => {
-      const [caller, service] = [objectAt(cluster, from), objectAt<Service>(cluster, to)];
-      const block = caller && service && blockTo(cluster, caller, service, port);
-      return block ? { from, to, ...block } : [];
-    }),
+    blocked: [...blocked, ...withoutDns],
+    closedEntrances: brokenCalls(cluster, []).flatMap(({ from, service, policy }) =>
+      policy && /^(Service|Ingress|HTTPRoute)\//.test(from) ? { service, policy } : [],
+    ),
     allowed: guarded.map(({ workload, pod: to }) => ({
       workload,
       callers: running.flatMap(({ workload: caller, pod }) =>
@@ -93,9 +114,9 @@ export function exposureOf(cluster: SimulatedCluster): Exposure {
       idlePoliciesIn(cluster, namespace).map(keyIn),
     ),
     otherPolicies: otherPoliciesIn(cluster),
-    accounts: wideAccountsOf(cluster, users),
-    serviceAccounts: accountsOf(cluster, users),
-    rolesOfEveryone: (cluster.forPicture({ name: 'rights', about: { who: EVERYONE } }) as Rights | null)?.roles ?? [],
+    accounts: wideAccountsOf(cluster, serviceAccounts),
+    serviceAccounts,
+    rolesOfEveryone: rightsOf(EVERYONE)?.roles ?? [],
     privileged: Object.keys(privileges),
     privileges,
   };
@@ -108,7 +129,10 @@ function portsOpenToAll(cluster: SimulatedCluster, pod: Pod): number[] {
   const named = policiesOf(cluster, 'Ingress', pod).flatMap((policy) =>
     rulesOf(policy, 'Ingress').flatMap(({ ports }) => ports),
   );
-  const open = [...declared, ...named].flatMap(({ port, protocol = 'TCP' }) => {
+  const served = (cluster.list('Service', pod.metadata.namespace) as Service[]).flatMap((service) =>
+    selectsLabels(service, pod.metadata.labels) ? portsOf(service, pod) : [],
+  );
+  const open = [...declared, ...served, ...named].flatMap(({ port, protocol = 'TCP' }) => {
     if (typeof port !== 'number') return [];
     const isIn = ({ cidr, except }: { cidr: string; except?: readonly string[] }) => cidr === '0.0.0.0/0' && !except;
     const connection = { port, protocol: protocol.toLowerCase(), other: () => STRANGER, isIn };
@@ -119,45 +143,13 @@ function portsOpenToAll(cluster: SimulatedCluster, pod: Pod): number[] {
 
 const WIDTHS: readonly WideGrant['what'][] = ['everything', 'secrets', 'groups', 'resources'];
 
-type Users = ReadonlyMap<string, readonly string[]>;
-
-/** Jobs count too, because their accounts stay. */
-function usersOfAccounts(cluster: SimulatedCluster): Users {
-  const users = new Map<string, string[]>();
-  for (const one of appMapOf(cluster).workloads) {
-    if (isAssumed(one)) continue;
-    const account = accountKeyOf(one);
-    users.set(account, [...(users.get(account) ?? []), keyIn(one)]);
-  }
-  return users;
-}
-
-function accountsOf(cluster: SimulatedCluster, users: Users): Account[] {
-  const namespaces = new Set([...users.keys()].map((key) => splitKey(key).namespace));
-  const unused = [...namespaces].flatMap((one) => (isSystemNamespace(one) ? [] : cluster.list('ServiceAccount', one)));
-  const powers = Object.keys(POWERS);
-  const rankOf = ({ powers: all, rules }: Account): number =>
-    Math.min(
-      1000 - Math.sign(rules.length),
-      ...all.map(({ power, namespace, isByName }) => powers.indexOf(power) + (isByName ? 200 : namespace ? 100 : 0)),
-    );
-  return [...new Set([...users.keys(), ...unused.map(keyIn), ...boundAccounts(cluster)])]
-    .flatMap((account) => {
-      const { name, namespace } = splitKey(account);
-      const about = { who: { kind: 'ServiceAccount', name, namespace } } as const;
-      const rights = cluster.forPicture({ name: 'rights', about }) as Rights | null;
-      const workloads = users.get(account) ?? [];
-      return rights && workloads.length + rights.rules.length > 0 ? { account, workloads, ...rights } : [];
-    })
-    .sort((a, b) => rankOf(a) - rankOf(b));
-}
-
 /** The widest come first. */
-function wideAccountsOf(cluster: SimulatedCluster, users: Users): WideAccount[] {
+function wideAccountsOf(cluster: SimulatedCluster, accounts: readonly Account[]): WideAccount[] {
   const rankOf = ({ grants: [first] }: WideAccount): number =>
     2 * WIDTHS.indexOf(first?.what ?? 'resources') + Number(first?.namespace !== undefined);
-  return [...users]
-    .map(([account, workloads]) => ({ account, workloads, grants: wideGrantsOf(cluster, account) }))
+  return accounts
+    .filter(({ workloads }) => workloads.length > 0)
+    .map(({ account, workloads }) => ({ account, workloads, grants: wideGrantsOf(cluster, account) }))
     .filter(({ grants }) => grants.length > 0)
     .sort((a, b) => rankOf(a) - rankOf(b));
 }

@@ -47,9 +47,10 @@ export function rights(cluster: Inspected, { who }: QuestionOf<'rights'>): Right
   const server = serverOf(cluster);
   if (server === undefined) return null;
   const grants = grantsOf(server, who).filter(isOwn);
-  const rules = grants.flatMap(({ namespace, rules }) =>
-    rules.map(({ apiGroups, resources, nonResourceURLs, verbs, resourceNames }) => ({
-      ...(namespace !== '' && { namespace }),
+  const rules = grants.flatMap((grant) =>
+    grant.rules.map(({ apiGroups, resources, nonResourceURLs, verbs, resourceNames }) => ({
+      role: boundRoleOf(grant).role,
+      ...(grant.namespace !== '' && { namespace: grant.namespace }),
       resources: [
         ...(resources ?? []).flatMap((name) => (apiGroups ?? []).map((group) => (group ? `${name}.${group}` : name))),
         ...(nonResourceURLs ?? []),

@@ -1,13 +1,14 @@
-/** The ServiceAccounts of a namespace and those with a role there: what runs as each, and what it may do where. */
+/** The rows of the table of ServiceAccounts: what runs as each, and what it may do where. */
 
 import type { Pod } from '../../../model/api/generated/types.ts';
-import { boundAccounts } from '../../../model/bound-accounts.ts';
-import { splitKey } from '../../../model/keys.ts';
+import { accountsOf, ownWorkloadsIn } from '../../../model/app-accounts.ts';
+import { isSystemNamespace, splitKey } from '../../../model/keys.ts';
 import { storeOf } from '../../../model/object-store.ts';
-import { isRisk, type Rights } from '../../../model/pictures/access.ts';
-import { halfOf } from '../../../model/power-halves.ts';
-import { accountKeyOf, privilegesOf } from '../../../model/privileges.ts';
+import type { Rights } from '../../../model/pictures/access.ts';
+import { privilegesOf } from '../../../model/privileges.ts';
 import { podTemplateOf } from '../../../model/references.ts';
+import { halfOf, type Risk, risksOf, rolesGranting } from '../../../model/risks.ts';
+import { keyOfObject } from '../../apps.ts';
 import type { Sheet } from '../kit/sheet.ts';
 import { TEXT } from './text.ts';
 
@@ -16,33 +17,31 @@ export interface Grant {
   readonly danger: 'wide' | 'local' | 'none';
   readonly where: string;
   readonly what: string;
+  /** Each of these roles contributes to every permission in `what`. */
+  readonly through?: string;
 }
 
 export interface Account {
   readonly key: string;
   readonly name: string;
   readonly workloads: readonly string[];
-  /** Empty until the engine has answered. */
   readonly grants: readonly Grant[];
-  readonly roles: readonly string[];
   readonly isRisky: boolean;
   readonly isPrivileged: boolean;
 }
 
-const WEIGHTS = { wide: 100, local: 1, none: 0 };
-
 export const someOf = (names: readonly string[], most: number): string =>
   names.length > most + 1 ? TEXT.andMore(names.slice(0, most).join(', '), names.length - most) : names.join(', ');
 
-function phraseOf(rights: Rights, held: Rights['powers'][number]): string {
+function phraseOf(rights: Rights, held: Risk): string {
   const half = halfOf(rights, held);
   const phrase = half ? TEXT.halves[half] : TEXT.powers[held.power];
   return held.isByName ? TEXT.byName(phrase) : phrase;
 }
 
 function grantsOf(rights: Rights): Grant[] {
-  const { powers, rules } = rights;
-  const risks = powers.filter(isRisk);
+  const { rules } = rights;
+  const risks = risksOf(rights);
   if (risks.length === 0) {
     const resources = rules.flatMap(({ resources, names }) =>
       resources.map((one) => one.replace(/^([^*.]+)\..*/, '$1')).map((one) => (names ? TEXT.byName(one) : one)),
@@ -50,65 +49,59 @@ function grantsOf(rights: Rights): Grant[] {
     const what = rules.length > 0 ? TEXT.covers(someOf([...new Set(resources)], 3)) : TEXT.noGrant;
     return [{ danger: 'none', where: TEXT.places.none, what }];
   }
-  const whatIn = (place: string | undefined): string => {
-    const here = risks.filter(({ namespace }) => namespace === place);
-    if (here.some(({ power, isByName }) => power === 'everything' && !isByName)) return TEXT.powers.everything;
-    return here.map((held) => phraseOf(rights, held)).join(' · ');
-  };
-  const places = [...new Set(risks.flatMap(({ namespace }) => namespace ?? []))];
-  const local = [...new Set(places.map(whatIn))].map(
-    (what): Grant => ({
-      danger: 'local',
-      where: TEXT.places.in(
-        someOf(
-          places.filter((one) => whatIn(one) === what),
-          1,
-        ),
-      ),
-      what,
-    }),
+  const held = risks.map((risk) => {
+    const roles = rolesGranting(rights, risk)
+      .map(splitKey)
+      .map(({ kind, name }) => `${kind} ${name}`);
+    return { place: risk.namespace, phrase: phraseOf(rights, risk), through: roles.join(', ') };
+  });
+  // Namespaces in which the same roles grant the same share a line.
+  const lines = new Map<string, { what: string; through: string; places: Set<string> }>();
+  for (const { place, through } of held.toSorted((a, b) => +!b.place - +!a.place)) {
+    const what = held.flatMap((one) => (one.place === place && one.through === through ? one.phrase : [])).join(' · ');
+    const id = [!place, what, through].join();
+    const places = lines.get(id)?.places ?? new Set<string>();
+    lines.set(id, { what, through, places: place ? places.add(place) : places });
+  }
+  return [...lines.values()].map(({ places, ...line }) =>
+    places.size > 0
+      ? { danger: 'local', where: TEXT.places.in(someOf([...places], 1)), ...line }
+      : { danger: 'wide', where: TEXT.places.cluster, ...line },
   );
-  const what = whatIn(undefined);
-  return what ? [{ danger: 'wide', where: TEXT.places.cluster, what }, ...local] : local;
 }
 
-/** The most dangerous first. */
-export function accountsIn(sheet: Sheet, namespace: string): Account[] {
-  const own = sheet.state.keysOfKind('ServiceAccount').filter((key) => splitKey(key).namespace === namespace);
-  const weightOf = ({ grants, workloads }: Account): number =>
-    grants.reduce((sum, { danger }) => sum + WEIGHTS[danger], workloads.length > 0 ? 0.5 : 0);
-  return [...new Set([...own, ...boundAccounts(storeOf(sheet.state), namespace)])]
-    .map((key): Account => {
-      const who = { ...splitKey(key), kind: 'ServiceAccount' } as const;
-      const rights = sheet.ask('rights', { who });
-      const users = sheet.apps.all.flatMap(({ object }) =>
-        podTemplateOf(object)?.spec && accountKeyOf(object) === key ? object : [],
-      );
-      const privileged = users.flatMap((one) =>
-        privilegesOf(podTemplateOf(one) as Pod).length > 0 ? one.metadata.name : [],
-      );
-      const causes = [...new Set(users.flatMap((one) => privilegesOf(podTemplateOf(one) as Pod)))];
-      const onNode: Grant[] =
-        privileged.length > 0
-          ? [
-              {
-                danger: 'wide',
-                where: TEXT.places.node,
-                what: TEXT.privileged(someOf(privileged, 2), someOf(causes, 1)),
-              },
-            ]
-          : [];
+/** The accounts that a drill reports on, and the remaining ones of the namespace. Undefined until the engine has answered. */
+export function accountsIn(sheet: Sheet, namespace: string): Account[] | undefined {
+  const store = storeOf(sheet.state);
+  const own = ownWorkloadsIn(store);
+  const hasApp = own.some(({ metadata }) => metadata.namespace === namespace);
+  const all = hasApp
+    ? own
+    : [
+        ...own,
+        ...sheet.apps.all.flatMap(({ object }) =>
+          object.metadata.namespace === namespace && podTemplateOf(object)?.spec ? object : [],
+        ),
+      ];
+  // An app in kube-system would be lost among the accounts of the cluster's controllers.
+  const more = hasApp && isSystemNamespace(namespace) ? [] : store.list('ServiceAccount', namespace).map(keyOfObject);
+  const privileges = new Map(all.map((one) => [keyOfObject(one), privilegesOf(podTemplateOf(one) as Pod)]));
+  const namesOf = (keys: readonly string[]): string[] => keys.map((key) => splitKey(key).name);
+  return accountsOf(store, all, (who) => sheet.ask('rights', { who }), more)
+    ?.map(({ account: key, workloads, ...rights }): Account => {
+      const who = splitKey(key);
+      const privileged = workloads.filter((one) => privileges.get(one)?.length);
+      const causes = [...new Set(privileged.flatMap((one) => privileges.get(one) ?? []))];
+      const what = TEXT.privileged(someOf(namesOf(privileged), 2), someOf(causes, 1));
+      const onNode: Grant[] = privileged.length > 0 ? [{ danger: 'wide', where: TEXT.places.node, what }] : [];
       return {
         key,
         name: who.namespace === namespace ? who.name : `${who.namespace}/${who.name}`,
-        workloads: users.map(({ metadata }) => metadata.name),
-        grants: rights
-          ? [...onNode, ...grantsOf(rights).filter(({ danger }) => danger !== 'none' || onNode.length === 0)]
-          : [],
-        roles: (rights?.roles ?? []).map(splitKey).map(({ kind, name }) => `${kind} ${name}`),
+        workloads: namesOf(workloads),
+        grants: [...onNode, ...grantsOf(rights).filter(({ danger }) => danger !== 'none' || onNode.length === 0)],
         isPrivileged: privileged.length > 0,
-        isRisky: rights?.powers.some(isRisk) === true,
+        isRisky: risksOf(rights).length > 0,
       };
     })
-    .sort((a, b) => weightOf(b) - weightOf(a));
+    .sort((a, b) => +(b.grants[0]?.danger === 'wide') - +(a.grants[0]?.danger === 'wide'));
 }

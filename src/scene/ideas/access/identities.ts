@@ -47,11 +47,14 @@ export function identityOf(sheet: Sheet): Identity | undefined {
 }
 
 /** The user's namespaces, beginning with the one that the address or the identity suggests. */
-export function namespacesFor({ state, subject = '' }: Sheet, who: Identity): string[] {
+export function namespacesFor(sheet: Sheet, who: Identity): string[] {
+  const { state, subject = '' } = sheet;
   const { kind, namespace, name } = splitKey(subject);
   const first = (kind === 'Namespace' ? name : namespace) || who.namespace || 'default';
   return [
     ...new Set([
+      // An account from the table opens in its own namespace.
+      (sheet.choice('mode')?.startsWith('one ') && who.namespace) || first,
       first,
       ...state
         .keysOfKind('Namespace')

@@ -1,4 +1,5 @@
 /** A row for each ServiceAccount, with its workloads and its dangerous permissions. */
+import { splitKey } from '../../../model/keys.ts';
 import { BAD, INK, INVERSE, OUTLINE, SOFT, WARN } from '../../colours.ts';
 import { bottom, point, rect } from '../../geometry.ts';
 import { TRAY, WARN_SURFACE } from '../kit/colours.ts';
@@ -29,7 +30,7 @@ function rowOf(sheet: Sheet, account: Account, { names, places }: Columns, top: 
     text(point(12, top + 43), usersOf(account), { ...FLOWING, width, lines: 9, colour: SOFT }),
   ];
   let y = sheet.by(top + 14, bottom(boundsOf(head)) + 6);
-  const grants = account.grants.map(({ danger, where, what }) => {
+  const grants = account.grants.map(({ danger, where, what, through }) => {
     const [[fill, colour], x] = [PAINTS[danger], sheet.by(names, 12)];
     const at = sheet.by(point(x + places + 16, y + 16), point(x, y + 48));
     const drawing = [
@@ -37,23 +38,24 @@ function rowOf(sheet: Sheet, account: Account, { names, places }: Columns, top: 
       text(point(x + places / 2, y + 16), where, { width: places - 16, colour, isBold: true, isName: true }),
       text(at, what, { ...FLOWING, width: sheet.width - at.x - 12, lines: 9, colour: danger === 'none' ? SOFT : INK }),
     ];
-    y = bottom(boundsOf(drawing)) + 6;
-    return drawing;
+    const roles =
+      through !== undefined &&
+      text(point(at.x, bottom(boundsOf(drawing)) + 13), TEXT.through(through), {
+        ...FLOWING,
+        width: sheet.width - at.x - 12,
+        lines: 4,
+        colour: SOFT,
+      });
+    y = bottom(boundsOf([drawing, roles])) + 6;
+    return [drawing, roles];
   });
-  const x = sheet.by(names + places + 16, 12);
-  const roles =
-    account.isRisky &&
-    text(point(x, y + 7), TEXT.through(someOf([...new Set(account.roles)], 2)), {
-      ...FLOWING,
-      width: sheet.width - x - 12,
-      lines: 4,
-      colour: SOFT,
-    });
-  return [box(rect(8, top, sheet.width - 16, 1), { fill: OUTLINE }), head, grants, roles];
+  return [box(rect(8, top, sheet.width - 16, 1), { fill: OUTLINE }), head, grants];
 }
 
 export function drawPowers(sheet: Sheet, namespace: string): void {
-  const accounts = accountsIn(sheet, namespace);
+  const known = accountsIn(sheet, namespace);
+  const accounts = known ?? [];
+  const homes = new Set([namespace, ...accounts.map(({ key }) => splitKey(key).namespace)]).size;
   const names =
     Math.max(widestOf(accounts.map(({ name }) => name)), Math.min(380, widestOf(accounts.map(usersOf))), 180) + 28;
   const places =
@@ -80,7 +82,7 @@ export function drawPowers(sheet: Sheet, namespace: string): void {
   const page = Number(sheet.choice('page') ?? 0) % pages;
   sheet.add(
     'question',
-    text(point(12, 20), TEXT.powersQuestion(namespace), {
+    text(point(12, 20), homes > 1 ? TEXT.powersAcross(homes) : TEXT.powersQuestion(namespace), {
       ...FLOWING,
       width: sheet.width - 24,
       size: TITLE,
@@ -108,8 +110,8 @@ export function drawPowers(sheet: Sheet, namespace: string): void {
       { align: 'end', label: TEXT.nextPage },
     );
   const hint = sheet.isStill ? TEXT.restPowers : TEXT.tryAccount;
-  const risky = accounts.filter(({ isRisky, isPrivileged }) => isRisky || isPrivileged).length;
-  if (accounts.some(({ grants }) => grants.length === 0)) sheet.say(TEXT.leadIdle);
+  const risky = accounts.filter(({ isRisky }) => isRisky).length;
+  if (known === undefined) sheet.say(TEXT.leadIdle);
   else
     sheet.say(
       TEXT.leadPowers(risky, accounts.length),

@@ -2,7 +2,7 @@ import type { ReactNode } from 'react';
 import type { Topic } from '../../../export/drill/verdict.ts';
 import type { Answer } from '../../../export/drill/words.ts';
 import type { DrillReport } from '../../../model/drill.ts';
-import { isRisk } from '../../../model/pictures/access.ts';
+import { risksOf } from '../../../model/risks.ts';
 import { PAGE } from './text.ts';
 import styles from './Verdict.module.css';
 
@@ -42,7 +42,7 @@ export function sharesOf({ topic, tone, gist, report: { survey, exposure } }: Sh
     case 'network':
       return [['network', exposure.unprotected.length + exposure.admitting.length, workloads.length]];
     case 'permissions': {
-      const risky = exposure.serviceAccounts.filter(({ powers }) => powers.some(isRisk));
+      const risky = exposure.serviceAccounts.filter((one) => risksOf(one).length > 0);
       return [['permissions', risky.length, exposure.serviceAccounts.length]];
     }
     default:
