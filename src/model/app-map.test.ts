@@ -67,6 +67,13 @@ describe('calls', () => {
     ['CONFIG', 'hosts:\n- other\n- db', ['db']],
     ['CONFIG', 'user: db', []],
     ['API_URL', 'https://shop.local', []],
+    ['LOGIN_URL', 'https://login.api.local', []],
+    ['LOGIN_URL', 'https://login.corp.local', ['outside login.corp.local:443']],
+    ['BACKUPS', 's3://db/daily', ['outside s3://db:']],
+    ['BACKUPS', 'gs://invoices', ['outside gs://invoices:']],
+    ['CHUNKS', 's3://key:word@db:9000/chunks', ['db']],
+    ['QUEUE_HOST_NAME', 'broker', ['broker']],
+    ['BOARD', '{"panels": [{"expr": "up{instance=db:80}"}]}', []],
     ['PUBLIC_URL', 'https://shop.example.com', []],
     ['METRICS_ADDR', '0.0.0.0:9090', []],
     ['SERVER_SCRIPT', 'main.py', []],
@@ -82,6 +89,32 @@ describe('calls', () => {
     expect(calls.map(({ source }) => source)).toEqual([{ text: 'A=db', in: 'env', secret: 'conn' }]);
     expect(outside.map(({ host }) => host)).toEqual(['C']);
     expect(JSON.stringify([calls, outside])).not.toContain('hunter2');
+  });
+
+  it('lead to an absent database that only a Secret names, without its credentials', () => {
+    const values = { A: 'postgres://u:hunter2@orders-db/d', B: 'mysql://hunter2-db:a/b@x/d', C: 's3://hunter2' };
+    const data = Object.fromEntries(Object.entries(values).map(([key, value]) => [key, btoa(value)]));
+    const secret = { apiVersion: 'v1', kind: 'Secret', metadata: { name: 'conn', namespace: 'default' }, data };
+    const { calls, outside } = mapOf(app('api', { container: { envFrom: [{ secretRef: { name: 'conn' } }] } }), [
+      secret,
+    ]);
+    expect(calls).toMatchObject([{ host: 'orders-db', exists: false }]);
+    expect(JSON.stringify([calls, outside])).not.toContain('hunter2');
+  });
+
+  it('are in doubt where another image gets the settings of the main program', () => {
+    const env = { DB_HOST: 'db', CACHE_HOST: 'redis' };
+    const callers = ['shop', 'shop', 'shop', 'uploader'].map((image, i) =>
+      app(`part${i}`, { env, container: { image } }),
+    );
+    expect([...doubtsOf(mapOf(...callers, app('db'), app('redis'))).doubtful]).toEqual(
+      ['db', 'redis'].map((to) => `Deployment/default/part3>Service/default/${to}`),
+    );
+  });
+
+  it('only wait, if a waiting init container alone has the address', () => {
+    const initContainers = [{ name: 'wait-for-db', env: [{ name: 'TARGET', value: 'db:80' }] }];
+    expect(mapOf(app('api', { initContainers }), app('db')).calls[0]?.source.isAtStart).toBe(true);
   });
 
   it('are added and hidden by annotations', () => {

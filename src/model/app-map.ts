@@ -206,7 +206,8 @@ function scorerOf({ behind, calls, workloads }: Known): (entrance: Entrance) => 
       (roles.includes('load') ? 40 : 0) -
       (isBehind ? 40 : 0) -
       (/admin[^/]*$|-(workers?|agent)$/.test(key) ? 60 : 0) -
-      (path === '/' ? 0 : 10)
+      // The deeper a path is, the less of the app lies below it.
+      10 * (path.match(/\/[^/]/g)?.length ?? 0)
     );
   };
 }

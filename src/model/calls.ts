@@ -11,7 +11,7 @@ import { type Mention, mentionsIn } from './mentions.ts';
 import type { ObjectStore } from './object-store.ts';
 import { operatedAt, operatedIn } from './operated.ts';
 import { podTemplateOf, referencesOf } from './references.ts';
-import { HIGHEST_WEB_PORT, roleByNames } from './role-names.ts';
+import { HIGHEST_WEB_PORT, KEEPS_DATA, roleByNames } from './role-names.ts';
 import { labelsLeftToApp } from './selected-workloads.ts';
 import type { UsersSpec } from './views/users.ts';
 import { type CallSource, type Setting, settingsOf } from './workload-settings.ts';
@@ -69,20 +69,21 @@ export function callsByHost(store: ObjectStore, workload: KubernetesObject, owne
     const found = store.get('Service', ...named) as Service | undefined;
     const isOwn = found && [workload, owner].some((one) => labelsLeftToApp(found, one));
     const isOwnName =
-      /HOSTNAME=|(?:BASE|PUBLIC|ROOT|SITE)_URL=/.test(call.source.text) && owner.metadata.name.startsWith(call.host);
+      /HOST_?NAME=|(?:BASE|PUBLIC|ROOT|SITE)_URL=/.test(call.source.text) && owner.metadata.name.startsWith(call.host);
     // The client of a server with a port of its own usually adds that port to a URL that has none.
     const lacksPort = call.scheme?.startsWith('http') && call.source.text.endsWith(call.host);
     if (lacksPort && found?.spec.ports?.every(({ port }) => port > HIGHEST_WEB_PORT)) call.port = undefined;
     // A stand-in has only the main port of the real server.
     if (found && isAssumed(found) && !found.spec.ports?.some(({ port }) => port === call.port)) call.port = undefined;
     const service = keyOf('Service', ...named);
+    // Of a Secret, nothing is shown but the name of a Service that exists, or of one that is plainly a database.
+    const isExpected = call.source.secret
+      ? KEEPS_DATA.test(named[1]) && (isCertain || KEEPS_DATA.test(call.scheme ?? ''))
+      : isCertain;
     const server = operatedAt(store, service, servers);
     if (server && (found || isCertain || call.port || call.host !== server.metadata.name))
       calls.set(call.host, { service, exists: found !== undefined, isOperated: true, ...call });
-    // Of a Secret, nothing is shown but the name of a Service that exists.
-    else if (
-      found ? !isOwn : isCertain && !isOwnName && !call.source.secret && !isOptional(store, named[1], call.source)
-    )
+    else if (found ? !isOwn : isExpected && !isOwnName && !isOptional(store, named[1], call.source))
       calls.set(call.host, { service, exists: found !== undefined, ...call });
   }
   return [...calls.values()];

@@ -1,7 +1,7 @@
 /** Which of the calls that the settings name may never be made, because many workloads share those settings. */
 import type { Container, EnvVar } from './api/generated/types.ts';
 import type { KubernetesObject } from './api/object.ts';
-import { KEEPS_DATA, roleOf } from './app-roles.ts';
+import { imageNameOf, KEEPS_DATA, roleOf } from './app-roles.ts';
 import { BY_ORDER, callId } from './calls.ts';
 import { keyIn, mayServeWeb, ownerOf } from './guessed-calls.ts';
 import { splitKey } from './keys.ts';
@@ -61,7 +61,12 @@ export function doubtsOf({ workloads, behind, calls }: Known): Doubts {
   const idsOf = (some: Known['calls']): Set<string> => new Set(some.map(({ from, service }) => callId(from, service)));
   const ordered = calls.filter(({ source }) => source.in === 'repository' && source.text.includes(BY_ORDER));
   return {
-    doubtful: idsOf([...doubtful, ...ordered, ...bySharedFiles({ workloads, behind, calls })]),
+    doubtful: idsOf([
+      ...doubtful,
+      ...ordered,
+      ...bySharedFiles({ workloads, behind, calls }),
+      ...ofAnotherProgram({ workloads, behind, calls }),
+    ]),
     likely: idsOf([
       ...toApps.filter(({ source }) => lists.includes(source.configMap ?? '')),
       ...bySharedVariables({ workloads, behind, calls }),
@@ -109,6 +114,27 @@ function bySharedFiles({ workloads, behind, calls }: Known): Known['calls'] {
   );
 }
 
+/** Where most workloads with a block of addresses run one image, the block is that program's, and another image may ignore it. */
+function ofAnotherProgram({ workloads, calls }: Known): Known['calls'] {
+  const images = new Map(workloads.map((one) => [keyIn(one), imageNameOf(containersIn(one)[0]?.image)]));
+  const given = calls.filter(({ source }) => source.in === 'env' || source.in === 'file');
+  const readers = new Map<string, (string | undefined)[]>();
+  for (const { from, source } of given)
+    readers.set(source.text, [...(readers.get(source.text) ?? []), images.get(from)]);
+  // What more than half of a sorted list have is in its middle.
+  const programs = new Map(
+    [...readers].flatMap(([text, all]) => {
+      const image = all.sort()[Math.floor(all.length / 2)];
+      const count = all.filter((one) => one === image).length;
+      return count >= LEAST_SHARING && count > (2 * all.length) / 3 ? [[text, image]] : [];
+    }),
+  );
+  const foreign = given.filter(
+    ({ from, source }) => programs.has(source.text) && programs.get(source.text) !== images.get(from),
+  );
+  return foreign.filter((call) => foreign.some((other) => other !== call && other.from === call.from));
+}
+
 /** A variable that even the callee has is one that a chart gives to all. Any other mention of the address confirms the call. */
 function bySharedVariables({ workloads, behind, calls }: Known): Known['calls'] {
   const isIn = (workload: KubernetesObject, { name, value }: EnvVar): boolean =>
@@ -119,7 +145,12 @@ function bySharedVariables({ workloads, behind, calls }: Known): Known['calls'] 
     if (source.in !== 'env' || !caller || !callee) return false;
     const own = containersIn(caller);
     const naming = own.flatMap(({ env = [] }) => env.filter(({ value }) => value?.includes(host)));
-    if (naming.length === 0 || !naming.every((one) => isIn(callee, one))) return false;
+    const hasSecret = (workload: KubernetesObject): boolean =>
+      containersIn(workload).some(({ envFrom }) =>
+        envFrom?.some(({ secretRef }) => secretRef && secretRef.name === source.secret),
+      );
+    const isShared = naming.length > 0 ? naming.every((one) => isIn(callee, one)) : [caller, callee].every(hasSecret);
+    if (!isShared) return false;
     const lines = own.flatMap(({ command = [], args = [] }) => [...command, ...args]).join(' ');
     return (
       (roleOf(callee) ?? 'front') === 'front' &&

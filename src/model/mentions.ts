@@ -5,6 +5,7 @@ export const withoutComments = (text: string): string =>
   text.replace(/^[ \t]*(?:#|;|\/\/|\/?\* (?!=)).*|<!--[\s\S]*?(?:-->|$(?!\s))/gm, '');
 
 export interface Mention {
+  /** A bucket keeps its scheme, as in `s3://invoices`. */
   readonly host: string;
   readonly port?: number;
   readonly scheme?: string;
@@ -13,7 +14,7 @@ export interface Mention {
 }
 
 const WORD = /[\w.-]+(?::\d{2,5}(?![\w.]))?/g;
-const AFTER_SCHEME = /([a-z]{1,12}):\/\/(?:[^\s/@]*@)?$/i;
+const AFTER_SCHEME = /([a-z]{1,12}|s3):\/\/(?:[^\s/@]*@)?$/i;
 const AFTER_CLIENT =
   /(?:\b(?:curl|wget|nc|ping|nslookup|dig|telnet)\s(?:[^;|&\n]*\s)?["']?|\s-h\s+["']?|host(?:name)?["']?\s*[=:,> ]\s*["']?)$/i;
 /** In a connection string such as `Server=db;User=shop`. */
@@ -23,9 +24,14 @@ const AFTER_SETTING =
   /(?:(?:addr(?:ess(?:es)?)?|hosts|(?:server|endpoint|broker|upstream|seed|ur[li])s?)["']? ?(?:=>?|:)[\s["']*(?:- +[\w.:"'-]+\s+|[\w.:-]+["']?, ?["']?)*(?:- +["']?)?|(?:[\n{]\s*server|_pass|reverse_proxy) +)$/i;
 /** The port and the protocol of an SRV record, as in `_grpc._tcp.store`. */
 const OF_RECORD = /^_[\w-]+\._(?:tcp|udp)\./;
+/** Its queries and links name whatever is measured. */
+const DASHBOARD = /"panels": ?\[/;
+const BEFORE_BUCKET = /\b(?:s3a?|gc?s):\/\/$/;
+/** A user and a password. One that nobody has escaped may hold a slash. */
+const CREDENTIALS = /^(?:[^\s/@,"']*|[\w.-]+:(?!\d+\/|\$)[^\s,"']*)@/;
 /** How much of the text before a word can say that it is a host. */
 const CONTEXT = 120;
-const NAMES_A_HOST = /(?:^|[_.-])(?:host|hosts|hostname|addr|address)$/i;
+const NAMES_A_HOST = /(?:^|[_.-])(?:host|hosts|host_?name|addr|address)$/i;
 const NAMES_A_SERVER = /_(?:service|svc|server)$/i;
 const MAY_NAME_A_HOST =
   /host|addr|server|endpoint|url|uri|broker|backend|upstream|discovery|(?:service|svc|nodes|seeds|peers|quorum|points|target|remote|gateway|fqdn|connect)$/i;
@@ -53,17 +59,21 @@ const withDefaults = (text: string): string =>
 export function* mentionsIn(text: string, name: string, where: string): Generator<Mention> {
   const value = withDefaults(text).replace(/^(["'])([\w.:-]+)\1$/, '$2');
   const isVariable = where === 'env';
-  if (isVariable && NAMES_NO_PEER.test(name)) return;
+  if ((isVariable && NAMES_NO_PEER.test(name)) || DASHBOARD.test(value)) return;
   for (const { 0: word, index } of value.matchAll(WORD)) {
     const before = value.slice(Math.max(0, index - CONTEXT), index);
     const [host = '', digits] = word.replace(OF_RECORD, '').split(':');
-    // What comes before an `@` is a user and a password.
-    if (/^[^\s/@,"']*@/.test(value.slice(index, index + CONTEXT))) continue;
+    if (CREDENTIALS.test(value.slice(index, index + CONTEXT))) continue;
     // A name that goes on with a variable is not known.
     if ((value[index + word.length] === '$' && !digits) || /[)}]$/.test(before)) continue;
     const port = digits === undefined ? undefined : Number(digits);
     const isWhole = isVariable && /^(?:[\w.:-]+,)*$/.test(before) && /^(?:,|$)/.test(value.slice(index + word.length));
     const isSpelledOut = /\.svc(?:\.|$)/.test(host);
+    const bucket = BEFORE_BUCKET.exec(before);
+    if (bucket && !port && !isSpelledOut) {
+      yield { host: bucket[0] + host, isCertain: false };
+      continue;
+    }
     const scheme = AFTER_SCHEME.exec(before)?.[1];
     const isInUrl = scheme !== undefined;
     // A port that is not a number is filled in later.

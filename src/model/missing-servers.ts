@@ -49,7 +49,7 @@ export const unsetServersOf = remembered((store, workload): UnsetServer[] => {
 
 function serverWithoutHost({ name, value, portBeside }: Setting, all: readonly Setting[]): string | undefined {
   if (value) return /^(?:jdbc:)?(\w+)(?:\+\w+)?:\/\/(?:[^/@]*@)?:\d+(?:\/|$)/.exec(value)?.[1];
-  const server = portBeside ? /([A-Z]+)_HOST(?:NAME)?$/.exec(name)?.[1] : undefined;
+  const server = portBeside ? /([A-Z]+)_HOST(?:_?NAME)?$/.exec(name)?.[1] : undefined;
   if (server === undefined) return undefined;
   const address = new RegExp(`(${server === 'DB' ? 'DB|DATABASE' : server}).*_(UR[LI]|DSN|HOSTS?|SOCKET)$`);
   const hasOther = all.some((one) => one.value && (address.test(one.name) || /^sqlite/i.test(one.value)));

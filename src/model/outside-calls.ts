@@ -22,13 +22,16 @@ const ADDRESS = /^(?!0\.|127\.|255\.)(?:\d{1,3}\.){3}\d{1,3}$/;
 const INSIDE = /(?:\.svc|(?:^|\.)cluster\.local|\.localhost)$/;
 /** These say where the app itself is found, or are links for its users' browsers. */
 const NAMES_NO_CALL =
-  /public|external|advertis|redirect|callback|cors|domain|audience|logo|docs|homepage|website|trusted|attribution|tiles|terms|privacy|imprint|(?:help|support|about)_(?:url|link)|(?:^|_)site_?(?:[a-z]+_)?(?:url|host)|(?:^|_)(?:root|app|web|ui|front|frontend|nextauth)_(?:base_)?(?:url|host)|^(?:base_url|url|host|hostname|server_name)=/i;
+  /public|external|advertis|redirect|callback|cors|domain|audience|logo|docs|homepage|website|trusted|attribution|tiles|terms|privacy|imprint|(?:help|support|about)_url|_link=|(?:^|_)site_?(?:[a-z]+_)?(?:url|host)|(?:^|_)(?:root|app|web|ui|front|frontend|nextauth)_(?:base_)?(?:url|host)|^(?:base_url|url|host|host_?name|server_name)=/i;
 
 /** What charts have in the place of the app's own domain. */
 const PLACEHOLDER = /^(?:example\.(?:com|org)|[^.]+\.local)$/;
 
-/** A database or a queue is a part of the architecture, wherever it runs. */
-export const keepsData = ({ source }: OutsideHost): boolean => KEEPS_DATA.test(source.text.toLowerCase());
+const isBucket = (host: string): boolean => host.includes('://');
+
+/** A database, a queue or a bucket is a part of the architecture, wherever it runs. */
+export const keepsData = ({ host, source }: OutsideHost): boolean =>
+  isBucket(host) || KEEPS_DATA.test(source.text.toLowerCase());
 
 const [MOST_CALLS, MOST_CALLERS] = [16, 2];
 
@@ -45,9 +48,9 @@ export const outsideHostsOf = remembered((store, workload): OutsideHost[] => {
   for (const { host, port, scheme, source } of named) {
     if (INSIDE.test(host) || serviceNamed(store, host, workload.metadata.namespace ?? 'default')) continue;
     const [setting = ''] = source.text.split(/[=:]/);
-    const isHost = DOMAIN.test(host) || ADDRESS.test(host);
+    const isHost = DOMAIN.test(host) || ADDRESS.test(host) || isBucket(host);
     // A file is full of links to documentation, and some hold no settings at all.
-    const isWeb = port === undefined && (scheme === undefined || scheme.startsWith('http'));
+    const isWeb = !isBucket(host) && port === undefined && (scheme === undefined || scheme.startsWith('http'));
     const isLink = source.in === 'file' && (isWeb || /\.(sql|md|html)$/.test(setting));
     const isCalled = (): boolean =>
       !saysOwnAddress({ host, source }) &&
@@ -55,14 +58,15 @@ export const outsideHostsOf = remembered((store, workload): OutsideHost[] => {
       (source.in !== 'command' || !isOnlyText(workload, host));
     if (source.in !== 'annotation' && (!isHost || isLink || !isCalled())) continue;
     const one = source.secret ? { host: setting, source: { ...source, text: setting } } : { host, port, source };
-    if (hidden.includes(host) || hidden.includes(one.host) || found.has(one.host)) continue;
-    if (source.in === 'annotation' || !routedHosts(store).includes(host)) found.set(one.host, one);
+    if (hidden.includes(hostIn(host)) || hidden.includes(one.host) || found.has(one.host)) continue;
+    if (source.in === 'annotation' || !isOfApp(store, workload, { host, port, source })) found.set(one.host, one);
   }
   return [...found.values()];
 });
 
 const saysOwnAddress = ({ host, source }: OutsideHost): boolean =>
   source.in === 'env' &&
+  !isBucket(host) &&
   (NAMES_NO_CALL.test(source.text.replace(/=.*/, '=')) || (PLACEHOLDER.test(host) && !keepsData({ host, source })));
 
 /** As `shop.example.com` is for `shop-worker`. */
@@ -79,5 +83,15 @@ function isOnlyText(workload: KubernetesObject, host: string): boolean {
   return lines.length > 0 && lines.every((line) => TEXT_LINE.test(line));
 }
 
-const routedHosts = (store: ObjectStore): string[] =>
-  routesIn(store).flatMap((route) => rulesOf(route).flatMap(({ host }) => host ?? []));
+/** One of the app's routes serves the host. Or it is a `.local` name, as charts have for a route that is turned off. */
+function isOfApp(store: ObjectStore, { metadata }: KubernetesObject, named: OutsideHost): boolean {
+  const { host, port = 80 } = named;
+  const routed = routesIn(store).flatMap((route) => rulesOf(route).flatMap(({ host }) => host ?? []));
+  if (routed.includes(host)) return true;
+  const isWeb = [80, 443, 8080, 8443].includes(port) && !keepsData(named);
+  if (isWeb && routed.includes(host.replace(/^[^.]+/, '*'))) return true;
+  const domain = /([^.]+)\.local$/.exec(host)?.[1];
+  if (domain === undefined) return false;
+  const isNamedAlike = domain === metadata.namespace || `${metadata.name}-`.startsWith(`${domain}-`);
+  return isWeb ? isNamedAlike || PLACEHOLDER.test(host) : isNamedAlike && PLACEHOLDER.test(host);
+}

@@ -83,7 +83,8 @@ it('finds the quoted name of a service in a file that Compose mounts', () => {
   };
   const code = {
     Dockerfile: '',
-    'scripts/buy.lua': 'require "user-service"\npool:get(Cart, "cart-service" .. suffix)',
+    'scripts/buy.lua':
+      'require "user-service"\nSOURCE = "user-service"\nknown = client.name == "user-service"\npool:get(Cart, "cart-service" .. suffix)',
   };
   expect(imported(files, code).needs.find(({ kind }) => kind === 'calls')?.names).toEqual(['edge → cart-service']);
 });

@@ -154,6 +154,17 @@ const IN_CODE = [
 const CLIENT = /(?:Client|Dial|[cC]onnect(?:ion)?)\w*\((?:(?:name|value) ?= ?)?["']([\w-]+)["']/g;
 /** A whole string that can hardly be anything but the name of a service, as in `lookUp("cart-service")`. */
 const SERVICE_NAME = /["']((?:srv|svc)-[a-z-]+|[a-z][a-z\d-]*-(?:service|svc))["']/g;
+const BEFORE_PEER =
+  /(?:host|addr|ur[li](?![a-z])|endpoint|target|client|conn|dial|channel|stub|look_?up|resolve|discover|instances|invoke)[^\n;"']*\s*$/i;
+
+/** Code also has such names in enums, labels and comparisons. One counts if it is connected to, or begins an address. */
+function isUsedAsPeer({ 0: name, index, input }: RegExpExecArray): boolean {
+  const [before, after] = [
+    input.slice(Math.max(0, index - 80), index),
+    input.slice(index + name.length, index + name.length + 8),
+  ];
+  return !/(?:[=!]=|\bcase|equals\() *$/i.test(before) && (BEFORE_PEER.test(before) || /^ ?(?:\.\.|\+)/.test(after));
+}
 
 /** The kubelet sets such a variable for each Service. */
 const SERVICE_VARIABLE = /\b([A-Z][A-Z\d_]+)_SERVICE_HOST\b/g;
@@ -212,7 +223,7 @@ function inCode({ repository, workloads, behind, store }: Search, composed: read
       const discovered = [
         ...text.matchAll(CLIENT),
         ...text.matchAll(SERVICE_VARIABLE),
-        ...text.replace(/^.*\b(?:import|require)\b.*/gm, '').matchAll(SERVICE_NAME),
+        ...[...text.replace(/^.*\b(?:import|require)\b.*/gm, '').matchAll(SERVICE_NAME)].filter(isUsedAsPeer),
       ].flatMap(([, wanted = '']) =>
         [...behind.keys()]
           .filter((key) => splitKey(key).namespace === namespace && stemOf(splitKey(key).name) === stemOf(wanted))
