@@ -29,7 +29,7 @@ import { podCallsAmong } from './pod-calls.ts';
 import { remotesOf } from './remote.ts';
 import { WORDS } from './text.ts';
 import { twinsOf } from './twins.ts';
-import type { Port, Unit } from './units.ts';
+import { type Port, placeholderPort, type Unit } from './units.ts';
 
 export interface Call {
   readonly from: Unit;
@@ -89,11 +89,7 @@ export function callGraph(context: AppsContext, own: readonly Unit[]): CallGraph
     const known = targets.get(key) ?? targets.get(id);
     const server = known ? undefined : operatedAt(store, key);
     const card = server && own.find(({ object }) => object === server);
-    if (card) {
-      const { namespace, name } = splitKey(key);
-      const planned: Service = { apiVersion: 'v1', kind: 'Service', metadata: { name, namespace }, spec: {} };
-      return [[card, { id: card.id, key, service: planned }]];
-    }
+    if (card) return [[card, placeholderPort(card.id, splitKey(key), key)]];
     if (service === undefined || known) return known ?? [];
     const port = { id, key, service };
     const unit = { id, object: service, ports: [port], standsIn };

@@ -46,6 +46,8 @@ export interface Detail {
   readonly compact?: ReadonlyMap<App, string>;
   /** Compact cards also name their image and their requests, in type of this size. */
   readonly factSize?: number;
+  /** The most that a row may take within one of several frames. */
+  readonly frameWidth?: number;
   /** Of the lines between compact cards. */
   readonly spacing?: Pick<LayerOptions, 'track' | 'margin'>;
 }
@@ -61,6 +63,8 @@ export interface Drawing {
   readonly room: Size;
   /** The most that a column may take, or a row of compact cards. */
   readonly longest: number;
+  /** The width that compact cards may spread over. */
+  readonly spreadsTo?: number;
   /** The ids of the boxes so far. */
   readonly taken: Set<string>;
 }
@@ -248,7 +252,7 @@ export function layered(
       isFirst:
         (ways.length === 0 && isEntrance(context)(unit)) ||
         (isDown && doors.length * drawing.detail.closed.card < longest && doors.includes(unit)),
-      isLast: stores.length <= MOST_IN_TIER && stores.includes(unit),
+      isLast: namespaces.length === 0 && stores.length <= MOST_IN_TIER && stores.includes(unit),
       ...(isUnframed(unit) ? { stage: 1 } : namespaces.length > 0 && { frame: namespaces.indexOf(namespaceOf(unit)) }),
     }),
   );
@@ -275,6 +279,9 @@ export function layered(
   const { places, routes, ...whole } = isDown
     ? layOutDown(nodes, edges, {
         tallest: longest,
+        tallestInFrame: drawing.detail.frameWidth,
+        // Cards move apart only if nothing else needs the room beside them.
+        spreadsTo: trays.length > 0 || units.length === graph.units.length ? drawing.spreadsTo : undefined,
         align: 0,
         ...(drawing.detail.spacing ?? TIGHT),
         frame: COMPACT_FRAME,

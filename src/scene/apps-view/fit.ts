@@ -12,7 +12,7 @@ import { CARD_SIZES, type CardSize, USUAL_CARD } from './cards.ts';
 import { contentOf, type Detail, layered, TIGHT } from './content.ts';
 import type { AppsContext } from './context.ts';
 import { type Figure, moved } from './figure.ts';
-import { FRAME_HEAD, FRAME_PAD, framed } from './frame.ts';
+import { FRAME_HEAD, FRAME_PAD, framed, HEADROOM } from './frame.ts';
 import type { OpenNamespace } from './namespaces.ts';
 import { type OpenSize, SIDE_TRAY } from './open-card.ts';
 import { pack } from './pack.ts';
@@ -38,18 +38,19 @@ const MOST_TRIED = 40;
 const SCALES = [1.6, 1.3];
 const MOST_ENLARGED = 10;
 const COMPACT_SCALES = [1.3, 1.13];
+const FRAME_SHARES = [0.45, 0.33, 0.22];
 const AIRY = { track: 10, margin: 24 };
 const ROOMY = { track: 8, margin: 13 };
 const MOST_ENLARGED_COMPACT = 20;
 
 /** Namespaces that are laid out together, because they call each other. */
-interface Linked {
+export interface Linked {
   readonly namespaces: readonly OpenNamespace[];
   readonly graph: CallGraph;
 }
 
 /** A phone has room for one frame's width. There a call to another namespace ends at a card that stands for its Service. */
-function linkedOf(context: AppsContext, namespaces: readonly OpenNamespace[], isPhone: boolean): Linked[] {
+export function linkedOf(context: AppsContext, namespaces: readonly OpenNamespace[], isPhone: boolean): Linked[] {
   if (isPhone) return namespaces.map((one) => ({ namespaces: [one], graph: callGraph(context, one.units) }));
   const graph = callGraph(
     context,
@@ -63,9 +64,9 @@ function linkedOf(context: AppsContext, namespaces: readonly OpenNamespace[], is
 }
 
 /** The frames with the most detail that fits. If none does, they have the one that needs the least panning. */
-export function framesIn(context: AppsContext, namespaces: readonly OpenNamespace[], room: Size): Figure {
+export function framesIn(context: AppsContext, linked: readonly Linked[], room: Size): Figure {
+  const namespaces = linked.flatMap((one) => one.namespaces);
   const count = namespaces.reduce((sum, { apps }) => sum + apps.length, 0);
-  const linked = linkedOf(context, namespaces, room.width < PHONE);
   const isTall = room.height >= 440;
   const widest = OPEN_WIDTHS.find(({ card, port }) => card + port + 2 * FRAME_PAD <= room.width) ?? OPEN_WIDTHS[4];
   if (context.isLarge) return compactFrames(context, linked, room, { ...widest, isTall });
@@ -143,9 +144,16 @@ function compactFrames(context: AppsContext, linked: readonly Linked[], room: Si
       if (frames.height > 1.25 * room.height) break;
     }
   if (lowest.width <= room.width) return lowest;
-  return fitting([widest, ...shares], room, (share) =>
-    share === widest ? lowest : framesOf(context, linked, room, tight, 1, share),
-  );
+  // Frames stand side by side, and each is as wide as its longest row, so each gets only a part of the width.
+  const hasFrames = linked.some(({ namespaces }) => namespaces.length > 1);
+  const attempts = [
+    () => lowest,
+    ...shares.map((share) => () => framesOf(context, linked, room, tight, 1, share)),
+    ...(hasFrames && shares.length > 0 ? FRAME_SHARES : []).map(
+      (share) => () => framesOf(context, linked, room, { ...tight, frameWidth: share * room.width }),
+    ),
+  ];
+  return fitting(attempts, room, (draw) => draw());
 }
 
 function framesOf(
@@ -166,7 +174,7 @@ function framesOf(
     // A large app grows downwards too, which keeps its lines short. A phone is scrolled that way anyhow.
     const tallest = room.width < PHONE ? Infinity : Math.max(400, free.height, 135 * Math.sqrt(units.length));
     const longest = detail.compact ? share * free.width : tallest;
-    const drawing = { context, graph, detail, room: free, longest, taken };
+    const drawing = { context, graph, detail, room: free, longest, taken, spreadsTo: isAlone ? longest : undefined };
     if (namespaces.length === 1) {
       const content = enlarged(contentOf(drawing, units), scale);
       return framed(context, namespaces[0] as OpenNamespace, graph, content, least);
@@ -176,7 +184,9 @@ function framesOf(
       const area = areas[i] as Rect;
       return moved(framed(context, one, graph, NOTHING, area, clearOf(area, content.wires)), area.x, area.y).boxes;
     });
-    return { ...content, boxes: [...around, ...content.boxes] };
+    // The users' line would otherwise leave their card at its very corner.
+    const lowered = content.wires.some(({ from }) => from === 'users') ? HEADROOM : 0;
+    return moved({ ...content, height: content.height + lowered, boxes: [...around, ...content.boxes] }, 0, lowered);
   });
   return pack(frames, room.width, GAP, GAP);
 }

@@ -3,22 +3,20 @@
 import { LEAST_CALLING } from '../../model/app-map.ts';
 import { ADDED_CALLS } from '../../model/calls.ts';
 import { splitKey } from '../../model/keys.ts';
-import { INK, LINE, SOFT, WIRE } from '../colours.ts';
-import { junctionSign } from '../diagram/cards.ts';
-import { doubtAbout } from '../diagram/ways-in.ts';
+import { INK, LINE, SOFT } from '../colours.ts';
 import { button, ground } from '../drawing/boxes.ts';
 import { wrap } from '../drawing/measure.ts';
-import { centred, either, group, type Item, optional, row, SMALL, TEXT_SIZE, text, title } from '../drawing/row.ts';
+import { centred, either, optional, row, SMALL, TEXT_SIZE, text, title } from '../drawing/row.ts';
 import { rect, type Size } from '../geometry.ts';
 import { isScraped } from '../operated.ts';
 import { prefixOf } from '../prefix.ts';
-import type { Box, Paint } from '../scene.ts';
-import { isGuess } from './bundles.ts';
-import { type CallGraph, FROM_API_SERVER, ROUTE, wasSeen } from './calls.ts';
+import type { Box } from '../scene.ts';
+import type { CallGraph } from './calls.ts';
 import { callsSwitch } from './calls-switch.ts';
 import type { AppsContext } from './context.ts';
 import { editButton } from './edit-calls.ts';
 import { type Figure, moved, nameOf, note, objectBox, toggle } from './figure.ts';
+import { legendOf } from './legend.ts';
 import type { OpenNamespace } from './namespaces.ts';
 import { isUnframed } from './remote.ts';
 import { WORDS } from './text.ts';
@@ -66,31 +64,14 @@ export function framed(
   const choose = { do: 'choose', name: `objects/${name}`, value: showsLoose ? 'no' : 'yes' } as const;
   const { isNarrowed } = context.focus;
   const holds = isNarrowed ? WORDS.namespace.narrowed : WORDS.namespace.holds(apps.length, services.length);
-  const doubts = context.users?.isAsking
+  // A larger app has one legend for all of its frames.
+  const legend = isLarge
     ? []
-    : context.ways.flatMap((way) => (splitKey(way.key).namespace === name && doubtAbout(context.store, way)) || []);
-  const legend = [
-    ...[...new Set(doubts)].map((doubt) =>
-      optional(2.5, sample(doubt, { stroke: ROUTE, strokeWidth: 2, isDashed: true })),
-    ),
-    calls.some(({ ofApiServer }) => ofApiServer) &&
-      optional(1, sample(WORDS.large.webhook, { stroke: FROM_API_SERVER, strokeWidth: 2 })),
-    graph.bundles.some(
-      ({ isJunction, list, calls }) => isJunction && !calls.every(isGuess) && namespaceOf(list) === name,
-    ) && optional(1, group([junctionSign, note(WORDS.call.junction)])),
-    calls.some((call) => call.inferred && !call.isDoubtful && !wasSeen(call)) &&
-      optional(1, sample(WORDS.call.inferred, { isDashed: !isLarge })),
-    calls.some(({ guess, isDoubtful }) => guess || isDoubtful) &&
-      optional(1, sample(WORDS.call.likely, { isDashed: true })),
-    calls.some((call) => wasSeen(call) && graph.single.includes(call)) &&
-      optional(
-        1,
-        sample(context.users?.spec.followsCalls ? WORDS.call.madeAsAssumed : WORDS.call.seen, {
-          stroke: SOFT,
-          strokeWidth: 2,
-        }),
-      ),
-  ];
+    : legendOf(
+        context,
+        graph.single.filter(({ from }) => namespaceOf(from) === name),
+        graph.bundles.filter(({ list }) => namespaceOf(list) === name),
+      );
   const end = hasKey ? key.x : to - 30;
   const following = callsSwitch(context, name, calls, from, end - 8);
   const editing = apps.length > 0 ? editButton(context, name, from, (following[0]?.x ?? end) - 8) : [];
@@ -149,13 +130,4 @@ function unknownCalls(
   if (apps.length >= LEAST_CALLING && uncalled > 0 && !calls.some(({ from }) => from.app))
     return WORDS.call.none(ADDED_CALLS);
   return uncalled >= LEAST_CALLING && uncalled > servers.length / 2 && WORDS.call.few(uncalled, ADDED_CALLS);
-}
-
-/** A short piece of line with its meaning. */
-function sample(meaning: string, paint: Paint): Item {
-  const line: Item = {
-    width: 22,
-    draw: (x, y) => [{ type: 'path', d: `M${x} ${y}h20`, stroke: WIRE, strokeWidth: 1.5, ...paint }],
-  };
-  return group([line, note(meaning)]);
 }

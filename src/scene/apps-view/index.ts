@@ -8,8 +8,9 @@ import type { Scene, View } from '../scene.ts';
 import { withFaults } from '../wires.ts';
 import { type AppsContext, appsContextOf } from './context.ts';
 import { moved } from './figure.ts';
-import { framesIn, PHONE } from './fit.ts';
+import { framesIn, linkedOf, PHONE } from './fit.ts';
 import { FRAME_HEAD } from './frame.ts';
+import { legendStrip } from './legend.ts';
 import { namespacesOf } from './namespaces.ts';
 import { ANCHOR } from './ports.ts';
 import { markPreviewed, previewBanner } from './preview.ts';
@@ -19,7 +20,9 @@ import { arriving, cardOpenToLeft, LIST_ROOM, leaving, usersCard, usersWire } fr
 
 const GAP = 8;
 /** The stage has its credit in the lower right corner. */
-const FOOT = 14;
+const [FOOT, CREDIT] = [14, 80];
+/** The legend of a larger app stands beside it. */
+const LEGEND = 22;
 const USERS: Size = { width: 164, height: 132 };
 const USERS_STRIP = 44;
 /** In a narrower room the users stand above the frames. */
@@ -78,9 +81,11 @@ function sceneOf(context: AppsContext, size: Size): Scene {
   const isInColumn = column && top + USERS.height + LIST_ROOM + column.height + 2 * STRIP <= size.height;
   const others = isInColumn ? column : foldedNamespaces(context, isBare ? [] : folded, inner);
   const hasNodes = !isBare || size.height >= LEAST_WITH_NODES;
-  const below = (others.height > 0 && !isInColumn ? others.height + GAP : 0) + (hasNodes ? GAP + STRIP : 0) + FOOT;
+  const foot = context.isLarge ? LEGEND : FOOT;
+  const below = (others.height > 0 && !isInColumn ? others.height + GAP : 0) + (hasNodes ? GAP + STRIP : 0) + foot;
   const room = { width: size.width - margin - left, height: Math.max(USERS.height, size.height - top - below) };
-  const frames = moved(framesIn(context, open, room), left, top);
+  const linked = linkedOf(context, open, room.width < PHONE);
+  const frames = moved(framesIn(context, linked, room), left, top);
   const end = top + Math.max(room.height, frames.height);
   const way = frames.boxes.find(({ id }) => id === context.wayIn);
   const card = context.isLarge ? way && cardOpenToLeft(way, frames) : way;
@@ -112,7 +117,7 @@ function sceneOf(context: AppsContext, size: Size): Scene {
     ...(banner > 0 ? [previewBanner(previewed.size, bannerArea)] : []),
     ...frames.boxes.map((box) => markPreviewed(box, previewed, real)),
     ...moved(others, margin, isInColumn ? end - others.height : end + GAP).boxes,
-    ...(hasNodes ? nodeStrip(context, rect(margin, end + below - STRIP - FOOT, inner, STRIP), drawn) : []),
+    ...(hasNodes ? nodeStrip(context, rect(margin, end + below - STRIP - foot, inner, STRIP), drawn) : []),
   ];
   const ofUsers =
     fork || !entrance
@@ -125,6 +130,9 @@ function sceneOf(context: AppsContext, size: Size): Scene {
       points: [...leaving(users, wire.points[0]?.y ?? 0, isBeside), ...wire.points],
     })),
   ];
+  const graphs = [...new Set(linked.map(({ graph }) => graph))];
+  if (context.isLarge)
+    boxes.push(legendStrip(context, graphs, wires, rect(margin, end + below - foot, inner - CREDIT, foot)));
   const width = Math.max(size.width, left + frames.width + margin);
   const situation = { lead: WORDS.large.lead(drawn.size), rest: WORDS.large.rest };
   return {

@@ -1,6 +1,5 @@
 /** In a larger app, an outside host, the Kubernetes API or a database that is not deployed has one card, however many call it. */
 
-import type { Service } from '../../model/api/generated/types.ts';
 import { callsOf } from '../../model/app-map.ts';
 import { splitKey } from '../../model/keys.ts';
 import { isMissingStore, unsetServersOf } from '../../model/missing-servers.ts';
@@ -15,7 +14,7 @@ import type { Call } from './calls.ts';
 import type { AppsContext } from './context.ts';
 import { type Figure, nameOf, note } from './figure.ts';
 import { WORDS } from './text.ts';
-import { namespaceOf, type Port, type Unit } from './units.ts';
+import { namespaceOf, type Port, placeholderPort, type Unit } from './units.ts';
 
 const MOST_REMOTE = 12;
 
@@ -85,8 +84,8 @@ export function remotesOf(
 
 function remoteUnit(namespace: string, name: string, remote: Unit['remote']): Unit {
   const id = `remote/${namespace}/${name}`;
-  const service: Service = { apiVersion: 'v1', kind: 'Service', metadata: { name, namespace }, spec: {} };
-  return { id, object: service, ports: [{ id, key: id, service }], remote };
+  const port = placeholderPort(id, { name, namespace });
+  return { id, object: port.service, ports: [port], remote };
 }
 
 /** It stands below the namespace's frame. */

@@ -109,3 +109,14 @@ function isMistyped(one: string, other: string): boolean {
   while (start + end < shorter && one.at(-1 - end) === other.at(-1 - end)) end++;
   return start + end > 0 && (start === shorter || Math.max(one.length, other.length) - start - end <= 2);
 }
+
+/** Where a line ends at a card that has no Service. */
+export const placeholderPort = (
+  id: string,
+  { name, namespace }: { readonly name: string; readonly namespace?: string },
+  key = id,
+): Port => ({
+  id,
+  key,
+  service: { apiVersion: 'v1', kind: 'Service', metadata: { name, namespace }, spec: {} },
+});

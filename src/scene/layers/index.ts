@@ -3,7 +3,7 @@
  * calls pass, and one lane of its own through every column between, so no line crosses a card.
  */
 import { type Point, point, rect, type Size } from '../geometry.ts';
-import { level } from './levels.ts';
+import { level, spread } from './levels.ts';
 import { order } from './order.ts';
 import { ranksOf } from './ranks.ts';
 import { arrivalsOf, trunksOf } from './trunks.ts';
@@ -44,6 +44,7 @@ export function layOut(nodes: readonly LayerNode[], given: readonly LayerEdge[],
   });
   const { columns, slots, ways: plain } = slotsOf(nodes, edges, ranks, spans);
   order(columns);
+  if (options.spreadsTo && spans.length === 0) spread(columns, options.spreadsTo);
   const levels = level(columns, spans, room);
   const ways = options.runsBack ? withOwnExits(plain, edges) : plain;
   const arrivals = arrivalsOf(edges, ways);

@@ -88,7 +88,17 @@ function framesOf(columns: readonly (readonly Slot[])[], spans: readonly Span[],
 }
 
 const gapBetween = (one: Slot, other: Slot): number =>
-  one.isLane && other.isLane ? LANE_GAP : one.isLane || other.isLane ? LANE_GAP + 3 : ROW_GAP;
+  (one.spread ?? 1) * (one.isLane && other.isLane ? LANE_GAP : one.isLane || other.isLane ? LANE_GAP + 3 : ROW_GAP);
+
+const MOST_SPREAD = 3;
+
+/** Widens all gaps by the largest whole factor with which every column stays within `height`. */
+export function spread(columns: readonly (readonly Slot[])[], height: number): void {
+  for (let factor = MOST_SPREAD; factor >= 1; factor--) {
+    for (const slot of columns.flat()) slot.spread = factor;
+    if (columns.every((column) => stacked(column) <= height)) return;
+  }
+}
 
 /** Where each slot would be if all were pushed to the top. */
 function offsetsOf(slots: readonly Slot[]): number[] {

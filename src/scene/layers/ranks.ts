@@ -4,7 +4,7 @@ import { type LayerEdge, type LayerNode, type LayerOptions, ROW_GAP } from './ty
 export function ranksOf(
   nodes: readonly LayerNode[],
   edges: readonly LayerEdge[],
-  { tallest, runsBack }: LayerOptions,
+  { tallest, tallestInFrame = Infinity, runsBack }: LayerOptions,
 ): number[] {
   const stageOf = (node: number): number => nodes[node]?.stage ?? 0;
   const callees = nodes.map((): number[] => []);
@@ -21,18 +21,25 @@ export function ranksOf(
     if (nodes[to]?.isFirst && !nodes[from]?.isFirst && stageOf(from) === stageOf(to)) ranks[from] = 1;
   const filled: number[] = [];
   const needOf = (node: number): number => (nodes[node]?.height ?? 0) + ROW_GAP;
+  const inFrames = new Map<string, number>();
+  const cellOf = (node: number, rank: number): string => `${nodes[node]?.frame ?? `node ${node}`} ${rank}`;
+  const fill = (node: number, rank: number, amount: number): void => {
+    filled[rank] = (filled[rank] ?? 0) + amount;
+    inFrames.set(cellOf(node, rank), (inFrames.get(cellOf(node, rank)) ?? 0) + amount);
+  };
+  const hasRoom = (node: number, most: number, taken = 0): boolean => !taken || taken + needOf(node) <= most + ROW_GAP;
   const fits = (node: number, rank: number): boolean =>
-    !filled[rank] || (filled[rank] ?? 0) + needOf(node) <= tallest + ROW_GAP;
+    hasRoom(node, tallest, filled[rank]) && hasRoom(node, tallestInFrame, inFrames.get(cellOf(node, rank)));
   const put = (node: number, rank: number): void => {
     ranks[node] = rank;
-    filled[rank] = (filled[rank] ?? 0) + needOf(node);
+    fill(node, rank, needOf(node));
     for (const next of onward[node] ?? []) ranks[next] = Math.max(ranks[next] ?? 0, rank + 1);
   };
   const moveTowards = (node: number, wanted: number): void => {
     const from = ranks[node] ?? 0;
     let rank = wanted;
     while (rank > from && !fits(node, rank)) rank--;
-    filled[from] = (filled[from] ?? 0) - needOf(node);
+    fill(node, from, -needOf(node));
     put(node, rank);
   };
   const isLeaf = (node: number): boolean => onward[node]?.length === 0 && !nodes[node]?.isFirst;

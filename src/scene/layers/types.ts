@@ -34,6 +34,10 @@ export interface FrameRoom extends Size {
 export interface LayerOptions {
   /** A column that would be taller passes some of its nodes on to the next. */
   readonly tallest: number;
+  /** The same for the part of a column that is in one frame. */
+  readonly tallestInFrame?: number;
+  /** Without frames, the gaps in the columns widen until the tallest reaches this height. */
+  readonly spreadsTo?: number;
   /** Where a node stands in a column that is wider: 0 is on the left, and 1 on the right. */
   readonly align: number;
   /** Between the lines in a gap, and beside them. */
@@ -64,6 +68,8 @@ export interface Slot {
   readonly beside: Slot[];
   /** Its index in its column. */
   place: number;
+  /** The factor by which the gap below it is widened. */
+  spread?: number;
   y: number;
 }
 

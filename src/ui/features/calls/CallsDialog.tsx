@@ -1,7 +1,8 @@
-import { lazy, type ReactNode, Suspense, useMemo, useState } from 'react';
+import { lazy, type ReactNode, useMemo, useState } from 'react';
 import { type Annotations, annotating } from '../../../model/annotating.ts';
 import { type CallEdits, withEdit } from '../../../model/edit-calls.ts';
 import { Dialog } from '../../kit/Dialog.tsx';
+import { Boundary } from '../../kit/failures/Boundary.tsx';
 import { attempt } from '../../session/cluster.ts';
 import { useSession } from '../../session/context.ts';
 import styles from './Calls.module.css';
@@ -20,14 +21,20 @@ export default function CallsDialog(): ReactNode {
   };
   return (
     <Dialog title={TEXT.diagram} closeLabel={TEXT.close} className={styles.dialog} onClose={close}>
-      <Suspense>
+      <Boundary
+        fallback={
+          <p role="status" className={styles.loading}>
+            {TEXT.loading}
+          </p>
+        }
+      >
         <DiagramEditor
           edits={edits}
           onAnnotate={(...step) => setSteps([...steps, step])}
           onUndo={() => setSteps(steps.slice(0, -1))}
           onDone={close}
         />
-      </Suspense>
+      </Boundary>
     </Dialog>
   );
 }
