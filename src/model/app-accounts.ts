@@ -3,9 +3,8 @@ import type { RoleBinding } from './api/generated/types.ts';
 import type { KubernetesObject } from './api/object.ts';
 import { workloadsIn } from './app-map.ts';
 import { isAssumed } from './assumed.ts';
-import { keyOfObject } from './dump/objects.ts';
 import type { Account } from './exposure.ts';
-import { isSystemNamespace, keyOf, splitKey } from './keys.ts';
+import { isSystemNamespace, keyIn, keyOf, splitKey } from './keys.ts';
 import type { ObjectStore } from './object-store.ts';
 import { type Identity, POWERS, type Rights } from './pictures/access.ts';
 import { accountKeyOf } from './privileges.ts';
@@ -55,12 +54,10 @@ export function accountsOf(
   const namespaces = new Set(workloads.map(({ metadata }) => metadata.namespace ?? ''));
   const beside = [...namespaces].flatMap((one) => (isSystemNamespace(one) ? [] : store.list('ServiceAccount', one)));
   const used = workloads.map(accountKeyOf);
-  const keys = new Set([...used, ...beside.map(keyOfObject), ...boundAccounts(store), ...more]);
+  const keys = new Set([...used, ...beside.map(keyIn), ...boundAccounts(store), ...more]);
   const accounts = [...keys].flatMap((account) => {
     const rights = rightsOf({ ...splitKey(account), kind: 'ServiceAccount' });
-    return rights
-      ? { account, workloads: workloads.filter((_, i) => used[i] === account).map(keyOfObject), ...rights }
-      : [];
+    return rights ? { account, workloads: workloads.filter((_, i) => used[i] === account).map(keyIn), ...rights } : [];
   });
   if (accounts.length < keys.size) return undefined;
   return accounts

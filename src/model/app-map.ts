@@ -6,7 +6,7 @@ import { declaredRoleOf, guessedRoleOf, HIGHEST_WEB_PORT, type Role, roleOf } fr
 import { callId, inferCalls } from './calls.ts';
 import { doubtsOf } from './doubts.ts';
 import { type Guess, guessesIn, type Known } from './guessed-calls.ts';
-import { isSystemKey, keyOf, splitKey } from './keys.ts';
+import { isSystemKey, keyIn, splitKey } from './keys.ts';
 import { WORKLOAD_KINDS } from './kinds.ts';
 import type { ObjectStore } from './object-store.ts';
 import { type OutsideHost, outsideHostsOf } from './outside-calls.ts';
@@ -52,8 +52,6 @@ export const isPublished = ({ how }: Pick<Entrance, 'how'>): boolean => !/chosen
 
 /** Among so many workloads, a reader expects calls, and is told if none was found. */
 export const LEAST_CALLING = 3;
-
-const keyIn = ({ kind, metadata }: KubernetesObject): string => keyOf(kind, metadata.namespace, metadata.name);
 
 /** In the cluster's own namespaces, what people have applied carries kubectl's annotation. */
 export const isPeoples = (object: KubernetesObject): boolean =>

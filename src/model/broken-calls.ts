@@ -8,7 +8,7 @@ import { type Block, blockFromOutside, blockOfLookups, blockTo, usesClusterDns }
 import { callsByHost, type InferredCall } from './calls.ts';
 import type { Listener } from './frame.ts';
 import { releaseOf } from './helm-release.ts';
-import { isSystemKey, keyOf, splitKey } from './keys.ts';
+import { isSystemKey, keyIn, keyOf, splitKey } from './keys.ts';
 import { WORKLOAD_KINDS } from './kinds.ts';
 import { type ClosedPort, closedAmong, closedPortOf, targetsOf } from './listeners.ts';
 import type { ObjectStore } from './object-store.ts';
@@ -211,5 +211,3 @@ function asksNodeForNames(pod: Template | undefined): boolean {
   const isOfNode = dnsPolicy === 'Default' || (dnsPolicy === 'ClusterFirst' && hostNetwork === true);
   return isOfNode && !dnsConfig?.nameservers && !hostAliases;
 }
-
-const keyIn = ({ kind, metadata }: KubernetesObject): string => keyOf(kind, metadata.namespace, metadata.name);

@@ -3,8 +3,8 @@ import type { Container, EnvVar } from './api/generated/types.ts';
 import type { KubernetesObject } from './api/object.ts';
 import { imageNameOf, KEEPS_DATA, roleOf } from './app-roles.ts';
 import { BY_ORDER, callId } from './calls.ts';
-import { keyIn, mayServeWeb, ownerOf } from './guessed-calls.ts';
-import { splitKey } from './keys.ts';
+import { mayServeWeb, ownerOf } from './guessed-calls.ts';
+import { keyIn, splitKey } from './keys.ts';
 import type { Known } from './known-calls.ts';
 import { podTemplateOf } from './references.ts';
 

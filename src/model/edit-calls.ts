@@ -6,7 +6,7 @@ import { type AppMap, appMapOf, ENTRANCE, FOUND_ENTRANCE, workloadsIn } from './
 import { ADD_ON } from './app-roles.ts';
 import { ADDED_CALLS, callId, FOUND_CALLS, HIDDEN_CALLS, hostIn, inferCalls, listedIn, serviceNamed } from './calls.ts';
 import { doubtsOf } from './doubts.ts';
-import { keyOf, splitKey } from './keys.ts';
+import { keyIn, keyOf, splitKey } from './keys.ts';
 import type { ObjectStore } from './object-store.ts';
 import { outsideHostsOf } from './outside-calls.ts';
 import { namesWorkload, POD_CALLS, podCallsOf } from './pod-calls.ts';
@@ -30,8 +30,6 @@ export interface Callee {
   readonly evidence?: string;
   readonly isGuess?: boolean;
 }
-
-const keyIn = ({ kind, metadata }: KubernetesObject): string => keyOf(kind, metadata.namespace, metadata.name);
 
 export const withEdit = (edits: CallEdits, key: string, annotations: Annotations): CallEdits => ({
   ...edits,

@@ -6,7 +6,7 @@ import { selects } from './api/selectors.ts';
 import { portsOf } from './api/service-pods.ts';
 import { HIGHEST_WEB_PORT, PROXY, roleOf } from './app-roles.ts';
 import { callId, HIDDEN_CALLS, hostIn, listedIn } from './calls.ts';
-import { keyOf, splitKey } from './keys.ts';
+import { keyIn, keyOf, splitKey } from './keys.ts';
 import type { Found, Guess, Known } from './known-calls.ts';
 import { type PolicyRule, rulesOf } from './network-policies.ts';
 import type { ObjectStore } from './object-store.ts';
@@ -22,8 +22,6 @@ import {
 } from './usual-calls.ts';
 
 export type { Guess, Known };
-
-export const keyIn = ({ kind, metadata }: KubernetesObject): string => keyOf(kind, metadata.namespace, metadata.name);
 
 export function guessesIn(store: ObjectStore, known: Known): Guess[] {
   const { behind, calls } = known;

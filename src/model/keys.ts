@@ -1,7 +1,11 @@
+import type { KubernetesObject } from './api/object.ts';
+
 /** The name of one object in the whole cluster, as frames use it: `Pod/default/web-1`, `Node//kind-worker`. */
 export function keyOf(kind: string, namespace: string | undefined, name: string): string {
   return `${kind}/${namespace ?? ''}/${name}`;
 }
+
+export const keyIn = ({ kind, metadata }: KubernetesObject): string => keyOf(kind, metadata.namespace, metadata.name);
 
 export interface KeyParts {
   readonly kind: string;

@@ -2,7 +2,7 @@
 import { PROXY, roleOf } from './app-roles.ts';
 import { callId } from './calls.ts';
 import type { Known } from './guessed-calls.ts';
-import { keyOf, splitKey } from './keys.ts';
+import { keyIn, splitKey } from './keys.ts';
 
 const LEAST_CALLING_BACK = 2;
 
@@ -24,8 +24,7 @@ export function startOrderOf({ behind, calls }: Known): ReadonlySet<string> {
 
 /** A chart often gives all of its workloads the address of the proxy in front of them. These calls lead to one such Service. */
 export function callsBackOf({ behind, calls }: Known): Known['calls'] {
-  const keysBehind = (service: string): string[] =>
-    behind.get(service)?.map(({ kind, metadata }) => keyOf(kind, metadata.namespace, metadata.name)) ?? [];
+  const keysBehind = (service: string): string[] => behind.get(service)?.map(keyIn) ?? [];
   for (const service of behind.keys()) {
     const proxy = keysBehind(service).find((key) => PROXY.test(key));
     if (proxy === undefined) continue;
