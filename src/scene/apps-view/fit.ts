@@ -143,17 +143,22 @@ function compactFrames(context: AppsContext, linked: readonly Linked[], room: Si
       // Shorter rows make it higher, unless a tray then fits beside them.
       if (frames.height > 1.25 * room.height) break;
     }
-  if (lowest.width <= room.width) return lowest;
+  if (lowest.width <= room.width) {
+    // A narrower tray leaves room beside it, which may save a row.
+    const mayNarrow =
+      lowest.height > room.height && shares.length > 0 && linked.some(({ graph }) => graph.twins.length > 0);
+    const other = mayNarrow ? framesOf(context, linked, room, { ...tight, twinShare: 0.66 }) : lowest;
+    return other.width <= room.width && other.height < lowest.height ? other : lowest;
+  }
   // Frames stand side by side, and each is as wide as its longest row, so each gets only a part of the width.
-  const hasFrames = linked.some(({ namespaces }) => namespaces.length > 1);
-  const attempts = [
-    () => lowest,
-    ...shares.map((share) => () => framesOf(context, linked, room, tight, 1, share)),
-    ...(hasFrames && shares.length > 0 ? FRAME_SHARES : []).map(
-      (share) => () => framesOf(context, linked, room, { ...tight, frameWidth: share * room.width }),
-    ),
+  const hasFrames = shares.length > 0 && linked.some(({ namespaces }) => namespaces.length > 1);
+  const changes: (Partial<Detail> & { share?: number })[] = [
+    ...shares.map((share) => ({ share })),
+    ...(hasFrames ? FRAME_SHARES : []).map((share) => ({ frameWidth: share * room.width, spacing: ROOMY })),
   ];
-  return fitting(attempts, room, (draw) => draw());
+  return fitting([undefined, ...changes], room, (change) =>
+    change ? framesOf(context, linked, room, { ...tight, ...change }, 1, change.share) : lowest,
+  );
 }
 
 function framesOf(

@@ -30,10 +30,10 @@ const LEAST_BESIDE = 1100;
 /** Beside a lesson's tasks, a lower room has only the apps. */
 const LEAST_WITH_NODES = 420;
 
-/** The stage zooms out this far to show a larger app whole. One that needs more is scrolled instead. */
-const LEAST_ZOOM = 0.75;
+/** The stage zooms out this far to show a larger app whole, which leaves text at 10 px. One that needs more is scrolled instead. */
+const LEAST_ZOOM = 0.84;
 /** The steps are wide, so that a warning below a card seldom changes the scale. */
-const ZOOMS = [0.9, 0.82, LEAST_ZOOM];
+const ZOOMS = [0.92, LEAST_ZOOM];
 /** An app that is so many times as high as the stage will not fit. */
 const HOPELESS = 1.6;
 
@@ -86,7 +86,9 @@ function sceneOf(context: AppsContext, size: Size): Scene {
   const room = { width: size.width - margin - left, height: Math.max(USERS.height, size.height - top - below) };
   const linked = linkedOf(context, open, room.width < PHONE);
   const frames = moved(framesIn(context, linked, room), left, top);
-  const end = top + Math.max(room.height, frames.height);
+  // An app that needs the height also takes that of the nodes, which are then counted below the other namespaces.
+  const gained = isInColumn && frames.height > room.height ? GAP + STRIP : 0;
+  const end = top + Math.max(room.height, frames.height - gained);
   const way = frames.boxes.find(({ id }) => id === context.wayIn);
   const card = context.isLarge ? way && cardOpenToLeft(way, frames) : way;
   const entrance = card ?? way;
@@ -117,7 +119,9 @@ function sceneOf(context: AppsContext, size: Size): Scene {
     ...(banner > 0 ? [previewBanner(previewed.size, bannerArea)] : []),
     ...frames.boxes.map((box) => markPreviewed(box, previewed, real)),
     ...moved(others, margin, isInColumn ? end - others.height : end + GAP).boxes,
-    ...(hasNodes ? nodeStrip(context, rect(margin, end + below - STRIP - foot, inner, STRIP), drawn) : []),
+    ...(hasNodes
+      ? nodeStrip(context, rect(margin, end + below - STRIP - foot, gained ? USERS.width : inner, STRIP), drawn)
+      : []),
   ];
   const ofUsers =
     fork || !entrance

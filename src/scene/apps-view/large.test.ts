@@ -96,3 +96,13 @@ it('the Users card has a sentence, however long the name of the entrance is', ()
   const state = objectsAlone(JSON.parse(objects.replaceAll('app-0', 'my-release-of-the-shop-public-gateway')));
   expect(said(appsView(state, {}, STAGE), 'users')).toContain('They have sent no');
 });
+
+it('namespaces that call each other share the width, and one legend explains their lines', () => {
+  // Each namespace has its longest row at another level.
+  const calls = [[1], [2, 4, 7, 10], [5, 8, 11], [], [], [12], [], [], [], [], [], [13], [], []];
+  const size = { width: 1200, height: 828 };
+  const scene = appsView(objectsAlone(callingApps(calls, { namespaces: 3 })), {}, size);
+  expect(flawsOf(scene)).toEqual([]);
+  expect(scene).toMatchObject(size);
+  expect(said(scene, 'legend')).toMatch(/way in for users.*inferred call.*failing or blocked/);
+});
