@@ -112,11 +112,6 @@ describe('calls', () => {
     );
   });
 
-  it('only wait, if a waiting init container alone has the address', () => {
-    const initContainers = [{ name: 'wait-for-db', env: [{ name: 'TARGET', value: 'db:80' }] }];
-    expect(mapOf(app('api', { initContainers }), app('db')).calls[0]?.source.isAtStart).toBe(true);
-  });
-
   it('are added and hidden by annotations', () => {
     const env = { DB_HOST: 'db.default.svc', PAY_URL: 'https://api.stripe.com' };
     const annotations = {

@@ -16,7 +16,7 @@ export interface CallSource {
   /** The name of the ConfigMap or the Secret that has it. */
   readonly configMap?: string;
   readonly secret?: string;
-  /** Only an init container names it: in its command, or anywhere if it just waits. */
+  /** Only the command of an init container names it. */
   readonly isAtStart?: true;
 }
 
@@ -83,8 +83,7 @@ export function settingsOf(store: ObjectStore, workload: KubernetesObject, templ
   const own = containers.flatMap((container) => {
     const isInit = template.spec?.initContainers?.includes(container) && !container.restartPolicy;
     return settingsOfContainer(container, namespace, dataOf, readBy(workload, container)).map(
-      (one): Setting =>
-        isInit && (one.in === 'command' || /wait/.test(container.name)) ? { ...one, isAtStart: true } : one,
+      (one): Setting => (isInit && one.in === 'command' ? { ...one, isAtStart: true } : one),
     );
   });
   return [...own.filter((one) => !one.isAtStart), ...files, ...own.filter((one) => one.isAtStart)];

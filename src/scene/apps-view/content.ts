@@ -48,8 +48,6 @@ export interface Detail {
   readonly factSize?: number;
   /** The most that a row may take within one of several frames. */
   readonly frameWidth?: number;
-  /** The part of the width that a tray of twins may take. */
-  readonly twinShare?: number;
   /** Of the lines between compact cards. */
   readonly spacing?: Pick<LayerOptions, 'track' | 'margin'>;
 }
@@ -150,12 +148,7 @@ function figureOf(drawing: Drawing, unit: Unit, leastWidth?: number): Figure {
   const cell = Math.min(WIDEST_CELL, widths[Math.floor(0.7 * widths.length)] ?? 0);
   const cards = twins?.toSorted((a, b) => +isJob(a) - +isJob(b)).map((one) => cardOf(drawing, one, cell));
   return cards
-    ? trayOf(
-        trayIdOf(unit),
-        WORDS.large.twins(cards.length),
-        cards,
-        (drawing.detail.twinShare ?? TRAY_SHARE) * drawing.room.width,
-      )
+    ? trayOf(trayIdOf(unit), WORDS.large.twins(cards.length), cards, TRAY_SHARE * drawing.room.width)
     : cardOf(drawing, unit, leastWidth);
 }
 

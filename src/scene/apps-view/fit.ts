@@ -143,13 +143,7 @@ function compactFrames(context: AppsContext, linked: readonly Linked[], room: Si
       // Shorter rows make it higher, unless a tray then fits beside them.
       if (frames.height > 1.25 * room.height) break;
     }
-  if (lowest.width <= room.width) {
-    // A narrower tray leaves room beside it, which may save a row.
-    const mayNarrow =
-      lowest.height > room.height && shares.length > 0 && linked.some(({ graph }) => graph.twins.length > 0);
-    const other = mayNarrow ? framesOf(context, linked, room, { ...tight, twinShare: 0.66 }) : lowest;
-    return other.width <= room.width && other.height < lowest.height ? other : lowest;
-  }
+  if (lowest.width <= room.width) return lowest;
   // Frames stand side by side, and each is as wide as its longest row, so each gets only a part of the width.
   const hasFrames = shares.length > 0 && linked.some(({ namespaces }) => namespaces.length > 1);
   const changes: (Partial<Detail> & { share?: number })[] = [

@@ -104,7 +104,7 @@ export function nodeStrip({ state, apps, roles }: AppsContext, area: Rect, drawn
   if (nodes.length * (LEAST_NODE + GAP) > area.width) {
     const ready = nodes.filter((node) => readyOf(node) === 'True').length;
     const label = WORDS.nodes(ready, nodes.length);
-    const words = [icon('machine'), title(label, 13, ready < nodes.length ? BAD : INK)];
+    const words = [optional(1, icon('machine')), title(label, 13, ready < nodes.length ? BAD : INK)];
     const marks = [ground(area, 8, CARD), ...row(10, area.width - 8, STRIP / 2, words)];
     return [{ id: 'nodes', layer: 'card', ...area, marks, label, action: { do: 'open', view: 'machines' } }];
   }

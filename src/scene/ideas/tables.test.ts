@@ -46,7 +46,7 @@ describe('a table of twenty', () => {
       binding('Role', 'exec', { kind: 'ServiceAccount', name: 'admin', namespace: 'kube-system' }, 'default'),
       ...accounts.slice(3).map((who) => binding('Role', 'exec', who, 'default')),
     ]);
-    expect(reader.words).toContain('18 of 22 ServiceAccounts have dangerous permissions');
+    expect(reader.words).toContain('18 of 19 ServiceAccounts have dangerous permissions');
     expect(textsOf(reader.scene(STAGE, STILL))).toMatch(
       /kube-system\/admin\nused by no workload\nin default\nCreate pods · Exec into pods.*default\nused by web/s,
     );

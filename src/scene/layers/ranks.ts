@@ -1,5 +1,7 @@
 import { type LayerEdge, type LayerNode, type LayerOptions, ROW_GAP } from './types.ts';
 
+const MOST_OF_JUNCTIONS = 4 * ROW_GAP;
+
 /** A node's column is the longest chain of calls that leads to it. A call that closes a circle does not count. */
 export function ranksOf(
   nodes: readonly LayerNode[],
@@ -38,7 +40,9 @@ export function ranksOf(
   const moveTowards = (node: number, wanted: number): void => {
     const from = ranks[node] ?? 0;
     let rank = wanted;
-    while (rank > from && !fits(node, rank)) rank--;
+    // A node without lines stays out of a column of mere junctions, which it would widen.
+    const least = callersOf(node) === 0 && onward[node]?.length === 0 ? MOST_OF_JUNCTIONS : 0;
+    while (rank > from && (!fits(node, rank) || (filled[rank] ?? 0) < least)) rank--;
     fill(node, from, -needOf(node));
     put(node, rank);
   };

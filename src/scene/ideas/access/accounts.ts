@@ -2,7 +2,7 @@
 
 import type { Pod } from '../../../model/api/generated/types.ts';
 import { accountsOf, ownWorkloadsIn } from '../../../model/app-accounts.ts';
-import { isSystemNamespace, splitKey } from '../../../model/keys.ts';
+import { splitKey } from '../../../model/keys.ts';
 import { storeOf } from '../../../model/object-store.ts';
 import type { Rights } from '../../../model/pictures/access.ts';
 import { privilegesOf } from '../../../model/privileges.ts';
@@ -70,7 +70,7 @@ function grantsOf(rights: Rights): Grant[] {
   );
 }
 
-/** The accounts that a drill reports on, and the remaining ones of the namespace. Undefined until the engine has answered. */
+/** The accounts that a drill reports on, and those of the namespace if the app is not in it. Undefined until the engine has answered. */
 export function accountsIn(sheet: Sheet, namespace: string): Account[] | undefined {
   const store = storeOf(sheet.state);
   const own = ownWorkloadsIn(store);
@@ -83,8 +83,7 @@ export function accountsIn(sheet: Sheet, namespace: string): Account[] | undefin
           object.metadata.namespace === namespace && podTemplateOf(object)?.spec ? object : [],
         ),
       ];
-  // An app in kube-system would be lost among the accounts of the cluster's controllers.
-  const more = hasApp && isSystemNamespace(namespace) ? [] : store.list('ServiceAccount', namespace).map(keyOfObject);
+  const more = hasApp ? [] : store.list('ServiceAccount', namespace).map(keyOfObject);
   const privileges = new Map(all.map((one) => [keyOfObject(one), privilegesOf(podTemplateOf(one) as Pod)]));
   const namesOf = (keys: readonly string[]): string[] => keys.map((key) => splitKey(key).name);
   return accountsOf(store, all, (who) => sheet.ask('rights', { who }), more)
