@@ -31,6 +31,9 @@ export function isDatabaseClient({ name, image, ports = [], env = [] }: Partial<
   );
 }
 
+/** For a name or a key. */
+export const PROXY = /(?:^|[-/])(?:gateway|proxy|nginx|envoy|kong)$/;
+
 const MAIN_PART = anyWord('master primary replicas? secondary standalone server');
 
 /** Where the release is itself a database or a monitoring system, its name says nothing about a part such as `loki-gateway`. */

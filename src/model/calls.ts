@@ -38,8 +38,6 @@ export const ADDED_CALLS = 'kube-orrery/calls';
 export const HIDDEN_CALLS = 'kube-orrery/hide-calls';
 /** What an import has found elsewhere in the repository, such as `db:5432=api/settings.py`. */
 export const FOUND_CALLS = 'kube-orrery/found-calls';
-/** After the path of a Compose file that only starts the callee first. */
-export const BY_ORDER = '#depends_on';
 
 export const listedIn = ({ metadata }: KubernetesObject, annotation: string): string[] =>
   metadata.annotations?.[annotation]?.match(/[^\s,]+/g) ?? [];

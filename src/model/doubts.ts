@@ -2,7 +2,7 @@
 import type { Container, EnvVar } from './api/generated/types.ts';
 import type { KubernetesObject } from './api/object.ts';
 import { imageNameOf, KEEPS_DATA, roleOf } from './app-roles.ts';
-import { BY_ORDER, callId } from './calls.ts';
+import { callId } from './calls.ts';
 import { mayServeWeb, ownerOf } from './guessed-calls.ts';
 import { keyIn, splitKey } from './keys.ts';
 import type { Known } from './known-calls.ts';
@@ -16,6 +16,9 @@ export interface Doubts {
   /** The names of their ConfigMaps, if the calls are so many that they would bury the others in a picture. */
   readonly lists: readonly string[];
 }
+
+/** In a found call, it follows the path of a Compose file that only starts the callee first. */
+export const BY_ORDER = '#depends_on';
 
 const MOST_DOUBTFUL = 8;
 /** A ConfigMap that names so many of its own readers is a directory of the app, also for those that it does not name. */

@@ -43,9 +43,6 @@ export const ADD_ON = /^(ingress-nginx|(envoy-)?gateway-system|metallb-system|ng
 
 export type Role = keyof typeof ROLES;
 
-/** For a name or a key. */
-export const PROXY = /(?:^|[-/])(?:gateway|proxy|nginx|envoy|kong)$/;
-
 /** Envoy's usual port. Above it, servers mostly speak a protocol of their own. */
 export const HIGHEST_WEB_PORT = 10_000;
 export const SERVER_PORTS = [22, 53, 1433, 2379, 3306, 4222, 4317, 4318, 5432, 5672, 6379, 9042, 9092, 11_211, 27_017];

@@ -1,5 +1,5 @@
 import type { Service } from './api/generated/types.ts';
-import { PROXY, SERVER_PORTS } from './role-names.ts';
+import { PROXY, SERVER_PORTS } from './app-roles.ts';
 
 const NOT_FOR_USERS =
   /metrics|webhook|admission|health|probe|prometheus|telemetry|otlp|gossip|peer|raft|dns|ssh|prof|debug|jmx/;
