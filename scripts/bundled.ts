@@ -19,13 +19,19 @@ type Caller<Module extends Calls> = <Name extends keyof Module>(
   ...values: Parameters<Module[Name]>
 ) => Promise<Awaited<ReturnType<Module[Name]>>>;
 
+/** Most of what the engine allocates is short-lived, and with more room it dies before it is copied. */
+const LARGE_NURSERY = { maxYoungGenerationSizeMb: 192 };
+
 /** Calls the functions of such a module, each time in a new thread, so that the build goes on meanwhile. */
 export async function inThreads<Module extends Calls>(entry: string): Promise<Caller<Module>> {
   const address = addressOf(await codeOf(entry));
   const call = `const { parentPort, workerData: { address, name, values } } = require('node:worker_threads');
     import(address).then(async (module) => parentPort.postMessage(await module[name](...values)));`;
   return (name, ...values) =>
-    once(new Worker(call, { eval: true, workerData: { address, name, values } }), 'message').then(([result]) => result);
+    once(
+      new Worker(call, { eval: true, resourceLimits: LARGE_NURSERY, workerData: { address, name, values } }),
+      'message',
+    ).then(([result]) => result);
 }
 
 const addressOf = (code: string): string =>

@@ -25,7 +25,7 @@ export const FACADE = /-(?:meta|api|rest|client)$/;
 
 export const ROLES = {
   tool: anyWord(
-    'mailhog maildev mailpit mailcatcher smtp4dev mailserver inbucket smtp logserver seq dozzle graylog adminer pgadmin pgadmin4 pgweb phpmyadmin mongo-express redis-commander redisinsight nats-box toolbox toolset admintools kafka-ui kafdrop akhq flower swagger kiali boot-admin kubernetes-dashboard hystrix-dashboard eureka consul',
+    'mailhog maildev mailpit mailcatcher smtp4dev mailserver inbucket smtp seq dozzle graylog adminer pgadmin pgadmin4 pgweb phpmyadmin mongo-express redis-commander redisinsight nats-box toolbox toolset admintools kafka-ui kafdrop akhq flower swagger kiali boot-admin kubernetes-dashboard hystrix-dashboard eureka consul',
   ),
   telemetry: anyWord(
     'otel otelcol opentelemetry collector jaeger zipkin tempo loki prometheus alertmanager grafana kibana statsd datadog wavefront fluentd fluent-bit logstash promtail alloy tracing telemetry metrics exporter',

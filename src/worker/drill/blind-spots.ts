@@ -1,16 +1,17 @@
 /** What can pass a drill and still fail in a real cluster. A report names these beside its results. */
+
 import type { SimulatedCluster } from '../../engine/cluster.ts';
 import type { Deployment, Service } from '../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
 import { appMapOf } from '../../model/app-map.ts';
 import type { AbsentServer } from '../../model/drill-survey.ts';
 import { fieldsAt, listAt, valueAt } from '../../model/dump/dumped.ts';
-import { keyOf, splitKey } from '../../model/keys.ts';
+import { keyIn, keyOf, splitKey } from '../../model/keys.ts';
 import { isMissingStore, unsetServersOf } from '../../model/missing-servers.ts';
 import { keepsData } from '../../model/outside-calls.ts';
 import { podTemplateOf } from '../../model/references.ts';
 import { exclusiveClaimsOf } from './shared-volumes.ts';
-import { appOf, keyIn, objectAt } from './workloads.ts';
+import { appOf, objectAt } from './workloads.ts';
 
 export function unprobedAmong(cluster: SimulatedCluster, workloads: readonly string[]): string[] {
   const isForMetrics = (key: string): boolean =>

@@ -7,7 +7,7 @@ import { portsOf } from '../../model/api/service-pods.ts';
 import { type Cause, type DataLoss, type Downtime, LONGEST_SECONDS, type Minority } from '../../model/drill-rows.ts';
 import type { DrillFailure, Standing } from '../../model/drill-survey.ts';
 import { causeOfFailure } from '../../model/failure-cause.ts';
-import { splitKey } from '../../model/keys.ts';
+import { keyIn, splitKey } from '../../model/keys.ts';
 import { selectsLabels } from '../../model/relations.ts';
 import { dataLostBy } from './data.ts';
 import type { Course } from './failures.ts';
@@ -17,7 +17,6 @@ import { nodesFor, workloadsOfService } from './survey.ts';
 import type { Break } from './traffic.ts';
 import {
   isReady,
-  keyIn,
   objectAt,
   type PodsByWorkload,
   podsByWorkload,

@@ -8,7 +8,7 @@ import { appMapOf } from '../../model/app-map.ts';
 import { blockOfLookups, blockTo } from '../../model/blocked-calls.ts';
 import { brokenCalls } from '../../model/broken-calls.ts';
 import type { Account, Exposure, WideAccount, WideGrant } from '../../model/exposure.ts';
-import { splitKey } from '../../model/keys.ts';
+import { keyIn, splitKey } from '../../model/keys.ts';
 import { idlePoliciesIn, passes, policiesOf, rulesOf, rulingOn } from '../../model/network-policies.ts';
 import { otherPoliciesIn } from '../../model/other-policies.ts';
 import { outsidersOf } from '../../model/outsiders.ts';
@@ -18,7 +18,7 @@ import { privilegesOf } from '../../model/privileges.ts';
 import { podTemplateOf } from '../../model/references.ts';
 import { selectsLabels } from '../../model/relations.ts';
 import { rulesOf as routeRulesOf, routesIn } from '../../model/route-rules.ts';
-import { appOf, keyIn, objectAt, podsByWorkload } from './workloads.ts';
+import { appOf, objectAt, podsByWorkload } from './workloads.ts';
 
 /** A pod without labels in a namespace that no policy has in mind. */
 const STRANGER = { metadata: { namespace: 'kube-node-lease', labels: {} }, spec: { containers: [] } };

@@ -14,7 +14,7 @@ import { type DrillSettings, USUAL_RATE } from '../../model/drill.ts';
 import { actOf } from '../../model/drill-changes.ts';
 import type { DrillCall, DrillEntrance, DrillFailure, Standing, Survey } from '../../model/drill-survey.ts';
 import { causeOfFailure } from '../../model/failure-cause.ts';
-import { splitKey } from '../../model/keys.ts';
+import { keyIn, splitKey } from '../../model/keys.ts';
 import { workloadsBehind } from '../../model/service-workloads.ts';
 import { startOrderOf } from '../../model/side-calls.ts';
 import { databaseIn } from '../../model/workload-data.ts';
@@ -31,16 +31,7 @@ import { quorumOf } from './quorum.ts';
 import { isZooKeeper, looksLikeCache, looksLikeSideTool, looksLikeWorker, natureOf } from './roles.ts';
 import { sharedVolumesIn } from './shared-volumes.ts';
 import { CLUSTER_DNS, newestBreaks, startUsers, type Traffic } from './traffic.ts';
-import {
-  appOf,
-  keyIn,
-  objectAt,
-  podsByWorkload,
-  probeDelayOf,
-  replicasOf,
-  unreadyAmong,
-  workloadsOf,
-} from './workloads.ts';
+import { appOf, objectAt, podsByWorkload, probeDelayOf, replicasOf, unreadyAmong, workloadsOf } from './workloads.ts';
 
 /** Each entrance takes a share of the requests, and too small a share would miss short outages. */
 const MOST_ENTRANCES = 4;

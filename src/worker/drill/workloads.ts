@@ -1,16 +1,15 @@
 /** The workloads of an app, and the state of their pods. */
+
 import type { SimulatedCluster } from '../../engine/cluster.ts';
 import type { DaemonSet, Deployment, Pod } from '../../model/api/generated/types.ts';
 import { controllerOf, isBeingDeleted, type KubernetesObject } from '../../model/api/object.ts';
 import { appMapOf } from '../../model/app-map.ts';
 import { isAssumed } from '../../model/assumed.ts';
 import type { Unready } from '../../model/drill-survey.ts';
-import { keyOf, splitKey } from '../../model/keys.ts';
+import { keyIn, keyOf, splitKey } from '../../model/keys.ts';
 import { podState } from '../../model/pod-status.ts';
 import { podTemplateOf } from '../../model/references.ts';
 import { isMeantToRun } from '../../model/service-workloads.ts';
-
-export const keyIn = ({ kind, metadata }: KubernetesObject): string => keyOf(kind, metadata.namespace, metadata.name);
 
 export function objectAt<T extends KubernetesObject>(cluster: SimulatedCluster, key: string): T | undefined {
   const { kind, namespace, name } = splitKey(key);

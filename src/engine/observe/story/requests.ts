@@ -1,7 +1,7 @@
 import type { KubernetesObject } from '../../../model/api/object.ts';
 import { causeOfFailure } from '../../../model/failure-cause.ts';
 import { percentNow } from '../../../model/tallies.ts';
-import type { FollowedRequest, Tally, UsersView } from '../../../model/views/users.ts';
+import type { EndpointTally, FollowedRequest, Tally, UsersView } from '../../../model/views/users.ts';
 import type { BeatFact, Counted } from '../../../words/beat-facts.ts';
 
 /** What has to be asked of a cluster to tell how its users fare. */
@@ -30,6 +30,17 @@ const between = (from: Counted, to: Counted): Counted => ({
   requests: to.requests - from.requests,
   unanswered: Math.max(0, to.unanswered - from.unanswered),
 });
+
+const podsAskedBy = ({ endpoints }: UsersView): EndpointTally[] => endpoints.filter(({ lately }) => lately.sent > 0);
+
+/** One in so many pods loses its requests. That is also the share of requests only if it is the same for every caller. */
+export function lostShareOf(users: readonly UsersView[]): number | undefined {
+  const asked = users.map(podsAskedBy).filter((pods) => pods.length > 0);
+  const [oneIn = 0, other] = new Set(
+    asked.map((pods) => pods.length / pods.filter(({ lately }) => lately.lost).length),
+  );
+  return !other && asked.flat().length <= FEW_PODS && Number.isInteger(oneIn) && oneIn > 1 ? oneIn : undefined;
+}
 
 /** Watches the counts of users while a story is found, and says when they begin to be answered, to fail, or to be well again. */
 export class RequestWatch {
@@ -155,17 +166,16 @@ export class RequestWatch {
 
   private failure(counted: Counted): BeatFact {
     const { failure, endpoint, status } = this.cluster.follow({ isBad: true }) ?? {};
-    const pods = this.cluster.users().flatMap(({ endpoints }) => endpoints.filter(({ lately }) => lately.sent > 0));
-    const node = pods.find(({ address }) => address === endpoint)?.node;
-    const oneIn = pods.length / pods.filter(({ lately }) => lately.lost > 0).length;
-    const isShare = failure?.because === 'no-power' && pods.length <= FEW_PODS && Number.isInteger(oneIn) && oneIn > 1;
+    const users = this.cluster.users();
+    const node = users.flatMap(podsAskedBy).find(({ address }) => address === endpoint)?.node;
+    const oneIn = failure?.because === 'no-power' ? lostShareOf(users) : undefined;
     return {
       say: 'requests-fail',
       ...counted,
       because: causeOfFailure(failure),
       node,
       status,
-      ...(isShare && { oneIn }),
+      ...(oneIn && { oneIn }),
     };
   }
 }
