@@ -54,7 +54,7 @@ export const outsideHostsOf = remembered((store, workload): OutsideHost[] => {
     const isLink = source.in === 'file' && (isWeb || /\.(sql|md|html)$/.test(setting));
     const isCalled = (): boolean =>
       !saysOwnAddress({ host, source }) &&
-      (keepsData({ host, source }) || !host.includes('example') || !isOwn(host)) &&
+      (keepsData({ host, source }) || !/example|(?:my|your)-?(?:domain|company)/.test(host) || !isOwn(host)) &&
       (source.in !== 'command' || !isOnlyText(workload, host));
     if (source.in !== 'annotation' && (!isHost || isLink || !isCalled())) continue;
     const one = source.secret ? { host: setting, source: { ...source, text: setting } } : { host, port, source };

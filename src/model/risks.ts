@@ -36,12 +36,16 @@ function covers(written: string, resource: string): boolean {
   return (group === '*' || group === home) && ['*', wanted, wanted.replace(/.*\//, '*/')].includes(name ?? '');
 }
 
-/** To read a Secret that a role names is what the role was made for. Who may do everything has all other powers too. */
+/** Many apps read a Secret that their role names, or keep their state in ConfigMaps of their own. */
+const isOrdinary = ({ power, namespace = 'kube-system', isByName }: Risk): boolean =>
+  power === 'configMaps' ? isByName || namespace !== 'kube-system' : power === 'secrets' && isByName === true;
+
+/** Who may do everything has all other powers too. */
 export const risksOf = ({ powers }: Rights): Risk[] =>
   powers.filter(
     ({ power, namespace, isByName }) =>
       power === 'everything' ||
-      (!(power === 'secrets' && isByName) &&
+      (!isOrdinary({ power, namespace, isByName }) &&
         !powers.some(
           (one) => one.power === 'everything' && !one.isByName && (one.namespace ?? namespace) === namespace,
         )),

@@ -68,6 +68,10 @@ export const POWERS = {
   debug: { verbs: 'update patch', resources: 'pods/ephemeralcontainers' },
   policies: { verbs: 'create update patch delete deletecollection', resources: 'networkpolicies.networking.k8s.io' },
   delete: { verbs: 'delete deletecollection', resources: 'pods deployments.apps statefulsets.apps daemonsets.apps' },
+  namespaces: { verbs: 'delete', resources: 'namespaces' },
+  claims: { verbs: 'delete deletecollection', resources: 'persistentvolumeclaims' },
+  nodes: { verbs: 'update patch', resources: 'nodes' },
+  configMaps: { verbs: 'update patch', resources: 'configmaps' },
 } as const;
 export type Power = keyof typeof POWERS;
 
