@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { deployment, imported } from '../import/test-repositories.ts';
+import { chart, deployment, imported } from '../import/test-repositories.ts';
 import { chartLimitsIn } from './chart-limits.ts';
 
 it('finds the workloads whose chart refuses a second replica', () => {
@@ -17,5 +17,25 @@ it('finds the workloads whose chart refuses a second replica', () => {
     'Deployment/default/bridge': 'replicaCount must be 1',
     'Deployment/default/focus': 'replicas: 1',
     'Deployment/default/timer': 'The timer supports only one replica',
+  });
+});
+
+it('finds the limits of a schema, and of a subchart with an alias', () => {
+  const { cluster } = imported({
+    ...chart(
+      'shop',
+      `${deployment('clock')}  replicas: {{ .Values.count }}`,
+      'dependencies: [{name: inner, alias: other, version: 1.0.0}]',
+    ),
+    'shop/values.yaml': 'count: 1',
+    'shop/values.schema.json': '{"properties": {"count": {"maximum": 1}}}',
+    ...chart(
+      'shop/charts/inner',
+      `{{ if .Values.wrong }}{{ fail "\\nUse only 1 replica" }}{{ end }}\n${deployment('index')}`,
+    ),
+  });
+  expect(Object.fromEntries(chartLimitsIn(cluster))).toEqual({
+    'Deployment/default/clock': 'count: maximum 1',
+    'Deployment/default/index': 'Use only 1 replica',
   });
 });

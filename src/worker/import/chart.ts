@@ -4,6 +4,7 @@ import { outlineOf } from '../../engine/cluster.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
 import { type Fields, fieldsAt } from '../../model/dump/dumped.ts';
 import { isUnbuilt, type Omission } from '../../model/import.ts';
+import type { ReplicaLimit } from '../../model/replica-limits.ts';
 import { resolved } from '../../model/repository-files.ts';
 import { quoted } from '../../model/shell-word.ts';
 import { workDone } from '../../model/work.ts';
@@ -13,6 +14,7 @@ import { completed } from './dependencies.ts';
 import { asStored } from './needs.ts';
 import { complaintIn, settingsAskedFor } from './required-values.ts';
 import { MARK } from './stand-in-charts.ts';
+import { subchartLimits } from './subchart-limits.ts';
 import { ASIDE, fieldsOf } from './survey.ts';
 
 export interface Release {
@@ -37,6 +39,8 @@ interface Rendered {
   readonly objects: readonly KubernetesObject[];
   /** What `helm install` needs for the same objects. */
   readonly words: string;
+  /** Those of its subcharts. */
+  readonly limits: readonly ReplicaLimit[];
   /** Renders it several more times. */
   options(until: number): ChartOptions;
 }
@@ -115,7 +119,7 @@ export function renderChart(build: Build, release: Release): Rendered {
   if (error !== undefined) {
     if (isDeclined(choice, 'subcharts')) lacking.subcharts.push(...absent);
     omissions.push(failureOf(path, error, absent));
-    return { objects: [], words: '', options: () => NO_OPTIONS };
+    return { objects: [], words: '', limits: [], options: () => NO_OPTIONS };
   }
   const output = copy.laptopFile('/tmp/out') ?? '';
   lacking.values.push(...assumed);
@@ -129,7 +133,7 @@ export function renderChart(build: Build, release: Release): Rendered {
       : undefined;
   const options = (until: number): ChartOptions =>
     optionsOf({ defaults: defaultsOf(own, path), objects: objects.map(asStored), cost, renderWith }, until);
-  return { objects, words: wordsWith(assumed), options };
+  return { objects, words: wordsWith(assumed), limits: subchartLimits(own, path, output, namespace), options };
 }
 
 /** With those of the subcharts that are unpacked. */

@@ -46,7 +46,7 @@ export function declarationsIn(files: Files): Declaration[] {
   const sorted = Object.entries(files).sort(([a], [b]) => (a < b ? -1 : 1));
   const others = sorted.flatMap(([by, file]): Declaration[] => {
     const name = baseNameOf(by);
-    if (README_NAME.test(by)) return ofReadme(textOf(file)).map((targets) => ({ by, tool: 'readme', targets }));
+    if (README_NAME.test(by)) return ofReadme(files, textOf(file)).map((targets) => ({ by, tool: 'readme', targets }));
     if (DEPLOY_SCRIPT_NAME.test(by)) {
       if (
         [ASIDE, DEVELOPMENT, FOR_SURROUNDINGS].some((one) => one.test(by)) ||
@@ -155,8 +155,28 @@ const BEFORE_PATH = /^(-[fkR]+|--filename|--values|build|kustomize)$/;
 /** Any other flag has a value. */
 const BEFORE_CHART = /^[^-]|^-i$|^--(install|create-namespace|wait|atomic|devel|debug)$/;
 
+/** The release and the chart. */
+const helmArgumentsIn = (line: string): string[] =>
+  line
+    .replace(/^.*?\bhelm /, 'helm ')
+    .split(/\s+/)
+    .filter((word, i, all) => word[0] !== '-' && (BEFORE_CHART.test(all[i - 1] ?? word) || all[i - 1]?.includes('=')))
+    .slice(2);
+
+/** A README's name for a release is often only an example. It counts if a chart's values rely on it, as in `base-kafka:9092`. */
+const isReliedOn = (files: Files, release: string): boolean =>
+  /^[a-z][a-z\d-]*$/.test(release) &&
+  Object.entries(files).some(
+    ([path, text]) =>
+      baseNameOf(path) === 'values.yaml' &&
+      new RegExp(
+        `^[^#\\n]*(: +["']?|//|@)${release}-[\\w.-]+:\\d+(?![\\w.-])|^ *\\w*(host|server)\\w*: +["']?${release}-`,
+        'im',
+      ).test(text),
+  );
+
 /** The commands under one heading belong together. A path may be meant from the top, from above the clone, or from the last `cd`. */
-function ofReadme(readme: string): Target[][] {
+function ofReadme(files: Files, readme: string): Target[][] {
   let folder = '.';
   const [, clone] = /git clone .*\/([\w.-]+?)(?:\.git)?\s/.exec(readme) ?? [];
   const inClone = (path: string): string[] =>
@@ -173,9 +193,13 @@ function ofReadme(readme: string): Target[][] {
     const after = (before: RegExp): string[] => words.filter((_, i) => before.test(words[i - 1] ?? ''));
     const given = after(BEFORE_PATH).flatMap(pathsOf);
     if (!/\bhelm /.test(line)) return given.map((path) => ({ path, namespace }));
+    const [name = '', chart] = helmArgumentsIn(line.trim());
+    const release = chart && isReliedOn(files, name) ? name : undefined;
     return after(BEFORE_CHART)
       .filter((word) => /^\.|\//.test(word) || line.includes('--repo '))
-      .flatMap((word) => pathsOf(word).map((path) => ({ ...chartAt('.', word), path, namespace, valuesFiles: given })));
+      .flatMap((word) =>
+        pathsOf(word).map((path) => ({ ...chartAt('.', word), path, release, namespace, valuesFiles: given })),
+      );
   };
   return readme
     .replaceAll('\\\n', ' ')
@@ -187,7 +211,7 @@ function ofReadme(readme: string): Target[][] {
 /** The namespace into which the README beside a chart first installs it, unless that is a placeholder. */
 export function namespaceInReadme(files: Files, folder: string, name: string): string | undefined {
   const { namespace = '' } =
-    ofReadme(textOf(files[resolved(folder, 'README.md')] ?? ''))
+    ofReadme(files, textOf(files[resolved(folder, 'README.md')] ?? ''))
       .flat()
       .find(({ chart, path }) => chart === name || [folder, name, '.'].includes(path ?? '')) ?? {};
   return /^$|^(my|your)-|namespace/.test(namespace) ? undefined : namespace;
@@ -214,12 +238,7 @@ function ofScript(paths: readonly string[], own: string, script: string): Target
       return given
         .flatMap((word) => (word === '-' ? words.filter((one) => YAML_NAME.test(one)) : word))
         .map((word) => ({ path: pathOf(word), namespace }));
-    const [, , release = '', chart = ''] = line
-      .replace(/^.*?\bhelm /, 'helm ')
-      .split(/\s+/)
-      .filter(
-        (word, i, all) => word[0] !== '-' && (BEFORE_CHART.test(all[i - 1] ?? word) || all[i - 1]?.includes('=')),
-      );
+    const [release = '', chart = ''] = helmArgumentsIn(line);
     const target = { ...chartAt('.', chart), path: pathOf(chart), namespace, valuesFiles: given.map(pathOf) };
     return chart ? [{ ...target, release: release.includes('$') ? undefined : release }] : [];
   });

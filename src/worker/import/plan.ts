@@ -12,6 +12,7 @@ import type { ImportChoice, ImportPlan, Need, Omission, PlanRequest, Repository,
 import { keyOf } from '../../model/keys.ts';
 import { isOperated } from '../../model/operated.ts';
 import { podTemplateOf } from '../../model/references.ts';
+import { CHART_LIMIT, type ReplicaLimit } from '../../model/replica-limits.ts';
 import { baseNameOf, COMPOSE_NAME, folderOf, NOT_DEPLOYED, resolved, YAML_NAME } from '../../model/repository-files.ts';
 import { workDone } from '../../model/work.ts';
 import { servicesOfStandIns } from './app-calls.ts';
@@ -175,12 +176,13 @@ function planOf(
           declared: settingsOf(target.values),
         };
         const spare = choice.values === undefined && release.values.length === 0 ? candidate.values : [];
-        const { objects, words, added, options } = renderWithAny(build, release, spare);
+        const { objects, words, added, limits, options } = renderWithAny(build, release, spare);
         values.push(...added);
         const entries = placed(objects, served, place).map((object) => ({ object, path }));
         const { routes, workloads } = options(until);
         optionalRoutes.push(...placed(routes, served, place));
-        return { candidate, entries: withoutTestHooks(build, entries), words, lastActs: noting(workloads, place) };
+        const lastActs = [...noting(workloads, place), ...notingLimits(limits, entries)];
+        return { candidate, entries: withoutTestHooks(build, entries), words, lastActs };
       }),
     );
   const appOf = (some: readonly Built[]): needs.App => ({
@@ -255,6 +257,13 @@ const noting = (workloads: ChartOptions['workloads'], usual: string): Act[] =>
           .join(),
       }),
     );
+
+const notingLimits = (limits: readonly ReplicaLimit[], entries: readonly Entry[]): Act[] =>
+  [...new Map(limits)]
+    .filter(([key]) =>
+      entries.some(({ object }) => keyOfObject(object) === key && isLasting(object) && !isAssumed(object)),
+    )
+    .map(([key, message]) => annotating(key, { [CHART_LIMIT]: message }));
 
 /** Helm may delete a hook as soon as it has run. */
 const isLasting = (object: KubernetesObject): boolean =>

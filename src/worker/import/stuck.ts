@@ -48,10 +48,15 @@ function lineageOf(cluster: SimulatedCluster, object: KubernetesObject): Kuberne
   return [object, ...(owner ? lineageOf(cluster, owner) : [])];
 }
 
-const warningsOf = (cluster: SimulatedCluster, { kind, metadata: { name, namespace } }: KubernetesObject): string[] =>
+/** A write that has lost a race is retried, and a pod that has a node is past the scheduler's objections. */
+export const isOutdated = (event: unknown, object: unknown): boolean =>
+  String(valueAt(event, 'message')).includes('the object has been modified') ||
+  (valueAt(event, 'reason') === 'FailedScheduling' && Boolean(valueAt(object, 'spec', 'nodeName')));
+
+const warningsOf = (cluster: SimulatedCluster, object: KubernetesObject): string[] =>
   cluster
-    .eventsOf({ kind, name, namespace })
-    .filter((event) => valueAt(event, 'type') === 'Warning')
+    .eventsOf({ kind: object.kind, name: object.metadata.name, namespace: object.metadata.namespace })
+    .filter((event) => valueAt(event, 'type') === 'Warning' && !isOutdated(event, object))
     .map((event) => String(valueAt(event, 'message')).trim());
 
 /** The containers that are not ready, or else those that do not end. */
