@@ -36,7 +36,10 @@ function limitsIn({ data }: Secret): ReplicaLimit[] {
 }
 
 function limitsOf({ chart, manifest = '', namespace }: Release): ReplicaLimit[] {
-  const templates = listAt(chart, 'templates').map(({ name, data }) => ({ name, text: decodeBase64(`${data}`) }));
+  const templates = listAt(chart, 'templates').map(({ name, data }) => ({
+    name: `${name}`,
+    text: decodeBase64(`${data}`),
+  }));
   const schema: unknown = JSON.parse(decodeBase64(String(valueAt(chart, 'schema') ?? '')) || '{}');
   return replicaLimitsOf({ templates, schema }, manifest, namespace);
 }
