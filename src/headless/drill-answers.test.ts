@@ -1,6 +1,8 @@
 import { expect, it } from 'vitest';
+import { capacityOf } from '../export/drill/capacity.ts';
 import { longestBurstOf } from '../export/drill/degraded.ts';
 import { findingsOf } from '../export/drill/findings.ts';
+import { outagesOf } from '../export/drill/outages.ts';
 import type { DrillRow } from '../model/drill-rows.ts';
 import { GIB, sizeFor, sumOf } from '../model/node-sizes.ts';
 import { isLeftAlone, obstacleTo } from '../model/second-replica.ts';
@@ -43,6 +45,31 @@ it('says that pods which avoid each other need more nodes, and does not tie a cl
   const report = await drilled(web + store, { kinds: [] });
   expect(answerOf(report, 'fit')).toMatch(/^bad: It needs more than 2 nodes.*limits add up to 16 GiB/);
   expect(report.survey.calls).toMatchObject([{ to: 'Service/default/kv', off: 'members' }]);
+});
+
+const requesting = (cpu: string) => ({ container: { resources: { requests: { cpu, memory: '64Mi' } } } });
+
+it('bears out an answer about small nodes with a sentence about them', async () => {
+  const report = await drilled(app('web', requesting('100m')), { kinds: [] });
+  expect(capacityOf(report, report.say)).toMatchObject({
+    gist: 'It fits on 3 small nodes',
+    basis: expect.stringMatching(/^On 3 small nodes .* fit/),
+    lead: 'Its requests fit on 2 nodes of 4 CPUs and 8 GiB',
+  });
+});
+
+it('answers what it can while a workload never starts, and shows the run of the first one that it names', async () => {
+  const single = (name: string) => app(name, { replicas: 1, spec: { strategy: { type: 'Recreate' } } });
+  const homeless = app('batch', { ...requesting('3'), replicas: 1, pod: { nodeSelector: { pool: 'none' } } });
+  const report = await drilled(single('web') + single('shop') + homeless, { kinds: ['rollout'], skipsRemedies: true });
+  expect(capacityOf(report, report.say).gist).toBe('Too large for 3 small nodes');
+  expect(answerOf(report, 'fit')).toMatch(/^warn: On 3 small nodes .* do not fit.*`batch` were not scheduled/);
+
+  const rows = report.rows.map((row, at) => ({ ...row, down: row.down.map((one) => ({ ...one, weight: 1 + at })) }));
+  const { gist, lead, shownBy } = outagesOf({ ...report, rows }, 'rollout', report.say);
+  expect(gist).toBe('2 of 3 workloads can go down, and 1 more never started');
+  expect(shownBy).toBe(rows[1]?.failure);
+  expect(lead.indexOf(report.say.name(`${shownBy?.target}`))).toBe(0);
 });
 
 it('does not count the calm between two replaced pods as an outage', () => {

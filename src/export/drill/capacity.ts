@@ -115,25 +115,36 @@ export function capacityOf({ survey, rows }: DrillReport, say: Namer): Answer {
     count: unsized.length,
     size: sizeOf({ cpus: cpus(requested.cpuMillis), gibs: gibs(requested.memoryBytes) }),
   });
-  const onSmall = words.small({ nodes: SMALL_NODES.nodes, size: sizeOf(SMALL_NODES), answer: fit.onSmallNodes });
+  const small = { nodes: SMALL_NODES.nodes, size: sizeOf(SMALL_NODES) };
+  const onSmall = words.small({ ...small, answer: fit.onSmallNodes });
   const isSmallEnough = fit.onSmallNodes === 'spare' || fit.onSmallNodes === 'yes';
   const isShortOf = (of: keyof Requests): boolean => operated[of] > 0 && requested[of] + operated[of] > available[of];
-  const [tone, lead] = ((): [Answer['tone'], string] => {
+  const vague = { count: without.length, all: own };
+  const [tone, lead, ifSmall] = ((): [tone: Answer['tone'], lead: string, ifSmall?: string] => {
     if (crowded.length > 0) return ['bad', words.tooSmall({ nodes, size })];
     if (isShortOf('cpuMillis') || isShortOf('memoryBytes')) return ['bad', words.tooSmall({ nodes, size })];
     if (ruledOut.length > 0) return ['bad', words.ruledOut({ nodes, names: say.names(ruledOut, 3) })];
+    if (unplaced.length > 0 && fit.onSmallNodes === 'no') return ['warn', onSmall];
     if (unplaced.length > 0) return ['unknown', words.undecided({ names: say.names(unplaced, 3) })];
     if (isTight) return ['warn', words.barely({ nodes, size })];
     if (pending.length > 0) return ['warn', words.noSpareRoom({ nodes, size })];
     if (fit.onSmallNodes === 'no' && (unsized.length > 0 || isVague)) return ['warn', onSmall];
-    if (fit.areHeapsTooLarge && fit.onSmallNodes !== 'no')
-      return ['warn', words.largeHeaps({ nodes: SMALL_NODES.nodes, size: sizeOf(SMALL_NODES) })];
+    if (fit.areHeapsTooLarge && fit.onSmallNodes !== 'no') return ['warn', words.largeHeaps(small)];
     if (unsized.length > 0 && hasRequests) return ['unknown', noVerdict];
     if (survey.operated.length > 0 && (hasRequests || declaresMore))
-      return ['unknown', words.playedFit({ nodes, size })];
+      return ['unknown', words.playedFit({ nodes, size }), isSmallEnough ? words.playedFit(small) : onSmall];
     if (!hasRequests) return ['unknown', words.anywhere];
-    if (isVague) return ['unknown', words.fitsVaguely({ nodes, size, count: without.length, all: own })];
-    return [without.length + standIns.length + fit.heaps.length > 0 ? 'warn' : 'good', words.fits({ nodes, size })];
+    if (isVague)
+      return [
+        'unknown',
+        words.fitsVaguely({ nodes, size, ...vague }),
+        isSmallEnough ? words.fitsVaguely({ ...small, ...vague }) : onSmall,
+      ];
+    return [
+      without.length + standIns.length + fit.heaps.length > 0 ? 'warn' : 'good',
+      words.fits({ nodes, size }),
+      onSmall,
+    ];
   })();
   const isLarger = (one?: NodeSize): one is NodeSize =>
     one !== undefined && (one.cpus > (fit.nodeSize?.cpus ?? 0) || one.gibs > (fit.nodeSize?.gibs ?? 0));
@@ -141,6 +152,7 @@ export function capacityOf({ survey, rows }: DrillReport, say: Namer): Answer {
     (tone === 'bad' || isTight) && isLarger(suggested) ? [words.enough({ nodes, size: sizeOf(suggested) })] : [];
   const { largest } = fit;
   const main = [
+    ...when(lead === onSmall && unplaced.length, () => words.unplaced(say.names(unplaced, 3))),
     ...blockersOf(survey, blockers, say),
     ...(tone === 'bad' ? [] : headroomOf(survey, say)),
     ...when(survey.operated.length, () => {
@@ -192,11 +204,11 @@ export function capacityOf({ survey, rows }: DrillReport, say: Namer): Answer {
     ...chartAdviceOf(survey, without, ['requests']),
   ];
   const gistOf = (): keyof typeof TEXT.gist.fit | undefined => {
+    if (lead === onSmall) return 'no';
     // A problem on the drilled nodes matters more than how small ones would do.
-    if (tone === 'bad' || isTight || pending.length > 0) return undefined;
+    if (tone === 'bad' || isTight || pending.length + unplaced.length > 0) return undefined;
     if (tone === 'good' && fit.onSmallNodes === 'no') return 'onlyHere';
     if (fit.onSmallNodes === 'no' || fit.areHeapsTooLarge) return 'no';
-    if (unplaced.length > 0) return undefined;
     if (!hasRequests || isVague) return 'open';
     if (fit.onSmallNodes === 'maybe') return 'barely';
     return tone === 'good' ? 'yes' : 'partly';
@@ -205,6 +217,7 @@ export function capacityOf({ survey, rows }: DrillReport, say: Namer): Answer {
   return {
     tone,
     gist: gist && TEXT.gist.fit[gist](SMALL_NODES.nodes),
+    basis: ifSmall && gist !== 'onlyHere' && !isOnSmallNodes(survey) ? `${ifSmall}.` : undefined,
     lead,
     rest,
     essential: main.length,

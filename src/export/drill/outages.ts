@@ -15,6 +15,14 @@ import { type Answer, code, keysOf, lengthOf, TEXT, timeOf, when, worstOf } from
 const MOST_NAMES = 3;
 const WORDS = TEXT.verdict;
 
+/** A sentence without a full stop, and the run that shows it for the first workload that it names. */
+interface Claim {
+  readonly text: string;
+  readonly row?: DrillRow;
+}
+
+const shownIn = (row: DrillRow | undefined, texts: readonly string[]): Claim[] => texts.map((text) => ({ text, row }));
+
 type Culprit = keyof typeof WORDS.culprit;
 
 function culpritOf({ workload, why, fate, replicas }: Cause, kind: FailureKind): Culprit | undefined {
@@ -35,42 +43,26 @@ function blamed(what: string, cause: Cause | undefined, kind: FailureKind, count
 }
 
 /** Workloads that are down for the same reason share a sentence. The longest outages come first, and those of caches last. */
-function downtimesOf(
-  down: readonly Downtime[],
-  rows: readonly DrillRow[],
-  kind: FailureKind,
-  say: Sentences,
-): string[] {
+function downtimesOf(down: readonly Downtime[], rows: readonly DrillRow[], kind: FailureKind, say: Sentences): Claim[] {
   const each = down.map((one) => {
     const row = rows.find((played) => played.down.includes(one)) as DrillRow;
     const cause = row.causes.find(({ workload }) => workload === one.workload);
     const isBrief = one.seconds < BRIEF_SECONDS;
-    return { ...one, isBrief, cause, waits: isStranded(row, one.workload) };
+    return { ...one, row, isBrief, cause, waits: isStranded(row, one.workload) };
   });
   return groupsOf(
     each.sort((a, b) => +(a.weight < 1) - +(b.weight < 1) || +b.isLasting - +a.isLasting || +a.isBrief - +b.isBrief),
     ({ cause, isLasting, isBrief }) => `${blamed('', cause, kind, 1)} ${isLasting} ${isBrief}`,
   ).map((group) => {
-    const [{ cause, waits, isBrief }, count] = [group[0], group.length];
+    const [{ row, cause, waits, isBrief }, count] = [group[0], group.length];
     const about = { names: say.names(keysOf(group), MOST_NAMES), count, kind, time: lengthOf(group) };
     const what = (waits ? WORDS.stranded : isBrief ? WORDS.restarts : WORDS.goesDown)(about);
-    return blamed(what, cause, kind, count);
+    return { text: blamed(what, cause, kind, count), row };
   });
 }
 
-/** For how long the worst of these runs loses requests. */
-const longestLossOf = (rows: readonly DrillRow[]): string =>
-  rows.some((row) => row.isLasting)
-    ? TEXT.over(timeOf(LONGEST_SECONDS))
-    : TEXT.upTo(
-        timeOf(
-          Math.max(
-            ...rows.map((row) =>
-              /rollout|drain/.test(row.failure.kind) ? longestBurstOf(row) : outageOf(row).seconds,
-            ),
-          ),
-        ),
-      );
+const lossSecondsOf = (row: DrillRow): number =>
+  /rollout|drain/.test(row.failure.kind) ? longestBurstOf(row) : outageOf(row).seconds;
 
 /** How a stand-in fares says nothing about the real chart, so it is named as unknown. */
 export function outagesOf({ survey, rows: all }: DrillReport, kind: FailureKind, say: Sentences): Answer {
@@ -110,25 +102,34 @@ export function outagesOf({ survey, rows: all }: DrillReport, kind: FailureKind,
   const blocked = rows.filter(({ unfinished }) => unfinished === 'blocked').length - lengthy;
   const budgeted = causes.filter(({ why }) => why === 'budget');
   const budgets = [...new Set(budgeted.map(({ detail = '' }) => code(detail)))];
+  const runWith = (cause?: Cause): DrillRow | undefined => cause && rows.find((row) => row.causes.includes(cause));
+  const runLosing = ([key]: readonly string[]): DrillRow | undefined =>
+    rows.find(({ dataLost }) => dataLost.some(({ workload }) => workload === key));
   const stuck = groupsOf(
     causes.filter(({ why }) => why === 'stuck'),
     ({ fate, field }) => `${fate} ${field}`,
-  ).map((group) =>
-    blamed(
+  ).map((group) => ({
+    row: runWith(group[0]),
+    text: blamed(
       (kind === 'rollout' ? WORDS.hangs : WORDS.stuck)(about(keysOf(group))),
       group[0],
       kind,
       keysOf(group).length,
     ),
-  );
+  }));
   const minorities = minoritiesIn(rows).filter((one) => isOwn(one) && one.left > 0);
-  const outvoted = (isVoting: boolean): string[] =>
-    minorities.flatMap((one) => (one.isVoting === isVoting ? minorityOf(one, say) : []));
+  const outvoted = (isVoting: boolean): Claim[] =>
+    minorities.flatMap((one) =>
+      one.isVoting === isVoting
+        ? { text: minorityOf(one, say), row: rows.find((row) => row.minorities.includes(one)) }
+        : [],
+    );
   const failing = longLossIn(rows, survey);
   const { detail: service } = failing?.causes.find(({ why }) => why === 'published') ?? {};
-  const losses = (failing ? [lossOf(failing)] : []).map((what) =>
-    service ? WORDS.because({ what, culprit: WORDS.publishes(code(service)) }) : what,
-  );
+  const losses = (failing ? [lossOf(failing)] : []).map((what) => ({
+    row: failing,
+    text: service ? WORDS.because({ what, culprit: WORDS.publishes(code(service)) }) : what,
+  }));
   const isCostliest = rows.every(({ lost }) => lost <= (failing?.lost ?? 0));
   const slow = groupsOf(
     causes.filter(({ why }) => why === 'slow-stop'),
@@ -136,14 +137,20 @@ export function outagesOf({ survey, rows: all }: DrillReport, kind: FailureKind,
   );
   const hanging = hangingIn(rows);
   const starting = keysOf(causes.filter(({ why }) => why === 'slow-start'));
-  const grave = [
+  const grave: Claim[] = [
     ...(kind === 'rollout' ? stuck : []),
-    ...when(blocked > hanging.length, () =>
-      budgets.length > 0
-        ? WORDS.budgeted({ ...about(keysOf(budgeted)), budgets: allOf(budgets), count: budgets.length })
-        : WORDS.blocked({ count: blocked, all: rows.length, kind }),
+    ...shownIn(
+      runWith(budgeted[0]) ?? rows.find((row) => row.unfinished === 'blocked' && !isOnlySlow(row)),
+      when(blocked > hanging.length, () =>
+        budgets.length > 0
+          ? WORDS.budgeted({ ...about(keysOf(budgeted)), budgets: allOf(budgets), count: budgets.length })
+          : WORDS.blocked({ count: blocked, all: rows.length, kind }),
+      ),
     ),
-    ...when(stores.length, () => say.assumed(TEXT.data.lead(about(stores)), stores)),
+    ...shownIn(
+      runLosing(stores),
+      when(stores.length, () => say.assumed(TEXT.data.lead(about(stores)), stores)),
+    ),
     ...(isCostliest ? losses : []),
     ...outvoted(true),
     ...downtimesOf(down, rows, kind, say),
@@ -155,15 +162,22 @@ export function outagesOf({ survey, rows: all }: DrillReport, kind: FailureKind,
     (down.length > 0 || failing) && kind !== 'rollout'
       ? []
       : rows.filter((row) => row.lost > 0 && row.down.length === 0 && !isTold(row.failure.target));
-  const drops = when(dropping.length, () =>
-    kind === 'rollout'
-      ? WORDS.upButLosing({ ...about(dropping.map(({ failure }) => failure.target)), time: longestLossOf(dropping) })
-      : WORDS.someLosing(longestLossOf(dropping)),
-  );
+  const longestFirst = dropping.toSorted((a, b) => +b.isLasting - +a.isLasting || lossSecondsOf(b) - lossSecondsOf(a));
+  const drops = longestFirst.slice(0, 1).map((row) => {
+    const time = row.isLasting ? TEXT.over(timeOf(LONGEST_SECONDS)) : TEXT.upTo(timeOf(lossSecondsOf(row)));
+    const targets = longestFirst.map(({ failure }) => failure.target);
+    return { row, text: kind === 'rollout' ? WORDS.upButLosing({ ...about(targets), time }) : WORDS.someLosing(time) };
+  });
   const findings = [
     ...grave,
-    ...when(caches.length, () => say.assumed(WORDS.startsEmpty(about(caches)), caches)),
-    ...when(lengthy, () => WORDS.lengthy({ count: lengthy, all: rows.length, kind, time: timeOf(LONGEST_SECONDS) })),
+    ...shownIn(
+      runLosing(caches),
+      when(caches.length, () => say.assumed(WORDS.startsEmpty(about(caches)), caches)),
+    ),
+    ...shownIn(
+      rows.find(isOnlySlow),
+      when(lengthy, () => WORDS.lengthy({ count: lengthy, all: rows.length, kind, time: timeOf(LONGEST_SECONDS) })),
+    ),
     ...drops,
     ...outvoted(false),
   ];
@@ -184,7 +198,7 @@ export function outagesOf({ survey, rows: all }: DrillReport, kind: FailureKind,
   ];
   const isCounted = survey.entrances.some(({ isUsed }) => isUsed);
   const isSure = doubts.length === 0 && isCounted;
-  const [lead = (standIns.length > 0 ? WORDS.noOwnDown : WORDS.noneDown)(kindsIn(rows)), ...others] = findings;
+  const [first, ...others] = findings;
   const isLocal = kind === 'drain' && causes.some(({ fate }) => fate === 'volume') && hasLocalVolumes(survey);
   const weakened = keysOf([...minoritiesIn(rows), ...everything, ...survey.unready]);
   const quorate = survey.workloads.filter(
@@ -192,7 +206,7 @@ export function outagesOf({ survey, rows: all }: DrillReport, kind: FailureKind,
   );
   const main = [
     ...admissionWithout(survey, keysOf(own), say),
-    ...others.map((finding) => `${finding}.`),
+    ...others.map(({ text }) => `${text}.`),
     ...when(/node|zone/.test(kind) && rows.length === planned && quorate.length, () =>
       WORDS.keepsMajority(about(quorate)),
     ),
@@ -212,19 +226,28 @@ export function outagesOf({ survey, rows: all }: DrillReport, kind: FailureKind,
     standings[key]?.callers.filter((one) => !keysOf(own).includes(one)) ?? [];
   const callers = [...new Set(keysOf(down).flatMap(callersOf))];
   const needed = keysOf(down).filter((key) => callersOf(key).length > 0);
+  const ofApp = survey.workloads.filter((workload) => isOwn({ workload }));
+  const untried = ofApp.filter((key) => skipped.includes(key) && !keysOf(own).includes(key));
   const gists = [
     ...when(blocked, () => (hanging.length + budgets.length > 0 ? TEXT.gist.hangs : TEXT.gist.unfinished)),
     ...when(stores.length, () => say.assumed(TEXT.gist.dataLost, stores)),
     ...when(outvoted(true).length, () => TEXT.gist.noQuorum),
     ...when(own.length, () =>
-      TEXT.gist.down({ count: own.length, all: survey.workloads.filter((workload) => isOwn({ workload })).length }),
+      untried.length === 0
+        ? TEXT.gist.down({ count: own.length, all: ofApp.length })
+        : TEXT.gist[untried.every((key) => absent.includes(key)) ? 'downOrAbsent' : 'downOrUnplayed']({
+            count: own.length,
+            all: ofApp.length,
+            others: untried.length,
+          }),
     ),
     ...when(own.length === 0 && (failing || drops.length), () => TEXT.gist.drops),
   ];
   return {
     gist: gists.slice(0, 2).join(' · ') || undefined,
     tone: grave.length > 0 ? 'bad' : findings.length > 0 ? 'warn' : isSure ? 'good' : 'unknown',
-    lead,
+    lead: first?.text ?? (standIns.length > 0 ? WORDS.noOwnDown : WORDS.noneDown)(kindsIn(rows)),
+    shownBy: (first?.row ?? rows[0])?.failure,
     // Where nothing grave was found, what could not be checked is part of the answer.
     essential: main.length + (grave.length > 0 ? 0 : doubts.length),
     rest: [

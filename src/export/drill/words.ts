@@ -1,6 +1,7 @@
 /** The small parts of a drill's sentences. Names stand between backticks. */
 import english from '../../languages/en/drill.json' with { type: 'json' };
 import { type Downtime, LONGEST_SECONDS } from '../../model/drill-rows.ts';
+import type { DrillFailure } from '../../model/drill-survey.ts';
 import { catalogue } from '../../words/catalogue.ts';
 import { allOf } from '../../words/lists.ts';
 import { groupsOf } from './groups.ts';
@@ -57,8 +58,12 @@ export interface Answer {
   readonly tone: 'bad' | 'warn' | 'unknown' | 'good';
   /** The answer in a few words, where `lead` is too long to take in at a glance. */
   readonly gist?: string;
+  /** The sentence that bears out `gist`, where `lead` is about other nodes. */
+  readonly basis?: string;
   /** Without a full stop. */
   readonly lead: string;
+  /** The failure whose run shows what `lead` says. */
+  readonly shownBy?: DrillFailure;
   readonly rest: readonly string[];
   /** So many of the first sentences of `rest` belong to the answer itself, and are never folded away. */
   readonly essential?: number;

@@ -2,9 +2,8 @@ import type { ReactNode } from 'react';
 import { networkOf, permissionsOf, type Section } from '../../../export/drill/exposure.ts';
 import type { Sentences } from '../../../export/drill/sentences.ts';
 import { type Topic, verdictOf } from '../../../export/drill/verdict.ts';
-import { type Answer, keysOf, MARKS, TEXT } from '../../../export/drill/words.ts';
+import { type Answer, MARKS, TEXT } from '../../../export/drill/words.ts';
 import type { DrillReport } from '../../../model/drill.ts';
-import type { DrillRow } from '../../../model/drill-rows.ts';
 import { useSession } from '../../session/context.ts';
 import { openPicture } from '../pictures/open.ts';
 import page from './Drill.module.css';
@@ -23,9 +22,10 @@ export const sectionOf = (topic: Topic): string =>
 const MOST_CHARACTERS = 190;
 
 function Words({ answer }: { readonly answer: Answer }): ReactNode {
-  const { tone, gist, lead, rest, essential = 0 } = answer;
-  const lines = gist ? [`${lead}.`, ...rest] : rest;
-  const isSecondEssential = essential > (gist ? 0 : 1);
+  const { tone, gist, basis, lead, rest, essential = 0 } = answer;
+  const main = [...new Set([...(gist ? [basis ?? `${lead}.`] : []), ...rest.slice(0, essential)])];
+  const lines = [...main, ...(basis ? [`${lead}.`] : []), ...rest.slice(essential)];
+  const isSecondEssential = main.length > 1;
   const shown =
     isSecondEssential && (tone === 'unknown' || lines.slice(0, 2).join(' ').length <= MOST_CHARACTERS) ? 2 : 1;
   const folded = lines.slice(shown);
@@ -68,11 +68,7 @@ export function Verdict({ report, say }: { readonly report: DrillReport; readonl
       <dl>
         {verdictOf(report, say).map(({ topic, ...answer }) => {
           const [{ tone }, picture] = [answer, pictures[topic]];
-          const worst = runBehind(
-            answer,
-            rows.filter(({ failure }) => failure.kind === topic),
-            say,
-          );
+          const worst = rows.find(({ failure }) => failure === answer.shownBy);
           return (
             <div key={topic} data-tone={tone}>
               <dt>
@@ -111,11 +107,3 @@ export function Verdict({ report, say }: { readonly report: DrillReport; readonl
     </div>
   );
 }
-
-/** The costliest run that concerns a workload which the answer names. */
-const runBehind = ({ lead }: Answer, rows: readonly DrillRow[], say: Sentences): DrillRow | undefined =>
-  rows.find(({ causes, down, dataLost }) =>
-    keysOf([...down, ...dataLost, ...causes.filter(({ why }) => why === 'budget' || why === 'stuck')]).some((key) =>
-      lead.includes(say.name(key)),
-    ),
-  ) ?? rows[0];
