@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { isOutdated } from './stuck.ts';
+import { isOutdated, whyUnschedulable } from './stuck.ts';
 
 it.each([
   ['FailedScheduling', 'the object has been modified', undefined, true],
@@ -8,4 +8,9 @@ it.each([
   ['FailedMount', 'not found', 'worker-1', false],
 ])('tells passing warnings from lasting ones (%s, %s, %s)', (reason, message, nodeName, expected) => {
   expect(isOutdated({ reason, message }, { spec: { nodeName } })).toBe(expected);
+});
+
+it('takes the reason why a pod has no node from its condition', () => {
+  const condition = { type: 'PodScheduled', status: 'False', reason: 'Unschedulable', message: 'No room' } as const;
+  expect(whyUnschedulable({ status: { conditions: [condition] } })).toBe('No room');
 });

@@ -68,6 +68,10 @@ function stuckIn(pod: Pod): readonly ContainerStatus[] {
 
 const COLOUR = /\p{Cc}\[[\d;]*m/gu;
 
+/** The scheduler's event keeps its first message when it is repeated, but the condition is up to date. */
+export const whyUnschedulable = (pod: Pick<Pod, 'status'>): string | undefined =>
+  pod.status?.conditions?.find(({ reason }) => reason === 'Unschedulable')?.message;
+
 function whyNotReady(cluster: SimulatedCluster, pod: Pod): string {
   const { name, namespace = '' } = pod.metadata;
   const [stuck] = stuckIn(pod);
@@ -79,7 +83,11 @@ function whyNotReady(cluster: SimulatedCluster, pod: Pod): string {
   const probed = warnings.findLast((message) => /^(Liveness|Startup) probe/.test(message));
   const hasCrashed = stuck?.restartCount || look === 'failed';
   const detail =
-    (hasCrashed && (probed ?? logged())) || stuck?.state?.waiting?.message || warnings.at(-1) || (stuck && logged());
+    whyUnschedulable(pod) ||
+    (hasCrashed && (probed ?? logged())) ||
+    stuck?.state?.waiting?.message ||
+    warnings.at(-1) ||
+    (stuck && logged());
   return detail ? `${text}: ${detail}` : text;
 }
 
