@@ -420,3 +420,8 @@ it('finds no outside host in an XML comment or in SQL', () => {
   const mounting = { volumes: [{ name: 'f', configMap: { name: 'f' } }], container: { volumeMounts: [{ name: 'f' }] } };
   expect(targetsOf(mounting, [files])).toEqual(['outside pay.acme.com:82']);
 });
+
+it('draws no call to a placeholder for the domain of the app', () =>
+  expect(targetsOf({ env: { API_URL: 'https://mydomain.dev', PAY_URL: 'https://pay.acme.com' } })).toEqual([
+    'outside pay.acme.com:443',
+  ]));

@@ -25,7 +25,7 @@ const NAMES_NO_CALL =
   /public|external|advertis|redirect|callback|cors|domain|audience|logo|docs|homepage|website|trusted|attribution|tiles|terms|privacy|imprint|(?:help|support|about)_url|_link=|(?:^|_)site_?(?:[a-z]+_)?(?:url|host)|(?:^|_)(?:root|app|web|ui|front|frontend|nextauth)_(?:base_)?(?:url|host)|^(?:base_url|url|host|host_?name|server_name)=/i;
 
 /** What charts have in the place of the app's own domain. */
-const PLACEHOLDER = /^(?:example\.(?:com|org)|[^.]+\.local)$/;
+const PLACEHOLDER = /^(?:example\.(?:com|org)|(?:my|your)-?domain\.\w+|[^.]+\.local)$/;
 
 const isBucket = (host: string): boolean => host.includes('://');
 
@@ -54,7 +54,7 @@ export const outsideHostsOf = remembered((store, workload): OutsideHost[] => {
     const isLink = source.in === 'file' && (isWeb || /\.(sql|md|html)$/.test(setting));
     const isCalled = (): boolean =>
       !saysOwnAddress({ host, source }) &&
-      (keepsData({ host, source }) || !/example|(?:my|your)-?(?:domain|company)/.test(host) || !isOwn(host)) &&
+      (keepsData({ host, source }) || !host.includes('example') || !isOwn(host)) &&
       (source.in !== 'command' || !isOnlyText(workload, host));
     if (source.in !== 'annotation' && (!isHost || isLink || !isCalled())) continue;
     const one = source.secret ? { host: setting, source: { ...source, text: setting } } : { host, port, source };
