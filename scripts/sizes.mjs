@@ -40,14 +40,16 @@ for (const [part, budget] of Object.entries(LATER_BUDGETS)) {
   rows.push({ name: file, bytes: gzipped(file), budget });
 }
 // Of a figure it is all that comes before Play: two scripts, and its element with the first frame. Here that is the
-// heaviest one of the gallery.
-const elements = readFileSync(join(dist, 'figures/index.html'), 'utf8').match(/<kube-orrery.*<\/kube-orrery>/g);
-const heaviest = Math.max(...elements.map((element) => gzipSync(element, { level: 9 }).length));
-rows.push({
-  name: 'figures/figure.js',
-  bytes: sum(['kube-orrery.js', 'figures/figure.js']) + heaviest,
-  budget: 15 * KB,
-});
+// heaviest one of the gallery, which a build with `--no-manual` lacks.
+if (!process.argv.includes('--no-manual')) {
+  const elements = readFileSync(join(dist, 'figures/index.html'), 'utf8').match(/<kube-orrery.*<\/kube-orrery>/g);
+  const heaviest = Math.max(...elements.map((element) => gzipSync(element, { level: 9 }).length));
+  rows.push({
+    name: 'figures/figure.js',
+    bytes: sum(['kube-orrery.js', 'figures/figure.js']) + heaviest,
+    budget: 15 * KB,
+  });
+}
 if (process.argv.includes('--json')) {
   console.log(JSON.stringify(rows));
   process.exit();

@@ -139,6 +139,8 @@ export const LONG: readonly string[] = [
   'src/worker/storyteller.test.ts',
   'src/worker/teaching/fair-homework.test.ts',
   'src/worker/teaching/review.test.ts',
+  // It needs the manual, which `npm test` does not build.
+  'e2e/manual.spec.ts',
   // Other browsers.
   'e2e/firefox.spec.ts',
   'e2e/webkit.spec.ts',

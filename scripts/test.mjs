@@ -1,6 +1,6 @@
 // `npm test`, and with the argument `long` `npm run test:long`: their checks, in the order of what fails fastest.
 // A failed stage does not hide what the later ones would say, except that what needs a build is not run without one.
-// `long --built` tests the build that `npm test` has just made.
+// `long --built` adds the manual to the build that `npm test` has just made, and tests that.
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 
@@ -12,15 +12,22 @@ const SHORT = [
   { name: 'size', needs: 'build' },
   { name: 'test:e2e', needs: 'build' },
 ];
-const BUILD = process.argv.includes('--built') ? [] : [{ name: 'build' }];
-const LONG = [{ name: 'test:unit' }, ...BUILD, { name: 'test:e2e', needs: 'build' }];
+const BUILD = process.argv.includes('--built') ? 'manual' : 'build';
+const LONG = [
+  { name: BUILD },
+  { name: 'size', needs: BUILD },
+  { name: 'test:unit' },
+  { name: 'test:e2e', needs: BUILD },
+];
+/** Recording the figures of the manual and its gallery takes longer than the rest of the build. */
+const flagsOf = (name) => (suite === 'short' && ['build', 'size'].includes(name) ? ['--', '--no-manual'] : []);
 
 const failed = [];
 
 /** A stage that runs beside `another` keeps its output until that has ended. */
 async function run(name, another) {
   const started = performance.now();
-  const child = spawn('npm', ['run', '--silent', name], {
+  const child = spawn('npm', ['run', '--silent', name, ...flagsOf(name)], {
     stdio: another ? 'pipe' : 'inherit',
     env: { ...process.env, SUITE: suite },
     shell: process.platform === 'win32',
