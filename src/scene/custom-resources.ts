@@ -7,6 +7,13 @@ import { isBuiltIn } from '../model/references.ts';
 export const EXTRA =
   /^((Service|Pod)Monitor|PrometheusRule|Middleware(TCP)?|Certificate|(Cluster)?Issuer|DestinationRule|AuthorizationPolicy|PeerAuthentication|(External|Sealed)Secret|(Cluster)?SecretStore|(Back|Front)endConfig|ManagedCertificate|VerticalPodAutoscaler)$/;
 
+const MONITORING =
+  /^((Service|Pod)Monitor|PrometheusRule|Probe|ScrapeConfig|AlertmanagerConfig|(Cluster)?PodMonitoring|PodLogs|VM(\w+Scrape|Rule|Probe)|Grafana(Dashboard|Datasource|Folder|AlertRuleGroup))$/;
+
+/** It only tells a monitoring system what to scrape, alert on or show. Grafana's sidecar finds dashboards by a label. */
+export const isMonitoring = ({ kind, metadata }: KubernetesObject): boolean =>
+  MONITORING.test(kind) || (kind === 'ConfigMap' && metadata.labels?.grafana_dashboard !== undefined);
+
 export const customResourcesIn = (state: ClusterState): KubernetesObject[] =>
   state.kinds().flatMap((kind) => {
     const keys = state.keysOfKind(kind);
