@@ -67,7 +67,8 @@ it('answers what it can while a workload never starts, and shows the run of the 
 
   const rows = report.rows.map((row, at) => ({ ...row, down: row.down.map((one) => ({ ...one, weight: 1 + at })) }));
   const { gist, lead, shownBy } = outagesOf({ ...report, rows }, 'rollout', report.say);
-  expect(gist).toBe('2 of 3 workloads can go down, and 1 more never started');
+  expect(gist).toMatch(/^Down for .*\d s$/);
+  expect(answerOf(report, 'rollout')).toContain('This leaves out `batch`');
   expect(shownBy).toBe(rows[1]?.failure);
   expect(lead.indexOf(report.say.name(`${shownBy?.target}`))).toBe(0);
 });

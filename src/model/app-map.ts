@@ -6,6 +6,7 @@ import { declaredRoleOf, guessedRoleOf, HIGHEST_WEB_PORT, type Role, roleOf } fr
 import { callId, inferCalls } from './calls.ts';
 import { doubtsOf } from './doubts.ts';
 import { type Guess, guessesIn, type Known } from './guessed-calls.ts';
+import { hostPortsOf } from './host-ports.ts';
 import { isSystemKey, keyIn, splitKey } from './keys.ts';
 import { WORKLOAD_KINDS } from './kinds.ts';
 import type { ObjectStore } from './object-store.ts';
@@ -198,6 +199,7 @@ function scorerOf({ behind, calls, workloads }: Known): (entrance: Entrance) => 
       Math.min(reached.size, MOST_REACHED) +
       (role === 'front' ? 20 : 0) +
       (isMain ? 10 : 0) +
+      (behind.get(service)?.some((one) => one.kind !== 'DaemonSet' && hostPortsOf(one)) ? 60 : 0) +
       (port === 80 ? 1 : 0) -
       ((port ?? 0) > HIGHEST_WEB_PORT ? 20 : 0) +
       // A load generator shows where users are expected.

@@ -20,6 +20,8 @@ export interface DrillEntrance {
   readonly service: string;
   readonly port?: number;
   readonly how: Entrance['how'];
+  /** The Service is not published, but its pods listen on the addresses of their nodes. */
+  readonly isOnNode?: true;
   readonly isUsed: boolean;
 }
 

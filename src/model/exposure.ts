@@ -29,6 +29,8 @@ export interface Exposure {
   readonly publishedWorkloads: readonly string[];
   /** Those behind a route. */
   readonly routedWorkloads: readonly string[];
+  /** The workloads that listen on the addresses of their nodes, by a hostPort or with hostNetwork, and their declared ports. */
+  readonly hostPorts: readonly { readonly workload: string; readonly ports: readonly number[] }[];
   /** The published Services from which a policy keeps the model's ingress controller, or all outside addresses. */
   readonly closedEntrances: readonly { readonly service: string; readonly policy: string }[];
   /** The workloads to whose incoming traffic no NetworkPolicy applies. */

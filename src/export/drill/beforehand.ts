@@ -4,8 +4,8 @@ import type { DrillReport } from '../../model/drill.ts';
 import { crowdedOut } from '../../model/drill-survey.ts';
 import { splitKey } from '../../model/keys.ts';
 import { blockersOf, largerSize, sizeOf } from './capacity.ts';
-import { blockedLeadOf } from './exposure.ts';
 import type { Finding } from './findings.ts';
+import { blockedLeadOf } from './network.ts';
 import type { Sentences } from './sentences.ts';
 import { code, listOf, TEXT } from './words.ts';
 

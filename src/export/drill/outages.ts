@@ -19,6 +19,7 @@ const WORDS = TEXT.verdict;
 interface Claim {
   readonly text: string;
   readonly row?: DrillRow;
+  readonly gist?: string;
 }
 
 const shownIn = (row: DrillRow | undefined, texts: readonly string[]): Claim[] => texts.map((text) => ({ text, row }));
@@ -57,7 +58,8 @@ function downtimesOf(down: readonly Downtime[], rows: readonly DrillRow[], kind:
     const [{ row, cause, waits, isBrief }, count] = [group[0], group.length];
     const about = { names: say.names(keysOf(group), MOST_NAMES), count, kind, time: lengthOf(group) };
     const what = (waits ? WORDS.stranded : isBrief ? WORDS.restarts : WORDS.goesDown)(about);
-    return { text: blamed(what, cause, kind, count), row };
+    const gist = waits ? TEXT.outcomes.stranded(kind) : TEXT.outcomes.down(about.time);
+    return { text: blamed(what, cause, kind, count), row, gist };
   });
 }
 
@@ -137,6 +139,7 @@ export function outagesOf({ survey, rows: all }: DrillReport, kind: FailureKind,
   );
   const hanging = hangingIn(rows);
   const starting = keysOf(causes.filter(({ why }) => why === 'slow-start'));
+  const downtimes = downtimesOf(down, rows, kind, say);
   const grave: Claim[] = [
     ...(kind === 'rollout' ? stuck : []),
     ...shownIn(
@@ -153,7 +156,7 @@ export function outagesOf({ survey, rows: all }: DrillReport, kind: FailureKind,
     ),
     ...(isCostliest ? losses : []),
     ...outvoted(true),
-    ...downtimesOf(down, rows, kind, say),
+    ...downtimes,
     ...(isCostliest ? [] : losses),
     ...(kind === 'rollout' ? [] : stuck),
   ];
@@ -226,21 +229,11 @@ export function outagesOf({ survey, rows: all }: DrillReport, kind: FailureKind,
     standings[key]?.callers.filter((one) => !keysOf(own).includes(one)) ?? [];
   const callers = [...new Set(keysOf(down).flatMap(callersOf))];
   const needed = keysOf(down).filter((key) => callersOf(key).length > 0);
-  const ofApp = survey.workloads.filter((workload) => isOwn({ workload }));
-  const untried = ofApp.filter((key) => skipped.includes(key) && !keysOf(own).includes(key));
   const gists = [
     ...when(blocked, () => (hanging.length + budgets.length > 0 ? TEXT.gist.hangs : TEXT.gist.unfinished)),
     ...when(stores.length, () => say.assumed(TEXT.gist.dataLost, stores)),
     ...when(outvoted(true).length, () => TEXT.gist.noQuorum),
-    ...when(own.length, () =>
-      untried.length === 0
-        ? TEXT.gist.down({ count: own.length, all: ofApp.length })
-        : TEXT.gist[untried.every((key) => absent.includes(key)) ? 'downOrAbsent' : 'downOrUnplayed']({
-            count: own.length,
-            all: ofApp.length,
-            others: untried.length,
-          }),
-    ),
+    ...downtimes.slice(0, 1).flatMap(({ gist }) => gist ?? []),
     ...when(own.length === 0 && (failing || drops.length), () => TEXT.gist.drops),
   ];
   return {
@@ -257,6 +250,7 @@ export function outagesOf({ survey, rows: all }: DrillReport, kind: FailureKind,
         WORDS.callers({ ...about(callers), targets: say.names(needed, MOST_NAMES) }),
       ),
       ...when(findings.length + standIns.length === 0, () => (isCounted ? WORDS.noneLost : WORDS.notCounted)),
+      ...(findings.length === 0 && kind !== 'rollout' ? say.skippedProxy : []),
     ],
   };
 }

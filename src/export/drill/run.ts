@@ -6,6 +6,7 @@ import { costliestFirst, type DrillRow, downtimeOf, isHarmful, lostIn } from '..
 import { type DrillFailure, FAILURE_KINDS, type FailureKind, type Survey } from '../../model/drill-survey.ts';
 import type { Replay } from '../replay.ts';
 import { gainOf } from './gain.ts';
+import { tellingFirst } from './order.ts';
 
 export interface DrillOrder extends DrillSettings {
   /** Without it, all. */
@@ -30,15 +31,14 @@ export async function* drill(replay: Replay, order: DrillOrder): AsyncGenerator<
   const whole = await call(replay, 'survey', settings);
   const survey: Survey = { ...whole, failures: whole.failures.filter(({ kind }) => kinds.includes(kind)) };
   const exposure = await call(replay, 'exposure', null);
-  const rows: DrillRow[] = [];
+  let rows: DrillRow[] = [];
   const remedies: Remedy[] = [];
   const known = (): DrillReport => ({ survey, exposure, rows: costliestFirst(rows), remedies: merged(remedies) });
-  // A rollout is over in seconds and a lost node takes minutes, so this order gives the first answers soonest.
-  const isSlow = ({ kind }: DrillFailure): number => Number(kind !== 'rollout');
-  for (const failure of survey.failures.toSorted((a, b) => isSlow(a) - isSlow(b))) {
+  const played = new Map<DrillFailure, DrillRow>();
+  for (const failure of tellingFirst(survey)) {
     yield { ...known(), next: { failure, isRetry: false, done: rows.length, all: survey.failures.length } };
-    rows.push(await call(replay, 'play', { survey, failure }));
-    rows.sort((a, b) => FAILURE_KINDS.indexOf(a.failure.kind) - FAILURE_KINDS.indexOf(b.failure.kind));
+    played.set(failure, await call(replay, 'play', { survey, failure }));
+    rows = survey.failures.flatMap((one) => played.get(one) ?? []);
   }
   const trials: Pick<Remedy, 'before' | 'changes'>[] = [];
   for (const before of skipsRemedies ? [] : groupsOf(rows)) {

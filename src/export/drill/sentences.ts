@@ -7,6 +7,7 @@ import { type Cause, type DrillRow, losesQuorum } from '../../model/drill-rows.t
 import {
   crowdedOut,
   type DrillCall,
+  type DrillEntrance,
   type DrillFailure,
   FAILURE_KINDS,
   type FailureKind,
@@ -57,6 +58,8 @@ function releasePrefixOf({ workloads }: Survey): string {
   const areDistinct = new Set(names.map((name) => withoutPrefix(name, prefix))).size === new Set(names).size;
   return others.length <= names.length / 5 && areDistinct ? prefix : '';
 }
+
+const wayOf = ({ how, isOnNode }: DrillEntrance): string => (isOnNode ? 'hostPort' : how);
 
 export class Sentences {
   readonly #report: DrillReport;
@@ -123,11 +126,22 @@ export class Sentences {
   }
 
   get method(): string {
-    const { obstacle, perSecond, entrances } = this.#survey;
+    const { obstacle } = this.#survey;
+    return obstacle ? TEXT.obstacle[obstacle] : `${TEXT.method} ${this.traffic}`;
+  }
+
+  /** Where the requests of users go. */
+  get traffic(): string {
+    const { perSecond: rate, entrances } = this.#survey;
     const used = entrances.flatMap(({ service, isUsed }) => (isUsed ? service : []));
-    if (obstacle) return TEXT.obstacle[obstacle];
-    const traffic = used.length > 0 ? TEXT.traffic({ rate: perSecond, entrances: this.names(used) }) : TEXT.noTraffic;
-    return `${TEXT.method} ${traffic}`;
+    if (used.length === 0) return TEXT.noTraffic;
+    return [TEXT.traffic({ rate, entrances: this.names(used) }), ...this.skippedProxy].join(' ');
+  }
+
+  /** The model's proxy is an assumed single pod, whose outages would be blamed on the app, so requests do without it. */
+  get skippedProxy(): string[] {
+    const isRouted = this.#survey.entrances.some(({ how, isUsed }) => isUsed && how === 'route');
+    return when(isRouted, () => TEXT.skipsProxy);
   }
 
   /** What is wrong before any failure. */
@@ -315,8 +329,10 @@ export class Sentences {
     return [
       ...groupsOf(
         entrances.filter(({ isUsed }) => isUsed),
-        ({ how }) => how,
-      ).map((group) => words.entrance({ names: this.names(group.map(({ service }) => service)), how: group[0].how })),
+        wayOf,
+      ).map((group) =>
+        words.entrance({ names: this.names(group.map(({ service }) => service)), how: wayOf(group[0]) }),
+      ),
       ...when(sideTools.length, () =>
         words.sideTools({ names: this.names(sideTools, Infinity), count: sideTools.length }),
       ),

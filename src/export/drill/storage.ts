@@ -112,7 +112,7 @@ export function dataOf({ survey, rows }: DrillReport, say: Sentences): Answer {
       ...risks.slice(1).map((risk) => `${risk}.`),
       ...when(volatile.length, () => words.unlessCache(about(volatile).names)),
       ...when(precious.length > 0 && losing.length, () => words.lostIn(kindsIn(losing))),
-      ...when(precious.length > 0 && losing.length === 0, () => words.notYet),
+      ...when(precious.length > 0 && losing.length === 0 && rows.length === survey.failures.length, () => words.notYet),
       ...when(risks.length > 0 && kept.length, () => words.kept(about(kept))),
       ...ofNodes,
       ...limits,

@@ -1,8 +1,9 @@
 /** The answers with which a report begins. What was not played or not recognised is never called fine. */
 import type { DrillReport } from '../../model/drill.ts';
 import { capacityOf } from './capacity.ts';
-import { networkOf, permissionsOf } from './exposure.ts';
+import { networkOf } from './network.ts';
 import { outagesOf } from './outages.ts';
+import { permissionsOf } from './permissions.ts';
 import type { Sentences } from './sentences.ts';
 import { dataOf } from './storage.ts';
 import { type Answer, listOf, TEXT } from './words.ts';

@@ -8,6 +8,7 @@ import { appMapOf } from '../../model/app-map.ts';
 import { blockOfLookups, blockTo } from '../../model/blocked-calls.ts';
 import { brokenCalls } from '../../model/broken-calls.ts';
 import type { Account, Exposure, WideAccount, WideGrant } from '../../model/exposure.ts';
+import { hostPortsOf } from '../../model/host-ports.ts';
 import { keyIn, splitKey } from '../../model/keys.ts';
 import { idlePoliciesIn, passes, policiesOf, rulesOf, rulingOn } from '../../model/network-policies.ts';
 import { otherPoliciesIn } from '../../model/other-policies.ts';
@@ -83,6 +84,10 @@ export function exposureOf(cluster: SimulatedCluster): Exposure {
     published: [...routed, ...byType],
     publishedWorkloads: workloadsAt(byType),
     routedWorkloads: workloadsAt(routed),
+    hostPorts: app.flatMap((one) => {
+      const ports = hostPortsOf(one);
+      return ports ? { workload: keyIn(one), ports } : [];
+    }),
     unprotected: pods.flatMap(({ workload, pod }) => (isSelected(pod) ? [] : workload)),
     admitting: pods.flatMap(({ workload, pod }) => {
       const ports = isSelected(pod) ? portsOpenToAll(cluster, pod) : [];

@@ -4,7 +4,7 @@ import type { SimulatedCluster } from '../../engine/cluster.ts';
 import { annotating } from '../../model/annotating.ts';
 import type { Node, Pod, Service } from '../../model/api/generated/types.ts';
 import { controllerOf, type KubernetesObject } from '../../model/api/object.ts';
-import { appMapOf, ENTRANCE } from '../../model/app-map.ts';
+import { appMapOf, ENTRANCE, isPublished } from '../../model/app-map.ts';
 import { declaredRoleOf, ROLE, roleOf, unknownRoleOf } from '../../model/app-roles.ts';
 import { isAssumed } from '../../model/assumed.ts';
 import { ADDED_CALLS, callId, callsByHost, listedIn } from '../../model/calls.ts';
@@ -14,6 +14,7 @@ import { type DrillSettings, USUAL_RATE } from '../../model/drill.ts';
 import { actOf } from '../../model/drill-changes.ts';
 import type { DrillCall, DrillEntrance, DrillFailure, Standing, Survey } from '../../model/drill-survey.ts';
 import { causeOfFailure } from '../../model/failure-cause.ts';
+import { hostPortsOf } from '../../model/host-ports.ts';
 import { keyIn, splitKey } from '../../model/keys.ts';
 import { workloadsBehind } from '../../model/service-workloads.ts';
 import { startOrderOf } from '../../model/side-calls.ts';
@@ -194,7 +195,10 @@ function trafficOf(cluster: SimulatedCluster, settings: DrillSettings): Traffic 
     perSecond:
       settings.perSecond ?? rateFor(calls.filter(({ exists, service }) => exists && !hubs.includes(service)).length),
     entrances: [
-      ...distinct.map(({ service, port, how }) => ({ service, port, how, isUsed: chosen.includes(service) })),
+      ...distinct.map(({ service, port, how }): DrillEntrance => {
+        const isOnNode = !isPublished({ how }) && services.get(service)?.some(hostPortsOf);
+        return { service, port, how, ...(isOnNode && { isOnNode }), isUsed: chosen.includes(service) };
+      }),
       ...others.map((service) => ({ service, how: 'chosen', isUsed: chosen.includes(service) }) as const),
     ],
     calls: calls.map(({ from, service: to, exists, source }): DrillCall => {

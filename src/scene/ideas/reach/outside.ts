@@ -1,5 +1,6 @@
 /** The table's rows for callers that are not part of the app. */
 import type { Pod, Service } from '../../../model/api/generated/types.ts';
+import { hostPortsOf } from '../../../model/host-ports.ts';
 import { storeOf } from '../../../model/object-store.ts';
 import { outsidersOf } from '../../../model/outsiders.ts';
 import { INTERNET, type Outsider } from '../../../model/pictures/reach.ts';
@@ -29,10 +30,10 @@ export function outsidersFor(sheet: Sheet, parties: readonly Party[]): Outsider[
 }
 
 /** Whatever the policies allow, the internet has no direct way to a pod that nothing publishes. */
-export function fromInternet({ state }: Sheet, pair: Pair, { metadata, spec }: Pod, name: string): Pair {
+export function fromInternet({ state }: Sheet, pair: Pair, pod: Pod, name: string): Pair {
+  const { metadata } = pod;
   const isPublished =
-    spec.hostNetwork ||
-    spec.containers.some(({ ports }) => ports?.some(({ hostPort }) => hostPort)) ||
+    hostPortsOf(pod) ||
     (storeOf(state).list('Service', metadata.namespace) as Service[]).some(
       (one) =>
         (/NodePort|LoadBalancer/.test(one.spec.type ?? '') || one.spec.externalIPs?.length) &&

@@ -1,11 +1,10 @@
 import { type ReactNode, useEffect, useRef } from 'react';
 import { useStore } from 'zustand';
-import { networkOf, permissionsOf } from '../../../export/drill/exposure.ts';
 import { findingsOf, headlineOf } from '../../../export/drill/findings.ts';
 import { asMarkdown } from '../../../export/drill/formats.ts';
 import { type DrillProgress, distinct } from '../../../export/drill/run.ts';
 import { Sentences } from '../../../export/drill/sentences.ts';
-import type { Topic } from '../../../export/drill/verdict.ts';
+import { countOf, resultsOf } from '../../../export/drill/tally.ts';
 import { TEXT } from '../../../export/drill/words.ts';
 import { crowdedOut } from '../../../model/drill-survey.ts';
 import { allOf } from '../../../words/lists.ts';
@@ -19,13 +18,14 @@ import styles from './Drill.module.css';
 import { Fates } from './Fates.tsx';
 import { Findings } from './Findings.tsx';
 import { Nodes } from './Nodes.tsx';
+import { Progress } from './Progress.tsx';
 import { Prose } from './Prose.tsx';
 import { Roles, RolesToKeep } from './Roles.tsx';
 import { Rows } from './Rows.tsx';
 import { Settings } from './Settings.tsx';
 import { cancelDrill, type DrillState, drillStore, openDrill, restore, runDrill } from './store.ts';
 import { PAGE } from './text.ts';
-import { sectionOf, Verdict } from './Verdict.tsx';
+import { SECTIONS, sectionOf, Verdict } from './Verdict.tsx';
 
 export default function DrillPage(): ReactNode {
   const session = useSession();
@@ -55,7 +55,11 @@ export default function DrillPage(): ReactNode {
           <h3 ref={top} tabIndex={-1} className={styles.headline} aria-live="polite">
             <Prose>{titleOf(state)}</Prose>
           </h3>
-          {status === 'running' && <Button onClick={() => cancelDrill(session)}>{PAGE.cancel}</Button>}
+          {status === 'running' && (
+            <Button onClick={() => cancelDrill(session)}>
+              {progress?.next?.isRetry ? PAGE.skipFixes : PAGE.cancel}
+            </Button>
+          )}
           {(status === 'cancelled' || status === 'failed') && (
             <Button onClick={() => void runDrill(session, order)}>{PAGE.again}</Button>
           )}
@@ -75,15 +79,18 @@ function titleOf({ status, progress }: DrillState): string {
   if (status === 'failed') return PAGE.failed;
   if (progress === undefined) return status === 'running' ? PAGE.checking : PAGE.cancelledEarly;
   const [done, all] = [progress.rows.length, progress.survey.failures.length];
-  if (done === all || crowdedOut(progress.survey).length > 0)
-    return headlineOf(progress, new Sentences(progress, 'short'));
+  const count = countOf(resultsOf(progress), 'harmful');
+  const isCrowded = crowdedOut(progress.survey).length > 0;
+  if (done === all && count > 0 && !isCrowded) return PAGE.headline({ count, all });
+  if (done === all || isCrowded) return headlineOf(progress, new Sentences(progress, 'short'));
   return status === 'running' ? PAGE.playing({ done: done + 1, all }) : PAGE.cancelled({ done, all });
 }
 
 function Report({ state, progress }: { readonly state: DrillState; readonly progress: DrillProgress }): ReactNode {
   const session = useSession();
   const { status, order, base } = state;
-  const { survey, rows, next } = progress;
+  const { survey, rows } = progress;
+  const isFinal = rows.length === survey.failures.length;
   const say = new Sentences(progress, 'short');
   const assumptions = useRef<HTMLElement>(null);
   const findings = findingsOf(progress, say);
@@ -103,6 +110,15 @@ function Report({ state, progress }: { readonly state: DrillState; readonly prog
   );
   return (
     <>
+      {status === 'running' && <Progress {...{ progress, say }} />}
+      {!survey.obstacle && (
+        <p className={styles.traffic}>
+          <Prose>{say.traffic}</Prose>{' '}
+          <button type="button" className={styles.link} onClick={() => assumptions.current?.focus()}>
+            {PAGE.seeAssumptions}
+          </button>
+        </p>
+      )}
       <Nodes {...{ survey, order, options }} naming={say.naming} onRun={(changed) => void runDrill(session, changed)} />
       {order.changes && (
         <p className={styles.notice}>
@@ -117,24 +133,12 @@ function Report({ state, progress }: { readonly state: DrillState; readonly prog
         </p>
       )}
       <RolesToKeep {...{ say, order }} />
-      {status === 'running' && next && (
-        <p className={styles.progress}>
-          <progress aria-label={PAGE.title} max={next.all} value={next.done} />
-          <span>
-            <Prose>
-              {next.isRetry
-                ? PAGE.retrying({ run: next.done + 1, all: next.all, failure: say.failure(next.failure) })
-                : say.failure(next.failure)}
-            </Prose>
-          </span>
-        </p>
-      )}
       {warnings.length > 0 && <div className={styles.warning}>{list(warnings)}</div>}
       <Verdict report={progress} say={say} />
-      <Findings {...{ findings, survey, say }} isFinal={rows.length === survey.failures.length} />
-      {status === 'done' && (
+      <Findings {...{ findings, survey, say, isFinal }} />
+      {isFinal && (
         <div className={styles.actions}>
-          {patches.length > 0 && (
+          {patches.length > 0 && status !== 'running' && (
             <Button look="primary" onClick={() => void runDrill(session, { ...order, changes })}>
               {PAGE.tryAll}
             </Button>
@@ -143,16 +147,11 @@ function Report({ state, progress }: { readonly state: DrillState; readonly prog
           <code>npx kube-orrery drill PATH</code>
         </div>
       )}
-      <Fates report={progress} say={say} />
+      {(isFinal || status !== 'running') && <Fates report={progress} say={say} />}
       <Roles {...{ survey, say, order }} onRun={(changed) => void runDrill(session, changed)} />
       <section>
         <h3>{TEXT.rows}</h3>
-        <p className={styles.lead}>
-          <Prose>{say.method}</Prose>{' '}
-          <button type="button" className={styles.link} onClick={() => assumptions.current?.focus()}>
-            {PAGE.seeAssumptions}
-          </button>
-        </p>
+        <p className={styles.lead}>{survey.obstacle ? say.method : TEXT.method}</p>
         {say.blindSpot && (
           <p className={styles.warning}>
             <Prose>{say.blindSpot}</Prose>{' '}
@@ -172,10 +171,10 @@ function Report({ state, progress }: { readonly state: DrillState; readonly prog
           </>
         )}
       </section>
-      {Object.entries({ network: networkOf, permissions: permissionsOf }).map(([topic, sayOf]) => {
+      {Object.entries(SECTIONS).map(([topic, sayOf]) => {
         const { title, items, view } = sayOf(progress, say);
         return (
-          <section key={topic} id={sectionOf(topic as Topic)} tabIndex={-1}>
+          <section key={topic} id={sectionOf(topic)} tabIndex={-1}>
             <h3>{title}</h3>
             {list(items)}
             <button type="button" className={styles.link} onClick={() => openPicture(session, view)}>

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { DrillReport } from '../../../model/drill.ts';
+import type { Survey } from '../../../model/drill-survey.ts';
 import { sharesOf } from './Shares.tsx';
 
 const amount = (cpus: number, gibs: number) => ({ cpuMillis: cpus * 1000, memoryBytes: gibs * 2 ** 30 });
@@ -17,6 +17,6 @@ it.each([
   ['bad', undefined, { requested: amount(12, 0), operated: amount(0, 0) }, 'cpuMillisHere,12,11.7'],
   ['unknown', 'Its usage decides', { requested: amount(0, 0), operated: amount(0, 0) }, 'requests,0,2'],
 ] as const)('measures the requests against the nodes that a %s answer is about', (tone, gist, changed, bars) => {
-  const report = { survey: { fit: { ...FIT, ...changed }, workloads: ['web', 'db'] } } as unknown as DrillReport;
-  expect(sharesOf({ topic: 'fit', tone, gist, report }).join(' ')).toBe(bars);
+  const survey = { fit: { ...FIT, ...changed }, workloads: ['web', 'db'] } as unknown as Survey;
+  expect(sharesOf({ tone, gist, survey }).join(' ')).toBe(bars);
 });

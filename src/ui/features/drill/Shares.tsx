@@ -1,8 +1,6 @@
 import type { ReactNode } from 'react';
-import type { Topic } from '../../../export/drill/verdict.ts';
 import type { Answer } from '../../../export/drill/words.ts';
-import type { DrillReport } from '../../../model/drill.ts';
-import { risksOf } from '../../../model/risks.ts';
+import type { Survey } from '../../../model/drill-survey.ts';
 import { PAGE } from './text.ts';
 import styles from './Verdict.module.css';
 
@@ -11,46 +9,26 @@ const UNITS = { cpuMillis: 1000, memoryBytes: 2 ** 30 };
 type Share = readonly [of: keyof typeof PAGE.shares, part: number, all: number];
 
 interface SharesProps {
-  readonly topic: Topic;
   readonly tone: Answer['tone'];
   readonly gist?: string;
-  readonly report: DrillReport;
+  readonly survey: Survey;
 }
 
-export function sharesOf({ topic, tone, gist, report: { survey, exposure } }: SharesProps): Share[] {
-  const { fit, workloads, storage } = survey;
-  switch (topic) {
-    case 'fit':
-      if ([fit.requested, fit.operated].every((one) => one.cpuMillis + one.memoryBytes === 0))
-        return [['requests', 0, workloads.length]];
-      return (['cpuMillis', 'memoryBytes'] as const).flatMap((of): Share[] => {
-        const wanted = fit.requested[of] + fit.operated[of];
-        const shown = (amount: number): number => +(amount / UNITS[of]).toPrecision(3);
-        if (wanted === 0) return [];
-        // The answer is then about the drilled nodes, so the bars must be too.
-        if (gist === undefined || (tone === 'good' && fit.onSmallNodes === 'no'))
-          return [[`${of}Here`, shown(wanted), shown(fit.available[of])]];
-        return [[of, shown(wanted), shown(wanted + fit.small.left[of])]];
-      });
-    case 'data': {
-      const stores = storage.filter(
-        ({ workload, place, path }) =>
-          !survey.standings[workload]?.isStandIn && place !== 'cache' && (place !== 'scratch' || path),
-      );
-      return [['data', stores.filter(({ place }) => place !== 'volume').length, stores.length]];
-    }
-    case 'network':
-      return [['network', exposure.unprotected.length + exposure.admitting.length, workloads.length]];
-    case 'permissions': {
-      const risky = exposure.serviceAccounts.filter((one) => risksOf(one).length > 0);
-      return [['permissions', risky.length, exposure.serviceAccounts.length]];
-    }
-    default:
-      return [];
-  }
+export function sharesOf({ tone, gist, survey: { fit, workloads } }: SharesProps): Share[] {
+  if ([fit.requested, fit.operated].every((one) => one.cpuMillis + one.memoryBytes === 0))
+    return [['requests', 0, workloads.length]];
+  return (['cpuMillis', 'memoryBytes'] as const).flatMap((of): Share[] => {
+    const wanted = fit.requested[of] + fit.operated[of];
+    const shown = (amount: number): number => +(amount / UNITS[of]).toPrecision(3);
+    if (wanted === 0) return [];
+    // The answer is then about the drilled nodes, so the bars must be too.
+    if (gist === undefined || (tone === 'good' && fit.onSmallNodes === 'no'))
+      return [[`${of}Here`, shown(wanted), shown(fit.available[of])]];
+    return [[of, shown(wanted), shown(wanted + fit.small.left[of])]];
+  });
 }
 
-/** How much of the app an answer concerns, or how much of the nodes it requests. */
+/** How much of the nodes the app requests. */
 export function Shares(props: SharesProps): ReactNode {
   return sharesOf(props)
     .filter(([, , all]) => all > 0)

@@ -1,13 +1,19 @@
 import type { ReactNode } from 'react';
-import { networkOf, permissionsOf, type Section } from '../../../export/drill/exposure.ts';
+import { lineOf } from '../../../export/drill/lines.ts';
+import { networkOf } from '../../../export/drill/network.ts';
+import { permissionsOf } from '../../../export/drill/permissions.ts';
 import type { Sentences } from '../../../export/drill/sentences.ts';
+import { resultsOf } from '../../../export/drill/tally.ts';
 import { type Topic, verdictOf } from '../../../export/drill/verdict.ts';
 import { type Answer, MARKS, TEXT } from '../../../export/drill/words.ts';
 import type { DrillReport } from '../../../model/drill.ts';
+import { isQuiet } from '../../../model/drill-rows.ts';
+import { FAILURE_KINDS, type FailureKind } from '../../../model/drill-survey.ts';
 import { useSession } from '../../session/context.ts';
 import { openPicture } from '../pictures/open.ts';
 import page from './Drill.module.css';
 import { Prose } from './Prose.tsx';
+import { Results } from './Results.tsx';
 import { Shares } from './Shares.tsx';
 import { Axis, Strip, StripKey } from './Strip.tsx';
 import { PAGE } from './text.ts';
@@ -15,8 +21,10 @@ import styles from './Verdict.module.css';
 import { Watch } from './Watch.tsx';
 
 /** The id of the part of the page that says more. */
-export const sectionOf = (topic: Topic): string =>
+export const sectionOf = (topic: string): string =>
   `drill-${/network|permissions/.test(topic) ? topic : topic === 'fit' ? 'settings' : 'workloads'}`;
+
+export const SECTIONS = { network: networkOf, permissions: permissionsOf };
 
 /** A second sentence is shown if both fit in about two lines, or if it says what was not checked. */
 const MOST_CHARACTERS = 190;
@@ -54,56 +62,101 @@ function Words({ answer }: { readonly answer: Answer }): ReactNode {
   );
 }
 
-/** One row for each question: a small chart, the answer in a few words, and its main reason. */
-export function Verdict({ report, say }: { readonly report: DrillReport; readonly say: Sentences }): ReactNode {
-  const session = useSession();
-  const { survey, rows } = report;
-  const pictures: Partial<Record<Topic, Section>> = {
-    network: networkOf(report, say),
-    permissions: permissionsOf(report, say),
-  };
+interface VerdictProps {
+  readonly report: DrillReport;
+  readonly say: Sentences;
+}
+
+type Question = Answer & { readonly topic: Topic | 'api-server' };
+
+const isFailure = (topic: string): topic is FailureKind => FAILURE_KINDS.includes(topic as FailureKind);
+
+/** The reports leave this to their details. Here, the rows have to add up to the headline. */
+function apiServerOf({ report: { survey, rows }, say }: VerdictProps): Question[] {
+  const topic = 'api-server';
+  const row = rows.find(({ failure }) => failure.kind === topic);
+  if (!survey.failures.some(({ kind }) => kind === topic)) return [];
+  if (row === undefined) return [{ topic, tone: 'unknown', lead: TEXT.verdict.notYet, rest: [] }];
+  const { cost, reason, details } = lineOf(row, say);
+  const tone = !isQuiet(row) ? 'bad' : reason || cost !== TEXT.cost.none ? 'unknown' : 'good';
+  const gist = isQuiet(row) ? PAGE.noHarm : undefined;
+  return [{ topic, tone, gist, lead: cost, rest: [reason, ...details].filter(Boolean), shownBy: row.failure }];
+}
+
+/** The failures, which the headline counts, and then the answers that need no failure. */
+export function Verdict(props: VerdictProps): ReactNode {
+  const answers: Question[] = verdictOf(props.report, props.say);
+  const ofFailures = [...answers.filter(({ topic }) => isFailure(topic)), ...apiServerOf(props)];
+  const others = answers.filter(({ topic }) => !isFailure(topic));
+  const listOf = (some: readonly Question[]): ReactNode => (
+    <dl>
+      {some.map((answer) => (
+        <Row key={answer.topic} answer={answer} {...props} />
+      ))}
+    </dl>
+  );
   return (
     <div className={styles.verdict}>
-      <StripKey />
-      <dl>
-        {verdictOf(report, say).map(({ topic, ...answer }) => {
-          const [{ tone }, picture] = [answer, pictures[topic]];
-          const worst = rows.find(({ failure }) => failure === answer.shownBy);
-          return (
-            <div key={topic} data-tone={tone}>
-              <dt>
-                <span className={styles.mark} role="img" aria-label={PAGE.tones[tone]} title={PAGE.tones[tone]}>
-                  {MARKS[tone]}
-                </span>
-                <button type="button" onClick={() => document.getElementById(sectionOf(topic))?.focus()}>
-                  {TEXT.verdict.topics[topic]}
-                </button>
-              </dt>
-              <dd className={styles.chart}>
-                {worst && <Strip row={worst} survey={survey} />}
-                {worst && <Axis />}
-                <Shares {...{ topic, tone, report }} gist={answer.gist} />
-              </dd>
-              <dd>
-                <Words answer={answer} />
-              </dd>
-              <dd className={styles.action}>
-                {worst && <Watch row={worst} say={say} label={PAGE.watch} />}
-                {picture && (
-                  <button
-                    type="button"
-                    className={page.link}
-                    title={picture.title}
-                    onClick={() => openPicture(session, picture.view)}
-                  >
-                    {PAGE.picture}
-                  </button>
-                )}
-              </dd>
-            </div>
-          );
-        })}
-      </dl>
+      {props.report.survey.failures.length > 0 && (
+        <>
+          <div className={styles.scale}>
+            <Axis />
+            <StripKey />
+          </div>
+          {listOf(ofFailures)}
+          <h3>{PAGE.checks}</h3>
+        </>
+      )}
+      {listOf(others)}
+    </div>
+  );
+}
+
+/** A small chart, the answer in a few words, and its main reason. An answer with unplayed failures has no colour yet. */
+function Row({ answer, report, say }: VerdictProps & { readonly answer: Question }): ReactNode {
+  const session = useSession();
+  const [{ survey, rows }, { topic, gist, lead, shownBy }] = [report, answer];
+  const results = isFailure(topic) ? resultsOf(report, topic) : [];
+  const tone = results.includes('unplayed') ? 'pending' : answer.tone;
+  const worst = rows.find(({ failure }) => failure === shownBy);
+  const picture = topic === 'network' || topic === 'permissions' ? SECTIONS[topic](report, say) : undefined;
+  const partial = worst && { ...answer, gist: PAGE.partial(gist ?? PAGE.noHarm), lead, essential: 0 };
+  return (
+    <div data-tone={tone}>
+      <dt>
+        <span className={styles.mark} role="img" aria-label={PAGE.tones[tone]} title={PAGE.tones[tone]}>
+          {tone === 'pending' ? '…' : MARKS[tone]}
+        </span>
+        <button type="button" onClick={() => document.getElementById(sectionOf(topic))?.focus()}>
+          {topic === 'api-server' ? PAGE.apiServer : TEXT.verdict.topics[topic]}
+        </button>
+        <Results results={results} />
+      </dt>
+      <dd className={styles.chart}>
+        {worst && <Strip row={worst} survey={survey} />}
+        {worst && (
+          <span className={styles.axis}>
+            <Axis />
+          </span>
+        )}
+        {topic === 'fit' && <Shares tone={answer.tone} {...{ gist, survey }} />}
+      </dd>
+      <dd>
+        <Words answer={(tone === 'pending' && partial) || answer} />
+      </dd>
+      <dd className={styles.action}>
+        {worst && <Watch row={worst} say={say} label={PAGE.watch} />}
+        {picture && (
+          <button
+            type="button"
+            className={page.link}
+            title={picture.title}
+            onClick={() => openPicture(session, picture.view)}
+          >
+            {PAGE.picture}
+          </button>
+        )}
+      </dd>
     </div>
   );
 }

@@ -1,0 +1,175 @@
+/** What a report says about service accounts and privileged pods. */
+
+import type { DrillReport } from '../../model/drill.ts';
+import type { Account } from '../../model/exposure.ts';
+import { splitKey } from '../../model/keys.ts';
+import type { Rights } from '../../model/pictures/access.ts';
+import { halfOf, type Risk, risksOf, rolesGranting } from '../../model/risks.ts';
+import { allOf } from '../../words/lists.ts';
+import { groupsOf } from './groups.ts';
+import { homeOf, nameIn, type Section } from './section.ts';
+import { type Answer, code, listOf, type Namer, TEXT, when } from './words.ts';
+
+const MOST_BRIEFS = 3;
+const MOST_RESOURCES = 12;
+
+function powerOf(rights: Rights, held: Risk): string {
+  const half = halfOf(rights, held);
+  const phrase = half ? TEXT.permissions.half[half] : TEXT.permissions.power[held.power];
+  return held.isByName ? TEXT.permissions.byName(phrase) : phrase;
+}
+
+const whereOf = (namespace: string | undefined): string =>
+  namespace === undefined ? TEXT.permissions.inCluster : TEXT.permissions.inNamespace(code(namespace));
+
+/** One sentence for each place in which the rules hold, with the resources that have the same verbs together. */
+function rulesOf({ rules }: Rights): string[] {
+  const words = TEXT.permissions;
+  const each = rules.flatMap(({ resources, ...rule }) => resources.map((resource) => ({ ...rule, resource })));
+  const resourceOf = ({ resource, names }: (typeof each)[number]): string => {
+    const [name = '', group = 'core'] = resource.startsWith('/') ? [resource] : resource.split(/\.(.*)/);
+    if (name === '*') return group === '*' ? words.everyResource : words.everyOf(code(group));
+    return names ? words.named({ resource: code(name), names: listOf(names.map(code), 3) }) : code(name);
+  };
+  const verbsOf = (same: typeof each): string => {
+    const verbs = [...new Set(same.flatMap(({ verbs }) => verbs))].sort();
+    if (verbs.includes('*')) return '*';
+    // To get these is to connect, and not to read.
+    const reads = /\/(exec|attach|proxy|portforward)/.test(same[0]?.resource ?? '') ? /^$/ : /^(get|list|watch)$/;
+    const others = verbs.filter((verb) => !reads.test(verb));
+    return [...(others.length < verbs.length ? [words.read] : []), ...others].join('/');
+  };
+  return groupsOf(each, ({ namespace }) => `${namespace}`).map((here) => {
+    const merged = groupsOf(here, resourceOf).map((same) => ({ name: resourceOf(same[0]), verbs: verbsOf(same) }));
+    const clauses = groupsOf(merged, ({ verbs }) => verbs).map((group) => {
+      const names = listOf(
+        group.map(({ name }) => name),
+        MOST_RESOURCES,
+      );
+      return group[0].verbs === '*'
+        ? words.anything(names)
+        : words.may({ verbs: allOf(group[0].verbs.split('/')), names });
+    });
+    return words.rules({ where: whereOf(here[0].namespace), clauses: clauses.join('; ') });
+  });
+}
+
+const namesOfRoles = (roles: readonly string[]): string =>
+  listOf(roles.map((role) => `${splitKey(role).kind} ${nameIn(role)}`));
+
+const rolesOf = (roles: readonly string[]): string => TEXT.permissions.roles(namesOfRoles([...new Set(roles)]));
+
+export function permissionsOf(report: DrillReport, say: Namer): Section {
+  const { serviceAccounts: accounts, privileged, privileges, rolesOfEveryone } = report.exposure;
+  const [words, home] = [TEXT.permissions, homeOf(report)];
+  const nameOf = ({ account }: Account): string => {
+    const { namespace, name } = splitKey(account);
+    return code(namespace === home ? name : `${namespace}/${name}`);
+  };
+  const risky = accounts.filter((one) => risksOf(one).length > 0);
+  const [bound, bare] = [true, false].map((has) => accounts.filter(({ rules }) => rules.length > 0 === has)) as [
+    Account[],
+    Account[],
+  ];
+  const risks = groupsOf(
+    risky.flatMap((account) => risksOf(account).map((risk) => ({ account, risk }))),
+    ({ account, risk }) => `${powerOf(account, risk)} ${risk.namespace}`,
+  ).map(([{ account, risk }, ...more]) =>
+    words.risk({
+      names: listOf([account, ...more.map((one) => one.account)].map(nameOf)),
+      count: more.length + 1,
+      ...{ power: powerOf(account, risk), where: whereOf(risk.namespace), gain: words.gain[risk.power] },
+    }),
+  );
+  const onNode = when(privileged.length, () =>
+    words.privileged({
+      names: say.names(privileged),
+      count: privileged.length,
+      settings: listOf([...new Set(Object.values(privileges).flat())].map(code)),
+    }),
+  );
+  const ofEveryone = when(rolesOfEveryone.length, () =>
+    words.ofEveryone({ roles: namesOfRoles(rolesOfEveryone), count: rolesOfEveryone.length }),
+  );
+  const items = [
+    ...risks,
+    ...ofEveryone,
+    ...onNode,
+    ...bound.map((one) =>
+      [
+        one.workloads.length > 0
+          ? words.account({ name: nameOf(one), workloads: say.names(one.workloads) })
+          : words.unused(nameOf(one)),
+        ...rulesOf(one),
+        rolesOf(one.roles),
+      ].join(' '),
+    ),
+    ...when(bare.length, () =>
+      words.bare({
+        ...{ names: listOf(bare.map(nameOf)), count: bare.length },
+        workloads: say.names(bare.flatMap(({ workloads }) => workloads)),
+      }),
+    ),
+    words.checked,
+  ];
+  // Accounts with the same risks share a sentence.
+  const briefs = groupsOf(risky, (one) =>
+    risksOf(one)
+      .map((risk) => `${powerOf(one, risk)} ${risk.namespace}`)
+      .join(),
+  ).map((same) => ({
+    same,
+    text: groupsOf(risksOf(same[0]), ({ namespace }) => `${namespace}`)
+      .slice(0, 2)
+      .map((here) =>
+        words.brief({
+          ...{ names: listOf(same.map(nameOf), 3), count: same.length },
+          ...{ powers: allOf(here.map((risk) => powerOf(same[0], risk))), where: whereOf(here[0].namespace) },
+        }),
+      )
+      .join(' '),
+  }));
+  const untold = briefs.slice(MOST_BRIEFS).flatMap(({ same }) => same);
+  const ofRoles = bound.length > 0 ? words.noRisk(bound.length) : words.noRoles;
+  // Power over a node reaches further than any permission within a namespace.
+  const isWide = risky.some((one) => risksOf(one).some(({ namespace }) => namespace === undefined));
+  const leadsWithNode = onNode.length > 0 && !isWide;
+  const isMild = !isWide && risky.every((one) => risksOf(one).every(({ power }) => power === 'secrets'));
+  const isAlwaysPrivileged = Object.values(privileges)
+    .flat()
+    .some((one) => !one.startsWith('initContainer '));
+  const lead = (): string => {
+    if (risky.length > 0 && !leadsWithNode)
+      return words.risky({ count: risky.length, names: listOf(risky.map(nameOf), 2) });
+    if (onNode[0]) return onNode[0].slice(0, -1);
+    return accounts.length === 0 ? TEXT.verdict.unchecked : ofRoles;
+  };
+  const answer: Answer = {
+    gist: leadsWithNode ? TEXT.gist.privileged(privileged.length) : undefined,
+    tone:
+      !isMild || isAlwaysPrivileged
+        ? 'bad'
+        : privileged.length + risky.length > 0
+          ? 'warn'
+          : accounts.length > 0
+            ? 'good'
+            : 'unknown',
+    lead: lead(),
+    essential: leadsWithNode ? 1 : onNode.length + Math.min(1, briefs.length),
+    rest: [
+      ...(leadsWithNode ? when(risky.length === 0, () => `${ofRoles}.`) : onNode),
+      ...briefs.slice(0, MOST_BRIEFS).map(({ text }) => text),
+      ...when(risky.length === 1, () =>
+        rolesOf(risky.flatMap((one) => risksOf(one).flatMap((risk) => rolesGranting(one, risk)))),
+      ),
+      ...ofEveryone,
+      ...when(untold.length, () => words.moreRisky(listOf(untold.map(nameOf)))),
+      ...when(risky.length === 0 && bound.length > 0, () => words.checked),
+      ...when(bound.length === 0 && bare.length > 0, () => words.bareBrief(bare.length)),
+    ],
+  };
+  return {
+    ...{ title: words.title, answer, items: accounts.length > 0 ? items : onNode },
+    view: `idea/access/Namespace/${home}`,
+  };
+}

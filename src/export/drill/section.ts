@@ -1,0 +1,23 @@
+/** What the parts of a report about the network and about permissions have in common. */
+
+import type { DrillReport } from '../../model/drill.ts';
+import { splitKey } from '../../model/keys.ts';
+import { groupsOf } from './groups.ts';
+import { type Answer, code } from './words.ts';
+
+export interface Section {
+  readonly title: string;
+  readonly answer: Answer;
+  readonly items: readonly string[];
+  /** The address of the picture that shows more. */
+  readonly view: string;
+}
+
+export const nameIn = (key: string): string => code(splitKey(key).name);
+
+/** The namespace that has most of the app. */
+export const homeOf = ({ survey }: DrillReport): string =>
+  groupsOf(
+    survey.workloads.map((key) => splitKey(key).namespace),
+    (namespace) => namespace,
+  ).sort((a, b) => b.length - a.length)[0]?.[0] ?? 'default';
