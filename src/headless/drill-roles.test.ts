@@ -1,8 +1,9 @@
 import { expect, it } from 'vitest';
+import { adviceOf, guessesOf } from '../export/drill/advice.ts';
 import { findingsOf } from '../export/drill/findings.ts';
 import type { DrillRow } from '../model/drill-rows.ts';
 import { obstacleTo, presumedRoleOf } from '../model/second-replica.ts';
-import { app } from '../worker/drill/test-apps.ts';
+import { app, CLAIM } from '../worker/drill/test-apps.ts';
 import { answerOf, drilled } from './test-drills.ts';
 
 const key = (name: string): string => `Deployment/default/${name}`;
@@ -47,7 +48,7 @@ it('guesses roles from settings, and lets annotations and the reader overrule th
     return findingsOf({ ...report, rows: [row] }, say).find(({ weakness }) => weakness === 'single')?.result;
   };
   expect(adviceFor('cart')).toContain('assumes that the app keeps no state');
-  expect(adviceFor('scheduler')).toMatch(/set replicas to 2(?!.*assumes)/);
+  expect(adviceFor('scheduler')).toMatch(/Set replicas to 2(?!.*assumes)/);
 });
 
 it('shares no storage among members, and ranks an emptyDir lower beside a database', async () => {
@@ -72,4 +73,36 @@ it('shares no storage among members, and ranks an emptyDir lower beside a databa
   const { [key('db')]: _, ...withoutDatabase } = survey.standings;
   expect(orderWith(survey.standings)).toEqual(['data', 'graceful', 'files']);
   expect(orderWith(withoutDatabase)).toEqual(['data', 'files', 'graceful']);
+});
+
+it('reads object stores, hostPorts and DaemonSets, and says which roles are only guesses', async () => {
+  const kept = { kind: 'StatefulSet', spec: { volumeClaimTemplates: [CLAIM] } };
+  const volumeMounts = [{ name: 'data', mountPath: '/data' }];
+  const ports = [
+    { containerPort: 8080, hostPort: 25 },
+    { containerPort: 81, hostPort: 81, hostIP: '127.0.0.1' },
+  ];
+  const env = [{ name: 'ARCHIVE_STORAGE', value: 'filesystem' }];
+  const text = [
+    app('mail', { calls: 'controller', container: { ports } }),
+    app('controller', { kind: 'StatefulSet' }),
+    app('scheduler', { container: { env } }),
+    app('archive', { ...kept, container: { volumeMounts, args: ['--objstore.config=x'] } }),
+    app('agent', {
+      kind: 'DaemonSet',
+      spec: { replicas: undefined },
+      ...mounting({ hostPath: { path: '/srv/agent' } }),
+    }),
+  ];
+  const report = await drilled(text.join(''), { kinds: [] });
+  expect(answerOf(report, 'network')).toContain('Published outside the cluster: `mail` (hostPort 25).');
+  expect(report.say.assumptions[0]).toContain('Users call `mail` on the ports of its node.');
+  expect(answerOf(report, 'data')).toMatch(
+    /^warn: `archive` has .*object store \(`--objstore.config`\).*`agent` can write to `.srv.agent`/,
+  );
+  const adviceFor = (workload: string, weakness: 'stateful' | 'singleton'): string =>
+    [adviceOf, guessesOf].flatMap((sayOf) => sayOf(report.survey, [{ workload, weakness }], report.say)).join(' ');
+  expect(adviceFor('StatefulSet/default/archive', 'stateful')).toMatch(/^An object store is configured/);
+  expect(adviceFor('StatefulSet/default/controller', 'stateful')).toContain('may just need stable names');
+  expect(adviceFor(key('scheduler'), 'singleton')).toContain('only a guess from its name');
 });

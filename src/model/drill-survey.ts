@@ -111,14 +111,17 @@ export interface Storage {
   readonly workload: string;
   /**
    * A `localVolume` ties its pod to a node. `scratch` is an emptyDir of something that is not known to store data, and a
-   * `cache` is meant to forget. Scratch space has a `path` only if it is named like data.
+   * `cache` is meant to forget. Scratch space has a `path` only if it is named like data. With `node`, each pod of a
+   * DaemonSet writes to a hostPath.
    */
-  readonly place: FragilePlace | 'volume' | 'localVolume' | 'scratch' | 'cache' | 'configured' | 'memory';
+  readonly place: FragilePlace | 'volume' | 'localVolume' | 'scratch' | 'cache' | 'configured' | 'memory' | 'node';
   readonly path?: string;
   /** With `configured`: the setting that tells it to store data locally, although it has no lasting volume. */
   readonly setting?: string;
   /** The setting that keeps its data in memory. With `container` that is known, and with `memory` it is likely. */
   readonly memoryFlag?: string;
+  /** The name of the setting that gives it an object store, of which its volume may only be a cache. */
+  readonly objectStore?: string;
 }
 
 /** A ReadWriteOnce claim or a hostPath that several pods use, and nothing keeps them on one node. */

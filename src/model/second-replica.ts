@@ -74,6 +74,14 @@ export function presumedRoleOf(survey: Survey, workload: string): DeclaredRole {
   return isWorker ? 'worker' : 'stateless';
 }
 
+/** What its role was guessed from, if the manifests give no better evidence. */
+export function guessBehind({ standings, storage }: Survey, workload: string): 'name' | 'kind' | undefined {
+  const { declaredRole, nature, isWorker, isSideTool } = standings[workload] ?? {};
+  if (declaredRole || storage.some((one) => one.workload === workload && /volume/i.test(one.place))) return undefined;
+  if (nature || isWorker || isSideTool) return 'name';
+  return workload.startsWith('StatefulSet/') ? 'kind' : undefined;
+}
+
 /** Nobody waits for it. */
 export function isAside({ standings, unreached, uncalled }: Survey, workload: string): boolean {
   const { isSideTool, isWorker, callers = [] } = standings[workload] ?? {};

@@ -123,7 +123,7 @@ function scratchOf(containers: readonly Container[], places: readonly Place[]): 
 
 /** Only a database, a queue or what is declared stateful is known to keep data in an emptyDir or in its container. */
 export function dataPlaceOf(store: ObjectStore, workload: KubernetesObject): Place | undefined {
-  if (/DaemonSet|Job/.test(workload.kind)) return undefined;
+  if (workload.kind.endsWith('Job')) return undefined;
   const database = databaseIn(workload);
   const containers = database ? [database] : (podTemplateOf(workload)?.spec?.containers ?? []);
   const all = containers.flatMap((one) => placesOf(store, workload, one));
@@ -132,6 +132,9 @@ export function dataPlaceOf(store: ObjectStore, workload: KubernetesObject): Pla
   const role = declaredRoleOf(workload);
   const kept = durable ?? onNode ?? all[0] ?? { place: 'container' };
   if (role === 'stateless') return durable;
+  // The pod of a DaemonSet never moves, so its hostPath outlives it. An agent's emptyDir is not worth a word.
+  if (workload.kind === 'DaemonSet' && onNode) return durable ?? { place: 'node', path: onNode.path };
+  if (workload.kind === 'DaemonSet' && database === undefined && role !== 'stateful') return durable;
   if (database === undefined && role === 'stateful') return kept;
   if (database === undefined) return onNode ?? durable ?? (all.length > 0 ? scratchOf(containers, all) : undefined);
   const [memoryFlag] = IN_MEMORY.exec([database.command, database.args].flat().join(' ')) ?? [];

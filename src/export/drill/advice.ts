@@ -3,7 +3,7 @@
 import type { ChartField } from '../../model/chart-values.ts';
 import type { Cause } from '../../model/drill-rows.ts';
 import type { Survey } from '../../model/drill-survey.ts';
-import { budgetCaseOf } from '../../model/second-replica.ts';
+import { budgetCaseOf, guessBehind } from '../../model/second-replica.ts';
 import { chartAdviceOf } from './chart-advice.ts';
 import { groupsOf } from './groups.ts';
 import type { Sighting, Weakness } from './sightings.ts';
@@ -18,6 +18,8 @@ function adviceFor(survey: Survey, { weakness, workload, cause, row }: Sighting)
   if (weakness === 'majority' && replicas === 2) return WORDS.thirdMember;
   if (weakness === 'majority' && row?.failure.kind === 'rollout') return WORDS.oneMemberAtATime;
   const isLocal = survey.storage.some((one) => one.workload === workload && one.place === 'localVolume');
+  const isBacked = survey.storage.some((one) => one.workload === workload && one.objectStore);
+  if (isBacked && /^(stateful|volume)$/.test(weakness)) return WORDS.mayBeRebuilt;
   if (weakness === 'deliberate' && isLocal) return WORDS.movableVolume;
   if (weakness === 'stateful' && isLocal) return `${WORDS.advice.stateful} ${WORDS.movableVolume}`;
   if (weakness === 'graceful' && !survey.unprobed.includes(workload))
@@ -42,6 +44,15 @@ export const adviceOf = (survey: Survey, seen: readonly Sighting[], say: Namer):
     const [advice, keys] = [adviceFor(survey, group[0]), keysOf(group)];
     return keys.length < keysOf(seen).length ? WORDS.adviceFor({ names: say.names(keys, 3), advice }) : advice;
   });
+
+/** Says which of the roles behind the advice rest on a name or a kind alone. */
+export function guessesOf(survey: Survey, seen: readonly Sighting[], say: Namer): string[] {
+  const keys = keysOf(seen.filter(({ weakness }) => weakness === 'stateful' || weakness === 'singleton'));
+  return (['name', 'kind'] as const).flatMap((basis) => {
+    const some = keys.filter((key) => guessBehind(survey, key) === basis);
+    return when(some.length, () => WORDS.guessed[basis]({ names: say.names(some, 3), count: some.length }));
+  });
+}
 
 /** The title of a finding must ask for what its advice does. */
 export function titleOf(survey: Survey, seen: readonly [Sighting, ...Sighting[]]): typeof WORDS.title.budget {

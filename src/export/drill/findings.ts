@@ -5,7 +5,7 @@ import { type Cause, type Downtime, type DrillRow, LONGEST_SECONDS, outageOf } f
 import type { Survey } from '../../model/drill-survey.ts';
 import { budgetCaseOf, expectsReplicas, isAside } from '../../model/second-replica.ts';
 import { anyOf } from '../../words/lists.ts';
-import { adviceOf, titleOf, valuesOf } from './advice.ts';
+import { adviceOf, guessesOf, titleOf, valuesOf } from './advice.ts';
 import { findingsBeforehand } from './beforehand.ts';
 import { longestBurstOf, longLossIn, lossOf, lossTimeOf, minoritiesIn, minorityOf } from './degraded.ts';
 import { type Effect, effectOf } from './effect.ts';
@@ -178,6 +178,7 @@ function findingOf(
   const advice = [
     // Once a second replica has been tried, the result takes the place of the advice.
     ...(isFixed || (weakness === 'single' && effect) ? [] : adviceOf(survey, seen, say)),
+    ...guessesOf(survey, seen, say),
     ...when(weakness === 'single' && sticky.length, () => WORDS.sticky(say.names(sticky))),
     ...when(isOfData && inMemory.length, () => WORDS.toDisk(say.names(inMemory))),
   ];

@@ -117,15 +117,18 @@ export const asText: Format = (report, notes = [], missing = []) => {
     ].join('\n'),
   );
   // The findings and the table of workloads have told of the other runs.
-  const table = linesOf(report, say)
-    .filter(({ rows }) => !rows.every(isExplained))
-    .map(({ failure, cost, reason, lost, row, rows }) => {
-      const count = when(lost, () => TEXT.estimate.brief({ count: rounded(lost), runs: rows.length }));
-      return wrapped([`${failure}: ${cost}.`, ...count, isExplained(row) ? '' : reason].join(' ').trim(), '  - ');
-    });
-  const isNew = (item: string): boolean => !missing.includes(item) && !verdict.some(({ rest }) => rest.includes(item));
+  const lines = linesOf(report, say).filter(({ rows }) => !rows.every(isExplained));
+  const table = lines.map(({ failure, cost, reason, lost, row, rows }) => {
+    const count = when(lost, () => TEXT.estimate.brief({ count: rounded(lost), runs: rows.length }));
+    return wrapped([`${failure}: ${cost}.`, ...count, isExplained(row) ? '' : reason].join(' ').trim(), '  - ');
+  });
+  const told = [...missing, ...verdict.flatMap(({ rest }) => rest), ...lines.map(({ reason }) => reason)];
+  const isNew = (item: string): boolean => !told.some((one) => one.includes(item));
   const section = (title: string, items: readonly string[]): string =>
     items.length === 0 ? '' : [title, ...items.map((item) => wrapped(item, '  - '))].join('\n');
+  // Where no account has a role, the answer has said all there is.
+  const hasRoles = report.exposure.serviceAccounts.some(({ rules }) => rules.length > 0);
+  const sections = sectionsOf(report, say).filter(({ title }) => hasRoles || title !== TEXT.permissions.title);
   const changes = helpfulIn(report);
   return paragraphs([
     [headlineOf(report, say), rerunOf(report), say.naming]
@@ -142,8 +145,8 @@ export const asText: Format = (report, notes = [], missing = []) => {
     when(table.length, () =>
       [all.some(({ rows }) => rows.length > 0) ? TEXT.otherRows : TEXT.rows, ...table].join('\n'),
     ),
-    sectionsOf(report, say).map(({ title, items }) => section(title, items.filter(isNew))),
-    section(TEXT.assumptions.title, say.assumptions),
+    sections.map(({ title, items }) => section(title, items.filter(isNew))),
+    section(TEXT.assumptions.title, say.assumptions.filter(isNew)),
     section(TEXT.input, notes.filter(isNew)),
     section(TEXT.remedy.title, say.changes(changes)),
     when(changes.length, () => commandsOf(changes).replace(/^/gm, '  ')),

@@ -31,7 +31,7 @@ export function lineOf(row: DrillRow, say: Sentences): Line {
   return { rows: [row], row, failure: say.failure(row.failure), cost, reason, details, lost: estimate ? row.lost : 0 };
 }
 
-function sharedLineOf(rows: Line['rows'], say: Sentences, isAlone: boolean): Line {
+function sharedLineOf(rows: Line['rows'], say: Sentences): Line {
   const [first] = rows;
   const row = {
     ...first,
@@ -46,8 +46,7 @@ function sharedLineOf(rows: Line['rows'], say: Sentences, isAlone: boolean): Lin
     ).map(([one]) => one),
   };
   if (isQuiet(row)) {
-    const [failure, kinds] = isAlone ? [kindsIn(rows), ''] : [TEXT.harmless(rows.length), `${kindsIn(rows)}. `];
-    const reason = `${kinds}${say.doubts(rows).join(' ')}`.trim();
+    const [failure, reason] = [kindsIn(rows), say.doubts(rows).join(' ')];
     return { rows, row, failure, cost: say.quietCost, reason, details: [], lost: 0 };
   }
   const worst = say.harm(first).estimate;
@@ -90,8 +89,7 @@ export function linesOf({ rows }: DrillReport, say: Sentences): Line[] {
     const whys = causes.map(({ why, fate, detail }) => [why, fate, detail]).sort();
     return JSON.stringify([whys, down.map(({ isLasting }) => isLasting)]);
   };
-  const groups = groupsOf(rows, findingOf);
-  return groups.map((group) =>
-    group.length === 1 ? lineOf(group[0], say) : sharedLineOf(group, say, groups.length === 1),
+  return groupsOf(rows, findingOf).map((group) =>
+    group.length === 1 ? lineOf(group[0], say) : sharedLineOf(group, say),
   );
 }

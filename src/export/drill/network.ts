@@ -131,7 +131,9 @@ export function networkOf(report: DrillReport, say: Sentences): Section {
     ...blocks,
     ...warnings,
     ...outside,
-    ...when(unprotected.length, () => (isAllOpen && all > 1 ? words.allOpen(all) : words.open(about(unprotected)))),
+    ...when(unprotected.length, () =>
+      isFree ? words.noPolicy : isAllOpen && all > 1 ? words.allOpen(all) : words.open(about(unprotected)),
+    ),
     ...groupsOf(admitting, ({ ports }) => ports.join()).map(([first, ...more]) =>
       words.admitting({
         name: say.names(keysOf([first, ...more])),
@@ -142,7 +144,7 @@ export function networkOf(report: DrillReport, say: Sentences): Section {
     ...exposed,
     ...callers,
     ...admitted,
-    outgoing,
+    ...when(!isFree, () => outgoing),
     ...when(!isFree && blocked.length === 0, () => words.noneBlocked(calls.length)),
     ...beyondPolicies,
     ...unread,

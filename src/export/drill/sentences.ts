@@ -339,7 +339,6 @@ export class Sentences {
       ...when(workers.length, () => words.workers({ names: this.names(workers, Infinity), count: workers.length })),
       ...when(declared.length, () => words.declared(allOf(declared))),
       ...when(guessed.length, () => words.roles(anyOf(DECLARED_ROLES.map(code)))),
-      words.order,
       words.data,
       words.users,
       words.calls(calls.filter(isFollowed).length),

@@ -86,9 +86,13 @@ export function dataOf({ survey, rows }: DrillReport, say: Sentences): Answer {
     ...say.absent,
     ...when(scratch.length, () => words.scratch(about(scratch))),
   ];
+  const [perNode, backed] = [at(/^node$/), kept.filter(({ objectStore }) => objectStore)];
+  const isOnlyOnNode = perNode.some(({ workload }) => survey.standings[workload]?.isDatabase);
+  const isAllLocal = local.length > 0 && local.length === kept.length;
   const isSure = unseen.length + survey.operated.length === 0 && kept.length > 0;
   const lead = (): string => {
-    if (kept.length > 0) return words.keptBy(about(kept));
+    if (kept.length > 0) return (isAllLocal ? words.keptLocally : words.keptBy)(about(kept));
+    if (perNode.length > 0) return words.noClaims;
     return guessed.length > 0 ? words.guessed(about(guessed)) : words.noneFound;
   };
   const isClear = risks.length === 0;
@@ -97,14 +101,32 @@ export function dataOf({ survey, rows }: DrillReport, say: Sentences): Answer {
     ...when(survey.operated.length, () => words.operated(listOf(survey.operated, 2))),
     words.unchecked,
   ];
-  const ofNodes = when(local.length, () => words.local(local.length));
+  const ofNodes = [
+    ...when(local.length > 0 && !(isClear && isAllLocal), () => words.local(local.length)),
+    ...when(backed.length, () =>
+      words.backed({
+        ...about(backed),
+        settings: listOf([...new Set(backed.map((one) => code(`${one.objectStore}`)))], 1),
+      }),
+    ),
+    ...when(perNode.length, () =>
+      words.perNode({ ...about(perNode), paths: listOf([...new Set(perNode.map(({ path }) => code(`${path}`)))], 2) }),
+    ),
+  ];
   return {
-    tone: precious.length > 0 ? 'bad' : risks.length + local.length > 0 ? 'warn' : isSure ? 'good' : 'unknown',
+    tone:
+      precious.length > 0
+        ? 'bad'
+        : risks.length + local.length > 0 || isOnlyOnNode
+          ? 'warn'
+          : isSure
+            ? 'good'
+            : 'unknown',
     gist:
       precious.length > 0
         ? say.assumed(TEXT.gist.fragile, keysOf(precious))
         : isClear
-          ? when(local.length, () => TEXT.gist.local)[0]
+          ? when(local.length > 0 || isOnlyOnNode, () => TEXT.gist.local)[0]
           : TEXT.gist.doubtful,
     lead: risks[0] ?? lead(),
     essential: isClear ? ofNodes.length + limits.length : risks.length - 1,

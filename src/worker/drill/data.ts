@@ -5,14 +5,16 @@ import { isBeingDeleted, type KubernetesObject } from '../../model/api/object.ts
 import type { DataLoss } from '../../model/drill-rows.ts';
 import type { Storage } from '../../model/drill-survey.ts';
 import { podTemplateOf } from '../../model/references.ts';
-import { dataPlaceOf, isFragile } from '../../model/workload-data.ts';
-import { hasBucket, localFilesSettingOf, stateSettingsOf } from './intent.ts';
+import { databaseIn, dataPlaceOf, isFragile } from '../../model/workload-data.ts';
+import { localFilesSettingOf, objectStoreSettingOf, stateSettingsOf } from './intent.ts';
 import { objectAt, type PodsByWorkload } from './workloads.ts';
 
 const DEFAULT_CLASS = 'storageclass.kubernetes.io/is-default-class';
 
 const hasPorts = (workload: KubernetesObject): boolean =>
   podTemplateOf(workload)?.spec?.containers.some(({ ports }) => ports?.length) === true;
+
+const isKept = (storage?: Pick<Storage, 'place'>): boolean => /volume|hostPath/i.test(storage?.place ?? '');
 
 /** It needs no run, so it also covers the workloads that have not started. */
 export function storageIn(cluster: SimulatedCluster, workloads: readonly string[]): Storage[] {
@@ -30,13 +32,18 @@ export function storageIn(cluster: SimulatedCluster, workloads: readonly string[
     if (memory && !isClient && object.kind !== 'DaemonSet' && (place === undefined || place.place === 'scratch'))
       return { workload, place: 'memory', memoryFlag: memory };
     // Charts give the same variables to every workload. If one has a volume for them, other programs probably ignore them.
-    const keepers = all.filter((one) => one.setting === setting && /volume|hostPath/i.test(one.place?.place ?? ''));
-    const isRead = keepers.length === 0 || keepers.some((one) => one.image === image);
+    const keepers = all.filter((one) => one.setting === setting && isKept(one.place));
+    // `REGISTRY_STORAGE=filesystem` tells of the workload `registry`, if there is one.
+    const subject = `-${setting?.split('_')[0]?.toLowerCase()}`;
+    const subjects = all.filter((one) => `-${one.object.metadata.name}`.endsWith(subject) && isKept(one.place));
+    const isRead = [keepers, subjects].every((some) => some.length === 0 || some.some((one) => one.image === image));
     const hasNoPlace = place === undefined || (place.place === 'scratch' && !place.path);
     if (setting && isRead && hasNoPlace) return { workload, place: 'configured', setting };
+    if (place === undefined) return [];
+    const objectStore = setting || databaseIn(object) ? undefined : objectStoreSettingOf(cluster, object);
     // Beside object storage, the name of an emptyDir is no longer a sign of lasting files.
-    if (place?.place === 'scratch' && !setting && hasBucket(cluster, object)) return { workload, place: 'scratch' };
-    return place ? { workload, ...place } : [];
+    if (place.place === 'scratch' && objectStore) return { workload, place: 'scratch' };
+    return { workload, ...place, ...(objectStore && { objectStore }) };
   });
 }
 

@@ -17,6 +17,9 @@ const DISPOSABLE = /cache|session|(^|_)logs?(_|$)|te?mp|class|(key|trust)_?store
 const OF_BROKER = /(^|_)(nats|jetstream|kafka|rabbitmq)_/i;
 const ON_DISK = /^(local([-_]?(fs|disk|files?|storage))?|file([-_]?system)?|fs|disk)$/i;
 const BUCKET = /^(?!.*(backup|export)).*(s3|gcs|minio|storage)_.*bucket(_?name)?$/i;
+const OBJECT_STORE_FLAG =
+  /(?<=^| )--?(?![\w.-]*(backup|export))[\w.-]*(obj(ect)?[-_.]?stor|(s3|gcs)[.-]bucket)[\w.-]*(?![\w.-]|=(false)?( |$))/i;
+const OBJECT_BACKEND = /^\s*(backend|object_store): *["']?(s3|gcs|azure|swift)\b/m;
 const ELECTS = /leader[-_]?elect(ion)?([-_]enabled?)?(=true)?( |$)|--election-id/i;
 const ELECTS_IN_FILE = /(?<!disable[-_]?)leader[-_]?elect(ion)?(([-_.]|:\s+)enabled?)?"?\s*[:=] *"?true/i;
 
@@ -32,8 +35,16 @@ function storageVariablesOf(cluster: SimulatedCluster, workload: KubernetesObjec
   return all.filter(({ name }) => !off.some((mode) => name.startsWith(`${mode.name}_`)));
 }
 
-export const hasBucket = (cluster: SimulatedCluster, workload: KubernetesObject): boolean =>
-  storageVariablesOf(cluster, workload).some(({ name, value }) => BUCKET.test(name) && !/^(true|false|)$/i.test(value));
+/** The name of the variable, flag or file that tells it to keep its data in an object store. */
+export function objectStoreSettingOf(cluster: SimulatedCluster, workload: KubernetesObject): string | undefined {
+  const [{ command = [], args = [] } = {}] = podTemplateOf(workload)?.spec?.containers ?? [];
+  const isBucket = ({ name, value }: Setting): boolean => BUCKET.test(name) && !/^(true|false|)$/i.test(value);
+  const isBackend = (one: Setting): boolean => one.in === 'file' && OBJECT_BACKEND.test(withoutComments(one.value));
+  return (
+    OBJECT_STORE_FLAG.exec([...command, ...args].join(' '))?.[0] ??
+    (storageVariablesOf(cluster, workload).find(isBucket) ?? settingsIn(cluster, workload).find(isBackend))?.name
+  );
+}
 
 /** A flag overrules a file. */
 export function electsLeader(cluster: SimulatedCluster, workload: KubernetesObject): boolean {

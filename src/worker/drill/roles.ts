@@ -55,7 +55,7 @@ const LDAP_PORTS = [389, 636, 1389, 1636];
 const COORDINATOR = anyWord('scheduler beat celerybeat cron crond clock clockwork controller operator autoscaler');
 const SCHEDULES = /\bcelery\b.* (beat|--beat|-B)\b|\b(rqscheduler|schedule:work|supercronic|crond)\b/;
 
-export function natureOf(workload: KubernetesObject): Standing['nature'] {
+export function natureOf(workload: KubernetesObject, isCalled: boolean): Standing['nature'] {
   const declared = declaredRoleOf(workload);
   if (declared) return declared === 'stateful' || declared === 'singleton' ? declared : undefined;
   const [{ image = '', command = [], args = [], ports = [] } = {}] = podTemplateOf(workload)?.spec?.containers ?? [];
@@ -66,5 +66,7 @@ export function natureOf(workload: KubernetesObject): Standing['nature'] {
   if (/store|queue/.test(roleOf(workload) ?? '') || ends.some((end) => STATEFUL.test(end))) return 'stateful';
   if (ports.some(({ containerPort }) => LDAP_PORTS.includes(containerPort))) return 'stateful';
   const line = [...command, ...args].join(' ');
-  return isNamedLike(workload, COORDINATOR) || SCHEDULES.test(line) ? 'singleton' : undefined;
+  // A StatefulSet that answers calls is one of a group of servers, even if it is called a controller.
+  const isServer = isCalled && workload.kind === 'StatefulSet';
+  return (isNamedLike(workload, COORDINATOR) && !isServer) || SCHEDULES.test(line) ? 'singleton' : undefined;
 }

@@ -264,7 +264,7 @@ function standingsOf(cluster: SimulatedCluster, workloads: readonly string[], tr
     ],
     replicas: replicasOf(workload),
     singletonSigns: singletonSignsOf(cluster, workload),
-    nature: natureOf(workload),
+    nature: natureOf(workload, entered.includes(key) || links.some(({ from, to }) => to === key && from !== key)),
     probeDelay: probeDelayOf(workload),
     isStandIn: isAssumed(workload),
     admits: hookedBy(key, true),
