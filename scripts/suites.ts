@@ -49,6 +49,7 @@ export const LONG: readonly string[] = [
   'src/headless/drill.test.ts',
   'src/headless/drill-causes.test.ts',
   'src/headless/drill-exposure.test.ts',
+  'src/headless/drill-remedies.test.ts',
   'src/headless/lesson-pictures.test.ts',
   'src/figures/compositions.test.ts',
   'src/worker/teaching/shortcuts.test.ts',

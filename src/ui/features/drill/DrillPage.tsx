@@ -147,7 +147,7 @@ function Report({ state, progress }: { readonly state: DrillState; readonly prog
           <code>npx kube-orrery drill PATH</code>
         </div>
       )}
-      {(isFinal || status !== 'running') && <Fates report={progress} say={say} />}
+      <Fates report={progress} say={say} />
       <Roles {...{ survey, say, order }} onRun={(changed) => void runDrill(session, changed)} />
       <section>
         <h3>{TEXT.rows}</h3>
