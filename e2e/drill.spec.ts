@@ -23,6 +23,7 @@ test('a drill shows rows as they finish, can be cancelled, and opens the run of 
   await expect(drill.getByRole('heading', { name: /^Cancelled after \d of 8 failures/ })).toBeVisible();
   await expect(drill.getByText('because the cluster has no zones')).toBeVisible();
   await expect(drill.getByRole('definition').getByText('Some requests are lost').first()).toBeVisible();
+  await expect(drill.getByRole('term').getByRole('img', { name: 'Not finished' }).last()).toBeVisible();
   expect(await findings(page, 'dialog')).toEqual([]);
 
   await failures.getByRole('button', { name: 'Show them' }).click();

@@ -69,6 +69,8 @@ it('answers what it can while a workload never starts, and shows the run of the 
   const { gist, lead, shownBy } = outagesOf({ ...report, rows }, 'rollout', report.say);
   expect(gist).toMatch(/^Down for .*\d s$/);
   expect(answerOf(report, 'rollout')).toContain('This leaves out `batch`');
+  const ofTools = rows.map((row) => ({ ...row, down: row.down.map((one) => ({ ...one, weight: 0 })) }));
+  expect(outagesOf({ ...report, rows: ofTools }, 'rollout', report.say).tone).toBe('warn');
   expect(shownBy).toBe(rows[1]?.failure);
   expect(lead.indexOf(report.say.name(`${shownBy?.target}`))).toBe(0);
 });

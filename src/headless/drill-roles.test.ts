@@ -82,11 +82,16 @@ it('reads object stores, hostPorts and DaemonSets, and says which roles are only
     { containerPort: 8080, hostPort: 25 },
     { containerPort: 81, hostPort: 81, hostIP: '127.0.0.1' },
   ];
+  const sidecar = { name: 'attacher', image: 'acme/attacher', args: ['--leader-election'] };
   const env = [{ name: 'ARCHIVE_STORAGE', value: 'filesystem' }];
   const text = [
     app('mail', { calls: 'controller', container: { ports } }),
     app('controller', { kind: 'StatefulSet' }),
     app('scheduler', { container: { env } }),
+    app('memcached-controller', {
+      service: { externalIPs: ['203.0.113.9'] },
+      pod: { containers: [{ name: 'driver', image: 'acme/driver' }, sidecar] },
+    }),
     app('archive', { ...kept, container: { volumeMounts, args: ['--objstore.config=x'] } }),
     app('agent', {
       kind: 'DaemonSet',
@@ -95,7 +100,10 @@ it('reads object stores, hostPorts and DaemonSets, and says which roles are only
     }),
   ];
   const report = await drilled(text.join(''), { kinds: [] });
-  expect(answerOf(report, 'network')).toContain('Published outside the cluster: `mail` (hostPort 25).');
+  expect(answerOf(report, 'network')).toContain(
+    'Published outside the cluster: `mail` (hostPort 25) and `memcached-controller` (externalIPs).',
+  );
+  expect(obstacleTo(report.survey, key('memcached-controller'))).toBeUndefined();
   expect(report.say.assumptions[0]).toContain('Users call `mail` on the ports of its node.');
   expect(answerOf(report, 'data')).toMatch(
     /^warn: `archive` has .*object store \(`--objstore.config`\).*`agent` can write to `.srv.agent`/,

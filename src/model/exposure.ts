@@ -25,7 +25,9 @@ export interface WideAccount {
 export interface Exposure {
   /** The Services that can be reached from outside the cluster. `kind` is that of a route, such as Ingress. */
   readonly published: readonly (Pick<Entrance, 'service' | 'how'> & { readonly kind?: string })[];
-  /** The workloads behind a NodePort or a LoadBalancer. */
+  /** The Services that have `externalIPs`. */
+  readonly externalIps: readonly string[];
+  /** The workloads behind a NodePort, a LoadBalancer or an external IP. */
   readonly publishedWorkloads: readonly string[];
   /** Those behind a route. */
   readonly routedWorkloads: readonly string[];

@@ -13,7 +13,7 @@ import { code, keysOf, listOf, type Namer, TEXT, when } from './words.ts';
 const WORDS = TEXT.findings;
 
 function adviceFor(survey: Survey, { weakness, workload, cause, row }: Sighting): string {
-  const { replicas = 1, isAutoscaled, isInMemory } = survey.standings[workload] ?? {};
+  const { replicas = 1, isAutoscaled, isInMemory, isDatabase, nature } = survey.standings[workload] ?? {};
   if (weakness === 'budget') return WORDS.budgetAdvice[budgetCaseOf(survey, cause as Cause)];
   if (weakness === 'majority' && replicas === 2) return WORDS.thirdMember;
   if (weakness === 'majority' && row?.failure.kind === 'rollout') return WORDS.oneMemberAtATime;
@@ -29,6 +29,7 @@ function adviceFor(survey: Survey, { weakness, workload, cause, row }: Sighting)
   if (weakness === 'database' && isInMemory && !isLocal) return WORDS.cacheOrStore;
   if (weakness === 'files' && leansOnDatabase(survey, workload)) return `${WORDS.inDatabase} ${WORDS.advice.files}`;
   if (weakness === 'data' && replicas > 1 && workload.startsWith('StatefulSet/')) return WORDS.ownVolumes;
+  if (weakness === 'sharedClaim' && replicas > 1 && (isDatabase || nature === 'stateful')) return WORDS.neverShare;
   if (weakness === 'single' && isAutoscaled) return WORDS.minReplicas;
   if (weakness === 'pinned' && /podAntiAffinity|hostPort|topologySpread/.test(cause?.field ?? ''))
     return row?.failure.kind === 'rollout'

@@ -56,9 +56,9 @@ function rerunOf({ survey }: DrillReport): string {
 }
 
 /** Each ends with the command that draws its picture. */
-const sectionsOf = (report: DrillReport, say: Sentences): Section[] =>
+const sectionsOf = (report: DrillReport, say: Sentences, isNew = (_: string): boolean => true): Section[] =>
   [networkOf(report, say), permissionsOf(report, say)].flatMap((one) =>
-    one.items.length > 0 ? { ...one, items: [...one.items, TEXT.picture(one.view)] } : [],
+    one.items.some(isNew) ? { ...one, items: [...one.items.filter(isNew), TEXT.picture(one.view)] } : [],
   );
 
 const WIDTH = 100;
@@ -128,7 +128,7 @@ export const asText: Format = (report, notes = [], missing = []) => {
     items.length === 0 ? '' : [title, ...items.map((item) => wrapped(item, '  - '))].join('\n');
   // Where no account has a role, the answer has said all there is.
   const hasRoles = report.exposure.serviceAccounts.some(({ rules }) => rules.length > 0);
-  const sections = sectionsOf(report, say).filter(({ title }) => hasRoles || title !== TEXT.permissions.title);
+  const sections = sectionsOf(report, say, isNew).filter(({ title }) => hasRoles || title !== TEXT.permissions.title);
   const changes = helpfulIn(report);
   return paragraphs([
     [headlineOf(report, say), rerunOf(report), say.naming]
@@ -145,7 +145,7 @@ export const asText: Format = (report, notes = [], missing = []) => {
     when(table.length, () =>
       [all.some(({ rows }) => rows.length > 0) ? TEXT.otherRows : TEXT.rows, ...table].join('\n'),
     ),
-    sections.map(({ title, items }) => section(title, items.filter(isNew))),
+    sections.map(({ title, items }) => section(title, items)),
     section(TEXT.assumptions.title, say.assumptions.filter(isNew)),
     section(TEXT.input, notes.filter(isNew)),
     section(TEXT.remedy.title, say.changes(changes)),

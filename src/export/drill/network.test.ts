@@ -29,7 +29,7 @@ it.each<[string, Partial<Exposure>, string, string]>([
     'hostNetwork without ports',
     { ...OPEN, hostPorts: [{ workload: web, ports: [] }], onHostNetwork: [web] },
     'warn',
-    'Published outside the cluster: `web` (hostNetwork).',
+    '`web` uses hostNetwork, so any port',
   ],
   [
     'a database with a hostPort',
@@ -38,6 +38,7 @@ it.each<[string, Partial<Exposure>, string, string]>([
     '`db` stores data, and is published',
   ],
   ['a database behind a route', { ...GUARDED, routedWorkloads: [db] }, 'warn', '`db` stores data, and is published'],
+  ['an external IP', { ...OPEN, externalIps: [service('web')] }, 'warn', '`web` (externalIPs)'],
   ['a guarded database', GUARDED, 'good', 'only `api` may connect to `db`'],
   [
     'a database that nobody may call',

@@ -23,7 +23,7 @@ export function networkOf(report: DrillReport, say: Sentences): Section {
   const { unprotected, admitting, blocked, allowed, unconfined, otherPolicies, published } = report.exposure;
   const { reachingInternet, internetPorts, outsiders, onHostNetwork, idlePolicies, publishedWorkloads } =
     report.exposure;
-  const { hostPorts, routedWorkloads } = report.exposure;
+  const { hostPorts, externalIps, routedWorkloads } = report.exposure;
   const { workloads, standings, calls } = report.survey;
   const [words, all] = [TEXT.network, workloads.length];
   const about = (keys: readonly string[], most = Infinity) => ({ names: say.names(keys, most), count: keys.length });
@@ -106,26 +106,31 @@ export function networkOf(report: DrillReport, say: Sentences): Section {
     : open.length > 0
       ? words.openCount({ count: open.length, all })
       : words.guarded(all);
-  const ways = published.map(({ service, how, kind }) => `${say.name(service)} (${kind ?? how})`);
-  const onNodes = hostPorts.map(({ workload, ports }) => {
+  const ways = [
+    ...published.map(({ service, how, kind }) => `${say.name(service)} (${kind ?? how})`),
+    ...externalIps.map((service) => `${say.name(service)} (externalIPs)`),
+  ];
+  const listening = hostPorts.filter(({ ports }) => ports.length > 0);
+  const onNodes = listening.map(({ workload, ports }) => {
     const field = onHostNetwork.includes(workload) ? 'hostNetwork' : 'hostPort';
-    return `${say.name(workload)} (${[field, listOf(ports.map(String), MOST_PORTS)].join(' ').trim()})`;
+    return `${say.name(workload)} (${field} ${listOf(ports.map(String), MOST_PORTS)})`;
   });
   const outside = when(ways.length + onNodes.length, () =>
     words.published(listOf([...new Set([...onNodes, ...ways])])),
   );
   const found = calls.filter(({ isDoubtful }) => !isDoubtful);
-  const configured = groupsOf(
+  const callees = groupsOf(
     found.filter(({ off }) => off !== 'missing'),
     ({ from }) => from,
-  ).map((own) =>
-    words.calls({
-      name: say.name(own[0].from),
-      names: say.names(
-        own.map(({ to }) => to),
-        Infinity,
-      ),
-    }),
+  ).map((own) => ({
+    workload: own[0].from,
+    names: say.names(
+      own.map(({ to }) => to),
+      Infinity,
+    ),
+  }));
+  const configured = groupsOf(callees, ({ names }) => names).map((same) =>
+    words.calls({ name: say.names(keysOf(same), Infinity), names: same[0].names }),
   );
   const items = [
     ...blocks,

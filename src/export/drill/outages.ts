@@ -140,6 +140,7 @@ export function outagesOf({ survey, rows: all }: DrillReport, kind: FailureKind,
   const hanging = hangingIn(rows);
   const starting = keysOf(causes.filter(({ why }) => why === 'slow-start'));
   const downtimes = downtimesOf(down, rows, kind, say);
+  const isOfTools = down.every(({ weight }) => weight === 0);
   const grave: Claim[] = [
     ...(kind === 'rollout' ? stuck : []),
     ...shownIn(
@@ -156,13 +157,13 @@ export function outagesOf({ survey, rows: all }: DrillReport, kind: FailureKind,
     ),
     ...(isCostliest ? losses : []),
     ...outvoted(true),
-    ...downtimes,
+    ...(isOfTools ? [] : downtimes),
     ...(isCostliest ? [] : losses),
     ...(kind === 'rollout' ? [] : stuck),
   ];
   const isTold = (key: string): boolean => forgetful.includes(key) || hanging.includes(key);
   const dropping =
-    (down.length > 0 || failing) && kind !== 'rollout'
+    (!isOfTools || failing) && kind !== 'rollout'
       ? []
       : rows.filter((row) => row.lost > 0 && row.down.length === 0 && !isTold(row.failure.target));
   const longestFirst = dropping.toSorted((a, b) => +b.isLasting - +a.isLasting || lossSecondsOf(b) - lossSecondsOf(a));
@@ -182,6 +183,7 @@ export function outagesOf({ survey, rows: all }: DrillReport, kind: FailureKind,
       when(lengthy, () => WORDS.lengthy({ count: lengthy, all: rows.length, kind, time: timeOf(LONGEST_SECONDS) })),
     ),
     ...drops,
+    ...(isOfTools ? downtimes : []),
     ...outvoted(false),
   ];
 
@@ -233,8 +235,8 @@ export function outagesOf({ survey, rows: all }: DrillReport, kind: FailureKind,
     ...when(blocked, () => (hanging.length + budgets.length > 0 ? TEXT.gist.hangs : TEXT.gist.unfinished)),
     ...when(stores.length, () => say.assumed(TEXT.gist.dataLost, stores)),
     ...when(outvoted(true).length, () => TEXT.gist.noQuorum),
-    ...downtimes.slice(0, 1).flatMap(({ gist }) => gist ?? []),
-    ...when(own.length === 0 && (failing || drops.length), () => TEXT.gist.drops),
+    ...(isOfTools && (failing || drops.length > 0) ? [] : downtimes).slice(0, 1).flatMap(({ gist }) => gist ?? []),
+    ...when(isOfTools && (failing || drops.length), () => TEXT.gist.drops),
   ];
   return {
     gist: gists.slice(0, 2).join(' · ') || undefined,

@@ -326,6 +326,14 @@ export class Sentences {
     );
     if (obstacle) return ofImages;
     const isFollowed = ({ from, off }: DrillCall): boolean => off === undefined && this.isNeeded(from);
+    const ofRequests = [
+      words.users,
+      words.calls(calls.filter(isFollowed).length),
+      ...offs,
+      ...when(unreached.length, () =>
+        words.unreached({ names: this.names(unreached, Infinity), count: unreached.length }),
+      ),
+    ];
     return [
       ...groupsOf(
         entrances.filter(({ isUsed }) => isUsed),
@@ -340,12 +348,7 @@ export class Sentences {
       ...when(declared.length, () => words.declared(allOf(declared))),
       ...when(guessed.length, () => words.roles(anyOf(DECLARED_ROLES.map(code)))),
       words.data,
-      words.users,
-      words.calls(calls.filter(isFollowed).length),
-      ...offs,
-      ...when(unreached.length, () =>
-        words.unreached({ names: this.names(unreached, Infinity), count: unreached.length }),
-      ),
+      ...(entrances.some(({ isUsed }) => isUsed) ? ofRequests : []),
       ...ofImages,
       words.rollouts,
       ...when(zones < 2, () => words.zones(zones)),

@@ -26,7 +26,7 @@ it('counts neither unplayed failures nor the outages of stand-ins as harm', () =
     return { failure: { ...failures[at] }, down, lost: 0, dataLost: [], minorities: [] } as unknown as DrillRow;
   };
   const rows = [rowOf(0, db, web), rowOf(4), rowOf(5, db)];
-  expect(resultsOf({ survey, rows }, 'node')).toEqual(['harmful', 'unplayed']);
+  expect(resultsOf({ survey, rows }, 'node')).toEqual(['grave', 'unplayed']);
   expect(resultsOf({ survey, rows }, 'rollout')).toEqual(['unknown', 'harmless', 'unplayed']);
 });
 

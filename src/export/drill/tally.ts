@@ -1,14 +1,15 @@
 /** The one set that the drill's page counts: its failures. The headline is the sum of the rows. */
 import type { DrillReport } from '../../model/drill.ts';
-import { type DrillRow, isQuiet } from '../../model/drill-rows.ts';
+import { type DrillRow, downtimeOf, isQuiet, losesQuorum } from '../../model/drill-rows.ts';
 import type { DrillFailure, FailureKind, Survey } from '../../model/drill-survey.ts';
+import { longLossIn } from './degraded.ts';
 
-/** With `unknown`, only stand-ins went down, which says nothing about the real charts. */
-export type Result = 'harmful' | 'unknown' | 'harmless' | 'unplayed';
+/** A `minor` failure costs only some requests or a tool. With `unknown`, only stand-ins went down, which says nothing about the real charts. */
+export type Result = 'grave' | 'minor' | 'unknown' | 'harmless' | 'unplayed';
 
-const ORDER: readonly Result[] = ['harmful', 'unknown', 'harmless', 'unplayed'];
+const ORDER: readonly Result[] = ['grave', 'minor', 'unknown', 'harmless', 'unplayed'];
 
-export const isSame = (one: DrillFailure, other: DrillFailure): boolean =>
+const isSame = (one: DrillFailure, other: DrillFailure): boolean =>
   one.kind === other.kind && one.target === other.target;
 
 /** One for each planned failure, the harmful ones first. */
@@ -23,12 +24,13 @@ export const resultsOf = ({ survey, rows }: Pick<DrillReport, 'survey' | 'rows'>
     )
     .sort((a, b) => ORDER.indexOf(a) - ORDER.indexOf(b));
 
-export const countOf = (results: readonly Result[], wanted: Result): number =>
-  results.filter((one) => one === wanted).length;
+export const harmfulIn = (results: readonly Result[]): number =>
+  results.filter((one) => one === 'grave' || one === 'minor').length;
 
-function resultOf({ standings }: Survey, row: DrillRow | undefined): Result {
+function resultOf(survey: Survey, row: DrillRow | undefined): Result {
   if (row === undefined) return 'unplayed';
   if (isQuiet(row)) return 'harmless';
-  const isOfStandIns = row.down.length > 0 && row.down.every(({ workload }) => standings[workload]?.isStandIn);
-  return isOfStandIns && row.dataLost.length === 0 && row.unfinished !== 'blocked' ? 'unknown' : 'harmful';
+  if (row.dataLost.length > 0 || row.unfinished === 'blocked') return 'grave';
+  if (row.down.length > 0 && row.down.every(({ workload }) => survey.standings[workload]?.isStandIn)) return 'unknown';
+  return downtimeOf(row) > 0 || losesQuorum(row) || row.unfinished || longLossIn([row], survey) ? 'grave' : 'minor';
 }

@@ -8,7 +8,7 @@ export const key = (name: string, kind = 'Deployment'): string => `${kind}/defau
 const NO_EXPOSURE: Exposure = {
   ...{ published: [], publishedWorkloads: [], routedWorkloads: [], hostPorts: [], closedEntrances: [] },
   ...{ unprotected: [], admitting: [], blocked: [], allowed: [], unconfined: [], reachingInternet: [] },
-  ...{ internetPorts: [], outsiders: [], onHostNetwork: [], idlePolicies: [], otherPolicies: [] },
+  ...{ internetPorts: [], outsiders: [], onHostNetwork: [], idlePolicies: [], otherPolicies: [], externalIps: [] },
   ...{ accounts: [], serviceAccounts: [], rolesOfEveryone: [], privileged: [], privileges: {} },
 };
 

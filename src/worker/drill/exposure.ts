@@ -64,6 +64,9 @@ export function exposureOf(cluster: SimulatedCluster): Exposure {
     const how = objectAt<Service>(cluster, service)?.spec.type;
     return workloads.length > 0 && (how === 'NodePort' || how === 'LoadBalancer') ? [{ service, how }] : [];
   });
+  const byAddress = [...behind].flatMap(([service, workloads]) =>
+    workloads.length > 0 && objectAt<Service>(cluster, service)?.spec.externalIPs?.length ? { service } : [],
+  );
   const blocked = calls.flatMap(({ from, service: to, port }) => {
     const [caller, service] = [objectAt(cluster, from), objectAt<Service>(cluster, to)];
     const block = caller && service && blockTo(cluster, caller, service, port);
@@ -77,12 +80,13 @@ export function exposureOf(cluster: SimulatedCluster): Exposure {
   const routed = routesIn(cluster).flatMap((route) =>
     routeRulesOf(route).map(({ service }) => ({ service, how: 'route', kind: route.kind }) as const),
   );
-  const workloadsAt = (ways: Exposure['published']): string[] => [
+  const workloadsAt = (ways: readonly { readonly service: string }[]): string[] => [
     ...new Set(ways.flatMap(({ service }) => behind.get(service)?.map(keyIn) ?? [])),
   ];
   return {
     published: [...routed, ...byType],
-    publishedWorkloads: workloadsAt(byType),
+    externalIps: byAddress.map(({ service }) => service),
+    publishedWorkloads: workloadsAt([...byType, ...byAddress]),
     routedWorkloads: workloadsAt(routed),
     hostPorts: app.flatMap((one) => {
       const ports = hostPortsOf(one);

@@ -46,10 +46,13 @@ export function objectStoreSettingOf(cluster: SimulatedCluster, workload: Kubern
   );
 }
 
-/** A flag overrules a file. */
+/** A flag overrules a file. In the controller of a CSI driver, the sidecars hold the election. */
 export function electsLeader(cluster: SimulatedCluster, workload: KubernetesObject): boolean {
-  const [{ command = [], args = [], env = [] } = {}] = podTemplateOf(workload)?.spec?.containers ?? [];
-  const words = [...command, ...args, ...env.map(({ name, value }) => `${name}=${value}`)];
+  const words = (podTemplateOf(workload)?.spec?.containers ?? []).flatMap(({ command = [], args = [], env = [] }) => [
+    ...command,
+    ...args,
+    ...env.map(({ name, value }) => `${name}=${value}`),
+  ]);
   if (words.some((one) => ELECTION_OFF.test(one))) return false;
   return (
     words.some((one) => ELECTS.test(one)) ||

@@ -63,7 +63,10 @@ export function natureOf(workload: KubernetesObject, isCalled: boolean): Standin
   const ends = [workload.metadata.name, imageNameOf(image)].map((name) =>
     name.replace(/-(server|service)$/, '').replace(/.*-/, ''),
   );
-  if (/store|queue/.test(roleOf(workload) ?? '') || ends.some((end) => STATEFUL.test(end))) return 'stateful';
+  // `minio-controller` only manages the store that it is named after.
+  const isManager = COORDINATOR.test(`${ends[0]}`) && databaseIn(workload) === undefined;
+  const isStore = /store|queue/.test(roleOf(workload) ?? '') && !isManager;
+  if (isStore || ends.some((end) => STATEFUL.test(end))) return 'stateful';
   if (ports.some(({ containerPort }) => LDAP_PORTS.includes(containerPort))) return 'stateful';
   const line = [...command, ...args].join(' ');
   // A StatefulSet that answers calls is one of a group of servers, even if it is called a controller.

@@ -4,7 +4,7 @@ import { findingsOf, headlineOf } from '../../../export/drill/findings.ts';
 import { asMarkdown } from '../../../export/drill/formats.ts';
 import { type DrillProgress, distinct } from '../../../export/drill/run.ts';
 import { Sentences } from '../../../export/drill/sentences.ts';
-import { countOf, resultsOf } from '../../../export/drill/tally.ts';
+import { harmfulIn, resultsOf } from '../../../export/drill/tally.ts';
 import { TEXT } from '../../../export/drill/words.ts';
 import { crowdedOut } from '../../../model/drill-survey.ts';
 import { allOf } from '../../../words/lists.ts';
@@ -64,6 +64,11 @@ export default function DrillPage(): ReactNode {
             <Button onClick={() => void runDrill(session, order)}>{PAGE.again}</Button>
           )}
         </div>
+        {status === 'running' && progress === undefined && (
+          <p className={styles.progress}>
+            <progress aria-label={PAGE.title} />
+          </p>
+        )}
         {error && <p className={styles.warning}>{error}</p>}
         {progress?.survey.obstacle === 'no-workloads' ? (
           <p className={styles.lead}>{PAGE.about}</p>
@@ -79,7 +84,7 @@ function titleOf({ status, progress }: DrillState): string {
   if (status === 'failed') return PAGE.failed;
   if (progress === undefined) return status === 'running' ? PAGE.checking : PAGE.cancelledEarly;
   const [done, all] = [progress.rows.length, progress.survey.failures.length];
-  const count = countOf(resultsOf(progress), 'harmful');
+  const count = harmfulIn(resultsOf(progress));
   const isCrowded = crowdedOut(progress.survey).length > 0;
   if (done === all && count > 0 && !isCrowded) return PAGE.headline({ count, all });
   if (done === all || isCrowded) return headlineOf(progress, new Sentences(progress, 'short'));
@@ -108,6 +113,11 @@ function Report({ state, progress }: { readonly state: DrillState; readonly prog
       ))}
     </ul>
   );
+  const nodes = (
+    <Nodes {...{ survey, order, options }} naming={say.naming} onRun={(changed) => void runDrill(session, changed)} />
+  );
+  // The answers come first, unless they depend on the choice of nodes or there are none.
+  const isAboutNodes = order.nodes !== undefined || crowdedOut(survey).length > 0 || survey.failures.length === 0;
   return (
     <>
       {status === 'running' && <Progress {...{ progress, say }} />}
@@ -119,7 +129,7 @@ function Report({ state, progress }: { readonly state: DrillState; readonly prog
           </button>
         </p>
       )}
-      <Nodes {...{ survey, order, options }} naming={say.naming} onRun={(changed) => void runDrill(session, changed)} />
+      {isAboutNodes && nodes}
       {order.changes && (
         <p className={styles.notice}>
           <Prose>{PAGE.withChanges(allOf(say.changes(order.changes, 2)))}</Prose>{' '}
@@ -134,7 +144,7 @@ function Report({ state, progress }: { readonly state: DrillState; readonly prog
       )}
       <RolesToKeep {...{ say, order }} />
       {warnings.length > 0 && <div className={styles.warning}>{list(warnings)}</div>}
-      <Verdict report={progress} say={say} />
+      <Verdict report={progress} say={say} footnote={!isAboutNodes && nodes} />
       <Findings {...{ findings, survey, say, isFinal }} />
       {isFinal && (
         <div className={styles.actions}>

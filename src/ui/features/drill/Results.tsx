@@ -1,12 +1,12 @@
 import type { ReactNode } from 'react';
-import { countOf, type Result } from '../../../export/drill/tally.ts';
+import { harmfulIn, type Result } from '../../../export/drill/tally.ts';
 import { PAGE } from './text.ts';
 import styles from './Verdict.module.css';
 
 /** A dot for each failure of one kind, and how many of them do harm. That is counted only once all have been played. */
 export function Results({ results }: { readonly results: readonly Result[] }): ReactNode {
-  const [all, left] = [results.length, countOf(results, 'unplayed')];
-  if (all === 0) return null;
+  const [all, left] = [results.length, results.filter((one) => one === 'unplayed').length];
+  if (all < 2) return null;
   return (
     <small className={styles.results}>
       <span aria-hidden="true">
@@ -15,7 +15,7 @@ export function Results({ results }: { readonly results: readonly Result[] }): R
           <i key={index} data-result={result} />
         ))}
       </span>
-      {left > 0 ? PAGE.played({ done: all - left, all }) : PAGE.harmful({ count: countOf(results, 'harmful'), all })}
+      {left > 0 ? PAGE.played({ done: all - left, all }) : PAGE.harmful({ count: harmfulIn(results), all })}
     </small>
   );
 }

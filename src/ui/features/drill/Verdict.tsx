@@ -84,7 +84,7 @@ function apiServerOf({ report: { survey, rows }, say }: VerdictProps): Question[
 }
 
 /** The failures, which the headline counts, and then the answers that need no failure. */
-export function Verdict(props: VerdictProps): ReactNode {
+export function Verdict({ footnote, ...props }: VerdictProps & { readonly footnote: ReactNode }): ReactNode {
   const answers: Question[] = verdictOf(props.report, props.say);
   const ofFailures = [...answers.filter(({ topic }) => isFailure(topic)), ...apiServerOf(props)];
   const others = answers.filter(({ topic }) => !isFailure(topic));
@@ -104,6 +104,7 @@ export function Verdict(props: VerdictProps): ReactNode {
             <StripKey />
           </div>
           {listOf(ofFailures)}
+          {footnote}
           <h3>{PAGE.checks}</h3>
         </>
       )}
