@@ -3,6 +3,7 @@
 import type { Service } from './api/generated/types.ts';
 import { controllerOf, type KubernetesObject } from './api/object.ts';
 import { declaredRoleOf, guessedRoleOf, HIGHEST_WEB_PORT, type Role, roleOf } from './app-roles.ts';
+import { isAssumed } from './assumed.ts';
 import { callId, inferCalls } from './calls.ts';
 import { doubtsOf } from './doubts.ts';
 import { type Guess, guessesIn, type Known } from './guessed-calls.ts';
@@ -126,7 +127,7 @@ export function entrancesIn(store: ObjectStore, known: Known = knownOf(store, wo
     const [workload] = known.behind.get(key) ?? [];
     if (port === undefined || workload === undefined || isSystemKey(key) || ofApiServer.includes(key)) return [];
     // Users of a proxy come in by its routes.
-    if (routed.length > 0 && /ingress|gateway-system|nginx-gateway/.test(key)) return [];
+    if ((routed.length > 0 || isAssumed(service)) && /ingress|gateway-system|nginx-gateway/.test(key)) return [];
     const how = type === 'LoadBalancer' || type === 'NodePort' ? type : (said ?? 'guess');
     // People reach a controller through the Kubernetes API.
     if (how === 'guess' && /(controller(-manager)?|operator|watcher|autoscaler|injector)$/.test(workload.metadata.name))

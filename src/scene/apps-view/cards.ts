@@ -1,6 +1,7 @@
-/** From afar: a workload is one card with its Services, and below it stands only what guards it or is wrong. */
+/** What the cards of workloads have in common, and the cards of other objects. Below a card stands only what guards it or is wrong. */
 
 import type { Ingress, Role, Service } from '../../model/api/generated/types.ts';
+import { roleOf } from '../../model/app-roles.ts';
 import { isAssumed } from '../../model/assumed.ts';
 import { isGateway, isHttpRoute } from '../../model/gateways.ts';
 import { podTemplateOf } from '../../model/references.ts';
@@ -9,34 +10,22 @@ import { dataPlaceOf, isFragile } from '../../model/workload-data.ts';
 import { type App, keyOfObject } from '../apps.ts';
 import { BAD, FAINT, INK, mix, WARN } from '../colours.ts';
 import { isUnattended } from '../custom-resources.ts';
-import { PINK, signOf } from '../diagram/cards.ts';
+import { BY_ROLE, glyph, PINK, signOf } from '../diagram/cards.ts';
 import type { Row } from '../diagram/parts.ts';
 import { volumesOf } from '../diagram/volumes.ts';
 import { acting, CARD, ground } from '../drawing/boxes.ts';
-import { code, either, group, type Item, optional, pod as podItem, row, SMALL, text } from '../drawing/row.ts';
-import { bottom, type Rect, rect, right } from '../geometry.ts';
-import { podBox } from '../machines/pods.ts';
-import type { Box, Colour, Paint } from '../scene.ts';
+import { code, either, group, type Item, optional, row, SMALL, text } from '../drawing/row.ts';
+import { bottom, clamp, type Rect, rect, right } from '../geometry.ts';
+import type { Box, Colour, Mark, Paint } from '../scene.ts';
 import type { Summary } from '../summaries.ts';
-import { TEXT } from '../text.ts';
 import { isDown, troubleOf } from '../trouble.ts';
 import { type CallGraph, callText, isServed, ROUTE, routesOf } from './calls.ts';
 import { changeChip } from './changes.ts';
 import { type AppsContext, summaryIn } from './context.ts';
-import {
-  type Figure,
-  LINE_HEIGHT,
-  note,
-  objectBox,
-  ownNameOf,
-  paintOf,
-  problemBoxes,
-  tileBox,
-  toggle,
-} from './figure.ts';
+import { type Figure, LINE_HEIGHT, note, objectBox, ownNameOf, paintOf, problemBoxes, tileBox } from './figure.ts';
 import { gatewayCard, gatewayProblems, routeCard, routeProblems } from './gateway-cards.ts';
-import { guardsOf, missingOf, problemsOf, type Tile } from './notes.ts';
-import { closedPort, isOpenToOutside, PORT_HEIGHT, portBox, portText, typeOf } from './ports.ts';
+import { missingOf, problemsOf, type Tile } from './notes.ts';
+import { isOpenToOutside, portBox, portText, typeOf } from './ports.ts';
 import { WORDS } from './text.ts';
 import type { Port, Unit } from './units.ts';
 
@@ -59,11 +48,9 @@ export const CARD_SIZES: readonly CardSize[] = [
   { card: 132, port: 26, namedPort: 26 },
 ];
 
-const CARD_HEIGHT = 66;
 const MISSING_HEIGHT = 38;
-const [GLYPH, GLYPH_PITCH] = [18, 21];
 
-const needsName = ({ ports, object }: Unit): boolean =>
+export const needsName = ({ ports, object }: Unit): boolean =>
   ports.length > 1 ||
   ports.some(({ service }) => service.metadata.name !== object.metadata.name || isOpenToOutside(service));
 
@@ -104,56 +91,18 @@ export function workloadBox(
   return { ...box, id: unit.id, label: [box.label, ...calls].join('. '), handle: rect(0, 0, area.width - 26, 40) };
 }
 
-export function closedCard(context: AppsContext, unit: Unit, app: App, graph: CallGraph, size: CardSize): Figure {
-  const { kind, metadata } = app.object;
-  const left = portWidthOf(unit, size);
-  const area = rect(left, 0, size.card, Math.max(CARD_HEIGHT, 12 + unit.ports.length * (PORT_HEIGHT + 4) - 4));
-  const summary = summaryIn(context, app.object);
-  const trouble = troubleOf(context, app);
-  const fitting = Math.floor((size.card - 40) / GLYPH_PITCH);
-  const shown = app.pods.slice(
-    0,
-    app.pods.length > fitting ? fitting - 2 : trouble && app.pods.length > 2 ? fitting : undefined,
-  );
-  const storage = context.focus.guided ? undefined : storageOf(context, app);
-  const colour = colourOfCounts(summary, trouble);
-  const counts = summary && either(2, note(summary.long, colour), note(summary.short, colour));
-  const card = workloadBox(context, unit, app, graph, area, [
-    ...row(10, size.card - 6, 15, [ownNameOf(context, app.object, size.card > 180 ? 14 : 13)]),
-    ...row(10, size.card - 6, 32, [
-      optional(1, note(standsForChart(app) ? WORDS.card.standIn : kind)),
-      kind === 'Pod' && trouble ? undefined : counts,
-    ]),
-    ...row(
-      10 + shown.length * GLYPH_PITCH + 2,
-      size.card - 26,
-      51,
-      [podsNote(app, shown.length, trouble)],
-      [storage && optional(trouble ? 1 : 0.5, storage)],
-    ),
-  ]);
-  const pods = shown.map((pod, i) =>
-    podBox(
-      context,
-      pod,
-      rect(left + 10 + i * GLYPH_PITCH, 42, GLYPH, GLYPH),
-      podItem(context.apps.styleOf(pod), GLYPH).draw(0, GLYPH / 2),
-    ),
-  );
-  const ports = unit.ports.map((port, i) =>
-    closedPort(context, port, rect(0, 6 + i * (PORT_HEIGHT + 4), left + 1, PORT_HEIGHT), needsName(unit)),
-  );
-  const boxes = [
-    ...ports,
-    card,
-    ...pods,
-    toggle(`open/${app.key}`, 'yes', 'down', WORDS.card.open(metadata.name), right(area) - 25, 40),
-    ...changeOn(context, unit, app, area),
+const lookOfRole = ({ object }: App): readonly [sign: string, hue: Colour] =>
+  BY_ROLE[roleOf(object) ?? (object.kind.endsWith('Job') ? 'job' : 'app')];
+
+export const signOfRole = (app: App): Item => glyph(lookOfRole(app)[0], INK, 14);
+
+/** Behind the name, in the colour of the workload's role. It is round at the top and square below. */
+export function bandOf(app: App, width: number, height: number, trouble: string | undefined): Mark[] {
+  const fill = trouble ? mix(BAD, 18) : mix(lookOfRole(app)[1], 45);
+  return [
+    { type: 'rect', x: 1.5, y: 1.5, width: width - 3, height: height - 1.5, radius: 8.5, fill },
+    { type: 'rect', x: 1.5, y: height / 2, width: width - 3, height: height / 2, fill },
   ];
-  // Most policies select every pod, so from afar one is named only where it blocks a call, or beside a lesson's tasks.
-  const guards = guardsOf(context, app).filter(({ title }) => title !== undefined || context.focus.isNarrowed);
-  const figure = { width: right(area), height: bottom(area), boxes, wires: [] };
-  return withFlaws(context, unit, graph, withTiles(context, figure, guards));
 }
 
 /** What a controller does to anything inside a closed card. */
@@ -199,15 +148,6 @@ export function colourOfCounts(summary: Summary | undefined, trouble: string | u
   return trouble !== undefined && actual < desired ? BAD : FAINT;
 }
 
-function podsNote({ pods, revisions }: App, shown: number, trouble: string | undefined): Item {
-  if (shown < pods.length) return note(`+${TEXT.count(pods.length - shown)}`);
-  if (trouble !== undefined) return note(trouble, BAD);
-  if (revisions.length > 1) return optional(1, note(`${revisions.at(-1)?.tag} → ${revisions[0]?.tag}`));
-  const nodes = [...new Set(pods.flatMap(({ spec }) => spec.nodeName ?? []))];
-  if (pods.length === 0) return note(WORDS.card.noPods);
-  return optional(1, note(nodes.length > 1 ? WORDS.card.onNodes(nodes.length) : (nodes[0] ?? '')));
-}
-
 /** Adds what is missing and what is wrong below a figure. */
 export function withFlaws(
   context: AppsContext,
@@ -248,12 +188,16 @@ export function routingCard(context: AppsContext, unit: Unit, graph: CallGraph, 
 /** An Ingress, a Service without a workload, or any other object. */
 export function plainCard(context: AppsContext, unit: Unit, graph: CallGraph, size: CardSize): Figure {
   const { object, ports } = unit;
-  const area = rect(0, 0, size.card, 60);
   const [port] = ports;
   const [kind, says] = port === undefined ? [note(object.kind), objectNote(context, unit)] : serviceNotes(unit, port);
-  const words = [ownNameOf(context, object, 13), kind, says].flatMap((item, i) =>
-    row(10, area.width - 6, 14 + 16 * i, [item]),
-  );
+  const name = ownNameOf(context, object, 13);
+  // In a larger app it is as low as its neighbours, and as wide as its words.
+  const lines = context.isLarge
+    ? [[name, optional(1, port ? note('Service') : kind)], [says]]
+    : [[name], [kind], [says]];
+  const wanted = 2 * Math.ceil(Math.max(...lines.map((line) => group(line, 8).width)) / 2) + 20;
+  const area = rect(0, 0, context.isLarge ? clamp(wanted, 124, 300) : size.card, 12 + 16 * lines.length);
+  const words = lines.flatMap((line, i) => row(10, area.width - 6, 14 + 16 * i, line));
   const key = keyOfObject(object);
   const paint = paintOf(context, key);
   const isWayIn = context.isLarge && paint === CARD && routesOf(unit).length > 0;

@@ -17,8 +17,8 @@ import type { Box, Wire } from '../scene.ts';
 import { attachmentWire } from './attachments.ts';
 import { bundleCard, bundleWire } from './bundles.ts';
 import { type CallGraph, callWire, FROM_API_SERVER, isBroken, linksOf } from './calls.ts';
-import { type CardSize, closedCard, plainCard, portWidthOf, routingCard } from './cards.ts';
-import { compactCard, PASSAGE } from './compact-card.ts';
+import { type CardSize, plainCard, portWidthOf, routingCard } from './cards.ts';
+import { cardWithStrips, cardWithTabs, type Look, PASSAGE, SHOWS } from './closed-card.ts';
 import type { AppsContext } from './context.ts';
 import { docked } from './docked.ts';
 import { type Figure, moved, withOwnIds } from './figure.ts';
@@ -44,8 +44,8 @@ export interface Detail {
   readonly opensAll: boolean;
   /** Calls run from top to bottom, between compact cards. These have the given names. */
   readonly compact?: ReadonlyMap<App, string>;
-  /** Compact cards also name their image and their requests, in type of this size. */
-  readonly factSize?: number;
+  /** How much a closed card says. */
+  readonly shows: Look['shows'];
   /** The most that a row may take within one of several frames. */
   readonly frameWidth?: number;
   /** Of the lines between compact cards. */
@@ -59,6 +59,7 @@ export interface Drawing {
   readonly context: AppsContext;
   readonly graph: CallGraph;
   readonly detail: Detail;
+  readonly scale: number;
   /** Inside a frame. */
   readonly room: Size;
   /** The most that a column may take, or a row of compact cards. */
@@ -99,6 +100,8 @@ function compactContent(drawing: Drawing, groups: readonly (readonly Unit[])[], 
   const loose = alone
     .filter((unit) => unit.app && !isEntrance(context)(unit) && !entered.includes(unit))
     .sort((a, b) => +isData(a) - +isData(b));
+  // A workload that has its namespace to itself needs no explanation.
+  if (all.length === 1) return figureOf(drawing, all[0] as Unit);
   const trays = traysOf(drawing, loose);
   // Lines that cross the frame need lanes past everything in it.
   if (entered.length > 0 || all.some(isUnframed))
@@ -152,24 +155,30 @@ function figureOf(drawing: Drawing, unit: Unit, leastWidth?: number): Figure {
     : cardOf(drawing, unit, leastWidth);
 }
 
-function cardOf({ context, graph, detail, taken, room }: Drawing, unit: Unit, leastWidth?: number): Figure {
+/** The attempts to fit one scene share a graph, and most of their cards. */
+const CARDS = new WeakMap<CallGraph, Map<string, Figure>>();
+
+function cardOf({ context, graph, detail, scale, taken, room }: Drawing, unit: Unit, leastWidth?: number): Figure {
+  const look = { shows: detail.shows, scale };
   const { app } = unit;
   const bundle = graph.bundles.find(({ list }) => list === unit);
   if (bundle !== undefined) return bundleCard(bundle, room.width);
   if (unit.remote) return remoteCard(unit, unit.remote);
   if (isOperated(unit.object) && isUnattended(context.state, unit.object)) return operatedCard(context, unit);
-  if (app && detail.compact && !isOpen(context, unit, detail))
-    return withOwnIds(
-      compactCard(context, unit, app, graph, detail.compact, { leastWidth, factSize: detail.factSize }),
-      taken,
-      unit.id,
-    );
+  if (app && detail.compact && !isOpen(context, unit, detail)) {
+    const known = CARDS.get(graph) ?? new Map<string, Figure>();
+    // Only details depend on the scale.
+    const key = [unit.id, look.shows, look.shows >= SHOWS.kind && scale, leastWidth].join();
+    const card = known.get(key) ?? cardWithStrips(context, unit, app, graph, detail.compact, look, leastWidth);
+    CARDS.set(graph, known.set(key, card));
+    return withOwnIds(card, taken, unit.id);
+  }
   const figure =
     app === undefined
       ? (routingCard(context, unit, graph, detail.closed) ?? plainCard(context, unit, graph, detail.closed))
       : isOpen(context, unit, detail)
         ? openCard(context, unit, app, graph, detail.open)
-        : closedCard(context, unit, app, graph, detail.closed);
+        : cardWithTabs(context, unit, app, graph, detail.closed, look);
   return withOwnIds(detail.compact ? figure : withOutsideHosts(context, unit, figure), taken, unit.id);
 }
 

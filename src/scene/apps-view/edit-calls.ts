@@ -14,8 +14,10 @@ export function editButton(
 ): Box[] {
   const width = title(WORDS.editCalls, SMALL).width + 16;
   const mayEdit = hasControls && !focus.guided && !focus.isNarrowed && focus.preview === undefined;
-  const hasOthers = apps.all.filter(({ isSystem }) => !isSystem).length > 1;
-  if (!mayEdit || !hasOthers || end - width - from < 110) return [];
+  const own = apps.all.filter(({ isSystem }) => !isSystem);
+  // It is the same button in every frame, so narrow frames do not repeat it.
+  const least = own[0]?.object.metadata.namespace === namespace ? 110 : 220;
+  if (!mayEdit || own.length < 2 || end - width - from < least) return [];
   const area = rect(end - width, 5, width, 24);
   return [button(`edit-calls/${namespace}`, area, WORDS.editCalls, { do: 'edit-calls' }, { size: SMALL })];
 }

@@ -1,4 +1,4 @@
-/** What a compact card adds where there is room: the image, and what each pod requests. */
+/** What a closed card adds where there is room: the nodes, the image, and what each pod requests. */
 import type { Pod } from '../../model/api/generated/types.ts';
 import { isAssumed } from '../../model/assumed.ts';
 import { podTemplateOf } from '../../model/references.ts';
@@ -9,6 +9,14 @@ import { WORDS } from './text.ts';
 
 /** A longer tag is most likely a hash. */
 const LONG_TAG = /:.{15,}$/;
+
+/** During a rollout, the versions matter more than the nodes. */
+export function whereOf({ pods, revisions }: App): string | undefined {
+  if (pods.length === 0) return WORDS.card.noPods;
+  if (revisions.length > 1) return `${revisions.at(-1)?.tag} → ${revisions[0]?.tag}`;
+  const nodes = [...new Set(pods.flatMap(({ spec }) => spec.nodeName ?? []))];
+  return nodes.length > 1 ? WORDS.card.onNodes(nodes.length) : nodes[0];
+}
 
 export function factsOf({ object, sample }: App): string[] {
   // A pod also has the requests that follow from its limits or from a LimitRange.

@@ -1,6 +1,5 @@
 /** Chooses the size of the cards that suits the room, and puts the frames side by side. */
 
-import { SMALL } from '../drawing/row.ts';
 import { type Point, point, type Rect, type Size } from '../geometry.ts';
 import { placed } from '../ideas/kit/marks.ts';
 import { connected } from '../layers/connected.ts';
@@ -9,6 +8,7 @@ import { shortNamesOf } from '../prefix.ts';
 import type { Wire } from '../scene.ts';
 import { type CallGraph, callGraph, linksOf } from './calls.ts';
 import { CARD_SIZES, type CardSize, USUAL_CARD } from './cards.ts';
+import { SHOWS } from './closed-card.ts';
 import { contentOf, type Detail, layered, TIGHT } from './content.ts';
 import type { AppsContext } from './context.ts';
 import { type Figure, moved } from './figure.ts';
@@ -20,6 +20,7 @@ import { namespaceOf } from './units.ts';
 
 export const PHONE = 600;
 const GAP = 8;
+const NARROW_FRAME = 220;
 
 /** Up to so many workloads are open by themselves. */
 const MOST_OPEN = 3;
@@ -39,6 +40,9 @@ const SCALES = [1.6, 1.3];
 const MOST_ENLARGED = 10;
 const COMPACT_SCALES = [1.3, 1.13];
 const FRAME_SHARES = [0.45, 0.33, 0.22];
+const SIDE_BY_SIDE = [0.6, 0.42];
+/** A larger app is read downwards, so having to pan it sideways at all counts this much more. */
+const SIDEWAYS = 1.3;
 const AIRY = { track: 10, margin: 24 };
 const ROOMY = { track: 8, margin: 13 };
 const MOST_ENLARGED_COMPACT = 20;
@@ -63,13 +67,13 @@ export function linkedOf(context: AppsContext, namespaces: readonly OpenNamespac
   return connected(namespaces, links as [OpenNamespace, OpenNamespace][]).map((all) => ({ namespaces: all, graph }));
 }
 
-/** The frames with the most detail that fits. If none does, they have the one that needs the least panning. */
-export function framesIn(context: AppsContext, linked: readonly Linked[], room: Size): Figure {
+/** The frames with the most detail that fits. If none does, they have the one that needs the least panning. `isCramped` allows cards without port numbers. */
+export function framesIn(context: AppsContext, linked: readonly Linked[], room: Size, isCramped = false): Figure {
   const namespaces = linked.flatMap((one) => one.namespaces);
   const count = namespaces.reduce((sum, { apps }) => sum + apps.length, 0);
   const isTall = room.height >= 440;
   const widest = OPEN_WIDTHS.find(({ card, port }) => card + port + 2 * FRAME_PAD <= room.width) ?? OPEN_WIDTHS[4];
-  if (context.isLarge) return compactFrames(context, linked, room, { ...widest, isTall });
+  if (context.isLarge) return compactFrames(context, linked, room, { ...widest, isTall }, isCramped);
   const withSideTray = OPEN_WIDTHS.slice(0, 3)
     .filter(({ card, port }) => count === 1 && !isTall && card + port + SIDE_TRAY + 2 * FRAME_PAD <= room.width)
     .map((widths) => ({ ...widths, hasSideTray: true }));
@@ -80,6 +84,7 @@ export function framesIn(context: AppsContext, linked: readonly Linked[], room: 
         closed: USUAL_CARD,
         open: { ...widths, isTall },
         opensAll: true,
+        shows: SHOWS.kind,
       });
       const cards = frames.boxes.filter(({ id }) =>
         namespaces.some(({ units }) => units.some((unit) => unit.app && unit.id === id)),
@@ -91,20 +96,27 @@ export function framesIn(context: AppsContext, linked: readonly Linked[], room: 
       if (frames.width <= room.width && (rows === 1 || rows * USUAL_OPEN_HEIGHT <= room.height)) return frames;
     }
   const mayGrow = namespaces.length === 1 && count <= MOST_ENLARGED && !context.focus.guided;
-  for (const scale of mayGrow ? SCALES : []) {
-    const detail = { closed: USUAL_CARD, open: { ...widest, isTall }, opensAll: false };
-    const frames = framesOf(context, linked, room, detail, scale);
-    if (frames.width <= room.width && frames.height <= room.height) return frames;
-  }
   const open = { ...widest, isTall };
+  for (const scale of mayGrow ? SCALES : [])
+    for (const shows of [SHOWS.all, SHOWS.kind]) {
+      const frames = framesOf(context, linked, room, { closed: USUAL_CARD, open, opensAll: false, shows }, scale);
+      if (frames.width <= room.width && frames.height <= room.height) return frames;
+    }
   const sizes = count > MOST_TRIED ? [USUAL_CARD] : CARD_SIZES;
-  return fitting(sizes, room, (closed) => framesOf(context, linked, room, { closed, open, opensAll: false }));
+  return fitting(sizes, room, (closed) =>
+    framesOf(context, linked, room, { closed, open, opensAll: false, shows: SHOWS.kind }),
+  );
 }
 
 /** The first attempt that fits, or else the one that needs the least panning. */
-function fitting<Attempt>(attempts: readonly Attempt[], room: Size, draw: (attempt: Attempt) => Figure): Figure {
+function fitting<Attempt>(
+  attempts: readonly Attempt[],
+  room: Size,
+  draw: (attempt: Attempt) => Figure,
+  sideways = 1,
+): Figure {
   const overflow = ({ width, height }: Size): number =>
-    Math.max(1, width / room.width) ** 2 * Math.max(1, height / room.height);
+    (width > room.width ? sideways * (width / room.width) ** 2 : 1) * Math.max(1, height / room.height);
   let best: Figure | undefined;
   for (const attempt of attempts) {
     const frames = draw(attempt);
@@ -115,25 +127,37 @@ function fitting<Attempt>(attempts: readonly Attempt[], room: Size, draw: (attem
 }
 
 /** Lines pass between the cards of a row, so the cards get only a share of the width. */
-function compactFrames(context: AppsContext, linked: readonly Linked[], room: Size, open: OpenSize): Figure {
+function compactFrames(
+  context: AppsContext,
+  linked: readonly Linked[],
+  room: Size,
+  open: OpenSize,
+  isCramped: boolean,
+): Figure {
   const compact = new Map(linked.flatMap(({ namespaces }) => namespaces.flatMap(({ apps }) => shortNamesOf(apps))));
-  const roomy = { closed: CARD_SIZES[0] as CardSize, open, opensAll: false, compact, spacing: ROOMY };
-  const tight = { ...roomy, closed: CARD_SIZES[2] as CardSize, spacing: TIGHT };
+  const roomy = {
+    closed: CARD_SIZES[0] as CardSize,
+    open,
+    opensAll: false,
+    compact,
+    spacing: ROOMY,
+    shows: SHOWS.ports,
+  };
+  const shows = isCramped ? SHOWS.least : SHOWS.ports;
+  const tight = { ...roomy, closed: CARD_SIZES[2] as CardSize, spacing: TIGHT, shows };
   const mayGrow = compact.size <= MOST_ENLARGED_COMPACT && linked.every(({ namespaces }) => namespaces.length === 1);
   const scales = [...(mayGrow ? COMPACT_SCALES : []), 1];
   const [widest = 1, ...shares] = compact.size > MOST_TRIED ? [0.85] : [1, 0.88, 0.76];
   const lowest = framesOf(context, linked, room, tight, 1, widest);
   const isHopeless = room.width < PHONE || compact.size > MOST_TRIED || lowest.height > room.height;
-  for (const scale of isHopeless || compact.size > MOST_ENLARGED ? [] : scales.slice(0, -1))
-    for (const spacing of [AIRY, ROOMY]) {
-      const frames = framesOf(
-        context,
-        linked,
-        room,
-        { ...roomy, spacing, factSize: Math.ceil((2 * SMALL) / scale) / 2 },
-        scale,
-        0.97,
-      );
+  const detailed = [
+    { shows: SHOWS.all, spacing: AIRY },
+    { shows: SHOWS.all, spacing: ROOMY },
+    { shows: SHOWS.kind, spacing: ROOMY },
+  ];
+  for (const change of isHopeless || isCramped || compact.size > MOST_ENLARGED ? [] : detailed)
+    for (const scale of scales.slice(0, -1)) {
+      const frames = framesOf(context, linked, room, { ...roomy, ...change }, scale, 0.97);
       if (frames.width <= room.width && frames.height <= room.height) return frames;
     }
   for (const scale of isHopeless ? [] : scales)
@@ -143,6 +167,16 @@ function compactFrames(context: AppsContext, linked: readonly Linked[], room: Si
       // Shorter rows make it higher, unless a tray then fits beside them.
       if (frames.height > 1.25 * room.height) break;
     }
+  if (isCramped && !isHopeless) {
+    const frames = framesOf(context, linked, room, { ...tight, shows: SHOWS.ports }, 1, widest);
+    if (frames.width <= room.width && frames.height <= room.height) return frames;
+  }
+  // Frames that do not call each other may fit side by side once they are narrower.
+  if (linked.length > 1 && lowest.height > room.height && room.width >= PHONE && compact.size <= MOST_TRIED)
+    for (const share of SIDE_BY_SIDE) {
+      const frames = framesOf(context, linked, room, tight, 1, share);
+      if (frames.width <= room.width && frames.height <= room.height) return frames;
+    }
   if (lowest.width <= room.width) return lowest;
   // Frames stand side by side, and each is as wide as its longest row, so each gets only a part of the width.
   const hasFrames = shares.length > 0 && linked.some(({ namespaces }) => namespaces.length > 1);
@@ -150,9 +184,9 @@ function compactFrames(context: AppsContext, linked: readonly Linked[], room: Si
     ...shares.map((share) => ({ share })),
     ...(hasFrames ? FRAME_SHARES : []).map((share) => ({ frameWidth: share * room.width, spacing: ROOMY })),
   ];
-  return fitting([undefined, ...changes], room, (change) =>
-    change ? framesOf(context, linked, room, { ...tight, ...change }, 1, change.share) : lowest,
-  );
+  const draw = (change?: (typeof changes)[number]): Figure =>
+    change ? framesOf(context, linked, room, { ...tight, ...change }, 1, change.share) : lowest;
+  return fitting([undefined, ...changes], room, draw, SIDEWAYS);
 }
 
 function framesOf(
@@ -164,7 +198,10 @@ function framesOf(
   share = 1,
 ): Figure {
   const isAlone = linked.length === 1;
-  const least = isAlone ? room : { width: Math.min(room.width, 300), height: 0 };
+  // Small frames are equally wide, and together fill the width.
+  const across = Math.max(1, Math.floor((room.width + GAP) / (NARROW_FRAME + GAP)));
+  const cell = detail.compact ? Math.floor((room.width + GAP) / across) - GAP : Math.min(room.width, 300);
+  const least = isAlone ? room : { width: cell, height: 0 };
   const free = { width: (room.width - 2 * FRAME_PAD) / scale, height: (room.height - FRAME_HEAD - FRAME_PAD) / scale };
   const taken = new Set<string>();
   const frames = linked.map(({ namespaces, graph }): Figure => {
@@ -173,9 +210,21 @@ function framesOf(
     // A large app grows downwards too, which keeps its lines short. A phone is scrolled that way anyhow.
     const tallest = room.width < PHONE ? Infinity : Math.max(400, free.height, 135 * Math.sqrt(units.length));
     const longest = detail.compact ? share * free.width : tallest;
-    const drawing = { context, graph, detail, room: free, longest, taken, spreadsTo: isAlone ? longest : undefined };
+    const drawing = {
+      context,
+      graph,
+      detail,
+      scale,
+      room: isAlone ? free : { ...free, width: share * free.width },
+      longest,
+      taken,
+      spreadsTo: isAlone ? longest : undefined,
+    };
     if (namespaces.length === 1) {
-      const content = enlarged(contentOf(drawing, units), scale);
+      const before = new Set(scale === 1 ? [] : taken);
+      const drawn = contentOf(drawing, units);
+      const content =
+        scale === 1 ? drawn : (enlarged(drawn, scale) ?? contentOf({ ...drawing, scale: 1, taken: before }, units));
       return framed(context, namespaces[0] as OpenNamespace, graph, content, least);
     }
     const { frames: areas, ...content } = layered(drawing, units, names);
@@ -201,8 +250,8 @@ function clearOf({ x, y, width }: Rect, wires: readonly Wire[]): [from: number, 
 const NOTHING: Figure = { width: 0, height: 0, boxes: [], wires: [] };
 
 /** An open card is large already, and has paths that cannot be scaled. */
-function enlarged(figure: Figure, scale: number): Figure {
-  if (scale === 1 || figure.boxes.some(({ marks }) => marks.some(({ type }) => type === 'path'))) return figure;
+function enlarged(figure: Figure, scale: number): Figure | undefined {
+  if (figure.boxes.some(({ marks }) => marks.some(({ type }) => type === 'path'))) return undefined;
   const at = ({ x, y }: Point): Point => point(x * scale, y * scale);
   const sized = ({ width, height }: Size): Size => ({ width: width * scale, height: height * scale });
   const area = (one: Rect): Rect => ({ ...at(one), ...sized(one) });

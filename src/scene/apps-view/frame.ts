@@ -51,7 +51,8 @@ export function framed(
   const spare = least.height - FRAME_HEAD - HEADROOM - content.height - 18 * hint.length - 2 * FRAME_PAD;
   const lowered = STEP * Math.max(0, Math.floor(spare / 2 / STEP));
   // The fork of the users' lines takes the place of the headroom.
-  const headroom = content.wires.some((wire) => wire.from === 'users') ? -4 : HEADROOM;
+  const isEntered = content.boxes.some(({ id }) => id === context.wayIn);
+  const headroom = isEntered && !content.wires.some((wire) => wire.from === 'users') ? HEADROOM : -4;
   const top = FRAME_HEAD + (isLarge && !clear ? headroom + lowered : 0);
   const foot = top + Math.max(content.height, 20) + (says ? 12 : 0);
   const height = Math.max(least.height, foot + 18 * hint.length + (outside.length > 0 ? 0 : FRAME_PAD));

@@ -79,6 +79,38 @@ it('the stage zooms out to show an app that is a little too high for it', () => 
   expect(height * zoom).toBeLessThanOrEqual(560);
 });
 
+it.each([
+  ['a deep app', callingApps([[1], [2], [3], [4, 5], [], []])],
+  ['seven namespaces', callingApps(Array(7).fill([]), { namespaces: 7 })],
+])('%s fits the stage of a small laptop without zooming out', (_, objects) => {
+  const size = { width: 1016, height: 560 };
+  const scene = appsView(objectsAlone(objects), { isLive: true }, size);
+  expect(flawsOf(scene)).toEqual([]);
+  expect({ zoom: 1, ...scene }).toMatchObject({ ...size, zoom: 1 });
+  expect(scene.boxes.map(({ id }) => id)).toEqual(expect.arrayContaining(['users', 'apiserver', 'kubectl']));
+});
+
+it.each([2, 8])('beside %i workloads, monitors and dashboards are one line', (count) => {
+  const metadata = { name: 'watch', namespace: 'team-0', labels: { grafana_dashboard: '1' } };
+  const monitors = [
+    { apiVersion: 'monitoring.coreos.com/v1', kind: 'ServiceMonitor', metadata },
+    { apiVersion: 'v1', kind: 'ConfigMap', metadata },
+  ];
+  const scene = appsView(objectsAlone([...callingApps(Array(count).fill([])), ...monitors]), {}, STAGE);
+  expect(flawsOf(scene)).toEqual([]);
+  expect(scene.boxes.filter(({ id }) => id.endsWith('/watch'))).toEqual([]);
+  expect(said(scene, 'legend')).toContain('Nothing acts on the 2 monitoring objects here');
+});
+
+it('a card says the same in a small app and in a larger one that has room', () => {
+  const id = 'Deployment/team-0/app-1';
+  const [small, large] = [4, 6].map((count) =>
+    said(appsView(objectsAlone(callingApps(Array(count).fill([]))), {}, STAGE), id),
+  );
+  expect(small).toContain('no resource requests');
+  expect(large).toBe(small);
+});
+
 it('a database without a host and a shared claim are drawn as such', () => {
   const objects = JSON.stringify(callingApps([[1, 2], [], [], [0], [0], [0]]))
     .replaceAll('"env":[]', '"env":[{"name":"DB_URL","value":"postgresql://:5432/shop"}]')

@@ -27,7 +27,7 @@ function flawsAtRandom(state: Mirror, at: number, runs: number): string[] {
   return fc
     .sample(fc.tuple(anyFocus(state), choices, anySize), { seed: at, numRuns: runs })
     .flatMap(([focus, chosen, size]) => {
-      const scene = appsView(state, { ...focus, choices: chosen }, size);
+      const scene = appsView(state, { ...focus, choices: chosen, isLive: at % 2 === 0 }, size);
       const drawn = new Set(scene.boxes.map(({ id }) => id));
       const isFolded = (key: string) =>
         scene.boxes.some(({ id, action }) => id === `Namespace//${splitKey(key).namespace}` && action);

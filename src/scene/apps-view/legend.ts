@@ -2,11 +2,12 @@
 import { BAD, INK, OUTLINE, SOFT, WIRE } from '../colours.ts';
 import { junctionSign } from '../diagram/cards.ts';
 import { doubtAbout } from '../diagram/ways-in.ts';
-import { group, type Item, optional, row } from '../drawing/row.ts';
+import { group, type Item, type Items, optional, row } from '../drawing/row.ts';
 import type { Rect } from '../geometry.ts';
 import type { Box, Colour, Paint, Wire } from '../scene.ts';
 import type { Bundled } from './bundles.ts';
 import { type Call, type CallGraph, FROM_API_SERVER, ROUTE, wasSeen } from './calls.ts';
+import { STRIP_COLOUR } from './closed-card.ts';
 import type { AppsContext } from './context.ts';
 import { note } from './figure.ts';
 import { WORDS } from './text.ts';
@@ -48,12 +49,7 @@ export function legendOf(
 }
 
 /** The line below a larger app, which also explains the colours. */
-export function legendStrip(
-  context: AppsContext,
-  graphs: readonly CallGraph[],
-  wires: readonly Wire[],
-  area: Rect,
-): Box {
+export function legendItems(context: AppsContext, graphs: readonly CallGraph[], wires: readonly Wire[]): Items {
   const [single, bundles] = [graphs.flatMap((one) => one.single), graphs.flatMap((one) => one.bundles)];
   const coloursOf = (prefix: string): Colour[] => [
     ...new Set(wires.flatMap(({ id, colour, carries }) => (id.startsWith(prefix) && !carries ? colour : []))),
@@ -63,7 +59,9 @@ export function legendStrip(
   const ofCallers = coloursOf('call/').filter((one) => !explained.includes(one));
   const ofJunctions = coloursOf('junction/');
   const doubts = context.users?.isAsking ? [] : context.ways.flatMap((way) => doubtAbout(context.store, way) ?? []);
-  const items = [
+  return [
+    graphs.some(({ units }) => units.some(({ app, ports }) => app && ports.length > 0)) &&
+      optional(0.5, sample('Service', [STRIP_COLOUR], { strokeWidth: 5 })),
     wires.some(({ colour, isDashed }) => colour === ROUTE && !isDashed) &&
       optional(3, sample(WORDS.large.route, [ROUTE])),
     ...[...new Set(doubts)].map((doubt) => optional(2.5, sample(doubt, [ROUTE], { isDashed: true }))),
@@ -73,5 +71,11 @@ export function legendStrip(
     hasHooks && optional(1.5, sample(WORDS.large.webhook, [FROM_API_SERVER])),
     wires.some(({ colour }) => colour === BAD) && optional(2.2, sample(WORDS.large.broken, [BAD])),
   ];
-  return { id: 'legend', layer: 'frame', ...area, marks: row(2, area.width, area.height / 2, items, [], 16) };
 }
+
+export const legendStrip = (items: Items, area: Rect): Box => ({
+  id: 'legend',
+  layer: 'frame',
+  ...area,
+  marks: row(2, area.width, area.height / 2, items, [], 16),
+});

@@ -10,7 +10,7 @@ import { isOperated, operatedAt, operatedIn } from '../../model/operated.ts';
 import { referencesOf } from '../../model/references.ts';
 import { isCustomRoute } from '../../model/route-rules.ts';
 import { type App, keyOfObject } from '../apps.ts';
-import { customResourcesIn, EXTRA, isUnattended } from '../custom-resources.ts';
+import { customResourcesIn, EXTRA, isMonitoring, isUnattended } from '../custom-resources.ts';
 import { type AppsContext, INGRESS_CONTROLLER } from './context.ts';
 import { guardsOf, isDrawnAsParent, isGiven } from './notes.ts';
 import { type Port, plainUnit, ROUTING_KINDS, selectsApp, type Unit, unitsOf } from './units.ts';
@@ -38,6 +38,10 @@ const [MOST_PARENTS, MOST_CHILDREN] = [12, 24];
 /** These are folded as soon as there are apps to look at. Requests are seen to pass the ingress controller. */
 const isFoldedAddOn = (namespace = ''): boolean => ADD_ON.test(namespace) && namespace !== INGRESS_CONTROLLER;
 
+/** Whether a custom resource that nothing acts on gets a card. */
+const isPart = ({ isLarge }: AppsContext, object: KubernetesObject): boolean =>
+  !isMonitoring(object) && !(isLarge && EXTRA.test(object.kind));
+
 export function namespacesOf(context: AppsContext): { open: OpenNamespace[]; folded: Namespace[] } {
   const { focus, entrance, selected, apps } = context;
   const wanted = [selected, entrance].map((key) => key && namespaceOf(key));
@@ -45,7 +49,7 @@ export function namespacesOf(context: AppsContext): { open: OpenNamespace[]; fol
   const hasApps = apps.all.some((app) => isOwn(app) && !isFoldedAddOn(app.object.metadata.namespace));
   const selectedApp = apps.of(selected);
   const unattended = customResourcesIn(context.state).filter((one) => isUnattended(context.state, one));
-  const parts = unattended.filter(({ kind }) => !context.isLarge || !EXTRA.test(kind));
+  const parts = unattended.filter((one) => isPart(context, one));
   const withCustom = new Set(parts.map(({ metadata }) => metadata.namespace));
   const open: OpenNamespace[] = [];
   const folded: Namespace[] = [];
@@ -116,7 +120,7 @@ function opened(context: AppsContext, namespace: Namespace): OpenNamespace {
   const parents = all.filter((object) => isDrawnAsParent(context.state, object)).slice(0, MOST_PARENTS);
   const children = all.filter((object) => parents.some((parent) => isControlledBy(object, parent)));
   const unattended = all
-    .filter((object) => isUnattended(context.state, object) && !(context.isLarge && EXTRA.test(object.kind)))
+    .filter((object) => isUnattended(context.state, object) && isPart(context, object))
     .slice(0, MOST_PARENTS);
   const family = new Set([
     ...all.filter(isCustomRoute),
@@ -130,7 +134,7 @@ function opened(context: AppsContext, namespace: Namespace): OpenNamespace {
   // A ServiceAccount's tile names its roles already, and Helm's record of a release is no part of the app.
   const areRoutine =
     !focus.isNarrowed &&
-    loose.some(({ kind, metadata }) => kind.startsWith('Role') || metadata.labels?.owner === 'helm');
+    loose.some((one) => one.kind.startsWith('Role') || one.metadata.labels?.owner === 'helm' || isMonitoring(one));
   const isFew = Math.max(loose.length, apps.length) <= FEW_LOOSE && !areRoutine && !context.isLarge;
   const showsLoose = choice === undefined ? isFew : choice === 'yes';
   const shown = loose.filter((object, i) => (showsLoose && i < MOST_LOOSE) || keyOfObject(object) === selected);

@@ -8,7 +8,7 @@ import { bottom, centre, columns, point, type Rect, rect, right } from '../geome
 import type { Box, Wire } from '../scene.ts';
 import { troubleOf } from '../trouble.ts';
 import type { CallGraph } from './calls.ts';
-import { colourOfCounts, workloadBox } from './cards.ts';
+import { bandOf, colourOfCounts, signOfRole, workloadBox } from './cards.ts';
 import { changeChip } from './changes.ts';
 import { type AppsContext, summaryIn } from './context.ts';
 import { type Figure, LINE_HEIGHT, note, ownNameOf, problemBoxes, TILE_HEIGHT, tileBox, toggle } from './figure.ts';
@@ -28,7 +28,7 @@ export interface OpenSize {
 }
 
 const PAD = 12;
-const HEAD = 46;
+const [BAND, HEAD] = [26, 46];
 const PORT_DROP = 6;
 const SIDE_GAP = 14;
 /** How much wider a card is with its tray beside it. */
@@ -70,7 +70,7 @@ export function openCard(context: AppsContext, unit: Unit, app: App, graph: Call
     ...(main?.boxes ?? []),
     ...rest,
     card,
-    toggle(`open/${app.key}`, 'no', 'up', WORDS.card.close(app.object.metadata.name), width - 28, top + 7),
+    toggle(`open/${app.key}`, 'no', 'up', WORDS.card.close(app.object.metadata.name), width - 28, top + 2),
     ...changeChip(context.changes.get(app.key), card),
     ...owned.boxes,
     ...problems,
@@ -91,7 +91,8 @@ function headMarks(context: AppsContext, app: App, width: number): Box['marks'] 
     !(context.focus.isNarrowed && isDefault) &&
     optional(1, note(`· ${strategyOf(app.object as Deployment)}`));
   return [
-    ...row(PAD, width - 30, 19, [ownNameOf(context, app.object, 15)], [counts]),
+    ...bandOf(app, width, BAND, troubleOf(context, app)),
+    ...row(PAD, width - 30, BAND / 2 + 1, [optional(2, signOfRole(app)), ownNameOf(context, app.object, 15)], [counts]),
     ...row(PAD, width - PAD, 37, [note(kind), strategy], [], 4),
   ];
 }

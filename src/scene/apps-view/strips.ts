@@ -19,7 +19,7 @@ import type { Namespace } from './namespaces.ts';
 import { WORDS } from './text.ts';
 
 export const STRIP = 32;
-const GAP = 8;
+const [GAP, CREATE] = [8, 92];
 
 const PARTS: readonly (readonly [component: string, name: string, sign: IconName, width: number])[] = [
   ['etcd', 'etcd', 'etcd', 100],
@@ -28,39 +28,60 @@ const PARTS: readonly (readonly [component: string, name: string, sign: IconName
 ];
 
 export function controlStrip(context: AppsContext, area: Rect): Box[] {
-  const { hasControls, roles } = context;
   // In a narrow strip the parts are only their signs.
   const isNarrow = area.width < 820;
-  const own = isNarrow ? 40 : 100;
   const cell = (x: number, width: number): Rect => rect(x, area.y, width, STRIP);
-  const create = hasControls
-    ? [button('create', cell(area.x, 92), TEXT.you.create, { do: 'create' }, { icon: 'plus', isPrimary: true })]
-    : [];
-  const place = cell(area.x + create.length * (92 + GAP), own);
-  const kubectl: Box = {
-    ...{ id: 'kubectl', layer: 'card', ...place, term: 'kubectl' },
-    marks: [
-      ground(place, 8, roles.acts('kubectl') ? acting(CARD, INK) : CARD),
-      ...centred(4, own - 4, STRIP / 2, [icon('terminal', INK), optional(1, title('kubectl', 13))]),
-    ],
-    label: hasControls ? TEXT.you.terminal : TEXT.you.kubectl,
-    action: hasControls ? { do: 'terminal' } : undefined,
-  };
+  const yours = yourBoxes(context, cell(area.x, (context.hasControls ? CREATE + GAP : 0) + (isNarrow ? 40 : 100)));
   let end = area.x + area.width;
   const parts = PARTS.toReversed().map(([component, name, sign, width]) => {
     const taken = isNarrow ? 32 : width;
     end -= taken + GAP;
     return partBox(context, component, name, sign, cell(end + GAP, taken));
   });
-  const programs = programBoxes(context.state.addresses(), roles, cell(right(place) + GAP, isNarrow ? 0 : 160));
-  const start = right(programs.at(-1) ?? place) + GAP;
+  const kubectl = yours.at(-1) as Box;
+  const programs = programBoxes(
+    context.state.addresses(),
+    context.roles,
+    cell(right(kubectl) + GAP, isNarrow ? 0 : 160),
+  );
+  const start = right(programs.at(-1) ?? kubectl) + GAP;
   return [
-    ...create,
-    kubectl,
+    ...yours,
     ...programs,
     partBox(context, 'apiserver', TEXT.apiServer.title, 'apiserver', cell(start, Math.max(30, end - start))),
     ...parts.toReversed(),
   ];
+}
+
+export const CONTROL_COLUMN = 3 * STRIP + 2 * GAP;
+
+/** The same in three short lines. */
+export function controlColumn(context: AppsContext, area: Rect): Box[] {
+  const line = (i: number): Rect => rect(area.x, area.y + i * (STRIP + GAP), area.width, STRIP);
+  const cells = columns(line(2), PARTS.length, GAP);
+  return [
+    ...yourBoxes(context, line(0)),
+    partBox(context, 'apiserver', TEXT.apiServer.title, 'apiserver', line(1)),
+    ...PARTS.map(([component, name, sign], i) => partBox(context, component, name, sign, cells[i] as Rect)),
+  ];
+}
+
+/** The Create button, and kubectl in the rest of the area. */
+function yourBoxes({ hasControls, roles }: AppsContext, area: Rect): Box[] {
+  const taken = hasControls ? CREATE + GAP : 0;
+  const place = { ...area, x: area.x + taken, width: area.width - taken };
+  const kubectl: Box = {
+    ...{ id: 'kubectl', layer: 'card', ...place, term: 'kubectl' },
+    marks: [
+      ground(place, 8, roles.acts('kubectl') ? acting(CARD, INK) : CARD),
+      ...centred(4, place.width - 4, STRIP / 2, [icon('terminal', INK), optional(1, title('kubectl', 13))]),
+    ],
+    label: hasControls ? TEXT.you.terminal : TEXT.you.kubectl,
+    action: hasControls ? { do: 'terminal' } : undefined,
+  };
+  const look = { icon: 'plus', isPrimary: true } as const;
+  const create = button('create', { ...area, width: CREATE }, TEXT.you.create, { do: 'create' }, look);
+  return hasControls ? [create, kubectl] : [kubectl];
 }
 
 function partBox(
@@ -86,7 +107,7 @@ function partBox(
     ...{ id: component, layer: 'card', ...area, label, tooltip: label, opens: 'control-plane' },
     marks: [
       ground(area, 8, isDown ? DOWN : roles.acts(component) ? acting(paint, hue) : paint),
-      ...row(8, area.width - 6, STRIP / 2, words, [
+      ...row(area.width < 60 && number === undefined ? area.width / 2 - 8 : 8, area.width - 6, STRIP / 2, words, [
         number !== undefined && optional(2, stepNumber(number, hue, undefined, 18)),
       ]),
     ],
@@ -152,17 +173,22 @@ const CHIP = 26;
 const WIDEST_CHIP = 220;
 
 /** Each opens its frame. Namespaces that the cluster makes and leaves empty are left out. */
-export function foldedNamespaces(context: AppsContext, folded: readonly Namespace[], width: number): Figure {
+export function foldedNamespaces(
+  context: AppsContext,
+  folded: readonly Namespace[],
+  width: number,
+  hasHeading = true,
+): Figure {
   const shown = folded.filter(
     ({ name, apps }) => apps.length > 0 || !['kube-public', 'kube-node-lease'].includes(name),
   );
-  if (shown.length === 0) return { width, height: 0, boxes: [], wires: [] };
+  if (shown.length === 0) return { width: 0, height: 0, boxes: [], wires: [] };
   const concerned = new Set(context.focus.step?.objects.map((key) => splitKey(key).namespace));
   const heading = note(WORDS.namespace.others);
-  const boxes: Box[] = [
-    { id: 'namespaces', layer: 'frame', ...rect(0, 0, heading.width + 4, CHIP), marks: heading.draw(2, CHIP / 2) },
-  ];
-  let [x, y] = [heading.width + 4 + GAP, 0];
+  const boxes: Box[] = hasHeading
+    ? [{ id: 'namespaces', layer: 'frame', ...rect(0, 0, heading.width + 4, CHIP), marks: heading.draw(2, CHIP / 2) }]
+    : [];
+  let [x, y] = [hasHeading ? heading.width + 4 + GAP : 0, 0];
   for (const { name, apps, services } of shown) {
     const trouble = apps.map((app) => troubleOf(context, app)).find(Boolean);
     const words = [trouble && icon('warning', BAD, 13), nameOf(name, 12), apps.length > 0 && note(`${apps.length}`)];
@@ -179,5 +205,5 @@ export function foldedNamespaces(context: AppsContext, folded: readonly Namespac
       action: { do: 'choose', name: `namespace/${name}`, value: 'open' },
     });
   }
-  return { width, height: y + CHIP, boxes, wires: [] };
+  return { width: Math.max(...boxes.map(right)), height: y + CHIP, boxes, wires: [] };
 }
