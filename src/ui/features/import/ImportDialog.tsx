@@ -21,6 +21,7 @@ import { useSession } from '../../session/context.ts';
 import { preferences } from '../../session/preferences.ts';
 import type { Session } from '../../session/session.ts';
 import { openEditorWith, openView, showTab } from '../../session/view.ts';
+import { loadPicture } from '../../stage/Diagram.tsx';
 import { call } from '../lesson/store.ts';
 import { Choices } from './Choices.tsx';
 import styles from './Import.module.css';
@@ -128,6 +129,8 @@ function ImportForm({ repository }: { readonly repository: Repository }): ReactN
       if (isOutdated || isReplaced) plan = await call(session, 'planImport', { repository, choice });
       setPlanned({ plan, request });
       if (plan.steps.length === 0) return setResult(undefined);
+      // The stage would otherwise be blank after the import, until the view's code has arrived. It reports a failure itself.
+      void Promise.allSettled([loadPicture('apps')]);
       const done = await call(session, 'runImport', { plan });
       const fills = isAlone && plan.workloads.length > 0 && !isLoose(repository);
       void rememberImport(session, plan, fills ? { name: repository.name, options: present.options } : undefined);
