@@ -11,5 +11,5 @@ export function monitoringNote({ state, store }: AppsContext): Item | undefined 
   const all: KubernetesObject[] = [...customs, ...store.list('ConfigMap').filter(isMonitoring)];
   if (all.length === 0) return undefined;
   const kinds = [...new Set(all.map(({ kind }) => kind))].join(', ');
-  return either(4, note(WORDS.monitoring(all.length, kinds)), note(WORDS.monitoring(all.length)));
+  return either(4, note(WORDS.monitoring(all.length, kinds)), note(WORDS.monitoring(all.length, undefined)));
 }
