@@ -95,16 +95,19 @@ export const namespaceWith = (store: ObjectStore, service: string): string | und
 export function isLeftOut(store: ObjectStore, { metadata }: KubernetesObject, service: string): boolean {
   const { namespace, name } = splitKey(service);
   const release = releaseOf(metadata) ?? metadata.labels?.['app.kubernetes.io/instance'];
-  const part = name.replace(/-(svc|service|headless)$/, '').replace(/.*-/, '');
   return (
     name.startsWith(`${release}-`) &&
     !KEEPS_DATA.test(name) &&
     !namespaceWith(store, name) &&
-    !WORKLOAD_KINDS.some((kind) =>
-      store
-        .list(kind, namespace)
-        .some(({ metadata }) => JSON.stringify([metadata.name, metadata.labels]).includes(part)),
-    )
+    !hasNamesake(store, namespace, name)
+  );
+}
+
+/** Whether a workload is named or labelled like the last word of a Service's name. */
+export function hasNamesake(store: ObjectStore, namespace: string | undefined, service: string): boolean {
+  const part = service.replace(/-(svc|service|headless)$/, '').replace(/.*-/, '');
+  return WORKLOAD_KINDS.some((kind) =>
+    store.list(kind, namespace).some(({ metadata }) => JSON.stringify([metadata.name, metadata.labels]).includes(part)),
   );
 }
 

@@ -84,3 +84,16 @@ it('an unprivileged nginx may write to its cache, and a port may have a flag of 
   const result = imported({ 'app.yaml': all.join('---\n') });
   expect([result.ready, result.assumed, brokenIn(result)]).toEqual([3, [], []]);
 });
+
+it('a liveness probe that begins late and fails in the model does not restart the app after its import', () => {
+  const probed = (name: string, path: string): string =>
+    deployment(
+      name,
+      `livenessProbe: {exec: {command: [test, -e, ${path}]}, initialDelaySeconds: 40, periodSeconds: 5}`,
+    );
+  const result = imported({ 'app.yaml': [probed('web', '/run/alive'), probed('api', '/etc')].join('---\n') });
+  expect(result.assumed).toMatchObject([
+    { key: 'Deployment/default/web', why: expect.stringMatching(/^Liveness probe failed/) },
+  ]);
+  expect(result.ready).toBe(2);
+});

@@ -8,6 +8,7 @@ import type { ImportPlan, ImportResult, Omission, SourceLine, Trouble } from '..
 import { splitKey } from '../../model/keys.ts';
 import { podState } from '../../model/pod-status.ts';
 import { type LessonHost, PATIENCE_MS, Performer } from '../lessons/performer.ts';
+import { awaitsLiveness, killedOf } from './liveness.ts';
 import { distinct } from './needs.ts';
 import { describingAsHealthy, firstToAssume, replacing } from './scripts.ts';
 import { silentOf } from './silent.ts';
@@ -64,15 +65,18 @@ export function runImport(host: LessonHost, plan: ImportPlan, isBrief = false): 
       if (!isOptional) refused.push(...refusalsOf(outcome, places));
     }
   if (isBrief) return { beginnings, refused, ready: 0, unready: [], assumed: [...assumed.values()] };
+  const readyAt = new Map<string, number>();
   for (let round = 0; ; round++) {
-    awaitStart(host.cluster, performer);
+    awaitStart(host.cluster, performer, () => mayAssume && awaitsLiveness(host.cluster, readyAt));
     const present = plan.workloads
       .map(splitKey)
       .flatMap(({ kind, namespace, name }) => host.cluster.get(kind, namespace, name) ?? []);
     const stuck = stuckOf(host.cluster, present);
     const ready = present.filter((one) => !stuck.some(({ workload }) => workload === one));
+    const killed = killedOf(host.cluster, ready);
+    const spared = ready.filter((one) => !killed.some(({ workload }) => workload === one));
     const doubtful =
-      mayAssume && round < MOST_ROUNDS ? firstToAssume([...stuck, ...silentOf(host.cluster, ready)]) : [];
+      mayAssume && round < MOST_ROUNDS ? firstToAssume([...stuck, ...killed, ...silentOf(host.cluster, spared)]) : [];
     if (doubtful.length === 0) {
       const unready = stuck.map(({ trouble }) => trouble);
       // For these, the assumption has not been enough.
@@ -129,9 +133,12 @@ function refusalsOf({ error, results = [], lines = [] }: Outcome, places: readon
 }
 
 /** Waits for as long as further containers get ready, as those of a StatefulSet do one after the other. */
-function awaitStart(cluster: SimulatedCluster, performer: Performer): void {
+function awaitStart(cluster: SimulatedCluster, performer: Performer, isProbing: () => boolean): void {
   const seen = new Set<string>();
-  for (let since = cluster.now, end = since + PATIENCE_MS; isStarting(cluster, since) && cluster.now < end; ) {
+  for (
+    let since = cluster.now, end = since + PATIENCE_MS;
+    (isProbing() || isStarting(cluster, since)) && cluster.now < end;
+  ) {
     performer.pass(LOOK_EVERY_MS);
     const before = seen.size;
     for (const { metadata, status } of cluster.list('Pod') as Pod[])

@@ -53,7 +53,7 @@ export const isOutdated = (event: unknown, object: unknown): boolean =>
   String(valueAt(event, 'message')).includes('the object has been modified') ||
   (valueAt(event, 'reason') === 'FailedScheduling' && Boolean(valueAt(object, 'spec', 'nodeName')));
 
-const warningsOf = (cluster: SimulatedCluster, object: KubernetesObject): string[] =>
+export const warningsOf = (cluster: SimulatedCluster, object: KubernetesObject): string[] =>
   cluster
     .eventsOf({ kind: object.kind, name: object.metadata.name, namespace: object.metadata.namespace })
     .filter((event) => valueAt(event, 'type') === 'Warning' && !isOutdated(event, object))

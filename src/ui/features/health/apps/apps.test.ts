@@ -59,6 +59,28 @@ describe('the apps', () => {
     );
   });
 
+  it('work beside the Service of a part that their chart turns off, but not beside a wrong selector', () => {
+    const ofChart = (text: string): string =>
+      text.replace(/^metadata: \{ /gm, '$&annotations: { meta.helm.sh/release-name: shop }, ');
+    expect(seenIn(15, ofChart(app('shop-web', 'image: nginx') + service('shop-queue', 'app: none')))).toEqual([]);
+    expect(seenIn(1, ofChart(service('shop-web', 'app: wep')))).toHaveLength(1);
+    const api = app('shop-api', 'image: nginx, ports: [{ containerPort: 80 }]');
+    expect(seenIn(1, ofChart(api)).map(([, brief]) => brief)).toContain('shop-queue has no endpoints');
+  });
+
+  it('are not blamed for the requests with which a pod waits to start, but for those that fail later', () => {
+    const asking = (script: string): string => `image: busybox, command: [sh, -c, "${script}"]`;
+    const waiting = app('web', 'image: nginx').replace(
+      'spec: { containers',
+      `spec: { initContainers: [{ name: wait, ${asking('until wget -qO- api; do sleep 1; done')} }], containers`,
+    );
+    const api = app('api', 'image: nginx, readinessProbe: { tcpSocket: { port: 80 }, initialDelaySeconds: 15 }');
+    const briefs = (seconds: number, text = ''): string => String(seenIn(seconds, text).map(([, brief]) => brief));
+    expect(briefs(14, waiting + api + service('api', 'app: api'))).not.toContain('answers');
+    expect(briefs(16)).toBe('');
+    expect(briefs(15, app('poll', asking('while true; do wget -qO- localhost; sleep 1; done')))).toContain('answers 0');
+  });
+
   it('are nobody’s as long as only the cluster’s own pods run', () => {
     expect(appsOf(mirror)).toEqual({ count: 0, lines: [] });
   });

@@ -92,7 +92,7 @@ export function appsOf(mirror: Mirror, past?: readonly PastRequest[]): Apps {
       say: why.say === 'port-meets-none' ? 'service-closed' : 'service-alone',
       service: nameOf(key),
     };
-    // Charts often keep the Service of a part that is turned off. A call to it fails in a line of its own.
+    // In a chart, it may still belong to a part that is turned off.
     const isOfChart = why.say === 'selector-meets-none' && isOfRelease(key);
     lines.push({ of: key, to: key, state: why.say === 'scaled-to-zero' || isOfChart ? 'waits' : 'fails', brief, why });
   }

@@ -5,6 +5,7 @@ export const isReady = ({ status }: Pod): boolean => conditionOf(status?.conditi
 interface Condition {
   readonly type: string;
   readonly status: string;
+  readonly lastTransitionTime?: string;
   readonly reason?: string;
   readonly message?: string;
 }

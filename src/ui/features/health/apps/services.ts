@@ -1,6 +1,12 @@
 import type { Deployment, EndpointSlice, Pod, Service, ServicePort } from '../../../../model/api/generated/types.ts';
+import { hasNamesake } from '../../../../model/broken-calls.ts';
+import { releaseOf } from '../../../../model/helm-release.ts';
+import { keyIn } from '../../../../model/keys.ts';
 import { WORKLOAD_KINDS } from '../../../../model/kinds.ts';
-import { storeOf } from '../../../../model/object-store.ts';
+import { type ObjectStore, storeOf } from '../../../../model/object-store.ts';
+import { podTemplateOf } from '../../../../model/references.ts';
+import { selectsLabels } from '../../../../model/relations.ts';
+import { backendsOf } from '../../../../model/routes.ts';
 import { isIdle } from '../../../../model/service-workloads.ts';
 import type { Mirror } from '../../../session/mirror.ts';
 import type { AppFact } from './line.ts';
@@ -35,6 +41,7 @@ export function whyAlone(service: Service, mirror: Mirror): AppFact | undefined 
     const isStopped = !maker.endsWith('Job') && isIdle(storeOf(mirror), service);
     return isStopped ? { say: 'scaled-to-zero', isDaemonSet: maker === 'DaemonSet' } : undefined;
   }
+  if (isLeftOver(storeOf(mirror), service)) return undefined;
   const elsewhere = pods.find(isMeant);
   const text = textOf(selector);
   const neighbours = pods.filter((pod) => pod.metadata.namespace === namespace);
@@ -44,6 +51,30 @@ export function whyAlone(service: Service, mirror: Mirror): AppFact | undefined 
     ? { label: text, namespace: elsewhere.metadata.namespace }
     : nearest(selector, namesakes.length > 0 ? namesakes : neighbours);
   return { say: 'selector-meets-none', selector: text, ...(near !== undefined && { near }) };
+}
+
+/**
+ * Whether a chart has kept the Service of a part that is turned off: nothing leads to it from outside, and no workload
+ * looks meant for it, as one would if the selector were wrong. A call to it fails in a line of its own.
+ */
+function isLeftOver(store: ObjectStore, service: Service): boolean {
+  const { metadata, spec } = service;
+  const all = (kinds: readonly string[]) => kinds.flatMap((kind) => store.list(kind, metadata.namespace));
+  const release = releaseOf(metadata);
+  const pods = all(WORKLOAD_KINDS).flatMap((one) => (releaseOf(one.metadata) === release && podTemplateOf(one)) || []);
+  const unserved = pods
+    .filter((pod) => !(all(['Service']) as Service[]).some((one) => selectsLabels(one, pod.metadata?.labels)))
+    .flatMap((pod) => pod.spec?.containers.flatMap(({ ports = [] }) => ports) ?? []);
+  const isOffered = ({ port, targetPort = port }: ServicePort): boolean =>
+    unserved.some(({ name, containerPort }) => targetPort === name || targetPort === containerPort);
+  return (
+    release !== undefined &&
+    pods.length > 0 &&
+    spec.type === 'ClusterIP' &&
+    !spec.ports?.some(isOffered) &&
+    !hasNamesake(store, metadata.namespace, metadata.name) &&
+    !all(['Ingress', 'HTTPRoute']).some((route) => backendsOf(route).some((one) => one.service === keyIn(service)))
+  );
 }
 
 /** A port that is named by the Service, but by none of the pods behind it. */
