@@ -12,6 +12,7 @@ const IMPORT_FLAGS = {
   component: { isRepeated: true, help: 'for a kustomization: the folder of a component to add' },
   values: { short: 'f', isRepeated: true, help: 'for a chart: a values file' },
   set: { isRepeated: true, help: 'for a chart: KEY=VALUE, as for Helm' },
+  release: { help: 'for a chart: the name of its release; by default, the one that the repository uses' },
   var: { isRepeated: true, help: 'NAME=VALUE, for a variable that envsubst would fill in' },
   namespace: { short: 'n', help: 'for manifests: the namespace of objects that name none' },
   entrance: {

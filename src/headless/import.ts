@@ -72,6 +72,12 @@ export async function importInto(
     throw new PictureError(`--component cannot be ${stray}. There are: ${components.join(', ') || 'none'}.`);
   if ((choice.values ?? choice.set) && !taken.some(({ kind }) => kind === 'chart'))
     throw new PictureError('--values and --set are only for a chart. Name its folder, or choose it with --source.');
+  if (choice.release !== undefined && choice.release !== plan.chosen.release)
+    throw new PictureError(
+      plan.chosen.release
+        ? `--release cannot be "${choice.release}". ${TEXT.badRelease}`
+        : '--release is only for a single chart. Name its folder, or choose it with --source.',
+    );
   if (plan.steps.length === 0) {
     const lines = plan.omissions.map((one) => lineOf(one, shown));
     const last = plan.sources.length === 0 ? `${shown('.')}: ${TEXT.nothing}` : TEXT.nothingBuilt;
@@ -123,6 +129,7 @@ export function notesOf(plan: ImportPlan, result: ImportResult, shown = (path: s
     ...(rest ? [restOf(rest)] : []),
     ...(plan.expected.length > 0 ? [expectedOf(plan.expected)] : []),
     ...(plan.operated.length > 0 ? [TEXT.operated(someOf(plan.operated))] : []),
+    ...plan.swaps.map((one) => TEXT.swapped({ ...one, path: shown(one.path) })),
     ...plan.lookalikes.map(lookalikeOf),
     // Of scripts, only those are named that have failed.
     ...needs

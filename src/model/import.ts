@@ -41,12 +41,24 @@ export interface ImportChoice {
   /** As for Helm's `--set`. */
   readonly set?: readonly string[];
   readonly components?: readonly string[];
+  /** The name of the release, where the app has exactly one. */
+  readonly release?: string;
   /** For objects that name none. */
   readonly namespace?: string;
   /** Values for the `${NAME}` in manifests. */
   readonly variables?: Readonly<Record<string, string>>;
   /** What is not to be assumed. */
   readonly declined?: readonly Need['kind'][] | 'all';
+}
+
+export const RELEASE_NAME = /^[a-z0-9]([-a-z0-9]{0,51}[a-z0-9])?$/;
+
+/** A chart's dependency that is taken from the repository, although its version there does not fit. */
+export interface Swap {
+  readonly name: string;
+  readonly wanted: string;
+  readonly found: string;
+  readonly path: string;
 }
 
 /** Something that the app expects from its cluster, and that neither of them has. */
@@ -185,7 +197,7 @@ export interface ImportStep {
 export interface ImportPlan {
   /** Everything that could be deployed, the likeliest first. */
   readonly sources: readonly Source[];
-  /** The choice with its defaults. */
+  /** The choice with its defaults. `release` is empty unless there is exactly one. */
   readonly chosen: Required<Omit<ImportChoice, 'declined'>>;
   /** How many objects the app has. */
   readonly objects: number;
@@ -212,6 +224,7 @@ export interface ImportPlan {
     readonly isMost: boolean;
   };
   readonly shortage?: Shortage;
+  readonly swaps: readonly Swap[];
   readonly lookalikes: readonly Lookalike[];
   readonly needs: readonly Need[];
   readonly omissions: readonly Omission[];

@@ -4,7 +4,7 @@ import type { ControllerRevision, Node, Pod, ReplicaSet, Service, StatefulSet } 
 import { controllerOf, type KubernetesObject } from '../model/api/object.ts';
 import { type Template, templateOf } from '../model/api/pod-template.ts';
 import { type ClusterState, objectsOf } from '../model/cluster-state.ts';
-import { isSystemKey, keyOf } from '../model/keys.ts';
+import { isSystemKey, keyIn, keyOf } from '../model/keys.ts';
 import { WORKLOAD_KINDS } from '../model/kinds.ts';
 import { countOf, podsBy, sampleOf } from '../model/pod-groups.ts';
 import { podState } from '../model/pod-status.ts';
@@ -39,8 +39,7 @@ export interface Revision {
   has(pod: Pod): boolean;
 }
 
-export const keyOfObject = ({ kind, metadata }: KubernetesObject): string =>
-  keyOf(kind, metadata.namespace, metadata.name);
+export const keyOfObject = keyIn;
 
 /** In the order of their creation, which does not change while they exist. */
 export const byAge = (one: KubernetesObject, other: KubernetesObject): number =>

@@ -1,4 +1,5 @@
 /** Reads one controller's caches, work queue and latest writes. */
+
 import type {
   DaemonSet,
   Deployment,
@@ -13,7 +14,7 @@ import type {
 } from '../../model/api/generated/types.ts';
 import { controllerOf, isControlledBy, type KubernetesObject } from '../../model/api/object.ts';
 import { isListed } from '../../model/api/service-pods.ts';
-import { keyOf, splitKey } from '../../model/keys.ts';
+import { keyIn, splitKey } from '../../model/keys.ts';
 import type { Comparison, ControllerLoop } from '../../model/views/controller-loop.ts';
 import { kinds } from '../api/kinds/index.ts';
 import { findNewSet } from '../components/controllers/deployment/revisions.ts';
@@ -76,8 +77,8 @@ export function controllerLoop(
   return {
     ...{ name, account, comparison, queue, queueLength },
     caches: watches.map((one) => ({ kind: kinds[one].kind, count: informers[one]?.objects.size ?? 0 })),
-    subject: subject && keyOfObject(subject),
-    related: related.slice(0, LISTED).map(keyOfObject),
+    subject: subject && keyIn(subject),
+    related: related.slice(0, LISTED).map(keyIn),
     relatedCount: related.length,
     writes: writesOf(kernel, address, account, subject?.metadata.namespace),
   };
@@ -96,8 +97,6 @@ function queueOf(own: ControllerState | undefined): Pick<ControllerLoop, 'queue'
 }
 
 const storeKey = (namespace: string, name: string): string => (namespace === '' ? name : `${namespace}/${name}`);
-
-const keyOfObject = ({ kind, metadata }: KubernetesObject): string => keyOf(kind, metadata.namespace, metadata.name);
 
 const counted = (of: Comparison['of'], desired: number, actual: number, related?: readonly KubernetesObject[]) => ({
   comparison: { of, desired, actual },

@@ -1,11 +1,12 @@
 /** Turns the output of `kubectl get -o yaml` back into manifests. */
+
 import { goYaml } from '../api/go-yaml.ts';
 import type { KubernetesObject } from '../api/object.ts';
-import { keyOf } from '../keys.ts';
+import { keyIn, keyOf } from '../keys.ts';
 import { type Reference, referencesOf } from '../references.ts';
 import { isDumped } from './dumped.ts';
 import { stripped } from './fields.ts';
-import { keyOfObject, type WhyLeftOut, whyLeftOut } from './objects.ts';
+import { type WhyLeftOut, whyLeftOut } from './objects.ts';
 
 export interface CleanedDump {
   readonly text: string;
@@ -24,7 +25,7 @@ const FIRST_KINDS = ['Namespace', 'CustomResourceDefinition', 'PriorityClass', '
 
 /** Objects that were not read from a cluster stay as they are. `isInCluster` takes an object's key. */
 export function cleanDump(objects: readonly KubernetesObject[], isInCluster: (key: string) => boolean): CleanedDump {
-  const dump = new Map(objects.map((object) => [keyOfObject(object), object]));
+  const dump = new Map(objects.map((object) => [keyIn(object), object]));
   const leftOut = new Map<WhyLeftOut, KubernetesObject[]>();
   const staying: KubernetesObject[] = [];
   for (const object of objects) {
@@ -33,14 +34,14 @@ export function cleanDump(objects: readonly KubernetesObject[], isInCluster: (ke
     else if (leftOut.has(why)) leftOut.get(why)?.push(object);
     else leftOut.set(why, [object]);
   }
-  const keys = new Set(staying.map(keyOfObject));
+  const keys = new Set(staying.map(keyIn));
   const has = (key: string): boolean => keys.has(key) || isInCluster(key);
   const exists = (kind: string, name: unknown): boolean => has(keyOf(kind, '', String(name)));
   const fields = new Set<string>();
   const kept = staying.map((object) => (isDumped(object) ? stripped(object, exists, fields) : object));
   // Whatever the cluster has now, the text must also work in a new one.
-  const lacking = [...new Map(kept.flatMap(neededBy).map((one) => [keyOfObject(one), one])).values()].filter(
-    (one) => !(isOnlyAName(one) ? keys.has(keyOfObject(one)) : has(keyOfObject(one))),
+  const lacking = [...new Map(kept.flatMap(neededBy).map((one) => [keyIn(one), one])).values()].filter(
+    (one) => !(isOnlyAName(one) ? keys.has(keyIn(one)) : has(keyIn(one))),
   );
   const added = lacking.filter(isOnlyAName);
   const all = [...added, ...kept].sort((a, b) => rankOf(a) - rankOf(b));
@@ -49,8 +50,8 @@ export function cleanDump(objects: readonly KubernetesObject[], isInCluster: (ke
     kept: kept.length,
     leftOut,
     fields: [...fields],
-    added: added.map(keyOfObject),
-    missing: lacking.filter((one) => !isOnlyAName(one)).map(keyOfObject),
+    added: added.map(keyIn),
+    missing: lacking.filter((one) => !isOnlyAName(one)).map(keyIn),
   };
 }
 

@@ -1,14 +1,12 @@
 /** Which objects of a dump nobody wrote. */
+
 import type { KubernetesObject } from '../api/object.ts';
-import { isSystemKey, isSystemNamespace, keyOf } from '../keys.ts';
+import { isSystemKey, isSystemNamespace, keyIn, keyOf } from '../keys.ts';
 import { WORKLOAD_KINDS } from '../kinds.ts';
 import { isBuiltIn } from '../references.ts';
 import { fieldsAt, listAt, valueAt } from './dumped.ts';
 
 export type WhyLeftOut = 'made' | 'system' | 'records' | 'deleted' | 'nodes';
-
-export const keyOfObject = ({ kind, metadata }: KubernetesObject): string =>
-  keyOf(kind, metadata.namespace, String(metadata.name));
 
 const RECORDS = [
   ...['Event', 'Lease', 'ControllerRevision', 'CertificateSigningRequest', 'ComponentStatus', 'IPAddress'],
@@ -38,8 +36,7 @@ export function whyLeftOut(
 function isOfCluster(object: KubernetesObject): boolean {
   const { kind, metadata } = object;
   const namespace = (kind === 'Namespace' ? metadata.name : metadata.namespace) ?? '';
-  if (isSystemKey(keyOfObject(object)) || isSystemNamespace(namespace) || PROVIDER_NAMESPACE.test(namespace))
-    return true;
+  if (isSystemKey(keyIn(object)) || isSystemNamespace(namespace) || PROVIDER_NAMESPACE.test(namespace)) return true;
   if (kind === 'Namespace') return namespace === 'default';
   const labels = fieldsAt(metadata, 'labels');
   return namespace === '' && (SYSTEM_NAME.test(metadata.name) || SYSTEM_LABELS.some((label) => label in labels));

@@ -124,9 +124,20 @@ const ONLY_FOR: Readonly<Partial<Record<keyof RenderArguments, readonly Kind[]>>
   value: ['figure'],
   seed: ['manifest', 'lesson'],
   ...Object.fromEntries(
-    ['source', 'component', 'values', 'set', 'var', 'namespace', 'assume', 'entrance', 'call', 'hide-call', 'role'].map(
-      (flag) => [flag, ['manifest']],
-    ),
+    [
+      'source',
+      'component',
+      'values',
+      'set',
+      'release',
+      'var',
+      'namespace',
+      'assume',
+      'entrance',
+      'call',
+      'hide-call',
+      'role',
+    ].map((flag) => [flag, ['manifest']]),
   ),
   profile: ['manifest'],
   workers: ['manifest'],

@@ -24,6 +24,7 @@ export interface ImportArguments extends Corrections {
   readonly component?: readonly string[];
   readonly values?: readonly string[];
   readonly set?: readonly string[];
+  readonly release?: string;
   readonly var?: readonly string[];
   readonly namespace?: string;
   readonly assume?: 'all' | 'none';
@@ -69,6 +70,7 @@ export function importOf(given: ImportArguments, input?: Uint8Array): WantedImpo
       components: given.component?.map(own),
       values: given.values?.map((path) => add(existsSync(path) ? path : join(root, path))),
       set: given.set,
+      release: given.release,
       variables: Object.fromEntries(variables),
       namespace: given.namespace,
       declined: given.assume === 'none' ? 'all' : [],

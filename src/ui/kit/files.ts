@@ -32,12 +32,15 @@ export async function copyText(text: string | Promise<string>): Promise<void> {
 
 /** Lets the reader choose a file; nothing happens when they do not. */
 export function chooseFile(accept: string, chosen: (file: File) => void): void {
-  const input = document.createElement('input');
-  input.type = 'file';
-  input.accept = accept;
-  input.addEventListener('change', () => {
-    const file = input.files?.[0];
-    if (file !== undefined) chosen(file);
-  });
+  chooseFiles({ accept }, ([file]) => file && chosen(file));
+}
+
+/** The same for several files, or for all those in a folder. */
+export function chooseFiles(
+  how: { accept?: string; multiple?: true; webkitdirectory?: true },
+  chosen: (files: File[]) => void,
+): void {
+  const input = Object.assign(document.createElement('input'), { type: 'file' }, how);
+  input.onchange = () => chosen([...(input.files ?? [])]);
   input.click();
 }

@@ -5,9 +5,8 @@ import type { KubernetesObject } from '../../model/api/object.ts';
 import { knownOf } from '../../model/app-map.ts';
 import { hostsNamedBy, type InferredCall, serviceNamed } from '../../model/calls.ts';
 import { fieldsAt } from '../../model/dump/dumped.ts';
-import { keyOfObject } from '../../model/dump/objects.ts';
 import type { Known } from '../../model/guessed-calls.ts';
-import { keyOf, splitKey } from '../../model/keys.ts';
+import { keyIn, keyOf, splitKey } from '../../model/keys.ts';
 import { WORKLOAD_KINDS } from '../../model/kinds.ts';
 import type { ObjectStore } from '../../model/object-store.ts';
 import { podTemplateOf } from '../../model/references.ts';
@@ -21,7 +20,7 @@ export function foundIn<One>({ objects }: App, find: (app: KnownApp) => One[]): 
   const namespaces = distinct(objects.flatMap(({ metadata }) => metadata.namespace ?? [])).map(
     (name): KubernetesObject => ({ apiVersion: 'v1', kind: 'Namespace', metadata: { name } }),
   );
-  const byKey = new Map([...namespaces, ...objects].map((one) => [keyOfObject(one), withData(asStored(one))]));
+  const byKey = new Map([...namespaces, ...objects].map((one) => [keyIn(one), withData(asStored(one))]));
   const store: ObjectStore = {
     get: (kind, namespace, name) => byKey.get(keyOf(kind, namespace, name)),
     list: (kind) => [...byKey.values()].filter((one) => one.kind === kind),

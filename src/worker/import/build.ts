@@ -1,7 +1,7 @@
 /** What is common to reading manifests, building a kustomization and rendering a chart. */
 import type { SimulatedCluster } from '../../engine/cluster.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
-import type { ImportChoice, Omission, Repository } from '../../model/import.ts';
+import type { ImportChoice, Omission, Repository, Swap } from '../../model/import.ts';
 import type { Variables } from './variables.ts';
 
 export interface Entry {
@@ -23,6 +23,8 @@ export interface Build {
   readonly served: ReadonlyMap<string, boolean>;
   readonly variables: Variables;
   readonly omissions: Omission[];
+  /** By the folders of the dependencies. */
+  readonly swaps: Map<string, Swap>;
   /** The files that the terminal needs, by their paths in the repository. */
   readonly used: Map<string, string>;
   /** What charts lack: dependencies from elsewhere in the repository or from outside, named templates, and values. Also removed API versions, the Kubernetes that a chart asks for, and what needs another tool. */

@@ -78,6 +78,26 @@ it('builds a chart with a dependency from the repository, and with stand-ins for
     'helpers common,postgresql',
   ]);
   expect(plan.omissions).toEqual([{ why: 'dependency', path: 'charts/shop', detail: 'keycloak' }]);
+  expect(plan.swaps).toEqual([{ name: 'roles', wanted: '3.0.0', found: '1.0.0', path: 'charts/roles' }]);
+});
+
+it('takes the release’s name from the user, and does not warn of a dependency whose version fits', () => {
+  const needs = 'dependencies: [{name: roles, version: ^1.0.0, repository: "file://../roles"}]';
+  const files = { ...chart('roles', ''), ...chart('shop', deployment('{{ .Release.Name }}-web'), needs) };
+  expect(planOf(files, { sources: ['shop'], release: 'blue' })).toMatchObject({
+    chosen: { release: 'blue' },
+    workloads: ['Deployment/default/blue-web'],
+    swaps: [],
+  });
+});
+
+it('offers a database that the chart turns off, with a value that deploys it', () => {
+  const needs = 'dependencies: [{name: postgresql, version: 16.0.0, condition: postgresql.enabled}]';
+  const files = { ...chart('shop', deployment('web'), needs), 'shop/values.yaml': 'postgresql: {enabled: false}' };
+  const { expected } = planOf(files);
+  expect(expected).toMatchObject([{ name: 'postgresql', enabledBy: 'postgresql.enabled' }]);
+  const plan = planOf(files, { set: [`${expected[0]?.enabledBy}=true`] });
+  expect([plan.expected, plan.workloads[1]]).toEqual([[], 'StatefulSet/default/shop-postgresql']);
 });
 
 it('sets what a chart asks for with `fail`, and otherwise says what it lacks and deploys nothing else', () => {

@@ -2,6 +2,7 @@
 import { goYaml } from '../../model/api/go-yaml.ts';
 import { type Fields, listAt } from '../../model/dump/dumped.ts';
 import { ARCHIVE_NAME, baseNameOf, folderOf, isWithin, resolved } from '../../model/repository-files.ts';
+import { isInRange } from '../../model/version-ranges.ts';
 import { type Build, isDeclined } from './build.ts';
 import { standInChart, versionFor } from './stand-in-charts.ts';
 import { fieldsOf } from './survey.ts';
@@ -38,6 +39,9 @@ export function completed(
     if (local !== undefined) {
       const inner = completed(build, local, [...above, folder]);
       absent.push(...inner.absent);
+      const [wanted, found] = [String(version), String(fieldsOf(files[resolved(local, 'Chart.yaml')]).version)];
+      if (version && !isInRange(wanted, found))
+        build.swaps.set(local, { name: String(name), wanted, found, path: local });
       // Helm would ignore the alias and the condition of a dependency whose version does not fit.
       const fitted = (text: string): string => goYaml({ ...fieldsOf(text), version: versionFor(version) });
       return inner.files

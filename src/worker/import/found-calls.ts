@@ -7,9 +7,8 @@ import { roleOf, SERVER_PORTS } from '../../model/app-roles.ts';
 import { FOUND_CALLS, serviceNamed } from '../../model/calls.ts';
 import { BY_ORDER } from '../../model/doubts.ts';
 import { type Fields, fieldsAt } from '../../model/dump/dumped.ts';
-import { keyOfObject } from '../../model/dump/objects.ts';
 import type { Repository } from '../../model/import.ts';
-import { splitKey } from '../../model/keys.ts';
+import { keyIn, splitKey } from '../../model/keys.ts';
 import { mentionsIn, withoutComments } from '../../model/mentions.ts';
 import { BUILD_FILE, MOST_CODE_BYTES, NOT_RUN, projectsOf } from '../../model/repository-code.ts';
 import { baseNameOf, COMPOSE_NAME, folderOf, isWithin, resolved, YAML_NAME } from '../../model/repository-files.ts';
@@ -46,7 +45,7 @@ export function foundCalls(app: App, repository: Repository): Assumption {
       const host = to.namespace === namespace ? to.name : `${to.name}.${to.namespace}.svc`;
       return call.caller === caller ? `${host}${port ? `:${port}` : ''}=${path.replace(/[\s,]/g, '_')}` : [];
     });
-    return annotating(keyOfObject(caller), { [FOUND_CALLS]: entries.join() });
+    return annotating(keyIn(caller), { [FOUND_CALLS]: entries.join() });
   });
   const names = found.map(({ caller, service }) => `${caller.metadata.name} → ${splitKey(service).name}`);
   return { kind: 'calls', names, objects: [], lastActs };
@@ -62,7 +61,7 @@ function newAmong(found: readonly Found[], { calls, behind }: Search): Found[] {
   return found
     .toSorted((a, b) => Number(a.isOrder ?? 0) - Number(b.isOrder ?? 0))
     .flatMap((call): Found[] => {
-      const [key, callees = []] = [keyOfObject(call.caller), behind.get(call.service)];
+      const [key, callees = []] = [keyIn(call.caller), behind.get(call.service)];
       if (callees.length === 0 || callees.includes(call.caller)) return [];
       if (taken.some(({ from, to }) => from === key && callees.includes(to))) return [];
       const pairs = callees.map((to) => ({ from: key, to }));
@@ -72,9 +71,7 @@ function newAmong(found: readonly Found[], { calls, behind }: Search): Found[] {
         return [call];
       }
       const role = roleOf(callees[0] as KubernetesObject) ?? 'front';
-      const isBack = firm.some(
-        ({ from, to }) => to === call.caller && callees.some((one) => keyOfObject(one) === from),
-      );
+      const isBack = firm.some(({ from, to }) => to === call.caller && callees.some((one) => keyIn(one) === from));
       const isKnown = firm.some(({ from, to }) => from === key && roleOf(to) !== 'telemetry');
       const isOnlyOrder = role === 'front' && roleOf(call.caller) !== 'front';
       if (isBack || (isKnown && (isOnlyOrder || firm.some(({ to }) => callees.includes(to))))) return [];
@@ -219,7 +216,7 @@ function inCode({ repository, workloads, behind, store }: Search, composed: read
         const port = service?.spec.ports?.find((one) => one.port === Number(groups?.port))?.port;
         // `redis:72` may be an image.
         const isOtherPort = groups?.port !== undefined && port === undefined && !said.startsWith('://');
-        return service && !isOtherPort ? { caller, service: keyOfObject(service), port, path } : [];
+        return service && !isOtherPort ? { caller, service: keyIn(service), port, path } : [];
       });
       const discovered = [
         ...text.matchAll(CLIENT),

@@ -1,12 +1,12 @@
 /** Where a repository sends its users although nothing is published: to a chart's optional Ingress, or as its README or its notes say. */
+
 import { annotating } from '../../model/annotating.ts';
 import type { Service } from '../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
 import { entrancesIn, FOUND_ENTRANCE } from '../../model/app-map.ts';
 import { roleOf } from '../../model/app-roles.ts';
-import { keyOfObject } from '../../model/dump/objects.ts';
 import type { Repository } from '../../model/import.ts';
-import { splitKey } from '../../model/keys.ts';
+import { keyIn, splitKey } from '../../model/keys.ts';
 import { resolved } from '../../model/repository-files.ts';
 import { rulesOf } from '../../model/route-rules.ts';
 import { foundIn, type KnownApp } from './app-calls.ts';
@@ -27,7 +27,7 @@ function inReadmes({ store }: KnownApp, { files }: Repository, sources: readonly
     [...(files[by] ?? '').matchAll(FORWARD)].flatMap(([, name, port]) =>
       store
         .list('Service')
-        .flatMap((one) => (one.metadata.name === name ? { service: keyOfObject(one), port: Number(port), by } : [])),
+        .flatMap((one) => (one.metadata.name === name ? { service: keyIn(one), port: Number(port), by } : [])),
     ),
   );
 }
@@ -40,7 +40,7 @@ function inNotes({ store, behind }: KnownApp, { files }: Repository, sources: re
     const all = (store.list('Service') as readonly Service[]).flatMap((one) => {
       const { port } =
         one.spec.ports?.find(({ port, targetPort }) => [port, targetPort].includes(Number(wanted))) ?? {};
-      const service = keyOfObject(one);
+      const service = keyIn(one);
       return port && service.endsWith(end) && behind.get(service)?.length ? { service, port, by: 'NOTES.txt' } : [];
     });
     return all.length === 1 ? all : [];

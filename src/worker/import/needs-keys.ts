@@ -1,6 +1,7 @@
 /** Keys that pods need from a Secret or a ConfigMap which exists without them. A Job or a person often adds those. */
+
 import { fieldsAt, valueAt } from '../../model/dump/dumped.ts';
-import { keyOfObject } from '../../model/dump/objects.ts';
+import { keyIn } from '../../model/keys.ts';
 import { quoted } from '../../model/shell-word.ts';
 import { looksLike } from './lookalikes.ts';
 import { type App, type Assumption, allOf, distinct, keysNamedIn, placeholders, podSpecOf } from './needs.ts';
@@ -14,7 +15,7 @@ export function missingKeys(app: App): Assumption {
     ['ConfigMap', 'Secret']
       .flatMap((kind) => allOf(app, kind))
       .toReversed()
-      .map((one) => [keyOfObject(one), one]),
+      .map((one) => [keyIn(one), one]),
   );
   const found = [...holders.values()].flatMap((holder) => {
     const {

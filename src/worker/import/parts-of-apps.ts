@@ -17,6 +17,7 @@ const PARTS_OF_APPS = [
   'controllers',
   'full-api',
   'node-files',
+  'procfs',
   'workshop-images',
 ] as readonly PartName[];
 

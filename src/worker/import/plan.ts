@@ -7,9 +7,17 @@ import type { KubernetesObject } from '../../model/api/object.ts';
 import { isAssumed } from '../../model/assumed.ts';
 import { CHART_VALUES } from '../../model/chart-values.ts';
 import { listAt } from '../../model/dump/dumped.ts';
-import { keyOfObject } from '../../model/dump/objects.ts';
-import type { ImportChoice, ImportPlan, Need, Omission, PlanRequest, Repository, Source } from '../../model/import.ts';
-import { keyOf } from '../../model/keys.ts';
+import {
+  type ImportChoice,
+  type ImportPlan,
+  type Need,
+  type Omission,
+  type PlanRequest,
+  RELEASE_NAME,
+  type Repository,
+  type Source,
+} from '../../model/import.ts';
+import { keyIn, keyOf } from '../../model/keys.ts';
 import { isOperated } from '../../model/operated.ts';
 import { podTemplateOf } from '../../model/references.ts';
 import { CHART_LIMIT, type ReplicaLimit } from '../../model/replica-limits.ts';
@@ -72,6 +80,7 @@ export function planImport(cluster: SimulatedCluster, repository: Repository, ch
     ...{ choice, copy, served: servedBy(copy), variables: new Variables(choice.variables ?? {}) },
     ...{
       used: new Map(),
+      swaps: new Map(),
       lacking: { siblings: [], subcharts, helpers: [], values: [], versions: [], kubeVersion: [], tooling: [] },
     },
     omissions: [
@@ -154,6 +163,9 @@ function planOf(
   const namespace =
     choice.namespace || (targets.find((one) => one.namespace)?.namespace ?? documented ?? usualNamespaceOf(read));
   const optionalRoutes: KubernetesObject[] = [];
+  const charts = chosen.filter(({ candidate }) => candidate.kind === 'chart');
+  const only = charts.length === 1 && (charts[0]?.targets.length ?? 0) <= 1 ? charts[0]?.candidate : undefined;
+  let releaseName = '';
   const until = workDone() + MOST_WORK_FOR_OPTIONS;
   const rendered = [...standIns, ...chosen]
     .filter(({ candidate }) => candidate.kind === 'chart')
@@ -161,7 +173,9 @@ function planOf(
       (targets.length > 0 ? targets : [{}]).map((target: Target): Built => {
         const { path } = candidate;
         const own = target.release ?? fieldsOf(repository.files[resolved(path, 'Chart.yaml')]).name;
-        const name = labelOf(String(own ?? baseNameOf(path).replace(/(-v?\d.*)?\.t(ar\.)?gz$/i, '')));
+        const usual = labelOf(String(own ?? baseNameOf(path).replace(/(-v?\d.*)?\.t(ar\.)?gz$/i, '')));
+        const name = candidate === only && RELEASE_NAME.test(choice.release ?? '') ? String(choice.release) : usual;
+        if (candidate === only) releaseName = name;
         const isFor = (file: string): boolean =>
           declared.includes(file)
             ? declaredIn(target).includes(file)
@@ -229,16 +243,17 @@ function planOf(
     betterNamespace: isOpen
       ? ((namespace === 'default' ? namespaceThatLacks(bare) : undefined) ?? namespaceThatIsCalled(bare, read))
       : undefined,
-    chosen: { sources, values, set, components, namespace, variables: build.variables.values },
+    chosen: { sources, values, set, components, release: releaseName, namespace, variables: build.variables.values },
     objects: app.objects.length,
     manifests: candidates.every(({ kind }) => kind === 'manifests') ? candidates.flatMap(({ files }) => files) : [],
     namespaces: distinct(app.objects.flatMap(({ metadata }) => metadata.namespace ?? [])),
-    workloads: distinct([...app.objects, ...standInServices.objects].filter(isLasting).map(keyOfObject)),
+    workloads: distinct([...app.objects, ...standInServices.objects].filter(isLasting).map(keyIn)),
     operated: distinct(app.objects.filter(isOperated).map(({ kind, metadata }) => `${kind} ${metadata.name}`)),
     expected: expectedServers({ ...app, objects: [...app.objects, ...standInServices.objects] }, repository, sources),
     needs: found
       .filter(({ names }) => names.length > 0)
       .map(({ kind, names, makers }) => ({ kind, names, makers, isAssumed: !isDeclined(choice, kind) })),
+    swaps: [...build.swaps.values()],
     lookalikes: lookalikesOf(app, [...assumptions, standInServices]),
     shortage: shortageOf(app),
     steps: built.length === 0 ? [] : stepsOf(build, app, built, assumed, namespace),
@@ -260,9 +275,7 @@ const noting = (workloads: ChartOptions['workloads'], usual: string): Act[] =>
 
 const notingLimits = (limits: readonly ReplicaLimit[], entries: readonly Entry[]): Act[] =>
   [...new Map(limits)]
-    .filter(([key]) =>
-      entries.some(({ object }) => keyOfObject(object) === key && isLasting(object) && !isAssumed(object)),
-    )
+    .filter(([key]) => entries.some(({ object }) => keyIn(object) === key && isLasting(object) && !isAssumed(object)))
     .map(([key, message]) => annotating(key, { [CHART_LIMIT]: message }));
 
 /** Helm may delete a hook as soon as it has run. */
@@ -291,7 +304,7 @@ function builtOf(build: Build, { headings }: Survey, candidate: Candidate, compo
 
 /** Of two objects with one name the later counts, as it does after `kubectl apply`. */
 function withoutDuplicates(omissions: Omission[], entries: readonly Entry[]): Entry[] {
-  const idOf = ({ object }: Entry): string => `${object.apiVersion} ${keyOfObject(object)}`;
+  const idOf = ({ object }: Entry): string => `${object.apiVersion} ${keyIn(object)}`;
   const last = new Map(entries.map((entry) => [idOf(entry), entry]));
   return entries.filter((entry) => {
     const { object, path, line } = entry;

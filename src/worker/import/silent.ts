@@ -1,9 +1,10 @@
 /** Finds start scripts that keep running in the model without a server, although a Service leads to them. */
+
 import type { SimulatedCluster } from '../../engine/cluster.ts';
 import type { Container, Pod, Service } from '../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
-import { keyOfObject } from '../../model/dump/objects.ts';
 import type { Listener } from '../../model/frame.ts';
+import { keyIn } from '../../model/keys.ts';
 import { targetsOf } from '../../model/listeners.ts';
 import { doubtfulOf, hasAssumptions, isOwnedBy, type Stuck, startsWithScript } from './stuck.ts';
 
@@ -37,7 +38,7 @@ export function silentOf(cluster: SimulatedCluster, workloads: readonly Kubernet
     if (found === undefined) return [];
     const { container, port } = found;
     const trouble = {
-      key: keyOfObject(workload),
+      key: keyIn(workload),
       why: `port ${port}: connection refused`,
       containers: [container.name],
     };

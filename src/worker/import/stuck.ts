@@ -1,10 +1,11 @@
 /** Which workloads of an app are not ready, why, and whether the model may be to blame. */
+
 import type { SimulatedCluster } from '../../engine/cluster.ts';
 import type { Container, ContainerStatus, Pod } from '../../model/api/generated/types.ts';
 import { controllerOf, type KubernetesObject } from '../../model/api/object.ts';
 import { listAt, valueAt } from '../../model/dump/dumped.ts';
-import { keyOfObject } from '../../model/dump/objects.ts';
 import type { Trouble } from '../../model/import.ts';
+import { keyIn } from '../../model/keys.ts';
 import { podState } from '../../model/pod-status.ts';
 import { fieldsOf } from './survey.ts';
 
@@ -35,7 +36,7 @@ export function stuckOf(cluster: SimulatedCluster, workloads: readonly Kubernete
     if (!why) return [];
     const doubtful = pod ? doubtfulOf(cluster, pod) : [];
     const containers = doubtful.length > 0 && { containers: doubtful.map(({ name }) => name) };
-    return { workload, pods, doubtful, trouble: { key: keyOfObject(workload), why: String(why), ...containers } };
+    return { workload, pods, doubtful, trouble: { key: keyIn(workload), why: String(why), ...containers } };
   });
 }
 

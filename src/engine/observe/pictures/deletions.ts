@@ -1,18 +1,16 @@
-import { controllerOf, type KubernetesObject } from '../../../model/api/object.ts';
-import { keyOf, splitKey } from '../../../model/keys.ts';
+import { controllerOf } from '../../../model/api/object.ts';
+import { keyIn, splitKey } from '../../../model/keys.ts';
 import type { Deletions } from '../../../model/pictures/past.ts';
 import type { QuestionOf } from '../../../model/pictures/queries.ts';
 import { isBuiltIn } from '../../../model/references.ts';
 import type { Inspected } from './inspected.ts';
 import { recentWrites } from './writes.ts';
 
-const keyOfObject = ({ kind, metadata }: KubernetesObject): string => keyOf(kind, metadata.namespace, metadata.name);
-
 export function deletionsOf(cluster: Inspected, { key }: QuestionOf<'deletions'>): Deletions | null {
   const { kernel } = cluster;
   const { kind, namespace, name } = splitKey(key);
   const writes = recentWrites(kernel, '/registry/');
-  const own = writes.filter(({ object }) => object.metadata.name === name && keyOfObject(object) === key);
+  const own = writes.filter(({ object }) => object.metadata.name === name && keyIn(object) === key);
   const last = own.at(-1);
   const object = last?.object ?? cluster.get(kind, namespace, name);
   if (object === undefined) return null;
@@ -21,7 +19,7 @@ export function deletionsOf(cluster: Inspected, { key }: QuestionOf<'deletions'>
   const askedAt = own.find((one) => one.object.metadata.uid === uid && one.object.metadata.deletionTimestamp)?.at;
   const children = new Map<string, number | undefined>();
   for (const { at, object: child, before = child, isRemoval } of writes)
-    if (controllerOf(before)?.uid === uid) children.set(keyOfObject(child), isRemoval ? at : undefined);
+    if (controllerOf(before)?.uid === uid) children.set(keyIn(child), isRemoval ? at : undefined);
   const since = askedAt ?? goneAt ?? kernel.now;
   return {
     ...{ object, goneAt },

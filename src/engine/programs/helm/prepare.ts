@@ -1,4 +1,5 @@
 import type { KubernetesObject } from '../../../model/api/object.ts';
+import { isInRange } from '../../../model/version-ranges.ts';
 import { type Dict, isDict, withInts } from '../go-template/values.ts';
 import { collectionOf, groupVersion, resourceOf, resources } from '../kubectl/discovery.ts';
 import type { Run } from '../laptop/program.ts';
@@ -12,7 +13,6 @@ import { type ReleaseFacts, renderChart } from './render.ts';
 import { fetchText } from './repositories.ts';
 import { liveObject } from './resources.ts';
 import { schemaProblems } from './schema.ts';
-import { isInRange } from './semver.ts';
 import { setValues, typedValue } from './set-values.ts';
 import { coalesceValues } from './values.ts';
 

@@ -1,9 +1,9 @@
+import { isInRange } from '../../../model/version-ranges.ts';
 import { spendWork } from '../../../model/work.ts';
 import { type Dict, getKey, isDict, mapLeaves, setKey, valuesWalked } from '../go-template/values.ts';
 import type { Chart } from './chart.ts';
 import { fail } from './failure.ts';
 import type { Dependency } from './metadata.ts';
-import { isInRange } from './semver.ts';
 
 /**
  * The user's values over those of a chart and its subcharts. A null removes a default, unless `keepsNulls`.

@@ -1,4 +1,5 @@
 import type { Selection } from '../../../model/selection.ts';
+import { chooseFiles } from '../../kit/files.ts';
 import { SINGLE_FILE_SITE } from '../../kit/single-file.ts';
 import { STORY_TEXT } from '../../kit/story-text.ts';
 import { PHONE } from '../../kit/use-media.ts';
@@ -284,6 +285,16 @@ const VIEW: readonly Action[] = [
     group: 'cluster',
     enabled: (session) => session.source.isConnected(),
     run: (session) => void saveRun(session),
+  },
+  {
+    id: 'import',
+    label: LABELS.import,
+    group: 'cluster',
+    enabled: connected,
+    run: (session) =>
+      chooseFiles({ webkitdirectory: true }, async (files) =>
+        (await import('../editor/files.ts')).openFiles(session, files),
+      ),
   },
   {
     id: 'open-run',

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
 import type { KubernetesObject } from '../../../model/api/object.ts';
 import type { CleanedDump } from '../../../model/dump/clean.ts';
-import { keyOfObject } from '../../../model/dump/objects.ts';
+import { keyIn } from '../../../model/keys.ts';
 import { Button } from '../../kit/Button.tsx';
 import { createCluster } from '../../session/cluster.ts';
 import { useSession } from '../../session/context.ts';
@@ -41,7 +41,7 @@ export function DumpReport({ dump }: { readonly dump: CleanedDump }): ReactNode 
       <div>
         <h4>{TEXT.leftOut}</h4>
         {[...leftOut].map(([why, objects]) => (
-          <Names key={why} title={TEXT.why[why](objects.length)} names={objects.map(keyOfObject)} />
+          <Names key={why} title={TEXT.why[why](objects.length)} names={objects.map(keyIn)} />
         ))}
         <Names title={TEXT.fields(fields.length)} names={fields} />
       </div>

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { createCluster } from '../../../engine/index.ts';
 import type { KubernetesObject } from '../../../model/api/object.ts';
 import { cleanDump } from '../../../model/dump/clean.ts';
-import { keyOfObject } from '../../../model/dump/objects.ts';
+import { keyIn } from '../../../model/keys.ts';
 import { clusterOf } from './nodes.ts';
 
 function dumped(kind: string, name: string, { metadata, ...rest }: Record<string, unknown> = {}): KubernetesObject {
@@ -48,7 +48,7 @@ describe('a dump', () => {
       { ...dumped('Postgres', 'db'), apiVersion: 'example.com/v1' },
       dumped('StatefulSet', 'db', ownedBy('Postgres', 'db')),
     );
-    expect(leftOut.get('made')?.map(keyOfObject)).toEqual(['Pod/shop/web-5d9-x']);
+    expect(leftOut.get('made')?.map(keyIn)).toEqual(['Pod/shop/web-5d9-x']);
     expect(text).toMatch(/name: orphan.*kind: StatefulSet/s);
     expect(text).not.toContain('ownerReferences');
   });

@@ -1,4 +1,4 @@
-import { type ReactNode, useRef } from 'react';
+import type { ReactNode } from 'react';
 import english from '../../../languages/en/ways.json';
 import { catalogue } from '../../../words/catalogue.ts';
 import { TOUR } from '../../kit/first-visit.ts';
@@ -7,7 +7,6 @@ import { useMirror } from '../../session/selectors.ts';
 import type { Session } from '../../session/session.ts';
 import { selectObject, showTab } from '../../session/view.ts';
 import { runAction } from '../actions/actions.ts';
-import { FileInput } from '../editor/FileInput.tsx';
 import styles from './Guide.module.css';
 
 const TEXT = catalogue('ways', english);
@@ -15,7 +14,6 @@ const TEXT = catalogue('ways', english);
 /** Where to go on from free play. */
 export default function Ways(): ReactNode {
   const session = useSession();
-  const folder = useRef<HTMLInputElement>(null);
   const node = useMirror('any-machine', () =>
     session.mirror.machineNames().find((name) => !session.mirror.machine(name)?.powered),
   );
@@ -29,10 +27,9 @@ export default function Ways(): ReactNode {
       <button type="button" className={styles.way} onClick={() => runAction(session, 'break')}>
         <b>{TEXT.breakMore}</b> {TEXT.breakMoreWhy}
       </button>
-      <button type="button" className={styles.way} onClick={() => folder.current?.click()}>
+      <button type="button" className={styles.way} onClick={() => runAction(session, 'import')}>
         <b>{TEXT.repository}</b> {TEXT.repositoryWhy}
       </button>
-      <FileInput ref={folder} {...{ webkitdirectory: '' }} />
       <button type="button" className={styles.way} onClick={() => showTab(session, 'yaml')}>
         <b>{TEXT.ownApp}</b> {TEXT.ownAppWhy}
       </button>

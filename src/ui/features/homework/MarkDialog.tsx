@@ -10,7 +10,7 @@ import type { Lesson } from '../../../model/lessons/lesson.ts';
 import { Button } from '../../kit/Button.tsx';
 import { Dialog } from '../../kit/Dialog.tsx';
 import form from '../../kit/Form.module.css';
-import { saveFile } from '../../kit/files.ts';
+import { chooseFiles, saveFile } from '../../kit/files.ts';
 import { useSession } from '../../session/context.ts';
 import type { Session } from '../../session/session.ts';
 import { draftText } from '../lesson/draft.ts';
@@ -34,15 +34,14 @@ import {
 import { TEXT } from './text.ts';
 
 function choose(session: Session, how: { accept?: string; multiple?: true; webkitdirectory?: true }): void {
-  const input = Object.assign(document.createElement('input'), { type: 'file', ...how });
-  input.addEventListener('change', () => {
-    const files = [...(input.files ?? [])];
-    void addFiles(
-      session,
-      files.map((file) => ({ file, path: file.webkitRelativePath || file.name })),
-    );
-  });
-  input.click();
+  chooseFiles(
+    how,
+    (files) =>
+      void addFiles(
+        session,
+        files.map((file) => ({ file, path: file.webkitRelativePath || file.name })),
+      ),
+  );
 }
 
 /** The table of a class's homework. */

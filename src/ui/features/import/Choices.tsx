@@ -1,5 +1,5 @@
 import { type ReactNode, useId, useState } from 'react';
-import type { ImportChoice, ImportPlan, Source } from '../../../model/import.ts';
+import { type ImportChoice, type ImportPlan, RELEASE_NAME, type Source } from '../../../model/import.ts';
 import { baseNameOf, folderOf } from '../../../model/repository-files.ts';
 import { Button } from '../../kit/Button.tsx';
 import { Field } from '../../kit/Field.tsx';
@@ -28,7 +28,8 @@ export function Choices({ plan, choice, onChoice }: ChoiceProps): ReactNode {
   const offered = (field: 'values' | 'components'): string[] => [...new Set(chosen.flatMap((one) => one[field] ?? []))];
   // The default source may depend on what can be built, and must not change with the other choices.
   const change = (changes: ImportChoice): void => onChoice({ ...choice, sources, ...changes });
-  const choose = (paths: string[]): void => change({ sources: paths, values: undefined, components: undefined });
+  const choose = (paths: string[]): void =>
+    change({ sources: paths, values: undefined, components: undefined, release: undefined });
   const changeSet = (text: string): void => {
     setSet(text);
     change({ set: text.trim() === '' ? [] : [text.trim()] });
@@ -87,15 +88,27 @@ export function Choices({ plan, choice, onChoice }: ChoiceProps): ReactNode {
           ))}
         </div>
       )}
-      <Field
-        name="namespace"
-        label={TEXT.namespace}
-        placeholder={plan.chosen.namespace}
-        value={choice.namespace ?? plan.chosen.namespace}
-        error={NAMESPACE.test(choice.namespace ?? '') ? undefined : TEXT.badNamespace}
-        hint={plan.namespaces.some((one) => one !== plan.chosen.namespace) ? TEXT.namespaceHint : undefined}
-        onValue={(namespace) => change({ namespace: namespace.trim() })}
-      />
+      <div className={styles.pair}>
+        <Field
+          name="namespace"
+          label={TEXT.namespace}
+          placeholder={plan.chosen.namespace}
+          value={choice.namespace ?? plan.chosen.namespace}
+          error={NAMESPACE.test(choice.namespace ?? '') ? undefined : TEXT.badNamespace}
+          hint={plan.namespaces.some((one) => one !== plan.chosen.namespace) ? TEXT.namespaceHint : undefined}
+          onValue={(namespace) => change({ namespace: namespace.trim() })}
+        />
+        {plan.chosen.release && (
+          <Field
+            name="release"
+            label={TEXT.release}
+            placeholder={plan.chosen.release}
+            value={choice.release ?? plan.chosen.release}
+            error={!choice.release || RELEASE_NAME.test(choice.release) ? undefined : TEXT.badRelease}
+            onValue={(release) => change({ release: release.trim() })}
+          />
+        )}
+      </div>
       {Object.entries(variables).map(([name, value]) => (
         <Field
           key={name}

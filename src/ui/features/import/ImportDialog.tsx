@@ -7,6 +7,7 @@ import {
   type ImportPlan,
   type ImportResult,
   type PlanRequest,
+  RELEASE_NAME,
   type Repository,
 } from '../../../model/import.ts';
 import { splitKey } from '../../../model/keys.ts';
@@ -168,6 +169,7 @@ function ImportForm({ repository }: { readonly repository: Repository }): ReactN
       </div>
     );
   if (result === 'running') return <Busy text={TEXT.starting} />;
+  const hasBadRelease = !RELEASE_NAME.test(choice.release || 'default');
   const isPlain = plan.manifests.length > 0;
   return (
     <form noValidate onSubmit={onSubmit} className={styles.form} aria-busy={planned.request !== request}>
@@ -223,7 +225,7 @@ function ImportForm({ repository }: { readonly repository: Repository }): ReactN
           <Button onClick={() => (isPlain ? edit(session, repository, plan) : copy(session, repository, plan))}>
             {isPlain ? TEXT.edit : TEXT.onlyCopy}
           </Button>
-          <Button type="submit" look="primary" disabled={plan.steps.length === 0}>
+          <Button type="submit" look="primary" disabled={plan.steps.length === 0 || hasBadRelease}>
             {TEXT.import}
           </Button>
         </div>

@@ -53,12 +53,14 @@ export function Plan({ plan, choice, onChoice, children }: PropsWithChildren<Cho
       )}
       {plan.expected.length > 0 && <p className={styles.aside}>{expectedOf(plan.expected)}</p>}
       {plan.operated.length > 0 && <p className={styles.aside}>{TEXT.operated(someOf(plan.operated))}</p>}
-      {[...new Set(plan.lookalikes.map(lookalikeOf))].map((text) => (
-        <p key={text} className={styles.verdict} data-tone="warn">
-          <Icon name="warning" size={16} />
-          {text}
-        </p>
-      ))}
+      {[...plan.swaps.map((one) => TEXT.swapped({ ...one })), ...new Set(plan.lookalikes.map(lookalikeOf))].map(
+        (text) => (
+          <p key={text} className={styles.verdict} data-tone="warn">
+            <Icon name="warning" size={16} />
+            {text}
+          </p>
+        ),
+      )}
       {children}
       {isLackFirst && leftOut}
       {needs.length > 0 && (

@@ -1,5 +1,6 @@
 import type { CustomResourceDefinition, CustomResourceDefinitionVersion } from '../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../model/api/object.ts';
+import { keyIn } from '../../../model/keys.ts';
 import { keysOfDefinition } from '../../../scene/summaries.ts';
 import { useSession } from '../../session/context.ts';
 import { useObject, useRevision } from '../../session/selectors.ts';
@@ -8,7 +9,7 @@ import { Facts, Note, ObjectLink, ObjectList, Section } from '../panel/parts.tsx
 import { TEXT as COMMON } from '../panel/text.ts';
 import { TEXT } from './extensions/text.ts';
 import type { KindPage } from './kind.ts';
-import { allOf, keyFor } from './storage/parts.tsx';
+import { allOf } from './storage/parts.tsx';
 
 export const customResourceDefinition: KindPage = { about: TEXT.about.definition, Body };
 
@@ -73,7 +74,7 @@ function CustomBody({ of }: { readonly of: string }) {
   return (
     <Section title={TEXT.content}>
       <SomeFacts
-        rows={[definition && [TEXT.definedBy, <ObjectLink key="definition" of={keyFor(definition)} />], ...rows]}
+        rows={[definition && [TEXT.definedBy, <ObjectLink key="definition" of={keyIn(definition)} />], ...rows]}
       />
     </Section>
   );

@@ -1,10 +1,11 @@
 import type { PersistentVolume, StorageClass } from '../../../model/api/generated/types.ts';
+import { keyIn } from '../../../model/keys.ts';
 import { useSession } from '../../session/context.ts';
 import { useObject, useRevision } from '../../session/selectors.ts';
 import { Facts, ObjectList, Section } from '../panel/parts.tsx';
 import { TEXT as COMMON } from '../panel/text.ts';
 import type { KindPage } from './kind.ts';
-import { allOf, keyFor } from './storage/parts.tsx';
+import { allOf } from './storage/parts.tsx';
 import { TEXT } from './storage/text.ts';
 
 export const storageClass: KindPage = { about: TEXT.about.class, Body };
@@ -36,7 +37,7 @@ function Body({ of }: { readonly of: string }) {
         />
       </Section>
       <Section title={TEXT.volumes}>
-        <ObjectList keys={volumes.map(keyFor)} />
+        <ObjectList keys={volumes.map(keyIn)} />
       </Section>
     </>
   );

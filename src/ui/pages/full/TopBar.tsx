@@ -161,7 +161,17 @@ function Faults() {
 const menuOf = (isPhone: boolean): readonly (readonly [group: string, acts: readonly string[]])[] => [
   [
     TEXT.menu.cluster,
-    ['new-cluster', 'large-cluster', 'objects', 'ideas', 'drill', 'search', 'bridge', ...(isPhone ? ['break'] : [])],
+    [
+      'new-cluster',
+      'import',
+      'large-cluster',
+      'objects',
+      'ideas',
+      'drill',
+      'search',
+      'bridge',
+      ...(isPhone ? ['break'] : []),
+    ],
   ],
   [TEXT.menu.run, ['copy-link', 'copy-embed', 'export', 'save-run', 'open-run', 'history']],
   [TEXT.menu.lessons, [...(isPhone ? ['learn'] : []), 'teach', 'make-lesson', 'open-lesson', 'figures']],

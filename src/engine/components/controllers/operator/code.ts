@@ -1,6 +1,7 @@
 /** Calls the user's code, and checks what it declares and returns. docs/engineers/operators.md is the contract. */
+
 import type { KubernetesObject } from '../../../../model/api/object.ts';
-import { keyOf } from '../../../../model/keys.ts';
+import { keyIn } from '../../../../model/keys.ts';
 import type { OperatorProblem } from '../../../../model/views/operator.ts';
 import { EPOCH_SECONDS } from '../../../api/time.ts';
 import { part } from '../../../kernel/parts.ts';
@@ -28,9 +29,6 @@ const LONG_RUN = LIMITS.steps / 10;
 
 type Clock = { readonly now: number; readonly wallNow: number };
 
-export const keyOfObject = ({ kind, metadata }: KubernetesObject): string =>
-  keyOf(kind, metadata.namespace, metadata.name);
-
 export function readProgram(own: Operator, clock: Clock): Program | OperatorProblem {
   const { value, error } = runCode(own, clock, { seed: 0 });
   if (error) return { cause: 'code', ...error, text: error.text + hintFor(error.text) };
@@ -55,12 +53,7 @@ export function callHook(
   }
   const finalizing = parent.metadata.deletionTimestamp !== undefined;
   const request = { parent: plain(parent), children, finalizing };
-  const { value, error } = runCode(
-    own,
-    clock,
-    { request, seed: hash32(parent.metadata.uid ?? '') },
-    keyOfObject(parent),
-  );
+  const { value, error } = runCode(own, clock, { request, seed: hash32(parent.metadata.uid ?? '') }, keyIn(parent));
   if (error) return { cause: 'code', ...error, text: error.text + hintFor(error.text) };
   const hook = finalizing ? 'finalize' : 'sync';
   return checked(
@@ -160,7 +153,7 @@ function wantedOf(result: unknown, hook: string, kinds: Kinds, parent: Kubernete
   const children = new Map<string, KubernetesObject>();
   for (const [i, item] of list.entries()) {
     const child = childOf(item, `children[${i}]`, kinds, parent);
-    const key = keyOfObject(child);
+    const key = keyIn(child);
     if (children.has(key)) throw new Mistake(`children[${i}] is ${named(key)} for the second time`);
     children.set(key, child);
   }

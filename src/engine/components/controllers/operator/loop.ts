@@ -1,8 +1,7 @@
 /** What an operator wants and finds for one parent, for the views that draw its loop. */
-import { splitKey } from '../../../../model/keys.ts';
+import { keyIn, splitKey } from '../../../../model/keys.ts';
 import type { ControllerLoop } from '../../../../model/views/controller-loop.ts';
 import { objectKey } from '../../../api/client/index.ts';
-import { keyOfObject } from './code.ts';
 import { childrenOf } from './reconcile.ts';
 import { controllerIn, informerOf, type OperatorProcess, PARENTS } from './state.ts';
 
@@ -38,7 +37,7 @@ export function loopOf(
   const related = [...childrenOf(kinds, parent.metadata.uid ?? '', storeNamed).keys()];
   const { wanted, problem, forDisplay } = own.parents.get(objectKey(parent)) ?? {};
   return {
-    ...{ account, caches, subject: keyOfObject(parent) },
+    ...{ account, caches, subject: keyIn(parent) },
     related: related.slice(0, LISTED),
     relatedCount: related.length,
     comparison: wanted && { of: 'children', desired: wanted.length, actual: related.length },

@@ -1,6 +1,7 @@
 /** One reconcile of one parent: call the code with what is observed, and write what differs. */
+
 import { controllerOf, type KubernetesObject } from '../../../../model/api/object.ts';
-import { splitKey } from '../../../../model/keys.ts';
+import { keyIn, splitKey } from '../../../../model/keys.ts';
 import type { OperatorProblem } from '../../../../model/views/operator.ts';
 import { type Answer, isSuccess, objectKey } from '../../../api/client/index.ts';
 import { errorOf } from '../../../api/client/log-lines.ts';
@@ -8,7 +9,7 @@ import type { Table } from '../../../kernel/table.ts';
 import { type ControllerContext, DONE, type Outcome, type Progress } from '../controller.ts';
 import type { InformerName } from '../informers.ts';
 import { asking } from '../object-calls.ts';
-import { callHook, keyOfObject, lineNamingKind, type Wanted } from './code.ts';
+import { callHook, lineNamingKind, type Wanted } from './code.ts';
 import { DISCOVER } from './kinds.ts';
 import { named, note, problemOf, report } from './log.ts';
 import { informerOf, type Kinds, type Memory, type Operator, PARENTS } from './state.ts';
@@ -69,11 +70,11 @@ export function sync(own: Operator, key: string, context: ControllerContext): Ou
   if (isBehind(situation, context.now)) return { requeueAfterMs: CACHE_MS };
 
   const wanted = callHook(own, kinds, parent, observed.values(), context);
-  if ('cause' in wanted) return failing(own, key, keyOfObject(parent), wanted);
+  if ('cause' in wanted) return failing(own, key, keyIn(parent), wanted);
   const written = Object.entries(memory.written).filter(([one]) => one === STATUS || wanted.children.has(one));
   remember(own, key, { wanted: [...wanted.children.keys()], written: Object.fromEntries(written) });
   const taken = takenName(situation, wanted, context);
-  if (taken) return failing(own, key, keyOfObject(parent), taken);
+  if (taken) return failing(own, key, keyIn(parent), taken);
   if (deletionTimestamp !== undefined && wanted.finalized)
     return sending(situation, [finalizerWrite(situation, false)]);
   const { resyncAfterSeconds = 0 } = wanted;
@@ -92,7 +93,7 @@ export function childrenOf(
   storeNamed: (name: string) => Table<KubernetesObject> | undefined,
 ): Map<string, KubernetesObject> {
   const all = kinds.children.flatMap((one) => storeNamed(informerOf(one))?.by('controller', uid) ?? []);
-  return new Map(all.map((child) => [keyOfObject(child), child] as const).sort(([a], [b]) => (a < b ? -1 : 1)));
+  return new Map(all.map((child) => [keyIn(child), child] as const).sort(([a], [b]) => (a < b ? -1 : 1)));
 }
 
 /** Whether the caches do not show the last writes yet. Their watch events will bring the key back. */
@@ -145,7 +146,7 @@ function paced(own: Operator, key: string, situation: Situation, writes: Write[]
 
 function sending({ parent, observed }: Situation, writes: readonly Write[]): Outcome {
   const round: Round = {
-    parent: keyOfObject(parent),
+    parent: keyIn(parent),
     purposes: writes.map(({ call: _call, ...purpose }) => purpose),
     spec: specHashOf(parent),
     children: hashOf([...observed.values()].map(({ metadata }) => metadata.resourceVersion)),

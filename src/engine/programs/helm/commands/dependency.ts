@@ -1,3 +1,4 @@
+import { isInRange } from '../../../../model/version-ranges.ts';
 import { goStructJson } from '../../../api/go-json.ts';
 import { isDict } from '../../go-template/values.ts';
 import type { Run } from '../../laptop/program.ts';
@@ -10,7 +11,6 @@ import { type Helm, table } from '../helm.ts';
 import type { Dependency } from '../metadata.ts';
 import { timestamp } from '../release.ts';
 import { cachedIndex, fetchIndex, fetchText, findEntry, type Repository, repositoriesOf } from '../repositories.ts';
-import { isInRange } from '../semver.ts';
 import { refreshAll } from './repo.ts';
 
 export const archiveName = ({ metadata }: Chart): string => `${metadata.name}-${metadata.version}.tgz`;

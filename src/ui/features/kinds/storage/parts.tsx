@@ -7,7 +7,7 @@ import type {
   VolumeAttachment,
 } from '../../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../../model/api/object.ts';
-import { keyOf } from '../../../../model/keys.ts';
+import { keyIn } from '../../../../model/keys.ts';
 import { Badge, type Tone } from '../../../kit/Badge.tsx';
 import { useSession } from '../../../session/context.ts';
 import type { Mirror } from '../../../session/mirror.ts';
@@ -19,8 +19,6 @@ import { TEXT } from './text.ts';
 /** All objects of a kind, as the mirror has them now. */
 export const allOf = <T extends KubernetesObject>(mirror: Mirror, kind: T['kind']): T[] =>
   mirror.keysOfKind(kind).map((key) => mirror.object<T>(key) as T);
-
-export const keyFor = ({ kind, metadata }: KubernetesObject): string => keyOf(kind, metadata.namespace, metadata.name);
 
 const TONES: Readonly<Record<string, Tone>> = {
   Bound: 'good',
@@ -47,8 +45,8 @@ export function Chain({
 }) {
   const { mirror } = useSession();
   const uses = (pod: Pod): boolean | undefined =>
-    claim && pod.spec.volumes?.some((one) => claimKeyIn(pod, one) === keyFor(claim));
-  const pods = allOf<Pod>(mirror, 'Pod').filter(uses).map(keyFor);
+    claim && pod.spec.volumes?.some((one) => claimKeyIn(pod, one) === keyIn(claim));
+  const pods = allOf<Pod>(mirror, 'Pod').filter(uses).map(keyIn);
   const attachment = allOf<VolumeAttachment>(mirror, 'VolumeAttachment').find(
     ({ spec, status }) => status?.attached && spec.source.persistentVolumeName === volume?.metadata.name,
   );
@@ -57,8 +55,8 @@ export function Chain({
       <Facts
         rows={[
           [TEXT.usedBy, pods.length === 0 ? TEXT.noPod : <ObjectList key="pods" keys={pods} limit={5} />],
-          [TEXT.claim, claim ? <ObjectLink key="claim" of={keyFor(claim)} /> : '–'],
-          [TEXT.volume, volume ? <ObjectLink key="volume" of={keyFor(volume)} /> : TEXT.noneYet],
+          [TEXT.claim, claim ? <ObjectLink key="claim" of={keyIn(claim)} /> : '–'],
+          [TEXT.volume, volume ? <ObjectLink key="volume" of={keyIn(volume)} /> : TEXT.noneYet],
           volume && [TEXT.data, dataOf(volume)],
           attachment && [TEXT.attachedTo, <ObjectLink key="node" of={`Node//${attachment.spec.nodeName}`} />],
         ]}
