@@ -4,12 +4,11 @@ import { posix, resolve } from 'node:path';
 import Eleventy, { type Configuration } from '@11ty/eleventy';
 import type { PluginSimple } from 'markdown-it';
 import { build } from 'vite';
-import type { SearchSection } from '../../src/ui/pages/manual/search.ts';
 import { collectLicences, writeLicences } from '../licences.mjs';
 import { homeHeadings, type ManualPage, manualPages, partsOf } from './contents.ts';
 import { layoutOf, partOf, type Rendered } from './layout.ts';
 import { manualRules, repositoryPage, withSiteLinks } from './markdown.ts';
-import { readPage } from './sections.ts';
+import { forSearch, readPage } from './sections.ts';
 
 /** `figures` is `kube-orrery/markdown-it`. */
 export async function writeManual(outDir: string, figures: PluginSimple): Promise<void> {
@@ -37,16 +36,7 @@ export async function writeManual(outDir: string, figures: PluginSimple): Promis
   };
   rmSync(outDir, { recursive: true, force: true });
   await new Eleventy('docs', outDir, { quietMode: true, configPath: false, config }).write();
-  const sections = pages.flatMap((page) =>
-    (rendered.get(page)?.sections ?? []).map(
-      ({ anchor, heading, text }): SearchSection => ({
-        address: anchor ? `${page.address}#${anchor}` : page.address,
-        place: [partOf(page, parts)?.name, anchor && page.title].filter(Boolean).join(' › '),
-        heading,
-        text,
-      }),
-    ),
-  );
+  const sections = pages.flatMap((page) => forSearch(page, partOf(page, parts), rendered.get(page)?.sections ?? []));
   // A script, because a page that is opened from a disk cannot fetch.
   writeFileSync(`${outDir}/sections.js`, `orreryManual=${JSON.stringify(sections)}`);
   await writeScriptAndStyles(outDir);

@@ -1,5 +1,7 @@
 /** Reads a rendered page, for its description, its list of headings, and the search. */
 import { type DefaultTreeAdapterTypes as Html, parseFragment } from 'parse5';
+import type { SearchSection } from '../../src/ui/pages/manual/ranking.ts';
+import type { ManualPage, ManualPart } from './contents.ts';
 
 export interface PageSection {
   /** Empty for the text before the first heading. */
@@ -33,3 +35,21 @@ export function readPage(html: string): { readonly description: string; readonly
   const paragraphs = nodes.filter(({ nodeName }) => nodeName === 'p').map((node) => plain([node]));
   return { description: paragraphs.find(Boolean) ?? '', sections };
 }
+
+/** These sections of an index.md only repeat the titles of other pages. */
+const LISTS_OF_PAGES = ['guides', 'reference'];
+
+export const forSearch = (
+  { address, title }: ManualPage,
+  part: ManualPart | undefined,
+  sections: readonly PageSection[],
+): SearchSection[] =>
+  sections
+    .filter(({ anchor }) => !(address.endsWith('index.html') && LISTS_OF_PAGES.includes(anchor)))
+    .map(({ anchor, heading, text }) => ({
+      address: anchor ? `${address}#${anchor}` : address,
+      part: part?.name ?? '',
+      title,
+      heading,
+      text,
+    }));

@@ -1,57 +1,10 @@
 /** The manual's search. Its text is loaded and indexed when the dialog is first opened. */
-import MiniSearch, { type SearchResult } from 'minisearch';
-
-export interface SearchSection {
-  /** From the manual's folder. */
-  readonly address: string;
-  /** The part and the page that it is in. */
-  readonly place: string;
-  readonly heading: string;
-  readonly text: string;
-}
-
-type Found = SearchResult & SearchSection;
+import { type Found, type SearchSection, searchIn } from './ranking.ts';
+import { stemOf, WORD } from './terms.ts';
 
 const MOST_RESULTS = 12;
 /** Characters of an excerpt: before the first match, and in all. */
 const [LEAD, EXCERPT] = [40, 170];
-/** People ask in whole questions. */
-const FILLERS = new Set('a an and are can do does how i in is it my of the to what why with'.split(' '));
-
-/** Words that people search for, each after the manual's own word for the same thing. */
-const SYNONYMS = new Map(
-  [
-    'mark grade grading marking score',
-    'homework assignment coursework',
-    'question quiz',
-    'present presenting presentation slide slideshow projector',
-    'student pupil',
-    'rewind undo',
-    'share sharing send',
-    'embed embedding iframe',
-    'export exporting screenshot',
-    'install installing installation setup',
-    'publish publishing host hosting',
-    'repository repo',
-    'fault chaos',
-    'language translate translation',
-    'practise practice exercise',
-    'colour color',
-    'licence license',
-    'kubernete k8s',
-    'term glossary',
-    'autoscaler autoscaling hpa horizontalpodautoscaler',
-    'disruption pdb poddisruptionbudget',
-    'volume pv pvc persistentvolume persistentvolumeclaim',
-  ].flatMap((line) => line.split(' ').map((word, _, [own = word]) => [word, own] as const)),
-);
-
-/** A word is indexed in the singular, and under the manual's own word for it. It is searched for by the latter. */
-function termsOf(word: string): string[] {
-  const lower = word.toLowerCase();
-  const term = lower.replace(/(?<=\w{3})s$/, '');
-  return FILLERS.has(lower) ? [] : [...new Set([term, SYNONYMS.get(term) ?? term])];
-}
 
 const element = (name: string, ...children: (Node | string)[]): HTMLElement => {
   const made = document.createElement(name);
@@ -59,39 +12,22 @@ const element = (name: string, ...children: (Node | string)[]): HTMLElement => {
   return made;
 };
 
-function loadIndex(home: URL): Promise<MiniSearch<SearchSection>> {
+function loadIndex(home: URL): Promise<ReturnType<typeof searchIn>> {
   return new Promise((resolve, reject) => {
-    const onload = (): void => {
-      const index = new MiniSearch<SearchSection>({
-        idField: 'address',
-        fields: ['heading', 'place', 'text'],
-        storeFields: ['address', 'heading', 'place', 'text'],
-        tokenize: (text) => text.split(/[^\p{L}\p{N}]+/u),
-        processTerm: termsOf,
-        searchOptions: {
-          processTerm: (word) => termsOf(word).at(-1),
-          boost: { heading: 4 },
-          // Most who search want to use Orrery, and not to change it.
-          boostDocument: (_id, _term, section) => (`${section?.place}`.startsWith('Contributors') ? 0.25 : 1),
-          prefix: true,
-          fuzzy: (term) => term.length > 5 && 0.2,
-        },
-      });
-      index.addAll((globalThis as { orreryManual?: SearchSection[] }).orreryManual ?? []);
-      resolve(index);
-    };
+    const onload = (): void => resolve(searchIn((globalThis as { orreryManual?: SearchSection[] }).orreryManual ?? []));
     document.head.append(
       Object.assign(element('script'), { src: new URL('sections.js', home), onload, onerror: reject }),
     );
   });
 }
 
-function resultOf({ address, place, heading, text, terms }: Found, home: URL): HTMLElement {
-  // Terms are only letters and digits.
-  const match = new RegExp(`(?<![\\p{L}\\p{N}])((?:${terms.toSorted().reverse().join('|')})s?)`, 'iu');
+function resultOf({ section: { address, part, title, heading, text }, terms }: Found, home: URL): HTMLElement {
+  const isMatch = (word: string): boolean => terms.includes(stemOf(word));
   const marked = (words: string): (Node | string)[] =>
-    words.split(match).map((piece, i) => (i % 2 === 1 ? element('mark', piece) : piece));
-  const start = text.lastIndexOf(' ', text.search(match) - LEAD) + 1;
+    words.split(new RegExp(`(${WORD.source})`, 'u')).map((piece) => (isMatch(piece) ? element('mark', piece) : piece));
+  const first = [...text.matchAll(WORD)].find(([word]) => isMatch(word))?.index ?? 0;
+  const start = text.lastIndexOf(' ', first - LEAD) + 1;
+  const place = [part, address.includes('#') && title].filter(Boolean).join(' › ');
   const excerpt = `${start > 0 ? '…' : ''}${text.slice(start, start + EXCERPT)}${start + EXCERPT < text.length ? '…' : ''}`;
   const link = element(
     'a',
@@ -115,11 +51,10 @@ export function offerSearch(dialog: HTMLDialogElement, home: URL): void {
       return;
     }
     const query = input.value.trim();
-    const withAll = loaded.search(query, { combineWith: 'AND' });
-    const found = (withAll.length > 0 ? withAll : loaded.search(query)) as Found[];
+    const found = loaded(query);
     list.replaceChildren(...found.slice(0, MOST_RESULTS).map((one) => resultOf(one, home)));
     const lack = found.length > 0 ? 'No section has all of these words.' : `Nothing was found for “${query}”.`;
-    status.textContent = query === '' || withAll.length > 0 ? '' : lack;
+    status.textContent = query === '' || found.some(({ hasEveryWord }) => hasEveryWord) ? '' : lack;
   };
   const open = (): void => {
     dialog.showModal();
