@@ -56,6 +56,8 @@ try {
   const page = await browser.newPage({ serviceWorkers: 'block', viewport: WINDOW });
   await page.goto(`http://127.0.0.1:${server.address().port}/index.html`);
   await page.getByRole('button', { name: /^Pull the plug of kind-worker2(?!\d)/ }).waitFor();
+  // The page fades in, and the first frame is all that a reader sees who has turned animations off.
+  await page.waitForTimeout(READING_MS);
   const frames = await framesOf(page);
   await page.goto('about:blank');
   let pixels;
