@@ -16,6 +16,7 @@ const TYPES = {
   '.svg': 'image/svg+xml',
   '.png': 'image/png',
   '.gif': 'image/gif',
+  '.webp': 'image/webp',
   '.xml': 'application/xml',
   '.yaml': 'text/plain; charset=utf-8',
   '.json': 'application/json',
@@ -94,7 +95,7 @@ export function filesOf(directory) {
     }
     const type = TYPES[extname(file)];
     // Fonts and bitmaps are packed already.
-    const zipped = !/woff2|png|gif/.test(type) && /\bgzip\b/.test(request.headers['accept-encoding'] ?? '');
+    const zipped = !/woff2|png|gif|webp/.test(type) && /\bgzip\b/.test(request.headers['accept-encoding'] ?? '');
     response.writeHead(200, {
       'content-type': type ?? 'application/octet-stream',
       ...(zipped && { 'content-encoding': 'gzip' }),

@@ -102,3 +102,13 @@ it('a request for a page that is still being built waits for it', async () => {
   expect(await late).toBe('manual');
   server.close();
 });
+
+it('a picture of the interface has a description and both themes, and is served as an image', async () => {
+  const pictures = manualPages().flatMap(({ text }) => text.match(/<picture>.*?<\/picture>/gs) ?? []);
+  const whole = /dark\)" srcset="(\S+)-dark\.webp"><img src="\1-light\.webp" width="\d+" alt="[^"]+"/;
+  expect(pictures.filter((picture) => !whole.test(picture))).toEqual([]);
+  const server = await serve('docs/images');
+  const { headers } = await fetch(`${addressesOf(server)[0]}plug-dark.webp`, { method: 'HEAD' });
+  server.close();
+  expect(headers.get('content-type')).toBe('image/webp');
+});
