@@ -4,10 +4,11 @@ import type { Service } from './api/generated/types.ts';
 import { controllerOf, type KubernetesObject } from './api/object.ts';
 import { declaredRoleOf, guessedRoleOf, HIGHEST_WEB_PORT, type Role, roleOf } from './app-roles.ts';
 import { isAssumed } from './assumed.ts';
-import { callId, inferCalls } from './calls.ts';
+import { callId, type InferredCall, inferCalls } from './calls.ts';
 import { doubtsOf } from './doubts.ts';
 import { type Guess, guessesIn, type Known } from './guessed-calls.ts';
 import { hostPortsOf } from './host-ports.ts';
+import { entriesIn, isTurnedOff } from './idle-addresses.ts';
 import { isSystemKey, keyIn, splitKey } from './keys.ts';
 import { WORKLOAD_KINDS } from './kinds.ts';
 import type { ObjectStore } from './object-store.ts';
@@ -16,6 +17,7 @@ import { podTemplateOf } from './references.ts';
 import { remembered } from './remembered.ts';
 import { routesIn, rulesOf } from './route-rules.ts';
 import { workloadsMeantBy } from './selected-workloads.ts';
+import { bySections } from './shared-files.ts';
 import { usersPortOf } from './users-port.ts';
 import { aggregatedServicesIn, webhookServicesIn } from './webhooks.ts';
 
@@ -75,11 +77,37 @@ export function appMapOf(store: ObjectStore, workloads: readonly KubernetesObjec
 }
 
 /** Views ask several times a second. */
-export const callsOf = remembered((store, workload) => inferCalls(store, workload));
+const addressesOf = remembered((store, workload) => inferCalls(store, workload));
+
+export const callsOf = remembered((store, workload) =>
+  addressesOf(store, workload)
+    .filter((call) => !isTurnedOff(store, workload, call))
+    .map((call) => withPortOfRecord(store, workload, call)),
+);
+
+/** An SRV record such as `_grpc._tcp.store` names its port. */
+function withPortOfRecord(store: ObjectStore, workload: KubernetesObject, call: InferredCall): InferredCall {
+  const { namespace, name } = splitKey(call.service);
+  const { ports = [] } = (store.get('Service', namespace, name) as Service | undefined)?.spec ?? {};
+  const named = ports.find((one) =>
+    entriesIn(store, workload).some(({ value }) => value.includes(`_${one.name}._tcp.${call.host}`)),
+  );
+  return named ? { ...call, port: named.port } : call;
+}
 
 export function knownOf(store: ObjectStore, workloads: readonly KubernetesObject[]): Known {
   const calls = workloads.flatMap((one) => callsOf(store, one).map((call) => ({ ...call, from: keyIn(one) })));
-  return { workloads, behind: workloadsBySelector(servicesIn(store), workloads), calls };
+  const behind = workloadsBySelector(servicesIn(store), workloads);
+  return { workloads, behind, calls: bySections(store, { workloads, behind, calls }) };
+}
+
+/** The `callId`s of the addresses that are no calls: of a feature that is off, of another role, or of a gossip ring. */
+export function idleCallsOf(store: ObjectStore, { workloads, calls }: Known): ReadonlySet<string> {
+  const idle = new Set(
+    workloads.flatMap((one) => addressesOf(store, one).map(({ service }) => callId(keyIn(one), service))),
+  );
+  for (const { from, service } of calls) idle.delete(callId(from, service));
+  return idle;
 }
 
 const servicesIn = (store: ObjectStore): Service[] => (store.list('Service') as readonly Service[]).filter(isPeoples);

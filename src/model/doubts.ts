@@ -1,7 +1,7 @@
 /** Which of the calls that the settings name may never be made, because many workloads share those settings. */
 import type { Container, EnvVar } from './api/generated/types.ts';
 import type { KubernetesObject } from './api/object.ts';
-import { imageNameOf, KEEPS_DATA, roleOf } from './app-roles.ts';
+import { imageNameOf, KEEPS_DATA, PROXY, roleOf } from './app-roles.ts';
 import { callId } from './calls.ts';
 import { mayServeWeb, ownerOf } from './guessed-calls.ts';
 import { keyIn, splitKey } from './keys.ts';
@@ -27,7 +27,7 @@ const LEAST_IN_DIRECTORY = 2;
 /** A ConfigMap that lists the addresses of the very workloads that use it says whom they could call, not whom they do. Nor does the order in which Compose starts them. */
 export function doubtsOf({ workloads, behind, calls }: Known): Doubts {
   const picked = pickedOneByOne({ workloads, behind, calls });
-  const shared = calls.filter((call) => call.source.configMap !== undefined && !picked.has(call));
+  const shared = calls.filter((call) => call.source.configMap && !call.isInOwnSection && !picked.has(call));
   const roles = new Map(shared.length > 0 ? workloads.map((one) => [keyIn(one), roleOf(one)]) : []);
   const calleesOf = (service: string): string[] => behind.get(service)?.map(keyIn) ?? [];
   const listed = new Set(
@@ -61,12 +61,20 @@ export function doubtsOf({ workloads, behind, calls }: Known): Doubts {
   ];
   const lists =
     doubtful.length > MOST_DOUBTFUL ? [...new Set(doubtful.flatMap(({ source }) => source.configMap ?? []))] : [];
+  // A front end leads to the other readers of a list. What else the list names may be for any of them.
+  const isBeyondFront = (call: Known['calls'][number]): boolean => {
+    const { from, service, source } = call;
+    if (!lists.includes(source.configMap ?? '') || !fronts.includes(from)) return false;
+    if (toApps.includes(call)) return !calleesOf(service).some((to) => readers.has(source.configMap + to));
+    return workloads.some((one) => keyIn(one) === from && PROXY.test(imageNameOf(containersIn(one)[0]?.image)));
+  };
   const idsOf = (some: Known['calls']): Set<string> => new Set(some.map(({ from, service }) => callId(from, service)));
   const ordered = calls.filter(({ source }) => source.in === 'repository' && source.text.includes(BY_ORDER));
   return {
     doubtful: idsOf([
       ...doubtful,
       ...ordered,
+      ...shared.filter(isBeyondFront),
       ...bySharedFiles({ workloads, behind, calls }),
       ...ofAnotherProgram({ workloads, behind, calls }),
     ]),
@@ -104,7 +112,7 @@ const LEAST_SHARING = 3;
 
 /** A file that several programs read has the settings of them all, so it does not say which of them calls another. */
 function bySharedFiles({ workloads, behind, calls }: Known): Known['calls'] {
-  const inFiles = calls.filter(({ source }) => source.in === 'file');
+  const inFiles = calls.filter(({ source, isInOwnSection }) => source.in === 'file' && !isInOwnSection);
   const placeOf = ({ service, source }: Known['calls'][number]): string =>
     [source.configMap, source.secret, source.text, service].join();
   const readers = new Map<string, number>();

@@ -12,6 +12,7 @@ import { type PolicyRule, rulesOf } from './network-policies.ts';
 import type { ObjectStore } from './object-store.ts';
 import { podTemplateOf } from './references.ts';
 import { rulesOf as routeRulesOf, routesIn } from './route-rules.ts';
+import { withinRings } from './shared-files.ts';
 import {
   byBareNames,
   byPartsOfAddresses,
@@ -34,6 +35,7 @@ export function guessesIn(store: ObjectStore, known: Known): Guess[] {
     ...allowed,
     ...namedAlike(known, called),
     ...toPrimaries(known),
+    ...withinRings(store, known),
     ...byPassword(known),
     ...setUpByJob(known),
     ...byVariables(store, known, called),

@@ -7,8 +7,14 @@ export interface Known {
   readonly workloads: readonly KubernetesObject[];
   /** By the key of a Service, the workloads whose pods it selects. */
   readonly behind: ReadonlyMap<string, readonly KubernetesObject[]>;
-  /** `from` is the key of a workload. */
-  readonly calls: readonly (InferredCall & { readonly from: string })[];
+  readonly calls: readonly KnownCall[];
+}
+
+interface KnownCall extends InferredCall {
+  /** The key of a workload. */
+  readonly from: string;
+  /** Other workloads read the same file, but the address stands in the section for this one. */
+  readonly isInOwnSection?: boolean;
 }
 
 export interface Guess {

@@ -3,6 +3,7 @@ import type { KubernetesObject } from './api/object.ts';
 import { containersOf, type Template } from './api/pod-template.ts';
 import { KEEPS_DATA } from './app-roles.ts';
 import { type CallSource, HIDDEN_CALLS, hostIn, hostsNamedBy, listedIn, serviceNamed } from './calls.ts';
+import { entriesIn, isTurnedOff } from './idle-addresses.ts';
 import type { ObjectStore } from './object-store.ts';
 import { podTemplateOf } from './references.ts';
 import { remembered } from './remembered.ts';
@@ -27,11 +28,15 @@ const NAMES_NO_CALL =
 /** What charts have in the place of the app's own domain. */
 const PLACEHOLDER = /^(?:example\.(?:com|org)|(?:my|your)-?domain\.\w+|[^.]+\.local)$/;
 
+/** Stands for a bucket whose address is in settings that the manifests lack. */
+const OBJECT_STORAGE = 'object-storage';
+const FOR_OBJECT_STORAGE = /(?:^|-)obj(?:ect)?-?stor(?:e|age)-config(?:-file)?$/;
+
 const isBucket = (host: string): boolean => host.includes('://');
 
 /** A database, a queue or a bucket is a part of the architecture, wherever it runs. */
 export const keepsData = ({ host, source }: OutsideHost): boolean =>
-  isBucket(host) || KEEPS_DATA.test(source.text.toLowerCase());
+  isBucket(host) || host === OBJECT_STORAGE || KEEPS_DATA.test(source.text.toLowerCase());
 
 const [MOST_CALLS, MOST_CALLERS] = [16, 2];
 
@@ -54,6 +59,7 @@ export const outsideHostsOf = remembered((store, workload): OutsideHost[] => {
     const isLink = source.in === 'file' && (isWeb || /\.(sql|md|html)$/.test(setting));
     const isCalled = (): boolean =>
       !saysOwnAddress({ host, source }) &&
+      !isTurnedOff(store, workload, { host, source }) &&
       (keepsData({ host, source }) || !host.includes('example') || !isOwn(host)) &&
       (source.in !== 'command' || !isOnlyText(workload, host));
     if (source.in !== 'annotation' && (!isHost || isLink || !isCalled())) continue;
@@ -61,8 +67,15 @@ export const outsideHostsOf = remembered((store, workload): OutsideHost[] => {
     if (hidden.includes(hostIn(host)) || hidden.includes(one.host) || found.has(one.host)) continue;
     if (source.in === 'annotation' || !isOfApp(store, workload, { host, port, source })) found.set(one.host, one);
   }
-  return [...found.values()];
+  const hasAddress = named.some(({ host, source }) => isBucket(host) || /s3|minio|obj\w*stor/i.test(source.text));
+  return [...found.values(), ...(hasAddress || hidden.includes(OBJECT_STORAGE) ? [] : unnamedStorage(store, workload))];
 });
+
+function unnamedStorage(store: ObjectStore, workload: KubernetesObject): OutsideHost[] {
+  const { path, setting } =
+    entriesIn(store, workload).find(({ path, value }) => value && FOR_OBJECT_STORAGE.test(path.join('-'))) ?? {};
+  return path && setting ? [{ host: OBJECT_STORAGE, source: { text: path.join('.'), in: setting.in } }] : [];
+}
 
 const saysOwnAddress = ({ host, source }: OutsideHost): boolean =>
   source.in === 'env' &&

@@ -104,7 +104,7 @@ export function callGraph(context: AppsContext, own: readonly Unit[]): CallGraph
   const missing = new Map<Unit, InferredCall[]>();
   const namedBy = new Map<string, number>();
   for (const from of own) {
-    const inferred = callsOf(store, from.object);
+    const inferred = callsOf(store, from.object).filter(({ service }) => !context.idle.has(callId(from.id, service)));
     const absent = inferred.filter(
       (call) => !call.exists && !call.isOperated && !(context.isLarge && isMissingStore(store, call)),
     );

@@ -1,7 +1,7 @@
 import { type Gateway, gatewayServedBy } from '../../model/api/gateway.ts';
 import type { Ingress, IngressRule, Service } from '../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
-import { type Entrance, entrancesIn, knownOf, workloadsIn } from '../../model/app-map.ts';
+import { type Entrance, entrancesIn, idleCallsOf, knownOf, workloadsIn } from '../../model/app-map.ts';
 import { roleOf } from '../../model/app-roles.ts';
 import { isAssumed } from '../../model/assumed.ts';
 import type { UsersView } from '../../model/cluster.ts';
@@ -49,6 +49,8 @@ export interface AppsContext extends Context {
   readonly isLarge: boolean;
   readonly guesses: readonly Guess[];
   readonly doubts?: Doubts;
+  /** The `callId`s of the addresses that are no calls. */
+  readonly idle: ReadonlySet<string>;
   /** The `callId`s of what a larger app's pods only wait for at their start. */
   readonly waits?: ReadonlySet<string>;
   /** The keys of the Jobs whose calls have no lines. */
@@ -96,6 +98,7 @@ export function appsContextOf(real: ClusterState, focus: Focus): AppsContext {
     real,
     isLarge,
     doubts: isLarge ? doubtsOf(known) : undefined,
+    idle: idleCallsOf(store, known),
     waits: isLarge ? startOrderOf(known) : undefined,
     setupJobs: isLarge ? setupJobsOf(known) : undefined,
     callsBack: isLarge ? callsBackOf(known) : [],

@@ -1,0 +1,82 @@
+/**
+ * One program often runs in several roles, which all read one file. The section in which an address stands then says
+ * which role uses it, and the address of their gossip ring is no call at all.
+ */
+import type { Service } from './api/generated/types.ts';
+import type { KubernetesObject } from './api/object.ts';
+import { roleOf } from './app-roles.ts';
+import { entriesIn, entriesNaming } from './idle-addresses.ts';
+import { keyIn, splitKey } from './keys.ts';
+import type { Found, Known } from './known-calls.ts';
+import type { ObjectStore } from './object-store.ts';
+import { podTemplateOf } from './references.ts';
+import { type Entry, pathOf } from './setting-paths.ts';
+
+/** Drops the calls that belong to another reader of the file, and marks those that belong to their own. */
+export function bySections(store: ObjectStore, known: Known): Known['calls'] {
+  const { workloads, behind, calls } = known;
+  const rings = ringsIn(store, known);
+  const byKey = new Map(workloads.map((one) => [keyIn(one), one]));
+  return calls.flatMap((call) => {
+    const { from, service, host, source } = call;
+    if (source.in !== 'annotation' && rings.includes(service)) return [];
+    if (source.in !== 'file') return call;
+    const readers = calls.flatMap((one) =>
+      one.service === service && one.source.text === source.text ? (byKey.get(one.from) ?? []) : [],
+    );
+    if (readers.length < 2) return call;
+    const caller = byKey.get(from) as KubernetesObject;
+    // Whoever gives work to a worker needs its queue too, so for data a name is not enough.
+    const isData = behind.get(service)?.some((one) => /store|queue/.test(roleOf(one) ?? '')) ?? true;
+    const candidates = readers.filter((one) => !isData || targetOf(one));
+    const owners = entriesNaming(store, caller, host).map((entry) =>
+      candidates.filter((one) => isSectionOf(entry, one) && !host.includes(entry.path[0] ?? '')),
+    );
+    if (owners.some((some) => some.includes(caller))) return { ...call, isInOwnSection: true };
+    const isOthers = owners.length > 0 && owners.every(({ length }) => length > 0);
+    return isOthers && !/\ball\b/.test(targetOf(caller) ?? '') ? [] : call;
+  });
+}
+
+/** The role that its arguments give the program, as in `-target=querier`. */
+function targetOf(workload: KubernetesObject): string | undefined {
+  const { command = [], args = [] } = podTemplateOf(workload)?.spec?.containers[0] ?? {};
+  return /(?:^| )--?(?:target|role|component|module|service)s?[= ]([\w,-]+)/.exec([...command, ...args].join(' '))?.[1];
+}
+
+const rolesOf = (workload: KubernetesObject): string[] =>
+  (targetOf(workload) ?? workload.metadata.labels?.['app.kubernetes.io/component'] ?? workload.metadata.name)
+    .split(',')
+    .flatMap(pathOf);
+
+const isSectionOf = ({ path, setting }: Entry, workload: KubernetesObject): boolean =>
+  setting.in === 'file' && path.length > 1 && rolesOf(workload).some((role) => `-${role}`.endsWith(`-${path[0]}`));
+
+const GOSSIP = /gossip|memberlist|\b(?:serf|ring)\b/;
+
+/** The keys of the Services through which the pods of several workloads find each other. */
+export const ringsIn = (store: ObjectStore, { behind }: Pick<Known, 'behind'>): string[] =>
+  [...behind].flatMap(([key, members]) => {
+    if (members.length < 2) return [];
+    const { namespace, name } = splitKey(key);
+    const { ports = [], clusterIP } = (store.get('Service', namespace, name) as Service).spec;
+    const isOnlyGossip = ports.length > 0 && ports.every((one) => GOSSIP.test(one.name ?? ''));
+    const hasSeeds = clusterIP === 'None' && members.length > 2 && ports.some(({ protocol }) => protocol === 'UDP');
+    return GOSSIP.test(name) || isOnlyGossip || hasSeeds ? key : [];
+  });
+
+/** The members of a ring need no addresses. One whose section has a setting about another most likely calls it. */
+export function withinRings(store: ObjectStore, known: Known): Found[] {
+  const rings = ringsIn(store, known);
+  const members = [...new Set(rings.flatMap((key) => known.behind.get(key) ?? []))];
+  return members.flatMap((caller) => {
+    const keys = entriesIn(store, caller).flatMap((entry) =>
+      isSectionOf(entry, caller) ? `-${entry.path.slice(1).join('-')}-` : [],
+    );
+    const isNamed = (role: string): boolean =>
+      !rolesOf(caller).includes(role) && keys.some((key) => key.includes(`-${role}-`) || key.includes(`-${role}s-`));
+    return [...known.behind].flatMap(([service, [callee, another]]) =>
+      callee && !another && members.includes(callee) && rolesOf(callee).some(isNamed) ? { caller, service } : [],
+    );
+  });
+}
