@@ -26,7 +26,7 @@ const CONTROLLER = /operator|controller|manager|scheduler/;
 /** An account that more workloads share does not say which of them needs its roles. */
 const MOST_SHARING = 2;
 
-const isCustomGroup = (group: string): boolean => group.includes('.') && !group.endsWith('.k8s.io');
+const isCustomGroup = (group: string): boolean => group === '*' || (group.includes('.') && !group.endsWith('.k8s.io'));
 
 const accountOf = (workload: KubernetesObject): string =>
   podTemplateOf(workload)?.spec?.serviceAccountName || 'default';

@@ -142,14 +142,20 @@ function storeLine({ to: { name, shortName = name, kind = '', rows } }: Arrow): 
 /** Addresses and their targets stand in two columns. */
 function routeLines(rows: readonly Row[]): Item[] {
   const cells = rows.map(({ note, ...row }) => ({
-    lines: rowLines(row, note ? WIDEST_LINE + 60 : WIDEST_LIST),
+    lines: rowLines(row, WIDEST_LIST),
     target: note === undefined ? undefined : text(note, { size: NOTE, colour: SOFT }),
   }));
   const widest = (items: readonly Item[]): number => Math.max(0, ...items.map(({ width }) => width));
   const left = widest(cells.flatMap(({ lines, target }) => (target ? lines : [])));
   const width = left + 10 + widest(cells.flatMap(({ target }) => target ?? []));
   return cells.flatMap(({ lines, target }) =>
-    lines.map((line, i) => (target ? { ...group([{ ...line, width: left }, i === 0 && target], 10), width } : line)),
+    lines.map((line, i) =>
+      target
+        ? { ...group([{ ...line, width: left }, i === 0 && target], 10), width }
+        : left > 0
+          ? { ...line, width: Math.max(width, line.width) }
+          : line,
+    ),
   );
 }
 

@@ -257,10 +257,10 @@ it('the many callers of a queue keep their cards and share one arrow, in both vi
 });
 
 it('a controller leads to the Kubernetes API, and an app that only elects a leader does not', () => {
-  const granted = (group: string, resource: string): string => {
+  const granted = (group: string, resource: string, verb = 'update'): string => {
     const rbac = { apiVersion: 'rbac.authorization.k8s.io/v1', metadata: { name: 'own', namespace: 'team-0' } };
     const objects = [
-      { ...rbac, kind: 'Role', rules: [{ apiGroups: [group], resources: [resource], verbs: ['update'] }] },
+      { ...rbac, kind: 'Role', rules: [{ apiGroups: [group], resources: [resource], verbs: [verb] }] },
       {
         ...rbac,
         kind: 'RoleBinding',
@@ -271,6 +271,7 @@ it('a controller leads to the Kubernetes API, and an app that only elects a lead
     return textOf(draw(objectsAlone([...callingApps([[]]), ...objects])).boxes);
   };
   expect(granted('example.com', 'backups')).toContain('Kubernetes API RBAC grants access to backups');
+  expect(granted('*', '*', 'watch')).toContain('Kubernetes API');
   expect(granted('coordination.k8s.io', 'leases')).not.toContain('Kubernetes API');
 });
 
@@ -308,4 +309,32 @@ it.each([
 ])('the schedule %s reads "%s"', (schedule, words) => {
   expect(scheduleText({ schedule })).toBe(words);
   expect(scheduleText({ schedule, suspend: true })).toBe('suspended');
+});
+
+it('what a shared list names besides its readers gets one arrow from them all', () => {
+  const data = Object.fromEntries([0, 1, 2, 3, 4].map((i) => [`APP${i}_ADDR`, `app-${i}:80`]));
+  const objects = callingApps([[], [], [], [], []]).map((one) =>
+    one.metadata.name === 'app-4'
+      ? one
+      : JSON.parse(JSON.stringify(one).replace('"env":[]', '"envFrom":[{"configMapRef":{"name":"all"}}]')),
+  );
+  const list = { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'all', namespace: 'team-0' }, data };
+  const scene = draw(objectsAlone([...objects, list]));
+  expect(scene.wires.filter(({ to }) => to.endsWith('app-4'))).toMatchObject([
+    { from: 'shared/team-0/all', isDashed: true },
+  ]);
+  expect(flawsOf(scene)).toEqual([]);
+});
+
+it('numbered StatefulSets with the same connections are one card', () => {
+  const objects = callingApps([[1, 2, 3], [], [], []]).map((one, i) =>
+    one.kind === 'Deployment' && i > 3 ? { ...one, kind: 'StatefulSet' } : one,
+  );
+  expect(textOf(draw(objectsAlone(objects)).boxes)).toContain('{1,2,3}');
+});
+
+it('an image that most workloads run is named once', () => {
+  const words = textOf(draw(objectsAlone(callingApps([[1], [2], [3], [4], []]))).boxes);
+  expect(words.match(/nginx/g)).toHaveLength(1);
+  expect(words).toContain('5 workloads run the image nginx.');
 });

@@ -5,6 +5,7 @@ import { junctionsOf } from '../layers/junctions.ts';
 import { twinsAmong } from '../layers/twins.ts';
 import { sharedPrefixOf } from '../prefix.ts';
 import { type Arrow, type Graph, membersOf, type Part, type Row } from './parts.ts';
+import { withReaders } from './shared-addresses.ts';
 import { WORDS } from './text.ts';
 
 const MOST_NAMED = 5;
@@ -13,7 +14,8 @@ const MOST_NAMED = 5;
 export function withFewerArrows(graph: Graph): Graph {
   const isAside = ({ from, to }: Arrow): boolean =>
     from.role === 'telemetry' || to.role === 'telemetry' || to.role === 'tool';
-  return joined(bundled(grouped(bundled(nested(graph), isAside)), (one) => !isAside(one) && !one.to.members));
+  const groups = withReaders(grouped(bundled(nested(graph), isAside)));
+  return joined(bundled(groups, (one) => !isAside(one) && !one.to.members));
 }
 
 const LEAST_GROUPED = 3;
@@ -38,7 +40,7 @@ function grouped({ parts, arrows }: Graph): Graph {
     const lines = linesOf(first);
     const isWorthIt = first.role === 'job' || lines.length * (members.length - 1) >= LEAST_SAVED;
     if (lines.length === 0 || !isWorthIt) continue;
-    const name = headingOf(first, lines) ?? WORDS.group.alike(members.length);
+    const name = headingOf(first, lines) ?? WORDS.group.alike(members.reduce((sum, { count = 1 }) => sum + count, 0));
     const shelf: Part = { id: `group/${first.id}`, type: 'group', name, namespace: first.namespace, rows: [], members };
     for (const member of members) shelves.set(member, shelf);
   }

@@ -20,7 +20,7 @@ import { isCustomRoute } from '../../model/route-rules.ts';
 import { callsBackOf, setupJobsOf, startOrderOf } from '../../model/side-calls.ts';
 import { apiServerCallsTo } from '../api-clients.ts';
 import { keyOfObject } from '../apps.ts';
-import { customResourcesIn, EXTRA } from '../custom-resources.ts';
+import { customResourcesIn, EXTRA, isMonitoring } from '../custom-resources.ts';
 import { connected } from '../layers/connected.ts';
 import { calledByServer } from '../operated.ts';
 import { GraphBuilder } from './builder.ts';
@@ -29,7 +29,9 @@ import { merged, withFewerArrows } from './fewer-arrows.ts';
 import { addKubernetesApi } from './kubernetes-api.ts';
 import { mermaidOf } from './mermaid.ts';
 import type { Graph, Part, Row } from './parts.ts';
-import { isSetting, withoutRepeats } from './shared.ts';
+import { withShardsAsOne } from './shards.ts';
+import { isSetting, withoutCommonImage, withoutRepeats } from './shared.ts';
+import { addSharedAddresses, ringNotes } from './shared-addresses.ts';
 import { WORDS } from './text.ts';
 import { titleOf } from './title.ts';
 import { fewOf } from './workloads.ts';
@@ -52,7 +54,9 @@ export function graphOf(state: ClusterState, hasSettings = true): Graph {
   for (const one of map.workloads) graph.join(partOf(one), podCallsOf(one, map.workloads).map(partOf), 'call');
   for (const call of map.outside) {
     const { from, host, port, source } = call;
-    if (hasArrows(call, map.outside.filter((one) => one.host === host).length, map.calls.length))
+    // The name of a variable says too little for a card of its own, unless it leads to data.
+    const isNamed = !source.secret || keepsData(call);
+    if (isNamed && hasArrows(call, map.outside.filter((one) => one.host === host).length, map.calls.length))
       graph.join(graph.part(from), [graph.outside(host, port, source.secret, keepsData(call))], 'call');
     else graph.part(from).rows.push({ sign: 'outside', name: host, isObject: true });
   }
@@ -69,7 +73,9 @@ export function graphOf(state: ClusterState, hasSettings = true): Graph {
   if (!hasSettings)
     for (const { rows } of graph.parts.values()) rows.splice(0, rows.length, ...rows.filter((row) => !isSetting(row)));
   const left = customs.filter((one) => !graph.parts.has(keyOfObject(one)));
-  const extras = new Set(left.flatMap(({ kind }) => (EXTRA.test(kind) && all.length > 0 ? kind : [])));
+  const extras = new Set(
+    left.flatMap((one) => ((EXTRA.test(one.kind) || isMonitoring(one)) && all.length > 0 ? one.kind : [])),
+  );
   if (extras.size > 0) notes.push(WORDS.also([...extras].join(', ')));
   const off = map.workloads.filter((one) => isTurnedOff(one, customs)).map(partOf);
   const whole = {
@@ -83,13 +89,13 @@ export function graphOf(state: ClusterState, hasSettings = true): Graph {
   ).filter((set) => set.some(({ type, role = 'front' }) => type === 'workload' && role === 'front'));
   if (uncalled.length > 0 || islands.length > 1) notes.push(WORDS.incomplete);
   else if (map.calls.some(({ source }) => source.in !== 'annotation')) notes.push(WORDS.inferred);
-  const plain = withoutRepeats(merged(whole));
+  const plain = withoutRepeats(withoutCommonImage(withShardsAsOne(merged(whole))));
   return {
     ...plain,
     ...withFewerArrows(plain),
     title: titleOf(map.workloads),
     leftOut: [...new Set(unused.map(({ service }) => splitKey(service).name))],
-    notes,
+    notes: [...(plain.notes ?? []), ...notes],
     uncalled,
     mermaid: mermaidOf({ ...whole, notes }),
     followsPolicies: map.guesses.some(({ policy }) => policy),
@@ -139,14 +145,18 @@ function addCalls(graph: GraphBuilder): string[] {
   const back = callsBackOf(graph.map).filter(({ from }) => !jobs.has(from));
   for (const { from, service } of back)
     graph.part(from).rows.push({ sign: 'calls', name: graph.behind(service)[0]?.name ?? '' });
-  for (const { from, service } of calls.filter((one) => !back.includes(one))) {
-    if (waits.has(callId(from, service)) || jobs.has(from)) continue;
+  const drawn = calls.filter(
+    (one) => !back.includes(one) && !waits.has(callId(one.from, one.service)) && !jobs.has(one.from),
+  );
+  const unsure = drawn.filter(({ from, service }) => doubtful.has(callId(from, service)));
+  const ofGroups = addSharedAddresses(graph, unsure, lists);
+  for (const { from, service } of drawn.filter((one) => !ofGroups.includes(one))) {
     const isDoubtful = doubtful.has(callId(from, service));
     const isListed = likely.has(callId(from, service));
     if (!isDoubtful || lists.length === 0)
       graph.join(graph.part(from), graph.behind(service), isDoubtful || isListed ? 'guess' : 'call');
   }
-  return lists.map((name) => WORDS.listed(name));
+  return [...lists.map((name) => WORDS.listed(name)), ...ringNotes(graph)];
 }
 
 function addCallsOfApiServer(graph: GraphBuilder): void {

@@ -33,6 +33,10 @@ export interface Part {
   readonly isScraped?: boolean;
   /** The calls to the databases that only it uses, which are drawn on its card. */
   readonly stores?: readonly Arrow[];
+  /** How many workloads it stands for, if they are several. */
+  readonly count?: number;
+  /** It stands for settings that these workloads share, and has the arrows that any of them may mean. */
+  readonly readers?: readonly string[];
   /** It is a shelf, and these stand on it. */
   readonly members?: readonly Part[];
 }

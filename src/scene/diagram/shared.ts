@@ -75,6 +75,26 @@ export function withoutRepeats(graph: Graph): Graph {
   return { ...graph, parts: graph.parts.map(now), arrows, shared, prefixes };
 }
 
+/** One program that runs in many roles is named in the legend, and not on each card. */
+export function withoutCommonImage(graph: Graph): Graph {
+  const workloads = graph.parts.filter(({ type }) => type === 'workload');
+  const runners = (image?: string): Part[] => workloads.filter(({ images }) => images?.[0] === image);
+  const image = workloads
+    .flatMap(({ images }) => images?.[0] ?? [])
+    .find((one) => runners(one).length >= Math.max(LEAST_ALIKE, workloads.length / 2));
+  if (image === undefined) return graph;
+  const plain = new Map(
+    runners(image).map((part) => [part, part.images?.length === 1 ? { ...part, images: [] } : part]),
+  );
+  const now = (part: Part): Part => plain.get(part) ?? part;
+  const count = runners(image).reduce((sum, { count = 1 }) => sum + count, 0);
+  return {
+    parts: graph.parts.map(now),
+    arrows: graph.arrows.map((one) => ({ ...one, from: now(one.from), to: now(one.to) })),
+    notes: [WORDS.commonImage(count, image)],
+  };
+}
+
 /** ConfigMaps and Secrets lose the prefix only if all of them have it, or a reader could not tell which had. */
 function withShortSettings(all: readonly Part[], prefix: string): readonly Part[] {
   if (all.some(({ rows }) => rows.some((row) => isSetting(row) && !row.name.startsWith(prefix)))) return all;

@@ -20,7 +20,8 @@ const MOST_ROWS = 3;
 const CONTENT_HASH = /-[24-9bcdfghkmt]{10}$/;
 
 /** `web-deployment` and `web-svc` have the same name, as far as a reader cares. */
-const stemOf = (name: string): string => name.replace(/-(deploy(ment)?|wl|sts|svc|srv|service|headless)$/, '');
+const stemOf = (name: string): string =>
+  name.replace(/-(deploy(ment)?|wl|sts|svc|srv|service|headless|cluster-?ip)$/, '');
 
 export function workloadPart(
   store: ObjectStore,
@@ -89,13 +90,15 @@ const LONGEST_IMAGE = 22;
 
 /** Only a database or a queue has its version. The app's own tags would outdate the diagram with every release. */
 function imagesOf(object: KubernetesObject): string[] {
-  const names = (podTemplateOf(object)?.spec?.containers ?? []).map(({ image = '' }) => {
+  const all = (podTemplateOf(object)?.spec?.containers ?? []).map(({ image = '' }) => {
     const name = imageNameOf(image);
     const version =
       (KEEPS_DATA.test(name) && !name.includes('-') && /:v?\d+(\.\d+)?(?=$|[-.@])/.exec(image)?.[0]) || '';
     const publisher = /(?:^|\/)(?!library\/)([\w-]+\/)[^/]+$/.exec(image)?.[1] ?? '';
     return ((publisher + name + version).length > LONGEST_IMAGE ? name : publisher + name) + version;
   });
+  // A sidecar that exports metrics is no part of the architecture.
+  const names = all.filter((name, i) => i === 0 || !/[-_]exporter$/.test(name));
   const isNews = names.some((name) => !`-${object.metadata.name}`.endsWith(`-${name.replace(/.*\//, '')}`));
   return isNews ? [...new Set(names)].filter(Boolean) : [];
 }
@@ -110,7 +113,9 @@ function productOf(object: KubernetesObject): string[] {
 function hostPortsOf(object: KubernetesObject): Row[] {
   const ports = podTemplateOf(object)?.spec?.containers.flatMap((one) => one.ports ?? []) ?? [];
   const numbers = new Set(ports.flatMap(({ hostPort }) => (hostPort ? `:${hostPort}` : [])));
-  return numbers.size > 0 ? [{ sign: 'text', name: `hostPort ${fewNames([...numbers], MOST_PORTS)}` }] : [];
+  return numbers.size > 0
+    ? [{ sign: 'text', name: `hostPort ${fewNames([...numbers], MOST_PORTS)}`, isList: true }]
+    : [];
 }
 
 /** `redis-0`, `redis-1` and `redis-2` become `redis-{0,1,2}`. */
