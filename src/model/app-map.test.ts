@@ -425,3 +425,16 @@ it('draws no call to a placeholder for the domain of the app', () =>
   expect(targetsOf({ env: { API_URL: 'https://mydomain.dev', PAY_URL: 'https://pay.acme.com' } })).toEqual([
     'outside pay.acme.com:443',
   ]));
+
+it('guesses a call to an identity provider whose address is one of the app’s routes', () => {
+  const paths = [{ path: '/', backend: { service: { name: 'keycloak', port: { number: 80 } } } }];
+  const spec = { rules: [{ host: 'login.acme.com', http: { paths } }] };
+  const route = {
+    apiVersion: 'networking.k8s.io/v1',
+    kind: 'Ingress',
+    metadata: { name: 'a', namespace: 'default' },
+    spec,
+  };
+  const { guesses } = mapOf(app('shop', { env: { OIDC_ISSUER: 'https://login.acme.com' } }), app('keycloak'), [route]);
+  expect(guesses).toEqual([{ from: 'Deployment/default/shop', service: 'Service/default/keycloak' }]);
+});

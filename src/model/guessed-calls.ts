@@ -20,6 +20,7 @@ import {
   ofOnlyBackEnd,
   throughRegistry,
   toBackEnds,
+  toIdentityProviders,
 } from './usual-calls.ts';
 
 export type { Guess, Known };
@@ -43,6 +44,7 @@ export function guessesIn(store: ObjectStore, known: Known): Guess[] {
     ...byPartsOfAddresses(known),
     ...behindProxy(store, known, allowed),
     ...toBackEnds(store, known),
+    ...toIdentityProviders(store, known),
     ...throughRegistry(known, called),
     ...ofOnlyBackEnd(known, called),
   ].flatMap(({ caller, ...guess }) => {

@@ -85,9 +85,7 @@ function costOf({ width, height, wires }: Figure, room: number): number {
   const shrunk = Math.max(1, width / room);
   const length = wires.reduce((sum, { points }) => sum + pathOf(points).length, 0);
   const corners = new Set(wires.flatMap(({ points }) => points.slice(1, -1).map(({ x, y }) => `${x} ${y}`)));
-  return (
-    16 * (shrunk - 1) ** 1.3 + (5 * height) / room + 0.3 * crossingsOf(wires) + 0.05 * corners.size + length / 1500
-  );
+  return 16 * (shrunk - 1) ** 1.3 + (5 * height) / room + 0.4 * crossingsOf(wires) + 0.1 * corners.size + length / 1500;
 }
 
 /** Callers come before those that they call, as far as that is possible. */
