@@ -26,13 +26,13 @@ export const pathOf = (key: string): string[] =>
 type Found = Omit<Entry, 'setting'>;
 
 const flagsIn = (line: string): Found[] =>
-  line.split(/\s+(?=-)/).map((flag) => {
+  line.split(/\s(?=-)/).map((flag) => {
     const [, key = '', value = flag] = /^--?D?([\w.-]+)(?:[= ](.*))?$/s.exec(flag) ?? [];
-    return { path: pathOf(key), value };
+    return { path: pathOf(key), value: value.trim() };
   });
 
-const SECTION = /^\s*\[(\[?)([\w.-]+)\]\]?\s*$/;
-const LINE = /^(\s*)(- +|\{)?\s*(?:["']?([\w.-]+)["']?\s*(?:=|:(?=[\s{["]|$)|(?=\{)))?(.*)/;
+const SECTION = /^\s*\[(\[?)([\w.-]{1,200})\]\]?\s*$/;
+const LINE = /^(\s*)(- +|\{)?\s*(?:["']?([\w.-]{1,200})["']?\s*(?:=|:(?=[\s{["]|$)|(?=\{)))?(.*)/;
 
 /** Indentation gives the sections of YAML and of formatted JSON, and headings those of INI and TOML. */
 function linesIn(text: string): Found[] {

@@ -12,19 +12,25 @@ import type { ObjectStore } from './object-store.ts';
 import { podTemplateOf } from './references.ts';
 import { type Entry, pathOf } from './setting-paths.ts';
 
+/** More readers are copies of a workload, and not the roles of a program. */
+const MOST_ROLES = 40;
+
 /** Drops the calls that belong to another reader of the file, and marks those that belong to their own. */
 export function bySections(store: ObjectStore, known: Known): Known['calls'] {
   const { workloads, behind, calls } = known;
   const rings = ringsIn(store, known);
   const byKey = new Map(workloads.map((one) => [keyIn(one), one]));
+  const sharing = new Map<string, KubernetesObject[]>();
+  for (const { from, service, source } of calls) {
+    const [id, reader] = [service + source.text, byKey.get(from) as KubernetesObject];
+    if (sharing.get(id)?.push(reader) === undefined) sharing.set(id, [reader]);
+  }
   return calls.flatMap((call) => {
     const { from, service, host, source } = call;
     if (source.in !== 'annotation' && rings.includes(service)) return [];
     if (source.in !== 'file') return call;
-    const readers = calls.flatMap((one) =>
-      one.service === service && one.source.text === source.text ? (byKey.get(one.from) ?? []) : [],
-    );
-    if (readers.length < 2) return call;
+    const readers = sharing.get(service + source.text) ?? [];
+    if (readers.length < 2 || readers.length > MOST_ROLES) return call;
     const caller = byKey.get(from) as KubernetesObject;
     // Whoever gives work to a worker needs its queue too, so for data a name is not enough.
     const isData = behind.get(service)?.some((one) => /store|queue/.test(roleOf(one) ?? '')) ?? true;
