@@ -1,9 +1,10 @@
 import { expect, it } from 'vitest';
 import { createCluster } from '../../engine/index.ts';
+import type { KubernetesObject } from '../../model/api/object.ts';
 import { BAD } from '../colours.ts';
 import type { Scene } from '../scene.ts';
 import { callingApps, objectsAlone, serverWithWorkers } from '../testing/calling-apps.ts';
-import { watch } from '../testing/clusters.ts';
+import { manifestsOf, watch } from '../testing/clusters.ts';
 import { flawsOf, textOf } from '../testing/flaws.ts';
 import { appsView } from './index.ts';
 
@@ -137,4 +138,16 @@ it('namespaces that call each other share the width, and one legend explains the
   expect(flawsOf(scene)).toEqual([]);
   expect(scene).toMatchObject(size);
   expect(said(scene, 'legend')).toMatch(/way in for users.*inferred call.*failing or blocked/);
+});
+
+it('an assumed ingress controller without routes is not the entrance', () => {
+  const proxy = manifestsOf({ name: 'proxy', namespace: 'ingress-nginx', replicas: 1, service: 'LoadBalancer' });
+  const assumed = (proxy as KubernetesObject[]).map((one) => ({
+    ...one,
+    metadata: { ...one.metadata, annotations: { 'kube-orrery/assumed': 'true' } },
+  }));
+  const scene = appsView(objectsAlone([...callingApps([[1], [2], [], [], [], []]), ...assumed]), {}, STAGE);
+  expect(scene.wires.filter(({ from }) => from === 'users').map(({ to }) => to)).toEqual([
+    expect.stringContaining('team-0/app-0'),
+  ]);
 });
