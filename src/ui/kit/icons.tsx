@@ -49,6 +49,7 @@ const SHAPES = {
   ),
   search: <path d="M7 2.5a4.5 4.5 0 1 0 0 9 4.5 4.5 0 0 0 0-9zm3.3 7.8 3.4 3.4" />,
   leave: <path d="M6.5 3H3v10h10V9.5M9.5 2.5h4v4m0-4L7.5 8.5" />,
+  book: <path d="M8 4 1.5 3v9.5L8 13.5l6.5-1V3zv9.5" />,
   copy: <path d="M5.5 5.5h8v8h-8zm-3 5v-8h8" />,
 } satisfies Record<string, ReactNode>;
 

@@ -57,9 +57,17 @@ export function Frame({
     >
       <header className={styles.header}>
         {header}
-        {!SINGLE_FILE_SITE && holds !== 'homework' && holds !== 'exam' && (
-          <a className={styles.manual} href="../manual/learners/index.html" target="_blank" rel="noreferrer">
-            {TEXT.manual}
+        {!SINGLE_FILE_SITE && (
+          <a
+            className={styles.manual}
+            href="../manual/learners/index.html"
+            target="_blank"
+            rel="noreferrer"
+            aria-label={TEXT.manual}
+            title={TEXT.manual}
+          >
+            <span>{TEXT.manual}</span>
+            <Icon name="book" />
           </a>
         )}
       </header>
