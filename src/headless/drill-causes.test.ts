@@ -21,6 +21,21 @@ describe('what the manifests say', () => {
     expect(answerOf(report, 'network')).toContain('Published outside the cluster: `redis` (NodePort).');
   });
 
+  it.each([
+    ['true', true],
+    ['false', false],
+  ])('with USE_SEARCH=%s, a rollout of search loses requests: %s', async (value, isLost) => {
+    const env = [
+      { name: 'USE_SEARCH', value },
+      { name: 'SEARCH_URL', value: 'http://search' },
+    ];
+    const text =
+      app('web', { container: { ...GRACEFUL, env }, service: { type: 'NodePort' } }) +
+      app('search', { spec: { strategy: { type: 'Recreate' } } });
+    const { rows } = await drilled(text, { kinds: ['rollout'] }, { workers: 1 });
+    expect(rows.some(({ lost }) => lost > 0)).toBe(isLost);
+  });
+
   it('expects no rollout to hang on its volume if the old pod may stop first', async () => {
     const pod = { volumes: [{ name: 'data', persistentVolumeClaim: { claimName: 'data' } }] };
     const spec = { strategy: { rollingUpdate: { maxUnavailable: 1 } } };

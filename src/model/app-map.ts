@@ -110,6 +110,10 @@ export function idleCallsOf(store: ObjectStore, { workloads, calls }: Known): Re
   return idle;
 }
 
+/** `UsersSpec.callSwitches` that keep requests from following these calls. */
+export const switchedOff = (ids: Iterable<string>): Record<string, false> =>
+  Object.fromEntries([...ids].map((id) => [id, false]));
+
 const servicesIn = (store: ObjectStore): Service[] => (store.list('Service') as readonly Service[]).filter(isPeoples);
 
 export const workloadsIn = (store: ObjectStore): KubernetesObject[] =>

@@ -138,7 +138,7 @@ export type Action =
   | { readonly do: 'scale'; readonly key: string; readonly replicas: number; readonly by: 1 | -1 }
   | { readonly do: 'send-requests'; readonly service: string }
   | { readonly do: 'follow'; readonly users: string; readonly isBad: boolean; readonly endpoint?: string }
-  | { readonly do: 'follow-calls'; readonly isOn: boolean }
+  | { readonly do: 'follow-calls'; readonly isOn: boolean; readonly off?: Readonly<Record<string, false>> }
   | { readonly do: 'switch-call'; readonly id: string; readonly isOn: boolean }
   /** Without an id there are several faults to choose from. */
   | { readonly do: 'heal'; readonly id?: string }

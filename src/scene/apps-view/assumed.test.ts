@@ -57,6 +57,19 @@ it('a failing chain is red, with a cross where it breaks, and each call can be t
   expect(scenes[0]?.boxes.map(({ action }) => action)).toContainEqual({ do: 'follow-calls', isOn: false });
 });
 
+it('requests that continue along the calls skip a feature that is turned off', () => {
+  const cluster = createCluster({ seed: 1 });
+  const env = '"env":[{"name":"USE_SEARCH","value":"false"},{"name":"SEARCH_URL","value":"http://search"},';
+  cluster.apply(JSON.parse(JSON.stringify(app('web', 'api')).replace('"env":[', env)));
+  cluster.apply([...app('api', 'db'), ...app('db'), ...app('search')]);
+  cluster.settle();
+  cluster.ask({ to: 'Service/default/web' });
+  cluster.advance(3_000);
+  const { boxes } = appsView(watch(cluster).state, { hasControls: true }, SIZES[0]);
+  const off = { 'Deployment/default/web>Service/default/search': false };
+  expect(boxes.map(({ action }) => action)).toContainEqual({ do: 'follow-calls', isOn: true, off });
+});
+
 it('a card shows its largest volume, and a stand-in for a chart says what it is instead', () => {
   const volumeClaimTemplates = ['100Mi', '5Gi'].map((storage) => ({ spec: { resources: { requests: { storage } } } }));
   const said = (annotations: Record<string, string>): string => {

@@ -1,4 +1,5 @@
 /** The switch that lets the users' requests continue along the inferred calls. */
+import { switchedOff } from '../../model/app-map.ts';
 import { MOST_WITH_CALLS } from '../../model/calls.ts';
 import { button } from '../drawing/boxes.ts';
 import { SMALL, title } from '../drawing/row.ts';
@@ -13,7 +14,7 @@ const LEAST_HEADING = 200;
 
 /** In a frame's heading, between `from` and `end`. Where it has no room, the Users panel still has it. */
 export function callsSwitch(
-  { users, hasControls }: AppsContext,
+  { users, hasControls, idle }: AppsContext,
   namespace: string,
   calls: readonly Call[],
   from: number,
@@ -28,7 +29,7 @@ export function callsSwitch(
     `calls/${namespace}`,
     rect(end - width, 5, width, 24),
     isOn ? WORDS.call.following : WORDS.call.follow,
-    { do: 'follow-calls', isOn: !isOn },
+    { do: 'follow-calls', isOn: !isOn, ...(idle.size > 0 && { off: switchedOff(idle) }) },
     { size: SMALL, icon: isOn ? 'check' : 'arrow' },
   );
   return [{ ...box, tooltip: WORDS.call.assumption }];

@@ -44,8 +44,9 @@ function changeUsers(session: Session, change: (spec: UsersSpec) => Partial<User
   if (spec !== undefined) letUsersIn(session, spec.to, { from: 'outside', ...spec, ...change(spec) });
 }
 
-export const followCalls = (session: Session, followsCalls: boolean): void =>
-  changeUsers(session, () => ({ followsCalls }));
+/** What the reader has chosen for a call overrules `defaults`. */
+export const followCalls = (session: Session, followsCalls: boolean, defaults?: UsersSpec['callSwitches']): void =>
+  changeUsers(session, ({ callSwitches }) => ({ followsCalls, callSwitches: { ...defaults, ...callSwitches } }));
 
 export const switchCall = (session: Session, id: string, isOn: boolean): void =>
   changeUsers(session, ({ callSwitches }) => ({ callSwitches: { ...callSwitches, [id]: isOn } }));

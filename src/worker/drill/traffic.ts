@@ -2,7 +2,7 @@
 import type { SimulatedCluster } from '../../engine/cluster.ts';
 import type { Act } from '../../model/act.ts';
 import type { Node, Service } from '../../model/api/generated/types.ts';
-import { idleCallsOf, knownOf, workloadsIn } from '../../model/app-map.ts';
+import { idleCallsOf, knownOf, switchedOff, workloadsIn } from '../../model/app-map.ts';
 import { callId } from '../../model/calls.ts';
 import type { DrillEntrance, Survey } from '../../model/drill-survey.ts';
 import { keyOf } from '../../model/keys.ts';
@@ -24,11 +24,10 @@ export function startUsers(
   { entrances, calls, perSecond, denied }: Traffic,
 ): ReadonlyMap<string, string> {
   const used = entrances.filter(({ isUsed }) => isUsed);
-  const unmade = [
+  const callSwitches = switchedOff([
     ...calls.flatMap(({ from, to, off }) => (off === undefined || off === 'missing' ? [] : callId(from, to))),
     ...idleCallsOf(actor.cluster, knownOf(actor.cluster, workloadsIn(actor.cluster))),
-  ];
-  const callSwitches = Object.fromEntries(unmade.map((id) => [id, false]));
+  ]);
   for (const [index, entrance] of used.entries()) {
     if (denied?.includes(entrance.service)) actor.act(admitting(actor.cluster, entrance.service));
     const users = {

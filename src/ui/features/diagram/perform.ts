@@ -33,7 +33,7 @@ export function perform(session: Session, action: Action): void {
       void followOne(session, { users: action.users, isBad: action.isBad, endpoint: action.endpoint });
       break;
     case 'follow-calls':
-      followCalls(session, action.isOn);
+      followCalls(session, action.isOn, action.off);
       break;
     case 'switch-call':
       switchCall(session, action.id, action.isOn);

@@ -1,6 +1,7 @@
 import type { ReactNode } from 'react';
 import type { Service } from '../../../model/api/generated/types.ts';
 import { controllerOf } from '../../../model/api/object.ts';
+import { idleCallsOf, knownOf, switchedOff, workloadsIn } from '../../../model/app-map.ts';
 import {
   callId,
   type InferredCall,
@@ -39,6 +40,11 @@ function callsIn(state: ClusterState): CallOfApp[] {
   });
 }
 
+function idleSwitchesIn(state: ClusterState): Record<string, false> {
+  const store = storeOf(state);
+  return switchedOff(idleCallsOf(store, knownOf(store, workloadsIn(store))));
+}
+
 /** The switch that lets requests continue along the inferred calls, and how each call fares. */
 export function CallsSection({ users }: { readonly users: UsersView }): ReactNode {
   const session = useSession();
@@ -53,7 +59,7 @@ export function CallsSection({ users }: { readonly users: UsersView }): ReactNod
           type="checkbox"
           checked={followsCalls}
           disabled={isTooFast}
-          onChange={(event) => followCalls(session, event.target.checked)}
+          onChange={(event) => followCalls(session, event.target.checked, idleSwitchesIn(session.mirror))}
         />
         {CALLS.follow}
       </label>
