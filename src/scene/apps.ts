@@ -39,8 +39,6 @@ export interface Revision {
   has(pod: Pod): boolean;
 }
 
-export const keyOfObject = keyIn;
-
 /** In the order of their creation, which does not change while they exist. */
 export const byAge = (one: KubernetesObject, other: KubernetesObject): number =>
   compare(one.metadata.creationTimestamp, other.metadata.creationTimestamp) ||
@@ -80,9 +78,9 @@ export class Apps {
       else if (groups.get(root)?.push(pods) === undefined) groups.set(root, [pods]);
     }
     const roots = [...groups.keys()].sort(byAge);
-    const colours = coloursFor(roots.flatMap((one) => (isSystemKey(keyOfObject(one)) ? [] : one.metadata.name)));
+    const colours = coloursFor(roots.flatMap((one) => (isSystemKey(keyIn(one)) ? [] : one.metadata.name)));
     this.all = roots.map((object) => {
-      const key = keyOfObject(object);
+      const key = keyIn(object);
       const own = groups.get(object) ?? [];
       const isSystem = isSystemKey(key);
       const colour = isSystem ? SYSTEM_COLOUR : (colourOf?.(object) ?? (colours.get(object.metadata.name) as Colour));
@@ -100,7 +98,7 @@ export class Apps {
     const object = key === undefined ? undefined : this.#state.object(key);
     if (object === undefined) return undefined;
     if (object.kind === 'Service') return this.all.find((app) => selects(object as Service, app));
-    return this.#byKey.get(keyOfObject(this.#rootOf(object)));
+    return this.#byKey.get(keyIn(this.#rootOf(object)));
   }
 
   ofPod(pod: Pod): App | undefined {
@@ -108,7 +106,7 @@ export class Apps {
     const known = this.#byOwner.get(owner);
     if (known && known.object.metadata.namespace === pod.metadata.namespace) return known;
     const root = this.#rootOf(pod);
-    const app = this.#byKey.get(keyOfObject(root));
+    const app = this.#byKey.get(keyIn(root));
     if (root !== pod) this.#byOwner.set(owner, app);
     return app;
   }

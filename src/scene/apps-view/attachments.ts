@@ -2,9 +2,8 @@
 import type { RoleBinding } from '../../model/api/generated/types.ts';
 import { controllerOf } from '../../model/api/object.ts';
 import { isGateway, isHttpRoute, isTrue, parentKey, routeConditions } from '../../model/gateways.ts';
-import { keyOf } from '../../model/keys.ts';
+import { keyIn, keyOf } from '../../model/keys.ts';
 import { isBuiltIn } from '../../model/references.ts';
-import { keyOfObject } from '../apps.ts';
 import { BAD, hueOf, INK, SOFT, WIRE } from '../colours.ts';
 import type { Point } from '../geometry.ts';
 import type { Wire } from '../scene.ts';
@@ -81,8 +80,7 @@ export function attachmentWire(
   { from, to, verdict, owns }: Attachment,
   points: readonly Point[],
 ): Wire {
-  const isUsed =
-    verdict === 'accepted' && users?.isAsking && users.route === to.id && entrance === keyOfObject(from.object);
+  const isUsed = verdict === 'accepted' && users?.isAsking && users.route === to.id && entrance === keyIn(from.object);
   const quiet = selected === from.id || selected === to.id ? INK : WIRE;
   return {
     ...{ id: `attach/${from.id}/${to.id}`, from: from.id, to: ((owns && to.ports[0]) || to).id, points },
@@ -92,7 +90,7 @@ export function attachmentWire(
     end: verdict === 'refused' ? 'cross' : 'arrow',
     ...(owns && { colour: hueOf('operator'), width: 1.6 }),
     tooltip: owns
-      ? WORDS.owns(spokenName(keyOfObject(from.object)), spokenName(keyOfObject(to.object)))
+      ? WORDS.owns(spokenName(keyIn(from.object)), spokenName(keyIn(to.object)))
       : verdict && WORDS.route.attachment(verdict, from.object.metadata.name, to.object.metadata.name),
   };
 }

@@ -4,10 +4,11 @@ import type { Ingress, Role, Service } from '../../model/api/generated/types.ts'
 import { roleOf } from '../../model/app-roles.ts';
 import { isAssumed } from '../../model/assumed.ts';
 import { isGateway, isHttpRoute } from '../../model/gateways.ts';
+import { keyIn } from '../../model/keys.ts';
 import { podTemplateOf } from '../../model/references.ts';
 import { rulesOf } from '../../model/route-rules.ts';
 import { dataPlaceOf, isFragile } from '../../model/workload-data.ts';
-import { type App, keyOfObject } from '../apps.ts';
+import type { App } from '../apps.ts';
 import { BAD, FAINT, INK, mix, WARN } from '../colours.ts';
 import { isUnattended } from '../custom-resources.ts';
 import { BY_ROLE, glyph, PINK, signOf } from '../diagram/cards.ts';
@@ -198,7 +199,7 @@ export function plainCard(context: AppsContext, unit: Unit, graph: CallGraph, si
   const wanted = 2 * Math.ceil(Math.max(...lines.map((line) => group(line, 8).width)) / 2) + 20;
   const area = rect(0, 0, context.isLarge ? clamp(wanted, 124, 300) : size.card, 12 + 16 * lines.length);
   const words = lines.flatMap((line, i) => row(10, area.width - 6, 14 + 16 * i, line));
-  const key = keyOfObject(object);
+  const key = keyIn(object);
   const paint = paintOf(context, key);
   const isWayIn = context.isLarge && paint === CARD && routesOf(unit).length > 0;
   const box =

@@ -11,14 +11,13 @@ import { type Doubts, doubtsOf } from '../../model/doubts.ts';
 import { isGateway } from '../../model/gateways.ts';
 import { type Guess, guessesIn, type Known } from '../../model/guessed-calls.ts';
 import { releaseOf } from '../../model/helm-release.ts';
-import { isSystemKey, splitKey } from '../../model/keys.ts';
+import { isSystemKey, keyIn, splitKey } from '../../model/keys.ts';
 import { type ObjectStore, storeOf } from '../../model/object-store.ts';
 import { operatedAt } from '../../model/operated.ts';
 import { mainUsers } from '../../model/requests.ts';
 import { callsBackOf, setupJobsOf, startOrderOf } from '../../model/side-calls.ts';
 import { usersPortOf } from '../../model/users-port.ts';
 import { type ApiServerCall, apiServerCallsTo } from '../api-clients.ts';
-import { keyOfObject } from '../apps.ts';
 import { withoutBackends } from '../diagram/ways-in.ts';
 import type { Focus } from '../focus.ts';
 import { type Context, contextOf } from '../machines/context.ts';
@@ -111,7 +110,7 @@ export function appsContextOf(real: ClusterState, focus: Focus): AppsContext {
       ways.find((way) => way.service === entrance && isCustom(way))?.key ??
       entrance ??
       (isLarge ? ways[0]?.key : undefined),
-    previewed: new Set(focus.preview?.map(keyOfObject)),
+    previewed: new Set(focus.preview?.map(keyIn)),
     changes: changesOf(state, focus.step),
   };
 }
@@ -140,26 +139,26 @@ function entranceOf({ state, users, apps }: Context, ways: readonly Entrance[], 
   const routes = objectsOf<Ingress>(state, state.keysOfKind('Ingress')).filter(isServed);
   const gateways = objectsOf(state, state.keysOfKind('Gateway')).filter(isGateway);
   if (users === undefined || users.spec.from?.startsWith('Pod/')) {
-    const served = routes.map(keyOfObject);
+    const served = routes.map(keyIn);
     const mayGuess = isLarge || apps.all.filter(({ isSystem }) => !isSystem).length >= LEAST_GUESSED;
     const way = ways.find(({ key, how }) => (how === 'route' ? served.includes(key) : how !== 'guess' || mayGuess));
     // No proxy runs for such a route, so users call the Service behind it.
     const behind = ways.find(isCustom)?.service;
-    return gateways.map(keyOfObject)[0] ?? way?.key ?? served[0] ?? behind;
+    return gateways.map(keyIn)[0] ?? way?.key ?? served[0] ?? behind;
   }
   const gateway = gateways.find((one) => isCalled(state, one, users));
-  if (gateway !== undefined) return keyOfObject(gateway);
+  if (gateway !== undefined) return keyIn(gateway);
   if (users.route?.startsWith('Ingress/')) return users.route;
   if (users.service !== undefined && splitKey(users.service).namespace !== INGRESS_CONTROLLER) return users.service;
   const host = users.spec.host || /^http:\/\/([^/:]*)/.exec(users.spec.to)?.[1];
   const isAsked = ({ spec }: Ingress): boolean =>
     (spec?.rules ?? [{}]).some((rule: IngressRule) => rule.host === undefined || rule.host === host);
-  return routes.filter(isAsked).map(keyOfObject)[0] ?? users.service;
+  return routes.filter(isAsked).map(keyIn)[0] ?? users.service;
 }
 
 /** By its name, by the Service of its proxy, or by its address. */
 function isCalled(state: ClusterState, gateway: Gateway, { spec, service = '' }: UsersView): boolean {
-  const key = keyOfObject(gateway);
+  const key = keyIn(gateway);
   const proxy = state.object(service);
   const [, named, address] = /^(Gateway\/[^/]+\/[^/:]+)|^https?:\/\/([^/:]+)/.exec(spec.to) ?? [];
   if (proxy !== undefined) return `Gateway/${gatewayServedBy(proxy)}` === key;
@@ -169,5 +168,5 @@ function isCalled(state: ClusterState, gateway: Gateway, { spec, service = '' }:
 /** An object that is not applied has no status to summarize. */
 export function summaryIn({ state, previewed }: AppsContext, object: KubernetesObject): ReturnType<typeof summaryOf> {
   const { notApplied } = WORDS.preview;
-  return previewed.has(keyOfObject(object)) ? { short: notApplied, long: notApplied } : summaryOf(state, object);
+  return previewed.has(keyIn(object)) ? { short: notApplied, long: notApplied } : summaryOf(state, object);
 }

@@ -18,7 +18,7 @@ import {
   type Share,
   sharesOf,
 } from '../../model/gateways.ts';
-import { keyOfObject } from '../apps.ts';
+import { keyIn } from '../../model/keys.ts';
 import { BAD, FAINT, INK, LINE, SOFT, TRACK, WIRE } from '../colours.ts';
 import { acting, CARD, ground } from '../drawing/boxes.ts';
 import { code, type Item, icon, optional, row, SMALL, text } from '../drawing/row.ts';
@@ -50,7 +50,7 @@ function card(
   says: readonly string[],
   isDown: boolean,
 ): Box {
-  const key = keyOfObject(unit.object);
+  const key = keyIn(unit.object);
   const marks: Mark[] = [
     ...row(10, width - 6, 15, [nameOf(unit.object.metadata.name)]),
     ...row(10, width - 6, 32, kind),
@@ -87,7 +87,7 @@ export function gatewayCard(context: AppsContext, unit: Unit, gateway: Gateway, 
     },
   ]);
   const pods = context.apps.all.flatMap(({ object, pods }) =>
-    `Gateway/${gatewayServedBy(object)}` === keyOfObject(gateway) ? pods : [],
+    `Gateway/${gatewayServedBy(object)}` === keyIn(gateway) ? pods : [],
   );
   const ready = pods.filter((pod) => context.apps.styleOf(pod).look === 'running').length;
   const proxy = pods.length === 0 ? WORDS.gateway.noProxy : WORDS.gateway.proxy(ready, pods.length);
@@ -171,7 +171,7 @@ const bar = (percent: number, colour: Colour, width: number): Item => ({
 
 export function gatewayProblems(context: AppsContext, gateway: Gateway): Problem[] {
   const { state, users, entrance, previewed } = context;
-  const key = keyOfObject(gateway);
+  const key = keyIn(gateway);
   if (previewed.has(key)) return [];
   const found = state.object<GatewayClass>(`GatewayClass//${gateway.spec.gatewayClassName}`);
   if (found !== undefined && !isTrue(found.status?.conditions, 'Accepted'))
@@ -191,7 +191,7 @@ export function gatewayProblems(context: AppsContext, gateway: Gateway): Problem
 }
 
 export function routeProblems({ state, previewed }: AppsContext, route: HTTPRoute): Problem[] {
-  const key = keyOfObject(route);
+  const key = keyIn(route);
   const { parentRefs = [] } = route.spec;
   if (parentRefs.length === 0) return [{ key, says: WORDS.route.noParent, isCertain: true }];
   if (previewed.has(key) || !parentRefs.some((parent) => isGateway(state.object(parentKey(route, parent))))) return [];

@@ -4,12 +4,12 @@ import type { Service } from '../../model/api/generated/types.ts';
 import { isControlledBy, type KubernetesObject } from '../../model/api/object.ts';
 import { ADD_ON } from '../../model/app-roles.ts';
 import { objectsOf } from '../../model/cluster-state.ts';
-import { isSystemNamespace, keyOf, splitKey } from '../../model/keys.ts';
+import { isSystemNamespace, keyIn, keyOf, splitKey } from '../../model/keys.ts';
 import { WORKLOAD_KINDS } from '../../model/kinds.ts';
 import { isOperated, operatedAt, operatedIn } from '../../model/operated.ts';
 import { referencesOf } from '../../model/references.ts';
 import { isCustomRoute } from '../../model/route-rules.ts';
-import { type App, keyOfObject } from '../apps.ts';
+import type { App } from '../apps.ts';
 import { customResourcesIn, EXTRA, isMonitoring, isUnattended } from '../custom-resources.ts';
 import { type AppsContext, INGRESS_CONTROLLER } from './context.ts';
 import { guardsOf, isDrawnAsParent, isGiven } from './notes.ts';
@@ -89,7 +89,7 @@ function allNamespaces({ state, apps, entrance }: AppsContext): Namespace[] {
   if (entrance !== undefined) named(namespaceOf(entrance));
   for (const app of apps.all) named(app.object.metadata.namespace).apps.push(app);
   for (const service of objectsOf<Service>(state, state.keysOfKind('Service')))
-    if (keyOfObject(service) !== 'Service/default/kubernetes') named(service.metadata.namespace).services.push(service);
+    if (keyIn(service) !== 'Service/default/kubernetes') named(service.metadata.namespace).services.push(service);
   for (const key of state.keysOfKind('Namespace')) named(namespaceOf(key));
   return [...all.values()];
 }
@@ -110,7 +110,7 @@ function opened(context: AppsContext, namespace: Namespace): OpenNamespace {
   const { store, focus, selected, entrance } = context;
   const { name, apps, services } = namespace;
   const servers = operatedIn(store).filter((one) => isUnattended(context.state, one));
-  const plain = services.filter((one) => !operatedAt(store, keyOfObject(one), servers));
+  const plain = services.filter((one) => !operatedAt(store, keyIn(one), servers));
   const units = unitsOf(store, apps, plain, name);
   // A card opens its first port, which should be the one that requests come through.
   const rankOf = ({ key, differsIn }: Port): number => (key === entrance ? 0 : differsIn === undefined ? 1 : 2);
@@ -137,7 +137,7 @@ function opened(context: AppsContext, namespace: Namespace): OpenNamespace {
     loose.some((one) => one.kind.startsWith('Role') || one.metadata.labels?.owner === 'helm' || isMonitoring(one));
   const isFew = Math.max(loose.length, apps.length) <= FEW_LOOSE && !areRoutine && !context.isLarge;
   const showsLoose = choice === undefined ? isFew : choice === 'yes';
-  const shown = loose.filter((object, i) => (showsLoose && i < MOST_LOOSE) || keyOfObject(object) === selected);
+  const shown = loose.filter((object, i) => (showsLoose && i < MOST_LOOSE) || keyIn(object) === selected);
   return {
     ...namespace,
     units: [...units, ...[...family, ...shown].map(plainUnit)],
@@ -156,9 +156,7 @@ const DRAWN_OR_INTERNAL = [
 function looseIn(context: AppsContext, { name, apps }: Namespace): KubernetesObject[] {
   const { state, store } = context;
   const all = state.kinds().flatMap((kind) => (DRAWN_OR_INTERNAL.includes(kind) ? [] : store.list(kind, name)));
-  const candidates = all.filter(
-    (object) => !isGiven(keyOfObject(object)) && (!isSystemNamespace(name) || isApplied(object)),
-  );
+  const candidates = all.filter((object) => !isGiven(keyIn(object)) && (!isSystemNamespace(name) || isApplied(object)));
   if (candidates.length === 0) return [];
   const used = new Set<string>();
   for (const app of apps) {
@@ -166,5 +164,5 @@ function looseIn(context: AppsContext, { name, apps }: Namespace): KubernetesObj
       used.add(keyOf(kind, name, called));
     for (const { key } of guardsOf(context, app)) used.add(key);
   }
-  return candidates.filter((object) => !used.has(keyOfObject(object)));
+  return candidates.filter((object) => !used.has(keyIn(object)));
 }

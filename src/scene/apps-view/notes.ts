@@ -6,13 +6,13 @@ import { controllerOf, type KubernetesObject } from '../../model/api/object.ts';
 import { containersOf } from '../../model/api/pod-template.ts';
 import { isLeftOut, namespaceWith } from '../../model/broken-calls.ts';
 import type { ClusterState } from '../../model/cluster-state.ts';
-import { keyOf, splitKey } from '../../model/keys.ts';
+import { keyIn, keyOf, splitKey } from '../../model/keys.ts';
 import { WORKLOAD_KINDS } from '../../model/kinds.ts';
 import { operatedAt } from '../../model/operated.ts';
 import { podState } from '../../model/pod-status.ts';
 import { isBuiltIn, podTemplateOf, type Reference, referencesOf } from '../../model/references.ts';
 import { relations } from '../../model/relations.ts';
-import { type App, keyOfObject } from '../apps.ts';
+import type { App } from '../apps.ts';
 import { summaryOf } from '../summaries.ts';
 import { blockText, type CallGraph, sourceText } from './calls.ts';
 import type { AppsContext } from './context.ts';
@@ -51,17 +51,17 @@ export function guardsOf({ state, store }: AppsContext, app: App): Tile[] {
     .filter(({ spec: { scaleTargetRef: target } }) => keyOf(target.kind, namespace, target.name) === app.key)
     .map((one): Tile => {
       const range = WORDS.guard.range(one.spec.minReplicas ?? 1, one.spec.maxReplicas);
-      return { key: keyOfObject(one), title: WORDS.guard.autoscaler, says: `${range} · ${summary(one)}` };
+      return { key: keyIn(one), title: WORDS.guard.autoscaler, says: `${range} · ${summary(one)}` };
     });
   const isDrained = app.sample.some(
     ({ spec }) => state.object<Api.Node>(`Node//${spec.nodeName}`)?.spec?.unschedulable,
   );
   const budgets = (selecting('PodDisruptionBudget') as Api.PodDisruptionBudget[]).map((one): Tile => {
     const isBad = isDrained && app.object.kind !== 'DaemonSet' && one.status?.disruptionsAllowed === 0;
-    return { key: keyOfObject(one), title: WORDS.guard.budget, says: isBad ? WORDS.guard.blocks : summary(one), isBad };
+    return { key: keyIn(one), title: WORDS.guard.budget, says: isBad ? WORDS.guard.blocks : summary(one), isBad };
   });
   const policies = (selecting('NetworkPolicy') as Api.NetworkPolicy[]).map(
-    (one): Tile => ({ key: keyOfObject(one), says: [one.metadata.name, ...admittedBy(one)].join(': ') }),
+    (one): Tile => ({ key: keyIn(one), says: [one.metadata.name, ...admittedBy(one)].join(': ') }),
   );
   const owner = controllerOf(app.object);
   const gateway = gatewayServedBy(app.object);
@@ -165,7 +165,7 @@ export function needsOf(context: AppsContext, unit: Unit): Tile[] {
 export function claimTiles({ state }: AppsContext, claim: Api.PersistentVolumeClaim): Tile[] {
   const { volumeName, storageClassName, resources } = claim.spec ?? {};
   const { short, isBad } = summaryOf(state, claim) ?? {};
-  const own = { key: keyOfObject(claim), says: `${resources?.requests?.storage} · ${short}`, isBad };
+  const own = { key: keyIn(claim), says: `${resources?.requests?.storage} · ${short}`, isBad };
   if (volumeName)
     return [own, { key: `PersistentVolume//${volumeName}`, says: WORDS.need.volumeOf(claim.metadata.name) }];
   const key = `StorageClass//${storageClassName}`;

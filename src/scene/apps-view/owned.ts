@@ -3,11 +3,11 @@
 import type { PersistentVolumeClaim, Pod, ReplicaSet } from '../../model/api/generated/types.ts';
 import { isControlledBy, type KubernetesObject } from '../../model/api/object.ts';
 import { objectsOf } from '../../model/cluster-state.ts';
-import { keyOf } from '../../model/keys.ts';
+import { keyIn, keyOf } from '../../model/keys.ts';
 import { podsOwnedBy } from '../../model/pod-groups.ts';
 import { podState } from '../../model/pod-status.ts';
 import { referencesOf } from '../../model/references.ts';
-import { type App, byAge, keyOfObject, oldestFirst, templateOf } from '../apps.ts';
+import { type App, byAge, oldestFirst, templateOf } from '../apps.ts';
 import { BAD, FAINT, INK, LINE, OUTLINE, SURFACE } from '../colours.ts';
 import { ground, INSET } from '../drawing/boxes.ts';
 import { code, either, optional, pod as podItem, row, SMALL, versionTag } from '../drawing/row.ts';
@@ -76,7 +76,7 @@ function setsOf({ state, selected }: AppsContext, { object, pods }: App): { sets
   const keys = state.ownedBy(object.metadata.uid ?? '').filter((key) => /^(ReplicaSet|Job)\//.test(key));
   const all = objectsOf(state, keys).sort((one, other) => revisionOf(one) - revisionOf(other) || byAge(one, other));
   const isShown = (set: KubernetesObject, i: number): boolean => {
-    if (keyOfObject(set) === selected) return true;
+    if (keyIn(set) === selected) return true;
     if (set.kind === 'Job') return i >= all.length - MOST_JOBS;
     return i >= all.length - 2 || pods.some((pod) => isControlledBy(pod, set));
   };
@@ -93,7 +93,7 @@ function setBox(
   age: 'old' | 'new' | undefined,
   older: number,
 ): Box {
-  const key = keyOfObject(set);
+  const key = keyIn(set);
   const summary = summaryOf(context.state, set);
   const desired = (set as ReplicaSet).spec?.replicas ?? 0;
   // The pods are counted here, because the status follows a moment later.
@@ -196,7 +196,7 @@ function podRow(context: AppsContext, pod: Pod, area: Rect, port: Port | undefin
   const { said, colour } = statusOf(context, pod);
   const isOver = style.look === 'terminating';
   const isTall = area.height > 30;
-  const stroke = colour === BAD ? BAD : context.roles.concerns(keyOfObject(pod)) ? INK : isOver ? OUTLINE : LINE;
+  const stroke = colour === BAD ? BAD : context.roles.concerns(keyIn(pod)) ? INK : isOver ? OUTLINE : LINE;
   const glyph = isTall ? 28 : 18;
   const [from, to] = [glyph + 12, area.width - 5];
   const type = { size: SMALL, isBold: isTall && !isOver, colour: isOver ? FAINT : INK };

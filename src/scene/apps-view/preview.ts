@@ -1,7 +1,7 @@
 /** Draws the objects of a manifest that has not been applied among those of the cluster. */
 import type { KubernetesObject } from '../../model/api/object.ts';
 import type { ClusterState } from '../../model/cluster-state.ts';
-import { keyOfObject } from '../apps.ts';
+import { keyIn } from '../../model/keys.ts';
 import { BRAND, mix } from '../colours.ts';
 import { ground } from '../drawing/boxes.ts';
 import { either, row, title } from '../drawing/row.ts';
@@ -13,7 +13,7 @@ const NOT_APPLIED: Paint = { fill: mix(BRAND, 6), stroke: BRAND, strokeWidth: 1.
 
 /** The state with these objects added, or in the place of those that they would change. */
 export function withPreview(state: ClusterState, objects: readonly KubernetesObject[]): ClusterState {
-  const added = new Map(objects.map((object) => [keyOfObject(object), object]));
+  const added = new Map(objects.map((object) => [keyIn(object), object]));
   const byKind = new Map<string, readonly string[]>();
   for (const kind of new Set(objects.map((object) => object.kind))) {
     const keys = [...added.keys()].filter((key) => key.startsWith(`${kind}/`));

@@ -2,11 +2,12 @@
 import type { Service } from '../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
 import type { Labels } from '../../model/api/selectors.ts';
+import { keyIn } from '../../model/keys.ts';
 import type { ObjectStore } from '../../model/object-store.ts';
 import { podTemplateOf } from '../../model/references.ts';
 import { selectsLabels } from '../../model/relations.ts';
 import { labelsLeftToApp, serversAmong, workloadsMeantBy } from '../../model/selected-workloads.ts';
-import { type App, byAge, keyOfObject } from '../apps.ts';
+import { type App, byAge } from '../apps.ts';
 
 /** A Service on the left edge of a card. */
 export interface Port {
@@ -58,7 +59,7 @@ export function unitsOf(
   const objects = apps.map(({ object }) => object);
   const alone: Unit[] = [];
   for (const service of services.toSorted(byAge)) {
-    const key = keyOfObject(service);
+    const key = keyIn(service);
     // One label rules out most workloads, which keeps hundreds of them cheap.
     const [label = '', value] = Object.entries(service.spec.selector ?? {})[0] ?? [];
     const mayMatch = (app: App, i: number): boolean =>
@@ -83,7 +84,7 @@ export function unitsOf(
 /** A pod without a workload is drawn inside a card of its own, which needs another id than the pod. */
 const cardIdOf = ({ key, object }: App): string => (object.kind === 'Pod' ? `card/${key}` : key);
 
-export const plainUnit = (object: KubernetesObject): Unit => ({ id: keyOfObject(object), object, ports: [] });
+export const plainUnit = (object: KubernetesObject): Unit => ({ id: keyIn(object), object, ports: [] });
 
 /** The label of a selector that an app fails, if the Service is likely to be meant for that app. */
 function nearMiss({ metadata, spec }: Service, app: App): string | undefined {

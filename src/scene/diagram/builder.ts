@@ -5,10 +5,9 @@ import type { KubernetesObject } from '../../model/api/object.ts';
 import type { AppMap } from '../../model/app-map.ts';
 import { roleOf } from '../../model/app-roles.ts';
 import { serviceNamed } from '../../model/calls.ts';
-import { isSystemKey, keyOf, splitKey } from '../../model/keys.ts';
+import { isSystemKey, keyIn, keyOf, splitKey } from '../../model/keys.ts';
 import type { ObjectStore } from '../../model/object-store.ts';
 import { isOperated, operatedAt } from '../../model/operated.ts';
-import { keyOfObject } from '../apps.ts';
 import { isScraped, kindOfServer, nameOfServer, roleOfServer } from '../operated.ts';
 import type { Arrow, Part } from './parts.ts';
 import { portsOf } from './ports.ts';
@@ -73,7 +72,7 @@ export class GraphBuilder {
     const key = [...this.map.behind.keys()].find((one) => operatedAt(this.store, one, [server]));
     const service = key === undefined ? undefined : this.service(key);
     return this.add({
-      ...{ id: keyOfObject(server), type: 'workload', namespace, kind: kindOfServer(server) },
+      ...{ id: keyIn(server), type: 'workload', namespace, kind: kindOfServer(server) },
       name: nameOfServer(server),
       role: roleOfServer(server),
       ports: (service && portsOf(service)) || undefined,
@@ -85,7 +84,7 @@ export class GraphBuilder {
   behind(key: string, isAliased = false): Part[] {
     const { namespace, name } = splitKey(key);
     const [service, workloads = []] = [this.service(key), this.map.behind.get(key)];
-    if (workloads.length > 0) return workloads.map((one) => this.part(keyOfObject(one)));
+    if (workloads.length > 0) return workloads.map((one) => this.part(keyIn(one)));
     if (isSystemKey(key) && service !== undefined) return [];
     const alias = service?.spec.externalName;
     const inside = alias?.includes('.svc') ? serviceNamed(this.store, alias, namespace) : undefined;

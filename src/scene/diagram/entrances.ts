@@ -3,11 +3,10 @@
 import type { Service } from '../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
 import { ENTRANCE, isPublished } from '../../model/app-map.ts';
-import { keyOf, splitKey } from '../../model/keys.ts';
+import { keyIn, keyOf, splitKey } from '../../model/keys.ts';
 import { referencesOf } from '../../model/references.ts';
 import { type RouteRule, routesIn, rulesOf } from '../../model/route-rules.ts';
 import { usersPortOf } from '../../model/users-port.ts';
-import { keyOfObject } from '../apps.ts';
 import type { GraphBuilder } from './builder.ts';
 import type { Part, Row } from './parts.ts';
 import { nodePortText, portsOf } from './ports.ts';
@@ -42,8 +41,8 @@ export function addEntrances(graph: GraphBuilder): void {
       MOST_ADDRESSES,
     );
     const part = another
-      ? entrance(keyOfObject(first), `${first.kind} ×${routes.length}`, rows)
-      : entrance(keyOfObject(first), first.kind, rows, first.metadata.name);
+      ? entrance(keyIn(first), `${first.kind} ×${routes.length}`, rows)
+      : entrance(keyIn(first), first.kind, rows, first.metadata.name);
     const gateways = gatewaysOf(first).map((key) => entrance(key, 'Gateway', [], splitKey(key).name));
     graph.join(users(), gateways.length > 0 ? gateways : [part], 'entrance');
     for (const gateway of gateways) graph.join(gateway, [part], 'entrance');

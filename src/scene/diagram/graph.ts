@@ -10,7 +10,7 @@ import { callId } from '../../model/calls.ts';
 import type { ClusterState } from '../../model/cluster-state.ts';
 import { doubtsOf } from '../../model/doubts.ts';
 import { releaseOf } from '../../model/helm-release.ts';
-import { isSystemKey, keyOf, splitKey } from '../../model/keys.ts';
+import { isSystemKey, keyIn, keyOf, splitKey } from '../../model/keys.ts';
 import { unsetServersOf } from '../../model/missing-servers.ts';
 import { type ObjectStore, storeOf } from '../../model/object-store.ts';
 import { isOperated } from '../../model/operated.ts';
@@ -19,7 +19,6 @@ import { podCallsOf } from '../../model/pod-calls.ts';
 import { isCustomRoute } from '../../model/route-rules.ts';
 import { callsBackOf, setupJobsOf, startOrderOf } from '../../model/side-calls.ts';
 import { apiServerCallsTo } from '../api-clients.ts';
-import { keyOfObject } from '../apps.ts';
 import { customResourcesIn, EXTRA, isMonitoring } from '../custom-resources.ts';
 import { connected } from '../layers/connected.ts';
 import { calledByServer } from '../operated.ts';
@@ -39,7 +38,7 @@ import { fewOf } from './workloads.ts';
 const MOST_LISTED = 5;
 
 const isAddOn = (one: KubernetesObject): boolean =>
-  isSystemKey(keyOfObject(one)) || ADD_ON.test(one.metadata.namespace ?? '') || gatewayServedBy(one) !== undefined;
+  isSystemKey(keyIn(one)) || ADD_ON.test(one.metadata.namespace ?? '') || gatewayServedBy(one) !== undefined;
 
 export function graphOf(state: ClusterState, hasSettings = true): Graph {
   const store = storeOf(state);
@@ -50,7 +49,7 @@ export function graphOf(state: ClusterState, hasSettings = true): Graph {
   const graph = new GraphBuilder(store, { ...map, calls: map.calls.filter((one) => !unused.includes(one)) }, customs);
   const notes = addCalls(graph);
   for (const { from, service } of map.guesses) graph.join(graph.part(from), graph.behind(service), 'guess');
-  const partOf = (one: KubernetesObject): Part => graph.part(keyOfObject(one));
+  const partOf = (one: KubernetesObject): Part => graph.part(keyIn(one));
   for (const one of map.workloads) graph.join(partOf(one), podCallsOf(one, map.workloads).map(partOf), 'call');
   for (const call of map.outside) {
     const { from, host, port, source } = call;
@@ -72,7 +71,7 @@ export function graphOf(state: ClusterState, hasSettings = true): Graph {
   addCallsOfApiServer(graph);
   if (!hasSettings)
     for (const { rows } of graph.parts.values()) rows.splice(0, rows.length, ...rows.filter((row) => !isSetting(row)));
-  const left = customs.filter((one) => !graph.parts.has(keyOfObject(one)));
+  const left = customs.filter((one) => !graph.parts.has(keyIn(one)));
   const extras = new Set(
     left.flatMap((one) => ((EXTRA.test(one.kind) || isMonitoring(one)) && all.length > 0 ? one.kind : [])),
   );
@@ -113,7 +112,7 @@ const LEAST_WORKING = 3;
 
 function isOptional(store: ObjectStore, { calls, workloads }: AppMap, call: AppCall): boolean {
   if (call.exists || call.isOperated || call.source.in === 'annotation') return false;
-  const caller = workloads.find((one) => keyOfObject(one) === call.from) as KubernetesObject;
+  const caller = workloads.find((one) => keyIn(one) === call.from) as KubernetesObject;
   const { namespace, name } = splitKey(call.service);
   const own = calls.filter(({ from }) => from === call.from);
   const isOddOne = own.length > LEAST_WORKING && own.every((one) => one.exists || one === call);
@@ -127,7 +126,7 @@ function addCalls(graph: GraphBuilder): string[] {
   const { calls, workloads } = graph.map;
   const { doubtful, likely, lists } = doubtsOf(graph.map);
   const waits = startOrderOf(graph.map);
-  for (const from of workloads.map(keyOfObject)) {
+  for (const from of workloads.map(keyIn)) {
     const awaited = calls.filter((one) => one.from === from && waits.has(callId(from, one.service)));
     const names = awaited.map(({ service }) => splitKey(service).name).join(', ');
     if (names) graph.part(from).rows.push({ sign: 'text', name: WORDS.startsAfter(names) });
@@ -186,7 +185,7 @@ function addUnsetServers(graph: GraphBuilder): void {
   for (const workload of graph.map.workloads)
     for (const { name } of unsetServersOf(graph.store, workload)) {
       const server = graph.add({ id: `unset/${name}`, type: 'absent', name, kind: WORDS.unset, rows: [] });
-      graph.join(graph.part(keyOfObject(workload)), [server], 'call');
+      graph.join(graph.part(keyIn(workload)), [server], 'call');
     }
 }
 

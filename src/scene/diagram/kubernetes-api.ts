@@ -1,7 +1,7 @@
 /** The card of the Kubernetes API, which names what the app's controllers work on. */
 import { fieldsAt } from '../../model/dump/dumped.ts';
+import { keyIn } from '../../model/keys.ts';
 import { apiClientsAmong } from '../api-clients.ts';
-import { keyOfObject } from '../apps.ts';
 import type { GraphBuilder } from './builder.ts';
 import { WORDS } from './text.ts';
 import { fewNames } from './workloads.ts';
@@ -22,7 +22,7 @@ export function addKubernetesApi(graph: GraphBuilder): void {
     kind: kinds.length > 0 ? WORDS.api.custom : WORDS.api.granted,
     rows: [{ sign: 'text', name: fewNames(kinds.length > 0 ? kinds : others, MOST_NAMED), isList: true }],
   });
-  const parts = clients.map(({ workload }) => graph.part(keyOfObject(workload)));
+  const parts = clients.map(({ workload }) => graph.part(keyIn(workload)));
   const arrows = [...graph.arrows.values()];
   const joined = parts.filter((part) => arrows.some(({ from }) => from === part));
   // So many more lines would wind through the whole picture.

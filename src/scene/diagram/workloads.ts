@@ -5,9 +5,9 @@ import type { KubernetesObject } from '../../model/api/object.ts';
 import type { AppMap } from '../../model/app-map.ts';
 import { imageNameOf, KEEPS_DATA, roleOf } from '../../model/app-roles.ts';
 import { isAssumed } from '../../model/assumed.ts';
+import { keyIn } from '../../model/keys.ts';
 import type { ObjectStore } from '../../model/object-store.ts';
 import { podTemplateOf, referencesOf } from '../../model/references.ts';
-import { keyOfObject } from '../apps.ts';
 import type { Part, Row } from './parts.ts';
 import { MOST_PORTS, portsOf } from './ports.ts';
 import { scheduleText } from './schedule.ts';
@@ -33,7 +33,7 @@ export function workloadPart(
     portsOf(
       service,
       [...map.calls, ...map.entrances.filter(({ how }) => how === 'route')].flatMap((call) =>
-        call.service === keyOfObject(service) ? call.port : [],
+        call.service === keyIn(service) ? call.port : [],
       ),
     );
   const { name, namespace } = object.metadata;
@@ -66,7 +66,7 @@ export function workloadPart(
         : [];
     });
   return {
-    ...{ id: keyOfObject(object), type: 'workload', name, namespace, kind: kindOf(store, object) },
+    ...{ id: keyIn(object), type: 'workload', name, namespace, kind: kindOf(store, object) },
     role: roleOf(object) ?? (object.kind.endsWith('Job') ? 'job' : undefined),
     ports: (own && portsAt(own)) || undefined,
     images: isAssumed(object) ? [] : map.workloads.length > MOST_WITH_IMAGES ? productOf(object) : imagesOf(object),

@@ -1,7 +1,7 @@
 /** The picture of a figure: only the parts that its author names, in their order, joined where they are related. */
 import type { ClusterState } from '../../model/cluster-state.ts';
 import { WIDE_FROM } from '../../model/figures/size.ts';
-import { keyOfObject } from '../apps.ts';
+import { keyIn } from '../../model/keys.ts';
 import type { Focus } from '../focus.ts';
 import { point, rect } from '../geometry.ts';
 import { placed } from '../ideas/kit/marks.ts';
@@ -106,18 +106,18 @@ export function figureScene(
     boxes.set(id, { ...box, id, x, y, width, height, marks });
   }
   const pods = [...places.keys()].flatMap(({ id, objects }) =>
-    objects.flatMap((object) => (object.kind === 'Pod' ? [[keyOfObject(object), id]] : [])),
+    objects.flatMap((object) => (object.kind === 'Pod' ? [[keyIn(object), id]] : [])),
   );
   const ways = waysOf(routes, scale);
   const piped = pods.filter(([, id = '']) => ways[id] !== undefined);
   const owned = [...places.keys()].flatMap(
-    ({ id, app }) => (ways[id] && app?.pods.map((pod) => [keyOfObject(pod), id])) || [],
+    ({ id, app }) => (ways[id] && app?.pods.map((pod) => [keyIn(pod), id])) || [],
   );
   const wired = new Set(
-    routes.flatMap(({ to, carries, shape }) => (carries || shape === 'thin' ? to.objects : [])).map(keyOfObject),
+    routes.flatMap(({ to, carries, shape }) => (carries || shape === 'thin' ? to.objects : [])).map(keyIn),
   );
   const isUnwired = ({ objects }: Card): boolean =>
-    objects.map(keyOfObject).some((key) => sight.received.has(key) && !wired.has(key));
+    objects.map(keyIn).some((key) => sight.received.has(key) && !wired.has(key));
   return {
     unwired: sight.parts.filter((name) => parts.has('users') && parts.get(name)?.cards.some(isUnwired)),
     isBlank:

@@ -1,5 +1,5 @@
 /** Says whose pods are on the nodes, where there are several apps and no card says it. */
-import { keyOfObject } from '../apps.ts';
+import { keyIn } from '../../model/keys.ts';
 import { type Point, point } from '../geometry.ts';
 import { appTile, tile } from '../ideas/kit/pods.ts';
 import { INSET, line, roomFor, widthFor } from './card.ts';
@@ -17,7 +17,7 @@ export const placedApps = ({ sheet }: FigureContext, parts: readonly FigurePart[
   parts
     .flatMap(({ name, cards }) => (/^(nodes?|zones)\b/.test(name) ? cards : []))
     .flatMap(({ objects }) => objects)
-    .flatMap((one) => (one.kind === 'Pod' && sheet.apps.of(keyOfObject(one))?.object) || [])
+    .flatMap((one) => (one.kind === 'Pod' && sheet.apps.of(keyIn(one))?.object) || [])
     .flatMap(({ kind, metadata }) => (kind === 'Pod' ? [] : metadata.name));
 
 export function legendRows({ apps = [], named = [] }: Plan, width: number): string[][] {

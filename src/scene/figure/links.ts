@@ -2,12 +2,11 @@
 
 import type { Pod, ReplicaSet, RoleBinding } from '../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
-import { keyOf } from '../../model/keys.ts';
+import { keyIn, keyOf } from '../../model/keys.ts';
 import { podTemplateOf, referencesOf } from '../../model/references.ts';
 import { selectsLabels } from '../../model/relations.ts';
 import { calledService, endpointsOf, mainUsers } from '../../model/requests.ts';
 import type { UsersView } from '../../model/views/users.ts';
-import { keyOfObject } from '../apps.ts';
 import { SYSTEM_COLOUR } from '../colours.ts';
 import type { Colour } from '../scene.ts';
 import { callBetween, usersAmong } from './calls.ts';
@@ -65,7 +64,7 @@ export function withShares(context: FigureContext, links: Link[]): Link[] {
       !endpointsOf(context.sheet.state, from.id).some(({ isReady }) => isReady)
     )
       return link;
-    const pods = podsBehind(context, to).map(keyOfObject);
+    const pods = podsBehind(context, to).map(keyIn);
     const service = to.objects[0]?.kind === 'Service' ? to.id : emptyBackend(context, from, to);
     return pods.length > 0 || service ? { ...link, ...shareOf(context, pods, service) } : link;
   });
@@ -106,7 +105,7 @@ function reaches(context: FigureContext, users: UsersView, card: Card): boolean 
     return true;
   const listed = endpointsOf(state, service);
   return podsBehind(context, card)
-    .map(keyOfObject)
+    .map(keyIn)
     .some(
       (key) =>
         (object?.kind === 'Pod' && listed.some(({ pod }) => pod === key)) ||
@@ -139,7 +138,7 @@ function linkOf(context: FigureContext, from: Card, to: Card): Link | undefined 
       : state.users,
   );
   const [source] = from.objects;
-  const service = from.id === 'users' ? users?.service : source?.kind === 'Service' ? keyOfObject(source) : undefined;
+  const service = from.id === 'users' ? users?.service : source?.kind === 'Service' ? keyIn(source) : undefined;
   const services = service ? [service] : source && passesOn(source) && podsIn(to)[0] ? servicesOf(source) : [];
   const endpoints = services.flatMap((key) => endpointsOf(state, key));
   const pods = podsIn(to);
@@ -154,26 +153,24 @@ function linkOf(context: FigureContext, from: Card, to: Card): Link | undefined 
     from.id === 'users' || (passesOn(source) && to.objects.some((one) => passesOn(one) || podTemplateOf(one)));
   const isFailing =
     carries &&
-    (pods.length > 0
-      ? pods.some((pod) => failing[keyOfObject(pod)])
-      : from.id === 'users' && context.isClosed === true);
+    (pods.length > 0 ? pods.some((pod) => failing[keyIn(pod)]) : from.id === 'users' && context.isClosed === true);
   const answers = (pod: Pod): boolean =>
-    !failing[keyOfObject(pod)] &&
+    !failing[keyIn(pod)] &&
     state.machine(pod.spec.nodeName ?? '')?.powered !== false &&
-    endpoints.some((one) => one.isReady && one.pod === keyOfObject(pod));
+    endpoints.some((one) => one.isReady && one.pod === keyIn(pod));
   const isServed =
     (pods.length === 0 && (source?.kind !== 'Service' || to.app === undefined)) ||
     services.length === 0 ||
     endpoints.some(
       ({ pod, isReady }) =>
-        isReady && (pods.length > 0 ? pods : (to.app?.pods ?? [])).some((one) => keyOfObject(one) === pod),
+        isReady && (pods.length > 0 ? pods : (to.app?.pods ?? [])).some((one) => keyIn(one) === pod),
     );
   const onward = to.objects
     .filter(passesOn)
     .flatMap(servicesOf)
     .flatMap((key) => endpointsOf(state, key));
   // A pipe has an app's colour only if all that it carries is for that app.
-  const behind = pods.length > 0 ? pods.map(keyOfObject) : [...endpoints, ...onward].flatMap(({ pod }) => pod ?? []);
+  const behind = pods.length > 0 ? pods.map(keyIn) : [...endpoints, ...onward].flatMap(({ pod }) => pod ?? []);
   const [app = apps.of(to.id), other] = new Set(behind.flatMap((key) => apps.of(key) ?? []));
   const isBackward = !carries && to.objects.some((one) => from.objects.some((other) => governs(context, one, other)));
   return {
@@ -243,7 +240,7 @@ function areRelated(context: FigureContext, one: KubernetesObject, other: Kubern
       // A route leads on to the pods behind its Services, which the figure may leave out.
       const service = kind === 'Service' && to.kind === 'Pod' && passesOn(from) && context.sheet.state.object(key);
       if (service) return leadsTo(service, to);
-      return key === keyOfObject(to) || (!passesOn(to) && context.sheet.apps.of(keyOfObject(to))?.key === key);
+      return key === keyIn(to) || (!passesOn(to) && context.sheet.apps.of(keyIn(to))?.key === key);
     });
   return leadsTo(one, other) || leadsTo(other, one);
 }
@@ -251,5 +248,5 @@ function areRelated(context: FigureContext, one: KubernetesObject, other: Kubern
 /** Directly, or through a ReplicaSet or a Job. */
 function owns({ sheet }: FigureContext, owner: KubernetesObject, object: KubernetesObject): boolean {
   if (object.metadata.ownerReferences?.some(({ uid }) => uid === owner.metadata.uid)) return true;
-  return object.kind === 'Pod' && object !== owner && sheet.apps.of(keyOfObject(object))?.object === owner;
+  return object.kind === 'Pod' && object !== owner && sheet.apps.of(keyIn(object))?.object === owner;
 }

@@ -2,10 +2,10 @@
 import type { ConfigMap, Ingress, Service } from '../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
 import { type ClusterState, objectsOf } from '../../model/cluster-state.ts';
-import { isSystemKey, splitKey } from '../../model/keys.ts';
+import { isSystemKey, keyIn, splitKey } from '../../model/keys.ts';
 import { kindsWhere, WORKLOAD_KINDS } from '../../model/kinds.ts';
 import { endpointsOf } from '../../model/requests.ts';
-import { byAge, keyOfObject } from '../apps.ts';
+import { byAge } from '../apps.ts';
 import { BAD, SOFT, SURFACE } from '../colours.ts';
 import { centre, type Point, point, type Rect } from '../geometry.ts';
 import { CONTROLLER, SERVICE, SERVICE_SURFACE } from '../ideas/kit/colours.ts';
@@ -168,7 +168,7 @@ function rulesOf({ spec }: Ingress): Details {
 
 export function objectCard(context: FigureContext, object: KubernetesObject): Card {
   const { kind, metadata } = object;
-  const id = keyOfObject(object);
+  const id = keyIn(object);
   if (kind === 'Service') return serviceCard(context, object, id);
   const summary = summaryOf(context.sheet.state, object);
   const gauge = gaugeOf(object, summary);

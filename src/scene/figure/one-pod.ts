@@ -1,8 +1,8 @@
 /** The parts of a figure that are about one pod: the pod itself, its probes and its containers. */
 import type { Container, ContainerStatus, Pod, Probe } from '../../model/api/generated/types.ts';
+import { keyIn } from '../../model/keys.ts';
 import { PROBE_HISTORY, type ProbeHistory, type ProbeType } from '../../model/node-details.ts';
 import { podState } from '../../model/pod-status.ts';
-import { keyOfObject } from '../apps.ts';
 import { BAD, GOOD, INK, SOFT, TRACK } from '../colours.ts';
 import { bottom, centre, point, type Rect, rect, right } from '../geometry.ts';
 import { GLYPHS } from '../ideas/kit/glyphs.ts';
@@ -110,7 +110,7 @@ export function containerCards(context: FigureContext, pod: Pod | undefined): Ca
     const own = statusOf(pod, container);
     const { says, isBad } = stateOf(own);
     const { running, terminated } = own?.state ?? {};
-    return plainCard(context, `${keyOfObject(pod)}/${container.name}`, [], {
+    return plainCard(context, `${keyIn(pod)}/${container.name}`, [], {
       sign: (at) => (isBad ? cross(at) : terminated ? tick(at) : glyph(at, GLYPHS.box, 27, running ? GOOD : SOFT)),
       kinds: [role?.replace(/^./, (first) => first.toUpperCase()) ?? WORDS.container],
       name: container.name,

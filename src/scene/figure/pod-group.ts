@@ -1,8 +1,8 @@
 /** Pods as tiles, and what is said about them. */
 
 import type { Pod } from '../../model/api/generated/types.ts';
+import { keyIn } from '../../model/keys.ts';
 import { podState } from '../../model/pod-status.ts';
-import { keyOfObject } from '../apps.ts';
 import { BAD, BAD_SURFACE, INK, mix, OUTLINE, SOFT, SURFACE, SYSTEM_COLOUR, TRACK } from '../colours.ts';
 import { bottom, centre, inset, type Point, point, type Rect, rect, right } from '../geometry.ts';
 import { around, boundsOf, box, marksOf, shifted } from '../ideas/kit/marks.ts';
@@ -207,7 +207,7 @@ export function addPods(
   const shown = fewOf(pods, cells.places.length, (pod) => podTile(context, pod).state !== 'ready');
   for (const [i, at] of cells.places.entries()) {
     const pod = shown[i] as Pod;
-    const [key, { size }] = [keyOfObject(pod), cells];
+    const [key, { size }] = [keyIn(pod), cells];
     const style = { width: each - 4, colour: SOFT, isName: true };
     const name = isNamed && words(shifted(at, 0, size / 2 + 15), shortPodName(key), style);
     sheet.add(key, [tintedTile(at, size, podTile(context, pod)), name], {
@@ -222,12 +222,11 @@ export function addPods(
 
 /** How the pods are, from long to short. Requests that fail come first. */
 export function verdictOf({ sheet, failing }: FigureContext, pods: readonly Pod[]): { says: string[]; isBad: boolean } {
-  const ends = pods.flatMap((pod) => failing[keyOfObject(pod)] ?? []);
+  const ends = pods.flatMap((pod) => failing[keyIn(pod)] ?? []);
   // A pod without power does not answer either, although no request may have timed out on it yet.
   const { length } = pods.filter(
     (pod) =>
-      failing[keyOfObject(pod)] ||
-      (ends[0] === 'lost' && sheet.state.machine(pod.spec.nodeName ?? '')?.powered === false),
+      failing[keyIn(pod)] || (ends[0] === 'lost' && sheet.state.machine(pod.spec.nodeName ?? '')?.powered === false),
   );
   if (ends[0] !== undefined)
     return {

@@ -5,11 +5,11 @@ import type { Service } from '../../model/api/generated/types.ts';
 import type { UsersView } from '../../model/cluster.ts';
 import type { ClusterState } from '../../model/cluster-state.ts';
 import { objectsOf } from '../../model/cluster-state.ts';
-import { isSystemKey, keyOf, splitKey } from '../../model/keys.ts';
+import { isSystemKey, keyIn, keyOf, splitKey } from '../../model/keys.ts';
 import { WORKLOAD_KINDS } from '../../model/kinds.ts';
 import { showsControlPlane } from '../../model/lessons/shown-parts.ts';
 import { mainUsers } from '../../model/requests.ts';
-import { type App, Apps, byAge, keyOfObject, selects } from '../apps.ts';
+import { type App, Apps, byAge, selects } from '../apps.ts';
 import { type Focus, Roles } from '../focus.ts';
 
 export interface Context {
@@ -64,7 +64,7 @@ export function contextOf(state: ClusterState, focus: Focus): Context {
     choices?.system === 'shown' ||
     named?.has('dns') === true ||
     selected.some((key) => isSystemKey(key) || (key.startsWith('Namespace//') && isSystemKey(`/${key.slice(11)}/`)));
-  const all = objectsOf<Service>(state, state.keysOfKind('Service')).sort(byAge).map(keyOfObject);
+  const all = objectsOf<Service>(state, state.keysOfKind('Service')).sort(byAge).map(keyIn);
   const services = [...all.filter((key) => !isSystemKey(key)), ...(showsSystem ? all.filter(isSystemKey) : [])];
   const isShown = (app: App | undefined): boolean => app !== undefined && (showsSystem || !app.isSystem);
   const app = [...[...about, users?.service].map((key) => apps.of(key)), ...apps.all].find(isShown);

@@ -3,10 +3,10 @@ import { componentOf } from '../../model/address.ts';
 import type { Node, Pod } from '../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
 import { objectsOf } from '../../model/cluster-state.ts';
-import { keyOf, splitKey } from '../../model/keys.ts';
+import { keyIn, keyOf, splitKey } from '../../model/keys.ts';
 import { podsOwnedBy } from '../../model/pod-groups.ts';
 import { endpointsOf } from '../../model/requests.ts';
-import { keyOfObject, oldestFirst, readyOf } from '../apps.ts';
+import { oldestFirst, readyOf } from '../apps.ts';
 import { FAINT, hueOf, INK, SOFT } from '../colours.ts';
 import { controllerOfKind, controllerTitle, kindOfController } from '../controllers.ts';
 import { ABSENT, ground } from '../drawing/boxes.ts';
@@ -131,7 +131,7 @@ function restingWork(context: Context): Work | undefined {
 
 function stateOf({ state, apps }: Context, object: KubernetesObject | undefined): Pick<Work, 'figures' | 'pods'> {
   if (object === undefined) return { figures: [], pods: [] };
-  const key = keyOfObject(object);
+  const key = keyIn(object);
   if (object.kind === 'Service') {
     const endpoints = endpointsOf(state, key);
     const pods = objectsOf<Pod>(

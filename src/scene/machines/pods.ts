@@ -1,7 +1,7 @@
 /** Pods in the room that a node or a queue has for them: as rows with names, as shapes alone, or counted. */
 import type { Pod } from '../../model/api/generated/types.ts';
+import { keyIn } from '../../model/keys.ts';
 import { podState } from '../../model/pod-status.ts';
-import { keyOfObject } from '../apps.ts';
 import { BAD, FAINT, INK, LINE, OUTLINE, SURFACE, WARN } from '../colours.ts';
 import { ground } from '../drawing/boxes.ts';
 import {
@@ -70,7 +70,7 @@ export function podCells(context: Context, pods: readonly Pod[], room: Rect, mos
     const area = rect(room.x + column * (size + 3), room.y + line * (size + SHAPE_GAP), size, size);
     const { roles, apps } = context;
     const ring: Mark[] =
-      roles.concerns(keyOfObject(pod)) && size >= 14
+      roles.concerns(keyIn(pod)) && size >= 14
         ? [{ type: 'rect', ...rect(-1.5, -1.5, size + 3, size + 3), radius: size / 2.8, stroke: INK }]
         : [];
     return podBox(context, pod, area, [...ring, ...podItem(apps.styleOf(pod), size).draw(0, size / 2)]);
@@ -86,7 +86,7 @@ function rowPitch(count: number, { width, height }: Rect): number | undefined {
 }
 
 export function podBox({ state, roles, hasControls }: Context, pod: Pod, area: Rect, marks: readonly Mark[]): Box {
-  const key = keyOfObject(pod);
+  const key = keyIn(pod);
   const label = podLabel(state, pod);
   return {
     ...{ id: key, layer: 'item', ...area, marks, label, tooltip: label },
@@ -103,7 +103,7 @@ export function podRow(context: Context, pod: Pod, area: Rect): Box {
   const style = apps.styleOf(pod);
   const revision = apps.revisionOf(pod);
   const isOver = style.look === 'terminating';
-  const isConcerned = roles.concerns(keyOfObject(pod));
+  const isConcerned = roles.concerns(keyIn(pod));
   const { said, colour } = statusOf(context, pod);
   const isTall = area.height >= 38;
   const size = area.width >= 280 && isTall ? 13 : SMALL;

@@ -2,10 +2,10 @@
 import type { Node, Pod } from '../../model/api/generated/types.ts';
 import { bytes, cpuMillis } from '../../model/api/quantity.ts';
 import { objectsOf } from '../../model/cluster-state.ts';
-import { isSystemKey } from '../../model/keys.ts';
+import { isSystemKey, keyIn } from '../../model/keys.ts';
 import { requestedOn } from '../../model/resource-requests.ts';
 import { viewOf } from '../../model/views/components.ts';
-import { byAge, keyOfObject } from '../apps.ts';
+import { byAge } from '../apps.ts';
 import { BAD, hueOf, INK, LINE, SOFT, WARN } from '../colours.ts';
 import { INSET } from '../drawing/boxes.ts';
 import { code, icon, optional, SMALL, text, title } from '../drawing/row.ts';
@@ -18,7 +18,7 @@ import { cpuText, memoryText, TEXT } from './text.ts';
 
 /** The pods of the node: those of apps first, then the system's, each oldest first. */
 export function podsOf({ state, node }: NodeContext): Pod[] {
-  const isSystem = (pod: Pod): number => Number(isSystemKey(keyOfObject(pod)));
+  const isSystem = (pod: Pod): number => Number(isSystemKey(keyIn(pod)));
   return objectsOf<Pod>(state, state.podsOnNode(node)).sort((a, b) => isSystem(a) - isSystem(b) || byAge(a, b));
 }
 

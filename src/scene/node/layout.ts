@@ -1,5 +1,5 @@
 /** Where the parts of a node stand. */
-import { keyOfObject } from '../apps.ts';
+import { keyIn } from '../../model/keys.ts';
 import { BAD, SOFT, WARN } from '../colours.ts';
 import { CARD, ground } from '../drawing/boxes.ts';
 import { code, icon, optional, row, SMALL, space, title } from '../drawing/row.ts';
@@ -95,7 +95,7 @@ function runningCards(context: NodeContext, service: string | undefined, slot: S
   const notice = noticeOf(context, slot);
   const taken = notice.reduce((sum, [card]) => sum + card.height + GAP, 0);
   const rest = { ...slot, y: slot.y + taken };
-  const pods = podsOf(context).filter((pod) => keyOfObject(pod) !== open?.key);
+  const pods = podsOf(context).filter((pod) => keyIn(pod) !== open?.key);
   if (open === undefined) {
     const beneath = (slot.width >= SUMMARIES_SIDE_BY_SIDE ? 1 : 2) * (SUMMARY_HEIGHT + GAP);
     const list = podsCard(context, pods, rest, Math.max(LEAST_PODS_HEIGHT, height - taken - beneath));

@@ -1,8 +1,8 @@
 /** Apps that call each other, for layouts that need no running cluster. */
 import { createCluster } from '../../engine/index.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
+import { keyIn } from '../../model/keys.ts';
 import { Mirror } from '../../ui/session/mirror.ts';
-import { keyOfObject } from '../apps.ts';
 
 /** For each entry a Deployment with its Service and its pod. It calls the apps whose numbers the entry lists. */
 export function callingApps(
@@ -59,7 +59,7 @@ let fresh: ReturnType<typeof createCluster> | undefined;
 export function objectsAlone(objects: readonly KubernetesObject[]): Mirror {
   fresh ??= createCluster({ seed: 1 });
   const state = new Mirror();
-  const added = objects.map((object) => [keyOfObject(object), object] as const);
+  const added = objects.map((object) => [keyIn(object), object] as const);
   const stop = fresh.observe((frame) => state.apply({ ...frame, objects: [...frame.objects, ...added] }));
   fresh.advance(1);
   stop();

@@ -2,13 +2,12 @@
 
 import type { Pod } from '../../../model/api/generated/types.ts';
 import { accountsOf, ownWorkloadsIn } from '../../../model/app-accounts.ts';
-import { splitKey } from '../../../model/keys.ts';
+import { keyIn, splitKey } from '../../../model/keys.ts';
 import { storeOf } from '../../../model/object-store.ts';
 import type { Rights } from '../../../model/pictures/access.ts';
 import { privilegesOf } from '../../../model/privileges.ts';
 import { podTemplateOf } from '../../../model/references.ts';
 import { halfOf, type Risk, risksOf, rolesGranting } from '../../../model/risks.ts';
-import { keyOfObject } from '../../apps.ts';
 import type { Sheet } from '../kit/sheet.ts';
 import { TEXT } from './text.ts';
 
@@ -83,8 +82,8 @@ export function accountsIn(sheet: Sheet, namespace: string): Account[] | undefin
           object.metadata.namespace === namespace && podTemplateOf(object)?.spec ? object : [],
         ),
       ];
-  const more = hasApp ? [] : store.list('ServiceAccount', namespace).map(keyOfObject);
-  const privileges = new Map(all.map((one) => [keyOfObject(one), privilegesOf(podTemplateOf(one) as Pod)]));
+  const more = hasApp ? [] : store.list('ServiceAccount', namespace).map(keyIn);
+  const privileges = new Map(all.map((one) => [keyIn(one), privilegesOf(podTemplateOf(one) as Pod)]));
   const namesOf = (keys: readonly string[]): string[] => keys.map((key) => splitKey(key).name);
   return accountsOf(store, all, (who) => sheet.ask('rights', { who }), more)
     ?.map(({ account: key, workloads, ...rights }): Account => {

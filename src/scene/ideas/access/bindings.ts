@@ -2,9 +2,8 @@
 
 import type { Role, RoleBinding } from '../../../model/api/generated/types.ts';
 import { objectsOf } from '../../../model/cluster-state.ts';
-import { splitKey } from '../../../model/keys.ts';
+import { keyIn, splitKey } from '../../../model/keys.ts';
 import type { BoundRole, Identity, Permit } from '../../../model/pictures/access.ts';
-import { keyOfObject } from '../../apps.ts';
 import { BAD, CANVAS, GOOD, INK, OUTLINE, SOFT, SURFACE } from '../../colours.ts';
 import { bottom, centre, type Point, point, type Rect, rect } from '../../geometry.ts';
 import { attemptOf, remove } from '../kit/acts.ts';
@@ -39,7 +38,7 @@ export function linksOf(sheet: Sheet, bound: readonly BoundRole[], home: string)
     ...ownObjects<Role>(sheet, 'Role').filter(({ metadata }) => metadata.namespace === home),
     ...ownObjects<Role>(sheet, 'ClusterRole').filter(isSpare),
   ]
-    .map((one) => ({ role: keyOfObject(one) }))
+    .map((one) => ({ role: keyIn(one) }))
     .filter(({ role }) => !bound.some((one) => one.role === role));
   return [...bound, ...offered].sort((one, other) => splitKey(one.role).name.localeCompare(splitKey(other.role).name));
 }

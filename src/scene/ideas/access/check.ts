@@ -1,9 +1,9 @@
 /** One request on its way: the API server looks through the roles that are bound to the sender, and lets it pass or not. */
 
 import type { Pod } from '../../../model/api/generated/types.ts';
-import { splitKey } from '../../../model/keys.ts';
+import { keyIn, splitKey } from '../../../model/keys.ts';
 import type { Access, Identity } from '../../../model/pictures/access.ts';
-import { byAge, keyOfObject } from '../../apps.ts';
+import { byAge } from '../../apps.ts';
 import { BAD, BRAND, GOOD, INK, INVERSE, mix, SOFT, SURFACE } from '../../colours.ts';
 import { shorten } from '../../drawing/measure.ts';
 import { bottom, centre, point, type Rect, rect, right } from '../../geometry.ts';
@@ -187,7 +187,7 @@ function addRequests(
     const choices = {
       ...{
         ...(isPlayed && { cell: cellOf(request), namespace }),
-        victim: victim ? keyOfObject(victim) : '',
+        victim: victim ? keyIn(victim) : '',
         pods: String(podsIn(sheet, namespace).filter(isActive).length),
         [`tried/request/${i}`]: 'yes',
       },
@@ -306,7 +306,7 @@ function addNamespace(
     named(point(x, area.y + sheet.by(26, 16)), 'Namespace', name, { ...style, size: SMALL }),
   ]);
   const victim = request?.verb === 'delete' ? deleted : undefined;
-  const pods = podsIn(sheet, name).filter((pod) => isActive(pod) && keyOfObject(pod) !== victim);
+  const pods = podsIn(sheet, name).filter((pod) => isActive(pod) && keyIn(pod) !== victim);
   // The pod that replaces it comes afterwards.
   if (victim && momentsSinceAct(sheet) < IS_OVER) pods.splice(Number(sheet.choice('pods')) - 1);
   const cells = grid(

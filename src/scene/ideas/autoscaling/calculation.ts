@@ -1,5 +1,5 @@
 /** The autoscaler: what it has last measured, how many pods that takes, and what it does about it. */
-import { keyOfObject } from '../../apps.ts';
+import { keyIn } from '../../../model/keys.ts';
 import { BAD, GOOD, INK, mix, SOFT, SURFACE } from '../../colours.ts';
 import { centre, clamp, point, type Rect } from '../../geometry.ts';
 import type { Colour } from '../../scene.ts';
@@ -102,7 +102,7 @@ export function addCalculation(
     {
       area,
       label: [TEXT.autoscaler, measured, reason, result, remark].filter(Boolean).join('. '),
-      selects: { type: 'object', key: keyOfObject(object) },
+      selects: { type: 'object', key: keyIn(object) },
     },
   );
 }

@@ -1,6 +1,6 @@
 /** A column for each pod that shows how busy it is, and across them the target with its tolerance. */
 import { cpuMillis } from '../../../model/api/quantity.ts';
-import { keyOfObject } from '../../apps.ts';
+import { keyIn } from '../../../model/keys.ts';
 import { BAD, INK, mix, OUTLINE, SOFT, SURFACE, WARN } from '../../colours.ts';
 import { bottom, point, type Rect, rect, right } from '../../geometry.ts';
 import { patch } from '../kit/acts.ts';
@@ -105,6 +105,6 @@ function addTarget(sheet: Sheet, scaler: Scaler, area: Rect): void {
   knob(sheet, 'target', point(x, y), 'down', {
     ...{ label: TEXT.targetKnob, value: String(target) },
     stops: TARGETS.map((one) => ({ ...point(x, yOf(one)), value: String(one), label: TEXT.percent(one) })),
-    acts: target === actual ? [] : patch(keyOfObject(object), change, 'json'),
+    acts: target === actual ? [] : patch(keyIn(object), change, 'json'),
   });
 }

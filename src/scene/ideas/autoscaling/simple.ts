@@ -1,6 +1,7 @@
 /** The autoscaler for a newcomer: more customers make the pods busier, and busy pods get help. It has no arithmetic. */
+
+import { keyIn } from '../../../model/keys.ts';
 import { hasCondition } from '../../../model/pod-status.ts';
-import { keyOfObject } from '../../apps.ts';
 import { BAD, BRAND, mix, SOFT, SURFACE } from '../../colours.ts';
 import { bottom, centre, point, type Rect, rect } from '../../geometry.ts';
 import { bar } from '../kit/charts.ts';
@@ -44,7 +45,7 @@ function addPods(sheet: Sheet, scaler: Scaler, area: Rect): void {
   const start = point(centre(area).x, area.y + 4);
   const fork = shifted(start, 0, 30);
   for (const [i, pod] of pods.entries()) {
-    const [key, use = 0] = [keyOfObject(pod), uses[i]];
+    const [key, use = 0] = [keyIn(pod), uses[i]];
     const at = shifted(start, (i - (pods.length - 1) / 2) * pitch, 154 - size / 2);
     const way = at.x === start.x ? [start, at] : [start, fork, point(at.x, fork.y), at];
     if (hasCondition(pod, 'Ready')) sheet.lines(`pipe/${key}`, pipe(way, colour));
@@ -83,6 +84,6 @@ function addAutoscaler(sheet: Sheet, scaler: Scaler, stage: Stage, area: Rect): 
         colour: trouble && BAD,
       }),
     ],
-    { area, label: `${TEXT.autoscaler}. ${words}`, selects: { type: 'object', key: keyOfObject(object) } },
+    { area, label: `${TEXT.autoscaler}. ${words}`, selects: { type: 'object', key: keyIn(object) } },
   );
 }

@@ -1,4 +1,4 @@
-import { keyOfObject } from '../../apps.ts';
+import { keyIn } from '../../../model/keys.ts';
 import { INK, SURFACE } from '../../colours.ts';
 import { point, right } from '../../geometry.ts';
 import { doing, remove } from '../kit/acts.ts';
@@ -12,7 +12,7 @@ import type { Room } from './room.ts';
 export function addDeleting(sheet: Sheet, { nodes }: Room): void {
   if (sheet.choice('pods') !== 'deletable') return;
   for (const { pod, app } of nodes.flatMap(({ tenants, own }) => tenants.concat(own ?? []))) {
-    const [key, id] = [keyOfObject(pod), `delete/${app?.object.metadata.name}`];
+    const [key, id] = [keyIn(pod), `delete/${app?.object.metadata.name}`];
     const area = sheet.boxes.find((box) => box.id === key);
     if (!area || app?.isSystem || pod.metadata.deletionTimestamp) continue;
     if (!sheet.offers(id) || sheet.boxes.some((box) => box.id === id)) continue;

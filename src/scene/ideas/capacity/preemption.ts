@@ -1,7 +1,8 @@
 /** Who has had to go, and for whom. A figure tells this of every pod that has come since it began. */
 import type { Pod } from '../../../model/api/generated/types.ts';
+import { keyIn } from '../../../model/keys.ts';
 import type { Candidate, Preemption } from '../../../model/views/scheduler.ts';
-import { byAge, keyOfObject } from '../../apps.ts';
+import { byAge } from '../../apps.ts';
 import { isWaiting } from '../kit/scheduling.ts';
 import type { Sheet } from '../kit/sheet.ts';
 import { appOf } from '../kit/subjects.ts';
@@ -12,7 +13,7 @@ function preemptionsIn({ apps, focus: { figure }, questions, state }: Sheet): (P
   if (figure === undefined) return [];
   const pods = apps.all
     .flatMap((app) => (app.isSystem ? [] : app.pods))
-    .filter((pod) => !figure.settled.has(keyOfObject(pod)));
+    .filter((pod) => !figure.settled.has(keyIn(pod)));
   return pods.flatMap((by) => {
     const { namespace = '', name } = by.metadata;
     const preemption = questions.ask({ ask: 'schedulingDecision', namespace, pod: name })?.preemption;
@@ -36,7 +37,7 @@ export function victimsOn(
 ): Candidate['victims'] {
   const all = [...preemptionsIn(sheet), ...(own && !isDragged && decision?.preemption ? [decision.preemption] : [])];
   return victimsOf(all.filter(({ node }) => node === name)).filter((victim) =>
-    tenants.every(({ pod }) => keyOfObject(pod) !== `Pod/${victim.pod}`),
+    tenants.every(({ pod }) => keyIn(pod) !== `Pod/${victim.pod}`),
   );
 }
 

@@ -1,9 +1,9 @@
 /** What is reserved on each node, what is really used, and how much the new pod asks for. */
 import type { ConfigMap, Node, Pod } from '../../../model/api/generated/types.ts';
 import { objectsOf } from '../../../model/cluster-state.ts';
-import { keyOf } from '../../../model/keys.ts';
+import { keyIn, keyOf } from '../../../model/keys.ts';
 import { requestsOf } from '../../../model/resource-requests.ts';
-import { type App, byAge, keyOfObject, templateOf } from '../../apps.ts';
+import { type App, byAge, templateOf } from '../../apps.ts';
 import { amountIn, parseAmount, type Resource } from '../kit/amounts.ts';
 import { filterOn, hasWaitingPod, nodesFor, type Scheduling, schedulingOf, takesRoom } from '../kit/scheduling.ts';
 import type { Sheet } from '../kit/sheet.ts';
@@ -67,7 +67,7 @@ export function roomOf(sheet: Sheet): Room | undefined {
   const { figure } = sheet.focus;
   const { pod } = scheduling;
   // What has been there since a figure began is not new, and nothing is being decided about it.
-  const isSettled = pod?.spec.nodeName && figure?.settled.has(keyOfObject(pod));
+  const isSettled = pod?.spec.nodeName && figure?.settled.has(keyIn(pod));
   const nodes = shown.map((name) => nodeRoom(sheet, name, resource, isSettled ? undefined : pod));
   const isRanked =
     (figure !== undefined &&

@@ -1,8 +1,7 @@
 import type { Pod } from '../../../model/api/generated/types.ts';
-import { splitKey } from '../../../model/keys.ts';
+import { keyIn, splitKey } from '../../../model/keys.ts';
 import { requestsOf } from '../../../model/resource-requests.ts';
 import type { Candidate } from '../../../model/views/scheduler.ts';
-import { keyOfObject } from '../../apps.ts';
 import {
   BAD,
   BAD_SURFACE,
@@ -87,8 +86,7 @@ export function addRow(sheet: Sheet, room: Room, node: NodeRoom, top: number, he
   const lane = rect(LEFT, top + 7, length(node.size), height - BAR_HEIGHT - (room.showsUse ? USE_HEIGHT + 11 : 14));
   let x = LEFT;
   const { figure } = sheet.focus;
-  const turnOf = ({ pod, app }: Tenant): number =>
-    app?.isSystem ? -1 : (figure?.placed.indexOf(keyOfObject(pod)) ?? 0);
+  const turnOf = ({ pod, app }: Tenant): number => (app?.isSystem ? -1 : (figure?.placed.indexOf(keyIn(pod)) ?? 0));
   // In a film each pod keeps its place, whichever of them is the newest.
   const tenants = figure
     ? node.tenants.concat(node.own ?? []).sort((one, other) => turnOf(one) - turnOf(other))
@@ -97,7 +95,7 @@ export function addRow(sheet: Sheet, room: Room, node: NodeRoom, top: number, he
     const width = Math.min(length(tenant.reserved), right(lane) - x);
     if (width >= 3 && i < MOST_BLOCKS) addBlock(sheet, room, tenant, rect(x, lane.y, width, lane.height));
     else if (width > 0)
-      sheet.add(keyOfObject(tenant.pod), box(rect(x, lane.y, width, lane.height), { radius: 0, fill: OUTLINE }));
+      sheet.add(keyIn(tenant.pod), box(rect(x, lane.y, width, lane.height), { radius: 0, fill: OUTLINE }));
     x += width;
   }
   const gap = rect(x, lane.y, right(lane) - x, lane.height);
@@ -167,7 +165,7 @@ export function addBlock(sheet: Sheet, room: Room, { pod, app, reserved }: Tenan
   const { figure } = sheet.focus;
   const isLeaving = pod.metadata.deletionTimestamp !== undefined;
   const colour = app?.colour ?? SYSTEM_COLOUR;
-  const [key, amount] = [keyOfObject(pod), amountText(room.resource, reserved)];
+  const [key, amount] = [keyIn(pod), amountText(room.resource, reserved)];
   const name = isLeaving ? TEXT.leaving : isNew ? TEXT.newPod : TEXT.pod(app?.object.metadata.name ?? '');
   const isPushedOut = figure && isPreempted(pod);
   const isQueued = figure !== undefined && !pod.spec.nodeName;

@@ -1,10 +1,10 @@
 /** The lower half: the nodes, with their agents and pods. */
 
 import type { Node, Pod } from '../../../model/api/generated/types.ts';
-import { isSystemKey } from '../../../model/keys.ts';
+import { isSystemKey, keyIn } from '../../../model/keys.ts';
 import { podsBy } from '../../../model/pod-groups.ts';
 import { viewOf } from '../../../model/views/components.ts';
-import { keyOfObject, oldestFirst } from '../../apps.ts';
+import { oldestFirst } from '../../apps.ts';
 import { OUTLINE, SOFT } from '../../colours.ts';
 import { centre, type Point, point, type Rect } from '../../geometry.ts';
 import { doing, remove } from '../kit/acts.ts';
@@ -50,7 +50,7 @@ export function addTrays(sheet: Sheet, trays: readonly Tray[], cast: Cast, expla
   const untold = new Set(justMade(sheet));
   const isDrawn = (key: string): boolean => !isSystemKey(key) && !untold.has(key);
   const podsOn = ({ name }: Tray): readonly Pod[] =>
-    oldestFirst((podsBy(sheet.state, 'node').get(name) ?? []).filter((pod) => isDrawn(keyOfObject(pod))));
+    oldestFirst((podsBy(sheet.state, 'node').get(name) ?? []).filter((pod) => isDrawn(keyIn(pod))));
   const filled = trays.map((tray) => ({ tray, pods: podsOn(tray) }));
   const limits = { largest: cast.has('apiserver') ? 92 : 116, smallest: SMALLEST_POD, gap: POD_GAP };
   // The fullest node decides how large all pods are.
@@ -80,12 +80,12 @@ function addTray(
   const isNamed = !cast.has('apiserver') && pitch >= size + POD_GAP;
   const gap = isNamed ? Math.max(POD_GAP, Math.min(pitch, Math.floor(room.width / pods.length)) - size) : POD_GAP;
   const tiles = grid(room, pods.length, { largest: size, smallest: size, gap });
-  const shown = fewOf(pods, tiles.places.length, (pod) => sheet.focus.step?.objects.includes(keyOfObject(pod)));
+  const shown = fewOf(pods, tiles.places.length, (pod) => sheet.focus.step?.objects.includes(keyIn(pod)));
   const places = new Map<string, PodPlace>();
   // Where the plug is the one thing to try, a click on a pod must not delete it.
   const isDeletable = sheet.canAct && cast.has('kubectl');
   for (const [i, pod] of shown.entries()) {
-    const [key, at] = [keyOfObject(pod), tiles.places[i] as Point];
+    const [key, at] = [keyIn(pod), tiles.places[i] as Point];
     const deletion = isDeletable && !pod.metadata.deletionTimestamp && KIT.deletePod(pod.metadata.name);
     const look = stateOnNode(sheet, pod);
     addPod(sheet, pod, at, size, {

@@ -1,9 +1,8 @@
 /** Without the control plane there is room to say what each pod is, and how it is. */
 import type { Pod } from '../../../model/api/generated/types.ts';
-import { isSystemKey } from '../../../model/keys.ts';
+import { isSystemKey, keyIn } from '../../../model/keys.ts';
 import { podState } from '../../../model/pod-status.ts';
 import { destinationsOf, mainUsers } from '../../../model/requests.ts';
-import { keyOfObject } from '../../apps.ts';
 import { BAD, GOOD, SOFT } from '../../colours.ts';
 import { shorten, textWidth } from '../../drawing/measure.ts';
 import { Evictions } from '../../fleet/evictions.ts';
@@ -82,7 +81,7 @@ function namesOf({ apps }: Sheet, pod: Pod): string[] {
 
 /** Whether a pod counts as ready, but turns customers away because its program is still starting. */
 export function isLoading(sheet: Sheet, pod: Pod): boolean {
-  const key = keyOfObject(pod);
+  const key = keyIn(pod);
   const fails = destinationsOf(sheet.state, mainUsers(sheet.state.users)).some((end) => end.pod === key && end.isBad);
   return fails && tileOf(sheet, pod).state === 'ready' && sheet.ask('isLoading', { pod: key }) === true;
 }

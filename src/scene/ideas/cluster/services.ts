@@ -1,7 +1,7 @@
 /** In a picture without customers, the Services hang above the nodes, with a line to each ready endpoint. */
 import type { Service } from '../../../model/api/generated/types.ts';
+import { keyIn } from '../../../model/keys.ts';
 import { endpointsOf } from '../../../model/requests.ts';
-import { keyOfObject } from '../../apps.ts';
 import { centre, point, type Rect } from '../../geometry.ts';
 import { SERVICE } from '../kit/colours.ts';
 import { line } from '../kit/marks.ts';
@@ -16,7 +16,7 @@ export function addServices(sheet: Sheet, pods: ReadonlyMap<string, Rect>, top: 
   const services = ownObjects<Service>(sheet, 'Service').slice(-sheet.by(3, 2));
   const y = Math.max(HEIGHT / 2 + 2, top - 130);
   for (const [i, service] of services.entries()) {
-    const [key, { name }] = [keyOfObject(service), service.metadata];
+    const [key, { name }] = [keyIn(service), service.metadata];
     const x = sheet.width / 2 + (i - (services.length - 1) / 2) * (WIDTH + GAP);
     const fork = top - 54 - 14 * i;
     const ends = endpointsOf(sheet.state, key).flatMap(({ pod = '', isReady }) => (isReady && pods.get(pod)) || []);

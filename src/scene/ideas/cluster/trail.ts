@@ -1,10 +1,10 @@
 /** The cards on the API server: what each part has written since the latest change, and what made it act. */
 import type { Pod } from '../../../model/api/generated/types.ts';
 import { objectsOf } from '../../../model/cluster-state.ts';
-import { isSystemKey, splitKey } from '../../../model/keys.ts';
+import { isSystemKey, keyIn, splitKey } from '../../../model/keys.ts';
 import type { TrailEntry } from '../../../model/pictures/trail.ts';
 import { shortHost } from '../../../model/short-host.ts';
-import { keyOfObject, oldestFirst } from '../../apps.ts';
+import { oldestFirst } from '../../apps.ts';
 import { replicasOf } from '../../status.ts';
 import { workersOf } from '../kit/nodes.ts';
 import type { Sheet } from '../kit/sheet.ts';
@@ -82,7 +82,7 @@ export function trailOf(sheet: Sheet): Trail {
     what === 'endpoints' ? !isBrief : what !== 'placed' || justMade(sheet).length === 0;
   const entries = isUp ? written.filter(isTold) : [];
   if (waiting[0] !== undefined && !entries.some(makesPods))
-    entries.push({ what: 'created', at: state.now, count: waiting.length, key: keyOfObject(waiting[0]), nodes: [] });
+    entries.push({ what: 'created', at: state.now, count: waiting.length, key: keyIn(waiting[0]), nodes: [] });
   const hasService = state.keysOfKind('Service').some((key) => !isSystemKey(key));
   const slots = !isBrief && (hasService || replicasOf(state, 'cloud-controller-manager').length > 0) ? 5 : 4;
   const isAnyOff = (): boolean => workersOf(sheet).some((name) => state.machine(name)?.powered === false);

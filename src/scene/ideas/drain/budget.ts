@@ -1,5 +1,6 @@
 import type { Deployment } from '../../../model/api/generated/types.ts';
-import { keyOfObject, templateOf } from '../../apps.ts';
+import { keyIn } from '../../../model/keys.ts';
+import { templateOf } from '../../apps.ts';
 import { BAD, GOOD, INK, SOFT, WARN } from '../../colours.ts';
 import { bottom, centre, point, type Rect, rect, right } from '../../geometry.ts';
 import { doing, patch } from '../kit/acts.ts';
@@ -135,14 +136,14 @@ function addBudget(sheet: Sheet, drain: Drain, area: Rect, yOf: (count: number) 
     'rule',
     captioned(at, TEXT.keep(least), 'PodDisruptionBudget', { ...style, width: sheet.by(304, 460), colour: WARN }),
     {
-      ...{ selects: { type: 'object', key: keyOfObject(budget) }, label: TEXT.keep(least) },
+      ...{ selects: { type: 'object', key: keyIn(budget) }, label: TEXT.keep(least) },
     },
   );
   const values = Array.from({ length: MOST_STOPS + 1 }, (_, i) => Math.round((i * most) / MOST_STOPS));
   const stops = [...new Set([...values, current])]
     .sort((one, other) => one - other)
     .map((one) => ({ ...point(knobX, yOf(one)), value: String(one), label: TEXT.keep(one) }));
-  const change = patch(keyOfObject(budget), { spec: { minAvailable: least, maxUnavailable: null } }, 'merge');
+  const change = patch(keyIn(budget), { spec: { minAvailable: least, maxUnavailable: null } }, 'merge');
   knob(sheet, 'least', point(knobX, y), 'down', {
     ...{ label: TEXT.knob, value: String(least), stops, acts: least === current ? [] : change },
   });

@@ -3,10 +3,10 @@ import type { Node, Pod, PodDisruptionBudget } from '../../../model/api/generate
 import { controllerOf } from '../../../model/api/object.ts';
 import { selects } from '../../../model/api/selectors.ts';
 import { objectsOf } from '../../../model/cluster-state.ts';
-import { isSystemKey, splitKey } from '../../../model/keys.ts';
+import { isSystemKey, keyIn, splitKey } from '../../../model/keys.ts';
 import type { PodLife } from '../../../model/pictures/past.ts';
 import { podState } from '../../../model/pod-status.ts';
-import { type App, byAge, keyOfObject, templateOf } from '../../apps.ts';
+import { type App, byAge, templateOf } from '../../apps.ts';
 import { workersOf } from '../kit/nodes.ts';
 import { takesRoom } from '../kit/scheduling.ts';
 import type { Sheet } from '../kit/sheet.ts';
@@ -75,7 +75,7 @@ function subjectsOf(sheet: Sheet): { app: App; node: string } | undefined {
 
   function hasBudget(app: App, key: string): boolean {
     const budget = budgetOf(sheet, app);
-    return budget !== undefined && keyOfObject(budget) === key;
+    return budget !== undefined && keyIn(budget) === key;
   }
 }
 
@@ -90,10 +90,10 @@ export function drainOf(sheet: Sheet): Drain | undefined {
   const deleted = deletedRows(sheet, lives, node, cordonedAt ?? Number.POSITIVE_INFINITY);
   const present = objectsOf<Pod>(sheet.state, sheet.state.podsOnNode(node))
     .filter((pod) => takesRoom(pod) && !deleted.some(({ uid }) => uid === pod.metadata.uid))
-    .filter((pod) => !isSystemKey(keyOfObject(pod)) || progress?.refusedAt[keyOfObject(pod)] !== undefined)
+    .filter((pod) => !isSystemKey(keyIn(pod)) || progress?.refusedAt[keyIn(pod)] !== undefined)
     .sort(byAge)
     .map((pod): Row => {
-      const key = keyOfObject(pod);
+      const key = keyIn(pod);
       const fate = fateOf(pod, isClosed, progress?.refusedAt[key] !== undefined);
       const own = sheet.apps.ofPod(pod);
       const isFree = fate === 'waits' && own !== undefined && hasPodToSpare(sheet, own);

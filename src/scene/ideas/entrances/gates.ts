@@ -1,7 +1,7 @@
 /** Three callers, each further away, and the gate through which each gets in or at which it is turned away. */
 
 import type { Service } from '../../../model/api/generated/types.ts';
-import { keyOfObject } from '../../apps.ts';
+import { keyIn } from '../../../model/keys.ts';
 import { BAD, BRAND, GOOD, INK, mix, SOFT, SURFACE, WARN } from '../../colours.ts';
 import { type Point, point } from '../../geometry.ts';
 import { GOOD_SURFACE, SERVICE } from '../kit/colours.ts';
@@ -47,7 +47,7 @@ const WALL_BEHIND_BALANCER = WIDE.wall.toSpliced(3, 1, ...corners(606, 534, 606,
 
 export function addGates(sheet: Sheet, service: Service, ways: readonly Way[]): void {
   const places = sheet.by(WIDE, NARROW);
-  const key = keyOfObject(service);
+  const key = keyIn(service);
   const direction = sheet.by('across', 'down');
   const { pods, more } = podsBehind(sheet, key, 2);
   const colour = sheet.apps.of(key)?.colour ?? BRAND;
@@ -60,8 +60,8 @@ export function addGates(sheet: Sheet, service: Service, ways: readonly Way[]): 
     }),
     text(places.title, TEXT.cluster, { width: 100, size: BODY, colour: SOFT, isBold: true, align: 'end' }),
   ]);
-  const podAt = new Map(pods.map((pod, i) => [keyOfObject(pod), places.pod(i, pods.length)]));
-  for (const pod of pods) addPod(sheet, pod, podAt.get(keyOfObject(pod)) as Point, sheet.by(80, 64));
+  const podAt = new Map(pods.map((pod, i) => [keyIn(pod), places.pod(i, pods.length)]));
+  for (const pod of pods) addPod(sheet, pod, podAt.get(keyIn(pod)) as Point, sheet.by(80, 64));
   if (pods.length === 0)
     sheet.add('no-pods', tile(places.pod(0, 1), 64, appTile(undefined, 'pending')), { label: TEXT.noPods });
   if (more > 0)

@@ -1,8 +1,8 @@
 /** What each node does with a request from outside, by its own rules: the two values of externalTrafficPolicy. */
 import type { Pod, Service } from '../../../model/api/generated/types.ts';
+import { keyIn } from '../../../model/keys.ts';
 import { endpointsOf } from '../../../model/requests.ts';
 import { shortHost } from '../../../model/short-host.ts';
-import { keyOfObject } from '../../apps.ts';
 import { BAD, BRAND, SOFT } from '../../colours.ts';
 import { type Point, point, rect } from '../../geometry.ts';
 import { NODE_BAR, ON_NODE_BAR, TRAY } from '../kit/colours.ts';
@@ -19,14 +19,14 @@ import { usersOf } from './ways.ts';
 const MOST_NODES = 3;
 
 export function nodesToShow(sheet: Sheet, service: Service): string[] {
-  const hosts = new Set(endpointsOf(sheet.state, keyOfObject(service)).map(({ node }) => node));
+  const hosts = new Set(endpointsOf(sheet.state, keyIn(service)).map(({ node }) => node));
   const workers = workersOf(sheet);
   const telling = [workers.find((one) => hosts.has(one)), workers.find((one) => !hosts.has(one))];
   return fewOf(workers, MOST_NODES, (one) => telling.includes(one));
 }
 
 export function addNodes(sheet: Sheet, service: Service): void {
-  const key = keyOfObject(service);
+  const key = keyIn(service);
   const nodes = nodesToShow(sheet, service);
   const colour = sheet.apps.of(key)?.colour ?? BRAND;
   const isLocal = service.spec?.externalTrafficPolicy === 'Local';

@@ -1,6 +1,6 @@
 /** Only the way from the internet, and the controller that orders its load balancer. Drawn where a lesson shows `cloud`. */
 import type { Service } from '../../../model/api/generated/types.ts';
-import { keyOfObject } from '../../apps.ts';
+import { keyIn } from '../../../model/keys.ts';
 import { BAD, BRAND, GOOD, hueOf, mix, SOFT, SURFACE } from '../../colours.ts';
 import { bottom, centre, type Point, point, rect, right } from '../../geometry.ts';
 import { replicasOf } from '../../status.ts';
@@ -21,7 +21,7 @@ const BALANCER = rect(190, 300, 240, 140);
 const [CALLER, SIGN] = [point(70, 370), point(630, 370)];
 
 export function addOrder(sheet: Sheet, service: Service, way: Way): void {
-  const key = keyOfObject(service);
+  const key = keyIn(service);
   const colour = sheet.apps.of(key)?.colour ?? BRAND;
   const { pods } = podsBehind(sheet, key, 3);
   const isIn = isOpen(way) && pods.length > 0;
@@ -33,7 +33,7 @@ export function addOrder(sheet: Sheet, service: Service, way: Way): void {
   const onward = new Map<string | undefined, Point[]>();
   for (const [i, pod] of pods.entries()) {
     const at = point(890, SIGN.y + (i - (pods.length - 1) / 2) * 100);
-    onward.set(keyOfObject(pod), curve(hub, at));
+    onward.set(keyIn(pod), curve(hub, at));
     addPod(sheet, pod, at, 80);
   }
   for (const [pod, points] of onward) sheet.lines(`to/${pod}`, pipe(points, colour));

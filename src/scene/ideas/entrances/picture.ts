@@ -1,7 +1,7 @@
 /** The type of a Service decides who can reach it: each type opens one more way in. */
 import type { Act } from '../../../model/act.ts';
 import type { Service } from '../../../model/api/generated/types.ts';
-import { keyOfObject } from '../../apps.ts';
+import { keyIn } from '../../../model/keys.ts';
 import { SOFT } from '../../colours.ts';
 import { point, rect } from '../../geometry.ts';
 import { attemptOf, doing, patch } from '../kit/acts.ts';
@@ -50,7 +50,7 @@ function drawGates(sheet: Sheet, service: Service): void {
 }
 
 function addTypes(sheet: Sheet, service: Service, ways: readonly Way[]): void {
-  const [key, type] = [keyOfObject(service), service.spec?.type ?? 'ClusterIP'];
+  const [key, type] = [keyIn(service), service.spec?.type ?? 'ClusterIP'];
   const strip = stripOf(sheet);
   const next = TYPES[TYPES.indexOf(type as 'NodePort') + 1];
   if (isHeadless(service))
@@ -83,7 +83,7 @@ function addTypes(sheet: Sheet, service: Service, ways: readonly Way[]): void {
 }
 
 function drawNodes(sheet: Sheet, service: Service): void {
-  const [key, policy] = [keyOfObject(service), service.spec?.externalTrafficPolicy];
+  const [key, policy] = [keyIn(service), service.spec?.externalTrafficPolicy];
   addNodes(sheet, service);
   const strip = sheet.by(rect(270, 16, 440, 56), rect(4, 4, 472, 50));
   sheet.add(

@@ -1,9 +1,9 @@
 /** The three ways into a Service, whether each exists, and who tries it. */
 import type { Act } from '../../../model/act.ts';
 import type { Service } from '../../../model/api/generated/types.ts';
+import { keyIn } from '../../../model/keys.ts';
 import type { PastRequest } from '../../../model/pictures/past.ts';
 import type { UsersView } from '../../../model/views/users.ts';
-import { keyOfObject } from '../../apps.ts';
 import { workersOf } from '../kit/nodes.ts';
 import type { Sheet } from '../kit/sheet.ts';
 import { callerFor } from '../kit/traffic.ts';
@@ -40,7 +40,7 @@ export const urlOf = ({ metadata: { name, namespace }, spec }: Service): string 
 };
 
 export const usersOf = ({ state }: Sheet, service: Service): UsersView[] =>
-  state.users.filter((one) => one.isAsking && (one.service === keyOfObject(service) || one.spec.to === urlOf(service)));
+  state.users.filter((one) => one.isAsking && (one.service === keyIn(service) || one.spec.to === urlOf(service)));
 
 export function waysOf(sheet: Sheet, service: Service): Way[] {
   const { spec, status } = service;
@@ -69,7 +69,7 @@ export function waysOf(sheet: Sheet, service: Service): Way[] {
 
 /** Starts somebody at each way. */
 export function tryingAll(sheet: Sheet, service: Service): Act[] {
-  const key = keyOfObject(service);
+  const key = keyIn(service);
   const outside = (name: WayName, via: string | undefined): Act => ({
     act: 'ask',
     users: { name, to: key, via, perSecond: PER_SECOND },

@@ -2,8 +2,9 @@
 
 import type { Act } from '../../../model/act.ts';
 import type { Job } from '../../../model/api/generated/types.ts';
+import { keyIn } from '../../../model/keys.ts';
 import type { JobRun } from '../../../model/pictures/workloads.ts';
-import { type App, keyOfObject } from '../../apps.ts';
+import type { App } from '../../apps.ts';
 import { bottom, point, rect, right } from '../../geometry.ts';
 import { attemptOf, doing, patch, remove } from '../kit/acts.ts';
 import { button, note, segments } from '../kit/controls.ts';
@@ -40,12 +41,12 @@ function again(job: Job): Act[] {
       template: { ...template, metadata: { ...template.metadata, labels } },
     },
   };
-  return [remove(keyOfObject(job)), apply(copy)];
+  return [remove(keyIn(job)), apply(copy)];
 }
 
 export function addJobControls(sheet: Sheet, job: Job, run: JobRun | undefined): void {
   const { suspend, completions = 1, parallelism = 1 } = job.spec;
-  const key = keyOfObject(job);
+  const key = keyIn(job);
   const isOver = run?.state === 'complete' || run?.state === 'failed';
   const options = { isPrimary: true, align: 'start', glyph: GLYPHS.play } as const;
   const isFaster = isOver && parallelism > 1;

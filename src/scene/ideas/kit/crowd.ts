@@ -1,10 +1,11 @@
 /** An app's users as a crowd, which grows with a slider for their requests and looks as it is served. */
 import type { Act } from '../../../model/act.ts';
 import type { Service } from '../../../model/api/generated/types.ts';
+import { keyIn } from '../../../model/keys.ts';
 import { failingOf, type LoadHistory, type LoadPoint, meanWaitOf } from '../../../model/pictures/load.ts';
 import { rateOf } from '../../../model/requests.ts';
 import type { UsersView } from '../../../model/views/users.ts';
-import { type App, keyOfObject, selects } from '../../apps.ts';
+import { type App, selects } from '../../apps.ts';
 import { BAD, OUTLINE } from '../../colours.ts';
 import { bottom, type Point, point, type Rect, right } from '../../geometry.ts';
 import { scaleOf } from './charts.ts';
@@ -34,7 +35,7 @@ export function crowdOf(sheet: Sheet, app: App | undefined, seconds: number): Cr
   const { users: all } = sheet.state;
   const services = ownObjects<Service>(sheet, 'Service')
     .filter((one) => app && selects(one, app))
-    .map(keyOfObject);
+    .map(keyIn);
   const asked = services.find((key) => all.some(({ service }) => service === key));
   // Users who ask for an address have no Service in their view.
   const groups = all.filter((one) =>

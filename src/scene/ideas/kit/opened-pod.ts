@@ -3,8 +3,8 @@
 import type { Act } from '../../../model/act.ts';
 import type { Container, ContainerStatus, Pod } from '../../../model/api/generated/types.ts';
 import { controllerOf } from '../../../model/api/object.ts';
+import { keyIn } from '../../../model/keys.ts';
 import type { ContainerName } from '../../../model/pictures/containers.ts';
-import { keyOfObject } from '../../apps.ts';
 import { INK, mix, ON_APP, OUTLINE, SOFT, SURFACE } from '../../colours.ts';
 import { inset, type Point, type Rect } from '../../geometry.ts';
 import type { Colour } from '../../scene.ts';
@@ -23,7 +23,7 @@ export const shell = (area: Rect, colour: Colour, rim: number): Drawing => [
 
 /** The pod's outline and name. It is dashed until it has a node. Its contents begin 56 lower. */
 export function addOpenedPod(sheet: Sheet, pod: Pod, area: Rect, nameWidth = area.width - 48): void {
-  const key = keyOfObject(pod);
+  const key = keyIn(pod);
   const { colour, state } = tileOf(sheet, pod);
   const isPlaced = pod.spec.nodeName !== undefined;
   const at: Point = shifted(area, 24, 30);
@@ -61,7 +61,7 @@ export const crash = ({ metadata }: Pod, { name }: Container): Act => ({
 /** Deletes a pod, if a controller will make a new one. */
 export function replacement(pod: Pod): Act | undefined {
   const isReplaced = !['Node', undefined].includes(controllerOf(pod)?.kind);
-  return isReplaced && pod.metadata.deletionTimestamp === undefined ? remove(keyOfObject(pod)) : undefined;
+  return isReplaced && pod.metadata.deletionTimestamp === undefined ? remove(keyIn(pod)) : undefined;
 }
 
 export function exec({ metadata, spec }: Pod, { name }: Container, command: string): Act {

@@ -1,8 +1,8 @@
 /** A pod is a tile in its app's colour, with its app's icon. */
 import type { Pod } from '../../../model/api/generated/types.ts';
-import { splitKey } from '../../../model/keys.ts';
+import { keyIn, splitKey } from '../../../model/keys.ts';
 import type { PodLook } from '../../../model/pod-status.ts';
-import { type App, keyOfObject, templateOf } from '../../apps.ts';
+import { type App, templateOf } from '../../apps.ts';
 import { BAD, BAD_SURFACE, FAINT, ON_APP, OUTLINE, SOFT, SURFACE, SYSTEM_COLOUR, TRACK, WARN } from '../../colours.ts';
 import { type Point, point, type Rect, rect } from '../../geometry.ts';
 import type { Colour } from '../../scene.ts';
@@ -140,7 +140,7 @@ export function addPod(
   size: number,
   { id, tile: own, ...options }: PodOptions = {},
 ): void {
-  const key = keyOfObject(pod);
+  const key = keyIn(pod);
   sheet.add(id ?? key, tile(at, size, { ...tileOf(sheet, pod), ...own }), {
     ...{ area: around(at, size), glides: true, selects: { type: 'object', key } },
     ...{ label: podLabel(sheet.state, pod), tooltip: pod.metadata.name },

@@ -1,6 +1,7 @@
 import type { Pod } from '../../../model/api/generated/types.ts';
+import { keyIn } from '../../../model/keys.ts';
 import type { NodeDecision, SchedulingDecision } from '../../../model/views/scheduler.ts';
-import { type App, keyOfObject } from '../../apps.ts';
+import type { App } from '../../apps.ts';
 import { workersOf } from './nodes.ts';
 import { fewOf } from './pods.ts';
 import type { Sheet } from './sheet.ts';
@@ -26,7 +27,7 @@ const MOST_ASKED = 4;
 /** Of the pod that the address names, or else of one that waits, or else of the one that was placed last. */
 export function schedulingOf(sheet: Sheet, app: App): Scheduling {
   const staying = app.sample.filter(isStaying);
-  const named = staying.find((pod) => keyOfObject(pod) === sheet.subject);
+  const named = staying.find((pod) => keyIn(pod) === sheet.subject);
   const one = named ?? staying.find(({ spec }) => !spec.nodeName);
   const all = (one ? [one] : staying.slice(-MOST_ASKED)).map((pod) => {
     const { namespace = '', name } = pod.metadata;

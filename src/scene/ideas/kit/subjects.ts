@@ -5,10 +5,10 @@
 import type { Pod, Service } from '../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../model/api/object.ts';
 import { objectsOf } from '../../../model/cluster-state.ts';
-import { isSystemKey, splitKey } from '../../../model/keys.ts';
+import { isSystemKey, keyIn, splitKey } from '../../../model/keys.ts';
 import type { PodLife } from '../../../model/pictures/past.ts';
 import { mainUsers } from '../../../model/requests.ts';
-import { type App, byAge, keyOfObject, selects } from '../../apps.ts';
+import { type App, byAge, selects } from '../../apps.ts';
 import type { Sheet } from './sheet.ts';
 import { TEXT } from './text.ts';
 
@@ -106,7 +106,7 @@ export function serviceSubject(sheet: Sheet, lack: string, suits: Fit<Service> =
   return subjectOf(sheet, {
     from: (key) => (key.startsWith('Service/') ? sheet.state.object<Service>(key) : inFrontOf(appOf(sheet, key))),
     all: () => ownObjects<Service>(sheet, 'Service'),
-    suits: (service) => Number(suits(service)) * (keyOfObject(service) === asked ? 1.5 : 1),
+    suits: (service) => Number(suits(service)) * (keyIn(service) === asked ? 1.5 : 1),
     lack,
   });
 }

@@ -3,13 +3,13 @@ import english from '../../../languages/en/ideas/traffic.json';
 import type { Act } from '../../../model/act.ts';
 import type { Pod, Service } from '../../../model/api/generated/types.ts';
 import { objectsOf } from '../../../model/cluster-state.ts';
-import { keyOf, splitKey } from '../../../model/keys.ts';
+import { keyIn, keyOf, splitKey } from '../../../model/keys.ts';
 import type { PastRequest } from '../../../model/pictures/past.ts';
 import { endpointsOf, rateOf } from '../../../model/requests.ts';
 import { shortHost } from '../../../model/short-host.ts';
 import type { UsersView } from '../../../model/views/users.ts';
 import { catalogue } from '../../../words/catalogue.ts';
-import { byAge, keyOfObject } from '../../apps.ts';
+import { byAge } from '../../apps.ts';
 import { BRAND, INK, SURFACE } from '../../colours.ts';
 import { type Point, point, type Rect, rect } from '../../geometry.ts';
 import { typed } from './acts.ts';
@@ -72,7 +72,7 @@ export function podsBehind(
 ): { pods: Pod[]; more: number } {
   const keys = endpointsOf(state, service).flatMap(({ pod }) => pod ?? []);
   const kept = keys.length > 50 ? fewOf(keys, 50, (key) => key === matters) : keys;
-  const pods = fewOf(objectsOf<Pod>(state, kept).sort(byAge), most, (pod) => keyOfObject(pod) === matters);
+  const pods = fewOf(objectsOf<Pod>(state, kept).sort(byAge), most, (pod) => keyIn(pod) === matters);
   return { pods, more: keys.length > most ? keys.length - pods.length : 0 };
 }
 
@@ -82,7 +82,7 @@ export function callerFor(sheet: Sheet, service: string): string | undefined {
   const pod = sheet.apps.all
     .flatMap((app) => (app !== own && app.object.metadata.namespace === namespace ? app.sample : []))
     .find(({ status, metadata }) => status?.phase === 'Running' && metadata.deletionTimestamp === undefined);
-  return pod ? keyOfObject(pod) : workersOf(sheet)[0];
+  return pod ? keyIn(pod) : workersOf(sheet)[0];
 }
 
 /** The colour of requests before it is known which app gets them. */

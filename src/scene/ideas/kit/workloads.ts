@@ -1,8 +1,9 @@
 /** What the pictures of workloads share. */
 import type { Act } from '../../../model/act.ts';
 import type { Pod } from '../../../model/api/generated/types.ts';
+import { keyIn } from '../../../model/keys.ts';
 import type { PodLife } from '../../../model/pictures/past.ts';
-import { type App, keyOfObject } from '../../apps.ts';
+import type { App } from '../../apps.ts';
 import { refOf, targetOf, typed } from './acts.ts';
 
 /** A pod that its controller counts: it has not ended, and is not being deleted. */
@@ -31,7 +32,7 @@ export function inPlaces(app: App, lives: readonly PodLife[]): Pod[] {
   const others = pods
     .filter(({ metadata }) => !known.has(metadata.uid ?? ''))
     .map((pod) => ({
-      ...{ key: keyOfObject(pod), uid: pod.metadata.uid, deletedAt: undefined },
+      ...{ key: keyIn(pod), uid: pod.metadata.uid, deletedAt: undefined },
       createdAt: pod.status?.phase === 'Pending' ? Number.MAX_SAFE_INTEGER : undefined,
     }));
   const freeAt: number[] = [];

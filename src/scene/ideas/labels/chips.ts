@@ -1,6 +1,6 @@
 import type { Pod } from '../../../model/api/generated/types.ts';
 import { isFulfilled, type Requirement, selectorText } from '../../../model/api/selectors.ts';
-import { keyOfObject } from '../../apps.ts';
+import { keyIn } from '../../../model/keys.ts';
 import { BRAND, INK, SOFT } from '../../colours.ts';
 import { type Point, point, right } from '../../geometry.ts';
 import { doing, patch, refOf, targetOf } from '../kit/acts.ts';
@@ -43,7 +43,7 @@ export function addPodChip(
   at: Point,
   width: number,
 ): void {
-  const [key, value] = [keyOfObject(pod), pod.metadata.labels?.[wanted.key]];
+  const [key, value] = [keyIn(pod), pod.metadata.labels?.[wanted.key]];
   const isMet = isFulfilled(wanted.operator, wanted.values, value);
   const words = value === undefined ? TEXT.lacks(wanted.key) : `${wanted.key}=${value}`;
   const drawing = faded(

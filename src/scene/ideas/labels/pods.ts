@@ -2,10 +2,10 @@
 
 import type { Pod } from '../../../model/api/generated/types.ts';
 import { matches, type Requirement } from '../../../model/api/selectors.ts';
+import { keyIn } from '../../../model/keys.ts';
 import { podState } from '../../../model/pod-status.ts';
 import { endpointsOf } from '../../../model/requests.ts';
 import { isGood } from '../../../model/served.ts';
-import { keyOfObject } from '../../apps.ts';
 import { BAD, INK, SOFT, WARN } from '../../colours.ts';
 import { bottom, centre, clamp, type Point, point, type Rect, rect, right } from '../../geometry.ts';
 import { SERVICE } from '../kit/colours.ts';
@@ -116,7 +116,7 @@ export function addPods(sheet: Sheet, selection: Selection, shown: Shown, asked:
   for (const { pods, cells, isMatching } of groups)
     for (const [i, pod] of pods.entries()) {
       const at = addLabelled(sheet, selection, pod, cells[i] as Rect, chips);
-      if (isMatching) places.set(keyOfObject(pod), at);
+      if (isMatching) places.set(keyIn(pod), at);
     }
   if (isService) addPipes(sheet, selection, places);
   else if (inside[0] !== undefined) addHint(sheet, selection, inside[0], chips.length, shown.matching.length);
@@ -168,7 +168,7 @@ function isReplacement({ pods }: Selection, pod: Pod): boolean {
 }
 
 function addLabelled(sheet: Sheet, selection: Selection, pod: Pod, cell: Rect, chips: readonly Requirement[]): Point {
-  const key = keyOfObject(pod);
+  const key = keyIn(pod);
   const at = sheet.by(point(centre(cell).x, 272), point(98, centre(cell).y));
   // A relabelled pod keeps the look of the app that it came from.
   const { colour, glyph } = appTile(isOrphan(pod) ? appOf(sheet, `${key}-`) : sheet.apps.ofPod(pod));
@@ -222,7 +222,7 @@ function addPipes(sheet: Sheet, selection: Selection, places: ReadonlyMap<string
           ...curve(point(centre(sign).x, bottom(sign)), shifted(at, 0, -44), 'down'),
           at,
         ];
-  const strangers = matching.filter((pod) => isStranger(selection, pod)).map(keyOfObject);
+  const strangers = matching.filter((pod) => isStranger(selection, pod)).map(keyIn);
   const colourOf = (pod: string): string => (strangers.includes(pod) ? BAD : appTile(sheet.apps.of(pod)).colour);
   for (const { pod = '', isReady } of endpointsOf(sheet.state, key)) {
     const at = places.get(pod);

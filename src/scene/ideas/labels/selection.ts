@@ -2,8 +2,9 @@
 import type { Deployment, NetworkPolicy, Pod, Service } from '../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../model/api/object.ts';
 import { matches, type Requirement, type Selector, selectorOf } from '../../../model/api/selectors.ts';
+import { keyIn } from '../../../model/keys.ts';
 import { podsBy } from '../../../model/pod-groups.ts';
-import { keyOfObject, oldestFirst } from '../../apps.ts';
+import { oldestFirst } from '../../apps.ts';
 import type { Sheet } from '../kit/sheet.ts';
 import { appOf, ownObjects, subjectOf } from '../kit/subjects.ts';
 import { TEXT } from './text.ts';
@@ -77,12 +78,12 @@ export function selectionOf(sheet: Sheet): Selection | undefined {
   const here = all.filter(({ metadata }) => metadata.namespace === object.metadata.namespace);
   const next = here[(here.indexOf(object) + 1) % here.length];
   return {
-    ...{ key: keyOfObject(object), object, requirements, spare: off[0] ?? (on.length > 0 ? undefined : unused[0]) },
+    ...{ key: keyIn(object), object, requirements, spare: off[0] ?? (on.length > 0 ? undefined : unused[0]) },
     isPreview: on.length + off.length > 0,
     pods,
     matching: pods.filter((pod) => matches(requirements, pod.metadata.labels)),
     others: pods.filter((pod) => !matches(requirements, pod.metadata.labels)),
-    next: next === undefined || next === object ? undefined : keyOfObject(next),
+    next: next === undefined || next === object ? undefined : keyIn(next),
   };
 }
 

@@ -1,6 +1,6 @@
 /** The pods with their labels, while nothing has a selector. */
 import type { Pod } from '../../../model/api/generated/types.ts';
-import { keyOfObject } from '../../apps.ts';
+import { keyIn } from '../../../model/keys.ts';
 import { SOFT } from '../../colours.ts';
 import { centre, columns, point, type Rect, rect } from '../../geometry.ts';
 import { addPod } from '../kit/pods.ts';
@@ -18,7 +18,7 @@ export function addUnselected(sheet: Sheet, pods: readonly Pod[]): void {
   const cells = columns(rect(8, 0, sheet.width - 16, sheet.height), shown.length, 12);
   for (const [i, pod] of shown.entries()) {
     const cell = cells[i] as Rect;
-    const [key, { x }, { width }] = [keyOfObject(pod), centre(cell), cell];
+    const [key, { x }, { width }] = [keyIn(pod), centre(cell), cell];
     addPod(sheet, pod, point(x, 160), 110);
     sheet.add(`name/${key}`, text(point(x, 240), pod.metadata.name, { width, size: BODY, isBold: true, isName: true }));
     const labels = Object.entries(pod.metadata.labels ?? {});

@@ -1,9 +1,9 @@
 /** A node that runs out of memory: what each pod uses against what it has reserved, and who is evicted. */
 import type { Node, Pod } from '../../../model/api/generated/types.ts';
 import { objectsOf } from '../../../model/cluster-state.ts';
-import { isSystemKey } from '../../../model/keys.ts';
+import { isSystemKey, keyIn } from '../../../model/keys.ts';
 import { requestsOf } from '../../../model/resource-requests.ts';
-import { byAge, keyOfObject } from '../../apps.ts';
+import { byAge } from '../../apps.ts';
 import { BAD, INK, ON_APP, SOFT, SURFACE, SYSTEM_COLOUR } from '../../colours.ts';
 import { point, type Rect, rect, right } from '../../geometry.ts';
 import { amountText, parseAmount } from '../kit/amounts.ts';
@@ -33,7 +33,7 @@ export function addFullNode(sheet: Sheet, name: string): void {
   const size = parseAmount('memory', sheet.state.object<Node>(`Node//${name}`)?.status?.capacity?.memory) || 1;
   const usedBy = (pod: Pod): number => use?.pods[pod.metadata.uid ?? '']?.memoryBytes ?? 0;
   const all = objectsOf<Pod>(sheet.state, sheet.state.podsOnNode(name))
-    .filter((pod) => !isSystemKey(keyOfObject(pod)) && (takesRoom(pod) || wasEvicted(pod)))
+    .filter((pod) => !isSystemKey(keyIn(pod)) && (takesRoom(pod) || wasEvicted(pod)))
     .sort(byAge);
   const pods = fewOf(all, MOST_ROWS, wasEvicted);
   const tray = addNode(sheet, name, rect(4, 4, sheet.width - 8, sheet.height - 8));
@@ -95,7 +95,7 @@ export function addFullNode(sheet: Sheet, name: string): void {
 }
 
 function addRow(sheet: Sheet, pod: Pod, used: number, size: number, area: Rect): void {
-  const [key, isEvicted] = [keyOfObject(pod), wasEvicted(pod)];
+  const [key, isEvicted] = [keyIn(pod), wasEvicted(pod)];
   const reserved = requestsOf(pod).memoryBytes;
   const at = point(area.x + 38, area.y + 38);
   addPod(sheet, pod, at, 72, isEvicted ? { tile: { state: 'gone' } } : {});

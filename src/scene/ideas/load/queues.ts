@@ -1,6 +1,8 @@
 /** A pipe to each pod, in which its requests and its probe wait, and beside the pod what it runs out of. */
+
+import { keyIn } from '../../../model/keys.ts';
 import type { LateProbe, PodLoad } from '../../../model/pictures/load.ts';
-import { type App, keyOfObject } from '../../apps.ts';
+import type { App } from '../../apps.ts';
 import { BAD, GOOD, INK, mix, ON_APP, SOFT, SURFACE } from '../../colours.ts';
 import { centre, clamp, type Point, point, type Rect, rect, right } from '../../geometry.ts';
 import { bar } from '../kit/charts.ts';
@@ -133,7 +135,7 @@ export function addQueues(sheet: Sheet, app: App, crowd: Crowd, rows: readonly R
     );
   for (const { name } of crowd.groups.slice(0, 2))
     for (const request of sheet.ask('requests', { users: name, most: 10 }) ?? []) {
-      const i = rows.findIndex(({ pod, getsRequests }) => getsRequests && pod && keyOfObject(pod) === request.pod);
+      const i = rows.findIndex(({ pod, getsRequests }) => getsRequests && pod && keyIn(pod) === request.pod);
       if (i >= 0) sheet.bead(request, wayTo(yOf(i), tails[i] ?? x), colour);
     }
   return point(x, yOf(rows.length - 1) + size / 2 + 16);

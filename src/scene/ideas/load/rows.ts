@@ -1,10 +1,11 @@
 /** What each pod of an app is going through. */
 import type { Pod } from '../../../model/api/generated/types.ts';
+import { keyIn } from '../../../model/keys.ts';
 import { type PodLoad, throttledShareOf } from '../../../model/pictures/load.ts';
 import { podState } from '../../../model/pod-status.ts';
 import { unansweredOf } from '../../../model/tallies.ts';
 import type { EndpointTally } from '../../../model/views/users.ts';
-import { type App, byAge, keyOfObject } from '../../apps.ts';
+import { type App, byAge } from '../../apps.ts';
 import type { Crowd } from '../kit/crowd.ts';
 import { fewOf, tileOf } from '../kit/pods.ts';
 import type { Sheet } from '../kit/sheet.ts';
@@ -65,22 +66,21 @@ export function rowsOf(sheet: Sheet, app: App, { groups, latest }: Crowd): { row
   const ended = kept.filter(({ status }) => status?.phase === 'Failed').sort(byAge);
   const staying = [...kept.filter(({ status }) => status?.phase !== 'Failed'), ...ended.slice(0, 2)];
   const pods = fewOf(staying.slice(0, 200).sort(byAge), MOST_ROWS, (pod) => tileOf(sheet, pod).state !== 'ready');
-  const loads = sheet.ask('podLoads', { pods: pods.map(keyOfObject) });
-  const killed = sheet.ask('killedByProbe', { pods: pods.map(keyOfObject) }) ?? [];
+  const loads = sheet.ask('podLoads', { pods: pods.map(keyIn) });
+  const killed = sheet.ask('killedByProbe', { pods: pods.map(keyIn) }) ?? [];
   const tallies = groups.flatMap(({ endpoints }) => endpoints);
   const sentTo = (keys: readonly string[]): number =>
     tallies.reduce((sum, { pod = '', lately }) => sum + (keys.includes(pod) ? lately.sent : 0), 0);
-  const isPlenty = sentTo(pods.map(keyOfObject)) > TURNS * staying.length;
+  const isPlenty = sentTo(pods.map(keyIn)) > TURNS * staying.length;
   const isPooled = groups.some(({ spec }) => spec.keepAlive);
   const rows = pods.map((pod): Row => {
     const load = loads?.find(({ podUid }) => podUid === pod.metadata.uid);
     // A pod's status lags behind its containers, and without an API server it never changes.
     const isDown = loads !== undefined && load === undefined;
-    const isIgnored = isPooled && isPlenty && sentTo([keyOfObject(pod)]) === 0;
+    const isIgnored = isPooled && isPlenty && sentTo([keyIn(pod)]) === 0;
     const trouble =
-      troubleOf(sheet, pod, load, killed.includes(keyOfObject(pod))) ??
-      (isDown ? 'down' : isIgnored ? 'ignored' : undefined);
-    const isFailing = latest.unanswered > 0 && tallies.some((one) => one.pod === keyOfObject(pod) && hasFailed(one));
+      troubleOf(sheet, pod, load, killed.includes(keyIn(pod))) ?? (isDown ? 'down' : isIgnored ? 'ignored' : undefined);
+    const isFailing = latest.unanswered > 0 && tallies.some((one) => one.pod === keyIn(pod) && hasFailed(one));
     return {
       pod,
       load,

@@ -1,6 +1,5 @@
 import type { Service } from '../../../model/api/generated/types.ts';
-import { splitKey } from '../../../model/keys.ts';
-import { keyOfObject } from '../../apps.ts';
+import { keyIn, splitKey } from '../../../model/keys.ts';
 import { BAD, BAD_SURFACE, BRAND, mix, SOFT } from '../../colours.ts';
 import { type Point, point, type Rect, rect, right } from '../../geometry.ts';
 import { doing } from '../kit/acts.ts';
@@ -59,7 +58,7 @@ export function drawNames(sheet: Sheet, home: string, others: readonly string[],
   ];
   const away = likely.find((one) => one && one !== home);
   const first = services.find(({ metadata }) => metadata.namespace === home);
-  const caller = last?.sender ?? callerFor(sheet, first ? keyOfObject(first) : `Service/${home}/`);
+  const caller = last?.sender ?? callerFor(sheet, first ? keyIn(first) : `Service/${home}/`);
   const sender = caller?.startsWith('Pod/') ? caller : undefined;
   const colour = REQUEST;
   const ways = new Map<string, Point[]>();
@@ -128,7 +127,7 @@ export function drawNames(sheet: Sheet, home: string, others: readonly string[],
         sheet.by(places.sender.y + lane * 76, area.y + 106 + lane * 64 + (i === 1 ? 4 : 0)),
       );
       const way = wayTo(sheet, at, i === 0);
-      const key = keyOfObject(service);
+      const key = keyIn(service);
       const end = addService(sheet, service, at, key === target && last?.status !== undefined ? colour : undefined);
       ways.set(key, [...way, end]);
       sheet.lines(
@@ -210,7 +209,7 @@ function wayTo(sheet: Sheet, at: Point, isHome: boolean): Point[] {
 
 /** Returns where its requests end. `colour` is that of the requests that it gets now. */
 function addService(sheet: Sheet, service: Service, at: Point, colour: string | undefined): Point {
-  const key = keyOfObject(service);
+  const key = keyIn(service);
   const [pod] = podsBehind(sheet, key, 1).pods;
   const end = shifted(at, sheet.by(158, 150));
   sheet.add(key, serviceSign(at, service.metadata.name, 190, 52), {

@@ -1,6 +1,6 @@
 /** A quota limits what one namespace may have, and leaves the others alone. */
 import type { Deployment, ResourceQuota } from '../../../model/api/generated/types.ts';
-import { keyOfObject } from '../../apps.ts';
+import { keyIn } from '../../../model/keys.ts';
 import { BAD, BRAND, INK, SOFT, TRACK } from '../../colours.ts';
 import { bottom, centre, point, type Rect, rect, right } from '../../geometry.ts';
 import { doing, patch, scale } from '../kit/acts.ts';
@@ -73,7 +73,7 @@ function addNamespace(sheet: Sheet, namespace: string, area: Rect, isHome: boole
         ),
       ],
     ],
-    { label: words, selects: use && { type: 'object', key: keyOfObject(use.quota) } },
+    { label: words, selects: use && { type: 'object', key: keyIn(use.quota) } },
   );
   const top = use ? bottom(bar) + 16 : bar.y + 8;
   const room = rect(bar.x, top, bar.width, bottom(area) - top - (isHome ? 116 : 66));
@@ -108,11 +108,7 @@ function addNamespace(sheet: Sheet, namespace: string, area: Rect, isHome: boole
     if (isHome && refused === 0) note(sheet, 'add', point(right(drawn), y), TEXT.tryAdd, { side: 'right', width: 210 });
   }
   if (isHome && refused > 0 && use?.resource === 'pods') {
-    const raising = patch(
-      keyOfObject(use.quota),
-      { spec: { hard: { pods: String(Number(use.hard) + refused) } } },
-      'merge',
-    );
+    const raising = patch(keyIn(use.quota), { spec: { hard: { pods: String(Number(use.hard) + refused) } } }, 'merge');
     button(sheet, 'raise', point(right(bar), y), TEXT.raise, doing(raising), {
       isPrimary: true,
       align: 'end',

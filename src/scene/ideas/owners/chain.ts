@@ -1,7 +1,7 @@
 /** With `detail: chain`: a Deployment, its ReplicaSets and their pods. It shows objects only, and so names no fault. */
 import type { Deployment, Pod, ReplicaSet } from '../../../model/api/generated/types.ts';
 import { controllerOf, type KubernetesObject } from '../../../model/api/object.ts';
-import { keyOfObject } from '../../apps.ts';
+import { keyIn } from '../../../model/keys.ts';
 import { APP_COLOURS, hueOf, INK, SOFT, SURFACE } from '../../colours.ts';
 import { bottom, centre, columns, type Point, point, type Rect, rect } from '../../geometry.ts';
 import { arrow, box, shifted } from '../kit/marks.ts';
@@ -49,7 +49,7 @@ export function drawChain(sheet: Sheet): void {
 }
 
 function addOwner(sheet: Sheet, owner: Deployment | ReplicaSet, title: string, area: Rect): void {
-  const [key, at, count] = [keyOfObject(owner), centre(area), owner.spec?.replicas ?? 1];
+  const [key, at, count] = [keyIn(owner), centre(area), owner.spec?.replicas ?? 1];
   const colour = count === 0 ? SOFT : INK;
   const style = { width: area.width - 16, colour, isName: true };
   const image = owner.spec?.template?.spec?.containers[0]?.image ?? '';
@@ -73,7 +73,7 @@ function addOwner(sheet: Sheet, owner: Deployment | ReplicaSet, title: string, a
 function addArrow(sheet: Sheet, owned: KubernetesObject, from: Rect, to: Point): void {
   const start = point(centre(from).x, bottom(from));
   const bends = Math.abs(start.x - to.x) < 1 ? [] : [shifted(start, 0, 30), point(to.x, start.y + 30)];
-  sheet.lines(`owns/${keyOfObject(owned)}`, arrow([start, ...bends, shifted(to, 0, -4)], hueOf('controller-manager')));
+  sheet.lines(`owns/${keyIn(owned)}`, arrow([start, ...bends, shifted(to, 0, -4)], hueOf('controller-manager')));
 }
 
 function addPods(
@@ -88,11 +88,11 @@ function addPods(
   const tiles = grid(rect(x, PODS_TOP, width, 136), pods.length, { largest: 100, below: 32, gap: 20 });
   for (const [i, at] of tiles.places.entries()) {
     const pod = pods[i] as Pod;
-    const key = keyOfObject(pod);
+    const key = keyIn(pod);
     addPod(sheet, pod, at, tiles.size, { tile });
     addArrow(sheet, pod, owner, shifted(at, 0, -tiles.size / 2));
     const style = { width: tiles.size + 18, size: SMALL, isName: true };
     if (tiles.size > 70) sheet.add(`name/${key}`, text(shifted(at, 0, tiles.size / 2 + 18), shortPodName(key), style));
   }
-  addMore(sheet, `more/${keyOfObject(set)}`, tiles);
+  addMore(sheet, `more/${keyIn(set)}`, tiles);
 }

@@ -1,5 +1,5 @@
+import { keyIn } from '../../../model/keys.ts';
 import { shortHost } from '../../../model/short-host.ts';
-import { keyOfObject } from '../../apps.ts';
 import { BAD, INK, mix, ON_APP, OUTLINE, SOFT, SURFACE } from '../../colours.ts';
 import { bottom, type Point, point, type Rect, rect } from '../../geometry.ts';
 import { doing, remove } from '../kit/acts.ts';
@@ -118,7 +118,7 @@ function addOne(
     sheet.add(`place/${name ?? node}`, exclusion ? glyph(at, GLYPHS.ban, 46, SOFT) : words);
     return;
   }
-  const key = keyOfObject(pod);
+  const key = keyIn(pod);
   const isNew = pod.metadata.uid === successor?.uid;
   const style = { width: pitch - 16, size: BODY, isMono: true, isName: true, colour: isNew ? CONTROLLER : INK };
   sheet.add(

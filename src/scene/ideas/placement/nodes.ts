@@ -1,8 +1,7 @@
 import type { Node, Taint } from '../../../model/api/generated/types.ts';
-import { isSystemKey } from '../../../model/keys.ts';
+import { isSystemKey, keyIn } from '../../../model/keys.ts';
 import { podsBy } from '../../../model/pod-groups.ts';
 import { shortHost } from '../../../model/short-host.ts';
-import { keyOfObject } from '../../apps.ts';
 import { BAD, GOOD, INK, INVERSE, mix, OUTLINE, SOFT, SURFACE, WARN } from '../../colours.ts';
 import { bottom, centre, type Point, point, type Rect, rect, right } from '../../geometry.ts';
 import { amountText, parseAmount } from '../kit/amounts.ts';
@@ -162,7 +161,7 @@ function addPods(
   const below = caption && area.height >= 76 ? 28 : 0;
   // The pods of other apps show why a node has less room.
   const others = (podsBy(sheet.state, 'node').get(node) ?? []).filter(
-    (pod) => takesRoom(pod) && !isSystemKey(keyOfObject(pod)) && sheet.apps.ofPod(pod) !== app,
+    (pod) => takesRoom(pod) && !isSystemKey(keyIn(pod)) && sheet.apps.ofPod(pod) !== app,
   );
   const all = [...pods, ...(caption ? [] : others)];
   const cells = grid(area, former ? 1 : all.length, { largest: 76, smallest: 40, gap: 8, below });

@@ -1,6 +1,6 @@
 /** A pod with one container: the tile of the other pictures, enlarged and cut open, on its node. */
 import type { Pod } from '../../../model/api/generated/types.ts';
-import { keyOfObject } from '../../apps.ts';
+import { keyIn } from '../../../model/keys.ts';
 import { BAD_SURFACE, BRAND, INK, mix, ON_APP, SOFT, SURFACE } from '../../colours.ts';
 import { inset, type Point, point, type Rect, rect, right } from '../../geometry.ts';
 import { podLabel } from '../../status.ts';
@@ -65,7 +65,7 @@ const leader = (from: Point, x: number): Drawing => [
 
 function addShell(sheet: Sheet, pod: Pod, { look }: Member): void {
   const { node, at, size, left, rows } = sheet.by(WIDE, NARROW);
-  const [key, area, { colour, state }] = [keyOfObject(pod), around(at, size), tileOf(sheet, pod)];
+  const [key, area, { colour, state }] = [keyIn(pod), around(at, size), tileOf(sheet, pod)];
   // The pod outlives its container, so it keeps its colour while that is down.
   const shell = state === 'gone' ? state : pod.spec.nodeName === undefined ? 'pending' : 'ready';
   const fill = look === 'fails' ? BAD_SURFACE : mix(colour, 14);

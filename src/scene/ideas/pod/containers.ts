@@ -1,7 +1,7 @@
 /** A pod's containers in the order in which they start, and what each of them is doing. */
 import type { Container, ContainerStatus, Pod } from '../../../model/api/generated/types.ts';
+import { keyIn } from '../../../model/keys.ts';
 import { viewOf } from '../../../model/views/components.ts';
-import { keyOfObject } from '../../apps.ts';
 import { refOf } from '../kit/acts.ts';
 import { containerName, statusOf } from '../kit/opened-pod.ts';
 import type { Sheet } from '../kit/sheet.ts';
@@ -121,7 +121,7 @@ function stateOf(
 }
 
 const eventsOf = (sheet: Sheet, pod: Pod) =>
-  (sheet.questions.ask({ ask: 'events', ref: refOf(keyOfObject(pod)) }) ?? []) as readonly {
+  (sheet.questions.ask({ ask: 'events', ref: refOf(keyIn(pod)) }) ?? []) as readonly {
     readonly reason?: string;
     readonly message?: string;
   }[];

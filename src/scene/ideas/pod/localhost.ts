@@ -1,8 +1,8 @@
 /** One container calls the other at localhost, as if both were programs on one computer. */
 
 import type { Container, Pod } from '../../../model/api/generated/types.ts';
+import { keyIn } from '../../../model/keys.ts';
 import { isGood } from '../../../model/served.ts';
-import { keyOfObject } from '../../apps.ts';
 import { BAD, BRAND, GOOD } from '../../colours.ts';
 import { bottom, point, right } from '../../geometry.ts';
 import { doing } from '../kit/acts.ts';
@@ -46,7 +46,7 @@ export function addLocalhost(sheet: Sheet, pod: Pod, [first, second]: readonly [
   if (call?.caller === first.container) way.reverse();
   const address = call ? `localhost:${call.port}` : 'localhost';
   const calls = (sheet.ask('requests', { ofProgramsBut: [], most: 4 }) ?? []).filter(
-    ({ host, sender }) => host === 'localhost' && sender === keyOfObject(pod),
+    ({ host, sender }) => host === 'localhost' && sender === keyIn(pod),
   );
   const last = calls.findLast(({ sentAt }) => sheet.state.now - sentAt < ANSWER_MS);
   const colour = last && !isGood(last) ? BAD : BRAND;

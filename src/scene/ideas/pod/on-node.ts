@@ -1,10 +1,10 @@
 /** With `detail: node`: what a node's kubelet and runtime have made of a pod, below what the API server has heard of it. */
 import type { Container, Pod } from '../../../model/api/generated/types.ts';
-import { isSystemKey, splitKey } from '../../../model/keys.ts';
+import { isSystemKey, keyIn, splitKey } from '../../../model/keys.ts';
 import type { ContainerDetails } from '../../../model/node-details.ts';
 import { podsBy } from '../../../model/pod-groups.ts';
 import { viewOf } from '../../../model/views/components.ts';
-import { keyOfObject, oldestFirst } from '../../apps.ts';
+import { oldestFirst } from '../../apps.ts';
 import { BAD, BAD_SURFACE, hueOf, INK, SOFT, SURFACE } from '../../colours.ts';
 import { bottom, centre, point, type Rect, rect, right } from '../../geometry.ts';
 import { nodeStatus } from '../../status.ts';
@@ -71,7 +71,7 @@ export function drawOnNode(sheet: Sheet): void {
 }
 
 const newestOn = ({ state }: Sheet, node: string): Pod | undefined =>
-  oldestFirst((podsBy(state, 'node').get(node) ?? []).filter((pod) => !isSystemKey(keyOfObject(pod)))).at(-1);
+  oldestFirst((podsBy(state, 'node').get(node) ?? []).filter((pod) => !isSystemKey(keyIn(pod)))).at(-1);
 
 const runs = ({ state }: Sheet, address: string): boolean => state.component(address)?.running === true;
 

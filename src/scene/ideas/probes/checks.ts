@@ -1,6 +1,7 @@
 /** The kubelet's card: a row for each probe, with each pod's latest checks as hearts, and what follows from them. */
+
+import { keyIn } from '../../../model/keys.ts';
 import type { ProbeCheck, ProbeType } from '../../../model/node-details.ts';
-import { keyOfObject } from '../../apps.ts';
 import { BAD, GOOD, hueOf, INK, mix, OUTLINE, SOFT, SURFACE, TRACK, WARN } from '../../colours.ts';
 import { centre, type Point, point, rect, right } from '../../geometry.ts';
 import type { Colour } from '../../scene.ts';
@@ -43,7 +44,7 @@ export function addChecks(
     addTitle(sheet, layout, type, y);
     for (const [i, past] of pasts.entries()) {
       const { x } = tiles[i] as Point;
-      const id = past === main ? IDS[type] : `${IDS[type]}/${keyOfObject(past.pod)}`;
+      const id = past === main ? IDS[type] : `${IDS[type]}/${keyIn(past.pod)}`;
       const at = point(x, isAlone ? y : y - sheet.by(14, 0));
       const isProbed = probeOf(past.container, type) !== undefined;
       if (isProbed) addHearts(sheet, `checks/${id}`, past, type, at, columnWidth);
@@ -94,7 +95,7 @@ function addArrow(sheet: Sheet, { card, tileSize, columnWidth }: Layout, past: P
   const [from, to] = [point(tile.x, card.y), shifted(tile, 0, tileSize / 2 + 38)];
   const { httpGet } = probeOf(past.container, type) ?? {};
   const style = { width: 186, align: 'start', colour: SOFT, isName: true } as const;
-  sheet.add(`asks/${keyOfObject(past.pod)}`, [
+  sheet.add(`asks/${keyIn(past.pod)}`, [
     arrow([from, to], HUE, isAsking ? 6 : 3),
     httpGet &&
       !sheet.isNarrow &&

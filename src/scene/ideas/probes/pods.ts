@@ -1,9 +1,9 @@
 /** The pods, and the pipe through which their Service sends requests to those that are ready. */
 import type { Pod, Service } from '../../../model/api/generated/types.ts';
+import { keyIn } from '../../../model/keys.ts';
 import type { PastRequest } from '../../../model/pictures/past.ts';
 import { endpointsOf } from '../../../model/requests.ts';
 import { isGood } from '../../../model/served.ts';
-import { keyOfObject } from '../../apps.ts';
 import { BAD, SOFT, WARN } from '../../colours.ts';
 import { type Point, point } from '../../geometry.ts';
 import { GLYPHS } from '../kit/glyphs.ts';
@@ -31,7 +31,7 @@ function spaced({ focus: { speed = 1 } }: Sheet, requests: readonly PastRequest[
 
 export function addNamedPod(sheet: Sheet, past: Past, at: Point, size: number, width: number): void {
   const { pod, restarts } = past;
-  const key = keyOfObject(pod);
+  const key = keyIn(pod);
   const isHeld = tileOf(sheet, pod).state === 'unready' && isStarting(past);
   addPod(sheet, pod, at, size, isHeld ? { tile: { state: 'starting' } } : {});
   const name = podName(sheet, key, width);
@@ -57,11 +57,11 @@ export function addMorePods(sheet: Sheet, { sign }: Layout, count: number): void
 
 export function addPipes(sheet: Sheet, layout: Layout, service: Service, pods: readonly Pod[]): void {
   const { sign, fork, tiles, tileSize } = layout;
-  const [key, { name }] = [keyOfObject(service), service.metadata];
+  const [key, { name }] = [keyIn(service), service.metadata];
   const ready = endpointsOf(sheet.state, key).filter(({ isReady }) => isReady);
   const isRecent = ({ sentAt }: PastRequest): boolean => sheet.state.now - sentAt < FAILURE_MS;
   for (const [i, pod] of pods.entries()) {
-    const [own, at, { colour }] = [keyOfObject(pod), tiles[i] as Point, tileOf(sheet, pod)];
+    const [own, at, { colour }] = [keyIn(pod), tiles[i] as Point, tileOf(sheet, pod)];
     const wayTo = (end: Point): Point[] => [sign, ...(at.x === fork.x ? [] : [fork, point(at.x, fork.y)]), end];
     if (!ready.some((one) => one.pod === own)) {
       sheet.backdrop(`pipe/${own}`, thinLine(wayTo(at)));

@@ -1,7 +1,8 @@
 import type { Act } from '../../../model/act.ts';
 import type { Deployment, Service } from '../../../model/api/generated/types.ts';
+import { keyIn } from '../../../model/keys.ts';
 import type { Passage } from '../../../model/pictures/reach.ts';
-import { keyOfObject, selects } from '../../apps.ts';
+import { selects } from '../../apps.ts';
 import { patch } from '../kit/acts.ts';
 import { apply } from '../kit/examples.ts';
 import type { Sheet } from '../kit/sheet.ts';
@@ -54,7 +55,7 @@ export function openGate(sheet: Sheet, gate: 'in' | 'out' | 'dns', from: Party, 
   const own = wallOf(sheet, to, 'Ingress').find(({ metadata }) => metadata.name === `protect-${to.name}`);
   if (gate === 'in' && own)
     return patch(
-      keyOfObject(own),
+      keyIn(own),
       { spec: { ingress: [...(own.spec?.ingress ?? []), { from: [peer(from, to)] }] } },
       'merge',
     );

@@ -1,11 +1,12 @@
 /** Who may be talking, and what the engine says of each pair. */
 import type { NetworkPolicy, Pod } from '../../../model/api/generated/types.ts';
+import { keyIn } from '../../../model/keys.ts';
 import { passes, policiesOf } from '../../../model/network-policies.ts';
 import { storeOf } from '../../../model/object-store.ts';
 import { DNS, type Passage, type Reach } from '../../../model/pictures/reach.ts';
 import { podTemplateOf } from '../../../model/references.ts';
 import { selectsLabels } from '../../../model/relations.ts';
-import { type App, keyOfObject } from '../../apps.ts';
+import type { App } from '../../apps.ts';
 import type { Sheet } from '../kit/sheet.ts';
 import { appOf, fittest, subjectOf } from '../kit/subjects.ts';
 import { TEXT } from './text.ts';
@@ -30,7 +31,7 @@ function partyOf(app: App | undefined): Party | undefined {
   );
   if (app === undefined || pod === undefined) return undefined;
   const { name, namespace = '' } = app.object.metadata;
-  return { app, pod, key: keyOfObject(pod), name, namespace };
+  return { app, pod, key: keyIn(pod), name, namespace };
 }
 
 export function partiesOf({ apps }: Sheet): Party[] {

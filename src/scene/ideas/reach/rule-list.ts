@@ -2,8 +2,9 @@
 
 import type { LabelSelector, NetworkPolicy, NetworkPolicyPeer, Pod } from '../../../model/api/generated/types.ts';
 import { selectorOf, selectorText } from '../../../model/api/selectors.ts';
+import { keyIn } from '../../../model/keys.ts';
 import { type PolicyRule, rulesOf } from '../../../model/network-policies.ts';
-import { byAge, keyOfObject } from '../../apps.ts';
+import { byAge } from '../../apps.ts';
 import { GOOD, INK, SOFT } from '../../colours.ts';
 import { bottom, centre, point, type Rect, rect, right } from '../../geometry.ts';
 import { doing, remove } from '../kit/acts.ts';
@@ -71,7 +72,7 @@ export function addRuleList(sheet: Sheet, area: Rect, policies: readonly Network
     const lines =
       all.length === 0 ? [TEXT.nobody] : all.length > room ? [...all.slice(0, room - 1), `${all[room - 1]} …`] : all;
     const card = rect(area.x, y, area.width, HEAD + lines.length * LINE);
-    const [key, { name }] = [keyOfObject(policy), policy.metadata];
+    const [key, { name }] = [keyIn(policy), policy.metadata];
     const style = { width: card.width - 20, align: 'start', isName: true } as const;
     const paint = all.length === 0 ? { fill: TRAY, stroke: INK } : { fill: GOOD_SURFACE, stroke: GOOD };
     sheet.add(

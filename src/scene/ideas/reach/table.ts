@@ -2,11 +2,11 @@ import { knownOf, workloadsIn } from '../../../model/app-map.ts';
 import { ADD_ON } from '../../../model/app-roles.ts';
 import { callId } from '../../../model/calls.ts';
 import { doubtsOf } from '../../../model/doubts.ts';
+import { keyIn } from '../../../model/keys.ts';
 import { idlePoliciesIn } from '../../../model/network-policies.ts';
 import { storeOf } from '../../../model/object-store.ts';
 import { otherPoliciesIn } from '../../../model/other-policies.ts';
 import { DNS, INTERNET } from '../../../model/pictures/reach.ts';
-import { keyOfObject } from '../../apps.ts';
 import { BAD, CANVAS, GOOD, INK, SOFT } from '../../colours.ts';
 import { centre, inset, point, rect } from '../../geometry.ts';
 import { sharedPrefixOf, shortNameOf } from '../../prefix.ts';
@@ -198,7 +198,7 @@ function neededIn({ state, focus }: Sheet): ReadonlySet<string> {
     ({ from, service }) => ![doubtful, likely].some((some) => some.has(callId(from, service))),
   );
   return new Set(
-    calls.flatMap(({ from, service }) => known.behind.get(service)?.map((to) => callId(from, keyOfObject(to))) ?? []),
+    calls.flatMap(({ from, service }) => known.behind.get(service)?.map((to) => callId(from, keyIn(to))) ?? []),
   );
 }
 

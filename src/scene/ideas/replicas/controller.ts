@@ -1,5 +1,5 @@
+import { keyIn } from '../../../model/keys.ts';
 import { traitsOf } from '../../../model/kinds.ts';
-import { keyOfObject } from '../../apps.ts';
 import { BAD, GOOD, INK, INVERSE, mix, OUTLINE, SOFT, SURFACE } from '../../colours.ts';
 import { type Point, point, rect } from '../../geometry.ts';
 import { CONTROLLER } from '../kit/colours.ts';
@@ -48,7 +48,7 @@ export function addDesired(sheet: Sheet, { object, comparison }: Loop): void {
     }),
   ]);
   if (!isScaled || desired === undefined) return;
-  const step = (by: 1 | -1) => ({ do: 'scale', key: keyOfObject(object), replicas: desired, by }) as const;
+  const step = (by: 1 | -1) => ({ do: 'scale', key: keyIn(object), replicas: desired, by }) as const;
   if (desired > 0)
     button(sheet, 'fewer', sheet.by(point(82, 304), point(382, 44)), '', step(-1), {
       glyph: GLYPHS.minus,

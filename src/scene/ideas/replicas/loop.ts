@@ -2,12 +2,12 @@
 import type { Pod, ReplicaSet } from '../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../model/api/object.ts';
 import { objectsOf } from '../../../model/cluster-state.ts';
-import { keyOf } from '../../../model/keys.ts';
+import { keyIn, keyOf } from '../../../model/keys.ts';
 import { traitsOf } from '../../../model/kinds.ts';
 import { operatorsIn } from '../../../model/operators.ts';
 import type { PodLife } from '../../../model/pictures/past.ts';
 import type { Comparison } from '../../../model/views/controller-loop.ts';
-import { type App, keyOfObject } from '../../apps.ts';
+import type { App } from '../../apps.ts';
 import { foremost, replicasOf } from '../../status.ts';
 import type { Sheet } from '../kit/sheet.ts';
 import { isJustCreated, isJustNow, isNews } from '../kit/slow-motion.ts';
@@ -85,7 +85,7 @@ export function findSubject(sheet: Sheet): KubernetesObject | undefined {
 }
 
 export function loopOf(sheet: Sheet, object: KubernetesObject): Loop {
-  const key = keyOfObject(object);
+  const key = keyIn(object);
   const manager = foremost(replicasOf(sheet.state, 'controller-manager'));
   const app = traitsOf(object.kind).pods || object.kind === 'Pod' ? sheet.apps.of(key) : undefined;
   const lives = app ? livesOf(sheet, app) : [];
@@ -134,7 +134,7 @@ function replicaLoop(sheet: Sheet, app: App, lives: readonly PodLife[]): Omit<Lo
     .sort((a, b) => b.at - a.at)[0];
   const restarted =
     isNews(sheet, restart?.at, TOLD_MS) && (restart?.at ?? 0) > (last?.at ?? 0) ? restart?.key : undefined;
-  const awaited = isUpdating ? [] : things.filter((pod) => isJustCreated(sheet, pod, lives)).map(keyOfObject);
+  const awaited = isUpdating ? [] : things.filter((pod) => isJustCreated(sheet, pod, lives)).map(keyIn);
   return {
     ...{ things, thingCount: things.length, isUpdating, restarted, awaited },
     hasJustCrashed: isJustNow(sheet, restart?.at),

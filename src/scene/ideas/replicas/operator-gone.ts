@@ -1,6 +1,5 @@
 /** The picture stays with a custom resource that has been deleted, and shows what became of its children. */
-import { splitKey } from '../../../model/keys.ts';
-import { keyOfObject } from '../../apps.ts';
+import { keyIn, splitKey } from '../../../model/keys.ts';
 import { SOFT } from '../../colours.ts';
 import { centre, point } from '../../geometry.ts';
 import { button } from '../kit/controls.ts';
@@ -55,7 +54,7 @@ export function drawGoneParent(sheet: Sheet): boolean {
   sheet.say(lead, rest);
   const [next] = customObjects(sheet);
   if (next !== undefined && sheet.canAct && !focus.guided && !sheet.isSlowed) {
-    const view = `idea/replicas/${keyOfObject(next).replace('//', '/')}`;
+    const view = `idea/replicas/${keyIn(next).replace('//', '/')}`;
     button(sheet, 'next', sheet.by(point(480, 490), point(240, 366)), TEXT.show(next.kind), { do: 'open', view });
   }
   return true;

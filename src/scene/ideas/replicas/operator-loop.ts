@@ -2,11 +2,12 @@
 import type { CustomResourceDefinition } from '../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../model/api/object.ts';
 import { objectsOf } from '../../../model/cluster-state.ts';
+import { keyIn } from '../../../model/keys.ts';
 import { operatorsIn } from '../../../model/operators.ts';
 import { isBuiltIn } from '../../../model/references.ts';
 import type { ControllerLoop } from '../../../model/views/controller-loop.ts';
 import type { OperatorProblem } from '../../../model/views/operator.ts';
-import { byAge, keyOfObject } from '../../apps.ts';
+import { byAge } from '../../apps.ts';
 import type { Sheet } from '../kit/sheet.ts';
 import { ownObjects } from '../kit/subjects.ts';
 
@@ -40,7 +41,7 @@ export interface OperatorLoop {
 
 /** An operator whose code does not load has not said what it watches, and is shown where there is no other. */
 export function operatorLoops(sheet: Sheet, object: KubernetesObject): OperatorLoop[] {
-  const key = keyOfObject(object);
+  const key = keyIn(object);
   const all = [...new Map(operatorsIn(sheet.state).map((one) => [one.view.name, one])).values()];
   const watching = all.filter(({ view }) => view.parentKind === object.kind);
   const shown = watching.length > 0 ? watching : all.filter(({ view }) => view.parentKind === undefined);

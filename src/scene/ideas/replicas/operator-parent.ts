@@ -1,6 +1,6 @@
 /** The custom resource itself: what it asks for, and what its operator reports. */
 import type { KubernetesObject } from '../../../model/api/object.ts';
-import { keyOfObject } from '../../apps.ts';
+import { keyIn } from '../../../model/keys.ts';
 import { mix, SURFACE, WARN } from '../../colours.ts';
 import { shorten, textWidth } from '../../drawing/measure.ts';
 import { clamp, type Point, point, type Rect, rect } from '../../geometry.ts';
@@ -101,7 +101,7 @@ function sideBySide(wanted: readonly string[], reported: readonly string[] | und
 
 export function addParent(sheet: Sheet, object: KubernetesObject): void {
   const { kind, metadata, spec, status } = object as KubernetesObject & { spec?: object; status?: object };
-  const [area, key] = [parentArea(sheet), keyOfObject(object)];
+  const [area, key] = [parentArea(sheet), keyIn(object)];
   const isEnding = metadata.deletionTimestamp !== undefined;
   const colour = isEnding ? WARN : CONTROLLER;
   const reported = fieldsOf(status);

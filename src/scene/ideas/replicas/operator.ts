@@ -1,7 +1,6 @@
 /** The same loop for a kind of one's own: the object says what is wanted, and an operator makes its children match. */
 import type { KubernetesObject } from '../../../model/api/object.ts';
-import { splitKey } from '../../../model/keys.ts';
-import { keyOfObject } from '../../apps.ts';
+import { keyIn, splitKey } from '../../../model/keys.ts';
 import { GOOD, OUTLINE } from '../../colours.ts';
 import { columns, type Point, point, type Rect, rect } from '../../geometry.ts';
 import { CONTROLLER } from '../kit/colours.ts';
@@ -20,7 +19,7 @@ const TOLD_MS = 8_000;
 
 export function drawOperator(sheet: Sheet, object: KubernetesObject): void {
   const { kind, metadata } = object;
-  const key = keyOfObject(object);
+  const key = keyIn(object);
   sheet.shown = { key, title: TEXT.title };
   // With this answer at hand, the picture can stay when the object goes.
   sheet.ask('deletions', { key });

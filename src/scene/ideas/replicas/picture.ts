@@ -1,8 +1,7 @@
 /** You say how many you want, and a controller keeps comparing that with what exists. */
 import type { Pod } from '../../../model/api/generated/types.ts';
-import { splitKey } from '../../../model/keys.ts';
+import { keyIn, splitKey } from '../../../model/keys.ts';
 import { podState } from '../../../model/pod-status.ts';
-import { keyOfObject } from '../../apps.ts';
 import { textWidth } from '../../drawing/measure.ts';
 import { point } from '../../geometry.ts';
 import { doing } from '../kit/acts.ts';
@@ -32,7 +31,7 @@ function draw(sheet: Sheet): void {
     return;
   }
   const loop = loopOf(sheet, object);
-  const key = keyOfObject(object);
+  const key = keyIn(object);
   // A Service does not contain what its controller counts.
   const { of = 'pods', actual = 0 } = loop.comparison ?? {};
   const owner = object.kind === 'Deployment' ? TEXT.ofDeployment : object.kind;

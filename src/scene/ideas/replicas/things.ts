@@ -1,8 +1,8 @@
 /** What exists: the pods or other objects that the controller counts, and the pod that has just gone. */
 import type { Pod } from '../../../model/api/generated/types.ts';
+import { keyIn } from '../../../model/keys.ts';
 import type { PodLife } from '../../../model/pictures/past.ts';
 import { podState } from '../../../model/pod-status.ts';
-import { keyOfObject } from '../../apps.ts';
 import { BAD, SOFT } from '../../colours.ts';
 import { centre, type Point, point, type Rect, rect } from '../../geometry.ts';
 import { attemptOf, remove } from '../kit/acts.ts';
@@ -32,11 +32,11 @@ export function addThings(sheet: Sheet, loop: Loop): Point | undefined {
   const cells = grid(room, count, { largest: 144, below: hasNames ? 34 : 0, gap: hasNames ? 20 : 14 });
   const { size, places } = cells;
   const isNew = (key: string): boolean => correction?.did === 'created' && correction.pods.includes(key);
-  const shown = fewOf(things, places.length, (one) => isNew(keyOfObject(one)) || keyOfObject(one) === restarted);
-  const hasApp = widestOf(shown.map((one) => podName(sheet, keyOfObject(one)))) <= size + 16;
+  const shown = fewOf(things, places.length, (one) => isNew(keyIn(one)) || keyIn(one) === restarted);
+  const hasApp = widestOf(shown.map((one) => podName(sheet, keyIn(one)))) <= size + 16;
   for (const [i, at] of places.entries()) {
     const thing = shown[i];
-    const key = thing && keyOfObject(thing);
+    const key = thing && keyIn(thing);
     const isAwaited = key !== undefined && loop.awaited?.includes(key);
     if (thing === undefined || key === undefined || isAwaited) {
       const gap = [
@@ -81,7 +81,7 @@ export function addThings(sheet: Sheet, loop: Loop): Point | undefined {
 }
 
 function addDeletablePod(sheet: Sheet, loop: Loop, pod: Pod, at: Point, size: number): void {
-  const key = keyOfObject(pod);
+  const key = keyIn(pod);
   const attempt = attemptOf(remove(key), 'delete');
   const choices = { ...attempt.choices, ...(loop.controller === undefined && { bare: key }) };
   const { state } = tileOf(sheet, pod);
@@ -111,7 +111,7 @@ export function addGone(
     .sort((a, b) => (b.deletedAt ?? 0) - (a.deletedAt ?? 0)) as (PodLife | undefined)[];
   if (gone === undefined) return;
   const [at, size] = sheet.by([point(890, 236), 92] as const, [point(40, 574), 60] as const);
-  const id = things.some((one) => keyOfObject(one) === gone.key) ? `gone/${gone.uid}` : gone.key;
+  const id = things.some((one) => keyIn(one) === gone.key) ? `gone/${gone.uid}` : gone.key;
   const name = shortPodName(gone.key);
   sheet.add(id, tile(at, size, { ...appTile(app, 'gone'), ...(!app && { glyph: glyphFor(name, gone.image) }) }), {
     glides: true,

@@ -1,8 +1,8 @@
 /** One request on its way: a name becomes an address, a Service takes it on one port and forwards it to another. */
 
+import { keyIn } from '../../../model/keys.ts';
 import type { PastRequest } from '../../../model/pictures/past.ts';
 import { isGood } from '../../../model/served.ts';
-import { keyOfObject } from '../../apps.ts';
 import { BAD, BAD_SURFACE, GOOD, INK, OUTLINE, SOFT, SURFACE } from '../../colours.ts';
 import { centre, type Point, point, rect, right } from '../../geometry.ts';
 import { doing } from '../kit/acts.ts';
@@ -45,7 +45,7 @@ function draw(sheet: Sheet): void {
     ? wayIn(sheet, deadEnd(sheet, trip))
     : [...wayIn(sheet), stage === 'pods' || service || trip.pods.length > 0 ? places.targetPort : places.port];
   const isIdle = stage === undefined || stage === 'name' || trip.isOutdated;
-  const isStraight = service === undefined && trip.pods.some((pod) => last && keyOfObject(pod) === podOf(last));
+  const isStraight = service === undefined && trip.pods.some((pod) => last && keyIn(pod) === podOf(last));
   if (!isStraight || isTurnedAway)
     sheet.lines('in', isIdle ? service && thinLine(way) : pipe(way, isTurnedAway || stage === 'pods' ? BAD : REQUEST));
   if (service !== undefined) addService(sheet, service, trip.port);

@@ -1,7 +1,7 @@
 import type { Pod } from '../../../model/api/generated/types.ts';
+import { keyIn } from '../../../model/keys.ts';
 import { endpointsOf } from '../../../model/requests.ts';
 import { isGood } from '../../../model/served.ts';
-import { keyOfObject } from '../../apps.ts';
 import { BAD, GOOD, OUTLINE, SOFT } from '../../colours.ts';
 import { type Point, point } from '../../geometry.ts';
 import type { Colour } from '../../scene.ts';
@@ -38,9 +38,7 @@ export function addPods(sheet: Sheet, trip: Trip): Map<string, Door> {
       }),
     ]);
   }
-  return new Map(
-    pods.map((pod, i) => [keyOfObject(pod), addTarget(sheet, trip, pod, podPlace(sheet, i, pods.length))]),
-  );
+  return new Map(pods.map((pod, i) => [keyIn(pod), addTarget(sheet, trip, pod, podPlace(sheet, i, pods.length))]));
 }
 
 function askedPort({ port, last }: Trip, { spec }: Pod): number | string | undefined {
@@ -53,14 +51,13 @@ function askedPort({ port, last }: Trip, { spec }: Pod): number | string | undef
 
 function addTarget(sheet: Sheet, trip: Trip, pod: Pod, place: PodPlace): Door {
   const { last, stage, service } = trip;
-  const key = keyOfObject(pod);
+  const key = keyIn(pod);
   const isLast = last !== undefined && podOf(last) === key;
   const isAsked = service !== undefined || (isLast && stage !== 'name');
   const asked = isAsked ? askedPort(trip, pod) : undefined;
   const ports = sheet.ask('openPorts', { pod: key, also: typeof asked === 'number' ? [asked] : [] });
   const isReady =
-    service === undefined ||
-    endpointsOf(sheet.state, keyOfObject(service)).some((one) => one.pod === key && one.isReady);
+    service === undefined || endpointsOf(sheet.state, keyIn(service)).some((one) => one.pod === key && one.isReady);
   const isShut = isReady && asked !== undefined && (ports === undefined ? stage === 'door' : ports[0] !== asked);
   const open = hidesPorts(sheet) ? undefined : ports?.[0];
   const door = isShut ? place.closed : place.open;
@@ -109,7 +106,7 @@ type Remark = readonly [words: string, colour: Colour];
 function wordsOf(sheet: Sheet, pod: Pod, place: PodPlace, remark: Remark | undefined, isListening: boolean): Drawing {
   const width = sheet.by(170, 228);
   const at = shifted(place.tile, 0, place.size / 2 + sheet.by(22, 19));
-  const name = text(at, podName(sheet, keyOfObject(pod), width), { width, isBold: true, isName: true });
+  const name = text(at, podName(sheet, keyIn(pod), width), { width, isBold: true, isName: true });
   const address = text(shifted(at, 0, 24), pod.status?.podIP ?? '', {
     width,
     isMono: true,

@@ -1,6 +1,6 @@
 /** The Service, which takes requests on one port and forwards them to another. Both can be changed. */
 import type { Service, ServicePort } from '../../../model/api/generated/types.ts';
-import { keyOfObject } from '../../apps.ts';
+import { keyIn } from '../../../model/keys.ts';
 import { centre, type Point, point } from '../../geometry.ts';
 import { patch } from '../kit/acts.ts';
 import { SERVICE, SERVICE_SURFACE } from '../kit/colours.ts';
@@ -24,7 +24,7 @@ export function addAbsentService(sheet: Sheet): void {
 }
 
 export function addService(sheet: Sheet, service: Service, port: ServicePort | undefined): void {
-  const [key, places] = [keyOfObject(service), layoutOf(sheet)];
+  const [key, places] = [keyIn(service), layoutOf(sheet)];
   const area = places.service;
   const caption = (at: Point, meaning: string, term: string) =>
     captioned(shifted(at, 0, -56), meaning, term, { width: 160 });

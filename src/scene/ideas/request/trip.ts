@@ -1,8 +1,9 @@
 /** The latest request, and how far it got. */
 import type { Pod, Service, ServicePort } from '../../../model/api/generated/types.ts';
+import { keyIn } from '../../../model/keys.ts';
 import type { PastRequest } from '../../../model/pictures/past.ts';
 import { endpointsOf } from '../../../model/requests.ts';
-import { type App, byAge, keyOfObject } from '../../apps.ts';
+import { type App, byAge } from '../../apps.ts';
 import { fewOf } from '../kit/pods.ts';
 import type { Sheet } from '../kit/sheet.ts';
 import { appOf, fittest, serviceSubject } from '../kit/subjects.ts';
@@ -61,7 +62,7 @@ export function tripOf(sheet: Sheet): Trip | undefined {
   const notBefore = isOwn ? (sheet.focus.commandsFrom ?? 0) : 0;
   const traffic = trafficOf(sheet, (one) => {
     const key = named && serviceOf(sheet, one);
-    const isMeant = named === undefined || key === undefined || key === keyOfObject(named);
+    const isMeant = named === undefined || key === undefined || key === keyIn(named);
     return one.sender !== '' && one.sentAt >= notBefore && isMeant;
   });
   const last = traffic.requests.at(-1);
@@ -74,7 +75,7 @@ export function tripOf(sheet: Sheet): Trip | undefined {
   const isUnplaced = hasServices ? last === undefined || stage === 'name' : last === undefined && !isOwn;
   const meant = asked ?? (isUnplaced ? (named ?? serviceSubject(sheet, TEXT.lack)) : undefined);
   if (last === undefined && sheet.lack !== undefined) return undefined;
-  const key = meant && keyOfObject(meant);
+  const key = meant && keyIn(meant);
   // A request whose name was not found has only been to a pod of DNS.
   const reached = stage === 'name' ? undefined : last && podOf(last);
   const app = key === undefined ? calledApp(sheet, last, reached) : undefined;
@@ -85,7 +86,7 @@ export function tripOf(sheet: Sheet): Trip | undefined {
   const isGone = meant === undefined && reached !== undefined && sheet.state.object(reached) === undefined;
   const hasChanged =
     service?.spec?.selector !== undefined &&
-    (isRedirected || !endpointsOf(sheet.state, keyOfObject(service)).some(({ isReady }) => isReady));
+    (isRedirected || !endpointsOf(sheet.state, keyIn(service)).some(({ isReady }) => isReady));
   return {
     ...{ ...traffic, last, stage, service, port, isRedirected, app },
     sender: last?.sender ?? callerFor(sheet, key ?? app?.key ?? '') ?? 'outside',
@@ -103,7 +104,7 @@ function calledApp(sheet: Sheet, last: PastRequest | undefined, reached: string 
 }
 
 function podsOf(app: App | undefined, reached: string | undefined): Pick<Trip, 'pods' | 'more'> {
-  const isReached = (pod: Pod): boolean => keyOfObject(pod) === reached;
+  const isReached = (pod: Pod): boolean => keyIn(pod) === reached;
   const all = (app?.pods ?? []).filter((pod) => isActive(pod) || isReached(pod));
   const pods = fewOf(all, MOST_PODS, isReached).sort(byAge);
   return { pods, more: all.length - pods.length };

@@ -1,8 +1,8 @@
 /** The Deployment, with the two limits that it checks before each step. The reader can change them. */
 import type { Act } from '../../../model/act.ts';
 import type { Deployment } from '../../../model/api/generated/types.ts';
+import { keyIn } from '../../../model/keys.ts';
 import type { RolloutStep } from '../../../model/pictures/workloads.ts';
-import { keyOfObject } from '../../apps.ts';
 import { INK, mix, OUTLINE, SOFT, SURFACE } from '../../colours.ts';
 import { centre, point, type Rect, rect, right } from '../../geometry.ts';
 import { doing, patch } from '../kit/acts.ts';
@@ -58,7 +58,7 @@ export function addDeployment(sheet: Sheet, deployment: Deployment, now: Rollout
     ],
     {
       label: `Deployment ${deployment.metadata.name}: ${words}`,
-      selects: { type: 'object', key: keyOfObject(deployment) },
+      selects: { type: 'object', key: keyIn(deployment) },
     },
   );
   if (!hasLimits) return;
@@ -114,7 +114,7 @@ function addLimit(
     if (wanted < 0 || wanted > now.replicas) continue;
     // The API server refuses zero for both.
     const changes = { [limit]: wanted, ...(wanted === 0 && now[other] === 0 && { [other]: 1 }) };
-    const change = patch(keyOfObject(deployment), { spec: { strategy: { rollingUpdate: changes } } });
+    const change = patch(keyIn(deployment), { spec: { strategy: { rollingUpdate: changes } } });
     const at = point(right(area) - 64 + by * 29, y);
     button(sheet, `${limit}/${wanted > value ? 'more' : 'less'}`, at, '', doing([change, ...next], 'again'), {
       ...{ glyph: by > 0 ? GLYPHS.plus : GLYPHS.minus, label: `${limit}: ${wanted}` },

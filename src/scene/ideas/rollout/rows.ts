@@ -1,9 +1,10 @@
 import type { Pod } from '../../../model/api/generated/types.ts';
 import { controllerOf } from '../../../model/api/object.ts';
+import { keyIn } from '../../../model/keys.ts';
 import type { Rollout, RolloutStep } from '../../../model/pictures/workloads.ts';
 import { podState } from '../../../model/pod-status.ts';
 import { isGood } from '../../../model/served.ts';
-import { type App, keyOfObject } from '../../apps.ts';
+import type { App } from '../../apps.ts';
 import { BAD, GOOD, INK, OUTLINE, SOFT, WARN } from '../../colours.ts';
 import { type Point, point } from '../../geometry.ts';
 import { customers } from '../kit/customers.ts';
@@ -39,7 +40,7 @@ function entriesOf(sheet: Sheet, app: App, { versions, steps }: Rollout): Entry[
   const since = steps.length > 1 ? (steps[0]?.at ?? 0) : Infinity;
   const births = new Map(lives.map(({ key, createdAt = 0 }) => [key, createdAt]));
   const living = app.pods.filter(isActive).map((pod): Entry => {
-    const [key, { look, restarts }] = [keyOfObject(pod), podState(pod)];
+    const [key, { look, restarts }] = [keyIn(pod), podState(pod)];
     const state = look === 'running' ? 'ready' : look === 'crash-loop' || restarts > 0 ? 'failing' : 'starting';
     const createdAt = births.get(key) ?? (pod.status?.phase === 'Pending' ? Number.MAX_SAFE_INTEGER : 0);
     return { key, pod, state, createdAt, version: versionOf(controllerOf(pod)?.name) };

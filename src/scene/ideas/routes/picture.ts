@@ -1,11 +1,10 @@
 /** One address for many apps: a proxy compares the host and the path of each request with its rules. */
 
 import { isHttpRoute } from '../../../model/gateways.ts';
-import { splitKey } from '../../../model/keys.ts';
+import { keyIn, splitKey } from '../../../model/keys.ts';
 import type { PastRequest } from '../../../model/pictures/past.ts';
 import { endpointsOf } from '../../../model/requests.ts';
 import { isGood } from '../../../model/served.ts';
-import { keyOfObject } from '../../apps.ts';
 import { BAD, BRAND, GOOD, SOFT } from '../../colours.ts';
 import { centre, type Point, point, rect } from '../../geometry.ts';
 import { doing, patch, typed } from '../kit/acts.ts';
@@ -126,7 +125,7 @@ function addControls(sheet: Sheet, site: Site): void {
         path: `/spec/rules/${split}/backendRefs/${i}/weight`,
         value,
       }));
-      const action = doing(patch(keyOfObject(object), changes, 'json'), 'weights');
+      const action = doing(patch(keyIn(object), changes, 'json'), 'weights');
       return {
         id: String(weight),
         caption: `${100 - weight}:${weight}`,

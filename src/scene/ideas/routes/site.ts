@@ -5,11 +5,11 @@ import type { KubernetesObject } from '../../../model/api/object.ts';
 import { backendPortOf } from '../../../model/backend-port.ts';
 import { objectsOf } from '../../../model/cluster-state.ts';
 import { isGateway, isHttpRoute, parentKey } from '../../../model/gateways.ts';
-import { keyOf } from '../../../model/keys.ts';
+import { keyIn, keyOf } from '../../../model/keys.ts';
 import type { ProxyQuestion, RouteRule } from '../../../model/pictures/network.ts';
 import type { PastRequest } from '../../../model/pictures/past.ts';
 import { rulesOf } from '../../../model/route-rules.ts';
-import { keyOfObject, selects } from '../../apps.ts';
+import { selects } from '../../apps.ts';
 import { workersOf } from '../kit/nodes.ts';
 import type { Sheet } from '../kit/sheet.ts';
 import { ownObjects, subjectOf } from '../kit/subjects.ts';
@@ -30,7 +30,7 @@ export interface Site extends Traffic {
 const isIngress = (object: KubernetesObject | undefined): object is Ingress => object?.kind === 'Ingress';
 
 function writtenRules(object: Ingress | HTTPRoute): RouteRule[] {
-  const [source, { namespace }] = [keyOfObject(object), object.metadata];
+  const [source, { namespace }] = [keyIn(object), object.metadata];
   if (!isIngress(object))
     return (object.spec.rules ?? []).flatMap(({ matches = [{}], backendRefs = [] }) => {
       const backends = backendRefs.map((one) => ({
@@ -69,9 +69,9 @@ function routeSubject(sheet: Sheet): Ingress | HTTPRoute | undefined {
       ? true
       : writtenRules(one).some(({ backends }) => backends.some(({ service }) => service === key));
   return subjectOf(sheet, {
-    from: (key) => all.find((one) => keyOfObject(one) === key) ?? all.find((one) => leadsTo(one, key)),
+    from: (key) => all.find((one) => keyIn(one) === key) ?? all.find((one) => leadsTo(one, key)),
     all: () => all,
-    suits: (one) => (sheet.state.users.some(({ route }) => route === keyOfObject(one)) ? 2 : 1),
+    suits: (one) => (sheet.state.users.some(({ route }) => route === keyIn(one)) ? 2 : 1),
     lack: TEXT.lack,
   });
 }
@@ -99,12 +99,11 @@ export function siteOf(sheet: Sheet): Site | undefined {
       : app !== undefined && sheet.apps.of(reached) === app;
   });
   const last = traffic.requests.at(-1);
-  const ask = (request?: ProxyQuestion['request']) =>
-    proxy && sheet.ask('proxyRules', { pod: keyOfObject(proxy), request });
+  const ask = (request?: ProxyQuestion['request']) => proxy && sheet.ask('proxyRules', { pod: keyIn(proxy), request });
   const listed = ask();
   const judged = last?.status === undefined ? undefined : ask({ host: last.host, path: last.path, isTls: last.isTls });
   const known = judged ?? listed;
-  const isFollowed = proxy !== undefined && (known?.some(({ source }) => source === keyOfObject(object)) ?? true);
+  const isFollowed = proxy !== undefined && (known?.some(({ source }) => source === keyIn(object)) ?? true);
   return {
     ...traffic,
     object,

@@ -1,9 +1,8 @@
 import type { HTTPRoute } from '../../../model/api/gateway.ts';
 import { matchText } from '../../../model/gateways.ts';
-import { splitKey } from '../../../model/keys.ts';
+import { keyIn, splitKey } from '../../../model/keys.ts';
 import type { RouteRule } from '../../../model/pictures/network.ts';
 import { countEndpoints } from '../../../model/requests.ts';
-import { keyOfObject } from '../../apps.ts';
 import { BAD, BRAND, INK, mix, OUTLINE, SOFT, SURFACE } from '../../colours.ts';
 import { textWidth } from '../../drawing/measure.ts';
 import { bottom, centre, type Point, point, type Rect, rect, right } from '../../geometry.ts';
@@ -46,7 +45,7 @@ function wordsOf({ match }: RouteRule): string {
 export function addTable(sheet: Sheet, site: Site): { exits: Exits; door?: Point } {
   const { object, proxy, isFollowed, gateway } = site;
   const area = proxyArea(sheet, site);
-  const own = keyOfObject(object);
+  const own = keyIn(object);
   const ours = site.rules.filter(({ source, verdict }) => source === own || verdict === 'wins');
   const rules = fewOf(ours, 3, ({ verdict }) => verdict === 'wins');
   const title = gateway === undefined ? TEXT.controller(proxy !== undefined) : TEXT.gateway(proxy !== undefined);
@@ -77,7 +76,7 @@ export function addTable(sheet: Sheet, site: Site): { exits: Exits; door?: Point
       }),
       more > 0 && text(point(centre(area).x, bottom(area) - 14), TEXT.more(more), { width: 300, colour: SOFT }),
     ],
-    { label: `${title}: ${job}`, selects: { type: 'object', key: proxy ? keyOfObject(proxy) : own } },
+    { label: `${title}: ${job}`, selects: { type: 'object', key: proxy ? keyIn(proxy) : own } },
   );
   const slots = isCompact(sheet, site) ? 1 : Math.max(2, rules.length);
   const pitch = (area.height - 76 - (more > 0 ? 24 : 8)) / slots;
@@ -252,8 +251,8 @@ function addBackend(
     const last = curve(sheet.by(shifted(at, 70), at), place, sheet.by('across', 'down'));
     const isReady = sheet.apps.styleOf(pod).look === 'running';
     sheet.lines(`to/${service}/${i}`, way && isReady ? pipe(last, REQUEST, 12) : thinLine(last));
-    addPod(sheet, pod, place, size, { id: `${service}/${keyOfObject(pod)}` });
-    if (way) exits.set(keyOfObject(pod), [...way, ...last]);
+    addPod(sheet, pod, place, size, { id: `${service}/${keyIn(pod)}` });
+    if (way) exits.set(keyIn(pod), [...way, ...last]);
   }
   if (more > 0)
     sheet.add(

@@ -1,8 +1,8 @@
 /** A Service is no proxy: it is a few rules on the caller's own node, which pick a pod for each new connection. */
 
 import type { Deployment } from '../../../model/api/generated/types.ts';
+import { keyIn } from '../../../model/keys.ts';
 import { shortHost } from '../../../model/short-host.ts';
-import { keyOfObject } from '../../apps.ts';
 
 import { bottom, centre, point, right } from '../../geometry.ts';
 import { doing, scale } from '../kit/acts.ts';
@@ -54,7 +54,7 @@ function draw(sheet: Sheet): void {
 /** The Service is nothing but this list, and kube-proxy keeps it in step with the pods. */
 function addList(sheet: Sheet, { service, isFresh, isStopped, tree, total }: RuleTable): void {
   const { panel, proxy, pod } = layoutOf(sheet);
-  const key = keyOfObject(service);
+  const key = keyIn(service);
   const { name } = service.metadata;
   const at = shifted(panel, sheet.by(18, 70), sheet.by(24, 20));
   const style = { width: right(panel) - at.x - 8, size: BODY, align: 'start', isBold: true, isName: true } as const;
@@ -85,7 +85,7 @@ function addList(sheet: Sheet, { service, isFresh, isStopped, tree, total }: Rul
 
 function addControls(sheet: Sheet, { service, users, sender, requests, total }: RuleTable): void {
   if (!sheet.canAct) return;
-  const key = keyOfObject(service);
+  const key = keyIn(service);
   const app = sheet.apps.of(key);
   const replicas = (app?.object as Deployment | undefined)?.spec?.replicas;
   if (app !== undefined && replicas !== undefined) {

@@ -1,5 +1,5 @@
 import type { Pod } from '../../../model/api/generated/types.ts';
-import { keyOfObject } from '../../apps.ts';
+import { keyIn } from '../../../model/keys.ts';
 import { BAD, BAD_SURFACE, INK, OUTLINE, SOFT, SURFACE, TRACK } from '../../colours.ts';
 import { type Point, point, rect } from '../../geometry.ts';
 import { SERVICE } from '../kit/colours.ts';
@@ -128,7 +128,7 @@ type Life = ReturnType<typeof livesOf>[number];
 
 /** The pods that were deleted last, as many as there are free rows, in the order that their rules had. */
 function erasedOf(sheet: Sheet, { service, rows }: RuleTable): Life[] {
-  const app = sheet.apps.of(keyOfObject(service));
+  const app = sheet.apps.of(keyIn(service));
   return (app === undefined ? [] : livesOf(sheet, app))
     .filter(
       ({ key, ip, deletedAt = 0 }) =>
@@ -143,7 +143,7 @@ function erasedOf(sheet: Sheet, { service, rows }: RuleTable): Life[] {
 }
 
 function addErased(sheet: Sheet, { service }: RuleTable, life: Life, at: Point): void {
-  const app = sheet.apps.of(keyOfObject(service));
+  const app = sheet.apps.of(keyIn(service));
   const { rows: area, pod } = layoutOf(sheet);
   sheet.add(`erased/${life.key}`, [
     box(around(at, area.width, RULE_HEIGHT), { radius: 10, stroke: OUTLINE, isDashed: true }),

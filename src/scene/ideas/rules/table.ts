@@ -1,9 +1,9 @@
 import type { Service } from '../../../model/api/generated/types.ts';
+import { keyIn } from '../../../model/keys.ts';
 import type { EndpointRule, PortTree } from '../../../model/node-details.ts';
 import type { PastRequest } from '../../../model/pictures/past.ts';
 import { endpointsOf } from '../../../model/requests.ts';
 import type { UsersView } from '../../../model/views/users.ts';
-import { keyOfObject } from '../../apps.ts';
 import { workersOf } from '../kit/nodes.ts';
 import { fewOf } from '../kit/pods.ts';
 import type { Sheet } from '../kit/sheet.ts';
@@ -55,7 +55,7 @@ export function tableOf(sheet: Sheet): RuleTable | undefined {
   const service = serviceSubject(sheet, TEXT.lack, hasAddress);
   if (service === undefined) return undefined;
   const { state } = sheet;
-  const key = keyOfObject(service);
+  const key = keyIn(service);
   const { requests: all, users } = trafficOf(sheet, (one) => one.service === key, MOST_COUNTED);
   const last = all.at(-1);
   const sender = last?.sender ?? callerFor(sheet, key) ?? 'outside';

@@ -1,8 +1,9 @@
 /** The button that ends a pod, and the slider for how long its app waits before it stops. */
 import type { Act } from '../../../model/act.ts';
 import type { Container, Service } from '../../../model/api/generated/types.ts';
+import { keyIn } from '../../../model/keys.ts';
 import { traitsOf } from '../../../model/kinds.ts';
-import { type App, keyOfObject } from '../../apps.ts';
+import type { App } from '../../apps.ts';
 import { ON_APP, OUTLINE, SOFT } from '../../colours.ts';
 import { point, right } from '../../geometry.ts';
 import { doing, patch, refOf, remove, targetOf, typed } from '../kit/acts.ts';
@@ -29,14 +30,14 @@ export function sleepOf(container: Container | undefined): number | undefined {
 function requestsFor(sheet: Sheet, app: App, service: Service | undefined): Act[] {
   const [node] = workersOf(sheet);
   const isAsked = sheet.state.users.some(({ isAsking, service: key }) => isAsking && sheet.apps.of(key) === app);
-  return service && node && !isAsked ? [visitors(keyOfObject(service), node)] : [];
+  return service && node && !isAsked ? [visitors(keyIn(service), node)] : [];
 }
 
 export function addReplace(sheet: Sheet, app: App, service: Service | undefined): void {
   const pod = app.pods.find(isActive);
   if (pod === undefined) return;
   const hasRollouts = traitsOf(app.object.kind).hasRollouts === true;
-  const replace = hasRollouts ? rollout('restart', app.key) : remove(keyOfObject(pod));
+  const replace = hasRollouts ? rollout('restart', app.key) : remove(keyIn(pod));
   const at = sheet.by(point(6, 508), point(6, 630));
   const action = doing([...requestsFor(sheet, app, service), replace], 'replace');
   const options = { isPrimary: !wasTried(sheet, 'replace'), align: 'start', width: 220 } as const;

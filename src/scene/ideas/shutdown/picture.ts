@@ -1,9 +1,10 @@
 import type { Deployment, Service } from '../../../model/api/generated/types.ts';
 import { objectsOf } from '../../../model/cluster-state.ts';
+import { keyIn } from '../../../model/keys.ts';
 import { traitsOf } from '../../../model/kinds.ts';
 import { servingContainer } from '../../../model/pictures/serving-container.ts';
 import type { Shutdown } from '../../../model/pictures/workloads.ts';
-import { type App, keyOfObject, selects, templateOf } from '../../apps.ts';
+import { type App, selects, templateOf } from '../../apps.ts';
 import { BAD, GOOD, OUTLINE, SOFT } from '../../colours.ts';
 import { point } from '../../geometry.ts';
 import { wasTried } from '../kit/controls.ts';
@@ -61,7 +62,7 @@ function draw(sheet: Sheet): void {
   const timeline = timelineOf(sheet, lengthOf(shown, sheet.state.now));
   if (shown) addPanel(sheet, timeline, app, shown.endpoint !== undefined, shown);
   else if (next) {
-    const requests = (sheet.ask('requests', { pod: keyOfObject(next), most: 40 }) ?? [])
+    const requests = (sheet.ask('requests', { pod: keyIn(next), most: 40 }) ?? [])
       .filter(({ end }) => end === 'answered')
       .map(({ sentAt }) => ({ sentAt, endedAt: sentAt, isLost: false }));
     addPanel(sheet, timeline, app, service !== undefined, undefined, requests);

@@ -1,6 +1,6 @@
 /** What has been thrown away. A container or a folder keeps its id, so it is seen falling in. */
 
-import { keyOfObject } from '../../apps.ts';
+import { keyIn } from '../../../model/keys.ts';
 import { BAD, FAINT, mix, OUTLINE, SOFT, TRACK } from '../../colours.ts';
 import { centre, point, type Rect, rect } from '../../geometry.ts';
 import { crate } from '../kit/crate.ts';
@@ -30,7 +30,7 @@ export function addBin(sheet: Sheet, places: Places, left: number): void {
     const frame = rect(left + 50, 421, 486, 108);
     // The pod of a StatefulSet has the key of its successor.
     sheet.backdrop(
-      formerPod === keyOfObject(pod) ? 'old-pod' : formerPod,
+      formerPod === keyIn(pod) ? 'old-pod' : formerPod,
       [
         box(frame, { radius: 20, fill: mix(SOFT, 16), stroke: SOFT }),
         text(point(frame.x + 16, frame.y + 17), TEXT.oldPod, { width: 300, align: 'start', isBold: true }),

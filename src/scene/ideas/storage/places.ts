@@ -7,8 +7,7 @@ import type {
   Pod,
 } from '../../../model/api/generated/types.ts';
 import { objectsOf } from '../../../model/cluster-state.ts';
-import { keyOf } from '../../../model/keys.ts';
-import { keyOfObject } from '../../apps.ts';
+import { keyIn, keyOf } from '../../../model/keys.ts';
 import { containerName, statusOf } from '../kit/opened-pod.ts';
 import type { Sheet } from '../kit/sheet.ts';
 import { appOf, fittest, livesOf, subjectOf } from '../kit/subjects.ts';
@@ -160,4 +159,4 @@ export const isTiedDown = ({ pod, claimed }: Places): boolean =>
 /** It has replaced another, and nothing has been written to it since. */
 export const isFresh = ({ isSuccessor, files }: Directory): boolean => isSuccessor && !files?.length;
 
-export const claimKey = ({ claim }: Claimed): string | undefined => claim && keyOfObject(claim);
+export const claimKey = ({ claim }: Claimed): string | undefined => claim && keyIn(claim);

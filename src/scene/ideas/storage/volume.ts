@@ -1,5 +1,5 @@
 /** Outside the pod: the claim, and the volume that it reserves. */
-import { keyOfObject } from '../../apps.ts';
+import { keyIn } from '../../../model/keys.ts';
 import { BAD, INK, mix, OUTLINE, SOFT, SURFACE, TRACK, WARN } from '../../colours.ts';
 import { bottom, centre, point, type Rect, rect, right } from '../../geometry.ts';
 import type { Paint } from '../../scene.ts';
@@ -41,7 +41,7 @@ export function addClaimed(sheet: Sheet, places: Places, claimed: Claimed): void
     ? { fill: mix(MANILA, 20), stroke: INK, strokeWidth: 3 }
     : { fill: SURFACE, stroke: SOFT, isDashed: true };
   sheet.add(
-    volume ? keyOfObject(volume) : 'volume',
+    volume ? keyIn(volume) : 'volume',
     [
       cylinder(area, paint),
       text(point(x, area.y + 22), volume && isSecond(claimed) ? TEXT.newDisk : TEXT.disk, {
@@ -53,7 +53,7 @@ export function addClaimed(sheet: Sheet, places: Places, claimed: Claimed): void
       }),
       files(sheet, middle, claimed, width, hasOutlived(sheet, places, claimed)),
     ],
-    { area, label: `${TEXT.disk}, PersistentVolume`, selects: volume && { type: 'object', key: keyOfObject(volume) } },
+    { area, label: `${TEXT.disk}, PersistentVolume`, selects: volume && { type: 'object', key: keyIn(volume) } },
   );
   addWriting(sheet, places, 'claim', middle, claimed);
   const hasOld = kept !== undefined || claimed.isSuccessor;
@@ -67,7 +67,7 @@ export function addClaimed(sheet: Sheet, places: Places, claimed: Claimed): void
   if (hasOld) addOldDisk(sheet, kept);
   const isKept = volume?.spec.persistentVolumeReclaimPolicy === 'Retain';
   if (volume && sheet.canAct && (isKept || claimed.claim?.metadata.deletionTimestamp)) {
-    const act = patch(keyOfObject(volume), { spec: { persistentVolumeReclaimPolicy: isKept ? 'Delete' : 'Retain' } });
+    const act = patch(keyIn(volume), { spec: { persistentVolumeReclaimPolicy: isKept ? 'Delete' : 'Retain' } });
     toggle(
       sheet,
       'retain',
@@ -84,7 +84,7 @@ export function addClaimed(sheet: Sheet, places: Places, claimed: Claimed): void
 function addOldDisk(sheet: Sheet, kept: Claimed['kept']): void {
   const area = sheet.by(rect(574, 84, 150, 180), rect(4, 404, 216, 90));
   const at = centre(area);
-  const [words, key] = [kept ? TEXT.kept : TEXT.oldDeleted, kept && keyOfObject(kept.volume)];
+  const [words, key] = [kept ? TEXT.kept : TEXT.oldDeleted, kept && keyIn(kept.volume)];
   const file = sheet.by(point(at.x, at.y - 14), point(32, at.y + 14));
   sheet.add(
     key ?? 'old-disk',

@@ -1,7 +1,7 @@
 import type { Gateway } from '../../../model/api/gateway.ts';
 import type { Ingress, Pod } from '../../../model/api/generated/types.ts';
 import { isGateway, isHttpRoute, parentKey } from '../../../model/gateways.ts';
-import { keyOfObject } from '../../../scene/apps.ts';
+import { keyIn } from '../../../model/keys.ts';
 import type { Mirror } from '../../session/mirror.ts';
 
 const takesWebPort = (pod: Pod | undefined): boolean =>
@@ -30,7 +30,7 @@ export function someAddress(
 
 /** A rule with backends that asks for nothing but a path is one that users can match. */
 function throughGateway(mirror: Mirror, gateway: Gateway): { readonly to: string; readonly host: string } {
-  const key = keyOfObject(gateway);
+  const key = keyIn(gateway);
   const routes = mirror
     .keysOfKind('HTTPRoute')
     .map((one) => mirror.object(one))
