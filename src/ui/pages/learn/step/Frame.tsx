@@ -57,7 +57,8 @@ export function Frame({
     >
       <header className={styles.header}>
         {header}
-        {!SINGLE_FILE_SITE && (
+        {/* Work that is marked has no link that leads to the lessons and their solutions. */}
+        {!SINGLE_FILE_SITE && holds !== 'homework' && holds !== 'exam' && (
           <a
             className={styles.manual}
             href="../manual/learners/index.html"
