@@ -6,6 +6,7 @@ import { Field } from '../../kit/Field.tsx';
 import parts from '../../kit/Form.module.css';
 import styles from './Import.module.css';
 import { TEXT } from './text.ts';
+import { withSources } from './with-sources.ts';
 
 export interface ChoiceProps {
   readonly plan: ImportPlan;
@@ -28,8 +29,7 @@ export function Choices({ plan, choice, onChoice }: ChoiceProps): ReactNode {
   const offered = (field: 'values' | 'components'): string[] => [...new Set(chosen.flatMap((one) => one[field] ?? []))];
   // The default source may depend on what can be built, and must not change with the other choices.
   const change = (changes: ImportChoice): void => onChoice({ ...choice, sources, ...changes });
-  const choose = (paths: string[]): void =>
-    change({ sources: paths, values: undefined, components: undefined, release: undefined });
+  const choose = (paths: string[]): void => onChoice(withSources({ ...choice, sources }, paths, plan.sources));
   const changeSet = (text: string): void => {
     setSet(text);
     change({ set: text.trim() === '' ? [] : [text.trim()] });
