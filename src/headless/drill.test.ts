@@ -62,7 +62,7 @@ describe('a drill', () => {
       'What a failure costs depends on `db`, whose chart is not in the repository',
     );
     expect(answerOf(report, 'node')).toMatch(
-      /^warn: Some of the users’ requests fail .*dead pods of `web`.*Not known: `db`/,
+      /^warn: Some of the users’ requests fail .*dead pods of `web`.*The stand-in `db` went down/,
     );
     expect(findingsOf(report, report.say).map(({ weakness, fix }) => [weakness, fix])).toEqual([
       ['standIn', undefined],

@@ -26,10 +26,12 @@ const shownIn = (row: DrillRow | undefined, texts: readonly string[]): Claim[] =
 
 type Culprit = keyof typeof WORDS.culprit;
 
-function culpritOf({ workload, why, fate, replicas }: Cause, kind: FailureKind): Culprit | undefined {
+function culpritOf({ workload, why, fate, replicas, report }: Cause, kind: FailureKind): Culprit | undefined {
   const isStateful = workload.startsWith('StatefulSet/');
   if (fate === 'volume' || fate === 'attach' || fate === 'shared' || fate === 'room' || fate === 'rules') return fate;
   if (workload.startsWith('Pod/')) return 'bare';
+  // The replica count or the strategy explains a gap, but not why the new pod never ends it.
+  if (fate === 'unready' && why !== 'stuck') return report?.startsWith('Init:') ? 'init' : 'unready';
   if (why === 'recreate' || why === 'no-probe') return why;
   if (why === 'no-surge') return isStateful ? 'inPlace' : why;
   if (why !== 'all-pods-hit') return undefined;
@@ -66,7 +68,7 @@ function downtimesOf(down: readonly Downtime[], rows: readonly DrillRow[], kind:
 const lossSecondsOf = (row: DrillRow): number =>
   /rollout|drain/.test(row.failure.kind) ? longestBurstOf(row) : outageOf(row).seconds;
 
-/** How a stand-in fares says nothing about the real chart, so it is named as unknown. */
+/** How a stand-in fares says nothing about the real chart, so the answer only says that it leaves that out. */
 export function outagesOf({ survey, rows: all }: DrillReport, kind: FailureKind, say: Sentences): Answer {
   const { standings } = survey;
   const rows = all.filter(({ failure }) => failure.kind === kind);
@@ -193,16 +195,16 @@ export function outagesOf({ survey, rows: all }: DrillReport, kind: FailureKind,
       : [];
   const [unprobed, sharing] = [passed(survey.unprobed), passed(survey.sharingVolumes)];
   const uncounted = survey.workloads.filter((key) => isUncounted(survey, key) && !skipped.includes(key));
+  const leftOut = when(standIns.length, () => WORDS.standIns(about(standIns)));
   const doubts = [
     ...gaps,
     ...when(findings.length === 0 && uncounted.length, () => TEXT.assumptions.unreached(about(uncounted))),
-    ...when(standIns.length > 0 && grave.length === 0, () => WORDS.standIns(about(standIns))),
     ...(kind === 'node' && grave.length === 0 ? say.absent : []),
     ...when(unprobed.length, () => WORDS.unprobed(about(unprobed))),
     ...when(sharing.length, () => WORDS.sharing(about(sharing))),
   ];
   const isCounted = survey.entrances.some(({ isUsed }) => isUsed);
-  const isSure = doubts.length === 0 && isCounted;
+  const isSure = doubts.length + leftOut.length === 0 && isCounted;
   const [first, ...others] = findings;
   const isLocal = kind === 'drain' && causes.some(({ fate }) => fate === 'volume') && hasLocalVolumes(survey);
   const weakened = keysOf([...minoritiesIn(rows), ...everything, ...survey.unready]);
@@ -244,9 +246,11 @@ export function outagesOf({ survey, rows: all }: DrillReport, kind: FailureKind,
     lead: first?.text ?? (standIns.length > 0 ? WORDS.noOwnDown : WORDS.noneDown)(kindsIn(rows)),
     shownBy: (first?.row ?? rows[0])?.failure,
     // Where nothing grave was found, what could not be checked is part of the answer.
-    essential: main.length + (grave.length > 0 ? 0 : doubts.length),
+    essential: main.length + leftOut.length + (grave.length > 0 ? 0 : doubts.length),
+    caveat: leftOut[0],
     rest: [
       ...main,
+      ...leftOut,
       ...doubts,
       ...when(kind === 'node' && callers.length, () =>
         WORDS.callers({ ...about(callers), targets: say.names(needed, MOST_NAMES) }),

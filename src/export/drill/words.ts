@@ -67,6 +67,8 @@ export interface Answer {
   readonly rest: readonly string[];
   /** So many of the first sentences of `rest` belong to the answer itself, and are never folded away. */
   readonly essential?: number;
+  /** The sentence of `rest` without which `gist` and `lead` would mislead. It is shown however little room there is. */
+  readonly caveat?: string;
 }
 
 export const MARKS = { bad: '✗', warn: '!', unknown: '?', good: '✓' };

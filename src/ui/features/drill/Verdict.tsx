@@ -30,19 +30,20 @@ export const SECTIONS = { network: networkOf, permissions: permissionsOf };
 const MOST_CHARACTERS = 190;
 
 function Words({ answer }: { readonly answer: Answer }): ReactNode {
-  const { tone, gist, basis, lead, rest, essential = 0 } = answer;
+  const { tone, gist, basis, lead, rest, essential = 0, caveat } = answer;
   const main = [...new Set([...(gist ? [basis ?? `${lead}.`] : []), ...rest.slice(0, essential)])];
   const lines = [...main, ...(basis ? [`${lead}.`] : []), ...rest.slice(essential)];
   const isSecondEssential = main.length > 1;
   const shown =
     isSecondEssential && (tone === 'unknown' || lines.slice(0, 2).join(' ').length <= MOST_CHARACTERS) ? 2 : 1;
-  const folded = lines.slice(shown);
+  const isShown = (line: string, at: number): boolean => at < shown || line === caveat;
+  const folded = lines.filter((line, at) => !isShown(line, at));
   const head = (
     <>
       <b className={styles.gist}>
         <Prose>{gist ?? lead}</Prose>
       </b>
-      <Prose>{lines.slice(0, shown).join(' ')}</Prose>
+      <Prose>{lines.filter(isShown).join(' ')}</Prose>
     </>
   );
   if (folded.length === 0) return head;
