@@ -155,3 +155,11 @@ it('does not double the memory of nodes that are short of CPU', () => {
   const pods = Array(11).fill({ cpuMillis: 1000, memoryBytes: 1.5 * GIB });
   expect(sizeFor({ pods, onEach: sumOf([]) }, 2)).toEqual({ cpus: 8, gibs: 16 });
 });
+
+it('names a workload that the requests alone take down, and blames no failure for it', async () => {
+  const readinessProbe = { httpGet: { path: '/', port: 8080 }, periodSeconds: 5 };
+  const cart = app('cart', { container: { readinessProbe, resources: { limits: { cpu: '2m' } } } });
+  const report = await drilled(app('web', { calls: 'cart' }) + cart, { kinds: ['api-server'], perSecond: 20 });
+  expect(report.worst).toMatchObject({ lost: 0, down: [] });
+  expect(report.say.warnings[0]).toMatch(/^`cart` fails under the drill’s requests alone.*`2m`.*assumed.*--rate/);
+});

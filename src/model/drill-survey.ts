@@ -58,6 +58,13 @@ export interface Unready {
   readonly unschedulable?: 'room' | 'volume' | 'rules';
 }
 
+/** A workload that fails under the drill's requests alone. */
+export interface Overloaded {
+  readonly workload: string;
+  /** In millicores, if that is what throttles it. */
+  readonly cpuLimit?: number;
+}
+
 export interface Fit {
   readonly nodes: number;
   /** What the app's pods request, and what the nodes have left beside all other pods. */
@@ -221,6 +228,8 @@ export interface Survey {
   readonly obstacle?: 'no-workloads' | 'unknown-entrance' | 'failing';
   /** The entrances whose requests fail already. They are not used. */
   readonly failing: readonly string[];
+  /** The calls and entrances that have failed at these are left out of every run. */
+  readonly overloaded: readonly Overloaded[];
   /** The entrances whose NetworkPolicies drop the drill's requests. Each run adds a policy that admits them. */
   readonly denied: readonly string[];
   readonly failures: readonly DrillFailure[];

@@ -146,7 +146,7 @@ export class Sentences {
 
   /** What is wrong before any failure. */
   get warnings(): string[] {
-    const { unready, failing, calls, activeFaults } = this.#survey;
+    const { unready, overloaded, failing, calls, activeFaults } = this.#survey;
     const denied = this.#survey.denied.filter((key) => !failing.includes(key));
     const broken = calls.filter(({ off }) => off === 'failing').map((call) => this.call(call));
     return [
@@ -161,6 +161,13 @@ export class Sentences {
             ? TEXT.warning.crowded({ names, count })
             : TEXT.warning.several({ names, count, why });
         },
+      ),
+      ...overloaded.map(({ workload, cpuLimit }) =>
+        [
+          TEXT.warning.overloaded(this.name(workload)),
+          ...when(cpuLimit, () => TEXT.warning.throttled(code(`${cpuLimit}m`))),
+          TEXT.warning.assumedLoad,
+        ].join(' '),
       ),
       ...(denied.length > 0 ? [TEXT.warning.denied(this.names(denied))] : []),
       ...(failing.length > 0 ? [TEXT.warning.entrance(this.names(failing))] : []),

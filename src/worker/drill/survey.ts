@@ -12,7 +12,7 @@ import { chartValuesOf } from '../../model/chart-values.ts';
 import { doubtsOf } from '../../model/doubts.ts';
 import { type DrillSettings, USUAL_RATE } from '../../model/drill.ts';
 import { actOf } from '../../model/drill-changes.ts';
-import type { DrillCall, DrillEntrance, DrillFailure, Standing, Survey } from '../../model/drill-survey.ts';
+import type { DrillCall, DrillEntrance, DrillFailure, Overloaded, Standing, Survey } from '../../model/drill-survey.ts';
 import { causeOfFailure } from '../../model/failure-cause.ts';
 import { hostPortsOf } from '../../model/host-ports.ts';
 import { keyIn, splitKey } from '../../model/keys.ts';
@@ -28,6 +28,7 @@ import { fitOf } from './fit.ts';
 import { assumeStart, unknownImages } from './images.ts';
 import { electsLeader, isAutoscaled, rolloutHoldOf, singletonSignsOf } from './intent.ts';
 import { operatedIn } from './operated.ts';
+import { strainedAmong } from './overload.ts';
 import { quorumOf } from './quorum.ts';
 import { isZooKeeper, looksLikeCache, looksLikeSideTool, looksLikeWorker, natureOf } from './roles.ts';
 import { sharedVolumesIn } from './shared-volumes.ts';
@@ -38,6 +39,8 @@ import { appOf, objectAt, podsByWorkload, probeDelayOf, replicasOf, unreadyAmong
 const MOST_ENTRANCES = 4;
 /** Longer than users wait for an answer. */
 const CHECK_SECONDS = 7;
+/** Where requests pile up, it takes longer until they time out or probes have failed often enough. */
+const STRAINED_CHECK_SECONDS = 90;
 
 export function surveyOf(actor: Actor, settings: DrillSettings): Survey {
   if (actor.cluster.isAsked) actor.act({ act: 'stopAsking' });
@@ -51,7 +54,7 @@ export function surveyOf(actor: Actor, settings: DrillSettings): Survey {
   if (settings.startMs !== undefined) assumeStart(actor, workloads, settings.startMs);
   const { cluster } = actor;
   const wanted = trafficOf(cluster, settings);
-  const { failing, ...traffic } = withoutFailing(cluster, wanted);
+  const { failing, ...traffic } = withoutFailing(cluster, workloads, wanted);
   const reached = reachedBy(cluster, traffic);
   const isUsed = ({ isUsed }: DrillEntrance): boolean => isUsed;
   const unready = unreadyAmong(cluster, workloads);
@@ -282,19 +285,31 @@ function standingsOf(cluster: SimulatedCluster, workloads: readonly string[], tr
 }
 
 /** Sends requests in a copy, and leaves out each call and entrance that fails, until none does. */
-function withoutFailing(cluster: SimulatedCluster, wanted: Traffic): Traffic & Pick<Survey, 'failing' | 'denied'> {
+function withoutFailing(
+  cluster: SimulatedCluster,
+  workloads: readonly string[],
+  wanted: Traffic,
+): Traffic & Pick<Survey, 'failing' | 'denied' | 'overloaded'> {
   let traffic = wanted;
   const failing: string[] = [];
   const denied: string[] = [];
+  const overloaded = new Map<string, Overloaded>();
   for (;;) {
     const copy = new Copy(cluster);
     const users = startUsers(copy, { ...traffic, denied });
     const broken = new Set<string>();
-    for (let second = 0; second < CHECK_SECONDS && broken.size === 0; second++) {
+    const strained = new Map<string, Overloaded>();
+    const length = (): number => (strained.size > 0 ? STRAINED_CHECK_SECONDS : CHECK_SECONDS);
+    for (let second = 0; second < length() && broken.size === 0; second++) {
       copy.advance(1000);
-      for (const { from = '', service } of newestBreaks(copy.cluster, users)) broken.add(callId(from, service));
+      for (const one of strainedAmong(copy.cluster, workloads)) strained.set(one.workload, one);
+      for (const { from = '', service } of newestBreaks(copy.cluster, users)) {
+        broken.add(callId(from, service));
+        for (const one of workloadsOfService(cluster, service).flatMap((key) => strained.get(key) ?? []))
+          overloaded.set(one.workload, one);
+      }
     }
-    if (broken.size === 0) return { ...traffic, failing, denied };
+    if (broken.size === 0) return { ...traffic, failing, denied, overloaded: [...overloaded.values()] };
     const isBroken = ({ from, to, off }: DrillCall): boolean => off === undefined && broken.has(callId(from, to));
     if (traffic.calls.some(isBroken)) {
       traffic = {
