@@ -86,8 +86,8 @@ export function graphOf(state: ClusterState, hasSettings = true): Graph {
     whole.parts,
     whole.arrows.map(({ from, to }) => [from, to] as const),
   ).filter((set) => set.some(({ type, role = 'front' }) => type === 'workload' && role === 'front'));
-  if (uncalled.length > 0 || islands.length > 1) notes.push(WORDS.incomplete);
-  else if (map.calls.some(({ source }) => source.in !== 'annotation')) notes.push(WORDS.inferred);
+  const isInferred = map.calls.some(({ source }) => source.in !== 'annotation');
+  if (isInferred || uncalled.length > 0 || islands.length > 1) notes.push(WORDS.incomplete);
   const plain = withoutRepeats(withoutCommonImage(withShardsAsOne(merged(whole))));
   return {
     ...plain,
