@@ -6,6 +6,7 @@ import { isAssumed } from './assumed.ts';
 import type { Account } from './exposure.ts';
 import { isSystemNamespace, keyIn, keyOf, splitKey } from './keys.ts';
 import type { ObjectStore } from './object-store.ts';
+import { pastJobsIn } from './past-jobs.ts';
 import { type Identity, POWERS, type Rights } from './pictures/access.ts';
 import { accountKeyOf } from './privileges.ts';
 import { risksOf } from './risks.ts';
@@ -47,10 +48,13 @@ const rankOf = (account: Account): number =>
  */
 export function accountsOf(
   store: ObjectStore,
-  workloads: readonly KubernetesObject[],
+  present: readonly KubernetesObject[],
   rightsOf: (who: Identity) => Rights | null | undefined,
   more: readonly string[] = [],
 ): Account[] | undefined {
+  // A Job that is gone needs its account again at the next upgrade. One that Helm has deleted too has no rights to show.
+  const accountsLeft = store.list('ServiceAccount').map(keyIn);
+  const workloads = [...present, ...pastJobsIn(store).filter((one) => accountsLeft.includes(accountKeyOf(one)))];
   const namespaces = new Set(workloads.map(({ metadata }) => metadata.namespace ?? ''));
   const beside = [...namespaces].flatMap((one) => (isSystemNamespace(one) ? [] : store.list('ServiceAccount', one)));
   const used = workloads.map(accountKeyOf);

@@ -15,6 +15,7 @@ import { unsetServersOf } from '../../model/missing-servers.ts';
 import { type ObjectStore, storeOf } from '../../model/object-store.ts';
 import { isOperated } from '../../model/operated.ts';
 import { hasArrows, keepsData } from '../../model/outside-calls.ts';
+import { pastJobsIn } from '../../model/past-jobs.ts';
 import { podCallsOf } from '../../model/pod-calls.ts';
 import { isCustomRoute } from '../../model/route-rules.ts';
 import { callsBackOf, setupJobsOf, startOrderOf } from '../../model/side-calls.ts';
@@ -33,7 +34,7 @@ import { isSetting, withoutCommonImage, withoutRepeats } from './shared.ts';
 import { addSharedAddresses, ringNotes } from './shared-addresses.ts';
 import { WORDS } from './text.ts';
 import { titleOf } from './title.ts';
-import { fewOf } from './workloads.ts';
+import { fewOf, workloadPart } from './workloads.ts';
 
 const MOST_LISTED = 5;
 
@@ -47,6 +48,8 @@ export function graphOf(state: ClusterState, hasSettings = true): Graph {
   const customs = customResourcesIn(state).filter((one) => isPeoples(one) && !isCustomRoute(one));
   const unused = map.calls.filter((call) => isOptional(store, map, call));
   const graph = new GraphBuilder(store, { ...map, calls: map.calls.filter((one) => !unused.includes(one)) }, customs);
+  const past = pastJobsIn(store);
+  for (const job of past) graph.add(workloadPart(store, job, [], map));
   const notes = addCalls(graph);
   for (const { from, service } of map.guesses) graph.join(graph.part(from), graph.behind(service), 'guess');
   const partOf = (one: KubernetesObject): Part => graph.part(keyIn(one));
@@ -92,7 +95,7 @@ export function graphOf(state: ClusterState, hasSettings = true): Graph {
   return {
     ...plain,
     ...withFewerArrows(plain),
-    title: titleOf(map.workloads),
+    title: titleOf([...map.workloads, ...past]),
     leftOut: [...new Set(unused.map(({ service }) => splitKey(service).name))],
     notes: [...(plain.notes ?? []), ...notes],
     uncalled,

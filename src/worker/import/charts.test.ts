@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import type { ImportPlan } from '../../model/import.ts';
+import { exposureOf } from '../drill/exposure.ts';
 import { chart, commandsOf, deployment, FAILING, imported, object, planOf } from './test-repositories.ts';
 
 it('installs a chart as a release, with stand-ins for a missing dependency and a required value', () => {
@@ -43,6 +44,24 @@ spec: {backoffLimit: 0, template: {spec: {restartPolicy: Never, containers: [{na
     expect(done.assumed).toMatchObject([{ key: 'Job/default/migrate', containers: ['sql'] }]);
   },
 );
+
+it('a hook that is gone still uses its service account, and a test does not', () => {
+  const job = (name: string, hook: string): string =>
+    object(
+      'batch/v1',
+      'Job',
+      name,
+      `  annotations: {helm.sh/hook: ${hook}, helm.sh/hook-delete-policy: hook-succeeded}
+spec: {template: {spec: {serviceAccountName: sql, restartPolicy: Never, containers: [{name: a, image: busybox, command: ['true']}]}}}`,
+    );
+  const jobs = [job('migrate', 'post-install'), job('convert', 'pre-upgrade'), job('check', 'test')];
+  const { cluster } = imported(
+    chart('blog', [deployment('web'), object('v1', 'ServiceAccount', 'sql'), ...jobs].join('---\n')),
+  );
+  expect(cluster.list('Job')).toEqual([]);
+  const { workloads } = exposureOf(cluster).serviceAccounts.find(({ account }) => account.endsWith('/sql')) ?? {};
+  expect(workloads?.toSorted()).toEqual(['Job/default/convert', 'Job/default/migrate']);
+});
 
 it('installs each release of a helmfile with its values', () => {
   const plan = planOf({

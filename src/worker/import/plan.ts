@@ -44,6 +44,7 @@ import { undeclaredPorts } from './needs-ports.ts';
 import { claims, storageClasses, volumes } from './needs-storage.ts';
 import { inCurrentVersions } from './old-versions.ts';
 import { requirePartsOfApps } from './parts-of-apps.ts';
+import { notingJobs } from './passing-jobs.ts';
 import { type Ranked, ranked, restOf } from './rank.ts';
 import { standInsFor } from './remote-charts.ts';
 import { scripts } from './scripts.ts';
@@ -195,7 +196,11 @@ function planOf(
         const entries = placed(objects, served, place).map((object) => ({ object, path }));
         const { routes, workloads } = options(until);
         optionalRoutes.push(...placed(routes, served, place));
-        const lastActs = [...noting(workloads, place), ...notingLimits(limits, entries)];
+        const lastActs = [
+          ...noting(workloads, place),
+          ...notingLimits(limits, entries),
+          ...notingJobs(cluster, entries, words.split(' ')[0] as string, place),
+        ];
         return { candidate, entries: withoutTestHooks(build, entries), words, lastActs };
       }),
     );
