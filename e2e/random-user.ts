@@ -1,4 +1,4 @@
-import type { Page, Request } from '@playwright/test';
+import { expect, type Page, type Request } from '@playwright/test';
 
 /** Something that can be used just now, found by its role alone: new views are covered without a change here. */
 interface Control {
@@ -141,9 +141,12 @@ export class RandomUser {
   private async resize(): Promise<void> {
     const [width, height] = this.oneOf(SIZES);
     this.steps.push(`resize to ${width} × ${height}`);
-    // Present mode may have filled the screen, and such a window has no size of its own.
-    await this.page.evaluate(() => document.fullscreenElement && document.exitFullscreen());
-    await this.page.setViewportSize({ width, height });
+    // A window that Present mode has made full screen cannot be resized. The browser grants full screen some time
+    // after the request, and no property tells that one is pending, so it may begin between these two steps.
+    await expect(async () => {
+      await this.page.evaluate(() => document.fullscreenElement && document.exitFullscreen());
+      await this.page.setViewportSize({ width, height });
+    }).toPass({ timeout: 30_000 });
   }
 
   /** Park and Miller's generator. */
