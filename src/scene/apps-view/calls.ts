@@ -1,6 +1,7 @@
 /** The lines between units: routes, inferred calls and calls that were seen. */
 
 import type { Ingress, Service } from '../../model/api/generated/types.ts';
+import type { ApiServerCall } from '../../model/api-clients.ts';
 import { callsOf } from '../../model/app-map.ts';
 import { type Block, blockOf } from '../../model/blocked-calls.ts';
 import { callId, type InferredCall, isCallMade, portOfCall } from '../../model/calls.ts';
@@ -15,7 +16,6 @@ import { endpointsOf } from '../../model/requests.ts';
 import { isCustomRoute, rulesOf } from '../../model/route-rules.ts';
 import { percentNow } from '../../model/tallies.ts';
 import type { CallTally } from '../../model/views/users.ts';
-import type { ApiServerCall } from '../api-clients.ts';
 import { BAD, hueOf, INK, mix, OUTLINE, SOFT, WIRE } from '../colours.ts';
 import { customResourcesIn, isUnattended } from '../custom-resources.ts';
 import { PINK } from '../diagram/cards.ts';

@@ -1,6 +1,7 @@
 import { type Gateway, gatewayServedBy } from '../../model/api/gateway.ts';
 import type { Ingress, IngressRule, Service } from '../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
+import { type ApiServerCall, apiServerCallsTo } from '../../model/api-clients.ts';
 import { type Entrance, entrancesIn, idleCallsOf, knownOf, workloadsIn } from '../../model/app-map.ts';
 import { roleOf } from '../../model/app-roles.ts';
 import { isAssumed } from '../../model/assumed.ts';
@@ -17,7 +18,6 @@ import { operatedAt } from '../../model/operated.ts';
 import { mainUsers } from '../../model/requests.ts';
 import { callsBackOf, setupJobsOf, startOrderOf } from '../../model/side-calls.ts';
 import { usersPortOf } from '../../model/users-port.ts';
-import { type ApiServerCall, apiServerCallsTo } from '../api-clients.ts';
 import { withoutBackends } from '../diagram/ways-in.ts';
 import type { Focus } from '../focus.ts';
 import { type Context, contextOf } from '../machines/context.ts';

@@ -1,10 +1,10 @@
 /** In a larger app, an outside host, the Kubernetes API or a database that is not deployed has one card, however many call it. */
 
+import { apiClientsAmong } from '../../model/api-clients.ts';
 import { callsOf } from '../../model/app-map.ts';
 import { splitKey } from '../../model/keys.ts';
 import { isMissingStore, unsetServersOf } from '../../model/missing-servers.ts';
 import { hasArrows, outsideHostsOf } from '../../model/outside-calls.ts';
-import { apiClientsAmong } from '../api-clients.ts';
 import { SOFT, WIRE } from '../colours.ts';
 import { WORDS as DIAGRAM } from '../diagram/text.ts';
 import { ABSENT, CARD, ground } from '../drawing/boxes.ts';

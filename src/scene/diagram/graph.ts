@@ -3,6 +3,7 @@
 import { gatewayServedBy } from '../../model/api/gateway.ts';
 import type { Deployment } from '../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
+import { apiServerCallsTo } from '../../model/api-clients.ts';
 import { type AppCall, type AppMap, appMapOf, isPeoples, workloadsIn } from '../../model/app-map.ts';
 import { ADD_ON, KEEPS_DATA } from '../../model/app-roles.ts';
 import { isLeftOut, namespaceWith } from '../../model/broken-calls.ts';
@@ -19,7 +20,6 @@ import { pastJobsIn } from '../../model/past-jobs.ts';
 import { podCallsOf } from '../../model/pod-calls.ts';
 import { isCustomRoute } from '../../model/route-rules.ts';
 import { callsBackOf, setupJobsOf, startOrderOf } from '../../model/side-calls.ts';
-import { apiServerCallsTo } from '../api-clients.ts';
 import { customResourcesIn, EXTRA, isMonitoring } from '../custom-resources.ts';
 import { connected } from '../layers/connected.ts';
 import { calledByServer } from '../operated.ts';

@@ -1,7 +1,8 @@
 /** The card of the Kubernetes API, which names what the app's controllers work on. */
+
+import { apiClientsAmong } from '../../model/api-clients.ts';
 import { fieldsAt } from '../../model/dump/dumped.ts';
 import { keyIn } from '../../model/keys.ts';
-import { apiClientsAmong } from '../api-clients.ts';
 import type { GraphBuilder } from './builder.ts';
 import { WORDS } from './text.ts';
 import { fewNames } from './workloads.ts';

@@ -1,13 +1,13 @@
 /** Operators and controllers name no address. Their roles show that they work through the Kubernetes API, and on what. */
-import type { Role, RoleBinding, Service } from '../model/api/generated/types.ts';
-import type { KubernetesObject } from '../model/api/object.ts';
-import { roleOf } from '../model/app-roles.ts';
-import { HIDDEN_CALLS, listedIn } from '../model/calls.ts';
-import type { Known } from '../model/guessed-calls.ts';
-import { splitKey } from '../model/keys.ts';
-import type { ObjectStore } from '../model/object-store.ts';
-import { podTemplateOf } from '../model/references.ts';
-import { aggregatedServicesIn, webhookServicesIn } from '../model/webhooks.ts';
+import type { Role, RoleBinding, Service } from './api/generated/types.ts';
+import type { KubernetesObject } from './api/object.ts';
+import { roleOf } from './app-roles.ts';
+import { HIDDEN_CALLS, listedIn } from './calls.ts';
+import type { Known } from './guessed-calls.ts';
+import { splitKey } from './keys.ts';
+import type { ObjectStore } from './object-store.ts';
+import { podTemplateOf } from './references.ts';
+import { aggregatedServicesIn, webhookServicesIn } from './webhooks.ts';
 
 export interface ApiClient {
   readonly workload: KubernetesObject;
