@@ -173,7 +173,7 @@ function Counts({ users: { name, total, retries, latency, endpoints, nodes = {} 
       </div>
       <Facts
         rows={[
-          [TEXT.share, TEXT.answered(total.answered, endedOf(total))],
+          [TEXT.requests, TEXT.answered(total.answered, endedOf(total))],
           others !== '' && ['', others],
           retries !== undefined && [PANEL.retries, retries],
           latency && [TEXT.latency, TEXT.latencyText(latency.p50, latency.p99)],
@@ -191,7 +191,6 @@ function Counts({ users: { name, total, retries, latency, endpoints, nodes = {} 
       <Shares
         title={TEXT.byNode}
         rows={Object.entries(nodes)
-
           .sort(([a], [b]) => a.localeCompare(b))
           .map(([key, tally]) => ({ key, tally, who: <ObjectLink of={`Node//${key}`} /> }))}
       />
