@@ -73,6 +73,7 @@ const READ_AT_START = [
   'args',
   'ports',
   'security',
+  'stdin',
 ] as const;
 
 function isStartedAlike({ config: a, variables }: KnownProgram, b: ContainerConfig): boolean {

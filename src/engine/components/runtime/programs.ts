@@ -72,6 +72,7 @@ export function launchOf(state: ContainerdState, container: Container, files = f
     argv: command.length === 0 ? [...image.entrypoint, ...(args.length > 0 ? args : image.cmd)] : [...command, ...args],
     cwd: workingDir || '/',
     declaredPorts: container.config.ports,
+    hasOpenInput: container.config.stdin !== undefined,
     taskMs: isTask ? TASK_MS : undefined,
     memoryLimit: linux.memoryLimitBytes,
     security,

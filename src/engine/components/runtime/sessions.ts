@@ -1,7 +1,7 @@
 import { type StreamInput, sendData } from '../../api/client/kubelet-api.ts';
 import { type Address, type Body, type Effect, type Env, send } from '../../kernel/types.ts';
 import type { ReadLogs } from '../../os/cri/messages.ts';
-import { OWN_PREFIX } from '../../os/shell/assumptions.ts';
+import { OWN_PREFIX, sentenceOf } from '../../os/shell/assumptions.ts';
 import { interruptShell, isInteractiveShell } from '../../os/shell/interactive.ts';
 import { killedBy } from '../../os/shell/jobs.ts';
 import { endForeground, signalShell } from '../../os/shell/state.ts';
@@ -17,13 +17,18 @@ import { INTERRUPT, promptOf, withSize } from './streams.ts';
 export function readLogs(state: ContainerdState, request: ReadLogs, from: Address, now: number): Effect[] {
   const { requestId, containerId, tailLines, since, timestamps = false, follow, attach } = request;
   const row = state.containers.get(containerId);
-  const text = row === undefined || attach ? '' : readLog(state, row, now, tailLines, timestamps, since);
-  if (!follow || row === undefined) return [logAnswer(from, requestId, text)];
+  if (row === undefined) return [logAnswer(from, requestId, '')];
+  const text = attach ? silenceOf(row) : readLog(state, row, now, tailLines, timestamps, since);
+  if (!follow) return [logAnswer(from, requestId, text)];
   const seen = state.logLengths.get(containerId) ?? 0;
   const follower: Follower = { from, requestId, containerId, seen, timestamps, ...(attach && { attach }) };
   state.followers.set(String(requestId), follower);
   return text === '' ? [] : [sendData(from, requestId, text)];
 }
+
+/** Whoever attaches to a program that is not modelled would wait in vain for a prompt. */
+const silenceOf = ({ program: { assumption } }: Container): string =>
+  assumption ? `${OWN_PREFIX}${sentenceOf(assumption)}. Press Ctrl-C to leave.\n` : '';
 
 const logAnswer = (to: Address, requestId: number, text: string): Effect =>
   send(to, { type: 'readLogsResponse', reply: true, requestId, text } as Body, { periodic: false });

@@ -150,7 +150,7 @@ const NGINX_SIGNALS: Readonly<Record<string, string>> = { reload: 'HUP', reopen:
 const DETACHED = '_DETACHED';
 
 function launched(
-  { state, container, pid }: ScriptContext,
+  { state, container, pid, hasOpenInput }: ScriptContext,
   usual: Launch,
   argv: readonly string[],
   started: Started,
@@ -168,6 +168,7 @@ function launched(
     env,
     taskMs,
     isInScript: true,
+    hasOpenInput,
     ...(input !== undefined && { input }),
   });
   const found = softwareOf(state, container, launch);

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import type { Pod } from '../../../model/api/generated/types.ts';
 import { createCluster, type SimulatedCluster } from '../../index.ts';
 
 /** What each line led to, without its echo. */
@@ -80,6 +81,36 @@ describe('kubectl run -it', () => {
     cluster.submitTyped('1', '\x03');
     cluster.advance(10_000);
     expect(cluster.terminal('1').text).toMatch(shown);
+  });
+
+  it.each([
+    'kubectl run t -it --restart=Never --image=acme/tool:1 -- foo',
+    'kubectl run t -it --restart=Never --image=python:3',
+    'kubectl debug a -it --image=acme/tool:1 -- foo',
+  ])('says why a program that is not modelled has no prompt, and how to leave: %s', (line) => {
+    const cluster = withPod();
+    cluster.submitTyped('2', `${line}\n`);
+    cluster.advance(30_000);
+    expect(cluster.terminal('2').text).toMatch(/\norrery: .* is not modelled; .*\. Press Ctrl-C to leave\.\n$/);
+    cluster.submitTyped('2', '\x03');
+    cluster.advance(10_000);
+    expect(cluster.terminal('2').text).toMatch(/\n\$ $/);
+  });
+
+  it('keeps an interpreter running only while its input is open, and admits that it has no prompt', () => {
+    const cluster = createCluster({ seed: 1 });
+    const container = (name: string, stdin: boolean) => ({ name, image: 'python:3', stdin });
+    const containers = [container('closed', false), container('open', true)];
+    cluster.apply({ apiVersion: 'v1', kind: 'Pod', metadata: { name: 'a' }, spec: { containers } });
+    cluster.advance(90_000);
+    const [closed, open] = (cluster.get('Pod', 'default', 'a') as Pod).status?.containerStatuses ?? [];
+    expect([closed?.lastState?.terminated?.exitCode, open?.restartCount, open?.ready]).toEqual([0, 0, true]);
+    const [typed, piped] = session(
+      ['kubectl exec -it a -c open -- python3', `echo 'print("hi")' | kubectl exec -i a -c open -- python3`],
+      cluster,
+    );
+    expect(typed).toContain('orrery: the prompt of python3 is not modelled');
+    expect(piped).toBe('hi\n$ ');
   });
 
   it('is a shell in a new pod, which --rm takes away again', () => {

@@ -73,6 +73,8 @@ export interface Launch {
   readonly declaredPorts?: readonly number[];
   /** What a pipe or a file brings to it. */
   readonly input?: string;
+  /** Without such input, a person can type at it. */
+  readonly hasOpenInput?: boolean;
   /** Somebody waits for its end: so long takes a program that nobody has described. Undefined: it goes on. */
   readonly taskMs: number | undefined;
   /** The image's entry point script has run before it. */

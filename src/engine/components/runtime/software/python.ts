@@ -47,6 +47,10 @@ function scripted(launch: Launch, inline: string | undefined, toPython: (source:
   const { argv, cwd, input = '' } = launch;
   const [file] = argv.slice(1).filter((word) => !word.startsWith('-'));
   const readsInput = argv.slice(1).every((word) => /^-u?$/.test(word));
+  if (readsInput && launch.hasOpenInput && launch.input === undefined) {
+    const assumption = { unknown: `the prompt of ${argv[0]}`, outcome: 'it is assumed to run until it gets a signal' };
+    return { ...serves(launch), onTerm: 0, assumption };
+  }
   const source = inline ?? (readsInput ? input : file && launch.read(absolute(cwd, file)));
   const path = absolute(cwd, file ?? '');
   if (source === undefined && file === argv[1] && file?.endsWith('.py') && !launch.mayHave(path))
