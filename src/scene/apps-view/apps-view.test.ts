@@ -88,6 +88,38 @@ it('a rolling update shows both ReplicaSets, and what the Deployment controller 
   expect(draw(watched).boxes.filter(({ id }) => id.startsWith('change/'))).toEqual([]);
 });
 
+describe('an app that is starting', () => {
+  const names = ['bot', 'web', 'api', 'mail'];
+  const call = (to: string): string => `{name: ${to.toUpperCase()}_URL, value: 'http://${to}'}`;
+  const manifests = together(
+    deployment('bot', `env: [${call('web')}]`),
+    deployment('web', `env: [${call('api')}, ${call('mail')}]`),
+    ...names.slice(2).map((name) => deployment(name, 'readinessProbe: {httpGet: {port: 81}}')),
+    ...names.slice(1).map((name) => service(name)),
+  ).replace('spec: {selector: {app: web}', 'spec: {type: NodePort, selector: {app: web}');
+  const watched = running(manifests, 500);
+
+  it('names no node and covers no name in the step that creates its pods', () => {
+    const { state } = watched;
+    const objects = state.keysOfKind('Pod');
+    const fact = { say: 'apps-pods-made', apps: 4, pods: 4 } as const;
+    const scene = draw(watched, { step: { actors: [], parts: [], objects, messages: state.messages, fact } });
+    expect(said(scene, 'change/Deployment/default/web')).toContain('0 → 1 pods');
+    expect(said(scene, 'Deployment/default/web')).not.toContain('kind-worker');
+    expect(said(draw(watched), 'Deployment/default/web')).toContain('kind-worker');
+  });
+
+  it('fits the width of a phone', () =>
+    expect(appsView(watched.state, {}, { width: 390, height: 600 }).width).toBe(390));
+
+  it('has red calls only once it takes too long', () => {
+    const red = (): string[] => draw(watched).wires.flatMap(({ to, colour }) => (colour === BAD ? to : []));
+    expect(red()).toEqual([]);
+    watched.cluster.advance(125_000);
+    expect(red().sort()).toEqual(['Service/default/api', 'Service/default/mail']);
+  });
+});
+
 describe('what is wrong', () => {
   const watched = running(
     together(

@@ -34,7 +34,9 @@ it('a preview is marked as not applied, and nothing in it is red', () => {
   for (const size of SIZES) {
     const scene = appsView(watch(cluster).state, { preview }, size);
     expect(flawsOf(scene)).toEqual([]);
-    expect(scene.boxes.filter(({ label }) => label?.includes('would be created'))).toHaveLength(6);
+    // On a phone, a Service is both a strip and a port number.
+    const labels = new Set(scene.boxes.map(({ label }) => label));
+    expect([...labels].filter((label) => label?.includes('would be created'))).toHaveLength(6);
     expect(JSON.stringify(scene)).not.toContain(BAD);
   }
 });

@@ -22,6 +22,7 @@ import { PINK } from '../diagram/cards.ts';
 import type { Point } from '../geometry.ts';
 import { calledByServer } from '../operated.ts';
 import type { Wire } from '../scene.ts';
+import { isStarting } from '../trouble.ts';
 import { type Attachment, attachmentsOf } from './attachments.ts';
 import { type Bundled, bundledOf, junctionLines } from './bundles.ts';
 import type { AppsContext } from './context.ts';
@@ -48,6 +49,8 @@ export interface Call {
   readonly isDoubtful: boolean;
   /** No pod behind its Service can answer. */
   readonly isRefused: boolean;
+  /** That is only because the callee has yet to start, which is no fault. */
+  readonly isEarly?: boolean;
 }
 
 interface Followed {
@@ -146,7 +149,8 @@ export function callGraph(context: AppsContext, own: readonly Unit[]): CallGraph
           context.waits?.has(id) || context.callsBack.some((one) => one.from === from.app?.key && one.service === key);
         if (context.setupJobs?.has(from.id) && !blockedBy) continue;
         if (isAside && !blockedBy && !latest?.isAsking && !followed?.isOn) continue;
-        calls.push({ from, to, port, inferred: call, followed, seen: latest, blockedBy, guess, isDoubtful, isRefused });
+        const fate = { blockedBy, isRefused, isEarly: isRefused && isStarting(context, callee) };
+        calls.push({ from, to, port, inferred: call, followed, seen: latest, guess, isDoubtful, ...fate });
       }
   }
   calls.push(...podCallsAmong(own));
@@ -207,7 +211,8 @@ const fails = ({ seen, followed }: Call): boolean => isFailing(seen) || Boolean(
 
 /** A call that is turned off, or that may not exist, harms nobody. */
 export const isBroken = (call: Call): boolean =>
-  fails(call) || (!call.guess && (call.blockedBy !== undefined || (call.isRefused && call.followed?.isOn !== false)));
+  fails(call) ||
+  (!call.guess && (call.blockedBy !== undefined || (call.isRefused && !call.isEarly && call.followed?.isOn !== false)));
 
 /** A pod on a node without power stays listed as ready for a while, but does not answer. */
 export const isSilent = ({ state, previewed }: AppsContext, { key, service, waitsFor }: Port): boolean =>

@@ -16,12 +16,12 @@ import type { Row } from '../diagram/parts.ts';
 import { volumesOf } from '../diagram/volumes.ts';
 import { acting, CARD, ground } from '../drawing/boxes.ts';
 import { code, either, group, type Item, optional, row, SMALL, text } from '../drawing/row.ts';
-import { bottom, clamp, type Rect, rect, right } from '../geometry.ts';
+import { bottom, clamp, type Rect, rect } from '../geometry.ts';
 import type { Box, Colour, Mark, Paint } from '../scene.ts';
 import type { Summary } from '../summaries.ts';
 import { isDown, troubleOf } from '../trouble.ts';
 import { type CallGraph, callText, isServed, ROUTE, routesOf } from './calls.ts';
-import { changeChip } from './changes.ts';
+import type { Change } from './changes.ts';
 import { type AppsContext, summaryIn } from './context.ts';
 import { type Figure, LINE_HEIGHT, note, objectBox, ownNameOf, paintOf, problemBoxes, tileBox } from './figure.ts';
 import { gatewayCard, gatewayProblems, routeCard, routeProblems } from './gateway-cards.ts';
@@ -107,10 +107,10 @@ export function bandOf(app: App, width: number, height: number, trouble: string 
 }
 
 /** What a controller does to anything inside a closed card. */
-export function changeOn({ state, changes }: AppsContext, unit: Unit, { key, object }: App, area: Rect): Box[] {
+export function changeOn({ state, changes }: AppsContext, unit: Unit, { key, object }: App): Change | undefined {
   const inside = [key, ...state.ownedBy(object.metadata.uid ?? '').toReversed(), ...unit.ports.map((port) => port.key)];
   const made = inside.flatMap((one) => changes.get(one) ?? []);
-  return changeChip(made.find(({ values }) => values) ?? made[0], { ...area, id: unit.id, x: 0, width: right(area) });
+  return made.find(({ values }) => values) ?? made[0];
 }
 
 /** Adds a line for each tile below a figure. */

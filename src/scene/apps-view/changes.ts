@@ -1,10 +1,10 @@
-/** The controller that acts, as a chip on the upper edge of the object that it writes, with the value before and after. */
+/** The controller that acts, as a chip on the object that it writes, with the value before and after. */
 import { componentOf } from '../../model/address.ts';
 import type { Pod } from '../../model/api/generated/types.ts';
 import { controllerOf, isBeingDeleted } from '../../model/api/object.ts';
 import type { Caption } from '../../model/cluster.ts';
 import { type ClusterState, objectsOf } from '../../model/cluster-state.ts';
-import { keyOf, splitKey } from '../../model/keys.ts';
+import { keyIn, keyOf, splitKey } from '../../model/keys.ts';
 import { hueOf, INVERSE } from '../colours.ts';
 import { controllerOfKind, controllerTitle } from '../controllers.ts';
 import { ground } from '../drawing/boxes.ts';
@@ -12,6 +12,7 @@ import { centred, SMALL, title } from '../drawing/row.ts';
 import type { Step } from '../focus.ts';
 import { type Rect, rect, right } from '../geometry.ts';
 import type { Box } from '../scene.ts';
+import type { AppsContext } from './context.ts';
 import { WORDS } from './text.ts';
 
 export interface Change {
@@ -97,22 +98,31 @@ function valueChanges(written: readonly Caption[]): Change[] {
   });
 }
 
-const [HEIGHT, PAD] = [18, 8];
+/** The scheduler places the first pods of a manifest while the last are created, but the story comes to that one step later. */
+export const toldNodeOf = ({ focus: { step } }: AppsContext, pod: Pod): string | undefined =>
+  step?.fact?.say === 'apps-pods-made' && step.objects.includes(keyIn(pod)) ? undefined : pod.spec.nodeName;
 
-/** It reaches 12 px above the box and 6 px into it, where no text may stand. */
+const [CHIP_HEIGHT, PAD] = [18, 8];
+
+/** On the upper edge of a box. It reaches 12 px above the box and 6 px into it, where no text may stand. */
 export function changeChip(change: Change | undefined, on: Rect & { readonly id: string }): Box[] {
   if (change === undefined) return [];
+  const chip = chipIn(change, on.id, rect(on.x + 2, on.y - 12, on.width - 4, CHIP_HEIGHT));
+  return [{ ...chip, x: Math.max(on.x + 2, chip.x - 6) }];
+}
+
+/** At the right end of `room`, with the longest wording that fits. */
+export function chipIn(change: Change, id: string, room: Rect): Box {
   const who = controllerTitle(change.controller);
   const short = who.replace(/ controller$/, '');
   const wordings = [who, short].map((name) => (change.values ? `${name}: ${change.values}` : name));
   const items = [...wordings, change.values ?? short].map((words) => title(words, SMALL, INVERSE));
-  const most = on.width - 4;
-  const item = items.find(({ width }) => width + 2 * PAD <= most) ?? items.at(-1);
-  const width = Math.min(most, (item?.width ?? 0) + 2 * PAD);
-  const area = rect(Math.max(on.x + 2, right(on) - 8 - width), on.y - 12, width, HEIGHT);
+  const item = items.find(({ width }) => width + 2 * PAD <= room.width) ?? items.at(-1);
+  const width = Math.min(room.width, (item?.width ?? 0) + 2 * PAD);
+  const area = { ...room, x: right(room) - width, width };
   const marks = [
-    ground(area, HEIGHT / 2, { fill: hueOf('controller-manager') }),
-    ...centred(2, width - 2, HEIGHT / 2, [item]),
+    ground(area, room.height / 2, { fill: hueOf('controller-manager') }),
+    ...centred(2, width - 2, room.height / 2, [item]),
   ];
-  return [{ id: `change/${on.id}`, layer: 'control', ...area, marks, label: wordings[0], tooltip: wordings[0] }];
+  return { id: `change/${id}`, layer: 'control', ...area, marks, label: wordings[0], tooltip: wordings[0] };
 }

@@ -14,7 +14,7 @@ import { centred, code, either, group, type Item, optional, pod, row, SMALL, tex
 import { bottom, clamp, type Rect, rect, right } from '../geometry.ts';
 import { podBox } from '../machines/pods.ts';
 import type { Box } from '../scene.ts';
-import { troubleOf } from '../trouble.ts';
+import { isStarting, troubleOf } from '../trouble.ts';
 import { type CallGraph, isSilent } from './calls.ts';
 import {
   bandOf,
@@ -29,6 +29,7 @@ import {
   withTiles,
   workloadBox,
 } from './cards.ts';
+import { chipIn } from './changes.ts';
 import { type AppsContext, summaryIn } from './context.ts';
 import { factsOf, whereOf } from './facts.ts';
 import { type Figure, moved, nameAmong, note, ownNameOf, toggle } from './figure.ts';
@@ -40,7 +41,7 @@ import type { Port, Unit } from './units.ts';
 const [LID, BAND, HEIGHT, PAD, LINE] = [4, 22, 46, 7, 14];
 const [GLYPH, GLYPH_PITCH, MOST_GLYPHS] = [16, 18, 4];
 const [LEAST_WIDTH, WIDEST, WITH_TILES, WITH_SENTENCES] = [124, 340, 200, 270];
-const [COUNT_ROOM, LONG_COUNT_ROOM, TOGGLE] = [26, 72, 24];
+const [COUNT_ROOM, LONG_COUNT_ROOM, CHIP_ROOM, TOGGLE] = [26, 72, 84, 24];
 /** Where calls leave a card that has tiles below it. */
 export const PASSAGE = 10;
 const INDENT = 36;
@@ -98,7 +99,7 @@ export function cardWithStrips(
   const area = rect(0, LID, width, body.height);
   const chip = rect(width - chipWidth - 4, area.y + BAND + 3, chipWidth, 18);
   const chips =
-    main && ports && troubleOf(context, app) === undefined
+    main && ports && troubleOf(context, app) === undefined && changeOn(context, unit, app) === undefined
       ? [portBox(context, { ...main, id: `port/${unit.id}` }, chip, centred(0, chipWidth, 9, [ports]))]
       : [];
   const boxes = [
@@ -135,7 +136,7 @@ function bodyOf(
   const schedule = kind === 'CronJob' ? scheduleText((app.object as CronJob).spec) : undefined;
   const detail = (words: string): Item => text(words, { size: Math.ceil((2 * SMALL) / scale) / 2, colour: FAINT });
   const facts = shows >= SHOWS.all ? factsOf(app).map(detail) : [];
-  const where = whereOf(app);
+  const where = whereOf(context, app);
   const whereabouts = where ? either(1, detail(`${kindName} · ${where}`), detail(kindName)) : detail(kindName);
   const lines = hasDetails ? [whereabouts, ...facts] : [];
   const places =
@@ -156,11 +157,16 @@ function bodyOf(
     const taken = trouble ? note(trouble, BAD).width : short.width + notesWidth - chipWidth;
     // In a narrow card, what is wrong matters more than the pod's tile.
     const fewest = trouble && !hasDetails ? 0 : 1;
-    const shown = app.pods.slice(0, Math.max(fewest, Math.floor((end - PAD - 2 - taken) / GLYPH_PITCH)));
+    // A controller's chip takes the place of the count, because names and arrows are close to the card's edge.
+    const change = trouble ? undefined : changeOn(context, unit, app);
+    const free = change ? area.width - CHIP_ROOM : end - taken;
+    const shown = app.pods.slice(0, Math.max(fewest, Math.floor((free - PAD - 2) / GLYPH_PITCH)));
+    const start = PAD + shown.length * GLYPH_PITCH + 2;
+    const line = rect(area.x + start, area.y + BAND + 3, area.width - start - 4, 18);
     const card = workloadBox(context, unit, app, graph, area, [
       ...bandOf(app, area.width, BAND, trouble),
       ...row(PAD, area.width - TOGGLE, BAND / 2 + 1, head, [], 4),
-      ...row(PAD + shown.length * GLYPH_PITCH + 2, end, (BAND + HEIGHT) / 2, says),
+      ...row(start, end, (BAND + HEIGHT) / 2, change ? [] : says),
       ...lines.flatMap((line, i) => row(PAD, area.width - PAD, HEIGHT + LINE * (i + 0.5) - 1, [line])),
     ]);
     const pods = shown.map((one, i) =>
@@ -172,7 +178,7 @@ function bodyOf(
       ),
     );
     const open = toggle(`open/${app.key}`, 'yes', 'down', WORDS.card.open(metadata.name), right(area) - TOGGLE, area.y);
-    return [card, ...pods, open, ...changeOn(context, unit, app, area)];
+    return [card, ...pods, open, ...(change ? [chipIn(change, unit.id, line)] : [])];
   };
   return {
     width: Math.max(
@@ -185,14 +191,14 @@ function bodyOf(
   };
 }
 
-function stripsOf(context: AppsContext, { ports }: Unit, { calls }: CallGraph, width: number): Box[] {
+function stripsOf(context: AppsContext, { app, ports }: Unit, { calls }: CallGraph, width: number): Box[] {
   // A Service that several call needs room for their arrowheads.
   const weights = ports.map((port) => 1 + calls.filter((call) => call.port === port && !call.guess).length);
   const edge = (i: number): number => weights.slice(0, i).reduce((sum, weight) => sum + weight, 0);
   const share = (width - 2 * PAD) / edge(weights.length);
   return ports.map((port, i) => {
     const lid = rect(PAD + edge(i) * share + 1, 0, Math.max(1, (weights[i] ?? 1) * share - 2), LID + 1);
-    const fill = isSilent(context, port) ? BAD : STRIP_COLOUR;
+    const fill = isSilent(context, port) && !isStarting(context, app) ? BAD : STRIP_COLOUR;
     return { ...portBox(context, port, lid, []), marks: [ground(lid, 2, { fill })] };
   });
 }

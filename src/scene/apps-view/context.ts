@@ -77,12 +77,13 @@ function isCrowded({ apps, services }: Context, { calls }: Known): boolean {
 
 const isCustom = ({ key }: Entrance): boolean => CUSTOM_ROUTE_KINDS.includes(splitKey(key).kind);
 
-export function appsContextOf(real: ClusterState, focus: Focus): AppsContext {
+/** With `isTooWide`, a small app is drawn like a larger one. */
+export function appsContextOf(real: ClusterState, focus: Focus, isTooWide = false): AppsContext {
   const state = focus.preview === undefined ? real : withPreview(real, focus.preview);
   const usual = contextOf(state, focus);
   const store = storeOf(state);
   const known = knownOf(store, workloadsIn(store));
-  const isLarge = !focus.guided && !focus.isNarrowed && isCrowded(usual, known);
+  const isLarge = !focus.guided && !focus.isNarrowed && (isTooWide || isCrowded(usual, known));
   // In a larger app, a pod that sends requests is a part of the app, and not its users.
   const context = isLarge ? { ...usual, users: mainUsers(state.users.filter(({ isScript }) => !isScript)) } : usual;
   const ways = entrancesIn(store, known);

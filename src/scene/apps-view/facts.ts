@@ -5,16 +5,18 @@ import { podTemplateOf } from '../../model/references.ts';
 import { requestsOf } from '../../model/resource-requests.ts';
 import type { App } from '../apps.ts';
 import { cpuText, memoryText } from '../node/text.ts';
+import { toldNodeOf } from './changes.ts';
+import type { AppsContext } from './context.ts';
 import { WORDS } from './text.ts';
 
 /** A longer tag is most likely a hash. */
 const LONG_TAG = /:.{15,}$/;
 
 /** During a rollout, the versions matter more than the nodes. */
-export function whereOf({ pods, revisions }: App): string | undefined {
+export function whereOf(context: AppsContext, { pods, revisions }: App): string | undefined {
   if (pods.length === 0) return WORDS.card.noPods;
   if (revisions.length > 1) return `${revisions.at(-1)?.tag} → ${revisions[0]?.tag}`;
-  const nodes = [...new Set(pods.flatMap(({ spec }) => spec.nodeName ?? []))];
+  const nodes = [...new Set(pods.flatMap((pod) => toldNodeOf(context, pod) ?? []))];
   return nodes.length > 1 ? WORDS.card.onNodes(nodes.length) : nodes[0];
 }
 

@@ -33,14 +33,23 @@ const HOPELESS = 1.8;
 
 export const appsView: View = (state, focus, size) => {
   const context = appsContextOf(state, focus);
+  const scene = sceneOf(context, size);
+  // Calls that run downwards need less width.
+  const other = scene.width > size.width && !context.isLarge ? appsContextOf(state, focus, true) : undefined;
+  const narrower = other?.isLarge ? sceneOf(other, size) : scene;
+  return withFaults(narrower.width < scene.width ? narrower : scene, state, context.hasControls);
+};
+
+function sceneOf(context: AppsContext, size: Size): Scene {
+  const { focus } = context;
   const draw = drawerOf(context);
   const usual = draw(size, 'usual') as Scene;
   const mayShrink = context.isLarge && focus.isLive && size.width >= PHONE && usual.height < HOPELESS * size.height;
   // A preview's banner has its place only in the usual arrangement.
   const arrangements = focus.preview === undefined ? (['rows', 'column'] as const) : (['usual'] as const);
   const whole = mayShrink && !fits(usual, size) ? shrunk(draw, size, arrangements) : undefined;
-  return withFaults(whole ?? usual, state, context.hasControls);
-};
+  return whole ?? usual;
+}
 
 const fits = ({ width, height }: Size, room: Size): boolean => width <= room.width && height <= room.height;
 

@@ -16,7 +16,7 @@ import { podBox, podCells, statusOf } from '../machines/pods.ts';
 import type { Box } from '../scene.ts';
 import { summaryOf } from '../summaries.ts';
 import { TEXT } from '../text.ts';
-import { changeChip } from './changes.ts';
+import { changeChip, toldNodeOf } from './changes.ts';
 import type { AppsContext } from './context.ts';
 import { LINE_HEIGHT, note, objectBox, paintOf, tileBox } from './figure.ts';
 import { claimTiles } from './notes.ts';
@@ -204,7 +204,7 @@ function podRow(context: AppsContext, pod: Pod, area: Rect, port: Port | undefin
   const [first, second] = (port === undefined ? [] : shownLabels(port))
     .filter(([label]) => labels[label] !== undefined)
     .map(([label, value]) => optional(1, labelChip(label, labels[label] ?? '', labels[label] !== value)));
-  const node = pod.spec.nodeName && optional(2, note(`· ${pod.spec.nodeName}`));
+  const node = toldNodeOf(context, pod) && optional(2, note(`· ${pod.spec.nodeName}`));
   const status = note(said, colour);
   const words = isTall
     ? [...row(from, to, 12, [called], [second && first]), ...row(from, to, 30, [status, node], [second ?? first], 4)]

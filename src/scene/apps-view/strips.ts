@@ -13,6 +13,7 @@ import type { Box } from '../scene.ts';
 import { foremost, nodeLabel, nodeStatus, replicasOf, statusItem } from '../status.ts';
 import { TEXT } from '../text.ts';
 import { troubleOf } from '../trouble.ts';
+import { toldNodeOf } from './changes.ts';
 import type { AppsContext } from './context.ts';
 import { type Figure, nameOf, note } from './figure.ts';
 import type { Namespace } from './namespaces.ts';
@@ -119,7 +120,8 @@ const LEAST_NODE = 130;
 const MOST_GLYPHS = 12;
 
 /** A node shows the pods of the open namespaces. Where the nodes do not fit, they are counted. */
-export function nodeStrip({ state, apps, roles }: AppsContext, area: Rect, drawn: ReadonlySet<string>): Box[] {
+export function nodeStrip(context: AppsContext, area: Rect, drawn: ReadonlySet<string>): Box[] {
+  const { state, apps, roles } = context;
   const nodes = objectsOf<Node>(state, state.keysOfKind('Node'));
   if (nodes.length === 0) return [];
   if (nodes.length * (LEAST_NODE + GAP) > area.width) {
@@ -132,8 +134,8 @@ export function nodeStrip({ state, apps, roles }: AppsContext, area: Rect, drawn
   return columns(area, nodes.length, GAP).map((cell, i): Box => {
     const name = nodes[i]?.metadata.name ?? '';
     const id = `node/${name}`;
-    const pods = objectsOf<Pod>(state, state.podsOnNode(name)).filter(({ metadata }) =>
-      drawn.has(apps.of(`Pod/${metadata.namespace}/${metadata.name}`)?.key ?? ''),
+    const pods = objectsOf<Pod>(state, state.podsOnNode(name)).filter(
+      (one) => drawn.has(apps.ofPod(one)?.key ?? '') && toldNodeOf(context, one),
     );
     const count = note(TEXT.pods(pods.length));
     const glyphs =
