@@ -1,5 +1,5 @@
 import { type ClusterOptions, createCluster, type Outcome } from '../engine/cluster.ts';
-import { stopIfPartMissed } from '../engine/kernel/parts.ts';
+import { part, stopIfPartMissed } from '../engine/kernel/parts.ts';
 import type { Start } from '../model/playback.ts';
 import { answerOf } from './answers.ts';
 import { BridgeClients } from './bridge-clients.ts';
@@ -14,7 +14,7 @@ import type { CompareWith, FromWorker, Query, QueryAnswers, RunRecord, ToWorker 
 import type { Clock } from './real-time.ts';
 import { actsOf, runOf, wholeRunOf } from './run-of.ts';
 import { ShownRun } from './shown-run.ts';
-import { SideBySide } from './side-by-side.ts';
+import type { SideBySide } from './side-by-side.ts';
 import { type Stop, Ticks } from './ticks.ts';
 
 /** Any other message comes from the user, and ends the following of another page. A picture sets its pace by itself. */
@@ -253,7 +253,7 @@ export class Host {
     if (what === null || shown.history === undefined) return;
     const stage = { post: this.post, now: () => this.clock.now(), nextEpoch: () => shown.nextEpoch() };
     try {
-      this.comparison = SideBySide.begin(shown.history, options, what, stage);
+      this.comparison = part('comparison').begin(shown.history, options, what, stage);
     } catch (error) {
       stopIfPartMissed();
       this.post({ type: 'compared', error: sentenceOf(error) });

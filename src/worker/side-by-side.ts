@@ -73,3 +73,12 @@ export class SideBySide {
     this.unobserve();
   }
 }
+
+declare module '../engine/kernel/parts.ts' {
+  interface Parts {
+    comparison: typeof SideBySide;
+  }
+}
+
+/** The page loads it on first use, as a part. */
+export default SideBySide;
