@@ -123,6 +123,13 @@ describe('a database on an old disk', () => {
     expect(run(`kubectl exec db -- ${client.replace('%', 'spring')}`)).toMatch(/ok: 1|is alive/);
   });
 
+  it('is found by a client that lists other members first', () => {
+    const { start, run } = bench();
+    start(CLAIM, database('mongo:7', {}));
+    for (const address of ['mongodb://gone:27017,localhost:27017/admin', '--host rs0/gone,localhost'])
+      expect(run(`kubectl exec db -- mongosh ${address} --eval "db.runCommand({ping: 1})"`)).toContain('ok: 1');
+  });
+
   it('cannot share it with another one', () => {
     const { start, run } = bench();
     start(CLAIM, database('mysql:8.4'));

@@ -181,6 +181,9 @@ function loginOf(speaks: 'mysql' | 'mongo', argv: readonly string[], io: Io): Om
   return { speaks, words: [], user, password: attached('-p') ?? option(argv, 'password') ?? other };
 }
 
+/** A path names a socket. */
+const reachedAt = (host: string): string => (host.startsWith('/') ? '127.0.0.1' : host);
+
 export function* runClient(client: Client, words: readonly string[], io: Io, network = directly): Run {
   const name = baseName(words[0] ?? '');
   const {
@@ -193,19 +196,24 @@ export function* runClient(client: Client, words: readonly string[], io: Io, net
     session,
   } = client;
   const argv = words.map((word) => word.replace(/^-([hP])(?=\w)/, '-$1='));
-  const inUrl = /(?:postgres\w*|mongodb\S*|redis):\/\/(?:[^@/ ]*@)?([\w.:-]+)/.exec(argv.join(' '))?.[1];
+  const inUrl = /(?:postgres\w*|mongodb\S*|redis):\/\/(?:[^@/ ]*@)?([\w.:,-]+)/.exec(argv.join(' '))?.[1];
   const given = option(argv, 'h', 'host') ?? inUrl ?? (variables && io.get(`${variables}HOST`));
-  const host = given?.split(':')[0] || '127.0.0.1';
-  const port =
-    portOf(option(argv, portFlag, 'port') ?? (variables && io.get(`${variables}PORT`))) ?? portOf(given) ?? usual;
+  const wanted = portOf(option(argv, portFlag, 'port') ?? (variables && io.get(`${variables}PORT`)));
+  // A client of a replica set, as in `rs0/one,two`, is content with any member that answers.
+  const members = (given ?? '').replace(/^[\w-]+\//, '').split(',');
+  let [host, port, isUp] = ['', usual, false];
+  for (const member of members) {
+    [host, port] = [member.split(':')[0] || '127.0.0.1', wanted ?? portOf(member) ?? usual];
+    isUp = !(yield* connect(io, network, reachedAt(host), port));
+    if (isUp) break;
+  }
   const server = {
-    host: host.startsWith('/') ? '127.0.0.1' : host,
+    host: reachedAt(host),
     port,
     // A forwarded port arrives on the pod's loopback, and a node port does not.
     isLocal: /^(127\.|localhost$|\/)/.test(host) && Reflect.get(io.world, 'host') === undefined,
     network,
   };
-  const isUp = !(yield* connect(io, network, server.host, port));
   if (isUp && session) return yield* { mysql, psql, redisCli }[session](words, io, server);
   const refusal = isUp && client.login && (yield* ask(io, server, loginOf(client.login, words, io)));
   if (refusal && 'error' in refusal) {
