@@ -1,9 +1,11 @@
 import { expect, it } from 'vitest';
 import { adviceOf, guessesOf } from '../export/drill/advice.ts';
 import { findingsOf } from '../export/drill/findings.ts';
+import { asJson, asMarkdown, asText } from '../export/drill/formats.ts';
+import { resultsOf } from '../export/drill/tally.ts';
 import type { DrillRow } from '../model/drill-rows.ts';
 import { obstacleTo, presumedRoleOf } from '../model/second-replica.ts';
-import { app, CLAIM } from '../worker/drill/test-apps.ts';
+import { app, CLAIM, GRACEFUL } from '../worker/drill/test-apps.ts';
 import { answerOf, drilled } from './test-drills.ts';
 
 const key = (name: string): string => `Deployment/default/${name}`;
@@ -47,8 +49,8 @@ it('guesses roles from settings, and lets annotations and the reader overrule th
     const row = { failure: { kind: 'node' }, causes, down: [], dataLost: [], minorities: [] } as unknown as DrillRow;
     return findingsOf({ ...report, rows: [row] }, say).find(({ weakness }) => weakness === 'single')?.result;
   };
-  expect(adviceFor('cart')).toContain('assumes that the app keeps no state');
-  expect(adviceFor('scheduler')).toMatch(/Set replicas to 2(?!.*assumes)/);
+  expect(adviceFor('cart')).toContain('assumed that `cart` keeps no state');
+  expect(adviceFor('scheduler')).toMatch(/Set replicas to 2(?!.*assumed)/);
 });
 
 it('shares no storage among members, and ranks an emptyDir lower beside a database', async () => {
@@ -113,4 +115,51 @@ it('reads object stores, hostPorts and DaemonSets, and says which roles are only
   expect(adviceFor('StatefulSet/default/archive', 'stateful')).toMatch(/^An object store is configured/);
   expect(adviceFor('StatefulSet/default/controller', 'stateful')).toContain('may just need stable names');
   expect(adviceFor(key('scheduler'), 'singleton')).toContain('only a guess from its name');
+});
+
+it('reports the lost data of an unknown database, and says what a second replica assumes', async () => {
+  const on = (port: number) => ({ container: { ports: [{ containerPort: port }] }, service: { ports: [{ port }] } });
+  const env = [
+    { name: 'ORDERS', value: 'jdbc:acme://ledger:7000/orders' },
+    { name: 'RIDDLE_ADDR', value: 'riddle:7777' },
+  ];
+  const text = app('web', { replicas: 2, container: { env } }) + app('ledger', on(7000)) + app('riddle', on(7777));
+  const report = await drilled(text, { kinds: ['drain'], calls: { [`${key('web')}>Service/default/ledger`]: false } });
+  const [data, opaque] = ['data', 'maybeState'].map((wanted) =>
+    findingsOf(report, report.say).find(({ weakness }) => weakness === wanted),
+  );
+  expect(data?.why).toContain('Judging by `jdbc:acme://`, `ledger` is a data store.');
+  expect(report.remedies.flatMap(({ changes }) => changes).map(({ workload }) => workload)).not.toContain(
+    key('ledger'),
+  );
+  expect(opaque?.result).toMatch(/^`riddle` could be a data store/);
+  expect(answerOf(report, 'data')).toContain('`riddle` may keep data');
+  for (const format of [asText, asMarkdown, asJson])
+    expect(format(report)).toContain('# The model assumed that riddle keeps no state');
+});
+
+it('finds a scheduler that a rollout doubles, unless it may hold a Lease or is recreated', async () => {
+  const rules = [{ apiGroups: ['coordination.k8s.io'], resources: ['leases'], verbs: ['update'] }];
+  const metadata = { name: 'leader' };
+  const rights = [
+    { apiVersion: 'v1', kind: 'ServiceAccount', metadata },
+    { apiVersion: 'rbac.authorization.k8s.io/v1', kind: 'Role', metadata, rules },
+    {
+      ...{ apiVersion: 'rbac.authorization.k8s.io/v1', kind: 'RoleBinding', metadata },
+      roleRef: { apiGroup: 'rbac.authorization.k8s.io', kind: 'Role', ...metadata },
+      subjects: [{ kind: 'ServiceAccount', namespace: 'default', ...metadata }],
+    },
+  ];
+  const text = [
+    ...rights.map((one) => `${JSON.stringify(one)}\n---\n`),
+    app('beat', { container: GRACEFUL }),
+    app('cron', { spec: { strategy: { type: 'Recreate' } } }),
+    app('operator', { container: GRACEFUL, pod: { serviceAccountName: 'leader' } }),
+  ];
+  const report = await drilled(text.join(''), { kinds: ['rollout'] });
+  const doubled = findingsOf(report, report.say).find(({ weakness }) => weakness === 'doubled');
+  expect(doubled).toMatchObject({ workloads: [key('beat')], result: expect.stringContaining('strategy: Recreate') });
+  expect(answerOf(report, 'rollout')).toContain('`beat` briefly runs twice');
+  expect(resultsOf(report).filter((one) => one === 'harmless')).toHaveLength(1);
+  expect(report.remedies).toEqual([]);
 });

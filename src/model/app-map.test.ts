@@ -274,7 +274,7 @@ describe('where a name misleads', () => {
 
   it('an arbiter keeps no data', () => {
     const [member, arbiter] = ['mongo', 'mongo-arbiter'].map(
-      (name) => mapOf(app(name, serving('mongo', 27_017))).workloads.map(databaseIn)[0],
+      (name) => mapOf(app(name, serving('mongo', 27_017))).workloads.map((one) => databaseIn(one))[0],
     );
     expect([member?.image, arbiter]).toEqual(['mongo', undefined]);
   });

@@ -1,4 +1,4 @@
-/** What a workload or a Service is for, by its annotation, or else its name and image. It only affects what is drawn and offered. */
+/** What a workload or a Service is for, by its annotation, or else its name, image and ports. It only affects what is drawn and offered. */
 import type { Container } from './api/generated/types.ts';
 import type { KubernetesObject } from './api/object.ts';
 import { podTemplateOf } from './references.ts';
@@ -12,6 +12,7 @@ import {
   SERVER_PORTS,
   STOCK_SERVER,
 } from './role-names.ts';
+import { BROKER_PORTS, serverSignsOf } from './server-signs.ts';
 
 export * from './role-names.ts';
 
@@ -74,5 +75,7 @@ export function roleOf(object: KubernetesObject): Role | undefined {
 export function guessedRoleOf(object: KubernetesObject): Role | undefined {
   const container = podTemplateOf(object)?.spec?.containers[0];
   const [name, image] = withoutProduct(object, imageNameOf(container?.image));
-  return roleByNames(object.kind, name, image, !isDatabaseClient(container));
+  const named = roleByNames(object.kind, name, image, !isDatabaseClient(container));
+  if (!container || (named ?? 'tool') !== 'tool' || !serverSignsOf(container)?.isCertain) return named;
+  return container.ports?.some(({ containerPort }) => BROKER_PORTS.includes(containerPort)) ? 'queue' : 'store';
 }

@@ -19,6 +19,8 @@ export interface Change {
   readonly ref: ObjectRef & { readonly apiVersion: string };
   readonly spec: object;
   readonly isNew?: true;
+  /** It runs a second pod, and the manifests do not say that the workload expects one. */
+  readonly assumesStateless?: true;
 }
 
 export const manifestOf = ({ ref: { apiVersion, kind, name, namespace }, spec }: Change): object => ({

@@ -47,6 +47,8 @@ export interface Cause {
     /** The rollout left it without a ready pod. */
     | 'recreate'
     | 'no-surge'
+    /** The rollout ran the new pod beside the old one, although it must run once. */
+    | 'doubled'
     /** Its only ready pods had not begun to listen. */
     | 'no-probe'
     /** It had no ready pod for another reason, such as preemption. */
@@ -144,11 +146,13 @@ export const downtimeOf = ({ down }: DrillRow): number =>
 
 export const losesQuorum = ({ minorities }: DrillRow): boolean => minorities.some(({ isVoting }) => isVoting);
 
+export const isDoubled = ({ causes }: DrillRow): boolean => causes.some(({ why }) => why === 'doubled');
+
 export const isHarmful = (row: DrillRow): boolean =>
   row.lost > 0 || row.unfinished !== undefined || row.dataLost.length > 0 || downtimeOf(row) > 0 || losesQuorum(row);
 
 /** It costs nothing, and there is nothing else to say about it. */
-export const isQuiet = (row: DrillRow): boolean => !isHarmful(row) && row.down.length === 0;
+export const isQuiet = (row: DrillRow): boolean => !isHarmful(row) && row.down.length === 0 && !isDoubled(row);
 
 export const lostIn = (rows: readonly DrillRow[]): number => rows.reduce((sum, { lost }) => sum + lost, 0);
 

@@ -148,6 +148,10 @@ export interface Standing {
   readonly isEntrance: boolean;
   /** It runs a database or a queue. */
   readonly isDatabase: boolean;
+  /** The ports, settings and callers' addresses which suggest that it keeps data. */
+  readonly dataSigns?: readonly string[];
+  /** Nothing shows whether it keeps data: it is only called, and seems to speak neither HTTP nor gRPC. */
+  readonly isOpaque?: boolean;
   /** That database is Redis or the like, which is often only a cache. */
   readonly isInMemory: boolean;
   /** By its name, its image or its volumes, it keeps only what can be fetched again. */
@@ -169,12 +173,14 @@ export interface Standing {
   /** An autoscaler may give it more than one pod. */
   readonly isAutoscaled: boolean;
   readonly electsLeader: boolean;
+  /** Its only pod schedules or controls something, and nothing would keep a second one from doing that too. */
+  readonly mustRunOnce?: boolean;
   /** One of its Services has `sessionAffinity: ClientIP`. */
   readonly isSticky: boolean;
   /** The setting because of which `kubectl rollout restart` would not replace all of its pods. */
   readonly rolloutHold?: string;
-  /** By its annotation, name or image, each pod has state of its own, or a second one would repeat the work of the first. */
-  readonly nature?: 'stateful' | 'singleton';
+  /** By its annotation, name or image, each pod has state of its own, or a second one would repeat the work of the first. An arbiter only votes. */
+  readonly nature?: 'stateful' | 'singleton' | 'arbiter';
   /** The longest `initialDelaySeconds` that a new pod waits before it can be ready. */
   readonly probeDelay: number;
   /** An import has put it in the place of a chart that the repository does not contain. */

@@ -8,6 +8,7 @@ import { isFragile } from './workload-data.ts';
 type Obstacle =
   | 'standIn'
   | 'database'
+  | 'arbiter'
   | 'data'
   | 'memory'
   | 'bare'
@@ -40,6 +41,7 @@ export function obstacleTo({ standings, storage, shared }: Survey, workload: str
   const place = kept?.place ?? '';
   if (isStandIn) return 'standIn';
   if (isDatabase) return 'database';
+  if (nature === 'arbiter') return nature;
   if (isFragile(kept)) return 'data';
   if (place === 'memory') return 'memory';
   if (workload.startsWith('Pod/')) return 'bare';
@@ -67,6 +69,8 @@ export function presumedRoleOf(survey: Survey, workload: string): DeclaredRole {
   if (declaredRole) return declaredRole;
   if (isSideTool) return 'tool';
   const obstacle = obstacleTo(survey, workload) ?? '';
+  if (nature === 'arbiter' || (nature === 'singleton' && obstacle === 'deliberate' && replicas === 1))
+    return 'singleton';
   const hasFiles = survey.storage.some((one) => one.workload === workload && /volume|configured/i.test(one.place));
   if (nature === 'stateful' || /standIn|data|memory|volume|stateful/.test(obstacle) || (obstacle && hasFiles))
     return 'stateful';
@@ -76,8 +80,9 @@ export function presumedRoleOf(survey: Survey, workload: string): DeclaredRole {
 
 /** What its role was guessed from, if the manifests give no better evidence. */
 export function guessBehind({ standings, storage }: Survey, workload: string): 'name' | 'kind' | undefined {
-  const { declaredRole, nature, isWorker, isSideTool } = standings[workload] ?? {};
-  if (declaredRole || storage.some((one) => one.workload === workload && /volume/i.test(one.place))) return undefined;
+  const { declaredRole, nature, isWorker, isSideTool, dataSigns } = standings[workload] ?? {};
+  if (declaredRole || dataSigns || storage.some((one) => one.workload === workload && /volume/i.test(one.place)))
+    return undefined;
   if (nature || isWorker || isSideTool) return 'name';
   return workload.startsWith('StatefulSet/') ? 'kind' : undefined;
 }

@@ -15,6 +15,7 @@ import type { DataLoss } from './drill-rows.ts';
 import type { Storage } from './drill-survey.ts';
 import type { ObjectStore } from './object-store.ts';
 import { podTemplateOf } from './references.ts';
+import { type Surroundings, serverSignsOf } from './server-signs.ts';
 
 type Place = Omit<Storage, 'workload'>;
 type Fragile = Pick<DataLoss, 'place' | 'path'>;
@@ -50,20 +51,21 @@ function isDatalessPart(workload: KubernetesObject, { image, command, args, volu
   );
 }
 
-/** The container that runs a database or a queue. The image decides, because `db-api` is none. */
-export function databaseIn(workload: KubernetesObject): Container | undefined {
+/** The container that runs a database or a queue. Its image or its signs decide, and not its name, because `db-api` is none. */
+export function databaseIn(workload: KubernetesObject, around?: Surroundings): Container | undefined {
   if (/stateless|worker|tool/.test(declaredRoleOf(workload) ?? '')) return undefined;
   // The StatefulSets `kafka-controller` and `cassandra-seed` do keep data.
   const name = workload.metadata.name.replace(workload.kind === 'StatefulSet' ? /-(controller|seed|worker)$/ : /$/, '');
   if (isCompanion(endOf(name))) return undefined;
-  return podTemplateOf(workload)?.spec?.containers.find((container) => {
+  return podTemplateOf(workload)?.spec?.containers.find((container, index) => {
     const { name, image = '', command = [], args = [] } = container;
     const short = imageNameOf(image);
     const line = [...command, ...args].join(' ');
     // NATS keeps messages only with JetStream.
     if (short === 'nats') return /-(js|jetstream)\b/.test(line);
     return (
-      KEEPS_DATA.test(short === 'server' ? image.replace(/^[^/]*[.:][^/]*\//, '') : short) &&
+      (KEEPS_DATA.test(short === 'server' ? image.replace(/^[^/]*[.:][^/]*\//, '') : short) ||
+        serverSignsOf(container, index === 0 ? around : undefined)?.isCertain) &&
       !isDatabaseClient(container) &&
       !isDatalessPart(workload, container) &&
       ![short, endOf(name)].some(isCompanion) &&
@@ -122,9 +124,12 @@ function scratchOf(containers: readonly Container[], places: readonly Place[]): 
 }
 
 /** Only a database, a queue or what is declared stateful is known to keep data in an emptyDir or in its container. */
-export function dataPlaceOf(store: ObjectStore, workload: KubernetesObject): Place | undefined {
+export function dataPlaceOf(
+  store: ObjectStore,
+  workload: KubernetesObject,
+  database = databaseIn(workload),
+): Place | undefined {
   if (workload.kind.endsWith('Job')) return undefined;
-  const database = databaseIn(workload);
   const containers = database ? [database] : (podTemplateOf(workload)?.spec?.containers ?? []);
   const all = containers.flatMap((one) => placesOf(store, workload, one));
   const onNode = all.find(({ place }) => place.startsWith('hostPath'));

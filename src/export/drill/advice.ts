@@ -30,7 +30,7 @@ function adviceFor(survey: Survey, { weakness, workload, cause, row }: Sighting)
   if (weakness === 'files' && leansOnDatabase(survey, workload)) return `${WORDS.inDatabase} ${WORDS.advice.files}`;
   if (weakness === 'data' && replicas > 1 && workload.startsWith('StatefulSet/')) return WORDS.ownVolumes;
   if (weakness === 'sharedClaim' && replicas > 1 && (isDatabase || nature === 'stateful')) return WORDS.neverShare;
-  if (weakness === 'single' && isAutoscaled) return WORDS.minReplicas;
+  if (/^(single|maybeState)$/.test(weakness) && isAutoscaled) return WORDS.minReplicas;
   if (weakness === 'pinned' && /podAntiAffinity|hostPort|topologySpread/.test(cause?.field ?? ''))
     return row?.failure.kind === 'rollout'
       ? WORDS.noSurge(replicas)
@@ -48,7 +48,7 @@ export const adviceOf = (survey: Survey, seen: readonly Sighting[], say: Namer):
 
 /** Says which of the roles behind the advice rest on a name or a kind alone. */
 export function guessesOf(survey: Survey, seen: readonly Sighting[], say: Namer): string[] {
-  const keys = keysOf(seen.filter(({ weakness }) => weakness === 'stateful' || weakness === 'singleton'));
+  const keys = keysOf(seen.filter(({ weakness }) => /^(stateful|singleton|doubled)$/.test(weakness)));
   return (['name', 'kind'] as const).flatMap((basis) => {
     const some = keys.filter((key) => guessBehind(survey, key) === basis);
     return when(some.length, () => WORDS.guessed[basis]({ names: say.names(some, 3), count: some.length }));
@@ -71,6 +71,7 @@ const IN_CHART: Readonly<Partial<Record<Weakness, readonly ChartField[]>>> = {
   files: ['storage'],
   cache: ['storage'],
   single: ['replicas', 'spread'],
+  maybeState: ['replicas', 'spread'],
   together: ['spread', 'budget'],
   majority: ['spread', 'budget'],
   graceful: ['pre-stop'],

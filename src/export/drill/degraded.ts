@@ -2,7 +2,7 @@
 import { type DrillRow, LONGEST_SECONDS, type Minority, outageOf } from '../../model/drill-rows.ts';
 import type { Survey } from '../../model/drill-survey.ts';
 import { groupsOf } from './groups.ts';
-import { type Namer, rounded, TEXT, timeOf } from './words.ts';
+import { keysOf, type Namer, rounded, TEXT, timeOf } from './words.ts';
 
 /** Kubernetes has noticed a dead node well within this time. */
 const LONG_SECONDS = 100;
@@ -48,3 +48,9 @@ export const minoritiesIn = (rows: readonly DrillRow[]): Minority[] =>
 /** Without a full stop. */
 export const minorityOf = ({ workload, left, replicas, isVoting }: Minority, say: Namer): string =>
   TEXT.verdict[isVoting ? 'noQuorum' : 'noMajority']({ name: say.name(workload), left, replicas });
+
+/** The workloads that must run once, and whose rollouts ran two pods. */
+export function doubledIn(rows: readonly DrillRow[], say: Namer): { names: string; count: number } {
+  const keys = keysOf(rows.flatMap(({ causes }) => causes.filter(({ why }) => why === 'doubled')));
+  return { names: say.names(keys, 3), count: keys.length };
+}

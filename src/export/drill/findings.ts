@@ -13,7 +13,7 @@ import { groupsOf } from './groups.ts';
 import { BRIEF_SECONDS, hangingIn, isStranded, isUncounted, isWebhook, type PlayedKind } from './outcomes.ts';
 import { fateOf, kindsIn, type Sentences } from './sentences.ts';
 import { isDrop, SHARED, type Sighting, sightingsIn, type Weakness } from './sightings.ts';
-import { hasLocalVolumes, leansOnDatabase, placesOf, sharingOf } from './storage.ts';
+import { hasLocalVolumes, leansOnDatabase, placesOf, sharingOf, signsOf } from './storage.ts';
 import { admissionWithout } from './webhooks.ts';
 import { code, keysOf, lengthOf, listOf, TEXT, timeOf, when, worstOf } from './words.ts';
 
@@ -155,21 +155,22 @@ function findingOf(
     .find(({ length }) => length > 0);
   // No patch is meant for routing or for a pod that finds no node, and no count of requests shows that a quorum is safe.
   const effect =
-    isOfRouting(weakness) || /^(majority|pinned|tied|room)$/.test(weakness)
+    isOfRouting(weakness) || /^(majority|pinned|tied|room|doubled)$/.test(weakness)
       ? undefined
       : (effects?.find(({ fix }) => fix) ?? effects?.[0]);
   // A shorter toleration only shortens the outage.
   const isFixed =
     keysOf(effect?.fix?.changes.filter(({ kind }) => kind !== 'toleration') ?? []).length === workloads.length;
   const causes = causesOf(survey, seen, say);
+  const isSingle = weakness === 'single' || weakness === 'maybeState';
   const isOfData = weakness === 'data' || weakness === 'cache';
   const doubled = keysOf([
     ...(effect?.fix?.changes.filter(({ kind }) => kind === 'replicas' || kind === 'surge') ?? []),
-    ...seen.filter(
-      ({ cause }) => weakness === 'single' || (cause?.why === 'budget' && budgetCaseOf(survey, cause) === 'single'),
-    ),
+    ...seen.filter(({ cause }) => isSingle || (cause?.why === 'budget' && budgetCaseOf(survey, cause) === 'single')),
   ]);
-  const isGuessed = doubled.some((key) => !expectsReplicas(survey.standings[key]));
+  const guessed = doubled.filter((key) => !expectsReplicas(survey.standings[key]));
+  const about = (keys: readonly string[]) => ({ names: say.names(keys, MOST_IN_TITLE), count: keys.length });
+  const opaque = guessed.filter((key) => survey.standings[key]?.isOpaque);
   const waits = (isOfData || weakness === 'standIn' ? [] : waitsOf(seen)).filter(
     (one) => !told.has(one) && !causes.includes(one),
   );
@@ -177,9 +178,9 @@ function findingOf(
   const sticky = workloads.filter((key) => survey.standings[key]?.isSticky);
   const advice = [
     // Once a second replica has been tried, the result takes the place of the advice.
-    ...(isFixed || (weakness === 'single' && effect) ? [] : adviceOf(survey, seen, say)),
+    ...(isFixed || (isSingle && effect) ? [] : adviceOf(survey, seen, say)),
     ...guessesOf(survey, seen, say),
-    ...when(weakness === 'single' && sticky.length, () => WORDS.sticky(say.names(sticky))),
+    ...when(isSingle && sticky.length, () => WORDS.sticky(say.names(sticky))),
     ...when(isOfData && inMemory.length, () => WORDS.toDisk(say.names(inMemory))),
   ];
   // A change that was tried in vain is not offered as a value either.
@@ -192,7 +193,12 @@ function findingOf(
     cost: costOf(survey, seen, rows, say),
     victims: isOfData || weakness === 'graceful' || weakness === 'dispensable' ? [] : victimsOf(survey, seen, say),
     why: [...causes, ...waits, ...delaysOf(survey, seen, say)],
-    result: [advice, effect?.text ?? [], isGuessed ? WORDS.mayRunTwice : []].flat().join(' '),
+    result: [
+      ...when(opaque.length, () => WORDS.opaque(about(opaque))),
+      ...advice,
+      ...(effect ? [effect.text] : []),
+      ...when(guessed.length, () => WORDS.assumedStateless(about(guessed))),
+    ].join(' '),
     inChart: inChart.join(' ') || undefined,
     measure: effect?.measure ?? '',
     fix: effect?.fix,
@@ -261,10 +267,16 @@ function causesOf(survey: Survey, seen: readonly [Sighting, ...Sighting[]], say:
     case 'cache':
     case 'memory':
     case 'files':
-      return placesOf(
-        keys.flatMap((key) => survey.storage.find(({ workload }) => workload === key) ?? []),
-        say,
-      ).map((place) => `${place}.`);
+      return [
+        ...placesOf(
+          keys.flatMap((key) => survey.storage.find(({ workload }) => workload === key) ?? []),
+          say,
+        ).map((place) => `${place}.`),
+        ...signsOf(survey, keys, say),
+      ];
+    case 'database':
+    case 'stateful':
+      return [TEXT.briefly['only-replica'](keys.length), ...signsOf(survey, keys, say)];
     case 'budget':
       return budgetsIn(causes, say);
     case 'majority':
@@ -288,9 +300,9 @@ function causesOf(survey: Survey, seen: readonly [Sighting, ...Sighting[]], say:
       ).map((one) => `${one}.`);
     case 'election':
     case 'deliberate': {
-      const signsOf = (key: string): string => listOf(survey.standings[key]?.singletonSigns.map(code) ?? []);
-      const signs = groupsOf(keys.filter(signsOf), signsOf).map((group) =>
-        WORDS.signs({ ...about(group), signs: signsOf(group[0]) }),
+      const settingsOf = (key: string): string => listOf(survey.standings[key]?.singletonSigns.map(code) ?? []);
+      const signs = groupsOf(keys.filter(settingsOf), settingsOf).map((group) =>
+        WORDS.signs({ ...about(group), signs: settingsOf(group[0]) }),
       );
       const limitOf = (key: string): string => survey.standings[key]?.chartLimit?.replace(/\.$/, '') ?? '';
       const limits = groupsOf(keys.filter(limitOf), limitOf).map((group) =>
@@ -310,6 +322,8 @@ function causesOf(survey: Survey, seen: readonly [Sighting, ...Sighting[]], say:
         ...when(late.length, () => TEXT.why['starts-late'](about(late))),
       ];
     }
+    case 'doubled':
+      return [TEXT.why.doubled(about(keys))];
     case 'together':
       return [WORDS.together(keys.length)];
     case 'recreate':
@@ -360,6 +374,7 @@ function costOf(
   if (weakness === 'sharedClaim' && rows.length === 0) return WORDS.oneNodeOnly;
   if (weakness === 'memory' && down.length === 0) return WORDS.memoryLost;
   if (weakness === 'files') return WORDS.filesLost;
+  if (weakness === 'doubled') return WORDS.workedTwice;
   if (weakness === 'data' || weakness === 'cache') {
     const losing = [...new Set(seen.flatMap(({ row, cause }) => (row && !cause ? row : [])))];
     return losing.length > 0 ? TEXT.verdict.data.lostIn(kindsIn(losing)) : TEXT.verdict.data.notYet;

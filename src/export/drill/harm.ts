@@ -1,10 +1,17 @@
 /** What a failure has cost: first what the run has shown, and then the estimate of lost requests. */
 
-import { type Downtime, type DrillRow, LONGEST_SECONDS, type Losses, outageOf } from '../../model/drill-rows.ts';
+import {
+  type Downtime,
+  type DrillRow,
+  isDoubled,
+  LONGEST_SECONDS,
+  type Losses,
+  outageOf,
+} from '../../model/drill-rows.ts';
 import type { Survey } from '../../model/drill-survey.ts';
 import { isSystemKey } from '../../model/keys.ts';
 import { allOf } from '../../words/lists.ts';
-import { longLossIn, lossOf, lossTimeOf, minorityOf } from './degraded.ts';
+import { doubledIn, longLossIn, lossOf, lossTimeOf, minorityOf } from './degraded.ts';
 import { groupsOf } from './groups.ts';
 import { BRIEF_SECONDS, isUncounted } from './outcomes.ts';
 import { admissionWithout } from './webhooks.ts';
@@ -79,6 +86,7 @@ export function harmOf(row: DrillRow, survey: Survey, say: Namer): Harm {
   for (const group of byLength(down.filter(({ weight }) => weight > 0)))
     findings.push([downOf(group, say, findings.length === 0 ? MOST_IN_LEAD : undefined), ...callersOf(group)]);
   if (unfinished === 'stuck' && !down.some(({ isLasting, weight }) => isLasting && weight > 0)) findings.push([stuck]);
+  if (isDoubled(row)) findings.push([TEXT.cost.doubled(doubledIn([row], say))]);
   if (findings.length === 0 && lost > 0) {
     const failing = row.entrances.filter((one) => one.lost > 0).map(({ service }) => service);
     findings.push([TEXT.cost.someFail({ names: say.names(failing), time: lossTimeOf(row) })]);

@@ -1,10 +1,17 @@
 /** What one kind of failure breaks, for how long, and what in the manifests is to blame. */
 
 import type { DrillReport } from '../../model/drill.ts';
-import { type Cause, type Downtime, type DrillRow, LONGEST_SECONDS, outageOf } from '../../model/drill-rows.ts';
+import {
+  type Cause,
+  type Downtime,
+  type DrillRow,
+  isDoubled,
+  LONGEST_SECONDS,
+  outageOf,
+} from '../../model/drill-rows.ts';
 import type { FailureKind } from '../../model/drill-survey.ts';
 import { allOf } from '../../words/lists.ts';
-import { longestBurstOf, longLossIn, lossOf, minoritiesIn, minorityOf } from './degraded.ts';
+import { doubledIn, longestBurstOf, longLossIn, lossOf, minoritiesIn, minorityOf } from './degraded.ts';
 import { groupsOf } from './groups.ts';
 import { BRIEF_SECONDS, hangingIn, isOnlySlow, isStranded, isUncounted } from './outcomes.ts';
 import { kindsIn, type Sentences } from './sentences.ts';
@@ -184,6 +191,10 @@ export function outagesOf({ survey, rows: all }: DrillReport, kind: FailureKind,
       rows.find(isOnlySlow),
       when(lengthy, () => WORDS.lengthy({ count: lengthy, all: rows.length, kind, time: timeOf(LONGEST_SECONDS) })),
     ),
+    ...shownIn(
+      rows.find(isDoubled),
+      when(rows.some(isDoubled), () => TEXT.cost.doubled(doubledIn(rows, say))),
+    ),
     ...drops,
     ...(isOfTools ? downtimes : []),
     ...outvoted(false),
@@ -238,6 +249,7 @@ export function outagesOf({ survey, rows: all }: DrillReport, kind: FailureKind,
     ...when(stores.length, () => say.assumed(TEXT.gist.dataLost, stores)),
     ...when(outvoted(true).length, () => TEXT.gist.noQuorum),
     ...(isOfTools && (failing || drops.length > 0) ? [] : downtimes).slice(0, 1).flatMap(({ gist }) => gist ?? []),
+    ...when(rows.some(isDoubled), () => TEXT.outcomes.doubled),
     ...when(isOfTools && (failing || drops.length), () => TEXT.gist.drops),
   ];
   return {

@@ -115,6 +115,8 @@ function outcomeOf(report: DrillReport, workload: string, kind: PlayedKind): Out
   if (blocked) return { tone: 'bad', text: WORDS.blocks, row: blocked };
   if (stuck) return { tone: 'bad', text: WORDS.stuck, row: stuck };
   if (rows.length < planned) return { tone: 'unknown', text: TEXT.verdict.notYet };
+  const doubled = withCause(['doubled']);
+  if (doubled) return { tone: 'warn', text: WORDS.doubled, row: doubled };
   const slow = withCause(['slow-stop']);
   if (slow) return { tone: 'warn', text: WORDS.slowStop, row: slow };
   const slowStart = withCause(['slow-start']);

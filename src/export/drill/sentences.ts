@@ -302,6 +302,7 @@ export class Sentences {
   /** For what no patch can mend. It has not been tried. */
   advice({ dataLost, causes }: DrillRow): string {
     if (dataLost.length > 0) return TEXT.data.remedy;
+    if (causes.some(({ why }) => why === 'doubled')) return TEXT.findings.advice.doubled;
     if (causes.some(({ fate }) => fate === 'room')) return TEXT.advice.room;
     if (causes.some(({ fate }) => fate === 'volume')) return TEXT.advice.volume;
     const isStateful = ({ workload, replicas, why }: Cause): boolean =>

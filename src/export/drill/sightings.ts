@@ -35,6 +35,7 @@ function weaknessOf(survey: Survey, cause: Cause): Weakness | undefined {
   if (why === 'budget') return isVoting && budgetCaseOf(survey, cause) === 'majority' ? 'majority' : 'budget';
   if (fate === 'shared') return 'sharedClaim';
   if (survey.standings[workload]?.isSideTool !== false) return undefined;
+  if (why === 'doubled') return survey.sharingVolumes.includes(workload) ? undefined : why;
   if (why === 'published' || why === 'overload') return why;
   if (why === 'local-policy') return 'localPolicy';
   if (field === 'tolerations') return 'tolerant';
@@ -43,7 +44,8 @@ function weaknessOf(survey: Survey, cause: Cause): Weakness | undefined {
   if (fate === 'room') return 'room';
   if (fate === 'rules') return 'pinned';
   const single = replicas === 1 ? singleOf(survey, workload) : undefined;
-  if (why === 'all-pods-hit') return single ?? (replicas === 1 ? 'single' : 'together');
+  if (why === 'all-pods-hit')
+    return single ?? (replicas > 1 ? 'together' : survey.standings[workload]?.isOpaque ? 'maybeState' : 'single');
   if (why === 'recreate') return single ?? 'recreate';
   // A DaemonSet replaces all of its pods at once only if it is told to.
   const isAgent = workload.startsWith('DaemonSet/') && survey.unreached.includes(workload);
@@ -63,7 +65,7 @@ export function sightingsIn({ survey, rows }: DrillReport): Sighting[] {
     !rows.some(({ failure, unfinished }) => failure.target === key && unfinished);
   const isInterrupted = (key: string): boolean =>
     rows.some(({ causes }) =>
-      causes.some(({ workload, why }) => workload === key && /recreate|no-surge|published/.test(why)),
+      causes.some(({ workload, why }) => workload === key && /recreate|no-surge|published|doubled/.test(why)),
     );
   return (
     [
@@ -95,7 +97,7 @@ export function sightingsIn({ survey, rows }: DrillReport): Sighting[] {
       .filter(({ workload, weakness }) => weakness !== 'data' || !survey.standings[workload]?.isSideTool)
       // No probe or sleep makes a rollout safe that can hang on its volume.
       .filter(({ workload, weakness }) => weakness !== 'graceful' || !survey.sharingVolumes.includes(workload))
-      // Nor one that stops the last pod first, or whose Service ignores readiness.
+      // Nor one that stops the last pod first or should do so, or whose Service ignores readiness.
       .filter(({ workload, weakness }) => weakness !== 'graceful' || !isInterrupted(workload))
       .map((one) => (one.weakness === 'data' && mayBeCache(survey, one.workload) ? { ...one, weakness: 'cache' } : one))
   );

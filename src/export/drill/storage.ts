@@ -64,6 +64,15 @@ export const placesOf = (all: readonly Storage[], say: Sentences): string[] =>
     return say.assumed(TEXT.verdict.data[place === 'scratch' ? 'files' : 'fragile'](about), keys);
   });
 
+/** Why workloads whose images are not known are taken to keep data. */
+export const signsOf = ({ standings }: Survey, keys: readonly string[], say: Sentences): string[] =>
+  keys.flatMap((key) => {
+    const { dataSigns, isDatabase = false } = standings[key] ?? {};
+    return dataSigns
+      ? TEXT.findings.dataSigns({ name: say.name(key), signs: listOf(dataSigns.map(code)), isDatabase })
+      : [];
+  });
+
 export function dataOf({ survey, rows }: DrillReport, say: Sentences): Answer {
   const words = TEXT.verdict.data;
   const about = (all: readonly Storage[]) => ({ names: say.names(keysOf(all), MOST_NAMES), count: all.length });
@@ -81,7 +90,12 @@ export function dataOf({ survey, rows }: DrillReport, say: Sentences): Answer {
     survey.storage.filter((one) => places.test(one.place) && !guessed.includes(one) && !files.includes(one));
   const losing = rows.filter(({ dataLost }) => dataLost.length > 0);
   const [kept, local, scratch, caches] = [at(/^volume|localVolume/), at(/localVolume/), at(/scratch/), at(/cache/)];
+  const unclear = survey.workloads.filter((key) => {
+    const { isOpaque, dataSigns, isSideTool, isStandIn } = survey.standings[key] ?? {};
+    return (isOpaque || dataSigns) && !isSideTool && !isStandIn && !keysOf(survey.storage).includes(key);
+  });
   const unseen = [
+    ...when(unclear.length, () => words.unclear({ names: say.names(unclear, MOST_NAMES), count: unclear.length })),
     ...when(guessed.length > 0 && risks.length + kept.length > 0, () => `${words.guessed(about(guessed))}.`),
     ...say.absent,
     ...when(scratch.length, () => words.scratch(about(scratch))),

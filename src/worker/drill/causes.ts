@@ -5,7 +5,7 @@ import type { Deployment, Pod, Service } from '../../model/api/generated/types.t
 import { isBeingDeleted } from '../../model/api/object.ts';
 import { portsOf } from '../../model/api/service-pods.ts';
 import { type Cause, type DataLoss, type Downtime, LONGEST_SECONDS, type Minority } from '../../model/drill-rows.ts';
-import type { DrillFailure, Standing } from '../../model/drill-survey.ts';
+import type { DrillFailure, Standing, Survey } from '../../model/drill-survey.ts';
 import { causeOfFailure } from '../../model/failure-cause.ts';
 import { keyIn, splitKey } from '../../model/keys.ts';
 import { selectsLabels } from '../../model/relations.ts';
@@ -72,6 +72,7 @@ export class Evidence {
   #countedUntil = 0;
   readonly #seen = new Map<string, Map<Why, string | undefined>>();
   #wasUnderWay = false;
+  #wasDoubled = false;
   #looks = 0;
   #lookedAt = 0;
 
@@ -125,6 +126,8 @@ export class Evidence {
     };
     this.#revision = this.#cluster.store()?.revision;
     this.#isAnyStarting = false;
+    const running = groups.get(this.#failure.target)?.filter(({ status }) => status?.phase === 'Running') ?? [];
+    this.#wasDoubled ||= running.length > 1;
     for (const pods of groups.values())
       for (const { metadata } of pods) if (!this.#createdAt.has(metadata.uid)) this.#createdAt.set(metadata.uid, now);
     for (const key of this.#downNow) this.#down.set(key, (this.#down.get(key) ?? 0) + now - this.#countedUntil);
@@ -165,13 +168,19 @@ export class Evidence {
     });
   }
 
-  dataLost(): DataLoss[] {
+  /** A rollout has run two pods of a workload that must run once. */
+  doubling({ standings }: Survey): Cause[] {
+    const { target: workload } = this.#failure;
+    return this.#wasDoubled && standings[workload]?.mustRunOnce ? [{ workload, why: 'doubled', replicas: 1 }] : [];
+  }
+
+  dataLost(survey: Survey): DataLoss[] {
     const after = podsByWorkload(this.#cluster);
     // The members of a StatefulSet are assumed to copy their data to each other, as long as one is up.
     const isReplicated = (key: string): boolean =>
       key.startsWith('StatefulSet/') && replicasOf(objectAt(this.#cluster, key)) > 1 && !this.#down.has(key);
     return this.#workloads.flatMap((key) =>
-      isReplicated(key) ? [] : (dataLostBy(this.#cluster, key, [this.#before, after]) ?? []),
+      isReplicated(key) ? [] : (dataLostBy(survey, key, [this.#before, after]) ?? []),
     );
   }
 

@@ -3,9 +3,13 @@ import type { SimulatedCluster } from '../../engine/cluster.ts';
 import type { Deployment, HorizontalPodAutoscaler, StatefulSet } from '../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
 import { declaredRoleOf, ROLE } from '../../model/app-roles.ts';
+import { splitKey } from '../../model/keys.ts';
 import { withoutComments } from '../../model/mentions.ts';
+import type { Rights } from '../../model/pictures/access.ts';
+import { accountKeyOf } from '../../model/privileges.ts';
 import { podTemplateOf } from '../../model/references.ts';
 import { ELECTION_OFF } from '../../model/second-replica.ts';
+import { dataDirectoryOf } from '../../model/server-signs.ts';
 import { type Setting, settingsOf } from '../../model/workload-settings.ts';
 import { exclusiveClaimsOf } from './shared-volumes.ts';
 import { stateSettingsIn } from './state-settings.ts';
@@ -70,13 +74,14 @@ export const stateSettingsOf = (
 ): ReturnType<typeof stateSettingsIn> =>
   declaredRoleOf(workload) === 'stateless' ? {} : stateSettingsIn(settingsIn(cluster, workload));
 
-/** A variable that makes it keep files on its own disk, such as `STORAGE=local`. */
+/** A variable that makes it keep files on its own disk, such as `STORAGE=local` or `DATA_DIR`. */
 export function localFilesSettingOf(cluster: SimulatedCluster, workload: KubernetesObject): string | undefined {
   if (declaredRoleOf(workload) === 'stateless') return undefined;
   const files = storageVariablesOf(cluster, workload).find(
     ({ name, value }) => OF_FILES.test(name) && !OF_BROKER.test(name) && ON_DISK.test(value),
   );
-  return files && `${files.name}=${files.value}`;
+  const [main] = podTemplateOf(workload)?.spec?.containers ?? [];
+  return files ? `${files.name}=${files.value}` : main && dataDirectoryOf(main);
 }
 
 /** The settings which suggest that its only pod must not have a second one beside it. */
@@ -100,6 +105,25 @@ export function singletonSignsOf(cluster: SimulatedCluster, workload: Kubernetes
     claim ? `accessModes: ${claim.spec?.accessModes?.[0]}` : [],
     stateSettingsOf(cluster, workload).sqlite ?? [],
   ].flat();
+}
+
+/** Many controllers elect a leader without any flag, for which their account must be able to write a Lease. */
+function mayHoldLease(cluster: SimulatedCluster, workload: KubernetesObject): boolean {
+  const who = { ...splitKey(accountKeyOf(workload)), kind: 'ServiceAccount' } as const;
+  const { rules = [] } = (cluster.forPicture({ name: 'rights', about: { who } }) as Rights | null) ?? {};
+  return rules.some(
+    ({ resources, verbs }) =>
+      resources.some((one) => /^(leases\b|\*(\.\*|\.coordination.*)?$)/.test(one)) &&
+      verbs.some((one) => /update|\*/.test(one)),
+  );
+}
+
+/** `isSingleton` says that its name or its command makes it a scheduler or a controller. */
+export function mustRunOnce(cluster: SimulatedCluster, workload: KubernetesObject, isSingleton: boolean): boolean {
+  if (workload.kind !== 'Deployment' || replicasOf(workload) !== 1) return false;
+  if (declaredRoleOf(workload)) return declaredRoleOf(workload) === 'singleton';
+  if (singletonSignsOf(cluster, workload).some((one) => ELECTION_OFF.test(one))) return true;
+  return isSingleton && ![isAutoscaled, electsLeader, mayHoldLease].some((holds) => holds(cluster, workload));
 }
 
 export const autoscalerOf = (

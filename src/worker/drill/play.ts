@@ -90,10 +90,10 @@ export function play(copy: Copy, survey: Survey, failure: DrillFailure): DrillRo
   return {
     ...{ failure, entrances, ...lossesOf([...tallies.values()]) },
     ...(isUnfinished && { unfinished: course.isOver() ? 'stuck' : 'blocked' }),
-    dataLost: evidence.dataLost(),
+    dataLost: evidence.dataLost(survey),
     down: evidence.downtimes(survey.standings),
     minorities: evidence.minorities(survey.standings),
-    causes: evidence.causes(isUnfinished),
+    causes: [...evidence.doubling(survey), ...evidence.causes(isUnfinished)],
     script: { inputs: shown, until, acts: course.acts },
   };
 }

@@ -7,7 +7,7 @@ import type { Change, RemedyKind } from '../../model/drill-changes.ts';
 import type { Cause, DrillRow } from '../../model/drill-rows.ts';
 import type { FailureKind, Survey } from '../../model/drill-survey.ts';
 import { isSystemKey } from '../../model/keys.ts';
-import { budgetCaseOf, isLeftAlone, obstacleTo } from '../../model/second-replica.ts';
+import { budgetCaseOf, expectsReplicas, isLeftAlone, obstacleTo } from '../../model/second-replica.ts';
 import { isFragile } from '../../model/workload-data.ts';
 import { servedPortsOf } from './causes.ts';
 import { autoscalerOf } from './intent.ts';
@@ -29,6 +29,8 @@ export function changesFor(cluster: SimulatedCluster, survey: Survey, rows: read
       if (survey.standings[cause.workload]?.isStandIn) continue;
       if (isLeftAlone(survey, cause.workload) && cause.why !== 'budget') continue;
       if (cause.why === 'budget' && !/single|strict/.test(budgetCaseOf(survey, cause))) continue;
+      // A probe or a sleep would only make two of its pods run together for longer.
+      if (survey.standings[cause.workload]?.mustRunOnce && cause.why !== 'all-pods-hit') continue;
       // One of two voting members would keep answering only in the model.
       if (cause.replicas === 2 && survey.standings[cause.workload]?.quorum?.sign) continue;
       // A pod that loses its data must not be replaced any sooner.
@@ -41,7 +43,12 @@ export function changesFor(cluster: SimulatedCluster, survey: Survey, rows: read
         if (kind === 'toleration' && (hasFiles || chartLimit || singletonSigns.length > 0 || nature === 'singleton'))
           continue;
         const change = changeOf(kind, { cluster, workload, pod, failure: failure.kind });
-        if (change) changes.set(`${cause.workload} ${kind}`, { kind, workload: cause.workload, ...change });
+        const isGuess = (kind === 'replicas' || kind === 'surge') && !expectsReplicas(survey.standings[cause.workload]);
+        if (change)
+          changes.set(`${cause.workload} ${kind}`, {
+            ...{ kind, workload: cause.workload, ...change },
+            ...(isGuess && { assumesStateless: true }),
+          });
       }
     }
   return [...changes.values()];

@@ -26,11 +26,12 @@ import { hasOtherClasses, storageIn } from './data.ts';
 import { zoneOf } from './failures.ts';
 import { fitOf } from './fit.ts';
 import { assumeStart, unknownImages } from './images.ts';
-import { electsLeader, isAutoscaled, rolloutHoldOf, singletonSignsOf } from './intent.ts';
+import { electsLeader, isAutoscaled, mustRunOnce, rolloutHoldOf, singletonSignsOf } from './intent.ts';
 import { operatedIn } from './operated.ts';
 import { strainedAmong } from './overload.ts';
 import { quorumOf } from './quorum.ts';
 import { isZooKeeper, looksLikeCache, looksLikeSideTool, looksLikeWorker, natureOf } from './roles.ts';
+import { type Evidence, evidenceIn, isLikeRedis } from './servers.ts';
 import { sharedVolumesIn } from './shared-volumes.ts';
 import { CLUSTER_DNS, newestBreaks, startUsers, type Traffic } from './traffic.ts';
 import { appOf, objectAt, podsByWorkload, probeDelayOf, replicasOf, unreadyAmong, workloadsOf } from './workloads.ts';
@@ -58,7 +59,8 @@ export function surveyOf(actor: Actor, settings: DrillSettings): Survey {
   const reached = reachedBy(cluster, traffic);
   const isUsed = ({ isUsed }: DrillEntrance): boolean => isUsed;
   const unready = unreadyAmong(cluster, workloads);
-  const standings = standingsOf(cluster, workloads, wanted);
+  const evidence = evidenceIn(cluster, appOf(cluster));
+  const standings = standingsOf(cluster, evidence, wanted);
   const obstacle = ((): Survey['obstacle'] => {
     if (workloads.length === 0) return 'no-workloads';
     if (settings.entrances?.length && !wanted.entrances.some(isUsed)) return 'unknown-entrance';
@@ -96,7 +98,7 @@ export function surveyOf(actor: Actor, settings: DrillSettings): Survey {
     notRolledOut: controlled.filter((key) => !rolled.includes(key)),
     unprobed: unprobedAmong(cluster, workloads).filter((key) => !standings[key]?.isStandIn),
     sharingVolumes: workloads.filter((key) => sharesVolume(cluster, key)),
-    storage: storageIn(cluster, workloads),
+    storage: storageIn(cluster, evidence),
     shared: sharedVolumesIn(cluster, workloads),
     hasOtherClasses: hasOtherClasses(cluster),
     operated: operatedIn(cluster),
@@ -180,7 +182,9 @@ function trafficOf(cluster: SimulatedCluster, settings: DrillSettings): Traffic 
           calls.some((call) => call.service === service),
         ) || looksLikeWorker(one),
     ) === true;
-  const ofApp = distinct.filter(({ service }) => !isSide(service) && !services.get(service)?.some(databaseIn));
+  const ofApp = distinct.filter(
+    ({ service }) => !isSide(service) && !services.get(service)?.some((one) => databaseIn(one)),
+  );
   // Beside a route or a load balancer, a NodePort is usually there for developers.
   const published = ofApp.filter(({ how }) => how === 'route' || how === 'LoadBalancer');
   const usual = ([published, ofApp].find(({ length }) => length > 0) ?? distinct).filter(
@@ -227,7 +231,12 @@ function trafficOf(cluster: SimulatedCluster, settings: DrillSettings): Traffic 
   };
 }
 
-function standingsOf(cluster: SimulatedCluster, workloads: readonly string[], traffic: Traffic): Survey['standings'] {
+function standingsOf(
+  cluster: SimulatedCluster,
+  evidence: ReadonlyMap<string, Evidence>,
+  traffic: Traffic,
+): Survey['standings'] {
+  const workloads = [...evidence.keys()];
   const entered = traffic.entrances.flatMap(({ service, isUsed }) =>
     isUsed ? workloadsOfService(cluster, service) : [],
   );
@@ -235,6 +244,7 @@ function standingsOf(cluster: SimulatedCluster, workloads: readonly string[], tr
   const reached = reachedBy(cluster, traffic);
   const isSide = (key: string): boolean =>
     !reached.has(key) &&
+    !evidence.get(key)?.database &&
     looksLikeSideTool(
       objectAt(cluster, key) as Pod,
       links.some(({ to }) => to === key),
@@ -251,12 +261,16 @@ function standingsOf(cluster: SimulatedCluster, workloads: readonly string[], tr
   ];
   const sticky = (cluster.list('Service') as Service[]).filter(({ spec }) => spec.sessionAffinity === 'ClientIP');
   const limits = chartLimitsIn(cluster);
-  const standingOf = (key: string, workload: KubernetesObject): Standing => ({
+  const natureAt = (key: string, workload: KubernetesObject, shown: Evidence): Standing['nature'] =>
+    natureOf(workload, entered.includes(key) || links.some(({ from, to }) => to === key && from !== key), shown);
+  const standingOf = (key: string, workload: KubernetesObject, shown: Evidence): Standing => ({
     declaredRole: declaredRoleOf(workload),
     unknownRole: unknownRoleOf(workload),
     isEntrance: entered.includes(key),
-    isDatabase: databaseIn(workload) !== undefined,
-    isInMemory: declaredRoleOf(workload) !== 'stateful' && /redis|valkey|keydb/.test(databaseIn(workload)?.image ?? ''),
+    isDatabase: shown.database !== undefined,
+    dataSigns: shown.signs,
+    isOpaque: shown.isOpaque,
+    isInMemory: declaredRoleOf(workload) !== 'stateful' && isLikeRedis(shown),
     isCache: !entered.includes(key) && looksLikeCache(workload),
     isSideTool: declaredRoleOf(workload) === 'tool' || (hasMore && isSide(key)),
     isWorker:
@@ -267,7 +281,8 @@ function standingsOf(cluster: SimulatedCluster, workloads: readonly string[], tr
     ],
     replicas: replicasOf(workload),
     singletonSigns: singletonSignsOf(cluster, workload),
-    nature: natureOf(workload, entered.includes(key) || links.some(({ from, to }) => to === key && from !== key)),
+    nature: natureAt(key, workload, shown),
+    mustRunOnce: mustRunOnce(cluster, workload, natureAt(key, workload, shown) === 'singleton'),
     probeDelay: probeDelayOf(workload),
     isStandIn: isAssumed(workload),
     admits: hookedBy(key, true),
@@ -281,7 +296,9 @@ function standingsOf(cluster: SimulatedCluster, workloads: readonly string[], tr
     isSticky: sticky.some((service) => serves(keyIn(service), key)),
     rolloutHold: rolloutHoldOf(workload),
   });
-  return Object.fromEntries(workloads.map((key) => [key, standingOf(key, objectAt(cluster, key) as Pod)]));
+  return Object.fromEntries(
+    [...evidence].map(([key, shown]) => [key, standingOf(key, objectAt(cluster, key) as Pod, shown)]),
+  );
 }
 
 /** Sends requests in a copy, and leaves out each call and entrance that fails, until none does. */

@@ -26,6 +26,8 @@ const BY_ROLE: readonly Finding['weakness'][] = [
   'cache',
   'dispensable',
   'single',
+  'maybeState',
+  'doubled',
   'singleton',
   'deliberate',
   'stateful',
