@@ -40,7 +40,7 @@ describe('the changes that a drill tries', () => {
     expect([helps, before.length, after.length]).toEqual([true, 2, 2]);
     expect(lostIn(after)).toBeLessThan(lostIn(before) / 3);
     expect(patchOf(changes)).toMatch(
-      /^apiVersion: apps\/v1\nkind: Deployment\nmetadata:\n {2}name: cart\n.*\nspec:\n {2}replicas: 2\n/,
+      /^# The model assumed that cart keeps no state.*\napiVersion: apps\/v1\nkind: Deployment\nmetadata:\n {2}name: cart\n.*\nspec:\n {2}replicas: 2\n/,
     );
   });
 

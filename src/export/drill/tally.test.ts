@@ -23,7 +23,14 @@ it('plays one failure of each kind first, and the entrance before other rollouts
 it('counts neither unplayed failures nor the outages of stand-ins as harm', () => {
   const rowOf = (at: number, ...keys: string[]): DrillRow => {
     const down = keys.map((workload) => ({ workload, seconds: 9, weight: 1 }));
-    return { failure: { ...failures[at] }, down, lost: 0, dataLost: [], minorities: [] } as unknown as DrillRow;
+    return {
+      failure: { ...failures[at] },
+      down,
+      lost: 0,
+      causes: [],
+      dataLost: [],
+      minorities: [],
+    } as unknown as DrillRow;
   };
   const rows = [rowOf(0, db, web), rowOf(4), rowOf(5, db)];
   expect(resultsOf({ survey, rows }, 'node')).toEqual(['grave', 'unplayed']);
