@@ -1,18 +1,21 @@
 import { describe, expect, it } from 'vitest';
 import type { KubernetesObject } from './api/object.ts';
-import { appMapOf } from './app-map.ts';
+import { type AppMap, appMapOf } from './app-map.ts';
 import { roleOf } from './app-roles.ts';
 import { doubtsOf } from './doubts.ts';
+import { unsetServersOf } from './missing-servers.ts';
 import type { ObjectStore } from './object-store.ts';
 import { callsBackOf, startOrderOf } from './side-calls.ts';
 import { databaseIn } from './workload-data.ts';
 
-const mapOf = (...given: object[][]) => {
+const storeWith = (...given: object[][]): ObjectStore => {
   const all = given.flat() as KubernetesObject[];
   const list: ObjectStore['list'] = (kind, namespace) =>
     all.filter((one) => one.kind === kind && (namespace ?? one.metadata.namespace) === one.metadata.namespace);
-  return appMapOf({ list, get: (kind, space, name) => list(kind, space).find((one) => one.metadata.name === name) });
+  return { list, get: (kind, space, name) => list(kind, space).find((one) => one.metadata.name === name) };
 };
+
+const mapOf = (...given: object[][]): AppMap => appMapOf(storeWith(...given));
 
 interface Options {
   readonly env?: Record<string, string>;
@@ -45,6 +48,8 @@ const targetsOf = (options: Options, ...more: object[][]): string[] => {
 describe('calls', () => {
   it.each([
     ['DB', 'Host=db;Username=u;Database=d', ['db']],
+    ['DB', 'Server=db;Database=d;User Id=sa;Password=Pass@word', ['db']],
+    ['DB', 'Data Source=tcp:db,1433;Password=Pass@word', ['db']],
     ['DSN', "host='db' user=u dbname=d", ['db']],
     ['DSN', 'me:pass.io@tcp(db:3306)/d', ['db']],
     ['DB', 'jdbc:postgresql://pg.eu.rds.amazonaws.com/d', ['outside pg.eu.rds.amazonaws.com:5432']],
@@ -426,15 +431,52 @@ it('draws no call to a placeholder for the domain of the app', () =>
     'outside pay.acme.com:443',
   ]));
 
-it('guesses a call to an identity provider whose address is one of the app’s routes', () => {
-  const paths = [{ path: '/', backend: { service: { name: 'keycloak', port: { number: 80 } } } }];
-  const spec = { rules: [{ host: 'login.acme.com', http: { paths } }] };
-  const route = {
-    apiVersion: 'networking.k8s.io/v1',
-    kind: 'Ingress',
-    metadata: { name: 'a', namespace: 'default' },
-    spec,
+describe('an address that one of the app’s routes serves', () => {
+  const to = (path: string, name: string): object => ({ path, backend: { service: { name, port: { number: 80 } } } });
+  const rules = [
+    { host: 'login.acme.com', http: { paths: [to('/', 'keycloak')] } },
+    { host: 'acme.com', http: { paths: [to('/', 'web'), to('/pay(/|$)(.*)', 'billing')] } },
+  ];
+  const metadata = { name: 'a', namespace: 'default' };
+  const route = { apiVersion: 'networking.k8s.io/v1', kind: 'Ingress', metadata, spec: { rules } };
+  it.each([
+    ['OIDC_ISSUER', 'https://login.acme.com', ['keycloak']],
+    ['KEYCLOAK_URL', 'https://login.acme.com', ['keycloak']],
+    ['BILLING_API', 'https://acme.com/pay/v1', ['billing']],
+    ['PUBLIC_BILLING_API', 'https://acme.com/pay/v1', []],
+    ['INVOICES_URL', 'https://acme.com/pay', []],
+    ['API_URL', 'https://acme.com/payroll', []],
+    ['DEFAULT_HOST', 'www.acme.com', []],
+  ])('%s=%s suggests calls to %j, and is no outside host', (name, value, wanted) => {
+    const map = mapOf(app('shop', { env: { [name]: value } }), app('keycloak'), app('web'), app('billing'), [route]);
+    expect(map.guesses.map(({ service }) => service.replace('Service/default/', ''))).toEqual(wanted);
+    expect(map.outside).toEqual([]);
+  });
+});
+
+it('a bucket is outside only if the workload has no S3 server in the cluster', () => {
+  const env = { DATA: 's3://invoices' };
+  expect(targetsOf({ env })).toEqual(['outside s3://invoices:']);
+  expect(targetsOf({ env: { ...env, AWS_S3_ENDPOINT: 'http://files:9000' } }, app('files'))).toEqual(['files']);
+});
+
+it('guesses that a server uses the data nodes that are named after it and share its database', () => {
+  const guessesWith = (image: string): unknown => {
+    const env = { DB_HOST: 'db' };
+    const [nodes, service] = app('logs-datanode', { env, container: { image } }) as [{ spec: object }, object];
+    const set = { ...nodes, kind: 'StatefulSet', spec: { ...nodes.spec, volumeClaimTemplates: [{}] } };
+    return mapOf(app('logs', { env, container: { image: 'logs' } }), [set, service], app('db')).guesses;
   };
-  const { guesses } = mapOf(app('shop', { env: { OIDC_ISSUER: 'https://login.acme.com' } }), app('keycloak'), [route]);
-  expect(guesses).toEqual([{ from: 'Deployment/default/shop', service: 'Service/default/keycloak' }]);
+  expect(guessesWith('other')).toEqual([{ from: 'Deployment/default/logs', service: 'Service/default/logs-datanode' }]);
+  expect(guessesWith('logs')).toEqual([]);
+});
+
+it.each([
+  ['_HOST_:3306', ['mysql']],
+  ['postgres://me@<your-host>:5432/shop', ['postgresql']],
+  ['$DB_HOST:3306', []],
+  ['_HOST_:8080', []],
+])('the placeholder in %s stands for %j', (value, wanted) => {
+  const objects = app('api', { env: { STORE: value } });
+  expect(unsetServersOf(storeWith(objects), objects[0] as KubernetesObject).map(({ name }) => name)).toEqual(wanted);
 });

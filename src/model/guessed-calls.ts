@@ -1,10 +1,10 @@
 /** Calls that no address confirms: those that a NetworkPolicy allows by name, and those that names or a shared password suggest. */
 
-import type { NetworkPolicy, Pod, Service } from './api/generated/types.ts';
+import type { NetworkPolicy, Pod, Service, StatefulSet } from './api/generated/types.ts';
 import type { KubernetesObject } from './api/object.ts';
 import { selects } from './api/selectors.ts';
 import { portsOf } from './api/service-pods.ts';
-import { HIGHEST_WEB_PORT, PROXY, roleOf } from './app-roles.ts';
+import { HIGHEST_WEB_PORT, KEEPS_DATA, PROXY, roleOf } from './app-roles.ts';
 import { callId, HIDDEN_CALLS, hostIn, listedIn } from './calls.ts';
 import { keyIn, keyOf, splitKey } from './keys.ts';
 import type { Found, Guess, Known } from './known-calls.ts';
@@ -12,6 +12,7 @@ import { type PolicyRule, rulesOf } from './network-policies.ts';
 import type { ObjectStore } from './object-store.ts';
 import { podTemplateOf } from './references.ts';
 import { rulesOf as routeRulesOf, routesIn } from './route-rules.ts';
+import { throughOwnRoutes } from './routed-calls.ts';
 import { withinRings } from './shared-files.ts';
 import {
   byBareNames,
@@ -20,7 +21,6 @@ import {
   ofOnlyBackEnd,
   throughRegistry,
   toBackEnds,
-  toIdentityProviders,
 } from './usual-calls.ts';
 
 export type { Guess, Known };
@@ -28,13 +28,14 @@ export type { Guess, Known };
 export function guessesIn(store: ObjectStore, known: Known): Guess[] {
   const { behind, calls } = known;
   const pairsOf = (from: string, service: string): string[] =>
-    (behind.get(service) ?? []).map((to) => callId(from, keyIn(to)));
+    [service, ...(behind.get(service) ?? []).map(keyIn)].map((to) => callId(from, to));
   const joined = new Set(calls.flatMap(({ from, service }) => pairsOf(from, service)));
   const allowed = allowedIn(store, known);
   const called = new Set([...calls, ...allowed].flatMap(({ service }) => behind.get(service) ?? []));
   return [
     ...allowed,
     ...namedAlike(known, called),
+    ...toDataNodes(known, called),
     ...toPrimaries(known),
     ...withinRings(store, known),
     ...byPassword(known),
@@ -44,7 +45,7 @@ export function guessesIn(store: ObjectStore, known: Known): Guess[] {
     ...byPartsOfAddresses(known),
     ...behindProxy(store, known, allowed),
     ...toBackEnds(store, known),
-    ...toIdentityProviders(store, known),
+    ...throughOwnRoutes(store, known),
     ...throughRegistry(known, called),
     ...ofOnlyBackEnd(known, called),
   ].flatMap(({ caller, ...guess }) => {
@@ -117,6 +118,21 @@ function namedAlike({ workloads, behind }: Known, called: ReadonlySet<Kubernetes
   });
 }
 
+/** `search-nodes` keeps data for `search`, which finds it in a database that both use. Workers have the image of their app instead. */
+function toDataNodes({ workloads, behind, calls }: Known, called: ReadonlySet<KubernetesObject>): Found[] {
+  const databasesOf = (one: KubernetesObject): string[] =>
+    calls.flatMap(({ from, service }) => (from === keyIn(one) && KEEPS_DATA.test(service) ? service : []));
+  return [...behind].flatMap(([service, [server]]) => {
+    if (!server || called.has(server) || !(server as StatefulSet).spec?.volumeClaimTemplates?.length) return [];
+    const caller =
+      /(?:data|nodes?|stor(?:e|age)|index(?:er)?)$/.test(server.metadata.name) && ownerOf(server, workloads);
+    if (!caller || imageOf(caller) === imageOf(server)) return [];
+    return databasesOf(caller).some((one) => databasesOf(server).includes(one)) ? { caller, service } : [];
+  });
+}
+
+const imageOf = (one: KubernetesObject): string | undefined => podTemplateOf(one)?.spec?.containers[0]?.image;
+
 /** `redis-replicas` follows `redis-master`, usually through a headless Service that selects both. */
 function toPrimaries({ workloads, behind }: Known): Found[] {
   return workloads.flatMap((caller) => {
@@ -154,7 +170,6 @@ function byPassword({ workloads, behind, calls }: Known): Found[] {
 
 /** A store that only a Job names is meant for the programs with that Job's image, which it sets up. */
 function setUpByJob({ workloads, behind, calls }: Known): Found[] {
-  const imageOf = (one: KubernetesObject): string | undefined => podTemplateOf(one)?.spec?.containers[0]?.image;
   const jobs = new Map(workloads.flatMap((one) => (one.kind === 'Job' ? [[keyIn(one), imageOf(one)] as const] : [])));
   const used = new Set(calls.flatMap(({ from, service }) => (jobs.has(from) ? [] : (behind.get(service) ?? []))));
   return calls.flatMap(({ from, service }) => {

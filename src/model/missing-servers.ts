@@ -1,6 +1,7 @@
 /** The databases and queues that a workload expects, and that nothing provides. */
 import { KEEPS_DATA, roleOf } from './app-roles.ts';
 import { type CallSource, HIDDEN_CALLS, type InferredCall, listedIn } from './calls.ts';
+import { entriesIn, isTurnedOff } from './idle-addresses.ts';
 import { splitKey } from './keys.ts';
 import type { ObjectStore } from './object-store.ts';
 import { podTemplateOf } from './references.ts';
@@ -21,13 +22,27 @@ export function isMissingStore(store: ObjectStore, { exists, service, isOperated
 export interface UnsetServer {
   /** Its type, such as `postgresql`. */
   readonly name: string;
-  /** The text is the name of the variable. */
+  /** The text is the name of the variable, or the path in a file. */
   readonly source: CallSource;
 }
 
 const LOCAL_DATABASE = /(POSTGRES(QL)?|MYSQL|DB|DATABASE)_HOST=localhost$/;
 
-/** A chart that leaves its database to the user renders `postgresql://:5432/shop`, or an empty `DB_HOST` beside a `DB_PORT`. */
+/** A host that the user has to fill in, as in `_HOST_:3306`. One that a variable or a script fills in looks different. */
+const PLACEHOLDER = /(?:^["']?|@|\/\/)(_[A-Z]+_|<[\w -]+>|change[-_]?me|CHANGE[-_]?ME):(\d+)/;
+const SERVERS_BY_PORT: Readonly<Record<string, string>> = {
+  1433: 'sqlserver',
+  3306: 'mysql',
+  5432: 'postgresql',
+  5672: 'rabbitmq',
+  6379: 'redis',
+  9042: 'cassandra',
+  9092: 'kafka',
+  9200: 'elasticsearch',
+  27017: 'mongodb',
+};
+
+/** A chart that leaves its database to the user renders a placeholder, `postgresql://:5432/shop`, or an empty `DB_HOST` beside a `DB_PORT`. */
 export const unsetServersOf = remembered((store, workload): UnsetServer[] => {
   const template = podTemplateOf(workload);
   if (template === undefined || /store|queue/.test(roleOf(workload) ?? '')) return [];
@@ -43,6 +58,13 @@ export const unsetServersOf = remembered((store, workload): UnsetServer[] => {
     );
     if (name && KEEPS_DATA.test(name) && !listedIn(workload, HIDDEN_CALLS).includes(name))
       found.set(name, { name, source: { text: variable.name, in: 'env' } });
+  }
+  for (const { path, value, setting } of entriesIn(store, workload)) {
+    const [, host = '', port = ''] = PLACEHOLDER.exec(value) ?? [];
+    const name = SERVERS_BY_PORT[port];
+    const source = { text: setting.in === 'env' ? setting.name : path.join('.'), in: setting.in };
+    if (!name || found.has(name) || listedIn(workload, HIDDEN_CALLS).includes(name)) continue;
+    if (!isTurnedOff(store, workload, { host, source })) found.set(name, { name, source });
   }
   return [...found.values()];
 });

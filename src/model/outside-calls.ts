@@ -7,7 +7,7 @@ import { entriesIn, isTurnedOff } from './idle-addresses.ts';
 import type { ObjectStore } from './object-store.ts';
 import { podTemplateOf } from './references.ts';
 import { remembered } from './remembered.ts';
-import { routesIn, rulesOf } from './route-rules.ts';
+import { ownHostsIn } from './routed-calls.ts';
 
 export interface OutsideHost {
   /** For a host in a Secret, this is the name of the variable or the file instead, so that pictures can be published. */
@@ -32,6 +32,9 @@ const PLACEHOLDER = /^(?:example\.(?:com|org)|(?:my|your)-?domain\.\w+|[^.]+\.lo
 const OBJECT_STORAGE = 'object-storage';
 const FOR_OBJECT_STORAGE = /(?:^|-)obj(?:ect)?-?stor(?:e|age)-config(?:-file)?$/;
 
+/** A server in the cluster, or a setting for its address. It holds the workload's `s3://` buckets. */
+const SPEAKS_S3 = /minio|rustfs|seaweedfs|garage|\brgw\b|localstack|(?:s3|aws)\w*endpoint/i;
+
 const isBucket = (host: string): boolean => host.includes('://');
 
 /** A database, a queue or a bucket is a part of the architecture, wherever it runs. */
@@ -50,8 +53,14 @@ export const outsideHostsOf = remembered((store, workload): OutsideHost[] => {
   const named = [...hostsNamedBy(store, workload)];
   const isOwn = (host: string): boolean =>
     named.some((one) => one.host === host && saysOwnAddress(one)) || isNamedAfter(workload, host);
+  const serviceAt = (host: string): string[] | undefined =>
+    serviceNamed(store, host, workload.metadata.namespace ?? 'default');
+  const hasOwnBuckets = named.some(
+    ({ host, source }) =>
+      serviceAt(host) && SPEAKS_S3.test(source.text) && !isTurnedOff(store, workload, { host, source }),
+  );
   for (const { host, port, scheme, source } of named) {
-    if (INSIDE.test(host) || serviceNamed(store, host, workload.metadata.namespace ?? 'default')) continue;
+    if (INSIDE.test(host) || serviceAt(host) || (hasOwnBuckets && /^s3a?:/.test(host))) continue;
     const [setting = ''] = source.text.split(/[=:]/);
     const isHost = DOMAIN.test(host) || ADDRESS.test(host) || isBucket(host);
     // A file is full of links to documentation, and some hold no settings at all.
@@ -99,7 +108,7 @@ function isOnlyText(workload: KubernetesObject, host: string): boolean {
 /** One of the app's routes serves the host. Or it is a `.local` name, as charts have for a route that is turned off. */
 function isOfApp(store: ObjectStore, { metadata }: KubernetesObject, named: OutsideHost): boolean {
   const { host, port = 80 } = named;
-  const routed = routesIn(store).flatMap((route) => rulesOf(route).flatMap(({ host }) => host ?? []));
+  const routed = ownHostsIn(store);
   if (routed.includes(host)) return true;
   const isWeb = [80, 443, 8080, 8443].includes(port) && !keepsData(named);
   if (isWeb && routed.includes(host.replace(/^[^.]+/, '*'))) return true;

@@ -2,7 +2,6 @@
 
 import type { KubernetesObject } from './api/object.ts';
 import { imageNameOf, PROXY, roleOf } from './app-roles.ts';
-import { entriesIn } from './idle-addresses.ts';
 import { keyOf, splitKey } from './keys.ts';
 import type { Found, Known } from './known-calls.ts';
 import type { ObjectStore } from './object-store.ts';
@@ -111,26 +110,6 @@ export function byPartsOfAddresses({ workloads, behind }: Known): Found[] {
         return servers.some(isProgram) && !servers.includes(caller) ? { caller, service } : [];
       }),
   );
-}
-
-const IDENTITY_PROVIDER = /\b(?:keycloak|dex|authentik|authelia|zitadel|hydra)\b/;
-
-/** A server checks tokens at the public address of its identity provider, which one of the app's own routes serves. */
-export function toIdentityProviders(store: ObjectStore, { workloads }: Known): Found[] {
-  return routesIn(store)
-    .flatMap(rulesOf)
-    .flatMap(({ host, service }) => {
-      const [product] = IDENTITY_PROVIDER.exec(splitKey(service).name) ?? [];
-      if (!host || !product) return [];
-      const isClient = (one: KubernetesObject): boolean =>
-        !roleOf(one) &&
-        !one.metadata.name.includes(product) &&
-        entriesIn(store, one).some(
-          ({ path, value }) =>
-            value.includes(`//${host}`) && `${path}`.split(/\W/).some((word) => [product, 'issuer'].includes(word)),
-        );
-      return workloads.filter(isClient).map((caller) => ({ caller, service }));
-    });
 }
 
 const isBackEnd = (one: KubernetesObject): boolean =>
