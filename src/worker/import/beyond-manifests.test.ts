@@ -66,6 +66,29 @@ it('finds calls in code and in a Compose file, and keeps the code out of the run
   expect(JSON.stringify(steps)).not.toContain('secret-word');
 });
 
+it('follows a proxy’s file, Dapr’s app ids, and the keys of a Secret that a program reads by itself', () => {
+  const cart = app('cart').replace('template: {metadata: {', '$&annotations: {dapr.io/app-id: basket}, ');
+  const secret = `
+{apiVersion: v1, kind: Secret, metadata: {name: all}, stringData: {ConnectionStrings__Shop: "Server=db;User Id=sa"}}`;
+  const files = {
+    'k8s/all.yaml': app('edge') + app('api') + app('db') + cart + secret,
+    'compose.yaml': 'services: {edge: {build: {context: ., dockerfile: proxy/Dockerfile}}}',
+    'proxy/envoy.yaml': 'prefix_rewrite: /v1.0/invoke/basket/method/\nsocket_address:\n  address: api\n',
+  };
+  const code = { 'proxy/Dockerfile': '', 'api/Dockerfile': '', 'api/Main.cs': 'GetConnectionString("Shop")' };
+  const { cluster } = imported(files, code);
+  const found = (name: string): unknown =>
+    cluster.get('Deployment', 'default', name)?.metadata.annotations?.['kube-orrery/found-calls'];
+  expect([found('edge'), found('api')]).toEqual(['api=proxy/envoy.yaml,cart=proxy/envoy.yaml', 'db=api/Main.cs']);
+});
+
+it('reads the defaults on the continued lines of a Dockerfile', () => {
+  const code = { 'web/Dockerfile': 'ENV API_HOST=api \\\n    MODE=live' };
+  const { cluster } = imported({ 'k8s/all.yaml': app('web') + app('api') }, code);
+  const { annotations } = cluster.get('Deployment', 'default', 'web')?.metadata ?? {};
+  expect(annotations?.['kube-orrery/found-calls']).toBe('api=web/Dockerfile');
+});
+
 it('gives the code in an inner folder to the program around it, and reads the kubelet’s variables there', () => {
   const files = { 'k8s/all.yaml': app('frontend') + app('cache-server') + app('order-api') };
   const code = {

@@ -1,15 +1,17 @@
 /** The calls that the manifests do not name, but the repository does: in a program's code and settings, or in a Compose file. */
 
 import { annotating } from '../../model/annotating.ts';
-import type { Service } from '../../model/api/generated/types.ts';
+import type { Secret, Service } from '../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
 import { roleOf, SERVER_PORTS } from '../../model/app-roles.ts';
+import { decodeBase64 } from '../../model/base64.ts';
 import { FOUND_CALLS, serviceNamed } from '../../model/calls.ts';
 import { BY_ORDER } from '../../model/doubts.ts';
 import { type Fields, fieldsAt } from '../../model/dump/dumped.ts';
 import type { Repository } from '../../model/import.ts';
-import { keyIn, splitKey } from '../../model/keys.ts';
+import { keyIn, keyOf, splitKey } from '../../model/keys.ts';
 import { mentionsIn, withoutComments } from '../../model/mentions.ts';
+import { podTemplateOf, referencesOf } from '../../model/references.ts';
 import { BUILD_FILE, MOST_CODE_BYTES, NOT_RUN, projectsOf } from '../../model/repository-code.ts';
 import { baseNameOf, COMPOSE_NAME, folderOf, isWithin, resolved, YAML_NAME } from '../../model/repository-files.ts';
 import { foundIn, type KnownApp } from './app-calls.ts';
@@ -164,6 +166,10 @@ function isUsedAsPeer({ 0: name, index, input }: RegExpExecArray): boolean {
   return !/(?:[=!]=|\bcase|equals\() *$/i.test(before) && (BEFORE_PEER.test(before) || /^ ?(?:\.\.|\+)/.test(after));
 }
 
+/** Dapr's sidecar passes such a call on to the app with that id. */
+const DAPR_INVOCATION =
+  /(?:\/v1\.0\/invoke\/|(?:[iI]nvoke_?[mM]ethod\w*(?:<.*>)?|invoker\.invoke)\([^"'()]*["'])([\w-]+)/g;
+
 /** The kubelet sets such a variable for each Service. */
 const SERVICE_VARIABLE = /\b([A-Z][A-Z\d_]+)_SERVICE_HOST\b/g;
 
@@ -178,12 +184,9 @@ function inCode({ repository, workloads, behind, store }: Search, composed: read
       !(NOT_RUN.test(path) || /^apiVersion:/m.test(text) || charts.some((chart) => isWithin(path, chart))),
   );
   const projectOf = projectsOf(Object.keys(code));
-  const contextOf = ({ path, fields }: Composed): string | undefined =>
-    [...textsAt(fields, 'build'), ...textsAt(fieldsAt(fields, 'build'), 'context')].map((one) =>
-      resolved(folderOf(path), one),
-    )[0];
+  const unmounted = unmountedSettingsIn({ store, workloads });
   const callersIn = (project: string): readonly KubernetesObject[] => {
-    const [built, another] = composed.filter((one) => contextOf(one) === project);
+    const [built, another] = composed.filter((one) => builtFrom(one, project));
     const isOnly = project !== '.' || !Object.keys(code).some((path) => projectOf(path) !== '.');
     if (built && !another && isOnly) return built.workloads;
     // `frontend/server` is a part of the front end, and not the workload `cache-server`.
@@ -209,7 +212,10 @@ function inCode({ repository, workloads, behind, store }: Search, composed: read
     const builders = callers.get(project) ?? [];
     return (builders.length > 0 ? builders : mounting(path)).flatMap((caller): Found[] => {
       const { namespace = 'default' } = caller.metadata;
-      const text = withoutComments(whole).replace(/^.*(?:cors|origin|allowed|redirect).*/gim, '');
+      // A Dockerfile's `ENV` has one default on each of its continued lines.
+      const text = withoutComments(whole)
+        .replace(/ +\\\r?$/gm, '')
+        .replace(/^.*(?:cors|origin|allowed|redirect).*/gim, '');
       const addressed = IN_CODE.flatMap((pattern) => [...text.matchAll(pattern)]).flatMap(({ 0: said, groups }) => {
         const named = serviceNamed(store, groups?.host ?? '', namespace);
         const service = named && (store.get('Service', ...named) as Service | undefined);
@@ -227,7 +233,52 @@ function inCode({ repository, workloads, behind, store }: Search, composed: read
           .filter((key) => splitKey(key).namespace === namespace && stemOf(splitKey(key).name) === stemOf(wanted))
           .map((service) => ({ caller, service, path })),
       );
-      return [...addressed, ...discovered];
+      const invoked = [...text.matchAll(DAPR_INVOCATION)].flatMap(([, id]) =>
+        [...behind].flatMap(([service, [callee]]) =>
+          callee && podTemplateOf(callee)?.metadata?.annotations?.['dapr.io/app-id'] === id
+            ? { caller, service, path }
+            : [],
+        ),
+      );
+      const read = unmounted.flatMap(({ key, service }) =>
+        splitKey(service).namespace === namespace && key.test(text) ? { caller, service, path } : [],
+      );
+      return [...addressed, ...discovered, ...invoked, ...read];
     });
   });
+}
+
+/** Where all services are built from the repository's root, the folder of its Dockerfile tells which program one is. */
+function builtFrom({ path, fields }: Composed, project: string): boolean {
+  const build = fieldsAt(fields, 'build');
+  const [given] = [...textsAt(fields, 'build'), ...textsAt(build, 'context')];
+  if (given === undefined) return false;
+  const context = resolved(folderOf(path), given);
+  return (
+    context === project || textsAt(build, 'dockerfile').some((one) => folderOf(resolved(context, one)) === project)
+  );
+}
+
+/** The addresses in Secrets that no pod uses, which a program gets from the API or from a sidecar. `key` finds the key in its code. */
+function unmountedSettingsIn({
+  store,
+  workloads,
+}: Pick<Search, 'store' | 'workloads'>): { key: RegExp; service: string }[] {
+  const used = new Set(
+    workloads.flatMap(referencesOf).map(({ kind, namespace, name }) => keyOf(kind, namespace, name)),
+  );
+  return (store.list('Secret') as readonly Secret[])
+    .filter((one) => !used.has(keyIn(one)))
+    .flatMap(({ metadata: { namespace = 'default' }, data = {} }) =>
+      Object.entries(data).flatMap(([name, value]) => {
+        // .NET reads `ConnectionStrings__Shop` as `ConnectionStrings:Shop`, or with `GetConnectionString("Shop")`.
+        const [, section, rest = ''] = /^(?:(\w+?)s?__)?(\w+)$/.exec(name) ?? [];
+        if (!section && !/[a-z\d][A-Z]|_/.test(rest)) return [];
+        const key = new RegExp(section ? `${section}s?(?:__|:|\\(")${rest}\\b` : `["']${rest}["']`);
+        return [...mentionsIn(decodeBase64(value ?? ''), name, 'env')].flatMap(({ host }) => {
+          const named = serviceNamed(store, host, namespace);
+          return named && store.get('Service', ...named) ? { key, service: keyOf('Service', ...named) } : [];
+        });
+      }),
+    );
 }
