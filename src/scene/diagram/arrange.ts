@@ -233,6 +233,7 @@ function laidOut(graph: Graph, plan: Plan, sizes?: ReadonlyMap<string, Size>): F
       from: parts.indexOf(from),
       to: parts.indexOf(to),
       entry,
+      isReturn: to.type !== 'junction' && leadsThroughJunction(to, from, arrows),
       play: to.type === 'junction' || isBusy(to) ? 0 : Math.max(4, half - (isDown ? 24 : 14)),
     };
   });
@@ -275,6 +276,13 @@ function laidOut(graph: Graph, plan: Plan, sizes?: ReadonlyMap<string, Size>): F
   });
   return { ...size, boxes: [...around, ...below, ...boxes], wires };
 }
+
+/** A line into a junction has no arrowhead, so it must never be the one that runs back. */
+const leadsThroughJunction = (start: Part, end: Part, arrows: readonly Arrow[]): boolean =>
+  arrows.some(
+    ({ from, to }) =>
+      from === start && to.type === 'junction' && arrows.some((next) => next.from === to && next.to === end),
+  );
 
 function labelOf(part: Part, arrows: readonly Arrow[]): string {
   const callees = [...arrows, ...(part.stores ?? [])]

@@ -42,10 +42,10 @@ export class GraphBuilder {
     return this.parts.get(id) as Part;
   }
 
-  join(from: Part, all: readonly Part[], type: Arrow['type'], doubt?: string): void {
+  join(from: Part, all: readonly Part[], type: Arrow['type'], more?: Pick<Arrow, 'doubt' | 'shared'>): void {
     for (const to of all)
       if (to !== from && !this.arrows.has(`${from.id}>${to.id}`))
-        this.arrows.set(`${from.id}>${to.id}`, { from, to, type, doubt });
+        this.arrows.set(`${from.id}>${to.id}`, { from, to, type, ...more });
   }
 
   service(key: string): Service | undefined {

@@ -311,7 +311,7 @@ it.each([
   expect(scheduleText({ schedule, suspend: true })).toBe('suspended');
 });
 
-it('what a shared list names besides its readers gets one arrow from them all', () => {
+it('what a shared list names besides its readers gets dashed arrows from the readers, and no card of its own', () => {
   const data = Object.fromEntries([0, 1, 2, 3, 4].map((i) => [`APP${i}_ADDR`, `app-${i}:80`]));
   const objects = callingApps([[], [], [], [], []]).map((one) =>
     one.metadata.name === 'app-4'
@@ -320,10 +320,76 @@ it('what a shared list names besides its readers gets one arrow from them all', 
   );
   const list = { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'all', namespace: 'team-0' }, data };
   const scene = draw(objectsAlone([...objects, list]));
-  expect(scene.wires.filter(({ to }) => to.endsWith('app-4'))).toMatchObject([
-    { from: 'shared/team-0/all', isDashed: true },
-  ]);
+  expect(scene.wires.filter(({ to }) => to.endsWith('app-4'))).toMatchObject(
+    [0, 1, 2, 3].map((i) => ({ from: `Deployment/team-0/app-${i}`, isDashed: true })),
+  );
   expect(flawsOf(scene)).toEqual([]);
+});
+
+it('a shared address whose readers stand apart is said on its card', () => {
+  const objects = callingApps([[1], [2], [3], [4], [], [], []]).map((one) =>
+    /app-[56]/.test(one.metadata.name)
+      ? one
+      : JSON.parse(JSON.stringify(one).replace('"env":', '"envFrom":[{"configMapRef":{"name":"all"}}],"env":')),
+  );
+  const data = { A_ADDR: 'app-0:80', B_ADDR: 'app-1:80', C_ADDR: 'app-6:80' };
+  const list = { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'all', namespace: 'team-0' }, data };
+  const scene = draw(objectsAlone([...objects, list]));
+  expect(scene.wires.filter(({ to }) => to.endsWith('app-6'))).toEqual([]);
+  expect(textOf(scene.boxes.filter(({ id }) => id.endsWith('app-6')))).toMatch(/may be called by\s+any/);
+});
+
+it('users reach a route through the proxy that the app brings for it', () => {
+  const objects = callingApps([[], []]).map((one) =>
+    one.kind === 'Deployment' && one.metadata.name === 'app-0'
+      ? JSON.parse(
+          JSON.stringify(one)
+            .replace(/"image":"[^"]*"/, '"image":"traefik:v3"')
+            .replace('"containers"', '"serviceAccountName":"edge",$&'),
+        )
+      : one,
+  );
+  const callersOfRoute = (ingressClassName: string): unknown => {
+    const spec = { ingressClassName, defaultBackend: { service: { name: 'app-1', port: { number: 80 } } } };
+    const metadata = { name: 'main', namespace: 'team-0' };
+    const { wires } = draw(
+      objectsAlone([...objects, { apiVersion: 'networking.k8s.io/v1', kind: 'Ingress', metadata, spec }]),
+    );
+    return wires.flatMap(({ from, to }) => (to.startsWith('Ingress/') ? from : []));
+  };
+  expect(callersOfRoute('traefik')).toEqual(['Deployment/team-0/app-0']);
+  expect(callersOfRoute('nginx')).toEqual(['users']);
+});
+
+it('a route to a proxy that is not installed goes on to the only front end', () => {
+  const objects = JSON.parse(JSON.stringify(callingApps([[], []])).replaceAll('app-1', 'web'));
+  const spec = { defaultBackend: { service: { name: 'shop-nginx', port: { number: 80 } } } };
+  const metadata = { name: 'main', namespace: 'team-0' };
+  const { wires } = draw(
+    objectsAlone([...objects, { apiVersion: 'networking.k8s.io/v1', kind: 'Ingress', metadata, spec }]),
+  );
+  expect(wires.filter(({ from }) => from.endsWith('nginx'))).toMatchObject([
+    { to: 'Deployment/team-0/web', isDashed: true },
+  ]);
+});
+
+it('a server stands before the junction that it calls through, although its callees call it back', () => {
+  const { boxes, wires } = draw(objectsAlone(callingApps([[2, 3, 4, 5], [2, 3, 4, 5], [1], [1], [], []])));
+  const [server, junction, callee] = [/app-1$/, /^junction/, /app-2$/].map(
+    (id) => boxes.find((one) => id.test(one.id)) as Rect,
+  ) as [Rect, Rect, Rect];
+  const side = wires.every(({ points: [a, b] }) => a?.x === b?.x) ? 'y' : 'x';
+  expect(server[side]).toBeLessThan(junction[side]);
+  expect(junction[side]).toBeLessThan(callee[side]);
+});
+
+it('a status page names what it checks, without arrows', () => {
+  const objects = callingApps([[1, 2, 3, 4], [], [], [], []]).map((one) =>
+    JSON.parse(JSON.stringify(one).replace(/"name":"([A-Z])/g, '"name":"HEALTH_$1')),
+  );
+  const scene = draw(objectsAlone(objects));
+  expect(scene.wires.filter(({ id }) => id.startsWith('call'))).toEqual([]);
+  expect(textOf(scene.boxes)).toContain('checks the health of');
 });
 
 it('numbered StatefulSets with the same connections are one card', () => {

@@ -3,6 +3,7 @@
 import type { Service } from '../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
 import { ENTRANCE, isPublished } from '../../model/app-map.ts';
+import { PROXY } from '../../model/app-roles.ts';
 import { keyIn, keyOf, splitKey } from '../../model/keys.ts';
 import { referencesOf } from '../../model/references.ts';
 import { type RouteRule, routesIn, rulesOf } from '../../model/route-rules.ts';
@@ -10,6 +11,7 @@ import { usersPortOf } from '../../model/users-port.ts';
 import type { GraphBuilder } from './builder.ts';
 import type { Part, Row } from './parts.ts';
 import { nodePortText, portsOf } from './ports.ts';
+import { proxyOf } from './route-proxies.ts';
 import { WORDS } from './text.ts';
 import { doubtAbout, withoutBackends } from './ways-in.ts';
 import { fewOf } from './workloads.ts';
@@ -28,8 +30,10 @@ export function addEntrances(graph: GraphBuilder): void {
   const isHidden = (key: string): boolean => graph.service(key)?.metadata.annotations?.[ENTRANCE] === 'false';
   const shownRules = (route: KubernetesObject): RouteRule[] =>
     rulesOf(route).filter(({ service }) => !isHidden(service));
+  const proxies = new Set<Part>();
   for (const routes of merged(
     routesIn(store).filter((one) => shownRules(one).length > 0 || rulesOf(one).length === 0),
+    map.workloads,
   )) {
     const [first, another] = routes as [KubernetesObject, KubernetesObject?];
     // A route for TCP knows no paths, so its port stands in their place.
@@ -44,10 +48,17 @@ export function addEntrances(graph: GraphBuilder): void {
       ? entrance(keyIn(first), `${first.kind} ×${routes.length}`, rows)
       : entrance(keyIn(first), first.kind, rows, first.metadata.name);
     const gateways = gatewaysOf(first).map((key) => entrance(key, 'Gateway', [], splitKey(key).name));
-    graph.join(users(), gateways.length > 0 ? gateways : [part], 'entrance');
+    const proxy = proxyOf(first, map.workloads);
+    if (proxy) proxies.add(graph.part(keyIn(proxy)));
+    graph.join(proxy ? graph.part(keyIn(proxy)) : users(), gateways.length > 0 ? gateways : [part], 'entrance');
     for (const gateway of gateways) graph.join(gateway, [part], 'entrance');
     // Dashboards stand at the far edge. If the card names them, that saves the longest lines.
     const all = rules.flatMap(({ service }) => graph.behind(service));
+    // A proxy that a missing chart would install most likely leads to the only front end.
+    for (const absent of all.filter(({ type, name }) => type === 'absent' && PROXY.test(name))) {
+      const fronts = [...graph.parts.values()].filter(({ type, role }) => type === 'workload' && role === 'front');
+      if (fronts.length === 1 && !all.includes(fronts[0] as Part)) graph.join(absent, fronts, 'guess');
+    }
     const main = all.filter(({ role }) => role !== 'tool' && role !== 'telemetry');
     graph.join(
       part,
@@ -61,24 +72,34 @@ export function addEntrances(graph: GraphBuilder): void {
     if (workloads.length === 0 || !['LoadBalancer', 'NodePort'].includes(type)) continue;
     const name = type === 'NodePort' ? nodePortText(service) : `${type} ${portsOf(service)}`;
     // A database may be published too, but not for the app's users.
-    const isForClients =
-      type === 'LoadBalancer' && usersPortOf(service) === undefined && graph.behind(key).every(({ role }) => !role);
+    const isForClients = graph
+      .behind(key)
+      .every((one) => proxies.has(one) || (type === 'LoadBalancer' && usersPortOf(service) === undefined && !one.role));
     if ((isForClients && !isHidden(key)) || withoutBackends(map.entrances).some((one) => one.key === key)) {
       graph.join(users(), [entrance(key, name)], 'entrance');
       graph.join(graph.part(key), graph.behind(key), 'entrance');
     } else for (const { rows } of graph.behind(key)) rows.unshift({ sign: 'service', name });
   }
   for (const way of map.entrances)
-    if (!isPublished(way)) graph.join(users(), graph.behind(way.service), 'entrance', doubtAbout(store, way));
+    if (!isPublished(way))
+      graph.join(users(), graph.behind(way.service), 'entrance', { doubt: doubtAbout(store, way) });
+  for (const proxy of proxies)
+    if (![...graph.arrows.values()].some(({ to, type }) => to === proxy && type === 'entrance'))
+      graph.join(users(), [proxy], 'entrance');
 }
 
 const gatewaysOf = (route: KubernetesObject): string[] =>
   referencesOf(route).flatMap(({ kind, namespace, name }) => (kind === 'Gateway' ? keyOf(kind, namespace, name) : []));
 
-function merged(routes: readonly KubernetesObject[]): KubernetesObject[][] {
+function merged(routes: readonly KubernetesObject[], workloads: readonly KubernetesObject[]): KubernetesObject[][] {
   const groups = new Map<string, KubernetesObject[]>();
   for (const route of routes) {
-    const id = [route.kind, route.metadata.namespace, gatewaysOf(route)].join();
+    const id = [
+      route.kind,
+      route.metadata.namespace,
+      gatewaysOf(route),
+      proxyOf(route, workloads)?.metadata.name,
+    ].join();
     groups.set(id, [...(groups.get(id) ?? []), route]);
   }
   return [...groups.values()].flatMap((all) => (all.length >= LEAST_MERGED ? [all] : all.map((one) => [one])));

@@ -5,7 +5,7 @@ import { junctionsOf } from '../layers/junctions.ts';
 import { twinsAmong } from '../layers/twins.ts';
 import { sharedPrefixOf } from '../prefix.ts';
 import { type Arrow, type Graph, membersOf, type Part, type Row } from './parts.ts';
-import { withReaders } from './shared-addresses.ts';
+import { withFewSharedLines } from './shared-addresses.ts';
 import { WORDS } from './text.ts';
 
 const MOST_NAMED = 5;
@@ -14,7 +14,7 @@ const MOST_NAMED = 5;
 export function withFewerArrows(graph: Graph): Graph {
   const isAside = ({ from, to }: Arrow): boolean =>
     from.role === 'telemetry' || to.role === 'telemetry' || to.role === 'tool';
-  const groups = withReaders(grouped(bundled(nested(graph), isAside)));
+  const groups = withFewSharedLines(grouped(bundled(nested(graph), isAside)));
   return joined(bundled(groups, (one) => !isAside(one) && !one.to.members));
 }
 
@@ -57,8 +57,10 @@ function grouped({ parts, arrows }: Graph): Graph {
 /** In characters. */
 const LONGEST_HEADING = 36;
 
-/** Says a group's arrows in words, if they are certain and all point one way. */
+/** Says a group's arrows in words, if they are certain and all point one way, or why they are not certain. */
 function headingOf(member: Part, lines: readonly Arrow[]): string | undefined {
+  const { shared } = lines.find((one) => one.from === member && one.shared) ?? {};
+  if (shared) return WORDS.sharing(shared);
   const others = lines.map(({ from, to }) => (from === member ? to : from));
   const names = others.map(({ name, shortName = name }) => shortName).join(', ');
   if (names.length > LONGEST_HEADING || lines.some(({ type }) => type !== 'call')) return undefined;

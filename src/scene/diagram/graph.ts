@@ -19,7 +19,7 @@ import { hasArrows, keepsData } from '../../model/outside-calls.ts';
 import { pastJobsIn } from '../../model/past-jobs.ts';
 import { podCallsOf } from '../../model/pod-calls.ts';
 import { isCustomRoute } from '../../model/route-rules.ts';
-import { callsBackOf, setupJobsOf, startOrderOf } from '../../model/side-calls.ts';
+import { callsBackOf, healthChecksOf, setupJobsOf, startOrderOf } from '../../model/side-calls.ts';
 import { customResourcesIn, EXTRA, isMonitoring } from '../custom-resources.ts';
 import { connected } from '../layers/connected.ts';
 import { calledByServer } from '../operated.ts';
@@ -40,6 +40,10 @@ const MOST_LISTED = 5;
 
 const isAddOn = (one: KubernetesObject): boolean =>
   isSystemKey(keyIn(one)) || ADD_ON.test(one.metadata.namespace ?? '') || gatewayServedBy(one) !== undefined;
+
+/** Dapr's Components are settings of the sidecars, whose calls are drawn. */
+const isExtra = (one: KubernetesObject): boolean =>
+  EXTRA.test(one.kind) || isMonitoring(one) || one.apiVersion.startsWith('dapr.io/');
 
 export function graphOf(state: ClusterState, hasSettings = true): Graph {
   const store = storeOf(state);
@@ -75,9 +79,7 @@ export function graphOf(state: ClusterState, hasSettings = true): Graph {
   if (!hasSettings)
     for (const { rows } of graph.parts.values()) rows.splice(0, rows.length, ...rows.filter((row) => !isSetting(row)));
   const left = customs.filter((one) => !graph.parts.has(keyIn(one)));
-  const extras = new Set(
-    left.flatMap((one) => ((EXTRA.test(one.kind) || isMonitoring(one)) && all.length > 0 ? one.kind : [])),
-  );
+  const extras = new Set(left.flatMap((one) => (isExtra(one) && all.length > 0 ? one.kind : [])));
   if (extras.size > 0) notes.push(WORDS.also([...extras].join(', ')));
   const off = map.workloads.filter((one) => isTurnedOff(one, customs)).map(partOf);
   const whole = {
@@ -147,8 +149,14 @@ function addCalls(graph: GraphBuilder): string[] {
   const back = callsBackOf(graph.map).filter(({ from }) => !jobs.has(from));
   for (const { from, service } of back)
     graph.part(from).rows.push({ sign: 'calls', name: graph.behind(service)[0]?.name ?? '' });
+  const checks = healthChecksOf(graph.map);
+  for (const from of new Set(checks.map((one) => one.from))) {
+    const names = checks.flatMap((one) => (one.from === from ? graph.behind(one.service).map(({ name }) => name) : []));
+    graph.part(from).rows.push({ sign: 'text', name: WORDS.checksHealth(names.join(', ')), isList: true });
+  }
   const drawn = calls.filter(
-    (one) => !back.includes(one) && !waits.has(callId(one.from, one.service)) && !jobs.has(one.from),
+    (one) =>
+      !back.includes(one) && !checks.includes(one) && !waits.has(callId(one.from, one.service)) && !jobs.has(one.from),
   );
   const unsure = drawn.filter(({ from, service }) => doubtful.has(callId(from, service)));
   const ofGroups = addSharedAddresses(graph, unsure, lists);
@@ -164,7 +172,7 @@ function addCalls(graph: GraphBuilder): string[] {
 function addCallsOfApiServer(graph: GraphBuilder): void {
   for (const { service, purpose: id, isLikely } of apiServerCallsTo(graph.store, graph.map)) {
     const server = graph.add({ id, type: 'entrance', name: WORDS[id], kind: WORDS.api.from, rows: [] });
-    graph.join(server, graph.behind(service), 'entrance', isLikely ? WORDS.way.registered : undefined);
+    graph.join(server, graph.behind(service), 'entrance', isLikely ? { doubt: WORDS.way.registered } : {});
   }
 }
 

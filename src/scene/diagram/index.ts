@@ -107,9 +107,7 @@ function legendOf(graph: Graph, { wires, width }: Figure): Item[] {
     ...[...new Set(arrows.flatMap(({ doubt }) => doubt ?? []))].map((doubt) =>
       group([line(PINK, true), note(doubt)], 6),
     ),
-    ...(arrows.some(({ to, type }) => to.type === 'junction' && type === 'call')
-      ? [group([junctionSign, note(WORDS.junction)], 6)]
-      : []),
+    ...(arrows.some(({ to }) => to.type === 'junction') ? [group([junctionSign, note(WORDS.junction)], 6)] : []),
     ...[...prefixes].map(([namespace, prefix]) =>
       note(hasFrames ? WORDS.shared.in(WORDS.prefix(prefix), namespace) : WORDS.prefix(prefix)),
     ),

@@ -3,14 +3,20 @@
 import { apiClientsAmong } from '../../model/api-clients.ts';
 import { fieldsAt } from '../../model/dump/dumped.ts';
 import { keyIn } from '../../model/keys.ts';
+import { routesIn } from '../../model/route-rules.ts';
 import type { GraphBuilder } from './builder.ts';
+import { proxyOf } from './route-proxies.ts';
 import { WORDS } from './text.ts';
 import { fewNames } from './workloads.ts';
 
-const [MOST_NAMED, MOST_CROSSING] = [12, 3];
+const [MOST_NAMED, MOST_CROSSING] = [6, 3];
 
 export function addKubernetesApi(graph: GraphBuilder): void {
-  const clients = apiClientsAmong(graph.store, graph.map.workloads);
+  // The arrow from a proxy to its routes says all that it does with the API.
+  const proxies = routesIn(graph.store).map((route) => proxyOf(route, graph.map.workloads));
+  const clients = apiClientsAmong(graph.store, graph.map.workloads).filter(
+    ({ workload }) => !proxies.includes(workload),
+  );
   if (clients.length === 0) return;
   const resources = clients.flatMap((one) => one.resources);
   const kinds = graph.store.list('CustomResourceDefinition').flatMap((one) => {

@@ -35,8 +35,6 @@ export interface Part {
   readonly stores?: readonly Arrow[];
   /** How many workloads it stands for, if they are several. */
   readonly count?: number;
-  /** It stands for settings that these workloads share, and has the arrows that any of them may mean. */
-  readonly readers?: readonly string[];
   /** It is a shelf, and these stand on it. */
   readonly members?: readonly Part[];
 }
@@ -69,6 +67,8 @@ export interface Arrow {
   readonly type: 'entrance' | 'call' | 'guess' | 'bundle';
   /** Why an entrance is only likely. */
   readonly doubt?: string;
+  /** The ConfigMap or the Secret in which several workloads get the address. */
+  readonly shared?: string;
 }
 
 export interface Title {

@@ -1,14 +1,12 @@
-/** An address in shared settings shows that some of their readers call it, and not that each does. It gets one arrow. */
+/** An address in shared settings shows that some of their readers call it, and not that each does. */
 import type { AppCall } from '../../model/app-map.ts';
 import { splitKey } from '../../model/keys.ts';
 import { ringsIn } from '../../model/shared-files.ts';
-import { sharedPrefixOf, shortNameOf } from '../prefix.ts';
 import type { GraphBuilder } from './builder.ts';
 import type { Graph, Part } from './parts.ts';
 import { WORDS } from './text.ts';
-import { fewNames } from './workloads.ts';
 
-const [LEAST_READERS, MOST_NAMED] = [3, 8];
+const [LEAST_READERS, MOST_LINES] = [3, 4];
 
 /** Returns the calls that it has drawn. Of the `lists`, in which the readers name each other, it draws what else they name. */
 export function addSharedAddresses(
@@ -17,10 +15,9 @@ export function addSharedAddresses(
   lists: readonly string[],
 ): AppCall[] {
   const holderOf = ({ source }: AppCall): string => source.configMap ?? source.secret ?? '';
-  const idOf = (call: AppCall): string => `shared/${splitKey(call.from).namespace}/${holderOf(call)}`;
+  const idOf = (call: AppCall): string => `${splitKey(call.from).namespace}/${holderOf(call)}`;
   const shared = doubtful.filter(holderOf);
-  return [...new Map(shared.map((call) => [idOf(call), call]))].flatMap(([id, first]) => {
-    const [name, { namespace }] = [holderOf(first), splitKey(first.from)];
+  return [...new Map(shared.map((call) => [idOf(call), holderOf(call)]))].flatMap(([id, name]) => {
     const all = shared.filter((call) => idOf(call) === id && graph.part(call.from).role !== 'front');
     const isReader = (part: Part): boolean =>
       graph.map.calls.some((call) => call.from === part.id && holderOf(call) === name);
@@ -30,35 +27,30 @@ export function addSharedAddresses(
         // The others are left of a list whose stores each have an owner.
         !graph.behind(service).some((to) => lists.includes(name) && (isReader(to) || to.role === 'store')),
     );
-    if (calls.length === 0) return [];
-    const readers = [...new Set(calls.map(({ from }) => from))];
-    const names = readers.map((key) => splitKey(key).name);
-    const short = names.map((one) => shortNameOf(one, sharedPrefixOf(names), names));
-    const card = graph.add({
-      ...{ id, type: 'bundle', name: WORDS.someOf(readers.length), kind: WORDS.sharing(name), namespace, readers },
-      rows: [{ sign: 'text', name: fewNames(short, MOST_NAMED), isList: true }],
-    });
-    for (const { service } of calls) graph.join(card, graph.behind(service), 'guess');
+    for (const { from, service } of calls)
+      graph.join(graph.part(from), graph.behind(service), 'guess', { shared: name });
     return calls;
   });
 }
 
-/** Where the readers stand on one shelf, that has the arrows, and needs no list of them. */
-export function withReaders({ parts, arrows }: Graph): Graph {
-  const merged = new Map<Part, Part>();
-  for (const card of parts.filter(({ readers }) => readers)) {
-    const shelf = parts.find(({ members }) => card.readers?.every((key) => members?.some(({ id }) => id === key)));
-    if (shelf === undefined || merged.has(shelf)) continue;
-    const both = { ...shelf, name: card.kind ?? shelf.name };
-    merged.set(card, both).set(shelf, both);
-  }
-  const now = (part: Part): Part => merged.get(part) ?? part;
-  const all = arrows.map((one) => ({ ...one, from: now(one.from), to: now(one.to) }));
+/** Where the readers are too many for a dashed line each, the card at the address says so instead. */
+export function withFewSharedLines({ parts, arrows }: Graph): Graph {
+  const shared = arrows.filter((one) => one.shared !== undefined);
+  const told = shared.filter(
+    ({ to, shared: name }) =>
+      !to.members && shared.filter((one) => one.to === to && one.shared === name).length > MOST_LINES,
+  );
+  const cards = new Map(
+    told.map(({ to }) => {
+      const names = new Set(told.flatMap((one) => (one.to === to && one.shared) || []));
+      const rows = [...names].map((name) => ({ sign: 'text', name: WORDS.calledByReaders(name) }) as const);
+      return [to, { ...to, rows: [...to.rows, ...rows] }];
+    }),
+  );
+  const now = (part: Part): Part => cards.get(part) ?? part;
   return {
-    parts: [...new Set(parts.map(now))],
-    arrows: all.filter(
-      ({ from, to }, i) => from !== to && all.findIndex((one) => one.from === from && one.to === to) === i,
-    ),
+    parts: parts.map(now),
+    arrows: arrows.flatMap((one) => (told.includes(one) ? [] : { ...one, from: now(one.from), to: now(one.to) })),
   };
 }
 

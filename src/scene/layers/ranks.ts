@@ -10,7 +10,8 @@ export function ranksOf(
 ): number[] {
   const stageOf = (node: number): number => nodes[node]?.stage ?? 0;
   const callees = nodes.map((): number[] => []);
-  for (const { from, to } of edges) if (!nodes[to]?.isFirst && stageOf(to) >= stageOf(from)) callees[from]?.push(to);
+  for (const { from, to, isReturn } of edges)
+    if (!isReturn && !nodes[to]?.isFirst && stageOf(to) >= stageOf(from)) callees[from]?.push(to);
   const order = callersFirst(callees, stageOf);
   const place = new Map(order.map((node, i) => [node, i]));
   const onward = callees.map((all, from) => all.filter((to) => (place.get(to) ?? 0) > (place.get(from) ?? 0)));

@@ -21,6 +21,8 @@ export interface LayerEdge {
   readonly entry: Point;
   /** How far from there it may arrive, to stay straight or apart from others. */
   readonly play?: number;
+  /** It closes a circle, and is the line that should run back. */
+  readonly isReturn?: boolean;
 }
 
 /** The room between a frame and its nodes, and its least size. */
