@@ -163,3 +163,10 @@ it('names a workload that the requests alone take down, and blames no failure fo
   expect(report.worst).toMatchObject({ lost: 0, down: [] });
   expect(report.say.warnings[0]).toMatch(/^`cart` fails under the drill’s requests alone.*`2m`.*assumed.*--rate/);
 });
+
+it('blames a pod that returns late on what has held it up', async () => {
+  const readinessProbe = { httpGet: { path: '/', port: 8080 }, initialDelaySeconds: 40 };
+  const order = { kinds: ['drain'], entrances: [], skipsRemedies: true } as const;
+  const report = await drilled(app('web', { container: { readinessProbe } }), order);
+  expect(answerOf(report, 'drain')).toMatch(/^bad: `web` is down .*, because its new pod is slow to pass its probes\./);
+});

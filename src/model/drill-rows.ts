@@ -8,8 +8,13 @@ export const LONGEST_SECONDS = 420;
 /** Users send requests for so long before the failure. */
 export const LEAD_SECONDS = 2;
 
+/** A new pod has no node, lacks its volumes, runs an init container, crashes, or does not pass its probes. */
+export type Holdup = 'node' | 'mount' | 'init' | 'crash' | 'probe';
+
 export interface Cause {
   readonly workload: string;
+  /** Its new pod has become ready in the end, but was held up for so long. */
+  readonly heldUp?: { readonly by: Holdup; readonly seconds: number };
   /** The setting of the budget that refuses an eviction, such as `minAvailable: 1`. */
   readonly rule?: string;
   /** That budget would allow an eviction if all of its pods were ready. */

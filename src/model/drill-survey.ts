@@ -229,6 +229,10 @@ export interface Survey {
   readonly hasOtherClasses: boolean;
   /** Custom resources, as `Kind name`, that seem to stand for pods which no operator creates here. */
   readonly operated: readonly string[];
+  /** The workloads whose roles show that they do their work through the Kubernetes API. */
+  readonly controllers: readonly string[];
+  /** A line for each part of the app that its import has left out, or that the cluster has refused. */
+  readonly undeployed?: readonly string[];
   readonly zones: number;
   /** Why no failure can be played. */
   readonly obstacle?: 'no-workloads' | 'unknown-entrance' | 'failing';
@@ -240,6 +244,13 @@ export interface Survey {
   readonly denied: readonly string[];
   readonly failures: readonly DrillFailure[];
 }
+
+/** The workloads that have no ready pod before any failure. */
+export const neverStarted = ({ unready }: Survey): string[] =>
+  unready.flatMap(({ workload, ready }) => (ready === 0 ? workload : []));
+
+/** Whether all of the app was deployed and has started. */
+export const isWhole = (survey: Survey): boolean => !survey.undeployed?.length && neverStarted(survey).length === 0;
 
 /** The workloads for which no node has room, before any failure. */
 export const crowdedOut = ({ unready }: Survey): string[] =>

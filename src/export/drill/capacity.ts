@@ -47,7 +47,8 @@ export function blockersOf({ fit, unready }: Survey, keys: readonly string[], sa
       ];
       return [say.name(pod.key), ...when(details.length, () => `(${details.join('; ')})`)].join(' ');
     });
-  return when(names.length, () => TEXT.fit.crowded(listOf(names, 2)));
+  const isBeforehand = unready.some(({ unschedulable }) => unschedulable === 'room');
+  return when(names.length, () => TEXT.fit[isBeforehand ? 'crowded' : 'crowdedLater'](listOf(names, 2)));
 }
 
 /** What small nodes would leave for the pods that request no memory. It is a bound, and no estimate of their need. */
@@ -119,6 +120,8 @@ export function capacityOf({ survey, rows }: DrillReport, say: Namer): Answer {
   const onSmall = words.small({ ...small, answer: fit.onSmallNodes });
   const isSmallEnough = fit.onSmallNodes === 'spare' || fit.onSmallNodes === 'yes';
   const isShortOf = (of: keyof Requests): boolean => operated[of] > 0 && requested[of] + operated[of] > available[of];
+  // Where the drill has run on small nodes, it has shown whether one of them can be spared.
+  const isClose = fit.onSmallNodes === 'maybe' || (fit.onSmallNodes === 'yes' && !isOnSmallNodes(survey));
   const vague = { count: without.length, all: own };
   const [tone, lead, ifSmall] = ((): [tone: Answer['tone'], lead: string, ifSmall?: string] => {
     if (crowded.length > 0) return ['bad', words.tooSmall({ nodes, size })];
@@ -131,6 +134,8 @@ export function capacityOf({ survey, rows }: DrillReport, say: Namer): Answer {
     if (fit.onSmallNodes === 'no' && (unsized.length > 0 || isVague)) return ['warn', onSmall];
     if (fit.areHeapsTooLarge && fit.onSmallNodes !== 'no') return ['warn', words.largeHeaps(small)];
     if (unsized.length > 0 && hasRequests) return ['unknown', noVerdict];
+    if (survey.undeployed?.length && hasRequests)
+      return ['unknown', words.deployedFit({ nodes, size }), isSmallEnough ? words.deployedFit(small) : onSmall];
     if (survey.operated.length > 0 && (hasRequests || declaresMore))
       return ['unknown', words.playedFit({ nodes, size }), isSmallEnough ? words.playedFit(small) : onSmall];
     if (!hasRequests) return ['unknown', words.anywhere];
@@ -141,7 +146,7 @@ export function capacityOf({ survey, rows }: DrillReport, say: Namer): Answer {
         isSmallEnough ? words.fitsVaguely({ ...small, ...vague }) : onSmall,
       ];
     return [
-      without.length + standIns.length + fit.heaps.length > 0 ? 'warn' : 'good',
+      without.length + standIns.length + fit.heaps.length > 0 || isClose ? 'warn' : 'good',
       words.fits({ nodes, size }),
       onSmall,
     ];
@@ -210,7 +215,8 @@ export function capacityOf({ survey, rows }: DrillReport, say: Namer): Answer {
     if (tone === 'good' && fit.onSmallNodes === 'no') return 'onlyHere';
     if (fit.onSmallNodes === 'no' || fit.areHeapsTooLarge) return 'no';
     if (!hasRequests || isVague) return 'open';
-    if (fit.onSmallNodes === 'maybe') return 'barely';
+    if (isClose) return 'barely';
+    if (survey.undeployed?.length || survey.operated.length > 0) return 'deployed';
     return tone === 'good' ? 'yes' : 'partly';
   };
   const gist = gistOf();

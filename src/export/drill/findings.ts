@@ -107,8 +107,10 @@ export function findingsOf(report: DrillReport, say: Sentences): Finding[] {
   return [...findingsBeforehand(report, say), ...played];
 }
 
-/** The worst that the drill has found, by name if it can. */
-export function headlineOf(report: DrillReport, say: Sentences): string {
+/** What no run had, and then the worst that the drill has found, by name if it can. */
+export const headlineOf = (report: DrillReport, say: Sentences): string => say.withAbsence(worstIn(report, say));
+
+function worstIn(report: DrillReport, say: Sentences): string {
   const { survey, rows } = report;
   const isPlayed = rows.length > 0 && !survey.unready.some(({ unschedulable }) => unschedulable === 'room');
   if (!isPlayed) return say.summary;

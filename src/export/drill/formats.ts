@@ -19,8 +19,8 @@ import { hasLocalVolumes } from './storage.ts';
 import { verdictOf } from './verdict.ts';
 import { type Answer, code, MARKS, plain, rounded, TEXT, when } from './words.ts';
 
-/** `notes` say how the app was brought into the cluster, and `missing` are those of them that name a part which it lacks. */
-type Format = (report: DrillReport, notes?: readonly string[], missing?: readonly string[]) => string;
+/** `notes` say how the app was brought into the cluster. */
+type Format = (report: DrillReport, notes?: readonly string[]) => string;
 
 const answerOf = ({ lead, rest }: Answer): string[] => [`${lead}.`, ...rest];
 
@@ -97,7 +97,7 @@ function fatesAsText(report: DrillReport, say: Sentences): string {
   return fates.length > 0 ? [heading, lineOf(heads), ...rows].join('\n') : '';
 }
 
-export const asText: Format = (report, notes = [], missing = []) => {
+export const asText: Format = (report, notes = []) => {
   const say = new Sentences(report, 'short');
   const verdict = verdictOf(report, say);
   const indent = Math.max(0, ...verdict.map(({ topic }) => TEXT.verdict.topics[topic].length)) + 2;
@@ -117,12 +117,12 @@ export const asText: Format = (report, notes = [], missing = []) => {
     ].join('\n'),
   );
   // The findings and the table of workloads have told of the other runs.
-  const lines = linesOf(report, say).filter(({ rows }) => !rows.every(isExplained));
+  const lines = linesOf(report, say).filter(({ rows, row }) => !rows.every(isExplained) && !say.isUnderstated(row));
   const table = lines.map(({ failure, cost, reason, lost, row, rows }) => {
     const count = when(lost, () => TEXT.estimate.brief({ count: rounded(lost), runs: rows.length }));
     return wrapped([`${failure}: ${cost}.`, ...count, isExplained(row) ? '' : reason].join(' ').trim(), '  - ');
   });
-  const told = [...missing, ...verdict.flatMap(({ rest }) => rest), ...lines.map(({ reason }) => reason)];
+  const told = [...say.gaps, ...verdict.flatMap(({ rest }) => rest), ...lines.map(({ reason }) => reason)];
   const isNew = (item: string): boolean => !told.some((one) => one.includes(item));
   const section = (title: string, items: readonly string[]): string =>
     items.length === 0 ? '' : [title, ...items.map((item) => wrapped(item, '  - '))].join('\n');
@@ -135,7 +135,7 @@ export const asText: Format = (report, notes = [], missing = []) => {
       .filter(Boolean)
       .map((one) => wrapped(one))
       .join('\n'),
-    cautioned([...say.warnings, ...missing, ...say.gaps]),
+    cautioned([...say.warnings, ...say.gaps]),
     answers.join('\n'),
     findings.length > 0 ? [TEXT.findings.heading, ...findings] : [],
     when(answers.length, () => `── ${TEXT.details} `.padEnd(WIDTH, '─')),
@@ -157,7 +157,7 @@ export const asText: Format = (report, notes = [], missing = []) => {
 const escaped = (text: string): string =>
   text.replace(/\s+/g, ' ').replace(/`[^`]*`|[\\*_<[|@]/g, (found) => (found.length > 1 ? found : `\\${found}`));
 
-export const asMarkdown: Format = (report, notes = [], missing = []) => {
+export const asMarkdown: Format = (report, notes = []) => {
   const say = new Sentences(report, 'short');
   const list = (items: readonly string[]): string => items.map((item) => `- ${escaped(item)}`).join('\n');
   const folded = (title: string, body: string): string =>
@@ -192,7 +192,7 @@ export const asMarkdown: Format = (report, notes = [], missing = []) => {
     `## ${headlineOf(report, say)}`,
     rerunOf(report),
     say.naming,
-    [...say.warnings, ...missing, ...say.gaps].map(quoted),
+    [...say.warnings, ...say.gaps].map(quoted),
     tableOf([TEXT.columns.question, TEXT.columns.answer], answers),
     findings.length > 0 ? [`### ${TEXT.findings.heading}`, findings.join('\n')] : [],
     doubtsOf(say).map(quoted),
@@ -247,6 +247,7 @@ export const asJson: Format = (report, notes = []) => {
       obstacle,
       warnings: say.warnings,
       unready,
+      undeployed: report.survey.undeployed,
     },
     verdict: verdictOf(report, say),
     findings: findingsOf(report, say).map(

@@ -8,7 +8,7 @@ import {
   type Losses,
   outageOf,
 } from '../../model/drill-rows.ts';
-import type { Survey } from '../../model/drill-survey.ts';
+import { isWhole, type Survey } from '../../model/drill-survey.ts';
 import { isSystemKey } from '../../model/keys.ts';
 import { allOf } from '../../words/lists.ts';
 import { doubledIn, longLossIn, lossOf, lossTimeOf, minorityOf } from './degraded.ts';
@@ -42,9 +42,9 @@ function downOf(group: readonly Downtime[], say: Namer, most?: number): string {
 }
 
 /** Says no more than was measured. */
-export function quietCostOf({ entrances, unready }: Survey): string {
-  if (unready.some(({ ready }) => ready === 0)) return TEXT.cost.nothingMore;
-  return entrances.some(({ isUsed }) => isUsed) ? TEXT.cost.none : TEXT.cost.uncounted;
+export function quietCostOf(survey: Survey): string {
+  if (!isWhole(survey)) return TEXT.cost.nothingMore;
+  return survey.entrances.some(({ isUsed }) => isUsed) ? TEXT.cost.none : TEXT.cost.uncounted;
 }
 
 export function harmOf(row: DrillRow, survey: Survey, say: Namer): Harm {

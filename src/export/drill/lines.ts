@@ -69,7 +69,7 @@ function sharedLineOf(rows: Line['rows'], say: Sentences): Line {
 export function linesOf({ rows }: DrillReport, say: Sentences): Line[] {
   const findingOf = (row: DrillRow): string => {
     const { failure, causes, dataLost, down, unfinished } = row;
-    if (isQuiet(row)) return 'quiet';
+    if (isQuiet(row)) return say.isUnderstated(row) ? failure.kind : 'quiet';
     // Which pods share a node is chance, so nodes that cost the same kind of harm are told together.
     if (failure.kind !== 'rollout') {
       const ofApp = down.filter(({ weight }) => weight > 0);

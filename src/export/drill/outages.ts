@@ -9,11 +9,11 @@ import {
   LONGEST_SECONDS,
   outageOf,
 } from '../../model/drill-rows.ts';
-import type { FailureKind } from '../../model/drill-survey.ts';
+import { type FailureKind, neverStarted } from '../../model/drill-survey.ts';
 import { allOf } from '../../words/lists.ts';
 import { doubledIn, longestBurstOf, longLossIn, lossOf, minoritiesIn, minorityOf } from './degraded.ts';
 import { groupsOf } from './groups.ts';
-import { BRIEF_SECONDS, hangingIn, isOnlySlow, isStranded, isUncounted } from './outcomes.ts';
+import { BRIEF_SECONDS, dependenciesDownIn, hangingIn, isOnlySlow, isStranded, isUncounted } from './outcomes.ts';
 import { kindsIn, type Sentences } from './sentences.ts';
 import { hasLocalVolumes, mayBeCache } from './storage.ts';
 import { admissionWithout } from './webhooks.ts';
@@ -46,29 +46,42 @@ function culpritOf({ workload, why, fate, replicas, report }: Cause, kind: Failu
   return isStateful && fate === 'not-replaced' && kind !== 'drain' ? 'stateful' : 'single';
 }
 
-function blamed(what: string, cause: Cause | undefined, kind: FailureKind, count: number): string {
+/** A holdup that takes most of the `seconds` of an outage is its only cause. */
+function blamed(what: string, cause: Cause | undefined, kind: FailureKind, count: number, seconds = 0): string {
   const usual = cause && culpritOf(cause, kind);
-  const culprit = cause?.field ? TEXT.field[cause.field] : usual && WORDS.culprit[usual](count);
+  const first = cause?.field ? TEXT.field[cause.field] : usual && WORDS.culprit[usual](count);
+  const { by, seconds: held = 0 } = cause?.heldUp ?? {};
+  const culprit = allOf([...(first && held <= seconds / 2 ? [first] : []), ...(by ? [TEXT.holdup[by](count)] : [])]);
   return culprit ? WORDS.because({ what, culprit }) : what;
 }
 
 /** Workloads that are down for the same reason share a sentence. The longest outages come first, and those of caches last. */
-function downtimesOf(down: readonly Downtime[], rows: readonly DrillRow[], kind: FailureKind, say: Sentences): Claim[] {
+function downtimesOf(
+  down: readonly Downtime[],
+  { rows, survey }: Pick<DrillReport, 'rows' | 'survey'>,
+  kind: FailureKind,
+  say: Sentences,
+): Claim[] {
   const each = down.map((one) => {
     const row = rows.find((played) => played.down.includes(one)) as DrillRow;
     const cause = row.causes.find(({ workload }) => workload === one.workload);
     const isBrief = one.seconds < BRIEF_SECONDS;
-    return { ...one, row, isBrief, cause, waits: isStranded(row, one.workload) };
+    const isWaiting = /init|crash/.test(`${cause?.heldUp?.by}`) || cause?.fate === 'unready';
+    const awaited = isWaiting ? dependenciesDownIn(row, survey, one.workload) : [];
+    return { ...one, row, isBrief, cause, awaited, waits: isStranded(row, one.workload) };
   });
   return groupsOf(
     each.sort((a, b) => +(a.weight < 1) - +(b.weight < 1) || +b.isLasting - +a.isLasting || +a.isBrief - +b.isBrief),
-    ({ cause, isLasting, isBrief }) => `${blamed('', cause, kind, 1)} ${isLasting} ${isBrief}`,
+    ({ cause, isLasting, isBrief, seconds }) => `${blamed('', cause, kind, 1, seconds)} ${isLasting} ${isBrief}`,
   ).map((group) => {
-    const [{ row, cause, waits, isBrief }, count] = [group[0], group.length];
+    const [{ row, cause, waits, isBrief, seconds }, count] = [group[0], group.length];
     const about = { names: say.names(keysOf(group), MOST_NAMES), count, kind, time: lengthOf(group) };
     const what = (waits ? WORDS.stranded : isBrief ? WORDS.restarts : WORDS.goesDown)(about);
     const gist = waits ? TEXT.outcomes.stranded(kind) : TEXT.outcomes.down(about.time);
-    return { text: blamed(what, cause, kind, count), row, gist };
+    const text = blamed(what, cause, kind, count, seconds);
+    const awaited = [...new Set(group.flatMap((one) => one.awaited))];
+    const names = say.names(awaited, 2);
+    return { text: awaited.length > 0 ? WORDS.whileDown({ text, names, count: awaited.length }) : text, row, gist };
   });
 }
 
@@ -81,8 +94,7 @@ export function outagesOf({ survey, rows: all }: DrillReport, kind: FailureKind,
   const rows = all.filter(({ failure }) => failure.kind === kind);
   const planned = survey.failures.filter((failure) => failure.kind === kind).length;
   const about = (keys: readonly string[]) => ({ names: say.names(keys, MOST_NAMES), count: keys.length });
-  const absent = survey.unready.flatMap(({ workload, ready }) => (ready === 0 ? workload : []));
-  const skipped = kind === 'rollout' ? survey.notRolledOut : absent;
+  const skipped = kind === 'rollout' ? survey.notRolledOut : neverStarted(survey);
   const holdOf = (key: string): string | undefined => (kind === 'rollout' ? standings[key]?.rolloutHold : undefined);
   const gaps = [
     ...when(rows.length > 0 && rows.length < planned, () => WORDS.partly({ done: rows.length, all: planned })),
@@ -148,7 +160,7 @@ export function outagesOf({ survey, rows: all }: DrillReport, kind: FailureKind,
   );
   const hanging = hangingIn(rows);
   const starting = keysOf(causes.filter(({ why }) => why === 'slow-start'));
-  const downtimes = downtimesOf(down, rows, kind, say);
+  const downtimes = downtimesOf(down, { rows, survey }, kind, say);
   const isOfTools = down.every(({ weight }) => weight === 0);
   const grave: Claim[] = [
     ...(kind === 'rollout' ? stuck : []),
@@ -222,9 +234,21 @@ export function outagesOf({ survey, rows: all }: DrillReport, kind: FailureKind,
   const quorate = survey.workloads.filter(
     (workload) => standings[workload]?.quorum && isOwn({ workload }) && !weakened.includes(workload),
   );
+  // These stay up by themselves in a run in which something that they call does not.
+  const links = rows.flatMap((row) =>
+    survey.workloads.flatMap((from) =>
+      keysOf(row.down).includes(from) ? [] : dependenciesDownIn(row, survey, from).map((to) => ({ from, to })),
+    ),
+  );
+  const callers = [...new Set(links.map(({ from }) => from))];
+  const targets = say.names(
+    links.map(({ to }) => to),
+    MOST_NAMES,
+  );
   const main = [
     ...admissionWithout(survey, keysOf(own), say),
     ...others.map(({ text }) => `${text}.`),
+    ...when(callers.length, () => WORDS.callers({ ...about(callers), targets })),
     ...when(/node|zone/.test(kind) && rows.length === planned && quorate.length, () =>
       WORDS.keepsMajority(about(quorate)),
     ),
@@ -239,17 +263,13 @@ export function outagesOf({ survey, rows: all }: DrillReport, kind: FailureKind,
       .slice(0, 1)
       .flatMap((row) => say.reasons({ ...row, causes: dropping.flatMap((one) => one.causes) }).slice(0, 1)),
   ];
-  // These would stay up by themselves.
-  const callersOf = (key: string): string[] =>
-    standings[key]?.callers.filter((one) => !keysOf(own).includes(one)) ?? [];
-  const callers = [...new Set(keysOf(down).flatMap(callersOf))];
-  const needed = keysOf(down).filter((key) => callersOf(key).length > 0);
   const gists = [
     ...when(blocked, () => (hanging.length + budgets.length > 0 ? TEXT.gist.hangs : TEXT.gist.unfinished)),
     ...when(stores.length, () => say.assumed(TEXT.gist.dataLost, stores)),
     ...when(outvoted(true).length, () => TEXT.gist.noQuorum),
     ...(isOfTools && (failing || drops.length > 0) ? [] : downtimes).slice(0, 1).flatMap(({ gist }) => gist ?? []),
     ...when(rows.some(isDoubled), () => TEXT.outcomes.doubled),
+    ...when(kind !== 'rollout' && stuck.length, () => TEXT.gist.short),
     ...when(isOfTools && (failing || drops.length), () => TEXT.gist.drops),
   ];
   return {
@@ -264,9 +284,6 @@ export function outagesOf({ survey, rows: all }: DrillReport, kind: FailureKind,
       ...main,
       ...leftOut,
       ...doubts,
-      ...when(kind === 'node' && callers.length, () =>
-        WORDS.callers({ ...about(callers), targets: say.names(needed, MOST_NAMES) }),
-      ),
       ...when(findings.length + standIns.length === 0, () => (isCounted ? WORDS.noneLost : WORDS.notCounted)),
       ...(findings.length === 0 && kind !== 'rollout' ? say.skippedProxy : []),
     ],

@@ -5,7 +5,7 @@ import { type Cause, type DrillRow, LONGEST_SECONDS } from '../../model/drill-ro
 import type { Survey } from '../../model/drill-survey.ts';
 import { longLossIn, lossTimeOf } from './degraded.ts';
 import { groupsOf } from './groups.ts';
-import { type Answer, type Namer, TEXT, timeOf } from './words.ts';
+import { type Answer, type Namer, plain, TEXT, timeOf } from './words.ts';
 
 export type PlayedKind = 'node' | 'zone' | 'drain' | 'rollout';
 
@@ -62,6 +62,10 @@ export const isStranded = ({ failure, down, causes }: DrillRow, key: string): bo
   down.some(({ workload, isLasting }) => workload === key && isLasting) &&
   causes.some(({ workload, fate = '' }) => workload === key && /^(volume|room|rules|not-replaced)$/.test(fate));
 
+/** What a workload calls and has to do without in a run. Tools do not count. */
+export const dependenciesDownIn = ({ down }: DrillRow, { standings }: Survey, caller: string): string[] =>
+  down.flatMap(({ workload, weight }) => (weight > 0 && standings[workload]?.callers.includes(caller) ? workload : []));
+
 /** The workloads whose own rollout waits for a pod that cannot start. */
 export const hangingIn = (rows: readonly DrillRow[]): string[] =>
   rows.flatMap(({ failure: { target }, causes }) =>
@@ -75,7 +79,12 @@ export const isOnlySlow = ({ unfinished, causes }: DrillRow): boolean =>
   !causes.some(({ why }) => why === 'stuck' || why === 'budget');
 
 /** `seconds` are those of a brief gap, which the caller words. */
-function outcomeOf(report: DrillReport, workload: string, kind: PlayedKind): Outcome & { readonly seconds?: number } {
+function outcomeOf(
+  report: DrillReport,
+  workload: string,
+  kind: PlayedKind,
+  say: Namer,
+): Outcome & { readonly seconds?: number } {
   const { survey } = report;
   const isOwn = (failure: DrillRow['failure']): boolean =>
     failure.kind === kind && (kind !== 'rollout' || failure.target === workload);
@@ -117,6 +126,11 @@ function outcomeOf(report: DrillReport, workload: string, kind: PlayedKind): Out
   if (rows.length < planned) return { tone: 'unknown', text: TEXT.verdict.notYet };
   const doubled = withCause(['doubled']);
   if (doubled) return { tone: 'warn', text: WORDS.doubled, row: doubled };
+  const cutOff = rows.find((one) => dependenciesDownIn(one, survey, workload).length > 0);
+  if (cutOff) {
+    const [name = '', ...more] = dependenciesDownIn(cutOff, survey, workload).map((key) => plain(say.name(key)));
+    return { tone: 'warn', text: WORDS.cutOff({ name, more: more.length }), row: cutOff };
+  }
   const slow = withCause(['slow-stop']);
   if (slow) return { tone: 'warn', text: WORDS.slowStop, row: slow };
   const slowStart = withCause(['slow-start']);
@@ -160,7 +174,7 @@ export function fatesOf(report: DrillReport, say: Namer): Fate[] {
   const each = survey.workloads.map((workload) => {
     const { isSideTool, isEntrance, isDatabase, isStandIn } = survey.standings[workload] ?? {};
     const outcomes = kinds.map((kind) => ({
-      ...outcomeOf(report, workload, kind),
+      ...outcomeOf(report, workload, kind, say),
       ...(isStandIn && { tone: 'unknown' as const }),
     }));
     const harm = outcomes.reduce((sum, { tone }) => sum + (tone === 'bad' ? 10 : tone === 'warn' ? 2 : 0), 0);

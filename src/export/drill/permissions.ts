@@ -2,6 +2,7 @@
 
 import type { DrillReport } from '../../model/drill.ts';
 import type { Account } from '../../model/exposure.ts';
+import { type GroupRight, groupRightsOf, isFarReaching } from '../../model/group-rights.ts';
 import { splitKey } from '../../model/keys.ts';
 import type { Rights } from '../../model/pictures/access.ts';
 import { halfOf, type Risk, risksOf, rolesGranting } from '../../model/risks.ts';
@@ -21,6 +22,34 @@ function powerOf(rights: Rights, held: Risk): string {
 
 const whereOf = (namespace: string | undefined): string =>
   namespace === undefined ? TEXT.permissions.inCluster : TEXT.permissions.inNamespace(code(namespace));
+
+const phraseOf = ({ may, groups }: GroupRight): string =>
+  groups.includes('*')
+    ? TEXT.permissions.onAll(may)
+    : TEXT.permissions.onGroups({ may, groups: listOf(groups.map(code), 3), count: groups.length });
+
+/** For the widest places: the wildcards, the known dangers that those do not imply, and writes to other API groups. */
+function summaryOf(account: Rights): string[] {
+  const wide = groupRightsOf(account);
+  const rules = account.rules.map((rule) =>
+    rule.verbs.includes('*') && !rule.names
+      ? { ...rule, resources: rule.resources.filter((one) => !/^\*(\.[^*]|$)/.test(one)) }
+      : rule,
+  );
+  const isImplied = (risk: Risk): boolean =>
+    rolesGranting(account, risk).length > 0 && rolesGranting({ ...account, rules }, risk).length === 0;
+  const ofGroups = (rights: readonly GroupRight[]) => rights.map((one) => ({ ...one, phrase: phraseOf(one) }));
+  const phrases = [
+    ...ofGroups(wide.filter(({ may }) => may === 'anything')),
+    ...risksOf(account).flatMap((risk) => (isImplied(risk) ? [] : { ...risk, phrase: powerOf(account, risk) })),
+    ...ofGroups(wide.filter(({ may }) => may !== 'anything')),
+  ].sort((a, b) => +!b.namespace - +!a.namespace);
+  return groupsOf(phrases, ({ namespace }) => `${namespace}`)
+    .slice(0, 2)
+    .map((here) =>
+      TEXT.permissions.atPlace({ where: whereOf(here[0].namespace), powers: allOf(here.map(({ phrase }) => phrase)) }),
+    );
+}
 
 /** One sentence for each place in which the rules hold, with the resources that have the same verbs together. */
 function rulesOf({ rules }: Rights): string[] {
@@ -112,24 +141,20 @@ export function permissionsOf(report: DrillReport, say: Namer): Section {
     ),
     words.checked,
   ];
-  // Accounts with the same risks share a sentence.
-  const briefs = groupsOf(risky, (one) =>
-    risksOf(one)
-      .map((risk) => `${powerOf(one, risk)} ${risk.namespace}`)
-      .join(),
-  ).map((same) => ({
+  // Accounts with the same rights share a sentence.
+  const notable = [...risky, ...accounts.filter((one) => !risky.includes(one) && groupRightsOf(one).length > 0)];
+  const briefs = groupsOf(notable, (one) => JSON.stringify(summaryOf(one))).map((same) => ({
     same,
-    text: groupsOf(risksOf(same[0]), ({ namespace }) => `${namespace}`)
-      .slice(0, 2)
-      .map((here) =>
-        words.brief({
-          ...{ names: listOf(same.map(nameOf), 3), count: same.length },
-          ...{ powers: allOf(here.map((risk) => powerOf(same[0], risk))), where: whereOf(here[0].namespace) },
-        }),
-      )
-      .join(' '),
+    text: words.brief({
+      ...{ names: listOf(same.map(nameOf), 3), count: same.length },
+      places: summaryOf(same[0]).join('; '),
+    }),
   }));
+  const reaching = accounts.filter((one) => groupRightsOf(one).some(isFarReaching));
   const untold = briefs.slice(MOST_BRIEFS).flatMap(({ same }) => same);
+  const untoldGroups = [
+    ...new Set(untold.flatMap(groupRightsOf).flatMap(({ may, groups }) => (may === 'readAll' ? [] : groups))),
+  ];
   const ofRoles = bound.length > 0 ? words.noRisk(bound.length) : words.noRoles;
   // Power over a node reaches further than any permission within a namespace.
   const isWide = risky.some((one) => risksOf(one).some(({ namespace }) => namespace === undefined));
@@ -142,6 +167,7 @@ export function permissionsOf(report: DrillReport, say: Namer): Section {
     if (risky.length > 0 && !leadsWithNode)
       return words.risky({ count: risky.length, names: listOf(risky.map(nameOf), 2) });
     if (onNode[0]) return onNode[0].slice(0, -1);
+    if (reaching.length > 0) return words.reaching({ count: reaching.length, names: listOf(reaching.map(nameOf), 2) });
     return accounts.length === 0 ? TEXT.verdict.unchecked : ofRoles;
   };
   const answer: Answer = {
@@ -149,21 +175,28 @@ export function permissionsOf(report: DrillReport, say: Namer): Section {
     tone:
       !isMild || isAlwaysPrivileged
         ? 'bad'
-        : privileged.length + risky.length > 0
+        : privileged.length + risky.length + reaching.length > 0
           ? 'warn'
           : accounts.length > 0
             ? 'good'
             : 'unknown',
     lead: lead(),
+    caveat: leadsWithNode ? undefined : briefs[0]?.text,
     essential: leadsWithNode ? 1 : onNode.length + Math.min(1, briefs.length),
     rest: [
       ...(leadsWithNode ? when(risky.length === 0, () => `${ofRoles}.`) : onNode),
       ...briefs.slice(0, MOST_BRIEFS).map(({ text }) => text),
-      ...when(risky.length === 1, () =>
-        rolesOf(risky.flatMap((one) => risksOf(one).flatMap((risk) => rolesGranting(one, risk)))),
+      ...when(risky.length === 1 && notable.length === 1, () =>
+        rolesOf(
+          risky.flatMap((one) => [
+            ...risksOf(one).flatMap((risk) => rolesGranting(one, risk)),
+            ...groupRightsOf(one).flatMap(({ roles }) => roles),
+          ]),
+        ),
       ),
       ...ofEveryone,
-      ...when(untold.length, () => words.moreRisky(listOf(untold.map(nameOf)))),
+      ...when(untold.length, () => words.moreRisky(listOf(untold.map(nameOf), 3))),
+      ...when(untoldGroups.length, () => words.moreGroups(listOf(untoldGroups.map(code)))),
       ...when(risky.length === 0 && bound.length > 0, () => words.checked),
       ...when(bound.length === 0 && bare.length > 0, () => words.bareBrief(bare.length)),
     ],

@@ -11,18 +11,23 @@ import {
   type DrillFailure,
   FAILURE_KINDS,
   type FailureKind,
+  isWhole,
+  neverStarted,
   type Survey,
 } from '../../model/drill-survey.ts';
 import { splitKey } from '../../model/keys.ts';
 import { sharedPrefixOf, withoutPrefix } from '../../scene/prefix.ts';
 import { allOf, anyOf } from '../../words/lists.ts';
+import { apiOutageOf, isUnderstated } from './api-server.ts';
 import { sizeOf } from './capacity.ts';
 import { groupsOf } from './groups.ts';
 import { type Harm, harmOf, quietCostOf } from './harm.ts';
 import { isUncounted, isWebhook } from './outcomes.ts';
-import { code, keysOf, listOf, MOST_NAMES, TEXT, when } from './words.ts';
+import { harmfulIn, resultsOf } from './tally.ts';
+import { type Answer, code, keysOf, listOf, MOST_NAMES, TEXT, when } from './words.ts';
 
 const LONG_NAME = 20;
+const MOST_UNDEPLOYED = 3;
 /** So many characters are hardly more than a list that ends in “and 2 more”. */
 const SHORT_LIST = 50;
 
@@ -37,7 +42,13 @@ export const kindsIn = (rows: readonly DrillRow[]): string =>
 export const briefWhyOf = ({ why, replicas }: Cause): Cause['why'] | 'only-replica' =>
   why === 'all-pods-hit' && replicas === 1 ? 'only-replica' : why;
 
-export function fateOf(
+/** What becomes of the pods that were hit, and what has held up the new one. */
+export function fateOf(cause: Cause, kind: FailureKind): string | undefined {
+  const held = cause.heldUp && TEXT.heldUp(TEXT.holdup[cause.heldUp.by](1));
+  return [replacementOf(cause, kind), held].filter(Boolean).join(' ') || undefined;
+}
+
+function replacementOf(
   { fate, workload, why, field, tolerationSeconds, report }: Cause,
   kind: FailureKind,
 ): string | undefined {
@@ -111,18 +122,46 @@ export class Sentences {
     const { nodes, nodeSize } = survey.fit;
     if (nodeSize && crowdedOut(survey).length > 0) return TEXT.headline.tooSmall({ nodes, size: sizeOf(nodeSize) });
     if (survey.obstacle) return TEXT.headline[survey.obstacle];
-    const [all, harmful] = [rows.length, rows.filter(({ lost }) => lost > 0).length];
-    const count = rows.filter(({ unfinished }) => unfinished).length;
-    const data = rows.filter(({ dataLost }) => dataLost.length > 0).length;
-    const down = rows.filter((row) => row.down.length > 0).length;
-    if (data > 0) return TEXT.headline.data({ data, down, all });
-    if (down > 0) return TEXT.headline.down({ down, all });
-    if (harmful > 0) return TEXT.headline.loses({ harmful, all });
-    if (count > 0) return TEXT.headline.unfinished({ all, count });
-    const absent = survey.unready.length;
-    if (absent > 0) return TEXT.headline.unready({ count: absent, all: survey.workloads.length });
+    const all = rows.length;
     if (all === 0) return TEXT.headline.unplayed;
+    if (this.tally) return this.tally;
+    const { gist } = this.apiOutage ?? {};
+    if (gist && rows.some(({ failure }) => failure.kind === 'api-server')) return TEXT.headline.apiServer(gist);
+    const standIns = keysOf(rows.flatMap(({ down }) => down));
+    if (standIns.length > 0) return TEXT.headline.standIns({ names: this.names(standIns, 2), count: standIns.length });
+    if (!isWhole(survey) || survey.operated.length > 0) return TEXT.headline.restUnharmed(all);
+    const lacking = survey.unready.length;
+    if (lacking > 0) return TEXT.headline.unready({ count: lacking, all: survey.workloads.length });
     return survey.entrances.some(({ isUsed }) => isUsed) ? TEXT.headline.none(all) : TEXT.headline.noneDown(all);
+  }
+
+  /** How many failures do harm; empty if none is known to. */
+  get tally(): string {
+    const results = resultsOf(this.#report);
+    const count = harmfulIn(results);
+    return count > 0 ? TEXT.headline.harm({ count, all: results.length, isLeast: results.includes('unknown') }) : '';
+  }
+
+  /** Says which part of the app no run had, without a full stop; empty if it is whole. */
+  get absence(): string {
+    if (this.#survey.undeployed?.length) return TEXT.headline.undeployed;
+    const keys = neverStarted(this.#survey);
+    return keys.length > 0 ? TEXT.headline.neverStarted({ names: this.names(keys, 2), count: keys.length }) : '';
+  }
+
+  /** Puts the `absence` before a headline, unless that is about it. */
+  withAbsence(headline: string): string {
+    const { obstacle, undeployed } = this.#survey;
+    const isTold = !undeployed?.length && (obstacle || crowdedOut(this.#survey).length > 0);
+    return this.absence && !isTold ? `${this.absence}. ${headline}` : headline;
+  }
+
+  get apiOutage(): Answer | undefined {
+    return apiOutageOf(this.#report, this);
+  }
+
+  isUnderstated(row: DrillRow): boolean {
+    return isUnderstated(row, this.#report);
   }
 
   get method(): string {
@@ -198,9 +237,11 @@ export class Sentences {
 
   /** Names the pods that a real cluster would have, and this one has not or has only stand-ins for. */
   get gaps(): string[] {
-    const { operated, workloads, standings } = this.#survey;
+    const { operated, workloads, standings, undeployed = [] } = this.#survey;
     const standIns = workloads.filter((key) => standings[key]?.isStandIn);
     return [
+      ...undeployed.slice(0, MOST_UNDEPLOYED),
+      ...when(undeployed.length > MOST_UNDEPLOYED, () => TEXT.warning.undeployed(undeployed.length - MOST_UNDEPLOYED)),
       ...when(standIns.length, () => TEXT.warning.standIns({ names: this.names(standIns), count: standIns.length })),
       ...this.absent,
       ...when(operated.length, () => TEXT.warning.operated(listOf(operated, 3))),
@@ -212,12 +253,14 @@ export class Sentences {
   }
 
   harm(row: DrillRow): Harm {
-    return harmOf(row, this.#survey, this);
+    const outage = this.isUnderstated(row) ? this.apiOutage : undefined;
+    return outage ? { lead: outage.lead, facts: [], estimate: '' } : harmOf(row, this.#survey, this);
   }
 
   /** What is said after a watched run, whose requests may not have shown its harm. */
   result(row: DrillRow): string {
     const { lead, facts } = this.harm(row);
+    if (this.isUnderstated(row)) return `${lead}. ${TEXT.apiServer.fromManifests}`;
     if (losesQuorum(row)) return [`${lead}.`, ...facts.slice(0, 2)].join(' ');
     const uncounted = keysOf(row.down).filter((key) => isUncounted(this.#survey, key));
     return [
@@ -234,6 +277,7 @@ export class Sentences {
 
   /** The gravest first. A reason about just the workloads that `lead` names does not repeat them. */
   reasons(row: DrillRow, lead = ''): string[] {
+    if (this.isUnderstated(row)) return [...(this.apiOutage?.rest ?? [])];
     const { failure, causes: all } = row;
     const ofApp = all.filter(({ workload, why }) => why === 'budget' || !this.#survey.standings[workload]?.isSideTool);
     const causes = ofApp.length > 0 ? ofApp : all;
@@ -278,17 +322,7 @@ export class Sentences {
       return when(own.length, () => sentence({ names: this.names(own, 3), count: own.length }));
     };
     const isCounted = entrances.some(({ isUsed }) => isUsed);
-    const clients = this.#report.exposure.serviceAccounts.flatMap(({ rules, workloads }) =>
-      rules.length > 0 ? workloads : [],
-    );
-    const leaders = this.#survey.workloads.filter((key) => this.#survey.standings[key]?.electsLeader);
     return [
-      ...when(leaders.length > 0 && rows.some(({ failure }) => failure.kind === 'api-server'), () =>
-        TEXT.verdict.leaders(this.names(leaders, 3)),
-      ),
-      ...when(clients.length > 0 && rows.some(({ failure }) => failure.kind === 'api-server'), () =>
-        TEXT.verdict.apiClients(this.names(clients, 3)),
-      ),
       ...among(sharingVolumes, TEXT.verdict.sharing),
       ...among(unprobed, TEXT.verdict.unprobed),
       ...among(isCounted && rows.length > 1 ? unreached : [], TEXT.assumptions.unreached),

@@ -12,10 +12,14 @@ const failures: DrillFailure[] = [
   ...[tool, db, web].map((target) => ({ kind: 'rollout', target }) as const),
   { kind: 'api-server', target: '' },
 ];
-const { survey } = reportOf({ [tool]: {}, [db]: { isStandIn: true }, [web]: { isEntrance: true } }, { failures });
+const entrances = [{ service: key('web', 'Service'), how: 'chosen', isUsed: true }] as const;
+const report = reportOf(
+  { [tool]: {}, [db]: { isStandIn: true }, [web]: { isEntrance: true } },
+  { failures, entrances },
+);
 
 it('plays one failure of each kind first, and the entrance before other rollouts', () => {
-  expect(tellingFirst(survey).map(({ kind, target }) => `${kind} ${target}`)).toEqual([
+  expect(tellingFirst(report.survey).map(({ kind, target }) => `${kind} ${target}`)).toEqual([
     ...['node a', 'drain a', `rollout ${web}`, 'node b', 'drain b', `rollout ${tool}`, `rollout ${db}`, 'api-server '],
   ]);
 });
@@ -33,8 +37,8 @@ it('counts neither unplayed failures nor the outages of stand-ins as harm', () =
     } as unknown as DrillRow;
   };
   const rows = [rowOf(0, db, web), rowOf(4), rowOf(5, db)];
-  expect(resultsOf({ survey, rows }, 'node')).toEqual(['grave', 'unplayed']);
-  expect(resultsOf({ survey, rows }, 'rollout')).toEqual(['unknown', 'harmless', 'unplayed']);
+  expect(resultsOf({ ...report, rows }, 'node')).toEqual(['grave', 'unplayed']);
+  expect(resultsOf({ ...report, rows }, 'rollout')).toEqual(['unknown', 'harmless', 'unplayed']);
 });
 
 it.each([

@@ -20,7 +20,16 @@ export function reportOf(
   const each = Object.entries(standings).map(([workload, one]) => [workload, { callers: [], ...one }]);
   const known = { workloads: Object.keys(standings), standings: Object.fromEntries(each) };
   return {
-    survey: { ...known, calls: [], entrances: [], failures: [], ...survey } as Survey,
+    survey: {
+      ...known,
+      calls: [],
+      entrances: [],
+      failures: [],
+      unready: [],
+      operated: [],
+      controllers: [],
+      ...survey,
+    } as Survey,
     ...{ exposure: { ...NO_EXPOSURE, ...exposure }, rows: [], remedies: [] },
   };
 }

@@ -42,8 +42,6 @@ export interface DrillArguments extends ImportArguments, LimitArguments {
 const FORMATS = { text: asText, markdown: asMarkdown, json: asJson };
 /** In millions of units. Seven minutes of requests through a dozen workloads take about a third of it. */
 const WORK_PER_RUN = 150;
-/** A report begins with the first few parts of the app that could not be deployed. Its notes name them all. */
-const MOST_MISSING = 3;
 
 export async function run(given: DrillArguments): Promise<number> {
   try {
@@ -58,7 +56,7 @@ export async function run(given: DrillArguments): Promise<number> {
       // A threshold keeps its meaning when the app gains calls.
       const perSecond =
         given.rate ?? ((given['max-lost'] ?? given['max-outage']) === undefined ? undefined : USUAL_RATE);
-      const report = await reportOfDrill(replay, progress, {
+      const drilled = await reportOfDrill(replay, progress, {
         ...{ kinds, perSecond, skipsRemedies: given['no-remedies'] },
         entrances: given.entrance?.map((name) => entranceNamed(replay, name)),
         startMs: seconds === undefined ? undefined : Math.round(seconds * 1000),
@@ -66,8 +64,9 @@ export async function run(given: DrillArguments): Promise<number> {
       // The report says itself what is not ready.
       const notes = notesOf(plan, { ...result, unready: [] }, wanted.shown);
       const missing = [...plan.omissions.filter(leavesGap), ...result.refused];
-      const lines = missing.slice(0, MOST_MISSING).map((one) => lineOf(one, wanted.shown));
-      process.stdout.write(FORMATS[given.format ?? 'text'](report, notes, lines));
+      const undeployed = missing.map((one) => lineOf(one, wanted.shown));
+      const report = { ...drilled, survey: { ...drilled.survey, undeployed } };
+      process.stdout.write(FORMATS[given.format ?? 'text'](report, notes));
       return exitCodeOf(report, result.refused.length > 0 || plan.omissions.some(isUnbuilt), given);
     });
   } catch (error) {

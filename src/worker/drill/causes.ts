@@ -4,13 +4,21 @@ import type { SimulatedCluster } from '../../engine/cluster.ts';
 import type { Deployment, Pod, Service } from '../../model/api/generated/types.ts';
 import { isBeingDeleted } from '../../model/api/object.ts';
 import { portsOf } from '../../model/api/service-pods.ts';
-import { type Cause, type DataLoss, type Downtime, LONGEST_SECONDS, type Minority } from '../../model/drill-rows.ts';
+import {
+  type Cause,
+  type DataLoss,
+  type Downtime,
+  type Holdup,
+  LONGEST_SECONDS,
+  type Minority,
+} from '../../model/drill-rows.ts';
 import type { DrillFailure, Standing, Survey } from '../../model/drill-survey.ts';
 import { causeOfFailure } from '../../model/failure-cause.ts';
 import { keyIn, splitKey } from '../../model/keys.ts';
 import { selectsLabels } from '../../model/relations.ts';
 import { dataLostBy } from './data.ts';
 import type { Course } from './failures.ts';
+import { holdupOf, longestOf } from './holdups.ts';
 import { areTakenBy, fieldIn, holdOn, tolerationOf } from './obstacles.ts';
 import { sharedVolumesIn } from './shared-volumes.ts';
 import { nodesFor, workloadsOfService } from './survey.ts';
@@ -64,6 +72,9 @@ export class Evidence {
   readonly #createdAt = new Map<string | undefined, number>();
   /** The fewest pods of each workload that were up at once. */
   readonly #fewest = new Map<string, number>();
+  /** For how many milliseconds of its downtime each thing has held up its new pod, and what does so now. */
+  readonly #holdups = new Map<string, Map<Holdup, number>>();
+  readonly #heldNow = new Map<string, Holdup>();
   #noticedAt = Infinity;
   readonly #began: number;
   #isAnyStarting = false;
@@ -131,6 +142,11 @@ export class Evidence {
     for (const pods of groups.values())
       for (const { metadata } of pods) if (!this.#createdAt.has(metadata.uid)) this.#createdAt.set(metadata.uid, now);
     for (const key of this.#downNow) this.#down.set(key, (this.#down.get(key) ?? 0) + now - this.#countedUntil);
+    for (const [key, by] of this.#heldNow) {
+      const own = this.#holdups.get(key) ?? new Map<Holdup, number>();
+      this.#holdups.set(key, own.set(by, (own.get(by) ?? 0) + now - this.#countedUntil));
+    }
+    this.#heldNow.clear();
     this.#countedUntil = now;
     this.#downNow = [...this.#before].flatMap(([key, pods]) => {
       const up = groups.get(key)?.filter(isUp) ?? [];
@@ -138,6 +154,9 @@ export class Evidence {
       if (!pods.some(isReady) || up.some((pod) => listens(pod, this.#ports.get(key)))) return [];
       if (up.length > 0) this.#isAnyStarting = true;
       else this.#unready.add(key);
+      const fresh = groups.get(key)?.find((pod) => !pods.some(({ metadata }) => metadata.uid === pod.metadata.uid));
+      const holdup = fresh && up.length === 0 ? holdupOf(fresh) : undefined;
+      if (holdup) this.#heldNow.set(key, holdup);
       if (!this.#down.has(key)) {
         this.#down.set(key, 0);
         this.#downSince.set(key, now);
@@ -296,6 +315,7 @@ export class Evidence {
         ...about(workload),
         why: this.#whyDown(workload),
         ...withField(workload, fateOf(workload)),
+        heldUp: this.#downNow.includes(workload) ? undefined : longestOf(this.#holdups.get(workload)),
       }),
     );
     for (const [workload, seen] of this.#seen)

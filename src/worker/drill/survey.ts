@@ -4,6 +4,7 @@ import type { SimulatedCluster } from '../../engine/cluster.ts';
 import { annotating } from '../../model/annotating.ts';
 import type { Node, Pod, Service } from '../../model/api/generated/types.ts';
 import { controllerOf, type KubernetesObject } from '../../model/api/object.ts';
+import { apiClientsAmong } from '../../model/api-clients.ts';
 import { appMapOf, ENTRANCE, isPublished } from '../../model/app-map.ts';
 import { declaredRoleOf, ROLE, roleOf, unknownRoleOf } from '../../model/app-roles.ts';
 import { isAssumed } from '../../model/assumed.ts';
@@ -102,6 +103,7 @@ export function surveyOf(actor: Actor, settings: DrillSettings): Survey {
     shared: sharedVolumesIn(cluster, workloads),
     hasOtherClasses: hasOtherClasses(cluster),
     operated: operatedIn(cluster),
+    controllers: apiClientsAmong(cluster, appOf(cluster)).map(({ workload }) => keyIn(workload)),
     zones: zones.length,
     failures: obstacle ? [] : failures,
   };

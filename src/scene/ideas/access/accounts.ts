@@ -2,6 +2,7 @@
 
 import type { Pod } from '../../../model/api/generated/types.ts';
 import { accountsOf, ownWorkloadsIn } from '../../../model/app-accounts.ts';
+import { groupRightsOf, isFarReaching } from '../../../model/group-rights.ts';
 import { keyIn, splitKey } from '../../../model/keys.ts';
 import { storeOf } from '../../../model/object-store.ts';
 import type { Rights } from '../../../model/pictures/access.ts';
@@ -38,10 +39,26 @@ function phraseOf(rights: Rights, held: Risk): string {
   return held.isByName ? TEXT.byName(phrase) : phrase;
 }
 
+/** Wildcards and writes to other API groups, on one line for the whole cluster and one for namespaces. */
+function groupGrantsOf(rights: Rights): Grant[] {
+  const all = groupRightsOf(rights);
+  return [all.filter((one) => !one.namespace), all.filter((one) => one.namespace)].flatMap((some): Grant | [] => {
+    if (some.length === 0) return [];
+    const places = [...new Set(some.flatMap(({ namespace }) => namespace ?? []))];
+    const phrases = some.map(({ may, groups }) => TEXT.onGroups(may, someOf(groups, 2)));
+    return {
+      danger: some.some(isFarReaching) ? 'local' : 'none',
+      where: places.length > 0 ? TEXT.places.in(someOf(places, 1)) : TEXT.places.cluster,
+      what: [...new Set(phrases)].join(' · '),
+    };
+  });
+}
+
 function grantsOf(rights: Rights): Grant[] {
   const { rules } = rights;
   const risks = risksOf(rights);
   if (risks.length === 0) {
+    if (groupRightsOf(rights).length > 0) return [];
     const resources = rules.flatMap(({ resources, names }) =>
       resources.map((one) => one.replace(/^([^*.]+)\..*/, '$1')).map((one) => (names ? TEXT.byName(one) : one)),
     );
@@ -96,7 +113,11 @@ export function accountsIn(sheet: Sheet, namespace: string): Account[] | undefin
         key,
         name: who.namespace === namespace ? who.name : `${who.namespace}/${who.name}`,
         workloads: namesOf(workloads),
-        grants: [...onNode, ...grantsOf(rights).filter(({ danger }) => danger !== 'none' || onNode.length === 0)],
+        grants: [
+          ...onNode,
+          ...grantsOf(rights).filter(({ danger }) => danger !== 'none' || onNode.length === 0),
+          ...groupGrantsOf(rights),
+        ],
         isPrivileged: privileged.length > 0,
         isRisky: risksOf(rights).length > 0,
       };

@@ -4,14 +4,12 @@ import { findingsOf, headlineOf } from '../../../export/drill/findings.ts';
 import { asMarkdown } from '../../../export/drill/formats.ts';
 import { type DrillProgress, distinct } from '../../../export/drill/run.ts';
 import { Sentences } from '../../../export/drill/sentences.ts';
-import { harmfulIn, resultsOf } from '../../../export/drill/tally.ts';
 import { TEXT } from '../../../export/drill/words.ts';
 import { crowdedOut } from '../../../model/drill-survey.ts';
 import { allOf } from '../../../words/lists.ts';
 import { Button } from '../../kit/Button.tsx';
 import { Dialog } from '../../kit/Dialog.tsx';
 import { useSession } from '../../session/context.ts';
-import { gapsAround } from '../import/last-import.ts';
 import { openPicture } from '../pictures/open.ts';
 import { CopyButton } from './CopyButton.tsx';
 import styles from './Drill.module.css';
@@ -84,10 +82,10 @@ function titleOf({ status, progress }: DrillState): string {
   if (status === 'failed') return PAGE.failed;
   if (progress === undefined) return status === 'running' ? PAGE.checking : PAGE.cancelledEarly;
   const [done, all] = [progress.rows.length, progress.survey.failures.length];
-  const count = harmfulIn(resultsOf(progress));
+  const say = new Sentences(progress, 'short');
   const isCrowded = crowdedOut(progress.survey).length > 0;
-  if (done === all && count > 0 && !isCrowded) return PAGE.headline({ count, all });
-  if (done === all || isCrowded) return headlineOf(progress, new Sentences(progress, 'short'));
+  if (done === all && say.tally && !isCrowded) return say.withAbsence(say.tally);
+  if (done === all || isCrowded) return headlineOf(progress, say);
   return status === 'running' ? PAGE.playing({ done: done + 1, all }) : PAGE.cancelled({ done, all });
 }
 
@@ -101,8 +99,7 @@ function Report({ state, progress }: { readonly state: DrillState; readonly prog
   const findings = findingsOf(progress, say);
   const patches = findings.flatMap(({ fix }) => fix?.changes ?? []);
   const changes = distinct([...(order.changes ?? []), ...patches]);
-  const missing = gapsAround(session, survey.workloads);
-  const warnings = [...say.warnings, ...missing, ...say.gaps];
+  const warnings = [...say.warnings, ...say.gaps];
   const options = base?.options ?? {};
   const list = (items: readonly string[]): ReactNode => (
     <ul>
@@ -153,7 +150,7 @@ function Report({ state, progress }: { readonly state: DrillState; readonly prog
               {PAGE.tryAll}
             </Button>
           )}
-          <CopyButton label={PAGE.copyMarkdown} text={asMarkdown(progress, [], missing)} file="drill.md" />
+          <CopyButton label={PAGE.copyMarkdown} text={asMarkdown(progress)} file="drill.md" />
           <code>npx kube-orrery drill PATH</code>
         </div>
       )}

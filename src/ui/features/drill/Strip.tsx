@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
 import { rounded, timeOf } from '../../../export/drill/words.ts';
-import { type DrillRow, LEAD_SECONDS, LONGEST_SECONDS } from '../../../model/drill-rows.ts';
-import type { Survey } from '../../../model/drill-survey.ts';
+import { type DrillRow, LEAD_SECONDS, LONGEST_SECONDS, losesQuorum } from '../../../model/drill-rows.ts';
+import { isWhole, type Survey } from '../../../model/drill-survey.ts';
 import styles from './Strip.module.css';
 import { PAGE } from './text.ts';
 
@@ -10,6 +10,7 @@ const GROWTH = 1.135;
 const [PITCH, BAR, HEIGHT] = [8, 6, 24];
 /** One lost request among hundreds can still be seen. */
 const LEAST_RED = 5;
+const HURT = 9;
 
 /** The seconds of a run at which the bars begin and end. They get longer, so that one scale shows seconds and minutes. */
 const EDGES = Array.from({ length: LEAD_SECONDS + AFTER + 1 }, (_, bar) => {
@@ -23,7 +24,9 @@ export function Strip({ row, survey }: { readonly row: DrillRow; readonly survey
   const { seconds: all = [], lost: allLost = 0 } = row.entrances[0] ?? {};
   const label = PAGE.strip({ lost: rounded(allLost), down: row.down.length });
   // Green says that the app has answered, which one that has not started as a whole has not.
-  const isWhole = all.length > 0 && !survey.unready.some(({ ready }) => ready === 0);
+  const isCounted = all.length > 0 && isWhole(survey);
+  // Requests that are answered do not show these.
+  const isHurt = row.unfinished !== undefined || row.dataLost.length > 0 || losesQuorum(row);
   return (
     <svg
       className={styles.strip}
@@ -39,11 +42,14 @@ export function Strip({ row, survey }: { readonly row: DrillRow; readonly survey
         const isDown = row.down.some(
           (one) => LEAD_SECONDS + one.after < end && LEAD_SECONDS + one.after + one.seconds > start,
         );
-        const calm = !isWhole ? styles.uncounted : seconds.length > 0 ? styles.answered : styles.unplayed;
+        const calm = !isCounted ? styles.uncounted : seconds.length > 0 ? styles.answered : styles.unplayed;
         const shape = { x: bar * PITCH, width: BAR, rx: 2 };
         return (
           <g key={end}>
             <rect {...shape} height={HEIGHT} className={isDown ? styles.down : calm} />
+            {isHurt && bar >= LEAD_SECONDS && (
+              <rect {...shape} y={HEIGHT - HURT} height={HURT} className={styles.hurt} />
+            )}
             {lost > 0 && (
               <rect {...shape} height={Math.max(LEAST_RED, (HEIGHT * lost) / sent)} className={styles.lost} />
             )}
@@ -74,7 +80,7 @@ export function Axis(): ReactNode {
 export function StripKey(): ReactNode {
   return (
     <p className={styles.key}>
-      {(['answered', 'lost', 'down'] as const).map((meaning) => (
+      {(['answered', 'lost', 'down', 'hurt'] as const).map((meaning) => (
         <span key={meaning}>
           <svg width={BAR} height={HEIGHT / 2} aria-hidden="true">
             <rect width={BAR} height={HEIGHT / 2} rx={2} className={styles[meaning]} />

@@ -1,5 +1,4 @@
 import type { ReactNode } from 'react';
-import { lineOf } from '../../../export/drill/lines.ts';
 import { networkOf } from '../../../export/drill/network.ts';
 import { permissionsOf } from '../../../export/drill/permissions.ts';
 import type { Sentences } from '../../../export/drill/sentences.ts';
@@ -7,7 +6,6 @@ import { resultsOf } from '../../../export/drill/tally.ts';
 import { type Topic, verdictOf } from '../../../export/drill/verdict.ts';
 import { type Answer, MARKS, TEXT } from '../../../export/drill/words.ts';
 import type { DrillReport } from '../../../model/drill.ts';
-import { isQuiet } from '../../../model/drill-rows.ts';
 import { FAILURE_KINDS, type FailureKind } from '../../../model/drill-survey.ts';
 import { useSession } from '../../session/context.ts';
 import { openPicture } from '../pictures/open.ts';
@@ -68,26 +66,14 @@ interface VerdictProps {
   readonly say: Sentences;
 }
 
-type Question = Answer & { readonly topic: Topic | 'api-server' };
+type Question = Answer & { readonly topic: Topic };
 
 const isFailure = (topic: string): topic is FailureKind => FAILURE_KINDS.includes(topic as FailureKind);
-
-/** The reports leave this to their details. Here, the rows have to add up to the headline. */
-function apiServerOf({ report: { survey, rows }, say }: VerdictProps): Question[] {
-  const topic = 'api-server';
-  const row = rows.find(({ failure }) => failure.kind === topic);
-  if (!survey.failures.some(({ kind }) => kind === topic)) return [];
-  if (row === undefined) return [{ topic, tone: 'unknown', lead: TEXT.verdict.notYet, rest: [] }];
-  const { cost, reason, details } = lineOf(row, say);
-  const tone = !isQuiet(row) ? 'bad' : reason || cost !== TEXT.cost.none ? 'unknown' : 'good';
-  const gist = isQuiet(row) ? PAGE.noHarm : undefined;
-  return [{ topic, tone, gist, lead: cost, rest: [reason, ...details].filter(Boolean), shownBy: row.failure }];
-}
 
 /** The failures, which the headline counts, and then the answers that need no failure. */
 export function Verdict({ footnote, ...props }: VerdictProps & { readonly footnote: ReactNode }): ReactNode {
   const answers: Question[] = verdictOf(props.report, props.say);
-  const ofFailures = [...answers.filter(({ topic }) => isFailure(topic)), ...apiServerOf(props)];
+  const ofFailures = answers.filter(({ topic }) => isFailure(topic));
   const others = answers.filter(({ topic }) => !isFailure(topic));
   const listOf = (some: readonly Question[]): ReactNode => (
     <dl>
@@ -122,7 +108,7 @@ function Row({ answer, report, say }: VerdictProps & { readonly answer: Question
   const tone = results.includes('unplayed') ? 'pending' : answer.tone;
   const worst = rows.find(({ failure }) => failure === shownBy);
   const picture = topic === 'network' || topic === 'permissions' ? SECTIONS[topic](report, say) : undefined;
-  const partial = worst && { ...answer, gist: PAGE.partial(gist ?? PAGE.noHarm), lead, essential: 0 };
+  const partial = worst && { ...answer, gist: PAGE.partial(gist ?? TEXT.gist.noHarm), lead, essential: 0 };
   return (
     <div data-tone={tone}>
       <dt>
@@ -130,7 +116,7 @@ function Row({ answer, report, say }: VerdictProps & { readonly answer: Question
           {tone === 'pending' ? '…' : MARKS[tone]}
         </span>
         <button type="button" onClick={() => document.getElementById(sectionOf(topic))?.focus()}>
-          {topic === 'api-server' ? PAGE.apiServer : TEXT.verdict.topics[topic]}
+          {TEXT.verdict.topics[topic]}
         </button>
         <Results results={results} />
       </dt>

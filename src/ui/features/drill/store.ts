@@ -13,6 +13,7 @@ import type { Session } from '../../session/session.ts';
 import { hasNextBeat } from '../../session/story.ts';
 import { openView } from '../../session/view.ts';
 import { when } from '../../session/when.ts';
+import { gapsAround } from '../import/last-import.ts';
 import { closeLesson } from '../lesson/runner.ts';
 import { PAGE } from './text.ts';
 
@@ -65,7 +66,9 @@ export async function runDrill(session: Session, order: Order): Promise<void> {
     await replay.load(nodes ? onOtherNodes(origin, nodes) : origin);
     const steps = drill(replay, rest);
     for (let isDone = false; !isDone; ) {
-      const { value: progress, done = false } = await steps.next();
+      const { value, done = false } = await steps.next();
+      const undeployed = gapsAround(session, value.survey.workloads);
+      const progress = { ...value, survey: { ...value.survey, undeployed } };
       const base = store.getState().base ?? (await replay.query({ ask: 'run', isQuick: true }));
       abort.signal.throwIfAborted();
       store.setState({ progress, base, status: done ? 'done' : 'running' });

@@ -134,7 +134,12 @@ function ImportForm({ repository }: { readonly repository: Repository }): ReactN
       void Promise.allSettled([loadPicture('apps')]);
       const done = await call(session, 'runImport', { plan });
       const fills = isAlone && plan.workloads.length > 0 && !isLoose(repository);
-      void rememberImport(session, plan, fills ? { name: repository.name, options: present.options } : undefined);
+      const omissions = [...plan.omissions, ...done.refused];
+      void rememberImport(
+        session,
+        { ...plan, omissions },
+        fills ? { name: repository.name, options: present.options } : undefined,
+      );
       // An app needs the room of the panels.
       preferences.setState({ dockOpen: false });
       const { imported = [] } = session.view.getState();

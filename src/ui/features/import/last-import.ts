@@ -32,6 +32,8 @@ export async function rememberImport(
 export function gapsAround(session: Session, drilled: readonly string[]): string[] {
   const { workloads, omissions } = lastImport(session);
   return workloads.some((key) => drilled.includes(key))
-    ? omissions.filter(leavesGap).map((one) => [one.path, reasonOf(one)].filter(Boolean).join(': '))
+    ? omissions
+        .filter((one) => leavesGap(one) || one.why === 'refused')
+        .map((one) => [one.path, reasonOf(one)].filter(Boolean).join(': '))
     : [];
 }

@@ -1,0 +1,51 @@
+/** Rights that no list of known dangers can name: wildcards, and writes to the resources of any API group. */
+import type { Rights } from './pictures/access.ts';
+
+export interface GroupRight {
+  /** With `anything` and `readAll`, on every resource of the groups. With `change`, on some of them. */
+  readonly may: 'anything' | 'changeAll' | 'change' | 'readAll';
+  /** The core group is called `core`. */
+  readonly groups: readonly string[];
+  /** Without it, in the whole cluster. */
+  readonly namespace?: string;
+  readonly roles: readonly string[];
+}
+
+const WRITE = /^(\*|create|update|patch|delete(collection)?)$/;
+/** Ordinary apps write to these groups, or the known dangers cover them. */
+const ORDINARY = /^(core|apps|batch|extensions|(events|coordination|authentication|authorization)\.k8s\.io)$/;
+const WIDEST_FIRST: readonly GroupRight['may'][] = ['anything', 'changeAll', 'change', 'readAll'];
+
+function mayOf(name: string, group: string, verbs: readonly string[]): GroupRight['may'] | undefined {
+  const writes = verbs.some((verb) => WRITE.test(verb));
+  if (name === '*') return verbs.includes('*') ? 'anything' : writes ? 'changeAll' : 'readAll';
+  return writes && !ORDINARY.test(group) && !name.includes('/') ? 'change' : undefined;
+}
+
+/** Those in the whole cluster come first. A group is named once for a place, with its widest right. */
+export function groupRightsOf({ rules, powers }: Rights): GroupRight[] {
+  const isAdminIn = (namespace?: string): boolean =>
+    powers.some((one) => one.power === 'everything' && !one.isByName && (one.namespace ?? namespace) === namespace);
+  const each = rules
+    .filter(({ names, namespace }) => names === undefined && !isAdminIn(namespace))
+    .flatMap(({ resources, verbs, namespace, role }) =>
+      resources.flatMap((resource) => {
+        const [name = '', group = 'core'] = resource.split(/\.(.*)/);
+        const may = resource.startsWith('/') ? undefined : mayOf(name, group, verbs);
+        return may ? { may, group, namespace, role } : [];
+      }),
+    )
+    .sort((a, b) => +!b.namespace - +!a.namespace || WIDEST_FIRST.indexOf(a.may) - WIDEST_FIRST.indexOf(b.may));
+  const rights = new Map<string, GroupRight>();
+  for (const { may, group, namespace, role } of each) {
+    if (each.find((one) => one.group === group && one.namespace === namespace)?.may !== may) continue;
+    const { groups = [], roles = [] } = rights.get(`${may} ${namespace}`) ?? {};
+    const merged = { groups: [...new Set([...groups, group])], roles: [...new Set([...roles, role])] };
+    rights.set(`${may} ${namespace}`, { may, namespace, ...merged });
+  }
+  return [...rights.values()];
+}
+
+/** Whether it is more than an operator needs for its own objects in one namespace, or than reading. */
+export const isFarReaching = ({ may, namespace }: GroupRight): boolean =>
+  may === 'anything' || may === 'changeAll' || (may === 'change' && namespace === undefined);
