@@ -114,7 +114,13 @@ describe('a drill', () => {
       );
       expect(answer).toContain(`On 3 small nodes of 2 CPUs and 4 GiB, its requests ${said}`);
       expect(answer.includes('The largest pod is that of `web`')).toBe(said === 'do not fit');
-      expect(answer).toMatch(cpu === '2' ? /^warn: .*but not without one of them/ : /^good: (?!.*room to spare)/);
+      expect(answer).toMatch(
+        cpu === '2'
+          ? /^warn: .*but not without one of them/
+          : cpu === '1'
+            ? /^warn: (?!.*room to spare)/
+            : /^good: (?!.*room to spare)/,
+      );
     },
   );
 

@@ -52,7 +52,7 @@ export function apiOutageOf(report: DrillReport, say: Namer): Answer | undefined
   ];
   return {
     tone: 'warn',
-    gist: WORDS.gist(about(stopped, 1)),
+    gist: WORDS[areAllLeaders ? 'exits' : 'stalls'](about(stopped, 1)),
     lead: areAllLeaders ? WORDS.leaders(about(leaders)) : WORDS.controllers(about(stopped)),
     rest,
     essential: rest.length,

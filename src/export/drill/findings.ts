@@ -420,8 +420,12 @@ function costOf(
 
 /** Why they take so long to return. */
 function waitsOf(seen: readonly Sighting[]): string[] {
+  // One report of Kubernetes stands for those of the other runs.
+  const reported = seen.find(({ cause }) => cause?.report)?.cause;
   const waits = seen.flatMap(({ cause, row, workload }) =>
-    cause && row?.down.some((one) => one.workload === workload && one.seconds >= BRIEF_SECONDS)
+    cause &&
+    (!cause.report || cause === reported) &&
+    row?.down.some((one) => one.workload === workload && one.seconds >= BRIEF_SECONDS)
       ? (fateOf(cause, row.failure.kind) ?? [])
       : [],
   );

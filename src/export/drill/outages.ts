@@ -11,6 +11,7 @@ import {
 } from '../../model/drill-rows.ts';
 import { type FailureKind, neverStarted } from '../../model/drill-survey.ts';
 import { allOf } from '../../words/lists.ts';
+import { apiUsersOf } from './api-server.ts';
 import { doubledIn, longestBurstOf, longLossIn, lossOf, minoritiesIn, minorityOf } from './degraded.ts';
 import { groupsOf } from './groups.ts';
 import { BRIEF_SECONDS, dependenciesDownIn, hangingIn, isOnlySlow, isStranded, isUncounted } from './outcomes.ts';
@@ -89,7 +90,8 @@ const lossSecondsOf = (row: DrillRow): number =>
   /rollout|drain/.test(row.failure.kind) ? longestBurstOf(row) : outageOf(row).seconds;
 
 /** How a stand-in fares says nothing about the real chart, so the answer only says that it leaves that out. */
-export function outagesOf({ survey, rows: all }: DrillReport, kind: FailureKind, say: Sentences): Answer {
+export function outagesOf(report: DrillReport, kind: FailureKind, say: Sentences): Answer {
+  const { survey, rows: all } = report;
   const { standings } = survey;
   const rows = all.filter(({ failure }) => failure.kind === kind);
   const planned = survey.failures.filter((failure) => failure.kind === kind).length;
@@ -219,10 +221,14 @@ export function outagesOf({ survey, rows: all }: DrillReport, kind: FailureKind,
   const [unprobed, sharing] = [passed(survey.unprobed), passed(survey.sharingVolumes)];
   const uncounted = survey.workloads.filter((key) => isUncounted(survey, key) && !skipped.includes(key));
   const leftOut = when(standIns.length, () => WORDS.standIns(about(standIns)));
+  const leaders = apiUsersOf(report).leaders.filter(
+    (key) => !keysOf(everything).includes(key) && !skipped.includes(key),
+  );
   const doubts = [
     ...gaps,
     ...when(findings.length === 0 && uncounted.length, () => TEXT.assumptions.unreached(about(uncounted))),
     ...(kind === 'node' && grave.length === 0 ? say.absent : []),
+    ...when(/node|zone/.test(kind) && leaders.length, () => WORDS.failover(about(leaders).names)),
     ...when(unprobed.length, () => WORDS.unprobed(about(unprobed))),
     ...when(sharing.length, () => WORDS.sharing(about(sharing))),
   ];
@@ -237,7 +243,9 @@ export function outagesOf({ survey, rows: all }: DrillReport, kind: FailureKind,
   // These stay up by themselves in a run in which something that they call does not.
   const links = rows.flatMap((row) =>
     survey.workloads.flatMap((from) =>
-      keysOf(row.down).includes(from) ? [] : dependenciesDownIn(row, survey, from).map((to) => ({ from, to })),
+      keysOf(row.down).includes(from) || standings[from]?.isSideTool
+        ? []
+        : dependenciesDownIn(row, survey, from).map((to) => ({ from, to })),
     ),
   );
   const callers = [...new Set(links.map(({ from }) => from))];

@@ -26,7 +26,12 @@ const whereOf = (namespace: string | undefined): string =>
 const phraseOf = ({ may, groups }: GroupRight): string =>
   groups.includes('*')
     ? TEXT.permissions.onAll(may)
-    : TEXT.permissions.onGroups({ may, groups: listOf(groups.map(code), 3), count: groups.length });
+    : TEXT.permissions.onGroups({
+        may,
+        groups: listOf(groups.map(code), 3),
+        count: groups.length,
+        hasCore: may !== 'change' && groups.includes('core'),
+      });
 
 /** For the widest places: the wildcards, the known dangers that those do not imply, and writes to other API groups. */
 function summaryOf(account: Rights): string[] {

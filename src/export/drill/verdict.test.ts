@@ -12,6 +12,7 @@ import { type Topic, verdictOf } from './verdict.ts';
 
 const [web, db] = [key('web'), key('db')];
 const API: DrillFailure = { kind: 'api-server', target: '' };
+const NODE: DrillFailure = { kind: 'node', target: 'a' };
 const DRAIN: DrillFailure = { kind: 'drain', target: 'a' };
 const amount = (cpus: number) => ({ cpuMillis: cpus * 1000, memoryBytes: cpus * 2 ** 30 });
 const FIT = {
@@ -27,7 +28,7 @@ function played(
   granted: readonly Rule[] = [],
   drain: Partial<DrillRow> = {},
 ): DrillReport {
-  const standing: Partial<Standing> = { admits: [], bypassed: [], singletonSigns: [] };
+  const standing: Partial<Standing> = { admits: [], bypassed: [], singletonSigns: [], replicas: 2 };
   const rules = granted.map(([verbs, resources, namespace]) => ({
     ...{ role: 'ClusterRole//own', namespace },
     ...{ verbs: verbs.split(' '), resources: resources.split(' ') },
@@ -72,17 +73,29 @@ describe('a stop of the API server', () => {
       'is a controller',
       { controllers: [web] },
       [['update', 'as.b.io']],
-      /^warn: `web` probably stops.*work stops.*not played/,
+      /^warn: `web` probably cannot.*work stops.*not played/,
     ],
-    ['renews a lease', {}, [['update', 'leases.coordination.k8s.io']], /^warn: .*exits and restarts.*not played/],
+    [
+      'renews a lease',
+      {},
+      [['update', 'leases.coordination.k8s.io']],
+      /^warn: `web` probably exits: .*exits and restarts.*not played/,
+    ],
   ])('is told by the roles of a workload that %s', (_, survey, rules, told) => {
     const report = played(survey, rules);
     expect(answer(report, 'api-server')).toMatch(told);
     expect(resultsOf(report, 'api-server')).toEqual([rules.length > 0 ? 'unknown' : 'harmless']);
   });
 
+  it('is not the only failure that a leader feels', () => {
+    const report = played({ failures: [NODE] }, [['update', 'leases.coordination.k8s.io']], { failure: NODE });
+    expect(answer(report, 'node')).toMatch(/^unknown: .*leader of `web` .* lease has expired/);
+  });
+
   it('is the headline of a controller that survives everything else', () =>
-    expect(headline(played({ controllers: [web] }))).toBe('`web` probably stops working while the API server is down'));
+    expect(headline(played({ controllers: [web] }))).toBe(
+      '`web` probably cannot do all of its work while the API server is down',
+    ));
 });
 
 describe('an app that is not whole', () => {
@@ -141,6 +154,7 @@ it.each<[Rule, RegExp]>([
     ['patch', 'as.b.io cs.d.io'],
     /^warn: .*may change resources of the API groups `b.io` and `d.io` in the whole cluster/,
   ],
+  [['*', '*'], /^warn: .*API group `core`, including Secrets and pods, in the whole cluster/],
   [['patch', 'as.b.io', 'shop'], /^good: .*may change resources of the API group `b.io` in the namespace/],
   [['list', '*.apps'], /^good: .*may read every resource of the API group `apps`/],
   [['create', 'events leases.coordination.k8s.io as/status.b.io'], /^good: (?!.* may )/],

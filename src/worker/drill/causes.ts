@@ -301,7 +301,7 @@ export class Evidence {
       if (fate === 'rules' || field === 'failurePolicy') return { fate, field };
       const { status, message } = waiting.get(workload) ?? {};
       if (fate === 'unready')
-        return { fate, report: [status, message?.trim().replace(/\.$/, '')].filter(Boolean).join(': ') };
+        return { fate, report: [status, message?.trim().replace(/ in pod \S+\)|\.$/g, '')].filter(Boolean).join(': ') };
       const awaitsEviction =
         isPowerLoss && workload.startsWith('Deployment/') && /evicted|not-replaced/.test(`${fate}`);
       if (!awaitsEviction) return { fate };
