@@ -32,6 +32,36 @@ it.each<[string, Files, string]>([
     'c/core',
   ],
   [
+    'the chart that the README installs first',
+    {
+      ...chart('c/centre', several(3)),
+      ...chart('c/agent', several(4)),
+      'README.md': '## Install\nhelm install a repo/centre\n## Agents\nhelm install b repo/agent',
+    },
+    'c/centre',
+  ],
+  [
+    'a chart that also supports old clusters',
+    {
+      ...chart(
+        'c/core',
+        `${several(5)}---\n{{ if .New }}\napiVersion: v1\n{{ else }}\napiVersion: extensions/v1beta1\n{{ end }}`,
+      ),
+      ...chart('c/other', several(4)),
+    },
+    'c/core',
+  ],
+  [
+    'a chart on which only a demo and a deprecated chart build',
+    {
+      ...chart('c/core', several(5)),
+      ...chart('c/other', several(4)),
+      ...chart('c/core-example', '', 'dependencies: [{name: core}]'),
+      ...chart('c/full', several(6), 'description: DEPRECATED, use core\ndependencies: [{name: core}]'),
+    },
+    'c/core',
+  ],
+  [
     'the app before its database',
     {
       ...VARIANTS,

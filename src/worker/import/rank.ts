@@ -34,6 +34,10 @@ export function ranked(repository: Repository, survey: Survey): Ranked[] {
   const stems = new Set(candidates.filter(({ workloads }) => workloads > 0).map(({ path }) => stemOf(path)));
   const declarations = declarationsIn(files).filter(({ by }) => within.some((folder) => isWithin(by, folder)));
   const declared = [...declarations.flatMap((one) => groupsOf(one, survey)), ...wholesOf(declarations, survey)];
+  // A README begins with the main chart, and comes to agents and extras later.
+  const firstInReadme = declared
+    .flatMap(({ parts, declaration }) => (declaration?.tool === 'readme' ? parts : []))
+    .find(({ candidate }) => candidate.workloads > 0)?.candidate;
   // A folder is often just called `helm-charts`.
   const [, title = name] = /^# (.*)/.exec(files['README.md'] ?? '') ?? [];
   const isNamesake = (word = ''): boolean =>
@@ -61,6 +65,7 @@ export function ranked(repository: Repository, survey: Survey): Ranked[] {
       [workloads === 0 && !isOperated, -20],
       // One in a folder of its own is more likely to be about one service, or an example.
       [declaration && !ASIDE.test(declaration.by), declaration ? DECLARED_POINTS[declaration.tool] : 0],
+      [kind === 'chart' && declaration?.tool === 'readme' && candidate === firstInReadme, 2],
       [isPrerequisite, -DECLARED_POINTS.readme],
       [
         declaration?.tool === 'script' &&
@@ -82,7 +87,7 @@ export function ranked(repository: Repository, survey: Survey): Ranked[] {
       [kind !== 'manifests', 1],
       [kind === 'chart' && isNamesake(workloadNames[0]), 4.5],
       [kind === 'chart' && !isNamesake(workloadNames[0]) && isNamesake(workloadNames[0]?.split('-')[0]), 1.5],
-      [kind === 'chart' && /^deprecated: *true/m.test(files[`${path}/Chart.yaml`] ?? ''), -8],
+      [candidate.isDeprecated, -8],
       [/(^|[/_-])(prod|production)$/.test(path), 1.5],
       // Less than a base loses, because that may not work without an overlay.
       [DEVELOPMENT.test(path), -2],
@@ -93,7 +98,7 @@ export function ranked(repository: Repository, survey: Survey): Ranked[] {
       [INSTALL_FILE.test(path) && candidates.every((one) => one.kind === 'manifests' || ASIDE.test(one.path)), 2],
       [/(^|[/_-])(ee|enterprise|pro|ha)([/_.-]|$)/.test(path), -5],
       [/(^|[/_-])(aws|eks|gcp|gke|azure|aks)([/_.-]|$)/.test(path), -1],
-      [candidate.files.some((file) => REMOVED_API.test(files[file] as string)), -4],
+      [candidate.files.some((file) => needsRemovedApi(files[file] as string, kind)), -4],
       // Of files that differ in their version, the newest.
       [/\d\.\d/.test(path), place / 1e6],
     ];
@@ -114,6 +119,10 @@ export function ranked(repository: Repository, survey: Survey): Ranked[] {
     return { ...one, isLikely };
   });
 }
+
+/** A template may name a removed version only for old clusters. */
+const needsRemovedApi = (file: string, kind: Candidate['kind']): boolean =>
+  REMOVED_API.test(file) && !(kind === 'chart' && /\{\{-? *else\b.*\s+apiVersion:/.test(file));
 
 const isCustom = ({ apiVersion }: Heading): boolean => /\..*(?<!k8s\.io)\//.test(apiVersion);
 

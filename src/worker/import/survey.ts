@@ -27,6 +27,7 @@ export interface Candidate extends Source {
   readonly wraps?: string;
   /** A chart that describes itself as an addition to something else. */
   readonly isAddOn?: boolean;
+  readonly isDeprecated?: boolean;
   /** The names of the charts that a chart depends on. */
   readonly dependencies?: readonly string[];
   /** The files of its folder that it leaves out, each with the one that it has instead. */
@@ -121,6 +122,9 @@ const archive = (path: string, values: readonly string[]): Candidate => ({
   ...{ files: [], workloadNames: [path], workloads: 1 },
 });
 
+const isDeprecated = ({ deprecated, description }: Fields): boolean =>
+  deprecated === true || /^\W*deprecated\b|\bis deprecated\b|\(deprecated\)/i.test(String(description));
+
 function chartsIn(
   files: Repository['files'],
   outside: readonly string[],
@@ -134,8 +138,10 @@ function chartsIn(
     listAt(metadata, 'dependencies')
       .map(({ repository }) => resolved(folder, String(repository).replace('file://', '')))
       .filter((path) => all.some((other) => other.folder === path));
-  const bases = all.flatMap(basesOf);
-  const needed = all.flatMap(({ metadata }) =>
+  // A chart stands by itself although a demo or a deprecated chart builds on it.
+  const current = all.filter(({ folder, metadata }) => !ASIDE.test(folder) && !isDeprecated(metadata));
+  const bases = current.flatMap(basesOf);
+  const needed = current.flatMap(({ metadata }) =>
     listAt(metadata, 'dependencies').flatMap(({ name }) => (name === metadata.name ? [] : name)),
   );
   const isOfAnother = (path: string, own: string): boolean =>
@@ -166,6 +172,7 @@ function chartsIn(
         workloads: Math.max(count.length, mayBorrow ? 1 : 0),
         workloadNames: [String(metadata.name)],
         dependencies: listAt(metadata, 'dependencies').map(({ name }) => String(name)),
+        isDeprecated: isDeprecated(metadata),
         isAddOn: ADD_ON.test(String(metadata.description)),
         wraps: count.length === 0 ? basesOf({ folder, metadata })[0] : undefined,
         values: others.filter((path) => named.includes(path) || isValues(path)),
