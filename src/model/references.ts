@@ -100,6 +100,12 @@ export function podTemplateOf(object: KubernetesObject): Template | undefined {
   return hasPods && isBuiltIn(object) ? templateOf(object) : undefined;
 }
 
+/** The volumes of its pod template, without those that a StatefulSet replaces with a claim template of the same name. */
+export const volumesIn = (object: KubernetesObject): Api.Volume[] =>
+  (podTemplateOf(object)?.spec?.volumes ?? []).filter(
+    ({ name }) => !(object as Api.StatefulSet).spec.volumeClaimTemplates?.some((one) => one.metadata?.name === name),
+  );
+
 const known = new WeakMap<KubernetesObject, readonly Reference[]>();
 
 /** Each object once. Where several fields name it, the first that cannot do without it counts. */
@@ -121,14 +127,14 @@ export function referencesOf(object: KubernetesObject): readonly Reference[] {
 
 function namedBy(object: KubernetesObject): Named[] {
   const template = podTemplateOf(object);
-  if (template !== undefined) return namedByPod(template, object.kind === 'Pod' ? object.metadata.name : undefined);
+  if (template !== undefined) return namedByPod(template, object);
   return isBuiltIn(object) && Object.hasOwn(NAMED_BY, object.kind)
     ? (NAMED_BY[object.kind]?.(object as never) ?? [])
     : [];
 }
 
-function namedByPod(template: Template, podName: string | undefined): Named[] {
-  const { volumes = [], imagePullSecrets = [], serviceAccountName, priorityClassName } = template.spec;
+function namedByPod(template: Template, object: KubernetesObject): Named[] {
+  const { imagePullSecrets = [], serviceAccountName, priorityClassName } = template.spec;
   const mounted = containersOf(template).flatMap(({ volumeMounts = [] }) => volumeMounts.map(({ name }) => name));
   // The kubelet does not prepare a volume that no container mounts.
   const sourcesOf = (volume: string, { configMap, secret }: Api.VolumeProjection): Named[] => [
@@ -146,12 +152,18 @@ function namedByPod(template: Template, podName: string | undefined): Named[] {
         ['Secret', secretRef?.name, 'envFrom', secretRef?.optional],
       ]),
     ]),
-    ...volumes.flatMap(({ name, configMap, secret, projected, persistentVolumeClaim, ephemeral }): Named[] => [
-      ...sourcesOf(name, { configMap, secret: secret && { name: secret.secretName, optional: secret.optional } }),
-      ...(projected?.sources ?? []).flatMap((source) => sourcesOf(name, source)),
-      ['PersistentVolumeClaim', persistentVolumeClaim?.claimName, 'volumes'],
-      ['PersistentVolumeClaim', ephemeral && podName && `${podName}-${name}`, 'volumes'],
-    ]),
+    ...volumesIn(object).flatMap(
+      ({ name, configMap, secret, projected, persistentVolumeClaim, ephemeral }): Named[] => [
+        ...sourcesOf(name, { configMap, secret: secret && { name: secret.secretName, optional: secret.optional } }),
+        ...(projected?.sources ?? []).flatMap((source) => sourcesOf(name, source)),
+        ['PersistentVolumeClaim', persistentVolumeClaim?.claimName, 'volumes'],
+        [
+          'PersistentVolumeClaim',
+          ephemeral && object.kind === 'Pod' ? `${object.metadata.name}-${name}` : undefined,
+          'volumes',
+        ],
+      ],
+    ),
     // The kubelet warns of a missing pull secret, and pulls without it.
     ...imagePullSecrets.map(({ name }): Named => ['Secret', name, 'imagePullSecrets', true]),
     ['ServiceAccount', serviceAccountName || 'default', 'serviceAccountName'],

@@ -2,7 +2,7 @@ import type * as Api from '../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
 import { bytes } from '../../model/api/quantity.ts';
 import type { ObjectStore } from '../../model/object-store.ts';
-import { podTemplateOf } from '../../model/references.ts';
+import { volumesIn } from '../../model/references.ts';
 import { belongsToNode, dataPlaceOf } from '../../model/workload-data.ts';
 import type { Row } from './parts.ts';
 
@@ -14,7 +14,7 @@ export function volumesOf(store: ObjectStore, object: KubernetesObject): Row[] {
     claim?.spec?.resources?.requests?.storage?.toString();
   const row = (name = '', note?: string): Row => ({ sign: 'volume', name, note });
   const { volumeClaimTemplates = [] } = (object as Api.StatefulSet).spec ?? {};
-  const { volumes = [] } = podTemplateOf(object)?.spec ?? {};
+  const volumes = volumesIn(object);
   const lasting = [
     ...volumeClaimTemplates.map((claim) => row(claim.metadata?.name, sizeOf(claim))),
     ...volumes.flatMap(({ name, persistentVolumeClaim: { claimName } = {}, ephemeral, hostPath, nfs, csi }) => {

@@ -3,14 +3,21 @@
 import { encodeBase64 } from '../../engine/cluster.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
 import { knownOf } from '../../model/app-map.ts';
-import { hostsNamedBy, type InferredCall, serviceNamed } from '../../model/calls.ts';
+import { hostsNamedBy, serviceNamed } from '../../model/calls.ts';
 import { fieldsAt } from '../../model/dump/dumped.ts';
 import type { Known } from '../../model/guessed-calls.ts';
 import { keyIn, keyOf, splitKey } from '../../model/keys.ts';
 import { WORKLOAD_KINDS } from '../../model/kinds.ts';
 import type { ObjectStore } from '../../model/object-store.ts';
 import { podTemplateOf } from '../../model/references.ts';
-import { type App, type Assumption, asStored, distinct } from './needs.ts';
+import { routesIn, rulesOf } from '../../model/route-rules.ts';
+import { type App, type Assumption, asStored, distinct, validReferences } from './needs.ts';
+
+interface WantedPort {
+  readonly port?: number;
+  readonly name?: string;
+  readonly isGuessed?: boolean;
+}
 
 export type KnownApp = Known & { readonly store: ObjectStore };
 
@@ -45,7 +52,7 @@ function withData(object: KubernetesObject): KubernetesObject {
 
 /**
  * A real chart has more Services than its stand-in, such as `shop-postgresql-primary`. Those that the app calls are added.
- * Of the `absent` dependencies, each that the app calls gets a pod, and is among the `names`.
+ * Of the `absent` dependencies, each that the app calls or routes requests to gets a pod, and is among the `names`.
  */
 export function servicesOfStandIns(
   app: App,
@@ -53,30 +60,37 @@ export function servicesOfStandIns(
 ): Omit<Assumption, 'objects'> & Pick<App, 'objects'> {
   const names: string[] = [];
   const objects = foundIn(app, ({ store, workloads }) => {
-    const missing = new Map<string, Pick<InferredCall, 'port' | 'source'>>();
+    const missing = new Map<string, WantedPort>();
     for (const caller of workloads)
       for (const mention of hostsNamedBy(store, caller)) {
         const named = serviceNamed(store, mention.host, caller.metadata.namespace ?? 'default');
         // `redis:6379` may be an example in a file, but `shop-redis:6379` was written for this release.
         const isMeant = mention.isCertain || (mention.port !== undefined && mention.host.includes('-'));
-        if (named && isMeant && !store.get('Service', ...named)) missing.set(keyOf('Service', ...named), mention);
+        const isGuessed = !/:\d+$/.test(mention.source.text) && (mention.port ?? 80) === 80;
+        if (named && isMeant) missing.set(keyOf('Service', ...named), { port: mention.port, isGuessed });
       }
+    for (const { service, port } of routesIn(store).flatMap(rulesOf))
+      missing.set(service, typeof port === 'string' ? { name: port } : { port });
     return [...missing].flatMap(([key, call]): KubernetesObject[] => {
       const { namespace, name } = splitKey(key);
+      if (store.get('Service', namespace, name)) return [];
       const isIt = (one: KubernetesObject): boolean =>
         one.metadata.annotations?.['kube-orrery/assumed'] !== undefined &&
         one.metadata.namespace === namespace &&
         name.includes(podTemplateOf(one)?.spec?.containers[0]?.name ?? '');
       const [standIn, another] = workloads.filter(isIt);
       const chart = standIn ? undefined : absent.find((one) => `-${name}-`.includes(`-${one}-`));
-      const added = chart === undefined ? undefined : anyServer(name, namespace, call.port ?? 80);
+      const added =
+        chart === undefined
+          ? undefined
+          : anyServer(name, namespace, call.port ?? 80, settingsFor(app, store, name, namespace));
       const server = another ? undefined : (standIn ?? added);
       const template = server && podTemplateOf(server);
       if (template === undefined) return [];
       if (chart) names.push(chart);
       const targetPort = template.spec?.containers[0]?.ports?.[0]?.containerPort;
-      const isGuessed = added !== undefined && !/:\d+$/.test(call.source.text) && (call.port ?? 80) === 80;
-      const port = { ...(isGuessed && { name: 'guessed' }), port: call.port ?? targetPort, targetPort };
+      const portName = added && call.isGuessed ? 'guessed' : call.name;
+      const port = { ...(portName && { name: portName }), port: call.port ?? targetPort, targetPort };
       const spec = { selector: template.metadata?.labels, ports: [port] };
       const service = { apiVersion: 'v1', kind: 'Service', metadata: { name, namespace }, spec };
       return added ? [service, added] : [service];
@@ -85,10 +99,26 @@ export function servicesOfStandIns(
   return { kind: 'subcharts', names, objects };
 }
 
-function anyServer(name: string, namespace: string, containerPort: number): KubernetesObject {
+/** The ConfigMaps that a parent writes for its dependency, such as a proxy's routes: they have its name, and no other user. */
+function settingsFor({ objects }: App, store: ObjectStore, name: string, namespace: string): string[] {
+  const used = objects.flatMap(validReferences).flatMap((one) => (one.kind === 'ConfigMap' ? one.name : []));
+  return store
+    .list('ConfigMap')
+    .flatMap(({ metadata }) => (metadata.namespace === namespace ? metadata.name : []))
+    .filter((one) => `${one}-`.startsWith(`${name}-`) && !used.includes(one));
+}
+
+function anyServer(
+  name: string,
+  namespace: string,
+  containerPort: number,
+  settings: readonly string[],
+): KubernetesObject {
   const labels = { 'app.kubernetes.io/name': name };
-  const containers = [{ name: 'server', image: 'example.com/stand-in', ports: [{ containerPort }] }];
-  const spec = { selector: { matchLabels: labels }, template: { metadata: { labels }, spec: { containers } } };
+  const volumes = settings.map((one, i) => ({ name: `settings-${i}`, configMap: { name: one } }));
+  const volumeMounts = settings.map((one, i) => ({ name: `settings-${i}`, mountPath: `/etc/${one}` }));
+  const containers = [{ name: 'server', image: 'example.com/stand-in', ports: [{ containerPort }], volumeMounts }];
+  const spec = { selector: { matchLabels: labels }, template: { metadata: { labels }, spec: { containers, volumes } } };
   const server = { apiVersion: 'apps/v1', kind: 'StatefulSet', metadata: { name, namespace }, spec };
   return server;
 }

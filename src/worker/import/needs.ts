@@ -65,7 +65,7 @@ export const asStored = (object: KubernetesObject): KubernetesObject =>
     ? object
     : JSON.parse(JSON.stringify(object, (_, value) => value ?? undefined));
 
-function validReferences(object: KubernetesObject): readonly Reference[] {
+export function validReferences(object: KubernetesObject): readonly Reference[] {
   try {
     return referencesOf(asStored(object));
   } catch {

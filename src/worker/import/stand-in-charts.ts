@@ -90,10 +90,14 @@ export function standInChart(
   const description = "Orrery's stand-in for a dependency that the repository does not contain";
   const server = `{{- $name := tpl ${JSON.stringify(fullName(suffix))} . }}
 {{- $resources := .Values.resources }}
-{{- range list .Values.controller .Values.master .Values.primary }}
-{{- if kindIs "map" . }}{{ $resources = .resources | default $resources }}{{ end }}
+{{- $disk := dict }}
+{{- range list .Values .Values.controller .Values.master .Values.primary }}
+{{- if kindIs "map" . }}
+{{- $resources = .resources | default $resources }}
+{{- range list .persistentVolume .persistence }}{{ if kindIs "map" . }}{{ $disk = mergeOverwrite $disk . }}{{ end }}{{ end }}
 {{- end }}
-{{- $keeps := and ${data !== undefined} (ne (toString ((.Values.primary | default .Values.master | default .Values).persistence | default dict).enabled) "false") }}
+{{- end }}
+{{- $keeps := and ${data !== undefined} (ne (toString $disk.enabled) "false") }}
 apiVersion: v1
 kind: Service
 metadata: {name: {{ $name }}, annotations: {kube-orrery/assumed: "true"}}
@@ -121,9 +125,13 @@ spec:
 {{- if $keeps }}
         # A cloud's disk has lost+found at its root, where a database wants an empty folder.
         volumeMounts: [{name: data, mountPath: ${data}, subPath: data}]
+{{- if $disk.existingClaim }}
+      volumes: [{name: data, persistentVolumeClaim: {claimName: {{ tpl (toString $disk.existingClaim) . | quote }}}}]
+{{- else }}
   volumeClaimTemplates:
   - metadata: {name: data}
-    spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 8Gi}}}
+    spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: {{ $disk.size | default "8Gi" | quote }}}}}
+{{- end }}
 {{- end }}
 `;
   const other = hasLibrary

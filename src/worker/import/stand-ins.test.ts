@@ -1,0 +1,39 @@
+import { expect, it } from 'vitest';
+import type { ImportPlan } from '../../model/import.ts';
+import { chart, deployment, imported, object, planOf } from './test-repositories.ts';
+
+const needing = (...names: string[]): string =>
+  `dependencies: [${names.map((name) => `{name: ${name}, version: 1.0.0, repository: oci://example.com}`)}]`;
+
+const assumedIn = ({ steps }: ImportPlan): string =>
+  steps.flatMap(({ acts }) => acts.flatMap((act) => (act.act === 'apply' ? act.text : []))).join('');
+
+it('no claim is assumed for a volume that a claim template replaces', () => {
+  const volumes = 'volumes: [{name: data, persistentVolumeClaim: {claimName: data}}]';
+  const set = `${deployment('db', '', volumes).replace('Deployment', 'StatefulSet')}  volumeClaimTemplates: [{metadata: {name: data}}]`;
+  expect(planOf({ 'db.yaml': set }).needs).toEqual([]);
+});
+
+it('a stand-in has the volume that the values describe', () => {
+  const { cluster } = imported({
+    ...chart('shop', '', needing('mysql', 'redis', 'mongodb')),
+    'shop/values.yaml': `mysql: {primary: {persistence: {size: 30Gi}}}
+redis: {master: {count: 1}, persistence: {enabled: false}}
+mongodb: {persistence: {existingClaim: own}}`,
+  });
+  expect(cluster.list('PersistentVolumeClaim')).toMatchObject([
+    { metadata: { name: 'data-shop-mysql-0' }, spec: { resources: { requests: { storage: '30Gi' } } } },
+    { metadata: { name: 'own' } },
+  ]);
+});
+
+it('a dependency behind an Ingress gets a stand-in, with the settings that the parent writes for it', () => {
+  const route = 'spec: {defaultBackend: {service: {name: shop-nginx, port: {number: 8080}}}}';
+  const all = [
+    object('networking.k8s.io/v1', 'Ingress', 'shop', route),
+    object('v1', 'ConfigMap', 'shop-nginx-routes'),
+  ];
+  const plan = planOf(chart('shop', all.join('---\n'), needing('nginx')));
+  expect(plan).toMatchObject({ omissions: [], workloads: ['StatefulSet/default/shop-nginx'] });
+  expect(assumedIn(plan)).toMatch(/port: 8080.*configMap:\s+name: shop-nginx-routes/s);
+});
