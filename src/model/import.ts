@@ -1,5 +1,6 @@
 /** The import of a repository: its files, what the user chooses, the plan that follows, and its result. */
 import type { Act } from './act.ts';
+import type { Creator } from './creators.ts';
 import type { ClusterOptions } from './options.ts';
 
 export interface Repository {
@@ -92,8 +93,8 @@ export interface Need {
     | 'values';
   /** The kinds, objects, labels, file, subcharts, values or calls that it is about. */
   readonly names: readonly string[];
-  /** The kinds of the app's objects that would create them in a real cluster, such as ExternalSecret. */
-  readonly makers?: readonly string[];
+  /** What would create some of them in a real cluster. */
+  readonly creators?: readonly (Creator & { readonly creates: string })[];
   readonly isAssumed: boolean;
 }
 

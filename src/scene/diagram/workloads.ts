@@ -5,6 +5,7 @@ import type { KubernetesObject } from '../../model/api/object.ts';
 import type { AppMap } from '../../model/app-map.ts';
 import { imageNameOf, KEEPS_DATA, roleOf } from '../../model/app-roles.ts';
 import { isAssumed } from '../../model/assumed.ts';
+import { creatorNotedOn } from '../../model/creators.ts';
 import { keyIn } from '../../model/keys.ts';
 import type { ObjectStore } from '../../model/object-store.ts';
 import { podTemplateOf, referencesOf } from '../../model/references.ts';
@@ -61,7 +62,7 @@ export function workloadPart(
             sign,
             name: one.name.replace(CONTENT_HASH, ''),
             isObject: true,
-            note: found && isAssumed(found) ? WORDS.expected : undefined,
+            note: found && isAssumed(found) ? originOf(found) : undefined,
           }
         : [];
     });
@@ -82,6 +83,11 @@ export function workloadPart(
       ...(isAssumed(object) ? [] : fewOf(volumesOf(store, object), MOST_ROWS)),
     ],
   };
+}
+
+function originOf(placeholder: KubernetesObject): string {
+  const creator = creatorNotedOn(placeholder);
+  return creator ? WORDS.createdBy({ ...creator }) : WORDS.expected;
 }
 
 const MOST_WITH_IMAGES = 16;

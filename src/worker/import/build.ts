@@ -25,6 +25,8 @@ export interface Build {
   readonly omissions: Omission[];
   /** By the folders of the dependencies. */
   readonly swaps: Map<string, Swap>;
+  /** The missing dependency that would create a Secret, by the Secret's namespace and name. */
+  readonly chartSecrets: Map<string, string>;
   /** The files that the terminal needs, by their paths in the repository. */
   readonly used: Map<string, string>;
   /** What charts lack: dependencies from elsewhere in the repository or from outside, named templates, and values. Also removed API versions, the Kubernetes that a chart asks for, and what needs another tool. */

@@ -13,7 +13,7 @@ import { type ChartOptions, NO_OPTIONS, optionsOf } from './chart-options.ts';
 import { completed } from './dependencies.ts';
 import { asStored } from './needs.ts';
 import { complaintIn, settingsAskedFor } from './required-values.ts';
-import { MARK } from './stand-in-charts.ts';
+import { MARK, SECRET_MARK } from './stand-in-charts.ts';
 import { subchartLimits } from './subchart-limits.ts';
 import { ASIDE, fieldsOf } from './survey.ts';
 
@@ -126,6 +126,8 @@ export function renderChart(build: Build, release: Release): Rendered {
   for (const [, what, detail = ''] of output.matchAll(MARK))
     if (what === 'server') lacking.subcharts.push(detail);
     else omissions.push({ why: 'dependency', path, detail });
+  for (const [, chart = '', secret] of output.matchAll(SECRET_MARK))
+    build.chartSecrets.set(`${namespace}/${secret}`, chart);
   const { objects } = outlineOf(output);
   const renderWith = (settings: readonly string[]): KubernetesObject[] | undefined =>
     errorWith(assumed, `--skip-schema-validation --set ${quoted(settings.join())}`) === undefined

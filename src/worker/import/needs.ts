@@ -15,6 +15,8 @@ export interface App {
   readonly objects: readonly KubernetesObject[];
   readonly cluster: SimulatedCluster;
   readonly served: ReadonlyMap<string, boolean>;
+  /** The missing dependency that would create a Secret, by the Secret's namespace and name. */
+  readonly chartSecrets?: ReadonlyMap<string, string>;
 }
 
 export interface Assumption extends Omit<Need, 'isAssumed'> {
@@ -124,40 +126,6 @@ export function definitions(app: App): Assumption {
 /** Without its definition, only the name of a kind tells. */
 export const isClusterScoped = (kind: string): boolean => /^Cluster[A-Z]|Class$/.test(kind);
 
-/** What the images of databases refuse to start without. */
-const PASSWORDS: readonly (readonly [image: RegExp, key: string])[] = [
-  [/postgres|postgis/, 'POSTGRES_PASSWORD'],
-  [/mysql|mariadb/, 'MYSQL_ROOT_PASSWORD'],
-];
-
-/** With a placeholder for every key that a pod or the object's maker names. */
-export function configuration(app: App, kind: 'Secret' | 'ConfigMap'): Assumption {
-  const wanted = missing(app, kind).filter(({ name }) => name !== 'kube-root-ca.crt');
-  const objects = wanted.map(({ name, namespace, field, by }) => {
-    const keys = [
-      ...(field === 'tls' || by.some((one) => mountsAsCertificate(podSpecOf(one), name)) ? ['tls.crt', 'tls.key'] : []),
-      ...by
-        .flatMap((object) => keysNamedIn(podSpecOf(object)))
-        .flatMap((one) => (one.kind === kind && one.name === name ? one.key : [])),
-      ...by.flatMap((object) => passwordsFrom(podSpecOf(object), name)),
-      ...makersOf(app, name).flatMap((maker) => [
-        ...listAt(maker, 'spec', 'data').flatMap(({ secretKey }) => (secretKey ? String(secretKey) : [])),
-        ...Object.keys(fieldsAt(maker, 'spec', 'encryptedData')),
-      ]),
-    ];
-    return { apiVersion: 'v1', kind, metadata: { name, namespace }, ...placeholders(kind, keys) };
-  });
-  const makers = distinct(wanted.flatMap(({ name }) => makersOf(app, name).map((maker) => maker.kind)));
-  return { kind, names: distinct(wanted.map(({ name }) => name)), makers, objects };
-}
-
-function mountsAsCertificate(spec: Fields, secret: string): boolean {
-  const volume = listAt(spec, 'volumes').find((one) => valueAt(one, 'secret', 'secretName') === secret);
-  return listAt(spec, 'containers')
-    .flatMap((one) => listAt(one, 'volumeMounts'))
-    .some(({ name, mountPath }) => name === volume?.name && /cert|tls|ssl/.test(String(mountPath)));
-}
-
 export const placeholders = (kind: string, keys: readonly string[]): Record<string, Record<string, string>> => ({
   [kind === 'Secret' ? 'stringData' : 'data']: Object.fromEntries(keys.map((key) => [key, 'placeholder'])),
 });
@@ -182,12 +150,6 @@ export function keysNamedIn(value: unknown, field = ''): { kind: string; name: s
     ? []
     : [fields, ...listAt(fields, 'items')].flatMap(({ key }) => (key ? { ...holder, key: String(key) } : []));
 }
-
-const passwordsFrom = (spec: Fields, name: string): string[] =>
-  ['initContainers', 'containers']
-    .flatMap((list) => listAt(spec, list))
-    .filter((one) => JSON.stringify(listAt(one, 'envFrom')).includes(JSON.stringify(name)))
-    .flatMap((one) => PASSWORDS.flatMap(([image, key]) => (image.test(String(one.image)) ? key : [])));
 
 export function accounts(app: App): Assumption {
   const wanted = missing(app, 'ServiceAccount').filter(({ name }) => name !== 'default');

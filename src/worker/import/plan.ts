@@ -39,6 +39,7 @@ import { entriesOfFile, withoutDumps, withoutTestHooks } from './manifests.ts';
 import { namespaceThatIsCalled, namespaceThatLacks, usualNamespaceOf } from './namespace.ts';
 import * as needs from './needs.ts';
 import { gateways, ingressController, metrics } from './needs-add-ons.ts';
+import { configuration } from './needs-configuration.ts';
 import { missingKeys } from './needs-keys.ts';
 import { undeclaredPorts } from './needs-ports.ts';
 import { claims, storageClasses, volumes } from './needs-storage.ts';
@@ -82,6 +83,7 @@ export function planImport(cluster: SimulatedCluster, repository: Repository, ch
     ...{
       used: new Map(),
       swaps: new Map(),
+      chartSecrets: new Map(),
       lacking: { siblings: [], subcharts, helpers: [], values: [], versions: [], kubeVersion: [], tooling: [] },
     },
     omissions: [
@@ -205,7 +207,7 @@ function planOf(
       }),
     );
   const appOf = (some: readonly Built[]): needs.App => ({
-    ...{ cluster, served },
+    ...{ cluster, served, chartSecrets: build.chartSecrets },
     objects: placed(
       some.flatMap(({ entries }) => entries.map(({ object }) => object)),
       served,
@@ -257,7 +259,7 @@ function planOf(
     expected: expectedServers({ ...app, objects: [...app.objects, ...standInServices.objects] }, repository, sources),
     needs: found
       .filter(({ names }) => names.length > 0)
-      .map(({ kind, names, makers }) => ({ kind, names, makers, isAssumed: !isDeclined(choice, kind) })),
+      .map(({ kind, names, creators }) => ({ kind, names, creators, isAssumed: !isDeclined(choice, kind) })),
     swaps: [...build.swaps.values()],
     lookalikes: lookalikesOf(app, [...assumptions, standInServices]),
     shortage: shortageOf(app),
@@ -359,8 +361,8 @@ function filesWithMissing(app: needs.App, { headings }: Survey, { used }: Build,
 const assumptionsOf = (app: needs.App, { repository, choice }: Build): needs.Assumption[] =>
   [
     needs.definitions(app),
-    needs.configuration(app, 'Secret'),
-    needs.configuration(app, 'ConfigMap'),
+    configuration(app, 'Secret'),
+    configuration(app, 'ConfigMap'),
     ...[missingKeys, needs.accounts, needs.priorities, storageClasses, claims, volumes].map((find) => find(app)),
     ...[ingressController, gateways, metrics, needs.nodeLabels, needs.images, scripts].map((find) => find(app)),
     undeclaredPorts(app, isDeclined(choice, 'images') ? [] : needs.images(app).objects),

@@ -42,6 +42,14 @@ const SUFFIXES: Readonly<Record<string, string>> = { redis: '-master', valkey: '
 /** Each stand-in that is enabled writes one of these into the output, with its name. */
 export const MARK = /^# Orrery's stand-in (server|without objects): (\S+)$/gm;
 
+/** A real chart keeps its passwords in a Secret of its full name, unless its values name an existing one. */
+export const SECRET_MARK = /^# Orrery's stand-in (\S+) lacks the Secret (\S+)$/gm;
+const NAMES_OWN_SECRET = /"existing\w*Secret(Name)?":(\{[^}]*"name":)?"[^"]/;
+const LACKS_SECRET = `{{- if not (regexMatch ${JSON.stringify(NAMES_OWN_SECRET.source)} (toJson .Values)) }}
+# Orrery's stand-in {{ .Chart.Name }} lacks the Secret ${fullName()}
+{{- end }}
+`;
+
 /** The lowest version that a dependency's constraint allows. */
 export function versionFor(constraint: unknown): string {
   const [major = '0', minor = '0', patch = '0'] = String(constraint).replace(/[x*]/gi, '0').match(/\d+/g) ?? [];
@@ -106,7 +114,7 @@ spec:
   ports: [{port: ${port}}]
 ---
 # Orrery's stand-in server: ${name}
-apiVersion: apps/v1
+${LACKS_SECRET}apiVersion: apps/v1
 kind: StatefulSet
 metadata: {name: {{ $name | trimSuffix "-headless" | trimSuffix "-hl" }}, annotations: {kube-orrery/assumed: "true"}}
 spec:
@@ -136,7 +144,7 @@ spec:
 `;
   const other = hasLibrary
     ? '{{ include "orrery.all" . }}'
-    : `# Orrery's stand-in without objects: {{ .Chart.Name }}\n`;
+    : `# Orrery's stand-in without objects: {{ .Chart.Name }}\n${LACKS_SECRET}`;
   const defaults = defaultsFor(alias, port, templates);
   // A parent may run the server's image for its client programs.
   const isBorrowed = image !== undefined && templates.includes(`.Values.${alias}.image`);

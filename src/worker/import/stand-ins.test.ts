@@ -37,3 +37,36 @@ it('a dependency behind an Ingress gets a stand-in, with the settings that the p
   expect(plan).toMatchObject({ omissions: [], workloads: ['StatefulSet/default/shop-nginx'] });
   expect(assumedIn(plan)).toMatch(/port: 8080.*configMap:\s+name: shop-nginx-routes/s);
 });
+
+it('says what would create a missing Secret, where the manifests tell', () => {
+  const names = ['shop-mysql', 'shop-redis', 'shop-sso', 'key', 'token', 'read'];
+  const job = (name: string, script: string): string =>
+    object(
+      'batch/v1',
+      'Job',
+      name,
+      `spec: {template: {spec: {containers: [{name: a, args: ["${script}"], env: [{name: ${name}_SECRET, value: ${name}}]}]}}}`,
+    );
+  const all = [
+    deployment('web', `envFrom: [${names.map((name) => `{secretRef: {name: ${name}}}`)}]`),
+    job('keygen', 'kubectl get secret read; kubectl create secret generic key'),
+    job('token', 'kubectl create secret generic $token_SECRET'),
+    object(
+      'networking.k8s.io/v1',
+      'Ingress',
+      'web',
+      '  annotations: {cert-manager.io/issuer: own}\nspec: {tls: [{secretName: tls}]}',
+    ),
+  ];
+  const plan = planOf({
+    ...chart('shop', all.join('---\n'), needing('mysql', 'redis', 'sso')),
+    'shop/values.yaml':
+      'mysql: {auth: {existingSecret: null, existingSecretPasswordKey: a}}\nredis: {auth: {existingSecret: shop-redis}}',
+  });
+  const { creators = [] } = plan.needs.find(({ kind }) => kind === 'Secret') ?? {};
+  expect(Object.fromEntries(creators.map(({ creates, name }) => [creates, name]))).toEqual({
+    ...{ 'shop-mysql': 'mysql', 'shop-sso': 'sso' },
+    ...{ key: 'keygen', token: 'token', tls: 'cert-manager' },
+  });
+  expect(assumedIn(plan)).toContain('kube-orrery/created-by: Job/keygen');
+});

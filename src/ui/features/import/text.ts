@@ -15,8 +15,24 @@ export const someOf = (names: readonly string[]): string =>
     names.length > MOST_NAMED ? [...names.slice(0, MOST_NAMED - 1), TEXT.more(names.length - MOST_NAMED + 1)] : names,
   );
 
-export const assumptionOf = ({ kind, names, makers = [] }: Need): string =>
-  `${TEXT.assumed[kind](someOf(names))}${makers.length > 0 ? ` ${TEXT.makers(allOf(makers))}` : ''}`;
+export const assumptionOf = ({ kind, names, creators = [] }: Need): string =>
+  [TEXT.assumed[kind](someOf(names)), ...creatorsOf(creators)].join(' ');
+
+/** The resources of one operator share a sentence. */
+function creatorsOf(creators: NonNullable<Need['creators']>): string[] {
+  const groups = new Map<string, typeof creators>();
+  for (const one of creators) {
+    const id = /Job$|^chart$/.test(one.kind) ? `${one.kind}/${one.name}` : one.kind;
+    groups.set(id, [...(groups.get(id) ?? []), one]);
+  }
+  return [...groups.values()]
+    .slice(0, MOST_NAMED)
+    .flatMap((group) =>
+      group
+        .slice(0, 1)
+        .map(({ kind, name }) => TEXT.creator({ kind, name, names: someOf(group.map(({ creates }) => creates)) })),
+    );
+}
 
 export const lookalikeOf = ({ holder, ...names }: Lookalike): string =>
   holder ? TEXT.similarKey({ holder, ...names }) : TEXT.similarName(names);

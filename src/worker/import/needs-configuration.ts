@@ -1,0 +1,57 @@
+/** The Secrets and ConfigMaps that an app expects. */
+import { CREATED_BY } from '../../model/creators.ts';
+import { type Fields, fieldsAt, listAt, valueAt } from '../../model/dump/dumped.ts';
+import { creatorOf } from './creators.ts';
+import {
+  type App,
+  type Assumption,
+  distinct,
+  keysNamedIn,
+  makersOf,
+  missing,
+  placeholders,
+  podSpecOf,
+} from './needs.ts';
+
+/** What the images of databases refuse to start without. */
+const PASSWORDS: readonly (readonly [image: RegExp, key: string])[] = [
+  [/postgres|postgis/, 'POSTGRES_PASSWORD'],
+  [/mysql|mariadb/, 'MYSQL_ROOT_PASSWORD'],
+];
+
+/** With a placeholder for every key that a pod or the object's maker names. */
+export function configuration(app: App, kind: 'Secret' | 'ConfigMap'): Assumption {
+  const wanted = missing(app, kind)
+    .filter(({ name }) => name !== 'kube-root-ca.crt')
+    .map((one) => ({ ...one, creator: creatorOf(app, one) }));
+  const objects = wanted.map(({ name, namespace, field, by, creator }) => {
+    const keys = [
+      ...(field === 'tls' || by.some((one) => mountsAsCertificate(podSpecOf(one), name)) ? ['tls.crt', 'tls.key'] : []),
+      ...by
+        .flatMap((object) => keysNamedIn(podSpecOf(object)))
+        .flatMap((one) => (one.kind === kind && one.name === name ? one.key : [])),
+      ...by.flatMap((object) => passwordsFrom(podSpecOf(object), name)),
+      ...makersOf(app, name).flatMap((maker) => [
+        ...listAt(maker, 'spec', 'data').flatMap(({ secretKey }) => (secretKey ? String(secretKey) : [])),
+        ...Object.keys(fieldsAt(maker, 'spec', 'encryptedData')),
+      ]),
+    ];
+    const annotations = creator && { [CREATED_BY]: `${creator.kind}/${creator.name}` };
+    return { apiVersion: 'v1', kind, metadata: { name, namespace, annotations }, ...placeholders(kind, keys) };
+  });
+  const creators = wanted.flatMap(({ name, creator }) => (creator ? { ...creator, creates: name } : []));
+  return { kind, names: distinct(wanted.map(({ name }) => name)), creators, objects };
+}
+
+function mountsAsCertificate(spec: Fields, secret: string): boolean {
+  const volume = listAt(spec, 'volumes').find((one) => valueAt(one, 'secret', 'secretName') === secret);
+  return listAt(spec, 'containers')
+    .flatMap((one) => listAt(one, 'volumeMounts'))
+    .some(({ name, mountPath }) => name === volume?.name && /cert|tls|ssl/.test(String(mountPath)));
+}
+
+const passwordsFrom = (spec: Fields, name: string): string[] =>
+  ['initContainers', 'containers']
+    .flatMap((list) => listAt(spec, list))
+    .filter((one) => JSON.stringify(listAt(one, 'envFrom')).includes(JSON.stringify(name)))
+    .flatMap((one) => PASSWORDS.flatMap(([image, key]) => (image.test(String(one.image)) ? key : [])));
