@@ -25,6 +25,8 @@ export interface Source {
   readonly path: string;
   /** As far as can be told without building it. */
   readonly workloads: number;
+  /** Its path is a script or a tool's file that names the manifests. */
+  readonly isDeclared?: boolean;
   /** It is among the few that the author most likely means. */
   readonly isLikely?: boolean;
   /** The values files that a chart may be given. */

@@ -1,4 +1,4 @@
-/** Helm deletes a chart's hooks, and a TTL any Job, once they have run. An import notes them on the release's record. */
+/** Helm deletes a chart's hooks, and a TTL any Job, once they have run. The model's Helm notes them on each revision's record. */
 import type { Job } from './api/generated/types.ts';
 import type { KubernetesObject } from './api/object.ts';
 import { keyIn } from './keys.ts';
@@ -33,11 +33,19 @@ function jobsNotedOn({ metadata }: KubernetesObject): Job[] {
   }
 }
 
+/** It is the record of the last revision of a release that is still installed. */
+function isLatest(store: ObjectStore, { metadata: { name, namespace = '', labels } }: KubernetesObject): boolean {
+  const next = name.replace(/\d+$/, (revision) => `${Number(revision) + 1}`);
+  return labels?.status !== 'uninstalled' && !store.get('Secret', namespace, next);
+}
+
 const likenessOf = (job: Job): string => JSON.stringify({ ...notedJob(job), name: '' });
 
 /** The noted Jobs that are not in the cluster. Of each, only the name, the account and the images are known. */
 export function pastJobsIn(store: ObjectStore): KubernetesObject[] {
-  const noted = store.list('Secret').flatMap(jobsNotedOn);
+  const noted = store
+    .list('Secret')
+    .flatMap((one) => (one.metadata.annotations?.[PASSING_JOBS] && isLatest(store, one) ? jobsNotedOn(one) : []));
   const present = store.list('Job') as Job[];
   const has = (all: readonly Job[], job: Job): boolean => all.some((one) => keyIn(one) === keyIn(job));
   // A name with the time or a random part is another one in each rendering.

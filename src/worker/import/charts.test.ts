@@ -1,5 +1,7 @@
 import { expect, it } from 'vitest';
 import type { ImportPlan } from '../../model/import.ts';
+import { keyIn } from '../../model/keys.ts';
+import { pastJobsIn } from '../../model/past-jobs.ts';
 import { exposureOf } from '../drill/exposure.ts';
 import { chart, commandsOf, deployment, FAILING, imported, object, planOf } from './test-repositories.ts';
 
@@ -61,6 +63,16 @@ spec: {template: {spec: {serviceAccountName: sql, restartPolicy: Never, containe
   expect(cluster.list('Job')).toEqual([]);
   const { workloads } = exposureOf(cluster).serviceAccounts.find(({ account }) => account.endsWith('/sql')) ?? {};
   expect(workloads?.toSorted()).toEqual(['Job/default/convert', 'Job/default/migrate']);
+  const pastAfter = (line: string): string[] => {
+    cluster.submitTyped('1', `${line}\n`);
+    cluster.advance(30_000);
+    return pastJobsIn(cluster).map(keyIn);
+  };
+  expect(pastAfter('helm uninstall blog')).toEqual([]);
+  expect(pastAfter('helm install own ./blog; helm upgrade own ./blog')).toEqual([
+    'Job/default/migrate',
+    'Job/default/convert',
+  ]);
 });
 
 it('installs each release of a helmfile with its values', () => {

@@ -21,7 +21,15 @@ import { keyIn, keyOf } from '../../model/keys.ts';
 import { isOperated } from '../../model/operated.ts';
 import { podTemplateOf } from '../../model/references.ts';
 import { CHART_LIMIT, type ReplicaLimit } from '../../model/replica-limits.ts';
-import { baseNameOf, COMPOSE_NAME, folderOf, NOT_DEPLOYED, resolved, YAML_NAME } from '../../model/repository-files.ts';
+import {
+  baseNameOf,
+  COMPOSE_NAME,
+  folderOf,
+  isWithin,
+  NOT_DEPLOYED,
+  resolved,
+  YAML_NAME,
+} from '../../model/repository-files.ts';
 import { workDone } from '../../model/work.ts';
 import { servicesOfStandIns } from './app-calls.ts';
 import { type Build, type Entry, isDeclined, labelOf } from './build.ts';
@@ -45,7 +53,6 @@ import { undeclaredPorts } from './needs-ports.ts';
 import { claims, storageClasses, volumes } from './needs-storage.ts';
 import { inCurrentVersions } from './old-versions.ts';
 import { requirePartsOfApps } from './parts-of-apps.ts';
-import { notingJobs } from './passing-jobs.ts';
 import { type Ranked, ranked, restOf } from './rank.ts';
 import { standInsFor } from './remote-charts.ts';
 import { scripts } from './scripts.ts';
@@ -107,8 +114,12 @@ const unreadOf = ({ unread = [] }: Repository, chosen: readonly Candidate[]): Om
     .filter(({ path, why }) => why !== 'unreadable' || YAML_NAME.test(path) || !NOT_DEPLOYED.test(path))
     .filter(({ path }) => !ASIDE.test(folderOf(path)) || chosen.every((one) => ASIDE.test(one.path)));
 
-const sourceOf = ({ candidate: { kind, path, workloads, values, components }, isLikely }: Ranked): Source => ({
+const sourceOf = ({
+  candidate: { kind, path, workloads, values, components, files, isDeclared },
+  isLikely,
+}: Ranked): Source => ({
   ...{ kind, path, workloads, isLikely },
+  ...(isDeclared && !path.includes('*') && !files.some((file) => isWithin(file, path)) && { isDeclared }),
   ...(values && { values }),
   ...(components && { components }),
 });
@@ -198,12 +209,14 @@ function planOf(
         const entries = placed(objects, served, place).map((object) => ({ object, path }));
         const { routes, workloads } = options(until);
         optionalRoutes.push(...placed(routes, served, place));
-        const lastActs = [
-          ...noting(workloads, place),
-          ...notingLimits(limits, entries),
-          ...notingJobs(cluster, entries, words.split(' ')[0] as string, place),
-        ];
-        return { candidate, entries: withoutTestHooks(build, entries), words, lastActs };
+        const lastActs = [...noting(workloads, place), ...notingLimits(limits, entries)];
+        return {
+          candidate,
+          entries: withoutTestHooks(build, entries),
+          words,
+          release: { name, namespace: place },
+          lastActs,
+        };
       }),
     );
   const appOf = (some: readonly Built[]): needs.App => ({

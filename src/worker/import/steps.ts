@@ -18,6 +18,7 @@ export interface Built extends Pick<Assumption, 'lastActs'> {
   readonly entries: readonly Entry[];
   /** For a chart, the arguments of `helm install`. */
   readonly words?: string;
+  readonly release?: { readonly name: string; readonly namespace: string };
   readonly components?: readonly string[];
 }
 
@@ -107,12 +108,12 @@ export function stepsOf(
       });
       return [{ acts: [], commands: commandsOf(build, group, namespace) }, ...some];
     }),
-    ...built.flatMap(({ candidate: { path }, entries, words }) => {
-      if (words === undefined) return [];
+    ...built.flatMap(({ candidate: { path }, entries, words, release }) => {
+      if (release === undefined) return [];
       // A namespace that the chart defines may be there already, for the release and the assumptions.
       const adopts = entries.some(({ object }) => object.kind === 'Namespace');
       const line = `helm upgrade --install ${words}${adopts ? ' --take-ownership' : ''}`;
-      const undo = type(`helm uninstall ${words.split(' ')[0]}${/ -n \S+/.exec(words)?.[0]} --no-hooks`);
+      const undo = type(`helm uninstall ${release.name} -n ${quoted(release.namespace)} --no-hooks`);
       return { acts: [type(line)], commands: [line], places: [{ path }], undo };
     }),
     { acts: patches, commands: patches.map(({ line }) => line), isOptional: true, isEager: true },

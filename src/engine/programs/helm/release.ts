@@ -9,6 +9,7 @@ import { base64Of, bytesOf, textOf } from './encoding.ts';
 import { during, fail } from './failure.ts';
 import type { Helm } from './helm.ts';
 import type { Metadata } from './metadata.ts';
+import { noteOnJobs } from './passing-jobs.ts';
 import { ANSIC, formatTime, RFC3339_NANO, unixSeconds } from './time.ts';
 
 export type Status =
@@ -100,11 +101,12 @@ function secretOf(release: Release, stamp: Readonly<Record<string, string>>): ob
     status: info.status,
     version: String(version),
   };
+  const annotations = noteOnJobs(release);
   return {
     ...{
       apiVersion: 'v1',
       kind: 'Secret',
-      metadata: { name: secretName(release), labels },
+      metadata: { name: secretName(release), labels, ...(annotations && { annotations }) },
       type: 'helm.sh/release.v1',
     },
     data: { release: base64Of(bytesOf(base64Of(packed))) },
