@@ -120,9 +120,11 @@ export function notesOf(plan: ImportPlan, result: ImportResult, shown = (path: s
   const variables = Object.entries(chosen.variables).map((pair) => pair.join('='));
   return [
     ...(taken.length > 0
-      ? [`Deployed ${someOf(taken.map(({ kind, path }) => TEXT.sourceOf[kind](shown(path))))}.`]
+      ? [
+          `Deployed ${someOf(taken.map(({ kind, path, isDeclared }) => TEXT.sourceOf[isDeclared ? 'declared' : kind](shown(path))))}.`,
+        ]
       : []),
-    ...(declaredBy ? [TEXT.declaredBy(shown(declaredBy))] : []),
+    ...(declaredBy && !chosen.sources.includes(declaredBy) ? [TEXT.declaredBy(shown(declaredBy))] : []),
     ...(chosen.values.length > 0 ? [`Values, which -f sets: ${someOf(chosen.values.map(shown))}.`] : []),
     ...othersOf(plan),
     ...(variables.length > 0 ? [`Variables, which --var sets: ${variables.join(', ')}.`] : []),
