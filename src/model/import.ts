@@ -25,6 +25,8 @@ export interface Source {
   readonly path: string;
   /** As far as can be told without building it. */
   readonly workloads: number;
+  /** How many of them are Jobs or CronJobs. */
+  readonly jobs?: number;
   /** Its path is a script or a tool's file that names the manifests. */
   readonly isDeclared?: boolean;
   /** It is among the few that the author most likely means. */
@@ -210,6 +212,8 @@ export interface ImportPlan {
   readonly namespaces: readonly string[];
   /** The keys of the app's workloads. */
   readonly workloads: readonly string[];
+  /** How many Jobs Helm runs besides, as hooks of an installation or an upgrade. */
+  readonly hookJobs: number;
   /** The kinds and names of the custom resources for which a real operator would run pods. */
   readonly operated: readonly string[];
   /** Databases and queues that are not deployed. `variable` lacks the host, and the value `enabledBy` turns on a subchart. With `isOff`, only that subchart hints at it. */
@@ -239,7 +243,7 @@ export interface ImportResult {
   /** When each of the app's own steps began. */
   readonly beginnings: readonly number[];
   readonly refused: readonly Omission[];
-  /** How many of the app's workloads are ready in the end. */
+  /** How many of the app's workloads are ready in the end, without its Jobs and CronJobs. */
   readonly ready: number;
   /** Workloads that lack ready pods in the end, with Kubernetes' own words for why. */
   readonly unready: readonly Trouble[];

@@ -3,6 +3,7 @@
 import { LEAST_CALLING } from '../../model/app-map.ts';
 import { ADDED_CALLS } from '../../model/calls.ts';
 import { splitKey } from '../../model/keys.ts';
+import { countOf } from '../../model/workload-count.ts';
 import { INK, LINE, SOFT } from '../colours.ts';
 import { button, ground } from '../drawing/boxes.ts';
 import { wrap } from '../drawing/measure.ts';
@@ -64,7 +65,9 @@ export function framed(
   const hasKey = loose > 0 && key.x - from > 100;
   const choose = { do: 'choose', name: `objects/${name}`, value: showsLoose ? 'no' : 'yes' } as const;
   const { isNarrowed } = context.focus;
-  const holds = isNarrowed ? WORDS.namespace.narrowed : WORDS.namespace.holds(apps.length, services.length);
+  const holds = isNarrowed
+    ? WORDS.namespace.narrowed
+    : WORDS.namespace.holds({ ...countOf(apps.map(({ key }) => key)), services: services.length });
   // A larger app has one legend for all of its frames.
   const legend = isLarge
     ? []

@@ -2,7 +2,9 @@
  * The Apps view: your objects, and how they connect. Requests run from left to right, or downwards in a larger app. Ownership is nesting, and a
  * namespace is a frame.
  */
+
 import { isSystemKey } from '../../model/keys.ts';
+import { countOf } from '../../model/workload-count.ts';
 import { bottom, clamp, rect, type Size } from '../geometry.ts';
 import type { Scene, View } from '../scene.ts';
 import { withFaults } from '../wires.ts';
@@ -102,7 +104,7 @@ function drawerOf(context: AppsContext): Draw {
       ...around.filter(({ y }) => y >= top),
       ...(hasLegend ? [legendStrip([...legend, monitoring], margins.legend(end))] : []),
     ];
-    const situation = { lead: WORDS.large.lead(drawn.size), rest: WORDS.large.rest };
+    const situation = { lead: WORDS.large.lead(countOf([...drawn]).workloads), rest: WORDS.large.rest };
     return {
       width: Math.max(size.width, left + frames.width + margin),
       height: end + below,

@@ -1,7 +1,9 @@
 /** What the view folds to one line each: the control plane above, and other namespaces and the nodes below. */
+
 import type { Node, Pod } from '../../model/api/generated/types.ts';
 import { objectsOf } from '../../model/cluster-state.ts';
 import { splitKey } from '../../model/keys.ts';
+import { countOf } from '../../model/workload-count.ts';
 import { readyOf } from '../apps.ts';
 import { BAD, BRAND, GROUND_CONTROL, hueOf, INK, mix } from '../colours.ts';
 import { acting, button, CARD, DOWN, ground, INSET } from '../drawing/boxes.ts';
@@ -198,7 +200,13 @@ export function foldedNamespaces(
     if (x + wide > width) [x, y] = [0, y + CHIP + 4];
     const area = rect(x, y, wide, CHIP);
     x += wide + 6;
-    const label = [WORDS.namespace.show(name, WORDS.namespace.holds(apps.length, services.length)), trouble]
+    const label = [
+      WORDS.namespace.show(
+        name,
+        WORDS.namespace.holds({ ...countOf(apps.map(({ key }) => key)), services: services.length }),
+      ),
+      trouble,
+    ]
       .filter(Boolean)
       .join(', ');
     boxes.push({

@@ -1,5 +1,7 @@
 /** What a diagram of an app consists of, before it has sizes and places. */
+
 import type { Role } from '../../model/app-roles.ts';
+import type { WorkloadCount } from '../../model/workload-count.ts';
 
 export interface Part {
   /** An object has its key. */
@@ -71,9 +73,8 @@ export interface Arrow {
   readonly shared?: string;
 }
 
-export interface Title {
+export interface Title extends WorkloadCount {
   readonly name: string;
-  readonly workloads: number;
 }
 
 export interface Graph {

@@ -2,6 +2,8 @@
 import type { KubernetesObject } from '../../model/api/object.ts';
 import { isAssumed } from '../../model/assumed.ts';
 import { releaseOf } from '../../model/helm-release.ts';
+import { keyIn } from '../../model/keys.ts';
+import { countOf } from '../../model/workload-count.ts';
 import { INK, SOFT } from '../colours.ts';
 import { text } from '../drawing/row.ts';
 import { rect } from '../geometry.ts';
@@ -27,12 +29,12 @@ export function titleOf(workloads: readonly KubernetesObject[]): Title | undefin
     common(own.map(({ labels }) => labels?.['app.kubernetes.io/part-of'])) ??
     common(own.map(({ namespace }) => namespace)) ??
     (own.every((one) => `${one.name}-`.startsWith(prefix)) && prefix.slice(0, -1));
-  return name ? { name, workloads: workloads.length } : undefined;
+  return name ? { name, ...countOf(workloads.map(keyIn)) } : undefined;
 }
 
-export function titleBox({ name, workloads }: Title, x: number, y: number): Box {
+export function titleBox({ name, workloads, jobs }: Title, x: number, y: number): Box {
   const head = text(name, { size: 24, isBold: true, colour: INK });
-  const rest = text(WORDS.subtitle(workloads), { size: NOTE, colour: SOFT });
+  const rest = text(WORDS.subtitle(workloads, jobs), { size: NOTE, colour: SOFT });
   const area = rect(x, y, Math.ceil(Math.max(head.width, rest.width)), 50);
   return { id: 'title', layer: 'item', ...area, marks: [...head.draw(0, 14), ...rest.draw(0, 40)] };
 }

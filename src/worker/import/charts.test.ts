@@ -190,3 +190,18 @@ it("a required value is the README's example, and one at the top is found by its
   });
   expect(needs).toMatchObject([{ kind: 'values', names: ['db.type=sqlite', 'domain=example.com'] }]);
 });
+
+it('a Deployment that is a hook counts as a workload if it stays, and hook Jobs are counted apart', () => {
+  const hook = (text: string, more: string): string =>
+    text.replace('metadata:', `metadata:\n  annotations: {helm.sh/hook: ${more}}`);
+  const all = [
+    hook(deployment('late'), 'post-install'),
+    hook(deployment('brief'), 'pre-install, helm.sh/hook-delete-policy: hook-succeeded'),
+    hook(object('batch/v1', 'Job', 'migrate'), 'pre-upgrade'),
+    hook(object('batch/v1', 'Job', 'clean'), 'pre-delete'),
+  ];
+  expect(planOf(chart('shop', all.join('---\n')))).toMatchObject({
+    workloads: ['Deployment/default/late'],
+    hookJobs: 1,
+  });
+});

@@ -31,6 +31,7 @@ import {
   YAML_NAME,
 } from '../../model/repository-files.ts';
 import { workDone } from '../../model/work.ts';
+import { countOf, isJobKey } from '../../model/workload-count.ts';
 import { servicesOfStandIns } from './app-calls.ts';
 import { type Build, type Entry, isDeclined, labelOf } from './build.ts';
 import { renderWithAny } from './chart.ts';
@@ -115,11 +116,12 @@ const unreadOf = ({ unread = [] }: Repository, chosen: readonly Candidate[]): Om
     .filter(({ path }) => !ASIDE.test(folderOf(path)) || chosen.every((one) => ASIDE.test(one.path)));
 
 const sourceOf = ({
-  candidate: { kind, path, workloads, values, components, files, isDeclared },
+  candidate: { kind, path, workloads, values, components, files, isDeclared, workloadNames },
   isLikely,
 }: Ranked): Source => ({
   ...{ kind, path, workloads, isLikely },
   ...(isDeclared && !path.includes('*') && !files.some((file) => isWithin(file, path)) && { isDeclared }),
+  ...(workloadNames.some(isJobKey) && { jobs: countOf(distinct(workloadNames)).jobs }),
   ...(values && { values }),
   ...(components && { components }),
 });
@@ -264,7 +266,8 @@ function planOf(
       ? ((namespace === 'default' ? namespaceThatLacks(bare) : undefined) ?? namespaceThatIsCalled(bare, read))
       : undefined,
     chosen: { sources, values, set, components, release: releaseName, namespace, variables: build.variables.values },
-    objects: app.objects.length,
+    objects: app.objects.length + standInServices.objects.length,
+    hookJobs: distinct(app.objects.filter(isHookJob).map(keyIn)).length,
     manifests: candidates.every(({ kind }) => kind === 'manifests') ? candidates.flatMap(({ files }) => files) : [],
     namespaces: distinct(app.objects.flatMap(({ metadata }) => metadata.namespace ?? [])),
     workloads: distinct([...app.objects, ...standInServices.objects].filter(isLasting).map(keyIn)),
@@ -298,9 +301,15 @@ const notingLimits = (limits: readonly ReplicaLimit[], entries: readonly Entry[]
     .filter(([key]) => entries.some(({ object }) => keyIn(object) === key && isLasting(object) && !isAssumed(object)))
     .map(([key, message]) => annotating(key, { [CHART_LIMIT]: message }));
 
-/** Helm may delete a hook as soon as it has run. */
-const isLasting = (object: KubernetesObject): boolean =>
-  podTemplateOf(object) !== undefined && object.metadata.annotations?.['helm.sh/hook'] === undefined;
+/** Helm may delete a hook as soon as it has run. Some charts make hooks of Deployments, only to start them later. */
+function isLasting(object: KubernetesObject): boolean {
+  const { 'helm.sh/hook': hook, 'helm.sh/hook-delete-policy': policy } = object.metadata.annotations ?? {};
+  const stays = !/^(Job|Pod)$/.test(object.kind) && /install/.test(`${hook}`) && !/hook-succeeded/.test(`${policy}`);
+  return podTemplateOf(object) !== undefined && (hook === undefined || stays);
+}
+
+const isHookJob = ({ kind, metadata }: KubernetesObject): boolean =>
+  kind === 'Job' && /install|upgrade/.test(`${metadata.annotations?.['helm.sh/hook']}`);
 
 function builtOf(build: Build, { headings }: Survey, candidate: Candidate, components: readonly string[]): Built {
   const { kind, path, files } = candidate;

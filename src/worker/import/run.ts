@@ -5,8 +5,9 @@ import type { Act, Outcome } from '../../model/act.ts';
 import type { Pod } from '../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
 import type { ImportPlan, ImportResult, Omission, SourceLine, Trouble } from '../../model/import.ts';
-import { splitKey } from '../../model/keys.ts';
+import { keyIn, splitKey } from '../../model/keys.ts';
 import { podState } from '../../model/pod-status.ts';
+import { countOf } from '../../model/workload-count.ts';
 import { type LessonHost, PATIENCE_MS, Performer } from '../lessons/performer.ts';
 import { awaitsLiveness, killedOf } from './liveness.ts';
 import { distinct } from './needs.ts';
@@ -81,7 +82,13 @@ export function runImport(host: LessonHost, plan: ImportPlan, isBrief = false): 
       const unready = stuck.map(({ trouble }) => trouble);
       // For these, the assumption has not been enough.
       for (const { key } of unready) assumed.delete(key);
-      return { beginnings, refused, ready: ready.length, unready, assumed: [...assumed.values()] };
+      return {
+        beginnings,
+        refused,
+        ready: countOf(ready.map(keyIn)).workloads,
+        unready,
+        assumed: [...assumed.values()],
+      };
     }
     assume(doubtful, doubtful.flatMap(replacing));
   }

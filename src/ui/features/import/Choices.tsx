@@ -122,11 +122,11 @@ export function Choices({ plan, choice, onChoice }: ChoiceProps): ReactNode {
   );
 }
 
-const labelOf = ({ kind, path, workloads, isDeclared }: Source): string =>
+const labelOf = ({ kind, path, workloads, jobs = 0, isDeclared }: Source): string =>
   path === '-'
     ? TEXT.named
     : // Only rendering a chart tells how many workloads it has.
-      `${path === '.' ? TEXT.top : path} (${TEXT.kinds[isDeclared ? 'declared' : kind]}${kind === 'chart' ? '' : `, ${TEXT.workloads(workloads)}`})`;
+      `${path === '.' ? TEXT.top : path} (${TEXT.kinds[isDeclared ? 'declared' : kind]}${kind === 'chart' ? '' : `, ${TEXT.workloads(workloads - jobs, jobs)}`})`;
 
 type SearchProps = Pick<SeveralProps, 'chosen' | 'onChosen'> & { readonly sources: readonly Source[] };
 

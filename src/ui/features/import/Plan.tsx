@@ -1,5 +1,6 @@
 import type { PropsWithChildren, ReactNode } from 'react';
 import type { ImportPlan, ImportResult, Omission } from '../../../model/import.ts';
+import { countOf } from '../../../model/workload-count.ts';
 import { Copyable } from '../../kit/Copyable.tsx';
 import { Icon } from '../../kit/icons.tsx';
 import type { ChoiceProps } from './Choices.tsx';
@@ -29,7 +30,8 @@ export function Plan({ plan, choice, onChoice, children }: PropsWithChildren<Cho
   const isPartial = workloads.length === 0 || lacksSome || rest?.isMost || plan.expected.length > 0;
   const tone = steps.length === 0 ? 'bad' : isPartial ? 'warn' : 'good';
   const isLackFirst = lacksSome || steps.length === 0;
-  const counts = { workloads: workloads.length, objects: objects - workloads.length };
+  const { jobs, ...lasting } = countOf(workloads);
+  const counts = { ...lasting, jobs: jobs + plan.hookJobs, objects: objects - workloads.length - plan.hookJobs };
   const leftOut = omissions.length > 0 && (
     <details className={styles.more} open={lacksSome || workloads.length === 0}>
       <summary>{TEXT.leftOut(omissions.length)}</summary>
@@ -115,7 +117,7 @@ export function Outcome({ plan, result }: { readonly plan: ImportPlan; readonly 
     <>
       <p role="alert" className={styles.verdict} data-tone={isReady ? 'good' : 'bad'}>
         <Icon name={isReady ? 'check' : 'warning'} size={16} />
-        {TEXT.ready({ ready, all: plan.workloads.length, refused: refused.length })}
+        {TEXT.ready({ ready, all: countOf(plan.workloads).workloads, refused: refused.length })}
       </p>
       {lists
         .filter(([, rows]) => rows.length > 0)
