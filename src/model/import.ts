@@ -212,7 +212,7 @@ export interface ImportPlan {
   readonly namespaces: readonly string[];
   /** The keys of the app's workloads. */
   readonly workloads: readonly string[];
-  /** How many Jobs Helm runs besides, as hooks of an installation or an upgrade. */
+  /** How many Jobs Helm runs besides, as hooks of the installation. */
   readonly hookJobs: number;
   /** The kinds and names of the custom resources for which a real operator would run pods. */
   readonly operated: readonly string[];

@@ -18,7 +18,9 @@ it('deploys manifests that are meant for ko, for loaded images or for kubectl cr
       job,
     ),
   };
-  expect(imported(files)).toMatchObject({ refused: [], unready: [], ready: 3 });
+  const done = imported(files);
+  expect(done).toMatchObject({ refused: [], unready: [], ready: 2 });
+  expect(done.cluster.list('Job')).toMatchObject([{ status: { succeeded: 1 } }]);
   expect(assumed(files, 'tooling')).toEqual(['ko://', 'imagePullPolicy: Never', 'generateName']);
   expect(JSON.stringify(planOf(files, { declined: ['tooling'] }).steps.at(-1))).toContain('ko://');
 });

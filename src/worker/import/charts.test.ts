@@ -197,7 +197,7 @@ it('a Deployment that is a hook counts as a workload if it stays, and hook Jobs 
   const all = [
     hook(deployment('late'), 'post-install'),
     hook(deployment('brief'), 'pre-install, helm.sh/hook-delete-policy: hook-succeeded'),
-    hook(object('batch/v1', 'Job', 'migrate'), 'pre-upgrade'),
+    hook(object('batch/v1', 'Job', 'migrate'), 'pre-install'),
     hook(object('batch/v1', 'Job', 'clean'), 'pre-delete'),
   ];
   expect(planOf(chart('shop', all.join('---\n')))).toMatchObject({

@@ -304,12 +304,12 @@ const notingLimits = (limits: readonly ReplicaLimit[], entries: readonly Entry[]
 /** Helm may delete a hook as soon as it has run. Some charts make hooks of Deployments, only to start them later. */
 function isLasting(object: KubernetesObject): boolean {
   const { 'helm.sh/hook': hook, 'helm.sh/hook-delete-policy': policy } = object.metadata.annotations ?? {};
-  const stays = !/^(Job|Pod)$/.test(object.kind) && /install/.test(`${hook}`) && !/hook-succeeded/.test(`${policy}`);
+  const stays = !/^(Job|Pod)$/.test(object.kind) && !/hook-succeeded/.test(`${policy}`);
   return podTemplateOf(object) !== undefined && (hook === undefined || stays);
 }
 
 const isHookJob = ({ kind, metadata }: KubernetesObject): boolean =>
-  kind === 'Job' && /install|upgrade/.test(`${metadata.annotations?.['helm.sh/hook']}`);
+  kind === 'Job' && metadata.annotations?.['helm.sh/hook'] !== undefined;
 
 function builtOf(build: Build, { headings }: Survey, candidate: Candidate, components: readonly string[]): Built {
   const { kind, path, files } = candidate;

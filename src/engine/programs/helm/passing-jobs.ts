@@ -2,14 +2,18 @@
 import type { Job } from '../../../model/api/generated/types.ts';
 import { notedJob, PASSING_JOBS } from '../../../model/past-jobs.ts';
 import { readDict } from './encoding.ts';
-import { splitManifests } from './manifests.ts';
-import type { Release } from './release.ts';
+
+interface Revision {
+  readonly hooks?: readonly { readonly kind: string; readonly events: readonly string[]; readonly manifest: string }[];
+  readonly manifest?: string;
+  readonly namespace: string;
+}
 
 /** The annotation with a release's Jobs that may be gone after its installation, or that only an upgrade runs. */
-export function noteOnJobs({ hooks = [], manifest = '', namespace }: Release): Record<string, string> | undefined {
+export function noteOnJobs({ hooks = [], manifest = '', namespace }: Revision): Record<string, string> | undefined {
   const texts = [
     ...hooks.flatMap((one) => (one.kind === 'Job' && /install|upgrade/.test(one.events.join()) ? one.manifest : [])),
-    ...splitManifests(manifest).filter((text) => text.includes('ttlSecondsAfterFinished')),
+    ...manifest.split(/^---/m).filter((text) => text.includes('ttlSecondsAfterFinished')),
   ];
   const jobs = texts
     .map((text) => readDict(text, 'Job') as unknown as Job)
