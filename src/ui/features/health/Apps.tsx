@@ -32,7 +32,7 @@ export function AppsHealth() {
     if (count === 0) return null;
     return (
       <HealthButton tone="good" text={TEXT.appsWork} title={TEXT.apps}>
-        {() => <p>{TEXT.allApps(count)}</p>}
+        {() => <p>{TEXT.allApps}</p>}
       </HealthButton>
     );
   }
