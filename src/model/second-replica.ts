@@ -72,6 +72,13 @@ export function presumedRoleOf(survey: Survey, workload: string): DeclaredRole {
   if (nature === 'arbiter' || (nature === 'singleton' && obstacle === 'deliberate' && replicas === 1))
     return 'singleton';
   const hasFiles = survey.storage.some((one) => one.workload === workload && /volume|configured/i.test(one.place));
+  // An emptyDir or a setting that all parts of the app are given does not make a worker stateful.
+  if (
+    isWorker &&
+    obstacle === 'volume' &&
+    !survey.storage.some((one) => one.workload === workload && /volume/i.test(one.place))
+  )
+    return 'worker';
   if (nature === 'stateful' || /standIn|data|memory|volume|stateful/.test(obstacle) || (obstacle && hasFiles))
     return 'stateful';
   if (replicas === 1 && /deliberate|election|singleton/.test(obstacle)) return 'singleton';

@@ -1,4 +1,4 @@
-/** What shows that a container runs a database, a broker or an object store, whatever its image is called. */
+/** What shows that a container runs a database, a broker or an object store, although its image is not a known one. */
 import type { Container } from './api/generated/types.ts';
 import { anyWord, imageNameOf } from './role-names.ts';
 
@@ -48,7 +48,9 @@ const SIDE_NAME = /metric|health|prom|admin|manage|debug/;
 const SERVER_SETTING =
   /(^|_)(SA|ROOT|SYSDBA|SUPERUSER|ORACLE|DB2INST1|ISC|POSTGRES(QL)?)_(PASSWORD|PASS|PWD)(_FILE)?$|INITDB|_DEFAULT_PASS$|ALLOW_EMPTY_PASSWORD|ADVERTISED_LISTENERS|^discovery\.(type|seed_hosts)$/;
 const DIRECTORY_VARIABLE = /^(?!.*(GEO|MAXMIND|CACHE|TE?MP|STATIC|TEST))(PGDATA|(.*_)?(DATA|DB)_?(DIR(ECTORY)?|PATH))$/;
-const DIRECTORY_FLAG = /(?<!\S)--?(\w+[-.])?(data|db)[-._]?(dir(ectory)?|path)(?=[= ])/i;
+const DIRECTORY_FLAG = /(?<!\S)--?[\w.-]*(?<!meta|user-?)(data|db)[-._]?(dir(ectory)?|path)(?=[= ])/i;
+const DATA_PATH = /(?<=^|[ =:])\/(\w+[-_])?data(?=$|[/ ])/;
+const DATA_IMAGE = /[a-z]{3}(db|sql|mq|kv)(-|$)/;
 const DATA_MOUNT = /(^|[^a-z])(data|db)([^a-z]|$)/;
 
 /** These speak a database's protocol, and pass everything on. */
@@ -77,10 +79,23 @@ function isSaidToBeWeb({ readinessProbe, livenessProbe, startupProbe }: Containe
 export const isWebPort = (container: Container, port: Port): boolean =>
   WEB_PORT.test(`${port.port}`) || isSaidToBeWeb(container, port);
 
-/** The variable or the flag that names the directory of its data. */
-export const dataDirectoryOf = ({ env = [], command = [], args = [] }: Container): string | undefined =>
-  env.find(({ name, value }) => value && DIRECTORY_VARIABLE.test(name))?.name ??
-  DIRECTORY_FLAG.exec([...command, ...args].join(' '))?.[0];
+/** The variable, the flag or the argument that names the directory of its data. */
+export function dataDirectoryOf({
+  env = [],
+  command = [],
+  args = [],
+  volumeMounts = [],
+}: Container): string | undefined {
+  const line = [...command, ...args].join(' ');
+  const [path] = DATA_PATH.exec(line) ?? [];
+  // What is mounted there may be only its input.
+  const isMounted = volumeMounts.some(({ mountPath }) => mountPath.startsWith(`${path}`));
+  return (
+    env.find(({ name, value }) => value && DIRECTORY_VARIABLE.test(name))?.name ??
+    DIRECTORY_FLAG.exec(line)?.[0] ??
+    (isMounted ? undefined : path)
+  );
+}
 
 function portSignOf(container: Container, ports: readonly Port[]): Sign | undefined {
   const own = ports.filter((one) => !isSaidToBeWeb(container, one));
@@ -105,7 +120,9 @@ export function serverSignsOf(container: Container, around?: Surroundings): Serv
   const setting =
     isClient || isWeb || ports.length === 0 ? undefined : env.find(({ name }) => SERVER_SETTING.test(name));
   const hasOwnProtocol = ports.length > 0 && !ports.some((one) => isWebPort(container, one));
+  const image = imageNameOf(container.image);
   const signs = [
+    ports.length > 0 && !isClient && DATA_IMAGE.test(image) ? { text: image, isTelling: hasOwnProtocol } : undefined,
     portSignOf(container, ports),
     setting && { text: setting.name, isTelling: hasOwnProtocol && around !== undefined && envFrom.length === 0 },
     around?.address && { ...around.address, isTelling: around.address.isTelling || hasOwnProtocol },

@@ -193,7 +193,7 @@ function findingOf(
     title: titleOf(survey, seen)({ names: say.names(workloads, MOST_IN_TITLE), count: workloads.length }),
     headline: headlineFor(report, seen, say),
     cost: costOf(survey, seen, rows, say),
-    victims: isOfData || weakness === 'graceful' || weakness === 'dispensable' ? [] : victimsOf(survey, seen, say),
+    victims: isOfData || /^(graceful|dispensable|arbiter)$/.test(weakness) ? [] : victimsOf(survey, seen, say),
     why: [...causes, ...waits, ...delaysOf(survey, seen, say)],
     result: [
       ...when(opaque.length, () => WORDS.opaque(about(opaque))),
@@ -232,7 +232,7 @@ function headlineFor(
     });
   if (weakness === 'budget' || weakness === 'majority') return TEXT.headline.blockedBy(about(keys));
   if (weakness === 'standIn') return TEXT.headline.standIns(about(keys));
-  if (weakness === 'cache') return undefined;
+  if (weakness === 'cache' || weakness === 'arbiter') return undefined;
   const kind = KINDS.find((one) => downIn(seen, one).length > 0);
   if (kind === undefined) return undefined;
   const down = downIn(seen, kind);

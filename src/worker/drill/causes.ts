@@ -48,8 +48,8 @@ const FIRST_PROBE_MS = 20_000;
 const FORGOTTEN_MS = 45_000;
 
 /** The front door and the databases count most, and every caller adds to that. Callers may do without a cache. */
-const weightOf = ({ isSideTool, isCache, isEntrance, isDatabase, callers }: Standing): number =>
-  isSideTool ? 0 : isCache ? 0.5 : 1 + callers.length + (isEntrance || isDatabase ? 3 : 0);
+const weightOf = ({ isSideTool, isCache, isEntrance, isDatabase, callers, nature }: Standing): number =>
+  isSideTool || nature === 'arbiter' ? 0 : isCache ? 0.5 : 1 + callers.length + (isEntrance || isDatabase ? 3 : 0);
 
 const awaitsDisk = (warning = ''): boolean => warning.includes('Multi-Attach');
 

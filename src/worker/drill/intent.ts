@@ -12,14 +12,13 @@ import { ELECTION_OFF } from '../../model/second-replica.ts';
 import { dataDirectoryOf } from '../../model/server-signs.ts';
 import { type Setting, settingsOf } from '../../model/workload-settings.ts';
 import { exclusiveClaimsOf } from './shared-volumes.ts';
-import { stateSettingsIn } from './state-settings.ts';
+import { ON_DISK, stateSettingsIn } from './state-settings.ts';
 import { replicasOf } from './workloads.ts';
 
 const OF_FILES = /storage|store|upload|file_?system|media|attachment|blob|files?_(driver|provider|backend)/i;
 const DISPOSABLE = /cache|session|(^|_)logs?(_|$)|te?mp|class|(key|trust)_?store/i;
 /** These tell a broker how to store messages on its own disk. */
 const OF_BROKER = /(^|_)(nats|jetstream|kafka|rabbitmq)_/i;
-const ON_DISK = /^(local([-_]?(fs|disk|files?|storage))?|file([-_]?system)?|fs|disk)$/i;
 const BUCKET = /^(?!.*(backup|export)).*(s3|gcs|minio|storage)_.*bucket(_?name)?$/i;
 const OBJECT_STORE_FLAG =
   /(?<=^| )--?(?![\w.-]*(backup|export))[\w.-]*(obj(ect)?[-_.]?stor|(s3|gcs)[.-]bucket)[\w.-]*(?![\w.-]|=(false)?( |$))/i;
@@ -74,14 +73,16 @@ export const stateSettingsOf = (
 ): ReturnType<typeof stateSettingsIn> =>
   declaredRoleOf(workload) === 'stateless' ? {} : stateSettingsIn(settingsIn(cluster, workload));
 
-/** A variable that makes it keep files on its own disk, such as `STORAGE=local` or `DATA_DIR`. */
+/** A setting that makes it keep files on its own disk, such as `STORAGE=local` or `DATA_DIR`. */
 export function localFilesSettingOf(cluster: SimulatedCluster, workload: KubernetesObject): string | undefined {
   if (declaredRoleOf(workload) === 'stateless') return undefined;
   const files = storageVariablesOf(cluster, workload).find(
     ({ name, value }) => OF_FILES.test(name) && !OF_BROKER.test(name) && ON_DISK.test(value),
   );
   const [main] = podTemplateOf(workload)?.spec?.containers ?? [];
-  return files ? `${files.name}=${files.value}` : main && dataDirectoryOf(main);
+  return files
+    ? `${files.name}=${files.value}`
+    : (stateSettingsOf(cluster, workload).files ?? (main && dataDirectoryOf(main)));
 }
 
 /** The settings which suggest that its only pod must not have a second one beside it. */

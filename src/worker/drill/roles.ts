@@ -11,7 +11,7 @@ import { replicasOf } from './workloads.ts';
 const SCANNER = anyWord('trivy clair clamav scanner');
 const CONSOLE = anyWord('dashboard admin swaggerui redoc');
 const WORKER = anyWord('[a-z]*workers? jobservice jobs sidekiq celery beat cron scheduler consumer(?!-service|-api)');
-const WORKS = /\b(celery\b.* worker|sidekiq|rq ?worker|queue:work|messenger:consume)\b/;
+const WORKS = /\b(celery\b.* worker|sidekiq|run (worker|consumer)|rq ?worker|queue:work|messenger:consume)\b/;
 
 function isNamedLike(workload: KubernetesObject, words: RegExp): boolean {
   const [first] = podTemplateOf(workload)?.spec?.containers ?? [];

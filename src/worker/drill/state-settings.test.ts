@@ -15,6 +15,7 @@ it.each([
   [[file('{"orders":{"storeType":"in-memory"}}')], { memory: 'orders.storeType: in-memory' }],
   [[file('[database]\ntype = sqlite3')], { sqlite: 'database.type: sqlite…' }],
   [[flags('--db=/data/shop.sqlite')], { sqlite: '--db=sqlite…' }],
+  [[file('storage:\n  bucket:\n    type: FILESYSTEM')], { files: 'storage.bucket.type: FILESYSTEM' }],
   [[file('# dsn: memory\ncache:\n  backend: memory\nscaleBy: memory')], {}],
   [[file('search:\n  enabled: false\n  store: memory')], {}],
   [[file('dsn: memory'), env('SHOP_DSN', 'postgres://db/shop')], {}],

@@ -1,4 +1,4 @@
-/** The variables, flags and lines of mounted files that tell an app to keep its data in memory or in SQLite. */
+/** The variables, flags and lines of mounted files that tell an app to keep its data in memory, in SQLite or in local files. */
 import { withoutComments } from '../../model/mentions.ts';
 import type { Setting } from '../../model/workload-settings.ts';
 
@@ -11,10 +11,12 @@ interface Option {
 
 const OF_STORE =
   /(^|_)(dsn|db|database|datasource|(data)?store|storage|backend|persistence)(_(type|kind|driver|engine|provider|mode|client|dialect|adapter|connection|url|uri|path|file))*$/;
+const OF_FILES = /(^|_)(storage|(object|blob|file)_?store)(_bucket)?_(type|kind|driver|provider|backend)$/;
 const DISPOSABLE = /cach|limit|throttl|buffer|(^|_)(logs?|te?mp|test|dev|development|metrics|tracing)(_|$)/;
 const MEMORY = /^(in[-_]?)?mem(ory|db|map)?(?=$|:\/\/)|^keyvalue$|:mem(ory)?:|mode=memory/i;
 const MEMORY_SWITCH = /(^|(^|_)(enable|use|db|database|store|storage)_)in_?memory(_(mode|db|database|store|storage))?$/;
 const SQLITE = /^(jdbc:|better-)?sqlite3?($|[:+])|\.sqlite3?$/i;
+export const ON_DISK = /^(local([-_]?(fs|disk|files?|storage))?|file([-_]?system)?|fs|disk)$/i;
 const CONFIG_FILE = /^[^.]*$|\.(ya?ml|json|toml|ini|conf|cfg|hcl|properties|env)$/;
 
 /** `--storage-type`, `storageType` and `STORAGE_TYPE` are all `storage_type`. */
@@ -57,7 +59,9 @@ const shown = ({ key, value, isInFile }: Option, word: string): string =>
   `${key}${isInFile ? ': ' : '='}${word}${value === word ? '' : '…'}`;
 
 /** Each as it can be quoted, such as `storage.type: memory`. */
-export function stateSettingsIn(settings: readonly Setting[]): { readonly memory?: string; readonly sqlite?: string } {
+export function stateSettingsIn(
+  settings: readonly Setting[],
+): Readonly<Partial<Record<'memory' | 'sqlite' | 'files', string>>> {
   const all = settings.flatMap(optionsIn).map((one) => ({ ...one, words: wordsOf(one.key) }));
   // A feature that is turned off has idle options, and a variable or a flag overrules a file.
   const isInForce = ({ words, isInFile }: (typeof all)[number]): boolean =>
@@ -75,7 +79,11 @@ export function stateSettingsIn(settings: readonly Setting[]): { readonly memory
   const sqlite = all
     .filter(({ words, value, isInFile }) => SQLITE.test(value) && (!isInFile || OF_STORE.test(words)))
     .find((one) => !MEMORY.test(one.value) && isInForce(one));
+  const files = all
+    .filter(({ words, value, isInFile }) => isInFile && ON_DISK.test(value) && OF_FILES.test(words))
+    .find(isInForce);
   return {
+    files: files && shown(files, files.value),
     memory: memory && shown(memory, MEMORY.exec(memory.value)?.[0] ?? memory.value),
     sqlite: sqlite && shown(sqlite, 'sqlite'),
   };

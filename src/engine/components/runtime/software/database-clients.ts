@@ -181,6 +181,9 @@ function loginOf(speaks: 'mysql' | 'mongo', argv: readonly string[], io: Io): Om
   return { speaks, words: [], user, password: attached('-p') ?? option(argv, 'password') ?? other };
 }
 
+/** A real driver asks all members at once, so one on a dead node does not hold it up. */
+const MEMBER_SECONDS = '2';
+
 /** A path names a socket. */
 const reachedAt = (host: string): string => (host.startsWith('/') ? '127.0.0.1' : host);
 
@@ -204,7 +207,7 @@ export function* runClient(client: Client, words: readonly string[], io: Io, net
   let [host, port, isUp] = ['', usual, false];
   for (const member of members) {
     [host, port] = [member.split(':')[0] || '127.0.0.1', wanted ?? portOf(member) ?? usual];
-    isUp = !(yield* connect(io, network, reachedAt(host), port));
+    isUp = !(yield* connect(io, network, reachedAt(host), port, members.length > 1 ? MEMBER_SECONDS : undefined));
     if (isUp) break;
   }
   const server = {
