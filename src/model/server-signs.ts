@@ -119,12 +119,13 @@ export function serverSignsOf(container: Container, around?: Surroundings): Serv
   // Apps are often given the password of their database under the same name.
   const setting =
     isClient || isWeb || ports.length === 0 ? undefined : env.find(({ name }) => SERVER_SETTING.test(name));
-  const hasOwnProtocol = ports.length > 0 && !ports.some((one) => isWebPort(container, one));
+  // Only its Service and its callers can confirm that.
+  const hasOwnProtocol = around !== undefined && ports.length > 0 && !ports.some((one) => isWebPort(container, one));
   const image = imageNameOf(container.image);
   const signs = [
     ports.length > 0 && !isClient && DATA_IMAGE.test(image) ? { text: image, isTelling: hasOwnProtocol } : undefined,
     portSignOf(container, ports),
-    setting && { text: setting.name, isTelling: hasOwnProtocol && around !== undefined && envFrom.length === 0 },
+    setting && { text: setting.name, isTelling: hasOwnProtocol && envFrom.length === 0 },
     around?.address && { ...around.address, isTelling: around.address.isTelling || hasOwnProtocol },
   ].flatMap((one) => one ?? []);
   if (signs.length === 0) return undefined;

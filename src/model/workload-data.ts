@@ -124,12 +124,9 @@ function scratchOf(containers: readonly Container[], places: readonly Place[]): 
 }
 
 /** Only a database, a queue or what is declared stateful is known to keep data in an emptyDir or in its container. */
-export function dataPlaceOf(
-  store: ObjectStore,
-  workload: KubernetesObject,
-  database = databaseIn(workload),
-): Place | undefined {
+export function dataPlaceOf(store: ObjectStore, workload: KubernetesObject, around?: Surroundings): Place | undefined {
   if (workload.kind.endsWith('Job')) return undefined;
+  const database = databaseIn(workload, around);
   const containers = database ? [database] : (podTemplateOf(workload)?.spec?.containers ?? []);
   const all = containers.flatMap((one) => placesOf(store, workload, one));
   const onNode = all.find(({ place }) => place.startsWith('hostPath'));

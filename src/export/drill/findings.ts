@@ -79,7 +79,7 @@ const workloadsIn = (seen: readonly Sighting[]): string[] => keysOf([...downIn(s
 function harmOf(survey: Survey, seen: readonly [Sighting, ...Sighting[]]): number[] {
   const [{ weakness }, down] = [seen[0], downIn(seen)];
   const isMinor = (key: string): boolean =>
-    Boolean(survey.standings[key]?.isCache || survey.standings[key]?.isSideTool);
+    Boolean(weakness === 'arbiter' || survey.standings[key]?.isCache || survey.standings[key]?.isSideTool);
   const isVital = ({ workload, isLasting }: Downtime): boolean =>
     isLasting && !isMinor(workload) && (!isAside(survey, workload) || survey.standings[workload]?.isDatabase === true);
   const isUnlikely = weakness === 'files' && keysOf(seen).every((key) => leansOnDatabase(survey, key));

@@ -154,11 +154,14 @@ function aboutOf({ standings }: Survey, workload: string): string {
     isWorker,
     isSideTool,
     declaredRole,
+    nature,
   } = standings[workload] ?? {};
   const roles = {
     standIn: isStandIn,
     database: isDatabase || declaredRole === 'stateful',
     entrance: isEntrance,
+    arbiter: nature === 'arbiter',
+    scheduler: isWorker && nature === 'singleton',
     worker: isWorker,
     tool: isSideTool,
   };

@@ -20,10 +20,10 @@ const isKept = (storage?: Pick<Storage, 'place'>): boolean => /volume|hostPath/i
 
 /** It needs no run, so it also covers the workloads that have not started. */
 export function storageIn(cluster: SimulatedCluster, evidence: ReadonlyMap<string, Evidence>): Storage[] {
-  const all = [...evidence].flatMap(([workload, { database }]) => {
+  const all = [...evidence].flatMap(([workload, { database, around }]) => {
     const object = objectAt(cluster, workload);
     if (object === undefined) return [];
-    const [place, image] = [dataPlaceOf(cluster, object, database), podTemplateOf(object)?.spec?.containers[0]?.image];
+    const [place, image] = [dataPlaceOf(cluster, object, around), podTemplateOf(object)?.spec?.containers[0]?.image];
     const { memory, sqlite } = stateSettingsOf(cluster, object);
     // A scheduler is given the variables of its app, and only puts jobs into a queue.
     const files = isScheduler(object) ? undefined : localFilesSettingOf(cluster, object);

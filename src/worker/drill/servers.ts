@@ -20,6 +20,7 @@ import { databaseIn } from '../../model/workload-data.ts';
 import { type Setting, settingsOf } from '../../model/workload-settings.ts';
 
 export interface Evidence {
+  readonly around?: Surroundings;
   /** The container that runs a database or a queue. */
   readonly database?: Container;
   /** What suggests that it keeps data, unless the name of its image does. */
@@ -89,18 +90,18 @@ export function evidenceIn(store: ObjectStore, workloads: readonly KubernetesObj
       const isServed = ({ port }: Port): boolean => ports.some((one) => one.port === port);
       // The port and the address may be those of a proxy beside it.
       const isOwn = !containers.slice(1).some((one) => isRelay(one) && portsOf(one).some(isServed));
-      const known: Surroundings = {
+      const around: Surroundings = {
         ports: isOwn ? [...ports, ...byHttp] : [],
         address: isOwn ? (addresses.find(({ isTelling }) => isTelling) ?? addresses[0]) : undefined,
         isClient: calls.some(({ address }) => address) || undefined,
       };
       // An image that is known needs no signs.
       const isGuessed = !declaredRoleOf(workload) && !KEEPS_DATA.test(imageNameOf(main.image));
-      const signs = isGuessed ? serverSignsOf(main, known)?.signs : undefined;
+      const signs = isGuessed ? serverSignsOf(main, around)?.signs : undefined;
       const [first] = portsOf(main, [...ports, ...byHttp]);
       const isWeb = byHttp.length > 0 || roleOf(workload) === 'front' || isRelay(main);
       const isOpaque = isGuessed && !signs && !isWeb && calls.length === 0 && first && !isWebPort(main, first);
-      return [keyIn(workload), { database: databaseIn(workload, known), signs, isOpaque: Boolean(isOpaque) }];
+      return [keyIn(workload), { around, database: databaseIn(workload, around), signs, isOpaque: Boolean(isOpaque) }];
     }),
   );
 }
