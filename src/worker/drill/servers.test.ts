@@ -40,7 +40,7 @@ const probed = (port: number): object => ({ readinessProbe: { httpGet: { port } 
 it.each<[string, number | undefined, Case, string]>([
   ['azure-sql-edge', 1433, given('SA_PASSWORD'), 'store: port: 1433, SA_PASSWORD'],
   ['acme/ledgerstone', 5432, {}, 'store: port: 5432'],
-  ['lavinmq', undefined, { service: { ports: [{ port: 5672 }] } }, 'store: port: 5672'],
+  ['acme/courier', undefined, { service: { ports: [{ port: 5672 }] } }, 'store: port: 5672'],
   ['acme/pebble', 13_306, { service: { ports: [{ port: 3306, targetPort: 13_306 }] } }, 'maybe: port: 3306'],
   [
     'acme/quill',
