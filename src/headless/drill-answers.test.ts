@@ -67,7 +67,7 @@ it('answers what it can while a workload never starts, and shows the run of the 
 
   const rows = report.rows.map((row, at) => ({ ...row, down: row.down.map((one) => ({ ...one, weight: 1 + at })) }));
   const { gist, lead, shownBy } = outagesOf({ ...report, rows }, 'rollout', report.say);
-  expect(gist).toMatch(/^Down for .*\d s$/);
+  expect(gist).toBe('Down until a new pod has started');
   expect(answerOf(report, 'rollout')).toContain('This leaves out `batch`');
   const ofTools = rows.map((row) => ({ ...row, down: row.down.map((one) => ({ ...one, weight: 0 })) }));
   expect(outagesOf({ ...report, rows: ofTools }, 'rollout', report.say).tone).toBe('warn');

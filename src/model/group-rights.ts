@@ -38,7 +38,8 @@ export function groupRightsOf({ rules, powers }: Rights): GroupRight[] {
     .sort((a, b) => +!b.namespace - +!a.namespace || WIDEST_FIRST.indexOf(a.may) - WIDEST_FIRST.indexOf(b.may));
   const rights = new Map<string, GroupRight>();
   for (const { may, group, namespace, role } of each) {
-    if (each.find((one) => one.group === group && one.namespace === namespace)?.may !== may) continue;
+    const widestIn = (place?: string) => each.find((one) => one.group === group && one.namespace === place)?.may;
+    if (widestIn(namespace) !== may || (namespace !== undefined && widestIn(undefined) === may)) continue;
     const { groups = [], roles = [] } = rights.get(`${may} ${namespace}`) ?? {};
     const merged = { groups: [...new Set([...groups, group])], roles: [...new Set([...roles, role])] };
     rights.set(`${may} ${namespace}`, { may, namespace, ...merged });

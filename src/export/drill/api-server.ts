@@ -24,16 +24,20 @@ export function apiUsersOf({ survey, exposure }: Pick<DrillReport, 'survey' | 'e
     const [{ electsLeader, singletonSigns = [] } = {}, account] = [survey.standings[key], accountOf(key)];
     if (account === undefined || singletonSigns.some((one) => ELECTION_OFF.test(one))) return false;
     // An account that others share does not say which of them holds the lease.
-    const isOwn = account.workloads.length === 1 || survey.controllers.includes(key);
-    return electsLeader === true || (isOwn && renewsLeases(account));
+    return electsLeader === true || (account.workloads.length === 1 && renewsLeases(account));
   };
   const [leaders, { controllers }] = [survey.workloads.filter(isLeader), survey];
   const clients = survey.workloads.filter((key) => accountOf(key) && ![...leaders, ...controllers].includes(key));
   return { leaders, controllers, clients };
 }
 
-/** Undefined if no workload has a role. `gist` is there if some of them would stop working. */
-export function apiOutageOf(report: DrillReport, say: Namer): Answer | undefined {
+export interface ApiOutage extends Answer {
+  /** Only if some workloads would stop working. */
+  readonly headline?: string;
+}
+
+/** Undefined if no workload has a role. */
+export function apiOutageOf(report: DrillReport, say: Namer): ApiOutage | undefined {
   const { leaders, controllers, clients } = apiUsersOf(report);
   const about = (keys: readonly string[], most = MOST_NAMES) => ({ names: say.names(keys, most), count: keys.length });
   const stopped = [...new Set([...controllers, ...leaders])];
@@ -52,7 +56,8 @@ export function apiOutageOf(report: DrillReport, say: Namer): Answer | undefined
   ];
   return {
     tone: 'warn',
-    gist: WORDS[areAllLeaders ? 'exits' : 'stalls'](about(stopped, 1)),
+    gist: TEXT.gist[areAllLeaders ? 'exits' : 'stalls'],
+    headline: TEXT.headline.apiServer(WORDS[areAllLeaders ? 'exits' : 'stalls'](about(stopped, 1))),
     lead: areAllLeaders ? WORDS.leaders(about(leaders)) : WORDS.controllers(about(stopped)),
     rest,
     essential: rest.length,

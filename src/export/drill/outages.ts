@@ -28,6 +28,8 @@ interface Claim {
   readonly text: string;
   readonly row?: DrillRow;
   readonly gist?: string;
+  /** The dependencies that it names. */
+  readonly awaited?: readonly string[];
 }
 
 const shownIn = (row: DrillRow | undefined, texts: readonly string[]): Claim[] => texts.map((text) => ({ text, row }));
@@ -78,11 +80,16 @@ function downtimesOf(
     const [{ row, cause, waits, isBrief, seconds }, count] = [group[0], group.length];
     const about = { names: say.names(keysOf(group), MOST_NAMES), count, kind, time: lengthOf(group) };
     const what = (waits ? WORDS.stranded : isBrief ? WORDS.restarts : WORDS.goesDown)(about);
-    const gist = waits ? TEXT.outcomes.stranded(kind) : TEXT.outcomes.down(about.time);
+    const gist = waits ? TEXT.outcomes.stranded(kind) : isBrief ? TEXT.gist.restarts : TEXT.outcomes.down(about.time);
     const text = blamed(what, cause, kind, count, seconds);
     const awaited = [...new Set(group.flatMap((one) => one.awaited))];
     const names = say.names(awaited, 2);
-    return { text: awaited.length > 0 ? WORDS.whileDown({ text, names, count: awaited.length }) : text, row, gist };
+    return {
+      text: awaited.length > 0 ? WORDS.whileDown({ text, names, count: awaited.length }) : text,
+      row,
+      gist,
+      awaited,
+    };
   });
 }
 
@@ -195,7 +202,7 @@ export function outagesOf(report: DrillReport, kind: FailureKind, say: Sentences
     const targets = longestFirst.map(({ failure }) => failure.target);
     return { row, text: kind === 'rollout' ? WORDS.upButLosing({ ...about(targets), time }) : WORDS.someLosing(time) };
   });
-  const findings = [
+  const findings: Claim[] = [
     ...grave,
     ...shownIn(
       runLosing(caches),
@@ -287,7 +294,7 @@ export function outagesOf(report: DrillReport, kind: FailureKind, say: Sentences
     shownBy: (first?.row ?? rows[0])?.failure,
     // Where nothing grave was found, what could not be checked is part of the answer.
     essential: main.length + leftOut.length + (grave.length > 0 ? 0 : doubts.length),
-    caveat: leftOut[0],
+    caveat: standIns.every((key) => first?.awaited?.includes(key)) ? undefined : leftOut[0],
     rest: [
       ...main,
       ...leftOut,

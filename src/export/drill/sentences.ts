@@ -18,13 +18,13 @@ import {
 import { splitKey } from '../../model/keys.ts';
 import { sharedPrefixOf, withoutPrefix } from '../../scene/prefix.ts';
 import { allOf, anyOf } from '../../words/lists.ts';
-import { apiOutageOf, isUnderstated } from './api-server.ts';
+import { type ApiOutage, apiOutageOf, isUnderstated } from './api-server.ts';
 import { sizeOf } from './capacity.ts';
 import { groupsOf } from './groups.ts';
 import { type Harm, harmOf, quietCostOf } from './harm.ts';
 import { isUncounted, isWebhook } from './outcomes.ts';
 import { harmfulIn, resultsOf } from './tally.ts';
-import { type Answer, code, keysOf, listOf, MOST_NAMES, TEXT, when } from './words.ts';
+import { code, keysOf, listOf, MOST_NAMES, TEXT, when } from './words.ts';
 
 const LONG_NAME = 20;
 const MOST_UNDEPLOYED = 3;
@@ -125,8 +125,8 @@ export class Sentences {
     const all = rows.length;
     if (all === 0) return TEXT.headline.unplayed;
     if (this.tally) return this.tally;
-    const { gist } = this.apiOutage ?? {};
-    if (gist && rows.some(({ failure }) => failure.kind === 'api-server')) return TEXT.headline.apiServer(gist);
+    const { headline } = this.apiOutage ?? {};
+    if (headline && rows.some(({ failure }) => failure.kind === 'api-server')) return headline;
     const standIns = keysOf(rows.flatMap(({ down }) => down));
     if (standIns.length > 0) return TEXT.headline.standIns({ names: this.names(standIns, 2), count: standIns.length });
     if (!isWhole(survey) || survey.operated.length > 0) return TEXT.headline.restUnharmed(all);
@@ -156,7 +156,7 @@ export class Sentences {
     return this.absence && !isTold ? `${this.absence}. ${headline}` : headline;
   }
 
-  get apiOutage(): Answer | undefined {
+  get apiOutage(): ApiOutage | undefined {
     return apiOutageOf(this.#report, this);
   }
 

@@ -73,13 +73,13 @@ describe('a stop of the API server', () => {
       'is a controller',
       { controllers: [web] },
       [['update', 'as.b.io']],
-      /^warn: `web` probably cannot.*work stops.*not played/,
+      /^warn: Work that needs the API.*`web`.*work stops.*not played/,
     ],
     [
       'renews a lease',
       {},
       [['update', 'leases.coordination.k8s.io']],
-      /^warn: `web` probably exits: .*exits and restarts.*not played/,
+      /^warn: A leader probably exits: `web`.*exits and restarts.*not played/,
     ],
   ])('is told by the roles of a workload that %s', (_, survey, rules, told) => {
     const report = played(survey, rules);
@@ -129,6 +129,11 @@ describe('an outage', () => {
       causes: [{ workload: db, why: 'all-pods-hit', replicas: 1, fate: 'restarted', heldUp }],
     });
 
+  it('does not pass the start of an unknown image off as a measured time', () => {
+    const down = [{ workload: db, seconds: 1, after: 0, isLasting: false, weight: 1 }];
+    expect(answer(played({}, [], { down }), 'drain')).toMatch(/^bad: Down until a new pod has started: /);
+  });
+
   it('is named for the callers that stay up', () => {
     const report = drained();
     expect(answer(report, 'drain')).toContain('An outage of `db` also affects the caller `web`.');
@@ -143,6 +148,14 @@ describe('an outage', () => {
   ])('is blamed on what has held up the new pod for %i s', (seconds, reason) =>
     expect(answer(drained({ by: 'init', seconds }), 'drain')).toContain(reason),
   );
+});
+
+it('does not repeat for a namespace what holds in the whole cluster', () => {
+  const report = played({}, [
+    ['patch', 'as.b.io'],
+    ['patch', 'as.b.io', 'shop'],
+  ]);
+  expect(answer(report, 'permissions')).toContain('`b.io` in the whole cluster. ');
 });
 
 it.each<[Rule, RegExp]>([

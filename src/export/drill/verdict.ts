@@ -30,7 +30,7 @@ function qualified(answer: Answer, { survey }: DrillReport, isOfRuns = false): A
 }
 
 /** What the run has shown comes first, and otherwise what the roles of the workloads suggest. */
-function apiServerOf({ rows }: DrillReport, say: Sentences): Answer {
+function apiServerOf({ rows, survey }: DrillReport, say: Sentences): Answer {
   const row = rows.find(({ failure }) => failure.kind === 'api-server');
   if (row === undefined) return { tone: 'unknown', lead: TEXT.verdict.notYet, rest: [] };
   const [outage, shownBy] = [say.apiOutage, row.failure];
@@ -39,8 +39,13 @@ function apiServerOf({ rows }: DrillReport, say: Sentences): Answer {
     const likely = outage ? [`${outage.lead}.`, ...outage.rest] : [];
     return { tone: 'bad', lead, rest: [reason, ...likely, ...details].filter(Boolean), essential: 1, shownBy };
   }
-  if (outage) return { gist: TEXT.apiServer.depends, essential: 1, ...outage, shownBy };
-  const tone = lead === TEXT.cost.none ? 'good' : 'unknown';
+  if (outage) {
+    const { headline: _, ...answer } = outage;
+    return { gist: TEXT.apiServer.depends, essential: 1, ...answer, shownBy };
+  }
+  // The real chart of a stand-in may have roles.
+  const isAssumed = survey.workloads.some((key) => survey.standings[key]?.isStandIn);
+  const tone = lead === TEXT.cost.none && !isAssumed ? 'good' : 'unknown';
   return { tone, gist: TEXT.gist.noHarm, lead, rest: [TEXT.apiServer.noRoles], essential: 1, shownBy };
 }
 

@@ -119,7 +119,7 @@ export function accountsIn(sheet: Sheet, namespace: string): Account[] | undefin
           ...groupGrantsOf(rights),
         ],
         isPrivileged: privileged.length > 0,
-        isRisky: risksOf(rights).length > 0,
+        isRisky: risksOf(rights).length > 0 || groupRightsOf(rights).some(isFarReaching),
       };
     })
     .sort((a, b) => +(b.grants[0]?.danger === 'wide') - +(a.grants[0]?.danger === 'wide'));

@@ -48,7 +48,7 @@ export function Findings({ findings, isFinal, ...props }: FindingsProps): ReactN
   return (
     <div className={styles.findings}>
       <h3>{isFinal ? TEXT.findings.heading : PAGE.soFar}</h3>
-      {findings.some(({ rows }) => rows.length > 0) && <StripKey />}
+      {findings.some(({ rows }) => rows.length > 0) && <StripKey rows={findings.flatMap(({ rows }) => rows)} />}
       <ol>
         {findings.map((finding) => (
           <li key={finding.weakness}>

@@ -54,7 +54,7 @@ function Row({ line, isInner, ...props }: RowsProps & { readonly line: Line; rea
           <Prose>{failure}</Prose>
         </th>
         <td>
-          <Strip row={row} survey={report.survey} />
+          <Strip row={row} survey={report.survey} isUnderstated={say.isUnderstated(row)} />
         </td>
         <td>
           <b className={isQuiet(row) ? (isClear ? styles.good : undefined) : styles.bad}>

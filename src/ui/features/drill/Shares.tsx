@@ -21,7 +21,9 @@ export function sharesOf({ tone, gist, survey: { fit, workloads } }: SharesProps
     const wanted = fit.requested[of] + fit.operated[of];
     const shown = (amount: number): number => +(amount / UNITS[of]).toPrecision(3);
     if (wanted === 0) return [];
-    // The answer is then about the drilled nodes, so the bars must be too.
+    // The answer is then about the drilled nodes, or about the loss of one, so the bars must be too.
+    if (gist === undefined && tone === 'warn' && fit.nodes > 1)
+      return [[`${of}Left`, shown(wanted), shown(fit.available[of] * (1 - 1 / fit.nodes))]];
     if (gist === undefined || (tone === 'good' && fit.onSmallNodes === 'no'))
       return [[`${of}Here`, shown(wanted), shown(fit.available[of])]];
     return [[of, shown(wanted), shown(wanted + fit.small.left[of])]];

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import { rounded, timeOf } from '../../../export/drill/words.ts';
-import { type DrillRow, LEAD_SECONDS, LONGEST_SECONDS, losesQuorum } from '../../../model/drill-rows.ts';
+import { type DrillRow, isDoubled, LEAD_SECONDS, LONGEST_SECONDS, losesQuorum } from '../../../model/drill-rows.ts';
 import { isWhole, type Survey } from '../../../model/drill-survey.ts';
 import styles from './Strip.module.css';
 import { PAGE } from './text.ts';
@@ -19,14 +19,25 @@ const EDGES = Array.from({ length: LEAD_SECONDS + AFTER + 1 }, (_, bar) => {
 });
 const WIDTH = (EDGES.length - 1) * PITCH;
 
+interface StripProps {
+  readonly row: DrillRow;
+  readonly survey: Survey;
+  /** The manifests suggest harm that the run could not show. */
+  readonly isUnderstated?: boolean;
+}
+
+/** Up to which second a run has done harm that neither its requests nor its downtimes show. */
+function hurtUntil(row: DrillRow): number {
+  if (row.unfinished !== undefined || row.dataLost.length > 0) return Infinity;
+  return losesQuorum(row) || isDoubled(row) ? row.seconds.length : 0;
+}
+
 /** A run over time: when a workload was down, and the requests at the entrance that has lost most. */
-export function Strip({ row, survey }: { readonly row: DrillRow; readonly survey: Survey }): ReactNode {
+export function Strip({ row, survey, isUnderstated }: StripProps): ReactNode {
   const { seconds: all = [], lost: allLost = 0 } = row.entrances[0] ?? {};
   const label = PAGE.strip({ lost: rounded(allLost), down: row.down.length });
   // Green says that the app has answered, which one that has not started as a whole has not.
-  const isCounted = all.length > 0 && isWhole(survey);
-  // Requests that are answered do not show these.
-  const isHurt = row.unfinished !== undefined || row.dataLost.length > 0 || losesQuorum(row);
+  const isCounted = all.length > 0 && isWhole(survey) && !isUnderstated;
   return (
     <svg
       className={styles.strip}
@@ -47,7 +58,7 @@ export function Strip({ row, survey }: { readonly row: DrillRow; readonly survey
         return (
           <g key={end}>
             <rect {...shape} height={HEIGHT} className={isDown ? styles.down : calm} />
-            {isHurt && bar >= LEAD_SECONDS && (
+            {bar >= LEAD_SECONDS && start < hurtUntil(row) && (
               <rect {...shape} y={HEIGHT - HURT} height={HURT} className={styles.hurt} />
             )}
             {lost > 0 && (
@@ -77,10 +88,11 @@ export function Axis(): ReactNode {
 }
 
 /** What the colours of a strip mean. */
-export function StripKey(): ReactNode {
+export function StripKey({ rows }: { readonly rows: readonly DrillRow[] }): ReactNode {
+  const meanings = ['answered', 'lost', 'down', 'hurt'] as const;
   return (
     <p className={styles.key}>
-      {(['answered', 'lost', 'down', 'hurt'] as const).map((meaning) => (
+      {meanings.slice(0, rows.some(hurtUntil) ? undefined : -1).map((meaning) => (
         <span key={meaning}>
           <svg width={BAR} height={HEIGHT / 2} aria-hidden="true">
             <rect width={BAR} height={HEIGHT / 2} rx={2} className={styles[meaning]} />

@@ -88,7 +88,7 @@ export function Verdict({ footnote, ...props }: VerdictProps & { readonly footno
         <>
           <div className={styles.scale}>
             <Axis />
-            <StripKey />
+            <StripKey rows={props.report.rows} />
           </div>
           {listOf(ofFailures)}
           {footnote}
@@ -121,7 +121,7 @@ function Row({ answer, report, say }: VerdictProps & { readonly answer: Question
         <Results results={results} />
       </dt>
       <dd className={styles.chart}>
-        {worst && <Strip row={worst} survey={survey} />}
+        {worst && <Strip row={worst} survey={survey} isUnderstated={say.isUnderstated(worst)} />}
         {worst && (
           <span className={styles.axis}>
             <Axis />
