@@ -23,7 +23,7 @@ describe('the changes that a drill tries', () => {
     ]);
     expect(fatesOf(report, say).map(({ names, outcomes }) => [names, outcomes[0]?.text])).toEqual([
       ['`cart`', 'Down for 6 min'],
-      ['`web`', 'Up, but drops requests'],
+      ['`web`', 'Up, but without cart'],
     ]);
     expect(say.harm(worst)).toEqual({
       lead: '`cart` is down for 6 min',
