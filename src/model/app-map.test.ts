@@ -480,3 +480,15 @@ it.each([
   const objects = app('api', { env: { STORE: value } });
   expect(unsetServersOf(storeWith(objects), objects[0] as KubernetesObject).map(({ name }) => name)).toEqual(wanted);
 });
+
+it('a Dapr Component names the server that is missing', () => {
+  const [api] = app('api') as [KubernetesObject];
+  const annotations = '"annotations":{"dapr.io/enabled":"true"},"labels"';
+  const caller = JSON.parse(JSON.stringify(api).replace('"labels"', annotations));
+  const dapr = [
+    { kind: 'CustomResourceDefinition', metadata: { name: 'components.dapr.io', namespace: '' } },
+    { kind: 'Component', metadata: { name: 'events', namespace: 'default' }, spec: { type: 'pubsub.rabbitmq' } },
+  ];
+  expect(unsetServersOf(storeWith([caller], dapr), caller)).toMatchObject([{ name: 'rabbitmq' }]);
+  expect(unsetServersOf(storeWith([caller], dapr, app('rabbitmq')), caller)).toEqual([]);
+});

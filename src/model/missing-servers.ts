@@ -1,12 +1,15 @@
 /** The databases and queues that a workload expects, and that nothing provides. */
+import type { KubernetesObject } from './api/object.ts';
+import { callsOf, workloadsIn } from './app-map.ts';
 import { KEEPS_DATA, roleOf } from './app-roles.ts';
 import { type CallSource, HIDDEN_CALLS, type InferredCall, listedIn } from './calls.ts';
 import { entriesIn, isTurnedOff } from './idle-addresses.ts';
 import { splitKey } from './keys.ts';
 import type { ObjectStore } from './object-store.ts';
+import { outsideHostsOf } from './outside-calls.ts';
 import { podTemplateOf } from './references.ts';
 import { remembered } from './remembered.ts';
-import { type Setting, settingsOf } from './workload-settings.ts';
+import { daprComponentsOf, type Setting, settingsOf } from './workload-settings.ts';
 
 /** A Service that exists in another namespace is a mistake instead, which its caller's card points out. */
 export function isMissingStore(store: ObjectStore, { exists, service, isOperated }: InferredCall): boolean {
@@ -66,8 +69,27 @@ export const unsetServersOf = remembered((store, workload): UnsetServer[] => {
     if (!name || found.has(name) || listedIn(workload, HIDDEN_CALLS).includes(name)) continue;
     if (!isTurnedOff(store, workload, { host, source })) found.set(name, { name, source });
   }
+  for (const { metadata, spec } of daprComponentsOf(store, workload.metadata.namespace ?? 'default', template)) {
+    // Its type names the product, as in `pubsub.rabbitmq`, also where its address is in a Secret that is missing.
+    const name = `${spec?.type}`.replace(/.*\./, '');
+    const source = { text: `Component ${metadata.name}`, in: 'file' } as const;
+    if (
+      KEEPS_DATA.test(name) &&
+      !listedIn(workload, HIDDEN_CALLS).includes(name) &&
+      !isProvided(store, workload, name, source)
+    )
+      found.set(name, { name, source });
+  }
   return [...found.values()];
 });
+
+const isProvided = (store: ObjectStore, workload: KubernetesObject, product: string, { text }: CallSource): boolean =>
+  [...callsOf(store, workload), ...outsideHostsOf(store, workload)].some(
+    ({ source }) => source.text.startsWith(`${text}:`) || source.text.includes(product),
+  ) ||
+  workloadsIn(store).some((one) =>
+    `${one.metadata.name} ${podTemplateOf(one)?.spec?.containers[0]?.image}`.includes(product.replace(/ql$|db$/, '')),
+  );
 
 function serverWithoutHost({ name, value, portBeside }: Setting, all: readonly Setting[]): string | undefined {
   if (value) return /^(?:jdbc:)?(\w+)(?:\+\w+)?:\/\/(?:[^/@]*@)?:\d+(?:\/|$)/.exec(value)?.[1];

@@ -77,7 +77,7 @@ export function settingsOf(store: ObjectStore, workload: KubernetesObject, templ
   const namesake = { configMap: workload.metadata.labels?.app ?? workload.metadata.name };
   const isUsed = referencesOf(workload).some(({ kind, name }) => kind === 'ConfigMap' && name === namesake.configMap);
   if (!isUsed) files.push(...filesIn(dataOf(namesake), namesake).filter(({ name }) => /^application\b/.test(name)));
-  files.push(...ofDaprSidecar(store, namespace, template));
+  files.push(...daprComponentsOf(store, namespace, template).map(settingOfComponent));
   // The app's own containers come first, so that an init container that only waits for a Service is not the source.
   const containers = containersOf(template).toReversed();
   const own = containers.flatMap((container) => {
@@ -91,18 +91,21 @@ export function settingsOf(store: ObjectStore, workload: KubernetesObject, templ
 
 interface DaprComponent extends KubernetesObject {
   readonly scopes?: unknown;
-  readonly spec?: { readonly metadata?: unknown };
+  readonly spec?: { readonly type?: unknown; readonly metadata?: unknown };
 }
 
 /** Dapr's sidecar connects to every Component of its namespace whose `scopes` do not leave its app out. */
-function ofDaprSidecar(store: ObjectStore, namespace: string, { metadata }: Template): Setting[] {
+export function daprComponentsOf(store: ObjectStore, namespace: string, { metadata }: Template): DaprComponent[] {
   const { 'dapr.io/enabled': enabled, 'dapr.io/app-id': app } = metadata?.annotations ?? {};
   if (enabled !== 'true' || !store.get('CustomResourceDefinition', '', 'components.dapr.io')) return [];
-  return (store.list('Component', namespace) as readonly DaprComponent[]).flatMap(({ metadata, scopes, spec }) => {
-    if (Array.isArray(scopes) && scopes.length > 0 && !scopes.includes(app)) return [];
-    const lines = [spec?.metadata].flat().map((one) => `${Object(one).name}: ${Object(one).value ?? ''}`);
-    return { name: `Component ${metadata.name}`, value: lines.join('\n'), in: 'file' } as const;
-  });
+  return (store.list('Component', namespace) as readonly DaprComponent[]).filter(
+    ({ scopes }) => !Array.isArray(scopes) || scopes.length === 0 || scopes.includes(app),
+  );
+}
+
+function settingOfComponent({ metadata, spec }: DaprComponent): Setting {
+  const lines = [spec?.metadata].flat().map((one) => `${Object(one).name}: ${Object(one).value ?? ''}`);
+  return { name: `Component ${metadata.name}`, value: lines.join('\n'), in: 'file' };
 }
 
 /** A database is often given all of the app's variables for the sake of its password. These are the ones that it may read. */

@@ -2,7 +2,7 @@
 
 import type { Service } from '../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
-import { ENTRANCE, isPublished } from '../../model/app-map.ts';
+import { type AppMap, ENTRANCE, isPublished } from '../../model/app-map.ts';
 import { PROXY } from '../../model/app-roles.ts';
 import { keyIn, keyOf, splitKey } from '../../model/keys.ts';
 import { referencesOf } from '../../model/references.ts';
@@ -33,7 +33,7 @@ export function addEntrances(graph: GraphBuilder): void {
   const proxies = new Set<Part>();
   for (const routes of merged(
     routesIn(store).filter((one) => shownRules(one).length > 0 || rulesOf(one).length === 0),
-    map.workloads,
+    map,
   )) {
     const [first, another] = routes as [KubernetesObject, KubernetesObject?];
     // A route for TCP knows no paths, so its port stands in their place.
@@ -48,7 +48,7 @@ export function addEntrances(graph: GraphBuilder): void {
       ? entrance(keyIn(first), `${first.kind} ×${routes.length}`, rows)
       : entrance(keyIn(first), first.kind, rows, first.metadata.name);
     const gateways = gatewaysOf(first).map((key) => entrance(key, 'Gateway', [], splitKey(key).name));
-    const proxy = proxyOf(first, map.workloads);
+    const proxy = proxyOf(first, map);
     if (proxy) proxies.add(graph.part(keyIn(proxy)));
     graph.join(proxy ? graph.part(keyIn(proxy)) : users(), gateways.length > 0 ? gateways : [part], 'entrance');
     for (const gateway of gateways) graph.join(gateway, [part], 'entrance');
@@ -91,15 +91,10 @@ export function addEntrances(graph: GraphBuilder): void {
 const gatewaysOf = (route: KubernetesObject): string[] =>
   referencesOf(route).flatMap(({ kind, namespace, name }) => (kind === 'Gateway' ? keyOf(kind, namespace, name) : []));
 
-function merged(routes: readonly KubernetesObject[], workloads: readonly KubernetesObject[]): KubernetesObject[][] {
+function merged(routes: readonly KubernetesObject[], map: AppMap): KubernetesObject[][] {
   const groups = new Map<string, KubernetesObject[]>();
   for (const route of routes) {
-    const id = [
-      route.kind,
-      route.metadata.namespace,
-      gatewaysOf(route),
-      proxyOf(route, workloads)?.metadata.name,
-    ].join();
+    const id = [route.kind, route.metadata.namespace, gatewaysOf(route), proxyOf(route, map)?.metadata.name].join();
     groups.set(id, [...(groups.get(id) ?? []), route]);
   }
   return [...groups.values()].flatMap((all) => (all.length >= LEAST_MERGED ? [all] : all.map((one) => [one])));

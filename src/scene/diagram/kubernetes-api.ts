@@ -13,7 +13,7 @@ const [MOST_NAMED, MOST_CROSSING] = [6, 3];
 
 export function addKubernetesApi(graph: GraphBuilder): void {
   // The arrow from a proxy to its routes says all that it does with the API.
-  const proxies = routesIn(graph.store).map((route) => proxyOf(route, graph.map.workloads));
+  const proxies = routesIn(graph.store).map((route) => proxyOf(route, graph.map));
   const clients = apiClientsAmong(graph.store, graph.map.workloads).filter(
     ({ workload }) => !proxies.includes(workload),
   );

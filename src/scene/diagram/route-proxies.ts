@@ -2,11 +2,13 @@
 import type { Ingress } from '../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
 import { imageNameOf } from '../../model/app-roles.ts';
+import type { Known } from '../../model/known-calls.ts';
 import { podTemplateOf } from '../../model/references.ts';
+import { rulesOf } from '../../model/route-rules.ts';
 
-const CONTROLLER = /^(?:(traefik|kong)$|(haproxy|nginx)-ingress)/;
+const CONTROLLER = /^(?:(traefik)$|(haproxy|nginx)-ingress)/;
 
-export function proxyOf(route: KubernetesObject, workloads: readonly KubernetesObject[]): KubernetesObject | undefined {
+export function proxyOf(route: KubernetesObject, { workloads, behind }: Known): KubernetesObject | undefined {
   const { kind, apiVersion, metadata, spec } = route as Ingress;
   const ingressClass = spec?.ingressClassName ?? metadata.annotations?.['kubernetes.io/ingress.class'];
   const all = workloads.filter((one) => {
@@ -14,6 +16,7 @@ export function proxyOf(route: KubernetesObject, workloads: readonly KubernetesO
     const { serviceAccountName, containers = [] } = podTemplateOf(one)?.spec ?? {};
     const product = CONTROLLER.exec(imageNameOf(containers[0]?.image))?.slice(1).join('');
     if (!serviceAccountName || !product) return false;
+    if (rulesOf(route).some(({ service }) => behind.get(service)?.includes(one))) return false;
     if (kind !== 'Ingress') return apiVersion.startsWith(`${product}.`);
     const isOff = containers[0]?.args?.some((arg) => /kubernetesingress=false/i.test(arg));
     return !isOff && (ingressClass ?? product).includes(product);

@@ -168,7 +168,7 @@ function isUsedAsPeer({ 0: name, index, input }: RegExpExecArray): boolean {
 
 /** Dapr's sidecar passes such a call on to the app with that id. */
 const DAPR_INVOCATION =
-  /(?:\/v1\.0\/invoke\/|(?:[iI]nvoke_?[mM]ethod\w*(?:<.*>)?|invoker\.invoke)\([^"'()]*["'])([\w-]+)/g;
+  /(?:\/v1\.0\/invoke\/|(?:[iI]nvoke_?[mM]ethod\w*(?:<.*>)?|invoker\.invoke)\(\s*(?:HttpMethod\.\w+,\s*)?["'])([\w-]+)/g;
 
 /** The kubelet sets such a variable for each Service. */
 const SERVICE_VARIABLE = /\b([A-Z][A-Z\d_]+)_SERVICE_HOST\b/g;
