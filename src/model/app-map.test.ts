@@ -481,7 +481,7 @@ it.each([
   expect(unsetServersOf(storeWith(objects), objects[0] as KubernetesObject).map(({ name }) => name)).toEqual(wanted);
 });
 
-it('a Dapr Component names the server that is missing', () => {
+it('a Dapr Component names the server that is missing, or leads to the one in its Secret', () => {
   const [api] = app('api') as [KubernetesObject];
   const annotations = '"annotations":{"dapr.io/enabled":"true"},"labels"';
   const caller = JSON.parse(JSON.stringify(api).replace('"labels"', annotations));
@@ -491,4 +491,10 @@ it('a Dapr Component names the server that is missing', () => {
   ];
   expect(unsetServersOf(storeWith([caller], dapr), caller)).toMatchObject([{ name: 'rabbitmq' }]);
   expect(unsetServersOf(storeWith([caller], dapr, app('rabbitmq')), caller)).toEqual([]);
+  const metadata = { name: 'state', namespace: 'default' };
+  const more = [
+    { kind: 'Secret', metadata, data: { url: btoa('Server=db;User Id=sa') } },
+    { kind: 'Component', metadata, spec: { metadata: [{ name: 'url', secretKeyRef: { name: 'state', key: 'url' } }] } },
+  ];
+  expect(mapOf([caller], dapr, more, app('db')).calls).toMatchObject([{ host: 'db', source: { secret: 'state' } }]);
 });

@@ -77,7 +77,7 @@ export function settingsOf(store: ObjectStore, workload: KubernetesObject, templ
   const namesake = { configMap: workload.metadata.labels?.app ?? workload.metadata.name };
   const isUsed = referencesOf(workload).some(({ kind, name }) => kind === 'ConfigMap' && name === namesake.configMap);
   if (!isUsed) files.push(...filesIn(dataOf(namesake), namesake).filter(({ name }) => /^application\b/.test(name)));
-  files.push(...daprComponentsOf(store, namespace, template).map(settingOfComponent));
+  files.push(...daprComponentsOf(store, namespace, template).flatMap((one) => settingsOfComponent(one, dataOf)));
   // The app's own containers come first, so that an init container that only waits for a Service is not the source.
   const containers = containersOf(template).toReversed();
   const own = containers.flatMap((container) => {
@@ -103,9 +103,13 @@ export function daprComponentsOf(store: ObjectStore, namespace: string, { metada
   );
 }
 
-function settingOfComponent({ metadata, spec }: DaprComponent): Setting {
-  const lines = [spec?.metadata].flat().map((one) => `${Object(one).name}: ${Object(one).value ?? ''}`);
-  return { name: `Component ${metadata.name}`, value: lines.join('\n'), in: 'file' };
+function settingsOfComponent({ metadata, spec }: DaprComponent, dataOf: (holder: Holder) => Data): Setting[] {
+  return [spec?.metadata].flat().map((entry) => {
+    const { name, value = '', secretKeyRef } = Object(entry);
+    const secret = secretKeyRef?.name;
+    const given = secret ? (dataOf({ secret })[secretKeyRef.key] ?? '') : value;
+    return { name: `Component ${metadata.name}`, value: `${name}: ${given}`, in: 'file', ...(secret && { secret }) };
+  });
 }
 
 /** A database is often given all of the app's variables for the sake of its password. These are the ones that it may read. */
