@@ -3,7 +3,7 @@ import type { Container } from './api/generated/types.ts';
 import { anyWord, imageNameOf } from './role-names.ts';
 
 export interface Sign {
-  /** As it can be quoted, such as `port: 1433` or `SA_PASSWORD`. It never has a value that may be secret. */
+  /** As it can be quoted, such as `port 1433` or `SA_PASSWORD`. It never has a value that may be secret. */
   readonly text: string;
   /** It needs no second sign. */
   readonly isTelling?: boolean;
@@ -104,7 +104,7 @@ function portSignOf(container: Container, ports: readonly Port[]): Sign | undefi
     own.find(({ port, name }) => LIKELY_PORTS.includes(port) || DATA_PROTOCOL.test(name)) ??
     ports.find(({ port }) => HTTP_STORE_PORTS.includes(port));
   // An app may offer a database's protocol beside its main one.
-  return found && { text: `port: ${found.port}`, isTelling: found === ports[0] && DATA_PORTS.includes(found.port) };
+  return found && { text: `port ${found.port}`, isTelling: found === ports[0] && DATA_PORTS.includes(found.port) };
 }
 
 /** Undefined if nothing suggests such a server. A directory alone does not, because many apps have one. */

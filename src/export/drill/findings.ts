@@ -4,6 +4,7 @@ import type { DrillReport } from '../../model/drill.ts';
 import { type Cause, type Downtime, type DrillRow, LONGEST_SECONDS, outageOf } from '../../model/drill-rows.ts';
 import type { Survey } from '../../model/drill-survey.ts';
 import { budgetCaseOf, expectsReplicas, isAside } from '../../model/second-replica.ts';
+import { isFragile } from '../../model/workload-data.ts';
 import { anyOf } from '../../words/lists.ts';
 import { adviceOf, guessesOf, titleOf, valuesOf } from './advice.ts';
 import { findingsBeforehand } from './beforehand.ts';
@@ -278,7 +279,14 @@ function causesOf(survey: Survey, seen: readonly [Sighting, ...Sighting[]], say:
       ];
     case 'database':
     case 'stateful':
-      return [TEXT.briefly['only-replica'](keys.length), ...signsOf(survey, keys, say)];
+      return [
+        TEXT.briefly['only-replica'](keys.length),
+        ...signsOf(
+          survey,
+          keys.filter((key) => !isFragile(survey.storage.find(({ workload }) => workload === key))),
+          say,
+        ),
+      ];
     case 'budget':
       return budgetsIn(causes, say);
     case 'majority':
@@ -310,7 +318,7 @@ function causesOf(survey: Survey, seen: readonly [Sighting, ...Sighting[]], say:
       const limits = groupsOf(keys.filter(limitOf), limitOf).map((group) =>
         WORDS.chartLimit({ name: say.names(group), message: limitOf(group[0]) }),
       );
-      return [[...limits, ...signs].join(' ')];
+      return [[...limits, ...signs].join(' ') || TEXT.briefly['only-replica'](keys.length)];
     }
     case 'sharing':
       return [TEXT.verdict.sharing(about(keys))];

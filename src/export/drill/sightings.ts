@@ -25,6 +25,8 @@ export const isDrop = ({ why }: Pick<Cause, 'why'>): boolean => /no-probe|stops-
 function singleOf(survey: Survey, workload: string): Weakness | undefined {
   const obstacle = obstacleTo(survey, workload);
   if (survey.standings[workload]?.isCache && /^(deliberate|stateful|volume)$/.test(`${obstacle}`)) return 'dispensable';
+  const { isWorker, mustRunOnce } = survey.standings[workload] ?? {};
+  if (obstacle === 'singleton' && isWorker && mustRunOnce) return 'deliberate';
   if (obstacle === 'volume' && keysOf(doubtfulFilesIn(survey)).includes(workload)) return 'maybeFiles';
   return obstacle ?? (isLeftAlone(survey, workload) ? 'singleton' : undefined);
 }

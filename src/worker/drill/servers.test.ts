@@ -38,10 +38,10 @@ const given = (...pairs: string[]): Case => ({ container: { env: variables(...pa
 const probed = (port: number): object => ({ readinessProbe: { httpGet: { port } } });
 
 it.each<[string, number | undefined, Case, string]>([
-  ['azure-sql-edge', 1433, given('SA_PASSWORD'), 'store: port: 1433, SA_PASSWORD'],
-  ['acme/ledgerstone', 5432, {}, 'store: port: 5432'],
-  ['acme/courier', undefined, { service: { ports: [{ port: 5672 }] } }, 'store: port: 5672'],
-  ['acme/pebble', 13_306, { service: { ports: [{ port: 3306, targetPort: 13_306 }] } }, 'maybe: port: 3306'],
+  ['azure-sql-edge', 1433, given('SA_PASSWORD'), 'store: port 1433, SA_PASSWORD'],
+  ['acme/ledgerstone', 5432, {}, 'store: port 5432'],
+  ['acme/courier', undefined, { service: { ports: [{ port: 5672 }] } }, 'store: port 5672'],
+  ['acme/pebble', 13_306, { service: { ports: [{ port: 3306, targetPort: 13_306 }] } }, 'maybe: port 3306'],
   [
     'acme/quill',
     7777,
@@ -58,12 +58,12 @@ it.each<[string, number | undefined, Case, string]>([
     { ...given('SILO_ROOT_PASSWORD'), address: 'S3_ENDPOINT=http://thing:9000' },
     'store: SILO_ROOT_PASSWORD, S3_ENDPOINT',
   ],
-  ['acme/finder', 9200, { container: { args: ['--data-dir=/x'] } }, 'store: port: 9200, --data-dir'],
+  ['acme/finder', 9200, { container: { args: ['--data-dir=/x'] } }, 'store: port 9200, --data-dir'],
   ['codenotary/immudb', 3322, {}, 'store: immudb'],
   ['surrealdb', 8000, { container: { args: ['start', 'rocksdb:/data/shop'] } }, 'store: surrealdb, /data'],
   ['ravendb', 8080, {}, 'maybe: ravendb'],
-  ['acme/hearsay', 1883, {}, 'maybe: port: 1883'],
-  ['acme/translator', 27_017, given('POSTGRESQL_URL=postgres://elsewhere/x'), 'maybe: port: 27017'],
+  ['acme/hearsay', 1883, {}, 'maybe: port 1883'],
+  ['acme/translator', 27_017, given('POSTGRESQL_URL=postgres://elsewhere/x'), 'maybe: port 27017'],
   ['acme/facade', 8080, { address: 'DB_URL=http://thing:8080' }, 'maybe: DB_URL'],
   ['acme/riddle', 7777, { address: 'RIDDLE_ADDR=thing:7777' }, 'opaque'],
   ['acme/riddle', 7777, { address: 'RIDDLE_URL=http://thing:7777' }, 'stateless'],

@@ -107,4 +107,4 @@ export function evidenceIn(store: ObjectStore, workloads: readonly KubernetesObj
 }
 
 export const isLikeRedis = ({ database, signs = [] }: Evidence): boolean =>
-  database !== undefined && /redis|valkey|keydb|port: 6379/.test([database.image, ...signs].join(' '));
+  database !== undefined && /redis|valkey|keydb|port 6379/.test([database.image, ...signs].join(' '));

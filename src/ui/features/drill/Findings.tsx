@@ -67,8 +67,8 @@ function Card({
 }: Pick<FindingsProps, 'survey' | 'say'> & { readonly finding: Finding }): ReactNode {
   const { title, workloads, cost, victims, why, result, measure, rows, fix } = finding;
   const before = fix?.before ?? rows[0];
-  // The requests of a run do not show a lost quorum.
-  const isMeasured = finding.weakness !== 'majority';
+  // The requests of a run show neither a lost quorum nor a job that runs twice.
+  const isMeasured = finding.weakness !== 'majority' && finding.weakness !== 'doubled';
   // Where no request reaches them, the lost ones are the cost of other workloads.
   const isUnreached =
     !workloads.some((key) => say.isNeeded(key)) && before?.down.some(({ workload }) => workloads.includes(workload));
