@@ -102,7 +102,8 @@ describe('the changes that a drill tries', () => {
       single: ['elected-controller', 'web'],
       stateful: ['registry'],
       dispensable: ['memcached'],
-      singleton: ['beat', 'sync-controller'],
+      deliberate: ['beat'],
+      singleton: ['sync-controller'],
     });
     expect(report.survey.calls).toMatchObject([{ off: 'queue' }]);
     expect(answerOf(report, 'data')).toMatch(/only in memory \(`--store memory`\).*Not checked: `postgresql`/);
