@@ -28,6 +28,7 @@ import { type Bundled, bundledOf, junctionLines } from './bundles.ts';
 import type { AppsContext } from './context.ts';
 import { podCallsAmong } from './pod-calls.ts';
 import { remotesOf } from './remote.ts';
+import { type Stack, stackedCalls, stacksOf } from './stacks.ts';
 import { WORDS } from './text.ts';
 import { twinsOf } from './twins.ts';
 import { type Port, placeholderPort, type Unit } from './units.ts';
@@ -70,6 +71,7 @@ export interface CallGraph {
   readonly attachments: readonly Attachment[];
   /** Of each group, only the first is among the units and has lines. */
   readonly twins: readonly (readonly Unit[])[];
+  readonly stacks: readonly Stack[];
   /** The Services that a unit names and that do not exist. */
   readonly missing: ReadonlyMap<Unit, readonly InferredCall[]>;
   /** How many units name each of those Services. */
@@ -163,8 +165,10 @@ export function callGraph(context: AppsContext, own: readonly Unit[]): CallGraph
   const twins = context.isLarge
     ? twinsOf(own, calls, attachments, [context.entrance, ...context.ways.map(({ key }) => key)])
     : [];
-  const onTrays = new Set(twins.flatMap((group) => group.slice(1)));
-  const drawn = calls.filter(({ from }) => !onTrays.has(from));
+  const stacks = context.isLarge ? stacksOf(context, own, twins, attachments) : [];
+  const groups = [...twins, ...stacks.flatMap(({ members, isOpen }) => (isOpen ? [] : [members]))];
+  const onTrays = new Set(groups.flatMap((group) => group.slice(1)));
+  const drawn = stackedCalls(stacks, calls).filter(({ from }) => !onTrays.has(from));
   const besides = (some: readonly Bundled[]): Call[] => {
     const bundled = new Set(some.flatMap((one) => one.calls));
     return drawn.filter((call) => !bundled.has(call));
@@ -182,6 +186,7 @@ export function callGraph(context: AppsContext, own: readonly Unit[]): CallGraph
     bundles,
     attachments,
     twins,
+    stacks,
     missing,
     namedBy,
   };

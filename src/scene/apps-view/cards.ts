@@ -97,9 +97,9 @@ const lookOfRole = ({ object }: App): readonly [sign: string, hue: Colour] =>
 
 export const signOfRole = (app: App): Item => glyph(lookOfRole(app)[0], INK, 14);
 
-/** Behind the name, in the colour of the workload's role. It is round at the top and square below. */
+/** Behind the name, in the colour of the workload's role, which is paler for what runs only once. It is round at the top and square below. */
 export function bandOf(app: App, width: number, height: number, trouble: string | undefined): Mark[] {
-  const fill = trouble ? mix(BAD, 18) : mix(lookOfRole(app)[1], 45);
+  const fill = trouble ? mix(BAD, 18) : mix(lookOfRole(app)[1], app.object.kind === 'Job' ? 18 : 45);
   return [
     { type: 'rect', x: 1.5, y: 1.5, width: width - 3, height: height - 1.5, radius: 8.5, fill },
     { type: 'rect', x: 1.5, y: height / 2, width: width - 3, height: height / 2, fill },
@@ -213,6 +213,14 @@ export function plainCard(context: AppsContext, unit: Unit, graph: CallGraph, si
         )
       : portBox(context, port, area, words);
   return withFlaws(context, unit, graph, { ...area, boxes: [box], wires: [] });
+}
+
+/** One line, for an object on a tray whose heading says the rest. */
+export function nameCard(context: AppsContext, { id, object }: Unit): Figure {
+  const line = [ownNameOf(context, object, SMALL), optional(1, note(object.kind))];
+  const area = rect(0, 0, Math.min(280, Math.ceil(group(line, 8).width) + 18), LINE_HEIGHT + 4);
+  const marks = [ground(area, 6, paintOf(context, id)), ...row(8, area.width - 6, area.height / 2, line)];
+  return { ...area, boxes: [objectBox(context, id, area, marks, [WORDS.card.unattended])], wires: [] };
 }
 
 function objectNote(context: AppsContext, { object }: Unit): Item {

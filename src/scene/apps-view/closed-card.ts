@@ -41,10 +41,10 @@ import type { Port, Unit } from './units.ts';
 const [LID, BAND, HEIGHT, PAD, LINE] = [4, 22, 46, 7, 14];
 const [GLYPH, GLYPH_PITCH, MOST_GLYPHS] = [16, 18, 4];
 const [LEAST_WIDTH, WIDEST, WITH_TILES, WITH_SENTENCES] = [124, 340, 200, 270];
-const [COUNT_ROOM, LONG_COUNT_ROOM, CHIP_ROOM, TOGGLE] = [26, 72, 84, 24];
+const [COUNT_ROOM, LONG_COUNT_ROOM, CHIP_ROOM, NODE_ROOM, TOGGLE] = [26, 72, 84, 94, 24];
 /** Where calls leave a card that has tiles below it. */
 export const PASSAGE = 10;
-const INDENT = 36;
+export const INDENT = 36;
 
 /** From little to much. Each adds to those before it: port numbers, the kind and the nodes, and the image and the requests. */
 export const SHOWS = { least: 0, ports: 1, kind: 2, all: 3 } as const;
@@ -183,6 +183,7 @@ function bodyOf(
   return {
     width: Math.max(
       ...facts.map((one) => one.width + 2 * PAD + 2),
+      hasDetails ? detail(kindName).width + NODE_ROOM / scale + 2 * PAD : 0,
       PAD + group(head).width + TOGGLE + 2,
       PAD + places * GLYPH_PITCH + countRoom + notesWidth + 12,
     ),

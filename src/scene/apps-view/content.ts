@@ -17,7 +17,7 @@ import type { Box, Wire } from '../scene.ts';
 import { attachmentWire } from './attachments.ts';
 import { bundleCard, bundleWire } from './bundles.ts';
 import { type CallGraph, callWire, FROM_API_SERVER, isBroken, linksOf } from './calls.ts';
-import { type CardSize, plainCard, portWidthOf, routingCard } from './cards.ts';
+import { type CardSize, nameCard, plainCard, portWidthOf, routingCard } from './cards.ts';
 import { cardWithStrips, cardWithTabs, type Look, PASSAGE, SHOWS } from './closed-card.ts';
 import type { AppsContext } from './context.ts';
 import { docked } from './docked.ts';
@@ -31,6 +31,7 @@ import { pack } from './pack.ts';
 import { ANCHOR } from './ports.ts';
 import { isUnframed, remoteCard } from './remote.ts';
 import { WEIGHT_ROOM, weightBoxes, weightOf, withFlow } from './split.ts';
+import { stackCard, stackToggle } from './stacks.ts';
 import { WORDS } from './text.ts';
 import { trayIdOf, trayOf } from './twins.ts';
 import { namespaceOf, type Unit } from './units.ts';
@@ -92,13 +93,17 @@ export function contentOf(drawing: Drawing, own: readonly Unit[]): Figure {
 
 const isData = ({ app }: Unit): boolean => app !== undefined && /store|queue/.test(roleOf(app.object) ?? '');
 
+/** A custom resource that nothing acts on. The card of an operator's server says more. */
+const isInert = ({ state }: AppsContext, { object, remote }: Unit): boolean =>
+  !remote && !isOperated(object) && isUnattended(state, object);
+
 /** Workloads without lines stand on a tray, beside the others or below them, and are equally wide so that they line up. */
 function compactContent(drawing: Drawing, groups: readonly (readonly Unit[])[], alone: readonly Unit[]): Figure {
   const { context, room } = drawing;
   const all = groups.flat();
   const entered = waysAmong(context, all).map(({ unit }) => unit);
   const loose = alone
-    .filter((unit) => unit.app && !isEntrance(context)(unit) && !entered.includes(unit))
+    .filter((unit) => (unit.app || isInert(context, unit)) && !isEntrance(context)(unit) && !entered.includes(unit))
     .sort((a, b) => +isData(a) - +isData(b));
   // A workload that has its namespace to itself needs no explanation.
   if (all.length === 1) return figureOf(drawing, all[0] as Unit);
@@ -124,14 +129,17 @@ function compactContent(drawing: Drawing, groups: readonly (readonly Unit[])[], 
 
 /** Each tray can be drawn for any width. */
 function traysOf(drawing: Drawing, loose: readonly Unit[]): ((width: number) => Figure)[] {
-  const titleOf = ({ object }: Unit): string =>
-    ({ Job: 'once', CronJob: 'scheduled' })[object.kind] ??
-    (isScraped(drawing.context.store, object) ? 'scraped' : 'noCallers');
-  return (['scraped', 'noCallers', 'scheduled', 'once'] as const).flatMap((title) => {
+  const titleOf = ({ app, object }: Unit): string =>
+    app === undefined
+      ? 'inert'
+      : ({ Job: 'once', CronJob: 'scheduled' }[object.kind] ??
+        (isScraped(drawing.context.store, object) ? 'scraped' : 'noCallers'));
+  return (['scraped', 'noCallers', 'scheduled', 'once', 'inert'] as const).flatMap((title) => {
     const own = loose.filter((unit) => titleOf(unit) === title);
     if (own[0] === undefined) return [];
     const widths = own.map((unit) => figureOf({ ...drawing, taken: new Set() }, unit).width);
-    const cards = own.map((unit) => figureOf(drawing, unit, Math.min(WIDEST_CELL, Math.max(...widths))));
+    const cell = Math.min(WIDEST_CELL, Math.max(...widths));
+    const cards = own.map((unit) => (unit.app ? figureOf(drawing, unit, cell) : nameCard(drawing.context, unit)));
     const id = `${title}/${namespaceOf(own[0])}`;
     return (width: number) => trayOf(id, WORDS.large[title], cards, width);
   });
@@ -145,6 +153,17 @@ const TRAY_SHARE = 0.9;
 const isJob = ({ object }: Unit): boolean => object.kind.endsWith('Job');
 
 function figureOf(drawing: Drawing, unit: Unit, leastWidth?: number): Figure {
+  const { context, graph, detail, taken } = drawing;
+  const stack = graph.stacks.find(({ members }) => members[0] === unit);
+  if (stack?.isOpen === false) return withOwnIds(stackCard(context, graph, stack, detail.compact), taken, unit.id);
+  const figure = unstacked(drawing, unit, leastWidth);
+  if (stack === undefined) return figure;
+  // A tray has room for the button in its heading, and a card has it beside itself.
+  const width = figure.width + (unit.app ? 0 : 24);
+  return { ...figure, width, boxes: [...figure.boxes, stackToggle(stack, width - 24, 2)] };
+}
+
+function unstacked(drawing: Drawing, unit: Unit, leastWidth?: number): Figure {
   const twins = drawing.graph.twins.find(([first]) => first === unit);
   // All but the widest few are equally wide, so that they line up.
   const widths = (twins ?? []).map((one) => cardOf({ ...drawing, taken: new Set() }, one).width).sort((a, b) => a - b);

@@ -20,12 +20,16 @@ export function whereOf(context: AppsContext, { pods, revisions }: App): string 
   return nodes.length > 1 ? WORDS.card.onNodes(nodes.length) : nodes[0];
 }
 
-export function factsOf({ object, sample }: App): string[] {
+/** The first container's image, without its registry. */
+export const imageOf = ({ object, sample }: App): string | undefined =>
+  (sample[0] ?? podTemplateOf(object))?.spec?.containers[0]?.image?.replace(/^.*\/|@.*$/g, '').replace(LONG_TAG, '');
+
+export function factsOf(app: App): string[] {
+  const { object, sample } = app;
   // A pod also has the requests that follow from its limits or from a LimitRange.
   const pod = (sample[0] ?? podTemplateOf(object)) as Pod | undefined;
-  const [first, ...others] = pod?.spec.containers ?? [];
-  if (pod === undefined || first?.image === undefined || isAssumed(object)) return [];
-  const image = first.image.replace(/^.*\/|@.*$/g, '').replace(LONG_TAG, '');
+  const [image, others] = [imageOf(app), pod?.spec.containers.slice(1) ?? []];
+  if (pod === undefined || image === undefined || isAssumed(object)) return [];
   const { cpuMillis, memoryBytes } = requestsOf(pod);
   const amounts = [cpuMillis > 0 && `${cpuText(cpuMillis)} CPU`, memoryBytes > 0 && memoryText(memoryBytes)].filter(
     Boolean,

@@ -135,6 +135,11 @@ function compactFrames(
   isCramped: boolean,
 ): Figure {
   const compact = new Map(linked.flatMap(({ namespaces }) => namespaces.flatMap(({ apps }) => shortNamesOf(apps))));
+  const stacked = [...new Set(linked.map(({ graph }) => graph))].flatMap(({ stacks }) => stacks);
+  const cards = stacked.reduce(
+    (sum, { members, isOpen }) => sum - (isOpen || !members[0]?.app ? 0 : members.length - 1),
+    compact.size,
+  );
   const roomy = {
     closed: CARD_SIZES[0] as CardSize,
     open,
@@ -145,17 +150,17 @@ function compactFrames(
   };
   const shows = isCramped ? SHOWS.least : SHOWS.ports;
   const tight = { ...roomy, closed: CARD_SIZES[2] as CardSize, spacing: TIGHT, shows };
-  const mayGrow = compact.size <= MOST_ENLARGED_COMPACT && linked.every(({ namespaces }) => namespaces.length === 1);
+  const mayGrow = cards <= MOST_ENLARGED_COMPACT && linked.every(({ namespaces }) => namespaces.length === 1);
   const scales = [...(mayGrow ? COMPACT_SCALES : []), 1];
-  const [widest = 1, ...shares] = compact.size > MOST_TRIED ? [0.85] : [1, 0.88, 0.76];
+  const [widest = 1, ...shares] = cards > MOST_TRIED ? [0.85] : [1, 0.88, 0.76];
   const lowest = framesOf(context, linked, room, tight, 1, widest);
-  const isHopeless = room.width < PHONE || compact.size > MOST_TRIED || lowest.height > room.height;
+  const isHopeless = room.width < PHONE || cards > MOST_TRIED || lowest.height > room.height;
   const detailed = [
     { shows: SHOWS.all, spacing: AIRY },
     { shows: SHOWS.all, spacing: ROOMY },
     { shows: SHOWS.kind, spacing: ROOMY },
   ];
-  for (const change of isHopeless || isCramped || compact.size > MOST_ENLARGED ? [] : detailed)
+  for (const change of isHopeless || isCramped || cards > MOST_ENLARGED ? [] : detailed)
     for (const scale of scales.slice(0, -1)) {
       const frames = framesOf(context, linked, room, { ...roomy, ...change }, scale, 0.97);
       if (frames.width <= room.width && frames.height <= room.height) return frames;
@@ -172,7 +177,7 @@ function compactFrames(
     if (frames.width <= room.width && frames.height <= room.height) return frames;
   }
   // Frames that do not call each other may fit side by side once they are narrower.
-  if (linked.length > 1 && lowest.height > room.height && room.width >= PHONE && compact.size <= MOST_TRIED)
+  if (linked.length > 1 && lowest.height > room.height && room.width >= PHONE && cards <= MOST_TRIED)
     for (const share of SIDE_BY_SIDE) {
       const frames = framesOf(context, linked, room, tight, 1, share);
       if (frames.width <= room.width && frames.height <= room.height) return frames;

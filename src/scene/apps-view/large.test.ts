@@ -2,6 +2,7 @@ import { expect, it } from 'vitest';
 import { createCluster } from '../../engine/index.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
 import { BAD } from '../colours.ts';
+import type { Focus } from '../focus.ts';
 import type { Scene } from '../scene.ts';
 import { callingApps, objectsAlone, serverWithWorkers } from '../testing/calling-apps.ts';
 import { manifestsOf, watch } from '../testing/clusters.ts';
@@ -33,6 +34,42 @@ it.each([STAGE, { width: 390, height: 700 }])(
     ]);
   },
 );
+
+it('many workers are one stack, which opens when it is clicked or one of them is selected', () => {
+  const state = objectsAlone(serverWithWorkers(30));
+  const id = 'twins/Deployment/team-0/app-1';
+  const cardsIn = (focus: Focus): number => {
+    const scene = appsView(state, focus, STAGE);
+    expect(flawsOf(scene)).toEqual([]);
+    return scene.boxes.filter((box) => box.id.startsWith('Deployment/team-0/')).length;
+  };
+  expect(said(appsView(state, {}, STAGE), id)).toMatch(/^30 workloads nginx/);
+  expect(cardsIn({})).toBe(1);
+  expect(cardsIn({ choices: { [`open/${id}`]: 'yes' } })).toBe(31);
+  expect(cardsIn({ selection: { type: 'object', key: 'Deployment/team-0/app-7' } })).toBe(31);
+});
+
+it('Ingresses of one host are one stack, with a line to each of their Services', () => {
+  const routes = [0, 1, 1, 2].map((to, i) => {
+    const paths = [{ path: `/${i}`, backend: { service: { name: `app-${to}`, port: { number: 80 } } } }];
+    return {
+      ...{ apiVersion: 'networking.k8s.io/v1', kind: 'Ingress', metadata: { name: `in-${i}`, namespace: 'team-0' } },
+      spec: { rules: [{ host: 'shop.test', http: { paths } }] },
+      status: { loadBalancer: { ingress: [{ ip: '10.0.0.1' }] } },
+    };
+  });
+  const state = objectsAlone([...callingApps(Array(6).fill([])), ...routes]);
+  const scenes = ['no', 'yes'].map((is) => appsView(state, { choices: { 'open/routes/team-0/shop.test': is } }, STAGE));
+  expect(scenes.flatMap(flawsOf)).toEqual([]);
+  expect(textOf(scenes[0]?.boxes ?? [])).toContain('4 Ingresses shop.test');
+  expect(scenes.map(({ wires }) => wires.filter(({ id }) => id.startsWith('call/')).length)).toEqual([3, 4]);
+});
+
+it('in a circle of calls, the workload with the most callers stands above its helper', () => {
+  const { boxes } = appsView(objectsAlone(callingApps([[1, 2, 3], [2], [1, 4], [2], [], []])), {}, STAGE);
+  const [helper, main] = [1, 2].map((i) => boxes.find(({ id }) => id === `Deployment/team-0/app-${i}`)?.y ?? 0);
+  expect(main).toBeLessThan(helper ?? 0);
+});
 
 it('an app without known calls says how to add them', () =>
   expect(textOf(appsView(objectsAlone(callingApps(Array(6).fill([]))), {}, STAGE).boxes)).toMatch(

@@ -12,7 +12,7 @@ export function ranksOf(
   const callees = nodes.map((): number[] => []);
   for (const { from, to, isReturn } of edges)
     if (!isReturn && !nodes[to]?.isFirst && stageOf(to) >= stageOf(from)) callees[from]?.push(to);
-  const order = callersFirst(callees, stageOf);
+  const order = callersFirst(runsBack ? withoutCircles(nodes, callees) : callees, stageOf);
   const place = new Map(order.map((node, i) => [node, i]));
   const onward = callees.map((all, from) => all.filter((to) => (place.get(to) ?? 0) > (place.get(from) ?? 0)));
   const callers = nodes.map(() => 0);
@@ -76,6 +76,26 @@ export function ranksOf(
   }
   const used = [...new Set(ranks)].sort((one, other) => one - other);
   return ranks.map((rank) => used.indexOf(rank));
+}
+
+/** Enters each circle from the front of the app and at the node with the most callers, which so stands above its helpers. */
+function withoutCircles(nodes: readonly LayerNode[], callees: readonly (readonly number[])[]): number[][] {
+  const callers = nodes.map(() => 0);
+  for (const to of callees.flat()) callers[to] = (callers[to] ?? 0) + 1;
+  const kept = callees.map((all) => [...all]);
+  const [seen, path] = [new Set<number>(), new Set<number>()];
+  const visit = (node: number): void => {
+    if (seen.has(node)) return;
+    seen.add(node);
+    path.add(node);
+    kept[node] = (kept[node] ?? []).filter((next) => !path.has(next));
+    for (const next of kept[node].toSorted((a, b) => (callers[b] ?? 0) - (callers[a] ?? 0))) visit(next);
+    path.delete(node);
+  };
+  const frontOf = (node: number): number =>
+    (nodes[node]?.stage ?? 0) * 3 + (nodes[node]?.isFirst ? 0 : callers[node] ? 2 : 1);
+  for (const node of [...nodes.keys()].sort((a, b) => frontOf(a) - frontOf(b))) visit(node);
+  return kept;
 }
 
 function callersFirst(callees: readonly (readonly number[])[], stageOf: (node: number) => number): number[] {
