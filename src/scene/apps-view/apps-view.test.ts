@@ -42,6 +42,12 @@ it('long names that differ in the middle stay different when they are shortened'
   expect(shown).toEqual([/^…orders-/, /^…billing-/, /^…billing2-/].map((start) => expect.stringMatching(start)));
 });
 
+it('a single workload with a long name gets a card that is wide enough for its ReplicaSet', () => {
+  const name = 'my-release-operator-controller-manager';
+  const scene = draw(running(deployment(name), 1_000));
+  expect(textOf(scene.boxes.filter(({ id }) => id.startsWith('ReplicaSet/')))).toMatch(/controller-manager-\w{8,} /);
+});
+
 it('an image that is too long for its ReplicaSet keeps its tag', () => {
   const image = 'ghcr.io/acme/a-storefront-with-a-very-long-name-that-goes-on-and-on-and-on-and-on-and-on:2.7.1';
   const watched = running(deployment('shop'));

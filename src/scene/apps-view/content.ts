@@ -230,7 +230,8 @@ const MOST_IN_TIER = 4;
 /** The point above all cards at which the lines from the users part. */
 const FORK: LayerNode = { width: 2, height: 0, exit: 1, stage: -1 };
 
-const COMPACT_FRAME = { ...FRAME, top: FRAME_HEAD + HEADROOM };
+/** Only the frames of the first row need room for the users' line. */
+const COMPACT_FRAME = { ...FRAME, top: 32, bottom: 10, firstExtra: FRAME_HEAD + HEADROOM - 32 };
 
 /** Units in columns, or compact ones in rows. With `namespaces`, each of those gets room for a frame around its units. */
 export function layered(

@@ -6,6 +6,7 @@ import { connected } from '../layers/connected.ts';
 import { crossingsAt } from '../layers/crossings.ts';
 import { shortNamesOf } from '../prefix.ts';
 import type { Wire } from '../scene.ts';
+import { type Attempt, type Attempter, made } from './attempts.ts';
 import { type CallGraph, callGraph, linksOf } from './calls.ts';
 import { CARD_SIZES, type CardSize, USUAL_CARD } from './cards.ts';
 import { SHOWS } from './closed-card.ts';
@@ -33,6 +34,9 @@ const OPEN_WIDTHS = [
   { card: 270, port: 124 },
   { card: 216, port: 112 },
 ] as const;
+/** The pods of a workload with a longer name, as charts make them, need a wider card. */
+const LONG_NAME = 20;
+const WIDEST_OPEN = { card: 540, port: 320 };
 /** More workloads than this are not expected to fit, so only one layout is tried for them. */
 const MOST_TRIED = 40;
 /** A small app fills its frame. The steps are wide, so that a warning below a card seldom changes the scale. */
@@ -42,7 +46,7 @@ const COMPACT_SCALES = [1.3, 1.13];
 const FRAME_SHARES = [0.45, 0.33, 0.22];
 const SIDE_BY_SIDE = [0.6, 0.42];
 /** A larger app is read downwards, so having to pan it sideways at all counts this much more. */
-const SIDEWAYS = 1.3;
+const [SIDEWAYS, SIDEWAYS_ON_PHONE] = [1.3, 2];
 const AIRY = { track: 10, margin: 24 };
 const ROOMY = { track: 8, margin: 13 };
 const MOST_ENLARGED_COMPACT = 20;
@@ -68,18 +72,37 @@ export function linkedOf(context: AppsContext, namespaces: readonly OpenNamespac
 }
 
 /** The frames with the most detail that fits. If none does, they have the one that needs the least panning. `isCramped` allows cards without port numbers. */
-export function framesIn(context: AppsContext, linked: readonly Linked[], room: Size, isCramped = false): Figure {
-  const namespaces = linked.flatMap((one) => one.namespaces);
-  const count = namespaces.reduce((sum, { apps }) => sum + apps.length, 0);
-  const isTall = room.height >= 440;
+export function framesIn(
+  context: AppsContext,
+  linked: readonly Linked[],
+  room: Size,
+  isCramped: boolean,
+  attempt: Attempter,
+): Attempt {
   const widest = OPEN_WIDTHS.find(({ card, port }) => card + port + 2 * FRAME_PAD <= room.width) ?? OPEN_WIDTHS[4];
-  if (context.isLarge) return compactFrames(context, linked, room, { ...widest, isTall }, isCramped);
+  const open = { ...widest, isTall: room.height >= 440 };
+  return context.isLarge
+    ? compactFrames(context, linked, room, open, isCramped, attempt)
+    : made(smallFrames(context, linked, room, open));
+}
+
+export const fits = ({ width, height }: Size, room: Size): boolean => width <= room.width && height <= room.height;
+
+function smallFrames(context: AppsContext, linked: readonly Linked[], room: Size, open: OpenSize): Figure {
+  const namespaces = linked.flatMap((one) => one.namespaces);
+  const apps = namespaces.flatMap((one) => one.apps);
+  const [count, { isTall }] = [apps.length, open];
+  const forLongNames = apps.some(({ object }) => object.metadata.name.length > LONG_NAME) ? [WIDEST_OPEN] : [];
   const withSideTray = OPEN_WIDTHS.slice(0, 3)
     .filter(({ card, port }) => count === 1 && !isTall && card + port + SIDE_TRAY + 2 * FRAME_PAD <= room.width)
     .map((widths) => ({ ...widths, hasSideTray: true }));
   if (count <= MOST_OPEN)
     // The narrowest cards cut most names, so they are only for a phone.
-    for (const widths of [...withSideTray, ...(room.width < PHONE ? OPEN_WIDTHS : OPEN_WIDTHS.slice(0, -1))]) {
+    for (const widths of [
+      ...withSideTray,
+      ...forLongNames,
+      ...(room.width < PHONE ? OPEN_WIDTHS : OPEN_WIDTHS.slice(0, -1)),
+    ]) {
       const frames = framesOf(context, linked, room, {
         closed: USUAL_CARD,
         open: { ...widths, isTall },
@@ -96,11 +119,10 @@ export function framesIn(context: AppsContext, linked: readonly Linked[], room: 
       if (frames.width <= room.width && (rows === 1 || rows * USUAL_OPEN_HEIGHT <= room.height)) return frames;
     }
   const mayGrow = namespaces.length === 1 && count <= MOST_ENLARGED && !context.focus.guided;
-  const open = { ...widest, isTall };
   for (const scale of mayGrow ? SCALES : [])
     for (const shows of [SHOWS.all, SHOWS.kind]) {
       const frames = framesOf(context, linked, room, { closed: USUAL_CARD, open, opensAll: false, shows }, scale);
-      if (frames.width <= room.width && frames.height <= room.height) return frames;
+      if (fits(frames, room)) return frames;
     }
   const sizes = count > MOST_TRIED ? [USUAL_CARD] : CARD_SIZES;
   return fitting(sizes, room, (closed) =>
@@ -109,21 +131,21 @@ export function framesIn(context: AppsContext, linked: readonly Linked[], room: 
 }
 
 /** The first attempt that fits, or else the one that needs the least panning. */
-function fitting<Attempt>(
-  attempts: readonly Attempt[],
+function fitting<Settings, Result extends Size>(
+  attempts: readonly Settings[],
   room: Size,
-  draw: (attempt: Attempt) => Figure,
+  draw: (attempt: Settings) => Result,
   sideways = 1,
-): Figure {
+): Result {
   const overflow = ({ width, height }: Size): number =>
     (width > room.width ? sideways * (width / room.width) ** 2 : 1) * Math.max(1, height / room.height);
-  let best: Figure | undefined;
+  let best: Result | undefined;
   for (const attempt of attempts) {
     const frames = draw(attempt);
     if (overflow(frames) === 1) return frames;
     if (best === undefined || overflow(frames) < 0.92 * overflow(best)) best = frames;
   }
-  return best as Figure;
+  return best as Result;
 }
 
 /** Lines pass between the cards of a row, so the cards get only a share of the width. */
@@ -133,13 +155,16 @@ function compactFrames(
   room: Size,
   open: OpenSize,
   isCramped: boolean,
-): Figure {
+  attempt: Attempter,
+): Attempt {
   const compact = new Map(linked.flatMap(({ namespaces }) => namespaces.flatMap(({ apps }) => shortNamesOf(apps))));
   const stacked = [...new Set(linked.map(({ graph }) => graph))].flatMap(({ stacks }) => stacks);
   const cards = stacked.reduce(
     (sum, { members, isOpen }) => sum - (isOpen || !members[0]?.app ? 0 : members.length - 1),
     compact.size,
   );
+  const tried = (detail: Detail, scale: number, share?: number): Attempt =>
+    attempt([room, detail, scale, share], () => framesOf(context, linked, room, detail, scale, share));
   const roomy = {
     closed: CARD_SIZES[0] as CardSize,
     open,
@@ -152,8 +177,8 @@ function compactFrames(
   const tight = { ...roomy, closed: CARD_SIZES[2] as CardSize, spacing: TIGHT, shows };
   const mayGrow = cards <= MOST_ENLARGED_COMPACT && linked.every(({ namespaces }) => namespaces.length === 1);
   const scales = [...(mayGrow ? COMPACT_SCALES : []), 1];
-  const [widest = 1, ...shares] = cards > MOST_TRIED ? [0.85] : [1, 0.88, 0.76];
-  const lowest = framesOf(context, linked, room, tight, 1, widest);
+  const [widest = 1, ...shares] = cards > MOST_TRIED ? [0.85] : [1, 0.88, 0.76, 0.6];
+  const lowest = tried(tight, 1, widest);
   const isHopeless = room.width < PHONE || cards > MOST_TRIED || lowest.height > room.height;
   const detailed = [
     { shows: SHOWS.all, spacing: AIRY },
@@ -162,25 +187,25 @@ function compactFrames(
   ];
   for (const change of isHopeless || isCramped || cards > MOST_ENLARGED ? [] : detailed)
     for (const scale of scales.slice(0, -1)) {
-      const frames = framesOf(context, linked, room, { ...roomy, ...change }, scale, 0.97);
-      if (frames.width <= room.width && frames.height <= room.height) return frames;
+      const frames = tried({ ...roomy, ...change }, scale, 0.97);
+      if (fits(frames, room)) return frames;
     }
   for (const scale of isHopeless ? [] : scales)
     for (const share of [0.97, 0.82]) {
-      const frames = framesOf(context, linked, room, roomy, scale, share);
-      if (frames.width <= room.width && frames.height <= room.height) return frames;
+      const frames = tried(roomy, scale, share);
+      if (fits(frames, room)) return frames;
       // Shorter rows make it higher, unless a tray then fits beside them.
       if (frames.height > 1.25 * room.height) break;
     }
   if (isCramped && !isHopeless) {
-    const frames = framesOf(context, linked, room, { ...tight, shows: SHOWS.ports }, 1, widest);
-    if (frames.width <= room.width && frames.height <= room.height) return frames;
+    const frames = tried({ ...tight, shows: SHOWS.ports }, 1, widest);
+    if (fits(frames, room)) return frames;
   }
   // Frames that do not call each other may fit side by side once they are narrower.
   if (linked.length > 1 && lowest.height > room.height && room.width >= PHONE && cards <= MOST_TRIED)
     for (const share of SIDE_BY_SIDE) {
-      const frames = framesOf(context, linked, room, tight, 1, share);
-      if (frames.width <= room.width && frames.height <= room.height) return frames;
+      const frames = tried(tight, 1, share);
+      if (fits(frames, room)) return frames;
     }
   if (lowest.width <= room.width) return lowest;
   // Frames stand side by side, and each is as wide as its longest row, so each gets only a part of the width.
@@ -189,9 +214,9 @@ function compactFrames(
     ...shares.map((share) => ({ share })),
     ...(hasFrames ? FRAME_SHARES : []).map((share) => ({ frameWidth: share * room.width, spacing: ROOMY })),
   ];
-  const draw = (change?: (typeof changes)[number]): Figure =>
-    change ? framesOf(context, linked, room, { ...tight, ...change }, 1, change.share) : lowest;
-  return fitting([undefined, ...changes], room, draw, SIDEWAYS);
+  const draw = (change?: (typeof changes)[number]): Attempt =>
+    change ? tried({ ...tight, ...change }, 1, change.share) : lowest;
+  return fitting([undefined, ...changes], room, draw, room.width < PHONE ? SIDEWAYS_ON_PHONE : SIDEWAYS);
 }
 
 function framesOf(

@@ -8,9 +8,10 @@ import { countOf } from '../../model/workload-count.ts';
 import { bottom, clamp, rect, type Size } from '../geometry.ts';
 import type { Scene, View } from '../scene.ts';
 import { withFaults } from '../wires.ts';
+import { type Attempt, attempterOf } from './attempts.ts';
 import { type AppsContext, appsContextOf } from './context.ts';
 import { type Figure, moved } from './figure.ts';
-import { framesIn, type Linked, linkedOf, PHONE } from './fit.ts';
+import { fits, framesIn, type Linked, linkedOf, PHONE } from './fit.ts';
 import { FRAME_HEAD } from './frame.ts';
 import { legendItems, legendStrip } from './legend.ts';
 import { type Arrangement, type Margins, marginsOf, USERS } from './margins.ts';
@@ -45,24 +46,22 @@ export const appsView: View = (state, focus, size) => {
 function sceneOf(context: AppsContext, size: Size): Scene {
   const { focus } = context;
   const draw = drawerOf(context);
-  const usual = draw(size, 'usual') as Scene;
+  const usual = draw(size, 'usual') as Attempt<Scene>;
   const mayShrink = context.isLarge && focus.isLive && size.width >= PHONE && usual.height < HOPELESS * size.height;
   // A preview's banner has its place only in the usual arrangement.
   const arrangements = focus.preview === undefined ? (['rows', 'column'] as const) : (['usual'] as const);
   const whole = mayShrink && !fits(usual, size) ? shrunk(draw, size, arrangements) : undefined;
-  return whole ?? usual;
+  return whole ?? usual.draw();
 }
 
-const fits = ({ width, height }: Size, room: Size): boolean => width <= room.width && height <= room.height;
-
-type Draw = (size: Size, how: Arrangement) => Scene | undefined;
+type Draw = (size: Size, how: Arrangement) => Attempt<Scene> | undefined;
 
 function shrunk(draw: Draw, { width, height }: Size, arrangements: readonly Arrangement[]): Scene | undefined {
   for (const zoom of ZOOMS)
     for (const how of arrangements) {
       const room = { width: Math.floor(width / zoom), height: Math.floor(height / zoom) };
       const scene = draw(room, how);
-      if (scene && fits(scene, room)) return { ...scene, zoom };
+      if (scene && fits(scene, room)) return { ...scene.draw(), zoom };
     }
   return undefined;
 }
@@ -79,16 +78,11 @@ function drawerOf(context: AppsContext): Draw {
     (context.entrance !== undefined || context.users !== undefined || context.service !== undefined);
   const monitoring = monitoringNote(context);
   const links = new Map<boolean, Linked[]>();
-  return (size, how) => {
-    const hasLegend = context.isLarge || monitoring !== undefined;
-    const margins = marginsOf(context, { folded, hasUsers, hasLegend }, size, how);
-    if (margins === undefined) return undefined;
-    const { margin, top, left, below } = margins;
-    const room = { width: size.width - margin - left, height: Math.max(USERS.height, size.height - top - below) };
-    const isPhone = room.width < PHONE;
-    const linked = links.get(isPhone) ?? linkedOf(context, open, isPhone);
-    links.set(isPhone, linked);
-    const frames = moved(framesIn(context, linked, room, how !== 'usual'), left, top);
+  const attempt = attempterOf(context);
+  const hasLegend = context.isLarge || monitoring !== undefined;
+  const completed = (figure: Figure, linked: readonly Linked[], margins: Margins, size: Size, room: Size): Scene => {
+    const { margin, top, left } = margins;
+    const frames = moved(figure, left, top);
     const end = top + Math.max(room.height, frames.height);
     const users = hasUsers ? usersOf(context, frames, margins, end) : { boxes: [], wires: [] };
     const wires = [...frames.wires.filter(({ from }) => from !== 'users'), ...users.wires];
@@ -106,14 +100,29 @@ function drawerOf(context: AppsContext): Draw {
     ];
     const situation = { lead: WORDS.large.lead(countOf([...drawn]).workloads), rest: WORDS.large.rest };
     return {
-      width: Math.max(size.width, left + frames.width + margin),
-      height: end + below,
+      ...sizeWith(margins, room, frames),
       boxes,
       wires,
       ...(context.isLarge && context.hasControls && { situation }),
     };
   };
+  return (size, how) => {
+    const margins = marginsOf(context, { folded, hasUsers, hasLegend }, size, how);
+    if (margins === undefined) return undefined;
+    const { margin, top, left, below } = margins;
+    const room = { width: size.width - margin - left, height: Math.max(USERS.height, size.height - top - below) };
+    const isPhone = room.width < PHONE;
+    const linked = links.get(isPhone) ?? linkedOf(context, open, isPhone);
+    links.set(isPhone, linked);
+    const frames = framesIn(context, linked, room, how !== 'usual', attempt);
+    return { ...sizeWith(margins, room, frames), draw: () => completed(frames.draw(), linked, margins, size, room) };
+  };
 }
+
+const sizeWith = ({ margin, top, left, below }: Margins, room: Size, frames: Size): Size => ({
+  width: left + Math.max(room.width, frames.width) + margin,
+  height: top + Math.max(room.height, frames.height) + below,
+});
 
 /** The Users card, level with the entrance where it stands beside the frames, and its lines. */
 function usersOf(context: AppsContext, frames: Figure, margins: Margins, end: number): Pick<Figure, 'boxes' | 'wires'> {

@@ -177,6 +177,13 @@ it('namespaces that call each other share the width, and one legend explains the
   expect(said(scene, 'legend')).toMatch(/way in for users.*inferred call.*failing or blocked/);
 });
 
+it('three namespaces in a chain fit a small laptop without zooming out', () => {
+  const state = objectsAlone(callingApps([[1], [4], [], [1], [2], []], { namespaces: 3 }));
+  const scene = appsView(state, { isLive: true }, { width: 1016, height: 560 });
+  expect(flawsOf(scene)).toEqual([]);
+  expect({ zoom: 1, ...scene }).toMatchObject({ height: 560, zoom: 1 });
+});
+
 it('an assumed ingress controller without routes is not the entrance', () => {
   const proxy = manifestsOf({ name: 'proxy', namespace: 'ingress-nginx', replicas: 1, service: 'LoadBalancer' });
   const assumed = (proxy as KubernetesObject[]).map((one) => ({

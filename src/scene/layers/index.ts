@@ -51,13 +51,14 @@ export function layOut(nodes: readonly LayerNode[], given: readonly LayerEdge[],
   const trunks = trunksOf(ways, arrivals);
 
   const [firstTracks, lefts, rights]: [number[], number[], number[]] = [[], [], []];
+  const roomBefore = (column: number): number => room.left + (column === 0 ? (room.firstExtra ?? 0) : 0);
   let x = 0;
   for (let gap = 0; gap <= columns.length; gap++) {
     const tracks = Math.max(0, ...trunks.flat().map((one) => (one.gap === gap ? one.track + 1 : 0)));
     if (spans.some(([, last]) => last === gap - 1)) x += room.right;
     firstTracks.push(x + margin);
     if (tracks > 0 || (gap > 0 && gap < columns.length)) x += 2 * margin + Math.max(1, tracks) * track;
-    if (spans.some(([first]) => first === gap)) x += room.left;
+    if (spans.some(([first]) => first === gap)) x += roomBefore(gap);
     lefts.push(x);
     x += Math.max(0, ...nodes.filter((_, i) => ranks[i] === gap).map(({ width }) => width));
     for (const [first, last] of spans)
@@ -82,7 +83,7 @@ export function layOut(nodes: readonly LayerNode[], given: readonly LayerEdge[],
   });
   const frames = levels.frames.map(({ top, bottom }, i) => {
     const [first = 0, last = 0] = spans[i] ?? [];
-    const left = (lefts[first] ?? 0) - room.left;
+    const left = (lefts[first] ?? 0) - roomBefore(first);
     return rect(left, top, (rights[last] ?? 0) + room.right - left, bottom - top);
   });
   return { width: x, height: levels.height, places, routes, frames };

@@ -31,6 +31,8 @@ export interface FrameRoom extends Size {
   readonly right: number;
   readonly top: number;
   readonly bottom: number;
+  /** Added before the first column, in the frames that begin there. */
+  readonly firstExtra?: number;
 }
 
 export interface LayerOptions {
