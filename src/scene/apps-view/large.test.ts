@@ -177,11 +177,13 @@ it('namespaces that call each other share the width, and one legend explains the
   expect(said(scene, 'legend')).toMatch(/way in for users.*inferred call.*failing or blocked/);
 });
 
-it('three namespaces in a chain fit a small laptop without zooming out', () => {
-  const state = objectsAlone(callingApps([[1], [4], [], [1], [2], []], { namespaces: 3 }));
+it('four namespaces in a chain fit a small laptop, because the lower ones have low headings', () => {
+  const state = objectsAlone(callingApps([[1], [2], [3], [], [1], [1]], { namespaces: 4 }));
   const scene = appsView(state, { isLive: true }, { width: 1016, height: 560 });
   expect(flawsOf(scene)).toEqual([]);
   expect({ zoom: 1, ...scene }).toMatchObject({ height: 560, zoom: 1 });
+  const topOf = (id: string): number => scene.boxes.find((box) => box.id === id)?.y ?? Number.NaN;
+  expect(topOf('Deployment/team-3/app-3') - topOf('Namespace//team-3')).toBeLessThan(40);
 });
 
 it('an assumed ingress controller without routes is not the entrance', () => {
