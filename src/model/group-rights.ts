@@ -1,5 +1,6 @@
 /** Rights that no list of known dangers can name: wildcards, and writes to the resources of any API group. */
 import type { Rights } from './pictures/access.ts';
+import { type Risk, risksOf, rolesGranting } from './risks.ts';
 
 export interface GroupRight {
   /** With `anything` and `readAll`, on every resource of the groups. With `change`, on some of them. */
@@ -45,6 +46,18 @@ export function groupRightsOf({ rules, powers }: Rights): GroupRight[] {
     rights.set(`${may} ${namespace}`, { may, namespace, ...merged });
   }
   return [...rights.values()];
+}
+
+/** The known dangers that do not already follow from the right to do anything in an API group. */
+export function risksBeyondWildcardsOf(rights: Rights): Risk[] {
+  const rules = rights.rules.map((rule) =>
+    rule.verbs.includes('*') && !rule.names
+      ? { ...rule, resources: rule.resources.filter((one) => !/^\*(\.[^*]|$)/.test(one)) }
+      : rule,
+  );
+  return risksOf(rights).filter(
+    (risk) => rolesGranting(rights, risk).length === 0 || rolesGranting({ ...rights, rules }, risk).length > 0,
+  );
 }
 
 /** Whether it is more than an operator needs for its own objects in one namespace, or than reading. */

@@ -2,7 +2,7 @@
 
 import type { DrillReport } from '../../model/drill.ts';
 import type { Account } from '../../model/exposure.ts';
-import { type GroupRight, groupRightsOf, isFarReaching } from '../../model/group-rights.ts';
+import { type GroupRight, groupRightsOf, isFarReaching, risksBeyondWildcardsOf } from '../../model/group-rights.ts';
 import { splitKey } from '../../model/keys.ts';
 import type { Rights } from '../../model/pictures/access.ts';
 import { halfOf, type Risk, risksOf, rolesGranting } from '../../model/risks.ts';
@@ -36,17 +36,10 @@ const phraseOf = ({ may, groups }: GroupRight): string =>
 /** For the widest places: the wildcards, the known dangers that those do not imply, and writes to other API groups. */
 function summaryOf(account: Rights): string[] {
   const wide = groupRightsOf(account);
-  const rules = account.rules.map((rule) =>
-    rule.verbs.includes('*') && !rule.names
-      ? { ...rule, resources: rule.resources.filter((one) => !/^\*(\.[^*]|$)/.test(one)) }
-      : rule,
-  );
-  const isImplied = (risk: Risk): boolean =>
-    rolesGranting(account, risk).length > 0 && rolesGranting({ ...account, rules }, risk).length === 0;
   const ofGroups = (rights: readonly GroupRight[]) => rights.map((one) => ({ ...one, phrase: phraseOf(one) }));
   const phrases = [
     ...ofGroups(wide.filter(({ may }) => may === 'anything')),
-    ...risksOf(account).flatMap((risk) => (isImplied(risk) ? [] : { ...risk, phrase: powerOf(account, risk) })),
+    ...risksBeyondWildcardsOf(account).map((risk) => ({ ...risk, phrase: powerOf(account, risk) })),
     ...ofGroups(wide.filter(({ may }) => may !== 'anything')),
   ].sort((a, b) => +!b.namespace - +!a.namespace);
   return groupsOf(phrases, ({ namespace }) => `${namespace}`)
@@ -169,8 +162,9 @@ export function permissionsOf(report: DrillReport, say: Namer): Section {
     .flat()
     .some((one) => !one.startsWith('initContainer '));
   const lead = (): string => {
+    const all = [...new Set([...risky, ...reaching])];
     if (risky.length > 0 && !leadsWithNode)
-      return words.risky({ count: risky.length, names: listOf(risky.map(nameOf), 2) });
+      return words.risky({ count: all.length, names: listOf(all.map(nameOf), 2) });
     if (onNode[0]) return onNode[0].slice(0, -1);
     if (reaching.length > 0) return words.reaching({ count: reaching.length, names: listOf(reaching.map(nameOf), 2) });
     return accounts.length === 0 ? TEXT.verdict.unchecked : ofRoles;

@@ -39,6 +39,8 @@ it('counts neither unplayed failures nor the outages of stand-ins as harm', () =
   const rows = [rowOf(0, db, web), rowOf(4), rowOf(5, db)];
   expect(resultsOf({ ...report, rows }, 'node')).toEqual(['grave', 'unplayed']);
   expect(resultsOf({ ...report, rows }, 'rollout')).toEqual(['unknown', 'harmless', 'unplayed']);
+  const survey = { ...report.survey, unreached: [tool], uncalled: [tool] };
+  expect(resultsOf({ ...report, survey, rows }, 'rollout')).toEqual(['unknown', 'unknown', 'unplayed']);
 });
 
 it.each([

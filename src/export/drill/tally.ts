@@ -4,6 +4,7 @@ import { type DrillRow, downtimeOf, isQuiet, losesQuorum } from '../../model/dri
 import { type DrillFailure, type FailureKind, isWhole } from '../../model/drill-survey.ts';
 import { isUnderstated } from './api-server.ts';
 import { longLossIn } from './degraded.ts';
+import { isUncounted } from './outcomes.ts';
 
 /**
  * A `minor` failure costs only some requests or a tool. With `unknown`, the run cannot have shown all of the harm: only
@@ -35,7 +36,8 @@ function resultOf(report: DrillReport, row: DrillRow | undefined): Result {
   const { survey } = report;
   if (row === undefined) return 'unplayed';
   const isSeen = isWhole(survey) && survey.operated.length === 0 && survey.entrances.some(({ isUsed }) => isUsed);
-  if (isQuiet(row)) return isSeen && !isUnderstated(row, report) ? 'harmless' : 'unknown';
+  const isUnmeasured = row.failure.kind === 'rollout' && isUncounted(survey, row.failure.target);
+  if (isQuiet(row)) return isSeen && !isUnmeasured && !isUnderstated(row, report) ? 'harmless' : 'unknown';
   if (row.dataLost.length > 0 || row.unfinished === 'blocked') return 'grave';
   if (row.down.length > 0 && row.down.every(({ workload }) => survey.standings[workload]?.isStandIn)) return 'unknown';
   return downtimeOf(row) > 0 || losesQuorum(row) || row.unfinished || longLossIn([row], survey) ? 'grave' : 'minor';

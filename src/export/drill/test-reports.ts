@@ -28,6 +28,8 @@ export function reportOf(
       unready: [],
       operated: [],
       controllers: [],
+      unreached: [],
+      uncalled: [],
       ...survey,
     } as Survey,
     ...{ exposure: { ...NO_EXPOSURE, ...exposure }, rows: [], remedies: [] },

@@ -2,7 +2,7 @@
 
 import type { Pod } from '../../../model/api/generated/types.ts';
 import { accountsOf, ownWorkloadsIn } from '../../../model/app-accounts.ts';
-import { groupRightsOf, isFarReaching } from '../../../model/group-rights.ts';
+import { groupRightsOf, isFarReaching, risksBeyondWildcardsOf } from '../../../model/group-rights.ts';
 import { keyIn, splitKey } from '../../../model/keys.ts';
 import { storeOf } from '../../../model/object-store.ts';
 import type { Rights } from '../../../model/pictures/access.ts';
@@ -30,6 +30,8 @@ export interface Account {
   readonly isPrivileged: boolean;
 }
 
+const DANGERS: readonly Grant['danger'][] = ['wide', 'local', 'none'];
+
 export const someOf = (names: readonly string[], most: number): string =>
   names.length > most + 1 ? TEXT.andMore(names.slice(0, most).join(', '), names.length - most) : names.join(', ');
 
@@ -45,9 +47,14 @@ function groupGrantsOf(rights: Rights): Grant[] {
   return [all.filter((one) => !one.namespace), all.filter((one) => one.namespace)].flatMap((some): Grant | [] => {
     if (some.length === 0) return [];
     const places = [...new Set(some.flatMap(({ namespace }) => namespace ?? []))];
-    const phrases = some.map(({ may, groups }) => TEXT.onGroups(may, someOf(groups, 2)));
+    const isWide = places.length === 0 && some.some(({ may }) => may === 'anything');
+    const [role, ...more] = [...new Set(some.flatMap(({ roles }) => roles))].map(splitKey);
+    const phrases = some.map(({ may, groups }) =>
+      TEXT.onGroups({ may, groups: someOf(groups, 2), hasCore: groups.includes('core') }),
+    );
     return {
-      danger: some.some(isFarReaching) ? 'local' : 'none',
+      danger: isWide ? 'wide' : some.some(isFarReaching) ? 'local' : 'none',
+      through: more.length === 0 && role ? `${role.kind} ${role.name}` : undefined,
       where: places.length > 0 ? TEXT.places.in(someOf(places, 1)) : TEXT.places.cluster,
       what: [...new Set(phrases)].join(' · '),
     };
@@ -56,7 +63,7 @@ function groupGrantsOf(rights: Rights): Grant[] {
 
 function grantsOf(rights: Rights): Grant[] {
   const { rules } = rights;
-  const risks = risksOf(rights);
+  const risks = risksBeyondWildcardsOf(rights);
   if (risks.length === 0) {
     if (groupRightsOf(rights).length > 0) return [];
     const resources = rules.flatMap(({ resources, names }) =>
@@ -117,7 +124,7 @@ export function accountsIn(sheet: Sheet, namespace: string): Account[] | undefin
           ...onNode,
           ...grantsOf(rights).filter(({ danger }) => danger !== 'none' || onNode.length === 0),
           ...groupGrantsOf(rights),
-        ],
+        ].sort((a, b) => DANGERS.indexOf(a.danger) - DANGERS.indexOf(b.danger)),
         isPrivileged: privileged.length > 0,
         isRisky: risksOf(rights).length > 0 || groupRightsOf(rights).some(isFarReaching),
       };
