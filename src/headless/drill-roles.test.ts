@@ -160,6 +160,7 @@ it('finds a scheduler that a rollout doubles, unless it may hold a Lease or is r
   const doubled = findingsOf(report, report.say).find(({ weakness }) => weakness === 'doubled');
   expect(doubled).toMatchObject({ workloads: [key('beat')], result: expect.stringContaining('strategy: Recreate') });
   expect(answerOf(report, 'rollout')).toContain('`beat` briefly runs twice');
-  expect(resultsOf(report).filter((one) => one === 'harmless')).toHaveLength(1);
+  // No harm is seen in the rollout of the operator, but no request reaches it either.
+  expect(resultsOf(report).filter((one) => one === 'unknown')).toHaveLength(1);
   expect(report.remedies).toEqual([]);
 });
