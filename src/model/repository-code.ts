@@ -12,9 +12,9 @@ const SETTINGS = /\.(conf|config|properties|ini|toml|template|env|sh)$|(^|\/)Cad
 const CODE = /\.(go|py|rb|[cm]?js|tsx?|java|kt|scala|cs|php|rs|exs?|lua|cpp)$/;
 const TELLING = /conf|setting|client|main|server|app|index|startup|program|connect|data|db|proxy|gateway|service/i;
 
-/** Tests, tools, other people's code, and settings for a developer's machine. */
+/** Tests, tools, other people's code, and settings for a developer's machine. `com/example` is a Java package. */
 export const NOT_RUN =
-  /(^|\/)(\.[^/]*|vendor|third_party|dist|target|obj|docs?|examples?|samples?|hack|static|assets|wwwroot|public)\/|(^|[/_.-])(tests?|testdata|spec|e2e|mocks?|dev|development|local|min|pb|pb2|openapi|swagger)[/_.-]|Tests?[./]/i;
+  /(^|\/)(\.[^/]*|vendor|third_party|dist|target|obj|docs?|(?<!main\/(?:java|kotlin)\/.*)(?:example|sample)s?|hack|static|assets|wwwroot|public)\/|(^|[/_.-])(tests?|testdata|spec|e2e|mocks?|dev|development|local|min|pb|pb2|openapi|swagger)[/_.-]|Tests?[./]/i;
 
 /** Tells the folder of the program to which a file belongs: the nearest that is built, or that is in a list of services. */
 export function projectsOf(paths: readonly string[]): (path: string) => string | undefined {

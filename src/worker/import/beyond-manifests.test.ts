@@ -35,8 +35,8 @@ const namesOf = (cluster: SimulatedCluster, kind: string): string[] =>
   cluster.list(kind).flatMap(({ metadata }) => (metadata.namespace === 'default' ? metadata.name : []));
 
 it('reads the code of programs, but no tests, dependencies or loose scripts', () => {
-  const wanted = ['api/Dockerfile', 'api/src/db.py'];
-  expect(codeToRead([...wanted, 'api/tests/a.py', 'api/vendor/b.go', 'api/logo.png', 'tools/c.sh'])).toEqual(wanted);
+  const wanted = ['api/Dockerfile', 'api/src/db.py', 'api/src/main/java/com/example/Z.java'];
+  expect(codeToRead([...wanted, 'api/examples/a.py', 'api/tests/a.py', 'api/vendor/b.go', 'api/logo.png', 'tools/c.sh'])).toEqual(wanted);
 });
 
 it('finds calls in code and in a Compose file, and keeps the code out of the run', () => {
@@ -80,6 +80,23 @@ it('follows a proxy’s file, Dapr’s app ids, and the keys of a Secret that a 
   const found = (name: string): unknown =>
     cluster.get('Deployment', 'default', name)?.metadata.annotations?.['kube-orrery/found-calls'];
   expect([found('edge'), found('api')]).toEqual(['api=proxy/envoy.yaml,cart=proxy/envoy.yaml', 'db=api/Main.cs']);
+});
+
+it('hides the addresses of a shared ConfigMap that only another program’s code reads', () => {
+  const reader = (name: string): string =>
+    app(name).replace('name: main', '$&, envFrom: [{configMapRef: {name: all}}]');
+  const list = `
+{apiVersion: v1, kind: ConfigMap, metadata: {name: all}, data: {PAY_ADDR: "pay:80", CART_ADDR: "cart:80", MAIL_ADDR: "news:80"}}`;
+  const files = { 'k8s/all.yaml': reader('frontend') + reader('pay') + app('cart') + app('news') + list };
+  const hiddenWith = (own: string, library = ''): unknown => {
+    const code = { 'frontend/main.py': 'PAY_ADDR CART_ADDR MAIL_ADDR', 'pay/main.py': own, 'common/main.py': library };
+    const built = { 'frontend/Dockerfile': '', 'pay/Dockerfile': '', 'common/pyproject.toml': '' };
+    const { needs } = planImport(empty, { name: 'shop', files, code: { ...built, ...code } }, {});
+    return needs.flatMap(({ kind, names }) => (kind === 'calls' ? names : []));
+  };
+  expect(hiddenWith('getenv("CART_ADDR")')).toEqual(['pay ↛ news']);
+  expect(hiddenWith('getenv(name + "_ADDR")')).toEqual([]);
+  expect(hiddenWith('getenv("CART_ADDR")', 'getenv("MAIL_ADDR")')).toEqual([]);
 });
 
 it('reads the defaults on the continued lines of a Dockerfile', () => {

@@ -42,6 +42,16 @@ it('finds the values of each workload, and the entrance of an Ingress that is tu
   expect(entrancesIn(cluster)).toMatchObject([{ service: 'Service/default/web', how: 'guess' }]);
 });
 
+it('finds the entrance of an Ingress that is turned off and has no hosts', () => {
+  const rule = '{host: {{ . }}, http: {paths: [{path: /, backend: {service: {name: core, port: {name: b}}}}]}}';
+  const spec = `spec: {rules: [{{ range .Values.ingress.hosts }}${rule}{{ end }}]}`;
+  const route = `{{ if .Values.ingress.enable }}${object('networking.k8s.io/v1', 'Ingress', 'in', spec)}{{ end }}`;
+  const all = ['web', 'core'].flatMap((name) => [deployment(name), service(name)]);
+  const files = chart('shop', [...all, route].join('---\n'));
+  const { needs } = planOf({ ...files, 'shop/values.yaml': 'ingress: {enable: false, hosts: []}' });
+  expect(needs).toMatchObject([{ names: ['core (Ingress)'] }]);
+});
+
 it('finds the value that sets the rule of a budget', () => {
   const spec = 'spec: {selector: {matchLabels: {app: web}}, minAvailable: {{ .Values.pdb.minAvailable }} }';
   const files = chart('shop', `${deployment('web')}---\n${object('policy/v1', 'PodDisruptionBudget', 'web', spec)}`);

@@ -1,7 +1,9 @@
 /** Finds out what a chart's values do, by rendering it again with some of them changed. */
+
 import type { KubernetesObject } from '../../model/api/object.ts';
 import type { ChartField, ChartValues } from '../../model/chart-values.ts';
 import { type Fields, fieldsAt, listAt, valueAt } from '../../model/dump/dumped.ts';
+import { rulesOf } from '../../model/route-rules.ts';
 import { workDone } from '../../model/work.ts';
 import { podSpecOf, selectsPodsOf } from './needs.ts';
 
@@ -151,7 +153,17 @@ export function optionsOf({ defaults, objects, cost, renderWith }: RenderedChart
   };
   const on = (path: string): string => `${path}=true`;
   const isIngress = ({ kind }: KubernetesObject): boolean => kind === 'Ingress';
-  const routes = objects.some(isIngress) ? [] : renderSome(turnedOff(INGRESS).map(on), 1).flat().filter(isIngress);
+  const ingresses = objects.some(isIngress) ? [] : turnedOff(INGRESS);
+  const routesWith = (settings: readonly string[]): Objects => renderSome(settings, 1).flat().filter(isIngress);
+  const plain = routesWith(ingresses.map(on));
+  // An Ingress that has a rule for each of its hosts leads nowhere until it gets one.
+  const hosts = entries.flatMap(([path, value]) =>
+    Array.isArray(value) && value.length === 0 && ingresses.some((one) => path === one.replace(/\w+$/, 'hosts'))
+      ? `${path}[0]=app.example.com`
+      : [],
+  );
+  const needsHost = hosts.length > 0 && plain.every((one) => rulesOf(one).length === 0);
+  const routes = needsHost ? (render([...ingresses.map(on), ...hosts]) ?? []).filter(isIngress) : plain;
   limit = until;
 
   const workloads = objects

@@ -3,9 +3,10 @@
 import { annotating } from '../../model/annotating.ts';
 import type { Secret, Service } from '../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
+import type { AppCall } from '../../model/app-map.ts';
 import { roleOf, SERVER_PORTS } from '../../model/app-roles.ts';
 import { decodeBase64 } from '../../model/base64.ts';
-import { FOUND_CALLS, serviceNamed } from '../../model/calls.ts';
+import { FOUND_CALLS, HIDDEN_CALLS, listedIn, serviceNamed } from '../../model/calls.ts';
 import { BY_ORDER } from '../../model/doubts.ts';
 import { type Fields, fieldsAt } from '../../model/dump/dumped.ts';
 import type { Repository } from '../../model/import.ts';
@@ -18,6 +19,7 @@ import { foundIn, type KnownApp } from './app-calls.ts';
 import { namesakesOf, stemOf } from './namesakes.ts';
 import { type App, type Assumption, distinct } from './needs.ts';
 import { ASIDE, fieldsOf, textsAt } from './survey.ts';
+import { type SourceFile, unreadAddresses } from './unread-addresses.ts';
 
 interface Found {
   readonly caller: KubernetesObject;
@@ -33,12 +35,23 @@ type Search = KnownApp & { readonly repository: Repository };
 
 /** Each caller gets an annotation, once the app is there. */
 export function foundCalls(app: App, repository: Repository): Assumption {
-  const found = foundIn(app, (known) => {
+  const [{ found = [], unread = [] } = {}] = foundIn(app, (known) => {
     const search = { ...known, repository };
     const composed = composedIn(search);
-    return newAmong([...inCode(search, composed), ...inCompose(search, composed)], search).map((one) =>
-      withPort(one, search),
-    );
+    const files = sourceFilesOf(search, composed);
+    const coded = inCode(search, files);
+    const isCoded = ({ from, service }: AppCall): boolean =>
+      coded.some((one) => keyIn(one.caller) === from && one.service === service);
+    const idle = unreadAddresses(known, files).filter((call) => !isCoded(call));
+    return [
+      {
+        found: newAmong([...coded, ...inCompose(search, composed)], search).map((one) => withPort(one, search)),
+        unread: known.workloads.flatMap((caller) => {
+          const hosts = idle.flatMap(({ from, host }) => (from === keyIn(caller) ? host : []));
+          return hosts.length > 0 ? { caller, hosts } : [];
+        }),
+      },
+    ];
   });
   const lastActs = distinct(found.map(({ caller }) => caller)).map((caller) => {
     const { namespace = 'default' } = caller.metadata;
@@ -50,6 +63,10 @@ export function foundCalls(app: App, repository: Repository): Assumption {
     return annotating(keyIn(caller), { [FOUND_CALLS]: entries.join() });
   });
   const names = found.map(({ caller, service }) => `${caller.metadata.name} → ${splitKey(service).name}`);
+  for (const { caller, hosts } of unread) {
+    lastActs.push(annotating(keyIn(caller), { [HIDDEN_CALLS]: [...listedIn(caller, HIDDEN_CALLS), ...hosts].join() }));
+    names.push(...hosts.map((host) => `${caller.metadata.name} ↛ ${host}`));
+  }
   return { kind: 'calls', names, objects: [], lastActs };
 }
 
@@ -173,7 +190,7 @@ const DAPR_INVOCATION =
 /** The kubelet sets such a variable for each Service. */
 const SERVICE_VARIABLE = /\b([A-Z][A-Z\d_]+)_SERVICE_HOST\b/g;
 
-function inCode({ repository, workloads, behind, store }: Search, composed: readonly Composed[]): Found[] {
+function sourceFilesOf({ repository, workloads }: Search, composed: readonly Composed[]): SourceFile[] {
   const { name, files, code = {} } = repository;
   const charts = Object.keys(files).flatMap((path) => (/.\/Chart\.yaml$/.test(path) ? folderOf(path) : []));
   const settings = Object.entries(files).filter(
@@ -184,7 +201,6 @@ function inCode({ repository, workloads, behind, store }: Search, composed: read
       !(NOT_RUN.test(path) || /^apiVersion:/m.test(text) || charts.some((chart) => isWithin(path, chart))),
   );
   const projectOf = projectsOf(Object.keys(code));
-  const unmounted = unmountedSettingsIn({ store, workloads });
   const callersIn = (project: string): readonly KubernetesObject[] => {
     const [built, another] = composed.filter((one) => builtFrom(one, project));
     const isOnly = project !== '.' || !Object.keys(code).some((path) => projectOf(path) !== '.');
@@ -205,12 +221,19 @@ function inCode({ repository, workloads, behind, store }: Search, composed: read
     return first && others.every((one) => one.name === first.name) ? first.workloads : [];
   };
   const callers = new Map<string, readonly KubernetesObject[]>();
-  return [...settings, ...Object.entries(code)].flatMap(([path, whole]) => {
+  return [...settings, ...Object.entries(code)].flatMap(([path, text]) => {
     const project = projectOf(path);
     if (project === undefined || BUILD_FILE.test(path)) return [];
     if (!callers.has(project)) callers.set(project, callersIn(project));
     const builders = callers.get(project) ?? [];
-    return (builders.length > 0 ? builders : mounting(path)).flatMap((caller): Found[] => {
+    return { path, text, callers: builders.length > 0 ? builders : mounting(path) };
+  });
+}
+
+function inCode({ workloads, behind, store }: Search, files: readonly SourceFile[]): Found[] {
+  const unmounted = unmountedSettingsIn({ store, workloads });
+  return files.flatMap(({ path, text: whole, callers }) => {
+    return callers.flatMap((caller): Found[] => {
       const { namespace = 'default' } = caller.metadata;
       // A Dockerfile's `ENV` has one default on each of its continued lines.
       const text = withoutComments(whole)

@@ -1,0 +1,46 @@
+/** The addresses in a shared ConfigMap that a program is given and, as its code shows, never reads. */
+
+import type { KubernetesObject } from '../../model/api/object.ts';
+import type { AppCall } from '../../model/app-map.ts';
+import { callId } from '../../model/calls.ts';
+import { doubtsOf } from '../../model/doubts.ts';
+import { entriesNaming } from '../../model/idle-addresses.ts';
+import { keyIn } from '../../model/keys.ts';
+import { podTemplateOf } from '../../model/references.ts';
+import type { KnownApp } from './app-calls.ts';
+
+export interface SourceFile {
+  readonly path: string;
+  readonly text: string;
+  /** The workloads that run it. A library has none. */
+  readonly callers: readonly KubernetesObject[];
+}
+
+const variableOf = ({ source }: AppCall): string => source.text.replace(/=.*/, '');
+
+/**
+ * A program may build a variable's name, or leave it to a library. So silence counts only where the program spells out
+ * another address of the same ConfigMap, and where this one is spelled out by other programs alone.
+ */
+export function unreadAddresses(known: KnownApp, files: readonly SourceFile[]): AppCall[] {
+  const { store, workloads, calls } = known;
+  const { doubtful } = doubtsOf(known);
+  const shared = calls.filter(({ source }) => source.in === 'env' && source.configMap);
+  const spelling = new Map(
+    [...new Set(shared.map(variableOf))].map((name) => [name, files.filter(({ text }) => text.includes(name))]),
+  );
+  return workloads.flatMap((caller) => {
+    const own = shared.filter(({ from }) => from === keyIn(caller));
+    const filesOf = (call: AppCall): readonly SourceFile[] => spelling.get(variableOf(call)) ?? [];
+    const read = own.filter((call) => filesOf(call).some(({ callers }) => callers.includes(caller)));
+    return own.filter(
+      (call) =>
+        doubtful.has(callId(call.from, call.service)) &&
+        read.some(({ source }) => source.configMap === call.source.configMap) &&
+        filesOf(call).length > 0 &&
+        filesOf(call).every(({ callers }) => callers.length > 0 && !callers.includes(caller)) &&
+        entriesNaming(store, caller, call.host).length === 1 &&
+        !JSON.stringify(podTemplateOf(caller)).includes(variableOf(call)),
+    );
+  });
+}
