@@ -86,6 +86,7 @@ export interface Need {
     | 'images'
     | 'scripts'
     | 'calls'
+    | 'unread'
     | 'entrances'
     | 'versions'
     | 'kubeVersion'

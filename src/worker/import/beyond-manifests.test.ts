@@ -36,7 +36,9 @@ const namesOf = (cluster: SimulatedCluster, kind: string): string[] =>
 
 it('reads the code of programs, but no tests, dependencies or loose scripts', () => {
   const wanted = ['api/Dockerfile', 'api/src/db.py', 'api/src/main/java/com/example/Z.java'];
-  expect(codeToRead([...wanted, 'api/examples/a.py', 'api/tests/a.py', 'api/vendor/b.go', 'api/logo.png', 'tools/c.sh'])).toEqual(wanted);
+  expect(
+    codeToRead([...wanted, 'api/examples/a.py', 'api/tests/a.py', 'api/vendor/b.go', 'api/logo.png', 'tools/c.sh']),
+  ).toEqual(wanted);
 });
 
 it('finds calls in code and in a Compose file, and keeps the code out of the run', () => {
@@ -92,9 +94,9 @@ it('hides the addresses of a shared ConfigMap that only another program’s code
     const code = { 'frontend/main.py': 'PAY_ADDR CART_ADDR MAIL_ADDR', 'pay/main.py': own, 'common/main.py': library };
     const built = { 'frontend/Dockerfile': '', 'pay/Dockerfile': '', 'common/pyproject.toml': '' };
     const { needs } = planImport(empty, { name: 'shop', files, code: { ...built, ...code } }, {});
-    return needs.flatMap(({ kind, names }) => (kind === 'calls' ? names : []));
+    return needs.flatMap(({ kind, names }) => (kind === 'unread' ? names : []));
   };
-  expect(hiddenWith('getenv("CART_ADDR")')).toEqual(['pay ↛ news']);
+  expect(hiddenWith('getenv("CART_ADDR")')).toEqual(['pay → news']);
   expect(hiddenWith('getenv(name + "_ADDR")')).toEqual([]);
   expect(hiddenWith('getenv("CART_ADDR")', 'getenv("MAIL_ADDR")')).toEqual([]);
 });

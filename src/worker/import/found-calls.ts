@@ -6,7 +6,7 @@ import type { KubernetesObject } from '../../model/api/object.ts';
 import type { AppCall } from '../../model/app-map.ts';
 import { roleOf, SERVER_PORTS } from '../../model/app-roles.ts';
 import { decodeBase64 } from '../../model/base64.ts';
-import { FOUND_CALLS, HIDDEN_CALLS, listedIn, serviceNamed } from '../../model/calls.ts';
+import { FOUND_CALLS, serviceNamed } from '../../model/calls.ts';
 import { BY_ORDER } from '../../model/doubts.ts';
 import { type Fields, fieldsAt } from '../../model/dump/dumped.ts';
 import type { Repository } from '../../model/import.ts';
@@ -19,7 +19,7 @@ import { foundIn, type KnownApp } from './app-calls.ts';
 import { namesakesOf, stemOf } from './namesakes.ts';
 import { type App, type Assumption, distinct } from './needs.ts';
 import { ASIDE, fieldsOf, textsAt } from './survey.ts';
-import { type SourceFile, unreadAddresses } from './unread-addresses.ts';
+import { hiding, type SourceFile, unreadAddresses } from './unread-addresses.ts';
 
 interface Found {
   readonly caller: KubernetesObject;
@@ -34,7 +34,7 @@ interface Found {
 type Search = KnownApp & { readonly repository: Repository };
 
 /** Each caller gets an annotation, once the app is there. */
-export function foundCalls(app: App, repository: Repository): Assumption {
+export function foundCalls(app: App, repository: Repository): Assumption[] {
   const [{ found = [], unread = [] } = {}] = foundIn(app, (known) => {
     const search = { ...known, repository };
     const composed = composedIn(search);
@@ -42,16 +42,8 @@ export function foundCalls(app: App, repository: Repository): Assumption {
     const coded = inCode(search, files);
     const isCoded = ({ from, service }: AppCall): boolean =>
       coded.some((one) => keyIn(one.caller) === from && one.service === service);
-    const idle = unreadAddresses(known, files).filter((call) => !isCoded(call));
-    return [
-      {
-        found: newAmong([...coded, ...inCompose(search, composed)], search).map((one) => withPort(one, search)),
-        unread: known.workloads.flatMap((caller) => {
-          const hosts = idle.flatMap(({ from, host }) => (from === keyIn(caller) ? host : []));
-          return hosts.length > 0 ? { caller, hosts } : [];
-        }),
-      },
-    ];
+    const all = newAmong([...coded, ...inCompose(search, composed)], search).map((one) => withPort(one, search));
+    return [{ found: all, unread: unreadAddresses(known, files).filter((call) => !isCoded(call)) }];
   });
   const lastActs = distinct(found.map(({ caller }) => caller)).map((caller) => {
     const { namespace = 'default' } = caller.metadata;
@@ -63,11 +55,7 @@ export function foundCalls(app: App, repository: Repository): Assumption {
     return annotating(keyIn(caller), { [FOUND_CALLS]: entries.join() });
   });
   const names = found.map(({ caller, service }) => `${caller.metadata.name} → ${splitKey(service).name}`);
-  for (const { caller, hosts } of unread) {
-    lastActs.push(annotating(keyIn(caller), { [HIDDEN_CALLS]: [...listedIn(caller, HIDDEN_CALLS), ...hosts].join() }));
-    names.push(...hosts.map((host) => `${caller.metadata.name} ↛ ${host}`));
-  }
-  return { kind: 'calls', names, objects: [], lastActs };
+  return [{ kind: 'calls', names, objects: [], lastActs }, hiding(unread)];
 }
 
 /**

@@ -388,5 +388,5 @@ const assumptionsOf = (app: needs.App, { repository, choice }: Build): needs.Ass
     ...[missingKeys, needs.accounts, needs.priorities, storageClasses, claims, volumes].map((find) => find(app)),
     ...[ingressController, gateways, metrics, needs.nodeLabels, needs.images, scripts].map((find) => find(app)),
     undeclaredPorts(app, isDeclined(choice, 'images') ? [] : needs.images(app).objects),
-    foundCalls(app, repository),
+    ...foundCalls(app, repository),
   ].filter(({ names }) => names.length > 0);
