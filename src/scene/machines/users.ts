@@ -16,6 +16,9 @@ import type { Context } from './context.ts';
 import type { Layout } from './layout.ts';
 import { paragraph } from './part.ts';
 
+/** With less room beside the button, only an ellipsis would be left. */
+const LEAST_WORDS = 30;
+
 /** `offered` is the key of the Service, Ingress or Gateway to which its button sends requests. */
 export function usersBoxes(context: Context, area: Rect, offered = entrance(context)): Box[] {
   const { users, roles, hasControls, state } = context;
@@ -88,7 +91,7 @@ export function usersBoxes(context: Context, area: Rect, offered = entrance(cont
             ...row(from, to, 19, name, [rate]),
             ...row(from, to, 48, share, [lost]),
             ...row(from, to, 79, [minute(to - from)]),
-            ...row(from, to, 112, [whom], [taken]),
+            ...row(from, to, 112, [(!taken || to - from - keyWidth >= LEAST_WORDS) && whom], [taken]),
           ]),
     );
   }
