@@ -115,6 +115,12 @@ describe('an app that is starting', () => {
     expect(said(draw(watched), 'Deployment/default/web')).toContain('kind-worker');
   });
 
+  it('names no node while its manifests are applied', () => {
+    const fact = { say: 'apps-wanted', apps: 4, copies: 4 } as const;
+    const scene = draw(watched, { step: { actors: [], parts: [], objects: [], messages: [], fact } });
+    expect(said(scene, 'Deployment/default/web')).not.toContain('kind-worker');
+  });
+
   it('fits the width of a phone', () =>
     expect(appsView(watched.state, {}, { width: 390, height: 600 }).width).toBe(390));
 

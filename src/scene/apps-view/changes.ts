@@ -98,9 +98,13 @@ function valueChanges(written: readonly Caption[]): Change[] {
   });
 }
 
-/** The scheduler places the first pods of a manifest while the last are created, but the story comes to that one step later. */
-export const toldNodeOf = ({ focus: { step } }: AppsContext, pod: Pod): string | undefined =>
-  step?.fact?.say === 'apps-pods-made' && step.objects.includes(keyIn(pod)) ? undefined : pod.spec.nodeName;
+/** The scheduler places the first pods of a manifest while the rest is still applied, but the story comes to that later. */
+export function toldNodeOf({ focus: { step } }: AppsContext, pod: Pod): string | undefined {
+  const say = step?.fact?.say;
+  const isApplying = (say === 'manifest-applied' || say === 'apps-wanted') && pod.status?.phase === 'Pending';
+  const isCreating = say === 'apps-pods-made' && step?.objects.includes(keyIn(pod));
+  return isApplying || isCreating ? undefined : pod.spec.nodeName;
+}
 
 const [CHIP_HEIGHT, PAD] = [18, 8];
 
