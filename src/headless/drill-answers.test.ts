@@ -170,3 +170,39 @@ it('blames a pod that returns late on what has held it up', async () => {
   const report = await drilled(app('web', { container: { readinessProbe } }), order);
   expect(answerOf(report, 'drain')).toMatch(/^bad: `web` is down .*, because its new pod is slow to pass its probes\./);
 });
+
+const policyOf = (port: number) => ({
+  ...{ apiVersion: 'networking.k8s.io/v1', kind: 'NetworkPolicy', metadata: { name: 'rules' } },
+  spec: { podSelector: { matchLabels: { app: 'api' } }, ingress: [{ ports: [{ port }] }] },
+});
+
+it.each([
+  [JSON.stringify([policyOf(8080)]), 'set `np.enabled=true`. These policies block none'],
+  [JSON.stringify([policyOf(9)]), 'They would block `web` → `api`. They would make `api` unreachable.'],
+  ['{', 'it was not checked whether the app works'],
+])('tries the policies of a chart before it recommends them (%#)', async (policies, sentence) => {
+  const annotations = { 'kube-orrery/chart-values': 'policy=np.enabled', 'kube-orrery/chart-policies': policies };
+  const api = app('api').replace(
+    '"metadata":{"name"',
+    `"metadata":{"annotations":${JSON.stringify(annotations)},"name"`,
+  );
+  expect(answerOf(await drilled(app('web', { calls: 'api' }) + api, { kinds: [] }), 'network')).toContain(sentence);
+});
+
+it('sends a call without a port to one that is allowed, and says why another call fails', async () => {
+  const ports = [81, 8080].map((port) => ({ name: `p${port}`, port }));
+  const web = (name: string, value: string) =>
+    app(name, { container: { env: [{ name: 'API_HOST', value }] }, service: { type: 'LoadBalancer' } });
+  const text = web('web', 'api') + web('shop', 'api:81') + app('api', { service: { ports } });
+  const { say } = await drilled(text + JSON.stringify(policyOf(8080)), { kinds: [] });
+  expect(say.warnings).toEqual([expect.stringContaining('it out: `shop` → `api` (a NetworkPolicy blocks it).')]);
+});
+
+it('says that a StatefulSet is created again for a claim, and that only an init container has requests', async () => {
+  const resources = { requests: { cpu: '100m', memory: '128Mi' } };
+  const pod = { initContainers: [{ name: 'wait', image: 'ghcr.io/acme/wait:1', resources }] };
+  const db = app('db', { kind: 'StatefulSet', container: { image: 'ghcr.io/acme/postgres:16' }, pod });
+  const report = await drilled(db + app('web', { container: { resources } }), { kinds: [] });
+  expect(findingsOf(report, report.say)[0]?.result).toContain('delete the StatefulSet `db` and create it again');
+  expect(answerOf(report, 'fit')).toContain('`db` declares none outside init containers');
+});

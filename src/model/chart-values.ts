@@ -5,6 +5,9 @@ import { listedIn } from './calls.ts';
 /** It holds a list such as `replicas=web.replicaCount,storage=db.persistence.enabled`. */
 export const CHART_VALUES = 'kube-orrery/chart-values';
 
+/** It holds the NetworkPolicies that the value for `policy` would give a workload, as a JSON array. */
+export const CHART_POLICIES = 'kube-orrery/chart-policies';
+
 export type ChartField =
   | 'replicas'
   | 'requests'

@@ -43,6 +43,8 @@ export interface DrillCall {
     | 'start'
     | 'missing'
     | 'failing';
+  /** With `failing`: what its request ran into. */
+  readonly failure?: string;
 }
 
 /** A workload with fewer ready pods than it should have. */

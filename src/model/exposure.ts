@@ -21,6 +21,15 @@ export interface WideAccount {
   readonly grants: readonly WideGrant[];
 }
 
+/** What the NetworkPolicies that a chart can turn on would do to the app. */
+export interface PolicyTrial {
+  /** How many calls were checked. */
+  readonly calls: number;
+  readonly blocked: readonly { readonly from: string; readonly to: string }[];
+  /** The Services that would admit nobody, and the entrances that would admit no users. */
+  readonly closed: readonly string[];
+}
+
 /** Who may talk to whom, and who may do what. */
 export interface Exposure {
   /** The Services that can be reached from outside the cluster. `kind` is that of a route, such as Ingress. */
@@ -40,6 +49,8 @@ export interface Exposure {
   /** Those whose policies admit every pod on some ports. */
   readonly admitting: readonly { readonly workload: string; readonly ports: readonly number[] }[];
   readonly blocked: readonly ({ readonly from: string; readonly to: string } & Block)[];
+  /** Absent if the chart has no such policies for the unprotected workloads, or if they could not be tried. */
+  readonly chartPolicies?: PolicyTrial;
   /** For each workload that a policy guards, those of the app that may connect to it. */
   readonly allowed: readonly { readonly workload: string; readonly callers: readonly string[] }[];
   /** The workloads to whose outgoing traffic no NetworkPolicy applies. */

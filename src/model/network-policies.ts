@@ -100,7 +100,11 @@ function matches(
 }
 
 /** A port's name is one of the pod's containers'. */
-function takes({ protocol, port, endPort }: NetworkPolicyPort, to: Connection, pod: Template | undefined): boolean {
+export function takes(
+  { protocol, port, endPort }: NetworkPolicyPort,
+  to: Pick<Connection, 'port' | 'protocol'>,
+  pod: Template | undefined,
+): boolean {
   if ((protocol ?? 'TCP').toLowerCase() !== to.protocol) return false;
   if (port === undefined) return true;
   if (typeof port === 'number') return to.port >= port && to.port <= (endPort ?? port);

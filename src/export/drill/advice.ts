@@ -46,6 +46,12 @@ export const adviceOf = (survey: Survey, seen: readonly Sighting[], say: Namer):
     return keys.length < keysOf(seen).length ? WORDS.adviceFor({ names: say.names(keys, 3), advice }) : advice;
   });
 
+/** For advice that gives these workloads a claim. An upgrade that adds one to a StatefulSet is refused. */
+export function recreationOf(workloads: readonly string[], say: Namer): string[] {
+  const sets = workloads.filter((key) => key.startsWith('StatefulSet/'));
+  return when(sets.length, () => WORDS.newClaims({ names: say.names(sets, 3), count: sets.length }));
+}
+
 /** Says which of the roles behind the advice rest on a name or a kind alone. */
 export function guessesOf(survey: Survey, seen: readonly Sighting[], say: Namer): string[] {
   const keys = keysOf(seen.filter(({ weakness }) => /^(stateful|singleton|doubled)$/.test(weakness)));

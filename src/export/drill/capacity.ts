@@ -111,7 +111,14 @@ export function capacityOf({ survey, rows }: DrillReport, say: Namer): Answer {
   const unsized = without.filter((key) => fit.lacking[key] === 'both' && !survey.standings[key]?.isSideTool);
   const isTight = tight.length > 0 || (fit.needsEveryNode && unsized.length === 0 && !isVague);
   const hasVerdict = fit.onSmallNodes === 'no' || (unsized.length + ruledOut.length === 0 && !isVague);
+  // The scheduler counts the larger of what the init containers and the other containers request.
+  const byInit = without.filter((key) => {
+    const { cpuMillis = 0, memoryBytes = 0 } = fit.perPod[key] ?? {};
+    return fit.lacking[key] === 'both' && cpuMillis + memoryBytes > 0;
+  });
+  const lackOf = (key: string): string => (byInit.includes(key) ? 'part' : `${fit.lacking[key]}`);
   const noVerdict = words.unsized({
+    hasInit: unsized.some((key) => byInit.includes(key)),
     names: say.names(unsized, 3),
     count: unsized.length,
     size: sizeOf({ cpus: cpus(requested.cpuMillis), gibs: gibs(requested.memoryBytes) }),
@@ -189,13 +196,12 @@ export function capacityOf({ survey, rows }: DrillReport, say: Namer): Answer {
       : []),
     ...groupsOf(
       without.filter((key) => hasRequests && !(lead === noVerdict && unsized.includes(key))),
-      (key) => `${fit.lacking[key]}`,
-    ).map((keys) =>
-      words.withoutRequests({ names: say.names(keys, 3), count: keys.length, what: `${fit.lacking[keys[0]]}` }),
-    ),
+      lackOf,
+    ).map((keys) => words.withoutRequests({ names: say.names(keys, 3), count: keys.length, what: lackOf(keys[0]) })),
   ];
   const rest = [
     ...main,
+    ...when(byInit.length, () => words.byInit(say.names(byInit, 3))),
     ...when(hasRequests && !declaresMore && lead !== noVerdict, () =>
       words.requests({
         ...{ cpu: cpus(requested.cpuMillis), allCpu: cpus(available.cpuMillis) },

@@ -6,7 +6,7 @@ import type { Survey } from '../../model/drill-survey.ts';
 import { budgetCaseOf, expectsReplicas, isAside } from '../../model/second-replica.ts';
 import { isFragile } from '../../model/workload-data.ts';
 import { anyOf } from '../../words/lists.ts';
-import { adviceOf, guessesOf, titleOf, valuesOf } from './advice.ts';
+import { adviceOf, guessesOf, recreationOf, titleOf, valuesOf } from './advice.ts';
 import { findingsBeforehand } from './beforehand.ts';
 import { longestBurstOf, longLossIn, lossOf, lossTimeOf, minoritiesIn, minorityOf } from './degraded.ts';
 import { type Effect, effectOf } from './effect.ts';
@@ -182,6 +182,7 @@ function findingOf(
   const advice = [
     // Once a second replica has been tried, the result takes the place of the advice.
     ...(isFixed || (isSingle && effect) ? [] : adviceOf(survey, seen, say)),
+    ...(/^(data|cache|files|sharedClaim)$/.test(weakness) ? recreationOf(workloads, say) : []),
     ...guessesOf(survey, seen, say),
     ...when(isSingle && sticky.length, () => WORDS.sticky(say.names(sticky))),
     ...when(isOfData && inMemory.length, () => WORDS.toDisk(say.names(inMemory))),

@@ -4,7 +4,7 @@ import { SERVER_PORTS } from '../../model/app-roles.ts';
 import type { DrillReport } from '../../model/drill.ts';
 import type { Exposure } from '../../model/exposure.ts';
 import { allOf } from '../../words/lists.ts';
-import { chartAdviceOf } from './chart-advice.ts';
+import { policyAdviceOf } from './chart-advice.ts';
 import { groupsOf } from './groups.ts';
 import { homeOf, nameIn, type Section } from './section.ts';
 import type { Sentences } from './sentences.ts';
@@ -171,7 +171,7 @@ export function networkOf(report: DrillReport, say: Sentences): Section {
       ...outside,
       ...when(isFree, () => words.noPolicy),
       ...when(!isAllOpen && unguarded.length, () => words.reachable(say.assumed(say.names(unguarded, 3), unguarded))),
-      ...chartAdviceOf(report.survey, unguarded, ['policy']),
+      ...policyAdviceOf(report, unguarded, say),
       ...beyondPolicies,
       ...when(admitting.length, () => words.partlyOpen(say.names(keysOf(admitting), 3))),
       ...exposed,

@@ -9,6 +9,7 @@ import { halfOf, type Risk, risksOf, rolesGranting } from '../../model/risks.ts'
 import { allOf } from '../../words/lists.ts';
 import { groupsOf } from './groups.ts';
 import { homeOf, nameIn, type Section } from './section.ts';
+import { withoutUsualGroups } from './usual-groups.ts';
 import { type Answer, code, listOf, type Namer, TEXT, when } from './words.ts';
 
 const MOST_BRIEFS = 3;
@@ -52,11 +53,13 @@ function summaryOf(account: Rights): string[] {
 /** One sentence for each place in which the rules hold, with the resources that have the same verbs together. */
 function rulesOf({ rules }: Rights): string[] {
   const words = TEXT.permissions;
-  const each = rules.flatMap(({ resources, ...rule }) => resources.map((resource) => ({ ...rule, resource })));
+  const each = rules.flatMap(({ resources, ...rule }) =>
+    withoutUsualGroups(resources).map((resource) => ({ ...rule, resource })),
+  );
   const resourceOf = ({ resource, names }: (typeof each)[number]): string => {
     const [name = '', group = 'core'] = resource.startsWith('/') ? [resource] : resource.split(/\.(.*)/);
     if (name === '*') return group === '*' ? words.everyResource : words.everyOf(code(group));
-    return names ? words.named({ resource: code(name), names: listOf(names.map(code), 3) }) : code(name);
+    return names ? words.named({ resource: code(resource), names: listOf(names.map(code), 3) }) : code(resource);
   };
   const verbsOf = (same: typeof each): string => {
     const verbs = [...new Set(same.flatMap(({ verbs }) => verbs))].sort();

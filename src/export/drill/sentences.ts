@@ -18,6 +18,7 @@ import {
 import { splitKey } from '../../model/keys.ts';
 import { sharedPrefixOf, withoutPrefix } from '../../scene/prefix.ts';
 import { allOf, anyOf } from '../../words/lists.ts';
+import { recreationOf } from './advice.ts';
 import { type ApiOutage, apiOutageOf, isUnderstated } from './api-server.ts';
 import { sizeOf } from './capacity.ts';
 import { groupsOf } from './groups.ts';
@@ -28,6 +29,14 @@ import { code, keysOf, listOf, MOST_NAMES, TEXT, when } from './words.ts';
 
 const LONG_NAME = 20;
 const MOST_UNDEPLOYED = 3;
+
+const CALL_FAILURES: Readonly<Record<string, string>> = {
+  policy: 'policy',
+  'nobody-listens': 'closed',
+  'no-name': 'name',
+  ...Object.fromEntries(['rejected', 'nobody-there'].map((cause) => [cause, 'pods'])),
+  ...Object.fromEntries(['workers', 'cpu-limit', 'node-cpu', 'too-late'].map((cause) => [cause, 'slow'])),
+};
 /** So many characters are hardly more than a list that ends in “and 2 more”. */
 const SHORT_LIST = 50;
 
@@ -187,7 +196,11 @@ export class Sentences {
   get warnings(): string[] {
     const { unready, overloaded, failing, calls, activeFaults } = this.#survey;
     const denied = this.#survey.denied.filter((key) => !failing.includes(key));
-    const broken = calls.filter(({ off }) => off === 'failing').map((call) => this.call(call));
+    const broken = calls
+      .filter(({ off }) => off === 'failing')
+      .map((call) =>
+        TEXT.warning.failedCall({ call: this.call(call), why: CALL_FAILURES[call.failure ?? ''] ?? 'other' }),
+      );
     return [
       ...groupsOf(unready, (one) => (one.unschedulable === 'room' ? '' : `${one.status} ${one.message}`)).map(
         (group) => {
@@ -237,11 +250,19 @@ export class Sentences {
 
   /** Names the pods that a real cluster would have, and this one has not or has only stand-ins for. */
   get gaps(): string[] {
-    const { operated, workloads, standings, undeployed = [] } = this.#survey;
-    const standIns = workloads.filter((key) => standings[key]?.isStandIn);
+    const { undeployed = [] } = this.#survey;
     return [
       ...undeployed.slice(0, MOST_UNDEPLOYED),
       ...when(undeployed.length > MOST_UNDEPLOYED, () => TEXT.warning.undeployed(undeployed.length - MOST_UNDEPLOYED)),
+      ...this.unplayed,
+    ];
+  }
+
+  /** The gaps apart from what an import has left out. */
+  get unplayed(): string[] {
+    const { operated, workloads, standings } = this.#survey;
+    const standIns = workloads.filter((key) => standings[key]?.isStandIn);
+    return [
       ...when(standIns.length, () => TEXT.warning.standIns({ names: this.names(standIns), count: standIns.length })),
       ...this.absent,
       ...when(operated.length, () => TEXT.warning.operated(listOf(operated, 3))),
@@ -335,7 +356,14 @@ export class Sentences {
 
   /** For what no patch can mend. It has not been tried. */
   advice({ dataLost, causes }: DrillRow): string {
-    if (dataLost.length > 0) return TEXT.data.remedy;
+    if (dataLost.length > 0)
+      return [
+        TEXT.data.remedy,
+        ...recreationOf(
+          dataLost.map(({ workload }) => workload),
+          this,
+        ),
+      ].join(' ');
     if (causes.some(({ why }) => why === 'doubled')) return TEXT.findings.advice.doubled;
     if (causes.some(({ fate }) => fate === 'room')) return TEXT.advice.room;
     if (causes.some(({ fate }) => fate === 'volume')) return TEXT.advice.volume;

@@ -5,8 +5,6 @@ import type { Pod, Service } from '../../model/api/generated/types.ts';
 import { portsOf } from '../../model/api/service-pods.ts';
 import { accountsOf, ownWorkloadsIn } from '../../model/app-accounts.ts';
 import { appMapOf } from '../../model/app-map.ts';
-import { blockOfLookups, blockTo } from '../../model/blocked-calls.ts';
-import { brokenCalls } from '../../model/broken-calls.ts';
 import type { Account, Exposure, WideAccount, WideGrant } from '../../model/exposure.ts';
 import { hostPortsOf } from '../../model/host-ports.ts';
 import { keyIn, splitKey } from '../../model/keys.ts';
@@ -19,6 +17,7 @@ import { privilegesOf } from '../../model/privileges.ts';
 import { podTemplateOf } from '../../model/references.ts';
 import { selectsLabels } from '../../model/relations.ts';
 import { rulesOf as routeRulesOf, routesIn } from '../../model/route-rules.ts';
+import { blocksIn, tryChartPolicies } from './policy-blocks.ts';
 import { appOf, objectAt, podsByWorkload } from './workloads.ts';
 
 /** A pod without labels in a namespace that no policy has in mind. */
@@ -59,7 +58,8 @@ export function exposureOf(cluster: SimulatedCluster): Exposure {
       .map(({ workload, pod }) => [workload, privilegesOf(pod)] as const)
       .filter(([, all]) => all.length > 0),
   );
-  const { calls, behind } = appMapOf(cluster, [...app, ...later]);
+  const map = appMapOf(cluster, [...app, ...later]);
+  const { calls, behind } = map;
   const byType = [...behind].flatMap(([service, workloads]): Exposure['published'] => {
     const how = objectAt<Service>(cluster, service)?.spec.type;
     return workloads.length > 0 && (how === 'NodePort' || how === 'LoadBalancer') ? [{ service, how }] : [];
@@ -67,16 +67,7 @@ export function exposureOf(cluster: SimulatedCluster): Exposure {
   const byAddress = [...behind].flatMap(([service, workloads]) =>
     workloads.length > 0 && objectAt<Service>(cluster, service)?.spec.externalIPs?.length ? { service } : [],
   );
-  const blocked = calls.flatMap(({ from, service: to, port }) => {
-    const [caller, service] = [objectAt(cluster, from), objectAt<Service>(cluster, to)];
-    const block = caller && service && blockTo(cluster, caller, service, port);
-    return block ? { from, to, ...block } : [];
-  });
-  const withoutDns = app.flatMap((one): Exposure['blocked'] => {
-    const policy = blockOfLookups(cluster, one)?.policy;
-    const isNew = policy !== undefined && !blocked.some(({ from }) => from === keyIn(one));
-    return isNew ? [{ from: keyIn(one), to: 'Service/kube-system/kube-dns', because: 'policy', policy }] : [];
-  });
+  const unprotected = pods.flatMap(({ workload, pod }) => (isSelected(pod) ? [] : workload));
   const routed = routesIn(cluster).flatMap((route) =>
     routeRulesOf(route).map(({ service }) => ({ service, how: 'route', kind: route.kind }) as const),
   );
@@ -92,15 +83,13 @@ export function exposureOf(cluster: SimulatedCluster): Exposure {
       const ports = hostPortsOf(one);
       return ports ? { workload: keyIn(one), ports } : [];
     }),
-    unprotected: pods.flatMap(({ workload, pod }) => (isSelected(pod) ? [] : workload)),
+    unprotected,
     admitting: pods.flatMap(({ workload, pod }) => {
       const ports = isSelected(pod) ? portsOpenToAll(cluster, pod) : [];
       return ports.length > 0 ? { workload, ports } : [];
     }),
-    blocked: [...blocked, ...withoutDns],
-    closedEntrances: brokenCalls(cluster, []).flatMap(({ from, service, policy }) =>
-      policy && /^(Service|Ingress|HTTPRoute)\//.test(from) ? { service, policy } : [],
-    ),
+    ...blocksIn(cluster, calls),
+    chartPolicies: tryChartPolicies(cluster, map, unprotected),
     allowed: guarded.map(({ workload, pod: to }) => ({
       workload,
       callers: running.flatMap(({ workload: caller, pod }) =>

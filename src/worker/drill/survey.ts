@@ -316,14 +316,14 @@ function withoutFailing(
   for (;;) {
     const copy = new Copy(cluster);
     const users = startUsers(copy, { ...traffic, denied });
-    const broken = new Set<string>();
+    const broken = new Map<string, string | undefined>();
     const strained = new Map<string, Overloaded>();
     const length = (): number => (strained.size > 0 ? STRAINED_CHECK_SECONDS : CHECK_SECONDS);
     for (let second = 0; second < length() && broken.size === 0; second++) {
       copy.advance(1000);
       for (const one of strainedAmong(copy.cluster, workloads)) strained.set(one.workload, one);
-      for (const { from = '', service } of newestBreaks(copy.cluster, users)) {
-        broken.add(callId(from, service));
+      for (const { from = '', service, request } of newestBreaks(copy.cluster, users)) {
+        broken.set(callId(from, service), causeOfFailure(request.failure));
         for (const one of workloadsOfService(cluster, service).flatMap((key) => strained.get(key) ?? []))
           overloaded.set(one.workload, one);
       }
@@ -333,7 +333,9 @@ function withoutFailing(
     if (traffic.calls.some(isBroken)) {
       traffic = {
         ...traffic,
-        calls: traffic.calls.map((call) => (isBroken(call) ? { ...call, off: 'failing' } : call)),
+        calls: traffic.calls.map((call) =>
+          isBroken(call) ? { ...call, off: 'failing', failure: broken.get(callId(call.from, call.to)) } : call,
+        ),
       };
       continue;
     }

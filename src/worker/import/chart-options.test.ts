@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { entrancesIn } from '../../model/app-map.ts';
-import { chartValuesOf } from '../../model/chart-values.ts';
+import { CHART_POLICIES, chartValuesOf } from '../../model/chart-values.ts';
 import { chart, deployment, imported, object, planOf } from './test-repositories.ts';
 
 const service = (name: string) =>
@@ -57,6 +57,14 @@ it('finds the value that sets the rule of a budget', () => {
   const files = chart('shop', `${deployment('web')}---\n${object('policy/v1', 'PodDisruptionBudget', 'web', spec)}`);
   const done = imported({ ...files, 'shop/values.yaml': 'pdb: {minAvailable: 1, maxUnavailable: ""}' });
   expect(valuesIn(done)).toEqual([['web', { 'budget-rule': 'pdb.minAvailable' }]]);
+});
+
+it('notes the policies that a value would turn on', () => {
+  const policy = object('networking.k8s.io/v1', 'NetworkPolicy', 'deny', 'spec: {podSelector: {}}');
+  const files = chart('shop', `${deployment('web')}---\n{{ if .Values.networkPolicy.enabled }}${policy}{{ end }}`);
+  const { cluster } = imported({ ...files, 'shop/values.yaml': 'networkPolicy: {enabled: false}' });
+  const noted = cluster.get('Deployment', 'default', 'web')?.metadata.annotations?.[CHART_POLICIES];
+  expect(JSON.parse(noted ?? '')).toMatchObject([{ metadata: { name: 'deny' }, spec: { podSelector: {} } }]);
 });
 
 it('names no value that the chart refuses, and still finds the others', () => {

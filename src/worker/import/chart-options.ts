@@ -8,7 +8,12 @@ import { workDone } from '../../model/work.ts';
 import { podSpecOf, selectsPodsOf } from './needs.ts';
 
 export interface ChartOptions {
-  readonly workloads: readonly { readonly workload: KubernetesObject; readonly values: ChartValues }[];
+  readonly workloads: readonly {
+    readonly workload: KubernetesObject;
+    readonly values: ChartValues;
+    /** What its value for `policy` renders. Absent if that also relabels pods, so that the policies cannot be tried alone. */
+    readonly policies?: Objects;
+  }[];
   /** The Ingresses that are turned off. */
   readonly routes: readonly KubernetesObject[];
 }
@@ -91,10 +96,14 @@ interface Switch {
   count(workload: KubernetesObject, all: Objects): number;
 }
 
-const selecting =
-  (kind: string, selector: string): Switch['count'] =>
-  (workload, all) =>
-    all.filter((one) => one.kind === kind && selectsPodsOf(valueAt(one, 'spec', selector), workload)).length;
+const selecting = (kind: string, selector: string, workload: KubernetesObject, all: Objects): Objects =>
+  all.filter((one) => one.kind === kind && selectsPodsOf(valueAt(one, 'spec', selector), workload));
+
+const policiesOf = (workload: KubernetesObject, all: Objects): Objects =>
+  selecting('NetworkPolicy', 'podSelector', workload, all);
+
+const podLabelsOf = (workload: KubernetesObject | undefined): string =>
+  JSON.stringify(valueAt(workload, 'spec', 'template', 'metadata', 'labels'));
 
 const SWITCHES: readonly Switch[] = [
   {
@@ -107,12 +116,12 @@ const SWITCHES: readonly Switch[] = [
   {
     field: 'policy',
     key: /networkPolic(y|ies)\.(enabled?|create)$/i,
-    count: selecting('NetworkPolicy', 'podSelector'),
+    count: (one, all) => policiesOf(one, all).length,
   },
   {
     field: 'budget',
     key: /(pdb|disruptionBudget)\.(enabled?|create)$/i,
-    count: selecting('PodDisruptionBudget', 'selector'),
+    count: (one, all) => selecting('PodDisruptionBudget', 'selector', one, all).length,
   },
 ];
 
@@ -183,15 +192,23 @@ export function optionsOf({ defaults, objects, cost, renderWith }: RenderedChart
         if (has(marked) && !has(objects)) values[marker.field] = path;
       }
 
+  const rendered = new Map<string | undefined, Objects>();
   /** Halves the switches until it is known which one has the effect. */
   const trace = (kind: Switch, paths: readonly string[]): void => {
     const all = render(paths.map(on));
     const changed = workloads.filter(
       ({ workload }) => all && kind.count(twinIn(all, workload) ?? workload, all) > kind.count(workload, objects),
     );
+    if (paths.length === 1 && all) rendered.set(paths[0], all);
     if (paths.length === 1) for (const { values } of changed) values[kind.field] ??= paths[0];
     else if (!all || changed.length > 0) for (const half of halvesOf(paths)) trace(kind, half);
   };
   for (const kind of SWITCHES) trace(kind, turnedOff(kind.key));
-  return { routes, workloads: workloads.filter(({ values }) => Object.keys(values).length > 0) };
+  const withPolicies = (one: (typeof workloads)[number]): ChartOptions['workloads'][number] => {
+    const all = rendered.get(one.values.policy);
+    const keepsLabels =
+      all && workloads.every(({ workload }) => podLabelsOf(twinIn(all, workload)) === podLabelsOf(workload));
+    return keepsLabels ? { ...one, policies: policiesOf(one.workload, all) } : one;
+  };
+  return { routes, workloads: workloads.filter(({ values }) => Object.keys(values).length > 0).map(withPolicies) };
 }

@@ -5,7 +5,7 @@ import type { Act } from '../../model/act.ts';
 import { annotating } from '../../model/annotating.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
 import { isAssumed } from '../../model/assumed.ts';
-import { CHART_VALUES } from '../../model/chart-values.ts';
+import { CHART_POLICIES, CHART_VALUES } from '../../model/chart-values.ts';
 import { listAt } from '../../model/dump/dumped.ts';
 import {
   type ImportChoice,
@@ -288,11 +288,14 @@ function planOf(
 const noting = (workloads: ChartOptions['workloads'], usual: string): Act[] =>
   workloads
     .filter(({ workload }) => !isAssumed(workload))
-    .map(({ workload: { kind, metadata }, values }) =>
+    .map(({ workload: { kind, metadata }, values, policies }) =>
       annotating(keyOf(kind, metadata.namespace || usual, metadata.name), {
         [CHART_VALUES]: Object.entries(values)
           .map((pair) => pair.join('='))
           .join(),
+        ...(policies && {
+          [CHART_POLICIES]: JSON.stringify(policies.map((one) => ({ ...one, metadata: { name: one.metadata.name } }))),
+        }),
       }),
     );
 

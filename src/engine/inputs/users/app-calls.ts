@@ -4,6 +4,7 @@
  */
 import type { Service } from '../../../model/api/generated/types.ts';
 import { controllerOf, type KubernetesObject } from '../../../model/api/object.ts';
+import { blockTo } from '../../../model/blocked-calls.ts';
 import { callId, type InferredCall, inferCalls, isCallMade, portOfCall } from '../../../model/calls.ts';
 import { keyOf, splitKey } from '../../../model/keys.ts';
 import { WORKLOAD_KINDS } from '../../../model/kinds.ts';
@@ -99,11 +100,26 @@ function newPlan(site: Site, users: Users, podKey: string): Plan | undefined {
   const calls = callsOf(pod, from, site, users).flatMap((call) => {
     const { service: to, host } = call;
     const service = serviceAt(site, users, to);
-    const port = isCallMade(users.spec, from, call) ? portOfCall(call, service) : undefined;
+    const port = isCallMade(users.spec, from, call)
+      ? portOfCall(call, withOpenPortFirst(site, pod, call, service))
+      : undefined;
     if (port === undefined) return [];
     return { id: callId(from, to), to, service, spec: { from: podKey, to: `http://${host}:${port}` } };
   });
   return { from, calls };
+}
+
+/** A call that names no port is taken to use one that the NetworkPolicies allow, as the checks of calls assume too. */
+function withOpenPortFirst(
+  site: Site,
+  pod: KubernetesObject,
+  call: InferredCall,
+  service?: Service,
+): Service | undefined {
+  const { ports = [] } = service?.spec ?? {};
+  if (service === undefined || call.port !== undefined || ports.length < 2) return service;
+  const open = ports.filter(({ port }) => !blockTo(site, pod, service, port));
+  return { ...service, spec: { ...service.spec, ports: [...open, ...ports] } };
 }
 
 function keptName({ knownToPods }: Users, { source, host }: Target, now: number): Request['lookUp'] {

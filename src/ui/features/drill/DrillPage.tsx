@@ -99,7 +99,9 @@ function Report({ state, progress }: { readonly state: DrillState; readonly prog
   const findings = findingsOf(progress, say);
   const patches = findings.flatMap(({ fix }) => fix?.changes ?? []);
   const changes = distinct([...(order.changes ?? []), ...patches]);
-  const warnings = [...say.warnings, ...say.gaps];
+  // Each has a path and often a URL, so several of them would push the answers off the screen.
+  const folded = survey.undeployed && survey.undeployed.length > 1 ? survey.undeployed : undefined;
+  const warnings = [...say.warnings, ...(folded ? say.unplayed : say.gaps)];
   const options = base?.options ?? {};
   const list = (items: readonly string[]): ReactNode => (
     <ul>
@@ -140,7 +142,17 @@ function Report({ state, progress }: { readonly state: DrillState; readonly prog
         </p>
       )}
       <RolesToKeep {...{ say, order }} />
-      {warnings.length > 0 && <div className={styles.warning}>{list(warnings)}</div>}
+      {(warnings.length > 0 || folded) && (
+        <div className={styles.warning}>
+          {warnings.length > 0 && list(warnings)}
+          {folded && (
+            <details>
+              <summary>{TEXT.warning.leftOut(folded.length)}</summary>
+              {list(folded)}
+            </details>
+          )}
+        </div>
+      )}
       <Verdict report={progress} say={say} footnote={!isAboutNodes && nodes} />
       <Findings {...{ findings, survey, say, isFinal }} />
       {isFinal && (
