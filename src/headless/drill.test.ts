@@ -131,7 +131,7 @@ describe('a drill', () => {
     const { say, rows } = report;
     expect(say.warnings).toEqual([
       expect.stringMatching(/^Before any failure, `cart` has 0 of 1 pod ready \(Pending\): .*Insufficient cpu/),
-      'This call fails before any failure, so the drill leaves it out: `web` → `cart`.',
+      'This call fails before any failure, so the drill leaves it out: `web` → `cart` (no ready pod answers).',
     ]);
     expect(headlineOf(report, say)).toBe('Your app does not fit on 2 nodes of 4 CPUs and 8 GiB');
     expect(answerOf(report, 'fit')).toMatch(/^bad: .*no room for `cart`.*`web` lacks a request.*request 64 CPUs/);
