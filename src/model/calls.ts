@@ -28,6 +28,7 @@ export interface InferredCall {
   /** As it is written, or as the scheme or a variable beside it says. */
   readonly port?: number;
   readonly scheme?: string;
+  readonly isPassedOn?: Mention['isPassedOn'];
   readonly source: CallSource;
 }
 
@@ -121,12 +122,12 @@ export function* hostsNamedBy(store: ObjectStore, workload: KubernetesObject, ow
     ...listedIn(owner, FOUND_CALLS).map((one) => listed(one.replace(/=.*/, ''), one.replace(/.*?=/, ''), 'repository')),
   ];
   for (const { value, name, mentions, portBeside, ...source } of settings)
-    for (const { host, port: written, scheme, isCertain } of mentions ?? mentionsIn(value, name, source.in)) {
+    for (const { host, port: written, scheme, ...signs } of mentions ?? mentionsIn(value, name, source.in)) {
       const address = written === undefined ? host : `${host}:${written}`;
       // In a file, a URL without a port may name an upstream of nginx.
       const port = written ?? portBeside ?? (mentions ? undefined : USUAL_PORTS.get(scheme ?? ''));
       const text = source.in === 'env' ? `${name}=${address}` : `${name}: ${address}`;
-      yield { host, port, ...(scheme && { scheme }), isCertain, source: { text, ...source } };
+      yield { host, port, ...(scheme && { scheme }), ...signs, source: { text, ...source } };
     }
 }
 

@@ -24,7 +24,7 @@ const MOST_DOUBTFUL = 8;
 /** A ConfigMap that names so many of its own readers is a directory of the app, also for those that it does not name. */
 const LEAST_IN_DIRECTORY = 2;
 
-/** A ConfigMap that lists the addresses of the very workloads that use it says whom they could call, not whom they do. Nor does the order in which Compose starts them. */
+/** A ConfigMap that lists the addresses of the very workloads that use it says whom they could call, not whom they do. Nor does the order in which Compose starts them, or a manifest that a script builds. */
 export function doubtsOf({ workloads, behind, calls }: Known): Doubts {
   const picked = pickedOneByOne({ workloads, behind, calls });
   const shared = calls.filter((call) => call.source.configMap && !call.isInOwnSection && !picked.has(call));
@@ -69,11 +69,13 @@ export function doubtsOf({ workloads, behind, calls }: Known): Doubts {
     return workloads.some((one) => keyIn(one) === from && PROXY.test(imageNameOf(containersIn(one)[0]?.image)));
   };
   const idsOf = (some: Known['calls']): Set<string> => new Set(some.map(({ from, service }) => callId(from, service)));
-  const ordered = calls.filter(({ source }) => source.in === 'repository' && source.text.includes(BY_ORDER));
+  const hinted = calls.filter(
+    ({ source, isPassedOn }) => isPassedOn || (source.in === 'repository' && source.text.includes(BY_ORDER)),
+  );
   return {
     doubtful: idsOf([
       ...doubtful,
-      ...ordered,
+      ...hinted,
       ...shared.filter(isBeyondFront),
       ...bySharedFiles({ workloads, behind, calls }),
       ...ofAnotherProgram({ workloads, behind, calls }),

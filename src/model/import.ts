@@ -130,6 +130,7 @@ export interface Omission {
     | 'field'
     | 'test-hook'
     | 'duplicate'
+    | 'repeated-key'
     | 'variant'
     | 'dump'
     | 'compose'

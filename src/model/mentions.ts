@@ -11,6 +11,8 @@ export interface Mention {
   readonly scheme?: string;
   /** It can be nothing but a host name. Otherwise it counts only if a Service has that name. */
   readonly isCertain: boolean;
+  /** It follows the start of a manifest that a script builds, so it may be meant for another program. */
+  readonly isPassedOn?: true;
 }
 
 const WORD = /[\w.-]+(?::\d{2,5}(?![\w.]))?/g;
@@ -60,6 +62,7 @@ export function* mentionsIn(text: string, name: string, where: string): Generato
   const value = withDefaults(text).replace(/^(["'])([\w.:-]+)\1$/, '$2');
   const isVariable = where === 'env';
   if ((isVariable && NAMES_NO_PEER.test(name)) || DASHBOARD.test(value)) return;
+  const manifest = /\.(py|js)$/.test(name) && /apiVersion["']?:/.exec(value);
   for (const { 0: word, index } of value.matchAll(WORD)) {
     const before = value.slice(Math.max(0, index - CONTEXT), index);
     const [host = '', digits] = word.replace(OF_RECORD, '').split(':');
@@ -90,6 +93,12 @@ export function* mentionsIn(text: string, name: string, where: string): Generato
     const isArgument = where === 'command' && isFlagFor(host, before);
     const isSetting = !isWhole && isComplete && AFTER_SETTING.test(before);
     if (isCertain || isSpelledOut || isInUrl || isLookedUp || isSetting || isLikely || isArgument || port !== undefined)
-      yield { host, port, isCertain, ...(isComplete && { scheme }) };
+      yield {
+        host,
+        port,
+        isCertain,
+        ...(isComplete && { scheme }),
+        ...(manifest && index > manifest.index && { isPassedOn: true }),
+      };
   }
 }

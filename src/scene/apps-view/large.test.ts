@@ -73,7 +73,7 @@ it('in a circle of calls, the workload with the most callers stands above its he
 
 it('an app without known calls says how to add them', () =>
   expect(textOf(appsView(objectsAlone(callingApps(Array(6).fill([]))), {}, STAGE).boxes)).toMatch(
-    /name no calls.*kube-orrery\/calls/,
+    /found no calls.*kube-orrery\/calls/,
   ));
 
 it('a dead callee turns its arrow red, and the Users card shows those who fare worst', () => {

@@ -118,3 +118,13 @@ it('many Jobs share one card, which names them all', () => {
   expect(textOf(cards)).toMatch(/and 9 more.*…b.*…j/s);
   expect(textOf(cards)).not.toContain('plugin');
 });
+
+it('names what an import has left out, in the picture and in Mermaid', () => {
+  const annotations = { 'kube-orrery/left-out': 'a,b,c,d,e,f,g' };
+  const [, diagram] = both(
+    APPS.map((one) => ({ ...one, metadata: { ...one.metadata, annotations } })),
+    1440,
+  );
+  expect(diagram.mermaid).toContain('left out: a, b, c, d, e and 2 more.');
+  expect(JSON.stringify(diagram.boxes.find(({ id }) => id === 'legend'))).toContain('the import left out');
+});

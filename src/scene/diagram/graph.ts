@@ -7,11 +7,12 @@ import { apiServerCallsTo } from '../../model/api-clients.ts';
 import { type AppCall, type AppMap, appMapOf, isPeoples, workloadsIn } from '../../model/app-map.ts';
 import { ADD_ON, KEEPS_DATA } from '../../model/app-roles.ts';
 import { isLeftOut, namespaceWith } from '../../model/broken-calls.ts';
-import { callId } from '../../model/calls.ts';
+import { callId, listedIn } from '../../model/calls.ts';
 import type { ClusterState } from '../../model/cluster-state.ts';
 import { doubtsOf } from '../../model/doubts.ts';
 import { releaseOf } from '../../model/helm-release.ts';
 import { isSystemKey, keyIn, keyOf, splitKey } from '../../model/keys.ts';
+import { LEFT_OUT } from '../../model/left-out.ts';
 import { unsetServersOf } from '../../model/missing-servers.ts';
 import { type ObjectStore, storeOf } from '../../model/object-store.ts';
 import { isOperated } from '../../model/operated.ts';
@@ -93,6 +94,9 @@ export function graphOf(state: ClusterState, hasSettings = true): Graph {
   ).filter((set) => set.some(({ type, role = 'front' }) => type === 'workload' && role === 'front'));
   const isInferred = map.calls.some(({ source }) => source.in !== 'annotation');
   if (isInferred || uncalled.length > 0 || islands.length > 1) notes.push(WORDS.incomplete);
+  const gaps = [...new Set(all.flatMap((one) => listedIn(one, LEFT_OUT)))];
+  if (gaps.length > 0)
+    notes.push(WORDS.notImported(gaps.slice(0, MOST_LISTED).join(', '), Math.max(0, gaps.length - MOST_LISTED)));
   const plain = withoutRepeats(withoutCommonImage(withShardsAsOne(merged(whole))));
   return {
     ...plain,

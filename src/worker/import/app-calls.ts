@@ -8,6 +8,7 @@ import { fieldsAt } from '../../model/dump/dumped.ts';
 import type { Known } from '../../model/guessed-calls.ts';
 import { keyIn, keyOf, splitKey } from '../../model/keys.ts';
 import { WORKLOAD_KINDS } from '../../model/kinds.ts';
+import { mentionsIn, withoutComments } from '../../model/mentions.ts';
 import type { ObjectStore } from '../../model/object-store.ts';
 import { podTemplateOf } from '../../model/references.ts';
 import { routesIn, rulesOf } from '../../model/route-rules.ts';
@@ -53,10 +54,12 @@ function withData(object: KubernetesObject): KubernetesObject {
 /**
  * A real chart has more Services than its stand-in, such as `shop-postgresql-primary`. Those that the app calls are added.
  * Of the `absent` dependencies, each that the app calls or routes requests to gets a pod, and is among the `names`.
+ * So does one for which the app writes settings that name its Services.
  */
 export function servicesOfStandIns(
   app: App,
   absent: readonly string[],
+  optionalRoutes: readonly KubernetesObject[],
 ): Omit<Assumption, 'objects'> & Pick<App, 'objects'> {
   const names: string[] = [];
   const objects = foundIn(app, ({ store, workloads }) => {
@@ -71,6 +74,17 @@ export function servicesOfStandIns(
       }
     for (const { service, port } of routesIn(store).flatMap(rulesOf))
       missing.set(service, typeof port === 'string' ? { name: port } : { port });
+    const optional = optionalRoutes.flatMap((route) => rulesOf(asStored(route)));
+    for (const chart of absent) {
+      const isOfChart = (key: string): boolean =>
+        isNamedAfter(splitKey(key).name, chart) && !store.get('Service', splitKey(key).namespace, splitKey(key).name);
+      const namespace = workloads[0]?.metadata.namespace ?? 'default';
+      if ([...missing.keys()].some(isOfChart) || routesFor(app, store, chart, namespace).length === 0) continue;
+      const { service = keyOf('Service', namespace, chart), port } =
+        optional.find((one) => isOfChart(one.service)) ?? {};
+      // The route's port may depend on the defaults of the real chart.
+      missing.set(service, { port: typeof port === 'number' ? port : undefined, isGuessed: true });
+    }
     return [...missing].flatMap(([key, call]): KubernetesObject[] => {
       const { namespace, name } = splitKey(key);
       if (store.get('Service', namespace, name)) return [];
@@ -79,11 +93,11 @@ export function servicesOfStandIns(
         one.metadata.namespace === namespace &&
         name.includes(podTemplateOf(one)?.spec?.containers[0]?.name ?? '');
       const [standIn, another] = workloads.filter(isIt);
-      const chart = standIn ? undefined : absent.find((one) => `-${name}-`.includes(`-${one}-`));
+      const chart = standIn ? undefined : absent.find((one) => isNamedAfter(name, one));
       const added =
         chart === undefined
           ? undefined
-          : anyServer(name, namespace, call.port ?? 80, settingsFor(app, store, name, namespace));
+          : anyServer(name, namespace, call.port ?? 80, settingsFor(app, store, name, chart, namespace));
       const server = another ? undefined : (standIn ?? added);
       const template = server && podTemplateOf(server);
       if (template === undefined) return [];
@@ -99,13 +113,33 @@ export function servicesOfStandIns(
   return { kind: 'subcharts', names, objects };
 }
 
-/** The ConfigMaps that a parent writes for its dependency, such as a proxy's routes: they have its name, and no other user. */
-function settingsFor({ objects }: App, store: ObjectStore, name: string, namespace: string): string[] {
+const isNamedAfter = (name: string, chart: string): boolean => `-${name}-`.includes(`-${chart}-`);
+
+function unusedConfigMaps({ objects }: App, store: ObjectStore, namespace: string): KubernetesObject[] {
   const used = objects.flatMap(validReferences).flatMap((one) => (one.kind === 'ConfigMap' ? one.name : []));
   return store
     .list('ConfigMap')
-    .flatMap(({ metadata }) => (metadata.namespace === namespace ? metadata.name : []))
-    .filter((one) => `${one}-`.startsWith(`${name}-`) && !used.includes(one));
+    .filter(({ metadata }) => metadata.namespace === namespace && !used.includes(metadata.name));
+}
+
+/** The ConfigMaps that have the name of a dependency and no user, and that name Services of the app. */
+function routesFor(app: App, store: ObjectStore, chart: string, namespace: string): string[] {
+  const namesService = ([file, text]: [string, unknown]): boolean =>
+    [...mentionsIn(withoutComments(String(text)), file, 'file')].some(({ host }) => {
+      const named = serviceNamed(store, host, namespace);
+      return named && store.get('Service', ...named);
+    });
+  return unusedConfigMaps(app, store, namespace)
+    .filter((one) => isNamedAfter(one.metadata.name, chart) && Object.entries(fieldsAt(one, 'data')).some(namesService))
+    .map(({ metadata }) => metadata.name);
+}
+
+/** The ConfigMaps that a parent writes for its dependency, such as a proxy's routes: they have its name, and no other user. */
+function settingsFor(app: App, store: ObjectStore, name: string, chart: string, namespace: string): string[] {
+  const own = unusedConfigMaps(app, store, namespace)
+    .map(({ metadata }) => metadata.name)
+    .filter((one) => `${one}-`.startsWith(`${name}-`));
+  return own.length > 0 ? own : routesFor(app, store, chart, namespace);
 }
 
 function anyServer(

@@ -1,9 +1,11 @@
 import { expect, it } from 'vitest';
-import { createCluster, type SimulatedCluster } from '../../engine/cluster.ts';
+import { createCluster, outlineOf, type SimulatedCluster } from '../../engine/cluster.ts';
 import { loadAllParts } from '../../engine/parts.ts';
+import { doubtsOf } from '../../model/doubts.ts';
 import type { ImportPlan, ImportResult } from '../../model/import.ts';
 import { codeToRead } from '../../model/repository-code.ts';
 import { lessonHostOf } from '../lessons/performer.ts';
+import { foundIn } from './app-calls.ts';
 import { planImport } from './plan.ts';
 import { runImport } from './run.ts';
 
@@ -232,4 +234,55 @@ it('installs a chart in the namespace in which one of its workloads looks for it
   const files = { 'Chart.yaml': 'apiVersion: v2\nname: shop\nversion: 1.0.0', 'templates/all.yaml': web + settings };
   const { chosen, needs } = planImport(empty, { name: 'shop', files }, {});
   expect([chosen.namespace, needs]).toEqual(['store', []]);
+});
+
+it('gives the routes in a ConfigMap that Spring reads by name to the gateway alone', () => {
+  const routes = `
+apiVersion: v1
+kind: ConfigMap
+metadata: {name: shared}
+data:
+  application.yaml: |
+    mail.url: http://mail:80
+    spring.cloud.gateway:
+      routes:
+        - uri: http://cart:80`;
+  const bootstrap = 'spring.cloud.kubernetes:\n  config:\n    name: shared';
+  const files = {
+    'k8s/all.yaml': ['gateway', 'pay', 'cart', 'mail'].map((name) => app(name)).join('') + routes,
+    ...{ 'gateway/bootstrap.yml': bootstrap, 'pay/bootstrap.yml': bootstrap },
+  };
+  const { needs } = planImport(empty, { name: 'shop', files, code: { 'gateway/pom.xml': '', 'pay/pom.xml': '' } }, {});
+  expect(needs.find(({ kind }) => kind === 'calls')?.names).toEqual(['gateway → cart']);
+});
+
+it('takes an address in a manifest that a script builds for a guess', () => {
+  const script = 'get("http://files:80")\nreturn {"apiVersion": "v1", "data": {"HOST": "http://cart:80"}}';
+  const { objects } =
+    outlineOf(`${app('sync').replace('containers:', 'volumes: [{name: a, configMap: {name: code}}], $&').replace('name: main', '$&, volumeMounts: [{name: a, mountPath: /a}]')}
+{apiVersion: v1, kind: ConfigMap, metadata: {name: code}, data: {sync.py: ${JSON.stringify(script)}}}
+---${app('files')}${app('cart')}`);
+  const placed = objects.map((one) => ({ ...one, metadata: { ...one.metadata, namespace: 'default' } }));
+  const [found] = foundIn({ objects: placed, cluster: empty, served: new Map() }, (known) => [
+    { calls: known.calls.length, doubtful: [...doubtsOf(known).doubtful] },
+  ]);
+  expect(found).toEqual({ calls: 2, doubtful: [expect.stringMatching(/cart$/)] });
+});
+
+it('warns of a key that occurs twice', () => {
+  const files = { 'k8s/all.yaml': `${app('web')}${app('api').replace('spec:\n', '$&  replicas: 2\n  replicas: 1\n')}` };
+  expect(planImport(empty, { name: 'shop', files }, {}).omissions).toEqual([
+    { why: 'repeated-key', path: 'k8s/all.yaml', line: 19, detail: 'replicas' },
+  ]);
+});
+
+it('notes a remote base on a workload, without its credentials, until an import has it', () => {
+  const remote = 'https://me:token@github.com/acme/flows/base/controller?ref=v1';
+  const files = { 'web.yaml': app('web'), 'kustomization.yaml': `resources: [web.yaml, "${remote}"]` };
+  const { cluster } = imported(files);
+  const noted = (): unknown =>
+    cluster.get('Deployment', 'default', 'web')?.metadata.annotations?.['kube-orrery/left-out'];
+  expect(noted()).toBe('flows/controller');
+  runImport(lessonHostOf(cluster), planImport(cluster, { name: 'shop', files: { 'web.yaml': app('web') } }, {}), true);
+  expect(noted()).toBeUndefined();
 });

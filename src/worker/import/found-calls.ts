@@ -16,6 +16,7 @@ import { podTemplateOf, referencesOf } from '../../model/references.ts';
 import { BUILD_FILE, MOST_CODE_BYTES, NOT_RUN, projectsOf } from '../../model/repository-code.ts';
 import { baseNameOf, COMPOSE_NAME, folderOf, isWithin, resolved, YAML_NAME } from '../../model/repository-files.ts';
 import { foundIn, type KnownApp } from './app-calls.ts';
+import { inFetchedSettings } from './fetched-settings.ts';
 import { namesakesOf, stemOf } from './namesakes.ts';
 import { type App, type Assumption, distinct } from './needs.ts';
 import { ASIDE, fieldsOf, textsAt } from './survey.ts';
@@ -39,7 +40,7 @@ export function foundCalls(app: App, repository: Repository): Assumption[] {
     const search = { ...known, repository };
     const composed = composedIn(search);
     const files = sourceFilesOf(search, composed);
-    const coded = inCode(search, files);
+    const coded = [...inCode(search, files), ...inFetchedSettings(known.store, files)];
     const isCoded = ({ from, service }: AppCall): boolean =>
       coded.some((one) => keyIn(one.caller) === from && one.service === service);
     const all = newAmong([...coded, ...inCompose(search, composed)], search).map((one) => withPort(one, search));

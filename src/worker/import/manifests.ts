@@ -23,6 +23,12 @@ export function entriesOfFile(build: Build, path: string): Entry[] {
       build.omissions.push({ why, path, line: error.line, detail: error.message.replace(/^line \d+: /, '') });
     }
     if ('error' in read) return [];
+    for (const { remark } of new Set(read.sources)) {
+      const [line, column = 1] = remark?.match(/\d+/g)?.map(Number) ?? [];
+      if (line === undefined) continue;
+      const detail = /[^\s"':]+/.exec(text.split('\n')[line - 1]?.slice(column - 1) ?? '')?.[0];
+      build.omissions.push({ why: 'repeated-key', path, line, detail });
+    }
     return read.objects.flatMap((object, i) => {
       const { value, line, text: own } = read.sources[i] ?? {};
       return isOfTool(object) ? [] : { object, path, line, ...(value === object && { text: own }) };

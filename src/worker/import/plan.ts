@@ -41,6 +41,7 @@ import { expectedServers } from './expected-servers.ts';
 import { shortageOf } from './fit.ts';
 import { foundCalls } from './found-calls.ts';
 import { foundEntrances } from './found-entrances.ts';
+import { notingGaps } from './gaps.ts';
 import { type DeclaredCandidate, type Group, settingsOf } from './groups.ts';
 import { entriesOfKustomization } from './kustomization.ts';
 import { lookalikesOf } from './lookalikes.ts';
@@ -239,15 +240,19 @@ function planOf(
   const built = [...extras, ...read, ...rendered].filter(({ entries }) => entries.length > 0);
   const app = appOf(built);
   const sources = candidates.map(({ path }) => path);
-  const assumptions = [...assumptionsOf(app, build), foundEntrances(app, repository, sources, optionalRoutes)];
   const absent = omissions.filter(({ why }) => why === 'dependency');
   const standInServices = servicesOfStandIns(
     app,
     absent.flatMap(({ detail }) => detail ?? []),
+    optionalRoutes,
   );
+  const whole = { ...app, objects: [...app.objects, ...standInServices.objects] };
+  const deployed = isDeclined(choice, 'subcharts') ? app : whole;
+  const assumptions = [...assumptionsOf(app, build), foundEntrances(deployed, repository, sources, optionalRoutes)];
   lacking.subcharts.push(...standInServices.names);
   for (const one of absent)
-    if (standInServices.names.includes(one.detail ?? '')) omissions.splice(omissions.indexOf(one), 1);
+    if (deployed === whole && standInServices.names.includes(one.detail ?? ''))
+      omissions.splice(omissions.indexOf(one), 1);
   const found: Omit<Need, 'isAssumed'>[] = [
     ...(['siblings', 'subcharts', 'helpers', 'values', 'versions', 'kubeVersion', 'tooling'] as const).map((kind) => ({
       kind,
@@ -260,6 +265,7 @@ function planOf(
     for (const path of Object.keys(repository.files))
       if (COMPOSE_NAME.test(path)) omissions.push({ why: 'compose', path });
   const assumed = [...assumptions, standInServices].filter(({ kind }) => !isDeclined(choice, kind));
+  const gaps = notingGaps(app, app.objects.filter(isLasting), omissions);
   const isOpen = !choice.namespace && (namespace === 'default' || !targets.some((one) => one.namespace));
   return {
     betterNamespace: isOpen
@@ -270,16 +276,16 @@ function planOf(
     hookJobs: distinct(app.objects.filter(isHookJob).map(keyIn)).length,
     manifests: candidates.every(({ kind }) => kind === 'manifests') ? candidates.flatMap(({ files }) => files) : [],
     namespaces: distinct(app.objects.flatMap(({ metadata }) => metadata.namespace ?? [])),
-    workloads: distinct([...app.objects, ...standInServices.objects].filter(isLasting).map(keyIn)),
+    workloads: distinct(whole.objects.filter(isLasting).map(keyIn)),
     operated: distinct(app.objects.filter(isOperated).map(({ kind, metadata }) => `${kind} ${metadata.name}`)),
-    expected: expectedServers({ ...app, objects: [...app.objects, ...standInServices.objects] }, repository, sources),
+    expected: expectedServers(whole, repository, sources),
     needs: found
       .filter(({ names }) => names.length > 0)
       .map(({ kind, names, creators }) => ({ kind, names, creators, isAssumed: !isDeclined(choice, kind) })),
     swaps: [...build.swaps.values()],
     lookalikes: lookalikesOf(app, [...assumptions, standInServices]),
     shortage: shortageOf(app),
-    steps: built.length === 0 ? [] : stepsOf(build, app, built, assumed, namespace),
+    steps: built.length === 0 ? [] : stepsOf(build, app, built, assumed, namespace, gaps),
     omissions: [...new Map(omissions.map((one) => [JSON.stringify(one), one])).values()],
   };
 }

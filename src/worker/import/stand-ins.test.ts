@@ -70,3 +70,14 @@ it('says what would create a missing Secret, where the manifests tell', () => {
   });
   expect(assumedIn(plan)).toContain('kube-orrery/created-by: Job/keygen');
 });
+
+it('a dependency gets a stand-in if its parent writes routes to the app for it', () => {
+  const planWith = (host: string): ImportPlan => {
+    const service = object('v1', 'Service', 'web', 'spec: {selector: {app: web}, ports: [{port: 80}]}');
+    const routes = object('v1', 'ConfigMap', 'porter-routes', `data: {routes.yml: "host: ${host}"}`);
+    return planOf(chart('shop', [deployment('web'), service, routes].join('---\n'), needing('porter')));
+  };
+  expect(planWith('web').omissions).toEqual([]);
+  expect(assumedIn(planWith('web'))).toContain('name: porter-routes');
+  expect(planWith('elsewhere').omissions).toMatchObject([{ why: 'dependency', detail: 'porter' }]);
+});

@@ -40,6 +40,7 @@ export function stepsOf(
   built: readonly Built[],
   assumptions: readonly Assumption[],
   namespace: string,
+  notes: readonly Act[],
 ): ImportStep[] {
   const home = folderAtHome(build.repository);
   const isOnlyNamed = build.repository.name === '' && built.every(({ candidate }) => candidate.path === NAMED);
@@ -117,7 +118,11 @@ export function stepsOf(
       return { acts: [type(line)], commands: [line], places: [{ path }], undo };
     }),
     { acts: patches, commands: patches.map(({ line }) => line), isOptional: true, isEager: true },
-    { acts: [...built, ...assumptions].flatMap(({ lastActs = [] }) => lastActs), commands: [], isOptional: true },
+    {
+      acts: [...[...built, ...assumptions].flatMap(({ lastActs = [] }) => lastActs), ...notes],
+      commands: [],
+      isOptional: true,
+    },
   ];
   return steps.filter(({ acts, commands }) => acts.length + commands.length > 0);
 }
