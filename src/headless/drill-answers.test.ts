@@ -3,6 +3,7 @@ import { capacityOf } from '../export/drill/capacity.ts';
 import { longestBurstOf } from '../export/drill/degraded.ts';
 import { findingsOf } from '../export/drill/findings.ts';
 import { outagesOf } from '../export/drill/outages.ts';
+import { permissionsOf } from '../export/drill/permissions.ts';
 import type { DrillRow } from '../model/drill-rows.ts';
 import { GIB, sizeFor, sumOf } from '../model/node-sizes.ts';
 import { isLeftAlone, obstacleTo } from '../model/second-replica.ts';
@@ -205,4 +206,29 @@ it('says that a StatefulSet is created again for a claim, and that only an init 
   const report = await drilled(db + app('web', { container: { resources } }), { kinds: [] });
   expect(findingsOf(report, report.say)[0]?.result).toContain('delete the StatefulSet `db` and create it again');
   expect(answerOf(report, 'fit')).toContain('`db` declares none outside init containers');
+});
+
+it('does not call an account powerless that is bound to a role which the cluster lacks', async () => {
+  const bound = {
+    ...{ apiVersion: 'rbac.authorization.k8s.io/v1', kind: 'ClusterRoleBinding', metadata: { name: 'web' } },
+    roleRef: { apiGroup: 'rbac.authorization.k8s.io', kind: 'ClusterRole', name: 'from-an-add-on' },
+    subjects: [{ kind: 'ServiceAccount', name: 'default', namespace: 'default' }],
+  };
+  const report = await drilled(`${app('web')}\n---\n${JSON.stringify(bound)}`, { kinds: [] });
+  const { answer, items } = permissionsOf(report, report.say);
+  expect(answer.tone).toBe('unknown');
+  expect(items.join()).toContain('from-an-add-on');
+  expect(JSON.stringify([answer, items])).not.toContain('No role grants');
+});
+
+it('reads from a variable that leader election is off', async () => {
+  const given = (name: string, variable: string) =>
+    app(name, { container: { env: [{ name: variable, value: 'false' }] } });
+  const { survey } = await drilled(given('off', 'LEADER_ELECTION_ENABLED') + given('on', 'DISABLE_LEADER_ELECTION'), {
+    kinds: [],
+  });
+  expect(['off', 'on'].map((name) => obstacleTo(survey, `Deployment/default/${name}`))).toEqual([
+    'election',
+    undefined,
+  ]);
 });

@@ -19,7 +19,8 @@ type Obstacle =
   | 'stateful'
   | 'singleton';
 
-export const ELECTION_OFF = /^--(enable-)?leader-elect(ion)?=false$/;
+export const ELECTION_OFF =
+  /^(--(enable-)?leader-elect(ion)?|(?!\w*(disable|no_))\w*leader_elect(ion)?(_enabled?)?)=false$/i;
 
 /** The manifests themselves expect several pods, which counts for more than a guess from its name. */
 export const expectsReplicas = (standing: Standing | undefined): boolean =>

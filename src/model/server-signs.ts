@@ -58,7 +58,7 @@ const RELAY = anyWord(
   '\\w*proxy\\w* \\w*bouncer pgpool pooler pgcat odyssey supavisor maxscale mongos vtgate router gateway envoy nginx traefik tunnel socat exporter',
 );
 const UPSTREAM =
-  /(DB|DATABASE|SQL|POSTGRES|PG|MONGO|REDIS|MINIO|S3|UPSTREAM|BACKEND)_?(HOST(NAME)?|UR[IL]|ADDR(ESS)?|ENDPOINT|SERVER)$/;
+  /(DB|DATABASE|SQL|POSTGRES|PG|MONGO|REDIS|MINIO|S3|UPSTREAM|BACKEND)_?(SERVER_)?(HOST(NAME)?|UR[IL]|ADDR(ESS)?|ENDPOINT|SERVER)$/;
 
 export const isRelay = ({ name, image }: Container): boolean => RELAY.test(`${name} ${imageNameOf(image)}`);
 

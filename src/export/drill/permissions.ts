@@ -97,10 +97,13 @@ export function permissionsOf(report: DrillReport, say: Namer): Section {
     return code(namespace === home ? name : `${namespace}/${name}`);
   };
   const risky = accounts.filter((one) => risksOf(one).length > 0);
-  const [bound, bare] = [true, false].map((has) => accounts.filter(({ rules }) => rules.length > 0 === has)) as [
-    Account[],
-    Account[],
-  ];
+  const bound = accounts.filter(({ rules }) => rules.length > 0);
+  const bare = accounts.filter(({ rules, roles }) => rules.length + roles.length === 0);
+  // A real cluster has more built-in roles than the model, and an add-on may bring others.
+  const unknown = accounts.flatMap((one) => {
+    const roles = one.roles.filter((role) => !one.rules.some((rule) => rule.role === role));
+    return roles.length > 0 ? words.unknownRoles({ name: nameOf(one), roles: namesOfRoles(roles) }) : [];
+  });
   const risks = groupsOf(
     risky.flatMap((account) => risksOf(account).map((risk) => ({ account, risk }))),
     ({ account, risk }) => `${powerOf(account, risk)} ${risk.namespace}`,
@@ -134,6 +137,7 @@ export function permissionsOf(report: DrillReport, say: Namer): Section {
         rolesOf(one.roles),
       ].join(' '),
     ),
+    ...unknown,
     ...when(bare.length, () =>
       words.bare({
         ...{ names: listOf(bare.map(nameOf)), count: bare.length },
@@ -156,7 +160,7 @@ export function permissionsOf(report: DrillReport, say: Namer): Section {
   const untoldGroups = [
     ...new Set(untold.flatMap(groupRightsOf).flatMap(({ may, groups }) => (may === 'readAll' ? [] : groups))),
   ];
-  const ofRoles = bound.length > 0 ? words.noRisk(bound.length) : words.noRoles;
+  const ofRoles = bound.length > 0 ? words.noRisk(bound.length) : unknown[0] ? words.notKnown : words.noRoles;
   // Power over a node reaches further than any permission within a namespace.
   const isWide = risky.some((one) => risksOf(one).some(({ namespace }) => namespace === undefined));
   const leadsWithNode = onNode.length > 0 && !isWide;
@@ -179,7 +183,7 @@ export function permissionsOf(report: DrillReport, say: Namer): Section {
         ? 'bad'
         : privileged.length + risky.length + reaching.length > 0
           ? 'warn'
-          : accounts.length > 0
+          : accounts.length > 0 && unknown.length === 0
             ? 'good'
             : 'unknown',
     lead: lead(),
@@ -197,6 +201,7 @@ export function permissionsOf(report: DrillReport, say: Namer): Section {
         ),
       ),
       ...ofEveryone,
+      ...unknown.slice(0, MOST_BRIEFS),
       ...when(untold.length, () => words.moreRisky(listOf(untold.map(nameOf), 3))),
       ...when(untoldGroups.length, () => words.moreGroups(listOf(untoldGroups.map(code)))),
       ...when(risky.length === 0 && bound.length > 0, () => words.checked),

@@ -49,13 +49,16 @@ export function objectStoreSettingOf(cluster: SimulatedCluster, workload: Kubern
   );
 }
 
-/** A flag overrules a file. In the controller of a CSI driver, the sidecars hold the election. */
-export function electsLeader(cluster: SimulatedCluster, workload: KubernetesObject): boolean {
-  const words = (podTemplateOf(workload)?.spec?.containers ?? []).flatMap(({ command = [], args = [], env = [] }) => [
+const flagsAndVariablesOf = (workload: KubernetesObject): string[] =>
+  (podTemplateOf(workload)?.spec?.containers ?? []).flatMap(({ command = [], args = [], env = [] }) => [
     ...command,
     ...args,
     ...env.map(({ name, value }) => `${name}=${value}`),
   ]);
+
+/** A flag overrules a file. In the controller of a CSI driver, the sidecars hold the election. */
+export function electsLeader(cluster: SimulatedCluster, workload: KubernetesObject): boolean {
+  const words = flagsAndVariablesOf(workload);
   if (words.some((one) => ELECTION_OFF.test(one))) return false;
   return (
     words.some((one) => ELECTS.test(one)) ||
@@ -95,12 +98,11 @@ export function singletonSignsOf(cluster: SimulatedCluster, workload: Kubernetes
   const [claim] = exclusiveClaimsOf(cluster, workload);
   const { containers = [], hostNetwork } = podTemplateOf(workload)?.spec ?? {};
   const { hostPort } = containers.flatMap(({ ports = [] }) => ports).find((one) => one.hostPort) ?? {};
-  const flags = containers.flatMap(({ command = [], args = [] }) => [...command, ...args]);
   return [
     role === 'singleton' ? `${ROLE}: ${role}` : [],
     hostNetwork ? 'hostNetwork: true' : hostPort ? `hostPort: ${hostPort}` : [],
     autoscalerOf(cluster, workload)?.spec.maxReplicas === 1 ? 'maxReplicas: 1' : [],
-    flags.filter((one) => ELECTION_OFF.test(one)),
+    flagsAndVariablesOf(workload).filter((one) => ELECTION_OFF.test(one)),
     strategy?.type === 'Recreate' ? 'strategy: Recreate' : [],
     Number.parseInt(`${strategy?.rollingUpdate?.maxSurge}`, 10) === 0 ? 'maxSurge: 0' : [],
     claim ? `accessModes: ${claim.spec?.accessModes?.[0]}` : [],

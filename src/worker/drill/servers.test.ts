@@ -52,6 +52,7 @@ it.each<[string, number | undefined, Case, string]>([
   ['oscarfonts/h2', 8082, { address: 'URL=jdbc:h2:tcp://thing:8082/shop' }, 'store: jdbc:h2:tcp://'],
   ['acme/marrow', 7777, { address: 'ORDERS_DB_HOST=thing' }, 'store: ORDERS_DB_HOST'],
   ['acme/cairn', 7777, given('CAIRN_ROOT_PASSWORD'), 'store: CAIRN_ROOT_PASSWORD'],
+  ['acme/poller', 7777, given('POSTGRES_PASSWORD', 'DB_SERVER_HOST=elsewhere'), 'stateless'],
   [
     'acme/silo',
     9000,

@@ -90,10 +90,12 @@ export function evidenceIn(store: ObjectStore, workloads: readonly KubernetesObj
       const isServed = ({ port }: Port): boolean => ports.some((one) => one.port === port);
       // The port and the address may be those of a proxy beside it.
       const isOwn = !containers.slice(1).some((one) => isRelay(one) && portsOf(one).some(isServed));
+      const isOtherStore = (service: string): boolean =>
+        KEEPS_DATA.test(service.replace(/.*[/-]/, '')) && !services.some((one) => keyIn(one) === service);
       const around: Surroundings = {
         ports: isOwn ? [...ports, ...byHttp] : [],
         address: isOwn ? (addresses.find(({ isTelling }) => isTelling) ?? addresses[0]) : undefined,
-        isClient: calls.some(({ address }) => address) || undefined,
+        isClient: calls.some(({ address, service }) => address || isOtherStore(service)) || undefined,
       };
       // An image that is known needs no signs.
       const isGuessed = !declaredRoleOf(workload) && !KEEPS_DATA.test(imageNameOf(main.image));

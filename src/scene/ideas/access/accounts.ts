@@ -69,7 +69,8 @@ function grantsOf(rights: Rights): Grant[] {
     const resources = rules.flatMap(({ resources, names }) =>
       resources.map((one) => one.replace(/^([^*.]+)\..*/, '$1')).map((one) => (names ? TEXT.byName(one) : one)),
     );
-    const what = rules.length > 0 ? TEXT.covers(someOf([...new Set(resources)], 3)) : TEXT.noGrant;
+    const none = rights.roles.length > 0 ? TEXT.unknownGrant : TEXT.noGrant;
+    const what = rules.length > 0 ? TEXT.covers(someOf([...new Set(resources)], 3)) : none;
     return [{ danger: 'none', where: TEXT.places.none, what }];
   }
   const held = risks.map((risk) => {
