@@ -4,6 +4,7 @@ import { definitions } from '../engine/components.ts';
 import type { ComponentDefinition } from '../engine/kernel/types.ts';
 import { Host } from './host.ts';
 import type { FromWorker, ToWorker } from './protocol.ts';
+import { TestHost } from './test-host.ts';
 
 afterEach(() => vi.restoreAllMocks());
 
@@ -29,6 +30,21 @@ it('lets nobody wait for an outcome in a cluster that is gone', () => {
   receive({ type: 'create', options: { seed: 6, workers: 1 }, playing: false, speed: 'story' });
   // After the new cluster was told of: what follows from the outcome is not done to that one.
   expect(said.slice(-2)).toMatchObject([{ type: 'history' }, { type: 'inputDone', id: 7 }]);
+});
+
+it('pauses and advances by exactly the time that is asked for, also from the past', () => {
+  const host = new TestHost({ seed: 5, workers: 1 }, { speed: 5 });
+  const start = host.now;
+  const advance = (ms: number): void => {
+    host.send({ type: 'advance', ms });
+    host.pass();
+  };
+  advance(30_000);
+  expect(host.now).toBe(start + 30_000);
+  expect(host.frame.playback.playing).toBe(false);
+  host.send({ type: 'seek', at: start + 20_000 });
+  advance(25_000);
+  expect(host.now).toBe(start + 45_000);
 });
 
 describe('a component that fails', () => {

@@ -129,6 +129,9 @@ export class Host {
       case 'step':
         this.step(message.component);
         break;
+      case 'advance':
+        if (history !== undefined) this.advance(history, message.ms);
+        break;
       case 'tell':
         player.story.tell(message.telling, history);
         break;
@@ -313,6 +316,23 @@ export class Host {
     if (shown.history === undefined) return;
     player.step(shown.history, component);
     shown.tellHistory();
+  }
+
+  private advance(history: History, ms: number): void {
+    const to = history.cluster.now + ms;
+    this.player.pause();
+    this.longTasks.start({
+      goOn: (stop) => {
+        const hasArrived = history.advanceTo(to, stop);
+        // A replay of the past arrives at the newest moment first.
+        const left = to - history.cluster.now;
+        if (!hasArrived || left >= 1) return { of: 'time', all: ms, done: ms - left };
+        return () => {
+          this.player.findStory(history);
+          this.shown.publish();
+        };
+      },
+    });
   }
 
   /** Forward time moves to a beat; back it is shown where it was when all of the beat had happened. */

@@ -34,6 +34,8 @@ export type ToWorker =
   | { readonly type: 'speed'; readonly speed: Speed }
   /** Deliver up to the next visible message, or up to the next one from or to that component. */
   | { readonly type: 'step'; readonly component?: string }
+  /** Pause, and let so much virtual time pass as fast as it goes. Browser tests move time with it. */
+  | { readonly type: 'advance'; readonly ms: number }
   /** Run, as fast as it goes, until only periodic traffic is left. */
   | { readonly type: 'runUntilIdle' }
   /** How much of a story is told, from now on. */
