@@ -1,19 +1,21 @@
 import { expect, type Locator, type Page } from '@playwright/test';
 import { untilDrawn } from './drawn.ts';
+import { button, commandLine, service } from './locators.ts';
+import { say } from './words.ts';
 
-export const button = (page: Page, name: string | RegExp): Locator => page.getByRole('button', { name });
+export { button };
 
 /** The Service of the guide's web app, with all of its pods ready. */
-export const webService = (page: Page): Locator => button(page, /^Service web, .*3 of 3/);
+export const webService = (page: Page): Locator => service(page, 'web', 3);
 
 /** Deploys that app, and waits until the tab has kept the run. */
 export async function deployWeb(page: Page): Promise<void> {
-  await button(page, 'Deploy a web app').click();
-  await button(page, 'Skip to the result').click();
+  await button(page, say('guide.deploy')).click();
+  await button(page, say('guide.hurry')).click();
   await webService(page).press('Enter');
   // Some tests take the scripts away next, so those of the details must have arrived.
   await expect(
-    page.getByRole('complementary', { name: 'Details' }).getByRole('heading', { name: 'web', exact: true }),
+    page.getByRole('complementary', { name: say('app.inspector') }).getByRole('heading', { name: 'web', exact: true }),
   ).toBeVisible();
   await kept(page, '"selection"');
   await page.keyboard.press('Escape');
@@ -28,8 +30,8 @@ export const kept = (page: Page, text: string): Promise<void> =>
   expect.poll(() => page.evaluate((wanted) => Object.values(sessionStorage).join().includes(wanted), text)).toBe(true);
 
 export async function typeLine(page: Page, line: string): Promise<void> {
-  await page.getByLabel('Command line').fill(line);
-  await page.getByLabel('Command line').press('Enter');
+  await commandLine(page).fill(line);
+  await commandLine(page).press('Enter');
 }
 
 /** A point on the wire that comes down to the middle of a node's card. */

@@ -1,7 +1,8 @@
 /** Using a lesson's page with the keyboard alone. */
 import { expect, type Locator, type Page } from '@playwright/test';
+import { say } from './words.ts';
 
-export const prompt = (page: Page): Locator => page.getByRole('textbox', { name: /^Terminal/ });
+export const prompt = (page: Page): Locator => page.getByRole('textbox', { name: say('terminal.input') });
 export const button = (page: Page, name: string | RegExp): Locator => page.getByRole('button', { name, exact: true });
 
 /** Presses Tab, or Shift-Tab, until the keyboard is there. Escape first lets it leave the editor. */
@@ -40,9 +41,14 @@ export async function openTab(page: Page, name: string): Promise<void> {
 
 /** Types lines at the terminal. */
 export async function run(page: Page, text: string): Promise<void> {
-  await expect(page.getByRole('tab', { name: 'Terminal' }).or(prompt(page)).first()).toBeVisible();
-  const tab = page.getByRole('tab', { name: 'Terminal', selected: false });
-  if (await tab.isVisible()) await openTab(page, 'Terminal');
+  await expect(
+    page
+      .getByRole('tab', { name: say('tasks.terminal') })
+      .or(prompt(page))
+      .first(),
+  ).toBeVisible();
+  const tab = page.getByRole('tab', { name: say('tasks.terminal'), selected: false });
+  if (await tab.isVisible()) await openTab(page, say('tasks.terminal'));
   await tabTo(page, prompt(page));
   for (const line of text.trimEnd().split('\n')) {
     await page.keyboard.insertText(line);
