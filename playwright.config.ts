@@ -1,6 +1,6 @@
 import { defineConfig, devices } from '@playwright/test';
 import { launchOptions } from './scripts/browser.mjs';
-import { browserTests, resultsOf } from './scripts/suites.ts';
+import { browserFilter, browserTests, resultsOf } from './scripts/suites.ts';
 
 // Not the port of `npm start`: with that still running, the tests would talk to the wrong server.
 const port = Number(process.env.E2E_PORT ?? 4174);
@@ -9,6 +9,7 @@ const origin = `http://127.0.0.1:${port}`;
 export default defineConfig({
   testDir: 'e2e',
   testMatch: browserTests(),
+  ...browserFilter(),
   // A run empties its folder, and `.ci/run` keeps the pictures of both suites.
   outputDir: `test-results/${process.env.SUITE ?? ''}`,
   workers: 2,

@@ -61,6 +61,11 @@ export function findWebKitDriver() {
   return firstOf(['xvfb-run'], []) && firstOf(['WebKitWebDriver'], []);
 }
 
+/** Whether a program of that name is on PATH. */
+export function hasCommand(name) {
+  return firstOf([name], []) !== undefined;
+}
+
 /** In the order of the commands, not of PATH. */
 function firstOf(commands, places) {
   const directories = (process.env.PATH ?? '').split(delimiter).filter((directory) => directory !== '');

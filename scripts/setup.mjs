@@ -1,10 +1,10 @@
-// Brings a fresh clone to where `npm start` and `npm test` can run. Imports only what Node itself has,
-// because it runs before there is a node_modules.
+// Brings a fresh clone to where `npm start` can run, with `--browser` also `npm test`, and with `--all` also `.ci/run`.
+// It imports only what Node itself has, because it runs before there is a node_modules.
 import { spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
-import { findBrowser } from './browser.mjs';
+import { findBrowser, findFirefox, findWebKitDriver, hasCommand } from './browser.mjs';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
 const lockfile = fileURLToPath(new URL('../package-lock.json', import.meta.url));
@@ -12,7 +12,9 @@ const marker = fileURLToPath(new URL('../node_modules/.setup-hash', import.meta.
 
 checkNode();
 installDependencies();
-if (process.argv.includes('--browser')) installBrowser();
+const wantsAll = process.argv.includes('--all');
+if (wantsAll || process.argv.includes('--browser')) installBrowser();
+if (wantsAll) installOtherPrograms();
 
 function checkNode() {
   const [major = 0, minor = 0] = process.versions.node.split('.').map(Number);
@@ -35,22 +37,37 @@ function installBrowser() {
   // Not --with-deps: it installs a hundred packages before it finds out that it cannot download.
   runNpm('exec', '--', 'playwright', 'install', 'chromium');
   if (findBrowser().found) return;
-  if (process.platform === 'linux' && process.getuid?.() === 0) {
-    run('apt-get', ['update', '-qq']) &&
-      // The fonts matter: a browser on a machine without any draws no text at all.
-      run('apt-get', [
-        'install',
-        '-y',
-        '-qq',
-        '--no-install-recommends',
-        'chromium',
-        'chromium-headless-shell',
-        'fonts-dejavu-core',
-      ]);
-  }
+  // The fonts matter: a browser on a machine without any draws no text at all.
+  if (canInstallPackages()) installPackages(['chromium', 'chromium-headless-shell', 'fonts-dejavu-core']);
   if (!findBrowser().found) {
     stop('The end-to-end tests need Chromium: install it, or set CHROMIUM_PATH to the one you have, and try again.');
   }
+}
+
+/** The other browsers, and the tools for comparing packets with those of the real kernel. */
+function installOtherPrograms() {
+  const missing = [
+    findFirefox() ? [] : ['firefox-esr'],
+    findWebKitDriver() ? [] : ['webkit2gtk-driver', 'xvfb', 'xauth', 'dbus-x11'],
+    ['ip', 'sysctl', 'iptables-restore', 'nft'].every(hasCommand) ? [] : ['iproute2', 'procps', 'iptables', 'nftables'],
+  ].flat();
+  if (missing.length === 0) return;
+  if (!canInstallPackages()) {
+    console.log(`Only root can install ${missing.join(', ')}, with apt-get. The tests that need them are skipped.`);
+    return;
+  }
+  console.log(`Installing ${missing.join(', ')} ...`);
+  if (!installPackages(missing)) stop('apt-get failed; its own message is above.');
+}
+
+function canInstallPackages() {
+  return process.getuid?.() === 0 && hasCommand('apt-get');
+}
+
+function installPackages(names) {
+  return (
+    run('apt-get', ['update', '-qq']) && run('apt-get', ['install', '-y', '-qq', '--no-install-recommends', ...names])
+  );
 }
 
 function runNpm(...args) {

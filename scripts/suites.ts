@@ -1,11 +1,18 @@
 /**
- * Which tests `npm test` runs, and which `npm run test:long`. They say so in the variable SUITE; without it Vitest and
- * Playwright run every test. A file that the list below does not name belongs to `npm test`.
+ * Which tests belong to which command. The commands say in the variable SUITE which they are; without it Vitest and
+ * Playwright run every test.
+ *
+ * - `short` is `npm test`: most unit tests, and the main journeys in a browser, which have the tag `@quick`.
+ * - `ci` is what `.ci/run` runs after that: the files in CI below, and the browser tests without a tag.
+ * - `long` is `npm run test:long`: the files in LONG, the browser tests with the tag `@long`, and further seeds.
  */
-import { readdirSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 
-/** The files and folders of `npm run test:long`. */
-export const LONG: readonly string[] = [
+export const SUITES = ['short', 'ci', 'long'] as const;
+export type Suite = (typeof SUITES)[number];
+
+/** Tests that need whole clusters or real programs, and are too slow for `npm test`. */
+export const CI: readonly string[] = [
   // Many seeds, or random inputs.
   'src/engine/components/etcd/raft-simulation.test.ts',
   'src/engine/os/shell/random.test.ts',
@@ -19,7 +26,6 @@ export const LONG: readonly string[] = [
   'src/scene/machines/stories.test.ts',
   'src/scene/node/layout.test.ts',
   'src/worker/history.test.ts',
-  'e2e/random-use.spec.ts',
   // Every story, example, lesson and kind of fault, played to its end.
   'src/engine/nodes/administration.test.ts',
   'src/engine/inputs/faults/faults.test.ts',
@@ -59,9 +65,6 @@ export const LONG: readonly string[] = [
   'src/figures/check.test.ts',
   'src/server/commands/limits.test.ts',
   'src/worker/teaching/grade.test.ts',
-  'e2e/homework.spec.ts',
-  'e2e/gateway.spec.ts',
-  'e2e/outages.spec.ts',
   'src/worker/lessons/outage-proof.test.ts',
   // Saved runs, replayed in full.
   'src/server/commands/released.test.ts',
@@ -140,55 +143,13 @@ export const LONG: readonly string[] = [
   'src/worker/storyteller.test.ts',
   'src/worker/teaching/fair-homework.test.ts',
   'src/worker/teaching/review.test.ts',
-  // It needs the manual, which `npm test` does not build.
-  'e2e/manual.spec.ts',
-  // Other browsers.
-  'e2e/firefox.spec.ts',
-  'e2e/webkit.spec.ts',
-  // Long journeys through the page.
-  'e2e/administration.spec.ts',
-  'e2e/anywhere.spec.ts',
-  'e2e/apps-view.spec.ts',
-  'e2e/classroom.spec.ts',
-  'e2e/cloud.spec.ts',
-  'e2e/control-plane.spec.ts',
-  'e2e/drill.spec.ts',
-  'e2e/embed.spec.ts',
-  'e2e/export.spec.ts',
-  'e2e/failures.spec.ts',
-  'e2e/faults.spec.ts',
-  'e2e/figures.spec.ts',
-  'e2e/first-visit.spec.ts',
-  'e2e/fleet.spec.ts',
-  'e2e/hands-on.spec.ts',
-  'e2e/helm.spec.ts',
-  'e2e/history.spec.ts',
-  'e2e/hosts.spec.ts',
-  'e2e/inside-node.spec.ts',
-  'e2e/journeys.spec.ts',
-  'e2e/kept-work.spec.ts',
-  'e2e/keyboard.spec.ts',
-  'e2e/languages.spec.ts',
-  'e2e/learn.spec.ts',
-  'e2e/lesson-pictures.spec.ts',
-  'e2e/manifests.spec.ts',
-  'e2e/offline.spec.ts',
-  'e2e/operators.spec.ts',
-  'e2e/own-app.spec.ts',
-  'e2e/package.spec.ts',
-  'e2e/page.spec.ts',
-  'e2e/parts.spec.ts',
-  'e2e/picture-controls.spec.ts',
-  'e2e/pictures.spec.ts',
-  'e2e/practice.spec.ts',
-  'e2e/presenting.spec.ts',
-  'e2e/same-run.spec.ts',
-  'e2e/single-file.spec.ts',
-  'e2e/stage.spec.ts',
-  'e2e/terminal.spec.ts',
-  'e2e/welcome.spec.ts',
-  'e2e/why.spec.ts',
-  'e2e/workloads.spec.ts',
+];
+
+/** Sweeps that do not fit into CI. */
+export const LONG: readonly string[] = [
+  'src/figures/copied.test.ts',
+  'src/figures/gallery.test.ts',
+  'src/engine/testing/simulation/mutations.test.ts',
 ];
 
 /** These take a minute or more. They start first, so that no core waits for one of them at the end. */
@@ -208,20 +169,46 @@ export const LONGEST: readonly string[] = [
 export const isListed = (file: string, entry: string): boolean =>
   entry.endsWith('/') ? file.startsWith(entry) : file === entry;
 
+/** Such a file runs again in `npm run test:long`, with another seed or with all of its cases. */
+const TAKES_A_SAMPLE = /\bbySuite\(|\bplaySeeds\(|from 'fast-check'/;
+
 /** The files that Vitest runs. */
-export const unitTests = (suite = process.env.SUITE): string[] => filesOf(suite, 'src', /\.test\.tsx?$/);
+export function unitTests(suite = process.env.SUITE): string[] {
+  const files = filesIn('src').filter((file) => /\.test\.tsx?$/.test(file));
+  if (!suite) return files;
+  const wanted = checked(suite);
+  const runsAgain = (file: string): boolean => TAKES_A_SAMPLE.test(readFileSync(new URL(file, ROOT), 'utf8'));
+  return files.filter((file) => suiteOf(file) === wanted || (wanted === 'long' && runsAgain(file)));
+}
 
 /** The files that Playwright runs. The folder e2e/recipes/ builds whole sites, and has a configuration of its own. */
-export const browserTests = (suite = process.env.SUITE): string[] => filesOf(suite, 'e2e', /^e2e\/[^/]+\.spec\.ts$/);
+export const browserTests = (): string[] => filesIn('e2e').filter((file) => /^e2e\/[^/]+\.spec\.ts$/.test(file));
 
-function filesOf(suite: string | undefined, folder: string, pattern: RegExp): string[] {
-  if (suite && suite !== 'short' && suite !== 'long') throw new Error(`SUITE is "${suite}": use "short" or "long".`);
-  return readdirSync(new URL(`../${folder}`, import.meta.url), { recursive: true, encoding: 'utf8' })
-    .map((file) => `${folder}/${file.replaceAll('\\', '/')}`)
-    .filter((file) => pattern.test(file))
-    .filter((file) => !suite || LONG.some((entry) => isListed(file, entry)) === (suite === 'long'));
+/** The tests in those files that Playwright runs, as its options. */
+export function browserFilter(suite = process.env.SUITE): { grep?: RegExp; grepInvert?: RegExp } {
+  if (!suite) return {};
+  const filters = { short: { grep: /@quick/ }, ci: { grepInvert: /@quick|@long/ }, long: { grep: /@long/ } };
+  return filters[checked(suite)];
 }
 
 /** Where a run leaves its results, for scripts/sum-results.mjs. */
 export const resultsOf = (runner: 'unit' | 'e2e'): string =>
   `node_modules/.cache/results/${runner}-${process.env.SUITE || 'all'}.json`;
+
+const ROOT = new URL('../', import.meta.url);
+
+function suiteOf(file: string): Suite {
+  if (LONG.some((entry) => isListed(file, entry))) return 'long';
+  return CI.some((entry) => isListed(file, entry)) ? 'ci' : 'short';
+}
+
+function checked(suite: string): Suite {
+  const known = SUITES.find((name) => name === suite);
+  if (known === undefined) throw new Error(`SUITE is "${suite}": use "short", "ci" or "long".`);
+  return known;
+}
+
+function filesIn(folder: string): string[] {
+  const files = readdirSync(new URL(folder, ROOT), { recursive: true, encoding: 'utf8' });
+  return files.map((file) => `${folder}/${file.replaceAll('\\', '/')}`);
+}

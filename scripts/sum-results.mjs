@@ -1,47 +1,57 @@
-// Adds up what the test suites reported and says it in one line: `N passed, N failed`.
-// The arguments are the exit codes of `npm test` and `npm run test:long`. A suite without a report did not start: that is
-// a failure too, and so is an exit code that no failed test explains (types, formatting, the build, a size over its budget).
+// Adds up what the suites of `.ci/run` reported, names the skipped tests, and ends with the line `N passed, N failed`.
+// Its argument is the exit code of those suites. One that no failed test explains (types, formatting, the build, a
+// download over its budget) counts as a failure, and so does a missing report of a run that claims to have passed.
 import { existsSync, readFileSync } from 'node:fs';
+import { basename, join } from 'node:path';
 
-const exitCodes = { short: Number(process.argv[2] ?? 0), long: Number(process.argv[3] ?? 0) };
-const results = new URL('../node_modules/.cache/results/', import.meta.url);
-const runners = {
-  unit: (report) => ({
-    passed: report.numPassedTests,
-    // A file that cannot be loaded has no tests to fail.
-    failed: report.numFailedTests + report.testResults.filter(isBrokenFile).length,
-  }),
-  e2e: ({ stats, errors }) => ({
-    passed: stats.expected + stats.flaky,
-    failed: stats.unexpected + errors.length,
-  }),
-};
+const [exitCode = '0', folder = 'node_modules/.cache/results'] = process.argv.slice(2);
+const COUNTERS = { unit: countUnitTests, e2e: countBrowserTests };
 
-let passed = 0;
-let failed = 0;
-for (const [suite, exitCode] of Object.entries(exitCodes)) {
-  const failedBefore = failed;
-  for (const [runner, count] of Object.entries(runners)) {
-    const result = read(`${runner}-${suite}`, count);
-    console.log(`${runner}, ${suite}: ${result.passed} passed, ${result.failed} failed${result.note ?? ''}`);
-    passed += result.passed;
-    failed += result.failed;
-  }
-  if (exitCode !== 0 && failed === failedBefore) failed += 1;
-}
-console.log(`${passed} passed, ${failed} failed`);
-process.exitCode = failed > 0 || passed === 0 ? 1 : 0;
-
-function read(name, count) {
-  const file = new URL(`${name}.json`, results);
-  if (!existsSync(file)) return { passed: 0, failed: 1, note: ' (did not start)' };
-  try {
-    return count(JSON.parse(readFileSync(file, 'utf8')));
-  } catch (error) {
-    return { passed: 0, failed: 1, note: ` (unreadable report: ${error.message})` };
+const total = { passed: 0, failed: 0, skipped: 0 };
+let isComplete = true;
+for (const suite of ['short', 'ci']) {
+  for (const [runner, count] of Object.entries(COUNTERS)) {
+    const file = join(folder, `${runner}-${suite}.json`);
+    if (!existsSync(file)) {
+      console.log(`${runner}, ${suite}: not run`);
+      isComplete = false;
+      continue;
+    }
+    const { passed, failed, skippedIn } = count(JSON.parse(readFileSync(file, 'utf8')));
+    console.log(`${runner}, ${suite}: ${passed} passed, ${failed} failed, ${skippedIn.length} skipped`);
+    for (const name of new Set(skippedIn))
+      console.log(`  ${skippedIn.filter((one) => one === name).length} skipped in ${name}`);
+    total.passed += passed;
+    total.failed += failed;
+    total.skipped += skippedIn.length;
   }
 }
+if (total.failed === 0 && (exitCode !== '0' || !isComplete || total.passed === 0)) total.failed = 1;
+console.log(`${total.skipped} skipped`);
+console.log(`${total.passed} passed, ${total.failed} failed`);
+process.exitCode = total.failed > 0 ? 1 : 0;
 
-function isBrokenFile(file) {
-  return file.status === 'failed' && !file.assertionResults.some((test) => test.status === 'failed');
+function countUnitTests({ testResults }) {
+  const tests = testResults.flatMap(({ name, assertionResults }) =>
+    assertionResults.map(({ status }) => ({ file: basename(name), status })),
+  );
+  // A file that cannot be loaded has no tests to fail.
+  const broken = testResults.filter(
+    ({ status, assertionResults }) => status === 'failed' && !assertionResults.some((test) => test.status === 'failed'),
+  );
+  return {
+    passed: tests.filter(({ status }) => status === 'passed').length,
+    failed: tests.filter(({ status }) => status === 'failed').length + broken.length,
+    skippedIn: tests.filter(({ status }) => status !== 'passed' && status !== 'failed').map(({ file }) => file),
+  };
+}
+
+function countBrowserTests({ stats, errors, suites }) {
+  const specsIn = ({ specs = [], suites = [] }) => [...specs, ...suites.flatMap(specsIn)];
+  const skipped = specsIn({ suites }).filter(({ tests }) => tests.some(({ status }) => status === 'skipped'));
+  return {
+    passed: stats.expected,
+    failed: stats.unexpected + stats.flaky + errors.length,
+    skippedIn: skipped.map(({ file }) => file),
+  };
 }

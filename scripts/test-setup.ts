@@ -1,6 +1,8 @@
 /** Vitest runs this before each test file. */
 import { readFileSync } from 'node:fs';
+import { configureGlobal } from 'fast-check';
 import { afterAll, expect, vi } from 'vitest';
+import { IS_LONG, SEED } from '../src/engine/testing/effort.ts';
 import { reuseBoots } from '../src/engine/testing/kept-boots.ts';
 
 const path = expect.getState().testPath as string;
@@ -8,8 +10,8 @@ const path = expect.getState().testPath as string;
 // Tests of the engine call its modules directly, so nobody would load a part.
 if (/src[\\/](engine|worker)[\\/]/.test(path)) (await import('../src/engine/parts.ts')).loadAllParts();
 
-// CI gives the same verdict on the same commit. Elsewhere properties get new inputs each time.
-if (process.env.CI) (await import('fast-check')).configureGlobal({ seed: 1 });
+// The same commit always gets the same verdict, and the long suite tries other inputs than the two before it.
+configureGlobal({ seed: IS_LONG ? SEED + 1 : SEED });
 
 // The next file may run in the same process.
 afterAll(() => void vi.restoreAllMocks());

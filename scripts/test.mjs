@@ -1,33 +1,38 @@
-// `npm test`, and with the argument `long` `npm run test:long`: their checks, in the order of what fails fastest.
-// A failed stage does not hide what the later ones would say, except that what needs a build is not run without one.
-// `long --built` adds the manual to the build that `npm test` has just made, and tests that.
+// The stages of a suite (scripts/suites.ts), in the order of what fails fastest. It stops at the first that fails.
+// Without an argument this is `npm test`. With `ci` it continues from the build that `npm test` has made, and so does
+// `long` with `--built`.
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 
-const suite = process.argv[2] === 'long' ? 'long' : 'short';
+const suite = process.argv[2] ?? 'short';
 
-const SHORT = [
-  { name: 'check:types', beside: 'check:style' },
-  { name: 'test:unit', beside: 'build' },
-  { name: 'size', needs: 'build' },
-  { name: 'test:e2e', needs: 'build' },
-];
-const BUILD = process.argv.includes('--built') ? 'manual' : 'build';
-const LONG = [
-  { name: BUILD },
-  { name: 'size', needs: BUILD },
-  { name: 'test:unit' },
-  { name: 'test:e2e', needs: BUILD },
-];
-/** Recording the figures of the manual and its gallery takes longer than the rest of the build. */
-const flagsOf = (name) => (suite === 'short' && ['build', 'size'].includes(name) ? ['--', '--no-manual'] : []);
+/** The npm scripts of one stage run side by side. */
+const STAGES = {
+  short: [['check:types', 'check:style'], ['test:unit', 'build -- --no-manual'], ['test:e2e']],
+  ci: [['test:unit', 'manual'], ['size'], ['test:e2e']],
+  long: [[process.argv.includes('--built') ? 'manual' : 'build'], ['test:unit'], ['test:e2e']],
+};
 
-const failed = [];
+if (!Object.hasOwn(STAGES, suite)) {
+  console.error(`There is no suite "${suite}": use "short", "ci" or "long".`);
+  process.exit(2);
+}
 
-/** A stage that runs beside `another` keeps its output until that has ended. */
-async function run(name, another) {
+for (const [first, ...others] of STAGES[suite]) {
+  const shown = run(first);
+  const results = await Promise.all([shown, ...others.map((script) => run(script, shown))]);
+  const failed = results.filter(({ hasPassed }) => !hasPassed).map(({ script }) => script);
+  if (failed.length > 0) {
+    console.error(`Failed: ${failed.join(', ')}. The later stages were not run.`);
+    process.exitCode = 1;
+    break;
+  }
+}
+
+/** A script that runs beside `another` keeps its output until that has ended. */
+async function run(script, another) {
   const started = performance.now();
-  const child = spawn('npm', ['run', '--silent', name, ...flagsOf(name)], {
+  const child = spawn('npm', ['run', '--silent', ...script.split(' ')], {
     stdio: another ? 'pipe' : 'inherit',
     env: { ...process.env, SUITE: suite },
     shell: process.platform === 'win32',
@@ -37,16 +42,6 @@ async function run(name, another) {
   const [status] = await once(child, 'close');
   const seconds = ((performance.now() - started) / 1000).toFixed(1);
   await another;
-  console.log(`${Buffer.concat(kept)}\n[${name}] ${status === 0 ? 'passed' : 'FAILED'} in ${seconds} s\n`);
-  if (status !== 0) failed.push(name);
-}
-
-for (const { name, needs, beside } of suite === 'long' ? LONG : SHORT) {
-  if (failed.includes(needs)) continue;
-  const stage = run(name);
-  await (beside ? run(beside, stage) : stage);
-}
-if (failed.length > 0) {
-  console.error(`Failed: ${failed.join(', ')}`);
-  process.exitCode = 1;
+  console.log(`${Buffer.concat(kept)}\n[${script}] ${status === 0 ? 'passed' : 'FAILED'} in ${seconds} s\n`);
+  return { script, hasPassed: status === 0 };
 }

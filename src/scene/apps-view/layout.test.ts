@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { createCluster } from '../../engine/index.ts';
+import { bySuite, SEED } from '../../engine/testing/effort.ts';
 import { svgOf } from '../../export/svg.ts';
 import { isSystemKey, splitKey } from '../../model/keys.ts';
 import type { Mirror } from '../../ui/session/mirror.ts';
@@ -10,8 +11,8 @@ import { flawsOf, textOf } from '../testing/flaws.ts';
 import { appsView } from './index.ts';
 
 /** `SCENE_CLUSTERS=100 SCENE_SEED=7` tries more, and others. */
-const seed = Number(process.env.SCENE_SEED ?? 1);
-const numRuns = Number(process.env.SCENE_CLUSTERS ?? 4);
+const seed = Number(process.env.SCENE_SEED ?? SEED);
+const numRuns = Number(process.env.SCENE_CLUSTERS ?? bySuite({ ci: 2, long: 4 }));
 const STAGE = { width: 1440, height: 728 };
 
 const workloadsOf = (state: Mirror): string[] =>

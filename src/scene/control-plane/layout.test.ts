@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
+import { bySuite, SEED } from '../../engine/testing/effort.ts';
 import { answered } from '../../headless/scene.ts';
 import { anyCluster, anyFocus, anySize, clusterOf } from '../testing/clusters.ts';
 import { flawsOf } from '../testing/flaws.ts';
@@ -8,8 +9,8 @@ import { controlPlaneView } from './index.ts';
 
 /** `SCENE_CLUSTERS=100 SCENE_SEED=7` tries more, and others. */
 const clusters = fc.sample(anyCluster, {
-  seed: Number(process.env.SCENE_SEED ?? 1),
-  numRuns: Number(process.env.SCENE_CLUSTERS ?? 6),
+  seed: Number(process.env.SCENE_SEED ?? SEED),
+  numRuns: Number(process.env.SCENE_CLUSTERS ?? bySuite({ ci: 2, long: 6 })),
 });
 
 const anyPart = fc.constantFrom<(ControlPlaneComponent | undefined)[]>(

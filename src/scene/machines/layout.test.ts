@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
+import { bySuite, SEED } from '../../engine/testing/effort.ts';
 import type { Pod } from '../../model/api/generated/types.ts';
 import { isSystemKey } from '../../model/keys.ts';
 import { anyCluster, anyFocus, anySize, clusterOf } from '../testing/clusters.ts';
@@ -8,8 +9,8 @@ import { machinesView } from './index.ts';
 
 /** `SCENE_CLUSTERS=100 SCENE_SEED=7` tries more, and others. */
 const clusters = fc.sample(anyCluster, {
-  seed: Number(process.env.SCENE_SEED ?? 1),
-  numRuns: Number(process.env.SCENE_CLUSTERS ?? 8),
+  seed: Number(process.env.SCENE_SEED ?? SEED),
+  numRuns: Number(process.env.SCENE_CLUSTERS ?? bySuite({ ci: 2, long: 8 })),
 });
 
 it.each(clusters.map((spec, i) => [i, JSON.stringify(spec.options), spec.trouble, spec] as const))(

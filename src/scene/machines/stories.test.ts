@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { perform } from '../../engine/inputs/acts/acts.ts';
+import { bySuite, SEED } from '../../engine/testing/effort.ts';
 import { begin, lookAhead, STORIES, type StoryToTell, wordsOf } from '../../engine/testing/stories.ts';
 import { disagreements } from '../../engine/testing/story-agreement.ts';
 import { answered, watchCluster } from '../../headless/scene.ts';
@@ -51,7 +52,11 @@ describe('the sentence and the picture agree', () => {
           plan.does === 'apply-refused' ? /undefined|matches the desired/ : /undefined/,
         );
       }),
-      { numRuns: Number(process.env.STORY_RUNS ?? 25), seed: Number(process.env.STORY_SEED ?? 1), endOnFailure: true },
+      {
+        numRuns: Number(process.env.STORY_RUNS ?? bySuite({ ci: 5, long: 25 })),
+        seed: Number(process.env.STORY_SEED ?? SEED),
+        endOnFailure: true,
+      },
     );
   });
 });

@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
+import { bySuite, SEED } from '../../engine/testing/effort.ts';
 import { answered } from '../../headless/scene.ts';
 import { splitKey } from '../../model/keys.ts';
 import type { Focus } from '../focus.ts';
@@ -12,8 +13,8 @@ import { TROUBLED, WEB } from './test-pods.ts';
 
 /** `SCENE_CLUSTERS=100 SCENE_SEED=7` tries more, and others. */
 const clusters = fc.sample(anyCluster, {
-  seed: Number(process.env.SCENE_SEED ?? 1),
-  numRuns: Number(process.env.SCENE_CLUSTERS ?? 6),
+  seed: Number(process.env.SCENE_SEED ?? SEED),
+  numRuns: Number(process.env.SCENE_CLUSTERS ?? bySuite({ ci: 2, long: 6 })),
 });
 
 /** The scene at first, and after each press of some control that folds or unfolds. */
