@@ -62,10 +62,3 @@ test('the only clock and dice are those of the cluster, and there is no way out'
   const code = 'const at = Date.now(); const sync = () => at;';
   expect([1, 2].map((now) => run({ code, request: { children: {} }, now, seed: 1 }).value)).toEqual([1, 2]);
 });
-
-test('btoa and atob agree with the browser', () => {
-  const texts = ['', 'a', 'ab', 'abc', 'sécret ÿ\0!'];
-  const { value } = call('return parent.texts.map((text) => [btoa(text), atob(btoa(text))])', { texts });
-  expect(value).toEqual(texts.map((text) => [btoa(text), text]));
-  for (const body of ["btoa('€')", "atob('*')"]) expect(call(body).error?.text).toContain('InvalidCharacterError');
-});

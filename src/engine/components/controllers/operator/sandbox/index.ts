@@ -4,6 +4,7 @@
  */
 import { fromUtf8, utf8 } from '../../../../../model/utf8.ts';
 import { encoded } from './encode.ts';
+import { BASE64_CALLS } from './globals/base64.ts';
 import { type Job, LIMITS, type Printed, type Ran } from './job.ts';
 import { PRELUDE } from './prelude.ts';
 import { instantiate, type Pointer, type QuickJS } from './quickjs.ts';
@@ -193,7 +194,12 @@ class Sandbox {
   /** The sandbox calls `emit(channel, text)`. A value takes eight bytes. */
   private emit(values: Pointer): Pointer {
     const { printed } = this;
-    if (this.read(values) === 'result') this.result = this.read(values + 8);
+    const channel = this.read(values);
+    if (channel === 'btoa' || channel === 'atob') {
+      const text = JSON.parse(this.read(values + 8, MEMORY_BYTES)) as string;
+      return this.string(JSON.stringify(BASE64_CALLS[channel](text)));
+    }
+    if (channel === 'result') this.result = this.read(values + 8);
     else if (printed.length < LIMITS.logLines) {
       const [stack = '', ...rest] = this.read(values + 8).split('\n>');
       printed.push({ text: rest.join('\n>').slice(0, LIMITS.logLineLength), line: lineIn(stack) });
@@ -239,11 +245,11 @@ class Sandbox {
     return at;
   }
 
-  private read(value: Pointer): string {
+  private read(value: Pointer, mostBytes = LIMITS.resultKiB * 1024): string {
     const at = this.quickJS.QTS_GetString(this.context, value);
     if (at === 0) throw new Stop(TOO_MUCH);
     const end = this.bytes.indexOf(0, at);
-    if (end - at > LIMITS.resultKiB * 1024) throw new Stop(TOO_LARGE);
+    if (end - at > mostBytes) throw new Stop(TOO_LARGE);
     return fromUtf8(this.bytes.subarray(at, end));
   }
 }

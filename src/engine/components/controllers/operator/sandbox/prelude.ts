@@ -1,39 +1,28 @@
+import { BASE64 } from './globals/base64.ts';
+import { CONSOLE } from './globals/console.ts';
+import { STRUCTURED_CLONE } from './globals/structured-clone.ts';
+
 /**
  * The script that prepares the sandbox. It gets the one function that leads out, `emit(channel, text)`, and returns the
  * function that the host calls. The user's code can tamper with what this uses, so the host trusts none of its output.
  */
 export const PRELUDE = `(emit) => {
   const { parse, stringify } = JSON;
-  const shown = (value) => {
-    if (typeof value !== 'object' || value === null || value instanceof Error) return String(value);
-    try {
-      return stringify(value instanceof Map || value instanceof Set ? [...value] : value);
-    } catch {
-      return String(value);
+  const { defineProperty, getPrototypeOf, hasOwn, keys, prototype: PLAIN } = Object;
+  const { isArray } = Array;
+  const tagOf = (value) => PLAIN.toString.call(value).slice('[object '.length, -1);
+
+  class DOMException extends Error {
+    constructor(message = '', name = 'Error') {
+      super(message);
+      this.name = name;
+      this.code = { InvalidCharacterError: 5, DataCloneError: 25 }[name] ?? 0;
     }
-  };
-  const log = (...values) => void emit('log', new Error().stack + '\\n>' + values.map(shown).join(' ').slice(0, 2000));
-  globalThis.console = { log, info: log, debug: log, warn: log, error: log };
-  globalThis.structuredClone = (value) => (value === undefined ? value : parse(stringify(value)));
-  const digits = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/';
-  const regrouped = (values, from, to) => {
-    const groups = [];
-    let [bits, count] = [0, 0];
-    for (const value of values) {
-      if (value < 0 || value >> from) throw new Error('InvalidCharacterError: the string has a character that is not allowed');
-      [bits, count] = [((bits << from) | value) & 65535, count + from];
-      for (; count >= to; count -= to) groups.push((bits >> (count - to)) & ((1 << to) - 1));
-    }
-    return count > 0 && to < from ? [...groups, (bits << (to - count)) & 63] : groups;
-  };
-  globalThis.btoa = (text) => {
-    const encoded = regrouped([...String(text)].map((one) => one.charCodeAt()), 8, 6).map((one) => digits[one]).join('');
-    return encoded.padEnd(Math.ceil(encoded.length / 4) * 4, '=');
-  };
-  globalThis.atob = (text) =>
-    regrouped([...String(text).replace(/\\s|=+\\s*$/g, '')].map((one) => digits.indexOf(one)), 6, 8)
-      .map((one) => String.fromCharCode(one))
-      .join('');
+  }
+  globalThis.DOMException = DOMException;
+  ${CONSOLE}
+  ${STRUCTURED_CLONE}
+  ${BASE64}
 
   let seed = 0;
   Math.random = () => {
