@@ -2,10 +2,11 @@
 // Without files it checks all lessons that come with Orrery. `--from N` begins with the Nth seed.
 import { readFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
+import { loadAllViews } from '../src/headless/scene.ts';
 import { run } from '../src/server/commands/check.ts';
 import { EXAMPLES } from '../src/server/commands/examples.ts';
 import { reportOf } from '../src/server/commands/files.ts';
-import { findingsInFairness, findingsInTraffic, findingsOf } from '../src/server/commands/lesson-findings.ts';
+import { findingsInFairness, findingsOf } from '../src/server/commands/lesson-findings.ts';
 import { lessonPaths } from './lesson-files.ts';
 
 const { values, positionals } = parseArgs({
@@ -25,18 +26,17 @@ function wholeNumber(name: 'seeds' | 'from'): number {
 }
 
 /** Lessons with the same seed share the cluster that they begin with, so this order is the cheaper one. */
-function checkSeedBySeed(paths: readonly string[], from: number, seeds: number): number {
+async function checkSeedBySeed(paths: readonly string[], from: number, seeds: number): Promise<number> {
+  const views = await loadAllViews();
   let status = 0;
   for (let nth = from; nth < from + seeds; nth++) {
     const reports = paths.flatMap((path) => {
       const text = readFileSync(path, 'utf8');
-      const findings = findingsOf(text, { seeds: 1, skipped: nth - 1, examples: EXAMPLES });
+      const checking = { seeds: 1, skipped: nth - 1, examples: EXAMPLES, views: nth === 1 ? views : undefined };
       // Our own lessons have no warnings either.
+      const findings = findingsOf(text, checking).filter(({ level }) => level !== 'note');
       if (nth === 1 && findings.length === 0)
-        findings.push(
-          ...findingsInFairness(text, EXAMPLES, path.endsWith('-lab.yaml')),
-          ...findingsInTraffic(text, EXAMPLES).filter(({ level }) => level !== 'note'),
-        );
+        findings.push(...findingsInFairness(text, EXAMPLES, path.endsWith('-lab.yaml')));
       return findings.map((finding) => reportOf(path, finding));
     });
     for (const report of reports) console.error(report);
@@ -51,5 +51,5 @@ const files = positionals.length > 0 ? positionals : lessonPaths();
 process.exitCode =
   (positionals.length > 0 && values.from === '1') || values.tell
     ? await run({ files, seeds, tell: values.tell })
-    : checkSeedBySeed(files, wholeNumber('from'), seeds);
+    : await checkSeedBySeed(files, wholeNumber('from'), seeds);
 console.log(JSON.stringify({ lessons: files.length, seeds, cpuSeconds: Math.round(process.cpuUsage().user / 1e6) }));

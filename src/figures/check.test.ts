@@ -1,11 +1,12 @@
 import { expect, it } from 'vitest';
 import { galleryFiles } from '../../scripts/gallery-page.ts';
+import { loadAllViews } from '../headless/scene.ts';
 import type { Figure } from '../model/figures/figure.ts';
 import { sadOf } from '../scene/figure/counts.ts';
 import { pictureFlaws } from '../scene/ideas/testing/flaws.ts';
 import type { Scene } from '../scene/scene.ts';
 import { flawsOf, textOf } from '../scene/testing/flaws.ts';
-import { findingsInTraffic } from '../server/commands/lesson-findings.ts';
+import { findingsOf as findingsInLesson } from '../server/commands/lesson-findings.ts';
 import { flowsIn } from './flows.ts';
 import { checkFigure, loadFigures, readFigure, record, sceneAt } from './index.ts';
 
@@ -60,14 +61,15 @@ it.each([
   expect(findingsOf(`manifest: ./tiers.yaml\n${line}`)).toMatch(wanted);
 });
 
-it('an unknown image that gets requests is a guess, in a figure and in a lesson', () => {
+it('an unknown image that gets requests is a guess, in a figure and in a lesson', async () => {
   const commands = '[kubectl create deployment pay --image=acme.io/pay:1 --port=80, kubectl expose deployment pay]';
   expect(findingsOf(`prepare: ${commands}\nusers: 2/s`)).toMatch(/^1 warning: .* guess.*acme.io.pay,/);
   const lesson = (from: string): string => `lesson: 1\ntitle: x\nstops:
   - { name: a, prepare: ${commands} }
   - { name: b, do: [users: { from: ${from}, to: pay }], until: { requests: ended, count: 3.. } }`;
-  expect(findingsInTraffic(lesson('kind-worker'))).toMatchObject([{ line: 4, level: 'warning' }]);
-  expect(findingsInTraffic(lesson('Pod/default/ghost'))).toMatchObject([{ line: 5, what: /never exists/ }]);
+  const checking = { seeds: 1, views: await loadAllViews() };
+  expect(findingsInLesson(lesson('kind-worker'), checking)).toMatchObject([{ line: 4, level: 'warning' }]);
+  expect(findingsInLesson(lesson('Pod/default/ghost'), checking)).toMatchObject([{ line: 5, what: /never exists/ }]);
 });
 
 it('several flows are drawn with their verdicts, and a switch takes the policies away', () => {

@@ -1,20 +1,11 @@
-/** Plays a lesson, and looks at its pictures as a reader on a desk and on a phone would. */
-import { createCluster } from '../engine/cluster.ts';
-import { loadAllParts } from '../engine/parts.ts';
+/** Looks at the pictures of a lesson as a reader on a desk and on a phone would. */
 import type { StopData } from '../model/lessons/calls.ts';
 import { filled, isNamed, type Lesson, objectsAt, shownAt, viewAt } from '../model/lessons/lesson.ts';
-import { filesAt } from '../model/lessons/stop-files.ts';
-import { variablesOf } from '../model/lessons/variation.ts';
 import { withOnly } from '../model/only-objects.ts';
 import { isViewAddress } from '../model/view-addresses.ts';
 import type { Box } from '../scene/scene.ts';
-import { loadView } from '../scene/views.ts';
-import { type LessonHost, lessonHostOf } from '../worker/lessons/performer.ts';
-import type { Flaw } from '../worker/lessons/proof.ts';
-import { enter, play } from '../worker/lessons/stops.ts';
-import { solveTasks } from '../worker/lessons/tasks.ts';
-import { Watch } from '../worker/lessons/watch.ts';
-import { answered, type WatchedCluster, watchCluster } from './scene.ts';
+import type { Flaw, Observer, StopObserver } from '../worker/lessons/proof.ts';
+import { answered, type Views, type WatchedCluster, watchCluster } from './scene.ts';
 
 const ROOMS = { 'a desk': { width: 760, height: 660 }, 'a phone': { width: 388, height: 460 } };
 
@@ -24,54 +15,57 @@ const DAWDLES_MS = 15 * 60_000;
 /** The boxes of a picture at the beginning of a stop, between its tasks, at its end, and after dawdling. */
 type Moments = (readonly Box[])[];
 
-/** The lesson has to be free of other flaws. */
-export async function flawsOfPictures(lesson: Lesson): Promise<Flaw[]> {
-  if (!lesson.stops.some(({ view, touch }) => touch || view?.startsWith('idea/'))) return [];
-  loadAllParts();
-  const seed = lesson.cluster?.seed ?? 1;
-  const watched = watchCluster(createCluster({ ...lesson.cluster, seed }));
-  const host = lessonHostOf(watched.cluster);
-  const flaws: Flaw[] = [];
-  let names = variablesOf(lesson, seed);
-  for (const [i, stop] of lesson.stops.entries()) {
-    const files = filesAt(lesson, i);
-    names = enter(host, { stop, files, names }).names;
-    const address = filled(viewAt(lesson, i) ?? '', names);
-    const isIdea = address.startsWith('idea/') && isViewAddress(address) && !(stop.control ?? stop.exam);
-    const view = isIdea ? await loadView(address) : undefined;
-    const guided = { touch: ['*'], hasNote: false, isSilent: false };
-    const focus = { guided, choices: stop.choices, only: shownAt(lesson, i), hasControls: false, isLive: true };
-    const rooms = Object.entries(ROOMS).map(([device, size]) => ({ device, size, moments: [] as Moments }));
-    const look = ({ cluster, state }: WatchedCluster): void => {
-      cluster.publish();
-      const shown = { cluster, state: stop.goal ? state : withOnly(state, objectsAt(lesson, i)) };
-      for (const { size, moments } of rooms) if (view) moments.push(answered(view, shown, focus, size).boxes);
-    };
-    const idle = stop.touch && watched.cluster.fork();
-    playLooking(host, { stop, files, names }, () => look(watched));
-    const touch = stop.touch === true ? ['*'] : stop.touch || [];
-    if (idle && view && rooms.some(({ device, moments }) => ofMoments(moments, touch, device).length > 0)) {
-      const later = watchCluster(idle);
-      idle.advanceTo(idle.now + DAWDLES_MS);
-      look(later);
-    }
-    const [found = []] = view
-      ? rooms.map(({ device, moments }) => ofMoments(moments, touch, device)).filter((own) => own.length > 0)
-      : [touch.length > 0 ? [NO_IDEA] : []];
-    for (const [path, what] of found) flaws.push([`stops[${i}].${path}`, what]);
-  }
-  return flaws;
-}
-
 const NO_IDEA: Flaw = ['touch', 'Only the picture of an idea has controls. Set "view" to one, or remove "touch".'];
 
-export function playLooking(host: LessonHost, stopData: StopData, look: () => void): void {
-  const { stop, names } = stopData;
-  look();
-  if (stop.tasks) solveTasks(host, new Watch(host.cluster), filled(stop.tasks, names), [], look);
-  else if (stop.goal) play(host, { ...stopData, stop: { name: stop.name, do: stop.goal.solution } });
-  else if (!(stop.control ?? stop.exam)) play(host, stopData);
-  look();
+export class PictureCheck implements Observer {
+  readonly flaws: Flaw[] = [];
+  readonly #lesson: Lesson;
+  readonly #watched: WatchedCluster;
+  readonly #views: Views;
+
+  constructor(lesson: Lesson, watched: WatchedCluster, views: Views) {
+    this.#lesson = lesson;
+    this.#watched = watched;
+    this.#views = views;
+  }
+
+  onStop(index: number, { stop, names }: StopData): StopObserver {
+    const lesson = this.#lesson;
+    const report = (found: readonly Flaw[]): void => {
+      for (const [path, what] of found) this.flaws.push([`stops[${index}].${path}`, what]);
+    };
+    const touch = stop.touch === true ? ['*'] : stop.touch || [];
+    const address = filled(viewAt(lesson, index) ?? '', names);
+    if (!address.startsWith('idea/') || !isViewAddress(address) || (stop.control ?? stop.exam)) {
+      if (touch.length > 0) report([NO_IDEA]);
+      return {};
+    }
+    const view = this.#views(address);
+    const guided = { touch: ['*'], hasNote: false, isSilent: false };
+    const focus = { guided, choices: stop.choices, only: shownAt(lesson, index), hasControls: false, isLive: true };
+    const rooms = Object.entries(ROOMS).map(([device, size]) => ({ device, size, moments: [] as Moments }));
+    const look = ({ cluster, state }: WatchedCluster = this.#watched): void => {
+      cluster.publish();
+      const shown = { cluster, state: stop.goal ? state : withOnly(state, objectsAt(lesson, index)) };
+      for (const { size, moments } of rooms) moments.push(answered(view, shown, focus, size).boxes);
+    };
+    const flawsSoFar = (): Flaw[] =>
+      rooms.map(({ device, moments }) => ofMoments(moments, touch, device)).find((own) => own.length > 0) ?? [];
+    const idle = stop.touch && this.#watched.cluster.fork();
+    look();
+    return {
+      onNextTask: look,
+      onEnd() {
+        look();
+        if (idle && flawsSoFar().length > 0) {
+          const later = watchCluster(idle);
+          idle.advanceTo(idle.now + DAWDLES_MS);
+          look(later);
+        }
+        report(flawsSoFar());
+      },
+    };
+  }
 }
 
 function ofMoments(moments: Moments, touch: readonly string[], device: string): Flaw[] {

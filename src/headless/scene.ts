@@ -1,12 +1,20 @@
 /** From a cluster in this thread to the scene of any view. It needs no browser, so it works in Node and in a worker. */
 import type { SimulatedCluster } from '../engine/cluster.ts';
 import type { ClusterState } from '../model/cluster-state.ts';
-import { FIRST_VIEW, isViewAddress, VIEW_LIST, viewFor } from '../model/view-addresses.ts';
+import {
+  FIRST_VIEW,
+  IDEAS,
+  isViewAddress,
+  parseViewAddress,
+  VIEW_LIST,
+  VIEW_NAMES,
+  viewFor,
+} from '../model/view-addresses.ts';
 import { answeredScene } from '../scene/answered.ts';
 import type { Focus } from '../scene/focus.ts';
 import type { Size } from '../scene/geometry.ts';
 import type { Scene, View } from '../scene/scene.ts';
-import { loadView } from '../scene/views.ts';
+import { loadView, loadViewMaker, type ViewMaker } from '../scene/views.ts';
 import { Mirror } from '../ui/session/mirror.ts';
 import { answerOf } from '../worker/answers.ts';
 
@@ -35,12 +43,40 @@ export interface SceneOptions {
 
 /** The scene of the cluster as it is now. */
 export async function sceneOf(watched: WatchedCluster, options: SceneOptions = {}): Promise<Scene> {
-  const { view = FIRST_VIEW, size = { width: 1200, height: 640 }, focus } = options;
-  if (typeof view === 'string' && !isViewAddress(view))
-    throw new Error(`There is no view "${view}". The views are ${VIEW_LIST}.`);
-  const draw = typeof view === 'string' ? await loadView(viewFor(view, watched.state)) : view;
+  const { view = FIRST_VIEW } = options;
+  return sceneIn(typeof view === 'string' ? await loadView(addressOf(view, watched)) : view, watched, options);
+}
+
+/** The same, without waiting. */
+export function sceneAmong(views: Views, watched: WatchedCluster, options: SceneOptions): Scene {
+  const { view = FIRST_VIEW } = options;
+  return sceneIn(typeof view === 'string' ? views(addressOf(view, watched)) : view, watched, options);
+}
+
+function addressOf(view: string, { state }: WatchedCluster): string {
+  if (!isViewAddress(view)) throw new Error(`There is no view "${view}". The views are ${VIEW_LIST}.`);
+  return viewFor(view, state);
+}
+
+function sceneIn(view: View, watched: WatchedCluster, options: SceneOptions): Scene {
+  const { size = { width: 1200, height: 640 }, focus } = options;
   watched.cluster.publish();
-  return answered(draw, watched, { hasControls: false, ...focus }, size);
+  return answered(view, watched, { hasControls: false, ...focus }, size);
+}
+
+/** Gives the view at an address, as `loadView` does. */
+export type Views = (address: string) => View;
+
+/** Loads all views, for code that draws in the middle of a run and cannot wait for a script there. */
+export async function loadAllViews(): Promise<Views> {
+  const makers = new Map<string | undefined, ViewMaker>();
+  for (const view of VIEW_NAMES) if (view !== 'idea/NAME') makers.set(view, await loadViewMaker(view));
+  for (const idea of IDEAS) makers.set(`idea/${idea}`, await loadViewMaker('idea/NAME', idea));
+  return (address) => {
+    const { view = FIRST_VIEW, names = [] } = parseViewAddress(address) ?? {};
+    const maker = makers.get(view === 'idea/NAME' ? `idea/${names[0]}` : view) as ViewMaker;
+    return maker(...names);
+  };
 }
 
 /** A view's scene once the engine has answered all its queries, as on the stage. */

@@ -122,6 +122,21 @@ export function withCost<T>(job: () => T): { readonly result: T; countAgain(): v
   };
 }
 
+/** Does a job whose work counts for none of the jobs around it. */
+export function withoutCost<T>(job: () => T): T {
+  const doneBefore = done;
+  const ioBefore = io;
+  const paused = jobs.splice(0);
+  try {
+    return job();
+  } finally {
+    done = doneBefore;
+    io = ioBefore;
+    jobs.push(...paused);
+    planCheck();
+  }
+}
+
 /**
  * Throws a `WorkLimitError` if the job needs more than is allowed. Its clusters may then be in the middle of a step, and
  * are of no more use.

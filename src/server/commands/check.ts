@@ -1,4 +1,5 @@
 /** `kube-orrery check`, and `npm run lessons`. */
+import { loadAllViews } from '../../headless/scene.ts';
 import type { Trial } from '../../model/lessons/calls.ts';
 import { CHECKED_SEEDS, MAX_LESSON_BYTES } from '../../model/lessons/lesson.ts';
 import type { Listener } from '../../worker/lessons/proof.ts';
@@ -6,7 +7,7 @@ import { loadFigures } from '../figures/build.ts';
 import { figuresIn, findingsInFigure, lessonsIn, sourceOf } from '../figures/findings.ts';
 import { EXAMPLES } from './examples.ts';
 import { type Finding, reportOf, textAt } from './files.ts';
-import { findingsInFairness, findingsInPictures, findingsInTraffic, findingsOf } from './lesson-findings.ts';
+import { findingsInFairness, findingsOf } from './lesson-findings.ts';
 import { type LimitArguments, Progress } from './progress.ts';
 
 export interface CheckArguments extends LimitArguments {
@@ -24,6 +25,7 @@ export async function run({
   ...limits
 }: CheckArguments): Promise<number> {
   await loadFigures();
+  const views = await loadAllViews();
   const progress = new Progress(limits);
   let [mistakes, checked] = [0, 0];
   const report = (path: string, findings: readonly Finding[]): void => {
@@ -54,15 +56,12 @@ export async function run({
       const findings = findingsOf(source.text, {
         seeds,
         examples: EXAMPLES,
+        views,
         hear: tell ? hear : undefined,
         allowanceFor: (nth, usual) => progress.allowanceFor(`Checking ${source.path}, seed ${nth} of ${seeds}`, usual),
       });
-      if (findings.length === 0) findings.push(...(await findingsInPictures(source.text, EXAMPLES)));
-      if (findings.length === 0)
-        findings.push(
-          ...findingsInTraffic(source.text, EXAMPLES),
-          ...findingsInFairness(source.text, EXAMPLES, homework),
-        );
+      if (findings.every(({ level }) => level !== undefined))
+        findings.push(...findingsInFairness(source.text, EXAMPLES, homework));
       report(
         source.path,
         findings.map((one) => ({ ...one, line: one.line && source.line + one.line - 1 })),

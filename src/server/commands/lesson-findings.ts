@@ -1,12 +1,21 @@
+import type { SimulatedCluster } from '../../engine/cluster.ts';
 import { loadAllParts } from '../../engine/parts.ts';
-import { flawsOfPictures } from '../../headless/lesson-pictures.ts';
-import { auditOf } from '../../headless/lesson-traffic.ts';
+import { PictureCheck } from '../../headless/lesson-pictures.ts';
+import { type Views, watchCluster } from '../../headless/scene.ts';
+import { TrafficAudit, type TrafficFinding } from '../../headless/traffic-audit.ts';
 import { textOfDoubt } from '../../lessons/homework-text.ts';
 import { lineIn, readLesson } from '../../lessons/read.ts';
 import type { Doubt } from '../../model/lessons/calls.ts';
-import type { Files } from '../../model/lessons/lesson.ts';
-import { type Allowance, USUAL_LIMIT, WorkLimitError, withinLimit } from '../../model/work.ts';
-import { type Flaw, flawsOf, type Listener } from '../../worker/lessons/proof.ts';
+import type { Files, Lesson } from '../../model/lessons/lesson.ts';
+import { type Allowance, USUAL_LIMIT, WorkLimitError, withinLimit, withoutCost } from '../../model/work.ts';
+import {
+  clusterFor,
+  type Flaw,
+  flawsInPlay,
+  type Listener,
+  listening,
+  type Observer,
+} from '../../worker/lessons/proof.ts';
 import { reviewOf } from '../../worker/teaching/review.ts';
 import type { Finding } from './files.ts';
 import { whyTooLarge } from './progress.ts';
@@ -21,6 +30,8 @@ export interface Checking {
   readonly examples?: Files;
   /** Hears the first seed. */
   readonly hear?: Listener;
+  /** With these, the pictures and the requests of the first seed are checked too. */
+  readonly views?: Views;
   /** Of each seed, by its number from 1. `usual` is the limit unless the user has set one. */
   readonly allowanceFor?: (nth: number, usual: number) => Allowance;
 }
@@ -28,18 +39,26 @@ export interface Checking {
 const LISTED_SEEDS = 5;
 
 /** All that is wrong with the text of a lesson, by line. What goes wrong with many seeds is said once. */
-export function findingsOf(text: string, { seeds, skipped = 0, examples, hear, allowanceFor }: Checking): Finding[] {
+export function findingsOf(text: string, checking: Checking): Finding[] {
+  const { seeds, skipped = 0, examples, hear, views, allowanceFor } = checking;
   const read = readLesson(text, examples);
   if ('mistakes' in read) return read.mistakes.map(({ line, what }) => ({ line, what }));
   const { lesson } = read;
   const limit = USUAL_LIMIT * (lesson.stops.length > USUAL_STOPS ? 2 : 1);
   const found = new Map<string, { what: string; failed: number[] }>();
+  let seen: Seen | undefined;
   for (let turn = 0; turn < seeds; turn++) {
     const seed = (lesson.cluster?.seed ?? 1) + skipped + turn;
     const allowance = allowanceFor?.(turn + 1, limit) ?? { limit };
+    const play = (): Flaw[] => {
+      const cluster = clusterFor(lesson, seed);
+      if (turn > 0) return flawsInPlay(lesson, cluster, []);
+      seen = views && withoutCost(() => seenIn(text, lesson, cluster, views));
+      return flawsInPlay(lesson, cluster, [...(hear ? [listening(hear)] : []), ...(seen?.observers ?? [])]);
+    };
     let flaws: Flaw[];
     try {
-      flaws = withinLimit(allowance, () => flawsOf(lesson, seed, turn === 0 ? hear : undefined));
+      flaws = withinLimit(allowance, play);
     } catch (error) {
       if (!(error instanceof WorkLimitError)) throw error;
       return [{ what: whyTooLarge(error) }];
@@ -50,26 +69,35 @@ export function findingsOf(text: string, { seeds, skipped = 0, examples, hear, a
       found.set(path, known);
     }
   }
+  if (found.size === 0) return seen?.findings() ?? [];
   return [...found]
     .map(([path, { what, failed }]) => ({ line: lineIn(text, path), what: what + seedsOf(failed, seeds) }))
     .sort((a, b) => a.line - b.line);
 }
 
-/** What is wrong with the pictures of a lesson in which `findingsOf` has found nothing. */
-export async function findingsInPictures(text: string, examples?: Files): Promise<Finding[]> {
-  const read = readLesson(text, examples);
-  const flaws = 'lesson' in read ? await flawsOfPictures(read.lesson) : [];
-  return flaws.map(([path, what]) => ({ line: lineIn(text, path), what }));
+interface Seen {
+  readonly observers: readonly Observer[];
+  /** Call it after a play without flaws. */
+  findings(): Finding[];
 }
 
-/** Senders and targets that never exist, guesses about images, and why requests are lost. The lesson has to play. */
-export function findingsInTraffic(text: string, examples?: Files): Finding[] {
-  const read = readLesson(text, examples);
+/** What is wrong with the pictures, or else with the requests: who never exists, what is guessed, and what is lost. */
+function seenIn(text: string, lesson: Lesson, cluster: SimulatedCluster, views: Views): Seen {
+  const pictures = new PictureCheck(lesson, watchCluster(cluster), views);
+  const audit = /"users":|"ask"|Probe/.test(JSON.stringify(lesson)) ? new TrafficAudit() : undefined;
+  return {
+    observers: audit ? [pictures, { onTime: () => audit.look(cluster) }] : [pictures],
+    findings: () =>
+      pictures.flaws.length > 0
+        ? pictures.flaws.map(([path, what]) => ({ line: lineIn(text, path), what }))
+        : (audit?.findings(cluster).map((finding) => withLine(text, finding)) ?? []),
+  };
+}
+
+function withLine(text: string, { mentions, ...finding }: TrafficFinding): Finding {
   const lines = text.split('\n');
-  return ('lesson' in read ? auditOf(read.lesson) : []).map(({ mentions, ...finding }) => {
-    const own = lines.findIndex((line) => line.includes(mentions));
-    return { ...finding, line: (own < 0 ? lines.findIndex((line) => /\busers:/.test(line)) : own) + 1 || undefined };
-  });
+  const own = lines.findIndex((line) => line.includes(mentions));
+  return { ...finding, line: (own < 0 ? lines.findIndex((line) => /\busers:/.test(line)) : own) + 1 || undefined };
 }
 
 /**

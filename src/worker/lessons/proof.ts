@@ -4,7 +4,7 @@ import { LessonError, type LessonFailure, type StopData, type StopRun } from '..
 import { type Control, filled, type Lesson, type Names, type Stop, startOf } from '../../model/lessons/lesson.ts';
 import { filesAt } from '../../model/lessons/stop-files.ts';
 import { variablesOf } from '../../model/lessons/variation.ts';
-import { withCost } from '../../model/work.ts';
+import { withCost, withoutCost } from '../../model/work.ts';
 import { flawsOfExam } from './exam-proof.ts';
 import { flawsOfGoal } from './goal-proof.ts';
 import { flawsOfOutage } from './outage-proof.ts';
@@ -17,6 +17,22 @@ import { Watch } from './watch.ts';
 /** Hears what came of each stop, and of each value of a control. */
 export type Listener = (stop: Stop, stopRun: StopRun, value?: number) => void;
 
+/** Looks at a lesson while it is played, and changes nothing. Its work does not count as the lesson's. */
+export interface Observer {
+  /** After each message, and whenever time stands still. */
+  onTime?(): void;
+  /** A stop has been entered. */
+  onStop?(index: number, stopData: StopData): StopObserver;
+}
+
+export interface StopObserver {
+  /** Between two tasks. */
+  onNextTask?(): void;
+  /** What came of the stop's actions, or of a value of its control. */
+  onRun?(stopRun: StopRun, value?: number): void;
+  onEnd?(): void;
+}
+
 /** What is wrong at a field of a lesson, such as `stops[2].until`, and what to change. */
 export type Flaw = readonly [path: string, what: string];
 
@@ -25,7 +41,15 @@ const fresh = new Map<string, { readonly result: SimulatedCluster; countAgain():
 const KEPT_FRESH = 12;
 
 /** Plays a lesson without a page, and says what is wrong: a stop that never comes, an answer that is not as it says. */
-export function flawsOf(lesson: Lesson, seed = lesson.cluster?.seed ?? 1, hear: Listener = () => {}): Flaw[] {
+export const flawsOf = (lesson: Lesson, seed?: number, hear?: Listener): Flaw[] =>
+  flawsInPlay(lesson, clusterFor(lesson, seed), hear ? [listening(hear)] : []);
+
+export const listening = (hear: Listener): Observer => ({
+  onStop: (_, { stop }) => ({ onRun: (stopRun, value) => hear(stop, stopRun, value) }),
+});
+
+/** The cluster in which a lesson begins. */
+export function clusterFor(lesson: Lesson, seed = lesson.cluster?.seed ?? 1): SimulatedCluster {
   loadAllParts();
   const options = { ...lesson.cluster, seed };
   const known = fresh.get(JSON.stringify(options));
@@ -33,15 +57,23 @@ export function flawsOf(lesson: Lesson, seed = lesson.cluster?.seed ?? 1, hear: 
   const first = known ?? withCost(() => createCluster(options));
   if (fresh.size >= KEPT_FRESH) fresh.clear();
   fresh.set(JSON.stringify(options), first);
-  const lessonHost = lessonHostOf(first.result.fork());
+  return first.result.fork();
+}
+
+/** As `flawsOf`, in a cluster from `clusterFor`. What observers find means something only if there are no flaws. */
+export function flawsInPlay(lesson: Lesson, cluster: SimulatedCluster, observers: readonly Observer[]): Flaw[] {
+  const lessonHost = observedHostOf(cluster, observers);
   const flaws: Flaw[] = [];
-  let names: Names = variablesOf(lesson, seed);
+  let names: Names = variablesOf(lesson, cluster.options.seed ?? 1);
   for (const [i, stop] of lesson.stops.entries()) {
     const files = filesAt(lesson, i);
     const here = ([path, what]: Flaw): Flaw => [`stops[${i}].${path}`, what];
     try {
       names = enter(lessonHost, { stop, files, names }).names;
-      flaws.push(...ofStop(lessonHost, { stop, files, names }, hear).map(here));
+      const stopData = { stop, files, names };
+      const observer = allAt(observers, i, stopData);
+      flaws.push(...ofStop(lessonHost, stopData, observer).map(here));
+      observer.onEnd();
     } catch (error) {
       if (error instanceof LessonError) return [...flaws, here(ofSetback(error.setback))];
       throw error;
@@ -50,20 +82,48 @@ export function flawsOf(lesson: Lesson, seed = lesson.cluster?.seed ?? 1, hear: 
   return flaws;
 }
 
-function ofStop(lessonHost: LessonHost, stopData: StopData, hear: Listener): Flaw[] {
+function observedHostOf(cluster: SimulatedCluster, observers: readonly Observer[]): LessonHost {
+  const host = lessonHostOf(cluster);
+  if (!observers.some(({ onTime }) => onTime)) return host;
+  const tell = (): void => tellEach(observers, (one) => one.onTime?.());
+  return {
+    ...host,
+    advanceTo(target, stop) {
+      host.advanceTo(target, (message) => {
+        tell();
+        return stop?.(message) ?? false;
+      });
+      tell();
+    },
+  };
+}
+
+/** Tells the observers that a stop has been entered, and returns one that speaks for them all. */
+function allAt(observers: readonly Observer[], index: number, stopData: StopData): Required<StopObserver> {
+  const all = withoutCost(() => observers.flatMap((one) => one.onStop?.(index, stopData) ?? []));
+  return {
+    onNextTask: () => tellEach(all, (one) => one.onNextTask?.()),
+    onRun: (stopRun, value) => tellEach(all, (one) => one.onRun?.(stopRun, value)),
+    onEnd: () => tellEach(all, (one) => one.onEnd?.()),
+  };
+}
+
+const tellEach = <One>(all: readonly One[], tell: (one: One) => void): void => withoutCost(() => all.forEach(tell));
+
+function ofStop(lessonHost: LessonHost, stopData: StopData, { onNextTask, onRun }: Required<StopObserver>): Flaw[] {
   const { stop } = stopData;
   const { control, goal } = stop;
   if (stop.tasks !== undefined) {
     const watch = new Watch(lessonHost.cluster);
-    const flaws = flawsOfTasks(lessonHost, stopData);
+    const flaws = flawsOfTasks(lessonHost, stopData, onNextTask);
     return flaws.length > 0 ? flaws : ofAnswers(stop, stopRunOf(watch, filled(stop, stopData.names)));
   }
   if (stop.exam !== undefined) return flawsOfExam(lessonHost, stopData);
-  if (stop.outage !== undefined) return flawsOfOutage(lessonHost, stopData, (stopRun) => hear(stop, stopRun));
+  if (stop.outage !== undefined) return flawsOfOutage(lessonHost, stopData, onRun);
   if (goal !== undefined) return flawsOfGoal(lessonHost, stopData);
   return (control === undefined ? [undefined] : valuesOf(control)).flatMap((value) => {
     const stopRun = value === undefined ? play(lessonHost, stopData) : attempt(lessonHost.cluster, stopData, value);
-    hear(stop, stopRun, value);
+    onRun(stopRun, value);
     return value === control?.asked ? ofAnswers(stop, stopRun) : [];
   });
 }

@@ -90,7 +90,11 @@ export function solveTasks(
 }
 
 /** What is wrong with the tasks of a stop that was just entered. Afterwards they are solved in the host's cluster. */
-export function flawsOfTasks(lessonHost: LessonHost, { stop, names }: StopData): [string, string][] {
+export function flawsOfTasks(
+  lessonHost: LessonHost,
+  { stop, names }: StopData,
+  onNextTask: () => void,
+): [string, string][] {
   const tasks = filled(stop.tasks ?? [], names);
   const idle = new Performer(lessonHostOf(lessonHost.cluster.fork()), {});
   let early = -1;
@@ -107,6 +111,7 @@ export function flawsOfTasks(lessonHost: LessonHost, { stop, names }: StopData):
     ];
   const flaws: [string, string][] = [];
   solveTasks(lessonHost, new Watch(lessonHost.cluster), tasks, [], (i, marks) => {
+    if (i > 0) onNextTask();
     if (marks[i]?.isDone)
       flaws.push([
         `tasks[${i}].until`,
