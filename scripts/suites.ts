@@ -44,19 +44,17 @@ export const CI: readonly string[] = [
   'src/engine/testing/invisible-shortcuts.test.ts',
   'src/engine/testing/steady-probes.test.ts',
   'src/ui/features/examples/examples.test.ts',
-  'src/ui/features/lesson/evidence.test.ts',
   'src/ui/features/lesson-editor/stops-in-text.test.ts',
   'src/ui/features/lesson/of-run.test.ts',
   'src/ui/features/lesson/runner.test.ts',
   'src/ui/pages/visit/tour.test.ts',
   'src/worker/lessons/proof.test.ts',
   'src/manual-examples.test.ts',
-  'src/headless/causes.test.ts',
   'src/headless/drill.test.ts',
   'src/headless/drill-causes.test.ts',
   'src/headless/drill-exposure.test.ts',
   'src/headless/drill-remedies.test.ts',
-  'src/headless/lesson-pictures.test.ts',
+  'src/headless/lesson-sweep/',
   'src/figures/compositions.test.ts',
   'src/worker/teaching/shortcuts.test.ts',
   'src/figures/film.test.ts',
@@ -147,6 +145,7 @@ export const CI: readonly string[] = [
 
 /** Sweeps that do not fit into CI. */
 export const LONG: readonly string[] = [
+  'src/headless/picture-moves.test.ts',
   'src/figures/copied.test.ts',
   'src/figures/gallery.test.ts',
   'src/engine/testing/simulation/mutations.test.ts',
@@ -156,13 +155,11 @@ export const LONG: readonly string[] = [
 export const LONGEST: readonly string[] = [
   'src/scene/ideas/states.test.ts',
   'src/scene/ideas/layout.test.ts',
-  'src/headless/lesson-pictures.test.ts',
-  'src/worker/lessons/proof.test.ts',
+  'src/headless/lesson-sweep/',
   'src/figures/copied.test.ts',
   'src/figures/gallery.test.ts',
   'src/engine/testing/simulation/',
   'src/engine/observe/story/',
-  'src/ui/features/lesson/evidence.test.ts',
   'src/worker/parts.test.ts',
 ];
 
