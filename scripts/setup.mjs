@@ -34,11 +34,11 @@ function installDependencies() {
 function installBrowser() {
   if (findBrowser().found) return;
   console.log('No Chromium found; installing one ...');
-  // Not --with-deps: it installs a hundred packages before it finds out that it cannot download.
-  runNpm('exec', '--', 'playwright', 'install', 'chromium');
-  if (findBrowser().found) return;
+  // Debian's package comes first, because it brings the libraries that a bare container lacks.
   // The fonts matter: a browser on a machine without any draws no text at all.
   if (canInstallPackages()) installPackages(['chromium', 'chromium-headless-shell', 'fonts-dejavu-core']);
+  // Not --with-deps: it installs a hundred packages before it finds out that it cannot download.
+  if (!findBrowser().found) runNpm('exec', '--', 'playwright', 'install', 'chromium');
   if (!findBrowser().found) {
     stop('The end-to-end tests need Chromium: install it, or set CHROMIUM_PATH to the one you have, and try again.');
   }

@@ -24,10 +24,10 @@ jobs:
       matrix:
         node: [20, 22, 24]
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
-      - uses: actions/setup-node@v4
+      - uses: actions/setup-node@v7
         with:
           node-version: ${{ matrix.node }}
           cache: npm
@@ -35,21 +35,34 @@ jobs:
       - run: npm run test:unit
         env:
           SUITE: short
+      # This runner has kubectl, which the container of the next job lacks.
+      - run: npm run test:unit -- src/server/bridge/kubectl.test.ts
+        if: matrix.node == 22
 
-  everything:
-    name: all tests
+  checks:
+    name: .ci/run
     runs-on: ubuntu-latest
-    timeout-minutes: 45
+    timeout-minutes: 30
+    # .ci/run installs Debian's browsers, and the tests against the real kernel need root and network namespaces.
+    container:
+      image: node:22-bookworm
+      options: --privileged --init --shm-size=2g
+    env:
+      # Firefox refuses to run as root in a home folder of another user.
+      HOME: /root
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
-      - uses: actions/setup-node@v4
+      # Installing empties node_modules, so it comes before the cache.
+      - run: node scripts/setup.mjs
+      - uses: actions/cache@v5
         with:
-          node-version: 22
-          cache: npm
+          path: node_modules/.cache/films
+          key: films-${{ github.sha }}
+          restore-keys: films-
       - run: .ci/run
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         if: failure()
         with:
           name: test-results
@@ -58,7 +71,7 @@ jobs:
 
   pages:
     name: deploy the site
-    needs: [unit, everything]
+    needs: [unit, checks]
     if: github.ref == 'refs/heads/main' && github.event_name != 'pull_request'
     permissions:
       contents: read
