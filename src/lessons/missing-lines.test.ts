@@ -51,7 +51,7 @@ it.each<[Condition, string]>([
   [{ objects: 'Service/web', where: { 'spec.type': 'NodePort' } }, 'Service web does not exist yet.'],
   [{ reaches: 'Service/default/web' }, 'Service web does not answer as it should yet.'],
   [
-    { ran: 'kubectl drain', contains: 'drained' },
+    { ran: 'kubectl drain', strict: true, contains: 'drained' },
     '“kubectl drain” has not done its work yet. A dry run or a failed command does not count.',
   ],
   [{ ran: 'systemctl start kubelet' }, 'A part of the task is not done yet.'],

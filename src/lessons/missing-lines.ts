@@ -42,7 +42,9 @@ function sentenceOf(check: Check, told: string): string {
   if (stoppedApps !== undefined && !isWanted) return WORDS.stopped;
   if (ran !== undefined && String(wanted).startsWith('0..')) return WORDS.noTries;
   if (ran !== undefined && isWanted)
-    return ran.split(' ').every((word) => word === 'kubectl' || ifTold(word, told)) ? WORDS.notRun(ran) : WORDS.other;
+    return ran.split(' ').every((word) => word === 'kubectl' || ifTold(word, told))
+      ? WORDS.notRun(ran, condition.strict === true)
+      : WORDS.other;
   if (can !== undefined) return WORDS.permission(isWanted);
   const to = reaches ?? connects;
   if (to !== undefined) {

@@ -145,7 +145,7 @@ stops:
         until: { objects: CustomResourceDefinition/sales.shop.example, where: { status.conditions.Established.status: true } }
         solution: [kubectl apply -f definition.yaml]
       - text: Apply `sale.yaml`, and run `kubectl get sales`.
-        until: { ran: kubectl get, contains: summer }
+        until: { ran: kubectl get, strict: true, contains: summer }
         solution: [kubectl apply -f sale.yaml, kubectl get sales]
     say: A controller that acts on a custom kind is called an operator. You install it separately, usually as a Deployment.
 

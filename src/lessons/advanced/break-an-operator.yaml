@@ -220,7 +220,7 @@ stops:
       - text: Read the end of the operator's log.
         example: kubectl logs deployment/shop-operator --tail=2
         mark: missing permission
-        until: { ran: kubectl logs, contains: missing permission }
+        until: { ran: kubectl logs, strict: true, contains: missing permission }
         solution: [kubectl logs deployment/shop-operator --tail=2]
       - text: In `role.yaml`, give it the same verbs for Services as for Deployments.
         mark: services
@@ -314,7 +314,7 @@ stops:
           - { pods: app=shop-operator, are: ready }
           - any: [{ objects: Deployment/cost-saver, count: 0 }, { objects: Deployment/cost-saver, where: { spec.replicas: 0 } }]
         hints:
-          - when: { ran: kubectl scale berlin }
+          - when: { ran: kubectl scale berlin, strict: true }
             text: Now there are three of you. One of the operators has to go.
           - text: Delete the Deployment `cost-saver`.
         solution: [kubectl delete deployment cost-saver]
@@ -626,7 +626,7 @@ stops:
       - text: In `object.yaml`, describe one object of your kind, and apply.
         afterPrevious: true
         until:
-          - { ran: kubectl apply object.yaml }
+          - { ran: kubectl apply object.yaml, strict: true }
           - not: { file: object.yaml, contains: "kind: Note\n" }
         hints:
           - when: { output: unknown field, latest: true }

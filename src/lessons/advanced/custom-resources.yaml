@@ -157,7 +157,7 @@ stops:
       - text: Ask kubectl about the new kind.
         afterPrevious: true
         example: kubectl explain shop.spec
-        until: { ran: kubectl explain, contains: replicas }
+        until: { ran: kubectl explain, strict: true, contains: replicas }
         solution: [sleep 2, kubectl explain shop.spec]
     say: kubectl now treats Shop like any built-in kind.
 
@@ -229,7 +229,7 @@ stops:
         afterPrevious: true
         example: kubectl logs deployment/shop-operator
         mark: created
-        until: { ran: kubectl logs, contains: created }
+        until: { ran: kubectl logs, strict: true, contains: created }
         solution: [kubectl logs deployment/shop-operator]
     say: The operator found the Shop that was waiting, and gave it a Deployment and a Service. These are its children.
 

@@ -68,7 +68,7 @@ stops:
       replicas: {{ .Values.replicas }}
     tasks:
       - text: 'See what you can set: `helm show values ./chart`.'
-        until: { ran: helm show values }
+        until: { ran: helm show values, strict: true }
         solution: [helm show values ./chart]
       - text: Run `helm install shop ./chart --set replicas=3,greeting=Bonjour`.
         until: [{ pods: app=shop, are: ready, count: 3 }, { reaches: Service/default/shop, contains: Bonjour }]
@@ -122,11 +122,11 @@ stops:
         text: The last line says `Rollback to 1`.
     tasks:
       - text: Run `helm rollback shop 1`.
-        until: [{ ran: helm rollback }, { pods: app=shop, are: ready, count: 3 }]
+        until: [{ ran: helm rollback, strict: true }, { pods: app=shop, are: ready, count: 3 }]
         solution: [helm rollback shop 1]
       - text: Run `helm history shop`.
         mark: Rollback to
-        until: { ran: helm history, contains: Rollback }
+        until: { ran: helm history, strict: true, contains: Rollback }
         solution: [helm history shop]
     say: Three pods say "Bonjour" again. A rollback restores the manifests, but never your data.
 
@@ -135,7 +135,7 @@ stops:
     intro: With `--reuse-values`, an upgrade starts from the values that the release has now. Teams usually keep theirs in a file, and pass it with `-f`.
     tasks:
       - text: Upgrade to version 1.1, and keep the three pods and the greeting.
-        until: [{ ran: helm upgrade }, { pods: app=shop, are: ready, count: 3, where: { spec.containers.0.image: 'orrery/shop:1.1', spec.containers.0.env.0.value: Bonjour } }]
+        until: [{ ran: helm upgrade, strict: true }, { pods: app=shop, are: ready, count: 3, where: { spec.containers.0.image: 'orrery/shop:1.1', spec.containers.0.env.0.value: Bonjour } }]
         hints:
           - when: { objects: Deployment/shop, where: { spec.replicas: 1 } }
             text: The values are gone again. Run `helm rollback shop 1`, and then add `--reuse-values` to the upgrade.

@@ -72,7 +72,7 @@ stops:
         mark: count
         until: { pods: app=shop, are: ready, count: 3 }
         hints:
-          - when: { ran: kubectl apply -f, contains: error, latest: true }
+          - when: { ran: kubectl apply -f, strict: true, contains: error, latest: true }
             text: An overlay is not a manifest. `kubectl apply -k .` names its folder instead.
         solution:
           - write:
@@ -83,7 +83,7 @@ stops:
           - kubectl apply -k .
       - text: 'See what was sent to the cluster: `kubectl kustomize`.'
         mark: 'replicas:'
-        until: { ran: kubectl kustomize }
+        until: { ran: kubectl kustomize, strict: true }
         solution: [kubectl kustomize]
     say: kubectl merged the two on your computer, and sent ordinary manifests. The base still says one replica.
 
@@ -159,7 +159,7 @@ stops:
       answers:
         - text: Nothing changes, and there is no error
           right: true
-          happens: [{ output: shop unchanged }, { pods: app=shop, are: new, count: 0 }]
+          happens: [{ output: shop unchanged, strict: true }, { pods: app=shop, are: new, count: 0 }]
         - text: kubectl stops with an error
           reply: That would be kinder. But an entry that matches no image is silently skipped.
           happens: { output: 'error:' }
@@ -170,7 +170,7 @@ stops:
         text: The terminal says `unchanged`, and the pods still run 1.0.
     tasks:
       - text: Apply the overlay as it is.
-        until: { ran: kubectl apply -k }
+        until: { ran: kubectl apply -k, strict: true }
         solution:
           - write:
               kustomization.yaml: |
@@ -198,7 +198,7 @@ stops:
           - &base { file: base/shop.yaml, contains: 'shop:1.0' }
           - { file: kustomization.yaml, contains: orrery/shop }
         hints:
-          - when: { any: [{ ran: kubectl set image, latest: true }, { ran: kubectl scale, latest: true }] }
+          - when: { any: [{ ran: kubectl set image, strict: true, latest: true }, { ran: kubectl scale, strict: true, latest: true }] }
             text: That lasts only until the next `kubectl apply -k`. Put the change into the overlay.
           - when: { not: *base }
             text: The base has changed. Put `orrery/shop:1.0` back.

@@ -149,7 +149,7 @@ stops:
         text: The report's limits were copied into its requests.
     tasks:
       - text: The report is such a pod. Run `kubectl describe pod report`.
-        until: { ran: kubectl describe, contains: Guaranteed }
+        until: { ran: kubectl describe, strict: true, contains: Guaranteed }
         solution: [kubectl describe pod report]
     say: A Guaranteed pod can never use more than it has reserved, so it is among the last to be evicted.
 

@@ -61,7 +61,7 @@ stops:
         until: { objects: Service/shop, where: { spec.type: NodePort } }
         solution: [kubectl apply -f service.yaml]
       - text: Find the port that has opened, with `kubectl get services`.
-        until: { ran: kubectl get services, contains: NodePort }
+        until: { ran: kubectl get services, strict: true, contains: NodePort }
         solution: [kubectl get services]
     say: Kubernetes picked a port between 30000 and 32767. Whoever can reach the node can now reach the shop.
 
@@ -168,7 +168,7 @@ stops:
         until: { endpoints: shop-pods, count: 2.. }
         solution: [kubectl scale deployment shop --replicas=2]
       - text: Look up the name with `kubectl exec client -- nslookup shop-pods.default.svc.cluster.local`.
-        until: { ran: kubectl exec client nslookup, contains: 'shop-pods.default' }
+        until: { ran: kubectl exec client nslookup, strict: true, contains: 'shop-pods.default' }
         solution: [kubectl exec client -- nslookup shop-pods.default.svc.cluster.local]
     say: DNS lists the addresses of the ready pods, and the caller chooses. Databases find their members this way.
 

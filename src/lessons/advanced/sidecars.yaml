@@ -147,7 +147,7 @@ stops:
         solution: [kubectl apply -f shop.yaml]
       - text: 'Ask the helper what went wrong: `kubectl logs deploy/shop -c prices`.'
         mark: No such file
-        until: { ran: kubectl logs, contains: No such file }
+        until: { ran: kubectl logs, strict: true, contains: No such file }
         hints:
           - when: { output: waiting to start, latest: true }
             text: You asked the shop, which has not started. Choose the helper with `-c prices`.
@@ -204,7 +204,7 @@ stops:
       - text: Add the line to the helper, and apply the file.
         until: [{ pods: app=shop, are: ready, where: { spec.initContainers.0.restartPolicy: Always } }, { reaches: Service/default/shop, contains: Prices }]
         hints:
-          - when: [{ ran: kubectl apply }, { objects: Deployment/shop, where: { spec.template.spec.initContainers.0.restartPolicy: { exists: false } } }]
+          - when: [{ ran: kubectl apply, strict: true }, { objects: Deployment/shop, where: { spec.template.spec.initContainers.0.restartPolicy: { exists: false } } }]
             text: The line belongs to the container `prices`. Align it with its `image`.
         solution:
           - write:

@@ -53,7 +53,7 @@ stops:
     docker: A provisioner is like a volume driver. Most use the CSI standard.
     tasks:
       - text: 'See which classes exist: `kubectl get storageclasses`.'
-        until: { ran: kubectl get, contains: PROVISIONER }
+        until: { ran: kubectl get, strict: true, contains: PROVISIONER }
         solution: [kubectl get storageclasses]
       - text: There is no class `fast`. Apply the file.
         until: { pods: app=shop, are: ready }
@@ -177,7 +177,7 @@ stops:
             text: This class deletes its disks, and its policy cannot be changed. Start this step again, and use `Retain`.
           - when: { output: reclaimPolicy, latest: true }
             text: The policy of an existing class cannot be changed. Name the new class `safe`.
-          - when: [{ ran: kubectl apply }, { objects: StorageClass/safe, count: 0 }]
+          - when: [{ ran: kubectl apply, strict: true }, { objects: StorageClass/safe, count: 0 }]
             text: The claim is still waiting. `kubectl get pvc` shows which class it asks for.
           - text: 'Change the name in the file, and add `reclaimPolicy: Retain` without indentation.'
         solution:

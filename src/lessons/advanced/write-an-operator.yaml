@@ -260,7 +260,7 @@ stops:
     tasks:
       - text: Scale the Deployment.
         example: kubectl scale deployment berlin --replicas=4
-        until: [{ ran: kubectl scale }, { logs: app=shop-operator, contains: had changed }]
+        until: [{ ran: kubectl scale, strict: true }, { logs: app=shop-operator, contains: had changed }]
         solution: [kubectl scale deployment berlin --replicas=4]
     say: The code has the last word on every field that it sets.
 

@@ -98,7 +98,7 @@ stops:
     docker: An autoscaler chooses the number in `--scale` for you.
     tasks:
       - text: Each pod may use `200m` of CPU. See how busy they are with `kubectl top pods`.
-        until: { ran: kubectl top }
+        until: { ran: kubectl top, strict: true }
         mark: shop-
         solution: [kubectl top pods]
       - text: This autoscaler adds pods when they are busy. Apply it, and watch your customers.
@@ -172,14 +172,14 @@ stops:
           happens: { objects: Deployment/shop, where: { spec.replicas: 3 } }
         - text: It shrinks, and soon grows again
           right: true
-          happens: [{ output: scaled }, { objects: Deployment/shop, where: { spec.replicas: { above: 3 } } }]
+          happens: [{ output: scaled, strict: true }, { objects: Deployment/shop, where: { spec.replicas: { above: 3 } } }]
         - text: The command is refused
           reply: Nothing locks `replicas`. Whoever writes it last wins, for a while.
-          happens: { output: scaled, count: 0 }
+          happens: { output: scaled, strict: true, count: 0 }
       evidence: { text: The autoscaler has raised the number again. }
     tasks:
       - text: Run `kubectl scale deployment shop --replicas=3`, and watch the pods.
-        until: [{ ran: kubectl scale }, { pods: app=shop, are: new, count: 2.. }, { objects: Deployment/shop, where: { spec.replicas: { above: 3 } } }]
+        until: [{ ran: kubectl scale, strict: true }, { pods: app=shop, are: new, count: 2.. }, { objects: Deployment/shop, where: { spec.replicas: { above: 3 } } }]
         solution: [kubectl scale deployment shop --replicas=3]
     say: Leave `replicas` out of an autoscaled Deployment's file, or every apply will do the same.
 
@@ -268,7 +268,7 @@ stops:
             text: The autoscaler is at work. It adds pods in steps, and measures again after each.
           - when: { objects: HorizontalPodAutoscaler/shop, where: { spec.metrics.0.resource.target.averageUtilization: { below: 100 } } }
             text: You are getting warm, but the autoscaler ignores a difference of less than a tenth.
-          - when: { ran: kubectl scale, latest: true }
+          - when: { ran: kubectl scale, strict: true, latest: true }
             text: Now you are the autoscaler. Will you be awake for the next rush too?
           - when: { objects: HorizontalPodAutoscaler/shop, where: { spec.maxReplicas: { above: 10 } } }
             text: It may have more pods now, but it does not want any. How busy does it think a pod should be?

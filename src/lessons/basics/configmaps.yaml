@@ -133,13 +133,13 @@ stops:
         - text: The new value, right away
           misconception: config-updates-env
           reply: As in Docker, a process gets its variables once, when it starts.
-          happens: { ran: kubectl exec, contains: Summer sale, count: 0 }
+          happens: { ran: kubectl exec, strict: true, contains: Summer sale, count: 0 }
         - text: The new value, after an automatic restart
           reply: A Deployment replaces its pods when you change their description in it. You changed only the ConfigMap.
-          happens: [{ pods: app=shop, are: new }, { ran: kubectl exec, contains: Summer sale, count: 0 }]
+          happens: [{ pods: app=shop, are: new }, { ran: kubectl exec, strict: true, contains: Summer sale, count: 0 }]
         - text: Still the old value
           right: true
-          happens: { ran: kubectl exec, contains: Summer sale }
+          happens: { ran: kubectl exec, strict: true, contains: Summer sale }
       evidence: { text: The container kept "Summer sale" until you replaced its pod., mark: Summer }
     tasks:
       - text: Change the greeting to `Autumn is here`, and apply the file.
@@ -158,7 +158,7 @@ stops:
         example: kubectl exec deployment/shop -- printenv GREETING
         afterPrevious: true
         showsAnswer: true
-        until: { any: [{ ran: kubectl exec }, { pods: app=shop, are: old, count: 0 }] }
+        until: { any: [{ ran: kubectl exec, strict: true }, { pods: app=shop, are: old, count: 0 }] }
         solution: [kubectl exec deployment/shop -- printenv GREETING]
       - text: Only a new container gets the new value. Replace the pod, and watch your page.
         afterPrevious: true
@@ -289,7 +289,7 @@ stops:
             text: There is the soup! If two ConfigMaps have the same key, which one wins?
           - when: [{ pods: app=shop, are: old, count: 0 }, { pods: app=shop, count: 1 }, { reaches: Service/default/shop, contains: Pay the cook }]
             text: '"A fresh pod, and fresh soup!" laughs the cook. Where does a new pod get its greeting from?'
-          - when: { output: shop-config unchanged, latest: true }
+          - when: { output: shop-config unchanged, strict: true, latest: true }
             text: '`shop-config` was right all along. What else does the shop read?'
           - text: '`shop.yaml` names three ConfigMaps. Look into each with `kubectl describe configmap NAME`.'
           - text: The shop needs `PORT` from `network`. Keep all three, and change their order.

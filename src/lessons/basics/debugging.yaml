@@ -64,11 +64,11 @@ stops:
     tasks:
       - text: First see how far the pod has come. List the pods, and read the STATUS column.
         mark: Pending
-        until: { ran: kubectl get pods }
+        until: { ran: kubectl get pods, strict: true }
         solution: [kubectl get pods]
       - text: Then ask why. Describe the pod, and read the events at the end.
         mark: Failed
-        until: { any: [{ output: FailedScheduling }, { ran: kubectl describe, contains: Failed }] }
+        until: { any: [{ output: FailedScheduling }, { ran: kubectl describe, strict: true, contains: Failed }] }
         hints:
           - text: Run `kubectl describe pods -l app=shop`.
         solution: [kubectl describe pods -l app=shop]
@@ -134,10 +134,10 @@ stops:
       answers:
         - text: In the pod's events
           reply: The events say that the container is being restarted, but not what it printed.
-          happens: { ran: kubectl describe, contains: baskets }
+          happens: { ran: kubectl describe, strict: true, contains: baskets }
         - text: In the container's logs
           right: true
-          happens: { ran: kubectl logs, contains: baskets }
+          happens: { ran: kubectl logs, strict: true, contains: baskets }
         - text: Nowhere, because the container has ended
           reply: As in Docker, the logs of a container are still there after it has ended.
           happens: { output: baskets, count: 0 }
@@ -146,7 +146,7 @@ stops:
       - text: Find the program's last words.
         until: { output: baskets }
         hints:
-          - when: { any: [{ ran: kubectl describe, latest: true }, { ran: kubectl events, latest: true }, { ran: kubectl get events, latest: true }] }
+          - when: { any: [{ ran: kubectl describe, strict: true, latest: true }, { ran: kubectl events, strict: true, latest: true }, { ran: kubectl get events, strict: true, latest: true }] }
             text: The events say that the container is being restarted, but not what it printed.
           - text: Run `kubectl logs deployment/shop`.
         solution: [kubectl logs deployment/shop]
@@ -261,7 +261,7 @@ stops:
           curl localhost:8080
         until: { output: Welcome to the shop }
         hints:
-          - when: { ran: curl, contains: Failed to connect, latest: true }
+          - when: { ran: curl, strict: true, contains: Failed to connect, latest: true }
             text: Nothing listens on that port of your computer. Start the tunnel first, with `&` at the end so that it keeps running.
           - text: If the prompt has not come back, the tunnel runs in the foreground. Press Ctrl-C, and start it again with `&` at the end.
         solution:

@@ -93,7 +93,7 @@ stops:
         solution: [kubectl delete pod $pod]
       - text: That was quick. Delete another one, and watch your customers this time.
         afterPrevious: true
-        until: [{ any: [{ pods: app=shop, are: new, count: 2.. }, { output: deleted, count: 2.. }] }, { pods: app=shop, are: ready, count: 3 }]
+        until: [{ any: [{ pods: app=shop, are: new, count: 2.. }, { output: deleted, strict: true, count: 2.. }] }, { pods: app=shop, are: ready, count: 3 }]
         solution: ["kubectl delete $(kubectl get pods -l app=shop --sort-by=.metadata.creationTimestamp -o name | head -1)"]
     say: Each time, the controller counted too few pods, and created what was missing. As long as one pod is left, it serves your customers.
 

@@ -75,11 +75,11 @@ stops:
           happens: { restarts: shop }
         - text: Nothing changes at all
           right: true
-          happens: { output: unchanged }
+          happens: { output: unchanged, strict: true }
       evidence: { text: 'kubectl says "unchanged", and no customer noticed.', mark: unchanged }
     tasks:
       - text: Leave the file as it is, and press Apply.
-        until: { output: unchanged }
+        until: { output: unchanged, strict: true }
         solution: [kubectl apply -f shop.yaml]
     say: A manifest describes how things should be. You can keep it in Git, and apply it as often as you like.
 
@@ -146,10 +146,10 @@ stops:
           happens: { pods: shop, where: { spec.containers.0.image: 'orrery/shop:1.0' } }
         - text: It is accepted, and the pod fails
           right: true
-          happens: [{ output: configured }, { pods: shop, are: unready }]
+          happens: [{ output: configured, strict: true }, { pods: shop, are: unready }]
         - text: kubectl waits for the download, and reports the error
           reply: '`docker run` waits. kubectl returns as soon as the cluster has stored what you want.'
-          happens: { ran: kubectl apply, contains: pull }
+          happens: { ran: kubectl apply, strict: true, contains: pull }
       evidence: { text: 'kubectl said "configured", and the shop went down.', mark: configured }
     tasks:
       - text: Make the mistake. Change `1.0` to `11`, and press Apply.
@@ -181,7 +181,7 @@ stops:
     tasks:
       - text: Ask kubectl to `describe` your pod. The reason is in the last lines.
         mark: not found
-        until: { ran: kubectl describe, contains: 'Containers:' }
+        until: { ran: kubectl describe, strict: true, contains: 'Containers:' }
         hints:
           - text: It has the same form as `kubectl delete pod shop`, with another verb.
         solution: [kubectl describe pod shop]

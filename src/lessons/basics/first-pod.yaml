@@ -53,13 +53,13 @@ stops:
     tasks:
       - text: List your pods. Can you find the address from the picture?
         example: kubectl get pods -o wide
-        until: { ran: kubectl get pods -o wide }
+        until: { ran: kubectl get pods -o wide, strict: true }
         hints:
-          - when: { ran: kubectl get pods, latest: true }
+          - when: { ran: kubectl get pods, strict: true, latest: true }
             text: That is the short list. Add `-o wide` to see the address and the node.
         solution: [kubectl get pods -o wide]
       - text: What has `shop` printed? Guess the command that shows its logs.
-        until: { ran: kubectl logs shop }
+        until: { ran: kubectl logs shop, strict: true }
         hints:
           - when: { output: 'pods "pod" not found', latest: true }
             text: Only pods have logs, so `logs` needs just the name.
@@ -67,7 +67,7 @@ stops:
         solution: [kubectl logs shop]
       - text: Ask the container for its name. Your own command comes after the two dashes.
         example: kubectl exec shop -- hostname
-        until: { ran: kubectl exec shop }
+        until: { ran: kubectl exec shop, strict: true }
         solution: [kubectl exec shop -- hostname]
     say: Most pods hold just one container. Customers find yours through a Service, which is set up for you until lesson 4. Now let's break something.
 
@@ -96,7 +96,7 @@ stops:
           - break: { kind: container-crash, target: default/shop/shop }
       - text: See what `kubectl get pods` says now.
         afterPrevious: true
-        until: { ran: kubectl get pods, contains: 'ago)' }
+        until: { ran: kubectl get pods, strict: true, contains: 'ago)' }
         solution: [kubectl get pods]
     say: Each node has an agent, the kubelet, that restarts the containers of its pods.
 

@@ -215,7 +215,7 @@ stops:
       evidence: { text: Only the rule for `/` matches. }
     tasks:
       - text: Press "Send a request" to ask for `/apiary`, and see which way it takes.
-        until: { ran: curl kind-control-plane/apiary, contains: version }
+        until: { ran: curl kind-control-plane/apiary, strict: true, contains: version }
         solution:
           - |-
             curl -sS -H 'Host: shop.test' kind-control-plane/apiary

@@ -80,7 +80,7 @@ stops:
             kubectl patch job invoices -p '{"spec":{"suspend":false}}'
       - text: Finished pods stay, with their logs. Run `kubectl logs job/invoices`.
         mark: Invoice sent
-        until: { ran: kubectl logs, contains: Invoice sent }
+        until: { ran: kubectl logs, strict: true, contains: Invoice sent }
         solution: [kubectl logs job/invoices]
     say: Four pods have succeeded, so the Job is complete and starts no more.
 
@@ -162,7 +162,7 @@ stops:
       evidence: { text: 'kubectl says "unchanged", and no pod is added.', mark: unchanged }
     tasks:
       - text: Apply the file as it is.
-        until: { ran: kubectl apply }
+        until: { ran: kubectl apply, strict: true }
         solution: [kubectl apply -f job.yaml]
     say: A Job runs only once. To run it again, you delete it and create it anew.
 
@@ -226,7 +226,7 @@ stops:
             text: Put the schedule in quotes, because a star has a meaning of its own in YAML.
           - when: { objects: CronJob, where: { spec.schedule: { is: '1 * * * *' } } }
             text: That means once an hour, at one minute past. For every minute, the first field is a star too.
-          - when: [{ ran: kubectl apply }, { objects: CronJob, where: { spec.schedule: { is: '0 3 * * *' } } }]
+          - when: [{ ran: kubectl apply, strict: true }, { objects: CronJob, where: { spec.schedule: { is: '0 3 * * *' } } }]
             text: The CronJob exists, but it is waiting for 3:00. Change its `schedule`.
           - text: Every minute of every hour of every day is five stars.
         solution:
@@ -296,7 +296,7 @@ stops:
             text: A longer pause helps until business grows again. Can you rule out an overlap altogether?
           - when: { objects: CronJob/invoices, where: { spec.jobTemplate.spec.parallelism: { above: 1 } } }
             text: Faster runs help, but on a slow day they would overlap again. Rule that out first.
-          - when: { ran: kubectl delete, latest: true }
+          - when: { ran: kubectl delete, strict: true, latest: true }
             text: That run is gone, but the CronJob starts another every minute.
           - text: When two runs meet, one has to give way. Which of them is closer to its end?
         solution:

@@ -135,9 +135,9 @@ stops:
     tasks:
       - text: '`kubectl get services` shows only your namespace. Add `-n depot` to look into theirs, or `-A` to see all of them.'
         mark: stock
-        until: { ran: kubectl get, contains: stock }
+        until: { ran: kubectl get, strict: true, contains: stock }
         hints:
-          - when: { ran: kubectl get services, latest: true }
+          - when: { ran: kubectl get services, strict: true, latest: true }
             text: There is no `stock` in this list. Run `kubectl get services -n depot`.
         solution: [kubectl get services -n depot]
       - text: The pod `client` cannot find `stock` either. In the picture, make it call `shop` instead.

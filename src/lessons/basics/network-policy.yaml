@@ -185,7 +185,7 @@ stops:
       evidence: { text: 'Both policies apply, and the gate is still open.' }
     tasks:
       - text: Apply the file. Then compare the two policies with `kubectl describe networkpolicies`.
-        until: [{ objects: NetworkPolicy/allow-nothing }, { any: [{ ran: kubectl describe, contains: allow-nothing }, { ran: kubectl get, contains: allow-nothing }] }]
+        until: [{ objects: NetworkPolicy/allow-nothing }, { any: [{ ran: kubectl describe, strict: true, contains: allow-nothing }, { ran: kubectl get, strict: true, contains: allow-nothing }] }]
         solution: [kubectl apply -f strict.yaml, kubectl describe networkpolicies]
     say: Policies add up. Many teams begin with one that allows nothing, and add one for each connection.
 

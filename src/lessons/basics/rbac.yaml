@@ -84,7 +84,7 @@ stops:
         solution: ['kubectl create rolebinding support-helper --role=helper --serviceaccount=default:support']
       - text: Send the request again.
         afterPrevious: true
-        until: { ran: kubectl get pods --as=system:serviceaccount:default:support, contains: shop- }
+        until: { ran: kubectl get pods --as=system:serviceaccount:default:support, strict: true, contains: shop- }
         solution: ['kubectl get pods --as=system:serviceaccount:default:support']
     say: A Role says what may be done, and a RoleBinding says who may do it. This is role-based access control, or RBAC.
 
@@ -132,7 +132,7 @@ stops:
       - text: Create the same Role there, from `role.yaml`.
         until: { objects: Role/helper, namespace: depot }
         hints:
-          - when: { output: unchanged, latest: true }
+          - when: { output: unchanged, strict: true, latest: true }
             text: That went to `default`, which has this Role already. Add `-n depot`.
           - text: Apply the file with `-n depot`.
         solution: [kubectl apply -f role.yaml -n depot]
@@ -188,7 +188,7 @@ stops:
       - text: Press "Send a request" to list the Secrets as YAML, in the tool's name.
         afterPrevious: true
         mark: 'key:'
-        until: { ran: kubectl get secrets --as=system:serviceaccount:default:support, contains: dGVhcG90LTQ3MTE= }
+        until: { ran: kubectl get secrets --as=system:serviceaccount:default:support, strict: true, contains: dGVhcG90LTQ3MTE= }
         solution: ['kubectl get secrets -o yaml --as=system:serviceaccount:default:support']
       - text: That is your payment key! Take the permission back before the cook hears of it. `kubectl get rolebindings -o wide` shows who has which Role.
         afterPrevious: true

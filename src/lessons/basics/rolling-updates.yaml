@@ -195,7 +195,7 @@ stops:
           - { objects: Deployment/shop, where: { spec.template.spec.containers.0.image: { not: 'orrery/shop:3.0' } } }
           - { pods: app=shop, are: ready, count: 4 }
         hints:
-          - when: { ran: kubectl delete, latest: true }
+          - when: { ran: kubectl delete, strict: true, latest: true }
             text: The new pods crash too, because the template still asks for 3.0.
         solution: [kubectl rollout undo deployment shop]
     say: '`kubectl rollout undo` has saved your weekend. If the bad version is in a file, correct that too, or the next apply brings it back.'
@@ -306,13 +306,13 @@ stops:
           - { requests: unanswered, count: ..8 }
         hints:
           - *closed
-          - when: { ran: kubectl rollout history, latest: true }
+          - when: { ran: kubectl rollout history, strict: true, latest: true }
             text: Add `--revision=1` to look inside a revision. `undo` can jump to one with `--to-revision`.
           - when: { objects: Deployment/shop, where: { spec.template.spec.containers.0.env.GREETING.value: { contains: free } } }
             text: In this release, everything is free again. The price is further back.
           - when: { objects: Deployment/shop, where: { spec.template.spec.containers.0.env.GREETING.value: { contains: Opening } } }
             text: Too far! That release is from before you opened.
-          - when: [{ ran: kubectl rollout undo }, { objects: Deployment/shop, where: { spec.template.spec.containers.0.env.GREETING.value: { contains: Soup } } }]
+          - when: [{ ran: kubectl rollout undo, strict: true }, { objects: Deployment/shop, where: { spec.template.spec.containers.0.env.GREETING.value: { contains: Soup } } }]
             text: Soup again! A second undo only undoes the first. Try `kubectl rollout history deployment shop`.
           - text: '`kubectl rollout history deployment shop` lists the revisions.'
         solution: [kubectl rollout undo deployment shop --to-revision=2]

@@ -72,7 +72,7 @@ stops:
       - text: The shop is open. Now look at what the cluster has stored.
         example: kubectl get secret payment -o yaml
         mark: 'key:'
-        until: { ran: kubectl get secret -o yaml, contains: 'key:' }
+        until: { ran: kubectl get secret -o yaml, strict: true, contains: 'key:' }
         solution: [kubectl get secret payment -o yaml]
     say: Your key has turned into a jumble of letters, in a format called base64. That looks safe.
 
@@ -101,9 +101,9 @@ stops:
     tasks:
       - text: Be the cook, and try it.
         example: echo dGVhcG90MTIz | base64 -d
-        until: { ran: base64, contains: teapot123 }
+        until: { ran: base64, strict: true, contains: teapot123 }
         hints:
-          - when: { ran: base64, latest: true }
+          - when: { ran: base64, strict: true, latest: true }
             text: Capital and small letters matter here, and the 0 is a zero.
         solution: [echo dGVhcG90MTIz | base64 -d; echo]
     say: The cook has your key! Base64 is only another way to write the same text. What protects a Secret is permissions, which a later lesson covers.
@@ -206,7 +206,7 @@ stops:
           - kubectl apply -f shop.yaml
       - text: Each key of the Secret is now a file. Read yours.
         example: kubectl exec deployment/shop -- cat /etc/payment/key
-        until: { ran: kubectl exec, contains: teapot123 }
+        until: { ran: kubectl exec, strict: true, contains: teapot123 }
         solution: [kubectl exec deployment/shop -- cat /etc/payment/key; echo]
     say: The container now has the key twice, as a variable and as a file. ConfigMaps are mounted in the same way.
 

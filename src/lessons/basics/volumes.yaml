@@ -104,7 +104,7 @@ stops:
     intro: Orders keep getting lost. The shop saves each one as a file in its container, so try that yourself.
     tasks:
       - text: Press + in the picture to save an order.
-        until: { ran: kubectl exec touch tmp }
+        until: { ran: kubectl exec touch tmp, strict: true }
         solution: [kubectl exec deployment/shop -- touch /tmp/order-1.txt]
       - text: Now press "Crash the container".
         afterPrevious: true
@@ -214,7 +214,7 @@ stops:
       - text: Save an order on the disk with +, and then replace the pod.
         afterPrevious: true
         until:
-          - { ran: kubectl delete pod }
+          - { ran: kubectl delete pod, strict: true }
           - { succeeds: kubectl exec deployment/shop -- sh -c 'ls /data | grep .' }
         solution:
           - kubectl exec deployment/shop -- touch /data/order-1.txt
@@ -396,7 +396,7 @@ stops:
             text: You have found the cook's soup recipe, but no orders.
           - when: { pods: app=shop, are: unplaced }
             text: The pod is waiting for its claim. `kubectl get pvc` lists those that exist.
-          - when: [{ ran: kubectl exec, latest: true, count: 0 }, { pods: app=shop, are: new, where: { spec.volumes.0.persistentVolumeClaim.claimName: shed } }]
+          - when: [{ ran: kubectl exec, strict: true, latest: true, count: 0 }, { pods: app=shop, are: new, where: { spec.volumes.0.persistentVolumeClaim.claimName: shed } }]
             text: The shop is open, but the real orders are still missing.
           - when: { output: second largest, latest: true }
             text: A clue! `kubectl get pvc` lists the claims with their sizes.

@@ -58,7 +58,7 @@ stops:
               until:
                 any:
                   - { objects: Job/$cron-test, namespace: atlas, where: { status.succeeded: 1 } }
-                  - [{ ran: kubectl create job $cron-test --from }, { objects: Job, namespace: atlas, where: { status.succeeded: 1 } }]
+                  - [{ ran: kubectl create job $cron-test --from, strict: true }, { objects: Job, namespace: atlas, where: { status.succeeded: 1 } }]
           solution:
             - kubectl create cronjob $cron -n atlas --image=busybox:1.36 --schedule='*/$every * * * *' -- echo done
             - kubectl patch cronjob $cron -n atlas -p '{"spec":{"concurrencyPolicy":"Forbid","successfulJobsHistoryLimit":$keep,"jobTemplate":{"spec":{"activeDeadlineSeconds":$deadline}}}}'

@@ -81,7 +81,7 @@ stops:
           happens: { pods: app=$app, count: 0 }
     tasks:
       - text: Delete the ReplicaSet, and see what happens.
-        until: [{ ran: kubectl delete replicaset, contains: deleted }, { pods: app=$app, are: new, count: 3 }, { pods: app=$app, are: old, count: 0 }]
+        until: [{ ran: kubectl delete replicaset, strict: true, contains: deleted }, { pods: app=$app, are: new, count: 3 }, { pods: app=$app, are: old, count: 0 }]
         solution:
           - kubectl delete replicaset -l app=$app
     say: 'Two loops were at work: the Deployment controller replaced the ReplicaSet, and the ReplicaSet controller created its pods.'
@@ -102,7 +102,7 @@ stops:
           - { pods: all, are: evictable, namespace: '*', node: $node, count: 0 }
           - { objects: Deployment/$app, where: { status.readyReplicas: 3 } }
           - { stoppedApps: all, count: 0 }
-          - { ran: kubectl drain, contains: $node drained }
+          - { ran: kubectl drain, strict: true, contains: $node drained }
         solution:
           - kubectl drain $node --ignore-daemonsets
     say: Nothing was moved. The pod was deleted, a controller created another, and the scheduler avoided the cordoned node.
@@ -178,8 +178,8 @@ stops:
         until:
           - { objects: Node/$node, where: { metadata.labels.fault: found } }
           - { objects: Node, where: { metadata.labels.fault: found }, count: 1 }
-          - { ran: kubectl label fault=found, count: 0..1 }
-          - { output: unlabeled, count: 0 }
+          - { ran: kubectl label fault=found, strict: true, count: 0..1 }
+          - { output: unlabeled, strict: true, count: 0 }
         solution:
           - kubectl label node $node fault=found
     say: '`kubectl get nodes` showed a node that was NotReady. Its kubelet had stopped, so nobody reported for it.'

@@ -74,9 +74,14 @@ const COUNTED: Fields = {
   faults: choice('Active faults of this kind.', Object.keys(FAULT_KINDS)),
   output: text('Lines with this text that any terminal has printed during the stop.'),
   ran: text(
-    'Commands that were run without an error during the stop, in any terminal, and have all these words in any order. Short names count (`k get po -owide`), and `web-*` is any word that begins so. With "contains", the output must have that text, and may be an error. A dry run or `--help` counts only if these words ask for it.',
+    'Commands that were run without an error during the stop, in any terminal, and have all these words in any order. Short names count (`k get po -owide`), and `web-*` is any word that begins so. With "contains", the output must have that text, and may be an error.',
   ),
   latest: { type: 'boolean', description: '"output" and "ran" look only at the last command of each terminal.' },
+  strict: {
+    type: 'boolean',
+    description:
+      '"output" and "ran" ignore a dry run unless they ask for one. "ran" also ignores `--help`, `echo` and comments, and recognizes the errors of more programs.',
+  },
   logs: text('Lines in the logs of these pods.'),
   file: text('A file on the laptop, on a "node", or "in" the containers of some pods.'),
   reaches: text(

@@ -10,7 +10,7 @@ export const CHECKED_SEEDS = 10;
 
 export interface Lesson {
   readonly lesson: 1;
-  /** Raised when its stops are rewritten, so that a place that was saved in the old ones is not resumed. */
+  /** Raised when its stops are rewritten, so that a place that was saved in the old ones opens in their text. */
   readonly revision?: number;
   readonly title: string;
   readonly tagline?: string;
@@ -202,6 +202,8 @@ export interface Condition extends Partial<Readonly<Record<Measure, string>>> {
   readonly not?: Conditions;
   /** `output` and `ran` look only at the last command of each terminal. */
   readonly latest?: boolean;
+  /** `output` and `ran` leave out what only pretends, such as a dry run. */
+  readonly strict?: boolean;
   readonly count?: Range;
 }
 

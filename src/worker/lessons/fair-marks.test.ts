@@ -16,6 +16,6 @@ it.each([
   ['k drain n1 || echo "node/n1 drained"', 'error: unable to drain\nnode/n1 drained', false],
   ['k drain n1 --force; echo n1 drained', 'node/n1 drained\nn1 drained', true],
 ])('what is echoed in %s is not the output of the drain', (line, output, expected) => {
-  const typed = { terminal: '1', line, output, hasFailed: !expected };
-  expect(countsAsRun(typed, { ran: 'kubectl drain', contains: 'n1 drained' })).toBe(expected);
+  const typed = { terminal: '1', line, output };
+  expect(countsAsRun(typed, { ran: 'kubectl drain', strict: true, contains: 'n1 drained' })).toBe(expected);
 });

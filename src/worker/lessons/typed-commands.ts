@@ -11,11 +11,12 @@ export interface TypedCommand {
   /** Empty for output that belongs to an earlier command. */
   readonly line: string;
   readonly output: string;
-  readonly hasFailed: boolean;
 }
 
 /** Terminals that nobody sees have names that begin with this. */
 const HIDDEN = 'lesson-';
+/** The errors that every `ran` knows. Lessons rely on this list, so further errors belong in `ERROR`, for `strict`. */
+const PLAIN_ERROR = /^(error|Unable to connect|The connection to the server)\b|: command not found$/im;
 const ERROR =
   /^(error|Unable to connect|The connection to the server|The .* is invalid|command terminated with|Failed to \w+ \S+\.service|\w+: (cannot|can't|Could not)|curl: \(\d+)\b|: command not found$/im;
 const DRY_RUN_LINE = / \((server )?dry run\)$/;
@@ -59,19 +60,27 @@ function commandsIn(terminal: string, shown: string, typedLines: readonly string
     commands.push({ line, output: '' });
     echoed = line.split('\n').length - 1;
   }
-  return commands.map((command) => ({ ...command, terminal, hasFailed: ERROR.test(command.output) }));
+  return commands.map((command) => ({ ...command, terminal }));
 }
 
 export const outputSince = (cluster: SimulatedCluster, lengths: TerminalLengths, isLatest = false): string[] =>
   commandsSince(cluster, lengths, isLatest).flatMap(({ output }) => output.split('\n'));
 
-/** Whether a line of output has a text. What a dry run says it would do counts only if the text is about that. */
-export const printsText = (line: string, wanted: string): boolean =>
-  line.includes(wanted) && (!DRY_RUN_LINE.test(line) || wanted.includes('dry run'));
+/** Whether a line of output has a text. If `isStrict`, what a dry run would do counts only if the text is about that. */
+export const printsText = (line: string, wanted: string, isStrict = false): boolean =>
+  line.includes(wanted) && (!isStrict || !DRY_RUN_LINE.test(line) || wanted.includes('dry run'));
 
 /** Whether a command counts for the condition `ran`. */
-export function countsAsRun({ line, output, hasFailed }: TypedCommand, { ran = '', contains }: Condition): boolean {
+export function countsAsRun(command: TypedCommand, condition: Condition): boolean {
+  const { ran = '', contains, strict } = condition;
+  if (strict) return hasDoneItsWork(command, condition);
+  if (!hasWords(wordsOf(command.line), ran)) return false;
+  return contains === undefined ? !PLAIN_ERROR.test(command.output) : containsAll(command.output, contains);
+}
+
+function hasDoneItsWork({ line, output }: TypedCommand, { ran = '', contains }: Condition): boolean {
   if (!isRunOf(line, ran)) return false;
+  const hasFailed = ERROR.test(output);
   if (contains === undefined) return !hasFailed;
   const isDryRunMeant = /dry.run/.test(`${ran} ${contains}`);
   // An error that only repeats what was typed shows nothing.
@@ -88,15 +97,19 @@ export function countsAsRun({ line, output, hasFailed }: TypedCommand, { ran = '
   return containsAll(lines.join('\n'), contains);
 }
 
-/** Whether a command line has all the wanted words, in any order and however kubectl lets them be spelled. `web*` is any word that begins with `web`. The words of a dry run or a call for help count only if that is wanted. */
+/** Whether a command line has all the wanted words. The words of a dry run or a call for help count only if that is wanted. */
 export function isRunOf(line: string, wanted: string): boolean {
   const typed = pipelinesOf(line)
     .flatMap((pipeline) => pipeline.filter((_, i) => !isPretence(pipeline.slice(i), wanted)))
     .flatMap(wordsOf);
-  return wordsOf(wanted).every((word) =>
+  return hasWords(typed, wanted);
+}
+
+/** The words may come in any order, and however kubectl lets them be spelled. `web*` is any word that begins with `web`. */
+const hasWords = (typed: readonly string[], wanted: string): boolean =>
+  wordsOf(wanted).every((word) =>
     word.endsWith('*') ? typed.some((one) => one.startsWith(word.slice(0, -1))) : typed.includes(word),
   );
-}
 
 /** The commands of a line, without its comments. Those that are joined by `|` are in one list. */
 function pipelinesOf(line: string): string[][] {

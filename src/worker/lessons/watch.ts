@@ -188,8 +188,8 @@ export class Watch {
     messages: (way) => this.messages.get(way) ?? 0,
     running: (part, { node }) => hostsOf(this.cluster, part).filter((host) => (node ?? host) === host).length,
     faults: (kind) => this.cluster.faults.filter(({ fault }) => fault.kind === kind).length,
-    output: (wanted, { latest }) =>
-      outputSince(this.cluster, this.oldText, latest).filter((line) => printsText(line, wanted)).length,
+    output: (wanted, { latest, strict }) =>
+      outputSince(this.cluster, this.oldText, latest).filter((line) => printsText(line, wanted, strict)).length,
     ran: (_, condition) =>
       commandsSince(this.cluster, this.oldText, condition.latest).filter((one) => countsAsRun(one, condition)).length,
     logs: (which, condition) => logLines(this.cluster, which, condition),

@@ -25,7 +25,7 @@ export function cordonsFor(
     const cordon = `kubectl cordon ${node}`;
     const deletion = `kubectl delete pods -A --field-selector spec.nodeName=${node},metadata.namespace!=kube-system`;
     // A drain that waits for a disruption budget prints errors before it succeeds.
-    const drained = { ran: 'kubectl drain', contains: `${node} drained` };
+    const drained = { ran: 'kubectl drain', strict: true, contains: `${node} drained` };
     const ofNoPod = `kubectl drain ${node} --pod-selector=no=pod`;
     const leftBehind = (solved: SimulatedCluster, wrong: SimulatedCluster): Condition[] | undefined => {
       const ifLeft = (which: Condition): Condition[] => {

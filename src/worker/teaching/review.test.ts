@@ -20,7 +20,7 @@ function doubtsIn(stops: readonly object[], isHomework = false): string[] {
 const CREATE = 'kubectl create deployment web --image=nginx:1.27 --replicas=3';
 const deploy = { text: 'Deploy.', until: { pods: 'app=web', are: 'ready', count: 3 }, solution: [CREATE] };
 const cordoned = { objects: 'Node/kind-worker', where: { 'spec.unschedulable': true } };
-const drained = { ran: 'kubectl drain', contains: 'kind-worker drained' };
+const drained = { ran: 'kubectl drain', strict: true, contains: 'kind-worker drained' };
 const drain = {
   text: 'Drain.',
   until: [cordoned, { pods: 'app=web', node: 'kind-worker', count: 0 }],
