@@ -18,6 +18,7 @@ import { CONTENT_SECURITY_POLICY } from './scripts/policy.ts';
 import { quickSpreads } from './scripts/quick-spreads.mjs';
 import { quickJS } from './scripts/quickjs.mjs';
 import { recordedStart } from './scripts/recorded-start.ts';
+import { releasedLessonScripts } from './scripts/released-lessons.ts';
 import { writeSingleFile } from './scripts/single-file.ts';
 import { resultsOf, unitTests } from './scripts/suites.ts';
 
@@ -81,6 +82,7 @@ export default defineConfig(({ command }) => ({
     languageScripts(),
     contentSecurityPolicy(),
     lessonFiles(),
+    releasedLessonScripts(),
     learnPages(),
     embedStills(),
     recordedStart(),

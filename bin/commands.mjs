@@ -153,7 +153,7 @@ exceeded, and 2 if the input cannot be used.`,
   grade: {
     synopsis: 'LESSON FILE... [--csv <file>] [--feedback <folder>]',
     about: `Marks homework. It replays each file that a student has handed in against your lesson, and prints a table.
-A FILE may be a folder. A file that cannot be marked is a row that says why.`,
+LESSON is a file, or the name of one of Orrery's own lessons. A FILE may be a folder. A file that cannot be marked is a row that says why.`,
     files: [2, Infinity],
     flags: {
       csv: { help: 'also write the table to this CSV file; with "-", print only the CSV' },

@@ -35,15 +35,18 @@ export interface Row {
   readonly notes: readonly string[];
 }
 
+/** The text of a file, or why it cannot be marked. */
+export type HandedFile = { readonly path: string; readonly student?: string } & (
+  | { readonly text: string }
+  | { readonly problem: string }
+);
+
 /** A row for each file, with the work in it or with why there is none. Nothing is marked yet. */
-export function rowsOf(
-  lesson: Lesson,
-  files: readonly ({ readonly path: string } & ({ readonly text: string } | { readonly problem: string }))[],
-): Row[] {
+export function rowsOf(lesson: Lesson, files: readonly HandedFile[]): Row[] {
   const rows = files
     .toSorted((a, b) => a.path.localeCompare(b.path, 'en', { numeric: true }))
     .map((file): Row => {
-      const read = 'text' in file ? readHandIn(file.text) : { problem: file.problem, student: '' };
+      const read = 'text' in file ? readHandIn(file.text) : file;
       const row = { file: file.path.replace(/\p{Cc}/gu, ' '), student: read.student ?? '' };
       return 'problem' in read ? { ...row, notes: [read.problem] } : { ...row, ...checked(lesson, read) };
     });

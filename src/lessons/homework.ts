@@ -62,7 +62,7 @@ export function homeworkOf(lesson: Lesson, marking: Marking = 'safe'): Homework 
   return {
     format: 'orrery-homework',
     version: 1,
-    of: signatureOf(lesson),
+    of: { ...signatureOf(lesson), ...pick(lesson, ['revision']) },
     lesson: { ...pick(lesson, OF_LESSON), ...(lesson.vary && { vary: varyOf(lesson.vary, isNeeded) }), files, stops },
   };
 }
@@ -240,7 +240,7 @@ function saysNoMore(conditions: Conditions, text: string, context = ''): boolean
 }
 
 /** It is in the student's link, so it hashes nothing secret: a hash of the right answers could be found by trying. */
-export function signatureOf(lesson: Lesson): Required<LessonSignature> {
+export function signatureOf(lesson: Lesson): Required<Omit<LessonSignature, 'revision'>> {
   const { title, cluster, vary, stops } = lesson;
   const files = studentFilesOf(lesson);
   const hash = (value: unknown): string => hashOf(JSON.stringify(value)).toString(36);

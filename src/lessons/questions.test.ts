@@ -1,6 +1,5 @@
 import { expect, it } from 'vitest';
 import { lessonAt, lessonPaths } from '../../scripts/lesson-files.ts';
-import { answersNow } from './moved-answers.ts';
 
 const stops = lessonPaths().flatMap((path) =>
   lessonAt(path).stops.map((stop) => ({ ...stop, place: `${path}: ${stop.name}` })),
@@ -33,17 +32,4 @@ it('where the text asks for a cut, the reader makes it', () => {
   const cuts = stops.filter(({ intro = '' }) => /(^|\. |Now )(cut|switch off|split|plug) /i.test(intro));
   expect(cuts.length).toBeGreaterThan(5);
   expect(cuts.filter((stop) => stop.do && !stop.buttonAt).map(({ place }) => place)).toEqual([]);
-});
-
-it('an answer that a released version saved is still the same answer', () => {
-  const { stops } = lessonAt('src/lessons/paths/control-plane-down.yaml');
-  const saved = { 0: 1, 1: 0, 2: 1, 3: -1 };
-  const { answers } = answersNow('control-plane-down', { answers: saved });
-  expect(Object.entries(answers).map(([stop, i]) => stops[Number(stop)]?.question?.answers[i]?.text)).toEqual([
-    'Nothing at all',
-    'Yes, on the same node',
-    'A third of the requests are still sent to it',
-    undefined,
-  ]);
-  expect(answersNow('control-plane-down', { answers: saved, edition: 2 }).answers).toEqual(saved);
 });

@@ -125,7 +125,7 @@ export const LESSON_SCHEMA: Schema = fields(
   {
     lesson: { type: 'integer', description: 'The version of the format.', enum: [1] },
     revision: whole(
-      'Raise it when you rewrite the stops: work that was saved in the old ones is not resumed.',
+      'Raise it when you rewrite a built-in lesson, so that saved work goes on in the released text.',
       1,
       1_000,
     ),

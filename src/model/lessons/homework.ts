@@ -21,6 +21,8 @@ export interface LessonSignature {
   readonly setup: string;
   /** A hash of the rest that the student's cluster depends on, above all the files. The first hand-ins lack it. */
   readonly given?: string;
+  /** Tells apart two revisions of a lesson whose hashes are the same. The first hand-ins lack it. */
+  readonly revision?: number;
 }
 
 /** The file that a student hands in. It is released, so fields may be added, and none may change its meaning. */

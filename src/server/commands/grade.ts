@@ -1,5 +1,5 @@
 /** `kube-orrery grade`. */
-import { mkdirSync, readdirSync, statSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { loadAllParts } from '../../engine/parts.ts';
 import { feedbackFilesOf } from '../../lessons/feedback.ts';
@@ -16,13 +16,16 @@ import {
 } from '../../lessons/gradebook.ts';
 import { MAX_HAND_IN_BYTES } from '../../lessons/hand-in.ts';
 import { TEXT } from '../../lessons/homework-text.ts';
+import { loadReleasedTexts } from '../../lessons/load-released.ts';
 import { readLesson } from '../../lessons/read.ts';
+import { versionOfHandIns } from '../../lessons/released-homework.ts';
 import { itemsOf } from '../../model/lessons/homework.ts';
 import { type Lesson, MAX_LESSON_BYTES } from '../../model/lessons/lesson.ts';
 import type { Allowance } from '../../model/work.ts';
 import { gradeOf } from '../../worker/teaching/grade.ts';
 import { EXAMPLES } from './examples.ts';
 import { reportOf, textAt } from './files.ts';
+import { nameOfOriginal, ownLessonNamed } from './own-lessons.ts';
 import { type LimitArguments, Progress } from './progress.ts';
 
 export interface GradeArguments extends LimitArguments {
@@ -31,21 +34,33 @@ export interface GradeArguments extends LimitArguments {
   readonly feedback?: string;
 }
 
-export function run({ files: [lessonPath = '', ...paths], csv, feedback, ...limits }: GradeArguments): number {
-  const lesson = lessonAt(lessonPath);
-  if (lesson === undefined) return 1;
+export async function run({
+  files: [lessonPath = '', ...paths],
+  csv,
+  feedback,
+  ...limits
+}: GradeArguments): Promise<number> {
+  const given = await lessonAt(lessonPath);
+  if (given === undefined) return 1;
   if (csv !== undefined && csv !== '-' && !csv.toLowerCase().endsWith('.csv'))
     return fail(`--csv needs a name that ends in .csv, or "-" for standard output, not ${csv}.`, 2);
   const own = [lessonPath, csv ?? lessonPath].map((path) => resolve(path));
   const isSheet = (path: string): boolean =>
     feedback !== undefined && path.endsWith('.html') && resolve(dirname(path)) === resolve(feedback);
-  const files = [...new Set(paths.flatMap(filesAt))]
+  const found = [...new Set(paths.flatMap(filesAt))]
     .filter((path) => !own.includes(resolve(path)) && !isSheet(path))
     .map((path) => {
       const text = textAt(path, MAX_HAND_IN_BYTES);
       return typeof text === 'string' ? { path, text } : { path, problem: text.what };
     });
-  if (files.length === 0) return fail(`There are no files in ${paths.join(', ')}.`);
+  if (found.length === 0) return fail(`There are no files in ${paths.join(', ')}.`);
+  const { id } = given;
+  const { lesson, release, files } =
+    id === undefined
+      ? { lesson: given.lesson, release: undefined, files: found }
+      : await versionOfHandIns(given.lesson, found, () => loadReleasedTexts(id));
+  if (itemsOf(lesson).length === 0) return fail(reportOf(lessonPath, { what: TEXT.nothingToMark }));
+  if (release !== undefined) console.error(TEXT.releasedText);
   loadAllParts();
   const unmarked = rowsOf(lesson, files);
   const progress = new Progress(limits);
@@ -86,12 +101,16 @@ function fail(sentence: string, code = 1): number {
   return code;
 }
 
-function lessonAt(path: string): Lesson | undefined {
+/** The lesson in a file, or one of Orrery's own by its name. That, or an unchanged copy of it, comes with its `id`. */
+async function lessonAt(path: string): Promise<{ readonly lesson: Lesson; readonly id?: string } | undefined> {
+  // The folder with the hand-ins may well be named after the lesson.
+  const isFile = existsSync(path) && !statSync(path).isDirectory();
+  const named = isFile ? undefined : (ownLessonNamed(path) ?? (await loadReleasedTexts(path)).at(-1)?.lesson);
+  if (named !== undefined) return { lesson: named, id: path };
   const text = textAt(path, MAX_LESSON_BYTES);
   const read = typeof text === 'string' ? readLesson(text, EXAMPLES) : { mistakes: [text] };
-  if ('lesson' in read && itemsOf(read.lesson).length > 0) return read.lesson;
-  for (const finding of 'mistakes' in read ? read.mistakes : [{ what: TEXT.nothingToMark }])
-    fail(reportOf(path, finding));
+  if ('lesson' in read) return { lesson: read.lesson, id: nameOfOriginal(read.lesson) };
+  for (const finding of read.mistakes) fail(reportOf(path, finding));
   return undefined;
 }
 

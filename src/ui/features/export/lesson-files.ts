@@ -4,14 +4,16 @@ import { SINGLE_FILE, withAdditions, withLesson } from '../../../single-file/con
 import { toPayload } from '../../../worker/payload.ts';
 import { say } from '../../session/said.ts';
 import type { Session } from '../../session/session.ts';
-import { type LessonState, lessonStore } from '../lesson/store.ts';
+import { type LessonState, lessonStore, linkedNameOf } from '../lesson/store.ts';
 import { TEXT } from './text.ts';
 
 /** The handout is a page of Learn. It opens in a tab of its own, so that the lesson goes on here. */
 export async function openHandout(
   session: Session,
-  { id, text, lesson }: Pick<LessonState, 'id' | 'text' | 'lesson'> = lessonStore(session).getState(),
+  state: Pick<LessonState, 'id' | 'release' | 'text' | 'lesson'> = lessonStore(session).getState(),
 ): Promise<void> {
+  const { text, lesson } = state;
+  const id = linkedNameOf(state);
   try {
     const ending =
       id === undefined
@@ -25,7 +27,8 @@ export async function openHandout(
 
 /** The whole site as one file. If a lesson is open, the file starts with it. */
 export async function singleFileOf(session: Session, signal: AbortSignal): Promise<Blob> {
-  const { id, text, lesson } = lessonStore(session).getState();
+  const { text, lesson } = lessonStore(session).getState();
+  const id = linkedNameOf(lessonStore(session).getState());
   const response = await fetch(SINGLE_FILE, { signal }).catch(() => undefined);
   if (!response?.ok) throw new Error(TEXT.noSingleFile(SINGLE_FILE));
   const html = await response.text();

@@ -132,6 +132,7 @@ export default function MarkDialog() {
                 </>
               )}
             </div>
+            {of?.release !== undefined && <p className={form.note}>{HOMEWORK.releasedText}</p>}
             {unread > 0 && <p className={styles.warning}>{TEXT.mark.unread(unread)}</p>}
             <MarksTable lesson={lesson} rows={rows} doubted={warnings.map(({ label }) => label)} />
             {isMarked && objections === undefined && <p className={form.note}>{TEXT.set.reviewing}</p>}

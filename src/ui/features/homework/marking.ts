@@ -1,6 +1,7 @@
 /** Marks the files that a teacher has dropped, in engines of their own. */
 import {
   type Corrections,
+  type HandedFile,
   type Row,
   rowsOf,
   withCorrections,
@@ -9,6 +10,7 @@ import {
 } from '../../../lessons/gradebook.ts';
 import { MAX_HAND_IN_BYTES } from '../../../lessons/hand-in.ts';
 import { TEXT as HOMEWORK } from '../../../lessons/homework-text.ts';
+import { versionOfHandIns } from '../../../lessons/released-homework.ts';
 import { type Grade, LessonError } from '../../../model/lessons/calls.ts';
 import type { Item } from '../../../model/lessons/homework.ts';
 import type { Lesson } from '../../../model/lessons/lesson.ts';
@@ -21,17 +23,25 @@ import { showTab } from '../../session/view.ts';
 import { type BackgroundEngine, openBackgroundEngine } from '../lesson/background.ts';
 import { isLessonText } from '../lesson/recognise.ts';
 import { openLesson } from '../lesson/runner.ts';
+import { lessonOrLastText, releasedTextsOf } from '../lesson/source.ts';
 import { lessonStore } from '../lesson/store.ts';
+import { TEXT as LESSON } from '../lesson/text.ts';
 import { correctionsOf, keepCorrections } from './corrections.ts';
 import { showWork } from './show-work.ts';
 import { TEXT } from './text.ts';
 
-type ReadFile = Parameters<typeof rowsOf>[1][number];
+/** The lesson that the rows are about, with its text or its name. */
+interface MarkedLesson {
+  readonly lesson: Lesson;
+  readonly text?: string;
+  readonly id?: string;
+  /** The homework was set from this release's text of one of Orrery's own lessons. */
+  readonly release?: string;
+}
 
 interface Marking {
-  readonly files: readonly ReadFile[];
-  /** The lesson that the rows are about, with its text or its name. */
-  readonly of?: { readonly lesson: Lesson; readonly text?: string; readonly id?: string };
+  readonly files: readonly HandedFile[];
+  readonly of?: MarkedLesson;
   readonly rows: readonly (Row & { readonly hasFailed?: boolean })[];
   /** Those that are at work; none when marking is over or cancelled. */
   readonly engines: readonly BackgroundEngine[];
@@ -49,11 +59,11 @@ const LITTER = /(^|\/)(\.|__MACOSX\/|Thumbs\.db$|desktop\.ini$)/;
 export const isWaiting = (row: Marking['rows'][number]): boolean =>
   row.work !== undefined && row.points === undefined && !row.hasFailed;
 
-export const isLesson = (file: ReadFile): boolean =>
+export const isLesson = (file: HandedFile): boolean =>
   'text' in file && /\.ya?ml$/i.test(file.path) && isLessonText(file.text);
 
 /** Marks against a lesson that came with the hand-ins, once the teacher has said that it is theirs. */
-export async function adoptLesson(session: Session, file: ReadFile): Promise<void> {
+export async function adoptLesson(session: Session, file: HandedFile): Promise<void> {
   if (!('text' in file && (await openLesson(session, file.text)))) return;
   const store = markingStore(session);
   store.setState({ files: store.getState().files.filter(({ path }) => path !== file.path) });
@@ -78,7 +88,7 @@ export async function addFiles(session: Session, found: readonly { path: string;
   markAll(session);
 }
 
-async function readOne({ path, file }: { path: string; file: File }): Promise<ReadFile> {
+async function readOne({ path, file }: { path: string; file: File }): Promise<HandedFile> {
   if (file.size > MAX_HAND_IN_BYTES) return { path, problem: HOMEWORK.file.tooLarge };
   return { path, ...(await readTextFile(file).catch((error: Error) => ({ problem: error.message }))) };
 }
@@ -95,11 +105,33 @@ export function markAll(session: Session): void {
   cancel(session);
   const store = markingStore(session);
   const { lesson, text, id } = lessonStore(session).getState();
-  const before = store.getState();
-  const isSame = isUpToDate(session);
-  const of = isSame || lesson === undefined ? before.of : { lesson, text, id };
+  const { of: before, files } = store.getState();
+  const of = isUpToDate(session) || lesson === undefined ? before : { lesson, text, id };
   if (of === undefined) return;
-  const rows = rowsOf(of.lesson, before.files).map((row) => {
+  if (of.id === undefined || of.text !== undefined) markFiles(session, of, files);
+  else void markInOwnLesson(session, of.id, of.lesson);
+}
+
+/** Marks against the version of one of Orrery's own lessons from which the homework was set. */
+async function markInOwnLesson(session: Session, id: string, open: Lesson): Promise<void> {
+  const store = markingStore(session);
+  // Every `cancel` replaces this list, and so ends the wait.
+  const { files, engines } = store.getState();
+  const isWanted = (): boolean => store.getState().engines === engines;
+  try {
+    const present = (await lessonOrLastText(id))?.lesson ?? open;
+    const { lesson, release, files: sorted } = await versionOfHandIns(present, files, () => releasedTextsOf(id));
+    if (isWanted()) markFiles(session, { lesson, id, release }, sorted);
+  } catch (error) {
+    if (isWanted()) store.setState({ problem: LESSON.notOpened((error as Error).message) });
+  }
+}
+
+function markFiles(session: Session, of: MarkedLesson, files: readonly HandedFile[]): void {
+  const store = markingStore(session);
+  const before = store.getState();
+  const isSame = JSON.stringify(before.of) === JSON.stringify(of);
+  const rows = rowsOf(of.lesson, files).map((row) => {
     const known = isSame
       ? before.rows.find((old) => old.points && JSON.stringify(old.work) === JSON.stringify(row.work))
       : undefined;
@@ -175,7 +207,8 @@ export async function openRow(session: Session, { work, file }: Row): Promise<vo
     return isWanted;
   };
   try {
-    await showWork(session, of.lesson, work, { source: of.text, id: of.id, auto: 'nothing' }, askIfWanted);
+    const { lesson, text: source, id, release } = of;
+    await showWork(session, lesson, work, { source, id, release, auto: 'nothing' }, askIfWanted);
     if (!isWanted) return;
   } catch (error) {
     markingStore(session).setState({ problem: TEXT.mark.notOpened((error as Error).message) });

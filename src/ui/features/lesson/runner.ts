@@ -1,6 +1,5 @@
 /** Plays a lesson on the stage. It needs a line to the engine and nothing of any page's shell. */
 
-import { answersNow } from '../../../lessons/moved-answers.ts';
 import { type Entry, LessonError } from '../../../model/lessons/calls.ts';
 import { type Lesson, type Stop, shownAt } from '../../../model/lessons/lesson.ts';
 import { firstNeededFor } from '../../../model/lessons/stop-kinds.ts';
@@ -35,6 +34,8 @@ import { TEXT } from './text.ts';
 
 export interface Opening {
   readonly id?: string;
+  /** The release whose text of that lesson is opened, unless it is the present one. */
+  readonly release?: string;
   /** In the place of the lesson's own. */
   readonly seed?: number;
   readonly speed?: Speed;
@@ -67,6 +68,7 @@ export async function openLesson(
   source: Lesson | string,
   {
     id,
+    release,
     seed,
     speed = 'story',
     auto = 'beats',
@@ -87,7 +89,6 @@ export async function openLesson(
   const visits = place?.visits.map((visit) => ({ ...visit, names: { ...variables, ...visit.names } })) ?? [];
   const entry = takePrepared(session, lesson, options.seed);
   drop(session);
-  const answers = place && answersNow(id, place);
   lessonStore(session).setState(
     {
       ...NO_LESSON,
@@ -100,7 +101,7 @@ export async function openLesson(
       text: typeof source === 'string' ? source : undefined,
       ...place,
       visits,
-      ...answers,
+      release,
     },
     true,
   );

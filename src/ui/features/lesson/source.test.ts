@@ -1,17 +1,37 @@
 import { expect, it } from 'vitest';
-import texts from '../../../lessons/first-revisions.json';
-import { read } from './reading.ts';
-import { lessonAsSaved } from './source.ts';
-import type { LessonPlace } from './store.ts';
+import { releasedIds, releasedTextsOf } from '../../../../scripts/released-lessons.ts';
+import { playAlike } from '../../../lessons/released-texts.ts';
+import { EXAMPLE, lessonOf } from '../../../lessons/test-example.ts';
+import type { Lesson } from '../../../model/lessons/lesson.ts';
+import { lessonAsSaved, lessonNamed, lessonOrLastText } from './source.ts';
+import { type LessonPlace, NO_LESSON, placeOf } from './store.ts';
 
-const place: LessonPlace = { index: 1, phase: 'before', answers: {}, visits: [] };
+const place: LessonPlace = { edition: 2, index: 0, phase: 'before', answers: {}, visits: [] };
+const rewritten = { ...lessonOf(EXAMPLE), revision: 1_000 };
 
-it.each(Object.keys(texts))('a run from the released lesson %s opens in that text, which still reads', async (id) => {
-  const source = await lessonAsSaved(id, place);
-  expect(read(source as string)).toEqual({ lesson: expect.objectContaining({ stops: expect.any(Array) }) });
+it('a place in any released revision opens in that text after a rewrite', async () => {
+  for (const id of releasedIds()) {
+    // A later text of the same revision stands for the earlier ones.
+    const byRevision = new Map(releasedTextsOf(id).map((text) => [text.lesson.revision, text]));
+    for (const [revision, { lesson, release }] of byRevision)
+      expect(await lessonAsSaved(id, { ...place, revision }, rewritten), id).toEqual({ lesson, release });
+  }
 });
 
-it("a run from today's lesson opens in that, and one from a later revision in none", async () => {
-  expect(await lessonAsSaved('scheduler', { ...place, revision: 2 })).toMatchObject({ revision: 2 });
+it('a place in the present revision opens in that, and one from a later revision in none', async () => {
+  const lesson = await lessonNamed('scheduler');
+  expect(await lessonAsSaved('scheduler', { ...place, revision: lesson?.revision })).toEqual({ lesson });
   expect(await lessonAsSaved('scheduler', { ...place, revision: 99 })).toBeUndefined();
+});
+
+it('an answer that the first release saved is still the same answer, also when it is saved again', async () => {
+  const first = await lessonAsSaved('control-plane-down', { ...place, edition: undefined });
+  expect(first?.lesson.stops[0]?.question?.answers[1]?.text).toBe('Nothing');
+  const again = await lessonAsSaved('control-plane-down', placeOf({ ...NO_LESSON, ...first }));
+  expect(again).toEqual(first);
+  expect(playAlike(again?.lesson as Lesson, (await lessonNamed('control-plane-down')) as Lesson)).toBe(false);
+});
+
+it('a name that no release had leads to no lesson', async () => {
+  expect(await lessonOrLastText('constructor')).toBeUndefined();
 });

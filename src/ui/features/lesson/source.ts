@@ -1,6 +1,13 @@
 /** Where lessons come from: Orrery itself, a server, a link. */
 
 import { translated } from '../../../lessons/overlay.ts';
+import {
+  type LessonVersion,
+  lessonIn,
+  playAlike,
+  type ReleasedText,
+  textOfPlace,
+} from '../../../lessons/released-texts.ts';
 import { TEXT as MISTAKES } from '../../../lessons/text.ts';
 import { type Lesson, MAX_LESSON_BYTES } from '../../../model/lessons/lesson.ts';
 import { PAGE_TRANSLATION } from '../../../words/catalogue.ts';
@@ -24,17 +31,35 @@ export async function lessonNamed(id: string): Promise<Lesson | undefined> {
   return translated(lesson);
 }
 
-/** The lesson in which a run was saved. Of one that has been rewritten since, this is the text that was released. */
-export async function lessonAsSaved(id: string, place: LessonPlace): Promise<Lesson | string | undefined> {
-  const lesson = await lessonNamed(id);
-  if (lesson === undefined || isPlaceIn(place, lesson)) return lesson;
-  return place.revision === undefined ? releasedText(id) : undefined;
+/** The texts with which one of Orrery's own lessons was released, oldest first. */
+export const releasedTextsOf = async (id: string): Promise<readonly ReleasedText[]> =>
+  (await import('../../../lessons/load-released.ts')).loadReleasedTexts(id);
+
+/** A released text in the page's language. */
+export const versionOfText = (text: ReleasedText): LessonVersion => ({
+  lesson: lessonIn(text, PAGE_TRANSLATION.code),
+  release: text.release,
+});
+
+/** The version of a lesson in which a place was saved. A caller that has the `known` present one saves a download. */
+export async function lessonAsSaved(
+  id: string,
+  place: LessonPlace,
+  known?: Lesson,
+): Promise<LessonVersion | undefined> {
+  const lesson = known ?? (await lessonNamed(id));
+  const present = lesson && isPlaceIn(place, lesson) ? { lesson } : undefined;
+  if (present && place.edition !== undefined && place.release === undefined) return present;
+  const text = textOfPlace(await releasedTextsOf(id), place);
+  return text === undefined || (present && playAlike(text.lesson, present.lesson)) ? present : versionOfText(text);
 }
 
-/** The text with which a lesson was released, if it has been rewritten since. */
-export async function releasedText(id: string): Promise<string | undefined> {
-  const { default: texts } = await import('../../../lessons/first-revisions.json');
-  return (texts as Record<string, string>)[id];
+/** A lesson that Orrery no longer has is still found by its name, in its last text. */
+export async function lessonOrLastText(id: string): Promise<LessonVersion | undefined> {
+  const lesson = await lessonNamed(id);
+  if (lesson !== undefined) return { lesson };
+  const last = (await releasedTextsOf(id)).at(-1);
+  return last && versionOfText(last);
 }
 
 /** What `openLesson` takes, or why there is none. */
@@ -57,7 +82,7 @@ export async function lessonOfAddress(address: string, { isAgreed = false } = {}
         : await (await import('../../kit/hosts/consent.tsx')).askToContact(url, 'lesson');
       return refusal === undefined ? await fetched(url) : { problem: refusal };
     }
-    const source = await lessonNamed(name);
+    const source = (await lessonOrLastText(name))?.lesson;
     return source === undefined ? { problem: TEXT.noSuchLesson(name) } : { source, id: name };
   } catch (error) {
     return { problem: TEXT.notOpened((error as Error).message) };

@@ -10,8 +10,8 @@ export function isAsking(state: LessonState): boolean {
 }
 
 /** Whether a saved place is one in this lesson, and not in stops that have been rewritten since. */
-export const isPlaceIn = ({ revision, index }: LessonPlace, lesson: Lesson | string): boolean =>
-  typeof lesson === 'string' || (revision === lesson.revision && index < lesson.stops.length);
+export const isPlaceIn = ({ revision, index }: LessonPlace, lesson: Lesson): boolean =>
+  revision === lesson.revision && index < lesson.stops.length;
 
 /** The picture of an idea shows one thing, and the steps of a story would speak of parts that it does not draw. A stop can ask for them. */
 export const playsWithoutBeats = ({ lesson, index, saysOnStage }: LessonState): boolean =>

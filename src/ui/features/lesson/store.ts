@@ -38,10 +38,12 @@ export interface LessonPlace {
   readonly phase: Phase;
   /** By the place of the stop: the place of the answer. */
   readonly answers: Readonly<Record<number, number>>;
-  /** Absent where `answers` count as they did before the built-in questions got more of them. */
+  /** Absent in a place from the first release, whose built-in lessons had other answers. */
   readonly edition?: 2;
   /** Of the lesson in which the place is. */
   readonly revision?: number;
+  /** The place is in the text that one of Orrery's own lessons had in this release, and not in its present one. */
+  readonly release?: string;
   readonly visits: readonly Visit[];
   /** Of the stop's control, once it was touched. */
   readonly value?: number;
@@ -115,11 +117,16 @@ export function evidenceOf(state: LessonState): Evidence | undefined {
   return isShown ? question?.evidence : undefined;
 }
 
+/** The name by which a link leads to this lesson. A released text has none, and has to travel with the link. */
+export const linkedNameOf = ({ id, release }: Pick<LessonState, 'id' | 'release'>): string | undefined =>
+  release === undefined ? id : undefined;
+
 export const isAtEnd = ({ lesson, index, phase }: LessonState): boolean =>
   phase === 'reached' && index + 1 === lesson?.stops.length;
 
 export const placeOf = ({
   lesson,
+  release,
   index,
   phase,
   answers,
@@ -131,6 +138,7 @@ export const placeOf = ({
 }: LessonState): LessonPlace => ({
   edition: 2,
   revision: lesson?.revision,
+  release,
   index,
   phase,
   answers,

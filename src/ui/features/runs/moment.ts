@@ -44,16 +44,19 @@ export const fragmentOf = async (moment: Moment): Promise<string> => `#run=${awa
 export async function openMoment(session: Session, text: string): Promise<void> {
   const moment = readMoment(text);
   const { telling, lesson: saved } = moment.sight;
-  const source = saved && (saved.text ?? (await lessonAsSaved(saved.id ?? '', saved.place)));
+  const version = saved && saved.text === undefined ? await lessonAsSaved(saved.id ?? '', saved.place) : undefined;
+  const source = saved?.text ?? version?.lesson;
+  const release = version?.release;
   if (telling !== undefined) tell(session, telling);
   if (!(await loadRun(session, moment))) return;
   // In a run of an earlier version the selected pod may have another name now.
   const sight: Sight = session.past.getState().loaded?.sight ?? moment.sight;
   const { selection = null, lesson } = sight;
   closeLesson(session);
-  if (lesson && source) await openLesson(session, source, { id: lesson.id, place: lesson.place, auto: 'nothing' });
-  if (saved && saved.text === undefined && typeof source !== 'object')
-    say(session, source ? TEXT.lessonRewritten : TEXT.lessonGone);
+  if (lesson && source)
+    await openLesson(session, source, { id: lesson.id, release, place: lesson.place, auto: 'nothing' });
+  if (release !== undefined) say(session, TEXT.lessonRewritten);
+  else if (saved && source === undefined) say(session, TEXT.lessonGone);
   if (sight.view !== undefined) openView(session, sight.view);
   select(session, selection);
   session.camera.setState({ shown: sight.camera, wanted: sight.camera });

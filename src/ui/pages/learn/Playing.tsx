@@ -4,9 +4,10 @@ import { isHandsOn } from '../../../model/lessons/tasks.ts';
 import { createWorkerSource } from '../../../worker/client.ts';
 import { prepareLesson } from '../../features/lesson/first-stop.ts';
 import { Problems } from '../../features/lesson/Problems.tsx';
-import { closeLesson, goTo, openLesson, restartStop } from '../../features/lesson/runner.ts';
+import { closeLesson, goTo, type Opening, openLesson, restartStop } from '../../features/lesson/runner.ts';
 import { lessonOfAddress } from '../../features/lesson/source.ts';
 import { type LessonState, lessonStore, stopOf } from '../../features/lesson/store.ts';
+import { TEXT as LESSON } from '../../features/lesson/text.ts';
 import { useLesson } from '../../features/lesson/use-lesson.ts';
 import { keepWork } from '../../features/runs/keep.ts';
 import { addressNow } from '../../features/runs/kept.ts';
@@ -21,7 +22,7 @@ import { type PageData, standingOf } from './catalogue.ts';
 import { End, NextLesson } from './End.tsx';
 import { Groundwork } from './Groundwork.tsx';
 import { noteProgress, unsolvedIn } from './progress/solved.ts';
-import { resume } from './resume.ts';
+import { resume, versionToStart } from './resume.ts';
 import { Sheet } from './Sheet.tsx';
 import { Score } from './stars/Score.tsx';
 import { BackToLearn } from './step/Frame.tsx';
@@ -77,7 +78,14 @@ function PlayedLesson({ data, source }: PlayingProps) {
         : undefined;
     // A file that is too long for the address has nothing to do with what was kept under it.
     const resumed = typeof source === 'string' ? Promise.resolve(false) : resume(session, asked);
-    void resumed.then((isResumed) => (isResumed ? undefined : start(session, source, data.id)));
+    const begin = async (): Promise<void> => {
+      if (await resumed) return;
+      const version = asked && (await versionToStart(asked));
+      await start(session, version?.lesson ?? source, { id: data.id, release: version?.release });
+    };
+    void begin().catch((error: Error) =>
+      lessonStore(session).setState({ problems: [LESSON.notOpened(error.message)] }),
+    );
     return () => {
       stopKeeping();
       removeEventListener('hashchange', follow);
@@ -98,8 +106,11 @@ function PlayedLesson({ data, source }: PlayingProps) {
       </Sheet>
     );
   if (lesson === undefined) return <p className="starting">{TEXT.starting}</p>;
-  const again = (): void => void start(session, source, data.id);
-  const afresh = (): void => void start(session, source, data.id, lessonStore(session).getState().index);
+  const again = (): void => void start(session, source, { id: data.id });
+  const afresh = (): void => {
+    const { release, index } = lessonStore(session).getState();
+    void start(session, release === undefined ? source : lesson, { id: data.id, release }, index);
+  };
   const unsolved = isOver ? unsolvedIn(lessonStore(session).getState()) : [];
   const retry = async (index: number): Promise<void> => {
     await goTo(session, index);
@@ -158,12 +169,15 @@ function seedOfAddress(): number | undefined {
 async function start(
   session: Session,
   source: Lesson | string | undefined,
-  id: string | undefined,
+  name: Pick<Opening, 'id' | 'release'>,
   index = stopOfAddress(),
 ): Promise<void> {
   const found = source === undefined ? await lessonOfAddress(location.href) : { source };
   if ('problem' in found) lessonStore(session).setState({ problems: [found.problem] });
-  else if ((await openLesson(session, found.source, { id, seed: seedOfAddress(), saysOnStage: false })) && index > 0)
+  else if (
+    (await openLesson(session, found.source, { ...name, seed: seedOfAddress(), saysOnStage: false })) &&
+    index > 0
+  )
     await goTo(session, index);
 }
 

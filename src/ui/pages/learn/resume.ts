@@ -1,12 +1,14 @@
+import { type LessonVersion, revisionOf, textOfProgress } from '../../../lessons/released-texts.ts';
 import type { Lesson } from '../../../model/lessons/lesson.ts';
 import { openLesson } from '../../features/lesson/runner.ts';
-import { lessonNamed } from '../../features/lesson/source.ts';
-import { isPlaceIn } from '../../features/lesson/standing.ts';
+import { lessonAsSaved, releasedTextsOf, versionOfText } from '../../features/lesson/source.ts';
 import { workToResume } from '../../features/runs/kept.ts';
 import { readMoment } from '../../features/runs/read.ts';
 import { markOwnFrom } from '../../session/authorship.ts';
 import { loadRun } from '../../session/load-run.ts';
 import type { Session } from '../../session/session.ts';
+import { progress } from './progress/progress.ts';
+import { forgetSteps } from './progress/solved.ts';
 
 /** The lesson of the course that a page is about, and the stop that its address names. */
 interface Asked {
@@ -15,22 +17,45 @@ interface Asked {
   readonly index: number;
 }
 
-/** Goes on with the work that this tab has kept for the address; false when there is none that fits. */
+/**
+ * Goes on with the work that this tab has kept for the address; false when there is none that fits. It rejects if the
+ * work's lesson cannot be loaded, so that no new run replaces that work.
+ */
 export async function resume(session: Session, asked?: Asked): Promise<boolean> {
   const kept = workToResume();
-  if (kept === undefined) return false;
-  try {
-    const { sight, ...run } = readMoment(kept.moment);
-    const { text, place, id = asked?.id } = sight.lesson ?? {};
-    const source = text ?? asked?.lesson ?? (await lessonNamed(id ?? ''));
-    if (source === undefined || place === undefined || (asked && asked.index !== place.index)) return false;
-    if (!isPlaceIn(place, source)) return false;
+  const moment = kept && (await unlessDamaged(() => readMoment(kept.moment)));
+  if (!moment) return false;
+  const { sight, ...run } = moment;
+  const { text, place, id = asked?.id } = sight.lesson ?? {};
+  if (place === undefined || (asked && asked.index !== place.index)) return false;
+  const version = text === undefined ? await lessonAsSaved(id ?? '', place, asked?.lesson) : undefined;
+  const source = text ?? version?.lesson;
+  if (source === undefined) return false;
+  return unlessDamaged(async () => {
     if (!(await loadRun(session, run))) return false;
     if (kept.isOwn) markOwnFrom(session, session.mirror.run);
-    return await openLesson(session, source, { id, place, saysOnStage: false });
+    return openLesson(session, source, { id, release: version?.release, place, saysOnStage: false });
+  });
+}
+
+async function unlessDamaged<T>(task: () => T | Promise<T>): Promise<T | false> {
+  try {
+    return await task();
   } catch (error) {
     // The reader can still play the lesson from its beginning.
     console.error(error);
     return false;
   }
+}
+
+/** The version to start at a stop. A reader who comes back to where they left an earlier revision goes on in that. */
+export async function versionToStart({ id, lesson, index }: Asked): Promise<LessonVersion> {
+  const { revision, stop = 0, solved = [] } = progress.getState().lessons[id] ?? {};
+  const hasBegun = stop > 0 || solved.length > 0;
+  if (!hasBegun || (revision ?? 1) === revisionOf(lesson)) return { lesson };
+  const text = textOfProgress(await releasedTextsOf(id), revision);
+  if (text === undefined || text.lesson.revision === lesson.revision) return { lesson };
+  if (index > 0 && index === stop) return versionOfText(text);
+  forgetSteps(id, lesson);
+  return { lesson };
 }

@@ -1,7 +1,7 @@
 import { say } from '../../../../words/index.ts';
 import { toPayload } from '../../../../worker/payload.ts';
 import { runToPayload } from '../../../../worker/run-file.ts';
-import { lessonStore } from '../../../features/lesson/store.ts';
+import { lessonStore, linkedNameOf } from '../../../features/lesson/store.ts';
 import { takeMoment } from '../../../features/runs/moment.ts';
 import { clockText } from '../../../kit/time.ts';
 import type { Session } from '../../../session/session.ts';
@@ -38,7 +38,8 @@ async function ofRun(session: Session): Promise<Offer | undefined> {
 }
 
 async function ofLesson(session: Session): Promise<Offer | undefined> {
-  const { lesson, id, text } = lessonStore(session).getState();
+  const { lesson, text } = lessonStore(session).getState();
+  const id = linkedNameOf(lessonStore(session).getState());
   if (lesson === undefined) return undefined;
   return {
     name: TEXT.theLesson(lesson.title),

@@ -1,21 +1,18 @@
 import { expect, it } from 'vitest';
 import { lessonAt } from '../../../../../scripts/lesson-files.ts';
+import { releasedTextsOf } from '../../../../../scripts/released-lessons.ts';
 import { COURSE } from '../../../../lessons/course.ts';
-import texts from '../../../../lessons/first-revisions.json';
 import { indexOfStop } from '../../../../lessons/stop-names.ts';
 import type { Lesson } from '../../../../model/lessons/lesson.ts';
-import { read } from '../../../features/lesson/reading.ts';
 import { withStops } from './lesson-show.ts';
 
-const lessonOf = (source: Lesson | string) =>
-  typeof source === 'string' ? (read(source) as { lesson: Lesson }).lesson : source;
 const ours = (id: string) => ({ id, source: lessonAt(`src/lessons/basics/${id}.yaml`) });
 
 it.each(COURSE.basics)('an embed can still name every stop that %s was released with', async (id) => {
   const found = ours(id);
-  for (const { name } of lessonOf(texts[id]).stops) {
+  for (const { name } of releasedTextsOf(id).flatMap(({ lesson }) => lesson.stops)) {
     const { source } = await withStops(found, [name]);
-    expect(indexOfStop(lessonOf(source), name), name).toBeGreaterThanOrEqual(0);
+    expect(indexOfStop(source as Lesson, name), name).toBeGreaterThanOrEqual(0);
   }
 });
 
@@ -26,6 +23,6 @@ it('plays the present lesson for its own stops, and for a name that it never had
 });
 
 it.each(['Das Tempo bestimmen', 'Pod a pod'])('finds a lost stop by its released translation %s', async (name) => {
-  const lesson = lessonOf((await withStops(ours('rolling-updates'), [name])).source);
+  const lesson = (await withStops(ours('rolling-updates'), [name])).source as Lesson;
   expect(lesson.stops[indexOfStop(lesson, name)]?.name).toBe('Set the pace');
 });

@@ -1,7 +1,8 @@
 import { indexOfStop } from '../../../../lessons/stop-names.ts';
 import type { Lesson } from '../../../../model/lessons/lesson.ts';
+import { PAGE_TRANSLATION } from '../../../../words/catalogue.ts';
 import * as runner from '../../../features/lesson/runner.ts';
-import { lessonOfAddress, releasedText } from '../../../features/lesson/source.ts';
+import { lessonOfAddress, releasedTextsOf, versionOfText } from '../../../features/lesson/source.ts';
 import { lessonStore } from '../../../features/lesson/store.ts';
 import type { Session } from '../../../session/session.ts';
 import { goToBeat, previousBeat } from '../../../session/story.ts';
@@ -22,8 +23,8 @@ export async function openLessonShow(
   const { seed, speed } = options;
   const found = await lessonOfAddress(new URL(linkOf(options), location.href).href, { isAgreed: true });
   if ('problem' in found) throw new Error(found.problem);
-  const { source, id } = await withStops(found, [options.from ?? 1, options.to ?? 1]);
-  await runner.openLesson(session, source, { id, seed, speed, auto: 'nothing' });
+  const { source, id, release } = await withStops(found, [options.from ?? 1, options.to ?? 1]);
+  await runner.openLesson(session, source, { id, release, seed, speed, auto: 'nothing' });
   const { lesson, problems } = state(session);
   if (lesson === undefined || problems.length > 0) throw new Error(problems[0]);
   const from = stopIn(lesson, options.from ?? 1);
@@ -37,16 +38,23 @@ export async function openLessonShow(
 export async function withStops(
   found: { readonly source: Lesson | string; readonly id?: string },
   stops: readonly (string | number)[],
-): Promise<typeof found> {
+): Promise<typeof found & { readonly release?: string }> {
   const { source, id } = found;
   if (id === undefined || typeof source === 'string') return found;
   const lost = stops.filter((stop) => indexOfStop(source, stop) < 0);
-  const text = lost.length > 0 ? await releasedText(id) : undefined;
-  if (text === undefined) return found;
-  const released = (await import('../../../features/lesson/reading.ts')).read(text);
-  return 'lesson' in released && lost.every((stop) => indexOfStop(released.lesson, stop) >= 0)
-    ? { source: text }
-    : found;
+  if (lost.length === 0) return found;
+  for (const text of (await releasedTextsOf(id)).toReversed()) {
+    // Stops are also found by their names in the page's language.
+    for (const { name } of text.lesson.stops) {
+      const own = text.phrases[name]?.[PAGE_TRANSLATION.code];
+      if (own !== undefined) Object.assign(PAGE_TRANSLATION.phrases, { [name]: own });
+    }
+    if (lost.every((stop) => indexOfStop(text.lesson, stop) >= 0)) {
+      const { lesson, release } = versionOfText(text);
+      return { source: lesson, id, release };
+    }
+  }
+  return found;
 }
 
 /** The index of a stop that is named, or counted from 1. */

@@ -6,6 +6,8 @@ export interface Learnt {
   /** When it was last changed, in ms since 1970. */
   readonly at: number;
   readonly isDone?: boolean;
+  /** The revision of the lesson whose stops `stop` and `solved` count. Older progress has none. */
+  readonly revision?: number;
   /** The stop at which it was left. */
   readonly stop?: number;
   /** The stops whose tasks the reader has done. Older progress has none, and there those before `stop` count. */

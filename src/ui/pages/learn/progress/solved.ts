@@ -1,4 +1,6 @@
 /** Which steps of a lesson the reader has done. A lesson is done once none of its tasks is left. */
+import { revisionOf } from '../../../../lessons/released-texts.ts';
+import type { Lesson } from '../../../../model/lessons/lesson.ts';
 import { isAtEnd, type LessonState } from '../../../features/lesson/store.ts';
 import { areAllDone } from '../../../features/lesson/task-steps.ts';
 import { note, progress, progressIdOf, schedule } from './progress.ts';
@@ -24,6 +26,10 @@ export function unsolvedIn(state: LessonState): number[] {
   return (state.lesson?.stops ?? []).flatMap(({ tasks }, i) => (tasks && !solved.includes(i) ? i : []));
 }
 
+/** For a reader who starts another revision of a lesson, whose stops are others. What they have earned stays. */
+export const forgetSteps = (id: string, lesson: Lesson): void =>
+  note(id, { revision: revisionOf(lesson), stop: 0, solved: [] });
+
 /** Brings the saved progress up to date with a change of the lesson's state. */
 export function noteProgress(now: LessonState, before: LessonState): void {
   const { lesson, index, phase, moves } = now;
@@ -32,6 +38,7 @@ export function noteProgress(now: LessonState, before: LessonState): void {
   const { isDone, sawEnd, moves: best, earned = [] } = progress.getState().lessons[id] ?? {};
   const [unsolved] = unsolvedIn(now);
   note(id, {
+    revision: revisionOf(lesson),
     solved: solvedIn(now),
     earned: [...new Set([...earned, ...earnedIn(now).map((feat) => starId(index, feat))])],
     ...(now.id !== undefined && index !== before.index && { stop: index }),

@@ -3,6 +3,7 @@ import type { CSSProperties, ReactNode } from 'react';
 import { Icon } from '../../../kit/icons.tsx';
 import { SINGLE_FILE_SITE } from '../../../kit/single-file.ts';
 import { useCrop } from './crop.ts';
+import { EarlierVersion } from './EarlierVersion.tsx';
 import styles from './frame.module.css';
 import { TEXT } from './text.ts';
 
@@ -71,6 +72,7 @@ export function Frame({
             <Icon name="book" />
           </a>
         )}
+        <EarlierVersion />
       </header>
       <div className={styles.page}>
         <main className={styles.column}>

@@ -1,0 +1,48 @@
+import { readFileSync } from 'node:fs';
+import { expect, test } from '@playwright/test';
+import { lessonAt } from '../scripts/lesson-files.ts';
+import { releasedTextsOf } from '../scripts/released-lessons.ts';
+import { say } from './words.ts';
+
+const FOLDER = 'src/worker/testdata/released-lessons/';
+const released = releasedTextsOf('first-pod').find(({ release }) => release === 'dbdfc09f')?.lesson;
+const present = lessonAt('src/lessons/basics/first-pod.yaml');
+
+test('homework from a lesson that has been rewritten since is marked against its released text', async ({ page }) => {
+  await page.goto('index.html?lesson=first-pod');
+  await page.getByRole('button', { name: say('lesson.panel.markHomework') }).click();
+  const chooser = page.waitForEvent('filechooser');
+  await page.getByRole('button', { name: say('homework-page.mark.chooseFiles') }).click();
+  await (await chooser).setFiles(`${FOLDER}dbdfc09f-first-pod.hand-in.json`);
+  const summary = say('homework-page.mark.summary', { marked: 1, problems: 0, mean: 2, possible: 13 });
+  await expect(page.getByText(summary)).toBeVisible({ timeout: 90_000 });
+  await expect(page.getByText(say('homework.releasedText'))).toBeVisible();
+});
+
+test('work in a lesson that has been rewritten since goes on in its released text', async ({ page, baseURL }) => {
+  const text = readFileSync(`${FOLDER}dbdfc09f-mid-lesson.storage.json`, 'utf8');
+  await page.goto('favicon.svg');
+  await page.evaluate(
+    (saved: Record<'localStorage' | 'sessionStorage', Record<string, string>>) => {
+      Object.assign(localStorage, saved.localStorage);
+      Object.assign(sessionStorage, saved.sessionStorage);
+    },
+    JSON.parse(text.replaceAll('https://example.org/orrery/', baseURL ?? '')),
+  );
+  const notice = page.getByText(say('learn.earlierVersion'));
+  const heading = page.getByRole('heading', { level: 1 });
+  const expectWork = async (): Promise<void> => {
+    await expect(page.getByRole('log')).toContainText('configmap/mine created', { timeout: 90_000 });
+    await expect(heading).toHaveText(released?.stops[1]?.name ?? '');
+    await expect(notice).toBeVisible();
+  };
+  await page.goto('learn/first-pod.html#2');
+  await expectWork();
+  await page.reload();
+  await expectWork();
+
+  await page.getByRole('button', { name: say('learn.startNewVersion') }).click();
+  await expect(heading).toHaveText(present.stops[0]?.name ?? '');
+  await expect(notice).toBeHidden();
+  await expect(page).toHaveURL(/#1$/);
+});

@@ -1,0 +1,15 @@
+/**
+ * The build puts this in the place of src/lessons/load-released.ts. The player is one script, which would otherwise
+ * contain every text, and in a sandboxed frame it can load only other scripts.
+ */
+import type { ReleasedText } from '../../../../lessons/released-texts.ts';
+import { loadFile } from '../../../kit/load-file.ts';
+
+/** The names of the lessons that have a script, from scripts/released-lessons.ts. */
+declare const RELEASED_LESSONS: readonly string[];
+
+export async function loadReleasedTexts(id: string): Promise<readonly ReleasedText[]> {
+  if (!RELEASED_LESSONS.includes(id)) return [];
+  await loadFile(`./embed-lessons/${id}.js`);
+  return (globalThis as { releasedTexts?: Record<string, readonly ReleasedText[]> }).releasedTexts?.[id] ?? [];
+}

@@ -1,0 +1,36 @@
+import { openLesson } from '../../../features/lesson/runner.ts';
+import { lessonNamed } from '../../../features/lesson/source.ts';
+import { lessonStore } from '../../../features/lesson/store.ts';
+import { useLesson } from '../../../features/lesson/use-lesson.ts';
+import { Button } from '../../../kit/Button.tsx';
+import { useSession } from '../../../session/context.ts';
+import type { Session } from '../../../session/session.ts';
+import { forgetSteps } from '../progress/solved.ts';
+import styles from './frame.module.css';
+import { TEXT } from './text.ts';
+
+/** Tells a reader whose work goes on in a released text that the lesson has been rewritten since. */
+export function EarlierVersion() {
+  const session = useSession();
+  const id = useLesson((state) => (state.release === undefined ? undefined : state.id));
+  if (id === undefined) return null;
+  const start = (): void =>
+    void startPresent(session, id).catch((error: Error) =>
+      lessonStore(session).setState({ problems: [error.message] }),
+    );
+  return (
+    <p className={styles.earlier}>
+      <span role="status">{TEXT.earlierVersion}</span>
+      <Button small onClick={start}>
+        {TEXT.startNewVersion}
+      </Button>
+    </p>
+  );
+}
+
+async function startPresent(session: Session, id: string): Promise<void> {
+  const lesson = await lessonNamed(id);
+  if (lesson === undefined) return;
+  forgetSteps(id, lesson);
+  await openLesson(session, lesson, { id, saysOnStage: false });
+}
