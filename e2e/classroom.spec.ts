@@ -1,7 +1,9 @@
 import { expect, type Page } from '@playwright/test';
 import { findings } from './findings.ts';
 import { asReturning } from './free-play.ts';
+import { button } from './locators.ts';
 import { test } from './own-server.ts';
+import { pattern, say } from './words.ts';
 
 const lessonIn = (view: string) => `lesson: 1
 title: One pod
@@ -21,63 +23,65 @@ stops:
   - { name: Done, view: ${view}, say: That was all. }
 `;
 
-const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name });
 const pod = (page: Pick<Page, 'locator'>) => page.locator('[data-part="Pod/default/hello"]');
 
 for (const view of ['machines', 'idea/cluster'])
-  test(`a lesson on the wall (${view}), its notes in a second window, and a student who follows and answers`, async ({
-    page: wall,
-    context,
-    own,
-  }) => {
+  test(`a lesson on the wall (${view}), its notes in a second window, and a student who follows and answers`, {
+    tag: view === 'machines' ? [] : '@long',
+  }, async ({ page: wall, context, own }) => {
     await asReturning(wall);
     await wall.goto(own.url);
-    await button(wall, /^Present/).click();
-    await button(wall, 'Lesson (L)').click();
-    const [chooser] = await Promise.all([wall.waitForEvent('filechooser'), button(wall, 'Open a file').click()]);
+    await button(wall, pattern`^${say('commands.present')}`).click();
+    await button(wall, say('app/presenter.withKey', { label: say('app/presenter.labels.lessons'), key: 'L' })).click();
+    const [chooser] = await Promise.all([
+      wall.waitForEvent('filechooser'),
+      button(wall, say('app/presenter.lessons.file')).click(),
+    ]);
     await chooser.setFiles({ name: 'one.yaml', mimeType: 'text/yaml', buffer: Buffer.from(lessonIn(view)) });
     await expect(wall.getByText('There is no pod yet.')).toBeVisible();
     await expect(wall.locator('main[data-phase]')).toHaveAttribute('aria-busy', 'false');
     await wall.keyboard.press('PageDown');
     await button(wall, 'It starts it').click();
     await wall.keyboard.press('c');
-    await button(wall, 'Start the class').click();
-    await expect(wall.getByText('0 students in the class')).toBeVisible();
-    await button(wall, /^Close$/).click();
+    await button(wall, say('teach/room.start')).click();
+    await expect(wall.getByText(say('teach/room.following', { count: 0 }))).toBeVisible();
+    await button(wall, pattern`^${say('teach/room.close')}$`).click();
     const [notes] = await Promise.all([wall.waitForEvent('popup'), wall.keyboard.press('n')]);
     await expect(notes.getByText('Wait for the hands.')).toBeVisible();
-    await expect(notes.getByText('The scheduler starts containers.')).toBeVisible();
+    await expect(notes.getByText(say('lessons/misconceptions.scheduler-starts'))).toBeVisible();
 
     const student = await context.newPage();
     await student.goto(`${own.url}classroom`);
     await button(student, 'It names a node').click();
-    await expect(wall.getByText('1 of 1 have answered')).toBeVisible();
+    await expect(wall.getByText(say('teach/poll.answered', { count: 1, all: 1 }))).toBeVisible();
     await student.reload();
     await expect(button(student, 'It names a node')).toHaveAttribute('aria-pressed', 'true');
-    await expect(button(notes, 'It names a node')).toContainText('50 %');
+    await expect(button(notes, 'It names a node')).toContainText(say('teach/poll.share', { percent: 50, count: 1 }));
     await expect(button(student, 'It names a node')).not.toContainText('%');
 
-    await button(student, 'Explore').click();
+    await button(student, say('teach/student.explore')).click();
     await notes.keyboard.press('PageDown');
     await expect(button(wall, 'It starts it')).toBeHidden();
     await notes.keyboard.press('End');
     for (const page of [wall, notes.frameLocator('iframe')]) await expect(pod(page)).toBeVisible();
     await expect(pod(student)).toBeHidden();
-    await button(student, 'Back to the class').click();
+    await button(student, say('teach/student.back')).click();
     await expect(pod(student)).toBeVisible();
     for (const page of [wall, student])
       await expect(page.locator('[role=application][data-view]')).toHaveAttribute('data-view', view);
-    await expect(button(student, /Right answer.*It names a node/)).toContainText('50 %');
+    await expect(button(student, pattern`${say('teach/poll.right')}.*It names a node`)).toContainText(
+      say('teach/poll.share', { percent: 50, count: 1 }),
+    );
     expect(await findings(student)).toEqual([]);
 
     await wall.keyboard.press('s');
     await pod(wall).click();
     await expect(student.locator('[data-spotlight="Pod/default/hello"]')).toBeVisible();
     await wall.keyboard.press('d');
-    const drawing = wall.getByRole('img', { name: 'What you have drawn' });
+    const drawing = wall.getByRole('img', { name: say('app/presenter.drawing') });
     await drawing.click();
     await expect(drawing.locator('path')).toHaveCount(1);
     await wall.keyboard.press('b');
-    await expect(student.getByText('has blanked the screen')).toBeVisible();
+    await expect(student.getByText(say('teach/student.blank'))).toBeVisible();
     await expect(drawing.locator('path')).toHaveCount(0);
   });

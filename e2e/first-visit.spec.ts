@@ -1,18 +1,25 @@
 import { expect, type Page, test } from '@playwright/test';
 import { findings } from './findings.ts';
-import { button } from './free-play.ts';
 import { hold } from './hold.ts';
+import { apiServer, button, node, object, service } from './locators.ts';
+import { skipAhead } from './time.ts';
+import { like, pattern, say } from './words.ts';
 
 test.use({ storageState: { cookies: [], origins: [] } });
 
 const heading = (page: Page, name: string) => page.getByRole('heading', { name });
-const plug = (page: Page, node: string) =>
-  button(page, new RegExp(`^(Pull the plug of|Den Stecker von) ${node}(?!\\d)`));
-const QUESTION = 'What does Kubernetes do when a computer dies?';
+const plug = (page: Page, node: string, language?: string) =>
+  button(page, pattern`^${say('ideas/kit.pullPlug', { node }, language)}(?!\d)`);
+const SOME_FAIL = say('ideas/shopfront.fare', { percent: 67 });
+/** What the shop's own page says. */
+const GREETING = 'Espresso 2 €';
+const QUESTION = say('visit.steps.start.title');
 
-test('by keyboard: a plug, the repair, one part at a time, and the same run in the full page', async ({ page }) => {
+test('by keyboard: a plug, the repair, one part at a time, and the same run in the full page', {
+  tag: '@quick',
+}, async ({ page }) => {
   await page.goto('index.html');
-  await expect(page.getByText('Espresso 2 €')).toBeVisible();
+  await expect(page.getByText(GREETING)).toBeVisible();
   const shown = await page.evaluate(() => {
     const texts = [...document.querySelectorAll('header > :not(select), h1, svg text, section p')];
     return texts.map(({ textContent }) => textContent).join(' ');
@@ -20,59 +27,63 @@ test('by keyboard: a plug, the repair, one part at a time, and the same run in t
   expect(shown.match(/[\p{L}\d]+/gu)?.length).toBeLessThanOrEqual(60);
   expect(shown).not.toMatch(/\d+\.\d+|shop-/);
   await plug(page, 'kind-worker2').press('Enter');
-  await expect(page.getByText('get no answer')).toBeVisible();
-  await button(page, 'An hour').press('Enter');
-  for (const caption of ['Wait and see', 'Who fixed that?']) {
-    if (caption.startsWith('Who')) await expect(page.getByText(/^\d:\d\d to go$/)).toBeVisible();
-    await expect(button(page, caption)).toBeFocused({ timeout: 60_000 });
-    await page.keyboard.press('Enter');
-  }
+  await expect(page.getByText(SOME_FAIL)).toBeVisible();
+  await button(page, say('visit.guesses.hour')).press('Enter');
+  await expect(page.getByText(say('visit.steps.noticing.lead'))).toBeVisible();
+  await skipAhead(page, 55);
+  await expect(button(page, say('visit.waitAndSee'))).toBeFocused();
+  await page.keyboard.press('Enter');
+  await expect(page.getByText(pattern`^${like('ideas/cluster.waitsFor', { time: /\d:\d\d/ })}$`)).toBeVisible();
+  await skipAhead(page, 290);
+  await expect(button(page, say('visit.whoFixed'))).toBeFocused();
+  await page.keyboard.press('Enter');
   const part = (id: string) => page.locator(`[data-part="${id}"]`);
-  const next = () => button(page, 'Next').press('Enter');
+  const next = () => button(page, say('visit.next')).press('Enter');
   await expect(part('report/kind-worker2')).toBeVisible();
   await next();
   await expect(part('card/silent')).toBeVisible();
   await next();
   await expect(page.locator('[data-part^="lost/"]')).toHaveCount(1);
   // The pods stand in the order of their nodes.
-  await button(page, /^Pod shop/)
-    .first()
-    .press('Enter');
-  await expect(page.getByText('That pod still serves customers')).toBeVisible();
-  await button(page, /^Pod shop/)
-    .nth(1)
-    .press('Enter');
+  await object(page, 'Pod', 'shop').first().press('Enter');
+  await expect(page.getByText(say('visit.turns.missed.works'))).toBeVisible();
+  await object(page, 'Pod', 'shop').nth(1).press('Enter');
   await expect(part('kube-proxy@kind-worker')).toBeVisible();
   await expect(page.locator('[data-part^="lost/"]')).toHaveCount(0);
   await next();
-  await button(page, 'Create a pod').press('Enter');
+  await button(page, say('visit.turns.routed.answers.create.caption')).press('Enter');
   await next();
-  await button(page, /^Node kind-worker2/).press('Enter');
-  await expect(page.getByText('would never start there')).toBeVisible();
-  await button(page, /^Node kind-worker3/).press('Enter');
-  const [, chosen] = /picks (worker\d?)\./.exec(await page.getByText(/picks worker/).innerText()) ?? [];
+  await node(page, 'kind-worker2').press('Enter');
+  await expect(page.getByText(say('visit.turns.created.off'))).toBeVisible();
+  await node(page, 'kind-worker3').press('Enter');
+  const verdict = page.getByText(like('visit.steps.placed.lead', { node: /worker\d?/ }));
+  const [chosen] = /worker\d?/.exec(await verdict.innerText()) ?? [];
   await next();
   await button(page, new RegExp(`^kubelet, kind-${chosen},`)).press('Enter');
   await expect(part('card/running')).toBeVisible();
   await expect(part('etcd')).toHaveCount(0);
   await next();
-  await button(page, 'Nobody').press('Enter');
+  await button(page, say('visit.turns.started.answers.nobody.caption')).press('Enter');
   await expect(page.locator('[data-part=etcd]')).toBeVisible();
-  await expect(page.getByRole('link', { name: 'Start the course' })).toBeFocused();
-  await expect(page.getByRole('link', { name: 'Start the course' })).toHaveAttribute('href', 'learn/first-pod.html#1');
+  await expect(page.getByRole('link', { name: say('visit.startCourse') })).toBeFocused();
+  await expect(page.getByRole('link', { name: say('visit.startCourse') })).toHaveAttribute(
+    'href',
+    'learn/first-pod.html#1',
+  );
   await button(page, /^etcd/).press('Enter');
-  await expect(page.getByText('the database behind the board')).toBeVisible();
-  await button(page, 'Play with this cluster').press('Enter');
+  await expect(page.getByText(say('visit.jobs.etcd'))).toBeVisible();
+  await button(page, say('visit.explore')).press('Enter');
   await expect(page.locator('[data-view]')).toHaveAttribute('data-view', 'idea/cluster');
-  await expect(page.getByText('Espresso 2 €')).toBeVisible();
-  await expect(button(page, /^Trace$/)).toBeHidden();
-  await button(page, 'Every detail').press('Enter');
-  await expect(button(page, /^Trace$/)).toBeVisible();
-  await expect(button(page, 'Every detail')).toHaveAttribute('aria-pressed', 'true');
-  await expect(button(page, /^Node kind-worker2, No power/)).toBeVisible();
-  await expect(button(page, /^Service shop/)).toBeVisible();
+  await expect(page.getByText(GREETING)).toBeVisible();
+  const trace = button(page, pattern`^${say('app.tabs.trace')}$`);
+  await expect(trace).toBeHidden();
+  await button(page, say('ideas/suggestions.levels.all')).press('Enter');
+  await expect(trace).toBeVisible();
+  await expect(button(page, say('ideas/suggestions.levels.all'))).toHaveAttribute('aria-pressed', 'true');
+  await expect(node(page, 'kind-worker2', say('scene.node.noPower'))).toBeVisible();
+  await expect(service(page, 'shop')).toBeVisible();
   await page.goto('index.html');
-  await expect(button(page, /^API server, running/)).toBeVisible();
+  await expect(apiServer(page)).toBeVisible();
 });
 
 test('a plug can be pulled before the engine is there, and nothing of the full page is loaded', async ({ page }) => {
@@ -81,20 +92,22 @@ test('a plug can be pulled before the engine is there, and nothing of the full p
   const { release } = await hold(page, /engine\.worker/);
   await page.goto('index.html');
   await plug(page, 'kind-worker3').click();
-  await expect(page.getByText('get no answer')).toBeVisible();
-  await button(page, 'About a minute').click();
+  await expect(page.getByText(SOME_FAIL)).toBeVisible();
+  await button(page, say('visit.guesses.minute')).click();
   expect(requested.filter((url) => /(react-flow|full-page|recorded-start)-.*\.js/.test(url))).toEqual([]);
   release();
-  await expect(heading(page, 'Everybody is served again')).toBeVisible({ timeout: 60_000 });
-  await button(page, 'Back').click();
-  await expect(page.getByText('One node is dead')).toBeVisible();
-  await button(page, 'Back').click();
+  await expect(heading(page, say('visit.steps.noticed.title'))).toBeVisible({ timeout: 60_000 });
+  await button(page, say('visit.back')).click();
+  await expect(page.getByText(say('visit.steps.cut.lead', { count: 1 }))).toBeVisible();
+  await button(page, say('visit.back')).click();
   await expect(heading(page, QUESTION)).toBeVisible();
 });
 
-test('Back from Learn leads to the unfinished tour, also if the tour had not arrived', async ({ page }) => {
+test('Back from Learn leads to the unfinished tour, also if the tour had not arrived', { tag: '@long' }, async ({
+  page,
+}) => {
   const goToLearnAndBack = async () => {
-    await page.getByRole('link', { name: 'Learn', exact: true }).click();
+    await page.getByRole('link', { name: say('visit.learn'), exact: true }).click();
     await page.waitForURL(/learn/);
     await page.evaluate(() => localStorage.setItem('orrery.welcomed', 'yes'));
     await page.unrouteAll({ behavior: 'ignoreErrors' });
@@ -108,13 +121,15 @@ test('Back from Learn leads to the unfinished tour, also if the tour had not arr
   await goToLearnAndBack();
 });
 
-test('an address with an option goes to the full page, and its guide leads to the tour', async ({ page }) => {
+test('an address with an option goes to the full page, and its guide leads to the tour', { tag: '@long' }, async ({
+  page,
+}) => {
   await page.route(/recorded-visit/, (route) => route.abort());
-  await page.goto('index.html?workers=2');
-  await page.getByRole('link', { name: /^Take the tour/ }).click();
+  await page.goto('index.html?seed=1&workers=2');
+  await page.getByRole('link', { name: pattern`^${say('ways.tour')}` }).click();
   await expect(plug(page, 'kind-worker3')).toBeVisible();
-  await button(page, 'Show the whole cluster').click();
-  await expect(button(page, /^Service shop/)).toBeVisible();
+  await button(page, say('visit.wholeCluster')).click();
+  await expect(service(page, 'shop')).toBeVisible();
   expect(new URL(page.url()).searchParams.has('tour')).toBe(false);
 });
 
@@ -122,12 +137,12 @@ for (const [colorScheme, width, height, lang] of [
   ['light', 1280, 720, 'en'],
   ['dark', 390, 844, 'de'],
 ] as const)
-  test(`axe finds nothing, and nothing scrolls, at ${width} pixels in ${lang}`, async ({ page }) => {
+  test(`axe finds nothing, and nothing scrolls, at ${width} pixels in ${lang}`, { tag: '@long' }, async ({ page }) => {
     await page.setViewportSize({ width, height });
     await page.emulateMedia({ colorScheme, reducedMotion: 'reduce' });
     await page.goto(`index.html?lang=${lang}`);
-    await plug(page, 'kind-worker').click();
-    await expect(button(page, /minute$/i)).toBeInViewport({ ratio: 1 });
+    await plug(page, 'kind-worker', lang).click();
+    await expect(button(page, say('visit.guesses.minute', {}, lang))).toBeInViewport({ ratio: 1 });
     expect(await findings(page)).toEqual([]);
     const overflow = await page
       .locator('[data-step]')

@@ -1,15 +1,23 @@
 import { expect, type Locator, type Page, test } from '@playwright/test';
+import type { Stop } from '../src/model/lessons/lesson.ts';
 import { toPayload } from '../src/worker/payload.ts';
 import { findings } from './findings.ts';
 import { button, openTab, press, prompt, run, tabTo } from './keys.ts';
+import { answerText, builtIn, firstSentence, hintText, shown, stopAt } from './lesson-text.ts';
+import { openTask, picture, WAIT, waitUntil } from './steps.ts';
+import { like, pattern, say } from './words.ts';
 
-const editor = (page: Page): Locator => page.getByRole('textbox', { name: /^Editor for/ });
-const picture = (page: Page): Locator => page.getByRole('region', { name: 'The cluster' });
-const atTask = (page: Page, place: number): Promise<void> =>
-  expect(page.getByRole('img', { name: `Task ${place} of` })).toBeVisible();
+const SERVICES = builtIn('services');
+const step = (place: number): Stop => stopAt(SERVICES, place);
+const DEPLOYMENTS = builtIn('deployments');
+const SEND = say('tasks.sendRequest');
+const APPLY = say('tasks.file.apply');
 
-async function goOn(page: Page, label = 'Continue'): Promise<void> {
-  await expect(button(page, label)).toBeEnabled({ timeout: 60_000 });
+const editor = (page: Page): Locator => page.getByRole('textbox', { name: like('tasks.file.editor') });
+const atTask = (page: Page, place: number): Promise<void> => expect(openTask(page, place)).toBeVisible();
+
+async function goOn(page: Page, label = say('lesson.goOn')): Promise<void> {
+  await waitUntil(page, () => button(page, label).and(page.locator(':enabled')).isVisible());
   await press(page, label);
 }
 
@@ -24,61 +32,65 @@ async function append(page: Page, line: number, text: string, deleted = 0): Prom
   await page.keyboard.press('Control+Enter');
 }
 
-async function answer(page: Page, digit: string): Promise<void> {
-  await expect(page.getByRole('heading', { name: /What happens/ })).toBeFocused();
+const question = (page: Page, stop: Stop): Locator => page.getByRole('heading', { name: shown(stop.question?.ask) });
+
+async function answer(page: Page, stop: Stop, digit: string): Promise<void> {
+  await expect(question(page, stop)).toBeFocused();
   await page.keyboard.press(digit);
 }
 
 test('a lesson with tasks is finished by keyboard alone, and adds to the cheat sheet', async ({ page }) => {
   test.slow();
   const main = page.getByRole('main');
+  const answered = like('ideas/request.leadAnswer', { status: 200 });
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await page.goto('learn/services.html#1');
-  await press(page, 'Send a request');
-  await expect(picture(page)).toContainText('answered with status 200');
+  await press(page, SEND);
+  await expect(picture(page)).toContainText(answered);
   await goOn(page);
 
   // The picture's sentence is not even spoken while a question is open.
-  await expect(page.getByRole('heading', { name: /What happens/ })).toBeVisible();
-  await expect(picture(page)).not.toContainText('answered with status 200');
-  await answer(page, '1');
+  await expect(question(page, step(2))).toBeVisible();
+  await expect(picture(page)).not.toContainText(answered);
+  await answer(page, step(2), '1');
   await run(page, 'kubectl describe shop');
-  await expect(main).toContainText(/needs the kind of the object.*doesn't have a resource type/);
+  await expect(main).toContainText(pattern`${shown(say('coach.mistakes.resource'))}.*doesn't have a resource type`);
   await run(page, 'kubectl delete pods -l app=shop');
   await atTask(page, 2);
-  await press(page, 'Send a request');
-  await expect(main).toContainText('You said: The replacement answers it. A replacement is a new pod');
+  await press(page, SEND);
+  const reply = shown(step(2).question?.answers[0]?.reply);
+  await expect(main).toContainText(`${say('lesson.youSaid', { text: answerText(step(2), 1) })} ${reply}`);
   await goOn(page);
 
-  await press(page, 'Apply');
-  await expect(main).toContainText('Same as in the cluster');
+  await press(page, APPLY);
+  await expect(main).toContainText(say('tasks.file.states.same'));
   // The name and the rules of a new Service take a moment.
-  await press(page, 'Wait 30 s');
-  await press(page, 'Send a request');
-  await expect(main).toContainText(/where does the shop listen\?\s*curl: \(7\)/);
-  await expect(picture(page).locator('[data-id="result"]')).toContainText('refused');
+  await press(page, WAIT);
+  await press(page, SEND);
+  await expect(main).toContainText(pattern`${hintText(step(3), 2, 3)}\s*curl: \(7\)`);
+  await expect(picture(page).locator('[data-id="result"]')).toContainText(say('ideas/traffic.refused'));
   await expect(editor(page).locator('.marked')).toContainText('targetPort');
   expect(await findings(page)).toEqual([]);
   // The step allows one of the picture's three fields, and that types its command.
   await tabTo(page, picture(page).getByRole('textbox'));
   await page.keyboard.press('Control+a');
   await page.keyboard.type('8080\n');
-  await expect(main).toContainText('The Service works now');
-  await openTab(page, 'Terminal');
+  await expect(main).toContainText(hintText(step(3), 2, 1));
+  await openTab(page, say('tasks.terminal'));
   await expect(page.getByRole('log')).toContainText('kubectl patch service/shop');
-  await press(page, 'Send a request');
+  await press(page, SEND);
   await goOn(page);
 
   await expect(picture(page)).toContainText(/Welcome to the shop|Everything is free/);
   await append(page, 7, '\ntrack: stable');
   await goOn(page);
-  await answer(page, '2');
+  await answer(page, step(5), '2');
   await append(page, 7, 'po', 2);
-  await expect(main).toContainText('You were right');
-  await expect(picture(page)).toContainText(/No answer|Connection refused/);
+  await expect(main).toContainText(say('lesson.right'));
+  await expect(picture(page)).toContainText(pattern`${say('ideas/traffic.timedOut')}|${say('ideas/traffic.refused')}`);
   await goOn(page);
 
-  await expect(page.getByRole('region', { name: 'Example' })).toContainText('app: blog');
+  await expect(page.getByRole('region', { name: say('tasks.example') })).toContainText('app: blog');
   await tabTo(page, editor(page));
   await page.keyboard.press('Control+a');
   await page.keyboard.type('apiVersion: v1\nkind: Service\nmetadata:\nname: stock\n');
@@ -86,18 +98,18 @@ test('a lesson with tasks is finished by keyboard alone, and adds to the cheat s
   await page.keyboard.type('spec:\nselec');
   await page.getByRole('option', { name: /^selector/, selected: true }).waitFor();
   // CodeMirror ignores a key that comes right after its list has opened.
-  await page.waitForTimeout(200);
+  await page.clock.setSystemTime(Date.now() + 1_000);
   await page.keyboard.type('\napp: teapots\n');
   await page.keyboard.press('Shift+Tab');
   await page.keyboard.insertText('ports: [{ port: 80, targetPort: 9090 }]');
   await page.keyboard.press('Control+Enter');
-  await expect(main).toContainText('safe in the cellar', { timeout: 60_000 });
-  await goOn(page, 'Finish');
-  await expect(main).toContainText('You can now');
+  await waitUntil(page, () => main.filter({ hasText: firstSentence(step(6).say) }).isVisible());
+  await goOn(page, say('lesson.finish'));
+  await expect(main).toContainText(say('learn.end.learned'));
   await expect(main.locator('.press')).toBeInViewport({ ratio: 1 });
-  await expect(page.getByRole('navigation', { name: 'What happened underneath' })).toContainText('kube-proxy');
-  await page.getByRole('link', { name: 'Your cheat sheet' }).press('Enter');
-  await expect(page.getByRole('heading', { level: 2 })).toHaveText(['Services and labels']);
+  await expect(page.getByRole('navigation', { name: say('learn.explainedIn') })).toContainText('kube-proxy');
+  await page.getByRole('link', { name: say('learn.cheatSheet.title') }).press('Enter');
+  await expect(page.getByRole('heading', { level: 2 })).toHaveText([SERVICES.title]);
   await expect(main).toContainText('kubectl get pods --show-labels');
   expect(await findings(page)).toEqual([]);
 });
@@ -105,9 +117,9 @@ test('a lesson with tasks is finished by keyboard alone, and adds to the cheat s
 test('work survives a reload and going back, and a step can be started again or skipped', async ({ page }) => {
   await page.goto('learn/services.html#3');
   await append(page, 6, ' # mine');
-  await expect(page.getByRole('main')).toContainText('The Service exists');
-  await button(page, 'Wait 30 s').click();
-  await button(page, 'Send a request').click();
+  await expect(page.getByRole('main')).toContainText(hintText(step(3), 1, 1));
+  await button(page, WAIT).click();
+  await button(page, SEND).click();
   await atTask(page, 2);
   await page.waitForFunction(() =>
     Object.values(sessionStorage).some((kept) => kept.includes('"isDone":true},{"isDone":false')),
@@ -115,66 +127,69 @@ test('work survives a reload and going back, and a step can be started again or 
   await page.reload();
   await atTask(page, 2);
   await expect(editor(page)).toContainText('# mine');
-  await expect(page.locator('[data-count]').first()).toHaveAttribute('data-count', '2 of 3 pods match');
+  await expect(page.locator('[data-count]').first()).toHaveAttribute(
+    'data-count',
+    say('editor.fields.podsMatch', { count: 2, all: 3 }),
+  );
 
   // The terminal and the editor have the same file.
   await run(page, `sed -i 's/mine/ours/' service.yaml`);
   await page.getByRole('tab', { name: 'service.yaml' }).click();
   await expect(editor(page)).toContainText('# ours');
 
-  await button(page, 'Start this step again').click();
+  await button(page, say('tasks.again')).click();
   await atTask(page, 1);
   await expect(editor(page)).not.toContainText('# ours');
-  await expect(page.getByText('Not in the cluster yet')).toBeVisible();
+  await expect(page.getByText(say('tasks.file.states.new'))).toBeVisible();
 
   // Without the client, the solution works only from the start of the step.
   await run(page, 'kubectl delete pod client --now');
   await expect(page.getByRole('log')).toContainText('"client" deleted');
-  await button(page, 'Skip').click();
-  await expect(page.getByRole('heading', { name: /finds pods by their labels/ })).toBeVisible({ timeout: 90_000 });
-  await button(page, 'Back').click();
-  await expect(page.getByRole('heading', { name: 'Two ports' })).toBeVisible();
-  await expect(button(page, 'Continue')).toBeEnabled();
-  await expect(button(page, 'Try it by yourself')).toBeVisible();
+  await button(page, say('lesson.skip')).click();
+  await expect(page.getByRole('heading', { name: step(4).name })).toBeVisible({ timeout: 90_000 });
+  await button(page, say('tasks.back')).click();
+  await expect(page.getByRole('heading', { name: step(3).name })).toBeVisible();
+  await expect(button(page, say('lesson.goOn'))).toBeEnabled();
+  await expect(button(page, say('lesson.goal.alone'))).toBeVisible();
   await page.getByRole('tab', { name: 'service.yaml' }).click();
   await expect(editor(page)).toContainText('targetPort: 8080');
 
-  await button(page, 'Show the whole cluster').click();
+  await button(page, say('tasks.whole')).click();
   await expect(page.locator('[data-view]')).toHaveAttribute('data-view', 'machines');
-  await button(page, 'Back to the picture').click();
+  await button(page, say('tasks.own')).click();
   await expect(page.locator('[data-view]')).toHaveAttribute('data-view', 'idea/request');
-  await button(page, 'Show the whole cluster').click();
-  await button(page, 'Open in free play').click();
+  await button(page, say('tasks.whole')).click();
+  await button(page, say('tasks.freePlay')).click();
   await expect(page).not.toHaveURL(/learn/);
   await expect(page.getByRole('button', { name: /Deployment shop/ }).first()).toBeVisible();
 });
 
-test('on a phone the task and Apply are in sight together, and then the result', async ({ page }) => {
+test('on a phone the task and Apply are in sight together, and then the result', { tag: '@long' }, async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await page.goto('learn/services.html#3');
-  const controls = [button(page, 'Apply'), button(page, 'Send a request')];
+  const controls = [button(page, APPLY), button(page, SEND)];
   for (const control of controls) await expect(control).toBeInViewport({ ratio: 1, timeout: 90_000 });
-  await button(page, 'Apply').click();
+  await button(page, APPLY).click();
   for (const part of [page.locator('[data-id="result"]'), ...controls]) await expect(part).toBeInViewport({ ratio: 1 });
 });
 
 test('a saved step beyond the end of a rewritten lesson opens its last one', async ({ page }) => {
   await page.goto('learn/services.html#40');
-  await expect(page.getByRole('heading', { name: 'Puzzle: the lost teapots' })).toBeVisible({ timeout: 90_000 });
+  await expect(page.getByRole('heading', { name: step(6).name })).toBeVisible({ timeout: 90_000 });
   await expect(page).toHaveURL(/#6$/);
 });
 
-test('tasks also work in the full page', async ({ page }) => {
+test('tasks also work in the full page', { tag: '@long' }, async ({ page }) => {
   await page.goto('index.html?lesson=services');
-  await button(page, 'Send a request').click();
-  await expect(page.getByRole('list', { name: 'Tasks' }).getByRole('img', { name: 'done' })).toHaveCount(1, {
-    timeout: 30_000,
-  });
+  await button(page, SEND).click();
+  await expect(
+    page.getByRole('list', { name: say('tasks.tasks') }).getByRole('img', { name: say('tasks.done') }),
+  ).toHaveCount(1);
 });
 
-test('the terminal has the keyboard for a typed task, and neither wraps a table nor hides an event', async ({
-  page,
-}) => {
+test('the terminal has the keyboard for a typed task, and neither wraps a table nor hides an event', {
+  tag: '@long',
+}, async ({ page }) => {
   await page.goto('learn/first-pod.html#2');
   await expect(prompt(page)).toBeFocused({ timeout: 90_000 });
   const rows = page.locator('.xterm-rows > div');
@@ -184,34 +199,38 @@ test('the terminal has the keyboard for a typed task, and neither wraps a table 
   await page.keyboard.type('kubectl get pods -A -o wide\n');
   await expect(rows.filter({ hasText: 'local-path-provisioner' })).toContainText(/Running.*<none>\s+<none>/);
   await atTask(page, 2);
-  await page.getByText('More columns').click();
+  await page.getByText(say('terminal.sideways')).click();
   await expect.poll(() => page.locator('[data-wide]').evaluate(({ scrollLeft }) => scrollLeft)).toBeGreaterThan(0);
   await page.keyboard.type('kubectl events\n');
   await expect(rows.filter({ hasText: /^\s+Pulling image/ })).toBeInViewport();
 });
 
-test('the cook laughs at a failed command, and gives up when his puzzle is solved', async ({ page }) => {
+test('the cook laughs at a failed command, and gives up when his puzzle is solved', { tag: '@long' }, async ({
+  page,
+}) => {
   await page.goto('learn/deployments.html#8');
-  const cook = page.getByRole('figure').filter({ has: page.getByRole('img', { name: 'The cook' }) });
-  await expect(cook).toContainText('every coin for me', { timeout: 90_000 });
+  const cook = page.getByRole('figure').filter({ has: page.getByRole('img', { name: say('learn.cook') }) });
+  await expect(cook).toContainText(shown(stopAt(DEPLOYMENTS, 8).cook?.taunt), { timeout: 90_000 });
   await run(page, 'kubectl delete deployment cook');
   await expect(cook).toHaveAttribute('data-mood', 'laughing');
   await run(page, 'kubectl scale deployment shop --replicas=3; kubectl delete deployment helper');
-  await expect(cook).toContainText('My beautiful Deployment!', { timeout: 90_000 });
+  await waitUntil(page, () => cook.filter({ hasText: shown(stopAt(DEPLOYMENTS, 8).cook?.defeat) }).isVisible());
   expect(await findings(page)).toEqual([]);
 });
 
-test('a command in the editor is marked in its line', async ({ page }) => {
+test('a command in the editor is marked in its line', { tag: '@long' }, async ({ page }) => {
   await page.goto('learn/first-manifest.html#1');
   await append(page, 10, '\nkubectl apply -f shop.yaml\nkind: Pod');
-  await expect(page.getByText('This is a command.')).toBeInViewport();
+  await expect(page.getByText(say('tasks.slips.command'))).toBeInViewport();
 });
 
-test('a refused file gets plain words, with the real error in sight beneath them', async ({ page }) => {
+test('a refused file gets plain words, with the real error in sight beneath them', { tag: '@long' }, async ({
+  page,
+}) => {
   await page.goto('learn/deployments.html#6');
   await append(page, 5, '\n  replicas: 2');
-  await button(page, 'Apply').click();
-  const feedback = page.locator('[data-tone=bad]', { hasText: 'It still needs a selector' });
+  await button(page, APPLY).click();
+  const feedback = page.locator('[data-tone=bad]', { hasText: hintText(stopAt(DEPLOYMENTS, 6), 1, 1) });
   await expect(feedback.locator('samp')).toBeInViewport();
 });
 
@@ -226,9 +245,9 @@ stops:
     tasks:
       - { text: Describe the node., until: { ran: kubectl describe }, solution: [kubectl describe nodes] }`;
 
-test('code of several lines keeps its indentation, and the terminal scrolls back to the marked line', async ({
-  page,
-}) => {
+test('code of several lines keeps its indentation, and the terminal scrolls back to the marked line', {
+  tag: '@long',
+}, async ({ page }) => {
   await page.goto(`learn/index.html#lesson=${await toPayload(READING, 'lesson')}`);
   const lines = page.getByRole('main').locator('code', { hasText: 'configMapRef' }).first();
   await expect.poll(() => lines.innerText()).toBe('envFrom:\n  - configMapRef:');

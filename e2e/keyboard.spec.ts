@@ -2,16 +2,20 @@
  * Finishes lessons with the keyboard alone, by typing their own solutions, and keeps a picture of each step.
  * It plays one lesson of each form. `LESSONS=. npx playwright test keyboard` plays all whose path matches.
  */
+
 import { basename } from 'node:path';
 import { expect, type Page, test } from '@playwright/test';
 import { lessonAt, lessonPaths } from '../scripts/lesson-files.ts';
 import { type Files, filled, type Step, type Stop } from '../src/model/lessons/lesson.ts';
 import { variablesOf } from '../src/model/lessons/variation.ts';
 import { button, press, run, tabTo } from './keys.ts';
-import { haveItDone, predict, untilTaskIsDone, waitUntil } from './steps.ts';
+import { haveItDone, ONWARD, predict, untilTaskIsDone, WAIT, waitUntil } from './steps.ts';
+import { advance } from './time.ts';
+import { like, pattern, say } from './words.ts';
 
 const WANTED = new RegExp(process.env.LESSONS ?? 'basics/probes|challenges/wrong-port|chapters/scheduler');
 const SEED = 1;
+const PREPARING = pattern`^(${say('lesson.preparing')}|${say('learn.starting')}|${say('exam.preparing')})`;
 
 test.use({ reducedMotion: 'reduce', viewport: { width: 1280, height: 720 } });
 test.describe.configure({ mode: 'parallel' });
@@ -24,7 +28,7 @@ async function typeSteps(page: Page, steps: readonly Step[], files: Files): Prom
     else if ('apply' in step) await run(page, hereDocument('kubectl apply -f -', files[step.apply] ?? step.apply));
     else if ('write' in step)
       for (const [name, text] of Object.entries(step.write)) await run(page, hereDocument(`cat > ${name}`, text));
-    else if ('wait' in step) await press(page, 'Wait 30 s');
+    else if ('wait' in step) await press(page, WAIT);
     else throw new Error(`A reader cannot type ${JSON.stringify(step)}.`);
   }
 }
@@ -38,42 +42,43 @@ async function watch(page: Page, stop: Stop): Promise<void> {
   const focused = page.locator(':focus');
   await predict(page, stop);
   if (typed) {
-    await expect(page.getByRole('textbox', { name: 'Command' })).toBeFocused();
+    await expect(page.getByRole('textbox', { name: say('lesson.yourTurn.command') })).toBeFocused();
     await page.keyboard.insertText(command as string);
   }
   if (question === undefined || typed || buttonAt !== undefined) {
     await expect(focused).toHaveRole(typed ? 'textbox' : 'button');
-    if (!/^(Continue|Finish)$/.test(await focused.innerText())) await page.keyboard.press('Enter');
+    if (!ONWARD.test(await focused.innerText())) await page.keyboard.press('Enter');
   }
-  const [skip, end] = [button(page, 'Skip'), button(page, /^(Continue|Finish)$/)];
+  const skip = button(page, say('lesson.skip'));
+  const end = button(page, ONWARD);
   await expect(skip.or(end)).toBeVisible({ timeout: 90_000 });
-  if (await button(page, 'Next').isVisible()) await page.keyboard.press('Shift+Tab');
+  if (await button(page, say('lesson.nextBeat')).isVisible()) await page.keyboard.press('Shift+Tab');
   // If the step ended just before a key arrived, that key would leave it.
-  await skip.and(focused).evaluateAll(([found]) => {
-    if (found instanceof HTMLElement && found.innerText.startsWith('Skip')) found.click();
-  });
+  await skip.and(focused).evaluateAll(([found], label) => {
+    if (found instanceof HTMLElement && found.innerText.startsWith(label)) found.click();
+  }, say('lesson.skip'));
   await expect(end).toBeVisible({ timeout: 90_000 });
   if (question?.answers.some(({ right }) => right))
-    await expect(page.getByRole('main')).toContainText('You were right');
+    await expect(page.getByRole('main')).toContainText(say('lesson.right'));
 }
 
 /** Causes the outage, and then prevents it with the first fix that works. */
 async function prevent(page: Page, { button: trigger = '', outage }: Stop): Promise<void> {
   const play = async (ending: string): Promise<void> => {
     await press(page, trigger);
-    await press(page, 'Faster');
+    await press(page, say('outage.faster'));
     await expect(page.getByText(ending)).toBeVisible({ timeout: 150_000 });
   };
-  await play('Rewind, and try a fix');
+  await play(say('outage.choose'));
   await press(page, outage?.fixes.find(({ works }) => works)?.label.replaceAll('`', '') ?? '');
-  await play('The outage is prevented.');
+  await play(say('outage.verdict', { works: true }));
 }
 
 for (const path of lessonPaths().filter(
   (one) => WANTED.test(one) && /lessons\/(?!scenarios|lectures)\w+\//.test(one),
 )) {
   const name = basename(path, '.yaml');
-  test(`${name} is finished by keyboard alone`, async ({ page }, info) => {
+  test(`${name} is finished by keyboard alone`, { tag: '@long' }, async ({ page }, info) => {
     test.slow();
     const lesson = lessonAt(path);
     const { stops, files = {} } = filled(lesson, variablesOf(lesson, SEED));
@@ -82,26 +87,32 @@ for (const path of lessonPaths().filter(
       const { tasks, goal, exam } = stop;
       const keepPicture = async (): Promise<void> => {
         // Outlines are loaded on first use.
-        await page.waitForTimeout(400);
+        if (stop.question?.evidence?.look) await expect(page.locator('[data-outlined]').first()).toBeAttached();
         await page.screenshot({ path: info.outputPath(`${name}-${i + 1}.png`) });
       };
       await expect(page.getByRole('heading', { level: 1 })).toHaveText(stop.name, { timeout: 90_000 });
-      await expect(page.getByText(/^(Preparing the|Starting a|Setting up the exam’s) cluster/)).toHaveCount(0, {
+      await expect(page.getByText(PREPARING)).toHaveCount(0, {
         timeout: 120_000,
       });
       if (exam !== undefined) {
         await typeSteps(page, exam.tasks[0]?.solution ?? [], files);
-        await page.waitForTimeout(3_000);
-        await press(page, 'End the exam');
-        await press(page, 'End and mark it');
-        await expect(page.getByRole('heading', { name: /^Not passed: [1-9]/ })).toBeVisible({ timeout: 90_000 });
+        await advance(page, 3);
+        await press(page, say('exam.end'));
+        await press(page, say('exam.endNow'));
+        await expect(page.getByRole('heading', { name: like('exam.failed', { percent: /[1-9]\d*/ }) })).toBeVisible({
+          timeout: 90_000,
+        });
         return keepPicture();
       }
       if (stop.outage !== undefined) return prevent(page, stop).then(keepPicture);
       if (goal !== undefined) {
         await typeSteps(page, goal.solution, files);
-        await waitUntil(page, () => page.getByRole('heading', { name: /^Fixed in/ }).isVisible());
-        await press(page, 'Show the cause');
+        await waitUntil(page, () =>
+          page
+            .getByRole('heading', { name: pattern`${like('lesson.goal.met')}|${like('lesson.goal.copied')}` })
+            .isVisible(),
+        );
+        await press(page, say('lesson.cause.show'));
         await expect(page.locator('samp[data-marked=true]').last()).toBeVisible();
         return keepPicture();
       }
@@ -117,9 +128,9 @@ for (const path of lessonPaths().filter(
       }
       if (tasks === undefined) await watch(page, stop);
       await keepPicture();
-      await tabTo(page, button(page, /^(Continue|Finish)$/));
+      await tabTo(page, button(page, ONWARD));
       await page.keyboard.press('Enter');
     }
-    await expect(page.getByRole('heading', { name: `Done: ${lesson.title}` })).toBeVisible();
+    await expect(page.getByRole('heading', { name: say('learn.end.title', { title: lesson.title }) })).toBeVisible();
   });
 }

@@ -1,28 +1,37 @@
 import { expect, test } from '@playwright/test';
+import { builtIn, firstSentence, stopAt, translated } from './lesson-text.ts';
+import { pattern, say } from './words.ts';
+
+const FIRST_STEP = translated('kubectl', stopAt(builtIn('kubectl'), 1).name, 'de');
+
+const applying = (language: string): string =>
+  firstSentence(say('cluster/steps.copies-wanted.text', { app: 'web', copies: 3 }, language));
 
 test('the chosen language tells the story, and is remembered by Learn', async ({ page }) => {
-  await page.goto('index.html');
-  await page.getByRole('button', { name: 'Orrery' }).click();
-  await page.getByRole('menuitemradio', { name: /Deutsch.*machine-translated/ }).click();
-  await page.getByRole('button', { name: 'Web-App starten' }).click();
-  await expect(page.locator('[data-stage]')).toContainText('Du wendest web mit 3 Replicas an.');
+  await page.goto('index.html?seed=1');
+  await page.getByRole('button', { name: say('app.product') }).click();
+  await page.getByRole('menuitemradio', { name: pattern`Deutsch.*${say('app.machineTranslated')}` }).click();
+  await page.getByRole('button', { name: say('guide.deploy', {}, 'de') }).click();
+  await expect(page.locator('[data-stage]')).toContainText(applying('de'));
   await expect(page.locator('html')).toHaveAttribute('lang', 'de');
 
   await page.goto('learn/index.html#inside');
-  await expect(page.getByText('maschinell übersetzt')).toBeVisible();
-  await page.getByRole('link', { name: /Teil 1 starten/ }).click();
-  await expect(page.getByRole('status').last()).toContainText('Schritt 1 von 5: Du und der API-Server');
+  await expect(page.getByText(say('learn.machineTranslated', {}, 'de'))).toBeVisible();
+  await page.getByRole('link', { name: say('learn.startPart', { place: 1 }, 'de') }).click();
+  await expect(page.getByRole('status').last()).toContainText(
+    say('lesson.place', { place: 1, count: 5, name: FIRST_STEP }, 'de'),
+  );
 });
 
 test('an embed speaks its language before Play', async ({ page }) => {
   await page.goto('embed.html?scenario=deploy&lang=es');
-  await expect(page.getByText(/Aplicas web con 3 réplicas/)).toBeVisible();
+  await expect(page.getByText(applying('es'))).toBeVisible();
 });
 
-test("a lesson's phrases are loaded with that lesson", async ({ page }) => {
+test("a lesson's phrases are loaded with that lesson", { tag: '@long' }, async ({ page }) => {
   const scripts: string[] = [];
   page.on('request', (request) => scripts.push(...(/languages\/(.*)\.js/.exec(request.url())?.slice(1) ?? [])));
   await page.goto('index.html?lang=de&lesson=kubectl');
-  await expect(page.getByText('Du und der API-Server').first()).toBeVisible();
+  await expect(page.getByText(FIRST_STEP).first()).toBeVisible();
   expect(scripts).toEqual(['de', 'de/kubectl']);
 });

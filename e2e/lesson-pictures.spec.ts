@@ -1,8 +1,10 @@
 import { expect, type Locator, type Page, test } from '@playwright/test';
+import { builtIn, hintText, stopAt, taskText } from './lesson-text.ts';
+import { picture } from './steps.ts';
+import { pattern, say } from './words.ts';
 
-const picture = (page: Page): Locator => page.getByRole('region', { name: 'The cluster' });
 const part = (page: Page, id: string): Locator => picture(page).locator(`[data-part="${id}"]`).last();
-const onward = (page: Page): Locator => page.getByRole('button', { name: 'Continue', exact: true });
+const onward = (page: Page): Locator => page.getByRole('button', { name: say('lesson.goOn'), exact: true });
 const smallestType = (page: Page): Promise<number> =>
   picture(page)
     .locator('.react-flow__node text')
@@ -23,19 +25,20 @@ test('a task is done by dragging in the picture, after a try that falls short', 
   const handle = picture(page).getByRole('slider');
   await expect(picture(page).locator('[data-ringed]')).toHaveCount(1);
   await dragLeftTo(page, handle, /^1(?![.\d])/);
-  await expect(page.getByRole('main')).toContainText('So close!');
+  await expect(page.getByRole('main')).toContainText(hintText(stopAt(builtIn('resources'), 1), 1, 1));
   await expect(onward(page)).toBeDisabled();
   await dragLeftTo(page, handle, /^(0\.|\d+m)/);
   await expect(onward(page)).toBeEnabled();
   await expect(page.getByRole('log')).toContainText('kubectl set resources');
 });
 
-test.describe('on a phone', () => {
+test.describe('on a phone', { tag: '@long' }, () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true });
 
   test('a task is done by tapping a picture that can be read', async ({ page }) => {
+    const stop = stopAt(builtIn('deployments'), 2);
     await page.goto('learn/deployments.html#2');
-    await expect(page.getByRole('heading', { name: /until you have five/ })).toBeInViewport();
+    await expect(page.getByRole('heading', { name: taskText(stop, 1) })).toBeInViewport();
     const more = part(page, 'more-pods');
     await expect(more).toBeInViewport({ ratio: 1 });
     await expect.poll(() => smallestType(page)).toBeGreaterThanOrEqual(14);
@@ -44,7 +47,7 @@ test.describe('on a phone', () => {
       await expect(page.getByRole('log')).toContainText(`--replicas=${replicas}`);
       await expect(picture(page)).toContainText(String(replicas));
     }
-    await expect(page.getByRole('heading', { name: /Go down to three/ })).toBeInViewport();
+    await expect(page.getByRole('heading', { name: taskText(stop, 2) })).toBeInViewport();
     // The step does not allow deleting a pod, so a tap only asks about it.
     await picture(page).locator('[data-part^="Pod/"]').first().tap();
     await expect(page.getByRole('log')).toContainText('kubectl describe pod');
@@ -53,10 +56,21 @@ test.describe('on a phone', () => {
 
   test('a command runs with one tap, and another is put together from words', async ({ page }) => {
     await page.goto('learn/first-pod.html#1');
-    await page.getByRole('button', { name: /^Run: kubectl run shop/ }).tap();
+    await page.getByRole('button', { name: pattern`^${say('tasks.run')}: kubectl run shop` }).tap();
     await expect(page.getByRole('log')).toContainText('pod/shop created');
-    for (const name of ['kubectl', 'get', 'nodes', 'Remove the last word', 'pods', 'shop', 'Enter'])
-      await page.getByRole('group', { name: 'Next word' }).getByRole('button', { name, exact: true }).tap();
+    for (const name of [
+      'kubectl',
+      'get',
+      'nodes',
+      say('terminal.words.erase'),
+      'pods',
+      'shop',
+      say('terminal.words.enter'),
+    ])
+      await page
+        .getByRole('group', { name: say('terminal.words.label') })
+        .getByRole('button', { name, exact: true })
+        .tap();
     await expect(page.getByRole('log')).toContainText(/kubectl get pods shop\s*NAME +READY/);
   });
 
@@ -64,7 +78,7 @@ test.describe('on a phone', () => {
     page,
   }) => {
     await page.goto('learn/network-policy.html#2');
-    const edit = page.getByRole('button', { name: 'Edit policy.yaml' });
+    const edit = page.getByRole('button', { name: say('tasks.file.edit', { names: 'policy.yaml' }) });
     await expect(edit).toBeVisible({ timeout: 90_000 });
     await expect.poll(() => smallestType(page)).toBeGreaterThanOrEqual(11);
     await edit.tap();
@@ -75,7 +89,7 @@ test.describe('on a phone', () => {
 
   test('an example is inserted at its place, and the whole picture stays in sight', async ({ page }) => {
     await page.goto('learn/probes.html#2');
-    await page.getByRole('button', { name: 'Insert' }).tap();
+    await page.getByRole('button', { name: say('tasks.insert') }).tap();
     await expect(page.locator('.cm-line', { hasText: 'httpGet' })).toHaveText(/^ {12}httpGet:$/);
     await expect(page.locator('[data-view]')).toBeInViewport({ ratio: 0.99 });
   });

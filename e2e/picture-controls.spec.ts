@@ -2,6 +2,7 @@
  * Finishes the steps that have `touch` through their pictures' own controls, by keyboard. The moves are found without a
  * browser, by src/headless/picture-moves.ts. `LESSONS=. npx playwright test picture-controls` plays all such steps.
  */
+
 import { execFileSync } from 'node:child_process';
 import { basename } from 'node:path';
 import { expect, type Page, test } from '@playwright/test';
@@ -9,8 +10,10 @@ import { lessonAt, lessonPaths } from '../scripts/lesson-files.ts';
 import type { Move, StopMoves } from '../src/headless/picture-moves.ts';
 import { filled } from '../src/model/lessons/lesson.ts';
 import { variablesOf } from '../src/model/lessons/variation.ts';
+import { untilDrawn } from './drawn.ts';
 import { button, tabTo } from './keys.ts';
-import { haveItDone, predict, untilTaskIsDone } from './steps.ts';
+import { haveItDone, ONWARD, picture, predict, untilTaskIsDone, WAIT } from './steps.ts';
+import { skipAhead } from './time.ts';
 
 const WANTED = new RegExp(process.env.LESSONS ?? 'basics/(resources|secrets|deployments)|chapters/etcd');
 const SEED = 1;
@@ -18,8 +21,9 @@ const SEED = 1;
 test.use({ reducedMotion: 'reduce', viewport: { width: 1280, height: 720 } });
 
 async function make(page: Page, { id, nth, value, stop }: Move): Promise<void> {
-  const picture = page.getByRole('region', { name: 'The cluster' });
-  const control = picture.locator(`[data-part${id === 'Pod/' ? '^' : ''}="${id}"]:is([tabindex="0"], input)`).nth(nth);
+  const control = picture(page)
+    .locator(`[data-part${id === 'Pod/' ? '^' : ''}="${id}"]:is([tabindex="0"], input)`)
+    .nth(nth);
   await tabTo(page, control);
   if (stop !== undefined)
     await expect(async () => {
@@ -33,7 +37,10 @@ async function make(page: Page, { id, nth, value, stop }: Move): Promise<void> {
     await expect(control).toHaveValue(value);
   }
   await page.keyboard.press('Enter');
-  await page.waitForTimeout(1_000);
+  // The search let three seconds pass between two moves.
+  await untilDrawn(page);
+  await skipAhead(page, 3);
+  await untilDrawn(page);
 }
 
 // A lecture has no page in Learn.
@@ -49,10 +56,11 @@ function movesIn(path: string): StopMoves[] {
 }
 
 for (const path of PATHS) {
-  const [name, lesson] = [basename(path, '.yaml'), lessonAt(path)];
+  const name = basename(path, '.yaml');
+  const lesson = lessonAt(path);
   const { stops } = filled(lesson, variablesOf(lesson, SEED));
   if (!stops.some(({ touch, tasks }) => touch && tasks)) continue;
-  test(`the pictures of ${name} do its tasks`, async ({ page }) => {
+  test(`the pictures of ${name} do its tasks`, { tag: '@long' }, async ({ page }) => {
     test.setTimeout(10 * 60_000);
     for (const { stop: index, tasks } of movesIn(path).filter(({ tasks }) => tasks.some(Array.isArray)))
       await test.step(`step ${index + 1}`, async () => {
@@ -62,12 +70,12 @@ for (const path of PATHS) {
         if (stop) await predict(page, stop);
         for (const [k, moves] of tasks.entries()) {
           expect(moves).not.toBe('unsolved');
-          await expect(button(page, 'Wait 30 s')).toBeVisible();
+          await expect(button(page, WAIT)).toBeVisible();
           if (typeof moves === 'string') await haveItDone(page);
           else for (const move of moves) await make(page, move);
           await untilTaskIsDone(page, k);
         }
-        await expect(button(page, /^(Continue|Finish)$/)).toBeEnabled();
+        await expect(button(page, ONWARD)).toBeEnabled();
       });
   });
 }

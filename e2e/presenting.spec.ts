@@ -1,23 +1,36 @@
 import { expect, type Page, test } from '@playwright/test';
+import { builtIn, shown, stopAt, taskText } from './lesson-text.ts';
+import { apiServer } from './locators.ts';
 import { textBelow } from './text-size.ts';
+import { like, pattern, say } from './words.ts';
+
+const LECTURE = builtIn('architecture');
+const HANDS_UP = say('teach/poll.hands');
+const PRESENT = pattern`^${say('commands.present')}`;
 
 const clock = (page: Page) => page.getByText(/^T\+\d/);
 
-/** A press within the first moment of a question is taken for a stray one. */
-const readQuestion = (page: Page) => page.waitForTimeout(600);
+/** A press in the first moment of a question is taken for a stray one, so this one is stamped a second later. */
+const pressAfterReading = (page: Page) =>
+  page.evaluate(() => {
+    const press = new KeyboardEvent('keydown', { key: 'PageDown' });
+    document.dispatchEvent(Object.defineProperty(press, 'timeStamp', { value: press.timeStamp + 1_000 }));
+  });
 
-const told = (page: Page) => page.getByText(/^(Step \d+ of |\d+ \/ )\d+$/);
+const told = (page: Page) => page.getByText(/^\d+ \/ \d+$/);
 
-test('presenting, as with a clicker: full screen, beat by beat and back, blank, and leave', async ({ page }) => {
+test('presenting, as with a clicker: full screen, beat by beat and back, blank, and leave', { tag: '@quick' }, async ({
+  page,
+}) => {
   await page.goto('index.html?seed=1');
-  await expect(page.getByRole('button', { name: /^API server, running/ })).toBeVisible();
-  await page.getByRole('button', { name: 'Deploy a web app' }).click();
-  await expect(told(page)).toHaveText(/^Step \d of 9$/);
+  await expect(apiServer(page)).toBeVisible();
+  await page.getByRole('button', { name: say('guide.deploy') }).click();
+  await expect(page.getByText(pattern`^${like('diagram.step', { place: /\d/, count: 9 })}$`)).toBeVisible();
   await page.keyboard.press('Space');
   await page.keyboard.press('p');
-  await expect(page.getByRole('button', { name: /^Leave/ })).toBeVisible();
+  await expect(page.getByRole('button', { name: pattern`^${say('app/presenter.labels.leave')}` })).toBeVisible();
   await expect.poll(() => page.evaluate(() => document.fullscreenElement !== null)).toBe(true);
-  await expect(clock(page)).toContainText('paused');
+  await expect(clock(page)).toContainText(say('app/presenter.paused'));
 
   // On a busy computer the story has gone on before the pause.
   await expect(told(page)).toHaveText(/^\d \/ 9$/);
@@ -30,25 +43,25 @@ test('presenting, as with a clicker: full screen, beat by beat and back, blank, 
   await expect(told(page)).toHaveText(`${first + 1} / 9`);
 
   await page.keyboard.press('b');
-  await expect(page.getByRole('status', { name: /blank/i })).toBeVisible();
+  await expect(page.getByRole('status', { name: say('app/presenter.blank') })).toBeVisible();
   await page.keyboard.press('PageDown');
-  await expect(page.getByRole('status', { name: /blank/i })).toBeHidden();
+  await expect(page.getByRole('status', { name: say('app/presenter.blank') })).toBeHidden();
 
   await page.keyboard.press('Escape');
-  await expect(page.getByRole('button', { name: 'Present' })).toBeVisible();
+  await expect(page.getByRole('button', { name: PRESENT })).toBeVisible();
   await expect.poll(() => page.evaluate(() => document.fullscreenElement === null)).toBe(true);
 });
 
-test('at the end of a story the keys say so, and time stands still', async ({ page }) => {
+test('at the end of a story the keys say so, and time stands still', { tag: '@long' }, async ({ page }) => {
   await page.goto('index.html?seed=1');
-  await expect(page.getByRole('button', { name: /^API server, running/ })).toBeVisible();
+  await expect(apiServer(page)).toBeVisible();
   const before = await clock(page).textContent();
   await page.keyboard.press('PageDown');
-  await expect(page.getByRole('status').filter({ hasText: 'That was the last step.' })).toBeVisible();
+  await expect(page.getByRole('status').filter({ hasText: say('story-controls.allTold') })).toBeVisible();
   await expect(clock(page)).toHaveText(before ?? '');
 });
 
-test('time in an embed runs only while it is on the screen', async ({ page, baseURL }) => {
+test('time in an embed runs only while it is on the screen', { tag: '@long' }, async ({ page, baseURL }) => {
   const frame = `<iframe title="diagram" sandbox="allow-scripts" width="900" height="600" src="${baseURL}embed.html?seed=1&autoplay=1&speed=1"></iframe>`;
   await page.route('**/host-page.html', (route) =>
     route.fulfill({
@@ -77,20 +90,21 @@ test('time in an embed runs only while it is on the screen', async ({ page, base
 
 test.describe('from the back row', () => {
   test.use({ viewport: { width: 1280, height: 720 } });
-  const SLOW = { timeout: 30_000 };
   const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name }).first();
   const isReadable = (page: Page) => expect.poll(() => textBelow(page, 20)).toEqual([]);
   const wall = (page: Page) => page.locator('main[data-phase]');
 
   async function press(page: Page): Promise<void> {
-    await page.keyboard.press('PageDown');
-    await expect(wall(page)).toHaveAttribute('aria-busy', 'false', SLOW);
+    await pressAfterReading(page);
+    await expect(wall(page)).toHaveAttribute('aria-busy', 'false');
   }
 
-  test('a run of one’s own has no small text in any view, and a typed command gets its output', async ({ page }) => {
+  test('a run of one’s own has no small text in any view, and a typed command gets its output', {
+    tag: '@long',
+  }, async ({ page }) => {
     await page.goto('index.html?seed=1');
-    await button(page, 'Deploy a web app').click();
-    await button(page, 'Skip to the result').click();
+    await button(page, say('guide.deploy')).click();
+    await button(page, say('guide.hurry')).click();
     await expect(page.locator('[data-part^="Pod/default/web"]').first()).toBeVisible();
     await expect.poll(async () => (await textBelow(page, 20)).join()).toMatch(/1\d\.\d px: web-/);
     await page.keyboard.press('p');
@@ -102,90 +116,106 @@ test.describe('from the back row', () => {
     await page.keyboard.press('t');
     await expect(page.locator('[data-prompt]')).toBeFocused();
     await page.keyboard.type('kubectl get pods -o wide\n');
-    await expect(page.locator('samp', { hasText: /Running.*kind-worker2/ })).toBeVisible(SLOW);
+    await expect(page.locator('samp', { hasText: /Running.*kind-worker2/ })).toBeVisible();
     await isReadable(page);
   });
 
   test('a clicker does the task of a chapter, and stays for its result', async ({ page }) => {
     await page.goto('index.html?seed=1&lesson=controller-manager');
-    const task = page.getByText('Click the pod to delete it').first();
+    const chapter = builtIn('controller-manager');
+    const stop = stopAt(chapter, 1);
+    const task = page.getByText(taskText(stop, 1)).first();
     await expect(task).toBeVisible();
-    await button(page, /^Present/).click();
-    for (const shown of [task, page.getByText('famous for bringing things back'), page.getByText('All customers are')])
-      await expect(shown).toBeVisible();
-    await expect(button(page, 'Examples')).toBeHidden();
+    await button(page, PRESENT).click();
+    const served = `${say('ideas/shopfront.who', { percent: 100 })} ${say('ideas/shopfront.fare', { percent: 100 })}`;
+    for (const text of [task, page.getByText(shown(stop.intro)), page.getByText(served)])
+      await expect(text).toBeVisible();
+    await expect(button(page, say('ideas/stage.examples'))).toBeHidden();
     await isReadable(page);
     await press(page);
-    await expect(page.getByText('No object says that this pod should exist').first()).toBeVisible();
+    await expect(page.getByText(shown(stop.say)).first()).toBeVisible();
     await expect(page.getByText('pod "shop" deleted')).toBeVisible();
     await isReadable(page);
     await press(page);
-    await expect(page.getByText('A Deployment is such an object').first()).toBeVisible();
+    await expect(page.getByText(shown(stopAt(chapter, 2).intro)).first()).toBeVisible();
   });
 
-  test('every slide of the lecture can be read, and no question has a picture beside it', async ({ page }) => {
+  test('every slide of the lecture can be read, and no question has a picture beside it', { tag: '@long' }, async ({
+    page,
+  }) => {
     test.setTimeout(400_000);
     await page.goto('index.html?teach');
-    await button(page, 'Present it').click();
-    await expect(page.getByRole('heading', { name: 'The architecture of Kubernetes' })).toBeVisible(SLOW);
+    await button(page, say('app/presenter.lessons.ready.present')).click();
+    await expect(page.getByRole('heading', { name: stopAt(LECTURE, 1).name })).toBeVisible();
     const seen = { questions: 0, marked: 0 };
-    while (!(await page.getByRole('heading', { name: 'All eight parts' }).isVisible())) {
+    while (!(await page.getByRole('heading', { name: stopAt(LECTURE, LECTURE.stops.length).name }).isVisible())) {
       await press(page);
       await isReadable(page);
       await expect(page.getByRole('alert')).toHaveCount(0);
       seen.marked += await page.locator('mark').count();
-      if (!(await page.getByText('Hands up!').isVisible())) continue;
+      if (!(await page.getByText(HANDS_UP).isVisible())) continue;
       seen.questions++;
       await expect(page.getByRole('application')).toBeHidden();
-      await readQuestion(page);
     }
     expect(seen.questions).toBeGreaterThan(10);
     expect(seen.marked).toBeGreaterThan(4);
   });
 });
 
-test('a copy of the lecture is rearranged in the editor, kept across a reload, and presented', async ({ page }) => {
+test('a copy of the lecture is rearranged in the editor, kept across a reload, and presented', {
+  tag: '@long',
+}, async ({ page }) => {
   test.slow();
   const button = (name: string | RegExp) => page.getByRole('button', { name }).first();
   await page.goto('index.html?teach');
-  await expect(button('Present it')).toBeVisible();
-  await button('Edit a copy').click();
-  await button(/A shop on three machines/).click();
-  await expect(page.getByRole('img', { name: 'A shop on three machines' })).toBeVisible({ timeout: 30_000 });
-  await button('Move this stop up').click();
-  await button(/^2\s*The architecture/).click();
-  await page.getByRole('dialog').getByRole('button', { name: 'Delete', exact: true }).click();
-  await button('Add a stop').click();
-  await page.getByRole('menuitem', { name: 'A slide with bullet points' }).click();
-  await page.getByRole('textbox', { name: 'Minutes' }).fill('5');
-  await expect(page.getByText('37 stops, 93 minutes')).toBeVisible();
+  await expect(button(say('app/presenter.lessons.ready.present'))).toBeVisible();
+  await button(say('app/presenter.lessons.ready.edit')).click();
+  const opening = stopAt(LECTURE, 1);
+  const shop = stopAt(LECTURE, 2);
+  const tooLarge = stopAt(LECTURE, 21);
+  const nodeDies = stopAt(LECTURE, 26);
+  await button(shop.name).click();
+  await expect(page.getByRole('img', { name: shop.name })).toBeVisible();
+  await button(say('lesson-editor.up')).click();
+  await button(pattern`^2\s*${opening.name}`).click();
+  await page
+    .getByRole('dialog')
+    .getByRole('button', { name: say('lesson-editor.remove'), exact: true })
+    .click();
+  await button(say('lesson-editor.add')).click();
+  await page.getByRole('menuitem', { name: say('lesson-editor.kinds.slide') }).click();
+  await page.getByRole('textbox', { name: say('lesson-editor.fields.labels.minutes') }).fill('5');
+  const stops = LECTURE.stops.length;
+  const minutes = LECTURE.stops.slice(1).reduce((sum, stop) => sum + (stop.minutes ?? 0), 5);
+  await expect(page.getByText(say('lesson-editor.total', { stops, minutes }))).toBeVisible();
   await page.reload();
-  await button('Go on with my draft').click();
-  await button(/My heading/).click();
-  await button('Present from this stop').click();
-  await expect(page.getByRole('heading', { name: 'My heading' })).toBeVisible({ timeout: 30_000 });
-  await expect(page.getByText('3 / 37')).toBeVisible();
+  await button(say('app/presenter.lessons.own.draft')).click();
+  await button(say('lesson-editor.sample.heading')).click();
+  await button(say('lesson-editor.presentFromHere')).click();
+  await expect(page.getByRole('heading', { name: say('lesson-editor.sample.heading') })).toBeVisible();
+  await expect(page.getByText(`3 / ${stops}`)).toBeVisible();
   // Presses that come while a stop is prepared must not give away the answer to its question.
   await page.keyboard.press('g');
-  await button(/A pod that is too large/).evaluate(async (stop: HTMLElement) => {
+  await button(tooLarge.name).evaluate(async (stop: HTMLElement) => {
     stop.click();
     await new Promise((resolve) => setTimeout(resolve));
     for (let i = 0; i < 3; i++) document.dispatchEvent(new KeyboardEvent('keydown', { key: 'PageDown' }));
   });
-  await expect(page.getByText('Hands up!')).toBeVisible({ timeout: 30_000 });
+  await expect(page.getByText(HANDS_UP)).toBeVisible();
   await expect(page.locator('main[data-phase="before"][aria-busy="false"]')).toBeVisible();
   // A press shows one step, and End shows the result.
   await page.keyboard.press('g');
-  await button(/A node dies/).click();
-  for (const shown of ['a whole machine loses power', 'Hands up!', 'The cluster is not told']) {
-    await expect(page.locator('main[aria-busy="false"]')).toContainText(shown, { timeout: 30_000 });
-    if (shown === 'Hands up!') await readQuestion(page);
-    await page.keyboard.press('PageDown');
+  await button(nodeDies.name).click();
+  const wall = page.locator('main[aria-busy="false"]');
+  const powerLoss = like('cluster/steps.broken.text', { kind: 'node_power_off', target: 'kind-worker', pods: 1 });
+  for (const text of [shown(nodeDies.intro), HANDS_UP, powerLoss]) {
+    await expect(wall).toContainText(text);
+    await pressAfterReading(page);
   }
-  await expect(page.locator('main[aria-busy="false"]')).toContainText('still route to', { timeout: 30_000 });
-  await expect(page.getByRole('img', { name: 'Press for next step' })).toBeVisible();
+  await expect(wall).toContainText(say('cluster/steps.requestFailures.no-power', { node: 'kind-worker' }));
+  await expect(page.getByRole('img', { name: say('app/presenter.waits') })).toBeVisible();
   await page.keyboard.press('End');
-  await expect(page.getByText('NotReady', { exact: true })).toBeVisible({ timeout: 30_000 });
+  await expect(page.getByText('NotReady', { exact: true })).toBeVisible();
   await page.keyboard.press('Escape');
-  await expect(page.getByRole('textbox', { name: 'Heading' })).toHaveValue('A node dies', { timeout: 30_000 });
+  await expect(page.getByRole('textbox', { name: say('lesson-editor.fields.labels.name') })).toHaveValue(nodeDies.name);
 });

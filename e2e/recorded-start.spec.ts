@@ -1,39 +1,39 @@
 import { expect, type Page, test } from '@playwright/test';
+import { untilDrawn } from './drawn.ts';
+import { webService } from './free-play.ts';
 import { hold } from './hold.ts';
+import { apiServer, button } from './locators.ts';
+import { advance } from './time.ts';
+import { say } from './words.ts';
 
 /** The markup of the diagram's boxes, once it has stopped changing. */
 async function pictureOf(page: Page): Promise<string> {
-  const read = (): Promise<string> => page.locator('.react-flow__nodes').innerHTML();
-  for (let before = await read(); ; ) {
-    await page.waitForTimeout(600);
-    const now = await read();
-    if (now === before) return now;
-    before = now;
-  }
+  await untilDrawn(page);
+  return page.locator('.react-flow__nodes').innerHTML();
 }
 
 /** Resolves when the engine has answered: the page then loads the code that keeps its run. */
 const engineHasTakenOver = (page: Page): Promise<unknown> => page.waitForRequest(/assets\/keep-/);
 
-test('the HTML says what Orrery is before any script has arrived', async ({ page }) => {
+test('the HTML says what Orrery is before any script has arrived', { tag: '@long' }, async ({ page }) => {
   const { release } = await hold(page, /\.js$/);
   await page.goto('index.html', { waitUntil: 'commit' });
-  const heading = page.getByRole('heading', { name: 'A working model of Kubernetes' });
+  const heading = page.getByRole('heading', { name: say('app.title') });
   await expect(heading).toBeVisible();
-  await expect(page.getByRole('link', { name: 'Learn' })).toBeVisible();
+  await expect(page.getByRole('link', { name: say('app.learn') })).toBeVisible();
   release();
-  await expect(page.getByRole('button', { name: 'Deploy a web app' })).toBeEnabled();
+  await expect(button(page, say('guide.deploy'))).toBeEnabled();
   await expect(heading).toHaveCount(0);
 });
 
-test('the page is shown while the diagram is on its way, and offers its first step only with the diagram', async ({
-  page,
-}) => {
+test('the page is shown while the diagram is on its way, and offers its first step only with the diagram', {
+  tag: '@long',
+}, async ({ page }) => {
   const requested: string[] = [];
   page.on('request', (request) => requested.push(request.url()));
   const { release } = await hold(page, /react-flow/);
   await page.goto('index.html', { waitUntil: 'commit' });
-  const deploy = page.getByRole('button', { name: 'Deploy a web app' });
+  const deploy = button(page, say('guide.deploy'));
   await expect(deploy).toBeDisabled();
   expect(requested.filter((url) => /woff2|engine\.worker/.test(url))).toEqual([]);
   release();
@@ -43,39 +43,43 @@ test('the page is shown while the diagram is on its way, and offers its first st
   await expect(page.locator('[data-awaits-fonts]')).toHaveCount(0);
 });
 
-test('without the recording the page waits for the engine', async ({ page }) => {
+test('without the recording the page waits for the engine', { tag: '@long' }, async ({ page }) => {
   await page.route(/recorded-start/, (route) => route.abort());
   await page.goto('index.html');
-  await expect(page.getByRole('button', { name: /^API server, running/ })).toBeVisible();
+  await expect(apiServer(page)).toBeVisible();
 });
 
 test('the cluster is shown before the engine is there, and commands wait for it', async ({ page }) => {
   const { asked, release } = await hold(page, /engine\.worker/);
   await page.goto('index.html');
-  await expect(page.getByRole('button', { name: /^API server, running/ })).toBeVisible();
+  await expect(apiServer(page)).toBeVisible();
   await asked;
-  await page.getByRole('button', { name: 'Deploy a web app' }).click();
+  await button(page, say('guide.deploy')).click();
   release();
-  await page.getByRole('button', { name: 'Skip to the result' }).click();
-  await expect(page.getByRole('button', { name: /^Service web, .*3 of 3/ })).toBeVisible();
+  await button(page, say('guide.hurry')).click();
+  await expect(webService(page)).toBeVisible();
 });
 
 test('the picture does not change when the engine takes over from the recording', async ({ page }) => {
   const { release } = await hold(page, /engine\.worker/);
   await page.goto('index.html');
-  await expect(page.getByRole('button', { name: /^API server, running/ })).toBeVisible();
+  await expect(apiServer(page)).toBeVisible();
   await expect(page.locator('[data-awaits-fonts]')).toHaveCount(0);
   const recorded = await pictureOf(page);
   release();
   await engineHasTakenOver(page);
+  // This has the engine send a frame of the same moment.
+  await advance(page, 0);
   expect(await pictureOf(page)).toBe(recorded);
 });
 
-test('"Skip to the result" stays under the pointer while steps are listed', async ({ page }) => {
+test('"Skip to the result" stays under the pointer while steps are listed', { tag: '@long' }, async ({ page }) => {
   await page.goto('index.html');
-  await page.getByRole('button', { name: 'Deploy a web app' }).click();
-  const skip = page.getByRole('button', { name: 'Skip to the result' });
+  await button(page, say('guide.deploy')).click();
+  const skip = button(page, say('guide.hurry'));
   const place = await skip.boundingBox();
-  await expect(page.getByRole('button', { name: /3 pods are created/ })).toBeVisible();
+  await advance(page, 0);
+  for (let steps = 0; steps < 3; steps++) await page.keyboard.press('PageDown');
+  await expect(button(page, say('cluster/steps.pods-made.title', { pods: 3 }))).toBeVisible();
   expect(await skip.boundingBox()).toEqual(place);
 });

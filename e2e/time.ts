@@ -14,6 +14,13 @@ export async function advance(page: Page, seconds: number): Promise<void> {
   await engine.evaluate(advanceInWorker, seconds * 1000);
 }
 
+/** The same, but the cluster runs on afterwards. It is for pages that go on only while it runs, such as the first visit. */
+export async function skipAhead(page: Page, seconds: number): Promise<void> {
+  await advance(page, seconds);
+  const engine = await engineOf(page);
+  await engine.evaluate(() => self.onmessage?.(new MessageEvent<ToWorker>('message', { data: { type: 'play' } })));
+}
+
 async function engineOf(page: Page): Promise<Worker> {
   let engine: Worker | undefined;
   const find = async (): Promise<boolean> => {
