@@ -1,5 +1,6 @@
 /** The page's end of the one worker that all its figures share. It runs one job at a time. */
 import type { FigureMistake } from '../model/figures/figure.ts';
+import { workerAddresses } from '../worker/worker-addresses.ts';
 import type { FigureEngineScope, FromFigureWorker } from './figure.worker.ts';
 import type { Job, Results } from './jobs.ts';
 
@@ -21,15 +22,6 @@ const workerUrl = new URL('engine.js', (document.currentScript as HTMLScriptElem
 const IDLE_MS = 500;
 /** A reader who has used a figure's controls will probably do so again, and should not wait for a new worker. */
 const IDLE_IN_USE_MS = 10_000;
-
-/** A script of another origin, or one in a sandboxed frame, starts only through a Blob. */
-const ADDRESSES = [
-  () => workerUrl,
-  () => {
-    const script = `importScripts(self.engineUrl=${JSON.stringify(workerUrl)})`;
-    return URL.createObjectURL(new Blob([script], { type: 'text/javascript' }));
-  },
-];
 
 let worker: Worker | undefined;
 let idle: ReturnType<typeof setTimeout> | undefined;
@@ -55,7 +47,7 @@ function endWorker(): void {
 
 async function anywhere(job: Job): Promise<FromFigureWorker> {
   const scope = globalThis as FigureEngineScope;
-  for (const address of scope.orreryReplyTo ? [] : ADDRESSES) {
+  for (const address of scope.orreryReplyTo ? [] : workerAddresses(workerUrl)) {
     const reply = await inWorker(job, address).catch(() => undefined);
     if (reply !== undefined) return reply;
   }

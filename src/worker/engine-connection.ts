@@ -2,6 +2,7 @@ import engineUrl from './engine.worker.ts?worker&url';
 import { joinPieces, type Piece } from './frame-pieces.ts';
 import type { EngineScope } from './open.ts';
 import type { FromWorker, ToWorker } from './protocol.ts';
+import { workerAddresses } from './worker-addresses.ts';
 
 /** What carries messages to an engine. */
 export interface EngineConnection {
@@ -26,14 +27,6 @@ export interface LineListeners {
   /** It runs nowhere. */
   missing(reason: string): void;
 }
-
-/** From the best to the last. */
-const WAYS: readonly Way[] = [
-  inWorker(() => engineUrl),
-  // A frame that may only run scripts belongs to no origin, and starts no worker but its own words.
-  inWorker(() => URL.createObjectURL(new Blob([`importScripts(self.engineUrl = ${JSON.stringify(engineUrl)})`]))),
-  inPage,
-];
 
 /** Opens the line to an engine: in a worker if one can start, however long that takes; else in this thread. */
 export function openLine({ hear, fallback, missing }: LineListeners, wantsPage = false): EngineConnection {
@@ -67,7 +60,7 @@ export function openLine({ hear, fallback, missing }: LineListeners, wantsPage =
   };
 
   if (wantsPage) attempt([inPage], 'asked for by the address');
-  else attempt(WAYS, '');
+  else attempt([...workerAddresses(engineUrl).map(inWorker), inPage], '');
   return {
     post: (message) => {
       said?.push(message);
