@@ -1,4 +1,5 @@
 /** The service worker: keeps the files of one build, so that the page opens without a network. */
+import { createFetchInTime } from './fetch-in-time.ts';
 
 /** Written by the build: scripts/classic-scripts.ts. */
 declare const BUILD: { readonly id: string; readonly files: readonly string[] };
@@ -8,6 +9,7 @@ const { scope } = worker.registration;
 /** Several copies of Orrery may live below one origin. */
 const OWN = `orrery ${scope} `;
 const cacheName = OWN + BUILD.id;
+const fetchInTime = createFetchInTime();
 
 // It waits until the tabs of the build before are closed: they may still ask for its files.
 worker.addEventListener('install', (event) => event.waitUntil(keepAll()));
@@ -59,7 +61,6 @@ async function answer(request: Request, file: string): Promise<Response> {
   const kept = await newestKept(file);
   if (kept === undefined) return fetch(request);
   if (neverChanges(file)) return kept;
-  const fresh = await fetch(request).catch(() => undefined);
   // A copy, as a browser opens no page from an answer that was redirected.
-  return fresh === undefined || fresh.status >= 500 ? new Response(kept.body, kept) : fresh;
+  return (await fetchInTime(request)) ?? new Response(kept.body, kept);
 }
