@@ -23,4 +23,4 @@ function hasBeenHere(): boolean {
 /** The browser's Back and Reload then lead to the tour, whatever other pages have stored meanwhile. */
 export const keepTourInHistory = (bookmark: unknown): void => history.replaceState({ [TOUR]: bookmark }, '');
 
-export const rememberVisit = (): void => store('localStorage', 'orrery.welcomed', 'yes');
+export const rememberVisit = (): void => void store('localStorage', 'orrery.welcomed', 'yes');

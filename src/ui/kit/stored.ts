@@ -9,12 +9,31 @@ export function stored(where: Where, key: string): string | undefined {
   }
 }
 
-/** Keeps a text, or without one forgets it. */
-export function store(where: Where, key: string, text?: string): void {
+/**
+ * Keeps a text, or without one forgets it. Returns false if the storage is full or forbidden; if the text is somebody's
+ * work, pass that on to `reportSaving`.
+ */
+export function store(where: Where, key: string, text?: string): boolean {
   try {
     if (text === undefined) window[where].removeItem(key);
     else window[where].setItem(key, text);
+    return true;
   } catch {
-    // Then it lasts as long as the page.
+    return false;
   }
+}
+
+/** Like `store` for several keys, but if one of the texts does not fit, all keys stay as they were. */
+export function storeAll(where: Where, texts: ReadonlyMap<string, string | undefined>): boolean {
+  const changes = [...texts]
+    .map(([key, after]) => ({ key, before: stored(where, key), after }))
+    .filter(({ before, after }) => before !== after);
+  const write = (version: 'before' | 'after'): boolean => {
+    // A text that moves to another key must not need its room twice.
+    if (changes.length > 1) for (const { key } of changes) store(where, key);
+    return changes.every((change) => store(where, change.key, change[version]));
+  };
+  if (write('after')) return true;
+  write('before');
+  return false;
 }

@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
+import { TestStorage } from '../testing/storage.ts';
 import { keepPreferences, preferences, readPreferences } from './preferences.ts';
 
 const storageWith = (text: string): Storage => ({ getItem: () => text }) as unknown as Storage;
@@ -38,4 +39,12 @@ it('does without a storage that is forbidden', () => {
   });
   preferences.setState({ theme: 'dark' });
   expect(preferences.getState().theme).toBe('dark');
+});
+
+it('leaves alone what another tab has chosen', () => {
+  const storage = new TestStorage();
+  keepPreferences(() => storage);
+  storage.setItem('orrery.preferences', JSON.stringify({ theme: 'projector', version: 2 }));
+  preferences.setState({ dockHeight: 123 });
+  expect(readPreferences(() => storage)).toMatchObject({ theme: 'projector', dockHeight: 123 });
 });

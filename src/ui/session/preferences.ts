@@ -59,9 +59,12 @@ export const preferences = createStore<Preferences>(() => DEFAULTS);
 /** Reads what the browser kept and keeps what changes. An embed never calls this: it stores nothing. */
 export function keepPreferences(storage: () => Storage): void {
   preferences.setState(readPreferences(storage));
-  preferences.subscribe((state) => {
+  preferences.subscribe((state, before) => {
+    // Another tab may have changed the others since this one read them.
+    const changes = Object.entries(state).filter(([name, value]) => value !== before[name as keyof Preferences]);
+    const all = { ...state, ...readPreferences(storage), ...Object.fromEntries(changes), version: VERSION };
     try {
-      storage().setItem(STORAGE_KEY, JSON.stringify({ ...state, version: VERSION }));
+      storage().setItem(STORAGE_KEY, JSON.stringify(all));
     } catch {
       // Storage may be forbidden (private mode, a sandboxed frame) or full; preferences then last as long as the page.
     }

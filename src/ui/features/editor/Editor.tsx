@@ -3,6 +3,8 @@ import type { EditorView } from '@codemirror/view';
 import { type ComponentProps, type ReactNode, useEffect, useRef } from 'react';
 import { useStore } from 'zustand';
 import { Button } from '../../kit/Button.tsx';
+import { DraftsMenu } from '../../kit/DraftsMenu.tsx';
+import { StorageWarning } from '../../kit/failures/StorageWarning.tsx';
 import { Kbd } from '../../kit/Kbd.tsx';
 import { useSession } from '../../session/context.ts';
 import { perSession } from '../../session/per-session.ts';
@@ -14,7 +16,7 @@ import { example } from '../examples/index.ts';
 import { openImport } from '../import/open.ts';
 import { goToLine, newEditorState, openEditor, replaceText, showRemarks } from './code-mirror.ts';
 import { DumpPane } from './DumpPane.tsx';
-import { readDraft, saveDraft } from './draft.ts';
+import { MOST_DRAFTS, manifestDrafts, saveDraft, titleOfDraft } from './draft.ts';
 import styles from './Editor.module.css';
 import { applyText, editorStore } from './editor-store.ts';
 import { FileInput } from './FileInput.tsx';
@@ -39,7 +41,6 @@ const text = (session: Session): string => {
   const buffer = bufferOf(session);
   return (buffer.mounted?.state ?? buffer.kept)?.doc.toString() ?? '';
 };
-const storage = (): Storage => localStorage;
 const apply = (session: Session): void =>
   void applyText(session, text(session), session.view.getState().editorText?.title);
 
@@ -127,16 +128,25 @@ function Toolbar() {
       </OpenButton>
       <OpenButton {...{ webkitdirectory: '' }}>{TEXT.openFolder}</OpenButton>
       {replaced !== undefined && (
-        <Button small look="plain" onClick={() => restore(session)}>
+        <Button small look="plain" onClick={() => restore(session, replaced)}>
           {TEXT.restore}
         </Button>
       )}
+      <DraftsMenu
+        drafts={manifestDrafts}
+        label={TEXT.otherDrafts}
+        heading={TEXT.keptDrafts(MOST_DRAFTS)}
+        except={replaced}
+        titleOf={titleOfDraft}
+        onOpen={(draft) => restore(session, draft)}
+      />
       <span className={styles.title}>{title}</span>
       {problem !== undefined && (
         <span role="alert" className={styles.problem}>
           {problem}
         </span>
       )}
+      <StorageWarning work="manifest" />
     </div>
   );
 }
@@ -155,12 +165,11 @@ function OpenButton({ children, ...input }: ComponentProps<'input'>): ReactNode 
 
 function firstState(session: Session): EditorState {
   const buffer = bufferOf(session);
-  const draft = readDraft(storage);
   buffer.given = example('nginx-deployment').steps[0]?.text ?? '';
-  return newEditorState(session, draft ?? buffer.given, {
+  return newEditorState(session, manifestDrafts.text ?? buffer.given, {
     apply: () => apply(session),
     changed: () => {
-      saveDraft(storage, () => text(session));
+      saveDraft(() => text(session));
       readSoon(session, () => text(session));
     },
   });
@@ -172,12 +181,18 @@ function takeText(session: Session, view: EditorView): void {
   const { editorText } = session.view.getState();
   if (editorText === null || editorText.seq === buffer.seenSeq) return;
   buffer.seenSeq = editorText.seq;
-  const old = view.state.doc.toString();
-  if (old === editorText.text) return;
-  const isOwn = old !== buffer.given && old.trim() !== '';
+  if (text(session) === editorText.text) return;
+  const replaced = ownText(session);
   buffer.given = editorText.text;
-  editorStore(session).setState({ outcome: undefined, remarks: [], dump: undefined, ...(isOwn && { replaced: old }) });
+  editorStore(session).setState({ outcome: undefined, remarks: [], dump: undefined, ...(replaced && { replaced }) });
+  manifestDrafts.replace(editorText.text, replaced);
   replaceText(session, view, editorText.text);
+}
+
+/** The text in the editor, if the user has written any of it. */
+function ownText(session: Session): string | undefined {
+  const written = text(session);
+  return written !== bufferOf(session).given && written.trim() !== '' ? written : undefined;
 }
 
 function replaceRead(session: Session, read: string, cleaned: string): boolean {
@@ -195,11 +210,11 @@ function takeFocus(session: Session, view: EditorView): void {
   view.focus();
 }
 
-function restore(session: Session): void {
+function restore(session: Session, draft: string): void {
   const buffer = bufferOf(session);
-  const { replaced } = editorStore(session).getState();
-  if (replaced === undefined || buffer.mounted === undefined) return;
-  replaceText(session, buffer.mounted, replaced);
+  if (buffer.mounted === undefined) return;
+  manifestDrafts.replace(draft, ownText(session));
+  replaceText(session, buffer.mounted, draft);
   editorStore(session).setState({ replaced: undefined, outcome: undefined, remarks: [], dump: undefined });
   buffer.mounted.focus();
 }

@@ -2,7 +2,6 @@ import { expect, it } from 'vitest';
 import type { Input } from '../../../worker/protocol.ts';
 import type { InputResult } from '../../session/cluster.ts';
 import { createTestSession } from '../../testing/session.ts';
-import { readDraft, saveDraft } from './draft.ts';
 import { applyText, editorStore, remarksOf } from './editor-store.ts';
 
 const status = { kind: 'Status', apiVersion: 'v1', metadata: {}, status: 'Failure' } as const;
@@ -27,14 +26,6 @@ it('puts each refusal and each warning at the line of its object', () => {
     { line: 3, severity: 'warning', message: 'unknown field "spec.foo"' },
     { line: 20, severity: 'error', message: 'Deployment.apps "web" is invalid' },
   ]);
-});
-
-it('does without a store that is forbidden', () => {
-  const forbidden = (): Storage => {
-    throw new Error('SecurityError');
-  };
-  expect(readDraft(forbidden)).toBeUndefined();
-  expect(() => saveDraft(forbidden, () => 'kind: Pod')).not.toThrow();
 });
 
 it('applies what is asked for meanwhile as soon as the first is answered, the newest text only', async () => {

@@ -25,8 +25,13 @@ export interface Keeper {
 /** Tells the other tabs of this homework to stop saving. `onLoss` is called when a later tab does the same. */
 export function takeOver({ key }: Keeper, onLoss: () => void, signal: AbortSignal): void {
   const claim = `${key} (tab)`;
+  // The other tabs hear of this even if a full storage refuses the new claim.
+  store('localStorage', claim);
   store('localStorage', claim, String(Math.random()));
+  const own = stored('localStorage', claim);
   addEventListener('storage', (event) => event.key === claim && onLoss(), { signal });
+  // A page that the Back button brings back has heard nothing in the meantime.
+  addEventListener('pageshow', () => stored('localStorage', claim) !== own && onLoss(), { signal });
 }
 
 export function workIn(text: string | undefined): HandIn | undefined {
@@ -41,13 +46,6 @@ export function browserKeeper({ title, setup }: LessonSignature, owner = ''): Ke
     place: 'browser',
     key,
     load: async () => workIn(stored('localStorage', key)),
-    async save(work) {
-      try {
-        localStorage.setItem(key, JSON.stringify(work));
-        return true;
-      } catch {
-        return false;
-      }
-    },
+    save: async (work) => store('localStorage', key, JSON.stringify(work)),
   };
 }

@@ -6,6 +6,7 @@ import { type HandIn, type Homework, isWorkedOn, itemsOf } from '../../../model/
 import { isPrediction } from '../../../model/lessons/stop-kinds.ts';
 import { fromPayload } from '../../../worker/payload.ts';
 import { createImmerStore } from '../../kit/immer-store.ts';
+import { reportSaving } from '../../kit/unsaved.ts';
 import { markForeign } from '../../session/authorship.ts';
 import { perSession } from '../../session/per-session.ts';
 import type { Session } from '../../session/session.ts';
@@ -140,6 +141,7 @@ async function keepUntil(session: Session, keeper: Keeper, signal: AbortSignal):
     const now = JSON.stringify([work, standing]);
     if (work !== undefined && now !== last && store.getState().keeping !== 'other-tab') {
       const isKept = await keeper.save(work, standing);
+      if (keeper.place === 'browser') reportSaving('homework', isKept);
       last = isKept ? now : '';
       if (store.getState().keeping !== 'other-tab') store.setState({ keeping: isKept ? keeper.place : 'failed' });
     }

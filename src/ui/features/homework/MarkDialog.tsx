@@ -10,6 +10,7 @@ import type { Lesson } from '../../../model/lessons/lesson.ts';
 import { Button } from '../../kit/Button.tsx';
 import { Dialog } from '../../kit/Dialog.tsx';
 import form from '../../kit/Form.module.css';
+import { StorageWarning } from '../../kit/failures/StorageWarning.tsx';
 import { chooseFiles, saveFile } from '../../kit/files.ts';
 import { useSession } from '../../session/context.ts';
 import type { Session } from '../../session/session.ts';
@@ -30,6 +31,7 @@ import {
   isWaiting,
   markAll,
   markingStore,
+  showCorrections,
 } from './marking.ts';
 import { TEXT } from './text.ts';
 
@@ -50,6 +52,13 @@ export default function MarkDialog() {
   const { files, of, rows, engines, problem } = useStore(markingStore(session));
   const open = useLesson((state) => state.lesson);
   useEffect(() => void (open && !isUpToDate(session) && markAll(session)), [session, open]);
+  // The teacher may be marking the same hand-ins in another tab.
+  useEffect(() => {
+    const show = (): void => showCorrections(session);
+    show();
+    addEventListener('focus', show);
+    return () => removeEventListener('focus', show);
+  }, [session]);
   const lesson = of?.lesson;
   const draft = draftText();
   const fitsNoFile = rows.every(({ work }) => work === undefined);
@@ -109,6 +118,7 @@ export default function MarkDialog() {
             </>
           )}
         </div>
+        <StorageWarning work="marks" />
         {problem && (
           <p role="alert" className={form.error}>
             {problem}

@@ -14,6 +14,7 @@ import { type Item, itemsOf } from '../../../model/lessons/homework.ts';
 import type { Lesson } from '../../../model/lessons/lesson.ts';
 import { Button } from '../../kit/Button.tsx';
 import form from '../../kit/Form.module.css';
+import { StorageWarning } from '../../kit/failures/StorageWarning.tsx';
 import { useSession } from '../../session/context.ts';
 import { correct } from './marking.ts';
 import styles from './marks.module.css';
@@ -53,7 +54,7 @@ export function MarkEditor({
     setTyped(text);
     const points = pointsIn(text);
     if (points !== undefined)
-      correct(session, row, item, { ...own, points: points === automatic && !item.isWritten ? undefined : points });
+      correct(session, row, item, { points: points === automatic && !item.isWritten ? undefined : points });
   };
   const isInvalid = pointsIn(typed) === undefined && !(typed === '' && isUnread(row, item));
   const close = (): void => {
@@ -90,10 +91,12 @@ export function MarkEditor({
             className={form.input}
             rows={3}
             value={own?.comment ?? ''}
-            onChange={({ target }) => correct(session, row, item, { ...own, comment: target.value })}
+            onChange={({ target }) => correct(session, row, item, { comment: target.value })}
           />
         </label>
-        <small>{TEXT.mark.kept}</small>
+        <small>
+          <StorageWarning work="marks">{TEXT.mark.kept}</StorageWarning>
+        </small>
         <div className={form.buttons}>
           {isChanged(row, item, index) && (
             <Button onClick={() => setPoints(String(automatic))}>{TEXT.mark.reset(automatic)}</Button>

@@ -3,9 +3,10 @@ import type { Corrections } from '../../../lessons/gradebook.ts';
 import type { HandIn } from '../../../model/lessons/homework.ts';
 import { hashOf } from '../../../model/lessons/variation.ts';
 import { store, stored } from '../../kit/stored.ts';
+import { reportSaving } from '../../kit/unsaved.ts';
 
-/** What the browser has refused to keep lasts as long as the page. */
-const unkept = new Map<string, Corrections>();
+/** The changes that the browser has refused to store, by their key. They last as long as the page. */
+const unsaved = new Map<string, Corrections>();
 
 /** It leaves out the positions of answers, which change when the teacher reorders them. */
 function keyOf({ of, student, studentId, seed, stops }: HandIn): string {
@@ -13,24 +14,31 @@ function keyOf({ of, student, studentId, seed, stops }: HandIn): string {
   return `orrery.corrections ${hashOf(JSON.stringify(work)).toString(36)} ${student}`;
 }
 
-export function correctionsOf(work: HandIn): Corrections {
+export const correctionsOf = (work: HandIn): Corrections => correctionsUnder(keyOf(work));
+
+/** Changes only the fields that are given, because another tab may have changed others. */
+export function keepCorrections(work: HandIn, changes: Corrections): void {
   const key = keyOf(work);
+  unsaved.set(key, merged(unsaved.get(key) ?? {}, changes));
+  for (const one of unsaved.keys())
+    if (store('localStorage', one, JSON.stringify(correctionsUnder(one)))) unsaved.delete(one);
+  reportSaving('marks', unsaved.size === 0);
+}
+
+const correctionsUnder = (key: string): Corrections => merged(storedUnder(key), unsaved.get(key) ?? {});
+
+function merged(corrections: Corrections, changes: Corrections): Corrections {
+  const changed = Object.entries(changes).map(([label, change]) => [label, { ...corrections[label], ...change }]);
+  return { ...corrections, ...Object.fromEntries(changed) };
+}
+
+function storedUnder(key: string): Corrections {
   try {
     const kept: [string, Corrections[string]][] = Object.entries(JSON.parse(stored('localStorage', key) ?? '{}'));
     const isSound = ({ points = 0, comment = '' }: Corrections[string] = {}): boolean =>
       Number.isFinite(points) && typeof comment === 'string';
-    return unkept.get(key) ?? Object.fromEntries(kept.filter(([, one]) => isSound(one)));
+    return Object.fromEntries(kept.filter(([, one]) => isSound(one)));
   } catch {
-    return unkept.get(key) ?? {};
+    return {};
   }
-}
-
-/** Says whether the browser has kept them. */
-export function keepCorrections(work: HandIn, corrections: Corrections): boolean {
-  const [key, text] = [keyOf(work), JSON.stringify(corrections)];
-  store('localStorage', key, text);
-  const isKept = stored('localStorage', key) === text;
-  if (isKept) unkept.delete(key);
-  else unkept.set(key, corrections);
-  return isKept;
 }

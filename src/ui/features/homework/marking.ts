@@ -166,22 +166,23 @@ const marked = (row: Row, lesson: Lesson, grade: Grade): Row =>
   withCorrections(withGrade(row, lesson, grade), lesson, row.work ? correctionsOf(row.work) : {});
 
 /** Changes the mark or the comment of one item, also in any other copy of the same hand-in. */
-export function correct(
-  session: Session,
-  { work, corrections }: Row,
-  { label }: Item,
-  correction: Corrections[string],
-): void {
+export function correct(session: Session, { work }: Row, { label }: Item, change: Corrections[string]): void {
+  if (work === undefined) return;
+  keepCorrections(work, { [label]: change });
+  showCorrections(session, work.student);
+}
+
+/** Brings the table up to date with the corrections that the browser keeps, of one student or of all. */
+export function showCorrections(session: Session, student?: string): void {
   const store = markingStore(session);
   const { of, rows } = store.getState();
-  if (of === undefined || work === undefined) return;
-  const all = { ...corrections, [label]: correction };
-  const isKept = keepCorrections(work, all);
+  if (of === undefined) return;
   store.setState({
     rows: rows.map((row) =>
-      row.work?.student === work.student ? withCorrections(row, of.lesson, correctionsOf(row.work)) : row,
+      row.work && (student === undefined || row.work.student === student)
+        ? withCorrections(row, of.lesson, correctionsOf(row.work))
+        : row,
     ),
-    problem: isKept ? undefined : TEXT.mark.notKept,
   });
 }
 

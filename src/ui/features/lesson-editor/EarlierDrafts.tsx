@@ -1,26 +1,21 @@
-import { MenuButton, type MenuItem } from '../../kit/Menu.tsx';
-import { earlierDrafts, MOST_DRAFTS, reopenDraft } from '../lesson/draft.ts';
+import { DraftsMenu } from '../../kit/DraftsMenu.tsx';
+import { lessonDrafts, MOST_DRAFTS, reopenDraft } from '../lesson/draft.ts';
 import { TEXT } from './text.ts';
 
 /** A draft need not be valid YAML. */
-const titleOf = (draft: string): string => /^title: *(["']?)(.+)\1$/m.exec(draft)?.[2] ?? draft.slice(0, 40);
+const titleOf = (draft: string): string | undefined => /^title: *(["']?)(.+)\1$/m.exec(draft)?.[2];
 
 export function EarlierDrafts({ onOpen }: { onOpen(draft: string): void }) {
-  const items = (): MenuItem[] =>
-    earlierDrafts().map((draft, i) => ({
-      id: `${i}`,
-      label: titleOf(draft),
-      group: TEXT.keptDrafts(MOST_DRAFTS),
-      run: (): void => {
+  return (
+    <DraftsMenu
+      drafts={lessonDrafts}
+      label={TEXT.earlier}
+      heading={TEXT.keptDrafts(MOST_DRAFTS)}
+      titleOf={titleOf}
+      onOpen={(draft) => {
         reopenDraft(draft);
         onOpen(draft);
-      },
-    }));
-  return (
-    earlierDrafts().length > 0 && (
-      <MenuButton label={TEXT.earlier} items={items}>
-        {TEXT.earlier}
-      </MenuButton>
-    )
+      }}
+    />
   );
 }

@@ -6,6 +6,8 @@ import { fileNameOf } from '../../../lessons/file-name.ts';
 import { itemsOf } from '../../../model/lessons/homework.ts';
 import { Button } from '../../kit/Button.tsx';
 import { Dialog } from '../../kit/Dialog.tsx';
+import { StorageWarning, useIsSaved } from '../../kit/failures/StorageWarning.tsx';
+import { TEXT as FAILURES } from '../../kit/failures/text.ts';
 import { saveFile } from '../../kit/files.ts';
 import { Tabs } from '../../kit/Tabs.tsx';
 import { useSession } from '../../session/context.ts';
@@ -102,6 +104,7 @@ function Editor() {
     setSettled(editor?.state.doc.toString() ?? text);
   };
   const isValid = 'lesson' in result;
+  const isSaved = useIsSaved('lesson');
   const open = async (then: Partial<View>, place = 0): Promise<void> => {
     if ('mistakes' in read(text)) return setSettled(text);
     session.view.setState({ dialog: null, presenting: then.presenting ?? false });
@@ -113,7 +116,7 @@ function Editor() {
   return (
     <Dialog
       title={TEXT.title(lesson?.title ?? '')}
-      closeLabel={TEXT.close}
+      closeLabel={isSaved ? TEXT.close : FAILURES.close}
       onClose={() => session.view.setState({ dialog: null })}
     >
       <div className={styles.editor}>
@@ -143,6 +146,7 @@ function Editor() {
             {TEXT.undo}
           </Button>
           <EarlierDrafts onOpen={(draft) => editor && replaceText(session, editor, draft)} />
+          <StorageWarning work="lesson" />
         </div>
         <StopList
           {...{ stops, lesson, chosen, flawed }}

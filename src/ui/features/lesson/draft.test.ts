@@ -1,21 +1,18 @@
 import { afterEach, expect, it, vi } from 'vitest';
+import { TestStorage } from '../../testing/storage.ts';
 
 afterEach(() => vi.unstubAllGlobals());
 
 it('keeps every draft that another replaces, also in the browser', async () => {
-  const kept = new Map([
-    ['orrery.lesson-draft', 'lab'],
-    ['orrery.lesson-draft (earlier)', 'demo'],
-  ]);
-  const localStorage = {
-    getItem: kept.get.bind(kept),
-    setItem: kept.set.bind(kept),
-    removeItem: kept.delete.bind(kept),
-  };
-  vi.stubGlobal('window', { localStorage });
-  const { earlierDrafts, reopenDraft } = await import('./draft.ts');
+  const storage = new TestStorage({ 'orrery.lesson-draft': 'lab', 'orrery.lesson-draft (earlier)': 'demo' });
+  vi.stubGlobal('window', { localStorage: storage });
+  const { lessonDrafts, reopenDraft } = await import('./draft.ts');
   reopenDraft('lecture');
-  expect(earlierDrafts()).toEqual(['lab', 'demo']);
+  expect(lessonDrafts.others()).toEqual(['lab', 'demo']);
   reopenDraft('demo');
-  expect([...kept.values()]).toEqual(['demo', 'lecture', 'lab']);
+  expect(Object.fromEntries(storage.texts)).toEqual({
+    'orrery.lesson-draft': 'demo',
+    'orrery.lesson-draft (earlier)': 'lecture',
+    'orrery.lesson-draft (earlier 2)': 'lab',
+  });
 });

@@ -1,4 +1,5 @@
 import { store, stored } from '../../kit/stored.ts';
+import { reportSaving } from '../../kit/unsaved.ts';
 import { isOwnRun } from '../../session/authorship.ts';
 import { say } from '../../session/said.ts';
 import type { Session } from '../../session/session.ts';
@@ -32,7 +33,7 @@ function forget(address: string): void {
   if (keptUnder(FREE_PLAY)?.address === address) store('sessionStorage', FREE_PLAY);
 }
 
-/** False when there is no room for it. */
+/** False when it is too large for any browser. */
 function keep(address: string, moment: Moment, isOwn: boolean): boolean {
   const place = moment.sight.lesson?.place;
   const isUnsolved =
@@ -41,7 +42,11 @@ function keep(address: string, moment: Moment, isOwn: boolean): boolean {
     place?.visits.some(({ marks }) => marks) === true;
   const text = [address, JSON.stringify(moment), JSON.stringify({ isOwn, isUnsolved })].join('\n');
   if (text.length > MOST_CHARACTERS) return false;
-  if (place !== undefined) return write(keyOf(address), text);
+  reportSaving('run', place === undefined ? writeFreePlay(address, text) : write(keyOf(address), text));
+  return true;
+}
+
+function writeFreePlay(address: string, text: string): boolean {
   const other = keptUnder(FREE_PLAY)?.address;
   if (other !== undefined && other !== address) {
     const moved = stored('sessionStorage', FREE_PLAY);
@@ -58,8 +63,8 @@ function write(key: string, text: string): boolean {
     sessionStorage.setItem(key, text);
     return true;
   } catch (error) {
-    // Storage is forbidden, as in a sandbox: no size would help.
-    if ((error as Error).name === 'SecurityError') return true;
+    // Storage is forbidden, as in a sandbox: making room would not help.
+    if ((error as Error).name !== 'QuotaExceededError') return false;
     const other = Object.keys(sessionStorage).find((one) => one !== key && one.startsWith(keyOf('')));
     if (other === undefined) return false;
     sessionStorage.removeItem(other);

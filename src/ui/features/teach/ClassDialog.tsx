@@ -4,6 +4,7 @@ import { Button } from '../../kit/Button.tsx';
 import { Copyable } from '../../kit/Copyable.tsx';
 import { Dialog } from '../../kit/Dialog.tsx';
 import form from '../../kit/Form.module.css';
+import { StorageWarning } from '../../kit/failures/StorageWarning.tsx';
 import { offerOf } from '../../kit/offer.ts';
 import { useSession } from '../../session/context.ts';
 import type { Session } from '../../session/session.ts';
@@ -107,6 +108,7 @@ function Running({ name }: { readonly name: string }) {
               ))}
             </select>
           )}
+          <StorageWarning work="class" />
           {hasSeenForgery && <p className={form.note}>{ROOM.forgery}</p>}
         </div>
       </div>

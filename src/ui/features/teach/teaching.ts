@@ -2,6 +2,7 @@ import { isKey, newSecret } from '../../../classroom/seal.ts';
 import { Teacher } from '../../../classroom/teacher.ts';
 import { socketOf } from '../../kit/offer.ts';
 import { store, stored } from '../../kit/stored.ts';
+import { reportSaving } from '../../kit/unsaved.ts';
 import { perSession } from '../../session/per-session.ts';
 import { say } from '../../session/said.ts';
 import type { Session } from '../../session/session.ts';
@@ -27,7 +28,7 @@ export function startClass(session: Session, broker: string): void {
   teaching.stop?.();
   const kept = stored('localStorage', SECRET);
   const secret = isKey(kept) ? kept : newSecret();
-  store('localStorage', SECRET, secret);
+  reportSaving('class', store('localStorage', SECRET, secret));
   store('sessionStorage', TEACHING, broker);
   const teacher = new Teacher<Scene>(broker || socketOf('classroom'), secret);
   roomStore(session).setState({ name: teacher.room, broker, state: 'calling' });

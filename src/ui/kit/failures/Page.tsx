@@ -1,5 +1,6 @@
 import { type ReactNode, StrictMode } from 'react';
 import { Boundary, MissingScriptNotice } from './Boundary.tsx';
+import { StorageNotice } from './StorageNotice.tsx';
 import { TEXT } from './text.ts';
 
 /** The outermost element of every page. It catches what no part has caught, so that the page is never blank. */
@@ -8,6 +9,7 @@ export function Page({ children }: { readonly children: ReactNode }) {
     <StrictMode>
       <Boundary sentence={TEXT.pageThrew}>{children}</Boundary>
       <MissingScriptNotice />
+      <StorageNotice />
     </StrictMode>
   );
 }

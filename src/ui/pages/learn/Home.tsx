@@ -1,6 +1,7 @@
 import { createElement, useState } from 'react';
 import { useStore } from 'zustand';
 import { MAX_LESSON_BYTES } from '../../../model/lessons/lesson.ts';
+import { StorageWarning } from '../../kit/failures/StorageWarning.tsx';
 import { chooseFile, saveFile } from '../../kit/files.ts';
 import { readTextFile } from '../../kit/read-file.ts';
 import { SINGLE_FILE_SITE } from '../../kit/single-file.ts';
@@ -113,7 +114,6 @@ async function readFile(file: File): Promise<{ readonly text: string } | { reado
 
 /** The reader's own files: progress, and lessons. */
 function Own({ onOpen }: Pick<HomeProps, 'onOpen'>) {
-  const isKept = useStore(progress, (state) => state.isKept);
   const [said, setSaid] = useState('');
   const choose = (types: string, take?: (text: string, file: File) => void): void =>
     chooseFile(types, (file) =>
@@ -126,7 +126,7 @@ function Own({ onOpen }: Pick<HomeProps, 'onOpen'>) {
   return (
     <footer className="own">
       <p>
-        {isKept ? TEXT.own.kept : TEXT.own.notKept}
+        <StorageWarning work="progress">{TEXT.own.kept}</StorageWarning>
         <button type="button" onClick={() => saveFile('orrery-progress.json', progressText())}>
           {TEXT.own.save}
         </button>

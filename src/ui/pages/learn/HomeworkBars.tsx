@@ -25,6 +25,7 @@ import { saveFiles } from '../../features/tasks/files.ts';
 import { Button } from '../../kit/Button.tsx';
 import { Dialog } from '../../kit/Dialog.tsx';
 import form from '../../kit/Form.module.css';
+import { StorageWarning } from '../../kit/failures/StorageWarning.tsx';
 import { useSession } from '../../session/context.ts';
 import { usePlayback } from '../../session/selectors.ts';
 import styles from './step/frame.module.css';
@@ -38,13 +39,19 @@ export function HomeworkHeader({ lesson }: { readonly lesson: Lesson }) {
   const shareOf = useShares(lesson);
   const [asking, setAsking] = useState<'step' | 'all'>();
   const stop = useLesson(stopOf);
-  const { kept, keptInLms, notKept, notReported, otherTab } = TEXT.work;
-  const warning = keeping === 'other-tab' ? otherTab : keeping === 'failed' && (isPackage ? notReported : notKept);
+  const { kept, keptInLms, notReported, otherTab } = TEXT.work;
+  const warning = keeping === 'other-tab' ? otherTab : keeping === 'failed' && isPackage && notReported;
   return (
     <>
       <b title={lesson.title}>{lesson.title}</b>
       <Progress lesson={lesson} seen={{ count, shareOf, onChoose: (index) => void revisit(session, index) }} />
-      {warning ? <p role="alert">{warning}</p> : <small>{keeping === 'lms' ? keptInLms : kept}</small>}
+      {warning ? (
+        <p role="alert">{warning}</p>
+      ) : (
+        <StorageWarning work="homework">
+          <small>{keeping === 'lms' ? keptInLms : kept}</small>
+        </StorageWarning>
+      )}
       {stop && isWorkedOn(stop) && (
         <button type="button" className={styles.link} onClick={() => setAsking('step')}>
           {TEXT.work.again}

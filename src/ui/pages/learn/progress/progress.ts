@@ -1,5 +1,6 @@
 import { createStore } from 'zustand/vanilla';
-import { stored } from '../../../kit/stored.ts';
+import { store, stored } from '../../../kit/stored.ts';
+import { reportSaving } from '../../../kit/unsaved.ts';
 
 /** What is kept of one lesson. Fields may be added, and none may change its meaning; unknown ones are kept as they are. */
 export interface Learnt {
@@ -30,13 +31,12 @@ export type Progress = Readonly<Record<string, Learnt>>;
 
 const KEY = 'orrery.progress';
 const FORMAT = 'orrery-progress';
+/** Enough for the progress of a few more lessons. */
+const SPARE_ROOM = ' '.repeat(1_000);
 const DAY_MS = 86_400_000;
 const REVIEW_AFTER_DAYS = [1, 3, 7, 21];
 
-export const progress = createStore<{ readonly lessons: Progress; readonly isKept: boolean }>(() => ({
-  lessons: {},
-  isKept: true,
-}));
+export const progress = createStore<{ readonly lessons: Progress }>(() => ({ lessons: {} }));
 
 export const progressText = (): string =>
   JSON.stringify({ format: FORMAT, version: 1, lessons: progress.getState().lessons });
@@ -48,11 +48,33 @@ export function takeIn(text: string): boolean {
   const own = progress.getState().lessons;
   const merged = Object.entries(lessons).flatMap(([id, other]) => {
     if (!isLearnt(other)) return [];
-    const [older, newer] = (own[id]?.at ?? -1) >= other.at ? [other, own[id]] : [own[id], other];
-    return [[id, older?.isDone && !newer?.isDone ? { ...older, ...newer, isDone: true } : newer]];
+    const mine = own[id];
+    if (mine === undefined) return [[id, other]];
+    return [[id, mine.at >= other.at ? combined(other, mine) : combined(mine, other)]];
   });
   progress.setState({ lessons: { ...own, ...Object.fromEntries(merged) } });
   return true;
+}
+
+/** The newer record of a lesson, with all that was achieved in the older one. */
+function combined(older: Learnt, newer: Learnt): Learnt {
+  const both = <Value>(a: Value | undefined, b: Value | undefined, join: (a: Value, b: Value) => Value) =>
+    a === undefined || b === undefined ? (a ?? b) : join(a, b);
+  const union = <Item>(a: readonly Item[], b: readonly Item[]): readonly Item[] => [...new Set([...a, ...b])];
+  const achieved = {
+    isDone: older.isDone || newer.isDone,
+    sawEnd: older.sawEnd || newer.sawEnd,
+    solved: both(older.solved, newer.solved, union)?.toSorted((a, b) => a - b),
+    earned: both(older.earned, newer.earned, union),
+    moves: both(older.moves, newer.moves, Math.min),
+    score: both(older.score, newer.score, Math.max),
+  };
+  return {
+    // Only the record of a finished lesson has its reviews.
+    ...(older.isDone && !newer.isDone && older),
+    ...newer,
+    ...Object.fromEntries(Object.entries(achieved).filter(([, value]) => value !== undefined)),
+  };
 }
 
 function lessonsIn(text: string): object | undefined {
@@ -81,17 +103,20 @@ function isLearnt(value: unknown): value is Learnt {
   );
 }
 
-/** For a page that only shows progress, and saves none. */
+/** Takes in what the browser keeps: another tab may have learnt something meanwhile. */
 export const readProgress = (): void => void takeIn(stored('localStorage', KEY) ?? '');
 
-/** Brings the store and what the browser keeps together: another tab may have learnt something meanwhile. */
+/** Brings the store and what the browser keeps together. */
 export function keepProgress(): void {
-  try {
-    takeIn(localStorage.getItem(KEY) ?? '');
-    localStorage.setItem(KEY, progressText());
-  } catch {
-    progress.setState({ isKept: false });
-  }
+  readProgress();
+  saveProgress();
+}
+
+/** A storage that only has room for what it holds already would lose the next star, so that counts as a failure too. */
+function saveProgress(): void {
+  const text = progressText();
+  const hasRoom = store('localStorage', KEY, text + SPARE_ROOM);
+  reportSaving('progress', store('localStorage', KEY, text) && hasRoom);
 }
 
 /** A teacher's lesson is known by its title, which stays when the teacher corrects something. */
@@ -105,8 +130,11 @@ export const progressIdOf = ({
 
 /** Changes what is kept of a lesson. */
 export function note(id: string, change: Partial<Learnt>, at = Date.now()): void {
-  progress.setState(({ lessons }) => ({ lessons: { ...lessons, [id]: { ...lessons[id], ...change, at } } }));
-  keepProgress();
+  readProgress();
+  const { lessons } = progress.getState();
+  const before = lessons[id] ?? { at };
+  progress.setState({ lessons: { ...lessons, [id]: combined(before, { ...before, ...change, at }) } });
+  saveProgress();
 }
 
 /** When its questions come back after so many good reviews; after the last they do not. */
