@@ -1,94 +1,36 @@
-import { expect, test } from '@playwright/test';
 import { findWebKitDriver } from '../scripts/browser.mjs';
-import { type SomeHost, STRICT, someHost } from './some-host.ts';
-import { KEYS, launchWebKit, type WebKit } from './webdriver.ts';
-
-const IFRAME = (home: string): string =>
-  `<iframe sandbox="allow-scripts" width="900" height="600" src="${home}embed.html?speed=5"></iframe>`;
-const ELEMENT = (home: string): string => `<script src="${home}kube-orrery.js"></script><kube-orrery></kube-orrery>`;
+import type { OtherBrowser } from './other-browser.ts';
+import {
+  applyManifest,
+  EMBEDDINGS,
+  firstVisitToReload,
+  openChallenge,
+  playEmbed,
+  playFigure,
+  test,
+} from './other-browser-journeys.ts';
+import { launchWebKit } from './webdriver.ts';
 
 const driver = findWebKitDriver();
 
-if (driver === undefined) test.skip('no WebKitGTK is installed here: its journeys are left out', () => {});
-else test.describe('in WebKit', () => journeys(driver));
-
-function journeys(path: string): void {
-  const hosts: SomeHost[] = [];
-  let browser: WebKit;
-
-  async function host(...wanted: Parameters<typeof someHost>): Promise<SomeHost> {
-    const made = await someHost(...wanted);
-    hosts.push(made);
-    return made;
-  }
-  const open = async (page: string): Promise<void> =>
-    browser.open((await host('/sub/path/', { headers: STRICT })).url + page);
-  const text = (): Promise<unknown> => browser.evaluate('document.body.textContent');
+test.describe('in WebKit', () => {
+  test.skip(driver === undefined, 'no WebKitGTK is installed here');
+  test.slow();
+  let webKit: OtherBrowser;
 
   test.beforeAll(async () => {
-    browser = await launchWebKit(path);
+    webKit = await launchWebKit(driver ?? '');
   });
-  test.afterAll(async () => {
-    await browser.close();
-    for (const made of hosts) made.close();
-  });
+  test.afterAll(() => webKit?.close());
 
-  test('first visit: a plug is pulled, and the whole cluster outlives a reload', async () => {
-    await open('index.html?tour');
-    await browser.click(/^Pull the plug of kind-worker2/);
-    await browser.click(/^About a minute/);
-    await browser.control(/^Wait and see/);
-    await browser.click(/^Show the whole cluster/);
-    await browser.control(/^Node kind-worker\d?, No power/);
-    await expect.poll(() => browser.evaluate('Object.values(sessionStorage).join()')).toContain('node-power-off');
-    await browser.reload();
-    await browser.control(/^Node kind-worker\d?, No power/);
-  });
-
-  test('a manifest is written and applied, and kubectl lists its pod', async () => {
-    await open('index.html?seed=1&speed=5');
-    await browser.control(/^API server, running/);
-    await browser.click(/^YAML/);
-    await browser.type(/^Manifest$/, `${KEYS.control}a${KEYS.release}`);
-    await browser.type(
-      /^Manifest$/,
-      `{apiVersion: v1, kind: Pod, metadata: {name: typed}, spec: {containers: [{name: c, image: nginx}]}}${KEYS.control}${KEYS.enter}`,
-    );
-    await browser.control(/^Pod typed, .*1 of 1 ready/);
-    await browser.click(/^Terminal/);
-    await browser.type(/^Terminal 1: /, `kubectl get pods -o name${KEYS.enter}`);
-    await expect.poll(text).toContain('pod/typed');
-  });
-
-  test('a challenge of Learn opens', async () => {
-    await open('learn/no-pods.html#1');
-    await browser.control(/^Terminal 1: /);
-    await expect.poll(text).toContain('0 moves');
-  });
-
-  for (const { what, snippet, policy } of [
-    { what: 'an iframe that may only run scripts', snippet: IFRAME },
-    { what: 'the element', snippet: ELEMENT },
-    {
-      what: 'an iframe from a strict server that names itself',
-      snippet: IFRAME,
-      policy: 'script-src HOME; style-src HOME',
-    },
-  ])
-    test(`an embed plays in ${what}`, async () => {
-      const headers: Record<string, string> = {};
-      const { url, missing } = await host('/', { headers });
-      if (policy !== undefined) headers['content-security-policy'] = policy.replaceAll('HOME', url);
-      const listen = '<script>heard = []; addEventListener("message", ({ data }) => heard.push(data.event))</script>';
-      const docs = await host('/', { pages: { '/': `<!doctype html><title>Docs</title>${listen}${snippet(url)}` } });
-      await browser.open(docs.url);
-      await expect.poll(() => browser.evaluate('heard')).toContain('ready');
-      await browser.enterFrame(
-        '(document.querySelector("kube-orrery")?.shadowRoot ?? document).querySelector("iframe")',
-      );
-      await browser.click(/^Play/);
-      await browser.control(/^Pause/);
-      await browser.control(/^API server, running/);
-      expect(missing).toEqual([]);
-    });
-}
+  test('a first visit, a plug, the full page, the terminal and a reload', { tag: '@ci' }, ({ host }) =>
+    firstVisitToReload(webKit, host),
+  );
+  test('a manifest is written and applied', { tag: '@long' }, ({ host }) => applyManifest(webKit, host));
+  test('a challenge of Learn opens', { tag: '@long' }, ({ host }) => openChallenge(webKit, host));
+  test('a figure is recorded with a script of another origin', { tag: '@long' }, ({ host }) =>
+    playFigure(webKit, host),
+  );
+  for (const embedding of EMBEDDINGS)
+    test(`an embed plays in ${embedding.what}`, { tag: '@long' }, ({ host }) => playEmbed(webKit, host, embedding));
+});
