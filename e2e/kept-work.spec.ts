@@ -1,7 +1,10 @@
 import { readFileSync } from 'node:fs';
-import { expect, type Page, test } from '@playwright/test';
+import { expect, type Locator, type Page, test } from '@playwright/test';
 import { toPayload } from '../src/worker/payload.ts';
-import { button, deployWeb, kept, typeLine, webService } from './free-play.ts';
+import { deployWeb, kept, typeLine, webService } from './free-play.ts';
+import { apiServer, button, commandLine, terminalOutput } from './locators.ts';
+import { advance } from './time.ts';
+import { pattern, say } from './words.ts';
 
 test.use({ reducedMotion: 'reduce' });
 
@@ -14,21 +17,31 @@ const CHALLENGE = readFileSync('src/lessons/challenges/wrong-door.yaml', 'utf8')
 const TITLE = /^title: (.*)/m.exec(CHALLENGE)?.[1];
 const SOLUTION = `kubectl patch service shop -p '{"spec":{"ports":[{"port":80,"targetPort":80}]}}'`;
 
-async function expectSolved(page: Page, moves: string): Promise<void> {
-  await expect(page.getByRole('progressbar', { name: /^All requests/ })).toHaveAttribute('aria-valuenow', '2');
-  await expect(page.getByText(moves, { exact: true })).toBeVisible();
+const GOAL = /^ {6}text: (.*)/m.exec(CHALLENGE)?.[1];
+
+const moves = (page: Page, count: number): Locator =>
+  page.getByText(say('lesson.goal.moves', { count }), { exact: true });
+
+async function solve(page: Page): Promise<void> {
+  await typeLine(page, SOLUTION);
+  await expect(terminalOutput(page)).toContainText('service/shop patched');
+  await advance(page, 10);
+  await kept(page, '"phase":"reached"');
 }
 
 test('the cluster of free play survives a trip to Learn and to a lesson', async ({ page }) => {
   await page.goto('index.html?seed=7');
   await deployWeb(page);
-  await page.getByRole('link', { name: 'Learn' }).first().click();
-  await page.getByRole('link', { name: 'Free play' }).click();
+  await page
+    .getByRole('link', { name: say('app.learn') })
+    .first()
+    .click();
+  await page.getByRole('link', { name: say('learn.freePlay') }).click();
   await expect(webService(page)).toBeVisible();
   await page.goto('index.html?lesson=etcd');
   await kept(page, '"id":"etcd"');
   await page.goto('index.html?workers=1');
-  await expect(button(page, /^API server/).first()).toBeVisible();
+  await expect(apiServer(page)).toBeVisible();
   await expect(webService(page)).toBeHidden();
   await page.goto('./');
   await expect(webService(page)).toBeVisible();
@@ -37,52 +50,55 @@ test('the cluster of free play survives a trip to Learn and to a lesson', async 
 test('a half-solved challenge survives a reload and a trip, until it is started again', async ({ page }) => {
   await page.goto('learn/wrong-door.html?seed=1#1');
   await typeLine(page, 'kubectl scale deployment wiki --replicas=2');
+  await expect(terminalOutput(page)).toContainText('deployment.apps/wiki scaled');
   await kept(page, '"moves":1');
   await page.reload();
-  await expect(page.getByRole('log')).toContainText('deployment.apps/wiki scaled');
-  await page.getByRole('link', { name: 'Learn' }).click();
+  await expect(terminalOutput(page)).toContainText('deployment.apps/wiki scaled');
+  await page.getByRole('link', { name: say('learn.learn') }).click();
   await page.goto('learn/wrong-door.html?seed=1#1');
   await typeLine(page, 'kubectl label deployment wiki seen=yes');
-  await expect(page.getByText('2 moves', { exact: true })).toBeVisible();
-  await button(page, /again/i).click();
+  await expect(moves(page, 2)).toBeVisible();
+  await button(page, say('learn.again')).click();
   await kept(page, '"moves":0');
-  await expect(page.getByRole('log')).not.toContainText('scaled');
+  await expect(terminalOutput(page)).not.toContainText('scaled');
 });
 
 test("a teacher's challenge stays solved, and counts as progress", async ({ page }) => {
   await page.goto(`learn/index.html#lesson=${await toPayload(CHALLENGE, 'lesson')}`);
-  await typeLine(page, SOLUTION);
-  await kept(page, '"phase":"reached"');
+  await solve(page);
   await page.reload();
-  await expect(page.getByRole('heading', { name: 'Fixed in 1 move.' })).toBeVisible();
+  await expect(page.getByRole('heading', { name: say('lesson.goal.met', { moves: 1 }) })).toBeVisible();
   const { lessons } = JSON.parse(await page.evaluate(() => localStorage['orrery.progress']));
   expect(Object.values(lessons)).toMatchObject([{ isDone: true, moves: 1 }]);
 });
 
 test('a solved challenge is saved with its moves', async ({ page, browser, baseURL }) => {
   await page.goto(`index.html#lesson=${await toPayload(CHALLENGE, 'lesson')}`);
-  await expect(page.getByText('0 moves', { exact: true })).toBeVisible();
-  await button(page, /^Terminal/).click();
-  await typeLine(page, SOLUTION);
-  await kept(page, '"phase":"reached"');
-  await button(page, /^Orrery$/).click();
+  await expect(moves(page, 0)).toBeVisible();
+  await button(page, pattern`^${say('app.tabs.terminal')}`).click();
+  await solve(page);
+  await button(page, pattern`^${say('app.product')}$`).click();
   const [file] = await Promise.all([
     page.waitForEvent('download'),
-    page.getByRole('menuitem', { name: /^Save/ }).click(),
+    page.getByRole('menuitem', { name: say('commands.save-run') }).click(),
   ]);
   const saved = readFileSync(await file.path(), 'utf8');
   // Earlier versions did not write the number.
   for (const text of [saved, saved.replace('"moves"', '"unknown"')]) {
     const fresh = await browser.newPage({ baseURL });
     await fresh.goto(`index.html#run=${await toPayload(text, 'run')}`);
-    await expectSolved(fresh, '1 move');
+    await expect(fresh.getByRole('progressbar', { name: GOAL })).toHaveAttribute('aria-valuenow', '2');
+    await expect(moves(fresh, 1)).toBeVisible();
     await fresh.close();
   }
 });
 
 test('Learn opens a lesson file in UTF-16, and has it after a reload', async ({ page }) => {
   const open = async (buffer: Buffer): Promise<void> => {
-    const [chooser] = await Promise.all([page.waitForEvent('filechooser'), button(page, /^Open one/).click()]);
+    const [chooser] = await Promise.all([
+      page.waitForEvent('filechooser'),
+      button(page, say('learn.own.open')).click(),
+    ]);
     await chooser.setFiles({ name: 'mine.yaml', mimeType: 'text/yaml', buffer });
   };
   await page.goto('learn/index.html', { waitUntil: 'networkidle' });
@@ -91,5 +107,5 @@ test('Learn opens a lesson file in UTF-16, and has it after a reload', async ({ 
   await open(Buffer.from(`\ufeff${CHALLENGE}`, 'utf16le'));
   await expect(page.getByRole('heading', { name: TITLE })).toBeVisible();
   await page.reload();
-  await expect(page.getByLabel('Command line')).toBeVisible();
+  await expect(commandLine(page)).toBeVisible();
 });

@@ -1,0 +1,85 @@
+/** The browser's storage when two tabs share it, and when it is full or forbidden. */
+import { expect, type Locator, type Page, test } from '@playwright/test';
+import { button, openCluster } from './locators.ts';
+import { say } from './words.ts';
+
+const title = (page: Page): Locator => page.getByLabel(say('lesson-editor.fields.labels.title'));
+const manifest = (page: Page): Locator => page.getByRole('textbox', { name: say('editor.manifest') });
+const warning = (page: Page, work: string): Locator =>
+  page.getByRole('alert').filter({ hasText: say(`failures.unsaved.${work}`) });
+
+const untilStored = (page: Page, text: string): Promise<void> =>
+  expect.poll(() => page.evaluate(() => Object.values(localStorage).join())).toContain(text);
+
+async function writeLesson(page: Page, name: string): Promise<void> {
+  await page.goto('index.html?teach&paused');
+  await button(page, say('app/presenter.lessons.own.write')).click();
+  await title(page).fill(name);
+  await untilStored(page, name);
+}
+
+async function writeManifest(page: Page, name: string): Promise<void> {
+  await openCluster(page);
+  await page.keyboard.press('y');
+  await manifest(page).fill(`{ kind: Pod, metadata: { name: ${name} } }`);
+}
+
+function fillStorage(): void {
+  let filler = '';
+  for (let more = 2 ** 23; more >= 1; more /= 2)
+    try {
+      localStorage.setItem('filler', filler + 'x'.repeat(more));
+      filler += 'x'.repeat(more);
+    } catch {
+      // Half as much may still fit.
+    }
+}
+
+test('two tabs keep their lessons, and a full storage warns', { tag: '@ci' }, async ({ page, context }) => {
+  await writeLesson(page, 'Week 1');
+  const second = await context.newPage();
+  await writeLesson(second, 'Week 2');
+  await second.close();
+  await title(page).fill('Week one');
+  await untilStored(page, 'Week one');
+  await button(page, say('lesson-editor.earlier')).click();
+  await expect(page.getByRole('menuitem')).toHaveText(['Week 2']);
+  await page.keyboard.press('Escape');
+
+  await page.evaluate(fillStorage);
+  await title(page).fill('Week one, with a longer title');
+  await expect(warning(page, 'lesson')).toBeVisible();
+  await expect(button(page, say('lesson-editor.close'))).toBeHidden();
+  await page.goto('learn/index.html');
+  await expect(warning(page, 'progress')).toBeVisible();
+  await expect(page.getByText(say('learn.own.kept'))).toBeHidden();
+});
+
+test('a manifest that a second tab writes over is offered among the other drafts', async ({ page, context }) => {
+  await writeManifest(page, 'first-tab');
+  await untilStored(page, 'first-tab');
+  const second = await context.newPage();
+  await writeManifest(second, 'second-tab');
+  await untilStored(second, 'second-tab');
+  await button(second, say('editor.otherDrafts')).click();
+  await second.getByRole('menuitem', { name: 'Pod first-tab' }).click();
+  await expect(manifest(second)).toContainText('first-tab');
+  await button(second, say('editor.otherDrafts')).click();
+  await expect(second.getByRole('menuitem')).toHaveText(['Pod second-tab']);
+});
+
+test('without any storage, a lesson and the editor work, and say what will be lost', async ({ page }) => {
+  await page.addInitScript(() => {
+    const get = (): never => {
+      throw new DOMException('Access is denied for this document.', 'SecurityError');
+    };
+    for (const name of ['localStorage', 'sessionStorage']) Object.defineProperty(window, name, { get });
+  });
+  await page.goto('learn/first-manifest.html#1');
+  await expect(warning(page, 'progress')).toBeVisible();
+  await writeManifest(page, 'unsaved');
+  await expect(warning(page, 'manifest')).toBeVisible();
+  await button(page, say('guide.deploy')).click();
+  await button(warning(page, 'run'), say('failures.close')).click();
+  await expect(warning(page, 'run')).toBeHidden();
+});
