@@ -56,7 +56,8 @@ function Track() {
   const painter = useRef<ScrubberPainter>(undefined);
   const [tip, setTip] = useState<{ readonly x: number; readonly marks: readonly Mark[] }>();
   const now = useNow(100);
-  const newest = usePlayback((state) => Math.ceil(state.newest / 100) * 100);
+  // Rounded like `now`, so that the two are equal at the newest moment.
+  const newest = usePlayback((state) => Math.floor(state.newest / 100) * 100);
   useEffect(() => {
     if (canvas.current === null) return;
     const made = new ScrubberPainter(session, canvas.current);
