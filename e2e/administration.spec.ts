@@ -3,47 +3,54 @@ import { pack } from '../src/engine/programs/helm/archive.ts';
 import { web } from '../src/engine/programs/helm/charts/own-charts.ts';
 import { utf8 } from '../src/model/utf8.ts';
 import { toPayload } from '../src/worker/payload.ts';
-import { button, typeLine } from './free-play.ts';
+import { chooseForNode, typeAndAdvance } from './acts.ts';
+import { typeLine } from './free-play.ts';
+import { button, node, terminalOutput } from './locators.ts';
+import { advance } from './time.ts';
+import { like, pattern, say } from './words.ts';
 
 test.use({ reducedMotion: 'reduce' });
 
-const node = (page: Page, name: string) => button(page, new RegExp(`^Node ${name},`));
-
-async function choose(page: Page, name: string, item: string): Promise<void> {
-  await node(page, name).click({ button: 'right' });
-  await page.getByRole('menuitem', { name: item }).click();
-}
-
 async function run(page: Page, line: string, answer: string): Promise<void> {
-  await typeLine(page, line);
-  await expect(page.getByRole('log')).toContainText(answer, { timeout: 60_000 });
+  await typeAndAdvance(page, line, 120);
+  await expect(terminalOutput(page)).toContainText(answer);
 }
 
-test("a worker's menu adds and removes machines, and a node shows a version that differs", async ({ page }, info) => {
-  await page.goto('index.html?seed=1&workers=2');
-  await choose(page, 'kind-worker', 'Add a worker');
-  await expect(node(page, 'kind-worker3')).toBeVisible();
-  await choose(page, 'kind-worker2', 'Remove this machine');
-  await expect(node(page, 'kind-worker2')).toBeHidden();
-  await choose(page, 'kind-worker', 'Add a bare machine');
-  await button(page, /^Terminal/).click();
-  const upgrade = 'apt-mark unhold kubelet; apt-get install -y kubelet=1.35.7-1.1; systemctl restart kubelet';
-  await run(page, `ssh kind-worker '${upgrade}'`, 'Setting up kubelet');
-  await expect(page.getByRole('main').locator('.react-flow').getByText('v1.35.7')).toBeVisible();
-  await page.screenshot({ path: info.outputPath('machines.png') });
-});
+test(
+  "a worker's menu adds and removes machines, and a node shows a version that differs",
+  { tag: '@long' },
+  async ({ page }, info) => {
+    await page.goto('index.html?seed=1&workers=2&paused');
+    await chooseForNode(page, 'kind-worker', say('commands.add-machine'));
+    await expect(button(page, say('guide.hurry'))).toBeVisible();
+    await advance(page, 60);
+    await expect(node(page, 'kind-worker3')).toBeVisible();
+    await chooseForNode(page, 'kind-worker2', say('commands.remove-machine'));
+    await expect(node(page, 'kind-worker2')).toBeHidden();
+    await chooseForNode(page, 'kind-worker', say('commands.add-bare-machine'));
+    await button(page, pattern`^${say('app.tabs.terminal')}`).click();
+    const upgrade = 'apt-mark unhold kubelet; apt-get install -y kubelet=1.35.7-1.1; systemctl restart kubelet';
+    await run(page, `ssh kind-worker '${upgrade}'`, 'Setting up kubelet');
+    await expect(page.getByRole('main').locator('.react-flow').getByText('v1.35.7')).toBeVisible();
+    await page.screenshot({ path: info.outputPath('machines.png') });
+  },
+);
 
-test('a cluster of minikube begins as a new one, and leaves nothing behind', async ({ page }, info) => {
-  await page.goto('index.html?seed=1');
-  await button(page, /^Terminal/).click();
-  await run(page, 'minikube start', 'Done!');
-  await page.screenshot({ path: info.outputPath('started.png') });
-  await expect(page.getByText(/is back/)).toBeHidden();
-  await run(page, 'minikube delete', 'Removed all traces');
-  await expect(node(page, 'minikube')).toBeHidden();
-  await page.screenshot({ path: info.outputPath('deleted.png') });
-  await expect(page.getByText('Your provider runs it')).toBeHidden();
-});
+test(
+  'a cluster of minikube begins as a new one, and leaves nothing behind',
+  { tag: '@long' },
+  async ({ page }, info) => {
+    await page.goto('index.html?seed=1');
+    await button(page, pattern`^${say('app.tabs.terminal')}`).click();
+    await run(page, 'minikube start', 'Done!');
+    await page.screenshot({ path: info.outputPath('started.png') });
+    await expect(page.getByText(like('cluster/steps.nodes-back.title', { count: 1 }))).toBeHidden();
+    await run(page, 'minikube delete', 'Removed all traces');
+    await expect(node(page, 'minikube')).toBeHidden();
+    await page.screenshot({ path: info.outputPath('deleted.png') });
+    await expect(page.getByText(say('scene.controlPlane.hosted'))).toBeHidden();
+  },
+);
 
 test('in a run from a link, a chart repository is fetched only after asking', async ({ page }, info) => {
   const asked: string[] = [];
@@ -57,14 +64,17 @@ test('in a run from a link, a chart repository is fetched only after asking', as
   const inputs = [{ at: 100, after: 0, input: { act: 'type', terminal: '1', text: 'ls\n' } }];
   const saved = { format: 'orrery-run', version: 2, options: { seed: 1 }, inputs, until: { at: 2000, after: 0 } };
   await page.goto(`index.html#run=${await toPayload(JSON.stringify(saved), 'run')}`);
-  await expect(page.getByText(/^Loaded/)).toBeVisible();
-  await button(page, /^Terminal/).click();
+  await expect(page.getByText(like('app.loaded'))).toBeVisible();
+  await button(page, pattern`^${say('app.tabs.terminal')}`).click();
   await typeLine(page, 'helm repo add far https://charts.invalid');
-  await expect(page.getByText('The command waits for https://charts.invalid/index.yaml')).toBeVisible();
+  await expect(
+    page.getByText(say('terminal.wantsDownload', { url: 'https://charts.invalid/index.yaml' })),
+  ).toBeVisible();
   await page.screenshot({ path: info.outputPath('asking.png') });
   expect(asked).toEqual([]);
-  await button(page, 'Fetch it').click();
-  await expect(page.getByRole('log')).toContainText('has been added');
-  await run(page, 'helm install far far/web', 'STATUS: deployed');
+  await button(page, say('terminal.download')).click();
+  await expect(terminalOutput(page)).toContainText('has been added');
+  await typeLine(page, 'helm install far far/web');
+  await expect(terminalOutput(page)).toContainText('STATUS: deployed');
   expect(asked.at(-1)).toBe('https://charts.invalid/web.tgz');
 });

@@ -1,6 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
-import { button } from './free-play.ts';
+import { applyAndAdvance, chooseInMainMenu, play } from './acts.ts';
+import { button, object } from './locators.ts';
+import { say } from './words.ts';
 
 test.use({ viewport: { width: 1600, height: 1000 } });
 
@@ -22,23 +24,23 @@ spec:
 test('the Apps view shows why an app does not start, and keeps the selection when the view changes', async ({
   page,
 }) => {
-  await page.goto('index.html?seed=1&speed=30');
-  await button(page, 'YAML').first().click();
-  const editor = page.getByRole('textbox', { name: 'Manifest' });
-  await editor.fill(BLOG);
-  await editor.press('Control+Enter');
-  await page.getByRole('button', { name: 'Apps', exact: true }).click();
+  await page.goto('index.html?seed=1&paused');
+  await button(page, say('app.tabs.yaml')).first().click();
+  await applyAndAdvance(page, BLOG, 30);
+  await page.getByRole('button', { name: say('app.views.apps'), exact: true }).click();
 
-  const diagram = page.getByRole('application', { name: 'Diagram of the cluster' });
-  const pod = diagram.getByRole('button', { name: /^Pod blog-.*CreateContainerConfigError/ });
+  const diagram = page.getByRole('application', { name: say('app.diagram') });
+  const pod = object(diagram, 'Pod', 'blog-', 'CreateContainerConfigError');
   await expect(pod).toBeVisible();
-  await expect(diagram.locator('.react-flow__edge title')).toContainText('inferred from DB_HOST=db');
-  await diagram.getByRole('button', { name: 'Secret password, does not exist' }).press('Enter');
-  await expect(page.getByRole('heading', { name: 'Used by' })).toBeVisible();
+  await expect(diagram.locator('.react-flow__edge title')).toContainText(
+    say('apps-view.call.inferredFrom', { service: 'db', source: 'DB_HOST=db' }),
+  );
+  await object(diagram, 'Secret', 'password', say('apps-view.need.missing')).press('Enter');
+  await expect(page.getByRole('heading', { name: say('inspector.related.usedBy') })).toBeVisible();
 
   await page.keyboard.press('/');
-  await page.getByLabel('Name or label').fill('pod blog');
-  await page.getByLabel('Name or label').press('Enter');
+  await page.getByLabel(say('search.label')).fill('pod blog');
+  await page.getByLabel(say('search.label')).press('Enter');
   await expect(pod).toHaveAttribute('aria-pressed', 'true');
 
   await page.keyboard.press('v');
@@ -46,45 +48,50 @@ test('the Apps view shows why an app does not start, and keeps the selection whe
   await expect(pod).toHaveAttribute('aria-pressed', 'true');
 });
 
-test('a call that the reader adds is an annotation, and Export draws it in the diagram of the apps', async ({
-  page,
-}) => {
-  await page.goto('index.html?seed=1&speed=30&view=apps');
-  await button(page, 'YAML').first().click();
-  const editor = page.getByRole('textbox', { name: 'Manifest' });
-  await editor.fill(`${BLOG}---
+test('a call that the reader adds is an annotation, and Export draws it in the diagram of the apps', {
+  tag: '@long',
+}, async ({ page }) => {
+  await page.goto('index.html?seed=1&speed=30&paused&view=apps');
+  await button(page, say('app.tabs.yaml')).first().click();
+  const withCache = `${BLOG}---
 {apiVersion: v1, kind: Pod, metadata: {name: cache, labels: {app: cache}}, spec: {containers: [{name: a, image: redis}]}}
 ---
-{apiVersion: v1, kind: Service, metadata: {name: cache}, spec: {selector: {app: cache}, ports: [{port: 6379}]}}`);
-  await editor.press('Control+Enter');
+{apiVersion: v1, kind: Service, metadata: {name: cache}, spec: {selector: {app: cache}, ports: [{port: 6379}]}}`;
+  await applyAndAdvance(page, withCache, 30);
+  // The dialog's changes are requests to the API server, which answers only while the clock runs.
+  await play(page);
 
-  const diagram = page.getByRole('application', { name: 'Diagram of the cluster' });
-  await diagram.getByRole('button', { name: 'Edit calls' }).press('Enter');
-  await page.getByLabel('Add a call from blog').selectOption('cache');
+  const diagram = page.getByRole('application', { name: say('app.diagram') });
+  await button(diagram, say('apps-view.editCalls')).press('Enter');
+  await page.getByLabel(say('edit-calls.addTo', { from: 'blog' })).selectOption('cache');
   await expect(page.getByText('kube-orrery/calls: cache')).toBeVisible();
-  await page.getByLabel('Add a call from Users').selectOption('cache');
+  await page.getByLabel(say('edit-calls.addTo', { from: say('edit-calls.users') })).selectOption('cache');
   await expect(page.getByText('kube-orrery/entrance: "true"')).toBeVisible();
-  await button(page, 'Hide the call from Users to cache').click();
+  await button(page, say('edit-calls.hide', { from: say('edit-calls.users'), to: 'cache' })).click();
   await expect(page.getByText('kube-orrery/entrance: "false"')).toBeVisible();
   const arrows = page.locator('polyline[data-part="Deployment/default/blog"]');
   await expect(arrows).toHaveCount(2);
-  await button(page, 'Hide the call from blog to cache').click();
+  await button(page, say('edit-calls.hide', { from: 'blog', to: 'cache' })).click();
   await expect(arrows).toHaveCount(1);
-  await page.getByRole('dialog').getByRole('button', { name: 'Undo' }).click();
+  await page
+    .getByRole('dialog')
+    .getByRole('button', { name: say('edit-calls.undo') })
+    .click();
   await expect(arrows).toHaveCount(2);
   await page.locator('rect[data-part="Deployment/default/blog"]').click();
   await expect(page.getByRole('dialog').getByRole('button', { expanded: true })).toHaveText('blog');
-  await button(page, 'Done').click();
+  await button(page, say('edit-calls.done')).click();
   await expect(diagram.locator('.react-flow__edge title', { hasText: 'kube-orrery/calls: cache' })).toBeAttached();
 
-  await page.getByRole('button', { name: /^Orrery/ }).click();
-  await page.getByRole('menuitem', { name: 'Export…' }).click();
-  await button(page, 'Open the diagram').click();
+  await chooseInMainMenu(page, say('commands.export'));
+  await button(page, say('export.openDiagram')).click();
   await expect(arrows).toHaveCount(2);
-  const preview = page.getByRole('img', { name: 'Preview of the picture' });
+  const preview = page.getByRole('img', { name: say('export.preview') });
   await expect(preview).toBeVisible();
   await expect(async () => {
-    const [file] = await Promise.all([page.waitForEvent('download'), button(page, 'Save SVG').click()]);
-    expect(readFileSync(await file.path(), 'utf8')).toContain('blog, Deployment, password, with arrows to cache, db');
+    const [file] = await Promise.all([page.waitForEvent('download'), button(page, say('export.svg')).click()]);
+    expect(readFileSync(await file.path(), 'utf8')).toContain(
+      say('app-diagram.leadsTo', { part: 'blog, Deployment, password', others: 'cache, db' }),
+    );
   }).toPass();
 });

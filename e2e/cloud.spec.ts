@@ -1,30 +1,41 @@
-import { expect, test } from '@playwright/test';
+import { expect, type Page, test } from '@playwright/test';
+import { button } from './locators.ts';
+import { advance } from './time.ts';
+import { like, pattern, say } from './words.ts';
+
+async function askForAddress(page: Page): Promise<void> {
+  await button(page, say('scene.cloud.ask')).click();
+  await expect(page.locator('.react-flow__node[data-id="users"]')).toContainText('web');
+  await advance(page, 180);
+}
 
 test('a Service gets a public address, users come in by it, and the rules count them', async ({ page }) => {
-  await page.goto('index.html?profile=cloud&proxy=nftables&speed=10');
-  await page.getByRole('button', { name: 'Ask for a public address' }).click();
-  await expect(page.getByRole('button', { name: /^Load balancer, .*3 of 3 nodes healthy/ })).toBeVisible();
+  await page.goto('index.html?profile=cloud&proxy=nftables&seed=1&paused');
+  await askForAddress(page);
+  await expect(
+    button(page, pattern`^${say('scene.balancer.title')}, .*${say('scene.cloud.healthy', { healthy: 3, all: 3 })}`),
+  ).toBeVisible();
   const users = page.locator('.react-flow__node[data-id="users"]');
   await expect(users).toContainText('100%');
 
-  await page.getByText('Rules', { exact: true }).click();
-  const rules = page.getByRole('region', { name: 'By Service' });
+  await page.getByText(say('app.tabs.rules'), { exact: true }).click();
+  const rules = page.getByRole('region', { name: say('rules.views.service') });
   await expect(rules).toContainText('198.51.100.10:80');
-  await expect(rules).toContainText(/[1-9]\d* so far/);
-  await page.getByRole('combobox', { name: 'View', exact: true }).selectOption('difference');
-  await expect(page.getByText('have the same rules for every Service')).toBeVisible();
+  await expect(rules).toContainText(like('rules.soFar', { count: /[1-9][\d,]*/ }));
+  await page.getByRole('combobox', { name: say('rules.view'), exact: true }).selectOption('difference');
+  await expect(page.getByText(like('rules.same'))).toBeVisible();
 });
 
-test('a pending address leads to the answer of the cloud', async ({ page }) => {
+test('a pending address leads to the answer of the cloud', { tag: '@long' }, async ({ page }) => {
   const select = (part: string) => page.locator(`[data-part="${part}"]`).press('Enter');
-  await page.goto('index.html?profile=cloud&speed=10');
+  await page.goto('index.html?profile=cloud&seed=1&paused');
   await select('cloud@cloud');
-  await page.getByRole('button', { name: 'Use up the cloud’s quota' }).click();
-  await page.getByRole('button', { name: 'Ask for a public address' }).click();
-  await expect(page.getByText('Last refusal')).toBeVisible();
+  await button(page, say('cluster/faults.cloud-quota.title')).click();
+  await askForAddress(page);
+  await expect(page.getByText(say('cloud.lastRefusal'))).toBeVisible();
   await select('Service/default/web');
-  await expect(page.getByRole('heading', { name: 'Why is it still pending?' })).toBeVisible();
-  await expect(page.getByRole('complementary', { name: 'Details' })).toContainText(
-    /The cloud answers .* with an error: “QuotaExceeded/,
+  await expect(page.getByRole('heading', { name: say('cloud.whyPending') })).toBeVisible();
+  await expect(page.getByRole('complementary', { name: say('app.inspector') })).toContainText(
+    like('cluster/facts.cloud-refused', { error: /QuotaExceeded.*/ }),
   );
 });

@@ -1,25 +1,28 @@
 import { expect, test } from '@playwright/test';
+import { typeAndAdvance } from './acts.ts';
+import { apiServer, button, node } from './locators.ts';
+import { pattern, say } from './words.ts';
 
 test('inside the control plane, the picture says why a request was forbidden', async ({ page }) => {
-  await page.goto('index.html?seed=1');
-  await page.getByRole('button', { name: /^API server, running/ }).dblclick({ position: { x: 20, y: 12 } });
+  await page.goto('index.html?seed=1&paused');
+  await apiServer(page).dblclick({ position: { x: 20, y: 12 } });
   const stage = page.locator('.react-flow');
-  await expect(stage.getByText('Mutating admission')).toBeVisible();
+  await expect(stage.getByText(say('control-plane.stages.mutating.name'))).toBeVisible();
 
-  await page.getByRole('button', { name: /^kubectl, on your computer/ }).click();
-  await page.getByLabel('Command line').fill('kubectl delete pod web --as=mallory');
-  await page.getByLabel('Command line').press('Enter');
+  await button(page, pattern`^${say('scene.you.kubectl')}`).click();
+  await typeAndAdvance(page, 'kubectl delete pod web --as=mallory', 1);
   await expect(stage.getByText('403 Forbidden')).toBeVisible();
   await expect(stage.getByText('verbs: [delete]')).toBeVisible();
 
-  await page.goto('index.html?seed=1&view=control-plane/controllers');
-  await page.getByRole('button', { name: 'Show the ReplicaSet controller' }).click();
-  await expect(stage.getByText('ReplicaSet controller')).toBeVisible();
-  await expect(stage.getByText('pods that it owns')).toBeVisible();
-  const breadcrumb = page.getByRole('navigation', { name: 'Where you are' });
-  await breadcrumb.getByRole('button', { name: 'Control plane' }).click();
-  await expect(stage.getByText('Mutating admission')).toBeVisible();
-  await breadcrumb.getByRole('button', { name: /^Go out/ }).click();
-  await expect(stage.getByText('Mutating admission')).toBeHidden();
-  await expect(page.getByRole('button', { name: /^Node kind-worker, Ready/ })).toBeAttached();
+  const controller = say('scene.controllers.named', { name: 'ReplicaSet' });
+  await page.goto('index.html?seed=1&paused&view=control-plane/controllers');
+  await button(page, say('control-plane.loop.show', { name: controller })).click();
+  await expect(stage.getByText(controller)).toBeVisible();
+  await expect(stage.getByText(say('control-plane.loop.of.pods'))).toBeVisible();
+  const breadcrumb = page.getByRole('navigation', { name: say('diagram.breadcrumb') });
+  await button(breadcrumb, say('diagram.views.control-plane')).click();
+  await expect(stage.getByText(say('control-plane.stages.mutating.name'))).toBeVisible();
+  await button(breadcrumb, say('diagram.goOut')).click();
+  await expect(stage.getByText(say('control-plane.stages.mutating.name'))).toBeHidden();
+  await expect(node(page, 'kind-worker', 'Ready')).toBeAttached();
 });

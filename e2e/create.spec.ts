@@ -1,27 +1,45 @@
 import { expect, test } from '@playwright/test';
 import { findings } from './findings.ts';
+import { button, object } from './locators.ts';
+import { advance } from './time.ts';
+import { like, say } from './words.ts';
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
 test('a Deployment and its Service are created without typing a manifest', async ({ page }) => {
-  await page.goto('index.html?speed=10');
-  const create = page.getByRole('button', { name: 'Create…' });
-  const dialog = page.getByRole('dialog', { name: 'Create' });
+  await page.goto('index.html?seed=1&paused');
+  const create = button(page, say('scene.you.create'));
+  const dialog = page.getByRole('dialog', { name: say('create.title') });
+  const apply = async (): Promise<void> => {
+    await button(dialog, say('create.apply')).click();
+    await expect(button(page, say('guide.hurry'))).toBeVisible();
+    await advance(page, 30);
+  };
   await create.click();
-  await dialog.getByLabel('Name').fill('My Shop');
-  await expect(dialog).toContainText('lower-case letters');
-  await expect(dialog.getByRole('button', { name: 'Apply' })).toBeDisabled();
-  await dialog.getByLabel('Name').fill('shop');
-  await expect(dialog.getByRole('textbox', { name: 'Manifest' })).toHaveValue(/kind: Deployment[\s\S]*replicas: 3/);
+  await dialog.getByLabel(say('create.name')).fill('My Shop');
+  await expect(dialog).toContainText(like('create.badName'));
+  await expect(button(dialog, say('create.apply'))).toBeDisabled();
+  await dialog.getByLabel(say('create.name')).fill('shop');
+  await expect(dialog.getByRole('textbox', { name: say('create.manifest') })).toHaveValue(
+    /kind: Deployment[\s\S]*replicas: 3/,
+  );
   await expect(dialog).toContainText('kubectl apply -f shop.yaml');
   expect(await findings(page, 'dialog')).toEqual([]);
-  await dialog.getByRole('button', { name: 'Apply' }).click();
-  await expect(page.getByRole('button', { name: 'Deployment shop, 3 of 3 ready' })).toBeVisible();
+  await apply();
+  await expect(
+    object(page, 'Deployment', 'shop,', say('scene.summary.ready', { actual: 3, desired: 3 })),
+  ).toBeVisible();
 
   await create.click();
-  await dialog.getByRole('tab', { name: 'Service' }).click();
-  await dialog.getByRole('button', { name: 'Apply' }).click();
-  await expect(page.getByRole('button', { name: /^kube-proxy on kind-worker3\..* shop, 3 endpoints/ })).toBeVisible();
-  await page.getByRole('button', { name: 'Send requests' }).click();
-  await expect(page.getByRole('button', { name: /^Users: They call Service shop.*100%/ })).toBeVisible();
+  await dialog.getByRole('tab', { name: say('create.choices.service') }).click();
+  await apply();
+  const proxy = say('scene.on', { what: 'kube-proxy', host: 'kind-worker3' });
+  const state = say('scene.filter.endpoints', { count: 3 });
+  const rules = say('scene.filter.label', { isEmpty: false, service: 'shop', state });
+  await expect(button(page, `${proxy}. ${rules}`)).toBeVisible();
+  await button(page, say('scene.users.send')).click();
+  const users = button(page, like('scene.users.call', { whom: 'Service shop' }));
+  await expect(users).toBeVisible();
+  await advance(page, 10);
+  await expect(users.and(button(page, say('scene.users.share', { percent: 100 })))).toBeVisible();
 });

@@ -1,11 +1,17 @@
-import { expect, test } from '@playwright/test';
+import { expect, type Locator, type Page, test } from '@playwright/test';
+import { cutPower } from './acts.ts';
 import { untilDrawn } from './drawn.ts';
+import { apiServer, button, node, openCluster, service } from './locators.ts';
+import { advance } from './time.ts';
+import { like, pattern, say } from './words.ts';
 
 const WORKERS = ['kind-worker', 'kind-worker2', 'kind-worker3'];
 
+const partOn = (page: Page, what: string, host: string, state?: string | RegExp): Locator =>
+  button(page, pattern`^${say('scene.on', { what, host })}${state === undefined ? /\b/ : pattern`, ${state}`}`);
+
 test.beforeEach(async ({ page }) => {
-  await page.goto('index.html?paused&seed=1');
-  await expect(page.getByRole('button', { name: /^API server, running/ })).toBeVisible();
+  await openCluster(page);
   await untilDrawn(page);
 });
 
@@ -13,80 +19,81 @@ test('the default cluster has every part of the architecture', async ({ page }) 
   await page.setViewportSize({ width: 1600, height: 1000 });
   for (const name of [
     /^etcd,/,
-    /^Scheduler,/,
-    /^Controller manager,/,
-    /^Cloud controller manager, not in this cluster/,
+    pattern`^${say('scene.scheduler.title')},`,
+    pattern`^${say('scene.controllers.title')},`,
+    pattern`^${say('scene.cloudController.title')}, ${say('scene.cloudController.absent')}`,
   ]) {
-    await expect(page.getByRole('button', { name })).toBeVisible();
+    await expect(button(page, name)).toBeVisible();
   }
-  await expect(page.getByRole('button', { name: /^Node kind-control-plane, Ready/ })).toBeVisible();
-  await expect(page.getByText('This node also runs a kubelet, containerd and kube-proxy.')).toBeVisible();
-  for (const node of WORKERS) {
-    await expect(page.getByRole('button', { name: new RegExp(`^Node ${node}, Ready`) })).toBeVisible();
+  await expect(node(page, 'kind-control-plane', 'Ready')).toBeVisible();
+  await expect(page.getByText(say('scene.controlPlane.alsoRuns'))).toBeVisible();
+  for (const host of WORKERS) {
+    await expect(node(page, host, 'Ready')).toBeVisible();
     for (const agent of ['kubelet', 'containerd', 'kube-proxy']) {
-      await expect(page.getByRole('button', { name: new RegExp(`^${agent} on ${node}\\b`) })).toBeVisible();
+      await expect(partOn(page, agent, host)).toBeVisible();
     }
   }
-  await page.getByRole('button', { name: /^Show \d+ system pods/ }).click();
-  await expect(page.getByRole('button', { name: /^Service kube-dns in kube-system, 10\.96\.0\.10/ })).toBeVisible();
+  await button(page, like('scene.lists.system', { count: /\d+/ })).click();
+  const dns = say('scene.named', { kind: 'Service', name: 'kube-dns', namespace: 'kube-system' });
+  await expect(button(page, `${dns}, 10.96.0.10`)).toBeVisible();
 });
 
-test('the CNI plugin of each node is drawn when a lesson names it', async ({ page }) => {
+test('the CNI plugin of each node is drawn when a lesson names it', { tag: '@long' }, async ({ page }) => {
   const body = '{ lesson: 1, title: CNI, stops: [{ name: Plugins, show: [workers, cni], intro: Each node has one. }] }';
   await page.route('**/learn/plugins.yaml', (route) => route.fulfill({ body }));
   await page.goto('learn/index.html?lesson=plugins.yaml#1');
-  for (const node of WORKERS.slice(0, 2))
-    await expect(page.getByRole('button', { name: new RegExp(`^CNI on ${node}\\b`) })).toBeVisible();
+  for (const host of WORKERS.slice(0, 2)) await expect(partOn(page, 'CNI', host)).toBeVisible();
 });
 
 test('arrow keys follow the architecture, Enter selects', async ({ page }) => {
-  await page.getByRole('button', { name: /^Controller manager,/ }).focus();
+  await button(page, pattern`^${say('scene.controllers.title')},`).focus();
   await page.keyboard.press('ArrowDown');
-  await expect(page.getByRole('button', { name: /^Scheduler,/ })).toBeFocused();
+  await expect(button(page, pattern`^${say('scene.scheduler.title')},`)).toBeFocused();
   await page.keyboard.press('ArrowLeft');
-  const apiServer = page.getByRole('button', { name: /^API server,/ });
-  await expect(apiServer).toBeFocused();
+  await expect(apiServer(page)).toBeFocused();
   await page.keyboard.press('Enter');
-  await expect(apiServer).toHaveAttribute('aria-pressed', 'true');
+  await expect(apiServer(page)).toHaveAttribute('aria-pressed', 'true');
   await page.keyboard.press('Escape');
-  await expect(apiServer).toHaveAttribute('aria-pressed', 'false');
+  await expect(apiServer(page)).toHaveAttribute('aria-pressed', 'false');
 });
 
-test('Tab still comes to the diagram when the part that it came to is gone', async ({ page }) => {
-  await page.getByRole('button', { name: 'Deploy a web app' }).click();
-  await page.getByRole('button', { name: 'Skip to the result' }).click();
-  const service = page.getByRole('button', { name: /^Service web,/ });
-  await service.focus();
-  await expect(service).toHaveAttribute('tabindex', '0');
+test('Tab still comes to the diagram when the part that it came to is gone', { tag: '@long' }, async ({ page }) => {
+  await button(page, say('guide.deploy')).click();
+  await button(page, say('guide.hurry')).click();
+  const web = service(page, 'web');
+  await web.focus();
+  await expect(web).toHaveAttribute('tabindex', '0');
   await page.keyboard.press('Enter');
   await page.keyboard.press('Delete');
-  await expect(service).toBeHidden();
-  await expect(page.getByRole('button', { name: /^API server,/ })).toHaveAttribute('tabindex', '0');
+  await expect(web).toBeHidden();
+  await expect(apiServer(page)).toHaveAttribute('tabindex', '0');
 });
 
 test('a node whose power is cut looks dead at once, whatever the API still says', async ({ page }) => {
-  await page.getByRole('button', { name: /^Node kind-worker2,/ }).click({ button: 'right' });
-  await page.getByRole('menuitem', { name: 'Cut the power' }).click();
-  await expect(page.getByRole('button', { name: /^Node kind-worker2, No power, API: Ready/ })).toBeVisible();
+  await cutPower(page, 'kind-worker2');
+  const state = `${say('scene.node.noPower')}, ${say('scene.node.apiSays', { status: 'Ready' })}`;
+  await expect(node(page, 'kind-worker2', state)).toBeVisible();
 });
 
-test('a control plane of three goes on without one of its machines', async ({ page }) => {
-  await page.goto('index.html?seed=1&profile=ha&speed=5');
+test('a control plane of three goes on without one of its machines', { tag: '@long' }, async ({ page }) => {
+  await page.goto('index.html?seed=1&profile=ha&paused');
+  const server = say('scene.apiServer.title');
+  const member = say('scene.etcd.member');
+  const role = pattern`${say('scene.replica.leader')}|${say('scene.replica.follower')}`;
   const hosts = ['kind-control-plane', 'kind-control-plane2', 'kind-control-plane3'];
   for (const host of hosts) {
-    await expect(page.getByRole('button', { name: new RegExp(`^API server on ${host}, running`) })).toBeVisible();
-    await expect(
-      page.getByRole('button', { name: new RegExp(`^etcd member on ${host}, (leader|follower)`) }),
-    ).toBeVisible();
+    await expect(partOn(page, server, host, say('scene.running'))).toBeVisible();
+    await expect(partOn(page, member, host, role)).toBeVisible();
   }
-  await expect(page.getByRole('button', { name: /^Load balancer, running, 3 of 3 API servers up/ })).toBeVisible();
-  await page.getByRole('button', { name: /^Node kind-control-plane2,/ }).click({ button: 'right' });
-  await page.getByRole('menuitem', { name: 'Cut the power' }).click();
-  await expect(page.getByRole('button', { name: /^API server on kind-control-plane2, down/ })).toBeVisible();
-  await expect(page.getByRole('button', { name: /^etcd member on kind-control-plane2, down/ })).toBeVisible();
+  await expect(button(page, say('scene.balancer.label', { up: 3, all: 3 }))).toBeVisible();
+  await cutPower(page, 'kind-control-plane2');
+  await expect(partOn(page, server, 'kind-control-plane2', say('scene.down'))).toBeVisible();
+  await expect(partOn(page, member, 'kind-control-plane2', say('scene.down'))).toBeVisible();
   // Until its checks have failed, the load balancer still sends some there.
-  await expect(page.getByRole('button', { name: /^Load balancer, running, 2 of 3 API servers up/ })).toBeVisible();
+  await advance(page, 60);
+  await expect(button(page, say('scene.balancer.label', { up: 2, all: 3 }))).toBeVisible();
   // Two of three members are a majority: the app comes up all the same.
-  await page.getByRole('button', { name: 'Deploy a web app' }).click();
-  await expect(page.getByRole('button', { name: /^Service web, .*3 of 3/ })).toBeVisible();
+  await button(page, say('guide.deploy')).click();
+  await button(page, say('guide.hurry')).click();
+  await expect(service(page, 'web', 3)).toBeVisible();
 });

@@ -1,8 +1,10 @@
 import { expect, type Page, test } from '@playwright/test';
 import { deploy } from './deploy.ts';
 import { findings } from './findings.ts';
-import { asReturning, button, deployWeb, typeLine, webService } from './free-play.ts';
+import { asReturning, deployWeb, typeLine, webService } from './free-play.ts';
+import { button, commandLine, node, terminalOutput } from './locators.ts';
 import { someHost } from './some-host.ts';
+import { pattern, say } from './words.ts';
 
 test.use({ reducedMotion: 'reduce' });
 
@@ -28,33 +30,33 @@ function breakResizeObserver(): void {
 test('a script that does not arrive costs its own part, and is loaded by a retry', async ({ page }) => {
   const errors: Error[] = [];
   page.on('pageerror', (error) => errors.push(error));
-  await page.goto('index.html');
+  await page.goto('index.html?seed=1');
   await deployWeb(page);
   let restore = await lose(page, '**/assets/*');
   await page.keyboard.press('n');
-  await expect(failure(page)).toContainText('could not be loaded');
+  await expect(failure(page)).toContainText(say('failures.notLoaded'));
   await expect(webService(page)).toBeVisible();
   expect(await findings(page, '[data-failure]')).toEqual([]);
-  await Promise.all([page.waitForResponse('**/assets/*'), button(page, 'Try again').click()]);
+  await Promise.all([page.waitForResponse('**/assets/*'), button(page, say('failures.retry')).click()]);
   await expect(failure(page)).toHaveCount(1);
   await restore();
-  await button(page, 'Try again').click();
-  await expect(page.getByRole('dialog', { name: 'New cluster' })).toBeVisible();
+  await button(page, say('failures.retry')).click();
+  await expect(page.getByRole('dialog', { name: say('app/new-cluster.newCluster') })).toBeVisible();
   await page.keyboard.press('Escape');
 
   // A style sheet, in a panel; and then the engine's own part for the terminal.
   restore = await lose(page, /assets\/s\..*\.css/);
   const restoreEngine = await lose(page, /terminal\.worker/);
-  await button(page, /^Terminal/).click();
+  await button(page, pattern`^${say('app.tabs.terminal')}`).click();
   await expect(failure(page)).toHaveCount(1);
   await restore();
-  await button(page, 'Try again').click();
+  await button(page, say('failures.retry')).click();
   await typeLine(page, 'kubectl get deployments -o name');
-  await expect(page.getByLabel('Command line')).toHaveCSS('position', 'absolute');
+  await expect(commandLine(page)).toHaveCSS('position', 'absolute');
   await expect(failure(page)).toHaveCount(1);
   await restoreEngine();
-  await button(page, 'Try again').click();
-  await expect(page.getByRole('log')).toContainText('deployment.apps/web');
+  await button(page, say('failures.retry')).click();
+  await expect(terminalOutput(page)).toContainText('deployment.apps/web');
   await expect(failure(page)).toHaveCount(0);
   expect(errors).toEqual([]);
 });
@@ -68,28 +70,30 @@ test('after a new deployment the page offers a reload, which brings the run back
   await deployWeb(page);
   deploy(folder, 'b');
   await page.keyboard.press('n');
-  await Promise.all([page.waitForEvent('load'), button(page, 'Reload').click()]);
+  await Promise.all([page.waitForEvent('load'), button(page, say('failures.reload')).click()]);
   await expect(webService(page)).toBeVisible();
   await page.keyboard.press('n');
-  await expect(page.getByRole('dialog', { name: 'New cluster' })).toBeVisible();
+  await expect(page.getByRole('dialog', { name: say('app/new-cluster.newCluster') })).toBeVisible();
   host.close();
 });
 
-test('a part that throws says so in its own place, and works after a retry', async ({ page }) => {
+test('a part that throws says so in its own place, and works after a retry', { tag: '@long' }, async ({ page }) => {
   await page.addInitScript(breakResizeObserver);
-  await page.goto('index.html');
+  await page.goto('index.html?seed=1');
   await deployWeb(page);
   await page.evaluate('isBroken = true');
-  await button(page, /^Terminal/).click();
-  await expect(failure(page)).toContainText('This part of the page ran into an error');
+  await button(page, pattern`^${say('app.tabs.terminal')}`).click();
+  await expect(failure(page)).toContainText(say('failures.threw'));
   await expect(webService(page)).toBeVisible();
   await page.evaluate('isBroken = false');
-  await button(page, 'Try again').click();
+  await button(page, say('failures.retry')).click();
   await typeLine(page, 'kubectl get deployments -o name');
-  await expect(page.getByRole('log')).toContainText('deployment.apps/web');
+  await expect(terminalOutput(page)).toContainText('deployment.apps/web');
 });
 
-test("an embed's player and engine are asked for again, and a diagram that throws is tried again", async ({ page }) => {
+test("an embed's player and engine are asked for again, and a diagram that throws is tried again", {
+  tag: '@long',
+}, async ({ page }) => {
   await page.addInitScript(breakResizeObserver);
   await page.goto('embed.html');
   for (const [files, said] of [
@@ -98,31 +102,31 @@ test("an embed's player and engine are asked for again, and a diagram that throw
     [/terminal\.worker/, 'a part of'],
   ] as const) {
     const restore = await lose(page, files);
-    await button(page, 'Play').click();
+    await button(page, say('embed.play')).click();
     await expect(page.getByRole('alert')).toContainText(said);
     await restore();
   }
   await page.evaluate('isBroken = true');
-  await button(page, 'Play').click();
-  await expect(failure(page).first()).toContainText('This part');
-  await expect(page.getByRole('link', { name: 'Open in Orrery' })).toBeVisible();
+  await button(page, say('embed.play')).click();
+  await expect(failure(page).first()).toContainText(say('failures.threw'));
+  await expect(page.getByRole('link', { name: say('embed.open') })).toBeVisible();
   await page.evaluate('isBroken = false');
-  await button(page, 'Try again').first().click();
-  await expect(button(page, /^API server/).first()).toBeVisible();
+  await button(page, say('failures.retry')).first().click();
+  await expect(button(page, pattern`^${say('scene.apiServer.title')}`).first()).toBeVisible();
 });
 
 for (const { address, files, shows } of [
-  { address: 'index.html', files: /assets\/shell-/, shows: 'Deploy a web app' },
-  { address: 'index.html', files: /engine\.worker/, shows: 'Deploy a web app' },
-  { address: 'learn/no-pods.html#1', files: /assets\/Playing-/, shows: '0 moves' },
-  { address: 'class.html#room=none', files: /assets\/StudentPage-/, shows: 'link' },
+  { address: 'index.html', files: /assets\/shell-/, shows: say('guide.deploy') },
+  { address: 'index.html', files: /engine\.worker/, shows: say('guide.deploy') },
+  { address: 'learn/no-pods.html#1', files: /assets\/Playing-/, shows: say('lesson.goal.moves', { count: 0 }) },
+  { address: 'class.html#room=none', files: /assets\/StudentPage-/, shows: say('teach/student.badLink') },
 ])
-  test(`${address} without ${files.source} says so, and starts after a retry`, async ({ page }) => {
+  test(`${address} without ${files.source} says so, and starts after a retry`, { tag: '@long' }, async ({ page }) => {
     const restore = await lose(page, files);
     await page.goto(address);
-    await expect(page.getByRole('alert')).toContainText('could not be loaded');
+    await expect(page.getByRole('alert')).toContainText(say('failures.notLoaded'));
     await restore();
-    await button(page, 'Try again').click();
+    await button(page, say('failures.retry')).click();
     await expect(page.getByRole('alert')).toHaveCount(0);
     await expect(page.getByRole('main').or(page.getByRole('complementary')).filter({ hasText: shows })).toBeVisible();
   });
@@ -131,17 +135,21 @@ test('a page whose first script is missing is not blank', async ({ page }) => {
   await lose(page, '**/*.js');
   for (const address of ['index.html', 'embed.html']) {
     await page.goto(address);
-    await expect(page.getByText('Orrery has not started yet')).toBeVisible();
+    await expect(page.locator('#not-started')).toBeVisible();
   }
 });
 
-test('a highly available cluster is replaced by one with a single machine', async ({ page }) => {
-  await page.goto('index.html?profile=ha');
-  await expect(button(page, /^Node kind-control-plane2/)).toBeVisible();
+test('a highly available cluster is replaced by one with a single machine', { tag: '@long' }, async ({ page }) => {
+  await page.goto('index.html?profile=ha&seed=1&paused');
+  await expect(node(page, 'kind-control-plane2')).toBeVisible();
   await page.keyboard.press('n');
-  await page.getByRole('dialog').getByRole('combobox').filter({ hasText: 'One machine' }).selectOption('kind');
-  await button(page, /^Create$/).click();
-  await expect(button(page, /^Node kind-control-plane2/)).toBeHidden();
-  await expect(button(page, /^Node kind-control-plane,/)).toBeVisible();
+  await page
+    .getByRole('dialog')
+    .getByRole('combobox')
+    .filter({ hasText: say('app/new-cluster.profiles.kind') })
+    .selectOption('kind');
+  await button(page, pattern`^${say('app/new-cluster.create')}$`).click();
+  await expect(node(page, 'kind-control-plane2')).toBeHidden();
+  await expect(node(page, 'kind-control-plane')).toBeVisible();
   await expect(failure(page)).toHaveCount(0);
 });

@@ -2,12 +2,25 @@ import { expect, type Page, test } from '@playwright/test';
 import { untilDrawn } from './drawn.ts';
 import { findings } from './findings.ts';
 import { wireOf } from './free-play.ts';
+import { apiServer, button, node, openCluster } from './locators.ts';
+import { like, pattern, say } from './words.ts';
 
 test.beforeEach(async ({ page }) => {
-  await page.goto('index.html?paused&seed=1');
-  await expect(page.getByRole('button', { name: /^API server, running/ })).toBeVisible();
+  await openCluster(page);
   await untilDrawn(page);
 });
+
+const ONE_FAULT = say('app.activeFaults', { count: 1, planned: 0 });
+const ONE_PLANNED = say('app.activeFaults', { count: 0, planned: 1 });
+const EVERYTHING_ELSE = say('cluster/names.everythingElse');
+
+/** The name of the control that heals a partition. */
+function healCut(who: string, whom: string, count = 1): string {
+  const fault = say('cluster/faults.partition.begun', { isOneWay: false, who, Who: who, whom, count });
+  return say('scene.heal', { fault });
+}
+
+const onControlPlane = (name: string): string => say('cluster/names.onMachine', { name, host: 'kind-control-plane' });
 
 async function chooseByKeyboard(page: Page, name: string): Promise<void> {
   const item = page.getByRole('menuitem', { name });
@@ -18,145 +31,158 @@ async function chooseByKeyboard(page: Page, name: string): Promise<void> {
 }
 
 test('a node is cut off from the diagram by keyboard, and connected again', async ({ page }) => {
-  await page.getByRole('button', { name: /^Node kind-worker2, Ready/ }).focus();
+  await node(page, 'kind-worker2', 'Ready').focus();
   await page.keyboard.press('b');
-  await chooseByKeyboard(page, 'Cut its network');
-  const cut = page.getByRole('button', { name: 'Heal: kind-worker2 is cut off from everything else.' }).first();
+  await chooseByKeyboard(page, say('commands.cut-off'));
+  const cut = button(page, healCut('kind-worker2', EVERYTHING_ELSE)).first();
   await cut.focus();
   await page.keyboard.press('Enter');
   await expect(cut).toBeHidden();
 });
 
-test('a line is cut by keyboard, from the menu of what it ends at', async ({ page }) => {
-  await page.getByRole('button', { name: /^Node kind-worker,/ }).focus();
+test('a line is cut by keyboard, from the menu of what it ends at', { tag: '@long' }, async ({ page }) => {
+  await node(page, 'kind-worker').focus();
   await page.keyboard.press('b');
-  await chooseByKeyboard(page, 'The connection to API server on kind-control-plane…');
-  await chooseByKeyboard(page, 'Cut this connection');
-  const heal = 'Heal: kind-worker is cut off from the API server on kind-control-plane.';
-  await expect(page.getByRole('button', { name: heal })).toHaveCount(1);
-  await expect(page.getByRole('button', { name: /^Node kind-worker,/ })).toBeFocused();
+  const name = say('active-faults.on', { part: say('components.apiserver'), host: 'kind-control-plane' });
+  await chooseByKeyboard(page, say('faults.lineTo', { name }));
+  await chooseByKeyboard(page, say('faults.cut'));
+  const heal = healCut('kind-worker', onControlPlane(say('cluster/names.components.apiserver')));
+  await expect(button(page, heal)).toHaveCount(1);
+  await expect(node(page, 'kind-worker')).toBeFocused();
 });
 
-test('a planned fault can be called off; a step goes to it, and the past shows what was down', async ({ page }) => {
-  const told = (text: string) => expect(page.locator('[data-stage]')).toContainText(text);
+test('a planned fault can be called off; a step goes to it, and the past shows what was down', {
+  tag: '@long',
+}, async ({ page }) => {
+  const broken = say('cluster/faults.node-power-off.begun', { target: 'kind-control-plane' });
+  const inHalfAMinute = say('active-faults.inTime', { time: '30 s' });
+  const told = (text: string | RegExp) => expect(page.locator('[data-stage]')).toContainText(text);
   const plan = async (): Promise<void> => {
-    await page.getByRole('button', { name: /^Node kind-control-plane,/ }).focus();
+    await node(page, 'kind-control-plane').focus();
     await page.keyboard.press('b');
-    await chooseByKeyboard(page, 'Break it another way…');
-    const dialog = page.getByRole('dialog', { name: /^Break / });
-    await expect(dialog.getByLabel('What happens')).toBeFocused();
-    await dialog.getByLabel('When').selectOption({ label: 'in 30 s' });
-    await dialog.getByLabel('What happens').selectOption({ label: 'Cut the power' });
-    await dialog.getByRole('button', { name: 'Break it' }).click();
-    await told('In 30 s: kind-control-plane has no power.');
+    await chooseByKeyboard(page, say('faults.more'));
+    const dialog = page.getByRole('dialog', { name: like('faults.titleOf') });
+    await expect(dialog.getByLabel(say('faults.what'))).toBeFocused();
+    await dialog.getByLabel(say('faults.when')).selectOption({ label: inHalfAMinute });
+    await dialog.getByLabel(say('faults.what')).selectOption({ label: say('cluster/faults.node-power-off.title') });
+    await button(dialog, say('faults.doIt')).click();
+    await told(say('cluster/facts.fault-planned', { seconds: 30, broken }));
   };
   await plan();
-  await page.getByRole('button', { name: '1 planned' }).click();
-  await page.getByRole('menuitem', { name: 'Cancel: kind-control-plane has no power. in 30 s' }).click();
-  await expect(page.getByRole('button', { name: '1 planned' })).toBeHidden();
+  await button(page, ONE_PLANNED).click();
+  await page.getByRole('menuitem', { name: `${say('active-faults.callOff')}: ${broken} ${inHalfAMinute}` }).click();
+  await expect(button(page, ONE_PLANNED)).toBeHidden();
   await plan();
   // Both plans have the same sentence, so only the guide shows that the second one has been told.
-  await expect(page.getByRole('button', { name: /A fault is planned$/ })).toHaveCount(2);
-  await told('Step 1 of 2');
+  await expect(
+    button(page, pattern`${say('cluster/steps.outside-told.title', { about: 'fault_planned' })}$`),
+  ).toHaveCount(2);
+  await told(say('diagram.step', { place: 1, count: 2 }));
   await page.keyboard.press('.');
-  await expect(page.getByRole('button', { name: '1 fault' })).toBeVisible();
-  await told('kind-control-plane loses power.');
-  await told('30 s later');
+  await expect(button(page, ONE_FAULT)).toBeVisible();
+  await told(like('cluster/steps.broken.text', { kind: 'node_power_off', target: 'kind-control-plane' }));
+  await told(say('diagram.later', { time: '30 s' }));
   // What comes with a seek knows nothing of what was there before.
-  await page.getByRole('slider', { name: 'Playhead: the whole run' }).focus();
+  await page.getByRole('slider', { name: say('timeline.scrubber') }).focus();
   await page.keyboard.press('Home');
-  await expect(page.getByRole('button', { name: /^API server, running/ })).toBeVisible();
+  await expect(apiServer(page)).toBeVisible();
   await page.keyboard.press('End');
-  await expect(page.getByRole('button', { name: /^API server, down/ })).toBeVisible();
+  await expect(apiServer(page, say('scene.down'))).toBeVisible();
 });
 
 test('a partition is drawn in the dialog, counts down, and heals', async ({ page }) => {
   await page.keyboard.press('b');
-  const dialog = page.getByRole('dialog', { name: 'Break something' });
-  await dialog.getByLabel('What happens').selectOption({ label: 'Cut the network' });
+  const dialog = page.getByRole('dialog', { name: say('faults.title') });
+  await dialog.getByLabel(say('faults.what')).selectOption({ label: say('cluster/faults.partition.title') });
   const side = (name: string, label: string) =>
     dialog.getByRole('radiogroup', { name, exact: true }).getByRole('radio', { name: label });
-  const doIt = dialog.getByRole('button', { name: 'Break it' });
+  const doIt = button(dialog, say('faults.doIt'));
   await doIt.click();
   await expect(dialog.getByRole('alert')).toHaveText('partition: the first side (target) is empty');
-  await side('kind-worker', 'Side A').press('Space');
-  await side('kind-worker3', 'Side A').press('Space');
-  await side('kind-control-plane', 'Side B').press('Space');
-  await dialog.getByLabel('For how long').selectOption({ label: 'for 30 s' });
+  await side('kind-worker', say('faults.sideA')).press('Space');
+  await side('kind-worker3', say('faults.sideA')).press('Space');
+  await side('kind-control-plane', say('faults.sideB')).press('Space');
+  await dialog.getByLabel(say('faults.howLong')).selectOption({ label: say('faults.forTime', { time: '30 s' }) });
   expect(await findings(page, 'dialog')).toEqual([]);
   await doIt.click();
   await expect(dialog).toBeHidden();
 
-  await page.getByRole('button', { name: '1 fault' }).click();
-  const heal = page.getByRole('menuitem', {
-    name: /^Heal: kind-worker and kind-worker3 are cut off from kind-control-plane\. heals in (30|29) s$/,
-  });
+  await button(page, ONE_FAULT).click();
+  const cut = healCut('kind-worker and kind-worker3', 'kind-control-plane', 2);
+  const healsIn = like('active-faults.healsIn', { time: /(30|29) s/ });
+  const heal = page.getByRole('menuitem', { name: pattern`^${cut} ${healsIn}$` });
   await expect(heal).toBeVisible();
   // Drawn on a line of each of the two.
-  await expect(page.getByRole('button', { name: /^Heal: kind-worker and kind-worker3/ })).toHaveCount(2);
+  await expect(button(page, cut)).toHaveCount(2);
   await heal.click();
-  await expect(page.getByRole('button', { name: '1 fault' })).toBeHidden();
+  await expect(button(page, ONE_FAULT)).toBeHidden();
 });
 
-test('of many machines the dialog shows some, and finds the others by name', async ({ page }) => {
+test('of many machines the dialog shows some, and finds the others by name', { tag: '@long' }, async ({ page }) => {
   await page.goto('index.html?paused&seed=1&workers=50');
-  await expect(page.getByRole('button', { name: /^Node kind-worker50, Ready/ })).toBeVisible();
+  await expect(node(page, 'kind-worker50', 'Ready')).toBeVisible();
   await page.keyboard.press('b');
-  const dialog = page.getByRole('dialog', { name: 'Break something' });
-  await dialog.getByLabel('Search 51 by name').fill('worker47');
-  await expect(dialog.getByLabel('Node')).toHaveValue('kind-worker47');
-  await dialog.getByLabel('What happens').selectOption({ label: 'Cut the network' });
+  const dialog = page.getByRole('dialog', { name: say('faults.title') });
+  await dialog.getByLabel(say('faults.narrow', { count: 51 })).fill('worker47');
+  await expect(dialog.getByLabel(say('faults.targets.machine'))).toHaveValue('kind-worker47');
+  await dialog.getByLabel(say('faults.what')).selectOption({ label: say('cluster/faults.partition.title') });
   await expect(dialog.getByRole('radiogroup')).toHaveCount(12);
-  await dialog.getByLabel('Search 52 by name').fill('worker42');
-  await dialog.getByRole('radiogroup', { name: 'kind-worker42' }).getByRole('radio', { name: 'Side A' }).press('Space');
-  await dialog.getByLabel('Single components too').check();
-  await dialog.getByLabel(/^Search \d+ by name/).fill('scheduler');
+  await dialog.getByLabel(say('faults.narrow', { count: 52 })).fill('worker42');
+  await dialog
+    .getByRole('radiogroup', { name: 'kind-worker42' })
+    .getByRole('radio', { name: say('faults.sideA') })
+    .press('Space');
+  await dialog.getByLabel(say('faults.components')).check();
+  await dialog.getByLabel(like('faults.narrow', { count: /\d+/ })).fill('scheduler');
   // What was chosen stays to be seen.
   await expect(dialog.getByRole('radiogroup')).toHaveCount(2);
   await dialog
     .getByRole('radiogroup', { name: /^scheduler@/ })
-    .getByRole('radio', { name: 'Side B' })
+    .getByRole('radio', { name: say('faults.sideB') })
     .press('Space');
-  await dialog.getByRole('button', { name: 'Break it' }).click();
-  await page.getByRole('button', { name: '1 fault' }).click();
+  await button(dialog, say('faults.doIt')).click();
+  await button(page, ONE_FAULT).click();
   await expect(
-    page.getByRole('menuitem', { name: 'Heal: kind-worker42 is cut off from the scheduler on kind-control-plane.' }),
+    page.getByRole('menuitem', {
+      name: healCut('kind-worker42', onControlPlane(say('cluster/names.components.scheduler'))),
+    }),
   ).toBeVisible();
 });
 
-test('a connection is slowed down from its line', async ({ page }) => {
+test('a connection is slowed down from its line', { tag: '@long' }, async ({ page }) => {
   const { x, y } = await wireOf(page, 'kind-worker');
   await page.mouse.click(x, y, { button: 'right' });
-  await page.getByRole('menuitem', { name: 'Slow this connection down' }).click();
-  const heal = page.getByRole('button', { name: /^Heal: Messages between kind-worker and the API server on/ });
+  await page.getByRole('menuitem', { name: say('faults.slow') }).click();
+  const whom = onControlPlane(say('cluster/names.components.apiserver'));
+  const fault = like('cluster/faults.link-latency.begun', { who: 'kind-worker', whom });
+  const heal = button(page, like('scene.heal', { fault }));
   await expect(heal).toHaveCount(1);
   await heal.click();
   await expect(heal).toBeHidden();
 });
 
-test('two sides are chosen on the diagram by keyboard, and cut from each other', async ({ page }) => {
-  const bar = page.getByRole('region', { name: 'Draw a cut' });
-  const node = (name: string) => page.getByRole('button', { name: new RegExp(`^Node ${name}, Ready`) });
-  await node('kind-worker2').focus();
+test('two sides are chosen on the diagram by keyboard, and cut from each other', { tag: '@long' }, async ({ page }) => {
+  const bar = page.getByRole('region', { name: say('faults.drawing') });
+  await node(page, 'kind-worker2', 'Ready').focus();
   await page.keyboard.press('x');
-  await expect(bar.getByRole('button', { name: 'Cut the network' })).toBeDisabled();
-  await expect(node('kind-worker2')).toBeFocused();
+  await expect(button(bar, say('cluster/faults.partition.title'))).toBeDisabled();
+  await expect(node(page, 'kind-worker2', 'Ready')).toBeFocused();
   await page.keyboard.press('Enter');
   // The node's plug lies between the two.
   for (const key of ['ArrowRight', 'ArrowRight']) await page.keyboard.press(key);
   await page.keyboard.press('Enter');
-  await expect(bar.getByRole('button', { name: 'Side A kind-worker2, kind-worker3' })).toBeVisible();
-  await node('kind-control-plane').focus();
+  await expect(button(bar, `${say('faults.sideA')} kind-worker2, kind-worker3`)).toBeVisible();
+  await node(page, 'kind-control-plane', 'Ready').focus();
   await page.keyboard.press('b');
-  await expect(bar.getByRole('status')).toHaveText('On side B now: kind-control-plane.');
+  await expect(bar.getByRole('status')).toHaveText(
+    say('active-faults.wasPut', { side: 'b', name: 'kind-control-plane' }),
+  );
   expect(await findings(page)).toEqual([]);
   await page.keyboard.press('Escape');
   await expect(bar).toBeHidden();
   await page.keyboard.press('x');
   await page.keyboard.press('a');
-  await bar.getByRole('button', { name: 'Cut the network' }).click();
+  await button(bar, say('cluster/faults.partition.title')).click();
   await expect(bar).toBeHidden();
-  await expect(
-    page.getByRole('button', { name: 'Heal: kind-control-plane is cut off from everything else.' }).first(),
-  ).toBeVisible();
+  await expect(button(page, healCut('kind-control-plane', EVERYTHING_ELSE)).first()).toBeVisible();
 });

@@ -1,20 +1,25 @@
 import { expect, test } from '@playwright/test';
+import { cutPower } from './acts.ts';
 import { findings } from './findings.ts';
+import { button, node } from './locators.ts';
+import { advance } from './time.ts';
+import { say } from './words.ts';
 
 test('what works now is quiet, opens by keyboard, and says what has stopped', async ({ page }) => {
-  await page.goto('index.html?seed=1&speed=5');
-  const button = page.getByRole('button', { name: 'Kubernetes works' });
-  await button.focus();
+  await page.goto('index.html?seed=1&paused');
+  const summary = button(page, say('health.allWorks'));
+  await summary.focus();
   await page.keyboard.press('Enter');
-  const panel = page.getByRole('region', { name: 'What works now' });
+  const panel = page.getByRole('region', { name: say('health.title') });
   await expect(panel.getByRole('listitem')).toHaveCount(9);
-  await expect(panel).toContainText('Changes are written.');
+  await expect(panel).toContainText(say('cluster/facts.writes-work'));
   expect(await findings(page, 'header')).toEqual([]);
   await page.keyboard.press('Escape');
   await expect(panel).toBeHidden();
-  await expect(button).toBeFocused();
-  await page.getByRole('button', { name: /^Node kind-control-plane,/ }).click({ button: 'right' });
-  await page.getByRole('menuitem', { name: 'Cut the power' }).click();
-  await page.getByRole('button', { name: 'Nothing can be changed' }).press('Enter');
-  await expect(panel).toContainText('No API server runs: nothing can be changed.');
+  await expect(summary).toBeFocused();
+  await cutPower(page, 'kind-control-plane');
+  await expect(node(page, 'kind-control-plane', say('scene.node.noPower'))).toBeVisible();
+  await advance(page, 30);
+  await button(page, say('cluster/health.writes.stopped')).press('Enter');
+  await expect(panel).toContainText(say('cluster/facts.writes-down', { because: 'no_server' }));
 });

@@ -1,25 +1,18 @@
 import { readFile } from 'node:fs/promises';
 import { expect, type Page, test } from '@playwright/test';
 import { toPayload } from '../src/worker/payload.ts';
+import { chooseInMainMenu, cutPower, deployAndPause } from './acts.ts';
 import { findings } from './findings.ts';
+import { button, node, service } from './locators.ts';
+import { like, pattern, say } from './words.ts';
 
-const playhead = (page: Page) => page.getByRole('slider', { name: 'Playhead: the whole run' });
-const notice = (page: Page) => page.getByRole('region', { name: 'In the past' });
-const service = (page: Page) => page.getByRole('button', { name: /^Service web/ });
+const playhead = (page: Page) => page.getByRole('slider', { name: say('timeline.scrubber') });
+const notice = (page: Page) => page.getByRole('region', { name: say('timeline.pastLabel') });
 
 /** A web app that runs, and time that stands still. */
 async function open(page: Page): Promise<void> {
   await page.goto('index.html?seed=1');
-  await page.getByRole('button', { name: 'Deploy a web app' }).click();
-  await page.getByRole('button', { name: 'Skip to the result' }).click();
-  await expect(page.getByRole('button', { name: /^Service web, .*3 of 3/ })).toBeVisible();
-  await page.getByRole('button', { name: /^Pause/ }).click();
-}
-
-/** From the menu for all that is not the story. */
-async function choose(page: Page, name: string): Promise<void> {
-  await page.getByRole('button', { name: 'Orrery' }).click();
-  await page.getByRole('menuitem', { name }).click();
+  await deployAndPause(page);
 }
 
 /** Drags the playhead to a share of the strip. */
@@ -34,27 +27,31 @@ async function dragTo(page: Page, share: number): Promise<void> {
   await page.mouse.up();
 }
 
-async function cutPower(page: Page): Promise<void> {
-  await page.getByRole('button', { name: /^Node kind-worker2,/ }).click({ button: 'right' });
-  await page.getByRole('menuitem', { name: /power/i }).first().click();
-  await expect(page.getByRole('button', { name: /^Node kind-worker2, No power/ })).toBeVisible();
+async function loseWorker(page: Page): Promise<void> {
+  await cutPower(page, 'kind-worker2');
+  await expect(node(page, 'kind-worker2', say('scene.node.noPower'))).toBeVisible();
 }
 
 test('the playhead goes back, the page shows the past, and returns', async ({ page }) => {
   await open(page);
   await dragTo(page, 0.01);
-  await expect(notice(page)).toContainText('before the newest moment');
-  await expect(service(page)).toHaveCount(0);
-  await notice(page).getByRole('button', { name: 'Return to newest' }).click();
+  await expect(notice(page)).toContainText(like('timeline.past'));
+  await expect(service(page, 'web')).toHaveCount(0);
+  await notice(page)
+    .getByRole('button', { name: say('timeline.toNewest') })
+    .click();
   await expect(notice(page)).toHaveCount(0);
-  await expect(page.getByRole('button', { name: /^Service web, .*3 of 3/ })).toBeVisible();
+  await expect(service(page, 'web', 3)).toBeVisible();
 
   await playhead(page).focus();
   await page.keyboard.press('Home');
-  await expect(playhead(page)).toHaveAttribute('aria-valuetext', /^T\+00:00:00\.000, .* before the newest moment$/);
+  await expect(playhead(page)).toHaveAttribute(
+    'aria-valuetext',
+    pattern`^${like('timeline.inThePast', { at: 'T+00:00:00.000' })}$`,
+  );
   await page.keyboard.press('PageUp');
   await page.keyboard.press('End');
-  await expect(playhead(page)).toHaveAttribute('aria-valuetext', /the newest moment$/);
+  await expect(playhead(page)).toHaveAttribute('aria-valuetext', pattern`^${like('timeline.atNewest')}$`);
   await expect(notice(page)).toHaveCount(0);
   // One second back.
   await page.keyboard.press('ArrowDown');
@@ -62,100 +59,103 @@ test('the playhead goes back, the page shows the past, and returns', async ({ pa
   expect(await findings(page)).toEqual([]);
 });
 
-test('an act in the past begins a branch; both futures stay, side by side too', async ({ page }) => {
+test('an act in the past begins a branch; both futures stay, side by side too', { tag: '@long' }, async ({ page }) => {
   await open(page);
   await dragTo(page, 0.01);
-  await expect(service(page)).toHaveCount(0);
-  await cutPower(page);
-  const begun = page.getByRole('status').filter({ hasText: 'A new branch begins here' });
-  await expect(begun).toContainText('What came next is kept in “main”');
-  await begun.getByRole('button', { name: 'Back to “main”' }).click();
-  await expect(page.getByRole('button', { name: /^Service web, .*3 of 3/ })).toBeVisible();
+  await expect(service(page, 'web')).toHaveCount(0);
+  await loseWorker(page);
+  const begun = page.getByRole('status').filter({ hasText: like('timeline.begun') });
+  await expect(begun).toContainText(like('timeline.begun', { parent: 'main' }));
+  await button(begun, say('timeline.back', { name: 'main' })).click();
+  await expect(service(page, 'web', 3)).toBeVisible();
 
-  await page.getByRole('button', { name: /^Branch main, one of 2/ }).click();
+  await button(page, say('timeline.branches', { name: 'main', count: 2 })).click();
   await page.getByRole('menuitemradio', { name: /power-off kind-worker2/ }).click();
-  await expect(page.getByRole('button', { name: /^Node kind-worker2, No power/ })).toBeVisible();
+  await expect(node(page, 'kind-worker2', say('scene.node.noPower'))).toBeVisible();
 
-  await page.getByRole('button', { name: /^Branch .*power-off/ }).click();
-  await page.getByRole('menuitem', { name: 'Branches and comparing…' }).click();
-  const dialog = page.getByRole('dialog', { name: 'Branches and comparing' });
+  await button(page, like('timeline.branches', { name: /.*power-off.*/, count: 2 })).click();
+  await page.getByRole('menuitem', { name: say('timeline.manage') }).click();
+  const dialog = page.getByRole('dialog', { name: say('app/history.history') });
   await dialog.getByRole('textbox', { name: /power-off/ }).fill('without worker 2');
   await page.keyboard.press('Enter');
-  await expect(dialog.getByRole('textbox', { name: 'Name of the branch without worker 2' })).toBeVisible();
+  await expect(
+    dialog.getByRole('textbox', { name: say('app/history.branchName', { name: 'without worker 2' }) }),
+  ).toBeVisible();
   expect(await findings(page, 'dialog')).toEqual([]);
-  await dialog.getByRole('button', { name: 'Compare', exact: true }).click();
-  const both = page.getByRole('region', { name: 'Two clusters side by side' });
-  await expect(both.getByRole('heading', { name: 'Shown: without worker 2' })).toBeVisible();
+  await dialog.getByRole('button', { name: say('app/history.compareNow'), exact: true }).click();
+  const both = page.getByRole('region', { name: say('compare.label') });
+  await expect(both.getByRole('heading', { name: say('compare.shown', { name: 'without worker 2' }) })).toBeVisible();
   await expect(both).toContainText('powered: false │ true');
-  const other = both.getByRole('region', { name: /^Diagram of/ });
+  const other = both.getByRole('region', { name: like('compare.diagramOf') });
   await expect(page.locator('iframe')).toHaveCount(0);
-  await expect(other.getByRole('button', { name: /^Node kind-worker2, Ready/ })).toBeVisible();
+  await expect(node(other, 'kind-worker2', 'Ready')).toBeVisible();
   expect(await findings(page)).toEqual([]);
   // On a phone one stands behind the other.
   const size = page.viewportSize();
   await page.setViewportSize({ width: 390, height: 844 });
-  await expect(other.getByRole('button', { name: /^Node kind-worker2, Ready/ })).toBeHidden();
-  await both.getByRole('tab', { name: 'Beside it' }).click();
-  await expect(other.getByRole('button', { name: /^Node kind-worker2, Ready/ })).toBeVisible();
-  await expect(page.getByRole('button', { name: /^Node kind-worker2, No power/ })).toBeHidden();
+  await expect(node(other, 'kind-worker2', 'Ready')).toBeHidden();
+  await both.getByRole('tab', { name: say('compare.there') }).click();
+  await expect(node(other, 'kind-worker2', 'Ready')).toBeVisible();
+  await expect(node(page, 'kind-worker2', say('scene.node.noPower'))).toBeHidden();
   expect(await findings(page)).toEqual([]);
   if (size !== null) await page.setViewportSize(size);
-  await both.getByRole('button', { name: 'End the comparison' }).click();
+  await button(both, say('compare.stop')).click();
   await expect(both).toHaveCount(0);
 
   await page.keyboard.press('i');
-  await dialog.getByRole('button', { name: 'Delete the branch main' }).click();
+  await button(dialog, say('app/history.deleteBranch', { name: 'main' })).click();
   await expect(dialog.getByRole('textbox')).toHaveCount(1);
 });
 
 test('a link and a file replay the run; a damaged one leaves the present run alone', async ({ page, context }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   await open(page);
-  await cutPower(page);
+  await loseWorker(page);
   const download = page.waitForEvent('download');
-  await choose(page, 'Save this run…');
+  await chooseInMainMenu(page, say('commands.save-run'));
   const file = await (await download).path();
-  await choose(page, 'Copy a link to this moment');
-  await expect(page.getByText('The link is on the clipboard')).toBeVisible();
+  await chooseInMainMenu(page, say('commands.copy-link'));
+  await expect(page.getByText(say('runs.linkCopied'))).toBeVisible();
   const link = await page.evaluate(() => navigator.clipboard.readText());
   expect(link).toContain('#run=');
 
   const other = await context.newPage();
   await other.goto(link);
-  await expect(other.getByText('it replays exactly as it was saved')).toBeVisible();
-  await expect(other.getByRole('button', { name: /^Node kind-worker2, No power/ })).toBeVisible();
+  await expect(other.getByText(like('app.loadedExactly'))).toBeVisible();
+  await expect(node(other, 'kind-worker2', say('scene.node.noPower'))).toBeVisible();
 
   // What was shown when a link was copied is what it opens.
-  const steps = page.getByRole('list', { name: 'Steps so far' });
-  for (const earlier of await page.getByRole('button', { name: /^\d+ earlier$/ }).all()) await earlier.click();
-  await steps.getByRole('button', { name: /The pods are scheduled/ }).click();
-  await expect(page.getByText('Step 3 of 9')).toBeVisible();
-  await choose(page, 'Copy a link to this moment');
+  const steps = page.getByRole('list', { name: say('guide.told') });
+  for (const earlier of await button(page, pattern`^${like('guide.earlier', { count: /\d+/ })}$`).all())
+    await earlier.click();
+  await button(steps, say('cluster/steps.pods-placed.title', { pods: 3 })).click();
+  await expect(page.getByText(say('diagram.step', { place: 3, count: 9 }))).toBeVisible();
+  await chooseInMainMenu(page, say('commands.copy-link'));
   await expect.poll(() => page.evaluate(() => navigator.clipboard.readText())).not.toBe(link);
   await other.goto(await page.evaluate(() => navigator.clipboard.readText()));
-  await expect(other.getByText('Step 3 of 9')).toBeVisible();
-  await expect(other.getByRole('button', { name: /^Node kind-worker2, Ready/ })).toBeVisible();
+  await expect(other.getByText(say('diagram.step', { place: 3, count: 9 }))).toBeVisible();
+  await expect(node(other, 'kind-worker2', 'Ready')).toBeVisible();
 
   await other.goto(`index.html?seed=3${link.slice(link.indexOf('#'), -30)}`);
   await expect(other.getByRole('alert')).toContainText('cut off');
-  await expect(other.getByRole('button', { name: /^Node kind-worker2, Ready/ })).toBeVisible();
+  await expect(node(other, 'kind-worker2', 'Ready')).toBeVisible();
 
   const chooser = other.waitForEvent('filechooser');
-  await choose(other, 'Open a run…');
+  await chooseInMainMenu(other, say('commands.open-run'));
   await (await chooser).setFiles(file);
-  await expect(other.getByText('it replays exactly as it was saved')).toBeVisible();
-  await expect(other.getByRole('button', { name: /^Node kind-worker2, No power/ })).toBeVisible();
+  await expect(other.getByText(like('app.loadedExactly'))).toBeVisible();
+  await expect(node(other, 'kind-worker2', say('scene.node.noPower'))).toBeVisible();
 
   const old = { ...JSON.parse(await readFile(file, 'utf8')), version: 1 };
   const again = other.waitForEvent('filechooser');
-  await choose(other, 'Open a run…');
+  await chooseInMainMenu(other, say('commands.open-run'));
   await (await again).setFiles({
     name: 'old.json',
     mimeType: 'application/json',
     buffer: Buffer.from(JSON.stringify(old)),
   });
   await expect(other.getByRole('alert')).toContainText('of version 1; this page reads version 2');
-  await expect(other.getByRole('button', { name: /^Node kind-worker2, No power/ })).toBeVisible();
+  await expect(node(other, 'kind-worker2', say('scene.node.noPower'))).toBeVisible();
 });
 
 const linkTo = async (name: string): Promise<string> => {
@@ -165,9 +165,9 @@ const linkTo = async (name: string): Promise<string> => {
 
 test('an old run that ends the same opens without a notice and without the guide of free play', async ({ page }) => {
   await page.goto(await linkTo('deploy-and-node-death'));
-  await expect(page.getByRole('status').filter({ hasText: /^Loaded “.*”\.$/ })).toBeAttached();
-  await expect(page.getByRole('list', { name: 'Steps so far' })).toBeVisible();
-  await expect(page.getByText('Deploy a web app')).toHaveCount(0);
+  await expect(page.getByRole('status').filter({ hasText: pattern`^${like('app.loaded')}$` })).toBeAttached();
+  await expect(page.getByRole('list', { name: say('guide.told') })).toBeVisible();
+  await expect(page.getByText(say('guide.deploy'))).toHaveCount(0);
   await expect(page.getByRole('alert')).toHaveCount(0);
 });
 

@@ -1,21 +1,19 @@
 import { expect, type Page, test } from '@playwright/test';
+import { manifestEditor } from './acts.ts';
 import { findings } from './findings.ts';
+import { button, node, openCluster, service } from './locators.ts';
+import { pattern, say } from './words.ts';
 
-const skip = (page: Page) => page.getByRole('button', { name: 'Skip to the result' });
-
-async function open(page: Page, query = 'seed=1'): Promise<void> {
-  await page.goto(`index.html?${query}`);
-  await expect(page.getByRole('button', { name: /^API server, running/ })).toBeVisible();
-}
+const skip = (page: Page) => button(page, say('guide.hurry'));
 
 test('free play, by keyboard alone: a web app, and back to one of its steps', async ({ page }) => {
-  await open(page);
-  await page.getByRole('button', { name: 'Deploy a web app' }).press('Enter');
+  await openCluster(page, 'seed=1');
+  await button(page, say('guide.deploy')).press('Enter');
   await skip(page).press('Enter');
-  await expect(page.getByRole('button', { name: /^Service web, .*3 of 3/ })).toBeVisible();
-  const steps = page.getByRole('list', { name: 'Steps so far' });
-  await steps.getByRole('button', { name: /The pods are scheduled/ }).press('Enter');
-  await expect(page.getByText('Step 3 of 9')).toBeVisible();
+  await expect(service(page, 'web', 3)).toBeVisible();
+  const steps = page.getByRole('list', { name: say('guide.told') });
+  await button(steps, say('cluster/steps.pods-placed.title', { pods: 3 })).press('Enter');
+  await expect(page.getByText(say('diagram.step', { place: 3, count: 9 }))).toBeVisible();
 });
 
 test('without a worker the engine runs in the page, and the page says so', async ({ page }) => {
@@ -26,11 +24,11 @@ test('without a worker the engine runs in the page, and the page says so', async
       }
     } as unknown as typeof Worker;
   });
-  await open(page);
+  await openCluster(page, 'seed=1');
   await expect(page.getByRole('status').filter({ hasText: 'workers are not allowed here' })).toBeVisible();
-  await page.getByRole('button', { name: 'Deploy a web app' }).click();
+  await button(page, say('guide.deploy')).click();
   await skip(page).click();
-  await expect(page.getByRole('button', { name: /^Service web, .*3 of 3/ })).toBeVisible();
+  await expect(service(page, 'web', 3)).toBeVisible();
 });
 
 for (const [colorScheme, width, height] of [
@@ -38,27 +36,27 @@ for (const [colorScheme, width, height] of [
   ['dark', 1600, 1000],
   ['light', 390, 844],
 ] as const) {
-  test(`axe finds nothing in the ${colorScheme} page of ${width} pixels`, async ({ page }) => {
+  test(`axe finds nothing in the ${colorScheme} page of ${width} pixels`, { tag: '@long' }, async ({ page }) => {
     await page.setViewportSize({ width, height });
     await page.emulateMedia({ colorScheme });
-    await open(page, 'seed=1&paused');
+    await openCluster(page);
     await page.keyboard.press('y');
-    await expect(page.getByRole('textbox', { name: 'Manifest' })).toBeVisible();
+    await expect(manifestEditor(page)).toBeVisible();
     expect(await findings(page)).toEqual([]);
     await page.keyboard.press('Escape');
-    await expect(page.getByRole('textbox', { name: 'Manifest' })).toBeFocused();
+    await expect(manifestEditor(page)).toBeFocused();
     // Tab leaves the editor, and Escape then closes what it is in.
     await page.keyboard.press('Tab');
     await page.keyboard.press('Escape');
-    await page.getByRole('button', { name: /^Scheduler,/ }).click();
-    await page.getByRole('heading', { name: 'Scheduler' }).hover();
+    await button(page, pattern`^${say('scene.scheduler.title')},`).click();
+    await page.getByRole('heading', { name: say('components.scheduler') }).hover();
     await expect(page.getByRole('tooltip')).toBeHidden();
     expect(await findings(page)).toEqual([]);
   });
 }
 
-test('axe finds nothing in the dialogs', async ({ page }) => {
-  await open(page, 'seed=1&paused');
+test('axe finds nothing in the dialogs', { tag: '@long' }, async ({ page }) => {
+  await openCluster(page);
   for (const key of ['n', 'b', '?']) {
     await page.keyboard.press(key);
     await expect(page.getByRole('dialog')).toBeVisible();
@@ -68,17 +66,17 @@ test('axe finds nothing in the dialogs', async ({ page }) => {
   }
 });
 
-test('fits a screen of 320 pixels without sideways scrolling', async ({ page }) => {
+test('fits a screen of 320 pixels without sideways scrolling', { tag: '@long' }, async ({ page }) => {
   await page.setViewportSize({ width: 320, height: 640 });
-  await open(page, 'seed=1&paused');
+  await openCluster(page);
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(320);
   // Nor when there is more to say, and the menu stays on the screen.
   await page.keyboard.press('Escape');
-  await page.getByRole('button', { name: /^Node kind-worker,/ }).click({ button: 'right' });
+  await node(page, 'kind-worker').click({ button: 'right' });
   const menu = await page.getByRole('menu').boundingBox();
   expect((menu?.x ?? 0) + (menu?.width ?? 999)).toBeLessThanOrEqual(320);
   expect((menu?.y ?? 0) + (menu?.height ?? 999)).toBeLessThanOrEqual(640);
-  await page.getByRole('menuitem', { name: 'Cut the power' }).click();
-  await expect(page.getByRole('button', { name: /^1 fault/ })).toBeVisible();
+  await page.getByRole('menuitem', { name: say('commands.power-off') }).click();
+  await expect(button(page, pattern`^${say('app.activeFaults', { count: 1, planned: 0 })}`)).toBeVisible();
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(320);
 });

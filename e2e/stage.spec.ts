@@ -1,18 +1,26 @@
 import { expect, type Locator, type Page, test } from '@playwright/test';
+import { deployAndPause, pause, play } from './acts.ts';
 import { untilDrawn } from './drawn.ts';
 import { findings } from './findings.ts';
-import { button, wireOf } from './free-play.ts';
+import { wireOf } from './free-play.ts';
+import { button, object, plug } from './locators.ts';
+import { like, pattern, say } from './words.ts';
 
 test.use({ viewport: { width: 1600, height: 1000 }, contextOptions: { reducedMotion: 'reduce' } });
 
 const stage = (page: Page): Locator => page.locator('[data-stage]');
 
-/** The guide's app runs, and users are answered. */
+const users = (page: Page, says: string | RegExp = ''): Locator =>
+  button(page, pattern`^${say('scene.users.title')}:.*${says}`);
+
+const webWith = (page: Page, desired: number): Locator =>
+  object(page, 'Deployment', 'web,', like('scene.summary.ready', { desired }));
+
+/** The guide's app runs, users are answered, and time stands still. */
 async function deploy(page: Page, query = ''): Promise<void> {
-  await page.goto(`index.html?${query}`);
-  await button(page, 'Deploy a web app').click();
-  await button(page, 'Skip to the result').click();
-  await expect(button(page, /^Users:.* 100% of the requests are answered/)).toBeVisible();
+  await page.goto(`index.html?seed=1&${query}`);
+  await deployAndPause(page);
+  await expect(users(page, say('scene.users.share', { percent: 100 }))).toBeVisible();
 }
 
 async function drag(page: Page, from: { readonly x: number; readonly y: number }, dx: number): Promise<void> {
@@ -35,7 +43,7 @@ function leastType(root: Element): number {
 }
 
 for (const query of ['workers=3', 'workers=10', 'workers=20', 'profile=ha']) {
-  test(`with ${query} the diagram has the room, and type that can be read`, async ({ page }) => {
+  test(`with ${query} the diagram has the room, and type that can be read`, { tag: '@long' }, async ({ page }) => {
     await deploy(page, query);
     const { width, height } = (await stage(page).boundingBox())!;
     expect((width * height) / (1600 * 1000)).toBeGreaterThanOrEqual(0.7);
@@ -51,47 +59,54 @@ for (const query of ['workers=3', 'workers=10', 'workers=20', 'profile=ha']) {
 
 test('a pulled plug costs one request in three, and a lost one is followed to the fault', async ({ page }) => {
   await deploy(page);
-  // A story that plays would go on by itself between the presses.
-  await button(page, /^Pause/).click();
-  await button(page, /^Pull the plug of kind-worker$/).click();
-  await expect(stage(page)).toContainText('kind-worker loses power');
-  await button(page, /^Next$/)
+  await plug(page, 'kind-worker').click();
+  await expect(stage(page)).toContainText(
+    like('cluster/steps.broken.title', { kind: 'node_power_off', target: 'kind-worker' }),
+  );
+  await button(page, pattern`^${say('story-controls.next')}$`)
     .first()
     .click();
-  await expect(stage(page)).toContainText('One request in 3 gets no answer');
-  await expect(stage(page)).toContainText('still listed as ready');
-  await button(page, 'Follow a request that failed').first().click();
-  const request = page.getByRole('region', { name: 'One request' });
-  await button(page, 'It gets a new destination').click();
-  await expect(request).toContainText('that is Service web');
+  await expect(stage(page)).toContainText(like('cluster/steps.requests-fail.text', { isAll: false, oneIn: 3 }));
+  await expect(stage(page)).toContainText(say('scene.pod.stillListed'));
+  await button(page, say('scene.users.followFailed')).first().click();
+  const request = page.getByRole('region', { name: say('requests.one') });
+  await button(page, say('requests/steps.destination.title')).click();
+  await expect(request).toContainText(
+    pattern`${like('cluster/facts.rule-node-port', { service: 'web' })}|${like('cluster/facts.rule-address', { service: 'web' })}`,
+  );
   expect(await findings(page)).toEqual([]);
   // How many steps a request has depends on the node at which it enters.
-  await button(page, 'It gets no answer').click();
-  await expect(request).toContainText('Why did this request fail?');
+  await button(page, say('requests/steps.unanswered')).click();
+  await expect(request).toContainText(say('requests.why'));
   await page.keyboard.press('ArrowLeft');
-  await expect(request).not.toContainText('Why did this request fail?');
+  await expect(request).not.toContainText(say('requests.why'));
   await page.keyboard.press('ArrowRight');
-  await expect(request).toContainText(/Why did this request fail\?.*kind-worker has no power/);
+  const reason = say('cluster/faults.node-power-off.begun', { target: 'kind-worker' });
+  await expect(request).toContainText(pattern`${say('requests.why')}.*${reason}`);
   await page.keyboard.press('Escape');
   await page.keyboard.press('PageDown');
-  await expect(stage(page)).toContainText(/s later \d+ of \d+ requests failed/);
-  await button(page, /^Users:/).click({ position: { x: 20, y: 20 } });
-  await button(page, 'Stop sending').click();
-  await expect(button(page, /^Users: They have stopped calling Service web/)).toBeVisible();
+  const later = like('diagram.later', { time: /\d s/ });
+  const failed = like('diagram.meanwhile', { failed: /[1-9]\d*/, all: /\d+/ });
+  await expect(stage(page)).toContainText(pattern`${later} ${failed}`);
+  await expect(stage(page)).not.toContainText(like('diagram.meanwhile', { failed: 0 }));
+  await users(page).click({ position: { x: 20, y: 20 } });
+  await button(page, say('requests.end')).click();
+  await expect(users(page, say('scene.users.called', { whom: 'Service web' }))).toBeVisible();
 });
 
-test('things are grabbed: the scale buttons, a wire, a cut', async ({ page }) => {
+test('things are grabbed: the scale buttons, a wire, a cut', { tag: '@long' }, async ({ page }) => {
   await deploy(page);
-  await button(page, 'Scale web up by one replica').click({ clickCount: 2 });
-  await expect(button(page, /^Deployment web, \d of 5 ready/)).toBeVisible();
-  await button(page, 'Scale web down by one replica').press('Enter');
-  await expect(button(page, /^Deployment web, \d of 4 ready/)).toBeVisible();
+  await play(page);
+  await button(page, say('scene.lists.scaleUp', { name: 'web' })).click({ clickCount: 2 });
+  await expect(webWith(page, 5)).toBeVisible();
+  await button(page, say('scene.lists.scaleDown', { name: 'web' })).press('Enter');
+  await expect(webWith(page, 4)).toBeVisible();
   const wire = await wireOf(page, 'kind-worker');
   await page.mouse.move(wire.x, wire.y);
-  await button(page, 'Cut this wire').click();
-  await expect(button(page, /^1 fault/)).toBeVisible();
+  await button(page, say('diagram.cutWire')).click();
+  await expect(button(page, pattern`^${say('app.activeFaults', { count: 1, planned: 0 })}`)).toBeVisible();
   await page.keyboard.press('x');
-  const sides = page.getByRole('region', { name: 'Draw a cut' });
+  const sides = page.getByRole('region', { name: say('faults.drawing') });
   await expect(async () => {
     const other = await wireOf(page, 'kind-worker3');
     await drag(page, { ...other, x: other.x - 30 }, 60);
@@ -102,8 +117,11 @@ test('things are grabbed: the scale buttons, a wire, a cut', async ({ page }) =>
 test.describe('with motion', () => {
   test.use({ contextOptions: { reducedMotion: 'no-preference' } });
 
-  test('requests travel on their lanes, stand still with time, and follow the zoom', async ({ page }) => {
+  test('requests travel on their lanes, stand still with time, and follow the zoom', { tag: '@long' }, async ({
+    page,
+  }) => {
     await deploy(page);
+    await play(page);
     const canvas = page.locator('[data-requests] canvas');
     /** The places on the screen of its painted pixels. */
     const painted = (): Promise<number[][]> =>
@@ -134,7 +152,7 @@ test.describe('with motion', () => {
     await expect.poll(areOnLanes).toBe(true);
     const first = String(await painted());
     await expect.poll(async () => String(await painted())).not.toBe(first);
-    await button(page, /^Pause/).click();
+    await pause(page);
     let paused = '';
     const standsStill = async (): Promise<boolean> => {
       const before = paused;
@@ -142,7 +160,7 @@ test.describe('with motion', () => {
       return paused === before;
     };
     await expect.poll(standsStill).toBe(true);
-    await button(page, /^Zoom out/).click();
+    await button(page, pattern`^${say('diagram.zoomOut')}`).click();
     await expect.poll(async () => String(await painted())).not.toBe(paused);
     await expect.poll(areOnLanes).toBe(true);
   });

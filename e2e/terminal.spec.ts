@@ -1,18 +1,21 @@
 import { expect, type Page, test } from '@playwright/test';
+import { pause, typeAndAdvance } from './acts.ts';
 import { findings } from './findings.ts';
+import { typeLine } from './free-play.ts';
+import { button, commandLine, node, terminalOutput } from './locators.ts';
+import { say } from './words.ts';
 
 async function openTerminal(page: Page, options = '') {
   const complaints: string[] = [];
   page.on('console', (message) => message.type() === 'error' && complaints.push(message.text()));
   page.on('pageerror', (error) => complaints.push(error.message));
   await page.goto(`index.html?seed=1${options}`);
-  await page.getByRole('button', { name: 'Terminal', exact: true }).click();
-  const line = page.getByLabel('Command line');
-  const log = page.getByRole('log', { name: 'What the terminal has shown' });
+  await page.getByRole('button', { name: say('app.tabs.terminal'), exact: true }).click();
+  const line = commandLine(page);
+  const log = terminalOutput(page);
   const run = async (command: string, answer: string): Promise<void> => {
-    await line.fill(command);
-    await line.press('Enter');
-    await expect(log).toContainText(answer, { timeout: 30_000 });
+    await typeLine(page, command);
+    await expect(log).toContainText(answer);
   };
   const paste = (text: string, times: number): Promise<void> =>
     line.evaluate(
@@ -26,7 +29,7 @@ async function openTerminal(page: Page, options = '') {
   return { line, log, run, paste, complaints, screen: page.locator('.xterm-rows') };
 }
 
-test('what is typed is answered, completed and edited, in two terminals', async ({ page }) => {
+test('what is typed is answered, completed and edited, in two terminals', { tag: '@quick' }, async ({ page }) => {
   const { line, log, run, screen, complaints } = await openTerminal(page);
   await run('kubectl create configmap shop', 'configmap/shop created');
   await expect(screen).toContainText('configmap/shop created');
@@ -38,7 +41,7 @@ test('what is typed is answered, completed and edited, in two terminals', async 
   await expect(line).toHaveValue('kubectl create configmap shop');
   await run('kubectl get cm -w', 'DATA');
 
-  await page.getByRole('button', { name: 'Another terminal' }).click();
+  await button(page, say('terminal.another')).click();
   await line.fill('kubectl edit cm shop');
   await line.press('Enter');
   await page.locator('.cm-content').press('Control+End');
@@ -47,12 +50,12 @@ test('what is typed is answered, completed and edited, in two terminals', async 
   await expect(log).toContainText('configmap/shop edited');
   await expect(line).toBeFocused();
 
-  await page.getByRole('button', { name: 'Terminal 1' }).click();
+  await button(page, say('terminal.terminal', { id: 1 })).click();
   await expect(log).toContainText(/shop +1 /);
   await line.press('Control+c');
   await expect(log).toContainText('^C');
   expect(complaints).toEqual([]);
-  expect(await findings(page, 'section[aria-label="Terminal"]')).toEqual([]);
+  expect(await findings(page, `section[aria-label="${say('app.tabs.terminal')}"]`)).toEqual([]);
   await line.press('Tab');
   await expect(line).not.toBeFocused();
 });
@@ -68,7 +71,7 @@ test('an address is fetched once, and the past shows what it showed', async ({ p
   const { log, run } = await openTerminal(page);
   await run(`kubectl apply -f ${url}`, 'configmap/far created');
   await expect(log).toContainText(`Your browser fetches ${url}`);
-  await page.getByRole('button', { name: 'Pause' }).click();
+  await pause(page);
   await page.getByRole('slider').press('Home');
   await expect(log).not.toContainText('created');
   await page.getByRole('slider').press('End');
@@ -76,10 +79,12 @@ test('an address is fetched once, and the past shows what it showed', async ({ p
   expect(fetched).toBe(1);
 });
 
-test('huge pastes and endless loops leave the page alive, also without a worker', async ({ page }) => {
+test('huge pastes and endless loops leave the page alive, also without a worker', { tag: '@long' }, async ({
+  page,
+}) => {
   const { line, log, run, paste, screen } = await openTerminal(page, '&engine=page');
   await paste('echo 1234\n', 1_000_000);
-  await expect(screen).toContainText('Nothing was pasted: the text has 10.0 MB');
+  await expect(screen).toContainText(say('terminal.tooLong', { megabytes: '10.0' }));
   await paste('echo $((6 * 7))\n', 50_000);
   await expect(log).toContainText('42');
   await line.press('Control+c');
@@ -88,27 +93,27 @@ test('huge pastes and endless loops leave the page alive, also without a worker'
   await run('seq 300000 > big; cat big; echo "o"ver', 'over');
 });
 
-test('the line that a button shows runs with one click', async ({ page }) => {
+test('the line that a button shows runs with one click', { tag: '@long' }, async ({ page }) => {
   await page.goto('index.html?seed=1');
-  await page.getByRole('button', { name: /^Node kind-worker2,/ }).click();
-  await page.getByRole('button', { name: 'Run in the terminal: kubectl cordon kind-worker2' }).click();
-  await expect(page.getByRole('log', { name: 'What the terminal has shown' })).toContainText(
-    'node/kind-worker2 cordoned',
-  );
+  await node(page, 'kind-worker2').click();
+  await button(page, say('terminal.runLine', { line: 'kubectl cordon kind-worker2' })).click();
+  await expect(terminalOutput(page)).toContainText('node/kind-worker2 cordoned');
 });
 
 test("a node's tools are loaded on first use, and its files decide what runs", async ({ page }) => {
   const { run, complaints } = await openTerminal(page);
   await run('ssh kind-control-plane kubeadm version -o short', 'v1.35');
   await run('ssh kind-control-plane mv /etc/kubernetes/manifests/kube-apiserver.yaml /root; echo moved $?', 'moved 0');
-  await run('sleep 5; kubectl get nodes', 'was refused');
+  await typeAndAdvance(page, 'sleep 5; kubectl get nodes', 10);
+  await expect(terminalOutput(page)).toContainText('was refused');
   expect(complaints).toEqual([]);
 });
 
-test('a container has agnhost, its cgroup and the links of its volumes', async ({ page }) => {
+test('a container has agnhost, its cgroup and the links of its volumes', { tag: '@long' }, async ({ page }) => {
   const { run, complaints } = await openTerminal(page);
   await run('kubectl run t --image=registry.k8s.io/e2e-test-images/agnhost:2.59', 'pod/t created');
-  await run('kubectl wait --for=condition=Ready pod/t', 'condition met');
+  await typeAndAdvance(page, 'kubectl wait --for=condition=Ready pod/t', 30);
+  await expect(terminalOutput(page)).toContainText('condition met');
   await run('kubectl exec t -- /agnhost mounttest --fs_type=/dev/shm', '"/dev/shm": tmpfs');
   await run('kubectl exec t -- cat /sys/fs/cgroup/cpu.max', 'max 100000');
   await run('kubectl exec t -- ls -l /run/secrets/kubernetes.io/serviceaccount', 'token -> ..data/token');
@@ -116,7 +121,7 @@ test('a container has agnhost, its cgroup and the links of its volumes', async (
   expect(complaints).toEqual([]);
 });
 
-test('server-side apply and access reviews are loaded with the terminal', async ({ page }) => {
+test('server-side apply and access reviews are loaded with the terminal', { tag: '@long' }, async ({ page }) => {
   const { run } = await openTerminal(page);
   await run(
     'kubectl create configmap shop --dry-run=client -o yaml | kubectl apply --server-side -f -',

@@ -1,53 +1,67 @@
 import { readFileSync } from 'node:fs';
-import { expect, type Locator, type Page, test } from '@playwright/test';
+import { expect, type Page, test } from '@playwright/test';
+import { applyAndAdvance } from './acts.ts';
 import { findings } from './findings.ts';
+import { button, object } from './locators.ts';
+import { advance } from './time.ts';
+import { like, pattern, say } from './words.ts';
 
 test.use({ viewport: { width: 1600, height: 1000 }, contextOptions: { reducedMotion: 'reduce' } });
 
-const button = (page: Page, name: string | RegExp): Locator => page.getByRole('button', { name }).first();
-
-async function applyExamples(page: Page, ...names: string[]): Promise<void> {
-  await page.goto('index.html?seed=1&speed=30');
-  await button(page, 'YAML').click();
-  const editor = page.getByRole('textbox', { name: 'Manifest' });
-  await editor.fill(names.map((name) => readFileSync(`src/ui/features/examples/${name}.yaml`, 'utf8')).join('---\n'));
-  await editor.press('Control+Enter');
+async function apply(page: Page, text: string, seconds: number): Promise<void> {
+  await page.goto('index.html?seed=1&paused');
+  await button(page, say('app.tabs.yaml')).first().click();
+  await applyAndAdvance(page, text, seconds);
 }
 
+const examples = (...names: string[]): string =>
+  names.map((name) => readFileSync(`src/ui/features/examples/${name}.yaml`, 'utf8')).join('---\n');
+
 test('a StatefulSet shows its pods with their claims', async ({ page }) => {
-  await applyExamples(page, 'statefulset');
-  await button(page, 'StatefulSet db, 3 of 3 ready').click();
+  await apply(page, examples('statefulset'), 120);
+  await object(page, 'StatefulSet', 'db,', say('scene.summary.ready', { actual: 3, desired: 3 })).click();
   await expect(page.getByRole('row', { name: /^db-2.*data-db-2/ })).toBeVisible();
 });
 
-test('a Job shows how far it is, and a CronJob is suspended', async ({ page }) => {
-  await applyExamples(page, 'job', 'cronjob');
-  await button(page, 'Job render, 5 of 5 done').click();
+test('a Job shows how far it is, and a CronJob is suspended', { tag: '@long' }, async ({ page }) => {
+  await apply(page, examples('job', 'cronjob'), 180);
+  await object(page, 'Job', 'render,', say('scene.summary.done', { actual: 5, desired: 5 })).click();
   await expect(page.getByText('0-4', { exact: true })).toBeVisible();
-  await button(page, /^CronJob backup/).click();
-  await button(page, /^Suspend/).click();
-  await expect(page.getByText('none while suspended')).toBeVisible();
+  await object(page, 'CronJob', 'backup').click();
+  await button(page, pattern`^${say('inspector/offers.suspend')}`)
+    .first()
+    .click();
+  await expect(button(page, say('guide.hurry'))).toBeVisible();
+  await advance(page, 5);
+  await expect(page.getByText(say('kinds/workloads.suspended'))).toBeVisible();
 });
 
-test('an autoscaler offers what it lacks, and then shows its calculation', async ({ page }) => {
-  await applyExamples(page, 'autoscaler');
-  await button(page, 'Send requests').click();
-  await button(page, /^(HPA|HorizontalPodAutoscaler) shop/).click();
-  await expect(page.getByText('shop is not autoscaled')).toBeVisible();
-  await button(page, /^Install metrics-server/).click();
-  await expect(page.getByText(/[2-8] pods × \d+% cpu ÷ 50% target/)).toBeVisible();
-  await button(page, /^Pause \(|^Pause$/).click();
+test('an autoscaler offers what it lacks, and then shows its calculation', { tag: '@long' }, async ({ page }) => {
+  await apply(page, examples('autoscaler'), 60);
+  await button(page, say('scene.users.send')).first().click();
+  await expect(button(page, like('scene.users.call'))).toBeVisible();
+  await advance(page, 30);
+  await button(page, /^(HPA|HorizontalPodAutoscaler) shop/)
+    .first()
+    .click();
+  await expect(page.getByText(say('cluster/facts.autoscaler-stuck', { app: 'shop' }))).toBeVisible();
+  await button(page, pattern`^${say('inspector/offers.install')}`)
+    .first()
+    .click();
+  await expect(button(page, say('guide.hurry'))).toBeVisible();
+  await advance(page, 180);
+  const pods = say('kinds/workloads.terms.pods');
+  const target = say('kinds/workloads.terms.target');
+  await expect(page.getByText(pattern`[2-8] ${pods} × \d+% cpu ÷ 50% ${target}`)).toBeVisible();
   expect(await findings(page)).toEqual([]);
 });
 
-test("a pod's panel says what the model has assumed", async ({ page }) => {
-  await page.goto('index.html?seed=1&speed=30');
-  await button(page, 'YAML').click();
-  const editor = page.getByRole('textbox', { name: 'Manifest' });
+test("a pod's panel says what the model has assumed", { tag: '@long' }, async ({ page }) => {
   const container = '{name: main, image: acme/app, command: [sh, -c, "echo 1 | jq -e .==1 && migrate && sleep 999"]}';
-  await editor.fill(`{apiVersion: v1, kind: Pod, metadata: {name: own}, spec: {containers: [${container}]}}`);
-  await editor.press('Control+Enter');
-  await button(page, /^Pod own.*Running/).click();
+  await apply(page, `{apiVersion: v1, kind: Pod, metadata: {name: own}, spec: {containers: [${container}]}}`, 30);
+  await object(page, 'Pod', 'own', 'Running').click();
   // jq comes with the terminal, which the manifest has made the page load.
-  await expect(page.getByText(/^Assumed, not simulated/)).toHaveText([/the program migrate is not modelled/]);
+  await expect(page.getByText(pattern`^${say('inspector.assumed')}`)).toHaveText([
+    /the program migrate is not modelled/,
+  ]);
 });

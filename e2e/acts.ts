@@ -1,0 +1,51 @@
+/** What tests do in free play to a cluster that stands still, so that they see the same moments on every machine. */
+import { expect, type Locator, type Page } from '@playwright/test';
+import { typeLine, webService } from './free-play.ts';
+import { button, node, terminalOutput } from './locators.ts';
+import { advance } from './time.ts';
+import { pattern, say } from './words.ts';
+
+export const manifestEditor = (page: Page): Locator => page.getByRole('textbox', { name: say('editor.manifest') });
+
+export const pause = (page: Page): Promise<void> => button(page, pattern`^${say('app.pause')}`).click();
+
+export const play = (page: Page): Promise<void> => button(page, pattern`^${say('app.play')}`).click();
+
+/** Deploys the guide's web app, and leaves the cluster paused at the end of that story. */
+export async function deployAndPause(page: Page): Promise<void> {
+  const skip = button(page, say('guide.hurry'));
+  await button(page, say('guide.deploy')).click();
+  await expect(skip).toBeVisible();
+  await pause(page);
+  await skip.click();
+  await expect(webService(page)).toBeVisible();
+  await expect(skip).toBeHidden();
+}
+
+/** Applies a text with the open editor of a paused page, and lets so many seconds pass. */
+export async function applyAndAdvance(page: Page, text: string, seconds: number): Promise<void> {
+  await manifestEditor(page).fill(text);
+  await manifestEditor(page).press('Control+Enter');
+  await expect(page.getByText(say('editor.paused'))).toBeVisible();
+  await advance(page, seconds);
+}
+
+/** Types a line in the open terminal, which starts the clock. Then it pauses, and lets so many seconds pass. */
+export async function typeAndAdvance(page: Page, line: string, seconds: number): Promise<void> {
+  await typeLine(page, line);
+  await expect(terminalOutput(page)).toContainText(line);
+  await advance(page, seconds);
+}
+
+export async function chooseForNode(page: Page, name: string, item: string): Promise<void> {
+  await node(page, name).click({ button: 'right' });
+  await page.getByRole('menuitem', { name: item }).click();
+}
+
+export const cutPower = (page: Page, name: string): Promise<void> =>
+  chooseForNode(page, name, say('commands.power-off'));
+
+export async function chooseInMainMenu(page: Page, item: string): Promise<void> {
+  await button(page, pattern`^${say('app.product')}`).click();
+  await page.getByRole('menuitem', { name: item }).click();
+}
