@@ -115,16 +115,29 @@ test("an embed's player and engine are asked for again, and a diagram that throw
   await expect(button(page, pattern`^${say('scene.apiServer.title')}`).first()).toBeVisible();
 });
 
-for (const { address, files, shows } of [
-  { address: 'index.html', files: /assets\/shell-/, shows: say('guide.deploy') },
-  { address: 'index.html', files: /engine\.worker/, shows: say('guide.deploy') },
-  { address: 'learn/no-pods.html#1', files: /assets\/Playing-/, shows: say('lesson.goal.moves', { count: 0 }) },
-  { address: 'class.html#room=none', files: /assets\/StudentPage-/, shows: say('teach/student.badLink') },
+/** The loader says this before any catalogue has arrived. */
+const NO_PAGE = 'Orrery could not be loaded';
+
+for (const { address, files, says, shows } of [
+  { address: 'index.html', files: /assets\/shell-/, says: NO_PAGE, shows: say('guide.deploy') },
+  { address: 'index.html', files: /engine\.worker/, says: say('app.missing'), shows: say('guide.deploy') },
+  {
+    address: 'learn/no-pods.html#1',
+    files: /assets\/Playing-/,
+    says: say('failures.notLoaded'),
+    shows: say('lesson.goal.moves', { count: 0 }),
+  },
+  {
+    address: 'class.html#room=none',
+    files: /assets\/StudentPage-/,
+    says: say('failures.notLoaded'),
+    shows: say('teach/student.badLink'),
+  },
 ])
   test(`${address} without ${files.source} says so, and starts after a retry`, { tag: '@long' }, async ({ page }) => {
     const restore = await lose(page, files);
     await page.goto(address);
-    await expect(page.getByRole('alert')).toContainText(say('failures.notLoaded'));
+    await expect(page.getByRole('alert')).toContainText(says);
     await restore();
     await button(page, say('failures.retry')).click();
     await expect(page.getByRole('alert')).toHaveCount(0);
