@@ -1,3 +1,4 @@
+import { areOneTypoApart } from '../model/typos.ts';
 import { fieldOf, formOf, type Schema, typeOf } from './schema/forms.ts';
 import { TEXT } from './text.ts';
 
@@ -57,18 +58,8 @@ function* ofFields(value: object, form: Schema, path: string, name: string): Gen
 
 function ofUnknown(key: string, name: string, known: readonly string[]): string {
   if (key === 'seconds') return TEXT.noSeconds;
-  const meant = known.find((field) => isNear(field.toLowerCase(), key.toLowerCase()));
+  const meant = known.find((field) => areOneTypoApart(field.toLowerCase(), key.toLowerCase()));
   return meant === undefined ? TEXT.unknown(key.slice(0, 60), name, known) : TEXT.misspelt(key, meant);
-}
-
-/** Whether two words are the same but for a letter that is added, left out, changed or moved. */
-function isNear(one: string, other: string): boolean {
-  if (Math.abs(one.length - other.length) > 1) return false;
-  const shortened = (word: string): string[] => [
-    word,
-    ...[...word].map((_, i) => word.slice(0, i) + word.slice(i + 1)),
-  ];
-  return shortened(one).some((word) => shortened(other).includes(word));
 }
 
 function ofScalar(value: string | number, form: Schema, name: string): string | undefined {

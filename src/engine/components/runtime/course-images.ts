@@ -44,7 +44,7 @@ export const COURSE_IMAGES: Readonly<Record<string, Row>> = {
   },
 };
 
-/** All that is published under `orrery/`. */
+/** These images have no other tags. */
 export const COURSE_TAGS: ReadonlyMap<string, readonly string[]> = new Map([
   ['orrery/shop', ['1.0', '1.1', '2.0', '2.1', '3.0']],
   ['orrery/stock', ['1.0']],

@@ -47,14 +47,17 @@ describe('registries', () => {
     'registry.k8s.io/coredns/coredns:v1.13.1',
     'quay.io/fluentd_elasticsearch/fluentd:v5.0.1',
     'ghcr.io/someone/something:whatever',
+    'orrery/my-app:1',
+    'docker.io/orrery/web',
+    'orrery/shop-api:2',
   ])('have %s', (text) => {
     expect(pullError(reference(text))).toBeUndefined();
   });
 
-  it('have only the listed names and tags under orrery/', () => {
+  it('have the images of the courses with their tags only, and under no misspelt name', () => {
     for (const text of ['shop:1.0', 'shop:1.1', 'shop:2.0', 'shop:2.1', 'shop:3.0', 'stock:1.0'])
       expect(pullError(reference(`orrery/${text}`)), text).toBeUndefined();
-    for (const text of ['orrery/shpo:1.0', 'docker.io/orrery/web', 'orrery/shop/shop:1.0'])
+    for (const text of ['orrery/shpo:1.0', 'orrery/soup:1.1', 'docker.io/orrery/stok', 'orrery/controler:1.0'])
       expect(pullError(reference(text))?.message, text).toContain('repository does not exist');
     for (const text of ['shop', 'shop:1', 'shop:1.2', 'shop:v1.0', 'shop:1.0-alpine', 'stock:1.1'])
       expect(pullError(reference(`orrery/${text}`))?.code, text).toBe('NotFound');

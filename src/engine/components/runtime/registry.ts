@@ -1,3 +1,4 @@
+import { areOneTypoApart } from '../../../model/typos.ts';
 import { wordsOf } from '../../os/shell/tools/io.ts';
 import { COURSE_TAGS } from './course-images.ts';
 import type { Image } from './image.ts';
@@ -34,9 +35,13 @@ const NEWER_MINORS = 12;
 
 /** Whether a registry can have a repository of this short name. */
 export const canBeRepository = (name: string): boolean =>
-  name.startsWith('orrery/')
-    ? COURSE_TAGS.has(name)
-    : !MEANT_TO_FAIL.test(name) && (name.includes('/') || OFFICIAL.has(name));
+  !MEANT_TO_FAIL.test(name) && !isMisspeltCourseImage(name) && (name.includes('/') || OFFICIAL.has(name));
+
+/** Learners have to find such a typo. Any other name under `orrery/` is an unknown image, which runs. */
+const isMisspeltCourseImage = (name: string): boolean =>
+  name.startsWith('orrery/') &&
+  !COURSE_TAGS.has(name) &&
+  [...COURSE_TAGS.keys()].some((known) => areOneTypoApart(name, known));
 
 /** Whether an image can have this tag, now or in some years: `redis:8.10` can be, `nginx:1.161` and `nginx:bad` cannot. */
 export function canBeTag({ name, versions }: Image, tag: string): boolean {

@@ -1,4 +1,5 @@
 /** Corrects a command in which kubectl has not recognised the type of the object. */
+import { areOneTypoApart } from '../../../model/typos.ts';
 import { TEXT } from './text.ts';
 
 /** Everyday words, and the types that they stand for. */
@@ -16,15 +17,6 @@ const EVERYDAY: readonly (readonly [RegExp, string])[] = [
 
 const COMMON = ['pod', 'node', 'deployment', 'service', 'configmap', 'secret', 'namespace', 'statefulset', 'cronjob'];
 
-const withOneLess = (word: string): string[] => [
-  word,
-  ...[...word].map((_, i) => word.slice(0, i) + word.slice(i + 1)),
-];
-
-/** Whether a letter is missing, extra, wrong or out of place. */
-const isTypoOf = (typed: string, word: string): boolean =>
-  withOneLess(typed).some((one) => withOneLess(word).includes(one));
-
 /** Commands that beginners nearly always mean for a Deployment. */
 const FOR_DEPLOYMENT = /^\S+ +(scale|rollout|autoscale|expose|set +(image|env|resources)) /;
 
@@ -41,7 +33,7 @@ export function typeFor(line: string, output: string, pods: readonly string[]): 
   const word = typed.toLowerCase();
   const type =
     EVERYDAY.find(([words]) => words.test(word))?.[1] ??
-    COMMON.flatMap((one) => [one, `${one}s`]).find((one) => isTypoOf(word, one));
+    COMMON.flatMap((one) => [one, `${one}s`]).find((one) => areOneTypoApart(word, one));
   if (type) return TEXT.otherType(type, corrected(type));
   return FOR_DEPLOYMENT.test(line.trim()) ? TEXT.needsType(corrected(`deployment ${typed}`)) : undefined;
 }

@@ -1,4 +1,5 @@
 /** Finds the first mistake in a manifest that has one evident correction. */
+import { areOneTypoApart } from '../../../model/typos.ts';
 import { COMMAND } from './command-line.ts';
 import { type Definitions, kindsOf, topValue } from './fields.ts';
 import { columnIn, hasField, type Place, placed, placesFor, type Shapes, shapesOf } from './placing.ts';
@@ -53,11 +54,10 @@ function rewritten(lines: readonly string[], { line, column }: YamlNode, message
 
 /** The name that differs only in capitals, or else in one letter. */
 function meantBy(word: string, names: readonly string[]): string | undefined {
-  const forms = (one: string): string[] => [one, ...[...one].map((_, i) => one.slice(0, i) + one.slice(i + 1))];
-  const own = forms(word.toLowerCase());
+  const own = word.toLowerCase();
   return (
-    names.find((name) => name.toLowerCase() === own[0]) ??
-    names.find((name) => word.length > 2 && forms(name.toLowerCase()).some((form) => own.includes(form)))
+    names.find((name) => name.toLowerCase() === own) ??
+    names.find((name) => word.length > 2 && areOneTypoApart(name.toLowerCase(), own))
   );
 }
 
