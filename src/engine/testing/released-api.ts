@@ -1,5 +1,5 @@
 /** The names that the package has released. This file stops compiling when one is gone, as programs would. */
-import type { SimulatedCluster } from '../index.ts';
+import type { FaultKind, SimulatedCluster } from '../index.ts';
 
 export type {
   About,
@@ -85,6 +85,17 @@ export {
   SimulatedCluster,
   unanswered,
 } from '../index.ts';
+
+/** The manual promises that this union never changes. All others may grow. */
+export const FAULT_TARGETS: Readonly<Record<FaultKind['on'], true>> = {
+  machine: true,
+  component: true,
+  etcd: true,
+  sides: true,
+  pod: true,
+  image: true,
+  cluster: true,
+};
 
 export type ReleasedMembers = Pick<
   SimulatedCluster,
