@@ -3,6 +3,7 @@
 import type { EndpointSlice, Pod, Service, StatefulSet } from './api/generated/types.ts';
 import { controllerOf, type KubernetesObject } from './api/object.ts';
 import type { Template } from './api/pod-template.ts';
+import { KEEPS_DATA } from './app-roles.ts';
 import { backendPortOf } from './backend-port.ts';
 import { type Block, blockFromOutside, blockOfLookups, blockTo, usesClusterDns } from './blocked-calls.ts';
 import { callsByHost, type InferredCall } from './calls.ts';
@@ -15,7 +16,6 @@ import type { ObjectStore } from './object-store.ts';
 import { operatedAt } from './operated.ts';
 import { podTemplateOf } from './references.ts';
 import { selectsLabels } from './relations.ts';
-import { KEEPS_DATA } from './role-names.ts';
 import { type Backend, backendsOf, proxiesOf } from './routes.ts';
 import { isIdle, isMeantToRun } from './service-workloads.ts';
 

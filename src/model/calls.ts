@@ -5,13 +5,13 @@
 
 import type { Service } from './api/generated/types.ts';
 import type { KubernetesObject } from './api/object.ts';
+import { HIGHEST_WEB_PORT, KEEPS_DATA, roleByNames } from './app-roles.ts';
 import { isAssumed } from './assumed.ts';
 import { keyOf } from './keys.ts';
 import { type Mention, mentionsIn } from './mentions.ts';
 import type { ObjectStore } from './object-store.ts';
 import { operatedAt, operatedIn } from './operated.ts';
 import { podTemplateOf, referencesOf } from './references.ts';
-import { HIGHEST_WEB_PORT, KEEPS_DATA, roleByNames } from './role-names.ts';
 import { labelsLeftToApp } from './selected-workloads.ts';
 import type { UsersSpec } from './views/users.ts';
 import { type CallSource, type Setting, settingsOf } from './workload-settings.ts';

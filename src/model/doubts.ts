@@ -1,11 +1,12 @@
 /** Which of the calls that the settings name may never be made, because many workloads share those settings. */
 import type { Container, EnvVar } from './api/generated/types.ts';
 import type { KubernetesObject } from './api/object.ts';
-import { imageNameOf, KEEPS_DATA, PROXY, roleOf } from './app-roles.ts';
+import { KEEPS_DATA, PROXY, roleOf } from './app-roles.ts';
 import { callId } from './calls.ts';
 import { mayServeWeb, ownerOf } from './guessed-calls.ts';
 import { keyIn, splitKey } from './keys.ts';
 import type { Known } from './known-calls.ts';
+import { imageNameOf } from './name-patterns.ts';
 import { podTemplateOf } from './references.ts';
 
 export interface Doubts {

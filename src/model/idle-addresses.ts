@@ -1,10 +1,10 @@
 /** Addresses that a workload is given and does not use, because their feature is turned off. */
 import type { KubernetesObject } from './api/object.ts';
+import { KEEPS_DATA } from './app-roles.ts';
 import type { InferredCall } from './calls.ts';
 import type { ObjectStore } from './object-store.ts';
 import { podTemplateOf } from './references.ts';
 import { remembered } from './remembered.ts';
-import { KEEPS_DATA } from './role-names.ts';
 import { type Entry, entriesOf } from './setting-paths.ts';
 import { settingsOf } from './workload-settings.ts';
 

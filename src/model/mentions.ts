@@ -1,5 +1,5 @@
 /** Finds what may be a host name in a variable, a command line or a file. */
-import { KEEPS_DATA } from './role-names.ts';
+import { KEEPS_DATA } from './app-roles.ts';
 
 export const withoutComments = (text: string): string =>
   text.replace(/^[ \t]*(?:#|;|\/\/|\/?\* (?!=)).*|<!--[\s\S]*?(?:-->|$(?!\s))/gm, '');

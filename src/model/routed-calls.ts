@@ -1,10 +1,11 @@
 /** Calls to an app's own public addresses. They leave the cluster, and come back through one of its routes. */
 import type { Ingress } from './api/generated/types.ts';
 import type { KubernetesObject } from './api/object.ts';
-import { imageNameOf, roleOf } from './app-roles.ts';
+import { roleOf } from './app-roles.ts';
 import { entriesIn, isTurnedOff } from './idle-addresses.ts';
 import { splitKey } from './keys.ts';
 import type { Found, Known } from './known-calls.ts';
+import { imageNameOf } from './name-patterns.ts';
 import type { ObjectStore } from './object-store.ts';
 import { podTemplateOf } from './references.ts';
 import { type RouteRule, routesIn, rulesOf } from './route-rules.ts';

@@ -1,6 +1,6 @@
 /** What shows that a container runs a database, a broker or an object store, although its image is not a known one. */
 import type { Container } from './api/generated/types.ts';
-import { anyWord, imageNameOf } from './role-names.ts';
+import { anyWord, imageNameOf } from './name-patterns.ts';
 
 export interface Sign {
   /** As it can be quoted, such as `port 1433` or `SA_PASSWORD`. It never has a value that may be secret. */

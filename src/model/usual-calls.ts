@@ -1,9 +1,10 @@
 /** Guesses at the calls that most apps make, and whose addresses are often not in the manifests. */
 
 import type { KubernetesObject } from './api/object.ts';
-import { imageNameOf, PROXY, roleOf } from './app-roles.ts';
+import { PROXY, roleOf } from './app-roles.ts';
 import { keyOf, splitKey } from './keys.ts';
 import type { Found, Known } from './known-calls.ts';
+import { imageNameOf } from './name-patterns.ts';
 import type { ObjectStore } from './object-store.ts';
 import { keepsData, outsideHostsOf } from './outside-calls.ts';
 import { podTemplateOf } from './references.ts';

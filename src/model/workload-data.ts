@@ -1,18 +1,10 @@
 /** Where a workload keeps its data, and whether that outlives a pod. The Apps view, the diagram and the drill all ask here. */
 import type { Container, PersistentVolume, PersistentVolumeClaim, StatefulSet } from './api/generated/types.ts';
 import type { KubernetesObject } from './api/object.ts';
-import {
-  anyWord,
-  declaredRoleOf,
-  FACADE,
-  HELPER,
-  imageNameOf,
-  isDatabaseClient,
-  KEEPS_DATA,
-  STOCK_SERVER,
-} from './app-roles.ts';
+import { declaredRoleOf, FACADE, HELPER, isDatabaseClient, KEEPS_DATA, STOCK_SERVER } from './app-roles.ts';
 import type { DataLoss } from './drill-rows.ts';
 import type { Storage } from './drill-survey.ts';
+import { anyWord, imageNameOf } from './name-patterns.ts';
 import type { ObjectStore } from './object-store.ts';
 import { podTemplateOf } from './references.ts';
 import { type Surroundings, serverSignsOf } from './server-signs.ts';

@@ -2,12 +2,13 @@
 import type { ConfigMap, Container } from './api/generated/types.ts';
 import type { KubernetesObject } from './api/object.ts';
 import { containersOf, type Template } from './api/pod-template.ts';
+import { KEEPS_DATA, roleByNames, STOCK_SERVER } from './app-roles.ts';
 import { decodeBase64 } from './base64.ts';
 import { type Mention, mentionsIn, withoutComments } from './mentions.ts';
 import { mountsKey } from './mounted-keys.ts';
+import { imageNameOf } from './name-patterns.ts';
 import type { ObjectStore } from './object-store.ts';
 import { podTemplateOf, referencesOf } from './references.ts';
-import { imageNameOf, KEEPS_DATA, roleByNames, STOCK_SERVER } from './role-names.ts';
 
 export interface CallSource {
   /** `CART_SERVICE_ADDR=cartservice:7070`. It has only the address, because the rest of a URL may hold a password. */

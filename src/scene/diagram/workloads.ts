@@ -3,10 +3,11 @@
 import type * as Api from '../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
 import type { AppMap } from '../../model/app-map.ts';
-import { imageNameOf, KEEPS_DATA, roleOf } from '../../model/app-roles.ts';
+import { KEEPS_DATA, roleOf } from '../../model/app-roles.ts';
 import { isAssumed } from '../../model/assumed.ts';
 import { creatorNotedOn } from '../../model/creators.ts';
 import { keyIn } from '../../model/keys.ts';
+import { imageNameOf } from '../../model/name-patterns.ts';
 import type { ObjectStore } from '../../model/object-store.ts';
 import { podTemplateOf, referencesOf } from '../../model/references.ts';
 import type { Part, Row } from './parts.ts';

@@ -1,8 +1,9 @@
 /** Which workloads work only while most of their members do. The model does not run their protocols. */
 import type { KubernetesObject } from '../../model/api/object.ts';
-import { anyWord, declaredRoleOf, imageNameOf, roleOf } from '../../model/app-roles.ts';
+import { declaredRoleOf, roleOf } from '../../model/app-roles.ts';
 import type { Standing } from '../../model/drill-survey.ts';
 import { withoutComments } from '../../model/mentions.ts';
+import { anyWord, imageNameOf } from '../../model/name-patterns.ts';
 import type { ObjectStore } from '../../model/object-store.ts';
 import { podTemplateOf } from '../../model/references.ts';
 import { settingsOf } from '../../model/workload-settings.ts';

@@ -1,7 +1,8 @@
 /** What the workloads are to their app, by their annotations, or else their names and images. A report lists what follows from this. */
 import type { KubernetesObject } from '../../model/api/object.ts';
-import { anyWord, declaredRoleOf, imageNameOf, roleOf } from '../../model/app-roles.ts';
+import { declaredRoleOf, roleOf } from '../../model/app-roles.ts';
 import type { Standing } from '../../model/drill-survey.ts';
+import { anyWord, imageNameOf } from '../../model/name-patterns.ts';
 import { podTemplateOf } from '../../model/references.ts';
 import { databaseIn } from '../../model/workload-data.ts';
 import type { Evidence } from './servers.ts';

@@ -2,8 +2,9 @@
 import type { Container, Service } from '../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
 import { callsOf } from '../../model/app-map.ts';
-import { declaredRoleOf, imageNameOf, KEEPS_DATA, roleOf } from '../../model/app-roles.ts';
+import { declaredRoleOf, KEEPS_DATA, roleOf } from '../../model/app-roles.ts';
 import { keyIn } from '../../model/keys.ts';
+import { imageNameOf } from '../../model/name-patterns.ts';
 import type { ObjectStore } from '../../model/object-store.ts';
 import { podTemplateOf } from '../../model/references.ts';
 import { selectsLabels } from '../../model/relations.ts';
