@@ -1,4 +1,3 @@
-import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import react from '@vitejs/plugin-react';
@@ -8,7 +7,7 @@ import { CLASSIC, offlineFiles, withoutCors } from './scripts/classic-scripts.ts
 import { compiledMessages, languageScripts } from './scripts/compiled-messages.ts';
 import { embedStills } from './scripts/embed-stills.ts';
 import { ENGINE_SCRIPTS } from './scripts/engine-parts.ts';
-import { assetFileName, chunkFileName, compileHints, firstLoadChunks } from './scripts/first-load-chunks.ts';
+import { compileHints, firstLoadChunks } from './scripts/first-load-chunks.ts';
 import { learnPages } from './scripts/learn-pages.ts';
 import { lessonFiles } from './scripts/lesson-files.ts';
 import { collectLicences, writeLicences } from './scripts/licences.mjs';
@@ -45,10 +44,6 @@ function contentSecurityPolicy(): Plugin {
     ],
   };
 }
-
-/** Vite's own names for a CSS module's classes end in a line number, which compresses badly. */
-const scopedName = (name: string, _file: string, css: string): string =>
-  `_${name}_${createHash('sha1').update(css).digest('hex').slice(0, 6)}`;
 
 /** A test that replaces modules or globals, or changes the page's preferences, needs a process of its own. */
 const needsIsolation = (file: string): boolean =>
@@ -93,14 +88,13 @@ export default defineConfig(({ command }) => ({
     collectLicences(),
   ],
   define: { ORRERY_PACKAGE: JSON.stringify({ version, tracker: bugs?.url ?? bugs }) },
-  css: { modules: { generateScopedName: scopedName } },
   worker: ENGINE_SCRIPTS,
   build: {
     // A font or a script inside a data: address is what scripts/policy.ts refuses.
     assetsInlineLimit: 0,
     // Browsers without `modulepreload` load the same modules a little later.
     modulePreload: { polyfill: false },
-    // scripts/sizes.mjs says what is too large.
+    // `npm run size` says what is too large.
     chunkSizeWarningLimit: 2_000,
     reportCompressedSize: false,
     rolldownOptions: { checks: { bundlerTimings: false } },
@@ -117,7 +111,7 @@ export default defineConfig(({ command }) => ({
               page('learn/index.html'),
               page('src/ui/pages/visit/start.tsx'),
             ],
-            output: { codeSplitting: firstLoadChunks(), chunkFileNames: chunkFileName, assetFileNames: assetFileName },
+            output: { codeSplitting: firstLoadChunks() },
           },
         },
       },

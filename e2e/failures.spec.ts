@@ -45,7 +45,7 @@ test('a script that does not arrive costs its own part, and is loaded by a retry
   await page.keyboard.press('Escape');
 
   // A style sheet, in a panel; and then the engine's own part for the terminal.
-  restore = await lose(page, /assets\/s\..*\.css/);
+  restore = await lose(page, /assets\/.*\.css/);
   const restoreEngine = await lose(page, /terminal\.worker/);
   await button(page, pattern`^${say('app.tabs.terminal')}`).click();
   await expect(failure(page)).toHaveCount(1);

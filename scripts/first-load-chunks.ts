@@ -82,17 +82,6 @@ export function firstLoadChunks(): Rolldown.CodeSplittingOptions {
 }
 
 /**
- * Each `import()` lists the files that it needs, and the first load carries hundreds of those names. A chunk that only holds
- * what others share gets the shortest one.
- */
-export const chunkFileName = ({ name, isDynamicEntry }: Rolldown.PreRenderedChunk): string =>
-  isDynamicEntry || NAMES.includes(name) ? 'assets/[name]-[hash:7].js' : 'assets/s.[hash:7].js';
-
-/** So does the style sheet of a panel or a dialog. */
-export const assetFileName = ({ names: [name = ''] }: Rolldown.PreRenderedAsset): string =>
-  /^[A-Z]\w*\.css$/.test(name) ? 'assets/s.[hash:7].css' : 'assets/[name]-[hash][extname]';
-
-/**
  * V8's hint to compile a whole script in the background while it arrives. Otherwise each function is compiled when it is
  * first called, in the middle of the first picture or the first story. Other browsers ignore it.
  */

@@ -42,14 +42,10 @@ export function announcePages(dist: string, address: string | undefined): void {
     const tags = [
       `<meta property="og:image" content="${address ? urlOf(picture) : posix.relative(posix.dirname(path), picture)}">`,
       '<meta name="twitter:card" content="summary_large_image">',
+      `<meta property="og:title" content="${/<title>(.*?)<\/title>/.exec(html)?.[1]?.replaceAll('"', '&quot;')}">`,
+      `<meta property="og:description" content="${/name="description" content="([^"]*)"/.exec(html)?.[1]}">`,
+      address ? `<link rel="canonical" href="${urlOf(path)}">` : '',
     ];
-    // The first load has no room for what a program can also take from the title and the description.
-    if (path !== 'index.html')
-      tags.push(
-        `<meta property="og:title" content="${/<title>(.*?)<\/title>/.exec(html)?.[1]?.replaceAll('"', '&quot;')}">`,
-        `<meta property="og:description" content="${/name="description" content="([^"]*)"/.exec(html)?.[1]}">`,
-        address ? `<link rel="canonical" href="${urlOf(path)}">` : '',
-      );
     writeFileSync(
       join(dist, path),
       html.replace('</head>', () => `${tags.join('')}</head>`),

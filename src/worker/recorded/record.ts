@@ -3,8 +3,8 @@
  * first frame here, and the first visit's opening in src/headless/record-visit.ts. The engine then gets the same acts
  * at the same virtual times, and is shown when it has reached the moment that the recording shows.
  *
- * The engine is hundreds of small modules, and the default cluster needs most of them, so no split brings it near the
- * budget. A recorded snapshot saves the worker a quarter of a second, but its 81 kB take longer than that to load.
+ * The engine is hundreds of small modules, and the default cluster needs most of them, so no split brings it near
+ * that. A recorded snapshot saves the worker a quarter of a second, but its 81 kB take longer than that to load.
  * Brotli saves a sixth, but only on hosts that offer it, and browsers ask for it only over HTTPS.
  */
 import { Host } from '../host.ts';
