@@ -19,7 +19,6 @@ export const CLASSIC: Readonly<Record<string, EnvironmentOptions>> = {
   figureEngine: classic('src/figures/figure.worker.ts', 'figures/engine.js'),
   figureInterpreter: classic('src/figures/interpreter.ts', 'figures/interpreter.js'),
   figureExport: classic('src/ui/pages/figure/player/files.ts', 'figures/export.js'),
-  figureText: classic('src/ui/pages/figure/text-file.ts', 'figures/text.js'),
   playground: classic('src/ui/pages/gallery/playground.ts', 'figures/playground.js'),
   boot: classic('src/boot.ts', 'boot.js'),
   offline: classic('src/worker/offline.worker.ts', 'offline.js'),

@@ -25,8 +25,11 @@ export interface TranslationScope {
 
 export const NO_TRANSLATION: Translation = { code: 'en', catalogues: {}, phrases: {} };
 
+/** A figure runs in somebody else's page, where this name may mean anything, such as an element with that id. */
+const found = (globalThis as TranslationScope).translation;
+
 /** The page speaks one language from its loading to its end. */
-export const PAGE_TRANSLATION: Translation = (globalThis as TranslationScope).translation ?? NO_TRANSLATION;
+export const PAGE_TRANSLATION: Translation = found?.catalogues === undefined ? NO_TRANSLATION : found;
 
 export type Value = string | number | boolean;
 

@@ -123,7 +123,12 @@ export function sizeOf(source: string, layout: FigureLayout, measured?: Measured
   // A picture grows with its column up to a limit, and has a margin of its own.
   const own = isPicture ? `min(100cqw - 18px,${0.9 * width}px)*${height / width} + 28` : height;
   return {
-    ...{ width, height, captionHeight, hasSideButton, rows, isPicture },
+    width,
+    height,
+    captionHeight,
+    hasSideButton,
+    rows,
+    isPicture,
     total: `${own}px + ${captionHeight + 44 * rows.length + 52}px`,
   };
 }

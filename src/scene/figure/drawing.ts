@@ -61,7 +61,7 @@ const drawn = (mark: Mark): DrawnShape[] =>
     mark.type === 'text' ? [tag, rounded(attributes), mark.text, Math.ceil(mark.width)] : [tag, rounded(attributes)],
   );
 
-/** Before Play every byte counts, and nothing has to be recognised in a next frame or grow towards it yet. */
+/** A page's HTML holds this for each figure, so it leaves out what only a next frame needs: ids, and bars of no height. */
 export function stillDrawingOf(scene: Scene): Drawing {
   const boxes = scene.boxes.map((box) => ({
     ...box,

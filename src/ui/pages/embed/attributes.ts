@@ -1,3 +1,18 @@
 /** The options of an embed that `<kube-orrery>` takes as attributes. */
-export const OPTIONS =
-  'scenario lesson run from to picture seed view level lang theme speed autoplay caption accent'.split(' ');
+export const OPTIONS: readonly string[] = [
+  'scenario',
+  'lesson',
+  'run',
+  'from',
+  'to',
+  'picture',
+  'seed',
+  'view',
+  'level',
+  'lang',
+  'theme',
+  'speed',
+  'autoplay',
+  'caption',
+  'accent',
+];

@@ -4,12 +4,16 @@
  */
 import { heightRule, sizesOf, withoutIndent } from '../../../model/figures/size.ts';
 import { backgroundOf, channelsOf, hexOf, isLight } from '../../kit/page-colours.ts';
+import { readTextFile } from '../../kit/read-file.ts';
 import { type FigureCommand, type FigureData, type FigureScope, loadScript, type OpenFigure } from '../figure/api.ts';
 import { blocksIn, isParsed } from '../figure/blocks.ts';
 import { OPTIONS } from './attributes.ts';
 import { type Command, type EmbedEvent, heightFor, VERSION } from './protocol.ts';
 
 const EMBED = new URL('embed.html', (document.currentScript as HTMLScriptElement | null)?.src ?? location.href);
+/** Until the text of a figure has arrived, and says how high it is. */
+const USUAL_FIGURE_HEIGHT = 264;
+
 const all = new Set<KubeOrrery>();
 const unparsed = new Set<KubeOrrery>();
 
@@ -99,54 +103,73 @@ class KubeOrrery extends HTMLElement {
   }
 
   show(): void {
-    const turn = this.#clear();
-    const [data, figure, lesson] = ['data-figure', 'figure', 'lesson'].map((name) => this.getAttribute(name));
+    this.#clear();
+    const data = this.getAttribute('data-figure');
+    const figure = this.getAttribute('figure');
+    const lesson = this.getAttribute('lesson');
     const text = withoutIndent(this.textContent ?? '');
     // Other text inside is what a page shows where the script does not run.
     const hasYaml = /^[a-z]+:/m.test(text) && !['scenario', 'lesson', 'run'].some((name) => this.hasAttribute(name));
-    const then = <T>(
-      loading: Promise<T>,
-      use: (loaded: T) => void,
-      fail = (error: Error): void => this.#fail(error),
-    ): void =>
-      void loading.then(
-        (loaded) => turn === this.#turn && use(loaded),
-        (error) => turn === this.#turn && fail(error),
-      );
-    const showFigure = (one: FigureData): void => {
-      const sizes = sizesOf(one.text, one.still);
-      const room = this.#reserve(heightRule(sizes));
-      const scope = globalThis as FigureScope;
-      const open = (): void => {
-        this.#figure = scope.orreryFigure?.(this, room, one, EMBED, sizes);
-        for (const command of this.#waiting?.splice(0) ?? []) this.#send(command);
-      };
-      if (scope.orreryFigure) open();
-      else then(loadScript('figure', EMBED), open);
-    };
-    const showLesson = (source: Promise<string>, fail?: (error: Error) => void): void => {
-      this.#reserve(`${this.#frameHeight}px`);
-      then(source, (yaml) => this.#showFrame(yaml), fail);
-    };
-    const file = new URL(figure ?? lesson ?? '', document.baseURI);
-    if (data) showFigure(JSON.parse(data));
-    else if (figure) {
-      this.#reserve(`${this.getAttribute('height') ?? 264}px`);
-      then(textAt(file), (own) => showFigure({ text: own, base: file.href }));
-    } else if (hasYaml && /^stops:/m.test(text)) showLesson(Promise.resolve(text));
-    else if (hasYaml) showFigure({ text });
-    // The frame belongs to no origin, so without CORS headers only this page can read a file beside it.
-    else if (lesson?.includes('.') && file.origin === location.origin)
-      showLesson(textAt(file), (error) => (error.cause ? this.#fail(error) : this.#showFrame()));
+    if (data) this.#showFigure(JSON.parse(data));
+    else if (figure) this.#showFigureFile(new URL(figure, document.baseURI));
+    else if (hasYaml && /^stops:/m.test(text)) this.#showLesson(Promise.resolve(text));
+    else if (hasYaml) this.#showFigure({ text });
+    else if (lesson?.includes('.')) this.#showLessonFile(new URL(lesson, document.baseURI));
     else this.#showFrame();
   }
 
-  #clear(): number {
+  #showFigure(data: FigureData): void {
+    const sizes = sizesOf(data.text, data.still);
+    const room = this.#reserve(heightRule(sizes));
+    const scope = globalThis as FigureScope;
+    const open = (): void => {
+      this.#figure = scope.orreryFigure?.(this, room, data, EMBED, sizes);
+      for (const command of this.#waiting?.splice(0) ?? []) this.#send(command);
+    };
+    if (scope.orreryFigure) open();
+    else this.#whenLoaded(loadScript('figure', EMBED), open);
+  }
+
+  #showFigureFile(file: URL): void {
+    this.#reserve(`${this.getAttribute('height') ?? USUAL_FIGURE_HEIGHT}px`);
+    this.#whenLoaded(textAt(file), (text) => this.#showFigure({ text, base: file.href }));
+  }
+
+  #showLesson(loading: Promise<string | undefined>): void {
+    this.#reserve(`${this.#frameHeight}px`);
+    this.#whenLoaded(loading, (yaml) => this.#showFrame(yaml));
+  }
+
+  /** The frame belongs to no origin, so without CORS headers only this page can read a file beside it. */
+  #showLessonFile(file: URL): void {
+    if (file.origin !== location.origin) {
+      this.#showFrame();
+      return;
+    }
+    // Where this page cannot fetch the file, the frame tries, and says what is wrong.
+    this.#showLesson(fetchFile(file).then((fetched) => fetched && textOf(fetched)));
+  }
+
+  /** Drops the result if the element has been asked to show something else by then. */
+  #whenLoaded<Loaded>(loading: Promise<Loaded>, use: (loaded: Loaded) => void): void {
+    const turn = this.#turn;
+    loading.then(
+      (loaded) => {
+        if (turn === this.#turn) use(loaded);
+      },
+      (error: Error) => {
+        if (turn === this.#turn) this.#fail(error);
+      },
+    );
+  }
+
+  #clear(): void {
     unparsed.delete(this);
     this.#figure?.close();
-    this.#figure = this.#frame = undefined;
+    this.#figure = undefined;
+    this.#frame = undefined;
     this.#waiting ??= [];
-    return ++this.#turn;
+    this.#turn++;
   }
 
   /** Takes its room in the page, whatever comes into it later. */
@@ -172,7 +195,15 @@ class KubeOrrery extends HTMLElement {
   /** A new frame each time: a new address in the old one would be an entry in the reader's history. */
   #showFrame(yaml?: string): void {
     const frame = document.createElement('iframe');
-    frame.style.cssText = `display:block;box-sizing:border-box;width:100%;height:${this.#frameHeight}px;margin:${yaml ? 0 : 1}em 0;border:1px solid #8886;border-radius:12px`;
+    Object.assign(frame.style, {
+      display: 'block',
+      boxSizing: 'border-box',
+      width: '100%',
+      height: `${this.#frameHeight}px`,
+      margin: yaml ? '0' : '1em 0',
+      border: '1px solid #8886',
+      borderRadius: '12px',
+    });
     frame.setAttribute('sandbox', 'allow-scripts allow-popups allow-popups-to-escape-sandbox');
     frame.loading = this.#waiting?.length ? 'eager' : 'lazy';
     frame.title = this.getAttribute('label') ?? 'Orrery';
@@ -183,14 +214,24 @@ class KubeOrrery extends HTMLElement {
 }
 
 async function textAt(url: URL): Promise<string> {
-  const response = await fetch(url).catch(() => undefined);
-  if (!response?.ok) throw new Error(`Orrery cannot read ${url}.`);
-  const file = await response.blob();
-  const text = await file.text();
-  // Whatever is not plain UTF-8 has one of these two characters, and is left to the reader of all files.
-  if (!/[\0\ufffd]/.test(text)) return text;
-  await loadScript('text', EMBED);
-  return (globalThis as FigureScope as Required<FigureScope>).orreryText(file, url);
+  const file = await fetchFile(url);
+  if (file === undefined) throw new Error(`Orrery cannot read ${url}.`);
+  return textOf(file);
+}
+
+async function fetchFile(url: URL): Promise<File | undefined> {
+  try {
+    const response = await fetch(url);
+    return response.ok ? new File([await response.blob()], url.pathname.replace(/.*\//, '')) : undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+async function textOf(file: File): Promise<string> {
+  const read = await readTextFile(file);
+  if ('problem' in read) throw new Error(read.problem);
+  return read.text;
 }
 
 function addressOf(element: HTMLElement, yaml?: string): string {

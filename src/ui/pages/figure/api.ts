@@ -1,7 +1,6 @@
 /**
  * What the scripts of a figure know of each other. `kube-orrery.js` reserves its room, `figures/figure.js` shows its
  * first frame, `figures/player.js` comes with the first press, and `figures/export.js` with the first export.
- * `figures/text.js` comes only for a file that is not plain UTF-8.
  */
 import type { FigureSizes } from '../../../model/figures/size.ts';
 import type { Files } from '../../../model/lessons/lesson.ts';
@@ -68,8 +67,6 @@ export interface FigureScope {
   orreryFigure?(host: HTMLElement, room: HTMLElement, data: FigureData, home: URL, sizes: FigureSizes): OpenFigure;
   orreryFigurePlayer?(view: FigureView, data: FigureData, home: URL): FigurePlayer;
   orreryFigureFiles?(order: FileOrder): Promise<File>;
-  /** An error about the file's encoding has that file as its `cause`. */
-  orreryText?(file: Blob, url: URL): Promise<string>;
 }
 
 const loading = new Map<string, Promise<void>>();

@@ -28,20 +28,25 @@ export class Controls {
 
   constructor(controls: FigureControls, obey: (command: FigureCommand) => void) {
     const { canPlay, button, task } = controls;
-    const key = (
+    const buttonFor = (
       command: 'toggle' | 'forward' | 'restart' | 'press' | 'menu',
       ...content: (Node | string)[]
     ): HTMLButtonElement => {
       const element: HTMLButtonElement = h(
         'button',
-        { type: 'button', onclick: () => element.ariaDisabled === 'true' || obey({ command }) },
+        {
+          type: 'button',
+          onclick: () => {
+            if (element.ariaDisabled !== 'true') obey({ command });
+          },
+        },
         ...content,
       );
       return element;
     };
     if (canPlay) {
-      this.play = Object.assign(named(key('toggle', icon(ICONS.play)), TEXT.play), { className: 'main' });
-      this.next = named(key('forward', icon(ICONS.next)), TEXT.next);
+      this.play = Object.assign(named(buttonFor('toggle', icon(ICONS.play)), TEXT.play), { className: 'main' });
+      this.next = named(buttonFor('forward', icon(ICONS.next)), TEXT.next);
       const track = h('input', { type: 'range', step: 'any', ariaLabel: TEXT.position });
       track.oninput = () => obey({ command: 'scrub', share: track.valueAsNumber / 100 });
       track.onkeydown = (event) => {
@@ -55,7 +60,9 @@ export class Controls {
     }
     this.control = this.#controlOf(controls, (value) => obey({ command: 'set', value }));
     if (button)
-      this.button = Object.assign(key('press', h('span', {}, ...prose(button))), { className: canPlay ? '' : 'main' });
+      this.button = Object.assign(buttonFor('press', h('span', {}, ...prose(button))), {
+        className: canPlay ? '' : 'main',
+      });
     if (task)
       this.task = h('div', { className: 'task' }, icon(ICONS.tick), h('span', {}, ...prose(task), ' ', this.done));
     if (task && !button) {
@@ -75,8 +82,8 @@ export class Controls {
       };
       this.prompt = h('form', { className: 'prompt', onsubmit }, input, h('button', {}, TEXT.run));
     }
-    if (button || task) this.again = Object.assign(named(key('restart'), TEXT.again), { ariaDisabled: 'true' });
-    this.more = Object.assign(named(key('menu', icon(ICONS.more)), TEXT.more), {
+    if (button || task) this.again = Object.assign(named(buttonFor('restart'), TEXT.again), { ariaDisabled: 'true' });
+    this.more = Object.assign(named(buttonFor('menu', icon(ICONS.more)), TEXT.more), {
       ariaHasPopup: 'menu',
       ariaExpanded: 'false',
     });
@@ -107,12 +114,8 @@ export class Controls {
     this.#showValue = (shown) => {
       if (toggle) input.checked = shown === 1;
       else input.valueAsNumber = shown;
-      // A Kubernetes quantity has no space before its unit.
-      said.textContent = toggle
-        ? shown
-          ? TEXT.on
-          : TEXT.off
-        : `${shown}${/^(m|[KMG]i?|%|)$/.test(unit) ? '' : ' '}${unit}`;
+      const position = shown ? TEXT.on : TEXT.off;
+      said.textContent = toggle ? position : withUnit(shown, unit);
       if (slider) input.ariaValueText = said.textContent;
       fill(input, (shown - from) / (to - from));
     };
@@ -133,5 +136,9 @@ export function showShare(track: HTMLInputElement, share: number): void {
 
 export const named = (element: HTMLButtonElement, name: string): HTMLButtonElement =>
   Object.assign(element, { ariaLabel: name, title: name });
+
+/** A Kubernetes quantity has no space before its unit. */
+const withUnit = (value: number, unit: string): string =>
+  /^(m|[KMG]i?|%|)$/.test(unit) ? `${value}${unit}` : `${value} ${unit}`;
 
 const fill = (input: HTMLElement, share: number): void => input.style.setProperty('--filled', `${100 * share}%`);

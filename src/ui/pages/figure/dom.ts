@@ -29,6 +29,8 @@ export function icon(d: string): SVGElement {
 
 /** Text between backticks is code, and text between double asterisks is bold. */
 export const prose = (sentence: string): (Node | string)[] =>
-  sentence
-    .split(/`([^`]*)`|\*\*(.+?)\*\*/)
-    .map((piece = '', i) => (piece && i % 3 ? h(i % 3 > 1 ? 'b' : 'code', {}, piece) : piece));
+  sentence.split(/(`[^`]*`|\*\*.+?\*\*)/).map((piece, index) => {
+    // What the pattern has matched stands at the odd places.
+    if (index % 2 === 0) return piece;
+    return piece.startsWith('`') ? h('code', {}, piece.slice(1, -1)) : h('b', {}, piece.slice(2, -2));
+  });

@@ -28,7 +28,9 @@ scope.orreryFigure = (host, room, data, home, sizes) => {
     await player?.obey(command);
   };
   const view = new FigureView(host, sizes, obey);
-  const followTheme = (): void => void (view.look && view.followTheme());
+  const followTheme = (): void => {
+    if (view.look !== undefined) view.followTheme();
+  };
   const resized = new ResizeObserver(([entry]) => {
     const width = entry?.contentRect.width;
     if (width && view.resize(width)) player?.redraw();

@@ -19,10 +19,8 @@ const luminance = (colour: Channels): number =>
 const contrast = (one: Channels, other: Channels): number =>
   Math.max(luminance(one), luminance(other)) / Math.min(luminance(one), luminance(other));
 
-const [WHITE, BLACK] = [
-  [255, 255, 255],
-  [0, 0, 0],
-] as const;
+const WHITE: Channels = [255, 255, 255];
+const BLACK: Channels = [0, 0, 0];
 /** What a browser gives a link that the site has not styled. */
 const UNSTYLED_LINK = /^#(0000ee|9e9eff|00cadb)$/;
 
@@ -54,23 +52,20 @@ export function lookOf(host: HTMLElement): SiteLook {
   const accent = UNSTYLED_LINK.test(hexOf(link)) ? (isDark ? [108, 157, 255] : [50, 108, 229]) : link;
   const mono = own('mono') || besideText(host, h('code')).fontFamily;
   const tokens = {
-    ...{
-      '--ink': shade(1),
-      '--ink-soft': legible(mixed(ink, 0.8, surface)),
-      '--ink-faint': legible(mixed(ink, 0.68, surface)),
-    },
-    ...{ '--ink-inverse': shade(0), '--surface': shade(0), '--canvas': shade(0), '--surface-sunken': shade(0.04) },
-    ...{
-      '--line': shade(0.13),
-      '--meter-track': shade(0.15),
-      '--line-strong': shade(0.27),
-      '--line-control': shade(0.52),
-    },
-    ...{
-      '--brand': hexOf(accent),
-      '--brand-text': legible(accent),
-      '--on-brand': contrast(accent, WHITE) > 3.2 ? '#ffffff' : '#000000',
-    },
+    '--ink': shade(1),
+    '--ink-soft': legible(mixed(ink, 0.8, surface)),
+    '--ink-faint': legible(mixed(ink, 0.68, surface)),
+    '--ink-inverse': shade(0),
+    '--surface': shade(0),
+    '--canvas': shade(0),
+    '--surface-sunken': shade(0.04),
+    '--line': shade(0.13),
+    '--meter-track': shade(0.15),
+    '--line-strong': shade(0.27),
+    '--line-control': shade(0.52),
+    '--brand': hexOf(accent),
+    '--brand-text': legible(accent),
+    '--on-brand': contrast(accent, WHITE) > 3.2 ? '#ffffff' : '#000000',
     '--font': style.fontFamily,
     // On its own, `monospace` would make the text smaller.
     '--mono': `${mono === 'monospace' ? 'ui-monospace' : mono}, Menlo, Consolas, monospace`,

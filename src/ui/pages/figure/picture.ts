@@ -6,8 +6,14 @@ import type { Drawing, DrawnShape } from '../../../scene/figure/drawing.ts';
 import { svg } from './dom.ts';
 
 /** A drawing comes from an attribute of the page, so only these get through. */
-const TAGS = /^(text|rect|path|circle)$/;
-const ATTRIBUTES = /^([cr]?[xy]|[rd]|width|height|fill|transform|class|stroke.*|font-.*|text-anchor|letter-spacing)$/;
+const TAGS: ReadonlySet<string> = new Set(['text', 'rect', 'path', 'circle']);
+const GEOMETRY = ['x', 'y', 'cx', 'cy', 'r', 'rx', 'ry', 'd', 'width', 'height', 'transform'];
+const ATTRIBUTES: ReadonlySet<string> = new Set([...GEOMETRY, 'fill', 'class', 'text-anchor', 'letter-spacing']);
+const isAllowed = (name: string): boolean => ATTRIBUTES.has(name) || /^(stroke|font-)/.test(name);
+
+/** A drawing names attributes as React does. */
+const attributeName = (name: string): string =>
+  name === 'className' ? 'class' : name.replace(/[A-Z]/g, '-$&').toLowerCase();
 
 const ruler = document.createElement('canvas').getContext('2d');
 
@@ -48,7 +54,7 @@ export class Picture {
     for (const [i, [id, x, y, shapes, glides]] of groups.entries()) {
       const group = this.#groups.get(id || i);
       if (group === undefined) continue;
-      const allowed = shapes.filter(([tag]) => TAGS.test(tag));
+      const allowed = shapes.filter(([tag]) => TAGS.has(tag));
       allowed.forEach((shape, k) => {
         const old = group.shapes?.[k];
         if (shape !== old && JSON.stringify(shape) !== JSON.stringify(old)) this.#put(shape, group.element, k);
@@ -57,17 +63,16 @@ export class Picture {
       while (group.element.children.length > allowed.length) group.element.lastChild?.remove();
       group.element.classList.toggle('glides', glides === 1);
       const place = `translate(${x}px,${y}px)`;
-      if (place !== group.place) group.element.style.transform = group.place = place;
+      if (place !== group.place) group.element.style.transform = place;
+      group.place = place;
       if (group.element === next) next = next.nextSibling;
       else element.insertBefore(group.element, next);
     }
   }
 
   #put([tag, attributes, text, room = 0]: DrawnShape, group: SVGElement, index: number): void {
-    const named = Object.entries(attributes).map(
-      ([name, value]) => [name.replace('Name', '').replace(/[A-Z]/g, '-$&').toLowerCase(), value] as const,
-    );
-    const wanted = new Map(named.filter(([name]) => ATTRIBUTES.test(name)));
+    const named = Object.entries(attributes).map(([name, value]) => [attributeName(name), value] as const);
+    const wanted = new Map(named.filter(([name]) => isAllowed(name)));
     if (text !== undefined && ruler !== null) {
       // The site's font may be wider than the one that the scene was measured in.
       ruler.font = `${attributes.fontWeight ?? 400} ${attributes.fontSize}px ${this.#fonts[attributes.className ? 1 : 0]}`;

@@ -1,28 +1,4 @@
-// These messages have no values, and a formatter would be a tenth of all that a figure may load before Play.
-import {
-  again,
-  command,
-  loading,
-  more,
-  next,
-  notLoaded,
-  off,
-  on,
-  play,
-  position,
-  run,
-} from '../../../languages/en/figure-player.json';
+import english from '../../../languages/en/figure-player.json';
+import { catalogue } from '../../../words/catalogue.ts';
 
-export const TEXT = {
-  again,
-  command,
-  loading,
-  more,
-  next,
-  notLoaded,
-  off,
-  on,
-  play,
-  position,
-  run,
-};
+export const TEXT = catalogue('figure-player', english);

@@ -10,6 +10,8 @@ import { TEXT } from './text.ts';
 
 /** A view that needs more room than it has is scaled down this far, and scrolls beyond that. */
 const LEAST_SCALE = 0.85;
+const BORDERS_WIDTH = 2;
+const SIDE_BUTTON_WIDTH = 141;
 
 export class FigureView {
   readonly element = h('figure');
@@ -36,7 +38,7 @@ export class FigureView {
 
   /** Says whether the layout has changed. */
   resize(width: number): boolean {
-    const before = this.#width && this.layout;
+    const before = this.#width > 0 ? this.layout : undefined;
     this.#width = width;
     this.layout = width < WIDE_FROM ? 'narrow' : 'wide';
     if (before !== this.layout) this.#arrange();
@@ -63,7 +65,7 @@ export class FigureView {
 
   show(drawing: Drawing, sentence = ''): void {
     const { height, hasSideButton, isPicture } = this.#sizes[this.layout];
-    const room = this.#width - 2 - (hasSideButton ? 141 : 0);
+    const room = this.#width - BORDERS_WIDTH - (hasSideButton ? SIDE_BUTTON_WIDTH : 0);
     const fitting = Math.min(1, room / drawing.width, height / drawing.height);
     const scale = drawing.height > height || drawing.width > 680 ? Math.max(LEAST_SCALE, fitting) : fitting;
     const { style } = this.#picture.element;
@@ -94,7 +96,7 @@ export class FigureView {
   #arrange(): void {
     const { captionHeight, hasSideButton, rows, isPicture } = this.#sizes[this.layout];
     const { controls, still, element } = this;
-    const unless = (row: (typeof rows)[number]): HTMLElement | false | undefined =>
+    const unlessInOwnRow = (row: (typeof rows)[number]): HTMLElement | false | undefined =>
       !rows.includes(row) && controls?.[row];
     const stage = h(
       'div',
@@ -112,9 +114,9 @@ export class FigureView {
       play,
       next,
       track,
-      unless('control'),
-      !hasSideButton && unless('button'),
-      unless('task'),
+      unlessInOwnRow('control'),
+      !hasSideButton && unlessInOwnRow('button'),
+      unlessInOwnRow('task'),
       again,
       more,
     );

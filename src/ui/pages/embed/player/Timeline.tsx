@@ -7,7 +7,7 @@ import { Controls, showShare } from '../../figure/controls.ts';
 import { present } from '../../figure/dom.ts';
 import { showProgress } from '../../figure/player/progress.ts';
 import { ticksAt } from '../../figure/player/steps.ts';
-import { TEXT } from '../../figure/player/text.ts';
+import { TEXT } from '../../figure/text.ts';
 import { type Show, showingStore } from './show.ts';
 
 /** More ticks than these would be a blur. */

@@ -1,5 +1,4 @@
 import { showsControlPlane } from '../../../../model/lessons/shown-parts.ts';
-import { loadFile } from '../../../kit/load-file.ts';
 import { Picture as Painter } from '../../figure/picture.ts';
 import { type Picture, type PicturedNode, stillLayoutFor } from '../picture.ts';
 import styles from './poster.module.css';
@@ -58,8 +57,6 @@ export function posterOf(props: PosterProps): Poster {
   };
 }
 
-let hasSketchStyles = false;
-
 /** Draws a picture; it fits where the diagram does not. */
 export function sketchOf(
   picture: Picture,
@@ -74,14 +71,10 @@ export function sketchOf(
   const scene = sceneOf(picture);
   if (scene !== undefined) return { stage: make('div', styles.stage, scene, sentence), sentence };
   const nodes = picture.nodes.length > 0 ? picture.nodes : [{ name: words.nodes, isOff: false, pods: [] }];
-  const row = make('div', 'sketch-nodes', ...nodes.map((node) => nodeCard(node, words)));
-  const workers = make('div', 'sketch-workers', make('b', 'sketch-frameName', words.workers), row);
+  const row = make('div', styles.nodes, ...nodes.map((node) => nodeCard(node, words)));
+  const workers = make('div', styles.workers, make('b', styles.frameName, words.workers), row);
   const above = picture.only === undefined || showsControlPlane(picture.only) ? [controlPlane(picture, words)] : [];
-  if (!hasSketchStyles) loadFile('./embed-sketch.css').catch(reportError);
-  hasSketchStyles = true;
-  // Its styles show it.
-  const sketch = Object.assign(make('div', 'sketch', ...above, workers), { hidden: true });
-  return { stage: make('div', styles.stage, sketch, sentence), sentence };
+  return { stage: make('div', styles.stage, ...above, workers, sentence), sentence };
 }
 
 /** The scene as the player will show it, painted as a figure paints its own. */
@@ -103,7 +96,7 @@ function sceneOf({ drawings, title }: Picture): SVGElement | undefined {
 /** As in the Machines view, the API server is the hub, and every other part has a wire to it. */
 function controlPlane({ parts, only }: Picture, words: FrameWords): HTMLElement {
   const part = (component: string, name: string, className: string | undefined): HTMLElement => {
-    const card = make('div', `sketch-part ${className}`, name);
+    const card = make('div', `${styles.part} ${className}`, name);
     card.style.setProperty('--hue', `var(--hue-${component})`);
     card.toggleAttribute('data-acts', parts.includes(component));
     // The room stays, so that the hub keeps its place.
@@ -113,19 +106,19 @@ function controlPlane({ parts, only }: Picture, words: FrameWords): HTMLElement 
   };
   return make(
     'div',
-    'sketch-control',
-    make('b', 'sketch-frameName', words.controlPlane),
-    part('etcd', 'etcd', 'sketch-left'),
-    part('apiserver', words.apiserver, 'sketch-hub'),
-    part('controller-manager', words.controllers, 'sketch-right'),
-    part('scheduler', 'Scheduler', 'sketch-right'),
+    styles.control,
+    make('b', styles.frameName, words.controlPlane),
+    part('etcd', 'etcd', styles.left),
+    part('apiserver', words.apiserver, styles.hub),
+    part('controller-manager', words.controllers, styles.right),
+    part('scheduler', 'Scheduler', styles.right),
   );
 }
 
 function nodeCard({ name, isOff, pods }: PicturedNode, words: FrameWords): HTMLElement {
-  const glyphs = pods.map((isReady) => make('i', isReady && !isOff ? 'sketch-ready' : 'sketch-unready'));
-  const inside = make('div', 'sketch-pods', ...glyphs, isOff ? words.off : '');
-  return make('div', isOff ? 'sketch-node sketch-off' : 'sketch-node', name, inside);
+  const glyphs = pods.map((isReady) => make('i', isReady && !isOff ? styles.ready : styles.unready));
+  const inside = make('div', styles.pods, ...glyphs, isOff ? words.off : '');
+  return make('div', isOff ? `${styles.node} ${styles.off}` : styles.node, name, inside);
 }
 
 function make<Tag extends keyof HTMLElementTagNameMap>(

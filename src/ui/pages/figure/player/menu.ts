@@ -4,8 +4,8 @@ import { toPayload } from '../../../../worker/payload.ts';
 import { copyText, saveFile } from '../../../kit/files.ts';
 import { type FigureScope, type FileOrder, loadScript } from '../api.ts';
 import { h, icon } from '../dom.ts';
+import { TEXT } from '../text.ts';
 import type { FigureView } from '../view.ts';
-import { TEXT } from './text.ts';
 
 type Moment = Pick<FileOrder, 'film' | 'ms'>;
 

@@ -4,13 +4,13 @@ import type { Files } from '../../../../model/lessons/lesson.ts';
 import { drawingOf } from '../../../../scene/figure/drawing.ts';
 import { type Film, type FilmFrame, frameAt, sceneAt } from '../../../../scene/figure/film.ts';
 import type { FigureCommand, FigureData, FigurePlayer } from '../api.ts';
+import { TEXT } from '../text.ts';
 import type { FigureView } from '../view.ts';
 import { Menu } from './menu.ts';
 import { showBusy, showProgress } from './progress.ts';
 import { recordedFilm } from './recorded.ts';
 import { fetchFiles } from './site-files.ts';
 import { sentenceTimes, ticksOf } from './steps.ts';
-import { TEXT } from './text.ts';
 
 /** A tab that was hidden does not catch up. */
 const LONGEST_TICK_MS = 100;

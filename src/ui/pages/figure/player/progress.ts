@@ -1,7 +1,7 @@
 /** Keeps a figure's controls in step with its film. */
 import { type Controls, ICONS, named, showShare } from '../controls.ts';
 import { h, icon } from '../dom.ts';
-import { TEXT } from './text.ts';
+import { TEXT } from '../text.ts';
 
 const SIGNS = { ...ICONS, pause: 'M4 3h2v10H4zm6 0h2v10h-2z' };
 
