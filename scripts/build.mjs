@@ -10,6 +10,8 @@ import { runnerImport } from 'vite';
 
 /** The manual and the recordings of its figures wait here, because Vite empties dist/. */
 const STAGED = 'node_modules/.cache/site';
+/** Keeps the films of figures between builds. */
+const FILMS = 'node_modules/.cache/films';
 const flags = process.argv.slice(2);
 const isOnlyManual = flags.includes('--manual');
 const hasManual = !flags.includes('--no-manual');
@@ -28,7 +30,7 @@ async function buildLibraryAndManual() {
   if (!hasManual) return;
   const [{ writeManual }, figures] = await Promise.all([load('site/manual'), import('kube-orrery/markdown-it')]);
   rmSync(STAGED, { recursive: true, force: true });
-  await writeManual(`${STAGED}/manual`, (md) => figures.default(md, { folder: STAGED }));
+  await writeManual(`${STAGED}/manual`, (md) => figures.default(md, { folder: STAGED, cache: `${FILMS}/manual` }));
 }
 
 process.chdir(fileURLToPath(new URL('..', import.meta.url)));
@@ -37,7 +39,7 @@ try {
   const address = siteAddress();
   if (isOnlyManual && !['dist/index.html', 'lib/markdown-it.js'].every((path) => existsSync(path)))
     throw new Error('The manual needs the page and the library: run `npm run build` first.');
-  const gallery = hasManual ? load('gallery-page').then(({ galleryPage }) => galleryPage()) : {};
+  const gallery = hasManual ? load('gallery-page').then(({ galleryPage }) => galleryPage(`${FILMS}/gallery`)) : {};
   const ends = await Promise.allSettled([
     gallery,
     isOnlyManual || run('node_modules/vite/bin/vite.js', 'build'),

@@ -1,6 +1,7 @@
 import { once } from 'node:events';
 import { Worker } from 'node:worker_threads';
 import { build, type Rolldown } from 'vite';
+import { withQuickSpreads } from './quick-spreads.mjs';
 import { quickJS } from './quickjs.mjs';
 
 /** Imports a module of the source during the build. Bundled, it loads in a fraction of the time that a thousand modules take. */
@@ -22,9 +23,9 @@ type Caller<Module extends Calls> = <Name extends keyof Module>(
 /** Most of what the engine allocates is short-lived, and with more room it dies before it is copied. */
 const LARGE_NURSERY = { maxYoungGenerationSizeMb: 192 };
 
-/** Calls the functions of such a module, each time in a new thread, so that the build goes on meanwhile. */
-export async function inThreads<Module extends Calls>(entry: string): Promise<Caller<Module>> {
-  const address = addressOf(await codeOf(entry));
+/** Calls the functions of a module from `codeOf`, each time in a new thread, so that the build goes on meanwhile. */
+export function inThreads<Module extends Calls>(code: string): Caller<Module> {
+  const address = addressOf(code);
   const call = `const { parentPort, workerData: { address, name, values } } = require('node:worker_threads');
     import(address).then(async (module) => parentPort.postMessage(await module[name](...values)));`;
   return (name, ...values) =>
@@ -37,7 +38,8 @@ export async function inThreads<Module extends Calls>(entry: string): Promise<Ca
 const addressOf = (code: string): string =>
   `data:text/javascript;base64,${Buffer.from(`${code}\n//# sourceURL=engine.js`).toString('base64')}`;
 
-async function codeOf(entry: string): Promise<string> {
+/** A module of the source, with all that it imports, for the Node that runs the build. */
+export async function codeOf(entry: string): Promise<string> {
   const { output } = (await build({
     configFile: false,
     logLevel: 'warn',
@@ -47,5 +49,5 @@ async function codeOf(entry: string): Promise<string> {
     define: { 'process.env.NODE_ENV': '"production"' },
     build: { ssr: entry, write: false, rolldownOptions: { output: { codeSplitting: false } } },
   })) as Rolldown.RolldownOutput;
-  return output[0].code;
+  return withQuickSpreads(output[0].code, 'bundle.js');
 }

@@ -1,7 +1,8 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { join, resolve } from 'node:path';
-import { inThreads } from './bundled.ts';
+import { versionOf } from '../src/server/figures/cache.ts';
+import { codeOf, inThreads } from './bundled.ts';
 import { CONTENT_SECURITY_POLICY } from './policy.ts';
 
 const SOURCES = resolve(import.meta.dirname, '../src');
@@ -18,11 +19,14 @@ type Gallery = typeof import('../src/server/figures/gallery.ts');
 /** Each thread holds an engine of its own. */
 const THREADS = Math.min(availableParallelism(), 4);
 
-/** The files of the gallery's page, by their paths in the site. The engine draws and records each figure. */
-export async function galleryPage(): Promise<Record<string, string>> {
-  const call = await inThreads<Gallery>(join(SOURCES, 'server/figures/gallery.ts'));
+/** The files of the gallery's page, by their paths in the site. The engine records each figure that `folder` lacks. */
+export async function galleryPage(folder: string): Promise<Record<string, string>> {
+  const code = await codeOf(join(SOURCES, 'server/figures/gallery.ts'));
+  const call = inThreads<Gallery>(code);
   const files = galleryFiles();
-  const shares = await Promise.all(Array.from({ length: THREADS }, (_, i) => call('drawShare', files, i, THREADS)));
+  const cache = { folder, version: versionOf([code]) };
+  const taken = new Int32Array(new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT));
+  const shares = await Promise.all(Array.from({ length: THREADS }, () => call('drawShare', files, taken, cache)));
   const { html, css, scripts } = await call('galleryPage', files, shares.flat(), CONTENT_SECURITY_POLICY);
   const styles = read('ui/kit/styles/tokens.css') + read('ui/pages/gallery/gallery.css') + css;
   return { ...scripts, 'figures/gallery.css': styles.replace(/\/\*.*?\*\/|^ +/gms, ''), 'figures/index.html': html };

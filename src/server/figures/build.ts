@@ -2,14 +2,14 @@
 
 import { createHash } from 'node:crypto';
 import { dirname, relative, resolve } from 'node:path';
-import { checkFigure, filmsOf, stillOf } from '../../figures/index.ts';
+import { checkFigure, type Films, type Fit, filmsOf, stillOf } from '../../figures/index.ts';
 import type { Figure, FigureMistake } from '../../model/figures/figure.ts';
 import type { Files } from '../../model/lessons/lesson.ts';
 import { type Allowance, USUAL_LIMIT, WorkLimitError, withinLimit } from '../../model/work.ts';
 import { reportOf } from '../commands/files.ts';
 import { Progress, whyTooLarge } from '../commands/progress.ts';
 import { lineOfBlock } from './blocks.ts';
-import { cached, cacheIn } from './cache.ts';
+import { type Cache, cached, cacheIn } from './cache.ts';
 import { type RecordedFigure, recordFigure, saveRecordings } from './recordings.ts';
 import { readFigureAt, type SearchFolders, siteFile } from './site-files.ts';
 
@@ -32,12 +32,12 @@ type Outcome =
 const known = new Map<string, Outcome>();
 const MOST_KNOWN = 500;
 
-/** `paths` are the files that it depends on. `cache` is a folder. */
+/** `paths` are the files that it depends on. */
 export function buildFigure(
   text: string,
   place: SearchFolders,
   allowance: Allowance = { limit: USUAL_LIMIT },
-  cache?: string,
+  cache?: Cache,
 ): Outcome & { readonly paths: readonly string[] } {
   const read = readFigureAt(text, place);
   const { files, paths } = read;
@@ -58,12 +58,21 @@ export function buildFigure(
             remarks: checked.remarks,
             recordings: () =>
               (recorded ??= cached(cache, `${key}-films`, () =>
-                recordFigure(filmsOf(read.figure, checked.still), checked.still.controls),
+                recordFigure(latestFilmsOf(read.figure, checked.still), checked.still.controls),
               )),
           },
     );
   }
   return { ...(known.get(key) as Outcome), paths };
+}
+
+/** Films are large, so only those of one figure are kept. */
+let latest: { readonly figure: Figure; readonly films: Films } | undefined;
+
+/** The still picture may need films, which are then saved without being recorded again. */
+function latestFilmsOf(figure: Figure, fit: Fit | undefined): Films {
+  if (latest?.figure !== figure) latest = { figure, films: filmsOf(figure, fit) };
+  return latest.films;
 }
 
 type Checked =
@@ -74,7 +83,7 @@ function checkedOf(figure: Figure, allowance: Allowance): Checked {
   try {
     return withinLimit(allowance, () => {
       const { mistakes, remarks, fit } = checkFigure(figure);
-      return mistakes.length > 0 ? { mistakes } : { still: stillOf(figure, fit), remarks };
+      return mistakes.length > 0 ? { mistakes } : { still: stillOf(figure, fit, latestFilmsOf(figure, fit)), remarks };
     });
   } catch (error) {
     if (!(error instanceof WorkLimitError)) throw error;
@@ -107,13 +116,14 @@ export interface PageBlock {
   readonly root: string | undefined;
   /** The site's copy of Orrery, which gets the figure's recordings. */
   readonly folder?: string;
+  readonly cache?: string;
 }
 
 const progress = new Progress();
 const warned = new Set<string>();
 
 /** For the plugins. Prints each warning once, and throws a `FigureError`. */
-export function buildBlock({ text, page, line, root = '.', folder }: PageBlock): {
+export function buildBlock({ text, page, line, root = '.', folder, cache }: PageBlock): {
   readonly built: BuiltFigure;
   readonly paths: readonly string[];
 } {
@@ -124,7 +134,7 @@ export function buildBlock({ text, page, line, root = '.', folder }: PageBlock):
   const inPage = (found: FigureMistake): FigureMistake => ({ ...found, line: first + found.line - 1 });
   const name = relative(process.cwd(), file);
   const allowance = progress.quietAllowanceFor(`Drawing the figure at ${name}:${first}`);
-  const outcome = buildFigure(text, place, allowance, cacheIn(place.root));
+  const outcome = buildFigure(text, place, allowance, cacheIn(place.root, cache));
   const recordings = 'built' in outcome && folder !== undefined ? outcome.recordings() : undefined;
   if (process.stderr.isTTY) progress.clear();
   if ('mistakes' in outcome) throw new FigureError(file, outcome.mistakes.map(inPage));

@@ -5,6 +5,7 @@ import { heightRule, sizesOf } from '../../model/figures/size.ts';
 import type { Files } from '../../model/lessons/lesson.ts';
 import { catalogue } from '../../words/catalogue.ts';
 import { blocksInMarkdown } from './blocks.ts';
+import { type Cache, cached } from './cache.ts';
 import { attributeText, elementOf, escaped } from './element.ts';
 import { type RecordedFigure, recordFigure } from './recordings.ts';
 
@@ -50,23 +51,33 @@ export const fitsIn = (all: Files): Partial<Record<string, Fit>> =>
     [...(all['fits.txt'] ?? '').matchAll(/^(\S+) (.*)/gm)].map(([, id, fit = '']) => [id, JSON.parse(fit)]),
   );
 
-type Drawn = GalleryEntry & { readonly still: Still; readonly recordings: RecordedFigure };
+interface Pictures {
+  readonly still: Still;
+  readonly recordings: RecordedFigure;
+}
 
-function drawn(entry: GalleryEntry, fit: Fit | undefined): Drawn {
-  const { title, text, files } = entry;
+type Drawn = GalleryEntry & Pictures;
+
+function picturesOf({ title, text, files }: GalleryEntry, fit: Fit | undefined): Pictures {
   const read = readFigure(text, files);
   if ('mistakes' in read) throw new Error(`The figure "${title}": ${read.mistakes[0]?.what}`);
   const films = filmsOf(read.figure, fit);
   const still = stillOf(read.figure, fit, films);
-  return { ...entry, still, recordings: recordFigure(films, still.controls) };
+  return { still, recordings: recordFigure(films, still.controls) };
 }
 
-/** Draws and records one of several equal shares of the figures. */
-export async function drawShare(all: Files, share: number, shares: number): Promise<Drawn[]> {
+/** Draws and records figures until none is left. Threads share `taken`, whose one number counts those that are begun. */
+export async function drawShare(all: Files, taken: Int32Array, cache: Cache): Promise<Drawn[]> {
   await loadFigures();
-  return galleryEntries(all)
-    .filter((_, i) => i % shares === share)
-    .map((entry) => drawn(entry, fitsIn(all)[entry.id]));
+  const entries = galleryEntries(all);
+  const fits = fitsIn(all);
+  const share: Drawn[] = [];
+  for (;;) {
+    const entry = entries[Atomics.add(taken, 0, 1)];
+    if (entry === undefined) return share;
+    const fit = fits[entry.id];
+    share.push({ ...entry, ...cached(cache, [entry.text, entry.files, fit], () => picturesOf(entry, fit)) });
+  }
 }
 
 function sectionOf({ id, title, about, text, files, still, recordings }: Drawn): string {

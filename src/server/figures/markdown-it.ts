@@ -25,7 +25,7 @@ await loadFigures();
 
 const isBlock = ({ type, info }: Token): boolean => type === 'fence' && /^\s*orrery(\s|$)/.test(info);
 
-const markdownItOrrery: typeof declared = (md, { root, script, folder } = {}) => {
+const markdownItOrrery: typeof declared = (md, { root, script, folder, cache } = {}) => {
   const rules = md.renderer.rules as { fence: Rule };
   const usual = rules.fence;
   rules.fence = (tokens, index, options, env, self) => {
@@ -37,6 +37,7 @@ const markdownItOrrery: typeof declared = (md, { root, script, folder } = {}) =>
       line: (token.map?.[0] ?? 0) + 2,
       root,
       folder,
+      cache,
     });
     env?.includes?.push(...paths);
     const loads =

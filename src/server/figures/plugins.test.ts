@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { afterAll, expect, it, vi } from 'vitest';
 import { blocksInMarkdown } from './blocks.ts';
 import { buildBlock } from './build.ts';
-import { cached } from './cache.ts';
+import { cached, versionOf } from './cache.ts';
 import { readPage } from './html.ts';
 import markdownItOrrery from './markdown-it.ts';
 
@@ -92,9 +92,18 @@ it('a build prints a warning once, by the line of its page', () => {
 });
 
 it('the cache computes only what is new or damaged, and does without a folder that cannot be written', () => {
-  const cache = join(folder, 'cache');
+  const cache = { folder: join(folder, 'cache'), version: versionOf(['code']) };
   expect(['a', 'a', 'b'].map((key, i) => cached(cache, key, () => i))).toEqual([0, 0, 2]);
-  for (const name of readdirSync(cache)) writeFileSync(join(cache, name), '{');
+  for (const name of readdirSync(cache.folder)) writeFileSync(join(cache.folder, name), '{');
   expect(cached(cache, 'a', () => 3)).toBe(3);
-  expect(cached(join(root, 'shop.yaml'), 'a', () => 4)).toBe(4);
+  expect(cached({ ...cache, folder: join(root, 'shop.yaml') }, 'a', () => 4)).toBe(4);
+});
+
+it('the cache never uses what other code has computed, and removes that but no other file', () => {
+  const cache = { folder: join(folder, 'versions'), version: versionOf(['engine', 'words']) };
+  for (const key of ['a', 'b']) cached(cache, key, () => 'old');
+  writeFileSync(join(cache.folder, 'notes.json'), '{}');
+  const version = versionOf(['engine', 'other words']);
+  expect(cached({ ...cache, version }, 'a', () => 'new')).toBe('new');
+  expect(readdirSync(cache.folder).sort()).toEqual([expect.stringContaining(version), 'notes.json']);
 });

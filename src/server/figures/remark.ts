@@ -16,7 +16,7 @@ const element = (hName: string, hProperties: object, hChildren: object[] = []): 
 });
 
 const remarkOrrery: typeof declared =
-  ({ root, script, folder } = {}) =>
+  ({ root, script, folder, cache } = {}) =>
   async (tree, { path: page }) => {
     const parents = parentsOfBlocks(tree as MarkdownNode);
     if (parents.length === 0) return;
@@ -24,7 +24,14 @@ const remarkOrrery: typeof declared =
     const { buildBlock, loadFigures } = await import('./build.ts');
     await loadFigures();
     const figureOf = ({ value = '', position }: MarkdownNode): MarkdownNode => {
-      const { built } = buildBlock({ text: `${value}\n`, page, line: (position?.start.line ?? 0) + 1, root, folder });
+      const { built } = buildBlock({
+        text: `${value}\n`,
+        page,
+        line: (position?.start.line ?? 0) + 1,
+        root,
+        folder,
+        cache,
+      });
       const { attributes, roomStyle, words } = elementOf(built);
       const room = {
         type: 'element',

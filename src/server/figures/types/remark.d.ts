@@ -11,6 +11,8 @@ export interface OrreryOptions {
    * each figure's runs into it, so that readers play them without downloading the engine.
    */
   folder?: string;
+  /** The folder that keeps recordings between builds, relative to `root`. By default it is in `node_modules/.cache`. */
+  cache?: string;
 }
 
 /**
