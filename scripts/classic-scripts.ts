@@ -1,17 +1,18 @@
 /**
- * What is built as one classic script each. A frame that may only run scripts belongs to no origin, and ordinary servers
+ * What is built as classic scripts. A frame that may only run scripts belongs to no origin, and ordinary servers
  * let such a page fetch nothing: no module, no font.
  */
 import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import type { EnvironmentOptions, Plugin, Rolldown } from 'vite';
+import { type EnvironmentOptions, mergeConfig, type Plugin, type Rolldown } from 'vite';
 import { RECORDED_SCRIPT, RECORDED_VISIT_SCRIPT } from '../src/worker/recorded/recording.ts';
+import { partScripts } from './engine-parts.ts';
 import { pictureFiles, visitFiles } from './first-load-chunks.ts';
 
 /** In the order in which they are built: the embed names its player, and the offline worker all files. */
 export const CLASSIC: Readonly<Record<string, EnvironmentOptions>> = {
-  player: classic('src/ui/pages/embed/player/embed-player.ts'),
+  player: inParts(classic('src/ui/pages/embed/player/embed-player.ts')),
   embed: classic('embed.html'),
   element: classic('src/ui/pages/embed/element.ts', 'kube-orrery.js'),
   figure: classic('src/ui/pages/figure/figure.ts', 'figures/figure.js'),
@@ -53,6 +54,22 @@ function classic(input: string, fileName = 'assets/[name]-[hash].js'): Environme
     },
   };
 }
+
+/** Most embeds need no terminal, no editor, one lesson and one view. `playerParts` makes scripts of these chunks. */
+function inParts(whole: EnvironmentOptions): EnvironmentOptions {
+  const output: Rolldown.OutputOptions = {
+    format: 'cjs',
+    dynamicImportInCjs: false,
+    chunkFileNames: 'assets/[name].embed-[hash].js',
+  };
+  return mergeConfig(whole, { build: { rolldownOptions: { output } } });
+}
+
+export const playerParts = (): Plugin => ({
+  ...partScripts('player'),
+  apply: 'build',
+  applyToEnvironment: ({ name }) => name === 'player',
+});
 
 /** Scripts and styles as a sandboxed frame can load them; the embed learns what to load when it is played. */
 export function withoutCors(): Plugin {

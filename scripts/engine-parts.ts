@@ -1,59 +1,72 @@
 import { basename } from 'node:path';
-import type { Plugin, UserConfig } from 'vite';
+import type { Plugin, Rolldown, UserConfig } from 'vite';
+import type { PartsOwner } from '../src/worker/part-scripts.ts';
 import { compiledMessages } from './compiled-messages.ts';
 import { collectLicences } from './licences.mjs';
 import { quickJS } from './quickjs.mjs';
 
-/** Keeps each script's names to itself; src/worker/part-scripts.ts is the other half. */
-function wrapped(): Plugin {
+type Chunk = Rolldown.OutputChunk;
+
+/**
+ * Turns the chunks of a CommonJS build into classic scripts, which also a sandboxed frame can load: one to start with,
+ * and one for each part that is imported on demand. An IIFE cannot be split. src/worker/part-scripts.ts is the other half.
+ */
+export function partScripts(owner: PartsOwner): Plugin {
+  const scripts = `self.${owner}Scripts`;
+  const nameOf = (file: string): string => `./${basename(file)}`;
+  const keyOf = ({ fileName }: Chunk): string => JSON.stringify(nameOf(fileName));
+  const functionOf = ({ code }: Chunk): string => `function(exports,require){"use strict";${code}\n}`;
+  const callOf = (chunk: Chunk): string =>
+    `(${functionOf(chunk)})(${scripts}.loaded[${keyOf(chunk)}]={},${scripts}.require);`;
   return {
-    name: 'engine-parts',
-    onLog(_level, log) {
-      if (log.code === 'INEFFECTIVE_DYNAMIC_IMPORT') this.error(log.message);
-    },
-    generateBundle(_options, bundle) {
-      const chunks = Object.values(bundle).filter((chunk) => chunk.type === 'chunk');
-      const entry = chunks.find((chunk) => chunk.isEntry);
-      if (entry === undefined) return;
-      const nameOf = (file: string): string => `./${basename(file)}`;
-      const scriptOf = ({ code }: typeof entry): string => `function(exports,require){"use strict";${code}\n}`;
-      const require = '(file)=>self.engineShared[file]??self.loadEnginePart(file)';
-      // The bundler may split off code that the engine shares with its parts. It goes back into the engine's script.
-      let shared = 'self.engineShared={};';
-      const taken = new Set<string>();
-      const takeIn = (files: readonly string[]): void => {
-        for (const chunk of chunks.filter(({ fileName }) => files.includes(fileName))) {
-          if (chunk.isEntry) this.error('the engine and its shared code import each other');
-          if (taken.has(chunk.fileName)) continue;
-          taken.add(chunk.fileName);
-          takeIn(chunk.imports);
-          shared += `(${scriptOf(chunk)})(self.engineShared[${JSON.stringify(nameOf(chunk.fileName))}]={},${require});`;
-          delete bundle[chunk.fileName];
+    name: 'part-scripts',
+    generateBundle: {
+      // Vite's own plugins still change the code.
+      order: 'post',
+      handler(_options, bundle) {
+        const chunks = Object.values(bundle).filter((chunk) => chunk.type === 'chunk');
+        const entry = chunks.find((chunk) => chunk.isEntry);
+        if (entry === undefined) return;
+        const known = new Map<Chunk, Chunk[]>();
+        /** With all that it needs, each after what that needs itself. */
+        const inOrder = (chunk: Chunk, importers: readonly Chunk[] = []): Chunk[] => {
+          if (importers.includes(chunk)) this.error(`${chunk.fileName} is in a circle of imports`);
+          if (!known.has(chunk)) {
+            const needed = chunk.imports.flatMap((file) => inOrder(bundle[file] as Chunk, [...importers, chunk]));
+            known.set(chunk, [...new Set([...needed, chunk])]);
+          }
+          return known.get(chunk) as Chunk[];
+        };
+        // The bundler may split off code that the entry shares with its parts. It goes back into the first script.
+        const first = inOrder(entry);
+        const parts = chunks.filter((chunk) => !first.includes(chunk));
+        const needs: Record<string, string[]> = {};
+        for (const part of parts) {
+          const others = inOrder(part).filter((chunk) => chunk !== part && parts.includes(chunk));
+          if (others.length > 0) needs[nameOf(part.fileName)] = others.map(({ fileName }) => nameOf(fileName));
+          part.code = `${scripts}.arrived[${keyOf(part)}]=${functionOf(part)};`;
         }
-      };
-      takeIn(entry.imports);
-      const parts = chunks.filter((chunk) => chunk !== entry && !taken.has(chunk.fileName));
-      // With all that a script needs, each after what it needs itself, they can be requested at the same time.
-      const needsOf = (chunk: typeof entry): string[] =>
-        parts
-          .filter(({ fileName }) => chunk.imports.includes(fileName))
-          .flatMap((other) => [...needsOf(other), nameOf(other.fileName)]);
-      const needs = parts.map((chunk) => [nameOf(chunk.fileName), [...new Set(needsOf(chunk))]] as const);
-      shared += `self.engineParts={};self.engineNeeds=${JSON.stringify(Object.fromEntries(needs.filter(([, files]) => files.length > 0)))};`;
-      for (const chunk of parts)
-        chunk.code = `self.engineParts[${JSON.stringify(nameOf(chunk.fileName))}]=${scriptOf(chunk)};`;
-      entry.code = `${shared}(${scriptOf(entry)})(self.engineExports={},${require});`;
+        const require = `(file)=>${scripts}.loaded[file]??${scripts}.load(file)`;
+        const start = `${scripts}={loaded:{},arrived:{},needs:${JSON.stringify(needs)},require:${require}};`;
+        entry.code = start + first.map(callOf).join('');
+        for (const chunk of first) if (chunk !== entry) delete bundle[chunk.fileName];
+      },
     },
   };
 }
 
-/**
- * The engine as classic scripts, which also a sandboxed frame can start: one for the cluster, and one for each part that
- * it imports on demand. An IIFE cannot be split; CommonJS can, though Vite's types do not offer it for workers.
- */
+/** A part that is also imported statically would be in the engine's first script. */
+const onlyOnDemand: Plugin = {
+  name: 'only-on-demand',
+  onLog(_level, log) {
+    if (log.code === 'INEFFECTIVE_DYNAMIC_IMPORT') this.error(log.message);
+  },
+};
+
+/** Vite's types do not offer CommonJS for workers, but it builds it. */
 export const ENGINE_SCRIPTS: UserConfig['worker'] = {
   format: 'cjs' as 'es',
-  plugins: () => [compiledMessages(), quickJS(), wrapped(), collectLicences()],
+  plugins: () => [compiledMessages(), quickJS(), onlyOnDemand, partScripts('engine'), collectLicences()],
   rolldownOptions: {
     output: { dynamicImportInCjs: false, chunkFileNames: 'assets/[name].worker-[hash].js' },
   },

@@ -3,7 +3,7 @@ import { type EngineScope, openEngine } from './open.ts';
 import { allowParts } from './part-scripts.ts';
 import type { FromWorker, ToWorker } from './protocol.ts';
 
-allowParts();
+allowParts('engine');
 
 // The same script serves a page in which no worker can start.
 if ('document' in self) {

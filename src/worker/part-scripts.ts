@@ -1,10 +1,22 @@
-/** What the built scripts of the engine leave for each other (scripts/engine-parts.ts), in a worker or in a page. */
-interface Scope {
+/** Whose code is split into classic scripts: the engine's, or that of an embed's player. They may run in one page. */
+export type PartsOwner = 'engine' | 'player';
+
+/** What those scripts leave for each other (scripts/engine-parts.ts), by the names of their files. */
+interface Scripts {
+  /** The exports of those that have run. */
+  readonly loaded: Record<string, object>;
+  readonly arrived: Readonly<Record<string, (exports: object, require: Scripts['require']) => void>>;
+  /** The scripts that each one needs beside the first, in the order in which they have to run. */
+  readonly needs: Readonly<Record<string, readonly string[]>>;
+  /** Gives what is loaded, and otherwise calls `load`. */
+  require(file: string): object;
+  load(file: string): Promise<object>;
+}
+
+/** A worker or a page. */
+interface Scope extends Partial<Record<`${PartsOwner}Scripts`, Scripts>> {
   /** In a worker that was started from a Blob, which has no address of its own. */
   readonly engineUrl?: string;
-  readonly engineExports: object;
-  /** What the engine's script holds beside the engine itself, by the name of its former file. */
-  readonly engineShared?: Readonly<Record<string, object>>;
   readonly document?: {
     readonly currentScript: { readonly src: string } | null;
     readonly head: { append(script: object): void };
@@ -12,41 +24,60 @@ interface Scope {
   };
   readonly location: { readonly href: string };
   importScripts(...urls: string[]): void;
-  /** The scripts that each one needs beside the engine's, in the order in which they have to run. */
-  readonly engineNeeds: Readonly<Record<string, readonly string[]>>;
-  /** The scripts that have arrived. */
-  readonly engineParts: Readonly<Record<string, (exports: object, require: (file: string) => object) => void>>;
-  loadEnginePart(file: string): Promise<object>;
 }
 
-/** Lets the built engine load what it imports on demand, as classic scripts beside its own. */
-export function allowParts(): void {
+/**
+ * Lets a built script load what it imports on demand, as classic scripts beside its own. With `beforeRetry`, an import
+ * whose scripts do not arrive waits for that and asks again, instead of failing.
+ */
+export function allowParts(owner: PartsOwner, beforeRetry?: () => Promise<void>): void {
   const scope = self as unknown as Scope;
-  const { document } = scope;
-  const own = scope.engineUrl ?? document?.currentScript?.src ?? scope.location.href;
-  const loaded = new Map(Object.entries(scope.engineShared ?? {}));
-  const require = (file: string): object => loaded.get(file) ?? scope.engineExports;
-  scope.loadEnginePart = async (file) => {
-    const files = [...(scope.engineNeeds[file] ?? []), file];
-    const missing = files.filter((one) => !loaded.has(one)).map((one) => new URL(one, own).href);
-    if (document === undefined) {
-      // Chromium imports scripts one after the other, so they are fetched into its cache first.
-      if (missing.length > 1 && scope.engineUrl === undefined)
-        await Promise.allSettled(missing.map(async (url) => (await fetch(url)).blob()));
-      scope.importScripts(...missing);
-    } else {
-      const add = (src: string): Promise<unknown> =>
-        new Promise((onload, onerror) =>
-          document.head.append(Object.assign(document.createElement('script'), { src, onload, onerror })),
-        );
-      await Promise.all(missing.map(add));
+  const scripts = scope[`${owner}Scripts`];
+  // The development server has modules.
+  if (scripts === undefined) return;
+  const { loaded, arrived, needs } = scripts;
+  const own = scope.engineUrl ?? scope.document?.currentScript?.src ?? scope.location.href;
+  const fetchAll = scope.document ? pageLoader(scope.document) : workerLoader(scope);
+  scripts.load = async (file) => {
+    const files = [...(needs[file] ?? []), file];
+    try {
+      await fetchAll(files.filter((one) => !(one in arrived)).map((one) => new URL(one, own).href));
+    } catch (error) {
+      if (beforeRetry === undefined) throw error;
+      await beforeRetry();
+      return scripts.load(file);
     }
     for (const one of files) {
-      if (loaded.has(one)) continue;
+      if (one in loaded) continue;
       const exports = {};
-      (scope.engineParts[one] as Scope['engineParts'][string])(exports, require);
-      loaded.set(one, exports);
+      (arrived[one] as Scripts['arrived'][string])(exports, scripts.require);
+      loaded[one] = exports;
     }
-    return require(file);
+    return loaded[file] as object;
+  };
+}
+
+type Loader = (urls: readonly string[]) => Promise<unknown>;
+
+function pageLoader(document: NonNullable<Scope['document']>): Loader {
+  const underWay = new Map<string, Promise<unknown>>();
+  const add = (src: string): Promise<unknown> => {
+    const arrival =
+      underWay.get(src) ??
+      new Promise((onload, onerror) =>
+        document.head.append(Object.assign(document.createElement('script'), { src, onload, onerror })),
+      ).finally(() => underWay.delete(src));
+    underWay.set(src, arrival);
+    return arrival;
+  };
+  return (urls) => Promise.all(urls.map(add));
+}
+
+function workerLoader(scope: Scope): Loader {
+  return async (urls) => {
+    // Chromium imports scripts one after the other, so they are fetched into its cache first.
+    if (urls.length > 1 && scope.engineUrl === undefined)
+      await Promise.allSettled(urls.map(async (url) => (await fetch(url)).blob()));
+    scope.importScripts(...urls);
   };
 }

@@ -2,12 +2,13 @@ import { createRoot } from 'react-dom/client';
 import { createWorkerSource } from '../../../../worker/client.ts';
 import { readAct, runFromPayload } from '../../../../worker/run-file.ts';
 import { lessonStore, stopOf } from '../../../features/lesson/store.ts';
-import { retryScripts } from '../../../kit/failures/missing-scripts.ts';
+import { retryScripts, waitForRetry } from '../../../kit/failures/missing-scripts.ts';
 import { Page } from '../../../kit/failures/Page.tsx';
 import { SessionContext } from '../../../session/context.ts';
 import { createSession } from '../../../session/create-session.ts';
 import { preferences } from '../../../session/preferences.ts';
 import type { Session } from '../../../session/session.ts';
+import { loadPicture } from '../../../stage/Diagram.tsx';
 import type { Opening, OpenPlayer } from '../player-api.ts';
 import type { Command } from '../protocol.ts';
 import { Embed } from './Embed.tsx';
@@ -15,6 +16,14 @@ import { stillNow, tellEvents } from './events.ts';
 import { openLessonShow } from './lesson-show.ts';
 import { openRunShow, showFromNow } from './run-show.ts';
 import type { Show } from './show.ts';
+
+let isDrawn = false;
+
+/** For a script of the player that has not arrived. Until the player is drawn, only the poster can say so. */
+export async function beforeRetry(): Promise<void> {
+  if (!isDrawn) throw new Error('a part of the player could not be loaded');
+  await waitForRetry();
+}
 
 /** Starts the engine, sets the stage for the story, and draws it. */
 export const openPlayer: OpenPlayer = async (opening) => {
@@ -24,7 +33,9 @@ export const openPlayer: OpenPlayer = async (opening) => {
   const session = createSession(createWorkerSource());
   session.view.setState({ address: options.view });
   const stopReporting = reportProgress(session, opening.progress);
-  const first = await Promise.race([openShow(session, opening), engineFails(session)]).catch((error) => {
+  // The poster stays until the diagram can take its place.
+  const opened = Promise.all([openShow(session, opening), loadPicture(options.view)]);
+  const [first] = await Promise.race([opened, engineFails(session)]).catch((error) => {
     // The next press of Play starts another engine, so nothing may go on waiting for this one's scripts.
     session.close();
     retryScripts();
@@ -45,6 +56,7 @@ export const openPlayer: OpenPlayer = async (opening) => {
     );
   };
   present(first);
+  isDrawn = true;
   tellEvents(session, first.title, tell);
   let isOnScreen = true;
   const see = (isSeen: boolean): void => {
