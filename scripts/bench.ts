@@ -129,11 +129,13 @@ const FIGURES: Readonly<Record<string, Figure>> = {
   'snapshot-pods-1000-bytes': { unit: 'bytes', measure: () => snapshot(startPods(1_000, 10).cluster).bytes },
   'snapshot-pods-1000-ms': { unit: 'CPU ms', measure: () => snapshot(startPods(1_000, 10).cluster).ms },
 };
-/** Figures of the built pages, gzipped, and what `npm run size` calls them. */
+/** Downloads, gzipped, and what `npm run size` calls their journeys. */
 const SIZES: Readonly<Record<string, string>> = {
-  'size-index-page': 'index.html',
-  'size-embed-page': 'embed.html',
+  'size-index-page': 'first visit',
+  'size-embed-page': 'embed before Play',
 };
+/** One run of the browser measures them all. */
+let measuredSizes: readonly Size[] | undefined;
 /** Figures of the built page in a real Chromium, by scripts/bench-page.mjs. */
 const PAGE: Readonly<Record<string, Omit<Figure, 'measure'>>> = {
   'page-first-act': { unit: 'ms on a slow line', target: 2700 },
@@ -213,7 +215,8 @@ function measureApart(name: string): Measured | undefined {
 }
 
 function reportSize(name: string): boolean {
-  const { bytes, budget } = sizes().find((size) => size.name === SIZES[name]) as Size;
+  measuredSizes ??= sizes();
+  const { bytes, budget } = measuredSizes.find((size) => size.name === SIZES[name]) as Size;
   return report({ name, value: bytes, unit: 'bytes, gzip', target: budget, holds: bytes <= budget });
 }
 

@@ -1,90 +1,164 @@
-// Compares what a visitor downloads before anything is opened, gzipped, with the budgets; fails above one.
-// A page is its HTML and all scripts and styles that it loads before it can draw: what is loaded on demand, fonts
-// (compressed already, and swapped in later), the engine and the recording of its first step are not in it. What all of
-// them cost together is measured as time: `npm run bench -- page-first-act`.
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+// `npm run size`: a browser makes each journey of scripts/size-journeys.mjs with an empty cache, and a server notes what
+// it fetches. Each file counts once, gzipped. A journey above its budget fails.
+// `--no-manual` leaves out what needs the gallery, `--files` lists the files, and `--json` prints data and fails no budget.
+import { once } from 'node:events';
+import { existsSync, readFileSync } from 'node:fs';
+import { createServer } from 'node:http';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { gzipSync } from 'node:zlib';
+import { chromium } from '@playwright/test';
+import { filesOf } from '../bin/serve.mjs';
+import { launchOptions } from './browser.mjs';
+import { JOURNEYS } from './size-journeys.mjs';
+
+/** In kB, each a tenth above what was measured when it was set. docs/engineers/performance.md has the same table. */
+const BUDGETS = {
+  'first visit': 1,
+  lesson: 1,
+  'free play': 1,
+  'embed before Play': 1,
+  'embed played': 1,
+  'figure before Play': 1,
+  'figure played': 1,
+  'unrecorded figure': 1,
+  'offline copy': 1,
+};
 
 const KB = 1000;
-/** What may not be exceeded. Of an embed it is all that comes before Play. */
-const BUDGETS = { 'index.html': 275 * KB, 'first visit': 275 * KB, 'embed.html': 16 * KB, 'kube-orrery.js': 4 * KB };
+const DIST = fileURLToPath(new URL('../dist/', import.meta.url));
+/** The address of a page that a journey brings itself. */
+const OWN_PAGE = 'docs.html';
+/** Never a verdict on speed: a busy machine only takes longer. */
+const PATIENCE_MS = 180_000;
+const QUIET_ROUNDS = 4;
 
-/** Comes beside the page, or after it. */
-const IS_LATER = /worker-|recorded-|fonts-|\.woff2$/;
-
-const dist = fileURLToPath(new URL('../dist/', import.meta.url));
-if (!existsSync(join(dist, 'index.html'))) {
-  console.error('There is no build to measure: run `npm run build` first.');
+const flags = process.argv.slice(2);
+const journeys = JOURNEYS.filter(({ needsManual }) => !(needsManual && flags.includes('--no-manual')));
+if (!existsSync(join(DIST, journeys.some(({ needsManual }) => needsManual) ? 'figures/index.html' : 'index.html'))) {
+  console.error('There is no whole build to measure: run `npm run build` first.');
   process.exit(1);
 }
 
-const rows = Object.entries(BUDGETS).map(([name, budget]) => ({ name, bytes: sum(filesOf(name)), budget }));
-// An embed also loads one still picture, or else the smaller styles of a sketch.
-const stills = readdirSync(join(dist, 'embed-stills')).map((file) => gzipped(`embed-stills/${file}`));
-rows.find(({ name }) => name === 'embed.html').bytes += Math.max(...stills);
-/** Scripts that come after a page, by the start of their names. */
-const LATER_BUDGETS = {
-  // What a page shows until the engine is there.
-  'recorded-start': 30 * KB,
-  'recorded-visit': 30 * KB,
-  'engine.worker': 580 * KB,
-  // The first use of the terminal: its programs for the engine, and its panel, which is mostly xterm.js.
-  'terminal.worker': 110 * KB,
-  Terminal: 110 * KB,
-};
-for (const [part, budget] of Object.entries(LATER_BUDGETS)) {
-  const file = assets().find((name) => name.startsWith(`assets/${part}-`) && name.endsWith('.js'));
-  if (!file) throw new Error(`${part} is no file of its own: something imports it that is loaded at the start.`);
-  rows.push({ name: file, bytes: gzipped(file), budget });
+const gzippedSizes = new Map();
+const rows = await measureAll();
+if (flags.includes('--json')) console.log(JSON.stringify(rows));
+else {
+  for (const row of rows) print(row);
+  if (rows.some(({ bytes, budget }) => bytes > budget)) process.exitCode = 1;
 }
-// Of a figure it is all that comes before Play: two scripts, and its element with the first frame. Here that is the
-// heaviest one of the gallery, which a build with `--no-manual` lacks.
-if (!process.argv.includes('--no-manual')) {
-  const elements = readFileSync(join(dist, 'figures/index.html'), 'utf8').match(/<kube-orrery.*<\/kube-orrery>/g);
-  const heaviest = Math.max(...elements.map((element) => gzipSync(element, { level: 9 }).length));
-  rows.push({
-    name: 'figures/figure.js',
-    bytes: sum(['kube-orrery.js', 'figures/figure.js']) + heaviest,
-    budget: 15 * KB,
+
+async function measureAll() {
+  const browser = await chromium.launch(launchOptions());
+  const waiting = [...journeys];
+  const measured = [];
+  const work = async () => {
+    while (waiting.length > 0) measured.push(...(await measure(browser, waiting.shift())));
+  };
+  try {
+    // A journey spends much of its time waiting.
+    await Promise.all([work(), work()]);
+  } finally {
+    await browser.close();
+  }
+  const names = Object.keys(BUDGETS);
+  return measured.sort((one, other) => names.indexOf(one.name) - names.indexOf(other.name));
+}
+
+async function measure(browser, { walk, hasServiceWorker }) {
+  const site = await countingServer();
+  const context = await browser.newContext({
+    baseURL: site.address,
+    viewport: { width: 1280, height: 800 },
+    locale: 'en-US',
+    reducedMotion: 'reduce',
+    serviceWorkers: hasServiceWorker ? 'allow' : 'block',
   });
-}
-if (process.argv.includes('--json')) {
-  console.log(JSON.stringify(rows));
-  process.exit();
-}
-for (const { name, bytes, budget } of rows) {
-  console.log(`${name.padEnd(16)}${kilobytes(bytes)} of ${kilobytes(budget)}${bytes > budget ? '  OVER BUDGET' : ''}`);
-  for (const file of filesOf(name)) console.log(`  ${kilobytes(gzipped(file))}  ${file}`);
-}
-console.log('on top of it');
-for (const file of assets().filter((name) => IS_LATER.test(name)))
-  console.log(`  ${kilobytes(gzipped(file))}  ${file}`);
-if (rows.some(({ bytes, budget }) => bytes > budget)) process.exitCode = 1;
-
-/**
- * The page itself, and the scripts and styles that it names: what those import is named there too. index.html names those of
- * the full page and those of a first visit, of which src/boot.ts loads one set.
- */
-function filesOf(name) {
-  const isVisit = name === 'first visit';
-  const page = isVisit ? 'index.html' : name;
-  const html = page.endsWith('.html') ? readFileSync(join(dist, page), 'utf8') : '';
-  const own = html.replace(isVisit ? / data-(main|later)="[^"]*"/g : / data-visit="[^"]*"/, '');
-  return [page, ...new Set(own.match(/(?<=\.\/)assets\/[^" ]+/g)?.filter((file) => !IS_LATER.test(file)))];
-}
-
-function assets() {
-  return readdirSync(join(dist, 'assets')).map((file) => `assets/${file}`);
+  context.setDefaultTimeout(PATIENCE_MS);
+  const page = await context.newPage();
+  const measured = [];
+  const open = async (html) => {
+    site.ownPage = html;
+    await page.goto(OWN_PAGE);
+  };
+  const reached = async (name) => {
+    await untilQuiet(page, site);
+    const files = [...site.fetched].sort().map((path) => ({
+      path,
+      bytes: path === OWN_PAGE ? gzipped(site.ownPage) : sizeOf(path),
+    }));
+    const bytes = files.reduce((sum, file) => sum + file.bytes, 0);
+    measured.push({ name, bytes, budget: BUDGETS[name] * KB, files });
+  };
+  try {
+    await walk({ page, open, reached });
+  } finally {
+    await context.close();
+    site.close();
+  }
+  return measured;
 }
 
-function sum(files) {
-  return files.reduce((total, file) => total + gzipped(file), 0);
+/** Workers, frames and fonts all have to ask it. */
+async function countingServer() {
+  const answer = filesOf(DIST);
+  const site = { fetched: new Set(), openRequests: 0, ownPage: '' };
+  const server = createServer((request, response) => {
+    const path = decodeURIComponent(new URL(request.url, site.address).pathname)
+      .slice(1)
+      .replace(/(^|\/)$/, '$1index.html');
+    // The browser asks for this by itself.
+    if (path !== 'favicon.ico') site.fetched.add(path);
+    site.openRequests++;
+    response.on('close', () => site.openRequests--);
+    // Compressing for the wire as well would only take time.
+    request.headers['accept-encoding'] = 'identity';
+    if (path === OWN_PAGE) response.writeHead(200, { 'content-type': 'text/html' }).end(site.ownPage);
+    else answer(request, response);
+  });
+  await once(server.listen(0, '127.0.0.1'), 'listening');
+  site.address = `http://127.0.0.1:${server.address().port}/`;
+  site.close = () => server.close();
+  return site;
 }
 
-function gzipped(file) {
-  return gzipSync(readFileSync(join(dist, file)), { level: 9 }).length;
+/** Waits until nothing new is fetched. A round passes through every frame and worker, so it is as slow as they are. */
+async function untilQuiet(page, site) {
+  for (let quietRounds = 0; quietRounds < QUIET_ROUNDS; ) {
+    const before = site.fetched.size;
+    for (const frame of page.frames()) await frame.evaluate(afterPaint);
+    // A worker may end meanwhile.
+    await Promise.allSettled(
+      page.workers().map((worker) => worker.evaluate(() => new Promise((resolve) => setTimeout(resolve)))),
+    );
+    quietRounds = site.fetched.size === before && site.openRequests === 0 ? quietRounds + 1 : 0;
+  }
+}
+
+/** Runs in the page. */
+async function afterPaint() {
+  await document.fonts.ready;
+  await new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve, 100)));
+}
+
+function sizeOf(path) {
+  if (!existsSync(join(DIST, path))) throw new Error(`The browser has asked for ${path}, which the build lacks.`);
+  if (!gzippedSizes.has(path)) gzippedSizes.set(path, gzipped(readFileSync(join(DIST, path))));
+  return gzippedSizes.get(path);
+}
+
+function gzipped(content) {
+  return gzipSync(content, { level: 9 }).length;
+}
+
+function print({ name, bytes, budget, files }) {
+  const isOver = bytes > budget;
+  const count = `${files.length} files`.padStart(11);
+  console.log(`${name.padEnd(20)}${kilobytes(bytes)} of ${kilobytes(budget)}${count}${isOver ? '  OVER BUDGET' : ''}`);
+  const largest = files.toSorted((one, other) => other.bytes - one.bytes);
+  if (flags.includes('--files') || isOver)
+    for (const file of flags.includes('--files') ? largest : largest.slice(0, 10))
+      console.log(`${kilobytes(file.bytes).padStart(30)}  ${file.path}`);
 }
 
 function kilobytes(bytes) {
