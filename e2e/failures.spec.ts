@@ -98,6 +98,7 @@ test("an embed's player and engine are asked for again, and a diagram that throw
   await page.goto('embed.html');
   for (const [files, said] of [
     [/embed-player/, 'player'],
+    [/Flow\.embed/, 'a part of the player'],
     [/engine\.worker/, 'engine'],
     [/terminal\.worker/, 'a part of'],
   ] as const) {
