@@ -108,6 +108,7 @@ const OF_WORKER = [
   'worker/run-file',
   'worker/payload',
   'worker/pace',
+  'worker/part-scripts',
 ];
 
 function whyWrongInUi(file: string, target: string): string | undefined {
