@@ -27,7 +27,7 @@ test('a Job shows how far it is, and a CronJob is suspended', { tag: '@long' }, 
   await apply(page, examples('job', 'cronjob'), 180);
   await object(page, 'Job', 'render,', say('scene.summary.done', { actual: 5, desired: 5 })).click();
   await expect(page.getByText('0-4', { exact: true })).toBeVisible();
-  await object(page, 'CronJob', 'backup').click();
+  await object(page, 'CronJob', 'backup,').click();
   await button(page, pattern`^${say('inspector/offers.suspend')}`)
     .first()
     .click();
@@ -59,7 +59,7 @@ test('an autoscaler offers what it lacks, and then shows its calculation', { tag
 test("a pod's panel says what the model has assumed", { tag: '@long' }, async ({ page }) => {
   const container = '{name: main, image: acme/app, command: [sh, -c, "echo 1 | jq -e .==1 && migrate && sleep 999"]}';
   await apply(page, `{apiVersion: v1, kind: Pod, metadata: {name: own}, spec: {containers: [${container}]}}`, 30);
-  await object(page, 'Pod', 'own', 'Running').click();
+  await object(page, 'Pod', 'own,', 'Running').first().click();
   // jq comes with the terminal, which the manifest has made the page load.
   await expect(page.getByText(pattern`^${say('inspector.assumed')}`)).toHaveText([
     /the program migrate is not modelled/,
