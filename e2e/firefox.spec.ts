@@ -14,6 +14,9 @@ import {
 
 const executablePath = findFirefox();
 
+/** A policy without `worker-src blob:` forbids a sandboxed frame any worker, and the engine then runs in the frame. */
+const FORBIDDEN_WORKER = /Content-Security-Policy: .*\(worker-src\) at blob:null/;
+
 test.describe('in Firefox', () => {
   test.skip(executablePath === undefined, 'no Firefox is installed here');
   test.slow();
@@ -22,7 +25,7 @@ test.describe('in Firefox', () => {
   test.beforeAll(async () => {
     firefox = await launchFirefox(executablePath ?? '');
   });
-  test.afterEach(() => expect(firefox.errors).toEqual([]));
+  test.afterEach(() => expect(firefox.errors.filter((error) => !FORBIDDEN_WORKER.test(error))).toEqual([]));
   test.afterAll(() => firefox?.close());
 
   test('a first visit, a plug, the full page, the terminal and a reload', { tag: '@ci' }, ({ host }) =>
