@@ -1,28 +1,33 @@
 /**
  * Takes each picture to the moments that it must show, and checks them in every language, on a desk and on a phone.
- * `SVG_FOLDER=somewhere` also writes them there. It calls `vi.resetModules`, so it runs in a process of its own.
+ * CI takes one moment of each. `IDEAS=NAME` takes all moments of that picture, and `SVG_FOLDER=somewhere` also writes
+ * them there. It calls `vi.resetModules`, so it runs in a process of its own.
  */
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { afterAll, describe, expect, it } from 'vitest';
+import { bySuite } from '../../engine/testing/effort.ts';
 import { paletteOf } from '../../export/palette.ts';
 import { withCaption } from '../caption.ts';
-import type { Scene } from '../scene.ts';
+import type { Size } from '../geometry.ts';
 import { sceneToSvg } from '../svg.ts';
 import { pictureFlaws, wordCount } from './testing/flaws.ts';
 import { picturesByLanguage, TESTED_IDEAS } from './testing/languages.ts';
 import { DESK, PHONE, Reader, statesOf } from './testing/reader.ts';
 
 const MOST_WORDS = 60;
+/** Of each picture's states, and of its examples. */
+const MOST_TRIED = process.env.IDEAS ? Infinity : bySuite({ ci: 1, long: Infinity });
 
 const ideas = await Promise.all(
   TESTED_IDEAS.map(async (idea) => [idea, (await Reader.of(idea)).picture, await statesOf(idea)] as const),
 );
 const languages = await picturesByLanguage();
 
-function keep(name: string, scene: Scene, theme: 'light' | 'dark') {
+function keep(name: string, reader: Reader, size: Size, theme: 'light' | 'dark'): void {
   const folder = process.env.SVG_FOLDER;
   if (!folder) return;
   mkdirSync(folder, { recursive: true });
+  const scene = reader.scene(size);
   const caption = {
     lines: [{ text: scene.situation?.lead ?? '', isBold: true }, { text: scene.situation?.rest ?? '' }],
   };
@@ -34,14 +39,15 @@ describe.each(ideas)('%s', (idea, picture, states) => {
   const examples = new Map();
   afterAll(() => examples.clear());
 
-  it.each(Object.entries(states ?? {}).map((state, i) => [...state, i] as const))('shows: %s', (name, play, i) => {
+  const tried = Object.entries(states ?? {}).slice(0, MOST_TRIED);
+  it.each(tried.map((state, i) => [...state, i] as const))('shows: %s', (name, play, i) => {
     const reader = new Reader(picture, examples);
     const number = String(i + 1).padStart(2, '0');
     try {
       play(reader);
     } finally {
-      keep(`${idea}.${number}.${name}.desk`, reader.scene(DESK), 'light');
-      keep(`${idea}.${number}.${name}.phone`, reader.scene(PHONE), 'dark');
+      keep(`${idea}.${number}.${name}.desk`, reader, DESK, 'light');
+      keep(`${idea}.${number}.${name}.phone`, reader, PHONE, 'dark');
     }
     const flaws = languages.flatMap(([code, views]) =>
       [DESK, PHONE].flatMap((size) =>
@@ -62,7 +68,7 @@ describe.each(ideas)('%s', (idea, picture, states) => {
   it('has states, and something to show in each of its examples', () => {
     expect(Object.keys(states ?? {})).not.toEqual([]);
     expect(picture.examples).not.toEqual([]);
-    for (const { name } of picture.examples) {
+    for (const { name } of picture.examples.slice(0, MOST_TRIED)) {
       const { boxes } = new Reader(picture, examples).example(name).wait(1_000).scene();
       expect(
         boxes.map(({ id }) => id).filter((id) => id === 'lack' || id === 'failure'),

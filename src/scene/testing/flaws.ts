@@ -37,12 +37,18 @@ export function* boxFlaws({ boxes, width, height }: Scene): Generator<string> {
     seen.add(box.id);
     if (!(box.width > 0 && box.height > 0)) yield `${box.id} has no size.`;
     if (!contains(rect(0, 0, width, height), box)) yield `${box.id} is outside the scene.`;
-    if (
-      /NaN|undefined|Infinity/.test(JSON.stringify(box, (_, value) => (typeof value === 'number' ? `${value}` : value)))
-    )
-      yield `${box.id} has a value that is missing.`;
+    if (lacksValue(box)) yield `${box.id} has a value that is missing.`;
     if ((box.selects || box.action) && !box.label) yield `${box.id} can be clicked, but has no spoken name.`;
   }
+}
+
+/** Whether a number in it is not finite, or a text was made from such a number or from `undefined`. */
+function lacksValue(value: unknown): boolean {
+  if (typeof value === 'number') return !Number.isFinite(value);
+  if (typeof value === 'string') return /NaN|undefined|Infinity/.test(value);
+  if (typeof value !== 'object' || value === null) return false;
+  if (Array.isArray(value)) return value.some(lacksValue);
+  return Object.keys(value).some(lacksValue) || Object.values(value).some(lacksValue);
 }
 
 const LAYERS = ['frame', 'card', 'item', 'control'];
