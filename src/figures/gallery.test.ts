@@ -4,8 +4,8 @@ import { sizeOf } from '../model/figures/size.ts';
 import { IDEAS } from '../model/view-addresses.ts';
 import { flawsOf } from '../scene/testing/flaws.ts';
 import { fitsIn, galleryEntries } from '../server/figures/gallery.ts';
-import { checkFigure, loadFigures, readFigure, record, stillOf } from './index.ts';
-import type { Fit } from './record.ts';
+import { checkFigure, loadFigures, readFigure, stillOf } from './index.ts';
+import { type Films, type Fit, filmsOf } from './record.ts';
 
 await loadFigures();
 
@@ -22,6 +22,12 @@ const isEnough = (known: Fit | undefined, { letters = 0, spans, plan }: Fit = {}
     ),
   );
 
+/** Only the narrow half of a still is looked at, so no wide film is recorded for it. */
+const onlyNarrow =
+  (films: Films): Films =>
+  () =>
+    films('narrow');
+
 it('has a figure for every picture', () => {
   expect(IDEAS.filter((idea) => !ENTRIES.some(({ text }) => text.includes(`view: idea/${idea}`)))).toEqual([]);
 });
@@ -34,12 +40,13 @@ it.each(ENTRIES)('"$title" has no mistakes or warnings, and fits a phone', ({ id
   fits[id] = isEnough(KNOWN[id], fit) ? KNOWN[id] : fit;
   expect([...mistakes, ...remarks.filter(({ level }) => level === 'warning')]).toEqual([]);
   if (fit?.spans !== undefined) return;
-  const { frames } = record(figure, { ...fit, layout: 'narrow', moves: figure.button ? [true] : [] }).film;
+  const films = filmsOf(figure, fit);
+  const { frames } = films('narrow', undefined, figure.button ? [true] : []);
   expect(frames.flatMap(({ scene }) => flawsOf(scene))).toEqual([]);
   if (figure.view !== undefined) return;
   expect(new Set(frames.map(({ scene }) => scene.height)).size).toBe(1);
-  expect(frames.at(-1)?.scene.height).toBe(sizeOf(text, 'narrow', stillOf(figure, fit)).height);
-  expect(stillOf(figure).narrow.height).toBe(sizeOf(text, 'narrow').height);
+  expect(frames.at(-1)?.scene.height).toBe(sizeOf(text, 'narrow', stillOf(figure, fit, onlyNarrow(films))).height);
+  expect(stillOf(figure, {}, onlyNarrow(filmsOf(figure))).narrow.height).toBe(sizeOf(text, 'narrow').height);
   const marks = frames.flatMap(({ scene }) => scene.boxes.flatMap((box) => box.marks));
   expect(marks.filter((mark) => mark.type === 'text' && mark.size < 14)).toEqual([]);
 });
