@@ -1,6 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { lessonOf } from '../../lessons/test-example.ts';
+import { isAssumed } from '../../model/assumed.ts';
 import type { Run } from '../../model/run.ts';
 import { flawsOf } from '../lessons/proof.ts';
 import { fromPayload } from '../payload.ts';
@@ -61,6 +62,7 @@ stops:
   it.each([
     ['dcb86e3', 'cloud-shop'],
     ['dbdfc09f', 'helm-run'],
+    ['17140cd0', 'operator-run'],
   ])('has the same acts in a link, an embed snippet and the session storage: %s', async (version, name) => {
     const { options, inputs } = readRun(released(`${version}/${name}.json`));
     for (const file of [`${name}.link.txt`, `${name}.embed.html`])
@@ -77,6 +79,14 @@ stops:
     expect(cluster.list('Secret', 'default').filter(({ metadata }) => metadata.labels?.owner === 'helm')).toHaveLength(
       4,
     );
+  });
+
+  it('has its imported app, its working operator and the output of its load test', () => {
+    const { cluster } = open(readRun(released('17140cd0/operator-run.json'))).player;
+    expect(cluster.terminal('1').text).toMatch(/\[200\]\s+245 responses.*front-78765bfccd-dzgfg labeled.*done2/s);
+    expect(cluster.list('Secret', 'default').filter(isAssumed)).toMatchObject([{ metadata: { name: 'front-keys' } }]);
+    expect(cluster.get('Deployment', 'default', 'blog')?.metadata.ownerReferences).toMatchObject([{ kind: 'Website' }]);
+    expect(cluster.usersTotal().answered).toBeGreaterThan(0);
   });
 
   it('reaches every stop of a lesson that was made of a run', async () => {

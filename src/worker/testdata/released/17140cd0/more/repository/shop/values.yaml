@@ -1,0 +1,3 @@
+web: {replicaCount: 2, resources: {}}
+ingress: {enabled: false}
+networkPolicy: {enabled: false}

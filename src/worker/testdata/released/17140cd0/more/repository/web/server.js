@@ -1,0 +1,1 @@
+fetch('http://prices:80/today');
