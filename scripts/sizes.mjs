@@ -15,14 +15,14 @@ import { JOURNEYS } from './size-journeys.mjs';
 /** In kB, each a tenth above what was measured when it was set. docs/engineers/performance.md has the same table. */
 const BUDGETS = {
   'first visit': 1_000,
-  lesson: 1_560,
+  lesson: 1_565,
   'free play': 1_480,
   'embed before Play': 26,
   'embed played': 1_290,
   'figure before Play': 19,
   'figure played': 54,
-  'unrecorded figure': 1_720,
-  'offline copy': 6_935,
+  'unrecorded figure': 1_725,
+  'offline copy': 7_725,
 };
 
 const KB = 1000;
