@@ -54,7 +54,9 @@ test('a lesson with tasks is finished by keyboard alone, and adds to the cheat s
   await expect(picture(page)).not.toContainText(answered);
   await answer(page, step(2), '1');
   await run(page, 'kubectl describe shop');
-  await expect(main).toContainText(pattern`${shown(say('coach.mistakes.resource'))}.*doesn't have a resource type`);
+  await expect(main).toContainText(
+    pattern`${shown(say('coach.needsType', { command: 'kubectl describe deployment shop' }))}.*doesn't have a resource type`,
+  );
   await run(page, 'kubectl delete pods -l app=shop');
   await atTask(page, 2);
   await press(page, SEND);
