@@ -7,6 +7,7 @@ import { useNow } from '../../session/selectors.ts';
 import styles from './lesson.module.css';
 import { movesOf } from './moves.ts';
 import { Printed } from './Printed.tsx';
+import { Prose } from './Prose.tsx';
 import { report } from './runner.ts';
 import { Said } from './Said.tsx';
 import { call, lessonStore, stopDataOf } from './store.ts';
@@ -75,7 +76,7 @@ export function Goal({ goal }: { readonly goal: Wanted }) {
       </span>
       {lacksRest && (
         <p role="alert" className={styles.unmet}>
-          {goal.unmet ?? TEXT.goal.unmet}
+          <Prose text={goal.unmet ?? TEXT.goal.unmet} />
         </p>
       )}
     </div>
