@@ -1,0 +1,154 @@
+/** The samples of 17140cd0 that only a whole page can read. The unit tests with `released` in their names have the others. */
+import { expect, type Page } from '@playwright/test';
+import mqtt from 'mqtt';
+import { EXAMPLE } from '../src/lessons/test-example.ts';
+import { classMessages, type KeptByTab, keptBy, sample } from '../src/server/test-released.ts';
+import { apiServer, button, node, object } from './locators.ts';
+import { test } from './own-server.ts';
+import { type SomeHost, someHost } from './some-host.ts';
+import { like, pattern, say } from './words.ts';
+
+test.use({ reducedMotion: 'reduce' });
+
+let host: SomeHost | undefined;
+test.afterEach(() => host?.close());
+
+/** A sample, with the address of the page under test where the released page's was. */
+const sampleAt = (site: string, name: string): string =>
+  sample(`17140cd0/${name}`).replaceAll('https://example.org/orrery/', site);
+
+/** Puts items into the tab's storage for that site, without running Orrery. */
+async function restoreStorage(page: Page, site: string, kept: KeptByTab): Promise<void> {
+  await page.goto(`${site}favicon.svg`);
+  await page.evaluate((items) => {
+    Object.assign(localStorage, items.localStorage);
+    Object.assign(sessionStorage, items.sessionStorage);
+  }, kept);
+}
+
+test.describe('storage.json', () => {
+  test.beforeEach(({ page, baseURL }) =>
+    restoreStorage(page, baseURL!, JSON.parse(sampleAt(baseURL!, 'storage.json'))),
+  );
+
+  test('brings back the run, and the text of the manifest editor', async ({ page }) => {
+    await page.goto('index.html');
+    await expect(node(page, 'kind-worker2', say('scene.node.noPower'))).toBeVisible();
+    await expect(object(page, 'Pod', 'blog-').first()).toBeVisible();
+    await expect(page.getByRole('textbox', { name: say('editor.manifest') })).toContainText('name: my-operator');
+  });
+
+  test('resumes a lesson with its star and its terminal', async ({ page }) => {
+    await page.goto('learn/first-pod.html#2');
+    await expect(page.getByRole('log')).toContainText('configmap/mine created');
+    await expect(page.getByLabel(like('stars.count', { count: 1 }))).toBeVisible();
+  });
+
+  test('resumes homework from its link', async ({ page, baseURL }) => {
+    await page.goto(sampleAt(baseURL!, 'open-a-shop.homework.link.txt').trim());
+    await expect(page.getByText(say('homework-page.work.goalMet'))).toBeVisible();
+  });
+
+  test("has the teacher's draft and the one before it", async ({ page }) => {
+    await page.goto('index.html?teach&paused');
+    await button(page, say('app/presenter.lessons.own.draft')).click();
+    await expect(page.getByRole('dialog')).toContainText('Entwurf für Zoë');
+    await button(page, say('lesson-editor.earlier')).click();
+    await expect(page.getByRole('menuitem', { name: 'Earlier draft' })).toBeVisible();
+  });
+});
+
+test('the embed snippet plays its run', async ({ page, baseURL }) => {
+  const heard: string[] = [];
+  await page.exposeFunction('hear', (event: string) => heard.push(event));
+  const listen = `for (const name of ['ready', 'beat', 'error']) addEventListener('orrery-' + name, () => hear(name))`;
+  const snippet = sampleAt(baseURL!, 'operator-run.embed.html');
+  host = await someHost('/', { pages: { '/': `<!doctype html><script>${listen}</script>${snippet}` } });
+  await page.goto(host.url);
+  await button(page.frameLocator('iframe'), say('embed.play')).click();
+  await expect.poll(() => heard).toContain('beat');
+  expect([heard[0], heard.includes('error')]).toEqual(['ready', false]);
+});
+
+test('a built figure plays to its end beside its released film', async ({ page }) => {
+  const pages = {
+    '/docs.html': sample('17140cd0/figure.built.html'),
+    '/orrery/figures/recordings/7e850893539d-wide.js': sample('17140cd0/film-7e850893539d-wide.js'),
+  };
+  host = await someHost('/orrery/', { pages });
+  await page.goto(new URL('/docs.html', host.url).href);
+  await page.getByRole('slider').fill('100');
+  await expect(button(page, say('figure-player.replay'))).toBeVisible();
+  await expect(page.locator('figcaption')).toContainText('Every replica now runs 1.28.');
+});
+
+test.describe('the small keys', () => {
+  const visitor = keptBy('visitor');
+
+  test('a newcomer gets few controls, in the chosen language', async ({ page, baseURL }) => {
+    await restoreStorage(page, baseURL!, visitor);
+    await page.goto('index.html');
+    await expect(page.locator('html')).toHaveAttribute('data-few-controls');
+    await expect(page.locator('html')).toHaveAttribute('lang', 'de');
+  });
+
+  test('a server that the reader has agreed to is contacted without a question', async ({ page, baseURL }) => {
+    host = await someHost('/', { pages: { '/mine.yaml': EXAMPLE }, headers: { 'access-control-allow-origin': '*' } });
+    const agreed = JSON.stringify(visitor).replace('lessons.example.org', new URL(host.url).host);
+    await restoreStorage(page, baseURL!, JSON.parse(agreed));
+    const fetched = page.waitForResponse(`${host.url}mine.yaml`);
+    await page.goto(`index.html?lesson=${host.url}mine.yaml`);
+    expect((await fetched).ok()).toBe(true);
+  });
+
+  test('the playground has its draft', async ({ page }) => {
+    // The editor without the gallery around it, which only a build with the manual has.
+    const parts = ['files', 'drawn', 'verdict', 'copy'].map((id) => `<div id="${id}"></div>`).join('');
+    const editor = `<!doctype html><textarea id="text"></textarea>${parts}<script src="playground.js"></script>`;
+    host = await someHost('/', { pages: { '/figures/editor.html': editor } });
+    await restoreStorage(page, host.url, visitor);
+    await page.goto(`${host.url}figures/editor.html`);
+    await expect(page.getByRole('textbox').first()).toHaveValue(/Grüße aus dem Entwurf/);
+    await expect(page.getByLabel('./web.yaml')).toHaveValue(sample('17140cd0/web.yaml'));
+  });
+
+  const messages = classMessages();
+  const seats = messages[0]?.topic ?? '';
+  const room = seats.split('/')[2];
+
+  test("a teacher's tab goes on with its class and its notes, and the bridge stays refused", async ({ page, own }) => {
+    const teacher = keptBy('teacher');
+    await restoreStorage(page, own.url, teacher);
+    await restoreStorage(page, own.url, keptBy('engineer'));
+    await page.goto(`${own.url}?paused`);
+    await expect(apiServer(page)).toBeVisible();
+    const shortAddress = async (): Promise<string | null> =>
+      (await fetch(`${own.url}classroom`, { redirect: 'manual' })).headers.get('location');
+    await expect.poll(shortAddress).toContain(`#room=${room}`);
+    await button(page, /^Orrery$/).click();
+    await page.getByRole('menuitem', { name: say('commands.bridge') }).click();
+    await expect(page.getByRole('checkbox', { name: say('bridge.allow') })).not.toBeChecked();
+    await page.keyboard.press('Escape');
+    await button(page, pattern`^${say('commands.present')}`).click();
+    await expect(page.getByRole('navigation', { name: say('app/presenter.tools') })).toBeAttached();
+    const [notes] = await Promise.all([page.waitForEvent('popup'), page.keyboard.press('n')]);
+    await expect(notes).toHaveURL(pattern`#notes=${teacher.sessionStorage['orrery.stage'] ?? ''}$`);
+  });
+
+  test("a student keeps seat and answer, and sees what a released teacher's messages show", async ({ page, own }) => {
+    const student = keptBy('student');
+    const teacher = await mqtt.connectAsync(`${own.url.replace('http', 'ws')}classroom`, { reconnectPeriod: 0 });
+    await teacher.subscribeAsync(seats);
+    const seated = new Promise<string>((heard) => teacher.once('message', (_topic, seat) => heard(`${seat}`)));
+    await restoreStorage(page, own.url, student);
+    await page.goto(`${own.url}class.html#room=${room}`);
+    expect(JSON.parse(await seated).id).toBe(student.sessionStorage['orrery.seat']);
+    for (const { topic, payload } of messages.slice(0, -2)) if (topic !== seats) teacher.publish(topic, payload);
+    await expect(object(page, 'Pod', 'hello').first()).toBeVisible();
+    await expect(button(page, pattern`${say('teach/poll.right')}.*It names a node`)).toHaveAttribute(
+      'aria-pressed',
+      'true',
+    );
+    teacher.end(true);
+  });
+});
