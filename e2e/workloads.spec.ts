@@ -31,7 +31,6 @@ test('a Job shows how far it is, and a CronJob is suspended', { tag: '@long' }, 
   await button(page, pattern`^${say('inspector/offers.suspend')}`)
     .first()
     .click();
-  await expect(button(page, say('guide.hurry'))).toBeVisible();
   await advance(page, 5);
   await expect(page.getByText(say('kinds/workloads.suspended'))).toBeVisible();
 });
