@@ -70,9 +70,7 @@ test('the terminal coaches, until the next command', { tag: '@long' }, async ({ 
     .first()
     .click();
   await typeLine(page, 'kubectl describe shop');
-  await expect(
-    page.getByText(shown(say('coach.needsType', { command: 'kubectl describe deployment shop' }))),
-  ).toBeVisible();
+  await expect(page.getByText(shown(say('coach.mistakes.resource')))).toBeVisible();
   await typeLine(page, 'kubectl exec shop ls');
   await expect(page.getByText(shown(say('coach.mistakes.dashes')))).toBeVisible();
   await typeLine(page, 'docker compose up');
