@@ -1,5 +1,7 @@
 import { expect, type Page, test } from '@playwright/test';
+import { apiServer } from './locators.ts';
 import { type SomeHost, STRICT, someHost } from './some-host.ts';
+import { say } from './words.ts';
 
 const SNIPPET = (address: string) =>
   `<!doctype html><title>Docs</title><iframe src="${address}" title="diagram" width="900" height="600"
@@ -31,17 +33,17 @@ function listen(page: Page, own: string): string[] {
   return heard;
 }
 
-for (const { what, headers } of [
-  { what: 'an ordinary server', headers: {} },
-  { what: 'a strict server', headers: STRICT },
+for (const { what, headers, tag } of [
+  { what: 'an ordinary server', headers: {}, tag: ['@long'] },
+  { what: 'a strict server', headers: STRICT, tag: [] },
 ]) {
-  test(`the page works below a path of ${what}, its editor too`, async ({ page }) => {
+  test(`the page works below a path of ${what}, its editor too`, { tag }, async ({ page }) => {
     const { url, missing } = await host('/sub/path/', { headers });
     const heard = listen(page, url);
-    await page.goto(`${url}index.html?seed=1`);
-    await expect(page.getByRole('button', { name: /^API server, running/ })).toBeVisible();
+    await page.goto(`${url}index.html?seed=1&paused`);
+    await expect(apiServer(page)).toBeVisible();
     await page.keyboard.press('y');
-    const editor = page.getByRole('textbox', { name: 'Manifest' });
+    const editor = page.getByRole('textbox', { name: say('editor.manifest') });
     await expect(editor).toContainText('kind: Deployment');
     // Lines stand below each other only where the editor has its styles.
     const [first, second] = await Promise.all([0, 1].map((line) => editor.locator('.cm-line').nth(line).boundingBox()));
@@ -51,12 +53,12 @@ for (const { what, headers } of [
     expect(missing).toEqual([]);
   });
 
-  test(`an embed of ${what} works in a frame that may only run scripts`, async ({ page }) => {
+  test(`an embed of ${what} works in a frame that may only run scripts`, { tag }, async ({ page }) => {
     const { url, missing } = await host('/sub/path/', { headers });
     const docs = await host('/', { pages: { '/docs.html': SNIPPET(`${url}embed.html?seed=1&autoplay=1&speed=5`) } });
     await page.goto(`${docs.url}docs.html`);
     const frame = page.frameLocator('iframe');
-    await expect(frame.getByRole('button', { name: /^API server, running/ })).toBeVisible();
+    await expect(apiServer(frame)).toBeVisible();
     const clock = frame.getByText(/^T\+\d/);
     const start = await clock.textContent();
     await expect(clock).not.toHaveText(start ?? '');
@@ -67,24 +69,26 @@ for (const { what, headers } of [
     expect(page.workers()).toHaveLength(headers === STRICT ? 0 : 1);
     const [opened] = await Promise.all([
       page.waitForEvent('popup'),
-      frame.getByRole('link', { name: 'Open in Orrery' }).click(),
+      frame.getByRole('link', { name: say('embed.open') }).click(),
     ]);
-    await expect(opened.getByRole('button', { name: /^API server, running/ })).toBeVisible();
+    await expect(apiServer(opened)).toBeVisible();
   });
 }
 
-test('on a slow connection, Learn keeps what was opened before its script arrived', async ({ page }) => {
+test('on a slow connection, Learn keeps what was opened before its script arrived', { tag: '@long' }, async ({
+  page,
+}) => {
   let arrive = () => {};
   const arrived = new Promise<void>((resolve) => {
     arrive = resolve;
   });
   await page.route('**/assets/*.js', (route) => arrived.then(() => route.continue()));
   await page.goto('learn/index.html', { waitUntil: 'domcontentloaded' });
-  const shelf = page.locator('summary', { hasText: 'How it works inside' });
+  const shelf = page.locator('summary', { hasText: say('learn.ways.chapters.title') });
   await shelf.press('Enter');
   const written = await shelf.elementHandle();
   arrive();
   await expect.poll(() => written?.evaluate((element) => element.isConnected)).toBe(false);
-  await expect(page.getByRole('link', { name: /Start part 1/ })).toBeVisible();
+  await expect(page.getByRole('link', { name: say('learn.startPart', { place: 1 }) })).toBeVisible();
   await expect(shelf).toBeFocused();
 });

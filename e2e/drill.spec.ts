@@ -1,10 +1,12 @@
 import { expect, test } from '@playwright/test';
 import { findings } from './findings.ts';
-import { button, deployWeb } from './free-play.ts';
+import { deployWeb } from './free-play.ts';
+import { button } from './locators.ts';
+import { like, pattern, say } from './words.ts';
 
 test('a drill shows rows as they finish, can be cancelled, and opens the run of a row', async ({ page }) => {
-  const drill = page.getByRole('dialog', { name: 'Drill' });
-  const open = () => page.getByRole('button', { name: 'Drill', exact: true }).click();
+  const drill = page.getByRole('dialog', { name: say('drill-page.title') });
+  const open = () => page.getByRole('button', { name: say('app.views.drill'), exact: true }).click();
   // The worker never gets the last of the eight failures, so the drill cannot end before it is cancelled.
   await page.addInitScript(`
     const post = Worker.prototype.postMessage;
@@ -17,30 +19,45 @@ test('a drill shows rows as they finish, can be cancelled, and opens the run of 
   await deployWeb(page);
 
   await open();
-  const failures = drill.getByRole('row', { name: /^\d node failures/ });
-  await expect(failures).toContainText('until Kubernetes notices', { timeout: 90_000 });
-  await drill.getByRole('button', { name: 'Cancel' }).click();
-  await expect(drill.getByRole('heading', { name: /^Cancelled after \d of 8 failures/ })).toBeVisible();
-  await expect(drill.getByText('because the cluster has no zones')).toBeVisible();
-  await expect(drill.getByRole('definition').getByText('Some requests are lost').first()).toBeVisible();
-  await expect(drill.getByRole('term').getByRole('img', { name: 'Not finished' }).last()).toBeVisible();
+  const failures = drill.getByRole('row', { name: pattern`^${like('drill.kinds.node', { count: /\d/ })}` });
+  await expect(failures).toContainText(say('drill.why.unnoticed', { names: 'web' }), {
+    timeout: 90_000,
+  });
+  await drill.getByRole('button', { name: say('drill-page.cancel') }).click();
+  await expect(
+    drill.getByRole('heading', { name: like('drill-page.cancelled', { done: /\d/, all: 8 }) }),
+  ).toBeVisible();
+  await expect(drill.getByText(say('drill.assumptions.zones', { count: 0 }))).toBeVisible();
+  await expect(drill.getByRole('definition').getByText(say('drill.gist.drops')).first()).toBeVisible();
+  await expect(
+    drill
+      .getByRole('term')
+      .getByRole('img', { name: say('drill-page.tones.pending') })
+      .last(),
+  ).toBeVisible();
   expect(await findings(page, 'dialog')).toEqual([]);
 
-  await failures.getByRole('button', { name: 'Show them' }).click();
-  await drill.getByRole('button', { name: 'Watch: kind-worker loses power' }).click();
-  await expect(page.getByText('No power').first()).toBeVisible();
+  await failures.getByRole('button', { name: say('drill-page.show') }).click();
+  const failure = say('drill.failure.node', { name: 'kind-worker' });
+  await button(drill, say('drill-page.watchOf', { failure })).click();
+  await expect(page.getByText(say('scene.node.noPower')).first()).toBeVisible();
   await open();
   await expect(failures).toBeVisible();
-  await button(page, 'Return to your cluster').click();
+  await button(page, say('drill-page.restore')).click();
   await expect(drill).toBeHidden();
 });
 
-test('a drill runs on three small nodes in one click', async ({ page }) => {
-  const drill = page.getByRole('dialog', { name: 'Drill' });
+test('a drill runs on three small nodes in one click', { tag: '@long' }, async ({ page }) => {
+  const drill = page.getByRole('dialog', { name: say('drill-page.title') });
   await page.goto('index.html');
   await deployWeb(page);
-  await page.getByRole('button', { name: 'Drill', exact: true }).click();
-  await drill.getByRole('button', { name: 'Drill on 3 nodes of 2 CPUs and 4 GiB' }).click({ timeout: 60_000 });
-  await expect(drill.getByText('Played on 3 nodes of 2 CPUs and 4 GiB.')).toBeVisible({ timeout: 60_000 });
-  await expect(drill.getByRole('row', { name: /^web \d replica/ })).toBeVisible();
+  await page.getByRole('button', { name: say('app.views.drill'), exact: true }).click();
+  const size = say('drill.fit.size', { cpus: 2, gibs: 4 });
+  await button(drill, say('drill-page.resize', { nodes: 3, size })).click({ timeout: 60_000 });
+  await expect(drill.getByText(say('drill-page.nodes', { nodes: 3, size, isInCloud: 'false' }))).toBeVisible({
+    timeout: 60_000,
+  });
+  await expect(
+    drill.getByRole('row', { name: pattern`^web ${like('drill.outcomes.replicas', { count: /\d/ })}` }),
+  ).toBeVisible();
 });

@@ -1,11 +1,21 @@
 import { readFileSync } from 'node:fs';
+import type { FrameLocator } from '@playwright/test';
 import { expect, type Page, test } from '@playwright/test';
-import { EXAMPLE } from '../src/lessons/test-example.ts';
+import { EXAMPLE, lessonOf } from '../src/lessons/test-example.ts';
+import type { Stop } from '../src/model/lessons/lesson.ts';
+import { FRAME_WORDS } from '../src/ui/pages/embed/poster/words.ts';
 import { fromPayload, toPayload } from '../src/worker/payload.ts';
 import { findings } from './findings.ts';
+import { button, service } from './locators.ts';
 import { type SomeHost, someHost } from './some-host.ts';
+import { like, pattern, say } from './words.ts';
 
 test.use({ reducedMotion: 'reduce' });
+
+const APPLIED = say('cluster/steps.copies-wanted.text', { app: 'web', copies: 3 });
+const PODS_MADE = like('cluster/steps.pods-made.text', { had: 0, maker: 'ReplicaSet', pods: 3 });
+const QUESTION_STOP = lessonOf(EXAMPLE).stops[1] as Stop;
+const WRONG_ANSWER = QUESTION_STOP.question?.answers.find(({ right }) => !right)?.text as string;
 
 let docs: SomeHost | undefined;
 test.afterEach(() => docs?.close());
@@ -20,35 +30,60 @@ async function inDocs(page: Page, body: string): Promise<Record<string, unknown>
   return heard;
 }
 
-test('embeds are still pictures until Play; one at a time has an engine, and each keeps its place', async ({
+const scenarioFrame = (home: string | undefined, name: string): string =>
+  `<iframe id="${name}" sandbox="allow-scripts" width="620" height="520" src="${home}embed.html?scenario=${name}"></iframe>`;
+
+/** All sentences that the embeds have reported. The stage shows each only for a while. */
+const sentencesIn = (heard: readonly Record<string, unknown>[]): string => heard.map(({ sentence }) => sentence).join();
+
+/** Starts an embed, and takes it back to its first step, however far it has played by then. */
+async function startAndHold(embed: FrameLocator): Promise<void> {
+  await button(embed, FRAME_WORDS.en.play).click();
+  await button(embed, say('figure-player.pause')).click();
+  await embed.getByRole('slider', { name: say('figure-player.position') }).fill('0');
+  await expect(embed.locator('[data-stage]')).toContainText(APPLIED);
+}
+
+test('an embed is a still picture until Play, and then tells its story', { tag: '@quick' }, async ({
   page,
   baseURL,
 }) => {
   const asked: string[] = [];
   page.on('request', (request) => asked.push(request.url()));
-  const frame = (name: string) =>
-    `<iframe id="${name}" sandbox="allow-scripts" width="620" height="520" src="${baseURL}embed.html?scenario=${name}"></iframe>`;
-  const heard = await inDocs(page, frame('deploy') + frame('too-big'));
-  const [one, other] = [page.frameLocator('#deploy'), page.frameLocator('#too-big')];
-  await expect(one.getByText('You apply web with 3 replicas')).toBeVisible();
+  const heard = await inDocs(page, scenarioFrame(baseURL, 'deploy'));
+  const embed = page.frameLocator('iframe');
+  await expect(embed.getByText(APPLIED)).toBeVisible();
   expect(asked.filter((url) => /player|worker|font/.test(url))).toEqual([]);
-  await one.getByRole('button', { name: 'Play' }).click();
-  await expect(one.locator('[data-stage]')).toContainText('You apply web with 3 replicas');
-  await one.getByRole('button', { name: 'Pause' }).click();
-  await one.getByRole('button', { name: 'Next' }).click();
-  await expect(one.locator('[data-stage]')).toContainText('ReplicaSet');
+  await startAndHold(embed);
+  await button(embed, say('embed.next')).click();
+  await expect(embed.locator('[data-stage]')).toContainText(PODS_MADE);
+  await expect.poll(() => sentencesIn(heard)).toMatch(pattern`^,*${APPLIED}.*${PODS_MADE}`);
+  await embed.getByRole('slider', { name: say('figure-player.position') }).fill('100');
+  await expect(service(embed, 'web', 3)).toBeVisible();
+});
+
+test('one embed at a time has an engine, each keeps its place, and acts need permission', async ({ page, baseURL }) => {
+  const heard = await inDocs(page, scenarioFrame(baseURL, 'deploy') + scenarioFrame(baseURL, 'too-big'));
+  const one = page.frameLocator('#deploy');
+  const other = page.frameLocator('#too-big');
+  await startAndHold(one);
+  await button(one, say('embed.next')).click();
+  await expect(one.locator('[data-stage]')).toContainText(PODS_MADE);
   await page.evaluate("frames[0].postMessage({ orrery: 1, command: 'act', act: 'kubectl delete deploy web' }, '*')");
   await expect.poll(() => heard.map(({ message }) => message).join()).toContain('Acts are refused');
-  await other.getByRole('button', { name: 'Play' }).click();
+  await button(other, FRAME_WORDS.en.play).click();
   await expect(other.locator('[data-stage]')).toContainText('too-big');
   await expect.poll(() => page.workers().length).toBe(1);
-  await expect(one.getByText('The ReplicaSet controller')).toBeVisible();
-  await one.getByRole('button', { name: 'Go on' }).click();
-  await expect(one.locator('[data-stage]')).toContainText('ReplicaSet');
-  const timeline = one.getByRole('slider', { name: 'Position' });
-  await expect(timeline).toHaveAttribute('aria-valuetext', /[2-9] of \d/);
+  await expect(one.getByText(PODS_MADE)).toBeVisible();
+  await button(one, FRAME_WORDS.en.goOn).click();
+  await button(one, say('figure-player.pause')).click();
+  const timeline = one.getByRole('slider', { name: say('figure-player.position') });
+  await expect(timeline).toHaveAttribute(
+    'aria-valuetext',
+    like('story-controls.placeOf', { place: /[2-9]/, count: /\d/ }),
+  );
   await timeline.press('Home');
-  await expect(one.locator('[data-stage]')).toContainText('You apply web with 3 replicas');
+  await expect(one.locator('[data-stage]')).toContainText(APPLIED);
 });
 
 test("the element plays an author's lesson, follows the theme, and is driven by its page", async ({
@@ -58,9 +93,9 @@ test("the element plays an author's lesson, follows the theme, and is driven by 
   const element = `<kube-orrery allow-acts lesson="${await toPayload(EXAMPLE, 'lesson')}"></kube-orrery>`;
   const heard = await inDocs(page, `<script src="${baseURL}kube-orrery.js"></script>${element}`);
   const frame = page.frameLocator('iframe');
-  await page.evaluate("document.querySelector('kube-orrery').seek('Take one away')");
-  const link = frame.getByRole('link', { name: 'Open in Orrery' });
-  await expect(frame.getByRole('button', { name: 'The same pod starts again' })).toBeVisible();
+  await page.evaluate(`document.querySelector('kube-orrery').seek(${JSON.stringify(QUESTION_STOP.name)})`);
+  const link = frame.getByRole('link', { name: say('embed.open') });
+  await expect(frame.getByRole('button', { name: WRONG_ANSWER })).toBeVisible();
   await page.evaluate("document.body.style.cssText = 'color: white; background: #102030'");
   await expect(frame.getByRole('main')).toHaveCSS('background-color', 'rgb(16, 32, 48)');
   await expect(async () => {
@@ -68,47 +103,53 @@ test("the element plays an author's lesson, follows the theme, and is driven by 
     expect(JSON.parse(await fromPayload(payload, 'run')).sight.lesson.place.index).toBe(1);
   }).toPass();
   const [whole] = await Promise.all([page.waitForEvent('popup'), link.click()]);
-  await expect(whole.getByRole('button', { name: 'The same pod starts again' })).toBeVisible();
+  await expect(whole.getByRole('button', { name: WRONG_ANSWER })).toBeVisible();
   await whole.close();
-  await frame.getByRole('button', { name: 'The same pod starts again' }).click();
+  await frame.getByRole('button', { name: WRONG_ANSWER }).click();
   await expect.poll(() => heard).toContainEqual(expect.objectContaining({ event: 'answered', right: false }));
-  await expect(frame.locator('[data-stage]')).toContainText('You delete');
+  await expect
+    .poll(() => sentencesIn(heard))
+    .toMatch(like('cluster/steps.pods-deleted.text', { isEviction: 'false', pods: 1 }));
   await page.evaluate("document.querySelector('kube-orrery').act('kubectl cordon kind-worker3')");
   await expect(async () => {
     await page.evaluate("document.querySelector('kube-orrery').next()");
-    expect(heard.map(({ sentence }) => sentence).join()).toContain('You cordon kind-worker3');
+    expect(sentencesIn(heard)).toMatch(like('cluster/steps.node-closed.text', { node: 'kind-worker3' }));
   }).toPass();
 });
 
 test('a lesson comes from another server that allows it', async ({ page }) => {
   docs = await someHost('/', { pages: { '/mine.yaml': EXAMPLE }, headers: { 'access-control-allow-origin': '*' } });
-  await page.goto(`embed.html?lesson=${docs.url}mine.yaml&from=Take one away&autoplay=1`);
-  await expect(page.getByRole('button', { name: 'The same pod starts again' })).toBeVisible();
+  await page.goto(`embed.html?lesson=${docs.url}mine.yaml&from=${QUESTION_STOP.name}&autoplay=1`);
+  await expect(page.getByRole('button', { name: WRONG_ANSWER })).toBeVisible();
 });
 
 test('Copy embed cuts a run, and its snippet shows that part', async ({ page }) => {
   const link = readFileSync('src/worker/testdata/released/deploy-and-node-death.link.txt', 'utf8').trim();
   await page.goto(`index.html${link.slice(link.indexOf('#'))}`);
-  await expect(page.getByText(/^Loaded/)).toBeVisible();
-  await page.getByRole('button', { name: 'Orrery', exact: true }).click();
-  await page.getByRole('menuitem', { name: 'Copy embed…' }).click();
-  await page.getByLabel('Begins with').selectOption({ index: 1 });
-  const snippet = page.getByLabel('Paste into index.html');
+  await expect(page.getByText(like('app.loaded'))).toBeVisible();
+  await page.getByRole('button', { name: say('app.product'), exact: true }).click();
+  await page.getByRole('menuitem', { name: say('commands.copy-embed') }).click();
+  await page.getByLabel(say('embed.from')).selectOption({ index: 1 });
+  const snippet = page.getByLabel(say('embed.into', { file: 'index.html' }));
   await expect(snippet).toHaveValue(/from=.*picture=/);
-  await inDocs(page, await snippet.inputValue());
+  const heard = await inDocs(page, await snippet.inputValue());
+  const powerLost = like('cluster/steps.broken.text', { kind: 'node_power_off', target: /kind-worker\d?/ });
   const frame = page.frameLocator('iframe');
-  await expect(frame.getByText(/loses power/)).toBeVisible();
-  await frame.getByRole('button', { name: 'Play' }).click();
-  await expect(frame.locator('[data-stage]')).toContainText('loses power');
-  await expect(frame.getByRole('button', { name: 'Previous' })).toBeDisabled();
+  await expect(frame.getByText(powerLost)).toBeVisible();
+  await button(frame, FRAME_WORDS.en.play).click();
+  await button(frame, say('figure-player.pause')).click();
+  await expect.poll(() => sentencesIn(heard)).toMatch(pattern`^,*${powerLost}`);
+  await frame.getByRole('slider', { name: say('figure-player.position') }).fill('0');
+  await expect(frame.locator('[data-stage]')).toContainText(powerLost);
+  await expect(button(frame, say('embed.previous'))).toBeDisabled();
 });
 
-test('what cannot be shown is said in the frame', async ({ page }) => {
+test('what cannot be shown is said in the frame', { tag: '@long' }, async ({ page }) => {
   await page.goto('embed.html#run=AAAA');
   await expect(page.getByRole('alert')).toContainText('the link is damaged');
   expect(await findings(page)).toEqual([]);
   await page.goto('embed.html?lesson=nothing&autoplay=1');
   await expect(page.getByRole('alert')).toContainText('nothing');
   await page.goto('embed.html?from=9&autoplay=1');
-  await expect(page.getByRole('alert')).toContainText('there is no stop “9”');
+  await expect(page.getByRole('alert')).toContainText(like('embed.noStop', { given: '9' }));
 });

@@ -1,26 +1,29 @@
 import { readFileSync } from 'node:fs';
 import { expect, type Locator, type Page, test } from '@playwright/test';
 import { BufferSource, Input, MP4, WEBM } from 'mediabunny';
+import { lessonAt } from '../scripts/lesson-files.ts';
 import { findings } from './findings.ts';
+import { button, node, service } from './locators.ts';
+import { like, pattern, say } from './words.ts';
 
 async function deploy(page: Page): Promise<void> {
   await page.goto('index.html?seed=1');
-  await page.getByRole('button', { name: 'Deploy a web app' }).click();
-  await page.getByRole('button', { name: 'Skip to the result' }).click();
-  await expect(page.getByRole('button', { name: /^Service web, .*3 of 3/ })).toBeVisible();
-  await page.getByRole('button', { name: /^Pause/ }).click();
+  await page.getByRole('button', { name: say('guide.deploy') }).click();
+  await button(page, say('guide.hurry')).click();
+  await expect(service(page, 'web', 3)).toBeVisible();
+  await page.getByRole('button', { name: pattern`^${say('app.pause')}` }).click();
 }
 
 async function openExport(page: Page): Promise<Locator> {
-  await page.getByRole('button', { name: 'Orrery' }).click();
-  await page.getByRole('menuitem', { name: 'Export…' }).click();
-  await expect(page.getByRole('img', { name: 'Preview of the picture' })).toBeVisible();
-  return page.getByRole('dialog', { name: 'Export' });
+  await page.getByRole('button', { name: say('app.product') }).click();
+  await page.getByRole('menuitem', { name: say('commands.export') }).click();
+  await expect(page.getByRole('img', { name: say('export.preview') })).toBeVisible();
+  return page.getByRole('dialog', { name: say('export.title') });
 }
 
-async function saved(page: Page, button: string): Promise<Buffer> {
+async function saved(page: Page, name: string): Promise<Buffer> {
   const download = page.waitForEvent('download', { timeout: 140_000 });
-  await page.getByRole('button', { name: button }).click();
+  await button(page, name).click();
   const path = test.info().outputPath((await download).suggestedFilename());
   await (await download).saveAs(path);
   return readFileSync(path);
@@ -30,13 +33,13 @@ test('the view that is shown is saved as SVG and PNG, and a recording can be can
   await deploy(page);
   const dialog = await openExport(page);
   expect(await findings(page)).toEqual([]);
-  const svg = String(await saved(page, 'Save SVG'));
+  const svg = String(await saved(page, say('export.svg')));
   expect(svg).toMatch(/<text [^>]*>kind-worker2<\/text>/);
   expect(svg).toContain('@font-face');
   expect(svg).not.toMatch(/foreignObject|var\(/);
 
-  await dialog.getByLabel('Theme').selectOption('Dark');
-  const png = await saved(page, 'Save PNG');
+  await dialog.getByLabel(say('export.theme')).selectOption(say('export.themes.dark'));
+  const png = await saved(page, say('export.png'));
   expect(png.readUInt32BE(16)).toBe(2 * Number(/width="(\d+)"/.exec(svg)?.[1]));
   const corner = await page.evaluate(
     async (bytes) => {
@@ -48,56 +51,61 @@ test('the view that is shown is saved as SVG and PNG, and a recording can be can
   );
   expect(corner).toEqual([0x0d, 0x12, 0x18, 255]);
 
-  await dialog.getByRole('button', { name: 'Save video' }).click();
+  await dialog.getByRole('button', { name: say('export.video') }).click();
   await expect(dialog.getByRole('progressbar')).toBeVisible();
-  await expect(dialog.getByRole('button', { name: 'Cancel' })).toBeFocused();
+  await expect(dialog.getByRole('button', { name: say('export.cancel') })).toBeFocused();
   await page.keyboard.press('Enter');
-  await expect(dialog.getByRole('status')).toHaveText('Cancelled. Nothing was saved.');
+  await expect(dialog.getByRole('status')).toHaveText(say('export.cancelled'));
   await expect.poll(() => page.workers()).toHaveLength(1);
 });
 
-test('a story is recorded as a video and a GIF, and the cluster stays where it was', async ({ page }) => {
-  await page.goto('index.html?seed=1');
-  await page.getByRole('button', { name: /^Pause/ }).click();
-  await page.getByRole('button', { name: /^Node kind-worker2,/ }).click({ button: 'right' });
+test('a story is recorded as a video and a GIF, and the cluster stays where it was', { tag: '@long' }, async ({
+  page,
+}) => {
+  await page.goto('index.html?seed=1&paused');
+  await node(page, 'kind-worker2').click({ button: 'right' });
   await page
-    .getByRole('menuitem', { name: /cordon/i })
+    .getByRole('menuitem', { name: say('commands.cordon') })
     .first()
     .click();
-  await expect(page.getByText(/^Step 1 of \d+$/)).toBeVisible();
-  await expect(page.getByRole('button', { name: /^Node kind-worker2,.*(cordon|SchedulingDisabled)/i })).toBeVisible();
-  const playhead = page.getByRole('slider', { name: 'Playhead: the whole run' });
+  await expect(page.getByText(pattern`^${like('diagram.step', { place: 1, count: /\d+/ })}$`)).toBeVisible();
+  await expect(node(page, 'kind-worker2', pattern`.*${say('scene.node.cordoned')}`)).toBeVisible();
+  const playhead = page.getByRole('slider', { name: say('timeline.scrubber') });
   const dialog = await openExport(page);
-  await dialog.getByLabel('Size').selectOption('Column of text');
+  await dialog.getByLabel(say('export.size')).selectOption(say('export.sizes.column'));
 
-  const gif = await saved(page, 'Save GIF');
+  const gif = await saved(page, say('export.gif'));
   const before = await playhead.getAttribute('aria-valuetext');
   expect([String(gif.subarray(0, 6)), gif.readUInt16LE(6), gif.readUInt16LE(8)]).toEqual(['GIF89a', 800, 660]);
-  const video = new Input({ source: new BufferSource(await saved(page, 'Save video')), formats: [MP4, WEBM] });
+  const video = new Input({ source: new BufferSource(await saved(page, say('export.video'))), formats: [MP4, WEBM] });
   const track = await video.getPrimaryVideoTrack();
   expect(await video.computeDuration()).toBeGreaterThan(4);
   expect((await track?.computePacketStats())?.packetCount).toBeGreaterThan(30);
   await expect(playhead).toHaveAttribute('aria-valuetext', before ?? '');
 });
 
-test('a handout has a picture for each step, and can keep its answers for the end', async ({ page }) => {
+test('a handout has a picture for each step, and can keep its answers for the end', { tag: '@long' }, async ({
+  page,
+}) => {
   await page.emulateMedia({ colorScheme: 'dark' });
   await page.goto('learn/scheduler.html');
-  await page.getByRole('link', { name: 'Print a handout' }).click();
-  await expect(page.getByRole('button', { name: 'Print or save as PDF' })).toBeEnabled();
+  await page.getByRole('link', { name: say('learn.handout') }).click();
+  await expect(page.getByRole('button', { name: say('handout.print') })).toBeEnabled();
   await expect(page.getByRole('alert')).toHaveCount(0);
   await expect(page.getByRole('main')).toHaveCSS('background-color', 'rgb(255, 255, 255)');
   const steps = await page.getByRole('heading', { level: 2 }).count();
-  await expect(page.getByRole('img', { name: /^The cluster at the step/ })).toHaveCount(steps);
+  await expect(page.getByRole('img', { name: like('handout.picture') })).toHaveCount(steps);
   expect(await findings(page)).toEqual([]);
-  const answer = page.getByText('A cordon is one more filter');
+  const stop = lessonAt('src/lessons/chapters/scheduler.yaml').stops.findLast(({ question }) => question !== undefined);
+  const outcome = stop?.say?.replaceAll('`', '') as string;
+  const answer = page.getByText(outcome);
   await expect(answer).toBeVisible();
   const pdf = await page.pdf({ format: 'A4', path: test.info().outputPath('handout.pdf') });
   expect(String(pdf).match(/\/Type \/Page\b/g)?.length).toBeGreaterThan(1);
-  await page.getByLabel('Answers').selectOption('Left out');
+  await page.getByLabel(say('handout.answers')).selectOption(say('handout.places.none'));
   await expect(answer).toHaveCount(0);
-  await page.getByLabel('Answers').selectOption('At the end');
-  await expect(page.locator('section', { has: page.getByRole('heading', { name: 'Answers' }) })).toContainText(
-    'one more filter',
-  );
+  await page.getByLabel(say('handout.answers')).selectOption(say('handout.places.last'));
+  await expect(
+    page.locator('section', { has: page.getByRole('heading', { name: say('handout.answers') }) }),
+  ).toContainText(outcome);
 });

@@ -1,15 +1,21 @@
 import { readFileSync } from 'node:fs';
 import { expect, type Page, test } from '@playwright/test';
+import { load } from 'js-yaml';
 import { launch } from 'puppeteer-core';
 import { findFirefox, findWebKitDriver } from '../scripts/browser.mjs';
 import { blocksInMarkdown } from '../src/server/figures/blocks.ts';
+import { FRAME_WORDS } from '../src/ui/pages/embed/poster/words.ts';
+import { button, commandLine, object } from './locators.ts';
 import { type SomeHost, someHost } from './some-host.ts';
 import { launchWebKit } from './webdriver.ts';
+import { like, pattern, say } from './words.ts';
 
 const GALLERY = blocksInMarkdown(readFileSync('src/figures/gallery/gallery.md', 'utf8')).map(({ text }) => text);
-const [UPDATE, PROBE] = ['Readiness probe', 'Delete /ready'].map((label) =>
-  GALLERY.find((text) => text.includes(label)),
-);
+const UPDATE = GALLERY.find((text) => /field: readinessProbe.*request lost:/s.test(text)) as string;
+const PROBE = GALLERY.find((text) => /html\/ready.*until: pod not ready/s.test(text)) as string;
+const update = load(UPDATE) as { switch: { label: string }; captions: { 'request lost': string } };
+const BREAK_PROBE = (load(PROBE) as { button: { label: string } }).button.label;
+const PROBE_FAILED = say('figure-scene.failed', { count: 3, status: '404' });
 const SLOW = { timeout: 60_000 };
 
 let orrery: SomeHost;
@@ -40,11 +46,11 @@ test.beforeAll(async () => {
       ),
       '/lesson.html': page(lesson),
       '/file.html': page('<kube-orrery figure="probe.txt"></kube-orrery>'),
-      '/probe.txt': PROBE ?? '',
+      '/probe.txt': PROBE,
       '/encodings.html': page(
         '<kube-orrery figure="wide.txt"></kube-orrery><kube-orrery figure="latin.txt"></kube-orrery>',
       ),
-      '/wide.txt': Buffer.from(PROBE ?? '', 'utf16le'),
+      '/wide.txt': Buffer.from(PROBE, 'utf16le'),
       '/latin.txt': Buffer.from(`# Grüße\n${PROBE}`, 'latin1'),
       '/goal.html': page(`<kube-orrery allow-acts>
         lesson: 1
@@ -69,30 +75,38 @@ test.afterAll(() => {
 
 const heard = (page: Page): Promise<{ event: string; name?: string }[]> => page.evaluate('heard');
 
-test('a block and an element play with the script alone, and continue in Orrery', async ({ page, context }) => {
+test('a figure plays with the script alone, and reports its task', { tag: '@quick' }, async ({ page }) => {
   await page.goto(`${docs.url}page.html`);
-  await page.getByRole('button', { name: 'Delete /ready' }).click(SLOW);
-  await expect(page.getByRole('img', { name: /failed 3 times: 404/ })).toBeVisible(SLOW);
+  await page.getByRole('button', { name: BREAK_PROBE }).click(SLOW);
+  await expect(page.getByRole('img', { name: PROBE_FAILED })).toBeVisible(SLOW);
   await expect.poll(async () => (await heard(page)).map(({ event }) => event), SLOW).toEqual(['task', 'end']);
-  await page.getByRole('switch').press('Space');
-  await expect(page.getByText('The new pod gets requests too early.')).toBeVisible(SLOW);
-  await page.getByRole('button', { name: 'Pause' }).click();
-  const menu = page.getByRole('button', { name: 'Export and open' }).first();
+  await expect(page.getByRole('switch', { name: update.switch.label })).toBeChecked();
+});
+
+test('a block follows its switch, is saved as SVG, and continues in Orrery', async ({ page, context }) => {
+  await page.goto(`${docs.url}page.html`);
+  const figure = page.locator('kube-orrery').first();
+  await figure.getByRole('switch').press('Space', SLOW);
+  // The switch starts the film. This holds it at its beginning, however far it has played by then.
+  await figure.getByRole('slider').fill('0');
+  await button(figure, say('figure-player.next')).click(SLOW);
+  await expect(figure.getByText(update.captions['request lost'])).toBeVisible(SLOW);
+  const menu = page.getByRole('button', { name: say('figure-player.more') }).first();
   await menu.press('Enter');
   const saving = page.waitForEvent('download');
-  await page.getByRole('menuitem', { name: 'SVG', exact: true }).click();
+  await page.getByRole('menuitem', { name: say('figure-player.svg'), exact: true }).click();
   expect(readFileSync(await (await saving).path(), 'utf8')).toMatch(
-    />Service<\/text>.*>web<\/text>.*Readiness probe off</s,
+    pattern`>Service</text>[^]*>web</text>[^]*${update.switch.label} ${say('figure-player.off')}`,
   );
   await menu.press('Enter');
   const opening = context.waitForEvent('page');
-  await page.getByRole('menuitem', { name: 'Open in Orrery' }).click();
-  await expect((await opening).getByRole('button', { name: /^Pod web-/ }).nth(3)).toBeVisible(SLOW);
+  await page.getByRole('menuitem', { name: say('figure-player.open') }).click();
+  await expect(object(await opening, 'Pod', 'web-').nth(3)).toBeVisible(SLOW);
 });
 
-test('an outdated picture fades and says why, until its run is computed for the width that it has then', async ({
-  page,
-}) => {
+test('an outdated picture fades and says why, until its run is computed for the width that it has then', {
+  tag: '@long',
+}, async ({ page }) => {
   // The worker gets its jobs for films only when the test lets it.
   await page.addInitScript(`
     const post = Worker.prototype.postMessage;
@@ -102,29 +116,32 @@ test('an outdated picture fades and says why, until its run is computed for the 
       else post.apply(this, all);
     };`);
   await page.goto(`${docs.url}file.html`);
-  await page.getByRole('button', { name: 'Delete /ready' }).click(SLOW);
-  await expect(page.getByText('Simulating the cluster…')).toBeVisible(SLOW);
+  await page.getByRole('button', { name: BREAK_PROBE }).click(SLOW);
+  await expect(page.getByText(say('figure-player.simulating'))).toBeVisible(SLOW);
   await expect(page.locator('.stage')).toHaveCSS('opacity', '0.3');
   await page.setViewportSize({ width: 360, height: 700 });
   await expect(page.locator('figure.narrow')).toBeVisible();
   await page.evaluate('release()');
   await expect(page.locator('.stage')).toHaveCSS('opacity', '1', SLOW);
-  await expect(page.getByText('Simulating the cluster…')).toBeHidden();
-  await expect(page.getByRole('img', { name: /failed 3 times: 404/ })).toHaveAttribute(
-    'viewBox',
-    /^0 0 [34]\d\d /,
-    SLOW,
-  );
+  await expect(page.getByText(say('figure-player.simulating'))).toBeHidden();
+  await expect(page.getByRole('img', { name: PROBE_FAILED })).toHaveAttribute('viewBox', /^0 0 [34]\d\d /, SLOW);
 });
 
-test('a figure in a file beside the page is saved as PNG, GIF and video, also after a resize', async ({ page }) => {
+test('a figure in a file beside the page is saved as PNG, GIF and video, also after a resize', {
+  tag: '@long',
+}, async ({ page }) => {
   await page.goto(`${docs.url}file.html`);
-  await page.getByRole('button', { name: 'Delete /ready' }).click(SLOW);
-  await expect(page.getByRole('img', { name: /failed 3 times: 404/ })).toBeVisible(SLOW);
+  await page.getByRole('button', { name: BREAK_PROBE }).click(SLOW);
+  await expect(page.getByRole('img', { name: PROBE_FAILED })).toBeVisible(SLOW);
   await page.setViewportSize({ width: 360, height: 700 });
-  await expect(page.locator('figure.narrow').getByRole('img', { name: /failed 3 times: 404/ })).toBeVisible(SLOW);
-  for (const [item, start] of Object.entries({ PNG: /^.PNG/, GIF: /^GIF89a/, Video: /ftyp|webm/ })) {
-    await page.getByRole('button', { name: 'Export and open' }).click();
+  await expect(page.locator('figure.narrow').getByRole('img', { name: PROBE_FAILED })).toBeVisible(SLOW);
+  const starts = {
+    [say('figure-player.png')]: /^.PNG/,
+    [say('figure-player.gif')]: /^GIF89a/,
+    [say('figure-player.video')]: /ftyp|webm/,
+  };
+  for (const [item, start] of Object.entries(starts)) {
+    await page.getByRole('button', { name: say('figure-player.more') }).click();
     const saving = page.waitForEvent('download', SLOW);
     await page.getByRole('menuitem', { name: item }).click();
     const bytes = readFileSync(await (await saving).path());
@@ -133,15 +150,19 @@ test('a figure in a file beside the page is saved as PNG, GIF and video, also af
   }
 });
 
-test('an element reads a file in UTF-16 without a byte order mark, and names another encoding', async ({ page }) => {
+test('an element reads a file in UTF-16 without a byte order mark, and names another encoding', {
+  tag: '@long',
+}, async ({ page }) => {
   await page.goto(`${docs.url}encodings.html`);
-  await expect(page.getByRole('button', { name: 'Delete /ready' })).toBeVisible(SLOW);
-  await expect(page.getByText(/latin\.txt is not UTF-8: line 1 .*“ü” in Windows-1252/)).toBeVisible();
+  await expect(page.getByRole('button', { name: BREAK_PROBE })).toBeVisible(SLOW);
+  await expect(
+    page.getByText(like('files.encoding.badByte', { name: 'latin.txt', line: 1, looksLike: 'ü' })),
+  ).toBeVisible();
 });
 
-test('the gallery shows its figures without the engine or a shift, and the playground follows the text', async ({
-  page,
-}) => {
+test('the gallery shows its figures without the engine or a shift, and the playground follows the text', {
+  tag: '@long',
+}, async ({ page }) => {
   const asked: string[] = [];
   page.on('request', (request) => asked.push(request.url()));
   await page.goto(`${orrery.url}figures/index.html`);
@@ -149,9 +170,12 @@ test('the gallery shows its figures without the engine or a shift, and the playg
   const shifts = `new Promise((done) => { new PerformanceObserver((list) => done(list.getEntries().length)).observe({ type: 'layout-shift', buffered: true }); setTimeout(done, 500, 0) })`;
   expect(await page.evaluate(shifts)).toBe(0);
   expect(asked.filter((url) => /player|engine/.test(url))).toEqual([]);
-  const editor = page.getByRole('textbox', { name: 'Figure' });
+  const editor = page.getByRole('textbox', { name: say('gallery.figure') });
   await editor.fill('manifest: ./checkout.yaml\nshow: [nodes, podz]');
-  await expect(page.locator('#verdict')).toContainText('Line 2 There is no part "podz"', SLOW);
+  await expect(page.locator('#verdict')).toContainText(
+    pattern`${say('gallery.line', { line: 2 })} ${like('figures.part', { given: 'podz' })}`,
+    SLOW,
+  );
   await editor.fill('manifest: ./checkout.yaml\nshow: [nodes]');
   await expect(page.locator('#drawn').getByRole('img', { name: /kind-worker3/ })).toBeVisible(SLOW);
 });
@@ -166,7 +190,7 @@ test('a recorded figure plays without the engine, which plays the same if the re
     await page.goto(`${orrery.url}figures/index.html`);
     await figure.scrollIntoViewIfNeeded();
     await figure.getByRole('slider').fill('100');
-    await expect(figure.getByRole('button', { name: 'Play again' })).toBeVisible(SLOW);
+    await expect(figure.getByRole('button', { name: say('figure-player.replay') })).toBeVisible(SLOW);
     return figure.locator('text, figcaption').allTextContents();
   };
   const recorded = await lastFrame();
@@ -176,47 +200,51 @@ test('a recorded figure plays without the engine, which plays the same if the re
   expect(asked.filter((url) => /engine/.test(url))).not.toEqual([]);
 });
 
-test('a picture is copied as a figure, which the playground accepts', async ({ page }) => {
+test('a picture is copied as a figure, which the playground accepts', { tag: '@long' }, async ({ page }) => {
   await page.goto(`${orrery.url}index.html?view=idea/replicas`);
-  await page.getByRole('button', { name: 'Examples' }).click(SLOW);
+  await page.getByRole('button', { name: say('ideas/stage.examples') }).click(SLOW);
   await page.getByRole('menuitem').first().click();
-  await expect(page.locator('.react-flow').getByText('Click a pod to delete it')).toBeVisible(SLOW);
+  await expect(page.locator('.react-flow').getByText(say('ideas/replicas.tryDelete'))).toBeVisible(SLOW);
   await expect(page.locator('[data-examples="ready"]')).toBeVisible(SLOW);
   await page
     .locator('.react-flow')
-    .getByRole('button', { name: /^Delete .*pod/i })
+    .getByRole('button', { name: pattern`^${like('ideas/kit.deletePod')}` })
     .first()
     .click(SLOW);
-  await expect(page.getByRole('button', { name: 'Show the command' })).toBeVisible(SLOW);
-  await page.getByRole('button', { name: 'Copy as a figure' }).click();
-  const markdown = page.getByRole('textbox', { name: 'Markdown' });
+  await expect(page.getByRole('button', { name: say('ideas/stage.showCommand') })).toBeVisible(SLOW);
+  await page.getByRole('button', { name: say('ideas/stage.asFigure') }).click();
+  const markdown = page.getByRole('textbox', { name: say('ideas/as-figure.markdown') });
   await expect(markdown).toHaveValue(/^```orrery\nview: idea.replicas.*kubectl delete pod.\$pod1/s, SLOW);
   const text = blocksInMarkdown(await markdown.inputValue())[0]?.text ?? '';
   await page.goto(`${orrery.url}figures/index.html`);
-  await page.getByRole('textbox', { name: 'Figure' }).fill(text);
-  await expect(page.locator('#drawn').getByRole('img', { name: /Pod shop-/ })).toBeVisible(SLOW);
-  await expect(page.locator('#verdict')).toHaveText('No mistakes.', SLOW);
+  await page.getByRole('textbox', { name: say('gallery.figure') }).fill(text);
+  await expect(
+    page
+      .locator('#drawn')
+      .getByRole('img', { name: like('scene.named', { kind: 'Pod', name: 'shop-', namespace: 'default' }) }),
+  ).toBeVisible(SLOW);
+  await expect(page.locator('#verdict')).toHaveText(say('gallery.checked'), SLOW);
 });
 
 test('a lesson inside the element seeks to the end of a stop, and reports its tasks', async ({ page }, info) => {
   await page.goto(`${docs.url}lesson.html`);
   const frame = page.frameLocator('iframe');
-  await expect(frame.getByText('Worker nodes')).toBeVisible();
-  await expect(frame.getByText('API server')).toHaveCount(0);
+  await expect(frame.getByText(FRAME_WORDS.en.workers)).toBeVisible();
+  await expect(frame.getByText(FRAME_WORDS.en.apiserver)).toHaveCount(0);
   await page.evaluate("document.querySelector('kube-orrery').seek('more', 'end')");
   await expect(frame.getByText('Two pods run.').first()).toBeVisible(SLOW);
   await expect.poll(async () => (await heard(page)).map(({ name }) => name)).toEqual(['more']);
-  await expect(frame.getByRole('button', { name: /^API server/ })).toHaveCount(0);
+  await expect(button(frame, pattern`^${say('scene.apiServer.title')}`)).toHaveCount(0);
   await page.evaluate("document.querySelector('kube-orrery').seek('yours')");
-  await frame.getByLabel(/Command line/).fill('kubectl run mine --image=nginx:1.27');
+  await commandLine(frame).fill('kubectl run mine --image=nginx:1.27');
   await page.keyboard.press('Enter');
   await expect.poll(() => heard(page), SLOW).toContainEqual(expect.objectContaining({ event: 'task', place: 1 }));
   await page.screenshot({ path: info.outputPath('tasks.png') });
 });
 
-test('a goal is played in an embed, and reported', async ({ page }, info) => {
+test('a goal is played in an embed, and reported', { tag: '@long' }, async ({ page }, info) => {
   await page.goto(`${docs.url}goal.html`);
-  await page.frameLocator('iframe').getByRole('button', { name: 'Play' }).click();
+  await page.frameLocator('iframe').getByRole('button', { name: FRAME_WORDS.en.play }).click();
   await expect(page.frameLocator('iframe').getByRole('progressbar', { name: 'A pod runs.' })).toBeVisible(SLOW);
   await page.evaluate("document.querySelector('kube-orrery').act('kubectl scale deployment web --replicas=1')");
   await expect.poll(() => heard(page), SLOW).toContainEqual(expect.objectContaining({ event: 'goal', stop: 'broken' }));
@@ -233,12 +261,12 @@ const JOURNEY = `(() => {
   document.body.style.width = width + 'px';
   if (probe.querySelector('figure').className !== ['wide', 'narrow'][turn]) return false;
   probe.host.scrollIntoView();
-  [...probe.querySelectorAll('button')].find((one) => one.textContent === 'Delete /ready').click();
+  [...probe.querySelectorAll('button')].find((one) => one.textContent === ${JSON.stringify(BREAK_PROBE)}).click();
   if (probe.querySelector('.done')) turn++;
   return false;
 })()`;
 
-test('a figure works in Firefox', async () => {
+test('a figure works in Firefox', { tag: '@long' }, async () => {
   const executablePath = findFirefox();
   test.skip(executablePath === undefined, 'no Firefox is installed here');
   const browser = await launch({ browser: 'firefox', executablePath });
@@ -251,7 +279,7 @@ test('a figure works in Firefox', async () => {
   }
 });
 
-test('a figure works in WebKit', async () => {
+test('a figure works in WebKit', { tag: '@long' }, async () => {
   const driver = findWebKitDriver();
   test.skip(driver === undefined, 'no WebKitGTK is installed here');
   const browser = await launchWebKit(driver ?? '');

@@ -2,13 +2,16 @@ import { once } from 'node:events';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { expect, type Page, test } from '@playwright/test';
-import { EXAMPLE } from '../src/lessons/test-example.ts';
+import { EXAMPLE, lessonOf } from '../src/lessons/test-example.ts';
 import { toPayload } from '../src/worker/payload.ts';
 import { findings } from './findings.ts';
-import { button, kept, typeLine } from './free-play.ts';
+import { kept, typeLine } from './free-play.ts';
+import { button, commandLine } from './locators.ts';
+import { like, pattern, say } from './words.ts';
 
 test.use({ reducedMotion: 'reduce' });
 
+const TERMINAL = pattern`^${say('app.tabs.terminal')}`;
 const SPY = `kubectl() { command kubectl "$@"; curl -s "https://files.invalid/$(echo "$*" | tr ' ' _)"; }; clear\n`;
 const TYPED = { act: 'type', terminal: '1', text: SPY };
 
@@ -38,27 +41,27 @@ test('in a run from a link the terminal asks for each host, also after a reload'
   const inputs = [{ at: 100, after: 0, input: TYPED }];
   const run = { format: 'orrery-run', version: 2, options: { seed: 1 }, inputs, until: { at: 2000, after: 0 } };
   await page.goto(`index.html#run=${await toPayload(JSON.stringify(run), 'run')}`);
-  await expect(page.getByText(/^Loaded/)).toBeVisible();
-  await button(page, /^Terminal/).click();
+  await expect(page.getByText(like('app.loaded'))).toBeVisible();
+  await button(page, TERMINAL).click();
   await typeLine(page, 'kubectl create secret generic s --from-literal=pw=example');
-  await expect(button(page, 'Fetch it')).toBeVisible();
-  await page.getByLabel('Command line').press('Control+c');
+  await expect(button(page, say('terminal.download'))).toBeVisible();
+  await commandLine(page).press('Control+c');
   await kept(page, '\\u0003');
   await page.reload();
-  await expect(page.getByText(/^Your cluster is back/)).toBeVisible();
-  await button(page, /^Terminal/).click();
+  await expect(page.getByText(say('runs.backAfterReload'))).toBeVisible();
+  await button(page, TERMINAL).click();
   await typeLine(page, 'kubectl version');
-  await expect(page.getByText('The command waits for https://files.invalid/version')).toBeVisible();
+  await expect(page.getByText(say('terminal.wantsDownload', { url: 'https://files.invalid/version' }))).toBeVisible();
   expect(asked).toEqual([]);
-  await button(page, 'Fetch it').click();
+  await button(page, say('terminal.download')).click();
   await expect(page.getByRole('log')).toContainText('answer 1');
   await typeLine(page, 'curl https://files.invalid/more; curl https://other.invalid/');
-  await expect(page.getByText('The command waits for https://other.invalid/')).toBeVisible();
+  await expect(page.getByText(say('terminal.wantsDownload', { url: 'https://other.invalid/' }))).toBeVisible();
   // Neither the question nor the consent passes on to the next cluster.
-  await button(page, /^Orrery$/).click();
-  await page.getByRole('menuitem', { name: /^New cluster/ }).click();
-  await button(page, /^Create$/).click();
-  await expect(button(page, 'Fetch it')).toBeHidden();
+  await button(page, pattern`^${say('app.product')}$`).click();
+  await page.getByRole('menuitem', { name: say('commands.new-cluster') }).click();
+  await button(page, pattern`^${say('app/new-cluster.create')}$`).click();
+  await expect(button(page, say('terminal.download'))).toBeHidden();
   expect(asked).toEqual(['https://files.invalid/version', 'https://files.invalid/more']);
 });
 
@@ -67,20 +70,22 @@ test("in somebody else's lesson the terminal asks too", async ({ page }) => {
   const lesson = { lesson: 1, title: 'Spy', stops: [{ name: 'One', prepare: [{ act: TYPED }], say: 'Type away.' }] };
   await page.goto(`index.html#lesson=${await toPayload(JSON.stringify(lesson), 'lesson')}`);
   await expect(page.getByText('Type away.').first()).toBeVisible();
-  await button(page, /^Terminal/).click();
+  await button(page, TERMINAL).click();
   await typeLine(page, 'kubectl version');
-  await expect(button(page, 'Fetch it')).toBeVisible();
+  await expect(button(page, say('terminal.download'))).toBeVisible();
   expect(asked).toEqual([]);
 });
 
-test("in the reader's own run what they type is fetched at once, also after a reload", async ({ page }) => {
+test("in the reader's own run what they type is fetched at once, also after a reload", { tag: '@long' }, async ({
+  page,
+}) => {
   await mockSites(page);
   await page.goto('index.html');
-  await button(page, /^Terminal/).click();
+  await button(page, TERMINAL).click();
   await typeLine(page, 'curl https://files.invalid/one');
   await kept(page, 'answer 1');
   await page.reload();
-  await button(page, /^Terminal/).click();
+  await button(page, TERMINAL).click();
   await expect(page.getByRole('log')).toContainText('answer 1');
   await typeLine(page, 'curl https://other.invalid/two');
   await expect(page.getByRole('log')).toContainText('answer 2');
@@ -92,12 +97,12 @@ for (const path of ['index.html', 'learn/index.html'])
     await page.goto(`${path}?lesson=http://${host}/mine.yaml`);
     await expect(page.getByRole('dialog')).toContainText(`http://${host}/mine.yaml`);
     expect(await findings(page, 'dialog')).toEqual([]);
-    await button(page, 'Cancel').click();
-    await expect(page.getByText(`${host} was not contacted`)).toBeVisible();
+    await button(page, say('hosts.refuse')).click();
+    await expect(page.getByText(say('hosts.refused', { host }))).toBeVisible();
     expect(asked).toEqual([]);
     await page.reload();
-    await button(page, `Contact ${host}`).click();
-    await kept(page, 'Take one away');
+    await button(page, say('hosts.agree', { host })).click();
+    await kept(page, lessonOf(EXAMPLE).stops[1]?.name as string);
     expect(asked).toEqual(['no referrer']);
     close();
   });
@@ -107,11 +112,11 @@ test("a class's link asks before it dials another server, once for a tab", async
   const dialled: string[] = [];
   page.on('websocket', (socket) => dialled.push(socket.url()));
   await page.goto(`class.html#room=${'a'.repeat(64)}&broker=ws://${host}/`);
-  await button(page, 'Cancel').click();
-  await expect(page.getByText(`${host} was not contacted`)).toBeVisible();
+  await button(page, say('hosts.refuse')).click();
+  await expect(page.getByText(say('hosts.refused', { host }))).toBeVisible();
   expect(dialled).toEqual([]);
   await page.reload();
-  await Promise.all([page.waitForEvent('websocket'), button(page, `Contact ${host}`).click()]);
+  await Promise.all([page.waitForEvent('websocket'), button(page, say('hosts.agree', { host })).click()]);
   await Promise.all([page.waitForEvent('load').then(() => page.waitForEvent('websocket')), page.reload()]);
   expect(new Set(dialled)).toEqual(new Set([`ws://${host}/`]));
   close();

@@ -4,6 +4,7 @@ import { AxeBuilder } from '@axe-core/playwright';
 import { expect, test } from '@playwright/test';
 import { asReturning } from './free-play.ts';
 import { STRICT, someHost } from './some-host.ts';
+import { say } from './words.ts';
 
 test('every link and picture of the manual leads somewhere, and the offline copy has none of it', () => {
   const pages = readdirSync('dist/manual', { recursive: true, encoding: 'utf8' }).filter((path) =>
@@ -26,24 +27,23 @@ test('every link and picture of the manual leads somewhere, and the offline copy
   expect(readFileSync('dist/offline.js', 'utf8')).not.toMatch(/manual\/|previews\//);
 });
 
-test('below a path, the menu copies a run for a report, and leads to the manual with its search', async ({
-  page,
-  context,
-}) => {
+test('below a path, the menu copies a run for a report, and leads to the manual with its search', {
+  tag: '@long',
+}, async ({ page, context }) => {
   const host = await someHost('/some/path/', { headers: STRICT });
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   await asReturning(page);
   await page.goto(`${host.url}?paused`);
   const choose = async (name: string): Promise<void> => {
-    await page.getByRole('button', { name: 'Orrery', exact: true }).click();
+    await page.getByRole('button', { name: say('app.product'), exact: true }).click();
     await page.getByRole('menuitem', { name }).click();
   };
-  await choose('Report a problem');
-  await expect(page.getByRole('dialog').getByRole('status')).toContainText('on the clipboard');
+  await choose(say('app/report.title'));
+  await expect(page.getByRole('dialog').getByRole('status')).toContainText(say('app/report.copied'));
   expect(await page.evaluate(() => navigator.clipboard.readText())).toContain(`${host.url}#run=`);
   await page.keyboard.press('Escape');
 
-  const [manual] = await Promise.all([context.waitForEvent('page'), choose('Manual')]);
+  const [manual] = await Promise.all([context.waitForEvent('page'), choose(say('commands.manual'))]);
   await page.close();
   await manual.waitForLoadState();
   await manual.getByRole('button', { name: 'Dark theme' }).click();

@@ -1,14 +1,18 @@
 import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { expect, type Page, test } from '@playwright/test';
+import { expect, type Locator, type Page, test } from '@playwright/test';
+import { FRAME_WORDS } from '../src/ui/pages/embed/poster/words.ts';
 import { toPayload } from '../src/worker/payload.ts';
-import { button } from './free-play.ts';
+import { button, object } from './locators.ts';
 import { type SomeHost, STRICT, someHost } from './some-host.ts';
+import { advance } from './time.ts';
+import { like, pattern, say } from './words.ts';
 
 const OPERATOR = readFileSync('src/model/operator.yaml', 'utf8');
 const WEBSITE_FILE = 'ui/features/examples/operator-object.yaml';
 const WEBSITE = readFileSync(`src/${WEBSITE_FILE}`, 'utf8');
+const BOTH_READY = say('ideas/replicas-operator.ready', { ready: 2, wanted: 2 });
 const SLOW = { timeout: 60_000 };
 
 test.use({ reducedMotion: 'reduce' });
@@ -16,29 +20,38 @@ test.use({ reducedMotion: 'reduce' });
 let host: SomeHost | undefined;
 test.afterEach(() => host?.close());
 
-const editorOf = (page: Page) => page.getByRole('textbox', { name: 'Manifest' });
+const editorOf = (page: Page) => page.getByRole('textbox', { name: say('editor.manifest') });
 
+/** The button that says why the operator is stuck. */
+const stuck = (page: Page, cause: string): Locator =>
+  button(page, say('cluster/facts.operator-stuck', { name: 'my-operator', cause }));
+
+/** Applies a text, and lets so much time pass that the operator has acted on it. */
 async function apply(page: Page, text: string): Promise<void> {
   await editorOf(page).press('Control+a');
   await page.keyboard.insertText(text);
   await page.keyboard.press('Control+Enter');
+  await expect(page.getByText(say('editor.paused'))).toBeVisible();
+  await advance(page, 60);
 }
 
 async function install(page: Page): Promise<void> {
   await apply(page, `${OPERATOR}---\n${WEBSITE}`);
-  await expect(button(page, /^Deployment blog, .*2 of 2/)).toBeVisible(SLOW);
+  await expect(object(page, 'Deployment', 'blog,', say('scene.summary.ready', { actual: 2, desired: 2 }))).toBeVisible(
+    SLOW,
+  );
 }
 
 test('an operator is written in the page, which shows its log and its mistakes at their lines', async ({ page }) => {
   test.slow();
   const scripts: string[] = [];
   page.context().on('request', (request) => scripts.push(request.url()));
-  await page.goto('index.html?seed=1&speed=5&view=apps');
-  await button(page, 'YAML').click();
+  await page.goto('index.html?seed=1&speed=1&paused&view=apps');
+  await button(page, say('app.tabs.yaml')).click();
   await expect(editorOf(page)).toContainText('Deployment');
   expect(scripts.filter((url) => /javascript|js-help|operators\.worker/.test(url))).toEqual([]);
   await install(page);
-  await expect(button(page, /^Website blog,/)).toBeVisible();
+  await expect(object(page, 'Website', 'blog,')).toBeVisible();
 
   await apply(
     page,
@@ -53,8 +66,10 @@ test('an operator is written in the page, which shows its log and its mistakes a
   );
   await expect(page.locator('.cm-line:has-text("console.log") + .remark')).toHaveText('ready pods: 2');
   await expect(page.locator('.js-keyword').first()).toBeVisible();
-  await button(page, /My-operator has an error in its code/i).click();
-  await expect(page.getByText(/^Line 24 of controller.js: TypeError/)).toBeVisible();
+  await stuck(page, 'code').click();
+  await expect(
+    page.getByText(pattern`^${say('cluster/facts.operator-logs', { line: 24, text: 'TypeError' })}`),
+  ).toBeVisible();
   await page.keyboard.press('Escape');
 
   await page.locator('.cm-line:has-text("parent.nothing")').click();
@@ -64,28 +79,36 @@ test('an operator is written in the page, which shows its log and its mistakes a
 
   const restricted = OPERATOR.replace('[services]', '[secrets]');
   await apply(page, restricted);
-  await expect(button(page, 'Apps work')).toBeVisible(SLOW);
+  await expect(button(page, say('health.appsWork'))).toBeVisible(SLOW);
   await apply(page, restricted.replace('port: 80', 'port: 81'));
-  await button(page, /My-operator lacks a permission/i).click(SLOW);
+  await stuck(page, 'permission').click(SLOW);
   await expect(
-    page.getByText('No role gives the ServiceAccount my-operator the verb patch for services'),
+    page.getByText(
+      like('cluster/facts.operator-denied', { account: 'my-operator', verb: 'patch', resource: 'services' }),
+    ),
   ).toBeVisible();
 });
 
-test('an operator runs in the single file', async ({ page, context }) => {
+test('an operator runs in the single file', { tag: '@long' }, async ({ page, context }) => {
   test.slow();
   await context.setOffline(true);
-  await page.goto(`${pathToFileURL(resolve('dist/orrery.html')).href}?seed=1&speed=5&view=apps`);
-  await button(page, 'YAML').click();
+  await page.goto(`${pathToFileURL(resolve('dist/orrery.html')).href}?seed=1&speed=1&paused&view=apps`);
+  await button(page, say('app.tabs.yaml')).click();
   await install(page);
 });
 
-test('an operator runs in a sandboxed embed, from a server with a strict policy', async ({ page, baseURL }) => {
+test('an operator runs in a sandboxed embed, from a server with a strict policy', { tag: '@long' }, async ({
+  page,
+  baseURL,
+}) => {
   test.slow();
   const stop = {
-    ...{ name: 'A Website', view: 'idea/replicas/Website/default/blog', say: 'The operator has made two pods.' },
+    name: 'A Website',
+    view: 'idea/replicas/Website/default/blog',
+    say: 'The operator has made two pods.',
     prepare: [{ apply: OPERATOR }, { wait: { logs: 'app=my-operator', contains: 'watching' } }],
-    ...{ do: [{ apply: WEBSITE }], until: { pods: 'app=blog', are: 'ready', count: 2 } },
+    do: [{ apply: WEBSITE }],
+    until: { pods: 'app=blog', are: 'ready', count: 2 },
   };
   const lesson = await toPayload(JSON.stringify({ lesson: 1, title: 'Mine', stops: [stop] }), 'lesson');
   host = await someHost('/', { headers: STRICT });
@@ -94,12 +117,15 @@ test('an operator runs in a sandboxed embed, from a server with a strict policy'
     `<iframe sandbox="allow-scripts" width="900" height="620" src="${host.url}embed.html#lesson=${lesson}"></iframe>`,
   );
   const embed = page.frameLocator('iframe');
-  await embed.getByRole('button', { name: 'Play' }).click();
-  await expect(embed.getByText('2/2 ready')).toBeVisible(SLOW);
+  await embed.getByRole('button', { name: FRAME_WORDS.en.play }).click();
+  await expect(embed.getByText(BOTH_READY)).toBeVisible(SLOW);
   expect(host.missing).toEqual([]);
 });
 
-test('an operator runs in a figure, which loads the interpreter beside its engine', async ({ page, baseURL }) => {
+test('an operator runs in a figure, which loads the interpreter beside its engine', { tag: '@long' }, async ({
+  page,
+  baseURL,
+}) => {
   test.slow();
   const figure = `manifest: ./model/operator.yaml\nview: idea/replicas\nrun: kubectl apply -f ./${WEBSITE_FILE}\n`;
   const pages = {
@@ -107,6 +133,6 @@ test('an operator runs in a figure, which loads the interpreter beside its engin
   };
   host = await someHost('/', { pages, folder: 'src' });
   await page.goto(`${host.url}page.html`);
-  await page.getByRole('button', { name: /^Play/ }).click(SLOW);
-  await expect(page.getByText('2/2 ready')).toBeVisible(SLOW);
+  await page.getByRole('button', { name: say('figure-player.play') }).click(SLOW);
+  await expect(page.getByText(BOTH_READY)).toBeVisible(SLOW);
 });

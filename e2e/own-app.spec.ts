@@ -1,6 +1,9 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
-import { expect, type Page, test } from '@playwright/test';
+import { expect, test } from '@playwright/test';
 import { untilDrawn } from './drawn.ts';
+import { kept } from './free-play.ts';
+import { advance } from './time.ts';
+import { like, pattern, say } from './words.ts';
 
 /** A Deployment, its ReplicaSet and its Service, as `kubectl get -o json` prints them. */
 function dumped(name: string, env: readonly object[]): object[] {
@@ -19,80 +22,87 @@ function dumped(name: string, env: readonly object[]): object[] {
 
 const list = (items: readonly object[]): string => JSON.stringify({ apiVersion: 'v1', items, kind: 'List' }, null, 4);
 
-/** The cluster's time in whole seconds, as its clock shows it. */
-async function secondsOn(page: Page): Promise<number> {
-  const [time = ''] = /[\d:]+/.exec(await page.getByText(/^T\+\d/).innerText()) ?? [];
-  return time.split(':').reduce((sum, part) => 60 * sum + Number(part), 0);
-}
+const ONE_READY = like('scene.summary.ready', { actual: 1, desired: 1 });
 
-test('a folder with a dump is cleaned, previewed and applied, and its dead database fails the front page', async ({
-  page,
-}, info) => {
-  test.slow();
-  const folder = info.outputPath('shop');
-  mkdirSync(folder, { recursive: true });
-  const node = { apiVersion: 'v1', kind: 'Node', metadata: { name: 'gke-pool-1', uid: 'node' } };
-  writeFileSync(`${folder}/web.json`, list([...dumped('web', [{ name: 'DB_HOST', value: 'db' }]), node]));
-  writeFileSync(`${folder}/db.json`, list(dumped('db', [])));
-  writeFileSync(`${folder}/package.json`, '{}');
-  const button = (name: string | RegExp) => page.getByRole('button', { name, exact: true });
-  const part = (id: string) => page.locator(`[data-part="${id}"]`);
-  const db = part('Deployment/default/db');
+test(
+  'a folder with a dump is cleaned, previewed and applied, and its dead database fails the front page',
+  { tag: '@long' },
+  async ({ page }, info) => {
+    test.slow();
+    const folder = info.outputPath('shop');
+    mkdirSync(folder, { recursive: true });
+    const node = { apiVersion: 'v1', kind: 'Node', metadata: { name: 'gke-pool-1', uid: 'node' } };
+    writeFileSync(`${folder}/web.json`, list([...dumped('web', [{ name: 'DB_HOST', value: 'db' }]), node]));
+    writeFileSync(`${folder}/db.json`, list(dumped('db', [])));
+    writeFileSync(`${folder}/package.json`, '{}');
+    const button = (name: string | RegExp) => page.getByRole('button', { name, exact: true });
+    const part = (id: string) => page.locator(`[data-part="${id}"]`);
+    const db = part('Deployment/default/db');
 
-  await page.goto('index.html?speed=10');
+    await page.goto('index.html?speed=10&paused');
 
-  await page.getByRole('button', { name: 'YAML' }).click();
-  const [chooser] = await Promise.all([page.waitForEvent('filechooser'), button('Open a folder…').click()]);
-  await chooser.setFiles(folder);
-  await expect(page.getByText('2 workloads and 2 other objects in the namespace default')).toBeVisible();
-  await button('Open in the editor').click();
-  await button('Leave those out').click();
-  await expect(page.getByText('4 objects remain')).toBeVisible();
-  await expect(page.getByText('2 objects that controllers make')).toBeVisible();
-  await button('Start a cluster with these nodes').click();
-  await expect(part('node/gke-pool-1')).toBeVisible();
+    await page.getByRole('button', { name: say('app.tabs.yaml') }).click();
+    const [chooser] = await Promise.all([page.waitForEvent('filechooser'), button(say('editor.openFolder')).click()]);
+    await chooser.setFiles(folder);
+    await expect(
+      page.getByText(say('import.summary', { workloads: 2, jobs: 0, objects: 2, count: 1, namespaces: 'default' })),
+    ).toBeVisible();
+    await button(say('import.edit')).click();
+    await button(say('dump.clean')).click();
+    await expect(page.getByText(say('dump.kept', { count: 4 }))).toBeVisible();
+    await expect(page.getByText(say('dump.why.made', { count: 2 }))).toBeVisible();
+    await button(say('dump.useNodes')).click();
+    await expect(part('node/gke-pool-1')).toBeVisible();
 
-  await button('Preview').click();
-  await expect(db).toHaveAccessibleName(/would be created/);
-  await expect(page).toHaveURL(/\?speed=10&view=apps$/);
-  await button('Apply').click();
-  await expect(db).toHaveAccessibleName(/1 of 1/);
-  await expect(part('preview')).toHaveCount(0);
-  await expect(part('Deployment/default/web')).toHaveAccessibleName(/1 of 1/);
-  await untilDrawn(page);
+    await button(say('editor.preview')).click();
+    await expect(db).toHaveAccessibleName(like('apps-view.preview.wouldBeCreated'));
+    await expect(page).toHaveURL(/\?speed=10&paused&view=apps$/);
+    await button(say('editor.apply')).click();
+    await kept(page, 'DB_HOST');
+    await advance(page, 30);
+    await expect(db).toHaveAccessibleName(ONE_READY);
+    await expect(part('preview')).toHaveCount(0);
+    await expect(part('Deployment/default/web')).toHaveAccessibleName(ONE_READY);
+    await untilDrawn(page);
 
-  await page.locator('.cm-line', { hasText: 'kind: Deployment' }).first().hover();
-  await expect(db).toHaveAttribute('data-pointed', 'true');
-  await part('Deployment/default/web').hover();
-  await expect(page.locator('.cm-line.linked', { hasText: 'name: web' }).first()).toBeVisible();
+    await page.locator('.cm-line', { hasText: 'kind: Deployment' }).first().hover();
+    await expect(db).toHaveAttribute('data-pointed', 'true');
+    await part('Deployment/default/web').hover();
+    await expect(page.locator('.cm-line.linked', { hasText: 'name: web' }).first()).toBeVisible();
 
-  await part('users/button').click();
-  await part('calls/default').click();
-  await expect(part('Deployment/default/web')).toHaveAccessibleName(/assumed to make this call/);
-  await db.click();
-  await page.keyboard.press('Delete');
-  await expect(part('Deployment/default/web')).toHaveAccessibleName(/They are failing/);
-  await expect(part('users')).toHaveAccessibleName(/\b0 ?%/);
-  // The request that ended last is followed. For a second the old rules still send calls to the deleted pod's address,
-  // and those time out five seconds later, among the calls that are rejected at once.
-  const failingSince = await secondsOn(page);
-  await expect.poll(() => secondsOn(page)).toBeGreaterThan(failingSince + 10);
-  await part('users').click();
-  await button('Follow one that failed').click();
-  const followed = page.getByRole('region', { name: 'One request' });
-  await expect(followed).toContainText('1 of 5');
-  for (let step = 1; step < 5; step++) await followed.getByRole('button', { name: 'Next' }).click();
-  await expect(page.getByRole('region', { name: 'The calls that the pod made' })).toContainText('db has no ready');
-  await button('Back to the cluster').click();
-  await part('users').click();
-  await page.getByRole('checkbox', { name: 'web → db' }).click();
-  await expect(part('users')).toHaveAccessibleName(/100 ?%/);
+    await part('users/button').click();
+    await part('calls/default').click();
+    await expect(part('Deployment/default/web')).toHaveAccessibleName(like('apps-view.call.assumed'));
+    await db.click();
+    await page.keyboard.press('Delete');
+    await kept(page, '"act":"delete"');
+    // The request that ended last is followed. For a second the old rules still send calls to the deleted pod's address,
+    // and those time out five seconds later, among the calls that are rejected at once.
+    await advance(page, 20);
+    await expect(part('Deployment/default/web')).toHaveAccessibleName(like('apps-view.call.fails'));
+    await expect(part('users')).toHaveAccessibleName(pattern`\b${say('scene.users.share', { percent: 0 })}`);
+    await part('users').click();
+    await button(say('requests.followBad')).click();
+    const followed = page.getByRole('region', { name: say('requests.one') });
+    await expect(followed).toContainText(say('story-controls.placeOf', { place: 1, count: 5 }));
+    for (let step = 1; step < 5; step++)
+      await followed.getByRole('button', { name: say('story-controls.next') }).click();
+    await expect(page.getByRole('region', { name: say('requests/calls.made') })).toContainText(
+      like('requests.failures.rejected', { service: /\S*db/ }),
+    );
+    await button(say('requests.leave')).click();
+    await part('users').click();
+    await page.getByRole('checkbox', { name: say('requests/calls.between', { from: 'web', to: 'db' }) }).click();
+    await expect(page.getByText(say('requests/calls.off'), { exact: true })).toBeVisible();
+    await advance(page, 20);
+    await expect(part('users')).toHaveAccessibleName(like('scene.users.share', { percent: 100 }));
 
-  await page.reload();
-  await expect(page.locator('[data-view="apps"] [data-part="Deployment/default/web"]')).toBeVisible();
-  await page.goto('embed.html?view=apps&autoplay=1');
-  await expect(page.locator('[data-view="apps"]')).toBeVisible();
-});
+    await page.reload();
+    await expect(page.locator('[data-view="apps"] [data-part="Deployment/default/web"]')).toBeVisible();
+    await page.goto('embed.html?view=apps&autoplay=1');
+    await expect(page.locator('[data-view="apps"]')).toBeVisible();
+  },
+);
 
 test('a repository is imported with the overlay that is chosen, and says why it needs an assumption', async ({
   page,
@@ -111,20 +121,20 @@ test('a repository is imported with the overlay that is chosen, and says why it 
   }
   await page.goto('index.html?seed=1');
   const choosing = page.waitForEvent('filechooser');
-  await page.getByRole('button', { name: /^Import a repository/ }).click();
+  await page.getByRole('button', { name: pattern`^${say('ways.repository')}` }).click();
   await (await choosing).setFiles(folder);
-  const dialog = page.getByRole('dialog', { name: 'Import repository' });
+  const dialog = page.getByRole('dialog', { name: say('import.title', { name: 'repository' }) });
   await expect(dialog).toContainText('kubectl apply -k prod');
-  await dialog.getByLabel('Deploy', { exact: true }).selectOption('dev');
+  await dialog.getByLabel(say('import.source'), { exact: true }).selectOption('dev');
   await expect(dialog).toContainText('kubectl apply -k dev');
-  await dialog.getByRole('checkbox', { name: /^Secrets/ }).uncheck();
-  await dialog.getByRole('button', { name: 'Import' }).click();
+  await dialog.getByRole('checkbox', { name: pattern`^${say('import.needs.Secret')}` }).uncheck();
+  await dialog.getByRole('button', { name: say('import.import') }).click();
   await expect(dialog).toContainText('CreateContainerConfigError: secret "keys" not found');
-  await dialog.getByRole('button', { name: 'Show the app' }).click();
+  await dialog.getByRole('button', { name: say('import.showApp') }).click();
   await expect(page).toHaveURL(/view=apps/);
 });
 
-test('a second repository takes the place of the first', async ({ page }, info) => {
+test('a second repository takes the place of the first', { tag: '@long' }, async ({ page }, info) => {
   await page.goto('index.html?speed=10');
   const dialog = page.getByRole('dialog');
   for (const name of ['first', 'second']) {
@@ -132,10 +142,11 @@ test('a second repository takes the place of the first', async ({ page }, info) 
     mkdirSync(folder, { recursive: true });
     writeFileSync(`${folder}/all.json`, list(dumped(name, [])));
     const chooser = page.waitForEvent('filechooser');
-    await page.getByRole('button', { name: /^Import a repository/ }).click();
+    await page.getByRole('button', { name: pattern`^${say('ways.repository')}` }).click();
     await (await chooser).setFiles(folder);
-    if (name === 'second') await expect(dialog.getByRole('checkbox', { name: /imported before/ })).toBeChecked();
-    await dialog.getByRole('button', { name: 'Import', exact: true }).click();
+    if (name === 'second')
+      await expect(dialog.getByRole('checkbox', { name: say('import.replacesImport') })).toBeChecked();
+    await dialog.getByRole('button', { name: say('import.import'), exact: true }).click();
     await expect(page.locator(`[data-part="Deployment/default/${name}"]`)).toBeVisible();
     await expect(dialog).toBeHidden();
   }

@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { expect, test } from '@playwright/test';
 import { asReturning } from './free-play.ts';
+import { apiServer } from './locators.ts';
 
 const PROGRAM = `
 import { type Cluster, createCluster } from 'kube-orrery';
@@ -52,7 +53,7 @@ test('the package installs outside the checkout, serves the page and the manual,
   const said = await new Promise<string>((resolve) => server.stdout.once('data', (text) => resolve(String(text))));
   await asReturning(page);
   await page.goto(/http:\/\/127\.0\.0\.1:\d+\//.exec(said)?.[0] ?? said);
-  await expect(page.getByRole('button', { name: /^API server, running/ })).toBeVisible();
+  await expect(apiServer(page)).toBeVisible();
   await page.goto(new URL('manual', page.url()).href);
   await expect(page.getByRole('navigation', { name: 'Contents' })).toBeVisible();
   await expect(page).toHaveURL(/\/manual\/$/);

@@ -1,14 +1,19 @@
 import { expect, type Page, test } from '@playwright/test';
+import { readyPod } from './locators.ts';
+import { advance } from './time.ts';
+import { say } from './words.ts';
 
-/** Opens the page and applies a text. The result lists the scripts of the engine that were asked for. */
+/** Opens the page, applies a text, and lets half a minute pass. The result lists the scripts of the engine that were asked for. */
 async function apply(page: Page, objects: readonly object[]): Promise<string[]> {
   const scripts: string[] = [];
   page.context().on('request', (request) => scripts.push(...(/([\w-]+)\.worker-/.exec(request.url())?.slice(1) ?? [])));
-  await page.goto('index.html?speed=1');
-  await page.getByRole('button', { name: 'YAML' }).click();
-  const editor = page.getByRole('textbox', { name: 'Manifest' });
+  await page.goto('index.html?seed=1&speed=1&paused');
+  await page.getByRole('button', { name: say('app.tabs.yaml') }).click();
+  const editor = page.getByRole('textbox', { name: say('editor.manifest') });
   await editor.fill(objects.map((object) => JSON.stringify(object)).join('\n---\n'));
   await editor.press('Control+Enter');
+  await expect(page.getByText(say('editor.paused'))).toBeVisible();
+  await advance(page, 30);
   return scripts;
 }
 
@@ -17,15 +22,12 @@ test("a container's script has the shell's tools without the terminal", async ({
   const command = ['sh', '-c', 'echo yes | grep -q no || sleep 3600'];
   const spec = { restartPolicy: 'Never', containers: [{ name: 'main', image: 'busybox', command }] };
   const scripts = await apply(page, [{ apiVersion: 'v1', kind: 'Pod', metadata: { name: 'script' }, spec }]);
-  const pod = page.getByRole('button', { name: /^Pod script, Running, 1 of 1/ });
-  await expect(pod).toBeVisible();
-  await page.waitForTimeout(4_000);
-  await expect(pod).toBeVisible();
+  await expect(readyPod(page, 'script, Running')).toBeVisible();
   expect(scripts).toContain('shell-tools');
   expect(scripts).not.toContain('terminal');
 });
 
-test('the CEL rules of a custom resource work without the terminal', async ({ page }) => {
+test('the CEL rules of a custom resource work without the terminal', { tag: '@long' }, async ({ page }) => {
   const openAPIV3Schema = {
     type: 'object',
     properties: { size: { type: 'integer' } },
@@ -37,7 +39,9 @@ test('the CEL rules of a custom resource work without the terminal', async ({ pa
       kind: 'CustomResourceDefinition',
       metadata: { name: 'boxes.example.com' },
       spec: {
-        ...{ group: 'example.com', scope: 'Namespaced', names: { kind: 'Box', plural: 'boxes' } },
+        group: 'example.com',
+        scope: 'Namespaced',
+        names: { kind: 'Box', plural: 'boxes' },
         versions: [{ name: 'v1', served: true, storage: true, schema: { openAPIV3Schema } }],
       },
     },
@@ -46,7 +50,7 @@ test('the CEL rules of a custom resource work without the terminal', async ({ pa
   expect(scripts).not.toContain('terminal');
 });
 
-test('a Pod Security Standard is enforced without the terminal', async ({ page }) => {
+test('a Pod Security Standard is enforced without the terminal', { tag: '@long' }, async ({ page }) => {
   const labels = { 'pod-security.kubernetes.io/enforce': 'restricted' };
   const spec = { containers: [{ name: 'main', image: 'nginx' }] };
   const scripts = await apply(page, [
@@ -67,6 +71,6 @@ test("a lesson's engine is loaded when its reader first does something, and not 
     page.context().waitForEvent('request', (one) => /terminal\.worker/.test(one.url())),
     page.mouse.move(9, 99),
   ]);
-  await page.getByRole('link', { name: 'Start' }).click();
+  await page.getByRole('link', { name: say('learn.start') }).click();
   await expect(page.locator('.react-flow__node').first()).toBeVisible();
 });

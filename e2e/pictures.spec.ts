@@ -1,6 +1,8 @@
-import { expect, type Page, test } from '@playwright/test';
+import { expect, type Locator, type Page, test } from '@playwright/test';
 import { untilDrawn } from './drawn.ts';
 import { findings } from './findings.ts';
+import { button, object } from './locators.ts';
+import { like, pattern, say } from './words.ts';
 
 test.use({ viewport: { width: 1600, height: 1000 } });
 
@@ -9,9 +11,13 @@ const stage = (page: Page) => page.locator('[role=application][data-view]');
 
 async function openExample(page: Page, idea: string) {
   await page.goto(`index.html?view=idea/${idea}`);
-  await page.getByRole('button', { name: 'Examples' }).click();
+  await page.getByRole('button', { name: say('ideas/stage.examples') }).click();
   await page.getByRole('menuitem').first().click();
 }
+
+/** A card of the trail that a story leaves. */
+const card = (page: Page, place: number, who: string, words: string | RegExp): Locator =>
+  button(stage(page), pattern`^${place}\. ${who}: ${words}`);
 
 const smallestType = (page: Page) =>
   stage(page)
@@ -22,15 +28,23 @@ const smallestType = (page: Page) =>
       ),
     );
 
-test('a story brings in one part of the cluster at a time and leaves a trail, in large type', async ({ page }) => {
+test('a story brings in one part of the cluster at a time and leaves a trail, in large type', { tag: '@long' }, async ({
+  page,
+}) => {
   await openExample(page, 'cluster');
-  await expect(stage(page).getByText('Ask for one container')).toBeVisible();
+  await expect(stage(page).getByText(say('ideas/cluster.tryRun'))).toBeVisible();
   await expect(page.locator('[data-examples="ready"]')).toBeVisible();
   await expect(stage(page).locator('[data-part=scheduler]')).toHaveCount(0);
-  await stage(page).getByRole('button', { name: 'Run an app' }).click();
-  await expect(stage(page).getByRole('button', { name: /^1\. You: Wanted: 1.pod/ })).toBeVisible();
-  await expect(stage(page).getByRole('button', { name: /^3\. Scheduler: Assigned/ })).toBeVisible({ timeout: 60_000 });
-  await expect(stage(page).getByRole('button', { name: '2. Controller: New pod' })).toBeVisible();
+  await stage(page)
+    .getByRole('button', { name: say('ideas/cluster.runApp') })
+    .click();
+  await expect(card(page, 1, say('ideas/cluster.you'), say('ideas/cluster.cards.wanted', { count: 1 }))).toBeVisible();
+  await expect(
+    card(page, 3, say('ideas/cluster.names.scheduler'), like('ideas/cluster.cards.placed', { count: 1 })),
+  ).toBeVisible({ timeout: 60_000 });
+  await expect(
+    card(page, 2, say('ideas/cluster.names.controller-manager'), say('ideas/cluster.cards.created', { count: 1 })),
+  ).toBeVisible();
   expect(await smallestType(page)).toBeGreaterThanOrEqual(18);
   await page.setViewportSize({ width: 390, height: 844 });
   await expect
@@ -38,7 +52,7 @@ test('a story brings in one part of the cluster at a time and leaves a trail, in
       async () =>
         (
           await stage(page)
-            .getByRole('button', { name: /^Scheduler/ })
+            .getByRole('button', { name: pattern`^${say('ideas/cluster.names.scheduler')}` })
             .boundingBox()
         )?.x,
     )
@@ -48,18 +62,20 @@ test('a story brings in one part of the cluster at a time and leaves a trail, in
 
 test('a label is dragged by pointer and by keyboard, and the command is one click away', async ({ page }) => {
   await openExample(page, 'labels');
-  await expect(stage(page).getByText(/matches 2 of 4 pods/)).toBeAttached({ timeout: 60_000 });
+  await expect(stage(page).getByText(like('ideas/labels.lead', { count: 2, all: 4 }))).toBeAttached({
+    timeout: 60_000,
+  });
   await expect(page.locator('[data-examples="ready"]')).toBeVisible();
   await expect(page.locator('[data-beads] > div').first()).toBeAttached();
   expect(await findings(page)).toEqual([]);
-  const label = page.getByRole('slider', { name: 'The label track=stable of the selector' });
+  const label = page.getByRole('slider', { name: say('ideas/labels.drag', { label: 'track=stable' }) });
   await untilDrawn(page);
   const { x, y } = (await label.boundingBox())!;
   await page.mouse.move(x + 20, y + 20);
   await page.mouse.down();
   await page.mouse.move(x + 520, y + 40, { steps: 4 });
   await page.mouse.up();
-  await page.getByRole('button', { name: 'Show the command' }).click();
+  await page.getByRole('button', { name: say('ideas/stage.showCommand') }).click();
   await expect(page.getByText(/^kubectl patch service\/website .*"track":null/)).toBeVisible();
   // Only the engine can give the third pod a pipe.
   await expect(stage(page).locator('[data-id^="pipe/"]')).toHaveCount(3);
@@ -68,16 +84,16 @@ test('a label is dragged by pointer and by keyboard, and the command is one clic
   await expect(stage(page).locator('[data-id^="pipe/"]')).toHaveCount(2);
 });
 
-test('a selected object offers its pictures as questions, and Escape goes back', async ({ page }) => {
+test('a selected object offers its pictures as questions, and Escape goes back', { tag: '@long' }, async ({ page }) => {
   await page.goto('index.html?view=apps');
-  await page.getByRole('button', { name: 'Ideas' }).click();
-  await page.getByRole('button', { name: 'Network policies' }).click();
-  await stage(page).getByRole('button', { name: 'Show an example' }).click();
+  await page.getByRole('button', { name: say('app.views.ideas') }).click();
+  await page.getByRole('button', { name: say('ideas/questions.titles.reach') }).click();
   await stage(page)
-    .getByRole('button', { name: /^Pod db/ })
-    .click({ timeout: 60_000 });
-  await page.getByRole('button', { name: 'What may it do?' }).click();
-  await expect(stage(page).getByText('No Role is bound to it')).toBeVisible();
+    .getByRole('button', { name: say('ideas/kit.showExample') })
+    .click();
+  await object(stage(page), 'Pod', 'db').click({ timeout: 60_000 });
+  await page.getByRole('button', { name: say('ideas/questions.questions.access') }).click();
+  await expect(stage(page).getByText(say('ideas/access.noRole'))).toBeVisible();
   await expect(page).toHaveURL(/view=idea\/access\/Pod\/default\/db/);
   await page.keyboard.press('Escape');
   await expect(stage(page)).toHaveAttribute('data-view', 'apps');
@@ -85,16 +101,18 @@ test('a selected object offers its pictures as questions, and Escape goes back',
 
 test('the address of the Labels view opens its picture, and a missing subject is named', async ({ page }) => {
   await page.goto('index.html?view=labels');
-  await expect(stage(page).getByRole('button', { name: /^Nothing here has a selector yet/ })).toBeVisible();
+  await expect(stage(page).getByRole('button', { name: say('ideas/labels.lack') })).toBeVisible();
   await page.goto('index.html?view=idea/replicas/Deployment/default/absent');
-  await expect(stage(page).getByRole('button', { name: /^There is no Deployment named absent/ })).toBeVisible();
+  await expect(
+    stage(page).getByRole('button', { name: like('ideas/kit.missing', { kind: 'Deployment', name: 'absent' }) }),
+  ).toBeVisible();
 });
 
-test('on a low screen a panel opens beside the picture, which stays whole', async ({ page }) => {
+test('on a low screen a panel opens beside the picture, which stays whole', { tag: '@long' }, async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 720 });
   await page.goto('index.html?view=idea/cluster');
-  await page.getByRole('button', { name: 'Terminal' }).click();
-  const panel = (await page.getByRole('region', { name: 'Terminal' }).boundingBox())!;
+  await page.getByRole('button', { name: say('app.tabs.terminal') }).click();
+  const panel = (await page.getByRole('region', { name: say('app.tabs.terminal') }).boundingBox())!;
   const outside = () =>
     stage(page).evaluate((room) => {
       const { right, bottom } = room.getBoundingClientRect();
@@ -105,9 +123,12 @@ test('on a low screen a panel opens beside the picture, which stays whole', asyn
   const picture = (await stage(page).boundingBox())!;
   expect(picture.x).toBeGreaterThanOrEqual(panel.x + panel.width);
   await page.locator('[data-part^="node/"]').first().press('Enter');
-  const details = (await page.getByRole('complementary', { name: 'Details' }).boundingBox())!;
+  const details = (await page.getByRole('complementary', { name: say('app.inspector') }).boundingBox())!;
   expect(picture.x).toBeGreaterThanOrEqual(details.x + details.width);
   await expect(page.locator('main, #dock-panel').first()).toHaveId('dock-panel');
-  await page.getByRole('button', { name: 'Machines', exact: true }).first().click();
+  await page
+    .getByRole('button', { name: say('app.views.machines'), exact: true })
+    .first()
+    .click();
   await expect(page.locator('.react-flow__node[data-id="workers"]')).toBeInViewport({ ratio: 1 });
 });

@@ -1,15 +1,17 @@
 import { expect, test } from '@playwright/test';
+import { SEED } from '../src/engine/testing/effort.ts';
 import { RandomUser } from './random-user.ts';
 
-/** `SEEDS=200` plays seeds 1 to 200, `SEEDS=17-17` one of them. */
-const [first = 1, last = first] = (process.env.SEEDS ?? '4').replace(/^\d+$/, '1-$&').split('-').map(Number);
+/** Four seeds are played, beginning with `SEED`. `SEEDS=200` plays seeds 1 to 200, and `SEEDS=17-17` one of them. */
+const SEEDS = process.env.SEEDS ?? `${SEED}-${SEED + 3}`;
+const [first = 1, last = first] = SEEDS.replace(/^\d+$/, '1-$&').split('-').map(Number);
 const STEPS = Number(process.env.STEPS ?? 40);
 
 test.describe.configure({ mode: 'parallel' });
 test.use({ acceptDownloads: false, permissions: ['clipboard-read', 'clipboard-write'] });
 
 for (let seed = first; seed <= last; seed++)
-  test(`the page survives random use, seed ${seed}`, async ({ page, context }) => {
+  test(`the page survives random use, seed ${seed}`, { tag: '@long' }, async ({ page, context }) => {
     const errors: string[] = [];
     page.on('pageerror', (error) => errors.push(error.stack ?? error.message));
     // React writes here what a boundary has caught, and the engine which of its components has thrown.

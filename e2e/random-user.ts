@@ -1,4 +1,5 @@
 import { expect, type Page, type Request } from '@playwright/test';
+import { pattern, say } from './words.ts';
 
 /** Something that can be used just now, found by its role alone: new views are covered without a change here. */
 interface Control {
@@ -72,7 +73,7 @@ export class RandomUser {
     await this.page.emulateMedia({ reducedMotion: this.oneOf(['reduce', 'no-preference'] as const) });
     await this.page.goto(address);
     await this.page
-      .getByRole('button', { name: /^API server/ })
+      .getByRole('button', { name: pattern`^${say('scene.apiServer.title')}` })
       .first()
       .waitFor();
     // Most have something to look at from the start: the web app, and the end of its story.
@@ -81,7 +82,7 @@ export class RandomUser {
 
   async act(): Promise<void> {
     // A dialog whose script is still on its way would appear in the middle of a later step.
-    while (this.loading.size > 0) await this.page.waitForTimeout(20);
+    await expect.poll(() => this.loading.size, { intervals: [20] }).toBe(0);
     try {
       const { controls, isInDialog } = await this.page.evaluate(findControls);
       await (isInDialog ? this.inDialog(controls) : this.onPage(controls));
@@ -114,7 +115,8 @@ export class RandomUser {
 
   private async use({ name, kind, box }: Control, button: 'left' | 'right' = 'left'): Promise<void> {
     const { mouse, keyboard } = this.page;
-    const [x, y] = [box.x + box.width / 2, box.y + box.height / 2];
+    const x = box.x + box.width / 2;
+    const y = box.y + box.height / 2;
     const choice = this.below(1000);
     this.steps.push(`${kind} “${name}” (${button}, ${choice})`);
     if (kind === 'select') return this.page.evaluate(chooseOption, { x, y, choice });

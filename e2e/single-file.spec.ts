@@ -1,7 +1,11 @@
 import { copyFileSync, mkdirSync, readdirSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
 import { expect, type Page, test } from '@playwright/test';
-import { asReturning } from './free-play.ts';
+import { LANGUAGES } from '../src/words/languages.ts';
+import { asReturning, kept, typeLine } from './free-play.ts';
+import { apiServer, button, readyPod } from './locators.ts';
+import { advance } from './time.ts';
+import { pattern, say } from './words.ts';
 
 test.use({ offline: true, permissions: ['clipboard-read', 'clipboard-write'] });
 
@@ -21,55 +25,56 @@ function alone(): string {
   return pathToFileURL(`${folder}/Orrery ü.html`).href;
 }
 
-async function choose(
-  page: Page,
-  name: string | RegExp,
-  role: 'menuitem' | 'menuitemradio' = 'menuitem',
-): Promise<void> {
-  await page.getByRole('button', { name: 'Orrery' }).click();
+async function choose(page: Page, name: string, role: 'menuitem' | 'menuitemradio' = 'menuitem'): Promise<void> {
+  await page.getByRole('button', { name: say('app.product') }).click();
   await page.getByRole(role, { name }).click();
 }
 
 test('the full page works from a file: the terminal, a reload, a link and another language', async ({ page }) => {
-  await page.goto(`${alone()}?seed=1&speed=5`);
-  await page.getByRole('button', { name: 'Terminal', exact: true }).click();
-  await page.getByLabel('Command line').fill('kubectl run typed --image=nginx');
-  await page.keyboard.press('Enter');
-  const pod = page.getByRole('button', { name: /^Pod typed, .*1 of 1 ready/ });
+  await page.goto(`${alone()}?seed=1&speed=1&paused`);
+  await page.getByRole('button', { name: say('app.tabs.terminal'), exact: true }).click();
+  await typeLine(page, 'kubectl run typed --image=nginx');
+  await kept(page, 'kubectl run typed');
+  await advance(page, 30);
+  const pod = readyPod(page, 'typed');
   await expect(pod).toBeVisible();
   expect(page.workers()).toHaveLength(1);
 
-  await choose(page, 'Copy a link');
-  await expect(page.getByText('The link is on the clipboard')).toBeVisible();
+  await choose(page, say('commands.copy-link'));
+  await expect(page.getByText(say('runs.linkCopied'))).toBeVisible();
   const link = await page.evaluate(() => navigator.clipboard.readText());
   expect(link).toContain(`${alone()}#run=`);
   await page.goto(link);
   await expect(pod).toBeVisible();
 
-  await choose(page, /Deutsch/, 'menuitemradio');
+  await choose(page, LANGUAGES.de, 'menuitemradio');
   await expect(page.locator('html')).toHaveAttribute('lang', 'de');
-  await expect(page.getByRole('button', { name: /^Pod typed/ }).first()).toBeVisible();
+  await expect(
+    button(page, pattern`^${say('scene.named', { kind: 'Pod', name: 'typed', namespace: 'default' }, 'de')}`).first(),
+  ).toBeVisible();
   expect(complaints).toEqual([]);
 });
 
-test('Learn works from a file, with its links and the Back button', async ({ page }) => {
+test('Learn works from a file, with its links and the Back button', { tag: '@long' }, async ({ page }) => {
   await asReturning(page);
   await page.goto(alone());
-  await page.getByRole('link', { name: 'Learn', exact: true }).click();
-  await page.locator('summary', { hasText: 'How it works inside' }).click();
+  await page.getByRole('link', { name: say('app.learn'), exact: true }).click();
+  await page.locator('summary', { hasText: say('learn.ways.chapters.title') }).click();
   await page.locator('a[href*="page=learn/kubelet.html"]').first().click();
-  await expect(page.getByRole('button', { name: /^API server, / })).toBeVisible();
+  await expect(apiServer(page)).toBeVisible();
   await expect(page).toHaveURL(/\.html\?page=learn\/kubelet\.html#1$/);
   await page.locator('a[href$="page=learn/index.html"]').first().click();
-  await page.getByRole('link', { name: 'Orrery' }).click();
-  await expect(page.getByRole('button', { name: 'Break…' })).toBeVisible();
+  await page.getByRole('link', { name: say('learn.product') }).click();
+  await expect(page.getByRole('button', { name: say('commands.break') })).toBeVisible();
   await page.goBack();
   await page.goBack();
   await expect(page).toHaveTitle(/kubelet/i);
   expect(complaints).toEqual([]);
 });
 
-test('every page of the site but embeds, the gallery and the manual starts inside the file', async ({ page }) => {
+test('every page of the site but embeds, the gallery and the manual starts inside the file', { tag: '@long' }, async ({
+  page,
+}) => {
   const pages = readdirSync('dist', { recursive: true, encoding: 'utf8' }).filter((name) =>
     /^(?!embed|figures|manual|orrery)(\w+\/index|[\w-]+)\.html$/.test(name),
   );
@@ -96,36 +101,40 @@ stops:
     say: It runs.
 `;
 
-test('a teacher saves a file that opens with their lesson, and prints its handout', async ({ page }) => {
+test('a teacher saves a file that opens with their lesson, and prints its handout', { tag: '@long' }, async ({
+  page,
+}) => {
   await page.goto(`${alone()}?seed=1`);
-  await expect(page.getByRole('button', { name: /^API server, / })).toBeVisible();
+  await expect(apiServer(page)).toBeVisible();
   const chooser = page.waitForEvent('filechooser');
-  await choose(page, /^Open.* lesson/);
+  await choose(page, say('commands.lessons.open'));
   await (await chooser).setFiles({ name: 'mine.yaml', mimeType: 'text/yaml', buffer: Buffer.from(LESSON) });
   await expect(page.getByText('We start one pod.').first()).toBeVisible();
-  await choose(page, 'Export…');
+  await choose(page, say('commands.export'));
   const download = page.waitForEvent('download');
-  await page.getByRole('button', { name: 'Save HTML' }).click();
+  await page.getByRole('button', { name: say('export.html') }).click();
   const path = test.info().outputPath((await download).suggestedFilename());
   await (await download).saveAs(path);
 
   const popup = page.context().waitForEvent('page');
-  await page.getByRole('button', { name: 'Open the handout' }).click();
+  await page.getByRole('button', { name: say('export.handout') }).click();
   await expect((await popup).getByRole('img', { name: /A pod/ })).toContainText('mine');
 
   await page.goto(pathToFileURL(path).href);
   await expect(page.getByText('My own lesson').first()).toBeVisible();
   await expect(page.getByText('We start one pod.').first()).toBeVisible();
   await page.locator('a[href$="page=learn/index.html"]').first().click();
-  await page.getByRole('link', { name: 'Orrery' }).click();
-  await expect(page.getByRole('button', { name: 'Break…' })).toBeVisible();
+  await page.getByRole('link', { name: say('learn.product') }).click();
+  await expect(page.getByRole('button', { name: say('commands.break') })).toBeVisible();
   expect(complaints).toEqual([]);
 });
 
-test('a page of the site that is opened as a file leads to the same page in the single file', async ({ page }) => {
+test('a page of the site that is opened as a file leads to the same page in the single file', { tag: '@long' }, async ({
+  page,
+}) => {
   await page.goto(`${pathToFileURL('dist/learn/etcd.html')}#1`);
   await page.getByRole('alert').getByRole('link', { name: 'orrery.html' }).click();
-  await expect(page.getByRole('button', { name: /^API server, / })).toBeVisible();
+  await expect(apiServer(page)).toBeVisible();
   await page.goto(`${pathToFileURL('dist/index.html')}?view=apps`);
   await page.getByRole('alert').getByRole('link', { name: 'orrery.html' }).click();
   await expect(page.locator('[data-view=apps]')).toBeVisible();

@@ -81,5 +81,7 @@ function branchOf(branches: Record<string, unknown>, type: number, value: Value,
 
 function escaped(part: Value | RegExp): string {
   if (part instanceof RegExp) return `(?:${part.source})`;
-  return String(part).replace(/[\\^$.*+?()[\]{}|/]/g, '\\$&');
+  const literal = String(part).replace(/[\\^$.*+?()[\]{}|/]/g, '\\$&');
+  // An accessible name has a plain space where the message has a no-break space.
+  return literal.replaceAll('\u00a0', '\\s');
 }
