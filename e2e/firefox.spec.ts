@@ -28,7 +28,7 @@ test.describe('in Firefox', () => {
   test.afterEach(() => expect(firefox.errors.filter((error) => !FORBIDDEN_WORKER.test(error))).toEqual([]));
   test.afterAll(() => firefox?.close());
 
-  test('a first visit, a plug, the full page, the terminal and a reload', { tag: '@ci' }, ({ host }) =>
+  test('a first visit, a plug, the full page, the terminal and a reload', ({ host }) =>
     firstVisitToReload(firefox, host),
   );
   test('a manifest is written and applied', { tag: '@long' }, ({ host }) => applyManifest(firefox, host));

@@ -1,6 +1,7 @@
 import { expect, type Page, test } from '@playwright/test';
+import { deployAndPause } from './acts.ts';
 import { kept } from './free-play.ts';
-import { button, node, openCluster, plug, service } from './locators.ts';
+import { node, openCluster, plug, service } from './locators.ts';
 import { advance } from './time.ts';
 import { say } from './words.ts';
 
@@ -15,9 +16,7 @@ test('an app is deployed and loses a node: its endpoint and its rule go, a new p
   tag: '@quick',
 }, async ({ page }) => {
   await openCluster(page);
-  await button(page, say('guide.deploy')).click();
-  await button(page, say('guide.hurry')).click();
-  await expect(service(page, 'web', 3)).toBeVisible();
+  await deployAndPause(page);
   await page.keyboard.press('r');
   await page.getByRole('combobox', { name: say('rules.node'), exact: true }).selectOption('kind-worker');
   await page

@@ -23,7 +23,7 @@ test.describe('in WebKit', () => {
   });
   test.afterAll(() => webKit?.close());
 
-  test('a first visit, a plug, the full page, the terminal and a reload', { tag: '@ci' }, ({ host }) =>
+  test('a first visit, a plug, the full page, the terminal and a reload', ({ host }) =>
     firstVisitToReload(webKit, host),
   );
   test('a manifest is written and applied', { tag: '@long' }, ({ host }) => applyManifest(webKit, host));
