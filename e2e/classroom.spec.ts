@@ -10,7 +10,7 @@ title: One pod
 stops:
   - name: Ask
     view: ${view}
-    intro: There is no pod yet.
+    intro: Nothing runs so far.
     notes: Wait for the hands.
     question:
       ask: What does the scheduler do?
@@ -38,7 +38,7 @@ for (const view of ['machines', 'idea/cluster'])
       button(wall, say('app/presenter.lessons.file')).click(),
     ]);
     await chooser.setFiles({ name: 'one.yaml', mimeType: 'text/yaml', buffer: Buffer.from(lessonIn(view)) });
-    await expect(wall.getByText('There is no pod yet.')).toBeVisible();
+    await expect(wall.getByText('Nothing runs so far.')).toBeVisible();
     await expect(wall.locator('main[data-phase]')).toHaveAttribute('aria-busy', 'false');
     await wall.keyboard.press('PageDown');
     await button(wall, 'It starts it').click();

@@ -201,7 +201,8 @@ describe('the process', () => {
     expect(owned(cluster)).toEqual(['good-0']);
     const log = logOf(cluster);
     expect(log).toContain('INFO Widget default/good: controller.js:3: count {"count":1}');
-    const times = [...log.matchAll(/^(\S+) ERROR Widget default\/bad: controller.js:4: the code was stopped/gm)];
+    // QuickJS names the line before a loop if it stops the loop at its jump back, which depends on all earlier steps.
+    const times = [...log.matchAll(/^(\S+) ERROR Widget default\/bad: controller.js:[34]: the code was stopped/gm)];
     const gaps = times.slice(1).map(([, at], i) => Date.parse(at ?? '') - Date.parse(times[i]?.[1] ?? ''));
     expect(gaps.map((ms) => Math.round(ms / 1000))).toEqual([2, 2, 4, 8]);
   });

@@ -61,10 +61,12 @@ function combined(older: Learnt, newer: Learnt): Learnt {
   const both = <Value>(a: Value | undefined, b: Value | undefined, join: (a: Value, b: Value) => Value) =>
     a === undefined || b === undefined ? (a ?? b) : join(a, b);
   const union = <Item>(a: readonly Item[], b: readonly Item[]): readonly Item[] => [...new Set([...a, ...b])];
+  // The stops of another revision are other stops.
+  const solvedBefore = older.revision === newer.revision ? older.solved : undefined;
   const achieved = {
     isDone: older.isDone || newer.isDone,
     sawEnd: older.sawEnd || newer.sawEnd,
-    solved: both(older.solved, newer.solved, union)?.toSorted((a, b) => a - b),
+    solved: both(solvedBefore, newer.solved, union)?.toSorted((a, b) => a - b),
     earned: both(older.earned, newer.earned, union),
     moves: both(older.moves, newer.moves, Math.min),
     score: both(older.score, newer.score, Math.max),
