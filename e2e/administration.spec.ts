@@ -52,29 +52,33 @@ test(
   },
 );
 
-test('in a run from a link, a chart repository is fetched only after asking', async ({ page }, info) => {
-  const asked: string[] = [];
-  const index = 'apiVersion: v1\nentries:\n  web:\n  - urls: [web.tgz]\n    version: 1.0.0\n';
-  await page.context().route(/^https:/, (route) => {
-    const url = route.request().url();
-    asked.push(url);
-    const body = url.endsWith('.tgz') ? Buffer.from(utf8(pack('web', web('1.0.0', '1.27')))) : index;
-    return route.fulfill({ body, headers: { 'access-control-allow-origin': '*' } });
-  });
-  const inputs = [{ at: 100, after: 0, input: { act: 'type', terminal: '1', text: 'ls\n' } }];
-  const saved = { format: 'orrery-run', version: 2, options: { seed: 1 }, inputs, until: { at: 2000, after: 0 } };
-  await page.goto(`index.html#run=${await toPayload(JSON.stringify(saved), 'run')}`);
-  await expect(page.getByText(like('app.loaded'))).toBeVisible();
-  await button(page, pattern`^${say('app.tabs.terminal')}`).click();
-  await typeLine(page, 'helm repo add far https://charts.invalid');
-  await expect(
-    page.getByText(say('terminal.wantsDownload', { url: 'https://charts.invalid/index.yaml' })),
-  ).toBeVisible();
-  await page.screenshot({ path: info.outputPath('asking.png') });
-  expect(asked).toEqual([]);
-  await button(page, say('terminal.download')).click();
-  await expect(terminalOutput(page)).toContainText('has been added');
-  await typeLine(page, 'helm install far far/web');
-  await expect(terminalOutput(page)).toContainText('STATUS: deployed');
-  expect(asked.at(-1)).toBe('https://charts.invalid/web.tgz');
-});
+test(
+  'in a run from a link, a chart repository is fetched only after asking',
+  { tag: '@long' },
+  async ({ page }, info) => {
+    const asked: string[] = [];
+    const index = 'apiVersion: v1\nentries:\n  web:\n  - urls: [web.tgz]\n    version: 1.0.0\n';
+    await page.context().route(/^https:/, (route) => {
+      const url = route.request().url();
+      asked.push(url);
+      const body = url.endsWith('.tgz') ? Buffer.from(utf8(pack('web', web('1.0.0', '1.27')))) : index;
+      return route.fulfill({ body, headers: { 'access-control-allow-origin': '*' } });
+    });
+    const inputs = [{ at: 100, after: 0, input: { act: 'type', terminal: '1', text: 'ls\n' } }];
+    const saved = { format: 'orrery-run', version: 2, options: { seed: 1 }, inputs, until: { at: 2000, after: 0 } };
+    await page.goto(`index.html#run=${await toPayload(JSON.stringify(saved), 'run')}`);
+    await expect(page.getByText(like('app.loaded'))).toBeVisible();
+    await button(page, pattern`^${say('app.tabs.terminal')}`).click();
+    await typeLine(page, 'helm repo add far https://charts.invalid');
+    await expect(
+      page.getByText(say('terminal.wantsDownload', { url: 'https://charts.invalid/index.yaml' })),
+    ).toBeVisible();
+    await page.screenshot({ path: info.outputPath('asking.png') });
+    expect(asked).toEqual([]);
+    await button(page, say('terminal.download')).click();
+    await expect(terminalOutput(page)).toContainText('has been added');
+    await typeLine(page, 'helm install far far/web');
+    await expect(terminalOutput(page)).toContainText('STATUS: deployed');
+    expect(asked.at(-1)).toBe('https://charts.invalid/web.tgz');
+  },
+);

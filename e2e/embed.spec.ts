@@ -62,7 +62,10 @@ test('an embed is a still picture until Play, and then tells its story', { tag: 
   await expect(service(embed, 'web', 3)).toBeVisible();
 });
 
-test('one embed at a time has an engine, each keeps its place, and acts need permission', async ({ page, baseURL }) => {
+test('one embed at a time has an engine, each keeps its place, and acts need permission', { tag: '@long' }, async ({
+  page,
+  baseURL,
+}) => {
   const heard = await inDocs(page, scenarioFrame(baseURL, 'deploy') + scenarioFrame(baseURL, 'too-big'));
   const one = page.frameLocator('#deploy');
   const other = page.frameLocator('#too-big');

@@ -61,7 +61,9 @@ test('a script that does not arrive costs its own part, and is loaded by a retry
   expect(errors).toEqual([]);
 });
 
-test('after a new deployment the page offers a reload, which brings the run back', async ({ page }) => {
+test('after a new deployment the page offers a reload, which brings the run back', { tag: '@long' }, async ({
+  page,
+}) => {
   const folder = test.info().outputPath('site');
   deploy(folder, 'a');
   const host = await someHost('/', { folder });
@@ -145,7 +147,7 @@ for (const { address, files, says, shows } of [
     await expect(page.getByRole('main').or(page.getByRole('complementary')).filter({ hasText: shows })).toBeVisible();
   });
 
-test('a page whose first script is missing is not blank', async ({ page }) => {
+test('a page whose first script is missing is not blank', { tag: '@long' }, async ({ page }) => {
   await lose(page, '**/*.js');
   for (const address of ['index.html', 'embed.html']) {
     await page.goto(address);

@@ -86,7 +86,9 @@ test('by keyboard: a plug, the repair, one part at a time, and the same run in t
   await expect(apiServer(page)).toBeVisible();
 });
 
-test('a plug can be pulled before the engine is there, and nothing of the full page is loaded', async ({ page }) => {
+test('a plug can be pulled before the engine is there, and nothing of the full page is loaded', {
+  tag: '@long',
+}, async ({ page }) => {
   const requested: string[] = [];
   page.on('request', (request) => requested.push(request.url()));
   const { release } = await hold(page, /engine\.worker/);

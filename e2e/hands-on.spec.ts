@@ -39,7 +39,9 @@ async function answer(page: Page, stop: Stop, digit: string): Promise<void> {
   await page.keyboard.press(digit);
 }
 
-test('a lesson with tasks is finished by keyboard alone, and adds to the cheat sheet', async ({ page }) => {
+test('a lesson with tasks is finished by keyboard alone, and adds to the cheat sheet', { tag: '@long' }, async ({
+  page,
+}) => {
   test.slow();
   const main = page.getByRole('main');
   const answered = like('ideas/request.leadAnswer', { status: 200 });

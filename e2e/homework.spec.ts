@@ -87,118 +87,125 @@ test('one task is set, done, handed in and marked', { tag: '@quick' }, async ({ 
   await expect(page.getByRole('rowheader', { name: 'Ada' })).toBeVisible();
 });
 
-test('homework is set, done across a reload, handed in and marked', async ({ page, browser, baseURL }, info) => {
-  test.slow();
-  await openSetDialog(page);
-  await expect(page.getByText(say('homework-page.set.localLink'))).toBeVisible();
-  const field = page.getByLabel(say('homework-page.set.link'));
-  const usual = await field.inputValue();
-  const content = await fromPayload(usual.split('=')[1] ?? '', 'lesson');
-  expect(content).toContain('NodePort');
-  expect(content).not.toMatch(/expose|"right"|sooner|kubectl describe|"any":\[\]/);
-  await page.getByLabel(like('homework-page.set.exam')).check();
-  await expect(field).not.toHaveValue(usual);
-  await expect(field).toHaveValue(/#homework=/);
-  const link = await field.inputValue();
-  expect(await fromPayload(link.split('=')[1] ?? '', 'lesson')).not.toMatch(
-    /expose|NodePort|"right"|sooner|kubectl describe/,
-  );
-  expect(await findings(page)).toEqual([]);
-  await page.keyboard.press('Escape');
+test(
+  'homework is set, done across a reload, handed in and marked',
+  { tag: '@long' },
+  async ({ page, browser, baseURL }, info) => {
+    test.slow();
+    await openSetDialog(page);
+    await expect(page.getByText(say('homework-page.set.localLink'))).toBeVisible();
+    const field = page.getByLabel(say('homework-page.set.link'));
+    const usual = await field.inputValue();
+    const content = await fromPayload(usual.split('=')[1] ?? '', 'lesson');
+    expect(content).toContain('NodePort');
+    expect(content).not.toMatch(/expose|"right"|sooner|kubectl describe|"any":\[\]/);
+    await page.getByLabel(like('homework-page.set.exam')).check();
+    await expect(field).not.toHaveValue(usual);
+    await expect(field).toHaveValue(/#homework=/);
+    const link = await field.inputValue();
+    expect(await fromPayload(link.split('=')[1] ?? '', 'lesson')).not.toMatch(
+      /expose|NodePort|"right"|sooner|kubectl describe/,
+    );
+    expect(await findings(page)).toEqual([]);
+    await page.keyboard.press('Escape');
 
-  const student = await (await browser.newContext({ baseURL })).newPage();
-  await student.goto(link.replace('learn/', ''));
-  await press(student, NEXT);
-  // A question has no glossary, and a skipped step does not look done.
-  await expect(student.getByRole('button', { name: WRONG, exact: true })).toBeVisible(SLOW);
-  await expect(student.locator('span[data-term]')).toHaveCount(0);
-  await expect(student.locator('a[href]:not([href^="#"], .react-flow__attribution a)')).toHaveCount(0);
-  await expect(student.getByRole('button', { name: say('tasks.whole') })).toHaveCount(0);
-  await expect(student.locator(`nav button[title*="${DEPLOYING.name}"] i`)).toHaveCSS('background-size', '0% 100%');
-  await press(student, say('homework-page.work.handIn'));
-  await press(student, say('homework-page.work.goTo', { step: 1 }));
-  await expect(student.getByRole('heading', { name: DEPLOYING.name })).toBeVisible(SLOW);
-  await type(student, `${DEPLOY}; ${EXPOSE}`);
-  await untilTicked(student, 1);
-  expect(await findings(student)).toEqual([]);
-  await press(student, say('homework-page.work.again'));
-  await expect(student.getByRole('dialog', { name: say('homework-page.work.stepAgainTitle') })).toBeVisible();
-  await student.keyboard.press('Escape');
-  await expect(student.getByRole('img', { name: DONE })).toHaveCount(1);
-  await press(student, NEXT);
-  await press(student, WRONG);
-  await expect(student.getByRole('main')).toContainText(say('lesson.youSaid', { text: WRONG }));
-  await press(student, say('homework-page.work.allAgain'));
-  await press(student.getByRole('dialog'), say('homework-page.work.allAgain'));
-  await expect(student.getByRole('heading', { name: DEPLOYING.name })).toBeVisible();
-  await type(student, `${DEPLOY}; ${EXPOSE}`);
-  await untilTicked(student, 1);
-  await press(student, NEXT);
-  await expect(student.getByRole('main')).toContainText(say('lesson.youSaid', { text: WRONG }));
-  await expect(student.locator('body')).not.toContainText(RIGHT);
-  await press(student, NEXT);
-  await expect(student.getByRole('progressbar')).toBeVisible(SLOW);
-  await type(student, 'kubectl set selector service shop app=shop');
-  await waitUntil(student, () => student.getByText(say('homework-page.work.goalMet')).isVisible());
-  await press(student, say('homework-page.work.previous'));
-  await expect(student.getByRole('main')).toContainText(say('lesson.youSaid', { text: WRONG }), SLOW);
-  await expect(student.getByRole('button', { name: say('homework-page.work.changeAnswer') })).toHaveCount(0);
-  await student.waitForFunction(() => Object.values(localStorage).join().includes('set selector service shop'));
-  await student.reload();
-  await expect(student.getByText(say('homework-page.work.goalMet'))).toBeVisible(SLOW);
-  await expect(student.getByRole('log')).toContainText('selector updated');
-  const second = await student.context().newPage();
-  await second.goto(student.url());
-  await expect(student.getByText(say('homework-page.work.otherTab'))).toBeVisible();
-  await expect(second.getByText(say('homework-page.work.goalMet'))).toBeVisible(SLOW);
-  await expect(second.getByText(say('homework-page.work.kept'))).toBeVisible();
-  await second.close();
-  await press(student, say('homework-page.work.handIn'));
-  await student.getByLabel(say('homework-page.work.name')).fill('=Zoë');
-  await press(student, say('homework-page.work.save'));
-  await expect(student.getByText(say('homework-page.work.needsId'))).toBeVisible();
-  await student.getByLabel(say('homework-page.work.studentId')).fill('4711');
-  const { name, bytes } = await download(student, say('homework-page.work.save'));
-  await student.context().close();
+    const student = await (await browser.newContext({ baseURL })).newPage();
+    await student.goto(link.replace('learn/', ''));
+    await press(student, NEXT);
+    // A question has no glossary, and a skipped step does not look done.
+    await expect(student.getByRole('button', { name: WRONG, exact: true })).toBeVisible(SLOW);
+    await expect(student.locator('span[data-term]')).toHaveCount(0);
+    await expect(student.locator('a[href]:not([href^="#"], .react-flow__attribution a)')).toHaveCount(0);
+    await expect(student.getByRole('button', { name: say('tasks.whole') })).toHaveCount(0);
+    await expect(student.locator(`nav button[title*="${DEPLOYING.name}"] i`)).toHaveCSS('background-size', '0% 100%');
+    await press(student, say('homework-page.work.handIn'));
+    await press(student, say('homework-page.work.goTo', { step: 1 }));
+    await expect(student.getByRole('heading', { name: DEPLOYING.name })).toBeVisible(SLOW);
+    await type(student, `${DEPLOY}; ${EXPOSE}`);
+    await untilTicked(student, 1);
+    expect(await findings(student)).toEqual([]);
+    await press(student, say('homework-page.work.again'));
+    await expect(student.getByRole('dialog', { name: say('homework-page.work.stepAgainTitle') })).toBeVisible();
+    await student.keyboard.press('Escape');
+    await expect(student.getByRole('img', { name: DONE })).toHaveCount(1);
+    await press(student, NEXT);
+    await press(student, WRONG);
+    await expect(student.getByRole('main')).toContainText(say('lesson.youSaid', { text: WRONG }));
+    await press(student, say('homework-page.work.allAgain'));
+    await press(student.getByRole('dialog'), say('homework-page.work.allAgain'));
+    await expect(student.getByRole('heading', { name: DEPLOYING.name })).toBeVisible();
+    await type(student, `${DEPLOY}; ${EXPOSE}`);
+    await untilTicked(student, 1);
+    await press(student, NEXT);
+    await expect(student.getByRole('main')).toContainText(say('lesson.youSaid', { text: WRONG }));
+    await expect(student.locator('body')).not.toContainText(RIGHT);
+    await press(student, NEXT);
+    await expect(student.getByRole('progressbar')).toBeVisible(SLOW);
+    await type(student, 'kubectl set selector service shop app=shop');
+    await waitUntil(student, () => student.getByText(say('homework-page.work.goalMet')).isVisible());
+    await press(student, say('homework-page.work.previous'));
+    await expect(student.getByRole('main')).toContainText(say('lesson.youSaid', { text: WRONG }), SLOW);
+    await expect(student.getByRole('button', { name: say('homework-page.work.changeAnswer') })).toHaveCount(0);
+    await student.waitForFunction(() => Object.values(localStorage).join().includes('set selector service shop'));
+    await student.reload();
+    await expect(student.getByText(say('homework-page.work.goalMet'))).toBeVisible(SLOW);
+    await expect(student.getByRole('log')).toContainText('selector updated');
+    const second = await student.context().newPage();
+    await second.goto(student.url());
+    await expect(student.getByText(say('homework-page.work.otherTab'))).toBeVisible();
+    await expect(second.getByText(say('homework-page.work.goalMet'))).toBeVisible(SLOW);
+    await expect(second.getByText(say('homework-page.work.kept'))).toBeVisible();
+    await second.close();
+    await press(student, say('homework-page.work.handIn'));
+    await student.getByLabel(say('homework-page.work.name')).fill('=Zoë');
+    await press(student, say('homework-page.work.save'));
+    await expect(student.getByText(say('homework-page.work.needsId'))).toBeVisible();
+    await student.getByLabel(say('homework-page.work.studentId')).fill('4711');
+    const { name, bytes } = await download(student, say('homework-page.work.save'));
+    await student.context().close();
 
-  const folder = info.outputPath('class');
-  mkdirSync(folder);
-  writeFileSync(join(folder, name), bytes);
-  writeFileSync(join(folder, 'cut.json'), bytes.subarray(0, 40));
-  await press(page, say('lesson.panel.markHomework'));
-  const [chooser] = await Promise.all([
-    page.waitForEvent('filechooser'),
-    press(page, say('homework-page.mark.chooseFolder')),
-  ]);
-  await chooser.setFiles(folder);
-  const summary = say('homework-page.mark.summary', { marked: 1, mean: 4, possible: 5, problems: 1 });
-  await expect(page.getByText(summary)).toBeVisible(SLOW);
-  expect(await findings(page)).toEqual([]);
-  const csv = (await download(page, say('homework-page.mark.csv'))).bytes.toString();
-  expect(csv).toContain(`"'=Zoë",4,5,80,2,1,0,1,"class/Zoë_4711_Open-a-shop.json","",4711,"${WRONG}"`);
-  const sheets = unzipSync((await download(page, say('homework-page.mark.feedback'))).bytes);
-  expect(Buffer.from(sheets['Zoë_4711.html'] ?? []).toString()).toContain(RIGHT);
-  const task = say('homework.items.task', { label: '1.1' });
-  const header = `${taskText(DEPLOYING, 1)} ${task} ${say('homework-page.mark.worth', { points: 2 })}`;
-  await expect(page.getByRole('columnheader', { name: header })).toBeVisible();
-  const item = say('homework.items.question', { label: '2' });
-  await press(page, say('homework-page.mark.cell', { student: '=Zoë', item, points: 0, isOwn: false }));
-  await page.getByLabel(say('homework-page.mark.points', { most: 1 })).fill('0.5');
-  await page.getByLabel(say('homework-page.mark.comment')).fill('Nearly.');
-  await page.keyboard.press('Escape');
-  await press(page, say('lesson.panel.markHomework'));
-  expect((await download(page, say('homework-page.mark.csv'))).bytes.toString()).toMatch(
-    pattern`,4\.5,5,90,.*"${item}: Nearly\."`,
-  );
-  await press(page, say('homework-page.mark.openRun', { student: '=Zoë' }));
-  await expect(page.getByRole('log')).toContainText('service/shop exposed', SLOW);
+    const folder = info.outputPath('class');
+    mkdirSync(folder);
+    writeFileSync(join(folder, name), bytes);
+    writeFileSync(join(folder, 'cut.json'), bytes.subarray(0, 40));
+    await press(page, say('lesson.panel.markHomework'));
+    const [chooser] = await Promise.all([
+      page.waitForEvent('filechooser'),
+      press(page, say('homework-page.mark.chooseFolder')),
+    ]);
+    await chooser.setFiles(folder);
+    const summary = say('homework-page.mark.summary', { marked: 1, mean: 4, possible: 5, problems: 1 });
+    await expect(page.getByText(summary)).toBeVisible(SLOW);
+    expect(await findings(page)).toEqual([]);
+    const csv = (await download(page, say('homework-page.mark.csv'))).bytes.toString();
+    expect(csv).toContain(`"'=Zoë",4,5,80,2,1,0,1,"class/Zoë_4711_Open-a-shop.json","",4711,"${WRONG}"`);
+    const sheets = unzipSync((await download(page, say('homework-page.mark.feedback'))).bytes);
+    expect(Buffer.from(sheets['Zoë_4711.html'] ?? []).toString()).toContain(RIGHT);
+    const task = say('homework.items.task', { label: '1.1' });
+    const header = `${taskText(DEPLOYING, 1)} ${task} ${say('homework-page.mark.worth', { points: 2 })}`;
+    await expect(page.getByRole('columnheader', { name: header })).toBeVisible();
+    const item = say('homework.items.question', { label: '2' });
+    await press(page, say('homework-page.mark.cell', { student: '=Zoë', item, points: 0, isOwn: false }));
+    await page.getByLabel(say('homework-page.mark.points', { most: 1 })).fill('0.5');
+    await page.getByLabel(say('homework-page.mark.comment')).fill('Nearly.');
+    await page.keyboard.press('Escape');
+    await press(page, say('lesson.panel.markHomework'));
+    expect((await download(page, say('homework-page.mark.csv'))).bytes.toString()).toMatch(
+      pattern`,4\.5,5,90,.*"${item}: Nearly\."`,
+    );
+    await press(page, say('homework-page.mark.openRun', { student: '=Zoë' }));
+    await expect(page.getByRole('log')).toContainText('service/shop exposed', SLOW);
 
-  writeFileSync(info.outputPath('lesson.yaml'), LESSON);
-  const command = [join(process.cwd(), 'bin/kube-orrery.mjs'), 'grade', 'lesson.yaml', 'class', '--csv', '-'];
-  expect(execFileSync(process.execPath, command, { cwd: info.outputDir, encoding: 'utf8' })).toBe(csv);
-});
+    writeFileSync(info.outputPath('lesson.yaml'), LESSON);
+    const command = [join(process.cwd(), 'bin/kube-orrery.mjs'), 'grade', 'lesson.yaml', 'class', '--csv', '-'];
+    expect(execFileSync(process.execPath, command, { cwd: info.outputDir, encoding: 'utf8' })).toBe(csv);
+  },
+);
 
-test('a SCORM package works by itself in a platform, reports its score and resumes', async ({ page, browser }) => {
+test('a SCORM package works by itself in a platform, reports its score and resumes', { tag: '@long' }, async ({
+  page,
+  browser,
+}) => {
   test.slow();
   await openSetDialog(page);
   const files = unzipSync((await download(page, say('homework-page.set.scorm'))).bytes);

@@ -36,7 +36,9 @@ async function otherServer(): Promise<{ host: string; asked: string[]; close(): 
   return { host: `127.0.0.1:${(server.address() as AddressInfo).port}`, asked, close: () => void server.close() };
 }
 
-test('in a run from a link the terminal asks for each host, also after a reload', async ({ page }) => {
+test('in a run from a link the terminal asks for each host, also after a reload', { tag: '@long' }, async ({
+  page,
+}) => {
   const asked = await mockSites(page);
   const inputs = [{ at: 100, after: 0, input: TYPED }];
   const run = { format: 'orrery-run', version: 2, options: { seed: 1 }, inputs, until: { at: 2000, after: 0 } };
@@ -65,7 +67,7 @@ test('in a run from a link the terminal asks for each host, also after a reload'
   expect(asked).toEqual(['https://files.invalid/version', 'https://files.invalid/more']);
 });
 
-test("in somebody else's lesson the terminal asks too", async ({ page }) => {
+test("in somebody else's lesson the terminal asks too", { tag: '@long' }, async ({ page }) => {
   const asked = await mockSites(page);
   const lesson = { lesson: 1, title: 'Spy', stops: [{ name: 'One', prepare: [{ act: TYPED }], say: 'Type away.' }] };
   await page.goto(`index.html#lesson=${await toPayload(JSON.stringify(lesson), 'lesson')}`);

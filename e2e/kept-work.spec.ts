@@ -47,7 +47,9 @@ test('the cluster of free play survives a trip to Learn and to a lesson', async 
   await expect(webService(page)).toBeVisible();
 });
 
-test('a half-solved challenge survives a reload and a trip, until it is started again', async ({ page }) => {
+test('a half-solved challenge survives a reload and a trip, until it is started again', { tag: '@long' }, async ({
+  page,
+}) => {
   await page.goto('learn/wrong-door.html?seed=1#1');
   await typeLine(page, 'kubectl scale deployment wiki --replicas=2');
   await expect(terminalOutput(page)).toContainText('deployment.apps/wiki scaled');
@@ -63,7 +65,7 @@ test('a half-solved challenge survives a reload and a trip, until it is started 
   await expect(terminalOutput(page)).not.toContainText('scaled');
 });
 
-test("a teacher's challenge stays solved, and counts as progress", async ({ page }) => {
+test("a teacher's challenge stays solved, and counts as progress", { tag: '@long' }, async ({ page }) => {
   await page.goto(`learn/index.html#lesson=${await toPayload(CHALLENGE, 'lesson')}`);
   await solve(page);
   await page.reload();
@@ -72,7 +74,7 @@ test("a teacher's challenge stays solved, and counts as progress", async ({ page
   expect(Object.values(lessons)).toMatchObject([{ isDone: true, moves: 1 }]);
 });
 
-test('a solved challenge is saved with its moves', async ({ page, browser, baseURL }) => {
+test('a solved challenge is saved with its moves', { tag: '@long' }, async ({ page, browser, baseURL }) => {
   await page.goto(`index.html#lesson=${await toPayload(CHALLENGE, 'lesson')}`);
   await expect(moves(page, 0)).toBeVisible();
   await button(page, pattern`^${say('app.tabs.terminal')}`).click();
@@ -93,7 +95,7 @@ test('a solved challenge is saved with its moves', async ({ page, browser, baseU
   }
 });
 
-test('Learn opens a lesson file in UTF-16, and has it after a reload', async ({ page }) => {
+test('Learn opens a lesson file in UTF-16, and has it after a reload', { tag: '@long' }, async ({ page }) => {
   const open = async (buffer: Buffer): Promise<void> => {
     const [chooser] = await Promise.all([
       page.waitForEvent('filechooser'),

@@ -76,7 +76,7 @@ test('one controller tells about itself, and leads to all of them', { tag: '@lon
   await expect(page.getByRole('heading', { name: say('components.controller-manager') })).toBeVisible();
 });
 
-test('what a button does can be read as a command', async ({ page }) => {
+test('what a button does can be read as a command', { tag: '@long' }, async ({ page }) => {
   await openCluster(page);
   await button(page, say('guide.deploy')).click();
   await button(page, say('guide.hurry')).click();

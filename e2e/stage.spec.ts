@@ -57,7 +57,9 @@ for (const query of ['workers=3', 'workers=10', 'workers=20', 'profile=ha']) {
   });
 }
 
-test('a pulled plug costs one request in three, and a lost one is followed to the fault', async ({ page }) => {
+test('a pulled plug costs one request in three, and a lost one is followed to the fault', { tag: '@long' }, async ({
+  page,
+}) => {
   await deploy(page);
   await plug(page, 'kind-worker').click();
   await expect(stage(page)).toContainText(

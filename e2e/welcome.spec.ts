@@ -21,7 +21,7 @@ async function write(page: Page, text: string): Promise<void> {
 
 test.beforeEach(({ page }) => page.goto('./?seed=1'));
 
-test('the suggestions act on one and the same shop, also beside the terminal', async ({ page }) => {
+test('the suggestions act on one and the same shop, also beside the terminal', { tag: '@long' }, async ({ page }) => {
   const suggestions = page.getByRole('region', { name: say('ideas/suggestions.title') });
   const deadPlug = page.locator('[data-part^="plug/"]').and(page.getByLabel(like('ideas/kit.plugIn')));
   await suggestions.getByRole('button', { name: PULL_A_PLUG }).click();

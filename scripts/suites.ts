@@ -28,17 +28,14 @@ export const CI: readonly string[] = [
   'src/engine/inputs/faults/faults.test.ts',
   'src/ui/features/health/apps/verdicts.test.ts',
   'src/worker/runs/corrections.test.ts',
-  'src/engine/observe/story/stories.test.ts',
   'src/engine/testing/dns-load.test.ts',
   'src/engine/testing/connection-table.test.ts',
   'src/engine/testing/ha.test.ts',
   'src/engine/testing/operators.test.ts',
-  'src/engine/testing/load.test.ts',
   'src/engine/testing/load-arithmetic.test.ts',
   'src/engine/testing/invisible-shortcuts.test.ts',
   'src/engine/testing/steady-probes.test.ts',
   'src/ui/features/examples/examples.test.ts',
-  'src/ui/features/lesson-editor/stops-in-text.test.ts',
   'src/ui/features/lesson/runner.test.ts',
   'src/worker/lessons/proof.test.ts',
   'src/manual-examples.test.ts',
@@ -50,7 +47,6 @@ export const CI: readonly string[] = [
   'src/headless/drill-remedies.test.ts',
   'src/headless/lesson-sweep/',
   'src/figures/film.test.ts',
-  'src/figures/check.test.ts',
   'src/worker/teaching/grade.test.ts',
   'src/worker/lessons/outage-proof.test.ts',
   // Saved runs, replayed in full.
@@ -139,14 +135,17 @@ export const LONG: readonly string[] = [
   'src/ui/features/lesson/of-run.test.ts',
   'src/worker/history.test.ts',
   'src/worker/parts.test.ts',
-  // Sweeps that play stories, lessons or figures again, to check one more thing.
+  // Sweeps over stories, lessons and figures.
   'src/engine/observe/story/agreement.test.ts',
+  'src/engine/observe/story/stories.test.ts',
   'src/engine/testing/field-stories.test.ts',
   'src/engine/testing/same-by-every-route.test.ts',
+  'src/figures/check.test.ts',
   'src/figures/compositions.test.ts',
   'src/figures/copied.test.ts',
   'src/figures/gallery.test.ts',
   'src/headless/picture-moves.test.ts',
+  'src/ui/features/lesson-editor/stops-in-text.test.ts',
   'src/ui/pages/visit/tour.test.ts',
   'src/worker/lessons/puzzles.test.ts',
   'src/worker/teaching/review.test.ts',
@@ -154,6 +153,7 @@ export const LONG: readonly string[] = [
   // Work up to the limits.
   'src/engine/testing/api-server-load.test.ts',
   'src/engine/testing/large-cluster.test.ts',
+  'src/engine/testing/load.test.ts',
   'src/server/commands/limits.test.ts',
   // Its result depends on the machine's kubectl.
   'src/server/bridge/kubectl.test.ts',
@@ -169,6 +169,7 @@ export const LONGEST: readonly string[] = [
   'src/engine/testing/simulation/',
   'src/engine/observe/story/',
   'src/worker/parts.test.ts',
+  'src/headless/picture-moves.test.ts',
 ];
 
 export const isListed = (file: string, entry: string): boolean =>

@@ -9,7 +9,10 @@ const suite = process.argv[2] ?? 'short';
 /** The npm scripts of one stage run side by side. */
 const STAGES = {
   short: [['check:types', 'check:style'], ['test:unit', 'build -- --no-manual'], ['test:e2e']],
-  ci: [['test:unit', 'manual'], ['size'], ['test:e2e']],
+  ci: [
+    ['test:unit', 'manual'],
+    ['test:e2e', 'size'],
+  ],
   long: [[process.argv.includes('--built') ? 'manual' : 'build'], ['test:unit'], ['test:e2e']],
 };
 
