@@ -3,8 +3,6 @@ import { untilDrawn } from './drawn.ts';
 import { button, commandLine, service } from './locators.ts';
 import { say } from './words.ts';
 
-export { button };
-
 /** The Service of the guide's web app, with all of its pods ready. */
 export const webService = (page: Page): Locator => service(page, 'web', 3);
 

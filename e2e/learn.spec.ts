@@ -57,10 +57,10 @@ test('the scheduler answers the handle of the request', { tag: '@long' }, async 
   await page.goto('learn/scheduler.html#2');
   const handle = page.getByRole('slider');
   await expect(handle).toBeVisible();
-  await expect(page.getByText(say('ideas/capacity.lacks', { resource: 'cpu' }))).toHaveCount(0);
+  await expect(page.getByText(say('ideas/capacity.idle'))).toHaveCount(0);
   for (let i = 0; i < 6; i++) await handle.press('ArrowRight');
   await handle.press('Enter');
-  await expect(page.getByText(say('ideas/capacity.lacks', { resource: 'cpu' }))).toHaveCount(2);
+  await expect(page.getByText(say('ideas/capacity.idle'))).toHaveCount(2);
   await expect(page.getByText(hintText(stopAt(builtIn('scheduler'), 2), 1, 1)).first()).toBeVisible();
   expect(await findings(page)).toEqual([]);
 });
@@ -150,7 +150,7 @@ test('a run becomes a lesson, which is completed, checked, played and handed on'
   await expect(
     page
       .getByRole('main')
-      .getByText(say('recorded-slide.ready', { app: 'web', count: 3 }))
+      .getByText(say('cluster/steps.requests-answered.text', { pods: 3 }))
       .first(),
   ).toBeVisible();
   await expect(page.locator('[data-view="idea/cluster"] [data-part^="Pod/default/web"]')).toHaveCount(3);

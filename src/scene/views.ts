@@ -1,4 +1,4 @@
-/** The code of each view. To add one, see CONTRIBUTING.md. */
+/** The code of each view. To add one, see docs/contributors/extending.md. */
 
 import { FIRST_VIEW, type IdeaName, parseViewAddress, type ViewName } from '../model/view-addresses.ts';
 import type { ControlPlaneComponent } from './control-plane/context.ts';

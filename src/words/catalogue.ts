@@ -1,4 +1,4 @@
-/** Turns a JSON file of ICU messages in src/languages into strings and functions: see CONTRIBUTING.md. */
+/** Turns a JSON file of ICU messages in src/languages into strings and functions: see docs/contributors/translations.md. */
 import compile from 'icu-minify/compile';
 import format from 'icu-minify/format';
 

@@ -1,4 +1,4 @@
-/** The pictures of ideas. Each is loaded when it is first shown. To add one, see CONTRIBUTING.md. */
+/** The pictures of ideas. Each is loaded when it is first shown. To add one, see docs/contributors/extending.md. */
 import type { IdeaName } from '../../model/view-addresses.ts';
 import type { View } from '../scene.ts';
 import { pictureView } from './kit/frame.ts';
