@@ -61,7 +61,7 @@ test('Learn works from a file, with its links and the Back button', { tag: '@lon
   await page.getByRole('link', { name: say('app.learn'), exact: true }).click();
   await page.locator('summary', { hasText: say('learn.ways.chapters.title') }).click();
   await page.locator('a[href*="page=learn/kubelet.html"]').first().click();
-  await expect(apiServer(page)).toBeVisible();
+  await expect(apiServer(page, '')).toBeVisible();
   await expect(page).toHaveURL(/\.html\?page=learn\/kubelet\.html#1$/);
   await page.locator('a[href$="page=learn/index.html"]').first().click();
   await page.getByRole('link', { name: say('learn.product') }).click();
@@ -134,7 +134,7 @@ test('a page of the site that is opened as a file leads to the same page in the 
 }) => {
   await page.goto(`${pathToFileURL('dist/learn/etcd.html')}#1`);
   await page.getByRole('alert').getByRole('link', { name: 'orrery.html' }).click();
-  await expect(apiServer(page)).toBeVisible();
+  await expect(apiServer(page, '')).toBeVisible();
   await page.goto(`${pathToFileURL('dist/index.html')}?view=apps`);
   await page.getByRole('alert').getByRole('link', { name: 'orrery.html' }).click();
   await expect(page.locator('[data-view=apps]')).toBeVisible();
