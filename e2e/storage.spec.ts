@@ -5,6 +5,7 @@ import { say } from './words.ts';
 
 const title = (page: Page): Locator => page.getByLabel(say('lesson-editor.fields.labels.title'));
 const manifest = (page: Page): Locator => page.getByRole('textbox', { name: say('editor.manifest') });
+/** While a page of Learn starts, it can have a warning in two places for a moment, so tests wait for a count of one. */
 const warning = (page: Page, work: string): Locator =>
   page.getByRole('alert').filter({ hasText: say(`failures.unsaved.${work}`) });
 
@@ -48,10 +49,10 @@ test('two tabs keep their lessons, and a full storage warns', async ({ page, con
 
   await page.evaluate(fillStorage);
   await title(page).fill('Week one, with a longer title');
-  await expect(warning(page, 'lesson')).toBeVisible();
+  await expect(warning(page, 'lesson')).toHaveCount(1);
   await expect(button(page, say('lesson-editor.close'))).toBeHidden();
   await page.goto('learn/index.html');
-  await expect(warning(page, 'progress')).toBeVisible();
+  await expect(warning(page, 'progress')).toHaveCount(1);
   await expect(page.getByText(say('learn.own.kept'))).toBeHidden();
 });
 
@@ -76,9 +77,9 @@ test('without any storage, a lesson and the editor work, and say what will be lo
     for (const name of ['localStorage', 'sessionStorage']) Object.defineProperty(window, name, { get });
   });
   await page.goto('learn/first-manifest.html#1');
-  await expect(warning(page, 'progress')).toBeVisible();
+  await expect(warning(page, 'progress')).toHaveCount(1);
   await writeManifest(page, 'unsaved');
-  await expect(warning(page, 'manifest')).toBeVisible();
+  await expect(warning(page, 'manifest')).toHaveCount(1);
   await button(page, say('guide.deploy')).click();
   await button(warning(page, 'run'), say('failures.close')).click();
   await expect(warning(page, 'run')).toBeHidden();
