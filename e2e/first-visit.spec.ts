@@ -1,5 +1,6 @@
 import { expect, type Page, test } from '@playwright/test';
 import { findings } from './findings.ts';
+import { kept } from './free-play.ts';
 import { hold } from './hold.ts';
 import { apiServer, button, node, object, service } from './locators.ts';
 import { skipAhead } from './time.ts';
@@ -82,6 +83,8 @@ test('by keyboard: a plug, the repair, one part at a time, and the same run in t
   await expect(button(page, say('ideas/suggestions.levels.all'))).toHaveAttribute('aria-pressed', 'true');
   await expect(node(page, 'kind-worker2', say('scene.node.noPower'))).toBeVisible();
   await expect(service(page, 'shop')).toBeVisible();
+  // The tab saves its run a moment after each change, and opens it again in the view that it has saved.
+  await kept(page, '"view":"machines"');
   await page.goto('index.html');
   await expect(apiServer(page)).toBeVisible();
 });
