@@ -1,7 +1,7 @@
 // The time between a page's frames, and `npm run bench -- page-frames-pictures`.
 import { existsSync, readdirSync } from 'node:fs';
 
-const IDEAS = 'src/scene/ideas';
+const IDEAS = 'src/scene/close-ups/ideas';
 const USED_MS = 5_000;
 
 /** The 95th percentile of the time between two frames during the next `ms`. */

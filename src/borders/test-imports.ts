@@ -50,7 +50,9 @@ export function readSource(file: string): string {
 }
 
 export function isForTests(file: string): boolean {
-  return /\.test\.tsx?$|\/test-[^/]*\.ts$/.test(file) || /^(engine|scene|scene\/ideas)\/testing\//.test(file);
+  return (
+    /\.test\.tsx?$|\/test-[^/]*\.ts$/.test(file) || /^(engine|scene|scene\/close-ups\/ideas)\/testing\//.test(file)
+  );
 }
 
 export const withoutEnding = (file: string): string => file.replace(/\.tsx?$/, '');

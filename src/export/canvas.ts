@@ -1,10 +1,10 @@
 /** Paints scenes on a canvas, for PNG files and for the frames of a video. */
-import { type Caption, withCaption } from '../scene/caption.ts';
-import { CANVAS } from '../scene/colours.ts';
-import { sceneShapes } from '../scene/drawing/scene-shapes.ts';
-import type { Size } from '../scene/geometry.ts';
-import type { Scene } from '../scene/scene.ts';
-import type { Palette } from '../scene/svg.ts';
+import { type Caption, withCaption } from '../scene/kit/caption.ts';
+import { CANVAS } from '../scene/kit/colours.ts';
+import { sceneShapes } from '../scene/kit/drawing/scene-shapes.ts';
+import type { Size } from '../scene/kit/geometry.ts';
+import type { Scene } from '../scene/kit/scene.ts';
+import type { Palette } from '../scene/kit/svg.ts';
 import { paintShapes } from '../ui/kit/paint-shapes.ts';
 import { type Look, paletteOf } from './palette.ts';
 import { TEXT } from './text.ts';

@@ -1,7 +1,7 @@
 /** Moves boxes to their new places in a video, as the page does with CSS. */
-import { type Path, pathOf, point, pointAt } from '../scene/geometry.ts';
-import type { Box, Scene } from '../scene/scene.ts';
-import { MOST_TRAVELLERS, travelMs, wayOf } from '../scene/travel.ts';
+import { type Path, pathOf, point, pointAt } from '../scene/kit/geometry.ts';
+import type { Box, Scene } from '../scene/kit/scene.ts';
+import { MOST_TRAVELLERS, travelMs, wayOf } from '../scene/kit/travel.ts';
 
 const GLIDE_MS = 420;
 

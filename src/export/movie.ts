@@ -1,7 +1,7 @@
 /** Turns a sequence of scenes with captions into a video or a GIF. Each encoder is loaded when it is first used. */
-import { type Caption, captionOf, captionScene } from '../scene/caption.ts';
-import type { Size } from '../scene/geometry.ts';
-import type { Scene } from '../scene/scene.ts';
+import { type Caption, captionOf, captionScene } from '../scene/kit/caption.ts';
+import type { Size } from '../scene/kit/geometry.ts';
+import type { Scene } from '../scene/kit/scene.ts';
 import { canvasFor, clear, paintScene } from './canvas.ts';
 import { type Look, paletteOf } from './palette.ts';
 import { TEXT } from './text.ts';

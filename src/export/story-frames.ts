@@ -1,9 +1,9 @@
 /** The frames of a video: each step's messages travel at the pace of the page, and then its sentence stands to be read. */
-import { Beads } from '../scene/beads.ts';
-import type { Focus } from '../scene/focus.ts';
-import type { Size } from '../scene/geometry.ts';
-import { beadMarks, flightMarks, pathsIn, withMarks } from '../scene/motion.ts';
-import type { Scene } from '../scene/scene.ts';
+import { Beads } from '../scene/kit/beads.ts';
+import type { Focus } from '../scene/kit/focus.ts';
+import type { Size } from '../scene/kit/geometry.ts';
+import { beadMarks, flightMarks, pathsIn, withMarks } from '../scene/kit/motion.ts';
+import type { Scene } from '../scene/kit/scene.ts';
 import { Motion } from '../worker/pace.ts';
 import { Glides } from './glides.ts';
 import type { MovieFrame } from './movie.ts';

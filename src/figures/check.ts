@@ -18,7 +18,7 @@ import type { Span, Spans } from '../scene/figure/film.ts';
 import { kindNamed } from '../scene/figure/objects.ts';
 import { joined } from '../scene/figure/picture.ts';
 import { drawnJoins, leadsTo } from '../scene/figure/tiers.ts';
-import type { Scene } from '../scene/scene.ts';
+import type { Scene } from '../scene/kit/scene.ts';
 import { type Fit, type Recorded, record } from './record.ts';
 import { namesIn } from './recorder.ts';
 import { TEXT } from './text.ts';

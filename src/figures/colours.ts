@@ -1,8 +1,8 @@
 /** A figure has few workloads. They take the colours that differ most, in the order in which the author wrote them. */
 import type { KubernetesObject } from '../model/api/object.ts';
 import type { Figure } from '../model/figures/figure.ts';
-import { SYSTEM_COLOUR } from '../scene/colours.ts';
-import type { Colour } from '../scene/scene.ts';
+import { SYSTEM_COLOUR } from '../scene/kit/colours.ts';
+import type { Colour } from '../scene/kit/scene.ts';
 import { objectsIn } from './files.ts';
 
 const IN_TURN = ['aqua', 'lilac', 'ocean', 'sand', 'iris', 'sky'];

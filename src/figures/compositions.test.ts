@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import { sizeOf } from '../model/figures/size.ts';
 import { outlinesOf, overlaps } from '../scene/figure/highlight.ts';
-import type { Box } from '../scene/scene.ts';
+import type { Box } from '../scene/kit/scene.ts';
 import { flawsOf, textOf } from '../scene/testing/flaws.ts';
 import { checkFigure, type FilmFrame, loadFigures, readFigure, record, stillOf } from './index.ts';
 

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import type { Act } from '../model/act.ts';
 import type { Run, RunInput } from '../model/run.ts';
-import { TESTED_IDEAS } from '../scene/ideas/testing/languages.ts';
-import { Reader } from '../scene/ideas/testing/reader.ts';
+import { TESTED_IDEAS } from '../scene/close-ups/ideas/testing/languages.ts';
+import { Reader } from '../scene/close-ups/ideas/testing/reader.ts';
 import { blocksInMarkdown } from '../server/figures/blocks.ts';
 import { figureText } from '../ui/features/pictures/figure-text.ts';
 import { choicesToSave } from '../worker/runs/saved-choices.ts';

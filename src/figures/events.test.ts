@@ -1,8 +1,8 @@
 /** The event that a figure is about can be seen in it, and nothing in the picture contradicts it. */
 import { expect, it } from 'vitest';
-import { bottom } from '../scene/geometry.ts';
-import { workload } from '../scene/ideas/kit/examples.ts';
-import type { Box } from '../scene/scene.ts';
+import { bottom } from '../scene/kit/geometry.ts';
+import type { Box } from '../scene/kit/scene.ts';
+import { workload } from '../scene/kit/sheet/examples.ts';
 import { textOf } from '../scene/testing/flaws.ts';
 import { withField } from './files.ts';
 import { loadFigures, readFigure, record } from './index.ts';

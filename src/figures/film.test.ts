@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { type FigureLayout, WIDE_FROM } from '../model/figures/size.ts';
-import { centre, distanceTo, type Point } from '../scene/geometry.ts';
+import { centre, distanceTo, type Point } from '../scene/kit/geometry.ts';
 import { flawsOf, textOf } from '../scene/testing/flaws.ts';
 import { type Film, frameAt, loadFigures, readFigure, record, sceneAt } from './index.ts';
 

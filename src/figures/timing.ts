@@ -1,6 +1,6 @@
 /** Gives each picture of a recording its time on the screen. */
 import { type Film, type FilmRequest, LONGEST_TRAVEL_MS } from '../scene/figure/film.ts';
-import type { Box } from '../scene/scene.ts';
+import type { Box } from '../scene/kit/scene.ts';
 import type { Shot } from './recorder.ts';
 import type { Ended } from './requests.ts';
 

@@ -7,7 +7,7 @@ import { permissionsOf } from '../export/drill/permissions.ts';
 import type { DrillRow } from '../model/drill-rows.ts';
 import { GIB, sizeFor, sumOf } from '../model/node-sizes.ts';
 import { isLeftAlone, obstacleTo } from '../model/second-replica.ts';
-import { binding, role } from '../scene/ideas/access/attempt.ts';
+import { binding, role } from '../scene/close-ups/ideas/access/attempt.ts';
 import { app, CLAIM } from '../worker/drill/test-apps.ts';
 import { answerOf, drilled } from './test-drills.ts';
 

@@ -4,9 +4,9 @@ import type { ClusterState } from '../model/cluster-state.ts';
 import { isSystemKey } from '../model/keys.ts';
 import { README_WIDTH } from '../model/sizes.ts';
 import { isIdea, parseViewAddress, VIEW_LIST } from '../model/view-addresses.ts';
-import type { Focus } from '../scene/focus.ts';
-import { pictureHeight } from '../scene/ideas/kit/frame.ts';
-import type { Scene } from '../scene/scene.ts';
+import type { Focus } from '../scene/kit/focus.ts';
+import type { Scene } from '../scene/kit/scene.ts';
+import { pictureHeight } from '../scene/kit/sheet/frame.ts';
 import { PictureError } from './picture-error.ts';
 
 export interface Framing {

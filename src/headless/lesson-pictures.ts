@@ -3,7 +3,7 @@ import type { StopData } from '../model/lessons/calls.ts';
 import { filled, isNamed, type Lesson, objectsAt, shownAt, viewAt } from '../model/lessons/lesson.ts';
 import { withOnly } from '../model/only-objects.ts';
 import { isViewAddress } from '../model/view-addresses.ts';
-import type { Box } from '../scene/scene.ts';
+import type { Box } from '../scene/kit/scene.ts';
 import type { Flaw, Observer, StopObserver } from '../worker/lessons/proof.ts';
 import { answered, type Views, type WatchedCluster, watchCluster } from './scene.ts';
 

@@ -2,7 +2,7 @@
 import { isUnbuilt } from '../model/import.ts';
 import type { ClusterOptions } from '../model/options.ts';
 import { FIRST_VIEW } from '../model/view-addresses.ts';
-import { captionOfScene } from '../scene/caption.ts';
+import { captionOfScene } from '../scene/kit/caption.ts';
 import { drawn } from './framing.ts';
 import { importInto, lineOf, type WantedImport } from './import.ts';
 import { PictureError } from './picture-error.ts';

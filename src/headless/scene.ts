@@ -10,10 +10,10 @@ import {
   VIEW_NAMES,
   viewFor,
 } from '../model/view-addresses.ts';
-import { answeredScene } from '../scene/answered.ts';
-import type { Focus } from '../scene/focus.ts';
-import type { Size } from '../scene/geometry.ts';
-import type { Scene, View } from '../scene/scene.ts';
+import { answeredScene } from '../scene/kit/answered.ts';
+import type { Focus } from '../scene/kit/focus.ts';
+import type { Size } from '../scene/kit/geometry.ts';
+import type { Scene, View } from '../scene/kit/scene.ts';
 import { loadView, loadViewMaker, type ViewMaker } from '../scene/views.ts';
 import { Mirror } from '../ui/session/mirror.ts';
 import { answerOf } from '../worker/answers.ts';

@@ -1,25 +1,25 @@
 /** The code of each view. To add one, see docs/contributors/extending.md. */
 
 import { FIRST_VIEW, type IdeaName, parseViewAddress, type ViewName } from '../model/view-addresses.ts';
-import type { ControlPlaneComponent } from './control-plane/context.ts';
-import { machinesView } from './machines/index.ts';
-import type { View } from './scene.ts';
+import type { ControlPlaneComponent } from './close-ups/control-plane/context.ts';
+import { machinesView } from './close-ups/machines/index.ts';
+import type { View } from './kit/scene.ts';
 
 /** Gets the names in a view's address. */
 export type ViewMaker = (...names: string[]) => View;
 
 async function controlPlane(part?: ControlPlaneComponent): Promise<ViewMaker> {
-  const { controlPlaneView } = await import('./control-plane/index.ts');
+  const { controlPlaneView } = await import('./close-ups/control-plane/index.ts');
   return () => controlPlaneView(part);
 }
 
 async function apps(): Promise<ViewMaker> {
-  const { appsView } = await import('./apps-view/index.ts');
+  const { appsView } = await import('./graph/apps-view/index.ts');
   return () => appsView;
 }
 
 async function diagram(name: 'diagramView' | 'plainDiagramView'): Promise<ViewMaker> {
-  const views = await import('./diagram/index.ts');
+  const views = await import('./graph/diagram/index.ts');
   return () => views[name];
 }
 
@@ -27,7 +27,7 @@ async function diagram(name: 'diagramView' | 'plainDiagramView'): Promise<ViewMa
 const VIEWS: Readonly<Record<ViewName, (name?: string) => ViewMaker | Promise<ViewMaker>>> = {
   machines: () => () => machinesView,
   fleet: async () => {
-    const { fleetView } = await import('./fleet/index.ts');
+    const { fleetView } = await import('./close-ups/fleet/index.ts');
     return () => fleetView;
   },
   apps,
@@ -39,9 +39,9 @@ const VIEWS: Readonly<Record<ViewName, (name?: string) => ViewMaker | Promise<Vi
   'control-plane/controllers': () => controlPlane('controller-manager'),
   'control-plane/scheduler': () => controlPlane('scheduler'),
   'control-plane/cloud-controllers': () => controlPlane('cloud-controller-manager'),
-  'node/NAME': async () => (await import('./node/index.ts')).nodeView,
-  'pod/NAMESPACE/NAME': async () => (await import('./node/index.ts')).podView,
-  'idea/NAME': async (idea) => (await import('./ideas/index.ts')).loadIdea(idea as IdeaName),
+  'node/NAME': async () => (await import('./close-ups/node/index.ts')).nodeView,
+  'pod/NAMESPACE/NAME': async () => (await import('./close-ups/node/index.ts')).podView,
+  'idea/NAME': async (idea) => (await import('./close-ups/ideas/index.ts')).loadIdea(idea as IdeaName),
 };
 
 export const loadViewMaker = (view: ViewName, name?: string): ViewMaker | Promise<ViewMaker> => VIEWS[view](name);

@@ -16,7 +16,7 @@ import {
   type Survey,
 } from '../../model/drill-survey.ts';
 import { splitKey } from '../../model/keys.ts';
-import { sharedPrefixOf, withoutPrefix } from '../../scene/prefix.ts';
+import { sharedPrefixOf, withoutPrefix } from '../../scene/kit/prefix.ts';
 import { allOf, anyOf } from '../../words/lists.ts';
 import { recreationOf } from './advice.ts';
 import { type ApiOutage, apiOutageOf, isUnderstated } from './api-server.ts';

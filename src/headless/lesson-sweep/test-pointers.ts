@@ -3,7 +3,7 @@ import type { StopData } from '../../model/lessons/calls.ts';
 import { filled, isNamed, type Lesson, objectsAt, shownAt, startOf, viewAt } from '../../model/lessons/lesson.ts';
 import { isHandsOn } from '../../model/lessons/tasks.ts';
 import { withOnly } from '../../model/only-objects.ts';
-import type { Box } from '../../scene/scene.ts';
+import type { Box } from '../../scene/kit/scene.ts';
 import type { Flaw, Observer, StopObserver } from '../../worker/lessons/proof.ts';
 import { sceneAmong, type Views, type WatchedCluster } from '../scene.ts';
 

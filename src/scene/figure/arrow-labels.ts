@@ -1,8 +1,8 @@
 /** The words on an arrow, which say how its two cards are related. */
-import { BAD, SOFT } from '../colours.ts';
-import { bottom, inset, pathOf, pointAt, type Rect, right } from '../geometry.ts';
-import { around, boundsOf, shifted } from '../ideas/kit/marks.ts';
-import type { Sheet } from '../ideas/kit/sheet.ts';
+import { BAD, SOFT } from '../kit/colours.ts';
+import { bottom, inset, pathOf, pointAt, type Rect, right } from '../kit/geometry.ts';
+import { around, boundsOf, shifted } from '../kit/sheet/marks.ts';
+import type { Sheet } from '../kit/sheet/sheet.ts';
 import { uncut, words } from './card.ts';
 import { overlaps } from './highlight.ts';
 import type { Route } from './routes.ts';

@@ -1,13 +1,13 @@
 /** The type of a figure, and the card that most of its parts are. */
 
 import type { KubernetesObject } from '../../model/api/object.ts';
-import { BAD, INK, SOFT, SURFACE, WIRE } from '../colours.ts';
-import { textWidth } from '../drawing/measure.ts';
-import { bottom, centre, inset, type Point, point, type Rect, rect, right } from '../geometry.ts';
-import { around, boundsOf, box, type Drawing, marksOf, shifted } from '../ideas/kit/marks.ts';
-import { reworded } from '../ideas/kit/own-words.ts';
-import { named, SMALL, type TextOptions, text } from '../ideas/kit/type.ts';
-import type { Colour, Paint, TextMark } from '../scene.ts';
+import { BAD, INK, SOFT, SURFACE, WIRE } from '../kit/colours.ts';
+import { textWidth } from '../kit/drawing/measure.ts';
+import { bottom, centre, inset, type Point, point, type Rect, rect, right } from '../kit/geometry.ts';
+import type { Colour, Paint, TextMark } from '../kit/scene.ts';
+import { around, boundsOf, box, type Drawing, marksOf, shifted } from '../kit/sheet/marks.ts';
+import { reworded } from '../kit/sheet/own-words.ts';
+import { named, SMALL, type TextOptions, text } from '../kit/sheet/type.ts';
 import type { Card, FigureContext, Gauge } from './context.ts';
 import { gaugeBar } from './gauges.ts';
 

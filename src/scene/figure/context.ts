@@ -2,9 +2,9 @@
 import type { KubernetesObject } from '../../model/api/object.ts';
 import type { PrintedLine } from '../../model/lessons/calls.ts';
 import type { RequestEnd } from '../../model/views/users.ts';
-import type { App } from '../apps.ts';
-import type { Rect } from '../geometry.ts';
-import type { Sheet } from '../ideas/kit/sheet.ts';
+import type { App } from '../kit/apps.ts';
+import type { Rect } from '../kit/geometry.ts';
+import type { Sheet } from '../kit/sheet/sheet.ts';
 
 /** What a figure shows, and what its recording has counted beyond the cluster's state. */
 export interface FigureSight {

@@ -2,13 +2,13 @@
 
 import type { Pod } from '../../model/api/generated/types.ts';
 import { mainUsers } from '../../model/requests.ts';
-import { BAD, INK, SOFT } from '../colours.ts';
-import { bottom, centre, point, type Rect, right } from '../geometry.ts';
-import { GLYPHS } from '../ideas/kit/glyphs.ts';
-import { around, glyph, shifted } from '../ideas/kit/marks.ts';
-import { tile } from '../ideas/kit/pods.ts';
-import { person } from '../ideas/kit/shapes.ts';
-import { HUGE, TITLE } from '../ideas/kit/type.ts';
+import { BAD, INK, SOFT } from '../kit/colours.ts';
+import { bottom, centre, point, type Rect, right } from '../kit/geometry.ts';
+import { GLYPHS } from '../kit/sheet/glyphs.ts';
+import { around, glyph, shifted } from '../kit/sheet/marks.ts';
+import { tile } from '../kit/sheet/pods.ts';
+import { person } from '../kit/sheet/shapes.ts';
+import { HUGE, TITLE } from '../kit/sheet/type.ts';
 import { usersAmong } from './calls.ts';
 import { INSET, line, roomFor, words } from './card.ts';
 import type { Card, FigureContext } from './context.ts';

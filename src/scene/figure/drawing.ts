@@ -1,9 +1,9 @@
 /** A scene as the SVG elements that a page makes of it, so that the still picture needs none of the code of scenes. */
 import type { FigureControls } from '../../model/figures/figure.ts';
 import type { Measured } from '../../model/figures/size.ts';
-import { markShapes, type Shape, wireShapes } from '../drawing/shapes.ts';
-import type { Size } from '../geometry.ts';
-import type { Layer, Mark, Scene } from '../scene.ts';
+import { markShapes, type Shape, wireShapes } from '../kit/drawing/shapes.ts';
+import type { Size } from '../kit/geometry.ts';
+import type { Layer, Mark, Scene } from '../kit/scene.ts';
 import type { Spans, Tinted } from './film.ts';
 import type { Plan } from './plan.ts';
 

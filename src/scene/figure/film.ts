@@ -1,11 +1,11 @@
 /** A figure's run as data, and its picture at any time. A player needs no engine for this. */
 import type { FigureLayout } from '../../model/figures/size.ts';
 import type { Run } from '../../model/run.ts';
-import { BAD, ON_APP, SYSTEM_COLOUR } from '../colours.ts';
-import { type Point, pathOf, pointAt, rect } from '../geometry.ts';
-import { disc } from '../ideas/kit/marks.ts';
-import type { Box, PipeBead, Scene } from '../scene.ts';
-import { MOST_TRAVELLERS, travelMs, wayOf } from '../travel.ts';
+import { BAD, ON_APP, SYSTEM_COLOUR } from '../kit/colours.ts';
+import { type Point, pathOf, pointAt, rect } from '../kit/geometry.ts';
+import type { Box, PipeBead, Scene } from '../kit/scene.ts';
+import { disc } from '../kit/sheet/marks.ts';
+import { MOST_TRAVELLERS, travelMs, wayOf } from '../kit/travel.ts';
 
 /** Where a bead runs, and what it looks like. */
 export type Way = Pick<PipeBead, 'points' | 'colour' | 'radius'> & {

@@ -9,12 +9,12 @@ import type { KubernetesObject } from '../../model/api/object.ts';
 import { cpuMillis } from '../../model/api/quantity.ts';
 import { usesOf } from '../../model/api/workload-status.ts';
 import { requestedOn, requestsOf } from '../../model/resource-requests.ts';
-import { INK, OUTLINE, SOFT, SURFACE, SYSTEM_COLOUR, TRACK, WARN } from '../colours.ts';
-import { type Point, type Rect, rect } from '../geometry.ts';
-import { box, type Drawing } from '../ideas/kit/marks.ts';
-import { tightestUse } from '../ideas/namespaces/quota-use.ts';
-import type { Colour } from '../scene.ts';
-import type { Summary } from '../summaries.ts';
+import { INK, OUTLINE, SOFT, SURFACE, SYSTEM_COLOUR, TRACK, WARN } from '../kit/colours.ts';
+import { type Point, type Rect, rect } from '../kit/geometry.ts';
+import type { Colour } from '../kit/scene.ts';
+import { box, type Drawing } from '../kit/sheet/marks.ts';
+import { tightestUse } from '../kit/sheet/quota-use.ts';
+import type { Summary } from '../kit/summaries.ts';
 import type { FigureContext, Gauge } from './context.ts';
 import { WORDS } from './text.ts';
 

@@ -1,6 +1,6 @@
 /** Gives each tier of a figure its area: side by side, in rows that wrap like text, or from the top down. */
 import { heightOfPart } from '../../model/figures/size.ts';
-import { type Rect, rect } from '../geometry.ts';
+import { type Rect, rect } from '../kit/geometry.ts';
 import { LINE } from './card.ts';
 import type { FigurePart } from './context.ts';
 import { NOTE_WIDTH, type NoteSide } from './notes.ts';

@@ -1,9 +1,9 @@
 /** Finds the parts that an author names, and outlines or hides them. */
 import { isNamed } from '../../model/lessons/lesson.ts';
-import { BAD, BRAND, INK, mix } from '../colours.ts';
-import { bottom, centre, inset, type Rect, rect, right } from '../geometry.ts';
-import { boundsOf, box, placed } from '../ideas/kit/marks.ts';
-import type { Box, Colour, Mark, TextMark } from '../scene.ts';
+import { BAD, BRAND, INK, mix } from '../kit/colours.ts';
+import { bottom, centre, inset, type Rect, rect, right } from '../kit/geometry.ts';
+import type { Box, Colour, Mark, TextMark } from '../kit/scene.ts';
+import { boundsOf, box, placed } from '../kit/sheet/marks.ts';
 import type { FigureScene } from './index.ts';
 import { kindNamed, PLAIN_KINDS } from './objects.ts';
 

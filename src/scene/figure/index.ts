@@ -2,12 +2,12 @@
 import type { ClusterState } from '../../model/cluster-state.ts';
 import { WIDE_FROM } from '../../model/figures/size.ts';
 import { keyIn } from '../../model/keys.ts';
-import type { Focus } from '../focus.ts';
-import { point, rect } from '../geometry.ts';
-import { placed } from '../ideas/kit/marks.ts';
-import { Sheet } from '../ideas/kit/sheet.ts';
-import { SMALL } from '../ideas/kit/type.ts';
-import type { Box, Mark, Scene } from '../scene.ts';
+import type { Focus } from '../kit/focus.ts';
+import { point, rect } from '../kit/geometry.ts';
+import type { Box, Mark, Scene } from '../kit/scene.ts';
+import { placed } from '../kit/sheet/marks.ts';
+import { Sheet } from '../kit/sheet/sheet.ts';
+import { SMALL } from '../kit/sheet/type.ts';
 import { addArrowLabels } from './arrow-labels.ts';
 import { FAILED_CALL } from './calls.ts';
 import { SLACK } from './card.ts';

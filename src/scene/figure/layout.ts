@@ -1,6 +1,6 @@
 /** Lays a figure out by its plan: the tiers, a namespace around them, and the strips below. */
 import { heightOfPart, isStrip, PADDING } from '../../model/figures/size.ts';
-import { bottom, point, type Rect, rect, right } from '../geometry.ts';
+import { bottom, point, type Rect, rect, right } from '../kit/geometry.ts';
 import type { Card, FigureContext, FigurePart } from './context.ts';
 import { type Cell, countOf, gridOf, type Member, sum } from './grid.ts';
 import { idleLink, linksBetween, withShares } from './links.ts';

@@ -1,7 +1,7 @@
 /** Says whose pods are on the nodes, where there are several apps and no card says it. */
 import { keyIn } from '../../model/keys.ts';
-import { type Point, point } from '../geometry.ts';
-import { appTile, tile } from '../ideas/kit/pods.ts';
+import { type Point, point } from '../kit/geometry.ts';
+import { appTile, tile } from '../kit/sheet/pods.ts';
 import { INSET, line, roomFor, widthFor } from './card.ts';
 import type { FigureContext, FigurePart } from './context.ts';
 import { sum } from './grid.ts';

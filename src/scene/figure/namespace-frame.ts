@@ -1,10 +1,10 @@
 /** A figure's namespace is drawn around the parts that it holds. */
 import type { KubernetesObject } from '../../model/api/object.ts';
 import { keyOf } from '../../model/keys.ts';
-import { SOFT, WIRE } from '../colours.ts';
-import { point, type Rect } from '../geometry.ts';
-import { GLYPHS } from '../ideas/kit/glyphs.ts';
-import { box, glyph } from '../ideas/kit/marks.ts';
+import { SOFT, WIRE } from '../kit/colours.ts';
+import { point, type Rect } from '../kit/geometry.ts';
+import { GLYPHS } from '../kit/sheet/glyphs.ts';
+import { box, glyph } from '../kit/sheet/marks.ts';
 import { detailLines, LINE, title } from './card.ts';
 import type { FigureContext } from './context.ts';
 import { detailsOf } from './objects.ts';

@@ -1,8 +1,8 @@
 /** The note that an author pins to a card. */
-import { INK, mix, SOFT } from '../colours.ts';
-import { bottom, centre, inset, type Point, point, type Rect, right } from '../geometry.ts';
-import { boundsOf, box, line } from '../ideas/kit/marks.ts';
-import type { TextMark } from '../scene.ts';
+import { INK, mix, SOFT } from '../kit/colours.ts';
+import { bottom, centre, inset, type Point, point, type Rect, right } from '../kit/geometry.ts';
+import type { TextMark } from '../kit/scene.ts';
+import { boundsOf, box, line } from '../kit/sheet/marks.ts';
 import { LINE, words } from './card.ts';
 import type { Card, FigureContext } from './context.ts';
 

@@ -5,17 +5,17 @@ import { type ClusterState, objectsOf } from '../../model/cluster-state.ts';
 import { isSystemKey, keyIn, splitKey } from '../../model/keys.ts';
 import { kindsWhere, WORKLOAD_KINDS } from '../../model/kinds.ts';
 import { endpointsOf } from '../../model/requests.ts';
-import { byAge } from '../apps.ts';
-import { BAD, SOFT, SURFACE } from '../colours.ts';
-import { centre, type Point, point, type Rect } from '../geometry.ts';
-import { CONTROLLER, SERVICE, SERVICE_SURFACE } from '../ideas/kit/colours.ts';
-import { GLYPHS } from '../ideas/kit/glyphs.ts';
-import { around, box, type Drawing, glyph, marksOf } from '../ideas/kit/marks.ts';
-import { appTile, tile } from '../ideas/kit/pods.ts';
-import { cylinder, part } from '../ideas/kit/shapes.ts';
-import { named, SMALL } from '../ideas/kit/type.ts';
-import { replicasOf } from '../status.ts';
-import { summaryOf } from '../summaries.ts';
+import { byAge } from '../kit/apps.ts';
+import { BAD, SOFT, SURFACE } from '../kit/colours.ts';
+import { centre, type Point, point, type Rect } from '../kit/geometry.ts';
+import { CONTROLLER, SERVICE, SERVICE_SURFACE } from '../kit/sheet/colours.ts';
+import { GLYPHS } from '../kit/sheet/glyphs.ts';
+import { around, box, type Drawing, glyph, marksOf } from '../kit/sheet/marks.ts';
+import { appTile, tile } from '../kit/sheet/pods.ts';
+import { cylinder, part } from '../kit/sheet/shapes.ts';
+import { named, SMALL } from '../kit/sheet/type.ts';
+import { replicasOf } from '../kit/status.ts';
+import { summaryOf } from '../kit/summaries.ts';
 import {
   ABSENT,
   type Details,

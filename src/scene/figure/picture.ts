@@ -1,12 +1,12 @@
 /** The picture of an idea in a figure: as beside a lesson, in larger type, and only as high as it needs to be. */
 import type { ClusterState } from '../../model/cluster-state.ts';
-import { BAD, SOFT } from '../colours.ts';
-import type { Focus } from '../focus.ts';
-import { bottom, type Point, point } from '../geometry.ts';
-import { drawn, keyIn, sceneOf } from '../ideas/kit/frame.ts';
-import type { Picture } from '../ideas/kit/sheet.ts';
-import { TITLE, text, withType } from '../ideas/kit/type.ts';
-import type { Box } from '../scene.ts';
+import { BAD, SOFT } from '../kit/colours.ts';
+import type { Focus } from '../kit/focus.ts';
+import { bottom, type Point, point } from '../kit/geometry.ts';
+import type { Box } from '../kit/scene.ts';
+import { drawn, keyIn, sceneOf } from '../kit/sheet/frame.ts';
+import type { Picture } from '../kit/sheet/sheet.ts';
+import { TITLE, text, withType } from '../kit/sheet/type.ts';
 import type { FigureSight } from './context.ts';
 import type { Span } from './film.ts';
 import type { FigureScene } from './index.ts';

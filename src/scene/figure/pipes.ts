@@ -1,10 +1,10 @@
 /** Draws the lines between cards, and says where requests run in them. */
-import { BAD, CANVAS, mix, SOFT } from '../colours.ts';
-import { type Point, pathOf, point, pointAt } from '../geometry.ts';
-import { pipeColour } from '../ideas/kit/colours.ts';
-import { arrow, line, shifted } from '../ideas/kit/marks.ts';
-import { cross, thinLine } from '../ideas/kit/shapes.ts';
-import type { Sheet } from '../ideas/kit/sheet.ts';
+import { BAD, CANVAS, mix, SOFT } from '../kit/colours.ts';
+import { type Point, pathOf, point, pointAt } from '../kit/geometry.ts';
+import { pipeColour } from '../kit/sheet/colours.ts';
+import { arrow, line, shifted } from '../kit/sheet/marks.ts';
+import { cross, thinLine } from '../kit/sheet/shapes.ts';
+import type { Sheet } from '../kit/sheet/sheet.ts';
 import { FAILED_CALL } from './calls.ts';
 import type { Way } from './film.ts';
 import type { Route } from './routes.ts';

@@ -1,5 +1,5 @@
 /** Places the cards of a figure in the areas of their tiers. */
-import { bottom, centre, columns, type Rect, rect, right } from '../geometry.ts';
+import { bottom, centre, columns, type Rect, rect, right } from '../kit/geometry.ts';
 import { plainCard } from './card.ts';
 import type { Card, FigureContext } from './context.ts';
 import { CARD_GAP, type Cell, cardHeight, countOf, GUTTER, type Member, sum } from './grid.ts';

@@ -3,13 +3,13 @@
 import type { Pod } from '../../model/api/generated/types.ts';
 import { keyIn } from '../../model/keys.ts';
 import { podState } from '../../model/pod-status.ts';
-import { BAD, BAD_SURFACE, INK, mix, OUTLINE, SOFT, SURFACE, SYSTEM_COLOUR, TRACK } from '../colours.ts';
-import { bottom, centre, inset, type Point, point, type Rect, rect, right } from '../geometry.ts';
-import { around, boundsOf, box, marksOf, shifted } from '../ideas/kit/marks.ts';
-import { addMore, fewOf, grid, shortPodName, type Tile, tile, tileOf } from '../ideas/kit/pods.ts';
-import { isPreempted } from '../ideas/kit/scheduling.ts';
-import type { Colour, Mark } from '../scene.ts';
-import { podLabel } from '../status.ts';
+import { BAD, BAD_SURFACE, INK, mix, OUTLINE, SOFT, SURFACE, SYSTEM_COLOUR, TRACK } from '../kit/colours.ts';
+import { bottom, centre, inset, type Point, point, type Rect, rect, right } from '../kit/geometry.ts';
+import type { Colour, Mark } from '../kit/scene.ts';
+import { around, boundsOf, box, marksOf, shifted } from '../kit/sheet/marks.ts';
+import { addMore, fewOf, grid, shortPodName, type Tile, tile, tileOf } from '../kit/sheet/pods.ts';
+import { isPreempted } from '../kit/sheet/scheduling.ts';
+import { podLabel } from '../kit/status.ts';
 import {
   ABSENT,
   type Details,

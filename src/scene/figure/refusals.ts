@@ -1,11 +1,11 @@
 /** Pods that a Deployment wants, and that the API server does not admit. */
-import type { App } from '../apps.ts';
-import { BAD } from '../colours.ts';
-import type { Rect } from '../geometry.ts';
-import { around, box } from '../ideas/kit/marks.ts';
-import { grid } from '../ideas/kit/pods.ts';
-import { cross } from '../ideas/kit/shapes.ts';
-import { refusedOf } from '../ideas/namespaces/quota-use.ts';
+import type { App } from '../kit/apps.ts';
+import { BAD } from '../kit/colours.ts';
+import type { Rect } from '../kit/geometry.ts';
+import { around, box } from '../kit/sheet/marks.ts';
+import { grid } from '../kit/sheet/pods.ts';
+import { refusedOf } from '../kit/sheet/quota-use.ts';
+import { cross } from '../kit/sheet/shapes.ts';
 import { ABSENT } from './card.ts';
 import type { FigureContext } from './context.ts';
 import { WORDS } from './text.ts';

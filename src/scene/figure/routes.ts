@@ -1,6 +1,6 @@
 /** The course of each line between two cards. Lines keep to the gaps between tiers. */
-import { bottom, centre, type Point, point, type Rect, rect, right } from '../geometry.ts';
-import { curve } from '../ideas/kit/marks.ts';
+import { bottom, centre, type Point, point, type Rect, rect, right } from '../kit/geometry.ts';
+import { curve } from '../kit/sheet/marks.ts';
 import type { Card } from './context.ts';
 import { type Cell, GUTTER, LANE } from './grid.ts';
 import type { Link } from './links.ts';

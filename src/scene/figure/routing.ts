@@ -3,8 +3,8 @@ import type { Service } from '../../model/api/generated/types.ts';
 import { objectsOf } from '../../model/cluster-state.ts';
 import { endpointsOf, entryOf } from '../../model/requests.ts';
 import type { UsersView } from '../../model/views/users.ts';
-import { workersOf } from '../ideas/kit/nodes.ts';
-import type { Sheet } from '../ideas/kit/sheet.ts';
+import { workersOf } from '../kit/sheet/nodes.ts';
+import type { Sheet } from '../kit/sheet/sheet.ts';
 import { backendsOf } from './weights.ts';
 
 /** A part of a flow, with the keys of its Service and its pod. A Service without endpoints gets its part too. */

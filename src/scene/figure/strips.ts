@@ -1,10 +1,10 @@
 /** The parts of a figure that are lines of text: what commands print, a pod's log, and events. */
 import type { Event, Pod } from '../../model/api/generated/types.ts';
 import { objectsOf } from '../../model/cluster-state.ts';
-import { BAD, FAINT, INK, OUTLINE, SOFT, SUNKEN } from '../colours.ts';
-import { inset, type Rect } from '../geometry.ts';
-import { box } from '../ideas/kit/marks.ts';
-import type { Colour } from '../scene.ts';
+import { BAD, FAINT, INK, OUTLINE, SOFT, SUNKEN } from '../kit/colours.ts';
+import { inset, type Rect } from '../kit/geometry.ts';
+import type { Colour } from '../kit/scene.ts';
+import { box } from '../kit/sheet/marks.ts';
 import { INSET, LINE, line, lines } from './card.ts';
 import type { Card, FigureContext } from './context.ts';
 import { WORDS } from './text.ts';

@@ -4,7 +4,7 @@ import { type ClusterOptions, createCluster, type SimulatedCluster } from '../..
 import { watchCluster } from '../../headless/scene.ts';
 import type { Service } from '../../model/api/generated/types.ts';
 import type { Mirror } from '../../ui/session/mirror.ts';
-import type { Focus } from '../focus.ts';
+import type { Focus } from '../kit/focus.ts';
 
 export interface Watched {
   readonly cluster: SimulatedCluster;

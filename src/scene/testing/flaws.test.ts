@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { row, text } from '../drawing/row.ts';
-import { point } from '../geometry.ts';
-import type { Box, Wire } from '../scene.ts';
+import { row, text } from '../kit/drawing/row.ts';
+import { point } from '../kit/geometry.ts';
+import type { Box, Wire } from '../kit/scene.ts';
 import { flawsOf } from './flaws.ts';
 
 const box = (id: string, x: number, more: Partial<Box> = {}): Box => ({

@@ -1,7 +1,7 @@
 /** What must hold for every scene of every view: see "Views" in ARCHITECTURE.md. */
-import { SMALL } from '../drawing/row.ts';
-import { bottom, inset, type Point, type Rect, rect, right } from '../geometry.ts';
-import type { Box, Scene } from '../scene.ts';
+import { SMALL } from '../kit/drawing/row.ts';
+import { bottom, inset, type Point, type Rect, rect, right } from '../kit/geometry.ts';
+import type { Box, Scene } from '../kit/scene.ts';
 
 interface Text extends Rect {
   readonly text: string;

@@ -5,7 +5,7 @@ import type { Claim } from '../../engine/testing/story-agreement.ts';
 import type { Pod } from '../../model/api/generated/types.ts';
 import { splitKey } from '../../model/keys.ts';
 import type { Beat } from '../../model/story.ts';
-import type { Box, Scene } from '../scene.ts';
+import type { Box, Scene } from '../kit/scene.ts';
 
 const isIn = (pod: Box, card: Box): boolean =>
   pod.x >= card.x && pod.x < card.x + card.width && pod.y >= card.y && pod.y < card.y + card.height;

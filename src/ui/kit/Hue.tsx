@@ -1,4 +1,4 @@
-import { hueOf } from '../../scene/colours.ts';
+import { hueOf } from '../../scene/kit/colours.ts';
 import styles from './Hue.module.css';
 
 /** The small square in a component's colour that goes before its name. */

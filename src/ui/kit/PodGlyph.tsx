@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import type { PodLook } from '../../model/pod-status.ts';
-import { podShapes } from '../../scene/drawing/pod-shapes.ts';
+import { podShapes } from '../../scene/kit/drawing/pod-shapes.ts';
 import { Shapes } from './Shapes.tsx';
 
 interface PodGlyphProps {

@@ -1,6 +1,6 @@
 /** Paints on a canvas what `Shapes` draws as SVG. */
-import type { Shape } from '../../scene/drawing/shapes.ts';
-import type { Palette } from '../../scene/svg.ts';
+import type { Shape } from '../../scene/kit/drawing/shapes.ts';
+import type { Palette } from '../../scene/kit/svg.ts';
 
 export function paintShapes(context: CanvasRenderingContext2D, shapes: readonly Shape[], palette: Palette): void {
   for (const { tag, attributes, text = '' } of shapes) {

@@ -1,5 +1,5 @@
 import { type RefObject, useEffect, useState } from 'react';
-import type { Size } from '../../scene/geometry.ts';
+import type { Size } from '../../scene/kit/geometry.ts';
 
 /** The size of an element, followed; undefined before it is known. */
 export function useSize(element: RefObject<HTMLElement | null>): Size | undefined {

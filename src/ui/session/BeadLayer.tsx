@@ -1,7 +1,7 @@
 import { type ReactNode, useEffect, useRef } from 'react';
-import { pathOf } from '../../scene/geometry.ts';
-import type { PipeBead } from '../../scene/scene.ts';
-import { beadMs } from '../../scene/travel.ts';
+import { pathOf } from '../../scene/kit/geometry.ts';
+import type { PipeBead } from '../../scene/kit/scene.ts';
+import { beadMs } from '../../scene/kit/travel.ts';
 import { prefersReducedMotion } from '../../worker/client.ts';
 import styles from './BeadLayer.module.css';
 import { useSession } from './context.ts';

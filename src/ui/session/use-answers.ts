@@ -1,7 +1,7 @@
-/** Puts a scene's queries to the engine: see src/scene/questions.ts. */
+/** Puts a scene's queries to the engine: see src/scene/kit/questions.ts. */
 import { useEffect, useRef } from 'react';
 import type { Query } from '../../model/query.ts';
-import { type Answers, queryId } from '../../scene/questions.ts';
+import { type Answers, queryId } from '../../scene/kit/questions.ts';
 import { useSession } from './context.ts';
 
 /** Asks again when the queries or `version` change. One round is under way at a time, so a busy engine is asked less often. */

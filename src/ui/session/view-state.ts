@@ -2,7 +2,7 @@ import type { KubernetesObject } from '../../model/api/object.ts';
 import type { ObjectRef } from '../../model/cluster.ts';
 import type { ClusterState } from '../../model/cluster-state.ts';
 import type { Link, Selection } from '../../model/selection.ts';
-import type { Guidance } from '../../scene/focus.ts';
+import type { Guidance } from '../../scene/kit/focus.ts';
 import type { Input } from '../../worker/protocol.ts';
 
 export type DockTab = 'terminal' | 'yaml' | 'events' | 'messages' | 'rules' | 'trace';

@@ -1,10 +1,10 @@
 import type { NodeProps } from '@xyflow/react';
 import { memo, type ReactNode, useLayoutEffect, useRef } from 'react';
 import { useStore } from 'zustand';
-import { markShapes } from '../../scene/drawing/shapes.ts';
-import { type Point, pathOf } from '../../scene/geometry.ts';
-import type { Box } from '../../scene/scene.ts';
-import { travelMs } from '../../scene/travel.ts';
+import { markShapes } from '../../scene/kit/drawing/shapes.ts';
+import { type Point, pathOf } from '../../scene/kit/geometry.ts';
+import type { Box } from '../../scene/kit/scene.ts';
+import { travelMs } from '../../scene/kit/travel.ts';
 import { prefersReducedMotion } from '../../worker/client.ts';
 import { Shapes } from '../kit/Shapes.tsx';
 import { useSession } from '../session/context.ts';

@@ -3,7 +3,7 @@ import '@xyflow/react/dist/base.css';
 import { type ReactNode, useEffect, useRef, useState } from 'react';
 import { useStore } from 'zustand';
 import type { FollowedRequest } from '../../model/views/users.ts';
-import type { Action, Scene } from '../../scene/scene.ts';
+import type { Action, Scene } from '../../scene/kit/scene.ts';
 import { Boundary } from '../kit/failures/Boundary.tsx';
 import { useSize } from '../kit/use-size.ts';
 import { useSession } from '../session/context.ts';

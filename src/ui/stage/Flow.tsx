@@ -2,8 +2,8 @@
 import { type CoordinateExtent, ReactFlow, ReactFlowProvider, ViewportPortal } from '@xyflow/react';
 import { lazy, type ReactNode, useId, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
-import type { Size } from '../../scene/geometry.ts';
-import type { Action, Scene } from '../../scene/scene.ts';
+import type { Size } from '../../scene/kit/geometry.ts';
+import type { Action, Scene } from '../../scene/kit/scene.ts';
 import { Boundary } from '../kit/failures/Boundary.tsx';
 import { useSession } from '../session/context.ts';
 import { useIsDrawing } from '../session/partition-drawing.ts';

@@ -1,7 +1,7 @@
 import { useStore } from '@xyflow/react';
 import { type ReactNode, useEffect, useState } from 'react';
 import { isViewAddress } from '../../model/view-addresses.ts';
-import type { Box, Scene } from '../../scene/scene.ts';
+import type { Box, Scene } from '../../scene/kit/scene.ts';
 import { Icon } from '../kit/icons.tsx';
 import { useSession } from '../session/context.ts';
 import { enterView } from '../session/inside.ts';

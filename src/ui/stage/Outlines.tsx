@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
 import { isNamed } from '../../model/lessons/lesson.ts';
-import { inset } from '../../scene/geometry.ts';
-import type { Scene } from '../../scene/scene.ts';
+import { inset } from '../../scene/kit/geometry.ts';
+import type { Scene } from '../../scene/kit/scene.ts';
 import styles from './TrailLayer.module.css';
 
 /** Outlines the boxes in which a lesson's reader can see the answer to a question. */

@@ -1,6 +1,6 @@
 import { MiniMap, useStore } from '@xyflow/react';
 import type { ReactNode } from 'react';
-import type { Size } from '../../scene/geometry.ts';
+import type { Size } from '../../scene/kit/geometry.ts';
 import type { FlowNode } from './flow.ts';
 import styles from './Overview.module.css';
 import { TEXT } from './text.ts';

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import type { Scene } from '../../scene/scene.ts';
+import type { Scene } from '../../scene/kit/scene.ts';
 import { Scissors } from './cutting/Scissors.tsx';
 import { LookInside } from './LookInside.tsx';
 import { TrailLayer } from './TrailLayer.tsx';

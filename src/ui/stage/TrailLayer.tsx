@@ -1,11 +1,11 @@
 import type { CSSProperties, ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { componentOf } from '../../model/address.ts';
-import { hueOf } from '../../scene/colours.ts';
-import { boxesFor } from '../../scene/focus.ts';
-import { inset, svgPath } from '../../scene/geometry.ts';
-import type { Scene } from '../../scene/scene.ts';
-import { router } from '../../scene/wires.ts';
+import { hueOf } from '../../scene/kit/colours.ts';
+import { boxesFor } from '../../scene/kit/focus.ts';
+import { inset, svgPath } from '../../scene/kit/geometry.ts';
+import type { Scene } from '../../scene/kit/scene.ts';
+import { router } from '../../scene/kit/wires.ts';
 import { useSession } from '../session/context.ts';
 import type { Hop } from '../session/trail.ts';
 import styles from './TrailLayer.module.css';

@@ -1,7 +1,7 @@
 import type { EdgeProps } from '@xyflow/react';
 import { memo, type ReactNode } from 'react';
-import { wireShapes } from '../../scene/drawing/shapes.ts';
-import { svgPath } from '../../scene/geometry.ts';
+import { wireShapes } from '../../scene/kit/drawing/shapes.ts';
+import { svgPath } from '../../scene/kit/geometry.ts';
 import { Shapes } from '../kit/Shapes.tsx';
 import type { FlowEdge } from './flow.ts';
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Box, Wire } from '../../scene/scene.ts';
+import type { Box, Wire } from '../../scene/kit/scene.ts';
 import { FlowElements, type Succession } from './flow.ts';
 
 const box = (id: string, more: Partial<Box> = {}): Box => ({

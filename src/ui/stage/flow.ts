@@ -1,8 +1,8 @@
 /** Scenes as React Flow's nodes and edges. What did not change keeps its identity, so it is not rendered again. */
 import { type Edge, type Node, Position } from '@xyflow/react';
-import { type Point, pathOf } from '../../scene/geometry.ts';
-import type { Box, Layer, Scene, Wire } from '../../scene/scene.ts';
-import { MOST_TRAVELLERS, travelMs, wayOf } from '../../scene/travel.ts';
+import { type Point, pathOf } from '../../scene/kit/geometry.ts';
+import type { Box, Layer, Scene, Wire } from '../../scene/kit/scene.ts';
+import { MOST_TRAVELLERS, travelMs, wayOf } from '../../scene/kit/travel.ts';
 
 export type FlowNode = Node<{
   readonly box: Box;

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { rect } from '../../scene/geometry.ts';
-import type { Box, Scene } from '../../scene/scene.ts';
+import { rect } from '../../scene/kit/geometry.ts';
+import type { Box, Scene } from '../../scene/kit/scene.ts';
 import { freeCorner } from './free-corner.ts';
 
 const pod: Box = { id: 'pod', layer: 'item', ...rect(0, 100, 200, 48), marks: [] };

@@ -1,5 +1,5 @@
-import { bottom, type Point, right } from '../../scene/geometry.ts';
-import type { Box, Scene } from '../../scene/scene.ts';
+import { bottom, type Point, right } from '../../scene/kit/geometry.ts';
+import type { Box, Scene } from '../../scene/kit/scene.ts';
 
 /** The button's height, and its width without words. */
 const SIZE = 24;

@@ -1,8 +1,8 @@
 /** The diagram is one stop for Tab, and the arrow keys move between its boxes. */
 import { componentOf } from '../../model/address.ts';
 import type { Selection } from '../../model/selection.ts';
-import { centre, type Rect } from '../../scene/geometry.ts';
-import type { Box } from '../../scene/scene.ts';
+import { centre, type Rect } from '../../scene/kit/geometry.ts';
+import type { Box } from '../../scene/kit/scene.ts';
 import { createImmerStore } from '../kit/immer-store.ts';
 import { perSession } from '../session/per-session.ts';
 import { selectionId } from '../session/view.ts';

@@ -2,8 +2,8 @@
 import { useReactFlow } from '@xyflow/react';
 import { type FocusEvent, type KeyboardEvent, type MouseEvent, useEffect } from 'react';
 import { isViewAddress } from '../../model/view-addresses.ts';
-import type { Point } from '../../scene/geometry.ts';
-import type { Action, Box, Scene } from '../../scene/scene.ts';
+import type { Point } from '../../scene/kit/geometry.ts';
+import type { Action, Box, Scene } from '../../scene/kit/scene.ts';
 import { useSession } from '../session/context.ts';
 import { spokenSide } from '../session/fault-sides.ts';
 import { enterView } from '../session/inside.ts';

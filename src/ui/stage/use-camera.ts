@@ -2,8 +2,8 @@
 import { useReactFlow, useStoreApi, type Viewport } from '@xyflow/react';
 import { useEffect } from 'react';
 import { useStore } from 'zustand';
-import { bottom, clamp, type Rect, right } from '../../scene/geometry.ts';
-import type { Scene } from '../../scene/scene.ts';
+import { bottom, clamp, type Rect, right } from '../../scene/kit/geometry.ts';
+import type { Scene } from '../../scene/kit/scene.ts';
 import { prefersReducedMotion } from '../../worker/client.ts';
 import { useSession } from '../session/context.ts';
 import { zoomOf } from './zoom.ts';

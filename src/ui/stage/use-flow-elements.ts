@@ -1,6 +1,6 @@
 import { useStoreApi } from '@xyflow/react';
 import { useLayoutEffect, useRef, useState } from 'react';
-import type { Scene } from '../../scene/scene.ts';
+import type { Scene } from '../../scene/kit/scene.ts';
 import { type FlowEdge, FlowElements, type FlowNode, type Succession } from './flow.ts';
 
 interface Showing {

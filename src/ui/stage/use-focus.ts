@@ -1,7 +1,7 @@
 /** What the reader and the story point a view at. */
 import { useMemo } from 'react';
 import { useStore } from 'zustand';
-import type { Focus } from '../../scene/focus.ts';
+import type { Focus } from '../../scene/kit/focus.ts';
 import { useSession } from '../session/context.ts';
 import { pointingStore } from '../session/pointing.ts';
 import { useView } from '../session/selectors.ts';

@@ -1,6 +1,6 @@
 /** How large the scene is shown. */
 import { useEffect, useMemo, useState } from 'react';
-import type { Size } from '../../scene/geometry.ts';
+import type { Size } from '../../scene/kit/geometry.ts';
 import { usePreferences, useView } from '../session/selectors.ts';
 
 /** In a larger room than this the picture grows, instead of spreading out. */

@@ -7,7 +7,7 @@ import type { ClusterState } from '../../../model/cluster-state.ts';
 import { annotationsFor, type Caller, callersIn, usersIn } from '../../../model/edit-calls.ts';
 import { type ObjectStore, storeOf } from '../../../model/object-store.ts';
 import { POD_CALLS } from '../../../model/pod-calls.ts';
-import { doubtAbout } from '../../../scene/diagram/ways-in.ts';
+import { doubtAbout } from '../../../scene/graph/diagram/ways-in.ts';
 import { Copyable } from '../../kit/Copyable.tsx';
 import parts from '../../kit/Form.module.css';
 import { CallerRow } from './CallerRow.tsx';

@@ -1,6 +1,6 @@
 import type { CSSProperties, MouseEvent, ReactNode } from 'react';
-import { callersAt, tailOf } from '../../../scene/diagram/callers-at.ts';
-import type { Scene } from '../../../scene/scene.ts';
+import { callersAt, tailOf } from '../../../scene/graph/diagram/callers-at.ts';
+import type { Scene } from '../../../scene/kit/scene.ts';
 import { useSvgUrl } from '../export/preview.ts';
 import { TEXT } from '../export/text.ts';
 import styles from './Calls.module.css';

@@ -1,6 +1,6 @@
 import type { ClusterState } from '../../../model/cluster-state.ts';
 import { annotated, type CallEdits } from '../../../model/edit-calls.ts';
-import { withPreview } from '../../../scene/apps-view/preview.ts';
+import { withPreview } from '../../../scene/graph/apps-view/preview.ts';
 
 /** The cluster as it would be with the edits. */
 export function editedState(real: ClusterState, edits: CallEdits): ClusterState {

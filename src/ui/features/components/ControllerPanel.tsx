@@ -1,7 +1,7 @@
 import { componentOf, hostOf } from '../../../model/address.ts';
 import { viewOf } from '../../../model/views/components.ts';
 import type { ControllerView } from '../../../model/views/controller-manager.ts';
-import { aboutController } from '../../../scene/about-controller.ts';
+import { aboutController } from '../../../scene/kit/about-controller.ts';
 import { Button } from '../../kit/Button.tsx';
 import { useSession } from '../../session/context.ts';
 import { useSlowComponent, useSlowMirror } from '../../session/use-slow.ts';

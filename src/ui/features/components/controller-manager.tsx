@@ -1,6 +1,6 @@
 import type { RunningComponent } from '../../../model/cluster.ts';
 import type { ControllerView } from '../../../model/views/controller-manager.ts';
-import { aboutController } from '../../../scene/about-controller.ts';
+import { aboutController } from '../../../scene/kit/about-controller.ts';
 import { useSession } from '../../session/context.ts';
 import { select } from '../../session/view.ts';
 import { whenText } from '../panel/numbers.ts';

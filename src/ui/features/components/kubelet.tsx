@@ -1,7 +1,7 @@
 import type { KubernetesObject } from '../../../model/api/object.ts';
 import type { RunningComponent } from '../../../model/cluster.ts';
 import type { KubeletPod } from '../../../model/views/kubelet.ts';
-import { virtualTime } from '../../../scene/api-time.ts';
+import { virtualTime } from '../../../scene/kit/api-time.ts';
 import { bytesText } from '../../kit/quantity.ts';
 import { Table } from '../../kit/Table.tsx';
 import { durationText } from '../../kit/time.ts';

@@ -1,5 +1,5 @@
 import type { MessageView } from '../../../model/cluster.ts';
-import { controllerPart } from '../../../scene/controllers.ts';
+import { controllerPart } from '../../../scene/kit/controllers.ts';
 
 const READS = /^(?:GET|LIST|WATCH|Range) /;
 

@@ -1,4 +1,4 @@
-import type { Action } from '../../../scene/scene.ts';
+import type { Action } from '../../../scene/kit/scene.ts';
 import { attempt } from '../../session/cluster.ts';
 import { followOne } from '../../session/followed-request.ts';
 import type { Session } from '../../session/session.ts';

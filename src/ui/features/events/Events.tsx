@@ -3,7 +3,7 @@ import type { Event } from '../../../model/api/generated/types.ts';
 import { splitKey } from '../../../model/keys.ts';
 import { MOST_EVENTS } from '../../../model/sizes.ts';
 import { isFleet } from '../../../model/view-addresses.ts';
-import { ageText } from '../../../scene/api-time.ts';
+import { ageText } from '../../../scene/kit/api-time.ts';
 import { Icon } from '../../kit/icons.tsx';
 import panel from '../../kit/Panel.module.css';
 import { useSession } from '../../session/context.ts';

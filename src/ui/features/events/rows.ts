@@ -1,6 +1,6 @@
 import type { Event } from '../../../model/api/generated/types.ts';
 import { keyOf } from '../../../model/keys.ts';
-import { virtualTime } from '../../../scene/api-time.ts';
+import { virtualTime } from '../../../scene/kit/api-time.ts';
 
 /** One Event as the table shows it. */
 export interface EventRow {

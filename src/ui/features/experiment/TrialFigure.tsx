@@ -1,9 +1,9 @@
 import { type ReactNode, useRef } from 'react';
 import type { Trial } from '../../../model/lessons/calls.ts';
 import { type Control, isNamed } from '../../../model/lessons/lesson.ts';
-import { markShapes } from '../../../scene/drawing/shapes.ts';
-import { inset, rect } from '../../../scene/geometry.ts';
-import { type DrawnFigure, trialScene } from '../../../scene/trial/index.ts';
+import { type DrawnFigure, trialScene } from '../../../scene/close-ups/trial/index.ts';
+import { markShapes } from '../../../scene/kit/drawing/shapes.ts';
+import { inset, rect } from '../../../scene/kit/geometry.ts';
 import { Shapes } from '../../kit/Shapes.tsx';
 import { useSize } from '../../kit/use-size.ts';
 import { useView } from '../../session/selectors.ts';

@@ -1,10 +1,10 @@
 import { useEffect, useState } from 'react';
 import { isIdea, viewFor } from '../../../model/view-addresses.ts';
-import { askedScene } from '../../../scene/answered.ts';
-import type { Caption } from '../../../scene/caption.ts';
-import { captionOfScene } from '../../../scene/caption.ts';
-import type { Size } from '../../../scene/geometry.ts';
-import type { Scene } from '../../../scene/scene.ts';
+import { askedScene } from '../../../scene/kit/answered.ts';
+import type { Caption } from '../../../scene/kit/caption.ts';
+import { captionOfScene } from '../../../scene/kit/caption.ts';
+import type { Size } from '../../../scene/kit/geometry.ts';
+import type { Scene } from '../../../scene/kit/scene.ts';
 import { loadView } from '../../../scene/views.ts';
 import { useSession } from '../../session/context.ts';
 import { useFocus, useSentence } from '../../stage/Diagram.tsx';

@@ -4,8 +4,8 @@ import { lessonSteps } from '../../../export/steps.ts';
 import type { PrintedLine } from '../../../model/lessons/calls.ts';
 import type { Files, Lesson, Stop } from '../../../model/lessons/lesson.ts';
 import { FIRST_VIEW } from '../../../model/view-addresses.ts';
-import type { Focus } from '../../../scene/focus.ts';
-import type { Scene } from '../../../scene/scene.ts';
+import type { Focus } from '../../../scene/kit/focus.ts';
+import type { Scene } from '../../../scene/kit/scene.ts';
 import { openLine } from '../../../worker/client.ts';
 
 export interface Sheet {

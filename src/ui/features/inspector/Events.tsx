@@ -1,6 +1,6 @@
 import type { Event } from '../../../model/api/generated/types.ts';
 import type { ObjectRef } from '../../../model/cluster.ts';
-import { ageText, virtualTime } from '../../../scene/api-time.ts';
+import { ageText, virtualTime } from '../../../scene/kit/api-time.ts';
 import { Icon } from '../../kit/icons.tsx';
 import { useSession } from '../../session/context.ts';
 import { useAnswer } from '../../session/use-answer.ts';

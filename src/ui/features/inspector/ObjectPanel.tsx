@@ -1,7 +1,7 @@
 import type { KubernetesObject } from '../../../model/api/object.ts';
 import { splitKey } from '../../../model/keys.ts';
 import type { Selection } from '../../../model/selection.ts';
-import { ageText, virtualTime } from '../../../scene/api-time.ts';
+import { ageText, virtualTime } from '../../../scene/kit/api-time.ts';
 import { useMachine, useObject, useOwnedBy } from '../../session/selectors.ts';
 import { useSecond } from '../../session/use-slow.ts';
 import { BreakIt } from '../actions/BreakIt.tsx';

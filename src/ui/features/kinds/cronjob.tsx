@@ -1,5 +1,5 @@
 import type { CronJob } from '../../../model/api/generated/types.ts';
-import { ageText, virtualTime } from '../../../scene/api-time.ts';
+import { ageText, virtualTime } from '../../../scene/kit/api-time.ts';
 import { useObject, useOwnedBy } from '../../session/selectors.ts';
 import { useSecond } from '../../session/use-slow.ts';
 import { Facts, Section } from '../panel/parts.tsx';

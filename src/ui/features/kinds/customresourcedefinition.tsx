@@ -1,7 +1,7 @@
 import type { CustomResourceDefinition, CustomResourceDefinitionVersion } from '../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../model/api/object.ts';
 import { keyIn } from '../../../model/keys.ts';
-import { keysOfDefinition } from '../../../scene/summaries.ts';
+import { keysOfDefinition } from '../../../scene/kit/summaries.ts';
 import { useSession } from '../../session/context.ts';
 import { useObject, useRevision } from '../../session/selectors.ts';
 import { Conditions } from '../panel/Conditions.tsx';

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
 import type { Stop } from '../../../model/lessons/lesson.ts';
 import { hasPicture } from '../../../model/lessons/stop-kinds.ts';
-import type { Scene } from '../../../scene/scene.ts';
+import type { Scene } from '../../../scene/kit/scene.ts';
 import { Picture } from '../handout/StepSheet.tsx';
 import type { Sheet } from '../handout/sheets.ts';
 import { BulletList, Prose } from '../lesson/Prose.tsx';

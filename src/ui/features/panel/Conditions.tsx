@@ -1,4 +1,4 @@
-import { ageText, virtualTime } from '../../../scene/api-time.ts';
+import { ageText, virtualTime } from '../../../scene/kit/api-time.ts';
 import { Icon } from '../../kit/icons.tsx';
 import { useSecond } from '../../session/use-slow.ts';
 import styles from './object.module.css';

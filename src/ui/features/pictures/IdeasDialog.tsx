@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import type { IdeaName } from '../../../model/view-addresses.ts';
-import { GLYPHS } from '../../../scene/ideas/kit/glyphs.ts';
+import { GLYPHS } from '../../../scene/kit/sheet/glyphs.ts';
 import { Dialog } from '../../kit/Dialog.tsx';
 import { QUESTIONS } from '../../kit/picture-text.ts';
 import { useSession } from '../../session/context.ts';

@@ -4,7 +4,7 @@ import english from '../../../languages/en/ideas/suggestions.json';
 import { ADD_ON } from '../../../model/app-roles.ts';
 import { isSystemKey, splitKey } from '../../../model/keys.ts';
 import { isIdea } from '../../../model/view-addresses.ts';
-import { GLYPHS } from '../../../scene/ideas/kit/glyphs.ts';
+import { GLYPHS } from '../../../scene/kit/sheet/glyphs.ts';
 import { catalogue } from '../../../words/catalogue.ts';
 import { useSession } from '../../session/context.ts';
 import { useFaults, useHasOwnApp, useIsReady, useKeysOfKind, useMirror, useView } from '../../session/selectors.ts';

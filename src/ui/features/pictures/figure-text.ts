@@ -6,7 +6,7 @@ import type { ActionsOfRun } from '../../../model/lessons/calls.ts';
 import type { Finding, Step } from '../../../model/lessons/lesson.ts';
 import type { UsersSpec } from '../../../model/views/users.ts';
 import { manifestOf } from '../../../scene/figure/add-ons.ts';
-import { commandOf } from '../../../scene/ideas/kit/acts.ts';
+import { commandOf } from '../../../scene/kit/sheet/acts.ts';
 
 type Action = ActionsOfRun['actions'][number];
 

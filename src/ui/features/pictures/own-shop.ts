@@ -2,11 +2,11 @@
 import type { Deployment, Pod } from '../../../model/api/generated/types.ts';
 import type { ClusterState } from '../../../model/cluster-state.ts';
 import { mainUsers } from '../../../model/requests.ts';
-import { METRICS_SERVER, scaler } from '../../../scene/ideas/autoscaling/examples.ts';
-import { patch, remove, switchPower } from '../../../scene/ideas/kit/acts.ts';
-import { apply, service, workload } from '../../../scene/ideas/kit/examples.ts';
-import { CAREFUL, setImage } from '../../../scene/ideas/rollout/examples.ts';
-import type { Example } from '../../../scene/scene.ts';
+import { METRICS_SERVER, scaler } from '../../../scene/close-ups/ideas/autoscaling/examples.ts';
+import { CAREFUL, setImage } from '../../../scene/close-ups/ideas/rollout/examples.ts';
+import type { Example } from '../../../scene/kit/scene.ts';
+import { patch, remove, switchPower } from '../../../scene/kit/sheet/acts.ts';
+import { apply, service, workload } from '../../../scene/kit/sheet/examples.ts';
 import { needsPower, SHOP_OBJECTS, type Suggested } from './suggested.ts';
 
 const [SHOP, SERVICE] = SHOP_OBJECTS;

@@ -1,7 +1,7 @@
 import { useState } from 'react';
-import { markShapes } from '../../../scene/drawing/shapes.ts';
-import type { Answers } from '../../../scene/questions.ts';
-import { usersChart } from '../../../scene/users-chart.ts';
+import { usersChart } from '../../../scene/close-ups/users-chart.ts';
+import { markShapes } from '../../../scene/kit/drawing/shapes.ts';
+import type { Answers } from '../../../scene/kit/questions.ts';
 import { Shapes } from '../../kit/Shapes.tsx';
 import { useSession } from '../../session/context.ts';
 import { useNow } from '../../session/selectors.ts';

@@ -1,6 +1,6 @@
 /** A moment is a run and how it was looked at: links, files, reloads and "Open in Orrery" carry the same. */
 
-import { clamp } from '../../../scene/geometry.ts';
+import { clamp } from '../../../scene/kit/geometry.ts';
 import { runToPayload } from '../../../worker/run-file.ts';
 import { runThatStopped } from '../../session/cluster.ts';
 import { loadRun } from '../../session/load-run.ts';

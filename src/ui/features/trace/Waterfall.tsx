@@ -1,7 +1,7 @@
 import { type CSSProperties, type KeyboardEvent, useEffect, useId, useRef, useState } from 'react';
 import { componentOf } from '../../../model/address.ts';
 import type { Span } from '../../../model/cluster.ts';
-import { hueOf } from '../../../scene/colours.ts';
+import { hueOf } from '../../../scene/kit/colours.ts';
 import { Button } from '../../kit/Button.tsx';
 import { Hue } from '../../kit/Hue.tsx';
 import { componentName } from '../../kit/hues.ts';

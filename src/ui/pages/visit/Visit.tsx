@@ -1,7 +1,7 @@
 /** The first visit: one large picture, and one narrator who waits for the reader. */
 import { type ReactNode, useEffect, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
-import type { Focus } from '../../../scene/focus.ts';
+import type { Focus } from '../../../scene/kit/focus.ts';
 import { LANGUAGES } from '../../../words/languages.ts';
 import { DropZone } from '../../features/editor/DropZone.tsx';
 import { keepTourInHistory, rememberVisit } from '../../kit/first-visit.ts';

@@ -2,7 +2,7 @@
 import { createStore } from 'zustand/vanilla';
 import { pullingPlug, type RecordedVisit, SHOP_PODS, VISIT_CLUSTER, VISIT_SETUP } from '../../../model/first-visit.ts';
 import type { TrailEntry } from '../../../model/pictures/trail.ts';
-import { switchPower } from '../../../scene/ideas/kit/acts.ts';
+import { switchPower } from '../../../scene/kit/sheet/acts.ts';
 import { createCluster } from '../../session/cluster.ts';
 import type { Session } from '../../session/session.ts';
 import { outageOf, stepFor } from './outage.ts';

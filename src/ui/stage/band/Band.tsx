@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
 import type { Beat } from '../../../model/story.ts';
-import { hueOf } from '../../../scene/colours.ts';
+import { hueOf } from '../../../scene/kit/colours.ts';
 import { beatText } from '../../../words/first-words.ts';
 import { Button } from '../../kit/Button.tsx';
 import { STORY_TEXT } from '../../kit/story-text.ts';

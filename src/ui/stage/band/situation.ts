@@ -1,4 +1,4 @@
-import type { Situation } from '../../../scene/scene.ts';
+import type { Situation } from '../../../scene/kit/scene.ts';
 import { createImmerStore } from '../../kit/immer-store.ts';
 import { perSession } from '../../session/per-session.ts';
 

@@ -1,5 +1,5 @@
 import { useEffect } from 'react';
-import type { Scene } from '../../../scene/scene.ts';
+import type { Scene } from '../../../scene/kit/scene.ts';
 import { useSession } from '../../session/context.ts';
 import { situationStore } from './situation.ts';
 

@@ -1,8 +1,8 @@
 import { useReactFlow, useStore } from '@xyflow/react';
 import { type ReactNode, useEffect, useEffectEvent, useState } from 'react';
 import { isBetween } from '../../../model/links.ts';
-import { type Point, svgPath } from '../../../scene/geometry.ts';
-import type { Scene, Wire } from '../../../scene/scene.ts';
+import { type Point, svgPath } from '../../../scene/kit/geometry.ts';
+import type { Scene, Wire } from '../../../scene/kit/scene.ts';
 import { Icon } from '../../kit/icons.tsx';
 import { attempt } from '../../session/cluster.ts';
 import { useSession } from '../../session/context.ts';

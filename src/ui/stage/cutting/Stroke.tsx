@@ -1,8 +1,8 @@
 import { useReactFlow, useStore } from '@xyflow/react';
 import { useEffect, useEffectEvent, useState } from 'react';
 import { sideOfPart } from '../../../model/links.ts';
-import { type Point, pathOf, svgPath } from '../../../scene/geometry.ts';
-import type { Scene } from '../../../scene/scene.ts';
+import { type Point, pathOf, svgPath } from '../../../scene/kit/geometry.ts';
+import type { Scene } from '../../../scene/kit/scene.ts';
 import { TEXT } from '../../kit/fault-text.ts';
 import { useSession } from '../../session/context.ts';
 import { spokenSide } from '../../session/fault-sides.ts';

@@ -1,6 +1,6 @@
 /** Finds the wires that a pointer or a stroke of the hand means. */
-import { centre, distanceTo, type Point } from '../../../scene/geometry.ts';
-import type { Scene, Wire } from '../../../scene/scene.ts';
+import { centre, distanceTo, type Point } from '../../../scene/kit/geometry.ts';
+import type { Scene, Wire } from '../../../scene/kit/scene.ts';
 
 /** How near the pointer has to be, in pixels of the screen. */
 const REACH = 8;

@@ -1,7 +1,7 @@
 import { useStoreApi } from '@xyflow/react';
 import { type ReactNode, useEffect, useRef } from 'react';
-import type { Point } from '../../../scene/geometry.ts';
-import type { Scene } from '../../../scene/scene.ts';
+import type { Point } from '../../../scene/kit/geometry.ts';
+import type { Scene } from '../../../scene/kit/scene.ts';
 import { onColoursChanged } from '../../kit/colours.ts';
 import { useSession } from '../../session/context.ts';
 import { preferences } from '../../session/preferences.ts';

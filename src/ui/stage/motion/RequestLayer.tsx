@@ -1,6 +1,6 @@
 import { useStoreApi } from '@xyflow/react';
 import { type ReactNode, useEffect, useRef } from 'react';
-import type { Scene } from '../../../scene/scene.ts';
+import type { Scene } from '../../../scene/kit/scene.ts';
 import { onColoursChanged } from '../../kit/colours.ts';
 import { useSession } from '../../session/context.ts';
 import styles from './MotionLayer.module.css';

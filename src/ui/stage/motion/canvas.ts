@@ -1,5 +1,5 @@
-import { SURFACE } from '../../../scene/colours.ts';
-import type { Point } from '../../../scene/geometry.ts';
+import { SURFACE } from '../../../scene/kit/colours.ts';
+import type { Point } from '../../../scene/kit/geometry.ts';
 import { colour } from '../../kit/colours.ts';
 
 type Surface = HTMLCanvasElement | OffscreenCanvas;

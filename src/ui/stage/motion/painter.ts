@@ -1,8 +1,8 @@
 /** Paints the messages that are on their way. It reads the session, and knows nothing of React. */
 import type { MessageView } from '../../../model/cluster.ts';
-import { distanceTo, type Path, type Point, pointAt } from '../../../scene/geometry.ts';
-import { flyingAt, hueOfMessage, MOST_DOTS, messageMarks, pathsIn, shareOf } from '../../../scene/motion.ts';
-import type { Scene } from '../../../scene/scene.ts';
+import { distanceTo, type Path, type Point, pointAt } from '../../../scene/kit/geometry.ts';
+import { flyingAt, hueOfMessage, MOST_DOTS, messageMarks, pathsIn, shareOf } from '../../../scene/kit/motion.ts';
+import type { Scene } from '../../../scene/kit/scene.ts';
 import { hasFactWords, messageLabel } from '../../../words/first-words.ts';
 import { prefersReducedMotion } from '../../../worker/client.ts';
 import { colour } from '../../kit/colours.ts';

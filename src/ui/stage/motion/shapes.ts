@@ -1,6 +1,6 @@
-import { markShapes } from '../../../scene/drawing/shapes.ts';
-import type { Point } from '../../../scene/geometry.ts';
-import type { Mark } from '../../../scene/scene.ts';
+import { markShapes } from '../../../scene/kit/drawing/shapes.ts';
+import type { Point } from '../../../scene/kit/geometry.ts';
+import type { Mark } from '../../../scene/kit/scene.ts';
 import { colour } from '../../kit/colours.ts';
 import { paintShapes } from '../../kit/paint-shapes.ts';
 

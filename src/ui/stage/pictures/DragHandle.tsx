@@ -1,7 +1,7 @@
 import { useReactFlow } from '@xyflow/react';
 import { type KeyboardEvent, type PointerEvent, type ReactNode, useRef } from 'react';
-import { centre, type Point } from '../../../scene/geometry.ts';
-import type { Action, Box, DragStop } from '../../../scene/scene.ts';
+import { centre, type Point } from '../../../scene/kit/geometry.ts';
+import type { Action, Box, DragStop } from '../../../scene/kit/scene.ts';
 import { useSession } from '../../session/context.ts';
 import { setChoice } from '../../session/view.ts';
 import styles from './pictures.module.css';

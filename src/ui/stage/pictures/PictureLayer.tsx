@@ -1,7 +1,7 @@
 /** What the stage adds to the picture of an idea. It is loaded with the first such picture. */
 import { type ReactNode, useEffect, useRef } from 'react';
 import { type IdeaName, parseViewAddress } from '../../../model/view-addresses.ts';
-import type { Action, Live, Scene } from '../../../scene/scene.ts';
+import type { Action, Live, Scene } from '../../../scene/kit/scene.ts';
 import { QUESTIONS } from '../../kit/picture-text.ts';
 import { BeadLayer } from '../../session/BeadLayer.tsx';
 import { useSession } from '../../session/context.ts';

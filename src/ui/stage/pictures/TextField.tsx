@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import type { Action, Box } from '../../../scene/scene.ts';
+import type { Action, Box } from '../../../scene/kit/scene.ts';
 import { useSession } from '../../session/context.ts';
 import { setChoice } from '../../session/view.ts';
 import styles from './pictures.module.css';

@@ -1,6 +1,6 @@
 import { type ReactNode, useEffect, useState } from 'react';
-import { markShapes, wireShapes } from '../../../scene/drawing/shapes.ts';
-import type { Scene } from '../../../scene/scene.ts';
+import { markShapes, wireShapes } from '../../../scene/kit/drawing/shapes.ts';
+import type { Scene } from '../../../scene/kit/scene.ts';
 import { Shapes } from '../../kit/Shapes.tsx';
 import { useSession } from '../../session/context.ts';
 import { pointingStore } from '../../session/pointing.ts';

@@ -13,9 +13,9 @@ import {
 } from 'react';
 import { useStore } from 'zustand';
 import type { Selection } from '../../../model/selection.ts';
-import { clamp, type Point, rect } from '../../../scene/geometry.ts';
-import { type Box, cellAt, type Scene, type Tiles } from '../../../scene/scene.ts';
-import { nodeLabel } from '../../../scene/status.ts';
+import { clamp, type Point, rect } from '../../../scene/kit/geometry.ts';
+import { type Box, cellAt, type Scene, type Tiles } from '../../../scene/kit/scene.ts';
+import { nodeLabel } from '../../../scene/kit/status.ts';
 import { onColoursChanged } from '../../kit/colours.ts';
 import { useSession } from '../../session/context.ts';
 import { pointingStore } from '../../session/pointing.ts';

@@ -1,5 +1,5 @@
-import { markShapes } from '../../../scene/drawing/shapes.ts';
-import { cellAt, type Mark, type Tiles } from '../../../scene/scene.ts';
+import { markShapes } from '../../../scene/kit/drawing/shapes.ts';
+import { cellAt, type Mark, type Tiles } from '../../../scene/kit/scene.ts';
 import { colour } from '../../kit/colours.ts';
 import { paintShapes } from '../../kit/paint-shapes.ts';
 

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import type { PastRequest } from '../../../../model/pictures/past.ts';
 import { mainUsers } from '../../../../model/requests.ts';
 import { MOST_JUDGED } from '../../../../model/served.ts';
-import { Reader } from '../../../../scene/ideas/testing/reader.ts';
+import { Reader } from '../../../../scene/close-ups/ideas/testing/reader.ts';
 import { answerOf } from '../../../../worker/answers.ts';
 import { unanswered } from './answers.ts';
 

@@ -5,7 +5,7 @@ import type { PastRequest } from '../../../../model/pictures/past.ts';
 import { mainUsers } from '../../../../model/requests.ts';
 import { percentServed } from '../../../../model/served.ts';
 import { percentNow } from '../../../../model/tallies.ts';
-import { virtualTime } from '../../../../scene/api-time.ts';
+import { virtualTime } from '../../../../scene/kit/api-time.ts';
 import type { Mirror } from '../../../session/mirror.ts';
 import { conditionOf } from './conditions.ts';
 import type { AppLine } from './line.ts';

@@ -1,5 +1,5 @@
 import type { ContainerStatus, Pod } from '../../../../model/api/generated/types.ts';
-import { virtualTime } from '../../../../scene/api-time.ts';
+import { virtualTime } from '../../../../scene/kit/api-time.ts';
 import { conditionOf } from './conditions.ts';
 import type { AppFact } from './line.ts';
 import { refusalsIn } from './refusals.ts';

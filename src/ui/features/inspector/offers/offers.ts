@@ -3,7 +3,7 @@ import type { KubernetesObject } from '../../../../model/api/object.ts';
 import type { ObjectRef } from '../../../../model/cluster.ts';
 import { splitKey } from '../../../../model/keys.ts';
 import { traitsOf } from '../../../../model/kinds.ts';
-import { apiTime } from '../../../../scene/api-time.ts';
+import { apiTime } from '../../../../scene/kit/api-time.ts';
 import type { Input } from '../../../../worker/protocol.ts';
 import type { Mirror } from '../../../session/mirror.ts';
 import { largestFit } from './largest-fit.ts';

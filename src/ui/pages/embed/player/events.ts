@@ -1,8 +1,8 @@
 import { shownAt } from '../../../../model/lessons/lesson.ts';
 import { viewFor } from '../../../../model/view-addresses.ts';
-import { askedScene } from '../../../../scene/answered.ts';
 import { type Drawing, stillDrawingOf } from '../../../../scene/figure/drawing.ts';
-import type { Size } from '../../../../scene/geometry.ts';
+import { askedScene } from '../../../../scene/kit/answered.ts';
+import type { Size } from '../../../../scene/kit/geometry.ts';
 import { loadView } from '../../../../scene/views.ts';
 import { beatText, say } from '../../../../words/index.ts';
 import { lessonStore, sentenceOf, stopOf } from '../../../features/lesson/store.ts';

@@ -9,8 +9,8 @@ import {
   svgOf,
 } from '../../../../export/index.ts';
 import { plainText } from '../../../../model/figures/figure.ts';
-import { type Caption, captionScene } from '../../../../scene/caption.ts';
 import { type Film, frameAt, sceneAt } from '../../../../scene/figure/film.ts';
+import { type Caption, captionScene } from '../../../../scene/kit/caption.ts';
 import type { FileOrder } from '../api.ts';
 
 /** The last caption is read in this time. */

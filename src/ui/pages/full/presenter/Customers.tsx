@@ -1,11 +1,11 @@
 import { useState } from 'react';
-import { markShapes } from '../../../../scene/drawing/shapes.ts';
-import { point } from '../../../../scene/geometry.ts';
-import { customers } from '../../../../scene/ideas/kit/customers.ts';
-import { marksOf } from '../../../../scene/ideas/kit/marks.ts';
-import { Sheet } from '../../../../scene/ideas/kit/sheet.ts';
-import { pageOf, shopfrontOf, verdictText } from '../../../../scene/ideas/kit/shopfront.ts';
-import type { Answers } from '../../../../scene/questions.ts';
+import { markShapes } from '../../../../scene/kit/drawing/shapes.ts';
+import { point } from '../../../../scene/kit/geometry.ts';
+import type { Answers } from '../../../../scene/kit/questions.ts';
+import { customers } from '../../../../scene/kit/sheet/customers.ts';
+import { marksOf } from '../../../../scene/kit/sheet/marks.ts';
+import { Sheet } from '../../../../scene/kit/sheet/sheet.ts';
+import { pageOf, shopfrontOf, verdictText } from '../../../../scene/kit/sheet/shopfront.ts';
 import { Shapes } from '../../../kit/Shapes.tsx';
 import { useSession } from '../../../session/context.ts';
 import { useNow } from '../../../session/selectors.ts';

@@ -3,7 +3,7 @@ import { createElement, Fragment, type ReactNode, useEffect } from 'react';
 import { useStore } from 'zustand';
 import type { Stop } from '../../../../model/lessons/lesson.ts';
 import type { Beat } from '../../../../model/story.ts';
-import { hueOf } from '../../../../scene/colours.ts';
+import { hueOf } from '../../../../scene/kit/colours.ts';
 import { CaptionStrip } from '../../../features/caption/CaptionStrip.tsx';
 import { asDrawn } from '../../../features/lesson/as-drawn.ts';
 import { Goal } from '../../../features/lesson/Goal.tsx';

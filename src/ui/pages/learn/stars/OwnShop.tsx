@@ -1,10 +1,10 @@
 import type { CSSProperties, ReactNode } from 'react';
 import { useStore } from 'zustand';
-import { ON_APP } from '../../../../scene/colours.ts';
-import { markShapes } from '../../../../scene/drawing/shapes.ts';
-import { point } from '../../../../scene/geometry.ts';
-import { customers } from '../../../../scene/ideas/kit/customers.ts';
-import { marksOf } from '../../../../scene/ideas/kit/marks.ts';
+import { ON_APP } from '../../../../scene/kit/colours.ts';
+import { markShapes } from '../../../../scene/kit/drawing/shapes.ts';
+import { point } from '../../../../scene/kit/geometry.ts';
+import { customers } from '../../../../scene/kit/sheet/customers.ts';
+import { marksOf } from '../../../../scene/kit/sheet/marks.ts';
 import { Shapes } from '../../../kit/Shapes.tsx';
 import { progress } from '../progress/progress.ts';
 import { BARE_SHOP, FURNISHINGS, type Piece } from './furnishings.ts';

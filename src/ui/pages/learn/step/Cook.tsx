@@ -2,7 +2,7 @@ import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
 import type { CookLines } from '../../../../model/lessons/lesson.ts';
 import { errorIn } from '../../../../model/lessons/tasks.ts';
-import { ON_APP } from '../../../../scene/colours.ts';
+import { ON_APP } from '../../../../scene/kit/colours.ts';
 import { Prose } from '../../../features/lesson/Prose.tsx';
 import { useLesson } from '../../../features/lesson/use-lesson.ts';
 import { latestStore } from '../../../features/tasks/use-marking.ts';

@@ -1,5 +1,5 @@
 import { type ReactNode, useEffect } from 'react';
-import type { Scene } from '../../../../scene/scene.ts';
+import type { Scene } from '../../../../scene/kit/scene.ts';
 import { useLesson } from '../../../features/lesson/use-lesson.ts';
 import { readProgress } from '../progress/progress.ts';
 import { OwnPieces } from '../stars/OwnShop.tsx';

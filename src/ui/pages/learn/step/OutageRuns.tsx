@@ -1,9 +1,9 @@
 import { type PointerEvent, useState } from 'react';
 import { useStore } from 'zustand';
 import type { Outage } from '../../../../model/lessons/lesson.ts';
-import { markShapes } from '../../../../scene/drawing/shapes.ts';
-import { outageRuns } from '../../../../scene/outage-runs.ts';
-import type { Answers } from '../../../../scene/questions.ts';
+import { outageRuns } from '../../../../scene/close-ups/outage-runs.ts';
+import { markShapes } from '../../../../scene/kit/drawing/shapes.ts';
+import type { Answers } from '../../../../scene/kit/questions.ts';
 import { Shapes } from '../../../kit/Shapes.tsx';
 import { useSession } from '../../../session/context.ts';
 import { useNow } from '../../../session/selectors.ts';

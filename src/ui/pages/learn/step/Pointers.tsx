@@ -1,8 +1,8 @@
 import { type ReactNode, useEffect, useState } from 'react';
 import { isNamed } from '../../../../model/lessons/lesson.ts';
 import { isForPicture } from '../../../../model/lessons/tasks.ts';
-import { bottom, type Rect, rect, right } from '../../../../scene/geometry.ts';
-import type { Scene } from '../../../../scene/scene.ts';
+import { bottom, type Rect, rect, right } from '../../../../scene/kit/geometry.ts';
+import type { Scene } from '../../../../scene/kit/scene.ts';
 import { isAsking } from '../../../features/lesson/standing.ts';
 import { stopOf } from '../../../features/lesson/store.ts';
 import { openTaskOf } from '../../../features/lesson/task-steps.ts';

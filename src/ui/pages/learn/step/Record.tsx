@@ -2,7 +2,7 @@ import { useState } from 'react';
 import type { TerminalView } from '../../../../model/cluster.ts';
 import type { PrintedLine } from '../../../../model/lessons/calls.ts';
 import type { Files, Stop } from '../../../../model/lessons/lesson.ts';
-import { type Answers, queryId } from '../../../../scene/questions.ts';
+import { type Answers, queryId } from '../../../../scene/kit/questions.ts';
 import { Printed } from '../../../features/lesson/Printed.tsx';
 import { evidenceOf } from '../../../features/lesson/store.ts';
 import { TEXT } from '../../../features/lesson/text.ts';

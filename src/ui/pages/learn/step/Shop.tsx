@@ -1,7 +1,7 @@
 import { useState } from 'react';
-import { markShapes } from '../../../../scene/drawing/shapes.ts';
-import type { Answers } from '../../../../scene/questions.ts';
-import { shopWindow } from '../../../../scene/shop-window.ts';
+import { shopWindow } from '../../../../scene/close-ups/shop-window.ts';
+import { markShapes } from '../../../../scene/kit/drawing/shapes.ts';
+import type { Answers } from '../../../../scene/kit/questions.ts';
 import { Shapes } from '../../../kit/Shapes.tsx';
 import { useSession } from '../../../session/context.ts';
 import { useNow, useView } from '../../../session/selectors.ts';

@@ -1,8 +1,8 @@
 import { useEffect, useState } from 'react';
-import { markShapes } from '../../../../scene/drawing/shapes.ts';
-import { point } from '../../../../scene/geometry.ts';
-import { marksOf } from '../../../../scene/ideas/kit/marks.ts';
-import { person } from '../../../../scene/ideas/kit/shapes.ts';
+import { markShapes } from '../../../../scene/kit/drawing/shapes.ts';
+import { point } from '../../../../scene/kit/geometry.ts';
+import { marksOf } from '../../../../scene/kit/sheet/marks.ts';
+import { person } from '../../../../scene/kit/sheet/shapes.ts';
 import { code } from '../../../features/lesson/Prose.tsx';
 import { call, lessonStore, stopDataOf } from '../../../features/lesson/store.ts';
 import { TEXT } from '../../../features/lesson/text.ts';

@@ -1,9 +1,9 @@
 /** The reader starts a stop's actions by hand: with a button in the picture, or by typing its command. */
 import { type FormEvent, useState } from 'react';
 import type { Stop } from '../../../../model/lessons/lesson.ts';
-import { type Point, pathOf, pointAt } from '../../../../scene/geometry.ts';
-import type { Scene } from '../../../../scene/scene.ts';
-import { longestPiece } from '../../../../scene/wires.ts';
+import { type Point, pathOf, pointAt } from '../../../../scene/kit/geometry.ts';
+import type { Scene } from '../../../../scene/kit/scene.ts';
+import { longestPiece } from '../../../../scene/kit/wires.ts';
 import { Prose } from '../../../features/lesson/Prose.tsx';
 import { next } from '../../../features/lesson/runner.ts';
 import { type LessonState, stopOf } from '../../../features/lesson/store.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { rect } from '../../../../scene/geometry.ts';
-import type { Box, Mark } from '../../../../scene/scene.ts';
+import { rect } from '../../../../scene/kit/geometry.ts';
+import type { Box, Mark } from '../../../../scene/kit/scene.ts';
 import { placeBeside } from './button-place.ts';
 
 test('a button hangs below its part, unless it would hide a name there', () => {

@@ -1,5 +1,5 @@
-import { bottom, centre, type Point, type Rect, rect, right } from '../../../../scene/geometry.ts';
-import type { Scene } from '../../../../scene/scene.ts';
+import { bottom, centre, type Point, type Rect, rect, right } from '../../../../scene/kit/geometry.ts';
+import type { Scene } from '../../../../scene/kit/scene.ts';
 
 /** About the size of the button, in pixels. */
 const [HEIGHT, PADDING, LETTER] = [36, 52, 8];

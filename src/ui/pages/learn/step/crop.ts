@@ -1,8 +1,8 @@
 /** Remembers how much of its sheet the picture of an idea has needed since it was opened. */
 import { useEffect } from 'react';
 import { useStore } from 'zustand';
-import type { Crop } from '../../../../scene/focus.ts';
-import type { Scene } from '../../../../scene/scene.ts';
+import type { Crop } from '../../../../scene/kit/focus.ts';
+import type { Scene } from '../../../../scene/kit/scene.ts';
 import { stopOf } from '../../../features/lesson/store.ts';
 import { useLesson } from '../../../features/lesson/use-lesson.ts';
 import { createImmerStore } from '../../../kit/immer-store.ts';

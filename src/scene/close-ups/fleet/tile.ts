@@ -1,0 +1,265 @@
+/** How a node looks as a tile: filled from below with its pods, or with a shape for each where there is room. */
+import type { Deployment, Pod } from '../../../model/api/generated/types.ts';
+import { entryOf } from '../../../model/requests.ts';
+import { type App, byAge } from '../../kit/apps.ts';
+import type { Context } from '../../kit/cards/context.ts';
+import {
+  BAD,
+  hueOf,
+  LINE,
+  mix,
+  ON_APP,
+  ON_BRAND,
+  pale,
+  SUNKEN,
+  SURFACE,
+  TRACK,
+  WARN,
+  WIRE,
+} from '../../kit/colours.ts';
+import { type PodStyle, SMALL, text } from '../../kit/drawing/row.ts';
+import { EVICTION_HUE, type Evictions } from '../../kit/evictions.ts';
+import { bottom, clamp, inset, type Point, type Rect, rect, right } from '../../kit/geometry.ts';
+import type { Colour, Mark, RectMark } from '../../kit/scene.ts';
+import { type FleetNode, totalOf, type Zone } from './census.ts';
+
+/** All that decides how a tile is drawn. */
+export interface Look {
+  /** From the bottom: a colour, and its share of the tile's height. */
+  readonly layers?: readonly (readonly [colour: Colour, share: number, outline?: Colour])[];
+  readonly pods?: readonly PodStyle[];
+  /** How many pods fit side by side. */
+  readonly across?: number;
+  readonly isOff?: boolean;
+  readonly isStarting?: boolean;
+  readonly isTainted?: boolean;
+  /** The time until its pods are evicted. */
+  readonly countdown?: string | undefined;
+  /** Users' requests enter the cluster at this node. */
+  readonly isEntry?: boolean;
+  readonly outline?: Colour | undefined;
+  readonly ring?: Colour | undefined;
+}
+
+export const OFF_PODS = 'var(--pod-off)';
+const OFF = 'var(--tile-off)';
+export const UNREADY_PODS = WIRE;
+/** An app's light fill would not stand out in a layer that is a few pixels high. */
+export const deep = (colour: Colour): Colour => mix(colour, 86, ON_APP);
+/** Pods of an old version are pale, as everywhere. On a tile that would not show without an outline. */
+export const oldOutline = (colour: Colour): Colour => mix(colour, 65, WIRE);
+
+const SCALES = [1, 2, 4, 6, 9, 12, 16, 25, 32, 48, 64, 80, 110];
+const SMALLEST_POD = 11;
+
+/**
+ * The number of pods that fills a tile. All tiles have the same, so that they can be compared. It has room for the
+ * pods of a zone that fails, so the others do not look emptier when they take them over.
+ */
+export function scaleOf(zones: readonly Zone[]): number {
+  let most = 0;
+  for (const { nodes } of zones) for (const { total } of nodes) most = Math.max(most, total);
+  const all = zones.flatMap(({ nodes }) => nodes);
+  const others = all.length - Math.max(...zones.map(({ nodes }) => nodes.length));
+  const pods = all.reduce((sum, { total }) => sum + total, 0);
+  // With two zones that would leave every tile half empty.
+  if (zones.length > 2 && pods > all.length) most = Math.max(most, Math.ceil((1.05 * pods) / others));
+  return SCALES.find((scale) => scale >= most) ?? most;
+}
+
+/**
+ * The app whose pods alone fill the tiles: the selected one, or else one that is being rolled out. Among the pods of
+ * all apps, a change to one of them is too thin to be seen.
+ */
+export function appAlone({ apps, focus: { selection }, showsSystem }: Context): App | undefined {
+  const selected = selection?.type === 'object' ? apps.of(selection.key) : undefined;
+  const isRolling = ({ isSystem, revisions }: App): boolean =>
+    (showsSystem || !isSystem) && revisions.some(({ isOld, pods, leaving }) => isOld && pods.length > leaving);
+  return selected?.pods.length ? selected : apps.all.find(isRolling);
+}
+
+/** The number of an app's pods that fills a tile. It has room for the surge of a rollout. */
+export function scaleAlone(zones: readonly Zone[], { key, object }: App): number {
+  const nodes = zones.flatMap((zone) => zone.nodes);
+  const { replicas = 0 } = (object as Deployment).spec ?? {};
+  let most = Math.ceil((1.25 * replicas) / nodes.length);
+  for (const { shares } of nodes)
+    most = Math.max(
+      most,
+      shares.reduce((sum, { app, counts }) => (app === key ? sum + totalOf(counts) : sum), 0),
+    );
+  return SCALES.find((scale) => scale >= most) ?? most;
+}
+
+export const gapOf = (pitch: number): number => (pitch >= 40 ? 6 : pitch >= 15 ? 3 : 2);
+
+/** With more nodes than this, single pods would be a pattern in which nothing stands out. */
+const FEW_NODES = 30;
+
+/** How many pods stand side by side in a tile; 0 where they are not drawn one by one. */
+export function podsAcross(nodes: number, pitch: number, scale: number): number {
+  const across = Math.max(2, Math.ceil(Math.sqrt(scale)));
+  return nodes <= FEW_NODES && (pitch - gapOf(pitch) - 6) / across >= SMALLEST_POD + 2 ? across : 0;
+}
+
+/** The pods that the reader is shown of a node, oldest first. */
+export const shownPods = ({ apps, showsSystem }: Context, { pods }: FleetNode): Pod[] =>
+  pods.filter((pod) => showsSystem || apps.ofPod(pod)?.isSystem !== true).sort(byAge);
+
+/** What all tiles have in common. */
+export interface TileStyle {
+  readonly pitch: number;
+  readonly scale: number;
+  readonly across: number;
+  readonly alone: App | undefined;
+}
+
+/** A smaller tile has no room for text. */
+const COUNTDOWN_PITCH = 40;
+
+/** Gives each node its marks. */
+export function tileMaker(
+  context: Context,
+  evictions: Evictions,
+  { pitch, scale, across, alone }: TileStyle,
+): (node: FleetNode, isZoneDown: boolean, ring?: Colour) => readonly Mark[] {
+  const { state, users, apps } = context;
+  const entry = users?.isAsking ? entryOf(state, users) : undefined;
+  const drawn = alone === undefined ? apps.all : [alone];
+  const colours = [...new Set(drawn.map(({ colour }) => colour))];
+  const places = new Map(drawn.map(({ key, colour }) => [key, 2 * colours.indexOf(colour)]));
+  const palette = [...colours.flatMap((colour) => [deep(colour), pale(colour)]), UNREADY_PODS, BAD];
+  const outlines = colours.flatMap((colour) => [undefined, oldOutline(colour)]);
+  const cache = cacheFor(`${pitch} ${scale} ${across} ${colours} ${[...places]}`);
+  const counts = new Uint16Array(palette.length);
+  const add = (place: number, count: number): void => {
+    counts[place] = (counts[place] ?? 0) + count;
+  };
+  const marksOf = (node: FleetNode, isZoneDown: boolean, ring?: Colour): readonly Mark[] => {
+    const { isOn, isReady, isTainted, isCordoned, isBroken, shares } = node;
+    // That a whole zone is not ready is said once, on its frame.
+    const outline = isOn && !isZoneDown && (!isReady || isBroken) ? BAD : isCordoned ? WARN : undefined;
+    const isEntry = node.name === entry;
+    let isStarting = false;
+    counts.fill(0);
+    for (const { app, isOld, counts: own } of shares) {
+      const place = places.get(app);
+      if (place === undefined) continue;
+      add(place + Number(isOld), own.ready + own.starting);
+      add(palette.length - 2, own.unready);
+      add(palette.length - 1, own.failing);
+      isStarting ||= isOn && own.starting > 0;
+    }
+    const pods =
+      across === 0
+        ? undefined
+        : shownPods(context, node)
+            .slice(0, across ** 2)
+            .map((pod) => apps.styleOf(pod));
+    const countdown = pitch >= COUNTDOWN_PITCH ? evictions.countdown([node]) : undefined;
+    const key = `${pods ? JSON.stringify(pods) : counts.join()}${+isOn}${+isTainted}${+isStarting}${+isEntry}${outline}${ring}${countdown}`;
+    let marks = cache.byLook.get(key);
+    if (marks === undefined) {
+      const all = counts.reduce((sum, count) => sum + count);
+      const layers = isOn
+        ? palette.map((colour, i) => [colour, (counts[i] ?? 0) / scale, outlines[i]] as const)
+        : [[OFF_PODS, all / scale] as const];
+      const content = pods ? { pods, across } : { layers, isStarting };
+      marks = tileMarks({ ...content, isOff: !isOn, isTainted, countdown, isEntry, outline, ring }, pitch);
+      cache.byLook.set(key, marks);
+    }
+    return marks;
+  };
+  return (node, isZoneDown, ring) => {
+    // A pod's own shape also depends on what its kubelet reports, and a countdown on the time.
+    if (ring !== undefined || across > 0 || pitch >= COUNTDOWN_PITCH || node.name === entry)
+      return marksOf(node, isZoneDown, ring);
+    const known = cache.byNode[isZoneDown ? 1 : 0];
+    if (!known.has(node)) known.set(node, marksOf(node, isZoneDown));
+    return known.get(node) ?? [];
+  };
+}
+
+type ByNode = WeakMap<FleetNode, readonly Mark[]>;
+
+/** The stage paints a tile again only when it gets another array of marks. */
+interface Cache {
+  readonly style: string;
+  readonly byLook: Map<string, readonly Mark[]>;
+  /** In a zone that is up, and in one that is down. */
+  readonly byNode: readonly [ByNode, ByNode];
+}
+
+const MOST_LOOKS = 5_000;
+let lastCache: Cache | undefined;
+
+function cacheFor(style: string): Cache {
+  if (lastCache?.style !== style) lastCache = { style, byLook: new Map(), byNode: [new WeakMap(), new WeakMap()] };
+  if (lastCache.byLook.size > MOST_LOOKS) lastCache.byLook.clear();
+  return lastCache;
+}
+
+/** The marks of a tile in a cell of this size. */
+export function tileMarks(look: Look, pitch: number, cell: Point = { x: 0, y: 0 }): Mark[] {
+  const { layers = [], pods, across = 1, isOff, isStarting, isTainted, countdown, isEntry, outline, ring } = look;
+  const margin = gapOf(pitch) / 2;
+  const size = pitch - 2 * margin;
+  const tile = rect(cell.x + Math.floor(margin), cell.y + Math.floor(margin), size, size);
+  const radius = Math.min(8, Math.round(size / 6));
+  const square = (by: number): RectMark => ({ type: 'rect', ...inset(tile, by), radius: Math.max(0, radius - by) });
+  const marks: Mark[] = [
+    pods
+      ? { ...square(0.5), fill: isOff ? OFF : SUNKEN, stroke: isOff ? WIRE : LINE }
+      : { ...square(0), fill: isOff ? OFF : TRACK },
+    ...layerMarks(layers, tile, radius),
+  ];
+  const each = (size - 6) / across;
+  for (const [i, style] of (pods ?? []).entries()) {
+    const [x, y] = [tile.x + 4 + (i % across) * each, tile.y + 4 + Math.floor(i / across) * each];
+    marks.push({ type: 'pod', x, y, size: each - 2, ...style });
+  }
+  if (isStarting) {
+    const side = clamp(size * 0.36, 4, 9);
+    marks.push({ ...square((size - side) / 2), radius: side / 2, fill: ON_APP, stroke: ON_BRAND, strokeWidth: 1 });
+  }
+  if (isTainted) {
+    const side = Math.min(18, size * 0.62) - radius;
+    const d = `M${right(tile) - side - radius} ${tile.y}h${side}q${radius} 0 ${radius} ${radius}v${side}z`;
+    marks.push({ type: 'path', d, fill: EVICTION_HUE });
+  }
+  if (countdown !== undefined) {
+    const words = text(countdown, { size: SMALL, colour: EVICTION_HUE, isBold: true });
+    const chip = rect(tile.x + Math.round((size - words.width) / 2) - 3, bottom(tile) - 18, words.width + 6, 16);
+    marks.push({ type: 'rect', ...chip, radius: 5, fill: SURFACE }, ...words.draw(chip.x + 3, chip.y + 8));
+  }
+  if (isEntry) {
+    const side = Math.min(16, size * 0.6);
+    marks.push({
+      type: 'path',
+      d: `M${tile.x + size / 2} ${bottom(tile) - side}l${side * 0.7} ${side}h${-side * 1.4}z`,
+      fill: hueOf('kube-proxy'),
+      stroke: ON_BRAND,
+    });
+  }
+  if (outline) marks.push({ ...square(0.75), stroke: outline, strokeWidth: 1.5, isDashed: outline === WARN });
+  if (ring) marks.push({ ...square(1 - Math.min(Math.floor(margin), 2)), stroke: ring, strokeWidth: 2 });
+  return marks;
+}
+
+/** Each layer reaches down to the bottom, so the highest comes first. A single pod is at least a pixel high. */
+function layerMarks(layers: NonNullable<Look['layers']>, tile: Rect, radius: number): Mark[] {
+  let height = 0;
+  const marks = layers.flatMap(([fill, share, stroke]): Mark[] => {
+    if (share === 0) return [];
+    height = Math.min(tile.height, height + Math.max(share * tile.height, 1));
+    const [low, high] = [Math.min(radius, height), Math.max(0, height + radius - tile.height)];
+    if (stroke !== undefined) {
+      const area = inset(rect(tile.x, bottom(tile) - height, tile.width, height), 0.5);
+      return [{ type: 'rect', ...area, radius: Math.min(radius, area.height / 2), fill, stroke }];
+    }
+    const base = `M${tile.x} ${bottom(tile) - low}q0 ${low} ${low} ${low}H${right(tile) - low}q${low} 0 ${low} ${-low}`;
+    const top = `V${bottom(tile) - height + high}q0 ${-high} ${-high} ${-high}H${tile.x + high}q${-high} 0 ${-high} ${high}z`;
+    return [{ type: 'path', d: base + top, fill }];
+  });
+  return marks.reverse();
+}

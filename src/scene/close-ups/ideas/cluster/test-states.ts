@@ -1,0 +1,94 @@
+import { scale } from '../../../kit/sheet/acts.ts';
+import type { Reader, States } from '../testing/reader.ts';
+import { ONE_POD, SHOP } from './examples.ts';
+
+const first = (reader: Reader, say: string): Reader => reader.example('one').story(ONE_POD, say);
+const applied = (reader: Reader, say: string): Reader => reader.start({ workers: 3 }).story(SHOP, say);
+const running = (reader: Reader): Reader => reader.example('app').wait(20_000);
+const powerCut = { act: 'inject', fault: { kind: 'node-power-off', target: 'kind-worker' } } as const;
+
+export const STATES: States = {
+  'nothing yet': (reader) => reader.example('one').until(/a computer.*API server/),
+  'you ask': (reader) => first(reader, 'copies-wanted').until(/Wanted: 1.pod/),
+  'a controller creates a pod': (reader) => first(reader, 'pods-made').until(/counted 0 of 1/),
+  'the scheduler binds': (reader) => first(reader, 'pods-placed').until(/Assigned to kind-worker.*needs a node/),
+  'the kubelet starts': (reader) => first(reader, 'containers-started').until(/docker run.*sees its pod/),
+  'the kubelet reports': (reader) => first(reader, 'pods-ready').until(/^(?!.*counted).*It is running.*Delete it/),
+  'you delete the pod': (reader) =>
+    reader
+      .example('one')
+      .press('add')
+      .wait(5_000)
+      .press(/^Pod\//)
+      .wait(5_000)
+      .until(/Pod deleted,.1.still wanted.*It is running/),
+  'kube-proxy writes rules': (reader) => applied(reader, 'rules-written').until(/Traffic to 3 pods/),
+  'a Service without customers': (reader) => {
+    running(reader).focus = { only: ['workers', 'services'] };
+    return reader.until(/Service.*shop/);
+  },
+  'all parts': (reader) =>
+    reader.start({ profile: 'cloud', workers: 3 }).until(/starts pods.*runs containers.*writes rules.*asks the cloud/),
+  'in a cloud': (reader) =>
+    reader
+      .example('cloud')
+      .wait(30_000)
+      .until(/asks the cloud.*Running: 3/),
+  'three control planes': (reader) =>
+    reader
+      .example('ha')
+      .wait(20_000)
+      .until(/Control plane ×3/),
+  'the control plane’s own node': (reader) =>
+    Object.assign(reader.start({ workers: 2 }), { subject: 'Node/kind-control-plane' }).until(/kind-control-plane/),
+  'the node is missed': (reader) =>
+    running(reader)
+      .story(powerCut, 'nodes-silent')
+      .until(/worker is silent/),
+  'its pod is replaced': (reader) =>
+    running(reader)
+      .press('plug/kind-worker')
+      .wait(360_000)
+      .until(/is silent.*Traffic to 2 pods.*It is running/),
+  'the scheduler is down': (reader) =>
+    reader
+      .example('scheduler')
+      .wait(3_000)
+      .until(/stopped.*New pod/),
+  'a node is cut off': (reader) =>
+    running(reader)
+      .act({ act: 'inject', fault: { kind: 'partition', target: ['kind-worker2'] } })
+      .until(/is silent.*cannot know/, { stepMs: 5_000 }),
+  'nodes and customers': (reader) => reader.example('nodes').until(/Welcome to.*All customers are served/),
+  'customers are served as soon as the shop is back': (reader) =>
+    reader
+      .example('nodes')
+      .act(scale('Deployment/default/shop', 0))
+      .until(/No customer gets an answer/)
+      .act(scale('Deployment/default/shop', 1))
+      .until(/Welcome to/)
+      .until(/All customers are served/, { withinMs: 0 }),
+  'a pod without a probe is still loading': (reader) =>
+    reader
+      .example('nodes')
+      .act({ act: 'type', terminal: '1', text: "kubectl set image deployment/shop '*=orrery/shop:2.0'\n" })
+      .until(/loading/),
+  'the shop stays in sight beside the control plane': (reader) => {
+    const parts = 'workers users kubelet kube-proxy controller-manager scheduler etcd';
+    reader.example('nodes').choose('parts', parts).choose('arrows', 'latest').choose('names', 'plain');
+    reader.choose('since', String(reader.cluster.now)).press('plug/kind-worker');
+    reader.until(/is silent/, { stepMs: 5_000 }).until(/It is running/, { stepMs: 30_000, withinMs: 400_000 });
+  },
+  'a dead node has not been missed yet': (reader) =>
+    reader
+      .example('nodes')
+      .choose('parts', 'workers users kubectl controller-manager scheduler kubelet')
+      .press('plug/kind-worker')
+      .until(/Reported 2\d/, { stepMs: 5_000 }),
+  'a node has died': (reader) =>
+    reader
+      .example('nodes')
+      .press('plug/kind-worker')
+      .wait(8_000)
+      .until(/Some customers get no answer/),
+};

@@ -1,0 +1,110 @@
+/** The API server above a node, and the three processes on the node that do its work. */
+import { hostOf } from '../../../model/address.ts';
+import { endpointsOf } from '../../../model/requests.ts';
+import { viewOf } from '../../../model/views/components.ts';
+import { BAD, BAD_SURFACE, BRAND, FAINT, hueOf, INK, LINE, ON_BRAND, SURFACE, WARN } from '../../kit/colours.ts';
+import { acting, DOWN, ground, INSET } from '../../kit/drawing/boxes.ts';
+import {
+  chip,
+  code,
+  either,
+  group,
+  icon,
+  optional,
+  row,
+  SMALL,
+  stepNumber,
+  text,
+  title,
+} from '../../kit/drawing/row.ts';
+import type { Rect } from '../../kit/geometry.ts';
+import { TEXT } from '../../kit/node-text.ts';
+import type { Box } from '../../kit/scene.ts';
+import { foremost, replicasOf } from '../../kit/status.ts';
+import { TEXT as SCENE } from '../../kit/text.ts';
+import type { NodeContext } from './context.ts';
+import { note, Sheet, type Slot } from './sheet.ts';
+
+/** A bar with the last thing that this node and the API server have told each other in the current step. */
+export function apiServerBar({ state, focus, node, roles }: NodeContext, area: Rect): Box {
+  const shown = foremost(replicasOf(state, 'apiserver'));
+  const isDown = shown?.running !== true;
+  const ink = isDown ? BAD : ON_BRAND;
+  const said = focus.step?.messages.findLast(
+    ({ from, to, traffic }) => ['request', 'watch'].includes(traffic) && [from, to].map(hostOf).includes(node),
+  );
+  const number = roles.numberOf('apiserver');
+  const stopped = Object.entries(TEXT.parts).flatMap(([part, name]) =>
+    foremost(replicasOf(state, part))?.running === false ? name : [],
+  );
+  const trouble = stopped.length > 0 && TEXT.stopped(stopped.join(', '));
+  const heading = [
+    icon('apiserver', ink),
+    title(SCENE.apiServer.title, 14, ink),
+    number !== undefined && stepNumber(number, ON_BRAND, BRAND, 18),
+    optional(1, text(isDown ? SCENE.notRunning : TEXT.apiServer, { size: SMALL, colour: ink })),
+  ];
+  const message = said && chip(code(said.label, { size: SMALL }), { fill: SURFACE });
+  const warning = trouble && chip(note(trouble, BAD), { fill: BAD_SURFACE });
+  return {
+    ...{ id: 'apiserver', layer: 'card', ...area, term: 'API server', opens: 'control-plane' },
+    marks: [
+      ground(area, 9, isDown ? DOWN : { fill: BRAND }),
+      ...row(12, area.width - 6, area.height / 2, heading, [message, warning], 8),
+    ],
+    label: [SCENE.apiServer.title, isDown ? SCENE.down : SCENE.running, trouble].filter(Boolean).join(', '),
+    selects: shown && { type: 'component', address: shown.address },
+  };
+}
+
+type Agent = 'kubelet' | 'containerd' | 'kube-proxy';
+
+const JOBS = { kubelet: TEXT.kubelet, containerd: TEXT.containerd, 'kube-proxy': TEXT.proxy };
+
+/** `service`: the key of the Service whose endpoints kube-proxy shows. */
+export function agentBox(context: NodeContext, agent: Agent, slot: Slot, service?: string): Box {
+  const { state, roles, focus, node, isPowered } = context;
+  const address = `${agent}@${node}`;
+  const isRunning = isPowered && state.component(address)?.running === true;
+  const acts = isRunning && roles.agentActs(address, focus);
+  const hue = isRunning ? hueOf(agent) : BAD;
+  const number = acts ? roles.numberOf(agent) : undefined;
+  const isDeaf = viewOf(state.component(address), 'kube-proxy')?.hears === false;
+  const stopped = agent === 'kube-proxy' && isPowered ? TEXT.proxyDown : SCENE.notRunning;
+  const trouble = !isRunning ? stopped : isDeaf ? TEXT.proxyDeaf : undefined;
+  const { long, short } = JOBS[agent];
+  const says = trouble === undefined ? either(1, note(long), note(short)) : note(trouble, isRunning ? WARN : BAD);
+  const sign = icon(!isRunning ? 'warning' : agent === 'kube-proxy' ? 'filter' : agent, hue);
+  const heading = [sign, title(agent, 14, isRunning ? INK : BAD)];
+  const badge = [number !== undefined && stepNumber(number, hue, undefined, 18)];
+  const sheet = new Sheet(slot, 10);
+  sheet.line([...heading, service !== undefined && says], badge);
+  if (service === undefined) sheet.line([says], [], 18);
+  else endpointLine(context, sheet, service);
+  const paint = !isRunning ? DOWN : acts ? acting(INSET, hue) : INSET;
+  const label = `${SCENE.on(agent, node)}, ${trouble ?? long}`;
+  const selects = { type: 'component', address } as const;
+  return sheet.finish({ id: address, layer: 'card', label, term: agent, isActive: acts, selects }, paint)[0];
+}
+
+const ENDPOINT_WIDTH = 125;
+
+/** What the EndpointSlices say: an address stays there while it is not ready. */
+function endpointLine({ state }: NodeContext, sheet: Sheet, service: string): void {
+  const all = endpointsOf(state, service).toSorted((one, other) => (one.ip < other.ip ? -1 : 1));
+  const ready = all.filter(({ isReady }) => isReady).length;
+  const name = note('EndpointSlice');
+  if (all.length === 0 || all.length * ENDPOINT_WIDTH > sheet.width) {
+    const summary = all.length === 0 ? TEXT.noEndpoints : TEXT.pod.ready(ready, all.length);
+    sheet.line([name, note(summary, INK)], [], 24);
+    return;
+  }
+  const chips = all.map(({ ip, isReady }) => {
+    const address = code(ip, { size: SMALL, colour: isReady ? INK : FAINT });
+    if (!isReady)
+      return chip(group([address, note(TEXT.notReady, INK)]), { stroke: hueOf('kube-proxy'), isDashed: true });
+    const paint = { fill: SURFACE, stroke: LINE };
+    return either(2, chip(group([address, note(TEXT.ready)]), paint), chip(address, paint));
+  });
+  sheet.line([optional(1, name), ...chips], [], 24);
+}

@@ -1,0 +1,21 @@
+import { expect, it } from 'vitest';
+import { createCluster } from '../../engine/index.ts';
+import { watch } from '../testing/clusters.ts';
+import { Apps } from './apps.ts';
+import { APP_COLOURS } from './colours.ts';
+import { workload } from './sheet/examples.ts';
+
+it('the shop keeps its colour among older apps and in every namespace, and the others differ', () => {
+  const { cluster, state } = watch(createCluster({ seed: 1 }));
+  cluster.apply([
+    { apiVersion: 'v1', kind: 'Namespace', metadata: { name: 'prod' } },
+    ...['a', 'b', 'c', 'd', 'e'].map((name) => workload(name, { replicas: 0 })),
+    ...['default', 'prod'].map((namespace) => workload('shop', { namespace, replicas: 0 })),
+  ]);
+  cluster.advance(1_000);
+  cluster.publish();
+  const own = new Apps(state).all.filter(({ isSystem }) => !isSystem);
+  const shops = own.filter(({ object }) => object.metadata.name === 'shop');
+  expect(shops.map(({ colour }) => colour)).toEqual([APP_COLOURS[0], APP_COLOURS[0]]);
+  expect(new Set(own.map(({ colour }) => colour)).size).toBe(6);
+});

@@ -1,0 +1,239 @@
+/** Which workload each pod belongs to, with the colour and the version that every view gives it. */
+
+import type {
+  ControllerRevision,
+  Node,
+  Pod,
+  ReplicaSet,
+  Service,
+  StatefulSet,
+} from '../../model/api/generated/types.ts';
+import { controllerOf, type KubernetesObject } from '../../model/api/object.ts';
+import { type Template, templateOf } from '../../model/api/pod-template.ts';
+import { type ClusterState, objectsOf } from '../../model/cluster-state.ts';
+import { isSystemKey, keyIn, keyOf } from '../../model/keys.ts';
+import { WORKLOAD_KINDS } from '../../model/kinds.ts';
+import { countOf, podsBy, sampleOf } from '../../model/pod-groups.ts';
+import { podState } from '../../model/pod-status.ts';
+import { viewOf } from '../../model/views/components.ts';
+import { APP_COLOURS, SYSTEM_COLOUR } from './colours.ts';
+import type { PodStyle } from './drawing/row.ts';
+import type { Colour } from './scene.ts';
+
+/** A workload that no other workload owns, or a pod that has no workload. */
+export interface App {
+  readonly key: string;
+  readonly object: KubernetesObject;
+  readonly isSystem: boolean;
+  readonly colour: Colour;
+  /** Oldest first, unless there are hundreds. */
+  readonly pods: readonly Pod[];
+  /** The same, unless there are hundreds: then some of each revision and each state, which is enough to search. */
+  readonly sample: readonly Pod[];
+  /** How many of a workload's pods are being deleted. */
+  readonly leaving: number;
+  /** The newest first; empty unless a pod of an older revision still exists. */
+  readonly revisions: readonly Revision[];
+}
+
+export interface Revision {
+  /** The image's tag, or the revision's number where the images are the same. */
+  readonly tag: string;
+  readonly isOld: boolean;
+  readonly pods: readonly Pod[];
+  /** How many of them are being deleted. */
+  readonly leaving: number;
+  has(pod: Pod): boolean;
+}
+
+/** In the order of their creation, which does not change while they exist. */
+export const byAge = (one: KubernetesObject, other: KubernetesObject): number =>
+  compare(one.metadata.creationTimestamp, other.metadata.creationTimestamp) ||
+  compare(one.metadata.name, other.metadata.name);
+
+const compare = (one = '', other = ''): number => (one < other ? -1 : one > other ? 1 : 0);
+
+/** More pods than this are only counted, so sorting them would be wasted. */
+const MOST_SORTED = 300;
+
+export const oldestFirst = (pods: readonly Pod[]): readonly Pod[] =>
+  pods.length > MOST_SORTED ? pods : pods.toSorted(byAge);
+
+/** The pods of each of a workload's controllers: itself, or its ReplicaSets or Jobs. */
+type Groups = readonly (readonly Pod[])[];
+
+const joined = (groups: Groups): readonly Pod[] => oldestFirst(([] as Pod[]).concat(...groups));
+
+/** An index of a cluster's workloads, made once for a scene. */
+export class Apps {
+  /** In the order of their creation. */
+  readonly all: readonly App[];
+  readonly #state: ClusterState;
+  readonly #byKey = new Map<string, App>();
+  /** By the UID of a pod's controller, which a thousand pods may share. */
+  readonly #byOwner = new Map<string | undefined, App | undefined>();
+
+  constructor(state: ClusterState, colourOf?: (workload: KubernetesObject) => Colour) {
+    this.#state = state;
+    const groups = new Map<KubernetesObject, (readonly Pod[])[]>();
+    for (const kind of WORKLOAD_KINDS)
+      for (const object of objectsOf(state, state.keysOfKind(kind)))
+        if (this.#ownerOf(object) === undefined) groups.set(object, []);
+    for (const pods of podsBy(state, 'owner').values()) {
+      const root = this.#rootOf(pods[0] as Pod);
+      if (root === pods[0]) for (const pod of pods) groups.set(pod, [[pod]]);
+      else if (groups.get(root)?.push(pods) === undefined) groups.set(root, [pods]);
+    }
+    const roots = [...groups.keys()].sort(byAge);
+    const colours = coloursFor(roots.flatMap((one) => (isSystemKey(keyIn(one)) ? [] : one.metadata.name)));
+    this.all = roots.map((object) => {
+      const key = keyIn(object);
+      const own = groups.get(object) ?? [];
+      const isSystem = isSystemKey(key);
+      const colour = isSystem ? SYSTEM_COLOUR : (colourOf?.(object) ?? (colours.get(object.metadata.name) as Colour));
+      const pods = joined(own);
+      const leaving = own.reduce((sum, group) => sum + countOf(group, 'terminating'), 0);
+      const sample = pods.length > MOST_SORTED ? own.flatMap(sampleOf) : pods;
+      const app = { key, object, isSystem, colour, pods, sample, leaving, revisions: revisionsOf(state, object, own) };
+      this.#byKey.set(key, app);
+      return app;
+    });
+  }
+
+  /** The app of a pod, a ReplicaSet or a workload; of a Service, the first app that it selects. */
+  of(key: string | undefined): App | undefined {
+    const object = key === undefined ? undefined : this.#state.object(key);
+    if (object === undefined) return undefined;
+    if (object.kind === 'Service') return this.all.find((app) => selects(object as Service, app));
+    return this.#byKey.get(keyIn(this.#rootOf(object)));
+  }
+
+  ofPod(pod: Pod): App | undefined {
+    const owner = controllerOf(pod)?.uid;
+    const known = this.#byOwner.get(owner);
+    if (known && known.object.metadata.namespace === pod.metadata.namespace) return known;
+    const root = this.#rootOf(pod);
+    const app = this.#byKey.get(keyIn(root));
+    if (root !== pod) this.#byOwner.set(owner, app);
+    return app;
+  }
+
+  /** Undefined unless the pod's workload is in the middle of a rollout. */
+  revisionOf(pod: Pod): Revision | undefined {
+    return this.ofPod(pod)?.revisions.find(({ has }) => has(pod));
+  }
+
+  /** How a pod is drawn. Nobody knows how it is while its node is off or silent. */
+  styleOf(pod: Pod): PodStyle {
+    const node = pod.spec.nodeName;
+    const { colour = SYSTEM_COLOUR, revisions } = this.ofPod(pod) ?? {};
+    const isOld = revisions?.find(({ has }) => has(pod))?.isOld;
+    const { look } = podState(pod);
+    const isOver = look === 'terminating' || look === 'succeeded' || look === 'failed';
+    if (node === undefined || isOver) return { colour, isOld, look };
+    if (isOutOfTouch(this.#state, node)) return { colour, isOld, look: 'unknown' };
+    const { namespace, name } = pod.metadata;
+    const pulls = viewOf(this.#state.component(`kubelet@${node}`), 'kubelet')?.pulls;
+    const pull = look === 'crash-loop' ? undefined : pulls?.find((one) => one.pod === `${namespace}/${name}`);
+    if (pull === undefined) return { colour, isOld, look };
+    return { colour, isOld, look: 'pulling', fraction: pull.totalBytes > 0 ? pull.doneBytes / pull.totalBytes : 0 };
+  }
+
+  #ownerOf({ metadata }: KubernetesObject): KubernetesObject | undefined {
+    const owner = metadata.ownerReferences?.find(({ controller }) => controller);
+    if (owner === undefined || !WORKLOAD_KINDS.includes(owner.kind)) return undefined;
+    const found = this.#state.object(keyOf(owner.kind, metadata.namespace, owner.name));
+    return found?.metadata.uid === owner.uid ? found : undefined;
+  }
+
+  /** A pod is at most two steps from its workload. The limit also ends a circle of owner references. */
+  #rootOf(object: KubernetesObject): KubernetesObject {
+    const owner = this.#ownerOf(object);
+    return owner === undefined ? object : (this.#ownerOf(owner) ?? owner);
+  }
+}
+
+/** Whether a machine is off, or the API server no longer hears from its kubelet. */
+export function isOutOfTouch(state: ClusterState, node: string): boolean {
+  return state.machine(node)?.powered === false || readyOf(state.object<Node>(`Node//${node}`)) === 'Unknown';
+}
+
+/** The status of a node's Ready condition. */
+export const readyOf = (node: Node | undefined): string | undefined =>
+  node?.status?.conditions?.find(({ type }) => type === 'Ready')?.status;
+
+/** The apps of the examples and lessons, by their place in `APP_COLOURS`. They choose first. */
+const USUAL = [
+  'shop',
+  'stock',
+  'client',
+  'db database',
+  'web cache canary shop-new monitor',
+  'report log-agent backup',
+];
+
+const usualPlace = (name: string): number => USUAL.findIndex((names) => names.split(' ').includes(name));
+
+/** A colour follows from the name, so it is the same in every cluster and namespace; the next free one avoids twins. */
+function coloursFor(names: readonly string[]): Map<string, Colour> {
+  const [colours, taken] = [new Map<string, Colour>(), new Set<number>()];
+  for (const name of new Set([...names.filter((one) => usualPlace(one) >= 0), ...names])) {
+    if (taken.size === APP_COLOURS.length) taken.clear();
+    let place = usualPlace(name);
+    if (place < 0) place = [...name].reduce((sum, letter) => sum + letter.charCodeAt(0), 0) % APP_COLOURS.length;
+    while (taken.has(place)) place = (place + 1) % APP_COLOURS.length;
+    taken.add(place);
+    colours.set(name, APP_COLOURS[place] as Colour);
+  }
+  return colours;
+}
+
+export { templateOf };
+
+/** Whether a Service's selector matches the pods that an app has or would make. */
+export function selects({ metadata, spec }: Service, { object, pods }: App): boolean {
+  const wanted = Object.entries(spec?.selector ?? {});
+  if (wanted.length === 0 || object.metadata.namespace !== metadata.namespace) return false;
+  const matches = (one?: Template): boolean => wanted.every(([name, value]) => one?.metadata?.labels?.[name] === value);
+  return matches(templateOf(object)) || matches(pods[0]);
+}
+
+const REVISION = 'deployment.kubernetes.io/revision';
+
+function revisionsOf(state: ClusterState, workload: KubernetesObject, byOwner: Groups): Revision[] {
+  const { kind, metadata } = workload;
+  const owned = objectsOf<ReplicaSet | ControllerRevision>(state, state.ownedBy(metadata.uid ?? '').filter(isRevision));
+  const numberOf = (one: ReplicaSet | ControllerRevision): number =>
+    'revision' in one ? one.revision : Number(one.metadata.annotations?.[REVISION] ?? 0);
+  if (owned.length < 2) return [];
+  const isOf = (one: KubernetesObject, { metadata: { labels, ownerReferences } }: Pod): boolean => {
+    if (kind === 'Deployment') return ownerReferences?.some(({ uid }) => uid === one.metadata.uid) === true;
+    const hash = labels?.['controller-revision-hash'];
+    return hash !== undefined && (one.metadata.name === hash || one.metadata.name === `${metadata.name}-${hash}`);
+  };
+  const wanted = (workload as StatefulSet).status?.updateRevision;
+  const groups = owned
+    .sort(
+      (a, b) => Number(b.metadata.name === wanted) - Number(a.metadata.name === wanted) || numberOf(b) - numberOf(a),
+    )
+    .map((one, i) => {
+      const has = (pod: Pod): boolean => isOf(one, pod);
+      const own =
+        kind === 'Deployment' ? byOwner.filter(([pod]) => has(pod as Pod)) : byOwner.map((all) => all.filter(has));
+      const leavingOf = (pods: readonly Pod[]): number =>
+        kind === 'Deployment'
+          ? countOf(pods, 'terminating')
+          : pods.filter(({ metadata }) => metadata.deletionTimestamp).length;
+      const leaving = own.reduce((sum, pods) => sum + leavingOf(pods), 0);
+      return { number: numberOf(one), isOld: i > 0, pods: joined(own), leaving, has };
+    })
+    .filter((one) => !one.isOld || one.pods.length > 0);
+  if (groups.length < 2) return [];
+  const images = groups.map((one) => (one.pods[0] ?? templateOf(workload))?.spec.containers.map(({ image }) => image));
+  const changed = images[0]?.findIndex((image, i) => images.some((other) => other?.[i] !== image)) ?? -1;
+  const tags = images.map((own) => /:([\w.-]{1,12})$/.exec(own?.[changed] ?? '')?.[1]);
+  const areDistinct = !tags.includes(undefined) && new Set(tags).size === tags.length;
+  return groups.map(({ number, ...rest }, i) => ({ ...rest, tag: areDistinct ? `${tags[i]}` : `rev ${number}` }));
+}
+
+const isRevision = (key: string): boolean => key.startsWith('ReplicaSet/') || key.startsWith('ControllerRevision/');

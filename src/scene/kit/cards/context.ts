@@ -1,0 +1,109 @@
+/** What every part of the Machines view needs to know: the cluster, and what the story is about. */
+
+import { componentOf } from '../../../model/address.ts';
+import type { Service } from '../../../model/api/generated/types.ts';
+import type { UsersView } from '../../../model/cluster.ts';
+import type { ClusterState } from '../../../model/cluster-state.ts';
+import { objectsOf } from '../../../model/cluster-state.ts';
+import { isSystemKey, keyIn, keyOf, splitKey } from '../../../model/keys.ts';
+import { WORKLOAD_KINDS } from '../../../model/kinds.ts';
+import { showsControlPlane } from '../../../model/lessons/shown-parts.ts';
+import { mainUsers } from '../../../model/requests.ts';
+import { type App, Apps, byAge, selects } from '../apps.ts';
+import { type Focus, Roles } from '../focus.ts';
+
+export interface Context {
+  readonly state: ClusterState;
+  readonly focus: Focus;
+  readonly roles: Roles;
+  readonly apps: Apps;
+  /** The workload that is open in the list, and the Service whose endpoints the packet filters show. */
+  readonly app: App | undefined;
+  readonly service: string | undefined;
+  /** The keys of the Services, oldest first, with the system's when those are shown. */
+  readonly services: readonly string[];
+  readonly users: UsersView | undefined;
+  /** Whether the pods and Services of the cluster itself are drawn. */
+  readonly showsSystem: boolean;
+  readonly hasControls: boolean;
+  /** Whether a part has a place in the picture, by its name in a lesson. */
+  has(part: string): boolean;
+  /** Whether it is drawn there already. */
+  shows(part: string): boolean;
+}
+
+/** A lesson that names one of these needs the part that is its key too. */
+const IMPLIED_BY: Readonly<Partial<Record<string, readonly string[]>>> = {
+  workers: ['control-planes', 'kubelet', 'containerd', 'cni', 'kube-proxy', 'dns', 'node', 'Pod', 'pods', 'users'],
+  'kube-proxy': ['services', 'users', 'Service'],
+  services: ['dns', 'Service'],
+  workloads: ['kubectl', 'controller-manager', ...WORKLOAD_KINDS],
+};
+
+/** The first objects of a step say which app and which Service it is about. */
+const MOST_ASKED = 200;
+
+/** These are drawn only when a lesson names them. */
+const ON_REQUEST = ['cni', 'control-planes'];
+
+/** Present mode says these in words, above the picture. */
+const AROUND_MACHINES = ['kubectl', 'workloads', 'services', 'users'];
+
+export function contextOf(state: ClusterState, focus: Focus): Context {
+  const { selection, step, only, points = [], choices } = focus;
+  const apps = new Apps(state);
+  const users = mainUsers(state.users);
+  const selected = selection?.type === 'object' ? [selection.key] : [];
+  const about = [
+    ...selected,
+    ...points.filter((name) => name.includes('/')),
+    ...(step?.objects.slice(0, MOST_ASKED) ?? []),
+  ];
+  const named = only && new Set(only.map((name) => name.split(/[@/]/)[0]));
+  const showsSystem =
+    choices?.system === 'shown' ||
+    named?.has('dns') === true ||
+    selected.some((key) => isSystemKey(key) || (key.startsWith('Namespace//') && isSystemKey(`/${key.slice(11)}/`)));
+  const all = objectsOf<Service>(state, state.keysOfKind('Service')).sort(byAge).map(keyIn);
+  const services = [...all.filter((key) => !isSystemKey(key)), ...(showsSystem ? all.filter(isSystemKey) : [])];
+  const isShown = (app: App | undefined): boolean => app !== undefined && (showsSystem || !app.isSystem);
+  const app = [...[...about, users?.service].map((key) => apps.of(key)), ...apps.all].find(isShown);
+  const ofApp = services.filter((key) => app && selects(state.object(key) as Service, app));
+  const ofSelection = selected.some((key) => apps.of(key) === app) ? ofApp : [];
+  const told = about.map((key) => serviceOf(state, key));
+  // Of several Services that are equally meant, the one that receives requests stays open.
+  const askedFirst = (keys: readonly string[]): string[] => [...keys.filter((key) => key === users?.service), ...keys];
+  const wanted = [...selected, ...askedFirst(ofSelection), ...askedFirst(told), users?.service, ...ofApp];
+  const hasHub = only !== undefined && showsControlPlane(only);
+  const isPresented = focus.guided?.isPresented === true;
+  const has = (part: string): boolean =>
+    isPresented && (AROUND_MACHINES.includes(part) || (part === 'cloud' && !named && !addressOf(state, 'cloud')))
+      ? false
+      : named === undefined
+        ? !ON_REQUEST.includes(part)
+        : (part === 'workers' && !hasHub && named.has('services')) ||
+          (part === 'apiserver' && hasHub) ||
+          named.has(part) ||
+          IMPLIED_BY[part]?.some((other) => named.has(other)) === true;
+  return {
+    ...{ state, focus, apps, app, services, users, showsSystem, has },
+    roles: new Roles(focus),
+    service: [...wanted, ...services].find((key) => key !== undefined && services.includes(key)),
+    hasControls: focus.hasControls === true,
+    shows: has,
+  };
+}
+
+/** An EndpointSlice stands for its Service. */
+function serviceOf(state: ClusterState, key: string): string {
+  const { kind, namespace } = splitKey(key);
+  const name = kind === 'EndpointSlice' && state.object(key)?.metadata.labels?.['kubernetes.io/service-name'];
+  return name ? keyOf('Service', namespace, name) : key;
+}
+
+/** The names of the machines that have a role. */
+export const machinesOf = (state: ClusterState, ...roles: readonly string[]): string[] =>
+  state.machineNames().filter((name) => roles.includes(state.machine(name)?.role ?? ''));
+
+export const addressOf = (state: ClusterState, component: string): string | undefined =>
+  state.addresses().find((address) => componentOf(address) === component);

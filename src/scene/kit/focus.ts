@@ -1,0 +1,170 @@
+/** What the reader is looking at, apart from the cluster's state. */
+import { componentOf, hostOf, programAt } from '../../model/address.ts';
+import type { KubernetesObject } from '../../model/api/object.ts';
+import type { Query } from '../../model/query.ts';
+import type { Selection } from '../../model/selection.ts';
+import type { Beat } from '../../model/story.ts';
+import type { Rect } from './geometry.ts';
+
+export interface Focus {
+  /** The step of the story that is being told. */
+  readonly step?: Step;
+  /** The components that the lines of its sentence are about; the first has the number 1. */
+  readonly numbered?: readonly string[];
+  readonly selection?: Selection | null;
+  /** A lesson shows only these parts, and points at these. The names are those of docs/teachers/lessons.md. */
+  readonly only?: readonly string[];
+  readonly points?: readonly string[];
+  /** Earlier commands are not shown: they have prepared an exercise, and would give it away. */
+  readonly commandsFrom?: number;
+  /** What the reader has folded, unfolded or paged to, by the name that the `choose` action gave. */
+  readonly choices?: Readonly<Record<string, string>>;
+  /** Objects that are not applied. The Apps view draws them among the others. */
+  readonly preview?: readonly KubernetesObject[];
+  /** Only the objects of a lesson's step are listed, so the view leaves out what surrounds them too. */
+  readonly isNarrowed?: boolean;
+  /** The labels that the editor points at, as `app=web`. */
+  readonly labels?: readonly string[];
+  /** The node whose tile was last under the pointer or the arrow keys; null while the pointer moves over the tiles. */
+  readonly lens?: string | null;
+  /** False where the cluster is only shown: no control that changes it is drawn. */
+  readonly hasControls?: boolean;
+  readonly guided?: Guidance;
+  readonly figure?: FigureFocus;
+  /** The scene is for the stage, which moves its beads. Elsewhere they are drawn where they are. */
+  readonly isLive?: boolean;
+  /** An editor or a terminal is open below the stage. */
+  readonly hasDock?: boolean;
+  /** Virtual time per real time, while the stage's clock runs at a steady speed. */
+  readonly speed?: number;
+  /** What the engine has answered to the scene's queries. Views read it through `Questions`. */
+  readonly answers?: Readonly<Record<string, unknown>>;
+  /** Takes the place of `answers` where the engine is in the same thread. */
+  readonly answerNow?: (query: Query) => unknown;
+}
+
+/** What a figure knows beyond the cluster's state. */
+export interface FigureFocus {
+  /** The keys of the pods that had a node in its first frame. */
+  readonly settled: ReadonlySet<string>;
+  /** The keys of all pods that have had a node, in the order in which they got it. */
+  readonly placed: readonly string[];
+  colourOf(workload: KubernetesObject): string;
+  /** Whether the author hides the part with this title, whose room the picture can then use otherwise. */
+  hides(title: string): boolean;
+}
+
+/** What a lesson's step allows in the picture of an idea. Such a picture always fits its room, and offers no examples. */
+export interface Guidance {
+  /** The ids of the controls that work, which may end in `*`. */
+  readonly touch: readonly string[];
+  readonly hasNote: boolean;
+  /** A question is open, which the picture's sentence might answer. */
+  readonly isSilent: boolean;
+  /** A chart of the users' requests stands beside the picture. */
+  readonly hasChart?: boolean;
+  /** It shares the screen with a learner's task and tools. */
+  readonly isBesideTask?: boolean;
+  /** Customers are unhappy with a page that contains this text. */
+  readonly wrongPage?: string;
+  /** On a phone it shares the screen with an editor. */
+  readonly hasEditor?: boolean;
+  /** Its room is larger than a phone's, and about as tall as it is wide. */
+  readonly isSquare?: boolean;
+  /** What the picture has needed of its sheet so far. */
+  readonly crop?: Crop;
+  /** It is read from the back of a room: a view shows less, and its type never gets smaller than 12. */
+  readonly isPresented?: boolean;
+  /** A slide's stop is being played, which moves the cluster although its clock stands still. */
+  readonly isPlaying?: boolean;
+}
+
+/** A part of the wide or the narrow sheet. */
+export interface Crop extends Rect {
+  readonly isNarrow: boolean;
+}
+
+export type Step = Pick<Beat, 'actors' | 'parts' | 'controllers' | 'objects' | 'messages' | 'isOfRequests'> &
+  Partial<Pick<Beat, 'fact' | 'from' | 'to'>>;
+
+/** The ids of the boxes that may stand for a process, the closest first. A view draws some of them. */
+export function boxesFor(address: string): readonly string[] {
+  const [component, host] = [componentOf(address), hostOf(address)];
+  if (programAt(address) !== undefined) return [address];
+  switch (component) {
+    case 'kubectl':
+    case 'user':
+      return ['kubectl'];
+    // kindnet writes the CNI plugin's configuration.
+    case 'kindnet':
+      return [`cni@${host}`, `node/${host}`];
+    case 'cni':
+      return [address, `containerd@${host}`, `node/${host}`];
+    default:
+      return [address, component, `node/${host}`];
+  }
+}
+
+/** Who does what in the current step, by the ids of boxes. */
+export class Roles {
+  readonly #acting = new Set<string>();
+  readonly #ofStep: StepRoles | undefined;
+  readonly #numbered: readonly string[];
+  readonly #hasNumbers: boolean;
+
+  constructor({ step, points = [], numbered = [], guided }: Focus) {
+    this.#hasNumbers = !guided?.isPresented;
+    this.#numbered = numbered;
+    for (const name of points) this.#acting.add(name === 'cloud' ? 'cloud-controller-manager' : name);
+    if (step === undefined) return;
+    this.#ofStep = rolesIn(step);
+    for (const address of step.parts) if (numbered.includes(componentOf(address))) this.#acting.add(address);
+  }
+
+  #isActing(id: string): boolean {
+    return this.#acting.has(id) || this.#ofStep?.acting.has(id) === true;
+  }
+
+  /** An agent of one node is asked for by its address, and a part of the control plane by its name. */
+  acts(id: string): boolean {
+    return this.#isActing(id) || this.#numbered.includes(id);
+  }
+
+  /** A lesson may point at all the kubelets at once. */
+  agentActs(address: string, focus: Focus): boolean {
+    return this.#isActing(address) || focus.points?.includes(componentOf(address)) === true;
+  }
+
+  /** Whether the step is about this object or machine. */
+  concerns(id: string): boolean {
+    return this.#ofStep?.concerned.has(id) === true || this.#isActing(id);
+  }
+
+  /** The number of the sentence's line that is about a component. */
+  numberOf(component: string): number | undefined {
+    return (this.#hasNumbers && this.#numbered.indexOf(component) + 1) || undefined;
+  }
+}
+
+interface StepRoles {
+  readonly acting: ReadonlySet<string>;
+  readonly concerned: ReadonlySet<string>;
+}
+
+/** A step in a large cluster is about thousands of objects, and is drawn many times. */
+const stepRoles = new WeakMap<Step, StepRoles>();
+
+function rolesIn(step: Step): StepRoles {
+  const known = stepRoles.get(step);
+  if (known !== undefined) return known;
+  const acting = new Set(step.isOfRequests ? ['users'] : []);
+  for (const address of step.actors) {
+    const isOfNode = componentOf(address) === 'machine';
+    for (const id of boxesFor(address)) if (isOfNode || !id.startsWith('node/')) acting.add(id);
+  }
+  // The lanes already show which nodes and pods the requests reach.
+  const objects = step.isOfRequests ? step.objects.filter((key) => !/^(Node|Pod)\//.test(key)) : step.objects;
+  const roles = { acting, concerned: new Set(objects.map((key) => key.replace(/^Node\/\//, 'node/'))) };
+  stepRoles.set(step, roles);
+  return roles;
+}

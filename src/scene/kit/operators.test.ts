@@ -1,0 +1,53 @@
+import { expect, it } from 'vitest';
+import { createCluster } from '../../engine/index.ts';
+import { answered } from '../../headless/scene.ts';
+import template from '../../model/operator.yaml?raw';
+import website from '../../ui/features/examples/operator-object.yaml?raw';
+import { controlPlaneView } from '../close-ups/control-plane/index.ts';
+import { appsView } from '../graph/apps-view/index.ts';
+import { type Watched, watch } from '../testing/clusters.ts';
+import { flawsOf, textOf } from '../testing/flaws.ts';
+
+const SIZES = [1440, 1100, 390].map((width) => ({ width, height: 728 }));
+
+function running(operator: string): Watched {
+  const watched = watch(createCluster({ seed: 1, workers: 1 }));
+  for (const text of [operator, website]) {
+    watched.cluster.apply(text);
+    watched.cluster.advance(15_000);
+  }
+  return watched;
+}
+
+it("an operator's loop is drawn in the control plane, with its own writes", () => {
+  const watched = running(template);
+  const focus = { selection: { type: 'object', key: 'Website/default/blog' } } as const;
+  const scenes = SIZES.map((size) => answered(controlPlaneView('controller-manager'), watched, focus, size));
+  expect(scenes.flatMap(flawsOf)).toEqual([]);
+  const read = (id: string): string => textOf(scenes[0]?.boxes.filter((box) => box.id === id) ?? []);
+  expect(read('controller-manager')).toContain('in a pod: my-operator');
+  expect(read('controller-manager/cache')).toMatch(/Website blog Deployment blog Service blog/);
+  expect(read('controller-manager/compare')).toMatch(/2 desired 2 actual/);
+  expect(read('controller-manager/write')).toMatch(/PATCH deployments\/blog 201/);
+});
+
+it('the Apps view names the parent above its workload, or draws lines to children of other kinds', () => {
+  const plain = appsView(running(template).state, {}, SIZES[0] as (typeof SIZES)[number]);
+  expect(textOf(plain.boxes.filter(({ id }) => id === 'Website/default/blog'))).toBe('Website blog');
+  const { state } = running(
+    template
+      .replace("'Service'] }", "'Service', 'Secret'] }")
+      .replace('[services]', '[services, secrets]')
+      .replace('[deployment, service]', "[deployment, service, { kind: 'Secret', metadata: { name } }]"),
+  );
+  for (const size of SIZES) {
+    const scene = appsView(state, {}, size);
+    expect(flawsOf(scene)).toEqual([]);
+    expect(
+      scene.wires
+        .filter(({ from }) => from === 'Website/default/blog')
+        .map(({ tooltip }) => tooltip)
+        .sort(),
+    ).toEqual(['Website blog owns Deployment blog', 'Website blog owns Secret blog']);
+  }
+});

@@ -1,0 +1,78 @@
+/** What the reader does in a picture, as ordinary acts, with the commands that do the same. */
+import type { Act } from '../../../model/act.ts';
+import type { ObjectRef } from '../../../model/api/object.ts';
+import type { ClusterState } from '../../../model/cluster-state.ts';
+import { splitKey } from '../../../model/keys.ts';
+import type { Attempt, PictureAction } from '../scene.ts';
+
+export function refOf(key: string): ObjectRef {
+  const { kind, namespace, name } = splitKey(key);
+  return namespace === '' ? { kind, name } : { kind, namespace, name };
+}
+
+/** `deployment/shop -n prod`. */
+export const targetOf = ({ kind, namespace, name }: ObjectRef): string =>
+  `${kind.toLowerCase()}/${name}${namespace === undefined || namespace === 'default' ? '' : ` -n ${namespace}`}`;
+
+export const remove = (key: string): Act => ({ act: 'delete', ref: refOf(key) });
+
+export const scale = (key: string, replicas: number): Act => ({ act: 'scale', ref: refOf(key), replicas });
+
+/** `line` is a shorter command that does the same, such as `kubectl set image`. */
+export function patch(
+  key: string,
+  changes: object,
+  type: 'merge' | 'strategic' | 'json' = 'strategic',
+  line?: string,
+): Act {
+  const ref = refOf(key);
+  const flags = `${type === 'strategic' ? '' : ` --type=${type}`} -p '${JSON.stringify(changes).replaceAll("'", "'\\''")}'`;
+  return { act: 'patch', ref, type, patch: changes, line: line ?? `kubectl patch ${targetOf(ref)}${flags}` };
+}
+
+/** A command line in the first terminal, where the reader can also see its output. */
+export const typed = (line: string): Act => ({ act: 'type', terminal: '1', text: `${line}\n` });
+
+/** Cuts a machine's power, or ends the faults that have cut it. */
+export function switchPower({ faults }: ClusterState, machine: string): Act[] {
+  const cuts = faults.filter(({ fault }) => fault.kind === 'node-power-off' && fault.target === machine);
+  if (cuts.length > 0) return cuts.map(({ id }) => ({ act: 'heal', id }));
+  return [{ act: 'inject', fault: { kind: 'node-power-off', target: machine } }];
+}
+
+/** The command line that does the same, if there is one. */
+export function commandOf(act: Act): string | undefined {
+  switch (act.act) {
+    case 'delete':
+      return `kubectl delete ${targetOf(act.ref)}`;
+    case 'scale':
+      return `kubectl scale ${targetOf(act.ref)} --replicas=${act.replicas}`;
+    case 'patch':
+      return act.line;
+    case 'cordon':
+      return `kubectl ${act.unschedulable ? 'cordon' : 'uncordon'} ${act.node}`;
+    case 'type':
+      return act.text.trim();
+    case 'apply':
+      return `kubectl apply -f - <<'EOF'\n${act.text.trim()}\nEOF`;
+    default:
+      return undefined;
+  }
+}
+
+/** `tries` is the name of the note that goes away once this has been done. */
+export function attemptOf(acts: Act | readonly Act[], tries?: string): Attempt {
+  const all = [acts].flat();
+  const command = all.flatMap((act) => commandOf(act) ?? []).join('\n');
+  return {
+    acts: all,
+    ...(command !== '' && { command }),
+    ...(tries !== undefined && { choices: { [`tried/${tries}`]: 'yes' } }),
+  };
+}
+
+/** The action of a click. */
+export const doing = (acts: Act | readonly Act[], tries?: string): PictureAction => ({
+  do: 'acts',
+  ...attemptOf(acts, tries),
+});

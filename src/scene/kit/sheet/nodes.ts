@@ -1,0 +1,150 @@
+/** A node is a grey tray on a dark bar. */
+import type { Node } from '../../../model/api/generated/types.ts';
+import { shortHost } from '../../../model/short-host.ts';
+import { BAD, mix, OUTLINE, SOFT } from '../colours.ts';
+import { textWidth } from '../drawing/measure.ts';
+import { bottom, inset, point, type Rect, rect, right } from '../geometry.ts';
+import type { Colour } from '../scene.ts';
+import { nodeLabel, nodeStatus } from '../status.ts';
+import { doing, switchPower } from './acts.ts';
+import { NODE_BAR, ON_NODE_BAR, SHADOW, TRAY } from './colours.ts';
+import { GLYPHS } from './glyphs.ts';
+import { boundsOf, box, type Drawing, disc, glyph, ornament } from './marks.ts';
+import { reworded } from './own-words.ts';
+import type { BoxOptions, Sheet } from './sheet.ts';
+import { TEXT } from './text.ts';
+import { named, SMALL, text, typeSize } from './type.ts';
+
+export const BAR_HEIGHT = 46;
+export const PLUG_WIDTH = 42;
+export const LAMP_ON = '#62e08a';
+const [LAMP_WRONG, ON_BAR_SOFT, BAR_WRONG] = ['#ff8a75', '#c4cdd8', '#b3261e'];
+
+export interface NodeOptions extends BoxOptions {
+  /** The reader can pull its plug. */
+  readonly hasPlug?: boolean;
+  /** The colour of an outline that points it out. */
+  readonly outline?: Colour;
+  /** So much of the bar's right end is kept free. */
+  readonly spare?: number;
+}
+
+/** The machines on which people's pods run: the workers, or else the nodes of the control plane. */
+export function workersOf({ state }: Sheet): string[] {
+  const withRole = (role: string): string[] =>
+    state.machineNames().filter((name) => state.machine(name)?.role === role);
+  const workers = withRole('worker');
+  return workers.length > 0 ? workers : withRole('control-plane');
+}
+
+const widthOf = (words: string, size: number, isBold = true): number =>
+  textWidth(reworded(words), { size: typeSize(size), isBold });
+
+/** The widest of the first nodes' names, so that all nodes of a picture are named alike. */
+const widestName = (sheet: Sheet, name: string, size: number, form = (one: string): string => one): number =>
+  Math.max(...[name, ...workersOf(sheet).slice(0, 9)].map((one) => widthOf(form(one), size)));
+
+/** A node's name as kubectl prints it, if it fits the width. With the choice `names`, no terminal is near to compare. */
+export const nodeName = (sheet: Sheet, name: string, width = Infinity, size = SMALL): string =>
+  sheet.choice('names') === undefined && widestName(sheet, name, size) <= width ? name : shortHost(name);
+
+export const zoneOf = ({ state }: Sheet, name: string): string | undefined =>
+  state.object(`Node//${name}`)?.metadata.labels?.['topology.kubernetes.io/zone'];
+
+/** What stands on a node's bar. Where nodes are in different zones, the zone matters more than the word "Node", which all bars have or none. */
+function titleOf(sheet: Sheet, name: string, width: number): readonly [kind: string, name: string] {
+  const zone = zoneOf(sheet, name);
+  const hasZones = zone !== undefined && workersOf(sheet).some((other) => zoneOf(sheet, other) !== zone);
+  const roomAfter = (kind: string): number => width - widthOf(`${kind} `, 20, false) - 2;
+  const kind = (hasZones ? [...(/zone/i.test(zone) ? [] : [TEXT.zone(zone)]), `${zone} ·`] : []).find(
+    (one) => widestName(sheet, name, 20, shortHost) <= roomAfter(one),
+  );
+  // With the choice `nodes`, the zones are the subject, and it is the node's name that gives way.
+  if (kind === undefined && hasZones && sheet.choice('nodes') === 'zones') {
+    const end = zone.replace(/.*-/, '');
+    const isUnique = workersOf(sheet).every(
+      (other) => zoneOf(sheet, other) === zone || !zoneOf(sheet, other)?.endsWith(`-${end}`),
+    );
+    return widthOf(zone, 20) <= width || !isUnique ? ['Zone', zone] : ['Zone', end];
+  }
+  if (kind !== undefined) return [kind, nodeName(sheet, name, roomAfter(kind), 20)];
+  const shown = (one: string): string => nodeName(sheet, one, width, 20);
+  return [widestName(sheet, name, 20, shown) <= roomAfter(TEXT.node) ? TEXT.node : '', shown(name)];
+}
+
+/** The bar alone, with a lamp that is green while the node is Ready. `spare` is kept free at its right end. */
+export function nodeBar(sheet: Sheet, name: string, area: Rect, spare = 0): Drawing {
+  const { state } = sheet;
+  const isOn = state.machine(name)?.powered !== false;
+  const y = area.y + area.height / 2;
+  const hasLamp = area.width - spare >= Math.max(130, Math.min(170, widestName(sheet, name, SMALL, shortHost) + 46));
+  const indent = hasLamp ? 38 : 11;
+  const width = area.width - indent - spare - 6;
+  // The back row cannot see the colour of a lamp.
+  if (sheet.focus.guided?.isPresented && state.object(`Node//${name}`) && !nodeStatus(state, name).isReady) {
+    const style = { width: width + indent - 11, align: 'start', colour: ON_NODE_BAR, kindColour: ON_NODE_BAR } as const;
+    return [box(area, { fill: BAR_WRONG }), named(point(area.x + 11, y), name, 'NotReady', style)];
+  }
+  const lamp = !isOn ? NODE_BAR : nodeStatus(state, name).isReady ? LAMP_ON : LAMP_WRONG;
+  // Where the word "Node" is being taught, a narrow bar has it in a line of its own.
+  const isStacked = sheet.isNarrow && sheet.choice('nodes') === 'named';
+  const row = { width, align: 'start', colour: ON_NODE_BAR, isName: true } as const;
+  const title = isStacked
+    ? [
+        ...text(point(area.x + indent, y - 10), TEXT.node, row),
+        ...text(point(area.x + indent, y + 10), shortHost(name), { ...row, isBold: true }),
+      ]
+    : named(point(area.x + indent, y), ...titleOf(sheet, name, width), {
+        ...{ width, size: 20, align: 'start' },
+        ...{ colour: ON_NODE_BAR, kindColour: isOn ? ON_BAR_SOFT : ON_NODE_BAR },
+      });
+  const vents = [0, 1, 2, 3, 4].map((i) => rect(right(area) - spare - 22 - 10 * i, y - 10, 4, 20));
+  const hasVents = spare <= PLUG_WIDTH && right(boundsOf(title)) < right(area) - spare - 84;
+  return [
+    box(area, { fill: isOn ? NODE_BAR : mix(NODE_BAR, 55, '#8793a2') }),
+    hasLamp &&
+      (isOn && state.object<Node>(`Node//${name}`)?.spec?.unschedulable
+        ? glyph(point(area.x + 21, y), GLYPHS.ban, 24, LAMP_WRONG)
+        : disc(point(area.x + 21, y), 6.5, { fill: lamp })),
+    hasVents && ornament(vents.map((vent) => box(vent, { fill: mix(ON_NODE_BAR, 22, NODE_BAR) }))),
+    title,
+  ];
+}
+
+/** Adds a node, and returns the part of its tray that is free for pods. */
+export function addNode(
+  sheet: Sheet,
+  name: string,
+  area: Rect,
+  { hasPlug, outline, spare = 0, ...options }: NodeOptions = {},
+): Rect {
+  const isOn = sheet.state.machine(name)?.powered !== false;
+  const bar = rect(area.x, bottom(area) - BAR_HEIGHT, area.width, BAR_HEIGHT);
+  const showsPlug = (hasPlug && sheet.canAct) || !isOn;
+  sheet.backdrop(
+    `node/${name}`,
+    [
+      ornament(box({ ...bar, y: bar.y + 4 }, { fill: SHADOW })),
+      ornament(box(inset(area, -1.5), { radius: 19, fill: OUTLINE })),
+      box(area, { radius: 18, fill: isOn ? TRAY : mix(SOFT, 16, TRAY) }),
+      nodeBar(sheet, name, bar, showsPlug ? PLUG_WIDTH : spare),
+      outline !== undefined && box(area, { radius: 16, stroke: outline, strokeWidth: 3.5 }),
+    ],
+    { label: nodeLabel(sheet.state, name), selects: { type: 'object', key: `Node//${name}` }, ...options },
+  );
+  if (showsPlug) {
+    const at = point(right(bar) - 24, bar.y + BAR_HEIGHT / 2);
+    const label = isOn ? TEXT.pullPlug(name) : TEXT.plugIn(name);
+    sheet.add(
+      `plug/${name}`,
+      [
+        disc(at, 18, { fill: isOn ? ON_NODE_BAR : BAD }),
+        glyph(at, isOn ? GLYPHS.plug : GLYPHS.unplug, 22, isOn ? NODE_BAR : ON_NODE_BAR),
+      ],
+      sheet.canAct
+        ? { layer: 'control', label, tooltip: label, action: doing(switchPower(sheet.state, name), 'plug') }
+        : {},
+    );
+  }
+  return rect(area.x + 10, area.y + 10, area.width - 20, area.height - BAR_HEIGHT - 20);
+}

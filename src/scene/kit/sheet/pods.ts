@@ -1,0 +1,213 @@
+/** A pod is a tile in its app's colour, with its app's icon. */
+import type { Pod } from '../../../model/api/generated/types.ts';
+import { keyIn, splitKey } from '../../../model/keys.ts';
+import type { PodLook } from '../../../model/pod-status.ts';
+import { type App, templateOf } from '../apps.ts';
+import { BAD, BAD_SURFACE, FAINT, ON_APP, OUTLINE, SOFT, SURFACE, SYSTEM_COLOUR, TRACK, WARN } from '../colours.ts';
+import { type Point, point, type Rect, rect } from '../geometry.ts';
+import type { Colour } from '../scene.ts';
+import { podLabel } from '../status.ts';
+import { GLOSS, SHADOW, washed } from './colours.ts';
+import { GLYPHS } from './glyphs.ts';
+import { around, box, type Drawing, glyph, ornament, path, shifted } from './marks.ts';
+import { badge, cross, tick } from './shapes.ts';
+import type { BoxOptions, Sheet } from './sheet.ts';
+import { TEXT } from './text.ts';
+import { BODY, text, widestOf } from './type.ts';
+
+export type TileState = 'ready' | 'starting' | 'pending' | 'unready' | 'failing' | 'done' | 'gone' | 'unknown';
+
+export interface Tile {
+  readonly state: TileState;
+  readonly colour: Colour;
+  readonly glyph: string;
+  /** Written instead of the icon, such as a version. */
+  readonly word?: string;
+  /** The icon stands above the word. */
+  readonly keepsGlyph?: boolean;
+}
+
+export const TILE_STATES: Readonly<Record<PodLook, TileState>> = {
+  pending: 'pending',
+  pulling: 'starting',
+  starting: 'starting',
+  running: 'ready',
+  'not-ready': 'unready',
+  'crash-loop': 'failing',
+  failed: 'failing',
+  succeeded: 'done',
+  terminating: 'gone',
+  unknown: 'unknown',
+};
+
+const APP_GLYPHS: readonly (readonly [RegExp, string])[] = [
+  [/\b(shop|cart|store|checkout)/, GLYPHS.shoppingBag],
+  [/\b(stock|inventory|catalog|product|shipping)/, GLYPHS.package],
+  [/postgres|mysql|maria|mongo|cassandra|database|\bdb\b/, GLYPHS.database],
+  [/redis|cache|valkey/, GLYPHS.zap],
+  [/client|curl|toolbox|netshoot|debug/, GLYPHS.terminal],
+  [/agent|metric|exporter|monitor|prometheus|\blog/, GLYPHS.chartColumn],
+  [/mail|queue|rabbit|kafka/, GLYPHS.mail],
+  [/waiter|barista/, GLYPHS.coffee],
+  [/baker/, GLYPHS.croissant],
+  [/cook\b|chef/, GLYPHS.chefHat],
+  [/\b(cashier|till|pay|billing)/, GLYPHS.coins],
+  [/clean/, GLYPHS.sparkles],
+  [/experiment/, GLYPHS.flask],
+  [/\bsearch/, GLYPHS.search],
+  [/report|backup|job|invoice/, GLYPHS.fileText],
+  [/web|front|nginx|httpd|caddy|ingress|gateway/, GLYPHS.globe],
+];
+
+/** An icon that goes with the first of these names that suggests one. It only tells apps apart. */
+export const glyphFor = (...names: readonly string[]): string =>
+  names.map((name) => APP_GLYPHS.find(([pattern]) => pattern.test(name))?.[1]).find(Boolean) ?? GLYPHS.box;
+
+export function appTile(app: App | undefined, state: TileState = 'ready'): Tile {
+  const image = (app && templateOf(app.object)?.spec.containers[0]?.image) ?? '';
+  return { state, colour: app?.colour ?? SYSTEM_COLOUR, glyph: glyphFor(app?.object.metadata.name ?? '', image) };
+}
+
+/** A pod on a node that is only out of touch may well be running, and one on a node without power is not. */
+export function tileOf({ apps, state }: Sheet, pod: Pod): Tile {
+  const isOff = state.machine(pod.spec.nodeName ?? '')?.powered === false;
+  const { look = 'running' } = apps.styleOf(pod);
+  // A deleted pod ends as Completed or Error for a moment, which is neither a success nor a failure of its own.
+  const hasEnded = pod.metadata.deletionTimestamp !== undefined && (look === 'succeeded' || look === 'failed');
+  return appTile(apps.ofPod(pod), isOff || hasEnded ? 'gone' : TILE_STATES[look]);
+}
+
+/** How much of a tile its app's colour fills. */
+const FILLED: Readonly<Partial<Record<TileState, number>>> = { ready: 1, starting: 0.5 };
+
+const INKS: Readonly<Partial<Record<TileState, Colour>>> = { gone: FAINT, pending: SOFT, failing: BAD };
+const GROUNDS: typeof INKS = { gone: TRACK, pending: SURFACE, failing: BAD_SURFACE };
+
+/** Every state has the same rectangles, so that the stage can fill one up. */
+export function tileBody(at: Point, size: number, state: TileState, colour: Colour): Drawing {
+  const [area, radius] = [around(at, size), size * 0.26];
+  const [ground, filled] = [GROUNDS[state] ?? washed(colour), FILLED[state] ?? 0];
+  const isSolid = state !== 'gone' && state !== 'pending';
+  const to = (x: number, y: number): string => `${area.x + x * size} ${area.y + y * size}`;
+  const belly = `M${to(0, 0.68)} C${to(0.02, 0.86)} ${to(0.12, 0.91)} ${to(0.28, 0.91)} L${to(0.72, 0.91)} C${to(0.88, 0.91)} ${to(0.98, 0.86)} ${to(1, 0.68)} C${to(1, 0.92)} ${to(0.88, 1)} ${to(0.72, 1)} L${to(0.28, 1)} C${to(0.12, 1)} ${to(0, 0.92)} ${to(0, 0.68)} Z`;
+  const shine = `M${to(0.07, 0.28)} C${to(0.07, 0.15)} ${to(0.15, 0.07)} ${to(0.28, 0.07)}`;
+  return [
+    ornament(box({ ...area, y: area.y + Math.min(8, size * 0.06) }, { radius, fill: isSolid ? SHADOW : undefined })),
+    box(area, { radius, fill: filled > 0 ? colour : ground }),
+    { type: 'rect', ...rect(area.x, area.y, size, size * (1 - filled)), radius, fill: ground, isSmooth: true },
+    filled === 1 &&
+      ornament([path(belly, { fill: SHADOW }), path(shine, { stroke: GLOSS, strokeWidth: Math.min(7, size / 22) })]),
+    box(area, { radius, stroke: state === 'gone' ? OUTLINE : (INKS[state] ?? ON_APP), isDashed: state === 'pending' }),
+  ];
+}
+
+export function tile(at: Point, size: number, { state, colour, glyph: sign, word, keepsGlyph }: Tile): Drawing {
+  const ink = INKS[state] ?? ON_APP;
+  const [corner, badgeRadius] = [shifted(at, size * 0.42, -size * 0.42), Math.min(16, Math.max(10, size * 0.2))];
+  return [
+    tileBody(at, size, state, colour),
+    word === undefined
+      ? glyph(at, sign, size * 0.5, ink)
+      : [
+          keepsGlyph && glyph(shifted(at, 0, -size * 0.19), sign, size * 0.38, ink),
+          text(shifted(at, 0, keepsGlyph ? size * 0.2 : 0), word, {
+            width: size - 6,
+            size: BODY,
+            colour: ink,
+            isBold: true,
+            isName: true,
+          }),
+        ],
+    state === 'failing' && cross(corner, badgeRadius),
+    state === 'starting' && badge(corner, GLYPHS.hourglass, SOFT, badgeRadius),
+    state === 'done' && tick(corner, badgeRadius),
+    state === 'unknown' && badge(corner, GLYPHS.question, SOFT, badgeRadius),
+    state === 'unready' && badge(corner, GLYPHS.minus, WARN, badgeRadius),
+  ];
+}
+
+export interface PodOptions extends BoxOptions {
+  /** Another id than its key, where a pod is drawn twice or a new pod has an old one's name. */
+  readonly id?: string;
+  readonly tile?: Partial<Tile>;
+}
+
+/** Adds a pod that exists. A click selects it, unless it has an action. */
+export function addPod(
+  sheet: Sheet,
+  pod: Pod,
+  at: Point,
+  size: number,
+  { id, tile: own, ...options }: PodOptions = {},
+): void {
+  const key = keyIn(pod);
+  sheet.add(id ?? key, tile(at, size, { ...tileOf(sheet, pod), ...own }), {
+    ...{ area: around(at, size), glides: true, selects: { type: 'object', key } },
+    ...{ label: podLabel(sheet.state, pod), tooltip: pod.metadata.name },
+    ...options,
+  });
+}
+
+/** `…x7k2p` for a generated name, and otherwise the name. */
+export function shortPodName(key: string): string {
+  const { name } = splitKey(key);
+  const [, suffix] = /-([bcdfghjklmnpqrstvwxz2456789]{5})$/.exec(name) ?? [];
+  return suffix === undefined ? name : `…${suffix}`;
+}
+
+/** `shop…x7k2p`, or without the app's name where that would be wider than `width`. */
+export function podName(sheet: Sheet, key: string, width = Infinity): string {
+  const short = shortPodName(key);
+  const long = short.replace(/^…/, `${sheet.apps.of(key)?.object.metadata.name ?? ''}…`);
+  return widestOf([long]) <= width ? long : short;
+}
+
+export interface Grid {
+  readonly size: number;
+  /** The middles of the tiles that are shown. */
+  readonly places: readonly Point[];
+  /** How many are left out, and the cell in which they are counted. */
+  readonly more?: { readonly count: number; readonly at: Point };
+}
+
+/** Arranges so many tiles in the middle of an area, as large as they can be. `below` is the room that each needs for words. */
+export function grid(area: Rect, count: number, { largest = 88, smallest = 44, below = 0, gap = 12 } = {}): Grid {
+  const fitting = (length: number, each: number): number => Math.max(1, Math.floor((length + gap) / (each + gap)));
+  const shape = (size: number): readonly [number, number] => [
+    fitting(area.width, size),
+    fitting(area.height, size + below),
+  ];
+  let size = Math.max(smallest, Math.min(largest, area.width, area.height - below));
+  while (size > smallest && shape(size)[0] * shape(size)[1] < count) size = Math.max(smallest, size - 2);
+  const cells = Math.min(count, shape(size)[0] * shape(size)[1]);
+  const rows = Math.ceil(cells / shape(size)[0]);
+  const columns = Math.ceil(cells / rows);
+  const places = Array.from({ length: cells }, (_, i) =>
+    point(
+      area.x + area.width / 2 + ((i % columns) - (columns - 1) / 2) * (size + gap),
+      area.y + (area.height - below) / 2 + (Math.floor(i / columns) - (rows - 1) / 2) * (size + below + gap),
+    ),
+  );
+  if (cells === count) return { size, places };
+  return { size, places: places.slice(0, -1), more: { count: count - cells + 1, at: places.at(-1) as Point } };
+}
+
+/** Counts the pods that a grid leaves out. */
+export function addMore(sheet: Sheet, id: string, { more, size }: Grid): void {
+  if (more === undefined) return;
+  const count = more.count < 1000 ? `+${more.count}` : `+${Math.floor(more.count / 1000)}k`;
+  sheet.add(id, text(more.at, count, { width: size + 12, size: BODY, colour: SOFT, isBold: true, isName: true }), {
+    label: TEXT.morePods(more.count),
+  });
+}
+
+/** The first `most` of a list in their order, but with those that matter among them. */
+export function fewOf<T>(all: readonly T[], most: number, matters: (one: T) => unknown): T[] {
+  if (all.length <= most) return [...all];
+  const kept = new Set(all.filter(matters).slice(0, most));
+  for (const one of all) if (kept.size < most) kept.add(one);
+  return all.filter((one) => kept.has(one));
+}
+
+/** An image's tag, if it is short enough for a tile. */
+export const tagOf = (image = ''): string | undefined => /:([\w.-]{1,5})$/.exec(image)?.[1];

@@ -1,0 +1,111 @@
+/** How machines, processes and pods are, in the words and signs that all views use. */
+import { componentOf } from '../../model/address.ts';
+import type { Node, Pod } from '../../model/api/generated/types.ts';
+import type { ClusterState } from '../../model/cluster-state.ts';
+import { podState } from '../../model/pod-status.ts';
+import { type ComponentView, isLeader, viewOf } from '../../model/views/components.ts';
+import { isOutOfTouch, readyOf } from './apps.ts';
+import { BAD, FAINT, WARN } from './colours.ts';
+import type { IconName } from './drawing/icons.ts';
+import { either, group, type Item, icon, text } from './drawing/row.ts';
+import type { Colour } from './scene.ts';
+import { TEXT } from './text.ts';
+
+export interface NodeStatus {
+  readonly word: string;
+  /** What the API server still says of a machine that has no power. */
+  readonly belief?: string;
+  readonly colour: Colour;
+  readonly icon: IconName;
+  readonly isReady: boolean;
+}
+
+const TAINT_WORDS: Readonly<Partial<Record<string, string>>> = {
+  'node.cloudprovider.kubernetes.io/uninitialized': TEXT.node.tainted,
+  'node.kubernetes.io/network-unavailable': TEXT.node.noRoute,
+  'node.kubernetes.io/disk-pressure': 'DiskPressure',
+  'node.kubernetes.io/memory-pressure': 'MemoryPressure',
+};
+
+export function nodeStatus(state: ClusterState, name: string): NodeStatus {
+  const node = state.object<Node>(`Node//${name}`);
+  const { powered, role } = state.machine(name) ?? {};
+  const isNode = role === 'worker' || role === 'control-plane';
+  const isReady = readyOf(node) === 'True';
+  // `kubectl get nodes` prints NotReady for Unknown too.
+  const word = node === undefined ? TEXT.node.notRegistered : isReady ? 'Ready' : 'NotReady';
+  if (!powered) {
+    const isGone = state.faults.some(({ fault }) => fault.kind === 'cloud-vm-gone' && fault.target === name);
+    const belief = isNode ? TEXT.node.apiSays(word) : undefined;
+    return { word: isGone ? TEXT.node.gone : TEXT.node.noPower, belief, colour: BAD, icon: 'power', isReady };
+  }
+  if (!isNode) return { word: TEXT.running, colour: FAINT, icon: 'check', isReady };
+  if (!isReady) return { word, colour: BAD, icon: 'warning', isReady };
+  const taints = node?.spec?.taints ?? [];
+  const held = taints.map(({ key }) => TAINT_WORDS[key]).find(Boolean);
+  if (held !== undefined) return { word: held, colour: WARN, icon: 'warning', isReady };
+  if (node?.spec?.unschedulable) return { word: TEXT.node.cordoned, colour: WARN, icon: 'pause', isReady };
+  // Kubernetes' own taints repeat a role or a condition, which is shown already.
+  if (taints.some(({ key }) => !key.includes('kubernetes.io/')))
+    return { word: TEXT.node.tainted, colour: WARN, icon: 'warning', isReady };
+  return { word, colour: FAINT, icon: 'check', isReady };
+}
+
+/** A node's status for a row. The sign stays when the words have to go; a healthy node's words go first. */
+export function statusItem({ word, belief, colour, icon: sign }: NodeStatus, size = 13): Item {
+  const alone = icon(sign, colour, 14);
+  const worded = (words: string): Item => group([alone, text(words, { colour, size, isBold: colour !== FAINT })]);
+  const wordings = belief === undefined ? [] : [worded(`${word} · ${belief}`)];
+  const [first, ...rest] = [...wordings, worded(word), alone];
+  return either(colour === FAINT ? 4 : 1, first, ...rest);
+}
+
+export function nodeLabel(state: ClusterState, name: string): string {
+  const { word, belief, colour, isReady } = nodeStatus(state, name);
+  const { role, zone } = state.machine(name) ?? {};
+  const isNode = role === 'worker' || role === 'control-plane';
+  return [
+    isNode ? TEXT.node.label(name) : TEXT.node.machine(name),
+    colour === WARN && isReady && 'Ready',
+    word,
+    belief,
+    zone !== undefined && TEXT.node.zone(zone),
+    isNode && TEXT.pods(state.podsOnNode(name).length),
+  ]
+    .filter(Boolean)
+    .join(', ');
+}
+
+/** A pod's spoken name: what it is called, how it is and where. */
+export function podLabel(state: ClusterState, pod: Pod): string {
+  const { text: status, ready, containers, restarts } = podState(pod);
+  const { name, namespace = '' } = pod.metadata;
+  const node = pod.spec.nodeName;
+  return [
+    TEXT.named('Pod', name, namespace),
+    status,
+    TEXT.summary.ready(ready, containers),
+    restarts > 0 && TEXT.pod.restarts(restarts),
+    node === undefined ? TEXT.pod.noNode : TEXT.pod.on(node, isOutOfTouch(state, node)),
+  ]
+    .filter(Boolean)
+    .join(', ');
+}
+
+/** The processes of one component, in the order of their machines. */
+export function replicasOf(state: ClusterState, component: string): ComponentView[] {
+  const order = state.machineNames();
+  return state
+    .addresses()
+    .filter((address) => componentOf(address) === component)
+    .flatMap((address) => state.component(address) ?? [])
+    .sort((one, other) => order.indexOf(one.host) - order.indexOf(other.host));
+}
+
+/** The one of several processes that speaks for all: the leader, or else one that runs. */
+export function foremost(replicas: readonly ComponentView[]): ComponentView | undefined {
+  const termOf = (one: ComponentView): number => viewOf(one, 'etcd')?.term ?? 0;
+  // A leader that was cut off still takes itself for one, so the newest term counts.
+  const [leader] = replicas.filter((one) => isLeader(one)).sort((one, other) => termOf(other) - termOf(one));
+  return leader ?? replicas.find(({ running }) => running) ?? replicas[0];
+}
