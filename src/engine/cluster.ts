@@ -40,7 +40,7 @@ import { checkUsers } from './packets/check-users.ts';
 import type { Site } from './packets/site.ts';
 import { targetOf } from './packets/target.ts';
 import type { Outcome as Applied, RawOutcome } from './programs/api-client/state.ts';
-import { switchOn, takeShortcuts } from './setup/bootstrap.ts';
+import { bootInSteps, switchOn, takeShortcuts } from './setup/bootstrap.ts';
 
 export type { Act, Outcome } from '../model/act.ts';
 export type { RestRequest, RestResponse } from '../model/api/rest.ts';
@@ -114,14 +114,16 @@ export function bootCluster(
   const state = newState(options, choices, switchOn);
   const [kernel] = state;
   const start = kernel.now;
-  return (stop) => (start === 0 || kernel.advanceTo(0, stop) ? forPage(state) : 1 - kernel.now / start);
+  const bootOn = bootInSteps(kernel, options);
+  return (stop) => (start === 0 || bootOn(stop) ? forPage(state) : 1 - kernel.now / start);
 }
 
 function forPage(state: KernelAndInputs): SimulatedCluster {
   stopIfPartMissed();
   const cluster = new SimulatedCluster(...state);
   if (cluster.options.shortcuts) takeShortcuts(cluster.kernel);
-  cluster.kernel.objectLimit = isLarge(cluster.options) ? LARGE_OBJECT_LIMIT : PAGE_OBJECT_LIMIT;
+  cluster.kernel.objectLimit =
+    isLarge(cluster.options) || cluster.options.copy ? LARGE_OBJECT_LIMIT : PAGE_OBJECT_LIMIT;
   return cluster;
 }
 

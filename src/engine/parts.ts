@@ -3,6 +3,7 @@ import administration from './parts/administration.ts';
 import agnhost from './parts/agnhost.ts';
 import archives from './parts/archives.ts';
 import benchmarks from './parts/benchmarks.ts';
+import clusterCopy from './parts/cluster-copy.ts';
 import controllers from './parts/controllers.ts';
 import corefile from './parts/corefile.ts';
 import customResources from './parts/custom-resources.ts';
@@ -36,6 +37,7 @@ export const PARTS: Parts = {
   agnhost,
   archives,
   benchmarks,
+  'cluster-copy': clusterCopy,
   controllers,
   corefile,
   'custom-resources': customResources,

@@ -1,3 +1,5 @@
+import type { NodeStatus, Pod } from './api/generated/types.ts';
+
 /** `etcd`: only an etcd member runs there; `outside`: not a part of the cluster (the load balancer, a hosted control plane). */
 export type MachineRole = 'control-plane' | 'worker' | 'etcd' | 'outside';
 
@@ -15,6 +17,14 @@ export interface MachineSpec {
   readonly ephemeralStorage?: string;
   /** How many pods the kubelet accepts. */
   readonly pods?: string;
+  /** Present in the copy of a real cluster. */
+  readonly copied?: CopiedNode;
+}
+
+/** What a real node has reported of itself, and the manifests of its static pods other than the control plane's. */
+export interface CopiedNode {
+  readonly status: Pick<NodeStatus, 'capacity' | 'allocatable' | 'nodeInfo'>;
+  readonly staticPods: readonly Pod[];
 }
 
 export interface ClusterOptions {
@@ -48,6 +58,8 @@ export interface ClusterOptions {
    * Default: true in a program, and in the page only above 50 workers.
    */
   readonly shortcuts?: boolean;
+  /** The objects of a real cluster with these `machines`, as a JSON list. The import of a dump writes it. */
+  readonly copy?: string;
   /** True (default): already bootstrapped and settled at now = 0. */
   readonly ready?: boolean;
 }

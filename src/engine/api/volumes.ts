@@ -6,6 +6,7 @@ import type {
   Volume,
 } from '../../model/api/generated/types.ts';
 import { compareQuantities } from '../../model/api/quantity.ts';
+import { COPIED_DISK } from '../../model/cluster-copy.ts';
 
 // Source: staging/src/k8s.io/component-helpers/storage/volume/pv_helpers.go
 export const BIND_COMPLETED = 'pv.kubernetes.io/bind-completed';
@@ -30,8 +31,8 @@ export const DISKS_PER_MACHINE = 16;
 export const FORCED_DETACH_MS = 360_000;
 
 /** The cloud's name for the disk behind a volume, if it is one. */
-export const diskOf = ({ spec: { csi } }: PersistentVolume): string | undefined =>
-  csi?.driver === DISK_DRIVER ? csi.volumeHandle : undefined;
+export const diskOf = ({ metadata, spec: { csi } }: PersistentVolume): string | undefined =>
+  csi?.driver === DISK_DRIVER || metadata.annotations?.[COPIED_DISK] ? csi?.volumeHandle : undefined;
 
 /** What a Node's status calls a driver's volume. */
 export const attachedNameOf = ({ spec: { csi } }: PersistentVolume): string =>

@@ -1,12 +1,15 @@
 import type { KubernetesObject } from '../../model/api/object.ts';
 import type { SavedChoices } from '../../model/choices.ts';
 import type { ClusterOptions } from '../../model/cluster.ts';
+import { COPIED_AT_MS } from '../../model/cluster-copy.ts';
 import { isLarge } from '../../model/sizes.ts';
 import { localPathAddon } from '../api/local-path-addon.ts';
+import type { revisionOf } from '../components/controllers/history.ts';
 import { Backlog } from '../kernel/backlog.ts';
 import { Choices } from '../kernel/choices.ts';
 import { Heartbeats } from '../kernel/heartbeats.ts';
 import { Kernel } from '../kernel/kernel.ts';
+import { part } from '../kernel/parts.ts';
 import type { Definitions } from '../kernel/types.ts';
 import { conntrackConfigOf } from '../os/network/conntrack.ts';
 import { dnsAddress } from '../os/network/machine-names.ts';
@@ -27,8 +30,39 @@ const CONTROL_PLANE_MS = 5_000;
  */
 export function bootstrap(...given: Parameters<typeof switchOn>): Kernel {
   const kernel = switchOn(...given);
-  if (kernel.now < 0) kernel.advanceTo(0);
+  if (kernel.now < 0) bootInSteps(kernel, given[2])();
   return kernel;
+}
+
+/** Something that is done to a cluster at a certain time of its boot. */
+export interface BootStage {
+  readonly at: number;
+  run(): void;
+}
+
+declare module '../kernel/parts.ts' {
+  interface Parts {
+    'cluster-copy': {
+      stagesOfCopy(kernel: Kernel, copy: string): BootStage[];
+      storable(object: KubernetesObject): KubernetesObject | string;
+      toRFC3339(ms: number): string;
+      readonly revisionOf: typeof revisionOf;
+      readonly addons: typeof addons;
+      readonly diskDriver: string;
+    };
+  }
+}
+
+/** Each call of the result boots on until `stop` says true, and says whether time 0 has been reached. */
+export function bootInSteps(kernel: Kernel, { copy }: ClusterOptions): (stop?: () => boolean) => boolean {
+  const stages = copy === undefined ? [] : part('cluster-copy').stagesOfCopy(kernel, copy);
+  return (stop) => {
+    while (stages[0] !== undefined) {
+      if (!kernel.advanceTo(stages[0].at, stop)) return false;
+      stages.shift()?.run();
+    }
+    return kernel.advanceTo(0, stop);
+  };
 }
 
 /** Tests put a function here that copies a cluster which has booted before: src/engine/testing/kept-boots.ts. */
@@ -43,7 +77,8 @@ export function switchOn(
 ): Kernel {
   const ready = options.ready ?? true;
   const withAddons = options.addons ?? true;
-  const start = ready ? -lead(layout.machines.length, withAddons) : 0;
+  const isCopy = options.copy !== undefined;
+  const start = ready ? (isCopy ? COPIED_AT_MS : 0) - lead(layout.machines.length, withAddons) : 0;
   const kernel = new Kernel(definitions, options.seed ?? 1, start);
   kernel.choices = new Choices(kernel, saved);
   const { server } = layout;
@@ -51,7 +86,7 @@ export function switchOn(
   kernel.spawn('kubectl', LAPTOP, { server }, undefined, '');
   if (!options.bare) startKubeadm(kernel, layout, options);
   for (const machine of layout.machines) kernel.addMachine(machine.name, machine);
-  if (isLarge(options) && options.shortcuts !== false) takeShortcuts(kernel, null);
+  if ((isLarge(options) || isCopy) && options.shortcuts !== false) takeShortcuts(kernel, null);
   if (ready && isLarge(options)) {
     // Hundreds of workers would spend a tenth of their start on requests that nobody answers yet.
     for (const { name, role } of layout.machines) if (role !== 'worker') kernel.powerOn(name);

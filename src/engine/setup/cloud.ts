@@ -23,6 +23,11 @@ export function inCloud(
     const hasManager = options.cloudController !== false && controlPlanes.includes(planned.name);
     const machine = hasManager ? withManager(planned) : planned;
     if (machine.role === 'outside') return machine;
+    if (machine.copied) {
+      // Its own cloud has labelled it already.
+      instances.push(instanceFor(machine, machine.zone ?? REGION, instances.length));
+      return { ...machine, isInCloud: true };
+    }
     const zone = machine.zone ?? (zones[instances.length % zones.length] as string);
     instances.push(instanceFor(machine, zone, instances.length));
     const taints = [...(machine.taints ?? []), { key: UNINITIALIZED, value: 'true', effect: 'NoSchedule' }];
@@ -39,7 +44,8 @@ export function inCloud(
 
 function withManager(machine: MachineConfig): MachineConfig {
   const { name, role, manifests, agents = [], apiServer: server, podSubnet } = machine;
-  if (role === 'control-plane') return { ...machine, manifests: [...manifests, cloudControllerManifest(podSubnet)] };
+  if (role === 'control-plane' && !machine.copied)
+    return { ...machine, manifests: [...manifests, cloudControllerManifest(podSubnet)] };
   const manager = { component: 'cloud-controller-manager', config: { server, identity: `${name}_0` } };
   return { ...machine, agents: [...agents, manager] };
 }

@@ -86,7 +86,11 @@ export function planMachines(options: ClusterOptions): MachineLayout {
       apiServer: server,
       ...hosts,
       ...manyNodes,
-      manifests: isControlPlane ? controlPlaneManifests(spec.name, internalIP, podSubnet, serviceSubnet, etcd) : [],
+      manifests: [
+        ...(isControlPlane ? controlPlaneManifests(spec.name, internalIP, podSubnet, serviceSubnet, etcd) : []),
+        ...(spec.copied?.staticPods ?? []),
+      ],
+      ...(spec.copied && { copied: spec.copied }),
       kubeletVersion: KUBERNETES_VERSION,
       ...(options.bare && ({ isBare: true } as const)),
       podSubnet,

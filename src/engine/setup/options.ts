@@ -34,6 +34,8 @@ export function checkOptions(options: ClusterOptions): void {
     if (subnet !== undefined && !isCIDR(subnet))
       throw new OptionsError(`${name} has to be a network such as 10.244.0.0/16, not ${subnet}`);
   }
+  if (options.copy !== undefined && (options.addons !== false || options.ready === false))
+    throw new OptionsError('copy needs addons: false, and cannot be combined with ready: false');
   checkProxyMode(proxyModeOf(options));
   for (const field of ['maxPerCore', 'min'] as const) {
     const value = conntrackConfigOf(options.proxyConfig)[field] ?? 0;

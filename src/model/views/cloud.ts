@@ -56,6 +56,7 @@ export interface CloudRoute {
 /** A block device: it lives in one zone, and is attached to one machine at most. */
 export interface Disk {
   readonly name: string;
+  /** Empty for a disk of a copied cluster, which any machine can have: only its volume's affinity restricts it. */
   readonly zone: string;
   readonly sizeGiB: number;
   readonly machine?: string;

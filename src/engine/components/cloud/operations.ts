@@ -112,8 +112,9 @@ export const OPERATIONS: { readonly [Action in CloudAction]: Operation<Asked<Act
       if (disk.machine === machine) return 0;
       if (disk.machine !== undefined) return inUse(`disk ${name} is attached to ${disk.machine}`);
       const zone = state.instances.get(machine)?.zone;
-      if (zone !== disk.zone) return invalid(`disk ${name} is in ${disk.zone}, but ${machine} is in ${zone}`);
-      if (state.disks.keysBy('machine', machine).size >= DISKS_PER_MACHINE)
+      if (disk.zone && zone !== disk.zone)
+        return invalid(`disk ${name} is in ${disk.zone}, but ${machine} is in ${zone}`);
+      if (disk.zone && state.disks.keysBy('machine', machine).size >= DISKS_PER_MACHINE)
         return invalid(`${machine} has ${DISKS_PER_MACHINE} disks already`);
       state.disks.set(name, { ...disk, machine });
       return DISK_MS;

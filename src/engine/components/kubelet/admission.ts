@@ -36,7 +36,7 @@ export function admissionRefusal(k: Kubelet, pod: Pod): Verdict | undefined {
   }
   const sysctl = pod.spec.securityContext?.sysctls?.find(({ name }) => !isSafeSysctl(name.replaceAll('/', '.')));
   if (sysctl) return { reason: 'SysctlForbidden', message: `forbidden sysctl: "${sysctl.name}" not allowlisted` };
-  if ((pod.spec.os?.name ?? 'linux') !== 'linux') {
+  if ((pod.spec.os?.name ?? 'linux') !== (state.config.copied?.status.nodeInfo?.operatingSystem || 'linux')) {
     return { reason: 'PodOSNotSupported', message: "Failed to admit pod as the OS field doesn't match node OS" };
   }
   if (pod.metadata.annotations?.['kubernetes.io/config.source'] === 'file') return undefined;
@@ -54,7 +54,13 @@ export function admissionRefusal(k: Kubelet, pod: Pod): Verdict | undefined {
   const short =
     lacks('pods', 'pods', 1, used.count, Number(config.pods)) ??
     lacks('cpu', 'cpu', requests.cpuMillis, used.cpuMillis, cpuMillis(config.cpu)) ??
-    lacks('memory', 'memory', requests.memoryBytes, used.memoryBytes, bytes(allocatableMemory(config.memory)));
+    lacks(
+      'memory',
+      'memory',
+      requests.memoryBytes,
+      used.memoryBytes,
+      bytes(config.copied ? config.memory : allocatableMemory(config.memory)),
+    );
   if (short) return short;
   if (node && !matchesNode(pod, node)) {
     return failedPredicate('NodeAffinity', "node(s) didn't match Pod's node affinity/selector");

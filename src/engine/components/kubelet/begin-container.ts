@@ -1,7 +1,8 @@
-import { backOffEnd, goDuration, nextBackOff } from './backoff.ts';
+import { backOffEnd, goDuration, MAX_BACK_OFF_MS, nextBackOff } from './backoff.ts';
+import { observed } from './copied-pods.ts';
 import { backOffHash } from './hash.ts';
 import { ensureImage } from './image-pulls.ts';
-import { type Kubelet, podEvent, podRef } from './kubelet.ts';
+import { isRestoring, type Kubelet, podEvent, podRef } from './kubelet.ts';
 import { containerOf } from './resources.ts';
 import { containerFailed } from './start-container.ts';
 import type { PodWorker } from './state.ts';
@@ -17,6 +18,15 @@ export function beginContainer(k: Kubelet, worker: PodWorker, name: string): voi
     proceed(k, worker);
     return;
   }
+  const seen = observed(k, worker, container);
+  if (seen?.is === 'waiting') {
+    podEvent(k, worker.pod, 'Warning', 'Failed', `As in the real cluster: ${seen.message || seen.reason}`, name);
+    containerFailed(k, worker, container, seen.reason ?? '', seen.message ?? '');
+    return;
+  }
+  // Otherwise the copy would begin with more restarts than the real cluster had.
+  if (seen?.is === 'exiting' && isRestoring(k))
+    k.state.backOffs.set(`${worker.uid}/${backOffHash(container)}`, { delayMs: MAX_BACK_OFF_MS, at: k.env.wallNow });
   // Of a container that this sync has killed, only the run before it counts: that one had ended when the sync began.
   const run = worker.plan?.running.includes(name) ? worker.before[name] : worker.runs[name];
   if (run?.state === 'EXITED') {

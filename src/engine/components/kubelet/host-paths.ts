@@ -1,6 +1,7 @@
 import type { HostPathVolumeSource } from '../../../model/api/generated/types.ts';
 import type { Env } from '../../kernel/types.ts';
 import { isAdministered, KUBEADM_FILES } from '../../os/node/administration.ts';
+import type { MachineConfig } from '../../os/node/config.ts';
 import { nodeDiskAt, nodeFiles } from '../../os/node/node-files.ts';
 
 /** What a node of kind has beyond the files that the model knows, by the type of a hostPath that asks for it. */
@@ -21,6 +22,7 @@ export function hostPathProblem({ path, type = '' }: HostPathVolumeSource, env: 
   if (paths === undefined) return undefined;
   const plain = path.replace(/\/$/, '');
   const node = nodeDiskAt(env, env.host);
+  if ((env.machineAt?.(env.host)?.config as MachineConfig | undefined)?.copied) return undefined;
   if (node && type.endsWith('OrCreate') && KUBEADM_FILES.test(plain) && !isAdministered(node.config, node.files))
     return undefined;
   const files = node && nodeFiles(node, env.wallNow);

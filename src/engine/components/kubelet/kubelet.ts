@@ -115,6 +115,7 @@ export function after(k: Kubelet, key: string, afterMs: number, periodic = false
 type EventType = 'Normal' | 'Warning';
 
 export function podEvent(k: Kubelet, pod: Pod, type: EventType, reason: string, message: string, container = ''): void {
+  if (type === 'Normal' && isRestoring(k)) return;
   event(k, subjectOf(pod, container), type, reason, message);
 }
 
@@ -164,3 +165,6 @@ export function syncAtRelist(k: Kubelet, uid: string): void {
 export const pathOf = (pod: Pod): string => `/api/v1/namespaces/${pod.metadata.namespace}/pods/${pod.metadata.name}`;
 
 export const EMPTY_STATUS: PodStatus = {};
+
+/** The copy of a real cluster is restored before time 0. */
+export const isRestoring = ({ state, env }: Kubelet): boolean => state.config.copied !== undefined && env.now < 0;

@@ -89,6 +89,7 @@ const fixedStatuses = new WeakMap<KubeletConfig, NodeStatus>();
 /** All but the conditions and the images. */
 function fixedStatus(config: KubeletConfig): NodeStatus {
   const { name, internalIP, cpu, memory, ephemeralStorage, pods, kubeletVersion, boots } = config;
+  const real = config.copied?.status;
   const capacity = {
     cpu,
     'ephemeral-storage': ephemeralStorage,
@@ -98,8 +99,8 @@ function fixedStatus(config: KubeletConfig): NodeStatus {
     pods,
   };
   return {
-    capacity,
-    allocatable: { ...capacity, memory: allocatableMemory(memory) },
+    capacity: real?.capacity ?? capacity,
+    allocatable: real?.allocatable ?? { ...capacity, memory: allocatableMemory(memory) },
     conditions: [],
     addresses: [
       { type: 'InternalIP', address: internalIP },
@@ -117,6 +118,7 @@ function fixedStatus(config: KubeletConfig): NodeStatus {
       kubeProxyVersion: '',
       operatingSystem: 'linux',
       architecture: 'amd64',
+      ...(real?.nodeInfo && { ...real.nodeInfo, bootID: bootID({ name, boots }) }),
     },
     images: [],
     runtimeHandlers: RUNTIME_HANDLERS,

@@ -4,7 +4,7 @@ import type { ExecSync, ExecSyncResponse, NetworkProbe, NetworkProbeResponse } f
 import { goDuration } from './backoff.ts';
 import { expand } from './env.ts';
 import { connectionError, type NetworkTarget, noSuchPort } from './hooks.ts';
-import { after, callRuntime, grpcError, type Kubelet, podEvent } from './kubelet.ts';
+import { after, callRuntime, grpcError, isRestoring, type Kubelet, podEvent } from './kubelet.ts';
 import { recordAfter, withResult } from './probe-history.ts';
 import { keyOf, type ProbeType, probeResult } from './probe-results.ts';
 import { containerOf, containersOf, initContainersOf, isSidecar } from './resources.ts';
@@ -81,7 +81,8 @@ function freshProbe(k: Kubelet, worker: PodWorker, container: Container, type: P
   const id = `containerd://${run.id}`;
   // Of a static pod the API server has only the mirror, which the kubelet may not have seen yet.
   const isUnseen = isOlder && worker.isStatic && worker.base === null;
-  const isKept = isUnseen || (held && (type === 'liveness' || known?.containerID === id));
+  const isKept =
+    isUnseen || (isRestoring(k) && !worker.isStatic) || (held && (type === 'liveness' || known?.containerID === id));
   const result = isKept ? 'success' : 'unknown';
   return {
     uid: worker.uid,

@@ -10,6 +10,7 @@ import type {
   StartContainer,
   StartContainerResponse,
 } from '../../os/cri/messages.ts';
+import { nextAttempt, observed } from './copied-pods.ts';
 import { environmentOf, expand } from './env.ts';
 import { hashOf } from './hash.ts';
 import { unsendable } from './hooks.ts';
@@ -93,10 +94,10 @@ function containerConfig(k: Kubelet, worker: PodWorker, container: Container): C
   const seesProcessesOf = pod.spec.shareProcessNamespace ? '*' : (container as EphemeralContainer).targetContainerName;
   const envFiles = envFilesOf(worker, container);
   const security = securityOf(pod, container);
-  const run = worker.runs[container.name];
+  const seen = observed(k, worker, container);
   const config: Writable<ContainerConfig> = {
     name: container.name,
-    attempt: run ? run.attempt + 1 : 0,
+    attempt: nextAttempt(k, worker, container.name),
     image: container.image ?? '',
     command: command ? command.map((word) => expand(word, value)) : NO_WORDS,
     args: args ? args.map((word) => expand(word, value)) : NO_WORDS,
@@ -115,7 +116,8 @@ function containerConfig(k: Kubelet, worker: PodWorker, container: Container): C
   if (pod.metadata.annotations) Object.assign(config, descriptionOf(pod, container.name));
   if (stdin) config.stdin = stdinOnce ? 'once' : 'open';
   if (stdin && !container.tty) config.isPipe = true;
-  if (isTask(pod, container)) config.isTask = true;
+  if (seen?.is === 'exiting') config.observedExit = { exitCode: seen.exitCode ?? 0, reason: seen.reason ?? '' };
+  if (seen === undefined && isTask(pod, container)) config.isTask = true;
   if (config.isTask && initContainersOf(pod).includes(container)) config.isInit = true;
   if (storageBytes !== undefined) config.storageBytes = storageBytes;
   if (seesProcessesOf) config.seesProcessesOf = seesProcessesOf;
@@ -150,7 +152,7 @@ export function containerCreated(
     podSandboxId: worker.sandbox?.id ?? '',
     podUid: worker.uid,
     name,
-    attempt: old ? old.attempt + 1 : 0,
+    attempt: nextAttempt(k, worker, name),
     state: 'CREATED',
     createdAt: k.env.wallNow,
     startedAt: 0,

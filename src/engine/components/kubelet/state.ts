@@ -29,6 +29,7 @@ export type KubeletConfig = Pick<
   | 'kubeletVersion'
   | 'boots'
   | 'manyNodes'
+  | 'copied'
 > & {
   /** It has read its files, and is told when its static pods change. */
   readonly isAdministered?: true;

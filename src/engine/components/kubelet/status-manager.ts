@@ -1,6 +1,7 @@
 import type { Pod, PodStatus } from '../../../model/api/generated/types.ts';
 import type { Answer } from '../../api/client/index.ts';
 import { deepEqual } from '../../api/share.ts';
+import { holdsStatus } from './copied-pods.ts';
 import { after, ask, EMPTY_STATUS, type Kubelet, PATCH_TYPE, pathOf, update } from './kubelet.ts';
 import { probeResults } from './probe-results.ts';
 import type { PodWorker } from './state.ts';
@@ -29,6 +30,10 @@ export function setStatus(k: Kubelet, worker: PodWorker, status: PodStatus): Pod
 /** Sends what differs from what the API server has, one PATCH at a time; deletes the object of a pod that is done. */
 export function publish(k: Kubelet, worker: PodWorker): PodWorker {
   if (worker.publishing || worker.gone) return worker;
+  if (holdsStatus(k, worker)) {
+    retryLater(k, worker.uid);
+    return worker;
+  }
   const target = worker.isStatic ? (k.state.mirrors.get(worker.key) as Pod | undefined) : worker.pod;
   if (target === undefined || worker.base === null) return worker;
   const status = statusPatch(worker.base, publishable(worker, worker.base));

@@ -7,6 +7,7 @@ import type {
   PodStatus,
   VolumeMountStatus,
 } from '../../../model/api/generated/types.ts';
+import { observationOf } from '../../../model/cluster-copy.ts';
 import { deepEqual, extended, mapped } from '../../api/share.ts';
 import { toRFC3339 } from '../../api/time.ts';
 import { shouldStart } from './compute-pod-actions.ts';
@@ -203,6 +204,7 @@ function containerStatus(
   if (running && (!isInit || sidecar)) {
     started = !container.startupProbe || probes.result(name, 'startup', run.id) === 'success';
     ready = started && (!container.readinessProbe || probes.result(name, 'readiness', run.id) === 'success');
+    ready &&= observationOf(pod, container)?.is !== 'unready';
   } else if (isInit && !sidecar) {
     ready = state.terminated?.exitCode === 0;
   }

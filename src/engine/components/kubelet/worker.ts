@@ -3,7 +3,7 @@ import { namespacedKey } from '../../api/client/index.ts';
 import { deepEqual } from '../../api/share.ts';
 import { timeOf } from '../../api/time.ts';
 import { reserve } from './admission.ts';
-import { after, EMPTY_STATUS, type Kubelet, type PodWork, podEvent, update } from './kubelet.ts';
+import { after, EMPTY_STATUS, isRestoring, type Kubelet, type PodWork, podEvent, update } from './kubelet.ts';
 import { objectNames } from './pod-objects.ts';
 import { admitOrPreempt, PREEMPTED } from './preemption.ts';
 import { removeWorker } from './remove-worker.ts';
@@ -70,7 +70,7 @@ export function addPod(k: Kubelet, stored: Pod, isStatic: boolean): void {
     return;
   }
   if (pod.metadata.deletionTimestamp === undefined) {
-    const admitted = known ? [] : admitOrPreempt(k, pod);
+    const admitted = known || isRestoring(k) ? [] : admitOrPreempt(k, pod);
     if ('reason' in admitted) {
       reject(k, worker, admitted);
       return;

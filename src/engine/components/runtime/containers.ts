@@ -19,6 +19,7 @@ import type { Answer } from '../../os/shell/world.ts';
 import { addOnConfigOf, isAddOn } from './add-ons.ts';
 import { componentProcess } from './component-config.ts';
 import { setUpConntrack } from './connection-table.ts';
+import { asInRealCluster } from './copied-programs.ts';
 import { reload } from './corefile-reload.ts';
 import { withEnvFiles } from './env-files.ts';
 import { filesOf, reportedUser } from './files.ts';
@@ -144,8 +145,9 @@ export function startContainer(state: ContainerdState, request: StartContainer, 
 
 function run(state: ContainerdState, row: Container, found: Behaviour, env: Env): Effect[] {
   const sandbox = state.sandboxes.get(row.podSandboxId);
+  const own = state.config.copied ? asInRealCluster(found, row, sandbox) : found;
   const program = withOwnProcess(
-    withoutForeignComponent(state, slowed(state, found, row, env.now), sandbox),
+    withoutForeignComponent(state, slowed(state, own, row, env.now), sandbox),
     row,
     sandbox,
   );
@@ -240,7 +242,7 @@ export function containerTimer(state: ContainerdState, kind: string, id: string,
       return advance(state, row, env);
     case 'end':
       appendLog(state, id, env.wallNow, filledIn(state, row, row.program.lastWords ?? [], env.wallNow));
-      return finish(state, row, row.program.exitCode, env);
+      return finish(state, row, row.program.exitCode, env, row.config.observedExit?.reason);
     case 'installer':
       return startInstaller(state, row, env);
     case 'reload':

@@ -54,7 +54,8 @@ export function pullTimer(state: ContainerdState, key: string): Effect[] {
     const refused = down ? registryDown(reference) : pull.description === undefined && pullError(reference);
     if (refused) return end(state, key, pull, { code: refused.code, error: refused.message });
     const present = state.images.get(full);
-    if (present && pull.description === undefined) return end(state, key, pull, { image: present });
+    if (present && (pull.description === undefined || (imageFor(pull).isAssumedHealthy && state.config.copied)))
+      return end(state, key, pull, { image: present });
   }
   const { sizeBytes: total, known } = imageFor(pull);
   const quarter = pull.quarter + 1;

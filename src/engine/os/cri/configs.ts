@@ -46,6 +46,8 @@ export interface ContainerConfig {
   readonly name: string;
   /** Restart count: number of earlier containers of this name in the pod. */
   readonly attempt: number;
+  /** How it has ended in the real cluster that this one is a copy of. */
+  readonly observedExit?: { readonly exitCode: number; readonly reason: string };
   readonly image: string;
   /** What a user has said that the image does, as JSON. Not in CRI. */
   readonly description?: string;

@@ -1,5 +1,6 @@
 import type { Pod } from '../../../model/api/generated/types.ts';
 import type { MachineRole } from '../../../model/cluster.ts';
+import type { CopiedNode } from '../../../model/options.ts';
 import type { Address } from '../../kernel/types.ts';
 
 /** A computer of the cluster, as its boot parameters and /etc describe it. Shared with containerd and the kubelet. */
@@ -45,6 +46,8 @@ export interface MachineConfig {
   readonly isRemoved?: true;
   /** For each port of the laptop that leads here, the port of this machine. Only what kind or minikube has made has it. */
   readonly publishedPorts?: Readonly<Record<number, number>>;
+  /** It is the copy of a real node, whose files the model does not know. */
+  readonly copied?: CopiedNode;
   /** How often it has been started, this time included. */
   readonly boots?: number;
 }

@@ -1,8 +1,12 @@
 import type { ConfigMap, Pod } from '../../../../model/api/generated/types.ts';
+import { controllerOf, type KubernetesObject } from '../../../../model/api/object.ts';
+import { inheritedKeyOf, OBSERVED } from '../../../../model/cluster-copy.ts';
+import { kindOf } from '../../../api/kinds/index.ts';
 import { extended } from '../../../api/share.ts';
 import { forbidden } from '../../../api/status.ts';
+import { storageKey } from '../../../api/storage-keys.ts';
 import { descriptionKey, IMAGES_CONFIG_MAP, readDescription } from '../../../os/cri/image-description.ts';
-import { current, spokenName } from '../server.ts';
+import { current, type Handling, spokenName } from '../server.ts';
 import type { Admission, Plugin } from './plugin.ts';
 
 /** The model's own plugin: checks the descriptions of a user's images, and gives each new pod those that it needs. */
@@ -33,6 +37,15 @@ export const imageDescriptions: Plugin = (handling, verb, object): Admission => 
     return best ? [[descriptionKey(name), JSON.stringify({ ...best, assumeHealthy })]] : [];
   });
   if (added.length === 0) return { object };
-  const annotations = { ...metadata.annotations, ...Object.fromEntries(added) };
+  const annotations = { ...metadata.annotations, ...Object.fromEntries(added), ...inheritedBy(handling, object) };
   return { object: extended(object, { metadata: extended(metadata, { annotations }) }) };
 };
+
+/** In the copy of a real cluster, a new pod fails if all pods of its revision failed there. */
+function inheritedBy(handling: Handling, pod: KubernetesObject): Record<string, string> {
+  const owner = controllerOf(pod);
+  const kind = owner && kindOf(owner);
+  const controller = kind && current(handling, storageKey(kind, pod.metadata.namespace, owner.name));
+  const observed = controller?.metadata.annotations?.[inheritedKeyOf(pod)];
+  return observed === undefined ? {} : { [OBSERVED]: observed };
+}

@@ -10,7 +10,7 @@ import type { Call } from '../../../api/client/messages.ts';
 import type { Delta } from '../../../api/client/state.ts';
 import { creating, deleting, replacing } from '../../../api/client/writes.ts';
 import { claimKeyOf } from '../../../api/volume-matching.ts';
-import { attachedNameOf, FORCED_DETACH_MS } from '../../../api/volumes.ts';
+import { attachedNameOf, DISK_DRIVER, diskOf, FORCED_DETACH_MS } from '../../../api/volumes.ts';
 import { sha256Hex } from '../../../kernel/sha256.ts';
 import { defineTable, type Table } from '../../../kernel/table.ts';
 import { type Controller, type ControllerContext, DONE } from '../controller.ts';
@@ -145,9 +145,11 @@ function attach({ context, volume, pods, attachments, tell }: Look, pod: Pod): C
   return note ? [note] : [];
 }
 
-function attachmentOf({ metadata, spec: { csi } }: PersistentVolume, nodeName: string): VolumeAttachment {
+export function attachmentOf(volume: PersistentVolume, nodeName: string): VolumeAttachment {
+  const { csi } = volume.spec;
+  const attacher = diskOf(volume) ? DISK_DRIVER : (csi?.driver ?? '');
   const name = `csi-${sha256Hex(`${csi?.volumeHandle}${csi?.driver}${nodeName}`)}`;
-  const spec = { attacher: csi?.driver ?? '', nodeName, source: { persistentVolumeName: metadata.name } };
+  const spec = { attacher, nodeName, source: { persistentVolumeName: volume.metadata.name } };
   return { apiVersion: 'storage.k8s.io/v1', kind: 'VolumeAttachment', metadata: { name }, spec };
 }
 
