@@ -1,39 +1,36 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
+import { dump } from 'js-yaml';
 import { untilDrawn } from './drawn.ts';
 import { kept } from './free-play.ts';
 import { advance } from './time.ts';
 import { like, pattern, say } from './words.ts';
 
-/** A Deployment, its ReplicaSet and its Service, as `kubectl get -o json` prints them. */
-function dumped(name: string, env: readonly object[]): object[] {
-  const metadata = { name, namespace: 'default', uid: name, resourceVersion: '7' };
+function appOf(name: string, env: readonly object[]): object[] {
+  const metadata = { name, namespace: 'default' };
   const labels = { app: name };
   const template = { metadata: { labels }, spec: { containers: [{ name, image: 'nginx:1.27', env }] } };
-  const spec = { selector: { matchLabels: labels }, template };
-  const ownerReferences = [{ apiVersion: 'apps/v1', kind: 'Deployment', name, uid: name, controller: true }];
-  const service = { type: name === 'web' ? 'NodePort' : 'ClusterIP', clusterIP: '172.20.4.9', ports: [{ port: 80 }] };
+  const service = { type: name === 'web' ? 'NodePort' : 'ClusterIP', ports: [{ port: 80 }] };
   return [
-    { apiVersion: 'apps/v1', kind: 'Deployment', metadata, spec, status: { replicas: 1 } },
-    { apiVersion: 'apps/v1', kind: 'ReplicaSet', metadata: { ...metadata, name: `${name}-1`, ownerReferences }, spec },
+    { apiVersion: 'apps/v1', kind: 'Deployment', metadata, spec: { selector: { matchLabels: labels }, template } },
     { apiVersion: 'v1', kind: 'Service', metadata, spec: { ...service, selector: labels } },
   ];
 }
 
+const yaml = (objects: readonly object[]): string => objects.map((one) => dump(one, { noRefs: true })).join('---\n');
 const list = (items: readonly object[]): string => JSON.stringify({ apiVersion: 'v1', items, kind: 'List' }, null, 4);
 
 const ONE_READY = like('scene.summary.ready', { actual: 1, desired: 1 });
 
 test(
-  'a folder with a dump is cleaned, previewed and applied, and its dead database fails the front page',
+  'a folder is opened in the editor, previewed and applied, and its dead database fails the front page',
   { tag: '@long' },
   async ({ page }, info) => {
     test.slow();
     const folder = info.outputPath('shop');
     mkdirSync(folder, { recursive: true });
-    const node = { apiVersion: 'v1', kind: 'Node', metadata: { name: 'gke-pool-1', uid: 'node' } };
-    writeFileSync(`${folder}/web.json`, list([...dumped('web', [{ name: 'DB_HOST', value: 'db' }]), node]));
-    writeFileSync(`${folder}/db.json`, list(dumped('db', [])));
+    writeFileSync(`${folder}/web.yaml`, yaml(appOf('web', [{ name: 'DB_HOST', value: 'db' }])));
+    writeFileSync(`${folder}/db.yaml`, yaml(appOf('db', [])));
     writeFileSync(`${folder}/package.json`, '{}');
     const button = (name: string | RegExp) => page.getByRole('button', { name, exact: true });
     const part = (id: string) => page.locator(`[data-part="${id}"]`);
@@ -48,11 +45,6 @@ test(
       page.getByText(say('import.summary', { workloads: 2, jobs: 0, objects: 2, count: 1, namespaces: 'default' })),
     ).toBeVisible();
     await button(say('import.edit')).click();
-    await button(say('dump.clean')).click();
-    await expect(page.getByText(say('dump.kept', { count: 4 }))).toBeVisible();
-    await expect(page.getByText(say('dump.why.made', { count: 2 }))).toBeVisible();
-    await button(say('dump.useNodes')).click();
-    await expect(part('node/gke-pool-1')).toBeVisible();
 
     await button(say('editor.preview')).click();
     await expect(db).toHaveAccessibleName(like('apps-view.preview.wouldBeCreated'));
@@ -125,7 +117,10 @@ test('a repository is imported with the overlay that is chosen, and says why it 
   await (await choosing).setFiles(folder);
   const dialog = page.getByRole('dialog', { name: say('import.title', { name: 'repository' }) });
   await expect(dialog).toContainText('kubectl apply -k prod');
-  await dialog.getByLabel(say('import.source'), { exact: true }).selectOption('dev');
+  await dialog.getByRole('checkbox', { name: /^dev/ }).check();
+  await expect(dialog).toContainText(/apply -k prod.*apply -k dev/s);
+  await dialog.getByRole('checkbox', { name: /^prod/ }).uncheck();
+  await expect(dialog).not.toContainText('kubectl apply -k prod');
   await expect(dialog).toContainText('kubectl apply -k dev');
   await dialog.getByRole('checkbox', { name: pattern`^${say('import.needs.Secret')}` }).uncheck();
   await dialog.getByRole('button', { name: say('import.import') }).click();
@@ -140,7 +135,7 @@ test('a second repository takes the place of the first', { tag: '@long' }, async
   for (const name of ['first', 'second']) {
     const folder = info.outputPath(name);
     mkdirSync(folder, { recursive: true });
-    writeFileSync(`${folder}/all.json`, list(dumped(name, [])));
+    writeFileSync(`${folder}/all.json`, list(appOf(name, [])));
     const chooser = page.waitForEvent('filechooser');
     await page.getByRole('button', { name: pattern`^${say('ways.repository')}` }).click();
     await (await chooser).setFiles(folder);

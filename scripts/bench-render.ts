@@ -2,15 +2,19 @@
 import { execFileSync } from 'node:child_process';
 import { manifestsOf } from '../src/scene/testing/clusters.ts';
 
-const REPORT = `process.on('exit', () => { const { user, system } = process.cpuUsage(); console.log((user + system) / 1e6); })`;
+const REPORT = `process.on('exit', () => console.log(JSON.stringify(process.resourceUsage())))`;
 
-/** CPU seconds of a command that gets these objects as its standard input. */
-export function commandSeconds(args: readonly string[], objects: readonly object[]): number {
+/** The CPU time and the peak memory of a command that gets this text as its standard input. */
+export function commandCost(args: readonly string[], input: string): { seconds: number; megabytes: number } {
   execFileSync(process.execPath, ['scripts/build-library.mjs', '--no-types']);
-  const input = objects.map((object) => JSON.stringify(object)).join('\n---\n');
   const command = ['--import', `data:text/javascript,${REPORT}`, 'bin/kube-orrery.mjs', ...args];
-  return Number(execFileSync(process.execPath, command, { input, encoding: 'utf8' }).trim().split('\n').at(-1));
+  const lines = execFileSync(process.execPath, command, { input, encoding: 'utf8' }).trim().split('\n');
+  const { userCPUTime, systemCPUTime, maxRSS }: NodeJS.ResourceUsage = JSON.parse(lines.at(-1) ?? '');
+  return { seconds: (userCPUTime + systemCPUTime) / 1e6, megabytes: maxRSS / 1024 };
 }
+
+export const commandSeconds = (args: readonly string[], objects: readonly object[]): number =>
+  commandCost(args, objects.map((object) => JSON.stringify(object)).join('\n---\n')).seconds;
 
 /** For so many Deployments, each with two replicas and a Service. */
 export const renderSeconds = (workloads: number): number =>

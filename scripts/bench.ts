@@ -61,6 +61,8 @@ const FIGURES: Readonly<Record<string, Figure>> = {
     target: 300,
     measure: async () => (await import('./bench-homework.ts')).gradeFiles(cpuSeconds(), 100),
   },
+  'dump-3000': { unit: 'CPU s', target: 20, measure: async () => (await import('./bench-dump.ts')).openDump(100) },
+  'dump-6000': { unit: 'CPU s', target: 40, measure: async () => (await import('./bench-dump.ts')).openDump(200) },
   'import-2000': {
     unit: 'CPU s',
     target: 10,

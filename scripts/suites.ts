@@ -114,6 +114,7 @@ export const CI: readonly string[] = [
   'src/worker/compare.test.ts',
   'src/worker/follower.test.ts',
   'src/worker/import/charts.test.ts',
+  'src/worker/import/cluster/copy.test.ts',
   'src/worker/import/import.test.ts',
   'src/worker/large-cluster.test.ts',
   'src/worker/lessons/conditions.test.ts',
@@ -154,6 +155,7 @@ export const LONG: readonly string[] = [
   'src/engine/testing/api-server-load.test.ts',
   'src/engine/testing/large-cluster.test.ts',
   'src/engine/testing/load.test.ts',
+  'src/server/commands/dump.test.ts',
   'src/server/commands/limits.test.ts',
   // Its result depends on the machine's kubectl.
   'src/server/bridge/kubectl.test.ts',

@@ -2,15 +2,19 @@
 
 import { addPart } from '../engine/kernel/parts.ts';
 import type { Replay } from '../export/replay.ts';
+import { isGapInCopy, topicOf } from '../model/dump/copy.ts';
 import {
   enlarged,
   type ImportChoice,
   type ImportPlan,
   type ImportResult,
+  isOfDump,
+  leavesGap,
   type Omission,
   type Repository,
 } from '../model/import.ts';
 import type { ClusterOptions } from '../model/options.ts';
+import { COPY_TEXT, differenceOf, noteOf, summaryOf } from '../ui/features/import/copy-text.ts';
 import {
   assumedOf,
   assumptionOf,
@@ -24,6 +28,7 @@ import {
   someOf,
   TEXT,
   unreadyOf,
+  whyNothing,
 } from '../ui/features/import/text.ts';
 import importPart from '../worker/import/index.ts';
 import { type Corrections, correct } from './corrections.ts';
@@ -33,6 +38,10 @@ export interface WantedImport {
   readonly repository: Repository;
   readonly choice: ImportChoice;
   readonly corrections?: Corrections;
+  /** For the copy of a real cluster. */
+  readonly seed?: number;
+  /** The paths as they were given, for the files that had to get another name in the repository. */
+  readonly renamed?: ReadonlyMap<string, string>;
   /** A path of the repository, as the user would write it. */
   shown(path: string): string;
 }
@@ -60,6 +69,9 @@ export async function importInto(
   addPart('import', importPart);
   const { repository, choice, shown } = wanted;
   let plan = await replay.call('planImport', { repository, choice });
+  plan = { ...plan, omissions: plan.omissions.map((one) => withGivenNames(one, wanted)) };
+  if (isOfDump(plan) && (choice.sources?.length ?? 0) > 1)
+    throw new PictureError('The dump of a cluster has to be the only --source.');
   const unknown = choice.sources?.find((path) => !plan.chosen.sources.includes(path));
   if (unknown !== undefined)
     throw new PictureError(
@@ -80,9 +92,10 @@ export async function importInto(
     );
   if (plan.steps.length === 0) {
     const lines = plan.omissions.map((one) => lineOf(one, shown));
-    const last = plan.sources.length === 0 ? `${shown('.')}: ${TEXT.nothing}` : TEXT.nothingBuilt;
+    const last = plan.sources.length === 0 ? `${shown('.')}: ${TEXT.nothing}` : whyNothing(plan);
     throw new PictureError([...lines, last, ...othersOf(plan)].map((what) => ({ what })));
   }
+  if (plan.copy) await replay.create({ ...plan.copy.options, seed: wanted.seed });
   const { shortage } = plan;
   const enlarges = shortage && enlargeable && !(shortage.apart && enlargeable.workers !== undefined);
   if (enlarges) await replay.create(enlarged(enlargeable, shortage));
@@ -99,34 +112,73 @@ export async function importInto(
   return { plan, result, notes: [...fit, ...notesOf(plan, result, shown)] };
 }
 
+function withGivenNames(omission: Omission, { renamed = new Map() }: WantedImport): Omission {
+  return { ...omission, detail: omission.detail?.replace(/[\w.-]+/g, (word) => renamed.get(word) ?? word) };
+}
+
 function othersOf({ sources, chosen }: ImportPlan): string[] {
   const others = sources
-    .flatMap(({ path, workloads, isLikely }) => (workloads > 0 || isLikely ? path : []))
+    .flatMap(({ path, workloads, isLikely, isIncluded }) => ((workloads > 0 || isLikely) && !isIncluded ? path : []))
     .filter((path) => path !== '-' && !chosen.sources.includes(path));
-  return others.length > 0 ? [`--source chooses another: ${someOf(others)}.`] : [];
+  return others.length > 0 ? [`Left out: ${someOf(others)}. Choose with --source, which can be repeated.`] : [];
 }
 
 /** In the form that editors and CI systems link to the line. */
 export const lineOf = (omission: Omission, shown: WantedImport['shown']): string =>
   `${omission.path ? `${shown(omission.path)}${omission.line ? `:${omission.line}` : ''}: ` : ''}${reasonOf(omission)}`;
 
+/** What is missing from the cluster, so that a drill of it proves nothing. */
+export const gapsOf = (
+  { omissions, copy }: ImportPlan,
+  { refused }: ImportResult,
+  shown: WantedImport['shown'],
+): string[] => [
+  ...[...omissions, ...refused]
+    .filter((one) => leavesGap(one) || one.why === 'refused')
+    .map((one) => lineOf(one, shown)),
+  ...(copy?.notes.filter(isGapInCopy).map(noteOf) ?? []),
+];
+
+/** A command names so many of the differences between a copy and its dump. */
+const MOST_DIFFERENCES = 10;
+
+/** Which sources were taken and which left out. For a dump, also what was wrong in it, and what it lacks. */
+export function headlinesOf(
+  plan: ImportPlan,
+  { differences = [] }: ImportResult,
+  shown = (path: string): string => path,
+): string[] {
+  const taken = plan.sources
+    .filter(({ path }) => path !== '-' && plan.chosen.sources.includes(path))
+    .map(({ kind, path, isDeclared }) => TEXT.sourceOf[isDeclared ? 'declared' : kind](shown(path)));
+  const choice = [
+    ...(taken.length > 0 ? [`${plan.copy ? 'Opened' : 'Deployed'} ${someOf(taken)}.`] : []),
+    ...othersOf(plan),
+  ];
+  if (plan.copy === undefined) return choice;
+  const more = differences.length - MOST_DIFFERENCES;
+  return [
+    ...choice,
+    summaryOf(plan.copy),
+    ...plan.copy.notes.filter((one) => topicOf(one) !== 'replaced').map(noteOf),
+    ...differences.slice(0, MOST_DIFFERENCES).map(differenceOf),
+    ...(more > 0 ? [`The copy differs from the dump in ${more} more.`] : []),
+  ];
+}
+
 export function notesOf(plan: ImportPlan, result: ImportResult, shown = (path: string): string => path): string[] {
-  const { sources, chosen, needs, omissions, rest, declaredBy } = plan;
-  const offered = sources.filter(({ path }) => path !== '-');
-  const taken = offered.filter(({ path }) => chosen.sources.includes(path));
+  const { chosen, needs, omissions, rest, declaredBy } = plan;
   const variants = omissions.filter(({ why }) => why === 'variant');
   const hooks = omissions.filter(({ why }) => why === 'test-hook');
   const grouped = [...variants, ...(hooks.length > 1 ? hooks : [])];
   const variables = Object.entries(chosen.variables).map((pair) => pair.join('='));
   return [
-    ...(taken.length > 0
-      ? [
-          `Deployed ${someOf(taken.map(({ kind, path, isDeclared }) => TEXT.sourceOf[isDeclared ? 'declared' : kind](shown(path))))}.`,
-        ]
+    ...headlinesOf(plan, result, shown),
+    ...(plan.copy
+      ? [COPY_TEXT.programs, ...plan.copy.notes.filter((one) => topicOf(one) === 'replaced').map(noteOf)]
       : []),
     ...(declaredBy && !chosen.sources.includes(declaredBy) ? [TEXT.declaredBy(shown(declaredBy))] : []),
     ...(chosen.values.length > 0 ? [`Values, which -f sets: ${someOf(chosen.values.map(shown))}.`] : []),
-    ...othersOf(plan),
     ...(variables.length > 0 ? [`Variables, which --var sets: ${variables.join(', ')}.`] : []),
     ...(rest ? [restOf(rest)] : []),
     ...(plan.expected.length > 0 ? [expectedOf(plan.expected)] : []),

@@ -1,5 +1,7 @@
 /** The picture of a new cluster into which manifests, a kustomization or a chart were imported. */
-import { isUnbuilt } from '../model/import.ts';
+
+import type { Replay } from '../export/replay.ts';
+import { type ImportPlan, isUnbuilt } from '../model/import.ts';
 import type { ClusterOptions } from '../model/options.ts';
 import { FIRST_VIEW } from '../model/view-addresses.ts';
 import { captionOfScene } from '../scene/kit/caption.ts';
@@ -33,7 +35,17 @@ export const pictureOfManifests = (given: WantedImport, applying: Applying, want
       const lines = errors.map((one) => lineOf(one, given.shown));
       throw new PictureError([...lines, `${remedy}To draw the other objects, add --ignore-errors.`].join('\n'));
     }
+    if (!applying.ignoresErrors && wanted.step === undefined && isEmpty(replay, plan))
+      throw new PictureError([...notes, 'No workload was deployed, so there is nothing to draw.'].join('\n'));
     const step = await goToStep(replay, [...result.beginnings], wanted);
     const scene = await drawn(replay, wanted, wanted.step === undefined ? 'apps' : FIRST_VIEW, step?.focus);
     return { scene, caption: withoutNote(step?.caption) ?? captionOfScene(scene), notes };
   });
+
+/** Files that were named one by one may well have only a Service or a ConfigMap. */
+function isEmpty({ state }: Replay, { copy, chosen, workloads, operated, hookJobs }: ImportPlan): boolean {
+  if (copy || chosen.sources.includes('-')) return false;
+  if (workloads.length === 0) return operated.length + hookJobs === 0;
+  // A Job may have been deleted after it has run.
+  return workloads.every((key) => !key.startsWith('Job/') && state.object(key) === undefined);
+}

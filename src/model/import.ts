@@ -1,6 +1,7 @@
 /** The import of a repository: its files, what the user chooses, the plan that follows, and its result. */
 import type { Act } from './act.ts';
 import type { Creator } from './creators.ts';
+import type { CopyDifference, CopyPlan } from './dump/copy.ts';
 import type { ClusterOptions } from './options.ts';
 
 export interface Repository {
@@ -20,7 +21,7 @@ export interface Repository {
 
 /** One way to deploy something from a repository. */
 export interface Source {
-  readonly kind: 'manifests' | 'kustomization' | 'chart';
+  readonly kind: 'manifests' | 'kustomization' | 'chart' | 'cluster';
   /** A folder or a file, which also identifies it. The repository's own folder is `.`, and the named files are `-`. */
   readonly path: string;
   /** As far as can be told without building it. */
@@ -31,6 +32,8 @@ export interface Source {
   readonly isDeclared?: boolean;
   /** It is among the few that the author most likely means. */
   readonly isLikely?: boolean;
+  /** The chosen sources have all of its files. */
+  readonly isIncluded?: boolean;
   /** The values files that a chart may be given. */
   readonly values?: readonly string[];
   /** The components that a kustomization may be given. */
@@ -52,6 +55,8 @@ export interface ImportChoice {
   readonly namespace?: string;
   /** Values for the `${NAME}` in manifests. */
   readonly variables?: Readonly<Record<string, string>>;
+  /** The workloads of a dump are deployed anew, and its cluster is not copied. */
+  readonly redeploys?: boolean;
   /** What is not to be assumed. */
   readonly declined?: readonly Need['kind'][] | 'all';
 }
@@ -133,6 +138,11 @@ export interface Omission {
     | 'repeated-key'
     | 'variant'
     | 'dump'
+    | 'secret-values'
+    | 'unknown-kinds'
+    | 'cut-off'
+    | 'too-many'
+    | 'node-name'
     | 'compose'
     | 'refused';
   readonly path: string;
@@ -205,7 +215,7 @@ export interface ImportPlan {
   /** Everything that could be deployed, the likeliest first. */
   readonly sources: readonly Source[];
   /** The choice with its defaults. `release` is empty unless there is exactly one. */
-  readonly chosen: Required<Omit<ImportChoice, 'declined'>>;
+  readonly chosen: Required<Omit<ImportChoice, 'declined' | 'redeploys'>>;
   /** How many objects the app has. */
   readonly objects: number;
   /** The chosen files, if they are all plain manifests. */
@@ -232,6 +242,8 @@ export interface ImportPlan {
     readonly sources: readonly { readonly path: string; readonly workloads: readonly string[] }[];
     readonly isMost: boolean;
   };
+  /** For a dump: its copy, which has to replace the cluster before the steps are done. */
+  readonly copy?: CopyPlan;
   readonly shortage?: Shortage;
   readonly swaps: readonly Swap[];
   readonly lookalikes: readonly Lookalike[];
@@ -241,7 +253,12 @@ export interface ImportPlan {
   readonly steps: readonly ImportStep[];
 }
 
+export const isOfDump = ({ sources, chosen }: ImportPlan): boolean =>
+  sources.some(({ kind, path }) => kind === 'cluster' && chosen.sources.includes(path));
+
 export interface ImportResult {
+  /** For the copy of a cluster. */
+  readonly differences?: readonly CopyDifference[];
   /** When each of the app's own steps began. */
   readonly beginnings: readonly number[];
   readonly refused: readonly Omission[];

@@ -20,7 +20,24 @@ export function utf8(text: string): Uint8Array {
   return bytes.slice(0, length);
 }
 
+const CHUNK = 8192;
+
 export function fromUtf8(bytes: ArrayLike<number>): string {
+  if (bytes.length <= CHUNK || !(bytes instanceof Uint8Array)) return decoded(bytes);
+  // Most of a large file is ASCII, which needs no decoding.
+  const chunks: string[] = [];
+  for (let start = 0; start < bytes.length; ) {
+    let end = start + CHUNK;
+    while ((bytes[end] ?? 0) >> 6 === 2 && end < start + CHUNK + 3) end++;
+    const chunk = bytes.subarray(start, end);
+    const text: string = Reflect.apply(String.fromCharCode, null, chunk);
+    chunks.push(/[\x80-\xff]/.test(text) ? decoded(chunk) : text);
+    start = end;
+  }
+  return chunks.join('');
+}
+
+function decoded(bytes: ArrayLike<number>): string {
   let out = '';
   // A string that grows by single characters takes some thirty bytes for each.
   const codes: number[] = [];

@@ -1,23 +1,16 @@
-/** Turns the output of `kubectl get -o yaml` back into manifests. */
+/** Turns objects that were saved from a cluster back into manifests. A dump with its pods or nodes is copied instead. */
 
-import { goYaml } from '../api/go-yaml.ts';
 import type { KubernetesObject } from '../api/object.ts';
 import { keyIn, keyOf } from '../keys.ts';
 import { type Reference, referencesOf } from '../references.ts';
 import { isDumped } from './dumped.ts';
 import { stripped } from './fields.ts';
-import { type WhyLeftOut, whyLeftOut } from './objects.ts';
+import { isMadeByCluster } from './objects.ts';
 
 export interface CleanedDump {
-  readonly text: string;
-  readonly kept: number;
-  readonly leftOut: ReadonlyMap<WhyLeftOut, readonly KubernetesObject[]>;
-  /** The names of the fields that were removed from the objects that stay. */
-  readonly fields: readonly string[];
-  /** Keys of Namespaces and ServiceAccounts that the dump needs and lacks. A name is all that they need. */
-  readonly added: readonly string[];
-  /** Keys of other objects that it needs and lacks. Their content cannot be known. */
-  readonly missing: readonly string[];
+  /** With the Namespaces and ServiceAccounts that they only name. */
+  readonly objects: readonly KubernetesObject[];
+  readonly leftOut: readonly KubernetesObject[];
 }
 
 /** Other objects cannot be created before these exist. */
@@ -26,33 +19,15 @@ const FIRST_KINDS = ['Namespace', 'CustomResourceDefinition', 'PriorityClass', '
 /** Objects that were not read from a cluster stay as they are. `isInCluster` takes an object's key. */
 export function cleanDump(objects: readonly KubernetesObject[], isInCluster: (key: string) => boolean): CleanedDump {
   const dump = new Map(objects.map((object) => [keyIn(object), object]));
-  const leftOut = new Map<WhyLeftOut, KubernetesObject[]>();
-  const staying: KubernetesObject[] = [];
-  for (const object of objects) {
-    const why = isDumped(object) ? whyLeftOut(object, dump) : undefined;
-    if (why === undefined) staying.push(object);
-    else if (leftOut.has(why)) leftOut.get(why)?.push(object);
-    else leftOut.set(why, [object]);
-  }
+  const leftOut = new Set(objects.filter((object) => isDumped(object) && isMadeByCluster(object, dump)));
+  const staying = objects.filter((object) => !leftOut.has(object));
   const keys = new Set(staying.map(keyIn));
   const has = (key: string): boolean => keys.has(key) || isInCluster(key);
   const exists = (kind: string, name: unknown): boolean => has(keyOf(kind, '', String(name)));
-  const fields = new Set<string>();
-  const kept = staying.map((object) => (isDumped(object) ? stripped(object, exists, fields) : object));
-  // Whatever the cluster has now, the text must also work in a new one.
-  const lacking = [...new Map(kept.flatMap(neededBy).map((one) => [keyIn(one), one])).values()].filter(
-    (one) => !(isOnlyAName(one) ? keys.has(keyIn(one)) : has(keyIn(one))),
-  );
-  const added = lacking.filter(isOnlyAName);
-  const all = [...added, ...kept].sort((a, b) => rankOf(a) - rankOf(b));
-  return {
-    text: all.map((object) => goYaml(object, { sortKeys: false })).join('---\n'),
-    kept: kept.length,
-    leftOut,
-    fields: [...fields],
-    added: added.map(keyIn),
-    missing: lacking.filter((one) => !isOnlyAName(one)).map(keyIn),
-  };
+  const kept = staying.map((object) => (isDumped(object) ? stripped(object, exists) : object));
+  const needed = new Map(kept.flatMap(neededBy).map((one) => [keyIn(one), one]));
+  const added = [...needed.values()].filter((one) => isOnlyAName(one) && !keys.has(keyIn(one)));
+  return { objects: [...added, ...kept].sort((a, b) => rankOf(a) - rankOf(b)), leftOut: [...leftOut] };
 }
 
 const rankOf = ({ kind }: KubernetesObject): number =>

@@ -21,3 +21,7 @@ export function listAt(value: unknown, ...path: readonly string[]): Fields[] {
 
 /** Whether an object was read from a cluster. Only an API server sets these fields. */
 export const isDumped = ({ metadata }: KubernetesObject): boolean => Boolean(metadata.uid || metadata.resourceVersion);
+
+export function remove(from: Fields, ...names: readonly string[]): void {
+  for (const name of names) delete from[name];
+}

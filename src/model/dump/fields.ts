@@ -1,17 +1,13 @@
 /** Which fields of a dumped object nobody wrote. */
 import type { KubernetesObject } from '../api/object.ts';
 import { isBuiltIn } from '../references.ts';
-import { type Fields, fieldsAt, isFields, listAt, valueAt } from './dumped.ts';
-
-/** Removes fields and notes their names. */
-type Remove = (from: Fields, ...names: readonly string[]) => void;
+import { type Fields, fieldsAt, isFields, listAt, remove, valueAt } from './dumped.ts';
 
 interface Stripping {
   readonly object: KubernetesObject;
   readonly spec: Fields;
   /** The spec as `kubectl apply` last sent it, which tells a chosen value from an allocated one. */
   readonly written: Fields;
-  readonly remove: Remove;
   /** Whether the dump's remaining objects, or the cluster, have a cluster-scoped object. */
   exists(kind: string, name: unknown): boolean;
 }
@@ -33,32 +29,21 @@ const BY_KIND = new Map<string, (stripping: Stripping) => void>([
   ['Job', stripJob],
   ['StatefulSet', stripClaimTemplates],
   ['PersistentVolumeClaim', stripClaim],
-  ['PersistentVolume', ({ spec, remove }) => remove(fieldsAt(spec, 'claimRef'), 'uid', 'resourceVersion')],
-  ['Namespace', ({ spec, remove }) => remove(spec, 'finalizers')],
-  ['ServiceAccount', ({ object, remove }) => remove(fieldsAt(object), 'secrets')],
+  ['PersistentVolume', ({ spec }) => remove(fieldsAt(spec, 'claimRef'), 'uid', 'resourceVersion')],
+  ['Namespace', ({ spec }) => remove(spec, 'finalizers')],
+  ['ServiceAccount', ({ object }) => remove(fieldsAt(object), 'secrets')],
 ]);
 
-/** A copy without what the server and controllers added. The names of those fields are added to `removed`. */
-export function stripped(
-  dumped: KubernetesObject,
-  exists: Stripping['exists'],
-  removed: Set<string>,
-): KubernetesObject {
+/** A copy without what the server and controllers added. */
+export function stripped(dumped: KubernetesObject, exists: Stripping['exists']): KubernetesObject {
   // Through JSON, so that parts that share a YAML anchor no longer do.
   const object: KubernetesObject = JSON.parse(JSON.stringify(dumped));
-  const remove: Remove = (from, ...names) => {
-    for (const name of names.filter((one) => Object.hasOwn(from, one))) {
-      delete from[name];
-      removed.add(name);
-    }
-  };
   const metadata = fieldsAt(object, 'metadata');
   const annotations = fieldsAt(metadata, 'annotations');
   const written = fieldsAt(lastApplied(annotations), 'spec');
   remove(fieldsAt(object), 'status');
   remove(metadata, ...METADATA);
-  if (isBuiltIn(object))
-    BY_KIND.get(object.kind)?.({ object, spec: fieldsAt(object, 'spec'), written, remove, exists });
+  if (isBuiltIn(object)) BY_KIND.get(object.kind)?.({ object, spec: fieldsAt(object, 'spec'), written, exists });
   const ofControllers = Object.keys(annotations).filter((name) => CONTROLLER_ANNOTATIONS.some((one) => one.test(name)));
   remove(annotations, LAST_APPLIED, ...ofControllers);
   if (Object.keys(annotations).length === 0) delete metadata.annotations;
@@ -73,7 +58,7 @@ function lastApplied(annotations: Fields): unknown {
   }
 }
 
-function stripService({ spec, written, remove }: Stripping): void {
+function stripService({ spec, written }: Stripping): void {
   // Even a chosen address belongs to the other cluster's range. `None` is no address: it makes the Service headless.
   if (spec.clusterIP !== 'None') remove(spec, 'clusterIP');
   remove(spec, 'clusterIPs', 'ipFamilies', 'ipFamilyPolicy', 'healthCheckNodePort');
@@ -81,7 +66,7 @@ function stripService({ spec, written, remove }: Stripping): void {
   for (const port of listAt(spec, 'ports')) if (!chosen.includes(port.nodePort)) remove(port, 'nodePort');
 }
 
-function stripPod({ spec, written, remove }: Stripping): void {
+function stripPod({ spec, written }: Stripping): void {
   if (written.nodeName === undefined) remove(spec, 'nodeName');
   remove(spec, 'priority', 'preemptionPolicy', 'overhead', 'ephemeralContainers');
   const removeToken = (from: Fields, list: string): void => {
@@ -95,7 +80,7 @@ function stripPod({ spec, written, remove }: Stripping): void {
 }
 
 /** The server builds a Job's selector from its uid. */
-function stripJob({ object, spec, remove }: Stripping): void {
+function stripJob({ object, spec }: Stripping): void {
   if (spec.manualSelector === true) return;
   remove(spec, 'selector');
   remove(fieldsAt(object, 'metadata', 'labels'), ...JOB_LABELS);
@@ -104,14 +89,14 @@ function stripJob({ object, spec, remove }: Stripping): void {
 
 function stripClaimTemplates(stripping: Stripping): void {
   for (const claim of listAt(stripping.spec, 'volumeClaimTemplates')) {
-    stripping.remove(claim, 'status');
+    remove(claim, 'status');
     const spec = valueAt(claim, 'spec');
     if (isFields(spec)) stripClaim({ ...stripping, spec });
   }
 }
 
 /** Without the other cluster's volume and storage class, a claim gets a new volume of this cluster's default class. */
-function stripClaim({ spec, remove, exists }: Stripping): void {
+function stripClaim({ spec, exists }: Stripping): void {
   if (spec.volumeName !== undefined && exists('PersistentVolume', spec.volumeName)) return;
   remove(spec, 'volumeName');
   if (spec.storageClassName && !exists('StorageClass', spec.storageClassName)) remove(spec, 'storageClassName');

@@ -6,8 +6,6 @@ import { WORKLOAD_KINDS } from '../kinds.ts';
 import { isBuiltIn } from '../references.ts';
 import { fieldsAt, listAt, valueAt } from './dumped.ts';
 
-export type WhyLeftOut = 'made' | 'system' | 'records' | 'deleted' | 'nodes';
-
 const RECORDS = [
   ...['Event', 'Lease', 'ControllerRevision', 'CertificateSigningRequest', 'ComponentStatus', 'IPAddress'],
   ...['CSINode', 'CSIStorageCapacity', 'VolumeAttachment', 'PodMetrics', 'NodeMetrics'],
@@ -20,17 +18,11 @@ const SYSTEM_LABELS = [
   'kube-aggregator.kubernetes.io/automanaged',
 ];
 
-/** Undefined for an object that stays. `dump` has all of its objects by key. */
-export function whyLeftOut(
-  object: KubernetesObject,
-  dump: ReadonlyMap<string, KubernetesObject>,
-): WhyLeftOut | undefined {
-  if (isBuiltIn(object) && object.kind === 'Node') return 'nodes';
-  if (isOfCluster(object)) return 'system';
-  if (isBuiltIn(object) && RECORDS.includes(object.kind)) return 'records';
-  if (valueAt(object, 'type') === 'helm.sh/release.v1') return 'records';
-  if (isMadeByOwner(object, dump) || isMadeByController(object, dump)) return 'made';
-  return object.metadata.deletionTimestamp ? 'deleted' : undefined;
+/** `dump` has all of its objects by key. */
+export function isMadeByCluster(object: KubernetesObject, dump: ReadonlyMap<string, KubernetesObject>): boolean {
+  if (isBuiltIn(object) && (object.kind === 'Node' || RECORDS.includes(object.kind))) return true;
+  if (valueAt(object, 'type') === 'helm.sh/release.v1' || object.metadata.deletionTimestamp) return true;
+  return isOfCluster(object) || isMadeByOwner(object, dump) || isMadeByController(object, dump);
 }
 
 function isOfCluster(object: KubernetesObject): boolean {

@@ -6,13 +6,13 @@ import { Sentences } from '../../export/drill/sentences.ts';
 import { plain } from '../../export/drill/words.ts';
 import type { Replay } from '../../export/replay.ts';
 import { entranceNamed } from '../../headless/corrections.ts';
-import { importInto, lineOf, notesOf } from '../../headless/import.ts';
+import { gapsOf, importInto, notesOf } from '../../headless/import.ts';
 import { PictureError } from '../../headless/picture-error.ts';
 import { inReplay } from '../../headless/pictures.ts';
 import { type DrillReport, IN_CLOUD, USUAL_RATE } from '../../model/drill.ts';
 import { outageOf } from '../../model/drill-rows.ts';
 import { FAILURE_KINDS, type FailureKind } from '../../model/drill-survey.ts';
-import { isUnbuilt, leavesGap } from '../../model/import.ts';
+import { isUnbuilt } from '../../model/import.ts';
 import type { ClusterOptions } from '../../model/options.ts';
 import { zoneNames } from '../../model/sizes.ts';
 import { WorkLimitError } from '../../model/work.ts';
@@ -63,11 +63,14 @@ export async function run(given: DrillArguments): Promise<number> {
       });
       // The report says itself what is not ready.
       const notes = notesOf(plan, { ...result, unready: [] }, wanted.shown);
-      const missing = [...plan.omissions.filter(leavesGap), ...result.refused];
-      const undeployed = missing.map((one) => lineOf(one, wanted.shown));
+      const undeployed = gapsOf(plan, result, wanted.shown);
       const report = { ...drilled, survey: { ...drilled.survey, undeployed } };
       process.stdout.write(FORMATS[given.format ?? 'text'](report, notes));
-      return exitCodeOf(report, result.refused.length > 0 || plan.omissions.some(isUnbuilt), given);
+      return exitCodeOf(
+        report,
+        result.refused.length > 0 || (plan.copy && undeployed.length > 0) || plan.omissions.some(isUnbuilt),
+        given,
+      );
     });
   } catch (error) {
     const known = error instanceof WorkLimitError ? new PictureError(whyTooLarge(error)) : error;

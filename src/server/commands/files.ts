@@ -15,12 +15,15 @@ export interface Finding {
 export const reportOf = (path: string, { line, what, level }: Finding): string =>
   `${path}${line === undefined ? '' : `:${line}`}: ${level ? `${level}: ` : ''}${what}`;
 
+const MIB = 2 ** 20;
+const sizeOf = (bytes: number): string => (bytes % MIB === 0 ? `${bytes / MIB} MiB` : `${bytes / 1e6} MB`);
+
 /** The bytes of a file that a user has named, or why there are none. */
 export function bytesAt(path: string, mostBytes: number): Buffer | Finding {
   try {
     const stats = statSync(path);
     if (stats.isDirectory()) return { what: 'This is a folder. Name a file.' };
-    if (stats.size > mostBytes) return { what: `This file is larger than ${mostBytes / 1e6} MB.` };
+    if (stats.size > mostBytes) return { what: `This file is larger than ${sizeOf(mostBytes)}.` };
     return readFileSync(path);
   } catch (error) {
     const { code, message } = error as NodeJS.ErrnoException;

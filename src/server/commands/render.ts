@@ -20,7 +20,7 @@ import { figuresIn } from '../figures/findings.ts';
 import { EXAMPLES } from './examples.ts';
 import { reportOf, textAt, textIn } from './files.ts';
 import { type LimitArguments, Progress, whyTooLarge } from './progress.ts';
-import { type ImportArguments, importOf, isFolder } from './repository.ts';
+import { type ImportArguments, importOf, isFolder, isList } from './repository.ts';
 
 export interface RenderArguments extends LimitArguments, ImportArguments {
   readonly out?: string;
@@ -49,7 +49,9 @@ export async function run(typed: RenderArguments): Promise<number> {
   const given = isMermaid(typed.out) ? { view: 'diagram', ...typed } : typed;
   const { files, out, theme } = given;
   const progress = new Progress(
-    files.some(isFolder) ? { 'max-work': given['max-work'] ?? WORK_PER_REPOSITORY } : given,
+    files.some((path) => isFolder(path) || isList(path) || path === '-')
+      ? { 'max-work': given['max-work'] ?? WORK_PER_REPOSITORY }
+      : given,
   );
   try {
     checkOut(given);
@@ -151,7 +153,7 @@ async function pictureOf(given: RenderArguments): Promise<Picture & { readonly t
   const wanted = wantedOf(given);
   const input = files.includes('-') ? readFileSync(0) : undefined;
   const isWhole = (path: string): boolean => isFolder(path) || ARCHIVE_NAME.test(path);
-  const texts = files.map((path, file) => (isWhole(path) ? '' : read(path, file, input)));
+  const texts = files.map((path, file) => (isWhole(path) || isList(path) ? '' : read(path, file, input)));
   const [text = '', kinds] = [texts[0], texts.map((one, i) => kindOf(files[i] ?? '', one))];
   const other = kinds.findIndex((kind) => kind !== 'manifest');
   if (files.length > 1 && other >= 0)

@@ -1,10 +1,11 @@
 /** Reads the folders and files that a command is to import. */
 
-import { existsSync, readdirSync, readFileSync, realpathSync, statSync } from 'node:fs';
+import { closeSync, existsSync, openSync, readdirSync, readFileSync, readSync, realpathSync, statSync } from 'node:fs';
 import { basename, dirname, isAbsolute, join, relative, resolve, sep } from 'node:path';
 import type { Corrections } from '../../headless/corrections.ts';
 import type { WantedImport } from '../../headless/import.ts';
 import { PictureError } from '../../headless/picture-error.ts';
+import { beginsAsList, HEAD_BYTES } from '../../model/dump/files.ts';
 import type { Omission, Repository } from '../../model/import.ts';
 import { codeToRead, MOST_CODE_BYTES } from '../../model/repository-code.ts';
 import {
@@ -27,6 +28,7 @@ export interface ImportArguments extends Corrections {
   readonly release?: string;
   readonly var?: readonly string[];
   readonly namespace?: string;
+  readonly seed?: number;
   readonly assume?: 'all' | 'none';
 }
 
@@ -41,7 +43,7 @@ export function importOf(given: ImportArguments, input?: Uint8Array): WantedImpo
   const { root, files, code, unread } = readFolders(folders);
   const names = new Map<string, string>();
   const add = (path: string): string => {
-    const bytes = path === '-' ? (input ?? readFileSync(0)) : bytesAt(path, MOST_FILE_BYTES);
+    const bytes = path === '-' ? (input ?? readFileSync(0)) : bytesAt(path, mostBytesAt(path));
     if ('what' in bytes) throw new PictureError(reportOf(path, bytes));
     let name = path === '-' ? 'STDIN' : basename(path);
     if (folders.length > 0 && isInside(root, resolve(path))) name = pathFrom(root, resolve(path));
@@ -65,6 +67,7 @@ export function importOf(given: ImportArguments, input?: Uint8Array): WantedImpo
   });
   return {
     corrections: given,
+    seed: given.seed,
     choice: {
       sources: given.source?.map(own),
       components: given.component?.map(own),
@@ -73,13 +76,34 @@ export function importOf(given: ImportArguments, input?: Uint8Array): WantedImpo
       release: given.release,
       variables: Object.fromEntries(variables),
       namespace: given.namespace,
+      redeploys: Object.entries(given).some(([flag, value]) => SHAPING_FLAGS.includes(flag) && value !== undefined),
       declined: given.assume === 'none' ? 'all' : [],
     },
+    renamed: new Map([...names].filter(([name, path]) => basename(name) !== basename(path) && path !== '-')),
     repository: { name: folders.length > 0 ? basename(root) : '', files, code, named, within, unread },
     shown: (path) =>
       names.get(path) ?? (isInside('.', root) ? relative('.', join(root, path)) || '.' : join(root, path)),
   };
 }
+
+/** A file's beginning tells whether it is a list from kubectl. One that cannot be opened is reported when it is read. */
+export function isList(path: string): boolean {
+  try {
+    if (!statSync(path).isFile()) return false;
+    const head = Buffer.alloc(HEAD_BYTES);
+    const file = openSync(path, 'r');
+    readSync(file, head);
+    closeSync(file);
+    return beginsAsList(head.toString());
+  } catch {
+    return false;
+  }
+}
+
+const mostBytesAt = (path: string): number => (isList(path) ? MOST_REPOSITORY_BYTES : MOST_FILE_BYTES);
+
+/** These ask for another cluster than the one in a dump. */
+const SHAPING_FLAGS = ['workers', 'cpu', 'memory', 'zones', 'cloud', 'profile'];
 
 /** An import can do without any source file. */
 function codeAt(path: string): string {
@@ -128,8 +152,8 @@ function readFolders(
       return { root, files, code, unread };
     }
     for (const path of wanted) {
-      const isTooLarge = statSync(path).size > Math.min(MOST_FILE_BYTES, room);
-      const bytes = isTooLarge ? undefined : bytesAt(path, MOST_FILE_BYTES);
+      const isTooLarge = statSync(path).size > Math.min(mostBytesAt(path), room);
+      const bytes = isTooLarge ? undefined : bytesAt(path, room);
       if (bytes === undefined || 'what' in bytes) {
         problems.set(path, bytes ? { why: 'unreadable', detail: bytes.what } : { why: 'too-large' });
         continue;

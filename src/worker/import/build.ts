@@ -1,8 +1,9 @@
 /** What is common to reading manifests, building a kustomization and rendering a chart. */
 import type { SimulatedCluster } from '../../engine/cluster.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
+import { listAt } from '../../model/dump/dumped.ts';
 import type { ImportChoice, Omission, Repository, Swap } from '../../model/import.ts';
-import type { Variables } from './variables.ts';
+import { Variables } from './variables.ts';
 
 export interface Entry {
   readonly object: KubernetesObject;
@@ -33,6 +34,34 @@ export interface Build {
   readonly lacking: Readonly<
     Record<'siblings' | 'subcharts' | 'helpers' | 'values' | 'versions' | 'kubeVersion' | 'tooling', string[]>
   >;
+}
+
+export function newBuild(cluster: SimulatedCluster, repository: Repository, choice: ImportChoice): Build {
+  const copy = cluster.fork();
+  return {
+    repository,
+    choice,
+    copy,
+    served: servedBy(copy),
+    variables: new Variables(choice.variables ?? {}),
+    omissions: [],
+    swaps: new Map(),
+    chartSecrets: new Map(),
+    used: new Map(),
+    lacking: { siblings: [], subcharts: [], helpers: [], values: [], versions: [], kubeVersion: [], tooling: [] },
+  };
+}
+
+function servedBy(copy: SimulatedCluster): Map<string, boolean> {
+  const read = (path: string): unknown => copy.request({ method: 'GET', path }).body;
+  const versions = listAt(read('/apis'), 'groups').flatMap((group) => listAt(group, 'versions'));
+  return new Map(
+    ['v1', ...versions.map(({ groupVersion }) => String(groupVersion))].flatMap((version) =>
+      listAt(read(version === 'v1' ? '/api/v1' : `/apis/${version}`), 'resources')
+        .filter(({ name }) => !String(name).includes('/'))
+        .map(({ kind, namespaced }) => [`${version}/${kind}`, namespaced === true] as const),
+    ),
+  );
 }
 
 export const isDeclined = ({ declined = [] }: ImportChoice, kind: string): boolean =>

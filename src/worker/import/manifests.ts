@@ -3,14 +3,19 @@ import { readManifests } from '../../engine/cluster.ts';
 import { decodeFile } from '../../model/decode-text.ts';
 import { cleanDump } from '../../model/dump/clean.ts';
 import { isDumped, valueAt } from '../../model/dump/dumped.ts';
+import { dropSecretValues } from '../../model/dump/secrets.ts';
 import { splitKey } from '../../model/keys.ts';
 import type { Build, Entry } from './build.ts';
 import { isOfTool, textOf } from './skim.ts';
+
+/** What kubectl prints where it finds nothing. */
+const EMPTY_LIST = /^(?=[^-]{0,400}$).*\bitems"?: *(\[\]|null)/s;
 
 export function entriesOfFile(build: Build, path: string): Entry[] {
   const file = build.repository.files[path] as string;
   build.used.set(path, file);
   const text = build.variables.filledIn(textOf(file));
+  if (EMPTY_LIST.test(text)) return [];
   const whole = readManifests(text);
   const isWhole = !('error' in whole || whole.ended) || 'unreadable' in decodeFile(file);
   const documents = isWhole ? [] : documentsOf(text);
@@ -56,20 +61,26 @@ export function withoutTestHooks({ omissions }: Build, entries: readonly Entry[]
   });
 }
 
-/** Turns the output of `kubectl get -o yaml` into manifests, as the editor offers to. */
-export function withoutDumps({ copy, omissions }: Build, entries: readonly Entry[]): readonly Entry[] {
+/** Turns the output of `kubectl get -o yaml` into manifests. Secrets that were listed in bulk lose their values. */
+export function withoutDumps({ copy, omissions, used }: Build, entries: readonly Entry[]): readonly Entry[] {
   const paths = new Set(entries.filter(({ object }) => isDumped(object)).map(({ path }) => path));
   const [path] = paths;
   if (path === undefined) return entries;
+  const listed = entries.filter(({ object, text }) => isDumped(object) && text === undefined);
+  const secrets = listed.filter(({ object }) => object.kind === 'Secret');
+  if (secrets.length > 0) {
+    dropSecretValues(listed.map(({ object }) => object));
+    for (const entry of listed) used.delete(entry.path);
+    omissions.push({ why: 'secret-values', path: secrets[0]?.path ?? path });
+  }
   // An owner may be in another file than what it has made, so all dumps are cleaned together.
-  const { text, leftOut } = cleanDump(
+  const { objects, leftOut } = cleanDump(
     entries.filter((entry) => paths.has(entry.path)).map(({ object }) => object),
     (key) => [splitKey(key)].some(({ kind, namespace, name }) => copy.get(kind, namespace || null, name)),
   );
-  const kinds = [...leftOut.values()].flat().map(({ kind }) => kind);
+  const kinds = leftOut.map(({ kind }) => kind);
   const counted = [...new Set(kinds)].map((kind) => `${kinds.filter((other) => other === kind).length} × ${kind}`);
   omissions.push({ why: 'dump', path, ...(counted.length > 0 && { detail: counted.join(', ') }) });
-  const read = readManifests(text);
-  const cleaned = 'error' in read ? [] : read.objects.map((object) => ({ object, path }));
+  const cleaned = objects.map((object) => ({ object, path }));
   return [...cleaned, ...entries.filter((entry) => !paths.has(entry.path))];
 }

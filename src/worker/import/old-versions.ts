@@ -16,15 +16,19 @@ const VERSIONS: readonly (readonly [kinds: RegExp, removed: RegExp, current: str
 
 export const inCurrentVersions = ({ choice, lacking }: Build, entries: readonly Entry[]): Entry[] =>
   entries.map((entry) => {
-    const { kind, apiVersion: old } = entry.object;
-    const [, , apiVersion] = VERSIONS.find(([kinds, removed]) => kinds.test(kind) && removed.test(old)) ?? [];
-    if (apiVersion === undefined) return entry;
-    lacking.versions.push(`${kind} ${old}`);
-    if (isDeclined(choice, 'versions')) return entry;
-    const convert = converterOf(kind, old, apiVersion);
-    const object = { ...entry.object, apiVersion, ...(convert && { spec: convert(fieldsAt(entry.object, 'spec')) }) };
-    return { path: entry.path, line: entry.line, object: object as KubernetesObject };
+    const object = inCurrentVersion(entry.object);
+    if (object === entry.object) return entry;
+    lacking.versions.push(`${object.kind} ${entry.object.apiVersion}`);
+    return isDeclined(choice, 'versions') ? entry : { path: entry.path, line: entry.line, object };
   });
+
+export function inCurrentVersion(object: KubernetesObject): KubernetesObject {
+  const { kind, apiVersion: old } = object;
+  const [, , apiVersion] = VERSIONS.find(([kinds, removed]) => kinds.test(kind) && removed.test(old)) ?? [];
+  if (apiVersion === undefined) return object;
+  const convert = converterOf(kind, old, apiVersion);
+  return { ...object, apiVersion, ...(convert && { spec: convert(fieldsAt(object, 'spec')) }) };
+}
 
 function converterOf(kind: string, old: string, current: string): ((spec: Fields) => Fields) | undefined {
   if (kind === 'Ingress') return ingressSpec;

@@ -6,7 +6,6 @@ import { annotating } from '../../model/annotating.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
 import { isAssumed } from '../../model/assumed.ts';
 import { CHART_POLICIES, CHART_VALUES } from '../../model/chart-values.ts';
-import { listAt } from '../../model/dump/dumped.ts';
 import {
   type ImportChoice,
   type ImportPlan,
@@ -33,9 +32,12 @@ import {
 import { workDone } from '../../model/work.ts';
 import { countOf, isJobKey } from '../../model/workload-count.ts';
 import { servicesOfStandIns } from './app-calls.ts';
-import { type Build, type Entry, isDeclined, labelOf } from './build.ts';
+import { type Build, type Entry, isDeclined, labelOf, newBuild } from './build.ts';
+import { calledSources } from './called-sources.ts';
 import { renderWithAny } from './chart.ts';
 import type { ChartOptions } from './chart-options.ts';
+import { dumpsIn } from './cluster/find.ts';
+import { planCopy } from './cluster/plan.ts';
 import { namespaceInReadme, type Target } from './declared.ts';
 import { expectedServers } from './expected-servers.ts';
 import { shortageOf } from './fit.ts';
@@ -62,7 +64,6 @@ import { isWorkload } from './skim.ts';
 import { type Built, stepsOf } from './steps.ts';
 import { ASIDE, type Candidate, fieldsOf, NAMED, type Survey, surveyOf } from './survey.ts';
 import { afterTooling } from './tooling.ts';
-import { Variables } from './variables.ts';
 
 const { distinct } = needs;
 
@@ -75,10 +76,28 @@ export function planRequested(present: SimulatedCluster, { repository, choice, e
 }
 
 export function planImport(cluster: SimulatedCluster, repository: Repository, choice: ImportChoice): ImportPlan {
+  const dumps = choice.redeploys ? [] : dumpsIn(repository);
+  if (dumps.length === 0) return planApp(cluster, repository, choice);
+  const isOther = (path: string): boolean => !dumps.some(({ texts }) => texts.has(path));
+  const files = Object.fromEntries(Object.entries(repository.files).filter(([path]) => isOther(path)));
+  const rest = { ...repository, files, named: dumps[0]?.path === NAMED ? [] : repository.named?.filter(isOther) };
+  const apps = dumps[0]?.path === NAMED ? [] : ranked(rest, surveyOf(rest)).map(sourceOf);
+  const sources: Source[] = [
+    ...dumps.map(({ path }) => ({ kind: 'cluster', path, workloads: 0, isLikely: true }) as const),
+    ...apps.filter(({ path }) => !dumps.some((one) => one.path === path)),
+  ];
+  const usual =
+    sources.some(({ path, workloads }) => workloads > 0 && path !== NAMED) && dumps[0]?.path !== '.'
+      ? undefined
+      : dumps[0];
+  const dump = choice.sources ? dumps.find(({ path }) => choice.sources?.includes(path)) : usual;
+  return { ...(dump ? planCopy(repository, dump) : planApp(cluster, rest, choice)), sources };
+}
+
+function planApp(cluster: SimulatedCluster, repository: Repository, choice: ImportChoice): ImportPlan {
   const survey = surveyOf(repository);
   const all = ranked(repository, survey);
-  const copy = cluster.fork();
-  const group = chosenOf(repository, all, choice.sources);
+  const group = chosenOf(cluster, repository, all, choice.sources);
   const candidates = group.parts.map(({ candidate }) => candidate);
   const by = group.declaration?.by ?? '';
   const { remote = [] } = group;
@@ -86,26 +105,21 @@ export function planImport(cluster: SimulatedCluster, repository: Repository, ch
   const parts = isDeclined(choice, 'subcharts') ? [] : standIns.parts;
   const lacked = remote.filter((one) => !parts.some(({ targets }) => targets.includes(one)));
   const subcharts = standIns.parts.flatMap(({ targets }) => targets[0]?.chart ?? []);
-  const build: Build = {
-    repository: { ...repository, files: { ...repository.files, ...standIns.files } },
-    ...{ choice, copy, served: servedBy(copy), variables: new Variables(choice.variables ?? {}) },
-    ...{
-      used: new Map(),
-      swaps: new Map(),
-      chartSecrets: new Map(),
-      lacking: { siblings: [], subcharts, helpers: [], values: [], versions: [], kubeVersion: [], tooling: [] },
-    },
-    omissions: [
-      ...unreadOf(repository, candidates),
-      ...lacked.map(({ chart }) => ({ why: 'remote' as const, path: by, detail: chart })),
-    ],
-  };
+  const build = newBuild(cluster, { ...repository, files: { ...repository.files, ...standIns.files } }, choice);
+  build.lacking.subcharts.push(...subcharts);
+  build.omissions.push(
+    ...unreadOf(repository, candidates),
+    ...lacked.map(({ chart }) => ({ why: 'remote' as const, path: by, detail: chart })),
+  );
   const { betterNamespace, ...own } = planOf(cluster, build, survey, group.parts, parts);
-  if (betterNamespace) return planImport(cluster, repository, { ...choice, namespace: betterNamespace });
+  if (betterNamespace) return planApp(cluster, repository, { ...choice, namespace: betterNamespace });
+  const taken = new Set(candidates.flatMap(({ files }) => files));
+  const isIncluded = ({ kind, files }: Candidate): boolean =>
+    kind === 'manifests' && files.every((file) => taken.has(file));
   return {
     ...own,
     ...(by && { declaredBy: by }),
-    sources: all.map(sourceOf),
+    sources: all.map((one) => ({ ...sourceOf(one), ...(isIncluded(one.candidate) && { isIncluded: true }) })),
     rest: restOf(all, candidates, own.workloads),
   };
 }
@@ -127,29 +141,26 @@ const sourceOf = ({
   ...(components && { components }),
 });
 
-/** By default, what was named together with the likeliest source of the folders beside it. */
-function chosenOf({ named = [] }: Repository, all: readonly Ranked[], paths?: readonly string[]): Group {
+/** By default, what was named together with the likeliest source of the folders beside it, and what that calls. */
+function chosenOf(
+  cluster: SimulatedCluster,
+  repository: Repository,
+  all: readonly Ranked[],
+  paths?: readonly string[],
+): Group {
+  const { named = [] } = repository;
   const isNamed = ({ candidate: { path } }: Ranked): boolean => path === NAMED || named.includes(path);
   const firstOf = ({ group }: Ranked): DeclaredCandidate[] => group.parts.slice(0, 1);
   const usual = all.find((one) => !isNamed(one))?.group ?? { parts: [] };
   const turnOf = ({ targets }: DeclaredCandidate): number =>
     usual.declaration?.targets.indexOf(targets[0] as Target) ?? 0;
   const parts = [...all.filter(isNamed).flatMap(firstOf), ...usual.parts.toSorted((a, b) => turnOf(a) - turnOf(b))];
+  const candidateOf = ({ candidate }: { candidate: Candidate }): Candidate => candidate;
+  const called = calledSources(cluster, repository, parts.map(candidateOf), all.map(candidateOf));
+  parts.push(...all.filter(({ candidate }) => called.includes(candidate)).flatMap(firstOf));
   if (paths === undefined || String(paths) === String(parts.map(({ candidate }) => candidate.path)))
     return { ...usual, parts };
   return { parts: paths.flatMap((path) => all.filter(({ candidate }) => candidate.path === path)).flatMap(firstOf) };
-}
-
-function servedBy(copy: SimulatedCluster): Map<string, boolean> {
-  const read = (path: string): unknown => copy.request({ method: 'GET', path }).body;
-  const versions = listAt(read('/apis'), 'groups').flatMap((group) => listAt(group, 'versions'));
-  return new Map(
-    ['v1', ...versions.map(({ groupVersion }) => String(groupVersion))].flatMap((version) =>
-      listAt(read(version === 'v1' ? '/api/v1' : `/apis/${version}`), 'resources')
-        .filter(({ name }) => !String(name).includes('/'))
-        .map(({ kind, namespaced }) => [`${version}/${kind}`, namespaced === true] as const),
-    ),
-  );
 }
 
 function planOf(

@@ -6,7 +6,7 @@ import { isWithin, YAML_NAME } from '../../model/repository-files.ts';
 import { labelOf } from './build.ts';
 import { declarationsIn } from './declared.ts';
 import { type Group, groupOf, groupsOf, underUmbrella, wholesOf } from './groups.ts';
-import type { Heading } from './skim.ts';
+import { type Heading, isWorkload, skim } from './skim.ts';
 import { ASIDE, type Candidate, DEVELOPMENT, NAMED, SPECIAL, type Survey } from './survey.ts';
 
 export interface Ranked {
@@ -99,6 +99,8 @@ export function ranked(repository: Repository, survey: Survey): Ranked[] {
       [/(^|[/_-])(ee|enterprise|pro|ha)([/_.-]|$)/.test(path), -5],
       [/(^|[/_-])(aws|eks|gcp|gke|azure|aks)([/_.-]|$)/.test(path), -1],
       [candidate.files.some((file) => needsRemovedApi(files[file] as string, kind)), -4],
+      // Removed versions are converted, except in a chart.
+      [kind === 'chart' && candidate.files.some((file) => hasRemovedWorkload(files[file] as string)), -20],
       // Of files that differ in their version, the newest.
       [/\d\.\d/.test(path), place / 1e6],
     ];
@@ -123,6 +125,10 @@ export function ranked(repository: Repository, survey: Survey): Ranked[] {
 /** A template may name a removed version only for old clusters. */
 const needsRemovedApi = (file: string, kind: Candidate['kind']): boolean =>
   REMOVED_API.test(file) && !(kind === 'chart' && /\{\{-? *else\b.*\s+apiVersion:/.test(file));
+
+const hasRemovedWorkload = (template: string): boolean =>
+  template.split(/^---/m).some((one) => needsRemovedApi(one, 'chart') && skim(one).some(isWorkload)) &&
+  !/^\{\{-? *if\b/.test(template);
 
 const isCustom = ({ apiVersion }: Heading): boolean => /\..*(?<!k8s\.io)\//.test(apiVersion);
 

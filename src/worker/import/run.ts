@@ -9,6 +9,7 @@ import { keyIn, splitKey } from '../../model/keys.ts';
 import { podState } from '../../model/pod-status.ts';
 import { countOf } from '../../model/workload-count.ts';
 import { type LessonHost, PATIENCE_MS, Performer } from '../lessons/performer.ts';
+import { differencesOf } from './cluster/compare.ts';
 import { awaitsLiveness, killedOf } from './liveness.ts';
 import { distinct } from './needs.ts';
 import { describingAsHealthy, firstToAssume, replacing } from './scripts.ts';
@@ -26,6 +27,7 @@ const LOOK_EVERY_MS = 5_000;
 const MOST_ROUNDS = 6;
 
 export function runImport(host: LessonHost, plan: ImportPlan, isBrief = false): ImportResult {
+  const differences = plan.copy && differencesOf(host.cluster, plan.copy);
   const performer = new Performer(host, {});
   const beginnings: number[] = [];
   const refused: Omission[] = [];
@@ -65,6 +67,10 @@ export function runImport(host: LessonHost, plan: ImportPlan, isBrief = false): 
       }
       if (!isOptional) refused.push(...refusalsOf(outcome, places));
     }
+  if (differences) {
+    if (beginnings.length > 0 && !isBrief) awaitStart(host.cluster, performer, () => false);
+    return { differences, beginnings, refused, ready: 0, unready: [], assumed: [] };
+  }
   if (isBrief) return { beginnings, refused, ready: 0, unready: [], assumed: [...assumed.values()] };
   const readyAt = new Map<string, number>();
   for (let round = 0; ; round++) {

@@ -5,6 +5,7 @@ import type { Act } from '../../model/act.ts';
 import { goYaml } from '../../model/api/go-yaml.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
 import { valueAt } from '../../model/dump/dumped.ts';
+import { listsSecrets } from '../../model/dump/files.ts';
 import type { ImportStep, SourceLine } from '../../model/import.ts';
 import { namespace as namespaceObject } from '../../model/install-files/builders.ts';
 import { baseNameOf, folderOf, MOST_FILE_BYTES, resolved, YAML_NAME } from '../../model/repository-files.ts';
@@ -188,7 +189,7 @@ function applies(entries: readonly Entry[], options: { namespace?: string; title
 }
 
 function filesFor({ repository, used }: Build, assumed: readonly Entry[]): Record<string, string> {
-  const spare = Object.entries(repository.files).filter(([path]) => !used.has(path));
+  const spare = Object.entries(repository.files).filter(([path, text]) => !used.has(path) && !listsSecrets(text));
   const fits = spare.reduce((sum, [, text]) => sum + text.length, 0) <= MOST_SPARE_BYTES;
   const own = assumed.length > 0 ? [[ASSUMED, assumed.map(textOf).join('---\n')] as const] : [];
   const all = [...(fits ? spare : []), ...used, ...own];

@@ -15,6 +15,7 @@ import {
 import { type Heading, isWorkload, skim, textOf } from './skim.ts';
 
 export interface Candidate extends Source {
+  readonly kind: Exclude<Source['kind'], 'cluster'>;
   /** Its manifests, also those of a kustomization's bases. */
   readonly files: readonly string[];
   /** Two candidates that share one of these are alternatives. */

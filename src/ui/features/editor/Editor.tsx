@@ -82,7 +82,7 @@ export function Editor() {
       </div>
       <div className={styles.aside}>
         <Coach advice={isCompose ? 'composeFile' : undefined} />
-        <DumpPane replace={(read, cleaned) => replaceRead(session, read, cleaned)} />
+        <DumpPane onImport={() => importText(session)} />
         {pane === 'examples' ? (
           <Gallery />
         ) : (
@@ -184,7 +184,7 @@ function takeText(session: Session, view: EditorView): void {
   if (text(session) === editorText.text) return;
   const replaced = ownText(session);
   buffer.given = editorText.text;
-  editorStore(session).setState({ outcome: undefined, remarks: [], dump: undefined, ...(replaced && { replaced }) });
+  editorStore(session).setState({ outcome: undefined, remarks: [], ...(replaced && { replaced }) });
   manifestDrafts.replace(editorText.text, replaced);
   replaceText(session, view, editorText.text);
 }
@@ -193,15 +193,6 @@ function takeText(session: Session, view: EditorView): void {
 function ownText(session: Session): string | undefined {
   const written = text(session);
   return written !== bufferOf(session).given && written.trim() !== '' ? written : undefined;
-}
-
-function replaceRead(session: Session, read: string, cleaned: string): boolean {
-  const { mounted } = bufferOf(session);
-  if (mounted === undefined || text(session) !== read) return false;
-  // If the dump has itself replaced the user's text, that is the one to restore. Undo brings the dump back.
-  if (editorStore(session).getState().replaced === undefined) editorStore(session).setState({ replaced: read });
-  replaceText(session, mounted, cleaned);
-  return true;
 }
 
 function takeFocus(session: Session, view: EditorView): void {
@@ -215,7 +206,7 @@ function restore(session: Session, draft: string): void {
   if (buffer.mounted === undefined) return;
   manifestDrafts.replace(draft, ownText(session));
   replaceText(session, buffer.mounted, draft);
-  editorStore(session).setState({ replaced: undefined, outcome: undefined, remarks: [], dump: undefined });
+  editorStore(session).setState({ replaced: undefined, outcome: undefined, remarks: [] });
   buffer.mounted.focus();
 }
 

@@ -1,4 +1,3 @@
-import type { CleanedDump } from '../../../model/dump/clean.ts';
 import { createImmerStore } from '../../kit/immer-store.ts';
 import type { InputResult } from '../../session/cluster.ts';
 import type { Mirror } from '../../session/mirror.ts';
@@ -32,8 +31,6 @@ interface EditorStore {
   readonly replaced?: string;
   /** A file that could not be opened: why. */
   readonly problem?: string;
-  /** What was left out of the text, if it was read from a cluster. */
-  readonly dump?: CleanedDump;
 }
 
 export const editorStore = perSession(() =>

@@ -1,4 +1,5 @@
 import { decodeFile } from '../../../model/decode-text.ts';
+import { beginsAsList, isFromCluster } from '../../../model/dump/files.ts';
 import { ARCHIVE_NAME, MOST_FILE_BYTES } from '../../../model/repository-files.ts';
 import { readTextFile } from '../../kit/read-file.ts';
 import type { Session } from '../../session/session.ts';
@@ -30,12 +31,12 @@ export async function openDropped(session: Session, dropped: readonly (File | Fi
   if (dropped.length > 0) await open(session, () => droppedFiles(dropped));
 }
 
-/** One file goes to the editor. A folder, several files or a packed chart are imported. */
+/** One file goes to the editor. A folder, several files, a packed chart or the dump of a cluster are imported. */
 async function open(session: Session, find: () => Promise<readonly FoundFile[]>): Promise<void> {
   try {
     const brought = await withProgress(session, async (report) => {
       const found = await find();
-      const isOne = found.length === 1 && !found.some(({ path }) => path.includes('/') || ARCHIVE_NAME.test(path));
+      const isOne = found.length === 1 && !(await isForImport(found[0] as FoundFile));
       const isMarking = session.view.getState().dialog === 'marking';
       return { found, isMarking, repository: isOne || isMarking ? undefined : await repositoryOf(found, report) };
     });
@@ -56,6 +57,13 @@ async function open(session: Session, find: () => Promise<readonly FoundFile[]>)
     if (!(error instanceof DOMException)) throw error;
     refuse(session, TEXT.cannotRead(error.message));
   }
+}
+
+async function isForImport({ path, file: open }: FoundFile): Promise<boolean> {
+  if (path.includes('/') || ARCHIVE_NAME.test(path)) return true;
+  const file = await open();
+  const start = (await file.slice(0, MOST_FILE_BYTES).text()).replaceAll('\0', '');
+  return beginsAsList(start) && isFromCluster(start) && !isRunText(start);
 }
 
 /** Without its byte order mark and its zeros, ASCII reads the same in every encoding. */

@@ -1,10 +1,11 @@
 import { type ReactNode, useId, useState } from 'react';
-import { type ImportChoice, type ImportPlan, RELEASE_NAME, type Source } from '../../../model/import.ts';
+import { type ImportChoice, type ImportPlan, isOfDump, RELEASE_NAME } from '../../../model/import.ts';
 import { baseNameOf, folderOf } from '../../../model/repository-files.ts';
 import { Button } from '../../kit/Button.tsx';
 import { Field } from '../../kit/Field.tsx';
 import parts from '../../kit/Form.module.css';
 import styles from './Import.module.css';
+import { Sources } from './Sources.tsx';
 import { TEXT } from './text.ts';
 import { withSources } from './with-sources.ts';
 
@@ -14,9 +15,8 @@ export interface ChoiceProps {
   onChoice(choice: ImportChoice): void;
 }
 
-/** Of more sources than these, only the likely ones are listed, and a search finds the others. */
-const MOST_LISTED = 12;
-const MOST_FOUND = 6;
+/** Of more chosen files than these, only the ends of the paths are shown. */
+const MOST_IN_FULL = 6;
 
 const NAMESPACE = /^([a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?)?$/;
 
@@ -35,19 +35,13 @@ export function Choices({ plan, choice, onChoice }: ChoiceProps): ReactNode {
     change({ set: text.trim() === '' ? [] : [text.trim()] });
   };
   const off = plan.expected.filter(({ enabledBy }) => enabledBy && !set.includes(enabledBy));
-  const isLong = plan.sources.length > MOST_LISTED;
-  const listed = plan.sources.filter((one) => !isLong || one.isLikely || chosen.includes(one));
+  const question = (plan.sources.length > 1 || sources[0] !== '-') && (
+    <Sources sources={plan.sources} chosen={sources} onChosen={choose} />
+  );
+  if (isOfDump(plan)) return plan.sources.length > 1 && question;
   return (
     <>
-      {(plan.sources.length > 1 || sources[0] !== '-') && (
-        <Several
-          label={TEXT.source}
-          options={listed.map((one) => [one.path, labelOf(one)])}
-          chosen={sources}
-          onChosen={choose}
-        />
-      )}
-      {isLong && <Search sources={plan.sources} chosen={sources} onChosen={choose} />}
+      {question}
       {offered('values').length > 0 && (
         <Several
           label={TEXT.values}
@@ -122,61 +116,10 @@ export function Choices({ plan, choice, onChoice }: ChoiceProps): ReactNode {
   );
 }
 
-const labelOf = ({ kind, path, workloads, jobs = 0, isDeclared }: Source): string =>
-  path === '-'
-    ? TEXT.named
-    : // Only rendering a chart tells how many workloads it has.
-      `${path === '.' ? TEXT.top : path} (${TEXT.kinds[isDeclared ? 'declared' : kind]}${kind === 'chart' ? '' : `, ${TEXT.workloads(workloads - jobs, jobs)}`})`;
-
-type SearchProps = Pick<SeveralProps, 'chosen' | 'onChosen'> & { readonly sources: readonly Source[] };
-
-/** Finds the sources whose paths have all the words that are typed, the likeliest first. */
-function Search({ sources, chosen, onChosen }: SearchProps): ReactNode {
-  const [text, setText] = useState('');
-  const words = text.toLowerCase().match(/\S+/g);
-  const found = words ? sources.filter(({ path }) => words.every((word) => path.toLowerCase().includes(word))) : [];
-  const choose = (paths: string[]): void => {
-    setText('');
-    onChosen(paths);
-  };
-  return (
-    // biome-ignore lint/a11y/noStaticElementInteractions: Enter in the field must not submit the form.
-    <div
-      onKeyDown={(event) => {
-        if (event.key !== 'Enter' || !(event.target instanceof HTMLInputElement)) return;
-        event.preventDefault();
-        if (found[0]) choose([found[0].path]);
-      }}
-    >
-      <Field
-        name="search"
-        label={TEXT.search}
-        placeholder={TEXT.searchAmong(sources.length)}
-        value={text}
-        hint={words ? TEXT.found(found.length) : undefined}
-        onValue={setText}
-      />
-      <ul className={styles.found}>
-        {found.slice(0, MOST_FOUND).map((one) => (
-          <li key={one.path}>
-            <span className={styles.path}>{labelOf(one)}</span>
-            <Button small onClick={() => choose([one.path])}>
-              {TEXT.choose}
-            </Button>
-            <Button small disabled={chosen.includes(one.path)} onClick={() => choose([...chosen, one.path])}>
-              {TEXT.addFound}
-            </Button>
-          </li>
-        ))}
-      </ul>
-    </div>
-  );
-}
-
 interface SeveralProps {
   readonly label: string;
-  /** The option for choosing nothing. Without it, one has to be chosen. */
-  readonly none?: string;
+  /** The option for choosing nothing. */
+  readonly none: string;
   readonly options: readonly (readonly [value: string, label: string])[];
   readonly chosen: readonly string[];
   onChosen(values: string[]): void;
@@ -208,7 +151,7 @@ function Several({ label, none, options, chosen, onChosen }: SeveralProps): Reac
           value={first}
           onChange={({ target: { value } }) => onChosen(value === '' ? [] : [value])}
         >
-          {none !== undefined && <option value="">{none}</option>}
+          <option value="">{none}</option>
           {optionsOf([])}
         </select>
         {first !== '' && all.size > chosen.length && (
@@ -228,7 +171,7 @@ function Several({ label, none, options, chosen, onChosen }: SeveralProps): Reac
           <ul className={styles.chips}>
             {rest.map((value) => (
               <li key={value}>
-                <span title={all.get(value)}>{rest.length > MOST_FOUND ? shortOf(value) : all.get(value)}</span>
+                <span title={all.get(value)}>{rest.length > MOST_IN_FULL ? shortOf(value) : all.get(value)}</span>
                 <Button
                   small
                   look="plain"

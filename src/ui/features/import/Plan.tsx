@@ -4,6 +4,8 @@ import { countOf } from '../../../model/workload-count.ts';
 import { Copyable } from '../../kit/Copyable.tsx';
 import { Icon } from '../../kit/icons.tsx';
 import type { ChoiceProps } from './Choices.tsx';
+import { CopySummary, Sentences } from './CopySummary.tsx';
+import { COPY_TEXT, differenceOf } from './copy-text.ts';
 import styles from './Import.module.css';
 import {
   assumedOf,
@@ -17,14 +19,22 @@ import {
   someOf,
   TEXT,
   unreadyOf,
+  whyNothing,
 } from './text.ts';
 
 /** These do not make the app any different from what its author means. */
-const HARMLESS: readonly Omission['why'][] = ['other', 'test-hook', 'dump', 'variant'];
+const HARMLESS: readonly Omission['why'][] = [
+  'other',
+  'test-hook',
+  'dump',
+  'secret-values',
+  'unknown-kinds',
+  'variant',
+];
 
 /** What the import would deploy, assume and leave out, and the commands that do the same. */
 export function Plan({ plan, choice, onChoice, children }: PropsWithChildren<ChoiceProps>): ReactNode {
-  const { objects, workloads, namespaces, needs, omissions, steps, sources, rest, declaredBy } = plan;
+  const { objects, workloads, namespaces, needs, omissions, steps, rest, declaredBy } = plan;
   const declined = choice.declined === 'all' ? needs.map(({ kind }) => kind) : (choice.declined ?? []);
   const lacksSome = omissions.some(({ why }) => !HARMLESS.includes(why));
   const isPartial = workloads.length === 0 || lacksSome || rest?.isMost || plan.expected.length > 0;
@@ -38,15 +48,20 @@ export function Plan({ plan, choice, onChoice, children }: PropsWithChildren<Cho
       <Reasons rows={condensed(omissions).map(rowOf)} />
     </details>
   );
+  if (plan.copy)
+    return (
+      <>
+        <CopySummary copy={plan.copy} />
+        {leftOut}
+      </>
+    );
   return (
     <>
       <p role="status" className={styles.verdict} data-tone={tone}>
         <Icon name={tone === 'good' ? 'check' : 'warning'} size={16} />
         {steps.length > 0
           ? TEXT.summary({ ...counts, count: namespaces.length, namespaces: someOf(namespaces) })
-          : sources.length > 0
-            ? TEXT.nothingBuilt
-            : TEXT.nothing}
+          : whyNothing(plan)}
       </p>
       {(declaredBy || rest) && (
         <p className={styles.aside}>
@@ -106,8 +121,8 @@ export function Plan({ plan, choice, onChoice, children }: PropsWithChildren<Cho
 
 /** Why an import has not ended with a ready app, or what it had to assume for that. */
 export function Outcome({ plan, result }: { readonly plan: ImportPlan; readonly result: ImportResult }): ReactNode {
-  const { refused, unready, ready, assumed } = result;
-  const isReady = refused.length + unready.length === 0;
+  const { refused, unready, ready, assumed, differences = [] } = result;
+  const isReady = refused.length + unready.length + differences.length === 0;
   const lists = [
     [TEXT.refused, refused.map(({ detail = '', ...place }) => [rowOf(place)[0], detail] as const)],
     [TEXT.notReady, unready.map((one) => [nameOf(one), unreadyOf(one)] as const)],
@@ -117,8 +132,11 @@ export function Outcome({ plan, result }: { readonly plan: ImportPlan; readonly 
     <>
       <p role="alert" className={styles.verdict} data-tone={isReady ? 'good' : 'bad'}>
         <Icon name={isReady ? 'check' : 'warning'} size={16} />
-        {TEXT.ready({ ready, all: countOf(plan.workloads).workloads, refused: refused.length })}
+        {plan.copy
+          ? COPY_TEXT.differs
+          : TEXT.ready({ ready, all: countOf(plan.workloads).workloads, refused: refused.length })}
       </p>
+      <Sentences title={COPY_TEXT.topics.differences} sentences={differences.map(differenceOf)} />
       {lists
         .filter(([, rows]) => rows.length > 0)
         .map(([title, rows]) => (

@@ -1,4 +1,6 @@
 /** Reads the files that the user has brought, and opens the dialog for them. */
+
+import { HEAD_BYTES, mostBytesOf } from '../../../model/dump/files.ts';
 import type { Omission, Repository } from '../../../model/import.ts';
 import { codeToRead, MOST_CODE_BYTES } from '../../../model/repository-code.ts';
 import {
@@ -61,6 +63,11 @@ export function openImport(session: Session, repository: Repository): void {
   session.view.setState({ dialog: 'import' });
 }
 
+export function closeImport(session: Session): void {
+  session.view.setState({ dialog: null });
+  importStore(session).setState({ repository: undefined });
+}
+
 export async function repositoryOf(
   found: readonly FoundFile[],
   report?: (reading: Reading) => void,
@@ -78,7 +85,8 @@ export async function repositoryOf(
   const read = async (path: string): Promise<void> => {
     try {
       const file = await (byPath.get(path) as FoundFile).file();
-      if (file.size > Math.min(MOST_FILE_BYTES, room)) return void unread.push({ why: 'too-large', path });
+      const head = file.size > MOST_FILE_BYTES ? await file.slice(0, HEAD_BYTES).text() : '';
+      if (file.size > Math.min(mostBytesOf(head), room)) return void unread.push({ why: 'too-large', path });
       room -= file.size;
       files[path] = await readAnyFile(file);
     } catch (error) {

@@ -2,9 +2,10 @@
 
 import type { Act } from '../../../model/act.ts';
 import type { ClusterOptions } from '../../../model/cluster.ts';
+import { speedFor } from '../../../model/sizes.ts';
 import { createCluster } from '../../session/cluster.ts';
 import type { Session } from '../../session/session.ts';
-import { call, lessonStore } from '../lesson/store.ts';
+import { lessonStore } from '../lesson/store.ts';
 import { lastImport } from './last-import.ts';
 
 export interface PresentCluster {
@@ -17,6 +18,7 @@ export async function presentCluster(session: Session, name: string): Promise<Pr
   if (lessonStore(session).getState().lesson !== undefined || session.playback.getState().led) return undefined;
   const run = await session.source.query({ ask: 'run', isQuick: true });
   if (!run) return undefined;
+  if (run.options.copy !== undefined) return { options: {}, holds: 'work' };
   const acts = run.inputs.map(({ input }) => input);
   const last = lastImport(session).alone;
   const isOnlyImport =
@@ -41,8 +43,8 @@ export const isOnlyDemo = ([first, ...later]: readonly Act[]): boolean =>
   /\bimage"?: *"?orrery\/shop:/.test(first.text) &&
   later.every(addsNothing);
 
-export async function emptyCluster(session: Session, options: ClusterOptions): Promise<void> {
-  createCluster(session, options, { playing: true, speed: session.playback.getState().speed });
+export async function replaceCluster(session: Session, options: ClusterOptions): Promise<void> {
+  createCluster(session, options, { playing: true, speed: speedFor(options, session.playback.getState().speed) });
   // The engine answers in order, so the new cluster is there when this returns.
-  await call(session, 'pass', 1);
+  await session.source.query({ ask: 'lesson', call: 'pass', with: 1 });
 }

@@ -1,6 +1,15 @@
 /** The sentences of an import, for the dialog and for the commands. */
 import english from '../../../languages/en/import.json';
-import type { ImportPlan, Lookalike, Need, Omission, Shortage, Trouble } from '../../../model/import.ts';
+import { MOST_COPIED } from '../../../model/dump/files.ts';
+import {
+  type ImportPlan,
+  isOfDump,
+  type Lookalike,
+  type Need,
+  type Omission,
+  type Shortage,
+  type Trouble,
+} from '../../../model/import.ts';
 import { splitKey } from '../../../model/keys.ts';
 import { catalogue } from '../../../words/catalogue.ts';
 import { allOf } from '../../../words/lists.ts';
@@ -37,7 +46,15 @@ function creatorsOf(creators: NonNullable<Need['creators']>): string[] {
 export const lookalikeOf = ({ holder, ...names }: Lookalike): string =>
   holder ? TEXT.similarKey({ holder, ...names }) : TEXT.similarName(names);
 
+/** For a plan without steps. */
+export function whyNothing(plan: ImportPlan): string {
+  if (plan.sources.length === 0) return TEXT.nothing;
+  if (plan.chosen.sources.length === 0) return TEXT.noneChosen;
+  return isOfDump(plan) ? TEXT.noCopy : TEXT.nothingBuilt;
+}
+
 export function reasonOf({ why, detail, names = [] }: Omission): string {
+  if (why === 'too-many') return TEXT.tooMany({ what: detail ?? '', ...MOST_COPIED });
   if (why === 'needs-charts') return TEXT.needsCharts({ names: allOf(names), detail: detail ?? '' });
   return why === 'missing' && names[0] ? TEXT.fromExample(detail ?? '', names[0]) : TEXT.omissions[why](detail);
 }

@@ -3,6 +3,7 @@ import { expectRun } from '../../session/load-run.ts';
 import { say } from '../../session/said.ts';
 import type { Session } from '../../session/session.ts';
 import type { Moment } from './read.ts';
+import { mayShare } from './sharing.ts';
 import { TEXT } from './text.ts';
 
 /** How the address of a shared run begins. */
@@ -12,18 +13,25 @@ const moments = () => import('./moment.ts');
 const textOfRun = async (run: Moment): Promise<string> => (await import('../../../worker/run-file.ts')).writeRun(run);
 const currentRun = async (session: Session): Promise<Moment> => (await moments()).takeMoment(session);
 
+/** Rejects if the user decides to keep it private. */
+async function runToShare(session: Session): Promise<Moment> {
+  const run = await currentRun(session);
+  if (!mayShare(run)) throw new Error(TEXT.keptPrivate);
+  return run;
+}
+
 /** Puts the run on the clipboard, for a report. */
-export const copyRun = (session: Session): Promise<void> => copyText(currentRun(session).then((run) => textOfRun(run)));
+export const copyRun = (session: Session): Promise<void> => copyText(runToShare(session).then((run) => textOfRun(run)));
 
 /** Hands the run to the browser as a file. */
 export async function saveRun(session: Session): Promise<void> {
   const run = await currentRun(session);
-  saveFile(`orrery-${run.name.replaceAll(/[^\w.-]+/g, '-')}.json`, await textOfRun(run));
+  if (mayShare(run)) saveFile(`orrery-${run.name.replaceAll(/[^\w.-]+/g, '-')}.json`, await textOfRun(run));
 }
 
 /** An address that replays the run up to what is shown. */
 export async function linkOfRun(session: Session): Promise<string> {
-  return `${location.origin}${location.pathname}${await (await moments()).fragmentOf(await currentRun(session))}`;
+  return `${location.origin}${location.pathname}${await (await moments()).fragmentOf(await runToShare(session))}`;
 }
 
 /** Puts such an address on the clipboard, or where there is none into the address bar; says which, or why not. */

@@ -8,6 +8,7 @@ import { StorageWarning } from '../../kit/failures/StorageWarning.tsx';
 import { offerOf } from '../../kit/offer.ts';
 import { useSession } from '../../session/context.ts';
 import type { Session } from '../../session/session.ts';
+import { mayShare } from '../runs/sharing.ts';
 import styles from './ClassDialog.module.css';
 import { brokerProblem, classLink, isLoopback, pageAddresses } from './class-link.ts';
 import { Poll } from './Poll.tsx';
@@ -28,8 +29,10 @@ export default function ClassDialog() {
   );
 }
 
-const start = (session: Session, broker: string): Promise<void> =>
-  loadTeaching().then(({ startClass }) => startClass(session, broker));
+async function start(session: Session, broker: string): Promise<void> {
+  const run = session.source.isConnected() && (await session.source.query({ ask: 'run', isQuick: true }));
+  if (!run || mayShare(run)) (await loadTeaching()).startClass(session, broker);
+}
 
 function Start() {
   const session = useSession();

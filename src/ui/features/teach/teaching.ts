@@ -6,6 +6,7 @@ import { reportSaving } from '../../kit/unsaved.ts';
 import { perSession } from '../../session/per-session.ts';
 import { say } from '../../session/said.ts';
 import type { Session } from '../../session/session.ts';
+import { sharing } from '../runs/sharing.ts';
 import { feedStage } from './feed.ts';
 import { roomStore, TEACHING } from './room.ts';
 import { questionNow, type Scene } from './scene.ts';
@@ -37,7 +38,9 @@ export function startClass(session: Session, broker: string): void {
     count(session, teacher);
     teacher.tell(news);
   });
+  sharing(session).isLive = true;
   teaching.stop = () => {
+    sharing(session).isLive = false;
     clearInterval(timer);
     endFeed();
     teacher.end();

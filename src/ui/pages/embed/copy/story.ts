@@ -3,6 +3,7 @@ import { toPayload } from '../../../../worker/payload.ts';
 import { runToPayload } from '../../../../worker/run-file.ts';
 import { lessonStore, linkedNameOf } from '../../../features/lesson/store.ts';
 import { takeMoment } from '../../../features/runs/moment.ts';
+import { mayShare } from '../../../features/runs/sharing.ts';
 import { clockText } from '../../../kit/time.ts';
 import type { Session } from '../../../session/session.ts';
 import { TEXT } from '../text.ts';
@@ -24,7 +25,7 @@ export async function offers(session: Session): Promise<readonly Offer[]> {
 async function ofRun(session: Session): Promise<Offer | undefined> {
   const { sight: _, ...run } = await takeMoment(session, true);
   const times = [...new Set(run.inputs.map(({ at }) => at))];
-  if (times.length === 0) return undefined;
+  if (times.length === 0 || !mayShare(run)) return undefined;
   const parts = times.map((at, i) => {
     const next = times[i + 1];
     const mark = session.mirror.record.marks.find((one) => one.at >= at && one.at < (next ?? Number.POSITIVE_INFINITY));

@@ -84,7 +84,11 @@ function Crashed() {
 function CopyRun() {
   const session = useSession();
   const [isCopied, setCopied] = useState(false);
-  const copy = (): void => void copyRun(session).then(() => setCopied(true));
+  const copy = (): void =>
+    void copyRun(session).then(
+      () => setCopied(true),
+      () => setCopied(false),
+    );
   return (
     <Button small icon="copy" onClick={copy}>
       {isCopied ? TEXT.copied : TEXT.copyRun}

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { createCluster } from '../../../engine/index.ts';
-import type { KubernetesObject } from '../../../model/api/object.ts';
-import { cleanDump } from '../../../model/dump/clean.ts';
-import { keyIn } from '../../../model/keys.ts';
-import { clusterOf } from './nodes.ts';
+import { createCluster } from '../../engine/index.ts';
+import { goYaml } from '../../model/api/go-yaml.ts';
+import type { KubernetesObject } from '../../model/api/object.ts';
+import { type CleanedDump, cleanDump } from '../../model/dump/clean.ts';
+import { keyIn } from '../../model/keys.ts';
 
 function dumped(kind: string, name: string, { metadata, ...rest }: Record<string, unknown> = {}): KubernetesObject {
   const namespace = ['Node', 'PersistentVolume'].includes(kind) ? undefined : 'shop';
@@ -13,9 +13,13 @@ function dumped(kind: string, name: string, { metadata, ...rest }: Record<string
 const ownedBy = (kind: string, name: string) => ({ metadata: { ownerReferences: [{ kind, name, controller: true }] } });
 /** Without the prompts before and after it. */
 const outputOf = ({ text }: { text: string }): string => text.split('\n').slice(1, -1).join('\n');
-const clean = (...objects: KubernetesObject[]) => cleanDump(objects, () => false);
 
-describe('a dump', () => {
+function clean(...objects: KubernetesObject[]): CleanedDump & { text: string } {
+  const cleaned = cleanDump(objects, () => false);
+  return { ...cleaned, text: cleaned.objects.map((one) => goYaml(one)).join('---\n') };
+}
+
+describe('an export', () => {
   it('of a running cluster applies to a new one without a refusal, and its app runs again', () => {
     const first = createCluster({ seed: 1, serviceSubnet: '172.20.0.0/16' });
     for (const command of [
@@ -28,12 +32,7 @@ describe('a dump', () => {
       first.run(`kubectl ${command}`);
     first.advance(30_000);
     const { items } = JSON.parse(outputOf(first.run('kubectl get all -A -o json')));
-    const { text, kept, leftOut, added } = clean(...items);
-    expect({ kept, added, made: leftOut.get('made')?.length }).toEqual({
-      kept: 4,
-      added: ['Namespace//shop'],
-      made: 4,
-    });
+    const { text } = clean(...items);
     const second = createCluster({ seed: 2 });
     expect(second.apply(text).map(({ verb }) => verb)).toEqual(Array(5).fill('created'));
     second.advance(30_000);
@@ -48,7 +47,7 @@ describe('a dump', () => {
       { ...dumped('Postgres', 'db'), apiVersion: 'example.com/v1' },
       dumped('StatefulSet', 'db', ownedBy('Postgres', 'db')),
     );
-    expect(leftOut.get('made')?.map(keyIn)).toEqual(['Pod/shop/web-5d9-x']);
+    expect(leftOut.map(keyIn)).toEqual(['Pod/shop/web-5d9-x']);
     expect(text).toMatch(/name: orphan.*kind: StatefulSet/s);
     expect(text).not.toContain('ownerReferences');
   });
@@ -65,55 +64,23 @@ describe('a dump', () => {
     expect(text.match(/(clusterIP|nodePort).*/g)).toEqual(['clusterIP: None', 'nodePort: 30080']);
   });
 
-  it('frees a claim from its cloud disk, and names what cannot be made up', () => {
+  it('frees a claim from its cloud disk, and adds what needs only a name', () => {
     const containers = [{ name: 'app', envFrom: [{ secretRef: { name: 'keys' } }] }];
-    const { text, added, missing } = clean(
+    const { text, objects } = clean(
       dumped('PersistentVolume', 'pvc-1', { metadata: { annotations: { 'pv.kubernetes.io/provisioned-by': 'ebs' } } }),
       dumped('PersistentVolumeClaim', 'data', { spec: { volumeName: 'pvc-1', storageClassName: 'gp2' } }),
       dumped('Deployment', 'web', { spec: { template: { spec: { serviceAccountName: 'web', containers } } } }),
     );
     expect(text).not.toMatch(/pvc-1|gp2/);
-    expect(added).toEqual(['Namespace//shop', 'ServiceAccount/shop/web']);
-    expect(missing).toEqual(['Secret/shop/keys']);
+    expect(objects.slice(0, 2).map(keyIn)).toEqual(['Namespace//shop', 'ServiceAccount/shop/web']);
   });
 
   it('leaves fields of the wrong type for the API server to refuse', () => {
     const odd = { spec: { template: 3, ports: 'x', volumes: [null] }, metadata: { ownerReferences: 7, labels: 'a' } };
-    expect(clean(...['Service', 'Pod', 'Job', 'StatefulSet'].map((kind) => dumped(kind, 'a', odd))).kept).toBe(4);
-  });
-});
-
-describe('the Nodes of a dump', () => {
-  const COLUMNS = 'A:.metadata.name,B:.status.allocatable.cpu,C:.spec.taints[*].key';
-  function nodesOf(...nodes: KubernetesObject[]): string {
-    const cluster = createCluster(clusterOf(nodes).options);
-    return outputOf(cluster.run(`kubectl get nodes --no-headers -o custom-columns=${COLUMNS}`)).replace(/ +/g, ' ');
-  }
-
-  it('become a managed cluster in a cloud when they are those of EKS', () => {
-    const node = dumped('Node', 'ip-10-0-1-7.eu-west-1.compute.internal', {
-      metadata: { labels: { 'topology.kubernetes.io/zone': 'eu-west-1a' } },
-      spec: {
-        providerID: 'aws:///eu-west-1a/i-0abc',
-        taints: [
-          { key: 'node.kubernetes.io/not-ready', effect: 'NoSchedule' },
-          { key: 'gpu', effect: 'PreferNoSchedule' },
-        ],
-      },
-      status: { capacity: { cpu: '2' }, allocatable: { cpu: '1930m', memory: '7291996Ki', pods: '29' } },
-    });
-    expect(clusterOf([node]).options).toMatchObject({ profile: 'cloud', machines: [{ zone: 'eu-west-1a' }] });
-    expect(nodesOf(node)).toBe('ip-10-0-1-7.eu-west-1.compute.internal 1930m gpu');
-  });
-
-  it('become one untainted control-plane node when they are those of minikube', () => {
-    const metadata = { labels: { 'node-role.kubernetes.io/control-plane': '' } };
-    expect(nodesOf(dumped('Node', 'minikube', { metadata, status: { capacity: { cpu: 8 } } }))).toBe(
-      'minikube 8 <none>',
-    );
-  });
-
-  it('are skipped when no machine can have their name', () => {
-    expect(clusterOf(['a', 'a', 'Not_Valid', 'cloud'].map((name) => dumped('Node', name))).skipped).toBe(3);
+    expect(
+      clean(...['Service', 'Pod', 'Job', 'StatefulSet'].map((kind) => dumped(kind, 'a', odd))).text.match(
+        /^ {2}name: a$/gm,
+      ),
+    ).toHaveLength(4);
   });
 });

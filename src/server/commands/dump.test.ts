@@ -1,0 +1,44 @@
+import { existsSync } from 'node:fs';
+import { expect, it } from 'vitest';
+import { CRASHING, deployment, listOf, node } from '../../worker/import/cluster/test-dumps.ts';
+import { chart, deployment as manifest } from '../../worker/import/test-repositories.ts';
+import { run as drill } from './drill.ts';
+import { run as render } from './render.ts';
+import { folderWith, printedBy } from './test-command.ts';
+
+const dumpOf = (...objects: readonly object[]): string =>
+  folderWith({ 'dump.json': JSON.stringify(listOf(objects)) })('dump.json');
+
+it('render draws the nodes of a dump, and names its failing pod', async () => {
+  const files = [dumpOf(node(7), ...deployment({ name: 'mail', on: [7], status: CRASHING }))];
+  const { code, out, err } = await printedBy(() => render({ files, view: 'machines', 'no-fonts': true }));
+  expect(code).toBe(0);
+  expect(out).toContain('node-7');
+  expect(err).toContain('shop/mail-7d4b9c-p0 (0/1 CrashLoopBackOff)');
+  const elsewhere = await printedBy(() => render({ files, view: 'machines', workers: 1, 'no-fonts': true }));
+  expect(elsewhere.out).toContain('kind-worker');
+  expect(elsewhere.err).toContain('created anew');
+});
+
+it('a drill fails replicas that share a node, and passes no dump without its nodes', async () => {
+  const codeOf = async (...objects: readonly object[]): Promise<number> =>
+    (await printedBy(() => drill({ files: [dumpOf(...objects)], only: 'drain', 'max-down': 0, 'no-remedies': true })))
+      .code;
+  const spread = deployment({ name: 'web', on: [0, 1] });
+  expect(await codeOf(node(0), node(1), ...deployment({ name: 'web', on: [0, 0, 0] }))).toBe(1);
+  expect(await codeOf(node(0), node(1), ...spread)).toBe(0);
+  expect(await codeOf(...spread)).toBe(2);
+});
+
+it('render writes nothing for a folder whose only workload is refused', async () => {
+  const at = folderWith({ 'web.yaml': manifest('Not_Valid') });
+  expect((await printedBy(() => render({ files: [at()], out: at('a.mmd') }))).code).toBe(1);
+  expect(existsSync(at('a.mmd'))).toBe(false);
+});
+
+it('an error names a values file as it was given', async () => {
+  const at = folderWith({ ...chart('web', manifest('web')), 'web/values.yaml': '', 'values.yaml': 'a:\n\tb: 1' });
+  const { err } = await printedBy(() => render({ files: [at('web')], values: [at('values.yaml')] }));
+  expect(err).toContain(at('values.yaml'));
+  expect(err).not.toContain('2-values');
+});

@@ -1,0 +1,16 @@
+import type { ImportCalls } from '../../../model/import.ts';
+import type { Query } from '../../../model/query.ts';
+import type { Session } from '../../session/session.ts';
+import { TEXT } from './text.ts';
+
+/** Rejects with an error whose message can be shown. */
+export async function callImport<Name extends keyof ImportCalls>(
+  { source }: Session,
+  call: Name,
+  given: Parameters<ImportCalls[Name]>[0],
+): Promise<ReturnType<ImportCalls[Name]>> {
+  const reply = await source.query({ ask: 'lesson', call, with: given } as Extract<Query, { ask: 'lesson' }>);
+  if (reply === null) throw new Error(TEXT.noCluster);
+  if ('setback' in reply) throw new Error(reply.setback.what);
+  return reply.result as ReturnType<ImportCalls[Name]>;
+}

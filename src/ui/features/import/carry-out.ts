@@ -1,0 +1,95 @@
+/** What the buttons of the import dialog do. */
+import { decodeFile } from '../../../model/decode-text.ts';
+import { listsSecrets } from '../../../model/dump/files.ts';
+import type { ImportPlan, ImportResult, PlanRequest, Repository } from '../../../model/import.ts';
+import { splitKey } from '../../../model/keys.ts';
+import { MOST_FILE_BYTES } from '../../../model/repository-files.ts';
+import { FIRST_VIEW } from '../../../model/view-addresses.ts';
+import { attempt } from '../../session/cluster.ts';
+import { preferences } from '../../session/preferences.ts';
+import type { Session } from '../../session/session.ts';
+import { openEditorWith, openView, showTab } from '../../session/view.ts';
+import { loadPicture } from '../../stage/Diagram.tsx';
+import { mayShare, sharing } from '../runs/sharing.ts';
+import { TEXT as RUNS } from '../runs/text.ts';
+import { callImport } from './call.ts';
+import { destinationOf, isLoose, type Situation } from './destination.ts';
+import { rememberImport } from './last-import.ts';
+import { closeImport } from './open.ts';
+import { replaceCluster } from './present-cluster.ts';
+import { TEXT } from './text.ts';
+
+export interface Imported {
+  readonly plan: ImportPlan;
+  readonly result: ImportResult;
+}
+
+/** `planned` is the plan for this request, if there is one already. */
+export async function carryOut(
+  session: Session,
+  situation: Situation,
+  request: PlanRequest,
+  planned?: ImportPlan,
+): Promise<Imported> {
+  const { repository, present } = situation;
+  let plan = planned ?? (await callImport(session, 'planImport', request));
+  if (plan.steps.length === 0) throw new Error(TEXT.nothingBuilt);
+  const { options, isLarger } = destinationOf(situation, plan);
+  if (options && sharing(session).isLive && !mayShare({ options })) throw new Error(RUNS.keptPrivate);
+  if (options) await replaceCluster(session, options);
+  // The plan holds if it was made for the cluster that gets the app. Added workers need the assumed labels too.
+  const isForAnother = present?.holds !== 'nothing' && (options === undefined) !== (request.emptied === undefined);
+  if (!plan.copy && (isForAnother || (isLarger && plan.shortage?.apart)))
+    plan = await callImport(session, 'planImport', { repository, choice: request.choice });
+  // The stage would otherwise be blank after the import, until the view's code has arrived. It reports a failure itself.
+  void Promise.allSettled([loadPicture('apps')]);
+  const result = await callImport(session, 'runImport', { plan });
+  const isAlone = present !== undefined && (present.holds === 'nothing' || options !== undefined);
+  const fills = isAlone && plan.workloads.length > 0 && !isLoose(repository) && !plan.copy;
+  const omissions = [...plan.omissions, ...result.refused];
+  void rememberImport(
+    session,
+    { ...plan, omissions },
+    fills ? { name: repository.name, options: present.options } : undefined,
+  );
+  show(session, plan);
+  return { plan, result };
+}
+
+function show(session: Session, { namespaces, workloads, copy }: ImportPlan): void {
+  // An app needs the room of the panels.
+  preferences.setState({ dockOpen: false });
+  const { imported = [] } = session.view.getState();
+  // Earlier imports would push this one out of sight.
+  const earlier = imported.map((key) => splitKey(key).namespace).filter((one) => !namespaces.includes(one));
+  const choices = Object.fromEntries(earlier.map((one) => [`namespace/${one}`, 'folded']));
+  openView(session, copy ? FIRST_VIEW : 'apps');
+  session.view.setState({ sheet: null, imported: [...imported, ...workloads], choices });
+}
+
+/** The manifests become the documents of one text. */
+export function openInEditor(session: Session, { name, files }: Repository, { manifests }: ImportPlan): void {
+  const documents = manifests.flatMap((path) => {
+    const read = decodeFile(files[path] as string);
+    const source = `# Source: ${path.replace(/[\r\n]/g, ' ')}\n`;
+    return 'text' in read ? `${source}${read.text.replace(/^---[ \t]*\r?\n/, '').trimEnd()}\n` : [];
+  });
+  closeImport(session);
+  openEditorWith(session, documents.join('---\n'), name);
+  showTab(session, 'yaml');
+}
+
+/** Of a large repository, only the folders of what is chosen. */
+export function copyToTerminal(session: Session, repository: Repository, { chosen }: ImportPlan): void {
+  const { name, files } = repository;
+  const isSmall = Object.values(files).reduce((sum, text) => sum + text.length, 0) <= MOST_FILE_BYTES;
+  const tops = chosen.sources.map((path) => path.split('/')[0] as string);
+  const copied = Object.entries(files)
+    .filter(([, text]) => !listsSecrets(text))
+    .filter(([path]) => isSmall || tops.includes('.') || tops.includes(path.split('/')[0] as string))
+    .map(([path, text]) => [isLoose(repository) ? path : `${name}/${path}`, text]);
+  closeImport(session);
+  showTab(session, 'terminal');
+  void attempt(session, { act: 'copyFiles', terminal: '1', files: Object.fromEntries(copied) });
+  if (!session.playback.getState().playing) session.source.play();
+}
