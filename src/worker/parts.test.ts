@@ -245,6 +245,14 @@ describe('parts that are loaded when they are missed', () => {
     }
   });
 
+  it('boot the copy of a real cluster', async () => {
+    const copy = JSON.stringify([{ apiVersion: 'v1', kind: 'Namespace', metadata: { name: 'copied' } }]);
+    const page = new Page('lazily', { workers: 1, addons: false, copy });
+    await page.wait(100);
+    for (const name of page.downloads) needed.add(name);
+    expect(JSON.stringify(page.heard('frame'))).toContain('Namespace//copied');
+  });
+
   it('have all been missed in those runs', () => {
     expect([...needed].sort()).toEqual(Object.keys(PARTS).sort());
   });
