@@ -4,6 +4,7 @@ import type { KubernetesObject } from '../../../model/api/object.ts';
 import { decodeFile } from '../../../model/decode-text.ts';
 import { type Fields, fieldsAt, isFields } from '../../../model/dump/dumped.ts';
 import type { Omission } from '../../../model/import.ts';
+import { BlockReader } from './block-reader.ts';
 
 type Failure = Omit<Omission, 'path'>;
 
@@ -85,9 +86,10 @@ function valuesOfList(text: string, linesBefore: number): unknown[] | Failure {
   const length = text.slice(first).search(/^\w/m);
   const end = length < 0 ? text.length : first + length;
   const items: unknown[] = [];
+  const reader = new BlockReader();
   for (let start = first; start < end; ) {
     const next = Math.min(end, text.indexOf(`\n${head[1]}`, start + PIECE_LENGTH) + 1 || end);
-    const read = yamlValues(text.slice(start, next), 0);
+    const read = reader.read(text.slice(start, next)) ?? yamlValues(text.slice(start, next), 0);
     if (!Array.isArray(read))
       return yamlValues(text.slice(start, next), linesBefore + countLines(text.slice(0, start)));
     items.push(read);
