@@ -8,6 +8,8 @@ import { corefilePath } from './software/coredns.ts';
 import type { Container, ContainerdState } from './state.ts';
 
 function changedCorefile(state: ContainerdState, row: Container): string | undefined {
+  // The DNS of a copied cluster only stands in for the real server, whose Corefile it does not read.
+  if (row.program.isUnknown) return undefined;
   const { argv, corefile = KUBEADM_COREFILE } = row.program;
   const text = filesOf(state, row).readFile(corefilePath(argv));
   return text === corefile ? undefined : text;

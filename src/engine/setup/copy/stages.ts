@@ -14,6 +14,7 @@ import type { ControllerManagerState } from '../../components/controllers/state.
 import { attachmentOf } from '../../components/controllers/volume/attach-detach.ts';
 import type { Operation, TxnRequest } from '../../components/etcd/messages.ts';
 import type { EtcdState } from '../../components/etcd/state.ts';
+import { qosClass } from '../../components/kubelet/resources.ts';
 import type { KubeletState } from '../../components/kubelet/state.ts';
 import { storeImage } from '../../components/runtime/image-store.ts';
 import type { ContainerdState } from '../../components/runtime/state.ts';
@@ -41,7 +42,7 @@ export function stagesOfCopy(kernel: Kernel, copy: string): BootStage[] {
   const nodes = objects.filter(({ kind }) => kind === 'Node') as Node[];
   const stray = nodes.find(({ metadata }) => !kernel.machines.has(metadata.name));
   if (stray) throw new OptionsError(`copy has the Node ${stray.metadata.name}, which is not among the machines`);
-  const pods = objects.filter(({ kind }) => kind === 'Pod') as Pod[];
+  const pods = (objects.filter(({ kind }) => kind === 'Pod') as Pod[]).map(withQosClass);
   const placed = pods.filter(({ spec }) => spec.nodeName);
   const unplaced = pods.filter(({ spec }) => !spec.nodeName);
   let stopped: Process[] = [];
@@ -73,6 +74,10 @@ export function stagesOfCopy(kernel: Kernel, copy: string): BootStage[] {
     { at: PROXIES_AT_MS, run: () => start('kube-proxy') },
   ];
 }
+
+/** The API server sets it when it creates a pod, and lets nobody add it later. */
+const withQosClass = (pod: Pod): Pod =>
+  pod.status?.qosClass ? pod : { ...pod, status: { ...pod.status, qosClass: qosClass(pod) } };
 
 function configOf(kernel: Kernel, { component, host, state }: Process): object {
   if (component === 'controller-manager') return (state as ControllerManagerState).manager.config;

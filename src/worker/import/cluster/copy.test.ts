@@ -86,6 +86,25 @@ it('names what a dump of only pods and Deployments lacks, and still keeps each p
   expect(differencesOf(createCluster(copy.options), copy)).toEqual([]);
 });
 
+it("answers names with the dump's own DNS pods, although it lacks their Corefile", () => {
+  const server = {
+    name: 'dns',
+    image: 'example.com/dns:1',
+    args: ['-conf', '/etc/coredns/Corefile'],
+    ports: [{ containerPort: 53, protocol: 'UDP' }],
+    volumeMounts: [{ name: 'config', mountPath: '/etc/coredns' }],
+  };
+  const volumes = [{ name: 'config', configMap: { name: 'coredns', items: [{ key: 'Corefile', path: 'Corefile' }] } }];
+  const metadata = { name: 'dns', namespace: 'kube-system', labels: { 'k8s-app': 'kube-dns' } };
+  const dns = dumped('v1', 'Pod', metadata, {
+    spec: { nodeName: 'node-0', containers: [server], volumes },
+    status: { phase: 'Running' },
+  });
+  const cluster = createCluster(copyOf([node(0), dns, ...deployment({ name: 'web', on: [0] })]).options);
+  expect(cluster.list('Pod', 'kube-system')).toHaveLength(1);
+  expect(cluster.run('kubectl -n shop exec deploy/web -- curl -s web').text).toContain('OK!');
+});
+
 it('keeps a dead node dead, and says so when a controller adds a pod', () => {
   const copy = copyOf([node(0), node(1, {}, 'Unknown'), ...deployment({ name: 'web', on: [0, 0] }).slice(0, -1)]);
   const cluster = createCluster(copy.options);
