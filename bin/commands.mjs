@@ -117,9 +117,10 @@ gives the same bytes.`,
     synopsis: 'PATH... [--workers <number>] [--cpu <cpus>] [--memory <size>] [--format <format>] [--max-lost <number>]',
     about: `Deploys a folder, a chart or manifests in a model cluster, plays each single failure under traffic, and prints what it
 costs, why, and which patch has helped. Nothing leaves this computer. The exit code is 1 only if a threshold of yours is
-exceeded, and 2 if the input cannot be used.`,
+exceeded, and 2 if the input cannot be used or a threshold depends on something that was not measured.`,
     files: [1, Infinity],
     flags: {
+      details: { isSwitch: true, help: 'also print causes, advice, every failure, the assumptions and the patches' },
       format: { choices: ['text', 'markdown', 'json'], help: 'text (the default), markdown or json' },
       workers: { range: [1, 200], help: 'how many worker nodes; by default 3' },
       cpu: { help: 'the CPUs of each node; by default 4' },

@@ -2,7 +2,7 @@ import { expect, test } from '@playwright/test';
 import { findings } from './findings.ts';
 import { deployWeb } from './free-play.ts';
 import { button } from './locators.ts';
-import { like, pattern, say } from './words.ts';
+import { like, say } from './words.ts';
 
 test('a drill shows rows as they finish, can be cancelled, and opens the run of a row', async ({ page }) => {
   const drill = page.getByRole('dialog', { name: say('drill-page.title') });
@@ -19,7 +19,10 @@ test('a drill shows rows as they finish, can be cancelled, and opens the run of 
   await deployWeb(page);
 
   await open();
-  const failures = drill.getByRole('row', { name: pattern`^${like('drill.kinds.node', { count: /\d/ })}` });
+  const failure = say('drill.failure.node', { name: 'kind-worker' });
+  const failures = drill.getByRole('row', { name: failure });
+  const showRows = () => drill.getByText(say('drill.rows'), { exact: true }).click({ timeout: 60_000 });
+  await showRows();
   await expect(failures).toContainText(say('drill.why.unnoticed', { names: 'web' }), {
     timeout: 90_000,
   });
@@ -27,8 +30,9 @@ test('a drill shows rows as they finish, can be cancelled, and opens the run of 
   await expect(
     drill.getByRole('heading', { name: like('drill-page.cancelled', { done: /\d/, all: 8 }) }),
   ).toBeVisible();
+  await button(drill, say('drill-page.chooseNodes')).click();
   await expect(drill.getByText(say('drill.assumptions.zones', { count: 0 }))).toBeVisible();
-  await expect(drill.getByRole('definition').getByText(say('drill.gist.drops')).first()).toBeVisible();
+
   await expect(
     drill
       .getByRole('term')
@@ -37,11 +41,10 @@ test('a drill shows rows as they finish, can be cancelled, and opens the run of 
   ).toBeVisible();
   expect(await findings(page, 'dialog')).toEqual([]);
 
-  await failures.getByRole('button', { name: say('drill-page.show') }).click();
-  const failure = say('drill.failure.node', { name: 'kind-worker' });
   await button(drill, say('drill-page.watchOf', { failure })).click();
   await expect(page.getByText(say('scene.node.noPower')).first()).toBeVisible();
   await open();
+  await showRows();
   await expect(failures).toBeVisible();
   await button(page, say('drill-page.restore')).click();
   await expect(drill).toBeHidden();
@@ -57,7 +60,5 @@ test('a drill runs on three small nodes in one click', { tag: '@long' }, async (
   await expect(drill.getByText(say('drill-page.nodes', { nodes: 3, size, isInCloud: 'false' }))).toBeVisible({
     timeout: 60_000,
   });
-  await expect(
-    drill.getByRole('row', { name: pattern`^web ${like('drill.outcomes.replicas', { count: /\d/ })}` }),
-  ).toBeVisible();
+  await expect(drill.getByRole('heading', { name: say('drill.sources.read') })).toBeVisible();
 });

@@ -1,6 +1,7 @@
 /** Measures `kube-orrery drill` as its users run it. */
-import { drill } from '../src/export/drill/run.ts';
+
 import { inReplay } from '../src/headless/pictures.ts';
+import { drill } from '../src/own-app/report/run.ts';
 import { boutique } from './bench-apps.ts';
 import { commandSeconds } from './bench-render.ts';
 

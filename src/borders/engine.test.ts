@@ -22,6 +22,10 @@ describe('imports below the page', () => {
   });
 
   it.each([
+    ['own-app/report/json.ts', "import { play } from '../play/play.ts';", 'meet only in the model'],
+    ['own-app/report/json.ts', "import { createCluster } from '../../engine/cluster.ts';", 'a report knows only'],
+    ['own-app/play/play.ts', "import { say } from '../../words/index.ts';", 'sentences'],
+    ['worker/host.ts', "import { play } from '../own-app/play/play.ts';", 'by an index'],
     ['worker/host.ts', "import { view } from '../ui/session/view';", 'ui'],
     ['worker/host.ts', "import { etcd } from '../engine/components/etcd/step';", 'engine/cluster'],
     ['worker/host.ts', "import { createCluster } from '../engine/index';", 'engine/cluster'],
@@ -104,7 +108,7 @@ describe('a part of the engine', () => {
 
 describe('files of the model, the engine and the worker', () => {
   it('build on each other, and never in a circle', () => {
-    const files = sourceFiles().filter((file) => /^(model|engine|worker)\//.test(file) && !isForTests(file));
+    const files = sourceFiles().filter((file) => /^(model|engine|worker|own-app)\//.test(file) && !isForTests(file));
     const uses = new Map(files.map((file) => [withoutEnding(file), targetsOf(file, readSource(file))]));
     expect(circleIn(uses)).toEqual([]);
   });

@@ -100,7 +100,18 @@ function folderCircle(files: readonly (readonly [file: string, source: string])[
 
 /** The folders of src/ui from the bottom up. Each may import itself and those before it. */
 const LAYERS = ['kit', 'session', 'stage', 'features', 'pages', 'testing'];
-const SHARED = ['ui', 'scene', 'export', 'single-file', 'model', 'words', 'lessons', 'classroom', 'languages/en'];
+const SHARED = [
+  'ui',
+  'scene',
+  'export',
+  'own-app/report',
+  'single-file',
+  'model',
+  'words',
+  'lessons',
+  'classroom',
+  'languages/en',
+];
 const OF_WORKER = [
   'figures/client',
   'worker/client',

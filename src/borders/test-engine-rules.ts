@@ -66,14 +66,32 @@ const RULES: Readonly<Record<string, Rule>> = {
       ? 'what draws without a browser has no React'
       : undefined,
   figures: (_file, { target }) => (isAmong(target, 'ui') ? 'a figure is read and recorded without a page' : undefined),
+  'own-app': whyWrongInOwnApp,
   worker: whyWrongInWorker,
   engine: whyWrongInEngine,
 };
+
+/** `import` and `play` run in the worker, and `report` in the page or the command. They meet only in the model. */
+function whyWrongInOwnApp(file: string, arrow: Import): string | undefined {
+  const { target } = arrow;
+  const [, layer = ''] = file.split('/');
+  if (!['import', 'play', 'report'].includes(layer)) return 'a folder that is no layer: use import, play or report';
+  if (isAmong(target, 'own-app'))
+    return isAmong(target, `own-app/${layer}`) ? undefined : 'the layers of own-app meet only in the model';
+  if (layer !== 'report') return whyWrongInWorker(file, arrow);
+  return isAmong(target, 'model', 'words', 'languages/en', 'export/replay')
+    ? undefined
+    : 'a report knows only the model, words and a replay';
+}
 
 function whyWrongInWorker(_file: string, { specifier, target, isType }: Import): string | undefined {
   if (target === undefined)
     return PAGE_PACKAGES.test(specifier) ? `${specifier} belongs to the page, not to the worker` : undefined;
   if (isAmong(target, 'worker', 'model', 'lessons') || FACTS.has(target)) return undefined;
+  if (isAmong(target, 'own-app'))
+    return isAmong(target, 'own-app/import/index', 'own-app/play/index')
+      ? undefined
+      : 'the worker enters own-app only by an index';
   if (isAmong(target, 'words', 'languages')) return 'the worker sends facts; the page makes sentences of them';
   if (!isIn(target, 'engine')) return 'the worker does not know ui';
   // Each part is a script of its own, loaded when it is needed.

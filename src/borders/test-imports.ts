@@ -22,7 +22,7 @@ export function wrongImports(rule: Rule, file: string, source = readSource(file)
 
 /** Whether a file belongs to the page: everything that engine.test.ts has no rule for. */
 export const isOfPage = (file: string): boolean =>
-  !/^(model|words|languages|engine|worker|lessons|server|classroom|headless|figures)\//.test(file);
+  !/^(model|words|languages|engine|worker|lessons|server|classroom|headless|figures|own-app)\//.test(file);
 
 export interface Import {
   /** What is written between the quotes. */

@@ -3,7 +3,7 @@ import { annotating } from '../model/annotating.ts';
 import { declaredRoleOf, ROLE } from '../model/app-roles.ts';
 import { callersIn, usersIn } from '../model/edit-calls.ts';
 import { storeOf } from '../model/object-store.ts';
-import { app } from '../worker/drill/test-apps.ts';
+import { app } from '../own-app/tests/test-apps.ts';
 import { correct } from './corrections.ts';
 import { inReplay } from './pictures.ts';
 

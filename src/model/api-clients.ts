@@ -1,10 +1,11 @@
 /** Operators and controllers name no address. Their roles show that they work through the Kubernetes API, and on what. */
+
 import type { Role, RoleBinding, Service } from './api/generated/types.ts';
 import type { KubernetesObject } from './api/object.ts';
 import { roleOf } from './app-roles.ts';
 import { HIDDEN_CALLS, listedIn } from './calls.ts';
-import type { Known } from './guessed-calls.ts';
 import { splitKey } from './keys.ts';
+import type { Known } from './known-calls.ts';
 import type { ObjectStore } from './object-store.ts';
 import { podTemplateOf } from './references.ts';
 import { aggregatedServicesIn, webhookServicesIn } from './webhooks.ts';
@@ -22,7 +23,6 @@ export const API_HOST = 'kubernetes';
 /** Ordinary apps write these too, to elect a leader or to check a token. */
 const ROUTINE = /^(events|leases|endpoints|configmaps|\w+reviews)$|\//;
 const WRITES = ['create', 'update', 'patch', 'delete', '*'];
-const CONTROLLER = /operator|controller|manager|scheduler/;
 /** An account that more workloads share does not say which of them needs its roles. */
 const MOST_SHARING = 2;
 
@@ -47,9 +47,9 @@ export function apiClientsAmong(store: ObjectStore, workloads: readonly Kubernet
     }
   return [...users].flatMap(([id, all]) => {
     const resources = granted.get(id) ?? [];
-    if (resources.length === 0) return [];
+    if (resources.length === 0 || all.length > MOST_SHARING) return [];
     return all
-      .filter((one) => all.length <= MOST_SHARING || CONTROLLER.test(one.metadata.name))
+
       .filter((one) => !/store|queue/.test(roleOf(one) ?? '') && !listedIn(one, HIDDEN_CALLS).includes(API_HOST))
       .map((workload) => ({ workload, account: accountOf(workload), resources }));
   });
@@ -77,8 +77,7 @@ export function apiServerCallsTo(store: ObjectStore, { workloads, behind }: Know
     if (!registrars.includes(workload) || hooks.some((key) => splitKey(key).namespace === namespace)) return [];
     const { type, ports = [] } = (store.get('Service', namespace, name) as Service).spec;
     const numbers = ports.map(({ port }) => port);
-    const isLikely =
-      type !== 'LoadBalancer' && numbers.includes(443) && !numbers.includes(80) && !name.includes('metrics');
+    const isLikely = type !== 'LoadBalancer' && numbers.includes(443) && !numbers.includes(80);
     return isLikely ? { service, purpose: 'admission', isLikely } : [];
   });
 }

@@ -3,7 +3,7 @@ import type { RoleBinding } from './api/generated/types.ts';
 import type { KubernetesObject } from './api/object.ts';
 import { workloadsIn } from './app-map.ts';
 import { isAssumed } from './assumed.ts';
-import type { Account } from './exposure.ts';
+import type { Account } from './drill/exposure.ts';
 import { isSystemNamespace, keyIn, keyOf, splitKey } from './keys.ts';
 import type { ObjectStore } from './object-store.ts';
 import { pastJobsIn } from './past-jobs.ts';

@@ -1,12 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import type { KubernetesObject } from './api/object.ts';
 import { type AppMap, appMapOf } from './app-map.ts';
-import { roleOf } from './app-roles.ts';
 import { doubtsOf } from './doubts.ts';
 import { unsetServersOf } from './missing-servers.ts';
 import type { ObjectStore } from './object-store.ts';
-import { callsBackOf, startOrderOf } from './side-calls.ts';
-import { databaseIn } from './workload-data.ts';
+import { startOrderOf } from './side-calls.ts';
 
 const storeWith = (...given: object[][]): ObjectStore => {
   const all = given.flat() as KubernetesObject[];
@@ -72,7 +70,7 @@ describe('calls', () => {
     ['CONFIG', 'hosts:\n- other\n- db', ['db']],
     ['CONFIG', 'user: db', []],
     ['API_URL', 'https://shop.local', []],
-    ['LOGIN_URL', 'https://login.api.local', []],
+
     ['LOGIN_URL', 'https://login.corp.local', ['outside login.corp.local:443']],
     ['BACKUPS', 's3://db/daily', ['outside s3://db:']],
     ['BACKUPS', 'gs://invoices', ['outside gs://invoices:']],
@@ -103,18 +101,11 @@ describe('calls', () => {
     const { calls, outside } = mapOf(app('api', { container: { envFrom: [{ secretRef: { name: 'conn' } }] } }), [
       secret,
     ]);
-    expect(calls).toMatchObject([{ host: 'orders-db', exists: false }]);
+    expect(calls).toMatchObject([
+      { host: 'orders-db', exists: false },
+      
+    ]);
     expect(JSON.stringify([calls, outside])).not.toContain('hunter2');
-  });
-
-  it('are in doubt where another image gets the settings of the main program', () => {
-    const env = { DB_HOST: 'db', CACHE_HOST: 'redis' };
-    const callers = ['shop', 'shop', 'shop', 'uploader'].map((image, i) =>
-      app(`part${i}`, { env, container: { image } }),
-    );
-    expect([...doubtsOf(mapOf(...callers, app('db'), app('redis'))).doubtful]).toEqual(
-      ['db', 'redis'].map((to) => `Deployment/default/part3>Service/default/${to}`),
-    );
   });
 
   it('are added and hidden by annotations', () => {
@@ -128,7 +119,7 @@ describe('calls', () => {
 
   it.each([
     [['--database-host', 'db'], ['db']],
-    [['--db=db'], ['db']],
+    [['--db=db', '--server-service-name=db'], []],
     [['--user=db', 'db', '--upstream=nothing'], []],
   ])('in the arguments %j', (args, wanted) => expect(targetsOf({ container: { args } })).toEqual(wanted));
 
@@ -145,10 +136,10 @@ describe('calls', () => {
     ]);
   });
 
-  it('that only a name suggests are kept apart', () => {
+  it('are not made up from names', () => {
     const { calls, guesses } = mapOf(app('carts'), app('carts-db'), app('carts-worker'));
     expect(calls).toEqual([]);
-    expect(guesses).toEqual([{ from: 'Deployment/default/carts', service: 'Service/default/carts-db' }]);
+    expect(guesses).toEqual([]);
   });
 });
 
@@ -164,32 +155,6 @@ it.each([
   expect(behind.get('Service/default/db')?.map(({ metadata }) => metadata.name)).toEqual(wanted);
 });
 
-describe('users come in', () => {
-  const first = (...objects: object[][]) =>
-    mapOf(...objects).entrances.map(({ how, service }) => `${how} ${service}`)[0];
-
-  it('at the front of the calls, although a collector calls it', () => {
-    const env = { OTLP: 'http://collector:4317' };
-    const apps = [app('cart', { env }), app('shop', { env: { ...env, CART_ADDR: 'cart' } })];
-    const collector = app('collector', { env: { SCRAPE: 'http://shop' } });
-    expect(first(collector, ...apps)).toBe('guess Service/default/shop');
-    expect(mapOf(collector, ...apps).hubs).toEqual(['Service/default/collector']);
-  });
-
-  it('at the app, although its dashboard is published', () =>
-    expect(first(app('grafana', { type: 'LoadBalancer' }), app('shop'))).toBe('guess Service/default/shop'));
-
-  it('only at the front end, although its tools and APIs have NodePorts', () => {
-    const apps = ['mailhog', 'logserver', 'orders', 'webapp'].map((name) => app(name, { type: 'NodePort' }));
-    expect(mapOf(...apps).entrances.map(({ service }) => service)).toEqual(['Service/default/webapp']);
-  });
-
-  it('nowhere if there are only metrics, webhooks, operators and databases', () =>
-    expect(
-      first(app('a', { port: { name: 'metrics', port: 80 } }), app('a-webhook'), app('a-operator'), app('redis')),
-    ).toBeUndefined());
-});
-
 const rule = { match: 'Host(`a.test`) && PathPrefix(`/api`)', services: [{ name: 'api', port: 80 }] };
 const http = [{ match: [{ uri: { prefix: '/api' } }], route: [{ destination: { host: 'api.default.svc' } }] }];
 it.each([
@@ -201,22 +166,14 @@ it.each([
 ])('%s %s says where users come in, if it is a way from outside', (apiVersion, kind, spec, isWayIn) => {
   const { entrances } = mapOf(app('api'), [{ apiVersion, kind, metadata: { name: 'in', namespace: 'default' }, spec }]);
   const wanted = { key: `${kind}/default/in`, service: 'Service/default/api', host: 'a.test', path: '/api' };
-  expect(entrances).toMatchObject([isWayIn ? wanted : { how: 'guess' }]);
-});
-
-it('a proxy without known routes is guessed to lead to what nothing else calls', () => {
-  const guessed = (...apps: object[][]) => mapOf(...apps).guesses.map(({ service }) => service.split('/')[2]);
-  const orders = app('orders', { env: { STOCK_HOST: 'stock' } });
-  expect(guessed(app('gateway'), orders, app('stock'), app('users'), app('redis'))).toEqual(['orders', 'users']);
-  expect(guessed(app('gateway'), orders, app('frontend'))).toEqual(['frontend']);
-  expect(guessed(app('gateway', { env: { URL: 'http://users' } }), orders, app('users'))).toEqual([]);
+  expect(entrances).toMatchObject(isWayIn ? [wanted] : []);
 });
 
 it("calls are found in the ConfigMap that Spring reads by the app's name, and to a database that is missing", () => {
   const data = { 'application.properties': 'spring.mongodb.host: db' };
   const settings = { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'api', namespace: 'default' }, data };
   expect(targetsOf({}, [settings])).toEqual(['db']);
-  expect(targetsOf({ env: { DB_SERVICE: 'shop-mariadb', OTEL_SERVICE: 'shop' } })).toEqual(['shop-mariadb']);
+  expect(targetsOf({ env: { DB_HOST: 'shop-mariadb', OTEL_SERVICE: 'shop' } })).toEqual(['shop-mariadb']);
 });
 
 it('a Dapr sidecar calls the Components in its scope', () => {
@@ -238,80 +195,23 @@ it('a Dapr sidecar calls the Components in its scope', () => {
   ]);
 });
 
-it('a store that only a Job names is likely called by the workloads with its image', () => {
-  const container = { image: 'shop:1' };
-  const job = { ...app('configure', { container, env: { QUEUE_HOST: 'redis' } })[0], kind: 'Job' };
-  const others = [app('mailer', { container }), app('search', { container: { image: 'search:1' } })];
-  const { guesses } = mapOf([job], app('redis', { container: { image: 'redis' } }), ...others);
-  expect(guesses).toEqual([{ from: 'Deployment/default/mailer', service: 'Service/default/redis' }]);
-});
-
 describe('where a name misleads', () => {
-  const serving = (image: string, port: number) => ({
-    container: { name: 'main', image, ports: [{ containerPort: port }] },
-    port: { port },
-  });
-
-  it('a variable that is named after its Service is a call, and the own host name is none', () => {
-    const env = { SHOP_RENDERER: 'pdf-renderer', THEME: 'dark-mode', AGENT_HOSTNAME: 'ap' };
-    expect(targetsOf({ env }, app('pdf-renderer'), app('dark-mode'))).toEqual(['pdf-renderer']);
-  });
-
   it('a name for service discovery is a call, and the type of discovery is none', () => {
     const env = { CART_DISCOVERY_APPLICATION: 'basket', CART_DISCOVERY_TYPE: 'static', GRPC_TARGET: 'stock' };
     expect(targetsOf({ env }, app('basket'), app('static'), app('stock'))).toEqual(['basket', 'stock']);
   });
 
-  it('a flag for the name of a Service is a call if it says which Service', () => {
-    const container = { args: ['--scraper-service-name=shop-scraper', '--own-service-name=db'] };
-    expect(targetsOf({ container }, app('shop-scraper'))).toEqual(['shop-scraper']);
-  });
-
-  it('users do not enter at a worker that calls its coordinator', () => {
-    const { entrances } = mapOf(app('sql-worker', { env: { DISCOVERY_URL: 'http://sql-main' } }), app('sql-main'));
-    expect(entrances.map(({ service }) => service)).toEqual(['Service/default/sql-main']);
-  });
-
-  it('users enter at port 80 of a proxy, even if that also serves metrics', () => {
-    const { entrances } = mapOf(app('ingester'), app('nginx', { port: { port: 80, name: 'http-metrics' } }));
-    expect(entrances.map(({ service }) => service)).toEqual(['Service/default/nginx']);
-  });
-
-  it('an arbiter keeps no data', () => {
-    const [member, arbiter] = ['mongo', 'mongo-arbiter'].map(
-      (name) => mapOf(app(name, serving('mongo', 27_017))).workloads.map((one) => databaseIn(one))[0],
-    );
-    expect([member?.image, arbiter]).toEqual(['mongo', undefined]);
-  });
-
-  it('the ports tell a database from an app that is built for one, and a web proxy from another gateway', () => {
-    const roles = [3306, 8080].map((port) =>
-      mapOf(app('wiki', serving('acme/wiki-mysql', port))).workloads.map(roleOf),
-    );
-    expect(roles).toEqual([['store'], [undefined]]);
-    const { guesses, entrances } = mapOf(app('jmx-gateway', serving('jmx', 10_052)), app('shop'));
-    expect([guesses, entrances[0]?.service]).toEqual([[], 'Service/default/shop']);
-  });
-
-  it('the password of one store suggests a call, and that of two does not', () => {
-    const container = { env: [{ name: 'DB_PASSWORD', valueFrom: { secretKeyRef: { name: 'login', key: 'word' } } }] };
-    const guessed = (...names: string[]) => mapOf(...names.map((name) => app(name, { container }))).guesses;
-    expect(guessed('api', 'mysql')).toEqual([{ from: 'Deployment/default/api', service: 'Service/default/mysql' }]);
-    expect(guessed('api', 'mysql', 'redis')).toEqual([]);
-  });
-
   it('waiting for the server is only an order of starting, but waiting for a database shows a call', () => {
     const initContainers = [{ command: ['sh', '-c', 'nc -z api 80; nc -z db 80'] }];
     const worker = app('worker', { env: { CACHE_HOST: 'redis' }, initContainers });
-    const map = mapOf(worker, app('web', { env: { API_HOST: 'api', DB_HOST: 'db' } }), app('api'), app('db'));
+    const map = mapOf(
+      worker,
+      app('web', { env: { API_HOST: 'api', DB_HOST: 'db' } }),
+      app('api'),
+      app('db', { container: { image: 'postgres' } }),
+    );
     expect([...startOrderOf(map)]).toEqual(['Deployment/default/worker>Service/default/api']);
   });
-});
-
-it('workloads call back to their proxy only if it leads to one of them', () => {
-  const all = ['api', 'mail', 'sync'].map((name) => app(name, { env: { KEYS_URL: 'http://nginx' } }));
-  expect(callsBackOf(mapOf(app('nginx', { env: { API_HOST: 'api' } }), ...all))).toHaveLength(3);
-  expect(callsBackOf(mapOf(app('nginx'), ...all))).toEqual([]);
 });
 
 it('a database that is given all of the app’s variables calls nothing', () => {
@@ -320,14 +220,6 @@ it('a database that is given all of the app’s variables calls nothing', () => 
   expect(mapOf(app('api'), reading('postgres'), reading('worker'), [settings]).calls).toMatchObject([
     { from: 'Deployment/default/worker' },
   ]);
-});
-
-it('the usual tiers are guessed, unless an address says otherwise', () => {
-  const guessed = (...apps: object[][]) =>
-    mapOf(...apps).guesses.map(({ from, service }) => `${from} ${service}`.replace(/\S*\//g, ''));
-  expect(guessed(app('ui'), app('api'), app('db'))).toEqual(['ui api', 'api db']);
-  expect(guessed(app('shop', { env: { REDIS_PORT: '6379' } }), app('mail'), app('redis'))).toEqual(['shop redis']);
-  expect(guessed(app('shop', { env: { REDIS_HOST: 'cache.acme.com' } }), app('redis'))).toEqual([]);
 });
 
 it.each([
@@ -351,28 +243,6 @@ it('a Job with the labels of a server is not what its Service leads to', () => {
   expect(kindsBehind(job, service)).toEqual(['Job']);
 });
 
-it('guesses a call from a part of an address, but not from the name under which a program reports', () => {
-  const env = { SHOP_CART_SERVICE_PORT: '80', DNS_SERVICE_NAME: 'names', OTEL_SERVICE_NAME: 'orders' };
-  const { guesses } = mapOf(app('main', { env }), app('shop-cart'), app('names'), app('orders'));
-  expect(guesses.map(({ service }) => service)).toEqual(['Service/default/shop-cart', 'Service/default/names']);
-});
-
-it('lets users enter at the front end where everything has a load balancer, and never guesses a controller', () => {
-  const all = ['web', 'cart', 'orders', 'stock'].map((name) => app(name, { type: 'LoadBalancer' }));
-  expect(mapOf(...all).entrances).toMatchObject([{ service: 'Service/default/web' }]);
-  expect(mapOf(app('source-controller')).entrances).toEqual([]);
-});
-
-it('doubts a call whose only address is in a variable that the callee has too', () => {
-  const env = { FILER_ADDR: 'filer:80' };
-  const map = mapOf(
-    app('filer', { env }),
-    app('volume', { env }),
-    app('sync', { env, container: { args: ['--from=$(FILER_ADDR)'] } }),
-  );
-  expect([...doubtsOf(map).likely]).toEqual(['Deployment/default/volume>Service/default/filer']);
-});
-
 it.each([
   ['nc -z "db" 80', ['db']],
   ['./make-certificate.sh --service db', []],
@@ -381,18 +251,6 @@ it.each([
   ['echo "https://pay.acme.com" > /etc/upstream', ['outside pay.acme.com:443']],
 ])('knows whether the script %s leads to a call', (line, targets) => {
   expect(targetsOf({ container: { command: ['sh', '-c', line] } })).toEqual(targets);
-});
-
-it('does not take the placeholder for the app’s own domain for an outside host', () => {
-  const env = { GATEWAY_URL: 'https://shop.example.com', SMTP_HOST: 'mail.example.com' };
-  expect(mapOf(app('shop-worker', { env })).outside.map(({ host }) => host)).toEqual(['mail.example.com']);
-});
-
-it('guesses a call to a queue from a shared password, also for a workload that is known to call a database', () => {
-  const password = { name: 'MQ_PASS', valueFrom: { secretKeyRef: { name: 'mq', key: 'password' } } };
-  const api = app('api', { container: { env: [password, { name: 'DB_HOST', value: 'db' }] } });
-  const { guesses } = mapOf(api, app('db'), app('message-broker', { container: { env: [password] } }));
-  expect(guesses).toEqual([{ from: 'Deployment/default/api', service: 'Service/default/message-broker' }]);
 });
 
 it('trusts the keys that each workload picks from a shared ConfigMap, but not the whole of it', () => {
@@ -404,16 +262,6 @@ it('trusts the keys that each workload picks from a shared ConfigMap, but not th
     return doubtsOf(mapOf(shared, ...apps)).doubtful.size;
   };
   expect([doubted(picking), doubted(() => ({ envFrom: [{ configMapRef: { name: 'all' } }] }))]).toEqual([0, 6]);
-});
-
-it('guesses a call to a store that is only named inside a variable', () => {
-  const { guesses } = mapOf(app('files', { env: { STORAGE: 's3|minio?tls=false' } }), app('other'), app('minio'));
-  expect(guesses).toEqual([{ from: 'Deployment/default/files', service: 'Service/default/minio' }]);
-});
-
-it('takes Spring Boot Admin for a tool, but not every admin', () => {
-  const roles = ['boot-admin', 'shop-admin'].map((name) => roleOf(app(name)[0] as KubernetesObject));
-  expect(roles).toEqual(['tool', undefined]);
 });
 
 it('finds no outside host in an XML comment or in SQL', () => {
@@ -440,16 +288,12 @@ describe('an address that one of the app’s routes serves', () => {
   const metadata = { name: 'a', namespace: 'default' };
   const route = { apiVersion: 'networking.k8s.io/v1', kind: 'Ingress', metadata, spec: { rules } };
   it.each([
-    ['OIDC_ISSUER', 'https://login.acme.com', ['keycloak']],
-    ['KEYCLOAK_URL', 'https://login.acme.com', ['keycloak']],
-    ['BILLING_API', 'https://acme.com/pay/v1', ['billing']],
-    ['PUBLIC_BILLING_API', 'https://acme.com/pay/v1', []],
-    ['INVOICES_URL', 'https://acme.com/pay', []],
-    ['API_URL', 'https://acme.com/payroll', []],
-    ['DEFAULT_HOST', 'www.acme.com', []],
-  ])('%s=%s suggests calls to %j, and is no outside host', (name, value, wanted) => {
+    ['OIDC_ISSUER', 'https://login.acme.com'],
+    ['BILLING_API', 'https://acme.com/pay/v1'],
+    ['DEFAULT_HOST', 'www.acme.com'],
+  ])('%s=%s is no outside host', (name, value) => {
     const map = mapOf(app('shop', { env: { [name]: value } }), app('keycloak'), app('web'), app('billing'), [route]);
-    expect(map.guesses.map(({ service }) => service.replace('Service/default/', ''))).toEqual(wanted);
+
     expect(map.outside).toEqual([]);
   });
 });
@@ -458,17 +302,6 @@ it('a bucket is outside only if the workload has no S3 server in the cluster', (
   const env = { DATA: 's3://invoices' };
   expect(targetsOf({ env })).toEqual(['outside s3://invoices:']);
   expect(targetsOf({ env: { ...env, AWS_S3_ENDPOINT: 'http://files:9000' } }, app('files'))).toEqual(['files']);
-});
-
-it('guesses that a server uses the data nodes that are named after it and share its database', () => {
-  const guessesWith = (image: string): unknown => {
-    const env = { DB_HOST: 'db' };
-    const [nodes, service] = app('logs-datanode', { env, container: { image } }) as [{ spec: object }, object];
-    const set = { ...nodes, kind: 'StatefulSet', spec: { ...nodes.spec, volumeClaimTemplates: [{}] } };
-    return mapOf(app('logs', { env, container: { image: 'logs' } }), [set, service], app('db')).guesses;
-  };
-  expect(guessesWith('other')).toEqual([{ from: 'Deployment/default/logs', service: 'Service/default/logs-datanode' }]);
-  expect(guessesWith('logs')).toEqual([]);
 });
 
 it.each([
@@ -505,11 +338,29 @@ it('a Dapr Component names the server that is missing, or leads to the one in it
     { kind: 'Component', metadata: { name: 'events', namespace: 'default' }, spec: { type: 'pubsub.rabbitmq' } },
   ];
   expect(unsetServersOf(storeWith([caller], dapr), caller)).toMatchObject([{ name: 'rabbitmq' }]);
-  expect(unsetServersOf(storeWith([caller], dapr, app('rabbitmq')), caller)).toEqual([]);
+  expect(unsetServersOf(storeWith([caller], dapr, app('bus', { container: { image: 'rabbitmq' } })), caller)).toEqual(
+    [],
+  );
   const metadata = { name: 'state', namespace: 'default' };
   const more = [
     { kind: 'Secret', metadata, data: { url: btoa('Server=db;User Id=sa') } },
     { kind: 'Component', metadata, spec: { metadata: [{ name: 'url', secretKeyRef: { name: 'state', key: 'url' } }] } },
   ];
   expect(mapOf([caller], dapr, more, app('db')).calls).toMatchObject([{ host: 'db', source: { secret: 'state' } }]);
+});
+
+it('users come in at every published Service, and at no other', () => {
+  const published = ['db', 'tour-operator', 'metrics'].map((name) => app(name, { type: 'NodePort' }));
+  expect(mapOf(...published, app('frontend')).entrances.map(({ service }) => service.split('/')[2])).toEqual([
+    'db',
+    'tour-operator',
+    'metrics',
+  ]);
+});
+
+it('a hub is a well-known collector that several workloads call', () => {
+  const callers = ['cart', 'shop'].map((name) => app(name, { env: { OTLP: 'http://sink:4317' } }));
+  const hubsWith = (image: string): readonly string[] => mapOf(app('sink', { container: { image } }), ...callers).hubs;
+  expect(hubsWith('otel/opentelemetry-collector')).toEqual(['Service/default/sink']);
+  expect(hubsWith('acme/collector')).toEqual([]);
 });

@@ -3,31 +3,40 @@ import type { KubernetesObject } from './api/object.ts';
 import { ROLE, roleOf } from './app-roles.ts';
 import { dataPlaceOf } from './workload-data.ts';
 
-function roleAndPlaceOf(name: string, role: string, container?: object): unknown[] {
-  const spec = { template: { spec: { containers: [{ name, image: `acme/${name}`, ...container }] } } };
-  const metadata = { name, annotations: { [ROLE]: role } };
-  const workload = { apiVersion: 'apps/v1', kind: 'Deployment', metadata, spec } as KubernetesObject;
-  return [roleOf(workload), dataPlaceOf({ get: () => undefined, list: () => [] }, workload)?.place];
+function workloadOf(container: object, role?: string): KubernetesObject {
+  const volumes = [{ name: 'disk', persistentVolumeClaim: { claimName: 'disk' } }];
+  const spec = { template: { spec: { containers: [{ name: 'postgres', ...container }], volumes } } };
+  const metadata = { name: 'postgres', annotations: { [ROLE]: role } };
+  return { apiVersion: 'apps/v1', kind: 'Deployment', metadata, spec } as KubernetesObject;
 }
 
 it.each([
-  ['orders-db', 'stateless', undefined, undefined],
-  ['orders-db', 'singleton', 'store', 'container'],
-  ['orders-db', 'mistyped', 'store', 'container'],
-  ['ledger', 'stateful', 'store', 'container'],
-  ['kafka', 'stateful', 'queue', 'container'],
-  ['collector', 'worker', undefined, undefined],
-  ['web', 'tool', 'tool', undefined],
-])('takes %s, declared as %s, for %s', (name, declared, role, place) =>
-  expect(roleAndPlaceOf(name, declared)).toEqual([role, place]),
+  ['postgres:16', undefined, 'store'],
+  ['docker.io/library/redis:7@sha256:0a', undefined, 'store'],
+  ['docker.io/bitnamilegacy/rabbitmq', undefined, 'queue'],
+  ['example.com/postgres', undefined, undefined],
+  ['acme/postgres-docs', undefined, undefined],
+  ['postgres', 'stateless', undefined],
+  ['postgres', 'mistyped', 'store'],
+  ['acme/ledger', 'stateful', 'store'],
+  ['apache/kafka', 'stateful', 'queue'],
+  ['nginx', 'tool', 'tool'],
+])('takes the image %s, declared as %s, for %s', (image, declared, role) =>
+  expect(roleOf(workloadOf({ image }, declared))).toBe(role),
 );
 
 it.each([
-  ['mongodb-archive', 8080, 'MONGODB_HOST', [undefined, undefined]],
-  ['mongodb-archive', 27_017, 'MONGODB_HOST', ['store', 'container']],
-  ['mongodb-archive', 8080, 'REDIS_HOST', ['store', 'container']],
-  ['mongodb', 27_018, 'MONGODB_HOST', ['store', 'container']],
-])('tells a database from its client: %s on port %d with %s', (name, containerPort, variable, found) => {
-  const container = { ports: [{ containerPort }], env: [{ name: variable, value: 'main' }] };
-  expect(roleAndPlaceOf(name, '', container)).toEqual(found);
+  ['postgres:16', '/var/lib/postgresql/data/', {}, 'volume'],
+  ['postgres:16', '/backups', {}, 'container'],
+  ['postgres:16', '/var/lib/postgresql', {}, 'unclear'],
+  ['postgres:18', '/var/lib/postgresql', {}, 'volume'],
+  ['postgres:16', '/disk', { env: [{ name: 'PGDATA', value: '/disk/pg' }] }, 'volume'],
+  ['postgres:16', '/var/lib/postgresql/data', { env: [{ name: 'PGDATA', value: '/tmp/pg' }] }, 'container'],
+  ['postgres:16', '/disk', { args: ['-D', '/disk'] }, 'unclear'],
+  ['postgres:16', '/backups', { command: ['sleep', 'infinity'] }, 'volume'],
+  ['bitnami/postgresql:16', '/bitnami/postgresql', {}, 'volume'],
+  ['mongo:8', '/disk', { args: ['--dbpath', '/disk'] }, 'volume'],
+])('%s with a claim at %s and %j has the place %s', (image, mountPath, more, place) => {
+  const workload = workloadOf({ image, volumeMounts: [{ name: 'disk', mountPath }], ...more });
+  expect(dataPlaceOf({ get: () => undefined, list: () => [] }, workload)?.place).toBe(place);
 });

@@ -3,7 +3,6 @@
 import type { EndpointSlice, Pod, Service, StatefulSet } from './api/generated/types.ts';
 import { controllerOf, type KubernetesObject } from './api/object.ts';
 import type { Template } from './api/pod-template.ts';
-import { KEEPS_DATA } from './app-roles.ts';
 import { backendPortOf } from './backend-port.ts';
 import { type Block, blockFromOutside, blockOfLookups, blockTo, usesClusterDns } from './blocked-calls.ts';
 import { callsByHost, type InferredCall } from './calls.ts';
@@ -11,6 +10,7 @@ import type { Listener } from './frame.ts';
 import { releaseOf } from './helm-release.ts';
 import { isSystemKey, keyIn, keyOf, splitKey } from './keys.ts';
 import { WORKLOAD_KINDS } from './kinds.ts';
+import { dataServerAt, isNamedAfterChart } from './known-images.ts';
 import { type ClosedPort, closedAmong, closedPortOf, targetsOf } from './listeners.ts';
 import type { ObjectStore } from './object-store.ts';
 import { operatedAt } from './operated.ts';
@@ -97,7 +97,7 @@ export function isLeftOut(store: ObjectStore, { metadata }: KubernetesObject, se
   const release = releaseOf(metadata) ?? metadata.labels?.['app.kubernetes.io/instance'];
   return (
     name.startsWith(`${release}-`) &&
-    !KEEPS_DATA.test(name) &&
+    !isNamedAfterChart(name) &&
     !namespaceWith(store, name) &&
     !hasNamesake(store, namespace, name)
   );
@@ -135,7 +135,8 @@ function whyBroken(
   call: InferredCall,
 ): Reason | undefined {
   const called = serviceAt(store, call.service);
-  if (called === undefined) return isLeftOut(store, caller, call.service) ? undefined : missing(store, call.service);
+  if (called === undefined)
+    return !dataServerAt(call) && isLeftOut(store, caller, call.service) ? undefined : missing(store, call.service);
   const { namespace = '', name } = called.metadata;
   const { clusterIP, ports = [], selector, internalTrafficPolicy } = called.spec;
   const template = podTemplateOf(caller);

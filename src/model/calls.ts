@@ -5,9 +5,10 @@
 
 import type { Service } from './api/generated/types.ts';
 import type { KubernetesObject } from './api/object.ts';
-import { HIGHEST_WEB_PORT, KEEPS_DATA, roleByNames } from './app-roles.ts';
+import { HIGHEST_WEB_PORT } from './app-roles.ts';
 import { isAssumed } from './assumed.ts';
 import { keyOf } from './keys.ts';
+import { dataServerAt, SOFTWARE } from './known-images.ts';
 import { type Mention, mentionsIn } from './mentions.ts';
 import type { ObjectStore } from './object-store.ts';
 import { operatedAt, operatedIn } from './operated.ts';
@@ -62,13 +63,16 @@ export function callsByHost(store: ObjectStore, workload: KubernetesObject, owne
   const hidden = listedIn(owner, HIDDEN_CALLS).map((one) => serviceNamed(store, hostIn(one), namespace)?.join());
   const calls = new Map<string, InferredCall>();
   const servers = operatedIn(store);
-  for (const { isCertain, ...call } of [...hostsNamedBy(store, workload, owner), ...byOwnSecrets(workload, servers)]) {
+  for (const { isCertain, mayBeLogin, ...call } of [
+    ...hostsNamedBy(store, workload, owner),
+    ...byOwnSecrets(workload, servers),
+  ]) {
     const named = serviceNamed(store, call.host, namespace);
     if (named === undefined || hidden.includes(named.join()) || calls.has(call.host)) continue;
     const found = store.get('Service', ...named) as Service | undefined;
     const isOwn = found && [workload, owner].some((one) => labelsLeftToApp(found, one));
     const isOwnName =
-      /HOST_?NAME=|(?:BASE|PUBLIC|ROOT|SITE)_URL=/.test(call.source.text) && owner.metadata.name.startsWith(call.host);
+      /HOST_?NAME=|(?:BASE|PUBLIC|ROOT|SITE)_URL=/.test(call.source.text) && owner.metadata.name === call.host;
     // The client of a server with a port of its own usually adds that port to a URL that has none.
     const lacksPort = call.scheme?.startsWith('http') && call.source.text.endsWith(call.host);
     if (lacksPort && found?.spec.ports?.every(({ port }) => port > HIGHEST_WEB_PORT)) call.port = undefined;
@@ -76,9 +80,12 @@ export function callsByHost(store: ObjectStore, workload: KubernetesObject, owne
     if (found && isAssumed(found) && !found.spec.ports?.some(({ port }) => port === call.port)) call.port = undefined;
     const service = keyOf('Service', ...named);
     // Of a Secret, nothing is shown but the name of a Service that exists, or of one that is plainly a database.
+    // A file has examples, so there the name also has to be written in full.
+    const isServer =
+      dataServerAt(call) !== undefined && (call.source.in === 'env' || isCertain || call.host.includes('.svc'));
     const isExpected = call.source.secret
-      ? KEEPS_DATA.test(named[1]) && (isCertain || KEEPS_DATA.test(call.scheme ?? ''))
-      : isCertain;
+      ? isServer && !mayBeLogin && (isCertain || call.scheme)
+      : isServer || isCertain;
     const server = operatedAt(store, service, servers);
     if (server && (found || isCertain || call.port || call.host !== server.metadata.name))
       calls.set(call.host, { service, exists: found !== undefined, isOperated: true, ...call });
@@ -105,7 +112,7 @@ const FOR_TELEMETRY = /^[^=:]*(?:otel|otlp|trac(?:e|ing)|metrics|telemetry|stats
 /** An app works without its telemetry. If another namespace has that Service, though, the address is a mistake. */
 const isOptional = (store: ObjectStore, name: string, source: CallSource): boolean =>
   source.in !== 'annotation' &&
-  (roleByNames('Service', name) === 'telemetry' || FOR_TELEMETRY.test(source.text)) &&
+  FOR_TELEMETRY.test(source.text) &&
   !store.list('Service').some(({ metadata }) => metadata.name === name);
 
 /** Whatever looks like a host in a workload's settings, inside the cluster or not. */
@@ -125,24 +132,18 @@ export function* hostsNamedBy(store: ObjectStore, workload: KubernetesObject, ow
     for (const { host, port: written, scheme, ...signs } of mentions ?? mentionsIn(value, name, source.in)) {
       const address = written === undefined ? host : `${host}:${written}`;
       // In a file, a URL without a port may name an upstream of nginx.
-      const port = written ?? portBeside ?? (mentions ? undefined : USUAL_PORTS.get(scheme ?? ''));
+      const port = written ?? portBeside ?? (mentions ? undefined : usualPortOf(scheme));
       const text = source.in === 'env' ? `${name}=${address}` : `${name}: ${address}`;
       yield { host, port, ...(scheme && { scheme }), ...signs, source: { text, ...source } };
     }
 }
 
-const USUAL_PORTS = new Map(
-  Object.entries({
-    http: 80,
-    https: 443,
-    postgres: 5432,
-    postgresql: 5432,
-    mysql: 3306,
-    redis: 6379,
-    mongodb: 27_017,
-    amqp: 5672,
-  }),
-);
+function usualPortOf(scheme: string | undefined): number | undefined {
+  if (scheme === 'http') return 80;
+  if (scheme === 'https') return 443;
+  // A server has another port for TLS.
+  return scheme === 'amqps' || scheme === 'rediss' ? undefined : SOFTWARE[dataServerAt({ scheme }) ?? '']?.port;
+}
 
 /** The highest rate at which requests continue along calls, because each may lead to dozens. */
 export const MOST_WITH_CALLS = 100;

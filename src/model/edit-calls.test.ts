@@ -23,7 +23,7 @@ function storeWith(apps: Record<string, Record<string, string>>): ObjectStore {
 const shown = ({ calls }: Caller): string[] =>
   calls.map(({ target, isGuess }) => target.replace(/.*\//, '') + (isGuess ? '?' : ''));
 
-it('calls are added, confirmed and hidden, and an edit that is taken back leaves no annotation', () => {
+it('calls are added and hidden, and an edit that is taken back leaves no annotation', () => {
   const store = storeWith({
     api: { DB_HOST: 'db', PAY_URL: 'https://pay.example.com' },
     db: {},
@@ -35,8 +35,8 @@ it('calls are added, confirmed and hidden, and an edit that is taken back leaves
   const change = (target: string, isMade: boolean): void => {
     edits = annotationsFor(store, api().workload, target.includes('.') ? target : `Service/default/${target}`, isMade);
   };
-  expect(shown(api())).toEqual(['db', 'pay.example.com', 'api-redis?']);
-  expect(api().others).toEqual(['Service/default/cache']);
+  expect(shown(api())).toEqual(['db', 'pay.example.com']);
+  expect(api().others).toEqual(['Service/default/cache', 'Service/default/api-redis']);
   change('cache', true);
   for (const target of ['db', 'pay.example.com', 'api-redis']) change(target, false);
   expect(shown(api())).toEqual(['cache']);

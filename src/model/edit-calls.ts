@@ -66,7 +66,7 @@ export function usersIn(store: ObjectStore, edits: CallEdits): Pick<Caller, 'cal
   return {
     calls: ways.map(({ key, service, how }) => ({
       target: service,
-      isGuess: how === 'guess',
+
       evidence: how === 'route' ? key : evidence[how],
     })),
     others: [...behind].flatMap(([key, { length }]) =>

@@ -1,6 +1,5 @@
 /** Addresses that a workload is given and does not use, because their feature is turned off. */
 import type { KubernetesObject } from './api/object.ts';
-import { KEEPS_DATA } from './app-roles.ts';
 import type { InferredCall } from './calls.ts';
 import type { ObjectStore } from './object-store.ts';
 import { podTemplateOf } from './references.ts';
@@ -23,28 +22,19 @@ export const entriesNaming = (store: ObjectStore, workload: KubernetesObject, ho
     ({ value }) => value.includes(host) && value.split(/[^\w.-]+|_tcp\./).includes(host.replace(/.*\//, '')),
   );
 
-type Address = Pick<InferredCall, 'host' | 'source'> & { readonly exists?: boolean };
+type Address = Pick<InferredCall, 'host' | 'source'>;
 
-/** A database or queue that is not installed also counts if its variable and a feature that is off both name its product. */
+/** Whether every setting that has the address belongs to a feature that is off. */
 export function isTurnedOff(store: ObjectStore, workload: KubernetesObject, address: Address): boolean {
-  const { host, source, exists = true } = address;
+  const { host, source } = address;
   const features = featuresOff(store, workload);
   if (features.length === 0 || source.in === 'annotation' || source.in === 'repository') return false;
   const featureOf = (entry: Entry): string | undefined => features.find((one) => nameOf(entry).startsWith(`${one}-`));
-  const idleWords = (): string[] =>
-    entriesIn(store, workload).flatMap((entry) => {
-      const feature = featureOf(entry);
-      return feature && !SWITCH.test(nameOf(entry)) ? wordsOf(nameOf(entry)).slice(wordsOf(feature).length - 1) : [];
-    });
-  const products = exists ? [] : wordsOf(host).filter((word) => KEEPS_DATA.test(word));
-  const isOfProduct = (entry: Entry): boolean =>
-    products.some((word) => wordsOf(nameOf(entry)).includes(word) && idleWords().includes(word));
   const naming = entriesNaming(store, workload, host);
-  return naming.length > 0 && naming.every((entry) => featureOf(entry) || isOfProduct(entry));
+  return naming.length > 0 && naming.every(featureOf);
 }
 
 const nameOf = ({ path }: Entry): string => path.join('-');
-const wordsOf = (name: string): string[] => name.split(/[-.]/);
 
 const SWITCH = /^(?:(.+)-(?:is-)?(en|dis)abled?|(.+-)?(en|dis|use)(?:able)?-(.+))$/;
 

@@ -159,7 +159,10 @@ export const isUnbuilt = ({ why }: Omission): boolean => /^(not-built|needs-)/.t
 
 /** A part of the app was not deployed, so a drill says nothing about it. */
 export const leavesGap = (omission: Omission): boolean =>
-  isUnbuilt(omission) || ['dependency', 'remote', 'outside'].includes(omission.why);
+  isUnbuilt(omission) ||
+  ['unreadable', 'too-large', 'invalid', 'template', 'missing', 'dependency', 'remote', 'outside'].includes(
+    omission.why,
+  );
 
 /** The app's requests do not fit on the workers, or its pods need more of them. */
 export interface Shortage {

@@ -8,6 +8,8 @@ export interface Known {
   /** By the key of a Service, the workloads whose pods it selects. */
   readonly behind: ReadonlyMap<string, readonly KubernetesObject[]>;
   readonly calls: readonly KnownCall[];
+  /** The keys of the workloads that users call. */
+  readonly entered: ReadonlySet<string>;
 }
 
 interface KnownCall extends InferredCall {
@@ -21,8 +23,8 @@ export interface Guess {
   /** The keys of the workload and of the Service. */
   readonly from: string;
   readonly service: string;
-  /** The name of the NetworkPolicy that allows it. Without one, only the names suggest it. */
-  readonly policy?: string;
+  /** The name of the NetworkPolicy that allows it.  */
+  readonly policy: string;
 }
 
 export type Found = Omit<Guess, 'from'> & { readonly caller: KubernetesObject };

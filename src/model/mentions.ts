@@ -1,5 +1,4 @@
 /** Finds what may be a host name in a variable, a command line or a file. */
-import { KEEPS_DATA } from './app-roles.ts';
 
 export const withoutComments = (text: string): string =>
   text.replace(/^[ \t]*(?:#|;|\/\/|\/?\* (?!=)).*|<!--[\s\S]*?(?:-->|$(?!\s))/gm, '');
@@ -13,6 +12,8 @@ export interface Mention {
   readonly isCertain: boolean;
   /** It follows the start of a manifest that a script builds, so it may be meant for another program. */
   readonly isPassedOn?: true;
+  /** It stands where a URL may have its credentials. */
+  readonly mayBeLogin?: boolean;
 }
 
 const WORD = /[\w.-]+(?::\d{2,5}(?![\w.]))?/g;
@@ -34,22 +35,17 @@ const CREDENTIALS = /^(?:[^\s/@,"']*|[\w.-]+:(?!\d+\/|\$)[^\s,"']*)@/;
 /** How much of the text before a word can say that it is a host. */
 const CONTEXT = 120;
 const NAMES_A_HOST = /(?:^|[_.-])(?:host|hosts|host_?name|addr|address)$/i;
-const NAMES_A_SERVER = /_(?:service|svc|server)$/i;
 const MAY_NAME_A_HOST =
   /host|addr|server|endpoint|url|uri|broker|backend|upstream|discovery|(?:service|svc|nodes|seeds|peers|quorum|points|target|remote|gateway|fqdn|connect)$/i;
 const NAMES_NO_PEER =
   /no_proxy|allowed|origin|listen|bind|image|(?:password|[_.-]type|port.?name|virtual.?host|[_.-]vhost)$/i;
 
-/** `--upstream=api`, `--brokers one,two` and `--redis shop-redis`, but not `--publish-service=proxy`. */
-function isFlagFor(host: string, before: string): boolean {
-  const [, flag = ''] = /(?:^|\s)--?([\w.-]+?)(?:-service-name)?[= ]["']?(?:[\w.:-]+,)*$/.exec(before) ?? [];
+/** `--upstream=api` and `--brokers one,two`, but not `--publish-service=proxy`. */
+function isHostFlag(before: string): boolean {
+  const [, flag = ''] = /(?:^|\s)--?([\w.-]+)[= ]["']?(?:[\w.:-]+,)*$/.exec(before) ?? [];
   if (flag === '' || NAMES_NO_PEER.test(flag) || /^service$|name$|advertise|publish|user/i.test(flag)) return false;
-  return MAY_NAME_A_HOST.test(flag) || `-${host}-`.includes(`-${flag}-`);
+  return MAY_NAME_A_HOST.test(flag);
 }
-
-/** `APP_RENDERER=shop-renderer`. */
-const isVariableFor = (host: string, name: string): boolean =>
-  name.toLowerCase().endsWith(/-([a-z]{4,})$/.exec(host)?.[1] ?? ' ');
 
 /** Drops the pod's own namespace from `db.${NAMESPACE}.svc`. Fills in the default of `${DB_HOST:-db}`, and the Service for which the kubelet sets `$(DB_SERVICE_HOST)`. */
 const withDefaults = (text: string): string =>
@@ -83,20 +79,17 @@ export function* mentionsIn(text: string, name: string, where: string): Generato
     const isComplete = value[index + word.length] !== ':';
     const isLookedUp = OF_RECORD.test(word) || /(?:dns\+|(?:dns|xds|kubernetes):\/{3})$/.test(before);
     if (before.endsWith('/') && !isInUrl && !isLookedUp) continue;
-    // A file has examples, so only the full name of a database is certain there.
-    const isNamedAsHost = NAMES_A_HOST.test(name) || (NAMES_A_SERVER.test(name) && KEEPS_DATA.test(host));
-    const isCertain =
-      where === 'file' ? isSpelledOut && KEEPS_DATA.test(host) : isSpelledOut || isInUrl || (isWhole && isNamedAsHost);
-    const isLikely = isWhole
-      ? MAY_NAME_A_HOST.test(name) || isVariableFor(host, name)
-      : (isVariable ? AFTER_KEY : AFTER_CLIENT).test(before);
-    const isArgument = where === 'command' && isFlagFor(host, before);
+    // A file has examples, so nothing is certain there.
+    const isCertain = where !== 'file' && (isSpelledOut || isInUrl || (isWhole && NAMES_A_HOST.test(name)));
+    const isLikely = isWhole ? MAY_NAME_A_HOST.test(name) : (isVariable ? AFTER_KEY : AFTER_CLIENT).test(before);
+    const isArgument = where === 'command' && isHostFlag(before);
     const isSetting = !isWhole && isComplete && AFTER_SETTING.test(before);
     if (isCertain || isSpelledOut || isInUrl || isLookedUp || isSetting || isLikely || isArgument || port !== undefined)
       yield {
         host,
         port,
         isCertain,
+        mayBeLogin: before.endsWith('://') && !isSpelledOut,
         ...(isComplete && { scheme }),
         ...(manifest && index > manifest.index && { isPassedOn: true }),
       };

@@ -1,11 +1,13 @@
 /** The databases and queues that a workload expects, and that nothing provides. */
+
 import type { KubernetesObject } from './api/object.ts';
 import type { Template } from './api/pod-template.ts';
 import { callsOf, workloadsIn } from './app-map.ts';
-import { KEEPS_DATA, roleOf } from './app-roles.ts';
+import { roleOf } from './app-roles.ts';
 import { type CallSource, HIDDEN_CALLS, type InferredCall, listedIn } from './calls.ts';
 import { entriesIn, isTurnedOff } from './idle-addresses.ts';
 import { splitKey } from './keys.ts';
+import { dataServerAt, serverOfChart, softwareOfImage } from './known-images.ts';
 import type { ObjectStore } from './object-store.ts';
 import { outsideHostsOf } from './outside-calls.ts';
 import { podTemplateOf } from './references.ts';
@@ -13,12 +15,15 @@ import { remembered } from './remembered.ts';
 import { daprComponentsOf, type Setting, settingsOf } from './workload-settings.ts';
 
 /** A Service that exists in another namespace is a mistake instead, which its caller's card points out. */
-export function isMissingStore(store: ObjectStore, { exists, service, isOperated }: InferredCall): boolean {
+export function isMissingStore(
+  store: ObjectStore,
+  { exists, service, isOperated, scheme, port }: InferredCall,
+): boolean {
   const { name } = splitKey(service);
   return (
     !exists &&
     !isOperated &&
-    KEEPS_DATA.test(name) &&
+    dataServerAt({ scheme, port }) !== undefined &&
     !store.list('Service').some(({ metadata }) => metadata.name === name)
   );
 }
@@ -34,17 +39,6 @@ const LOCAL_DATABASE = /(POSTGRES(QL)?|MYSQL|DB|DATABASE)_HOST=localhost$/;
 
 /** A host that the user has to fill in, as in `_HOST_:3306`. One that a variable or a script fills in looks different. */
 const PLACEHOLDER = /(?:^["']?|@|\/\/)(_[A-Z]+_|<[\w -]+>|change[-_]?me|CHANGE[-_]?ME):(\d+)/;
-const SERVERS_BY_PORT: Readonly<Record<string, string>> = {
-  1433: 'sqlserver',
-  3306: 'mysql',
-  5432: 'postgresql',
-  5672: 'rabbitmq',
-  6379: 'redis',
-  9042: 'cassandra',
-  9092: 'kafka',
-  9200: 'elasticsearch',
-  27017: 'mongodb',
-};
 
 /** A chart that leaves its database to the user renders a placeholder, `postgresql://:5432/shop`, or an empty `DB_HOST` beside a `DB_PORT`. */
 export const unsetServersOf = remembered((store, workload): UnsetServer[] => {
@@ -60,14 +54,14 @@ export const unsetServersOf = remembered((store, workload): UnsetServer[] => {
       isDefault ? { ...variable, value: '' } : variable,
       variables.filter((one) => one !== variable),
     );
-    if (name && KEEPS_DATA.test(name) && !listedIn(workload, HIDDEN_CALLS).includes(name))
+    if (name && !listedIn(workload, HIDDEN_CALLS).includes(name))
       found.set(name, { name, source: { text: variable.name, in: 'env' } });
   }
   const awaited = portAwaitedLocally(template);
   for (const { path, value, setting } of entriesIn(store, workload)) {
     const isAwaited = awaited !== undefined && setting.in === 'file' && isLocalHostOf(awaited, path, value);
     const [, host = '', port = ''] = isAwaited ? ['', value, awaited] : (PLACEHOLDER.exec(value) ?? []);
-    const name = SERVERS_BY_PORT[port];
+    const name = dataServerAt({ port: Number(port) });
     const source = { text: setting.in === 'env' ? setting.name : path.join('.'), in: setting.in };
     if (!name || found.has(name) || listedIn(workload, HIDDEN_CALLS).includes(name)) continue;
     if (!isTurnedOff(store, workload, { host, source })) found.set(name, { name, source });
@@ -77,7 +71,7 @@ export const unsetServersOf = remembered((store, workload): UnsetServer[] => {
     const name = `${spec?.type}`.replace(/.*\./, '');
     const source = { text: `Component ${metadata.name}`, in: 'file' } as const;
     if (
-      KEEPS_DATA.test(name) &&
+      serverOfChart(name) &&
       !listedIn(workload, HIDDEN_CALLS).includes(name) &&
       !isProvided(store, workload, name, source)
     )
@@ -96,27 +90,28 @@ function portAwaitedLocally({ spec }: Template): string | undefined {
     .map(({ command = [], args = [] }) => [...command, ...args].join(' '))
     .filter((line) => LOOPBACK.test(line) && /\b(?:until|while|wait)/.test(line))
     .flatMap((line) => line.match(/\d+/g) ?? [])
-    .find((port) => SERVERS_BY_PORT[port]);
+    .find((port) => dataServerAt({ port: Number(port) }));
 }
 
 const isLocalHostOf = (port: string, path: readonly string[], value: string): boolean =>
   LOOPBACK.test(value) &&
   /host$/.test(path.at(-1) ?? '') &&
-  path.some((one) => /^(?:db|database)\b/.test(one) || SERVERS_BY_PORT[port]?.startsWith(one));
+  path.some((one) => /^(?:db|database)\b/.test(one) || dataServerAt({ port: Number(port) })?.startsWith(one));
 
 const isProvided = (store: ObjectStore, workload: KubernetesObject, product: string, { text }: CallSource): boolean =>
   [...callsOf(store, workload), ...outsideHostsOf(store, workload)].some(
-    ({ source }) => source.text.startsWith(`${text}:`) || source.text.includes(product),
+    ({ source, port }) => source.text.startsWith(`${text}:`) || port === serverOfChart(product)?.port,
   ) ||
-  workloadsIn(store).some((one) =>
-    `${one.metadata.name} ${podTemplateOf(one)?.spec?.containers[0]?.image}`.includes(product.replace(/ql$|db$/, '')),
+  workloadsIn(store).some(
+    (one) => softwareOfImage(podTemplateOf(one)?.spec?.containers[0]?.image)?.port === serverOfChart(product)?.port,
   );
 
 function serverWithoutHost({ name, value, portBeside }: Setting, all: readonly Setting[]): string | undefined {
-  if (value) return /^(?:jdbc:)?(\w+)(?:\+\w+)?:\/\/(?:[^/@]*@)?:\d+(?:\/|$)/.exec(value)?.[1];
+  if (value)
+    return dataServerAt({ scheme: /^(?:jdbc:)?(\w+)(?:\+\w+)?:\/\/(?:[^/@]*@)?:\d+(?:\/|$)/.exec(value)?.[1] });
   const server = portBeside ? /([A-Z]+)_HOST(?:_?NAME)?$/.exec(name)?.[1] : undefined;
   if (server === undefined) return undefined;
   const address = new RegExp(`(${server === 'DB' ? 'DB|DATABASE' : server}).*_(UR[LI]|DSN|HOSTS?|SOCKET)$`);
   const hasOther = all.some((one) => one.value && (address.test(one.name) || /^sqlite/i.test(one.value)));
-  return hasOther ? undefined : server.toLowerCase();
+  return hasOther ? undefined : dataServerAt({ port: portBeside });
 }

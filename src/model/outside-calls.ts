@@ -1,13 +1,15 @@
 /** The hosts outside the cluster that a workload's settings name. They are drawn, and never called. */
+
+import type { Ingress } from './api/generated/types.ts';
 import type { KubernetesObject } from './api/object.ts';
 import { containersOf, type Template } from './api/pod-template.ts';
-import { KEEPS_DATA } from './app-roles.ts';
 import { type CallSource, HIDDEN_CALLS, hostIn, hostsNamedBy, listedIn, serviceNamed } from './calls.ts';
 import { entriesIn, isTurnedOff } from './idle-addresses.ts';
+import { dataServerAt } from './known-images.ts';
 import type { ObjectStore } from './object-store.ts';
 import { podTemplateOf } from './references.ts';
 import { remembered } from './remembered.ts';
-import { ownHostsIn } from './routed-calls.ts';
+import { routesIn, rulesOf } from './route-rules.ts';
 
 export interface OutsideHost {
   /** For a host in a Secret, this is the name of the variable or the file instead, so that pictures can be published. */
@@ -32,14 +34,14 @@ const PLACEHOLDER = /^(?:example\.(?:com|org)|(?:my|your)-?domain\.\w+|[^.]+\.lo
 const OBJECT_STORAGE = 'object-storage';
 const FOR_OBJECT_STORAGE = /(?:^|-)obj(?:ect)?-?stor(?:e|age)-config(?:-file)?$/;
 
-/** A server in the cluster, or a setting for its address. It holds the workload's `s3://` buckets. */
-const SPEAKS_S3 = /minio|rustfs|seaweedfs|garage|\brgw\b|localstack|(?:s3|aws)\w*endpoint/i;
+/** A setting for the address of a server that holds the workload's `s3://` buckets. */
+const SPEAKS_S3 = /minio|(?:s3|aws)\w*endpoint/i;
 
 const isBucket = (host: string): boolean => host.includes('://');
 
 /** A database, a queue or a bucket is a part of the architecture, wherever it runs. */
-export const keepsData = ({ host, source }: OutsideHost): boolean =>
-  isBucket(host) || host === OBJECT_STORAGE || KEEPS_DATA.test(source.text.toLowerCase());
+export const keepsData = ({ host, port }: OutsideHost): boolean =>
+  isBucket(host) || host === OBJECT_STORAGE || dataServerAt({ port }) !== undefined;
 
 const [MOST_CALLS, MOST_CALLERS] = [16, 2];
 
@@ -51,13 +53,14 @@ export const outsideHostsOf = remembered((store, workload): OutsideHost[] => {
   const hidden = listedIn(workload, HIDDEN_CALLS).map(hostIn);
   const found = new Map<string, OutsideHost>();
   const named = [...hostsNamedBy(store, workload)];
-  const isOwn = (host: string): boolean =>
-    named.some((one) => one.host === host && saysOwnAddress(one)) || isNamedAfter(workload, host);
+  const isOwn = (host: string): boolean => named.some((one) => one.host === host && saysOwnAddress(one));
   const serviceAt = (host: string): string[] | undefined =>
     serviceNamed(store, host, workload.metadata.namespace ?? 'default');
   const hasOwnBuckets = named.some(
     ({ host, source }) =>
-      serviceAt(host) && SPEAKS_S3.test(source.text) && !isTurnedOff(store, workload, { host, source }),
+      serviceAt(host) &&
+      SPEAKS_S3.test(source.text.replace(/[=:].*/, '')) &&
+      !isTurnedOff(store, workload, { host, source }),
   );
   for (const { host, port, scheme, source } of named) {
     if (INSIDE.test(host) || serviceAt(host) || (hasOwnBuckets && /^s3a?:/.test(host))) continue;
@@ -67,14 +70,16 @@ export const outsideHostsOf = remembered((store, workload): OutsideHost[] => {
     const isWeb = !isBucket(host) && port === undefined && (scheme === undefined || scheme.startsWith('http'));
     const isLink = source.in === 'file' && (isWeb || /\.(sql|md|html)$/.test(setting));
     const isCalled = (): boolean =>
-      !saysOwnAddress({ host, source }) &&
+      !saysOwnAddress({ host, port, source }) &&
       !isTurnedOff(store, workload, { host, source }) &&
-      (keepsData({ host, source }) || !host.includes('example') || !isOwn(host)) &&
+      (keepsData({ host, port, source }) || !host.includes('example') || !isOwn(host)) &&
       (source.in !== 'command' || !isOnlyText(workload, host));
     if (source.in !== 'annotation' && (!isHost || isLink || !isCalled())) continue;
-    const one = source.secret ? { host: setting, source: { ...source, text: setting } } : { host, port, source };
+    const one = source.secret
+      ? { host: setting, port: dataServerAt({ port }) ? port : undefined, source: { ...source, text: setting } }
+      : { host, port, source };
     if (hidden.includes(hostIn(host)) || hidden.includes(one.host) || found.has(one.host)) continue;
-    if (source.in === 'annotation' || !isOfApp(store, workload, { host, port, source })) found.set(one.host, one);
+    if (source.in === 'annotation' || !isOfApp(store, { host, port, source })) found.set(one.host, one);
   }
   const hasAddress = named.some(({ host, source }) => isBucket(host) || /s3|minio|obj\w*stor/i.test(source.text));
   return [...found.values(), ...(hasAddress || hidden.includes(OBJECT_STORAGE) ? [] : unnamedStorage(store, workload))];
@@ -86,14 +91,11 @@ function unnamedStorage(store: ObjectStore, workload: KubernetesObject): Outside
   return path && setting ? [{ host: OBJECT_STORAGE, source: { text: path.join('.'), in: setting.in } }] : [];
 }
 
-const saysOwnAddress = ({ host, source }: OutsideHost): boolean =>
+const saysOwnAddress = ({ host, port, source }: OutsideHost): boolean =>
   source.in === 'env' &&
   !isBucket(host) &&
-  (NAMES_NO_CALL.test(source.text.replace(/=.*/, '=')) || (PLACEHOLDER.test(host) && !keepsData({ host, source })));
-
-/** As `shop.example.com` is for `shop-worker`. */
-const isNamedAfter = ({ metadata }: KubernetesObject, host: string): boolean =>
-  metadata.name.startsWith(`${host.split('.')[0]}-`);
+  (NAMES_NO_CALL.test(source.text.replace(/=.*/, '=')) ||
+    (PLACEHOLDER.test(host) && !keepsData({ host, port, source })));
 
 /** A comment, a message for people, or what `sed` deletes. */
 const TEXT_LINE = /^\s*(?:#|(?:echo|printf) [^>|;&(`]*$|sed .*\Wd["'])/;
@@ -106,14 +108,20 @@ function isOnlyText(workload: KubernetesObject, host: string): boolean {
 }
 
 /** One of the app's routes serves the host. Or it is a `.local` name, as charts have for a route that is turned off. */
-function isOfApp(store: ObjectStore, { metadata }: KubernetesObject, named: OutsideHost): boolean {
+function isOfApp(store: ObjectStore, named: OutsideHost): boolean {
   const { host, port = 80 } = named;
   const routed = ownHostsIn(store);
   if (routed.includes(host)) return true;
   const isWeb = [80, 443, 8080, 8443].includes(port) && !keepsData(named);
   if (isWeb && routed.includes(host.replace(/^[^.]+/, '*'))) return true;
-  const domain = /([^.]+)\.local$/.exec(host)?.[1];
-  if (domain === undefined) return false;
-  const isNamedAlike = domain === metadata.namespace || `${metadata.name}-`.startsWith(`${domain}-`);
-  return isWeb ? isNamedAlike || PLACEHOLDER.test(host) : isNamedAlike && PLACEHOLDER.test(host);
+  return isWeb && host.endsWith('.local') && PLACEHOLDER.test(host);
 }
+
+/** The hosts that the routes serve or have certificates for, each also with `www.` in front. */
+const ownHostsIn = (store: ObjectStore): string[] =>
+  [
+    ...routesIn(store).flatMap((route) => rulesOf(route).flatMap(({ host }) => host ?? [])),
+    ...(store.list('Ingress') as readonly Ingress[])
+      .flatMap(({ spec }) => spec?.tls ?? [])
+      .flatMap(({ hosts = [] }) => hosts.filter((host) => !host.startsWith('*'))),
+  ].flatMap((host) => [host, `www.${host}`]);

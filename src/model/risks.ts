@@ -77,3 +77,13 @@ export function halfOf({ rules }: Rights, risk: Risk): HalfName | undefined {
   const [half, other] = HALVES[risk.power]?.filter(([, pattern]) => granted.some((one) => pattern.test(one))) ?? [];
   return other ? undefined : half?.[0];
 }
+
+/** Whether it may also create, change or delete Secrets where it may read them. */
+export const writesSecrets = ({ rules }: Rights, { namespace }: Risk): boolean =>
+  rules.some(
+    (rule) =>
+      (rule.namespace ?? namespace) === namespace &&
+      !rule.names &&
+      rule.resources.some((one) => covers(one, 'secrets')) &&
+      rule.verbs.some((verb) => /create|update|patch|delete|\*/.test(verb)),
+  );

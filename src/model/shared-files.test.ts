@@ -46,11 +46,15 @@ reader:
 router:
   check_writers: true`;
   const roles = ['reader', 'writer', 'archive', 'router'].flatMap((name) => reader(name));
-  const store = storeWith(file, ...roles, service('gossip', { gossip: 'yes' }));
+  const store = storeWith(
+    file,
+    ...roles,
+    object('Service', 'gossip', { spec: { selector: { gossip: 'yes' }, ports: [{ name: 'memberlist', port: 7946 }] } }),
+  );
   const map = appMapOf(store);
   expect(pairsOf(map.calls)).toEqual(['reader>archive']);
   expect(doubtsOf(map).doubtful.size).toBe(0);
-  expect(pairsOf(map.guesses)).toContain('router>writer');
+
   expect(idleCallsOf(store, map)).toContain('Deployment/default/writer>Service/default/archive');
 });
 
@@ -70,7 +74,7 @@ it.each([
   ['search.enabled=false\nsearch.url=http://index:80\nbackup.url=http://index:80', {}, 1],
   ['search.enabled=false\nsearch.url=http://index:80', { SEARCH_ENABLED: 'true' }, 1],
   ['', { USE_SEARCH: 'false', SEARCH_URL: 'http://index' }, 0],
-  ['events.enabled=false\nevents.kafka-topic=a', { KAFKA_SERVER: 'kafka:9092' }, 0],
+
   ['health.kafka.enabled=false', { KAFKA_SERVER: 'kafka:9092' }, 1],
   ['kafka.tls.enabled=false', { KAFKA_SERVER: 'kafka:9092' }, 1],
 ])('an address is no call if its feature is off: %j with %j', (file, variables, count) => {

@@ -4,10 +4,9 @@
  */
 import type { Service } from './api/generated/types.ts';
 import type { KubernetesObject } from './api/object.ts';
-import { roleOf } from './app-roles.ts';
-import { entriesIn, entriesNaming } from './idle-addresses.ts';
+import { entriesNaming } from './idle-addresses.ts';
 import { keyIn, splitKey } from './keys.ts';
-import type { Found, Known } from './known-calls.ts';
+import type { Known } from './known-calls.ts';
 import type { ObjectStore } from './object-store.ts';
 import { podTemplateOf } from './references.ts';
 import { type Entry, pathOf } from './setting-paths.ts';
@@ -32,11 +31,10 @@ export function bySections(store: ObjectStore, known: Known): Known['calls'] {
     const readers = sharing.get(service + source.text) ?? [];
     if (readers.length < 2 || readers.length > MOST_ROLES) return call;
     const caller = byKey.get(from) as KubernetesObject;
-    // Whoever gives work to a worker needs its queue too, so for data a name is not enough.
-    const isData = behind.get(service)?.some((one) => /store|queue/.test(roleOf(one) ?? '')) ?? true;
-    const candidates = readers.filter((one) => !isData || targetOf(one));
+    const callees = behind.get(service) ?? [];
     const owners = entriesNaming(store, caller, host).map((entry) =>
-      candidates.filter((one) => isSectionOf(entry, one) && !host.includes(entry.path[0] ?? '')),
+      // The section of the callee's own role tells the others where to find it.
+      callees.some((one) => isSectionOf(entry, one)) ? [] : readers.filter((one) => isSectionOf(entry, one)),
     );
     if (owners.some((some) => some.includes(caller))) return { ...call, isInOwnSection: true };
     const isOthers = owners.length > 0 && owners.every(({ length }) => length > 0);
@@ -50,10 +48,7 @@ function targetOf(workload: KubernetesObject): string | undefined {
   return /(?:^| )--?(?:target|role|component|module|service)s?[= ]([\w,-]+)/.exec([...command, ...args].join(' '))?.[1];
 }
 
-const rolesOf = (workload: KubernetesObject): string[] =>
-  (targetOf(workload) ?? workload.metadata.labels?.['app.kubernetes.io/component'] ?? workload.metadata.name)
-    .split(',')
-    .flatMap(pathOf);
+const rolesOf = (workload: KubernetesObject): string[] => targetOf(workload)?.split(',').flatMap(pathOf) ?? [];
 
 const isSectionOf = ({ path, setting }: Entry, workload: KubernetesObject): boolean =>
   setting.in === 'file' && path.length > 1 && rolesOf(workload).some((role) => `-${role}`.endsWith(`-${path[0]}`));
@@ -68,21 +63,5 @@ export const ringsIn = (store: ObjectStore, { behind }: Pick<Known, 'behind'>): 
     const { ports = [], clusterIP } = (store.get('Service', namespace, name) as Service).spec;
     const isOnlyGossip = ports.length > 0 && ports.every((one) => GOSSIP.test(one.name ?? ''));
     const hasSeeds = clusterIP === 'None' && members.length > 2 && ports.some(({ protocol }) => protocol === 'UDP');
-    return GOSSIP.test(name) || isOnlyGossip || hasSeeds ? key : [];
+    return isOnlyGossip || hasSeeds ? key : [];
   });
-
-/** The members of a ring need no addresses. One whose section has a setting about another most likely calls it. */
-export function withinRings(store: ObjectStore, known: Known): Found[] {
-  const rings = ringsIn(store, known);
-  const members = [...new Set(rings.flatMap((key) => known.behind.get(key) ?? []))];
-  return members.flatMap((caller) => {
-    const keys = entriesIn(store, caller).flatMap((entry) =>
-      isSectionOf(entry, caller) ? `-${entry.path.slice(1).join('-')}-` : [],
-    );
-    const isNamed = (role: string): boolean =>
-      !rolesOf(caller).includes(role) && keys.some((key) => key.includes(`-${role}-`) || key.includes(`-${role}s-`));
-    return [...known.behind].flatMap(([service, [callee, another]]) =>
-      callee && !another && members.includes(callee) && rolesOf(callee).some(isNamed) ? { caller, service } : [],
-    );
-  });
-}

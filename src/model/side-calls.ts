@@ -1,10 +1,9 @@
 /** Calls that a picture mentions in words, because their arrows would hide the way that requests take. */
-import { PROXY, roleOf } from './app-roles.ts';
-import { callId } from './calls.ts';
-import type { Known } from './guessed-calls.ts';
-import { keyIn, splitKey } from './keys.ts';
 
-const LEAST_CALLING_BACK = 2;
+import { roleOf } from './app-roles.ts';
+import { callId } from './calls.ts';
+import type { Known } from './known-calls.ts';
+import { isDataRole } from './known-images.ts';
 
 /**
  * The calls, as their `callId`s, with which a pod only waits at its start for another part of the app, as a worker waits
@@ -15,31 +14,11 @@ export function startOrderOf({ behind, calls }: Known): ReadonlySet<string> {
   const waits = calls.filter(
     ({ from, service, source }) =>
       source.isAtStart &&
-      (PROXY.test(from) || behind.get(service)?.some((one) => (roleOf(one) ?? 'front') === 'front')) &&
+      behind.get(service)?.some((one) => !isDataRole(roleOf(one))) &&
       lasting.some((one) => one.from === from) &&
       lasting.some((one) => one.service === service),
   );
   return new Set(waits.map(({ from, service }) => callId(from, service)));
-}
-
-/** A chart often gives all of its workloads the address of the proxy in front of them. These calls lead to one such Service. */
-export function callsBackOf({ behind, calls }: Known): Known['calls'] {
-  const keysBehind = (service: string): string[] => behind.get(service)?.map(keyIn) ?? [];
-  for (const service of behind.keys()) {
-    const proxy = keysBehind(service).find((key) => PROXY.test(key));
-    if (proxy === undefined) continue;
-    const served = calls.flatMap((one) => (one.from === proxy ? keysBehind(one.service) : []));
-    const incoming = calls.filter(
-      (one) =>
-        one.service === service &&
-        splitKey(one.from).namespace === splitKey(service).namespace &&
-        one.source.in !== 'annotation',
-    );
-    const setting = incoming.find(({ from }) => served.includes(from))?.source.text;
-    const back = incoming.filter(({ source }) => source.text === setting);
-    if (back.length >= LEAST_CALLING_BACK) return back;
-  }
-  return [];
 }
 
 const LEAST_CHECKED = 4;

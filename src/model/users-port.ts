@@ -1,21 +1,16 @@
-import type { Service } from './api/generated/types.ts';
-import { PROXY, SERVER_PORTS } from './app-roles.ts';
+import type { Service, ServicePort } from './api/generated/types.ts';
+import { dataServerAt } from './known-images.ts';
 
 const NOT_FOR_USERS =
   /metrics|webhook|admission|health|probe|prometheus|telemetry|otlp|gossip|peer|raft|dns|ssh|prof|debug|jmx/;
 
+export const tcpPortsOf = ({ spec }: Service): ServicePort[] =>
+  spec.type === 'ExternalName' ? [] : (spec.ports ?? []).filter(({ protocol = 'TCP' }) => protocol === 'TCP');
+
 /** The port of a Service that a browser or an API's client would call, if it has one. */
-export function usersPortOf({ metadata, spec }: Service): number | undefined {
-  if (
-    spec.type === 'ExternalName' ||
-    /(?:^|-)(?:metrics|webhook|admission|operator|exporter)(?:-service|-svc)?$/.test(metadata.name)
-  )
-    return undefined;
-  const ports = (spec.ports ?? []).filter(
-    ({ name = '', port, protocol = 'TCP' }) =>
-      protocol === 'TCP' &&
-      (!NOT_FOR_USERS.test(name) || (port === 80 && PROXY.test(metadata.name))) &&
-      !SERVER_PORTS.includes(port),
+export function usersPortOf(service: Service): number | undefined {
+  const ports = tcpPortsOf(service).filter(
+    ({ name = '', port }) => !NOT_FOR_USERS.test(name) && !dataServerAt({ port }),
   );
   return (ports.find(({ name, port }) => port === 80 || name === 'http') ?? ports[0])?.port;
 }

@@ -1,13 +1,22 @@
 /** Where a workload keeps its data, and whether that outlives a pod. The Apps view, the diagram and the drill all ask here. */
-import type { Container, PersistentVolume, PersistentVolumeClaim, StatefulSet } from './api/generated/types.ts';
+
+import type {
+  Container,
+  PersistentVolume,
+  PersistentVolumeClaim,
+  StatefulSet,
+  VolumeMount,
+} from './api/generated/types.ts';
 import type { KubernetesObject } from './api/object.ts';
-import { declaredRoleOf, FACADE, HELPER, isDatabaseClient, KEEPS_DATA, STOCK_SERVER } from './app-roles.ts';
-import type { DataLoss } from './drill-rows.ts';
-import type { Storage } from './drill-survey.ts';
-import { anyWord, imageNameOf } from './name-patterns.ts';
+import type { Template } from './api/pod-template.ts';
+import { declaredRoleOf, softwareIn } from './app-roles.ts';
+import type { DataLoss } from './drill/rows.ts';
+import type { Storage } from './drill/survey.ts';
+import { isDataRole, softwareOfImage } from './known-images.ts';
+import { withoutComments } from './mentions.ts';
 import type { ObjectStore } from './object-store.ts';
 import { podTemplateOf } from './references.ts';
-import { type Surroundings, serverSignsOf } from './server-signs.ts';
+import { settingsOf } from './workload-settings.ts';
 
 type Place = Omit<Storage, 'workload'>;
 type Fragile = Pick<DataLoss, 'place' | 'path'>;
@@ -15,56 +24,16 @@ type Fragile = Pick<DataLoss, 'place' | 'path'>;
 /** What belongs to the node is meant to differ from node to node. */
 const OF_NODE =
   /^\/($|(proc|sys|dev|etc|run|boot|lib|usr|var\/(run|log|lib\/(docker|kubelet|containerd)))(\/|$))|\.sock$/;
-const NOT_DATA = /(^|[^a-z])(tmp|temp|cache|logs?|run|shm|etc|conf|config|certs?|tls|plugins|scripts|initdb)([^a-z]|$)/;
-const LIKE_DATA = anyWord('data storage uploads? media attachments persistence');
-const IN_MEMORY = /--?(store[ =](type=)?mem(ory)?|(storageEngine[ =])?inMemory)\b/i;
 const OF_SETTINGS = ['configMap', 'secret', 'projected', 'downwardAPI', 'image'];
 
-/** Parts of a database's installation that keep none of its data. */
-const DATALESS = anyWord(
-  'exporter metrics express commander ui proxy haproxy router controller cli box sentinel arbiter connect registry',
-);
-
-const isCompanion = (name: string): boolean => HELPER.test(name) || DATALESS.test(name) || FACADE.test(name);
-const endOf = (name: string): string => name.replace(/.*(?=-)/, '');
-
-const KEEPER = anyWord('master primary replicas? secondary slave standalone server cache queue store sessions?');
-
-/** One image runs all parts of a distributed database. A part that mounts nothing for data leaves that to the others. */
-function isDatalessPart(workload: KubernetesObject, { image, command, args, volumeMounts = [] }: Container): boolean {
-  const { labels = {} } = podTemplateOf(workload)?.metadata ?? {};
-  const part = labels['app.kubernetes.io/component'] ?? labels.component;
-  if (!part || !(command ?? args) || KEEPS_DATA.test(part) || KEEPER.test(part) || STOCK_SERVER.test(image ?? ''))
-    return false;
-  return !(
-    (workload as StatefulSet).spec.volumeClaimTemplates?.length ||
-    podTemplateOf(workload)?.spec?.volumes?.some((one) => one.persistentVolumeClaim ?? one.hostPath) ||
-    volumeMounts.some(({ name, mountPath }) => LIKE_DATA.test(`${name} ${mountPath}`))
-  );
+/** The container that runs a well-known database or queue, unless the workload's role says that its data does not matter. */
+export function databaseIn(workload: KubernetesObject): Container | undefined {
+  if (isDeclaredDataless(workload)) return undefined;
+  return podTemplateOf(workload)?.spec?.containers.find((one) => isDataRole(softwareIn(workload, one)?.role));
 }
 
-/** The container that runs a database or a queue. Its image or its signs decide, and not its name, because `db-api` is none. */
-export function databaseIn(workload: KubernetesObject, around?: Surroundings): Container | undefined {
-  if (/stateless|worker|tool/.test(declaredRoleOf(workload) ?? '')) return undefined;
-  // The StatefulSets `kafka-controller` and `cassandra-seed` do keep data.
-  const name = workload.metadata.name.replace(workload.kind === 'StatefulSet' ? /-(controller|seed|worker)$/ : /$/, '');
-  if (isCompanion(endOf(name))) return undefined;
-  return podTemplateOf(workload)?.spec?.containers.find((container, index) => {
-    const { name, image = '', command = [], args = [] } = container;
-    const short = imageNameOf(image);
-    const line = [...command, ...args].join(' ');
-    // NATS keeps messages only with JetStream.
-    if (short === 'nats') return /-(js|jetstream)\b/.test(line);
-    return (
-      (KEEPS_DATA.test(short === 'server' ? image.replace(/^[^/]*[.:][^/]*\//, '') : short) ||
-        serverSignsOf(container, index === 0 ? around : undefined)?.isCertain) &&
-      !isDatabaseClient(container) &&
-      !isDatalessPart(workload, container) &&
-      ![short, endOf(name)].some(isCompanion) &&
-      !/\bsleep inf|^sleep |tail -f \/dev\/null|-store[ =]sql/i.test(line)
-    );
-  });
-}
+export const isDeclaredDataless = (workload: KubernetesObject): boolean =>
+  /stateless|worker|tool/.test(declaredRoleOf(workload) ?? '');
 
 export const belongsToNode = (path: string): boolean => OF_NODE.test(path) && !/data/.test(path);
 
@@ -80,58 +49,79 @@ function placeOfClaim(store: ObjectStore, namespace: string, name: string): Plac
   return { place: JSON.stringify(nodeAffinity ?? '').includes('hostname') ? 'localVolume' : 'volume' };
 }
 
-/** Where a container can write data. */
-function placesOf(store: ObjectStore, workload: KubernetesObject, container: Container): Place[] {
+interface Mount {
+  readonly at: string;
+  readonly storage: Place;
+}
+
+/** Where a container can write to a volume. */
+function mountsOf(store: ObjectStore, workload: KubernetesObject, { volumeMounts = [] }: Container): Mount[] {
   const { namespace = '', name: own } = workload.metadata;
   const { volumeClaimTemplates = [], ordinals } = (workload as StatefulSet).spec;
-  return (container.volumeMounts ?? []).flatMap(({ name, mountPath, readOnly }): Place | [] => {
-    if (readOnly) return [];
+  const storageOf = ({ name, mountPath }: VolumeMount): Place | undefined => {
     if (volumeClaimTemplates.some(({ metadata }) => metadata?.name === name))
       return placeOfClaim(store, namespace, `${name}-${own}-${ordinals?.start ?? 0}`);
     const volume = podTemplateOf(workload)?.spec?.volumes?.find((one) => one.name === name);
-    if (volume === undefined || OF_SETTINGS.some((kind) => kind in volume)) return [];
+    if (volume === undefined || OF_SETTINGS.some((kind) => kind in volume)) return undefined;
     const { persistentVolumeClaim: claim, hostPath, emptyDir, ephemeral } = volume;
     if (claim) return placeOfClaim(store, namespace, claim.claimName);
-    // Its claim is deleted with the pod.
-    if (ephemeral) return [];
-    if (!hostPath && !emptyDir) return { place: 'volume' };
-    if (NOT_DATA.test(mountPath) && !/data/.test(mountPath)) return [];
-    if (!hostPath) return { place: 'emptyDir', path: mountPath };
+    // The claim of an ephemeral volume is deleted with the pod too.
+    if (emptyDir || ephemeral) return { place: 'emptyDir', path: mountPath };
+    if (!hostPath) return { place: 'volume' };
     const { type = '', path } = hostPath;
-    return /File|Socket|Device/.test(type) || belongsToNode(path) ? [] : { place: 'hostPath', path };
+    if (/File|Socket|Device/.test(type) || belongsToNode(path)) return undefined;
+    // The pod of a DaemonSet never moves, so its hostPath outlives it.
+    return { place: workload.kind === 'DaemonSet' ? 'node' : 'hostPath', path };
+  };
+  return volumeMounts.flatMap((mount) => {
+    const storage = mount.readOnly ? undefined : storageOf(mount);
+    return storage ? { at: mount.mountPath.replace(/\/$/, ''), storage } : [];
   });
 }
 
-/** A Redis that is told not to save, or whatever is called a cache, is meant to forget. */
-const isCache = ({ metadata }: KubernetesObject, { command = [], args = [] }: Container): boolean =>
-  /cache/.test(metadata.name) || /--save ("" |'' | )--appendonly no/.test([...command, ...args].join(' '));
+export const isDurable = (storage: Place | undefined): boolean =>
+  /^(volume|localVolume|node)$/.test(storage?.place ?? '');
+const isWithin = (path: string, directory: string): boolean => `${path}/`.startsWith(`${directory}/`);
 
-/** Charts put an emptyDir in the place of a claim when persistence is turned off, and its name or path still says so. */
-function scratchOf(containers: readonly Container[], places: readonly Place[]): Place {
-  const mount = containers
-    .flatMap(({ volumeMounts = [] }) => volumeMounts)
-    .filter(({ mountPath }) => places.some(({ path }) => path === mountPath))
-    .find(({ name, mountPath }) => LIKE_DATA.test(`${name} ${mountPath}`) && !NOT_DATA.test(`${name} ${mountPath}`));
-  return { place: 'scratch', ...(mount && { path: mount.mountPath }) };
+/** Only a well-known server, or what is declared stateful, is known to keep data in an emptyDir or in its container. */
+export function dataPlaceOf(store: ObjectStore, workload: KubernetesObject): Place | undefined {
+  if (workload.kind.endsWith('Job')) return undefined;
+  const database = databaseIn(workload);
+  const containers = database ? [database] : (podTemplateOf(workload)?.spec?.containers ?? []);
+  const mounts = containers.flatMap((one) => mountsOf(store, workload, one));
+  const places = mounts.map(({ storage }) => storage);
+  const durable = places.find(isDurable);
+  const onNode = places.find(({ place }) => place.startsWith('hostPath'));
+  const role = declaredRoleOf(workload);
+  if (role === 'stateless') return durable;
+  const known = database && placeOfServer(store, workload, database, mounts);
+  if (role !== 'stateful') return known ?? onNode ?? durable ?? (places[0] && { place: 'scratch' });
+  if (known && known.place !== 'unclear' && known.place !== 'cache') return known;
+  return durable ?? onNode ?? places[0] ?? { place: 'container' };
 }
 
-/** Only a database, a queue or what is declared stateful is known to keep data in an emptyDir or in its container. */
-export function dataPlaceOf(store: ObjectStore, workload: KubernetesObject, around?: Surroundings): Place | undefined {
-  if (workload.kind.endsWith('Job')) return undefined;
-  const database = databaseIn(workload, around);
-  const containers = database ? [database] : (podTemplateOf(workload)?.spec?.containers ?? []);
-  const all = containers.flatMap((one) => placesOf(store, workload, one));
-  const onNode = all.find(({ place }) => place.startsWith('hostPath'));
-  const durable = all.find(({ place }) => place === 'localVolume') ?? all.find(({ place }) => place === 'volume');
-  const role = declaredRoleOf(workload);
-  const kept = durable ?? onNode ?? all[0] ?? { place: 'container' };
-  if (role === 'stateless') return durable;
-  // The pod of a DaemonSet never moves, so its hostPath outlives it. An agent's emptyDir is not worth a word.
-  if (workload.kind === 'DaemonSet' && onNode) return durable ?? { place: 'node', path: onNode.path };
-  if (workload.kind === 'DaemonSet' && database === undefined && role !== 'stateful') return durable;
-  if (database === undefined && role === 'stateful') return kept;
-  if (database === undefined) return onNode ?? durable ?? (all.length > 0 ? scratchOf(containers, all) : undefined);
-  const [memoryFlag] = IN_MEMORY.exec([database.command, database.args].flat().join(' ')) ?? [];
-  if (role !== 'stateful' && isCache(workload, database)) return durable ?? { place: 'cache' };
-  return memoryFlag ? { place: 'container', memoryFlag } : kept;
+/** What is mounted at the directory to which a well-known server writes. */
+function placeOfServer(
+  store: ObjectStore,
+  workload: KubernetesObject,
+  server: Container,
+  mounts: readonly Mount[],
+): Place {
+  const { data, dataSettings = [] } = softwareOfImage(server.image) ?? {};
+  const settings = settingsOf(store, workload, podTemplateOf(workload) as Template)
+    .map((one) => (one.in === 'env' ? `${one.name}=${one.value}` : withoutComments(one.value)))
+    .join('\n');
+  const [moved] = dataSettings.flatMap(
+    (name) => new RegExp(`(?:^|[\\s"]|--)${name}[ =:"']+(/[\\w./-]+)`).exec(settings)?.[1] ?? [],
+  );
+  const path = moved ?? data;
+  const lasting = mounts.filter(({ storage }) => storage.place !== 'emptyDir');
+  if (path === undefined) return { place: lasting.length > 0 || server.args ? 'unclear' : 'cache' };
+  if (/--save ("" |'' | )--appendonly no/.test(settings)) return { place: 'cache' };
+  const [mount] = mounts.filter(({ at }) => isWithin(path, at)).sort((a, b) => b.at.length - a.at.length);
+  // An image may declare a volume at its directory, which then hides one that is mounted further up.
+  const mayBeHidden = mount && data && lasting.includes(mount) && isWithin(path, data) && !isWithin(mount.at, data);
+  if (mount && !mayBeHidden) return mount.storage;
+  const mayBeUsed = ({ at }: Mount): boolean => isWithin(at, path) || settings.includes(at);
+  return { place: mayBeHidden || lasting.some(mayBeUsed) ? 'unclear' : 'container', path };
 }

@@ -1,14 +1,15 @@
 /** The variables, arguments and files of a workload, in which addresses are looked for. */
+
 import type { ConfigMap, Container } from './api/generated/types.ts';
 import type { KubernetesObject } from './api/object.ts';
 import { containersOf, type Template } from './api/pod-template.ts';
-import { KEEPS_DATA, roleByNames, STOCK_SERVER } from './app-roles.ts';
+import { softwareIn } from './app-roles.ts';
 import { decodeBase64 } from './base64.ts';
+import { isDataRole } from './known-images.ts';
 import { type Mention, mentionsIn, withoutComments } from './mentions.ts';
 import { mountsKey } from './mounted-keys.ts';
-import { imageNameOf } from './name-patterns.ts';
 import type { ObjectStore } from './object-store.ts';
-import { podTemplateOf, referencesOf } from './references.ts';
+import { referencesOf } from './references.ts';
 
 export interface CallSource {
   /** `CART_SERVICE_ADDR=cartservice:7070`. It has only the address, because the rest of a URL may hold a password. */
@@ -44,8 +45,8 @@ function dataIn(store: ObjectStore, namespace: string, { configMap, secret }: Ho
   return decoded.get(data) ?? data;
 }
 
-/** A file that lists more databases describes the whole app, and not the program that reads it. */
-const MOST_STORES = 7;
+/** A file that lists more bare hosts describes the whole app, and not the program that reads it. */
+const MOST_HOSTS = 12;
 
 function filesIn(data: Data, holder: Holder): readonly Setting[] {
   const files =
@@ -53,7 +54,7 @@ function filesIn(data: Data, holder: Holder): readonly Setting[] {
     Object.entries(data).map(([name, value]) => {
       const all = [...mentionsIn(withoutComments(value), name, 'file')];
       const bare = all.filter(({ port, scheme }) => !port && !scheme);
-      const isDirectory = new Set(bare.flatMap(({ host }) => (KEEPS_DATA.test(host) ? host : []))).size > MOST_STORES;
+      const isDirectory = new Set(bare.map(({ host }) => host)).size > MOST_HOSTS;
       return {
         name,
         value,
@@ -114,12 +115,8 @@ function settingsOfComponent({ metadata, spec }: DaprComponent, dataOf: (holder:
 }
 
 /** A database is often given all of the app's variables for the sake of its password. These are the ones that it may read. */
-function readBy(workload: KubernetesObject, { image = '' }: Container): RegExp {
-  if (/pgbouncer|pgpool|proxysql/.test(image)) return /^(?:db|database|pg|postgres|mysql)/i;
-  const main = imageNameOf(podTemplateOf(workload)?.spec?.containers[0]?.image);
-  return STOCK_SERVER.test(image) && /store|queue/.test(roleByNames(workload.kind, workload.metadata.name, main) ?? '')
-    ? /master|primary|replica/i
-    : /./;
+function readBy(workload: KubernetesObject, container: Container): RegExp {
+  return isDataRole(softwareIn(workload, container)?.role) ? /master|primary|replica|(data|dirs?|path|_base)$/i : /./;
 }
 
 function settingsOfContainer(

@@ -7,7 +7,7 @@ export type Download = (name: PartName) => Promise<{ default: object }>;
 /** The build makes a script of each file in that folder (scripts/engine-parts.ts). */
 export const download: Download = (name) => {
   if (name === 'comparison') return import('./side-by-side.ts');
-  if (name === 'drill') return import('./drill/index.ts');
+  if (name === 'drill') return import('../own-app/play/index.ts');
   if (name === 'lessons') return import('./lessons/index.ts');
   if (name === 'import') return import('./import/index.ts');
   return name === 'teaching' ? import('./teaching/index.ts') : import(`../engine/parts/${name}.ts`);

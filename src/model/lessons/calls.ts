@@ -1,12 +1,13 @@
 /** What the runner asks of the engine about a lesson, and what it is answered. */
 
 import type { KubernetesObject } from '../api/object.ts';
-import type { ClusterOptions, SecondTally } from '../cluster.ts';
-import type { DrillCallOf } from '../drill.ts';
+import type { DrillCallOf } from '../drill/protocol.ts';
 import type { ImportCalls } from '../import.ts';
+import type { ClusterOptions } from '../options.ts';
 import type { Run } from '../run.ts';
 import type { Beat, Telling, WholeStory } from '../story.ts';
 import type { SchedulingDecision } from '../views/scheduler.ts';
+import type { SecondTally } from '../views/users.ts';
 import type { ExamMarks } from './exam.ts';
 import type { HandIn } from './homework.ts';
 import type { Condition, Files, Lesson, Names, Range, Step, Stop } from './lesson.ts';

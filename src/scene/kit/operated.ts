@@ -2,10 +2,10 @@
 import type { LabelSelector } from '../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
 import { selects } from '../../model/api/selectors.ts';
-import { type Role, roleOf } from '../../model/app-roles.ts';
 import { fieldsAt, listAt } from '../../model/dump/dumped.ts';
 import { releaseOf } from '../../model/helm-release.ts';
 import { keyOf } from '../../model/keys.ts';
+import { type AppRole, SOFTWARE, serverOfChart } from '../../model/known-images.ts';
 import type { ObjectStore } from '../../model/object-store.ts';
 import { podTemplateOf } from '../../model/references.ts';
 import { selectsLabels } from '../../model/relations.ts';
@@ -34,9 +34,9 @@ export function kindOfServer(server: KubernetesObject): string {
   return productOf(server) + (count > 1 ? ` ×${count}` : '');
 }
 
-export function roleOfServer(server: KubernetesObject): Role | undefined {
-  const name = productOf(server).replace(/(?<=[a-z])(?=[A-Z])/g, ' ');
-  return roleOf({ ...server, metadata: { name: `${name.toLowerCase()} ${productWordOf(server)}` } });
+export function roleOfServer(server: KubernetesObject): AppRole | undefined {
+  const product = productWordOf(server);
+  return Object.entries(SOFTWARE).find(([name]) => product.includes(name))?.[1].role ?? serverOfChart(product)?.role;
 }
 
 /** The keys of the Services that its spec points to: the Alertmanagers of a Prometheus, or the database of a Kibana or a pooler. */

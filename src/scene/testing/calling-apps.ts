@@ -7,7 +7,7 @@ import { Mirror } from '../../ui/session/mirror.ts';
 /** For each entry a Deployment with its Service and its pod. It calls the apps whose numbers the entry lists. */
 export function callingApps(
   calls: readonly (readonly number[])[],
-  { namespaces = 1, hasLongNames = false } = {},
+  { namespaces = 1, hasLongNames = false, isPublished = true, imageOf = (_: number): string => 'nginx' } = {},
 ): KubernetesObject[] {
   const nameOf = (i: number): string => (hasLongNames ? `app-${i}-`.padEnd(63, 'm') : `app-${i}`);
   const namespaceOf = (i: number): string => `team-${i % namespaces}`;
@@ -15,7 +15,7 @@ export function callingApps(
     const metadata = { name: nameOf(i), namespace: namespaceOf(i) };
     const labels = { app: nameOf(i) };
     const env = callees.map((to, n) => ({ name: `PEER${n}_ADDR`, value: `${nameOf(to)}.${namespaceOf(to)}.svc:80` }));
-    const spec = { containers: [{ name: 'main', image: 'nginx', env }] };
+    const spec = { containers: [{ name: 'main', image: imageOf(i), env }] };
     const owner = { apiVersion: 'apps/v1', kind: 'Deployment', name: metadata.name, uid: `${i}`, controller: true };
     return [
       { apiVersion: 'v1', kind: 'Namespace', metadata: { name: metadata.namespace } },
@@ -30,7 +30,7 @@ export function callingApps(
         kind: 'Service',
         metadata,
         spec: {
-          type: i === 0 ? 'NodePort' : 'ClusterIP',
+          type: i === 0 && isPublished ? 'NodePort' : 'ClusterIP',
           clusterIP: '10.96.0.2',
           selector: labels,
           ports: [{ port: 80 }],

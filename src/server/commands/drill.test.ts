@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { app } from '../../worker/drill/test-apps.ts';
+import { app, redis } from '../../own-app/tests/test-apps.ts';
 import { type DrillArguments, run } from './drill.ts';
 import { folderWith, type Printed, printedBy } from './test-command.ts';
 
@@ -8,15 +8,17 @@ const drilled = (text: string, flags: Partial<DrillArguments> = {}): Promise<Pri
   return printedBy(() => run({ files, only: 'rollout', workers: 1, 'no-remedies': true, ...flags }));
 };
 
+const WEB = app('web', { service: { type: 'NodePort' } });
+
 describe('kube-orrery drill', () => {
   it('exits with 1 only when a threshold is exceeded', async () => {
-    const { code, out } = await drilled(app('web'), { format: 'json' });
+    const { code, out } = await drilled(WEB, { format: 'json' });
     const [{ lostRequests, target }] = JSON.parse(out).failures;
     expect([code, target, lostRequests > 0]).toEqual([0, 'Deployment/default/web', true]);
-    expect((await drilled(app('web'), { 'max-lost': lostRequests })).code).toBe(0);
-    const exceeded = await drilled(app('web'), { 'max-lost': lostRequests - 1, format: 'markdown' });
+    expect((await drilled(WEB, { 'max-lost': lostRequests, 'start-seconds': 0.3 })).code).toBe(0);
+    const exceeded = await drilled(WEB, { 'max-lost': lostRequests - 1, format: 'markdown' });
     expect(exceeded).toMatchObject({ code: 1, err: expect.stringContaining('web is rolled out') });
-    expect(exceeded.out).toContain('| `web` is rolled out | **Some requests to `web` fail for');
+    expect(exceeded.out).toContain(`**A rollout:** ${lostRequests} requests fail`);
   });
 
   it('gives claims the disks of a cloud', async () => {
@@ -35,8 +37,8 @@ describe('kube-orrery drill', () => {
   });
 
   it('can fail for lost data', async () => {
-    const { code, err } = await drilled(app('db'), { 'fail-if-data-lost': true });
-    expect([code, err]).toEqual([1, expect.stringContaining('db is rolled out: data is lost')]);
+    const { code, err } = await drilled(redis('admin'), { 'fail-if-data-lost': true });
+    expect([code, err]).toEqual([1, expect.stringContaining('admin is rolled out: data is lost')]);
   });
 
   it('can fail for the shortest downtime', async () => {

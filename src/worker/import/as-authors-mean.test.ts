@@ -89,7 +89,7 @@ it('names the databases that a chart has turned off, and does not take localhost
     'shop/values.yaml': 'postgresql: {enabled: false}\nredis: {enabled: false}',
   };
   expect(planOf(files).expected).toEqual([
-    { name: 'db', variable: 'DB_HOST', enabledBy: 'postgresql.enabled' },
+    { name: 'postgresql', variable: 'DB_HOST', enabledBy: 'postgresql.enabled' },
     { name: 'redis', isOff: true, enabledBy: 'redis.enabled' },
   ]);
 });

@@ -64,8 +64,8 @@ it('finds calls in code and in a Compose file, and keeps the code out of the run
   const found = (name: string): unknown =>
     cluster.get('Deployment', 'default', name)?.metadata.annotations?.['kube-orrery/found-calls'];
   expect(found('web')).toBe('api:80=client/site.conf');
-  expect(found('api')).toBe('db=api/main.py');
-  expect(found('worker')).toBe('db=compose.yaml,redis=compose.yaml#depends_on');
+  expect(found('api')).toBe('db=api/main.py,cart=compose.yaml#depends_on');
+  expect(found('worker')).toBe('db=compose.yaml,redis=compose.yaml#depends_on,cart=compose.yaml#depends_on');
   expect(found('cart')).toBe('api=compose.yaml#depends_on');
   expect(JSON.stringify(steps)).not.toContain('secret-word');
 });

@@ -39,7 +39,7 @@ it('finds the values of each workload, and the entrance of an Ingress that is tu
   expect(done.cluster.list('Ingress')).toEqual([]);
   expect(entrancesIn(done.cluster)).toMatchObject([{ service: 'Service/default/core', port: 81, how: 'declared' }]);
   const { cluster } = imported(filesWith(), { declined: ['entrances'] });
-  expect(entrancesIn(cluster)).toMatchObject([{ service: 'Service/default/web', how: 'guess' }]);
+  expect(entrancesIn(cluster)).toEqual([]);
 });
 
 it('finds the entrance of an Ingress that is turned off and has no hosts', () => {
@@ -74,7 +74,9 @@ it('names no value that the chart refuses, and still finds the others', () => {
 });
 
 it('takes the entrance from a port-forward in the README, unless that leads to a dashboard', () => {
-  const all = ['web', 'core', 'grafana'].flatMap((name) => [deployment(name), service(name)]).join('---\n');
+  const all = ['web', 'core', 'grafana']
+    .flatMap((name) => [deployment(name, '', '', `${name}/${name}`), service(name)])
+    .join('---\n');
   const readme = 'kubectl port-forward svc/grafana 3000:80\nkubectl port-forward -n default service/core 8080:81';
   expect(planOf({ 'app.yaml': all, 'README.md': readme }).needs).toMatchObject([{ names: ['core (README.md)'] }]);
 });

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import type { ImportPlan } from '../../model/import.ts';
 import { keyIn } from '../../model/keys.ts';
 import { pastJobsIn } from '../../model/past-jobs.ts';
-import { exposureOf } from '../drill/exposure.ts';
+import { exposureOf } from '../../own-app/play/exposure.ts';
 import { chart, commandsOf, deployment, FAILING, imported, object, planOf } from './test-repositories.ts';
 
 it('installs a chart as a release, with stand-ins for a missing dependency and a required value', () => {

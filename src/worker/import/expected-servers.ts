@@ -1,8 +1,10 @@
 /** The databases and queues that an app expects and does not deploy. */
+
 import { roleOf } from '../../model/app-roles.ts';
 import { listAt, valueAt } from '../../model/dump/dumped.ts';
 import type { ImportPlan, Repository } from '../../model/import.ts';
 import { splitKey } from '../../model/keys.ts';
+import { serverOfChart } from '../../model/known-images.ts';
 import { isMissingStore, unsetServersOf } from '../../model/missing-servers.ts';
 import { isOperated, operatedAt } from '../../model/operated.ts';
 import { resolved } from '../../model/repository-files.ts';
@@ -63,7 +65,8 @@ function switchesOf(files: Repository['files'], folder: string): { chart: string
     });
 }
 
-const ALIKE = [/postgres|^(db|database)$/, /mysql|mariadb|^(db|database)$/, /redis|valkey/, /rabbit|amqp/, /mongo/];
-
+/** Servers with one port speak one protocol, as MySQL and MariaDB do. */
 const provides = (chart: string, server: string): boolean =>
-  server.includes(chart) || ALIKE.some((kind) => kind.test(chart) && kind.test(server));
+  server.includes(chart) ||
+  (serverOfChart(chart) !== undefined &&
+    server.split('-').some((word) => serverOfChart(word)?.port === serverOfChart(chart)?.port));

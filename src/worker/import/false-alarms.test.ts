@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { createCluster } from '../../engine/cluster.ts';
 import { brokenCalls } from '../../model/broken-calls.ts';
-import { IN_CLOUD } from '../../model/drill.ts';
+import { IN_CLOUD } from '../../model/drill/protocol.ts';
 import { listenersIn } from './silent.ts';
 import { chart, deployment, imported, object } from './test-repositories.ts';
 

@@ -4,13 +4,14 @@ import { annotating } from '../../model/annotating.ts';
 import type { Secret, Service } from '../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
 import type { AppCall } from '../../model/app-map.ts';
-import { roleOf, SERVER_PORTS } from '../../model/app-roles.ts';
+import { roleOf } from '../../model/app-roles.ts';
 import { decodeBase64 } from '../../model/base64.ts';
 import { FOUND_CALLS, serviceNamed } from '../../model/calls.ts';
 import { BY_ORDER } from '../../model/doubts.ts';
 import { type Fields, fieldsAt } from '../../model/dump/dumped.ts';
 import type { Repository } from '../../model/import.ts';
 import { keyIn, keyOf, splitKey } from '../../model/keys.ts';
+import { dataServerAt } from '../../model/known-images.ts';
 import { mentionsIn, withoutComments } from '../../model/mentions.ts';
 import { podTemplateOf, referencesOf } from '../../model/references.ts';
 import { BUILD_FILE, MOST_CODE_BYTES, NOT_RUN, projectsOf } from '../../model/repository-code.ts';
@@ -60,8 +61,8 @@ export function foundCalls(app: App, repository: Repository): Assumption[] {
 }
 
 /**
- * The order of starting counts only where nothing better is known about the caller or about the callee. It stays a
- * guess, unless the callee is a shared tool, or the database or the queue of a caller without known calls.
+ * The order of starting counts only where nothing better is known about the caller or about the callee. It is
+ * marked, because it is no address.
  */
 function newAmong(found: readonly Found[], { calls, behind }: Search): Found[] {
   const firm = calls.flatMap(({ from, service }) => (behind.get(service) ?? []).map((to) => ({ from, to })));
@@ -78,13 +79,12 @@ function newAmong(found: readonly Found[], { calls, behind }: Search): Found[] {
         firm.push(...pairs);
         return [call];
       }
-      const role = roleOf(callees[0] as KubernetesObject) ?? 'front';
+
       const isBack = firm.some(({ from, to }) => to === call.caller && callees.some((one) => keyIn(one) === from));
       const isKnown = firm.some(({ from, to }) => from === key && roleOf(to) !== 'telemetry');
-      const isOnlyOrder = role === 'front' && roleOf(call.caller) !== 'front';
-      if (isBack || (isKnown && (isOnlyOrder || firm.some(({ to }) => callees.includes(to))))) return [];
-      const isSure = role === 'tool' || role === 'telemetry' || (role !== 'front' && !isKnown);
-      return [isSure ? call : { ...call, path: call.path + BY_ORDER }];
+
+      if (isBack || (isKnown && firm.some(({ to }) => callees.includes(to)))) return [];
+      return [{ ...call, path: call.path + BY_ORDER }];
     });
 }
 
@@ -92,7 +92,7 @@ function newAmong(found: readonly Found[], { calls, behind }: Search): Found[] {
 function withPort(call: Found, { store }: Search): Found {
   const { namespace, name } = splitKey(call.service);
   const { ports = [] } = (store.get('Service', namespace, name) as Service).spec;
-  const usual = ports.length > 1 ? ports.find(({ port }) => SERVER_PORTS.includes(port)) : undefined;
+  const usual = ports.length > 1 ? ports.find(({ port }) => dataServerAt({ port })) : undefined;
   return { ...call, port: call.port ?? usual?.port };
 }
 

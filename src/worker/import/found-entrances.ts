@@ -57,7 +57,7 @@ export function foundEntrances(
     const { store, behind } = known;
     const isOfApp = ({ service }: Pick<Found, 'service'>): boolean =>
       behind.get(service)?.some((one) => (roleOf(one) ?? 'front') === 'front') === true;
-    const published = entrancesIn(store, known).filter((one) => one.how !== 'guess' && isOfApp(one));
+    const published = entrancesIn(store, known).filter(isOfApp);
     // Beside a published entrance, another counts only for a workload that nothing else leads to.
     const reached = published.length > 0 ? [...published, ...known.calls] : [];
     const isNew = (one: Found): boolean =>

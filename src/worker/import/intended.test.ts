@@ -47,7 +47,7 @@ it('the plan names the servers that are expected, and the value that deploys one
   );
   expect(planOf({ ...files, 'blog/values.yaml': 'cache: {own: false}' }).expected).toEqual([
     { name: 'redis', variable: 'CACHE', enabledBy: 'cache.own' },
-    { name: 'db', variable: 'DB_HOST' },
+    { name: 'postgresql', variable: 'DB_HOST' },
   ]);
 });
 

@@ -1,6 +1,7 @@
 /** Which workloads are meant by the name of a folder or of a service in a Compose file. */
+
 import type { KubernetesObject } from '../../model/api/object.ts';
-import { imageNameOf } from '../../model/name-patterns.ts';
+import { imageNameOf } from '../../model/known-images.ts';
 import { podTemplateOf } from '../../model/references.ts';
 
 const FILLER = /^(deploy(ment)?|svc|srv|service|v\d+)$/;

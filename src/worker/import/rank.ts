@@ -1,7 +1,8 @@
 /** Which of a repository's ways to deploy its author most likely means. */
-import { KEEPS_DATA } from '../../model/app-roles.ts';
+
 import type { ImportPlan, Repository } from '../../model/import.ts';
 import { splitKey } from '../../model/keys.ts';
+import { isNamedAfterChart } from '../../model/known-images.ts';
 import { isWithin, YAML_NAME } from '../../model/repository-files.ts';
 import { labelOf } from './build.ts';
 import { declarationsIn } from './declared.ts';
@@ -52,7 +53,7 @@ export function ranked(repository: Repository, survey: Survey): Ranked[] {
       workloads > 0 &&
       parts
         .flatMap((one) => one.candidate.workloadNames.map(nameIn))
-        .every((one) => (KEEPS_DATA.test(one) || one.endsWith('provisioner')) && !one.split('-').some(isNamesake));
+        .every((one) => (isNamedAfterChart(one) || one.endsWith('provisioner')) && !one.split('-').some(isNamesake));
     const isAside = (isDeclared ? candidate.files : [path]).every((one) => ASIDE.test(one));
     // An operator creates the workloads of such an app.
     const isOperated =

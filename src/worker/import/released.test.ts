@@ -9,9 +9,9 @@ import { chartValuesOf } from '../../model/chart-values.ts';
 import { creatorNotedOn } from '../../model/creators.ts';
 import { LEFT_OUT } from '../../model/left-out.ts';
 import { pastJobsIn } from '../../model/past-jobs.ts';
+import { chartLimitsIn } from '../../own-app/play/chart-limits.ts';
+import { tryChartPolicies } from '../../own-app/play/policy-blocks.ts';
 import { sample } from '../../server/test-released.ts';
-import { chartLimitsIn } from '../drill/chart-limits.ts';
-import { tryChartPolicies } from '../drill/policy-blocks.ts';
 
 const cluster = restore(JSON.parse(sample('17140cd0/more/imported.snapshot.json.gz')));
 cluster.advance(90_000);

@@ -1,40 +1,16 @@
 /** What stands in for a chart's dependency that is not in the repository. Nothing is downloaded for an import. */
+
 import { goYaml } from '../../model/api/go-yaml.ts';
 import { type Fields, fieldsAt } from '../../model/dump/dumped.ts';
+import { serverOfChart } from '../../model/known-images.ts';
 import { BASIC_HELPERS, commonHelper, fullName, serverHelper } from './stand-in-helpers.ts';
 import { isLibrary, libraryHelper, libraryTemplates } from './stand-in-library.ts';
 
-/** By the chart's name: the image, the port, the folder of its data, and the variable without which it does not start. */
-const SERVERS: Readonly<Record<string, readonly [image: string, port: number, data?: string, env?: string]>> = {
-  postgresql: ['postgres:17', 5432, '/var/lib/postgresql/data', 'POSTGRES_PASSWORD'],
-  postgres: ['postgres:17', 5432, '/var/lib/postgresql/data', 'POSTGRES_PASSWORD'],
-  mysql: ['mysql:8.4', 3306, '/var/lib/mysql', 'MYSQL_ROOT_PASSWORD'],
-  mariadb: ['mariadb:11', 3306, '/var/lib/mysql', 'MARIADB_ROOT_PASSWORD'],
-  mongodb: ['mongo:8', 27017, '/data/db'],
-  redis: ['redis:7', 6379, '/data'],
-  valkey: ['valkey/valkey:8', 6379, '/data'],
-  memcached: ['memcached:1.6', 11211],
-  rabbitmq: ['rabbitmq:4', 5672, '/var/lib/rabbitmq'],
-  kafka: ['apache/kafka:4.0.0', 9092, '/var/lib/kafka/data'],
-  nats: ['nats:2', 4222, '/data'],
-  elasticsearch: ['elasticsearch:8.17.0', 9200, '/usr/share/elasticsearch/data'],
-  opensearch: ['opensearchproject/opensearch:2', 9200, '/usr/share/opensearch/data'],
-  clickhouse: ['clickhouse/clickhouse-server:25.3', 9000, '/var/lib/clickhouse'],
-  zookeeper: ['zookeeper:3.9', 2181, '/data'],
-  cassandra: ['cassandra:5', 9042, '/var/lib/cassandra'],
-  minio: ['minio/minio', 9000, '/data'],
-  qdrant: ['qdrant/qdrant', 6333, '/qdrant/storage'],
-  weaviate: ['semitechnologies/weaviate', 8080, '/var/lib/weaviate'],
-  meilisearch: ['getmeili/meilisearch', 7700, '/meili_data'],
-  couchdb: ['couchdb:3', 5984, '/opt/couchdb/data', 'COUCHDB_PASSWORD'],
-  influxdb: ['influxdb:2', 8086, '/var/lib/influxdb2'],
-  neo4j: ['neo4j:5', 7687, '/data'],
-  solr: ['solr:9', 8983, '/var/solr'],
-};
-
 const kindOf = (chart: string): string => chart.replace(/^eck-|-(ha|cluster|galera|sharded)$/g, '');
 
-export const isServer = (chart: string): boolean => Object.hasOwn(SERVERS, kindOf(chart));
+const imageFor = (chart: string): string | undefined =>
+  serverOfChart(kindOf(chart))?.images.find((one) => one.includes(':'));
+export const isServer = (chart: string): boolean => imageFor(chart) !== undefined;
 
 /** What Bitnami's charts add to the name of their Service. */
 const SUFFIXES: Readonly<Record<string, string>> = { redis: '-master', valkey: '-primary' };
@@ -72,7 +48,8 @@ export function standInChart(
   const kind = kindOf(name);
   const [repository, version] = [String(dependency.repository), versionFor(dependency.version)];
   const hasLibrary = isLibrary(name, repository);
-  const [image, port = 80, data, variable] = (isServer(name) && SERVERS[kind]) || [];
+  const image = imageFor(name);
+  const { port = 80, data, password: variable } = serverOfChart(kind) ?? {};
   const lines = templates.split('\n').filter((line) => line.includes(alias));
   // A mirror hides whose chart it is, but no other chart of Redis has such high versions.
   const isBitnami = /bitnami/.test(repository) || (name === 'redis' && /^\D*\d\d/.test(String(dependency.version)));

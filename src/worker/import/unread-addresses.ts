@@ -28,7 +28,7 @@ const variableOf = ({ source }: AppCall): string => source.text.replace(/=.*/, '
  */
 export function unreadAddresses(known: KnownApp, files: readonly SourceFile[]): Unread[] {
   const { store, workloads, calls } = known;
-  const { doubtful } = doubtsOf(known);
+  const { likely } = doubtsOf(known);
   const shared = calls.filter(({ source }) => source.in === 'env' && source.configMap);
   const spelling = new Map(
     [...new Set(shared.map(variableOf))].map((name) => [name, files.filter(({ text }) => text.includes(name))]),
@@ -40,7 +40,7 @@ export function unreadAddresses(known: KnownApp, files: readonly SourceFile[]): 
     return own
       .filter(
         (call) =>
-          doubtful.has(callId(call.from, call.service)) &&
+          likely.has(callId(call.from, call.service)) &&
           read.some(({ source }) => source.configMap === call.source.configMap) &&
           filesOf(call).length > 0 &&
           filesOf(call).every(({ callers }) => callers.length > 0 && !callers.includes(caller)) &&

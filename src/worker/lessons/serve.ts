@@ -1,6 +1,6 @@
 import { Lookahead } from '../../engine/cluster.ts';
 import { part } from '../../engine/kernel/parts.ts';
-import type { DrillCallOf } from '../../model/drill.ts';
+import type { DrillCallOf } from '../../model/drill/protocol.ts';
 import {
   type LessonCall,
   type LessonCalls,

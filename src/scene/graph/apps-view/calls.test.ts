@@ -11,7 +11,11 @@ it('a collector of 29 workloads gets one arrow, and what it scrapes does not mak
   const calls = Array.from({ length: 30 }, (_, i) =>
     i === 29 ? [0] : [29, ...(i < 9 ? [3 * i + 1, 3 * i + 2, 3 * i + 3] : [])],
   );
-  const objects = JSON.parse(JSON.stringify(callingApps(calls)).replaceAll('app-29', 'collector'));
+  const objects = JSON.parse(
+    JSON.stringify(
+      callingApps(calls, { imageOf: (i) => (i === 29 ? 'otel/opentelemetry-collector' : 'nginx') }),
+    ).replaceAll('app-29', 'collector'),
+  );
   const scene = appsView(objectsAlone(objects), {}, STAGE);
   expect(flawsOf(scene)).toEqual([]);
   expect(scene.wires.filter(({ to }) => to.endsWith('/collector') && to.startsWith('Service'))).toHaveLength(1);

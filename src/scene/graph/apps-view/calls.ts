@@ -5,9 +5,8 @@ import type { ApiServerCall } from '../../../model/api-clients.ts';
 import { callsOf } from '../../../model/app-map.ts';
 import { type Block, blockOf } from '../../../model/blocked-calls.ts';
 import { callId, type InferredCall, isCallMade, portOfCall } from '../../../model/calls.ts';
-import type { UsersView } from '../../../model/cluster.ts';
-import type { Guess } from '../../../model/guessed-calls.ts';
 import { keyOf, splitKey } from '../../../model/keys.ts';
+import type { Guess } from '../../../model/known-calls.ts';
 import { isMissingStore } from '../../../model/missing-servers.ts';
 import { isOperated, operatedAt } from '../../../model/operated.ts';
 import { POD_CALLS } from '../../../model/pod-calls.ts';
@@ -15,7 +14,7 @@ import { referencesOf } from '../../../model/references.ts';
 import { endpointsOf } from '../../../model/requests.ts';
 import { isCustomRoute, rulesOf } from '../../../model/route-rules.ts';
 import { percentNow } from '../../../model/tallies.ts';
-import type { CallTally } from '../../../model/views/users.ts';
+import type { CallTally, UsersView } from '../../../model/views/users.ts';
 import { BAD, hueOf, INK, mix, OUTLINE, SOFT, WIRE } from '../../kit/colours.ts';
 import { customResourcesIn, isUnattended } from '../../kit/custom-resources.ts';
 import type { Point } from '../../kit/geometry.ts';
@@ -147,8 +146,7 @@ export function callGraph(context: AppsContext, own: readonly Unit[]): CallGraph
         if (!latest && doubts?.doubtful.has(id) && doubts.lists.length > 0) continue;
         const isDoubtful = !latest && doubts !== undefined && (doubts.doubtful.has(id) || doubts.likely.has(id));
         // These are drawn only where they are blocked or in use.
-        const isAside =
-          context.waits?.has(id) || context.callsBack.some((one) => one.from === from.app?.key && one.service === key);
+        const isAside = context.waits?.has(id);
         if (context.setupJobs?.has(from.id) && !blockedBy) continue;
         if (isAside && !blockedBy && !latest?.isAsking && !followed?.isOn) continue;
         const fate = { blockedBy, isRefused, isEarly: isRefused && isStarting(context, callee) };
@@ -263,7 +261,7 @@ export function callText(call: Call): string {
   return [
     seen && WORDS.call.wasSeen(name),
     inferred && (seen ? sourceText(inferred) : WORDS.call.inferredFrom(name, sourceText(inferred))),
-    guess && (guess.policy ? WORDS.call.allowed(name, guess.policy) : WORDS.call.namedAlike(name)),
+    guess && WORDS.call.allowed(name, guess.policy),
     followed && !followed.isOn && WORDS.call.isOff,
     followed?.tally && WORDS.call.assumed,
     fails(call) && WORDS.call.fails,

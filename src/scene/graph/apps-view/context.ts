@@ -5,19 +5,20 @@ import { type ApiServerCall, apiServerCallsTo } from '../../../model/api-clients
 import { type Entrance, entrancesIn, idleCallsOf, knownOf, workloadsIn } from '../../../model/app-map.ts';
 import { roleOf } from '../../../model/app-roles.ts';
 import { isAssumed } from '../../../model/assumed.ts';
-import type { UsersView } from '../../../model/cluster.ts';
 import { type ClusterState, objectsOf } from '../../../model/cluster-state.ts';
 import { CUSTOM_ROUTE_KINDS } from '../../../model/custom-routes.ts';
 import { type Doubts, doubtsOf } from '../../../model/doubts.ts';
 import { isGateway } from '../../../model/gateways.ts';
-import { type Guess, guessesIn, type Known } from '../../../model/guessed-calls.ts';
+import { guessesIn } from '../../../model/guessed-calls.ts';
 import { releaseOf } from '../../../model/helm-release.ts';
 import { isSystemKey, keyIn, splitKey } from '../../../model/keys.ts';
+import type { Guess, Known } from '../../../model/known-calls.ts';
 import { type ObjectStore, storeOf } from '../../../model/object-store.ts';
 import { operatedAt } from '../../../model/operated.ts';
 import { mainUsers } from '../../../model/requests.ts';
-import { callsBackOf, setupJobsOf, startOrderOf } from '../../../model/side-calls.ts';
+import { setupJobsOf, startOrderOf } from '../../../model/side-calls.ts';
 import { usersPortOf } from '../../../model/users-port.ts';
+import type { UsersView } from '../../../model/views/users.ts';
 import { type Context, contextOf } from '../../kit/cards/context.ts';
 import type { Focus } from '../../kit/focus.ts';
 import { summaryOf } from '../../kit/summaries.ts';
@@ -54,7 +55,6 @@ export interface AppsContext extends Context {
   readonly waits?: ReadonlySet<string>;
   /** The keys of the Jobs whose calls have no lines. */
   readonly setupJobs?: ReadonlySet<string>;
-  readonly callsBack: Known['calls'];
 }
 
 const LEAST_LARGE = 6;
@@ -88,12 +88,14 @@ export function appsContextOf(real: ClusterState, focus: Focus, isTooWide = fals
   const context = isLarge ? { ...usual, users: mainUsers(state.users.filter(({ isScript }) => !isScript)) } : usual;
   const ways = entrancesIn(store, known);
   const apiServerCalls = apiServerCallsTo(store, known);
-  const entrance = entranceOf(context, ways, isLarge);
+  const entrance = entranceOf(context, ways);
   const route = entrance?.startsWith('Service/') ? undefined : state.object(context.users?.route || (entrance ?? ''));
   return {
     ...context,
     service:
-      route === undefined ? (entrance ?? frontOf(context, ways, apiServerCalls)) : routesOf({ object: route })[0],
+      route === undefined
+        ? (entrance ?? frontOf(context, ways, apiServerCalls, known))
+        : routesOf({ object: route })[0],
     store,
     real,
     isLarge,
@@ -101,7 +103,7 @@ export function appsContextOf(real: ClusterState, focus: Focus, isTooWide = fals
     idle: idleCallsOf(store, known),
     waits: isLarge ? startOrderOf(known) : undefined,
     setupJobs: isLarge ? setupJobsOf(known) : undefined,
-    callsBack: isLarge ? callsBackOf(known) : [],
+
     guesses: isLarge ? guessesIn(store, known) : [],
     selected: focus.selection?.type === 'object' ? focus.selection.key : undefined,
     entrance,
@@ -116,33 +118,38 @@ export function appsContextOf(real: ClusterState, focus: Focus, isTooWide = fals
   };
 }
 
-/** Where nothing is open to the outside, users are offered the front of the app, and never a port for metrics or a webhook. */
+/** Where nothing is open to the outside, users are offered a Service that no other server calls, and never a port for metrics or a webhook. */
 function frontOf(
   { state, services }: Context,
   [best]: readonly Entrance[],
   hooks: readonly ApiServerCall[],
+  { calls, behind }: Known,
 ): string | undefined {
   if (best !== undefined && services.includes(best.service)) return best.service;
-  return services.find(
-    (key) =>
-      !hooks.some(({ service }) => service === key) &&
-      usersPortOf(state.object(key) as Service) !== undefined &&
-      !operatedAt(storeOf(state), key),
-  );
+  const served = new Set([...behind.values()].flat().map(keyIn));
+  const callsFrom = (key: string): number =>
+    calls.filter(({ from }) => behind.get(key)?.some((one) => keyIn(one) === from)).length;
+  const isCalled = (key: string): boolean => calls.some(({ from, service }) => service === key && served.has(from));
+  return services
+    .toSorted((a, b) => +isCalled(a) - +isCalled(b) || callsFrom(b) - callsFrom(a))
+    .find(
+      (key) =>
+        !hooks.some(({ service }) => service === key) &&
+        usersPortOf(state.object(key) as Service) !== undefined &&
+        !operatedAt(storeOf(state), key),
+    );
 }
 
-/** Among fewer workloads the front is plain to see, and a line to it would look as if it were published. */
-const LEAST_GUESSED = 4;
 export const INGRESS_CONTROLLER = 'ingress-nginx';
 
 /** What users really call; or else a Gateway, a route that a controller serves, or the Service at the front. */
-function entranceOf({ state, users, apps }: Context, ways: readonly Entrance[], isLarge: boolean): string | undefined {
+function entranceOf({ state, users }: Context, ways: readonly Entrance[]): string | undefined {
   const routes = objectsOf<Ingress>(state, state.keysOfKind('Ingress')).filter(isServed);
   const gateways = objectsOf(state, state.keysOfKind('Gateway')).filter(isGateway);
   if (users === undefined || users.spec.from?.startsWith('Pod/')) {
     const served = routes.map(keyIn);
-    const mayGuess = isLarge || apps.all.filter(({ isSystem }) => !isSystem).length >= LEAST_GUESSED;
-    const way = ways.find(({ key, how }) => (how === 'route' ? served.includes(key) : how !== 'guess' || mayGuess));
+
+    const way = ways.find(({ key, how }) => how !== 'route' || served.includes(key));
     // No proxy runs for such a route, so users call the Service behind it.
     const behind = ways.find(isCustom)?.service;
     return gateways.map(keyIn)[0] ?? way?.key ?? served[0] ?? behind;

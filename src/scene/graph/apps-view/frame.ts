@@ -2,7 +2,6 @@
 
 import { LEAST_CALLING } from '../../../model/app-map.ts';
 import { ADDED_CALLS } from '../../../model/calls.ts';
-import { splitKey } from '../../../model/keys.ts';
 import { countOf } from '../../../model/workload-count.ts';
 import { INK, LINE, SOFT } from '../../kit/colours.ts';
 import { button, ground } from '../../kit/drawing/boxes.ts';
@@ -121,8 +120,7 @@ function unknownCalls(
 ): string | false {
   const list = context.doubts?.lists.find((one) => context.store.get('ConfigMap', name, one));
   if (list !== undefined) return WORDS.call.shared(list);
-  const back = splitKey(context.callsBack[0]?.service ?? '//');
-  if (back.namespace === name) return WORDS.call.back(context.callsBack.length, back.name);
+
   const isEntered = ({ ports }: Unit): boolean =>
     ports.some(({ key }) => key === context.entrance || context.ways.some((way) => way.key === key));
   const servers = units.filter((unit) => unit.app && unit.ports.length > 0 && !isEntered(unit));

@@ -6,6 +6,7 @@ import type { AppMap } from '../../../model/app-map.ts';
 import { roleOf } from '../../../model/app-roles.ts';
 import { serviceNamed } from '../../../model/calls.ts';
 import { isSystemKey, keyIn, keyOf, splitKey } from '../../../model/keys.ts';
+import { dataServerAt, SOFTWARE } from '../../../model/known-images.ts';
 import type { ObjectStore } from '../../../model/object-store.ts';
 import { isOperated, operatedAt } from '../../../model/operated.ts';
 import { isScraped, kindOfServer, nameOfServer, roleOfServer } from '../../kit/operated.ts';
@@ -96,7 +97,8 @@ export class GraphBuilder {
     const server = operatedAt(this.store, key, this.customs.filter(isOperated));
     if (server) return [this.operated(server)];
     const kind = service === undefined ? WORDS.missing : WORDS.noWorkload;
-    const role = roleOf({ apiVersion: 'v1', kind: 'Service', metadata: { name } });
+    const [software = ''] = this.map.calls.flatMap((call) => (call.service === key && dataServerAt(call)) || []);
+    const role = SOFTWARE[software]?.role;
     const isInApp = this.map.workloads.some(({ metadata }) => metadata.namespace === namespace);
     const where = isInApp ? { name, namespace } : { name: `${name}.${namespace}` };
     return [this.add({ id: key, type: 'absent', ...where, kind, role, rows: [] })];

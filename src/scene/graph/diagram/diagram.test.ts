@@ -102,7 +102,7 @@ it('a call back to a caller has a line of its own, which no other callee shares'
 
 it('workloads that share a list of all their addresses are not drawn as calling each other', () => {
   const data = Object.fromEntries([0, 1, 2, 3].map((i) => [`APP${i}_ADDR`, `app-${i}:80`]));
-  const apps = JSON.stringify(callingApps([[], [], [], []])).replaceAll(
+  const apps = JSON.stringify(callingApps([[], [], [], []], { isPublished: false })).replaceAll(
     '"env":[]',
     '"envFrom":[{"configMapRef":{"name":"all"}}]',
   );
@@ -113,7 +113,9 @@ it('workloads that share a list of all their addresses are not drawn as calling 
 });
 
 it('workloads that all call the same stores meet in one point, and keep their other calls', () => {
-  const apps = JSON.stringify(callingApps([[3, 4, 5, 1], [3, 4, 5], [3, 4, 5], [], [], []]));
+  const apps = JSON.stringify(
+    callingApps([[3, 4, 5, 1], [3, 4, 5], [3, 4, 5], [], [], []], { imageOf: (i) => (i < 3 ? 'nginx' : 'postgres') }),
+  );
   const scene = draw(objectsAlone(JSON.parse(apps.replace(/app-([3-5])/g, 'db-$1'))));
   const calls = scene.wires.filter(({ id }) => id.startsWith('call/'));
   const short = (id: string): string => (id.startsWith('junction') ? '*' : id.slice(-1));
@@ -149,7 +151,16 @@ it('what three workloads share is listed once, and the names of Secrets are in t
 
 it('in a larger app, a database with one caller is on that caller’s card, and a shared one has its own', () => {
   const calls = Array.from({ length: 14 }, (_, i) => (i < 7 ? [i + 7, 13] : []));
-  const scene = draw(objectsAlone(JSON.parse(JSON.stringify(callingApps(calls)).replace(/app-([7-9]|1\d)/g, 'db$1'))));
+  const scene = draw(
+    objectsAlone(
+      JSON.parse(
+        JSON.stringify(callingApps(calls, { imageOf: (i) => (i < 7 ? 'nginx' : 'postgres') })).replace(
+          /app-([7-9]|1\d)/g,
+          'db$1',
+        ),
+      ),
+    ),
+  );
   expect(flawsOf(scene)).toEqual([]);
   expect(textOf(scene.boxes.filter(({ id }) => id === 'Deployment/team-0/app-1'))).toContain('db8');
   expect(scene.boxes.flatMap(({ id }) => /db\d+/.exec(id) ?? [])).toEqual(['db13']);
@@ -160,15 +171,6 @@ it('workers that make the same calls are one card, which names them all', () => 
   expect(flawsOf(scene)).toEqual([]);
   expect(textOf(scene.boxes)).toContain('app-1 and 8 more Deployment nginx app-2, app-3, app-4, app-5');
   expect(scene.wires.filter(({ id }) => id.startsWith('call/'))).toHaveLength(1);
-});
-
-it('the replica of a database has a dashed arrow to its primary', () => {
-  const apps = JSON.stringify(callingApps([[1], [], []]))
-    .replaceAll('app-1', 'redis-master')
-    .replaceAll('app-2', 'redis-replicas');
-  expect(draw(objectsAlone(JSON.parse(apps))).wires.filter(({ isDashed }) => isDashed)).toMatchObject([
-    { from: 'Deployment/team-0/redis-replicas', to: 'Deployment/team-0/redis-master' },
-  ]);
 });
 
 it('three Ingresses are one card, which says where each path leads', () => {
@@ -219,20 +221,14 @@ it('admission requests enter at a webhook, and users do not', () => {
     ...{ apiVersion: 'admissionregistration.k8s.io/v1', kind: 'MutatingWebhookConfiguration', metadata: { name: 'x' } },
     webhooks: [{ clientConfig: { service: { namespace: 'team-0', name: 'app-0' } } }],
   };
-  expect(draw(objectsAlone([...callingApps([[1], []]), webhook])).mermaid?.match(/\w+ \S+>(\|.*\|)? \w+/g)).toEqual([
+  expect(
+    draw(objectsAlone([...callingApps([[1], []], { isPublished: false }), webhook])).mermaid?.match(
+      /\w+ \S+>(\|.*\|)? \w+/g,
+    ),
+  ).toEqual([
     'workload_app_0 --> workload_app_1',
-    'users_Users -.->|"likely entrance, not exposed"| workload_app_1',
-    'entrance_Admission_requests ==> workload_app_0',
-  ]);
-});
 
-it('a front end is guessed to call what registers where it does', () => {
-  const named = JSON.stringify(callingApps([[3], [3], [3], []]))
-    .replaceAll('app-0', 'webui')
-    .replaceAll('app-3', 'registry');
-  expect(draw(objectsAlone(JSON.parse(named))).mermaid?.match(/(?<=webui -\.-> workload_)\w+/g)).toEqual([
-    'app_1',
-    'app_2',
+    'entrance_Admission_requests ==> workload_app_0',
   ]);
 });
 
@@ -283,11 +279,10 @@ it('a prefix is dropped however often it occurs, unless two names would become t
   expect(heads).toEqual(['web', 'shop-api', 'shop-shop-api']);
 });
 
-it('one missing Service among many that exist is named in the advice instead of the picture', () => {
+it('one missing Service among many that exist is drawn as missing', () => {
   const apps = callingApps([[1, 2, 3, 4], [], [], [], []]).filter(({ metadata }) => metadata.name !== 'app-4');
-  const { boxes, advice } = draw(objectsAlone(apps));
-  expect(textOf(boxes)).not.toContain('app-4');
-  expect(advice).toContain('do not install: app-4');
+  const { boxes } = draw(objectsAlone(apps));
+  expect(textOf(boxes)).toContain('app-4 not in these manifests');
 });
 
 it('a port for metrics is named only if something calls it', () => {
@@ -311,9 +306,9 @@ it.each([
   expect(scheduleText({ schedule, suspend: true })).toBe('suspended');
 });
 
-it('what a shared list names besides its readers gets dashed arrows from the readers, and no card of its own', () => {
+it('what a shared list names besides its readers gets a dashed arrow from their group, and no card of its own', () => {
   const data = Object.fromEntries([0, 1, 2, 3, 4].map((i) => [`APP${i}_ADDR`, `app-${i}:80`]));
-  const objects = callingApps([[], [], [], [], []]).map((one) =>
+  const objects = callingApps([[], [], [], [], []], { isPublished: false }).map((one) =>
     one.metadata.name === 'app-4'
       ? one
       : JSON.parse(JSON.stringify(one).replace('"env":[]', '"envFrom":[{"configMapRef":{"name":"all"}}]')),
@@ -321,13 +316,13 @@ it('what a shared list names besides its readers gets dashed arrows from the rea
   const list = { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'all', namespace: 'team-0' }, data };
   const scene = draw(objectsAlone([...objects, list]));
   expect(scene.wires.filter(({ to }) => to.endsWith('app-4'))).toMatchObject(
-    [0, 1, 2, 3].map((i) => ({ from: `Deployment/team-0/app-${i}`, isDashed: true })),
+    [{ from: 'group/Deployment/team-0/app-0', isDashed: true }]
   );
   expect(flawsOf(scene)).toEqual([]);
 });
 
 it('a shared address whose readers stand apart is said on its card', () => {
-  const objects = callingApps([[1], [2], [3], [4], [], [], []]).map((one) =>
+  const objects = callingApps([[1], [2], [3], [4], [], [], []], { isPublished: false }).map((one) =>
     /app-[56]/.test(one.metadata.name)
       ? one
       : JSON.parse(JSON.stringify(one).replace('"env":', '"envFrom":[{"configMapRef":{"name":"all"}}],"env":')),
@@ -359,18 +354,6 @@ it('users reach a route through the proxy that the app brings for it', () => {
   };
   expect(callersOfRoute('traefik')).toEqual(['Deployment/team-0/app-0']);
   expect(callersOfRoute('nginx')).toEqual(['users']);
-});
-
-it('a route to a proxy that is not installed goes on to the only front end', () => {
-  const objects = JSON.parse(JSON.stringify(callingApps([[], []])).replaceAll('app-1', 'web'));
-  const spec = { defaultBackend: { service: { name: 'shop-nginx', port: { number: 80 } } } };
-  const metadata = { name: 'main', namespace: 'team-0' };
-  const { wires } = draw(
-    objectsAlone([...objects, { apiVersion: 'networking.k8s.io/v1', kind: 'Ingress', metadata, spec }]),
-  );
-  expect(wires.filter(({ from }) => from.endsWith('nginx'))).toMatchObject([
-    { to: 'Deployment/team-0/web', isDashed: true },
-  ]);
 });
 
 it('a server stands before the junction that it calls through, although its callees call it back', () => {

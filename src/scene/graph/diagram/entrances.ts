@@ -3,7 +3,6 @@
 import type { Service } from '../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../model/api/object.ts';
 import { type AppMap, ENTRANCE, isPublished } from '../../../model/app-map.ts';
-import { PROXY } from '../../../model/app-roles.ts';
 import { keyIn, keyOf, splitKey } from '../../../model/keys.ts';
 import { referencesOf } from '../../../model/references.ts';
 import { type RouteRule, routesIn, rulesOf } from '../../../model/route-rules.ts';
@@ -21,7 +20,7 @@ const [MOST_ADDRESSES, MOST_PATHS] = [9, 3];
 const LEAST_MERGED = 3;
 const MOST_WITH_ALL_LINES = 12;
 
-/** Routes with their Gateways, and published Services. Without any, the likeliest one is a guess. */
+/** Routes with their Gateways, and published Services.  */
 export function addEntrances(graph: GraphBuilder): void {
   const { store, map } = graph;
   const users = (): Part => graph.add({ id: 'users', type: 'users', name: WORDS.users, rows: [] });
@@ -54,11 +53,7 @@ export function addEntrances(graph: GraphBuilder): void {
     for (const gateway of gateways) graph.join(gateway, [part], 'entrance');
     // Dashboards stand at the far edge. If the card names them, that saves the longest lines.
     const all = rules.flatMap(({ service }) => graph.behind(service));
-    // A proxy that a missing chart would install most likely leads to the only front end.
-    for (const absent of all.filter(({ type, name }) => type === 'absent' && PROXY.test(name))) {
-      const fronts = [...graph.parts.values()].filter(({ type, role }) => type === 'workload' && role === 'front');
-      if (fronts.length === 1 && !all.includes(fronts[0] as Part)) graph.join(absent, fronts, 'guess');
-    }
+
     const main = all.filter(({ role }) => role !== 'tool' && role !== 'telemetry');
     graph.join(
       part,
@@ -71,7 +66,7 @@ export function addEntrances(graph: GraphBuilder): void {
     const { type = '' } = service.spec;
     if (workloads.length === 0 || !['LoadBalancer', 'NodePort'].includes(type)) continue;
     const name = type === 'NodePort' ? nodePortText(service) : `${type} ${portsOf(service)}`;
-    // A database may be published too, but not for the app's users.
+    // A load balancer for UDP has users too, although the model sends no requests there.
     const isForClients = graph
       .behind(key)
       .every((one) => proxies.has(one) || (type === 'LoadBalancer' && usersPortOf(service) === undefined && !one.role));

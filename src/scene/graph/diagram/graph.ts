@@ -4,9 +4,8 @@ import { gatewayServedBy } from '../../../model/api/gateway.ts';
 import type { Deployment } from '../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../model/api/object.ts';
 import { apiServerCallsTo } from '../../../model/api-clients.ts';
-import { type AppCall, type AppMap, appMapOf, isPeoples, workloadsIn } from '../../../model/app-map.ts';
-import { ADD_ON, KEEPS_DATA } from '../../../model/app-roles.ts';
-import { isLeftOut, namespaceWith } from '../../../model/broken-calls.ts';
+import { appMapOf, isPeoples, workloadsIn } from '../../../model/app-map.ts';
+import { ADD_ON } from '../../../model/app-roles.ts';
 import { callId, listedIn } from '../../../model/calls.ts';
 import type { ClusterState } from '../../../model/cluster-state.ts';
 import { doubtsOf } from '../../../model/doubts.ts';
@@ -14,13 +13,13 @@ import { releaseOf } from '../../../model/helm-release.ts';
 import { isSystemKey, keyIn, keyOf, splitKey } from '../../../model/keys.ts';
 import { LEFT_OUT } from '../../../model/left-out.ts';
 import { unsetServersOf } from '../../../model/missing-servers.ts';
-import { type ObjectStore, storeOf } from '../../../model/object-store.ts';
+import { storeOf } from '../../../model/object-store.ts';
 import { isOperated } from '../../../model/operated.ts';
 import { hasArrows, keepsData } from '../../../model/outside-calls.ts';
 import { pastJobsIn } from '../../../model/past-jobs.ts';
 import { podCallsOf } from '../../../model/pod-calls.ts';
 import { isCustomRoute } from '../../../model/route-rules.ts';
-import { callsBackOf, healthChecksOf, setupJobsOf, startOrderOf } from '../../../model/side-calls.ts';
+import { healthChecksOf, setupJobsOf, startOrderOf } from '../../../model/side-calls.ts';
 import { customResourcesIn, EXTRA, isMonitoring } from '../../kit/custom-resources.ts';
 import { calledByServer } from '../../kit/operated.ts';
 import { connected } from '../layers/connected.ts';
@@ -51,8 +50,7 @@ export function graphOf(state: ClusterState, hasSettings = true): Graph {
   const all = workloadsIn(store).filter(({ metadata }) => !metadata.annotations?.['helm.sh/hook']?.includes('test'));
   const map = appMapOf(store, all.every(isAddOn) ? all : all.filter((one) => !isAddOn(one)));
   const customs = customResourcesIn(state).filter((one) => isPeoples(one) && !isCustomRoute(one));
-  const unused = map.calls.filter((call) => isOptional(store, map, call));
-  const graph = new GraphBuilder(store, { ...map, calls: map.calls.filter((one) => !unused.includes(one)) }, customs);
+  const graph = new GraphBuilder(store, map, customs);
   const past = pastJobsIn(store);
   for (const job of past) graph.add(workloadPart(store, job, [], map));
   const notes = addCalls(graph);
@@ -102,11 +100,11 @@ export function graphOf(state: ClusterState, hasSettings = true): Graph {
     ...plain,
     ...withFewerArrows(plain),
     title: titleOf([...map.workloads, ...past]),
-    leftOut: [...new Set(unused.map(({ service }) => splitKey(service).name))],
+
     notes: [...(plain.notes ?? []), ...notes],
     uncalled,
     mermaid: mermaidOf({ ...whole, notes }),
-    followsPolicies: map.guesses.some(({ policy }) => policy),
+    followsPolicies: map.guesses.length > 0,
   };
 }
 
@@ -115,20 +113,6 @@ const isTurnedOff = (one: KubernetesObject, customs: readonly KubernetesObject[]
   (one as Deployment).spec?.replicas === 0 &&
   releaseOf(one.metadata) !== undefined &&
   !customs.some(({ kind }) => kind === 'ScaledObject');
-
-/** Beside so many calls that lead somewhere, one that does not is taken to belong to a feature that is turned off. */
-const LEAST_WORKING = 3;
-
-function isOptional(store: ObjectStore, { calls, workloads }: AppMap, call: AppCall): boolean {
-  if (call.exists || call.isOperated || call.source.in === 'annotation') return false;
-  const caller = workloads.find((one) => keyIn(one) === call.from) as KubernetesObject;
-  const { namespace, name } = splitKey(call.service);
-  const own = calls.filter(({ from }) => from === call.from);
-  const isOddOne = own.length > LEAST_WORKING && own.every((one) => one.exists || one === call);
-  const isPlain = namespace === caller.metadata.namespace && !KEEPS_DATA.test(name) && !namespaceWith(store, name);
-  const hasOneCaller = calls.every((one) => one.service !== call.service || one === call);
-  return (isOddOne && isPlain && hasOneCaller) || isLeftOut(store, caller, call.service);
-}
 
 /** Returns the sentences that say which calls are not drawn. */
 function addCalls(graph: GraphBuilder): string[] {
@@ -150,17 +134,14 @@ function addCalls(graph: GraphBuilder): string[] {
     if (names.length > 0)
       graph.part(job).rows.push({ sign: 'calls', name: [...new Set(names)].join(', '), isList: true });
   }
-  const back = callsBackOf(graph.map).filter(({ from }) => !jobs.has(from));
-  for (const { from, service } of back)
-    graph.part(from).rows.push({ sign: 'calls', name: graph.behind(service)[0]?.name ?? '' });
+
   const checks = healthChecksOf(graph.map);
   for (const from of new Set(checks.map((one) => one.from))) {
     const names = checks.flatMap((one) => (one.from === from ? graph.behind(one.service).map(({ name }) => name) : []));
     graph.part(from).rows.push({ sign: 'text', name: WORDS.checksHealth(names.join(', ')), isList: true });
   }
   const drawn = calls.filter(
-    (one) =>
-      !back.includes(one) && !checks.includes(one) && !waits.has(callId(one.from, one.service)) && !jobs.has(one.from),
+    (one) => !checks.includes(one) && !waits.has(callId(one.from, one.service)) && !jobs.has(one.from),
   );
   const unsure = drawn.filter(({ from, service }) => doubtful.has(callId(from, service)));
   const ofGroups = addSharedAddresses(graph, unsure, lists);
@@ -186,9 +167,7 @@ function uncalledIn({ parts, arrows }: Graph): string[] {
     ports !== undefined || rows.some(({ sign }) => sign === 'service');
   // A controller's Service is there for its metrics.
   const isReached = (part: Part): boolean =>
-    arrows.some(
-      ({ from, to }) => to === part || (from === part && to.type === 'api' && /controller|operator/.test(part.name)),
-    );
+    arrows.some(({ from, to }) => to === part || (from === part && to.type === 'api'));
   return parts
     .filter(
       (part) => parts.length > 1 && isServer(part) && !isReached(part) && !part.isScraped && part.role !== 'telemetry',

@@ -52,9 +52,7 @@ function sceneOf(graph: Graph, room: Size): Scene {
     boxes: [...(title ? [title] : []), ...figure.boxes, ...(table ? [table] : []), ...legend],
     wires: figure.wires,
     mermaid: graph.mermaid,
-    advice:
-      [adviceOf(graph), graph.leftOut?.length && WORDS.leftOut(graph.leftOut.join(', '))].filter(Boolean).join(' ') ||
-      undefined,
+    advice: adviceOf(graph) || undefined,
   };
 }
 

@@ -5,14 +5,18 @@ import { WORDS } from './text.ts';
 
 const LINES: Readonly<Record<Arrow['type'], string>> = { entrance: '==>', call: '-->', guess: '-.->', bundle: '-->' };
 
-const escaped = (text: string): string => text.replace(/["#&<>`*%\\$]/g, (sign) => `#${sign.charCodeAt(0)};`);
+/** In a line with one of its keywords for styles, Mermaid takes what follows a colon for a colour, and drops a semicolon. */
+function escaped(text: string, line = text): string {
+  const signs = /style|classDef/.test(line) ? /["#&<>`*%\\$:]/g : /["#&<>`*%\\$]/g;
+  return text.replace(signs, (sign) => `#${sign.charCodeAt(0)};`);
+}
 
 function shapeOf({ type, name, kind, ports, role, rows, images = [] }: Part): string {
   const details = rows.flatMap((row) =>
     isSetting(row) ? [] : `${row.sign === 'calls' ? '→ ' : ''}${row.name} ${row.note ?? ''}`,
   );
   const lines = [name, `${kind ?? ''} ${ports ?? ''}`, ...images, ...details].flatMap(
-    (line) => escaped(line.trim()) || [],
+    (line, _, all) => escaped(line.trim(), all.join()) || [],
   );
   const label = `"${lines.join('<br>')}"`;
   if (role === 'store') return `[(${label})]`;
@@ -40,6 +44,8 @@ export function mermaidOf({ parts, arrows, notes = [] }: Graph): string {
   const has = (wanted: Arrow['type']): boolean => arrows.some(({ type }) => type === wanted);
   const said = [...(has('call') ? [`→ ${WORDS.call}`] : []), ...(has('guess') ? [`⇢ ${WORDS.guess}`] : []), ...notes];
   const legend =
-    said.length > 0 ? [`legend["${said.map(escaped).join('<br>')}"]`, 'style legend fill:none,stroke:none'] : [];
+    said.length > 0
+      ? [`legend["${said.map((one) => escaped(one, said.join())).join('<br>')}"]`, 'style legend fill:none,stroke:none']
+      : [];
   return `${['flowchart LR', ...frames, ...lines, ...absent, ...legend].join('\n  ')}\n`;
 }

@@ -1,6 +1,6 @@
 /** What a diagram of an app consists of, before it has sizes and places. */
 
-import type { Role } from '../../../model/app-roles.ts';
+import type { AppRole } from '../../../model/known-images.ts';
 import type { WorkloadCount } from '../../../model/workload-count.ts';
 
 export interface Part {
@@ -23,7 +23,7 @@ export interface Part {
   /** The line below the name. */
   readonly kind?: string;
   readonly namespace?: string;
-  readonly role?: Role | 'job';
+  readonly role?: AppRole | 'job';
   /** Of its containers, the main one first. */
   readonly images?: readonly string[];
   /** The ports of the Service that has the workload's name. */
@@ -79,8 +79,6 @@ export interface Title extends WorkloadCount {
 
 export interface Graph {
   readonly title?: Title;
-  /** The names of the Services that belong to optional parts, and are not installed. */
-  readonly leftOut?: readonly string[];
   readonly parts: readonly Part[];
   readonly arrows: readonly Arrow[];
   readonly shared?: readonly Shared[];

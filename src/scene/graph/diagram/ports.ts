@@ -1,12 +1,12 @@
 /** Which of a Service's ports a card names. */
+
 import type { Service, ServicePort } from '../../../model/api/generated/types.ts';
-import { SERVER_PORTS } from '../../../model/app-roles.ts';
+import { dataServerAt } from '../../../model/known-images.ts';
 
 export const MOST_PORTS = 2;
 
 /** Grafana's servers call their main port `http-metrics`. */
 const SIDE_PORT = /(?<!^http-)metric|prom|monitor|health|probe|debug|pprof|jmx|gossip|member|epmd|^dist$|raft|peer/;
-const SSH = 22;
 
 /** Those that are called come first, then well-known ones. Those for metrics and the like are only counted, unless there is no other. */
 export function portsOf({ spec }: Service, called: readonly (number | undefined)[] = [], most = MOST_PORTS): string {
@@ -17,7 +17,7 @@ export function portsOf({ spec }: Service, called: readonly (number | undefined)
     [
       called.includes(port),
       port === 80 || port === 443,
-      port !== SSH && SERVER_PORTS.includes(port),
+      dataServerAt({ port }) !== undefined,
       name === 'http',
       true,
     ].indexOf(true);

@@ -1,8 +1,9 @@
 /** An app may bring the proxy that serves its routes. Its users then reach the routes through that workload. */
+
 import type { Ingress } from '../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../model/api/object.ts';
 import type { Known } from '../../../model/known-calls.ts';
-import { imageNameOf } from '../../../model/name-patterns.ts';
+import { imageNameOf } from '../../../model/known-images.ts';
 import { podTemplateOf } from '../../../model/references.ts';
 import { rulesOf } from '../../../model/route-rules.ts';
 

@@ -18,14 +18,13 @@ export function addSharedAddresses(
   const idOf = (call: AppCall): string => `${splitKey(call.from).namespace}/${holderOf(call)}`;
   const shared = doubtful.filter(holderOf);
   return [...new Map(shared.map((call) => [idOf(call), holderOf(call)]))].flatMap(([id, name]) => {
-    const all = shared.filter((call) => idOf(call) === id && graph.part(call.from).role !== 'front');
+    const all = shared.filter((call) => idOf(call) === id);
     const isReader = (part: Part): boolean =>
       graph.map.calls.some((call) => call.from === part.id && holderOf(call) === name);
     const calls = all.filter(
       ({ service }) =>
         all.filter((one) => one.service === service).length >= LEAST_READERS &&
-        // The others are left of a list whose stores each have an owner.
-        !graph.behind(service).some((to) => lists.includes(name) && (isReader(to) || to.role === 'store')),
+        !graph.behind(service).some((to) => lists.includes(name) && isReader(to)),
     );
     for (const { from, service } of calls)
       graph.join(graph.part(from), graph.behind(service), 'guess', { shared: name });

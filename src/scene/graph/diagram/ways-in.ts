@@ -10,11 +10,11 @@ import { WORDS } from './text.ts';
 
 /** Why an entrance is only likely, if it is. */
 export function doubtAbout(store: ObjectStore, { how, service }: Entrance): string | undefined {
-  if (how !== 'declared' && how !== 'guess') return undefined;
+  if (how !== 'declared') return undefined;
   const { namespace, name } = splitKey(service);
   const object = store.get('Service', namespace, name) as Service | undefined;
   if (object && workloadsBehind(store, object).some(hostPortsOf)) return WORDS.way.onNode;
-  if (how === 'guess') return WORDS.way.guessed;
+  if (object?.spec.externalIPs?.length) return undefined;
   const by = object?.metadata.annotations?.[FOUND_ENTRANCE]?.split('=')[1] ?? '';
   return /^[A-Z]\w+$/.test(by) ? WORDS.way.optional(by) : WORDS.way.forwarded;
 }

@@ -3,13 +3,14 @@
 import type * as Api from '../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../model/api/object.ts';
 import type { AppMap } from '../../../model/app-map.ts';
-import { KEEPS_DATA, roleOf } from '../../../model/app-roles.ts';
+import { roleOf } from '../../../model/app-roles.ts';
 import { isAssumed } from '../../../model/assumed.ts';
 import { creatorNotedOn } from '../../../model/creators.ts';
 import { keyIn } from '../../../model/keys.ts';
-import { imageNameOf } from '../../../model/name-patterns.ts';
+import { imageNameOf, isDataRole, softwareOfImage } from '../../../model/known-images.ts';
 import type { ObjectStore } from '../../../model/object-store.ts';
 import { podTemplateOf, referencesOf } from '../../../model/references.ts';
+import { databaseIn } from '../../../model/workload-data.ts';
 import type { Part, Row } from './parts.ts';
 import { MOST_PORTS, portsOf } from './ports.ts';
 import { scheduleText } from './schedule.ts';
@@ -100,7 +101,10 @@ function imagesOf(object: KubernetesObject): string[] {
   const all = (podTemplateOf(object)?.spec?.containers ?? []).map(({ image = '' }) => {
     const name = imageNameOf(image);
     const version =
-      (KEEPS_DATA.test(name) && !name.includes('-') && /:v?\d+(\.\d+)?(?=$|[-.@])/.exec(image)?.[0]) || '';
+      (isDataRole(softwareOfImage(image)?.role) &&
+        !name.includes('-') &&
+        /:v?\d+(\.\d+)?(?=$|[-.@])/.exec(image)?.[0]) ||
+      '';
     const publisher = /(?:^|\/)(?!library\/)([\w-]+\/)[^/]+$/.exec(image)?.[1] ?? '';
     return ((publisher + name + version).length > LONGEST_IMAGE ? name : publisher + name) + version;
   });
@@ -113,7 +117,8 @@ function imagesOf(object: KubernetesObject): string[] {
 /** The image says which database or queue it is, where a name such as `db` does not. */
 function productOf(object: KubernetesObject): string[] {
   const image = imageNameOf(podTemplateOf(object)?.spec?.containers[0]?.image);
-  const isNews = KEEPS_DATA.test(image) && !image.includes('-') && !object.metadata.name.includes(image.slice(0, 5));
+  const isNews =
+    databaseIn(object) !== undefined && !image.includes('-') && !object.metadata.name.includes(image.slice(0, 5));
   return isNews && /store|queue/.test(roleOf(object) ?? '') ? [image] : [];
 }
 

@@ -1,5 +1,5 @@
 /** A hub is called by so many that its arrows would hide the rest of the app. They are drawn as one. */
-import type { Role } from '../../../model/app-roles.ts';
+import type { AppRole } from '../../../model/known-images.ts';
 
 interface Link<One> {
   readonly from: One;
@@ -14,12 +14,12 @@ export interface Bundle<One, Call> {
   readonly calls: readonly Call[];
 }
 
-const LEAST: Readonly<Partial<Record<Role | 'app', number>>> = { telemetry: 3, tool: 4, app: 8 };
+const LEAST: Readonly<Partial<Record<AppRole | 'app', number>>> = { telemetry: 3, tool: 4, app: 8 };
 
 /** The arrows to a database, a queue or a front end are the architecture, however many they are. */
 export function bundlesOf<One, Call extends Link<One>>(
   calls: readonly Call[],
-  roleOf: (one: One) => Role | undefined,
+  roleOf: (one: One) => AppRole | undefined,
 ): Bundle<One, Call>[] {
   const ofApp = calls.filter(({ from }) => roleOf(from) !== 'telemetry');
   const scrapes = calls.filter(({ from, to }) => roleOf(from) === 'telemetry' && roleOf(to) !== 'telemetry');

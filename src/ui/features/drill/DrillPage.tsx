@@ -1,29 +1,37 @@
 import { type ReactNode, useEffect, useRef } from 'react';
 import { useStore } from 'zustand';
-import { findingsOf, headlineOf } from '../../../export/drill/findings.ts';
-import { asMarkdown } from '../../../export/drill/formats.ts';
-import { type DrillProgress, distinct } from '../../../export/drill/run.ts';
-import { Sentences } from '../../../export/drill/sentences.ts';
-import { TEXT } from '../../../export/drill/words.ts';
-import { crowdedOut } from '../../../model/drill-survey.ts';
+import { crowdedOut } from '../../../model/drill/survey.ts';
+import { assumptionsOf, usersOf } from '../../../own-app/report/assumptions.ts';
+import { findingsOf } from '../../../own-app/report/findings.ts';
+import { asMarkdown } from '../../../own-app/report/formats.ts';
+import { Namer } from '../../../own-app/report/names.ts';
+import { networkOf } from '../../../own-app/report/network.ts';
+import { permissionsOf } from '../../../own-app/report/permissions.ts';
+import { questionsOf } from '../../../own-app/report/questions.ts';
+import { type DrillProgress, distinct } from '../../../own-app/report/run.ts';
+import { headlineOf } from '../../../own-app/report/verdict.ts';
+import { warningsOf } from '../../../own-app/report/warnings.ts';
+import { MOST_NAMES, TEXT } from '../../../own-app/report/words.ts';
 import { allOf } from '../../../words/lists.ts';
 import { Button } from '../../kit/Button.tsx';
 import { Dialog } from '../../kit/Dialog.tsx';
 import { useSession } from '../../session/context.ts';
 import { openPicture } from '../pictures/open.ts';
+import { Answers } from './Answers.tsx';
 import { CopyButton } from './CopyButton.tsx';
 import styles from './Drill.module.css';
-import { Fates } from './Fates.tsx';
 import { Findings } from './Findings.tsx';
+import { Fold } from './Fold.tsx';
 import { Nodes } from './Nodes.tsx';
 import { Progress } from './Progress.tsx';
-import { Prose } from './Prose.tsx';
+import { Prose, ProseList } from './Prose.tsx';
+import { Questions } from './Questions.tsx';
 import { Roles, RolesToKeep } from './Roles.tsx';
 import { Rows } from './Rows.tsx';
 import { Settings } from './Settings.tsx';
+import type { Order } from './store.ts';
 import { cancelDrill, type DrillState, drillStore, openDrill, restore, runDrill } from './store.ts';
 import { PAGE } from './text.ts';
-import { SECTIONS, sectionOf, Verdict } from './Verdict.tsx';
 
 export default function DrillPage(): ReactNode {
   const session = useSession();
@@ -82,9 +90,9 @@ function titleOf({ status, progress }: DrillState): string {
   if (status === 'failed') return PAGE.failed;
   if (progress === undefined) return status === 'running' ? PAGE.checking : PAGE.cancelledEarly;
   const [done, all] = [progress.rows.length, progress.survey.failures.length];
-  const say = new Sentences(progress, 'short');
+  const say = new Namer(progress.survey);
   const isCrowded = crowdedOut(progress.survey).length > 0;
-  if (done === all && say.tally && !isCrowded) return say.withAbsence(say.tally);
+
   if (done === all || isCrowded) return headlineOf(progress, say);
   return status === 'running' ? PAGE.playing({ done: done + 1, all }) : PAGE.cancelled({ done, all });
 }
@@ -94,41 +102,21 @@ function Report({ state, progress }: { readonly state: DrillState; readonly prog
   const { status, order, base } = state;
   const { survey, rows } = progress;
   const isFinal = rows.length === survey.failures.length;
-  const say = new Sentences(progress, 'short');
-  const assumptions = useRef<HTMLElement>(null);
+  const say = new Namer(progress.survey);
+  const onRun = (changed: Order): void => void runDrill(session, changed);
   const findings = findingsOf(progress, say);
-  const patches = findings.flatMap(({ fix }) => fix?.changes ?? []);
+  const patches = findings.flatMap(({ effect }) => effect?.fix?.changes ?? []);
   const changes = distinct([...(order.changes ?? []), ...patches]);
-  // Each has a path and often a URL, so several of them would push the answers off the screen.
-  const folded = survey.undeployed && survey.undeployed.length > 1 ? survey.undeployed : undefined;
-  const warnings = [...say.warnings, ...(folded ? say.unplayed : say.gaps)];
+  const warnings = warningsOf(survey, say);
   const options = base?.options ?? {};
-  const list = (items: readonly string[]): ReactNode => (
-    <ul>
-      {items.map((item) => (
-        <li key={item}>
-          <Prose>{item}</Prose>
-        </li>
-      ))}
-    </ul>
-  );
-  const nodes = (
-    <Nodes {...{ survey, order, options }} naming={say.naming} onRun={(changed) => void runDrill(session, changed)} />
-  );
-  // The answers come first, unless they depend on the choice of nodes or there are none.
-  const isAboutNodes = order.nodes !== undefined || crowdedOut(survey).length > 0 || survey.failures.length === 0;
+
   return (
     <>
       {status === 'running' && <Progress {...{ progress, say }} />}
-      {!survey.obstacle && (
-        <p className={styles.traffic}>
-          <Prose>{say.traffic}</Prose>{' '}
-          <button type="button" className={styles.link} onClick={() => assumptions.current?.focus()}>
-            {PAGE.seeAssumptions}
-          </button>
-        </p>
-      )}
-      {isAboutNodes && nodes}
+      <p className={styles.traffic}>
+        <Prose>{survey.obstacle ? TEXT.obstacle[survey.obstacle] : usersOf(survey, say)}</Prose>
+      </p>
+      <Nodes survey={survey} order={order} options={options} onRun={onRun} />
       {order.changes && (
         <p className={styles.notice}>
           <Prose>{PAGE.withChanges(allOf(say.changes(order.changes, 2)))}</Prose>{' '}
@@ -142,19 +130,20 @@ function Report({ state, progress }: { readonly state: DrillState; readonly prog
         </p>
       )}
       <RolesToKeep {...{ say, order }} />
-      {(warnings.length > 0 || folded) && (
+      {warnings.length > 0 && (
         <div className={styles.warning}>
-          {warnings.length > 0 && list(warnings)}
-          {folded && (
-            <details>
-              <summary>{TEXT.warning.leftOut(folded.length)}</summary>
-              {list(folded)}
-            </details>
-          )}
+          <ProseList items={warnings} />
         </div>
       )}
-      <Verdict report={progress} say={say} footnote={!isAboutNodes && nodes} />
-      <Findings {...{ findings, survey, say, isFinal }} />
+      <div className={styles.columns}>
+        <div>
+          <Answers report={progress} say={say} />
+        </div>
+        <div>
+          <Findings findings={findings} survey={survey} isFinal={isFinal} />
+        </div>
+      </div>
+      <Questions questions={questionsOf(progress, say, MOST_NAMES)} />
       {isFinal && (
         <div className={styles.actions}>
           {patches.length > 0 && status !== 'running' && (
@@ -162,51 +151,27 @@ function Report({ state, progress }: { readonly state: DrillState; readonly prog
               {PAGE.tryAll}
             </Button>
           )}
-          <CopyButton label={PAGE.copyMarkdown} text={asMarkdown(progress)} file="drill.md" />
+          <CopyButton label={PAGE.copyMarkdown} text={asMarkdown(progress, { hasDetails: true })} file="drill.md" />
           <code>npx kube-orrery drill PATH</code>
         </div>
       )}
-      <Fates report={progress} say={say} />
-      <Roles {...{ survey, say, order }} onRun={(changed) => void runDrill(session, changed)} />
-      <section>
-        <h3>{TEXT.rows}</h3>
-        <p className={styles.lead}>{survey.obstacle ? say.method : TEXT.method}</p>
-        {say.blindSpot && (
-          <p className={styles.warning}>
-            <Prose>{say.blindSpot}</Prose>{' '}
-            <button
-              type="button"
-              className={styles.link}
-              onClick={() => assumptions.current?.querySelector('select')?.focus()}
-            >
-              {PAGE.addCalls}
-            </button>
-          </p>
-        )}
-        {rows.length > 0 && (
-          <>
-            <Rows report={progress} say={say} />
-            <p className={styles.legend}>{PAGE.legend}</p>
-          </>
-        )}
-      </section>
-      {Object.entries(SECTIONS).map(([topic, sayOf]) => {
-        const { title, items, view } = sayOf(progress, say);
-        return (
-          <section key={topic} id={sectionOf(topic)} tabIndex={-1}>
-            <h3>{title}</h3>
-            {list(items)}
-            <button type="button" className={styles.link} onClick={() => openPicture(session, view)}>
-              {PAGE.seePicture(title)}
-            </button>
-          </section>
-        );
-      })}
-      <section ref={assumptions} tabIndex={-1}>
-        <h3>{TEXT.assumptions.title}</h3>
-        {list(say.assumptions)}
-        <Settings {...{ survey, say, order, options }} onRun={(changed) => void runDrill(session, changed)} />
-      </section>
+      <Fold title={TEXT.rows}>
+        <Rows report={progress} say={say} />
+        <p className={styles.legend}>{PAGE.legend}</p>
+      </Fold>
+      {[networkOf(progress, say), permissionsOf(progress, say)].map(({ title, items, view }) => (
+        <Fold key={view} title={title}>
+          <ProseList items={items} />
+          <button type="button" className={styles.link} onClick={() => openPicture(session, view)}>
+            {PAGE.seePicture(title)}
+          </button>
+        </Fold>
+      ))}
+      <Roles survey={survey} say={say} order={order} onRun={onRun} />
+      <Fold title={TEXT.assumptions.title}>
+        <ProseList items={assumptionsOf(survey, say)} />
+        <Settings survey={survey} say={say} order={order} options={options} onRun={onRun} />
+      </Fold>
     </>
   );
 }

@@ -1,29 +1,27 @@
 import type { ReactNode } from 'react';
-import { isOnSmallNodes, largerSize, sizeOf } from '../../../export/drill/capacity.ts';
-import { hasLocalVolumes } from '../../../export/drill/storage.ts';
-import { IN_CLOUD } from '../../../model/drill.ts';
-import { SMALL_NODES, type Survey } from '../../../model/drill-survey.ts';
+import { IN_CLOUD } from '../../../model/drill/protocol.ts';
+import { SMALL_NODES, type Survey } from '../../../model/drill/survey.ts';
 import type { NodeSize } from '../../../model/node-sizes.ts';
 import type { ClusterOptions } from '../../../model/options.ts';
+import { isOnSmallNodes, largerSize, sizeOf } from '../../../own-app/report/capacity.ts';
+import { hasLocalVolumes } from '../../../own-app/report/storage.ts';
 import { Button } from '../../kit/Button.tsx';
 import styles from './Drill.module.css';
-import { Prose } from './Prose.tsx';
+import { reveal, SETTINGS_ID } from './reveal.ts';
 import type { Order } from './store.ts';
 import { PAGE } from './text.ts';
-import { sectionOf } from './Verdict.tsx';
 
 interface NodesProps {
   readonly survey: Survey;
   readonly order: Order;
   /** Of the cluster that was drilled. */
   readonly options: ClusterOptions;
-  /** What the names of workloads leave out. */
-  readonly naming: string;
+
   onRun(order: Order): void;
 }
 
 /** Says on which nodes the drill runs, and offers others. */
-export function Nodes({ survey, order, options, naming, onRun }: NodesProps): ReactNode {
+export function Nodes({ survey, order, options, onRun }: NodesProps): ReactNode {
   const { nodes, nodeSize } = survey.fit;
   if (nodeSize === undefined) return null;
   const larger = largerSize(survey);
@@ -35,8 +33,7 @@ export function Nodes({ survey, order, options, naming, onRun }: NodesProps): Re
   return (
     <div className={styles.nodes}>
       <p>
-        {PAGE.nodes({ nodes, size: sizeOf(nodeSize), isInCloud })} {order.nodes && PAGE.unchanged}{' '}
-        <Prose>{naming}</Prose>
+        {PAGE.nodes({ nodes, size: sizeOf(nodeSize), isInCloud })} {order.nodes && PAGE.unchanged}
       </p>
       {options.machines === undefined && (
         <>
@@ -55,11 +52,7 @@ export function Nodes({ survey, order, options, naming, onRun }: NodesProps): Re
               {PAGE.cloud}
             </Button>
           )}
-          <button
-            type="button"
-            className={styles.link}
-            onClick={() => document.getElementById(sectionOf('fit'))?.focus()}
-          >
+          <button type="button" className={styles.link} onClick={() => reveal(SETTINGS_ID)}>
             {PAGE.chooseNodes}
           </button>
         </>

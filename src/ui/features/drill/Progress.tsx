@@ -1,13 +1,13 @@
 import type { ReactNode } from 'react';
-import { effortOf } from '../../../export/drill/order.ts';
-import type { DrillProgress } from '../../../export/drill/run.ts';
-import type { Sentences } from '../../../export/drill/sentences.ts';
+import type { Namer } from '../../../own-app/report/names.ts';
+import { effortOf } from '../../../own-app/report/order.ts';
+import type { DrillProgress } from '../../../own-app/report/run.ts';
 import styles from './Drill.module.css';
 import { Prose } from './Prose.tsx';
 import { PAGE } from './text.ts';
 
 /** How far a running drill has got. While it only tests changes, the answers are final. */
-export function Progress({ progress, say }: { readonly progress: DrillProgress; readonly say: Sentences }): ReactNode {
+export function Progress({ progress, say }: { readonly progress: DrillProgress; readonly say: Namer }): ReactNode {
   const { survey, rows, next } = progress;
   if (next === undefined) return null;
   const { isRetry, done, all, failure } = next;

@@ -9,3 +9,15 @@ export function Prose({ children }: { readonly children: string }): ReactNode {
     <Fragment key={index}>{index % 2 === 1 ? <code>{piece}</code> : piece.replace(BEFORE_UNIT, '\u00a0')}</Fragment>
   ));
 }
+
+export function ProseList({ items }: { readonly items: readonly string[] }): ReactNode {
+  return (
+    <ul>
+      {[...new Set(items)].map((item) => (
+        <li key={item}>
+          <Prose>{item}</Prose>
+        </li>
+      ))}
+    </ul>
+  );
+}

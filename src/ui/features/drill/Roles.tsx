@@ -1,29 +1,26 @@
 import type { FormEvent, ReactNode } from 'react';
-import type { Sentences } from '../../../export/drill/sentences.ts';
 import { annotateCommand } from '../../../model/annotating.ts';
 import { DECLARED_ROLES, ROLE } from '../../../model/app-roles.ts';
-import type { Survey } from '../../../model/drill-survey.ts';
-import { presumedRoleOf } from '../../../model/second-replica.ts';
+import type { Survey } from '../../../model/drill/survey.ts';
+import type { Namer } from '../../../own-app/report/names.ts';
 import { Button } from '../../kit/Button.tsx';
 import parts from '../../kit/Form.module.css';
 import { CopyButton } from './CopyButton.tsx';
 import styles from './Drill.module.css';
+import { Fold } from './Fold.tsx';
 import { Prose } from './Prose.tsx';
+import { roleIdOf } from './reveal.ts';
 import type { Order } from './store.ts';
 import { PAGE } from './text.ts';
 
 interface RolesProps {
   readonly survey: Survey;
-  readonly say: Sentences;
+  readonly say: Namer;
   readonly order: Order;
   onRun(order: Order): void;
 }
 
-const idOf = (workload: string): string => `drill-role-${workload}`;
-
-export const focusRoleOf = (workload: string): void => document.getElementById(idOf(workload))?.focus();
-
-/** What the drill takes each workload for, as a form that corrects it. */
+/** The form in which the reader says what each workload is. */
 export function Roles({ survey, say, order, onRun }: RolesProps): ReactNode {
   const { workloads, standings } = survey;
   const submit = (event: FormEvent<HTMLFormElement>): void => {
@@ -34,20 +31,15 @@ export function Roles({ survey, say, order, onRun }: RolesProps): ReactNode {
     onRun({ ...order, roles: { ...order.roles, ...Object.fromEntries(changed) } });
   };
   return (
-    <section>
-      <h3>{PAGE.roles.title}</h3>
+    <Fold title={PAGE.roles.title}>
       <p className={styles.lead}>{PAGE.roles.about}</p>
       <form className={styles.form} aria-label={PAGE.roles.title} onSubmit={submit}>
         <div className={styles.roles}>
           {workloads.map((key) => (
             <label key={key}>
               <Prose>{say.name(key)}</Prose>
-              <select id={idOf(key)} name={key} defaultValue={standings[key]?.declaredRole} className={parts.input}>
-                <option value="">
-                  {standings[key]?.declaredRole
-                    ? PAGE.roles.guessAgain
-                    : PAGE.roles.guessed(PAGE.roles.names[presumedRoleOf(survey, key)])}
-                </option>
+              <select id={roleIdOf(key)} name={key} defaultValue={standings[key]?.declaredRole} className={parts.input}>
+                <option value="">{PAGE.roles.undeclared}</option>
                 {DECLARED_ROLES.map((role) => (
                   <option key={role} value={role}>
                     {PAGE.roles.names[role]}
@@ -61,7 +53,7 @@ export function Roles({ survey, say, order, onRun }: RolesProps): ReactNode {
           {PAGE.roles.run}
         </Button>
       </form>
-    </section>
+    </Fold>
   );
 }
 

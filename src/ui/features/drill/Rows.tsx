@@ -1,21 +1,21 @@
-import { Fragment, type ReactNode, useState } from 'react';
-import { type Line, lineOf, linesOf } from '../../../export/drill/lines.ts';
-import type { Sentences } from '../../../export/drill/sentences.ts';
-import { TEXT } from '../../../export/drill/words.ts';
-import type { DrillReport } from '../../../model/drill.ts';
-import { isQuiet } from '../../../model/drill-rows.ts';
+import type { ReactNode } from 'react';
+import type { DrillReport } from '../../../model/drill/protocol.ts';
+import type { DrillRow } from '../../../model/drill/rows.ts';
+import { isQuiet } from '../../../model/drill/rows.ts';
+import { wordsOfRow } from '../../../own-app/report/costs.ts';
+import type { Namer } from '../../../own-app/report/names.ts';
+import { TEXT } from '../../../own-app/report/words.ts';
 import styles from './Drill.module.css';
 import { Prose } from './Prose.tsx';
 import { Axis, Strip } from './Strip.tsx';
-import { PAGE } from './text.ts';
 import { Watch } from './Watch.tsx';
 
 interface RowsProps {
   readonly report: DrillReport;
-  readonly say: Sentences;
+  readonly say: Namer;
 }
 
-/** The table of failures. Those with the same finding share one row, which opens. */
+/** The table of failures.  */
 export function Rows({ report, say }: RowsProps): ReactNode {
   return (
     <table className={styles.table}>
@@ -32,61 +32,35 @@ export function Rows({ report, say }: RowsProps): ReactNode {
         </tr>
       </thead>
       <tbody>
-        {linesOf(report, say).map((line) => (
-          <Row key={JSON.stringify(line.row.failure)} {...{ line, report, say }} />
+        {report.rows.map((row) => (
+          <Row key={JSON.stringify(row.failure)} row={row} report={report} say={say} />
         ))}
       </tbody>
     </table>
   );
 }
 
-function Row({ line, isInner, ...props }: RowsProps & { readonly line: Line; readonly isInner?: true }): ReactNode {
-  const [isOpen, setOpen] = useState(false);
-  const { report, say } = props;
-  const { rows, row, failure, cost, reason, details } = line;
-  const isClear = cost === TEXT.cost.none && say.doubts(rows).length === 0;
-  // The cost names the workloads that are down for longest.
-  const others = row.down.filter(({ workload }) => !cost.includes(say.name(workload))).length;
+function Row({ row, report: { survey }, say }: RowsProps & { readonly row: DrillRow }): ReactNode {
+  const { failure, cost, facts, why } = wordsOfRow(row, survey, say);
   return (
-    <Fragment>
-      <tr className={isInner && styles.inner}>
-        <th scope="row">
-          <Prose>{failure}</Prose>
-        </th>
-        <td>
-          <Strip row={row} survey={report.survey} isUnderstated={say.isUnderstated(row)} />
-        </td>
-        <td>
-          <b className={isQuiet(row) ? (isClear ? styles.good : undefined) : styles.bad}>
-            <Prose>{cost}</Prose>
-          </b>
-          <p>
-            <Prose>{reason}</Prose>
-          </p>
-          {rows.length === 1 && details.length > 0 && (
-            <details>
-              <summary>{others > 0 ? PAGE.moreDown(others) : TEXT.details}</summary>
-              {details.map((detail) => (
-                <p key={detail} className={styles.detail}>
-                  <Prose>{detail}</Prose>
-                </p>
-              ))}
-            </details>
-          )}
-        </td>
-        <td>
-          {rows.length > 1 ? (
-            <button type="button" className={styles.link} aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
-              {isOpen ? PAGE.hide : PAGE.show}
-            </button>
-          ) : (
-            <Watch {...{ row, say }} />
-          )}
-        </td>
-      </tr>
-      {isOpen &&
-        rows.length > 1 &&
-        rows.map((one) => <Row key={JSON.stringify(one.failure)} line={lineOf(one, say)} isInner {...props} />)}
-    </Fragment>
+    <tr>
+      <th scope="row">
+        <Prose>{failure}</Prose>
+      </th>
+      <td>
+        <Strip row={row} survey={survey} />
+      </td>
+      <td>
+        <b className={isQuiet(row) ? undefined : styles.bad}>
+          <Prose>{cost}</Prose>
+        </b>
+        <p>
+          <Prose>{[...facts, why].join(' ')}</Prose>
+        </p>
+      </td>
+      <td>
+        <Watch row={row} survey={survey} />
+      </td>
+    </tr>
   );
 }

@@ -1,24 +1,24 @@
 import { type FormEvent, type ReactNode, useState } from 'react';
-import type { Sentences } from '../../../export/drill/sentences.ts';
-import { plain } from '../../../export/drill/words.ts';
 import { bytes, cpuMillis } from '../../../model/api/quantity.ts';
 import { callId, MOST_WITH_CALLS } from '../../../model/calls.ts';
-import type { DrillCall, Survey } from '../../../model/drill-survey.ts';
+import type { DrillCall, Survey } from '../../../model/drill/survey.ts';
 import type { ClusterOptions } from '../../../model/options.ts';
 import { MOST_ZONES, zoneNames } from '../../../model/sizes.ts';
+import type { Namer } from '../../../own-app/report/names.ts';
+import { plain } from '../../../own-app/report/words.ts';
 import { Button } from '../../kit/Button.tsx';
 import parts from '../../kit/Form.module.css';
 import styles from './Drill.module.css';
 import { Prose } from './Prose.tsx';
+import { SETTINGS_ID } from './reveal.ts';
 import type { Order } from './store.ts';
 import { PAGE } from './text.ts';
-import { sectionOf } from './Verdict.tsx';
 
 const MOST_WORKERS = 50;
 
 interface SettingsProps {
   readonly survey: Survey;
-  readonly say: Sentences;
+  readonly say: Namer;
   readonly order: Order;
   /** Of the cluster that was drilled. */
   readonly options: ClusterOptions;
@@ -95,7 +95,7 @@ export function Settings({ survey, say, order, options, onRun }: SettingsProps):
     </label>
   );
   return (
-    <form id={sectionOf('fit')} tabIndex={-1} className={styles.form} aria-label={PAGE.form.title} onSubmit={submit}>
+    <form id={SETTINGS_ID} tabIndex={-1} className={styles.form} aria-label={PAGE.form.title} onSubmit={submit}>
       <div className={styles.numbers}>
         {field('rate', survey.perSecond, 1, MOST_WITH_CALLS)}
         {survey.images.length > 0 && field('start', survey.startMs / 1000, 0, 300, 'any')}

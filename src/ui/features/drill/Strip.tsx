@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
-import { rounded, timeOf } from '../../../export/drill/words.ts';
-import { type DrillRow, isDoubled, LEAD_SECONDS, LONGEST_SECONDS, losesQuorum } from '../../../model/drill-rows.ts';
-import { isWhole, type Survey } from '../../../model/drill-survey.ts';
+import { type DrillRow, isDoubled, LEAD_SECONDS, LONGEST_SECONDS, losesQuorum } from '../../../model/drill/rows.ts';
+import { isWhole, type Survey } from '../../../model/drill/survey.ts';
+import { timeOf } from '../../../own-app/report/words.ts';
 import styles from './Strip.module.css';
 import { PAGE } from './text.ts';
 
@@ -22,8 +22,6 @@ const WIDTH = (EDGES.length - 1) * PITCH;
 interface StripProps {
   readonly row: DrillRow;
   readonly survey: Survey;
-  /** The manifests suggest harm that the run could not show. */
-  readonly isUnderstated?: boolean;
 }
 
 /** Up to which second a run has done harm that neither its requests nor its downtimes show. */
@@ -33,11 +31,11 @@ function hurtUntil(row: DrillRow): number {
 }
 
 /** A run over time: when a workload was down, and the requests at the entrance that has lost most. */
-export function Strip({ row, survey, isUnderstated }: StripProps): ReactNode {
+export function Strip({ row, survey }: StripProps): ReactNode {
   const { seconds: all = [], lost: allLost = 0 } = row.entrances[0] ?? {};
-  const label = PAGE.strip({ lost: rounded(allLost), down: row.down.length });
+  const label = PAGE.strip({ lost: allLost, down: row.down.length });
   // Green says that the app has answered, which one that has not started as a whole has not.
-  const isCounted = all.length > 0 && isWhole(survey) && !isUnderstated;
+  const isCounted = all.length > 0 && isWhole(survey);
   return (
     <svg
       className={styles.strip}

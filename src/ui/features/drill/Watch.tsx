@@ -1,7 +1,9 @@
 import type { ReactNode } from 'react';
-import type { Sentences } from '../../../export/drill/sentences.ts';
-import { plain } from '../../../export/drill/words.ts';
-import type { DrillRow } from '../../../model/drill-rows.ts';
+import type { DrillRow } from '../../../model/drill/rows.ts';
+import type { Survey } from '../../../model/drill/survey.ts';
+import { wordsOfRow } from '../../../own-app/report/costs.ts';
+import { Namer } from '../../../own-app/report/names.ts';
+import { plain } from '../../../own-app/report/words.ts';
 import { useSession } from '../../session/context.ts';
 import styles from './Drill.module.css';
 import { watch } from './store.ts';
@@ -9,21 +11,22 @@ import { PAGE } from './text.ts';
 
 interface WatchProps {
   readonly row: DrillRow;
-  readonly say: Sentences;
+  readonly survey: Survey;
   readonly label?: string;
 }
 
 /** Opens the run of a row. */
-export function Watch({ row, say, label }: WatchProps): ReactNode {
+export function Watch({ row, survey, label }: WatchProps): ReactNode {
   const session = useSession();
-  const failure = plain(say.failure(row.failure));
+  const words = wordsOfRow(row, survey, new Namer(survey));
+  const failure = plain(words.failure);
   return (
     <button
       type="button"
       className={styles.link}
       title={PAGE.watchOf(failure)}
       aria-label={label ? undefined : PAGE.watchOf(failure)}
-      onClick={() => void watch(session, row, failure, plain(say.result(row)))}
+      onClick={() => void watch(session, row, failure, plain([`${words.cost}.`, ...words.facts].join(' ')))}
     >
       {label ?? PAGE.watch}
     </button>

@@ -1,10 +1,10 @@
 /** The drill of a page. It runs in a second engine, and goes on while one of its rows is being watched. */
 import { createStore } from 'zustand';
-import { type DrillOrder, type DrillProgress, drill } from '../../../export/drill/run.ts';
 import { Replay } from '../../../export/replay.ts';
-import { type DrillRow, runOfRow } from '../../../model/drill-rows.ts';
+import { type DrillRow, runOfRow } from '../../../model/drill/rows.ts';
 import type { ClusterOptions } from '../../../model/options.ts';
 import type { Run } from '../../../model/run.ts';
+import { type DrillOrder, type DrillProgress, drill } from '../../../own-app/report/run.ts';
 import { openLine } from '../../../worker/client.ts';
 import { loadRun } from '../../session/load-run.ts';
 import { perSession } from '../../session/per-session.ts';

@@ -1,12 +1,12 @@
 import type { Pod, Service } from '../../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../../model/api/object.ts';
-import { KEEPS_DATA } from '../../../../model/app-roles.ts';
 import { brokenCalls } from '../../../../model/broken-calls.ts';
 import { callId } from '../../../../model/calls.ts';
 import { objectsOf } from '../../../../model/cluster-state.ts';
 import { releaseOf } from '../../../../model/helm-release.ts';
 import { isSystemKey, keyOf, splitKey } from '../../../../model/keys.ts';
 import { kindsWhere, traitsOf } from '../../../../model/kinds.ts';
+import { isNamedAfterChart } from '../../../../model/known-images.ts';
 import { storeOf } from '../../../../model/object-store.ts';
 import { operatedAt } from '../../../../model/operated.ts';
 import type { PastRequest } from '../../../../model/pictures/past.ts';
@@ -108,7 +108,7 @@ export function appsOf(mirror: Mirror, past?: readonly PastRequest[]): Apps {
     const to = isMissing ? from : (policy ?? service);
     // A chart may install such a feature with no replicas.
     const isOff =
-      !KEEPS_DATA.test(service) &&
+      !isNamedAfterChart(service) &&
       isOfRelease(service) &&
       lines.some((one) => one.of === service && one.why?.say === 'scaled-to-zero');
     const state = isMissing || isOff || reason.listens === 'assumed' ? 'waits' : 'fails';

@@ -1,0 +1,48 @@
+/** The images of which the model knows nothing, and what a drill assumes about them. */
+import { imageNamed, parseYaml, type SimulatedCluster } from '../../engine/cluster.ts';
+import type { ConfigMap } from '../../model/api/generated/types.ts';
+import type { Survey } from '../../model/drill/survey.ts';
+import { fieldsAt } from '../../model/dump/dumped.ts';
+import { splitKey } from '../../model/keys.ts';
+import type { Actor } from './copy.ts';
+import { podsByWorkload } from './workloads.ts';
+
+const IMAGES = 'orrery-images';
+
+/** An import says of some images only that they exist. */
+const isDescribed = (description?: string): boolean =>
+  description !== undefined && !description.endsWith('"inherit":true}');
+
+export function unknownImages(
+  cluster: SimulatedCluster,
+  workloads: readonly string[],
+): Pick<Survey, 'images' | 'startMs'> {
+  const groups = podsByWorkload(cluster);
+  const images = workloads
+    .flatMap((key) => groups.get(key)?.[0] ?? [])
+    .flatMap(({ metadata, spec }) =>
+      spec.containers.filter(({ name }) => !isDescribed(metadata.annotations?.[`image.orrery/${name}`])),
+    )
+    .flatMap(({ image = '' }) => (imageNamed(image).known ? [] : image));
+  return { images: [...new Set(images)], startMs: imageNamed('').startMs };
+}
+
+/** Describes them with another start-up time, which every pod has that is created from now on. */
+export function assumeStart(actor: Actor, workloads: readonly string[], startMs: number): void {
+  for (const namespace of new Set(workloads.map((key) => splitKey(key).namespace))) {
+    const own = workloads.filter((key) => splitKey(key).namespace === namespace);
+    const { data } = (actor.cluster.get('ConfigMap', namespace, IMAGES) ?? {}) as ConfigMap;
+    const described = unknownImages(actor.cluster, own).images.map((image) => {
+      const key = image.replace(/[^\w.-]/g, '_');
+      const { ports, assumeHealthy } = fieldsAt(parseYaml(data?.[key] ?? '').documents[0]?.value);
+      return [key, JSON.stringify({ image, ports, assumeHealthy, inherit: true, startMs })];
+    });
+    if (described.length === 0) continue;
+    const object = { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: IMAGES, namespace } };
+    actor.act({
+      act: 'apply',
+      text: JSON.stringify({ ...object, data: { ...data, ...Object.fromEntries(described) } }),
+    });
+  }
+  actor.advance(2000);
+}

@@ -1,0 +1,65 @@
+/** What the fields of a workload say about how it is meant to run. */
+
+import type { SimulatedCluster } from '../../engine/cluster.ts';
+import type { Deployment, HorizontalPodAutoscaler, StatefulSet } from '../../model/api/generated/types.ts';
+import type { KubernetesObject } from '../../model/api/object.ts';
+import type { DeclaredRole } from '../../model/app-roles.ts';
+import { declaredRoleOf, ROLE } from '../../model/app-roles.ts';
+import { dataServerAt, softwareOfImage } from '../../model/known-images.ts';
+import { podTemplateOf } from '../../model/references.ts';
+import { databaseIn, dataPlaceOf } from '../../model/workload-data.ts';
+import { exclusiveClaimsOf } from './shared-volumes.ts';
+import { replicasOf } from './workloads.ts';
+
+export const isAutoscaled = (cluster: SimulatedCluster, workload: KubernetesObject): boolean =>
+  (autoscalerOf(cluster, workload)?.spec.maxReplicas ?? 0) > 1;
+
+/** The fields that speak against a second pod beside its only one. */
+export function singletonSignsOf(cluster: SimulatedCluster, workload: KubernetesObject): string[] {
+  if (replicasOf(workload) !== 1 || !/Deployment|StatefulSet/.test(workload.kind)) return [];
+  const role = declaredRoleOf(workload);
+  // A strategy is only a hint, which the annotation or an autoscaler disproves.
+  const isScalable = role === 'stateless' || isAutoscaled(cluster, workload);
+  const strategy = isScalable ? undefined : (workload as Deployment).spec.strategy;
+  const [claim] = exclusiveClaimsOf(cluster, workload);
+  const { containers = [], hostNetwork } = podTemplateOf(workload)?.spec ?? {};
+  const ports = containers.flatMap((one) => one.ports ?? []);
+  const served = ports.map((one) => one.containerPort).find((port) => dataServerAt({ port }));
+  const { hostPort } = ports.find((one) => one.hostPort) ?? {};
+  return [
+    role === 'singleton' ? `${ROLE}: ${role}` : [],
+    hostNetwork ? 'hostNetwork: true' : hostPort ? `hostPort: ${hostPort}` : [],
+    autoscalerOf(cluster, workload)?.spec.maxReplicas === 1 ? 'maxReplicas: 1' : [],
+    served && !isScalable ? `containerPort: ${served}` : [],
+    strategy?.type === 'Recreate' ? 'strategy: Recreate' : [],
+    Number.parseInt(`${strategy?.rollingUpdate?.maxSurge}`, 10) === 0 ? 'maxSurge: 0' : [],
+    claim ? `accessModes: ${claim.spec?.accessModes?.[0]}` : [],
+  ].flat();
+}
+
+export const autoscalerOf = (
+  cluster: SimulatedCluster,
+  { kind, metadata }: KubernetesObject,
+): HorizontalPodAutoscaler | undefined =>
+  (cluster.list('HorizontalPodAutoscaler', metadata.namespace) as HorizontalPodAutoscaler[]).find(
+    ({ spec: { scaleTargetRef: target } }) => target.kind === kind && target.name === metadata.name,
+  );
+
+export function rolloutHoldOf(workload: KubernetesObject): string | undefined {
+  const { type, rollingUpdate } = (workload as StatefulSet).spec.updateStrategy ?? {};
+  if ((workload as Deployment).spec.paused) return 'paused: true';
+  if (type === 'OnDelete') return 'updateStrategy: OnDelete';
+  return rollingUpdate?.partition ? `partition: ${rollingUpdate.partition}` : undefined;
+}
+
+/** Without a volume, a well-known web server keeps nothing, and neither do pods that the manifests make interchangeable. */
+export function knownRoleOf(cluster: SimulatedCluster, workload: KubernetesObject): DeclaredRole | undefined {
+  const declared = declaredRoleOf(workload);
+  if (declared) return declared;
+  if (databaseIn(workload)) return 'stateful';
+  if (workload.kind === 'StatefulSet' || dataPlaceOf(cluster, workload)) return undefined;
+  const { containers = [] } = podTemplateOf(workload)?.spec ?? {};
+  if (containers.some(({ ports }) => ports?.some((one) => dataServerAt({ port: one.containerPort })))) return undefined;
+  const isWebServer = containers.every(({ image }) => softwareOfImage(image)?.role === 'front');
+  return isWebServer || replicasOf(workload) > 1 || isAutoscaled(cluster, workload) ? 'stateless' : undefined;
+}

@@ -1,0 +1,63 @@
+/** What each workload is to its app, by its fields, its image and its annotations. */
+
+import type { SimulatedCluster } from '../../engine/cluster.ts';
+import type { KubernetesObject } from '../../model/api/object.ts';
+import { declaredRoleOf, unknownRoleOf } from '../../model/app-roles.ts';
+import { isAssumed } from '../../model/assumed.ts';
+import { chartValuesOf } from '../../model/chart-values.ts';
+import type { Standing, Survey } from '../../model/drill/survey.ts';
+import { keyIn } from '../../model/keys.ts';
+import { softwareOfImage } from '../../model/known-images.ts';
+import { podTemplateOf } from '../../model/references.ts';
+import { databaseIn } from '../../model/workload-data.ts';
+import { webhooksIn } from './blind-spots.ts';
+import { chartLimitsIn } from './chart-limits.ts';
+import { isAutoscaled, knownRoleOf, rolloutHoldOf, singletonSignsOf } from './intent.ts';
+import type { Traffic } from './traffic.ts';
+import { appOf, replicasOf, workloadsOfService } from './workloads.ts';
+
+export function standingsOf(
+  cluster: SimulatedCluster,
+
+  traffic: Traffic,
+  unknownImages: readonly string[],
+): Survey['standings'] {
+  const entered = traffic.entrances.flatMap(({ service, isUsed }) =>
+    isUsed ? workloadsOfService(cluster, service) : [],
+  );
+  const links = traffic.calls.flatMap((call) => workloadsOfService(cluster, call.to).map((to) => ({ ...call, to })));
+  const hooks = webhooksIn(cluster);
+  const serves = (service: string, key: string): boolean => workloadsOfService(cluster, service).includes(key);
+  const hookedBy = (key: string, isStrict: boolean): string[] => [
+    ...new Set(hooks.flatMap((one) => (one.isStrict === isStrict && serves(one.service, key) ? one.resources : []))),
+  ];
+  const limits = chartLimitsIn(cluster);
+  const standingOf = (key: string, workload: KubernetesObject): Standing => ({
+    declaredRole: declaredRoleOf(workload),
+    unknownRole: unknownRoleOf(workload),
+    isEntrance: entered.includes(key),
+    role: knownRoleOf(cluster, workload),
+    isDatabase: databaseIn(workload) !== undefined,
+    isSideTool: declaredRoleOf(workload) === 'tool',
+    isWorker: declaredRoleOf(workload) === 'worker',
+    callers: [
+      ...new Set(links.flatMap(({ from, to, isDoubtful }) => (to === key && from !== key && !isDoubtful ? from : []))),
+    ],
+    replicas: replicasOf(workload),
+    singletonSigns: singletonSignsOf(cluster, workload),
+
+    isStandIn: isAssumed(workload),
+    admits: hookedBy(key, true),
+    bypassed: hookedBy(key, false),
+    chartLimit:
+      declaredRoleOf(workload) === 'stateless' || isAutoscaled(cluster, workload) ? undefined : limits.get(key),
+    chartValues: chartValuesOf(workload),
+    isVoting: softwareOfImage(databaseIn(workload)?.image)?.votes === true,
+    isAutoscaled: isAutoscaled(cluster, workload),
+    hasPreStop: podTemplateOf(workload)?.spec?.containers.some(({ lifecycle }) => lifecycle?.preStop) === true,
+    hasUnknownImage:
+      podTemplateOf(workload)?.spec?.containers.some(({ image = '' }) => unknownImages.includes(image)) === true,
+    rolloutHold: rolloutHoldOf(workload),
+  });
+  return Object.fromEntries(appOf(cluster).map((one) => [keyIn(one), standingOf(keyIn(one), one)]));
+}

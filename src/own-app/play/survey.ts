@@ -1,0 +1,122 @@
+/** Prepares a cluster for a drill, and finds out how its app fares before any failure. */
+
+import { annotating } from '../../model/annotating.ts';
+import { apiClientsAmong } from '../../model/api-clients.ts';
+import { appMapOf } from '../../model/app-map.ts';
+import { ROLE } from '../../model/app-roles.ts';
+import { ADDED_CALLS, listedIn } from '../../model/calls.ts';
+import { actOf } from '../../model/drill/changes.ts';
+import type { DrillSettings } from '../../model/drill/protocol.ts';
+import type { DrillEntrance, DrillFailure, Survey } from '../../model/drill/survey.ts';
+import { FAILURE_KINDS } from '../../model/drill/survey.ts';
+import { keyIn, splitKey } from '../../model/keys.ts';
+import { withoutFailing } from './baseline.ts';
+import { absentServersIn, sharesVolume, unprobedAmong } from './blind-spots.ts';
+import { type Actor, settle } from './copy.ts';
+import { hasOtherClasses, storageIn } from './data.ts';
+import { zoneOf } from './failures.ts';
+import { fitOf } from './fit.ts';
+import { assumeStart, unknownImages } from './images.ts';
+import { operatedIn } from './operated.ts';
+import { reachedBy, trafficOf, uncalledIn, unservedIn } from './requests.ts';
+import { sharedVolumesIn } from './shared-volumes.ts';
+import { standingsOf } from './standings.ts';
+import { CLUSTER_DNS } from './traffic.ts';
+import {
+  appOf,
+  nodesFor,
+  objectAt,
+  podsByWorkload,
+  unreadyAmong,
+  workloadsOf,
+  workloadsOfService,
+} from './workloads.ts';
+
+export function surveyOf(actor: Actor, settings: DrillSettings): Survey {
+  if (actor.cluster.isAsked) actor.act({ act: 'stopAsking' });
+  for (const change of settings.changes ?? []) actor.act(actOf(change));
+  for (const [key, role] of Object.entries(settings.roles ?? {})) actor.act(annotating(key, { [ROLE]: role }));
+  addCalls(actor, settings.addedCalls ?? []);
+  settle(actor, () => workloadsOf(actor.cluster));
+  const workloads = workloadsOf(actor.cluster);
+  if (!actor.cluster.options.copy) spreadDns(actor, workloads);
+  const { images, startMs } = unknownImages(actor.cluster, workloads);
+  if (settings.startMs !== undefined) assumeStart(actor, workloads, settings.startMs);
+  const { cluster } = actor;
+  const map = appMapOf(cluster, appOf(cluster));
+  const wanted = trafficOf(cluster, map, settings);
+  const { failing, ...traffic } = withoutFailing(cluster, workloads, wanted);
+  const reached = reachedBy(cluster, traffic);
+  const isUsed = ({ isUsed }: DrillEntrance): boolean => isUsed;
+  const unready = unreadyAmong(cluster, workloads);
+  const standings = standingsOf(cluster, wanted, images);
+  const obstacle = ((): Survey['obstacle'] => {
+    if (workloads.length === 0) return 'no-workloads';
+    if (settings.entrances?.length && !wanted.entrances.some(isUsed)) return 'unknown-entrance';
+    return unready.filter(({ ready }) => ready === 0).length === workloads.length ? 'failing' : undefined;
+  })();
+  const nodes = nodesFor(cluster, workloads);
+  const zones = [...new Set(nodes.flatMap((node) => zoneOf(cluster, node) ?? []))].sort();
+  const controlled = workloads.filter((key) => /^(Deployment|StatefulSet|DaemonSet)\//.test(key));
+  const rolled = controlled.filter(
+    (key) => !standings[key]?.rolloutHold && !unready.some(({ workload }) => workload === key),
+  );
+  const failures: DrillFailure[] = [
+    ...nodes.map(({ metadata }) => ({ kind: 'node', target: metadata.name }) as const),
+    ...nodes.map(({ metadata }) => ({ kind: 'drain', target: metadata.name }) as const),
+    ...rolled.map((target) => ({ kind: 'rollout', target }) as const),
+    ...(zones.length > 1 ? zones : []).map((target) => ({ kind: 'zone', target }) as const),
+    { kind: 'api-server', target: '' },
+  ];
+  return {
+    ...traffic,
+    workloads,
+    images,
+    startMs: settings.startMs ?? startMs,
+    isStartGiven: settings.startMs !== undefined,
+    failing,
+    obstacle,
+    unready,
+    standings,
+    uncalled: uncalledIn(cluster, map, wanted),
+    unserved: settings.entrances ? [] : unservedIn(cluster, map),
+    absent: absentServersIn(cluster),
+    fit: fitOf(cluster, workloads, nodes),
+    unreached: workloads.filter((key) => !reached.has(key)),
+    activeFaults: cluster.faults.length,
+    notRolledOut: controlled.filter((key) => !rolled.includes(key)),
+    unprobed: unprobedAmong(cluster, workloads).filter((key) => !standings[key]?.isStandIn),
+    sharingVolumes: workloads.filter((key) => sharesVolume(cluster, key)),
+    storage: storageIn(cluster),
+    shared: sharedVolumesIn(cluster, workloads),
+    hasOtherClasses: hasOtherClasses(cluster),
+    operated: operatedIn(cluster),
+    controllers: apiClientsAmong(cluster, appOf(cluster)).map(({ workload }) => keyIn(workload)),
+    zones: zones.length,
+    kinds: FAILURE_KINDS,
+    failures: obstacle ? [] : failures,
+  };
+}
+
+/** The DNS pods of a new cluster all start on the first node that is ready, which is no fault of the app. */
+function spreadDns(actor: Actor, workloads: readonly string[]): void {
+  const servers = workloadsOfService(actor.cluster, CLUSTER_DNS);
+  const [first, ...others] = servers.flatMap((key) => podsByWorkload(actor.cluster).get(key) ?? []);
+  const nodes = nodesFor(actor.cluster, workloads).map(({ metadata }) => metadata.name);
+  const node = first?.spec.nodeName ?? '';
+  const areTogether = others.length > 0 && others.every(({ spec }) => spec.nodeName === node);
+  if (first === undefined || !areTogether || nodes.length < 2 || !nodes.includes(node)) return;
+  actor.act({ act: 'delete', ref: splitKey(keyIn(first)) });
+  settle(actor, () => servers);
+}
+
+function addCalls(actor: Actor, calls: NonNullable<DrillSettings['addedCalls']>): void {
+  for (const from of new Set(calls.map((call) => call.from))) {
+    const workload = objectAt(actor.cluster, from);
+    const hosts = calls
+      .flatMap((call) => (call.from === from ? splitKey(call.to) : []))
+      .map(({ name, namespace }) => `${name}.${namespace}`);
+    const value = [...(workload ? listedIn(workload, ADDED_CALLS) : []), ...hosts].join();
+    actor.act(annotating(from, { [ADDED_CALLS]: value }));
+  }
+}

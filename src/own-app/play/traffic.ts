@@ -1,0 +1,86 @@
+/** The users of a drill, and where their requests fail. */
+import type { SimulatedCluster } from '../../engine/cluster.ts';
+import type { Act } from '../../model/act.ts';
+import type { Node, Service } from '../../model/api/generated/types.ts';
+import { idleCallsOf, knownOf, switchedOff, workloadsIn } from '../../model/app-map.ts';
+import { callId } from '../../model/calls.ts';
+import type { DrillEntrance, Survey } from '../../model/drill/survey.ts';
+import { keyOf } from '../../model/keys.ts';
+import { ANY_NODE, type FollowedRequest, type UsersSpec } from '../../model/views/users.ts';
+import type { Actor } from './copy.ts';
+import { objectAt } from './workloads.ts';
+
+export const CLUSTER_DNS = keyOf('Service', 'kube-system', 'kube-dns');
+
+export type Traffic = Pick<Survey, 'entrances' | 'calls' | 'perSecond'> & Partial<Pick<Survey, 'denied'>>;
+
+/** The users of one entrance are named after its Service. */
+const nameOf = ({ service }: DrillEntrance, index: number): string =>
+  index === 0 ? 'users' : `users-${index + 1}-${service.split('/')[2]}`.slice(0, 40);
+
+/** Starts the users. Returns the Service of each by their name. */
+export function startUsers(
+  actor: Actor,
+  { entrances, calls, perSecond, denied }: Traffic,
+): ReadonlyMap<string, string> {
+  const used = entrances.filter(({ isUsed }) => isUsed);
+  const callSwitches = switchedOff([
+    ...calls.flatMap(({ from, to, off }) => (off === undefined || off === 'missing' ? [] : callId(from, to))),
+    ...idleCallsOf(actor.cluster, knownOf(actor.cluster, workloadsIn(actor.cluster))),
+  ]);
+  for (const [index, entrance] of used.entries()) {
+    if (denied?.includes(entrance.service)) actor.act(admitting(actor.cluster, entrance.service));
+    const users = {
+      name: nameOf(entrance, index),
+      perSecond: perSecond / used.length,
+      followsCalls: true,
+      callsKeepNames: true,
+    };
+    actor.act({ act: 'ask', users: { ...users, ...wayTo(actor.cluster, entrance), callSwitches } });
+  }
+  return new Map(used.map((entrance, index) => [nameOf(entrance, index), entrance.service]));
+}
+
+/** The drill's requests come from a node, in the place of the ingress controller that the app's own policies expect. */
+function admitting(cluster: SimulatedCluster, service: string): Act {
+  const { metadata, spec } = objectAt(cluster, service) as Service;
+  const from = (cluster.list('Node') as Node[])
+    .flatMap(({ status }) => status?.addresses ?? [])
+    .flatMap(({ type, address }) => (type === 'InternalIP' ? { ipBlock: { cidr: `${address}/32` } } : []));
+  const policy = {
+    ...{ apiVersion: 'networking.k8s.io/v1', kind: 'NetworkPolicy' },
+    metadata: { name: `drill-to-${metadata.name}`, namespace: metadata.namespace },
+    spec: { podSelector: { matchLabels: spec.selector }, ingress: [{ from }] },
+  };
+  return { act: 'apply', text: JSON.stringify(policy) };
+}
+
+/** A published Service gets its requests from outside. Any other gets them from a node that is up. */
+function wayTo(cluster: SimulatedCluster, { service, port, how }: DrillEntrance): Pick<UsersSpec, 'to' | 'from'> {
+  const { type = '' } = objectAt<Service>(cluster, service)?.spec ?? {};
+  const isPublished = how !== 'route' && /LoadBalancer|NodePort/.test(type);
+  return { to: port === undefined ? service : `${service}:${port}`, ...(!isPublished && { from: ANY_NODE }) };
+}
+
+/** A request or a call that has failed by itself, and not because of a call of its own. */
+export interface Break {
+  /** The workload that made the call; absent for the request of a user. */
+  readonly from?: string;
+  readonly service: string;
+  readonly request: FollowedRequest;
+}
+
+export function breaksIn(request: FollowedRequest, service: string, from?: string): Break[] {
+  if (request.end === 'answered') return [];
+  const inner = (request.calls ?? []).flatMap((call) => breaksIn(call.request, call.to, call.from));
+  if (inner.length > 0) return inner;
+  const isOfDns = request.lookUp === undefined && request.stops[0]?.came.port === 53;
+  return [{ from, service: isOfDns ? CLUSTER_DNS : service, request }];
+}
+
+/** Where the newest failed request of each of the users has failed. */
+export const newestBreaks = (cluster: SimulatedCluster, users: ReadonlyMap<string, string>): Break[] =>
+  [...users].flatMap(([name, service]) => {
+    const request = cluster.follow({ users: name, isBad: true });
+    return request === undefined ? [] : breaksIn(request, service);
+  });

@@ -1,0 +1,125 @@
+/** The workloads of an app, and the state of their pods. */
+
+import type { SimulatedCluster } from '../../engine/cluster.ts';
+import type { DaemonSet, Deployment, Node, Pod, Service } from '../../model/api/generated/types.ts';
+import { controllerOf, isBeingDeleted, type KubernetesObject } from '../../model/api/object.ts';
+import { appMapOf } from '../../model/app-map.ts';
+import { isAssumed } from '../../model/assumed.ts';
+import type { Unready } from '../../model/drill/survey.ts';
+import { keyIn, keyOf, splitKey } from '../../model/keys.ts';
+import { podState } from '../../model/pod-status.ts';
+import { podTemplateOf } from '../../model/references.ts';
+import { isMeantToRun, workloadsBehind } from '../../model/service-workloads.ts';
+
+export function objectAt<T extends KubernetesObject>(cluster: SimulatedCluster, key: string): T | undefined {
+  const { kind, namespace, name } = splitKey(key);
+  return cluster.get(kind, namespace, name) as T | undefined;
+}
+
+const keepsRunning = (workload: KubernetesObject): boolean =>
+  workload.kind === 'Pod' ? (workload as Pod).spec.restartPolicy === 'Always' : !workload.kind.endsWith('Job');
+
+/** The workloads that should be running all the time. Of what an import has assumed, only the app's servers count. */
+export const appOf = (cluster: SimulatedCluster): KubernetesObject[] =>
+  appMapOf(cluster).workloads.filter(
+    (one) => keepsRunning(one) && isMeantToRun(one) && (one.kind === 'StatefulSet' || !isAssumed(one)),
+  );
+
+export const workloadsOf = (cluster: SimulatedCluster): string[] => appOf(cluster).map(keyIn);
+
+/** A ReplicaSet counts as its Deployment, and a pod without a controller as itself. */
+export function workloadOf(cluster: SimulatedCluster, pod: Pod): string {
+  const { namespace = '' } = pod.metadata;
+  const owner = controllerOf(pod);
+  if (owner === undefined || !/^(Replica|Stateful|Daemon)Set$|^ReplicationController$/.test(owner.kind))
+    return keyIn(pod);
+  const set = cluster.get(owner.kind, namespace, owner.name);
+  const outer = set && controllerOf(set);
+  return outer?.kind === 'Deployment'
+    ? keyOf(outer.kind, namespace, outer.name)
+    : keyOf(owner.kind, namespace, owner.name);
+}
+
+export type PodsByWorkload = ReadonlyMap<string, readonly Pod[]>;
+
+export function podsByWorkload(cluster: SimulatedCluster): PodsByWorkload {
+  const groups = new Map<string, Pod[]>();
+  for (const pod of cluster.list('Pod') as Pod[]) {
+    if (/Succeeded|Failed/.test(pod.status?.phase ?? '')) continue;
+    const key = workloadOf(cluster, pod);
+    groups.set(key, [...(groups.get(key) ?? []), pod]);
+  }
+  return groups;
+}
+
+export const isReady = (pod: Pod): boolean =>
+  !isBeingDeleted(pod) &&
+  (pod.status?.conditions ?? []).some(({ type, status }) => type === 'Ready' && status === 'True');
+
+export function replicasOf(workload: KubernetesObject | undefined): number {
+  if (workload?.kind === 'DaemonSet') return (workload as DaemonSet).status?.desiredNumberScheduled ?? 0;
+  return (workload as Deployment | undefined)?.spec?.replicas ?? 1;
+}
+
+export const probeDelayOf = (workload: KubernetesObject): number =>
+  Math.max(
+    0,
+    ...(podTemplateOf(workload)?.spec?.containers ?? [])
+      .flatMap(({ readinessProbe, startupProbe }) => [readinessProbe, startupProbe])
+      .map((probe) => probe?.initialDelaySeconds ?? 0),
+  );
+
+/** Why the API server refuses its new pods, such as a quota. */
+export const refusalOf = (workload: Deployment | undefined): string | undefined =>
+  workload?.status?.conditions?.find(({ type }) => type === 'ReplicaFailure')?.message;
+
+/** Those that lack a ready pod or have one that waits, each with what Kubernetes says about it. */
+export function unreadyAmong(cluster: SimulatedCluster, workloads: readonly string[]): Unready[] {
+  const groups = podsByWorkload(cluster);
+  return workloads.flatMap((workload): Unready[] => {
+    const object = objectAt<Deployment>(cluster, workload);
+    const pods = groups.get(workload) ?? [];
+    const [ready, wanted] = [pods.filter(isReady).length, replicasOf(object)];
+    const waiting = pods.find((pod) => !isReady(pod) && !isBeingDeleted(pod));
+    if (ready >= wanted && waiting === undefined) return [];
+    if (waiting !== undefined) return [{ workload, ready, wanted, ...whyWaiting(cluster, waiting) }];
+    return [{ workload, ready, wanted, message: refusalOf(object) ?? lastWarning(cluster, workload) }];
+  });
+}
+
+function whyWaiting(cluster: SimulatedCluster, pod: Pod): Pick<Unready, 'status' | 'message' | 'unschedulable'> {
+  const status = podState(pod).text;
+  const refusal = pod.status?.conditions?.find(({ reason }) => reason === 'Unschedulable')?.message;
+  if (refusal === undefined) return { status, message: lastWarning(cluster, keyIn(pod)) };
+  const [message = ''] = refusal.split(/ (?:no new claims|preemption:)/);
+  const isOfVolume = /volume|claim/i.test(message);
+  return {
+    status,
+    message,
+    unschedulable: isOfVolume ? 'volume' : /Insufficient|Too many/.test(message) ? 'room' : 'rules',
+  };
+}
+
+function lastWarning(cluster: SimulatedCluster, key: string): string | undefined {
+  const events = cluster.eventsOf(splitKey(key)) as readonly { type?: string; message?: string }[];
+  return events.findLast(({ type }) => type === 'Warning')?.message;
+}
+
+export function workloadsOfService(cluster: SimulatedCluster, key: string): string[] {
+  const service = objectAt<Service>(cluster, key);
+  return service === undefined
+    ? []
+    : workloadsBehind(cluster, service).flatMap((one) => (controllerOf(one)?.kind === 'Deployment' ? [] : keyIn(one)));
+}
+
+/** The workers, and any node of the control plane that the app runs on. */
+export function nodesFor(cluster: SimulatedCluster, workloads: readonly string[]): Node[] {
+  const groups = podsByWorkload(cluster);
+  const pods = workloads.flatMap((key) => (key.startsWith('DaemonSet/') ? [] : (groups.get(key) ?? [])));
+  const used = new Set(pods.map(({ spec }) => spec.nodeName));
+  return (cluster.list('Node') as Node[]).filter(
+    ({ metadata: { name, labels } }) =>
+      cluster.kernel.machines.get(name)?.powered &&
+      (used.has(name) || labels?.['node-role.kubernetes.io/control-plane'] === undefined),
+  );
+}

@@ -1,0 +1,38 @@
+/** Why a run has done harm, in sentences. */
+
+import type { Cause } from '../../model/drill/rows.ts';
+import type { FailureKind } from '../../model/drill/survey.ts';
+import { groupsOf } from './groups.ts';
+import type { Namer } from './names.ts';
+import { code, keysOf, quoted, TEXT } from './words.ts';
+
+/** Workloads with the same cause share a sentence. What becomes of their pods comes after the causes. */
+export function reasonsOf(causes: readonly Cause[], kind: FailureKind, say: Namer): string[] {
+  const reasons = groupsOf(causes, (one) => `${whyOf(one)} ${one.detail}`).map((same) => {
+    const about = say.about(keysOf(same).filter(Boolean));
+    return TEXT.why[whyOf(same[0])]({ ...about, kind, detail: code(same[0].detail ?? '') });
+  });
+  return [...new Set([...reasons, ...causes.flatMap((one) => fateOf(one, kind) ?? [])])];
+}
+
+const whyOf = ({ why, replicas }: Cause): Cause['why'] | 'only-replica' =>
+  why === 'all-pods-hit' && replicas === 1 ? 'only-replica' : why;
+
+/** What becomes of the pods that were hit, and what has held up the new one. */
+function fateOf(cause: Cause, kind: FailureKind): string | undefined {
+  const held = cause.heldUp && TEXT.heldUp(TEXT.holdup[cause.heldUp.by](1));
+  return [replacementOf(cause, kind), held].filter(Boolean).join(' ') || undefined;
+}
+
+function replacementOf(
+  { fate, workload, why, field, tolerationSeconds, report }: Cause,
+  kind: FailureKind,
+): string | undefined {
+  if (field) return TEXT.noNewPod(TEXT.field[field]);
+  if (report) return TEXT.reported(quoted(report));
+  if (tolerationSeconds !== undefined) return TEXT.tolerated(code(`tolerationSeconds: ${tolerationSeconds}`));
+  if (fate === undefined || (fate === 'restarted' && why !== 'all-pods-hit')) return undefined;
+  if (fate !== 'not-replaced') return TEXT.fate[fate];
+  const isStateful = workload.startsWith('StatefulSet/') && kind !== 'drain';
+  return TEXT.fate[workload.startsWith('Pod/') ? 'bare' : isStateful ? 'stateful' : fate];
+}

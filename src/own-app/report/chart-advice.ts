@@ -1,0 +1,46 @@
+/** A change to a Helm release belongs in its values, because the next upgrade would undo a patch. */
+
+import type { ChartField } from '../../model/chart-values.ts';
+import type { DrillReport } from '../../model/drill/protocol.ts';
+import type { Survey } from '../../model/drill/survey.ts';
+import type { Namer } from './names.ts';
+import { code, listOf, TEXT, when } from './words.ts';
+
+const ENDINGS: Readonly<Partial<Record<ChartField, string>>> = {
+  replicas: '=2',
+  storage: '=true',
+  budget: '=true',
+  policy: '=true',
+  requests: '.requests',
+  'pre-stop': '.preStop',
+};
+
+const MOST_SETTINGS = 7;
+
+function settingsOf({ standings }: Survey, workloads: readonly string[], fields: readonly ChartField[]): string[] {
+  const settings = fields.flatMap((field) =>
+    workloads
+      .flatMap((key) => standings[key]?.chartValues[field] ?? [])
+      .map((path) => code(path + (ENDINGS[field] ?? ''))),
+  );
+  return when(settings.length, () => listOf([...new Set(settings)], MOST_SETTINGS));
+}
+
+/** Names the values that set these fields of the workloads, as far as the import has found any. */
+export const chartAdviceOf = (survey: Survey, workloads: readonly string[], fields: readonly ChartField[]): string[] =>
+  settingsOf(survey, workloads, fields).map((settings) => TEXT.inChart(settings));
+
+/** A chart's own policies are recommended only if they were tried, and have blocked nothing. */
+export function policyAdviceOf({ survey, exposure }: DrillReport, workloads: readonly string[], say: Namer): string[] {
+  const { calls = 0, blocked = [], closed = [] } = exposure.chartPolicies ?? {};
+  const words = TEXT.network;
+  const pairs = [...new Set(blocked.map(({ from, to }) => `${say.name(from)} → ${say.name(to)}`))];
+  const harms = [
+    ...when(pairs.length, () => words.wouldBlock(listOf(pairs))),
+    ...when(closed.length, () => words.wouldClose(say.names(closed))),
+  ];
+  return settingsOf(survey, workloads, ['policy']).map((settings) => {
+    if (harms.length > 0) return [words.chartHarms(settings), ...harms].join(' ');
+    return calls > 0 ? words.chartPasses(settings) : words.chartUnchecked(settings);
+  });
+}

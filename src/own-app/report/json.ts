@@ -1,0 +1,109 @@
+/** A drill's report for programs. Fields may be added, and none may change its meaning. */
+
+import type { DrillReport } from '../../model/drill/protocol.ts';
+import type { DrillRow } from '../../model/drill/rows.ts';
+import { outageOf } from '../../model/drill/rows.ts';
+import type { Survey } from '../../model/drill/survey.ts';
+import { assumptionsOf } from './assumptions.ts';
+import { capacityOf } from './capacity.ts';
+import { lossOf, wordsOfRow } from './costs.ts';
+import type { Finding } from './findings.ts';
+import { findingsOf } from './findings.ts';
+import { Namer } from './names.ts';
+import { networkOf } from './network.ts';
+import type { ReportOptions } from './outline.ts';
+import { patchOf } from './patch.ts';
+import { permissionsOf } from './permissions.ts';
+import { questionsOf } from './questions.ts';
+import type { Section } from './section.ts';
+import { headlineOf, verdictOf } from './verdict.ts';
+import { warningsOf } from './warnings.ts';
+import { keysOf, plain } from './words.ts';
+
+export function asJson(report: DrillReport, { notes = [] }: ReportOptions = {}): string {
+  const { survey } = report;
+  const { obstacle, perSecond, unready, entrances, calls, uncalled, images, startMs, standings } = survey;
+  const { accounts, serviceAccounts, privileged, privileges, ...network } = report.exposure;
+  const say = new Namer(survey);
+  const findings = findingsOf(report, say);
+  const capacity = capacityOf(report, say);
+  const ofRow = (row: DrillRow): object => rowAsJson(row, survey, findings, say);
+  const summaryOf = ({ items, view }: Section): object => ({ summary: items, view });
+  const value = {
+    format: 'orrery-drill',
+    version: 1,
+    headline: plain(headlineOf(report, say)),
+    obstacle,
+    warnings: warningsOf(survey, say),
+    unready,
+    undeployed: survey.undeployed,
+    verdict: verdictOf(report, say).map((one) => ({ ...one, essential: one.essential ?? 0 })),
+    findings: findings.map(({ weakness, workloads, source, title, cost, why, advice, inChart, effect }) => ({
+      weakness,
+      workloads,
+      source,
+      title,
+      problem: [...why, cost],
+      cost,
+      result: effect ? `${advice} ${effect.text}` : advice,
+      inChart,
+      measure: effect?.measure ?? '',
+      isAssumed: workloads.every((key) => standings[key]?.isStandIn),
+      patch: effect?.fix && patchOf(effect.fix.changes),
+    })),
+    questions: questionsOf(report, say, Infinity),
+    roles: survey.workloads.map((workload) => ({
+      workload,
+      role: standings[workload]?.role ?? 'unknown',
+      isGuessed: !standings[workload]?.declaredRole,
+    })),
+    storage: survey.storage,
+    sharedVolumes: survey.shared,
+    failures: report.rows.map(ofRow),
+    capacity: { ...survey.fit, summary: survey.workloads.length > 0 ? [`${capacity.lead}.`, ...capacity.rest] : [] },
+    network: { ...network, ...summaryOf(networkOf(report, say)) },
+    permissions: { accounts, serviceAccounts, privileged, privileges, ...summaryOf(permissionsOf(report, say)) },
+    remedies: report.remedies.map(({ kind, helps, changes, before, after }) => ({
+      kind,
+      helps,
+      changes: say.changes(changes),
+      before: before.map(ofRow),
+      after: after?.map(ofRow),
+      patch: helps ? patchOf(changes) : undefined,
+    })),
+    assumptions: {
+      perSecond,
+      entrances,
+      calls,
+      uncalled,
+      unknownImages: images,
+      startMs,
+      summary: assumptionsOf(survey, say),
+    },
+    input: notes,
+  };
+  return `${JSON.stringify(value, undefined, 2)}\n`;
+}
+
+function rowAsJson(row: DrillRow, survey: Survey, findings: readonly Finding[], say: Namer): object {
+  return {
+    ...row.failure,
+    dataLost: row.dataLost,
+    minorities: row.minorities,
+    down: row.down.map(({ workload, seconds, isLasting }) => {
+      const { callers, isSideTool, isWorker } = survey.standings[workload] ?? {};
+      return { workload, seconds, recovered: !isLasting, callers, isSideTool, isWorker };
+    }),
+    entrances: row.entrances.map((one) => ({ service: one.service, lostRequests: one.lost, ...outageOf(one) })),
+    lostRequests: row.lost,
+    outageSeconds: outageOf(row).seconds,
+    recovered: !row.isLasting,
+    finished: row.unfinished === undefined,
+    workloads: keysOf(row.causes).filter(Boolean),
+    ...wordsOfRow(row, survey, say),
+    estimate: lossOf([row], survey)
+      .map((one) => `${one}.`)
+      .join(' '),
+    advice: findings.find(({ rows }) => rows.includes(row))?.advice ?? '',
+  };
+}

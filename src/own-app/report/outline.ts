@@ -1,0 +1,145 @@
+/** What a written report has, in which order. Text and Markdown only lay it out. */
+
+import type { Change } from '../../model/drill/changes.ts';
+import type { DrillReport } from '../../model/drill/protocol.ts';
+import type { Survey } from '../../model/drill/survey.ts';
+import { assumptionsOf, usersOf } from './assumptions.ts';
+import { flagsFor, largerSize, sizeOf } from './capacity.ts';
+import { wordsOfRow } from './costs.ts';
+import type { Finding } from './findings.ts';
+import { findingsOf } from './findings.ts';
+import { Namer } from './names.ts';
+import { networkOf } from './network.ts';
+import { permissionsOf } from './permissions.ts';
+import { questionsOf } from './questions.ts';
+import { distinct } from './run.ts';
+import type { Verdict } from './verdict.ts';
+import { headlineOf, verdictOf } from './verdict.ts';
+import { warningsOf } from './warnings.ts';
+import type { Answer } from './words.ts';
+import { code, quoted, TEXT, when } from './words.ts';
+
+export interface ReportOptions {
+  /** How the app was brought into the cluster. */
+  readonly notes?: readonly string[];
+  /** Those of the notes that even the short report has. */
+  readonly mainNotes?: readonly string[];
+  readonly hasDetails?: boolean;
+}
+
+export interface Item {
+  readonly tone?: Answer['tone'];
+  readonly label?: string;
+  readonly text: string;
+  readonly more?: readonly string[];
+}
+
+export type Block =
+  | { readonly type: 'headline' | 'paragraph'; readonly text: string }
+  | { readonly type: 'list'; readonly title: string; readonly isNumbered?: true; readonly items: readonly Item[] }
+  | { readonly type: 'patch'; readonly changes: readonly Change[] };
+
+/** Without details, a list of warnings, findings or questions ends after so many. */
+const MOST_ITEMS = 3;
+
+export function outlineOf(
+  report: DrillReport,
+  { notes = [], mainNotes = [], hasDetails = false }: ReportOptions,
+): Block[] {
+  const { survey } = report;
+  const say = new Namer(survey);
+  const few = (title: string, all: readonly Item[]): Block & { type: 'list' } => {
+    const items = hasDetails ? all : all.slice(0, MOST_ITEMS);
+    return {
+      type: 'list',
+      title: items.length < all.length ? TEXT.firstOf({ title, count: items.length, all: all.length }) : title,
+      items,
+    };
+  };
+  const answersOf = (source: Verdict['source']): Item[] =>
+    verdictOf(report, say)
+      .filter((one) => one.source === source && (source === 'read' || one.shownBy))
+      .map(({ topic, tone, lead, rest }) => ({
+        tone,
+        label: TEXT.verdict.topics[topic],
+        text: `${lead}.`,
+        more: hasDetails ? rest : [],
+      }));
+  const questions = questionsOf(report, say, hasDetails ? Infinity : undefined);
+  const blocks: Block[] = [
+    { type: 'headline', text: headlineOf(report, say) },
+    { type: 'paragraph', text: [...mainNotes.map(quoted), ...settingOf(survey, say)].join(' ') },
+    few(
+      TEXT.warning.title,
+      warningsOf(survey, say).map((text) => ({ text })),
+    ),
+    { type: 'list', title: TEXT.sources.played, items: answersOf('played') },
+    { type: 'list', title: TEXT.sources.read, items: answersOf('read') },
+    {
+      ...few(
+        TEXT.findings.heading,
+        findingsOf(report, say).map((one) => itemOf(one, hasDetails, say)),
+      ),
+      isNumbered: true,
+    },
+    few(
+      TEXT.questions.title,
+      questions.map(({ question, answer }) => ({ text: `${question} ${answer}` })),
+    ),
+  ];
+  if (hasDetails) blocks.push(...detailsOf(report, notes, say));
+  else if (survey.workloads.length === 0) blocks.push(listed(TEXT.input, notes.map(quoted)));
+  else blocks.push({ type: 'paragraph', text: TEXT.seeDetails });
+  return blocks.filter((block) => block.type !== 'list' || block.items.length > 0);
+}
+
+function settingOf(survey: Survey, say: Namer): string[] {
+  const { nodes, nodeSize } = survey.fit;
+  const larger = largerSize(survey);
+  const rerun = larger ? [TEXT.fit.rerun(code(flagsFor(larger)))] : [];
+  if (survey.obstacle) return [TEXT.obstacle[survey.obstacle], ...rerun];
+  return [...(nodeSize ? [TEXT.playedOn({ nodes, size: sizeOf(nodeSize) })] : []), usersOf(survey, say), ...rerun];
+}
+
+function itemOf(
+  { title, workloads, cost, why, advice, inChart = '', effect }: Finding,
+  hasDetails: boolean,
+  say: Namer,
+): Item {
+  const text = `${title}.`;
+  const unpatched = workloads.filter((key) => !effect?.fix?.changes.some(({ workload }) => workload === key));
+  const partly = unpatched.length > 0 ? TEXT.effect.partly(say.names(unpatched, 1)) : '';
+  if (!hasDetails) return { text, more: [effect?.fix ? TEXT.effect.patched(`${partly} ${effect.measure}`) : cost] };
+  const all = when(workloads.length > MOST_ITEMS, () => TEXT.findings.concerns(say.names(workloads, Infinity)));
+  return {
+    text,
+    more: [...all, cost, why.join(' '), advice, effect ? `${effect.text} ${effect.measure}` : '', inChart].filter(
+      Boolean,
+    ),
+  };
+}
+
+const listed = (title: string, texts: readonly string[]): Block => ({
+  type: 'list',
+  title,
+  items: texts.map((text) => ({ text })),
+});
+
+function detailsOf(report: DrillReport, notes: readonly string[], say: Namer): Block[] {
+  const { survey, rows, remedies } = report;
+  const changes = distinct(remedies.flatMap((one) => (one.helps ? one.changes : [])));
+  const runs = rows.map((row) => wordsOfRow(row, survey, say));
+  return [
+    listed(
+      TEXT.rows,
+      runs.map(({ failure, cost, facts, why }) => [`${failure}: ${cost}.`, ...facts, why].join(' ')),
+    ),
+    ...[networkOf(report, say), permissionsOf(report, say)].map(({ title, items, view }) =>
+      listed(title, [...items, TEXT.picture(view)]),
+    ),
+    listed(TEXT.assumptions.title, assumptionsOf(survey, say)),
+    listed(TEXT.input, notes.map(quoted)),
+    listed(TEXT.remedy.title, say.changes(changes)),
+    ...(changes.length > 0 ? [{ type: 'patch', changes } as const] : []),
+  ];
+}

@@ -1,0 +1,69 @@
+/** What was neither played, nor read from a field, nor given by the user. A result that depends on it is never a pass. */
+
+import type { DrillReport } from '../../model/drill/protocol.ts';
+import type { DrillCall } from '../../model/drill/survey.ts';
+import type { Namer } from './names.ts';
+import { keysOf, TEXT } from './words.ts';
+
+/** What a threshold can be set on. */
+export type Measure = 'requests' | 'downtime' | 'progress' | 'data';
+
+export interface Question {
+  readonly id: keyof typeof TEXT.questions.ask;
+  /** The keys of the workloads or Services. */
+  readonly about: readonly string[];
+  readonly question: string;
+  /** The flag or annotation that answers it. */
+  readonly answer: string;
+  /** The measures that could be worse than the drill has found. */
+  readonly affects: readonly Measure[];
+}
+
+export function questionsOf(
+  { survey, rows }: Pick<DrillReport, 'survey' | 'rows'>,
+  say: Namer,
+  mostNames = 1,
+): Question[] {
+  const { workloads, standings, calls, storage } = survey;
+  const ask = (id: Question['id'], keys: readonly string[], affects: readonly Measure[]): Question[] => {
+    if (keys.length === 0) return [];
+    const question = TEXT.questions.ask[id](say.about(keys, mostNames));
+    return [{ id, about: [...new Set(keys)], question, answer: TEXT.questions.answer[id], affects }];
+  };
+  const hasUsers = survey.entrances.some(({ isUsed }) => isUsed);
+  const needed = calls.filter(({ from }) => !survey.unreached.includes(from));
+  const targetsOf = (off: DrillCall['off']): string[] => needed.flatMap((call) => (call.off === off ? call.to : []));
+  const down = keysOf(rows.flatMap((row) => row.down));
+  const replacesPods = rows.some(({ failure }) => failure.kind !== 'api-server');
+  // A readiness probe makes the time to start harmless, as long as another pod is up.
+  const timed = [...down, ...(replacesPods ? survey.unprobed : [])].filter((key) => standings[key]?.hasUnknownImage);
+  const isTimedForUsers = timed.some((key) => !survey.unreached.includes(key));
+  const missed = keysOf(rows.flatMap((row) => (row.lost === 0 ? row.down : []))).filter(
+    (key) => !survey.unreached.includes(key),
+  );
+  const outvoted = keysOf(rows.flatMap(({ minorities }) => minorities));
+  const held = survey.kinds.includes('rollout') ? workloads.filter((key) => standings[key]?.rolloutHold) : [];
+  return [
+    ...ask('entrance', hasUsers || survey.failing.length > 0 ? [] : workloads, ['requests']),
+    ...ask('unserved', survey.unserved, ['requests']),
+    ...ask('callers', hasUsers ? survey.uncalled : [], ['requests']),
+    ...ask(
+      'role',
+      workloads.filter((key) => !standings[key]?.role),
+      ['data'],
+    ),
+    ...ask('volume', keysOf(storage.filter(({ place }) => place === 'unclear')), ['data']),
+    ...ask('missing', targetsOf('missing'), ['requests']),
+    ...ask('start', survey.isStartGiven ? [] : timed, isTimedForUsers ? ['requests', 'downtime'] : ['downtime']),
+    ...ask('members', targetsOf('members'), ['requests']),
+    ...ask('majority', outvoted, ['requests', 'downtime']),
+    ...ask('rate', missed, ['requests']),
+    ...ask('held', held, ['requests', 'downtime', 'progress', 'data']),
+    // These calls are followed, so the answer can only lower the cost.
+    ...ask(
+      'shared',
+      needed.flatMap(({ from, isDoubtful, off }) => (isDoubtful && !off ? from : [])),
+      [],
+    ),
+  ];
+}
