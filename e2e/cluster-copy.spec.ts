@@ -1,6 +1,6 @@
 import { writeFileSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
-import { CRASHING, deployment, listOf, node, statefulSet } from '../src/worker/import/cluster/test-dumps.ts';
+import { CRASHING, deployment, listOf, node, statefulSet } from '../src/own-app/import/cluster/test-dumps.ts';
 import { chooseInMainMenu } from './acts.ts';
 import { kept } from './free-play.ts';
 import { say } from './words.ts';

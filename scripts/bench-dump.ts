@@ -1,6 +1,6 @@
 /** What it costs to open the dump of a large cluster: the whole of `kube-orrery render`, from Node's start on. */
 import { goYaml } from '../src/model/api/go-yaml.ts';
-import { largeCluster, listOf } from '../src/worker/import/cluster/test-dumps.ts';
+import { largeCluster, listOf } from '../src/own-app/import/cluster/test-dumps.ts';
 import { commandCost } from './bench-render.ts';
 
 /** Each node has thirty pods. */

@@ -3,8 +3,8 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { createCluster } from '../src/engine/index.ts';
+import { planImport } from '../src/own-app/import/plan.ts';
 import { importOf } from '../src/server/commands/repository.ts';
-import { planImport } from '../src/worker/import/plan.ts';
 
 function manifestOf(i: number): string {
   const [name, labels] = [`app-${i >> 2}`, `{app: app-${i >> 2}}`];

@@ -89,7 +89,7 @@ function whyWrongInWorker(_file: string, { specifier, target, isType }: Import):
     return PAGE_PACKAGES.test(specifier) ? `${specifier} belongs to the page, not to the worker` : undefined;
   if (isAmong(target, 'worker', 'model', 'lessons') || FACTS.has(target)) return undefined;
   if (isAmong(target, 'own-app'))
-    return isAmong(target, 'own-app/import/index', 'own-app/play/index')
+    return isType || isAmong(target, 'own-app/import/index', 'own-app/play/index')
       ? undefined
       : 'the worker enters own-app only by an index';
   if (isAmong(target, 'words', 'languages')) return 'the worker sends facts; the page makes sentences of them';

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { annotating } from '../model/annotating.ts';
-import { declaredRoleOf, ROLE } from '../model/app-roles.ts';
-import { callersIn, usersIn } from '../model/edit-calls.ts';
+import { declaredRoleOf, ROLE } from '../model/apps/app-roles.ts';
+import { callersIn, usersIn } from '../model/apps/edit-calls.ts';
 import { storeOf } from '../model/object-store.ts';
 import { app } from '../own-app/tests/test-apps.ts';
 import { correct } from './corrections.ts';

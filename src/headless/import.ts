@@ -14,6 +14,7 @@ import {
   type Repository,
 } from '../model/import.ts';
 import type { ClusterOptions } from '../model/options.ts';
+import importPart from '../own-app/import/index.ts';
 import { COPY_TEXT, differenceOf, noteOf, summaryOf } from '../ui/features/import/copy-text.ts';
 import {
   assumedOf,
@@ -30,7 +31,6 @@ import {
   unreadyOf,
   whyNothing,
 } from '../ui/features/import/text.ts';
-import importPart from '../worker/import/index.ts';
 import { type Corrections, correct } from './corrections.ts';
 import { PictureError } from './picture-error.ts';
 

@@ -9,7 +9,7 @@ export const download: Download = (name) => {
   if (name === 'comparison') return import('./side-by-side.ts');
   if (name === 'drill') return import('../own-app/play/index.ts');
   if (name === 'lessons') return import('./lessons/index.ts');
-  if (name === 'import') return import('./import/index.ts');
+  if (name === 'import') return import('../own-app/import/index.ts');
   return name === 'teaching' ? import('./teaching/index.ts') : import(`../engine/parts/${name}.ts`);
 };
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { ObjectRef } from '../../model/api/object.ts';
-import { inferCalls } from '../../model/calls.ts';
+import { inferCalls } from '../../model/apps/calls.ts';
 import type { Relation } from '../../model/relations.ts';
 import { createCluster } from '../index.ts';
 

@@ -1,6 +1,6 @@
 /** What a drill finds out about NetworkPolicies and permissions. Workloads and Services are named by their keys. */
-import type { Entrance } from '../app-map.ts';
-import type { Block } from '../blocked-calls.ts';
+import type { Entrance } from '../apps/app-map.ts';
+import type { Block } from '../apps/blocked-calls.ts';
 import type { Rights, Verb } from '../pictures/access.ts';
 
 /** Permissions that reach far: wildcards, Secrets, or anything in the whole cluster. */

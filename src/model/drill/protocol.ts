@@ -1,6 +1,6 @@
 /** What a drill is asked, and what it finds. Workloads and Services are named by their keys. */
 
-import type { DeclaredRole } from '../app-roles.ts';
+import type { DeclaredRole } from '../apps/app-roles.ts';
 import type { Change } from './changes.ts';
 import type { Exposure } from './exposure.ts';
 import type { DrillRow } from './rows.ts';

@@ -1,7 +1,7 @@
 /** What a drill knows about an app before any failure. Workloads and Services are named by their keys. */
-import type { Entrance } from '../app-map.ts';
-import type { DeclaredRole } from '../app-roles.ts';
-import type { ChartValues } from '../chart-values.ts';
+import type { Entrance } from '../apps/app-map.ts';
+import type { DeclaredRole } from '../apps/app-roles.ts';
+import type { ChartValues } from '../apps/chart-values.ts';
 import type { NodeSize } from '../node-sizes.ts';
 import type { Requests } from '../resource-requests.ts';
 

@@ -1,7 +1,7 @@
 /** Which requests fail before any failure. They are left out of every run, and reported. */
 
 import type { SimulatedCluster } from '../../engine/cluster.ts';
-import { callId } from '../../model/calls.ts';
+import { callId } from '../../model/apps/calls.ts';
 import type { DrillCall, Overloaded, Survey } from '../../model/drill/survey.ts';
 import { causeOfFailure } from '../../model/failure-cause.ts';
 import { Copy } from './copy.ts';

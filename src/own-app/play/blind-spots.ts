@@ -3,12 +3,12 @@
 import type { SimulatedCluster } from '../../engine/cluster.ts';
 import type { Deployment, Service } from '../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
-import { appMapOf } from '../../model/app-map.ts';
+import { appMapOf } from '../../model/apps/app-map.ts';
+import { isMissingStore, unsetServersOf } from '../../model/apps/missing-servers.ts';
+import { keepsData } from '../../model/apps/outside-calls.ts';
 import type { AbsentServer } from '../../model/drill/survey.ts';
 import { fieldsAt, listAt, valueAt } from '../../model/dump/dumped.ts';
 import { keyIn, keyOf, splitKey } from '../../model/keys.ts';
-import { isMissingStore, unsetServersOf } from '../../model/missing-servers.ts';
-import { keepsData } from '../../model/outside-calls.ts';
 import { podTemplateOf } from '../../model/references.ts';
 import { exclusiveClaimsOf } from './shared-volumes.ts';
 import { appOf, objectAt } from './workloads.ts';

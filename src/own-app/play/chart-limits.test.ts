@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { chart, deployment, imported } from '../../worker/import/test-repositories.ts';
+import { chart, deployment, imported } from '../import/test-repositories.ts';
 import { chartLimitsIn } from './chart-limits.ts';
 
 it('finds the workloads whose chart refuses a second replica', () => {

@@ -3,11 +3,11 @@
 import type { SimulatedCluster } from '../../engine/cluster.ts';
 import type { Deployment, HorizontalPodAutoscaler, StatefulSet } from '../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
-import type { DeclaredRole } from '../../model/app-roles.ts';
-import { declaredRoleOf, ROLE } from '../../model/app-roles.ts';
-import { dataServerAt, softwareOfImage } from '../../model/known-images.ts';
+import type { DeclaredRole } from '../../model/apps/app-roles.ts';
+import { declaredRoleOf, ROLE } from '../../model/apps/app-roles.ts';
+import { dataServerAt, softwareOfImage } from '../../model/apps/known-images.ts';
+import { databaseIn, dataPlaceOf } from '../../model/apps/workload-data.ts';
 import { podTemplateOf } from '../../model/references.ts';
-import { databaseIn, dataPlaceOf } from '../../model/workload-data.ts';
 import { exclusiveClaimsOf } from './shared-volumes.ts';
 import { replicasOf } from './workloads.ts';
 

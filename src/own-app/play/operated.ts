@@ -3,10 +3,10 @@
 import type { SimulatedCluster } from '../../engine/cluster.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
 import { bytes, cpuMillis } from '../../model/api/quantity.ts';
-import { apiClientsAmong } from '../../model/api-clients.ts';
-import { declaredRoleOf } from '../../model/app-roles.ts';
+import { apiClientsAmong } from '../../model/apps/api-clients.ts';
+import { declaredRoleOf } from '../../model/apps/app-roles.ts';
+import { isOperated } from '../../model/apps/operated.ts';
 import { fieldsAt } from '../../model/dump/dumped.ts';
-import { isOperated } from '../../model/operated.ts';
 import type { Requests } from '../../model/resource-requests.ts';
 import { customObjects } from './blind-spots.ts';
 import { appOf } from './workloads.ts';

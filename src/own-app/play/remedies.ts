@@ -3,12 +3,12 @@
 import type { SimulatedCluster } from '../../engine/cluster.ts';
 import type { Container, Deployment, Pod } from '../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
+import { isFragile } from '../../model/apps/workload-data.ts';
 import type { Change, RemedyKind } from '../../model/drill/changes.ts';
 import type { Cause, DrillRow } from '../../model/drill/rows.ts';
 import { budgetCaseOf, isLeftAlone, obstacleTo } from '../../model/drill/second-replica.ts';
 import type { FailureKind, Survey } from '../../model/drill/survey.ts';
 import { isSystemKey } from '../../model/keys.ts';
-import { isFragile } from '../../model/workload-data.ts';
 import { servedPortsOf } from './causes.ts';
 import { autoscalerOf } from './intent.ts';
 import { budgetsOf } from './obstacles.ts';

@@ -3,11 +3,11 @@
 import type { SimulatedCluster } from '../../engine/cluster.ts';
 import type { PersistentVolumeClaim, Pod } from '../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
-import { declaredRoleOf } from '../../model/app-roles.ts';
+import { declaredRoleOf } from '../../model/apps/app-roles.ts';
+import { databaseIn, dataPlaceOf } from '../../model/apps/workload-data.ts';
 import type { SharedVolume } from '../../model/drill/survey.ts';
 import { keyIn } from '../../model/keys.ts';
 import { podTemplateOf } from '../../model/references.ts';
-import { databaseIn, dataPlaceOf } from '../../model/workload-data.ts';
 import { objectAt, replicasOf } from './workloads.ts';
 
 /** Only one node can mount it at a time. */

@@ -2,14 +2,14 @@
 
 import type { SimulatedCluster } from '../../engine/cluster.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
-import { declaredRoleOf, unknownRoleOf } from '../../model/app-roles.ts';
+import { declaredRoleOf, unknownRoleOf } from '../../model/apps/app-roles.ts';
+import { chartValuesOf } from '../../model/apps/chart-values.ts';
+import { softwareOfImage } from '../../model/apps/known-images.ts';
+import { databaseIn } from '../../model/apps/workload-data.ts';
 import { isAssumed } from '../../model/assumed.ts';
-import { chartValuesOf } from '../../model/chart-values.ts';
 import type { Standing, Survey } from '../../model/drill/survey.ts';
 import { keyIn } from '../../model/keys.ts';
-import { softwareOfImage } from '../../model/known-images.ts';
 import { podTemplateOf } from '../../model/references.ts';
-import { databaseIn } from '../../model/workload-data.ts';
 import { webhooksIn } from './blind-spots.ts';
 import { chartLimitsIn } from './chart-limits.ts';
 import { isAutoscaled, knownRoleOf, rolloutHoldOf, singletonSignsOf } from './intent.ts';

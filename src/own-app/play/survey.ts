@@ -1,10 +1,10 @@
 /** Prepares a cluster for a drill, and finds out how its app fares before any failure. */
 
 import { annotating } from '../../model/annotating.ts';
-import { apiClientsAmong } from '../../model/api-clients.ts';
-import { appMapOf } from '../../model/app-map.ts';
-import { ROLE } from '../../model/app-roles.ts';
-import { ADDED_CALLS, listedIn } from '../../model/calls.ts';
+import { apiClientsAmong } from '../../model/apps/api-clients.ts';
+import { appMapOf } from '../../model/apps/app-map.ts';
+import { ROLE } from '../../model/apps/app-roles.ts';
+import { ADDED_CALLS, listedIn } from '../../model/apps/calls.ts';
 import { actOf } from '../../model/drill/changes.ts';
 import type { DrillSettings } from '../../model/drill/protocol.ts';
 import type { DrillEntrance, DrillFailure, Survey } from '../../model/drill/survey.ts';

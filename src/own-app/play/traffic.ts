@@ -2,8 +2,8 @@
 import type { SimulatedCluster } from '../../engine/cluster.ts';
 import type { Act } from '../../model/act.ts';
 import type { Node, Service } from '../../model/api/generated/types.ts';
-import { idleCallsOf, knownOf, switchedOff, workloadsIn } from '../../model/app-map.ts';
-import { callId } from '../../model/calls.ts';
+import { idleCallsOf, knownOf, switchedOff, workloadsIn } from '../../model/apps/app-map.ts';
+import { callId } from '../../model/apps/calls.ts';
 import type { DrillEntrance, Survey } from '../../model/drill/survey.ts';
 import { keyOf } from '../../model/keys.ts';
 import { ANY_NODE, type FollowedRequest, type UsersSpec } from '../../model/views/users.ts';

@@ -3,7 +3,7 @@
 import type { SimulatedCluster } from '../../engine/cluster.ts';
 import type { DaemonSet, Deployment, Node, Pod, Service } from '../../model/api/generated/types.ts';
 import { controllerOf, isBeingDeleted, type KubernetesObject } from '../../model/api/object.ts';
-import { appMapOf } from '../../model/app-map.ts';
+import { appMapOf } from '../../model/apps/app-map.ts';
 import { isAssumed } from '../../model/assumed.ts';
 import type { Unready } from '../../model/drill/survey.ts';
 import { keyIn, keyOf, splitKey } from '../../model/keys.ts';

@@ -1,5 +1,5 @@
 /** What to change. Where a field makes the usual advice wrong, it chooses another. */
-import type { ChartField } from '../../model/chart-values.ts';
+import type { ChartField } from '../../model/apps/chart-values.ts';
 import type { Cause } from '../../model/drill/rows.ts';
 import { budgetCaseOf } from '../../model/drill/second-replica.ts';
 import type { Survey } from '../../model/drill/survey.ts';

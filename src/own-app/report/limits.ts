@@ -2,7 +2,7 @@
 
 import type { Deployment, Node } from '../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
-import { workloadsIn } from '../../model/app-map.ts';
+import { workloadsIn } from '../../model/apps/app-map.ts';
 import { keyIn } from '../../model/keys.ts';
 import type { ObjectStore } from '../../model/object-store.ts';
 import { TEXT } from './words.ts';

@@ -1,8 +1,8 @@
 /** What a report says about who can reach the app, and about its NetworkPolicies. */
 
+import { dataServerAt } from '../../model/apps/known-images.ts';
 import type { Exposure } from '../../model/drill/exposure.ts';
 import type { DrillReport } from '../../model/drill/protocol.ts';
-import { dataServerAt } from '../../model/known-images.ts';
 import { allOf } from '../../words/lists.ts';
 import { policyAdviceOf } from './chart-advice.ts';
 import { groupsOf } from './groups.ts';

@@ -1,11 +1,16 @@
 /** What a report says about service accounts and privileged pods. */
 
+import {
+  type GroupRight,
+  groupRightsOf,
+  isFarReaching,
+  risksBeyondWildcardsOf,
+} from '../../model/apps/group-rights.ts';
+import { halfOf, type Risk, risksOf, rolesGranting, writesSecrets } from '../../model/apps/risks.ts';
 import type { Account } from '../../model/drill/exposure.ts';
 import type { DrillReport } from '../../model/drill/protocol.ts';
-import { type GroupRight, groupRightsOf, isFarReaching, risksBeyondWildcardsOf } from '../../model/group-rights.ts';
 import { splitKey } from '../../model/keys.ts';
 import type { Rights } from '../../model/pictures/access.ts';
-import { halfOf, type Risk, risksOf, rolesGranting, writesSecrets } from '../../model/risks.ts';
 import { allOf } from '../../words/lists.ts';
 import { groupsOf } from './groups.ts';
 import type { Namer } from './names.ts';

@@ -1,7 +1,7 @@
 /** What a report says about data. It is read from the mounts, because the model does not run the code that writes. */
 
+import { isFragile } from '../../model/apps/workload-data.ts';
 import type { SharedVolume, Storage, Survey } from '../../model/drill/survey.ts';
-import { isFragile } from '../../model/workload-data.ts';
 import { groupsOf } from './groups.ts';
 import type { Namer } from './names.ts';
 import type { Answer } from './words.ts';

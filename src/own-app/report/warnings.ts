@@ -1,6 +1,6 @@
 /** What is wrong or missing before any failure. With any of it, no threshold can be said to hold. */
 
-import { DECLARED_ROLES } from '../../model/app-roles.ts';
+import { DECLARED_ROLES } from '../../model/apps/app-roles.ts';
 import type { Survey } from '../../model/drill/survey.ts';
 import { anyOf } from '../../words/lists.ts';
 import type { Namer } from './names.ts';

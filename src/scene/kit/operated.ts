@@ -2,10 +2,10 @@
 import type { LabelSelector } from '../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
 import { selects } from '../../model/api/selectors.ts';
+import { type AppRole, SOFTWARE, serverOfChart } from '../../model/apps/known-images.ts';
 import { fieldsAt, listAt } from '../../model/dump/dumped.ts';
 import { releaseOf } from '../../model/helm-release.ts';
 import { keyOf } from '../../model/keys.ts';
-import { type AppRole, SOFTWARE, serverOfChart } from '../../model/known-images.ts';
 import type { ObjectStore } from '../../model/object-store.ts';
 import { podTemplateOf } from '../../model/references.ts';
 import { selectsLabels } from '../../model/relations.ts';

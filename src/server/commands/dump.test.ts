@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { CRASHING, deployment, listOf, node } from '../../worker/import/cluster/test-dumps.ts';
-import { chart, deployment as manifest } from '../../worker/import/test-repositories.ts';
+import { CRASHING, deployment, listOf, node } from '../../own-app/import/cluster/test-dumps.ts';
+import { chart, deployment as manifest } from '../../own-app/import/test-repositories.ts';
 import { run as drill } from './drill.ts';
 import { run as render } from './render.ts';
 import { folderWith, printedBy } from './test-command.ts';

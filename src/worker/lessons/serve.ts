@@ -8,9 +8,9 @@ import {
   type LessonReply,
   type TeachingCalls,
 } from '../../model/lessons/calls.ts';
+import type { planRequested } from '../../own-app/import/plan.ts';
+import type { runImport } from '../../own-app/import/run.ts';
 import type { History } from '../history.ts';
-import type { planRequested } from '../import/plan.ts';
-import type { runImport } from '../import/run.ts';
 import type { Player } from '../player.ts';
 import type { checksOf } from '../teaching/checks.ts';
 import type { tryApply } from './task-calls.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { callId } from '../../../model/calls.ts';
+import { callId } from '../../../model/apps/calls.ts';
 import { createCluster, restore, type SimulatedCluster, type UsersSpec } from '../../index.ts';
 
 /** A Deployment with its Service, whose variables name the Services that it calls. */

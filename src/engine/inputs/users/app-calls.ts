@@ -4,8 +4,8 @@
  */
 import type { Service } from '../../../model/api/generated/types.ts';
 import { controllerOf, type KubernetesObject } from '../../../model/api/object.ts';
-import { blockTo } from '../../../model/blocked-calls.ts';
-import { callId, type InferredCall, inferCalls, isCallMade, portOfCall } from '../../../model/calls.ts';
+import { blockTo } from '../../../model/apps/blocked-calls.ts';
+import { callId, type InferredCall, inferCalls, isCallMade, portOfCall } from '../../../model/apps/calls.ts';
 import { keyOf, splitKey } from '../../../model/keys.ts';
 import { WORKLOAD_KINDS } from '../../../model/kinds.ts';
 import type { ObjectStore } from '../../../model/object-store.ts';

@@ -10,7 +10,7 @@ import type {
 } from '../../../model/api/generated/types.ts';
 import { controllerOf, type KubernetesObject } from '../../../model/api/object.ts';
 import { endOf } from '../../../model/api/workload-status.ts';
-import { type BrokenCall, brokenCalls } from '../../../model/broken-calls.ts';
+import { type BrokenCall, brokenCalls } from '../../../model/apps/broken-calls.ts';
 import type { Fault } from '../../../model/faults.ts';
 import { traitsOf, WORKLOAD_KINDS } from '../../../model/kinds.ts';
 import type { ObjectStore } from '../../../model/object-store.ts';

@@ -1,6 +1,6 @@
 /** The real Helm has no such note. The diagram and the drill use it, because they cannot unpack a release. */
 import type { Job } from '../../../model/api/generated/types.ts';
-import { notedJob, PASSING_JOBS } from '../../../model/past-jobs.ts';
+import { notedJob, PASSING_JOBS } from '../../../model/apps/past-jobs.ts';
 import { readDict } from './encoding.ts';
 
 interface Revision {

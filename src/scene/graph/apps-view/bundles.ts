@@ -1,5 +1,5 @@
 /** The one arrow that stands for all calls to a hub, and the card that lists the callers. */
-import { roleOf } from '../../../model/app-roles.ts';
+import { roleOf } from '../../../model/apps/app-roles.ts';
 import { BAD, FAINT, hueOf, INK, OUTLINE, SOFT, WIRE } from '../../kit/colours.ts';
 import { ground, INSET } from '../../kit/drawing/boxes.ts';
 import { wrap } from '../../kit/drawing/measure.ts';

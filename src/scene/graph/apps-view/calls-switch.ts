@@ -1,6 +1,6 @@
 /** The switch that lets the users' requests continue along the inferred calls. */
-import { switchedOff } from '../../../model/app-map.ts';
-import { MOST_WITH_CALLS } from '../../../model/calls.ts';
+import { switchedOff } from '../../../model/apps/app-map.ts';
+import { MOST_WITH_CALLS } from '../../../model/apps/calls.ts';
 import { button } from '../../kit/drawing/boxes.ts';
 import { SMALL, title } from '../../kit/drawing/row.ts';
 import { rect } from '../../kit/geometry.ts';

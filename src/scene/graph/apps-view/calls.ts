@@ -1,15 +1,15 @@
 /** The lines between units: routes, inferred calls and calls that were seen. */
 
 import type { Ingress, Service } from '../../../model/api/generated/types.ts';
-import type { ApiServerCall } from '../../../model/api-clients.ts';
-import { callsOf } from '../../../model/app-map.ts';
-import { type Block, blockOf } from '../../../model/blocked-calls.ts';
-import { callId, type InferredCall, isCallMade, portOfCall } from '../../../model/calls.ts';
+import type { ApiServerCall } from '../../../model/apps/api-clients.ts';
+import { callsOf } from '../../../model/apps/app-map.ts';
+import { type Block, blockOf } from '../../../model/apps/blocked-calls.ts';
+import { callId, type InferredCall, isCallMade, portOfCall } from '../../../model/apps/calls.ts';
+import type { Guess } from '../../../model/apps/known-calls.ts';
+import { isMissingStore } from '../../../model/apps/missing-servers.ts';
+import { isOperated, operatedAt } from '../../../model/apps/operated.ts';
+import { POD_CALLS } from '../../../model/apps/pod-calls.ts';
 import { keyOf, splitKey } from '../../../model/keys.ts';
-import type { Guess } from '../../../model/known-calls.ts';
-import { isMissingStore } from '../../../model/missing-servers.ts';
-import { isOperated, operatedAt } from '../../../model/operated.ts';
-import { POD_CALLS } from '../../../model/pod-calls.ts';
 import { referencesOf } from '../../../model/references.ts';
 import { endpointsOf } from '../../../model/requests.ts';
 import { isCustomRoute, rulesOf } from '../../../model/route-rules.ts';

@@ -1,13 +1,13 @@
 /** What the cards of workloads have in common, and the cards of other objects. Below a card stands only what guards it or is wrong. */
 
 import type { Ingress, Role, Service } from '../../../model/api/generated/types.ts';
-import { roleOf } from '../../../model/app-roles.ts';
+import { roleOf } from '../../../model/apps/app-roles.ts';
+import { dataPlaceOf, isFragile } from '../../../model/apps/workload-data.ts';
 import { isAssumed } from '../../../model/assumed.ts';
 import { isGateway, isHttpRoute } from '../../../model/gateways.ts';
 import { keyIn } from '../../../model/keys.ts';
 import { podTemplateOf } from '../../../model/references.ts';
 import { rulesOf } from '../../../model/route-rules.ts';
-import { dataPlaceOf, isFragile } from '../../../model/workload-data.ts';
 import type { App } from '../../kit/apps.ts';
 import { BAD, FAINT, INK, mix, WARN } from '../../kit/colours.ts';
 import { isUnattended } from '../../kit/custom-resources.ts';

@@ -1,9 +1,9 @@
 /** The cards of one namespace, or of several that call each other, and the lines between them. */
 
 import { gatewayServedBy } from '../../../model/api/gateway.ts';
-import { roleOf } from '../../../model/app-roles.ts';
+import { roleOf } from '../../../model/apps/app-roles.ts';
+import { isOperated } from '../../../model/apps/operated.ts';
 import { splitKey } from '../../../model/keys.ts';
-import { isOperated } from '../../../model/operated.ts';
 import type { App } from '../../kit/apps.ts';
 import { WIRE } from '../../kit/colours.ts';
 import { isUnattended } from '../../kit/custom-resources.ts';

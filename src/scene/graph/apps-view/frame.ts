@@ -1,7 +1,7 @@
 /** A namespace's frame, and its heading. */
 
-import { LEAST_CALLING } from '../../../model/app-map.ts';
-import { ADDED_CALLS } from '../../../model/calls.ts';
+import { LEAST_CALLING } from '../../../model/apps/app-map.ts';
+import { ADDED_CALLS } from '../../../model/apps/calls.ts';
 import { countOf } from '../../../model/workload-count.ts';
 import { INK, LINE, SOFT } from '../../kit/colours.ts';
 import { button, ground } from '../../kit/drawing/boxes.ts';

@@ -2,11 +2,11 @@
 
 import type { Service } from '../../../model/api/generated/types.ts';
 import { isControlledBy, type KubernetesObject } from '../../../model/api/object.ts';
-import { ADD_ON } from '../../../model/app-roles.ts';
+import { ADD_ON } from '../../../model/apps/app-roles.ts';
+import { isOperated, operatedAt, operatedIn } from '../../../model/apps/operated.ts';
 import { objectsOf } from '../../../model/cluster-state.ts';
 import { isSystemNamespace, keyIn, keyOf, splitKey } from '../../../model/keys.ts';
 import { WORKLOAD_KINDS } from '../../../model/kinds.ts';
-import { isOperated, operatedAt, operatedIn } from '../../../model/operated.ts';
 import { referencesOf } from '../../../model/references.ts';
 import { isCustomRoute } from '../../../model/route-rules.ts';
 import type { App } from '../../kit/apps.ts';

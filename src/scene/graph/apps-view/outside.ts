@@ -1,6 +1,6 @@
 /** The hosts outside the cluster that a workload calls, in a line each below its card. */
-import { unsetServersOf } from '../../../model/missing-servers.ts';
-import { outsideHostsOf } from '../../../model/outside-calls.ts';
+import { unsetServersOf } from '../../../model/apps/missing-servers.ts';
+import { outsideHostsOf } from '../../../model/apps/outside-calls.ts';
 import { INK, SOFT } from '../../kit/colours.ts';
 import { ground, INSET } from '../../kit/drawing/boxes.ts';
 import { icon, row, SMALL, text } from '../../kit/drawing/row.ts';

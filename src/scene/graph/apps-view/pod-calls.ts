@@ -1,4 +1,4 @@
-import { POD_CALLS, podCallsOf } from '../../../model/pod-calls.ts';
+import { POD_CALLS, podCallsOf } from '../../../model/apps/pod-calls.ts';
 import type { Call } from './calls.ts';
 import { placeholderPort, type Unit } from './units.ts';
 

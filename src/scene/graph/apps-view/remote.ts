@@ -1,10 +1,10 @@
 /** In a larger app, an outside host, the Kubernetes API or a database that is not deployed has one card, however many call it. */
 
-import { apiClientsAmong } from '../../../model/api-clients.ts';
-import { callsOf } from '../../../model/app-map.ts';
+import { apiClientsAmong } from '../../../model/apps/api-clients.ts';
+import { callsOf } from '../../../model/apps/app-map.ts';
+import { isMissingStore, unsetServersOf } from '../../../model/apps/missing-servers.ts';
+import { hasArrows, outsideHostsOf } from '../../../model/apps/outside-calls.ts';
 import { splitKey } from '../../../model/keys.ts';
-import { isMissingStore, unsetServersOf } from '../../../model/missing-servers.ts';
-import { hasArrows, outsideHostsOf } from '../../../model/outside-calls.ts';
 import { SOFT, WIRE } from '../../kit/colours.ts';
 import { ABSENT, CARD, ground } from '../../kit/drawing/boxes.ts';
 import { group, icon, row } from '../../kit/drawing/row.ts';

@@ -2,13 +2,13 @@
 
 import type { Service } from '../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../model/api/object.ts';
-import type { AppMap } from '../../../model/app-map.ts';
-import { roleOf } from '../../../model/app-roles.ts';
-import { serviceNamed } from '../../../model/calls.ts';
+import type { AppMap } from '../../../model/apps/app-map.ts';
+import { roleOf } from '../../../model/apps/app-roles.ts';
+import { serviceNamed } from '../../../model/apps/calls.ts';
+import { dataServerAt, SOFTWARE } from '../../../model/apps/known-images.ts';
+import { isOperated, operatedAt } from '../../../model/apps/operated.ts';
 import { isSystemKey, keyIn, keyOf, splitKey } from '../../../model/keys.ts';
-import { dataServerAt, SOFTWARE } from '../../../model/known-images.ts';
 import type { ObjectStore } from '../../../model/object-store.ts';
-import { isOperated, operatedAt } from '../../../model/operated.ts';
 import { isScraped, kindOfServer, nameOfServer, roleOfServer } from '../../kit/operated.ts';
 import type { Arrow, Part } from './parts.ts';
 import { portsOf } from './ports.ts';

@@ -315,9 +315,9 @@ it('what a shared list names besides its readers gets a dashed arrow from their 
   );
   const list = { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'all', namespace: 'team-0' }, data };
   const scene = draw(objectsAlone([...objects, list]));
-  expect(scene.wires.filter(({ to }) => to.endsWith('app-4'))).toMatchObject(
-    [{ from: 'group/Deployment/team-0/app-0', isDashed: true }]
-  );
+  expect(scene.wires.filter(({ to }) => to.endsWith('app-4'))).toMatchObject([
+    { from: 'group/Deployment/team-0/app-0', isDashed: true },
+  ]);
   expect(flawsOf(scene)).toEqual([]);
 });
 

@@ -2,11 +2,11 @@
 
 import type { Service } from '../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../model/api/object.ts';
-import { type AppMap, ENTRANCE, isPublished } from '../../../model/app-map.ts';
+import { type AppMap, ENTRANCE, isPublished } from '../../../model/apps/app-map.ts';
+import { usersPortOf } from '../../../model/apps/users-port.ts';
 import { keyIn, keyOf, splitKey } from '../../../model/keys.ts';
 import { referencesOf } from '../../../model/references.ts';
 import { type RouteRule, routesIn, rulesOf } from '../../../model/route-rules.ts';
-import { usersPortOf } from '../../../model/users-port.ts';
 import type { GraphBuilder } from './builder.ts';
 import type { Part, Row } from './parts.ts';
 import { nodePortText, portsOf } from './ports.ts';

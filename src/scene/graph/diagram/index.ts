@@ -1,6 +1,6 @@
 /** The diagram for a README: the apps alone, without the control plane, the nodes, status or controls. */
 
-import { ADDED_CALLS } from '../../../model/calls.ts';
+import { ADDED_CALLS } from '../../../model/apps/calls.ts';
 import { SOFT } from '../../kit/colours.ts';
 import { group, type Item, text } from '../../kit/drawing/row.ts';
 import { bottom, type Point, rect, type Size } from '../../kit/geometry.ts';

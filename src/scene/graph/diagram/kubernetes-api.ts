@@ -1,6 +1,6 @@
 /** The card of the Kubernetes API, which names what the app's controllers work on. */
 
-import { apiClientsAmong } from '../../../model/api-clients.ts';
+import { apiClientsAmong } from '../../../model/apps/api-clients.ts';
 import { fieldsAt } from '../../../model/dump/dumped.ts';
 import { keyIn } from '../../../model/keys.ts';
 import { routesIn } from '../../../model/route-rules.ts';

@@ -1,6 +1,6 @@
 /** What a diagram of an app consists of, before it has sizes and places. */
 
-import type { AppRole } from '../../../model/known-images.ts';
+import type { AppRole } from '../../../model/apps/known-images.ts';
 import type { WorkloadCount } from '../../../model/workload-count.ts';
 
 export interface Part {

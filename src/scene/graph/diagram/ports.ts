@@ -1,7 +1,7 @@
 /** Which of a Service's ports a card names. */
 
 import type { Service, ServicePort } from '../../../model/api/generated/types.ts';
-import { dataServerAt } from '../../../model/known-images.ts';
+import { dataServerAt } from '../../../model/apps/known-images.ts';
 
 export const MOST_PORTS = 2;
 

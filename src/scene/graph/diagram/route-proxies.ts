@@ -2,8 +2,8 @@
 
 import type { Ingress } from '../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../model/api/object.ts';
-import type { Known } from '../../../model/known-calls.ts';
-import { imageNameOf } from '../../../model/known-images.ts';
+import type { Known } from '../../../model/apps/known-calls.ts';
+import { imageNameOf } from '../../../model/apps/known-images.ts';
 import { podTemplateOf } from '../../../model/references.ts';
 import { rulesOf } from '../../../model/route-rules.ts';
 

@@ -1,9 +1,9 @@
 import type * as Api from '../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../model/api/object.ts';
 import { bytes } from '../../../model/api/quantity.ts';
+import { belongsToNode, dataPlaceOf } from '../../../model/apps/workload-data.ts';
 import type { ObjectStore } from '../../../model/object-store.ts';
 import { volumesIn } from '../../../model/references.ts';
-import { belongsToNode, dataPlaceOf } from '../../../model/workload-data.ts';
 import type { Row } from './parts.ts';
 
 const bytesOf = ({ note = '' }: Row): number => (/^\d/.test(note) ? bytes(note) : 0);

@@ -1,8 +1,8 @@
 /** What the Apps view, the diagram and the list of calls all say about an entrance. */
 
 import type { Service } from '../../../model/api/generated/types.ts';
-import { type Entrance, FOUND_ENTRANCE } from '../../../model/app-map.ts';
-import { hostPortsOf } from '../../../model/host-ports.ts';
+import { type Entrance, FOUND_ENTRANCE } from '../../../model/apps/app-map.ts';
+import { hostPortsOf } from '../../../model/apps/host-ports.ts';
 import { splitKey } from '../../../model/keys.ts';
 import type { ObjectStore } from '../../../model/object-store.ts';
 import { workloadsBehind } from '../../../model/service-workloads.ts';

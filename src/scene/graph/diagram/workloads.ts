@@ -2,15 +2,15 @@
 
 import type * as Api from '../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../model/api/object.ts';
-import type { AppMap } from '../../../model/app-map.ts';
-import { roleOf } from '../../../model/app-roles.ts';
+import type { AppMap } from '../../../model/apps/app-map.ts';
+import { roleOf } from '../../../model/apps/app-roles.ts';
+import { imageNameOf, isDataRole, softwareOfImage } from '../../../model/apps/known-images.ts';
+import { databaseIn } from '../../../model/apps/workload-data.ts';
 import { isAssumed } from '../../../model/assumed.ts';
 import { creatorNotedOn } from '../../../model/creators.ts';
 import { keyIn } from '../../../model/keys.ts';
-import { imageNameOf, isDataRole, softwareOfImage } from '../../../model/known-images.ts';
 import type { ObjectStore } from '../../../model/object-store.ts';
 import { podTemplateOf, referencesOf } from '../../../model/references.ts';
-import { databaseIn } from '../../../model/workload-data.ts';
 import type { Part, Row } from './parts.ts';
 import { MOST_PORTS, portsOf } from './ports.ts';
 import { scheduleText } from './schedule.ts';

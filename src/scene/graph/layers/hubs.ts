@@ -1,5 +1,5 @@
 /** A hub is called by so many that its arrows would hide the rest of the app. They are drawn as one. */
-import type { AppRole } from '../../../model/known-images.ts';
+import type { AppRole } from '../../../model/apps/known-images.ts';
 
 interface Link<One> {
   readonly from: One;

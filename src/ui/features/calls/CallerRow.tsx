@@ -1,5 +1,5 @@
 import { type FormEvent, type ReactNode, useEffect, useRef, useState } from 'react';
-import { type Caller, hostFor } from '../../../model/edit-calls.ts';
+import { type Caller, hostFor } from '../../../model/apps/edit-calls.ts';
 import { Button } from '../../kit/Button.tsx';
 import parts from '../../kit/Form.module.css';
 import styles from './Calls.module.css';

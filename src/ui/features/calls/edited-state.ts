@@ -1,5 +1,5 @@
+import { annotated, type CallEdits } from '../../../model/apps/edit-calls.ts';
 import type { ClusterState } from '../../../model/cluster-state.ts';
-import { annotated, type CallEdits } from '../../../model/edit-calls.ts';
 import { withPreview } from '../../../scene/graph/apps-view/preview.ts';
 
 /** The cluster as it would be with the edits. */

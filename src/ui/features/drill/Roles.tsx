@@ -1,6 +1,6 @@
 import type { FormEvent, ReactNode } from 'react';
 import { annotateCommand } from '../../../model/annotating.ts';
-import { DECLARED_ROLES, ROLE } from '../../../model/app-roles.ts';
+import { DECLARED_ROLES, ROLE } from '../../../model/apps/app-roles.ts';
 import type { Survey } from '../../../model/drill/survey.ts';
 import type { Namer } from '../../../own-app/report/names.ts';
 import { Button } from '../../kit/Button.tsx';

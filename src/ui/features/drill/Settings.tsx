@@ -1,6 +1,6 @@
 import { type FormEvent, type ReactNode, useState } from 'react';
 import { bytes, cpuMillis } from '../../../model/api/quantity.ts';
-import { callId, MOST_WITH_CALLS } from '../../../model/calls.ts';
+import { callId, MOST_WITH_CALLS } from '../../../model/apps/calls.ts';
 import type { DrillCall, Survey } from '../../../model/drill/survey.ts';
 import type { ClusterOptions } from '../../../model/options.ts';
 import { MOST_ZONES, zoneNames } from '../../../model/sizes.ts';

@@ -1,7 +1,7 @@
 import { type ReactNode, useEffect, useRef, useState } from 'react';
 import { useStore } from 'zustand';
 import english from '../../../languages/en/ideas/suggestions.json';
-import { ADD_ON } from '../../../model/app-roles.ts';
+import { ADD_ON } from '../../../model/apps/app-roles.ts';
 import { isSystemKey, splitKey } from '../../../model/keys.ts';
 import { isIdea } from '../../../model/view-addresses.ts';
 import { GLYPHS } from '../../../scene/kit/sheet/glyphs.ts';

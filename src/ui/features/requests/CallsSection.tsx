@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
 import type { Service } from '../../../model/api/generated/types.ts';
 import { controllerOf } from '../../../model/api/object.ts';
-import { idleCallsOf, knownOf, switchedOff, workloadsIn } from '../../../model/app-map.ts';
+import { idleCallsOf, knownOf, switchedOff, workloadsIn } from '../../../model/apps/app-map.ts';
 import {
   callId,
   type InferredCall,
@@ -9,7 +9,7 @@ import {
   isCallMade,
   MOST_WITH_CALLS,
   portOfCall,
-} from '../../../model/calls.ts';
+} from '../../../model/apps/calls.ts';
 import type { UsersView } from '../../../model/cluster.ts';
 import type { ClusterState } from '../../../model/cluster-state.ts';
 import { isSystemKey, splitKey } from '../../../model/keys.ts';

@@ -1,5 +1,5 @@
 import { type ReactNode, useState } from 'react';
-import { MOST_WITH_CALLS } from '../../../model/calls.ts';
+import { MOST_WITH_CALLS } from '../../../model/apps/calls.ts';
 import type { Tally, UsersView } from '../../../model/cluster.ts';
 import { isSystemKey, splitKey } from '../../../model/keys.ts';
 import { mainUsers } from '../../../model/requests.ts';

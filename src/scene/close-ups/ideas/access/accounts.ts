@@ -1,14 +1,14 @@
 /** The rows of the table of ServiceAccounts: what runs as each, and what it may do where. */
 
 import type { Pod } from '../../../../model/api/generated/types.ts';
-import { accountsOf, ownWorkloadsIn } from '../../../../model/app-accounts.ts';
-import { groupRightsOf, isFarReaching, risksBeyondWildcardsOf } from '../../../../model/group-rights.ts';
+import { accountsOf, ownWorkloadsIn } from '../../../../model/apps/app-accounts.ts';
+import { groupRightsOf, isFarReaching, risksBeyondWildcardsOf } from '../../../../model/apps/group-rights.ts';
+import { privilegesOf } from '../../../../model/apps/privileges.ts';
+import { halfOf, type Risk, risksOf, rolesGranting } from '../../../../model/apps/risks.ts';
 import { keyIn, splitKey } from '../../../../model/keys.ts';
 import { storeOf } from '../../../../model/object-store.ts';
 import type { Rights } from '../../../../model/pictures/access.ts';
-import { privilegesOf } from '../../../../model/privileges.ts';
 import { podTemplateOf } from '../../../../model/references.ts';
-import { halfOf, type Risk, risksOf, rolesGranting } from '../../../../model/risks.ts';
 import type { Sheet } from '../../../kit/sheet/sheet.ts';
 import { TEXT } from './text.ts';
 

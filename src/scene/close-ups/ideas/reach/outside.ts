@@ -1,8 +1,8 @@
 /** The table's rows for callers that are not part of the app. */
 import type { Pod, Service } from '../../../../model/api/generated/types.ts';
-import { hostPortsOf } from '../../../../model/host-ports.ts';
+import { hostPortsOf } from '../../../../model/apps/host-ports.ts';
+import { outsidersOf } from '../../../../model/apps/outsiders.ts';
 import { storeOf } from '../../../../model/object-store.ts';
-import { outsidersOf } from '../../../../model/outsiders.ts';
 import { INTERNET, type Outsider } from '../../../../model/pictures/reach.ts';
 import { selectsLabels } from '../../../../model/relations.ts';
 import type { Sheet } from '../../../kit/sheet/sheet.ts';

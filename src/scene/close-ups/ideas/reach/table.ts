@@ -1,11 +1,11 @@
-import { knownOf, workloadsIn } from '../../../../model/app-map.ts';
-import { ADD_ON } from '../../../../model/app-roles.ts';
-import { callId } from '../../../../model/calls.ts';
-import { doubtsOf } from '../../../../model/doubts.ts';
+import { knownOf, workloadsIn } from '../../../../model/apps/app-map.ts';
+import { ADD_ON } from '../../../../model/apps/app-roles.ts';
+import { callId } from '../../../../model/apps/calls.ts';
+import { doubtsOf } from '../../../../model/apps/doubts.ts';
+import { otherPoliciesIn } from '../../../../model/apps/other-policies.ts';
 import { keyIn } from '../../../../model/keys.ts';
 import { idlePoliciesIn } from '../../../../model/network-policies.ts';
 import { storeOf } from '../../../../model/object-store.ts';
-import { otherPoliciesIn } from '../../../../model/other-policies.ts';
 import { DNS, INTERNET } from '../../../../model/pictures/reach.ts';
 import { BAD, CANVAS, GOOD, INK, SOFT } from '../../../kit/colours.ts';
 import { centre, inset, point, rect } from '../../../kit/geometry.ts';

@@ -1,14 +1,14 @@
 import type { Pod, Service } from '../../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../../model/api/object.ts';
-import { brokenCalls } from '../../../../model/broken-calls.ts';
-import { callId } from '../../../../model/calls.ts';
+import { brokenCalls } from '../../../../model/apps/broken-calls.ts';
+import { callId } from '../../../../model/apps/calls.ts';
+import { isNamedAfterChart } from '../../../../model/apps/known-images.ts';
+import { operatedAt } from '../../../../model/apps/operated.ts';
 import { objectsOf } from '../../../../model/cluster-state.ts';
 import { releaseOf } from '../../../../model/helm-release.ts';
 import { isSystemKey, keyOf, splitKey } from '../../../../model/keys.ts';
 import { kindsWhere, traitsOf } from '../../../../model/kinds.ts';
-import { isNamedAfterChart } from '../../../../model/known-images.ts';
 import { storeOf } from '../../../../model/object-store.ts';
-import { operatedAt } from '../../../../model/operated.ts';
 import type { PastRequest } from '../../../../model/pictures/past.ts';
 import { podsOwnedBy, sampleOf } from '../../../../model/pod-groups.ts';
 import { routeFlaws } from '../../../../model/routes.ts';

@@ -1,5 +1,5 @@
 import type { Deployment, EndpointSlice, Pod, Service, ServicePort } from '../../../../model/api/generated/types.ts';
-import { hasNamesake } from '../../../../model/broken-calls.ts';
+import { hasNamesake } from '../../../../model/apps/broken-calls.ts';
 import { releaseOf } from '../../../../model/helm-release.ts';
 import { keyIn } from '../../../../model/keys.ts';
 import { WORKLOAD_KINDS } from '../../../../model/kinds.ts';

@@ -1,0 +1,92 @@
+/** Operators and controllers name no address. Their roles show that they work through the Kubernetes API, and on what. */
+
+import type { Role, RoleBinding, Service } from '../api/generated/types.ts';
+import type { KubernetesObject } from '../api/object.ts';
+import { splitKey } from '../keys.ts';
+import type { ObjectStore } from '../object-store.ts';
+import { podTemplateOf } from '../references.ts';
+import { aggregatedServicesIn, webhookServicesIn } from '../webhooks.ts';
+import { roleOf } from './app-roles.ts';
+import { HIDDEN_CALLS, listedIn } from './calls.ts';
+import type { Known } from './known-calls.ts';
+
+export interface ApiClient {
+  readonly workload: KubernetesObject;
+  readonly account: string;
+  /** The custom resources that it may watch or change, and the built-in ones that it may change. */
+  readonly resources: readonly { readonly group: string; readonly name: string }[];
+}
+
+/** The name under which a call to the Kubernetes API is hidden. */
+export const API_HOST = 'kubernetes';
+
+/** Ordinary apps write these too, to elect a leader or to check a token. */
+const ROUTINE = /^(events|leases|endpoints|configmaps|\w+reviews)$|\//;
+const WRITES = ['create', 'update', 'patch', 'delete', '*'];
+/** An account that more workloads share does not say which of them needs its roles. */
+const MOST_SHARING = 2;
+
+const isCustomGroup = (group: string): boolean => group === '*' || (group.includes('.') && !group.endsWith('.k8s.io'));
+
+const accountOf = (workload: KubernetesObject): string =>
+  podTemplateOf(workload)?.spec?.serviceAccountName || 'default';
+
+export function apiClientsAmong(store: ObjectStore, workloads: readonly KubernetesObject[]): ApiClient[] {
+  const users = new Map<string, KubernetesObject[]>();
+  for (const one of workloads.filter(({ kind }) => kind !== 'Job')) {
+    const id = `${one.metadata.namespace}/${accountOf(one)}`;
+    if (users.get(id)?.push(one) === undefined) users.set(id, [one]);
+  }
+  const granted = new Map<string, ApiClient['resources']>();
+  const bindings = [...store.list('ClusterRoleBinding'), ...store.list('RoleBinding')] as RoleBinding[];
+  for (const binding of bindings)
+    for (const { kind, name, namespace } of binding.subjects ?? []) {
+      const id = `${namespace || binding.metadata.namespace}/${name}`;
+      if (kind === 'ServiceAccount' && users.has(id))
+        granted.set(id, [...(granted.get(id) ?? []), ...grantedBy(store, binding)]);
+    }
+  return [...users].flatMap(([id, all]) => {
+    const resources = granted.get(id) ?? [];
+    if (resources.length === 0 || all.length > MOST_SHARING) return [];
+    return all
+
+      .filter((one) => !/store|queue/.test(roleOf(one) ?? '') && !listedIn(one, HIDDEN_CALLS).includes(API_HOST))
+      .map((workload) => ({ workload, account: accountOf(workload), resources }));
+  });
+}
+
+export interface ApiServerCall {
+  readonly service: string;
+  readonly purpose: 'admission' | 'aggregated';
+  /** No webhook configuration names it, but its workload may write one and serves HTTPS. */
+  readonly isLikely?: boolean;
+}
+
+/** The Services of these workloads that the API server calls. */
+export function apiServerCallsTo(store: ObjectStore, { workloads, behind }: Known): ApiServerCall[] {
+  const hooks = webhookServicesIn(store);
+  const aggregated = aggregatedServicesIn(store);
+  const registrars = apiClientsAmong(store, workloads).flatMap(({ workload, resources }) =>
+    resources.some(({ name }) => name.endsWith('webhookconfigurations')) ? workload : [],
+  );
+  return [...behind].flatMap(([service, [workload]]): ApiServerCall | [] => {
+    if (workload === undefined) return [];
+    if (hooks.includes(service)) return { service, purpose: 'admission' };
+    if (aggregated.includes(service)) return { service, purpose: 'aggregated' };
+    const { namespace, name } = splitKey(service);
+    if (!registrars.includes(workload) || hooks.some((key) => splitKey(key).namespace === namespace)) return [];
+    const { type, ports = [] } = (store.get('Service', namespace, name) as Service).spec;
+    const numbers = ports.map(({ port }) => port);
+    const isLikely = type !== 'LoadBalancer' && numbers.includes(443) && !numbers.includes(80);
+    return isLikely ? { service, purpose: 'admission', isLikely } : [];
+  });
+}
+
+function grantedBy(store: ObjectStore, { metadata, roleRef: { kind, name } }: RoleBinding): ApiClient['resources'] {
+  const role = store.get(kind, kind === 'Role' ? (metadata.namespace ?? '') : '', name) as Role | undefined;
+  return (role?.rules ?? []).flatMap(({ apiGroups, resources, verbs }) =>
+    (apiGroups ?? [])
+      .filter((group) => verbs.some((verb) => WRITES.includes(verb) || (verb === 'watch' && isCustomGroup(group))))
+      .flatMap((group) => (resources ?? []).flatMap((name) => (ROUTINE.test(name) ? [] : { group, name }))),
+  );
+}

@@ -1,0 +1,117 @@
+/** The databases and queues that a workload expects, and that nothing provides. */
+
+import type { KubernetesObject } from '../api/object.ts';
+import type { Template } from '../api/pod-template.ts';
+import { splitKey } from '../keys.ts';
+import type { ObjectStore } from '../object-store.ts';
+import { podTemplateOf } from '../references.ts';
+import { remembered } from '../remembered.ts';
+import { callsOf, workloadsIn } from './app-map.ts';
+import { roleOf } from './app-roles.ts';
+import { type CallSource, HIDDEN_CALLS, type InferredCall, listedIn } from './calls.ts';
+import { entriesIn, isTurnedOff } from './idle-addresses.ts';
+import { dataServerAt, serverOfChart, softwareOfImage } from './known-images.ts';
+import { outsideHostsOf } from './outside-calls.ts';
+import { daprComponentsOf, type Setting, settingsOf } from './workload-settings.ts';
+
+/** A Service that exists in another namespace is a mistake instead, which its caller's card points out. */
+export function isMissingStore(
+  store: ObjectStore,
+  { exists, service, isOperated, scheme, port }: InferredCall,
+): boolean {
+  const { name } = splitKey(service);
+  return (
+    !exists &&
+    !isOperated &&
+    dataServerAt({ scheme, port }) !== undefined &&
+    !store.list('Service').some(({ metadata }) => metadata.name === name)
+  );
+}
+
+export interface UnsetServer {
+  /** Its type, such as `postgresql`. */
+  readonly name: string;
+  /** The text is the name of the variable, or the path in a file. */
+  readonly source: CallSource;
+}
+
+const LOCAL_DATABASE = /(POSTGRES(QL)?|MYSQL|DB|DATABASE)_HOST=localhost$/;
+
+/** A host that the user has to fill in, as in `_HOST_:3306`. One that a variable or a script fills in looks different. */
+const PLACEHOLDER = /(?:^["']?|@|\/\/)(_[A-Z]+_|<[\w -]+>|change[-_]?me|CHANGE[-_]?ME):(\d+)/;
+
+/** A chart that leaves its database to the user renders a placeholder, `postgresql://:5432/shop`, or an empty `DB_HOST` beside a `DB_PORT`. */
+export const unsetServersOf = remembered((store, workload): UnsetServer[] => {
+  const template = podTemplateOf(workload);
+  if (template === undefined || /store|queue/.test(roleOf(workload) ?? '')) return [];
+  const variables = settingsOf(store, workload, template).filter((one) => one.in === 'env');
+  const found = new Map<string, UnsetServer>();
+  for (const variable of variables) {
+    // Without a sidecar, nothing in the pod is a database.
+    const isDefault =
+      template.spec?.containers.length === 1 && LOCAL_DATABASE.test(`${variable.name}=${variable.value}`);
+    const name = serverWithoutHost(
+      isDefault ? { ...variable, value: '' } : variable,
+      variables.filter((one) => one !== variable),
+    );
+    if (name && !listedIn(workload, HIDDEN_CALLS).includes(name))
+      found.set(name, { name, source: { text: variable.name, in: 'env' } });
+  }
+  const awaited = portAwaitedLocally(template);
+  for (const { path, value, setting } of entriesIn(store, workload)) {
+    const isAwaited = awaited !== undefined && setting.in === 'file' && isLocalHostOf(awaited, path, value);
+    const [, host = '', port = ''] = isAwaited ? ['', value, awaited] : (PLACEHOLDER.exec(value) ?? []);
+    const name = dataServerAt({ port: Number(port) });
+    const source = { text: setting.in === 'env' ? setting.name : path.join('.'), in: setting.in };
+    if (!name || found.has(name) || listedIn(workload, HIDDEN_CALLS).includes(name)) continue;
+    if (!isTurnedOff(store, workload, { host, source })) found.set(name, { name, source });
+  }
+  for (const { metadata, spec } of daprComponentsOf(store, workload.metadata.namespace ?? 'default', template)) {
+    // Its type names the product, as in `pubsub.rabbitmq`, also where its address is in a Secret that is missing.
+    const name = `${spec?.type}`.replace(/.*\./, '');
+    const source = { text: `Component ${metadata.name}`, in: 'file' } as const;
+    if (
+      serverOfChart(name) &&
+      !listedIn(workload, HIDDEN_CALLS).includes(name) &&
+      !isProvided(store, workload, name, source)
+    )
+      found.set(name, { name, source });
+  }
+  return [...found.values()];
+});
+
+const LOOPBACK = /\b(?:localhost|127\.0\.0\.1)\b/;
+
+/** A file may have defaults for databases that are not used. One that an init container waits for is needed, and cannot be in the pod. */
+function portAwaitedLocally({ spec }: Template): string | undefined {
+  const { initContainers = [], hostNetwork } = spec ?? {};
+  if (hostNetwork || initContainers.some(({ restartPolicy }) => restartPolicy)) return undefined;
+  return initContainers
+    .map(({ command = [], args = [] }) => [...command, ...args].join(' '))
+    .filter((line) => LOOPBACK.test(line) && /\b(?:until|while|wait)/.test(line))
+    .flatMap((line) => line.match(/\d+/g) ?? [])
+    .find((port) => dataServerAt({ port: Number(port) }));
+}
+
+const isLocalHostOf = (port: string, path: readonly string[], value: string): boolean =>
+  LOOPBACK.test(value) &&
+  /host$/.test(path.at(-1) ?? '') &&
+  path.some((one) => /^(?:db|database)\b/.test(one) || dataServerAt({ port: Number(port) })?.startsWith(one));
+
+const isProvided = (store: ObjectStore, workload: KubernetesObject, product: string, { text }: CallSource): boolean =>
+  [...callsOf(store, workload), ...outsideHostsOf(store, workload)].some(
+    ({ source, port }) => source.text.startsWith(`${text}:`) || port === serverOfChart(product)?.port,
+  ) ||
+  workloadsIn(store).some(
+    (one) => softwareOfImage(podTemplateOf(one)?.spec?.containers[0]?.image)?.port === serverOfChart(product)?.port,
+  );
+
+function serverWithoutHost({ name, value, portBeside }: Setting, all: readonly Setting[]): string | undefined {
+  if (value)
+    return dataServerAt({ scheme: /^(?:jdbc:)?(\w+)(?:\+\w+)?:\/\/(?:[^/@]*@)?:\d+(?:\/|$)/.exec(value)?.[1] });
+  const server = portBeside ? /([A-Z]+)_HOST(?:_?NAME)?$/.exec(name)?.[1] : undefined;
+  if (server === undefined) return undefined;
+  const address = new RegExp(`(${server === 'DB' ? 'DB|DATABASE' : server}).*_(UR[LI]|DSN|HOSTS?|SOCKET)$`);
+  const hasOther = all.some((one) => one.value && (address.test(one.name) || /^sqlite/i.test(one.value)));
+  return hasOther ? undefined : dataServerAt({ port: portBeside });
+}

@@ -1,0 +1,10 @@
+import { valueAt } from '../dump/dumped.ts';
+import type { ObjectStore } from '../object-store.ts';
+
+const OTHER_POLICY = /NetworkPolicy$|^AuthorizationPolicy$|^ServerAuthorization$|^ServiceIntentions$/;
+
+/** The kinds of the policies of network plugins and service meshes that a cluster holds. The model evaluates none of them. */
+export const otherPoliciesIn = (store: ObjectStore): string[] =>
+  [
+    ...new Set(store.list('CustomResourceDefinition').map((one) => String(valueAt(one, 'spec', 'names', 'kind')))),
+  ].filter((kind) => OTHER_POLICY.test(kind) && store.list(kind).length > 0);

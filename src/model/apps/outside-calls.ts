@@ -1,0 +1,127 @@
+/** The hosts outside the cluster that a workload's settings name. They are drawn, and never called. */
+
+import type { Ingress } from '../api/generated/types.ts';
+import type { KubernetesObject } from '../api/object.ts';
+import { containersOf, type Template } from '../api/pod-template.ts';
+import type { ObjectStore } from '../object-store.ts';
+import { podTemplateOf } from '../references.ts';
+import { remembered } from '../remembered.ts';
+import { routesIn, rulesOf } from '../route-rules.ts';
+import { type CallSource, HIDDEN_CALLS, hostIn, hostsNamedBy, listedIn, serviceNamed } from './calls.ts';
+import { entriesIn, isTurnedOff } from './idle-addresses.ts';
+import { dataServerAt } from './known-images.ts';
+
+export interface OutsideHost {
+  /** For a host in a Secret, this is the name of the variable or the file instead, so that pictures can be published. */
+  readonly host: string;
+  readonly port?: number;
+  readonly source: CallSource;
+}
+
+/** Without a list of endings, `settings.yaml` and `org.postgresql.Driver` would be hosts. */
+const DOMAIN =
+  /^(?:[a-z\d][a-z\d-]*\.)+(?:com|net|org|edu|gov|info|biz|dev|app|cloud|tech|site|xyz|aws|goog|internal|corp|lan|local|example|(?!sh|py|js|ts|rb|go|md|so|db|gz|id|pb)[a-z]{2})$/;
+const ADDRESS = /^(?!0\.|127\.|255\.)(?:\d{1,3}\.){3}\d{1,3}$/;
+const INSIDE = /(?:\.svc|(?:^|\.)cluster\.local|\.localhost)$/;
+/** These say where the app itself is found, or are links for its users' browsers. */
+const NAMES_NO_CALL =
+  /public|external|advertis|redirect|callback|cors|domain|audience|logo|docs|homepage|website|trusted|attribution|tiles|terms|privacy|imprint|(?:help|support|about)_url|_link=|(?:^|_)site_?(?:[a-z]+_)?(?:url|host)|(?:^|_)(?:root|app|web|ui|front|frontend|nextauth)_(?:base_)?(?:url|host)|^(?:base_url|url|host|host_?name|server_name)=/i;
+
+/** What charts have in the place of the app's own domain. */
+const PLACEHOLDER = /^(?:example\.(?:com|org)|(?:my|your)-?domain\.\w+|[^.]+\.local)$/;
+
+/** Stands for a bucket whose address is in settings that the manifests lack. */
+const OBJECT_STORAGE = 'object-storage';
+const FOR_OBJECT_STORAGE = /(?:^|-)obj(?:ect)?-?stor(?:e|age)-config(?:-file)?$/;
+
+/** A setting for the address of a server that holds the workload's `s3://` buckets. */
+const SPEAKS_S3 = /minio|(?:s3|aws)\w*endpoint/i;
+
+const isBucket = (host: string): boolean => host.includes('://');
+
+/** A database, a queue or a bucket is a part of the architecture, wherever it runs. */
+export const keepsData = ({ host, port }: OutsideHost): boolean =>
+  isBucket(host) || host === OBJECT_STORAGE || dataServerAt({ port }) !== undefined;
+
+const [MOST_CALLS, MOST_CALLERS] = [16, 2];
+
+/** Any other host is only named where its arrows would cross the whole app. `calls` counts those inside the cluster. */
+export const hasArrows = (host: OutsideHost, callers: number, calls: number): boolean =>
+  keepsData(host) || (calls <= MOST_CALLS && callers <= MOST_CALLERS);
+
+export const outsideHostsOf = remembered((store, workload): OutsideHost[] => {
+  const hidden = listedIn(workload, HIDDEN_CALLS).map(hostIn);
+  const found = new Map<string, OutsideHost>();
+  const named = [...hostsNamedBy(store, workload)];
+  const isOwn = (host: string): boolean => named.some((one) => one.host === host && saysOwnAddress(one));
+  const serviceAt = (host: string): string[] | undefined =>
+    serviceNamed(store, host, workload.metadata.namespace ?? 'default');
+  const hasOwnBuckets = named.some(
+    ({ host, source }) =>
+      serviceAt(host) &&
+      SPEAKS_S3.test(source.text.replace(/[=:].*/, '')) &&
+      !isTurnedOff(store, workload, { host, source }),
+  );
+  for (const { host, port, scheme, source } of named) {
+    if (INSIDE.test(host) || serviceAt(host) || (hasOwnBuckets && /^s3a?:/.test(host))) continue;
+    const [setting = ''] = source.text.split(/[=:]/);
+    const isHost = DOMAIN.test(host) || ADDRESS.test(host) || isBucket(host);
+    // A file is full of links to documentation, and some hold no settings at all.
+    const isWeb = !isBucket(host) && port === undefined && (scheme === undefined || scheme.startsWith('http'));
+    const isLink = source.in === 'file' && (isWeb || /\.(sql|md|html)$/.test(setting));
+    const isCalled = (): boolean =>
+      !saysOwnAddress({ host, port, source }) &&
+      !isTurnedOff(store, workload, { host, source }) &&
+      (keepsData({ host, port, source }) || !host.includes('example') || !isOwn(host)) &&
+      (source.in !== 'command' || !isOnlyText(workload, host));
+    if (source.in !== 'annotation' && (!isHost || isLink || !isCalled())) continue;
+    const one = source.secret
+      ? { host: setting, port: dataServerAt({ port }) ? port : undefined, source: { ...source, text: setting } }
+      : { host, port, source };
+    if (hidden.includes(hostIn(host)) || hidden.includes(one.host) || found.has(one.host)) continue;
+    if (source.in === 'annotation' || !isOfApp(store, { host, port, source })) found.set(one.host, one);
+  }
+  const hasAddress = named.some(({ host, source }) => isBucket(host) || /s3|minio|obj\w*stor/i.test(source.text));
+  return [...found.values(), ...(hasAddress || hidden.includes(OBJECT_STORAGE) ? [] : unnamedStorage(store, workload))];
+});
+
+function unnamedStorage(store: ObjectStore, workload: KubernetesObject): OutsideHost[] {
+  const { path, setting } =
+    entriesIn(store, workload).find(({ path, value }) => value && FOR_OBJECT_STORAGE.test(path.join('-'))) ?? {};
+  return path && setting ? [{ host: OBJECT_STORAGE, source: { text: path.join('.'), in: setting.in } }] : [];
+}
+
+const saysOwnAddress = ({ host, port, source }: OutsideHost): boolean =>
+  source.in === 'env' &&
+  !isBucket(host) &&
+  (NAMES_NO_CALL.test(source.text.replace(/=.*/, '=')) ||
+    (PLACEHOLDER.test(host) && !keepsData({ host, port, source })));
+
+/** A comment, a message for people, or what `sed` deletes. */
+const TEXT_LINE = /^\s*(?:#|(?:echo|printf) [^>|;&(`]*$|sed .*\Wd["'])/;
+
+function isOnlyText(workload: KubernetesObject, host: string): boolean {
+  const lines = containersOf(podTemplateOf(workload) as Template)
+    .flatMap(({ command = [], args = [] }) => [...command, ...args].join('\n').split('\n'))
+    .filter((line) => line.includes(host));
+  return lines.length > 0 && lines.every((line) => TEXT_LINE.test(line));
+}
+
+/** One of the app's routes serves the host. Or it is a `.local` name, as charts have for a route that is turned off. */
+function isOfApp(store: ObjectStore, named: OutsideHost): boolean {
+  const { host, port = 80 } = named;
+  const routed = ownHostsIn(store);
+  if (routed.includes(host)) return true;
+  const isWeb = [80, 443, 8080, 8443].includes(port) && !keepsData(named);
+  if (isWeb && routed.includes(host.replace(/^[^.]+/, '*'))) return true;
+  return isWeb && host.endsWith('.local') && PLACEHOLDER.test(host);
+}
+
+/** The hosts that the routes serve or have certificates for, each also with `www.` in front. */
+const ownHostsIn = (store: ObjectStore): string[] =>
+  [
+    ...routesIn(store).flatMap((route) => rulesOf(route).flatMap(({ host }) => host ?? [])),
+    ...(store.list('Ingress') as readonly Ingress[])
+      .flatMap(({ spec }) => spec?.tls ?? [])
+      .flatMap(({ hosts = [] }) => hosts.filter((host) => !host.startsWith('*'))),
+  ].flatMap((host) => [host, `www.${host}`]);

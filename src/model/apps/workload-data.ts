@@ -1,0 +1,127 @@
+/** Where a workload keeps its data, and whether that outlives a pod. The Apps view, the diagram and the drill all ask here. */
+
+import type {
+  Container,
+  PersistentVolume,
+  PersistentVolumeClaim,
+  StatefulSet,
+  VolumeMount,
+} from '../api/generated/types.ts';
+import type { KubernetesObject } from '../api/object.ts';
+import type { Template } from '../api/pod-template.ts';
+import type { DataLoss } from '../drill/rows.ts';
+import type { Storage } from '../drill/survey.ts';
+import type { ObjectStore } from '../object-store.ts';
+import { podTemplateOf } from '../references.ts';
+import { declaredRoleOf, softwareIn } from './app-roles.ts';
+import { isDataRole, softwareOfImage } from './known-images.ts';
+import { withoutComments } from './mentions.ts';
+import { settingsOf } from './workload-settings.ts';
+
+type Place = Omit<Storage, 'workload'>;
+type Fragile = Pick<DataLoss, 'place' | 'path'>;
+
+/** What belongs to the node is meant to differ from node to node. */
+const OF_NODE =
+  /^\/($|(proc|sys|dev|etc|run|boot|lib|usr|var\/(run|log|lib\/(docker|kubelet|containerd)))(\/|$))|\.sock$/;
+const OF_SETTINGS = ['configMap', 'secret', 'projected', 'downwardAPI', 'image'];
+
+/** The container that runs a well-known database or queue, unless the workload's role says that its data does not matter. */
+export function databaseIn(workload: KubernetesObject): Container | undefined {
+  if (isDeclaredDataless(workload)) return undefined;
+  return podTemplateOf(workload)?.spec?.containers.find((one) => isDataRole(softwareIn(workload, one)?.role));
+}
+
+export const isDeclaredDataless = (workload: KubernetesObject): boolean =>
+  /stateless|worker|tool/.test(declaredRoleOf(workload) ?? '');
+
+export const belongsToNode = (path: string): boolean => OF_NODE.test(path) && !/data/.test(path);
+
+/** The data does not follow its pod. */
+export const isFragile = (storage: Place | undefined): storage is Fragile =>
+  /^(hostPath|emptyDir|container)/.test(storage?.place ?? '');
+
+function placeOfClaim(store: ObjectStore, namespace: string, name: string): Place {
+  const claim = store.get('PersistentVolumeClaim', namespace, name) as PersistentVolumeClaim | undefined;
+  const volume = store.get('PersistentVolume', '', claim?.spec?.volumeName ?? '') as PersistentVolume | undefined;
+  const { hostPath, nodeAffinity } = volume?.spec ?? {};
+  if (hostPath && !nodeAffinity) return { place: 'hostPathVolume', path: hostPath.path };
+  return { place: JSON.stringify(nodeAffinity ?? '').includes('hostname') ? 'localVolume' : 'volume' };
+}
+
+interface Mount {
+  readonly at: string;
+  readonly storage: Place;
+}
+
+/** Where a container can write to a volume. */
+function mountsOf(store: ObjectStore, workload: KubernetesObject, { volumeMounts = [] }: Container): Mount[] {
+  const { namespace = '', name: own } = workload.metadata;
+  const { volumeClaimTemplates = [], ordinals } = (workload as StatefulSet).spec;
+  const storageOf = ({ name, mountPath }: VolumeMount): Place | undefined => {
+    if (volumeClaimTemplates.some(({ metadata }) => metadata?.name === name))
+      return placeOfClaim(store, namespace, `${name}-${own}-${ordinals?.start ?? 0}`);
+    const volume = podTemplateOf(workload)?.spec?.volumes?.find((one) => one.name === name);
+    if (volume === undefined || OF_SETTINGS.some((kind) => kind in volume)) return undefined;
+    const { persistentVolumeClaim: claim, hostPath, emptyDir, ephemeral } = volume;
+    if (claim) return placeOfClaim(store, namespace, claim.claimName);
+    // The claim of an ephemeral volume is deleted with the pod too.
+    if (emptyDir || ephemeral) return { place: 'emptyDir', path: mountPath };
+    if (!hostPath) return { place: 'volume' };
+    const { type = '', path } = hostPath;
+    if (/File|Socket|Device/.test(type) || belongsToNode(path)) return undefined;
+    // The pod of a DaemonSet never moves, so its hostPath outlives it.
+    return { place: workload.kind === 'DaemonSet' ? 'node' : 'hostPath', path };
+  };
+  return volumeMounts.flatMap((mount) => {
+    const storage = mount.readOnly ? undefined : storageOf(mount);
+    return storage ? { at: mount.mountPath.replace(/\/$/, ''), storage } : [];
+  });
+}
+
+export const isDurable = (storage: Place | undefined): boolean =>
+  /^(volume|localVolume|node)$/.test(storage?.place ?? '');
+const isWithin = (path: string, directory: string): boolean => `${path}/`.startsWith(`${directory}/`);
+
+/** Only a well-known server, or what is declared stateful, is known to keep data in an emptyDir or in its container. */
+export function dataPlaceOf(store: ObjectStore, workload: KubernetesObject): Place | undefined {
+  if (workload.kind.endsWith('Job')) return undefined;
+  const database = databaseIn(workload);
+  const containers = database ? [database] : (podTemplateOf(workload)?.spec?.containers ?? []);
+  const mounts = containers.flatMap((one) => mountsOf(store, workload, one));
+  const places = mounts.map(({ storage }) => storage);
+  const durable = places.find(isDurable);
+  const onNode = places.find(({ place }) => place.startsWith('hostPath'));
+  const role = declaredRoleOf(workload);
+  if (role === 'stateless') return durable;
+  const known = database && placeOfServer(store, workload, database, mounts);
+  if (role !== 'stateful') return known ?? onNode ?? durable ?? (places[0] && { place: 'scratch' });
+  if (known && known.place !== 'unclear' && known.place !== 'cache') return known;
+  return durable ?? onNode ?? places[0] ?? { place: 'container' };
+}
+
+/** What is mounted at the directory to which a well-known server writes. */
+function placeOfServer(
+  store: ObjectStore,
+  workload: KubernetesObject,
+  server: Container,
+  mounts: readonly Mount[],
+): Place {
+  const { data, dataSettings = [] } = softwareOfImage(server.image) ?? {};
+  const settings = settingsOf(store, workload, podTemplateOf(workload) as Template)
+    .map((one) => (one.in === 'env' ? `${one.name}=${one.value}` : withoutComments(one.value)))
+    .join('\n');
+  const [moved] = dataSettings.flatMap(
+    (name) => new RegExp(`(?:^|[\\s"]|--)${name}[ =:"']+(/[\\w./-]+)`).exec(settings)?.[1] ?? [],
+  );
+  const path = moved ?? data;
+  const lasting = mounts.filter(({ storage }) => storage.place !== 'emptyDir');
+  if (path === undefined) return { place: lasting.length > 0 || server.args ? 'unclear' : 'cache' };
+  if (/--save ("" |'' | )--appendonly no/.test(settings)) return { place: 'cache' };
+  const [mount] = mounts.filter(({ at }) => isWithin(path, at)).sort((a, b) => b.at.length - a.at.length);
+  // An image may declare a volume at its directory, which then hides one that is mounted further up.
+  const mayBeHidden = mount && data && lasting.includes(mount) && isWithin(path, data) && !isWithin(mount.at, data);
+  if (mount && !mayBeHidden) return mount.storage;
+  const mayBeUsed = ({ at }: Mount): boolean => isWithin(at, path) || settings.includes(at);
+  return { place: mayBeHidden || lasting.some(mayBeUsed) ? 'unclear' : 'container', path };
+}

@@ -1,0 +1,51 @@
+/** The calls in a ConfigMap that no pod mounts, and that Spring Cloud Kubernetes reads through the API by its name. */
+
+import type { KubernetesObject } from '../../model/api/object.ts';
+import { serviceNamed } from '../../model/apps/calls.ts';
+import { mentionsIn } from '../../model/apps/mentions.ts';
+import { type Entry, entriesOf } from '../../model/apps/setting-paths.ts';
+import { fieldsAt } from '../../model/dump/dumped.ts';
+import { keyOf } from '../../model/keys.ts';
+import type { ObjectStore } from '../../model/object-store.ts';
+import { distinct } from './needs.ts';
+import type { SourceFile } from './unread-addresses.ts';
+
+interface Fetched {
+  readonly caller: KubernetesObject;
+  readonly service: string;
+  readonly port?: number;
+  /** The file that names the ConfigMap. */
+  readonly path: string;
+}
+
+const NAMES_CONFIG_MAP = /^spring\.cloud\.kubernetes\.config\.(sources\.\d+\.)?name$/;
+const OF_ROUTES = /^(spring\.cloud\.gateway|zuul)\b.*\.routes\./;
+
+const entriesIn = (name: string, value: unknown): Entry[] => entriesOf({ name, value: String(value), in: 'file' });
+
+/** Of a ConfigMap that several programs read, only the routes can be attributed: they are the gateway's. */
+export function inFetchedSettings(store: ObjectStore, files: readonly SourceFile[]): Fetched[] {
+  const readers = files
+    .filter(({ path }) => /(^|\/)(application|bootstrap)[^/]*\.(ya?ml|properties)$/.test(path))
+    .flatMap(({ path, text, callers }) =>
+      entriesIn(path, text)
+        .filter((entry) => NAMES_CONFIG_MAP.test(entry.path.join('.')))
+        .flatMap(({ value }) => callers.map((caller) => ({ caller, path, name: value.replace(/["']/g, '') }))),
+    );
+  return readers.flatMap(({ caller, path, name }) => {
+    const { namespace = 'default' } = caller.metadata;
+    const all = distinct(readers.flatMap((one) => (one.name === name ? one.caller : [])));
+    const [gateway, another] = all.filter(({ metadata }) => /gateway|zuul/.test(metadata.name));
+    const isOwn = (entry: Entry): boolean =>
+      all.length === 1 || (caller === gateway && !another && OF_ROUTES.test(entry.path.join('.')));
+    return Object.entries(fieldsAt(store.get('ConfigMap', namespace, name), 'data'))
+      .flatMap(([file, text]) => entriesIn(file, text).filter(isOwn))
+      .flatMap(({ value, setting }) => [...mentionsIn(value, setting.name, 'file')])
+      .flatMap(({ host, port }) => {
+        const named = serviceNamed(store, host, namespace);
+        return named && store.get('Service', ...named)
+          ? { caller, service: keyOf('Service', ...named), port, path }
+          : [];
+      });
+  });
+}

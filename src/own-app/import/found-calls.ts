@@ -1,0 +1,296 @@
+/** The calls that the manifests do not name, but the repository does: in a program's code and settings, or in a Compose file. */
+
+import { annotating } from '../../model/annotating.ts';
+import type { Secret, Service } from '../../model/api/generated/types.ts';
+import type { KubernetesObject } from '../../model/api/object.ts';
+import type { AppCall } from '../../model/apps/app-map.ts';
+import { roleOf } from '../../model/apps/app-roles.ts';
+import { FOUND_CALLS, serviceNamed } from '../../model/apps/calls.ts';
+import { BY_ORDER } from '../../model/apps/doubts.ts';
+import { dataServerAt } from '../../model/apps/known-images.ts';
+import { mentionsIn, withoutComments } from '../../model/apps/mentions.ts';
+import { decodeBase64 } from '../../model/base64.ts';
+import { type Fields, fieldsAt } from '../../model/dump/dumped.ts';
+import type { Repository } from '../../model/import.ts';
+import { keyIn, keyOf, splitKey } from '../../model/keys.ts';
+import { podTemplateOf, referencesOf } from '../../model/references.ts';
+import { BUILD_FILE, MOST_CODE_BYTES, NOT_RUN, projectsOf } from '../../model/repository-code.ts';
+import { baseNameOf, COMPOSE_NAME, folderOf, isWithin, resolved, YAML_NAME } from '../../model/repository-files.ts';
+import { foundIn, type KnownApp } from './app-calls.ts';
+import { inFetchedSettings } from './fetched-settings.ts';
+import { namesakesOf, stemOf } from './namesakes.ts';
+import { type App, type Assumption, distinct } from './needs.ts';
+import { ASIDE, fieldsOf, textsAt } from './survey.ts';
+import { hiding, type SourceFile, unreadAddresses } from './unread-addresses.ts';
+
+interface Found {
+  readonly caller: KubernetesObject;
+  /** The key of a Service. */
+  readonly service: string;
+  readonly port?: number;
+  readonly path: string;
+  /** Compose starts the callee first, which mostly means a call. */
+  readonly isOrder?: boolean;
+}
+
+type Search = KnownApp & { readonly repository: Repository };
+
+/** Each caller gets an annotation, once the app is there. */
+export function foundCalls(app: App, repository: Repository): Assumption[] {
+  const [{ found = [], unread = [] } = {}] = foundIn(app, (known) => {
+    const search = { ...known, repository };
+    const composed = composedIn(search);
+    const files = sourceFilesOf(search, composed);
+    const coded = [...inCode(search, files), ...inFetchedSettings(known.store, files)];
+    const isCoded = ({ from, service }: AppCall): boolean =>
+      coded.some((one) => keyIn(one.caller) === from && one.service === service);
+    const all = newAmong([...coded, ...inCompose(search, composed)], search).map((one) => withPort(one, search));
+    return [{ found: all, unread: unreadAddresses(known, files).filter((call) => !isCoded(call)) }];
+  });
+  const lastActs = distinct(found.map(({ caller }) => caller)).map((caller) => {
+    const { namespace = 'default' } = caller.metadata;
+    const entries = found.flatMap(({ service, port, path, ...call }) => {
+      const to = splitKey(service);
+      const host = to.namespace === namespace ? to.name : `${to.name}.${to.namespace}.svc`;
+      return call.caller === caller ? `${host}${port ? `:${port}` : ''}=${path.replace(/[\s,]/g, '_')}` : [];
+    });
+    return annotating(keyIn(caller), { [FOUND_CALLS]: entries.join() });
+  });
+  const names = found.map(({ caller, service }) => `${caller.metadata.name} → ${splitKey(service).name}`);
+  return [{ kind: 'calls', names, objects: [], lastActs }, hiding(unread)];
+}
+
+/**
+ * The order of starting counts only where nothing better is known about the caller or about the callee. It is
+ * marked, because it is no address.
+ */
+function newAmong(found: readonly Found[], { calls, behind }: Search): Found[] {
+  const firm = calls.flatMap(({ from, service }) => (behind.get(service) ?? []).map((to) => ({ from, to })));
+  const taken = [...firm];
+  return found
+    .toSorted((a, b) => Number(a.isOrder ?? 0) - Number(b.isOrder ?? 0))
+    .flatMap((call): Found[] => {
+      const [key, callees = []] = [keyIn(call.caller), behind.get(call.service)];
+      if (callees.length === 0 || callees.includes(call.caller)) return [];
+      if (taken.some(({ from, to }) => from === key && callees.includes(to))) return [];
+      const pairs = callees.map((to) => ({ from: key, to }));
+      taken.push(...pairs);
+      if (!call.isOrder) {
+        firm.push(...pairs);
+        return [call];
+      }
+
+      const isBack = firm.some(({ from, to }) => to === call.caller && callees.some((one) => keyIn(one) === from));
+      const isKnown = firm.some(({ from, to }) => from === key && roleOf(to) !== 'telemetry');
+
+      if (isBack || (isKnown && firm.some(({ to }) => callees.includes(to)))) return [];
+      return [{ ...call, path: call.path + BY_ORDER }];
+    });
+}
+
+/** The first port of a broker's Service may be that of its dashboard. */
+function withPort(call: Found, { store }: Search): Found {
+  const { namespace, name } = splitKey(call.service);
+  const { ports = [] } = (store.get('Service', namespace, name) as Service).spec;
+  const usual = ports.length > 1 ? ports.find(({ port }) => dataServerAt({ port })) : undefined;
+  return { ...call, port: call.port ?? usual?.port };
+}
+
+interface Composed {
+  readonly path: string;
+  readonly name: string;
+  readonly fields: Fields;
+  readonly workloads: readonly KubernetesObject[];
+}
+
+/** The services of the one Compose file that has most of the app. */
+function composedIn({ repository: { files }, workloads }: Search): Composed[] {
+  const countOf = (all: readonly Composed[]): number => all.filter((one) => one.workloads.length > 0).length;
+  const [best = []] = Object.keys(files)
+    .filter((path) => COMPOSE_NAME.test(path))
+    .sort((a, b) => +ASIDE.test(a) - +ASIDE.test(b) || a.length - b.length)
+    .map((path) =>
+      Object.entries(fieldsAt(fieldsOf(files[path]), 'services')).map(([name, given]): Composed => {
+        const fields = fieldsAt(given);
+        return { path, name, fields, workloads: namesakesOf(workloads, name, textsAt(fields, 'image')[0]) };
+      }),
+    )
+    .sort((a, b) => countOf(b) - countOf(a));
+  // Two databases of one kind cannot both be the app's only one.
+  const isSure = ({ name, workloads: [own] }: Composed): boolean =>
+    stemOf(name) === stemOf(own?.metadata.name ?? '') || best.filter((one) => one.workloads[0] === own).length === 1;
+  return best.filter(isSure);
+}
+
+function inCompose({ behind }: Search, composed: readonly Composed[]): Found[] {
+  const serviceOf = (name: string): string | undefined => {
+    const { workloads = [] } = composed.find((one) => [one.name, one.fields.container_name].includes(name)) ?? {};
+    return [...behind]
+      .flatMap(([key, selected]) => (selected.some((one) => workloads.includes(one)) ? key : []))
+      .sort((a, b) => a.length - b.length)[0];
+  };
+  const entriesOf = (value: unknown): string[] =>
+    Array.isArray(value) ? value.map(String) : Object.entries(fieldsAt(value)).map((pair) => pair.join('='));
+  return composed.flatMap(({ path, fields, workloads }) => {
+    const named = [
+      ...entriesOf(fields.environment).flatMap((entry) => {
+        const [name = '', value = ''] = entry.replace(/\$\{\w+:?-([^}]*)\}/g, '$1').split(/=(.*)/s);
+        return [...mentionsIn(value, name, 'env')];
+      }),
+      ...mentionsIn(textsAt(fields, 'command').join(' '), 'command', 'command'),
+    ].map(({ host }) => ({ host, isOrder: false }));
+    const earlier = [fields.depends_on, fields.links]
+      .flatMap(entriesOf)
+      .map((entry) => ({ host: entry.replace(/[=:].*/, ''), isOrder: true }));
+    return [...named, ...earlier].flatMap(({ host, isOrder }) => {
+      const service = serviceOf(host);
+      return service === undefined ? [] : workloads.map((caller) => ({ caller, service, path, isOrder }));
+    });
+  });
+}
+
+const IN_CODE = [
+  /:\/\/(?:[^\s/@"']*@)?(?<host>[a-z][a-z\d.-]*)(?::(?<port>\d+))?/g,
+  /(?<![\w./-])(?<host>[a-z][a-z\d.-]*):(?<port>\d{2,5})\b/g,
+  /["'](?<host>[a-z][a-z\d.-]*)["'], ?(?<port>\d{2,5})\b/g,
+  // `host: 'db'`, `setHost("db")`, `getenv("DB_HOST", "db")`, `env.DB_HOST || 'db'`, `${DB_HOST:-db}` and `Server=db;`
+  /(?:host(?:name)?|addr(?:ess)?|(?<![a-z])server|brokers?|endpoint)["'\])]{0,2} ?(?:(?:,|\|\||\?\?|\?:|or|=>|:=|[=:(]) ?["'`]|:-|[=:] ?(?=[\w.-]+(?:[;}]|\r?$)))(?<host>[\w.-]+)(?=["'`;}]|\r?$)/gim,
+];
+/** A client that finds its server in a registry, as in `@FeignClient(name = "cart")`. */
+const CLIENT = /(?:Client|Dial|[cC]onnect(?:ion)?)\w*\((?:(?:name|value) ?= ?)?["']([\w-]+)["']/g;
+/** A whole string that can hardly be anything but the name of a service, as in `lookUp("cart-service")`. */
+const SERVICE_NAME = /["']((?:srv|svc)-[a-z-]+|[a-z][a-z\d-]*-(?:service|svc))["']/g;
+const BEFORE_PEER =
+  /(?:host|addr|ur[li](?![a-z])|endpoint|target|client|conn|dial|channel|stub|look_?up|resolve|discover|instances|invoke)[^\n;"']*\s*$/i;
+
+/** Code also has such names in enums, labels and comparisons. One counts if it is connected to, or begins an address. */
+function isUsedAsPeer({ 0: name, index, input }: RegExpExecArray): boolean {
+  const [before, after] = [
+    input.slice(Math.max(0, index - 80), index),
+    input.slice(index + name.length, index + name.length + 8),
+  ];
+  return !/(?:[=!]=|\bcase|equals\() *$/i.test(before) && (BEFORE_PEER.test(before) || /^ ?(?:\.\.|\+)/.test(after));
+}
+
+/** Dapr's sidecar passes such a call on to the app with that id. */
+const DAPR_INVOCATION =
+  /(?:\/v1\.0\/invoke\/|(?:[iI]nvoke_?[mM]ethod\w*(?:<.*>)?|invoker\.invoke)\(\s*(?:HttpMethod\.\w+,\s*)?["'])([\w-]+)/g;
+
+/** The kubelet sets such a variable for each Service. */
+const SERVICE_VARIABLE = /\b([A-Z][A-Z\d_]+)_SERVICE_HOST\b/g;
+
+function sourceFilesOf({ repository, workloads }: Search, composed: readonly Composed[]): SourceFile[] {
+  const { name, files, code = {} } = repository;
+  const charts = Object.keys(files).flatMap((path) => (/.\/Chart\.yaml$/.test(path) ? folderOf(path) : []));
+  const settings = Object.entries(files).filter(
+    ([path, text]) =>
+      YAML_NAME.test(path) &&
+      text.length <= MOST_CODE_BYTES &&
+      /^(app|bootstrap|conf|default|envoy|ocelot|prod|settings)/i.test(baseNameOf(path)) &&
+      !(NOT_RUN.test(path) || /^apiVersion:/m.test(text) || charts.some((chart) => isWithin(path, chart))),
+  );
+  const projectOf = projectsOf(Object.keys(code));
+  const callersIn = (project: string): readonly KubernetesObject[] => {
+    const [built, another] = composed.filter((one) => builtFrom(one, project));
+    const isOnly = project !== '.' || !Object.keys(code).some((path) => projectOf(path) !== '.');
+    if (built && !another && isOnly) return built.workloads;
+    // `frontend/server` is a part of the front end, and not the workload `cache-server`.
+    const outer = projectOf(project) ?? '.';
+    if (outer !== '.' && /\/(server|client|app|src)$/.test(project)) return callersIn(outer);
+    return isOnly ? namesakesOf(workloads, project === '.' ? name : baseNameOf(project)) : [];
+  };
+  const mounts = composed.flatMap((one) =>
+    textsAt(one.fields, 'volumes').flatMap((volume) =>
+      /^\.\/\w/.test(volume) ? { ...one, mounted: resolved(folderOf(one.path), volume.replace(/\/?:.*/, '')) } : [],
+    ),
+  );
+  /** A file that Compose mounts into one service alone belongs to it. */
+  const mounting = (path: string): readonly KubernetesObject[] => {
+    const [first, ...others] = mounts.filter(({ mounted }) => isWithin(path, mounted));
+    return first && others.every((one) => one.name === first.name) ? first.workloads : [];
+  };
+  const callers = new Map<string, readonly KubernetesObject[]>();
+  return [...settings, ...Object.entries(code)].flatMap(([path, text]) => {
+    const project = projectOf(path);
+    if (project === undefined || BUILD_FILE.test(path)) return [];
+    if (!callers.has(project)) callers.set(project, callersIn(project));
+    const builders = callers.get(project) ?? [];
+    return { path, text, callers: builders.length > 0 ? builders : mounting(path) };
+  });
+}
+
+function inCode({ workloads, behind, store }: Search, files: readonly SourceFile[]): Found[] {
+  const unmounted = unmountedSettingsIn({ store, workloads });
+  return files.flatMap(({ path, text: whole, callers }) => {
+    return callers.flatMap((caller): Found[] => {
+      const { namespace = 'default' } = caller.metadata;
+      // A Dockerfile's `ENV` has one default on each of its continued lines.
+      const text = withoutComments(whole)
+        .replace(/ +\\\r?$/gm, '')
+        .replace(/^.*(?:cors|origin|allowed|redirect).*/gim, '');
+      const addressed = IN_CODE.flatMap((pattern) => [...text.matchAll(pattern)]).flatMap(({ 0: said, groups }) => {
+        const named = serviceNamed(store, groups?.host ?? '', namespace);
+        const service = named && (store.get('Service', ...named) as Service | undefined);
+        const port = service?.spec.ports?.find((one) => one.port === Number(groups?.port))?.port;
+        // `redis:72` may be an image.
+        const isOtherPort = groups?.port !== undefined && port === undefined && !said.startsWith('://');
+        return service && !isOtherPort ? { caller, service: keyIn(service), port, path } : [];
+      });
+      const discovered = [
+        ...text.matchAll(CLIENT),
+        ...text.matchAll(SERVICE_VARIABLE),
+        ...[...text.replace(/^.*\b(?:import|require)\b.*/gm, '').matchAll(SERVICE_NAME)].filter(isUsedAsPeer),
+      ].flatMap(([, wanted = '']) =>
+        [...behind.keys()]
+          .filter((key) => splitKey(key).namespace === namespace && stemOf(splitKey(key).name) === stemOf(wanted))
+          .map((service) => ({ caller, service, path })),
+      );
+      const invoked = [...text.matchAll(DAPR_INVOCATION)].flatMap(([, id]) =>
+        [...behind].flatMap(([service, [callee]]) =>
+          callee && podTemplateOf(callee)?.metadata?.annotations?.['dapr.io/app-id'] === id
+            ? { caller, service, path }
+            : [],
+        ),
+      );
+      const read = unmounted.flatMap(({ key, service }) =>
+        splitKey(service).namespace === namespace && key.test(text) ? { caller, service, path } : [],
+      );
+      return [...addressed, ...discovered, ...invoked, ...read];
+    });
+  });
+}
+
+/** Where all services are built from the repository's root, the folder of its Dockerfile tells which program one is. */
+function builtFrom({ path, fields }: Composed, project: string): boolean {
+  const build = fieldsAt(fields, 'build');
+  const [given] = [...textsAt(fields, 'build'), ...textsAt(build, 'context')];
+  if (given === undefined) return false;
+  const context = resolved(folderOf(path), given);
+  return (
+    context === project || textsAt(build, 'dockerfile').some((one) => folderOf(resolved(context, one)) === project)
+  );
+}
+
+/** The addresses in Secrets that no pod uses, which a program gets from the API or from a sidecar. `key` finds the key in its code. */
+function unmountedSettingsIn({
+  store,
+  workloads,
+}: Pick<Search, 'store' | 'workloads'>): { key: RegExp; service: string }[] {
+  const used = new Set(
+    workloads.flatMap(referencesOf).map(({ kind, namespace, name }) => keyOf(kind, namespace, name)),
+  );
+  return (store.list('Secret') as readonly Secret[])
+    .filter((one) => !used.has(keyIn(one)))
+    .flatMap(({ metadata: { namespace = 'default' }, data = {} }) =>
+      Object.entries(data).flatMap(([name, value]) => {
+        // .NET reads `ConnectionStrings__Shop` as `ConnectionStrings:Shop`, or with `GetConnectionString("Shop")`.
+        const [, section, rest = ''] = /^(?:(\w+?)s?__)?(\w+)$/.exec(name) ?? [];
+        if (!section && !/[a-z\d][A-Z]|_/.test(rest)) return [];
+        const key = new RegExp(section ? `${section}s?(?:__|:|\\(")${rest}\\b` : `["']${rest}["']`);
+        return [...mentionsIn(decodeBase64(value ?? ''), name, 'env')].flatMap(({ host }) => {
+          const named = serviceNamed(store, host, namespace);
+          return named && store.get('Service', ...named) ? { key, service: keyOf('Service', ...named) } : [];
+        });
+      }),
+    );
+}
