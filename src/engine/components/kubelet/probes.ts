@@ -82,7 +82,7 @@ function freshProbe(k: Kubelet, worker: PodWorker, container: Container, type: P
   // Of a static pod the API server has only the mirror, which the kubelet may not have seen yet.
   const isUnseen = isOlder && worker.isStatic && worker.base === null;
   const isKept =
-    isUnseen || (isRestoring(k) && !worker.isStatic) || (held && (type === 'liveness' || known?.containerID === id));
+    isUnseen || (!worker.isStatic && isRestoring(k)) || (held && (type === 'liveness' || known?.containerID === id));
   const result = isKept ? 'success' : 'unknown';
   return {
     uid: worker.uid,
