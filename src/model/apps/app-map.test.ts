@@ -361,3 +361,11 @@ it('a hub is a well-known collector that several workloads call', () => {
   expect(hubsWith('otel/opentelemetry-collector')).toEqual(['Service/default/sink']);
   expect(hubsWith('acme/collector')).toEqual([]);
 });
+
+it.each([
+  [80, 1],
+  [8443, 0],
+])('a hostPort publishes only the Service that leads to it: port %d', (port, count) => {
+  const container = { ports: [{ containerPort: 80, hostPort: 80 }, { containerPort: 8443 }] };
+  expect(mapOf(app('edge', { container, port: { port } })).entrances).toHaveLength(count);
+});

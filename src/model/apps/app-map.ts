@@ -13,7 +13,6 @@ import { workloadsMeantBy } from '../selected-workloads.ts';
 import { ADD_ON, roleOf } from './app-roles.ts';
 import { callId, type InferredCall, inferCalls } from './calls.ts';
 import { guessesIn } from './guessed-calls.ts';
-import { hostPortsOf } from './host-ports.ts';
 import { entriesIn, isTurnedOff } from './idle-addresses.ts';
 import type { Guess, Known } from './known-calls.ts';
 import { type OutsideHost, outsideHostsOf } from './outside-calls.ts';
@@ -185,6 +184,13 @@ function wayInto(
   if (workloads.length === 0) return undefined;
   if (spec.type === 'LoadBalancer' || spec.type === 'NodePort') return spec.type;
   if (annotations[ENTRANCE] === 'true') return 'chosen';
-  const isOnNode = workloads.some((one) => one.kind !== 'DaemonSet' && hostPortsOf(one));
+  const targets = (spec.ports ?? []).map(({ port, targetPort = port }) => targetPort);
+  const isOnNode = workloads
+    .flatMap((one) => (one.kind === 'DaemonSet' ? [] : (podTemplateOf(one)?.spec?.containers ?? [])))
+    .flatMap(({ ports = [] }) => ports)
+    .some(
+      ({ hostPort, containerPort, name = '' }) =>
+        hostPort && (targets.includes(containerPort) || targets.includes(name)),
+    );
   return FOUND_ENTRANCE in annotations || spec.externalIPs?.length || isOnNode ? 'declared' : undefined;
 }

@@ -28,12 +28,9 @@ const OF_SETTINGS = ['configMap', 'secret', 'projected', 'downwardAPI', 'image']
 
 /** The container that runs a well-known database or queue, unless the workload's role says that its data does not matter. */
 export function databaseIn(workload: KubernetesObject): Container | undefined {
-  if (isDeclaredDataless(workload)) return undefined;
+  if (/stateless|tool/.test(declaredRoleOf(workload) ?? '')) return undefined;
   return podTemplateOf(workload)?.spec?.containers.find((one) => isDataRole(softwareIn(workload, one)?.role));
 }
-
-export const isDeclaredDataless = (workload: KubernetesObject): boolean =>
-  /stateless|worker|tool/.test(declaredRoleOf(workload) ?? '');
 
 export const belongsToNode = (path: string): boolean => OF_NODE.test(path) && !/data/.test(path);
 

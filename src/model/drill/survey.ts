@@ -189,7 +189,7 @@ export interface Survey {
   readonly absent: readonly AbsentServer[];
   /** The workloads that no request reaches. */
   readonly unreached: readonly string[];
-  /** Those of them that have a Service, to which no known call leads. */
+  /** Those of them that have a Service, to which no known calls lead from an entrance, a worker or a tool. */
   readonly uncalled: readonly string[];
   /** The images that the model does not know, and how long they take to listen. */
   readonly images: readonly string[];

@@ -129,14 +129,14 @@ export function uncalledIn(cluster: SimulatedCluster, map: AppMap, { entrances, 
     ...behind(entrances.flatMap(({ service, how, isUsed }) => (isUsed || how !== 'chosen' ? service : []))),
     ...behind(services.filter((key) => isClosed(objectAt(cluster, key)))),
     ...behind([...hidden, ...webhooksIn(cluster).map(({ service }) => service)]),
-    ...map.workloads.filter((one) => !served.includes(one) || isDeclaredAside(one) || isTelemetry(one)),
+    ...map.workloads.filter((one) => isDeclaredAside(one) || isTelemetry(one)),
   ];
   const known = reachedFrom(
     cluster,
     explained.map(keyIn),
     calls.filter(({ off }) => off !== 'start'),
   );
-  return map.workloads.map(keyIn).filter((key) => !known.has(key));
+  return [...new Set(served)].map(keyIn).filter((key) => !known.has(key));
 }
 
 /** The Services that are published, but to which no request can be sent. */

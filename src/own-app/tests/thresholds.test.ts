@@ -15,7 +15,12 @@ const RECREATED = { spec: { strategy: { type: 'Recreate' } } };
 
 it.each<[string, string, Partial<DrillArguments>, Partial<DrillArguments>]>([
   ['Which Service do users call?', app('web', { container: GRACEFUL }), { 'max-lost': 0 }, { entrance: ['web'] }],
-  ['What calls cart?', SAFE + app('cart', RECREATED), { 'max-lost': 0 }, { role: ['cart=worker'] }],
+  [
+    'reach cart?',
+    SAFE + app('cart', RECREATED) + app('bot', { calls: 'cart', service: { clusterIP: 'None', ports: [] } }),
+    { 'max-lost': 0 },
+    { role: ['bot=worker'] },
+  ],
   ['Does cart keep data?', SAFE + app('cart'), { 'fail-if-data-lost': true }, { role: ['cart=stateless'] }],
   ['How long does cart take to start?', app('cart', RECREATED), { 'max-down': 30 }, { 'start-seconds': 5 }],
   [

@@ -37,7 +37,7 @@ describe('kube-orrery drill', () => {
   });
 
   it('can fail for lost data', async () => {
-    const { code, err } = await drilled(redis('admin'), { 'fail-if-data-lost': true });
+    const { code, err } = await drilled(redis('admin', { role: 'worker' }), { 'fail-if-data-lost': true });
     expect([code, err]).toEqual([1, expect.stringContaining('admin is rolled out: data is lost')]);
   });
 
