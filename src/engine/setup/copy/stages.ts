@@ -102,7 +102,9 @@ function writeAllButPods(kernel: Kernel, objects: readonly KubernetesObject[]): 
     if (object.kind === 'Node') return [mergedNode(own as Node, object as Node, attached)];
     // The model's components depend on their own roles and on the Service `kubernetes`.
     const isReplaced = object.kind === 'Namespace' || object.kind === 'ServiceAccount';
-    return isReplaced ? [{ ...object, metadata: { ...object.metadata, uid: own.metadata.uid } }] : [];
+    // The model's own bindings are told from an app's by the age of kube-system.
+    const { uid, creationTimestamp } = own.metadata;
+    return isReplaced ? [{ ...object, metadata: { ...object.metadata, uid, creationTimestamp } }] : [];
   });
   write(kernel, [{ op: 'delete', key: storageKeyOf(standardClass('')) as string }]);
   write(kernel, [...written, ...attached.map(attachmentFor)].map(putting));

@@ -40,8 +40,8 @@ export const COPIED_KINDS: ReadonlySet<string> = new Set([
   'StorageClass',
 ]);
 
-/** Failures take another course with these kinds, and no other object tells whether the cluster has any. */
-const DECISIVE_KINDS = ['Pod', 'Service', 'PodDisruptionBudget', 'NetworkPolicy', 'Ingress'];
+/** A drill has other results with these kinds, and no other object tells whether the cluster has any. */
+const DECISIVE_KINDS = ['Pod', 'Service', 'PodDisruptionBudget', 'NetworkPolicy', 'Ingress', 'ClusterRoleBinding'];
 
 /** No controller in the copy would remove any other finalizer. */
 const OWN_FINALIZER = /^(kubernetes\.io\/pvc?-protection|batch\.kubernetes\.io\/job-tracking)$/;
