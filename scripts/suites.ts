@@ -23,6 +23,7 @@ export const CI: readonly string[] = [
   'src/scene/close-ups/ideas/states.test.ts',
   'src/scene/close-ups/machines/layout.test.ts',
   'src/scene/close-ups/node/layout.test.ts',
+  'src/scene/map/situations.test.ts',
   // Every story, example, lesson and kind of fault, played to its end.
   'src/engine/nodes/administration.test.ts',
   'src/engine/inputs/faults/faults.test.ts',

@@ -16,6 +16,7 @@ import { App } from './ui/pages/full/App.tsx';
 import { SessionContext } from './ui/session/context.ts';
 import { createSession } from './ui/session/create-session.ts';
 import { keepPreferences, preferences } from './ui/session/preferences.ts';
+import { setChoice } from './ui/session/view.ts';
 import { loadPicture } from './ui/stage/Diagram.tsx';
 import { createWorkerSource } from './worker/client.ts';
 import './ui/kit/styles/fonts.css';
@@ -48,6 +49,7 @@ const session = createSession(
     : createWorkerSource({ ...start, startsAfter: pictureLoaded, after }),
 );
 session.view.setState({ address: start.view });
+setChoice(session, 'layers', start.layers);
 // Where the guide is no column, a reader who has never closed it would not find it.
 if (!preferences.getState().visited && !location.hash.startsWith('#run=') && !isIdea(start.view))
   session.view.setState({ sheet: 'guide' });

@@ -92,3 +92,12 @@ export function compareKinds(a: string, b: string): number {
 function placeOf(kind: string): number {
   return TRAITS.has(kind) ? ORDER.indexOf(kind as KindName) : ORDER.length;
 }
+
+/** The short names that kubectl accepts. */
+export const SHORT_KINDS: Readonly<Partial<Record<string, string>>> = {
+  HorizontalPodAutoscaler: 'HPA',
+  PodDisruptionBudget: 'PDB',
+  PersistentVolumeClaim: 'PVC',
+  PersistentVolume: 'PV',
+  CustomResourceDefinition: 'CRD',
+};

@@ -4,6 +4,7 @@ import { LARGE } from './sizes.ts';
 
 /** The addresses of the views, as `view=` takes them. A word in capitals stands for a name. */
 export const VIEW_NAMES = [
+  'map',
   'machines',
   'fleet',
   'apps',

@@ -25,6 +25,10 @@ async function diagram(name: 'diagramView' | 'plainDiagramView'): Promise<ViewMa
 
 /** A view that is not on the first screen is loaded on first use. */
 const VIEWS: Readonly<Record<ViewName, (name?: string) => ViewMaker | Promise<ViewMaker>>> = {
+  map: async () => {
+    const { mapView } = await import('./map/index.ts');
+    return () => mapView;
+  },
   machines: () => () => machinesView,
   fleet: async () => {
     const { fleetView } = await import('./close-ups/fleet/index.ts');

@@ -52,6 +52,8 @@ export interface RequestFilter {
   /** The key of the pod that was to answer. */
   readonly pod?: string;
   readonly most: number;
+  /** Adds as many of the calls that pods have made for them: the latest on each way from a pod to an endpoint. */
+  readonly withCalls?: boolean;
 }
 
 export interface PastRequest {

@@ -9,6 +9,10 @@ import type { Rect } from './geometry.ts';
 export interface Focus {
   /** The step of the story that is being told. */
   readonly step?: Step;
+  /** All of its steps, for which the map opens its layers. */
+  readonly story?: readonly Step[];
+  /** `Scene.order` of the scene before. */
+  readonly order?: readonly string[];
   /** The components that the lines of its sentence are about; the first has the number 1. */
   readonly numbered?: readonly string[];
   readonly selection?: Selection | null;

@@ -29,6 +29,18 @@ export interface Scene extends Size {
   readonly mermaid?: string;
   /** Only in the picture of an idea, and only on the stage. */
   readonly live?: Live;
+  /** The map's requests, for the stage to move. */
+  readonly beads?: readonly PipeBead[];
+  /** The ids of the map's rows. They come back in `Focus.order`, so that no two rows ever change places. */
+  readonly order?: readonly string[];
+  readonly table?: SceneTable;
+}
+
+/** What a screen reader gets instead of the drawing. The first cell of a row is its heading. */
+export interface SceneTable {
+  readonly caption: string;
+  readonly head: readonly string[];
+  readonly rows: readonly { readonly id: string; readonly cells: readonly string[] }[];
 }
 
 /** What the stage adds to the picture of an idea. */
@@ -108,6 +120,10 @@ export interface Box extends Rect {
   readonly arrival?: { readonly place: string; readonly via: readonly Point[] };
   /** It takes a new place at once, without gliding there. */
   readonly isFixed?: boolean;
+  /** It stays at the top of the stage while the rest scrolls under it. */
+  readonly isPinned?: boolean;
+  /** On the map: the keys of the pods that it shows or counts. */
+  readonly pods?: readonly string[];
   /** Nodes that are too many to be boxes. They lie on its marks, and the stage paints them on a canvas. */
   readonly tiles?: Tiles;
 }
@@ -133,6 +149,8 @@ export type Action =
   | { readonly do: 'create' }
   | { readonly do: 'edit-calls' }
   | { readonly do: 'terminal' }
+  /** Prints a node's rules for a Service, which is `namespace/name`. */
+  | { readonly do: 'show-rules'; readonly node: string; readonly service: string }
   | { readonly do: 'power'; readonly machine: string; readonly isOn: boolean }
   | { readonly do: 'cut-zone'; readonly zone: string }
   | { readonly do: 'scale'; readonly key: string; readonly replicas: number; readonly by: 1 | -1 }

@@ -1,3 +1,4 @@
+import { MAP_LAYERS, parseLayers, shownLayers } from '../../model/map-layers.ts';
 import { isViewAddress, VIEW_LIST } from '../../model/view-addresses.ts';
 import { isLanguage, LANGUAGES, type LanguageCode } from '../../words/languages.ts';
 import { TEXT } from './address-text.ts';
@@ -82,6 +83,15 @@ export const LANGUAGE = {
   allowed: TEXT.oneOf(Object.keys(LANGUAGES).join(', ')),
   read: (lang: string): { readonly lang: LanguageCode } | undefined => (isLanguage(lang) ? { lang } : undefined),
   inForce: ({ lang = 'en' }: { readonly lang?: LanguageCode }): string => lang,
+};
+
+export const LAYERS = {
+  allowed: TEXT.someOf(MAP_LAYERS.join(', ')),
+  read: (text: string): { readonly layers: string } | undefined => {
+    const layers = parseLayers(text);
+    return layers && { layers: layers.join() };
+  },
+  inForce: ({ layers }: { readonly layers?: string }): string => shownLayers(layers).join(),
 };
 
 export const VIEW = {

@@ -3,7 +3,7 @@ import { MOST_PODS, MOST_PODS_PER_NODE, MOST_WORKERS, MOST_ZONES, speedFor, zone
 import { FIRST_VIEW } from '../../model/view-addresses.ts';
 import type { LanguageCode } from '../../words/languages.ts';
 import type { Speed } from '../../worker/protocol.ts';
-import { type Grammar, LANGUAGE, readAddress, SEED, SPEED, VIEW, wholeNumber, wordFor } from './address.ts';
+import { type Grammar, LANGUAGE, LAYERS, readAddress, SEED, SPEED, VIEW, wholeNumber, wordFor } from './address.ts';
 import { TEXT } from './address-text.ts';
 
 /** What the address asks for: `index.html?seed=7&workers=10&profile=ha&etcd=5&paused&speed=1&engine=page`. */
@@ -14,6 +14,7 @@ export interface StartOptions {
   readonly speed: Speed;
   readonly inPage: boolean;
   readonly view: string;
+  readonly layers?: string;
   /** It begins with a shop and its customers, in the large picture. */
   readonly hasShop: boolean;
   /** What of the address was not understood, in sentences. */
@@ -33,6 +34,7 @@ interface Asked {
   readonly speed: Speed;
   readonly inPage: boolean;
   readonly view: string;
+  readonly layers?: string;
   readonly hasShop: boolean;
 }
 
@@ -95,6 +97,7 @@ export const GRAMMAR: Grammar<Asked> = {
   speed: SPEED,
   lang: LANGUAGE,
   view: VIEW,
+  layers: LAYERS,
   // Whoever opens the lesson says what is wrong with it.
   lesson: { allowed: '', read: () => ({}), inForce: () => '' },
   engine: {
@@ -140,6 +143,7 @@ export function startOptions(search: string): StartOptions {
     speed,
     inPage,
     view: hasShop && !own.has('view') ? 'idea/cluster' : view,
+    layers: asked.layers,
     hasShop,
     problems,
   };

@@ -36,6 +36,7 @@ function candidateFor(selection: Selection | null): string | undefined {
 /** The addresses from the outermost view to the one that is shown. A pod lies inside its node, if it has one. */
 export function pathToView({ view, mirror }: Session): string[] {
   const { address, outer } = view.getState();
+  if (address === 'fleet' && outer === 'map') return [outer, address];
   if (!isInside(address)) return [address];
   if (address.startsWith('control-plane/')) return [outer, 'control-plane', address];
   const node = address.startsWith('pod/') ? nodeOfView(address, mirror) : undefined;

@@ -59,11 +59,20 @@ export function showTab(session: Session, dockTab: DockTab): void {
   session.view.setState({ dockTab, sheet: 'dock' });
 }
 
-/** Shows another view of the same run. Time, the selection and the current step stay as they are. */
+/** Shows another view of the same run. Time, the selection, the current step and the map's layers stay as they are. */
 export function openView(session: Session, address: string, choices: View['choices'] = {}): void {
-  const { address: before, outer } = session.view.getState();
+  const {
+    address: before,
+    outer,
+    choices: { layers },
+  } = session.view.getState();
   if (before === address) return;
-  session.view.setState({ address, outer: isInside(before) ? outer : before, choices, contextMenu: null });
+  session.view.setState({
+    address,
+    outer: isInside(before) ? outer : before,
+    choices: layers === undefined ? choices : { layers, ...choices },
+    contextMenu: null,
+  });
   session.camera.setState({}, true);
 }
 

@@ -1,4 +1,4 @@
-import type { NodeProps } from '@xyflow/react';
+import { type NodeProps, useStoreApi } from '@xyflow/react';
 import { memo, type ReactNode, useLayoutEffect, useRef } from 'react';
 import { useStore } from 'zustand';
 import { markShapes } from '../../scene/kit/drawing/shapes.ts';
@@ -19,6 +19,21 @@ export const BoxNode = memo(function BoxNode({ data: { box, way } }: NodeProps<F
   const picture = useRef<SVGSVGElement>(null);
   // biome-ignore lint/correctness/useExhaustiveDependencies: a way belongs to the box with which it came.
   useLayoutEffect(() => travel(picture.current?.parentElement, box, way), [way]);
+  const stage = useStoreApi();
+  useLayoutEffect(() => {
+    const element = picture.current?.parentElement;
+    if (!box.isPinned || !element) return;
+    const keepAtTop = (): void => {
+      const [, y, zoom] = stage.getState().transform;
+      element.style.translate = `0 ${Math.max(0, -y / zoom)}px`;
+    };
+    keepAtTop();
+    const stop = stage.subscribe(keepAtTop);
+    return () => {
+      stop();
+      element.style.translate = '';
+    };
+  }, [stage, box.isPinned]);
   return (
     <>
       <svg ref={picture} className={styles.picture} width={box.width} height={box.height} aria-hidden="true">

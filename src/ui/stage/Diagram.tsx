@@ -1,6 +1,6 @@
 /** The stage: it draws a view's scene with React Flow, and tells the story in a band below it. */
 import '@xyflow/react/dist/base.css';
-import { type ReactNode, useEffect, useRef, useState } from 'react';
+import { lazy, type ReactNode, useEffect, useRef, useState } from 'react';
 import { useStore } from 'zustand';
 import type { FollowedRequest } from '../../model/views/users.ts';
 import type { Action, Scene } from '../../scene/kit/scene.ts';
@@ -24,6 +24,8 @@ export { useFocus } from './use-focus.ts';
 export { useRoom } from './use-room.ts';
 export { useSentence } from './use-sentence.ts';
 export { Band, Breadcrumb };
+
+const LayerSwitches = lazy(() => import('./LayerSwitches.tsx'));
 
 let LoadedFlow: ((props: FlowProps) => ReactNode) | undefined;
 
@@ -71,6 +73,7 @@ export function Diagram({
   const Flow = useFlow();
   const request = useFollowed();
   const address = useView((state) => state.address);
+  const isGuided = useView((state) => state.guided !== undefined);
   const isPhone = size !== undefined && size.width < PHONE_WIDTH;
   const isTelling = useStore(session.story, ({ told }) => told !== undefined);
   useEffect(() => {
@@ -89,6 +92,7 @@ export function Diagram({
   return (
     <div className={styles.stage} data-stage="">
       {hasBreadcrumb && <Breadcrumb />}
+      <Boundary isFloating>{address === 'map' && !isEmbedded && !isGuided && <LayerSwitches />}</Boundary>
       <div ref={element} className={styles.room} inert={request !== null}>
         <Boundary fallback={starting} resetKey={address}>
           {Flow && size && <Flow size={size} isEmbedded={isEmbedded} perform={perform} renderOver={renderOver} />}

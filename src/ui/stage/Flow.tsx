@@ -5,6 +5,7 @@ import { useStore } from 'zustand';
 import type { Size } from '../../scene/kit/geometry.ts';
 import type { Action, Scene } from '../../scene/kit/scene.ts';
 import { Boundary } from '../kit/failures/Boundary.tsx';
+import { BeadLayer } from '../session/BeadLayer.tsx';
 import { useSession } from '../session/context.ts';
 import { useIsDrawing } from '../session/partition-drawing.ts';
 import { useMirror, usePreferences, useView } from '../session/selectors.ts';
@@ -14,6 +15,7 @@ import { useSituation } from './band/use-situation.ts';
 import styles from './Diagram.module.css';
 import { MotionLayer } from './motion/MotionLayer.tsx';
 import { Overview } from './Overview.tsx';
+import { SpokenTable } from './SpokenTable.tsx';
 import { TEXT } from './text.ts';
 import { useBoxEvents } from './use-box-events.ts';
 import { useCamera } from './use-camera.ts';
@@ -47,12 +49,12 @@ export interface FlowProps {
 export function Flow(props: FlowProps): ReactNode {
   return (
     <ReactFlowProvider>
-      <Picture {...props} />
+      <Canvas {...props} />
     </ReactFlowProvider>
   );
 }
 
-function Picture({ size, isEmbedded, perform, renderOver }: FlowProps): ReactNode {
+function Canvas({ size, isEmbedded, perform, renderOver }: FlowProps): ReactNode {
   const session = useSession();
   const { room, scale: usual } = useRoom(size);
   const hasControls = !isEmbedded && session.source.isConnected();
@@ -82,7 +84,7 @@ function Picture({ size, isEmbedded, perform, renderOver }: FlowProps): ReactNod
   );
   useSituation(scene);
   const hasTiles = scene.boxes.some(({ tiles }) => tiles);
-  return (
+  const diagram = (
     <div
       role="application"
       aria-label={TEXT.diagram}
@@ -133,12 +135,19 @@ function Picture({ size, isEmbedded, perform, renderOver }: FlowProps): ReactNod
           </Boundary>
           <Boundary isFloating>{isDrawing && <Sides scene={scene} />}</Boundary>
           <Boundary isFloating>{outlined && <Outlines scene={scene} names={outlined} />}</Boundary>
+          {scene.beads && <BeadLayer beads={scene.beads} />}
           {renderOver?.(scene)}
         </ViewportPortal>
-        <Boundary isFloating>{hasUsers && !scene.live && <RequestLayer scene={scene} />}</Boundary>
+        <Boundary isFloating>{hasUsers && !scene.live && !scene.beads && <RequestLayer scene={scene} />}</Boundary>
         <MotionLayer scene={scene} />
         {showsMap && <Overview scene={scene} />}
       </ReactFlow>
     </div>
+  );
+  return (
+    <>
+      {diagram}
+      {scene.table && <SpokenTable table={scene.table} />}
+    </>
   );
 }

@@ -116,7 +116,7 @@ export class FlowElements {
         (isCrowded && layer === 'item');
       const element: FlowNode = {
         ...{ id, type: 'box', position: { x, y }, width, height, measured: { width, height }, handles: HANDLES },
-        zIndex: DEPTHS[isTravelling ? 'traveller' : layer],
+        zIndex: DEPTHS[isTravelling ? 'traveller' : layer] + (box.isPinned ? DEPTHS.traveller : 0),
         style: isAtOnce ? AT_ONCE : undefined,
         data: { box, way, arrivesAt },
       };

@@ -27,7 +27,8 @@ export function useReaderFocus(hasControls: boolean): Focus {
   );
 }
 
-export function useStoryFocus(): Pick<Focus, 'step' | 'numbered'> {
+export function useStoryFocus(): Pick<Focus, 'step' | 'numbered' | 'story'> {
   const sentence = useSentence();
-  return useMemo(() => ({ step: sentence?.beat, numbered: sentence?.numbered }), [sentence]);
+  const story = useStore(useSession().story, (state) => state.story?.beats);
+  return useMemo(() => ({ step: sentence?.beat, numbered: sentence?.numbered, story }), [sentence, story]);
 }

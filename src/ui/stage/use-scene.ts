@@ -15,6 +15,7 @@ import type { Scene, View } from '../../scene/kit/scene.ts';
 import { loadView } from '../../scene/views.ts';
 import { useSession } from '../session/context.ts';
 import type { Position } from '../session/mirror.ts';
+import { perSession } from '../session/per-session.ts';
 import { pointingStore } from '../session/pointing.ts';
 import { useMirror, usePlayback, usePreferences, useView } from '../session/selectors.ts';
 import { useAnswers } from '../session/use-answers.ts';
@@ -27,12 +28,16 @@ export interface Drawn {
   readonly position: Position;
 }
 
+/** The order of the map's rows in each run. */
+const ordersOf = perSession(() => new Map<number, readonly string[]>());
+
 /** The default cluster has about 60 with an app on it. */
 const MANY_BOXES = 90;
 
 /** What the reader does is drawn in the same render. What the cluster and its story do follows in later tasks. */
 export function useScene(size: Size, hasControls: boolean): Drawn {
-  const { mirror, playback } = useSession();
+  const session = useSession();
+  const { mirror, playback } = session;
   const view = useCurrentView();
   const readerFocus = useReaderFocus(hasControls);
   const storyFocus = useStoryFocus();
@@ -50,13 +55,16 @@ export function useScene(size: Size, hasControls: boolean): Drawn {
   useEffect(() => {
     isMounted.current = true;
   }, []);
-  const draw = (): Drawn => ({
-    scene:
-      isMounted.current && mirror.ready
-        ? view(narrow?.(mirror) ?? mirror, { ...readerFocus, ...focus, isNarrowed: narrow !== undefined }, size)
-        : { ...size, boxes: [], wires: [] },
-    position: mirror.store.getState(),
-  });
+  const draw = (): Drawn => {
+    const position = mirror.store.getState();
+    if (!(isMounted.current && mirror.ready)) return { scene: { ...size, boxes: [], wires: [] }, position };
+    const orders = ordersOf(session);
+    const order = orders.get(mirror.run);
+    const isNarrowed = narrow !== undefined;
+    const scene = view(narrow?.(mirror) ?? mirror, { ...readerFocus, ...focus, order, isNarrowed }, size);
+    if (scene.order !== undefined) orders.set(mirror.run, scene.order);
+    return { scene, position };
+  };
   // biome-ignore lint/correctness/useExhaustiveDependencies: the rest is drawn later.
   const first = useMemo(draw, [view, mirror, narrow, readerFocus, size]);
   const [later, setLater] = useState<{ readonly after: Drawn; readonly drawn: Drawn }>();

@@ -7,7 +7,7 @@ const BODY_LENGTH = 120;
 
 export function pastRequests(
   { inputs }: Inspected,
-  { users, ofProgramsBut, namespace, pod, most }: RequestFilter,
+  { users, ofProgramsBut, namespace, pod, most, withCalls }: RequestFilter,
 ): PastRequest[] {
   if (inputs.users === undefined) return [];
   const { over, underWay, users: senders } = inputs.users;
@@ -25,11 +25,21 @@ export function pastRequests(
     );
   };
   // A request whose packet was lost is shown at once, and not when its sender gives up.
-  return [...over.values(), ...[...underWay.values()].filter(({ isLost }) => isLost)]
+  const newest = [...over.values(), ...[...underWay.values()].filter(({ isLost }) => isLost)]
     .filter(isWanted)
-    .sort((one, other) => one.id - other.id)
-    .slice(-most)
-    .map((request) => summaryOf(request, names.get(request.users) ?? ''));
+    .sort(byId)
+    .slice(-most);
+  const all = withCalls ? [...newest, ...latestCalls(newest).slice(-most)].sort(byId) : newest;
+  return all.map((request) => summaryOf(request, names.get(request.users) ?? ''));
+}
+
+const byId = (one: Request, other: Request): number => one.id - other.id;
+
+function latestCalls(requests: readonly Request[]): Request[] {
+  const callsOf = (request: Request): Request[] =>
+    ((request.inner ?? request).calls ?? []).flatMap((call) => [call, ...callsOf(call)]);
+  const wayOf = ({ target, endpoint }: Request): string => `${target.sender} ${target.host} ${endpoint?.address}`;
+  return [...new Map(requests.flatMap(callsOf).map((call) => [wayOf(call), call])).values()].sort(byId);
 }
 
 function summaryOf(request: Request, users: string): PastRequest {

@@ -3,7 +3,7 @@ import type { Service } from '../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../model/api/object.ts';
 import { objectsOf } from '../../../model/cluster-state.ts';
 import { isSystemKey } from '../../../model/keys.ts';
-import { WORKLOAD_KINDS } from '../../../model/kinds.ts';
+import { SHORT_KINDS, WORKLOAD_KINDS } from '../../../model/kinds.ts';
 import { countEndpoints } from '../../../model/requests.ts';
 import type { App } from '../../kit/apps.ts';
 import type { Context } from '../../kit/cards/context.ts';
@@ -26,15 +26,6 @@ export interface Entry {
   /** Where a Service is reached, from inside and from outside. */
   readonly addresses?: readonly string[];
 }
-
-/** The short names that kubectl accepts. */
-const SHORT_KINDS: Readonly<Partial<Record<string, string>>> = {
-  HorizontalPodAutoscaler: 'HPA',
-  PodDisruptionBudget: 'PDB',
-  PersistentVolumeClaim: 'PVC',
-  PersistentVolume: 'PV',
-  CustomResourceDefinition: 'CRD',
-};
 
 export function entriesOf(context: Context): Entry[] {
   const { state, apps, services, showsSystem, shows } = context;

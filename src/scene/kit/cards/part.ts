@@ -141,7 +141,7 @@ export function replicaBoxes(name: string, replicas: readonly ComponentView[], s
   });
 }
 
-function roleOf(replica: ComponentView): string {
+export function roleOf(replica: ComponentView): string {
   if (!replica.running) return TEXT.down;
   if (replica.component === 'etcd') return TEXT.replica[replica.view.role];
   const leads = isLeader(replica);

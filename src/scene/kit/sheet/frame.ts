@@ -166,7 +166,7 @@ function drawLack(sheet: Sheet, id: string, sentence: string, { examples: [examp
 }
 
 /** A still picture shows each bead where it is at the cluster's time. */
-function drawBeads(sheet: Sheet): void {
+export function drawBeads(sheet: Sheet): void {
   const marks = sheet.beads.map(({ sentAt, points, radius, colour }) => {
     const way = pathOf(points);
     const share = (sheet.state.now - sentAt) / beadMs(way.length / radius);
@@ -177,7 +177,7 @@ function drawBeads(sheet: Sheet): void {
 
 export function sceneOf(
   sheet: Sheet,
-  { speed, examples }: Picture,
+  { speed, examples }: Pick<Picture, 'speed' | 'examples'>,
   room: Size,
   top: number,
   scale: number,

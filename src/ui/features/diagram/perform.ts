@@ -5,6 +5,7 @@ import type { Session } from '../../session/session.ts';
 import { followCalls, letUsersIn, PER_SECOND, switchCall } from '../../session/users.ts';
 import { openBreak, openView, setChoice, showTab } from '../../session/view.ts';
 import { runAction } from '../actions/actions.ts';
+import { rulesStore } from '../rules/store.ts';
 
 export const loadPictureActions = () => import('../pictures/perform.ts');
 
@@ -18,6 +19,10 @@ export function perform(session: Session, action: Action): void {
       break;
     case 'terminal':
       showTab(session, 'terminal');
+      break;
+    case 'show-rules':
+      rulesStore(session).setState({ chosen: action.node, how: 'text', find: action.service });
+      showTab(session, 'rules');
       break;
     case 'power':
       runAction(session, action.isOn ? 'power-on' : 'power-off', { type: 'machine', name: action.machine });

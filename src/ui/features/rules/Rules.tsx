@@ -1,4 +1,5 @@
 import { type ReactNode, useState } from 'react';
+import { useStore } from 'zustand';
 import { componentOf, hostOf } from '../../../model/address.ts';
 import { entryOf, mainUsers } from '../../../model/requests.ts';
 import type { Selection } from '../../../model/selection.ts';
@@ -10,6 +11,7 @@ import { selectedNode } from '../../session/view.ts';
 import { ByService } from './ByService.tsx';
 import { Difference, LastSync } from './Changes.tsx';
 import { found, Lines } from './Lines.tsx';
+import { rulesStore } from './store.ts';
 import { TEXT } from './text.ts';
 import { useCounts, useRules } from './use-rules.ts';
 
@@ -31,13 +33,13 @@ const chooseNode = (nodes: readonly string[], ...wanted: (string | undefined)[])
 
 /** Packet filter rules and routes of one node. */
 export function Rules(): ReactNode {
-  const { mirror } = useSession();
+  const session = useSession();
+  const { mirror } = session;
   const nodes = useKeysOfKind('Node').map((key) => key.slice('Node//'.length));
   const selected = useView((state) => nodeOf(state.selection));
-  const [chosen, setChosen] = useState<string>();
+  const store = rulesStore(session);
+  const { chosen, how, find } = useStore(store);
   const [compared, setCompared] = useState<string>();
-  const [how, setHow] = useState<How>('service');
-  const [find, setFind] = useState('');
   // The counters move where the requests come in.
   const entry = useMirror('users', () => entryOf(mirror, mainUsers(mirror.users)));
   const node = chooseNode(nodes, chosen, selected, entry);
@@ -46,8 +48,12 @@ export function Rules(): ReactNode {
   return (
     <div className={panel.panel}>
       <form className={panel.filters} onSubmit={(event) => event.preventDefault()}>
-        <NodeSelect label={TEXT.node} nodes={nodes} node={node} onNode={setChosen} />
-        <select aria-label={TEXT.view} value={how} onChange={(event) => setHow(event.target.value as How)}>
+        <NodeSelect label={TEXT.node} nodes={nodes} node={node} onNode={(name) => store.setState({ chosen: name })} />
+        <select
+          aria-label={TEXT.view}
+          value={how}
+          onChange={(event) => store.setState({ how: event.target.value as How })}
+        >
           {Object.entries(TEXT.views).map(([value, name]) => (
             <option key={value} value={value}>
               {name}
@@ -60,7 +66,7 @@ export function Rules(): ReactNode {
           aria-label={TEXT.find}
           placeholder={TEXT.findHint}
           value={find}
-          onChange={(event) => setFind(event.target.value)}
+          onChange={(event) => store.setState({ find: event.target.value })}
         />
       </form>
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be reached by keyboard. */}

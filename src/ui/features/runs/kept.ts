@@ -25,7 +25,7 @@ export function keptUnder(key: string): Kept | undefined {
 /** Another language or view, or another stop of a lesson, is the same work. The shop is for a reader who has none. */
 function normalized(href: string): string {
   const address = new URL(href);
-  for (const option of ['lang', 'view', 'shop']) address.searchParams.delete(option);
+  for (const option of ['lang', 'view', 'layers', 'shop']) address.searchParams.delete(option);
   address.pathname = address.pathname.replace(/index\.html$/, '');
   return address.href.replace(/#\d+$/, '');
 }

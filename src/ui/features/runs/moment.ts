@@ -8,7 +8,7 @@ import { preferences } from '../../session/preferences.ts';
 import { say } from '../../session/said.ts';
 import type { Session } from '../../session/session.ts';
 import { tell } from '../../session/story.ts';
-import { openView, select } from '../../session/view.ts';
+import { openView, select, setChoice } from '../../session/view.ts';
 import { closeLesson, openLesson } from '../lesson/runner.ts';
 import { lessonAsSaved } from '../lesson/source.ts';
 import { lessonStore, placeOf, stopOf } from '../lesson/store.ts';
@@ -32,6 +32,7 @@ export function sightNow(session: Session): Sight {
     telling: preferences.getState().telling,
     selection: session.view.getState().selection ?? undefined,
     view: session.view.getState().address,
+    layers: session.view.getState().choices.layers,
     camera: session.camera.getState().shown,
     lesson: lesson.lesson && { id: lesson.id, text: lesson.text, place: placeOf(lesson) },
   };
@@ -58,6 +59,7 @@ export async function openMoment(session: Session, text: string): Promise<void> 
   if (release !== undefined) say(session, TEXT.lessonRewritten);
   else if (saved && source === undefined) say(session, TEXT.lessonGone);
   if (sight.view !== undefined) openView(session, sight.view);
+  if (sight.layers !== undefined) setChoice(session, 'layers', sight.layers);
   select(session, selection);
   session.camera.setState({ shown: sight.camera, wanted: sight.camera });
   showWaitingQuestion(session);

@@ -115,7 +115,9 @@ function useIsDockBeside(): boolean {
   const hasLesson = useLesson(({ lesson }) => lesson !== undefined);
   // A program needs the full height of any window.
   const hasCode = useView(({ editorText }) => editorText?.text.includes('controller.js') === true);
-  return useMedia(showsIdea ? (hasCode ? WIDE : WIDE_AND_LOW) : WIDE_AND_LOWER) && isOpen && !hasLesson;
+  const showsMap = useView(({ address }) => address === 'map');
+  const needsHeight = showsMap || (showsIdea && hasCode);
+  return useMedia(needsHeight ? WIDE : showsIdea ? WIDE_AND_LOW : WIDE_AND_LOWER) && isOpen && !hasLesson;
 }
 
 interface ArrangementProps {

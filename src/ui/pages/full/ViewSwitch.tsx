@@ -8,9 +8,13 @@ import { openView } from '../../session/view.ts';
 import { TEXT } from './parts/text.ts';
 import styles from './TopBar.module.css';
 
-/** The views inside a machine count as Machines. */
-const useShown = (): 'apps' | 'machines' | 'ideas' =>
-  useView(({ address }) => (isIdea(address) ? 'ideas' : address === 'apps' ? 'apps' : 'machines'));
+/** The views inside a machine count as the map if they were opened from it, and otherwise as Machines. */
+const useShown = (): 'map' | 'apps' | 'machines' | 'ideas' =>
+  useView(({ address, outer }) => {
+    if (isIdea(address)) return 'ideas';
+    if ((isInside(address) ? outer : address) === 'map') return 'map';
+    return address === 'apps' ? 'apps' : 'machines';
+  });
 
 /** From so many machines on, tiles are worth offering. */
 const MANY_MACHINES = 8;
@@ -35,7 +39,7 @@ export function ViewSwitch(): ReactNode {
   if (useMedia('(max-width: 1099px)')) return <OtherView />;
   return (
     <fieldset data-advanced className={styles.views} aria-label={TEXT.views.title}>
-      {(['machines', 'fleet', 'apps', 'ideas', 'drill'] as const)
+      {(['map', 'machines', 'fleet', 'apps', 'ideas', 'drill'] as const)
         .filter((view) => hasFleet || view !== 'fleet')
         .map((view) => (
           <button

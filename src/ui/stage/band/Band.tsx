@@ -65,8 +65,8 @@ export function Band({ isEmbedded = false, isInert, controls, children }: BandPr
 const LONG = 150;
 
 function Lines({ sentence: { lines, numbered } }: { readonly sentence: Sentence }): ReactNode {
-  // The picture of an idea has no such numbers, or has its own.
-  const isNumbered = useView(({ address }) => !address.startsWith('idea/'));
+  // The map and the pictures of ideas have no such numbers, or have their own.
+  const isNumbered = useView(({ address }) => address !== 'map' && !address.startsWith('idea/'));
   const all = lines.map(({ text }) => text).join(' ');
   return (
     <p key={all} className={styles.sentence} data-long={all.length > LONG}>

@@ -1,0 +1,92 @@
+import { BAD, INK, SOFT } from '../kit/colours.ts';
+import { shorten } from '../kit/drawing/measure.ts';
+import { groupBy } from '../kit/group-by.ts';
+import { shortPodName } from '../kit/sheet/pods.ts';
+import { takesRoom } from '../kit/sheet/scheduling.ts';
+import { SMALL, widestOf } from '../kit/sheet/type.ts';
+import type { Note } from './contents/notes.ts';
+import type { ShownPod } from './contents/pod-looks.ts';
+import { SHARED } from './text.ts';
+
+/** One pod, or several that are counted together. */
+export interface Item {
+  readonly pods: readonly [ShownPod, ...ShownPod[]];
+  readonly size: number;
+  /** Written in the tile instead of its icon. */
+  readonly inside?: string;
+  readonly captions: readonly Note[];
+}
+
+export interface CellStyle {
+  readonly size: number;
+  /** Captions stand beside their tile, and not below it. */
+  readonly isBeside: boolean;
+  readonly hasAddresses: boolean;
+}
+
+export const ITEM_GAP = 8;
+const DOT = 18;
+const SMALL_TILE = 32;
+/** No cell is wide enough for more dots than this. */
+const MOST_SINGLE = 20;
+
+export function itemWidth({ size, captions }: Item, { isBeside }: CellStyle): number {
+  const words = widestOf(captions.map((one) => one.words));
+  return isBeside ? size + (words && words + 9) : Math.max(size, words);
+}
+
+export const totalWidth = (items: readonly Item[], style: CellStyle): number =>
+  items.reduce((sum, item) => sum + itemWidth(item, style) + ITEM_GAP, -ITEM_GAP);
+
+export function itemsOf(pods: readonly ShownPod[], width: number, style: CellStyle): Item[] {
+  for (const items of arrangements(pods, style)) if (totalWidth(items, style) <= width) return items;
+  const groups = [...groupBy(pods, ({ isEndpoint, tone }) => `${isEndpoint} ${tone === SOFT}`).values()];
+  const size = Math.min(style.size, (width + ITEM_GAP) / groups.length - ITEM_GAP);
+  return groups.map((group) => numbered(group, size));
+}
+
+const lookOf = ({ tile, tag, word, isEndpoint, isFailing }: ShownPod): string =>
+  [tile.state, tag, word, isEndpoint, isFailing].join();
+
+/** From the most detailed to the most compact. Pods in trouble keep their word for as long as possible. */
+function* arrangements(pods: readonly ShownPod[], style: CellStyle): Generator<Item[]> {
+  const { size, hasAddresses } = style;
+  const small = Math.min(size, SMALL_TILE);
+  const medium = Math.min(size, 52);
+  const singles = [...groupBy(pods, (one) => (takesRoom(one.pod) ? one.key : lookOf(one))).values()];
+  if (singles.length <= MOST_SINGLE) {
+    if (hasAddresses)
+      yield singles.map((group) => withCaptions(group, size, nameOf(group[0]), group[0].pod.status?.podIP));
+    for (const each of [size, medium]) yield singles.map((group) => withCaptions(group, each, nameOf(group[0])));
+    for (const each of [medium, small, DOT])
+      yield singles.map((group) => withCaptions(group, group[0].word ? Math.max(small, each) : each));
+  }
+  const alike = [...groupBy(pods, lookOf).values()];
+  yield alike.map((group) => withCaptions(group, medium));
+  yield alike.map((group) => (group[0].tone === BAD ? withCaptions(group, small) : numbered(group, small)));
+  yield alike.map((group) => numbered(group, small));
+}
+
+/** The end of a generated name, and otherwise the name. */
+const nameOf = ({ key }: ShownPod): string =>
+  shorten(shortPodName(key).replace('…', ''), { size: SMALL, isBold: true }, 136, true);
+
+function withCaptions(pods: Item['pods'], size: number, name?: string, address?: string): Item {
+  const [{ tag, word, tone }] = pods;
+  const inside = tag !== undefined && widestOf([tag]) <= size - 6 ? tag : undefined;
+  const title = pods.length > 1 ? `× ${SHARED.count(pods.length)}` : name;
+  // A rule names a pod by its address, which then matters more than its name.
+  const first =
+    word && address && pods.length === 1 ? address : [title, !inside && title && tag].filter(Boolean).join(' · ');
+  const captions = [
+    { words: first, colour: pods.length > 1 ? INK : SOFT },
+    { words: word ?? address ?? '', colour: tone },
+  ];
+  return { pods, size, inside, captions: captions.filter(({ words }) => words !== '') };
+}
+
+function numbered(pods: Item['pods'], size: number): Item {
+  const count = String(pods.length);
+  if (pods.length === 1) return { pods, size, captions: [] };
+  return { pods, size: Math.max(size, widestOf([count]) + 6), inside: count, captions: [] };
+}

@@ -1,0 +1,32 @@
+/** Rows stand in bands, one for each namespace and one for the system, which the reader can fold. */
+
+import { SYSTEM_COLOUR } from '../../kit/colours.ts';
+import { groupBy } from '../../kit/group-by.ts';
+import type { Sheet } from '../../kit/sheet/sheet.ts';
+import type { Row } from './rows.ts';
+
+/** Bands are open until they have this many rows together. A larger namespace is divided into several. */
+const MOST_OPEN_ROWS = 40;
+
+/** The rows that are drawn, with the bands' headings among them. A band that has one of the `wanted` rows is open. */
+export function inBands(sheet: Sheet, rows: readonly Row[], wanted: readonly Row[]): Row[] {
+  const sortKey = ({ isSystem, namespace }: Row): string => (isSystem ? '~' : namespace === 'default' ? '' : namespace);
+  const namespaces = [...groupBy(rows, sortKey)].sort(([one], [other]) => (one < other ? -1 : 1));
+  const needsNoHeading = rows.every(({ isSystem, namespace }) => isSystem || namespace === 'default');
+  const shown: Row[] = [];
+  let open = 0;
+  for (const [, all] of namespaces)
+    for (const [page, members] of groupBy(all, (row) => Math.floor(all.indexOf(row) / MOST_OPEN_ROWS))) {
+      const [first] = members;
+      const id = `band/${first.isSystem ? '' : first.namespace}/${page}`;
+      const fits = !first.isSystem && open + members.length <= MOST_OPEN_ROWS;
+      const choice = sheet.choice(id);
+      const isOpen = choice === undefined ? fits || members.some((row) => wanted.includes(row)) : choice === 'open';
+      const band: Row = { ...first, id, type: 'band', colour: SYSTEM_COLOUR, apps: [], pods: [], services: [] };
+      if (fits) open += members.length;
+      if (!isOpen) shown.push({ ...band, folded: members, pods: members.flatMap(({ pods }) => pods) });
+      else if (needsNoHeading && fits) shown.push(...members);
+      else shown.push(band, ...members);
+    }
+  return shown;
+}

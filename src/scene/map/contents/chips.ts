@@ -1,0 +1,105 @@
+/** Every object that has no place of its own is a chip: on the row that it affects, or else on the shelf. */
+
+import type { PersistentVolume, PersistentVolumeClaim, RoleBinding } from '../../../model/api/generated/types.ts';
+import type { KubernetesObject } from '../../../model/api/object.ts';
+import { type ClusterState, objectsOf } from '../../../model/cluster-state.ts';
+import { isSystemKey, keyIn, keyOf, splitKey } from '../../../model/keys.ts';
+import { SHORT_KINDS, WORKLOAD_KINDS } from '../../../model/kinds.ts';
+import { isBuiltIn, type Reference, referencesOf } from '../../../model/references.ts';
+import { selectsLabels } from '../../../model/relations.ts';
+import { virtualTime } from '../../kit/api-time.ts';
+import { type App, templateOf } from '../../kit/apps.ts';
+import { summaryOf } from '../../kit/summaries.ts';
+import { TEXT } from '../text.ts';
+import type { Row } from './rows.ts';
+
+export interface Chip {
+  readonly key: string;
+  readonly kind: string;
+  readonly name: string;
+  readonly status?: string;
+  readonly isBad: boolean;
+  readonly isStorage: boolean;
+}
+
+/** These have their own place on the map, or only record what happens to other objects. */
+const NO_CHIPS = new Set([
+  ...WORKLOAD_KINDS,
+  ...'Pod Node Event Endpoints EndpointSlice ControllerRevision CSINode IPAddress VolumeAttachment'.split(' '),
+]);
+const STORAGE = ['PersistentVolumeClaim', 'PersistentVolume', 'ConfigMap', 'Secret'];
+const IN_EVERY_NAMESPACE = /^(ServiceAccount\/.*\/default|ConfigMap\/.*\/kube-root-ca\.crt)$/;
+
+/** What people have added to the cluster, apart from workloads. */
+export function otherObjects(state: ClusterState): KubernetesObject[] {
+  const firstActAt = Math.floor((state.marks[0]?.at ?? Infinity) / 1000) * 1000;
+  const isAdded = (object: KubernetesObject): boolean => {
+    const { namespace, creationTimestamp, annotations } = object.metadata;
+    if (annotations?.['kubectl.kubernetes.io/last-applied-configuration'] !== undefined) return true;
+    if (object.kind === 'Lease' || IN_EVERY_NAMESPACE.test(keyIn(object))) return false;
+    if (namespace !== undefined && !isSystemKey(keyIn(object))) return true;
+    return (virtualTime(creationTimestamp) ?? 0) >= firstActAt;
+  };
+  return state
+    .kinds()
+    .filter((kind) => !NO_CHIPS.has(kind))
+    .flatMap((kind) => objectsOf(state, state.keysOfKind(kind)))
+    .filter(isAdded);
+}
+
+/** The keys of the objects that select, scale or are used by a row's pods. One that they need may be missing. */
+export function affecting(state: ClusterState, row: Row, others: readonly KubernetesObject[]): string[] {
+  const keyTo = ({ kind, namespace, name }: Reference): string => keyOf(kind, namespace, name);
+  const users = row.apps.flatMap(({ object, sample }) =>
+    object.kind === 'StatefulSet' ? [object, ...sample] : object,
+  );
+  const used = users
+    .flatMap(referencesOf)
+    .filter((one) => !one.isOptional || state.object(keyTo(one)))
+    .map(keyTo);
+  const affects = (other: KubernetesObject, { key, object }: App): boolean => {
+    if (isBuiltIn(other) && other.kind.endsWith('RoleBinding'))
+      return ((other as RoleBinding).subjects ?? []).some(({ kind, namespace = other.metadata.namespace, name }) =>
+        used.includes(keyOf(kind, namespace, name)),
+      );
+    if (other.metadata.namespace !== row.namespace) return false;
+    return (
+      selectsLabels(other, templateOf(object)?.metadata?.labels) ||
+      referencesOf(other).some((one) => keyTo(one) === key)
+    );
+  };
+  const acting = others.filter((other) => row.apps.some((app) => affects(other, app))).map(keyIn);
+  return [...new Set([...acting, ...used])].filter((key) => !IN_EVERY_NAMESPACE.test(key));
+}
+
+export function chipOf(state: ClusterState, key: string): Chip {
+  const { kind, name } = splitKey(key);
+  const object = state.object(key);
+  const hasStatus = object !== undefined && isBuiltIn(object) && kind !== 'NetworkPolicy';
+  const summary = hasStatus ? summaryOf(state, object) : undefined;
+  return {
+    key,
+    kind: SHORT_KINDS[kind] ?? kind,
+    name,
+    status: object === undefined ? TEXT.missing : summary?.short,
+    isBad: object === undefined || summary?.isBad === true,
+    isStorage: STORAGE.includes(kind),
+  };
+}
+
+export interface LocalVolume {
+  readonly key: string;
+  readonly node: string;
+}
+
+/** The volume of a claim, if it lies on the disk of one node. */
+export function localVolumeOf(state: ClusterState, claim: string): LocalVolume | undefined {
+  if (!claim.startsWith('PersistentVolumeClaim/')) return undefined;
+  const key = keyOf('PersistentVolume', '', state.object<PersistentVolumeClaim>(claim)?.spec?.volumeName ?? '');
+  const terms = state.object<PersistentVolume>(key)?.spec?.nodeAffinity?.required?.nodeSelectorTerms ?? [];
+  const [node, ...more] = terms
+    .flatMap(({ matchExpressions = [] }) => matchExpressions)
+    .filter((one) => one.key === 'kubernetes.io/hostname' && one.operator === 'In')
+    .flatMap(({ values = [] }) => values);
+  return node === undefined || more.length > 0 ? undefined : { key, node };
+}

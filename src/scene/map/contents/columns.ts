@@ -1,0 +1,59 @@
+import type { ClusterState } from '../../../model/cluster-state.ts';
+import { workersOf, zoneOf } from '../../kit/sheet/nodes.ts';
+import type { Sheet } from '../../kit/sheet/sheet.ts';
+import type { Row } from './rows.ts';
+
+export interface Column {
+  readonly id: string;
+  readonly nodes: readonly string[];
+  /** Its only node. A folded column has none. */
+  readonly node?: string;
+  readonly zone?: string;
+}
+
+/** The workers, and any other node that has one of the reader's pods or is `also` needed. */
+export function nodesOf(sheet: Sheet, rows: readonly Row[], also: string | undefined): string[] {
+  const { state } = sheet;
+  const wanted = new Set(workersOf(sheet));
+  if (also !== undefined && state.object(`Node//${also}`)) wanted.add(also);
+  for (const { isSystem, type, pods } of rows)
+    for (const { spec } of pods) {
+      const isOnlyCounted = isSystem && type === 'band' && state.machine(spec.nodeName ?? '')?.role === 'control-plane';
+      if (spec.nodeName && !isOnlyCounted) wanted.add(spec.nodeName);
+    }
+  const machines = state.machineNames().filter((name) => wanted.has(name));
+  return [...machines, ...[...wanted].filter((name) => !state.machine(name)).sort()];
+}
+
+/** `important` has the nodes that should stay open, the most important first. */
+export function columnsOf(
+  sheet: Sheet,
+  nodes: readonly string[],
+  important: readonly string[],
+  most: number,
+): Column[] {
+  const columnOf = (node: string): Column => ({
+    id: `node/${node}`,
+    nodes: [node],
+    node,
+    zone: zoneOf(sheet, node) ?? sheet.state.machine(node)?.zone,
+  });
+  const all = nodes.map(columnOf);
+  if (all.length <= most) return all;
+  const zones = [...new Set(all.map(({ zone }) => zone))];
+  const folds = zones.length <= most - 2 ? zones : [undefined];
+  const candidates = new Set([...important.filter((name) => nodes.includes(name)), ...nodes]);
+  const open = [...candidates].slice(0, Math.min(MOST_BESIDE_FOLDS, most - folds.length));
+  const rest = all.filter(({ node = '' }) => !open.includes(node));
+  const folded = folds.map((zone) => ({
+    id: `nodes/${zone ?? ''}`,
+    nodes: rest.filter((one) => folds !== zones || one.zone === zone).flatMap((one) => one.nodes),
+    zone,
+  }));
+  return [...all.filter(({ node = '' }) => open.includes(node)), ...folded.filter((one) => one.nodes.length > 0)];
+}
+
+const MOST_BESIDE_FOLDS = 3;
+
+export const isOff = (state: ClusterState, node: string | undefined): boolean =>
+  state.machine(node ?? '')?.powered === false;

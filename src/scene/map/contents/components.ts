@@ -1,0 +1,52 @@
+import type { ClusterState } from '../../../model/cluster-state.ts';
+import { isLeader, viewOf } from '../../../model/views/components.ts';
+import { brokenText } from '../../../words/first-words.ts';
+import { groupBy } from '../../kit/group-by.ts';
+import { foremost, replicasOf } from '../../kit/status.ts';
+import { SHARED, TEXT } from '../text.ts';
+import type { Column } from './columns.ts';
+
+export const COMPONENTS = ['controller-manager', 'scheduler', 'cloud-controller-manager', 'apiserver', 'etcd'] as const;
+
+export type Component = (typeof COMPONENTS)[number];
+
+export const COMPONENT_NAMES: Readonly<Record<Component, string>> = {
+  'controller-manager': SHARED.controllers.title,
+  scheduler: SHARED.scheduler.title,
+  'cloud-controller-manager': SHARED.cloudController.short,
+  apiserver: SHARED.apiServer.title,
+  etcd: 'etcd',
+};
+
+/** Why a component cannot do its work. Undefined if it can, or if the cluster does not have it. */
+export function outageOf(state: ClusterState, component: Component): string | undefined {
+  const replicas = replicasOf(state, component);
+  const running = replicas.filter((one) => one.running).length;
+  if (replicas.length === 0) return undefined;
+  if (running === 0) return SHARED.notRunning;
+  if (component === 'apiserver') return outageOf(state, 'etcd') && TEXT.plane.cannotStore;
+  const leader = foremost(replicas);
+  const { voters = replicas.length, needed = 1 } = viewOf(leader, 'etcd')?.quorum ?? {};
+  if (running < needed) return SHARED.etcd.noQuorum(running, voters);
+  return isLeader(leader) ? undefined : SHARED.etcd.noLeader;
+}
+
+export interface Alert {
+  readonly id: string;
+  readonly words: string;
+  /** The id of the fault that a click heals. */
+  readonly fault?: string;
+}
+
+/** Whatever is broken and would not be seen otherwise, with these columns and with or without the components. */
+export function alertsOf(state: ClusterState, columns: readonly Column[], showsComponents: boolean): Alert[] {
+  const faults = state.faults
+    .filter(({ fault }) => !(fault.kind === 'node-power-off' && columns.some(({ node }) => node === fault.target)))
+    .map((one) => ({ id: `fault/${one.id}`, words: brokenText(one), fault: one.id }));
+  const down = showsComponents ? [] : COMPONENTS.filter((component) => outageOf(state, component));
+  const outages = [...groupBy(down, (component) => outageOf(state, component))].map(([why, components]) => ({
+    id: `outage/${components[0]}`,
+    words: `${components.map((one) => COMPONENT_NAMES[one]).join(', ')}: ${why}`,
+  }));
+  return [...faults, ...outages];
+}

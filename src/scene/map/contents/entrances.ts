@@ -1,0 +1,63 @@
+import type { Service } from '../../../model/api/generated/types.ts';
+import type { KubernetesObject } from '../../../model/api/object.ts';
+import { type ClusterState, objectsOf } from '../../../model/cluster-state.ts';
+import { isHttpRoute, sharesOf } from '../../../model/gateways.ts';
+import { keyIn } from '../../../model/keys.ts';
+import { storeOf } from '../../../model/object-store.ts';
+import { routesIn, rulesOf } from '../../../model/route-rules.ts';
+import { routeFlaws } from '../../../model/routes.ts';
+import { viewOf } from '../../../model/views/components.ts';
+import { groupBy } from '../../kit/group-by.ts';
+import { replicasOf } from '../../kit/status.ts';
+import { SHARED, TEXT } from '../text.ts';
+
+export interface Entrance {
+  /** The object that defines it. */
+  readonly key: string;
+  readonly service: string;
+  readonly kind: string;
+  /** Its address, port or routes. */
+  readonly words: string;
+  readonly isBroken: boolean;
+}
+
+export function entrancesOf(state: ClusterState): Entrance[] {
+  const store = storeOf(state);
+  const flawed = new Set(routeFlaws(store).map(({ of }) => of));
+  const routed = routesIn(store).flatMap((route) =>
+    [...groupBy(rulesOf(route), ({ service }) => service)].map(([service, rules]): Entrance => {
+      const [first, ...more] = new Set(rules.map(({ host = '', path = '/' }) => host + path));
+      return {
+        key: keyIn(route),
+        service,
+        kind: route.kind,
+        words: [first, more.length > 0 ? `+${more.length}` : weightOf(route, service)].filter(Boolean).join(' · '),
+        isBroken: flawed.has(keyIn(route)),
+      };
+    }),
+  );
+  const services = objectsOf<Service>(state, state.keysOfKind('Service'));
+  return [...routed, ...services.flatMap((service) => ownEntrance(state, service) ?? [])];
+}
+
+function weightOf(route: KubernetesObject, service: string): string | undefined {
+  if (!isHttpRoute(route)) return undefined;
+  const shares = (route.spec.rules ?? []).flatMap((rule) => sharesOf(route, rule));
+  const percent = shares.find((one) => one.service === service)?.percent ?? 100;
+  return percent < 100 ? TEXT.percent(Math.round(percent)) : undefined;
+}
+
+/** While a LoadBalancer Service has no address, users come in by its node port. */
+function ownEntrance(state: ClusterState, service: Service): Entrance | undefined {
+  const { type, ports = [] } = service.spec;
+  const entrance = { key: keyIn(service), service: keyIn(service), kind: TEXT.nodePort, isBroken: false };
+  const nodePorts = ports.flatMap(({ nodePort }) => nodePort ?? []).join(', ');
+  if (type === 'NodePort') return { ...entrance, words: nodePorts };
+  if (type !== 'LoadBalancer') return undefined;
+  const { ip, hostname } = service.status?.loadBalancer?.ingress?.[0] ?? {};
+  const address = ip ?? hostname;
+  if (address === undefined && nodePorts !== '') return { ...entrance, words: TEXT.service.pending(nodePorts) };
+  const balancer = viewOf(replicasOf(state, 'cloud')[0], 'cloud')?.balancers.find((one) => one.address === ip);
+  const isBroken = balancer?.phase === 'stopped';
+  return { ...entrance, kind: SHARED.balancer.title, words: address ?? '<pending>', isBroken };
+}

@@ -1,0 +1,54 @@
+import type { ClusterState } from '../../../model/cluster-state.ts';
+import { causeOfFailure } from '../../../model/failure-cause.ts';
+import { splitKey } from '../../../model/keys.ts';
+import type { PastRequest } from '../../../model/pictures/past.ts';
+import { endpointsOf } from '../../../model/requests.ts';
+import { viewOf } from '../../../model/views/components.ts';
+import type { Sheet } from '../../kit/sheet/sheet.ts';
+import { resultOf, serviceOf } from '../../kit/sheet/traffic.ts';
+import { TEXT } from '../text.ts';
+
+/** A failure is shown for this long after the last request to its place. */
+const SHOWN_MS = 6_000;
+
+/** The cause in a few words, by the key of the pod or the Service at which the latest request has failed. */
+export function failuresOf(sheet: Sheet, requests: readonly PastRequest[]): Map<string, string> {
+  const { state } = sheet;
+  const failures = new Map<string, string>();
+  for (const request of requests) {
+    if (state.now - request.sentAt > SHOWN_MS) continue;
+    const { pod, sender, failure, end } = request;
+    const service = serviceOf(sheet, request);
+    for (const key of [pod, service]) failures.delete(key ?? '');
+    // A failed call is marked where it has failed, and not at each of its callers.
+    if (end === 'answered' || failure?.because === 'call-failed' || hasLeftRules(state, request)) continue;
+    const isAtSender =
+      failure?.because === 'no-name' || (failure?.because === 'policy' && failure.direction === 'Egress');
+    const existing = state.object(pod ?? '') ? pod : service;
+    const place = isAtSender ? sender : failure?.because === 'no-backend' ? `Service/${failure.service}` : existing;
+    if (place !== undefined) failures.set(place, causeOf(request));
+  }
+  return failures;
+}
+
+/** Whether the node that chose the request's endpoint would no longer choose it. */
+function hasLeftRules(state: ClusterState, request: PastRequest): boolean {
+  const { service, endpoint, isKept, pod = '' } = request;
+  if (service === undefined || endpoint === undefined || isKept) return false;
+  const rules = viewOf(state.component(`machine@${firstNodeOf(state, request)}`), 'machine')?.endpoints;
+  const ip = endpoint.split(':')[0] ?? '';
+  if (rules === undefined) return !endpointsOf(state, service).some((one) => one.pod === pod && one.isReady);
+  return !Object.values(rules).some((addresses) => addresses.includes(ip));
+}
+
+/** The node whose rules the request has met. */
+export const firstNodeOf = (state: ClusterState, { places }: PastRequest): string | undefined =>
+  places.find((place) => state.object(`Node//${place}`) !== undefined);
+
+export function causeOf(request: PastRequest): string {
+  const { failure } = request;
+  if (failure?.because === 'call-failed') return TEXT.callFails(splitKey(failure.service).name);
+  if (failure?.because === 'rejected' && failure.service !== undefined) return TEXT.service.noneReady;
+  const cause = causeOfFailure(failure);
+  return cause === undefined || cause === 'call-failed' ? resultOf(request) : TEXT.causes[cause];
+}

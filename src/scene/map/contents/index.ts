@@ -1,0 +1,188 @@
+/** All that the map shows of a cluster, before anything has a place. */
+
+import { hostOf } from '../../../model/address.ts';
+import type { PersistentVolume, Pod, Service } from '../../../model/api/generated/types.ts';
+import type { KubernetesObject } from '../../../model/api/object.ts';
+import { type ClusterState, objectsOf } from '../../../model/cluster-state.ts';
+import { keyIn, splitKey } from '../../../model/keys.ts';
+import { type MapLayer, shownLayers } from '../../../model/map-layers.ts';
+import type { PastRequest } from '../../../model/pictures/past.ts';
+import { entryOf, mainUsers } from '../../../model/requests.ts';
+import type { UsersView } from '../../../model/views/users.ts';
+import { byAge } from '../../kit/apps.ts';
+import { BAD, WARN } from '../../kit/colours.ts';
+import { Evictions } from '../../kit/evictions.ts';
+import { Roles } from '../../kit/focus.ts';
+import { groupBy } from '../../kit/group-by.ts';
+import type { Sheet } from '../../kit/sheet/sheet.ts';
+import { nodeStatus } from '../../kit/status.ts';
+import { inBands } from './bands.ts';
+import { affecting, type Chip, chipOf, otherObjects } from './chips.ts';
+import { nodesOf } from './columns.ts';
+import { type Entrance, entrancesOf } from './entrances.ts';
+import { failuresOf } from './failures.ts';
+import { type Note, notesOf } from './notes.ts';
+import { type Call, callsAmong, inOrder, settledOrder } from './order.ts';
+import { type ShownPod, shownPods } from './pod-looks.ts';
+import { type Row, rowsOf, rowWith } from './rows.ts';
+
+export interface Contents {
+  readonly layers: ReadonlySet<MapLayer>;
+  readonly roles: Roles;
+  readonly rows: readonly ShownRow[];
+  readonly order: readonly string[];
+  readonly nodes: readonly string[];
+  /** The nodes that should not be folded, the most important first. */
+  readonly important: readonly string[];
+  readonly calls: readonly Call[];
+  readonly shelf: readonly Chip[];
+  /** The Service whose rules are shown. */
+  readonly service: Service | undefined;
+  readonly users: UsersView | undefined;
+  /** The latest requests of users and of pods, oldest first. */
+  readonly requests: readonly PastRequest[];
+  readonly failures: ReadonlyMap<string, string>;
+}
+
+export interface ShownRow extends Row {
+  readonly shown: readonly ShownPod[];
+  readonly bars: readonly Bar[];
+  readonly notes: readonly Note[];
+  readonly chips: readonly Chip[];
+  readonly isSelected: boolean;
+  /** The story's sentence is about it. */
+  readonly isNamed: boolean;
+}
+
+export interface Bar {
+  /** A Service over several rows has a bar in each. The first has the Service's key. */
+  readonly id: string;
+  readonly key: string;
+  readonly service: Service;
+  /** Of a row's Services, only one has drops. */
+  readonly isOpen: boolean;
+  readonly entrances: readonly Entrance[];
+}
+
+const MOST_REQUESTS = 40;
+/** The first objects of a step say what it is about. */
+const MOST_NAMED = 40;
+
+export function contentsOf(sheet: Sheet): Contents {
+  const { state, focus } = sheet;
+  const layers = new Set(shownLayers(sheet.choice('layers'), focus.story));
+  const selected = focus.selection?.type === 'object' ? [focus.selection.key] : [];
+  const named = [...(focus.points ?? []), ...(focus.step?.objects.slice(0, MOST_NAMED) ?? [])];
+  const unordered = rowsOf(sheet);
+  const calls = callsAmong(sheet, unordered);
+  const all = inOrder(unordered, calls, focus.order);
+  const selectedRows = selected.flatMap((key) => rowWith(sheet, all, key) ?? []);
+  const namedRows = named.flatMap((key) => rowWith(sheet, all, key) ?? []).filter(({ isSystem }) => !isSystem);
+  const rows = inBands(sheet, all, selectedRows);
+
+  const users = mainUsers(state.users);
+  const requests = (layers.has('traffic') && sheet.ask('requests', { most: MOST_REQUESTS, withCalls: true })) || [];
+  const failures = failuresOf(sheet, requests);
+  const usersFirst = (keys: readonly string[]): string[] => [...keys.filter((key) => key === users?.service), ...keys];
+  const servicesOf = (some: readonly Row[]): string[] =>
+    usersFirst(some.flatMap(({ services }) => services.map(keyIn)));
+  const wanted = [
+    ...selected,
+    ...servicesOf(selectedRows),
+    ...usersFirst(named),
+    ...servicesOf(namedRows),
+    ...servicesOf(rows),
+  ];
+  const services = objectsOf<Service>(
+    state,
+    wanted.filter((key) => key.startsWith('Service/')),
+  );
+
+  const hasBars = layers.has('traffic') || layers.has('rules');
+  const entrances = layers.has('traffic') ? entrancesOf(state).filter(({ service }) => state.object(service)) : [];
+  const drawn = new Set([
+    ...all.flatMap(({ id, namespace }) => [id, `Namespace//${namespace}`]),
+    ...entrances.map(({ key }) => key),
+    ...(hasBars ? state.keysOfKind('Service') : []),
+  ]);
+  const others = otherObjects(state).filter((object) => !drawn.has(keyIn(object)));
+  const evictions = new Evictions(state);
+  const shownRows = rows
+    .filter(({ type }) => hasBars || type !== 'service')
+    .map((row): ShownRow => {
+      const bars = hasBars ? barsOf(row, rows, services, entrances) : [];
+      return {
+        ...row,
+        bars,
+        shown: shownPods(sheet, row, bars.find(({ isOpen }) => isOpen)?.key, failures),
+        notes: notesOf(state, row, evictions),
+        chips: affecting(state, row, others).map((key) => chipOf(state, key)),
+        isSelected: selectedRows.includes(row),
+        isNamed: namedRows.includes(row),
+      };
+    });
+
+  const entry = layers.has('rules') && users?.isAsking ? entryOf(state, users) : undefined;
+  const nodes = nodesOf(sheet, rows, entry);
+  return {
+    layers,
+    roles: new Roles(focus),
+    rows: shownRows,
+    order: settledOrder(all, state.now),
+    nodes,
+    important: importantNodes(state, nodes, selected, [`Node//${entry}`, ...named]),
+    calls,
+    shelf: shelfOf(state, others, shownRows),
+    service: services.find((service) => selected.includes(keyIn(service)) || hasRules(service)),
+    users,
+    requests,
+    failures,
+  };
+}
+
+/** A headless Service and an ExternalName are only names in DNS. */
+export const hasRules = ({ spec }: Service): boolean => Boolean(spec.clusterIP) && spec.clusterIP !== 'None';
+
+function barsOf(row: Row, rows: readonly Row[], wanted: readonly Service[], entrances: readonly Entrance[]): Bar[] {
+  const open = wanted.find((service) => row.services.includes(service));
+  return row.services.map((service) => {
+    const key = keyIn(service);
+    const isFirst = rows.find(({ services }) => services.includes(service)) === row;
+    return {
+      id: isFirst ? key : `${key}#${row.id}`,
+      key,
+      service,
+      isOpen: service === open,
+      entrances: isFirst ? entrances.filter((one) => one.service === key) : [],
+    };
+  });
+}
+
+function importantNodes(
+  state: ClusterState,
+  nodes: readonly string[],
+  selected: readonly string[],
+  named: readonly string[],
+): string[] {
+  const nodeOf = (key: string): string =>
+    key.startsWith('Node/') ? splitKey(key).name : (state.object<Pod>(key)?.spec?.nodeName ?? '');
+  const byStatus = groupBy(nodes, (node) => nodeStatus(state, node).colour);
+  return [
+    ...selected.map(nodeOf),
+    ...(byStatus.get(BAD) ?? []),
+    ...state.faults.flatMap(({ fault }) => fault.target ?? []).map(hostOf),
+    ...(byStatus.get(WARN) ?? []),
+    ...named.map(nodeOf),
+  ];
+}
+
+/** While a volume is bound, its claim stands for it. */
+function shelfOf(state: ClusterState, others: readonly KubernetesObject[], rows: readonly ShownRow[]): Chip[] {
+  const onRows = new Set(rows.flatMap(({ chips }) => chips.map(({ key }) => key)));
+  return others
+    .filter((object) => !(object.kind === 'PersistentVolume' && (object as PersistentVolume).status?.phase === 'Bound'))
+    .sort(byAge)
+    .map(keyIn)
+    .filter((key) => !onRows.has(key))
+    .map((key) => chipOf(state, key));
+}

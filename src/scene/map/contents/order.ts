@@ -1,0 +1,74 @@
+/** Who calls whom, and the order of the rows that follows from it. */
+
+import type { Service } from '../../../model/api/generated/types.ts';
+import { knownOf } from '../../../model/app-map.ts';
+import { keyIn } from '../../../model/keys.ts';
+import { storeOf } from '../../../model/object-store.ts';
+import { virtualTime } from '../../kit/api-time.ts';
+import { groupBy } from '../../kit/group-by.ts';
+import type { Sheet } from '../../kit/sheet/sheet.ts';
+import { hasService, type Row, rowWith } from './rows.ts';
+
+export interface Call {
+  readonly from: Row;
+  readonly service: string;
+}
+
+/** The calls that the manifests name, and those that a pod's own programs are making. */
+export function callsAmong(sheet: Sheet, rows: readonly Row[]): Call[] {
+  const { state } = sheet;
+  const own = rows.filter(({ isSystem }) => !isSystem);
+  const workloads = own.flatMap(({ apps }) => apps.map(({ object }) => object));
+  const made = state.users.flatMap(({ isAsking, spec: { from }, service }) =>
+    isAsking && from && service ? { from, service } : [],
+  );
+  const calls = new Map<string, Call>();
+  for (const { from: key, service } of [...knownOf(storeOf(state), workloads).calls, ...made]) {
+    const from = rowWith(sheet, own, key);
+    if (from && state.object(service) && !hasService(from, service))
+      calls.set(`${from.id} ${service}`, { from, service });
+  }
+  return [...calls.values()];
+}
+
+/**
+ * Callers come before those that they call, and the rows of one Service are neighbours. Rows that the reader has already
+ * seen keep their order even if that breaks these rules.
+ */
+export function inOrder(rows: readonly Row[], calls: readonly Call[], seen: readonly string[] = []): Row[] {
+  const wanted = callersFirst(rows, calls);
+  const byId = new Map(rows.map((row) => [row.id, row]));
+  const order = seen.flatMap((id) => byId.get(id) ?? []);
+  for (const [i, row] of wanted.entries())
+    if (!order.includes(row)) order.splice(order.indexOf(wanted[i - 1] as Row) + 1, 0, row);
+  return order;
+}
+
+function callersFirst(rows: readonly Row[], calls: readonly Call[]): Row[] {
+  const callsTo = groupBy(calls, ({ service }) => service);
+  const visited = new Set<Row>();
+  const order: Row[] = [];
+  const visit = (row: Row): void => {
+    if (visited.has(row)) return;
+    const neighbours = rows.filter(
+      (other) => !visited.has(other) && (other === row || other.services.some((one) => row.services.includes(one))),
+    );
+    for (const one of neighbours) visited.add(one);
+    for (const service of neighbours.flatMap(({ services }) => services))
+      for (const { from } of callsTo.get(keyIn(service)) ?? []) visit(from);
+    order.push(...neighbours);
+  };
+  for (const row of [...rows.filter(({ services }) => services.some(hasNodePort)), ...rows]) visit(row);
+  return order;
+}
+
+const hasNodePort = ({ spec }: Service): boolean => spec.ports?.some(({ nodePort }) => nodePort) === true;
+
+/** The objects of one apply arrive one by one, so a row's calls are not known at once. The API's times are whole seconds. */
+const ARRIVAL_MS = 2_000;
+
+/** The ids of the rows whose order is final. */
+export const settledOrder = (rows: readonly Row[], now: number): string[] =>
+  rows
+    .filter(({ object }) => (virtualTime(object.metadata.creationTimestamp) ?? 0) + ARRIVAL_MS <= now)
+    .map(({ id }) => id);

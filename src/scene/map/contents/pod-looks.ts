@@ -1,0 +1,87 @@
+/** How each pod of a row looks, and what is written beside it. */
+
+import type { Pod } from '../../../model/api/generated/types.ts';
+import { controllerOf } from '../../../model/api/object.ts';
+import { keyIn } from '../../../model/keys.ts';
+import { podState } from '../../../model/pod-status.ts';
+import { endpointsOf } from '../../../model/requests.ts';
+import { BAD, mix, SOFT, WARN } from '../../kit/colours.ts';
+import { groupBy } from '../../kit/group-by.ts';
+import type { Colour } from '../../kit/scene.ts';
+import { type Tile, tileOf } from '../../kit/sheet/pods.ts';
+import { isWaiting, takesRoom } from '../../kit/sheet/scheduling.ts';
+import type { Sheet } from '../../kit/sheet/sheet.ts';
+import { TEXT } from '../text.ts';
+import { isOff } from './columns.ts';
+import type { Row } from './rows.ts';
+import { whyWaiting } from './verdicts.ts';
+
+export interface ShownPod {
+  readonly key: string;
+  readonly pod: Pod;
+  readonly tile: Tile;
+  /** Its revision, during a rollout. */
+  readonly tag?: string;
+  /** Any state but ready. */
+  readonly word?: string;
+  readonly tone: Colour;
+  /** Requests fail there. */
+  readonly isFailing: boolean;
+  /** It is a ready endpoint of the row's open Service. */
+  readonly isEndpoint: boolean;
+}
+
+export function shownPods(
+  sheet: Sheet,
+  row: Row,
+  service: string | undefined,
+  failures: ReadonlyMap<string, string>,
+): ShownPod[] {
+  const endpoints = service === undefined ? [] : endpointsOf(sheet.state, service);
+  const ready = new Set(endpoints.filter(({ isReady }) => isReady).map(({ pod }) => pod));
+  // Pods of one controller wait for the same reason, and there may be thousands of them.
+  const ownerOf = (pod: Pod): string | undefined => controllerOf(pod)?.uid ?? pod.metadata.uid;
+  const waiting = groupBy(row.pods.filter(isWaiting), ownerOf);
+  const reasons = new Map([...waiting].map(([owner, [first]]) => [owner, whyWaiting(sheet, first)]));
+  return row.pods.map((pod) => {
+    const key = keyIn(pod);
+    const tile = tileOf(sheet, pod);
+    const revision = sheet.apps.revisionOf(pod);
+    const age = revision ? (sheet.apps.ofPod(pod)?.revisions.indexOf(revision) ?? 0) : 0;
+    const failure = failures.get(key);
+    const own = isWaiting(pod) ? { word: reasons.get(ownerOf(pod)), tone: WARN } : stateOf(sheet, pod, tile);
+    return {
+      key,
+      pod,
+      tile: age === 0 ? tile : { ...tile, colour: mix(tile.colour, Math.max(10, 70 - 25 * age), OLD_SHADE) },
+      tag: revision?.tag,
+      word: own.tone === BAD ? own.word : (failure ?? own.word),
+      tone: failure === undefined ? own.tone : BAD,
+      isFailing: failure !== undefined,
+      isEndpoint: ready.has(key),
+    };
+  });
+}
+
+const OLD_SHADE = '#8793a2';
+
+function stateOf({ state }: Sheet, pod: Pod, tile: Tile): Pick<ShownPod, 'word' | 'tone'> {
+  const { text: status, look } = podState(pod);
+  if (pod.metadata.deletionTimestamp !== undefined) return { word: 'Terminating', tone: SOFT };
+  if (takesRoom(pod) && isOff(state, pod.spec.nodeName)) return { word: TEXT.causes['no-power'], tone: BAD };
+  switch (tile.state) {
+    case 'ready':
+      return { tone: SOFT };
+    case 'failing':
+      return { word: status, tone: BAD };
+    case 'unknown':
+      return { word: TEXT.pod.unknown, tone: WARN };
+    case 'unready':
+      return { word: TEXT.pod.notReady, tone: WARN };
+    default:
+      return {
+        word: look === 'succeeded' || look === 'failed' || status.startsWith('Init:') ? status : TEXT.pod.starting,
+        tone: SOFT,
+      };
+  }
+}

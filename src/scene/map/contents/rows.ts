@@ -1,0 +1,100 @@
+import type { Pod, Service } from '../../../model/api/generated/types.ts';
+import { controllerOf, type KubernetesObject } from '../../../model/api/object.ts';
+import { isPeoples } from '../../../model/app-map.ts';
+import { type ClusterState, objectsOf } from '../../../model/cluster-state.ts';
+import { keyIn, keyOf } from '../../../model/keys.ts';
+import { endpointsOf } from '../../../model/requests.ts';
+import { type App, type Apps, byAge, selects } from '../../kit/apps.ts';
+import { SYSTEM_COLOUR } from '../../kit/colours.ts';
+import { groupBy } from '../../kit/group-by.ts';
+import type { Colour } from '../../kit/scene.ts';
+import type { Sheet } from '../../kit/sheet/sheet.ts';
+
+export interface Row {
+  /** The key of its owner, if it has one. */
+  readonly id: string;
+  /** A `band` is the heading of a namespace. While it is folded, it holds the pods of all its rows. */
+  readonly type: 'owner' | 'bare-pods' | 'service' | 'band';
+  readonly namespace: string;
+  readonly isSystem: boolean;
+  /** Its owner, its oldest bare pod or its Service. A band has that of its first row. */
+  readonly object: KubernetesObject;
+  readonly colour: Colour;
+  readonly apps: readonly App[];
+  readonly pods: readonly Pod[];
+  /** Oldest first. */
+  readonly services: readonly Service[];
+  /** The rows that a folded band hides. */
+  readonly folded?: readonly Row[];
+}
+
+/** Oldest first. */
+export function rowsOf({ state, apps }: Sheet): Row[] {
+  const groups = groupBy(apps.all, ({ object }) => {
+    const owner = topOwnerOf(state, object);
+    if (owner.kind !== 'Pod') return keyIn(owner);
+    return `${isPeoples(owner) ? 'bare-pods' : 'system-pods'}/${owner.metadata.namespace}`;
+  });
+  const services = objectsOf<Service>(state, state.keysOfKind('Service')).sort(byAge);
+  const listed = new Map(services.map((service) => [service, listedApps(state, apps, service)]));
+  const rows = [...groups].map(([id, members]): Row => {
+    const object = topOwnerOf(state, members[0].object);
+    return {
+      id,
+      type: object.kind === 'Pod' ? 'bare-pods' : 'owner',
+      namespace: members[0].object.metadata.namespace ?? '',
+      isSystem: !isPeoples(object),
+      object,
+      colour: members[0].colour,
+      apps: members,
+      pods: members.flatMap(({ pods }) => pods),
+      services: services.filter(
+        (service) =>
+          service.spec.type !== 'ExternalName' &&
+          members.some((app) => listed.get(service)?.has(app) || selects(service, app)),
+      ),
+    };
+  });
+  const placed = new Set(rows.flatMap((row) => row.services));
+  return [...rows, ...services.filter((service) => !placed.has(service)).map(rowOfService)];
+}
+
+/** The limit ends a circle of owner references. */
+const MOST_OWNERS = 5;
+
+/** A static pod's owner is its Node, which is a column instead. */
+function topOwnerOf(state: ClusterState, object: KubernetesObject, left = MOST_OWNERS): KubernetesObject {
+  const reference = controllerOf(object);
+  if (reference === undefined || left === 0 || ['Node', 'Service', 'Pod'].includes(reference.kind)) return object;
+  const owner =
+    state.object(keyOf(reference.kind, object.metadata.namespace, reference.name)) ??
+    state.object(keyOf(reference.kind, '', reference.name));
+  return owner?.metadata.uid === reference.uid ? topOwnerOf(state, owner, left - 1) : object;
+}
+
+/** The EndpointSlices can differ from the selector: they lag behind it, or somebody has written them by hand. */
+function listedApps(state: ClusterState, apps: Apps, service: Service): Set<App | undefined> {
+  const keys = endpointsOf(state, keyIn(service)).map(({ pod = '' }) => pod);
+  return new Set(objectsOf<Pod>(state, keys).map((pod) => apps.ofPod(pod)));
+}
+
+const rowOfService = (service: Service): Row => ({
+  id: `row/${keyIn(service)}`,
+  type: 'service',
+  namespace: service.metadata.namespace ?? '',
+  isSystem: !isPeoples(service),
+  object: service,
+  colour: SYSTEM_COLOUR,
+  apps: [],
+  pods: [],
+  services: [service],
+});
+
+/** The row of a workload, or of one of its pods, ReplicaSets or Services. */
+export function rowWith({ apps }: Sheet, rows: readonly Row[], key: string): Row | undefined {
+  if (key.startsWith('Service/')) return rows.find((row) => hasService(row, key));
+  const app = apps.of(key);
+  return rows.find((row) => row.id === key || (app !== undefined && row.apps.includes(app)));
+}
+
+export const hasService = ({ services }: Row, key: string): boolean => services.some((one) => keyIn(one) === key);

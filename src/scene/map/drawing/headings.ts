@@ -1,0 +1,119 @@
+/** A row's ground, which runs across all nodes, and its heading. */
+
+import { keyIn } from '../../../model/keys.ts';
+import { traitsOf } from '../../../model/kinds.ts';
+import { isBuiltIn } from '../../../model/references.ts';
+import { INK, mix, SOFT } from '../../kit/colours.ts';
+import { centre, point, type Rect, rect, right } from '../../kit/geometry.ts';
+import { GLYPHS } from '../../kit/sheet/glyphs.ts';
+import { box, glyph, icon, shifted } from '../../kit/sheet/marks.ts';
+import type { Sheet } from '../../kit/sheet/sheet.ts';
+import { named, SMALL, text, widestOf } from '../../kit/sheet/type.ts';
+import { summaryOf } from '../../kit/summaries.ts';
+import { statusOf, titleOf } from '../contents/notes.ts';
+import type { Row } from '../contents/rows.ts';
+import { HEADING_INDENT } from '../heading-layout.ts';
+import type { PlacedRow } from '../layout.ts';
+import { GAP, LINE } from '../measures.ts';
+import { SHARED, TEXT } from '../text.ts';
+import { addChip } from './chips.ts';
+import { addButton, fitting, type MapDrawing, noteText, selecting } from './shared.ts';
+
+export function addHeading(map: MapDrawing, row: PlacedRow): void {
+  if (row.type === 'service') return;
+  const { sheet, contents } = map;
+  const { area, chips, scaling } = row.heading;
+  const stepsBack = !row.isNamed && contents.rows.some(({ isNamed }) => isNamed);
+  const fill = mix(row.colour, stepsBack ? 7 : 20, 'transparent');
+  sheet.backdrop(`ground/${row.id}`, box(row.area, { fill, isSmooth: true }), { glides: true });
+  if (row.type === 'band') addBandTitle(map, row);
+  else addTitle(sheet, row);
+  for (const chip of chips) addChip(map, `${chip.key}#${row.id}`, chip, within(area, chip.area));
+  if (scaling !== undefined) addScaling(sheet, row, within(area, scaling));
+}
+
+export const within = (outer: Rect, inner: Rect): Rect => ({ ...inner, ...shifted(outer, inner.x, inner.y) });
+
+function addTitle(sheet: Sheet, row: PlacedRow): void {
+  const { area, isOneLine, notes, chips, waiting, scaling } = row.heading;
+  const [kind, name] = titleOf(row);
+  const status = statusOf(sheet.state, row);
+  const width = area.width - HEADING_INDENT - 6;
+  const first = shifted(area, HEADING_INDENT, isOneLine ? 14 : 18);
+  const second = shifted(first, 0, isOneLine ? 0 : LINE + 2);
+  const hidden = row.chips.length - chips.length;
+  const clip = hidden > 0 ? 24 : 0;
+  const words = fitting(
+    width - clip - (isOneLine ? widestOf([`${kind} ${name}`]) + GAP : 0),
+    status.words,
+    status.short,
+  );
+  const taken = isOneLine ? Math.min(width / 2, widestOf([words])) : width - clip;
+  const drawing = [
+    named(first, kind, name, {
+      width: isOneLine ? width - taken - clip - GAP : width,
+      size: isOneLine ? SMALL : 20,
+      align: 'start',
+    }),
+    noteText(shifted(second, isOneLine ? width - clip : 0), { ...status, words }, taken, isOneLine ? 'end' : 'start'),
+    hidden > 0 && glyph(shifted(second, width - 9), GLYPHS.paperclip, 16, SOFT),
+    notes.map((note, i) => noteText(shifted(second, 0, (i + 1) * LINE), note, width)),
+  ];
+  const spoken = [SHARED.named(kind, name, row.namespace).trim(), status.words, ...notes.map((one) => one.words)];
+  if (hidden > 0) spoken.push(TEXT.row.moreObjects(hidden));
+  sheet.add(row.id, drawing, {
+    area: { ...area, height: (waiting ?? chips[0]?.area ?? scaling)?.y ?? area.height },
+    glides: true,
+    label: spoken.join(', '),
+    tooltip: spoken.join('\n'),
+    selects: selecting(keyIn(row.object)),
+    opens: closeUpOf(row),
+    isActive: row.isNamed,
+  });
+}
+
+function closeUpOf({ id, type, object, apps }: Row): string | undefined {
+  if (type !== 'owner') return undefined;
+  if (traitsOf(object.kind).pods === 'to-completion') return `idea/jobs/${id}`;
+  if (object.kind === 'Deployment' && apps[0]?.revisions.length) return `idea/rollout/${id}`;
+  return isBuiltIn(object) ? `idea/owners/${id}` : `idea/replicas/${id}`;
+}
+
+function addBandTitle({ sheet, layout }: MapDrawing, row: PlacedRow): void {
+  const { id, folded, heading, pods } = row;
+  const [kind, name] = titleOf(row);
+  const area = { ...heading.area, height: LINE + 4 };
+  const { y } = centre(area);
+  const nodes = new Set(layout.columns.flatMap((column) => column.nodes));
+  const elsewhere = row.shown.filter(({ pod: { spec } }) => spec.nodeName && !nodes.has(spec.nodeName));
+  const room = area.width - widestOf([name]) - 48;
+  const count = elsewhere.length > 0 ? fitting(room, TEXT.elsewhere(elsewhere.length), `+${elsewhere.length}`) : '';
+  const width = area.width - widestOf([count]) - 48;
+  const drawing = [
+    icon(point(area.x + 18, y), folded ? 'next' : 'down', 18, SOFT),
+    named(point(area.x + 34, y), kind, name, { width, size: SMALL, align: 'start', colour: row.isSystem ? SOFT : INK }),
+    text(point(right(area) - 6, y), count, { width: area.width, align: 'end', colour: SOFT }),
+  ];
+  const title = `${kind} ${name}`.trim();
+  sheet.add(id, drawing, {
+    area,
+    glides: true,
+    label: folded ? TEXT.unfold(title, SHARED.pods(pods.length)) : TEXT.fold(title),
+    pods: elsewhere.map(({ key }) => key),
+    action: { do: 'choose', name: id, value: folded ? 'open' : 'folded' },
+  });
+}
+
+function addScaling(sheet: Sheet, { id: key, object }: Row, { x, y }: Rect): void {
+  const { replicas = 0 } = summaryOf(sheet.state, object) ?? {};
+  const { name } = object.metadata;
+  if (replicas > 0)
+    addButton(sheet, `scale-down/${key}`, rect(x, y + 2, 56, 36), '−', {
+      label: SHARED.lists.scaleDown(name),
+      action: { do: 'scale', key, replicas, by: -1 },
+    });
+  addButton(sheet, `scale-up/${key}`, rect(x + 64, y + 2, 56, 36), '+', {
+    label: SHARED.lists.scaleUp(name),
+    action: { do: 'scale', key, replicas, by: 1 },
+  });
+}

@@ -1,0 +1,118 @@
+/** Each node's own rules for the Service in focus, with the lines that have just changed. */
+
+import type { Service } from '../../../model/api/generated/types.ts';
+import { keyIn } from '../../../model/keys.ts';
+import type { EndpointRule } from '../../../model/node-details.ts';
+import { endpointsOf } from '../../../model/requests.ts';
+import { BAD, FAINT, INK, mix, OUTLINE, SOFT, SURFACE } from '../../kit/colours.ts';
+import { inset, type Point, point, rect } from '../../kit/geometry.ts';
+import { SERVICE } from '../../kit/sheet/colours.ts';
+import { boundsOf, box, type Drawing, line, shifted } from '../../kit/sheet/marks.ts';
+import { fewOf } from '../../kit/sheet/pods.ts';
+import { named, SMALL, text, widestOf } from '../../kit/sheet/type.ts';
+import { isOff } from '../contents/columns.ts';
+import type { Note } from '../contents/notes.ts';
+import { LINE, RULE_LINES } from '../measures.ts';
+import { SHARED, TEXT } from '../text.ts';
+import { fitting, type MapDrawing, partOf } from './shared.ts';
+
+/** The beginning of each rule's line, by its node and its endpoint's address with a space between them. */
+export type RulePlaces = ReadonlyMap<string, Point>;
+
+interface RuleLine extends Note {
+  readonly address?: string;
+  readonly change?: 'added' | 'removed';
+}
+
+/** A change is pointed out for this long. */
+const FRESH_MS = 15_000;
+
+export function addRules(map: MapDrawing): RulePlaces {
+  const { sheet, contents, layout } = map;
+  const { service } = contents;
+  const places = new Map<string, Point>();
+  for (const { node, area: column } of layout.columns) {
+    if (node === undefined || !sheet.state.machine(node)?.powered) continue;
+    const area = inset(partOf(column, layout.rules), 0, 3);
+    const width = area.width - 14;
+    const { name = '', namespace } = service?.metadata ?? {};
+    const mode = sheet.questions.ask({ ask: 'nodeDetails', node })?.mode ?? 'iptables';
+    const lines = service ? linesOf(map, node, service, width) : [{ words: SHARED.filter.noService, colour: SOFT }];
+    const lineAt = (i: number): Point => shifted(area, 7, 16 + (i + 1) * LINE);
+    for (const [i, { address }] of lines.entries()) places.set(`${node} ${address}`, point(area.x, lineAt(i).y));
+    const current = lines.filter(({ change }) => change !== 'removed').map(({ words }) => words);
+    const kind = fitting(width - widestOf([name]), TEXT.rules.of(mode), `${mode}:`);
+    const hasName = name !== '' && widestOf([`${kind} ${name}`]) <= width;
+    sheet.add(
+      `rules/${node}`,
+      [
+        box(area, { radius: 9, fill: SURFACE, stroke: OUTLINE, strokeWidth: 1.5 }),
+        named(lineAt(-1), hasName ? kind : '', hasName ? name : mode, {
+          width,
+          size: SMALL,
+          align: 'start',
+          kindColour: SERVICE,
+        }),
+        lines.map((one, i) => ruleLine(lineAt(i), one, width)),
+      ],
+      {
+        area,
+        layer: 'card',
+        glides: true,
+        label: TEXT.rules.label(mode, node, name, current.join(', ')),
+        action: { do: 'show-rules', node, service: service ? `${namespace}/${name}` : '' },
+      },
+    );
+  }
+  return places;
+}
+
+function ruleLine(at: Point, { words, colour, change }: RuleLine, width: number): Drawing {
+  const marks = text(at, words, { width, colour, align: 'start' });
+  return [
+    change === 'added' && box(rect(at.x - 4, at.y - 11, width + 8, 22), { radius: 5, fill: mix(SERVICE, 18) }),
+    marks,
+    change === 'removed' && line([at, shifted(at, boundsOf(marks).width)], { stroke: SERVICE, strokeWidth: 2 }),
+  ];
+}
+
+function linesOf(
+  { sheet, contents: { users } }: MapDrawing,
+  node: string,
+  service: Service,
+  width: number,
+): RuleLine[] {
+  const { state } = sheet;
+  const key = keyIn(service);
+  const trees = sheet.questions.ask({ ask: 'serviceRules', node, service: key.slice('Service/'.length) });
+  if (trees === undefined) return [];
+  const [tree] = trees;
+  if (tree === undefined) return [{ words: TEXT.rules.none, colour: SOFT }];
+  const isFromOutside = users?.service === key && (users.spec.from ?? 'outside') === 'outside';
+  const isLocal = (isFromOutside ? service.spec.externalTrafficPolicy : service.spec.internalTrafficPolicy) === 'Local';
+  const { endpoints = [], before = endpoints } = tree.pickers.find((one) => one.isLocal === isLocal) ?? {};
+  const earlier = state.now - (tree.changedAt ?? -Infinity) < FRESH_MS ? before : endpoints;
+  const now = new Set(endpoints.map(({ address }) => address));
+  const then = new Set(earlier.map(({ address }) => address));
+  const listed = new Set(endpointsOf(state, key).flatMap(({ ip, isReady }) => (isReady ? ip : [])));
+  const all = [...endpoints, ...earlier.filter(({ address }) => !now.has(address))].sort((one, other) =>
+    one.address < other.address ? -1 : 1,
+  );
+  const ipOf = ({ address }: EndpointRule): string => address.slice(0, address.lastIndexOf(':'));
+  const isStale = (rule: EndpointRule): boolean => isOff(state, rule.node) || !listed.has(ipOf(rule));
+  const room = RULE_LINES - (all.length > RULE_LINES || now.size === 0 ? 1 : 0);
+  const shown = fewOf(all, room, (rule) => isStale(rule) || now.has(rule.address) !== then.has(rule.address));
+  const lines = shown.map((rule): RuleLine => {
+    const { address } = rule;
+    const percent = 100 / (now.has(address) ? now : then).size;
+    const share = TEXT.percent(percent < 1 ? Number(percent.toPrecision(1)) : Math.round(percent));
+    const words = fitting(width, `${share} → ${ipOf(rule)}`, `→ ${ipOf(rule)}`, ipOf(rule));
+    if (!now.has(address)) return { words, colour: FAINT, change: 'removed' };
+    return { words, address, colour: isStale(rule) ? BAD : INK, change: then.has(address) ? undefined : 'added' };
+  });
+  const more = now.size - lines.filter(({ address }) => address).length;
+  if (more > 0) lines.push({ words: TEXT.rules.more(more), colour: SOFT });
+  const refusal = tree.entries.find(({ jump }) => jump === 'REJECT' || jump === 'DROP')?.jump;
+  if (now.size === 0) lines.push({ words: refusal ?? SHARED.lists.noEndpoints, colour: BAD });
+  return lines;
+}

@@ -1,0 +1,120 @@
+/** The users' corner: how they fare, and the pipe by which they reach their Service. */
+
+import { isGood } from '../../../model/served.ts';
+import { unansweredOf } from '../../../model/tallies.ts';
+import type { UsersView } from '../../../model/views/users.ts';
+import { BAD, GOOD, INK, mix, SOFT } from '../../kit/colours.ts';
+import { centre, type Point, point, rect } from '../../kit/geometry.ts';
+import type { Action, Wire } from '../../kit/scene.ts';
+import { customers } from '../../kit/sheet/customers.ts';
+import { faded, line, shifted } from '../../kit/sheet/marks.ts';
+import { shopfrontOf } from '../../kit/sheet/shopfront.ts';
+import { text, widestOf } from '../../kit/sheet/type.ts';
+import { causeOf } from '../contents/failures.ts';
+import { hasRules } from '../contents/index.ts';
+import type { Note } from '../contents/notes.ts';
+import { GAP, LINE, MARGIN } from '../measures.ts';
+import { SHARED, TEXT } from '../text.ts';
+import { entranceArea, entranceId } from './bars.ts';
+import { addButton, type MapDrawing, noteText } from './shared.ts';
+
+const FACES_WIDTH = 116;
+
+export function addUsers(map: MapDrawing): void {
+  const { sheet, contents, layout } = map;
+  const { users } = contents;
+  const area = layout.users;
+  const front = shopfrontOf(sheet);
+  const isBad = front !== undefined && front.percent < 100;
+  const failed = isBad ? front.requests.findLast((one) => !isGood(one)) : undefined;
+  const lost = users ? unansweredOf(users.total) : 0;
+  const title: Note = front
+    ? { words: TEXT.users.served(front.percent), colour: isBad ? BAD : GOOD }
+    : { words: users?.isAsking ? TEXT.users.waiting : TEXT.users.none, colour: SOFT };
+  const cause = failed && { words: causeOf(failed), colour: BAD };
+  const total = lost > 0 ? { words: TEXT.users.lost(lost), colour: SOFT } : undefined;
+  const control = controlOf(map, isBad);
+  const notes = [title, cause, total].flatMap((note) => note ?? []);
+  const width = area.width - FACES_WIDTH - GAP;
+  const start = shifted(area, FACES_WIDTH + GAP, 13);
+  const drawing = [
+    faded(customers(shifted(area, FACES_WIDTH / 2, 26), front?.pleased ?? 100, 0.72), front === undefined),
+    notes.slice(0, control ? 2 : 3).map((note, i) => noteText(shifted(start, 0, i * LINE), note, width)),
+    text(shifted(area, FACES_WIDTH / 2, 64), SHARED.users.title, { width: FACES_WIDTH, colour: SOFT }),
+  ];
+  const label = `${SHARED.users.title}: ${notes.map(({ words }) => words).join(', ')}`;
+  sheet.add('users', drawing, {
+    area,
+    label,
+    tooltip: label,
+    isPinned: true,
+    glides: true,
+    selects: { type: 'ghost', component: 'users' },
+  });
+  if (control) {
+    const place = rect(start.x, area.y + 52, Math.min(width, widestOf([control.words]) + 24), 34);
+    addButton(sheet, 'users/button', place, control.words, { action: control.action, isPinned: true });
+  }
+  const pipes = pipesOf(map);
+  sheet.wires.push(...pipes);
+  // The pinned head covers the beginning of the pipes.
+  for (const { points, colour, width: strokeWidth } of pipes.slice(-1)) {
+    const top = points[0] as Point;
+    const stub = line([top, point(top.x, layout.headEnd)], { stroke: colour, strokeWidth });
+    sheet.add('users/pipe', stub, { layer: 'card', isPinned: true });
+  }
+}
+
+/** The one button sends the users to a Service, or follows one of their requests. */
+function controlOf({ sheet, contents }: MapDrawing, isBad: boolean): { words: string; action: Action } | undefined {
+  if (!sheet.offers('users/button')) return undefined;
+  const { users, rows } = contents;
+  const { selection } = sheet.focus;
+  const bars = rows.filter(({ isSystem }) => !isSystem).flatMap((row) => row.bars);
+  const selected = bars.find(({ key }) => selection?.type === 'object' && selection.key === key);
+  if (selected && !(users?.isAsking && users.service === selected.key))
+    return {
+      words: SHARED.users.sendTo(selected.service.metadata.name),
+      action: { do: 'send-requests', service: selected.key },
+    };
+  if (users?.isAsking)
+    return users.total.sent === 0
+      ? undefined
+      : { words: SHARED.users.followOne, action: { do: 'follow', users: users.name, isBad } };
+  const entrances = bars.flatMap((bar) => bar.entrances).filter(({ isBroken }) => !isBroken);
+  const service =
+    entrances.find(({ kind }) => kind === 'Ingress')?.key ??
+    entrances[0]?.service ??
+    bars.find((bar) => hasRules(bar.service))?.key;
+  return service === undefined ? undefined : { words: SHARED.users.send, action: { do: 'send-requests', service } };
+}
+
+/** Requests that a pod sends are calls, and start at its row. */
+function pipesOf({ sheet, contents, layout }: MapDrawing): Wire[] {
+  const pipes: Wire[] = [];
+  const askers = sheet.state.users.filter(({ isAsking, spec }) => isAsking && !spec.from?.startsWith('Pod/'));
+  const x = sheet.by(MARGIN + 4, 9);
+  for (const row of layout.rows)
+    for (const bar of row.bars) {
+      const isReached = ({ name }: UsersView): boolean =>
+        contents.requests.some(({ users, pod }) => users === name && row.shown.some(({ key }) => key === pod));
+      const routed = bar.entrances.findIndex(({ key }) =>
+        askers.some((one) => one.route === key && (isReached(one) || one.failure)),
+      );
+      const direct = askers.find(({ service }) => service === bar.key);
+      if (routed < 0 && direct === undefined) continue;
+      const isOutside = (direct?.spec.from ?? 'outside') === 'outside';
+      const index = routed >= 0 ? routed : bar.entrances.findIndex(({ key }) => isOutside && key === bar.key);
+      const entrance = bar.entrances[index];
+      const { y } = centre(entrance ? entranceArea(row, bar, index) : bar.area);
+      pipes.push({
+        id: `users ${bar.id}`,
+        from: 'users',
+        to: entrance ? entranceId(entrance) : bar.id,
+        points: [point(x, layout.users.y + 52), point(x, y), point(bar.area.x, y)],
+        colour: mix(row.colour, 75, INK),
+        width: sheet.by(9, 6),
+      });
+    }
+  return pipes;
+}

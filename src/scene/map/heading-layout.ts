@@ -1,0 +1,63 @@
+import { splitKey } from '../../model/keys.ts';
+import { traitsOf } from '../../model/kinds.ts';
+import { SOFT } from '../kit/colours.ts';
+import { textWidth } from '../kit/drawing/measure.ts';
+import { bottom, type Rect, rect, type Size } from '../kit/geometry.ts';
+import type { Sheet } from '../kit/sheet/sheet.ts';
+import { SMALL, widestOf } from '../kit/sheet/type.ts';
+import type { Chip } from './contents/chips.ts';
+import type { Contents, ShownRow } from './contents/index.ts';
+import type { Note } from './contents/notes.ts';
+import { CHIP_PITCH, flow, GAP, LINE, WAITING_HEIGHT } from './measures.ts';
+import { TEXT } from './text.ts';
+
+export interface Heading extends Size {
+  /** The status stands beside the name, and not below it. */
+  readonly isOneLine: boolean;
+  readonly notes: readonly Note[];
+  /** These areas are relative to the heading's corner. */
+  readonly waiting?: Rect;
+  readonly chips: readonly (Chip & { readonly area: Rect })[];
+  readonly scaling?: Rect;
+}
+
+export const HEADING_INDENT = 12;
+/** A row shows so many of its chips until it is selected. */
+const FEW_CHIPS = 2;
+const FEW_STORAGE_CHIPS = 4;
+
+export function headingOf(sheet: Sheet, contents: Contents, row: ShownRow, width: number, isThin: boolean): Heading {
+  if (row.type === 'service') return { width, height: 0, isOneLine: true, notes: [], chips: [] };
+  const isOneLine = isThin || sheet.isNarrow || row.type === 'band';
+  const called = contents.calls.filter(({ from }) => from.id === row.id).map(({ service }) => splitKey(service).name);
+  const saysCalls = called.length > 0 && contents.layers.has('traffic') && !isOneLine;
+  const notes = [...row.notes, ...(saysCalls ? [{ words: TEXT.row.calls(called.join(', ')), colour: SOFT }] : [])];
+  let height = (isOneLine ? LINE + 4 : 2 * LINE + 12) + notes.length * LINE;
+  const take = (high: number): Rect => {
+    height += high;
+    return rect(HEADING_INDENT, height - high, width - HEADING_INDENT - 4, high);
+  };
+  const waiting = row.pods.some(({ spec }) => !spec.nodeName) ? take(WAITING_HEIGHT) : undefined;
+  const chips = flow(shownChips(sheet, contents, row, isThin), take(0), chipSize);
+  height = Math.max(height, ...chips.map(({ area }) => bottom(area) + 4));
+  const isScaled = row.isSelected && sheet.canAct && traitsOf(row.object.kind).isScaled;
+  const scaling = isScaled ? take(44) : undefined;
+  return { width, height, isOneLine, notes, waiting, chips, scaling };
+}
+
+function shownChips({ focus }: Sheet, { layers, roles }: Contents, row: ShownRow, isThin: boolean): readonly Chip[] {
+  const { chips, isSelected } = row;
+  const { selection } = focus;
+  if (isSelected || chips.some(({ key }) => selection?.type === 'object' && selection.key === key)) return chips;
+  const usual = [
+    ...chips.filter(({ isStorage }) => !isStorage && !isThin).slice(0, FEW_CHIPS),
+    ...chips.filter(({ isStorage }) => isStorage && layers.has('storage')).slice(0, FEW_STORAGE_CHIPS),
+    ...chips.filter(({ key }) => roles.concerns(key)).slice(0, FEW_CHIPS),
+  ];
+  return chips.filter((chip) => chip.isBad || usual.includes(chip));
+}
+
+export const chipSize = ({ kind, name, status }: Pick<Chip, 'kind' | 'name' | 'status'>): Size => ({
+  width: textWidth(`${kind} `, { size: SMALL }) + widestOf([name]) + (status ? widestOf([status]) + GAP : 0) + 20,
+  height: CHIP_PITCH - 4,
+});

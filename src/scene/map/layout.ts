@@ -1,0 +1,210 @@
+/** Where everything on the map stands, in the units of its sheet. */
+
+import { wrap } from '../kit/drawing/measure.ts';
+import { bottom, clamp, columns, type Rect, rect, type Size } from '../kit/geometry.ts';
+import type { Sheet } from '../kit/sheet/sheet.ts';
+import { SMALL, widestOf } from '../kit/sheet/type.ts';
+import { type Column, columnsOf } from './contents/columns.ts';
+import { type Alert, alertsOf } from './contents/components.ts';
+import type { Bar, Contents, ShownRow } from './contents/index.ts';
+import type { Row } from './contents/rows.ts';
+import { type Heading, headingOf } from './heading-layout.ts';
+import {
+  AGENT_PITCH,
+  AGENTS_SIDE_BY_SIDE,
+  ALERT_INDENT,
+  ALERT_LINES,
+  BAND,
+  BAR,
+  CHIP_PITCH,
+  CREDIT,
+  ENTRANCE_PITCH,
+  flow,
+  GAP,
+  LINE,
+  MARGIN,
+  METER_PITCH,
+  NODE_HEAD,
+  RULE_LINES,
+  USERS_HEIGHT,
+} from './measures.ts';
+import { leastPlaneHeight } from './plane-layout.ts';
+import { TEXT } from './text.ts';
+
+export interface Layout {
+  /** Rows are thin: pods have their words beside them, and a bar is a line. */
+  readonly isThin: boolean;
+  readonly alerts: readonly Placed<Alert>[];
+  readonly users: Rect;
+  /** Everything above this stays in sight while the rest scrolls. */
+  readonly headEnd: number;
+  readonly columns: readonly Placed<Column>[];
+  readonly rows: readonly PlacedRow[];
+  /** The strips at the foot of the columns. That of a layer which is off has no height. */
+  readonly capacity: Rect;
+  readonly rules: Rect;
+  readonly agents: Rect;
+  readonly plane?: Rect;
+  readonly isPlaneBeside: boolean;
+  readonly shelf: Rect;
+}
+
+export type Placed<T> = T & { readonly area: Rect };
+
+export interface PlacedRow extends ShownRow {
+  readonly bars: readonly Placed<Bar>[];
+  /** Its ground, across all columns. */
+  readonly area: Rect;
+  readonly heading: Placed<Heading>;
+  /** The strip in which its pods stand. */
+  readonly cells: Rect;
+}
+
+const MOST_COLUMNS = 6;
+const COLUMN = { least: 156, comfortable: 250, most: 520 };
+const GUTTER = { least: 280, most: 400 };
+const PLANE_WIDTH = 336;
+/** The height of the strip for a row's pods. */
+const CELLS = { thin: 44, least: 90, comfortable: 156, most: 190 };
+/** Between the columns and the control plane, for the wires. */
+const WIRE_ROOM = 22;
+
+/** The size at which nothing is cramped. With more room than this, the whole map grows. */
+export function comfortableSize(contents: Contents): Size {
+  const { nodes, layers } = contents;
+  const columns = clamp(nodes.length, 3, MOST_COLUMNS) * COLUMN.comfortable;
+  const hasPlane = layers.has('components');
+  const height = 150 + roomyHeight(contents, CELLS.comfortable) + sum(Object.values(feetOf(contents, false)));
+  return {
+    width: GUTTER.most + columns + (hasPlane ? PLANE_WIDTH : 0),
+    height: Math.max(height, hasPlane ? 680 : 0),
+  };
+}
+
+export function layoutOf(sheet: Sheet, contents: Contents): Layout {
+  const { layers, nodes, important } = contents;
+  const hasPlane = layers.has('components');
+  const left = layers.has('traffic') ? sheet.by(66, 32) : MARGIN;
+  const leastWidth = left + GUTTER.least + Math.min(3, nodes.length) * (COLUMN.least + GAP);
+  const isPlaneBeside = hasPlane && !sheet.isNarrow && sheet.width >= leastWidth + WIRE_ROOM + PLANE_WIDTH + MARGIN;
+  const end = sheet.width - sheet.by(MARGIN, 6) - (isPlaneBeside ? PLANE_WIDTH + WIRE_ROOM : 0);
+  const gutter = sheet.by(Math.round(clamp(0.3 * (end - left), GUTTER.least, GUTTER.most)), 0);
+  const across = end - left - gutter;
+  const most = clamp(Math.floor((across + GAP) / (COLUMN.least + GAP)), 2, sheet.by(MOST_COLUMNS, 3));
+  const shown = columnsOf(sheet, nodes, important, most);
+
+  const alerts = placeAlerts(alertsOf(sheet.state, shown, isPlaneBeside), rect(MARGIN, 6, end - MARGIN, 0));
+  const top = Math.max(0, ...alerts.map(({ area }) => bottom(area))) + GAP;
+  const users = rect(
+    MARGIN,
+    top,
+    sheet.by(left + gutter - GAP, end) - MARGIN,
+    layers.has('traffic') ? USERS_HEIGHT : 0,
+  );
+  const columnsTop = sheet.by(top, bottom(users) + 4);
+  const headEnd = columnsTop + NODE_HEAD + (layers.has('capacity') ? 3 : 2) * LINE + 4;
+
+  const feet = feetOf(contents, across / shown.length < AGENTS_SIDE_BY_SIDE);
+  const planeHeight = hasPlane ? leastPlaneHeight(sheet.state, isPlaneBeside) : 0;
+  const belowColumns = (hasPlane ? WIRE_ROOM : 0) + (isPlaneBeside ? 0 : planeHeight);
+  const shelfHeight = contents.shelf.length > 0 ? CHIP_PITCH + GAP : 0;
+  const free = sheet.height - headEnd - sum(Object.values(feet)) - belowColumns - shelfHeight - CREDIT;
+  const headings = sheet.by(0, (LINE + 6) * contents.rows.filter(hasPods).length);
+  const isThin = roomyHeight(contents, CELLS.least) + headings > free + top;
+  const rows = fitRows(sheet, contents, rect(left, headEnd, end - left, free), gutter, isThin);
+
+  const rowsEnd = Math.max(headEnd, ...rows.map(({ area }) => bottom(area) + 6));
+  const capacity = rect(left + gutter, rowsEnd, across, feet.capacity);
+  const rules = { ...capacity, y: bottom(capacity), height: feet.rules };
+  const agents = { ...rules, y: bottom(rules), height: feet.agents };
+  const width = Math.min(across, Math.max(2, shown.length) * COLUMN.most);
+  const areas = columns(rect(left + gutter, columnsTop, width, bottom(agents) - columnsTop), shown.length, GAP);
+  const plane = isPlaneBeside
+    ? rect(end + WIRE_ROOM, GAP, PLANE_WIDTH, Math.max(planeHeight, sheet.height - GAP - CREDIT))
+    : rect(MARGIN, bottom(agents) + WIRE_ROOM, end - MARGIN, planeHeight);
+  return {
+    isThin,
+    alerts,
+    users,
+    headEnd,
+    columns: shown.map((column, i) => ({ ...column, area: areas[i] as Rect })),
+    rows,
+    capacity,
+    rules,
+    agents,
+    plane: hasPlane ? plane : undefined,
+    isPlaneBeside,
+    shelf: rect(MARGIN, bottom(agents) + belowColumns + GAP, end - MARGIN, 0),
+  };
+}
+
+const sum = (numbers: readonly number[]): number => numbers.reduce((all, one) => all + one, 0);
+
+const hasPods = ({ type }: Row): boolean => type === 'owner' || type === 'bare-pods';
+
+const feetOf = ({ layers }: Contents, isSlim: boolean): Record<'capacity' | 'rules' | 'agents', number> => ({
+  capacity: layers.has('capacity') ? 2 * METER_PITCH + LINE + 4 : 0,
+  rules: layers.has('rules') ? (RULE_LINES + 1) * LINE + 16 : 0,
+  agents: layers.has('components') ? (isSlim ? 3 : 2) * AGENT_PITCH + 4 : 0,
+});
+
+/** It depends only on which objects there are, so that no fault turns the rows thin. */
+function roomyHeight({ rows }: Contents, cells: number): number {
+  const barsOf = ({ bars }: ShownRow): number =>
+    sum(bars.map(({ entrances }) => BAR.roomy + entrances.length * ENTRANCE_PITCH));
+  return sum(rows.map((row) => barsOf(row) + (hasPods(row) ? cells : row.type === 'band' ? BAND : 0) + GAP));
+}
+
+/** The rows, as high as the room allows. If even the lowest do not fit, the map scrolls. */
+function fitRows(sheet: Sheet, contents: Contents, room: Rect, gutter: number, isThin: boolean): PlacedRow[] {
+  const headingWidth = sheet.by(gutter - GAP, room.width);
+  const headings = contents.rows.map((row) => headingOf(sheet, contents, row, headingWidth, isThin));
+  const place = (cells: number): PlacedRow[] => {
+    let y = room.y + (contents.rows.every(({ isSystem }) => isSystem) ? cells : 0);
+    return contents.rows.map((row, i) => {
+      const placed = placeRow(sheet, row, headings[i] as Heading, { ...room, y, height: cells }, isThin);
+      y = bottom(placed.area) + (isThin ? 3 : GAP);
+      return placed;
+    });
+  };
+  for (let cells = CELLS.most; cells > CELLS.thin; cells -= 4) {
+    const rows = place(cells);
+    if (rows.every(({ area }) => bottom(area) + 6 <= bottom(room))) return rows;
+  }
+  return place(CELLS.thin);
+}
+
+/** `room` has the height that its pods get. On a narrow sheet the heading stands below them. */
+function placeRow(sheet: Sheet, row: ShownRow, heading: Heading, room: Rect, isThin: boolean): PlacedRow {
+  let { y } = room;
+  const bars = row.bars.map((bar) => {
+    const area = rect(room.x, y + bar.entrances.length * ENTRANCE_PITCH, room.width, isThin ? BAR.thin : BAR.roomy);
+    y = bottom(area) + 1;
+    return { ...bar, area };
+  });
+  // Beside the Service's name a thin bar is only a line, and the pods move up to it.
+  const lift = isThin && !sheet.isNarrow && bars.length > 0 ? BAR.thin - BAR.line : 0;
+  const cells = rect(room.x, y - lift, room.width, hasPods(row) ? room.height : row.folded ? BAND : 0);
+  const area = rect(room.x, sheet.by(y, bottom(cells)), heading.width, heading.height);
+  const top = bars.at(-1)?.area.y ?? y;
+  return {
+    ...row,
+    bars,
+    cells,
+    heading: { ...heading, area },
+    area: rect(room.x, top, room.width, Math.max(bottom(cells), bottom(area)) - top),
+  };
+}
+
+/** Side by side where they fit, and a long one in several lines. */
+function placeAlerts(alerts: readonly Alert[], room: Rect): Placed<Alert>[] {
+  const rest = alerts.length > MOST_ALERTS ? alerts.slice(MOST_ALERTS - 1) : [];
+  const shown = alerts.slice(0, alerts.length - rest.length);
+  if (rest.length > 0) shown.push({ id: 'fault/more', words: TEXT.moreFaults(rest.length) });
+  return flow(shown, room, ({ words }) => {
+    const lines = wrap(words, { size: SMALL, isBold: true }, room.width - ALERT_INDENT - GAP, ALERT_LINES);
+    return { width: widestOf(lines) + ALERT_INDENT + GAP, height: lines.length * LINE + GAP };
+  });
+}
+
+const MOST_ALERTS = 8;

@@ -1,0 +1,55 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import fc from 'fast-check';
+import { expect, it } from 'vitest';
+import { bySuite, SEED } from '../../engine/testing/effort.ts';
+import { answered } from '../../headless/scene.ts';
+import { MAP_LAYERS } from '../../model/map-layers.ts';
+import type { Scene } from '../kit/scene.ts';
+import { anyFocus, anySize } from '../testing/clusters.ts';
+import { inEachLanguage } from '../testing/languages.ts';
+import { anySituation, momentsOf } from '../testing/situations.ts';
+import { falseClaims, orderOf } from './test-claims.ts';
+
+/** `SCENE_CLUSTERS=100 SCENE_SEED=7` tries more, and `SCENE_MANIFESTS=FOLDER` tries other apps. */
+const folder = process.env.SCENE_MANIFESTS ?? 'src/engine/testdata/field/manifests';
+const files = readdirSync(folder).filter((file) => file.endsWith('.yaml'));
+const seed = Number(process.env.SCENE_SEED ?? SEED);
+const situations = fc
+  .sample(anySituation, {
+    seed,
+    numRuns: files.length + Number(process.env.SCENE_CLUSTERS ?? bySuite({ ci: 4, long: 30 })),
+  })
+  .map((one, i) => (files[i] ? { ...one, manifest: readFileSync(`${folder}/${files[i]}`, 'utf8') } : one));
+
+const views = await inEachLanguage(async () => (await import('./index.ts')).mapView);
+
+it.each(
+  situations.map((one, i) => [i, files[i] ?? 'a random app', one.incidents.map(({ name }) => name), one] as const),
+)('situation %i is drawn truly at any moment and size: %s with %j', (i, _app, _incidents, situation) => {
+  let before: Scene | undefined;
+  const wrong: string[] = [];
+  for (const watched of momentsOf(situation)) {
+    const looks = fc.tuple(fc.constantFrom(...views), anyFocus(watched.state), anySize, fc.subarray([...MAP_LAYERS]));
+    const sampled = fc.sample(fc.noBias(looks), { seed: seed + i + Math.floor(watched.state.now), numRuns: 5 });
+    for (const [[language, view], focus, size, layers] of sampled) {
+      const scene = answered(
+        view,
+        watched,
+        { ...focus, choices: { layers: layers.join() }, order: before?.order },
+        size,
+      );
+      const where = `${language} ${size.width}x${size.height} ${layers}`;
+      wrong.push(...falseClaims(scene, watched).map((claim) => `${where}: ${claim}`));
+      const sizes = scene.boxes.flatMap(({ marks }) =>
+        marks.flatMap((mark) => (mark.type === 'text' ? mark.size : [])),
+      );
+      expect(Math.min(...sizes), where).toBeGreaterThanOrEqual(size.width < 600 ? 14 : 15);
+      expect(scene.width, where).toBeLessThanOrEqual(size.width + 1);
+      const now = orderOf(scene);
+      const then = orderOf(before ?? scene);
+      expect(now.filter((id) => then.includes(id))).toEqual(then.filter((id) => now.includes(id)));
+      before = scene;
+    }
+  }
+  expect(wrong.slice(0, 4)).toEqual([]);
+});

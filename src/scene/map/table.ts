@@ -1,0 +1,58 @@
+/** The map in words: a table for screen readers, and the sentence that stands below it while no story is told. */
+
+import { splitKey } from '../../model/keys.ts';
+import { brokenText } from '../../words/first-words.ts';
+import { groupBy } from '../kit/group-by.ts';
+import type { SceneTable, Situation } from '../kit/scene.ts';
+import type { Sheet } from '../kit/sheet/sheet.ts';
+import { isActive } from '../kit/sheet/workloads.ts';
+import type { Contents } from './contents/index.ts';
+import { statusOf, titleOf } from './contents/notes.ts';
+import type { ShownPod } from './contents/pod-looks.ts';
+import { serviceLabel } from './drawing/bars.ts';
+import { columnLabel } from './drawing/nodes.ts';
+import type { Layout, PlacedRow } from './layout.ts';
+import { SHARED, TEXT } from './text.ts';
+
+const MOST_LISTED = 6;
+
+export function tableOf({ state }: Sheet, { calls, failures }: Contents, { columns, rows }: Layout): SceneTable {
+  const cellsOf = (row: PlacedRow): string[] => {
+    const byNode = groupBy(row.shown, ({ pod }) => pod.spec.nodeName ?? '');
+    const called = calls.filter(({ from }) => from.id === row.id).map(({ service }) => splitKey(service).name);
+    const notes = [statusOf(state, row), ...row.notes].map(({ words }) => words);
+    if (called.length > 0) notes.push(TEXT.row.calls(called.join(', ')));
+    return [
+      titleOf(row).join(' ').trim(),
+      row.apps.length > 0 || row.folded ? notes.join('; ') : '',
+      row.services.map((service) => serviceLabel(state, service, failures)).join('; '),
+      ...columns.map(({ nodes }) => podsText(nodes.flatMap((node) => byNode.get(node) ?? []))),
+      podsText(byNode.get('') ?? []),
+    ];
+  };
+  return {
+    caption: TEXT.table.caption,
+    head: [
+      TEXT.table.workload,
+      TEXT.table.status,
+      SHARED.lists.services,
+      ...columns.map((column) => columnLabel(state, column)),
+      TEXT.table.noNode,
+    ],
+    rows: rows.map((row) => ({ id: row.id, cells: cellsOf(row) })),
+  };
+}
+
+function podsText(pods: readonly ShownPod[]): string {
+  const stateOf = ({ word }: ShownPod): string => word ?? SHARED.pod.ready;
+  if (pods.length <= MOST_LISTED) return pods.map((one) => `${one.pod.metadata.name}: ${stateOf(one)}`).join('; ');
+  return [...groupBy(pods, stateOf)].map(([word, { length }]) => `${SHARED.pods(length)}: ${word}`).join('; ');
+}
+
+export function situationOf({ state }: Sheet, { rows }: Contents): Situation {
+  const own = rows.filter(({ isSystem }) => !isSystem);
+  const pods = own.flatMap(({ shown }) => shown).filter(({ pod }) => isActive(pod));
+  const count = TEXT.situation.ready(pods.filter(({ tile }) => tile.state === 'ready').length, pods.length);
+  const fault = state.faults.at(-1);
+  return fault ? { lead: brokenText(fault), rest: count } : { lead: count, rest: TEXT.situation.legend };
+}
