@@ -45,8 +45,7 @@ export function itemsOf(pods: readonly ShownPod[], width: number, style: CellSty
   return groups.map((group) => numbered(group, size));
 }
 
-const lookOf = ({ tile, tag, word, isEndpoint, isFailing }: ShownPod): string =>
-  [tile.state, tag, word, isEndpoint, isFailing].join();
+const lookOf = ({ tile, tag, word, isEndpoint }: ShownPod): string => [tile.state, tag, word, isEndpoint].join();
 
 /** From the most detailed to the most compact. Pods in trouble keep their word for as long as possible. */
 function* arrangements(pods: readonly ShownPod[], style: CellStyle): Generator<Item[]> {

@@ -13,6 +13,7 @@ import { addCapacity } from './drawing/capacity.ts';
 import { addShelf } from './drawing/chips.ts';
 import { addControlPlane } from './drawing/control-plane.ts';
 import { addHeading } from './drawing/headings.ts';
+import { addHistory } from './drawing/history.ts';
 import { addNodes } from './drawing/nodes.ts';
 import { addPods } from './drawing/pods.ts';
 import { addRules } from './drawing/rules.ts';
@@ -60,6 +61,7 @@ function draw(map: MapDrawing): void {
   if (layers.has('capacity')) addCapacity(map);
   const rules = layers.has('rules') ? addRules(map) : undefined;
   if (layout.plane) addControlPlane(map, layout.plane);
+  addHistory(map);
   addShelf(map);
   if (!layers.has('traffic')) return;
   addUsers(map);

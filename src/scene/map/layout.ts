@@ -46,6 +46,8 @@ export interface Layout {
   readonly agents: Rect;
   readonly plane?: Rect;
   readonly isPlaneBeside: boolean;
+  /** It comes with the components: in the free corner below the headings, or else below the control plane. */
+  readonly history: Rect;
   readonly shelf: Rect;
 }
 
@@ -106,12 +108,15 @@ export function layoutOf(sheet: Sheet, contents: Contents): Layout {
 
   const feet = feetOf(contents, across / shown.length < AGENTS_SIDE_BY_SIDE);
   const planeHeight = hasPlane ? leastPlaneHeight(sheet.state, isPlaneBeside) : 0;
-  const belowColumns = (hasPlane ? WIRE_ROOM : 0) + (isPlaneBeside ? 0 : planeHeight);
+  const historyHeight = hasPlane ? sheet.by(0, 4 * LINE + 2) : 0;
+  const belowColumns = (hasPlane ? WIRE_ROOM : 0) + (isPlaneBeside ? 0 : planeHeight) + historyHeight;
+  // The users' way to the rules passes above the first row.
+  const rowsTop = headEnd + (layers.has('rules') ? 12 : 0);
   const shelfHeight = contents.shelf.length > 0 ? CHIP_PITCH + GAP : 0;
-  const free = sheet.height - headEnd - sum(Object.values(feet)) - belowColumns - shelfHeight - CREDIT;
+  const free = sheet.height - rowsTop - sum(Object.values(feet)) - belowColumns - shelfHeight - CREDIT;
   const headings = sheet.by(0, (LINE + 6) * contents.rows.filter(hasPods).length);
   const isThin = roomyHeight(contents, CELLS.least) + headings > free + top;
-  const rows = fitRows(sheet, contents, rect(left, headEnd, end - left, free), gutter, isThin);
+  const rows = fitRows(sheet, contents, rect(left, rowsTop, end - left, free), gutter, isThin);
 
   const rowsEnd = Math.max(headEnd, ...rows.map(({ area }) => bottom(area) + 6));
   const capacity = rect(left + gutter, rowsEnd, across, feet.capacity);
@@ -134,6 +139,10 @@ export function layoutOf(sheet: Sheet, contents: Contents): Layout {
     agents,
     plane: hasPlane ? plane : undefined,
     isPlaneBeside,
+    history: sheet.by(
+      rect(MARGIN, rowsEnd, users.width - GAP, hasPlane ? bottom(agents) + WIRE_ROOM - rowsEnd - 2 : 0),
+      rect(MARGIN, bottom(plane), plane.width, historyHeight),
+    ),
     shelf: rect(MARGIN, bottom(agents) + belowColumns + GAP, end - MARGIN, 0),
   };
 }
@@ -163,7 +172,7 @@ function fitRows(sheet: Sheet, contents: Contents, room: Rect, gutter: number, i
     let y = room.y + (contents.rows.every(({ isSystem }) => isSystem) ? cells : 0);
     return contents.rows.map((row, i) => {
       const placed = placeRow(sheet, row, headings[i] as Heading, { ...room, y, height: cells }, isThin);
-      y = bottom(placed.area) + (isThin ? 3 : GAP);
+      y = bottom(placed.area) + (isThin ? sheet.by(3, GAP) : GAP);
       return placed;
     });
   };

@@ -31,7 +31,10 @@ export function leastPlaneHeight(state: ClusterState, isBeside: boolean): number
   return Math.max(...[frame, ...spokes.values()].map(bottom));
 }
 
-export const partHeight = (state: ClusterState, component: string): number =>
+export const cardWidth = ({ width }: Rect, isBeside: boolean): number =>
+  (isBeside ? width - GAP - RAILS : width / 2 - 10) - 12;
+
+const partHeight = (state: ClusterState, component: string): number =>
   PART_HEIGHT + (replicasOf(state, component).length > 1 ? REPLICAS_HEIGHT : 0);
 
 export function planeLayoutOf(state: ClusterState, room: Rect, isBeside: boolean, cardCount: number): PlaneLayout {
@@ -41,7 +44,7 @@ export function planeLayoutOf(state: ClusterState, room: Rect, isBeside: boolean
     y += height + gap;
     return rect(x, y - height - gap, width, height);
   };
-  const apiWidth = isBeside ? room.width - GAP - RAILS : room.width / 2 - 10;
+  const apiWidth = cardWidth(room, isBeside) + 12;
   const x = isBeside ? room.x + GAP : room.x + apiWidth + 30;
   const width = isBeside ? apiWidth : right(room) - GAP - x;
   if (isBeside) spokes.set('kubectl', take(x, width, YOU_HEIGHT));

@@ -45,6 +45,12 @@ it.each(
       );
       expect(Math.min(...sizes), where).toBeGreaterThanOrEqual(size.width < 600 ? 14 : 15);
       expect(scene.width, where).toBeLessThanOrEqual(size.width + 1);
+      const cut = scene.boxes.filter(({ id, tooltip }) => id.startsWith('card/') && tooltip !== undefined);
+      if (language === 'en' && size.width >= 390)
+        expect(
+          cut.map(({ tooltip }) => tooltip),
+          where,
+        ).toEqual([]);
       const now = orderOf(scene);
       const then = orderOf(before ?? scene);
       expect(now.filter((id) => then.includes(id))).toEqual(then.filter((id) => now.includes(id)));

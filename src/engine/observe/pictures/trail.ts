@@ -1,7 +1,7 @@
 /** The chain of writes that the latest change has set off. */
 import { componentOf, programAt } from '../../../model/address.ts';
 import type { EndpointSlice, Node, Pod } from '../../../model/api/generated/types.ts';
-import type { KubernetesObject } from '../../../model/api/object.ts';
+import { controllerOf, type KubernetesObject } from '../../../model/api/object.ts';
 import { isSystemKey, keyOf } from '../../../model/keys.ts';
 import { traitsOf } from '../../../model/kinds.ts';
 import type { QuestionOf } from '../../../model/pictures/queries.ts';
@@ -15,6 +15,7 @@ type AnyWrite = Write<KubernetesObject>;
 
 interface Change extends Omit<TrailEntry, 'nodes'> {
   readonly node?: string;
+  readonly isOfJob: boolean;
 }
 
 type Requests = Map<string, { readonly sentAt: number; readonly program?: string }[]>;
@@ -36,7 +37,15 @@ export function trailOf({ kernel, inputs }: Inspected, { notBefore = 0, outageAt
     startOfLast(changes, /back/, ONE_OUTAGE_MS),
     ...cuts.map((one) => one.since),
   );
-  return merged(changes.filter(({ at }) => at >= start));
+  return merged(withoutOtherJobs(changes.filter(({ at }) => at >= start)));
+}
+
+/** The pods of Jobs come and go by themselves, and do not follow from what a person has done to something else. */
+function withoutOtherJobs(changes: readonly Change[]): readonly Change[] {
+  const asked = changes.filter(({ what }) => /wanted|deleted|applied/.test(what));
+  return asked.length === 0 || asked.some(({ isOfJob }) => isOfJob)
+    ? changes
+    : changes.filter(({ isOfJob }) => !isOfJob);
 }
 
 /** From the first silent node on, without what a node that has come back does meanwhile. */
@@ -80,7 +89,8 @@ function changeOf(write: AnyWrite, requests: Requests): Change | undefined {
   if (own >= 0) times.splice(own, 1);
   else if (kind !== 'Node' && isSystemKey(key)) return undefined;
   const found = own >= 0 ? ofPerson(write) : ofComponent(write);
-  return found && { at, key, count: 1, ...found, ...(program && { program }) };
+  const isOfJob = traitsOf(controllerOf(object)?.kind ?? kind).pods === 'to-completion';
+  return found && { at, key, isOfJob, count: 1, ...found, ...(program && { program }) };
 }
 
 type Found = Pick<Change, 'what' | 'node'> & { readonly count?: number };

@@ -5,7 +5,7 @@ import { isHttpRoute, sharesOf } from '../../../model/gateways.ts';
 import { keyIn } from '../../../model/keys.ts';
 import { storeOf } from '../../../model/object-store.ts';
 import { routesIn, rulesOf } from '../../../model/route-rules.ts';
-import { routeFlaws } from '../../../model/routes.ts';
+import { type RouteFlaw, routeFlaws } from '../../../model/routes.ts';
 import { viewOf } from '../../../model/views/components.ts';
 import { groupBy } from '../../kit/group-by.ts';
 import { replicasOf } from '../../kit/status.ts';
@@ -18,12 +18,12 @@ export interface Entrance {
   readonly kind: string;
   /** Its address, port or routes. */
   readonly words: string;
-  readonly isBroken: boolean;
+  readonly problem?: string;
 }
 
 export function entrancesOf(state: ClusterState): Entrance[] {
   const store = storeOf(state);
-  const flawed = new Set(routeFlaws(store).map(({ of }) => of));
+  const problems = new Map(routeFlaws(store).map((flaw) => [flaw.of, problemOf(flaw)]));
   const routed = routesIn(store).flatMap((route) =>
     [...groupBy(rulesOf(route), ({ service }) => service)].map(([service, rules]): Entrance => {
       const [first, ...more] = new Set(rules.map(({ host = '', path = '/' }) => host + path));
@@ -32,13 +32,16 @@ export function entrancesOf(state: ClusterState): Entrance[] {
         service,
         kind: route.kind,
         words: [first, more.length > 0 ? `+${more.length}` : weightOf(route, service)].filter(Boolean).join(' · '),
-        isBroken: flawed.has(keyIn(route)),
+        problem: problems.get(keyIn(route)),
       };
     }),
   );
   const services = objectsOf<Service>(state, state.keysOfKind('Service'));
   return [...routed, ...services.flatMap((service) => ownEntrance(state, service) ?? [])];
 }
+
+const problemOf = ({ kind, message }: RouteFlaw): string =>
+  kind ? TEXT.service.lacks(kind) : message ? TEXT.service.refused : TEXT.service.noController;
 
 function weightOf(route: KubernetesObject, service: string): string | undefined {
   if (!isHttpRoute(route)) return undefined;
@@ -50,7 +53,7 @@ function weightOf(route: KubernetesObject, service: string): string | undefined 
 /** While a LoadBalancer Service has no address, users come in by its node port. */
 function ownEntrance(state: ClusterState, service: Service): Entrance | undefined {
   const { type, ports = [] } = service.spec;
-  const entrance = { key: keyIn(service), service: keyIn(service), kind: TEXT.nodePort, isBroken: false };
+  const entrance = { key: keyIn(service), service: keyIn(service), kind: TEXT.nodePort };
   const nodePorts = ports.flatMap(({ nodePort }) => nodePort ?? []).join(', ');
   if (type === 'NodePort') return { ...entrance, words: nodePorts };
   if (type !== 'LoadBalancer') return undefined;
@@ -58,6 +61,6 @@ function ownEntrance(state: ClusterState, service: Service): Entrance | undefine
   const address = ip ?? hostname;
   if (address === undefined && nodePorts !== '') return { ...entrance, words: TEXT.service.pending(nodePorts) };
   const balancer = viewOf(replicasOf(state, 'cloud')[0], 'cloud')?.balancers.find((one) => one.address === ip);
-  const isBroken = balancer?.phase === 'stopped';
-  return { ...entrance, kind: SHARED.balancer.title, words: address ?? '<pending>', isBroken };
+  const problem = balancer?.phase === 'stopped' ? TEXT.service.stopped : undefined;
+  return { ...entrance, kind: SHARED.balancer.title, words: address ?? '<pending>', problem };
 }

@@ -3,6 +3,7 @@ import { causeOfFailure } from '../../../model/failure-cause.ts';
 import { splitKey } from '../../../model/keys.ts';
 import type { PastRequest } from '../../../model/pictures/past.ts';
 import { endpointsOf } from '../../../model/requests.ts';
+import { shortHost } from '../../../model/short-host.ts';
 import { viewOf } from '../../../model/views/components.ts';
 import type { Sheet } from '../../kit/sheet/sheet.ts';
 import { resultOf, serviceOf } from '../../kit/sheet/traffic.ts';
@@ -49,6 +50,7 @@ export function causeOf(request: PastRequest): string {
   const { failure } = request;
   if (failure?.because === 'call-failed') return TEXT.callFails(splitKey(failure.service).name);
   if (failure?.because === 'rejected' && failure.service !== undefined) return TEXT.service.noneReady;
+  if (failure?.because === 'no-power') return TEXT.isOff(shortHost(failure.machine));
   const cause = causeOfFailure(failure);
   return cause === undefined || cause === 'call-failed' ? resultOf(request) : TEXT.causes[cause];
 }

@@ -64,6 +64,8 @@ export interface Bar {
   readonly entrances: readonly Entrance[];
 }
 
+/** The nodes of so small a workload are worth keeping open. */
+const FEW_PODS = 10;
 const MOST_REQUESTS = 40;
 /** The first objects of a step say what it is about. */
 const MOST_NAMED = 40;
@@ -75,7 +77,11 @@ export function contentsOf(sheet: Sheet): Contents {
   const named = [...(focus.points ?? []), ...(focus.step?.objects.slice(0, MOST_NAMED) ?? [])];
   const unordered = rowsOf(sheet);
   const calls = callsAmong(sheet, unordered);
-  const all = inOrder(unordered, calls, focus.order);
+  const all = inOrder(
+    unordered,
+    calls.filter(({ isDeclared }) => isDeclared),
+    focus.order,
+  );
   const selectedRows = selected.flatMap((key) => rowWith(sheet, all, key) ?? []);
   const namedRows = named.flatMap((key) => rowWith(sheet, all, key) ?? []).filter(({ isSystem }) => !isSystem);
   const rows = inBands(sheet, all, selectedRows);
@@ -123,6 +129,7 @@ export function contentsOf(sheet: Sheet): Contents {
     });
 
   const entry = layers.has('rules') && users?.isAsking ? entryOf(state, users) : undefined;
+  const firstPods = rows.flatMap(({ isSystem, pods }) => (isSystem || pods.length > FEW_PODS ? [] : pods.map(keyIn)));
   const nodes = nodesOf(sheet, rows, entry);
   return {
     layers,
@@ -130,7 +137,7 @@ export function contentsOf(sheet: Sheet): Contents {
     rows: shownRows,
     order: settledOrder(all, state.now),
     nodes,
-    important: importantNodes(state, nodes, selected, [`Node//${entry}`, ...named]),
+    important: importantNodes(state, nodes, selected, [`Node//${entry}`, ...named, ...firstPods]),
     calls,
     shelf: shelfOf(state, others, shownRows),
     service: services.find((service) => selected.includes(keyIn(service)) || hasRules(service)),

@@ -1,6 +1,6 @@
 /** What a row's heading says about its workload. */
 
-import type { Deployment, Pod } from '../../../model/api/generated/types.ts';
+import type { CronJob, Deployment, Pod } from '../../../model/api/generated/types.ts';
 import type { ClusterState } from '../../../model/cluster-state.ts';
 import { podState } from '../../../model/pod-status.ts';
 import { BAD, INK, SOFT, WARN } from '../../kit/colours.ts';
@@ -19,9 +19,9 @@ export interface Note {
   readonly colour: Colour;
 }
 
-export function titleOf({ type, object, isSystem, namespace }: Row): readonly [kind: string, name: string] {
+export function titleOf({ type, object, isSystem, namespace, pods }: Row): readonly [kind: string, name: string] {
   if (type === 'band') return isSystem ? ['', TEXT.systemPods] : ['Namespace', namespace];
-  return type === 'bare-pods' ? ['', TEXT.barePods] : [object.kind, object.metadata.name];
+  return type === 'bare-pods' && pods.length > 1 ? ['', TEXT.barePods] : [object.kind, object.metadata.name];
 }
 
 /** How many of its pods are ready, or whatever status its kind has instead. */
@@ -35,6 +35,8 @@ export function statusOf(state: ClusterState, row: Row): Note & { readonly short
   };
   const isWorkload = row.apps[0]?.key === row.id;
   const { short, long, counts, isBad } = (isWorkload && summaryOf(state, row.object)) || ofPods;
+  if (row.object.kind === 'CronJob' && !(row.object as CronJob).spec.suspend)
+    return { words: TEXT.row.schedule(long), short, colour: INK };
   const isShort = counts?.of === 'ready' && counts.actual < counts.desired;
   const hasSurplus = counts?.of === 'ready' && counts.actual > counts.desired;
   return {

@@ -12,6 +12,8 @@ import { hasService, type Row, rowWith } from './rows.ts';
 export interface Call {
   readonly from: Row;
   readonly service: string;
+  /** A manifest names it. */
+  readonly isDeclared: boolean;
 }
 
 /** The calls that the manifests name, and those that a pod's own programs are making. */
@@ -20,13 +22,14 @@ export function callsAmong(sheet: Sheet, rows: readonly Row[]): Call[] {
   const own = rows.filter(({ isSystem }) => !isSystem);
   const workloads = own.flatMap(({ apps }) => apps.map(({ object }) => object));
   const made = state.users.flatMap(({ isAsking, spec: { from }, service }) =>
-    isAsking && from && service ? { from, service } : [],
+    isAsking && from && service ? { from, service, isDeclared: false } : [],
   );
   const calls = new Map<string, Call>();
-  for (const { from: key, service } of [...knownOf(storeOf(state), workloads).calls, ...made]) {
+  const declared = knownOf(storeOf(state), workloads).calls.map((call) => ({ ...call, isDeclared: true }));
+  for (const { from: key, service, isDeclared } of [...made, ...declared]) {
     const from = rowWith(sheet, own, key);
     if (from && state.object(service) && !hasService(from, service))
-      calls.set(`${from.id} ${service}`, { from, service });
+      calls.set(`${from.id} ${service}`, { from, service, isDeclared });
   }
   return [...calls.values()];
 }

@@ -30,12 +30,14 @@ export interface Row {
 
 /** Oldest first. */
 export function rowsOf({ state, apps }: Sheet): Row[] {
-  const groups = groupBy(apps.all, ({ object }) => {
-    const owner = topOwnerOf(state, object);
-    if (owner.kind !== 'Pod') return keyIn(owner);
-    return `${isPeoples(owner) ? 'bare-pods' : 'system-pods'}/${owner.metadata.namespace}`;
-  });
   const services = objectsOf<Service>(state, state.keysOfKind('Service')).sort(byAge);
+  const groups = groupBy(apps.all, (app) => {
+    const owner = topOwnerOf(state, app.object);
+    if (owner.kind !== 'Pod') return keyIn(owner);
+    // Bare pods share a row, unless they are behind different Services.
+    const { name = '' } = services.find((service) => selects(service, app))?.metadata ?? {};
+    return `${isPeoples(owner) ? 'bare-pods' : 'system-pods'}/${owner.metadata.namespace}/${name}`;
+  });
   const listed = new Map(services.map((service) => [service, listedApps(state, apps, service)]));
   const rows = [...groups].map(([id, members]): Row => {
     const object = topOwnerOf(state, members[0].object);

@@ -17,7 +17,7 @@ import { type Bar, type Contents, hasRules } from '../contents/index.ts';
 import { chipSize, HEADING_INDENT } from '../heading-layout.ts';
 import type { Placed, PlacedRow } from '../layout.ts';
 import { BAR, ENTRANCE_PITCH, GAP } from '../measures.ts';
-import { SHARED, TEXT } from '../text.ts';
+import { SHARED } from '../text.ts';
 import { fitting, type MapDrawing, selecting } from './shared.ts';
 
 export function addBars(map: MapDrawing, row: PlacedRow): void {
@@ -35,18 +35,20 @@ export const barEdge = (map: MapDrawing, bar: Rect): number => (isLine(map) ? ba
 export const entranceId = ({ key, service }: Entrance): string => `entrance/${key}/${service}`;
 
 export function entranceArea({ heading }: PlacedRow, { area, entrances }: Placed<Bar>, index: number): Rect {
-  const { kind = '', words = '' } = entrances[index] ?? {};
-  const width = Math.min(heading.width, chipSize({ kind, name: words }).width + GAP);
+  const { kind = '', words = '', problem } = entrances[index] ?? {};
+  const width = Math.min(heading.width, chipSize({ kind, name: problem ?? words }).width + GAP);
   return rect(area.x, area.y - (entrances.length - index) * ENTRANCE_PITCH, width, ENTRANCE_PITCH - 5);
 }
 
 function addEntrance(sheet: Sheet, entrance: Entrance, area: Rect): void {
-  const { key, kind, words, isBroken } = entrance;
-  const label = `${kind} ${words}${isBroken ? `, ${TEXT.service.broken}` : ''}`;
+  const { key, kind, words, problem } = entrance;
+  const isBroken = problem !== undefined;
+  const label = `${kind} ${words}${isBroken ? `, ${problem}` : ''}`;
   const drawing = [
     box(rect(area.x + 24, bottom(area), 9, 5), { radius: 0, fill: SOFT }),
     box(area, { radius: 7, fill: isBroken ? BAD_SURFACE : SURFACE, stroke: isBroken ? BAD : SOFT, strokeWidth: 1.5 }),
-    named(point(area.x + HEADING_INDENT, centre(area).y), kind, words, {
+    named(point(area.x + HEADING_INDENT, centre(area).y), kind, problem ?? words, {
+      colour: isBroken ? BAD : INK,
       width: area.width - 22,
       size: SMALL,
       align: 'start',
@@ -102,7 +104,15 @@ function addBar(map: MapDrawing, row: PlacedRow, { id, key, service, isOpen, are
     failure || service.spec.externalName ? [] : [SHARED.summary.ready(ready, all), SHARED.summary.of(ready, all)];
   // Among many rows, the drops say enough while all is well.
   const isQuiet = layout.isThin && isOpen && !failure && !address && ready > 0 && ready === all;
-  const words = isQuiet ? '' : fitting(left, [address, status].filter(Boolean).join(' · '), status, ...briefest);
+  const words = isQuiet
+    ? ''
+    : fitting(
+        left,
+        [address, status].filter(Boolean).join(' · '),
+        (ready === all && !isBad && address) || status,
+        status,
+        ...briefest,
+      );
   const taken = isSpacious ? left : Math.min(widestOf([words]), Math.max(left, width / 2));
   const drawing = [
     box(area, paint),

@@ -40,7 +40,7 @@ export function addBeads(map: MapDrawing, pods: ReadonlyMap<string, PodPlace>, r
 /** Requests pass down the gap beside a column to reach its rules. */
 const gapBeside = ({ area }: Placed<Column>): number => area.x - GAP / 2;
 
-const fromUsers = ({ users, headEnd }: Layout): Point => point(users.x + 4, headEnd + 1);
+const fromUsers = ({ users, headEnd }: Layout): Point => point(users.x + 4, headEnd + 3);
 
 /** From the users to the rules of the node at which they enter. */
 function addWayIn({ sheet, contents: { users, service }, layout }: MapDrawing): void {

@@ -31,7 +31,7 @@ export function addCalls({ sheet, contents, layout }: MapDrawing): void {
   for (const [i, lane] of lanes.entries())
     for (const { from, to } of lane) {
       const x = to.area.x - sheet.by(18 + 10 * i, 11 + 6 * i);
-      const { y } = centre(to.area);
+      const y = centre(to.area).y + (sheet.wires.some((wire) => wire.from === 'users' && wire.to === to.id) ? -10 : 0);
       const isFailing = contents.users?.calls?.some(
         (call) => call.from === from.id && call.to === to.key && call.lately.failed > 0,
       );

@@ -15,7 +15,7 @@ export function addChip({ sheet, contents }: MapDrawing, id: string, chip: Chip,
   const { key, kind, name, status = '', isBad, isStorage } = chip;
   const { y } = centre(area);
   const isNamed = contents.roles.concerns(key);
-  const taken = status === '' ? 0 : Math.min(area.width / 2, widestOf([status]) + GAP);
+  const taken = status === '' ? 0 : Math.min(area.width * 0.6, widestOf([status]) + GAP);
   const width = area.width - taken - 16;
   // On a chip the kind says more than the end of the name does.
   const short = shorten(name, { size: SMALL, isBold: true }, width - textWidth(`${kind} `, { size: SMALL }) - 2);

@@ -18,7 +18,7 @@ import type { Column } from '../contents/columns.ts';
 import { COMPONENT_NAMES, type Component, outageOf } from '../contents/components.ts';
 import type { Placed } from '../layout.ts';
 import { AGENT_PITCH, GAP } from '../measures.ts';
-import { PART_HEIGHT, planeLayoutOf } from '../plane-layout.ts';
+import { cardWidth, PART_HEIGHT, planeLayoutOf } from '../plane-layout.ts';
 import { SHARED, TEXT } from '../text.ts';
 import { addControlWires } from './control-wires.ts';
 import { AGENTS, addPlug, barColour, machineBar } from './nodes.ts';
@@ -32,11 +32,16 @@ const CLOSE_UPS: Readonly<Record<Component, string>> = {
   'cloud-controller-manager': 'cloud-controllers',
 };
 
+const CARD_INDENT = 38;
+
 export function addControlPlane(map: MapDrawing, room: Rect): void {
   const { sheet, layout } = map;
-  const all = cardsOf(sheet);
+  const all = cardsOf(sheet, cardWidth(room, layout.isPlaneBeside) - CARD_INDENT);
   const plane = planeLayoutOf(sheet.state, room, layout.isPlaneBeside, all.length);
-  const cards = all.slice(-plane.cards.length).map((card, i) => ({ ...card, area: plane.cards[i] as Rect }));
+  // The first card is the cause of the others, so it stays.
+  const cards = all
+    .toSpliced(plane.cards.length > 1 ? 1 : 0, all.length - plane.cards.length)
+    .map((card, i) => ({ ...card, area: plane.cards[i] as Rect }));
   sheet.backdrop('control-plane', box(plane.frame, { fill: GROUND_CONTROL, stroke: OUTLINE, strokeWidth: 1.5 }));
   for (const { name, area } of plane.machines) addMachine(map, name, area, plane.machines.length);
   for (const [spoke, area] of plane.spokes)
@@ -152,9 +157,9 @@ function addReplicas(sheet: Sheet, name: string, replicas: readonly ComponentVie
 function addCard(sheet: Sheet, { number, words, writer, entry, area }: Placed<Card>, isNewest: boolean): void {
   const hue = hueOf(writer);
   const at = point(area.x + 17, centre(area).y);
-  const style = { width: area.width - 38, align: 'start' } as const;
+  const style = { width: area.width - CARD_INDENT, align: 'start' } as const;
   const from = TEXT.cards.from(entry.program ?? TEXT.writers[writer]);
-  const source = fitting(style.width + 12, `${from}, ${TEXT.cards.ago(ageText(sheet.state.now, entry.at))}`, from);
+  const source = fitting(style.width, `${from}, ${TEXT.cards.ago(ageText(sheet.state.now, entry.at))}`, from);
   const drawing = [
     box(area, { radius: 9, fill: mix(hue, isNewest ? 16 : 8), stroke: isNewest ? hue : undefined, strokeWidth: 1.5 }),
     disc(at, 13, { fill: hue }),

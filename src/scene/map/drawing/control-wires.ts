@@ -2,7 +2,7 @@
 
 import { isNodeAgent } from '../../../model/address.ts';
 import { isBetween, linkBetween } from '../../../model/links.ts';
-import { BAD, hueOf, OUTLINE } from '../../kit/colours.ts';
+import { BAD, hueOf, OUTLINE, WARN } from '../../kit/colours.ts';
 import { bottom, centre, type Point, point, right } from '../../kit/geometry.ts';
 import type { Wire } from '../../kit/scene.ts';
 import type { Sheet } from '../../kit/sheet/sheet.ts';
@@ -16,15 +16,15 @@ export function addControlWires(map: MapDrawing, plane: PlaneLayout, cards: read
   const { sheet } = map;
   const { step, numbered } = sheet.focus;
   const wires = withStep([...spokeWires(map, plane, cards), ...nodeWires(map, plane, cards)], step, numbered);
-  const isBroken = ({ link }: Wire): boolean =>
-    link !== undefined && sheet.state.faults.some((fault) => isBetween(fault, link));
+  const faultsOn = ({ link }: Wire): string[] =>
+    sheet.state.faults.filter((one) => link && isBetween(one, link)).map(({ fault }) => fault.kind);
+  const isBroken = (wire: Wire): boolean => faultsOn(wire).length > 0;
+  const broken = (wire: Wire): Wire =>
+    faultsOn(wire).includes('partition')
+      ? { ...wire, colour: BAD, isDashed: true, start: 'cross', end: undefined }
+      : { ...wire, colour: WARN, isDashed: true };
   // Whole wires lie on top, so that a shared trunk stays whole while anything uses it.
-  sheet.wires.push(
-    ...wires
-      .filter(isBroken)
-      .map((wire): Wire => ({ ...wire, colour: BAD, isDashed: true, start: 'cross', end: undefined })),
-    ...wires.filter((wire) => !isBroken(wire)),
-  );
+  sheet.wires.push(...wires.filter(isBroken).map(broken), ...wires.filter((wire) => !isBroken(wire)));
 }
 
 function wireFrom({ state }: Sheet, from: string, points: readonly Point[], side = from): Wire {

@@ -3,7 +3,7 @@
 import { keyIn } from '../../../model/keys.ts';
 import { traitsOf } from '../../../model/kinds.ts';
 import { isBuiltIn } from '../../../model/references.ts';
-import { INK, mix, SOFT } from '../../kit/colours.ts';
+import { BAD, CANVAS, INK, mix, SOFT } from '../../kit/colours.ts';
 import { centre, point, type Rect, rect, right } from '../../kit/geometry.ts';
 import { GLYPHS } from '../../kit/sheet/glyphs.ts';
 import { box, glyph, icon, shifted } from '../../kit/sheet/marks.ts';
@@ -26,6 +26,12 @@ export function addHeading(map: MapDrawing, row: PlacedRow): void {
   const stepsBack = !row.isNamed && contents.rows.some(({ isNamed }) => isNamed);
   const fill = mix(row.colour, stepsBack ? 7 : 20, 'transparent');
   sheet.backdrop(`ground/${row.id}`, box(row.area, { fill, isSmooth: true }), { glides: true });
+  // Below the pods, a heading must not seem to be on a node.
+  if (sheet.isNarrow)
+    sheet.add(`heading/${row.id}`, box(area, { radius: 8, fill: mix(row.colour, 22, CANVAS) }), {
+      layer: 'card',
+      glides: true,
+    });
   if (row.type === 'band') addBandTitle(map, row);
   else addTitle(sheet, row);
   for (const chip of chips) addChip(map, `${chip.key}#${row.id}`, chip, within(area, chip.area));
@@ -92,7 +98,11 @@ function addBandTitle({ sheet, layout }: MapDrawing, row: PlacedRow): void {
   const drawing = [
     icon(point(area.x + 18, y), folded ? 'next' : 'down', 18, SOFT),
     named(point(area.x + 34, y), kind, name, { width, size: SMALL, align: 'start', colour: row.isSystem ? SOFT : INK }),
-    text(point(right(area) - 6, y), count, { width: area.width, align: 'end', colour: SOFT }),
+    text(point(right(area) - 6, y), count, {
+      width: area.width,
+      align: 'end',
+      colour: elsewhere.some(({ tone }) => tone === BAD) ? BAD : SOFT,
+    }),
   ];
   const title = `${kind} ${name}`.trim();
   sheet.add(id, drawing, {

@@ -1,9 +1,10 @@
 /** The columns: each has a head that stays in sight, and a tray for its pods. */
 
 import type { ClusterState } from '../../../model/cluster-state.ts';
+import { LINK_FAULTS } from '../../../model/links.ts';
 import { entryOf } from '../../../model/requests.ts';
 import { shortHost } from '../../../model/short-host.ts';
-import { BAD, BAD_SURFACE, BRAND, CANVAS, FAINT, mix, OUTLINE, SOFT } from '../../kit/colours.ts';
+import { BAD, BAD_SURFACE, BRAND, CANVAS, FAINT, mix, OUTLINE, SOFT, WARN } from '../../kit/colours.ts';
 import { bottom, centre, inset, point, type Rect, rect, right } from '../../kit/geometry.ts';
 import { groupBy } from '../../kit/group-by.ts';
 import type { Colour } from '../../kit/scene.ts';
@@ -76,7 +77,7 @@ export function addNodes(map: MapDrawing): void {
         isPinned: true,
         label: [columnLabel(state, column), verdict].filter(Boolean).join(', '),
         ...(node === undefined
-          ? { action: { do: 'open', view: 'fleet' } }
+          ? { action: { do: 'open', view: 'fleet' }, tooltip: nodes.slice(0, 30).join(', ') }
           : { selects: selecting(`Node//${node}`), opens: id }),
       },
     );
@@ -144,6 +145,11 @@ function troublesOf(state: ClusterState, { node, nodes }: Column): Note[] {
   const { word, belief, colour } = nodeStatus(state, node);
   const stopped = AGENTS.find((agent) => machine.powered && !machine.running.includes(agent));
   const notes: Note[] = [];
+  const ofNetwork = state.faults.flatMap(({ fault }) =>
+    machine.powered && LINK_FAULTS.includes(fault.kind) && [fault.target].flat().includes(node) ? fault.kind : [],
+  );
+  if (ofNetwork.includes('partition')) notes.push({ words: TEXT.causes['wire-cut'], colour: BAD });
+  else if (ofNetwork.length > 0) notes.push({ words: TEXT.node.slow, colour: WARN });
   if (stopped !== undefined) notes.push({ words: TEXT.node.stopped(stopped), colour: BAD });
   if (colour !== FAINT) notes.push({ words: word, colour });
   if (belief !== undefined) notes.push({ words: belief, colour: SOFT });

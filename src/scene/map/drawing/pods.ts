@@ -120,7 +120,8 @@ function addItem(
   captions: Drawing,
 ): void {
   const { pods, size, inside } = item;
-  const [{ key, pod, tile: look, word, isFailing }] = pods;
+  const [{ key, pod, tile: look, word }] = pods;
+  const isFailing = pods.some((one) => one.isFailing);
   const isNamed = pods.some((one) => contents.roles.concerns(one.key));
   const at = centre(square);
   const drawing = [
@@ -146,10 +147,12 @@ function addItem(
   });
 }
 
-function addDrop(sheet: Sheet, id: string, { pods: [first], size }: Item, top: number, square: Rect): void {
+function addDrop(sheet: Sheet, id: string, { pods, size }: Item, top: number, square: Rect): void {
   const width = clamp(size / 5, 7, 14);
   const area = rect(centre(square).x - width / 2, top - 2, width, square.y - top + 4);
-  const paint = first.isFailing ? { fill: BAD, stroke: BAD } : { fill: first.tile.colour, stroke: SOFT };
+  const paint = pods.some(({ isFailing }) => isFailing)
+    ? { fill: BAD, stroke: BAD }
+    : { fill: pods[0].tile.colour, stroke: SOFT };
   sheet.add(`drop/${id}`, box(area, { radius: 0, strokeWidth: 1.5, ...paint }), { layer: 'card', glides: true });
 }
 

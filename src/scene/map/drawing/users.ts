@@ -81,7 +81,7 @@ function controlOf({ sheet, contents }: MapDrawing, isBad: boolean): { words: st
     return users.total.sent === 0
       ? undefined
       : { words: SHARED.users.followOne, action: { do: 'follow', users: users.name, isBad } };
-  const entrances = bars.flatMap((bar) => bar.entrances).filter(({ isBroken }) => !isBroken);
+  const entrances = bars.flatMap((bar) => bar.entrances).filter(({ problem }) => !problem);
   const service =
     entrances.find(({ kind }) => kind === 'Ingress')?.key ??
     entrances[0]?.service ??

@@ -1,0 +1,42 @@
+/** What the reader has done last. The cards tell only the latest change, and a fault is not written to the API at all. */
+
+import { say } from '../../../words/first-words.ts';
+import { ageText } from '../../kit/api-time.ts';
+import { FAINT, SOFT } from '../../kit/colours.ts';
+import { point } from '../../kit/geometry.ts';
+import { shifted } from '../../kit/sheet/marks.ts';
+import { text } from '../../kit/sheet/type.ts';
+import { LINE } from '../measures.ts';
+import { TEXT } from '../text.ts';
+import type { MapDrawing } from './shared.ts';
+
+const MOST = 3;
+const AGE_WIDTH = 62;
+
+export function addHistory({ sheet, layout: { history: room } }: MapDrawing): void {
+  const { now, marks } = sheet.state;
+  const { commandsFrom = 0 } = sheet.focus;
+  const lines = Math.floor(room.height / LINE) - 1;
+  const latest = marks.filter(({ at }) => at >= commandsFrom && at <= now).slice(-MOST);
+  if (latest.length === 0 || lines < MOST) return;
+  const sentences = latest.map(({ fact }) =>
+    (fact.say === 'command' ? fact.command.replace(/^kubectl /, '') : say(fact)).slice(0, 200),
+  );
+  const style = { width: room.width - AGE_WIDTH, align: 'start', grows: 'down', colour: SOFT } as const;
+  const drawing = text(shifted(room, 0, 12), TEXT.history, { ...style, isBold: true });
+  let y = room.y + 12 + LINE;
+  for (const [i, { at }] of latest.entries()) {
+    const words = text(point(room.x + AGE_WIDTH, y), sentences[i] ?? '', {
+      ...style,
+      lines: lines > 2 * latest.length ? 2 : 1,
+    });
+    const age = ageText(now, at).replace(/(?<=[mh])\d.*/, '');
+    drawing.push(...text(point(room.x, y), age, { ...style, colour: FAINT }), ...words);
+    y += words.length * LINE;
+  }
+  sheet.add('history', drawing, {
+    glides: true,
+    label: `${TEXT.history}: ${sentences.join('; ')}`,
+    tooltip: sentences.join('\n'),
+  });
+}
