@@ -1,4 +1,4 @@
-/** The first step of each scenario, as the engine tells it and the Machines view draws it. embed-stills.ts runs this. */
+/** The first step of each scenario, as the engine tells it and the map draws it. embed-stills.ts runs this. */
 import { createCluster, Lookahead } from '../src/engine/cluster.ts';
 import { loadAllParts } from '../src/engine/parts.ts';
 import { answered, watchCluster } from '../src/headless/scene.ts';

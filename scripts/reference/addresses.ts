@@ -23,6 +23,7 @@ const OF_FULL: Readonly<Record<string, string>> = {
   speed: SPEED,
   lang: 'The language.',
   view: 'The view to begin in.',
+  layers: "The map's layers.",
   lesson: 'The name of a lesson, or the address of a lesson file.',
   engine: '`page` runs the engine without a web worker.',
 };
@@ -38,7 +39,8 @@ const OF_EMBED: Readonly<Record<string, string>> = {
   to: 'Where it ends.',
   picture: 'The still picture before Play.',
   seed: "It replaces a lesson's own. A run brings its seed with it.",
-  view: 'The view to begin in. The still picture shows the machines, unless “Copy embed” wrote it.',
+  view: 'The view to begin in. The still picture shows the map, unless “Copy embed” wrote it.',
+  layers: "The map's layers.",
   level: 'The story tells the main steps, every component, or every message.',
   lang: 'The language.',
   theme: "`auto` follows the reader's system, or the `color-scheme` of your page.",

@@ -88,7 +88,7 @@ function usualRun(idea: IdeaName): string {
 
 const VIEWS: Readonly<Record<string, string>> = {
   map: 'Nodes as columns and workloads as rows, with the `layers` that you choose.',
-  machines: 'Every machine, with its components and pods.',
+  machines: 'The map with `traffic`, `components` and `rules`, or `fleet` above 50 workers.',
   fleet: 'The nodes of a large cluster as tiles, by zone.',
   apps: 'Workloads, Services and what they use.',
   diagram: 'The apps alone, [for a README](../engineers/diagram.md).',

@@ -6,7 +6,7 @@ import type { Figure } from '../model/figures/figure.ts';
 import { type FigureLayout, sizeOf, workersIn } from '../model/figures/size.ts';
 import { isSystemKey, keyOf } from '../model/keys.ts';
 import { mainMessages } from '../model/main-messages.ts';
-import { IDEAS, parseViewAddress, VIEW_NAMES, type ViewName } from '../model/view-addresses.ts';
+import { IDEAS, isMap, parseViewAddress, VIEW_NAMES, type ViewName } from '../model/view-addresses.ts';
 import { loadPicture } from '../scene/close-ups/ideas/index.ts';
 import { usersAmong } from '../scene/figure/calls.ts';
 import type { FigureSight } from '../scene/figure/context.ts';
@@ -106,7 +106,7 @@ export class Camera {
       const situation = said && { ...said, lead: reworded(said.lead), rest: reworded(said.rest) };
       return { ...own, boxes: view === 'idea/NAME' ? boxes : this.#kept(boxes), ...(situation && { situation }) };
     });
-    const flight = view === 'machines' && moment?.isFlight ? flightIn(scene, moment) : [];
+    const flight = isMap(view) && moment?.isFlight ? flightIn(scene, moment) : [];
     const firstPods = scene.boxes.flatMap(({ id }) => (this.#firstPods.has(id) ? id : []));
     const boxes = view === '' || view === 'idea/NAME' ? scene.boxes.map(this.#described) : scene.boxes;
     return this.highlighted({ ...scene, firstPods, boxes: [...boxes, ...flight] }, look);

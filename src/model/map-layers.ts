@@ -1,5 +1,6 @@
 /** What the map can show besides nodes, pods and workloads. Addresses, lessons and figures use these names. */
 import { componentOf } from './address.ts';
+import { showsPart } from './lessons/shown-parts.ts';
 import type { Beat } from './story.ts';
 
 export const MAP_LAYERS = ['traffic', 'components', 'rules', 'capacity', 'storage'] as const;
@@ -13,21 +14,45 @@ export function parseLayers(list: string): MapLayer[] | undefined {
   return layers.length === names.size ? layers : undefined;
 }
 
-/** The layers that were chosen, or else those that a story needs. More than three would crowd the map. */
-export function shownLayers(
-  chosen: string | undefined,
-  steps: readonly Pick<Beat, 'actors' | 'objects'>[] = [],
-): MapLayer[] {
+/** What can decide on the layers. The first that is given does. */
+export interface LayerSources {
+  readonly chosen?: string;
+  /** A lesson's `show`. */
+  readonly only?: readonly string[];
+  /** `machines` is the map with the whole architecture. */
+  readonly view?: string;
+  readonly story?: readonly Pick<Beat, 'actors' | 'objects'>[];
+}
+
+export function shownLayers({ chosen, only, view, story = [] }: LayerSources): MapLayer[] {
   const own = chosen === undefined ? undefined : parseLayers(chosen);
   if (own !== undefined) return own;
-  const acts = (...components: string[]): boolean =>
-    steps.some(({ actors }) => actors.some((address) => components.includes(componentOf(address))));
-  if (
-    !acts('apiserver', 'etcd', 'controller-manager', 'cloud-controller-manager', 'scheduler', 'kubelet', 'kube-proxy')
-  )
-    return ['traffic'];
-  if (steps.some(({ objects }) => objects[0]?.startsWith('PersistentVolume')))
+  if (only !== undefined) return MAP_LAYERS.filter((layer) => PARTS[layer]?.some((part) => showsPart(only, part)));
+  return view === 'machines' ? ['traffic', 'components', 'rules'] : layersFor(story);
+}
+
+const PARTS: Readonly<Partial<Record<MapLayer, readonly string[]>>> = {
+  traffic: ['users', 'services'],
+  components: ['apiserver', 'kubelet', 'containerd', 'cni', 'kube-proxy'],
+  rules: ['kube-proxy'],
+};
+
+const COMPONENTS = [
+  'apiserver',
+  'etcd',
+  'controller-manager',
+  'cloud-controller-manager',
+  'scheduler',
+  'kubelet',
+  'kube-proxy',
+];
+
+/** More than three layers would crowd the map. */
+function layersFor(story: NonNullable<LayerSources['story']>): MapLayer[] {
+  const actors = new Set(story.flatMap((step) => step.actors.map(componentOf)));
+  if (!COMPONENTS.some((component) => actors.has(component))) return ['traffic'];
+  if (story.some(({ objects }) => objects[0]?.startsWith('PersistentVolume')))
     return ['traffic', 'components', 'storage'];
-  if (acts('kube-proxy')) return ['traffic', 'components', 'rules'];
-  return acts('scheduler') ? ['traffic', 'components', 'capacity'] : ['traffic', 'components'];
+  if (actors.has('kube-proxy')) return ['traffic', 'components', 'rules'];
+  return actors.has('scheduler') ? ['traffic', 'components', 'capacity'] : ['traffic', 'components'];
 }

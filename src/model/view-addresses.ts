@@ -92,9 +92,15 @@ export function isFleet(state: ClusterState): boolean {
   return state.machineNames().some((name) => state.machine(name)?.role === 'worker' && ++workers > LARGE.workers);
 }
 
-/** The view that draws an address: Machines shows a large cluster as a fleet. */
-export const viewFor = (address: string, state: ClusterState): string =>
-  address === 'machines' && isFleet(state) ? 'fleet' : address;
+/** `machines` is the map with the whole architecture. */
+export const isMap = (address: string): boolean => address === 'map' || address === 'machines';
+
+/** The view that draws an address: `machines` shows a large cluster as a fleet, and a cluster without workers is none. */
+export function viewFor(address: string, state: ClusterState): string {
+  if (address === 'machines' && isFleet(state)) return 'fleet';
+  const hasWorkers = (): boolean => state.machineNames().some((name) => state.machine(name)?.role === 'worker');
+  return address === 'fleet' && !hasWorkers() ? 'machines' : address;
+}
 
 /** For a message that says which addresses there are. */
 export const VIEW_LIST = `${VIEW_NAMES.join(', ')} (${IDEAS.join(', ')})`;

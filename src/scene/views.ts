@@ -2,8 +2,8 @@
 
 import { FIRST_VIEW, type IdeaName, parseViewAddress, type ViewName } from '../model/view-addresses.ts';
 import type { ControlPlaneComponent } from './close-ups/control-plane/context.ts';
-import { machinesView } from './close-ups/machines/index.ts';
 import type { View } from './kit/scene.ts';
+import { mapAt } from './map/index.ts';
 
 /** Gets the names in a view's address. */
 export type ViewMaker = (...names: string[]) => View;
@@ -25,11 +25,8 @@ async function diagram(name: 'diagramView' | 'plainDiagramView'): Promise<ViewMa
 
 /** A view that is not on the first screen is loaded on first use. */
 const VIEWS: Readonly<Record<ViewName, (name?: string) => ViewMaker | Promise<ViewMaker>>> = {
-  map: async () => {
-    const { mapView } = await import('./map/index.ts');
-    return () => mapView;
-  },
-  machines: () => () => machinesView,
+  map: () => () => mapAt('map'),
+  machines: () => () => mapAt('machines'),
   fleet: async () => {
     const { fleetView } = await import('./close-ups/fleet/index.ts');
     return () => fleetView;

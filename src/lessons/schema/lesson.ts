@@ -17,7 +17,7 @@ import {
   whole,
 } from './forms.ts';
 import { OUTAGE } from './outage.ts';
-import { PART, PARTS, VIEW } from './picture.ts';
+import { LAYERS, PART, PARTS, VIEW } from './picture.ts';
 
 const FILE_NAME: Schema = { type: 'string', pattern: '^\\w[\\w.-]*$', examples: ['web.yaml'] };
 
@@ -83,10 +83,13 @@ const STOP = fields(
     notes: sentence('Notes for the speaker.', 4_000),
     minutes: number('How long the speaker should take for it.', 0, 600),
     view: VIEW,
-    choices: map(
-      'What is chosen in the picture when the stop begins, by the names that the picture uses. With `cards: own`, `idea/cluster` has no cards for what happened before the stop, and with `requests: own`, `idea/request` leaves out earlier requests. With `ports: hidden` it has no ports. `detail: node` shows `idea/pod` on its node, and `detail: chain` gives `idea/owners` the ReplicaSets.',
-      { type: 'string' },
-    ),
+    choices: {
+      ...map(
+        'What is chosen in the picture when the stop begins, by the names that the picture uses. With `cards: own`, `idea/cluster` has no cards for what happened before the stop, and with `requests: own`, `idea/request` leaves out earlier requests. With `ports: hidden` it has no ports. `detail: node` shows `idea/pod` on its node, and `detail: chain` gives `idea/owners` the ReplicaSets.',
+        { type: 'string' },
+      ),
+      properties: { layers: LAYERS },
+    },
     touch: either(
       "Whether the reader can use the picture's controls for the tasks or the goal. A list such as `[targetPort, 'Pod/*']` allows only those. A control types its command in the terminal.",
       { type: 'boolean' },

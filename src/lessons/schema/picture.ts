@@ -1,4 +1,5 @@
 /** The views and the parts of the picture that a lesson can name. */
+import { MAP_LAYERS } from '../../model/map-layers.ts';
 import { IDEAS, VIEW_NAMES } from '../../model/view-addresses.ts';
 import { type Schema, text } from './forms.ts';
 
@@ -35,4 +36,11 @@ export const VIEW: Schema = {
     ...MAPS.map((view) => view.replace('NAMESPACE/NAME', 'default/web').replace('NAME', 'kind-worker')),
     ...IDEAS.map((idea) => `idea/${idea}`),
   ],
+};
+
+export const LAYERS: Schema = {
+  type: 'string',
+  description: "The map's layers, separated by commas.",
+  pattern: `^((${MAP_LAYERS.join('|')})([, ]+|$))*$`,
+  examples: [...MAP_LAYERS],
 };

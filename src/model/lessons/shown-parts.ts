@@ -1,3 +1,5 @@
+import { WORKLOAD_KINDS } from '../kinds.ts';
+
 /** The API server, and the parts that have a wire to it in the control plane. */
 const AROUND_HUB = [
   'apiserver',
@@ -14,3 +16,23 @@ const AROUND_HUB = [
 /** Whether the control plane is drawn for a stop's `show`. */
 export const showsControlPlane = (show: readonly string[]): boolean =>
   show.some((name) => AROUND_HUB.includes(name.split(/[@/]/)[0] as string));
+
+/** A lesson that names one of these needs the part that is its key too. */
+const IMPLIED_BY: Readonly<Partial<Record<string, readonly string[]>>> = {
+  workers: ['control-planes', 'kubelet', 'containerd', 'cni', 'kube-proxy', 'dns', 'node', 'Pod', 'pods', 'users'],
+  'kube-proxy': ['services', 'users', 'Service'],
+  services: ['dns', 'Service'],
+  workloads: ['kubectl', 'controller-manager', ...WORKLOAD_KINDS],
+};
+
+/** These are drawn only when a lesson names them. */
+const ON_REQUEST = ['cni', 'control-planes'];
+
+/** Whether a part is drawn for a stop's `show`, or where there is none. */
+export function showsPart(show: readonly string[] | undefined, part: string): boolean {
+  if (show === undefined) return !ON_REQUEST.includes(part);
+  if (part === 'apiserver') return showsControlPlane(show);
+  const named = new Set(show.map((name) => name.split(/[@/]/)[0]));
+  if (part === 'workers' && named.has('services') && !showsControlPlane(show)) return true;
+  return named.has(part) || IMPLIED_BY[part]?.some((other) => named.has(other)) === true;
+}

@@ -102,6 +102,9 @@ export function boxesFor(address: string): readonly string[] {
     // kindnet writes the CNI plugin's configuration.
     case 'kindnet':
       return [`cni@${host}`, `node/${host}`];
+    // Where it has no wires of its own, its messages travel on the API server's.
+    case 'load-balancer':
+      return [address, 'apiserver'];
     case 'cni':
       return [address, `containerd@${host}`, `node/${host}`];
     default:

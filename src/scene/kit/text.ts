@@ -1,5 +1,5 @@
 import english from '../../languages/en/scene.json';
 import { catalogue } from '../../words/catalogue.ts';
 
-/** The words that all views share, and those of the Machines view. */
+/** The words that all views share. */
 export const TEXT = catalogue('scene', english);

@@ -1,3 +1,4 @@
+import { shownLayers } from '../../model/map-layers.ts';
 import { bottom, clamp } from '../kit/geometry.ts';
 import type { View } from '../kit/scene.ts';
 import { drawBeads, sceneOf } from '../kit/sheet/frame.ts';
@@ -5,6 +6,7 @@ import { withApps } from '../kit/sheet/shared-prefix.ts';
 import { Sheet } from '../kit/sheet/sheet.ts';
 import { SMALL, withType } from '../kit/sheet/type.ts';
 import { contentsOf } from './contents/index.ts';
+import { addAgents } from './drawing/agents.ts';
 import { addAlerts } from './drawing/alerts.ts';
 import { addBars } from './drawing/bars.ts';
 import { addBeads } from './drawing/beads.ts';
@@ -19,36 +21,40 @@ import { addPods } from './drawing/pods.ts';
 import { addRules } from './drawing/rules.ts';
 import type { MapDrawing } from './drawing/shared.ts';
 import { addUsers } from './drawing/users.ts';
-import { comfortableSize, layoutOf } from './layout.ts';
-import { situationOf, tableOf } from './table.ts';
+import { comfortableSize, isNarrowSheet, layoutOf } from './layout.ts';
+import { tableOf } from './table.ts';
 
 /** The size of the smallest type, in pixels. Present mode enlarges the whole scene, so that 12 become 20. */
-const TYPE = { presented: 12, phone: 14, least: 15, most: 21 };
-const PHONE_WIDTH = 600;
-/** A sheet that is narrower has no room for headings beside the columns. */
-const LEAST_WIDE_SHEET = 860;
+const TYPE = { presented: 12, small: 14, least: 15, most: 21 };
+/** A phone is narrower than this, and a small iframe is lower. */
+const SMALL_ROOM = { width: 600, height: 480 };
 
-export const mapView: View = (state, focus, size) => {
-  const least = focus.guided?.isPresented ? TYPE.presented : size.width < PHONE_WIDTH ? TYPE.phone : TYPE.least;
-  const sheet = new Sheet(state, focus, (size.width * SMALL) / least < LEAST_WIDE_SHEET);
-  const contents = contentsOf(sheet);
-  const wanted = comfortableSize(contents);
-  const fitting = Math.floor(SMALL * Math.min(size.width / wanted.width, size.height / wanted.height));
-  const scale = clamp(fitting, least, TYPE.most) / SMALL;
-  sheet.width = Math.floor(size.width / scale);
-  sheet.height = Math.floor(size.height / scale);
-  const layout = layoutOf(sheet, contents);
-  withType(SMALL, () =>
-    withApps(
-      () => sheet.apps,
-      () => draw({ sheet, contents, layout }),
-    ),
-  );
-  sheet.height = sheet.boxes.reduce((height, box) => Math.max(height, bottom(box) + 4), sheet.height);
-  sheet.situation = situationOf(sheet, contents);
-  const { live, ...scene } = sceneOf(sheet, { speed: 'story', examples: [] }, size, 0, scale);
-  return { ...scene, beads: live?.beads, order: contents.order, table: tableOf(sheet, contents, layout) };
-};
+/** The map at one of its addresses. They differ in the layers that are on at first. */
+export const mapAt =
+  (view: 'map' | 'machines'): View =>
+  (state, focus, size) => {
+    const { choices, only, story, guided } = focus;
+    const layers = new Set(shownLayers({ chosen: choices?.layers, only, view, story }));
+    const isSmall = size.width < SMALL_ROOM.width || size.height < SMALL_ROOM.height;
+    const least = guided?.isPresented ? TYPE.presented : isSmall ? TYPE.small : TYPE.least;
+    const sheet = new Sheet(state, focus, isNarrowSheet((size.width * SMALL) / least, layers.has('components')));
+    const contents = contentsOf(sheet, layers);
+    const wanted = comfortableSize(contents);
+    const fitting = Math.floor(SMALL * Math.min(size.width / wanted.width, size.height / wanted.height));
+    const scale = clamp(fitting, least, TYPE.most) / SMALL;
+    sheet.width = Math.floor(size.width / scale);
+    sheet.height = Math.floor(size.height / scale);
+    const layout = layoutOf(sheet, contents);
+    withType(SMALL, () =>
+      withApps(
+        () => sheet.apps,
+        () => draw({ sheet, contents, layout }),
+      ),
+    );
+    sheet.height = sheet.boxes.reduce((height, box) => Math.max(height, bottom(box) + 4), sheet.height);
+    const { live, ...scene } = sceneOf(sheet, { speed: 'story', examples: [] }, size, 0, scale);
+    return { ...scene, beads: live?.beads, order: contents.order, table: tableOf(sheet, contents, layout) };
+  };
 
 function draw(map: MapDrawing): void {
   const { sheet, contents, layout } = map;
@@ -60,11 +66,12 @@ function draw(map: MapDrawing): void {
   for (const row of layout.rows) addBars(map, row);
   if (layers.has('capacity')) addCapacity(map);
   const rules = layers.has('rules') ? addRules(map) : undefined;
-  if (layout.plane) addControlPlane(map, layout.plane);
+  addAgents(map);
+  if (contents.plane && layout.plane) addControlPlane(map, contents.plane, layout.plane);
   addHistory(map);
   addShelf(map);
   if (!layers.has('traffic')) return;
-  addUsers(map);
+  if (contents.hasUsers) addUsers(map);
   addCalls(map);
   addBeads(map, pods, rules);
   if (!sheet.focus.isLive) drawBeads(sheet);

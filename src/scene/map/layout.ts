@@ -2,6 +2,7 @@
 
 import { wrap } from '../kit/drawing/measure.ts';
 import { bottom, clamp, columns, type Rect, rect, type Size } from '../kit/geometry.ts';
+import { groupBy } from '../kit/group-by.ts';
 import type { Sheet } from '../kit/sheet/sheet.ts';
 import { SMALL, widestOf } from '../kit/sheet/type.ts';
 import { type Column, columnsOf } from './contents/columns.ts';
@@ -28,7 +29,7 @@ import {
   RULE_LINES,
   USERS_HEIGHT,
 } from './measures.ts';
-import { leastPlaneHeight } from './plane-layout.ts';
+import { heightBelow } from './plane-layout.ts';
 import { TEXT } from './text.ts';
 
 export interface Layout {
@@ -44,6 +45,7 @@ export interface Layout {
   readonly capacity: Rect;
   readonly rules: Rect;
   readonly agents: Rect;
+  readonly agentLines: readonly (readonly string[])[];
   readonly plane?: Rect;
   readonly isPlaneBeside: boolean;
   /** It comes with the components: in the free corner below the headings, or else below the control plane. */
@@ -71,12 +73,22 @@ const CELLS = { thin: 44, least: 90, comfortable: 156, most: 190 };
 /** Between the columns and the control plane, for the wires. */
 const WIRE_ROOM = 22;
 
+/** From this width of the sheet on, the control plane stands beside the nodes. */
+const LEAST_WITH_PLANE = 880;
+const LEAST_WITH_GUTTER = 840;
+const LEAST_FOR_THREE = 440;
+const LOW_SHEET = 720;
+
+/** Whether a sheet of this width lacks the room for headings beside the columns. */
+export const isNarrowSheet = (width: number, hasComponents: boolean): boolean =>
+  width - (hasComponents ? PLANE_WIDTH + WIRE_ROOM : 0) < LEAST_WITH_GUTTER;
+
 /** The size at which nothing is cramped. With more room than this, the whole map grows. */
 export function comfortableSize(contents: Contents): Size {
-  const { nodes, layers } = contents;
+  const { nodes } = contents;
   const columns = clamp(nodes.length, 3, MOST_COLUMNS) * COLUMN.comfortable;
-  const hasPlane = layers.has('components');
-  const height = 150 + roomyHeight(contents, CELLS.comfortable) + sum(Object.values(feetOf(contents, false)));
+  const hasPlane = contents.plane !== undefined;
+  const height = 150 + roomyHeight(contents, CELLS.comfortable) + sum(Object.values(feetOf(contents, false, false)));
   return {
     width: GUTTER.most + columns + (hasPlane ? PLANE_WIDTH : 0),
     height: Math.max(height, hasPlane ? 680 : 0),
@@ -85,14 +97,14 @@ export function comfortableSize(contents: Contents): Size {
 
 export function layoutOf(sheet: Sheet, contents: Contents): Layout {
   const { layers, nodes, important } = contents;
-  const hasPlane = layers.has('components');
+  const hasPlane = contents.plane !== undefined;
   const left = layers.has('traffic') ? sheet.by(66, 32) : MARGIN;
-  const leastWidth = left + GUTTER.least + Math.min(3, nodes.length) * (COLUMN.least + GAP);
-  const isPlaneBeside = hasPlane && !sheet.isNarrow && sheet.width >= leastWidth + WIRE_ROOM + PLANE_WIDTH + MARGIN;
+  const isLow = sheet.height < LOW_SHEET;
+  const isPlaneBeside = hasPlane && sheet.width >= LEAST_WITH_PLANE;
   const end = sheet.width - sheet.by(MARGIN, 6) - (isPlaneBeside ? PLANE_WIDTH + WIRE_ROOM : 0);
   const gutter = sheet.by(Math.round(clamp(0.3 * (end - left), GUTTER.least, GUTTER.most)), 0);
   const across = end - left - gutter;
-  const most = clamp(Math.floor((across + GAP) / (COLUMN.least + GAP)), 2, sheet.by(MOST_COLUMNS, 3));
+  const most = clamp(Math.floor((across + GAP) / (COLUMN.least + GAP)), across < LEAST_FOR_THREE ? 2 : 3, MOST_COLUMNS);
   const shown = columnsOf(sheet, nodes, important, most);
 
   const alerts = placeAlerts(alertsOf(sheet.state, shown, isPlaneBeside), rect(MARGIN, 6, end - MARGIN, 0));
@@ -101,17 +113,19 @@ export function layoutOf(sheet: Sheet, contents: Contents): Layout {
     MARGIN,
     top,
     sheet.by(left + gutter - GAP, end) - MARGIN,
-    layers.has('traffic') ? USERS_HEIGHT : 0,
+    contents.hasUsers ? sheet.by(USERS_HEIGHT, 52) : 0,
   );
   const columnsTop = sheet.by(top, bottom(users) + 4);
   const headEnd = columnsTop + NODE_HEAD + (layers.has('capacity') ? 3 : 2) * LINE + 4;
 
-  const feet = feetOf(contents, across / shown.length < AGENTS_SIDE_BY_SIDE);
-  const planeHeight = hasPlane ? leastPlaneHeight(sheet.state, isPlaneBeside) : 0;
-  const historyHeight = hasPlane ? sheet.by(0, 4 * LINE + 2) : 0;
-  const belowColumns = (hasPlane ? WIRE_ROOM : 0) + (isPlaneBeside ? 0 : planeHeight) + historyHeight;
+  const isSlim = across / shown.length < AGENTS_SIDE_BY_SIDE;
+  const feet = feetOf(contents, isSlim, isLow);
+  const planeHeight = contents.plane && !isPlaneBeside ? heightBelow(contents.plane) : 0;
+  const hasHistory = hasPlane && sheet.focus.hasControls === true;
+  const historyHeight = hasHistory && !isPlaneBeside ? sheet.by(0, 4 * LINE + 2) : 0;
+  const belowColumns = (hasPlane ? WIRE_ROOM : 0) + planeHeight + historyHeight;
   // The users' way to the rules passes above the first row.
-  const rowsTop = headEnd + (layers.has('rules') ? 12 : 0);
+  const rowsTop = headEnd + (layers.has('rules') && contents.hasUsers ? 14 : 0);
   const shelfHeight = contents.shelf.length > 0 ? CHIP_PITCH + GAP : 0;
   const free = sheet.height - rowsTop - sum(Object.values(feet)) - belowColumns - shelfHeight - CREDIT;
   const headings = sheet.by(0, (LINE + 6) * contents.rows.filter(hasPods).length);
@@ -125,7 +139,7 @@ export function layoutOf(sheet: Sheet, contents: Contents): Layout {
   const width = Math.min(across, Math.max(2, shown.length) * COLUMN.most);
   const areas = columns(rect(left + gutter, columnsTop, width, bottom(agents) - columnsTop), shown.length, GAP);
   const plane = isPlaneBeside
-    ? rect(end + WIRE_ROOM, GAP, PLANE_WIDTH, Math.max(planeHeight, sheet.height - GAP - CREDIT))
+    ? rect(end + WIRE_ROOM, GAP, PLANE_WIDTH, sheet.height - GAP - CREDIT)
     : rect(MARGIN, bottom(agents) + WIRE_ROOM, end - MARGIN, planeHeight);
   return {
     isThin,
@@ -137,10 +151,11 @@ export function layoutOf(sheet: Sheet, contents: Contents): Layout {
     capacity,
     rules,
     agents,
+    agentLines: agentLinesOf(contents, isSlim),
     plane: hasPlane ? plane : undefined,
     isPlaneBeside,
     history: sheet.by(
-      rect(MARGIN, rowsEnd, users.width - GAP, hasPlane ? bottom(agents) + WIRE_ROOM - rowsEnd - 2 : 0),
+      rect(MARGIN, rowsEnd, users.width - GAP, hasHistory ? bottom(agents) + WIRE_ROOM - rowsEnd - 2 : 0),
       rect(MARGIN, bottom(plane), plane.width, historyHeight),
     ),
     shelf: rect(MARGIN, bottom(agents) + belowColumns + GAP, end - MARGIN, 0),
@@ -149,13 +164,25 @@ export function layoutOf(sheet: Sheet, contents: Contents): Layout {
 
 const sum = (numbers: readonly number[]): number => numbers.reduce((all, one) => all + one, 0);
 
+/** A narrow sheet has no line to spare for the system's pods on each node. */
+export const isCountedInHeading = ({ isNarrow }: Sheet, { isSystem, folded }: Row): boolean =>
+  isNarrow && isSystem && folded !== undefined;
+
 const hasPods = ({ type }: Row): boolean => type === 'owner' || type === 'bare-pods';
 
-const feetOf = ({ layers }: Contents, isSlim: boolean): Record<'capacity' | 'rules' | 'agents', number> => ({
-  capacity: layers.has('capacity') ? 2 * METER_PITCH + LINE + 4 : 0,
-  rules: layers.has('rules') ? (RULE_LINES + 1) * LINE + 16 : 0,
-  agents: layers.has('components') ? (isSlim ? 3 : 2) * AGENT_PITCH + 4 : 0,
-});
+function feetOf(contents: Contents, isSlim: boolean, isLow: boolean): Record<'capacity' | 'rules' | 'agents', number> {
+  const { layers, service } = contents;
+  const ruleLines = service === undefined ? 1 : isLow ? RULE_LINES - 1 : RULE_LINES;
+  return {
+    capacity: layers.has('capacity') ? 2 * METER_PITCH + LINE + 4 : 0,
+    rules: layers.has('rules') ? (ruleLines + 1) * LINE + 16 : 0,
+    agents: agentLinesOf(contents, isSlim).length * AGENT_PITCH + 4,
+  };
+}
+
+const agentLinesOf = ({ agents }: Contents, isSlim: boolean): string[][] => [
+  ...groupBy(agents, (agent) => (agent === 'containerd' && !isSlim ? 'kubelet' : agent)).values(),
+];
 
 /** It depends only on which objects there are, so that no fault turns the rows thin. */
 function roomyHeight({ rows }: Contents, cells: number): number {
@@ -172,7 +199,7 @@ function fitRows(sheet: Sheet, contents: Contents, room: Rect, gutter: number, i
     let y = room.y + (contents.rows.every(({ isSystem }) => isSystem) ? cells : 0);
     return contents.rows.map((row, i) => {
       const placed = placeRow(sheet, row, headings[i] as Heading, { ...room, y, height: cells }, isThin);
-      y = bottom(placed.area) + (isThin ? sheet.by(3, GAP) : GAP);
+      y = bottom(placed.area) + (isThin ? 3 : GAP);
       return placed;
     });
   };
@@ -183,9 +210,9 @@ function fitRows(sheet: Sheet, contents: Contents, room: Rect, gutter: number, i
   return place(CELLS.thin);
 }
 
-/** `room` has the height that its pods get. On a narrow sheet the heading stands below them. */
+/** `room` has the height that its pods get. On a narrow sheet the heading stands above its bars. */
 function placeRow(sheet: Sheet, row: ShownRow, heading: Heading, room: Rect, isThin: boolean): PlacedRow {
-  let { y } = room;
+  let y = room.y + sheet.by(0, heading.height + 2);
   const bars = row.bars.map((bar) => {
     const area = rect(room.x, y + bar.entrances.length * ENTRANCE_PITCH, room.width, isThin ? BAR.thin : BAR.roomy);
     y = bottom(area) + 1;
@@ -193,9 +220,14 @@ function placeRow(sheet: Sheet, row: ShownRow, heading: Heading, room: Rect, isT
   });
   // Beside the Service's name a thin bar is only a line, and the pods move up to it.
   const lift = isThin && !sheet.isNarrow && bars.length > 0 ? BAR.thin - BAR.line : 0;
-  const cells = rect(room.x, y - lift, room.width, hasPods(row) ? room.height : row.folded ? BAND : 0);
-  const area = rect(room.x, sheet.by(y, bottom(cells)), heading.width, heading.height);
-  const top = bars.at(-1)?.area.y ?? y;
+  const cells = rect(
+    room.x,
+    y - lift,
+    room.width,
+    hasPods(row) ? room.height : row.folded && !isCountedInHeading(sheet, row) ? BAND : 0,
+  );
+  const area = rect(room.x, sheet.by(y, room.y), heading.width, heading.height);
+  const top = sheet.by(bars.at(-1)?.area.y ?? y, room.y);
   return {
     ...row,
     bars,

@@ -1,73 +1,88 @@
 /** The control plane stands beside the nodes as a column, or below them with the API server on its left. */
 
-import type { ClusterState } from '../../model/cluster-state.ts';
 import { bottom, clamp, type Rect, rect, right } from '../kit/geometry.ts';
-import { replicasOf } from '../kit/status.ts';
-import type { Component } from './contents/components.ts';
+import type { Part, Plane } from './contents/parts.ts';
 import { GAP } from './measures.ts';
 
-export type Spoke = Exclude<Component, 'apiserver'> | 'kubectl';
+export interface PlacedPart extends Part {
+  readonly area: Rect;
+}
 
 export interface PlaneLayout {
   readonly frame: Rect;
-  /** A hosted control plane has no machines, and gets one heading without a name. */
+  /** Where there is no cluster yet, one heading has no name. */
   readonly machines: readonly { readonly name?: string; readonly area: Rect }[];
-  readonly spokes: ReadonlyMap<Spoke, Rect>;
-  readonly apiserver: Rect;
+  /** Each has a wire to the API server. */
+  readonly spokes: readonly PlacedPart[];
+  readonly apiserver: PlacedPart;
+  readonly cloud?: PlacedPart;
   readonly cards: readonly Rect[];
 }
 
-export const PART_HEIGHT = 56;
-const REPLICAS_HEIGHT = 30;
+export const PART_HEIGHT = { named: 34, described: 56, replicas: 30 } as const;
 const CARD_PITCH = 54;
 const USUAL_CARDS = 3;
 const MOST_CARDS = 6;
-const YOU_HEIGHT = 38;
 /** To the right of the components, for their wires. */
 const RAILS = 40;
-
-export function leastPlaneHeight(state: ClusterState, isBeside: boolean): number {
-  const { frame, spokes } = planeLayoutOf(state, rect(0, 0, 0, 0), isBeside, 0);
-  return Math.max(...[frame, ...spokes.values()].map(bottom));
-}
 
 export const cardWidth = ({ width }: Rect, isBeside: boolean): number =>
   (isBeside ? width - GAP - RAILS : width / 2 - 10) - 12;
 
-const partHeight = (state: ClusterState, component: string): number =>
-  PART_HEIGHT + (replicasOf(state, component).length > 1 ? REPLICAS_HEIGHT : 0);
+const endOf = ({ frame, spokes, cloud }: PlaneLayout): number =>
+  Math.max(bottom(frame), bottom(cloud?.area ?? frame), ...spokes.map(({ area }) => bottom(area)));
 
-export function planeLayoutOf(state: ClusterState, room: Rect, isBeside: boolean, cardCount: number): PlaneLayout {
-  const spokes = new Map<Spoke, Rect>();
-  let { y } = room;
-  const take = (x: number, width: number, height: number, gap = GAP): Rect => {
-    y += height + gap;
-    return rect(x, y - height - gap, width, height);
-  };
+export const heightBelow = (plane: Plane): number => endOf(arrange(plane, rect(0, 0, 0, 0), false, true, 1));
+
+/** Where height is short, there are fewer cards, and then the parts that work no longer say what they do. */
+export function planeLayoutOf(plane: Plane, room: Rect, isBeside: boolean, cardCount: number): PlaneLayout {
+  if (!isBeside) return arrange(plane, room, false, true, 1);
+  const slotsIf = (isBrief: boolean): number =>
+    Math.floor((bottom(room) - endOf(arrange(plane, room, true, isBrief, 0))) / CARD_PITCH);
+  const isBrief = slotsIf(false) < USUAL_CARDS;
+  return arrange(plane, room, true, isBrief, clamp(slotsIf(isBrief), 1, clamp(cardCount, USUAL_CARDS, MOST_CARDS)));
+}
+
+function arrange(plane: Plane, room: Rect, isBeside: boolean, isBrief: boolean, slots: number): PlaneLayout {
   const apiWidth = cardWidth(room, isBeside) + 12;
   const x = isBeside ? room.x + GAP : room.x + apiWidth + 30;
   const width = isBeside ? apiWidth : right(room) - GAP - x;
-  if (isBeside) spokes.set('kubectl', take(x, width, YOU_HEIGHT));
-  const top = y;
-  const names = state.machineNames().filter((name) => state.machine(name)?.role === 'control-plane');
-  y += GAP;
-  const machines = (names.length > 0 ? names : [undefined]).map((name) => ({ name, area: take(x, width, 40, 3) }));
-  y += 5;
-  for (const component of ['controller-manager', 'scheduler', 'cloud-controller-manager'] as const)
-    if (replicasOf(state, component).length > 0) spokes.set(component, take(x, width, partHeight(state, component)));
+  let { y } = room;
+  const take = (height: number, gap = 6): Rect => {
+    y += height + gap;
+    return rect(x, y - height - gap, width, height);
+  };
+  const shown = (part: Part): Part => (isBrief && part.mode !== 'down' ? { ...part, says: undefined } : part);
+  const place = (part: Part): PlacedPart => ({ ...shown(part), area: take(heightOf(shown(part))) });
 
-  const head = partHeight(state, 'apiserver');
-  const etcd = partHeight(state, 'etcd');
-  const free = isBeside ? bottom(room) - y - head - etcd - 32 : y + etcd - top - GAP - head - 4;
-  const slots = clamp(Math.floor(free / CARD_PITCH), 1, clamp(cardCount, USUAL_CARDS, MOST_CARDS));
-  const apiserver = isBeside
-    ? take(x, width, head + slots * CARD_PITCH + 4, 20)
-    : rect(room.x + GAP, top + GAP, apiWidth, y + etcd - top - GAP);
-  spokes.set('etcd', take(x, width, etcd));
-  const frame = rect(room.x, top, room.width, y - top);
-  if (!isBeside) spokes.set('kubectl', rect(x, y + 6, width, YOU_HEIGHT));
-  const cards = Array.from({ length: slots }, (_, i) =>
-    rect(apiserver.x + 6, apiserver.y + head + i * CARD_PITCH, apiserver.width - 12, CARD_PITCH - 4),
+  const spokes = isBeside ? plane.clients.map(place) : [];
+  const top = y;
+  y += GAP;
+  const machines = (plane.machines.length > 0 ? plane.machines : [undefined]).map((name) => ({
+    name,
+    area: take(38, 4),
+  }));
+  spokes.push(...plane.controllers.map(place));
+  const head = heightOf(shown(plane.apiserver));
+  const least = head + slots * CARD_PITCH + 4;
+  const inColumn = isBeside ? take(least, plane.etcd ? 18 : 6) : undefined;
+  if (plane.etcd) spokes.push(place(plane.etcd));
+  const area = inColumn ?? rect(room.x + GAP, top + GAP, apiWidth, Math.max(least, y - top - GAP - 6));
+  const frame = rect(room.x, top, room.width, Math.max(y, bottom(area) + 6) + 2 - top);
+  y = bottom(frame) + 6;
+  if (!isBeside) spokes.push(...plane.clients.map(place));
+  const cards = Array.from({ length: Math.floor((area.height - head) / CARD_PITCH) }, (_, i) =>
+    rect(area.x + 6, area.y + head + i * CARD_PITCH, area.width - 12, CARD_PITCH - 4),
   );
-  return { frame, machines, spokes, apiserver, cards };
+  return {
+    frame,
+    machines,
+    spokes,
+    apiserver: { ...shown(plane.apiserver), area },
+    cloud: plane.cloud && place(plane.cloud),
+    cards,
+  };
 }
+
+const heightOf = ({ says, replicas }: Part): number =>
+  (says === undefined ? PART_HEIGHT.named : PART_HEIGHT.described) + (replicas.length > 0 ? PART_HEIGHT.replicas : 0);

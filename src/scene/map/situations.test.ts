@@ -21,7 +21,7 @@ const situations = fc
   })
   .map((one, i) => (files[i] ? { ...one, manifest: readFileSync(`${folder}/${files[i]}`, 'utf8') } : one));
 
-const views = await inEachLanguage(async () => (await import('./index.ts')).mapView);
+const views = await inEachLanguage(async () => (await import('./index.ts')).mapAt('map'));
 
 it.each(
   situations.map((one, i) => [i, files[i] ?? 'a random app', one.incidents.map(({ name }) => name), one] as const),
@@ -43,7 +43,7 @@ it.each(
       const sizes = scene.boxes.flatMap(({ marks }) =>
         marks.flatMap((mark) => (mark.type === 'text' ? mark.size : [])),
       );
-      expect(Math.min(...sizes), where).toBeGreaterThanOrEqual(size.width < 600 ? 14 : 15);
+      expect(Math.min(...sizes), where).toBeGreaterThanOrEqual(size.width < 600 || size.height < 480 ? 14 : 15);
       expect(scene.width, where).toBeLessThanOrEqual(size.width + 1);
       const cut = scene.boxes.filter(({ id, tooltip }) => id.startsWith('card/') && tooltip !== undefined);
       if (language === 'en' && size.width >= 390)

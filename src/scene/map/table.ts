@@ -1,11 +1,9 @@
-/** The map in words: a table for screen readers, and the sentence that stands below it while no story is told. */
+/** The map as a table, for screen readers. */
 
 import { splitKey } from '../../model/keys.ts';
-import { brokenText } from '../../words/first-words.ts';
 import { groupBy } from '../kit/group-by.ts';
-import type { SceneTable, Situation } from '../kit/scene.ts';
+import type { SceneTable } from '../kit/scene.ts';
 import type { Sheet } from '../kit/sheet/sheet.ts';
-import { isActive } from '../kit/sheet/workloads.ts';
 import type { Contents } from './contents/index.ts';
 import { statusOf, titleOf } from './contents/notes.ts';
 import type { ShownPod } from './contents/pod-looks.ts';
@@ -47,12 +45,4 @@ function podsText(pods: readonly ShownPod[]): string {
   const stateOf = ({ word }: ShownPod): string => word ?? SHARED.pod.ready;
   if (pods.length <= MOST_LISTED) return pods.map((one) => `${one.pod.metadata.name}: ${stateOf(one)}`).join('; ');
   return [...groupBy(pods, stateOf)].map(([word, { length }]) => `${SHARED.pods(length)}: ${word}`).join('; ');
-}
-
-export function situationOf({ state }: Sheet, { rows }: Contents): Situation {
-  const own = rows.filter(({ isSystem }) => !isSystem);
-  const pods = own.flatMap(({ shown }) => shown).filter(({ pod }) => isActive(pod));
-  const count = TEXT.situation.ready(pods.filter(({ tile }) => tile.state === 'ready').length, pods.length);
-  const fault = state.faults.at(-1);
-  return fault ? { lead: brokenText(fault), rest: count } : { lead: count, rest: TEXT.situation.legend };
 }

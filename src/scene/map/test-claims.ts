@@ -2,7 +2,7 @@
 import type { EndpointSlice, Pod } from '../../model/api/generated/types.ts';
 import { controllerOf } from '../../model/api/object.ts';
 import { objectsOf } from '../../model/cluster-state.ts';
-import { keyOf, splitKey } from '../../model/keys.ts';
+import { isSystemKey, keyOf, splitKey } from '../../model/keys.ts';
 import { bottom, centre, type Rect, right } from '../kit/geometry.ts';
 import type { Box, Scene } from '../kit/scene.ts';
 import type { Watched } from '../testing/clusters.ts';
@@ -32,9 +32,9 @@ function* misplacedPods(scene: Scene, { state }: Watched): Generator<string> {
     if (box === undefined) continue;
     const node = state.object<Pod>(key)?.spec.nodeName;
     const own = scene.boxes.filter(({ id }) => id === `tray/node/${node}`);
-    const isOnControlPlane = box.id.startsWith('band/') && state.machine(node ?? '')?.role === 'control-plane';
+    const isInHeading = box.id.startsWith('band//') && isSystemKey(key);
     const trays = own.length > 0 ? own : named(scene, 'tray/nodes/');
-    if (node && !isOnControlPlane && !trays.some((tray) => isInColumn(box, tray))) yield `${key} is not on ${node}.`;
+    if (node && !isInHeading && !trays.some((tray) => isInColumn(box, tray))) yield `${key} is not on ${node}.`;
     const row = scene.boxes.find(({ id }) => id === `ground/${ownersOf(key).at(-1)}`);
     if (row && !isInRow(box, row)) yield `${key} is not in its owner's row.`;
     if (box.pods?.length !== 1 && !textOf([box]).replace(/[,.]/g, '').includes(String(box.pods?.length)))

@@ -16,10 +16,17 @@ export function claimsOnScene(beat: Beat, cluster: SimulatedCluster, view: strin
     const { kind, namespace, name } = splitKey(key);
     return cluster.get(kind, namespace || null, name) as Pod | undefined;
   };
-  const drawn = boxes.filter(({ id }) => /^Pod\/[^#]+$/.test(id));
+  // On the map, one box may count several pods.
+  const drawn = boxes
+    .flatMap((box) => box.pods?.filter((key) => key.startsWith('Pod/default/')).map((id) => ({ ...box, id })) ?? box)
+    .filter(({ id }) => /^Pod\/[^#]+$/.test(id));
   const own = drawn.filter(({ id }) => objects.includes(id));
-  const nodes = view === 'apps' ? [] : boxes.filter(({ id }) => /^node\/[^/]+$/.test(id));
-  const nodeUnder = (pod: Box): string | undefined => nodes.find((node) => isIn(pod, node))?.id.slice('node/'.length);
+  const nodes = view === 'apps' ? [] : boxes.filter(({ id }) => /^(tray\/)?node\/[^/]+$/.test(id));
+  const nodeUnder = (pod: Box): string | undefined =>
+    nodes
+      .find((node) => isIn(pod, node))
+      ?.id.split('/')
+      .at(-1);
   const claims: Claim[] = [];
   const claim = (what: string, said: unknown, found: unknown): void =>
     void claims.push([`${what} in ${view}: ${said}`, `${what} in ${view}: ${found}`]);
@@ -39,7 +46,9 @@ export function claimsOnScene(beat: Beat, cluster: SimulatedCluster, view: strin
   const kinds = view === 'apps' ? /^(Pod|Deployment|StatefulSet|DaemonSet|Service)\/default\// : /^Pod\/default\//;
   for (const key of objects.filter((one) => kinds.test(one))) {
     const object = objectAt(key);
-    const isDrawn = boxes.some(({ id, selects }) => id === key || (selects?.type === 'object' && selects.key === key));
+    const isDrawn = [...boxes, ...drawn].some(
+      ({ id, selects }) => id === key || (selects?.type === 'object' && selects.key === key),
+    );
     if (object && hasRoomOn(object.spec?.nodeName)) claim(`${key} is drawn`, true, isDrawn);
   }
 
@@ -50,9 +59,9 @@ export function claimsOnScene(beat: Beat, cluster: SimulatedCluster, view: strin
     for (const { node, pods } of fact.nodes)
       if (hasRoomOn(node)) claim(`pods on ${node}`, pods, own.filter((pod) => nodeUnder(pod) === node).length);
   if (view !== 'machines') return claims;
-  const atScheduler = own.filter((pod) => boxes.some((card) => card.id === 'scheduler' && isIn(pod, card))).length;
+  const withoutNode = own.filter((pod) => nodeUnder(pod) === undefined).length;
   const waiting = /(\w+) still waits? for a node/.exec(words)?.[1];
-  if (waiting !== undefined) claim('waiting pods', Number(waiting) || 1, atScheduler);
-  if (fact.say === 'pods-unplaced') claim('waiting pods', fact.pods, atScheduler);
+  if (waiting !== undefined) claim('waiting pods', Number(waiting) || 1, withoutNode);
+  if (fact.say === 'pods-unplaced') claim('waiting pods', fact.pods, withoutNode);
   return claims;
 }

@@ -91,7 +91,8 @@ export const LAYERS = {
     const layers = parseLayers(text);
     return layers && { layers: layers.join() };
   },
-  inForce: ({ layers }: { readonly layers?: string }): string => shownLayers(layers).join(),
+  inForce: ({ layers, view }: { readonly layers?: string; readonly view: string }): string =>
+    shownLayers({ chosen: layers, view }).join(),
 };
 
 export const VIEW = {

@@ -53,7 +53,8 @@ function removeStrays(holder: HTMLElement, beads: readonly PipeBead[]): void {
   const oldest = Math.min(...beads.map(({ sentAt }) => sentAt));
   for (const bead of [...holder.children] as HTMLElement[]) {
     const { id = '', end, sentAt } = bead.dataset;
-    if (Number(sentAt) >= oldest && ends.get(id) !== end) bead.remove();
+    const hasWay = ends.has(id) ? ends.get(id) === end : [...ends.values()].includes(end ?? '');
+    if (Number(sentAt) >= oldest && !hasWay) bead.remove();
   }
 }
 

@@ -3,7 +3,7 @@ import { componentOf, hostOf, isNodeAgent } from '../../model/address.ts';
 import { splitKey } from '../../model/keys.ts';
 import type { Selection } from '../../model/selection.ts';
 import { LARGE } from '../../model/sizes.ts';
-import { isIdea, isInside, isViewAddress, nodeOfView } from '../../model/view-addresses.ts';
+import { isIdea, isInside, isMap, isViewAddress, nodeOfView } from '../../model/view-addresses.ts';
 import type { Session } from './session.ts';
 import { openView, select } from './view.ts';
 
@@ -36,7 +36,7 @@ function candidateFor(selection: Selection | null): string | undefined {
 /** The addresses from the outermost view to the one that is shown. A pod lies inside its node, if it has one. */
 export function pathToView({ view, mirror }: Session): string[] {
   const { address, outer } = view.getState();
-  if (address === 'fleet' && outer === 'map') return [outer, address];
+  if (address === 'fleet' && isMap(outer)) return [outer, address];
   if (!isInside(address)) return [address];
   if (address.startsWith('control-plane/')) return [outer, 'control-plane', address];
   const node = address.startsWith('pod/') ? nodeOfView(address, mirror) : undefined;

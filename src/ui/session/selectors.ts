@@ -3,6 +3,7 @@ import { useStore } from 'zustand';
 import type { KubernetesObject } from '../../model/api/object.ts';
 import type { ActiveFault, Caption, ComponentView, HealthLine, MachineView } from '../../model/cluster.ts';
 import { isSystemKey } from '../../model/keys.ts';
+import { viewFor } from '../../model/view-addresses.ts';
 import { type Comparison, comparisonStore } from './comparison.ts';
 import { useSession } from './context.ts';
 import type { Past } from './past.ts';
@@ -98,4 +99,11 @@ export function useHasOwnApp(): boolean {
   const keys = [...useKeysOfKind('Deployment'), ...useKeysOfKind('StatefulSet')];
   const imported = useView((state) => state.imported);
   return keys.some((key) => imported?.includes(key)) || keys.filter((key) => !isSystemKey(key)).length > 3;
+}
+
+/** The address of the view that is drawn, which for a large cluster may not be the one that was asked for. */
+export function useDrawnView(): string {
+  const { mirror } = useSession();
+  const asked = useView((state) => state.address);
+  return useMirror('machines', () => viewFor(asked, mirror));
 }

@@ -1,7 +1,8 @@
 /** The stage: it draws a view's scene with React Flow, and tells the story in a band below it. */
 import '@xyflow/react/dist/base.css';
-import { lazy, type ReactNode, useEffect, useRef, useState } from 'react';
+import { type ReactNode, useEffect, useRef, useState } from 'react';
 import { useStore } from 'zustand';
+import { isMap } from '../../model/view-addresses.ts';
 import type { FollowedRequest } from '../../model/views/users.ts';
 import type { Action, Scene } from '../../scene/kit/scene.ts';
 import { Boundary } from '../kit/failures/Boundary.tsx';
@@ -9,12 +10,13 @@ import { useSize } from '../kit/use-size.ts';
 import { useSession } from '../session/context.ts';
 import { useFollowed } from '../session/followed-request.ts';
 import { leaveView } from '../session/inside.ts';
-import { useIsReady, useView } from '../session/selectors.ts';
+import { useDrawnView, useIsReady, useView } from '../session/selectors.ts';
 import { Breadcrumb } from './Breadcrumb.tsx';
 import { Band } from './band/Band.tsx';
 import { Controls } from './band/Controls.tsx';
 import styles from './Diagram.module.css';
 import type { FlowProps } from './Flow.tsx';
+import { LayerSwitches } from './LayerSwitches.tsx';
 import { TEXT } from './text.ts';
 
 export { useAnswers } from '../session/use-answers.ts';
@@ -24,8 +26,6 @@ export { useFocus } from './use-focus.ts';
 export { useRoom } from './use-room.ts';
 export { useSentence } from './use-sentence.ts';
 export { Band, Breadcrumb };
-
-const LayerSwitches = lazy(() => import('./LayerSwitches.tsx'));
 
 let LoadedFlow: ((props: FlowProps) => ReactNode) | undefined;
 
@@ -73,6 +73,7 @@ export function Diagram({
   const Flow = useFlow();
   const request = useFollowed();
   const address = useView((state) => state.address);
+  const showsMap = isMap(useDrawnView());
   const isGuided = useView((state) => state.guided !== undefined);
   const isPhone = size !== undefined && size.width < PHONE_WIDTH;
   const isTelling = useStore(session.story, ({ told }) => told !== undefined);
@@ -92,7 +93,7 @@ export function Diagram({
   return (
     <div className={styles.stage} data-stage="">
       {hasBreadcrumb && <Breadcrumb />}
-      <Boundary isFloating>{address === 'map' && !isEmbedded && !isGuided && <LayerSwitches />}</Boundary>
+      {showsMap && !isEmbedded && !isGuided && <LayerSwitches />}
       <div ref={element} className={styles.room} inert={request !== null}>
         <Boundary fallback={starting} resetKey={address}>
           {Flow && size && <Flow size={size} isEmbedded={isEmbedded} perform={perform} renderOver={renderOver} />}

@@ -91,6 +91,7 @@ function Canvas({ size, isEmbedded, perform, renderOver }: FlowProps): ReactNode
       className={styles.flow}
       data-view={address}
       data-waiting={!position.ready || undefined}
+      data-map={scene.table && true}
       data-tiles={hasTiles || undefined}
       onPointerMoveCapture={() => setTouched(true)}
       {...events}

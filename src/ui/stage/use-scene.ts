@@ -7,7 +7,6 @@
 import { use, useEffect, useMemo, useRef, useState } from 'react';
 import { flushSync } from 'react-dom';
 import { useStore } from 'zustand';
-import { viewFor } from '../../model/view-addresses.ts';
 import type { Focus } from '../../scene/kit/focus.ts';
 import type { Size } from '../../scene/kit/geometry.ts';
 import type { Answers } from '../../scene/kit/questions.ts';
@@ -17,7 +16,7 @@ import { useSession } from '../session/context.ts';
 import type { Position } from '../session/mirror.ts';
 import { perSession } from '../session/per-session.ts';
 import { pointingStore } from '../session/pointing.ts';
-import { useMirror, usePlayback, usePreferences, useView } from '../session/selectors.ts';
+import { useDrawnView, usePlayback, usePreferences, useView } from '../session/selectors.ts';
 import { useAnswers } from '../session/use-answers.ts';
 import { useReaderFocus, useStoryFocus } from './use-focus.ts';
 import { useRedraw } from './use-redraw.ts';
@@ -100,9 +99,7 @@ export async function prepareView(address: string): Promise<void> {
 
 /** Suspends while the view's code is on its way.  */
 function useCurrentView(): View {
-  const { mirror } = useSession();
-  const asked = useView((state) => state.address);
-  const address = useMirror('machines', () => viewFor(asked, mirror));
+  const address = useDrawnView();
   const view = loading.get(address) ?? loadView(address);
   loading.set(address, view);
   return view instanceof Promise ? use(view) : view;

@@ -7,7 +7,7 @@ import { bottom, columns, type Rect, rect } from '../../kit/geometry.ts';
 import type { Box } from '../../kit/scene.ts';
 import { replicasOf } from '../../kit/status.ts';
 import { TEXT } from '../../kit/text.ts';
-import { etcdKeyOf, newestObjects } from '../machines/etcd.ts';
+import { etcdKeyOf, newestObjects } from '../fleet/surroundings/etcd.ts';
 import { cardBoxes } from './card.ts';
 import type { Context } from './context.ts';
 import type { ComponentArea } from './layout.ts';

@@ -1,20 +1,20 @@
-/** The Fleet view is Machines from afar: zones take the place of nodes, and each node is a tile. */
+/** The Fleet view shows many nodes at once: each is a tile in its zone. */
 import type { App } from '../../kit/apps.ts';
 import { addressOf, type Context, contextOf } from '../../kit/cards/context.ts';
 import { BAD, BRAND, hueOf, INK } from '../../kit/colours.ts';
 import { Evictions } from '../../kit/evictions.ts';
 import { bottom, centre, type Point, point, type Rect, right } from '../../kit/geometry.ts';
 import { cellAt, type Scene, type View, type Wire } from '../../kit/scene.ts';
-import type { Drawing } from '../machines/control-plane.ts';
-import { aroundNodes, machinesView } from '../machines/index.ts';
-import { layoutOf } from '../machines/layout.ts';
-import { workersFrame } from '../machines/workers.ts';
 import { type FleetNode, type Zone, zonesIn } from './census.ts';
 import { chartBox } from './chart.ts';
 import { type FleetLayout, fleetLayout, GAP, leastHeight, ZONE_HEADING } from './layout.ts';
 import { legendBox } from './legend.ts';
 import { lensBoxes, lensNode } from './lens.ts';
 import { situationOf } from './situation.ts';
+import type { Drawing } from './surroundings/control-plane.ts';
+import { aroundNodes } from './surroundings/index.ts';
+import { layoutOf } from './surroundings/layout.ts';
+import { workersFrame } from './surroundings/workers.ts';
 import { appAlone, podsAcross, scaleAlone, scaleOf, tileMaker } from './tile.ts';
 import { zoneBoxes, zoneId } from './zone.ts';
 
@@ -24,20 +24,18 @@ export const fleetView: View = (state, focus, size) => {
   // Unless a sentence is about another app, the list and the controller show the one that the tiles do.
   const context = alone && focus.step === undefined ? { ...general, app: alone } : general;
   const zones = zonesIn(context);
-  // Without workers the control plane runs the pods, and there is nothing to see from afar.
-  if (zones.length === 0) return machinesView(state, focus, size);
   const most = Math.max(...zones.map(({ nodes }) => nodes.length));
   const layout = layoutOf(context, size, (width) => leastHeight(zones.length, most, width));
   let extras: Extras = {};
   const scene = aroundNodes(context, layout, (hub) => {
     const { workers: area, balancer } = layout;
-    if (area === undefined) return { boxes: [], wires: [], nodes: [] };
+    if (area === undefined) return { boxes: [], wires: [] };
     const server = (balancer && addressOf(state, 'load-balancer')) ?? 'apiserver';
     const root = point(centre(hub).x, bottom(balancer ?? hub));
     const around = { area, server, root };
     const { boxes, wires, ...rest } = fleet(context, zones, alone, fleetLayout(zones.length, most, area), around);
     extras = rest;
-    return { boxes, wires, nodes: [] };
+    return { boxes, wires };
   });
   return { ...scene, ...extras };
 };
@@ -83,7 +81,7 @@ function fleet(
   const ready = all.filter(({ isReady }) => isReady).length;
   return {
     boxes: [
-      workersFrame(around.area, { ready, all: all.length, y: 13, trunkX: around.root.x, areWorkers: true }),
+      workersFrame(around.area, { ready, all: all.length, y: 13, trunkX: around.root.x }),
       ...frames,
       ...(fixed?.boxes ?? []),
       legendBox(context, zones, style, evictions.countdown(all), legend),

@@ -11,9 +11,9 @@ import { type Rect, rect, right } from '../../kit/geometry.ts';
 import type { Box } from '../../kit/scene.ts';
 import { nodeLabel, nodeStatus, statusItem } from '../../kit/status.ts';
 import { TEXT } from '../../kit/text.ts';
-import { plugBox } from '../machines/node-card.ts';
 import type { FleetNode, Zone } from './census.ts';
 import { WHOLE_CARDS } from './layout.ts';
+import { plugBox } from './surroundings/plug.ts';
 import { WORDS } from './text.ts';
 import { shownPods } from './tile.ts';
 

@@ -1,4 +1,4 @@
-/** What every part of the Machines view needs to know: the cluster, and what the story is about. */
+/** What the views that are made of cards need to know: the cluster, and what the story is about. */
 
 import { componentOf } from '../../../model/address.ts';
 import type { Service } from '../../../model/api/generated/types.ts';
@@ -6,8 +6,7 @@ import type { UsersView } from '../../../model/cluster.ts';
 import type { ClusterState } from '../../../model/cluster-state.ts';
 import { objectsOf } from '../../../model/cluster-state.ts';
 import { isSystemKey, keyIn, keyOf, splitKey } from '../../../model/keys.ts';
-import { WORKLOAD_KINDS } from '../../../model/kinds.ts';
-import { showsControlPlane } from '../../../model/lessons/shown-parts.ts';
+import { showsPart } from '../../../model/lessons/shown-parts.ts';
 import { mainUsers } from '../../../model/requests.ts';
 import { type App, Apps, byAge, selects } from '../apps.ts';
 import { type Focus, Roles } from '../focus.ts';
@@ -32,19 +31,8 @@ export interface Context {
   shows(part: string): boolean;
 }
 
-/** A lesson that names one of these needs the part that is its key too. */
-const IMPLIED_BY: Readonly<Partial<Record<string, readonly string[]>>> = {
-  workers: ['control-planes', 'kubelet', 'containerd', 'cni', 'kube-proxy', 'dns', 'node', 'Pod', 'pods', 'users'],
-  'kube-proxy': ['services', 'users', 'Service'],
-  services: ['dns', 'Service'],
-  workloads: ['kubectl', 'controller-manager', ...WORKLOAD_KINDS],
-};
-
 /** The first objects of a step say which app and which Service it is about. */
 const MOST_ASKED = 200;
-
-/** These are drawn only when a lesson names them. */
-const ON_REQUEST = ['cni', 'control-planes'];
 
 /** Present mode says these in words, above the picture. */
 const AROUND_MACHINES = ['kubectl', 'workloads', 'services', 'users'];
@@ -74,17 +62,11 @@ export function contextOf(state: ClusterState, focus: Focus): Context {
   // Of several Services that are equally meant, the one that receives requests stays open.
   const askedFirst = (keys: readonly string[]): string[] => [...keys.filter((key) => key === users?.service), ...keys];
   const wanted = [...selected, ...askedFirst(ofSelection), ...askedFirst(told), users?.service, ...ofApp];
-  const hasHub = only !== undefined && showsControlPlane(only);
   const isPresented = focus.guided?.isPresented === true;
   const has = (part: string): boolean =>
     isPresented && (AROUND_MACHINES.includes(part) || (part === 'cloud' && !named && !addressOf(state, 'cloud')))
       ? false
-      : named === undefined
-        ? !ON_REQUEST.includes(part)
-        : (part === 'workers' && !hasHub && named.has('services')) ||
-          (part === 'apiserver' && hasHub) ||
-          named.has(part) ||
-          IMPLIED_BY[part]?.some((other) => named.has(other)) === true;
+      : showsPart(only, part);
   return {
     ...{ state, focus, apps, app, services, users, showsSystem, has },
     roles: new Roles(focus),

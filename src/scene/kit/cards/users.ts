@@ -142,7 +142,7 @@ function entrance({ state, services, service, focus }: Context): string | undefi
   return ofType('LoadBalancer') ?? ofType('NodePort') ?? own.find((key) => key === service) ?? own[0];
 }
 
-function saysOf(users: UsersView | undefined, offered: string | undefined): string {
+export function saysOf(users: UsersView | undefined, offered: string | undefined): string {
   if (users === undefined && offered?.startsWith('Ingress/')) return TEXT.users.notYetRoute(splitKey(offered).name);
   if (users === undefined && offered?.startsWith('Gateway/')) return TEXT.users.notYetGateway(splitKey(offered).name);
   if (users === undefined) return offered === undefined ? TEXT.users.nobody : TEXT.users.notYet(splitKey(offered).name);

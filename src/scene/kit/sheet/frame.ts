@@ -2,7 +2,7 @@ import type { ClusterState } from '../../../model/cluster-state.ts';
 import { keyOf } from '../../../model/keys.ts';
 import { CANVAS, ON_APP, SOFT } from '../colours.ts';
 import type { Crop, Focus } from '../focus.ts';
-import { clamp, type Point, pathOf, point, pointAt, type Size } from '../geometry.ts';
+import { clamp, type Point, pathOf, point, pointAt, type Rect, rect, type Size } from '../geometry.ts';
 import type { Action, Box, Scene, View } from '../scene.ts';
 import { beadMs } from '../travel.ts';
 import { button } from './controls.ts';
@@ -195,10 +195,12 @@ export function sceneOf(
     if (action.do === 'drag') return { ...action, stops: action.stops.map((stop) => ({ ...stop, ...at(stop) })) };
     return action.do === 'type' ? { ...action, size: action.size * scale } : action;
   };
+  const scaled = (area: Rect): Rect => rect(area.x * scale, area.y * scale, area.width * scale, area.height * scale);
   const boxOf = (one: Box): Box => ({
     ...one,
     ...{ ...at(one), width: Math.max(1, one.width * scale), height: Math.max(1, one.height * scale) },
     marks: one.marks.map((mark) => placed(mark, one, scale)),
+    ...(one.handle && { handle: scaled(one.handle) }),
     ...(one.action && { action: actionOf(one.action) }),
     ...(one.arrival && { arrival: { ...one.arrival, via: one.arrival.via.map(at) } }),
   });

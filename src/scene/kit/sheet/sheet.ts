@@ -24,7 +24,7 @@ export interface Picture {
   readonly examples: readonly Example[];
 }
 
-export interface BoxOptions extends Partial<Omit<Box, keyof Rect | 'id' | 'marks' | 'handle' | 'isFixed' | 'tiles'>> {
+export interface BoxOptions extends Partial<Omit<Box, keyof Rect | 'id' | 'marks' | 'isFixed' | 'tiles'>> {
   /** It glides to a new place, as a pod does. */
   readonly glides?: boolean;
   /** Its extent, where that of its marks would change while it stays in its place. */

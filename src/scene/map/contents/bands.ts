@@ -20,7 +20,7 @@ export function inBands(sheet: Sheet, rows: readonly Row[], wanted: readonly Row
       const [first] = members;
       const id = `band/${first.isSystem ? '' : first.namespace}/${page}`;
       const fits = !first.isSystem && open + members.length <= MOST_OPEN_ROWS;
-      const choice = sheet.choice(id);
+      const choice = sheet.choice(id) ?? (first.isSystem && sheet.choice('system') === 'shown' ? 'open' : undefined);
       const isOpen = choice === undefined ? fits || members.some((row) => wanted.includes(row)) : choice === 'open';
       const band: Row = { ...first, id, type: 'band', colour: SYSTEM_COLOUR, apps: [], pods: [], services: [] };
       if (fits) open += members.length;

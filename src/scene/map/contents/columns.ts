@@ -1,4 +1,5 @@
 import type { ClusterState } from '../../../model/cluster-state.ts';
+import { showsPart } from '../../../model/lessons/shown-parts.ts';
 import { workersOf, zoneOf } from '../../kit/sheet/nodes.ts';
 import type { Sheet } from '../../kit/sheet/sheet.ts';
 import type { Row } from './rows.ts';
@@ -13,8 +14,11 @@ export interface Column {
 
 /** The workers, and any other node that has one of the reader's pods or is `also` needed. */
 export function nodesOf(sheet: Sheet, rows: readonly Row[], also: string | undefined): string[] {
-  const { state } = sheet;
-  const wanted = new Set(workersOf(sheet));
+  const { state, focus } = sheet;
+  const isAskedFor = (name: string): boolean =>
+    state.machine(name)?.role === 'control-plane' &&
+    (showsPart(focus.only, 'control-planes') || focus.only?.includes(`node/${name}`) === true);
+  const wanted = new Set([...workersOf(sheet), ...state.machineNames().filter(isAskedFor)]);
   if (also !== undefined && state.object(`Node//${also}`)) wanted.add(also);
   for (const { isSystem, type, pods } of rows)
     for (const { spec } of pods) {

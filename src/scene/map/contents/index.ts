@@ -5,7 +5,8 @@ import type { PersistentVolume, Pod, Service } from '../../../model/api/generate
 import type { KubernetesObject } from '../../../model/api/object.ts';
 import { type ClusterState, objectsOf } from '../../../model/cluster-state.ts';
 import { keyIn, splitKey } from '../../../model/keys.ts';
-import { type MapLayer, shownLayers } from '../../../model/map-layers.ts';
+import { showsPart } from '../../../model/lessons/shown-parts.ts';
+import type { MapLayer } from '../../../model/map-layers.ts';
 import type { PastRequest } from '../../../model/pictures/past.ts';
 import { entryOf, mainUsers } from '../../../model/requests.ts';
 import type { UsersView } from '../../../model/views/users.ts';
@@ -23,6 +24,7 @@ import { type Entrance, entrancesOf } from './entrances.ts';
 import { failuresOf } from './failures.ts';
 import { type Note, notesOf } from './notes.ts';
 import { type Call, callsAmong, inOrder, settledOrder } from './order.ts';
+import { type Plane, planeOf } from './parts.ts';
 import { type ShownPod, shownPods } from './pod-looks.ts';
 import { type Row, rowsOf, rowWith } from './rows.ts';
 
@@ -34,6 +36,10 @@ export interface Contents {
   readonly nodes: readonly string[];
   /** The nodes that should not be folded, the most important first. */
   readonly important: readonly string[];
+  readonly plane?: Plane;
+  readonly agents: readonly string[];
+  /** Whether the users' corner is drawn. */
+  readonly hasUsers: boolean;
   readonly calls: readonly Call[];
   readonly shelf: readonly Chip[];
   /** The Service whose rules are shown. */
@@ -66,13 +72,13 @@ export interface Bar {
 
 /** The nodes of so small a workload are worth keeping open. */
 const FEW_PODS = 10;
+const DNS = 'Service/kube-system/kube-dns';
 const MOST_REQUESTS = 40;
 /** The first objects of a step say what it is about. */
 const MOST_NAMED = 40;
 
-export function contentsOf(sheet: Sheet): Contents {
+export function contentsOf(sheet: Sheet, layers: ReadonlySet<MapLayer>): Contents {
   const { state, focus } = sheet;
-  const layers = new Set(shownLayers(sheet.choice('layers'), focus.story));
   const selected = focus.selection?.type === 'object' ? [focus.selection.key] : [];
   const named = [...(focus.points ?? []), ...(focus.step?.objects.slice(0, MOST_NAMED) ?? [])];
   const unordered = rowsOf(sheet);
@@ -84,7 +90,8 @@ export function contentsOf(sheet: Sheet): Contents {
   );
   const selectedRows = selected.flatMap((key) => rowWith(sheet, all, key) ?? []);
   const namedRows = named.flatMap((key) => rowWith(sheet, all, key) ?? []).filter(({ isSystem }) => !isSystem);
-  const rows = inBands(sheet, all, selectedRows);
+  const askedFor = (focus.only ?? []).flatMap((part) => rowWith(sheet, all, part === 'dns' ? DNS : part) ?? []);
+  const rows = inBands(sheet, all, [...selectedRows, ...askedFor]);
 
   const users = mainUsers(state.users);
   const requests = (layers.has('traffic') && sheet.ask('requests', { most: MOST_REQUESTS, withCalls: true })) || [];
@@ -130,6 +137,7 @@ export function contentsOf(sheet: Sheet): Contents {
 
   const entry = layers.has('rules') && users?.isAsking ? entryOf(state, users) : undefined;
   const firstPods = rows.flatMap(({ isSystem, pods }) => (isSystem || pods.length > FEW_PODS ? [] : pods.map(keyIn)));
+  const hasComponent = (part: string): boolean => layers.has('components') && showsPart(focus.only, part);
   const nodes = nodesOf(sheet, rows, entry);
   return {
     layers,
@@ -138,6 +146,9 @@ export function contentsOf(sheet: Sheet): Contents {
     order: settledOrder(all, state.now),
     nodes,
     important: importantNodes(state, nodes, selected, [`Node//${entry}`, ...named, ...firstPods]),
+    plane: hasComponent('apiserver') ? planeOf(sheet, nodes) : undefined,
+    agents: ['kube-proxy', 'kubelet', 'containerd', 'cni'].filter(hasComponent),
+    hasUsers: layers.has('traffic') && showsPart(focus.only, 'users') && (users !== undefined || sheet.canAct),
     calls,
     shelf: shelfOf(state, others, shownRows),
     service: services.find((service) => selected.includes(keyIn(service)) || hasRules(service)),

@@ -18,19 +18,23 @@ import type { PodPlace } from './pods.ts';
 import type { RulePlaces } from './rules.ts';
 import type { MapDrawing } from './shared.ts';
 
+/** One request can lead to a dozen calls, whose beads would crowd out the users' own. */
+const MOST_CALLS = 4;
+
 /**
  * With the rules in sight a request takes its real way: through the rule on its first node, and from there straight to
  * the pod. Otherwise it runs along its Service's bar.
  */
 export function addBeads(map: MapDrawing, pods: ReadonlyMap<string, PodPlace>, rules: RulePlaces | undefined): void {
   const { sheet, contents } = map;
-  if (rules) addWayIn(map);
-  for (const request of contents.requests) {
+  if (rules && contents.hasUsers) addWayIn(map);
+  let calls = 0;
+  for (const request of contents.requests.toReversed()) {
     const sender = pods.get(request.sender);
     const target = pods.get(request.pod ?? '');
     if (request.sender.startsWith('Pod/') && sender === undefined) continue;
     const way = rules ? throughRule(map, request, sender, target, rules) : alongBar(map, request, sender, target);
-    if (way !== undefined) {
+    if (way !== undefined && (sender ? calls++ < MOST_CALLS : contents.hasUsers)) {
       const colour = request.end === 'answered' ? (target?.row.colour ?? BRAND) : BAD;
       sheet.beads.push({ id: String(request.id), sentAt: request.sentAt, points: way, colour, radius: 7 });
     }
@@ -40,7 +44,7 @@ export function addBeads(map: MapDrawing, pods: ReadonlyMap<string, PodPlace>, r
 /** Requests pass down the gap beside a column to reach its rules. */
 const gapBeside = ({ area }: Placed<Column>): number => area.x - GAP / 2;
 
-const fromUsers = ({ users, headEnd }: Layout): Point => point(users.x + 4, headEnd + 3);
+const fromUsers = ({ users, headEnd }: Layout): Point => point(users.x + 4, headEnd + 6);
 
 /** From the users to the rules of the node at which they enter. */
 function addWayIn({ sheet, contents: { users, service }, layout }: MapDrawing): void {

@@ -1,134 +1,90 @@
-/** You, the parts of the control plane, the cards in the API server, and the agents of each node. */
+/** The control plane, its clients, and the cards in the API server. */
 
-import type { Lease } from '../../../model/api/generated/types.ts';
+import { componentOf } from '../../../model/address.ts';
 import { shortHost } from '../../../model/short-host.ts';
 import { type ComponentView, isLeader } from '../../../model/views/components.ts';
-import { ageText, virtualTime } from '../../kit/api-time.ts';
+import { ageText } from '../../kit/api-time.ts';
 import { roleOf } from '../../kit/cards/part.ts';
 import { BAD, BAD_SURFACE, GROUND_CONTROL, hueOf, INVERSE, mix, OUTLINE, SOFT, SURFACE } from '../../kit/colours.ts';
 import { centre, columns, point, type Rect, rect } from '../../kit/geometry.ts';
 import { GLYPHS } from '../../kit/sheet/glyphs.ts';
 import { box, disc, glyph, icon, shifted } from '../../kit/sheet/marks.ts';
-import { part, partColours } from '../../kit/sheet/shapes.ts';
+import { partColours } from '../../kit/sheet/shapes.ts';
 import type { Sheet } from '../../kit/sheet/sheet.ts';
-import { SMALL, text, widestOf } from '../../kit/sheet/type.ts';
-import { foremost, nodeLabel, nodeStatus, replicasOf } from '../../kit/status.ts';
+import { text, widestOf } from '../../kit/sheet/type.ts';
+import { nodeLabel } from '../../kit/status.ts';
 import { type Card, cardsOf } from '../contents/cards.ts';
-import type { Column } from '../contents/columns.ts';
-import { COMPONENT_NAMES, type Component, outageOf } from '../contents/components.ts';
+import type { Plane } from '../contents/parts.ts';
 import type { Placed } from '../layout.ts';
-import { AGENT_PITCH, GAP } from '../measures.ts';
-import { cardWidth, PART_HEIGHT, planeLayoutOf } from '../plane-layout.ts';
+import { GAP } from '../measures.ts';
+import { cardWidth, PART_HEIGHT, type PlacedPart, planeLayoutOf } from '../plane-layout.ts';
 import { SHARED, TEXT } from '../text.ts';
 import { addControlWires } from './control-wires.ts';
-import { AGENTS, addPlug, barColour, machineBar } from './nodes.ts';
-import { fitting, type MapDrawing, partOf, selecting } from './shared.ts';
-
-const CLOSE_UPS: Readonly<Record<Component, string>> = {
-  apiserver: 'api-server',
-  etcd: 'etcd',
-  scheduler: 'scheduler',
-  'controller-manager': 'controllers',
-  'cloud-controller-manager': 'cloud-controllers',
-};
+import { addPlug, barColour, machineBar } from './nodes.ts';
+import { fitting, type MapDrawing, selecting } from './shared.ts';
 
 const CARD_INDENT = 38;
 
-export function addControlPlane(map: MapDrawing, room: Rect): void {
+export function addControlPlane(map: MapDrawing, parts: Plane, room: Rect): void {
   const { sheet, layout } = map;
   const all = cardsOf(sheet, cardWidth(room, layout.isPlaneBeside) - CARD_INDENT);
-  const plane = planeLayoutOf(sheet.state, room, layout.isPlaneBeside, all.length);
+  const plane = planeLayoutOf(parts, room, layout.isPlaneBeside, all.length);
   // The first card is the cause of the others, so it stays.
   const cards = all
     .toSpliced(plane.cards.length > 1 ? 1 : 0, all.length - plane.cards.length)
     .map((card, i) => ({ ...card, area: plane.cards[i] as Rect }));
   sheet.backdrop('control-plane', box(plane.frame, { fill: GROUND_CONTROL, stroke: OUTLINE, strokeWidth: 1.5 }));
   for (const { name, area } of plane.machines) addMachine(map, name, area, plane.machines.length);
-  for (const [spoke, area] of plane.spokes)
-    if (spoke === 'kubectl') addYou(map, area);
-    else addComponent(map, spoke, area);
-  addComponent(map, 'apiserver', plane.apiserver);
+  for (const one of [plane.apiserver, ...plane.spokes, plane.cloud]) if (one) addPart(map, one);
   for (const card of cards) addCard(sheet, card, card === cards.at(-1));
-  for (const column of layout.columns) addAgents(map, column);
   addControlWires(map, plane, cards);
 }
 
 function addMachine({ sheet, layout }: MapDrawing, name: string | undefined, area: Rect, among: number): void {
   const { state } = sheet;
-  const isColumn = name !== undefined && layout.columns.some(({ node }) => node === name);
-  const hasPlug = name !== undefined && !isColumn && addPlug(sheet, name, area);
   const title = name !== undefined && among > 1 ? shortHost(name) : SHARED.controlPlane.title;
-  sheet.add(
-    name === undefined || isColumn ? `machine/${name ?? ''}` : `node/${name}`,
-    machineBar(area, '', title, barColour(state, name), hasPlug),
-    {
-      area,
-      layer: 'card',
-      label: name === undefined ? title : nodeLabel(state, name),
-      selects: name === undefined ? undefined : selecting(`Node//${name}`),
-      opens: 'control-plane',
-    },
-  );
-}
-
-function addYou({ sheet, contents }: MapDrawing, area: Rect): void {
-  const mode = contents.roles.acts('kubectl') ? 'acting' : 'idle';
-  sheet.add('kubectl', part(area, 'kubectl', TEXT.plane.you, { mode, icon: 'terminal', size: SMALL }), {
-    area,
-    label: sheet.offers('kubectl') ? SHARED.you.terminal : SHARED.you.kubectl,
-    action: { do: 'terminal' },
-  });
-}
-
-function addComponent(map: MapDrawing, component: Component, area: Rect): void {
-  const { sheet, contents } = map;
-  const replicas = replicasOf(sheet.state, component);
-  const outage = replicas.length === 0 ? SHARED.notRunning : outageOf(sheet.state, component);
-  const acts = contents.roles.acts(component);
-  // The API server is never filled, as its cards lie on it.
-  const mode = outage ? 'down' : acts && component !== 'apiserver' ? 'acting' : 'idle';
-  const { ink, accent, paint } = partColours(hueOf(component), mode);
-  const name = COMPONENT_NAMES[component];
-  const job = outage ?? (component === 'controller-manager' ? silenceOf(map) : undefined) ?? TEXT.jobs[component];
-  const indent = area.width >= 270 ? 42 : 10;
-  const style = { width: area.width - indent - 4, align: 'start' } as const;
-  const address = foremost(replicas)?.address;
-  const drawing = [
-    box(area, { radius: 12, ...paint, strokeWidth: acts ? 4 : 2 }),
-    indent > 10 &&
-      icon(
-        shifted(area, 22, PART_HEIGHT / 2),
-        component === 'cloud-controller-manager' ? 'cloud' : component,
-        25,
-        accent,
-      ),
-    text(shifted(area, indent, 17), name, { ...style, size: 20, isBold: true, colour: ink }),
-    text(shifted(area, indent, 40), job, { ...style, colour: mode === 'idle' ? SOFT : ink }),
-  ];
-  sheet.add(component, drawing, {
+  const fill = barColour(state, name);
+  // A machine that is a column has its plug there.
+  if (name === undefined || layout.columns.some(({ node }) => node === name)) {
+    sheet.add(`machine/${name ?? ''}`, machineBar(area, '', title, fill, false), { area });
+    return;
+  }
+  const { role } = state.machine(name) ?? {};
+  const shown = role === 'outside' && among === 1 ? TEXT.plane.hosted : title;
+  sheet.add(`node/${name}`, machineBar(area, '', shown, fill, addPlug(sheet, name, area)), {
     area,
     layer: 'card',
-    label: `${name}, ${job}`,
-    selects: address === undefined ? undefined : { type: 'component', address },
-    opens: `control-plane/${CLOSE_UPS[component]}`,
-    isActive: acts,
+    label: nodeLabel(state, name),
+    selects: role === 'control-plane' ? selecting(`Node//${name}`) : { type: 'machine', name },
+    opens: role === 'control-plane' ? `node/${name}` : undefined,
   });
-  if (replicas.length > 1)
-    addReplicas(sheet, name, replicas, rect(area.x + GAP, area.y + PART_HEIGHT - 2, area.width - 2 * GAP, 26));
 }
 
-/** A kubelet renews its Lease every ten seconds. */
-const OVERDUE_SECONDS = 12;
-
-/** For how long the node controller has been waiting for a node that it still takes for Ready. */
-function silenceOf({ sheet: { state }, layout }: MapDrawing): string | undefined {
-  const ages = layout.columns.map(({ node = '' }) => {
-    const isSilent = state.machine(node)?.running.includes('kubelet') === false && nodeStatus(state, node).isReady;
-    const renewedAt = virtualTime(state.object<Lease>(`Lease/kube-node-lease/${node}`)?.spec?.renewTime);
-    return isSilent && renewedAt !== undefined ? Math.floor((state.now - renewedAt) / 1000) : 0;
+function addPart({ sheet, contents }: MapDrawing, shown: PlacedPart): void {
+  const { id, name, says, area, replicas, options } = shown;
+  const acts = contents.roles.acts(id);
+  // The API server is never filled, as its cards lie on it.
+  const mode = shown.mode === 'idle' && acts && id !== 'apiserver' ? 'acting' : shown.mode;
+  const { ink, accent, paint } = partColours(hueOf(componentOf(id)), mode);
+  const hasIcon = area.width >= 270;
+  const indent = hasIcon ? 42 : 10;
+  const height = says === undefined ? PART_HEIGHT.named : PART_HEIGHT.described;
+  const style = { width: area.width - indent - 4, align: 'start' } as const;
+  const drawing = [
+    box(area, { radius: 12, ...paint, strokeWidth: acts ? 4 : 2 }),
+    hasIcon && icon(shifted(area, 22, height / 2), shown.icon, 24, accent),
+    text(shifted(area, indent, 17), name, { ...style, size: 20, isBold: true, colour: ink }),
+    says !== undefined && text(shifted(area, indent, 40), says, { ...style, colour: mode === 'idle' ? SOFT : ink }),
+  ];
+  sheet.add(id, drawing, {
+    ...options,
+    area,
+    handle: rect(0, 0, area.width, height - 2),
+    layer: 'card',
+    isActive: acts,
   });
-  const seconds = Math.max(0, ...ages);
-  return seconds > OVERDUE_SECONDS ? TEXT.plane.silent(seconds) : undefined;
+  const strip = rect(area.x + GAP, area.y + height - 2, area.width - 2 * GAP, 26);
+  addReplicas(sheet, id === 'etcd' ? SHARED.etcd.member : name, replicas, strip);
 }
 
 function addReplicas(sheet: Sheet, name: string, replicas: readonly ComponentView[], strip: Rect): void {
@@ -173,35 +129,4 @@ function addCard(sheet: Sheet, { number, words, writer, entry, area }: Placed<Ca
     label: `${number}. ${words}, ${from}`,
     selects: selecting(entry.key),
   });
-}
-
-function addAgents({ sheet, contents, layout }: MapDrawing, { node, area: column }: Placed<Column>): void {
-  const machine = sheet.state.machine(node ?? '');
-  if (machine === undefined) return;
-  const strip = partOf(column, layout.agents);
-  const lineAt = (i: number): Rect => rect(strip.x, strip.y + 2 + i * AGENT_PITCH, strip.width, AGENT_PITCH - 5);
-  const lower = strip.height > 3 * AGENT_PITCH ? [lineAt(1), lineAt(2)] : columns(lineAt(1), 2, 5);
-  for (const [i, agent] of AGENTS.entries()) {
-    const area = lower[i] ?? lineAt(0);
-    const address = `${agent}@${node}`;
-    const isDown = !machine.running.includes(agent);
-    const acts = contents.roles.agentActs(address, sheet.focus);
-    const { ink, paint } = partColours(hueOf(agent), isDown ? 'down' : acts ? 'acting' : 'idle');
-    const drawing = [
-      box(area, { radius: 10, ...paint, strokeWidth: isDown ? 1.5 : 2, isDashed: isDown }),
-      text(centre(area), agent === 'containerd' ? TEXT.plane.runtime : agent, {
-        width: area.width - 4,
-        isBold: true,
-        colour: ink,
-      }),
-    ];
-    sheet.add(address, drawing, {
-      area,
-      glides: true,
-      label: `${SHARED.on(agent, machine.name)}, ${isDown ? SHARED.down : SHARED.running}`,
-      selects: { type: 'component', address },
-      opens: `node/${node}`,
-      isActive: acts,
-    });
-  }
 }

@@ -14,6 +14,7 @@ import { statusOf, titleOf } from '../contents/notes.ts';
 import type { Row } from '../contents/rows.ts';
 import { HEADING_INDENT } from '../heading-layout.ts';
 import type { PlacedRow } from '../layout.ts';
+import { isCountedInHeading } from '../layout.ts';
 import { GAP, LINE } from '../measures.ts';
 import { SHARED, TEXT } from '../text.ts';
 import { addChip } from './chips.ts';
@@ -26,7 +27,7 @@ export function addHeading(map: MapDrawing, row: PlacedRow): void {
   const stepsBack = !row.isNamed && contents.rows.some(({ isNamed }) => isNamed);
   const fill = mix(row.colour, stepsBack ? 7 : 20, 'transparent');
   sheet.backdrop(`ground/${row.id}`, box(row.area, { fill, isSmooth: true }), { glides: true });
-  // Below the pods, a heading must not seem to be on a node.
+  // Across the columns, a heading must not seem to be on a node.
   if (sheet.isNarrow)
     sheet.add(`heading/${row.id}`, box(area, { radius: 8, fill: mix(row.colour, 22, CANVAS) }), {
       layer: 'card',
@@ -90,10 +91,13 @@ function addBandTitle({ sheet, layout }: MapDrawing, row: PlacedRow): void {
   const [kind, name] = titleOf(row);
   const area = { ...heading.area, height: LINE + 4 };
   const { y } = centre(area);
-  const nodes = new Set(layout.columns.flatMap((column) => column.nodes));
+  const nodes = new Set(isCountedInHeading(sheet, row) ? [] : layout.columns.flatMap((column) => column.nodes));
   const elsewhere = row.shown.filter(({ pod: { spec } }) => spec.nodeName && !nodes.has(spec.nodeName));
   const room = area.width - widestOf([name]) - 48;
-  const count = elsewhere.length > 0 ? fitting(room, TEXT.elsewhere(elsewhere.length), `+${elsewhere.length}`) : '';
+  const count =
+    elsewhere.length > 0
+      ? fitting(room, sheet.by(TEXT.elsewhere, SHARED.pods)(elsewhere.length), `+${elsewhere.length}`)
+      : '';
   const width = area.width - widestOf([count]) - 48;
   const drawing = [
     icon(point(area.x + 18, y), folded ? 'next' : 'down', 18, SOFT),

@@ -72,6 +72,7 @@ export function addNodes(map: MapDrawing): void {
       ],
       {
         area: head,
+        handle: rect(0, 0, head.width - (hasPlug ? PLUG_WIDTH : 0), head.height),
         layer: 'card',
         glides: true,
         isPinned: true,
@@ -156,7 +157,7 @@ function troublesOf(state: ClusterState, { node, nodes }: Column): Note[] {
   return notes;
 }
 
-export const AGENTS = ['kubelet', 'containerd', 'kube-proxy'] as const;
+const AGENTS = ['kubelet', 'containerd', 'kube-proxy'] as const;
 
 export function columnLabel(state: ClusterState, column: Column): string {
   if (column.node !== undefined) return nodeLabel(state, column.node);

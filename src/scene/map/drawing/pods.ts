@@ -18,6 +18,7 @@ import { titleOf } from '../contents/notes.ts';
 import type { ShownPod } from '../contents/pod-looks.ts';
 import type { Row } from '../contents/rows.ts';
 import type { PlacedRow } from '../layout.ts';
+import { isCountedInHeading } from '../layout.ts';
 import { LINE } from '../measures.ts';
 import { SHARED, TEXT } from '../text.ts';
 import { barEdge } from './bars.ts';
@@ -55,7 +56,7 @@ export function addPods(map: MapDrawing): ReadonlyMap<string, PodPlace> {
       : [];
     const isWide = [...byColumn].every(([column, pods]) => !column || pods.length * BESIDE.width <= column.area.width);
     const isBeside = row.cells.height < (isWide ? BESIDE.ifWide : BESIDE.always);
-    for (const column of layout.columns) {
+    for (const column of isCountedInHeading(sheet, row) ? [] : layout.columns) {
       const id = `${row.id}/${column.id}`;
       const pods = byColumn.get(column) ?? [];
       const local = volumes.filter(({ node }) => columnOf.get(node) === column);

@@ -12,7 +12,7 @@ import { fewOf } from '../../kit/sheet/pods.ts';
 import { named, SMALL, text, widestOf } from '../../kit/sheet/type.ts';
 import { isOff } from '../contents/columns.ts';
 import type { Note } from '../contents/notes.ts';
-import { LINE, RULE_LINES } from '../measures.ts';
+import { LINE } from '../measures.ts';
 import { SHARED, TEXT } from '../text.ts';
 import { fitting, type MapDrawing, partOf } from './shared.ts';
 
@@ -77,7 +77,7 @@ function ruleLine(at: Point, { words, colour, change }: RuleLine, width: number)
 }
 
 function linesOf(
-  { sheet, contents: { users } }: MapDrawing,
+  { sheet, layout, contents: { users } }: MapDrawing,
   node: string,
   service: Service,
   width: number,
@@ -100,7 +100,8 @@ function linesOf(
   );
   const ipOf = ({ address }: EndpointRule): string => address.slice(0, address.lastIndexOf(':'));
   const isStale = (rule: EndpointRule): boolean => isOff(state, rule.node) || !listed.has(ipOf(rule));
-  const room = RULE_LINES - (all.length > RULE_LINES || now.size === 0 ? 1 : 0);
+  const most = Math.floor(layout.rules.height / LINE) - 1;
+  const room = most - (all.length > most || now.size === 0 ? 1 : 0);
   const shown = fewOf(all, room, (rule) => isStale(rule) || now.has(rule.address) !== then.has(rule.address));
   const lines = shown.map((rule): RuleLine => {
     const { address } = rule;

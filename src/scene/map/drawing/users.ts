@@ -1,10 +1,11 @@
 /** The users' corner: how they fare, and the pipe by which they reach their Service. */
 
 import { isGood } from '../../../model/served.ts';
-import { unansweredOf } from '../../../model/tallies.ts';
+import { percentNow, unansweredOf } from '../../../model/tallies.ts';
 import type { UsersView } from '../../../model/views/users.ts';
+import { saysOf } from '../../kit/cards/users.ts';
 import { BAD, GOOD, INK, mix, SOFT } from '../../kit/colours.ts';
-import { centre, type Point, point, rect } from '../../kit/geometry.ts';
+import { centre, type Point, point, rect, right } from '../../kit/geometry.ts';
 import type { Action, Wire } from '../../kit/scene.ts';
 import { customers } from '../../kit/sheet/customers.ts';
 import { faded, line, shifted } from '../../kit/sheet/marks.ts';
@@ -25,34 +26,55 @@ export function addUsers(map: MapDrawing): void {
   const { users } = contents;
   const area = layout.users;
   const front = shopfrontOf(sheet);
-  const isBad = front !== undefined && front.percent < 100;
-  const failed = isBad ? front.requests.findLast((one) => !isGood(one)) : undefined;
+  // The page's health goes by the tallies, so the corner never reports more than they do.
+  const percent = Math.min(front?.percent ?? 100, (front && percentNow(users?.seconds ?? [])) ?? 100);
+  const isBad = percent < 100;
+  const failed = isBad ? front?.requests.findLast((one) => !isGood(one)) : undefined;
   const lost = users ? unansweredOf(users.total) : 0;
   const title: Note = front
-    ? { words: TEXT.users.served(front.percent), colour: isBad ? BAD : GOOD }
+    ? { words: TEXT.users.served(percent), colour: isBad ? BAD : GOOD }
     : { words: users?.isAsking ? TEXT.users.waiting : TEXT.users.none, colour: SOFT };
   const cause = failed && { words: causeOf(failed), colour: BAD };
   const total = lost > 0 ? { words: TEXT.users.lost(lost), colour: SOFT } : undefined;
   const control = controlOf(map, isBad);
   const notes = [title, cause, total].flatMap((note) => note ?? []);
-  const width = area.width - FACES_WIDTH - GAP;
+  const room = area.width - FACES_WIDTH - GAP;
+  const buttonWidth = control ? Math.min(sheet.by(room, room / 2), widestOf([control.words]) + 20) : 0;
+  const width = room - sheet.by(0, buttonWidth + 4);
   const start = shifted(area, FACES_WIDTH + GAP, 13);
   const drawing = [
-    faded(customers(shifted(area, FACES_WIDTH / 2, 26), front?.pleased ?? 100, 0.72), front === undefined),
-    notes.slice(0, control ? 2 : 3).map((note, i) => noteText(shifted(start, 0, i * LINE), note, width)),
-    text(shifted(area, FACES_WIDTH / 2, 64), SHARED.users.title, { width: FACES_WIDTH, colour: SOFT }),
+    faded(
+      customers(shifted(area, FACES_WIDTH / 2, 26), Math.min(percent, front?.pleased ?? 100), 0.72),
+      front === undefined,
+    ),
+    notes
+      .slice(0, control || sheet.isNarrow ? 2 : 3)
+      .map((note, i) => noteText(shifted(start, 0, i * LINE), note, width)),
+    !sheet.isNarrow &&
+      text(shifted(area, FACES_WIDTH / 2, 64), SHARED.users.title, { width: FACES_WIDTH, colour: SOFT }),
   ];
-  const label = `${SHARED.users.title}: ${notes.map(({ words }) => words).join(', ')}`;
+  const label = [
+    `${SHARED.users.title}:`,
+    users ? saysOf(users, undefined) : title.words,
+    front && SHARED.users.share(percent),
+    cause?.words,
+  ]
+    .filter(Boolean)
+    .join(' ');
   sheet.add('users', drawing, {
     area,
     label,
     tooltip: label,
+    handle: rect(0, 0, FACES_WIDTH + width, 50),
     isPinned: true,
     glides: true,
     selects: { type: 'ghost', component: 'users' },
   });
   if (control) {
-    const place = rect(start.x, area.y + 52, Math.min(width, widestOf([control.words]) + 24), 34);
+    const place = sheet.by(
+      rect(start.x, area.y + 52, buttonWidth, 34),
+      rect(right(area) - buttonWidth, area.y + 6, buttonWidth, 38),
+    );
     addButton(sheet, 'users/button', place, control.words, { action: control.action, isPinned: true });
   }
   const pipes = pipesOf(map);

@@ -8,6 +8,7 @@ export const OPTIONS: readonly string[] = [
   'picture',
   'seed',
   'view',
+  'layers',
   'level',
   'lang',
   'theme',

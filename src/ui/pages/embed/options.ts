@@ -6,6 +6,7 @@ import {
   type AddressOption,
   type Grammar,
   LANGUAGE,
+  LAYERS,
   readAddress,
   SEED,
   SPEED,
@@ -31,6 +32,7 @@ export interface EmbedOptions {
   readonly seed?: number;
   /** The view that the story begins in. */
   readonly view: string;
+  readonly layers?: string;
   readonly level: Telling;
   readonly lang: LanguageCode;
   /** Colours of the page around, as six hex digits. */
@@ -99,6 +101,7 @@ export const GRAMMAR: Grammar<Asked> = {
   picture: matching('picture', 'as “Copy embed” wrote it'),
   seed: { ...SEED, inForce: ({ seed = 1 }) => `${seed}` },
   view: VIEW,
+  layers: LAYERS,
   level: {
     allowed: 'gist, parts or messages',
     read: (text) => LEVELS.filter((level) => level === text).map((level) => ({ level }))[0],
@@ -136,13 +139,14 @@ export function embedOptions(search: string, hash = ''): EmbedOptions {
 const isScenario = (text: string): text is ScenarioName => (SCENARIO_NAMES as readonly string[]).includes(text);
 
 /** The address of the whole page with the same story, from its beginning. */
-export function linkOf({ run, scenario, lesson = scenario, seed, view, lang }: EmbedOptions): string {
+export function linkOf({ run, scenario, lesson = scenario, seed, view, layers, lang }: EmbedOptions): string {
   // A payload has capitals, and neither dots nor slashes.
   const isNamed = run === undefined && /^[a-z\d-]+$|[./]/.test(lesson);
   const search = {
     ...(isNamed && { lesson }),
     ...(seed !== undefined && { seed: `${seed}` }),
     ...(view !== FIRST_VIEW && { view }),
+    ...(layers !== undefined && { layers }),
     ...(lang !== 'en' && { lang }),
   };
   const fragment = isNamed ? '' : `#${new URLSearchParams(run === undefined ? { lesson } : { run })}`;

@@ -1,5 +1,5 @@
 import { lazy, type ReactNode, useEffect, useRef } from 'react';
-import { isIdea } from '../../../model/view-addresses.ts';
+import { isIdea, isMap } from '../../../model/view-addresses.ts';
 import { listenToKeys } from '../../features/actions/shortcuts.ts';
 import { ClusterDiagram } from '../../features/diagram/ClusterDiagram.tsx';
 import { DropZone } from '../../features/editor/DropZone.tsx';
@@ -25,7 +25,7 @@ import {
 import { useSession } from '../../session/context.ts';
 import { useIsDrawing } from '../../session/partition-drawing.ts';
 import { preferences, showTheme } from '../../session/preferences.ts';
-import { useComparison, useHasOwnApp, usePreferences, useView } from '../../session/selectors.ts';
+import { useComparison, useDrawnView, useHasOwnApp, usePreferences, useView } from '../../session/selectors.ts';
 import type { Session } from '../../session/session.ts';
 import styles from './App.module.css';
 import { Dialogs } from './dialogs/Dialogs.tsx';
@@ -115,7 +115,7 @@ function useIsDockBeside(): boolean {
   const hasLesson = useLesson(({ lesson }) => lesson !== undefined);
   // A program needs the full height of any window.
   const hasCode = useView(({ editorText }) => editorText?.text.includes('controller.js') === true);
-  const showsMap = useView(({ address }) => address === 'map');
+  const showsMap = isMap(useDrawnView());
   const needsHeight = showsMap || (showsIdea && hasCode);
   return useMedia(needsHeight ? WIDE : showsIdea ? WIDE_AND_LOW : WIDE_AND_LOWER) && isOpen && !hasLesson;
 }

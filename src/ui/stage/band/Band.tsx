@@ -1,6 +1,7 @@
 import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
 import type { Beat } from '../../../model/story.ts';
+import { isMap } from '../../../model/view-addresses.ts';
 import { hueOf } from '../../../scene/kit/colours.ts';
 import { beatText } from '../../../words/first-words.ts';
 import { Button } from '../../kit/Button.tsx';
@@ -9,7 +10,7 @@ import { Explained } from '../../kit/terms/Term.tsx';
 import { durationText } from '../../kit/time.ts';
 import { PHONE, useMedia } from '../../kit/use-media.ts';
 import { useSession } from '../../session/context.ts';
-import { usePreferences, useView } from '../../session/selectors.ts';
+import { useDrawnView, usePreferences, useView } from '../../session/selectors.ts';
 import { hasNextBeat, hasPreviousBeat, nextBeat, previousBeat } from '../../session/story.ts';
 import { type Sentence, whileMoving } from '../sentence.ts';
 import { TEXT } from '../text.ts';
@@ -65,8 +66,9 @@ export function Band({ isEmbedded = false, isInert, controls, children }: BandPr
 const LONG = 150;
 
 function Lines({ sentence: { lines, numbered } }: { readonly sentence: Sentence }): ReactNode {
+  const view = useDrawnView();
   // The map and the pictures of ideas have no such numbers, or have their own.
-  const isNumbered = useView(({ address }) => address !== 'map' && !address.startsWith('idea/'));
+  const isNumbered = !isMap(view) && !view.startsWith('idea/');
   const all = lines.map(({ text }) => text).join(' ');
   return (
     <p key={all} className={styles.sentence} data-long={all.length > LONG}>

@@ -46,12 +46,14 @@ function Cut({ offer: { story: whole, parts } }: { readonly offer: Offer }) {
   const last = Math.max(first, wantedLast);
   const names = parts.map(({ name }) => name);
   const view = useView((state) => state.address);
+  const layers = useView((state) => state.choices.layers);
   const { telling } = preferences.getState();
   const { lang } = document.documentElement;
   const story = {
     ...(first > 0 && { from: parts[first]?.from }),
     ...(last < parts.length - 1 && { to: parts[last]?.to }),
     ...(view !== FIRST_VIEW && { view }),
+    ...(layers !== undefined && { layers }),
     ...(telling !== 'gist' && { level: telling }),
     ...(lang !== 'en' && { lang }),
     ...whole,

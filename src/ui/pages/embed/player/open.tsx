@@ -8,6 +8,7 @@ import { SessionContext } from '../../../session/context.ts';
 import { createSession } from '../../../session/create-session.ts';
 import { preferences } from '../../../session/preferences.ts';
 import type { Session } from '../../../session/session.ts';
+import { setChoice } from '../../../session/view.ts';
 import { loadPicture } from '../../../stage/Diagram.tsx';
 import type { Opening, OpenPlayer } from '../player-api.ts';
 import type { Command } from '../protocol.ts';
@@ -32,6 +33,7 @@ export const openPlayer: OpenPlayer = async (opening) => {
   preferences.setState({ showMinimap: false, telling: options.level });
   const session = createSession(createWorkerSource());
   session.view.setState({ address: options.view });
+  setChoice(session, 'layers', options.layers);
   const stopReporting = reportProgress(session, opening.progress);
   // The poster stays until the diagram can take its place.
   const opened = Promise.all([openShow(session, opening), loadPicture(options.view)]);

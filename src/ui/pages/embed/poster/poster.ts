@@ -93,7 +93,7 @@ function sceneOf({ drawings, title }: Picture): SVGElement | undefined {
   }
 }
 
-/** As in the Machines view, the API server is the hub, and every other part has a wire to it. */
+/** The API server is the hub, and every other part has a wire to it. */
 function controlPlane({ parts, only }: Picture, words: FrameWords): HTMLElement {
   const part = (component: string, name: string, className: string | undefined): HTMLElement => {
     const card = make('div', `${styles.part} ${className}`, name);

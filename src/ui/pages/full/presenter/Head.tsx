@@ -3,6 +3,7 @@ import { createElement, Fragment, type ReactNode, useEffect } from 'react';
 import { useStore } from 'zustand';
 import type { Stop } from '../../../../model/lessons/lesson.ts';
 import type { Beat } from '../../../../model/story.ts';
+import { isMap } from '../../../../model/view-addresses.ts';
 import { hueOf } from '../../../../scene/kit/colours.ts';
 import { CaptionStrip } from '../../../features/caption/CaptionStrip.tsx';
 import { asDrawn } from '../../../features/lesson/as-drawn.ts';
@@ -20,7 +21,7 @@ import { componentName } from '../../../kit/hues.ts';
 import { Icon } from '../../../kit/icons.tsx';
 import { durationText } from '../../../kit/time.ts';
 import { useSession } from '../../../session/context.ts';
-import { useMirror, useView } from '../../../session/selectors.ts';
+import { useDrawnView, useMirror, useView } from '../../../session/selectors.ts';
 import { sentenceOf, situationStore, useSentence } from '../../../stage/Diagram.tsx';
 import { isAheadOfUsers, isStillAhead, statesResult } from './ahead.ts';
 import { Customers } from './Customers.tsx';
@@ -67,6 +68,7 @@ export function Head({ slide, isTyping }: { readonly slide: Slide; readonly isTy
     lead !== `${stop.name}.` &&
     !(task || stop.goal || isTyping) &&
     commands.length === 0;
+  const showsMap = isMap(useDrawnView());
   const drawsUsers = useStore(
     useSession().direction,
     ({ only }) => only?.includes('users') && !only.includes('kubectl'),
@@ -99,9 +101,10 @@ export function Head({ slide, isTyping }: { readonly slide: Slide; readonly isTy
         {stop?.goal && <Goal goal={stop.goal} />}
         {commands.length > 0 && <Rows rows={withoutEcho(commands)} />}
       </Fitted>
-      {page === 'picture' && !isTyping && !(drawsUsers && view === 'idea/cluster') && !HAS_OWN_USERS.test(view) && (
-        <Customers />
-      )}
+      {page === 'picture' &&
+        !isTyping &&
+        !(drawsUsers && (view === 'idea/cluster' || showsMap)) &&
+        !HAS_OWN_USERS.test(view) && <Customers />}
     </header>
   );
 }

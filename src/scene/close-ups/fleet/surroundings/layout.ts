@@ -1,9 +1,6 @@
-/** Where the large parts of the Machines view stand. It follows from the cluster's structure, never from its status. */
-import { LARGE } from '../../../model/sizes.ts';
-import { addressOf, type Context, machinesOf } from '../../kit/cards/context.ts';
-import { bottom, clamp, type Rect, rect, right, type Size } from '../../kit/geometry.ts';
-import { replicasOf } from '../../kit/status.ts';
-import { type Grid, gridOf, leastHeightOf } from './grid.ts';
+import { addressOf, type Context, machinesOf } from '../../../kit/cards/context.ts';
+import { bottom, clamp, type Rect, rect, right, type Size } from '../../../kit/geometry.ts';
+import { replicasOf } from '../../../kit/status.ts';
 
 export interface Layout extends Size {
   /** The lists stand in a column at the left. Otherwise they are a strip at the top. */
@@ -14,9 +11,6 @@ export interface Layout extends Size {
   /** In front of several API servers. */
   readonly balancer: Rect | undefined;
   readonly workers: Rect | undefined;
-  readonly grid: Grid | undefined;
-  /** The level at which requests run below the nodes. */
-  readonly laneY: number;
   readonly cloud: Rect | undefined;
   readonly users: Rect | undefined;
   /** The middle of the free column left of the frames. */
@@ -31,16 +25,8 @@ const LEAST_WIDTH = 320;
 const FOOT = 15;
 const PLANE_PARTS = ['etcd', 'scheduler', 'controller-manager', 'cloud'];
 
-/** The nodes that get a card. A control-plane node is its frame, unless the picture is about its pods. */
-export function nodesOf({ state, has, focus }: Context): string[] {
-  const workers = machinesOf(state, 'worker');
-  const isAsked = (name: string): boolean => has('control-planes') || focus.only?.includes(`node/${name}`) === true;
-  const planes = machinesOf(state, 'control-plane').filter((name) => workers.length === 0 || isAsked(name));
-  return [...planes, ...workers];
-}
-
-/** With `tilesHeight` the nodes get no cards. It gives the least height of their frame at a width. */
-export function layoutOf(context: Context, room: Size, tilesHeight?: (width: number) => number): Layout {
+/** `tilesHeight` gives the least height of the nodes' frame at a width. */
+export function layoutOf(context: Context, room: Size, tilesHeight: (width: number) => number): Layout {
   const { state, has, hasControls } = context;
   const width = Math.max(LEAST_WIDTH, room.width);
   const hasLeft = ['kubectl', 'workloads', 'services', 'users'].some(has);
@@ -56,33 +42,22 @@ export function layoutOf(context: Context, room: Size, tilesHeight?: (width: num
   const isOneStrip = width >= NARROW && !hasControls;
   const youHeight = !hasSidebar && (has('kubectl') || (isOneStrip && hasLists)) ? 30 + gap : 0;
   const listsHeight = !hasSidebar && hasLists && !isOneStrip ? 26 + gap : 0;
-  const nodes = has('workers') ? nodesOf(context) : [];
+  const nodes = has('workers') ? machinesOf(state, 'worker') : [];
   const balancerGap = addressOf(state, 'load-balancer') === undefined ? gap : 44;
   const hasCloud = addressOf(state, 'cloud') !== undefined && (has('cloud') || has('users'));
   const hasUsers = has('users');
-  const laneHeight = hasCloud ? 22 : !hasUsers ? 0 : tilesHeight ? 8 : hasSidebar ? (isLow ? 30 : 38) : 16;
+  const laneHeight = hasCloud ? 22 : hasUsers ? 8 : 0;
   const cloudHeight = hasCloud ? 58 : 0;
   const usersHeight = hasUsers && !hasSidebar ? 44 + (hasCloud ? 14 : 0) : 0;
-  const below =
-    laneHeight + cloudHeight + usersHeight + (hasSidebar && hasUsers && !hasCloud && !tilesHeight ? 6 : FOOT);
+  const below = laneHeight + cloudHeight + usersHeight + FOOT;
   const controlTop = top + youHeight + listsHeight;
   // The sidebar needs room for a few lines between its buttons and the users.
   const given = Math.max(room.height, hasSidebar && hasUsers ? 372 : 0);
   const free = given - controlTop - balancerGap - below;
 
-  const controlHeight = controlHeightOf(
-    context,
-    band(0, free),
-    tilesHeight && nodes.length > 0 ? Infinity : nodes.length,
-  );
-  const leastWorkers =
-    nodes.length === 0
-      ? 0
-      : (tilesHeight?.(band(0, 0).width) ?? leastHeightOf(nodes.length, band(0, 0).width, free - controlHeight));
-  const workersHeight =
-    nodes.length === 0
-      ? 0
-      : clamp(free - controlHeight, leastWorkers, Math.max(leastWorkers, nodes.length > 5 || tilesHeight ? 900 : 460));
+  const controlHeight = controlHeightOf(context, band(0, free), nodes.length > 0);
+  const leastWorkers = nodes.length === 0 ? 0 : tilesHeight(band(0, 0).width);
+  const workersHeight = nodes.length === 0 ? 0 : clamp(free - controlHeight, leastWorkers, Math.max(leastWorkers, 900));
   // What is left over stands above and below, so that a picture of few parts is in the middle.
   const spare = nodes.length === 0 ? Math.max(0, Math.floor((free - controlHeight) / 2.5)) : 0;
   const control = band(controlTop + (hasSidebar ? spare : 0), controlHeight);
@@ -104,21 +79,18 @@ export function layoutOf(context: Context, room: Size, tilesHeight?: (width: num
     you: has('kubectl') ? (hasSidebar || isOneStrip ? you : { ...you, y: top + listsHeight }) : undefined,
     lists: !hasLists ? undefined : hasSidebar ? rect(margin, listsTop, sidebar, listsEnd - listsTop) : strip,
     balancer: balancerGap === gap ? undefined : rect(middle - 118, bottom(control) + 8, 236, 28),
-    grid: workers && !tilesHeight ? gridOf(nodes, workers) : undefined,
-    laneY: end + Math.round(laneHeight / 2) - (hasSidebar && !hasCloud ? 1 : 0),
     users: hasUsers ? usersBox : undefined,
     gutterX: hasSidebar ? Math.round((margin + sidebar + left) / 2) : Math.round(margin / 2),
   };
 }
 
-/** The control plane takes about two fifths of the height, and gives way to many nodes. */
-function controlHeightOf({ state, has }: Context, { width, height }: Rect, nodes: number): number {
+/** The control plane takes about a fifth of the height, unless it stands alone. */
+function controlHeightOf({ state, has }: Context, { width, height }: Rect, hasNodes: boolean): number {
   const replicas = Math.max(replicasOf(state, 'etcd').length, replicasOf(state, 'apiserver').length);
   const hasParts = PLANE_PARTS.some(has);
   if (width < NARROW) return replicas > 1 ? 208 : hasParts ? 158 : 116;
-  const least = replicas > 1 ? 214 : !hasParts ? 124 : nodes > LARGE.workers ? 160 : 150;
-  const most = replicas > 1 ? 320 : hasParts || nodes === 0 ? 276 : 220;
-  const share =
-    nodes === 0 ? 1 : nodes > LARGE.workers ? 0.22 : !hasParts ? 0.34 : nodes > 24 ? 0.3 : nodes > 6 ? 0.36 : 0.425;
+  const least = replicas > 1 ? 214 : !hasParts ? 124 : hasNodes ? 160 : 150;
+  const most = replicas > 1 ? 320 : hasParts || !hasNodes ? 276 : 220;
+  const share = hasNodes ? 0.22 : 1;
   return Math.round(clamp(height * share + (replicas > 1 ? 20 : 0), least, most));
 }

@@ -1,19 +1,19 @@
 /** etcd shows its newest keys. */
-import type { CustomResourceDefinition } from '../../../model/api/generated/types.ts';
-import type { KubernetesObject } from '../../../model/api/object.ts';
-import type { ClusterState } from '../../../model/cluster-state.ts';
-import { objectsOf } from '../../../model/cluster-state.ts';
-import { isSystemKey } from '../../../model/keys.ts';
-import { isFleet } from '../../../model/view-addresses.ts';
-import { isLeader, viewOf } from '../../../model/views/components.ts';
-import type { Context } from '../../kit/cards/context.ts';
-import { paragraph, partBoxes } from '../../kit/cards/part.ts';
-import { BAD, FAINT, hueOf } from '../../kit/colours.ts';
-import { code, either, group, icon, optional, row, SMALL, text } from '../../kit/drawing/row.ts';
-import { type Rect, right } from '../../kit/geometry.ts';
-import type { Box, Mark } from '../../kit/scene.ts';
-import { foremost, replicasOf } from '../../kit/status.ts';
-import { TEXT } from '../../kit/text.ts';
+import type { CustomResourceDefinition } from '../../../../model/api/generated/types.ts';
+import type { KubernetesObject } from '../../../../model/api/object.ts';
+import type { ClusterState } from '../../../../model/cluster-state.ts';
+import { objectsOf } from '../../../../model/cluster-state.ts';
+import { isSystemKey } from '../../../../model/keys.ts';
+import { isFleet } from '../../../../model/view-addresses.ts';
+import { isLeader, viewOf } from '../../../../model/views/components.ts';
+import type { Context } from '../../../kit/cards/context.ts';
+import { paragraph, partBoxes } from '../../../kit/cards/part.ts';
+import { BAD, FAINT, hueOf } from '../../../kit/colours.ts';
+import { code, either, group, icon, optional, row, SMALL, text } from '../../../kit/drawing/row.ts';
+import { type Rect, right } from '../../../kit/geometry.ts';
+import type { Box, Mark } from '../../../kit/scene.ts';
+import { foremost, replicasOf } from '../../../kit/status.ts';
+import { TEXT } from '../../../kit/text.ts';
 
 const LINE = 21;
 

@@ -1,16 +1,16 @@
 /** The API server is the hub. It shows the object of the current request. */
-import type { Node, Pod, Service } from '../../../model/api/generated/types.ts';
-import type { KubernetesObject } from '../../../model/api/object.ts';
-import type { MessageView } from '../../../model/cluster.ts';
-import { isSystemKey, splitKey } from '../../../model/keys.ts';
-import { podState } from '../../../model/pod-status.ts';
-import { countEndpoints } from '../../../model/requests.ts';
-import { readyOf, templateOf } from '../../kit/apps.ts';
-import type { Context } from '../../kit/cards/context.ts';
-import { paragraph, replicaBoxes, replicaStrip } from '../../kit/cards/part.ts';
-import { BAD, BRAND, INK, ON_BRAND, SURFACE } from '../../kit/colours.ts';
-import { DOWN, ground, rule } from '../../kit/drawing/boxes.ts';
-import { wrap } from '../../kit/drawing/measure.ts';
+import type { Node, Pod, Service } from '../../../../model/api/generated/types.ts';
+import type { KubernetesObject } from '../../../../model/api/object.ts';
+import type { MessageView } from '../../../../model/cluster.ts';
+import { isSystemKey, splitKey } from '../../../../model/keys.ts';
+import { podState } from '../../../../model/pod-status.ts';
+import { countEndpoints } from '../../../../model/requests.ts';
+import { readyOf, templateOf } from '../../../kit/apps.ts';
+import type { Context } from '../../../kit/cards/context.ts';
+import { paragraph, replicaBoxes, replicaStrip } from '../../../kit/cards/part.ts';
+import { BAD, BRAND, INK, ON_BRAND, SURFACE } from '../../../kit/colours.ts';
+import { DOWN, ground, rule } from '../../../kit/drawing/boxes.ts';
+import { wrap } from '../../../kit/drawing/measure.ts';
 import {
   centred,
   code,
@@ -24,12 +24,12 @@ import {
   stepNumber,
   text,
   title,
-} from '../../kit/drawing/row.ts';
-import { bottom, type Rect, rect, right } from '../../kit/geometry.ts';
-import type { Box, Mark } from '../../kit/scene.ts';
-import { foremost, replicasOf } from '../../kit/status.ts';
-import { summaryOf } from '../../kit/summaries.ts';
-import { TEXT } from '../../kit/text.ts';
+} from '../../../kit/drawing/row.ts';
+import { bottom, type Rect, rect, right } from '../../../kit/geometry.ts';
+import type { Box, Mark } from '../../../kit/scene.ts';
+import { foremost, replicasOf } from '../../../kit/status.ts';
+import { summaryOf } from '../../../kit/summaries.ts';
+import { TEXT } from '../../../kit/text.ts';
 import { newestObjects } from './etcd.ts';
 
 export function apiServerBoxes(context: Context, area: Rect): Box[] {

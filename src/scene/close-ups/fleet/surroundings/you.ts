@@ -1,14 +1,14 @@
 /** The reader's own place: a way to create something, kubectl with its wire to the API server, and the last command. */
 
-import { addressOf, type Context } from '../../kit/cards/context.ts';
-import { FAINT, INK } from '../../kit/colours.ts';
-import { acting, button, CARD, ground } from '../../kit/drawing/boxes.ts';
-import { wrap } from '../../kit/drawing/measure.ts';
-import { centred, code, icon, optional, row, SMALL, stepNumber, title } from '../../kit/drawing/row.ts';
-import { bottom, centre, type Point, point, type Rect, rect, right } from '../../kit/geometry.ts';
-import { programBoxes } from '../../kit/outside-programs.ts';
-import type { Box } from '../../kit/scene.ts';
-import { TEXT } from '../../kit/text.ts';
+import { addressOf, type Context } from '../../../kit/cards/context.ts';
+import { FAINT, INK } from '../../../kit/colours.ts';
+import { acting, button, CARD, ground } from '../../../kit/drawing/boxes.ts';
+import { wrap } from '../../../kit/drawing/measure.ts';
+import { centred, code, icon, optional, row, SMALL, stepNumber, title } from '../../../kit/drawing/row.ts';
+import { bottom, centre, type Point, point, type Rect, rect, right } from '../../../kit/geometry.ts';
+import { programBoxes } from '../../../kit/outside-programs.ts';
+import type { Box } from '../../../kit/scene.ts';
+import { TEXT } from '../../../kit/text.ts';
 import { controlWire, type Drawing, type Places } from './control-plane.ts';
 import type { Layout } from './layout.ts';
 

@@ -1,11 +1,11 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { perform } from '../../../engine/inputs/acts/acts.ts';
-import { bySuite, SEED } from '../../../engine/testing/effort.ts';
-import { begin, lookAhead, STORIES, type StoryToTell, wordsOf } from '../../../engine/testing/stories.ts';
-import { disagreements } from '../../../engine/testing/story-agreement.ts';
-import { answered, watchCluster } from '../../../headless/scene.ts';
-import { percentNow } from '../../../model/tallies.ts';
+import { perform } from '../../engine/inputs/acts/acts.ts';
+import { bySuite, SEED } from '../../engine/testing/effort.ts';
+import { begin, lookAhead, STORIES, type StoryToTell, wordsOf } from '../../engine/testing/stories.ts';
+import { disagreements } from '../../engine/testing/story-agreement.ts';
+import { answered, watchCluster } from '../../headless/scene.ts';
+import { percentNow } from '../../model/tallies.ts';
 import {
   type AppPlan,
   anyStory,
@@ -13,9 +13,9 @@ import {
   type StoryPlan,
   storyOf,
   UNKNOWN_KIND,
-} from '../../testing/random-stories.ts';
-import { claimsOnScene } from '../../testing/step-claims.ts';
-import { loadView } from '../../views.ts';
+} from '../testing/random-stories.ts';
+import { claimsOnScene } from '../testing/step-claims.ts';
+import { loadView } from '../views.ts';
 
 const VIEWS = await Promise.all(
   (['machines', 'apps', 'idea/cluster'] as const).map(async (name) => [name, await loadView(name)] as const),

@@ -1,17 +1,17 @@
 /** The controller managers show the controller that acts, with the desired and the actual state of its object. */
-import { componentOf } from '../../../model/address.ts';
-import type { Node, Pod } from '../../../model/api/generated/types.ts';
-import type { KubernetesObject } from '../../../model/api/object.ts';
-import { objectsOf } from '../../../model/cluster-state.ts';
-import { keyIn, keyOf, splitKey } from '../../../model/keys.ts';
-import { podsOwnedBy } from '../../../model/pod-groups.ts';
-import { endpointsOf } from '../../../model/requests.ts';
-import { oldestFirst, readyOf } from '../../kit/apps.ts';
-import { addressOf, type Context } from '../../kit/cards/context.ts';
-import { paragraph, partBoxes } from '../../kit/cards/part.ts';
-import { FAINT, hueOf, INK, SOFT } from '../../kit/colours.ts';
-import { controllerOfKind, controllerTitle, kindOfController } from '../../kit/controllers.ts';
-import { ABSENT, ground } from '../../kit/drawing/boxes.ts';
+import { componentOf } from '../../../../model/address.ts';
+import type { Node, Pod } from '../../../../model/api/generated/types.ts';
+import type { KubernetesObject } from '../../../../model/api/object.ts';
+import { objectsOf } from '../../../../model/cluster-state.ts';
+import { keyIn, keyOf, splitKey } from '../../../../model/keys.ts';
+import { podsOwnedBy } from '../../../../model/pod-groups.ts';
+import { endpointsOf } from '../../../../model/requests.ts';
+import { oldestFirst, readyOf } from '../../../kit/apps.ts';
+import { addressOf, type Context } from '../../../kit/cards/context.ts';
+import { paragraph, partBoxes } from '../../../kit/cards/part.ts';
+import { FAINT, hueOf, INK, SOFT } from '../../../kit/colours.ts';
+import { controllerOfKind, controllerTitle, kindOfController } from '../../../kit/controllers.ts';
+import { ABSENT, ground } from '../../../kit/drawing/boxes.ts';
 import {
   code,
   either,
@@ -25,11 +25,11 @@ import {
   text,
   title,
   versionTag,
-} from '../../kit/drawing/row.ts';
-import { type Rect, right } from '../../kit/geometry.ts';
-import type { Box, Mark } from '../../kit/scene.ts';
-import { summaryOf } from '../../kit/summaries.ts';
-import { TEXT } from '../../kit/text.ts';
+} from '../../../kit/drawing/row.ts';
+import { type Rect, right } from '../../../kit/geometry.ts';
+import type { Box, Mark } from '../../../kit/scene.ts';
+import { summaryOf } from '../../../kit/summaries.ts';
+import { TEXT } from '../../../kit/text.ts';
 
 /** More pods than this are not drawn on the card. */
 const MOST_GLYPHS = 12;

@@ -1,16 +1,16 @@
 /** What the lists beside the machines hold: workloads, Services, and the other objects that people have applied. */
-import type { Service } from '../../../model/api/generated/types.ts';
-import type { KubernetesObject } from '../../../model/api/object.ts';
-import { objectsOf } from '../../../model/cluster-state.ts';
-import { isSystemKey } from '../../../model/keys.ts';
-import { SHORT_KINDS, WORKLOAD_KINDS } from '../../../model/kinds.ts';
-import { countEndpoints } from '../../../model/requests.ts';
-import type { App } from '../../kit/apps.ts';
-import type { Context } from '../../kit/cards/context.ts';
-import { SYSTEM_COLOUR } from '../../kit/colours.ts';
-import type { Colour } from '../../kit/scene.ts';
-import { SUMMARIES, type Summary, summaryOf } from '../../kit/summaries.ts';
-import { TEXT } from '../../kit/text.ts';
+import type { Service } from '../../../../model/api/generated/types.ts';
+import type { KubernetesObject } from '../../../../model/api/object.ts';
+import { objectsOf } from '../../../../model/cluster-state.ts';
+import { isSystemKey } from '../../../../model/keys.ts';
+import { SHORT_KINDS, WORKLOAD_KINDS } from '../../../../model/kinds.ts';
+import { countEndpoints } from '../../../../model/requests.ts';
+import type { App } from '../../../kit/apps.ts';
+import type { Context } from '../../../kit/cards/context.ts';
+import { SYSTEM_COLOUR } from '../../../kit/colours.ts';
+import type { Colour } from '../../../kit/scene.ts';
+import { SUMMARIES, type Summary, summaryOf } from '../../../kit/summaries.ts';
+import { TEXT } from '../../../kit/text.ts';
 
 export interface Entry {
   readonly key: string;

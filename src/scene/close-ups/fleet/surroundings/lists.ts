@@ -1,9 +1,9 @@
 /** Objects are not machines, so they stand in lists outside both frames. What does not fit is on further pages. */
-import type { App } from '../../kit/apps.ts';
-import type { Context } from '../../kit/cards/context.ts';
-import { BAD, FAINT, hueOf, INK, LINE, SOFT, SURFACE } from '../../kit/colours.ts';
-import { ground, rule } from '../../kit/drawing/boxes.ts';
-import type { IconName } from '../../kit/drawing/icons.ts';
+import type { App } from '../../../kit/apps.ts';
+import type { Context } from '../../../kit/cards/context.ts';
+import { BAD, FAINT, hueOf, INK, LINE, SOFT, SURFACE } from '../../../kit/colours.ts';
+import { ground, rule } from '../../../kit/drawing/boxes.ts';
+import type { IconName } from '../../../kit/drawing/icons.ts';
 import {
   centred,
   code,
@@ -20,10 +20,10 @@ import {
   text,
   title,
   versionTag,
-} from '../../kit/drawing/row.ts';
-import { type Rect, rect, right } from '../../kit/geometry.ts';
-import type { Box, Mark } from '../../kit/scene.ts';
-import { TEXT } from '../../kit/text.ts';
+} from '../../../kit/drawing/row.ts';
+import { type Rect, rect, right } from '../../../kit/geometry.ts';
+import type { Box, Mark } from '../../../kit/scene.ts';
+import { TEXT } from '../../../kit/text.ts';
 import { type Entry, entriesOf } from './entries.ts';
 
 /** One line of the sidebar, which can be drawn at any level. */

@@ -1,20 +1,19 @@
 /** The cloud is a place outside the cluster. Its load balancer stands in the way of requests. */
-import type { Service } from '../../../model/api/generated/types.ts';
-import { isSystemKey } from '../../../model/keys.ts';
-import type { BalancerView } from '../../../model/views/cloud.ts';
-import { viewOf } from '../../../model/views/components.ts';
-import { addressOf, type Context } from '../../kit/cards/context.ts';
-import { BAD, CANVAS, hueOf, mix } from '../../kit/colours.ts';
-import { acting, button, CARD, DOWN, ground } from '../../kit/drawing/boxes.ts';
-import { code, icon, optional, row, SMALL, text, title } from '../../kit/drawing/row.ts';
-import { centre, clamp, point, type Rect, rect, right } from '../../kit/geometry.ts';
-import type { Box } from '../../kit/scene.ts';
-import { TEXT } from '../../kit/text.ts';
+import type { Service } from '../../../../model/api/generated/types.ts';
+import { isSystemKey } from '../../../../model/keys.ts';
+import type { BalancerView } from '../../../../model/views/cloud.ts';
+import { viewOf } from '../../../../model/views/components.ts';
+import { addressOf, type Context } from '../../../kit/cards/context.ts';
+import { BAD, CANVAS, hueOf, mix } from '../../../kit/colours.ts';
+import { acting, button, CARD, DOWN, ground } from '../../../kit/drawing/boxes.ts';
+import { code, icon, optional, row, SMALL, text, title } from '../../../kit/drawing/row.ts';
+import { centre, clamp, point, type Rect, rect, right } from '../../../kit/geometry.ts';
+import type { Box } from '../../../kit/scene.ts';
+import { TEXT } from '../../../kit/text.ts';
 import { controlWire, type Drawing, type Places } from './control-plane.ts';
-import type { Source } from './lanes.ts';
 import type { Layout } from './layout.ts';
 
-export function cloud(context: Context, layout: Layout, places: Places): Drawing & { readonly balancer?: Source } {
+export function cloud(context: Context, layout: Layout, places: Places): Drawing {
   const { state, roles, users, service, services, hasControls, shows } = context;
   const { cloud: area, gutterX } = layout;
   const address = addressOf(state, 'cloud');
@@ -83,7 +82,7 @@ export function cloud(context: Context, layout: Layout, places: Places): Drawing
   const wires = isWired
     ? [{ ...controlWire(context, 'cloud-controller-manager', address, points), colour: mix(hue, 70, CANVAS) }]
     : [];
-  return { boxes, wires, balancer: shown && { ...middle, id: 'cloud/balancer' } };
+  return { boxes, wires };
 }
 
 function balancerBox({ roles }: Context, balancer: BalancerView, area: Rect, address: string): Box {

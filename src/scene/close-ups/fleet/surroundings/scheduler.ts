@@ -1,18 +1,18 @@
 /** The scheduler shows the pods that have no node yet, or else its last decision. */
 
-import { isSystemKey } from '../../../model/keys.ts';
-import { podsBy } from '../../../model/pod-groups.ts';
-import { viewOf } from '../../../model/views/components.ts';
-import { oldestFirst } from '../../kit/apps.ts';
-import type { Context } from '../../kit/cards/context.ts';
-import { paragraph, partBoxes } from '../../kit/cards/part.ts';
-import { podCells } from '../../kit/cards/pods.ts';
-import { BAD, FAINT, INK } from '../../kit/colours.ts';
-import { code, type Items, icon, optional, row, SMALL, text } from '../../kit/drawing/row.ts';
-import { inset, type Rect, right } from '../../kit/geometry.ts';
-import type { Box, Mark } from '../../kit/scene.ts';
-import { foremost, replicasOf } from '../../kit/status.ts';
-import { TEXT } from '../../kit/text.ts';
+import { isSystemKey } from '../../../../model/keys.ts';
+import { podsBy } from '../../../../model/pod-groups.ts';
+import { viewOf } from '../../../../model/views/components.ts';
+import { oldestFirst } from '../../../kit/apps.ts';
+import type { Context } from '../../../kit/cards/context.ts';
+import { paragraph, partBoxes } from '../../../kit/cards/part.ts';
+import { podCells } from '../../../kit/cards/pods.ts';
+import { BAD, FAINT, INK } from '../../../kit/colours.ts';
+import { code, type Items, icon, optional, row, SMALL, text } from '../../../kit/drawing/row.ts';
+import { inset, type Rect, right } from '../../../kit/geometry.ts';
+import type { Box, Mark } from '../../../kit/scene.ts';
+import { foremost, replicasOf } from '../../../kit/status.ts';
+import { TEXT } from '../../../kit/text.ts';
 
 export function schedulerBoxes(context: Context, area: Rect): Box[] {
   const { state } = context;

@@ -1,23 +1,23 @@
 /** The control plane: one frame, with the API server in its middle and a wire from every other part to it. */
-import type { Pod } from '../../../model/api/generated/types.ts';
-import { objectsOf } from '../../../model/cluster-state.ts';
-import { isSystemKey } from '../../../model/keys.ts';
-import { linkBetween } from '../../../model/links.ts';
-import { viewOf } from '../../../model/views/components.ts';
-import { addressOf, type Context, machinesOf } from '../../kit/cards/context.ts';
-import { podCells } from '../../kit/cards/pods.ts';
-import { BAD, BRAND, CANVAS, GROUND_CONTROL, INK, mix, OUTLINE, WIRE } from '../../kit/colours.ts';
-import { CARD, DOWN, ground } from '../../kit/drawing/boxes.ts';
-import { code, either, icon, optional, row, SMALL, text, title } from '../../kit/drawing/row.ts';
-import { bottom, centre, clamp, columns, type Point, point, type Rect, rect, right } from '../../kit/geometry.ts';
-import type { Box, Scene, Wire } from '../../kit/scene.ts';
-import { nodeLabel, nodeStatus, replicasOf, statusItem } from '../../kit/status.ts';
-import { TEXT } from '../../kit/text.ts';
+import type { Pod } from '../../../../model/api/generated/types.ts';
+import { objectsOf } from '../../../../model/cluster-state.ts';
+import { isSystemKey } from '../../../../model/keys.ts';
+import { linkBetween } from '../../../../model/links.ts';
+import { viewOf } from '../../../../model/views/components.ts';
+import { addressOf, type Context, machinesOf } from '../../../kit/cards/context.ts';
+import { podCells } from '../../../kit/cards/pods.ts';
+import { BAD, BRAND, CANVAS, GROUND_CONTROL, INK, mix, OUTLINE, WIRE } from '../../../kit/colours.ts';
+import { CARD, DOWN, ground } from '../../../kit/drawing/boxes.ts';
+import { code, either, icon, optional, row, SMALL, text, title } from '../../../kit/drawing/row.ts';
+import { bottom, centre, clamp, columns, type Point, point, type Rect, rect, right } from '../../../kit/geometry.ts';
+import type { Box, Scene, Wire } from '../../../kit/scene.ts';
+import { nodeLabel, nodeStatus, replicasOf, statusItem } from '../../../kit/status.ts';
+import { TEXT } from '../../../kit/text.ts';
 import { apiServerBoxes } from './api-server.ts';
 import { cloudControllerBoxes, controllerManagerBoxes } from './controllers.ts';
 import { etcdBoxes } from './etcd.ts';
 import { type Layout, NARROW } from './layout.ts';
-import { plugBox } from './node-card.ts';
+import { plugBox } from './plug.ts';
 import { schedulerBoxes } from './scheduler.ts';
 
 export type Drawing = Pick<Scene, 'boxes' | 'wires'>;
@@ -102,7 +102,7 @@ export function controlWire({ state }: Context, from: string, to: string, points
 }
 
 /** The frame is the control-plane node. Several such machines, or a hosted one, stand in its heading. */
-function frame(context: Context, { control, grid, hasSidebar }: Layout, hub: Rect): Box[] {
+function frame(context: Context, { control, hasSidebar }: Layout, hub: Rect): Box[] {
   const { state } = context;
   const isRoomy = hub.y - control.y > 40;
   const y = isRoomy ? 22 : 17;
@@ -115,18 +115,17 @@ function frame(context: Context, { control, grid, hasSidebar }: Layout, hub: Rec
   // In a narrow picture kubectl's wire comes down through the middle of the heading.
   const strip = rect(hasSidebar ? from : Math.max(from, centre(hub).x + 14), control.y + y - 12, 0, 24);
   const room = right(control) - 10 - strip.x;
-  const own = machines.filter((name) => !grid?.cards.some((card) => card.name === name));
   const cells = columns(
-    { ...strip, width: Math.min(room, own.length * (own.length === 1 ? 330 : 220)) },
-    own.length,
+    { ...strip, width: Math.min(room, machines.length * (machines.length === 1 ? 330 : 220)) },
+    machines.length,
     6,
   );
-  const [only] = machines.length === 1 ? own : [];
+  const [only] = machines.length === 1 ? machines : [];
   const isHosted = machines.every((name) => state.machine(name)?.role === 'outside');
-  const used = own.length === 0 ? strip.x : right(cells.at(-1) as Rect) + 12;
+  const used = machines.length === 0 ? strip.x : right(cells.at(-1) as Rect) + 12;
   const pods = objectsOf<Pod>(
     state,
-    own.flatMap((name) => state.podsOnNode(name).filter((key) => context.showsSystem || !isSystemKey(key))),
+    machines.flatMap((name) => state.podsOnNode(name).filter((key) => context.showsSystem || !isSystemKey(key))),
   );
   const podsWidth = Math.min(pods.length * 24, right(control) - 14 - used);
   const whose = machines.length === 0 ? TEXT.controlPlane.absent : TEXT.controlPlane.hosted;
@@ -138,7 +137,7 @@ function frame(context: Context, { control, grid, hasSidebar }: Layout, hub: Rec
   ];
   return [
     { id: 'control-plane', layer: 'frame', ...control, marks, opens: 'control-plane' },
-    ...own.flatMap((name, i) => machineChip(context, name, cells[i] as Rect, own.length === 1)),
+    ...machines.flatMap((name, i) => machineChip(context, name, cells[i] as Rect, machines.length === 1)),
     ...(podsWidth < 22
       ? []
       : podCells(context, pods, rect(used, strip.y + 1, podsWidth, 22), pods.length, 'control-plane').boxes),

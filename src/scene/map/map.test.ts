@@ -1,0 +1,256 @@
+import { describe, expect, it } from 'vitest';
+import { type ClusterOptions, createCluster } from '../../engine/index.ts';
+import { svgOf } from '../../export/svg.ts';
+import { answered } from '../../headless/scene.ts';
+import { zoneNames } from '../../model/sizes.ts';
+import { BAD } from '../kit/colours.ts';
+import type { Focus } from '../kit/focus.ts';
+import { centre, right } from '../kit/geometry.ts';
+import { callingApps, objectsAlone } from '../testing/calling-apps.ts';
+import { manifestsOf, type Watched, watch } from '../testing/clusters.ts';
+import { textOf } from '../testing/flaws.ts';
+import { appManifest, denyAll, THREE_TIERS, type Tier } from '../testing/random-apps.ts';
+import { mapAt } from './index.ts';
+import { falseClaims } from './test-claims.ts';
+
+const WORKERS = ['kind-worker', 'kind-worker2', 'kind-worker3'];
+const WEB: Tier = { name: 'web', replicas: 3, service: 'NodePort' };
+/** What a window of 1440 × 900 leaves beside the guide. */
+const SIZE = { width: 1176, height: 692 };
+
+function look(watched: Watched, layers?: string, focus: Focus = {}) {
+  const choices = layers === undefined ? undefined : { layers };
+  const scene = answered(mapAt('machines'), watched, { hasControls: true, choices, ...focus }, SIZE);
+  const all = (prefix: string) => scene.boxes.filter(({ id }) => id.startsWith(prefix));
+  const box = (id: string) => scene.boxes.find((one) => one.id === id);
+  const text = (id: string) => textOf(scene.boxes.filter((one) => one.id === id));
+  expect(falseClaims(scene, watched)).toEqual([]);
+  return { ...scene, all, box, text };
+}
+
+function running(tiers: readonly Tier[] = [WEB], options: ClusterOptions = {}): Watched {
+  const watched = watch(createCluster({ seed: 1, ...options }));
+  watched.cluster.apply(appManifest(tiers));
+  watched.cluster.advance(40_000);
+  return watched;
+}
+
+const podsOf = ({ state }: Watched) => state.keysOfKind('Pod').filter((key) => key.startsWith('Pod/default/'));
+const addressesIn = (text = '') => text.match(/10\.244\.\d+\.\d+/g) ?? [];
+
+describe('scheduling', () => {
+  it('a pod waits beside its workload, is judged by each node, and then stands on the chosen one', () => {
+    const watched = running([{ ...WEB, replicas: 0 }]);
+    const { cluster, state } = watched;
+    cluster.run('kubectl cordon kind-worker');
+    cluster.inject({ kind: 'component-crash', target: 'scheduler', stay: true, forMs: 5_000 });
+    cluster.run('kubectl scale deployment web --replicas=1');
+    cluster.advance(1_000);
+    const [pod = ''] = podsOf(watched);
+    const waiting = look(watched);
+    expect(waiting.text(pod)).toContain('no scheduler');
+    expect(right(waiting.box(pod)!)).toBeLessThan(waiting.box('node/kind-worker')!.x);
+    cluster.advance(60_000);
+    const step = { actors: ['scheduler@kind-control-plane'], parts: [], objects: [pod], messages: [] };
+    const { text } = look(watched, 'capacity', { step });
+    expect(text('node/kind-worker')).toContain('node is cordoned');
+    for (const node of WORKERS.slice(1))
+      expect(text(`node/${node}`)).toContain(state.podsOnNode(node).includes(pod) ? 'chosen' : 'pod fits');
+  });
+
+  it('a pod that fits nowhere says why', () => {
+    const watched = running();
+    watched.cluster.run('kubectl set resources deployment web --requests=cpu=64');
+    watched.cluster.advance(2_000);
+    const { text } = look(watched, 'capacity');
+    expect(text(watched.state.unboundPods()[0]!)).toContain('too little CPU');
+    expect(text('capacity/node/kind-worker')).toMatch(/0\.[34] of 4 CPUs/);
+  });
+});
+
+describe('traffic', () => {
+  it('a dead node loses requests until its endpoint and its rule go, and then a replacement comes', () => {
+    const watched = running();
+    const { cluster, state } = watched;
+    const dead = podsOf(watched).find((key) => state.podsOnNode('kind-worker').includes(key))!;
+    cluster.ask({ to: 'Service/default/web', perSecond: 10 });
+    cluster.inject({ kind: 'node-power-off', target: 'kind-worker' });
+    cluster.advance(20_000);
+    const unnoticed = look(watched);
+    expect(unnoticed.text('node/kind-worker')).toContain('No power API: Ready');
+    expect(unnoticed.text('users')).toMatch(/^\d\d % served worker is off/);
+    expect(unnoticed.box(`drop/${dead}`)?.marks).toMatchObject([{ fill: BAD }]);
+    cluster.advance(35_000);
+    const noticed = look(watched);
+    expect(noticed.box(`drop/${dead}`)).toBeUndefined();
+    expect(noticed.text('rules/kind-worker2').match(/\d+ %/g)).toEqual(['33 %', '50 %', '50 %']);
+    expect(textOf(noticed.all('card/'))).toMatch(/^1 worker is NotReady.* 2 Endpoints changed/);
+    cluster.advance(320_000);
+    expect(look(watched).all('drop/')).toHaveLength(3);
+    expect(look(watched).text('users')).toContain('100 % served');
+  });
+
+  it('each node shows its own rules, also when they are out of date', () => {
+    const watched = running();
+    watched.cluster.inject({ kind: 'partition', target: ['kind-worker3'], to: ['kind-control-plane'] });
+    watched.cluster.run('kubectl scale deployment web --replicas=2');
+    watched.cluster.advance(5_000);
+    const { box, text } = look(watched);
+    expect(WORKERS.map((node) => addressesIn(box(`rules/${node}`)?.label).length)).toEqual([2, 2, 3]);
+    expect(text('node/kind-worker3')).toContain('network is cut');
+  });
+
+  it('a request passes the rule of the node at which it enters', () => {
+    const watched = running();
+    watched.cluster.ask({ to: 'Service/default/web', via: 'kind-worker3', perSecond: 10 });
+    watched.cluster.advance(2_000);
+    const { beads = [], box } = look(watched, undefined, { isLive: true });
+    expect(new Set(beads.map(({ points }) => points.at(-2)?.y)).size).toBe(3);
+    for (const { points } of beads) expect(points.at(-2)?.x).toBeCloseTo(box('rules/kind-worker3')!.x);
+  });
+
+  it('callers come first, and a denied call is marked at the pod that denies it', () => {
+    const watched = running(THREE_TIERS);
+    watched.cluster.apply([denyAll('ledger', { app: 'ledger' })]);
+    watched.cluster.ask({ to: 'Service/default/tickets', perSecond: 5, followsCalls: true });
+    watched.cluster.advance(10_000);
+    const { order, text, all } = look(watched, 'traffic');
+    expect(order?.filter((id) => /^\w+\/default/.test(id)).map((id) => id.split('/')[2])).toEqual([
+      'tickets',
+      'seats',
+      'ledger',
+    ]);
+    expect(text('Pod/default/ledger-0')).toContain('denied by policy');
+    expect(textOf(all('Pod/default/seats'))).not.toContain('denied');
+    expect(all('NetworkPolicy/')).toHaveLength(1);
+  });
+
+  it('rows that the reader has seen keep their order when the calls change', () => {
+    const reversed = objectsAlone(callingApps([[1], []]));
+    const first = (focus: Focus) => mapAt('map')(reversed, focus, SIZE).table?.rows[1]?.id;
+    expect(first({})).toBe('Deployment/team-0/app-0');
+    expect(first({ order: ['Deployment/team-0/app-1', 'Deployment/team-0/app-0'] })).toBe('Deployment/team-0/app-1');
+  });
+
+  it('draws every kind of Service', () => {
+    const { text, all } = look(
+      running([
+        { name: 'web', extra: 'canary' },
+        { name: 'db', service: 'headless', extra: 'externalName' },
+        { name: 'api', extra: 'wrongSelector' },
+        { name: 'docs', extra: 'ingress' },
+      ]),
+      'traffic',
+    );
+    expect(all('Service/default/web')).toHaveLength(2);
+    expect(text('Service/default/db')).toContain('headless');
+    expect(text('Service/default/db-mail')).toContain('→ mail.example.com');
+    expect(text('Service/default/api-old')).toContain('no endpoints');
+    expect(textOf(all('entrance/'))).toBe('Ingress no controller');
+  });
+});
+
+describe('workloads', () => {
+  it('a rollout tags its pods with their versions, and has nothing red', () => {
+    const watched = running();
+    const old = podsOf(watched);
+    watched.cluster.run('kubectl set image deployment/web main=nginx:1.28');
+    watched.cluster.advance(1_000);
+    const { text, boxes } = look(watched);
+    expect(podsOf(watched)).toHaveLength(4);
+    for (const pod of podsOf(watched)) expect(text(pod)).toContain(old.includes(pod) ? '1.27' : '1.28');
+    expect(JSON.stringify(boxes)).not.toContain(BAD);
+    watched.cluster.advance(60_000);
+    expect(textOf(look(watched).all('Pod/'))).not.toContain('1.28');
+  });
+
+  it('the same name in two namespaces is told apart', () => {
+    const watched = running();
+    watched.cluster.apply(manifestsOf({ name: 'web', namespace: 'shop', replicas: 1 }));
+    watched.cluster.advance(10_000);
+    const { box, text } = look(watched);
+    expect(box('Deployment/shop/web')?.label).toBe('Deployment web in shop, 1 of 1 ready');
+    expect(text('band/shop/0')).toBe('Namespace shop');
+  });
+
+  it('a local volume is inside its node, and an object that nothing uses is on the shelf', () => {
+    const watched = running([{ name: 'db', kind: 'StatefulSet', replicas: 1 }]);
+    watched.cluster.run('kubectl create clusterrole reader --verb=get --resource=pods');
+    watched.cluster.advance(1_000);
+    const { all } = look(watched, 'storage');
+    const node = watched.cluster.get('Pod', 'default', 'db-0')?.spec.nodeName;
+    expect(all('volumes/').map(({ id }) => id)).toEqual([`volumes/StatefulSet/default/db/node/${node}`]);
+    expect(textOf(all('ClusterRole'))).toBe('ClusterRole reader');
+  });
+
+  it('twelve workloads fit without scrolling, and hundreds fold', () => {
+    const sceneOf = (count: number) =>
+      mapAt('map')(objectsAlone(callingApps(Array(count).fill([])).filter(({ kind }) => kind !== 'Pod')), {}, SIZE);
+    expect(sceneOf(12).height).toBe(SIZE.height);
+    expect(sceneOf(200).boxes.filter(({ id }) => id.startsWith('Deployment/'))).toHaveLength(40);
+  });
+});
+
+describe('the cluster', () => {
+  it('every wire of a component ends at the API server', () => {
+    const wires = look(running()).wires.filter(({ carries }) => carries === 'control');
+    expect(wires.map(({ to }) => to)).toEqual(Array(7).fill('apiserver'));
+  });
+
+  it('many nodes fold by zone, and a dead one stays open', () => {
+    const watched = running([{ ...WEB, replicas: 30 }], { workers: 12, zones: zoneNames(3) });
+    watched.cluster.inject({ kind: 'node-power-off', target: 'kind-worker9' });
+    watched.cluster.advance(1_000);
+    const { all, text } = look(watched, 'traffic');
+    expect(all('nodes/').map(({ action }) => action)).toEqual(Array(3).fill({ do: 'open', view: 'fleet' }));
+    expect(text('node/kind-worker9')).toContain('No power');
+  });
+
+  it('a lost quorum is seen with and without the components', () => {
+    const watched = running([WEB], { profile: 'ha' });
+    for (const target of ['kind-control-plane2', 'kind-control-plane3'])
+      watched.cluster.inject({ kind: 'node-power-off', target });
+    watched.cluster.advance(100);
+    expect(look(watched).text('etcd')).toContain('no quorum: 1 of 3');
+    expect(look(watched, '').text('outage/etcd')).toContain('no quorum: 1 of 3');
+  });
+
+  it.each([
+    ['scheduler', 'scheduler', 'etcd'],
+    ['cni', 'cni@kind-worker', 'apiserver'],
+    ['kube-proxy', 'rules/kind-worker', 'kubelet@kind-worker'],
+    ['dns', 'Service/kube-system/kube-dns', 'users'],
+    ['control-planes', 'tray/node/kind-control-plane', 'scheduler'],
+    ['cloud', 'cloud-controller-manager', 'kubectl'],
+  ])('a lesson that shows %s gets %s and no %s', (part, present, absent) => {
+    const { box } = look(running(), undefined, { only: [part] });
+    expect(box(present)).toBeDefined();
+    expect(box(absent)).toBeUndefined();
+  });
+});
+
+it('as SVG, text from the cluster stays text', () => {
+  const watched = running();
+  watched.cluster.run('kubectl get pods -l "<b>&"');
+  const svg = svgOf(look(watched), { title: 'Map' });
+  expect(svg).toMatch(/<text [^>]*>API server<\/text>/);
+  expect(svg).toContain('&#60;b&#62;&#38;');
+  expect(svg).not.toContain('<b>');
+});
+
+it('the checks notice a missing pod, drop, rule or fault, and a pod on the wrong node', () => {
+  const watched = running();
+  watched.cluster.inject({ kind: 'image-pull-error' });
+  watched.cluster.advance(10);
+  const scene = look(watched);
+  const claimsOf = (boxes: typeof scene.boxes) => falseClaims({ ...scene, boxes }, watched).join(' ');
+  const without = (prefix: string) => claimsOf(scene.boxes.filter((box) => box !== scene.all(prefix)[0]));
+  expect(without('Pod/')).toContain('exactly once');
+  expect(without('drop/')).toContain('not its ready endpoints');
+  expect(without('fault/')).toContain('cannot be seen');
+  expect(claimsOf(scene.boxes.map((box) => ({ ...box, label: box.label?.replace('.244.', '.245.') })))).toContain(
+    "node's rules",
+  );
+  const { x } = centre(scene.box('node/kind-worker')!);
+  expect(claimsOf(scene.boxes.map((box) => (box.pods ? { ...box, x } : box)))).toContain('is not on kind-worker2');
+});
