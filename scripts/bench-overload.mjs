@@ -35,10 +35,16 @@ export async function openOverloaded(page, base, view) {
     { at: DEPLOYED_AT, after: 0, input: { act: 'apply', text: APP } },
     { at: ASKED_AT, after: 0, input: { act: 'ask', users: USERS } },
   ];
-  const run = { format: 'orrery-run', version: 2, options: { seed: 1 }, inputs, until: { at: OPENED_AT, after: 0 } };
+  await playRun(page, base, view, { options: { seed: 1 }, inputs }, OPENED_AT / 1_000);
+}
+
+/** Opens a run at one of its seconds, and lets it go on at 1×. */
+export async function playRun(page, base, view, { options, inputs }, second) {
+  const run = { format: 'orrery-run', version: 2, options, inputs, until: { at: second * 1_000, after: 0 } };
+  const clock = `T+${new Date(second * 1_000).toISOString().slice(11, 19)}`;
   const link = deflateRawSync(JSON.stringify(run)).toString('base64url');
   await page.goto(new URL(`index.html?speed=1&view=${view}#run=${link}`, base).href);
-  await page.getByText('T+00:00:26').waitFor({ timeout: 120_000 });
+  await page.getByText(clock).waitFor({ timeout: 120_000 });
   await page.getByRole('button', { name: /^Play/ }).first().click();
-  await page.getByText('T+00:00:26').waitFor({ state: 'hidden', timeout: 120_000 });
+  await page.getByText(clock).waitFor({ state: 'hidden', timeout: 120_000 });
 }

@@ -7,6 +7,7 @@ import { chromium } from '@playwright/test';
 import { serve } from '../bin/serve.mjs';
 import { framesOfFleet } from './bench-fleet.mjs';
 import { framesOfPictures, frameTime } from './bench-frames.mjs';
+import { framesOfMap } from './bench-map.mjs';
 import { OVERLOADED_VIEWS, openOverloaded } from './bench-overload.mjs';
 import { costOfRequests } from './bench-requests.mjs';
 import { firstStep, lessonOpening, lineTo, median, memoryOfGallery, pullPlug, SLOWER } from './bench-visits.mjs';
@@ -21,6 +22,7 @@ const FIGURES = {
   'page-frames-1x': (page) => framesWhile(page, 'speed=1', 100),
   'page-frames-story': (page) => framesWhile(page, '', 100),
   'page-frames-fleet': (page) => framesOfFleet(page, base),
+  'page-frames-map': (page) => framesOfMap(page, base),
   'page-frames-pictures': (page) => framesOfPictures(page, base),
   'page-longest-task': taskOfManyPods,
   'page-story-task': taskOfFirstStory,

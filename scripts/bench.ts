@@ -147,6 +147,7 @@ const PAGE: Readonly<Record<string, Omit<Figure, 'measure'>>> = {
   'page-frames-1x': { unit: 'ms, 95 % of frames', target: 17 },
   'page-frames-story': { unit: 'ms, 95 % of frames', target: 17 },
   'page-frames-fleet': { unit: 'ms, 95 % of frames', target: 17 },
+  'page-frames-map': { unit: 'ms, 95 % of frames', target: 17 },
   'page-frames-pictures': { unit: 'ms, 95 % of frames', target: 17 },
   'page-longest-task': { unit: 'CPU ms, 4 times slower', target: 50 },
   'page-story-task': { unit: 'CPU ms, 4 times slower', target: 50 },

@@ -32,7 +32,7 @@ export function headingOf(sheet: Sheet, contents: Contents, row: ShownRow, width
   const called = contents.calls.filter(({ from }) => from.id === row.id).map(({ service }) => splitKey(service).name);
   const saysCalls = called.length > 0 && contents.layers.has('traffic') && !isOneLine;
   const notes = [...row.notes, ...(saysCalls ? [{ words: TEXT.row.calls(called.join(', ')), colour: SOFT }] : [])];
-  let height = (isOneLine ? LINE + 4 : 2 * LINE + 12) + notes.length * LINE;
+  let height = (isOneLine ? LINE + 2 : 2 * LINE + 12) + notes.length * LINE;
   const take = (high: number): Rect => {
     height += high;
     return rect(HEADING_INDENT, height - high, width - HEADING_INDENT - 4, high);

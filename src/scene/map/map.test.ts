@@ -3,6 +3,7 @@ import { type ClusterOptions, createCluster } from '../../engine/index.ts';
 import { svgOf } from '../../export/svg.ts';
 import { answered } from '../../headless/scene.ts';
 import { zoneNames } from '../../model/sizes.ts';
+import '../../words/index.ts';
 import { BAD } from '../kit/colours.ts';
 import type { Focus } from '../kit/focus.ts';
 import { centre, right } from '../kit/geometry.ts';

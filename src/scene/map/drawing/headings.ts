@@ -46,7 +46,7 @@ function addTitle(sheet: Sheet, row: PlacedRow): void {
   const [kind, name] = titleOf(row);
   const status = statusOf(sheet.state, row);
   const width = area.width - HEADING_INDENT - 6;
-  const first = shifted(area, HEADING_INDENT, isOneLine ? 14 : 18);
+  const first = shifted(area, HEADING_INDENT, isOneLine ? 13 : 18);
   const second = shifted(first, 0, isOneLine ? 0 : LINE + 2);
   const hidden = row.chips.length - chips.length;
   const clip = hidden > 0 ? 24 : 0;
@@ -89,7 +89,7 @@ function closeUpOf({ id, type, object, apps }: Row): string | undefined {
 function addBandTitle({ sheet, layout }: MapDrawing, row: PlacedRow): void {
   const { id, folded, heading, pods } = row;
   const [kind, name] = titleOf(row);
-  const area = { ...heading.area, height: LINE + 4 };
+  const area = { ...heading.area, height: LINE + 2 };
   const { y } = centre(area);
   const nodes = new Set(isCountedInHeading(sheet, row) ? [] : layout.columns.flatMap((column) => column.nodes));
   const elsewhere = row.shown.filter(({ pod: { spec } }) => spec.nodeName && !nodes.has(spec.nodeName));

@@ -1,6 +1,6 @@
 /** What the reader has done last. The cards tell only the latest change, and a fault is not written to the API at all. */
 
-import { say } from '../../../words/first-words.ts';
+import { hasFactWords, say } from '../../../words/first-words.ts';
 import { ageText } from '../../kit/api-time.ts';
 import { FAINT, SOFT } from '../../kit/colours.ts';
 import { point } from '../../kit/geometry.ts';
@@ -18,7 +18,7 @@ export function addHistory({ sheet, layout: { history: room } }: MapDrawing): vo
   const { commandsFrom = 0 } = sheet.focus;
   const lines = Math.floor(room.height / LINE) - 1;
   const latest = marks.filter(({ at }) => at >= commandsFrom && at <= now).slice(-MOST);
-  if (latest.length === 0 || lines < MOST) return;
+  if (latest.length === 0 || lines < MOST || !hasFactWords()) return;
   const sentences = latest.map(({ fact }) =>
     (fact.say === 'command' ? fact.command.replace(/^kubectl /, '') : say(fact)).slice(0, 200),
   );

@@ -95,12 +95,14 @@ function linesOf(
   const now = new Set(endpoints.map(({ address }) => address));
   const then = new Set(earlier.map(({ address }) => address));
   const listed = new Set(endpointsOf(state, key).flatMap(({ ip, isReady }) => (isReady ? ip : [])));
-  const all = [...endpoints, ...earlier.filter(({ address }) => !now.has(address))].sort((one, other) =>
+  const most = Math.floor(layout.rules.height / LINE) - 1;
+  const removed = earlier.filter(({ address }) => !now.has(address));
+  // Removed lines never push out all of those that are in force.
+  const all = [...endpoints, ...removed.slice(0, Math.max(1, most - now.size - 1))].sort((one, other) =>
     one.address < other.address ? -1 : 1,
   );
   const ipOf = ({ address }: EndpointRule): string => address.slice(0, address.lastIndexOf(':'));
   const isStale = (rule: EndpointRule): boolean => isOff(state, rule.node) || !listed.has(ipOf(rule));
-  const most = Math.floor(layout.rules.height / LINE) - 1;
   const room = most - (all.length > most || now.size === 0 ? 1 : 0);
   const shown = fewOf(all, room, (rule) => isStale(rule) || now.has(rule.address) !== then.has(rule.address));
   const lines = shown.map((rule): RuleLine => {

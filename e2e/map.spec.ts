@@ -1,0 +1,49 @@
+import { expect, type Locator, type Page, test } from '@playwright/test';
+import { deployAndPause } from './acts.ts';
+import { apiServer, button, node, openCluster, service } from './locators.ts';
+import { like, pattern, say } from './words.ts';
+
+const layer = (page: Page, name: string): Locator =>
+  button(page.getByRole('group', { name: say('diagram.showLayers') }), say(`diagram.layers.${name}`));
+
+test('the map has a table, prints a node’s rules, and keeps its layers through a close-up and a reload', async ({
+  page,
+}) => {
+  await openCluster(page);
+  await deployAndPause(page);
+  const row = page.getByRole('table', { name: say('map.table.caption') }).getByRole('row', { name: /^Deployment web/ });
+  await expect(row.getByRole('cell', { name: pattern`^web-.*: ${say('scene.pod.ready')}` })).toHaveCount(3);
+
+  await layer(page, 'components').click();
+  await expect(apiServer(page)).toBeHidden();
+  await expect(page).toHaveURL(/layers=traffic,rules/);
+  await node(page, 'kind-worker').dblclick();
+  await button(page, say('diagram.goOut')).click();
+  await expect(layer(page, 'components')).toHaveAttribute('aria-pressed', 'false');
+  await page.reload();
+  await expect(service(page, 'web', 3)).toBeVisible();
+  await expect(apiServer(page)).toBeHidden();
+
+  await button(page, like('map.rules.label', { node: 'kind-worker2' })).press('Enter');
+  await expect(page.getByRole('combobox', { name: say('rules.node'), exact: true })).toHaveValue('kind-worker2');
+  await expect(page.getByRole('region', { name: say('rules.views.text') })).toContainText(/default\/web.* -j DNAT/);
+});
+
+test('a story opens the layers that it needs, and a long map scrolls under its nodes', { tag: '@long' }, async ({
+  page,
+}) => {
+  await page.goto('index.html?view=map&paused');
+  await expect(layer(page, 'components')).toHaveAttribute('aria-pressed', 'false');
+  await button(page, say('guide.deploy')).click();
+  await expect(apiServer(page)).toBeVisible();
+
+  await page.setViewportSize({ width: 1280, height: 500 });
+  await page.goto('index.html?view=map&layers=traffic&paused&seed=2');
+  await button(page, like('map.unfold')).click();
+  const last = page.locator('[data-part="Service/default/kubernetes"]');
+  await expect(last).toBeAttached();
+  await expect(last).not.toBeInViewport();
+  await page.mouse.wheel(0, 2_000);
+  await expect(last).toBeInViewport();
+  await expect(node(page, 'kind-worker')).toBeInViewport({ ratio: 1 });
+});
