@@ -5,7 +5,7 @@ import { frameTime } from './bench-frames.mjs';
 import { playRun } from './bench-overload.mjs';
 
 const WATCHED_MS = 15_000;
-const { MAP_APP = 'src/engine/testdata/field/manifests/bookshop.yaml', MAP_SERVICE = 'FRONT' } = process.env;
+const { MAP_APP = 'src/engine/testdata/field/manifests/bookshop.yaml', MAP_SERVICE = 'front' } = process.env;
 
 const THOUSAND_PODS = Array.from(
   { length: 10 },

@@ -19,7 +19,7 @@ import { applyDocuments, jobPods } from '../src/engine/testing/workload-bench';
 import { busyHour, seekTimes } from '../src/worker/history-bench';
 import { draftCosts } from './bench-drafts.ts';
 
-interface Figure {
+interface Measurement {
   readonly unit: string;
   /** What is aimed at; absent where as good as possible is the aim. */
   readonly target?: number;
@@ -34,7 +34,7 @@ type Measured = number | Readonly<Record<string, number | OwnUnit>>;
 type OwnUnit = { readonly value: number; readonly unit: string };
 
 const HOUR_MS = 3_600_000;
-const FIGURES: Readonly<Record<string, Figure>> = {
+const FIGURES: Readonly<Record<string, Measurement>> = {
   'create-default': { unit: 'CPU ms', target: 400, measure: createDefault },
   'pods-10': { unit: 'CPU s', measure: () => startPods(10, 10).seconds },
   'pods-100': { unit: 'CPU s', measure: () => startPods(100, 10).seconds },
@@ -77,7 +77,7 @@ const FIGURES: Readonly<Record<string, Figure>> = {
     [
       [30, 50],
       [300, 500],
-    ].map(([workloads = 0, target]): [string, Figure] => [
+    ].map(([workloads = 0, target]): [string, Measurement] => [
       `apps-view-${workloads}`,
       {
         unit: 'CPU ms',
@@ -97,7 +97,7 @@ const FIGURES: Readonly<Record<string, Figure>> = {
   'election-p99': { unit: 'virtual ms', measure: () => percentile(elections(), 99) },
   ...Object.fromEntries(
     [1, 3, 5, 7].flatMap((members) =>
-      [50, 99].map((p): [string, Figure] => [
+      [50, 99].map((p): [string, Measurement] => [
         `commit-${members}-p${p}`,
         { unit: 'virtual ms', measure: () => percentile(commits(members), p) },
       ]),
@@ -139,7 +139,7 @@ const SIZES: Readonly<Record<string, string>> = {
 /** One run of the browser measures them all. */
 let measuredSizes: readonly Size[] | undefined;
 /** Figures of the built page in a real Chromium, by scripts/bench-page.mjs. */
-const PAGE: Readonly<Record<string, Omit<Figure, 'measure'>>> = {
+const PAGE: Readonly<Record<string, Omit<Measurement, 'measure'>>> = {
   'page-first-act': { unit: 'ms on a slow line', target: 2700 },
   'page-lesson': { unit: 'ms', target: 1000 },
   'page-load-task': { unit: 'CPU ms, 4 times slower', target: 50 },
@@ -162,7 +162,7 @@ const MEASURE = '--measure';
 
 const [first, ...rest] = process.argv.slice(2);
 if (first === MEASURE) {
-  const { measure } = FIGURES[rest[0] ?? ''] as Figure;
+  const { measure } = FIGURES[rest[0] ?? ''] as Measurement;
   process.stdout.write(JSON.stringify(await measure()));
 } else if (first?.startsWith('--')) {
   const comparison = spawnSync(process.execPath, [resolve('scripts/bench-against.mjs'), first, ...rest], {
@@ -187,7 +187,7 @@ if (first === MEASURE) {
 
 // --- one line per figure ----------------------------------------------------------------------------------------------
 
-function reportMeasured(name: string, { unit, target, moreIsBetter }: Omit<Figure, 'measure'>): boolean {
+function reportMeasured(name: string, { unit, target, moreIsBetter }: Omit<Measurement, 'measure'>): boolean {
   const measured = measureApart(name);
   if (measured === undefined) return false;
   const line = (label: string, value: number | OwnUnit): boolean => {

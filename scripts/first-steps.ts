@@ -8,7 +8,7 @@ import { stillDrawingOf } from '../src/scene/figure/drawing.ts';
 import type { Size } from '../src/scene/kit/geometry.ts';
 import type { View } from '../src/scene/kit/scene.ts';
 import { loadView } from '../src/scene/views.ts';
-import { type Picture, STILL_SIZES } from '../src/ui/pages/embed/picture.ts';
+import { STILL_SIZES, type Still } from '../src/ui/pages/embed/picture.ts';
 import { pictureOf } from '../src/ui/pages/embed/player/picture-of.ts';
 import { PAGE_TRANSLATION } from '../src/words/catalogue.ts';
 import { beatText } from '../src/words/index.ts';
@@ -43,13 +43,13 @@ export function firstSteps(lessons: readonly (readonly [name: string, lesson: Le
 }
 
 /** By the names of their files. The steps may come from a copy of this module that speaks another language. */
-export async function stillsOf(steps: ReturnType<typeof firstSteps>): Promise<[string, Picture][]> {
+export async function stillsOf(steps: ReturnType<typeof firstSteps>): Promise<[string, Still][]> {
   const view = await loadView(FIRST_VIEW);
   const said = (english = ''): string => PAGE_TRANSLATION.phrases[english] ?? english;
   return steps.flatMap(({ name, title, say, step, state, draw }) => {
     const { lead, rest } = step ? beatText(step.fact) : { lead: said(say), rest: '' };
     const picture = pictureOf(state, { title: said(title), lead, rest }, step?.parts ?? []);
-    const drawn = Object.entries(STILL_SIZES).map(([layout, size]): [string, Picture] => [
+    const drawn = Object.entries(STILL_SIZES).map(([layout, size]): [string, Still] => [
       `${name}-${layout}`,
       { ...picture, drawings: { [layout]: { ...stillDrawingOf(draw(view, size)), label: '' } } },
     ]);

@@ -9,10 +9,10 @@ const EXACT_COLOURS = 96;
 /** Browsers show a shorter frame for a tenth of a second. */
 const SHORTEST_MS = 20;
 
-type Picture = Pick<CanvasRenderingContext2D, 'getImageData'> & { readonly canvas: { width: number; height: number } };
+type Pixels = Pick<CanvasRenderingContext2D, 'getImageData'> & { readonly canvas: { width: number; height: number } };
 
 /** Each frame holds only the pixels that have changed, and has a palette of its own for them. */
-export async function createEncoder(context: Picture): Promise<Encoder> {
+export async function createEncoder(context: Pixels): Promise<Encoder> {
   const { width, height } = context.canvas;
   const gif = GIFEncoder();
   let before: Uint32Array | undefined;

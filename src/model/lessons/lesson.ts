@@ -276,7 +276,7 @@ export interface Answer {
 
 export const FIGURES = ['room', 'members', 'pods', 'rules', 'requests', 'chain', 'timeline', 'terminal'] as const;
 
-export type Figure = (typeof FIGURES)[number];
+export type TrialChart = (typeof FIGURES)[number];
 
 /** Its value is a number of the slider, or the place of a choice, from 0. */
 export interface Control {
@@ -287,7 +287,7 @@ export interface Control {
   readonly asked?: number;
   readonly do?: readonly Step[];
   readonly seconds?: number;
-  readonly figures: readonly Figure[];
+  readonly figures: readonly TrialChart[];
   readonly readings?: readonly Reading[];
 }
 

@@ -8,7 +8,7 @@ import type { Input } from '../../worker/protocol.ts';
 export type DockTab = 'terminal' | 'yaml' | 'events' | 'messages' | 'rules' | 'trace';
 
 /** On a phone one of these covers the lower part of the diagram. */
-export type Sheet = 'guide' | 'inspector' | 'dock';
+export type DrawerName = 'guide' | 'inspector' | 'dock';
 
 export type Dialog =
   | 'create'
@@ -67,7 +67,7 @@ export interface View {
   /** The keys of the imported workloads. */
   readonly imported?: readonly string[];
   readonly dockTab: DockTab;
-  readonly sheet: Sheet | null;
+  readonly sheet: DrawerName | null;
   readonly dialog: Dialog | null;
   /** What the dialog `break` is about; null for anything. */
   readonly toBreak: Selection | Link | null;

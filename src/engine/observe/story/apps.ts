@@ -2,12 +2,12 @@ import { splitKey } from '../../../model/keys.ts';
 import type { Beat } from '../../../model/story.ts';
 import type { BeatFact, Obstacle } from '../../../words/beat-facts.ts';
 import { isReady, obstacleOf } from './obstacle.ts';
-import type { App, Scene } from './scene.ts';
+import type { App, StoryContext } from './scene.ts';
 
 /** Whether its pods are meant to finish, so that nobody waits for them to be ready. */
 const isBatch = ({ key }: App): boolean => /^(Job|CronJob)\//.test(key);
 
-function countsOf(app: App, scene: Scene): { ready: number; wanted: number; isReady: boolean } {
+function countsOf(app: App, scene: StoryContext): { ready: number; wanted: number; isReady: boolean } {
   const pods = scene.podsOf(app).filter(({ status }) => status?.phase !== 'Succeeded' && status?.phase !== 'Failed');
   const ready = pods.filter(isReady).length;
   const wanted = app.wanted ?? pods.length;
@@ -15,11 +15,11 @@ function countsOf(app: App, scene: Scene): { ready: number; wanted: number; isRe
 }
 
 /** Whether all of them have the pods that they ask for, and every pod is ready. */
-export const areReady = (apps: readonly App[], scene: Scene): boolean =>
+export const areReady = (apps: readonly App[], scene: StoryContext): boolean =>
   apps.every((app) => isBatch(app) || countsOf(app, scene).isReady);
 
 /** How far several apps are, taken together. */
-export function readinessOf(apps: readonly App[], scene: Scene): BeatFact {
+export function readinessOf(apps: readonly App[], scene: StoryContext): BeatFact {
   const counts = apps.filter((app) => !isBatch(app)).map((app) => countsOf(app, scene));
   const hasTrouble = scene.hasTrouble || !areReady(scene.allApps, scene);
   return {
@@ -31,7 +31,7 @@ export function readinessOf(apps: readonly App[], scene: Scene): BeatFact {
   };
 }
 
-function obstaclesOf(apps: readonly App[], scene: Scene): { app: App; obstacle: Obstacle }[] {
+function obstaclesOf(apps: readonly App[], scene: StoryContext): { app: App; obstacle: Obstacle }[] {
   return apps.flatMap((app) => {
     const obstacle = obstacleOf(app, scene);
     // A Job that works for long is not ready either.
@@ -44,7 +44,7 @@ function obstaclesOf(apps: readonly App[], scene: Scene): { app: App; obstacle: 
  * What keeps these apps from being ready. Of several reasons it names the one that most of them share. It counts every
  * workload that lacks pods, whether the story is about it or not.
  */
-export function stuckAmong(apps: readonly App[], scene: Scene): { fact: BeatFact; app: App } | undefined {
+export function stuckAmong(apps: readonly App[], scene: StoryContext): { fact: BeatFact; app: App } | undefined {
   const stuck = obstaclesOf(apps, scene);
   const sharing = (because: string): number => stuck.filter(({ obstacle }) => obstacle.because === because).length;
   const [first] = stuck.toSorted((a, b) => sharing(b.obstacle.because) - sharing(a.obstacle.because));
@@ -57,7 +57,7 @@ export function stuckAmong(apps: readonly App[], scene: Scene): { fact: BeatFact
 }
 
 /** The step about the objects of this story's manifest that were refused. */
-export function refusedIn({ refused }: Scene): Closing | undefined {
+export function refusedIn({ refused }: StoryContext): Closing | undefined {
   const [message] = refused;
   return message === undefined
     ? undefined
@@ -65,7 +65,7 @@ export function refusedIn({ refused }: Scene): Closing | undefined {
 }
 
 /** The step about a call that this story has left unable to succeed. */
-export function brokenIn(scene: Scene): Closing | undefined {
+export function brokenIn(scene: StoryContext): Closing | undefined {
   const all = scene.brokenCalls();
   const call = all.find((one) => scene.isConcerned(one));
   if (call === undefined) return undefined;

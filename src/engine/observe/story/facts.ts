@@ -20,13 +20,13 @@ import type { Happening, What } from './happening.ts';
 import { appOf, appsOf, distinct } from './lists.ts';
 import { obstacleOfPod } from './obstacle.ts';
 import { isNewest, podsMade, replicaSetsOf, setOf } from './replicas.ts';
-import { type Scene, SERVICE_NAME } from './scene.ts';
+import { SERVICE_NAME, type StoryContext } from './scene.ts';
 import type { CommonTopic, Topic } from './topic.ts';
 
-type Say = (group: Group<Topic>, scene: Scene) => BeatFact | undefined;
+type Say = (group: Group<Topic>, scene: StoryContext) => BeatFact | undefined;
 
 /** What is said of a group; undefined when it comes to nothing. */
-export function factOf(group: Group<Topic>, scene: Scene): BeatFact | undefined {
+export function factOf(group: Group<Topic>, scene: StoryContext): BeatFact | undefined {
   const { topic, list } = group;
   return typeof topic === 'string' ? FACTS[topic](group, scene) : topic.fact(list as [Happening], scene);
 }
@@ -259,12 +259,12 @@ const FACTS: Readonly<Record<CommonTopic, Say>> = {
   },
 };
 
-const whyFetched = (asked: readonly Happening[], scene: Scene): 'again' | undefined =>
+const whyFetched = (asked: readonly Happening[], scene: StoryContext): 'again' | undefined =>
   asked.length > 0 && asked.every((one) => scene.hasAskedBefore(one)) ? 'again' : undefined;
 
 // --- desired state ---------------------------------------------------------------------------------------------------
 
-function workloadsApplied(list: readonly Happening[], scene: Scene): BeatFact {
+function workloadsApplied(list: readonly Happening[], scene: StoryContext): BeatFact {
   const [first] = list as [Happening];
   const { before, object, key = '' } = first;
   if (list.some((one) => (one.before === undefined) !== (before === undefined))) return kept(list);
@@ -324,7 +324,7 @@ export function kept(list: readonly Happening[]): Extract<BeatFact, { say: 'obje
 }
 
 /** Cordon and uncordon. */
-function closedOrOpened(list: readonly Happening[], scene: Scene): BeatFact | undefined {
+function closedOrOpened(list: readonly Happening[], scene: StoryContext): BeatFact | undefined {
   const [{ before, object } = {}] = list;
   if (list.length !== 1 || object?.kind !== 'Node' || before === undefined) return undefined;
   const [was, is] = [before as Node, object as Node].map(({ spec }) => spec?.unschedulable === true);

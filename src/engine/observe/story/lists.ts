@@ -1,15 +1,15 @@
 import type { Happening } from './happening.ts';
-import type { App, Scene } from './scene.ts';
+import type { App, StoryContext } from './scene.ts';
 
 export function distinct<T, V>(list: readonly T[], read: (item: T) => V | undefined): V[] {
   return [...new Set(list.map(read))].filter((value): value is V & {} => value !== undefined);
 }
 
 /** The app that most of it is about: the first one. */
-export const appOf = (list: readonly Happening[], scene: Scene): App =>
+export const appOf = (list: readonly Happening[], scene: StoryContext): App =>
   scene.appOf(list[0]?.key ?? '', list[0]?.object ?? list[0]?.before);
 
-export function appsOf(list: readonly Happening[], scene: Scene): readonly App[] {
+export function appsOf(list: readonly Happening[], scene: StoryContext): readonly App[] {
   const apps = list.map((one) => appOf([one], scene));
   return [...new Map(apps.map((app) => [app.key, app])).values()];
 }

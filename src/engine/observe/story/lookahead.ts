@@ -11,7 +11,7 @@ import { Outline } from './outline.ts';
 import { partsTopic } from './parts.ts';
 import { PeriodicWork } from './periodic-work.ts';
 import { type Asked, RequestWatch } from './requests.ts';
-import { Scene, type Store } from './scene.ts';
+import { type Store, StoryContext } from './scene.ts';
 import { Teller } from './teller.ts';
 import { THREADS } from './threads/index.ts';
 import { gapMsOf, type Topic } from './topic.ts';
@@ -52,7 +52,7 @@ export class Lookahead {
   private readonly telling: Telling;
   private readonly witness: Witness;
   private readonly grouper = new Grouper<Topic>();
-  private readonly scene: Scene;
+  private readonly scene: StoryContext;
   private readonly periodicWork: PeriodicWork;
   private readonly outline: Outline | undefined;
   private readonly teller: Teller;
@@ -80,7 +80,7 @@ export class Lookahead {
     this.newsAt = copy.now;
     const revision = copy.store()?.revision ?? 0;
     this.witness = new Witness(copy.kernel, revision);
-    this.scene = new Scene(copy, copy.kernel, revision);
+    this.scene = new StoryContext(copy, copy.kernel, revision);
     this.outline = telling === 'gist' ? new Outline(this.scene) : undefined;
     this.requests = new RequestWatch(copy);
     this.teller = new Teller(copy.kernel, this.scene, this.requests, this.outline);

@@ -3,7 +3,7 @@ import { componentOf } from '../../kernel/types.ts';
 import { statusesOf } from '../narrate/statuses.ts';
 import type { Grouper } from './group.ts';
 import type { Happening, What } from './happening.ts';
-import { isWorkload, type Scene } from './scene.ts';
+import { isWorkload, type StoryContext } from './scene.ts';
 import type { Topic } from './topic.ts';
 
 /** By what happened; what is missing here is part of what is told anyway. */
@@ -44,7 +44,7 @@ const ON_THE_WAY: ReadonlySet<What> = new Set(['image-asked', 'address-given', '
 const LEADING: ReadonlySet<string> = new Set(['apiserver', 'etcd', 'scheduler', 'controller-manager']);
 
 /** What of the main steps something belongs to; undefined when it is not worth a word there. */
-export function mainTopic(happening: Happening, scene: Scene, grouper: Grouper<Topic>): Topic | undefined {
+export function mainTopic(happening: Happening, scene: StoryContext, grouper: Grouper<Topic>): Topic | undefined {
   const { what, key = '', actor, by } = happening;
   if (ON_THE_WAY.has(what) && scene.isOfAddress) return undefined;
   switch (what) {
@@ -90,7 +90,7 @@ const hasEnded = ({ object }: Happening): boolean =>
 const FEWER: readonly Topic[] = ['leaving', 'unready', 'crashed'];
 
 /** Lists and rules follow from what becomes of pods, and are told with that; but a new address is a thing of its own. */
-function listTopic(happening: Happening, scene: Scene, grouper: Grouper<Topic>): Topic | undefined {
+function listTopic(happening: Happening, scene: StoryContext, grouper: Grouper<Topic>): Topic | undefined {
   const { what, ready = 0, wasReady = 0 } = happening;
   const isNew = scene.isNewService(happening);
   if (isNew && what === 'endpoints-listed' && happening.before === undefined && grouper.isOpen('service'))

@@ -1,10 +1,10 @@
 import type { ContainerStatus, Deployment, Event, Pod } from '../../../model/api/generated/types.ts';
 import type { Obstacle } from '../../../words/beat-facts.ts';
 import { condition, IMAGE_FAILURES, statusesOf } from '../narrate/statuses.ts';
-import type { App, Scene } from './scene.ts';
+import type { App, StoryContext } from './scene.ts';
 
 /** Why an app lacks ready pods, as its pods' statuses and events say; undefined when they give no reason. */
-export function obstacleOf(app: App, scene: Scene): Obstacle | undefined {
+export function obstacleOf(app: App, scene: StoryContext): Obstacle | undefined {
   const unready = scene.podsOf(app).filter((pod) => !isReady(pod) && pod.status?.phase !== 'Succeeded');
   for (const pod of unready) {
     const obstacle = obstacleOfPod(pod, scene);
@@ -19,7 +19,7 @@ export function obstacleOf(app: App, scene: Scene): Obstacle | undefined {
 
 export const isReady = (pod: Pod): boolean => condition(pod, 'Ready')?.status === 'True';
 
-export function obstacleOfPod(pod: Pod, scene: Scene): Obstacle | undefined {
+export function obstacleOfPod(pod: Pod, scene: StoryContext): Obstacle | undefined {
   const scheduled = condition(pod, 'PodScheduled');
   if (scheduled?.reason === 'Unschedulable') return whyUnschedulable(scheduled.message ?? '');
   // A Job's failed pods are the Job's to tell.
@@ -56,7 +56,7 @@ function obstacleOfContainer(status: ContainerStatus): Obstacle | undefined {
 }
 
 /** A volume that cannot be mounted leaves no trace in the pod's status, only an event. */
-function failedMountOf({ metadata }: Pod, scene: Scene): Obstacle | undefined {
+function failedMountOf({ metadata }: Pod, scene: StoryContext): Obstacle | undefined {
   const { message } =
     (scene.all('Event', metadata.namespace) as readonly Event[]).find(
       ({ reason, involvedObject }) => reason === 'FailedMount' && involvedObject.uid === metadata.uid,

@@ -4,7 +4,7 @@ import { areReady, brokenIn, readinessOf, refusedIn } from './apps.ts';
 import { FOLLOWS_MS, type Group } from './group.ts';
 import type { Happening } from './happening.ts';
 import { distinct } from './lists.ts';
-import { type App, isWorkload, keyOf, type Scene } from './scene.ts';
+import { type App, isWorkload, keyOf, type StoryContext } from './scene.ts';
 import type { Thread } from './threads/thread.ts';
 import type { Topic } from './topic.ts';
 
@@ -60,7 +60,7 @@ interface Plan {
  * of step is told once, and the steps that explain most have a place kept for them.
  */
 export class Outline {
-  private readonly scene: Scene;
+  private readonly scene: StoryContext;
   /** What a person has written in one go. */
   private writes: Happening[] = [];
   private plan: Plan | undefined;
@@ -69,7 +69,7 @@ export class Outline {
   private readyAt: number | undefined;
   private hasBegun = false;
 
-  constructor(scene: Scene) {
+  constructor(scene: StoryContext) {
     this.scene = scene;
   }
 

@@ -1,7 +1,7 @@
 import type { Grouper } from './group.ts';
 import type { Happening, What } from './happening.ts';
 import { mainTopic } from './main-steps.ts';
-import type { Scene } from './scene.ts';
+import type { StoryContext } from './scene.ts';
 import type { Topic } from './topic.ts';
 
 /** What the main steps tell with something else, or leave out. */
@@ -22,7 +22,7 @@ const TOPICS: Readonly<Partial<Record<What, Topic>>> = {
 };
 
 /** What something belongs to when every part is told: each that acts has a beat of its own. */
-export function partsTopic(happening: Happening, scene: Scene, grouper: Grouper<Topic>): Topic | undefined {
+export function partsTopic(happening: Happening, scene: StoryContext, grouper: Grouper<Topic>): Topic | undefined {
   const { what, key = '' } = happening;
   const topic = TOPICS[what];
   if (topic === undefined) return mainTopic(happening, scene, grouper);

@@ -2,7 +2,7 @@ import { isHoldingBack } from '../../../model/api/autoscalers.ts';
 import type { CronJob, HorizontalPodAutoscaler } from '../../../model/api/generated/types.ts';
 import { nextTime, parseSchedule, type Schedule } from '../../api/cron.ts';
 import type { Happening } from './happening.ts';
-import type { Scene } from './scene.ts';
+import type { StoryContext } from './scene.ts';
 
 /** A change of load has been measured and acted on by then. */
 const MEASURED_MS = 60_000;
@@ -11,12 +11,12 @@ const LONGEST_WAIT_MS = 370_000;
 
 /** CronJobs and autoscalers never finish. This decides how long a story waits for them. */
 export class PeriodicWork {
-  private readonly scene: Scene;
+  private readonly scene: StoryContext;
   private hasNewDemand = false;
   /** The next run of a CronJob that this story's person has written, if that is soon. */
   private runAt = Number.NEGATIVE_INFINITY;
 
-  constructor(scene: Scene) {
+  constructor(scene: StoryContext) {
     this.scene = scene;
   }
 

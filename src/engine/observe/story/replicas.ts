@@ -3,7 +3,7 @@ import { controllerOf, type KubernetesObject } from '../../../model/api/object.t
 import type { BeatFact } from '../../../words/beat-facts.ts';
 import type { Happening } from './happening.ts';
 import { appOf, appsOf } from './lists.ts';
-import { type App, keyOf, type Scene } from './scene.ts';
+import { type App, keyOf, type StoryContext } from './scene.ts';
 
 /** The name of what controls a pod. */
 export const setOf = (pod: KubernetesObject | undefined): string | undefined => pod && controllerOf(pod)?.name;
@@ -12,16 +12,16 @@ const revisionOf = ({ metadata }: KubernetesObject): number =>
   Number(metadata.annotations?.['deployment.kubernetes.io/revision'] ?? 0);
 
 /** Names of a Deployment's ReplicaSets, the newest revision first. */
-export function replicaSetsOf(app: App, scene: Scene): readonly string[] {
+export function replicaSetsOf(app: App, scene: StoryContext): readonly string[] {
   const sets = scene.all('ReplicaSet', app.key.split('/')[1]).filter((set) => setOf(set) === app.name);
   return sets.sort((a, b) => revisionOf(b) - revisionOf(a)).map(({ metadata }) => metadata.name);
 }
 
-export const isNewest = (set: string | undefined, app: App, scene: Scene): boolean =>
+export const isNewest = (set: string | undefined, app: App, scene: StoryContext): boolean =>
   set !== undefined && replicaSetsOf(app, scene)[0] === set;
 
 /** What is said of pods that controllers have created. */
-export function podsMade(list: readonly Happening[], scene: Scene): BeatFact {
+export function podsMade(list: readonly Happening[], scene: StoryContext): BeatFact {
   const apps = appsOf(list, scene);
   if (apps.length > 1) return { say: 'apps-pods-made', apps: apps.length, pods: list.length };
   const app = appOf(list, scene);
@@ -48,7 +48,7 @@ export function podsMade(list: readonly Happening[], scene: Scene): BeatFact {
 }
 
 /** That a Deployment has replaced these pods, and only pods of its newest ReplicaSet are left. */
-export function rolloutDone(ended: readonly Happening[], scene: Scene): BeatFact | undefined {
+export function rolloutDone(ended: readonly Happening[], scene: StoryContext): BeatFact | undefined {
   const [app, ...others] = appsOf(ended, scene);
   if (app === undefined || others.length > 0) return undefined;
   const [set, ...older] = replicaSetsOf(app, scene);

@@ -53,7 +53,7 @@ export interface App {
 const identityOf = ({ pod: _, ...call }: BrokenCall): string => JSON.stringify(call);
 
 /** The cluster as sentences need to know it: whose a pod is, and how many there are. */
-export class Scene {
+export class StoryContext {
   private readonly store: Store;
   /** By pod or set: pods are asked for after they are gone. */
   private readonly apps = new Map<string, App>();

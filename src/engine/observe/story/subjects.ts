@@ -4,13 +4,13 @@ import type { BeatFact } from '../../../words/beat-facts.ts';
 import type { Happening } from './happening.ts';
 import { distinct } from './lists.ts';
 import { isReady } from './obstacle.ts';
-import { type App, keyOf, type Scene, SERVICE_NAME } from './scene.ts';
+import { type App, keyOf, SERVICE_NAME, type StoryContext } from './scene.ts';
 
 /** Keys of the objects that a step is about: first those that changed, then those that its sentence names beside them. */
 export function objectsOf(
   fact: BeatFact,
   happenings: readonly Happening[],
-  scene: Scene,
+  scene: StoryContext,
   followed: readonly App[] = [],
 ): readonly string[] {
   const changed = distinct(
@@ -23,7 +23,7 @@ export function objectsOf(
   return [...new Set([...changed, ...related, ...counted, ...namedIn(fact, namespace)])];
 }
 
-function changedBy({ what, key, object, host, detail }: Happening, scene: Scene): readonly string[] {
+function changedBy({ what, key, object, host, detail }: Happening, scene: StoryContext): readonly string[] {
   if (object?.kind === 'Event') {
     const { kind, namespace = '', name } = (object as Event).involvedObject;
     return [`${kind}/${namespace}/${name}`];
@@ -40,7 +40,7 @@ function changedBy({ what, key, object, host, detail }: Happening, scene: Scene)
 }
 
 /** A pod's owner and its app, the node that it has just been given, and an EndpointSlice's Service. */
-function relatedTo({ what, key = '', before, object = before }: Happening, scene: Scene): readonly string[] {
+function relatedTo({ what, key = '', before, object = before }: Happening, scene: StoryContext): readonly string[] {
   const [kind, namespace] = key.split('/');
   if (kind === 'EndpointSlice') return [`Service/${namespace}/${object?.metadata.labels?.[SERVICE_NAME]}`];
   if (kind !== 'Pod' && kind !== 'ReplicaSet') return [];

@@ -15,7 +15,7 @@ import { isReady } from './obstacle.ts';
 import type { Outline } from './outline.ts';
 import { rolloutDone } from './replicas.ts';
 import type { RequestWatch } from './requests.ts';
-import { type App, isWorkload, keyOf, type Scene } from './scene.ts';
+import { type App, isWorkload, keyOf, type StoryContext } from './scene.ts';
 import { namedIn, objectsOf } from './subjects.ts';
 import { blockedDrain } from './threads/evictions.ts';
 import type { Topic } from './topic.ts';
@@ -42,7 +42,7 @@ const GOES_ON: ReadonlySet<Topic> = new Set([
 /** Makes beats of what happened, in the order of time and without gaps between them. */
 export class Teller {
   readonly beats: Beat[] = [];
-  private readonly scene: Scene;
+  private readonly scene: StoryContext;
   private readonly flights: Flights;
   /** Up to when everything has been told. */
   private until: number;
@@ -63,7 +63,7 @@ export class Teller {
   private readonly isInFull: boolean;
 
   /** Without an outline every part is told, and answers are shown too. */
-  constructor(kernel: Kernel, scene: Scene, requests: RequestWatch, outline: Outline | undefined) {
+  constructor(kernel: Kernel, scene: StoryContext, requests: RequestWatch, outline: Outline | undefined) {
     this.requests = requests;
     this.kernel = kernel;
     this.outline = outline;

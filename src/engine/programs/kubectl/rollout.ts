@@ -5,7 +5,7 @@ import { toRFC3339 } from '../../api/time.ts';
 import type { Run } from '../laptop/program.ts';
 import { at, numberAt } from './describe/at.ts';
 import { podTemplate, selectorLine } from './describe/pod-parts.ts';
-import { Sheet } from './describe/sheet.ts';
+import { DescribeWriter } from './describe/sheet.ts';
 import { REVISION } from './describe/workloads.ts';
 import { fullName } from './discovery.ts';
 import { type Failure, visitAll, wrong } from './failure.ts';
@@ -85,7 +85,7 @@ export function* rolloutHistory(kubectl: Kubectl): Run {
     }
     const revision = revisions.find(({ number }) => number === wanted);
     if (revision === undefined) throw wrong('unable to find the specified revision');
-    const sheet = new Sheet(invocation.now());
+    const sheet = new DescribeWriter(invocation.now());
     podTemplate(sheet, annotated(revision));
     const shown = flags.has('output') ? ({ ...one.object, spec: revision.template } as KubernetesObject) : one.object;
     report(shown, `with revision #${wanted}\n${sheet.raw}`);
@@ -137,7 +137,7 @@ export function* rolloutUndo(kubectl: Kubectl): Run {
     const revision = wanted === 0 ? revisions.at(-2) : revisions.find(({ number }) => number === wanted);
     if (revision === undefined) throw wrong(`unable to find specified revision ${wanted} in history`);
     if (dryRun === 'client') {
-      const sheet = new Sheet(invocation.now());
+      const sheet = new DescribeWriter(invocation.now());
       podTemplate(sheet, revision.template);
       report(object, object.kind === 'Deployment' ? sheet.raw : `will roll back to ${sheet.raw}`);
       return;

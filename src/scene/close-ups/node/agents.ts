@@ -23,7 +23,7 @@ import type { Box } from '../../kit/scene.ts';
 import { foremost, replicasOf } from '../../kit/status.ts';
 import { TEXT as SCENE } from '../../kit/text.ts';
 import type { NodeContext } from './context.ts';
-import { note, Sheet, type Slot } from './sheet.ts';
+import { CardWriter, note, type Slot } from './sheet.ts';
 
 /** A bar with the last thing that this node and the API server have told each other in the current step. */
 export function apiServerBar({ state, focus, node, roles }: NodeContext, area: Rect): Box {
@@ -77,7 +77,7 @@ export function agentBox(context: NodeContext, agent: Agent, slot: Slot, service
   const sign = icon(!isRunning ? 'warning' : agent === 'kube-proxy' ? 'filter' : agent, hue);
   const heading = [sign, title(agent, 14, isRunning ? INK : BAD)];
   const badge = [number !== undefined && stepNumber(number, hue, undefined, 18)];
-  const sheet = new Sheet(slot, 10);
+  const sheet = new CardWriter(slot, 10);
   sheet.line([...heading, service !== undefined && says], badge);
   if (service === undefined) sheet.line([says], [], 18);
   else endpointLine(context, sheet, service);
@@ -90,7 +90,7 @@ export function agentBox(context: NodeContext, agent: Agent, slot: Slot, service
 const ENDPOINT_WIDTH = 125;
 
 /** What the EndpointSlices say: an address stays there while it is not ready. */
-function endpointLine({ state }: NodeContext, sheet: Sheet, service: string): void {
+function endpointLine({ state }: NodeContext, sheet: CardWriter, service: string): void {
   const all = endpointsOf(state, service).toSorted((one, other) => (one.ip < other.ip ? -1 : 1));
   const ready = all.filter(({ isReady }) => isReady).length;
   const name = note('EndpointSlice');

@@ -10,7 +10,7 @@ import type { Box, Colour } from '../../kit/scene.ts';
 import type { NodeContext } from './context.ts';
 import { probeLines } from './probes.ts';
 import { troubleLines } from './restarts.ts';
-import { bar, type Card, note, Sheet, type Slot } from './sheet.ts';
+import { bar, type Card, CardWriter, note, type Slot } from './sheet.ts';
 
 const WORDS = TEXT.container;
 
@@ -89,7 +89,7 @@ export function containerCard(
   const { spec, role, status, details, state } = container;
   const choice = `container/${spec.name}`;
   const isOpen = (context.focus.choices?.[choice] ?? (isOpenAtFirst ? 'open' : 'closed')) === 'open';
-  const sheet = new Sheet(slot, 10);
+  const sheet = new CardWriter(slot, 10);
   const restarts = status?.restartCount ? WORDS.restarts(status.restartCount) : '';
   const isWrong = state.is === 'failing';
   const verdict = text(state.says, { size: SMALL, colour: COLOURS[state.is], isBold: isWrong });
@@ -140,7 +140,7 @@ function environmentSources({ envFrom = [], env = [] }: Container): string[] {
 /** A meter is use against the limit, with a tick at the request. Without a limit it ends at what the machine has. */
 function meters(
   { state, node }: NodeContext,
-  sheet: Sheet,
+  sheet: CardWriter,
   { resources }: Container,
   usage: NonNullable<ContainerDetails['usage']>,
 ): string[] {

@@ -14,7 +14,7 @@ import { columns, type Rect } from '../../kit/geometry.ts';
 import { cpuText, memoryText, TEXT } from '../../kit/node-text.ts';
 import type { Box } from '../../kit/scene.ts';
 import type { NodeContext } from './context.ts';
-import { bar, type Card, foldOf, HEADING_HEIGHT, note, Sheet, type Slot } from './sheet.ts';
+import { bar, type Card, CardWriter, foldOf, HEADING_HEIGHT, note, type Slot } from './sheet.ts';
 
 /** The pods of the node: those of apps first, then the system's, each oldest first. */
 export function podsOf({ state, node }: NodeContext): Pod[] {
@@ -36,7 +36,7 @@ const CHROME = HEADING_HEIGHT + 14;
 /** Every pod has a box: a row with its name while there is room, and otherwise its shape. */
 export function podsCard(context: NodeContext, pods: readonly Pod[], slot: Slot, height: number): Card {
   const { node, open, isPowered } = context;
-  const sheet = new Sheet(slot, 8);
+  const sheet = new CardWriter(slot, 8);
   const heading = open === undefined ? TEXT.pods.title : TEXT.pods.others(pods.length);
   sheet.line([title(heading, 13), open === undefined && note(`${pods.length}`)], [], HEADING_HEIGHT, 4);
   if (pods.length === 0 && open === undefined) sheet.line([note(TEXT.pods.none)], [], undefined, 4);
@@ -69,7 +69,7 @@ const IMAGES_SHOWN = 3;
 const familiar = (image: string): string => image.replace(/^docker\.io\/(library\/)?/, '');
 
 export function imagesCard({ state, focus, node, details, isPowered }: NodeContext, slot: Slot): Card {
-  const sheet = new Sheet(slot);
+  const sheet = new CardWriter(slot);
   const words = TEXT.images;
   const hue = hueOf('containerd');
   sheet.line([icon('containerd', hue, 14), title(words.title, 13), optional(1, note(words.note))], [], HEADING_HEIGHT);
@@ -98,7 +98,7 @@ export function imagesCard({ state, focus, node, details, isPowered }: NodeConte
 
 /** The bar is what the pods request of what the node has for them, and the tick is the sum of their limits. */
 export function resourcesCard({ state, node }: NodeContext, slot: Slot): Card {
-  const sheet = new Sheet(slot);
+  const sheet = new CardWriter(slot);
   const words = TEXT.resources;
   const machine = state.machine(node);
   const allocatable = state.object<Node>(`Node//${node}`)?.status?.allocatable;

@@ -14,7 +14,7 @@ import { TEXT } from '../../kit/node-text.ts';
 import type { Action, Mark } from '../../kit/scene.ts';
 import type { NodeContext } from './context.ts';
 import { BRANCH, branch, INDENT, openPort } from './service-rules.ts';
-import { type Card, CONTROL_HEIGHT, HEADING_HEIGHT, note, Sheet, type Slot } from './sheet.ts';
+import { type Card, CardWriter, CONTROL_HEIGHT, HEADING_HEIGHT, note, type Slot } from './sheet.ts';
 
 const WORDS = TEXT.filter;
 
@@ -54,7 +54,7 @@ const LEAST_ROWS = 3;
 
 export function filterCard(context: NodeContext, filter: Filter, slot: Slot, height: number): Card {
   const { node, details, isPowered } = context;
-  const sheet = new Sheet(slot);
+  const sheet = new CardWriter(slot);
   heading(context, filter, sheet);
   if (!isPowered) sheet.paragraph(TEXT.unknownWithoutPower);
   else if (details !== undefined && details.mode === undefined) sheet.paragraph(WORDS.empty);
@@ -64,7 +64,7 @@ export function filterCard(context: NodeContext, filter: Filter, slot: Slot, hei
   return sheet.finish({ id: `filter/${node}`, layer: 'card', label: WORDS.title, handle, selects }, INSET, height);
 }
 
-function heading(context: NodeContext, filter: Filter, sheet: Sheet): void {
+function heading(context: NodeContext, filter: Filter, sheet: CardWriter): void {
   const offer = offerOf(context, filter);
   const width = offer === undefined ? 0 : textWidth(offer.caption, { size: SMALL, isBold: true }) + 20;
   const { x, y } = sheet.next(sheet.width - width);
@@ -96,7 +96,7 @@ function offerOf(context: NodeContext, { met, open }: Filter): { caption: string
   return { caption: WORDS.send, action: { do: 'send-requests', service } };
 }
 
-function tree(context: NodeContext, filter: Filter, sheet: Sheet, height: number): void {
+function tree(context: NodeContext, filter: Filter, sheet: CardWriter, height: number): void {
   const { questions, node, details, focus } = context;
   const { open, met } = filter;
   const isNft = details?.mode === 'nftables';

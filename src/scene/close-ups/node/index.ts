@@ -16,7 +16,7 @@ import { type NodeContext, nodeContextOf } from './context.ts';
 import { MARGIN, nodeScene, TAB_HEIGHT } from './layout.ts';
 import { otherNodes } from './network.ts';
 import { podCard } from './pod.ts';
-import { type Card, Sheet, type Slot } from './sheet.ts';
+import { type Card, CardWriter, type Slot } from './sheet.ts';
 
 export const nodeView =
   (name: string): View =>
@@ -57,7 +57,7 @@ function withoutNode(context: NodeContext, size: Size): Scene {
 }
 
 function absentNode(name: string, slot: Slot): Card {
-  const sheet = new Sheet(slot);
+  const sheet = new CardWriter(slot);
   const label = TEXT.noNode(name);
   sheet.take(8);
   sheet.paragraph(label, { size: 14, colour: INK, isBold: true });

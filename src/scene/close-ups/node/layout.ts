@@ -13,7 +13,7 @@ import type { NodeContext } from './context.ts';
 import { type Filter, filterCard, filterOf } from './filter.ts';
 import { otherNodes, routesCard, usersOf } from './network.ts';
 import { podCard } from './pod.ts';
-import { type Card, Sheet, type Slot } from './sheet.ts';
+import { type Card, CardWriter, type Slot } from './sheet.ts';
 import { CRI_GAP, GUTTER, type NodeBoxes, PAD, WIRED, Wiring } from './wiring.ts';
 
 export const MARGIN = 8;
@@ -120,7 +120,7 @@ function summaries(context: NodeContext, slot: Slot): Card[] {
 function noticeOf({ state, node, isPowered }: NodeContext, slot: Slot): Card[] {
   if (isPowered && state.object(`Node//${node}`) !== undefined) return [];
   const [label, colour] = isPowered ? [TEXT.noNodeObject, WARN] : [TEXT.noPower, BAD];
-  const sheet = new Sheet(slot);
+  const sheet = new CardWriter(slot);
   sheet.paragraph(label, { colour, isBold: true }, 4);
   return [sheet.finish({ id: 'notice', layer: 'card', label }, { stroke: colour })];
 }

@@ -12,7 +12,7 @@ import { TEXT } from '../../kit/node-text.ts';
 import type { Box } from '../../kit/scene.ts';
 import { nodeStatus, statusItem } from '../../kit/status.ts';
 import type { NodeContext } from './context.ts';
-import { type Card, CONTROL_HEIGHT, foldOf, note, Sheet, type Slot } from './sheet.ts';
+import { type Card, CardWriter, CONTROL_HEIGHT, foldOf, note, type Slot } from './sheet.ts';
 
 const FOLD_WIDTH = 96;
 const GAP = 6;
@@ -40,7 +40,7 @@ function routesOf({ details, open }: NodeContext): Route[] {
 export function routesCard(context: NodeContext, slot: Slot): Card {
   const { state, focus, roles, node, isPowered } = context;
   const [address, hue] = [`cni@${node}`, hueOf('cni')];
-  const sheet = new Sheet(slot);
+  const sheet = new CardWriter(slot);
   const device = group([title('eth0', 13), code(state.machine(node)?.internalIP ?? '', { size: SMALL })], GAP);
   const heading = [icon('cni', hue), title(TEXT.network.title, 13), optional(3, note(TEXT.network.note))];
   sheet.line(heading, [device], 22);

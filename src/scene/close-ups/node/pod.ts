@@ -11,7 +11,7 @@ import { oneLine, TEXT } from '../../kit/node-text.ts';
 import { podLabel } from '../../kit/status.ts';
 import { containerCard, containersOf, openAtFirst } from './containers.ts';
 import type { NodeContext, OpenPod } from './context.ts';
-import { type Card, foldOf, note, Sheet, type Slot } from './sheet.ts';
+import { type Card, CardWriter, foldOf, note, type Slot } from './sheet.ts';
 import { terminationCard } from './termination.ts';
 
 const WORDS = TEXT.pod;
@@ -20,7 +20,7 @@ const [GLYPH, HEADER] = [32, 44];
 /** `service`: the `namespace/name` of the Service that is open in the packet filter. */
 export function podCard(context: NodeContext, open: OpenPod, service: string | undefined, slot: Slot): Card {
   const { key, pod, details } = open;
-  const sheet = new Sheet(slot, 10);
+  const sheet = new CardWriter(slot, 10);
   const timeline = (): void => {
     if (details?.termination) sheet.add(terminationCard(context, details.termination, service, sheet.next()));
   };
@@ -58,7 +58,7 @@ export function podCard(context: NodeContext, open: OpenPod, service: string | u
   );
 }
 
-function header(context: NodeContext, sheet: Sheet, pod: Pod, { key, details }: OpenPod): void {
+function header(context: NodeContext, sheet: CardWriter, pod: Pod, { key, details }: OpenPod): void {
   const { namespace, name } = splitKey(key);
   const middle = sheet.take(HEADER);
   const { said, colour } = statusOf(context, pod);
@@ -96,7 +96,7 @@ function noticesOf({ spec, status }: Pod): string[] {
 
 const VOLUMES_SHOWN = 4;
 
-function volumes({ focus }: NodeContext, sheet: Sheet, { spec }: Pod): void {
+function volumes({ focus }: NodeContext, sheet: CardWriter, { spec }: Pod): void {
   const containers = [...(spec.initContainers ?? []), ...spec.containers];
   const lines = (spec.volumes ?? []).flatMap((volume) => {
     const users = new Map<string, string[]>();

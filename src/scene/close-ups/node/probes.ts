@@ -11,7 +11,7 @@ import { code, type Item, optional, row, SMALL, text } from '../../kit/drawing/r
 import { rect } from '../../kit/geometry.ts';
 import { oneLine, TEXT } from '../../kit/node-text.ts';
 import type { Colour, Mark } from '../../kit/scene.ts';
-import { note, type Sheet } from './sheet.ts';
+import { type CardWriter, note } from './sheet.ts';
 
 const WORDS = TEXT.probe;
 const TYPES: readonly ProbeType[] = ['startup', 'liveness', 'readiness'];
@@ -23,7 +23,7 @@ const ONE_LINE = 420;
 export const hasProbes = (container: Container): boolean => TYPES.some((type) => container[`${type}Probe`]);
 
 /** Draws the probes, and returns what they say in words. */
-export function probeLines(sheet: Sheet, container: Container, details: ContainerDetails | undefined): string[] {
+export function probeLines(sheet: CardWriter, container: Container, details: ContainerDetails | undefined): string[] {
   return TYPES.flatMap((type) => {
     const spec = container[`${type}Probe`];
     if (spec === undefined) return [];

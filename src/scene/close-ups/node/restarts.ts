@@ -5,7 +5,7 @@ import { chip, SMALL, text } from '../../kit/drawing/row.ts';
 import { oneLine, secondsText, TEXT, timeLeftText } from '../../kit/node-text.ts';
 import type { PodContainer } from './containers.ts';
 import type { NodeContext } from './context.ts';
-import { bar, note, type Sheet } from './sheet.ts';
+import { bar, type CardWriter, note } from './sheet.ts';
 
 const WORDS = TEXT.container;
 
@@ -14,7 +14,11 @@ const BACK_OFFS = [10, 20, 40, 80, 160, 300];
 const COUNTDOWN_WIDTH = 150;
 
 /** Draws what has gone wrong, and returns the same in words. */
-export function troubleLines({ state: cluster, open }: NodeContext, sheet: Sheet, container: PodContainer): string[] {
+export function troubleLines(
+  { state: cluster, open }: NodeContext,
+  sheet: CardWriter,
+  container: PodContainer,
+): string[] {
   const { spec, status, details, state } = container;
   const { lastExit, backOff } = details ?? {};
   const spoken: string[] = [];
@@ -46,7 +50,11 @@ function causeOf({ spec, details }: PodContainer, { reason, exitCode, ranMs }: C
   return probe === undefined ? WORDS.ended(secondsText(Math.max(100, ranMs)), exitCode) : WORDS.probeFailed(probe);
 }
 
-function countdown(sheet: Sheet, { delayMs, endsAt }: NonNullable<ContainerDetails['backOff']>, now: number): string {
+function countdown(
+  sheet: CardWriter,
+  { delayMs, endsAt }: NonNullable<ContainerDetails['backOff']>,
+  now: number,
+): string {
   const steps = BACK_OFFS.map((seconds) => {
     const isNow = seconds * 1000 === delayMs;
     const colour = isNow ? INVERSE : seconds * 1000 < delayMs ? INK : FAINT;

@@ -9,7 +9,7 @@ import { TEXT } from '../../kit/node-text.ts';
 import type { Box, Colour, Mark } from '../../kit/scene.ts';
 import { type Chances, chancesOf } from './chances.ts';
 import type { NodeContext } from './context.ts';
-import { CONTROL_HEIGHT, foldOf, note, type Sheet } from './sheet.ts';
+import { type CardWriter, CONTROL_HEIGHT, foldOf, note } from './sheet.ts';
 
 const WORDS = TEXT.filter;
 const HUE = hueOf('kube-proxy');
@@ -42,7 +42,7 @@ export const branch = (
 });
 
 /** Draws a port of a Service, and returns the middle of its first line. */
-export function openPort(context: NodeContext, sheet: Sheet, port: PortTree, options: TreeOptions): number {
+export function openPort(context: NodeContext, sheet: CardWriter, port: PortTree, options: TreeOptions): number {
   const { name, entries, pickers, stickySeconds, changedAt } = port;
   const key = `Service/${name.split(':')[0]}`;
   const middle = sheet.y + CONTROL_HEIGHT / 2;
@@ -100,7 +100,13 @@ interface Column {
   readonly width: number;
 }
 
-function pickerRules(context: NodeContext, sheet: Sheet, service: string, picker: Picker, options: TreeOptions): void {
+function pickerRules(
+  context: NodeContext,
+  sheet: CardWriter,
+  service: string,
+  picker: Picker,
+  options: TreeOptions,
+): void {
   const { chain, isLocal, endpoints, before } = picker;
   const { isNft, isRoomy } = options;
   const does = isLocal ? WORDS.local : isNft ? WORDS.draws : WORDS.picks;

@@ -21,7 +21,7 @@ export const HEADING_HEIGHT = 26;
 const PARAGRAPH_LINE = 17;
 const MARGIN = 5;
 
-export class Sheet {
+export class CardWriter {
   readonly marks: Mark[] = [];
   readonly boxes: Box[] = [];
   /** The ends of a line, and the top of the next one, in the card's own coordinates. */

@@ -7,7 +7,7 @@ import { row, title } from '../../kit/drawing/row.ts';
 import { rect } from '../../kit/geometry.ts';
 import { secondsText, TEXT, timeLeftText } from '../../kit/node-text.ts';
 import type { NodeContext } from './context.ts';
-import { bar, type Card, LINE_HEIGHT, note, Sheet, type Slot } from './sheet.ts';
+import { bar, type Card, CardWriter, LINE_HEIGHT, note, type Slot } from './sheet.ts';
 
 const WORDS = TEXT.termination;
 const HUE = hueOf('kubelet');
@@ -31,7 +31,7 @@ export function terminationCard(
 ): Card {
   const { beganAt, deadline, containers } = termination;
   const { now } = context.state;
-  const sheet = new Sheet(slot, 10);
+  const sheet = new CardWriter(slot, 10);
   const ends = containers.flatMap(({ exit }) => exit?.at ?? []);
   const isOver = ends.length === containers.length;
   const elapsed = (isOver ? Math.max(...ends) : now) - beganAt;

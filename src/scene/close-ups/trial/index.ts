@@ -1,12 +1,12 @@
 /** The figures of a lesson's control: what came of one value, in a copy of the cluster. */
 import type { Trial } from '../../../model/lessons/calls.ts';
-import type { Control, Figure } from '../../../model/lessons/lesson.ts';
+import type { Control, TrialChart } from '../../../model/lessons/lesson.ts';
 import type { Scene } from '../../kit/scene.ts';
 import { drawPods, drawRoom, drawRules } from './nodes.ts';
 import { drawChain, drawMembers, drawRequests, drawTimeline } from './readings.ts';
 import { LEAST_WIDTH, Rows } from './rows.ts';
 
-export type DrawnFigure = Exclude<Figure, 'terminal'>;
+export type DrawnFigure = Exclude<TrialChart, 'terminal'>;
 
 const FIGURES: Readonly<Record<DrawnFigure, (rows: Rows, trial: Trial, control: Control) => void>> = {
   room: drawRoom,

@@ -9,18 +9,18 @@ import { loadView } from '../../../scene/views.ts';
 import { useSession } from '../../session/context.ts';
 import { useFocus, useSentence } from '../../stage/Diagram.tsx';
 
-export interface Picture {
+export interface ExportedScene {
   readonly view: string;
   readonly scene: Scene;
   readonly caption?: Caption;
 }
 
 /** What the stage shows, without its controls. It is taken anew for each size, and otherwise stays while the cluster goes on. */
-export function usePicture(alone: Size, withCaption: Size): Picture | undefined {
+export function usePicture(alone: Size, withCaption: Size): ExportedScene | undefined {
   const { source, mirror, view: viewStore } = useSession();
   const focus = useFocus(false);
   const sentence = useSentence();
-  const [picture, setPicture] = useState<Picture>();
+  const [picture, setPicture] = useState<ExportedScene>();
   // biome-ignore lint/correctness/useExhaustiveDependencies: the preview must be what is saved, so it does not follow the story.
   useEffect(() => {
     let isWanted = true;

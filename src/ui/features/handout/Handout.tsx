@@ -8,7 +8,7 @@ import { preferences, showTheme } from '../../session/preferences.ts';
 import { lessonOfAddress } from '../lesson/source.ts';
 import styles from './handout.module.css';
 import { Answer, hasAnswer, StepSheet } from './StepSheet.tsx';
-import { drawSheets, type Sheet } from './sheets.ts';
+import { drawSheets, type HandoutPage } from './sheets.ts';
 import { TEXT } from './text.ts';
 
 /** Other pages are as high as the window, and would be cut off after one sheet of paper. */
@@ -95,7 +95,7 @@ export function Handout({ lesson: given }: { readonly lesson?: Lesson }): ReactN
 
 interface Drawn {
   readonly lesson?: Lesson;
-  readonly sheets: readonly Sheet[];
+  readonly sheets: readonly HandoutPage[];
   /** From 0 to 1, while pictures are still to come. */
   readonly done?: number;
   readonly problem?: string;

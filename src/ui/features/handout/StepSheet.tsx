@@ -7,14 +7,14 @@ import type { Scene } from '../../../scene/kit/scene.ts';
 import { Shapes } from '../../kit/Shapes.tsx';
 import { BulletList, Prose } from '../lesson/Prose.tsx';
 import styles from './handout.module.css';
-import type { Sheet } from './sheets.ts';
+import type { HandoutPage } from './sheets.ts';
 import { TEXT } from './text.ts';
 
-export const hasAnswer = ({ stop }: Sheet): boolean => (stop.question ?? stop.goal ?? stop.tasks) !== undefined;
+export const hasAnswer = ({ stop }: HandoutPage): boolean => (stop.question ?? stop.goal ?? stop.tasks) !== undefined;
 
-interface SheetProps {
+interface HandoutPageProps {
   readonly number: number;
-  readonly sheet: Sheet;
+  readonly sheet: HandoutPage;
 }
 
 /** One step with its picture. Without its answer, the picture and the text are those from before it happens. */
@@ -23,7 +23,7 @@ export function StepSheet({
   sheet,
   showsAnswer,
   hasNotes,
-}: SheetProps & { readonly showsAnswer: boolean; readonly hasNotes: boolean }): ReactNode {
+}: HandoutPageProps & { readonly showsAnswer: boolean; readonly hasNotes: boolean }): ReactNode {
   const { name, intro, bullets, question, goal, tasks, control, notes, minutes } = sheet.stop;
   const isRevealed = showsAnswer || !hasAnswer(sheet);
   const scene = !hasPicture(sheet.stop) ? undefined : isRevealed ? sheet.reached : sheet.before;
@@ -55,7 +55,7 @@ export function StepSheet({
         <pre key={file}>{`# ${file}\n${text.trimEnd()}`}</pre>
       ))}
       <div>
-        {scene && <Picture scene={scene} label={TEXT.picture(name)} />}
+        {scene && <SceneImage scene={scene} label={TEXT.picture(name)} />}
         {scene && (
           <p className={styles.note}>
             {TEXT.below(number, name)}{' '}
@@ -77,7 +77,7 @@ export function StepSheet({
 }
 
 /** An entry of the last page. */
-export function Answer({ number, sheet }: SheetProps): ReactNode {
+export function Answer({ number, sheet }: HandoutPageProps): ReactNode {
   return (
     <div className={styles.step}>
       <h3>
@@ -91,7 +91,7 @@ export function Answer({ number, sheet }: SheetProps): ReactNode {
 
 const MOST_LINES = 12;
 
-function Outcome({ sheet: { stop, printed = [] } }: Pick<SheetProps, 'sheet'>): ReactNode {
+function Outcome({ sheet: { stop, printed = [] } }: Pick<HandoutPageProps, 'sheet'>): ReactNode {
   const solution = [...(stop.tasks ?? []), stop.goal].flatMap((one) => one?.solution ?? []).flatMap(linesOf);
   const shown = printed.length > MOST_LINES + 1 ? printed.slice(0, MOST_LINES) : printed;
   const lines = [...solution, ...shown].map(({ text, isCommand }) => (isCommand ? `$ ${text}` : text));
@@ -132,7 +132,7 @@ function Paragraph({ text, isBold }: { readonly text?: string; readonly isBold?:
 }
 
 /** It is part of the page, so its text is text in a PDF too. */
-export const Picture = memo(({ scene, label }: { readonly scene: Scene; readonly label: string }): ReactNode => {
+export const SceneImage = memo(({ scene, label }: { readonly scene: Scene; readonly label: string }): ReactNode => {
   const groups = sceneShapes(scene).map(({ x, y, shapes }) =>
     createElement('g', { transform: `translate(${x} ${y})` }, <Shapes shapes={shapes} />),
   );

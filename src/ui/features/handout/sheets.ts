@@ -8,7 +8,7 @@ import type { Focus } from '../../../scene/kit/focus.ts';
 import type { Scene } from '../../../scene/kit/scene.ts';
 import { openLine } from '../../../worker/client.ts';
 
-export interface Sheet {
+export interface HandoutPage {
   readonly stop: Stop;
   readonly before?: Scene;
   readonly reached?: Scene;
@@ -23,12 +23,12 @@ const SIZE = { width: 920, height: 440 };
 /** Calls `show` whenever there is another picture. */
 export async function drawSheets(
   lesson: Lesson,
-  show: (sheets: Sheet[], done: number) => void,
+  show: (sheets: HandoutPage[], done: number) => void,
   signal: AbortSignal,
   size = SIZE,
   also: Focus = {},
 ): Promise<void> {
-  const sheets: Sheet[] = lesson.stops.map((stop) => ({ stop }));
+  const sheets: HandoutPage[] = lesson.stops.map((stop) => ({ stop }));
   const replay = new Replay(openLine, signal);
   try {
     for await (const { index, stop, phase, view, focus, files, printed, value, done } of lessonSteps(replay, lesson)) {

@@ -2,8 +2,8 @@ import type { ReactNode } from 'react';
 import type { Stop } from '../../../model/lessons/lesson.ts';
 import { hasPicture } from '../../../model/lessons/stop-kinds.ts';
 import type { Scene } from '../../../scene/kit/scene.ts';
-import { Picture } from '../handout/StepSheet.tsx';
-import type { Sheet } from '../handout/sheets.ts';
+import { SceneImage } from '../handout/StepSheet.tsx';
+import type { HandoutPage } from '../handout/sheets.ts';
 import { BulletList, Prose } from '../lesson/Prose.tsx';
 import styles from './lesson-editor.module.css';
 
@@ -16,14 +16,14 @@ export function StopPreview({
   waiting,
 }: {
   readonly stop: Stop;
-  readonly sheet: Sheet | undefined;
+  readonly sheet: HandoutPage | undefined;
   /** Stands in the place of a picture that is not there. */
   readonly waiting: string;
 }) {
   const { name, intro, bullets, question, tasks, goal, say } = stop;
   const changes = (stop.do ?? stop.until ?? tasks ?? goal ?? stop.control) !== undefined;
   const picture = (scene: Scene | undefined): ReactNode =>
-    scene ? <Picture scene={scene} label={name} /> : <p className={styles.waiting}>{waiting}</p>;
+    scene ? <SceneImage scene={scene} label={name} /> : <p className={styles.waiting}>{waiting}</p>;
   const printed = sheet?.printed?.slice(0, MOST_LINES).map(({ text, isCommand }) => (isCommand ? `$ ${text}` : text));
   return (
     <>

@@ -6,7 +6,7 @@ import { type Lesson, shownAt, viewAt } from '../../../model/lessons/lesson.ts';
 import { firstNeededFor } from '../../../model/lessons/stop-kinds.ts';
 import { isHandsOn } from '../../../model/lessons/tasks.ts';
 import { hashOf } from '../../../model/lessons/variation.ts';
-import { drawSheets, type Sheet } from '../handout/sheets.ts';
+import { drawSheets, type HandoutPage } from '../handout/sheets.ts';
 import { type Objection, objectionsOf, useReview } from '../lesson/use-review.ts';
 
 /** The room that a picture has in Present mode. */
@@ -15,7 +15,7 @@ const AS_PRESENTED = { guided: { touch: [], hasNote: false, isSilent: false, isP
 
 interface Preview {
   /** For each stop that has been played. */
-  readonly sheets: readonly (Sheet | undefined)[];
+  readonly sheets: readonly (HandoutPage | undefined)[];
   /** Undefined while the lesson is being played. */
   readonly objections?: readonly Objection[];
 }
@@ -25,13 +25,13 @@ export function usePreview(lesson: Lesson | undefined): Preview {
   const keys = useMemo(() => keysOf(lesson), [lesson]);
   // biome-ignore lint/correctness/useExhaustiveDependencies: it stays while only its sentences change.
   const played = useMemo(() => lesson, [keys.at(-1)]);
-  const [drawn, setDrawn] = useState<ReadonlyMap<string | undefined, Sheet>>(new Map());
+  const [drawn, setDrawn] = useState<ReadonlyMap<string | undefined, HandoutPage>>(new Map());
   const [finished, setFinished] = useState<{ readonly lesson: Lesson; readonly end?: Review['end'] }>();
   useEffect(() => {
     if (played === undefined) return;
     const own = keysOf(played);
     const leaving = new AbortController();
-    const show = (sheets: readonly Sheet[]): void =>
+    const show = (sheets: readonly HandoutPage[]): void =>
       setDrawn((old) => {
         const newest = sheets.map((sheet, i) => [own[i], sheet.reached ? sheet : (old.get(own[i]) ?? sheet)] as const);
         return new Map(newest);
@@ -57,9 +57,9 @@ export function usePreview(lesson: Lesson | undefined): Preview {
 }
 
 /** The pictures of a stop that does not need those before it, without waiting until the whole lesson has got there. */
-export function useEarlySheet(lesson: Lesson | undefined, index: number): Sheet | undefined {
+export function useEarlySheet(lesson: Lesson | undefined, index: number): HandoutPage | undefined {
   const key = useMemo(() => keysOf(lesson)[index], [lesson, index]);
-  const [drawn, setDrawn] = useState<{ readonly key?: string; readonly sheet?: Sheet }>({});
+  const [drawn, setDrawn] = useState<{ readonly key?: string; readonly sheet?: HandoutPage }>({});
   // biome-ignore lint/correctness/useExhaustiveDependencies: the key has all that the pictures depend on.
   useEffect(() => {
     const first = lesson ? firstNeededFor(lesson, index) : 0;
@@ -68,7 +68,7 @@ export function useEarlySheet(lesson: Lesson | undefined, index: number): Sheet 
       .map((stop, i) => ({ ...stop, view: viewAt(lesson, i), show: shownAt(lesson, i) }))
       .slice(first, index + 1);
     const leaving = new AbortController();
-    const show = (sheets: readonly Sheet[]): void => setDrawn({ key, sheet: sheets.at(-1) });
+    const show = (sheets: readonly HandoutPage[]): void => setDrawn({ key, sheet: sheets.at(-1) });
     // Playing the whole lesson reports any failure.
     void drawSheets({ ...lesson, stops }, show, leaving.signal, ROOM, AS_PRESENTED).catch(() => undefined);
     return () => leaving.abort();

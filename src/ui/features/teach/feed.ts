@@ -1,7 +1,7 @@
 import type { News } from '../../../classroom/wire.ts';
 import { type LeaderPosition, SAMPLE_MS } from '../../../model/lead.ts';
 import type { Session } from '../../session/session.ts';
-import { type Scene, sceneNow } from './scene.ts';
+import { sceneNow, type TeachersScreen } from './scene.ts';
 
 /** While only time moves, so many of its samples travel together. */
 const SAMPLES = 5;
@@ -12,7 +12,7 @@ function toldNow(session: Session): LeaderPosition['told'] {
 }
 
 /** Tells what is new on this page's stage, beginning with all there is; what comes back ends that. */
-export function feedStage(session: Session, tell: (news: News<Scene>) => void): () => void {
+export function feedStage(session: Session, tell: (news: News<TeachersScreen>) => void): () => void {
   let known = { branch: '', from: 0 };
   let said = { look: '', frameWallMs: -1 };
   let times: number[] = [];

@@ -20,7 +20,7 @@ export interface Asked {
 }
 
 /** What a stage shows besides its run. */
-export interface Scene {
+export interface TeachersScreen {
   readonly title?: string;
   readonly direction: Direction;
   readonly selection: Selection | null;
@@ -69,7 +69,7 @@ export const isUndirected = (session: Session): boolean =>
   Object.keys(session.direction.getState()).every((key) => key === 'commandsFrom');
 
 /** The control of the present stop, unless the teacher works on the cluster itself. */
-export function experimentNow(session: Session): Scene['experiment'] {
+export function experimentNow(session: Session): TeachersScreen['experiment'] {
   const { lesson, visits, index, phase, value } = lessonStore(session).getState();
   const { name = '', control } = lesson?.stops[index] ?? {};
   const visit = visits[index];
@@ -84,7 +84,7 @@ export function experimentNow(session: Session): Scene['experiment'] {
 }
 
 /** What this page's stage shows just now. */
-export function sceneNow(session: Session): Scene {
+export function sceneNow(session: Session): TeachersScreen {
   const state = lessonStore(session).getState();
   const lead = isUndirected(session) ? undefined : sentenceOf(state)?.replaceAll('`', '');
   const stop = isUndirected(session) ? undefined : stopOf(state);

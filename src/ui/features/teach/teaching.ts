@@ -9,7 +9,7 @@ import type { Session } from '../../session/session.ts';
 import { sharing } from '../runs/sharing.ts';
 import { feedStage } from './feed.ts';
 import { roomStore, TEACHING } from './room.ts';
-import { questionNow, type Scene } from './scene.ts';
+import { questionNow, type TeachersScreen } from './scene.ts';
 import { ROOM } from './text.ts';
 import { wallStore } from './wall.ts';
 
@@ -31,7 +31,7 @@ export function startClass(session: Session, broker: string): void {
   const secret = isKey(kept) ? kept : newSecret();
   reportSaving('class', store('localStorage', SECRET, secret));
   store('sessionStorage', TEACHING, broker);
-  const teacher = new Teacher<Scene>(broker || socketOf('classroom'), secret);
+  const teacher = new Teacher<TeachersScreen>(broker || socketOf('classroom'), secret);
   roomStore(session).setState({ name: teacher.room, broker, state: 'calling' });
   const timer = setInterval(() => count(session, teacher), COUNT_EVERY_MS);
   const endFeed = feedStage(session, (news) => {
@@ -56,7 +56,7 @@ export function endClass(session: Session): void {
   roomStore(session).setState({ name: undefined, students: 0 });
 }
 
-function count(session: Session, { state, seats, hasSeenForgery }: Teacher<Scene>): void {
+function count(session: Session, { state, seats, hasSeenForgery }: Teacher<TeachersScreen>): void {
   const before = roomStore(session).getState();
   const students = seats.count();
   if (state !== 'live' && before.state === 'live') say(session, ROOM.states[state]);

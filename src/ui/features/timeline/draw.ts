@@ -25,7 +25,7 @@ export interface Palette {
   readonly font: string;
 }
 
-export interface Picture {
+export interface TimelineContents {
   readonly width: number;
   readonly nowX: number;
   xOf(at: number): number;
@@ -52,7 +52,7 @@ export interface Label {
 export function draw(
   mirror: Mirror,
   context: CanvasRenderingContext2D,
-  picture: Picture,
+  picture: TimelineContents,
   palette: Palette,
 ): readonly Label[] {
   const { width, nowX } = picture;
@@ -79,7 +79,7 @@ export function draw(
 
 const middleOf = (lane: number): number => lane * LANE_HEIGHT + LANE_HEIGHT / 2 + 1;
 
-function drawLanes(context: CanvasRenderingContext2D, { width }: Picture, { line }: Palette): void {
+function drawLanes(context: CanvasRenderingContext2D, { width }: TimelineContents, { line }: Palette): void {
   context.fillStyle = line;
   for (let lane = 0; lane < LANES.length; lane++) context.fillRect(0, middleOf(lane) - 0.5, width, 1);
 }
@@ -93,7 +93,7 @@ const LONGEST_MARK = 380;
 /** A quiet time is a break in all lanes, with its length below where nothing else is written. */
 function drawGaps(
   context: CanvasRenderingContext2D,
-  { gaps, width, nowX }: Picture,
+  { gaps, width, nowX }: TimelineContents,
   { faint, surface }: Palette,
   taken: readonly Label[],
 ): void {
@@ -124,7 +124,7 @@ function drawGaps(
   }
 }
 
-function drawBins(context: CanvasRenderingContext2D, { bins }: Picture, { lanes, bad }: Palette): void {
+function drawBins(context: CanvasRenderingContext2D, { bins }: TimelineContents, { lanes, bad }: Palette): void {
   for (const { lane, x, count, failed } of bins) {
     const half = Math.min(LANE_HEIGHT / 2 - 0.5, 3 + count * 0.5);
     context.fillStyle = failed ? bad : (lanes[lane] as string);
@@ -135,7 +135,7 @@ function drawBins(context: CanvasRenderingContext2D, { bins }: Picture, { lanes,
 /** What the user did, and faults: a line through all lanes; its text below where there is room, the newest first. */
 function drawMarks(
   context: CanvasRenderingContext2D,
-  { marks, width, nowX }: Picture,
+  { marks, width, nowX }: TimelineContents,
   { faint, bad, ink }: Palette,
 ): readonly Label[] {
   context.textAlign = 'left';
@@ -162,7 +162,7 @@ function drawMarks(
 }
 
 /** A bar along the lanes' lower edge for as long as something is broken. */
-function drawFaults(context: CanvasRenderingContext2D, { faults }: Picture, { bad }: Palette): void {
+function drawFaults(context: CanvasRenderingContext2D, { faults }: TimelineContents, { bad }: Palette): void {
   context.fillStyle = bad;
   for (const [from, to] of faults)
     context.fillRect(from, LANES.length * LANE_HEIGHT + 0.5, Math.max(2, to - from), 2.5);
@@ -180,7 +180,7 @@ function fitted(context: CanvasRenderingContext2D, text: string, room: number): 
 }
 
 /** What comes after the moment that is shown has not happened yet. */
-function drawVeil(context: CanvasRenderingContext2D, { nowX, width }: Picture, { surface }: Palette): void {
+function drawVeil(context: CanvasRenderingContext2D, { nowX, width }: TimelineContents, { surface }: Palette): void {
   context.globalAlpha = 0.6;
   context.fillStyle = surface;
   context.fillRect(nowX + 1, 0, width - nowX, HEIGHT);
@@ -189,7 +189,7 @@ function drawVeil(context: CanvasRenderingContext2D, { nowX, width }: Picture, {
 
 function drawPointed(
   context: CanvasRenderingContext2D,
-  { pointed }: Picture,
+  { pointed }: TimelineContents,
   { ink }: Palette,
   labels: readonly Label[],
 ): void {

@@ -3,7 +3,7 @@ import { isIdea } from '../../../model/view-addresses.ts';
 import { ClusterDiagram } from '../../features/diagram/ClusterDiagram.tsx';
 import { BulletList } from '../../features/lesson/Prose.tsx';
 import { Spotlight } from '../../features/teach/Spotlight.tsx';
-import type { Scene } from '../../features/teach/scene.ts';
+import type { TeachersScreen } from '../../features/teach/scene.ts';
 import { STUDENT } from '../../features/teach/text.ts';
 import { Boundary } from '../../kit/failures/Boundary.tsx';
 import { usePlayback } from '../../session/selectors.ts';
@@ -15,7 +15,7 @@ const Experiment = lazy(() =>
 );
 
 /** The teacher's stage, drawn for this screen by an engine of its own. */
-export function FollowedStage({ scene }: { readonly scene: Scene }) {
+export function FollowedStage({ scene }: { readonly scene: TeachersScreen }) {
   const at = scene.experiment?.visits[0]?.at;
   // A control is tried out on the cluster as it is, which has to have caught up.
   const isTried = usePlayback(({ frameNow, led }) => at !== undefined && led !== undefined && frameNow >= at);

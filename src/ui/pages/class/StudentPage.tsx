@@ -1,7 +1,7 @@
 import { lazy } from 'react';
 import { useStore } from 'zustand';
 import { Poll } from '../../features/teach/Poll.tsx';
-import type { Asked, Scene } from '../../features/teach/scene.ts';
+import type { Asked, TeachersScreen } from '../../features/teach/scene.ts';
 import { POLL, STUDENT } from '../../features/teach/text.ts';
 import { Button } from '../../kit/Button.tsx';
 import { Boundary } from '../../kit/failures/Boundary.tsx';
@@ -85,7 +85,7 @@ function Ballot({ question }: { readonly question: Asked }) {
 }
 
 /** Of what the student or the teacher has selected; on a phone the teacher's would cover the stage. */
-function Details({ scene }: { readonly scene: Scene }) {
+function Details({ scene }: { readonly scene: TeachersScreen }) {
   const session = useSession();
   const selected = useView(({ selection }) => selectionId(selection));
   if (selected === '') return null;

@@ -1,7 +1,7 @@
 import { isKey, newSecret } from '../../../classroom/seal.ts';
 import { Student, type StudentState } from '../../../classroom/student.ts';
 import { brokerProblem } from '../../features/teach/class-link.ts';
-import type { Scene } from '../../features/teach/scene.ts';
+import type { TeachersScreen } from '../../features/teach/scene.ts';
 import { STUDENT } from '../../features/teach/text.ts';
 import { askToContact } from '../../kit/hosts/consent.tsx';
 import { createImmerStore } from '../../kit/immer-store.ts';
@@ -26,7 +26,7 @@ const SEAT = 'orrery.seat';
 const votesKey = (room: string): string => `orrery.votes ${room}`;
 const ASK_AGAIN_MS = 3_000;
 interface Attendance {
-  student?: Student<Scene>;
+  student?: Student<TeachersScreen>;
   room?: string;
 }
 

@@ -3,7 +3,7 @@ import { isViewAddress } from '../../../model/view-addresses.ts';
 import type { LedRun, RunActs } from '../../../worker/protocol.ts';
 import { readRun } from '../../../worker/run-file.ts';
 import { lessonStore, NO_LESSON } from '../../features/lesson/store.ts';
-import type { Scene } from '../../features/teach/scene.ts';
+import type { TeachersScreen } from '../../features/teach/scene.ts';
 import { createImmerStore } from '../../kit/immer-store.ts';
 import { markForeign } from '../../session/authorship.ts';
 import { createCluster } from '../../session/cluster.ts';
@@ -13,7 +13,7 @@ import type { Session } from '../../session/session.ts';
 import { openView, selectionId } from '../../session/view.ts';
 
 interface Following {
-  readonly scene?: Scene;
+  readonly scene?: TeachersScreen;
   /** The user looks into things alone; news is kept for their return. */
   readonly isAlone: boolean;
   /** Why the run cannot be shown. */
@@ -23,8 +23,8 @@ interface Following {
 export const followingStore = perSession(() => createImmerStore<Following>({ isAlone: false }));
 
 interface Received {
-  newest?: News<Scene>;
-  shown?: News<Scene>;
+  newest?: News<TeachersScreen>;
+  shown?: News<TeachersScreen>;
 }
 
 const receivedOf = perSession((): Received => ({}));
@@ -32,7 +32,7 @@ const receivedOf = perSession((): Received => ({}));
 const isSame = (one: unknown, other: unknown): boolean => JSON.stringify(one) === JSON.stringify(other);
 
 /** Shows another page's stage here; the news has all acts so far. */
-export function follow(session: Session, news: News<Scene>): void {
+export function follow(session: Session, news: News<TeachersScreen>): void {
   const received = receivedOf(session);
   received.newest = news;
   if (!isSame(news.scene, followingStore(session).getState().scene))
@@ -48,7 +48,7 @@ export function follow(session: Session, news: News<Scene>): void {
   }
 }
 
-function show(session: Session, { acts, lead, scene }: News<Scene>): void {
+function show(session: Session, { acts, lead, scene }: News<TeachersScreen>): void {
   const received = receivedOf(session);
   const run = acts === received.shown?.acts ? undefined : checked(acts);
   if (!session.source.isConnected()) createCluster(session, acts.options, { playing: false, speed: 'story' });

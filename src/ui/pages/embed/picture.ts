@@ -2,7 +2,7 @@ import type { FigureLayout } from '../../../model/figures/size.ts';
 import type { Drawing } from '../../../scene/figure/drawing.ts';
 
 /** What an embed shows without an engine: one beat of its story, as the engine once told it. */
-export interface Picture {
+export interface Still {
   readonly title: string;
   readonly lead: string;
   readonly rest: string;
@@ -32,7 +32,7 @@ export const MOST_NODES = 4;
 export const MOST_PODS = 6;
 
 /** Makes a picture of whatever a link says. */
-export function readPicture(value: unknown): Picture {
+export function readPicture(value: unknown): Still {
   const { title, lead, rest, parts, nodes, only, drawings } = fieldsOf(value);
   return {
     title: textOf(title),

@@ -1,7 +1,7 @@
 /** What the light frame and the player, which is a script of its own, know of each other. */
 
 import type { EmbedOptions } from './options.ts';
-import type { Picture } from './picture.ts';
+import type { Still } from './picture.ts';
 import type { Command, EmbedEvent } from './protocol.ts';
 
 /** Where a story goes on after its engine was given up: a stop of a lesson and a beat of it, or a second of a run. */
@@ -14,7 +14,7 @@ export interface Player {
   obey(command: Command): void;
   /** Time stands still while the frame is off the screen. */
   see(isOnScreen: boolean): void;
-  place(): Promise<{ readonly bookmark?: Bookmark; readonly picture: Picture }>;
+  place(): Promise<{ readonly bookmark?: Bookmark; readonly picture: Still }>;
 }
 
 export interface Opening {

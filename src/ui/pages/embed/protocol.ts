@@ -1,5 +1,5 @@
 /** What an embed and the page around it say to each other; docs/authors/embed-protocol.md. Version 1 may grow, but never changes. */
-import type { Picture } from './picture.ts';
+import type { Still } from './picture.ts';
 
 export const VERSION = 1;
 
@@ -22,9 +22,9 @@ export type EmbedEvent =
       readonly count?: number;
       readonly sentence: string;
       readonly seconds: number;
-      readonly picture: Picture;
+      readonly picture: Still;
     }
-  | { readonly event: 'stop'; readonly place: number; readonly name: string; readonly picture: Picture }
+  | { readonly event: 'stop'; readonly place: number; readonly name: string; readonly picture: Still }
   | { readonly event: 'answered'; readonly stop: string; readonly answer: string | null; readonly right: boolean }
   /** The reader has done a task of a stop; `place` counts from 1. */
   | {
@@ -36,7 +36,7 @@ export type EmbedEvent =
     }
   | { readonly event: 'goal'; readonly stop: string; readonly text: string; readonly moves: number }
   /** The answer to the command `still`: the picture of this moment, with its scene. */
-  | { readonly event: 'still'; readonly picture: Picture }
+  | { readonly event: 'still'; readonly picture: Still }
   | { readonly event: 'end' }
   | { readonly event: 'height'; readonly height: number }
   | { readonly event: 'error'; readonly message: string };

@@ -22,7 +22,7 @@ function set(element: Element, name: string, value: string): void {
   if (element.getAttribute(name) !== value) element.setAttribute(name, value);
 }
 
-export class Picture {
+export class FilmScreen {
   readonly element = svg('svg', {
     class: 'picture',
     role: 'img',

@@ -5,7 +5,7 @@ import type { FigureCommand } from './api.ts';
 import { Controls } from './controls.ts';
 import { h, present, prose } from './dom.ts';
 import { lookOf, type SiteLook } from './look.ts';
-import { Picture } from './picture.ts';
+import { FilmScreen } from './picture.ts';
 import { TEXT } from './text.ts';
 
 /** A view that needs more room than it has is scaled down this far, and scrolls beyond that. */
@@ -22,7 +22,7 @@ export class FigureView {
   look: SiteLook | undefined;
   readonly #sizes: FigureSizes;
   readonly #obey: (command: FigureCommand) => void;
-  readonly #picture = new Picture();
+  readonly #picture = new FilmScreen();
   readonly #scroller = h('div', { className: 'scroller' }, this.#picture.element);
   readonly #caption = h('figcaption', { ariaLive: 'polite' });
   readonly #note = h('p', { className: 'note', role: 'status' }, TEXT.loading);

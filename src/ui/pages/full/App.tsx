@@ -8,9 +8,9 @@ import { useLesson } from '../../features/lesson/use-lesson.ts';
 import { Timeline } from '../../features/timeline/Timeline.tsx';
 import { AfterPaint } from '../../kit/AfterPaint.tsx';
 import { Button } from '../../kit/Button.tsx';
+import { Drawer } from '../../kit/Drawer.tsx';
 import { Boundary } from '../../kit/failures/Boundary.tsx';
 import { Handle } from '../../kit/Handle.tsx';
-import { Sheet } from '../../kit/Sheet.tsx';
 import { Explanation } from '../../kit/terms/Explanation.tsx';
 import {
   MEDIUM,
@@ -271,28 +271,28 @@ function OnPhone({ stage }: ArrangementProps) {
           <EndsDifferently />
           {stage}
           {shown === 'guide' && (
-            <Sheet title={TEXT.guide} closeLabel={TEXT.close} onClose={() => closeDetails(session)}>
+            <Drawer title={TEXT.guide} closeLabel={TEXT.close} onClose={() => closeDetails(session)}>
               <Boundary>
                 <AfterPaint>
                   <Guide />
                 </AfterPaint>
               </Boundary>
-            </Sheet>
+            </Drawer>
           )}
           {shown === 'inspector' && (
-            <Sheet title={TEXT.inspector} closeLabel={TEXT.close} onClose={() => closeDetails(session)}>
+            <Drawer title={TEXT.inspector} closeLabel={TEXT.close} onClose={() => closeDetails(session)}>
               <LateInspector />
-            </Sheet>
+            </Drawer>
           )}
         </div>
         <Below />
         {shown === 'dock' && (
-          <Sheet title={TEXT.panels} closeLabel={TEXT.close} isTall onClose={() => closeDetails(session)}>
+          <Drawer title={TEXT.panels} closeLabel={TEXT.close} isTall onClose={() => closeDetails(session)}>
             <Boundary>
               <Timeline />
             </Boundary>
             <DockOnPhone />
-          </Sheet>
+          </Drawer>
         )}
       </main>
       <nav className={styles.tabBar} aria-label={TEXT.besideDiagram}>

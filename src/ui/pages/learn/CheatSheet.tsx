@@ -1,8 +1,8 @@
 import { useStore } from 'zustand';
+import { Article } from './Article.tsx';
 import { Commands } from './Commands.tsx';
 import { addressOf, type Catalogue } from './catalogue.ts';
 import { progress } from './progress/progress.ts';
-import { Sheet } from './Sheet.tsx';
 import { TEXT } from './text.ts';
 
 /** The commands of all finished lessons, to print. */
@@ -12,7 +12,7 @@ export function CheatSheet({ catalogue }: { readonly catalogue: Catalogue }) {
   const done = all.filter(({ id }) => lessons[id]?.isDone);
   const next = all.find((one) => !done.includes(one));
   return (
-    <Sheet title={TEXT.cheatSheet.title}>
+    <Article title={TEXT.cheatSheet.title}>
       <p className="about">{TEXT.cheatSheet.about(done.length, all.length)}</p>
       <p className="ways">
         {done.length > 0 && (
@@ -27,6 +27,6 @@ export function CheatSheet({ catalogue }: { readonly catalogue: Catalogue }) {
           <Commands key={id} title={title} commands={commands} />
         ))}
       </div>
-    </Sheet>
+    </Article>
   );
 }

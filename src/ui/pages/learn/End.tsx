@@ -4,13 +4,13 @@ import { Prose } from '../../features/lesson/Prose.tsx';
 import { type LessonState, stopOf } from '../../features/lesson/store.ts';
 import { useLesson } from '../../features/lesson/use-lesson.ts';
 import { Icon } from '../../kit/icons.tsx';
+import { Article } from './Article.tsx';
 import { Commands } from './Commands.tsx';
 import { addressOf, OPERATOR_LESSONS, onShelf, type PageData, standingOf } from './catalogue.ts';
 import { ExplainedIn } from './ExplainedIn.tsx';
 import { OwnOperator } from './OwnOperator.tsx';
 import { progress } from './progress/progress.ts';
 import { missedOf } from './progress/solved.ts';
-import { Sheet } from './Sheet.tsx';
 import { Cheer } from './stars/Cheer.tsx';
 import { OwnShop } from './stars/OwnShop.tsx';
 import { FinalScore } from './stars/Score.tsx';
@@ -25,7 +25,7 @@ export function End({ data, lesson }: { readonly data: PageData; readonly lesson
   const { learned, commands } = lesson;
   useFocus('end');
   return (
-    <Sheet title={TEXT.end.title(lesson.title)} above={<Applause />}>
+    <Article title={TEXT.end.title(lesson.title)} above={<Applause />}>
       <FinalScore lesson={lesson} />
       {answered.length > 0 && <p className="about">{TEXT.end.score(right.length, answered.length)}</p>}
       {learned && (
@@ -53,7 +53,7 @@ export function End({ data, lesson }: { readonly data: PageData; readonly lesson
       {data.id && answered.length > 0 && <p>{TEXT.end.comesBack}</p>}
       <ExplainedIn data={data} lesson={lesson} />
       {!learned && <Recap state={state} />}
-    </Sheet>
+    </Article>
   );
 }
 

@@ -18,12 +18,12 @@ import { createSession } from '../../session/create-session.ts';
 import { usePlayback } from '../../session/selectors.ts';
 import type { Session } from '../../session/session.ts';
 import { loadPicture } from '../../stage/Diagram.tsx';
+import { Article } from './Article.tsx';
 import { type PageData, standingOf } from './catalogue.ts';
 import { End, NextLesson } from './End.tsx';
 import { Groundwork } from './Groundwork.tsx';
 import { noteProgress, unsolvedIn } from './progress/solved.ts';
 import { resume, versionToStart } from './resume.ts';
-import { Sheet } from './Sheet.tsx';
 import { Score } from './stars/Score.tsx';
 import { BackToLearn } from './step/Frame.tsx';
 import { Progress } from './step/Progress.tsx';
@@ -95,7 +95,7 @@ function PlayedLesson({ data, source }: PlayingProps) {
   }, [session, source, data.id]);
   if (failure !== undefined || (lesson === undefined && hasProblems))
     return (
-      <Sheet title={TEXT.cannotPlay}>
+      <Article title={TEXT.cannotPlay}>
         {failure === undefined ? (
           <Problems />
         ) : (
@@ -103,7 +103,7 @@ function PlayedLesson({ data, source }: PlayingProps) {
             {failure} <ReloadButton />
           </p>
         )}
-      </Sheet>
+      </Article>
     );
   if (lesson === undefined) return <p className="starting">{TEXT.starting}</p>;
   const again = (): void => void start(session, source, { id: data.id });

@@ -2,9 +2,9 @@ import { useState } from 'react';
 import type { Lesson } from '../../../model/lessons/lesson.ts';
 import { Asking, Verdict } from '../../features/lesson/Asking.tsx';
 import { Prose } from '../../features/lesson/Prose.tsx';
+import { Article } from './Article.tsx';
 import { addressOf } from './catalogue.ts';
 import { note, progress, schedule } from './progress/progress.ts';
-import { Sheet } from './Sheet.tsx';
 import { useFocus } from './step/use-focus.ts';
 import { TEXT } from './text.ts';
 
@@ -36,7 +36,7 @@ export function Review({ id, lesson }: { readonly id: string; readonly lesson: L
   const open = asked[given.length];
   useFocus(String(given.length));
   return (
-    <Sheet title={TEXT.review.title(lesson.title)}>
+    <Article title={TEXT.review.title(lesson.title)}>
       <div className="recap" aria-live="polite">
         {asked.slice(0, given.length).map(({ question, say, index }, i) => (
           <section key={index}>
@@ -60,6 +60,6 @@ export function Review({ id, lesson }: { readonly id: string; readonly lesson: L
           {TEXT.review.over(asked.length - missedOf(given).length, asked.length)}
         </p>
       )}
-    </Sheet>
+    </Article>
   );
 }

@@ -2,10 +2,10 @@ import type { ReactNode } from 'react';
 import type { Lesson } from '../../../model/lessons/lesson.ts';
 import { TEXT as LESSON } from '../../features/lesson/text.ts';
 import { Icon } from '../../kit/icons.tsx';
+import { Article } from './Article.tsx';
 import { Commands } from './Commands.tsx';
 import type { PageData } from './catalogue.ts';
 import { NextLesson } from './End.tsx';
-import { Sheet } from './Sheet.tsx';
 import { useFocus } from './step/use-focus.ts';
 import { TEXT } from './text.ts';
 
@@ -25,7 +25,7 @@ export function Unfinished({
 }: UnfinishedProps): ReactNode {
   useFocus('end');
   return (
-    <Sheet title={TEXT.end.left(title, unsolved.length)}>
+    <Article title={TEXT.end.left(title, unsolved.length)}>
       <p className="about">{TEXT.end.skipped}</p>
       <div className="unsolved">
         {unsolved.map((i) => (
@@ -38,6 +38,6 @@ export function Unfinished({
         <NextLesson data={data} />
       </p>
       {commands && <Commands title={TEXT.end.commands} commands={commands} />}
-    </Sheet>
+    </Article>
   );
 }

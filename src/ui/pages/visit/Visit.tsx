@@ -11,11 +11,11 @@ import { SINGLE_FILE_SITE } from '../../kit/single-file.ts';
 import { minuteText } from '../../kit/time.ts';
 import { SessionContext, useSession } from '../../session/context.ts';
 import { Narrator } from './Narrator.tsx';
-import { Picture } from './Picture.tsx';
 import { isReplay, partsAt, REPLAY, type Replayed } from './steps.ts';
 import { TEXT } from './text.ts';
 import type { Tour, TourPosition } from './tour.ts';
 import { type Option, partsToAsk, turnAt } from './turns.ts';
+import { VisitStage } from './VisitStage.tsx';
 import styles from './visit.module.css';
 
 interface VisitProps {
@@ -79,7 +79,7 @@ export function Visit({ tour, onLeave }: VisitProps): ReactNode {
         <main className={styles.main}>
           <Heading place={state} title={turn?.title ?? TEXT.steps[step].title} />
           {shown ? (
-            <Picture
+            <VisitStage
               focus={focus}
               options={turn?.options ?? partsToAsk(step, shown.mirror)}
               tried={latest}

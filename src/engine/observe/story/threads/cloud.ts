@@ -4,7 +4,7 @@ import { type CloudResponse, SHUTDOWN, UNINITIALIZED } from '../../../api/client
 import { wantsBalancer } from '../../../components/controllers/cloud/balancer-spec.ts';
 import { hasType } from '../../../kernel/types.ts';
 import type { Happening } from '../happening.ts';
-import { isSystem, type Scene } from '../scene.ts';
+import { isSystem, type StoryContext } from '../scene.ts';
 import type { Thread } from './thread.ts';
 
 const NO_NETWORK = 'node.kubernetes.io/network-unavailable';
@@ -42,9 +42,9 @@ const isOfHealth = ({ what, message }: Happening): boolean =>
   what === 'cloud' && message.body.type === 'backendChanged';
 
 /** What was refused in a story: the route controller asks again every ten seconds, for ever. */
-const refusals = new WeakMap<Scene, Set<string>>();
+const refusals = new WeakMap<StoryContext, Set<string>>();
 
-function refused([first]: readonly [Happening, ...Happening[]], scene: Scene): BeatFact | undefined {
+function refused([first]: readonly [Happening, ...Happening[]], scene: StoryContext): BeatFact | undefined {
   const { action, error = '' } = responseOf(first);
   const known = refusals.get(scene) ?? new Set();
   if (action === undefined || known.has(`${action} ${error}`)) return undefined;

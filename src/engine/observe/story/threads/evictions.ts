@@ -1,6 +1,6 @@
 import type { BeatFact } from '../../../../words/beat-facts.ts';
 import type { Happening } from '../happening.ts';
-import type { Scene } from '../scene.ts';
+import type { StoryContext } from '../scene.ts';
 import type { Thread } from './thread.ts';
 
 /** The budget that the API server names as the cause of a refusal, with its figures. */
@@ -21,7 +21,7 @@ export const EVICTIONS: readonly Thread[] = [
 ];
 
 /** How a story ends in which pods that could not be evicted are still there. */
-export function blockedDrain(refusals: readonly Happening[], scene: Scene): BeatFact | undefined {
+export function blockedDrain(refusals: readonly Happening[], scene: StoryContext): BeatFact | undefined {
   const stays = ({ key = '' }: Happening): boolean => {
     const pod = scene.find(key);
     return pod !== undefined && pod.metadata.deletionTimestamp === undefined;

@@ -11,7 +11,7 @@ import {
 } from '../../../../model/gateways.ts';
 import type { BeatFact } from '../../../../words/beat-facts.ts';
 import type { Happening } from '../happening.ts';
-import type { Scene } from '../scene.ts';
+import type { StoryContext } from '../scene.ts';
 import { isNewlyApplied } from './taking.ts';
 import type { Thread } from './thread.ts';
 
@@ -52,7 +52,7 @@ export const GATEWAYS: readonly Thread[] = [
   { takes: ({ what, object }) => what === 'object-changed' && isHttpRoute(object), fact: ofRoutes },
 ];
 
-function ofGateway(list: readonly [Happening, ...Happening[]], scene: Scene): BeatFact | undefined {
+function ofGateway(list: readonly [Happening, ...Happening[]], scene: StoryContext): BeatFact | undefined {
   const { object, key = '' } = list.at(-1) as Happening;
   const { metadata, status } = object as Gateway;
   const gateway = metadata.name;

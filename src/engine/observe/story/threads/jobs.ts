@@ -3,7 +3,7 @@ import type { BeatFact } from '../../../../words/beat-facts.ts';
 import { endOf, trueCondition } from '../../../api/jobs.ts';
 import { statusesOf } from '../../narrate/statuses.ts';
 import type { Happening, What } from '../happening.ts';
-import type { Scene } from '../scene.ts';
+import type { StoryContext } from '../scene.ts';
 import { isChangeOf, isNewlyApplied, ownerKey } from './taking.ts';
 import type { Thread } from './thread.ts';
 
@@ -80,7 +80,7 @@ function isAsMeant(happening: Happening): boolean {
   );
 }
 
-function progress(list: readonly [Happening, ...Happening[]], scene: Scene): BeatFact | undefined {
+function progress(list: readonly [Happening, ...Happening[]], scene: StoryContext): BeatFact | undefined {
   const counted = list.findLast(({ what }) => what !== 'pod-made');
   const key = counted?.key ?? ownerKey(list[0], 'Job') ?? '';
   const now = (counted?.object ?? scene.find(key)) as Job | undefined;

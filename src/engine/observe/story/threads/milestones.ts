@@ -2,7 +2,7 @@ import type { Event, PersistentVolumeClaim } from '../../../../model/api/generat
 import { requestOf } from '../../../api/volumes.ts';
 import type { Milestone } from '../../narrate/milestones.ts';
 import type { Happening } from '../happening.ts';
-import type { Scene } from '../scene.ts';
+import type { StoryContext } from '../scene.ts';
 import type { Thread } from './thread.ts';
 
 /** Each pod of a StatefulSet goes through these: the main steps tell them of the first. */
@@ -34,7 +34,7 @@ const RARE: readonly Milestone['say'][] = [
 ];
 const GAP_MS = 1100;
 
-const firstTimes = new WeakMap<Scene, Map<string, number>>();
+const firstTimes = new WeakMap<StoryContext, Map<string, number>>();
 
 function milestoneIn(happening: Happening): Milestone | undefined {
   const { what, before, object } = happening;
@@ -43,7 +43,7 @@ function milestoneIn(happening: Happening): Milestone | undefined {
   return happening.milestone;
 }
 
-function isRepeated(say: string, { at }: Happening, scene: Scene): boolean {
+function isRepeated(say: string, { at }: Happening, scene: StoryContext): boolean {
   const times = firstTimes.get(scene) ?? new Map<string, number>();
   const first = times.get(say) ?? at;
   firstTimes.set(scene, times.set(say, first));

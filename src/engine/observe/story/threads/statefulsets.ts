@@ -3,7 +3,7 @@ import type { KubernetesObject } from '../../../../model/api/object.ts';
 import { firstOrdinal, isWanted, ordinalOf } from '../../../api/ordinals.ts';
 import { condition } from '../../narrate/statuses.ts';
 import type { Happening } from '../happening.ts';
-import type { Scene } from '../scene.ts';
+import type { StoryContext } from '../scene.ts';
 import { isChangeOf, isNewlyApplied, ownerKey } from './taking.ts';
 import type { Thread } from './thread.ts';
 
@@ -12,13 +12,13 @@ const MOST_NAMED = 5;
 const CONTROLLER = 'statefulset-controller';
 
 /** The set of a pod, and the pod's place in it. */
-function placeOf(happening: Happening, scene: Scene): { set: StatefulSet; ordinal: number } | undefined {
+function placeOf(happening: Happening, scene: StoryContext): { set: StatefulSet; ordinal: number } | undefined {
   const key = ownerKey(happening, 'StatefulSet');
   const set = key === undefined ? undefined : (scene.find(key) as StatefulSet | undefined);
   return set && { set, ordinal: ordinalOf(set, (happening.object ?? happening.before) as KubernetesObject) ?? 0 };
 }
 
-function isNamed(happening: Happening, scene: Scene): boolean {
+function isNamed(happening: Happening, scene: StoryContext): boolean {
   const set = placeOf(happening, scene)?.set;
   return set !== undefined && Math.max(set.spec.replicas ?? 1, set.status?.replicas ?? 0) <= MOST_NAMED;
 }

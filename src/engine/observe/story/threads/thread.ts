@@ -1,13 +1,13 @@
 import type { BeatFact } from '../../../../words/beat-facts.ts';
 import type { Happening } from '../happening.ts';
-import type { Scene } from '../scene.ts';
+import type { StoryContext } from '../scene.ts';
 
 /** One sort of beat that a kind of object tells in its own words. */
 export interface Thread {
   /** Whether this belongs to it; what it takes is told by nothing else. Threads are asked before the common topics. */
-  takes(happening: Happening, scene: Scene): boolean;
+  takes(happening: Happening, scene: StoryContext): boolean;
   /** What is said of all that it took at about the same time; undefined for nothing. The main steps say no fact twice. */
-  fact(list: readonly [Happening, ...Happening[]], scene: Scene): BeatFact | undefined;
+  fact(list: readonly [Happening, ...Happening[]], scene: StoryContext): BeatFact | undefined;
   /** So long after the last one something still belongs to the same beat; at most 1,100 ms. */
   readonly gapMs?: number;
   /** Told only when every part is. */

@@ -6,10 +6,10 @@ import type {
   MetricStatus,
 } from '../../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../../model/api/object.ts';
-import { longTime, type Sheet } from './sheet.ts';
+import { type DescribeWriter, longTime } from './sheet.ts';
 
 /** Source: staging/src/k8s.io/kubectl/pkg/describe/describe.go (describeHorizontalPodAutoscalerV2) */
-export function describeAutoscaler(sheet: Sheet, object: KubernetesObject): void {
+export function describeAutoscaler(sheet: DescribeWriter, object: KubernetesObject): void {
   const { metadata, spec, status } = object as HorizontalPodAutoscaler;
   const { kind, name } = spec.scaleTargetRef;
   sheet.head(object);
@@ -49,7 +49,7 @@ function metricLine(metric: MetricSpec, status: MetricStatus | undefined): strin
 }
 
 function rules(
-  sheet: Sheet,
+  sheet: DescribeWriter,
   title: string,
   { stabilizationWindowSeconds: seconds, selectPolicy, policies = [] }: HPAScalingRules = {},
 ): void {

@@ -1,8 +1,8 @@
 import type { Container, ContainerState, ContainerStatus, Pod, Probe } from '../../../../model/api/generated/types.ts';
-import { longTime, type Sheet, type Texts } from './sheet.ts';
+import { type DescribeWriter, longTime, type Texts } from './sheet.ts';
 
 export function containers(
-  sheet: Sheet,
+  sheet: DescribeWriter,
   title: string,
   list: readonly Container[],
   statuses: readonly ContainerStatus[],
@@ -32,7 +32,7 @@ export function containers(
   }
 }
 
-function ports(sheet: Sheet, { ports: list = [] }: Container): void {
+function ports(sheet: DescribeWriter, { ports: list = [] }: Container): void {
   const text = (field: 'containerPort' | 'hostPort'): string =>
     list.map((port) => `${port[field] ?? 0}/${port.protocol ?? 'TCP'}${port.name ? ` (${port.name})` : ''}`).join(', ');
   const plural = list.length > 1 ? 's' : '';
@@ -40,20 +40,20 @@ function ports(sheet: Sheet, { ports: list = [] }: Container): void {
   sheet.fieldOr(`Host Port${plural}`, text('hostPort'), '<none>', 2);
 }
 
-function words(sheet: Sheet, title: string, list: readonly string[] | undefined): void {
+function words(sheet: DescribeWriter, title: string, list: readonly string[] | undefined): void {
   if (!list?.length) return;
   sheet.line(2, `${title}:`);
   for (const word of list) for (const line of word.split('\n')) sheet.line(3, line);
 }
 
-function states(sheet: Sheet, status: ContainerStatus): void {
+function states(sheet: DescribeWriter, status: ContainerStatus): void {
   state(sheet, 'State', status.state);
   if (status.lastState?.terminated !== undefined) state(sheet, 'Last State', status.lastState);
   sheet.field('Ready', status.ready ? 'True' : 'False', 2);
   sheet.field('Restart Count', status.restartCount, 2);
 }
 
-function state(sheet: Sheet, title: string, { running, waiting, terminated }: ContainerState = {}): void {
+function state(sheet: DescribeWriter, title: string, { running, waiting, terminated }: ContainerState = {}): void {
   if (running !== undefined) {
     sheet.field(title, 'Running', 2);
     sheet.field('Started', longTime(running.startedAt), 3);
@@ -71,7 +71,7 @@ function state(sheet: Sheet, title: string, { running, waiting, terminated }: Co
   }
 }
 
-export function resources(sheet: Sheet, given: Container['resources'], level: number): void {
+export function resources(sheet: DescribeWriter, given: Container['resources'], level: number): void {
   for (const [title, list] of [
     ['Limits', given?.limits],
     ['Requests', given?.requests],
@@ -101,7 +101,11 @@ function probeText(probe: Probe): string {
   return `unknown ${times}`;
 }
 
-function environment(sheet: Sheet, { env = [], envFrom = [], resources: own }: Container, pod: Pod | undefined): void {
+function environment(
+  sheet: DescribeWriter,
+  { env = [], envFrom = [], resources: own }: Container,
+  pod: Pod | undefined,
+): void {
   if (envFrom.length > 0) sheet.line(2, 'Environment Variables from:');
   for (const { configMapRef, secretRef, prefix } of envFrom) {
     const ref = configMapRef ?? secretRef;
@@ -141,7 +145,7 @@ function fieldValue({ metadata }: Pod, path: string): string {
   return path === 'metadata.namespace' ? (metadata.namespace ?? '') : '';
 }
 
-function mounts(sheet: Sheet, { volumeMounts = [], volumeDevices = [] }: Container): void {
+function mounts(sheet: DescribeWriter, { volumeMounts = [], volumeDevices = [] }: Container): void {
   sheet.line(2, `Mounts:${volumeMounts.length === 0 ? '\t<none>' : ''}`);
   const sorted = [...volumeMounts].sort((a, b) => (a.mountPath < b.mountPath ? -1 : 1));
   for (const { mountPath, name, readOnly, subPath } of sorted) {

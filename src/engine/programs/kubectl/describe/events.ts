@@ -4,10 +4,10 @@ import type { Run } from '../../laptop/program.ts';
 import { Failure } from '../failure.ts';
 import type { Kubectl } from '../kubectl.ts';
 import { at, numberAt } from './at.ts';
-import type { Sheet } from './sheet.ts';
+import type { DescribeWriter } from './sheet.ts';
 
 /** Events about an object, as `describe` ends with them. */
-export function* describeEvents(kubectl: Kubectl, sheet: Sheet, object: KubernetesObject): Run<void> {
+export function* describeEvents(kubectl: Kubectl, sheet: DescribeWriter, object: KubernetesObject): Run<void> {
   if (!kubectl.flags.isOn('show-events')) return;
   const { name, namespace, uid, annotations } = object.metadata;
   // A kubelet calls its node by the name, and a static pod by the hash of its file.
@@ -32,7 +32,7 @@ export function* describeEvents(kubectl: Kubectl, sheet: Sheet, object: Kubernet
 }
 
 /** Source: staging/src/k8s.io/kubectl/pkg/describe/describe.go (DescribeEvents) */
-export function writeEvents(sheet: Sheet, events: readonly KubernetesObject[]): void {
+export function writeEvents(sheet: DescribeWriter, events: readonly KubernetesObject[]): void {
   if (events.length === 0) {
     sheet.line(0, 'Events:\t<none>');
     return;

@@ -29,12 +29,12 @@ import {
   describeSecret,
   describeServiceAccount,
 } from './settings.ts';
-import { Sheet } from './sheet.ts';
+import { DescribeWriter } from './sheet.ts';
 import { describeSigningRequest } from './signing-request.ts';
 import { describeClaim, describeStorageClass, describeVolume } from './storage.ts';
 import { describeCronJob, describeDeployment, describeJob, describePod, describeSet } from './workloads.ts';
 
-type Describer = (sheet: Sheet, object: KubernetesObject, kubectl: Kubectl) => void | Run<void>;
+type Describer = (sheet: DescribeWriter, object: KubernetesObject, kubectl: Kubectl) => void | Run<void>;
 
 const DESCRIBERS: Readonly<Record<string, Describer>> = {
   CertificateSigningRequest: describeSigningRequest,
@@ -106,7 +106,7 @@ export function* describe(kubectl: Kubectl): Run {
 }
 
 function* describeObject(kubectl: Kubectl, object: KubernetesObject): Run<string> {
-  const sheet = new Sheet(kubectl.invocation.now());
+  const sheet = new DescribeWriter(kubectl.invocation.now());
   const describer = DESCRIBERS[object.kind] ?? describeAnything;
   const run = describer(sheet, object, kubectl);
   if (run !== undefined) yield* run;

@@ -4,11 +4,11 @@ import type { Kubectl } from '../kubectl.ts';
 import { labelText } from '../print/table.ts';
 import { at, listAt, numberAt } from './at.ts';
 import { selectorLine } from './pod-parts.ts';
-import type { Sheet, Texts } from './sheet.ts';
+import type { DescribeWriter, Texts } from './sheet.ts';
 
 type List = { readonly items: readonly KubernetesObject[] };
 
-export function* describeNamespace(sheet: Sheet, object: KubernetesObject, kubectl: Kubectl): Run<void> {
+export function* describeNamespace(sheet: DescribeWriter, object: KubernetesObject, kubectl: Kubectl): Run<void> {
   sheet.head(object);
   sheet.marks(object.metadata);
   sheet.field('Status', at(object, 'status.phase'));
@@ -39,7 +39,7 @@ const SCOPES: Texts = {
     'have an active deadline. These pods have a limited lifespan on a node before being actively terminated by the system',
 };
 
-function amounts(sheet: Sheet, quota: KubernetesObject, level: number, rule: string): void {
+function amounts(sheet: DescribeWriter, quota: KubernetesObject, level: number, rule: string): void {
   const scopes = listAt<string>(quota, 'spec.scopes').toSorted();
   if (scopes.length > 0) sheet.field('Scopes', scopes.join(', '), level);
   for (const scope of scopes)
@@ -50,14 +50,14 @@ function amounts(sheet: Sheet, quota: KubernetesObject, level: number, rule: str
   for (const name of Object.keys(hard).sort()) sheet.line(level, `${name}\t${used[name] ?? '0'}\t${hard[name]}`);
 }
 
-export function describeQuota(sheet: Sheet, object: KubernetesObject): void {
+export function describeQuota(sheet: DescribeWriter, object: KubernetesObject): void {
   sheet.head(object);
   amounts(sheet, object, 0, '----');
 }
 
 const LIMITS = ['min', 'max', 'defaultRequest', 'default', 'maxLimitRequestRatio'];
 
-function limits(sheet: Sheet, ranges: readonly KubernetesObject[], margin: string): void {
+function limits(sheet: DescribeWriter, ranges: readonly KubernetesObject[], margin: string): void {
   sheet.line(0, `${margin}Type\tResource\tMin\tMax\tDefault Request\tDefault Limit\tMax Limit/Request Ratio`);
   sheet.line(0, `${margin}----\t--------\t---\t---\t---------------\t-------------\t-----------------------`);
   for (const item of ranges.flatMap((range) => listAt<Record<string, Texts>>(range, 'spec.limits'))) {
@@ -67,12 +67,12 @@ function limits(sheet: Sheet, ranges: readonly KubernetesObject[], margin: strin
   }
 }
 
-export function describeLimitRange(sheet: Sheet, object: KubernetesObject): void {
+export function describeLimitRange(sheet: DescribeWriter, object: KubernetesObject): void {
   sheet.head(object);
   limits(sheet, [object], '');
 }
 
-export function describeBudget(sheet: Sheet, object: KubernetesObject): void {
+export function describeBudget(sheet: DescribeWriter, object: KubernetesObject): void {
   sheet.head(object);
   sheet.field('Min available', at(object, 'spec.minAvailable'));
   sheet.field('Max unavailable', at(object, 'spec.maxUnavailable'));
@@ -87,7 +87,7 @@ export function describeBudget(sheet: Sheet, object: KubernetesObject): void {
     sheet.field(title, numberAt(object, `status.${field}`), 2);
 }
 
-export function describePriorityClass(sheet: Sheet, object: KubernetesObject): void {
+export function describePriorityClass(sheet: DescribeWriter, object: KubernetesObject): void {
   sheet.head(object);
   sheet.field('Value', at(object, 'value'));
   sheet.field('GlobalDefault', at(object, 'globalDefault') ?? false);

@@ -2,14 +2,14 @@ import type { NetworkPolicy, NetworkPolicyPeer, NetworkPolicyPort } from '../../
 import type { KubernetesObject } from '../../../../model/api/object.ts';
 import { listAt } from './at.ts';
 import { selectorLine } from './pod-parts.ts';
-import type { Sheet } from './sheet.ts';
+import type { DescribeWriter } from './sheet.ts';
 
 const DIRECTIONS = [
   { type: 'Ingress', peers: 'From', end: 'source' },
   { type: 'Egress', peers: 'To', end: 'destination' },
 ] as const;
 
-export function describeNetworkPolicy(sheet: Sheet, object: KubernetesObject): void {
+export function describeNetworkPolicy(sheet: DescribeWriter, object: KubernetesObject): void {
   const selector = selectorLine((object as NetworkPolicy).spec?.podSelector ?? {});
   const types = listAt<string>(object, 'spec.policyTypes');
   sheet.head(object);
@@ -35,7 +35,7 @@ export function describeNetworkPolicy(sheet: Sheet, object: KubernetesObject): v
   sheet.line(1, `Policy Types: ${types.join(', ')}`);
 }
 
-function writeRule(sheet: Sheet, rule: unknown, { peers: title, end }: (typeof DIRECTIONS)[number]): void {
+function writeRule(sheet: DescribeWriter, rule: unknown, { peers: title, end }: (typeof DIRECTIONS)[number]): void {
   const ports = listAt<NetworkPolicyPort>(rule, 'ports');
   if (ports.length === 0) sheet.line(2, 'To Port: <any> (traffic allowed to all ports)');
   for (const { port = '<nil>', endPort, protocol } of ports)

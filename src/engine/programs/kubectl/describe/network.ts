@@ -3,7 +3,7 @@ import type { Run } from '../../laptop/program.ts';
 import type { Kubectl } from '../kubectl.ts';
 import { labelText } from '../print/table.ts';
 import { at, listAt } from './at.ts';
-import type { Sheet, Texts } from './sheet.ts';
+import type { DescribeWriter, Texts } from './sheet.ts';
 
 interface Port {
   readonly name?: string;
@@ -38,7 +38,7 @@ function endpointsText(slices: Slices, port: string): string {
 }
 
 /** Source: staging/src/k8s.io/kubectl/pkg/describe/describe.go (describeService) */
-export function* describeService(sheet: Sheet, object: KubernetesObject, kubectl: Kubectl): Run<void> {
+export function* describeService(sheet: DescribeWriter, object: KubernetesObject, kubectl: Kubectl): Run<void> {
   const { name, namespace = '' } = object.metadata;
   const slices = yield* slicesOf(kubectl, namespace, name);
   sheet.head(object);
@@ -75,7 +75,7 @@ export function* describeService(sheet: Sheet, object: KubernetesObject, kubectl
   sheet.field('Traffic Distribution', at(object, 'spec.trafficDistribution'));
 }
 
-export function describeEndpoints(sheet: Sheet, object: KubernetesObject): void {
+export function describeEndpoints(sheet: DescribeWriter, object: KubernetesObject): void {
   sheet.head(object);
   sheet.marks(object.metadata);
   sheet.line(0, 'Subsets:');
@@ -97,7 +97,7 @@ export function describeEndpoints(sheet: Sheet, object: KubernetesObject): void 
   }
 }
 
-export function describeEndpointSlice(sheet: Sheet, object: KubernetesObject): void {
+export function describeEndpointSlice(sheet: DescribeWriter, object: KubernetesObject): void {
   sheet.head(object);
   sheet.marks(object.metadata);
   sheet.field('AddressType', at(object, 'addressType'));
@@ -127,7 +127,7 @@ interface Backend {
   readonly resource?: Texts;
 }
 
-export function* describeIngress(sheet: Sheet, object: KubernetesObject, kubectl: Kubectl): Run<void> {
+export function* describeIngress(sheet: DescribeWriter, object: KubernetesObject, kubectl: Kubectl): Run<void> {
   const { name, namespace = '', labels, annotations } = object.metadata;
   sheet.field('Name', name);
   sheet.labels('Labels', labels);
@@ -172,7 +172,7 @@ function* backendText(kubectl: Kubectl, namespace: string, { service, resource }
   return `${text} (${endpointsText(yield* slicesOf(kubectl, namespace, service.name), port?.name ?? '')})`;
 }
 
-export function describeIngressClass(sheet: Sheet, object: KubernetesObject): void {
+export function describeIngressClass(sheet: DescribeWriter, object: KubernetesObject): void {
   sheet.head(object);
   sheet.marks(object.metadata);
   sheet.field('Controller', at(object, 'spec.controller'));

@@ -5,12 +5,12 @@ import { podTotal } from '../../../api/kinds/pod/usage.ts';
 import type { Run } from '../../laptop/program.ts';
 import type { Kubectl } from '../kubectl.ts';
 import { at, listAt } from './at.ts';
-import { longTime, type Sheet, type Texts } from './sheet.ts';
+import { type DescribeWriter, longTime, type Texts } from './sheet.ts';
 
 const ROLE = 'node-role.kubernetes.io/';
 
 /** Source: staging/src/k8s.io/kubectl/pkg/describe/describe.go (describeNode) */
-export function* describeNode(sheet: Sheet, object: KubernetesObject, kubectl: Kubectl): Run<void> {
+export function* describeNode(sheet: DescribeWriter, object: KubernetesObject, kubectl: Kubectl): Run<void> {
   const { metadata } = object;
   const roles = Object.keys(metadata.labels ?? {}).flatMap((label) =>
     label.startsWith(ROLE) ? [label.slice(ROLE.length)] : [],
@@ -71,7 +71,7 @@ const SYSTEM_INFO = [
   ['Kube-Proxy Version', 'kubeProxyVersion'],
 ] as const;
 
-function* lease(sheet: Sheet, name: string, kubectl: Kubectl): Run<void> {
+function* lease(sheet: DescribeWriter, name: string, kubectl: Kubectl): Run<void> {
   const answer = yield* kubectl.ask({
     method: 'GET',
     path: `/apis/coordination.k8s.io/v1/namespaces/kube-node-lease/leases/${name}`,
@@ -90,7 +90,7 @@ function* lease(sheet: Sheet, name: string, kubectl: Kubectl): Run<void> {
   sheet.field('RenewTime', time('renewTime'), 1);
 }
 
-function allocated(sheet: Sheet, pods: readonly Pod[], room: Texts): void {
+function allocated(sheet: DescribeWriter, pods: readonly Pod[], room: Texts): void {
   const share = (name: string, amount: string): string => {
     const size = name === 'cpu' ? cpuMillis : bytes;
     const whole = size(room[name]);

@@ -1,8 +1,8 @@
 import type { KubernetesObject } from '../../../../model/api/object.ts';
-import type { Sheet } from './sheet.ts';
+import type { DescribeWriter } from './sheet.ts';
 
 /** Whatever has no form of its own: its fields, under their names in words. */
-export function describeAnything(sheet: Sheet, object: KubernetesObject): void {
+export function describeAnything(sheet: DescribeWriter, object: KubernetesObject): void {
   const { name, namespace = '' } = object.metadata;
   sheet.field('Name', name);
   sheet.field('Namespace', namespace);
@@ -21,7 +21,7 @@ export function describeAnything(sheet: Sheet, object: KubernetesObject): void {
 
 const ACRONYMS = new Set(['API', 'URL', 'UID', 'OSB', 'GUID']);
 
-function fields(sheet: Sheet, content: Record<string, unknown>, level: number): void {
+function fields(sheet: DescribeWriter, content: Record<string, unknown>, level: number): void {
   for (const key of Object.keys(content).sort()) {
     const value = content[key];
     const words = /^[A-Za-z-]+$/.test(key) ? key.split(/(?<=[a-z])(?=[A-Z])|(?<=[A-Z])(?=[A-Z][a-z])/) : [key];

@@ -1,13 +1,13 @@
 import type { PodSpec } from '../../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../../model/api/object.ts';
 import { containers } from './containers.ts';
-import type { Sheet, Texts } from './sheet.ts';
+import type { DescribeWriter, Texts } from './sheet.ts';
 import { volumes } from './volumes.ts';
 
 type Template = { readonly metadata?: KubernetesObject['metadata'] | object; readonly spec: PodSpec };
 
 /** Source: staging/src/k8s.io/kubectl/pkg/describe/describe.go (DescribePodTemplate) */
-export function podTemplate(sheet: Sheet, template: Template): void {
+export function podTemplate(sheet: DescribeWriter, template: Template): void {
   const { labels, annotations } = (template.metadata ?? {}) as { labels?: Texts; annotations?: Texts };
   const { spec } = template;
   sheet.line(0, 'Pod Template:');
@@ -23,7 +23,7 @@ export function podTemplate(sheet: Sheet, template: Template): void {
   tolerations(sheet, spec, '  ');
 }
 
-export function tolerations(sheet: Sheet, spec: PodSpec, indent = ''): void {
+export function tolerations(sheet: DescribeWriter, spec: PodSpec, indent = ''): void {
   const sorted = [...(spec.tolerations ?? [])].sort((a, b) => ((a.key ?? '') < (b.key ?? '') ? -1 : 1));
   const texts = sorted.map(({ key = '', value = '', effect = '', operator, tolerationSeconds }) => {
     const what = `${key}${value && `=${value}`}${effect && `:${effect}`}`;
@@ -33,7 +33,7 @@ export function tolerations(sheet: Sheet, spec: PodSpec, indent = ''): void {
   sheet.list(`${indent}Tolerations`, texts);
 }
 
-export function spread(sheet: Sheet, { topologySpreadConstraints = [] }: PodSpec, indent = ''): void {
+export function spread(sheet: DescribeWriter, { topologySpreadConstraints = [] }: PodSpec, indent = ''): void {
   if (topologySpreadConstraints.length === 0) return;
   const texts = topologySpreadConstraints.map(({ topologyKey, whenUnsatisfiable, maxSkew, labelSelector }) => {
     const selector = labelSelector === undefined ? '' : ` for selector ${selectorLine(labelSelector)}`;

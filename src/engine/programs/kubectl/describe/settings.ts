@@ -2,9 +2,9 @@ import type { KubernetesObject } from '../../../../model/api/object.ts';
 import { base64Length, decodeBase64 } from '../../../api/base64.ts';
 import { RULE_HEADERS, ruleLines } from '../print/rules.ts';
 import { at, listAt } from './at.ts';
-import type { Sheet, Texts } from './sheet.ts';
+import type { DescribeWriter, Texts } from './sheet.ts';
 
-export function describeConfigMap(sheet: Sheet, object: KubernetesObject): void {
+export function describeConfigMap(sheet: DescribeWriter, object: KubernetesObject): void {
   sheet.head(object);
   sheet.marks(object.metadata);
   sheet.line(0, '\nData\n====');
@@ -17,7 +17,7 @@ export function describeConfigMap(sheet: Sheet, object: KubernetesObject): void 
   sheet.line(0, '');
 }
 
-export function describeSecret(sheet: Sheet, object: KubernetesObject): void {
+export function describeSecret(sheet: DescribeWriter, object: KubernetesObject): void {
   sheet.head(object);
   sheet.marks(object.metadata);
   const type = at(object, 'type');
@@ -31,7 +31,7 @@ export function describeSecret(sheet: Sheet, object: KubernetesObject): void {
   }
 }
 
-export function describeServiceAccount(sheet: Sheet, object: KubernetesObject): void {
+export function describeServiceAccount(sheet: DescribeWriter, object: KubernetesObject): void {
   sheet.head(object);
   sheet.marks(object.metadata);
   sheet.list(
@@ -40,7 +40,7 @@ export function describeServiceAccount(sheet: Sheet, object: KubernetesObject): 
   );
 }
 
-export function describeRole(sheet: Sheet, object: KubernetesObject): void {
+export function describeRole(sheet: DescribeWriter, object: KubernetesObject): void {
   sheet.field('Name', object.metadata.name);
   sheet.marks(object.metadata);
   sheet.line(0, 'PolicyRule:');
@@ -49,7 +49,7 @@ export function describeRole(sheet: Sheet, object: KubernetesObject): void {
   for (const line of ruleLines(listAt(object, 'rules'))) sheet.line(1, line);
 }
 
-export function describeBinding(sheet: Sheet, object: KubernetesObject): void {
+export function describeBinding(sheet: DescribeWriter, object: KubernetesObject): void {
   sheet.field('Name', object.metadata.name);
   sheet.marks(object.metadata);
   sheet.line(0, 'Role:');

@@ -10,7 +10,7 @@ const MAX_ANNOTATION = 140;
 export type Texts = Readonly<Record<string, string>>;
 
 /** What `kubectl describe` writes about one object. Source: staging/src/k8s.io/kubectl/pkg/describe/describe.go */
-export class Sheet {
+export class DescribeWriter {
   private done = '';
   private text = '';
 

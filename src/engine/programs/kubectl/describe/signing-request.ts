@@ -3,10 +3,10 @@ import type { KubernetesObject } from '../../../../model/api/object.ts';
 import { humanDuration } from '../../../api/kinds/age.ts';
 import { requestedSubject, signingStatus } from '../../../api/kinds/certificatesigningrequest.ts';
 import { labelsText } from '../../../api/kinds/columns.ts';
-import { longTime, type Sheet } from './sheet.ts';
+import { type DescribeWriter, longTime } from './sheet.ts';
 
 /** Source: staging/src/k8s.io/kubectl/pkg/describe/describe.go (describeCertificateSigningRequest) */
-export function describeSigningRequest(sheet: Sheet, object: KubernetesObject): void {
+export function describeSigningRequest(sheet: DescribeWriter, object: KubernetesObject): void {
   const request = object as CertificateSigningRequest;
   const { metadata, spec } = request;
   sheet.head(object);

@@ -5,17 +5,17 @@ import type { Run } from '../../laptop/program.ts';
 import type { Kubectl } from '../kubectl.ts';
 import { labelText } from '../print/table.ts';
 import { at, listAt } from './at.ts';
-import type { Sheet, Texts } from './sheet.ts';
+import type { DescribeWriter, Texts } from './sheet.ts';
 import { volumeSource } from './volumes.ts';
 
 type List = { readonly items: readonly KubernetesObject[] };
 
-const statusOf = (sheet: Sheet, object: KubernetesObject): string => {
+const statusOf = (sheet: DescribeWriter, object: KubernetesObject): string => {
   const gone = object.metadata.deletionTimestamp;
   return gone ? `Terminating (lasts ${sheet.age(gone)})` : (at(object, 'status.phase') ?? '');
 };
 
-export function describeVolume(sheet: Sheet, object: KubernetesObject): void {
+export function describeVolume(sheet: DescribeWriter, object: KubernetesObject): void {
   sheet.head(object);
   sheet.marks(object.metadata);
   sheet.field('Finalizers', `[${(object.metadata.finalizers ?? []).join(' ')}]`);
@@ -33,7 +33,7 @@ export function describeVolume(sheet: Sheet, object: KubernetesObject): void {
   volumeSource(sheet, at<object>(object, 'spec') ?? {});
 }
 
-function nodeAffinity(sheet: Sheet, { spec }: PersistentVolume): void {
+function nodeAffinity(sheet: DescribeWriter, { spec }: PersistentVolume): void {
   const terms = spec.nodeAffinity?.required?.nodeSelectorTerms;
   sheet.field('Node Affinity', terms ? '' : '<none>');
   if (terms) sheet.field('Required Terms', '', 1);
@@ -46,7 +46,7 @@ function nodeAffinity(sheet: Sheet, { spec }: PersistentVolume): void {
   }
 }
 
-export function* describeClaim(sheet: Sheet, object: KubernetesObject, kubectl: Kubectl): Run<void> {
+export function* describeClaim(sheet: DescribeWriter, object: KubernetesObject, kubectl: Kubectl): Run<void> {
   const { name, namespace } = object.metadata;
   sheet.head(object);
   sheet.field('StorageClass', classNameOf(object as PersistentVolumeClaim));
@@ -68,7 +68,7 @@ export function* describeClaim(sheet: Sheet, object: KubernetesObject, kubectl: 
   );
 }
 
-export function describeStorageClass(sheet: Sheet, object: KubernetesObject): void {
+export function describeStorageClass(sheet: DescribeWriter, object: KubernetesObject): void {
   const isDefault = object.metadata.annotations?.['storageclass.kubernetes.io/is-default-class'] === 'true';
   const expansion = at<boolean>(object, 'allowVolumeExpansion');
   sheet.head(object);

@@ -1,8 +1,8 @@
 import type { Volume } from '../../../../model/api/generated/types.ts';
 import { labelText } from '../print/table.ts';
-import type { Sheet } from './sheet.ts';
+import type { DescribeWriter } from './sheet.ts';
 
-export function volumes(sheet: Sheet, list: readonly Volume[] | undefined, indent = ''): void {
+export function volumes(sheet: DescribeWriter, list: readonly Volume[] | undefined, indent = ''): void {
   sheet.line(0, `${indent}Volumes:${list?.length ? '' : '\t<none>'}`);
   for (const volume of list ?? []) {
     sheet.line(1, `${indent && ' '}${volume.name}:`);
@@ -12,7 +12,7 @@ export function volumes(sheet: Sheet, list: readonly Volume[] | undefined, inden
 
 /** What a volume or a PersistentVolume is made of. */
 export function volumeSource(
-  sheet: Sheet,
+  sheet: DescribeWriter,
   volume: Partial<Volume> & { readonly local?: { readonly path: string } },
 ): void {
   const fields = (type: string, values: Readonly<Record<string, unknown>>): void => {

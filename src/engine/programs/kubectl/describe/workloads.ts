@@ -8,12 +8,12 @@ import { labelText } from '../print/table.ts';
 import { at, listAt, numberAt } from './at.ts';
 import { containers, resources } from './containers.ts';
 import { podTemplate, selectorLine, spread, tolerations } from './pod-parts.ts';
-import { controllerOf, longTime, type Sheet, type Texts } from './sheet.ts';
+import { controllerOf, type DescribeWriter, longTime, type Texts } from './sheet.ts';
 import { volumes } from './volumes.ts';
 
 type List = { readonly items: readonly KubernetesObject[] };
 
-export function describePod(sheet: Sheet, object: KubernetesObject): void {
+export function describePod(sheet: DescribeWriter, object: KubernetesObject): void {
   const pod = object as unknown as Pod;
   const { spec, status = {}, metadata } = pod;
   sheet.head(object);
@@ -65,7 +65,7 @@ export function describePod(sheet: Sheet, object: KubernetesObject): void {
 const templateOf = (object: KubernetesObject, path = 'spec.template') =>
   at<{ metadata?: object; spec: PodSpec }>(object, path) as { metadata?: object; spec: PodSpec };
 
-function conditions(sheet: Sheet, object: KubernetesObject): void {
+function conditions(sheet: DescribeWriter, object: KubernetesObject): void {
   const list = listAt<{ type: string; status: string; reason?: string }>(object, 'status.conditions');
   if (list.length === 0) return;
   sheet.line(0, 'Conditions:');
@@ -74,7 +74,7 @@ function conditions(sheet: Sheet, object: KubernetesObject): void {
   for (const { type, status, reason = '' } of list) sheet.line(1, `${type} \t${status}\t${reason}`);
 }
 
-export function* describeDeployment(sheet: Sheet, object: KubernetesObject, kubectl: Kubectl): Run<void> {
+export function* describeDeployment(sheet: DescribeWriter, object: KubernetesObject, kubectl: Kubectl): Run<void> {
   const { metadata } = object;
   sheet.head(object);
   sheet.field('CreationTimestamp', longTime(metadata.creationTimestamp));
@@ -113,7 +113,7 @@ export function* describeDeployment(sheet: Sheet, object: KubernetesObject, kube
 export const REVISION = 'deployment.kubernetes.io/revision';
 
 /** ReplicaSets, StatefulSets and DaemonSets: each tells how its pods are. */
-export function* describeSet(sheet: Sheet, object: KubernetesObject, kubectl: Kubectl): Run<void> {
+export function* describeSet(sheet: DescribeWriter, object: KubernetesObject, kubectl: Kubectl): Run<void> {
   const { kind, metadata } = object;
   const selector =
     kind === 'ReplicationController'
@@ -155,7 +155,7 @@ export function* describeSet(sheet: Sheet, object: KubernetesObject, kubectl: Ku
   if (kind === 'StatefulSet') claimTemplates(sheet, listAt(object, 'spec.volumeClaimTemplates'));
 }
 
-function claimTemplates(sheet: Sheet, templates: readonly KubernetesObject[]): void {
+function claimTemplates(sheet: DescribeWriter, templates: readonly KubernetesObject[]): void {
   if (templates.length === 0) {
     sheet.line(0, 'Volume Claims:\t<none>');
     return;
@@ -171,7 +171,7 @@ function claimTemplates(sheet: Sheet, templates: readonly KubernetesObject[]): v
   }
 }
 
-export function describeJob(sheet: Sheet, object: KubernetesObject): void {
+export function describeJob(sheet: DescribeWriter, object: KubernetesObject): void {
   sheet.head(object);
   sheet.field('Selector', selectorLine(at(object, 'spec.selector')));
   sheet.marks(object.metadata);
@@ -197,7 +197,7 @@ export function describeJob(sheet: Sheet, object: KubernetesObject): void {
   podTemplate(sheet, templateOf(object));
 }
 
-export function describeCronJob(sheet: Sheet, object: KubernetesObject): void {
+export function describeCronJob(sheet: DescribeWriter, object: KubernetesObject): void {
   sheet.head(object);
   sheet.marks(object.metadata);
   sheet.field('Schedule', at(object, 'spec.schedule'));

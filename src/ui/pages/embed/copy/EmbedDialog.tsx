@@ -8,7 +8,7 @@ import { copyText } from '../../../kit/files.ts';
 import { useSession } from '../../../session/context.ts';
 import { preferences } from '../../../session/preferences.ts';
 import { useView } from '../../../session/selectors.ts';
-import type { Picture } from '../picture.ts';
+import type { Still } from '../picture.ts';
 import { TEXT } from '../text.ts';
 import styles from './copy.module.css';
 import { Preview } from './Preview.tsx';
@@ -42,7 +42,7 @@ export default function EmbedDialog() {
 function Cut({ offer: { story: whole, parts } }: { readonly offer: Offer }) {
   const [first, setFirst] = useState(0);
   const [wantedLast, setLast] = useState(parts.length - 1);
-  const [picture, setPicture] = useState<Picture>();
+  const [picture, setPicture] = useState<Still>();
   const last = Math.max(first, wantedLast);
   const names = parts.map(({ name }) => name);
   const view = useView((state) => state.address);
@@ -69,7 +69,7 @@ function Cut({ offer: { story: whole, parts } }: { readonly offer: Offer }) {
   );
 }
 
-function Snippets({ story, picture }: { readonly story: Story; readonly picture: Picture | undefined }) {
+function Snippets({ story, picture }: { readonly story: Story; readonly picture: Still | undefined }) {
   const [site, setSite] = useState(0);
   const [ownTitle, setTitle] = useState<string>();
   const [payload, setPayload] = useState<string>();

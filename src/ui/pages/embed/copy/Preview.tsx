@@ -1,12 +1,12 @@
 import { useEffect, useRef } from 'react';
-import type { Picture } from '../picture.ts';
+import type { Still } from '../picture.ts';
 import { type EmbedEvent, VERSION } from '../protocol.ts';
 import { TEXT } from '../text.ts';
 import styles from './copy.module.css';
 
 interface PreviewProps {
   readonly address: string;
-  onPicture(picture: Picture | undefined): void;
+  onPicture(picture: Still | undefined): void;
 }
 
 /** The embed itself. It is taken to its first beat, whose picture is what readers see before they press Play. */

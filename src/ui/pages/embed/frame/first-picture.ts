@@ -2,25 +2,25 @@ import { showsControlPlane } from '../../../../model/lessons/shown-parts.ts';
 import { fromPayload } from '../../../../worker/payload.ts';
 import { loadFile } from '../../../kit/load-file.ts';
 import type { EmbedOptions } from '../options.ts';
-import { type Picture, readPicture, stillLayoutFor } from '../picture.ts';
+import { readPicture, type Still, stillLayoutFor } from '../picture.ts';
 import { FRAME_WORDS } from '../poster/words.ts';
 
 /** One of those that scripts/embed-stills.ts has the engine draw. The development server has none. */
-async function builtPicture(name: string, { lang }: EmbedOptions): Promise<Picture | undefined> {
+async function builtPicture(name: string, { lang }: EmbedOptions): Promise<Still | undefined> {
   await loadFile(`./embed-stills/${lang}-${name}-${stillLayoutFor(innerWidth, innerHeight) ?? 'low'}.js`).catch(
     () => {},
   );
-  return (globalThis as { orreryStill?: Picture }).orreryStill;
+  return (globalThis as { orreryStill?: Still }).orreryStill;
 }
 
 /** Of a story that nobody has pictured: the architecture, and no word of what happens in it. */
-export function plainPicture({ lang }: EmbedOptions): Picture {
+export function plainPicture({ lang }: EmbedOptions): Still {
   const { title, invitation } = FRAME_WORDS[lang];
   return readPicture({ title, lead: invitation });
 }
 
 /** The picture that the address has or names; throws when its link is damaged. */
-export async function firstPicture(options: EmbedOptions): Promise<Picture> {
+export async function firstPicture(options: EmbedOptions): Promise<Still> {
   const { picture, run, lesson, scenario } = options;
   if (run !== undefined) await fromPayload(run, 'run');
   if (picture !== undefined) return readPicture(JSON.parse(await fromPayload(picture, 'picture')));

@@ -1,6 +1,6 @@
 import { toPayload } from '../../../../worker/payload.ts';
 import { type EmbedOptions, linkOf } from '../options.ts';
-import { type Picture, readPicture } from '../picture.ts';
+import { readPicture, type Still } from '../picture.ts';
 import type { Bookmark, Player } from '../player-api.ts';
 import { type Poster, posterOf } from '../poster/poster.ts';
 import { FRAME_WORDS, type FrameWords } from '../poster/words.ts';
@@ -15,7 +15,7 @@ const SEEN = 0.1;
 
 /** What a frame remembers of itself while it has no engine. */
 interface Rested {
-  readonly picture: Picture;
+  readonly picture: Still;
   readonly bookmark?: Bookmark;
 }
 

@@ -7,13 +7,13 @@ import { loadView } from '../../../../scene/views.ts';
 import { beatText, say } from '../../../../words/index.ts';
 import { lessonStore, sentenceOf, stopOf } from '../../../features/lesson/store.ts';
 import type { Session } from '../../../session/session.ts';
-import { type Picture, STILL_SIZES } from '../picture.ts';
+import { STILL_SIZES, type Still } from '../picture.ts';
 import type { EmbedEvent } from '../protocol.ts';
 import { pictureOf } from './picture-of.ts';
 import { showingStore } from './show.ts';
 
 /** What the stage shows just now. */
-export function pictureNow(session: Session, title: string): Picture {
+export function pictureNow(session: Session, title: string): Still {
   const { lesson, index } = lessonStore(session).getState();
   const only = lesson && shownAt(lesson, index);
   return { ...wholePicture(session, title), ...(only && { only }) };
@@ -24,7 +24,7 @@ const MOST_CHARACTERS = 120_000;
 const STILL_WITHIN_MS = 1_500;
 
 /** The same with the scene of the open view, in both layouts. */
-export async function stillNow(session: Session, title: string): Promise<Picture> {
+export async function stillNow(session: Session, title: string): Promise<Still> {
   const { mirror, source, story, view } = session;
   const picture = pictureNow(session, title);
   const { address, choices } = view.getState();
@@ -40,7 +40,7 @@ export async function stillNow(session: Session, title: string): Promise<Picture
   return JSON.stringify([wide, narrow]).length > MOST_CHARACTERS ? picture : { ...picture, drawings: { wide, narrow } };
 }
 
-function wholePicture(session: Session, title: string): Picture {
+function wholePicture(session: Session, title: string): Still {
   const { beat } = session.story.getState();
   const own = sentenceOf(lessonStore(session).getState())?.replaceAll('`', '');
   const caption = session.playback.getState().speed === 'story' ? undefined : session.mirror.captions.at(-1);

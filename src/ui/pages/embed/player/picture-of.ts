@@ -2,14 +2,14 @@ import { componentOf } from '../../../../model/address.ts';
 import type { Pod } from '../../../../model/api/generated/types.ts';
 import { podState } from '../../../../model/pod-status.ts';
 import type { Mirror } from '../../../session/mirror.ts';
-import { MOST_NODES, MOST_PODS, type Picture } from '../picture.ts';
+import { MOST_NODES, MOST_PODS, type Still } from '../picture.ts';
 
 /** The still picture of what a cluster shows now, with its words; `addresses` take part in it. */
 export function pictureOf(
   mirror: Mirror,
-  words: Pick<Picture, 'title' | 'lead' | 'rest'>,
+  words: Pick<Still, 'title' | 'lead' | 'rest'>,
   addresses: readonly string[],
-): Picture {
+): Still {
   const workers = mirror.machineNames().filter((name) => mirror.machine(name)?.role === 'worker');
   const nodes = workers.slice(0, MOST_NODES).map((name) => ({
     name,

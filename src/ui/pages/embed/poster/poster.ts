@@ -1,11 +1,11 @@
 import { showsControlPlane } from '../../../../model/lessons/shown-parts.ts';
-import { Picture as Painter } from '../../figure/picture.ts';
-import { type Picture, type PicturedNode, stillLayoutFor } from '../picture.ts';
+import { Still as Painter } from '../../figure/picture.ts';
+import { type PicturedNode, type Still, stillLayoutFor } from '../picture.ts';
 import styles from './poster.module.css';
 import type { FrameWords } from './words.ts';
 
 interface PosterProps {
-  readonly picture: Picture;
+  readonly picture: Still;
   readonly words: FrameWords;
   readonly hasSentence: boolean;
   readonly button: string;
@@ -59,7 +59,7 @@ export function posterOf(props: PosterProps): Poster {
 
 /** Draws a picture; it fits where the diagram does not. */
 export function sketchOf(
-  picture: Picture,
+  picture: Still,
   words: FrameWords,
   hasSentence: boolean,
 ): { stage: HTMLElement; sentence: HTMLElement } {
@@ -78,7 +78,7 @@ export function sketchOf(
 }
 
 /** The scene as the player will show it, painted as a figure paints its own. */
-function sceneOf({ drawings, title }: Picture): SVGElement | undefined {
+function sceneOf({ drawings, title }: Still): SVGElement | undefined {
   const layout = stillLayoutFor(innerWidth, innerHeight);
   const drawing = layout && drawings?.[layout];
   if (drawing === undefined) return undefined;
@@ -94,7 +94,7 @@ function sceneOf({ drawings, title }: Picture): SVGElement | undefined {
 }
 
 /** The API server is the hub, and every other part has a wire to it. */
-function controlPlane({ parts, only }: Picture, words: FrameWords): HTMLElement {
+function controlPlane({ parts, only }: Still, words: FrameWords): HTMLElement {
   const part = (component: string, name: string, className: string | undefined): HTMLElement => {
     const card = make('div', `${styles.part} ${className}`, name);
     card.style.setProperty('--hue', `var(--hue-${component})`);

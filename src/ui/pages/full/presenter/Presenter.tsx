@@ -22,8 +22,8 @@ import { serveNotes } from './notes.ts';
 import { Overview } from './Overview.tsx';
 import { Bullets, Listing, ShowOfHands } from './Pages.tsx';
 import { Pen } from './Pen.tsx';
-import { Picture } from './Picture.tsx';
 import styles from './Presenter.module.css';
+import { SlideStage } from './SlideStage.tsx';
 import { type Slide, slideNow } from './slide.ts';
 import { TEXT } from './text.ts';
 import { fullScreen, listenToPresenterKeys } from './tools.ts';
@@ -87,7 +87,7 @@ export function Presenter({ comparison, below, details }: PresenterProps) {
           ) : (
             <>
               <div className={styles.picture} data-covered={page !== 'picture'}>
-                {experimentNow(session) ? <Experiment /> : <Picture stop={stop} />}
+                {experimentNow(session) ? <Experiment /> : <SlideStage stop={stop} />}
               </div>
               {(page === 'output' || page === 'example') && <Listing slide={slide} />}
               {stop && page === 'bullets' && <Bullets stop={stop} />}

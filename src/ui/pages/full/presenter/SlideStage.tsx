@@ -12,7 +12,7 @@ import { useView } from '../../../session/selectors.ts';
 import { KeepCrop, useCrop } from '../../learn/step/crop.ts';
 
 /** The diagram without its band and buttons. In a lesson, only the controls that its stop names are drawn. */
-export function Picture({ stop }: { readonly stop: Stop | undefined }) {
+export function SlideStage({ stop }: { readonly stop: Stop | undefined }) {
   const { view } = useSession();
   const showsIdea = useView(({ address }) => isIdea(address));
   // That picture's buttons would try other requests than the one that the stop sends.

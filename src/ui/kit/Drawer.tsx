@@ -1,8 +1,8 @@
 import type { ReactNode } from 'react';
 import { Button } from './Button.tsx';
-import styles from './Sheet.module.css';
+import styles from './Drawer.module.css';
 
-interface SheetProps {
+interface DrawerProps {
   readonly title: string;
   readonly closeLabel: string;
   /** Takes nearly all of the height. */
@@ -12,7 +12,7 @@ interface SheetProps {
 }
 
 /** A panel over the lower part of a small screen. Not modal: the diagram above stays in use. */
-export function Sheet({ title, closeLabel, isTall = false, onClose, children }: SheetProps) {
+export function Drawer({ title, closeLabel, isTall = false, onClose, children }: DrawerProps) {
   return (
     <section className={isTall ? `${styles.sheet} ${styles.tall}` : styles.sheet} aria-label={title}>
       <header className={styles.head}>

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
 import { Bar } from './Bar.tsx';
 
-interface SheetProps {
+interface ArticleProps {
   readonly title: string;
   /** A picture above the title. */
   readonly above?: ReactNode;
@@ -9,7 +9,7 @@ interface SheetProps {
 }
 
 /** A page of one column: the end of a lesson, a review, what went wrong. */
-export function Sheet({ title, above, children }: SheetProps) {
+export function Article({ title, above, children }: ArticleProps) {
   return (
     <>
       <Bar />

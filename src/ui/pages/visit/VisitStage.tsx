@@ -17,7 +17,7 @@ import { TEXT } from './text.ts';
 import type { Option } from './turns.ts';
 import styles from './visit.module.css';
 
-interface PictureProps {
+interface VisitStageProps {
   readonly focus: Focus;
   /** Those that name a box can be clicked. */
   readonly options: readonly Option[];
@@ -28,7 +28,7 @@ interface PictureProps {
 
 const view = pictureView(picture, '');
 
-export function Picture({ focus, options, tried, onPlug, onChoose }: PictureProps): ReactNode {
+export function VisitStage({ focus, options, tried, onPlug, onChoose }: VisitStageProps): ReactNode {
   const { mirror, playback } = useSession();
   const element = useRef<HTMLDivElement>(null);
   const room = useSize(element);
