@@ -48,7 +48,7 @@ test(
     await run(page, 'minikube delete', 'Removed all traces');
     await expect(node(page, 'minikube')).toBeHidden();
     await page.screenshot({ path: info.outputPath('deleted.png') });
-    await expect(page.getByText(say('scene.controlPlane.hosted'))).toBeHidden();
+    await expect(page.getByText(say('map.plane.hosted'))).toBeHidden();
   },
 );
 

@@ -5,7 +5,7 @@ import { like, pattern, say } from './words.ts';
 
 async function askForAddress(page: Page): Promise<void> {
   await button(page, say('scene.cloud.ask')).click();
-  await expect(page.locator('.react-flow__node[data-id="users"]')).toContainText('web');
+  await expect(page.locator('[data-part="users"]')).toHaveAccessibleName(/web/);
   await advance(page, 180);
 }
 
@@ -16,7 +16,7 @@ test('a Service gets a public address, users come in by it, and the rules count 
     button(page, pattern`^${say('scene.balancer.title')}, .*${say('scene.cloud.healthy', { healthy: 3, all: 3 })}`),
   ).toBeVisible();
   const users = page.locator('.react-flow__node[data-id="users"]');
-  await expect(users).toContainText('100%');
+  await expect(users).toContainText(say('map.users.served', { percent: 100 }));
 
   await page.getByText(say('app.tabs.rules'), { exact: true }).click();
   const rules = page.getByRole('region', { name: say('rules.views.service') });

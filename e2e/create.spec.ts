@@ -8,7 +8,7 @@ test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
 test('a Deployment and its Service are created without typing a manifest', async ({ page }) => {
   await page.goto('index.html?seed=1&paused');
-  const create = button(page, say('scene.you.create'));
+  const create = button(page, say('diagram.create'));
   const dialog = page.getByRole('dialog', { name: say('create.title') });
   const apply = async (): Promise<void> => {
     await button(dialog, say('create.apply')).click();
@@ -33,10 +33,8 @@ test('a Deployment and its Service are created without typing a manifest', async
   await create.click();
   await dialog.getByRole('tab', { name: say('create.choices.service') }).click();
   await apply();
-  const proxy = say('scene.on', { what: 'kube-proxy', host: 'kind-worker3' });
-  const state = say('scene.filter.endpoints', { count: 3 });
-  const rules = say('scene.filter.label', { isEmpty: false, service: 'shop', state });
-  await expect(button(page, `${proxy}. ${rules}`)).toBeVisible();
+  const rules = like('map.rules.label', { node: 'kind-worker3', service: 'shop', lines: /([^,]*10\.244[\d.]+,?){3}$/ });
+  await expect(button(page, rules)).toBeVisible();
   await button(page, say('scene.users.send')).click();
   const users = button(page, like('scene.users.call', { whom: 'Service shop' }));
   await expect(users).toBeVisible();

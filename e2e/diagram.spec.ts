@@ -26,14 +26,14 @@ test('the default cluster has every part of the architecture', async ({ page }) 
     await expect(button(page, name)).toBeVisible();
   }
   await expect(node(page, 'kind-control-plane', 'Ready')).toBeVisible();
-  await expect(page.getByText(say('scene.controlPlane.alsoRuns'))).toBeVisible();
   for (const host of WORKERS) {
     await expect(node(page, host, 'Ready')).toBeVisible();
     for (const agent of ['kubelet', 'containerd', 'kube-proxy']) {
       await expect(partOn(page, agent, host)).toBeVisible();
     }
   }
-  await button(page, like('scene.lists.system', { count: /\d+/ })).click();
+  await button(page, like('map.unfold')).click();
+  await expect(partOn(page, 'kubelet', 'kind-control-plane')).toBeVisible();
   const dns = say('scene.named', { kind: 'Service', name: 'kube-dns', namespace: 'kube-system' });
   await expect(button(page, `${dns}, 10.96.0.10`)).toBeVisible();
 });
@@ -49,7 +49,9 @@ test('arrow keys follow the architecture, Enter selects', async ({ page }) => {
   await button(page, pattern`^${say('scene.controllers.title')},`).focus();
   await page.keyboard.press('ArrowDown');
   await expect(button(page, pattern`^${say('scene.scheduler.title')},`)).toBeFocused();
-  await page.keyboard.press('ArrowLeft');
+  // The cloud controller manager stands between them.
+  await page.keyboard.press('ArrowDown');
+  await page.keyboard.press('ArrowDown');
   await expect(apiServer(page)).toBeFocused();
   await page.keyboard.press('Enter');
   await expect(apiServer(page)).toHaveAttribute('aria-pressed', 'true');

@@ -32,9 +32,9 @@ export async function typeLine(page: Page, line: string): Promise<void> {
   await commandLine(page).press('Enter');
 }
 
-/** A point on the wire that comes down to the middle of a node's card. */
+/** A point on the wire that leaves the foot of a node's column. */
 export async function wireOf(page: Page, node: string): Promise<{ x: number; y: number }> {
   await untilDrawn(page);
-  const { x, y, width } = (await page.locator(`.react-flow__node[data-id="node/${node}"]`).boundingBox())!;
-  return { x: x + width / 2, y: y - 7 };
+  const { x, y, width, height } = (await page.locator(`.react-flow__node[data-id="tray/node/${node}"]`).boundingBox())!;
+  return { x: x + width / 2, y: y + height + 5 };
 }

@@ -127,8 +127,8 @@ test('on a low screen a panel opens beside the picture, which stays whole', { ta
   expect(picture.x).toBeGreaterThanOrEqual(details.x + details.width);
   await expect(page.locator('main, #dock-panel').first()).toHaveId('dock-panel');
   await page
-    .getByRole('button', { name: say('app.views.machines'), exact: true })
+    .getByRole('button', { name: say('app.views.map'), exact: true })
     .first()
     .click();
-  await expect(page.locator('.react-flow__node[data-id="workers"]')).toBeInViewport({ ratio: 1 });
+  await expect(page.locator('[data-id^="tray/"]').last()).toBeInViewport({ ratio: 1 });
 });

@@ -50,7 +50,7 @@ for (const query of ['workers=3', 'workers=10', 'workers=20', 'profile=ha']) {
     expect(await stage(page).evaluate(leastType)).toBeGreaterThanOrEqual(12);
     await page.setViewportSize({ width: 1280, height: 720 });
     // The picture is laid out again for the smaller room.
-    await expect(page.locator('.react-flow__node[data-id="workers"]')).toBeInViewport({ ratio: 1 });
+    await expect(page.locator('[data-id^="tray/"]').last()).toBeInViewport({ ratio: 1 });
     await untilDrawn(page);
     expect(await stage(page).evaluate(leastType)).toBeGreaterThanOrEqual(11);
     await expect(page.locator('[data-part="users"]')).toBeInViewport();
@@ -69,7 +69,7 @@ test('a pulled plug costs one request in three, and a lost one is followed to th
     .first()
     .click();
   await expect(stage(page)).toContainText(like('cluster/steps.requests-fail.text', { isAll: false, oneIn: 3 }));
-  await expect(stage(page)).toContainText(say('scene.pod.stillListed'));
+  await expect(stage(page)).toContainText(say('map.row.unnoticed', { count: 1 }));
   await button(page, say('scene.users.followFailed')).first().click();
   const request = page.getByRole('region', { name: say('requests.one') });
   await button(page, say('requests/steps.destination.title')).click();
@@ -99,10 +99,12 @@ test('a pulled plug costs one request in three, and a lost one is followed to th
 test('things are grabbed: the scale buttons, a wire, a cut', { tag: '@long' }, async ({ page }) => {
   await deploy(page);
   await play(page);
+  await webWith(page, 3).click();
   await button(page, say('scene.lists.scaleUp', { name: 'web' })).click({ clickCount: 2 });
   await expect(webWith(page, 5)).toBeVisible();
   await button(page, say('scene.lists.scaleDown', { name: 'web' })).press('Enter');
   await expect(webWith(page, 4)).toBeVisible();
+  await page.keyboard.press('Escape');
   const wire = await wireOf(page, 'kind-worker');
   await page.mouse.move(wire.x, wire.y);
   await button(page, say('diagram.cutWire')).click();
@@ -119,10 +121,25 @@ test('things are grabbed: the scale buttons, a wire, a cut', { tag: '@long' }, a
 test.describe('with motion', () => {
   test.use({ contextOptions: { reducedMotion: 'no-preference' } });
 
-  test('requests travel on their lanes, stand still with time, and follow the zoom', { tag: '@long' }, async ({
-    page,
-  }) => {
+  test('requests travel on the map, and stand still with time', { tag: '@long' }, async ({ page }) => {
     await deploy(page);
+    await play(page);
+    const states = (): Promise<string[]> =>
+      page
+        .locator('[data-beads]')
+        .evaluate((layer) => [...new Set(layer.getAnimations({ subtree: true }).map(({ playState }) => playState))]);
+    await expect.poll(states).toEqual(['running']);
+    await pause(page);
+    await expect.poll(states).toEqual(['paused']);
+    await play(page);
+    await expect.poll(states).toEqual(['running']);
+  });
+
+  test('in the Apps view, requests travel on their wires, stand still with time, and follow the zoom', {
+    tag: '@long',
+  }, async ({ page }) => {
+    await deploy(page);
+    await page.keyboard.press('v');
     await play(page);
     const canvas = page.locator('[data-requests] canvas');
     /** The places on the screen of its painted pixels. */
@@ -140,7 +157,7 @@ test.describe('with motion', () => {
       });
     const areOnLanes = async (): Promise<boolean> => {
       const places = await painted();
-      const lanes = page.locator('.react-flow__edge[data-id^="requests "] > path:first-child');
+      const lanes = page.locator('.react-flow__edge > path:first-child');
       const strays = await lanes.evaluateAll((paths: SVGPathElement[], all) => {
         const along = paths.flatMap((path) =>
           Array.from({ length: path.getTotalLength() / 2 }, (_, i) =>

@@ -52,7 +52,7 @@ async function followEngineers(page, button) {
   await button(/^Apply$/).click();
   await button('Skip to the result').click();
   await page.getByText('YAML', { exact: true }).click();
-  await page.getByText('Machines', { exact: true }).first().click();
+  await page.getByText('Map', { exact: true }).first().click();
   const users = button(/^Users:/);
   await take('users', users.locator('xpath=ancestor-or-self::*[@data-id][1]'), { control: button('Send requests') });
   await button('Send requests').click();

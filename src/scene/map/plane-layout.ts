@@ -1,5 +1,3 @@
-/** The control plane stands beside the nodes as a column, or below them with the API server on its left. */
-
 import { bottom, clamp, type Rect, rect, right } from '../kit/geometry.ts';
 import type { Part, Plane } from './contents/parts.ts';
 import { GAP } from './measures.ts';
@@ -15,7 +13,7 @@ export interface PlaneLayout {
   /** Each has a wire to the API server. */
   readonly spokes: readonly PlacedPart[];
   readonly apiserver: PlacedPart;
-  readonly cloud?: PlacedPart;
+  readonly outside: readonly PlacedPart[];
   readonly cards: readonly Rect[];
 }
 
@@ -29,8 +27,8 @@ const RAILS = 40;
 export const cardWidth = ({ width }: Rect, isBeside: boolean): number =>
   (isBeside ? width - GAP - RAILS : width / 2 - 10) - 12;
 
-const endOf = ({ frame, spokes, cloud }: PlaneLayout): number =>
-  Math.max(bottom(frame), bottom(cloud?.area ?? frame), ...spokes.map(({ area }) => bottom(area)));
+const endOf = ({ frame, spokes, outside }: PlaneLayout): number =>
+  Math.max(bottom(frame), ...[...spokes, ...outside].map(({ area }) => bottom(area)));
 
 export const heightBelow = (plane: Plane): number => endOf(arrange(plane, rect(0, 0, 0, 0), false, true, 1));
 
@@ -79,7 +77,7 @@ function arrange(plane: Plane, room: Rect, isBeside: boolean, isBrief: boolean, 
     machines,
     spokes,
     apiserver: { ...shown(plane.apiserver), area },
-    cloud: plane.cloud && place(plane.cloud),
+    outside: plane.outside.map(place),
     cards,
   };
 }

@@ -14,8 +14,14 @@ const APART = 3.5;
 /** A request that is older than this in virtual time was not sent while the reader watched. */
 const OLDEST_MS = 6_000;
 
+interface BeadLayerProps {
+  readonly beads: readonly PipeBead[];
+  /** Beads stand still when the reader pauses, until the clock moves again. */
+  readonly stopsWithClock?: boolean;
+}
+
 /** Runs each bead once, when it is first in the scene. The browser moves them off the page's thread. */
-export function BeadLayer({ beads }: { readonly beads: readonly PipeBead[] }): ReactNode {
+export function BeadLayer({ beads, stopsWithClock = false }: BeadLayerProps): ReactNode {
   const { mirror, playback } = useSession();
   const layer = useRef<HTMLDivElement>(null);
   const seen = useRef(new Set<string>());
@@ -42,6 +48,28 @@ export function BeadLayer({ beads }: { readonly beads: readonly PipeBead[] }): R
       run(holder, bead, delay);
     }
   }, [beads, mirror, playback]);
+  useEffect(() => {
+    if (!stopsWithClock) return;
+    const animations = (): Animation[] => layer.current?.getAnimations({ subtree: true }) ?? [];
+    let pausedAt: number | undefined;
+    const resume = (): void => {
+      pausedAt = undefined;
+      for (const animation of animations()) animation.play();
+    };
+    const stopPlayback = playback.subscribe(({ playing }, before) => {
+      if (playing === before.playing) return;
+      if (playing) return resume();
+      pausedAt = mirror.now;
+      for (const animation of animations()) animation.pause();
+    });
+    const stopFrames = mirror.subscribe('frame', () => {
+      if (pausedAt !== undefined && Math.abs(mirror.now - pausedAt) > SPREAD_MS) resume();
+    });
+    return () => {
+      stopPlayback();
+      stopFrames();
+    };
+  }, [stopsWithClock, mirror, playback]);
   return <div ref={layer} className={styles.beads} data-beads="" />;
 }
 

@@ -136,7 +136,7 @@ function Canvas({ size, isEmbedded, perform, renderOver }: FlowProps): ReactNode
           </Boundary>
           <Boundary isFloating>{isDrawing && <Sides scene={scene} />}</Boundary>
           <Boundary isFloating>{outlined && <Outlines scene={scene} names={outlined} />}</Boundary>
-          {scene.beads && <BeadLayer beads={scene.beads} />}
+          {scene.beads && <BeadLayer beads={scene.beads} stopsWithClock />}
           {renderOver?.(scene)}
         </ViewportPortal>
         <Boundary isFloating>{hasUsers && !scene.live && !scene.beads && <RequestLayer scene={scene} />}</Boundary>

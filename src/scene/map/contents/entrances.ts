@@ -18,6 +18,8 @@ export interface Entrance {
   readonly kind: string;
   /** Its address, port or routes. */
   readonly words: string;
+  /** How many nodes pass a load balancer's health checks. */
+  readonly health?: string;
   readonly problem?: string;
 }
 
@@ -62,5 +64,11 @@ function ownEntrance(state: ClusterState, service: Service): Entrance | undefine
   if (address === undefined && nodePorts !== '') return { ...entrance, words: TEXT.service.pending(nodePorts) };
   const balancer = viewOf(replicasOf(state, 'cloud')[0], 'cloud')?.balancers.find((one) => one.address === ip);
   const problem = balancer?.phase === 'stopped' ? TEXT.service.stopped : undefined;
-  return { ...entrance, kind: SHARED.balancer.title, words: address ?? '<pending>', problem };
+  return {
+    ...entrance,
+    kind: SHARED.balancer.title,
+    words: address ?? '<pending>',
+    health: balancer && SHARED.cloud.healthy(balancer.healthy, balancer.machines),
+    problem,
+  };
 }

@@ -1,7 +1,9 @@
 /** What stands around the API server: the reader, the other components, and the machines that they run on. */
 
 import { componentOf, programAt } from '../../../model/address.ts';
-import type { Lease } from '../../../model/api/generated/types.ts';
+import type { Lease, Service } from '../../../model/api/generated/types.ts';
+import { objectsOf } from '../../../model/cluster-state.ts';
+import { isSystemKey } from '../../../model/keys.ts';
 import { showsPart } from '../../../model/lessons/shown-parts.ts';
 import { type ComponentView, viewOf } from '../../../model/views/components.ts';
 import { virtualTime } from '../../kit/api-time.ts';
@@ -32,7 +34,8 @@ export interface Plane {
   readonly controllers: readonly Part[];
   readonly apiserver: Part;
   readonly etcd?: Part;
-  readonly cloud?: Part;
+  /** The cloud, and its offer of a public address while no Service has asked for one. */
+  readonly outside: readonly Part[];
 }
 
 const MOST_PROGRAMS = 2;
@@ -61,7 +64,7 @@ export function planeOf(sheet: Sheet, nodes: readonly string[]): Plane {
     controllers: controllers.map((one) => componentPart(sheet, one, nodes)),
     apiserver: componentPart(sheet, 'apiserver', nodes),
     etcd: shows('etcd') ? componentPart(sheet, 'etcd', nodes) : undefined,
-    cloud: cloud && cloudPart(cloud),
+    outside: cloud ? [cloudPart(cloud), ...addressOffer(sheet)] : [],
   };
 }
 
@@ -112,6 +115,16 @@ function cloudPart(process: ComponentView): Part {
     icon: 'cloud',
     options: { label: `${SHARED.cloud.title}, ${says}`, selects: { type: 'component', address } },
   };
+}
+
+function addressOffer(sheet: Sheet): Part[] {
+  const { state } = sheet;
+  const id = 'cloud/offer';
+  const services = state.keysOfKind('Service').filter((key) => !isSystemKey(key));
+  if (!sheet.offers(id) || objectsOf<Service>(state, services).some(({ spec }) => spec.type === 'LoadBalancer'))
+    return [];
+  const options: BoxOptions = { label: SHARED.cloud.ask, action: { do: 'ask-for-address', services } };
+  return [{ ...SINGLE, id, name: TEXT.plane.publicAddress, mode: 'absent', icon: 'plus', options }];
 }
 
 const DETAILS: Readonly<Record<Component, Pick<BoxOptions, 'term' | 'opens'>>> = {

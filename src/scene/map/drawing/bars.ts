@@ -2,7 +2,7 @@
 
 import type { Service } from '../../../model/api/generated/types.ts';
 import type { ClusterState } from '../../../model/cluster-state.ts';
-import { keyIn } from '../../../model/keys.ts';
+import { keyIn, splitKey } from '../../../model/keys.ts';
 import { countEndpoints } from '../../../model/requests.ts';
 import { BAD, BAD_SURFACE, BRAND, INK, mix, SOFT, SURFACE } from '../../kit/colours.ts';
 import { bottom, centre, point, type Rect, rect, right } from '../../kit/geometry.ts';
@@ -43,7 +43,9 @@ export function entranceArea({ heading }: PlacedRow, { area, entrances }: Placed
 function addEntrance(sheet: Sheet, entrance: Entrance, area: Rect): void {
   const { key, kind, words, problem } = entrance;
   const isBroken = problem !== undefined;
-  const label = `${kind} ${words}${isBroken ? `, ${problem}` : ''}`;
+  const label = [key === entrance.service ? kind : `${kind} ${splitKey(key).name}`, words, problem ?? entrance.health]
+    .filter(Boolean)
+    .join(', ');
   const drawing = [
     box(rect(area.x + 24, bottom(area), 9, 5), { radius: 0, fill: SOFT }),
     box(area, { radius: 7, fill: isBroken ? BAD_SURFACE : SURFACE, stroke: isBroken ? BAD : SOFT, strokeWidth: 1.5 }),

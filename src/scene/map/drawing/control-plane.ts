@@ -35,7 +35,7 @@ export function addControlPlane(map: MapDrawing, parts: Plane, room: Rect): void
     .map((card, i) => ({ ...card, area: plane.cards[i] as Rect }));
   sheet.backdrop('control-plane', box(plane.frame, { fill: GROUND_CONTROL, stroke: OUTLINE, strokeWidth: 1.5 }));
   for (const { name, area } of plane.machines) addMachine(map, name, area, plane.machines.length);
-  for (const one of [plane.apiserver, ...plane.spokes, plane.cloud]) if (one) addPart(map, one);
+  for (const one of [plane.apiserver, ...plane.spokes, ...plane.outside]) addPart(map, one);
   for (const card of cards) addCard(sheet, card, card === cards.at(-1));
   addControlWires(map, plane, cards);
 }

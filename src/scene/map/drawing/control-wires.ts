@@ -92,7 +92,7 @@ function nodeWires(
   });
 }
 
-function cloudWires({ sheet, layout }: MapDrawing, { spokes, cloud }: PlaneLayout): Wire[] {
+function cloudWires({ sheet, layout }: MapDrawing, { spokes, outside: [cloud] }: PlaneLayout): Wire[] {
   const manager = spokes.find(({ id, mode }) => id === 'cloud-controller-manager' && mode !== 'absent');
   if (manager === undefined || cloud === undefined) return [];
   const start = point(right(manager.area), centre(manager.area).y + 9);

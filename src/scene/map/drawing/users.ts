@@ -75,7 +75,11 @@ export function addUsers(map: MapDrawing): void {
       rect(start.x, area.y + 52, buttonWidth, 34),
       rect(right(area) - buttonWidth, area.y + 6, buttonWidth, 38),
     );
-    addButton(sheet, 'users/button', place, control.words, { action: control.action, isPinned: true });
+    addButton(sheet, 'users/button', place, control.words, {
+      label: isBad && control.action.do === 'follow' ? SHARED.users.followFailed : control.words,
+      action: control.action,
+      isPinned: true,
+    });
   }
   const pipes = pipesOf(map);
   sheet.wires.push(...pipes);

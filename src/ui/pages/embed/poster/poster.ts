@@ -1,5 +1,5 @@
 import { showsControlPlane } from '../../../../model/lessons/shown-parts.ts';
-import { Still as Painter } from '../../figure/picture.ts';
+import { FilmScreen as Painter } from '../../figure/picture.ts';
 import { type PicturedNode, type Still, stillLayoutFor } from '../picture.ts';
 import styles from './poster.module.css';
 import type { FrameWords } from './words.ts';
