@@ -179,7 +179,7 @@ describe('workloads', () => {
     watched.cluster.run('kubectl create clusterrole reader --verb=get --resource=pods');
     watched.cluster.advance(1_000);
     const { all } = look(watched, 'storage');
-    const node = watched.cluster.get('Pod', 'default', 'db-0')?.spec.nodeName;
+    const node = WORKERS.find((one) => watched.state.podsOnNode(one).includes('Pod/default/db-0'));
     expect(all('volumes/').map(({ id }) => id)).toEqual([`volumes/StatefulSet/default/db/node/${node}`]);
     expect(textOf(all('ClusterRole'))).toBe('ClusterRole reader');
   });
