@@ -32,7 +32,10 @@ for (const view of ['machines', 'idea/cluster'])
     await asReturning(wall);
     await wall.goto(own.url);
     await button(wall, pattern`^${say('commands.present')}`).click();
-    await button(wall, say('app/presenter.withKey', { label: say('app/presenter.labels.lessons'), key: 'L' })).click();
+    // The bar hides from the pointer after a few seconds, but the keyboard always reaches it.
+    await button(wall, say('app/presenter.withKey', { label: say('app/presenter.labels.lessons'), key: 'L' })).press(
+      'Enter',
+    );
     const [chooser] = await Promise.all([
       wall.waitForEvent('filechooser'),
       button(wall, say('app/presenter.lessons.file')).click(),

@@ -1,4 +1,4 @@
-import { splitKey } from '../../model/keys.ts';
+import { keyIn, splitKey } from '../../model/keys.ts';
 import { traitsOf } from '../../model/kinds.ts';
 import { SOFT } from '../kit/colours.ts';
 import { textWidth } from '../kit/drawing/measure.ts';
@@ -40,15 +40,18 @@ export function headingOf(sheet: Sheet, contents: Contents, row: ShownRow, width
   const waiting = row.pods.some(({ spec }) => !spec.nodeName) ? take(WAITING_HEIGHT) : undefined;
   const chips = flow(shownChips(sheet, contents, row, isThin), take(0), chipSize);
   height = Math.max(height, ...chips.map(({ area }) => bottom(area) + 4));
-  const isScaled = row.isSelected && sheet.canAct && traitsOf(row.object.kind).isScaled;
+  const isScaled = isSelected(sheet, row.id) && sheet.canAct && traitsOf(row.object.kind).isScaled;
   const scaling = isScaled ? take(44) : undefined;
   return { width, height, isOneLine, notes, waiting, chips, scaling };
 }
 
-function shownChips({ focus }: Sheet, { layers, roles }: Contents, row: ShownRow, isThin: boolean): readonly Chip[] {
-  const { chips, isSelected } = row;
-  const { selection } = focus;
-  if (isSelected || chips.some(({ key }) => selection?.type === 'object' && selection.key === key)) return chips;
+/** A row does not unfold for one of its pods, which would move from under the pointer. */
+const isSelected = ({ focus: { selection } }: Sheet, key: string): boolean =>
+  selection?.type === 'object' && selection.key === key;
+
+function shownChips(sheet: Sheet, { layers, roles }: Contents, row: ShownRow, isThin: boolean): readonly Chip[] {
+  const { chips, object } = row;
+  if (isSelected(sheet, keyIn(object)) || chips.some(({ key }) => isSelected(sheet, key))) return chips;
   const usual = [
     ...chips.filter(({ isStorage }) => !isStorage && !isThin).slice(0, FEW_CHIPS),
     ...chips.filter(({ isStorage }) => isStorage && layers.has('storage')).slice(0, FEW_STORAGE_CHIPS),

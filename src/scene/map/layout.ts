@@ -77,6 +77,7 @@ const WIRE_ROOM = 22;
 const LEAST_WITH_PLANE = 880;
 const LEAST_WITH_GUTTER = 840;
 const LEAST_FOR_THREE = 440;
+const LEAST_ROWS_HEIGHT = 360;
 const LOW_SHEET = 720;
 
 /** Whether a sheet of this width lacks the room for headings beside the columns. */
@@ -132,7 +133,8 @@ export function layoutOf(sheet: Sheet, contents: Contents): Layout {
   const isThin = roomyHeight(contents, CELLS.least) + headings > free + top;
   const rows = fitRows(sheet, contents, rect(left, rowsTop, end - left, free), gutter, isThin);
 
-  const rowsEnd = Math.max(headEnd, ...rows.map(({ area }) => bottom(area) + 6));
+  // The nodes keep their height while rows come and go.
+  const rowsEnd = Math.max(rowsTop + Math.min(free, LEAST_ROWS_HEIGHT), ...rows.map(({ area }) => bottom(area) + 6));
   const capacity = rect(left + gutter, rowsEnd, across, feet.capacity);
   const rules = { ...capacity, y: bottom(capacity), height: feet.rules };
   const agents = { ...rules, y: bottom(rules), height: feet.agents };
@@ -172,10 +174,10 @@ const hasPods = ({ type }: Row): boolean => type === 'owner' || type === 'bare-p
 
 function feetOf(contents: Contents, isSlim: boolean, isLow: boolean): Record<'capacity' | 'rules' | 'agents', number> {
   const { layers, service } = contents;
-  const ruleLines = service === undefined ? 1 : isLow ? RULE_LINES - 1 : RULE_LINES;
+  const ruleLines = isLow ? RULE_LINES - 1 : RULE_LINES;
   return {
     capacity: layers.has('capacity') ? 2 * METER_PITCH + LINE + 4 : 0,
-    rules: layers.has('rules') ? (ruleLines + 1) * LINE + 16 : 0,
+    rules: layers.has('rules') && service ? (ruleLines + 1) * LINE + 16 : 0,
     agents: agentLinesOf(contents, isSlim).length * AGENT_PITCH + 4,
   };
 }

@@ -25,7 +25,7 @@ export const METER_PITCH = 40;
 export const RULE_LINES = 4;
 export const AGENT_PITCH = 36;
 /** From this width of a column on, the kubelet and the runtime share a line. */
-export const AGENTS_SIDE_BY_SIDE = 180;
+export const AGENTS_SIDE_BY_SIDE = 162;
 
 /** Puts things side by side from the room's upper left corner, in as many lines as they need. */
 export function flow<T>(all: readonly T[], room: Rect, sizeOf: (one: T) => Size): (T & { readonly area: Rect })[] {

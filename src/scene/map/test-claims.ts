@@ -68,7 +68,7 @@ const IP = /\d+\.\d+\.\d+\.\d+/g;
 
 function* wrongRules(scene: Scene, { cluster }: Watched): Generator<string> {
   for (const { action, label = '' } of named(scene, 'rules/')) {
-    if (action?.do !== 'show-rules' || action.service === '') continue;
+    if (action?.do !== 'show-rules') continue;
     const lines = cluster.rules(action.node)?.text.split('\n') ?? [];
     const ofEndpoints = new RegExp(`"${action.service}(:[\\w-]+)? -> |chain endpoint-\\w+-${action.service}/`);
     const real = new Set(lines.flatMap((line) => (ofEndpoints.test(line) ? (line.match(IP) ?? []) : [])));

@@ -1,7 +1,7 @@
 /** The programs at the foot of each node. */
 
 import { hueOf } from '../../kit/colours.ts';
-import { centre, columns, type Rect, rect } from '../../kit/geometry.ts';
+import { centre, columns, inset, type Rect, rect } from '../../kit/geometry.ts';
 import { box } from '../../kit/sheet/marks.ts';
 import { partColours } from '../../kit/sheet/shapes.ts';
 import { text } from '../../kit/sheet/type.ts';
@@ -15,7 +15,7 @@ export function addAgents(map: MapDrawing): void {
   const { sheet, layout } = map;
   for (const { node = '', area } of layout.columns) {
     if (!sheet.state.machine(node)) continue;
-    const { x, y, width } = partOf(area, layout.agents);
+    const { x, y, width } = inset(partOf(area, layout.agents), -3, 0);
     for (const [i, agents] of layout.agentLines.entries()) {
       const cells = columns(rect(x, y + 2 + i * AGENT_PITCH, width, AGENT_PITCH - 5), agents.length, 4);
       for (const [n, agent] of agents.entries()) addAgent(map, agent, node, cells[n] as Rect);
@@ -31,7 +31,7 @@ function addAgent({ sheet, contents }: MapDrawing, agent: string, node: string, 
   const term = agent === 'cni' ? 'CNI' : agent;
   const drawing = [
     box(area, { radius: 10, ...paint, strokeWidth: isDown ? 1.5 : 2, isDashed: isDown }),
-    text(centre(area), NAMES[agent] ?? agent, { width: area.width - 2, isBold: true, colour: ink }),
+    text(centre(area), NAMES[agent] ?? agent, { width: area.width, isBold: area.width > 84, colour: ink }),
   ];
   sheet.add(address, drawing, {
     area,

@@ -5,7 +5,18 @@ import { shortHost } from '../../../model/short-host.ts';
 import { type ComponentView, isLeader } from '../../../model/views/components.ts';
 import { ageText } from '../../kit/api-time.ts';
 import { roleOf } from '../../kit/cards/part.ts';
-import { BAD, BAD_SURFACE, GROUND_CONTROL, hueOf, INVERSE, mix, OUTLINE, SOFT, SURFACE } from '../../kit/colours.ts';
+import {
+  BAD,
+  BAD_SURFACE,
+  FAINT,
+  GROUND_CONTROL,
+  hueOf,
+  INVERSE,
+  mix,
+  OUTLINE,
+  SOFT,
+  SURFACE,
+} from '../../kit/colours.ts';
 import { centre, columns, point, type Rect, rect } from '../../kit/geometry.ts';
 import { GLYPHS } from '../../kit/sheet/glyphs.ts';
 import { box, disc, glyph, icon, shifted } from '../../kit/sheet/marks.ts';
@@ -37,6 +48,15 @@ export function addControlPlane(map: MapDrawing, parts: Plane, room: Rect): void
   for (const { name, area } of plane.machines) addMachine(map, name, area, plane.machines.length);
   for (const one of [plane.apiserver, ...plane.spokes, ...plane.outside]) addPart(map, one);
   for (const card of cards) addCard(sheet, card, card === cards.at(-1));
+  if (cards.length === 0 && plane.cards[0])
+    sheet.add(
+      'no-cards',
+      text(centre(plane.cards[plane.cards.length > 2 ? 1 : 0] as Rect), TEXT.cards.none, {
+        width: plane.cards[0].width - GAP,
+        lines: 2,
+        colour: FAINT,
+      }),
+    );
   addControlWires(map, plane, cards);
 }
 

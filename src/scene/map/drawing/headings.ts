@@ -3,7 +3,7 @@
 import { keyIn } from '../../../model/keys.ts';
 import { traitsOf } from '../../../model/kinds.ts';
 import { isBuiltIn } from '../../../model/references.ts';
-import { BAD, CANVAS, INK, mix, SOFT } from '../../kit/colours.ts';
+import { BAD, CANVAS, INK, mix, OUTLINE, SOFT } from '../../kit/colours.ts';
 import { centre, point, type Rect, rect, right } from '../../kit/geometry.ts';
 import { GLYPHS } from '../../kit/sheet/glyphs.ts';
 import { box, glyph, icon, shifted } from '../../kit/sheet/marks.ts';
@@ -94,10 +94,13 @@ function addBandTitle({ sheet, layout }: MapDrawing, row: PlacedRow): void {
   const nodes = new Set(isCountedInHeading(sheet, row) ? [] : layout.columns.flatMap((column) => column.nodes));
   const elsewhere = row.shown.filter(({ pod: { spec } }) => spec.nodeName && !nodes.has(spec.nodeName));
   const room = area.width - widestOf([name]) - 48;
+  const troubled = elsewhere.filter(({ tone }) => tone === BAD).length;
   const count =
-    elsewhere.length > 0
-      ? fitting(room, sheet.by(TEXT.elsewhere, SHARED.pods)(elsewhere.length), `+${elsewhere.length}`)
-      : '';
+    troubled > 0
+      ? fitting(room, TEXT.pod.troubled(troubled, elsewhere.length), TEXT.pod.troubledShort(troubled, elsewhere.length))
+      : elsewhere.length > 0
+        ? fitting(room, sheet.by(TEXT.elsewhere, SHARED.pods)(elsewhere.length), `+${elsewhere.length}`)
+        : '';
   const width = area.width - widestOf([count]) - 48;
   const drawing = [
     icon(point(area.x + 18, y), folded ? 'next' : 'down', 18, SOFT),
@@ -105,7 +108,7 @@ function addBandTitle({ sheet, layout }: MapDrawing, row: PlacedRow): void {
     text(point(right(area) - 6, y), count, {
       width: area.width,
       align: 'end',
-      colour: elsewhere.some(({ tone }) => tone === BAD) ? BAD : SOFT,
+      colour: troubled > 0 ? BAD : SOFT,
     }),
   ];
   const title = `${kind} ${name}`.trim();
@@ -130,4 +133,16 @@ function addScaling(sheet: Sheet, { id: key, object }: Row, { x, y }: Rect): voi
     label: SHARED.lists.scaleUp(name),
     action: { do: 'scale', key, replicas, by: 1 },
   });
+}
+
+/** The place of the first workload, in a cluster that has none. */
+export function addEmptyRow({ sheet, layout: { rows, headEnd } }: MapDrawing): void {
+  const [first] = rows;
+  if (first === undefined || rows.some(({ isSystem }) => !isSystem)) return;
+  const area = { ...first.area, y: headEnd + 2, height: first.area.y - headEnd - GAP };
+  const drawing = [
+    box(area, { fill: mix(CANVAS, 70, 'transparent'), stroke: OUTLINE, strokeWidth: 1.5, isDashed: true }),
+    text(centre(area), TEXT.row.none, { width: area.width - 16, colour: SOFT }),
+  ];
+  sheet.add('no-rows', drawing, { layer: 'card' });
 }

@@ -90,7 +90,7 @@ export const barColour = (state: ClusterState, machine: string | undefined): Col
 
 export const machineBar = (area: Rect, kind: string, name: string, fill: Colour, hasPlug: boolean): Drawing => [
   box(area, { radius: 12, fill }),
-  named(point(area.x + 12, centre(area).y), area.width < 210 ? '' : kind, name, {
+  named(point(area.x + 12, centre(area).y), area.width - (hasPlug ? PLUG_WIDTH : 0) < 152 ? '' : kind, name, {
     width: area.width - 16 - (hasPlug ? PLUG_WIDTH : 0),
     size: 20,
     align: 'start',

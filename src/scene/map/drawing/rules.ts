@@ -5,6 +5,7 @@ import { keyIn } from '../../../model/keys.ts';
 import type { EndpointRule } from '../../../model/node-details.ts';
 import { endpointsOf } from '../../../model/requests.ts';
 import { BAD, FAINT, INK, mix, OUTLINE, SOFT, SURFACE } from '../../kit/colours.ts';
+import { textWidth } from '../../kit/drawing/measure.ts';
 import { inset, type Point, point, rect } from '../../kit/geometry.ts';
 import { SERVICE } from '../../kit/sheet/colours.ts';
 import { boundsOf, box, type Drawing, line, shifted } from '../../kit/sheet/marks.ts';
@@ -27,22 +28,21 @@ interface RuleLine extends Note {
 /** A change is pointed out for this long. */
 const FRESH_MS = 15_000;
 
-export function addRules(map: MapDrawing): RulePlaces {
-  const { sheet, contents, layout } = map;
-  const { service } = contents;
+export function addRules(map: MapDrawing, service: Service): RulePlaces {
+  const { sheet, layout } = map;
   const places = new Map<string, Point>();
   for (const { node, area: column } of layout.columns) {
     if (node === undefined || !sheet.state.machine(node)?.powered) continue;
     const area = inset(partOf(column, layout.rules), 0, 3);
     const width = area.width - 14;
-    const { name = '', namespace } = service?.metadata ?? {};
+    const { name, namespace } = service.metadata;
     const mode = sheet.questions.ask({ ask: 'nodeDetails', node })?.mode ?? 'iptables';
-    const lines = service ? linesOf(map, node, service, width) : [{ words: SHARED.filter.noService, colour: SOFT }];
+    const lines = linesOf(map, node, service, width);
     const lineAt = (i: number): Point => shifted(area, 7, 16 + (i + 1) * LINE);
     for (const [i, { address }] of lines.entries()) places.set(`${node} ${address}`, point(area.x, lineAt(i).y));
     const current = lines.filter(({ change }) => change !== 'removed').map(({ words }) => words);
     const kind = fitting(width - widestOf([name]), TEXT.rules.of(mode), `${mode}:`);
-    const hasName = name !== '' && widestOf([`${kind} ${name}`]) <= width;
+    const hasName = widestOf([`${kind} ${name}`]) <= width;
     sheet.add(
       `rules/${node}`,
       [
@@ -60,7 +60,7 @@ export function addRules(map: MapDrawing): RulePlaces {
         layer: 'card',
         glides: true,
         label: TEXT.rules.label(mode, node, name, current.join(', ')),
-        action: { do: 'show-rules', node, service: service ? `${namespace}/${name}` : '' },
+        action: { do: 'show-rules', node, service: `${namespace}/${name}` },
       },
     );
   }
@@ -91,7 +91,8 @@ function linesOf(
   const isFromOutside = users?.service === key && (users.spec.from ?? 'outside') === 'outside';
   const isLocal = (isFromOutside ? service.spec.externalTrafficPolicy : service.spec.internalTrafficPolicy) === 'Local';
   const { endpoints = [], before = endpoints } = tree.pickers.find((one) => one.isLocal === isLocal) ?? {};
-  const earlier = state.now - (tree.changedAt ?? -Infinity) < FRESH_MS ? before : endpoints;
+  const freshFrom = Math.max(state.now - FRESH_MS, sheet.focus.commandsFrom ?? 0);
+  const earlier = (tree.changedAt ?? -Infinity) > freshFrom ? before : endpoints;
   const now = new Set(endpoints.map(({ address }) => address));
   const then = new Set(earlier.map(({ address }) => address));
   const listed = new Set(endpointsOf(state, key).flatMap(({ ip, isReady }) => (isReady ? ip : [])));
@@ -109,7 +110,10 @@ function linesOf(
     const { address } = rule;
     const percent = 100 / (now.has(address) ? now : then).size;
     const share = TEXT.percent(percent < 1 ? Number(percent.toPrecision(1)) : Math.round(percent));
-    const words = fitting(width, `${share} → ${ipOf(rule)}`, `→ ${ipOf(rule)}`, ipOf(rule));
+    const words =
+      [`${share} → `, `${share} `, '→ ']
+        .map((start) => start + ipOf(rule))
+        .find((one) => textWidth(one, { size: SMALL }) <= width) ?? ipOf(rule);
     if (!now.has(address)) return { words, colour: FAINT, change: 'removed' };
     return { words, address, colour: isStale(rule) ? BAD : INK, change: then.has(address) ? undefined : 'added' };
   });
