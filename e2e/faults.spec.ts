@@ -112,8 +112,9 @@ test('a partition is drawn in the dialog, counts down, and heals', async ({ page
   const healsIn = like('active-faults.healsIn', { time: /(30|29) s/ });
   const heal = page.getByRole('menuitem', { name: pattern`^${cut} ${healsIn}$` });
   await expect(heal).toBeVisible();
-  // Drawn on a line of each of the two.
-  await expect(button(page, cut)).toHaveCount(2);
+  // It stands above the map, and is marked on each of the two nodes.
+  await expect(button(page, cut)).toHaveCount(1);
+  await expect(page.locator('[data-id^="node/"]').getByText(say('map.causes.wire-cut'))).toHaveCount(2);
   await heal.click();
   await expect(button(page, ONE_FAULT)).toBeHidden();
 });

@@ -130,5 +130,5 @@ test('on a low screen a panel opens beside the picture, which stays whole', { ta
     .getByRole('button', { name: say('app.views.map'), exact: true })
     .first()
     .click();
-  await expect(page.locator('[data-id^="tray/"]').last()).toBeInViewport({ ratio: 1 });
+  await expect(page.locator('.react-flow__node[data-id="workers"]')).toBeInViewport({ ratio: 1 });
 });

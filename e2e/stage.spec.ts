@@ -50,7 +50,7 @@ for (const query of ['workers=3', 'workers=10', 'workers=20', 'profile=ha']) {
     expect(await stage(page).evaluate(leastType)).toBeGreaterThanOrEqual(12);
     await page.setViewportSize({ width: 1280, height: 720 });
     // The picture is laid out again for the smaller room.
-    await expect(page.locator('[data-id^="tray/"]').last()).toBeInViewport({ ratio: 1 });
+    await expect(page.locator('.react-flow__node[data-id="workers"]')).toBeInViewport({ ratio: 1 });
     await untilDrawn(page);
     expect(await stage(page).evaluate(leastType)).toBeGreaterThanOrEqual(11);
     await expect(page.locator('[data-part="users"]')).toBeInViewport();

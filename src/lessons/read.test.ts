@@ -12,7 +12,7 @@ it.each([
   ['Each worker', '<img src=x> Each', 'Line 11: Sentences are plain text, and <img src=x> is markup.'],
   ['button: Deploy', 'button: Yes', 'Line 7: Write a text for "button"; here it has true or false. If it is meant'],
   ['right: true', 'right: false', 'Line 19: Exactly one answer has to say "right: true".'],
-  ['button: Deploy', 'view: pod/web', 'Line 7: "pod/web" is not valid for "view". Valid values are: machines'],
+  ['button: Deploy', 'view: pod/web', 'Line 7: "pod/web" is not valid for "view". Valid values are: map, machines'],
   ['title:', 'tagline:', 'Line 1: "title" is missing in the lesson.'],
   ['lesson: 1', 'lesson: 2', 'Line 1: "2" is not valid for "lesson". Valid values are: 1.'],
   ['workers: 3', 'podSubnet: x', 'Line 3: podSubnet has to be a network'],

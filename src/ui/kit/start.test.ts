@@ -43,7 +43,7 @@ it('says what of it is wrong, and what it does instead', () => {
     '“profile=mega” is not used: profile has to be kind, ha or cloud. Instead it is kind.',
     '“etcd=9” is not used: etcd has to be a whole number from 1 to 7. Instead it is 1.',
     '“engine=gpu” is not used: engine has to be worker or page. Instead it is worker.',
-    '“colour=red” is not a known option. The options are seed, workers, zones, pods, profile, etcd, proxy, paused, shop, speed, lang, view, lesson, engine.',
+    '“colour=red” is not a known option. The options are seed, workers, zones, pods, profile, etcd, proxy, paused, shop, speed, lang, view, layers, lesson, engine.',
   ]);
   expect(startOptions('?workers=2.5&seed=').problems).toHaveLength(2);
   expect(startOptions('?engine=toString&paused=valueOf').problems).toHaveLength(2);

@@ -46,12 +46,9 @@ export function planeOf(sheet: Sheet, nodes: readonly string[]): Plane {
   const shows = (part: string): boolean => showsPart(focus.only, part);
   const hosts = ['apiserver', 'etcd'].flatMap((one) => replicasOf(state, one).map(({ host }) => host));
   const cloud = shows('cloud') ? replicasOf(state, 'cloud')[0] : undefined;
-  // One that is absent is drawn where the reader can add it, or where a lesson names it.
-  const hasCloudController = shows('cloud') && (cloud !== undefined || sheet.canAct || focus.only !== undefined);
-  const controllers = [
-    ...(['controller-manager', 'scheduler'] as const).filter(shows),
-    ...(hasCloudController ? ([CLOUD_CONTROLLER] as const) : []),
-  ];
+  const controllers = (['controller-manager', 'scheduler', CLOUD_CONTROLLER] as const).filter((one) =>
+    shows(one === CLOUD_CONTROLLER ? 'cloud' : one),
+  );
   return {
     clients: [
       ...(shows('kubectl') ? [you(sheet)] : []),

@@ -35,7 +35,10 @@ export function addHeading(map: MapDrawing, row: PlacedRow): void {
     });
   if (row.type === 'band') addBandTitle(map, row);
   else addTitle(sheet, row);
-  for (const chip of chips) addChip(map, `${chip.key}#${row.id}`, chip, within(area, chip.area));
+  for (const chip of chips) {
+    const isFirst = sheet.boxes.every(({ id }) => id !== chip.key);
+    addChip(map, isFirst ? chip.key : `${chip.key}#${row.id}`, chip, within(area, chip.area));
+  }
   if (scaling !== undefined) addScaling(sheet, row, within(area, scaling));
 }
 

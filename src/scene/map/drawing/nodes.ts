@@ -3,15 +3,15 @@
 import type { ClusterState } from '../../../model/cluster-state.ts';
 import { LINK_FAULTS } from '../../../model/links.ts';
 import { entryOf } from '../../../model/requests.ts';
-import { shortHost } from '../../../model/short-host.ts';
 import { BAD, BAD_SURFACE, BRAND, CANVAS, FAINT, mix, OUTLINE, SOFT, WARN } from '../../kit/colours.ts';
+import { textWidth } from '../../kit/drawing/measure.ts';
 import { bottom, centre, inset, point, type Rect, rect, right } from '../../kit/geometry.ts';
 import { groupBy } from '../../kit/group-by.ts';
 import type { Colour } from '../../kit/scene.ts';
 import { NODE_BAR, ON_NODE_BAR, SCHEDULER, SERVICE, TRAY } from '../../kit/sheet/colours.ts';
 import { GLYPHS } from '../../kit/sheet/glyphs.ts';
-import { box, type Drawing, disc, glyph, line } from '../../kit/sheet/marks.ts';
-import { PLUG_WIDTH } from '../../kit/sheet/nodes.ts';
+import { boundsOf, box, type Drawing, disc, glyph, line } from '../../kit/sheet/marks.ts';
+import { nodeName, PLUG_WIDTH } from '../../kit/sheet/nodes.ts';
 import type { BoxOptions, Sheet } from '../../kit/sheet/sheet.ts';
 import { named } from '../../kit/sheet/type.ts';
 import { nodeLabel, nodeStatus } from '../../kit/status.ts';
@@ -38,6 +38,8 @@ export function addNodes(map: MapDrawing): void {
     isDead: column.nodes.every((node) => isOff(state, node)),
   }));
   sheet.backdrop('head', box(ground, { radius: 0, fill: CANVAS }), { isPinned: true });
+  // Lessons and figures can point at all nodes together.
+  sheet.backdrop('workers', trays.length > 0 && box(boundsOf(trays.map(({ area }) => box(area, {}))), {}));
   for (const column of trays) {
     const { id, node, nodes, area, isDead } = column;
     const fill = isDead ? BAD_SURFACE : TRAY;
@@ -63,7 +65,7 @@ export function addNodes(map: MapDrawing): void {
         [area.x, right(area)].map((x) => line([point(x, area.y + 20), point(x, bottom(head))], outline)),
         node === undefined
           ? machineBar(bar, '', TEXT.node.folded(nodes.length), isDead ? DEAD_BAR : FOLDED_BAR, false)
-          : machineBar(bar, 'Node', shortHost(node), barColour(state, node), hasPlug),
+          : machineBar(bar, ...titleOfNode(map, node, bar.width - 16 - PLUG_WIDTH), barColour(state, node), hasPlug),
         (isChosen || contents.roles.concerns(id)) &&
           box(inset(bar, -2), { stroke: isChosen ? SCHEDULER : BRAND, strokeWidth: 3 }),
         notes.map((note, i) =>
@@ -85,12 +87,19 @@ export function addNodes(map: MapDrawing): void {
   }
 }
 
+/** All nodes are named alike: as kubectl prints them if that fits, and with their kind if that fits too. */
+function titleOfNode({ sheet, layout }: MapDrawing, node: string, width: number): [kind: string, name: string] {
+  const titles = layout.columns.map((column) => `Node ${nodeName(sheet, column.node ?? '', width)}`);
+  const hasKind = titles.every((title) => textWidth(title, { size: 20, isBold: true }) + 2 <= width);
+  return [hasKind ? 'Node' : '', nodeName(sheet, node, width)];
+}
+
 export const barColour = (state: ClusterState, machine: string | undefined): Colour =>
   isOff(state, machine) ? DEAD_BAR : NODE_BAR;
 
 export const machineBar = (area: Rect, kind: string, name: string, fill: Colour, hasPlug: boolean): Drawing => [
   box(area, { radius: 12, fill }),
-  named(point(area.x + 12, centre(area).y), area.width - (hasPlug ? PLUG_WIDTH : 0) < 152 ? '' : kind, name, {
+  named(point(area.x + 12, centre(area).y), kind, name, {
     width: area.width - 16 - (hasPlug ? PLUG_WIDTH : 0),
     size: 20,
     align: 'start',

@@ -169,7 +169,7 @@ function addCount(sheet: Sheet, id: string, pods: readonly ShownPod[], cell: Rec
           short: TEXT.pod.troubledShort(troubled, pods.length),
           colour: BAD,
         };
-  sheet.add(`pods/${id}`, noteText(centre(cell), note, cell.width, 'middle'), {
+  sheet.add(`count/${id}`, noteText(centre(cell), note, cell.width, 'middle'), {
     glides: true,
     pods: pods.map(({ key }) => key),
   });
