@@ -229,7 +229,7 @@ test('a picture is copied as a figure, which the playground accepts', { tag: '@l
 test('a lesson inside the element seeks to the end of a stop, and reports its tasks', async ({ page }, info) => {
   await page.goto(`${docs.url}lesson.html`);
   const frame = page.frameLocator('iframe');
-  await expect(frame.getByText(FRAME_WORDS.en.workers)).toBeVisible();
+  await expect(frame.getByText('kind-worker2', { exact: true })).toBeVisible();
   await expect(frame.getByText(FRAME_WORDS.en.apiserver)).toHaveCount(0);
   await page.evaluate("document.querySelector('kube-orrery').seek('more', 'end')");
   await expect(frame.getByText('Two pods run.').first()).toBeVisible(SLOW);

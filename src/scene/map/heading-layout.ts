@@ -1,6 +1,6 @@
 import { keyIn, splitKey } from '../../model/keys.ts';
 import { traitsOf } from '../../model/kinds.ts';
-import { SOFT } from '../kit/colours.ts';
+import { BAD, SOFT } from '../kit/colours.ts';
 import { textWidth } from '../kit/drawing/measure.ts';
 import { bottom, type Rect, rect, type Size } from '../kit/geometry.ts';
 import type { Sheet } from '../kit/sheet/sheet.ts';
@@ -21,17 +21,36 @@ export interface Heading extends Size {
   readonly scaling?: Rect;
 }
 
+export interface HeadingRoom {
+  readonly width: number;
+  readonly cellWidth: number;
+  readonly isThin: boolean;
+}
+
 export const HEADING_INDENT = 12;
 /** A row shows so many of its chips until it is selected. */
 const FEW_CHIPS = 2;
 const FEW_STORAGE_CHIPS = 4;
+/** More calls than this may not all get an arrow. Among few rows there is room to name them. */
+const FEW_CALLS = 3;
+const FEW_ROWS = 9;
 
-export function headingOf(sheet: Sheet, contents: Contents, row: ShownRow, width: number, isThin: boolean): Heading {
+export function headingOf(
+  sheet: Sheet,
+  contents: Contents,
+  row: ShownRow,
+  { width, cellWidth, isThin }: HeadingRoom,
+): Heading {
   if (row.type === 'service') return { width, height: 0, isOneLine: true, notes: [], chips: [] };
   const isOneLine = isThin || sheet.isNarrow || row.type === 'band';
   const called = contents.calls.filter(({ from }) => from.id === row.id).map(({ service }) => splitKey(service).name);
-  const saysCalls = called.length > 0 && contents.layers.has('traffic') && !isOneLine;
-  const notes = [...row.notes, ...(saysCalls ? [{ words: TEXT.row.calls(called.join(', ')), colour: SOFT }] : [])];
+  const mayLackArrows = contents.calls.length > FEW_CALLS && contents.rows.length <= FEW_ROWS;
+  const saysCalls = called.length > 0 && contents.layers.has('traffic') && (!isOneLine || mayLackArrows);
+  const notes = [
+    ...row.notes,
+    ...longReasons(row, cellWidth),
+    ...(saysCalls ? [{ words: TEXT.row.calls(called.join(', ')), colour: SOFT }] : []),
+  ];
   let height = (isOneLine ? LINE + 2 : 2 * LINE + 12) + notes.length * LINE;
   const take = (high: number): Rect => {
     height += high;
@@ -43,6 +62,12 @@ export function headingOf(sheet: Sheet, contents: Contents, row: ShownRow, width
   const isScaled = isSelected(sheet, row.id) && sheet.canAct && traitsOf(row.object.kind).isScaled;
   const scaling = isScaled ? take(44) : undefined;
   return { width, height, isOneLine, notes, waiting, chips, scaling };
+}
+
+/** Why pods fail, where their cells are too narrow to say it beside two small tiles. */
+function longReasons({ shown, folded }: ShownRow, cellWidth: number): Note[] {
+  const reasons = new Set(shown.flatMap(({ tile, word }) => (!folded && tile.state === 'failing' && word) || []));
+  return [...reasons].filter((words) => widestOf([words]) + 104 > cellWidth).map((words) => ({ words, colour: BAD }));
 }
 
 /** A row does not unfold for one of its pods, which would move from under the pointer. */

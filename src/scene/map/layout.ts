@@ -9,7 +9,7 @@ import { type Column, columnsOf } from './contents/columns.ts';
 import { type Alert, alertsOf } from './contents/components.ts';
 import type { Bar, Contents, ShownRow } from './contents/index.ts';
 import type { Row } from './contents/rows.ts';
-import { type Heading, headingOf } from './heading-layout.ts';
+import { type Heading, type HeadingRoom, headingOf } from './heading-layout.ts';
 import {
   AGENT_PITCH,
   AGENTS_SIDE_BY_SIDE,
@@ -131,7 +131,11 @@ export function layoutOf(sheet: Sheet, contents: Contents): Layout {
   const free = sheet.height - rowsTop - sum(Object.values(feet)) - belowColumns - shelfHeight - CREDIT;
   const headings = sheet.by(0, (LINE + 6) * contents.rows.filter(hasPods).length);
   const isThin = roomyHeight(contents, CELLS.least) + headings > free + top;
-  const rows = fitRows(sheet, contents, rect(left, rowsTop, end - left, free), gutter, isThin);
+  const rows = fitRows(sheet, contents, rect(left, rowsTop, end - left, free), {
+    width: sheet.by(gutter - GAP, end - left),
+    cellWidth: across / shown.length,
+    isThin,
+  });
 
   // The nodes keep their height while rows come and go.
   const rowsEnd = Math.max(rowsTop + Math.min(free, LEAST_ROWS_HEIGHT), ...rows.map(({ area }) => bottom(area) + 6));
@@ -194,9 +198,9 @@ function roomyHeight({ rows }: Contents, cells: number): number {
 }
 
 /** The rows, as high as the room allows. If even the lowest do not fit, the map scrolls. */
-function fitRows(sheet: Sheet, contents: Contents, room: Rect, gutter: number, isThin: boolean): PlacedRow[] {
-  const headingWidth = sheet.by(gutter - GAP, room.width);
-  const headings = contents.rows.map((row) => headingOf(sheet, contents, row, headingWidth, isThin));
+function fitRows(sheet: Sheet, contents: Contents, room: Rect, forHeadings: HeadingRoom): PlacedRow[] {
+  const { isThin } = forHeadings;
+  const headings = contents.rows.map((row) => headingOf(sheet, contents, row, forHeadings));
   const place = (cells: number): PlacedRow[] => {
     let y = room.y + (contents.rows.every(({ isSystem }) => isSystem) ? cells : 0);
     return contents.rows.map((row, i) => {

@@ -1,3 +1,4 @@
+import type { Pod } from '../../../model/api/generated/types.ts';
 import type { ClusterState } from '../../../model/cluster-state.ts';
 import { causeOfFailure } from '../../../model/failure-cause.ts';
 import { splitKey } from '../../../model/keys.ts';
@@ -25,11 +26,21 @@ export function failuresOf(sheet: Sheet, requests: readonly PastRequest[]): Map<
     if (end === 'answered' || failure?.because === 'call-failed' || hasLeftRules(state, request)) continue;
     const isAtSender =
       failure?.because === 'no-name' || (failure?.because === 'policy' && failure.direction === 'Egress');
-    const existing = state.object(pod ?? '') ? pod : service;
+    const existing = isAtPod(state, request) ? pod : service;
     const place = isAtSender ? sender : failure?.because === 'no-backend' ? `Service/${failure.service}` : existing;
     if (place !== undefined) failures.set(place, causeOf(request));
   }
   return failures;
+}
+
+/** A pod is not to blame when it is another node that is off or cut off. */
+function isAtPod(state: ClusterState, { pod = '', failure }: PastRequest): boolean {
+  const node = state.object<Pod>(pod)?.spec.nodeName;
+  if (node === undefined) return false;
+  if (failure?.because === 'no-power') return failure.machine === node;
+  return (
+    failure?.because !== 'wire-cut' || state.faults.some(({ fault }) => [fault.target, fault.to].flat().includes(node))
+  );
 }
 
 /** Whether the node that chose the request's endpoint would no longer choose it. */

@@ -5,6 +5,7 @@ import type { Lease, Service } from '../../../model/api/generated/types.ts';
 import { objectsOf } from '../../../model/cluster-state.ts';
 import { isSystemKey } from '../../../model/keys.ts';
 import { showsPart } from '../../../model/lessons/shown-parts.ts';
+import { shortHost } from '../../../model/short-host.ts';
 import { type ComponentView, viewOf } from '../../../model/views/components.ts';
 import { virtualTime } from '../../kit/api-time.ts';
 import { controllerTitle } from '../../kit/controllers.ts';
@@ -179,10 +180,12 @@ function controllersWork({ state, focus: { step } }: Sheet, nodes: readonly stri
     ? (step.controllers ?? [])
     : [];
   if (acting !== undefined) return controllerTitle(acting);
-  const ages = nodes
-    .filter((node) => state.machine(node)?.running.includes('kubelet') === false && nodeStatus(state, node).isReady)
-    .flatMap((node) => virtualTime(state.object<Lease>(`Lease/kube-node-lease/${node}`)?.spec?.renewTime) ?? [])
-    .map((renewedAt) => Math.floor((state.now - renewedAt) / 1000));
-  const seconds = Math.max(0, ...ages);
-  return seconds > OVERDUE_SECONDS ? TEXT.plane.silent(seconds) : TEXT.jobs['controller-manager'];
+  const silent = nodes.find(
+    (node) => state.machine(node)?.running.includes('kubelet') === false && nodeStatus(state, node).isReady,
+  );
+  const renewedAt = virtualTime(state.object<Lease>(`Lease/kube-node-lease/${silent}`)?.spec?.renewTime) ?? state.now;
+  const seconds = Math.floor((state.now - renewedAt) / 1000);
+  return silent && seconds > OVERDUE_SECONDS
+    ? TEXT.plane.silent(shortHost(silent), seconds)
+    : TEXT.jobs['controller-manager'];
 }

@@ -53,7 +53,7 @@ export function shownPods(
     return {
       key,
       pod,
-      tile: age === 0 ? tile : { ...tile, colour: mix(tile.colour, Math.max(10, 70 - 25 * age), OLD_SHADE) },
+      tile: age === 0 ? tile : { ...tile, colour: mix(tile.colour, Math.max(25, 65 - 20 * age), OLD_SHADE) },
       tag: revision?.tag,
       word: own.tone === BAD ? own.word : (failure ?? own.word),
       tone: failure === undefined ? own.tone : BAD,
@@ -63,7 +63,7 @@ export function shownPods(
   });
 }
 
-const OLD_SHADE = '#8793a2';
+const OLD_SHADE = '#ffffff';
 
 function stateOf({ state }: Sheet, pod: Pod, tile: Tile): Pick<ShownPod, 'word' | 'tone'> {
   const { text: status, look } = podState(pod);
@@ -80,7 +80,10 @@ function stateOf({ state }: Sheet, pod: Pod, tile: Tile): Pick<ShownPod, 'word' 
       return { word: TEXT.pod.notReady, tone: WARN };
     default:
       return {
-        word: look === 'succeeded' || look === 'failed' || status.startsWith('Init:') ? status : TEXT.pod.starting,
+        word:
+          status === 'Pending' || look === 'succeeded' || look === 'failed' || status.startsWith('Init:')
+            ? status
+            : TEXT.pod.starting,
         tone: SOFT,
       };
   }

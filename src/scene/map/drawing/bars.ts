@@ -76,7 +76,7 @@ function addBar(map: MapDrawing, row: PlacedRow, { id, key, service, isOpen, are
   const isNamed = contents.roles.concerns(key);
   const paint = {
     radius: 17,
-    fill: isBad ? BAD_SURFACE : mix(row.colour, isOpen ? 42 : 16),
+    fill: isBad ? BAD_SURFACE : mix(sheet.apps.of(key)?.colour ?? row.colour, isOpen ? 42 : 16),
     stroke: isBad ? BAD : isNamed ? BRAND : SOFT,
     strokeWidth: isNamed ? 3 : 1.5,
     isDashed: !hasRules(service),

@@ -3,10 +3,9 @@
 import { keyIn } from '../../../model/keys.ts';
 import type { PastRequest } from '../../../model/pictures/past.ts';
 import { entryOf } from '../../../model/requests.ts';
-import { BAD, BRAND } from '../../kit/colours.ts';
+import { BAD, BRAND, INK, mix } from '../../kit/colours.ts';
 import { centre, type Point, point } from '../../kit/geometry.ts';
 import type { Wire } from '../../kit/scene.ts';
-import { SERVICE } from '../../kit/sheet/colours.ts';
 import { line } from '../../kit/sheet/marks.ts';
 import { type Column, isOff } from '../contents/columns.ts';
 import { firstNodeOf } from '../contents/failures.ts';
@@ -56,7 +55,10 @@ function addWayIn({ sheet, contents: { users, service }, layout }: MapDrawing): 
   const x = gapBeside(column);
   const y = layout.rules.y + 19;
   const points = [start, point(x, start.y), point(x, y), point(x + 10, y)];
-  sheet.backdrop('users/way-in', line(points, { stroke: SERVICE, strokeWidth: 3, radius: 8 }));
+  sheet.backdrop(
+    'users/way-in',
+    line(points, { stroke: mix(sheet.apps.of(users.service)?.colour ?? BRAND, 75, INK), strokeWidth: 3, radius: 8 }),
+  );
 }
 
 function throughRule(

@@ -11,7 +11,11 @@ import { TEXT } from '../text.ts';
 import type { MapDrawing } from './shared.ts';
 
 const MOST = 3;
-const AGE_WIDTH = 62;
+const AGE_WIDTH = 56;
+
+/** Of a patch, the last field that it sets says more than its first braces. */
+const briefly = (command: string): string =>
+  command.replace(/^kubectl /, '').replace(/ -p '.*"(\w+)":(?!\{)(.*?)\}[\]}]*'$/, ' … $1: $2');
 
 export function addHistory({ sheet, layout: { history: room } }: MapDrawing): void {
   const { now, marks } = sheet.state;
@@ -20,7 +24,7 @@ export function addHistory({ sheet, layout: { history: room } }: MapDrawing): vo
   const latest = marks.filter(({ at }) => at >= commandsFrom && at <= now).slice(-MOST);
   if (latest.length === 0 || lines < MOST || !hasFactWords()) return;
   const sentences = latest.map(({ fact }) =>
-    (fact.say === 'command' ? fact.command.replace(/^kubectl /, '') : say(fact)).slice(0, 200),
+    (fact.say === 'command' ? briefly(fact.command) : say(fact)).slice(0, 200),
   );
   const style = { width: room.width - AGE_WIDTH, align: 'start', grows: 'down', colour: SOFT } as const;
   const drawing = text(shifted(room, 0, 12), TEXT.history, { ...style, isBold: true });

@@ -14,7 +14,7 @@ import { boundsOf, box, type Drawing, disc, glyph, line } from '../../kit/sheet/
 import { nodeName, PLUG_WIDTH } from '../../kit/sheet/nodes.ts';
 import type { BoxOptions, Sheet } from '../../kit/sheet/sheet.ts';
 import { named } from '../../kit/sheet/type.ts';
-import { nodeLabel, nodeStatus } from '../../kit/status.ts';
+import { nodeLabel, nodeStatus, replicasOf } from '../../kit/status.ts';
 import { type Column, isOff } from '../contents/columns.ts';
 import type { Note } from '../contents/notes.ts';
 import { decisionFor, judgedPod, verdictOn } from '../contents/verdicts.ts';
@@ -162,7 +162,8 @@ function troublesOf(state: ClusterState, { node, nodes }: Column): Note[] {
   else if (ofNetwork.length > 0) notes.push({ words: TEXT.node.slow, colour: WARN });
   if (stopped !== undefined) notes.push({ words: TEXT.node.stopped(stopped), colour: BAD });
   if (colour !== FAINT) notes.push({ words: word, colour });
-  if (belief !== undefined) notes.push({ words: belief, colour: SOFT });
+  if (belief !== undefined && replicasOf(state, 'apiserver').some(({ running }) => running))
+    notes.push({ words: belief, colour: SOFT });
   return notes;
 }
 

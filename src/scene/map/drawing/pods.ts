@@ -160,7 +160,7 @@ function addDrop(sheet: Sheet, id: string, { pods, size }: Item, top: number, sq
 /** The cell of a folded band. */
 function addCount(sheet: Sheet, id: string, pods: readonly ShownPod[], cell: Rect): void {
   if (pods.length === 0) return;
-  const troubled = pods.filter(({ tone }) => tone !== SOFT).length;
+  const troubled = pods.filter(({ tone }) => tone === BAD).length;
   const note =
     troubled === 0
       ? { words: SHARED.pods(pods.length), colour: SOFT }
