@@ -19,9 +19,9 @@ export interface Note {
   readonly colour: Colour;
 }
 
-export function titleOf({ type, object, isSystem, namespace, pods }: Row): readonly [kind: string, name: string] {
+export function titleOf({ type, object, isSystem, namespace }: Row): readonly [kind: string, name: string] {
   if (type === 'band') return isSystem ? ['', TEXT.systemPods] : ['Namespace', namespace];
-  return type === 'bare-pods' && pods.length > 1 ? ['', TEXT.barePods] : [object.kind, object.metadata.name];
+  return type === 'bare-pods' ? ['', TEXT.barePods] : [object.kind, object.metadata.name];
 }
 
 /** How many of its pods are ready, or whatever status its kind has instead. */

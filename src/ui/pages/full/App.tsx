@@ -107,6 +107,8 @@ function useShowsGuide(): 'column' | 'over' | undefined {
   return sheet === 'guide' ? 'over' : undefined;
 }
 
+const WIDE_FOR_MAP = '(min-width: 1400px)';
+
 /** Whether the open panel stands beside the diagram. A map can be laid out for a lower room than the picture of an idea. */
 function useIsDockBeside(): boolean {
   const isOpen = usePreferences((state) => state.dockOpen);
@@ -116,8 +118,8 @@ function useIsDockBeside(): boolean {
   // A program needs the full height of any window.
   const hasCode = useView(({ editorText }) => editorText?.text.includes('controller.js') === true);
   const showsMap = isMap(useDrawnView());
-  const needsHeight = showsMap || (showsIdea && hasCode);
-  return useMedia(needsHeight ? WIDE : showsIdea ? WIDE_AND_LOW : WIDE_AND_LOWER) && isOpen && !hasLesson;
+  const forOthers = showsMap ? `${WIDE_AND_LOWER}, ${WIDE_FOR_MAP}` : WIDE_AND_LOWER;
+  return useMedia(showsIdea ? (hasCode ? WIDE : WIDE_AND_LOW) : forOthers) && isOpen && !hasLesson;
 }
 
 interface ArrangementProps {
