@@ -8,7 +8,7 @@ import { captionOfScene } from '../scene/kit/caption.ts';
 import { drawn } from './framing.ts';
 import { importInto, lineOf, type WantedImport } from './import.ts';
 import { PictureError } from './picture-error.ts';
-import { goToStep, inReplay, type Picture, type Wanted, withoutNote } from './pictures.ts';
+import { goToStep, inReplay, type Rendering, type Wanted, withoutNote } from './pictures.ts';
 
 export interface Applying {
   readonly cluster: ClusterOptions;
@@ -16,7 +16,7 @@ export interface Applying {
   readonly ignoresErrors?: boolean;
 }
 
-export const pictureOfManifests = (given: WantedImport, applying: Applying, wanted: Wanted): Promise<Picture> =>
+export const pictureOfManifests = (given: WantedImport, applying: Applying, wanted: Wanted): Promise<Rendering> =>
   inReplay(async (replay) => {
     await replay.create(applying.cluster);
     const mayEnlarge = given.choice.declined !== 'all' && applying.cluster.nodeResources === undefined;

@@ -11,7 +11,7 @@ import { openEngine } from '../worker/open.ts';
 import { drawn, type Framing } from './framing.ts';
 import { PictureError } from './picture-error.ts';
 
-export interface Picture {
+export interface Rendering {
   readonly scene: Scene;
   readonly caption?: Caption | string;
   /** What the reader should know, although there is a picture. */
@@ -43,7 +43,7 @@ export function placeOfStep(step: string, names: readonly string[]): number {
   throw new PictureError(`There is no step "${step}". The steps are:${list.join('')}`);
 }
 
-export const pictureOfLesson = (lesson: Lesson, wanted: Wanted): Promise<Picture> =>
+export const pictureOfLesson = (lesson: Lesson, wanted: Wanted): Promise<Rendering> =>
   inReplay(async (replay) => {
     const names = lesson.stops.map(({ name }) => name);
     const place = wanted.step === undefined ? names.length : placeOfStep(wanted.step, names);
@@ -63,7 +63,7 @@ export interface SavedView {
   readonly telling?: Telling;
 }
 
-export const pictureOfRun = (run: Run, { view = FIRST_VIEW, telling }: SavedView, wanted: Wanted): Promise<Picture> =>
+export const pictureOfRun = (run: Run, { view = FIRST_VIEW, telling }: SavedView, wanted: Wanted): Promise<Rendering> =>
   inReplay(async (replay) => {
     const { missed = [] } = await replay.load({ ...run, shown: undefined }).catch((error: Error) => {
       throw new PictureError(`This run cannot be replayed: ${error.message}`);

@@ -1,7 +1,7 @@
 /** What `kube-orrery render` does with a figure. */
 import { type Film, type FilmFrame, loadFigures, mistakeOf, record, sceneAt } from '../../figures/index.ts';
 import { PictureError } from '../../headless/picture-error.ts';
-import { type Picture, placeOfStep, type Wanted } from '../../headless/pictures.ts';
+import { placeOfStep, type Rendering, type Wanted } from '../../headless/pictures.ts';
 import { type Figure, type FigureMistake, plainText } from '../../model/figures/figure.ts';
 import { WIDE_FROM } from '../../model/figures/size.ts';
 import { type FoundFigure, sourceOf } from '../figures/findings.ts';
@@ -19,7 +19,7 @@ export async function pictureOfFigure(
   blocks: readonly FoundFigure[],
   choices: Choices,
   { step, width = WIDE_FROM }: Wanted,
-): Promise<Picture & { readonly title: string }> {
+): Promise<Rendering & { readonly title: string }> {
   const figureFound = chosen(blocks, choices.block);
   const source = sourceOf(path, figureFound);
   if ('what' in source) throw new PictureError([{ file: 0, ...source }]);

@@ -8,7 +8,7 @@ import { type SvgFileOptions, svgOf } from '../../export/svg.ts';
 import { checkView } from '../../headless/framing.ts';
 import { pictureOfManifests } from '../../headless/manifests.ts';
 import { PictureError } from '../../headless/picture-error.ts';
-import { type Picture, pictureOfLesson, pictureOfRun, type Wanted } from '../../headless/pictures.ts';
+import { pictureOfLesson, pictureOfRun, type Rendering, type Wanted } from '../../headless/pictures.ts';
 import { lineIn, readLesson } from '../../lessons/read.ts';
 import type { ClusterOptions } from '../../model/options.ts';
 import { ARCHIVE_NAME } from '../../model/repository-files.ts';
@@ -148,7 +148,7 @@ const ONLY_FOR: Readonly<Partial<Record<keyof RenderArguments, readonly Kind[]>>
   'ignore-errors': ['manifest'],
 };
 
-async function pictureOf(given: RenderArguments): Promise<Picture & { readonly title: string }> {
+async function pictureOf(given: RenderArguments): Promise<Rendering & { readonly title: string }> {
   const { files, seed, profile, workers, cpu, memory } = given;
   const wanted = wantedOf(given);
   const input = files.includes('-') ? readFileSync(0) : undefined;

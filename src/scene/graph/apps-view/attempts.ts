@@ -2,17 +2,17 @@
 import type { Size } from '../../kit/geometry.ts';
 import type { AppsContext } from './context.ts';
 import { factsOf } from './facts.ts';
-import type { Figure } from './figure.ts';
+import type { Fragment } from './figure.ts';
 
 /** Its size is known, but it may not have been drawn yet. */
-export interface Attempt<Drawn = Figure> extends Size {
+export interface Attempt<Drawn = Fragment> extends Size {
   draw(): Drawn;
 }
 
 /** `settings` holds all that sets this attempt apart from the others of its scene. */
-export type Attempter = (settings: unknown, draw: () => Figure) => Attempt;
+export type Attempter = (settings: unknown, draw: () => Fragment) => Attempt;
 
-export const made = (figure: Figure): Attempt => ({ width: figure.width, height: figure.height, draw: () => figure });
+export const made = (figure: Fragment): Attempt => ({ width: figure.width, height: figure.height, draw: () => figure });
 
 /** By the shape of an app, and then by the settings. */
 const known = new Map<string, Map<string, Size>>();
@@ -42,7 +42,7 @@ function sizesFor(shape: string): Map<string, Size> {
 }
 
 /** What comes and goes inside a card takes no room. The facts widen the cards of other attempts. */
-function shapeOf({ apps }: AppsContext, { boxes, wires }: Figure): string {
+function shapeOf({ apps }: AppsContext, { boxes, wires }: Fragment): string {
   const places = boxes
     .filter(({ id }) => !/^(Pod|port|change)\//.test(id))
     .map(({ id, x, y, width, height }) => [id, x, y, width, height]);

@@ -11,7 +11,7 @@ import { type Bundle, bundlesOf } from '../layers/hubs.ts';
 import { junctionsOf } from '../layers/junctions.ts';
 import type { Call } from './calls.ts';
 import type { AppsContext } from './context.ts';
-import type { Figure } from './figure.ts';
+import type { Fragment } from './figure.ts';
 import { WORDS } from './text.ts';
 import { namespaceOf, type Unit } from './units.ts';
 
@@ -68,7 +68,7 @@ function sentenceOf({ hub, way, others, isJunction, calls }: Bundled): string {
   return WORDS.bundle.all(way, hub.object.metadata.name, namesOf(others));
 }
 
-export function bundleCard(bundle: Bundled, room: number): Figure {
+export function bundleCard(bundle: Bundled, room: number): Fragment {
   const { list, way, others } = bundle;
   if (bundle.isJunction) {
     const dot = rect(0, 0, JUNCTION.width, JUNCTION.height);

@@ -23,7 +23,7 @@ import { volumesOf } from '../diagram/volumes.ts';
 import { type CallGraph, callText, isServed, ROUTE, routesOf } from './calls.ts';
 import type { Change } from './changes.ts';
 import { type AppsContext, summaryIn } from './context.ts';
-import { type Figure, LINE_HEIGHT, note, objectBox, ownNameOf, paintOf, problemBoxes, tileBox } from './figure.ts';
+import { type Fragment, LINE_HEIGHT, note, objectBox, ownNameOf, paintOf, problemBoxes, tileBox } from './figure.ts';
 import { gatewayCard, gatewayProblems, routeCard, routeProblems } from './gateway-cards.ts';
 import { missingOf, problemsOf, type Tile } from './notes.ts';
 import { isOpenToOutside, portBox, portText, typeOf } from './ports.ts';
@@ -114,7 +114,7 @@ export function changeOn({ state, changes }: AppsContext, unit: Unit, { key, obj
 }
 
 /** Adds a line for each tile below a figure. */
-export function withTiles(context: AppsContext, figure: Figure, tiles: readonly Tile[]): Figure {
+export function withTiles(context: AppsContext, figure: Fragment, tiles: readonly Tile[]): Fragment {
   const { width, height, boxes } = figure;
   const pitch = LINE_HEIGHT + 3;
   const below = tiles.map((tile, i) => tileBox(context, tile, rect(0, height + 3 + i * pitch, width, LINE_HEIGHT)));
@@ -154,9 +154,9 @@ export function withFlaws(
   context: AppsContext,
   unit: Unit,
   graph: CallGraph,
-  figure: Figure,
+  figure: Fragment,
   problems = problemsOf(unit, graph),
-): Figure {
+): Fragment {
   const { width, height } = figure;
   const missing = missingOf(context, unit, graph).map((tile, i) =>
     tileBox(context, tile, rect(0, height + 4 + i * (MISSING_HEIGHT + 4), width, MISSING_HEIGHT)),
@@ -167,7 +167,7 @@ export function withFlaws(
 }
 
 /** A Gateway or an HTTPRoute; undefined for any other unit. */
-export function routingCard(context: AppsContext, unit: Unit, graph: CallGraph, size: CardSize): Figure | undefined {
+export function routingCard(context: AppsContext, unit: Unit, graph: CallGraph, size: CardSize): Fragment | undefined {
   const { object, standsIn } = unit;
   const isRoute = isHttpRoute(object);
   if (!isRoute && !isGateway(object)) return undefined;
@@ -187,7 +187,7 @@ export function routingCard(context: AppsContext, unit: Unit, graph: CallGraph, 
 }
 
 /** An Ingress, a Service without a workload, or any other object. */
-export function plainCard(context: AppsContext, unit: Unit, graph: CallGraph, size: CardSize): Figure {
+export function plainCard(context: AppsContext, unit: Unit, graph: CallGraph, size: CardSize): Fragment {
   const { object, ports } = unit;
   const [port] = ports;
   const [kind, says] = port === undefined ? [note(object.kind), objectNote(context, unit)] : serviceNotes(unit, port);
@@ -216,7 +216,7 @@ export function plainCard(context: AppsContext, unit: Unit, graph: CallGraph, si
 }
 
 /** One line, for an object on a tray whose heading says the rest. */
-export function nameCard(context: AppsContext, { id, object }: Unit): Figure {
+export function nameCard(context: AppsContext, { id, object }: Unit): Fragment {
   const line = [ownNameOf(context, object, SMALL), optional(1, note(object.kind))];
   const area = rect(0, 0, Math.min(280, Math.ceil(group(line, 8).width) + 18), LINE_HEIGHT + 4);
   const marks = [ground(area, 6, paintOf(context, id)), ...row(8, area.width - 6, area.height / 2, line)];

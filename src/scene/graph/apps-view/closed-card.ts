@@ -32,7 +32,7 @@ import {
 import { chipIn } from './changes.ts';
 import { type AppsContext, summaryIn } from './context.ts';
 import { factsOf, whereOf } from './facts.ts';
-import { type Figure, moved, nameAmong, note, ownNameOf, toggle } from './figure.ts';
+import { type Fragment, moved, nameAmong, note, ownNameOf, toggle } from './figure.ts';
 import { guardsOf, missingOf, problemsOf } from './notes.ts';
 import { closedPort, isOpenToOutside, PORT_HEIGHT, portBox, typeOf } from './ports.ts';
 import { WORDS } from './text.ts';
@@ -62,7 +62,7 @@ export function cardWithTabs(
   graph: CallGraph,
   size: CardSize,
   look: Look,
-): Figure {
+): Fragment {
   const left = portWidthOf(unit, size);
   const body = bodyOf(context, unit, app, graph, ownNameOf(context, app.object, 13), look);
   const area = rect(left, 0, size.card, Math.max(body.height, 8 + unit.ports.length * (PORT_HEIGHT + 4)));
@@ -84,7 +84,7 @@ export function cardWithStrips(
   names: ReadonlyMap<App, string>,
   look: Look,
   leastWidth = 0,
-): Figure {
+): Fragment {
   const name = nameAmong(names.get(app) ?? app.object.metadata.name, () => [...names.values()], 13);
   const [main] = unit.ports.toSorted((a, b) => rankOf(a, unit, graph) - rankOf(b, unit, graph));
   const isPublished = main !== undefined && isOpenToOutside(main.service);

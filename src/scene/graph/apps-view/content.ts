@@ -21,7 +21,7 @@ import { type CardSize, nameCard, plainCard, portWidthOf, routingCard } from './
 import { cardWithStrips, cardWithTabs, type Look, PASSAGE, SHOWS } from './closed-card.ts';
 import type { AppsContext } from './context.ts';
 import { docked } from './docked.ts';
-import { type Figure, moved, withOwnIds } from './figure.ts';
+import { type Fragment, moved, withOwnIds } from './figure.ts';
 import { BELOW_FRAME, FRAME_HEAD, FRAME_PAD, HEADROOM, LEAST_FRAME } from './frame.ts';
 import { neededBy } from './notes.ts';
 import { type OpenSize, openCard } from './open-card.ts';
@@ -72,7 +72,7 @@ export interface Drawing {
 }
 
 /** What stands in the frame of a namespace that calls no other: groups of units that call each other. */
-export function contentOf(drawing: Drawing, own: readonly Unit[]): Figure {
+export function contentOf(drawing: Drawing, own: readonly Unit[]): Fragment {
   const { context, graph, detail, room } = drawing;
   const links = linksOf(graph).map(({ from, to }) => [from, to] as const);
   const groups = connected(own, links).sort(
@@ -98,7 +98,7 @@ const isInert = ({ state }: AppsContext, { object, remote }: Unit): boolean =>
   !remote && !isOperated(object) && isUnattended(state, object);
 
 /** Workloads without lines stand on a tray, beside the others or below them, and are equally wide so that they line up. */
-function compactContent(drawing: Drawing, groups: readonly (readonly Unit[])[], alone: readonly Unit[]): Figure {
+function compactContent(drawing: Drawing, groups: readonly (readonly Unit[])[], alone: readonly Unit[]): Fragment {
   const { context, room } = drawing;
   const all = groups.flat();
   const entered = waysAmong(context, all).map(({ unit }) => unit);
@@ -119,7 +119,7 @@ function compactContent(drawing: Drawing, groups: readonly (readonly Unit[])[], 
   const blocks = groups
     .filter(([first]) => !loose.includes(first as Unit))
     .map((units) => (units.length === 1 ? figureOf(drawing, units[0] as Unit) : layered(drawing, units)));
-  const packed = (...more: Figure[]): Figure => pack([...blocks, ...more], room.width, BETWEEN, BETWEEN);
+  const packed = (...more: Fragment[]): Fragment => pack([...blocks, ...more], room.width, BETWEEN, BETWEEN);
   for (const tray of trays) {
     const [below, beside] = [tray(room.width), tray(room.width - (blocks[0]?.width ?? 0) - BETWEEN)];
     blocks.push(packed(beside).height < packed(below).height ? beside : below);
@@ -128,7 +128,7 @@ function compactContent(drawing: Drawing, groups: readonly (readonly Unit[])[], 
 }
 
 /** Each tray can be drawn for any width. */
-function traysOf(drawing: Drawing, loose: readonly Unit[]): ((width: number) => Figure)[] {
+function traysOf(drawing: Drawing, loose: readonly Unit[]): ((width: number) => Fragment)[] {
   const titleOf = ({ app, object }: Unit): string =>
     app === undefined
       ? 'inert'
@@ -152,7 +152,7 @@ const TRAY_SHARE = 0.9;
 
 const isJob = ({ object }: Unit): boolean => object.kind.endsWith('Job');
 
-function figureOf(drawing: Drawing, unit: Unit, leastWidth?: number): Figure {
+function figureOf(drawing: Drawing, unit: Unit, leastWidth?: number): Fragment {
   const { context, graph, detail, taken } = drawing;
   const stack = graph.stacks.find(({ members }) => members[0] === unit);
   if (stack?.isOpen === false) return withOwnIds(stackCard(context, graph, stack, detail.compact), taken, unit.id);
@@ -163,7 +163,7 @@ function figureOf(drawing: Drawing, unit: Unit, leastWidth?: number): Figure {
   return { ...figure, width, boxes: [...figure.boxes, stackToggle(stack, width - 24, 2)] };
 }
 
-function unstacked(drawing: Drawing, unit: Unit, leastWidth?: number): Figure {
+function unstacked(drawing: Drawing, unit: Unit, leastWidth?: number): Fragment {
   const twins = drawing.graph.twins.find(([first]) => first === unit);
   // All but the widest few are equally wide, so that they line up.
   const widths = (twins ?? []).map((one) => cardOf({ ...drawing, taken: new Set() }, one).width).sort((a, b) => a - b);
@@ -175,9 +175,9 @@ function unstacked(drawing: Drawing, unit: Unit, leastWidth?: number): Figure {
 }
 
 /** The attempts to fit one scene share a graph, and most of their cards. */
-const CARDS = new WeakMap<CallGraph, Map<string, Figure>>();
+const CARDS = new WeakMap<CallGraph, Map<string, Fragment>>();
 
-function cardOf({ context, graph, detail, scale, taken, room }: Drawing, unit: Unit, leastWidth?: number): Figure {
+function cardOf({ context, graph, detail, scale, taken, room }: Drawing, unit: Unit, leastWidth?: number): Fragment {
   const look = { shows: detail.shows, scale };
   const { app } = unit;
   const bundle = graph.bundles.find(({ list }) => list === unit);
@@ -185,7 +185,7 @@ function cardOf({ context, graph, detail, scale, taken, room }: Drawing, unit: U
   if (unit.remote) return remoteCard(unit, unit.remote);
   if (isOperated(unit.object) && isUnattended(context.state, unit.object)) return operatedCard(context, unit);
   if (app && detail.compact && !isOpen(context, unit, detail)) {
-    const known = CARDS.get(graph) ?? new Map<string, Figure>();
+    const known = CARDS.get(graph) ?? new Map<string, Fragment>();
     // Only details depend on the scale.
     const key = [unit.id, look.shows, look.shows >= SHOWS.kind && scale, leastWidth].join();
     const card = known.get(key) ?? cardWithStrips(context, unit, app, graph, detail.compact, look, leastWidth);
@@ -238,8 +238,8 @@ export function layered(
   drawing: Drawing,
   units: readonly Unit[],
   namespaces: readonly string[] = [],
-  trays: readonly Figure[] = [],
-): Figure & { readonly frames: readonly Rect[] } {
+  trays: readonly Fragment[] = [],
+): Fragment & { readonly frames: readonly Rect[] } {
   const { graph, longest } = drawing;
   const [twin] = graph.twins.find((all) => all.some(({ id }) => id === drawing.context.selected)) ?? [];
   const context = twin ? { ...drawing.context, selected: twin.id } : drawing.context;
@@ -274,9 +274,9 @@ export function layered(
   const ways = waysAmong(context, units);
   const nodes = units.map(
     (unit, i): LayerNode => ({
-      ...(figures[i] as Figure),
+      ...(figures[i] as Fragment),
       exit: isDown
-        ? exitBelow(boxOf(unit, trayIdOf(unit)) ?? boxOf(unit, unit.id), figures[i] as Figure)
+        ? exitBelow(boxOf(unit, trayIdOf(unit)) ?? boxOf(unit, unit.id), figures[i] as Fragment)
         : boxOf(unit, unit.id).y + ANCHOR + 6,
       isFirst:
         (ways.length === 0 && isEntrance(context)(unit)) ||

@@ -13,12 +13,12 @@ import { TEXT } from '../../kit/text.ts';
 import type { AppsContext } from './context.ts';
 import type { Problem, Tile } from './notes.ts';
 
-export interface Figure extends Size {
+export interface Fragment extends Size {
   readonly boxes: readonly Box[];
   readonly wires: readonly Wire[];
 }
 
-export function moved(figure: Figure, x: number, y: number): Figure {
+export function moved(figure: Fragment, x: number, y: number): Fragment {
   return {
     ...figure,
     boxes: figure.boxes.map((box) => ({ ...box, x: box.x + x, y: box.y + y })),
@@ -110,7 +110,7 @@ export function toggle(name: string, value: string, sign: IconName, label: strin
 }
 
 /** Several workloads may need one object. The first box of it keeps its id, so that it glides, and wires follow the rest. */
-export function withOwnIds(figure: Figure, taken: Set<string>, owner: string): Figure {
+export function withOwnIds(figure: Fragment, taken: Set<string>, owner: string): Fragment {
   const renamed = new Map<string, string>();
   const boxes = figure.boxes.map((box) => {
     let { id } = box;

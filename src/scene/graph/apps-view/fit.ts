@@ -12,7 +12,7 @@ import { CARD_SIZES, type CardSize, USUAL_CARD } from './cards.ts';
 import { SHOWS } from './closed-card.ts';
 import { contentOf, type Detail, layered, TIGHT } from './content.ts';
 import type { AppsContext } from './context.ts';
-import { type Figure, moved } from './figure.ts';
+import { type Fragment, moved } from './figure.ts';
 import { FRAME_HEAD, FRAME_PAD, framed, HEADROOM } from './frame.ts';
 import type { OpenNamespace } from './namespaces.ts';
 import { type OpenSize, SIDE_TRAY } from './open-card.ts';
@@ -88,7 +88,7 @@ export function framesIn(
 
 export const fits = ({ width, height }: Size, room: Size): boolean => width <= room.width && height <= room.height;
 
-function smallFrames(context: AppsContext, linked: readonly Linked[], room: Size, open: OpenSize): Figure {
+function smallFrames(context: AppsContext, linked: readonly Linked[], room: Size, open: OpenSize): Fragment {
   const namespaces = linked.flatMap((one) => one.namespaces);
   const apps = namespaces.flatMap((one) => one.apps);
   const [count, { isTall }] = [apps.length, open];
@@ -226,7 +226,7 @@ function framesOf(
   detail: Detail,
   scale = 1,
   share = 1,
-): Figure {
+): Fragment {
   const isAlone = linked.length === 1;
   // Small frames are equally wide, and together fill the width.
   const across = Math.max(1, Math.floor((room.width + GAP) / (NARROW_FRAME + GAP)));
@@ -234,7 +234,7 @@ function framesOf(
   const least = isAlone ? room : { width: cell, height: 0 };
   const free = { width: (room.width - 2 * FRAME_PAD) / scale, height: (room.height - FRAME_HEAD - FRAME_PAD) / scale };
   const taken = new Set<string>();
-  const frames = linked.map(({ namespaces, graph }): Figure => {
+  const frames = linked.map(({ namespaces, graph }): Fragment => {
     const names = namespaces.map(({ name }) => name);
     const units = graph.units.filter((unit) => names.includes(namespaceOf(unit)));
     // A large app grows downwards too, which keeps its lines short. A phone is scrolled that way anyhow.
@@ -277,10 +277,10 @@ function clearOf({ x, y, width }: Rect, wires: readonly Wire[]): [from: number, 
   return stretches.reduce((one, other) => (other[1] - other[0] > one[1] - one[0] ? other : one));
 }
 
-const NOTHING: Figure = { width: 0, height: 0, boxes: [], wires: [] };
+const NOTHING: Fragment = { width: 0, height: 0, boxes: [], wires: [] };
 
 /** An open card is large already, and has paths that cannot be scaled. */
-function enlarged(figure: Figure, scale: number): Figure | undefined {
+function enlarged(figure: Fragment, scale: number): Fragment | undefined {
   if (figure.boxes.some(({ marks }) => marks.some(({ type }) => type === 'path'))) return undefined;
   const at = ({ x, y }: Point): Point => point(x * scale, y * scale);
   const sized = ({ width, height }: Size): Size => ({ width: width * scale, height: height * scale });

@@ -15,7 +15,7 @@ import type { CallGraph } from './calls.ts';
 import { callsSwitch } from './calls-switch.ts';
 import type { AppsContext } from './context.ts';
 import { editButton } from './edit-calls.ts';
-import { type Figure, moved, nameOf, note, objectBox, toggle } from './figure.ts';
+import { type Fragment, moved, nameOf, note, objectBox, toggle } from './figure.ts';
 import { legendOf } from './legend.ts';
 import type { OpenNamespace } from './namespaces.ts';
 import { isUnframed } from './remote.ts';
@@ -37,10 +37,10 @@ export function framed(
   context: AppsContext,
   namespace: OpenNamespace,
   graph: CallGraph,
-  content: Figure,
+  content: Fragment,
   least: Size,
   clear?: readonly [from: number, to: number],
-): Figure {
+): Fragment {
   const { name, apps, services, units, loose, showsLoose } = namespace;
   const calls = graph.calls.filter(({ from }) => namespaceOf(from) === name);
   const width = Math.max(least.width, content.width + 2 * FRAME_PAD);

@@ -10,7 +10,7 @@ import type { Scene, View } from '../../kit/scene.ts';
 import { withFaults } from '../../kit/wires.ts';
 import { type Attempt, attempterOf } from './attempts.ts';
 import { type AppsContext, appsContextOf } from './context.ts';
-import { type Figure, moved } from './figure.ts';
+import { type Fragment, moved } from './figure.ts';
 import { fits, framesIn, type Linked, linkedOf, PHONE } from './fit.ts';
 import { FRAME_HEAD } from './frame.ts';
 import { legendItems, legendStrip } from './legend.ts';
@@ -80,7 +80,7 @@ function drawerOf(context: AppsContext): Draw {
   const links = new Map<boolean, Linked[]>();
   const attempt = attempterOf(context);
   const hasLegend = context.isLarge || monitoring !== undefined;
-  const completed = (figure: Figure, linked: readonly Linked[], margins: Margins, size: Size, room: Size): Scene => {
+  const completed = (figure: Fragment, linked: readonly Linked[], margins: Margins, size: Size, room: Size): Scene => {
     const { margin, top, left } = margins;
     const frames = moved(figure, left, top);
     const end = top + Math.max(room.height, frames.height);
@@ -125,7 +125,12 @@ const sizeWith = ({ margin, top, left, below }: Margins, room: Size, frames: Siz
 });
 
 /** The Users card, level with the entrance where it stands beside the frames, and its lines. */
-function usersOf(context: AppsContext, frames: Figure, margins: Margins, end: number): Pick<Figure, 'boxes' | 'wires'> {
+function usersOf(
+  context: AppsContext,
+  frames: Fragment,
+  margins: Margins,
+  end: number,
+): Pick<Fragment, 'boxes' | 'wires'> {
   const { margin, top, stacked } = margins;
   const isBeside = margins.users === undefined;
   const way = frames.boxes.find(({ id }) => id === context.wayIn);

@@ -11,7 +11,7 @@ import type { CallGraph } from './calls.ts';
 import { bandOf, colourOfCounts, signOfRole, workloadBox } from './cards.ts';
 import { changeChip } from './changes.ts';
 import { type AppsContext, summaryIn } from './context.ts';
-import { type Figure, LINE_HEIGHT, note, ownNameOf, problemBoxes, TILE_HEIGHT, tileBox, toggle } from './figure.ts';
+import { type Fragment, LINE_HEIGHT, note, ownNameOf, problemBoxes, TILE_HEIGHT, tileBox, toggle } from './figure.ts';
 import { guardsOf, missingOf, needsOf, problemsOf, type Tile } from './notes.ts';
 import { ownedBoxes } from './owned.ts';
 import { closedPort, headHeight, openPort, PORT_HEIGHT } from './ports.ts';
@@ -34,7 +34,7 @@ const SIDE_GAP = 14;
 /** How much wider a card is with its tray beside it. */
 export const SIDE_TRAY = 190;
 
-export function openCard(context: AppsContext, unit: Unit, app: App, graph: CallGraph, size: OpenSize): Figure {
+export function openCard(context: AppsContext, unit: Unit, app: App, graph: CallGraph, size: OpenSize): Fragment {
   const [first, ...others] = unit.ports;
   const left = first === undefined ? 0 : size.port;
   const width = left + size.card;

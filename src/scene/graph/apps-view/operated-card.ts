@@ -6,13 +6,13 @@ import { rect } from '../../kit/geometry.ts';
 import { kindOfServer, nameOfServer, roleOfServer } from '../../kit/operated.ts';
 import { BY_ROLE, glyph } from '../diagram/cards.ts';
 import type { AppsContext } from './context.ts';
-import { type Figure, nameOf, note, objectBox, paintOf } from './figure.ts';
+import { type Fragment, nameOf, note, objectBox, paintOf } from './figure.ts';
 import { WORDS } from './text.ts';
 import type { Unit } from './units.ts';
 
 const [PAD, HEIGHT, WIDEST] = [10, 62, 280];
 
-export function operatedCard(context: AppsContext, { id, object }: Unit): Figure {
+export function operatedCard(context: AppsContext, { id, object }: Unit): Fragment {
   const [sign] = BY_ROLE[roleOfServer(object) ?? 'app'];
   const lines = [
     [glyph(sign, INK, 14), nameOf(nameOfServer(object), 13)],

@@ -8,7 +8,7 @@ import { bottom, rect } from '../../kit/geometry.ts';
 import type { Box } from '../../kit/scene.ts';
 import { sourceText } from './calls.ts';
 import type { AppsContext } from './context.ts';
-import { type Figure, LINE_HEIGHT } from './figure.ts';
+import { type Fragment, LINE_HEIGHT } from './figure.ts';
 import { WORDS } from './text.ts';
 import type { Unit } from './units.ts';
 
@@ -16,7 +16,7 @@ const MOST_HOSTS = 6;
 
 export const outsideId = (owner: string, host: string): string => `outside/${owner}/${host}`;
 
-export function withOutsideHosts({ store }: AppsContext, { id, object }: Unit, figure: Figure): Figure {
+export function withOutsideHosts({ store }: AppsContext, { id, object }: Unit, figure: Fragment): Fragment {
   const hosts = outsideHostsOf(store, object);
   const lines = hosts.map((one) => ({
     host: one.host,

@@ -1,8 +1,8 @@
 import { bottom, type Rect, rect, right } from '../../kit/geometry.ts';
-import { type Figure, moved } from './figure.ts';
+import { type Fragment, moved } from './figure.ts';
 
 /** Puts each figure as high as it can stand within a width, and then as far left. The first is at the top left. */
-export function pack(figures: readonly Figure[], width: number, across: number, down: number): Figure {
+export function pack(figures: readonly Fragment[], width: number, across: number, down: number): Fragment {
   const placed: Rect[] = [];
   const lefts = new Set([0]);
   const parts = figures.map((figure) => {

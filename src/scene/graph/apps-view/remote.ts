@@ -12,7 +12,7 @@ import { rect } from '../../kit/geometry.ts';
 import { WORDS as DIAGRAM } from '../diagram/text.ts';
 import type { Call } from './calls.ts';
 import type { AppsContext } from './context.ts';
-import { type Figure, nameOf, note } from './figure.ts';
+import { type Fragment, nameOf, note } from './figure.ts';
 import { WORDS } from './text.ts';
 import { namespaceOf, type Port, placeholderPort, type Unit } from './units.ts';
 
@@ -93,7 +93,7 @@ export const isUnframed = ({ remote }: Unit): boolean => remote?.is === 'outside
 
 const [PAD, HEIGHT, WIDEST] = [12, 44, 280];
 
-export function remoteCard({ id, object }: Unit, { is, isJoined, callers }: NonNullable<Unit['remote']>): Figure {
+export function remoteCard({ id, object }: Unit, { is, isJoined, callers }: NonNullable<Unit['remote']>): Fragment {
   const { name } = object.metadata;
   const [what, isMissing] = [
     callers.length > 0 ? WORDS.large[is] : DIAGRAM.api.server,

@@ -19,7 +19,7 @@ import { bandOf, signOfRole, withFlaws } from './cards.ts';
 import { INDENT } from './closed-card.ts';
 import { type AppsContext, summaryIn } from './context.ts';
 import { imageOf } from './facts.ts';
-import { type Figure, moved, note, paintOf, toggle } from './figure.ts';
+import { type Fragment, moved, note, paintOf, toggle } from './figure.ts';
 import { WORDS } from './text.ts';
 import { trayIdOf } from './twins.ts';
 import { namespaceOf, type Unit } from './units.ts';
@@ -87,11 +87,11 @@ export function stackCard(
   graph: CallGraph,
   stack: Stack,
   names?: ReadonlyMap<App, string>,
-): Figure {
+): Fragment {
   const apps = stack.members.flatMap(({ app }) => app ?? []);
   const boxes = apps.length > 0 ? workloadBoxes(context, stack, apps, names) : routeBoxes(context, stack);
   const { width, height } = boxes[0] as Box;
-  const start: Figure = { width: width - INDENT, height, boxes: [], wires: [] };
+  const start: Fragment = { width: width - INDENT, height, boxes: [], wires: [] };
   const all = stack.members.reduce((above, unit) => {
     const below = withFlaws(context, unit, graph, above);
     const added = below.boxes.slice(above.boxes.length);

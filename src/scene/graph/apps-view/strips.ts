@@ -17,7 +17,7 @@ import { TEXT } from '../../kit/text.ts';
 import { troubleOf } from '../../kit/trouble.ts';
 import { toldNodeOf } from './changes.ts';
 import type { AppsContext } from './context.ts';
-import { type Figure, nameOf, note } from './figure.ts';
+import { type Fragment, nameOf, note } from './figure.ts';
 import type { Namespace } from './namespaces.ts';
 import { WORDS } from './text.ts';
 
@@ -182,7 +182,7 @@ export function foldedNamespaces(
   folded: readonly Namespace[],
   width: number,
   hasHeading = true,
-): Figure {
+): Fragment {
   const shown = folded.filter(
     ({ name, apps }) => apps.length > 0 || !['kube-public', 'kube-node-lease'].includes(name),
   );

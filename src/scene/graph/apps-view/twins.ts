@@ -5,7 +5,7 @@ import { rect } from '../../kit/geometry.ts';
 import { twinsAmong } from '../layers/twins.ts';
 import type { Attachment } from './attachments.ts';
 import type { Call } from './calls.ts';
-import { type Figure, moved, note } from './figure.ts';
+import { type Fragment, moved, note } from './figure.ts';
 import { pack } from './pack.ts';
 import { isOpenToOutside } from './ports.ts';
 import { namespaceOf, type Port, type Unit } from './units.ts';
@@ -43,7 +43,7 @@ export function twinsOf(
 
 export const trayIdOf = ({ id }: Unit): string => `twins/${id}`;
 
-export function trayOf(id: string, title: string, cards: readonly Figure[], width: number): Figure {
+export function trayOf(id: string, title: string, cards: readonly Fragment[], width: number): Fragment {
   const inner = moved(pack(cards, width - 2 * PAD, 10, 6), PAD, HEAD);
   const area = rect(0, 0, Math.max(inner.width, Math.ceil(note(title).width)) + 2 * PAD, inner.height + HEAD + PAD);
   const marks = [ground(area, 12, INSET), ...row(PAD, area.width - PAD, 14, [note(title)])];

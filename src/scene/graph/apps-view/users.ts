@@ -12,7 +12,7 @@ import { doubtAbout } from '../diagram/ways-in.ts';
 import { crossingsAt } from '../layers/crossings.ts';
 import { isFailing, ROUTE } from './calls.ts';
 import type { AppsContext } from './context.ts';
-import type { Figure } from './figure.ts';
+import type { Fragment } from './figure.ts';
 import { ANCHOR } from './ports.ts';
 import { WORDS } from './text.ts';
 import type { Unit } from './units.ts';
@@ -50,7 +50,7 @@ export function usersCard(context: AppsContext, area: Rect, offered: string | un
 export const LIST_ROOM = 4 + MOST_LISTED * LINE;
 
 /** The card of an entrance, if a straight line from the left reaches it. A Service is a strip on top of its card. */
-export function cardOpenToLeft(way: Box, { boxes, wires }: Figure): Box | undefined {
+export function cardOpenToLeft(way: Box, { boxes, wires }: Fragment): Box | undefined {
   const isBelow = (box: Box): boolean =>
     box.y > way.y && box.y <= bottom(way) && box.x <= way.x && right(box) >= right(way);
   const entrance = way.height > ANCHOR ? way : boxes.find(isBelow);

@@ -5,7 +5,7 @@ import { ground } from '../../kit/drawing/boxes.ts';
 import { group, type Item, text } from '../../kit/drawing/row.ts';
 import { centre, type Point, pathOf, point, type Rect, rect, type Size } from '../../kit/geometry.ts';
 import type { Box, Wire } from '../../kit/scene.ts';
-import type { Figure } from '../apps-view/figure.ts';
+import type { Fragment } from '../apps-view/figure.ts';
 import { pack } from '../apps-view/pack.ts';
 import { connected } from '../layers/connected.ts';
 import { coloured, crossingsAt, crossingsOf, withDashesInStep } from '../layers/crossings.ts';
@@ -27,7 +27,7 @@ interface Plan {
 }
 
 /** Namespaces that call each other are laid out together, and the others beside them. */
-export function arranged({ parts, arrows, shared: table }: Graph, width: number): Figure {
+export function arranged({ parts, arrows, shared: table }: Graph, width: number): Fragment {
   const firsts = new Map(parts.toReversed().map((part) => [part.namespace, part]));
   const shared = parts.flatMap((part) => (part.namespace ? [[firsts.get(part.namespace) ?? part, part] as const] : []));
   const sets = connected(parts, [...shared, ...arrows.map(({ from, to }) => [from, to] as const)]);
@@ -54,7 +54,7 @@ const FOR_DATA_TIER = 1;
 /** Beyond so many parts, only one plan is tried. */
 const MOST_TRIED = 80;
 
-function best(graph: Graph, width: number): Figure {
+function best(graph: Graph, width: number): Fragment {
   const series = namespacesOf(graph).length > 1 ? [true, false] : [false];
   const plans: Plan[] = series.flatMap((isInSeries) => [
     ...[0.8, 0.92, 1.05, 1.2, 1.4, 1.7].map((share) => ({ isDown: true, longest: share * width, isInSeries })),
@@ -77,11 +77,11 @@ function best(graph: Graph, width: number): Figure {
       costOf(figure, width) + (plans[i]?.isDown ? 0 : forSideways) - (plans[i]?.hasDataTier ? FOR_DATA_TIER : 0),
   );
   const cheapest = costs.indexOf(Math.min(...costs));
-  return evenedOut(graph, plans[cheapest] as Plan, tried[cheapest] as Figure);
+  return evenedOut(graph, plans[cheapest] as Plan, tried[cheapest] as Fragment);
 }
 
 /** Smaller type costs most, then height, crossings, corners and long lines. */
-function costOf({ width, height, wires }: Figure, room: number): number {
+function costOf({ width, height, wires }: Fragment, room: number): number {
   const shrunk = Math.max(1, width / room);
   const length = wires.reduce((sum, { points }) => sum + pathOf(points).length, 0);
   const corners = new Set(wires.flatMap(({ points }) => points.slice(1, -1).map(({ x, y }) => `${x} ${y}`)));
@@ -177,7 +177,7 @@ const [FRAME_PAD, FRAME_HEAD] = [16, 40];
 const MOST_GROWN = 24;
 
 /** The cards of a row are made equally high, and those of a column equally wide, which takes a second pass. */
-function evenedOut(graph: Graph, plan: Plan, first: Figure): Figure {
+function evenedOut(graph: Graph, plan: Plan, first: Fragment): Fragment {
   const cards = first.boxes.filter(({ id }) => graph.parts.some((part) => part.id === id && !part.members));
   const framed = cards.filter(({ id }) => graph.parts.some((part) => part.id === id && part.type === 'workload'));
   const isChain = new Set(cards.map(({ y }) => y)).size === cards.length;
@@ -194,7 +194,7 @@ function evenedOut(graph: Graph, plan: Plan, first: Figure): Figure {
   return laidOut(graph, plan, new Map(cards.map((box) => [box.id, sizeOf(box)])));
 }
 
-function laidOut(graph: Graph, plan: Plan, sizes?: ReadonlyMap<string, Size>): Figure {
+function laidOut(graph: Graph, plan: Plan, sizes?: ReadonlyMap<string, Size>): Fragment {
   const { parts, arrows } = graph;
   const { isDown, longest } = plan;
   const namespaces = namespacesOf(graph);

@@ -5,7 +5,7 @@ import { SOFT } from '../../kit/colours.ts';
 import { group, type Item, text } from '../../kit/drawing/row.ts';
 import { bottom, type Point, rect, type Size } from '../../kit/geometry.ts';
 import type { Box, Colour, Scene, View } from '../../kit/scene.ts';
-import { type Figure, moved } from '../apps-view/figure.ts';
+import { type Fragment, moved } from '../apps-view/figure.ts';
 import { arranged } from './arrange.ts';
 import { junctionSign, linesOf, NOTE, PINK, portChip, signOf, storeSign } from './cards.ts';
 import { graphOf } from './graph.ts';
@@ -70,7 +70,7 @@ const line = (stroke: Colour, isDashed = false, width = 28): Item => ({
 });
 
 /** Only the signs that are used. */
-function legendOf(graph: Graph, { wires, width }: Figure): Item[] {
+function legendOf(graph: Graph, { wires, width }: Fragment): Item[] {
   const { arrows, shared = [], notes = [], prefixes = [], followsPolicies } = graph;
   const parts = graph.parts.flatMap(membersOf);
   const hues = [...new Set(wires.map(({ colour }) => colour))].filter((one) => one !== SOFT && one !== PINK);

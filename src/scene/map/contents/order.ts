@@ -1,7 +1,7 @@
 /** Who calls whom, and the order of the rows that follows from it. */
 
 import type { Service } from '../../../model/api/generated/types.ts';
-import { knownOf } from '../../../model/app-map.ts';
+import { knownOf } from '../../../model/apps/app-map.ts';
 import { keyIn } from '../../../model/keys.ts';
 import { storeOf } from '../../../model/object-store.ts';
 import { virtualTime } from '../../kit/api-time.ts';

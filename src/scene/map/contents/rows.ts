@@ -1,6 +1,6 @@
 import type { Pod, Service } from '../../../model/api/generated/types.ts';
 import { controllerOf, type KubernetesObject } from '../../../model/api/object.ts';
-import { isPeoples } from '../../../model/app-map.ts';
+import { isPeoples } from '../../../model/apps/app-map.ts';
 import { type ClusterState, objectsOf } from '../../../model/cluster-state.ts';
 import { keyIn, keyOf } from '../../../model/keys.ts';
 import { endpointsOf } from '../../../model/requests.ts';
