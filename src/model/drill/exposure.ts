@@ -32,6 +32,8 @@ export interface PolicyTrial {
 
 /** Who may talk to whom, and who may do what. */
 export interface Exposure {
+  /** In the copy of a real cluster: the kinds that its dump lacks, although the cluster may have them. */
+  readonly notInDump?: readonly string[];
   /** The Services that can be reached from outside the cluster. `kind` is that of a route, such as Ingress. */
   readonly published: readonly (Pick<Entrance, 'service' | 'how'> & { readonly kind?: string })[];
   /** The Services that have `externalIPs`. */

@@ -75,6 +75,7 @@ export function exposureOf(cluster: SimulatedCluster): Exposure {
     ...new Set(ways.flatMap(({ service }) => behind.get(service)?.map(keyIn) ?? [])),
   ];
   return {
+    ...(cluster.options.copy !== undefined && { notInDump: kindsMissingFrom(cluster.options.copy) }),
     published: [...routed, ...byType],
     externalIps: byAddress.map(({ service }) => service),
     publishedWorkloads: workloadsAt([...byType, ...byAddress]),
@@ -185,3 +186,7 @@ function wideGrantsOf(cluster: SimulatedCluster, account: string): WideGrant[] {
   }
   return [...grants.values()].sort((a, b) => WIDTHS.indexOf(a.what) - WIDTHS.indexOf(b.what));
 }
+
+/** `copy` is compact JSON, and may be too large to parse again. A ClusterRoleBinding counts as a RoleBinding. */
+const kindsMissingFrom = (copy: string): string[] =>
+  ['NetworkPolicy', 'RoleBinding'].filter((kind) => !new RegExp(`"kind":"(Cluster)?${kind}"`).test(copy));

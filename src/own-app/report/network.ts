@@ -7,7 +7,7 @@ import { allOf } from '../../words/lists.ts';
 import { policyAdviceOf } from './chart-advice.ts';
 import { groupsOf } from './groups.ts';
 import type { Namer } from './names.ts';
-import { apiUsersOf, homeOf, nameIn, type Section } from './section.ts';
+import { apiUsersOf, homeOf, nameIn, type Section, unlessInDump } from './section.ts';
 import { type Answer, code, keysOf, listOf, TEXT, when } from './words.ts';
 
 const MOST_PORTS = 8;
@@ -183,5 +183,11 @@ export function networkOf(report: DrillReport, say: Namer): Section {
       ...when(!isFree && blocked.length === 0, () => outgoing),
     ],
   };
-  return { title: words.title, answer, items: all > 0 ? items : [], view: `idea/reach/Namespace/${homeOf(report)}` };
+  return {
+    title: words.title,
+    answer,
+    items: all > 0 ? items : [],
+    view: `idea/reach/Namespace/${homeOf(report)}`,
+    ...unlessInDump(report, 'NetworkPolicy'),
+  };
 }

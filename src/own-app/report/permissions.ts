@@ -14,7 +14,7 @@ import type { Rights } from '../../model/pictures/access.ts';
 import { allOf } from '../../words/lists.ts';
 import { groupsOf } from './groups.ts';
 import type { Namer } from './names.ts';
-import { homeOf, nameIn, type Section } from './section.ts';
+import { homeOf, nameIn, type Section, unlessInDump } from './section.ts';
 import { withoutUsualGroups } from './usual-groups.ts';
 import { type Answer, code, listOf, TEXT, when } from './words.ts';
 
@@ -218,5 +218,6 @@ export function permissionsOf(report: DrillReport, say: Namer): Section {
   return {
     ...{ title: words.title, answer, items: accounts.length > 0 ? items : onNode },
     view: `idea/access/Namespace/${home}`,
+    ...unlessInDump(report, 'RoleBinding', onNode),
   };
 }

@@ -4,7 +4,7 @@ import type { Exposure } from '../../model/drill/exposure.ts';
 import type { DrillReport } from '../../model/drill/protocol.ts';
 import { splitKey } from '../../model/keys.ts';
 import { groupsOf } from './groups.ts';
-import { type Answer, code } from './words.ts';
+import { type Answer, code, TEXT } from './words.ts';
 
 export interface Section {
   readonly title: string;
@@ -26,3 +26,10 @@ export const homeOf = ({ survey }: DrillReport): string =>
 /** The workloads whose accounts have a role. What their code does with it is not known. */
 export const apiUsersOf = ({ serviceAccounts }: Exposure): string[] =>
   serviceAccounts.flatMap(({ roles, workloads }) => (roles.length > 0 ? workloads : []));
+
+/** Takes the place of a section's answer and items if they rest on a kind that a dump lacks. `known` holds all the same. */
+export function unlessInDump({ exposure }: DrillReport, kind: string, known: readonly string[] = []): Partial<Section> {
+  if (!exposure.notInDump?.includes(kind)) return {};
+  const lead = TEXT.notInDump(kind);
+  return { answer: { tone: 'unknown', lead, rest: known, essential: known.length }, items: [`${lead}.`, ...known] };
+}

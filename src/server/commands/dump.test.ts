@@ -30,6 +30,19 @@ it('a drill fails replicas that share a node, and passes no dump without its nod
   expect(await codeOf(...spread)).toBe(2);
 });
 
+it('a drill does not judge the policies or the roles that a dump lacks', async () => {
+  const policy = {
+    apiVersion: 'networking.k8s.io/v1',
+    kind: 'NetworkPolicy',
+    metadata: { name: 'all', namespace: 'shop' },
+    spec: { podSelector: {} },
+  };
+  const files = [dumpOf(node(0), ...deployment({ name: 'web', on: [0] }), policy)];
+  const { out } = await printedBy(() => drill({ files, only: 'rollout', 'no-remedies': true }));
+  expect(out).toContain('the dump has no RoleBinding');
+  expect(out).not.toMatch(/No role grants|because the dump has no NetworkPolicy/);
+});
+
 it('render writes nothing for a folder whose only workload is refused', async () => {
   const at = folderWith({ 'web.yaml': manifest('Not_Valid') });
   expect((await printedBy(() => render({ files: [at()], out: at('a.mmd') }))).code).toBe(1);
