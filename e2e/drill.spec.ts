@@ -41,6 +41,13 @@ test('a drill shows rows as they finish, can be cancelled, and opens the run of 
   ).toBeVisible();
   expect(await findings(page, 'dialog')).toEqual([]);
 
+  await button(drill, say('drill-page.showOnMap')).first().click();
+  const outline = page.locator('[data-view="map"] [data-outlined="Deployment/default/web"]');
+  await expect(outline).toBeVisible();
+  await page.keyboard.press('Escape');
+  await expect(outline).toBeHidden();
+  await open();
+  await showRows();
   await button(drill, say('drill-page.watchOf', { failure })).click();
   await expect(page.getByText(say('scene.node.noPower')).first()).toBeVisible();
   await open();

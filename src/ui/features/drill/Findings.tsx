@@ -3,11 +3,13 @@ import type { Survey } from '../../../model/drill/survey.ts';
 import type { Finding } from '../../../own-app/report/findings.ts';
 import { patchOf } from '../../../own-app/report/patch.ts';
 import { TEXT } from '../../../own-app/report/words.ts';
+import { useSession } from '../../session/context.ts';
 import { CopyButton } from './CopyButton.tsx';
 import page from './Drill.module.css';
 import styles from './Findings.module.css';
 import { Prose, ProseList } from './Prose.tsx';
 import { Axis, Strip, StripKey } from './Strip.tsx';
+import { showOnMap } from './show-on-map.ts';
 import { PAGE } from './text.ts';
 import { Watch } from './Watch.tsx';
 
@@ -44,6 +46,7 @@ function Card({ finding, survey }: { readonly finding: Finding; readonly survey:
     rows: [row],
     effect,
   } = finding;
+  const session = useSession();
   const fix = effect?.fix;
   return (
     <li>
@@ -58,6 +61,11 @@ function Card({ finding, survey }: { readonly finding: Finding; readonly survey:
         {/* biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls, also by keyboard. */}
         {fix && <pre tabIndex={0}>{patchOf(fix.changes)}</pre>}
       </details>
+      <p>
+        <button type="button" className={page.link} onClick={() => showOnMap(session, finding.workloads)}>
+          {PAGE.showOnMap}
+        </button>
+      </p>
       {row && (
         <div className={styles.runs}>
           <Watch row={row} survey={survey} label={PAGE.watchFailure} />
