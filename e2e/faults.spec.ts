@@ -121,7 +121,7 @@ test('a partition is drawn in the dialog, counts down, and heals', async ({ page
 
 test('of many machines the dialog shows some, and finds the others by name', { tag: '@long' }, async ({ page }) => {
   await page.goto('index.html?paused&seed=1&workers=50');
-  await expect(node(page, 'kind-worker50', 'Ready')).toBeVisible();
+  await expect(button(page, like('map.node.folded', { count: /4\d/ }))).toBeVisible();
   await page.keyboard.press('b');
   const dialog = page.getByRole('dialog', { name: say('faults.title') });
   await dialog.getByLabel(say('faults.narrow', { count: 51 })).fill('worker47');

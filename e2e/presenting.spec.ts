@@ -106,7 +106,7 @@ test.describe('from the back row', () => {
     await button(page, say('guide.deploy')).click();
     await button(page, say('guide.hurry')).click();
     await expect(page.locator('[data-part^="Pod/default/web"]').first()).toBeVisible();
-    await expect.poll(async () => (await textBelow(page, 20)).join()).toMatch(/1\d\.\d px: web-/);
+    await expect.poll(async () => (await textBelow(page, 20)).join()).toMatch(/1\d\.\d px: kind-worker/);
     await page.keyboard.press('p');
     for (const view of ['machines', 'apps', 'idea/cluster']) {
       await expect(page.locator(`[data-view="${view}"] [data-part^="Pod/default/web"]`).first()).toBeVisible();

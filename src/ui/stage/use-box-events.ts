@@ -108,10 +108,10 @@ const MOST_WIRES = 8;
 
 /** The wires that end at a box, so that the keyboard can cut them too. */
 function linesTo({ wires }: Scene, { id }: Box): LineTo[] {
-  const lines = wires.flatMap(({ from, to, link }) =>
-    link === undefined || (from !== id && to !== id)
-      ? []
-      : { name: spokenSide(from === id ? link.to : link.from).join(', '), link },
-  );
+  const lines = wires.flatMap(({ from, to, link, machines }) => {
+    const isStart = from === id || machines?.some((name) => id === `node/${name}`);
+    if (link === undefined || (!isStart && to !== id)) return [];
+    return { name: spokenSide(isStart ? link.to : link.from).join(', '), link };
+  });
   return lines.length > MOST_WIRES ? [] : lines;
 }

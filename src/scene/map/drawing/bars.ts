@@ -133,7 +133,8 @@ function addBar(map: MapDrawing, row: PlacedRow, { id, key, service, isOpen, are
     }),
     failure !== undefined && cross(point(right(area) - 16, start.y), 11),
   ];
-  const label = serviceLabel(state, service, contents.failures);
+  const spoken = serviceLabel(state, service, contents.failures);
+  const label = id === key ? spoken : TEXT.service.continued(spoken);
   sheet.add(id, drawing, {
     area,
     // Beads pass behind a name, and along the edge of a whole bar.

@@ -1,5 +1,6 @@
 /** The columns: each has a head that stays in sight, and a tray for its pods. */
 
+import type { Node } from '../../../model/api/generated/types.ts';
 import type { ClusterState } from '../../../model/cluster-state.ts';
 import { LINK_FAULTS } from '../../../model/links.ts';
 import { entryOf } from '../../../model/requests.ts';
@@ -136,11 +137,18 @@ function headNotes({ sheet, contents }: MapDrawing, column: Column, verdict: str
   const { users, layers } = contents;
   const notes = troublesOf(sheet.state, column);
   if (verdict !== undefined) notes.push({ words: verdict, colour: SCHEDULER });
+  // During an upgrade, its kubelet has another version than that of the first node.
+  const version = versionOf(sheet.state, column.node);
+  if (version !== undefined && version !== (versionOf(sheet.state, sheet.state.machineNames()[0]) ?? version))
+    notes.push({ words: version, colour: WARN });
   if (layers.has('rules') && users?.isAsking && column.nodes.includes(entryOf(sheet.state, users) ?? ''))
     notes.push({ words: TEXT.node.entry, short: TEXT.node.entryShort, colour: SERVICE });
   if (column.zone !== undefined) notes.push({ words: column.zone, colour: SOFT });
   return notes;
 }
+
+const versionOf = (state: ClusterState, node: string | undefined): string | undefined =>
+  state.object<Node>(`Node//${node}`)?.status?.nodeInfo?.kubeletVersion;
 
 function troublesOf(state: ClusterState, { node, nodes }: Column): Note[] {
   if (node === undefined) {
