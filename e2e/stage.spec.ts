@@ -179,7 +179,7 @@ test.describe('with motion', () => {
       return paused === before;
     };
     await expect.poll(standsStill).toBe(true);
-    await button(page, pattern`^${say('diagram.zoomOut')}`).click();
+    await button(page, pattern`^${say('diagram.zoomIn')}`).click();
     await expect.poll(async () => String(await painted())).not.toBe(paused);
     await expect.poll(areOnLanes).toBe(true);
   });

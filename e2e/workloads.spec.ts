@@ -47,7 +47,7 @@ test('an autoscaler offers what it lacks, and then shows its calculation', { tag
   await button(page, pattern`^${say('inspector/offers.install')}`)
     .first()
     .click();
-  await expect(button(page, say('guide.hurry'))).toBeVisible();
+  await expect(object(page, 'Deployment', 'metrics-server')).toBeVisible();
   await advance(page, 180);
   const pods = say('kinds/workloads.terms.pods');
   const target = say('kinds/workloads.terms.target');

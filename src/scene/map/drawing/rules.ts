@@ -31,6 +31,7 @@ const FRESH_MS = 15_000;
 export function addRules(map: MapDrawing, service: Service): RulePlaces {
   const { sheet, layout } = map;
   const places = new Map<string, Point>();
+  const hasOthers = layout.rows.some(({ services }) => services.some((one) => one !== service));
   for (const { node, area: column } of layout.columns) {
     if (node === undefined || !sheet.state.machine(node)?.powered) continue;
     const area = inset(partOf(column, layout.rules), 0, 3);
@@ -42,12 +43,12 @@ export function addRules(map: MapDrawing, service: Service): RulePlaces {
     for (const [i, { address }] of lines.entries()) places.set(`${node} ${address}`, point(area.x, lineAt(i).y));
     const current = lines.filter(({ change }) => change !== 'removed').map(({ words }) => words);
     const kind = fitting(width - widestOf([name]), TEXT.rules.of(mode), `${mode}:`);
-    const hasName = widestOf([`${kind} ${name}`]) <= width;
+    const bothFit = widestOf([`${kind} ${name}`]) <= width;
     sheet.add(
       `rules/${node}`,
       [
         box(area, { radius: 9, fill: SURFACE, stroke: OUTLINE, strokeWidth: 1.5 }),
-        named(lineAt(-1), hasName ? kind : '', hasName ? name : mode, {
+        named(lineAt(-1), bothFit ? kind : '', bothFit || hasOthers ? name : mode, {
           width,
           size: SMALL,
           align: 'start',

@@ -20,7 +20,7 @@ export function cutBy(stroke: readonly Point[], { boxes, wires }: Scene): string
     .filter(
       ({ link, points }) => link && points.slice(1).some((to, i) => crossings(stroke, points[i] as Point, to) > 0),
     )
-    .map(({ from }) => from);
+    .flatMap(({ from, machines }) => machines?.map((name) => `node/${name}`) ?? from);
 }
 
 const isLeft = (a: Point, b: Point, of: Point): boolean => (b.x - a.x) * (of.y - a.y) > (b.y - a.y) * (of.x - a.x);
