@@ -41,13 +41,6 @@ test('a drill shows rows as they finish, can be cancelled, and opens the run of 
   ).toBeVisible();
   expect(await findings(page, 'dialog')).toEqual([]);
 
-  await button(drill, say('drill-page.showOnMap')).first().click();
-  const outline = page.locator('[data-view="map"] [data-outlined="Deployment/default/web"]');
-  await expect(outline).toBeVisible();
-  await page.keyboard.press('Escape');
-  await expect(outline).toBeHidden();
-  await open();
-  await showRows();
   await button(drill, say('drill-page.watchOf', { failure })).click();
   await expect(page.getByText(say('scene.node.noPower')).first()).toBeVisible();
   await open();
@@ -57,7 +50,9 @@ test('a drill shows rows as they finish, can be cancelled, and opens the run of 
   await expect(drill).toBeHidden();
 });
 
-test('a drill runs on three small nodes in one click', { tag: '@long' }, async ({ page }) => {
+test('a drill runs on three small nodes in one click, and a finding is marked on the map', { tag: '@long' }, async ({
+  page,
+}) => {
   const drill = page.getByRole('dialog', { name: say('drill-page.title') });
   await page.goto('index.html');
   await deployWeb(page);
@@ -68,4 +63,10 @@ test('a drill runs on three small nodes in one click', { tag: '@long' }, async (
     timeout: 60_000,
   });
   await expect(drill.getByRole('heading', { name: say('drill.sources.read') })).toBeVisible();
+
+  await button(drill, say('drill-page.showOnMap')).first().click({ timeout: 90_000 });
+  const outline = page.locator('[data-view="map"] [data-outlined="Deployment/default/web"]');
+  await expect(outline).toBeVisible();
+  await page.keyboard.press('Escape');
+  await expect(outline).toBeHidden();
 });

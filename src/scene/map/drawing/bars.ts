@@ -17,7 +17,7 @@ import { type Bar, type Contents, hasRules } from '../contents/index.ts';
 import { chipSize, HEADING_INDENT } from '../heading-layout.ts';
 import type { Placed, PlacedRow } from '../layout.ts';
 import { BAR, ENTRANCE_PITCH, GAP } from '../measures.ts';
-import { SHARED } from '../text.ts';
+import { SHARED, TEXT } from '../text.ts';
 import { fitting, type MapDrawing, selecting } from './shared.ts';
 
 export function addBars(map: MapDrawing, row: PlacedRow): void {
