@@ -207,6 +207,13 @@ describe('the cluster', () => {
     expect(text('node/kind-worker9')).toContain('No power');
   });
 
+  it('a control-plane node that is not a column says when it is not ready', () => {
+    const watched = running();
+    watched.cluster.inject({ kind: 'kubelet-stop', target: 'kind-control-plane' });
+    watched.cluster.advance(60_000);
+    expect(look(watched).text('node/kind-control-plane')).toContain('NotReady');
+  });
+
   it('a lost quorum is seen with and without the components', () => {
     const watched = running([WEB], { profile: 'ha' });
     for (const target of ['kind-control-plane2', 'kind-control-plane3'])

@@ -25,8 +25,6 @@ import type { Context } from './context.ts';
 
 export interface PodCells {
   readonly boxes: readonly Box[];
-  /** Rows are reached by requests from their side, and shapes from below. */
-  readonly areRows: boolean;
   /** The box that stands for the pods that have none of their own. */
   readonly group?: Box;
 }
@@ -39,12 +37,12 @@ const [NAMED_WIDTH, NAMED_PITCH] = [104, 26];
 
 /** `most`: the room is divided as for so many pods, so that neighbouring nodes look alike. */
 export function podCells(context: Context, pods: readonly Pod[], room: Rect, most: number, owner: string): PodCells {
-  if (pods.length === 0 || room.height < 8 || room.width < 10) return { boxes: [], areRows: false };
+  if (pods.length === 0 || room.height < 8 || room.width < 10) return { boxes: [] };
   const pitch = [most, pods.length].map((count) => rowPitch(count, room)).find(Boolean);
   if (pitch !== undefined) {
     const height = pitch - (pitch >= 44 ? 6 : 2);
     const boxes = pods.map((pod, i) => podRow(context, pod, rect(room.x, room.y + i * pitch, room.width, height)));
-    return { boxes, areRows: true };
+    return { boxes };
   }
   const across = [2, 3, 4].find(
     (count) => room.width / count >= NAMED_WIDTH && Math.ceil(most / count) * NAMED_PITCH <= room.height + SHAPE_GAP,
@@ -55,7 +53,7 @@ export function podCells(context: Context, pods: readonly Pod[], room: Rect, mos
       ...(cells[i % across] as Rect),
       y: room.y + Math.floor(i / across) * NAMED_PITCH,
     });
-    return { boxes: pods.map((pod, i) => podRow(context, pod, place(i))), areRows: false };
+    return { boxes: pods.map((pod, i) => podRow(context, pod, place(i))) };
   }
   const perLine = (size: number): number => Math.floor((room.width + 3) / (size + 3));
   const holds = (size: number): number =>
@@ -63,7 +61,7 @@ export function podCells(context: Context, pods: readonly Pod[], room: Rect, mos
   const size = SHAPES.find((one) => holds(one) >= most) ?? SHAPES.find((one) => holds(one) >= pods.length);
   if (size === undefined) {
     const all = countedPods(context, pods, room, owner);
-    return { boxes: [all], areRows: false, group: all };
+    return { boxes: [all], group: all };
   }
   const boxes = pods.map((pod, i) => {
     const [column, line] = [i % perLine(size), Math.floor(i / perLine(size))];
@@ -75,7 +73,7 @@ export function podCells(context: Context, pods: readonly Pod[], room: Rect, mos
         : [];
     return podBox(context, pod, area, [...ring, ...podItem(apps.styleOf(pod), size).draw(0, size / 2)]);
   });
-  return { boxes, areRows: false };
+  return { boxes };
 }
 
 function rowPitch(count: number, { width, height }: Rect): number | undefined {

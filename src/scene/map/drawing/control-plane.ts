@@ -23,8 +23,9 @@ import { box, disc, glyph, icon, shifted } from '../../kit/sheet/marks.ts';
 import { partColours } from '../../kit/sheet/shapes.ts';
 import type { Sheet } from '../../kit/sheet/sheet.ts';
 import { text, widestOf } from '../../kit/sheet/type.ts';
-import { nodeLabel } from '../../kit/status.ts';
+import { nodeLabel, nodeStatus } from '../../kit/status.ts';
 import { type Card, cardsOf } from '../contents/cards.ts';
+import { isOff } from '../contents/columns.ts';
 import type { Plane } from '../contents/parts.ts';
 import type { Placed } from '../layout.ts';
 import { GAP } from '../measures.ts';
@@ -71,7 +72,11 @@ function addMachine({ sheet, layout }: MapDrawing, name: string | undefined, are
   }
   const { role } = state.machine(name) ?? {};
   const shown = role === 'outside' && among === 1 ? TEXT.plane.hosted : title;
-  sheet.add(`node/${name}`, machineBar(area, '', shown, fill, addPlug(sheet, name, area)), {
+  const { word, colour } = nodeStatus(state, name);
+  const hasPlug = addPlug(sheet, name, area);
+  // A machine without power is red, and has its plug pulled.
+  const saysStatus = colour !== FAINT && !isOff(state, name);
+  sheet.add(`node/${name}`, machineBar(area, saysStatus ? shown : '', saysStatus ? word : shown, fill, hasPlug), {
     area,
     layer: 'card',
     label: nodeLabel(state, name),

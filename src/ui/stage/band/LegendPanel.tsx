@@ -1,11 +1,13 @@
 import type { PodLook } from '../../../model/pod-status.ts';
+import { isMap } from '../../../model/view-addresses.ts';
 import { Button } from '../../kit/Button.tsx';
 import { Icon, type IconName } from '../../kit/icons.tsx';
 import { PodGlyph } from '../../kit/PodGlyph.tsx';
 import { preferences } from '../../session/preferences.ts';
-import { usePreferences } from '../../session/selectors.ts';
+import { useDrawnView, usePreferences } from '../../session/selectors.ts';
 import { TEXT } from '../text.ts';
 import styles from './Legend.module.css';
+import { PodTile } from './PodTile.tsx';
 
 const TRAFFIC = [
   ['request', <circle key="s" cx="8" cy="8" r="4.5" fill="currentColor" />],
@@ -44,12 +46,13 @@ function Switch({ icon, label, preference }: SwitchProps) {
 
 /** What the shapes mean, and what else can be shown. */
 export function LegendPanel() {
+  const showsMap = isMap(useDrawnView());
   return (
     <section className={styles.legend} aria-label={TEXT.legend}>
       <ul className={styles.list}>
         {(Object.keys(TEXT.looks) as PodLook[]).map((look) => (
           <li key={look} className={styles.entry}>
-            <PodGlyph look={look} size={22} />
+            {showsMap ? <PodTile look={look} /> : <PodGlyph look={look} size={22} />}
             {TEXT.looks[look]}
           </li>
         ))}
@@ -63,14 +66,15 @@ export function LegendPanel() {
             {TEXT.traffic[kind]}
           </li>
         ))}
-        {WIRES.map(([kind, icon]) => (
-          <li key={kind} className={styles.entry}>
-            <span className={styles.fault}>
-              <Icon name={icon} size={11} />
-            </span>
-            {TEXT.wires[kind]}
-          </li>
-        ))}
+        {!showsMap &&
+          WIRES.map(([kind, icon]) => (
+            <li key={kind} className={styles.entry}>
+              <span className={styles.fault}>
+                <Icon name={icon} size={11} />
+              </span>
+              {TEXT.wires[kind]}
+            </li>
+          ))}
       </ul>
       <div className={styles.switches}>
         <Switch icon="heart" label={TEXT.heartbeats} preference="showPeriodic" />
