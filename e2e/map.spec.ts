@@ -1,5 +1,6 @@
 import { expect, type Locator, type Page, test } from '@playwright/test';
 import { deployAndPause } from './acts.ts';
+import { kept } from './free-play.ts';
 import { apiServer, button, node, openCluster, service } from './locators.ts';
 import { like, pattern, say } from './words.ts';
 
@@ -18,8 +19,10 @@ test('the map has a table, prints a node’s rules, and keeps its layers through
   await expect(apiServer(page)).toBeHidden();
   await expect(page).toHaveURL(/layers=traffic,rules/);
   await node(page, 'kind-worker').dblclick();
+  await kept(page, '"view":"node/kind-worker"');
   await button(page, say('diagram.goOut')).click();
   await expect(layer(page, 'components')).toHaveAttribute('aria-pressed', 'false');
+  await kept(page, '"view":"machines"');
   await page.reload();
   await expect(service(page, 'web', 3)).toBeVisible();
   await expect(apiServer(page)).toBeHidden();
