@@ -9,7 +9,9 @@ async function askForAddress(page: Page): Promise<void> {
   await advance(page, 180);
 }
 
-test('a Service gets a public address, users come in by it, and the rules count them', async ({ page }) => {
+test('a Service gets a public address, users come in by it, and the rules count them', { tag: '@long' }, async ({
+  page,
+}) => {
   await page.goto('index.html?profile=cloud&proxy=nftables&seed=1&paused');
   await askForAddress(page);
   await expect(

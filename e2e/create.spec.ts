@@ -6,7 +6,7 @@ import { like, say } from './words.ts';
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
-test('a Deployment and its Service are created without typing a manifest', async ({ page }) => {
+test('a Deployment and its Service are created without typing a manifest', { tag: '@long' }, async ({ page }) => {
   await page.goto('index.html?seed=1&paused');
   const create = button(page, say('diagram.create'));
   const dialog = page.getByRole('dialog', { name: say('create.title') });

@@ -4,7 +4,9 @@ import { deployWeb } from './free-play.ts';
 import { button } from './locators.ts';
 import { like, say } from './words.ts';
 
-test('a drill shows rows as they finish, can be cancelled, and opens the run of a row', async ({ page }) => {
+test('a drill shows rows as they finish, can be cancelled, and opens the run of a row', { tag: '@long' }, async ({
+  page,
+}) => {
   const drill = page.getByRole('dialog', { name: say('drill-page.title') });
   const open = () => page.getByRole('button', { name: say('app.views.drill'), exact: true }).click();
   // The worker never gets the last of the eight failures, so the drill cannot end before it is cancelled.

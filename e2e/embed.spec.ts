@@ -126,7 +126,7 @@ test('a lesson comes from another server that allows it', async ({ page }) => {
   await expect(page.getByRole('button', { name: WRONG_ANSWER })).toBeVisible();
 });
 
-test('Copy embed cuts a run, and its snippet shows that part', async ({ page }) => {
+test('Copy embed cuts a run, and its snippet shows that part', { tag: '@long' }, async ({ page }) => {
   const link = readFileSync('src/worker/testdata/released/deploy-and-node-death.link.txt', 'utf8').trim();
   await page.goto(`index.html${link.slice(link.indexOf('#'))}`);
   await expect(page.getByText(like('app.loaded'))).toBeVisible();

@@ -29,7 +29,9 @@ async function saved(page: Page, name: string): Promise<Buffer> {
   return readFileSync(path);
 }
 
-test('the view that is shown is saved as SVG and PNG, and a recording can be cancelled', async ({ page }) => {
+test('the view that is shown is saved as SVG and PNG, and a recording can be cancelled', { tag: '@long' }, async ({
+  page,
+}) => {
   await deploy(page);
   const dialog = await openExport(page);
   expect(await findings(page)).toEqual([]);

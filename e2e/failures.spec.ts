@@ -27,7 +27,9 @@ function breakResizeObserver(): void {
   };
 }
 
-test('a script that does not arrive costs its own part, and is loaded by a retry', async ({ page }) => {
+test('a script that does not arrive costs its own part, and is loaded by a retry', { tag: '@long' }, async ({
+  page,
+}) => {
   const errors: Error[] = [];
   page.on('pageerror', (error) => errors.push(error));
   await page.goto('index.html?seed=1');

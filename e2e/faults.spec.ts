@@ -90,7 +90,7 @@ test('a planned fault can be called off; a step goes to it, and the past shows w
   await expect(apiServer(page, say('scene.down'))).toBeVisible();
 });
 
-test('a partition is drawn in the dialog, counts down, and heals', async ({ page }) => {
+test('a partition is drawn in the dialog, counts down, and heals', { tag: '@long' }, async ({ page }) => {
   await page.keyboard.press('b');
   const dialog = page.getByRole('dialog', { name: say('faults.title') });
   await dialog.getByLabel(say('faults.what')).selectOption({ label: say('cluster/faults.partition.title') });

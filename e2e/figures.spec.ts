@@ -83,7 +83,10 @@ test('a figure plays with the script alone, and reports its task', { tag: '@quic
   await expect(page.getByRole('switch', { name: update.switch.label })).toBeChecked();
 });
 
-test('a block follows its switch, is saved as SVG, and continues in Orrery', async ({ page, context }) => {
+test('a block follows its switch, is saved as SVG, and continues in Orrery', { tag: '@long' }, async ({
+  page,
+  context,
+}) => {
   await page.goto(`${docs.url}page.html`);
   const figure = page.locator('kube-orrery').first();
   await figure.getByRole('switch').press('Space', SLOW);

@@ -118,7 +118,9 @@ test('a lesson with tasks is finished by keyboard alone, and adds to the cheat s
   expect(await findings(page)).toEqual([]);
 });
 
-test('work survives a reload and going back, and a step can be started again or skipped', async ({ page }) => {
+test('work survives a reload and going back, and a step can be started again or skipped', { tag: '@long' }, async ({
+  page,
+}) => {
   await page.goto('learn/services.html#3');
   await append(page, 6, ' # mine');
   await expect(page.getByRole('main')).toContainText(hintText(step(3), 1, 1));

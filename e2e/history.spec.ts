@@ -32,7 +32,7 @@ async function loseWorker(page: Page): Promise<void> {
   await expect(node(page, 'kind-worker2', say('scene.node.noPower'))).toBeVisible();
 }
 
-test('the playhead goes back, the page shows the past, and returns', async ({ page }) => {
+test('the playhead goes back, the page shows the past, and returns', { tag: '@long' }, async ({ page }) => {
   await open(page);
   await dragTo(page, 0.01);
   await expect(notice(page)).toContainText(like('timeline.past'));

@@ -17,7 +17,7 @@ async function apply(page: Page, text: string, seconds: number): Promise<void> {
 const examples = (...names: string[]): string =>
   names.map((name) => readFileSync(`src/ui/features/examples/${name}.yaml`, 'utf8')).join('---\n');
 
-test('a StatefulSet shows its pods with their claims', async ({ page }) => {
+test('a StatefulSet shows its pods with their claims', { tag: '@long' }, async ({ page }) => {
   await apply(page, examples('statefulset'), 120);
   await object(page, 'StatefulSet', 'db,', say('scene.summary.ready', { actual: 3, desired: 3 })).click();
   await expect(page.getByRole('row', { name: /^db-2.*data-db-2/ })).toBeVisible();

@@ -1,6 +1,6 @@
 // `npm run build`. Vite builds the page while the gallery, the library and the manual are built beside it.
 // `--no-types` goes to build-library.mjs. `--no-manual` leaves out the manual and its gallery of figures, and `--manual`
-// adds them to an earlier build.
+// adds them to an earlier build. With `--sample-gallery` the gallery has only three figures, which saves minutes.
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { cpSync, existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
@@ -39,7 +39,11 @@ try {
   const address = siteAddress();
   if (isOnlyManual && !['dist/index.html', 'lib/markdown-it.js'].every((path) => existsSync(path)))
     throw new Error('The manual needs the page and the library: run `npm run build` first.');
-  const gallery = hasManual ? load('gallery-page').then(({ galleryPage }) => galleryPage(`${FILMS}/gallery`)) : {};
+  const gallery = hasManual
+    ? load('gallery-page').then(({ galleryPage }) =>
+        galleryPage(`${FILMS}/gallery`, flags.includes('--sample-gallery')),
+      )
+    : {};
   const ends = await Promise.allSettled([
     gallery,
     isOnlyManual || run('node_modules/vite/bin/vite.js', 'build'),

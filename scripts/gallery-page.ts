@@ -19,14 +19,19 @@ type Gallery = typeof import('../src/server/figures/gallery.ts');
 /** Each thread holds an engine of its own. */
 const THREADS = Math.min(availableParallelism(), 4);
 
+/** The figures that CI records. scripts/size-journeys.mjs plays the last one. */
+const SAMPLE = ['labels-and-selectors', 'the-components', 'rolling-updates'];
+
 /** The files of the gallery's page, by their paths in the site. The engine records each figure that `folder` lacks. */
-export async function galleryPage(folder: string): Promise<Record<string, string>> {
+export async function galleryPage(folder: string, isSample: boolean): Promise<Record<string, string>> {
   const code = await codeOf(join(SOURCES, 'server/figures/gallery.ts'));
   const call = inThreads<Gallery>(code);
   const files = galleryFiles();
   const cache = { folder, version: versionOf([code]) };
   const taken = new Int32Array(new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT));
-  const shares = await Promise.all(Array.from({ length: THREADS }, () => call('drawShare', files, taken, cache)));
+  const shares = await Promise.all(
+    Array.from({ length: THREADS }, () => call('drawShare', files, taken, cache, isSample ? SAMPLE : undefined)),
+  );
   const { html, css, scripts } = await call('galleryPage', files, shares.flat(), CONTENT_SECURITY_POLICY);
   const styles = read('ui/kit/styles/tokens.css') + read('ui/pages/gallery/gallery.css') + css;
   return { ...scripts, 'figures/gallery.css': styles.replace(/\/\*.*?\*\/|^ +/gms, ''), 'figures/index.html': html };

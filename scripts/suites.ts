@@ -15,13 +15,9 @@ export type Suite = (typeof SUITES)[number];
 export const CI: readonly string[] = [
   // Many seeds, or random inputs.
   'src/engine/os/shell/random.test.ts',
-  'src/engine/testing/properties.test.ts',
   'src/engine/testing/simulation/',
-  'src/scene/graph/apps-view/layout.test.ts',
   'src/scene/close-ups/control-plane/layout.test.ts',
-  'src/scene/close-ups/ideas/layout.test.ts',
   'src/scene/close-ups/ideas/states.test.ts',
-  'src/scene/close-ups/node/layout.test.ts',
   'src/scene/map/situations.test.ts',
   // Every story, example, lesson and kind of fault, played to its end.
   'src/engine/nodes/administration.test.ts',
@@ -128,6 +124,10 @@ export const LONG: readonly string[] = [
   'src/engine/testing/simulation/simulation-ha-2.test.ts',
   'src/engine/testing/simulation/simulation-kind-2.test.ts',
   'src/engine/testing/simulation/simulation-large.test.ts',
+  'src/engine/testing/properties.test.ts',
+  'src/scene/graph/apps-view/layout.test.ts',
+  'src/scene/close-ups/node/layout.test.ts',
+  'src/scene/close-ups/ideas/layout.test.ts',
   'src/scene/map/stories.test.ts',
   'src/ui/features/lesson/of-run.test.ts',
   'src/worker/history.test.ts',

@@ -10,7 +10,7 @@ const suite = process.argv[2] ?? 'short';
 const STAGES = {
   short: [['check:types', 'check:style'], ['test:unit', 'build -- --no-manual'], ['test:e2e']],
   ci: [
-    ['test:unit', 'manual'],
+    ['test:unit', 'manual -- --sample-gallery'],
     ['test:e2e', 'size'],
   ],
   long: [[process.argv.includes('--built') ? 'manual' : 'build'], ['test:unit'], ['test:e2e']],

@@ -66,10 +66,18 @@ function picturesOf({ title, text, files }: GalleryEntry, fit: Fit | undefined):
   return { still, recordings: recordFigure(films, still.controls) };
 }
 
-/** Draws and records figures until none is left. Threads share `taken`, whose one number counts those that are begun. */
-export async function drawShare(all: Files, taken: Int32Array, cache: Cache): Promise<Drawn[]> {
+/**
+ * Draws and records figures until none is left, or `only` those with the given IDs. Threads share `taken`, whose one
+ * number counts those that are begun.
+ */
+export async function drawShare(
+  all: Files,
+  taken: Int32Array,
+  cache: Cache,
+  only?: readonly string[],
+): Promise<Drawn[]> {
   await loadFigures();
-  const entries = galleryEntries(all);
+  const entries = galleryEntries(all).filter(({ id }) => only?.includes(id) ?? true);
   const fits = fitsIn(all);
   const share: Drawn[] = [];
   for (;;) {
