@@ -5,7 +5,9 @@ import { appMapOf, idleCallsOf } from './app-map.ts';
 import { doubtsOf } from './doubts.ts';
 
 const object = (kind: string, name: string, rest: object): object => ({
-  ...{ apiVersion: 'v1', kind, metadata: { name, namespace: 'default' } },
+  apiVersion: 'v1',
+  kind,
+  metadata: { name, namespace: 'default' },
   ...rest,
 });
 

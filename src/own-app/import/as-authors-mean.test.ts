@@ -107,7 +107,9 @@ it('reads any folder that a chart at the top includes, but not the source code b
 
 it('tells a script from a folder of manifests', () => {
   const { sources } = planOf({
-    ...{ 'k8s/web.yaml': deployment('web'), 'k8s/api.yaml': deployment('api'), 'k8s/spare.yaml': deployment('spare') },
+    'k8s/web.yaml': deployment('web'),
+    'k8s/api.yaml': deployment('api'),
+    'k8s/spare.yaml': deployment('spare'),
     'start.sh': 'kubectl apply -f k8s/web.yaml -f k8s/api.yaml',
   });
   expect(sources.filter(({ isDeclared }) => isDeclared)).toMatchObject([{ path: 'start.sh' }]);

@@ -250,7 +250,8 @@ data:
   const bootstrap = 'spring.cloud.kubernetes:\n  config:\n    name: shared';
   const files = {
     'k8s/all.yaml': ['gateway', 'pay', 'cart', 'mail'].map((name) => app(name)).join('') + routes,
-    ...{ 'gateway/bootstrap.yml': bootstrap, 'pay/bootstrap.yml': bootstrap },
+    'gateway/bootstrap.yml': bootstrap,
+    'pay/bootstrap.yml': bootstrap,
   };
   const { needs } = planImport(empty, { name: 'shop', files, code: { 'gateway/pom.xml': '', 'pay/pom.xml': '' } }, {});
   expect(needs.find(({ kind }) => kind === 'calls')?.names).toEqual(['gateway → cart']);

@@ -104,7 +104,8 @@ const releasesIn = (lists: readonly Fields[], folder: string): Target[] =>
     .filter(({ installed }) => installed !== false)
     .map(({ name, namespace, chart, chartPath, remoteChart, values, valuesFiles, overrides }) => ({
       ...chartAt(folder, String(chart ?? chartPath ?? remoteChart)),
-      ...{ release: textsIn(name)[0], namespace: textsIn(namespace)[0] },
+      release: textsIn(name)[0],
+      namespace: textsIn(namespace)[0],
       valuesFiles: textsIn(values ?? valuesFiles).map((one) => resolved(folder, one)),
       values: Object.assign({}, overrides, ...[values].flat().map((one) => fieldsAt(one))),
     }));
@@ -132,13 +133,16 @@ function ofGitOps(object: Fields): Target[] {
   if (object.kind === 'HelmRelease')
     return textsIn(valueAt(spec, 'chart', 'spec', 'chart')).map((one) => ({
       ...chartAt('.', one),
-      ...{ release, namespace: namespace ?? textsIn(valueAt(object, 'metadata', 'namespace'))[0] },
+      release,
+      namespace: namespace ?? textsIn(valueAt(object, 'metadata', 'namespace'))[0],
       values: fieldsAt(spec, 'values'),
     }));
   if (object.kind !== 'Application') return [];
   return [fieldsAt(spec, 'source'), ...listAt(spec, 'sources')].flatMap(({ path, chart, helm }) =>
     textsIn(path ?? chart).map((one) => ({
-      ...{ ...(path ? { path: resolved('.', one) } : { chart: one }), release, namespace },
+      ...(path ? { path: resolved('.', one) } : { chart: one }),
+      release,
+      namespace,
       valuesFiles: textsIn(valueAt(helm, 'valueFiles')).map((file) => resolved(one, file)),
       values: fieldsAt(valueAt(helm, 'valuesObject') ?? documentsIn(textsIn(valueAt(helm, 'values'))[0])[0]),
     })),

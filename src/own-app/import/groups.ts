@@ -111,7 +111,9 @@ export function groupsOf(declaration: Declaration, { candidates, headings, names
   }
   const own = (path: string, files: readonly string[]): Candidate =>
     candidates.find((one) => one.kind === 'manifests' && String(one.files.toSorted()) === String(files.toSorted())) ?? {
-      ...{ ...plain(path, files, namesIn), isDeclared: true, variants: [] },
+      ...plain(path, files, namesIn),
+      isDeclared: true,
+      variants: [],
     };
   const placed = [...loose].flatMap(([file, target]) =>
     tool !== 'script' || namesIn([file]).length > 0 ? target : [],

@@ -47,7 +47,9 @@ export function killedOf(cluster: SimulatedCluster, workloads: readonly Kubernet
     const { pod, doubtful } = found;
     const containers = doubtful.map(({ name }) => name);
     return {
-      ...{ workload, doubtful, trouble: { key: keyIn(workload), why: failureOf(cluster, pod) ?? '', containers } },
+      workload,
+      doubtful,
+      trouble: { key: keyIn(workload), why: failureOf(cluster, pod) ?? '', containers },
       pods: (cluster.list('Pod') as Pod[]).filter((one) => isOwnedBy(cluster, one, workload)),
     };
   });

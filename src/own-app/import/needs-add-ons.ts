@@ -28,7 +28,9 @@ export function ingressController(app: App): Assumption {
     ...names
       .filter((name) => isInstalled || name !== 'nginx')
       .map((name) => ({
-        ...{ apiVersion: 'networking.k8s.io/v1', kind: 'IngressClass', metadata: { name } },
+        apiVersion: 'networking.k8s.io/v1',
+        kind: 'IngressClass',
+        metadata: { name },
         spec: { controller: 'k8s.io/ingress-nginx' },
       })),
   ];
@@ -53,15 +55,21 @@ export function gateways(given: App): Assumption {
     ...(isDefined ? [] : gatewayDefinitions()),
     ...(hasController || classes.length + parents.length === 0 ? [] : gatewayController()),
     ...classes.map((name) => ({
-      ...{ apiVersion, kind: 'GatewayClass', metadata: { name } },
+      apiVersion,
+      kind: 'GatewayClass',
+      metadata: { name },
       spec: { controllerName: 'orrery.local/gateway-controller' },
     })),
     ...parents.map((parent) => ({
-      ...{ apiVersion, kind: 'Gateway', metadata: { name: parent.name, namespace: parent.namespace } },
+      apiVersion,
+      kind: 'Gateway',
+      metadata: { name: parent.name, namespace: parent.namespace },
       spec: {
         gatewayClassName: 'orrery',
         listeners: sectionsOf(parent).map((name, i) => ({
-          ...{ name, protocol: 'HTTP', port: i === 0 ? 80 : 8079 + i },
+          name,
+          protocol: 'HTTP',
+          port: i === 0 ? 80 : 8079 + i,
           allowedRoutes: { namespaces: { from: 'All' } },
         })),
       },

@@ -83,7 +83,9 @@ export function volumes(app: App): Assumption {
     return !usual || isForeign || volumeName || storageClassName === '' || /Many/.test(String(accessModes));
   });
   const objects = wanted.map(({ name, namespace, spec }) => ({
-    ...{ apiVersion: 'v1', kind: 'PersistentVolume', metadata: { name: spec.volumeName ?? `${namespace}-${name}` } },
+    apiVersion: 'v1',
+    kind: 'PersistentVolume',
+    metadata: { name: spec.volumeName ?? `${namespace}-${name}` },
     spec: {
       storageClassName: spec.storageClassName ?? usual?.metadata.name,
       accessModes: spec.accessModes,

@@ -113,7 +113,11 @@ export function definitions(app: App): Assumption {
       .replace(/([^aeiou])y$/, '$1ie')
       .replace(/(s|x|ch|sh)$/, '$1e')}s`;
     const made = definition({
-      ...{ group, kind, plural, spec: OPEN, isClusterScoped: isClusterScoped(kind) },
+      group,
+      kind,
+      plural,
+      spec: OPEN,
+      isClusterScoped: isClusterScoped(kind),
       versions: distinct(some.map((one) => one.apiVersion.slice(group.length + 1))),
       ...(/\b(k8s|kubernetes)\.io$/.test(group) && { annotations: { 'api-approved.kubernetes.io': 'unapproved' } }),
     });

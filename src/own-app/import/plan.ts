@@ -134,7 +134,10 @@ const sourceOf = ({
   candidate: { kind, path, workloads, values, components, files, isDeclared, workloadNames },
   isLikely,
 }: Ranked): Source => ({
-  ...{ kind, path, workloads, isLikely },
+  kind,
+  path,
+  workloads,
+  isLikely,
   ...(isDeclared && !path.includes('*') && !files.some((file) => isWithin(file, path)) && { isDeclared }),
   ...(workloadNames.some(isJobKey) && { jobs: countOf(distinct(workloadNames)).jobs }),
   ...(values && { values }),
@@ -234,7 +237,9 @@ function planOf(
       }),
     );
   const appOf = (some: readonly Built[]): needs.App => ({
-    ...{ cluster, served, chartSecrets: build.chartSecrets },
+    cluster,
+    served,
+    chartSecrets: build.chartSecrets,
     objects: placed(
       some.flatMap(({ entries }) => entries.map(({ object }) => object)),
       served,

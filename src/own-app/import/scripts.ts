@@ -52,7 +52,8 @@ export function describingAsHealthy(cluster: SimulatedCluster, stuck: readonly S
 const applying = (object: object): Act => ({ act: 'apply', text: JSON.stringify(object) });
 
 const deleting = ({ kind, metadata: { name, namespace } }: KubernetesObject): Act => ({
-  ...{ act: 'delete', ref: { kind, name, namespace } },
+  act: 'delete',
+  ref: { kind, name, namespace },
   gracePeriodSeconds: 0,
 });
 

@@ -65,8 +65,11 @@ it('says what would create a missing Secret, where the manifests tell', () => {
   });
   const { creators = [] } = plan.needs.find(({ kind }) => kind === 'Secret') ?? {};
   expect(Object.fromEntries(creators.map(({ creates, name }) => [creates, name]))).toEqual({
-    ...{ 'shop-mysql': 'mysql', 'shop-sso': 'sso' },
-    ...{ key: 'keygen', token: 'token', tls: 'cert-manager' },
+    'shop-mysql': 'mysql',
+    'shop-sso': 'sso',
+    key: 'keygen',
+    token: 'token',
+    tls: 'cert-manager',
   });
   expect(assumedIn(plan)).toContain('kube-orrery/created-by: Job/keygen');
 });

@@ -119,8 +119,12 @@ export function plain(path: string, files: readonly string[], namesIn: NamesIn):
 }
 
 const archive = (path: string, values: readonly string[]): Candidate => ({
-  ...{ kind: 'chart', path, values },
-  ...{ files: [], workloadNames: [path], workloads: 1 },
+  kind: 'chart',
+  path,
+  values,
+  files: [],
+  workloadNames: [path],
+  workloads: 1,
 });
 
 const isDeprecated = ({ deprecated, description }: Fields): boolean =>
@@ -164,12 +168,10 @@ function chartsIn(
         (/values/i.test(path) || (folder !== '.' && isWithin(path, folder)) || /(^|\/)(env\w*|ci)\//.test(path)) &&
         !isOfAnother(path, folder);
       return {
-        ...{
-          kind: 'chart',
-          path: folder,
-          files: templates,
-          isBase: bases.includes(folder) || needed.includes(metadata.name),
-        },
+        kind: 'chart',
+        path: folder,
+        files: templates,
+        isBase: bases.includes(folder) || needed.includes(metadata.name),
         workloads: Math.max(count.length, mayBorrow ? 1 : 0),
         workloadNames: [String(metadata.name)],
         dependencies: listAt(metadata, 'dependencies').map(({ name }) => String(name)),

@@ -177,7 +177,8 @@ function wideGrantsOf(cluster: SimulatedCluster, account: string): WideGrant[] {
       const id = `${namespace} ${what} ${what === 'resources' || what === 'groups' ? isWrite : ''}`;
       const { verbs = [], names = [], roles = [] } = grants.get(id) ?? {};
       grants.set(id, {
-        ...{ what, ...(namespace !== '' && { namespace }) },
+        what,
+        ...(namespace !== '' && { namespace }),
         verbs: [...new Set([...verbs, verb])],
         names: [...new Set([...names, what === 'groups' ? group || 'core' : name])],
         roles: [...new Set([...roles, role])],

@@ -88,7 +88,9 @@ export function play(copy: Copy, survey: Survey, failure: DrillFailure): DrillRo
       input.act === 'ask' && isWorst(input.users.name) ? { ...input, users: { ...input.users, isShown: true } } : input,
   }));
   return {
-    ...{ failure, entrances, ...lossesOf([...tallies.values()]) },
+    failure,
+    entrances,
+    ...lossesOf([...tallies.values()]),
     ...(isUnfinished && { unfinished: course.isOver() ? 'stuck' : 'blocked' }),
     dataLost: evidence.dataLost(survey),
     down: evidence.downtimes(survey.standings),

@@ -46,7 +46,9 @@ export function changesFor(cluster: SimulatedCluster, survey: Survey, rows: read
           (kind === 'replicas' || kind === 'surge') && survey.standings[cause.workload]?.role !== 'stateless';
         if (change)
           changes.set(`${cause.workload} ${kind}`, {
-            ...{ kind, workload: cause.workload, ...change },
+            kind,
+            workload: cause.workload,
+            ...change,
             ...(isGuess && { assumesStateless: true }),
           });
       }
@@ -84,7 +86,10 @@ interface Subject {
 }
 
 const refOf = ({ apiVersion, kind, metadata: { name, namespace } }: KubernetesObject): Change['ref'] => ({
-  ...{ apiVersion, kind, name, namespace },
+  apiVersion,
+  kind,
+  name,
+  namespace,
 });
 
 /** Undefined if the workload has that already. */
@@ -118,7 +123,10 @@ function changeOf(
         (one) => one.topologyKey === topologyKey && one.whenUnsatisfiable === 'DoNotSchedule',
       );
       const constraint = {
-        ...{ maxSkew: 1, topologyKey, whenUnsatisfiable: 'DoNotSchedule', nodeTaintsPolicy: 'Honor' },
+        maxSkew: 1,
+        topologyKey,
+        whenUnsatisfiable: 'DoNotSchedule',
+        nodeTaintsPolicy: 'Honor',
         labelSelector: selector,
         ...(ref.kind === 'Deployment' && { matchLabelKeys: ['pod-template-hash'] }),
       };

@@ -48,7 +48,8 @@ function admitting(cluster: SimulatedCluster, service: string): Act {
     .flatMap(({ status }) => status?.addresses ?? [])
     .flatMap(({ type, address }) => (type === 'InternalIP' ? { ipBlock: { cidr: `${address}/32` } } : []));
   const policy = {
-    ...{ apiVersion: 'networking.k8s.io/v1', kind: 'NetworkPolicy' },
+    apiVersion: 'networking.k8s.io/v1',
+    kind: 'NetworkPolicy',
     metadata: { name: `drill-to-${metadata.name}`, namespace: metadata.namespace },
     spec: { podSelector: { matchLabels: spec.selector }, ingress: [{ from }] },
   };

@@ -118,7 +118,9 @@ export function permissionsOf(report: DrillReport, say: Namer): Section {
     words.risk({
       names: listOf([account, ...more.map((one) => one.account)].map(nameOf)),
       count: more.length + 1,
-      ...{ power: powerOf(account, risk), where: whereOf(risk.namespace), gain: words.gain[risk.power] },
+      power: powerOf(account, risk),
+      where: whereOf(risk.namespace),
+      gain: words.gain[risk.power],
     }),
   );
   const onNode = when(privileged.length, () =>
@@ -147,7 +149,8 @@ export function permissionsOf(report: DrillReport, say: Namer): Section {
     ...unknown,
     ...when(bare.length, () =>
       words.bare({
-        ...{ names: listOf(bare.map(nameOf)), count: bare.length },
+        names: listOf(bare.map(nameOf)),
+        count: bare.length,
         workloads: say.names(bare.flatMap(({ workloads }) => workloads)),
       }),
     ),
@@ -158,7 +161,8 @@ export function permissionsOf(report: DrillReport, say: Namer): Section {
   const briefs = groupsOf(notable, (one) => JSON.stringify(summaryOf(one))).map((same) => ({
     same,
     text: words.brief({
-      ...{ names: listOf(same.map(nameOf), 3), count: same.length },
+      names: listOf(same.map(nameOf), 3),
+      count: same.length,
       places: summaryOf(same[0]).join('; '),
     }),
   }));
@@ -216,7 +220,9 @@ export function permissionsOf(report: DrillReport, say: Namer): Section {
     ],
   };
   return {
-    ...{ title: words.title, answer, items: accounts.length > 0 ? items : onNode },
+    title: words.title,
+    answer,
+    items: accounts.length > 0 ? items : onNode,
     view: `idea/access/Namespace/${home}`,
     ...unlessInDump(report, 'RoleBinding', onNode),
   };

@@ -7,10 +7,28 @@ import type { Standing, Survey } from '../../model/drill/survey.ts';
 export const key = (name: string, kind = 'Deployment'): string => `${kind}/default/${name}`;
 
 const NO_EXPOSURE: Exposure = {
-  ...{ published: [], publishedWorkloads: [], routedWorkloads: [], hostPorts: [], closedEntrances: [] },
-  ...{ unprotected: [], admitting: [], blocked: [], allowed: [], unconfined: [], reachingInternet: [] },
-  ...{ internetPorts: [], outsiders: [], onHostNetwork: [], idlePolicies: [], otherPolicies: [], externalIps: [] },
-  ...{ accounts: [], serviceAccounts: [], rolesOfEveryone: [], privileged: [], privileges: {} },
+  published: [],
+  publishedWorkloads: [],
+  routedWorkloads: [],
+  hostPorts: [],
+  closedEntrances: [],
+  unprotected: [],
+  admitting: [],
+  blocked: [],
+  allowed: [],
+  unconfined: [],
+  reachingInternet: [],
+  internetPorts: [],
+  outsiders: [],
+  onHostNetwork: [],
+  idlePolicies: [],
+  otherPolicies: [],
+  externalIps: [],
+  accounts: [],
+  serviceAccounts: [],
+  rolesOfEveryone: [],
+  privileged: [],
+  privileges: {},
 };
 
 export function reportOf(
@@ -33,6 +51,8 @@ export function reportOf(
       uncalled: [],
       ...survey,
     } as Survey,
-    ...{ exposure: { ...NO_EXPOSURE, ...exposure }, rows: [], remedies: [] },
+    exposure: { ...NO_EXPOSURE, ...exposure },
+    rows: [],
+    remedies: [],
   };
 }

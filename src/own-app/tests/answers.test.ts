@@ -108,7 +108,9 @@ it('blames a pod that returns late on what has held it up', async () => {
 });
 
 const policyOf = (port: number) => ({
-  ...{ apiVersion: 'networking.k8s.io/v1', kind: 'NetworkPolicy', metadata: { name: 'rules' } },
+  apiVersion: 'networking.k8s.io/v1',
+  kind: 'NetworkPolicy',
+  metadata: { name: 'rules' },
   spec: { podSelector: { matchLabels: { app: 'api' } }, ingress: [{ ports: [{ port }] }] },
 });
 
@@ -140,7 +142,9 @@ it('sends a call without a port to one that is allowed, and says why another cal
 
 it('does not call an account powerless that is bound to a role which the cluster lacks', async () => {
   const bound = {
-    ...{ apiVersion: 'rbac.authorization.k8s.io/v1', kind: 'ClusterRoleBinding', metadata: { name: 'web' } },
+    apiVersion: 'rbac.authorization.k8s.io/v1',
+    kind: 'ClusterRoleBinding',
+    metadata: { name: 'web' },
     roleRef: { apiGroup: 'rbac.authorization.k8s.io', kind: 'ClusterRole', name: 'from-an-add-on' },
     subjects: [{ kind: 'ServiceAccount', name: 'default', namespace: 'default' }],
   };

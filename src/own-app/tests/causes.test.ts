@@ -49,7 +49,9 @@ describe('what the manifests say', () => {
       pod: { volumes: [{ name: 'work', ephemeral: { volumeClaimTemplate: { spec: CLAIM.spec } } }] },
     });
     const binding = JSON.stringify({
-      ...{ apiVersion: 'rbac.authorization.k8s.io/v1', kind: 'ClusterRoleBinding', metadata: { name: 'open' } },
+      apiVersion: 'rbac.authorization.k8s.io/v1',
+      kind: 'ClusterRoleBinding',
+      metadata: { name: 'open' },
       roleRef: { apiGroup: 'rbac.authorization.k8s.io', kind: 'ClusterRole', name: 'view' },
       subjects: [{ kind: 'Group', name: 'system:authenticated' }],
     });

@@ -15,11 +15,15 @@ describe('a drill of policies and permissions', () => {
 
   it('says who may reach the workloads, and which accounts may do much', async () => {
     const policy = (name: string, ingress: object[]) => ({
-      ...{ apiVersion: 'networking.k8s.io/v1', kind: 'NetworkPolicy', metadata: { name } },
+      apiVersion: 'networking.k8s.io/v1',
+      kind: 'NetworkPolicy',
+      metadata: { name },
       spec: { podSelector: { matchLabels: { app: name } }, ingress },
     });
     const binding = (kind: string, role: string) => ({
-      ...{ apiVersion: 'rbac.authorization.k8s.io/v1', kind, metadata: { name: `app-${role}` } },
+      apiVersion: 'rbac.authorization.k8s.io/v1',
+      kind,
+      metadata: { name: `app-${role}` },
       roleRef: { apiGroup: 'rbac.authorization.k8s.io', kind: 'ClusterRole', name: role },
       subjects: [{ kind: 'ServiceAccount', name: 'default', namespace: 'default' }],
     });
@@ -54,7 +58,9 @@ describe('a drill of policies and permissions', () => {
 
   it('names an admin in another namespace, and a database with a NodePort', async () => {
     const admin = JSON.stringify({
-      ...{ apiVersion: 'rbac.authorization.k8s.io/v1', kind: 'ClusterRoleBinding', metadata: { name: 'admin' } },
+      apiVersion: 'rbac.authorization.k8s.io/v1',
+      kind: 'ClusterRoleBinding',
+      metadata: { name: 'admin' },
       roleRef: { apiGroup: 'rbac.authorization.k8s.io', kind: 'ClusterRole', name: 'cluster-admin' },
       subjects: [{ kind: 'ServiceAccount', name: 'admin', namespace: 'kube-system' }],
     });
@@ -84,7 +90,8 @@ describe('a drill of policies and permissions', () => {
         { apiVersion: 'v1', kind: 'ServiceAccount' },
         { apiVersion: 'rbac.authorization.k8s.io/v1', kind: 'Role', rules },
         {
-          ...{ apiVersion: 'rbac.authorization.k8s.io/v1', kind: 'RoleBinding' },
+          apiVersion: 'rbac.authorization.k8s.io/v1',
+          kind: 'RoleBinding',
           roleRef: { apiGroup: 'rbac.authorization.k8s.io', kind: 'Role', name },
           subjects: [{ kind: 'ServiceAccount', name }],
         },

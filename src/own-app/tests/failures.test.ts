@@ -78,13 +78,18 @@ describe('a drill', () => {
 
   it('says what the API server refuses while a webhook is down', async () => {
     const hook = (name: string, failurePolicy: string) => ({
-      ...{ name: `${name}.example.com`, failurePolicy, sideEffects: 'None', admissionReviewVersions: ['v1'] },
+      name: `${name}.example.com`,
+      failurePolicy,
+      sideEffects: 'None',
+      admissionReviewVersions: ['v1'],
       clientConfig: { service: { namespace: 'default', name: 'guard', port: 80 } },
       rules: [{ apiGroups: ['example.com'], apiVersions: ['v1'], operations: ['CREATE'], resources: [name] }],
     });
     const webhooks = JSON.stringify({
-      ...{ apiVersion: 'admissionregistration.k8s.io/v1', kind: 'ValidatingWebhookConfiguration' },
-      ...{ metadata: { name: 'guard' }, webhooks: [hook('widgets', 'Fail'), hook('gadgets', 'Ignore')] },
+      apiVersion: 'admissionregistration.k8s.io/v1',
+      kind: 'ValidatingWebhookConfiguration',
+      metadata: { name: 'guard' },
+      webhooks: [hook('widgets', 'Fail'), hook('gadgets', 'Ignore')],
     });
     const report = await drilled(app('guard') + webhooks, { kinds: ['drain'], entrances: [], skipsRemedies: true });
     expect(wordsOf(report).facts.join(' ')).toMatch(

@@ -43,7 +43,9 @@ export const GRACEFUL = {
 
 export const budget = (name: string, minAvailable: number): string =>
   `${JSON.stringify({
-    ...{ apiVersion: 'policy/v1', kind: 'PodDisruptionBudget', metadata: { name } },
+    apiVersion: 'policy/v1',
+    kind: 'PodDisruptionBudget',
+    metadata: { name },
     spec: { minAvailable, selector: { matchLabels: { app: name } } },
   })}\n---\n`;
 

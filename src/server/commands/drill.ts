@@ -96,7 +96,9 @@ function assumedOf({ assumed }: ImportResult): string[] {
 
 function clusterOf({ seed = 1, workers = 3, cpu, memory, zones, cloud }: DrillArguments): ClusterOptions {
   const options = {
-    ...{ seed, workers, shortcuts: true },
+    seed,
+    workers,
+    shortcuts: true,
     ...(cloud && IN_CLOUD),
     ...((cpu ?? memory) !== undefined && { nodeResources: { ...(cpu && { cpu }), ...(memory && { memory }) } }),
     ...(zones !== undefined && { zones: zoneNames(zones) }),

@@ -79,7 +79,7 @@ export default function DrillPage(): ReactNode {
         {progress?.survey.obstacle === 'no-workloads' ? (
           <p className={styles.lead}>{PAGE.about}</p>
         ) : (
-          progress && <Report {...{ state, progress }} />
+          progress && <Report state={state} progress={progress} />
         )}
       </div>
     </Dialog>
@@ -112,7 +112,7 @@ function Report({ state, progress }: { readonly state: DrillState; readonly prog
 
   return (
     <>
-      {status === 'running' && <Progress {...{ progress, say }} />}
+      {status === 'running' && <Progress progress={progress} say={say} />}
       <p className={styles.traffic}>
         <Prose>{survey.obstacle ? TEXT.obstacle[survey.obstacle] : usersOf(survey, say)}</Prose>
       </p>
@@ -129,7 +129,7 @@ function Report({ state, progress }: { readonly state: DrillState; readonly prog
           </button>
         </p>
       )}
-      <RolesToKeep {...{ say, order }} />
+      <RolesToKeep say={say} order={order} />
       {warnings.length > 0 && (
         <div className={styles.warning}>
           <ProseList items={warnings} />

@@ -91,7 +91,16 @@ export function Settings({ survey, say, order, options, onRun }: SettingsProps):
   ): ReactNode => (
     <label>
       {PAGE.form[name]}
-      <input className={parts.input} type="number" required defaultValue={value} {...{ name, min, max, step }} />
+      <input
+        className={parts.input}
+        type="number"
+        required
+        defaultValue={value}
+        name={name}
+        min={min}
+        max={max}
+        step={step}
+      />
     </label>
   );
   return (
