@@ -152,6 +152,8 @@ export const LONG: readonly string[] = [
   'src/engine/testing/large-cluster.test.ts',
   'src/engine/testing/load.test.ts',
   'src/server/commands/dump.test.ts',
+  'src/own-app/tests/boutique.test.ts',
+  'src/own-app/tests/renaming.test.ts',
   'src/server/commands/limits.test.ts',
   // Its result depends on the machine's kubectl.
   'src/server/bridge/kubectl.test.ts',

@@ -58,13 +58,15 @@ interface Importing {
   readonly isBrief?: boolean;
   /** Those of the replay's cluster, which is made anew with larger nodes if the app does not fit. */
   readonly enlargeable?: ClusterOptions;
+  /** Throws to refuse a plan before anything is deployed. */
+  readonly check?: (plan: ImportPlan) => void;
 }
 
 /** Throws a `PictureError` if there is nothing to deploy. */
 export async function importInto(
   replay: Replay,
   wanted: WantedImport,
-  { isBrief = false, enlargeable }: Importing = {},
+  { isBrief = false, enlargeable, check }: Importing = {},
 ): Promise<Imported> {
   addPart('import', importPart);
   const { repository, choice, shown } = wanted;
@@ -95,6 +97,7 @@ export async function importInto(
     const last = plan.sources.length === 0 ? `${shown('.')}: ${TEXT.nothing}` : whyNothing(plan);
     throw new PictureError([...lines, last, ...othersOf(plan)].map((what) => ({ what })));
   }
+  check?.(plan);
   if (plan.copy) await replay.create({ ...plan.copy.options, seed: wanted.seed });
   const { shortage } = plan;
   const enlarges = shortage && enlargeable && !(shortage.apart && enlargeable.workers !== undefined);

@@ -1,5 +1,6 @@
 /** The import of a repository: its files, what the user chooses, the plan that follows, and its result. */
 import type { Act } from './act.ts';
+import type { PodExcess } from './apps/pod-excess.ts';
 import type { Creator } from './creators.ts';
 import type { CopyDifference, CopyPlan } from './dump/copy.ts';
 import type { ClusterOptions } from './options.ts';
@@ -141,6 +142,7 @@ export interface Omission {
     | 'secret-values'
     | 'unknown-kinds'
     | 'cut-off'
+    | 'old-dump'
     | 'too-many'
     | 'node-name'
     | 'compose'
@@ -248,6 +250,7 @@ export interface ImportPlan {
   /** For a dump: its copy, which has to replace the cluster before the steps are done. */
   readonly copy?: CopyPlan;
   readonly shortage?: Shortage;
+  readonly podExcess?: PodExcess;
   readonly swaps: readonly Swap[];
   readonly lookalikes: readonly Lookalike[];
   readonly needs: readonly Need[];

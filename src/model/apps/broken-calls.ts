@@ -5,7 +5,6 @@ import { controllerOf, type KubernetesObject } from '../api/object.ts';
 import type { Template } from '../api/pod-template.ts';
 import { backendPortOf } from '../backend-port.ts';
 import type { Listener } from '../frame.ts';
-import { releaseOf } from '../helm-release.ts';
 import { isSystemKey, keyIn, keyOf, splitKey } from '../keys.ts';
 import { WORKLOAD_KINDS } from '../kinds.ts';
 import { type ClosedPort, closedAmong, closedPortOf, targetsOf } from '../listeners.ts';
@@ -16,7 +15,6 @@ import { type Backend, backendsOf, proxiesOf } from '../routes.ts';
 import { isIdle, isMeantToRun } from '../service-workloads.ts';
 import { type Block, blockFromOutside, blockOfLookups, blockTo, usesClusterDns } from './blocked-calls.ts';
 import { callsByHost, type InferredCall } from './calls.ts';
-import { dataServerAt, isNamedAfterChart } from './known-images.ts';
 import { operatedAt } from './operated.ts';
 
 /**
@@ -88,29 +86,6 @@ const oneForEachService = (calls: readonly BrokenCall[]): BrokenCall[] => [
 export const namespaceWith = (store: ObjectStore, service: string): string | undefined =>
   store.list('Service').find(({ metadata }) => metadata.name === service)?.metadata.namespace;
 
-/**
- * Charts pass the address of an optional part even while it is turned off. Then the release has neither its Service nor
- * a workload that is named or labelled like it. A database is never taken to be optional.
- */
-export function isLeftOut(store: ObjectStore, { metadata }: KubernetesObject, service: string): boolean {
-  const { namespace, name } = splitKey(service);
-  const release = releaseOf(metadata) ?? metadata.labels?.['app.kubernetes.io/instance'];
-  return (
-    name.startsWith(`${release}-`) &&
-    !isNamedAfterChart(name) &&
-    !namespaceWith(store, name) &&
-    !hasNamesake(store, namespace, name)
-  );
-}
-
-/** Whether a workload is named or labelled like the last word of a Service's name. */
-export function hasNamesake(store: ObjectStore, namespace: string | undefined, service: string): boolean {
-  const part = service.replace(/-(svc|service|headless)$/, '').replace(/.*-/, '');
-  return WORKLOAD_KINDS.some((kind) =>
-    store.list(kind, namespace).some(({ metadata }) => JSON.stringify([metadata.name, metadata.labels]).includes(part)),
-  );
-}
-
 function missing(store: ObjectStore, service: string): Reason {
   return { because: 'no-service', elsewhere: namespaceWith(store, splitKey(service).name) };
 }
@@ -135,8 +110,7 @@ function whyBroken(
   call: InferredCall,
 ): Reason | undefined {
   const called = serviceAt(store, call.service);
-  if (called === undefined)
-    return !dataServerAt(call) && isLeftOut(store, caller, call.service) ? undefined : missing(store, call.service);
+  if (called === undefined) return missing(store, call.service);
   const { namespace = '', name } = called.metadata;
   const { clusterIP, ports = [], selector, internalTrafficPolicy } = called.spec;
   const template = podTemplateOf(caller);

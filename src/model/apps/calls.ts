@@ -71,8 +71,7 @@ export function callsByHost(store: ObjectStore, workload: KubernetesObject, owne
     if (named === undefined || hidden.includes(named.join()) || calls.has(call.host)) continue;
     const found = store.get('Service', ...named) as Service | undefined;
     const isOwn = found && [workload, owner].some((one) => labelsLeftToApp(found, one));
-    const isOwnName =
-      /HOST_?NAME=|(?:BASE|PUBLIC|ROOT|SITE)_URL=/.test(call.source.text) && owner.metadata.name === call.host;
+    const isOwnName = owner.metadata.name === call.host;
     // The client of a server with a port of its own usually adds that port to a URL that has none.
     const lacksPort = call.scheme?.startsWith('http') && call.source.text.endsWith(call.host);
     if (lacksPort && found?.spec.ports?.every(({ port }) => port > HIGHEST_WEB_PORT)) call.port = undefined;
@@ -107,7 +106,8 @@ const byOwnSecrets = (workload: KubernetesObject, servers: readonly KubernetesOb
     return isUsed ? { host, isCertain: true, source: { text: host, in: 'env', secret } } : [];
   });
 
-const FOR_TELEMETRY = /^[^=:]*(?:otel|otlp|trac(?:e|ing)|metrics|telemetry|statsd|jaeger|zipkin|sentry)/i;
+/** The variables that the OpenTelemetry and Jaeger libraries read. */
+const FOR_TELEMETRY = /^(?:OTEL_EXPORTER_\w+|JAEGER_(?:AGENT_HOST|ENDPOINT))=/;
 
 /** An app works without its telemetry. If another namespace has that Service, though, the address is a mistake. */
 const isOptional = (store: ObjectStore, name: string, source: CallSource): boolean =>

@@ -47,7 +47,12 @@ it('calls are added and hidden, and an edit that is taken back leaves no annotat
 });
 
 it('a feature that is turned off, and telemetry that is not deployed, make no call', () => {
-  const api = { SEARCH_ENABLED: 'false', SEARCH_HOST: 'search', TRACES_URL: 'http://tempo:4317', DB_HOST: 'db' };
+  const api = {
+    SEARCH_ENABLED: 'false',
+    SEARCH_HOST: 'search',
+    OTEL_EXPORTER_OTLP_ENDPOINT: 'http://tempo:4317',
+    DB_HOST: 'db',
+  };
   expect(shown(callersIn(storeWith({ api, search: {} }), {})[0] as Caller)).toEqual(['db']);
   expect(shown(callersIn(storeWith({ api, tempo: {} }), {})[0] as Caller)).toEqual(['tempo', 'db']);
 });

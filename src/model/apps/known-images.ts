@@ -277,7 +277,7 @@ export function serverOfChart(chart: string): Software | undefined {
   return isDataRole(SOFTWARE[name]?.role) ? SOFTWARE[name] : undefined;
 }
 
-/** Helm calls the Service of a dependency `RELEASE-CHART`. This only chooses hints, and never an arrow or a drill's result. */
+/** Helm calls the parts of a dependency `RELEASE-CHART`. This only orders the sources of a repository. */
 export const isNamedAfterChart = (service: string): boolean => service.split(/[/-]/).some(serverOfChart);
 
 /** Without its registry and its tag. */

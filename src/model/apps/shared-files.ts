@@ -53,7 +53,8 @@ const rolesOf = (workload: KubernetesObject): string[] => targetOf(workload)?.sp
 const isSectionOf = ({ path, setting }: Entry, workload: KubernetesObject): boolean =>
   setting.in === 'file' && path.length > 1 && rolesOf(workload).some((role) => `-${role}`.endsWith(`-${path[0]}`));
 
-const GOSSIP = /gossip|memberlist|\b(?:serf|ring)\b/;
+/** Those of memberlist and of Serf. */
+const GOSSIP_PORTS = [7946, 8301, 8302];
 
 /** The keys of the Services through which the pods of several workloads find each other. */
 export const ringsIn = (store: ObjectStore, { behind }: Pick<Known, 'behind'>): string[] =>
@@ -61,7 +62,7 @@ export const ringsIn = (store: ObjectStore, { behind }: Pick<Known, 'behind'>): 
     if (members.length < 2) return [];
     const { namespace, name } = splitKey(key);
     const { ports = [], clusterIP } = (store.get('Service', namespace, name) as Service).spec;
-    const isOnlyGossip = ports.length > 0 && ports.every((one) => GOSSIP.test(one.name ?? ''));
+    const isOnlyGossip = ports.length > 0 && ports.every(({ port }) => GOSSIP_PORTS.includes(port));
     const hasSeeds = clusterIP === 'None' && members.length > 2 && ports.some(({ protocol }) => protocol === 'UDP');
     return isOnlyGossip || hasSeeds ? key : [];
   });

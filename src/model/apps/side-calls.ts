@@ -21,14 +21,6 @@ export function startOrderOf({ behind, calls }: Known): ReadonlySet<string> {
   return new Set(waits.map(({ from, service }) => callId(from, service)));
 }
 
-const LEAST_CHECKED = 4;
-
-/** The calls of a status page, which asks most of the app whether it is well. */
-export function healthChecksOf({ calls }: Known): Known['calls'] {
-  const checks = calls.filter(({ source }) => /^[^=:]*health/i.test(source.text));
-  return checks.filter(({ from }) => checks.filter((one) => one.from === from).length >= LEAST_CHECKED);
-}
-
 const MOST_CALLS_WITH_JOBS = 10;
 
 /** The keys of the Jobs that only prepare what the other workloads of a busy app use, as a migration does. */

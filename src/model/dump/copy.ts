@@ -33,6 +33,8 @@ export const COPY_NOTES = {
   placeholders: 'lacking',
   dns: 'lacking',
   kinds: 'lacking',
+  unplayed: 'lacking',
+  custom: 'lacking',
   secrets: 'replaced',
   drivers: 'replaced',
   leftOut: 'replaced',
@@ -46,8 +48,8 @@ export interface CopyNote {
 
 export const topicOf = ({ about }: CopyNote): 'trouble' | 'lacking' | 'replaced' => COPY_NOTES[about];
 
-/** Where pods can go after a failure depends on what the dump lacks here. */
-export const isGapInCopy = ({ about }: CopyNote): boolean => about === 'nodes' || about === 'volumes';
+/** What a failure costs depends on what the copy lacks here. */
+export const isGapInCopy = ({ about }: CopyNote): boolean => ['nodes', 'volumes', 'unplayed'].includes(about);
 
 /** A pod or a node of the copy that is not as the dump has it. A side on which it does not exist is absent. */
 export interface CopyDifference {

@@ -19,8 +19,11 @@ export const mostBytesOf = (head: string): number => (beginsAsList(head) ? MOST_
 /** Only an API server sets these fields. */
 export const isFromCluster = (text: string): boolean => /\b(uid|resourceVersion)"?\s*:/.test(text);
 
+/** Old versions of `kubectl cluster-info dump` printed Go's internal types, which are not those of the API. */
+export const isOldNodeList = (text: string): boolean => /^\W*"selfLink": "\/api\/v1\/nodes",[^[]*"Items"/.test(text);
+
 export const hasNodes = (text: string): boolean =>
-  /\bkind"?\s*:\s*"?Node(List)?\b/.test(text) && /\b(allocatable|capacity)"?\s*:/.test(text);
+  isOldNodeList(text) || (/\bkind"?\s*:\s*"?Node(List)?\b/.test(text) && /\b(allocatable|capacity)"?\s*:/.test(text));
 
 export const hasPods = (text: string): boolean =>
   /\bkind"?\s*:\s*"?Pod(List)?\b/.test(text) && /\bphase"?\s*:/.test(text);

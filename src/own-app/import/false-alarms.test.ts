@@ -32,10 +32,10 @@ it('the plan names what an operator would run, and calls to it are not broken', 
   expect(brokenIn(result)).toEqual([]);
 });
 
-it('a part that a chart does not install is no alarm, but a workload without its Service is', () => {
+it('a missing Service is reported, whether or not a workload has a similar name', () => {
   const env = 'env: [{name: A_URL, value: "http://shop-chrome:4444"}, {name: B_URL, value: "http://shop-api:80"}]';
   const all = [deployment('shop-web', env), deployment('shop-api')];
-  expect(brokenIn(imported(chart('shop', all.join('---\n'))))).toEqual(['shop-api']);
+  expect(brokenIn(imported(chart('shop', all.join('---\n'))))).toEqual(['shop-chrome', 'shop-api']);
 });
 
 it('a stand-in database starts on a cloud’s disk', () => {

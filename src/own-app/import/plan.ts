@@ -6,6 +6,7 @@ import { annotating } from '../../model/annotating.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
 import { CHART_POLICIES, CHART_VALUES } from '../../model/apps/chart-values.ts';
 import { isOperated } from '../../model/apps/operated.ts';
+import { podExcessOf } from '../../model/apps/pod-excess.ts';
 import { CHART_LIMIT, type ReplicaLimit } from '../../model/apps/replica-limits.ts';
 import { isAssumed } from '../../model/assumed.ts';
 import {
@@ -301,6 +302,7 @@ function planOf(
     swaps: [...build.swaps.values()],
     lookalikes: lookalikesOf(app, [...assumptions, standInServices]),
     shortage: shortageOf(app),
+    podExcess: podExcessOf(cluster, app.objects.filter(isLasting)),
     steps: built.length === 0 ? [] : stepsOf(build, app, built, assumed, namespace, gaps),
     omissions: [...new Map(omissions.map((one) => [JSON.stringify(one), one])).values()],
   };

@@ -4,10 +4,11 @@ import type { SimulatedCluster } from '../../engine/cluster.ts';
 import type { Act } from '../../model/act.ts';
 import { goYaml } from '../../model/api/go-yaml.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
-import { valueAt } from '../../model/dump/dumped.ts';
+import { listAt, valueAt } from '../../model/dump/dumped.ts';
 import { listsSecrets } from '../../model/dump/files.ts';
 import type { ImportStep, SourceLine } from '../../model/import.ts';
 import { namespace as namespaceObject } from '../../model/install-files/builders.ts';
+import { podTemplateOf } from '../../model/references.ts';
 import { baseNameOf, folderOf, MOST_FILE_BYTES, resolved, YAML_NAME } from '../../model/repository-files.ts';
 import { quoted } from '../../model/shell-word.ts';
 import { type Build, type Entry, folderAtHome } from './build.ts';
@@ -104,7 +105,7 @@ export function stepsOf(
     ...groups.flatMap((group) => {
       const [{ path = '' } = {}] = group.entries;
       const title = group.candidate.path === NAMED && YAML_NAME.test(path) ? baseNameOf(path) : undefined;
-      const some = applies(inOrder(group.entries.filter((entry) => !isEarly(entry))), {
+      const some = applies(inOrder(regardlessOfNames(group).filter((entry) => !isEarly(entry))), {
         ...(namespace !== 'default' && { namespace }),
         ...(title && { title }),
       });
@@ -149,6 +150,27 @@ function marked(given: object): KubernetesObject {
   const object = given as KubernetesObject;
   const annotations = { ...object.metadata.annotations, 'kube-orrery/assumed': 'true' };
   return { ...object, metadata: { ...object.metadata, annotations } };
+}
+
+/**
+ * The order of workloads decides on which nodes they run. One file has the order that its author gave it. A folder and
+ * Kustomize only sort by name, so their workloads come last, sorted by their other contents.
+ */
+function regardlessOfNames({ candidate, entries }: Built): readonly Entry[] {
+  if (candidate.kind !== 'kustomization' && entries.every(({ path }) => path === entries[0]?.path)) return entries;
+  return entries
+    .map((entry) => ({ entry, shape: shapeOf(entry.object) }))
+    .sort((a, b) => Number(a.shape > b.shape) - Number(a.shape < b.shape))
+    .map(({ entry }) => entry);
+}
+
+function shapeOf(object: KubernetesObject): string {
+  const pod = podTemplateOf(object)?.spec;
+  if (pod === undefined && object.kind !== 'Service') return '';
+  const fields = JSON.stringify(valueAt(object, 'spec'), (field, value) =>
+    typeof value === 'string' && !/^(type|cpu|memory)$/.test(field) ? '' : value,
+  );
+  return [pod ? 'workload' : 'service', fields, ...listAt(pod, 'containers').map(({ image }) => image)].join();
 }
 
 function inOrder(entries: readonly Entry[]): Entry[] {

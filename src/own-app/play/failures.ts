@@ -39,7 +39,7 @@ const COURSES: Readonly<Record<FailureKind, (cluster: SimulatedCluster, target: 
     );
   },
   drain(cluster, node) {
-    const text = `kubectl drain ${node} --ignore-daemonsets --delete-emptydir-data --force\n`;
+    const text = `ORRERY_EVICT=oldest-first kubectl drain ${node} --ignore-daemonsets --delete-emptydir-data --force\n`;
     const isEvicted = (pod: Pod): boolean =>
       pod.spec.nodeName === node && !/^(DaemonSet|Node)$/.test(controllerOf(pod)?.kind ?? '');
     const pods = (cluster.list('Pod') as Pod[]).filter(isEvicted);

@@ -1,6 +1,7 @@
 /** The known changes that might remove a cause. Whether they do is found out by playing the failure again. */
 
 import type { SimulatedCluster } from '../../engine/cluster.ts';
+import { oldestFirst } from '../../model/api/age.ts';
 import type { Container, Deployment, Pod } from '../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
 import { isFragile } from '../../model/apps/workload-data.ts';
@@ -53,7 +54,9 @@ export function changesFor(cluster: SimulatedCluster, survey: Survey, rows: read
           });
       }
     }
-  return [...changes.values()];
+  // The order in which they are applied decides where the new pods run.
+  const subjectOf = ({ workload }: Change): Deployment => objectAt(cluster, workload) as Deployment;
+  return [...changes.values()].sort((a, b) => oldestFirst(subjectOf(a), subjectOf(b)));
 }
 
 function remediesOf({ why, replicas, fate }: Cause, failure: FailureKind, canScale: boolean): RemedyKind[] {

@@ -1,6 +1,8 @@
 /** Runs a drill in an engine of its own, one failure at a time. */
 
 import type { Replay } from '../../export/replay.ts';
+import { workloadsIn } from '../../model/apps/app-map.ts';
+import { podExcessOf } from '../../model/apps/pod-excess.ts';
 import type { Change } from '../../model/drill/changes.ts';
 import type { DrillCallOf, DrillCalls, DrillReport, DrillSettings, Remedy } from '../../model/drill/protocol.ts';
 import { costliestFirst, type DrillRow, downtimeOf, isHarmful, lostIn } from '../../model/drill/rows.ts';
@@ -30,7 +32,8 @@ export interface DrillProgress extends DrillReport {
 /** Yields what is known so far before each run, and returns the whole. The replay's run then ends where every row begins. */
 export async function* drill(replay: Replay, order: DrillOrder): AsyncGenerator<DrillProgress, DrillProgress> {
   const { kinds = FAILURE_KINDS, skipsRemedies, ...settings } = order;
-  refuseTooManyPods(storeOf(replay.state));
+  const store = storeOf(replay.state);
+  refuseTooManyPods(podExcessOf(store, workloadsIn(store)));
   const whole = await call(replay, 'survey', settings);
   const survey: Survey = { ...whole, kinds, failures: whole.failures.filter(({ kind }) => kinds.includes(kind)) };
   const exposure = await call(replay, 'exposure', null);

@@ -26,7 +26,7 @@ const MEASURES: Readonly<Record<keyof Thresholds, Measure>> = {
 };
 
 export interface Check {
-  /** 1 if a threshold is exceeded, and otherwise 2 if something that it depends on was not measured. */
+  /** 1 if the whole app ran and exceeded a threshold, and otherwise 2 if something that a threshold depends on was not measured. */
   readonly exitCode: 0 | 1 | 2;
   readonly reasons: readonly string[];
 }
@@ -55,7 +55,9 @@ export function checkOf(report: DrillReport, thresholds: Thresholds): Check {
     }),
   ];
   const reasons = [...exceeded, ...unmeasured].map(plain);
-  if (exceeded.length > 0) return { exitCode: 1, reasons };
+  // The part that is missing may be the cause of an excess.
+  const isWhole = !survey.undeployed?.length && survey.unready.length === 0;
+  if (exceeded.length > 0 && isWhole) return { exitCode: 1, reasons };
   return { exitCode: unmeasured.length > 0 ? 2 : 0, reasons };
 }
 

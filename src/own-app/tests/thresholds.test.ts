@@ -1,3 +1,4 @@
+import MarkdownIt from 'markdown-it';
 import { expect, it } from 'vitest';
 import { type DrillArguments, run } from '../../server/commands/drill.ts';
 import type { Printed } from '../../server/commands/test-command.ts';
@@ -44,7 +45,7 @@ it('sends requests to every published Service', async () => {
 it.each([
   ['other.yaml', 'apiVersion: apps/v1\nkind: Deployment\nmetadata:\n\tname: cart\n'],
   ['cart has 0 of 1 pod ready', app('cart', { container: { resources: { requests: { cpu: '64' } } } })],
-  ['asks for 502 pods', app('cart', { replicas: 500 })],
+  ['asks for 100,002 pods', app('cart', { replicas: 100_000 })],
 ])('does not pass without the whole app: %s', async (reason, other) => {
   expect(await checked(SAFE, { 'fail-if-stuck': true }, other)).toMatchObject({
     code: 2,
@@ -52,9 +53,20 @@ it.each([
   });
 });
 
+it('gives 2 for an unread file even if the rest exceeds the threshold', async () => {
+  const { code, err } = await checked(
+    app('web', { ...RECREATED, service }),
+    { 'max-lost': 0 },
+    'apiVersion: v1\nkind: Pod\nspec:\n\ta: b\n',
+  );
+  expect(code).toBe(2);
+  expect(err).toMatch(/lost requests.*other\.yaml/s);
+});
+
 it('lets no backtick in a manifest switch off the escaping of Markdown', async () => {
   const refused = JSON.stringify({ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: '``<h1>`x' } });
   const { out } = await checked(SAFE, { format: 'markdown', details: true }, refused);
   expect(out).toContain("''\\<h1\\>'x");
+  expect(new MarkdownIt({ html: true }).render(out)).not.toContain("<h1>'x");
   expect(out).not.toMatch(/[^\\]<h1/);
 });

@@ -16,7 +16,7 @@ import { zoneNames } from '../../model/sizes.ts';
 import { WorkLimitError } from '../../model/work.ts';
 import { asMarkdown, asText } from '../../own-app/report/formats.ts';
 import { asJson } from '../../own-app/report/json.ts';
-import { DrillRefusal } from '../../own-app/report/limits.ts';
+import { DrillRefusal, refuseTooManyPods } from '../../own-app/report/limits.ts';
 import { Namer } from '../../own-app/report/names.ts';
 import { type DrillOrder, drill } from '../../own-app/report/run.ts';
 import type { Thresholds } from '../../own-app/report/thresholds.ts';
@@ -54,7 +54,7 @@ export async function run(given: DrillArguments): Promise<number> {
     return await inReplay(async (replay) => {
       const { plan, result } = await progress.run('Deploying the app', async () => {
         await replay.create(options);
-        return importInto(replay, wanted);
+        return importInto(replay, wanted, { check: ({ podExcess }) => refuseTooManyPods(podExcess) });
       });
       const seconds = given['start-seconds'];
       // A threshold keeps its meaning when the app gains calls.

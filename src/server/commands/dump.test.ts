@@ -43,6 +43,27 @@ it('a drill does not judge the policies or the roles that a dump lacks', async (
   expect(out).not.toMatch(/No role grants|because the dump has no NetworkPolicy/);
 });
 
+it('a drill names the custom resources that it left out, and passes nothing without a webhook for pods', async () => {
+  const widget = { apiVersion: 'example.com/v1', kind: 'Widget', metadata: { name: 'one' } };
+  const webhook = {
+    apiVersion: 'admissionregistration.k8s.io/v1',
+    kind: 'ValidatingWebhookConfiguration',
+    metadata: { name: 'guard' },
+    webhooks: [{ rules: [{ apiGroups: [''], resources: ['pods'] }] }],
+  };
+  const files = [dumpOf(node(0), ...deployment({ name: 'web', on: [0] }), widget, webhook)];
+  const { code, out, err } = await printedBy(() => drill({ files, only: 'rollout', 'fail-if-stuck': true }));
+  expect(code).toBe(2);
+  expect(out).toContain('*.example.com');
+  expect(err).toContain('ValidatingWebhookConfiguration guard');
+});
+
+it('the dump of an old kubectl is refused with that reason', async () => {
+  const nodes = { selfLink: '/api/v1/nodes', resourceVersion: '1', Items: [{ name: 'minikube' }] };
+  const at = folderWith({ 'nodes.json': JSON.stringify(nodes, undefined, 4) });
+  expect((await printedBy(() => drill({ files: [at()] }))).err).toContain('old kubectl');
+});
+
 it('render writes nothing for a folder whose only workload is refused', async () => {
   const at = folderWith({ 'web.yaml': manifest('Not_Valid') });
   expect((await printedBy(() => render({ files: [at()], out: at('a.mmd') }))).code).toBe(1);

@@ -1,3 +1,4 @@
+import { oldestFirst } from '../../../model/api/age.ts';
 import type { Pod } from '../../../model/api/generated/types.ts';
 import { type Run, sleep } from '../laptop/program.ts';
 import { closeNodes, nodesNamed } from './cordon.ts';
@@ -37,7 +38,9 @@ const aggregate = (messages: readonly string[]): string =>
 function* verdictsOn(kubectl: Kubectl, node: string): Run<readonly (Verdict & { readonly pod: Pod })[]> {
   const query = { fieldSelector: `spec.nodeName=${node}`, labelSelector: kubectl.flags.text('pod-selector') };
   const { items } = yield* kubectl.get<{ items: readonly Pod[] }>('/api/v1/pods', query);
-  return items.map((pod) => ({ pod, ...verdictOn(kubectl, pod) }));
+  // The real kubectl evicts all pods at once, so they arrive in any order. A drill asks for one that names do not change.
+  const pods = kubectl.invocation.env.ORRERY_EVICT === 'oldest-first' ? items.toSorted(oldestFirst) : items;
+  return pods.map((pod) => ({ pod, ...verdictOn(kubectl, pod) }));
 }
 
 /** Takes the pods off a node; gives what stands in the way. */

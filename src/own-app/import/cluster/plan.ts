@@ -6,7 +6,7 @@ import type { Node, Pod } from '../../../model/api/generated/types.ts';
 import { controllerOf } from '../../../model/api/object.ts';
 import { wasDown } from '../../../model/cluster-copy.ts';
 import type { CopyPlan } from '../../../model/dump/copy.ts';
-import { MOST_COPIED } from '../../../model/dump/files.ts';
+import { isOldNodeList, MOST_COPIED } from '../../../model/dump/files.ts';
 import type { ImportPlan, ImportStep, Omission, Repository } from '../../../model/import.ts';
 import { isSystemKey, keyIn, splitKey } from '../../../model/keys.ts';
 import { podTemplateOf } from '../../../model/references.ts';
@@ -80,6 +80,7 @@ function read(dump: Dump, { path: source, texts }: FoundDump): boolean {
     dump.omissions.push({ why, path: source === NAMED ? ([...texts.keys()][0] as string) : source, detail });
     return false;
   };
+  if ([...texts.values()].some(isOldNodeList)) return refuse('old-dump', '');
   // Each pod and each node has one of these fields, so a dump that is too large need not be parsed.
   const occurrences = (field: RegExp): number =>
     [...texts.values()].reduce((sum, text) => sum + (text.match(field)?.length ?? 0), 0);

@@ -56,13 +56,28 @@ export function addObjects(dump: Dump, entries: readonly Entry[]): void {
   selecting.add('default/kubernetes');
   for (const { object, path } of entries) {
     if (isHelmRelease(object)) dump.note('leftOut', 'helm.sh/release.v1');
-    else if (!isBuiltIn(object)) dump.note('leftOut', `*.${groupOf(object.apiVersion)}`);
+    else if (ROUTE_KIND.test(object.kind) || canRefusePods(object))
+      dump.note('unplayed', `${object.kind} ${fullNameOf(object)}`);
+    else if (!isBuiltIn(object)) dump.note('custom', `*.${groupOf(object.apiVersion)}`);
     else if (!COPIED_KINDS.has(object.kind)) dump.note('leftOut', object.kind);
     else if (!isMadeAgain(object, selecting)) dump.add(inCurrentVersion(withoutForeignFields(object)), path);
   }
   for (const secret of dump.list('Secret')) dump.note('secrets', fullNameOf(secret));
   for (const kind of DECISIVE_KINDS) if (!all.some((one) => one.kind === kind)) dump.note('kinds', kind);
 }
+
+/** These publish Services, which get no requests without them. */
+const ROUTE_KIND = /^((HTTP|GRPC|TCP|TLS|Ingress)?Route|VirtualService|HTTPProxy)$/;
+
+/** While such a webhook is down, no pod is replaced. */
+const canRefusePods = (object: KubernetesObject): boolean =>
+  listAt(object, 'webhooks')
+    .filter(({ failurePolicy }) => failurePolicy !== 'Ignore')
+    .flatMap((webhook) => listAt(webhook, 'rules'))
+    .some(
+      ({ apiGroups, resources }) =>
+        /"\*?"/.test(JSON.stringify(apiGroups)) && /"(pods|\*)["/]/.test(JSON.stringify(resources)),
+    );
 
 const isHelmRelease = (object: KubernetesObject): boolean => valueAt(object, 'type') === 'helm.sh/release.v1';
 

@@ -4,7 +4,7 @@ import { gatewayServedBy } from '../../../model/api/gateway.ts';
 import type * as Api from '../../../model/api/generated/types.ts';
 import { controllerOf, type KubernetesObject } from '../../../model/api/object.ts';
 import { containersOf } from '../../../model/api/pod-template.ts';
-import { isLeftOut, namespaceWith } from '../../../model/apps/broken-calls.ts';
+import { namespaceWith } from '../../../model/apps/broken-calls.ts';
 import { operatedAt } from '../../../model/apps/operated.ts';
 import type { ClusterState } from '../../../model/cluster-state.ts';
 import { keyIn, keyOf, splitKey } from '../../../model/keys.ts';
@@ -137,13 +137,7 @@ export function missingOf({ state, store, isLarge }: AppsContext, unit: Unit, gr
     const callers = isLarge ? (graph.namedBy.get(call.service) ?? 1) : 1;
     return {
       key: call.service,
-      says: isLeftOut(store, unit.object, call.service)
-        ? WORDS.need.leftOut
-        : !isPlain
-          ? WORDS.need.notIn(namespace)
-          : callers > 1
-            ? WORDS.need.namedBy(callers)
-            : WORDS.need.named,
+      says: !isPlain ? WORDS.need.notIn(namespace) : callers > 1 ? WORDS.need.namedBy(callers) : WORDS.need.named,
       tooltip: elsewhere === undefined ? sourceText(call) : WORDS.need.namesake(sourceText(call), elsewhere),
       isMissing: true,
     };

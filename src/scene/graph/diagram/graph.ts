@@ -13,7 +13,7 @@ import { isOperated } from '../../../model/apps/operated.ts';
 import { hasArrows, keepsData } from '../../../model/apps/outside-calls.ts';
 import { pastJobsIn } from '../../../model/apps/past-jobs.ts';
 import { podCallsOf } from '../../../model/apps/pod-calls.ts';
-import { healthChecksOf, setupJobsOf, startOrderOf } from '../../../model/apps/side-calls.ts';
+import { setupJobsOf, startOrderOf } from '../../../model/apps/side-calls.ts';
 import type { ClusterState } from '../../../model/cluster-state.ts';
 import { releaseOf } from '../../../model/helm-release.ts';
 import { isSystemKey, keyIn, keyOf, splitKey } from '../../../model/keys.ts';
@@ -135,14 +135,7 @@ function addCalls(graph: GraphBuilder): string[] {
       graph.part(job).rows.push({ sign: 'calls', name: [...new Set(names)].join(', '), isList: true });
   }
 
-  const checks = healthChecksOf(graph.map);
-  for (const from of new Set(checks.map((one) => one.from))) {
-    const names = checks.flatMap((one) => (one.from === from ? graph.behind(one.service).map(({ name }) => name) : []));
-    graph.part(from).rows.push({ sign: 'text', name: WORDS.checksHealth(names.join(', ')), isList: true });
-  }
-  const drawn = calls.filter(
-    (one) => !checks.includes(one) && !waits.has(callId(one.from, one.service)) && !jobs.has(one.from),
-  );
+  const drawn = calls.filter((one) => !waits.has(callId(one.from, one.service)) && !jobs.has(one.from));
   const unsure = drawn.filter(({ from, service }) => doubtful.has(callId(from, service)));
   const ofGroups = addSharedAddresses(graph, unsure, lists);
   for (const { from, service } of drawn.filter((one) => !ofGroups.includes(one))) {

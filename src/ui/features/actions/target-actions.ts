@@ -66,6 +66,14 @@ export const FAULT_ACTIONS: readonly Action[] = [
     run: (session, target) => inject(session, { kind: 'node-power-off', target: machineOf(target) }),
   },
   {
+    id: 'zone-off',
+    label: LABELS['zone-off'],
+    group: 'fault',
+    needsTarget: true,
+    enabled: (session, target) => connected(session) && poweredZoneOf(session.mirror, target) !== undefined,
+    run: (session, target) => inject(session, { kind: 'zone-outage', target: poweredZoneOf(session.mirror, target) }),
+  },
+  {
     id: 'power-on',
     label: LABELS['power-on'],
     group: 'fault',
@@ -254,6 +262,11 @@ function healNode(session: Session, name: string | undefined): void {
 function machineOf(target: Selection | null): string | undefined {
   if (target?.type === 'machine') return target.name;
   return selectedNode(target);
+}
+
+function poweredZoneOf(mirror: Mirror, target: Selection | null): string | undefined {
+  const machine = mirror.machine(machineOf(target) ?? '');
+  return machine?.powered ? machine.zone : undefined;
 }
 
 const isPowered = (mirror: Mirror, name: string | undefined): boolean | undefined =>

@@ -4,7 +4,7 @@ import type { Grant } from '../../../../model/views/request-path.ts';
 import type { Table } from '../../../kernel/table.ts';
 import type { User } from '../authentication.ts';
 import type { Attributes } from '../request-info.ts';
-import { PATH_ROLES } from './path-roles.ts';
+import { UNSTORED_ROLES } from './unstored-roles.ts';
 
 const ROLES = '/registry/roles/';
 const CLUSTER_ROLES = '/registry/clusterroles/';
@@ -129,7 +129,7 @@ function grantsOf(objects: Table<KubernetesObject>, user: User): Grants {
     if (namespace === '') grants.everywhere.push(...rules);
     else grants.inNamespace.set(namespace, [...(grants.inNamespace.get(namespace) ?? []), ...rules]);
   }
-  for (const { groups, rules } of PATH_ROLES)
+  for (const { groups, rules } of UNSTORED_ROLES)
     if (groups.some((group) => user.groups.includes(group))) grants.everywhere.push(...rules);
   return grants;
 }
@@ -184,7 +184,7 @@ function rulesOf(
 ): readonly PolicyRule[] {
   const key = roleKey(roleRef, namespace);
   const role = objects.get(key) as RoleObject | undefined;
-  return (role ?? PATH_ROLES.find(({ name }) => key === CLUSTER_ROLES + name))?.rules ?? [];
+  return (role ?? UNSTORED_ROLES.find(({ name }) => key === CLUSTER_ROLES + name))?.rules ?? [];
 }
 
 /** Where the role of a binding is stored. */

@@ -2,7 +2,7 @@ import type { Pod, Service } from '../../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../../model/api/object.ts';
 import { brokenCalls } from '../../../../model/apps/broken-calls.ts';
 import { callId } from '../../../../model/apps/calls.ts';
-import { isNamedAfterChart } from '../../../../model/apps/known-images.ts';
+import { dataServerAt } from '../../../../model/apps/known-images.ts';
 import { operatedAt } from '../../../../model/apps/operated.ts';
 import { objectsOf } from '../../../../model/cluster-state.ts';
 import { releaseOf } from '../../../../model/helm-release.ts';
@@ -108,7 +108,7 @@ export function appsOf(mirror: Mirror, past?: readonly PastRequest[]): Apps {
     const to = isMissing ? from : (policy ?? service);
     // A chart may install such a feature with no replicas.
     const isOff =
-      !isNamedAfterChart(service) &&
+      !mirror.object<Service>(service)?.spec.ports?.some(dataServerAt) &&
       isOfRelease(service) &&
       lines.some((one) => one.of === service && one.why?.say === 'scaled-to-zero');
     const state = isMissing || isOff || reason.listens === 'assumed' ? 'waits' : 'fails';

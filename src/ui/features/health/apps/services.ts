@@ -1,5 +1,4 @@
 import type { Deployment, EndpointSlice, Pod, Service, ServicePort } from '../../../../model/api/generated/types.ts';
-import { hasNamesake } from '../../../../model/apps/broken-calls.ts';
 import { releaseOf } from '../../../../model/helm-release.ts';
 import { keyIn } from '../../../../model/keys.ts';
 import { WORKLOAD_KINDS } from '../../../../model/kinds.ts';
@@ -55,7 +54,7 @@ export function whyAlone(service: Service, mirror: Mirror): AppFact | undefined 
 
 /**
  * Whether a chart has kept the Service of a part that is turned off: nothing leads to it from outside, and no workload
- * looks meant for it, as one would if the selector were wrong. A call to it fails in a line of its own.
+ * without a Service could have its port, as one would if the selector were wrong. A call to it fails in its own line.
  */
 function isLeftOver(store: ObjectStore, service: Service): boolean {
   const { metadata, spec } = service;
@@ -64,15 +63,15 @@ function isLeftOver(store: ObjectStore, service: Service): boolean {
   const pods = all(WORKLOAD_KINDS).flatMap((one) => (releaseOf(one.metadata) === release && podTemplateOf(one)) || []);
   const unserved = pods
     .filter((pod) => !(all(['Service']) as Service[]).some((one) => selectsLabels(one, pod.metadata?.labels)))
-    .flatMap((pod) => pod.spec?.containers.flatMap(({ ports = [] }) => ports) ?? []);
+    .map((pod) => pod.spec?.containers.flatMap(({ ports = [] }) => ports) ?? []);
   const isOffered = ({ port, targetPort = port }: ServicePort): boolean =>
-    unserved.some(({ name, containerPort }) => targetPort === name || targetPort === containerPort);
+    unserved.flat().some(({ name, containerPort }) => targetPort === name || targetPort === containerPort);
   return (
     release !== undefined &&
     pods.length > 0 &&
     spec.type === 'ClusterIP' &&
     !spec.ports?.some(isOffered) &&
-    !hasNamesake(store, metadata.namespace, metadata.name) &&
+    unserved.every((ports) => ports.length > 0) &&
     !all(['Ingress', 'HTTPRoute']).some((route) => backendsOf(route).some((one) => one.service === keyIn(service)))
   );
 }
